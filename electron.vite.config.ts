@@ -16,8 +16,17 @@ import { licenseListName } from "./scripts/third-party-notices.mjs";
 
 const root = import.meta.dirname;
 const nodeTarget = "node22";
-/** Everything else is bundled. The database is native code, Electron brings itself, and the sockets do without their two accelerators. */
-const external = ["electron", "better-sqlite3", "bufferutil", "utf-8-validate", ...builtinModules.flatMap((name) => [name, `node:${name}`])];
+/**
+ * Everything else is bundled. The database is native code, Electron brings itself, and the sockets do without their two
+ * accelerators.
+ */
+const external = [
+	"electron",
+	"better-sqlite3",
+	"bufferutil",
+	"utf-8-validate",
+	...builtinModules.flatMap((name) => [name, `node:${name}`]),
+];
 
 /** Programs that share their common parts as chunks. */
 const mainEntries = {
@@ -34,7 +43,10 @@ const mainEntries = {
 	"work-thread": resolve(root, "src/main/assignment/work-thread.ts"),
 };
 
-/** Bundles one entry into a single file without chunks: a thread that starts resolves, reads and parses every file it imports. */
+/**
+ * Bundles one entry into a single file without chunks: a thread that starts resolves, reads and parses every file it
+ * imports.
+ */
 function standaloneEntry(name: string, path: string): Plugin {
 	return {
 		name: `quorate:standalone-${name}`,

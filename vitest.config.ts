@@ -1,6 +1,6 @@
 /**
- * A file named `*.slow.test.ts` is in the slow tier, every other in the fast tier. `QUORATE_TIER=fast|slow` selects one;
- * by default both run. Projects group files by how they are loaded, whatever their tier.
+ * A file named `*.slow.test.ts` is in the slow tier, every other in the fast tier. `QUORATE_TIER=fast|slow` selects
+ * one; by default both run. Projects group files by how they are loaded, whatever their tier.
  */
 import { globSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
@@ -40,10 +40,16 @@ function project(
 	{ include = [], exclude = [], ...options }: NonNullable<TestProjectInlineConfiguration["test"]>,
 ): TestProjectInlineConfiguration {
 	const withSuffix = (stem: string): string => `${stem}{,.slow}.${suffix}`;
-	return { extends: true, test: { name, ...options, include: include.map(withSuffix), exclude: [...exclude.map(withSuffix), ...otherTier] } };
+	return {
+		extends: true,
+		test: { name, ...options, include: include.map(withSuffix), exclude: [...exclude.map(withSuffix), ...otherTier] },
+	};
 }
 
-/** Without timings from an earlier run, Vitest starts the largest files first. These are small but long, and would run alone at the end. */
+/**
+ * Without timings from an earlier run, Vitest starts the largest files first. These are small but long, and would run
+ * alone at the end.
+ */
 const longFiles = /(every-lesson|all-labs|student-model|views|documented-commands|teacher|tasks)\.slow\.test/;
 
 class LongFirstSequencer extends BaseSequencer {
@@ -68,8 +74,18 @@ export default defineConfig({
 		expect: { poll: { timeout: 60_000 } },
 		// Vitest runs projects in the order of their names, so the long integration files start first.
 		projects: [
-			project("integration", { ...sharedWorker, ...needsBrowser, include: ["test/**/*"], exclude: ["test/architecture/*", ...viteOnly, ...mocking] }),
-			project("integration-isolated", { ...nativeLoader, ...needsBrowser, include: mocking, exclude: ["test/architecture/*", ...viteOnly] }),
+			project("integration", {
+				...sharedWorker,
+				...needsBrowser,
+				include: ["test/**/*"],
+				exclude: ["test/architecture/*", ...viteOnly, ...mocking],
+			}),
+			project("integration-isolated", {
+				...nativeLoader,
+				...needsBrowser,
+				include: mocking,
+				exclude: ["test/architecture/*", ...viteOnly],
+			}),
 			project("integration-vite", { ...needsBuild, include: viteOnly }),
 			project("node", { ...sharedWorker, ...needsBuild, include: ["src/{main,preload}/**/*"] }),
 			project("project", { ...sharedWorker, ...needsBuild, include: ["test/architecture/*"] }),

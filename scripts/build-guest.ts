@@ -1,7 +1,7 @@
 /**
- * `node scripts/build-guest.ts` bundles src/os/program/guest, the runtime inside the sandbox, into src/os/program/guest-code.ts. The
- * result is committed, because its exact text decides where a program runs out of fuel: sources and bundles must use the same one.
- * A test fails when it is out of date.
+ * `node scripts/build-guest.ts` bundles src/os/program/guest, the runtime inside the sandbox, into
+ * src/os/program/guest-code.ts. The result is committed, because its exact text decides where a program runs out of
+ * fuel: sources and bundles must use the same one. A test fails when it is out of date.
  */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -17,7 +17,11 @@ async function bundleEntry(name: string): Promise<string> {
 		input: { [name]: join(root, "src/os/program/guest", `${name}.ts`) },
 		external: [],
 		// QuickJS keeps the source of every function in each node's memory.
-		output: { format: "iife", strict: true, minify: { mangle: false, compress: false, codegen: { removeWhitespace: true } } },
+		output: {
+			format: "iife",
+			strict: true,
+			minify: { mangle: false, compress: false, codegen: { removeWhitespace: true } },
+		},
 	});
 	return chunk?.code ?? "";
 }

@@ -1,6 +1,6 @@
 /**
- * Detects whether out/ is up to date with the sources. Takes a few milliseconds, so it runs before every CLI invocation. Must not
- * import the bundler, which is slow to load and rarely needed.
+ * Detects whether out/ is up to date with the sources. Takes a few milliseconds, so it runs before every CLI
+ * invocation. Must not import the bundler, which is slow to load and rarely needed.
  */
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
@@ -15,7 +15,8 @@ export const outDirectory = join(rootDirectory, "out");
  */
 export const stampPathOf = (root = rootDirectory) => join(root, "out", "build-stamp.json");
 
-export const missingPackagesMessage = "quorate: the packages that build and test Quorate are not installed. Type: npm ci\n";
+export const missingPackagesMessage =
+	"quorate: the packages that build and test Quorate are not installed. Type: npm ci\n";
 
 /** @returns {boolean} false before `npm ci`, and after `npm ci --omit=dev` */
 export const hasBuildTools = (root = rootDirectory) => existsSync(join(root, "node_modules", "electron-vite"));

@@ -1,14 +1,22 @@
 /**
- * Builds out/ with electron-vite. Output is staged and then renamed file by file, so a program running from out/ never sees a
- * partial or missing file. A lock file makes concurrent commands share one build.
- * Options: --if-stale (skip when out/ is current), --if-possible (skip when the build tools are not installed, as after `npm ci
- * --omit=dev`), --verbose.
+ * Builds out/ with electron-vite. Output is staged and then renamed file by file, so a program running from out/ never
+ * sees a partial or missing file. A lock file makes concurrent commands share one build.
+ * Options: --if-stale (skip when out/ is current), --if-possible (skip when the build tools are not installed, as after
+ * `npm ci --omit=dev`), --verbose.
  */
 import "./needed-node.mjs";
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, unlinkSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { hasBuildTools, isBuildFresh, missingPackagesMessage, outDirectory, rootDirectory, sourceFingerprint, stampPathOf } from "./build-state.mjs";
+import {
+	hasBuildTools,
+	isBuildFresh,
+	missingPackagesMessage,
+	outDirectory,
+	rootDirectory,
+	sourceFingerprint,
+	stampPathOf,
+} from "./build-state.mjs";
 import { writeNotices } from "./third-party-notices.mjs";
 
 const options = new Set(process.argv.slice(2));
@@ -65,13 +73,15 @@ function publish() {
 	}
 	const builtPaths = new Set(built);
 	for (const path of filesUnder(outDirectory)) {
-		if (/^(main|preload|renderer)[/\\]/.test(path) && !builtPaths.has(path)) rmSync(join(outDirectory, path), { force: true });
+		if (/^(main|preload|renderer)[/\\]/.test(path) && !builtPaths.has(path))
+			rmSync(join(outDirectory, path), { force: true });
 	}
 }
 
 /** Removes the staging directories of killed builds. Requires the lock. */
 function removeAbandonedStaging() {
-	for (const name of readdirSync(outDirectory)) if (name.startsWith(".next-")) rmSync(join(outDirectory, name), { recursive: true, force: true });
+	for (const name of readdirSync(outDirectory))
+		if (name.startsWith(".next-")) rmSync(join(outDirectory, name), { recursive: true, force: true });
 }
 
 async function buildIntoOut() {
@@ -89,7 +99,11 @@ async function main() {
 	if (options.has("--if-stale") && isBuildFresh()) return;
 	if (!hasBuildTools()) {
 		if (!options.has("--if-possible")) process.exitCode = 1;
-		process.stderr.write(options.has("--if-possible") ? "quorate: not built, because the development packages are not installed\n" : missingPackagesMessage);
+		process.stderr.write(
+			options.has("--if-possible")
+				? "quorate: not built, because the development packages are not installed\n"
+				: missingPackagesMessage,
+		);
 		return;
 	}
 	await acquireLock();

@@ -1,4 +1,7 @@
-/** Bundles Node programs and their dependencies in memory. Used for worker thread code, which is not an entry of the main build. */
+/**
+ * Bundles Node programs and their dependencies in memory. Used for worker thread code, which is not an entry of the
+ * main build.
+ */
 import { build, type Rolldown } from "vite";
 import { licenseListName } from "./third-party-notices.mjs";
 
@@ -15,15 +18,30 @@ export interface BundleOptions {
 	readonly onLicenses?: (json: string | Uint8Array) => void;
 }
 
-export async function bundleInMemory({ root, target, input, external, output, onLicenses }: BundleOptions): Promise<readonly Rolldown.OutputChunk[]> {
+export async function bundleInMemory({
+	root,
+	target,
+	input,
+	external,
+	output,
+	onLicenses,
+}: BundleOptions): Promise<readonly Rolldown.OutputChunk[]> {
 	const license = onLicenses !== undefined && { fileName: licenseListName("bundle") };
 	const result = (await build({
 		root,
 		configFile: false,
 		logLevel: "warn",
 		ssr: { noExternal: true },
-		build: { ssr: true, write: false, target, minify: false, license, rolldownOptions: { input: { ...input }, external: [...external], output } },
+		build: {
+			ssr: true,
+			write: false,
+			target,
+			minify: false,
+			license,
+			rolldownOptions: { input: { ...input }, external: [...external], output },
+		},
 	})) as Rolldown.RolldownOutput;
-	for (const file of result.output) if (file.type === "asset" && file.fileName === licenseListName("bundle")) onLicenses?.(file.source);
+	for (const file of result.output)
+		if (file.type === "asset" && file.fileName === licenseListName("bundle")) onLicenses?.(file.source);
 	return result.output.filter((file) => file.type === "chunk");
 }

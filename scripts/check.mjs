@@ -35,9 +35,15 @@ const packaged = (path) => join(rootDirectory, "node_modules", path);
 const compiler = packaged("typescript/bin/tsc");
 
 const staticChecks = [
-	{ name: "lint", command: [packaged("@biomejs/biome/bin/biome"), "check", "--error-on-warnings", "--diagnostic-level=warn", "."] },
+	{
+		name: "lint",
+		command: [packaged("@biomejs/biome/bin/biome"), "check", "--error-on-warnings", "--diagnostic-level=warn", "."],
+	},
 	// The tests occupy all cores, and parallel checkers take twice the CPU time.
-	...["pure", "node", "web"].map((layer) => ({ name: `types (${layer})`, command: [compiler, "-p", `tsconfig.${layer}.json`, "--singleThreaded"] })),
+	...["pure", "node", "web"].map((layer) => ({
+		name: `types (${layer})`,
+		command: [compiler, "-p", `tsconfig.${layer}.json`, "--singleThreaded"],
+	})),
 ];
 
 /** @param {number} fromMs */
@@ -93,7 +99,9 @@ async function runTests(projects) {
 			{ live: true },
 		);
 		const report = readReport(reportPath);
-		return ok || report.failed.length > 0 ? report : { ...report, failed: ["the test runner (an unhandled error, or no test file matched; see above)"] };
+		return ok || report.failed.length > 0
+			? report
+			: { ...report, failed: ["the test runner (an unhandled error, or no test file matched; see above)"] };
 	} finally {
 		rmSync(directory, { recursive: true, force: true });
 	}
@@ -112,7 +120,8 @@ async function main() {
 		return;
 	}
 	const mode = modes[modeName];
-	if (mode === undefined) throw new Error(`unknown mode ${modeName}; expected one of: ${Object.keys(modes).join(", ")}`);
+	if (mode === undefined)
+		throw new Error(`unknown mode ${modeName}; expected one of: ${Object.keys(modes).join(", ")}`);
 	process.env.QUORATE_TIER = mode.tier;
 	exitWithNpm();
 	const startMs = performance.now();

@@ -1,4 +1,6 @@
-/** Spawns children in their own process groups, and kills each group when this process receives a termination signal. */
+/**
+ * Spawns children in their own process groups, and kills each group when this process receives a termination signal.
+ */
 import { spawn, spawnSync } from "node:child_process";
 
 const signals = /** @type {const} */ (["SIGINT", "SIGTERM", "SIGHUP"]);

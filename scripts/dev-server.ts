@@ -1,4 +1,6 @@
-/** Vite's development server for src/renderer. For a browser it also proxies the web host's login, socket and downloads. */
+/**
+ * Vite's development server for src/renderer. For a browser it also proxies the web host's login, socket and downloads.
+ */
 import { realpathSync } from "node:fs";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
@@ -23,7 +25,8 @@ function proxyTo(target: string): Record<string, ProxyOptions> {
 		configure(proxy) {
 			// Vite's `rewriteWsOrigin` would rewrite every origin, and so disable the web host's check.
 			proxy.on("proxyReqWs", (outgoing, incoming) => {
-				if (incoming.headers.origin === `http://${host}:${incoming.socket.localPort}`) outgoing.setHeader("origin", target);
+				if (incoming.headers.origin === `http://${host}:${incoming.socket.localPort}`)
+					outgoing.setHeader("origin", target);
 			});
 		},
 	};
@@ -41,7 +44,8 @@ export async function startDevServer(proxy: Record<string, ProxyOptions> = {}): 
 		server: { host, proxy, fs: { allow: [rootDirectory, realpathSync(join(rootDirectory, "node_modules"))] } },
 	});
 	// Vite's handler would exit the process before the recordings are closed.
-	for (const listener of process.listeners("SIGTERM")) if (!listenersBefore.includes(listener)) process.off("SIGTERM", listener);
+	for (const listener of process.listeners("SIGTERM"))
+		if (!listenersBefore.includes(listener)) process.off("SIGTERM", listener);
 	await server.listen();
 	const address = server.httpServer?.address() as AddressInfo;
 	return { origin: `http://${host}:${address.port}`, close: () => server.close() };

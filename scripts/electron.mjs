@@ -12,7 +12,11 @@ const startupFailureMs = 5_000;
 
 /** @returns {boolean} whether a window can be shown here */
 export function hasDisplay() {
-	return process.platform === "win32" || process.platform === "darwin" || Boolean(process.env.DISPLAY || process.env.WAYLAND_DISPLAY);
+	return (
+		process.platform === "win32" ||
+		process.platform === "darwin" ||
+		Boolean(process.env.DISPLAY || process.env.WAYLAND_DISPLAY)
+	);
 }
 
 /** Path of the binary inside Electron's dist folder, by platform. */
@@ -24,9 +28,14 @@ const binaryNames = { darwin: "Electron.app/Contents/MacOS/Electron", win32: "el
  */
 function installedBinary(folder) {
 	const overrideFolder = process.env.ELECTRON_OVERRIDE_DIST_PATH;
-	const name = process.platform in binaryNames ? binaryNames[/** @type {"darwin" | "win32"} */ (process.platform)] : "electron";
+	const name =
+		process.platform in binaryNames ? binaryNames[/** @type {"darwin" | "win32"} */ (process.platform)] : "electron";
 	const pathFile = join(folder, "path.txt");
-	const program = overrideFolder ? join(overrideFolder, name) : existsSync(pathFile) ? join(folder, "dist", readFileSync(pathFile, "utf8")) : null;
+	const program = overrideFolder
+		? join(overrideFolder, name)
+		: existsSync(pathFile)
+			? join(folder, "dist", readFileSync(pathFile, "utf8"))
+			: null;
 	return program !== null && existsSync(program) ? program : null;
 }
 
@@ -57,7 +66,8 @@ function runChild(program, args, options, requestQuit = (child, signal) => void 
 		requestQuit(child, signal);
 	};
 	for (const signal of signals) process.on(signal, forwardSignal);
-	// Ctrl-C reaches the whole process group, and the child's exit can be reported before this process sees the signal itself.
+	// Ctrl-C reaches the whole process group, and the child's exit can be reported before this process sees the signal
+	// itself.
 	child.on("exit", (code, signal) => {
 		if (signal === "SIGINT" || code === exitInterrupted) isInterrupted = true;
 	});
@@ -104,8 +114,8 @@ export async function electronBinary() {
 const quitFlag = "--end-quorate";
 
 /**
- * Platform-specific way to spawn and quit the desktop app. On Windows `kill` terminates at once and Ctrl-C reaches every process of
- * the console, so the app is detached from the console and a second instance asks it to quit.
+ * Platform-specific way to spawn and quit the desktop app. On Windows `kill` terminates at once and Ctrl-C reaches
+ * every process of the console, so the app is detached from the console and a second instance asks it to quit.
  * @param {NodeJS.Platform} platform
  * @param {string} program
  * @returns {{ readonly options: import("node:child_process").SpawnOptions, readonly requestQuit?: () => void }}
@@ -117,7 +127,11 @@ export function desktopLaunchConfig(platform, program) {
 	const detachedEnv = { ...env, ELECTRON_NO_ATTACH_CONSOLE: "1" };
 	return {
 		options: { stdio: ["ignore", "pipe", "pipe"], env: detachedEnv },
-		requestQuit: () => void spawn(program, [rootDirectory, quitFlag], { stdio: "ignore", env: detachedEnv, detached: true }).on("error", () => {}),
+		requestQuit: () =>
+			void spawn(program, [rootDirectory, quitFlag], { stdio: "ignore", env: detachedEnv, detached: true }).on(
+				"error",
+				() => {},
+			),
 	};
 }
 

@@ -11,5 +11,9 @@ export const isCheckout = existsSync(join(rootDirectory, "src"));
 export function ensureBuilt() {
 	if (!isCheckout || isBuildFresh()) return true;
 	// Build output goes to stderr, because stdout belongs to the command.
-	return spawnSync(process.execPath, [join(rootDirectory, "scripts", "build.mjs"), "--if-stale"], { stdio: ["ignore", 2, 2] }).status === 0;
+	return (
+		spawnSync(process.execPath, [join(rootDirectory, "scripts", "build.mjs"), "--if-stale"], {
+			stdio: ["ignore", 2, 2],
+		}).status === 0
+	);
 }

@@ -1,6 +1,6 @@
 /**
- * `npm run faults -- raft --seeds 2000` searches for random faults that make a service violate an invariant. Prints a minimal set of
- * faults and a command that reproduces the failure. Without arguments, lists the services.
+ * `npm run faults -- raft --seeds 2000` searches for random faults that make a service violate an invariant. Prints a
+ * minimal set of faults and a command that reproduces the failure. Without arguments, lists the services.
  */
 import { type ChildProcess, fork } from "node:child_process";
 import { availableParallelism } from "node:os";
@@ -57,7 +57,10 @@ function readSettings(): Settings {
 
 function findService(name: string): ServiceUnderTest {
 	const service = servicesUnderTest.find((candidate) => candidate.name === name);
-	if (service === undefined) throw new Error(`Service not found: "${name}". Services: ${servicesUnderTest.map((known) => known.name).join(", ")}`);
+	if (service === undefined)
+		throw new Error(
+			`Service not found: "${name}". Services: ${servicesUnderTest.map((known) => known.name).join(", ")}`,
+		);
 	return service;
 }
 
@@ -78,7 +81,8 @@ const print = (line: string): boolean => process.stdout.write(`${line}\n`);
 function parseFault(text: string): Fault {
 	const [time = "", ...words] = text.trim().split(" ");
 	const atUs = tryParseDurationUs(time);
-	if (atUs === undefined || words.length === 0) throw new Error(`--at takes a time and a command, such as '120ms crash n1', not "${text}"`);
+	if (atUs === undefined || words.length === 0)
+		throw new Error(`--at takes a time and a command, such as '120ms crash n1', not "${text}"`);
 	return { kind: null, atUs, line: words.join(" "), durationUs: 0 };
 }
 
@@ -90,7 +94,11 @@ function runSeed(service: ServiceUnderTest, seed: number, faultTexts: readonly s
 		else print("No problem found");
 		return failure === null;
 	}
-	const { problems } = runUnderFaults({ cluster: service.cluster(seed), seed, planned: replayOf(faultTexts.map(parseFault)) });
+	const { problems } = runUnderFaults({
+		cluster: service.cluster(seed),
+		seed,
+		planned: replayOf(faultTexts.map(parseFault)),
+	});
 	for (const problem of problems.length === 0 ? ["No problem found"] : problems) print(problem);
 	return problems.length === 0;
 }
@@ -109,7 +117,10 @@ function searchAsWorker({ services, from, seeds, parts }: Settings, part: number
 			const failure = search(service, seed);
 			if (failure === null) continue;
 			const kind = `${service.name} ${problemKind(failure.problems[0] ?? "")}`;
-			const report: FailureReport = { service: service.name, failure: seenKinds.has(kind) ? failure : shrink(service, failure) };
+			const report: FailureReport = {
+				service: service.name,
+				failure: seenKinds.has(kind) ? failure : shrink(service, failure),
+			};
 			seenKinds.add(kind);
 			process.send?.(report);
 		}
@@ -122,7 +133,10 @@ async function searchInParallel(service: ServiceUnderTest, { from, seeds, parts 
 	const startMs = performance.now();
 	const seedsByKind = new Map<string, number[]>();
 	const children = Array.from({ length: parts }, (_, part): ChildProcess => {
-		const options = Object.entries({ part, parts, seeds, from }).flatMap(([name, value]) => [`--${name}`, String(value)]);
+		const options = Object.entries({ part, parts, seeds, from }).flatMap(([name, value]) => [
+			`--${name}`,
+			String(value),
+		]);
 		return fork(fileURLToPath(import.meta.url), [service.name, ...options]);
 	});
 	for (const child of children) {
@@ -135,7 +149,8 @@ async function searchInParallel(service: ServiceUnderTest, { from, seeds, parts 
 		});
 	}
 	const exitCodes = await Promise.all(children.map((child) => new Promise((resolve) => child.once("close", resolve))));
-	if (exitCodes.some((status) => status !== 0)) throw new Error(`A worker that searched ${service.name} exited early. Not all of its seeds were tried.`);
+	if (exitCodes.some((status) => status !== 0))
+		throw new Error(`A worker that searched ${service.name} exited early. Not all of its seeds were tried.`);
 	const failedCount = [...seedsByKind.values()].reduce((sum, list) => sum + list.length, 0);
 	print(
 		`${failedCount === 0 ? "ok  " : "FAIL"} ${service.name}: ${seeds} seeds, ${failedCount} failed, ${((performance.now() - startMs) / 1_000).toFixed(0)} s`,

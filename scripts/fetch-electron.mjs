@@ -1,7 +1,7 @@
 /**
- * Downloads the Electron binary with Electron's own downloader, reports progress, and times out only when the transfer stalls. The
- * archive goes to the downloader's cache, where Electron's install script finds it. A failed download leaves nothing behind, so the
- * next start retries.
+ * Downloads the Electron binary with Electron's own downloader, reports progress, and times out only when the transfer
+ * stalls. The archive goes to the downloader's cache, where Electron's install script finds it. A failed download
+ * leaves nothing behind, so the next start retries.
  */
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -43,7 +43,9 @@ function artifactDetails(folder) {
 		arch: env.ELECTRON_INSTALL_ARCH || env.npm_config_arch || arch,
 		force: env.force_no_cache === "true",
 		...(env.electron_config_cache ? { cacheRoot: env.electron_config_cache } : {}),
-		...(env.electron_use_remote_checksums || env.npm_config_electron_use_remote_checksums ? {} : { checksums: read("checksums.json") }),
+		...(env.electron_use_remote_checksums || env.npm_config_electron_use_remote_checksums
+			? {}
+			: { checksums: read("checksums.json") }),
 	};
 }
 
@@ -66,8 +68,8 @@ function progressPrinter(out) {
 
 /**
  * @param {string} folder root of the `electron` package
- * @param {{ readonly signal?: AbortSignal, readonly download?: Download, readonly out?: Pick<NodeJS.WriteStream, "isTTY" | "write">
- * }} [options]
+ * @param {{ readonly signal?: AbortSignal, readonly download?: Download, readonly out?: Pick<NodeJS.WriteStream,
+ * "isTTY" | "write"> }} [options]
  * @returns {Promise<string | null>} the failure reason; null once the archive is cached
  */
 export async function fetchElectron(folder, { signal, download, out = process.stderr } = {}) {

@@ -1,4 +1,7 @@
-/** Vite plugin that precomputes the lab and lesson summaries and emits them with the build. See src/main/run/file-summaries.ts. */
+/**
+ * Vite plugin that precomputes the lab and lesson summaries and emits them with the build. See
+ * src/main/run/file-summaries.ts.
+ */
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Plugin } from "vite";
@@ -10,7 +13,8 @@ type Registry = typeof import("../src/os/registry.ts");
 
 export function fileSummaries(root: string): Plugin {
 	// Imported lazily, so that merely loading the Vite configuration stays cheap.
-	const importSource = async <Module>(path: string): Promise<Module> => (await import(pathToFileURL(resolve(root, "src", path)).href)) as Module;
+	const importSource = async <Module>(path: string): Promise<Module> =>
+		(await import(pathToFileURL(resolve(root, "src", path)).href)) as Module;
 	return {
 		name: "quorate:file-summaries",
 		apply: "build",

@@ -16,8 +16,14 @@ import { type SessionDetail, sessionDetails, storedKinds } from "../src/shared/s
 export const eventDocsPath = fileURLToPath(new URL("../docs/events.md", import.meta.url));
 
 const classTitles: { readonly [C in EventClass]: readonly [title: string, text: string] } = {
-	control: ["Control", "Faults, commands and their effects. They take place before any program runs at the same simulation time."],
-	network: ["Network", "Messages. A message is identified by its sender and the sender's `sequence`; `copy` is 0 for the original."],
+	control: [
+		"Control",
+		"Faults, commands and their effects. They take place before any program runs at the same simulation time.",
+	],
+	network: [
+		"Network",
+		"Messages. A message is identified by its sender and the sender's `sequence`; `copy` is 0 for the original.",
+	],
 	node: ["Node", "Activity of the programs on a node."],
 };
 
@@ -31,11 +37,15 @@ const typeTexts: { readonly [type: string]: string } = {
 };
 
 function typeText(type: FieldType): string {
-	return typeof type === "string" ? (typeTexts[type] ?? type) : type.map((word, index) => `${index} \`${word}\``).join(", ");
+	return typeof type === "string"
+		? (typeTexts[type] ?? type)
+		: type.map((word, index) => `${index} \`${word}\``).join(", ");
 }
 
 function storedAt(kind: EventKind): string {
-	const details: readonly SessionDetail[] = sessionDetails.filter((detail) => storedKinds(detail)[eventSchema[kind].id] === 1);
+	const details: readonly SessionDetail[] = sessionDetails.filter(
+		(detail) => storedKinds(detail)[eventSchema[kind].id] === 1,
+	);
 	return details.map((detail) => `\`${detail}\``).join(", ");
 }
 
@@ -48,7 +58,8 @@ function kindText(kind: EventKind): string {
 		const bodyText = schema.body === "text" ? "string" : "value";
 		rows.push(`| ${bodyLengthWord} | body | ${bodyText}: ${schema.bodySummary ?? ""} |`);
 	}
-	const table = rows.length === 0 ? "No fields." : ["| word | field | content |", "| --- | --- | --- |", ...rows].join("\n");
+	const table =
+		rows.length === 0 ? "No fields." : ["| word | field | content |", "| --- | --- | --- |", ...rows].join("\n");
 	return `### ${kind}\n\n${schema.summary} (${facts})\n\n${table}\n`;
 }
 

@@ -1,12 +1,21 @@
 /**
- * `node scripts/keep-fixed-runs.ts` updates the fixed runs, whose expected events are stored in test/fixed-runs. A changed run is
- * accepted only if the responsible part (the kernel or a service) has a new version. `--part NAME` overrides the part inferred from
- * the first differing event. `--release` records the current versions as released.
+ * `node scripts/keep-fixed-runs.ts` updates the fixed runs, whose expected events are stored in test/fixed-runs. A
+ * changed run is accepted only if the responsible part (the kernel or a service) has a new version. `--part NAME`
+ * overrides the part inferred from the first differing event. `--release` records the current versions as released.
  */
 import "./sandbox/install-from-source.ts";
 import { parseArgs } from "node:util";
 import { fixedPlans } from "../test/support/fixed-plans.ts";
-import { type Change, detectChange, formatAdvice, isVersionBumped, recordRelease, storedRuns, storeRun, versions } from "../test/support/fixed-runs.ts";
+import {
+	type Change,
+	detectChange,
+	formatAdvice,
+	isVersionBumped,
+	recordRelease,
+	storedRuns,
+	storeRun,
+	versions,
+} from "../test/support/fixed-runs.ts";
 import { hasSandboxChanged, sandboxAdvice, storeSandbox } from "../test/support/sandbox-fingerprint.ts";
 
 const { values } = parseArgs({ options: { part: { type: "string" }, release: { type: "boolean" } } });
@@ -29,7 +38,8 @@ for (const run of Object.keys(fixedPlans)) {
 const [first, ...others] = rejected;
 if (first !== undefined) {
 	print(formatAdvice(first));
-	if (others.length > 0) print(`Also changed: ${others.map(({ run, parts }) => `${run} (${parts.join(" or ")})`).join(", ")}`);
+	if (others.length > 0)
+		print(`Also changed: ${others.map(({ run, parts }) => `${run} (${parts.join(" or ")})`).join(", ")}`);
 	process.exitCode = 1;
 }
 if (hasSandboxChanged() && !storeSandbox()) {

@@ -10,10 +10,11 @@ const placeholder = "__SUCRASE_BUNDLE__";
 const replacementId = "\0quorate:load-sucrase";
 
 /**
- * Sucrase has output templates for Flow and React Hot Loader, which Quorate never enables. They are only strings, but an audit of the
- * bundles cannot tell them from a real `eval` or an unbundled package.
+ * Sucrase has output templates for Flow and React Hot Loader, which Quorate never enables. They are only strings, but
+ * an audit of the bundles cannot tell them from a real `eval` or an unbundled package.
  */
-const dropUnusedTemplates = (code: string): string => code.replace("= eval(code)", "= undefined").replace('require("flow-enums-runtime")', "undefined");
+const dropUnusedTemplates = (code: string): string =>
+	code.replace("= eval(code)", "= undefined").replace('require("flow-enums-runtime")', "undefined");
 
 function replaceLoader(code: string): Omit<Plugin, "name"> {
 	return {
@@ -23,7 +24,10 @@ function replaceLoader(code: string): Omit<Plugin, "name"> {
 	};
 }
 
-/** Gives sucrase a file of its own. Inside a shared chunk, it would cost every command and thread 20 ms, even if never called. */
+/**
+ * Gives sucrase a file of its own. Inside a shared chunk, it would cost every command and thread 20 ms, even if never
+ * called.
+ */
 export function lazySucrase({ root, target, external }: Pick<BundleOptions, "root" | "target" | "external">): Plugin {
 	return {
 		name: "quorate:lazy-sucrase",
@@ -40,14 +44,20 @@ export function lazySucrase({ root, target, external }: Pick<BundleOptions, "roo
 				onLicenses: (source) => this.emitFile({ type: "asset", fileName: licenseListName("sucrase"), source }),
 				output: { format: "cjs", codeSplitting: false, entryFileNames: bundleName, minify: true },
 			});
-			for (const { fileName, code } of chunks) this.emitFile({ type: "asset", fileName, source: dropUnusedTemplates(code) });
+			for (const { fileName, code } of chunks)
+				this.emitFile({ type: "asset", fileName, source: dropUnusedTemplates(code) });
 		},
 		renderChunk: (code, { fileName }) =>
-			code.includes(placeholder) ? code.replace(placeholder, `./${posix.relative(posix.dirname(fileName), bundleName)}`) : null,
+			code.includes(placeholder)
+				? code.replace(placeholder, `./${posix.relative(posix.dirname(fileName), bundleName)}`)
+				: null,
 	};
 }
 
-/** The development server cannot serve CommonJS sources. The page needs no laziness, because it loads the code editor on demand. */
+/**
+ * The development server cannot serve CommonJS sources. The page needs no laziness, because it loads the code editor on
+ * demand.
+ */
 export function pageSucrase(): Plugin {
 	return {
 		name: "quorate:page-sucrase",

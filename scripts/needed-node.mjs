@@ -1,6 +1,6 @@
 /**
- * Checks the Node version. If it is unsuitable, re-executes the command with the Node that was installed as a dependency. Import this
- * module first, and keep its syntax readable by old Node versions.
+ * Checks the Node version. If it is unsuitable, re-executes the command with the Node that was installed as a
+ * dependency. Import this module first, and keep its syntax readable by old Node versions.
  */
 import { spawn } from "node:child_process";
 import { createRequire } from "node:module";
@@ -27,10 +27,11 @@ function packagedNode() {
  */
 function respawnWith(program) {
 	const child = spawn(program, process.argv.slice(1), { stdio: "inherit" });
-	// A terminal sends SIGINT to both processes; other signals are forwarded. Not on Windows, where the console notifies both and
-	// `kill` would terminate the child before it closes its recordings.
+	// A terminal sends SIGINT to both processes; other signals are forwarded. Not on Windows, where the console notifies
+	// both and `kill` would terminate the child before it closes its recordings.
 	process.on("SIGINT", () => {});
-	const forwardSignal = process.platform === "win32" ? () => {} : (/** @type {NodeJS.Signals} */ signal) => child.kill(signal);
+	const forwardSignal =
+		process.platform === "win32" ? () => {} : (/** @type {NodeJS.Signals} */ signal) => child.kill(signal);
 	for (const signal of /** @type {const} */ (["SIGTERM", "SIGHUP"])) process.on(signal, () => forwardSignal(signal));
 	return new Promise((resolve) => {
 		child.once("error", (error) => {

@@ -1,6 +1,6 @@
 /**
- * Required Node versions, and the npm packages that provide a Node binary for each platform. The packages are optional dependencies,
- * so npm installs only the matching one. Keep the syntax readable by old Node versions.
+ * Required Node versions, and the npm packages that provide a Node binary for each platform. The packages are optional
+ * dependencies, so npm installs only the matching one. Keep the syntax readable by old Node versions.
  */
 
 /** First version with Zstandard, which compresses sessions. */
@@ -20,8 +20,8 @@ export function isNodeAtLeast(required, version) {
 }
 
 /**
- * On Windows, `fs.rmSync` skips non-ASCII paths or crashes from Node 23.0 on (nodejs/node#61067). Node 24.13.1 has the fix. All of
- * the short-lived Node 25 is excluded, because its early releases predate the fix.
+ * On Windows, `fs.rmSync` skips non-ASCII paths or crashes from Node 23.0 on (nodejs/node#61067). Node 24.13.1 has the
+ * fix. All of the short-lived Node 25 is excluded, because its early releases predate the fix.
  * @param {string} version such as `24.21.0`
  * @param {string} platform as in `process.platform`
  */
@@ -42,7 +42,8 @@ export const nodePackages = {
 };
 
 /**
- * The Windows packages contain no licence file, so it is taken from another platform's package of the same Node version.
+ * The Windows packages contain no licence file, so it is taken from another platform's package of the same Node
+ * version.
  * @type {{ readonly [system: string]: string }}
  */
 export const nodeLicenseSources = { "win32-x64": "linux-x64", "win32-arm64": "darwin-x64" };

@@ -1,7 +1,8 @@
 /**
- * Vite plugin that builds the code of node threads in parts: `main.cjs` (the node runtime), `sandbox.cjs`, one part per service
- * module in src/os/registry.ts, and shared parts. `parts.json` maps services to parts and lists each part's dependencies.
- * src/main/threads/nodes/node-program.ts links only the parts that a lab uses, because each of up to 200 threads gets its own copy.
+ * Vite plugin that builds the code of node threads in parts: `main.cjs` (the node runtime), `sandbox.cjs`, one part per
+ * service module in src/os/registry.ts, and shared parts. `parts.json` maps services to parts and lists each part's
+ * dependencies. src/main/threads/nodes/node-program.ts links only the parts that a lab uses, because each of up to 200
+ * threads gets its own copy.
  */
 import { readFileSync } from "node:fs";
 import { dirname, relative, resolve } from "node:path";
@@ -22,7 +23,8 @@ export interface NodeProgramOptions {
 
 const runtimeModules = /[\\/](src[\\/](core|shared|main)|node_modules)[\\/]/;
 /** Only labs with programs need these. */
-const programModules = /[\\/](src[\\/]main[\\/]sandbox[\\/]|sandbox-part\.ts|src[\\/]shared[\\/]program[\\/](?!program\.ts))/;
+const programModules =
+	/[\\/](src[\\/]main[\\/]sandbox[\\/]|sandbox-part\.ts|src[\\/]shared[\\/]program[\\/](?!program\.ts))/;
 
 interface ServiceModule {
 	/** File name of the part, without extension. */
@@ -41,7 +43,9 @@ async function serviceModules(root: string): Promise<readonly ServiceModule[]> {
 	for (const { moduleRequest } of parseSync(path, readFileSync(path, "utf8")).module.staticImports) {
 		const modulePath = resolve(dirname(path), moduleRequest.value);
 		const exported = (await import(pathToFileURL(modulePath).href)) as { readonly [name: string]: unknown };
-		const services = Object.entries(exported).flatMap(([name, value]) => (serviceNames.has(value) ? [[serviceNames.get(value), name]] : []));
+		const services = Object.entries(exported).flatMap(([name, value]) =>
+			serviceNames.has(value) ? [[serviceNames.get(value), name]] : [],
+		);
 		if (services.length === 0) continue;
 		const part = relative(dirname(path), modulePath).replace(/\.ts$/, "").replaceAll(/[\\/]/g, "-");
 		modules.push({ part, path: modulePath, exportNames: Object.fromEntries(services) });
@@ -52,9 +56,13 @@ async function serviceModules(root: string): Promise<readonly ServiceModule[]> {
 function partsManifest(chunks: readonly Rolldown.OutputChunk[], modules: readonly ServiceModule[]): PartsManifest {
 	const names = new Set(chunks.map(({ fileName }) => fileName));
 	return {
-		needs: Object.fromEntries(chunks.map(({ fileName, imports }) => [fileName, [...new Set(imports)].filter((name) => names.has(name))])),
+		needs: Object.fromEntries(
+			chunks.map(({ fileName, imports }) => [fileName, [...new Set(imports)].filter((name) => names.has(name))]),
+		),
 		services: Object.fromEntries(
-			modules.flatMap(({ part, exportNames }) => Object.entries(exportNames).map(([service, name]) => [service, { part: `${part}.cjs`, name }])),
+			modules.flatMap(({ part, exportNames }) =>
+				Object.entries(exportNames).map(([service, name]) => [service, { part: `${part}.cjs`, name }]),
+			),
 		),
 	};
 }
@@ -82,13 +90,20 @@ export function nodeProgram({ root, target, external, folder }: NodeProgramOptio
 					chunkFileNames: "shared-[name]-[hash].cjs",
 					minifyInternalExports: false,
 					// Keep the runtime in one part, so that its internal calls are direct.
-					codeSplitting: { groups: [{ name: "core", test: (id) => runtimeModules.test(id) && !programModules.test(id) }] },
+					codeSplitting: {
+						groups: [{ name: "core", test: (id) => runtimeModules.test(id) && !programModules.test(id) }],
+					},
 					// Strip only whitespace and comments; size matters because every thread gets a copy of the source.
 					minify: { mangle: false, compress: false, codegen: { removeWhitespace: true } },
 				},
 			});
-			for (const { fileName, code } of chunks) this.emitFile({ type: "asset", fileName: `${folder}/${fileName}`, source: code });
-			this.emitFile({ type: "asset", fileName: `${folder}/parts.json`, source: `${JSON.stringify(partsManifest(chunks, modules), null, "\t")}\n` });
+			for (const { fileName, code } of chunks)
+				this.emitFile({ type: "asset", fileName: `${folder}/${fileName}`, source: code });
+			this.emitFile({
+				type: "asset",
+				fileName: `${folder}/parts.json`,
+				source: `${JSON.stringify(partsManifest(chunks, modules), null, "\t")}\n`,
+			});
 		},
 	};
 }

@@ -1,6 +1,6 @@
 /**
- * Post-install step. The packaged Node shadows the system's Node in npm scripts; this removes it from node_modules/.bin if the
- * system's Node is suitable.
+ * Post-install step. The packaged Node shadows the system's Node in npm scripts; this removes it from node_modules/.bin
+ * if the system's Node is suitable.
  */
 import { spawnSync } from "node:child_process";
 import { rmSync } from "node:fs";
@@ -19,7 +19,8 @@ function queryNodeVersion(program) {
 }
 
 /** @param {string} version */
-const isSuitable = (version) => isNodeAtLeast(minNodeVersionForTools, version) && !hasBrokenRemove(version, process.platform);
+const isSuitable = (version) =>
+	isNodeAtLeast(minNodeVersionForTools, version) && !hasBrokenRemove(version, process.platform);
 
 if (npmNode && !npmNode.startsWith(nodeModules) && isSuitable(queryNodeVersion(npmNode))) {
 	for (const name of ["node", "node.cmd", "node.ps1"]) rmSync(join(nodeModules, ".bin", name), { force: true });

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /**
- * The `quorate` command, also `npm run -s quorate -- ...`. In a checkout it first rebuilds a stale out/. The CLI then runs in this
- * process, so signals and exit codes need no forwarding.
+ * The `quorate` command, also `npm run -s quorate -- ...`. In a checkout it first rebuilds a stale out/. The CLI then
+ * runs in this process, so signals and exit codes need no forwarding.
  */
 import "./needed-node.mjs";
 import { join } from "node:path";

@@ -21,7 +21,13 @@ function contentSecurity(): Plugin {
 	return {
 		name: "quorate:content-security",
 		apply: "build",
-		transformIndexHtml: () => [{ tag: "meta", attrs: { "http-equiv": "Content-Security-Policy", content: contentSecurityPolicy }, injectTo: "head-prepend" }],
+		transformIndexHtml: () => [
+			{
+				tag: "meta",
+				attrs: { "http-equiv": "Content-Security-Policy", content: contentSecurityPolicy },
+				injectTo: "head-prepend",
+			},
+		],
 	};
 }
 

@@ -40,11 +40,26 @@ export const screenshots: readonly Screenshot[] = [
 	},
 	{
 		name: "front-door",
-		scene: { lab: "front-door", seed: 42, until: "6.25s", clock: "00:06.250", stage: "Split view", select: "web-3", readyText: "[1-9][\\d,]* events" },
+		scene: {
+			lab: "front-door",
+			seed: 42,
+			until: "6.25s",
+			clock: "00:06.250",
+			stage: "Split view",
+			select: "web-3",
+			readyText: "[1-9][\\d,]* events",
+		},
 	},
 	{
 		name: "leader-election",
-		scene: { lab: "leader-election", seed: 42, until: "4s", clock: "00:04.000", stage: "Services", readyText: "is the leader" },
+		scene: {
+			lab: "leader-election",
+			seed: 42,
+			until: "4s",
+			clock: "00:04.000",
+			stage: "Services",
+			readyText: "is the leader",
+		},
 	},
 	{ name: "start", scene: null },
 ];

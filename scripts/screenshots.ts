@@ -1,6 +1,6 @@
 /**
- * `npm run screenshots` captures the documentation's screenshots in a browser and writes them to docs/screenshots. Each is reproducible
- * from a lab, a seed and a time. Run it before a release.
+ * `npm run screenshots` captures the documentation's screenshots in a browser and writes them to docs/screenshots. Each
+ * is reproducible from a lab, a seed and a time. Run it before a release.
  */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -10,12 +10,23 @@ import { openWeb } from "../test/e2e/targets.ts";
 import { WindowDriver } from "../test/e2e/window-driver.ts";
 import { openBrowser } from "../test/support/browser.ts";
 import { ensureBuilt } from "./ensure-built.mjs";
-import { colourSchemes, type LessonScene, type Scene, type Screenshot, screenshotFileName, screenshotFolder, screenshots } from "./screenshot-list.ts";
+import {
+	colourSchemes,
+	type LessonScene,
+	type Scene,
+	type Screenshot,
+	screenshotFileName,
+	screenshotFolder,
+	screenshots,
+} from "./screenshot-list.ts";
 
 const screenshotOptions = { animations: "disabled", caret: "hide" } as const;
 const triesMax = 20;
 
-async function setScene(driver: WindowDriver, { lab, seed, until, clock, stage, select, keys = [], readyText }: Scene): Promise<void> {
+async function setScene(
+	driver: WindowDriver,
+	{ lab, seed, until, clock, stage, select, keys = [], readyText }: Scene,
+): Promise<void> {
 	const { page } = driver;
 	await driver.toLabs();
 	await page.locator(".card", { hasText: `${lab} ·` }).click();
@@ -50,7 +61,8 @@ async function setLessonScene(driver: WindowDriver, { lesson, step, answer }: Le
 		else if (buttonLabel === "Write an answer") await page.locator(".lesson-words textarea").fill("They see errors.");
 		else if (!/…$/.test(buttonLabel)) await nextButton.click();
 		// A click would wait in vain if the run ended, and the button disappeared, after it was found.
-		else if ((await skip.count()) > 0) await skip.evaluateAll(([button]) => (button as unknown as { click(): void } | undefined)?.click());
+		else if ((await skip.count()) > 0)
+			await skip.evaluateAll(([button]) => (button as unknown as { click(): void } | undefined)?.click());
 		else await page.waitForTimeout(100);
 	}
 	await page.locator(".stage-view").first().waitFor();
@@ -73,9 +85,13 @@ async function capture(browser: Browser, screenshot: Screenshot): Promise<void> 
 	try {
 		const driver = new WindowDriver(page);
 		await page.locator(".card").first().waitFor();
-		if (screenshot.scene !== null) await ("lesson" in screenshot.scene ? setLessonScene(driver, screenshot.scene) : setScene(driver, screenshot.scene));
+		if (screenshot.scene !== null)
+			await ("lesson" in screenshot.scene
+				? setLessonScene(driver, screenshot.scene)
+				: setScene(driver, screenshot.scene));
 		// Keep transient notices, hover and focus out of the screenshot.
-		for (const notice of await page.locator(".notice").getByRole("button", { name: "Dismiss" }).all()) await notice.click();
+		for (const notice of await page.locator(".notice").getByRole("button", { name: "Dismiss" }).all())
+			await notice.click();
 		await page.mouse.move(0, 0);
 		await page.evaluate("document.activeElement?.blur()");
 		for (const colour of colourSchemes) {

@@ -1,6 +1,6 @@
 /**
- * Opens the window in Electron if possible, otherwise in a browser, printing the reason. Arguments (session files) are passed on.
- * Ctrl-C stops every process.
+ * Opens the window in Electron if possible, otherwise in a browser, printing the reason. Arguments (session files) are
+ * passed on. Ctrl-C stops every process.
  */
 import "./needed-node.mjs";
 import { join, resolve } from "node:path";
@@ -15,7 +15,9 @@ const exitInternal = 70;
 restoreWorkingDirectory();
 exitWithNpm();
 /** Session paths are made absolute, because an Electron instance may already be running in another directory. */
-const args = process.argv.slice(2).map((arg) => (!/^(-|file:)/i.test(arg) && arg.toLowerCase().endsWith(".quorate") ? resolve(arg) : arg));
+const args = process.argv
+	.slice(2)
+	.map((arg) => (!/^(-|file:)/i.test(arg) && arg.toLowerCase().endsWith(".quorate") ? resolve(arg) : arg));
 
 /** @param {string} reason empty if the web host prints the reason itself */
 async function openInBrowser(reason) {

@@ -1,7 +1,8 @@
 /**
- * `node scripts/test-exercises.ts broadcast --seeds 2000` runs the reference solution of an exercise with many seeds, on one thread.
- * `--alternatives` runs the other correct solutions instead, and `--mistakes` the wrong ones, with the share of seeds that catch each.
- * Without a name it takes all exercises. Exits with 1 if a correct program fails or a wrong one passes.
+ * `node scripts/test-exercises.ts broadcast --seeds 2000` runs the reference solution of an exercise with many seeds,
+ * on one thread. `--alternatives` runs the other correct solutions instead, and `--mistakes` the wrong ones, with the
+ * share of seeds that catch each. Without a name it takes all exercises. Exits with 1 if a correct program fails or a
+ * wrong one passes.
  */
 import "./sandbox/install-from-source.ts";
 import { parseArgs } from "node:util";
@@ -19,10 +20,15 @@ import { type ExerciseName, mistakes } from "../test/exercises/mistakes.ts";
 
 const { values, positionals } = parseArgs({
 	allowPositionals: true,
-	options: { seeds: { type: "string", default: "100" }, alternatives: { type: "boolean" }, mistakes: { type: "boolean" } },
+	options: {
+		seeds: { type: "string", default: "100" },
+		alternatives: { type: "boolean" },
+		mistakes: { type: "boolean" },
+	},
 });
 const seeds = Number(values.seeds);
-if (!Number.isSafeInteger(seeds) || seeds < 1) throw new Error(`--seeds takes a whole number from 1, not "${values.seeds}"`);
+if (!Number.isSafeInteger(seeds) || seeds < 1)
+	throw new Error(`--seeds takes a whole number from 1, not "${values.seeds}"`);
 
 function print(lines: readonly string[]): void {
 	process.stdout.write(`${lines.join("\n  ")}\n`);
@@ -47,13 +53,18 @@ function expectFailure(label: string, lab: LabText): void {
 	// The share matters only for a mistake that needs a fault.
 	const setup = prepareSearch(lab, testSpec(describeLab(lab.text).search));
 	const fails = (_: unknown, index: number): boolean => hasFailure(executeInline(runSeed(setup, index + 1)));
-	const share = commands.length === 0 ? "" : ` ${Array.from({ length: seeds }).filter(fails).length} of ${seeds} seeds fail.`;
+	const share =
+		commands.length === 0 ? "" : ` ${Array.from({ length: seeds }).filter(fails).length} of ${seeds} seeds fail.`;
 	print([`${label}:${share} ${summary}`, explanation || [], commands].flat());
 	if (status !== "failed" && status !== "overLimit") process.exitCode = 1;
 }
 
 for (const name of positionals.length === 0 ? exerciseNames : positionals.map(findExercise)) {
-	if (values.mistakes) for (const title of Object.keys(mistakes[name])) expectFailure(`${name}, ${title}`, exerciseLab(name, mistakeOf(name, title)));
-	if (values.alternatives) for (const title of Object.keys(alternatives[name])) expectPass(`${name}, ${title}`, exerciseLab(name, alternativeOf(name, title)));
+	if (values.mistakes)
+		for (const title of Object.keys(mistakes[name]))
+			expectFailure(`${name}, ${title}`, exerciseLab(name, mistakeOf(name, title)));
+	if (values.alternatives)
+		for (const title of Object.keys(alternatives[name]))
+			expectPass(`${name}, ${title}`, exerciseLab(name, alternativeOf(name, title)));
 	if (!values.mistakes && !values.alternatives) expectPass(name, exerciseLab(name, solutionOf(name)));
 }

@@ -1,4 +1,7 @@
-/** Reads Vitest's JSON report and formats the summary of a test run. A missing report or a file that fails to load is a failure. */
+/**
+ * Reads Vitest's JSON report and formats the summary of a test run. A missing report or a file that fails to load is a
+ * failure.
+ */
 import { readFileSync } from "node:fs";
 import { relative } from "node:path";
 import { stripVTControlCharacters } from "node:util";
@@ -23,7 +26,8 @@ const reasonLengthMax = 200;
  * @property {string} [message] the error of a file that failed outside its tests
  * @property {number} startTime
  * @property {number} endTime
- * @property {readonly { status: string, ancestorTitles: readonly string[], title: string, failureMessages?: readonly string[] | null }[]} assertionResults
+ * @property {readonly { status: string, ancestorTitles: readonly string[], title: string, failureMessages?: readonly
+ * string[] | null }[]} assertionResults
  */
 
 /**
@@ -48,7 +52,13 @@ export function readReport(reportPath) {
 	try {
 		results = JSON.parse(readFileSync(reportPath, "utf8")).testResults;
 	} catch {
-		return { passed: 0, failed: ["the test runner exited without a report"], reasons: new Map(), skipped: [], files: [] };
+		return {
+			passed: 0,
+			failed: ["the test runner exited without a report"],
+			reasons: new Map(),
+			skipped: [],
+			files: [],
+		};
 	}
 	let passed = 0;
 	/** @type {Map<string, string>} */
@@ -95,7 +105,10 @@ export function formatSummary(report, steps, totalSeconds) {
 		...passedSteps.map(({ name, seconds }) => `ok      ${name} (${seconds.toFixed(1)} s)`),
 		`${totalSeconds.toFixed(1)} s in all`,
 		...[...notRun].map((name) => `skipped ${name}`),
-		...failed.flatMap((name) => [`FAILED  ${name}`, ...(report.reasons.has(name) ? [`        ${report.reasons.get(name)}`] : [])]),
+		...failed.flatMap((name) => [
+			`FAILED  ${name}`,
+			...(report.reasons.has(name) ? [`        ${report.reasons.get(name)}`] : []),
+		]),
 		`${report.passed + passedSteps.length} passed, ${failed.length} failed, ${report.skipped.length} skipped`,
 		"",
 	].join("\n");

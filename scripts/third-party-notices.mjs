@@ -20,7 +20,12 @@ function databaseEntry() {
 }
 
 /** @param {LicenseEntry} entry */
-function formatEntry({ name, version, identifier = "see the text", text = `The package has no licence file. Its package.json declares ${identifier}.` }) {
+function formatEntry({
+	name,
+	version,
+	identifier = "see the text",
+	text = `The package has no licence file. Its package.json declares ${identifier}.`,
+}) {
 	return `${name} ${version} (${identifier})\n\n${text.replaceAll("\r\n", "\n")}\n`;
 }
 

@@ -23,7 +23,8 @@ function isAlive(pid) {
 }
 
 /**
- * npm runs scripts through a shell. Most shells exec the script, but Debian's dash stays as its parent and outlives npm.
+ * npm runs scripts through a shell. Most shells exec the script, but Debian's dash stays as its parent and outlives
+ * npm.
  * @returns {number} the pid of npm
  */
 function npmPid() {

@@ -1,6 +1,6 @@
 /**
- * `node scripts/write-lab-schema.ts` generates resources/lab.schema.json from the schemas in src/shared/lab and the services' settings.
- * A test fails when the file is out of date.
+ * `node scripts/write-lab-schema.ts` generates resources/lab.schema.json from the schemas in src/shared/lab and the
+ * services' settings. A test fails when the file is out of date.
  */
 import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
@@ -11,6 +11,10 @@ import { labJsonSchema } from "../src/shared/lab/json-schema.ts";
 const path = fileURLToPath(new URL("../resources/lab.schema.json", import.meta.url));
 writeFileSync(path, `${JSON.stringify(labJsonSchema(registry.values()), null, "\t")}\n`);
 // Formatted as the linter expects.
-execFileSync(process.execPath, [fileURLToPath(new URL("../node_modules/@biomejs/biome/bin/biome", import.meta.url)), "format", "--write", path], {
-	stdio: "inherit",
-});
+execFileSync(
+	process.execPath,
+	[fileURLToPath(new URL("../node_modules/@biomejs/biome/bin/biome", import.meta.url)), "format", "--write", path],
+	{
+		stdio: "inherit",
+	},
+);

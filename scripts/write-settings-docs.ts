@@ -1,6 +1,6 @@
 /**
- * `node scripts/write-settings-docs.ts` generates the tables of settings in docs/os from the services' declarations. A test fails
- * when one is out of date.
+ * `node scripts/write-settings-docs.ts` generates the tables of settings in docs/os from the services' declarations. A
+ * test fails when one is out of date.
  */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { registry } from "../src/os/registry.ts";

@@ -1,6 +1,6 @@
 /**
- * Lower bound for simulating a million visitors: an event heap, the codec and the digest in one loop, without kernel, network or
- * services. The difference from a real run is the kernel's overhead.
+ * Lower bound for simulating a million visitors: an event heap, the codec and the digest in one loop, without kernel,
+ * network or services. The difference from a real run is the kernel's overhead.
  */
 import { DigestChain } from "../../src/core/digest.ts";
 import { decode, encode } from "../../src/shared/codec.ts";
@@ -44,7 +44,8 @@ function bareLoopMs(visitors: number): number {
 	};
 	for (let i = 0; i < 1_000; i++) push(i);
 	for (let visitor = 0; visitor < visitors; visitor++) {
-		for (let message = 0; message < messagesPerVisitor; message++) decode(encode({ visitor, path: "/", workUs: message * 1_000 }));
+		for (let message = 0; message < messagesPerVisitor; message++)
+			decode(encode({ visitor, path: "/", workUs: message * 1_000 }));
 		for (let event = 0; event < eventsPerVisitor; event++) {
 			words[event % recordWords] = pop();
 			push((words[event % recordWords] as number) + 1_000);

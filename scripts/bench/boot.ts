@@ -33,8 +33,12 @@ function stopwatch(): () => Cost {
 async function bootBare(): Promise<Cost> {
 	const words = new Int32Array(new SharedArrayBuffer(8));
 	const stop = stopwatch();
-	const workers = Array.from({ length: threadCount }, () => new Worker(new URL("./bare-worker.mjs", import.meta.url), { workerData: words.buffer }));
-	for (let readyCount = Atomics.load(words, 0); readyCount < threadCount; readyCount = Atomics.load(words, 0)) Atomics.wait(words, 0, readyCount);
+	const workers = Array.from(
+		{ length: threadCount },
+		() => new Worker(new URL("./bare-worker.mjs", import.meta.url), { workerData: words.buffer }),
+	);
+	for (let readyCount = Atomics.load(words, 0); readyCount < threadCount; readyCount = Atomics.load(words, 0))
+		Atomics.wait(words, 0, readyCount);
 	const cost = stop();
 	Atomics.store(words, 1, 1);
 	Atomics.notify(words, 1);

@@ -1,6 +1,6 @@
 /**
- * Simulates one year of 10,000 drives inline, with all repair traffic on the simulated network: triple replication, a 6+3 erasure
- * code, and copysets.
+ * Simulates one year of 10,000 drives inline, with all repair traffic on the simulated network: triple replication, a
+ * 6+3 erasure code, and copysets.
  */
 import { runLab } from "./lab-child.ts";
 import { type BenchResult, rounded } from "./result.ts";
@@ -16,7 +16,14 @@ const configurations: readonly (readonly [name: string, settings: readonly strin
 export async function benchDrives(): Promise<BenchResult> {
 	const costs: { name: string; wallMs: number; cpuMs: number; events: number; peakBytes: number }[] = [];
 	for (const [name, settings] of configurations) {
-		const args = ["ten-thousand-drives", "--executor", "inline", "--detail", "summary", ...settings.flatMap((setting) => ["--set", setting])];
+		const args = [
+			"ten-thousand-drives",
+			"--executor",
+			"inline",
+			"--detail",
+			"summary",
+			...settings.flatMap((setting) => ["--set", setting]),
+		];
 		costs.push({ name, ...(await runLab(args)) });
 	}
 	return {

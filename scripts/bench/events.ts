@@ -1,6 +1,6 @@
 /**
- * Events per second with the inline and threads executors as nodes and messages grow, and the simulation speed of a small cluster
- * that exchanges heartbeats.
+ * Events per second with the inline and threads executors as nodes and messages grow, and the simulation speed of a
+ * small cluster that exchanges heartbeats.
  */
 import { runLab, withTempFolder, writeHeartbeatLab } from "./lab-child.ts";
 import { type BenchResult, rounded } from "./result.ts";
@@ -15,11 +15,18 @@ export async function benchEvents(): Promise<BenchResult> {
 			["ping", ["ping", "--set", "period=1ms", "--set", "latency=1ms", "--until", "20s"]],
 			["front-door", ["front-door"]],
 			...[5, 50, 200].map(
-				(nodes) => [`ring-${nodes}`, [writeHeartbeatLab(folder, { nodes, period: "20ms", shape: "ring", duration: `${1_000 / nodes}s` })]] as const,
+				(nodes) =>
+					[
+						`ring-${nodes}`,
+						[writeHeartbeatLab(folder, { nodes, period: "20ms", shape: "ring", duration: `${1_000 / nodes}s` })],
+					] as const,
 			),
 			...[1, 4].map(
 				(factor) =>
-					[`ring-50, ${factor} x messages`, [writeHeartbeatLab(folder, { nodes: 50, period: `${20 / factor}ms`, shape: "ring", duration: "10s" })]] as const,
+					[
+						`ring-50, ${factor} x messages`,
+						[writeHeartbeatLab(folder, { nodes: 50, period: `${20 / factor}ms`, shape: "ring", duration: "10s" })],
+					] as const,
 			),
 		];
 		for (const [name, args] of labs) {
@@ -30,16 +37,30 @@ export async function benchEvents(): Promise<BenchResult> {
 			}
 			metrics[`${name}: inline over threads`] = rounded(rates.inline / rates.threads);
 			metrics[`${name}: inline events per second`] = Math.round(rates.inline);
-			notes.push(`${name} ${Math.round(rates.inline / 1_000)}k/s inline, ${Math.round(rates.threads / 1_000)}k/s threads`);
+			notes.push(
+				`${name} ${Math.round(rates.inline / 1_000)}k/s inline, ${Math.round(rates.threads / 1_000)}k/s threads`,
+			);
 		}
 	});
-	return { name: "events", metrics, target: "none: shows scaling with nodes and messages", isTargetMet: true, note: notes.join("; ") };
+	return {
+		name: "events",
+		metrics,
+		target: "none: shows scaling with nodes and messages",
+		isTargetMet: true,
+		note: notes.join("; "),
+	};
 }
 
 export async function benchVirtualSpeed(): Promise<BenchResult> {
-	const measureSpeed = async (shape: "star" | "all"): Promise<readonly [speed: number, eventsPerSimulatedSecond: number]> => {
+	const measureSpeed = async (
+		shape: "star" | "all",
+	): Promise<readonly [speed: number, eventsPerSimulatedSecond: number]> => {
 		const cost = await withTempFolder((folder) =>
-			runLab([writeHeartbeatLab(folder, { nodes: 5, period: "50ms", shape, duration: "1200s" }), "--executor", "inline"]),
+			runLab([
+				writeHeartbeatLab(folder, { nodes: 5, period: "50ms", shape, duration: "1200s" }),
+				"--executor",
+				"inline",
+			]),
 		);
 		return [cost.virtualUs / 1_000 / cost.wallMs, cost.events / (cost.virtualUs / 1_000_000)];
 	};

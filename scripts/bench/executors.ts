@@ -9,7 +9,8 @@ const runWith = (executor: string): Promise<LabCost> => runLab(["fifty-servers",
 
 export async function benchExecutors(): Promise<BenchResult> {
 	const [inline, groups, threads] = [await runWith("inline"), await runWith("groups"), await runWith("threads")];
-	if (groups.digest !== inline.digest || threads.digest !== inline.digest) throw new Error("the executor changed the run");
+	if (groups.digest !== inline.digest || threads.digest !== inline.digest)
+		throw new Error("the executor changed the run");
 	const metrics = {
 		threadsOverInline: rounded(threads.wallMs / inline.wallMs),
 		groupsOverInline: rounded(groups.wallMs / inline.wallMs),

@@ -1,6 +1,6 @@
 /**
- * Read and write throughput of the file service, per simulated second and per CPU second: nine storage nodes, eight concurrent
- * users, replication against Reed-Solomon.
+ * Read and write throughput of the file service, per simulated second and per CPU second: nine storage nodes, eight
+ * concurrent users, replication against Reed-Solomon.
  */
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel } from "../../src/core/kernel.ts";
@@ -54,21 +54,31 @@ const measuredId = kindId("measured");
 const measuredOffsets = { name: offsetOf("measured", "name"), value: offsetOf("measured", "value") };
 
 function measureThroughput(layout: Layout): Throughput {
-	const { plan } = compileLab({ text: labText(layout), fileName: "files-bench.yaml", services: registry.values(), overrides: {} });
+	const { plan } = compileLab({
+		text: labText(layout),
+		fileName: "files-bench.yaml",
+		services: registry.values(),
+		overrides: {},
+	});
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
 	const bytes = { "files-user.savedBytes": 0, "files-user.openedBytes": 0 };
 	kernel.log.observe({
 		kindIds: new Set([measuredId]),
 		onEvent(words, start) {
 			const name = plan.names[words[start + measuredOffsets.name] as number] as keyof typeof bytes;
-			if (name in bytes && readUs(words, start + recordAtWord) >= warmUpSeconds * 1_000_000) bytes[name] += readUs(words, start + measuredOffsets.value);
+			if (name in bytes && readUs(words, start + recordAtWord) >= warmUpSeconds * 1_000_000)
+				bytes[name] += readUs(words, start + measuredOffsets.value);
 		},
 	});
 	kernel.advance({ untilUs: warmUpSeconds * 1_000_000 });
 	const startCpu = process.cpuUsage();
 	kernel.advance({ untilUs: plan.untilUs });
 	const { user, system } = process.cpuUsage(startCpu);
-	return { writtenMb: bytes["files-user.savedBytes"] / 1e6, readMb: bytes["files-user.openedBytes"] / 1e6, cpuSeconds: (user + system) / 1e6 };
+	return {
+		writtenMb: bytes["files-user.savedBytes"] / 1e6,
+		readMb: bytes["files-user.openedBytes"] / 1e6,
+		cpuSeconds: (user + system) / 1e6,
+	};
 }
 
 export async function benchFiles(): Promise<BenchResult> {
@@ -82,7 +92,9 @@ export async function benchFiles(): Promise<BenchResult> {
 		metrics: {
 			threeCopiesOverOneVirtual: rounded(totalMb(threeCopies) / totalMb(oneCopy)),
 			codeOverThreeCopiesVirtual: rounded(totalMb(erasureCoded) / totalMb(threeCopies)),
-			codeOverThreeCopiesCpu: rounded(totalMb(erasureCoded) / erasureCoded.cpuSeconds / (totalMb(threeCopies) / threeCopies.cpuSeconds)),
+			codeOverThreeCopiesCpu: rounded(
+				totalMb(erasureCoded) / erasureCoded.cpuSeconds / (totalMb(threeCopies) / threeCopies.cpuSeconds),
+			),
 		},
 		target: "none: shows read and write throughput, and the cost of replication and erasure coding",
 		isTargetMet: totalMb(threeCopies) > 0,

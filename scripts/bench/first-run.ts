@@ -1,6 +1,6 @@
 /**
- * First-run latency: from launch to the start page, and from the first click to a running lab. Also the peak memory of host and
- * browser, which must fit a 4 GB computer.
+ * First-run latency: from launch to the start page, and from the first click to a running lab. Also the peak memory of
+ * host and browser, which must fit a 4 GB computer.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { loadavg } from "node:os";
@@ -24,7 +24,9 @@ export function peakMb(): number {
 		}
 	});
 	const descendantsKb = (parent: number): number =>
-		statuses.filter((status) => status.parent === parent).reduce((sum, { id, peakKb }) => sum + peakKb + descendantsKb(id), 0);
+		statuses
+			.filter((status) => status.parent === parent)
+			.reduce((sum, { id, peakKb }) => sum + peakKb + descendantsKb(id), 0);
 	return rounded(descendantsKb(process.pid) / 1_024);
 }
 
@@ -36,11 +38,18 @@ export async function benchFirstRun(): Promise<BenchResult> {
 			const shownMs = performance.now();
 			await startLab(page, {});
 			await page.locator(".clock", { hasText: /00:0[1-9]/ }).waitFor();
-			const [startSeconds, runSeconds] = [rounded((shownMs - startedMs) / 1_000), rounded((performance.now() - shownMs) / 1_000)];
+			const [startSeconds, runSeconds] = [
+				rounded((shownMs - startedMs) / 1_000),
+				rounded((performance.now() - shownMs) / 1_000),
+			];
 			const memoryMb = process.platform === "linux" ? peakMb() : 0;
 			return {
 				name: "first-run",
-				metrics: { "seconds to the start page": startSeconds, "seconds from the first click to the first second of a run": runSeconds, memoryMb },
+				metrics: {
+					"seconds to the start page": startSeconds,
+					"seconds from the first click to the first second of a run": runSeconds,
+					memoryMb,
+				},
 				target: `at most ${secondsMax} seconds from the first click, with less than ${memoryMbMax} MB`,
 				isTargetMet: runSeconds <= secondsMax && memoryMb < memoryMbMax,
 				note: `load average ${rounded(loadavg()[0] ?? 0)}; peak memory of host and browser ${memoryMb} MB`,

@@ -43,12 +43,20 @@ export async function runProgram(
 		return chunks;
 	}) as [string[], string[]];
 	const code = await new Promise<number | null>((resolve) => child.on("close", resolve));
-	return { code, lastLine: out.join("").trimEnd().split("\n").pop() ?? "", ...(JSON.parse(cost.join("")) as { peakBytes: number; cpuMs: number }) };
+	return {
+		code,
+		lastLine: out.join("").trimEnd().split("\n").pop() ?? "",
+		...(JSON.parse(cost.join("")) as { peakBytes: number; cpuMs: number }),
+	};
 }
 
 /** @param args arguments of `quorate run`; `--json` and `--speed max` are added */
 export async function runLab(args: readonly string[], options: ChildOptions = {}): Promise<LabCost> {
-	const { code, lastLine, peakBytes, cpuMs } = await runProgram(cli, ["run", ...args, "--speed", "max", "--json"], options);
+	const { code, lastLine, peakBytes, cpuMs } = await runProgram(
+		cli,
+		["run", ...args, "--speed", "max", "--json"],
+		options,
+	);
 	if (![0, 1, 4, 5].includes(code ?? -1)) throw new Error(`quorate run ${args.join(" ")} ended with ${code}`);
 	const result = JSON.parse(lastLine) as {
 		wallMs: number;
@@ -59,7 +67,16 @@ export async function runLab(args: readonly string[], options: ChildOptions = {}
 		checks: { ok: boolean }[];
 	};
 	const { wallMs, virtualUs, events, digest } = result;
-	return { wallMs, virtualUs, events, digest, messages: result.messages.sent, peakBytes, cpuMs, allChecksPassed: result.checks.every(({ ok }) => ok) };
+	return {
+		wallMs,
+		virtualUs,
+		events,
+		digest,
+		messages: result.messages.sent,
+		peakBytes,
+		cpuMs,
+		allChecksPassed: result.checks.every(({ ok }) => ok),
+	};
 }
 
 /** Runs `work` in a temporary folder and deletes it afterwards. */
@@ -75,7 +92,10 @@ export async function withTempFolder<Result>(work: (folder: string) => Promise<R
 export interface HeartbeatOptions {
 	readonly nodes: number;
 	readonly period: string;
-	/** Who pings whom. `ring`: each node its neighbour; `star`: the first node all others; `all`: every pair, through a switch. */
+	/**
+	 * Who pings whom. `ring`: each node its neighbour; `star`: the first node all others; `all`: every pair, through a
+	 * switch.
+	 */
 	readonly shape: "ring" | "star" | "all";
 	readonly duration: string;
 }

@@ -1,6 +1,6 @@
 /**
- * Marks 200 hand-ins of ten simulated minutes (25 runs) each through the CLI. A first pass with 50 shows whether memory grows with
- * their number.
+ * Marks 200 hand-ins of ten simulated minutes (25 runs) each through the CLI. A first pass with 50 shows whether memory
+ * grows with their number.
  */
 import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { availableParallelism, tmpdir } from "node:os";
@@ -20,7 +20,8 @@ const [smallCount, largeCount] = [50, 200];
 const runCount = 25;
 const growthMax = 1.15;
 
-const questionText = (run: number): string => `:::number{#sent-${run} answer="count messageSent"}\nHow many messages were sent?\n:::\n`;
+const questionText = (run: number): string =>
+	`:::number{#sent-${run} answer="count messageSent"}\nHow many messages were sent?\n:::\n`;
 
 /** Each run lasts 24 s. The late cuts make the runs distinct, because a hand-in stores equal runs once. */
 const lesson = `---
@@ -34,7 +35,8 @@ lab: split-brain
 ::run[Start]{until=24s}
 ${Array.from({ length: runCount }, (_, run) => `\n## After run ${run + 1}\n\n${questionText(run + 1)}${run + 1 < runCount ? `\n::run[Start]{until=24s commands="${23_990 - run}ms cut server-1 server-2"}\n` : ""}`).join("")}`;
 
-const studentSeed = ({ assignment }: AssignmentKey, name: string): number => assignCases(assignment, { name, number: "" })[0]?.seed ?? 0;
+const studentSeed = ({ assignment }: AssignmentKey, name: string): number =>
+	assignCases(assignment, { name, number: "" })[0]?.seed ?? 0;
 
 /** Creates a student's hand-in. Only the first for each seed is simulated; the rest are copies under another name. */
 function addHandIn(key: AssignmentKey, folder: string, pathsBySeed: Map<number, string>, name: string): void {
@@ -51,7 +53,11 @@ function addHandIn(key: AssignmentKey, folder: string, pathsBySeed: Map<number, 
 	const handIn = session.field(handInField) as unknown as HandIn;
 	session.close();
 	const writer = SessionWriter.open(path);
-	writer.annotations.setField(handInField, { ...handIn, student: { name, number: "" }, work: stableHash(name).toString(16).padStart(16, "0") });
+	writer.annotations.setField(handInField, {
+		...handIn,
+		student: { name, number: "" },
+		work: stableHash(name).toString(16).padStart(16, "0"),
+	});
 	writer.close();
 }
 
@@ -68,7 +74,14 @@ export async function benchMarking(): Promise<BenchResult> {
 			const pathsBySeed = new Map<number, string>();
 			for (let student = 0; student < count; student++) addHandIn(key, handIns, pathsBySeed, `Student ${student}`);
 			const startMs = performance.now();
-			const { code, lastLine, peakBytes, cpuMs } = await runProgram(cli, ["mark", handIns, "--key", keyFile, "--out", join(folder, `${count}.csv`)]);
+			const { code, lastLine, peakBytes, cpuMs } = await runProgram(cli, [
+				"mark",
+				handIns,
+				"--key",
+				keyFile,
+				"--out",
+				join(folder, `${count}.csv`),
+			]);
 			if (code !== 0) throw new Error(`marking ended with ${code}: ${lastLine}`);
 			costs.push({ seconds: (performance.now() - startMs) / 1_000, peakBytes, cpuMs });
 		}

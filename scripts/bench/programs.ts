@@ -1,7 +1,18 @@
-/** The cost of users' programs: a step and a node's memory beside those of the built-in service `ping`, and the test of an exercise. */
+/**
+ * The cost of users' programs: a step and a node's memory beside those of the built-in service `ping`, and the test of
+ * an exercise.
+ */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { type HeartbeatOptions, heartbeatText, type LabCost, runLab, runProgram, withTempFolder, writeHeartbeatLab } from "./lab-child.ts";
+import {
+	type HeartbeatOptions,
+	heartbeatText,
+	type LabCost,
+	runLab,
+	runProgram,
+	withTempFolder,
+	writeHeartbeatLab,
+} from "./lab-child.ts";
 import { type BenchResult, rounded } from "./result.ts";
 
 const root = join(import.meta.dirname, "..", "..");
@@ -25,7 +36,11 @@ const exercise = { name: "broadcast", seeds: 2_000, secondsMax: 15 };
 
 type Kind = "service" | "program";
 
-async function runRing(folder: string, kind: Kind, { nodes, duration }: Pick<HeartbeatOptions, "nodes" | "duration">): Promise<LabCost> {
+async function runRing(
+	folder: string,
+	kind: Kind,
+	{ nodes, duration }: Pick<HeartbeatOptions, "nodes" | "duration">,
+): Promise<LabCost> {
 	const options = { nodes, duration, period: "10ms", shape: "ring" } as const;
 	const path = writeHeartbeatLab(folder, options);
 	if (kind === "program") {
@@ -73,7 +88,17 @@ export async function benchExercise(): Promise<BenchResult> {
 	const { name, seeds, secondsMax } = exercise;
 	const solution = join(root, "test", "exercises", "solutions", `${name}.js`);
 	const startMs = performance.now();
-	const { code, lastLine, cpuMs } = await runProgram(cli, ["test", solution, "--exercise", name, "--seeds", String(seeds), "--threads", "2", "--json"]);
+	const { code, lastLine, cpuMs } = await runProgram(cli, [
+		"test",
+		solution,
+		"--exercise",
+		name,
+		"--seeds",
+		String(seeds),
+		"--threads",
+		"2",
+		"--json",
+	]);
 	const seconds = rounded((performance.now() - startMs) / 1_000);
 	if (code !== 0) throw new Error(`the test ended with ${code}: ${lastLine}`);
 	return {

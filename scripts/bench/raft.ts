@@ -40,14 +40,20 @@ interface Measurement {
 function measureCommits(servers: number): Measurement {
 	const { plan } = compileLab({ text: labText(servers), fileName: "raft-bench.yaml", services: registry.values() });
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
-	const commitIndex = (): number => Math.max(...plan.nodes.slice(0, servers).map((_, node) => kernel.inspect(node)?.store?.commit as number));
+	const commitIndex = (): number =>
+		Math.max(...plan.nodes.slice(0, servers).map((_, node) => kernel.inspect(node)?.store?.commit as number));
 	kernel.advance({ untilUs: warmUpSeconds * 1_000_000 });
 	const [commitsBefore, eventsBefore] = [commitIndex(), kernel.log.eventCount];
 	const [startedCpu, startedMs] = [process.cpuUsage(), performance.now()];
 	kernel.advance({ untilUs: plan.untilUs });
 	const { user, system } = process.cpuUsage(startedCpu);
 	const wallSeconds = (performance.now() - startedMs) / 1_000;
-	return { commits: commitIndex() - commitsBefore, wallSeconds, cpuSeconds: (user + system) / 1e6, events: kernel.log.eventCount - eventsBefore };
+	return {
+		commits: commitIndex() - commitsBefore,
+		wallSeconds,
+		cpuSeconds: (user + system) / 1e6,
+		events: kernel.log.eventCount - eventsBefore,
+	};
 }
 
 export function benchRaft(): Promise<BenchResult> {
@@ -60,7 +66,10 @@ export function benchRaft(): Promise<BenchResult> {
 		metrics: Object.fromEntries(
 			results.flatMap((result) => [
 				[`commits per simulated second, ${result.servers} servers over 3`, rounded(result.commits / baseline.commits)],
-				[`commits per CPU second, ${result.servers} servers over 3`, rounded(commitsPerCpuSecond(result) / commitsPerCpuSecond(baseline))],
+				[
+					`commits per CPU second, ${result.servers} servers over 3`,
+					rounded(commitsPerCpuSecond(result) / commitsPerCpuSecond(baseline)),
+				],
 			]),
 		),
 		target: "none: shows scaling with cluster size",

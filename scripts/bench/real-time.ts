@@ -1,4 +1,6 @@
-/** Whether labs hold their default speed in the window, with smooth frames. Host and browser share the computer's cores. */
+/**
+ * Whether labs hold their default speed in the window, with smooth frames. Host and browser share the computer's cores.
+ */
 import type { Page } from "playwright-core";
 import { describeLabs } from "../../src/main/run/lab-catalog.ts";
 import { initialSpeed } from "../../src/renderer/maths/speed-scale.ts";
@@ -19,12 +21,19 @@ const memoryMbMax = 4_096;
 
 /** The simulation time on the page's clock, and the wall time of the reading. */
 async function readClock(page: Page): Promise<{ readonly seconds: number; readonly wallMs: number }> {
-	const [, days = "0", time = ""] = /^(?:(\d+) d )?([\d:]+(?:\.\d{3})?)/.exec((await page.locator(".clock").textContent()) ?? "") ?? [];
-	return { seconds: Number(days) * 86_400 + time.split(":").reduce((sum, part) => sum * 60 + Number(part), 0), wallMs: performance.now() };
+	const [, days = "0", time = ""] =
+		/^(?:(\d+) d )?([\d:]+(?:\.\d{3})?)/.exec((await page.locator(".clock").textContent()) ?? "") ?? [];
+	return {
+		seconds: Number(days) * 86_400 + time.split(":").reduce((sum, part) => sum * 60 + Number(part), 0),
+		wallMs: performance.now(),
+	};
 }
 
 /** `paceRatio` is 1 at the default speed, and null for a lab that runs unpaced or ends during the measurement. */
-async function measureLab(page: Page, { id, durationUs }: LabDescription): Promise<{ paceRatio: number | null; frameP95Ms: number; isFallback: boolean }> {
+async function measureLab(
+	page: Page,
+	{ id, durationUs }: LabDescription,
+): Promise<{ paceRatio: number | null; frameP95Ms: number; isFallback: boolean }> {
 	await new WindowDriver(page).toLabs();
 	await page.locator(".card", { hasText: `${id} ·` }).click();
 	await page.getByRole("button", { name: "Start", exact: true }).click();
@@ -36,7 +45,8 @@ async function measureLab(page: Page, { id, durationUs }: LabDescription): Promi
 		const start = await readClock(page);
 		await page.waitForTimeout(measureMs);
 		const end = await readClock(page);
-		if (speed !== "max" && end.seconds < durationUs / 1e6) paceRatio = rounded(((end.seconds - start.seconds) * 1_000) / (end.wallMs - start.wallMs) / speed);
+		if (speed !== "max" && end.seconds < durationUs / 1e6)
+			paceRatio = rounded(((end.seconds - start.seconds) * 1_000) / (end.wallMs - start.wallMs) / speed);
 	});
 	const isFallback = (await page.locator(".executor-fallback").count()) > 0;
 	// A run that the window has left would go on in the background.

@@ -4,7 +4,17 @@ import { join } from "node:path";
 import { runLab, withTempFolder } from "./lab-child.ts";
 import { type BenchResult, rounded } from "./result.ts";
 
-const args = ["front-door", "--executor", "inline", "--set", "servers=20", "--set", "ratePerSecond=2000", "--until", "40s"];
+const args = [
+	"front-door",
+	"--executor",
+	"inline",
+	"--set",
+	"servers=20",
+	"--set",
+	"ratePerSecond=2000",
+	"--until",
+	"40s",
+];
 
 export function benchRecording(): Promise<BenchResult> {
 	return withTempFolder(async (folder) => {

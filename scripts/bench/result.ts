@@ -1,6 +1,9 @@
 /** The result format of all benchmarks, and shared statistics helpers. */
 
-/** One run of a benchmark. It measures each of the things that it compares once, so that repeated runs alternate between them. */
+/**
+ * One run of a benchmark. It measures each of the things that it compares once, so that repeated runs alternate between
+ * them.
+ */
 export interface BenchResult {
 	readonly name: string;
 	/** Headline numbers: mostly ratios of measurements taken side by side, otherwise with a unit in the name. */
@@ -15,7 +18,9 @@ export interface BenchResult {
 function median(values: readonly number[]): number {
 	const sorted = [...values].sort((a, b) => a - b);
 	const middle = sorted.length >>> 1;
-	return sorted.length % 2 === 1 ? (sorted[middle] as number) : ((sorted[middle - 1] as number) + (sorted[middle] as number)) / 2;
+	return sorted.length % 2 === 1
+		? (sorted[middle] as number)
+		: ((sorted[middle - 1] as number) + (sorted[middle] as number)) / 2;
 }
 
 /** Rounds to two decimals. */

@@ -1,6 +1,6 @@
 /**
- * Producers and consumers for the shared-memory transports that the ring benchmark compares. Frames have 64 bytes, and every word is
- * written and read.
+ * Producers and consumers for the shared-memory transports that the ring benchmark compares. Frames have 64 bytes, and
+ * every word is written and read.
  */
 import { RingBuffer } from "ringbuf.js";
 import { RingReader, type RingRegion, RingWriter, ringFootprintBytes } from "../../src/core/ring-buffer.ts";
@@ -15,7 +15,9 @@ const timeoutMs = 10_000;
 export type Transport = "ring" | "ringbuf" | "ringbufBatched";
 
 export function makeMemory(transport: Transport): SharedArrayBuffer {
-	return transport === "ring" ? new SharedArrayBuffer(ringFootprintBytes(ringBytes)) : RingBuffer.getStorageForCapacity(ringBytes / 4, Int32Array);
+	return transport === "ring"
+		? new SharedArrayBuffer(ringFootprintBytes(ringBytes))
+		: RingBuffer.getStorageForCapacity(ringBytes / 4, Int32Array);
 }
 
 export function produce(transport: Transport, memory: SharedArrayBuffer, frames: number): void {
@@ -32,7 +34,8 @@ export function consume(transport: Transport, memory: SharedArrayBuffer, frames:
 /** The checksum that `consume` must return. */
 export function expectedSum(frames: number): number {
 	let sum = 0;
-	for (let frame = 0; frame < frames; frame++) for (let word = 0; word < frameWords; word++) sum = (sum + frame + word) | 0;
+	for (let frame = 0; frame < frames; frame++)
+		for (let word = 0; word < frameWords; word++) sum = (sum + frame + word) | 0;
 	return sum;
 }
 
@@ -73,7 +76,8 @@ function produceRingbuf(memory: SharedArrayBuffer, frames: number, batchSize: nu
 	const ring = new RingBuffer(memory, Int32Array);
 	const batch = new Int32Array(frameWords * batchSize);
 	for (let frame = 0; frame < frames; frame += batchSize) {
-		for (let index = 0; index < batchSize; index++) for (let word = 0; word < frameWords; word++) batch[index * frameWords + word] = frame + index + word;
+		for (let index = 0; index < batchSize; index++)
+			for (let word = 0; word < frameWords; word++) batch[index * frameWords + word] = frame + index + word;
 		let sent = 0;
 		while (sent < batch.length) sent += ring.push(batch, batch.length - sent, sent);
 	}
@@ -114,7 +118,23 @@ export function makeObject(frame: number) {
 }
 
 export function sumObject(object: ReturnType<typeof makeObject>): number {
-	let sum = object.kind + object.length + object.atLow + object.atHigh + object.node + object.lamport + object.sequence + object.to;
-	sum += object.name + object.expects + object.inReplyTo + object.traceNode + object.traceSequence + object.spanNode + object.spanSequence + object.bodyBytes;
+	let sum =
+		object.kind +
+		object.length +
+		object.atLow +
+		object.atHigh +
+		object.node +
+		object.lamport +
+		object.sequence +
+		object.to;
+	sum +=
+		object.name +
+		object.expects +
+		object.inReplyTo +
+		object.traceNode +
+		object.traceSequence +
+		object.spanNode +
+		object.spanSequence +
+		object.bodyBytes;
 	return sum;
 }

@@ -1,5 +1,6 @@
 /**
- * One-way throughput of 64-byte frames between two threads: our ring buffer against `postMessage` and the ringbuf.js package.
+ * One-way throughput of 64-byte frames between two threads: our ring buffer against `postMessage` and the ringbuf.js
+ * package.
  */
 import { once } from "node:events";
 import { Worker } from "node:worker_threads";

@@ -1,6 +1,6 @@
 /**
- * Runs each benchmark several times, prints the median and range of its metrics, and writes them as JSON. Needs an idle machine.
- * `npm run bench -- [--runs N] [--out FILE] [NAME...]`.
+ * Runs each benchmark several times, prints the median and range of its metrics, and writes them as JSON. Needs an idle
+ * machine. `npm run bench -- [--runs N] [--out FILE] [NAME...]`.
  */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -60,7 +60,8 @@ const onlyWhenNamed: ReadonlySet<string> = new Set(["real-time-all", "window-mem
 
 function printSummary({ name, runs, metrics, target, isTargetMet, note }: BenchSummary): void {
 	process.stdout.write(`${name}: ${isTargetMet ? "met" : "MISSED"}, ${runs} runs\n  target  ${target}\n`);
-	for (const [metric, { median, min, max }] of Object.entries(metrics)) process.stdout.write(`  metric  ${metric}: ${median} (${min} to ${max})\n`);
+	for (const [metric, { median, min, max }] of Object.entries(metrics))
+		process.stdout.write(`  metric  ${metric}: ${median} (${min} to ${max})\n`);
 	process.stdout.write(`  note    ${note}\n\n`);
 }
 
@@ -89,5 +90,10 @@ for (const [name, measure] of Object.entries(benchmarks)) {
 	results.push(result);
 }
 mkdirSync(dirname(values.out), { recursive: true });
-writeFileSync(values.out, `${JSON.stringify({ node: process.version, platform: `${process.platform}-${process.arch}`, results }, null, "\t")}\n`);
-process.stdout.write(`${results.filter(({ isTargetMet }) => isTargetMet).length} of ${results.length} targets met; written to ${values.out}\n`);
+writeFileSync(
+	values.out,
+	`${JSON.stringify({ node: process.version, platform: `${process.platform}-${process.arch}`, results }, null, "\t")}\n`,
+);
+process.stdout.write(
+	`${results.filter(({ isTargetMet }) => isTargetMet).length} of ${results.length} targets met; written to ${values.out}\n`,
+);

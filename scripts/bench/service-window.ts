@@ -1,4 +1,7 @@
-/** Worker thread that acts as a window for the lab service benchmarks: it makes the same calls as the page and reports their latency. */
+/**
+ * Worker thread that acts as a window for the lab service benchmarks: it makes the same calls as the page and reports
+ * their latency.
+ */
 import { type MessagePort, parentPort } from "node:worker_threads";
 import type { CallName, CallReply, CallRequest } from "../../src/shared/contract/calls.ts";
 import { LabClient } from "../../src/shared/contract/client.ts";
@@ -41,10 +44,17 @@ async function runWorkload(port: MessagePort, workload: WindowTask["work"]): Pro
 }
 
 /** Times the calls with which a window opens a session, then a seek to the end, then `seekCount` scattered seeks. */
-async function measureOpen(client: LabClient, { session, seekCount }: { readonly session: string; readonly seekCount: number }): Promise<ClientMetrics> {
+async function measureOpen(
+	client: LabClient,
+	{ session, seekCount }: { readonly session: string; readonly seekCount: number },
+): Promise<ClientMetrics> {
 	const metrics: { [name: string]: number } = {};
 	let lastMs = performance.now();
-	const timedCall = async <Name extends CallName>(label: string, name: Name, request: CallRequest<Name>): Promise<CallReply<Name>> => {
+	const timedCall = async <Name extends CallName>(
+		label: string,
+		name: Name,
+		request: CallRequest<Name>,
+	): Promise<CallReply<Name>> => {
 		const reply = await client.call(name, request);
 		const nowMs = performance.now();
 		metrics[label] = nowMs - lastMs;
@@ -55,9 +65,25 @@ async function measureOpen(client: LabClient, { session, seekCount }: { readonly
 	const { run } = await timedCall("open", "runs.open", { session, branch: 0, salvage: false });
 	await timedCall("describe", "runs.describe", { run: run.run });
 	await timedCall("view", "log.view", { run: run.run, atUs: 0 });
-	const page = { fromIndex: null, toIndex: null, fromUs: null, toUs: null, kinds: null, nodes: null, text: null, limit: 200, backwards: false } as const;
+	const page = {
+		fromIndex: null,
+		toIndex: null,
+		fromUs: null,
+		toUs: null,
+		kinds: null,
+		nodes: null,
+		text: null,
+		limit: 200,
+		backwards: false,
+	} as const;
 	await timedCall("page", "log.events", { run: run.run, ...page });
-	await timedCall("density", "log.density", { run: run.run, fromUs: 0, toUs: run.untilUs, buckets: 1_000, nodes: null });
+	await timedCall("density", "log.density", {
+		run: run.run,
+		fromUs: 0,
+		toUs: run.untilUs,
+		buckets: 1_000,
+		nodes: null,
+	});
 	metrics.openTotalMs = Object.values(metrics).reduce((sum, ms) => sum + ms, 0);
 	await timedCall("fullReplayMs", "log.view", { run: run.run, atUs: run.untilUs });
 	const seekMs: number[] = [];
@@ -91,7 +117,10 @@ async function startBusyRun(client: LabClient, servers: number): Promise<string>
 	return run.run;
 }
 
-async function measureBusyRun(client: LabClient, { durationMs, servers }: { readonly durationMs: number; readonly servers: number }): Promise<ClientMetrics> {
+async function measureBusyRun(
+	client: LabClient,
+	{ durationMs, servers }: { readonly durationMs: number; readonly servers: number },
+): Promise<ClientMetrics> {
 	let statusPushes = 0;
 	client.on("status", () => statusPushes++);
 	const runId = await startBusyRun(client, servers);

@@ -1,7 +1,7 @@
 /**
- * Responsiveness of the lab service: time to open a session of a million events, time to seek in it, and the longest event loop
- * stall while a run executes at full speed. A seek replays events from the nearest cached state; the first seek to the end has to
- * replay them all.
+ * Responsiveness of the lab service: time to open a session of a million events, time to seek in it, and the longest
+ * event loop stall while a run executes at full speed. A seek replays events from the nearest cached state; the first
+ * seek to the end has to replay them all.
  */
 
 import { join } from "node:path";
@@ -19,8 +19,8 @@ const seekCount = 100;
 const delayResolutionMs = 5;
 
 /**
- * Measures the longest stretch of this thread's CPU time between two timer ticks. Unlike event loop delay, it excludes load from
- * other processes.
+ * Measures the longest stretch of this thread's CPU time between two timer ticks. Unlike event loop delay, it excludes
+ * load from other processes.
  */
 class BusyMeter {
 	#longestMs = 0;
@@ -55,14 +55,27 @@ interface Measurement {
 	readonly cpuMs: number;
 }
 
-export async function measure(libraryFolder: string, work: WindowTask["work"], executor: "threads" | "inline" = "threads"): Promise<Measurement> {
+export async function measure(
+	libraryFolder: string,
+	work: WindowTask["work"],
+	executor: "threads" | "inline" = "threads",
+): Promise<Measurement> {
 	const service = new LabService({
-		host: { name: "web", appVersion: "0.0.0", platform: process.platform, saveFile: async () => ({ kind: "cancelled" }) },
+		host: {
+			name: "web",
+			appVersion: "0.0.0",
+			platform: process.platform,
+			saveFile: async () => ({ kind: "cancelled" }),
+		},
 		libraryFolder,
 		executor,
 	});
 	const { port1, port2 } = new MessageChannel();
-	const connection = service.connect({ send: (frame) => port1.postMessage(frame), backlogBytes: () => 0, close: () => {} });
+	const connection = service.connect({
+		send: (frame) => port1.postMessage(frame),
+		backlogBytes: () => 0,
+		close: () => {},
+	});
 	port1.on("message", (frame: Uint8Array) => connection.receive(frame));
 	const windowThread = new Worker(new URL("./service-window.ts", import.meta.url));
 	const delay = monitorEventLoopDelay({ resolution: delayResolutionMs });
@@ -70,7 +83,9 @@ export async function measure(libraryFolder: string, work: WindowTask["work"], e
 	delay.enable();
 	const cpu = process.cpuUsage();
 	windowThread.postMessage({ port: port2, work } satisfies WindowTask, [port2]);
-	const clientMetrics = await new Promise<ClientMetrics>((resolve, reject) => windowThread.once("message", resolve).once("error", reject));
+	const clientMetrics = await new Promise<ClientMetrics>((resolve, reject) =>
+		windowThread.once("message", resolve).once("error", reject),
+	);
 	delay.disable();
 	const { user, system } = process.cpuUsage(cpu);
 	const measured = {
@@ -102,13 +117,28 @@ const millionEventsArgs = [
 
 export async function benchService(): Promise<BenchResult> {
 	return withTempFolder(async (folder) => {
-		const recorded = await runLab([...millionEventsArgs, "--until", "14s", "--save", join(folder, "million.quorate"), "--detail", "full"]);
+		const recorded = await runLab([
+			...millionEventsArgs,
+			"--until",
+			"14s",
+			"--save",
+			join(folder, "million.quorate"),
+			"--detail",
+			"full",
+		]);
 		const opened = await measure(folder, { kind: "open", session: "million", seekCount });
 		const threaded = await measure(folder, { kind: "run", durationMs: runMs, servers: 50 });
-		// Inline produces more events and state updates per second, because it does not wait for fifty threads to be scheduled.
+		// Inline produces more events and state updates per second, because it does not wait for fifty threads to be
+		// scheduled.
 		const inline = await measure(folder, { kind: "run", durationMs: runMs, servers: 50 }, "inline");
 		const worst = (metric: "stallMs" | "p99Ms" | "busyMs"): number => Math.max(threaded[metric], inline[metric]);
-		const { openTotalMs = Number.NaN, fullReplayMs, medianSeekMs, slowestSeekMs, ...openCallMetrics } = opened.clientMetrics;
+		const {
+			openTotalMs = Number.NaN,
+			fullReplayMs,
+			medianSeekMs,
+			slowestSeekMs,
+			...openCallMetrics
+		} = opened.clientMetrics;
 		const formatMetrics = (clientMetrics: ClientMetrics): string =>
 			Object.entries(clientMetrics)
 				.map(([name, value]) => `${name} ${Math.round(value)}`)

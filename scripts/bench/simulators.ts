@@ -1,6 +1,6 @@
 /**
- * Compares the `front-door` workload with SimPy and SimGrid, if installed (on Debian: python3-simpy and libsimgrid-dev). All
- * run on one core.
+ * Compares the `front-door` workload with SimPy and SimGrid, if installed (on Debian: python3-simpy and
+ * libsimgrid-dev). All run on one core.
  */
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
@@ -14,13 +14,20 @@ const ratioMax = 0.9;
 const sources = join(import.meta.dirname, "simulators");
 
 /**
- * CLI arguments for fifty single-core servers at 70% utilisation, of which web-3 crashes and restarts. The arrival rate does not
- * depend on `visitorCount`.
+ * CLI arguments for fifty single-core servers at 70% utilisation, of which web-3 crashes and restarts. The arrival rate
+ * does not depend on `visitorCount`.
  */
 export function frontDoorArgs(visitorCount: number): readonly string[] {
 	const settings = [`servers=${servers}`, `visitors=${visitorCount}`, `ratePerSecond=${ratePerSecond}`];
 	const seconds = Math.ceil(visitorCount / ratePerSecond) + 1;
-	return ["front-door", "--detail", "summary", "--until", `${seconds}s`, ...settings.flatMap((setting) => ["--set", setting])];
+	return [
+		"front-door",
+		"--detail",
+		"summary",
+		"--until",
+		`${seconds}s`,
+		...settings.flatMap((setting) => ["--set", setting]),
+	];
 }
 
 interface Simulator {
@@ -38,7 +45,9 @@ function installedSimulators(folder: string): readonly Simulator[] {
 	const isBuilt = succeeds("g++", ["-O2", "-o", binary, join(sources, "front_door_simgrid.cpp"), "-lsimgrid"]);
 	return [
 		...(python === undefined ? [] : [{ name: "SimPy", command: [python, join(sources, "front_door_simpy.py")] }]),
-		...(isBuilt ? [{ name: "SimGrid", command: [binary, "--cfg=contexts/stack-size:16", "--log=s4u_actor.thres:error"] }] : []),
+		...(isBuilt
+			? [{ name: "SimGrid", command: [binary, "--cfg=contexts/stack-size:16", "--log=s4u_actor.thres:error"] }]
+			: []),
 	];
 }
 
@@ -47,22 +56,31 @@ function measureCpuMs({ name, command }: Simulator): number {
 	const [program, ...args] = onOneCore([...command, String(servers), String(visitors), String(ratePerSecond)]);
 	const { stdout } = spawnSync(program as string, args, { encoding: "utf8", stdio: ["ignore", "pipe", "ignore"] });
 	const [answered, cpuSeconds] = stdout.trim().split(" ").map(Number);
-	if (answered !== visitors || cpuSeconds === undefined) throw new Error(`${name} answered ${answered} visitors of ${visitors}`);
+	if (answered !== visitors || cpuSeconds === undefined)
+		throw new Error(`${name} answered ${answered} visitors of ${visitors}`);
 	return cpuSeconds * 1_000;
 }
 
 export async function benchSimulators(): Promise<BenchResult> {
 	return withTempFolder(async (folder) => {
 		const simulators = installedSimulators(folder);
-		const { cpuMs, peakBytes } = await runLab([...frontDoorArgs(visitors), "--executor", "inline"], { isOnOneCore: true });
-		const metrics: { [name: string]: number } = { cpuSeconds: rounded(cpuMs / 1_000), peakMb: Math.round(peakBytes / 1e6) };
+		const { cpuMs, peakBytes } = await runLab([...frontDoorArgs(visitors), "--executor", "inline"], {
+			isOnOneCore: true,
+		});
+		const metrics: { [name: string]: number } = {
+			cpuSeconds: rounded(cpuMs / 1_000),
+			peakMb: Math.round(peakBytes / 1e6),
+		};
 		for (const simulator of simulators) metrics[`cpuOver${simulator.name}`] = rounded(cpuMs / measureCpuMs(simulator));
 		return {
 			name: "simulators",
 			metrics,
 			target: "at most 0.9 of the CPU time of SimPy, whose model is simpler",
 			isTargetMet: (metrics.cpuOverSimPy ?? Number.POSITIVE_INFINITY) <= ratioMax,
-			note: simulators.length === 0 ? "neither SimPy nor SimGrid is installed" : `${visitors} visitors on ${servers} servers`,
+			note:
+				simulators.length === 0
+					? "neither SimPy nor SimGrid is installed"
+					: `${visitors} visitors on ${servers} servers`,
 		};
 	});
 }

@@ -1,6 +1,6 @@
 /**
- * Sweeps `split-brain` through the CLI: against a shell loop over `quorate run`, on one core against two, and with ten times the runs
- * to see whether memory grows. Needs Linux with two cores.
+ * Sweeps `split-brain` through the CLI: against a shell loop over `quorate run`, on one core against two, and with ten
+ * times the runs to see whether memory grows. Needs Linux with two cores.
  */
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
@@ -22,7 +22,10 @@ interface SweepCost {
 	readonly table: string;
 }
 
-async function timeSweep(out: string, { runs, cores }: { readonly runs: number; readonly cores: 1 | 2 }): Promise<SweepCost> {
+async function timeSweep(
+	out: string,
+	{ runs, cores }: { readonly runs: number; readonly cores: 1 | 2 },
+): Promise<SweepCost> {
 	const startMs = performance.now();
 	const args = ["sweep", lab, "--seeds", String(runs), "--threads", String(cores), "--out", out, "--force"];
 	const { code, lastLine, peakBytes, cpuMs } = await runProgram(cli, args, { isOnOneCore: cores === 1 });
@@ -36,7 +39,10 @@ function timeLoop(runs: number): { readonly seconds: number; readonly digests: r
 	const startMs = performance.now();
 	const loop = `for seed in $(seq ${runs}); do "$0" "$1" run ${lab} --seed $seed --json; done; true`;
 	const lines = execFileSync("sh", ["-c", loop, process.execPath, cli], { encoding: "utf8" }).trimEnd().split("\n");
-	return { seconds: (performance.now() - startMs) / 1_000, digests: lines.map((line) => (JSON.parse(line) as { digest: string }).digest) };
+	return {
+		seconds: (performance.now() - startMs) / 1_000,
+		digests: lines.map((line) => (JSON.parse(line) as { digest: string }).digest),
+	};
 }
 
 export function benchSweep(): Promise<BenchResult> {
@@ -46,7 +52,8 @@ export function benchSweep(): Promise<BenchResult> {
 		const oneCore = await timeSweep(out, { runs: runCount, cores: 1 });
 		const twoCores = await timeSweep(out, { runs: runCount, cores: 2 });
 		if (oneCore.table !== twoCores.table) throw new Error("the tables of the sweeps differ");
-		if (loop.digests.length !== loopRunCount || !loop.digests.every((digest) => twoCores.table.includes(digest))) throw new Error("the loop has other digests");
+		if (loop.digests.length !== loopRunCount || !loop.digests.every((digest) => twoCores.table.includes(digest)))
+			throw new Error("the loop has other digests");
 		const loopSeconds = (loop.seconds / loopRunCount) * runCount;
 		const metrics = {
 			speedOverShellLoop: rounded(loopSeconds / twoCores.seconds),

@@ -1,6 +1,6 @@
 /**
- * Overhead of request tracing: interleaved runs with and without spans. Users cannot disable spans, so this benchmark patches them
- * out.
+ * Overhead of request tracing: interleaved runs with and without spans. Users cannot disable spans, so this benchmark
+ * patches them out.
  */
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel } from "../../src/core/kernel.ts";
@@ -30,7 +30,8 @@ interface RunCost {
 	readonly events: number;
 }
 
-const cheapest = (costs: readonly RunCost[]): RunCost => costs.reduce((best, cost) => (cost.cpuMs < best.cpuMs ? cost : best));
+const cheapest = (costs: readonly RunCost[]): RunCost =>
+	costs.reduce((best, cost) => (cost.cpuMs < best.cpuMs ? cost : best));
 
 function measureRun(plan: Plan, startSpan: typeof realStartSpan): RunCost {
 	ProgramContext.prototype.startSpan = startSpan;
@@ -46,8 +47,16 @@ export function benchTracing(): Promise<BenchResult> {
 	const metrics: { [lab: string]: number } = {};
 	const notes: string[] = [];
 	for (const [lab, untilUs] of labs) {
-		const { plan } = compileLab({ text: labText(lab), fileName: `${lab}.yaml`, services: registry.values(), overrides: { untilUs } });
-		const pairs = Array.from({ length: pairCount }, () => ({ on: measureRun(plan, realStartSpan), off: measureRun(plan, noopStartSpan) }));
+		const { plan } = compileLab({
+			text: labText(lab),
+			fileName: `${lab}.yaml`,
+			services: registry.values(),
+			overrides: { untilUs },
+		});
+		const pairs = Array.from({ length: pairCount }, () => ({
+			on: measureRun(plan, realStartSpan),
+			off: measureRun(plan, noopStartSpan),
+		}));
 		const [on, off] = [cheapest(pairs.map((pair) => pair.on)), cheapest(pairs.map((pair) => pair.off))];
 		metrics[`${lab}: spans on over off`] = rounded(on.cpuMs / off.cpuMs);
 		notes.push(`${lab} ${on.events} events with spans, ${off.events} without`);

@@ -1,6 +1,6 @@
 /**
- * Checks the window for memory leaks during a ten-minute run of fifty nodes: heap after garbage collection, resident memory of the
- * renderer, DOM nodes and listeners. Runs only when named: `npm run bench -- window-memory`.
+ * Checks the window for memory leaks during a ten-minute run of fifty nodes: heap after garbage collection, resident
+ * memory of the renderer, DOM nodes and listeners. Runs only when named: `npm run bench -- window-memory`.
  */
 import { readFileSync } from "node:fs";
 import type { CDPSession, Page } from "playwright-core";
@@ -51,10 +51,14 @@ async function takeSample(devtools: CDPSession, pid: number | null): Promise<Sam
 	return { heapMb: rounded(usedSize / 1e6), processMb: residentMb(pid), nodes, listeners: jsEventListeners };
 }
 
-const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / Math.max(1, values.length);
+const mean = (values: readonly number[]): number =>
+	values.reduce((sum, value) => sum + value, 0) / Math.max(1, values.length);
 /** Mean of the last quarter divided by that of the second; the first is warm-up. */
 const growthRatio = (values: readonly number[]): number =>
-	rounded(mean(values.slice(-Math.floor(values.length / 4))) / mean(values.slice(Math.floor(values.length / 4), Math.floor(values.length / 2))));
+	rounded(
+		mean(values.slice(-Math.floor(values.length / 4))) /
+			mean(values.slice(Math.floor(values.length / 4), Math.floor(values.length / 2))),
+	);
 
 export async function benchWindowMemory(): Promise<BenchResult> {
 	return withTempFolder(async (folder) => {
@@ -76,7 +80,10 @@ export async function benchWindowMemory(): Promise<BenchResult> {
 			const reportedSamples = measurements.filter((_, i) => (i + 1) % stride === 0);
 			return {
 				name: "window-memory",
-				metrics: { "heap, the last quarter over the second": heapGrowth, "process, the last quarter over the second": residentGrowth },
+				metrics: {
+					"heap, the last quarter over the second": heapGrowth,
+					"process, the last quarter over the second": residentGrowth,
+				},
 				target: `flat over ${minutes} minutes: the last quarter within 10 % of the second`,
 				isTargetMet: heapGrowth < growthMax && residentGrowth < growthMax,
 				note: [

@@ -1,6 +1,6 @@
 /**
- * Window performance in a real browser with software rendering: time to first paint for a session of a million events, and frame
- * times while scrubbing. For live runs see `real-time.ts`, for memory see `window-memory.ts`.
+ * Window performance in a real browser with software rendering: time to first paint for a session of a million events,
+ * and frame times while scrubbing. For live runs see `real-time.ts`, for memory see `window-memory.ts`.
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -56,7 +56,9 @@ const longTaskUs = 50_000;
 function pageTasks(trace: Buffer): readonly TraceEvent[] {
 	const { traceEvents } = JSON.parse(trace.toString()) as { readonly traceEvents: readonly TraceEvent[] };
 	const mainThreads = new Set(
-		traceEvents.filter(({ name, args }) => name === "thread_name" && args.name === "CrRendererMain").map(({ pid, tid }) => `${pid} ${tid}`),
+		traceEvents
+			.filter(({ name, args }) => name === "thread_name" && args.name === "CrRendererMain")
+			.map(({ pid, tid }) => `${pid} ${tid}`),
 	);
 	return traceEvents.filter(({ name, pid, tid }) => name.endsWith("RunTask") && mainThreads.has(`${pid} ${tid}`));
 }
@@ -82,7 +84,8 @@ export async function measureFrames(page: Page, action: () => Promise<void>): Pr
 		return global.frameTimes;
 	});
 	const sorted = times.sort((a, b) => a - b);
-	const percentile = (fraction: number): number => rounded(sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * fraction))] ?? 0);
+	const percentile = (fraction: number): number =>
+		rounded(sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * fraction))] ?? 0);
 	return { p50Ms: percentile(0.5), p95Ms: percentile(0.95), frames: sorted.length };
 }
 
@@ -103,7 +106,9 @@ async function traceFrames(page: Page, action: () => Promise<void>): Promise<Fra
 
 /** Starts a web host on the given library folder, without a browser. */
 async function serve(library: string): Promise<{ readonly host: ChildProcess; readonly url: string }> {
-	const host = spawn(process.execPath, [cli, "serve", "--no-open", "--library", library], { stdio: ["ignore", "pipe", "inherit"] });
+	const host = spawn(process.execPath, [cli, "serve", "--no-open", "--library", library], {
+		stdio: ["ignore", "pipe", "inherit"],
+	});
 	let out = "";
 	host.stdout.setEncoding("utf8");
 	for await (const text of host.stdout) {
@@ -141,7 +146,9 @@ async function measureOpenMs(page: Page): Promise<number> {
 		.getByText(/events/)
 		.first()
 		.waitFor();
-	await page.evaluate(() => new Promise((resolve) => (globalThis as unknown as PageGlobal).requestAnimationFrame(() => resolve(null))));
+	await page.evaluate(
+		() => new Promise((resolve) => (globalThis as unknown as PageGlobal).requestAnimationFrame(() => resolve(null))),
+	);
 	return performance.now() - startedMs;
 }
 
@@ -173,7 +180,14 @@ export async function startLab(page: Page, settings: { readonly [label: string]:
 	await page.locator(".lab").waitFor();
 }
 
-const formatFrameStats = ({ p50Ms, p95Ms, frames, longTasks, longestMs, longTasksWall }: FrameStats & TaskStats): string =>
+const formatFrameStats = ({
+	p50Ms,
+	p95Ms,
+	frames,
+	longTasks,
+	longestMs,
+	longTasksWall,
+}: FrameStats & TaskStats): string =>
 	`p50 ${p50Ms} ms, p95 ${p95Ms} ms of ${frames} frames, ${longTasks} tasks over 50 ms of CPU time (${longTasksWall} by wall time), the longest ${longestMs} ms`;
 
 export async function benchWindow(): Promise<BenchResult> {

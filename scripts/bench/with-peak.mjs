@@ -1,6 +1,6 @@
 /**
- * Runs a module as the main program and, on exit, writes its peak memory and CPU time as JSON to file descriptor 3: `node
- * with-peak.mjs out/main/cli.js run ping --json`.
+ * Runs a module as the main program and, on exit, writes its peak memory and CPU time as JSON to file descriptor 3:
+ * `node with-peak.mjs out/main/cli.js run ping --json`.
  */
 import { readFileSync, writeSync } from "node:fs";
 import { resolve } from "node:path";

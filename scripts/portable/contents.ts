@@ -1,4 +1,7 @@
-/** Lists the files of the portable (no installation) distribution for each platform. Archiving and downloads are in make.ts. */
+/**
+ * Lists the files of the portable (no installation) distribution for each platform. Archiving and downloads are in
+ * make.ts.
+ */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { rootDirectory } from "../build-state.mjs";
@@ -23,8 +26,14 @@ const linux: Omit<PortableSystem, "name"> = {
 	requirements: "glibc 2.34 or newer (Ubuntu 22.04, Debian 12, Fedora 35)",
 	launchers: { "Quorate.sh": "Quorate.sh", "Quorate.desktop": "Quorate.desktop" },
 };
-const darwin: Omit<PortableSystem, "name"> = { requirements: "macOS 11 or newer", launchers: { "Quorate.command": "Quorate.sh" } };
-const win32: Omit<PortableSystem, "name"> = { requirements: "Windows 10 or newer", launchers: { "Quorate.cmd": "Quorate.cmd" } };
+const darwin: Omit<PortableSystem, "name"> = {
+	requirements: "macOS 11 or newer",
+	launchers: { "Quorate.command": "Quorate.sh" },
+};
+const win32: Omit<PortableSystem, "name"> = {
+	requirements: "Windows 10 or newer",
+	launchers: { "Quorate.cmd": "Quorate.cmd" },
+};
 
 export const portableSystems: { readonly [system: string]: PortableSystem } = {
 	"linux-x64": { name: "Linux on Intel and AMD processors", ...linux },
@@ -80,17 +89,35 @@ function renderTemplate(template: string, { system, version }: ContentsOptions):
 export function portableContents(options: ContentsOptions): readonly PortableFile[] {
 	const { system, node, nodeLicense } = options;
 	const isWindows = system.startsWith("win32");
-	const database = ["package.json", "LICENSE", `prebuilds/${system}.node`].map((name) => `node_modules/better-sqlite3/${name}`);
-	const copied = [...runtimePaths, ...database, "node_modules/better-sqlite3/lib"].flatMap((path) => filesUnder(rootDirectory, path));
+	const database = ["package.json", "LICENSE", `prebuilds/${system}.node`].map(
+		(name) => `node_modules/better-sqlite3/${name}`,
+	);
+	const copied = [...runtimePaths, ...database, "node_modules/better-sqlite3/lib"].flatMap((path) =>
+		filesUnder(rootDirectory, path),
+	);
 	// Notepad and cmd.exe expect CRLF.
 	const text = (template: string): Buffer =>
-		Buffer.from(isWindows ? renderTemplate(template, options).replaceAll("\n", "\r\n") : renderTemplate(template, options));
+		Buffer.from(
+			isWindows ? renderTemplate(template, options).replaceAll("\n", "\r\n") : renderTemplate(template, options),
+		);
 	return [
 		{ path: "README.txt", bytes: text("README.txt"), isExecutable: false },
-		...Object.entries((portableSystems[system] as PortableSystem).launchers).map(([path, template]) => ({ path, bytes: text(template), isExecutable: true })),
+		...Object.entries((portableSystems[system] as PortableSystem).launchers).map(([path, template]) => ({
+			path,
+			bytes: text(template),
+			isExecutable: true,
+		})),
 		{ path: isWindows ? "program/node.exe" : "program/node", bytes: node, isExecutable: true },
 		{ path: "program/NODE-LICENSE.txt", bytes: nodeLicense, isExecutable: false },
-		{ path: `program/out/${noticesFileName}`, bytes: readFileSync(join(rootDirectory, "out", noticesFileName)), isExecutable: false },
-		...copied.map((path) => ({ path: `program/${path}`, bytes: readFileSync(join(rootDirectory, path)), isExecutable: path.endsWith(".py") })),
+		{
+			path: `program/out/${noticesFileName}`,
+			bytes: readFileSync(join(rootDirectory, "out", noticesFileName)),
+			isExecutable: false,
+		},
+		...copied.map((path) => ({
+			path: `program/${path}`,
+			bytes: readFileSync(join(rootDirectory, path)),
+			isExecutable: path.endsWith(".py"),
+		})),
 	];
 }

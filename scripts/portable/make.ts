@@ -1,6 +1,6 @@
 /**
- * `npm run portable` builds a zip file per platform that runs Quorate without installation, network or administrator rights.
- * Arguments select platforms, such as `linux-x64`; the default is all. npm downloads the Node binaries.
+ * `npm run portable` builds a zip file per platform that runs Quorate without installation, network or administrator
+ * rights. Arguments select platforms, such as `linux-x64`; the default is all. npm downloads the Node binaries.
  */
 import { execFileSync } from "node:child_process";
 import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -21,14 +21,18 @@ const exitInternal = 70;
 const zipHostUnix = 3;
 const modes = { program: 0o100755, other: 0o100644 };
 
-/** Reads a file of the Node package for a platform. Installs the package with `npm ci` if necessary, which checks it against the lock file. */
+/**
+ * Reads a file of the Node package for a platform. Installs the package with `npm ci` if necessary, which checks it
+ * against the lock file.
+ */
 function readNodeFile(system: string, file: string): Buffer {
 	const [os = "", cpu = ""] = system.split("-");
 	const path = join("node_modules", nodePackages[system] ?? "", file);
 	if (existsSync(join(rootDirectory, path))) return readFileSync(join(rootDirectory, path));
 	const folder = mkdtempSync(join(tmpdir(), "quorate-portable-"));
 	try {
-		for (const name of ["package.json", "package-lock.json", ".npmrc"]) copyFileSync(join(rootDirectory, name), join(folder, name));
+		for (const name of ["package.json", "package-lock.json", ".npmrc"])
+			copyFileSync(join(rootDirectory, name), join(folder, name));
 		const args = ["ci", "--omit=dev", "--ignore-scripts", "--prefer-offline", `--os=${os}`, `--cpu=${cpu}`];
 		execFileSync("npm", args, { cwd: folder, stdio: ["ignore", 2, 2], shell: process.platform === "win32" });
 		return readFileSync(join(folder, path));
@@ -66,11 +70,15 @@ function createZip(folder: string, files: readonly PortableFile[]): Uint8Array {
 function main(requestedSystems: readonly string[]): number {
 	const unknown = requestedSystems.filter((system) => !(system in portableSystems));
 	if (unknown.length > 0) {
-		process.stderr.write(`Unknown system: ${unknown.join(", ")}. There are ${Object.keys(portableSystems).join(", ")}.\n`);
+		process.stderr.write(
+			`Unknown system: ${unknown.join(", ")}. There are ${Object.keys(portableSystems).join(", ")}.\n`,
+		);
 		return exitUsage;
 	}
 	if (!ensureBuilt()) return exitInternal;
-	const { version } = JSON.parse(readFileSync(join(rootDirectory, "package.json"), "utf8")) as { readonly version: string };
+	const { version } = JSON.parse(readFileSync(join(rootDirectory, "package.json"), "utf8")) as {
+		readonly version: string;
+	};
 	mkdirSync(distDirectory, { recursive: true });
 	for (const system of requestedSystems.length > 0 ? requestedSystems : Object.keys(portableSystems)) {
 		const folder = `quorate-${version}-${system}`;

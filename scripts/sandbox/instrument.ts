@@ -1,6 +1,6 @@
 /**
- * Adds counters to the QuickJS WebAssembly module, so that every limit of the sandbox is a count and ends in a trap, which the guest
- * cannot catch. src/main/sandbox/quickjs-instance.ts sets and reads them.
+ * Adds counters to the QuickJS WebAssembly module, so that every limit of the sandbox is a count and ends in a trap,
+ * which the guest cannot catch. src/main/sandbox/quickjs-instance.ts sets and reads them.
  *
  * - `fuel` falls by one per loop iteration, and with the length of each bulk memory operation.
  * - `frameBytesLeft` falls by an estimate of each call's native frame, so that the host's stack never overflows first.
@@ -11,7 +11,19 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { counterNames } from "../../src/main/sandbox/quickjs-layout.ts";
-import { appendItems, exportKinds, opcodes as op, Reader, readSections, sectionIds, signed, types, unsigned, withLength, writeModule } from "./wasm-binary.ts";
+import {
+	appendItems,
+	exportKinds,
+	opcodes as op,
+	Reader,
+	readSections,
+	sectionIds,
+	signed,
+	types,
+	unsigned,
+	withLength,
+	writeModule,
+} from "./wasm-binary.ts";
 
 export const quickJsPackage = "@jitl/quickjs-ng-wasmfile-release-sync";
 
@@ -24,7 +36,10 @@ const pinned = {
 	interpreter: { body: 231, dispatchLoop: 5, programCounter: 21 },
 } as const;
 
-/** Other loops, such as the garbage collector's, may overdraw, so that the dispatch loop usually traps first: it knows the guest's line. */
+/**
+ * Other loops, such as the garbage collector's, may overdraw, so that the dispatch loop usually traps first: it knows
+ * the guest's line.
+ */
 const overdraftFuel = 5_000_000;
 /** A bulk memory operation costs one unit of fuel per 16 bytes. */
 const bulkShift = 4;
@@ -36,17 +51,39 @@ const get = (name: Counter): Code => [op.globalGet, counterNames.indexOf(name)];
 const set = (name: Counter): Code => [op.globalSet, counterNames.indexOf(name)];
 const constant = (value: number): Code => [op.i32Const, ...signed(value)];
 const add = (name: Counter, amount: number): Code => [...get(name), ...constant(amount), op.i32Add, ...set(name)];
-const ifLess = (left: Code, right: Code, then: Code): Code => [...left, ...right, op.i32LessSigned, op.if, types.none, ...then, op.end];
+const ifLess = (left: Code, right: Code, then: Code): Code => [
+	...left,
+	...right,
+	op.i32LessSigned,
+	op.if,
+	types.none,
+	...then,
+	op.end,
+];
 const trap: Code = [op.unreachable];
 
 const checkFuel = ifLess(get("fuel"), constant(-overdraftFuel), trap);
 const loopCode = [...add("fuel", -1), ...checkFuel];
 const dispatchCode = [
 	...add("fuel", -1),
-	...ifLess(get("fuel"), constant(0), [op.localGet, pinned.interpreter.programCounter, ...set("programCounter"), ...trap]),
+	...ifLess(get("fuel"), constant(0), [
+		op.localGet,
+		pinned.interpreter.programCounter,
+		...set("programCounter"),
+		...trap,
+	]),
 ];
 /** The length is on top of the operand stack, and stays there. */
-const bulkCode = [...set("scratch"), ...get("fuel"), ...get("scratch"), ...constant(bulkShift), op.i32ShiftRight, op.i32Sub, ...set("fuel"), ...get("scratch")];
+const bulkCode = [
+	...set("scratch"),
+	...get("fuel"),
+	...get("scratch"),
+	...constant(bulkShift),
+	op.i32ShiftRight,
+	op.i32Sub,
+	...set("fuel"),
+	...get("scratch"),
+];
 const stackCode = ifLess(get("stackPointer"), get("stackLow"), [
 	...ifLess(get("stackPointer"), get("stackLimit"), trap),
 	...get("stackPointer"),
@@ -58,7 +95,10 @@ interface Signature {
 	readonly result: number;
 }
 
-function readSignatures(sections: ReadonlyMap<number, Uint8Array>): { readonly typeCount: number; readonly byBody: readonly Signature[] } {
+function readSignatures(sections: ReadonlyMap<number, Uint8Array>): {
+	readonly typeCount: number;
+	readonly byBody: readonly Signature[];
+} {
 	const typeReader = new Reader(sections.get(sectionIds.type) as Uint8Array);
 	const signatures = typeReader.vector(() => {
 		typeReader.byte();
@@ -77,7 +117,8 @@ function instrumentBody(body: Uint8Array, index: number, { parameterCount, resul
 	});
 	const codeStart = reader.offset;
 	let isLeaf = true;
-	while (isLeaf && !reader.isAtEnd) isLeaf = ![op.call, op.callIndirect].includes(reader.instruction() as typeof op.call);
+	while (isLeaf && !reader.isAtEnd)
+		isLeaf = ![op.call, op.callIndirect].includes(reader.instruction() as typeof op.call);
 	const frameBytes = 160 + 8 * localCount;
 	const leave = isLeaf ? [] : add("frameBytesLeft", frameBytes);
 
@@ -93,7 +134,12 @@ function instrumentBody(body: Uint8Array, index: number, { parameterCount, resul
 		if (opcode === op.memoryCopy || opcode === op.memoryFill) code.push(...bulkCode, ...checkFuel);
 		if (opcode === op.memorySize) code.push(...get("heapPages"));
 		else for (let offset = start; offset < reader.offset; offset++) code.push(body[offset] as number);
-		if (opcode === op.loop) code.push(...(index === pinned.interpreter.body && loopIndex++ === pinned.interpreter.dispatchLoop ? dispatchCode : loopCode));
+		if (opcode === op.loop)
+			code.push(
+				...(index === pinned.interpreter.body && loopIndex++ === pinned.interpreter.dispatchLoop
+					? dispatchCode
+					: loopCode),
+			);
 		// The stack pointer is the module's only global.
 		if (opcode === op.globalSet) code.push(...stackCode);
 	}
@@ -102,8 +148,8 @@ function instrumentBody(body: Uint8Array, index: number, { parameterCount, resul
 }
 
 /**
- * A `JSHostPromiseRejectionTracker`, which the package does not expose. It passes (context, promise, reason, isHandled) on as
- * `callHost(promise, reason's low word, reason's high word, isHandled, -1)`.
+ * A `JSHostPromiseRejectionTracker`, which the package does not expose. It passes (context, promise, reason, isHandled)
+ * on as `callHost(promise, reason's low word, reason's high word, isHandled, -1)`.
  */
 const rejectionTracker = {
 	type: [types.function, 5, types.i32, types.i64, types.i64, types.i32, types.i32, 0],
@@ -117,19 +163,28 @@ const rejectionTracker = {
 	].flat(),
 } as const;
 
-const exportEntry = (name: string, kind: number, index: number): Code => [...withLength(Buffer.from(name)), kind, ...unsigned(index)];
+const exportEntry = (name: string, kind: number, index: number): Code => [
+	...withLength(Buffer.from(name)),
+	kind,
+	...unsigned(index),
+];
 
 /** The module that the sandbox runs. */
 export function instrumentedQuickJs(): Uint8Array<ArrayBuffer> {
 	const original = readFileSync(createRequire(import.meta.url).resolve(`${quickJsPackage}/wasm`));
 	if (createHash("sha256").update(original).digest("hex") !== pinned.sha256) {
-		throw new Error(`${quickJsPackage} has changed: update the positions in scripts/sandbox/instrument.ts and src/main/sandbox/quickjs-layout.ts`);
+		throw new Error(
+			`${quickJsPackage} has changed: update the positions in scripts/sandbox/instrument.ts and src/main/sandbox/quickjs-layout.ts`,
+		);
 	}
 	const sections = readSections(original);
-	const append = (id: number, items: readonly ArrayLike<number>[]): unknown => sections.set(id, appendItems(sections.get(id) as Uint8Array, items));
+	const append = (id: number, items: readonly ArrayLike<number>[]): unknown =>
+		sections.set(id, appendItems(sections.get(id) as Uint8Array, items));
 	const { typeCount, byBody } = readSignatures(sections);
 	const reader = new Reader(sections.get(sectionIds.code) as Uint8Array);
-	const bodies = reader.vector(() => reader.sized()).map((body, index) => instrumentBody(body, index, byBody[index] as Signature));
+	const bodies = reader
+		.vector(() => reader.sized())
+		.map((body, index) => instrumentBody(body, index, byBody[index] as Signature));
 	sections.set(sectionIds.code, appendItems(Uint8Array.of(0), [...bodies, withLength(rejectionTracker.body)]));
 	append(sectionIds.type, [rejectionTracker.type]);
 	append(sectionIds.function, [unsigned(typeCount)]);

@@ -10,8 +10,12 @@ import { instrumentedQuickJs, quickJsPackage } from "./instrument.ts";
 /** The package's licence file covers quickjs-emscripten and QuickJS-ng. */
 function licenseList(): string {
 	const manifestPath = createRequire(import.meta.url).resolve(`${quickJsPackage}/package.json`);
-	const { name, version, license } = JSON.parse(readFileSync(manifestPath, "utf8")) as { readonly [field: string]: string };
-	return JSON.stringify([{ name, version, identifier: license, text: readFileSync(join(dirname(manifestPath), "LICENSE"), "utf8").trim() }]);
+	const { name, version, license } = JSON.parse(readFileSync(manifestPath, "utf8")) as {
+		readonly [field: string]: string;
+	};
+	return JSON.stringify([
+		{ name, version, identifier: license, text: readFileSync(join(dirname(manifestPath), "LICENSE"), "utf8").trim() },
+	]);
 }
 
 export function quickJsAsset(): Plugin {

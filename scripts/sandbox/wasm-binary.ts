@@ -101,7 +101,23 @@ export class Reader {
 }
 
 const withoutImmediate = new Set([0x00, 0x01, 0x05, 0x0b, 0x0f, 0x1a, 0x1b]);
-const withOneImmediate = new Set([0x02, 0x03, 0x04, 0x0c, 0x0d, 0x10, 0x20, 0x21, 0x22, 0x23, 0x24, 0x3f, 0x41, 0x42, opcodes.memoryFill]);
+const withOneImmediate = new Set([
+	0x02,
+	0x03,
+	0x04,
+	0x0c,
+	0x0d,
+	0x10,
+	0x20,
+	0x21,
+	0x22,
+	0x23,
+	0x24,
+	0x3f,
+	0x41,
+	0x42,
+	opcodes.memoryFill,
+]);
 
 function immediateCount(opcode: number): number {
 	const isNumeric = (opcode >= 0x45 && opcode <= 0xc4) || (opcode >= 0xfc00 && opcode <= 0xfc07);
@@ -123,12 +139,19 @@ export function readSections(module: Uint8Array): Map<number, Uint8Array> {
 }
 
 export function writeModule(sections: ReadonlyMap<number, Uint8Array>): Buffer {
-	return Buffer.concat([Buffer.from("\0asm\x01\0\0\0"), ...[...sections].flatMap(([id, contents]) => [Uint8Array.of(id), withLength(contents)])]);
+	return Buffer.concat([
+		Buffer.from("\0asm\x01\0\0\0"),
+		...[...sections].flatMap(([id, contents]) => [Uint8Array.of(id), withLength(contents)]),
+	]);
 }
 
 /** Adds encoded items to a section that is a vector. */
 export function appendItems(section: Uint8Array, items: readonly ArrayLike<number>[]): Buffer {
 	const reader = new Reader(section);
 	const count = reader.unsigned() + items.length;
-	return Buffer.concat([Uint8Array.from(unsigned(count)), section.subarray(reader.offset), ...items.map((item) => Uint8Array.from(item))]);
+	return Buffer.concat([
+		Uint8Array.from(unsigned(count)),
+		section.subarray(reader.offset),
+		...items.map((item) => Uint8Array.from(item)),
+	]);
 }

@@ -1,7 +1,7 @@
 /**
- * The oscillator behind a node's clock: integrates consecutive segments of constant drift in exact integer arithmetic. A reading is
- * whole microseconds plus a remainder in millionths of a microsecond. Whole seconds and the sub-second part of a span are multiplied
- * separately, so products stay safe integers for 285 years.
+ * The oscillator behind a node's clock: integrates consecutive segments of constant drift in exact integer arithmetic.
+ * A reading is whole microseconds plus a remainder in millionths of a microsecond. Whole seconds and the sub-second
+ * part of a span are multiplied separately, so products stay safe integers for 285 years.
  * Independent of wall clocks and boots. Runs on the node's thread.
  */
 import { assert } from "../shared/errors.ts";
@@ -29,7 +29,10 @@ export interface DriftSegment {
 
 /** A clock must run forwards, and at most twice as fast as simulation time. */
 function assertDrift(driftPpm: number): void {
-	assert(Number.isSafeInteger(driftPpm) && driftPpm > -million && driftPpm <= million, `drift is an integer in (-1e6, 1e6] ppm, got ${driftPpm}`);
+	assert(
+		Number.isSafeInteger(driftPpm) && driftPpm > -million && driftPpm <= million,
+		`drift is an integer in (-1e6, 1e6] ppm, got ${driftPpm}`,
+	);
 }
 
 /** Forward-only cursor over the drift segments, positioned at the latest time queried. */
@@ -68,9 +71,18 @@ export class DriftCursor {
 		}
 		if (model.kind === "randomWalk") {
 			assertDrift(-Math.abs(model.limitPpm));
-			assert(Number.isSafeInteger(model.stepPpm) && model.stepPpm >= 0, `the random walk step is a non-negative integer, got ${model.stepPpm} ppm`);
+			assert(
+				Number.isSafeInteger(model.stepPpm) && model.stepPpm >= 0,
+				`the random walk step is a non-negative integer, got ${model.stepPpm} ppm`,
+			);
 		}
-		this.restore({ index: 0, startUs: 0, oscillatorUs: 0, remainder: 0, driftPpm: model.kind === "linear" ? model.driftPpm : this.#computeDriftPpm(0, 0) });
+		this.restore({
+			index: 0,
+			startUs: 0,
+			oscillatorUs: 0,
+			remainder: 0,
+			driftPpm: model.kind === "linear" ? model.driftPpm : this.#computeDriftPpm(0, 0),
+		});
 	}
 
 	get endUs(): number {
@@ -78,7 +90,13 @@ export class DriftCursor {
 	}
 
 	segment(): DriftSegment {
-		return { index: this.#index, startUs: this.#startUs, oscillatorUs: this.#oscillatorUs, remainder: this.#remainder, driftPpm: this.#driftPpm };
+		return {
+			index: this.#index,
+			startUs: this.#startUs,
+			oscillatorUs: this.#oscillatorUs,
+			remainder: this.#remainder,
+			driftPpm: this.#driftPpm,
+		};
 	}
 
 	restore({ index, startUs, oscillatorUs, remainder, driftPpm }: DriftSegment): void {
@@ -95,7 +113,9 @@ export class DriftCursor {
 		if (simulationUs >= this.#endUs) this.#advanceTo(simulationUs);
 		const spanUs = simulationUs - this.#startUs;
 		assert(spanUs >= 0, "a clock read back in time");
-		return this.#driftPpm === 0 ? this.#oscillatorUs + spanUs : this.#oscillatorUs + oscillatorAdvanceUs(spanUs, this.#driftPpm, this.#remainder);
+		return this.#driftPpm === 0
+			? this.#oscillatorUs + spanUs
+			: this.#oscillatorUs + oscillatorAdvanceUs(spanUs, this.#driftPpm, this.#remainder);
 	}
 
 	/** Permanently overrides the model's drift from `atUs` on. */
@@ -114,8 +134,8 @@ export class DriftCursor {
 	}
 
 	/**
-	 * Earliest time at which the oscillator reaches a reading that the segment `covers`. Returns the segment's start for earlier
-	 * readings, Infinity beyond `usMax`.
+	 * Earliest time at which the oscillator reaches a reading that the segment `covers`. Returns the segment's start for
+	 * earlier readings, Infinity beyond `usMax`.
 	 */
 	earliestTimeUs(oscillatorUs: number): number {
 		const neededUs = oscillatorUs - this.#oscillatorUs;
@@ -142,7 +162,8 @@ export class DriftCursor {
 
 	#advanceTo(simulationUs: number): void {
 		while (simulationUs >= this.#endUs) {
-			if (this.#model.kind === "periodic") this.#skipPeriods(Math.floor((simulationUs - this.#startUs) / this.#model.periodUs) - 1);
+			if (this.#model.kind === "periodic")
+				this.#skipPeriods(Math.floor((simulationUs - this.#startUs) / this.#model.periodUs) - 1);
 			this.#nextSegment();
 		}
 	}
@@ -157,7 +178,9 @@ export class DriftCursor {
 	/** Jumps to the same phase of a later period. Exact, because the oscillator advances equally in every period. */
 	#skipPeriods(periods: number): void {
 		if (this.#model.kind !== "periodic" || periods <= 0) return;
-		this.#oscillatorUs += periods * this.#periodAdvanceUs + (oscillatorAdvanceUs(periods, this.#periodAdvanceRemainder, this.#remainder) - periods);
+		this.#oscillatorUs +=
+			periods * this.#periodAdvanceUs +
+			(oscillatorAdvanceUs(periods, this.#periodAdvanceRemainder, this.#remainder) - periods);
 		this.#remainder = remainderAfter(periods, this.#periodAdvanceRemainder, this.#remainder);
 		this.#startUs += periods * this.#model.periodUs;
 		this.#index += periods * stepsPerPeriod;
@@ -174,7 +197,8 @@ export class DriftCursor {
 
 	#updateEnd(): void {
 		const model = this.#model;
-		if (this.#index < 0 || (model.kind !== "periodic" && model.kind !== "randomWalk")) this.#endUs = Number.POSITIVE_INFINITY;
+		if (this.#index < 0 || (model.kind !== "periodic" && model.kind !== "randomWalk"))
+			this.#endUs = Number.POSITIVE_INFINITY;
 		else if (model.kind === "randomWalk") this.#endUs = (this.#index + 1) * model.periodUs;
 		else {
 			const step = this.#index % stepsPerPeriod;
@@ -210,8 +234,9 @@ function remainderAfter(spanUs: number, driftPpm: number, remainder: number): nu
 }
 
 /**
- * The shortest span over which the oscillator advances by at least `neededUs`: the least s with `s * rate + remainder >= neededUs *
- * 1e6`. Whole multiples of the rate are divided out first to keep every product exact. Returns Infinity beyond `usMax`.
+ * The shortest span over which the oscillator advances by at least `neededUs`: the least s with
+ * `s * rate + remainder >= neededUs * 1e6`. Whole multiples of the rate are divided out first to keep every product
+ * exact. Returns Infinity beyond `usMax`.
  */
 function shortestSpanUs(neededUs: number, driftPpm: number, remainder: number): number {
 	if (driftPpm === 0) return neededUs;

@@ -10,7 +10,10 @@ const registry = new Map([[chatter.name, chatter]]);
 
 test("ClockHistory matches the kernel's clocks under random commands, queried forwards and backwards", () => {
 	const timedCommands = fc.array(
-		fc.tuple(fc.nat(60_000), fc.constantFrom("clock n0 +3s", "clock n1 -1ms", "drift n0 -400ppm", "drift n1 90000ppm", "restart n0")),
+		fc.tuple(
+			fc.nat(60_000),
+			fc.constantFrom("clock n0 +3s", "clock n1 -1ms", "drift n0 -400ppm", "drift n1 90000ppm", "restart n0"),
+		),
 		{
 			maxLength: 6,
 		},
@@ -20,7 +23,8 @@ test("ClockHistory matches the kernel's clocks under random commands, queried fo
 			const kernel = new Kernel({ ...lab, executor: new InlineExecutor(registry) });
 			const { plan, seed } = lab;
 			const samples: { readonly atUs: number; readonly walls: readonly number[] }[] = [];
-			const sample = (): void => void samples.push({ atUs: kernel.nowUs, walls: plan.nodes.map((_, node) => kernel.wallUs(node)) });
+			const sample = (): void =>
+				void samples.push({ atUs: kernel.nowUs, walls: plan.nodes.map((_, node) => kernel.wallUs(node)) });
 			for (const [waitUs, line] of script) {
 				kernel.advance({ untilUs: Math.min(plan.untilUs, kernel.nowUs + waitUs) });
 				sample();
@@ -30,7 +34,8 @@ test("ClockHistory matches the kernel's clocks under random commands, queried fo
 			sample();
 			const commands = [...plan.story, ...kernel.commands];
 			const history = new ClockHistory(plan, seed, commands);
-			// At a command's exact time the kernel was sampled before the command and the history after it, so skip those samples.
+			// At a command's exact time the kernel was sampled before the command and the history after it, so skip those
+			// samples.
 			const comparable = samples.filter(({ atUs }) => commands.every((command) => command.atUs !== atUs));
 			for (const { atUs, walls: wallTimes } of [...comparable, ...comparable.toReversed()]) {
 				expect(history.at(atUs)).toEqual(wallTimes.map((wallUs) => ({ wallUs, skewUs: wallUs - atUs })));

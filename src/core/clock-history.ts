@@ -1,6 +1,6 @@
 /**
- * Computes every node's clock reading at any time without running the simulation: a clock depends only on its model, the seed and
- * the `clock` and `drift` commands.
+ * Computes every node's clock reading at any time without running the simulation: a clock depends only on its model,
+ * the seed and the `clock` and `drift` commands.
  */
 
 import type { Command } from "../shared/command/command.ts";
@@ -32,7 +32,8 @@ export class ClockHistory {
 
 	/** Adds a command; ignores those that do not affect clocks. */
 	add({ atUs, line }: { readonly atUs: number; readonly line: string }): void {
-		if (!line.startsWith("clock ") && !line.startsWith("drift ")) return; // cheap filter: lines are canonical, and few affect clocks
+		// cheap filter: lines are canonical, and few affect clocks
+		if (!line.startsWith("clock ") && !line.startsWith("drift ")) return;
 		// Any other rule is followed by the plain commands that were derived from it.
 		const command = plainCommand(parseRule(line, this.#plan), this.#plan);
 		if (command?.kind !== "clockStep" && command?.kind !== "clockDrift") return;
@@ -46,7 +47,11 @@ export class ClockHistory {
 	at(atUs: number): readonly ClockReading[] {
 		if (atUs < this.#nowUs) this.#reset();
 		this.#nowUs = atUs;
-		for (let command = this.#commands[this.#appliedCount]; command !== undefined && command.atUs <= atUs; command = this.#commands[this.#appliedCount]) {
+		for (
+			let command = this.#commands[this.#appliedCount];
+			command !== undefined && command.atUs <= atUs;
+			command = this.#commands[this.#appliedCount]
+		) {
 			this.#apply(command);
 			this.#appliedCount++;
 		}
@@ -58,7 +63,9 @@ export class ClockHistory {
 
 	#reset(): void {
 		const philox = new Philox(this.#seed);
-		this.#clocks = this.#plan.nodes.map(({ clock }, node) => new NodeClock(clock, node, philox, { atUs: 0, state: null }));
+		this.#clocks = this.#plan.nodes.map(
+			({ clock }, node) => new NodeClock(clock, node, philox, { atUs: 0, state: null }),
+		);
 		this.#appliedCount = 0;
 	}
 

@@ -58,14 +58,16 @@ describe("models", () => {
 		const readings = Array.from({ length: 5_001 }, (_, second) => clock.monoUs(second * million) as number);
 		const drifts = readings.slice(1).map((reading, i) => reading - (readings[i] as number) - million);
 		expect(drifts[0]).toBe(0);
-		for (let i = 1; i < drifts.length; i++) expect(Math.abs((drifts[i] as number) - (drifts[i - 1] as number))).toBeLessThanOrEqual(30);
+		for (let i = 1; i < drifts.length; i++)
+			expect(Math.abs((drifts[i] as number) - (drifts[i - 1] as number))).toBeLessThanOrEqual(30);
 		expect(Math.max(...drifts)).toBe(100);
 		expect(Math.min(...drifts)).toBe(-100);
 	});
 
 	test("a random walk depends on the node and the seed", () => {
 		const model: ClockModel = { kind: "randomWalk", offsetUs: 0, stepPpm: 50, limitPpm: 500, periodUs: million };
-		const readWallUs = (node: number, seed: number): number => new NodeClock(model, node, new Philox(seed), { atUs: 0, state: null }).wallUs(1_000 * million);
+		const readWallUs = (node: number, seed: number): number =>
+			new NodeClock(model, node, new Philox(seed), { atUs: 0, state: null }).wallUs(1_000 * million);
 		expect(readWallUs(1, 1)).toBe(readWallUs(1, 1));
 		expect(readWallUs(1, 1)).not.toBe(readWallUs(2, 1));
 		expect(readWallUs(1, 1)).not.toBe(readWallUs(1, 2));
@@ -191,7 +193,11 @@ describe("very long runs", () => {
 	});
 });
 
-const driftPpm = fc.oneof(fc.integer({ min: -999_999, max: 1_000_000 }), fc.integer({ min: -300, max: 300 }), fc.constantFrom(-999_999, -1, 0, 1));
+const driftPpm = fc.oneof(
+	fc.integer({ min: -999_999, max: 1_000_000 }),
+	fc.integer({ min: -300, max: 300 }),
+	fc.constantFrom(-999_999, -1, 0, 1),
+);
 const periodUs = fc.oneof(fc.integer({ min: 1, max: 100 }), fc.integer({ min: 1_000, max: 10 * million }));
 
 const model: fc.Arbitrary<ClockModel> = fc
@@ -200,9 +206,21 @@ const model: fc.Arbitrary<ClockModel> = fc
 		fc.oneof(
 			fc.constant({ kind: "perfect" as const }),
 			driftPpm.map((ppm) => ({ kind: "linear" as const, driftPpm: ppm })),
-			fc.record({ kind: fc.constant("periodic" as const), amplitudePpm: fc.integer({ min: -999_999, max: 999_999 }), periodUs }),
-			fc.record({ kind: fc.constant("step" as const), stepUs: fc.integer({ min: -million, max: million }), atUs: fc.nat(5 * million) }),
-			fc.record({ kind: fc.constant("strobe" as const), amplitudeUs: fc.integer({ min: -million, max: million }), periodUs }),
+			fc.record({
+				kind: fc.constant("periodic" as const),
+				amplitudePpm: fc.integer({ min: -999_999, max: 999_999 }),
+				periodUs,
+			}),
+			fc.record({
+				kind: fc.constant("step" as const),
+				stepUs: fc.integer({ min: -million, max: million }),
+				atUs: fc.nat(5 * million),
+			}),
+			fc.record({
+				kind: fc.constant("strobe" as const),
+				amplitudeUs: fc.integer({ min: -million, max: million }),
+				periodUs,
+			}),
 			fc.record({
 				kind: fc.constant("randomWalk" as const),
 				stepPpm: fc.nat(400_000),
@@ -214,18 +232,23 @@ const model: fc.Arbitrary<ClockModel> = fc
 	.map(([offsetUs, rest]) => ({ offsetUs, ...rest }));
 
 /** Non-decreasing times, with gaps from 0 to seconds. */
-const sortedTimes = fc.array(fc.oneof(fc.nat(3), fc.nat(50_000), fc.nat(2 * million)), { minLength: 2, maxLength: 30 }).map((gaps) => {
-	let atUs = 0;
-	return gaps.map((gap) => {
-		atUs += gap;
-		return atUs;
+const sortedTimes = fc
+	.array(fc.oneof(fc.nat(3), fc.nat(50_000), fc.nat(2 * million)), { minLength: 2, maxLength: 30 })
+	.map((gaps) => {
+		let atUs = 0;
+		return gaps.map((gap) => {
+			atUs += gap;
+			return atUs;
+		});
 	});
-});
 
 const driftOverrideArbitrary = fc.option(fc.tuple(fc.nat(29), driftPpm), { nil: null });
 
 /** Reference oscillator: sums every segment with bigints. */
-function referenceOscillator(atUs: number, driftAt: (segmentStartUs: number) => { ppm: number; endUs: number }): bigint {
+function referenceOscillator(
+	atUs: number,
+	driftAt: (segmentStartUs: number) => { ppm: number; endUs: number },
+): bigint {
 	let millionths = 0n;
 	let startUs = 0;
 	while (startUs < atUs) {
@@ -245,7 +268,8 @@ describe("properties", () => {
 				let previous = { monoUs: 0, gapUs: null as number | null };
 				const stepAt = (atUs: number): number => {
 					if (anyModel.kind === "step") return atUs >= anyModel.atUs ? anyModel.stepUs : 0;
-					if (anyModel.kind === "strobe") return Math.floor(atUs / anyModel.periodUs) % 2 === 1 ? anyModel.amplitudeUs : 0;
+					if (anyModel.kind === "strobe")
+						return Math.floor(atUs / anyModel.periodUs) % 2 === 1 ? anyModel.amplitudeUs : 0;
 					return 0;
 				};
 				times.forEach((atUs, index) => {
@@ -263,22 +287,29 @@ describe("properties", () => {
 
 	test("simulationUsAtMono returns the earliest time at which mono reaches the target, without side effects", () => {
 		fc.assert(
-			fc.property(model, sortedTimes, driftOverrideArbitrary, fc.nat(5 * million), (anyModel, times, driftOverride, aheadUs) => {
-				const createTestClock = (): NodeClock => createClock(anyModel, times[0]);
-				const clock = createTestClock();
-				const referenceClock = createTestClock();
-				times.forEach((atUs, index) => {
-					if (driftOverride !== null && driftOverride[0] === index) for (const target of [clock, referenceClock]) target.setDrift(driftOverride[1], atUs);
-					const nowMonoUs = clock.monoUs(atUs);
-					const targetUs = nowMonoUs + 1 + (aheadUs % (index * 50_000 + 1));
-					const reachedUs = clock.simulationUsAtMono(targetUs);
-					if (index === times.length - 1 && reachedUs !== Number.POSITIVE_INFINITY) {
-						expect(reachedUs).toBeGreaterThan(atUs);
-						expect(clock.monoUs(reachedUs - 1)).toBeLessThan(targetUs);
-						expect(clock.monoUs(reachedUs)).toBeGreaterThanOrEqual(targetUs);
-					} else expect(clock.monoUs(atUs)).toBe(referenceClock.monoUs(atUs));
-				});
-			}),
+			fc.property(
+				model,
+				sortedTimes,
+				driftOverrideArbitrary,
+				fc.nat(5 * million),
+				(anyModel, times, driftOverride, aheadUs) => {
+					const createTestClock = (): NodeClock => createClock(anyModel, times[0]);
+					const clock = createTestClock();
+					const referenceClock = createTestClock();
+					times.forEach((atUs, index) => {
+						if (driftOverride !== null && driftOverride[0] === index)
+							for (const target of [clock, referenceClock]) target.setDrift(driftOverride[1], atUs);
+						const nowMonoUs = clock.monoUs(atUs);
+						const targetUs = nowMonoUs + 1 + (aheadUs % (index * 50_000 + 1));
+						const reachedUs = clock.simulationUsAtMono(targetUs);
+						if (index === times.length - 1 && reachedUs !== Number.POSITIVE_INFINITY) {
+							expect(reachedUs).toBeGreaterThan(atUs);
+							expect(clock.monoUs(reachedUs - 1)).toBeLessThan(targetUs);
+							expect(clock.monoUs(reachedUs)).toBeGreaterThanOrEqual(targetUs);
+						} else expect(clock.monoUs(atUs)).toBe(referenceClock.monoUs(atUs));
+					});
+				},
+			),
 			{ seed: 6, numRuns: 500 },
 		);
 	});
@@ -316,7 +347,8 @@ describe("properties", () => {
 					const anyModel: ClockModel = { kind: "periodic", offsetUs: 0, amplitudePpm, periodUs: period };
 					const skippingClock = createClock(anyModel, startUs);
 					const steppingClock = createClock(anyModel, startUs);
-					for (let atUs = startUs; atUs < startUs + distanceUs; atUs += Math.max(1, Math.floor(period / 3))) steppingClock.monoUs(atUs);
+					for (let atUs = startUs; atUs < startUs + distanceUs; atUs += Math.max(1, Math.floor(period / 3)))
+						steppingClock.monoUs(atUs);
 					expect(skippingClock.monoUs(startUs + distanceUs)).toBe(steppingClock.monoUs(startUs + distanceUs));
 					expect(skippingClock.state(startUs + distanceUs)).toEqual(steppingClock.state(startUs + distanceUs));
 				},

@@ -5,9 +5,9 @@
  *     mono(t)       = oscillator(t) - oscillator(boot)
  *     wall(t)       = oscillator(t) + offset + model steps + commanded steps
  *
- * Drift is piecewise constant, so the integral is exact integer arithmetic (see clock-drift.ts). Wall and mono share the oscillator,
- * so their difference changes only at steps. Independent of timers and services. Runs on the node's thread; the kernel also keeps
- * one per node to supply the state for a reboot.
+ * Drift is piecewise constant, so the integral is exact integer arithmetic (see clock-drift.ts). Wall and mono share
+ * the oscillator, so their difference changes only at steps. Independent of timers and services. Runs on the node's
+ * thread; the kernel also keeps one per node to supply the state for a reboot.
  */
 import { assert } from "../shared/errors.ts";
 import type { ClockModel } from "../shared/plan/plan.ts";
@@ -70,9 +70,9 @@ export class NodeClock {
 	}
 
 	/**
-	 * Earliest simulation time at which mono reaches `monoUs`, assuming no further drift command. A past reading yields a time at or
-	 * before now. A random walk is searched for at most a million periods; beyond that the result is an earlier time at which the
-	 * caller must retry.
+	 * Earliest simulation time at which mono reaches `monoUs`, assuming no further drift command. A past reading yields a
+	 * time at or before now. A random walk is searched for at most a million periods; beyond that the result is an
+	 * earlier time at which the caller must retry.
 	 * @returns Infinity if the time is beyond `usMax`
 	 */
 	simulationUsAtMono(monoUs: number): number {

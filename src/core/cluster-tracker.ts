@@ -1,4 +1,7 @@
-/** Follows boots, crashes, wipes and clock commands in the event log, so that invariants can compare facts with the true state. */
+/**
+ * Follows boots, crashes, wipes and clock commands in the event log, so that invariants can compare facts with the true
+ * state.
+ */
 import { kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../shared/events/event-record.ts";
 import type { Plan } from "../shared/plan/plan.ts";
 import { NodeClock } from "./clock.ts";
@@ -33,15 +36,22 @@ export class ClusterTracker implements ClusterView {
 		const id = words[start] as number;
 		const node = this.#plan.nodes[words[start + recordNodeWord] as number]?.name ?? "";
 		const atUs = readUs(words, start + recordAtWord);
-		if (id === bootedId) this.#boots.set(node, { incarnation: words[start + offsetOf("nodeBooted", "incarnation")] as number, atUs });
+		if (id === bootedId)
+			this.#boots.set(node, { incarnation: words[start + offsetOf("nodeBooted", "incarnation")] as number, atUs });
 		else if (id === crashedId) this.#boots.delete(node);
 		else if (id === steppedId) this.#clockOf(node).step(readUs(words, start + offsetOf("clockStepped", "deltaUs")));
-		else if (id === driftChangedId) this.#clockOf(node).setDrift(words[start + offsetOf("clockDriftChanged", "driftPpm")] as number, this.#advance(atUs));
+		else if (id === driftChangedId)
+			this.#clockOf(node).setDrift(
+				words[start + offsetOf("clockDriftChanged", "driftPpm")] as number,
+				this.#advance(atUs),
+			);
 		return { node, kind: eventKinds.get(id) as NodeEvent["kind"], atUs };
 	}
 
 	nodesWith(service: string): ReturnType<ClusterView["nodesWith"]> {
-		return this.#plan.nodes.flatMap(({ name, services }) => services.filter((use) => use.service === service).map(({ config }) => ({ name, config })));
+		return this.#plan.nodes.flatMap(({ name, services }) =>
+			services.filter((use) => use.service === service).map(({ config }) => ({ name, config })),
+		);
 	}
 
 	bootOf(node: string): ReturnType<ClusterView["bootOf"]> {

@@ -1,13 +1,14 @@
 /**
- * FIFO queue of messages awaiting delivery to a node. Reuses its array once empty, because a run has millions of time windows with a
- * few messages each.
+ * FIFO queue of messages awaiting delivery to a node. Reuses its array once empty, because a run has millions of time
+ * windows with a few messages each.
  */
 import { assert } from "../shared/errors.ts";
 import type { Delivery } from "./executor.ts";
 
 /**
- * The messages from programs that can wait for one paused or overloaded node. Later ones are dropped, as by a full socket buffer, so
- * that programs cannot fill the host's heap. A program can handle this many at once within its limit on work.
+ * The messages from programs that can wait for one paused or overloaded node. Later ones are dropped, as by a full
+ * socket buffer, so that programs cannot fill the host's heap. A program can handle this many at once within its limit
+ * on work.
  */
 export const waitingProgramMessagesMax = 10_000;
 

@@ -4,7 +4,10 @@ import { describe, expect, test } from "vitest";
 import { computeBlockDigest, DigestChain, toHex } from "./digest.ts";
 import { blockEvents } from "./log-sink.ts";
 
-const recordArbitrary = fc.array(fc.integer({ min: -2_147_483_648, max: 2_147_483_647 }), { minLength: 6, maxLength: 30 });
+const recordArbitrary = fc.array(fc.integer({ min: -2_147_483_648, max: 2_147_483_647 }), {
+	minLength: 6,
+	maxLength: 30,
+});
 
 function computeDigest(records: readonly (readonly number[])[], header = "h"): string {
 	const chain = new DigestChain(header);
@@ -15,12 +18,18 @@ function computeDigest(records: readonly (readonly number[])[], header = "h"): s
 describe("the digest", () => {
 	test("changes with any bit of any event", () => {
 		fc.assert(
-			fc.property(fc.array(recordArbitrary, { minLength: 1, maxLength: 5 }), fc.nat(), fc.nat(), fc.nat(31), (records, recordIndex, word, bit) => {
-				const changed = records.map((words) => [...words]);
-				const target = changed[recordIndex % changed.length] as number[];
-				target[word % target.length] = (target[word % target.length] as number) ^ (1 << bit);
-				expect(computeDigest(changed)).not.toBe(computeDigest(records));
-			}),
+			fc.property(
+				fc.array(recordArbitrary, { minLength: 1, maxLength: 5 }),
+				fc.nat(),
+				fc.nat(),
+				fc.nat(31),
+				(records, recordIndex, word, bit) => {
+					const changed = records.map((words) => [...words]);
+					const target = changed[recordIndex % changed.length] as number[];
+					target[word % target.length] = (target[word % target.length] as number) ^ (1 << bit);
+					expect(computeDigest(changed)).not.toBe(computeDigest(records));
+				},
+			),
 			{ numRuns: 2_000, seed: 1 },
 		);
 	});
@@ -30,7 +39,13 @@ describe("the digest", () => {
 			[1, 6, 0, 0, 0, 0],
 			[2, 6, 0, 0, 0, 0],
 		];
-		const digests = [computeDigest([a, b]), computeDigest([b, a]), computeDigest([a]), computeDigest([a, b, b]), computeDigest([a, b], "other")];
+		const digests = [
+			computeDigest([a, b]),
+			computeDigest([b, a]),
+			computeDigest([a]),
+			computeDigest([a, b, b]),
+			computeDigest([a, b], "other"),
+		];
 		expect(new Set(digests).size).toBe(digests.length);
 	});
 
@@ -43,7 +58,9 @@ describe("the digest", () => {
 	test("chains blocks by SHA-256 over the previous value and the event hashes", () => {
 		const previous = new Uint8Array(32).fill(3);
 		const hashes = new Uint8Array(blockEvents * 8).fill(5);
-		expect(toHex(computeBlockDigest(previous, hashes))).toBe(createHash("sha256").update(previous).update(hashes).digest("hex"));
+		expect(toHex(computeBlockDigest(previous, hashes))).toBe(
+			createHash("sha256").update(previous).update(hashes).digest("hex"),
+		);
 	});
 
 	test("reading the value of an open block has no side effects", () => {

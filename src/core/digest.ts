@@ -1,8 +1,10 @@
 /**
- * The digest of a run. Each event gets a cheap 64-bit hash of all its words, and each block of 1,024 hashes becomes one link of a
- * SHA-256 chain. Equal chain values mean equal events for practical purposes; differing runs can be compared block by block.
+ * The digest of a run. Each event gets a cheap 64-bit hash of all its words, and each block of 1,024 hashes becomes one
+ * link of a SHA-256 chain. Equal chain values mean equal events for practical purposes; differing runs can be compared
+ * block by block.
  *
- * The event hash detects accidental differences and is not cryptographic. The chain fixes the order and number of events.
+ * The event hash detects accidental differences and is not cryptographic. The chain fixes the order and number of
+ * events.
  */
 import { sha256 } from "@noble/hashes/sha2.js";
 import { assert } from "../shared/errors.ts";

@@ -1,6 +1,7 @@
 /**
- * The kernel's mirror of every drive, rebuilt from disk events. A crash destroys the node's own copy, so this module decides what
- * survives: all synced writes, plus a random outcome for each unsynced one. The inspector reads disk contents from here too.
+ * The kernel's mirror of every drive, rebuilt from disk events. A crash destroys the node's own copy, so this module
+ * decides what survives: all synced writes, plus a random outcome for each unsynced one. The inspector reads disk
+ * contents from here too.
  */
 
 import { decodeRange, type PlainValue } from "../shared/codec.ts";
@@ -66,8 +67,9 @@ export class DurableDisks {
 	}
 
 	/**
-	 * Resolves each unsynced write independently (a drive cache may reorder): torn (partially written) with the plan's `tornRatio`,
-	 * otherwise lost or persisted with equal probability. The random draw is keyed by the write, so other crashes do not affect it.
+	 * Resolves each unsynced write independently (a drive cache may reorder): torn (partially written) with the plan's
+	 * `tornRatio`, otherwise lost or persisted with equal probability. The random draw is keyed by the write, so other
+	 * crashes do not affect it.
 	 */
 	onCrash(node: number): { readonly lost: number; readonly torn: number } {
 		const tornRatio = this.#plan.nodes[node]?.disk.tornRatio ?? 0;
@@ -125,11 +127,16 @@ export class DurableDisks {
 			.sort((a, b) => a - b)
 			.map((driveIndex) => {
 				const drive = drives.get(driveIndex) as MirroredDrive;
-				const files = drive.durable
-					.image()
-					.files.map(({ path, records }) => ({ path, records: records.map((record) => (record.length === 0 ? "(torn)" : decodeRange(fullRange(record)))) }));
+				const files = drive.durable.image().files.map(({ path, records }) => ({
+					path,
+					records: records.map((record) => (record.length === 0 ? "(torn)" : decodeRange(fullRange(record)))),
+				}));
 				if (drive.isFailed) return { drive: driveIndex, dead: true, files, unsynced: [] };
-				return { drive: driveIndex, files, unsynced: drive.unsynced.map(({ operation, path }) => `${operation} ${path}`) };
+				return {
+					drive: driveIndex,
+					files,
+					unsynced: drive.unsynced.map(({ operation, path }) => `${operation} ${path}`),
+				};
 			});
 	}
 

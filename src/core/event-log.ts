@@ -1,6 +1,6 @@
 /**
- * The append-only event log of a run. The kernel appends; observers see each event and sinks receive whole blocks. Only the open
- * block is retained, so memory does not grow with the length of the run.
+ * The append-only event log of a run. The kernel appends; observers see each event and sinks receive whole blocks. Only
+ * the open block is retained, so memory does not grow with the length of the run.
  */
 
 import { fullRange } from "../shared/encoding/byte-range.ts";
@@ -12,14 +12,21 @@ import { blockEvents, type EventObserver, type LogSink } from "./log-sink.ts";
 
 const blockWordsInitial = 16_384;
 
-/** Increment whenever the same plan, seed, commands and services give different events, or the same events give different check results. */
+/**
+ * Increment whenever the same plan, seed, commands and services give different events, or the same events give
+ * different check results.
+ */
 export const engineVersion = 3;
 
 /**
- * Identifies the run in its digest. "engine 1 events 3" is frozen regardless of the real versions, so that identical events keep
- * their digest. Session headers record the real versions.
+ * Identifies the run in its digest. "engine 1 events 3" is frozen regardless of the real versions, so that identical
+ * events keep their digest. Session headers record the real versions.
  */
-export function digestHeader(options: { readonly labId: string; readonly labVersion: number; readonly seed: number }): string {
+export function digestHeader(options: {
+	readonly labId: string;
+	readonly labVersion: number;
+	readonly seed: number;
+}): string {
 	return `quorate engine 1 events 3 lab ${options.labId} ${options.labVersion} seed ${options.seed}`;
 }
 
@@ -78,7 +85,8 @@ export class EventLog {
 		this.#lastUs = atUs;
 		if (this.#sinks.length > 0) this.#openBlock.append(words, start, length);
 		const isBlockFull = this.#chain.add(words, start, length);
-		for (const observer of this.#observersByKind[words[start + recordKindWord] as number] as readonly EventObserver[]) observer.onEvent(words, start, index);
+		for (const observer of this.#observersByKind[words[start + recordKindWord] as number] as readonly EventObserver[])
+			observer.onEvent(words, start, index);
 		if (isBlockFull) this.#closeBlock();
 		return index;
 	}
@@ -94,7 +102,13 @@ export class EventLog {
 		fill: (words: Int32Array, start: number) => void,
 	): number {
 		this.#scratch.clear();
-		const start = this.#scratch.begin(layout, header.atUs, header.node, 0, body === undefined ? undefined : fullRange(body));
+		const start = this.#scratch.begin(
+			layout,
+			header.atUs,
+			header.node,
+			0,
+			body === undefined ? undefined : fullRange(body),
+		);
 		fill(this.#scratch.words, start);
 		return this.append(this.#scratch.words, start, this.#scratch.length);
 	}

@@ -1,9 +1,9 @@
 /**
- * The interface between the kernel, which orders events, and the threads (if any) on which nodes run. Every executor drives the same
- * `NodeRuntime`, so the log cannot depend on the choice of executor.
+ * The interface between the kernel, which orders events, and the threads (if any) on which nodes run. Every executor
+ * drives the same `NodeRuntime`, so the log cannot depend on the choice of executor.
  *
- * All calls are synchronous and come from the kernel's thread. A node sees its staged inputs in staging order, before any event of
- * the next window.
+ * All calls are synchronous and come from the kernel's thread. A node sees its staged inputs in staging order, before
+ * any event of the next window.
  */
 
 import type { ByteRange } from "../shared/encoding/byte-range.ts";
@@ -18,7 +18,11 @@ export interface DriveImage {
 	readonly isFailed?: boolean;
 	/** Starts at 1 and increases with each wipe; see `Drive.generation`. */
 	readonly generation?: number;
-	readonly files: readonly { readonly path: string; readonly records: readonly Uint8Array[]; readonly appendable: boolean }[];
+	readonly files: readonly {
+		readonly path: string;
+		readonly records: readonly Uint8Array[];
+		readonly appendable: boolean;
+	}[];
 }
 
 export interface BootInput {
@@ -137,8 +141,8 @@ export interface Executor {
 	deliver(node: number, delivery: Delivery): void;
 	control(node: number, control: NodeControl): void;
 	/**
-	 * Runs each of `nodes` up to `endUs` (exclusive), for at most `handlersMax` handlers each. Blocks until all have finished; their
-	 * output is then available from `records` and `result`.
+	 * Runs each of `nodes` up to `endUs` (exclusive), for at most `handlersMax` handlers each. Blocks until all have
+	 * finished; their output is then available from `records` and `result`.
 	 * @param nodes ascending indices of the nodes with staged inputs or events before `endUs`
 	 */
 	runWindow(nodes: readonly number[], endUs: number, handlersMax: number): void;

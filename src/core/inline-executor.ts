@@ -1,4 +1,7 @@
-/** Runs all nodes sequentially on the kernel's thread, with the same runtime, records and codec as the threaded executors. */
+/**
+ * Runs all nodes sequentially on the kernel's thread, with the same runtime, records and codec as the threaded
+ * executors.
+ */
 import { assert, fail } from "../shared/errors.ts";
 import type { RecordBuffer } from "../shared/events/event-record.ts";
 import type { Plan } from "../shared/plan/plan.ts";
@@ -15,7 +18,10 @@ export class InlineExecutor implements Executor {
 	#plan: Plan | null = null;
 	#seed = 0;
 
-	constructor(registry: ServiceRegistry, onHandlerStart: ((node: number, step: number, atUs: number) => void) | null = null) {
+	constructor(
+		registry: ServiceRegistry,
+		onHandlerStart: ((node: number, step: number, atUs: number) => void) | null = null,
+	) {
 		this.#registry = registry;
 		this.#onHandlerStart = onHandlerStart;
 	}

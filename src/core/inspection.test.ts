@@ -7,7 +7,10 @@ import type { NodeContext, Service } from "./node-api.ts";
 
 const names = ["p.soon", "p.late", "p.beat", "p.ask", "p.tell"];
 
-function createKernel(start: (ctx: NodeContext) => Service, story: readonly (readonly [number, string])[] = []): Kernel {
+function createKernel(
+	start: (ctx: NodeContext) => Service,
+	story: readonly (readonly [number, string])[] = [],
+): Kernel {
 	const registry = registryOf(
 		service("p", names, start),
 		service("q", names, (ctx: NodeContext) => ({
@@ -19,7 +22,10 @@ function createKernel(start: (ctx: NodeContext) => Service, story: readonly (rea
 			},
 		})),
 	);
-	const plan = tinyPlan({ nodes: { a: { services: ["p"] }, b: { services: ["q"] } }, untilUs: 100_000, story }, registry);
+	const plan = tinyPlan(
+		{ nodes: { a: { services: ["p"] }, b: { services: ["q"] } }, untilUs: 100_000, story },
+		registry,
+	);
 	return new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
 }
 

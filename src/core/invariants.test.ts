@@ -75,7 +75,11 @@ const counter: ServiceDefinition = {
 const registry = registryOf(counter);
 
 function evaluateAt(untilUs: number, queryAtUs = untilUs, services = registry, labUntilUs?: number) {
-	const checks = ["counter.low", "counter.done", "counter.compared", "counter.arrived"].map((name) => ({ id: name, expression: `holds ${name}`, shows: "" }));
+	const checks = ["counter.low", "counter.done", "counter.compared", "counter.arrived"].map((name) => ({
+		id: name,
+		expression: `holds ${name}`,
+		shows: "",
+	}));
 	const basePlan = tinyPlan({ nodes: { a: { services: ["counter"] } }, links: [], untilUs, checks }, registry);
 	const plan = labUntilUs === undefined ? basePlan : { ...basePlan, labUntilUs };
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
@@ -86,11 +90,17 @@ function evaluateAt(untilUs: number, queryAtUs = untilUs, services = registry, l
 }
 
 function summariesAt(...args: Parameters<typeof evaluateAt>) {
-	const [low, done] = evaluateAt(...args).map(({ ok, final, observed, evidence }) => ({ ok, final, observed, events: evidence.map(({ atUs }) => atUs) }));
+	const [low, done] = evaluateAt(...args).map(({ ok, final, observed, evidence }) => ({
+		ok,
+		final,
+		observed,
+		events: evidence.map(({ atUs }) => atUs),
+	}));
 	return [low, done];
 }
 
-const resultsAt = (...args: Parameters<typeof evaluateAt>) => evaluateAt(...args).map(({ result, reason }) => [result, reason]);
+const resultsAt = (...args: Parameters<typeof evaluateAt>) =>
+	evaluateAt(...args).map(({ result, reason }) => [result, reason]);
 
 describe("holds NAME", () => {
 	test("is evaluated by the service's invariant from published facts", () => {
@@ -130,7 +140,10 @@ describe("holds NAME", () => {
 		expect(resultsAt(45_000, 35_000)[3]).toEqual(["undecided", "it is checked at the end of the run"]);
 		expect(resultsAt(45_000)[3]).toEqual(["passed", ""]);
 		expect(resultsAt(25_000)[3]).toEqual(["failed", ""]);
-		expect(resultsAt(25_000, 25_000, registry, 90_000)[3]).toEqual(["undecided", "ended with 2; the lab goes on until 90ms"]);
+		expect(resultsAt(25_000, 25_000, registry, 90_000)[3]).toEqual([
+			"undecided",
+			"ended with 2; the lab goes on until 90ms",
+		]);
 	});
 });
 

@@ -1,6 +1,6 @@
 /**
- * Evaluates the invariants of a run's services: decodes published facts and feeds them to each invariant's fold (its incremental
- * evaluator). A read-only log observer on the kernel's thread.
+ * Evaluates the invariants of a run's services: decodes published facts and feeds them to each invariant's fold (its
+ * incremental evaluator). A read-only log observer on the kernel's thread.
  */
 import type { CallHistory } from "../shared/check/call-history.ts";
 import { decode } from "../shared/codec.ts";
@@ -57,7 +57,14 @@ const onlyAtEndReason = "it is checked at the end of the run";
 function initialState(invariant: Invariant, cluster: ClusterView): InvariantState {
 	const fold = invariant.start(cluster);
 	const reason = fold.undecided === undefined ? noFactReason : (fold.undecided() ?? "");
-	return { invariant, fold, violation: null, isConcluded: false, unmetEndCondition: "", reasons: [{ fromEvent: -1, reason }] };
+	return {
+		invariant,
+		fold,
+		violation: null,
+		isConcluded: false,
+		unmetEndCondition: "",
+		reasons: [{ fromEvent: -1, reason }],
+	};
 }
 
 /** Records a change in the reason for being undecided. Once decided, an invariant stays decided. */
@@ -90,8 +97,13 @@ export class InvariantMonitor implements EventObserver {
 		this.#plan = plan;
 		this.#cluster = new ClusterTracker(plan);
 		this.#states = invariants.map((invariant) => initialState(invariant, this.#cluster));
-		this.kindIds = new Set([factKindId, ...(this.#states.some(({ fold }) => fold.onNodeEvent !== undefined) ? nodeEventKindIds : [])]);
-		this.#statesByFact = plan.names.map((name) => this.#states.filter(({ invariant }) => invariant.facts.includes(name)));
+		this.kindIds = new Set([
+			factKindId,
+			...(this.#states.some(({ fold }) => fold.onNodeEvent !== undefined) ? nodeEventKindIds : []),
+		]);
+		this.#statesByFact = plan.names.map((name) =>
+			this.#states.filter(({ invariant }) => invariant.facts.includes(name)),
+		);
 	}
 
 	onEvent(words: Int32Array, start: number, index: number): void {
@@ -140,7 +152,8 @@ export class InvariantMonitor implements EventObserver {
 	verdictsAfter(index: number): readonly InvariantResult[] {
 		return this.#states.map(({ invariant: { name, shows, isAboutEnd }, violation, reasons }) => {
 			const isViolated = violation !== null && violation.eventIndex >= 0 && violation.eventIndex <= index;
-			const reason = isAboutEnd === true ? onlyAtEndReason : (reasons.findLast(({ fromEvent }) => fromEvent <= index)?.reason ?? "");
+			const reason =
+				isAboutEnd === true ? onlyAtEndReason : (reasons.findLast(({ fromEvent }) => fromEvent <= index)?.reason ?? "");
 			return { name, shows, violation: isViolated ? violation : null, undecided: isViolated ? "" : reason };
 		});
 	}
@@ -150,7 +163,10 @@ export class InvariantMonitor implements EventObserver {
 		state.isConcluded = true;
 		const description = state.fold.end?.(this.#plan.untilUs) ?? null;
 		const isEarly = state.invariant.isAboutEnd === true && this.#plan.labUntilUs !== undefined;
-		state.unmetEndCondition = description !== null && isEarly ? `${description}; the lab goes on until ${formatDurationUs(this.#plan.labUntilUs ?? 0)}` : "";
+		state.unmetEndCondition =
+			description !== null && isEarly
+				? `${description}; the lab goes on until ${formatDurationUs(this.#plan.labUntilUs ?? 0)}`
+				: "";
 		if (description === null || isEarly) return;
 		const history = state.fold.history?.() ?? null;
 		state.violation = { eventIndex: -1, atUs: -1, description, ...(history !== null && { history }) };

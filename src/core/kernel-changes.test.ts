@@ -6,7 +6,9 @@ import { kernelChanges, kernelDiffers } from "./kernel-changes.ts";
 const plan = tinyPlan({ nodes: { a: { services: [] } } }, registryOf());
 
 test("every engine version has an entry in kernelChanges", () => {
-	expect([...new Set(kernelChanges.map(({ version }) => version))]).toEqual(Array.from({ length: engineVersion - 1 }, (_, index) => index + 2));
+	expect([...new Set(kernelChanges.map(({ version }) => version))]).toEqual(
+		Array.from({ length: engineVersion - 1 }, (_, index) => index + 2),
+	);
 });
 
 test("a change affects only runs that use the changed behaviour", () => {
@@ -19,7 +21,10 @@ test("a change affects only runs that use the changed behaviour", () => {
 });
 
 test("ask routing affects only runs that ask a node with several services", () => {
-	const mixed = tinyPlan({ nodes: { a: { services: ["shell"] }, ab: { services: ["store", "files-steward"] } } }, registryOf());
+	const mixed = tinyPlan(
+		{ nodes: { a: { services: ["shell"] }, ab: { services: ["store", "files-steward"] } } },
+		registryOf(),
+	);
 	expect(kernelDiffers(2, { plan: mixed, lines: ['ask a "ls"', "crash ab"] })).toBe(false);
 	expect(kernelDiffers(2, { plan: mixed, lines: ['ask ab "drains"'] })).toBe(true);
 	expect(kernelDiffers(3, { plan: mixed, lines: ['ask ab "drains"'] })).toBe(false);

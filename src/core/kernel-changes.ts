@@ -1,6 +1,7 @@
 /**
- * Changelog of the kernel, with a predicate for the runs that each change affects. Unaffected runs from older versions can still be
- * verified and continued. A second list has the changes to how checks are judged. Add an entry whenever `engineVersion` is incremented.
+ * Changelog of the kernel, with a predicate for the runs that each change affects. Unaffected runs from older versions
+ * can still be verified and continued. A second list has the changes to how checks are judged. Add an entry whenever
+ * `engineVersion` is incremented.
  */
 import type { Check } from "../shared/check/check.ts";
 import type { Plan } from "../shared/plan/plan.ts";
@@ -33,18 +34,28 @@ export const kernelChanges: readonly KernelChange[] = [
 		version: 3,
 		description: "a node that is slowed more than 100 times handles messages and timers late",
 		affects: ({ lines }) =>
-			lines.some((line) => line.startsWith("slow ") && (tryParseFactorMilli(line.slice(line.lastIndexOf(" ") + 1)) ?? 0) > overloadFactorMilli),
+			lines.some(
+				(line) =>
+					line.startsWith("slow ") &&
+					(tryParseFactorMilli(line.slice(line.lastIndexOf(" ") + 1)) ?? 0) > overloadFactorMilli,
+			),
 	},
 	{
 		version: 3,
 		description: "ask reaches every service of a node, not only the first",
-		affects: ({ plan, lines }) => plan.nodes.some(({ name, services }) => services.length > 1 && lines.some((line) => line.startsWith(`ask ${name} `))),
+		affects: ({ plan, lines }) =>
+			plan.nodes.some(
+				({ name, services }) => services.length > 1 && lines.some((line) => line.startsWith(`ask ${name} `)),
+			),
 	},
 ];
 
 /** Whether a run recorded by another engine version may produce different events on this one. */
 export function kernelDiffers(recordedVersion: number, inputs: RunInputs): boolean {
-	return recordedVersion > engineVersion || kernelChanges.some(({ version, affects }) => version > recordedVersion && affects(inputs));
+	return (
+		recordedVersion > engineVersion ||
+		kernelChanges.some(({ version, affects }) => version > recordedVersion && affects(inputs))
+	);
 }
 
 interface CheckChange {
@@ -64,5 +75,8 @@ const checkChanges: readonly CheckChange[] = [
 
 /** Whether another engine version may have given this check another result for the same events. */
 export function checkRuleDiffers(recordedVersion: number, check: Check): boolean {
-	return recordedVersion > engineVersion || checkChanges.some(({ version, affects }) => version > recordedVersion && affects(check));
+	return (
+		recordedVersion > engineVersion ||
+		checkChanges.some(({ version, affects }) => version > recordedVersion && affects(check))
+	);
 }

@@ -5,7 +5,9 @@ import { InlineExecutor } from "./inline-executor.ts";
 import { Kernel, type RecordedCommand } from "./kernel.ts";
 import type { Message, NodeContext } from "./node-api.ts";
 
-const echo = service("echo", ["echo.say"], (ctx: NodeContext) => ({ on: { "echo.say": (message: Message) => ctx.reply(message, message.body) } }));
+const echo = service("echo", ["echo.say"], (ctx: NodeContext) => ({
+	on: { "echo.say": (message: Message) => ctx.reply(message, message.body) },
+}));
 
 /** Calls the echo service every 10 ms and logs the result. */
 const caller = service("caller", ["echo.say", "caller.tick"], (ctx: NodeContext) => ({
@@ -63,7 +65,12 @@ function run(
 	} = {},
 ) {
 	const plan = tinyPlan(planOptions, registry);
-	const kernel = new Kernel({ plan, seed: options.seed ?? 1, executor: new InlineExecutor(registry), commands: options.commands ?? [] });
+	const kernel = new Kernel({
+		plan,
+		seed: options.seed ?? 1,
+		executor: new InlineExecutor(registry),
+		commands: options.commands ?? [],
+	});
 	const events = new EventList(plan);
 	kernel.log.observe(events);
 	if (options.drive) options.drive(kernel);
@@ -121,13 +128,19 @@ describe("a run", () => {
 			],
 		});
 		const sent = events.of("messageSent").length + events.of("messageDuplicated").length;
-		expect(sent).toBe(events.of("messageDelivered").length + events.of("messageDropped").length + kernel.inFlight().length);
-		expect(new Set(events.of("messageDropped").map(({ fields }) => fields.reason))).toEqual(new Set(["loss", "corruption", "nodeDown"]));
+		expect(sent).toBe(
+			events.of("messageDelivered").length + events.of("messageDropped").length + kernel.inFlight().length,
+		);
+		expect(new Set(events.of("messageDropped").map(({ fields }) => fields.reason))).toEqual(
+			new Set(["loss", "corruption", "nodeDown"]),
+		);
 	});
 
 	test("gives every delivery a higher Lamport timestamp than its send", () => {
 		const { events } = run(callerAndEcho);
-		const lamportByMessage = new Map(events.of("messageSent").map(({ node, fields, lamport }) => [`${node}#${fields.sequence}`, lamport]));
+		const lamportByMessage = new Map(
+			events.of("messageSent").map(({ node, fields, lamport }) => [`${node}#${fields.sequence}`, lamport]),
+		);
 		for (const { fields, lamport } of events.of("messageDelivered"))
 			expect(lamport).toBeGreaterThan(lamportByMessage.get(`${fields.from}#${fields.sequence}`) ?? Number.NaN);
 	});
@@ -210,8 +223,12 @@ describe("commands", () => {
 				[150_000, "crash b"],
 			],
 		});
-		expect(events.of("messageDropped").filter(({ atUs, fields }) => atUs === 150_000 && fields.reason === "nodeDown").length).toBe(5);
-		expect(events.of("messageSent").length).toBe(events.of("messageDelivered").length + events.of("messageDropped").length + kernel.inFlight().length);
+		expect(
+			events.of("messageDropped").filter(({ atUs, fields }) => atUs === 150_000 && fields.reason === "nodeDown").length,
+		).toBe(5);
+		expect(events.of("messageSent").length).toBe(
+			events.of("messageDelivered").length + events.of("messageDropped").length + kernel.inFlight().length,
+		);
 	});
 });
 
@@ -223,7 +240,10 @@ describe("a node", () => {
 	}));
 	const workRegistry = registryOf(requester, worker);
 	const finishTimes = (cores: number, story: TinyPlan["story"] = []): number[] => {
-		const plan = tinyPlan({ nodes: { a: { services: ["asker"] }, b: { services: ["worker"], cores } }, story }, workRegistry);
+		const plan = tinyPlan(
+			{ nodes: { a: { services: ["asker"] }, b: { services: ["worker"], cores } }, story },
+			workRegistry,
+		);
 		const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(workRegistry) });
 		const events = new EventList(plan);
 		kernel.log.observe(events);
@@ -250,7 +270,16 @@ describe("a node", () => {
 	});
 
 	test("keeps synced writes across a crash, and discards torn ones", () => {
-		const disk = { drives: 1, capacityBytes: 10_000, writeUs: 100, readUs: 100, syncUs: 1_000, bytesPerSecond: 0, readErrorRatio: 0, tornRatio: 1 };
+		const disk = {
+			drives: 1,
+			capacityBytes: 10_000,
+			writeUs: 100,
+			readUs: 100,
+			syncUs: 1_000,
+			bytesPerSecond: 0,
+			readErrorRatio: 0,
+			tornRatio: 1,
+		};
 		const { events } = run({
 			nodes: { a: { services: ["diary"], disk } },
 			links: [],
@@ -259,7 +288,14 @@ describe("a node", () => {
 				[200_000, "restart a"],
 			],
 		});
-		expect(events.of("logLine").map(({ body }) => body)).toEqual(["notFound", "written", "held [1]", "written", "held [1]", "written"]);
+		expect(events.of("logLine").map(({ body }) => body)).toEqual([
+			"notFound",
+			"written",
+			"held [1]",
+			"written",
+			"held [1]",
+			"written",
+		]);
 		expect(events.of("diskLost").map(({ fields }) => fields)).toEqual([
 			{ lost: 0, torn: 1 },
 			{ lost: 0, torn: 1 },
@@ -292,14 +328,18 @@ describe("a node", () => {
 	test("crashes when a handler throws, and that handler's effects are discarded", () => {
 		const { events } = run({ nodes: { a: { services: ["bomb"] } }, links: [] });
 		expect(events.of("logLine")).toEqual([]);
-		expect(events.of("nodeCrashed").map(({ atUs, fields, body }) => [atUs, fields.reason, body])).toEqual([[7_000, "exception", "Error: no such luck"]]);
+		expect(events.of("nodeCrashed").map(({ atUs, fields, body }) => [atUs, fields.reason, body])).toEqual([
+			[7_000, "exception", "Error: no such luck"],
+		]);
 	});
 
 	test("crashes at the step named by a recorded halt command", () => {
 		const commands: RecordedCommand[] = [{ atUs: 0, line: "halt b incarnation 1 step 4 hung", origin: "watchdog" }];
 		const { events } = run({ ...callerAndEcho, physics: {} }, { commands });
 		expect(events.of("messageDelivered", "b").length).toBe(2);
-		expect(events.of("nodeCrashed").map(({ node, fields, atUs }) => [node, fields.reason, atUs])).toEqual([["b", "hung", 31_000]]);
+		expect(events.of("nodeCrashed").map(({ node, fields, atUs }) => [node, fields.reason, atUs])).toEqual([
+			["b", "hung", 31_000],
+		]);
 		expect(events.of("messageDropped", "a")[0]).toMatchObject({ atUs: 31_000, fields: { reason: "nodeDown" } });
 	});
 });

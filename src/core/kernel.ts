@@ -1,8 +1,8 @@
 /**
- * The simulation kernel: conservative parallel discrete-event simulation in time windows. A window is no longer than the network's
- * lookahead, so no message sent in it can arrive in it and nodes can run independently. The kernel then merges their records into
- * the log in a fixed order and passes sent messages to the network. Windows also end at each command, so commands apply at their
- * exact time.
+ * The simulation kernel: conservative parallel discrete-event simulation in time windows. A window is no longer than
+ * the network's lookahead, so no message sent in it can arrive in it and nodes can run independently. The kernel then
+ * merges their records into the log in a fixed order and passes sent messages to the network. Windows also end at each
+ * command, so commands apply at their exact time.
  *
  * A run is a function of (plan, seed, commands): window boundaries, threads and pacing never affect the log.
  *
@@ -12,7 +12,14 @@
 import { canonicalLine } from "../shared/command/command-grammar.ts";
 import { ByteArena, lengthOf } from "../shared/encoding/byte-range.ts";
 import { assert } from "../shared/errors.ts";
-import { kindId, offsetOf, type RecordBuffer, recordKindWord, recordLengthWord, recordNodeWord } from "../shared/events/event-record.ts";
+import {
+	kindId,
+	offsetOf,
+	type RecordBuffer,
+	recordKindWord,
+	recordLengthWord,
+	recordNodeWord,
+} from "../shared/events/event-record.ts";
 import type { CommandOrigin } from "../shared/events/event-schema.ts";
 import type { Plan, ScheduledCommand } from "../shared/plan/plan.ts";
 import type { Sha256 } from "./digest.ts";
@@ -91,7 +98,10 @@ export class Kernel {
 	readonly #recordedCommands: RecordedCommand[] = [];
 	/** The horizon: all events before this time have been processed. */
 	#horizonUs = 0;
-	/** Earliest time for a new command. Ahead of the horizon after a single step, which has processed events at the horizon itself. */
+	/**
+	 * Earliest time for a new command. Ahead of the horizon after a single step, which has processed events at the
+	 * horizon itself.
+	 */
 	#earliestCommandUs = 0;
 	#isStopRequested = false;
 
@@ -118,13 +128,15 @@ export class Kernel {
 		const targets = { cluster: this.#cluster, network: this.#network, events: this.#events };
 		this.#rules = new RuleRunner({ plan, log: this.log, control: this.#control, targets });
 		executor.open(plan, seed);
-		for (let node = 0; node < plan.nodes.length; node++) this.#control.add({ kind: "boot", atUs: 0, node, bootToken: 0 });
+		for (let node = 0; node < plan.nodes.length; node++)
+			this.#control.add({ kind: "boot", atUs: 0, node, bootToken: 0 });
 		for (const failure of drawDriveWearOuts(plan, philox)) this.#control.add({ kind: "wear", ...failure });
 		this.story = [...plan.story, ...drawHiddenFaults(plan, philox)];
 		for (const { atUs, line } of this.story) this.#control.add({ kind: "command", atUs, line, origin: "lab" });
 		for (const command of commands) {
 			this.#recordedCommands.push(command);
-			if (command.origin === "user") this.#control.add({ kind: "command", atUs: command.atUs, line: command.line, origin: "user" });
+			if (command.origin === "user")
+				this.#control.add({ kind: "command", atUs: command.atUs, line: command.line, origin: "user" });
 		}
 	}
 
@@ -158,7 +170,11 @@ export class Kernel {
 	 * @throws QuorateError `command-invalid` if the line does not parse
 	 */
 	command(line: string, atUs = 0): RecordedCommand {
-		const recorded: RecordedCommand = { atUs: Math.max(atUs, this.#earliestCommandUs), line: canonicalLine(line, this.plan), origin: "user" };
+		const recorded: RecordedCommand = {
+			atUs: Math.max(atUs, this.#earliestCommandUs),
+			line: canonicalLine(line, this.plan),
+			origin: "user",
+		};
 		this.#recordedCommands.push(recorded);
 		this.#control.add({ kind: "command", ...recorded, origin: "user" });
 		return recorded;
@@ -185,7 +201,14 @@ export class Kernel {
 				return "until";
 			}
 			if (this.#control.nextUs <= nextUs) this.#applyControl();
-			else this.#runWindow(Math.min(nextUs + Math.min(this.#network.lookaheadUs(), this.#rules.windowUsMax, windowUsMax), this.#control.nextUs, untilUs));
+			else
+				this.#runWindow(
+					Math.min(
+						nextUs + Math.min(this.#network.lookaheadUs(), this.#rules.windowUsMax, windowUsMax),
+						this.#control.nextUs,
+						untilUs,
+					),
+				);
 		}
 	}
 
@@ -206,8 +229,8 @@ export class Kernel {
 	}
 
 	/**
-	 * Applies the commands that are due at `commandUs`, after finishing all earlier events, but runs no node or network event at that
-	 * time. This lets a paused run show the effect of a command immediately.
+	 * Applies the commands that are due at `commandUs`, after finishing all earlier events, but runs no node or network
+	 * event at that time. This lets a paused run show the effect of a command immediately.
 	 */
 	applyDueCommands(): void {
 		const commandUs = this.#earliestCommandUs;
@@ -230,7 +253,9 @@ export class Kernel {
 		return this.#cluster.wallUs(node, this.#horizonUs);
 	}
 
-	/** Messages that have arrived but are not yet handled, because the node is paused or the run is being single-stepped. */
+	/**
+	 * Messages that have arrived but are not yet handled, because the node is paused or the run is being single-stepped.
+	 */
 	inbox(node: number): readonly Delivery[] {
 		const { held, staged } = this.#cluster.state(node);
 		return [...staged.toArray(), ...held];
@@ -301,7 +326,8 @@ export class Kernel {
 		this.#stageDeliveries(endUs);
 		const activeNodes: number[] = [];
 		const { states } = this.#cluster;
-		for (let node = 0; node < states.length; node++) if ((states[node] as NodeState).nextUs < endUs) activeNodes.push(node);
+		for (let node = 0; node < states.length; node++)
+			if ((states[node] as NodeState).nextUs < endUs) activeNodes.push(node);
 		if (activeNodes.length > 0) this.#runNodes(activeNodes, endUs, Number.POSITIVE_INFINITY);
 		this.#network.advanceHops(endUs);
 		this.#advanceHorizon(endUs);
@@ -349,14 +375,16 @@ export class Kernel {
 
 	#handleFailure(node: number, failure: NodeFailure): void {
 		const { reason, atUs, step } = failure;
-		if (reason !== "exception") this.#recordHalt(atUs, { node, incarnation: this.#cluster.state(node).incarnation, step, reason });
+		if (reason !== "exception")
+			this.#recordHalt(atUs, { node, incarnation: this.#cluster.state(node).incarnation, step, reason });
 		this.#cluster.crash(atUs, node, reason, failure.detail);
 	}
 
 	/** Records and logs a watchdog halt. In a replay, the command is already recorded. */
 	#recordHalt(atUs: number, halt: WatchdogHalt): void {
 		const line = formatHalt(halt, this.plan);
-		if (!this.#recordedCommands.some((command) => command.line === line)) this.#recordedCommands.push({ atUs, line, origin: "watchdog" });
+		if (!this.#recordedCommands.some((command) => command.line === line))
+			this.#recordedCommands.push({ atUs, line, origin: "watchdog" });
 		this.#rules.log({ atUs, line, origin: "watchdog" }, null);
 	}
 

@@ -1,6 +1,6 @@
 /**
- * Consumers of the event log. Observers and sinks run on the kernel's thread, must copy any data they retain, and cannot affect the
- * run.
+ * Consumers of the event log. Observers and sinks run on the kernel's thread, must copy any data they retain, and
+ * cannot affect the run.
  */
 
 /** Receives each event as it is appended. */

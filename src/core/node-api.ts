@@ -1,12 +1,13 @@
 /**
  * The API between services (src/os) and the simulation kernel. Services import nothing else from `core`.
  *
- * A service is a set of event handlers that uses an injected `NodeContext` for all I/O, time and randomness, which makes runs
- * deterministic. It sees only its node's own, possibly skewed, clock. State held in the closure or object created by `start` is the
- * node's memory and is lost in a crash; only synced disk writes are durable.
+ * A service is a set of event handlers that uses an injected `NodeContext` for all I/O, time and randomness, which
+ * makes runs deterministic. It sees only its node's own, possibly skewed, clock. State held in the closure or object
+ * created by `start` is the node's memory and is lost in a crash; only synced disk writes are durable.
  *
- * Handlers run to completion and take no simulation time (use `compute` to model CPU cost). Multi-step work is a generator `Task`,
- * never a promise, so microtask order cannot affect a run. If a handler throws, its effects are discarded and the node crashes.
+ * Handlers run to completion and take no simulation time (use `compute` to model CPU cost). Multi-step work is a
+ * generator `Task`, never a promise, so microtask order cannot affect a run. If a handler throws, its effects are
+ * discarded and the node crashes.
  */
 
 import type { CallHistory } from "../shared/check/call-history.ts";
@@ -27,10 +28,11 @@ export interface Wait {
 }
 
 /**
- * A coroutine, written as a generator: `const result = yield* ctx.call(...)`. A crash discards it without running `finally` blocks.
+ * A coroutine, written as a generator: `const result = yield* ctx.call(...)`. A crash discards it without running
+ * `finally` blocks.
  *
- * Context operations start when they are called; `yield*` only waits for the result. Three calls made before the first `yield*`
- * therefore run concurrently, and a write that is never awaited still happens.
+ * Context operations start when they are called; `yield*` only waits for the result. Three calls made before the first
+ * `yield*` therefore run concurrently, and a write that is never awaited still happens.
  */
 export type Task<Result = void> = IterableIterator<Wait, Result, unknown>;
 
@@ -58,8 +60,8 @@ export interface CallOptions {
 }
 
 /**
- * The reply to a `call`, or an error. After `timeout` or `cancelled`, the receiver may still have handled the request. A `tooLarge`
- * request exceeded `messageBytesMax` and was not delivered.
+ * The reply to a `call`, or an error. After `timeout` or `cancelled`, the receiver may still have handled the request.
+ * A `tooLarge` request exceeded `messageBytesMax` and was not delivered.
  */
 export type CallResult<Body = PlainValue> =
 	| { readonly ok: true; readonly from: string; readonly body: Body }
@@ -68,8 +70,8 @@ export type CallResult<Body = PlainValue> =
 /** A pending request. `yield*` it to wait for the result. */
 export interface Call<Body = PlainValue> extends Task<CallResult<Body>> {
 	/**
-	 * Stops waiting: the task resumes with `cancelled` after the current handler returns, and a later reply is ignored. No effect on a
-	 * completed call.
+	 * Stops waiting: the task resumes with `cancelled` after the current handler returns, and a later reply is ignored.
+	 * No effect on a completed call.
 	 */
 	cancel(): void;
 }
@@ -117,8 +119,8 @@ export interface Random {
 }
 
 /**
- * The result of a drive operation. `readError` is transient, `corrupt` means that a crash tore the write, and `dead` that the drive
- * has failed permanently.
+ * The result of a drive operation. `readError` is transient, `corrupt` means that a crash tore the write, and `dead`
+ * that the drive has failed permanently.
  */
 export type DiskResult<Value = void> =
 	| { readonly ok: true; readonly value: Value }
@@ -127,8 +129,8 @@ export type DiskResult<Value = void> =
 /**
  * A drive with a flat namespace of files. Operations take simulation time and execute one at a time, in call order.
  *
- * A completed `put`, `append` or `remove` is only in the drive's cache until a later `sync` completes. In a crash, each unsynced
- * write is independently persisted, lost or torn.
+ * A completed `put`, `append` or `remove` is only in the drive's cache until a later `sync` completes. In a crash, each
+ * unsynced write is independently persisted, lost or torn.
  */
 export interface Drive {
 	/** Creates or replaces a file. */
@@ -146,7 +148,10 @@ export interface Drive {
 	list(prefix: string): readonly string[];
 	usedBytes(): number;
 	readonly capacityBytes: number;
-	/** Starts at 1 and increases whenever the drive is wiped. A change means that even synced data, such as a vote, has been lost. */
+	/**
+	 * Starts at 1 and increases whenever the drive is wiped. A change means that even synced data, such as a vote, has
+	 * been lost.
+	 */
 	readonly generation: number;
 	/** True once the drive has failed permanently. Every operation then fails with `dead`. */
 	readonly isDead: boolean;
@@ -188,7 +193,10 @@ export interface NodeContext {
 	readonly random: Random;
 	readonly drives: readonly Drive[];
 
-	/** Sends a one-way message, which the network may lose, delay, reorder or duplicate. Throws if `to` is not a node name. */
+	/**
+	 * Sends a one-way message, which the network may lose, delay, reorder or duplicate. Throws if `to` is not a node
+	 * name.
+	 */
 	send(to: string, name: string, body: PlainValue): void;
 	/** Sends a request and waits for the first reply or the timeout. Never retries. */
 	call<Body = PlainValue>(to: string, name: string, body: PlainValue, options: CallOptions): Call<Body>;
@@ -198,8 +206,8 @@ export interface NodeContext {
 	/** Runs `action` once after `delayUs` on the monotonic clock, in the current trace. */
 	after(delayUs: number, name: string, action: () => Handled): Timer;
 	/**
-	 * Runs `action` every `periodUs` (at least 1), starting one period from now, outside any trace. Periods missed during a pause are
-	 * skipped.
+	 * Runs `action` every `periodUs` (at least 1), starting one period from now, outside any trace. Periods missed during
+	 * a pause are skipped.
 	 */
 	every(periodUs: number, name: string, action: () => Handled): Timer;
 	/** Creates an alarm that is not yet set. Its action runs outside any trace. */
@@ -210,7 +218,9 @@ export interface NodeContext {
 	spawn(task: Task<unknown>): void;
 	signal<Value>(): Signal<Value>;
 
-	/** Occupies one core for `durationUs` (longer on a slowed node). Work queues in FIFO order while all cores are busy. */
+	/**
+	 * Occupies one core for `durationUs` (longer on a slowed node). Work queues in FIFO order while all cores are busy.
+	 */
 	compute(durationUs: number): Task;
 	/** Current load: busy cores, queued computations and total cores. */
 	cpu(): { readonly busy: number; readonly waiting: number; readonly cores: number };
@@ -227,11 +237,13 @@ export interface NodeContext {
 	/** The users' programs of the plan. */
 	readonly programs: readonly Program[];
 	/**
-	 * Creates a sandbox in which `scripts` have run. They run once per thread, and later sandboxes start from a copy of the memory. If
-	 * they fail, the first call returns the stop. The sandbox is released when the node stops.
+	 * Creates a sandbox in which `scripts` have run. They run once per thread, and later sandboxes start from a copy of
+	 * the memory. If they fail, the first call returns the stop. The sandbox is released when the node stops.
 	 */
 	openSandbox(scripts: readonly SandboxScript[]): Sandbox;
-	/** Crashes the node. Unlike `throw`, it keeps the handler's effects so far, and up to 8,000 characters of `detail`. */
+	/**
+	 * Crashes the node. Unlike `throw`, it keeps the handler's effects so far, and up to 8,000 characters of `detail`.
+	 */
 	crash(detail: string): never;
 }
 
@@ -244,7 +256,10 @@ export interface Service {
 	boot?(): Handled;
 	/** Message handlers by full message name. Only one service of a node may handle a given name. */
 	readonly on?: { readonly [messageName: string]: (message: Message<never>) => Handled };
-	/** The first words of the lines that `ask` understands, by which a node with several services routes a line. Omit it for free text. */
+	/**
+	 * The first words of the lines that `ask` understands, by which a node with several services routes a line. Omit it
+	 * for free text.
+	 */
 	readonly commands?: readonly string[];
 	/** Handles the user's `ask` command and returns the response text. See core/node/ask-routing.ts. */
 	ask?(line: string): string | Task<string>;
@@ -269,7 +284,10 @@ export interface NodeEvent {
 	readonly atUs: number;
 }
 
-/** The true state of the cluster after the latest event, for invariants. It stays current only for a fold with `onNodeEvent`. */
+/**
+ * The true state of the cluster after the latest event, for invariants. It stays current only for a fold with
+ * `onNodeEvent`.
+ */
 export interface ClusterView {
 	/** The nodes that run a service, in plan order, with the service's config as written in the lab. */
 	nodesWith(service: string): readonly { readonly name: string; readonly config: PlainValue }[];
@@ -279,7 +297,10 @@ export interface ClusterView {
 	wallUs(node: string, atUs: number): number;
 }
 
-/** Evaluates one invariant over one run. `onFact`, `onNodeEvent` and `end` return a description of the violation, or null. */
+/**
+ * Evaluates one invariant over one run. `onFact`, `onNodeEvent` and `end` return a description of the violation, or
+ * null.
+ */
 export interface InvariantFold {
 	/** Called in log order for each fact listed in `Invariant.facts`. */
 	onFact(fact: Fact): string | null;
@@ -288,8 +309,8 @@ export interface InvariantFold {
 	/** Called when the run has reached its end time, for conditions that need the whole history. */
 	end?(untilUs: number): string | null;
 	/**
-	 * Why there is not enough data for a result, or null. After returning null once, it must keep doing so until `end` is called. If
-	 * omitted, the invariant is decided from the first fact on.
+	 * Why there is not enough data for a result, or null. After returning null once, it must keep doing so until `end` is
+	 * called. If omitted, the invariant is decided from the first fact on.
 	 */
 	undecided?(): string | null;
 	/** The calls behind the violation that `end` has just reported. The window and the report draw them. */
@@ -297,8 +318,8 @@ export interface InvariantFold {
 }
 
 /**
- * A property that a service guarantees under any faults, such as "no two leaders in one term". It is evaluated outside the nodes,
- * from their published facts. A lab checks it with `holds NAME`.
+ * A property that a service guarantees under any faults, such as "no two leaders in one term". It is evaluated outside
+ * the nodes, from their published facts. A lab checks it with `holds NAME`.
  */
 export interface Invariant {
 	/** Must be declared in the service's `names`. */
@@ -308,8 +329,8 @@ export interface Invariant {
 	/** Names of the facts that the fold receives. */
 	readonly facts: readonly string[];
 	/**
-	 * True for a liveness property, which `end` checks at the lab's end time. It is undecided before then, and cannot fail at the end
-	 * of a shorter run.
+	 * True for a liveness property, which `end` checks at the lab's end time. It is undecided before then, and cannot
+	 * fail at the end of a shorter run.
 	 */
 	readonly isAboutEnd?: boolean;
 	/** False if no run of this cluster can decide the invariant. A search then watches it only on request. */
@@ -323,29 +344,35 @@ export interface ServiceDefinition {
 	/** Increment whenever the same configuration, messages and commands would produce different events. */
 	readonly version: number;
 	/**
-	 * Output commit (default: true): the service's messages, facts and `ask` responses are held until its earlier writes are synced,
-	 * and the runtime issues the sync. A service that opts out must document why. See core/node/output-gate.ts.
+	 * Output commit (default: true): the service's messages, facts and `ask` responses are held until its earlier writes
+	 * are synced, and the runtime issues the sync. A service that opts out must document why. See
+	 * core/node/output-gate.ts.
 	 */
 	readonly outputCommit?: boolean | ((config: never) => boolean);
 	/** A one-sentence description for users. */
 	readonly summary: string;
 	/**
-	 * Every message, timer, span, measurement, fact and invariant name that the service uses, except those declared by services that
-	 * it talks to.
+	 * Every message, timer, span, measurement, fact and invariant name that the service uses, except those declared by
+	 * services that it talks to.
 	 */
 	readonly names: readonly string[];
 	readonly invariants?: readonly Invariant[];
 	/** Field names for displaying this service's positional message bodies. Only one service describes each message. */
 	readonly bodies?: MessageShapes;
-	/** Matches the errors that the service throws to crash its node deliberately. These do not count as program errors. */
+	/**
+	 * Matches the errors that the service throws to crash its node deliberately. These do not count as program errors.
+	 */
 	readonly stopsNode?: RegExp;
-	/** By request name: the error reply that the node sends instead of calling the handler, for the command `fail requests`. */
+	/**
+	 * By request name: the error reply that the node sends instead of calling the handler, for the command
+	 * `fail requests`.
+	 */
 	readonly errorReplies?: { readonly [messageName: string]: PlainValue };
 	/** Set if the service may deliberately hang or exhaust memory. Every node of the lab then runs on its own thread. */
 	readonly needsOwnThread?: boolean;
 	/**
-	 * The keys of the service's `config`. The editor's forms, the lab's JSON schema and the table in docs/os derive from them. Without
-	 * a declaration, only `configure` knows the keys.
+	 * The keys of the service's `config`. The editor's forms, the lab's JSON schema and the table in docs/os derive from
+	 * them. Without a declaration, only `configure` knows the keys.
 	 */
 	readonly settings?: readonly Setting[];
 	/**

@@ -1,13 +1,14 @@
 /**
- * The event loop of one node: accepts deliveries and control commands, runs service handlers in deterministic order up to a given
- * time, and writes a record of each effect. Runs on the node's own thread or inline, and is independent of other nodes, the network
- * and the executor.
+ * The event loop of one node: accepts deliveries and control commands, runs service handlers in deterministic order up
+ * to a given time, and writes a record of each effect. Runs on the node's own thread or inline, and is independent of
+ * other nodes, the network and the executor.
  *
- * Handlers are atomic: if one throws, its records are rolled back and the node fails at that step, just as if the watchdog had
- * halted it there.
+ * Handlers are atomic: if one throws, its records are rolled back and the node fails at that step, just as if the
+ * watchdog had halted it there.
  *
- * Handlers take no time, except on an overloaded node (`handlerDurationUs`). There they run one after another, and arriving messages
- * are logged at once but queue with the timers, so every protocol sees late heartbeats and late replies.
+ * Handlers take no time, except on an overloaded node (`handlerDurationUs`). There they run one after another, and
+ * arriving messages are logged at once but queue with the timers, so every protocol sees late heartbeats and late
+ * replies.
  */
 
 import { assert } from "../shared/errors.ts";
@@ -96,10 +97,20 @@ export class NodeRuntime {
 		this.#machine = new Machine(plan, seed, boot);
 		this.#failingRequests = new FailingRequests(this.#machine);
 		this.#handlers = plan.names.map(() => undefined);
-		this.#contextDependencies = { machine: this.#machine, calls: new PendingCalls(this.#machine), deliverToSelf: (delivery) => this.#deliverToSelf(delivery) };
+		this.#contextDependencies = {
+			machine: this.#machine,
+			calls: new PendingCalls(this.#machine),
+			deliverToSelf: (delivery) => this.#deliverToSelf(delivery),
+		};
 		this.#context = new ProgramContext({ ...this.#contextDependencies, gate: null });
 		this.out = this.#machine.recorder.out;
-		this.result = { nextUs: boot.atUs, handlerCount: 0, failure: null, sequences: this.#machine.sequences, lamport: boot.lamport };
+		this.result = {
+			nextUs: boot.atUs,
+			handlerCount: 0,
+			failure: null,
+			sequences: this.#machine.sequences,
+			lamport: boot.lamport,
+		};
 		this.#machine.schedule({
 			atUs: boot.atUs,
 			rank: eventRanks.start,
@@ -131,7 +142,8 @@ export class NodeRuntime {
 				this.#setHandlerDuration(handlerDurationUs(control.factorMilli), control.atUs);
 				return;
 			case "faults":
-				if (control.errorPpm > machine.faults.errorPpm) this.#enqueue(control.atUs, noTrace, () => this.#failingRequests.warnIfIneffective());
+				if (control.errorPpm > machine.faults.errorPpm)
+					this.#enqueue(control.atUs, noTrace, () => this.#failingRequests.warnIfIneffective());
 				machine.setFaults(control, this.#pausedAtUs < 0 ? control.atUs : this.#pausedAtUs);
 				return;
 			case "wipe":
@@ -195,7 +207,9 @@ export class NodeRuntime {
 	#inspectTimers(): Pick<NodeInspection, "timers" | "timersOmitted"> {
 		const pending = this.#machine.events.pending().filter(({ deadlineMonoUs }) => deadlineMonoUs >= 0);
 		pending.sort((a, b) => a.atUs - b.atUs || a.sequence - b.sequence);
-		const timers = pending.slice(0, inspectedTimersMax).map(({ nameIndex, atUs }) => ({ name: nameIndex, dueUs: Math.min(usMax, atUs) }));
+		const timers = pending
+			.slice(0, inspectedTimersMax)
+			.map(({ nameIndex, atUs }) => ({ name: nameIndex, dueUs: Math.min(usMax, atUs) }));
 		return { timers, timersOmitted: pending.length - timers.length };
 	}
 
@@ -203,7 +217,10 @@ export class NodeRuntime {
 		if (this.#pausedAtUs >= 0 || this.#failure !== null) return Number.POSITIVE_INFINITY;
 		const delivery = this.#deliveries.first;
 		const localEvent = this.#machine.events.peek();
-		const nextUs = Math.min(delivery?.atUs ?? Number.POSITIVE_INFINITY, localEvent === undefined ? Number.POSITIVE_INFINITY : this.#runTimeUs(localEvent));
+		const nextUs = Math.min(
+			delivery?.atUs ?? Number.POSITIVE_INFINITY,
+			localEvent === undefined ? Number.POSITIVE_INFINITY : this.#runTimeUs(localEvent),
+		);
 		return Math.max(nextUs, this.#resumedAtUs);
 	}
 
@@ -285,10 +302,14 @@ export class NodeRuntime {
 			assert(definition !== undefined, `the service ${name} is in the registry`);
 			const settings = definition.configure(config) as never;
 			const { outputCommit = true } = definition;
-			const hasOutputCommit = this.#machine.drives.length > 0 && (typeof outputCommit === "function" ? outputCommit(settings) : outputCommit);
+			const hasOutputCommit =
+				this.#machine.drives.length > 0 && (typeof outputCommit === "function" ? outputCommit(settings) : outputCommit);
 			const gate = hasOutputCommit ? new OutputGate(this.#machine.drives, this.#machine.tasks) : null;
 			if (gate !== null) this.#gates.push(gate);
-			const service = definition.start(gate === null ? this.#context : new ProgramContext({ ...this.#contextDependencies, gate }), settings);
+			const service = definition.start(
+				gate === null ? this.#context : new ProgramContext({ ...this.#contextDependencies, gate }),
+				settings,
+			);
 			this.#failingRequests.register(definition);
 			this.#services.push({ name, service, gate });
 			for (const [messageName, handler] of Object.entries(service.on ?? {})) {
@@ -322,7 +343,13 @@ export class NodeRuntime {
 	}
 
 	#enqueue(atUs: number, trace: TraceContext, action: () => void): void {
-		this.#machine.schedule({ atUs, rank: eventRanks.delivery, sequence: ++this.#queueSequence, trace, target: new CallbackTarget(action) });
+		this.#machine.schedule({
+			atUs,
+			rank: eventRanks.delivery,
+			sequence: ++this.#queueSequence,
+			trace,
+			target: new CallbackTarget(action),
+		});
 	}
 
 	#handle(delivery: Delivery): void {
@@ -339,7 +366,10 @@ export class NodeRuntime {
 		}
 		const handler = this.#handlers[delivery.name];
 		if (handler === undefined)
-			recorder.logLine("warn", `no service here handles ${message.name === programMessageName ? "messages from programs" : message.name}`);
+			recorder.logLine(
+				"warn",
+				`no service here handles ${message.name === programMessageName ? "messages from programs" : message.name}`,
+			);
 		else tasks.start(handler(message as Message as Message<never>));
 	}
 

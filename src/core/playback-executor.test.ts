@@ -1,6 +1,14 @@
 import { describe, expect, test } from "vitest";
 import { registryOf, service, tinyPlan } from "../../test/support/tiny-plan.ts";
-import { kindId, offsetOf, readUs, recordAtWord, recordKindWord, recordLengthWord, recordNodeWord } from "../shared/events/event-record.ts";
+import {
+	kindId,
+	offsetOf,
+	readUs,
+	recordAtWord,
+	recordKindWord,
+	recordLengthWord,
+	recordNodeWord,
+} from "../shared/events/event-record.ts";
 import { digestHeader, EventLog } from "./event-log.ts";
 import { InlineExecutor } from "./inline-executor.ts";
 import { Kernel } from "./kernel.ts";
@@ -61,7 +69,8 @@ function recordRun(playbackNodes: readonly number[], tamper: (words: Int32Array)
 			tamper(record);
 			log.append(record, 0, record.length);
 			if (index % blockEvents === blockEvents - 1) digests.push(log.digest());
-			if (playbackNodes.includes(record[recordNodeWord] as number) && isNeededForPlayback(record, 0)) records.push(record);
+			if (playbackNodes.includes(record[recordNodeWord] as number) && isNeededForPlayback(record, 0))
+				records.push(record);
 		},
 	});
 	kernel.advance({ untilUs: plan.untilUs });
@@ -102,7 +111,10 @@ describe("nodes played back from their records", () => {
 
 	test("expose a recorded delivery of a message that was never sent", () => {
 		const tamper = (words: Int32Array): void => {
-			const isTarget = words[recordKindWord] === kindId("messageDelivered") && words[recordNodeWord] === 1 && readUs(words, recordAtWord) > 200_000;
+			const isTarget =
+				words[recordKindWord] === kindId("messageDelivered") &&
+				words[recordNodeWord] === 1 &&
+				readUs(words, recordAtWord) > 200_000;
 			if (isTarget) words[offsetOf("messageDelivered", "sequence")] = 9_999;
 		};
 		expect(verify(recordRun([1, 2], tamper), originalRegistry).kind).toBe("differs");

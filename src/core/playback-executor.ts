@@ -1,7 +1,7 @@
 /**
- * Verifies a run in which some services have changed since recording: their nodes are played back from the recorded events, and all
- * other nodes are re-executed. The kernel simulates network, faults and disks as usual, so the log is byte-identical if the
- * re-executed nodes still behave the same.
+ * Verifies a run in which some services have changed since recording: their nodes are played back from the recorded
+ * events, and all other nodes are re-executed. The kernel simulates network, faults and disks as usual, so the log is
+ * byte-identical if the re-executed nodes still behave the same.
  *
  * Deliveries to a played-back node are logged as actually sent, not as recorded, so a mismatch changes the digest.
  */
@@ -21,7 +21,15 @@ import {
 } from "../shared/events/event-record.ts";
 import { crashReasons, eventKindById, eventSchema } from "../shared/events/event-schema.ts";
 import type { Plan } from "../shared/plan/plan.ts";
-import type { BootInput, Delivery, Executor, NodeControl, NodeFailure, NodeInspection, WindowResult } from "./executor.ts";
+import type {
+	BootInput,
+	Delivery,
+	Executor,
+	NodeControl,
+	NodeFailure,
+	NodeInspection,
+	WindowResult,
+} from "./executor.ts";
 
 export interface PlaybackRecording {
 	/** Node indices, ascending. */
@@ -45,12 +53,16 @@ const deliveredOffsets = {
 };
 
 /** By kind id: whether nodes, not the kernel, write this kind. */
-const isWrittenByNode = eventKindById.map((kind, id) => (kind !== undefined && eventSchema[kind].class === "node") || id === sentId || id === deliveredId);
+const isWrittenByNode = eventKindById.map(
+	(kind, id) => (kind !== undefined && eventSchema[kind].class === "node") || id === sentId || id === deliveredId,
+);
 
 /** Whether playback needs this record: an event written by the node, or a crash that its services caused. */
 export function isNeededForPlayback(words: Int32Array, start: number): boolean {
 	const kind = words[start + recordKindWord] as number;
-	return isWrittenByNode[kind] === true || (kind === crashedId && words[start + crashReasonOffset] !== commandCrashReason);
+	return (
+		isWrittenByNode[kind] === true || (kind === crashedId && words[start + crashReasonOffset] !== commandCrashReason)
+	);
 }
 
 class PlaybackNode {
@@ -62,13 +74,20 @@ class PlaybackNode {
 
 	constructor(boot: BootInput) {
 		this.#boot = boot;
-		this.result = { nextUs: boot.atUs, handlerCount: 0, failure: null, sequences: boot.sequences, lamport: boot.lamport };
+		this.result = {
+			nextUs: boot.atUs,
+			handlerCount: 0,
+			failure: null,
+			sequences: boot.sequences,
+			lamport: boot.lamport,
+		};
 	}
 
 	play(words: Int32Array, start: number): void {
 		const kind = words[start + recordKindWord];
 		if (kind === crashedId) this.result.failure = this.#readFailure(words, start);
-		else if (kind === deliveredId && words[start + deliveredOffsets.from] !== this.#boot.node) this.#receive(words, start);
+		else if (kind === deliveredId && words[start + deliveredOffsets.from] !== this.#boot.node)
+			this.#receive(words, start);
 		else this.#append(words, start);
 		this.result.lamport = words[start + recordLamportWord] as number;
 	}
@@ -86,7 +105,8 @@ class PlaybackNode {
 		this.inbox.shift();
 		const outStart = this.#append(words, start);
 		const out = this.out.words;
-		for (const field of ["from", "sequence", "copy", "name", "inReplyTo"] as const) out[outStart + deliveredOffsets[field]] = delivery[field];
+		for (const field of ["from", "sequence", "copy", "name", "inReplyTo"] as const)
+			out[outStart + deliveredOffsets[field]] = delivery[field];
 		writeUs(out, outStart + deliveredOffsets.sentUs, delivery.sentUs);
 	}
 

@@ -104,15 +104,21 @@ describe("statistics for counters that differ in one small component", () => {
 		const others = [
 			...baseStreams.slice(1),
 			(baseStreams[0] as number[]).slice(1).concat(0),
-			...[drawStreams(2, purposes.link, 0), drawStreams(1, purposes.jitter, 0), drawStreams(1, purposes.link, 1), drawStreams(1, purposes.link | 256, 0)].map(
-				([first]) => first as number[],
-			),
+			...[
+				drawStreams(2, purposes.link, 0),
+				drawStreams(1, purposes.jitter, 0),
+				drawStreams(1, purposes.link, 1),
+				drawStreams(1, purposes.link | 256, 0),
+			].map(([first]) => first as number[]),
 		];
-		for (const other of others) expect(Math.abs(correlation(baseStreams[0] as number[], other))).toBeLessThan(5 / Math.sqrt(drawCount));
+		for (const other of others)
+			expect(Math.abs(correlation(baseStreams[0] as number[], other))).toBeLessThan(5 / Math.sqrt(drawCount));
 	});
 
 	test("each purpose yields different words", () => {
-		const distinctOutputs = new Set(Object.values(purposes).map((purpose) => drawWords(new Philox(1), [purpose, 0, 0, 0]).join()));
+		const distinctOutputs = new Set(
+			Object.values(purposes).map((purpose) => drawWords(new Philox(1), [purpose, 0, 0, 0]).join()),
+		);
 		expect(distinctOutputs.size).toBe(Object.values(purposes).length);
 	});
 });

@@ -1,12 +1,21 @@
 /**
- * Counter-based random numbers: the output is a pure function of (seed, purpose, i, j, k) and independent of earlier draws. Adding a
- * message or removing a fault therefore changes no other random value.
+ * Counter-based random numbers: the output is a pure function of (seed, purpose, i, j, k) and independent of earlier
+ * draws. Adding a message or removing a fault therefore changes no other random value.
  *
  * @source Salmon, Moraes, Dror, Shaw: Parallel Random Numbers: As Easy as 1, 2, 3 (SC'11), Philox4x32-10
  */
 
 /** Stream ids, part of every counter. Never renumber them: that would change all runs. */
-export const purposes = { link: 1, jitter: 2, program: 3, disk: 4, clock: 5, tie: 6, hiddenFault: 7, requestError: 8 } as const;
+export const purposes = {
+	link: 1,
+	jitter: 2,
+	program: 3,
+	disk: 4,
+	clock: 5,
+	tie: 6,
+	hiddenFault: 7,
+	requestError: 8,
+} as const;
 
 const multiplier0 = 0xd2511f53;
 const multiplier1 = 0xcd9e8d57;

@@ -1,7 +1,14 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { QuorateError } from "../shared/errors.ts";
-import { RingReader, type RingRegion, RingWriter, ringBytesMin, ringFootprintBytes, ringHeaderWords } from "./ring-buffer.ts";
+import {
+	RingReader,
+	type RingRegion,
+	RingWriter,
+	ringBytesMin,
+	ringFootprintBytes,
+	ringHeaderWords,
+} from "./ring-buffer.ts";
 
 const seed = 20_260_101;
 
@@ -45,39 +52,47 @@ describe("a ring", () => {
 			fc.constant({ operation: "release" as const }),
 		);
 		fc.assert(
-			fc.property(fc.integer({ min: 7, max: 12 }), fc.boolean(), fc.array(step, { maxLength: 400 }), (sizeBits, isNearWrap, steps) => {
-				const region = makeRing(2 ** sizeBits, 64);
-				if (isNearWrap) moveNearWrap(region);
-				const writer = new RingWriter(region);
-				const reader = new RingReader(region);
-				const committed: number[][] = [];
-				let publishedCount = 0;
-				let hasFrame = false;
-				for (const [tag, { operation, ...rest }] of steps.entries()) {
-					if (operation === "write") {
-						const words = createFrame(Math.floor(((rest as { share: number }).share / 1_000) * writer.payloadWordsMax), tag);
-						if (writer.tryWrite(words, 0, words.length)) committed.push([...words]);
-					} else if (operation === "publish") {
-						writer.publish();
-						publishedCount = committed.length;
-					} else if (operation === "read") {
-						const payload = peek(reader);
-						hasFrame = payload !== null;
-						expect(payload).toEqual(publishedCount > 0 ? committed[0] : null);
-					} else if (hasFrame) {
-						reader.release();
-						committed.shift();
-						publishedCount--;
-						hasFrame = false;
+			fc.property(
+				fc.integer({ min: 7, max: 12 }),
+				fc.boolean(),
+				fc.array(step, { maxLength: 400 }),
+				(sizeBits, isNearWrap, steps) => {
+					const region = makeRing(2 ** sizeBits, 64);
+					if (isNearWrap) moveNearWrap(region);
+					const writer = new RingWriter(region);
+					const reader = new RingReader(region);
+					const committed: number[][] = [];
+					let publishedCount = 0;
+					let hasFrame = false;
+					for (const [tag, { operation, ...rest }] of steps.entries()) {
+						if (operation === "write") {
+							const words = createFrame(
+								Math.floor(((rest as { share: number }).share / 1_000) * writer.payloadWordsMax),
+								tag,
+							);
+							if (writer.tryWrite(words, 0, words.length)) committed.push([...words]);
+						} else if (operation === "publish") {
+							writer.publish();
+							publishedCount = committed.length;
+						} else if (operation === "read") {
+							const payload = peek(reader);
+							hasFrame = payload !== null;
+							expect(payload).toEqual(publishedCount > 0 ? committed[0] : null);
+						} else if (hasFrame) {
+							reader.release();
+							committed.shift();
+							publishedCount--;
+							hasFrame = false;
+						}
 					}
-				}
-				writer.publish();
-				for (const words of committed) {
-					expect(peek(reader)).toEqual(words);
-					reader.release();
-				}
-				expect(reader.next()).toBe(-1);
-			}),
+					writer.publish();
+					for (const words of committed) {
+						expect(peek(reader)).toEqual(words);
+						reader.release();
+					}
+					expect(reader.next()).toBe(-1);
+				},
+			),
 			{ seed, numRuns: 500 },
 		);
 	});
@@ -157,24 +172,29 @@ describe("a ring", () => {
 		const anyWord = fc.oneof(fc.integer({ min: -3, max: 40 }), fc.integer({ min: -(2 ** 31), max: 2 ** 31 - 1 }));
 		const sizeWords = ringBytesMin / 4;
 		fc.assert(
-			fc.property(anyWord, anyWord, fc.array(anyWord, { minLength: sizeWords, maxLength: sizeWords }), (head, tail, data) => {
-				const region = makeRing(ringBytesMin);
-				const words = new Int32Array(region.memory);
-				words[0] = head;
-				words[32] = tail;
-				words.set(data, ringHeaderWords);
-				const reader = nullOnAssertion(() => new RingReader(region));
-				if (reader === null) return;
-				// There is at most one frame per word, so one more read must find the ring empty.
-				for (let reads = 0; reads <= sizeWords; reads++) {
-					const start = nullOnAssertion(() => reader.next());
-					if (start === null || start < 0) return;
-					expect(start).toBeGreaterThan(ringHeaderWords);
-					expect(start + reader.length).toBeLessThanOrEqual(ringHeaderWords + sizeWords);
-					reader.release();
-				}
-				throw new Error("the reader returned more frames than the ring can hold");
-			}),
+			fc.property(
+				anyWord,
+				anyWord,
+				fc.array(anyWord, { minLength: sizeWords, maxLength: sizeWords }),
+				(head, tail, data) => {
+					const region = makeRing(ringBytesMin);
+					const words = new Int32Array(region.memory);
+					words[0] = head;
+					words[32] = tail;
+					words.set(data, ringHeaderWords);
+					const reader = nullOnAssertion(() => new RingReader(region));
+					if (reader === null) return;
+					// There is at most one frame per word, so one more read must find the ring empty.
+					for (let reads = 0; reads <= sizeWords; reads++) {
+						const start = nullOnAssertion(() => reader.next());
+						if (start === null || start < 0) return;
+						expect(start).toBeGreaterThan(ringHeaderWords);
+						expect(start + reader.length).toBeLessThanOrEqual(ringHeaderWords + sizeWords);
+						reader.release();
+					}
+					throw new Error("the reader returned more frames than the ring can hold");
+				},
+			),
 			{ seed, numRuns: 2_000 },
 		);
 	});

@@ -9,14 +9,15 @@
  *     word 48   1 while the producer sleeps
  *     word 64   data
  *
- * A frame is a length word followed by its payload and is always contiguous: if it does not fit before the end, a padding word (-1)
- * sends the reader back to the start. Positions only increase and wrap at 2^32. Each side caches the other's position and reloads it
- * only when the ring appears full or empty. Both sides work in place and publish once per batch.
+ * A frame is a length word followed by its payload and is always contiguous: if it does not fit before the end, a
+ * padding word (-1) sends the reader back to the start. Positions only increase and wrap at 2^32. Each side caches the
+ * other's position and reloads it only when the ring appears full or empty. Both sides work in place and publish once
+ * per batch.
  *
  * Ring and batch sizes affect throughput only, never content or order.
  *
- * @source Lamport, Proving the Correctness of Multiprocess Programs (1977), 3; cached indices after Lee, Bu, Chandranmenon:
- * MCRingBuffer (ANCS'10)
+ * @source Lamport, Proving the Correctness of Multiprocess Programs (1977), 3; cached indices after Lee, Bu,
+ * Chandranmenon: MCRingBuffer (ANCS'10)
  */
 import { assert } from "../shared/errors.ts";
 
@@ -33,7 +34,10 @@ const ringBytesMax = 268_435_456;
 
 /** Total size of a ring with `dataBytes` of capacity, including its header. */
 export function ringFootprintBytes(dataBytes: number): number {
-	assert(dataBytes >= ringBytesMin && dataBytes <= ringBytesMax && (dataBytes & (dataBytes - 1)) === 0, `a ring's size is a power of two, not ${dataBytes}`);
+	assert(
+		dataBytes >= ringBytesMin && dataBytes <= ringBytesMax && (dataBytes & (dataBytes - 1)) === 0,
+		`a ring's size is a power of two, not ${dataBytes}`,
+	);
 	return ringHeaderWords * 4 + dataBytes;
 }
 
@@ -49,13 +53,19 @@ function createWordView({ memory, offsetBytes, dataBytes }: RingRegion): Int32Ar
 }
 
 /**
- * Spins `spins` times, then sleeps until `word` differs from `seen`. Sets `sleepsWord` while asleep, so that the other side calls
- * the costly `Atomics.notify` only when needed.
+ * Spins `spins` times, then sleeps until `word` differs from `seen`. Sets `sleepsWord` while asleep, so that the other
+ * side calls the costly `Atomics.notify` only when needed.
  * @returns whether the word has changed
  */
 function waitForChange(
 	words: Int32Array,
-	{ word, sleepsWord, seen, spins, timeoutMs }: { word: number; sleepsWord: number; seen: number; spins: number; timeoutMs: number },
+	{
+		word,
+		sleepsWord,
+		seen,
+		spins,
+		timeoutMs,
+	}: { word: number; sleepsWord: number; seen: number; spins: number; timeoutMs: number },
 ): boolean {
 	for (let spin = 0; spin < spins; spin++) if (Atomics.load(words, word) !== seen) return true;
 	Atomics.store(words, sleepsWord, 1);
@@ -150,7 +160,13 @@ export class RingWriter {
 	/** Publishes, then blocks until the consumer frees space. Returns false on timeout. */
 	waitForRoom(spins: number, timeoutMs: number): boolean {
 		this.publish();
-		return waitForChange(this.words, { word: tailWord, sleepsWord: writerSleepsWord, seen: this.#cachedTail, spins, timeoutMs });
+		return waitForChange(this.words, {
+			word: tailWord,
+			sleepsWord: writerSleepsWord,
+			seen: this.#cachedTail,
+			spins,
+			timeoutMs,
+		});
 	}
 }
 
@@ -226,7 +242,13 @@ export class RingReader {
 	/** Blocks until a frame is published; call after `next` returned -1. Returns false on timeout. */
 	waitForFrame(spins: number, timeoutMs: number): boolean {
 		this.publish();
-		return waitForChange(this.words, { word: headWord, sleepsWord: readerSleepsWord, seen: this.#cachedHead, spins, timeoutMs });
+		return waitForChange(this.words, {
+			word: headWord,
+			sleepsWord: readerSleepsWord,
+			seen: this.#cachedHead,
+			spins,
+			timeoutMs,
+		});
 	}
 }
 

@@ -21,7 +21,10 @@ function currentMessage({ words, start, length }: RingReceiver): number[] {
 describe("a channel", () => {
 	test("delivers messages of any length in order for any ring size and interleaving", () => {
 		const step = fc.oneof(
-			{ weight: 4, arbitrary: fc.record({ operation: fc.constant("send" as const), length: fc.oneof(fc.nat(12), fc.nat(3_000)) }) },
+			{
+				weight: 4,
+				arbitrary: fc.record({ operation: fc.constant("send" as const), length: fc.oneof(fc.nat(12), fc.nat(3_000)) }),
+			},
 			{ weight: 2, arbitrary: fc.constant({ operation: "flush" as const, length: 0 }) },
 			{ weight: 4, arbitrary: fc.constant({ operation: "receive" as const, length: 0 }) },
 		);

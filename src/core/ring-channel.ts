@@ -1,8 +1,10 @@
 /**
- * Ordered messages of any length over a ring buffer. Messages that do not fit wait in a sender-side backlog, and those longer than
- * an eighth of the ring are fragmented. The sender never blocks, so the ring size cannot affect the simulation.
+ * Ordered messages of any length over a ring buffer. Messages that do not fit wait in a sender-side backlog, and those
+ * longer than an eighth of the ring are fragmented. The sender never blocks, so the ring size cannot affect the
+ * simulation.
  *
- * Each frame starts with the number of words of its message that remain after it: 0 for a whole message or a last fragment.
+ * Each frame starts with the number of words of its message that remain after it: 0 for a whole message or a last
+ * fragment.
  */
 import { assert } from "../shared/errors.ts";
 import { copyWords, RingReader, type RingRegion, RingWriter } from "./ring-buffer.ts";
@@ -148,7 +150,9 @@ export class RingSender {
 
 /** The receiving end; must be the ring's only reader. */
 export class RingReceiver {
-	/** The buffer that holds the current message: the ring, or the reassembled fragments. Valid until the next `receive`. */
+	/**
+	 * The buffer that holds the current message: the ring, or the reassembled fragments. Valid until the next `receive`.
+	 */
 	words: Int32Array;
 	/** The same memory as bytes. */
 	bytes: Uint8Array;

@@ -8,7 +8,9 @@ import { blockEvents } from "./log-sink.ts";
 import type { Message, NodeContext } from "./node-api.ts";
 import { digestBytes, type RecordedRun, type Verification, Verifier } from "./verify.ts";
 
-const echo = service("echo", ["say"], (ctx: NodeContext) => ({ on: { say: (message: Message) => ctx.reply(message, ctx.random.below(1_000)) } }));
+const echo = service("echo", ["say"], (ctx: NodeContext) => ({
+	on: { say: (message: Message) => ctx.reply(message, ctx.random.below(1_000)) },
+}));
 const caller = service("caller", ["say", "tick"], (ctx: NodeContext) => ({
 	boot: () =>
 		void ctx.every(1_000, "tick", function* () {
@@ -33,7 +35,15 @@ interface Recorded extends RecordedRun {
 }
 
 /** Records a run, optionally truncated after `eventsMax` events. */
-function recordRun({ seed = 1, eventsMax = Number.POSITIVE_INFINITY, of = plan }: { seed?: number; eventsMax?: number; of?: Plan } = {}): Recorded {
+function recordRun({
+	seed = 1,
+	eventsMax = Number.POSITIVE_INFINITY,
+	of = plan,
+}: {
+	seed?: number;
+	eventsMax?: number;
+	of?: Plan;
+} = {}): Recorded {
 	const kernel = new Kernel({ plan: of, seed, executor: new InlineExecutor(registry), commands });
 	const digests: string[] = [];
 	const records: string[] = [];
@@ -85,7 +95,8 @@ describe("a recorded run", () => {
 
 	test("verifies as the same for any slice size", () => {
 		const digest = Buffer.from(fullRun.digests.subarray(-digestBytes)).toString("hex");
-		for (const windowsPerSlice of [1, 7, 100_000]) expect(verify(fullRun, windowsPerSlice)).toMatchObject({ kind: "same", events: fullRun.eventCount, digest });
+		for (const windowsPerSlice of [1, 7, 100_000])
+			expect(verify(fullRun, windowsPerSlice)).toMatchObject({ kind: "same", events: fullRun.eventCount, digest });
 	});
 
 	test.each([1, 2, 700, blockEvents - 1, blockEvents, blockEvents + 1, 2 * blockEvents, 2 * blockEvents + 77])(
@@ -95,20 +106,29 @@ describe("a recorded run", () => {
 		},
 	);
 
-	test.each([700, blockEvents + 300])("differs when truncated mid-block after %i events and given the digests of another seed", (eventsMax) => {
-		const verification = verify({ ...recordRun({ eventsMax }), digests: recordRun({ eventsMax, seed: 2 }).digests });
-		expect(verification.kind).toBe("differs");
-	});
+	test.each([700, blockEvents + 300])(
+		"differs when truncated mid-block after %i events and given the digests of another seed",
+		(eventsMax) => {
+			const verification = verify({ ...recordRun({ eventsMax }), digests: recordRun({ eventsMax, seed: 2 }).digests });
+			expect(verification.kind).toBe("differs");
+		},
+	);
 
 	test("differs in its partial last block if that digest is altered", () => {
 		const truncated = recordRun({ eventsMax: blockEvents + 300 });
 		const digests = truncated.digests.slice();
 		digests[digestBytes] = (digests[digestBytes] as number) ^ 1;
-		expect(verify({ ...truncated, digests })).toMatchObject({ kind: "differs", firstIndex: blockEvents, eventCount: 300 });
+		expect(verify({ ...truncated, digests })).toMatchObject({
+			kind: "differs",
+			firstIndex: blockEvents,
+			eventCount: 300,
+		});
 	});
 
 	test("verifies as the same when truncated before its first event", () => {
-		expect(verify({ ...fullRun, eventCount: 0, untilUs: 0, finished: false, digests: new Uint8Array(0) })).toMatchObject({ kind: "same", events: 0 });
+		expect(
+			verify({ ...fullRun, eventCount: 0, untilUs: 0, finished: false, digests: new Uint8Array(0) }),
+		).toMatchObject({ kind: "same", events: 0 });
 	});
 
 	test("differs for another seed, and the first differing block is returned", () => {
@@ -149,8 +169,12 @@ describe("a recorded run", () => {
 	});
 
 	test("has its checks re-evaluated", () => {
-		const checked = recordRun({ of: { ...plan, checks: [{ id: "calm", expression: "crashes of * == 0", shows: "Nobody crashes." }] } });
+		const checked = recordRun({
+			of: { ...plan, checks: [{ id: "calm", expression: "crashes of * == 0", shows: "Nobody crashes." }] },
+		});
 		const verification = verify(checked);
-		expect(verification.kind === "same" && verification.verdicts.map(({ id, ok }) => [id, ok])).toEqual([["calm", false]]);
+		expect(verification.kind === "same" && verification.verdicts.map(({ id, ok }) => [id, ok])).toEqual([
+			["calm", false],
+		]);
 	});
 });

@@ -1,6 +1,6 @@
 /**
- * Re-executes a recorded run and compares the digest chain block by block. Does no file access: it takes the recorded chain values
- * and returns the records of the first differing block, so that the caller can find the exact event.
+ * Re-executes a recorded run and compares the digest chain block by block. Does no file access: it takes the recorded
+ * chain values and returns the records of the first differing block, so that the caller can find the exact event.
  *
  * Runs in slices of a given number of windows, on the executor's thread.
  */
@@ -43,10 +43,20 @@ export interface BlockDifference {
 }
 
 export type Verification =
-	| { readonly kind: "same"; readonly events: number; readonly digest: string; readonly verdicts: readonly CheckVerdict[] }
+	| {
+			readonly kind: "same";
+			readonly events: number;
+			readonly digest: string;
+			readonly verdicts: readonly CheckVerdict[];
+	  }
 	| ({ readonly kind: "differs" } & BlockDifference)
 	/** The re-execution produced fewer events than were recorded, or more than a finished run has. */
-	| { readonly kind: "otherLength"; readonly recordedEvents: number; readonly repeatedEvents: number; readonly lastUs: number };
+	| {
+			readonly kind: "otherLength";
+			readonly recordedEvents: number;
+			readonly repeatedEvents: number;
+			readonly lastUs: number;
+	  };
 
 export class Verifier implements LogSink, EventObserver {
 	readonly #recorded: RecordedRun;
@@ -61,10 +71,19 @@ export class Verifier implements LogSink, EventObserver {
 	/** @param services supplies the invariants for `holds` checks */
 	constructor(recorded: RecordedRun, executor: Executor, services: ServiceRegistry = new Map(), sha256?: Sha256) {
 		const { plan, seed, commands, eventCount, digests, played } = recorded;
-		assert(digests.length === Math.ceil(eventCount / blockEvents) * digestBytes, "the recording has one chain value per block");
+		assert(
+			digests.length === Math.ceil(eventCount / blockEvents) * digestBytes,
+			"the recording has one chain value per block",
+		);
 		this.#recorded = recorded;
 		this.#fullBlockCount = Math.floor(eventCount / blockEvents);
-		this.#kernel = new Kernel({ plan, seed, executor: played === undefined ? executor : new PlaybackExecutor(executor, played), commands, sha256 });
+		this.#kernel = new Kernel({
+			plan,
+			seed,
+			executor: played === undefined ? executor : new PlaybackExecutor(executor, played),
+			commands,
+			sha256,
+		});
 		this.#checks = new CheckSet(plan, services);
 		this.#kernel.log.addSink(this);
 		this.#kernel.log.observe(this);
@@ -84,14 +103,22 @@ export class Verifier implements LogSink, EventObserver {
 		// An unfinished run has events at `untilUs` itself, so include that time.
 		const outcome = this.#kernel.advance({ untilUs: finished ? untilUs : untilUs + 1, windowsMax });
 		const isOver =
-			outcome === "until" || this.#difference !== null || (!finished && this.replayedEventCount >= eventCount) || this.replayedEventCount > eventCount;
+			outcome === "until" ||
+			this.#difference !== null ||
+			(!finished && this.replayedEventCount >= eventCount) ||
+			this.replayedEventCount > eventCount;
 		return isOver ? this.#finish() : null;
 	}
 
 	onBlock(block: LogBlock): void {
 		if (this.#difference !== null) return;
 		if (this.#isOpenBlockDifferent) this.#recordDifference(block);
-		else if (block.complete && block.block < this.#fullBlockCount && !this.#hasRecordedDigest(block.block, block.digest)) this.#recordDifference(block);
+		else if (
+			block.complete &&
+			block.block < this.#fullBlockCount &&
+			!this.#hasRecordedDigest(block.block, block.digest)
+		)
+			this.#recordDifference(block);
 	}
 
 	/** Compares a partial last block exactly at the last recorded event. */
@@ -124,8 +151,16 @@ export class Verifier implements LogSink, EventObserver {
 		const { eventCount, untilUs } = this.#recorded;
 		const { log } = this.#kernel;
 		if (this.#difference !== null) this.#result = { kind: "differs", ...this.#difference };
-		else if (this.replayedEventCount !== eventCount && (this.#recorded.finished || this.replayedEventCount < eventCount)) {
-			this.#result = { kind: "otherLength", recordedEvents: eventCount, repeatedEvents: this.replayedEventCount, lastUs: log.lastUs };
+		else if (
+			this.replayedEventCount !== eventCount &&
+			(this.#recorded.finished || this.replayedEventCount < eventCount)
+		) {
+			this.#result = {
+				kind: "otherLength",
+				recordedEvents: eventCount,
+				repeatedEvents: this.replayedEventCount,
+				lastUs: log.lastUs,
+			};
 		} else {
 			this.#result = {
 				kind: "same",

@@ -5,7 +5,10 @@ async function main(args: readonly string[]): Promise<void> {
 	const standbyPool = new StandbyPool(expectedWorkLimits(args));
 	try {
 		// Static imports would be loaded before the pool's threads start.
-		const [{ runCommandLine }, { installSandbox }] = await Promise.all([import("./cli/program.ts"), import("./threads/install-sandbox.ts")]);
+		const [{ runCommandLine }, { installSandbox }] = await Promise.all([
+			import("./cli/program.ts"),
+			import("./threads/install-sandbox.ts"),
+		]);
 		installSandbox();
 		await runCommandLine(args, standbyPool);
 	} finally {

@@ -1,4 +1,7 @@
-/** The faults under which an invariant is not promised, from "Guarantees" in docs/os. A search draws them only on request. */
+/**
+ * The faults under which an invariant is not promised, from "Guarantees" in docs/os. A search draws them only on
+ * request.
+ */
 import type { FaultKind } from "../shared/search/fault-kinds.ts";
 
 const crashes: readonly FaultKind[] = ["crash", "powerCut", "wipe", "fullDisk"];
@@ -25,5 +28,7 @@ export const excludedFaults: { readonly [invariant: string]: readonly FaultKind[
 };
 
 export function faultsExcludedFor(invariant: string): readonly FaultKind[] {
-	return Object.entries(excludedFaults).flatMap(([name, kinds]) => (name === invariant || (name.endsWith(".") && invariant.startsWith(name)) ? kinds : []));
+	return Object.entries(excludedFaults).flatMap(([name, kinds]) =>
+		name === invariant || (name.endsWith(".") && invariant.startsWith(name)) ? kinds : [],
+	);
 }

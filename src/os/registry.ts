@@ -30,7 +30,13 @@ import { filesUserDefinition } from "./files/user.ts";
 import { gossipDefinition } from "./gossip/gossip.ts";
 import { jobsDefinition } from "./jobs/worker.ts";
 import { logicalClocksDefinition } from "./logical-clocks/logical-clocks.ts";
-import { linKvDefinition, linTsoDefinition, lwwKvDefinition, maelstromClientDefinition, seqKvDefinition } from "./maelstrom/maelstrom.ts";
+import {
+	linKvDefinition,
+	linTsoDefinition,
+	lwwKvDefinition,
+	maelstromClientDefinition,
+	seqKvDefinition,
+} from "./maelstrom/maelstrom.ts";
 import { membershipDefinition } from "./membership/membership.ts";
 import { misbehaving } from "./misbehaving/misbehaving.ts";
 import { mutualExclusionDefinition } from "./mutual-exclusion/mutual-exclusion.ts";

@@ -1,6 +1,6 @@
 /**
- * A saved session is repeated from its plan, its seed and its commands. If a part of the program then gives other events,
- * its version must say so. `node scripts/keep-fixed-runs.ts` keeps the new events.
+ * A saved session is repeated from its plan, its seed and its commands. If a part of the program then gives other
+ * events, its version must say so. `node scripts/keep-fixed-runs.ts` keeps the new events.
  */
 import { expect, test } from "vitest";
 import { fixedPlans } from "../../test/support/fixed-plans.ts";

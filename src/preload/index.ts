@@ -1,6 +1,6 @@
 /**
- * The only bridge between the page and the main process. Runs sandboxed, without Node, and relays opaque frames without exposing
- * `ipcRenderer`. Both ends validate the frames' content.
+ * The only bridge between the page and the main process. Runs sandboxed, without Node, and relays opaque frames without
+ * exposing `ipcRenderer`. Both ends validate the frames' content.
  */
 import { contextBridge, type IpcRendererEvent, ipcRenderer } from "electron";
 import { labFrameBytesMax, windowFrameBytesMax } from "../shared/contract/limits.ts";

@@ -35,7 +35,9 @@ import { useStore } from "./state/store.ts";
 import { strings } from "./strings.ts";
 
 const SweepDialog = lazy(async () => ({ default: (await import("./features/batches/SweepDialog.tsx")).SweepDialog }));
-const SearchDialog = lazy(async () => ({ default: (await import("./features/batches/SearchDialog.tsx")).SearchDialog }));
+const SearchDialog = lazy(async () => ({
+	default: (await import("./features/batches/SearchDialog.tsx")).SearchDialog,
+}));
 const BuildScreen = lazy(async () => ({ default: (await import("./features/editor/BuildScreen.tsx")).BuildScreen }));
 const EditorScreen = lazy(async () => ({ default: (await import("./features/editor/EditorScreen.tsx")).EditorScreen }));
 

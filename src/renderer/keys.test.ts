@@ -15,7 +15,10 @@ const shown = {
 
 class Element {}
 
-type Selected = { readonly kind: "node"; readonly node: number } | { readonly kind: "link"; readonly link: number } | null;
+type Selected =
+	| { readonly kind: "node"; readonly node: number }
+	| { readonly kind: "link"; readonly link: number }
+	| null;
 
 /** The module needs DOM globals, so it is imported after they are stubbed. */
 interface KeysModule {
@@ -28,7 +31,12 @@ beforeAll(async () => {
 	for (const [name, value] of Object.entries({
 		HTMLElement: Element,
 		HTMLInputElement: Element,
-		document: { querySelector: () => null, getElementById: () => null, activeElement: null, documentElement: { dataset: {} } },
+		document: {
+			querySelector: () => null,
+			getElementById: () => null,
+			activeElement: null,
+			documentElement: { dataset: {} },
+		},
 		window: { addEventListener: () => {}, dispatchEvent: () => true },
 		matchMedia: (): unknown => mediaQuery,
 		devicePixelRatio: 1,
@@ -61,12 +69,20 @@ interface PressOptions {
 	readonly isInWorkbench?: boolean;
 }
 
-function press(key: string, { selection = null, isCtrl = false, isRunOpen = true, isInWorkbench = false }: PressOptions = {}): KeyResult {
+function press(
+	key: string,
+	{ selection = null, isCtrl = false, isRunOpen = true, isInWorkbench = false }: PressOptions = {},
+): KeyResult {
 	const calls: string[] = [];
 	const state = { selection, speed: 1, picked: new Set([0]), shown, cursorUs: null, run: { virtualUs: 5 } };
 	const run = spyOn(calls, { state, plan, commands: spyOn(calls, {}) });
 	const app = spyOn(calls, {
-		state: { current: isRunOpen && !isInWorkbench ? run : null, workbenchRun: isInWorkbench ? run : null, dialog: null, beside: null },
+		state: {
+			current: isRunOpen && !isInWorkbench ? run : null,
+			workbenchRun: isInWorkbench ? run : null,
+			dialog: null,
+			beside: null,
+		},
 	});
 	let isHandled = false;
 	const event = {
@@ -98,7 +114,10 @@ describe("listed shortcuts", () => {
 	test("each has an effect when a node is selected", () => {
 		const withoutEffect = listedShortcuts.filter((name) => {
 			const isCtrl = name.startsWith("Ctrl ");
-			const { isHandled, calls } = press(isCtrl ? name.slice(5).toLowerCase() : (browserKeyNames[name] ?? name), { selection: node, isCtrl });
+			const { isHandled, calls } = press(isCtrl ? name.slice(5).toLowerCase() : (browserKeyNames[name] ?? name), {
+				selection: node,
+				isCtrl,
+			});
 			return !isHandled || calls.length === 0;
 		});
 		expect(withoutEffect).toEqual([]);
@@ -125,9 +144,11 @@ describe("listed shortcuts", () => {
 			"ArrowLeft",
 		];
 		for (const key of [...printable, ...namedKeys])
-			for (const selection of [node, link, null]) if (press(key, { selection }).isHandled) expect(listedKeys, `handled key: ${key}`).toContain(key);
+			for (const selection of [node, link, null])
+				if (press(key, { selection }).isHandled) expect(listedKeys, `handled key: ${key}`).toContain(key);
 		for (const key of [...printable, ...namedKeys])
-			if (press(key, { isCtrl: true }).isHandled) expect(listedKeys, `handled key with Ctrl: ${key}`).toContain(`Ctrl ${key.toUpperCase()}`);
+			if (press(key, { isCtrl: true }).isHandled)
+				expect(listedKeys, `handled key with Ctrl: ${key}`).toContain(`Ctrl ${key.toUpperCase()}`);
 	});
 
 	test("x runs the selection's primary action: crash a node or cut a link", () => {
@@ -138,11 +159,14 @@ describe("listed shortcuts", () => {
 	});
 
 	test("the workbench's run has the keys for playback and faults, but not those for branches and views", () => {
-		expect([" ", "x", "f", "u", "Q", "1"].filter((key) => press(key, { selection: node, isInWorkbench: true }).isHandled)).toEqual([" ", "x"]);
+		expect(
+			[" ", "x", "f", "u", "Q", "1"].filter((key) => press(key, { selection: node, isInWorkbench: true }).isHandled),
+		).toEqual([" ", "x"]);
 	});
 
 	test("run shortcuts do nothing when no run is open", () => {
-		for (const key of [" ", ".", "m", "u", "f", "Q", "x", "1", "n", "/"]) expect(press(key, { isRunOpen: false })).toEqual({ isHandled: false, calls: [] });
+		for (const key of [" ", ".", "m", "u", "f", "Q", "x", "1", "n", "/"])
+			expect(press(key, { isRunOpen: false })).toEqual({ isHandled: false, calls: [] });
 		expect(press("?", { isRunOpen: false }).calls).toEqual(['openDialog [{"kind":"keys"}]']);
 	});
 });

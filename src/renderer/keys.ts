@@ -1,6 +1,6 @@
 /**
- * Dispatches keyboard shortcuts to window actions. Shortcuts match the typed character; those without Ctrl are ignored in text
- * fields.
+ * Dispatches keyboard shortcuts to window actions. Shortcuts match the typed character; those without Ctrl are ignored
+ * in text fields.
  */
 import { type WindowActionId, windowActions } from "../shared/contract/window-actions.ts";
 import type { AppController } from "./app/app-controller.ts";
@@ -27,7 +27,10 @@ function isTyping(target: EventTarget | null): boolean {
 	);
 }
 
-/** Space and Enter activate the focused button. List rows are the exception: focus already selects them, so Space toggles playback. */
+/**
+ * Space and Enter activate the focused button. List rows are the exception: focus already selects them, so Space
+ * toggles playback.
+ */
 function pressesButton(target: EventTarget | null, key: string): boolean {
 	if ((key !== " " && key !== "Enter") || !(target instanceof HTMLElement)) return false;
 	const button = target.closest("button, [role=tab], a, summary");
@@ -45,7 +48,14 @@ export function onWindowKey(app: AppController, event: KeyboardEvent): void {
 	// CodeMirror is in a shadow root, which hides the real target.
 	const target = event.composedPath()[0] ?? null;
 	if (app.state.dialog !== null || event.defaultPrevented || event.altKey || event.metaKey) return;
-	if (!event.ctrlKey && (isTyping(target) || movesSlider(target, key) || document.querySelector("[role=menu]") !== null || pressesButton(target, key))) return;
+	if (
+		!event.ctrlKey &&
+		(isTyping(target) ||
+			movesSlider(target, key) ||
+			document.querySelector("[role=menu]") !== null ||
+			pressesButton(target, key))
+	)
+		return;
 	const action = (event.ctrlKey ? actionByCtrlKey : actionByKey).get(key);
 	if (action !== undefined && runWindowAction(app, action)) event.preventDefault();
 }

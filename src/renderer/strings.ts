@@ -1,6 +1,6 @@
 /**
- * All UI strings of the window, merged from the tables in strings/. Service views have theirs in strings/views/; event descriptions
- * come from src/shared, which the CLI also uses.
+ * All UI strings of the window, merged from the tables in strings/. Service views have theirs in strings/views/; event
+ * descriptions come from src/shared, which the CLI also uses.
  */
 
 import { assignmentStrings } from "./features/assignments/strings.ts";

@@ -24,7 +24,8 @@ const plainValue = fc.letrec<{ value: PlainValue }>((tie) => ({
 })).value;
 
 function isPlain(input: unknown): boolean {
-	if (typeof input !== "object" || input === null) return input === null || ["boolean", "number", "string", "undefined"].includes(typeof input);
+	if (typeof input !== "object" || input === null)
+		return input === null || ["boolean", "number", "string", "undefined"].includes(typeof input);
 	if (Array.isArray(input)) return input.every(isPlain);
 	const prototype = Object.getPrototypeOf(input);
 	return prototype === Uint8Array.prototype || (prototype === Object.prototype && Object.values(input).every(isPlain));
@@ -57,7 +58,10 @@ describe("the codec", () => {
 
 	test("the small-value fast path agrees with the general codec", () => {
 		const integer = fc.oneof(fc.nat(300), fc.integer({ min: -300, max: 70_000 }), fc.maxSafeInteger());
-		const text = fc.oneof(fc.string({ maxLength: 40 }), fc.constantFrom("visitor", "path", "__proto__", "web-11", "web-21", "é"));
+		const text = fc.oneof(
+			fc.string({ maxLength: 40 }),
+			fc.constantFrom("visitor", "path", "__proto__", "web-11", "web-21", "é"),
+		);
 		const smallValue = fc.letrec<{ value: PlainValue }>((tie) => ({
 			value: fc.oneof(
 				{ maxDepth: 3, withCrossShrink: true },
@@ -72,7 +76,8 @@ describe("the codec", () => {
 				const { bytes, start, end } = encodeAny(input);
 				const general = { bytes: bytes.slice(start, end), start: 0, end: end - start };
 				const fastEncoded = encodeSmall(input);
-				if (fastEncoded !== null) expect([...fastEncoded.bytes.subarray(fastEncoded.start, fastEncoded.end)]).toEqual([...general.bytes]);
+				if (fastEncoded !== null)
+					expect([...fastEncoded.bytes.subarray(fastEncoded.start, fastEncoded.end)]).toEqual([...general.bytes]);
 				const fastDecoded = decodeSmall(general);
 				if (fastDecoded !== undefined) expect(fastDecoded).toEqual(decodeAny(general));
 				if (fastEncoded !== null && fastDecoded !== undefined) fastPathCount++;
@@ -84,17 +89,21 @@ describe("the codec", () => {
 
 	test("the fast decoder declines truncated input and trailing bytes", () => {
 		const { bytes, start, end } = encodeAny({ visitor: 70_000, path: "/" });
-		for (let length = 0; length < end - start; length++) expect(decodeSmall({ bytes, start, end: start + length })).toBeUndefined();
+		for (let length = 0; length < end - start; length++)
+			expect(decodeSmall({ bytes, start, end: start + length })).toBeUndefined();
 		expect(decodeSmall({ bytes, start, end: end + 1 })).toBeUndefined();
 	});
 
-	test.each([100, 5_000, 100_000])("an arena copy of a transient encoding survives the next encoding: %d bytes", (length) => {
-		const input = new Uint8Array(length).map((_, at) => at % 251);
-		const { bytes, start, end } = encodeTransient(input);
-		const stored = new ByteArena().store(bytes, start, end);
-		encode(new Uint8Array(length).fill(0x55));
-		expect((decodeRange(stored) as Uint8Array).every((byte, at) => byte === input[at])).toBe(true);
-	});
+	test.each([100, 5_000, 100_000])(
+		"an arena copy of a transient encoding survives the next encoding: %d bytes",
+		(length) => {
+			const input = new Uint8Array(length).map((_, at) => at % 251);
+			const { bytes, start, end } = encodeTransient(input);
+			const stored = new ByteArena().store(bytes, start, end);
+			encode(new Uint8Array(length).fill(0x55));
+			expect((decodeRange(stored) as Uint8Array).every((byte, at) => byte === input[at])).toBe(true);
+		},
+	);
 
 	test("encodes equal values to equal bytes, regardless of earlier calls", () => {
 		fc.assert(
@@ -133,16 +142,21 @@ describe("the codec", () => {
 
 	test("a corrupted encoding does not affect later calls", () => {
 		fc.assert(
-			fc.property(plainValue, plainValue, fc.array(fc.tuple(fc.nat(40), fc.nat(255)), { minLength: 1, maxLength: 4 }), (input, other, changes) => {
-				const tampered = encode(input);
-				for (const [at, byte] of changes) tampered[at % tampered.length] = byte;
-				try {
-					expect(isPlain(decode(tampered))).toBe(true);
-				} catch (error) {
-					expect(error).toBeInstanceOf(QuorateError);
-				}
-				expect([...encode(decode(encode(other)))]).toEqual([...encode(other)]);
-			}),
+			fc.property(
+				plainValue,
+				plainValue,
+				fc.array(fc.tuple(fc.nat(40), fc.nat(255)), { minLength: 1, maxLength: 4 }),
+				(input, other, changes) => {
+					const tampered = encode(input);
+					for (const [at, byte] of changes) tampered[at % tampered.length] = byte;
+					try {
+						expect(isPlain(decode(tampered))).toBe(true);
+					} catch (error) {
+						expect(error).toBeInstanceOf(QuorateError);
+					}
+					expect([...encode(decode(encode(other)))]).toEqual([...encode(other)]);
+				},
+			),
 			{ numRuns: 1_000, seed: 7 },
 		);
 	});
@@ -162,7 +176,9 @@ describe("the codec", () => {
 		}
 		// The same bytes are legal inside a string or binary value.
 		for (const bytes of nonPlainEncodings)
-			expect(decode(encode({ a: new Uint8Array(bytes), b: [1e9, -40_000, "ï".repeat(300)] }))).toMatchObject({ a: new Uint8Array(bytes) });
+			expect(decode(encode({ a: new Uint8Array(bytes), b: [1e9, -40_000, "ï".repeat(300)] }))).toMatchObject({
+				a: new Uint8Array(bytes),
+			});
 	});
 
 	test("accepts its own output and only ever decodes to plain data", () => {

@@ -1,6 +1,6 @@
 /**
- * The binary encoding of plain data: message bodies, event bodies, disk files and ring frames. MessagePack without the extensions
- * that could carry code, object identity or shared structures.
+ * The binary encoding of plain data: message bodies, event bodies, disk files and ring frames. MessagePack without the
+ * extensions that could carry code, object identity or shared structures.
  *
  * Deliberately pure JavaScript, to get the same bytes on every machine (see docs/adr/0003-codec.md).
  */
@@ -50,12 +50,15 @@ export function encode(value: PlainValue): Uint8Array {
 }
 
 /**
- * Inputs up to this size are copied here for decoding. The decoder creates a DataView per input buffer; with a million small
- * messages, those views would be most of a run's garbage.
+ * Inputs up to this size are copied here for decoding. The decoder creates a DataView per input buffer; with a million
+ * small messages, those views would be most of a run's garbage.
  */
 const scratch = new Uint8Array(4_096);
 
-/** @throws QuorateError `internal` if the bytes do not encode plain data (callers that read files map it to another code) */
+/**
+ * @throws QuorateError `internal` if the bytes do not encode plain data (callers that read files map it to another
+ * code)
+ */
 export function decode(bytes: Uint8Array): PlainValue {
 	if (hasNonPlainData(bytes)) throw new QuorateError("internal", "undecodable value: it holds what is no plain data");
 	return decodeRange(fullRange(bytes));
@@ -74,7 +77,8 @@ export function decodeRange(range: ByteRange): PlainValue {
 export function decodeAny({ bytes, start, end }: ByteRange): PlainValue {
 	try {
 		// Copy into a plain Uint8Array: decoding a Node Buffer would hand Buffers to programs.
-		if (end - start > scratch.length) return unpackr.unpack(new Uint8Array(bytes.subarray(start, end)) as never) as PlainValue;
+		if (end - start > scratch.length)
+			return unpackr.unpack(new Uint8Array(bytes.subarray(start, end)) as never) as PlainValue;
 		copyBytes(bytes, start, end, scratch, 0);
 		return unpackr.unpack(scratch as never, (end - start) as never) as PlainValue;
 	} catch (error) {

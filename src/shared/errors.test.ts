@@ -4,7 +4,10 @@ import { deserialiseError, errorCodes, QuorateError, serialiseError } from "./er
 const secret = "/home/teacher/Quorate/key.yaml";
 
 test.each([
-	["a system error", Object.assign(new Error(`EACCES: permission denied, open '${secret}'`), { code: "EACCES", path: secret })],
+	[
+		"a system error",
+		Object.assign(new Error(`EACCES: permission denied, open '${secret}'`), { code: "EACCES", path: secret }),
+	],
 	["a TypeError", new TypeError(`${secret} is not a function`)],
 	["a string", secret],
 	["an object shaped like a QuorateError", { code: "usage", message: secret, kept: secret, advice: secret }],
@@ -25,8 +28,16 @@ test.each(["ENOSPC", "EDQUOT", "EFBIG"])("a full disk (%s) is reported as disk-f
 
 test("a QuorateError is serialised with its code and texts, truncated to the limit", () => {
 	const details = { kept: "All of it.", advice: "Try again." };
-	for (const error of [new QuorateError("too-busy", "wait", details), new QuorateError("session-locked", "locked", details)])
-		expect(deserialiseError(serialiseError(error))).toMatchObject({ name: "QuorateError", code: error.code, message: error.message, ...details });
+	for (const error of [
+		new QuorateError("too-busy", "wait", details),
+		new QuorateError("session-locked", "locked", details),
+	])
+		expect(deserialiseError(serialiseError(error))).toMatchObject({
+			name: "QuorateError",
+			code: error.code,
+			message: error.message,
+			...details,
+		});
 	const long = "x".repeat(10_000);
 	const serialised = serialiseError(new QuorateError("usage", long, { kept: long, advice: long }));
 	expect([serialised.message.length, serialised.kept.length, serialised.advice.length]).toEqual([4_096, 4_096, 4_096]);

@@ -1,6 +1,6 @@
 /**
- * The error type for failures caused by a user, a file or a lab. It is serialised across threads and to the window, and its text is
- * shown to users. Violated invariants use `assert` instead.
+ * The error type for failures caused by a user, a file or a lab. It is serialised across threads and to the window, and
+ * its text is shown to users. Violated invariants use `assert` instead.
  */
 
 /** Documented codes. A released code keeps its name. */
@@ -59,7 +59,11 @@ export class QuorateError extends Error {
 	readonly position: number;
 	readonly isLogged: boolean;
 
-	constructor(code: ErrorCode, message: string, { kept = "", advice = "", position = 0, cause, isLogged = false }: ErrorDetails = {}) {
+	constructor(
+		code: ErrorCode,
+		message: string,
+		{ kept = "", advice = "", position = 0, cause, isLogged = false }: ErrorDetails = {},
+	) {
 		super(message, cause === undefined ? undefined : { cause });
 		this.code = code;
 		this.kept = kept;
@@ -82,28 +86,52 @@ const diskFullCodes: ReadonlySet<unknown> = new Set(["ENOSPC", "EDQUOT", "EFBIG"
 
 /**
  * Converts any thrown value. The message of an unexpected error is replaced; its details belong in the log.
- * @param receiver `user` gets only the code and the truncated texts; `thread` gets the full texts, the position and the stack
+ * @param receiver `user` gets only the code and the truncated texts; `thread` gets the full texts, the position and the
+ * stack
  */
 export function serialiseError(error: unknown, receiver: "user" | "thread" = "user"): SerialisedError {
 	const { code, message, kept, advice, position } = error instanceof QuorateError ? error : toSafeError(error);
-	if (receiver === "thread") return { code, message, kept, advice, position, stack: error instanceof Error ? (error.stack ?? "") : String(error) };
-	return { code, message: message.slice(0, textCharsMax), kept: kept.slice(0, textCharsMax), advice: advice.slice(0, textCharsMax) };
+	if (receiver === "thread")
+		return {
+			code,
+			message,
+			kept,
+			advice,
+			position,
+			stack: error instanceof Error ? (error.stack ?? "") : String(error),
+		};
+	return {
+		code,
+		message: message.slice(0, textCharsMax),
+		kept: kept.slice(0, textCharsMax),
+		advice: advice.slice(0, textCharsMax),
+	};
 }
 
 function toSafeError(error: unknown): QuorateError {
 	return diskFullCodes.has((error as { readonly code?: unknown } | null | undefined)?.code)
-		? new QuorateError("disk-full", "Disk full", { kept: "Events saved before are safe.", advice: "Free some space, then try again." })
+		? new QuorateError("disk-full", "Disk full", {
+				kept: "Events saved before are safe.",
+				advice: "Free some space, then try again.",
+			})
 		: new QuorateError("internal", "Internal error in Quorate", { kept: "Your runs are saved." });
 }
 
-export function deserialiseError({ code, message, stack, ...details }: SerialisedError, options: Pick<ErrorDetails, "isLogged"> = {}): QuorateError {
+export function deserialiseError(
+	{ code, message, stack, ...details }: SerialisedError,
+	options: Pick<ErrorDetails, "isLogged"> = {},
+): QuorateError {
 	const error = new QuorateError(code, message, { ...details, ...options });
 	if (stack !== undefined) error.stack = stack;
 	return error;
 }
 
 /** The user-facing text of an error: what happened, what is safe, what to do. */
-export function errorSentences({ message, kept, advice }: Pick<QuorateError, "message" | "kept" | "advice">): readonly string[] {
+export function errorSentences({
+	message,
+	kept,
+	advice,
+}: Pick<QuorateError, "message" | "kept" | "advice">): readonly string[] {
 	return [message, kept, advice].filter((sentence) => sentence !== "");
 }
 

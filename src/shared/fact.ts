@@ -1,6 +1,6 @@
 /**
- * Facts are values that programs publish about their state. A fact name is branded with its value type, so the compiler checks the
- * publishing service against the invariants and views that read the fact. Pure.
+ * Facts are values that programs publish about their state. A fact name is branded with its value type, so the compiler
+ * checks the publishing service against the invariants and views that read the fact. Pure.
  */
 import type { PlainValue } from "./codec.ts";
 
@@ -18,7 +18,9 @@ export function factName<Value extends PlainValue>(name: string): FactName<Value
 	return name as FactName<Value>;
 }
 
-/** Narrows a fact by name. The value is not validated, so use it only for live facts, not for facts read from a file. */
+/**
+ * Narrows a fact by name. The value is not validated, so use it only for live facts, not for facts read from a file.
+ */
 export function isFact<Value extends PlainValue, Fact extends { readonly name: string; readonly value: PlainValue }>(
 	fact: Fact,
 	name: FactName<Value>,

@@ -1,6 +1,6 @@
 /**
- * Parsing and formatting of durations and counts. Internally, quantities are integers in the base unit: microseconds, bytes, bits
- * per second, parts per million. Text is English and locale-independent.
+ * Parsing and formatting of durations and counts. Internally, quantities are integers in the base unit: microseconds,
+ * bytes, bits per second, parts per million. Text is English and locale-independent.
  */
 import { QuorateError } from "./errors.ts";
 import { normaliseNumber, normaliseQuantity, typoHint } from "./text/typed-text.ts";
@@ -40,7 +40,10 @@ export function tryParseDurationUs(text: string): number | undefined {
 export function parseDurationUs(text: string): number {
 	const us = tryParseDurationUs(text);
 	if (us === undefined)
-		throw new QuorateError("usage", `"${text}" is not a duration; type a number and a unit, such as 250us, 10ms, 2s or 1min${typoHint(text)}`);
+		throw new QuorateError(
+			"usage",
+			`"${text}" is not a duration; type a number and a unit, such as 250us, 10ms, 2s or 1min${typoHint(text)}`,
+		);
 	return us;
 }
 

@@ -67,8 +67,14 @@ describe("the build output", () => {
 	});
 
 	test("sucrase has a file of its own, so that only labs with programs load it", () => {
-		const scripts = readdirSync(join(outDirectory, "main"), { recursive: true, encoding: "utf8" }).filter((name) => /\.c?js$/.test(name));
-		expect(scripts.filter((name) => readFileSync(join(outDirectory, "main", name), "utf8").includes("createNamedExportFrom"))).toEqual(["sucrase.cjs"]);
+		const scripts = readdirSync(join(outDirectory, "main"), { recursive: true, encoding: "utf8" }).filter((name) =>
+			/\.c?js$/.test(name),
+		);
+		expect(
+			scripts.filter((name) =>
+				readFileSync(join(outDirectory, "main", name), "utf8").includes("createNamedExportFrom"),
+			),
+		).toEqual(["sucrase.cjs"]);
 	});
 
 	test("the preload script is one CommonJS file that imports only Electron", () => {
@@ -83,6 +89,9 @@ describe("the build output", () => {
 		expect(page).not.toMatch(/unsafe|https?:|<script(?![^>]*\ssrc=)/);
 		const scripts = readdirSync(join(outDirectory, "renderer/assets")).filter((name) => name.endsWith(".js"));
 		expect(scripts.length).toBeGreaterThan(0);
-		for (const name of scripts) expect(readFileSync(join(outDirectory, "renderer/assets", name), "utf8"), name).not.toMatch(/\bnew Function\(|\beval\(/);
+		for (const name of scripts)
+			expect(readFileSync(join(outDirectory, "renderer/assets", name), "utf8"), name).not.toMatch(
+				/\bnew Function\(|\beval\(/,
+			);
 	});
 });

@@ -1,4 +1,7 @@
-/** Finds unused parts of the contract between window and lab service: every call must be made, and every push sent and handled. */
+/**
+ * Finds unused parts of the contract between window and lab service: every call must be made, and every push sent and
+ * handled.
+ */
 import { describe, expect, test } from "vitest";
 import { callNames } from "../../src/shared/contract/calls.ts";
 import { pushes } from "../../src/shared/contract/pushes.ts";
@@ -26,7 +29,12 @@ describe("the contract", () => {
 		const names = Object.keys(pushes);
 		expect(
 			names.filter(
-				(name) => !isUsedIn(mainSource, ["\\b(?:push|broadcast|pushFromHost|pushToActiveWindow)\\(\\s*", "\\bpushToWatchers\\(\\s*[\\w.]+,\\s*"], name),
+				(name) =>
+					!isUsedIn(
+						mainSource,
+						["\\b(?:push|broadcast|pushFromHost|pushToActiveWindow)\\(\\s*", "\\bpushToWatchers\\(\\s*[\\w.]+,\\s*"],
+						name,
+					),
 			),
 		).toEqual([]);
 		expect(names.filter((name) => !isUsedIn(rendererSource, ["\\bclient\\.on\\(\\s*"], name))).toEqual([]);

@@ -24,16 +24,23 @@ test.each([...documents.keys()])("links in %s point to existing files and headin
 		// In a lesson, an anchor such as #6s links to a simulation time.
 		if (isLesson && file === "" && parseTimeLink(`#${anchor}`) !== undefined) return false;
 		const target = file === "" ? path : join(dirname(path), file);
-		return !existsSync(join(rootDirectory, target)) || (anchor !== undefined && !headingAnchors(documents.get(target) ?? "").includes(anchor));
+		return (
+			!existsSync(join(rootDirectory, target)) ||
+			(anchor !== undefined && !headingAnchors(documents.get(target) ?? "").includes(anchor))
+		);
 	});
 	expect(brokenLinks.map(([link]) => link)).toEqual([]);
 });
 
 test("repository paths in inline code exist", () => {
 	// An upper-case word such as NAME is a placeholder for any name.
-	const exists = (path: string): boolean => globSync(path.replaceAll(/\b[A-Z]{2,}\b/g, "*"), { cwd: rootDirectory }).length > 0;
+	const exists = (path: string): boolean =>
+		globSync(path.replaceAll(/\b[A-Z]{2,}\b/g, "*"), { cwd: rootDirectory }).length > 0;
 	const mentions = [...documents].flatMap(([page, text]) =>
-		[...text.matchAll(/`((?:src|test|scripts|docs|resources|\.ci|\.github)\/[\w.*/-]*)`/g)].map(([, path = ""]) => ({ page, path })),
+		[...text.matchAll(/`((?:src|test|scripts|docs|resources|\.ci|\.github)\/[\w.*/-]*)`/g)].map(([, path = ""]) => ({
+			page,
+			path,
+		})),
 	);
 	expect(mentions.length).toBeGreaterThan(100);
 	expect(mentions.filter(({ path }) => !exists(path))).toEqual([]);
@@ -41,18 +48,25 @@ test("repository paths in inline code exist", () => {
 
 test("docs/command-line.md has every command, every exit code, and only options that exist", () => {
 	const page = documents.get("docs/command-line.md") ?? "";
-	const program = [...readTree(rootDirectory, ["src/main/cli"], [".ts"]).values()].filter((text) => text.includes('from "commander"')).join("\n");
+	const program = [...readTree(rootDirectory, ["src/main/cli"], [".ts"]).values()]
+		.filter((text) => text.includes('from "commander"'))
+		.join("\n");
 	const commands = [...program.matchAll(/\bprogram\s*\.command\("(\w+)"\)/g)].map(([, name = ""]) => name);
 	expect(commands.length).toBeGreaterThan(5);
 	expect(commands.filter((name) => !new RegExp(`^\\| \`${name}\\b`, "m").test(page))).toEqual([]);
 	const codes = [...page.matchAll(/^\| (\d+) \|/gm)].map(([, code]) => Number(code));
 	expect(codes).toEqual(Object.values(exitCodes).sort((a, b) => a - b));
 	const options = new Set([...page.matchAll(/--[a-z]+/g)].map(([option]) => option));
-	expect([...options].filter((option) => option !== "--help" && !new RegExp(`"(-\\w, )?${option}`).test(program))).toEqual([]);
+	expect(
+		[...options].filter((option) => option !== "--help" && !new RegExp(`"(-\\w, )?${option}`).test(program)),
+	).toEqual([]);
 });
 
 test("docs/write-a-service.md quotes the example files verbatim", () => {
-	const blocks = [...(documents.get("docs/write-a-service.md") ?? "").matchAll(/^`([^`\n]+)`\n\n```\w+\n(.*?)\n```$/gms)];
+	const blocks = [
+		...(documents.get("docs/write-a-service.md") ?? "").matchAll(/^`([^`\n]+)`\n\n```\w+\n(.*?)\n```$/gms),
+	];
 	expect(blocks.length).toBeGreaterThan(10);
-	for (const [, path = "", text] of blocks) expect(`${text}\n`, path).toBe(readFileSync(join(rootDirectory, path), "utf8"));
+	for (const [, path = "", text] of blocks)
+		expect(`${text}\n`, path).toBe(readFileSync(join(rootDirectory, path), "utf8"));
 });

@@ -1,4 +1,7 @@
-/** Tests how `npm start` downloads the Electron binary, and how it asks the application to quit on Windows, which has no signals. */
+/**
+ * Tests how `npm start` downloads the Electron binary, and how it asks the application to quit on Windows, which has no
+ * signals.
+ */
 import { createHash } from "node:crypto";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
@@ -13,7 +16,10 @@ import { rootDirectory } from "./files.ts";
 const packageFolder = join(rootDirectory, "node_modules", "electron");
 
 interface DownloadRequest {
-	readonly downloadOptions: { readonly signal: AbortSignal; getProgressCallback(progress: { transferred: number; total: number | null }): void };
+	readonly downloadOptions: {
+		readonly signal: AbortSignal;
+		getProgressCallback(progress: { transferred: number; total: number | null }): void;
+	};
 }
 
 let output = "";
@@ -51,7 +57,11 @@ describe("the Electron download", () => {
 		};
 		expect(await fetchElectron(packageFolder, { download: download as never, out })).toBeNull();
 		const lines = output.trimEnd().split("\n");
-		expect([lines.length, lines[1], lines.at(-1)]).toEqual([11, "quorate: 10 MB of 100 MB (10 %)", "quorate: 100 MB of 100 MB (100 %)"]);
+		expect([lines.length, lines[1], lines.at(-1)]).toEqual([
+			11,
+			"quorate: 10 MB of 100 MB (10 %)",
+			"quorate: 100 MB of 100 MB (100 %)",
+		]);
 	});
 
 	test.each([
@@ -70,7 +80,11 @@ describe("the Electron download", () => {
 
 	test("is aborted by Ctrl-C", async () => {
 		const abortController = new AbortController();
-		const result = fetchElectron(packageFolder, { download: hangingDownload as never, out, signal: abortController.signal });
+		const result = fetchElectron(packageFolder, {
+			download: hangingDownload as never,
+			out,
+			signal: abortController.signal,
+		});
 		abortController.abort();
 		expect(await result).not.toBeNull();
 	});
@@ -115,17 +129,26 @@ describe("asking the application to quit", () => {
 		expect(desktopLaunchConfig("darwin", "electron").requestQuit).toBeUndefined();
 	});
 
-	test.runIf(process.platform === "linux")("starts a second instance on Windows, where the console's Ctrl-C does not reach the application", async () => {
-		const folder = mkdtempSync(join(tmpdir(), "quorate-ending-"));
-		const program = join(folder, "electron");
-		const argsFile = join(folder, "words");
-		writeFileSync(program, `#!/bin/sh\nprintf '%s\\n' "$@" > "${argsFile}.next"\nmv "${argsFile}.next" "${argsFile}"\n`, { mode: 0o755 });
-		const { options, requestQuit } = desktopLaunchConfig("win32", program);
-		expect(options).toMatchObject({ stdio: ["ignore", "pipe", "pipe"], env: { ELECTRON_NO_ATTACH_CONSOLE: "1" } });
-		requestQuit?.();
-		await expect.poll(() => existsSync(argsFile)).toBe(true);
-		const quitFlag = /quitFlag = "(.*)"/.exec(readFileSync(join(rootDirectory, "src/main/window/quit-handlers.ts"), "utf8"))?.[1];
-		expect(readFileSync(argsFile, "utf8").trimEnd().split("\n").at(-1)).toBe(quitFlag);
-		rmSync(folder, { recursive: true, force: true });
-	});
+	test.runIf(process.platform === "linux")(
+		"starts a second instance on Windows, where the console's Ctrl-C does not reach the application",
+		async () => {
+			const folder = mkdtempSync(join(tmpdir(), "quorate-ending-"));
+			const program = join(folder, "electron");
+			const argsFile = join(folder, "words");
+			writeFileSync(
+				program,
+				`#!/bin/sh\nprintf '%s\\n' "$@" > "${argsFile}.next"\nmv "${argsFile}.next" "${argsFile}"\n`,
+				{ mode: 0o755 },
+			);
+			const { options, requestQuit } = desktopLaunchConfig("win32", program);
+			expect(options).toMatchObject({ stdio: ["ignore", "pipe", "pipe"], env: { ELECTRON_NO_ATTACH_CONSOLE: "1" } });
+			requestQuit?.();
+			await expect.poll(() => existsSync(argsFile)).toBe(true);
+			const quitFlag = /quitFlag = "(.*)"/.exec(
+				readFileSync(join(rootDirectory, "src/main/window/quit-handlers.ts"), "utf8"),
+			)?.[1];
+			expect(readFileSync(argsFile, "utf8").trimEnd().split("\n").at(-1)).toBe(quitFlag);
+			rmSync(folder, { recursive: true, force: true });
+		},
+	);
 });

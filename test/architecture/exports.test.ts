@@ -2,9 +2,14 @@ import { describe, expect, test } from "vitest";
 import { findUnusedExports } from "./exports.ts";
 import { readTree, rootDirectory } from "./files.ts";
 
-/** Exports used without an import: views (found by glob), Vitest setup files, and the Electron stand-in (loaded by a module hook). */
+/**
+ * Exports used without an import: views (found by glob), Vitest setup files, and the Electron stand-in (loaded by a
+ * module hook).
+ */
 const isUsedImplicitly = (path: string, name: string): boolean =>
-	(path.endsWith(".view.tsx") && name === "view") || path.startsWith("test/setup/") || path === "test/support/electron-double/electron.ts";
+	(path.endsWith(".view.tsx") && name === "view") ||
+	path.startsWith("test/setup/") ||
+	path === "test/support/electron-double/electron.ts";
 
 test("every export is imported by another module", () => {
 	const tree = readTree(rootDirectory, ["."], [".ts", ".tsx", ".mjs"]);
@@ -12,7 +17,8 @@ test("every export is imported by another module", () => {
 });
 
 describe("the unused-export check", () => {
-	const findUnused = (files: { readonly [path: string]: string }): readonly string[] => findUnusedExports(new Map(Object.entries(files)), isUsedImplicitly);
+	const findUnused = (files: { readonly [path: string]: string }): readonly string[] =>
+		findUnusedExports(new Map(Object.entries(files)), isUsedImplicitly);
 	const exporterSource =
 		"export const one = 1;\nexport function two() { return one; }\nexport interface Three { readonly four: Four }\nexport type Four = 4;\n";
 
@@ -31,16 +37,26 @@ describe("the unused-export check", () => {
 	});
 
 	test("distinguishes modules with the same file name", () => {
-		expect(findUnused({ "src/a.ts": "export const one = 1;", "src/x/a.ts": "export const one = 1;", "src/b.ts": 'import { one } from "./x/a.ts";' })).toEqual([
-			"src/a.ts one",
-		]);
+		expect(
+			findUnused({
+				"src/a.ts": "export const one = 1;",
+				"src/x/a.ts": "export const one = 1;",
+				"src/b.ts": 'import { one } from "./x/a.ts";',
+			}),
+		).toEqual(["src/a.ts one"]);
 	});
 
 	test("reports each name of a destructured export", () => {
-		expect(findUnused({ "src/a.ts": "export const { one, two: [three, , four] } = all;" })).toEqual(["src/a.ts one", "src/a.ts three", "src/a.ts four"]);
+		expect(findUnused({ "src/a.ts": "export const { one, two: [three, , four] } = all;" })).toEqual([
+			"src/a.ts one",
+			"src/a.ts three",
+			"src/a.ts four",
+		]);
 	});
 
 	test("accepts exports that are used implicitly", () => {
-		expect(findUnused({ "src/raft.view.tsx": "export const view = 1;\nexport const other = 2;" })).toEqual(["src/raft.view.tsx other"]);
+		expect(findUnused({ "src/raft.view.tsx": "export const view = 1;\nexport const other = 2;" })).toEqual([
+			"src/raft.view.tsx other",
+		]);
 	});
 });

@@ -1,6 +1,6 @@
 /**
- * Finds exports that no module imports. An exported type counts as used if its own file refers to it, because callers may need to
- * name it.
+ * Finds exports that no module imports. An exported type counts as used if its own file refers to it, because callers
+ * may need to name it.
  */
 import { posix } from "node:path";
 import type { FileTree } from "./files.ts";
@@ -24,16 +24,23 @@ const asNodes = (node: unknown): readonly SyntaxNode[] => (Array.isArray(node) ?
 
 function boundNames(pattern: SyntaxNode): readonly string[] {
 	if (pattern.type === "Identifier") return [nameOf(pattern)];
-	if (pattern.type === "ObjectPattern") return asNodes(pattern.properties).flatMap(({ value }) => boundNames(value as SyntaxNode));
+	if (pattern.type === "ObjectPattern")
+		return asNodes(pattern.properties).flatMap(({ value }) => boundNames(value as SyntaxNode));
 	return asNodes(pattern.elements).flatMap((element) => (element === null ? [] : boundNames(element)));
 }
 
 function parseExports(statement: SyntaxNode): readonly ExportedName[] {
 	if (statement.type !== "ExportNamedDeclaration") return [];
 	const declaration = statement.declaration as SyntaxNode | null;
-	if (declaration === null) return asNodes(statement.specifiers).map(({ exported, exportKind }) => ({ name: nameOf(exported), isType: exportKind === "type" }));
+	if (declaration === null)
+		return asNodes(statement.specifiers).map(({ exported, exportKind }) => ({
+			name: nameOf(exported),
+			isType: exportKind === "type",
+		}));
 	const names =
-		declaration.type === "VariableDeclaration" ? asNodes(declaration.declarations).flatMap(({ id }) => boundNames(id as SyntaxNode)) : [nameOf(declaration.id)];
+		declaration.type === "VariableDeclaration"
+			? asNodes(declaration.declarations).flatMap(({ id }) => boundNames(id as SyntaxNode))
+			: [nameOf(declaration.id)];
 	return names.map((name) => ({ name, isType: declaration.type.startsWith("TS") }));
 }
 
@@ -42,9 +49,14 @@ function parseImport(node: SyntaxNode): { readonly source: SyntaxNode; readonly 
 	const source = node.source as SyntaxNode | null | undefined;
 	if (source === null || source === undefined) return undefined;
 	if (node.type === "ImportDeclaration")
-		return { source, names: asNodes(node.specifiers).map(({ imported }) => (imported === undefined ? allNames : nameOf(imported))) };
-	if (node.type === "ExportNamedDeclaration") return { source, names: asNodes(node.specifiers).map(({ local }) => nameOf(local)) };
-	const importsAll = node.type === "ImportExpression" || node.type === "TSImportType" || node.type === "ExportAllDeclaration";
+		return {
+			source,
+			names: asNodes(node.specifiers).map(({ imported }) => (imported === undefined ? allNames : nameOf(imported))),
+		};
+	if (node.type === "ExportNamedDeclaration")
+		return { source, names: asNodes(node.specifiers).map(({ local }) => nameOf(local)) };
+	const importsAll =
+		node.type === "ImportExpression" || node.type === "TSImportType" || node.type === "ExportAllDeclaration";
 	return importsAll ? { source, names: [allNames] } : undefined;
 }
 
@@ -72,13 +84,19 @@ function countReferences(text: string, name: string): number {
  * Returns each unused export as `path name`, in file order.
  * @param isUsedImplicitly whether something other than an import in the tree uses the export
  */
-export function findUnusedExports(tree: FileTree, isUsedImplicitly: (path: string, name: string) => boolean = () => false): readonly string[] {
+export function findUnusedExports(
+	tree: FileTree,
+	isUsedImplicitly: (path: string, name: string) => boolean = () => false,
+): readonly string[] {
 	const programs = new Map([...tree].map(([path, text]) => [path, parseModule(path, text)]));
 	const importedNames = collectImportedNames(programs);
 	return [...programs].flatMap(([path, program]) => {
 		const names = importedNames.get(path);
 		const isUsed = ({ name, isType }: ExportedName): boolean =>
-			names?.has(allNames) || names?.has(name) || isUsedImplicitly(path, name) || (isType && countReferences(tree.get(path) ?? "", name) > 1);
+			names?.has(allNames) ||
+			names?.has(name) ||
+			isUsedImplicitly(path, name) ||
+			(isType && countReferences(tree.get(path) ?? "", name) > 1);
 		return asNodes(program.body)
 			.flatMap(parseExports)
 			.filter((exportedName) => !isUsed(exportedName))

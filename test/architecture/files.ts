@@ -25,7 +25,9 @@ export function readTree(directory: string, folders: readonly string[], extensio
 		}
 	};
 	for (const folder of folders) visit(join(directory, folder));
-	return new Map(paths.sort().map((path) => [relative(directory, path).split(sep).join("/"), readFileSync(path, "utf8")]));
+	return new Map(
+		paths.sort().map((path) => [relative(directory, path).split(sep).join("/"), readFileSync(path, "utf8")]),
+	);
 }
 
 export function isTestFile(path: string): boolean {

@@ -18,7 +18,9 @@ function findViolations(files: Readonly<Record<string, string>>): string[] {
 
 describe("the project's import graph", () => {
 	const tree = readTree(rootDirectory, ["src", "test", "scripts"], [".ts", ".tsx", ".mjs"]);
-	const assets = new Set(readTree(rootDirectory, ["src", "docs", "resources/programs"], [".css", ".svg", ".md", ".cjs", ".d.ts"]).keys());
+	const assets = new Set(
+		readTree(rootDirectory, ["src", "docs", "resources/programs"], [".css", ".svg", ".md", ".cjs", ".d.ts"]).keys(),
+	);
 	const graph = buildImportGraph(tree, assets);
 
 	test("obeys every import rule", () => {
@@ -27,8 +29,18 @@ describe("the project's import graph", () => {
 	});
 
 	test("contains imports from every layer", () => {
-		for (const layer of ["src/shared/", "src/core/", "src/main/", "src/preload/", "src/renderer/", "test/", "scripts/"]) {
-			const edges = graph.files.filter((path) => path.startsWith(layer)).flatMap((path) => graph.edgesOf.get(path) ?? []);
+		for (const layer of [
+			"src/shared/",
+			"src/core/",
+			"src/main/",
+			"src/preload/",
+			"src/renderer/",
+			"test/",
+			"scripts/",
+		]) {
+			const edges = graph.files
+				.filter((path) => path.startsWith(layer))
+				.flatMap((path) => graph.edgesOf.get(path) ?? []);
 			expect(edges.length, layer).toBeGreaterThan(0);
 		}
 		expect(entryPoints.filter((entry) => tree.has(entry)).length).toBeGreaterThan(2);
@@ -55,31 +67,126 @@ describe("the import rules", () => {
 	});
 
 	const forbidden: readonly [claim: string, path: string, text: string, expectedMessage: RegExp][] = [
-		["shared may import no other layer", "src/shared/a.ts", `import "../core/kernel.ts";`, /src\/shared may import nothing outside itself/],
-		["core may not import a service", "src/core/a.ts", `import "../os/echo.ts";`, /src\/core may import only src\/shared/],
+		[
+			"shared may import no other layer",
+			"src/shared/a.ts",
+			`import "../core/kernel.ts";`,
+			/src\/shared may import nothing outside itself/,
+		],
+		[
+			"core may not import a service",
+			"src/core/a.ts",
+			`import "../os/echo.ts";`,
+			/src\/core may import only src\/shared/,
+		],
 		["core may not import main", "src/core/a.ts", `export * from "../main/cli.ts";`, /imports src\/main\/cli\.ts/],
-		["a type-only import counts", "src/core/a.ts", `import type { Echo } from "../os/echo.ts";`, /imports src\/os\/echo\.ts/],
-		["an inline import type counts", "src/core/a.ts", `export type Echo = import("../os/echo.ts").Echo;`, /imports src\/os\/echo\.ts/],
-		["a dynamic import counts", "src/core/a.ts", `export const echo = import("../os/echo.ts");`, /imports src\/os\/echo\.ts/],
-		["os may import only the node API from core", "src/os/a.ts", `import "../core/kernel.ts";`, /only src\/shared and src\/core\/node-api\.ts/],
-		["the renderer may not import the kernel", "src/renderer/a.tsx", `import "../core/kernel.ts";`, /src\/renderer may import only src\/shared/],
+		[
+			"a type-only import counts",
+			"src/core/a.ts",
+			`import type { Echo } from "../os/echo.ts";`,
+			/imports src\/os\/echo\.ts/,
+		],
+		[
+			"an inline import type counts",
+			"src/core/a.ts",
+			`export type Echo = import("../os/echo.ts").Echo;`,
+			/imports src\/os\/echo\.ts/,
+		],
+		[
+			"a dynamic import counts",
+			"src/core/a.ts",
+			`export const echo = import("../os/echo.ts");`,
+			/imports src\/os\/echo\.ts/,
+		],
+		[
+			"os may import only the node API from core",
+			"src/os/a.ts",
+			`import "../core/kernel.ts";`,
+			/only src\/shared and src\/core\/node-api\.ts/,
+		],
+		[
+			"the renderer may not import the kernel",
+			"src/renderer/a.tsx",
+			`import "../core/kernel.ts";`,
+			/src\/renderer may import only src\/shared/,
+		],
 		["main may not import the renderer", "src/main/a.ts", `import "../renderer/main.tsx";`, /other processes/],
-		["a folder may not import its own level", "src/renderer/screens/a.ts", `import "../lesson/Stage.tsx";`, /lesson is on the same level as/],
-		["a view may not import the lesson page", "src/renderer/views/raft/a.ts", `import "../../lesson/Stage.tsx";`, /lesson is above src\/renderer\/views/],
-		["a folder may not import an entry point", "src/main/cli/a.ts", `import "../cli.ts";`, /cli\.ts is above src\/main\/cli;/],
-		["a pure layer may not import Node built-ins", "src/core/a.ts", `import { readFileSync } from "node:fs";`, /must not use Node built-ins/],
-		["built-ins are detected without the node: prefix", "src/shared/a.ts", `import { readFileSync } from "fs";`, /must not use Node built-ins/],
+		[
+			"a folder may not import its own level",
+			"src/renderer/screens/a.ts",
+			`import "../lesson/Stage.tsx";`,
+			/lesson is on the same level as/,
+		],
+		[
+			"a view may not import the lesson page",
+			"src/renderer/views/raft/a.ts",
+			`import "../../lesson/Stage.tsx";`,
+			/lesson is above src\/renderer\/views/,
+		],
+		[
+			"a folder may not import an entry point",
+			"src/main/cli/a.ts",
+			`import "../cli.ts";`,
+			/cli\.ts is above src\/main\/cli;/,
+		],
+		[
+			"a pure layer may not import Node built-ins",
+			"src/core/a.ts",
+			`import { readFileSync } from "node:fs";`,
+			/must not use Node built-ins/,
+		],
+		[
+			"built-ins are detected without the node: prefix",
+			"src/shared/a.ts",
+			`import { readFileSync } from "fs";`,
+			/must not use Node built-ins/,
+		],
 		["a pure layer may use only allowlisted packages", "src/core/a.ts", `import "react";`, /may use only the packages/],
-		["only database.ts may import SQLite", "src/main/session-store/reader.ts", `import "better-sqlite3";`, /wraps all SQLite access/],
-		["only thread code may import worker_threads", "src/main/cli.ts", `import "node:worker_threads";`, /results cannot depend on it/],
-		["only the desktop host may import Electron", "src/main/session-store/reader.ts", `import type { App } from "electron";`, /runs without Electron/],
+		[
+			"only database.ts may import SQLite",
+			"src/main/session-store/reader.ts",
+			`import "better-sqlite3";`,
+			/wraps all SQLite access/,
+		],
+		[
+			"only thread code may import worker_threads",
+			"src/main/cli.ts",
+			`import "node:worker_threads";`,
+			/results cannot depend on it/,
+		],
+		[
+			"only the desktop host may import Electron",
+			"src/main/session-store/reader.ts",
+			`import type { App } from "electron";`,
+			/runs without Electron/,
+		],
 		["packages must be declared", "src/main/a.ts", `import "left-pad/lib";`, /package\.json does not declare it/],
-		["packages must be declared for tests too", "src/main/a.test.ts", `import "left-pad";`, /package\.json does not declare it/],
-		["production code may not import devDependencies", "src/main/a.ts", `import "vitest";`, /may import a devDependency only if/],
+		[
+			"packages must be declared for tests too",
+			"src/main/a.test.ts",
+			`import "left-pad";`,
+			/package\.json does not declare it/,
+		],
+		[
+			"production code may not import devDependencies",
+			"src/main/a.ts",
+			`import "vitest";`,
+			/may import a devDependency only if/,
+		],
 		["a module may not import a test", "src/main/a.ts", `import "./cli.test.ts";`, /must not depend on tests/],
 		["a script may not import a test", "scripts/a.ts", `import "../src/main/cli.test.ts";`, /must not depend on tests/],
-		["a missing file is reported", "src/main/a.ts", `import "./nowhere.ts";`, /src\/main\/nowhere\.ts, which does not exist/],
-		["specifiers must be literals", "src/main/a.ts", `export const load = (name: string) => import(name);`, /statically analysable/],
+		[
+			"a missing file is reported",
+			"src/main/a.ts",
+			`import "./nowhere.ts";`,
+			/src\/main\/nowhere\.ts, which does not exist/,
+		],
+		[
+			"specifiers must be literals",
+			"src/main/a.ts",
+			`export const load = (name: string) => import(name);`,
+			/statically analysable/,
+		],
 	];
 	test.each(forbidden)("%s", (_claim, path, text, expectedMessage) => {
 		const otherFiles = {
@@ -117,7 +224,10 @@ describe("the import rules", () => {
 	});
 
 	test("report an import from a higher level of the same layer", () => {
-		const files = { "src/main/run/options.ts": "", "src/main/threads/pool.ts": `import type { Options } from "../run/options.ts";` };
+		const files = {
+			"src/main/run/options.ts": "",
+			"src/main/threads/pool.ts": `import type { Options } from "../run/options.ts";`,
+		};
 		expect(findViolations(files)).toEqual([
 			[
 				"src/main/threads/pool.ts:1 imports src/main/run/options.ts",
@@ -141,7 +251,11 @@ describe("the import rules", () => {
 	});
 
 	test("report a folder without a level once", () => {
-		const files = { "src/main/other/a.ts": `import "./b.ts";`, "src/main/other/b.ts": "", "src/main/cli.ts": `import "./other/a.ts";` };
+		const files = {
+			"src/main/other/a.ts": `import "./b.ts";`,
+			"src/main/other/b.ts": "",
+			"src/main/cli.ts": `import "./other/a.ts";`,
+		};
 		expect(findViolations(files)).toEqual([expect.stringMatching(/^src\/main\/other has no level/)]);
 	});
 
@@ -152,9 +266,16 @@ describe("the import rules", () => {
 			"src/main/database/database.ts": `import Database from "better-sqlite3";`,
 		};
 		expect(findViolations(files)).toEqual([
-			expect.stringMatching(/cluster-thread\.ts transitively loads better-sqlite3.*wire\.ts.*database\.ts.*-> better-sqlite3/s),
+			expect.stringMatching(
+				/cluster-thread\.ts transitively loads better-sqlite3.*wire\.ts.*database\.ts.*-> better-sqlite3/s,
+			),
 		]);
-		expect(findViolations({ ...files, "src/main/simulation/wire.ts": `import type { open } from "../session-store/database.ts";` })).toEqual([]);
+		expect(
+			findViolations({
+				...files,
+				"src/main/simulation/wire.ts": `import type { open } from "../session-store/database.ts";`,
+			}),
+		).toEqual([]);
 	});
 
 	test("report a cycle once, even if it includes type-only imports", () => {

@@ -23,7 +23,12 @@ export interface ImportGraph {
 
 const builtins = new Set(builtinModules);
 
-function resolveTarget(from: string, specifier: string | undefined, tree: FileTree, assets: ReadonlySet<string>): Edge["to"] {
+function resolveTarget(
+	from: string,
+	specifier: string | undefined,
+	tree: FileTree,
+	assets: ReadonlySet<string>,
+): Edge["to"] {
 	if (specifier === undefined) return { kind: "computed" };
 	if (specifier.startsWith(".")) {
 		const path = posix.join(posix.dirname(from), specifier.replace(/\?.*$/, ""));
@@ -44,7 +49,12 @@ export function buildImportGraph(tree: FileTree, assets: ReadonlySet<string> = n
 	for (const [from, text] of tree) {
 		edgesOf.set(
 			from,
-			parseImports(from, text).map(({ specifier, line, typeOnly }) => ({ from, line, typeOnly, to: resolveTarget(from, specifier, tree, assets) })),
+			parseImports(from, text).map(({ specifier, line, typeOnly }) => ({
+				from,
+				line,
+				typeOnly,
+				to: resolveTarget(from, specifier, tree, assets),
+			})),
 		);
 	}
 	return { files: [...tree.keys()], edgesOf };
@@ -64,7 +74,8 @@ export function findChain(
 	for (const path of predecessors.keys()) {
 		if (isGoal(path)) return reconstructPath(predecessors, path);
 		for (const edge of graph.edgesOf.get(path) ?? []) {
-			if (edge.to.kind === "file" && shouldFollow(edge) && !predecessors.has(edge.to.path)) predecessors.set(edge.to.path, path);
+			if (edge.to.kind === "file" && shouldFollow(edge) && !predecessors.has(edge.to.path))
+				predecessors.set(edge.to.path, path);
 		}
 	}
 	return undefined;
@@ -80,7 +91,9 @@ function reconstructPath(predecessors: ReadonlyMap<string, string | undefined>, 
 export function findCycles(graph: ImportGraph): readonly (readonly string[])[] {
 	const cycles = new Map<string, readonly string[]>();
 	for (const file of graph.files) {
-		const importedFiles = (graph.edgesOf.get(file) ?? []).flatMap((edge) => (edge.to.kind === "file" ? [edge.to.path] : []));
+		const importedFiles = (graph.edgesOf.get(file) ?? []).flatMap((edge) =>
+			edge.to.kind === "file" ? [edge.to.path] : [],
+		);
 		const returnChain = findChain(graph, importedFiles, (path) => path === file);
 		const cycleKey = [...(returnChain ?? [])].sort().join(" ");
 		if (returnChain && !cycles.has(cycleKey)) cycles.set(cycleKey, [file, ...returnChain]);

@@ -12,8 +12,8 @@ interface Layer {
 	/** Allowed npm packages. If undefined, any declared package is allowed. */
 	readonly packages?: readonly string[];
 	/**
-	 * The layer's own folders, lowest level first. A folder may import only from lower levels. Files directly in the layer, such as
-	 * entry points, are above all levels unless listed.
+	 * The layer's own folders, lowest level first. A folder may import only from lower levels. Files directly in the
+	 * layer, such as entry points, are above all levels unless listed.
 	 */
 	readonly levels?: readonly (readonly string[])[];
 }
@@ -61,7 +61,13 @@ const purePackages = [
 
 /** The first matching layer applies. `*` matches one folder name. */
 const layers: readonly Layer[] = [
-	{ name: "src/shared", mayImport: [], reason: "every layer depends on it", forbidsNodeBuiltins: true, packages: purePackages },
+	{
+		name: "src/shared",
+		mayImport: [],
+		reason: "every layer depends on it",
+		forbidsNodeBuiltins: true,
+		packages: purePackages,
+	},
 	{
 		name: "src/core",
 		mayImport: ["src/shared"],
@@ -97,10 +103,22 @@ const layers: readonly Layer[] = [
 		forbidsNodeBuiltins: false,
 		levels: mainLevels,
 	},
-	{ name: "src/preload", mayImport: ["src/shared"], reason: "it exposes the transport and nothing else", forbidsNodeBuiltins: true, packages: ["electron"] },
+	{
+		name: "src/preload",
+		mayImport: ["src/shared"],
+		reason: "it exposes the transport and nothing else",
+		forbidsNodeBuiltins: true,
+		packages: ["electron"],
+	},
 	{
 		name: "src/renderer",
-		mayImport: ["src/shared", "src/os/*/fact-names.ts", "src/os/standing.ts", "docs/glossary.md", "resources/programs/quorate.d.ts"],
+		mayImport: [
+			"src/shared",
+			"src/os/*/fact-names.ts",
+			"src/os/standing.ts",
+			"docs/glossary.md",
+			"resources/programs/quorate.d.ts",
+		],
 		reason: "the UI is derived from the event log and must not depend on the kernel or the host",
 		forbidsNodeBuiltins: true,
 		levels: rendererLevels,
@@ -125,7 +143,8 @@ const restrictedImports: readonly RestrictedImport[] = [
 		name: "worker_threads",
 		kind: "builtin",
 		allowedIn: /^src\/main\/(threads\/|[a-z-]+\/[a-z-]+-(thread|client)\.ts$)/,
-		reason: "threading is confined to src/main/threads and to each thread's entry file and client, so that results cannot depend on it",
+		reason:
+			"threading is confined to src/main/threads and to each thread's entry file and client, so that results cannot depend on it",
 	},
 	{
 		name: "electron",
@@ -138,8 +157,16 @@ const restrictedImports: readonly RestrictedImport[] = [
 /** Packages that an entry point must not load, even transitively. Type-only imports load nothing. */
 const forbiddenPackages: readonly { readonly entry: string; readonly name: string; readonly reason: string }[] = [
 	{ entry: "src/main/cli.ts", name: "electron", reason: "the CLI must run without Electron installed" },
-	{ entry: "src/main/threads/nodes/group-thread.ts", name: "better-sqlite3", reason: "hundreds of node threads start at once, and none opens a database" },
-	{ entry: "src/main/cli/standby-pool.ts", name: "msgpackr", reason: "the pool's threads must start before the simulator is loaded" },
+	{
+		entry: "src/main/threads/nodes/group-thread.ts",
+		name: "better-sqlite3",
+		reason: "hundreds of node threads start at once, and none opens a database",
+	},
+	{
+		entry: "src/main/cli/standby-pool.ts",
+		name: "msgpackr",
+		reason: "the pool's threads must start before the simulator is loaded",
+	},
 	{ entry: "src/main/web.ts", name: "electron", reason: "the web host must run without Electron installed" },
 	{
 		entry: "src/main/simulation/cluster-thread.ts",
@@ -167,8 +194,8 @@ export const entryPoints = [
 ];
 
 /**
- * Runtime packages that are declared as devDependencies because users need not install them: the packager provides Electron, and the
- * build bundles the others into out/.
+ * Runtime packages that are declared as devDependencies because users need not install them: the packager provides
+ * Electron, and the build bundles the others into out/.
  */
 export const bundledPackages = new Set([
 	"@codemirror/autocomplete",
@@ -251,8 +278,14 @@ function describeTarget({ to }: Edge): string {
 
 type Finding = Pick<Violation, "problem" | "reason">;
 
-/** The folder or file directly in `layer` that contains `path`, and its level. The level is undefined for an unlisted folder. */
-function locate(path: string, { name, levels = [] }: Layer): { readonly part: string; readonly level: number | undefined } {
+/**
+ * The folder or file directly in `layer` that contains `path`, and its level. The level is undefined for an unlisted
+ * folder.
+ */
+function locate(
+	path: string,
+	{ name, levels = [] }: Layer,
+): { readonly part: string; readonly level: number | undefined } {
 	const [child = "", ...rest] = path.slice(name.length + 1).split("/");
 	const part = `${name}/${child}`;
 	const level = levels.findIndex((names) => names.includes(child));
@@ -285,18 +318,26 @@ function findUnlistedFolders(graph: ImportGraph): Violation[] {
 		chain: [folder],
 		location: folder,
 		problem: "has no level",
-		reason: "a folder's level determines what it may import; add it to test/architecture/import-rules.ts and docs/architecture.md",
+		reason:
+			"a folder's level determines what it may import; add it to test/architecture/import-rules.ts and docs/architecture.md",
 	}));
 }
 
-function checkFileImport(edge: Edge & { to: { kind: "file" | "missing" } }, layer: Layer | undefined): Finding | undefined {
+function checkFileImport(
+	edge: Edge & { to: { kind: "file" | "missing" } },
+	layer: Layer | undefined,
+): Finding | undefined {
 	const { from, to } = edge;
 	if (to.kind === "missing")
-		return { problem: `imports ${to.path}, which does not exist`, reason: "a relative import must name an existing file, including its extension" };
+		return {
+			problem: `imports ${to.path}, which does not exist`,
+			reason: "a relative import must name an existing file, including its extension",
+		};
 	if (isTestFile(from)) return undefined;
 	// Benchmark and screenshot scripts may use the test helpers that drive the window.
 	const isHelperImport = !from.startsWith("src/") && !to.path.includes(".test.");
-	if (isTestFile(to.path) && !isHelperImport) return { problem: `imports the test ${to.path}`, reason: "production code must not depend on tests" };
+	if (isTestFile(to.path) && !isHelperImport)
+		return { problem: `imports the test ${to.path}`, reason: "production code must not depend on tests" };
 	if (!layer) return undefined;
 	if (isUnder(to.path, layer.name)) return checkLevels(from, to.path, layer);
 	if (layer.mayImport.some((allowed) => isUnder(to.path, allowed))) return undefined;
@@ -304,7 +345,11 @@ function checkFileImport(edge: Edge & { to: { kind: "file" | "missing" } }, laye
 	return { problem: `imports ${to.path}`, reason: `${layer.name} may import ${allowed}: ${layer.reason}` };
 }
 
-function checkPackageImport(edge: Edge & { to: { kind: "package" } }, layer: Layer | undefined, manifest: Manifest): Finding | undefined {
+function checkPackageImport(
+	edge: Edge & { to: { kind: "package" } },
+	layer: Layer | undefined,
+	manifest: Manifest,
+): Finding | undefined {
 	const { from, to, typeOnly } = edge;
 	const problem = `imports ${to.specifier}`;
 	const isProductCode = from.startsWith("src/") && !isTestFile(from);
@@ -312,9 +357,13 @@ function checkPackageImport(edge: Edge & { to: { kind: "package" } }, layer: Lay
 	const isDeclared = to.name in manifest.dependencies || to.name in manifest.devDependencies;
 	if (!isDeclared) return { problem, reason: "package.json does not declare it" };
 	if (!isProductCode) return undefined;
-	if (!isShipped && !typeOnly) return { problem, reason: "production code may import a devDependency only if bundledPackages lists it" };
+	if (!isShipped && !typeOnly)
+		return { problem, reason: "production code may import a devDependency only if bundledPackages lists it" };
 	if (layer?.packages && !layer.packages.includes(to.name)) {
-		return { problem, reason: `${layer.name} may use ${layer.packages.length > 0 ? `only the packages ${layer.packages.join(", ")}` : "no package"}` };
+		return {
+			problem,
+			reason: `${layer.name} may use ${layer.packages.length > 0 ? `only the packages ${layer.packages.join(", ")}` : "no package"}`,
+		};
 	}
 	return undefined;
 }
@@ -324,10 +373,13 @@ function checkImport(edge: Edge, manifest: Manifest): Finding | undefined {
 	const layer = layerOf(from);
 	const isProductCode = layer !== undefined && !isTestFile(from);
 	const restriction = restrictedImports.find(({ kind, name }) => to.kind === kind && to.name === name);
-	if (restriction && isProductCode && !restriction.allowedIn.test(from)) return { problem: `imports ${describeTarget(edge)}`, reason: restriction.reason };
+	if (restriction && isProductCode && !restriction.allowedIn.test(from))
+		return { problem: `imports ${describeTarget(edge)}`, reason: restriction.reason };
 	switch (to.kind) {
 		case "computed":
-			return isProductCode ? { problem: `imports ${describeTarget(edge)}`, reason: "the import graph must be statically analysable" } : undefined;
+			return isProductCode
+				? { problem: `imports ${describeTarget(edge)}`, reason: "the import graph must be statically analysable" }
+				: undefined;
 		case "builtin":
 			return isProductCode && layer.forbidsNodeBuiltins
 				? { problem: `imports ${describeTarget(edge)}`, reason: `${layer.name} must not use Node built-ins` }
@@ -349,7 +401,9 @@ function findForbiddenLoads(graph: ImportGraph): Violation[] {
 	});
 }
 
-/** Returns all rule violations: direct ones in file order, then unlisted folders, forbidden transitive loads and cycles. */
+/**
+ * Returns all rule violations: direct ones in file order, then unlisted folders, forbidden transitive loads and cycles.
+ */
 export function checkImportRules(graph: ImportGraph, manifest: Manifest): readonly Violation[] {
 	const starts = entryPoints.filter((entry) => graph.edgesOf.has(entry));
 	const directViolations = graph.files.flatMap((file) =>

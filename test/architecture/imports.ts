@@ -1,6 +1,6 @@
 /**
- * Extracts a module's imports: import and export statements, `import type`, `import("x")` as an expression or type, and `require`.
- * Type-only imports are included, because using a layer's types is a dependency too.
+ * Extracts a module's imports: import and export statements, `import type`, `import("x")` as an expression or type, and
+ * `require`. Type-only imports are included, because using a layer's types is a dependency too.
  */
 import { parseSync } from "vite";
 
@@ -64,7 +64,9 @@ function matchImport(node: SyntaxNode): { readonly source: unknown; readonly typ
 			return { source: node.expression, typeOnly: false };
 		case "CallExpression": {
 			const callee = node.callee as SyntaxNode;
-			return callee.type === "Identifier" && callee.name === "require" ? { source: (node.arguments as unknown[])[0], typeOnly: false } : undefined;
+			return callee.type === "Identifier" && callee.name === "require"
+				? { source: (node.arguments as unknown[])[0], typeOnly: false }
+				: undefined;
 		}
 		default:
 			return undefined;
@@ -87,7 +89,12 @@ export function parseImports(path: string, text: string): ModuleImport[] {
 	const imports: ModuleImport[] = [];
 	visit(parseModule(path, text), (node) => {
 		const match = matchImport(node);
-		if (match) imports.push({ specifier: literalText(match.source), line: text.slice(0, node.start).split("\n").length, typeOnly: match.typeOnly });
+		if (match)
+			imports.push({
+				specifier: literalText(match.source),
+				line: text.slice(0, node.start).split("\n").length,
+				typeOnly: match.typeOnly,
+			});
 	});
 	return imports;
 }

@@ -24,7 +24,8 @@ function readJson(path: string): unknown {
 
 describe("npm ci on a fresh machine", () => {
 	const manifest = readJson("package.json") as LockEntry & { readonly allowScripts: Readonly<Record<string, boolean>> };
-	const entries = (readJson("package-lock.json") as { readonly packages: Readonly<Record<string, LockEntry>> }).packages;
+	const entries = (readJson("package-lock.json") as { readonly packages: Readonly<Record<string, LockEntry>> })
+		.packages;
 	const lockedPackages = Object.entries(entries).filter(([path]) => path !== "");
 
 	test("finds the lock file in sync with package.json", () => {
@@ -46,8 +47,12 @@ describe("npm ci on a fresh machine", () => {
 	});
 
 	test("finds the optional packages of every platform in the lock file", () => {
-		const names = new Set(lockedPackages.map(([path]) => path.slice(path.lastIndexOf("node_modules/") + "node_modules/".length)));
-		const optionalNames = Object.values(entries).flatMap(({ optionalDependencies = {} }) => Object.keys(optionalDependencies));
+		const names = new Set(
+			lockedPackages.map(([path]) => path.slice(path.lastIndexOf("node_modules/") + "node_modules/".length)),
+		);
+		const optionalNames = Object.values(entries).flatMap(({ optionalDependencies = {} }) =>
+			Object.keys(optionalDependencies),
+		);
 		expect(optionalNames.filter((name) => !names.has(name))).toEqual([]);
 		expect(optionalNames.length).toBeGreaterThan(20);
 	});
@@ -66,13 +71,20 @@ describe("npm ci on a fresh machine", () => {
 	);
 
 	test("rejects Node versions below the minimum", () => {
-		const isSupported = ["20.20.2", "22.14.0", "22.15.0", "24.0.0"].map((version) => isNodeAtLeast(minNodeVersion, version));
+		const isSupported = ["20.20.2", "22.14.0", "22.15.0", "24.0.0"].map((version) =>
+			isNodeAtLeast(minNodeVersion, version),
+		);
 		expect(isSupported).toEqual([false, false, true, true]);
 	});
 
 	test("rejects Node versions that cannot delete non-ASCII paths, on Windows only", () => {
 		const versions = ["22.23.2", "23.11.0", "24.12.0", "24.13.0", "24.13.1", "24.21.0", "25.0.0", "26.0.0"];
-		expect(versions.filter((version) => hasBrokenRemove(version, "win32"))).toEqual(["23.11.0", "24.12.0", "24.13.0", "25.0.0"]);
+		expect(versions.filter((version) => hasBrokenRemove(version, "win32"))).toEqual([
+			"23.11.0",
+			"24.12.0",
+			"24.13.0",
+			"25.0.0",
+		]);
 		expect(versions.filter((version) => hasBrokenRemove(version, "linux"))).toEqual([]);
 	});
 

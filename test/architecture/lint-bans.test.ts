@@ -13,9 +13,30 @@ const bannedSnippets: readonly [name: string, snippet: string, diagnostic: RegEx
 	["performance", "export const at = performance.now();", /global variable performance/],
 	["Math.random", "export const x = Math.random();", /exact functions of Math/],
 	["Math.pow", "export const x = (y: number) => Math.pow(y, 0.5);", /exact functions of Math/],
-	...["exp", "expm1", "log", "log2", "log10", "log1p", "sin", "cos", "tan", "asin", "acos", "atan", "sinh", "cosh", "tanh", "asinh", "cbrt", "fround"].map(
-		(name): [string, string, RegExp] => [`Math.${name}`, `export const x = (y: number) => Math.${name}(y);`, /exact functions of Math/],
-	),
+	...[
+		"exp",
+		"expm1",
+		"log",
+		"log2",
+		"log10",
+		"log1p",
+		"sin",
+		"cos",
+		"tan",
+		"asin",
+		"acos",
+		"atan",
+		"sinh",
+		"cosh",
+		"tanh",
+		"asinh",
+		"cbrt",
+		"fround",
+	].map((name): [string, string, RegExp] => [
+		`Math.${name}`,
+		`export const x = (y: number) => Math.${name}(y);`,
+		/exact functions of Math/,
+	]),
 	["Math.atan2", "export const x = (y: number) => Math.atan2(y, 2);", /exact functions of Math/],
 	["Math.hypot", "export const x = (y: number) => Math.hypot(y, 2);", /exact functions of Math/],
 	["computed access to Math", `export const x = (y: "sin") => Math[y](1);`, /exact functions of Math/],
@@ -51,7 +72,11 @@ const allowedSnippet = `export const x = (y: number) =>
 `;
 
 interface LintReport {
-	readonly diagnostics: readonly { readonly severity: string; readonly message: string; readonly location: { readonly path: string } }[];
+	readonly diagnostics: readonly {
+		readonly severity: string;
+		readonly message: string;
+		readonly location: { readonly path: string };
+	}[];
 }
 
 describe("lint in shared, core and os", () => {
@@ -76,7 +101,14 @@ describe("lint in shared, core and os", () => {
 		write("src/core/later.ts", "export const x = Promise.resolve(1);\n");
 		const { stdout } = spawnSync(
 			process.execPath,
-			[join(rootDirectory, "node_modules/@biomejs/biome/bin/biome"), "lint", "--vcs-enabled=false", "--reporter=json", "--max-diagnostics=none", "."],
+			[
+				join(rootDirectory, "node_modules/@biomejs/biome/bin/biome"),
+				"lint",
+				"--vcs-enabled=false",
+				"--reporter=json",
+				"--max-diagnostics=none",
+				".",
+			],
 			{ cwd: directory, encoding: "utf8", maxBuffer: 64 * 1024 * 1024 },
 		);
 		for (const { severity, message, location } of (JSON.parse(stdout) as LintReport).diagnostics) {
@@ -87,9 +119,13 @@ describe("lint in shared, core and os", () => {
 
 	afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-	test.each(bannedSnippets.map(([name, , diagnostic], index) => ({ name, diagnostic, index })))("forbids $name", ({ diagnostic, index }) => {
-		for (const layer of ["shared", "core", "os"]) expect((errorsByFile.get(snippetPath(layer, index)) ?? []).join("\n"), layer).toMatch(diagnostic);
-	});
+	test.each(bannedSnippets.map(([name, , diagnostic], index) => ({ name, diagnostic, index })))(
+		"forbids $name",
+		({ diagnostic, index }) => {
+			for (const layer of ["shared", "core", "os"])
+				expect((errorsByFile.get(snippetPath(layer, index)) ?? []).join("\n"), layer).toMatch(diagnostic);
+		},
+	);
 
 	test("allows exact arithmetic", () => {
 		expect(errorsByFile.get("src/core/allowed.ts")).toBeUndefined();

@@ -8,7 +8,10 @@ import { rootDirectory } from "./files.ts";
 
 const noticesPath = "out/THIRD-PARTY-NOTICES.txt";
 const read = (path: string): string => readFileSync(join(rootDirectory, path), "utf8");
-const manifest = JSON.parse(read("package.json")) as { readonly files: readonly string[]; readonly optionalDependencies: Record<string, string> };
+const manifest = JSON.parse(read("package.json")) as {
+	readonly files: readonly string[];
+	readonly optionalDependencies: Record<string, string>;
+};
 
 test.each([
 	"commander",
@@ -28,11 +31,21 @@ test.each([
 test("the npm package, the desktop application and the portable folder contain the notices", () => {
 	expect(manifest.files).toContain(noticesPath);
 	expect(packagedFiles(readBuilderConfig(), "linux", "x64")).toContain(noticesPath);
-	const portable = portableContents({ system: "win32-x64", version: "1.2.3", node: Buffer.from("node"), nodeLicense: Buffer.from("licence") });
-	expect(portable.map(({ path }) => path)).toEqual(expect.arrayContaining([`program/${noticesPath}`, "program/NODE-LICENSE.txt"]));
+	const portable = portableContents({
+		system: "win32-x64",
+		version: "1.2.3",
+		node: Buffer.from("node"),
+		nodeLicense: Buffer.from("licence"),
+	});
+	expect(portable.map(({ path }) => path)).toEqual(
+		expect.arrayContaining([`program/${noticesPath}`, "program/NODE-LICENSE.txt"]),
+	);
 });
 
-test.each(Object.entries(nodeLicenseSources))("the Node for %s has the same version as the Node for %s, whose licence text it reuses", (system, source) => {
-	const versionOf = (name: string): string | undefined => manifest.optionalDependencies[nodePackages[name] ?? ""];
-	expect(versionOf(system)).toBe(versionOf(source));
-});
+test.each(Object.entries(nodeLicenseSources))(
+	"the Node for %s has the same version as the Node for %s, whose licence text it reuses",
+	(system, source) => {
+		const versionOf = (name: string): string | undefined => manifest.optionalDependencies[nodePackages[name] ?? ""];
+		expect(versionOf(system)).toBe(versionOf(source));
+	},
+);

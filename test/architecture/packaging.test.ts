@@ -11,11 +11,16 @@ const isUnpacked = (path: string): boolean => config.asarUnpack.some((pattern) =
 
 describe("the packaged application", () => {
 	test("has the usual installer formats of each platform", () => {
-		expect([config.linux.target, config.mac.target, config.win.target]).toEqual([["AppImage", "deb"], ["dmg"], ["nsis", "zip"]]);
+		expect([config.linux.target, config.mac.target, config.win.target]).toEqual([
+			["AppImage", "deb"],
+			["dmg"],
+			["nsis", "zip"],
+		]);
 	});
 
 	test("registers the session file type on each platform", () => {
-		for (const { fileAssociations } of [config.linux, config.mac, config.win]) expect(fileAssociations.map(({ ext }) => ext)).toEqual(["quorate"]);
+		for (const { fileAssociations } of [config.linux, config.mac, config.win])
+			expect(fileAssociations.map(({ ext }) => ext)).toEqual(["quorate"]);
 		expect(config.linux.fileAssociations[0]?.mimeType).toBe("application/vnd.quorate.session");
 		// A Windows ProgID: letters, digits and periods, at most 39 characters.
 		expect(config.win.fileAssociations[0]?.name).toMatch(/^[A-Za-z][A-Za-z0-9.]{0,38}$/);
@@ -38,12 +43,20 @@ describe("the packaged application", () => {
 	});
 
 	test("loads only better-sqlite3 from node_modules", () => {
-		const bundles = readdirSync(join(outDirectory, "main"), { recursive: true, encoding: "utf8" }).filter((name) => /\.c?js$/.test(name));
+		const bundles = readdirSync(join(outDirectory, "main"), { recursive: true, encoding: "utf8" }).filter((name) =>
+			/\.c?js$/.test(name),
+		);
 		const importPattern = /(?:\bfrom ?|\bimport ?|\bimport\(|\brequire\()"([@a-z][\w./@-]*)"/g;
 		const importedPackages = new Set(
-			bundles.flatMap((name) => [...readFileSync(join(outDirectory, "main", name), "utf8").matchAll(importPattern)].map(([, packageName = ""]) => packageName)),
+			bundles.flatMap((name) =>
+				[...readFileSync(join(outDirectory, "main", name), "utf8").matchAll(importPattern)].map(
+					([, packageName = ""]) => packageName,
+				),
+			),
 		);
-		const external = [...importedPackages].filter((name) => process.getBuiltinModule(name) === undefined && name !== "electron");
+		const external = [...importedPackages].filter(
+			(name) => process.getBuiltinModule(name) === undefined && name !== "electron",
+		);
 		// The optional native accelerators of `ws` are not shipped.
 		expect(external.filter((name) => !["bufferutil", "utf-8-validate"].includes(name))).toEqual(["better-sqlite3"]);
 	});
@@ -55,11 +68,20 @@ describe("the packaged application", () => {
 		expect(packagedPaths).toEqual(expect.arrayContaining(builtFiles.map((name) => `out/${name}`)));
 		const { main } = JSON.parse(readFileSync(join(rootDirectory, "package.json"), "utf8")) as { readonly main: string };
 		expect(packagedPaths).toEqual(
-			expect.arrayContaining([main, "out/preload/index.cjs", "out/renderer/index.html", "resources/labs/front-door/lab.yaml", "package.json"]),
+			expect.arrayContaining([
+				main,
+				"out/preload/index.cjs",
+				"out/renderer/index.html",
+				"resources/labs/front-door/lab.yaml",
+				"package.json",
+			]),
 		);
-		expect(packagedPaths.filter((path) => !/^(out|resources|node_modules\/better-sqlite3)\//.test(path))).toEqual(["package.json"]);
+		expect(packagedPaths.filter((path) => !/^(out|resources|node_modules\/better-sqlite3)\//.test(path))).toEqual([
+			"package.json",
+		]);
 		expect(packagedPaths.filter((path) => path.endsWith(".map"))).toEqual([]);
-		const megabytes = packagedPaths.reduce((sum, path) => sum + statSync(join(rootDirectory, path)).size, 0) / 1_000_000;
+		const megabytes =
+			packagedPaths.reduce((sum, path) => sum + statSync(join(rootDirectory, path)).size, 0) / 1_000_000;
 		expect(megabytes).toBeLessThan(20);
 	});
 
@@ -67,16 +89,23 @@ describe("the packaged application", () => {
 		["linux", "linux"],
 		["mac", "darwin"],
 		["win", "win32"],
-	] as const)("contains only the native code for %s in that platform's build, on both architectures", (system, prefix) => {
-		for (const arch of ["x64", "arm64"]) {
-			const files = packagedFiles(config, system, arch).filter((path) => path.endsWith(".node"));
-			expect(files).toEqual([`node_modules/better-sqlite3/prebuilds/${prefix}-${arch}.node`]);
-			expect(existsSync(join(rootDirectory, files[0] ?? ""))).toBe(true);
-		}
-	});
+	] as const)(
+		"contains only the native code for %s in that platform's build, on both architectures",
+		(system, prefix) => {
+			for (const arch of ["x64", "arm64"]) {
+				const files = packagedFiles(config, system, arch).filter((path) => path.endsWith(".node"));
+				expect(files).toEqual([`node_modules/better-sqlite3/prebuilds/${prefix}-${arch}.node`]);
+				expect(existsSync(join(rootDirectory, files[0] ?? ""))).toBe(true);
+			}
+		},
+	);
 
 	test("keeps all code in the integrity-checked asar, and unpacks native modules so that they can load", () => {
 		expect(packagedPaths.filter((path) => path.endsWith(".node")).every(isUnpacked)).toBe(true);
-		expect(packagedPaths.filter((path) => /\.(c?js|html|css|json)$/.test(path) && !path.startsWith("resources/")).filter(isUnpacked)).toEqual([]);
+		expect(
+			packagedPaths
+				.filter((path) => /\.(c?js|html|css|json)$/.test(path) && !path.startsWith("resources/"))
+				.filter(isUnpacked),
+		).toEqual([]);
 	});
 });

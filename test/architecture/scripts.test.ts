@@ -38,7 +38,10 @@ describe("build freshness", () => {
 	});
 
 	test.each<[string, () => void]>([
-		["a source has a newer mtime and the same size", () => utimesSync(join(directory, "src/core/a.ts"), 2_000_000_000, 2_000_000_000)],
+		[
+			"a source has a newer mtime and the same size",
+			() => utimesSync(join(directory, "src/core/a.ts"), 2_000_000_000, 2_000_000_000),
+		],
 		["a source has an older mtime", () => utimesSync(join(directory, "src/core/a.ts"), 1_000_000_000, 1_000_000_000)],
 		["a source was added", () => write("src/os/c.ts", "x")],
 		["a source was deleted", () => rmSync(join(directory, "src/core/b.ts"))],
@@ -65,20 +68,28 @@ test.runIf(process.platform !== "win32").each([
 	const npmNode = write("node_modules/.bin/node", "");
 	const systemNode = write("node", `#!/bin/sh\necho ${version}\n`);
 	chmodSync(systemNode, 0o755);
-	spawnSync(process.execPath, [join(directory, "scripts/prefer-own-node.mjs")], { env: { ...process.env, npm_node_execpath: systemNode } });
+	spawnSync(process.execPath, [join(directory, "scripts/prefer-own-node.mjs")], {
+		env: { ...process.env, npm_node_execpath: systemNode },
+	});
 	expect(existsSync(npmNode)).toBe(isKept);
 });
 
 test.each(["quorate", "start", "dev", "build", "check"])("%s.mjs suggests npm ci when packages are missing", (name) => {
 	cpSync(join(rootDirectory, "scripts"), join(directory, "scripts"), { recursive: true });
 	mkdirSync(join(directory, "src"));
-	const { status, stderr } = spawnSync(process.execPath, [join(directory, "scripts", `${name}.mjs`)], { encoding: "utf8" });
+	const { status, stderr } = spawnSync(process.execPath, [join(directory, "scripts", `${name}.mjs`)], {
+		encoding: "utf8",
+	});
 	expect(stderr).toMatch(/^quorate: the packages .* are not installed. Type: npm ci\n$/);
 	expect(status).not.toBe(0);
 });
 
 describe("the summary of a test run", () => {
-	const result = (title: string, status: string, suite = "suite"): object => ({ title, status, ancestorTitles: [suite] });
+	const result = (title: string, status: string, suite = "suite"): object => ({
+		title,
+		status,
+		ancestorTitles: [suite],
+	});
 	const file = (path: string, status: string, assertionResults: readonly object[], endTime = 0): object => ({
 		name: join(rootDirectory, path),
 		status,
@@ -95,7 +106,12 @@ describe("the summary of a test run", () => {
 	}
 
 	test("ends with every failed step and test, then the totals", () => {
-		const tests = [result("one", "failed"), result("two", "passed"), result("three", "failed"), result("four", "skipped")];
+		const tests = [
+			result("one", "failed"),
+			result("two", "passed"),
+			result("three", "failed"),
+			result("four", "skipped"),
+		];
 		expect(summarize([file("a.ts", "failed", tests)], false).slice(-4)).toEqual([
 			"FAILED  lint",
 			"FAILED  a.ts > suite > one",
@@ -107,7 +123,12 @@ describe("the summary of a test run", () => {
 	test("gives the line and the error of each failure", () => {
 		const stack = `\u001b[31mTimeoutError: too late\u001b[39m\nCall log:\n    at wait (/x/driver.ts:7:3)\n    at ${join(rootDirectory, "a.ts")}?vitest=1:139:51`;
 		const tests = [{ ...result("one", "failed"), failureMessages: [stack] }];
-		expect(summarize([file("a.ts", "failed", tests), { ...file("b.ts", "failed", []), message: "no such module" }]).slice(-5, -1)).toEqual([
+		expect(
+			summarize([file("a.ts", "failed", tests), { ...file("b.ts", "failed", []), message: "no such module" }]).slice(
+				-5,
+				-1,
+			),
+		).toEqual([
 			"FAILED  a.ts > suite > one",
 			"        line 139: TimeoutError: too late",
 			"FAILED  b.ts (while loading, or in a hook)",
@@ -116,7 +137,9 @@ describe("the summary of a test run", () => {
 	});
 
 	test("lists files that failed outside their tests", () => {
-		expect(summarize([file("a.ts", "failed", []), file("b.ts", "failed", [result("one", "passed")])]).slice(-3)).toEqual([
+		expect(
+			summarize([file("a.ts", "failed", []), file("b.ts", "failed", [result("one", "passed")])]).slice(-3),
+		).toEqual([
 			"FAILED  a.ts (while loading, or in a hook)",
 			"FAILED  b.ts (while loading, or in a hook)",
 			"2 passed, 2 failed, 0 skipped",
@@ -131,7 +154,10 @@ describe("the summary of a test run", () => {
 	});
 
 	test("lists the slowest files first", () => {
-		expect(summarize([file("a.ts", "passed", [], 1_000), file("b.ts", "passed", [], 12_000)]).slice(1, 3)).toEqual(["   12.0 s  b.ts", "    1.0 s  a.ts"]);
+		expect(summarize([file("a.ts", "passed", [], 1_000), file("b.ts", "passed", [], 12_000)]).slice(1, 3)).toEqual([
+			"   12.0 s  b.ts",
+			"    1.0 s  a.ts",
+		]);
 	});
 
 	test("a missing or truncated report is a failure", () => {

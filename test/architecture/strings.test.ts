@@ -4,13 +4,19 @@ import { strings } from "../../src/renderer/strings.ts";
 import { isTestFile, readTree, rootDirectory } from "./files.ts";
 
 const stringsFolder = "src/renderer/strings";
-const sources = [...readTree(rootDirectory, ["src/renderer"], [".ts", ".tsx"])].filter(([path]) => !isTestFile(path) && !path.startsWith(stringsFolder));
+const sources = [...readTree(rootDirectory, ["src/renderer"], [".ts", ".tsx"])].filter(
+	([path]) => !isTestFile(path) && !path.startsWith(stringsFolder),
+);
 
-const withoutComments = (text: string): string => text.replaceAll(/\/\*[\s\S]*?\*\//g, "").replaceAll(/^(\s*|.*[;{,)]\s+)\/\/.*$/gm, "$1");
+const withoutComments = (text: string): string =>
+	text.replaceAll(/\/\*[\s\S]*?\*\//g, "").replaceAll(/^(\s*|.*[;{,)]\s+)\/\/.*$/gm, "$1");
 
 /** Patterns that match hard-coded UI text. */
 const hardCodedPatterns: readonly (readonly [kind: string, pattern: RegExp])[] = [
-	["a user-visible attribute", /\b(?:aria-label|aria-description|aria-roledescription|title|placeholder|alt|label|text)="[^"]*[A-Za-z]{2,}[^"]*"/g],
+	[
+		"a user-visible attribute",
+		/\b(?:aria-label|aria-description|aria-roledescription|title|placeholder|alt|label|text)="[^"]*[A-Za-z]{2,}[^"]*"/g,
+	],
 	["text between tags", />[^<>{}=();]*[A-Za-z]{2,}[^<>{}=();]*<\//g],
 	["a line of text", /^\s*[A-Z][a-z]+(?: [a-z,’-]+)+[.?!…]?$/gm],
 	["a sentence", /(["'`])[A-Z][a-z’']+(?: [A-Za-z0-9,’-]+){2,}[^"'`\n]*\1/g],
@@ -33,7 +39,9 @@ function findHardCodedText(text: string): readonly string[] {
 describe("UI strings", () => {
 	test("are not hard-coded outside strings/", () => {
 		expect(sources.length).toBeGreaterThan(100);
-		expect(sources.flatMap(([path, text]) => findHardCodedText(text).map((match) => `${path} has ${match}`))).toEqual([]);
+		expect(sources.flatMap(([path, text]) => findHardCodedText(text).map((match) => `${path} has ${match}`))).toEqual(
+			[],
+		);
 	});
 
 	test.each([
@@ -62,7 +70,10 @@ describe("UI strings", () => {
 		const sharedSources = readTree(rootDirectory, ["src/shared", "src/os"], [".ts"]).values();
 		const allCode = [...sources.map(([, text]) => text), ...sharedSources].map(withoutComments).join("\n");
 		const collectKeys = (value: object): readonly string[] =>
-			Object.entries(value).flatMap(([name, child]) => [name, ...(typeof child === "object" && child !== null ? collectKeys(child) : [])]);
+			Object.entries(value).flatMap(([name, child]) => [
+				name,
+				...(typeof child === "object" && child !== null ? collectKeys(child) : []),
+			]);
 		const unusedKeys = [...new Set(collectKeys(strings))].filter(
 			(name) => !new RegExp(`(?:\\.|["'\`]|\\b)${name.replaceAll(/[^\w-]/g, ".")}\\b`).test(allCode),
 		);

@@ -2,11 +2,14 @@
 import { describe, expect, test } from "vitest";
 import { isTestFile, readTree, rootDirectory } from "./files.ts";
 
-const withoutComments = (text: string): string => text.replaceAll(/\/\*[\s\S]*?\*\//g, "").replaceAll(/^\s*\/\/.*$/gm, "");
+const withoutComments = (text: string): string =>
+	text.replaceAll(/\/\*[\s\S]*?\*\//g, "").replaceAll(/^\s*\/\/.*$/gm, "");
 
 function parseClassNames(style: string): ReadonlySet<string> {
 	const selectors = [...withoutComments(style).matchAll(/([^{};]+)\{/g)].map(([, selector = ""]) => selector);
-	return new Set(selectors.flatMap((selector) => [...selector.matchAll(/\.([a-zA-Z][\w-]*)/g)].map(([, name = ""]) => name)));
+	return new Set(
+		selectors.flatMap((selector) => [...selector.matchAll(/\.([a-zA-Z][\w-]*)/g)].map(([, name = ""]) => name)),
+	);
 }
 
 /** A class is used if the code has its full name, or a prefix in a template literal such as `tone-${tone}`. */
@@ -22,7 +25,8 @@ function findUnusedClasses(style: string, code: string): readonly string[] {
 
 const definedProperties = (text: string): ReadonlySet<string> =>
 	new Set([...withoutComments(text).matchAll(/(--[\w-]+)["']?\]?\s*:/g)].map(([, name = ""]) => name));
-const usedProperties = (text: string): ReadonlySet<string> => new Set([...withoutComments(text).matchAll(/var\(\s*(--[\w-]+)/g)].map(([, name = ""]) => name));
+const usedProperties = (text: string): ReadonlySet<string> =>
+	new Set([...withoutComments(text).matchAll(/var\(\s*(--[\w-]+)/g)].map(([, name = ""]) => name));
 
 /** Radix sets these properties at runtime. */
 const isRadixProperty = (name: string): boolean => name.startsWith("--radix-");
@@ -35,7 +39,9 @@ describe("the window's style sheets", () => {
 		.join("\n");
 
 	test("have no unused class", () => {
-		const unused = [...sheets].flatMap(([path, text]) => findUnusedClasses(text, code).map((name) => `${path} .${name}`));
+		const unused = [...sheets].flatMap(([path, text]) =>
+			findUnusedClasses(text, code).map((name) => `${path} .${name}`),
+		);
 		expect(unused).toEqual([]);
 	});
 
@@ -45,13 +51,16 @@ describe("the window's style sheets", () => {
 			...definedProperties(code),
 			...[...withoutComments(code).matchAll(/["'](--[\w-]+)["']/g)].map(([, name = ""]) => name),
 		]);
-		expect([...usedProperties(`${style}\n${code}`)].filter((name) => !definedNames.has(name) && !isRadixProperty(name))).toEqual([]);
+		expect(
+			[...usedProperties(`${style}\n${code}`)].filter((name) => !definedNames.has(name) && !isRadixProperty(name)),
+		).toEqual([]);
 	});
 
 	test("define no unused custom property", () => {
 		// Drawing code looks up colours by name, without the leading `--`.
 		const isUsed = (name: string): boolean =>
-			usedProperties(style).has(name) || new RegExp(`${name}(?![\\w-])|["']${name.slice(2)}["']|--${name.slice(2).replace(/\d+$/, "")}\\$\\{`).test(code);
+			usedProperties(style).has(name) ||
+			new RegExp(`${name}(?![\\w-])|["']${name.slice(2)}["']|--${name.slice(2).replace(/\d+$/, "")}\\$\\{`).test(code);
 		expect([...definedProperties(style)].filter((name) => !isUsed(name))).toEqual([]);
 	});
 });

@@ -5,7 +5,11 @@ import { findTidyViolations, longFiles } from "./tidy.ts";
 const header = "/**\n * What it is for.\n */\n";
 
 describe("the project", () => {
-	const tree = readTree(rootDirectory, ["."], [".ts", ".tsx", ".mjs", ".md", ".css", ".html", ".json", ".yaml", ".yml"]);
+	const tree = readTree(
+		rootDirectory,
+		["."],
+		[".ts", ".tsx", ".mjs", ".md", ".css", ".html", ".json", ".yaml", ".yml"],
+	);
 
 	test("passes the tidy rules", () => {
 		expect(findTidyViolations(tree)).toEqual([]);

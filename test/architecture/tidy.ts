@@ -19,11 +19,14 @@ const checkLength: Rule = (path, text) => {
 
 const checkTrailingSpace: Rule = (path, text) => {
 	// Two spaces at the end of a line mean a line break in Markdown.
-	const index = text.split("\n").findIndex((line) => /[ \t\r]$/.test(path.endsWith(".md") ? line.replace(/ {2}$/, "") : line));
+	const index = text
+		.split("\n")
+		.findIndex((line) => /[ \t\r]$/.test(path.endsWith(".md") ? line.replace(/ {2}$/, "") : line));
 	return index < 0 ? undefined : `has trailing whitespace on line ${index + 1}`;
 };
 
-const checkFinalNewline: Rule = (_path, text) => (text === "" || /[^\n]\n$/.test(text) ? undefined : "does not end with exactly one newline");
+const checkFinalNewline: Rule = (_path, text) =>
+	text === "" || /[^\n]\n$/.test(text) ? undefined : "does not end with exactly one newline";
 
 const leftovers: readonly (readonly [pattern: RegExp, message: string])[] = [
 	[/\b(test|it|describe|suite)(\.\w+)*\.only\b/, "contains a focused test"],
@@ -33,7 +36,8 @@ const leftovers: readonly (readonly [pattern: RegExp, message: string])[] = [
 	[/^\s*debugger;/m, "contains a debugger statement"],
 ];
 
-const checkLeftovers: Rule = (path, text) => (codeExtension.test(path) ? leftovers.find(([pattern]) => pattern.test(text))?.[1] : undefined);
+const checkLeftovers: Rule = (path, text) =>
+	codeExtension.test(path) ? leftovers.find(([pattern]) => pattern.test(text))?.[1] : undefined;
 
 const kebabCase = /^[a-z0-9]+(-[a-z0-9]+)*$/;
 const pascalCase = /^[A-Z][A-Za-z0-9]*$/;
@@ -43,16 +47,30 @@ const checkFileName: Rule = (path) => {
 	const [stem = ""] = posix.basename(path).split(".");
 	if (!codeExtension.test(path) || !path.includes("/")) return undefined;
 	// A view file is named after its service.
-	if (path.endsWith(".view.tsx")) return kebabCase.test(stem) ? undefined : "is a service view, so its name must be kebab-case";
-	if (path.endsWith(".tsx") && stem !== "main") return pascalCase.test(stem) ? undefined : "is a React component, so its name must be PascalCase";
+	if (path.endsWith(".view.tsx"))
+		return kebabCase.test(stem) ? undefined : "is a service view, so its name must be kebab-case";
+	if (path.endsWith(".tsx") && stem !== "main")
+		return pascalCase.test(stem) ? undefined : "is a React component, so its name must be PascalCase";
 	return kebabCase.test(stem) ? undefined : "has a name that is not kebab-case";
 };
 
-/** A header states the file's purpose, what it must not depend on, and its thread. Tests need none: their titles describe them. */
+/**
+ * A header states the file's purpose, what it must not depend on, and its thread. Tests need none: their titles
+ * describe them.
+ */
 const checkHeader: Rule = (path, text) =>
-	codeExtension.test(path) && !isTestFile(path) && !/^(#!.*\n)?\/\*\*(\n \*)? [^\s*]/.test(text) ? "does not begin with a header comment" : undefined;
+	codeExtension.test(path) && !isTestFile(path) && !/^(#!.*\n)?\/\*\*(\n \*)? [^\s*]/.test(text)
+		? "does not begin with a header comment"
+		: undefined;
 
-const rules: readonly Rule[] = [checkLength, checkTrailingSpace, checkFinalNewline, checkLeftovers, checkFileName, checkHeader];
+const rules: readonly Rule[] = [
+	checkLength,
+	checkTrailingSpace,
+	checkFinalNewline,
+	checkLeftovers,
+	checkFileName,
+	checkHeader,
+];
 
 /** Returns each violation as `path message`, in file order. */
 export function findTidyViolations(tree: FileTree): readonly string[] {

@@ -1,6 +1,6 @@
 /**
- * Checks docs/user-guide.md against the UI: its key table must match the `?` shortcut list, and its bold text must match the labels
- * of views, panels, buttons and menus.
+ * Checks docs/user-guide.md against the UI: its key table must match the `?` shortcut list, and its bold text must
+ * match the labels of views, panels, buttons and menus.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -16,7 +16,9 @@ import { isTestFile, readTree, rootDirectory } from "./files.ts";
 
 const guide = readFileSync(join(rootDirectory, "docs/user-guide.md"), "utf8");
 
-/** Maps a key in the shortcut list to its spelling in the guide. Standard navigation keys need no entry in the guide. */
+/**
+ * Maps a key in the shortcut list to its spelling in the guide. Standard navigation keys need no entry in the guide.
+ */
 const guideSpellings: { readonly [shown: string]: readonly string[] } = {
 	"⇧F10": ["Shift F10"],
 	// The guide writes "1 to 8".
@@ -37,7 +39,9 @@ const uiKeys = [...windowActions, ...listKeys]
 
 const keysSection = guide.slice(guide.indexOf("## Keys, and without a mouse")).split("\n## ")[0] ?? "";
 /** Keys in the first column of the guide's table. */
-const guideKeys = [...keysSection.matchAll(/^\| (.+?) \| /gm)].flatMap(([, cell = ""]) => [...cell.matchAll(/`([^`]+)`/g)].map(([, key = ""]) => key));
+const guideKeys = [...keysSection.matchAll(/^\| (.+?) \| /gm)].flatMap(([, cell = ""]) =>
+	[...cell.matchAll(/`([^`]+)`/g)].map(([, key = ""]) => key),
+);
 
 test("the guide's key table and the shortcut list have the same keys", () => {
 	expect(uiKeys.length).toBeGreaterThan(35);
@@ -59,10 +63,12 @@ const italicTexts = [...guide.replaceAll(/\*\*[^*]+\*\*/g, "").matchAll(/\*([^*\
 const plan = tinyPlan({ nodes: { a: { services: [] }, b: { services: [] } }, links: [{ a: "a", b: "b" }] }, new Map());
 const upNode = { status: "up", factorMilli: 1_000 } as NodeView;
 const menuItems = [
-	...[upNode, { ...upNode, status: "down" } as const, { ...upNode, status: "paused" } as const, { ...upNode, factorMilli: 2_000 }].flatMap((view) => [
-		...nodeActions(plan, 0, view, false),
-		...nodeActions(plan, 0, view, true),
-	]),
+	...[
+		upNode,
+		{ ...upNode, status: "down" } as const,
+		{ ...upNode, status: "paused" } as const,
+		{ ...upNode, factorMilli: 2_000 },
+	].flatMap((view) => [...nodeActions(plan, 0, view, false), ...nodeActions(plan, 0, view, true)]),
 	...linkActions(plan, 0, undefined),
 	...linkActions(plan, 0, { name: "", forward: "cut", backward: "cut", dropped: 0, changes: [] } as LinkView),
 	// The guide describes the preset delays together, as one item.
@@ -85,7 +91,16 @@ test("the guide lists all views and panels in order, and every action on nodes, 
 	expect(readFirstColumn("view")).toEqual(Object.values(strings.stage.names));
 	expect(readFirstColumn("panel")).toEqual(Object.values(panels));
 	const { continue: continueLabel, endRunAction, verify, download, rename, duplicate, trash } = strings.start;
-	const actionLabels = new Set([...menuItems.map(({ label }) => label), continueLabel, endRunAction, verify, download, rename, duplicate, trash]);
+	const actionLabels = new Set([
+		...menuItems.map(({ label }) => label),
+		continueLabel,
+		endRunAction,
+		verify,
+		download,
+		rename,
+		duplicate,
+		trash,
+	]);
 	expect(actionLabels.size).toBeGreaterThan(28);
 	expect([...actionLabels].filter((name) => !boldTexts.includes(name))).toEqual([]);
 });
@@ -93,14 +108,20 @@ test("the guide lists all views and panels in order, and every action on nodes, 
 test("the guide's lab table lists exactly the built-in labs", () => {
 	const table = guide.slice(guide.indexOf("| lab | subject |")).split("\n\n")[0] ?? "";
 	const listedLabs = [...table.matchAll(/^\| `(.+?)` \|/gm)].map(([, lab]) => lab);
-	const labs = readdirSync(join(rootDirectory, "resources/labs"), { withFileTypes: true }).filter((entry) => entry.isDirectory());
+	const labs = readdirSync(join(rootDirectory, "resources/labs"), { withFileTypes: true }).filter((entry) =>
+		entry.isDirectory(),
+	);
 	expect(listedLabs.sort()).toEqual(labs.map(({ name }) => name).sort());
 });
 
 test("error messages quoted in the guide exist in the source", () => {
 	const table = guide.slice(guide.indexOf("## Solve problems"));
-	const quotedMessages = [...table.matchAll(/^\| .*?"([^"]+?)(?:: \.\.\.)?".*? \| /gm)].map(([, message = ""]) => message);
+	const quotedMessages = [...table.matchAll(/^\| .*?"([^"]+?)(?:: \.\.\.)?".*? \| /gm)].map(
+		([, message = ""]) => message,
+	);
 	expect(quotedMessages.length).toBeGreaterThan(3);
-	const sources = [...readTree(rootDirectory, ["src/main", "src/shared"], [".ts"])].filter(([path]) => !isTestFile(path)).map(([, text]) => text);
+	const sources = [...readTree(rootDirectory, ["src/main", "src/shared"], [".ts"])]
+		.filter(([path]) => !isTestFile(path))
+		.map(([, text]) => text);
 	expect(quotedMessages.filter((message) => !sources.some((text) => text.includes(message)))).toEqual([]);
 });

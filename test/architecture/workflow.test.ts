@@ -19,7 +19,14 @@ test.each([
 ])("require-passed.mjs maps the test results %j to exit code %d", (statuses, code) => {
 	const folder = mkdtempSync(join(tmpdir(), "quorate-report-"));
 	onTestFinished(() => rmSync(folder, { recursive: true }));
-	const assertionResults = [{ fullName: "in a browser", status: "skipped" }, ...statuses.map((status) => ({ fullName: "in Electron", status }))];
+	const assertionResults = [
+		{ fullName: "in a browser", status: "skipped" },
+		...statuses.map((status) => ({ fullName: "in Electron", status })),
+	];
 	writeFileSync(join(folder, "report.json"), JSON.stringify({ testResults: [{ assertionResults }] }));
-	expect(spawnSync(process.execPath, [join(rootDirectory, "scripts/require-passed.mjs"), "report.json", "Electron"], { cwd: folder }).status).toBe(code);
+	expect(
+		spawnSync(process.execPath, [join(rootDirectory, "scripts/require-passed.mjs"), "report.json", "Electron"], {
+			cwd: folder,
+		}).status,
+	).toBe(code);
 });

@@ -26,7 +26,8 @@ afterAll(() => folder.remove());
 
 const mark = (path: string, key = releasedKey, simulator = new LessonSimulator(getPlan)): MarkedHandIn =>
 	markHandIn({ path, file: "", hash: "", platformId: null, name: "" }, key, simulator);
-const unmarkedQuestions = ({ questions }: MarkedHandIn): readonly string[] => questions.filter(({ points }) => points === null).map(({ question }) => question);
+const unmarkedQuestions = ({ questions }: MarkedHandIn): readonly string[] =>
+	questions.filter(({ points }) => points === null).map(({ question }) => question);
 const flagKinds = ({ flags }: MarkedHandIn): readonly string[] => flags.map(({ kind }) => kind);
 /** Ids of the questions whose right answer depends on the simulated run. */
 const runDependentQuestions = ["sent", "delivery", "errors", "crash", "far", "late"];
@@ -47,7 +48,13 @@ function writeHandIn({ assignment }: Pick<AssignmentKey, "assignment">, fileName
 		simulator,
 		print: () => {},
 	});
-	const header = { assignment: assignment.id, title: assignment.title, quorate: assignment.quorate, student, work: "0".repeat(16) };
+	const header = {
+		assignment: assignment.id,
+		title: assignment.title,
+		quorate: assignment.quorate,
+		student,
+		work: "0".repeat(16),
+	};
 	saveHandIn(folder.file(fileName), { header, lessons, attachments: [], nowMs: 0 }, simulator);
 	return folder.file(fileName);
 }
@@ -58,9 +65,12 @@ describe("assignment files from release 892db54", () => {
 	test.each(rows)("the hand-in of $name gets the same marks as it did in that release", (row) => {
 		const { flags, questions } = mark(samplePath(row.file ?? ""));
 		expect(flags).toEqual([]);
-		expect(questions.map(({ question, points, state }) => [`kinds/${question}`, state === "none" ? "" : String(points ?? "to mark")])).toEqual(
-			Object.entries(row).filter(([column]) => column.includes("/")),
-		);
+		expect(
+			questions.map(({ question, points, state }) => [
+				`kinds/${question}`,
+				state === "none" ? "" : String(points ?? "to mark"),
+			]),
+		).toEqual(Object.entries(row).filter(([column]) => column.includes("/")));
 	});
 
 	test("a hand-in keeps its marks when the built-in lab's texts, ids and layout change", () => {
@@ -71,7 +81,9 @@ describe("assignment files from release 892db54", () => {
 				.replace("in time.", "quickly.")
 				.replace("id: round-trip", "id: fast")
 				.replace("breaks: round-trip", "breaks: fast");
-		expect(mark(samplePath("right.quorate"), releasedKey, createEditedLabSimulator(reword))).toEqual(mark(samplePath("right.quorate")));
+		expect(mark(samplePath("right.quorate"), releasedKey, createEditedLabSimulator(reword))).toEqual(
+			mark(samplePath("right.quorate")),
+		);
 	});
 
 	test("when the built-in lab's latency changes, the questions that depend on the latency are left unmarked", () => {
@@ -109,7 +121,11 @@ describe.each([1, 2])("a hand-in of format %d", (format) => {
 
 	test("keeps the marks of questions that do not depend on the run if a new version of a service produces different events", () => {
 		const marked = withChangedEchoService("different", () => mark(path, key));
-		expect([marked.isMarked, flagKinds(marked), unmarkedQuestions(marked)]).toEqual([true, ["version"], [...runDependentQuestions, "why"]]);
+		expect([marked.isMarked, flagKinds(marked), unmarkedQuestions(marked)]).toEqual([
+			true,
+			["version"],
+			[...runDependentQuestions, "why"],
+		]);
 		const runIndependentPoints = ({ questions }: MarkedHandIn) =>
 			questions.filter(({ question }) => !runDependentQuestions.includes(question)).map(({ points }) => points);
 		expect(runIndependentPoints(marked)).toEqual(runIndependentPoints(mark(path, key)));
@@ -117,8 +133,8 @@ describe.each([1, 2])("a hand-in of format %d", (format) => {
 
 	test("is marked with at most five simulations, and with none when the same runs are marked a second time", () => {
 		const simulator = new LessonSimulator(getPlan);
-		// The five simulations are the two recorded runs, the two values adjacent to the answer of the `try` block, and the search for
-		// the event that the student selected. Verifying the recorded runs needs no further simulation.
+		// The five simulations are the two recorded runs, the two values adjacent to the answer of the `try` block, and the
+		// search for the event that the student selected. Verifying the recorded runs needs no further simulation.
 		expect(countEchoStarts(() => mark(path, key, simulator))).toBeLessThanOrEqual(5);
 		expect(countEchoStarts(() => mark(path, key, simulator))).toBe(0);
 	});

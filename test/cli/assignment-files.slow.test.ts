@@ -21,8 +21,13 @@ function readHandIn(name: string) {
 test("two lesson files in one folder make an assignment, and the output folder is created", async () => {
 	for (const name of ["one.md", "two.md"]) writeFileSync(folder.file(name), pingLesson);
 	expect(await runAssignment(newCommand)).toMatchObject({ code: 0 });
-	expect(JSON.parse(read("term/week/quiz.key.json"))).toMatchObject({ parts: [{ cases: [{ id: "one" }] }, { cases: [{ id: "two" }] }] });
-	expect(await runAssignment("new one.md --out two.md")).toMatchObject({ code: 2, err: expect.stringContaining("is not a folder") });
+	expect(JSON.parse(read("term/week/quiz.key.json"))).toMatchObject({
+		parts: [{ cases: [{ id: "one" }] }, { cases: [{ id: "two" }] }],
+	});
+	expect(await runAssignment("new one.md --out two.md")).toMatchObject({
+		code: 2,
+		err: expect.stringContaining("is not a folder"),
+	});
 });
 
 test("handing in again replaces the file and backs up the earlier one", async () => {
@@ -45,5 +50,8 @@ test("--force backs up every earlier key, and a hand-in for an earlier assignmen
 		expect(await runAssignment(`${newCommand} --force`)).toMatchObject({ code: 0 });
 	}
 	expect([1, 2].map((number) => read(`term/week/quiz.key.backup-${number}.json`))).toEqual(keys);
-	expect(await runAssignment(workCommand)).toMatchObject({ code: 2, err: expect.stringContaining("is not your hand-in") });
+	expect(await runAssignment(workCommand)).toMatchObject({
+		code: 2,
+		err: expect.stringContaining("is not your hand-in"),
+	});
 });

@@ -12,43 +12,71 @@ import { parseCsv } from "../support/strict-csv.ts";
 const folder = new TempFolder();
 afterAll(() => folder.remove());
 
-const unusualNames = ['=HYPERLINK("http://example.org")', 'Grace "Amazing" Hopper', "Núñez, José Ångström", "+Ada", "李小龍"];
+const unusualNames = [
+	'=HYPERLINK("http://example.org")',
+	'Grace "Amazing" Hopper',
+	"Núñez, José Ångström",
+	"+Ada",
+	"李小龍",
+];
 const names = [...unusualNames, ...Array.from({ length: 25 }, (_, index) => `Student ${index + 1}`)];
 const idOf = (name: string): string => String(1_000 + names.indexOf(name));
 
 /** Moodle's folder name for a student's submission. */
-const folderOf = (name: string): string => `${name.replaceAll(/["/:?*<>|\\]/g, "")}_${idOf(name)}_assignsubmission_file`;
+const folderOf = (name: string): string =>
+	`${name.replaceAll(/["/:?*<>|\\]/g, "")}_${idOf(name)}_assignsubmission_file`;
 
 let key: AssignmentKey;
 const keyFile = folder.file("one-link.key.json");
 const handInsFolder = folder.file("hand-ins");
 const marksPath = folder.file("marks.csv");
-const mark = (...args: readonly string[]) => quorate(["mark", handInsFolder, "--key", keyFile, "--out", marksPath, ...args]);
+const mark = (...args: readonly string[]) =>
+	quorate(["mark", handInsFolder, "--key", keyFile, "--out", marksPath, ...args]);
 
 /** Defects of the last seven hand-ins, and the remark expected for each. */
-const defects: readonly { readonly name: string; readonly remark: RegExp; make(path: string): Promise<void> | void }[] = [
-	{ name: "Student 19", remark: /Events in the file were changed/, make: (path) => forge(path, { records: (words) => words.set([1], 4) }) },
-	{
-		name: "Student 20",
-		remark: /do not match the seal/,
-		make: (path) => edit(path, `UPDATE fields SET value = replace(value, '"chosen":[0]', '"chosen":[1]') WHERE name = 'handIn'`),
-	},
-	{
-		name: "Student 21",
-		remark: /commands in the file do not give these events/,
-		make: (path) => forge(path, { commands: (commands) => commands.filter(({ origin }) => origin !== "user") }),
-	},
-	{ name: "Student 22", remark: /end of the file is missing/, make: (path) => truncateSync(path, 9_000) },
-	{ name: "Student 23", remark: /that of another student/, make: () => {} },
-	{ name: "Student 24", remark: /another assignment: Two links/, make: () => {} },
-	{ name: "Student 25", remark: /Not marked: made with a newer/, make: (path) => edit(path, "PRAGMA user_version = 3") },
-];
+const defects: readonly { readonly name: string; readonly remark: RegExp; make(path: string): Promise<void> | void }[] =
+	[
+		{
+			name: "Student 19",
+			remark: /Events in the file were changed/,
+			make: (path) => forge(path, { records: (words) => words.set([1], 4) }),
+		},
+		{
+			name: "Student 20",
+			remark: /do not match the seal/,
+			make: (path) =>
+				edit(path, `UPDATE fields SET value = replace(value, '"chosen":[0]', '"chosen":[1]') WHERE name = 'handIn'`),
+		},
+		{
+			name: "Student 21",
+			remark: /commands in the file do not give these events/,
+			make: (path) => forge(path, { commands: (commands) => commands.filter(({ origin }) => origin !== "user") }),
+		},
+		{ name: "Student 22", remark: /end of the file is missing/, make: (path) => truncateSync(path, 9_000) },
+		{ name: "Student 23", remark: /that of another student/, make: () => {} },
+		{ name: "Student 24", remark: /another assignment: Two links/, make: () => {} },
+		{
+			name: "Student 25",
+			remark: /Not marked: made with a newer/,
+			make: (path) => edit(path, "PRAGMA user_version = 3"),
+		},
+	];
 
 beforeAll(async () => {
 	const lesson = folder.file("one-link/lesson.md");
 	mkdirSync(dirname(lesson));
 	writeFileSync(lesson, pingLesson);
-	const created = await quorate(["assignment", "new", lesson, "--title", "One link", "--seeds", "6", "--out", folder.path]);
+	const created = await quorate([
+		"assignment",
+		"new",
+		lesson,
+		"--title",
+		"One link",
+		"--seeds",
+		"6",
+		"--out",
+		folder.path,
+	]);
 	expect(created).toMatchObject({ code: 0, err: "" });
 	key = readKey(readFileSync(keyFile, "utf8"), "key");
 	const otherKey = await makeTestAssignment({ title: "Two links", seeds: 1 });
@@ -57,7 +85,11 @@ beforeAll(async () => {
 		const student = { name, number: "" };
 		const { assignment } = key;
 		const studentWithOtherSeed =
-			names.find((candidate) => assignCases(assignment, { name: candidate, number: "" })[0]?.seed !== assignCases(assignment, student)[0]?.seed) ?? "";
+			names.find(
+				(candidate) =>
+					assignCases(assignment, { name: candidate, number: "" })[0]?.seed !==
+					assignCases(assignment, student)[0]?.seed,
+			) ?? "";
 		const path = createHandIn({
 			folder: handInsFolder,
 			key: name === "Student 24" ? otherKey : key,
@@ -93,11 +125,14 @@ describe("thirty hand-ins, seven of them defective,", () => {
 		const [header = [], ...rows] = parseCsv(readFileSync(marksPath, "utf8").replace("\ufeff", ""));
 		const columnIndex = (column: string): number => header.indexOf(column);
 		expect(rows.length).toBe(30);
-		const rowOf = (name: string) => rows.find((row) => row[columnIndex("file")]?.replace(/^'/, "").startsWith(folderOf(name)) === true) ?? [];
+		const rowOf = (name: string) =>
+			rows.find((row) => row[columnIndex("file")]?.replace(/^'/, "").startsWith(folderOf(name)) === true) ?? [];
 		for (const { name, remark } of defects) expect(rowOf(name)[columnIndex("remarks")], name).toMatch(remark);
-		for (const name of names.slice(0, 23)) expect([rowOf(name)[columnIndex("points")], rowOf(name)[columnIndex("remarks")]], name).toEqual(["4", ""]);
+		for (const name of names.slice(0, 23))
+			expect([rowOf(name)[columnIndex("points")], rowOf(name)[columnIndex("remarks")]], name).toEqual(["4", ""]);
 		// An unmarkable hand-in gets an empty cell, not 0.
-		for (const name of ["Student 22", "Student 24", "Student 25"]) expect(rowOf(name)[columnIndex("points")], name).toBe("");
+		for (const name of ["Student 22", "Student 24", "Student 25"])
+			expect(rowOf(name)[columnIndex("points")], name).toBe("");
 		// Names are escaped against formula injection.
 		expect(rowOf(unusualNames[0] ?? "")[columnIndex("name")]).toBe(`'${unusualNames[0]}`);
 	});
@@ -105,11 +140,20 @@ describe("thirty hand-ins, seven of them defective,", () => {
 	test("get the teacher's points for free-text answers, and a feedback page each", async () => {
 		const textsPath = folder.file("marks/texts.csv");
 		const [header = [], ...rows] = parseCsv(readFileSync(textsPath, "utf8").replace("\ufeff", ""));
-		expect(rows[0]?.slice(header.indexOf("answer"), header.indexOf("answer") + 2)).toEqual([goodAnswers.why, "Because the answer takes time."]);
+		expect(rows[0]?.slice(header.indexOf("answer"), header.indexOf("answer") + 2)).toEqual([
+			goodAnswers.why,
+			"Because the answer takes time.",
+		]);
 		const [pointsColumn, commentColumn] = [header.indexOf("points"), header.indexOf("comment")];
 		// Spreadsheets in some locales write semicolons and decimal commas.
-		const filled = [header, ...rows.map((row) => row.with(pointsColumn, "1,5").with(commentColumn, "Good; <b>short</b>"))];
-		writeFileSync(textsPath, filled.map((row) => row.map((cell) => `"${cell.replaceAll('"', '""')}"`).join(";")).join("\r\n"));
+		const filled = [
+			header,
+			...rows.map((row) => row.with(pointsColumn, "1,5").with(commentColumn, "Good; <b>short</b>")),
+		];
+		writeFileSync(
+			textsPath,
+			filled.map((row) => row.map((cell) => `"${cell.replaceAll('"', '""')}"`).join(";")).join("\r\n"),
+		);
 		expect((await mark()).code).toBe(0);
 		const [columns = [], firstRow = []] = parseCsv(readFileSync(marksPath, "utf8").replace("\ufeff", ""));
 		expect(firstRow[columns.indexOf("points")]).toBe("5.5");
@@ -139,7 +183,10 @@ describe("thirty hand-ins, seven of them defective,", () => {
 		const singleRunCsv = readFileSync(marksPath, "utf8");
 		const mergedPath = folder.file("parted.csv");
 		const args = ["--key", keyFile, "--out", mergedPath];
-		for (const part of [1, 2, 3]) expect((await quorate(["mark", handInsFolder, ...args, "--part", `${part}/3`])).out).toContain("10 hand-ins marked");
+		for (const part of [1, 2, 3])
+			expect((await quorate(["mark", handInsFolder, ...args, "--part", `${part}/3`])).out).toContain(
+				"10 hand-ins marked",
+			);
 		mkdirSync(folder.file("parted"), { recursive: true });
 		writeFileSync(folder.file("parted/texts.csv"), readFileSync(folder.file("marks/texts.csv")));
 		expect((await quorate(["mark", "--merge", ...args])).code).toBe(0);
@@ -150,9 +197,14 @@ describe("thirty hand-ins, seven of them defective,", () => {
 test("--for gradescope writes a results file for one hand-in", async () => {
 	const resultsPath = folder.file("results.json");
 	const studentFolder = join(handInsFolder, folderOf("Student 1"));
-	expect((await quorate(["mark", studentFolder, "--key", keyFile, "--for", "gradescope", "--out", resultsPath])).code).toBe(0);
+	expect(
+		(await quorate(["mark", studentFolder, "--key", keyFile, "--for", "gradescope", "--out", resultsPath])).code,
+	).toBe(0);
 	const report = gradescopeSchema.parse(JSON.parse(readFileSync(resultsPath, "utf8")));
 	// The score includes the free-text points from the earlier test, although --out differs.
-	expect(report).toMatchObject({ score: 5.5, tests: [{}, { name: "Who answers?", score: 2, max_score: 2 }, {}, { output: goodAnswers.why }, { score: 2 }] });
+	expect(report).toMatchObject({
+		score: 5.5,
+		tests: [{}, { name: "Who answers?", score: 2, max_score: 2 }, {}, { output: goodAnswers.why }, { score: 2 }],
+	});
 	expect(basename(resultsPath)).toBe("results.json");
 });

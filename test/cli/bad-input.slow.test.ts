@@ -75,17 +75,33 @@ describe("an invalid lab is rejected with its line number", () => {
 	test.each<readonly [string, string, RegExp]>([
 		["bad YAML", "format: 1\n  nodes: [", /bad.*\.yaml:\d+:\d+: /],
 		["an unknown service", validLab.replace("service: echo", "service: ecko"), /\.yaml:12:.*ecko.*did you mean echo/],
-		["a link with zero latency", validLab.replace("latency: 1ms", "latency: 0ms"), /\.yaml:15:\d+: expected .*at least 1us/],
+		[
+			"a link with zero latency",
+			validLab.replace("latency: 1ms", "latency: 0ms"),
+			/\.yaml:15:\d+: expected .*at least 1us/,
+		],
 		["an unreachable node", validLab.replace("links:", "  - name: c\nlinks:"), /\.yaml:13:\d+: .*c/],
-		["a clock that goes backwards", validLab.replace("  - name: b\n", "  - name: b\n    clock: { drift: -1000000ppm }\n"), /\.yaml:12:\d+: .*-1000000ppm/],
+		[
+			"a clock that goes backwards",
+			validLab.replace("  - name: b\n", "  - name: b\n    clock: { drift: -1000000ppm }\n"),
+			/\.yaml:12:\d+: .*-1000000ppm/,
+		],
 		["a loss beyond 100 %", validLab.replace("latency: 1ms", "latency: 1ms\n    loss: 1.5"), /\.yaml:16:\d+: .*ratio/],
 		["an unknown service option", validLab.replace("period:", "periode:"), /\.yaml:10:\d+: .*periode/],
-	])("%s", (name, text, message) => expectRejected(["run", writeLab(`bad-${name.replaceAll(/\W+/g, "-")}.yaml`, text)], message));
+	])("%s", (name, text, message) =>
+		expectRejected(["run", writeLab(`bad-${name.replaceAll(/\W+/g, "-")}.yaml`, text)], message),
+	);
 });
 
 describe("quorate run accepts", () => {
 	test("a custom lab given by path", async () => {
-		const { code, out, err } = await quorate(["run", writeLab("sound.yaml", validLab), "--executor", "inline", "--json"]);
+		const { code, out, err } = await quorate([
+			"run",
+			writeLab("sound.yaml", validLab),
+			"--executor",
+			"inline",
+			"--json",
+		]);
 		expect({ code, err }).toEqual({ code: 0, err: "" });
 		expect(out).toContain('"lab":"mine"');
 	});
@@ -106,7 +122,13 @@ describe("quorate run accepts", () => {
 	});
 
 	test("a link with the minimum latency", async () => {
-		const { code } = await quorate(["run", writeLab("near.yaml", validLab.replace("latency: 1ms", "latency: 1us")), "--executor", "inline", "--json"]);
+		const { code } = await quorate([
+			"run",
+			writeLab("near.yaml", validLab.replace("latency: 1ms", "latency: 1us")),
+			"--executor",
+			"inline",
+			"--json",
+		]);
 		expect(code).toBe(0);
 	});
 });
@@ -116,7 +138,8 @@ describe("help", () => {
 		const [bare, help] = await Promise.all([quorate([]), quorate(["--help"])]);
 		for (const { code, out } of [bare, help]) {
 			expect(code).toBe(0);
-			for (const command of ["labs", "run", "replay", "verify", "info", "export", "bench"]) expect(out).toMatch(new RegExp(`^ {2}${command}\\b`, "m"));
+			for (const command of ["labs", "run", "replay", "verify", "info", "export", "bench"])
+				expect(out).toMatch(new RegExp(`^ {2}${command}\\b`, "m"));
 			expect(out).toContain("Exit codes: 0");
 		}
 	});
@@ -124,7 +147,18 @@ describe("help", () => {
 	test("lists the options of a command", async () => {
 		const { code, out } = await quorate(["run", "--help"]);
 		expect(code).toBe(0);
-		for (const option of ["--variant", "--seed", "--until", "--executor", "--speed", "--set", "--at", "--detail", "--save", "--json"])
+		for (const option of [
+			"--variant",
+			"--seed",
+			"--until",
+			"--executor",
+			"--speed",
+			"--set",
+			"--at",
+			"--detail",
+			"--save",
+			"--json",
+		])
 			expect(out).toContain(option);
 	});
 });

@@ -1,6 +1,6 @@
 /**
- * Executes the `quorate` examples of the README and the docs. Each page runs top to bottom in its own folder, which starts with the
- * input files that its reader is assumed to have. Add further input files in `beforeAll`.
+ * Executes the `quorate` examples of the README and the docs. Each page runs top to bottom in its own folder, which
+ * starts with the input files that its reader is assumed to have. Add further input files in `beforeAll`.
  */
 import { cpSync, globSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -14,14 +14,19 @@ const inputsFolder = folder.file("given");
 afterAll(() => folder.remove());
 
 const read = (page: string): string => readFileSync(join(root, page), "utf8").replaceAll("\r\n", "\n");
-const readFirstCodeBlock = (page: string, language: string): string => read(page).split(`\`\`\`${language}\n`)[1]?.split("\n```")[0] ?? "";
+const readFirstCodeBlock = (page: string, language: string): string =>
+	read(page).split(`\`\`\`${language}\n`)[1]?.split("\n```")[0] ?? "";
 
 /** Commands in code blocks, and inline code with arguments. Skips synopses with placeholders such as FILE. */
 function findExamples(page: string): readonly string[] {
 	const text = read(page).replaceAll(/\\\n\s*/g, "");
-	const examples = [...text.matchAll(/(^[ \t]*|`)(?:\$ |npx |parallel |npm run (?:-s )?)?quorate (?:-- )?([^`\n]+)/gm)].flatMap(([, start, line = ""]) => {
+	const examples = [
+		...text.matchAll(/(^[ \t]*|`)(?:\$ |npx |parallel |npm run (?:-s )?)?quorate (?:-- )?([^`\n]+)/gm),
+	].flatMap(([, start, line = ""]) => {
 		const isBareCommandName = start === "`" && /^((assignment|lab) \w+|[a-z]+|--)$/.test(line);
-		return isBareCommandName || /\b[A-Z]+\b|\.\.\./.test(line.replaceAll(/"[^"]*"|#.*/g, "")) ? [] : [line.replace(/\s+#.*/, "")];
+		return isBareCommandName || /\b[A-Z]+\b|\.\.\./.test(line.replaceAll(/"[^"]*"|#.*/g, ""))
+			? []
+			: [line.replace(/\s+#.*/, "")];
 	});
 	// Run a GNU parallel example as a single part.
 	return [...new Set(examples)].map((line) => line.replace(/ :::.*/, "").replace(/\{\}\/\d+/, "1/1"));
@@ -30,7 +35,10 @@ function findExamples(page: string): readonly string[] {
 async function execute(line: string, cwd: string): Promise<void> {
 	const args = (line.match(/(?:"[^"]*"|\S)+/g) ?? []).map((word) => word.replaceAll('"', ""));
 	const isServer = args[0] === "serve";
-	const cli = new CliProcess(isServer ? [...args, "--no-open"] : args, { cwd, env: { QUORATE_LIBRARY: join(cwd, "library") } });
+	const cli = new CliProcess(isServer ? [...args, "--no-open"] : args, {
+		cwd,
+		env: { QUORATE_LIBRARY: join(cwd, "library") },
+	});
 	if (isServer) await cli.waitForOutput(/http:\/\//).finally(() => cli.child.kill());
 	const { code, out, err } = await cli.finished;
 	// A variant exists to make a check fail.
@@ -55,7 +63,9 @@ beforeAll(async () => {
 const pages = globSync(["README.md", "docs/**/*.md"], { cwd: root }).filter((page) => findExamples(page).length > 0);
 
 test("the scan finds examples in fenced blocks, indented blocks and sentences", () => {
-	expect(pages).toEqual(expect.arrayContaining(["README.md", join("docs", "assignments.md"), join("docs", "lab-format.md")]));
+	expect(pages).toEqual(
+		expect.arrayContaining(["README.md", join("docs", "assignments.md"), join("docs", "lab-format.md")]),
+	);
 });
 
 test.each(pages)("the examples of %s run", async (page) => {

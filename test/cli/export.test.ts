@@ -7,7 +7,17 @@ afterAll(() => folder.remove());
 const sessionPath = folder.file("run.quorate");
 let eventCount = 0;
 beforeAll(async () => {
-	const finished = await quorate(["run", "front-door", "--executor", "inline", "--until", "3s", "--save", sessionPath, "--json"]);
+	const finished = await quorate([
+		"run",
+		"front-door",
+		"--executor",
+		"inline",
+		"--until",
+		"3s",
+		"--save",
+		sessionPath,
+		"--json",
+	]);
 	eventCount = parseLastJson<RunJson>(finished).events;
 });
 
@@ -23,14 +33,19 @@ describe("quorate export", () => {
 			.split("\n")
 			.map((line) => JSON.parse(line) as object);
 		expect(lines.length).toBe(eventCount + 1);
-		expect(lines[0]).toMatchObject({ quorate: { lab: "front-door", session: "run", whole: true, sessionEvents: eventCount } });
+		expect(lines[0]).toMatchObject({
+			quorate: { lab: "front-door", session: "run", whole: true, sessionEvents: eventCount },
+		});
 	});
 
-	test.each(["csv", "shiviz", "trace", "otlp", "pcapng", "svg-topology", "svg-timeline", "html"])("writes %s", async (format) => {
-		const { code, out } = await quorate(["export", sessionPath, "--format", format, "--to", "1s"]);
-		expect(code).toBe(0);
-		expect(out.length).toBeGreaterThan(1_000);
-	});
+	test.each(["csv", "shiviz", "trace", "otlp", "pcapng", "svg-topology", "svg-timeline", "html"])(
+		"writes %s",
+		async (format) => {
+			const { code, out } = await quorate(["export", sessionPath, "--format", format, "--to", "1s"]);
+			expect(code).toBe(0);
+			expect(out.length).toBeGreaterThan(1_000);
+		},
+	);
 
 	test("overwrites only with --force, and leaves no partial file", async () => {
 		const out = folder.file("kept.csv");
@@ -52,7 +67,10 @@ describe("quorate export", () => {
 	});
 
 	test("rejects an unknown or missing format", async () => {
-		const [unknown, missing] = await Promise.all([quorate(["export", sessionPath, "--format", "xml"]), quorate(["export", sessionPath])]);
+		const [unknown, missing] = await Promise.all([
+			quorate(["export", sessionPath, "--format", "xml"]),
+			quorate(["export", sessionPath]),
+		]);
 		expect([unknown.code, missing.code]).toEqual([2, 2]);
 		expect(unknown.err).toMatch(/--format must be one of jsonl, csv, .*html; found "xml"/);
 		expect(missing.err).toMatch(/--format/);

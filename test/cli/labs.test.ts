@@ -26,7 +26,8 @@ describe("quorate labs", () => {
 			expect(shows, id).not.toBe("");
 			expect(labTopics, id).toContain(topic);
 			const checkIds = checks.map((check) => check.id);
-			for (const variant of variants.filter(({ breaks }) => breaks !== "")) expect(checkIds, `${id}, variant ${variant.id}`).toContain(variant.breaks);
+			for (const variant of variants.filter(({ breaks }) => breaks !== ""))
+				expect(checkIds, `${id}, variant ${variant.id}`).toContain(variant.breaks);
 		}
 		const frontDoor = labs.find(({ id }) => id === "front-door");
 		expect(frontDoor?.parameters.map(({ name }) => name)).toEqual(expect.arrayContaining(["servers", "visitors"]));

@@ -14,7 +14,15 @@ describe("quorate run", () => {
 		expect(finished.code).toBe(0);
 		expect(finished.err).toBe("");
 		expect(finished.out.trimEnd().split("\n")).toHaveLength(1);
-		expect(report).toMatchObject({ lab: "ping", variant: "", seed: 1, executor: "inline", finished: true, virtualUs: 10_000_000, saved: null });
+		expect(report).toMatchObject({
+			lab: "ping",
+			variant: "",
+			seed: 1,
+			executor: "inline",
+			finished: true,
+			virtualUs: 10_000_000,
+			saved: null,
+		});
 		expect(report.messages).toMatchObject({ sent: 20, delivered: 20, dropped: {} });
 		expect(report.digest).toMatch(/^[0-9a-f]{64}$/);
 		expect(report.checks.map(({ id, ok }) => [id, ok])).toEqual([
@@ -30,7 +38,12 @@ describe("quorate run", () => {
 	});
 
 	test("runs inline at full speed, and with a thread per node when paced or when programs may hang", async () => {
-		const runs = await Promise.all([run("ping"), run("ping", "--speed", "100x"), run("misbehaving"), run("misbehaving", "--executor", "inline")]);
+		const runs = await Promise.all([
+			run("ping"),
+			run("ping", "--speed", "100x"),
+			run("misbehaving"),
+			run("misbehaving", "--executor", "inline"),
+		]);
 		expect(runs.map(({ executor }) => executor)).toEqual(["inline", "threads", "threads", "inline"]);
 	});
 
@@ -48,7 +61,9 @@ describe("quorate run", () => {
 	});
 
 	test("gives the same digest for the same seed, and a different one otherwise", async () => {
-		const [seed7, seed7Again, seed8] = await Promise.all(["7", "7", "8"].map((seed) => run("ping", "--executor", "inline", "--seed", seed)));
+		const [seed7, seed7Again, seed8] = await Promise.all(
+			["7", "7", "8"].map((seed) => run("ping", "--executor", "inline", "--seed", seed)),
+		);
 		expect(seed7?.digest).toBe(seed7Again?.digest);
 		expect(seed7?.digest).not.toBe(seed8?.digest);
 	});
@@ -92,8 +107,13 @@ checks:${checks}
 			writeFileSync(folder.file("a.yaml"), buildLabText(" []"));
 			const unexpected = await run(folder.file("a.yaml"), "--executor", "inline");
 			expect(unexpected.code).toBe(5);
-			expect(unexpected.checks).toMatchObject([{ id: "program errors", result: "failed", evidence: [{ atUs: 100_000 }] }]);
-			writeFileSync(folder.file("b.yaml"), buildLabText("\n  - { id: has-a-bug, expression: programErrors of bad == 1, shows: The program fails. }"));
+			expect(unexpected.checks).toMatchObject([
+				{ id: "program errors", result: "failed", evidence: [{ atUs: 100_000 }] },
+			]);
+			writeFileSync(
+				folder.file("b.yaml"),
+				buildLabText("\n  - { id: has-a-bug, expression: programErrors of bad == 1, shows: The program fails. }"),
+			);
 			const expected = await run(folder.file("b.yaml"), "--executor", "inline");
 			expect(expected.code).toBe(0);
 			expect(expected.checks.map(({ id }) => id)).toEqual(["has-a-bug"]);
@@ -103,14 +123,33 @@ checks:${checks}
 	});
 
 	test("applies --at commands and --set parameters", async () => {
-		const { nodes, messages } = await run("ping", "--executor", "inline", "--set", "period=100ms", "--at", "3s crash server-1", "--until", "4s");
+		const { nodes, messages } = await run(
+			"ping",
+			"--executor",
+			"inline",
+			"--set",
+			"period=100ms",
+			"--at",
+			"3s crash server-1",
+			"--until",
+			"4s",
+		);
 		expect(nodes.map(({ status }) => status)).toEqual(["up", "down"]);
 		expect(messages.sent).toBeGreaterThan(60);
 		expect(messages.dropped.nodeDown).toBe(10);
 	});
 
 	test("prints notable events and the report to a pipe, without escape sequences", async () => {
-		const { out, code } = await quorate(["run", "ping", "--executor", "inline", "--at", "3s crash server-1", "--at", "5s restart server-1"]);
+		const { out, code } = await quorate([
+			"run",
+			"ping",
+			"--executor",
+			"inline",
+			"--at",
+			"3s crash server-1",
+			"--at",
+			"5s restart server-1",
+		]);
 		expect(code).toBe(1);
 		expect(out).not.toContain("\x1b");
 		const lines = out.split("\n");
@@ -121,45 +160,78 @@ checks:${checks}
 			"5.100000s  · server-1 started, incarnation 2",
 		]);
 		expect(out).toMatch(/failed +every-ping-answered/);
-		expect(out).toMatch(/again {5}npm run -s quorate -- run ping --seed 1 --at '3s crash server-1' --at '5s restart server-1'/);
+		expect(out).toMatch(
+			/again {5}npm run -s quorate -- run ping --seed 1 --at '3s crash server-1' --at '5s restart server-1'/,
+		);
 	});
 
 	test("uses colour with FORCE_COLOR, unless NO_COLOR is set", async () => {
 		const args = ["run", "ping", "--executor", "inline", "--until", "1s"];
-		const [coloured, plain] = await Promise.all([quorate(args, { env: { FORCE_COLOR: "1" } }), quorate(args, { env: { FORCE_COLOR: "1", NO_COLOR: "1" } })]);
+		const [coloured, plain] = await Promise.all([
+			quorate(args, { env: { FORCE_COLOR: "1" } }),
+			quorate(args, { env: { FORCE_COLOR: "1", NO_COLOR: "1" } }),
+		]);
 		expect(coloured.out).toContain("\x1b[1m");
 		expect(plain.out).not.toContain("\x1b");
 	});
 });
 
 describe("a misbehaving node", () => {
-	test.each(["inline", "threads", "groups"])("is halted in an infinite loop without affecting other nodes (%s)", async (executor) => {
-		const { code, nodes, checks } = await run("misbehaving", "--variant", "loops", "--executor", executor, "--watchdog", "700ms");
-		expect(code).toBe(1);
-		expect(nodes.map(({ name, incarnation, lastError }) => [name, incarnation, lastError])).toEqual([
-			["watcher", 1, ""],
-			["good", 1, ""],
-			["bad", 2, "hung"],
-		]);
-		expect(checks.map(({ id, ok }) => [id, ok])).toEqual([
-			["nobody-is-stopped", false],
-			["nobody-else-notices", true],
-			["the-others-go-on", true],
-		]);
-	});
+	test.each(["inline", "threads", "groups"])(
+		"is halted in an infinite loop without affecting other nodes (%s)",
+		async (executor) => {
+			const { code, nodes, checks } = await run(
+				"misbehaving",
+				"--variant",
+				"loops",
+				"--executor",
+				executor,
+				"--watchdog",
+				"700ms",
+			);
+			expect(code).toBe(1);
+			expect(nodes.map(({ name, incarnation, lastError }) => [name, incarnation, lastError])).toEqual([
+				["watcher", 1, ""],
+				["good", 1, ""],
+				["bad", 2, "hung"],
+			]);
+			expect(checks.map(({ id, ok }) => [id, ok])).toEqual([
+				["nobody-is-stopped", false],
+				["nobody-else-notices", true],
+				["the-others-go-on", true],
+			]);
+		},
+	);
 
-	test.each(["inline", "threads"])("is halted when out of memory without affecting other nodes (%s)", async (executor) => {
-		const { nodes } = await run("misbehaving", "--variant", "allocates", "--executor", executor, "--watchdog", "60s", "--heap-mb", "48");
-		expect(nodes.map(({ name, incarnation, lastError }) => [name, incarnation, lastError])).toEqual([
-			["watcher", 1, ""],
-			["good", 1, ""],
-			["bad", 2, "outOfMemory"],
-		]);
-	});
+	test.each(["inline", "threads"])(
+		"is halted when out of memory without affecting other nodes (%s)",
+		async (executor) => {
+			const { nodes } = await run(
+				"misbehaving",
+				"--variant",
+				"allocates",
+				"--executor",
+				executor,
+				"--watchdog",
+				"60s",
+				"--heap-mb",
+				"48",
+			);
+			expect(nodes.map(({ name, incarnation, lastError }) => [name, incarnation, lastError])).toEqual([
+				["watcher", 1, ""],
+				["good", 1, ""],
+				["bad", 2, "outOfMemory"],
+			]);
+		},
+	);
 
 	test("crashes on an exception and reports it", async () => {
 		const { nodes } = await run("misbehaving", "--variant", "throws", "--executor", "inline");
-		expect(nodes[2]).toMatchObject({ name: "bad", incarnation: 2, lastError: "exception: Error: this program has a bug" });
+		expect(nodes[2]).toMatchObject({
+			name: "bad",
+			incarnation: 2,
+			lastError: "exception: Error: this program has a bug",
+		});
 	});
 
 	test("that sends an oversized message has it dropped as tooLarge", async () => {
@@ -170,7 +242,10 @@ describe("a misbehaving node", () => {
 
 	test("gives the same digest under both executors", async () => {
 		const args = ["misbehaving", "--variant", "loops", "--watchdog", "700ms"];
-		const [inline, threads] = await Promise.all([run(...args, "--executor", "inline"), run(...args, "--executor", "threads")]);
+		const [inline, threads] = await Promise.all([
+			run(...args, "--executor", "inline"),
+			run(...args, "--executor", "threads"),
+		]);
 		expect(inline.digest).toBe(threads.digest);
 	});
 });

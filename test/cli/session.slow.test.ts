@@ -36,7 +36,9 @@ describe("a saved run", () => {
 	});
 
 	test("verifies with either executor", async () => {
-		const results = await Promise.all(["inline", "threads"].map((executor) => quorate(["verify", sessionPath, "--executor", executor])));
+		const results = await Promise.all(
+			["inline", "threads"].map((executor) => quorate(["verify", sessionPath, "--executor", executor])),
+		);
 		for (const { code, out } of results) {
 			expect(code).toBe(0);
 			expect(out).toContain(`events match; digest ${digest}`);
@@ -50,7 +52,9 @@ describe("a saved run", () => {
 		expect(out).toMatch(/finished/);
 		expect(out).toMatch(/failed +every-ping-answered/);
 		expect(out).toMatch(/3\.000000s {2}crash server-1 \(lab\)/);
-		const info = parseLastJson<{ branches: { digest: string; commands: unknown[] }[] }>(await quorate(["info", sessionPath, "--json"]));
+		const info = parseLastJson<{ branches: { digest: string; commands: unknown[] }[] }>(
+			await quorate(["info", sessionPath, "--json"]),
+		);
 		expect(info.branches).toHaveLength(1);
 		expect(info.branches[0]?.digest).toBe(digest);
 		expect(info.branches[0]?.commands).toHaveLength(2);
@@ -60,7 +64,17 @@ describe("a saved run", () => {
 		const { code, out, err } = await quorate(["replay", sessionPath]);
 		const lines = out.trimEnd().split("\n");
 		const { events } = parseLastJson<RunJson>(
-			await quorate(["run", "ping", "--executor", "inline", "--at", "3s crash server-1", "--at", "5s restart server-1", "--json"]),
+			await quorate([
+				"run",
+				"ping",
+				"--executor",
+				"inline",
+				"--at",
+				"3s crash server-1",
+				"--at",
+				"5s restart server-1",
+				"--json",
+			]),
 		);
 		expect(code).toBe(0);
 		expect(lines).toHaveLength(events);
@@ -71,14 +85,17 @@ describe("a saved run", () => {
 	});
 
 	test("replays only the events that match the filters", async () => {
-		const replayLines = async (...args: string[]) => (await quorate(["replay", sessionPath, ...args])).out.trimEnd().split("\n");
+		const replayLines = async (...args: string[]) =>
+			(await quorate(["replay", sessionPath, ...args])).out.trimEnd().split("\n");
 		const controlLines = await replayLines("--from", "3s", "--to", "5s", "--kind", "control", "--node", "server-1");
 		expect(controlLines.map((line) => line.trim().split(/ {2,}/).slice(2).join(" | "))).toEqual([
 			"nodeCrashed | server-1 crashed",
 			"nodeRestarting | server-1 is starting and will be up at 5.100000s",
 		]);
 		const drops = await replayLines("--kind", "messageDropped", "--node", "server-*");
-		expect(drops.every((line) => /messageDropped .*client-1#\d+ to server-1 lost: receiver down/.test(line))).toBe(true);
+		expect(drops.every((line) => /messageDropped .*client-1#\d+ to server-1 lost: receiver down/.test(line))).toBe(
+			true,
+		);
 		expect(drops).toHaveLength(3); // the pings at 3s, 4s and 5s; the last arrives before the node has booted
 	});
 
@@ -110,9 +127,22 @@ describe("saving to an existing file", () => {
 		const before = readFileSync(path);
 		const rejected = await quorate(["run", "ping", "--executor", "inline", "--save", path]);
 		expect(rejected.code).toBe(2);
-		expect(rejected.err).toMatch(/kept\.quorate already exists\n {2}The file was not changed\.\n {2}Use another name, or --force to replace it\./);
+		expect(rejected.err).toMatch(
+			/kept\.quorate already exists\n {2}The file was not changed\.\n {2}Use another name, or --force to replace it\./,
+		);
 		expect(readFileSync(path).equals(before)).toBe(true);
-		const forced = await quorate(["run", "ping", "--executor", "inline", "--seed", "9", "--save", path, "--force", "--json"]);
+		const forced = await quorate([
+			"run",
+			"ping",
+			"--executor",
+			"inline",
+			"--seed",
+			"9",
+			"--save",
+			path,
+			"--force",
+			"--json",
+		]);
 		expect(forced.code).toBe(0);
 		expect((await quorate(["info", path])).out).toMatch(/seed {6}9/);
 	});
@@ -128,7 +158,18 @@ describe("saving to an existing file", () => {
 
 	test("never replaces a session that is being recorded, even with --force", async () => {
 		const path = folder.file("busy.quorate");
-		const cli = new CliProcess(["run", "ping", "--executor", "inline", "--speed", "0.1x", "--save", path, "--at", "1ms pause server-1"]);
+		const cli = new CliProcess([
+			"run",
+			"ping",
+			"--executor",
+			"inline",
+			"--speed",
+			"0.1x",
+			"--save",
+			path,
+			"--at",
+			"1ms pause server-1",
+		]);
 		await cli.waitForOutput(/server-1 paused/);
 		const overwrite = await quorate(["run", "ping", "--executor", "inline", "--save", path, "--force"]);
 		const forked = await quorate(["run", "--fork", path, "--from", "0s", "--until", "1s", "--executor", "inline"]);
@@ -147,7 +188,18 @@ describe("saving to an existing file", () => {
 describe("an interrupted run", () => {
 	test("ends cleanly on Ctrl-C, with a report, exit code 130 and an intact file", async () => {
 		const path = folder.file("interrupted.quorate");
-		const cli = new CliProcess(["run", "ping", "--executor", "inline", "--speed", "1x", "--save", path, "--at", "10ms pause server-1"]);
+		const cli = new CliProcess([
+			"run",
+			"ping",
+			"--executor",
+			"inline",
+			"--speed",
+			"1x",
+			"--save",
+			path,
+			"--at",
+			"10ms pause server-1",
+		]);
 		await cli.waitForOutput(/server-1 paused/);
 		cli.child.kill("SIGINT");
 		const { code, out } = await cli.finished;
@@ -169,7 +221,9 @@ describe("an interrupted run", () => {
 		const copyWithoutWal = folder.file("alone.quorate");
 		copyFileSync(path, copyWithoutWal);
 		expect(await quorate(["info", copyWithoutWal])).toMatchObject({ code: 0, err: "" });
-		const { branches } = parseLastJson<{ branches: { events: number; finished: boolean; untilUs: number }[] }>(await quorate(["info", path, "--json"]));
+		const { branches } = parseLastJson<{ branches: { events: number; finished: boolean; untilUs: number }[] }>(
+			await quorate(["info", path, "--json"]),
+		);
 		expect(branches[0]?.finished).toBe(false);
 		expect(branches[0]?.untilUs).toBeGreaterThan(4_000_000);
 		const replayed = await quorate(["replay", path]);
@@ -183,10 +237,14 @@ describe("an interrupted run", () => {
 	test("reports a full disk and keeps the committed events", async () => {
 		const path = folder.file("full.quorate");
 		// A shell file size limit simulates a full disk. At this speed it is reached after several writes.
-		const cli = new CliProcess(["run", "front-door", "--executor", "inline", "--speed", "5x", "--save", path], { fileKbMax: 600 });
+		const cli = new CliProcess(["run", "front-door", "--executor", "inline", "--speed", "5x", "--save", path], {
+			fileKbMax: 600,
+		});
 		const { code, err, out } = await cli.finished;
 		expect(code).toBe(2);
-		expect(err).toMatch(/^quorate: .*(Disk full|could not write).*\n {2}The run is saved up to the last successful write/);
+		expect(err).toMatch(
+			/^quorate: .*(Disk full|could not write).*\n {2}The run is saved up to the last successful write/,
+		);
 		expect(out).toMatch(/saved {5}.*full\.quorate \(incomplete/);
 		const verified = await quorate(["verify", path]);
 		expect(verified.code).toBe(0);
@@ -195,11 +253,23 @@ describe("an interrupted run", () => {
 
 	test("loses and duplicates no events when the watchdog restarts it", async () => {
 		const path = folder.file("hung.quorate");
-		const finished = await quorate(["run", "misbehaving", "--variant", "loops", "--executor", "inline", "--watchdog", "700ms", "--save", path, "--json"]);
+		const finished = await quorate([
+			"run",
+			"misbehaving",
+			"--variant",
+			"loops",
+			"--executor",
+			"inline",
+			"--watchdog",
+			"700ms",
+			"--save",
+			path,
+			"--json",
+		]);
 		const { digest: runDigest, events } = parseLastJson<RunJson>(finished);
-		const { branches } = parseLastJson<{ branches: { events: number; digest: string; finished: boolean; commands: { line: string; origin: string }[] }[] }>(
-			await quorate(["info", path, "--json"]),
-		);
+		const { branches } = parseLastJson<{
+			branches: { events: number; digest: string; finished: boolean; commands: { line: string; origin: string }[] }[];
+		}>(await quorate(["info", path, "--json"]));
 		expect(branches).toHaveLength(1);
 		expect(branches[0]).toMatchObject({ events, digest: runDigest, finished: true });
 		expect(branches[0]?.commands.map(({ line, origin }) => [line, origin])).toEqual([
@@ -214,12 +284,23 @@ describe("--fork", () => {
 	test("adds a branch to the same file and leaves the main branch unchanged", async () => {
 		const path = folder.file("forked.quorate");
 		copyFileSync(sessionPath, path);
-		const forked = await quorate(["run", "--fork", path, "--from", "4s", "--at", "6s pause server-1", "--executor", "inline", "--json"]);
+		const forked = await quorate([
+			"run",
+			"--fork",
+			path,
+			"--from",
+			"4s",
+			"--at",
+			"6s pause server-1",
+			"--executor",
+			"inline",
+			"--json",
+		]);
 		expect(forked.code).toBe(1);
 		expect(parseLastJson<RunJson>(forked).digest).not.toBe(digest);
-		const { branches } = parseLastJson<{ branches: { parent: number; forkUs: number; digest: string; commands: { line: string; origin: string }[] }[] }>(
-			await quorate(["info", path, "--json"]),
-		);
+		const { branches } = parseLastJson<{
+			branches: { parent: number; forkUs: number; digest: string; commands: { line: string; origin: string }[] }[];
+		}>(await quorate(["info", path, "--json"]));
 		expect(branches.map(({ parent, forkUs }) => [parent, forkUs])).toEqual([
 			[-1, 0],
 			[0, 4_000_000],
@@ -238,13 +319,27 @@ describe("--fork", () => {
 		await quorate(["export", path, "--branch", "1", "--format", "html", "--out", page]);
 		expect(readFileSync(page, "utf8")).toMatch(/<dt>Branch<\/dt><dd>branch 1, from main branch, at 4[.0]*s<\/dd>/);
 		const verified = await quorate(["verify", path]);
-		expect(verified.out.trimEnd().split("\n")).toEqual([expect.stringMatching(/^main branch: PASS: /), expect.stringMatching(/^branch 1: PASS: /)]);
+		expect(verified.out.trimEnd().split("\n")).toEqual([
+			expect.stringMatching(/^main branch: PASS: /),
+			expect.stringMatching(/^branch 1: PASS: /),
+		]);
 		expect(verified.code).toBe(0);
 	});
 
 	test("without new commands reproduces the main branch, also in a separate file", async () => {
 		const path = folder.file("copy.quorate");
-		const forked = await quorate(["run", "--fork", sessionPath, "--from", "4s", "--save", path, "--executor", "inline", "--json"]);
+		const forked = await quorate([
+			"run",
+			"--fork",
+			sessionPath,
+			"--from",
+			"4s",
+			"--save",
+			path,
+			"--executor",
+			"inline",
+			"--json",
+		]);
 		expect(parseLastJson<RunJson>(forked).digest).toBe(digest);
 		expect((await quorate(["verify", path])).out).toContain(digest);
 	});

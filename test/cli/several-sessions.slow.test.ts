@@ -1,4 +1,6 @@
-/** `verify`, `info` and `export` with several files and folders, and `verify` of sessions that cannot be fully re-run. */
+/**
+ * `verify`, `info` and `export` with several files and folders, and `verify` of sessions that cannot be fully re-run.
+ */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -35,23 +37,41 @@ describe("with several sessions", () => {
 			expect.stringMatching(/ada.run\.quorate: PASS: [\d,]+ events match in 1 branch$/),
 			expect.stringMatching(/bob.run\.quorate: FAIL: first difference at event [\d,]+$/),
 			expect.stringMatching(/broken\.quorate: ERROR: this file is not a Quorate session file/),
-			expect.stringMatching(/echo-changed\.quorate: PARTLY VERIFIED: .*: server-1; changed since the run: echo \(version 99, now \d+\)$/),
+			expect.stringMatching(
+				/echo-changed\.quorate: PARTLY VERIFIED: .*: server-1; changed since the run: echo \(version 99, now \d+\)$/,
+			),
 		]);
 	});
 
 	test("verify --json prints one object per session", async () => {
 		const { out } = await quorate(["verify", handInsFolder, "--json"]);
-		const results = splitLines(out).map((line) => JSON.parse(line) as { readonly result?: string; readonly error?: { readonly code: string } });
-		expect(results.map(({ result, error }) => result ?? error?.code)).toEqual(["same", "differs", "session-unsupported", "partly"]);
+		const results = splitLines(out).map(
+			(line) => JSON.parse(line) as { readonly result?: string; readonly error?: { readonly code: string } },
+		);
+		expect(results.map(({ result, error }) => result ?? error?.code)).toEqual([
+			"same",
+			"differs",
+			"session-unsupported",
+			"partly",
+		]);
 	});
 
 	test("info prints one line per session", async () => {
-		const { code, out } = await quorate(["info", handInPath("ada/run.quorate"), handInPath("broken.quorate"), handInPath("bob")]);
+		const { code, out } = await quorate([
+			"info",
+			handInPath("ada/run.quorate"),
+			handInPath("broken.quorate"),
+			handInPath("bob"),
+		]);
 		expect(code).toBe(2);
 		expect(splitLines(out)).toEqual([
-			expect.stringMatching(/ada.run\.quorate: ping, seed 1, by Ada Lovelace, \d+ events up to 2s, \d of 2 checks passed(, \d not decided)?$/),
+			expect.stringMatching(
+				/ada.run\.quorate: ping, seed 1, by Ada Lovelace, \d+ events up to 2s, \d of 2 checks passed(, \d not decided)?$/,
+			),
 			expect.stringMatching(/broken\.quorate: ERROR: /),
-			expect.stringMatching(/bob.run\.quorate: ping, seed 1, \d+ events up to 2s, \d of 2 checks passed(, \d not decided)?$/),
+			expect.stringMatching(
+				/bob.run\.quorate: ping, seed 1, \d+ events up to 2s, \d of 2 checks passed(, \d not decided)?$/,
+			),
 		]);
 	});
 
@@ -84,7 +104,10 @@ describe("with several sessions", () => {
 		other.close();
 		const { code, out } = await quorate(["verify", path]);
 		expect(code).toBe(3);
-		expect(splitLines(out)).toEqual([expect.stringMatching(/hand-in\.quorate, run 1: PASS/), expect.stringMatching(/hand-in\.quorate, run 2: FAIL/)]);
+		expect(splitLines(out)).toEqual([
+			expect.stringMatching(/hand-in\.quorate, run 1: PASS/),
+			expect.stringMatching(/hand-in\.quorate, run 2: FAIL/),
+		]);
 	});
 });
 
@@ -96,8 +119,16 @@ describe("a session that cannot be fully re-run", () => {
 			"nothing",
 			/NOT VERIFIED: .*the simulator has changed since; changed since the run: kernel \(version 99/,
 		],
-		empty: [{ isEmpty: true, header: { serviceVersions: { ping: 1, echo: 1 } } }, "nothing", /NOT VERIFIED: the file has no events$/],
-		"few-events": [{ detail: "messages", header: changedHeader }, "nothing", /NOT VERIFIED: .*does not have every event/],
+		empty: [
+			{ isEmpty: true, header: { serviceVersions: { ping: 1, echo: 1 } } },
+			"nothing",
+			/NOT VERIFIED: the file has no events$/,
+		],
+		"few-events": [
+			{ detail: "messages", header: changedHeader },
+			"nothing",
+			/NOT VERIFIED: .*does not have every event/,
+		],
 		service: [{ header: changedHeader }, "partly", /PARTLY VERIFIED: \d+ events match\. .*: server-1;/],
 	} as const;
 
@@ -107,7 +138,9 @@ describe("a session that cannot be fully re-run", () => {
 			withChangedEchoService("different", () => recordPing(folder.file(`unsure/${name}.quorate`), session));
 		const textOutput = await quorate(["verify", folder.file("unsure")]);
 		expect(textOutput.code).toBe(6);
-		expect(splitLines(textOutput.out)).toEqual(Object.values(unverifiable).map(([, , message]) => expect.stringMatching(message)));
+		expect(splitLines(textOutput.out)).toEqual(
+			Object.values(unverifiable).map(([, , message]) => expect.stringMatching(message)),
+		);
 		const jsonOutput = await quorate(["verify", folder.file("unsure"), "--json"]);
 		const results = splitLines(jsonOutput.out).map((line) => JSON.parse(line) as object);
 		expect(results).toMatchObject(Object.values(unverifiable).map(([, result]) => ({ same: false, result })));
@@ -125,7 +158,15 @@ describe("a session that cannot be fully re-run", () => {
 	});
 
 	test("cannot be branched, and the error names the changed service", async () => {
-		const { code, err } = await quorate(["run", "--fork", handInPath("echo-changed.quorate"), "--from", "1s", "--save", folder.file("fork.quorate")]);
+		const { code, err } = await quorate([
+			"run",
+			"--fork",
+			handInPath("echo-changed.quorate"),
+			"--from",
+			"1s",
+			"--save",
+			folder.file("fork.quorate"),
+		]);
 		expect(code).toBe(2);
 		expect(err).toContain("this has changed since it was saved: the service echo");
 		expect(err).toContain("run --again");

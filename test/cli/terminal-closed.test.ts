@@ -8,7 +8,18 @@ const folder = new TempFolder();
 afterAll(() => folder.remove());
 
 test("a run ends cleanly and flushes its file when the terminal closes", async () => {
-	const cli = new CliProcess(["run", "ping", "--executor", "inline", "--speed", "1x", "--save", folder.file("closed.quorate"), "--at", "10ms pause server-1"]);
+	const cli = new CliProcess([
+		"run",
+		"ping",
+		"--executor",
+		"inline",
+		"--speed",
+		"1x",
+		"--save",
+		folder.file("closed.quorate"),
+		"--at",
+		"10ms pause server-1",
+	]);
 	await cli.waitForOutput(/server-1 paused/);
 	for (const signal of ["SIGHUP", "SIGHUP", "SIGTERM"] as const) cli.child.kill(signal);
 	expect((await cli.finished).out).toMatch(/stopped early/);

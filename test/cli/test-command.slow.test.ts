@@ -1,4 +1,7 @@
-/** `quorate test` and `quorate exercise`, with programs in the sandbox. The rules of the workloads are tested in src/os/maelstrom. */
+/**
+ * `quorate test` and `quorate exercise`, with programs in the sandbox. The rules of the workloads are tested in
+ * src/os/maelstrom.
+ */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
@@ -12,19 +15,29 @@ for (const [name, source] of Object.entries(programs)) writeFileSync(folder.file
 
 const cli = (...args: readonly string[]): Promise<CliResult> =>
 	quorate(args, { cwd: folder.path, env: { QUORATE_COMMAND: "quorate", QUORATE_LIBRARY: folder.file("library") } });
-const run = (line: string): Promise<CliResult> => cli(...(line.match(/"[^"]*"|'[^']*'|\S+/g) ?? []).map((word) => word.replace(/^["']|["']$/g, "")));
+const run = (line: string): Promise<CliResult> =>
+	cli(...(line.match(/"[^"]*"|'[^']*'|\S+/g) ?? []).map((word) => word.replace(/^["']|["']$/g, "")));
 const report = async (line: string): Promise<TestReport & { readonly code: number | null }> => {
 	const result = await run(`${line} --json`);
 	return { ...parseLastJson<TestReport>(result), code: result.code };
 };
 
-const partitions = "-w broadcast --node-count 3 --time-limit 4 --nemesis partition --nemesis-interval 1 --seeds 3 --threads 1";
+const partitions =
+	"-w broadcast --node-count 3 --time-limit 4 --nemesis partition --nemesis-interval 1 --seeds 3 --threads 1";
 
 test("a failure under partitions is shrunk, explained, saved, and repeated by the printed command", async () => {
 	const found = await report(`test no-retries.js ${partitions} --save failed.quorate`);
-	expect(found).toMatchObject({ code: 1, status: "failed", faults: [expect.stringMatching(/partition \{n\d\} \{n\d n\d\} for/)], saved: "failed.quorate" });
+	expect(found).toMatchObject({
+		code: 1,
+		status: "failed",
+		faults: [expect.stringMatching(/partition \{n\d\} \{n\d n\d\} for/)],
+		saved: "failed.quorate",
+	});
 	expect(found.explanation).toMatch(/^n\d never got \d+, which n\d acknowledged at /);
-	const [repeated, saved] = await Promise.all([run(found.command!.replace("quorate ", "")), run("run --again failed.quorate --json")]);
+	const [repeated, saved] = await Promise.all([
+		run(found.command!.replace("quorate ", "")),
+		run("run --again failed.quorate --json"),
+	]);
 	expect(repeated.code).toBe(1);
 	expect(repeated.out).toContain(found.explanation);
 	expect(repeated.out).toContain(found.digest);
@@ -39,7 +52,9 @@ test("a passing test saves its last run, and partitions do not reach the clients
 });
 
 test("the statistics count messages per operation, and the latency applies only between servers", async () => {
-	const { statistics } = await report("test no-retries.js -w broadcast --node-count 3 --time-limit 2 --rate 200 --latency 100 --concurrency 2n");
+	const { statistics } = await report(
+		"test no-retries.js -w broadcast --node-count 3 --time-limit 2 --rate 200 --latency 100 --concurrency 2n",
+	);
 	const { operations, messages, messagesPerOperation, latency, stableLatency } = statistics!;
 	expect(messages.all - messages.servers).toBe(2 * (operations + 3));
 	// Half of the operations are broadcasts, each with a message to two peers.
@@ -54,21 +69,29 @@ test.each([
 	["lin-kv", "seq-kv-proxy.js", 1, /reason +the answers for key \d do not fit a single copy.*\n +requests +c\d: /],
 	["unique-ids", "timestamps.js", 0, /availability 100%/],
 ])("%s with %s, a Maelstrom program that uses a service", async (workload, file, exitCode, text) => {
-	const { code, out } = await run(`test ${file} -w ${workload} --node-count 2 --time-limit 2 --rate 50 --latency 5 --latency-dist exponential`);
+	const { code, out } = await run(
+		`test ${file} -w ${workload} --node-count 2 --time-limit 2 --rate 50 --latency 5 --latency-dist exponential`,
+	);
 	expect(out).toMatch(text);
 	expect(code).toBe(exitCode);
 });
 
 test("a program's error has its file, line and log, and no command prints its escape sequences", async () => {
 	const tested = await run("test throws.js -w echo --node-count 1 --time-limit 1 --save error.quorate");
-	expect(tested.out).toMatch(/throws\.js:4: Error: .*broken.*\n +while handling echo from c1[\s\S]*log of n0 +.*about to fail/);
-	const others = await Promise.all(["replay error.quorate", "run --again error.quorate", "info error.quorate"].map(run));
+	expect(tested.out).toMatch(
+		/throws\.js:4: Error: .*broken.*\n +while handling echo from c1[\s\S]*log of n0 +.*about to fail/,
+	);
+	const others = await Promise.all(
+		["replay error.quorate", "run --again error.quorate", "info error.quorate"].map(run),
+	);
 	for (const { out, err } of [tested, ...others]) expect(out + err).not.toMatch(/[^\P{Cc}\n]/u);
 	expect(tested.code).toBe(others[1]!.code);
 });
 
 test("a program that answers answers forever is stopped at the limit of events, and saved up to there", async () => {
-	const { code, out } = await run("test flood.js -w echo --node-count 2 --time-limit 1 --max-events 3000 --save flood.quorate");
+	const { code, out } = await run(
+		"test flood.js -w echo --node-count 2 --time-limit 1 --max-events 3000 --save flood.quorate",
+	);
 	expect(out).toMatch(/stopped after 3,000 events[\s\S]*saved +flood\.quorate/);
 	expect(code).toBe(4);
 });
@@ -77,14 +100,31 @@ describe("--bin", () => {
 	const options = ["-w", "unique-ids", "--node-count", "2", "--time-limit", "0.3", "--rate", "20"];
 
 	test("real processes use the services, and their session verifies without them", async () => {
-		const result = await cli("test", "--bin", process.execPath, "timestamps.js", ...options, "--save", "real.quorate", "--json");
+		const result = await cli(
+			"test",
+			"--bin",
+			process.execPath,
+			"timestamps.js",
+			...options,
+			"--save",
+			"real.quorate",
+			"--json",
+		);
 		const { status, digest } = parseLastJson<TestReport>(result);
 		expect({ code: result.code, status }).toEqual({ code: 0, status: "passed" });
 		expect((await run("verify real.quorate")).out).toContain(`digest ${digest}`);
 	});
 
 	test("a process that exits is reported with its stderr, and its arguments are in the printed command", async () => {
-		const { code, out } = await cli("test", "--bin", process.execPath, ...options, "--", "-e", "console.error('out of coffee'); process.exit(3)");
+		const { code, out } = await cli(
+			"test",
+			"--bin",
+			process.execPath,
+			...options,
+			"--",
+			"-e",
+			"console.error('out of coffee'); process.exit(3)",
+		);
 		expect(out).toMatch(/exited with status 3\n.*stderr:\n +out of coffee\n[\s\S]*again .* --seed 1 -- -e /);
 		expect(code).toBe(1);
 	});
@@ -98,7 +138,10 @@ describe("exercises", () => {
 		const command = /To test your program: quorate (.*)/.exec(written.out)![1]!;
 		expect((await run(`${command} --threads 1`)).code).toBe(1);
 		writeFileSync(folder.file("work/broadcast.js"), "// mine");
-		const [again, solved] = await Promise.all([run("exercise broadcast work"), report("test gossip.ts --exercise broadcast --seeds 2 --threads 1")]);
+		const [again, solved] = await Promise.all([
+			run("exercise broadcast work"),
+			report("test gossip.ts --exercise broadcast --seeds 2 --threads 1"),
+		]);
 		expect(again.out).not.toContain("wrote");
 		expect(readFileSync(folder.file("work/broadcast.js"), "utf8")).toBe("// mine");
 		expect(solved).toMatchObject({ code: 0, status: "passed", seedsTried: 2 });

@@ -8,7 +8,10 @@ const folder = new TempFolder();
 afterAll(() => folder.remove());
 
 const run = (line: string): Promise<CliResult> =>
-	quorate(line.split(" "), { cwd: folder.path, env: { QUORATE_COMMAND: "quorate", QUORATE_LIBRARY: folder.file("library") } });
+	quorate(line.split(" "), {
+		cwd: folder.path,
+		env: { QUORATE_COMMAND: "quorate", QUORATE_LIBRARY: folder.file("library") },
+	});
 
 test("the advised option runs the file as the main module, and its session verifies without the sources", async () => {
 	mkdirSync(folder.file("repo/ids"), { recursive: true });
@@ -20,7 +23,11 @@ test("the advised option runs the file as the main module, and its session verif
 	const line = "test repo/ids/main.js -w unique-ids --node-count 1 --time-limit 1";
 	expect((await run(line)).err).toContain("--root repo\n");
 	const report = parseLastJson<TestReport>(await run(`${line} --root repo --save ids.quorate --json`));
-	expect(report).toMatchObject({ status: "failed", errors: [], command: expect.stringContaining("main.js --root repo ") });
+	expect(report).toMatchObject({
+		status: "failed",
+		errors: [],
+		command: expect.stringContaining("main.js --root repo "),
+	});
 	rmSync(folder.file("repo"), { recursive: true });
 	expect((await run("verify ids.quorate")).out).toContain(`digest ${report.digest}`);
 });

@@ -34,16 +34,19 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		}
 	};
 
-	test.skipIf(skipReason)("the start page and the new-run dialog have no axe violations, and the start page respects reduced motion", async () => {
-		await driver.page.locator(".card").first().waitFor();
-		await expectAccessible("start");
-		await expectReducedMotion("start");
-		await driver.selectLab("front-door");
-		await driver.page.getByLabel("Visitors per second (mean)").waitFor();
-		await expectAccessible("new run");
-		await driver.page.getByRole("button", { name: "Start paused" }).click();
-		await driver.page.locator(".lab").waitFor();
-	});
+	test.skipIf(skipReason)(
+		"the start page and the new-run dialog have no axe violations, and the start page respects reduced motion",
+		async () => {
+			await driver.page.locator(".card").first().waitFor();
+			await expectAccessible("start");
+			await expectReducedMotion("start");
+			await driver.selectLab("front-door");
+			await driver.page.getByLabel("Visitors per second (mean)").waitFor();
+			await expectAccessible("new run");
+			await driver.page.getByRole("button", { name: "Start paused" }).click();
+			await driver.page.locator(".lab").waitFor();
+		},
+	);
 
 	test.skipIf(skipReason)("no view has axe violations, and the run screen respects reduced motion", async () => {
 		await driver.command("crash web-3");

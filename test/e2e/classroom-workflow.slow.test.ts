@@ -1,6 +1,7 @@
 /**
- * A classroom workflow on every target: start a lab, inject faults, branch, save, verify and export. Each test continues from the
- * previous one. The run advances only to given times, so that it cannot end early on a slow computer.
+ * A classroom workflow on every target: start a lab, inject faults, branch, save, verify and export. Each test
+ * continues from the previous one. The run advances only to given times, so that it cannot end early on a slow
+ * computer.
  */
 import { closeSync, mkdirSync, mkdtempSync, openSync, readFileSync, readSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -33,12 +34,19 @@ const formatChecks: { readonly [Format in ExportFormat | "png-topology" | "png-t
 			.trimEnd()
 			.split("\n")
 			.map((line) => JSON.parse(line));
-		// After 700 ms the balancer has noticed the crash and sends web-3 only health checks, until the scenario restarts it.
+		// After 700 ms the balancer has noticed the crash and sends web-3 only health checks, until the scenario restarts
+		// it.
 		const crashedUs = events.find(({ node, kind }) => node === "web-3" && kind === "nodeCrashed").atUs;
-		const restartedUs = events.find(({ atUs, node, kind }) => atUs > crashedUs && node === "web-3" && kind === "nodeBooted")?.atUs ?? Infinity;
+		const restartedUs =
+			events.find(({ atUs, node, kind }) => atUs > crashedUs && node === "web-3" && kind === "nodeBooted")?.atUs ??
+			Infinity;
 		const balancerSends = events.filter(
 			({ atUs, node, kind, fields }) =>
-				atUs > crashedUs + 700_000 && atUs < restartedUs && node === "balancer" && kind === "messageSent" && fields.name !== "http.health",
+				atUs > crashedUs + 700_000 &&
+				atUs < restartedUs &&
+				node === "balancer" &&
+				kind === "messageSent" &&
+				fields.name !== "http.health",
 		);
 		expect(balancerSends.filter(({ fields }) => fields.to === "web-3")).toEqual([]);
 		expect(balancerSends.filter(({ fields }) => fields.to === "web-2").length).toBeGreaterThan(5);
@@ -60,7 +68,8 @@ const formatChecks: { readonly [Format in ExportFormat | "png-topology" | "png-t
 };
 
 // Print the reason, because reporters count skipped tests without showing it.
-for (const [, { name, skipReason }] of targets) if (skipReason !== null) process.stdout.write(`NOT RUN: the lesson on ${name}, because ${skipReason}\n`);
+for (const [, { name, skipReason }] of targets)
+	if (skipReason !== null) process.stdout.write(`NOT RUN: the lesson on ${name}, because ${skipReason}\n`);
 
 function readFirstBytes(path: string, byteCount: number): Buffer {
 	const bytes = Buffer.alloc(byteCount);
@@ -154,29 +163,40 @@ describe.each(targets)("a classroom workflow on %s", (_title, { skipReason, open
 
 	test.skipIf(skipReason)("the session is saved as one SQLite file", async () => {
 		await driver.page.getByRole("button", { name: "Export…" }).click();
-		sessionPath = await labWindow.saveFile(() => driver.page.getByRole("button", { name: "Session file: the whole run" }).click());
+		sessionPath = await labWindow.saveFile(() =>
+			driver.page.getByRole("button", { name: "Session file: the whole run" }).click(),
+		);
 		expect(readFirstBytes(sessionPath, 15).toString("latin1")).toBe("SQLite format 3");
 		expect(driver.pageErrors).toEqual([]);
 	});
 
-	test.skipIf(skipReason)("a window with a different library opens the saved file and verifies every event", async () => {
-		await labWindow.close();
-		await openWindow("other");
-		await labWindow.chooseFile(sessionPath, () => driver.page.getByRole("button", { name: "Open a file…" }).click());
-		await driver.page.locator(".lab").waitFor();
-		await driver.page.getByRole("button", { name: "Branches", exact: true }).click();
-		await driver.page.getByRole("button", { name: "Verify session" }).click();
-		await driver.page.getByText("Verified: all events match.").waitFor();
-		await driver.page.getByRole("status").getByRole("button", { name: "Dismiss" }).click();
-	});
+	test.skipIf(skipReason)(
+		"a window with a different library opens the saved file and verifies every event",
+		async () => {
+			await labWindow.close();
+			await openWindow("other");
+			await labWindow.chooseFile(sessionPath, () => driver.page.getByRole("button", { name: "Open a file…" }).click());
+			await driver.page.locator(".lab").waitFor();
+			await driver.page.getByRole("button", { name: "Branches", exact: true }).click();
+			await driver.page.getByRole("button", { name: "Verify session" }).click();
+			await driver.page.getByText("Verified: all events match.").waitFor();
+			await driver.page.getByRole("status").getByRole("button", { name: "Dismiss" }).click();
+		},
+	);
 
 	test.skipIf(skipReason)("comparing two branches shows the first differing event", async () => {
 		await driver.page.getByRole("button", { name: /^Compare .+ with this$/ }).click();
 		await driver.page.getByText(/^The first [\d,]+ events are the same\. Then:$/).waitFor();
 	});
 
-	/** The first target exports every format. The others export one that is built from the event log and one that the page renders. */
-	const testedFormats = open === targets[0]?.[1].open ? (Object.keys(formatChecks) as (keyof typeof formatChecks)[]) : (["jsonl", "png-topology"] as const);
+	/**
+	 * The first target exports every format. The others export one that is built from the event log and one that the page
+	 * renders.
+	 */
+	const testedFormats =
+		open === targets[0]?.[1].open
+			? (Object.keys(formatChecks) as (keyof typeof formatChecks)[])
+			: (["jsonl", "png-topology"] as const);
 	test.skipIf(skipReason).each(testedFormats)("the run is exported as %s", async (format) => {
 		const path = await labWindow.saveFile(() => exportAs(format));
 		formatChecks[format](readFileSync(path));

@@ -18,11 +18,19 @@ let page: Page;
 beforeAll(async () => {
 	folder = mkdtempSync(join(tmpdir(), "quorate-clicked-"));
 	mkdirSync(join(folder, "page"));
-	writeFileSync(join(folder, "page", "index.html"), '<!doctype html><title>Quorate</title><script src="/main.js"></script>');
-	writeFileSync(join(folder, "page", "main.js"), "new WebSocket('/lab').onopen = () => { document.title = 'Connected'; };");
+	writeFileSync(
+		join(folder, "page", "index.html"),
+		'<!doctype html><title>Quorate</title><script src="/main.js"></script>',
+	);
+	writeFileSync(
+		join(folder, "page", "main.js"),
+		"new WebSocket('/lab').onopen = () => { document.title = 'Connected'; };",
+	);
 	webLab = await openWebLab({ libraryFolder: join(folder, "library"), pageFolder: join(folder, "page") });
 	const labUrl = webLab.host.url;
-	otherSite = createServer((_, response) => response.writeHead(200, { "Content-Type": "text/html" }).end(`<!doctype html><a href="${labUrl}">Our lab</a>`));
+	otherSite = createServer((_, response) =>
+		response.writeHead(200, { "Content-Type": "text/html" }).end(`<!doctype html><a href="${labUrl}">Our lab</a>`),
+	);
 	await new Promise<void>((resolve) => otherSite.listen(0, "127.0.0.1", resolve));
 	browser = await openBrowser();
 	page = await browser.newPage();
@@ -39,7 +47,10 @@ test("a link on another site opens the window and connects, on both the first an
 	for (let click = 0; click < 2; click++) {
 		// Browsers treat `localhost` and 127.0.0.1 as different sites.
 		await page.goto(`http://localhost:${(otherSite.address() as AddressInfo).port}/`);
-		const [response] = await Promise.all([page.waitForNavigation({ waitUntil: "load" }), page.getByRole("link").click()]);
+		const [response] = await Promise.all([
+			page.waitForNavigation({ waitUntil: "load" }),
+			page.getByRole("link").click(),
+		]);
 		expect([response?.status(), page.url()]).toEqual([200, new URL("/", webLab.host.url).href]);
 		await page.waitForFunction("document.title === 'Connected'");
 	}

@@ -8,7 +8,10 @@ import { openBrowser } from "../support/browser.ts";
 import { CliProcess } from "../support/command-line.ts";
 import { WindowDriver } from "./window-driver.ts";
 
-const labYaml = readFileSync(new URL("../../resources/labs/ping/lab.yaml", import.meta.url), "utf8").replace(/^title: .*$/m, "title: My pings");
+const labYaml = readFileSync(new URL("../../resources/labs/ping/lab.yaml", import.meta.url), "utf8").replace(
+	/^title: .*$/m,
+	"title: My pings",
+);
 const folder = mkdtempSync(join(tmpdir(), "quorate-own-lab-"));
 const labPath = join(folder, "my-pings.yaml");
 let browser: Browser;

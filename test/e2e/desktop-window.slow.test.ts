@@ -13,7 +13,12 @@ let desktop: DesktopStandIn;
 
 beforeAll(async () => {
 	browser = await openBrowser();
-	desktop = await DesktopStandIn.open({ browser, folder: join(folder, "electron"), libraryFolder: join(folder, "library"), colours: "light" });
+	desktop = await DesktopStandIn.open({
+		browser,
+		folder: join(folder, "electron"),
+		libraryFolder: join(folder, "library"),
+		colours: "light",
+	});
 	await desktop.page();
 });
 afterAll(async () => {
@@ -27,9 +32,15 @@ test.each([
 	["app://quorate/", "writable", false, false],
 	["app://quorate/", "readable", true, false],
 	["app://other/", "readable", false, false],
-])("a request from %s for a %s file handle (directory: %s) is granted: %s", async (url, fileAccessType, isDirectory, isGranted) => {
-	expect(await desktop.permission("fileSystem", url, { fileAccessType, isDirectory })).toMatchObject({ requested: isGranted, checked: isGranted });
-});
+])(
+	"a request from %s for a %s file handle (directory: %s) is granted: %s",
+	async (url, fileAccessType, isDirectory, isGranted) => {
+		expect(await desktop.permission("fileSystem", url, { fileAccessType, isDirectory })).toMatchObject({
+			requested: isGranted,
+			checked: isGranted,
+		});
+	},
+);
 
 test("the About button of the shortcuts dialog shows the version and the licences", async () => {
 	const page = await desktop.page();

@@ -18,8 +18,8 @@ import { WindowDriver } from "./window-driver.ts";
 const frameChannel = "quorate:frame";
 const pageUrl = "app://quorate/";
 /**
- * With this flag, a second instance makes the first one quit. Copied from src/main/window/quit-handlers.ts, which only Electron can
- * load.
+ * With this flag, a second instance makes the first one quit. Copied from src/main/window/quit-handlers.ts, which only
+ * Electron can load.
  */
 const quitFlag = "--end-quorate";
 const helloFrame = writeFrame({ kind: "hello", contractVersion });
@@ -41,7 +41,10 @@ afterAll(async () => {
 });
 
 let launchCount = 0;
-async function launchApp(args: readonly string[] = [], options: Pick<DesktopOptions, "root" | "launchFile"> = {}): Promise<Page> {
+async function launchApp(
+	args: readonly string[] = [],
+	options: Pick<DesktopOptions, "root" | "launchFile"> = {},
+): Promise<Page> {
 	const testFolder = join(folder, String(++launchCount));
 	mkdirSync(testFolder);
 	desktop = await DesktopStandIn.open({
@@ -66,13 +69,20 @@ describe("the renderer", () => {
 	afterAll(() => desktop.close());
 
 	test("is isolated and sandboxed, and sees only the three members of the preload bridge", async () => {
-		expect(desktop.preferences()).toMatchObject({ contextIsolation: true, sandbox: true, nodeIntegration: false, webviewTag: false });
+		expect(desktop.preferences()).toMatchObject({
+			contextIsolation: true,
+			sandbox: true,
+			nodeIntegration: false,
+			webviewTag: false,
+		});
 		expect((await desktop.state()).isSandboxed).toBe(true);
 		const exposed = await page.evaluate(() => {
 			const globals = globalThis as unknown as { readonly [name: string]: object | undefined };
 			return {
 				bridgeKeys: Object.keys(globals.quorate ?? {}).sort(),
-				others: ["require", "process", "module", "Buffer", "electron", "ipcRenderer"].filter((name) => globals[name] !== undefined),
+				others: ["require", "process", "module", "Buffer", "electron", "ipcRenderer"].filter(
+					(name) => globals[name] !== undefined,
+				),
 			};
 		});
 		expect(exposed).toEqual({ bridgeKeys: ["host", "onFrame", "send"], others: [] });
@@ -91,7 +101,9 @@ describe("the renderer", () => {
 	});
 
 	test("is served by a custom scheme that exposes only the page's files", async () => {
-		expect((await desktop.state()).schemes).toMatchObject([{ scheme: "app", privileges: { standard: true, secure: true } }]);
+		expect((await desktop.state()).schemes).toMatchObject([
+			{ scheme: "app", privileges: { standard: true, secure: true } },
+		]);
 		expect((await desktop.request(pageUrl)).status).toBe(200);
 		for (const url of [
 			"app://quorate/../main/electron.js",
@@ -109,7 +121,13 @@ describe("the renderer", () => {
 		expect((await desktop.request(pageUrl, "POST")).status).toBe(404);
 	});
 
-	test.each(["/../main/electron.js", "/%2e%2e/main/electron.js", "/..%2fmain/electron.js", "//other/", "/package.json"])("cannot fetch %s", async (path) => {
+	test.each([
+		"/../main/electron.js",
+		"/%2e%2e/main/electron.js",
+		"/..%2fmain/electron.js",
+		"//other/",
+		"/package.json",
+	])("cannot fetch %s", async (path) => {
 		const status = await page.evaluate(async (url) => {
 			const { fetch } = globalThis as unknown as { fetch(url: string): Promise<{ readonly status: number }> };
 			return fetch(url).then(
@@ -128,7 +146,10 @@ describe("the renderer", () => {
 				src: string;
 			}
 			interface Browser {
-				readonly document: { createElement(name: string): LoadableElement; readonly head: { append(element: LoadableElement): void } };
+				readonly document: {
+					createElement(name: string): LoadableElement;
+					readonly head: { append(element: LoadableElement): void };
+				};
 				fetch(url: string): Promise<unknown>;
 				eval(text: string): unknown;
 			}
@@ -198,10 +219,27 @@ describe("the renderer", () => {
 	});
 
 	test("has no permission except writing to the clipboard", async () => {
-		for (const name of ["media", "geolocation", "notifications", "clipboard-read", "usb", "serial", "fullscreen", "openExternal"])
+		for (const name of [
+			"media",
+			"geolocation",
+			"notifications",
+			"clipboard-read",
+			"usb",
+			"serial",
+			"fullscreen",
+			"openExternal",
+		])
 			expect(await desktop.permission(name), name).toEqual({ requested: false, checked: false, device: false });
-		expect(await desktop.permission("clipboard-sanitized-write")).toEqual({ requested: true, checked: true, device: false });
-		expect(await desktop.permission("clipboard-sanitized-write", "https://evil.example/")).toEqual({ requested: false, checked: false, device: false });
+		expect(await desktop.permission("clipboard-sanitized-write")).toEqual({
+			requested: true,
+			checked: true,
+			device: false,
+		});
+		expect(await desktop.permission("clipboard-sanitized-write", "https://evil.example/")).toEqual({
+			requested: false,
+			checked: false,
+			device: false,
+		});
 	});
 
 	test.each([
@@ -217,7 +255,8 @@ describe("the renderer", () => {
 
 	test("gets a reply to a valid frame, and no reply to malformed messages", async () => {
 		const messagesToPageBefore = await desktop.sentSoFar();
-		for (const content of ["hello", 5, null, { kind: "hello" }, [helloFrame]]) desktop.forge(frameChannel, [content], { url: pageUrl, isMain: true });
+		for (const content of ["hello", 5, null, { kind: "hello" }, [helloFrame]])
+			desktop.forge(frameChannel, [content], { url: pageUrl, isMain: true });
 		expect(await desktop.sentSoFar()).toBe(messagesToPageBefore);
 		desktop.forge(frameChannel, [helloFrame], { url: pageUrl, isMain: true });
 		expect(await desktop.sentSoFar()).toBe(messagesToPageBefore + 1);
@@ -306,7 +345,11 @@ describe("opening files", () => {
 
 test("the packaged files alone are enough to open a session and run a lab", async () => {
 	const root = join(folder, "packed");
-	const files = packagedFiles(readBuilderConfig(), process.platform === "darwin" ? "mac" : process.platform === "win32" ? "win" : "linux", process.arch);
+	const files = packagedFiles(
+		readBuilderConfig(),
+		process.platform === "darwin" ? "mac" : process.platform === "win32" ? "win" : "linux",
+		process.arch,
+	);
 	for (const path of files) cpSync(join(rootDirectory, path), join(root, path));
 	const page = await launchApp([homeworkPath], { root });
 	await waitForSession(page);
@@ -335,7 +378,11 @@ describe("shutdown", () => {
 		const library = join(folder, String(launchCount), "library");
 		const files = readdirSync(library);
 		expect(files.filter((name) => /\.quorate-/.test(name))).toEqual([]);
-		const { code, out } = await quorate(["info", join(library, files.find((name) => name.endsWith(".quorate")) ?? ""), "--json"]);
+		const { code, out } = await quorate([
+			"info",
+			join(library, files.find((name) => name.endsWith(".quorate")) ?? ""),
+			"--json",
+		]);
 		expect([code, JSON.parse(out).damage ?? []]).toEqual([0, []]);
 	};
 

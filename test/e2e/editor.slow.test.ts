@@ -70,7 +70,9 @@ test("a lab is built, corrected, run, saved and opened from its file by keyboard
 	await keyboard.press("Escape");
 	await editor.pressUntilFocused("ArrowLeft", editor.part("balancer"));
 	await keyboard.press("Shift+ArrowUp");
-	await expect.poll(() => page.locator(".cm-line.cm-selected-part").allInnerTexts(), eventually).toContainEqual(expect.stringContaining("position: ["));
+	await expect
+		.poll(() => page.locator(".cm-line.cm-selected-part").allInnerTexts(), eventually)
+		.toContainEqual(expect.stringContaining("position: ["));
 
 	const field = editor.field("Health check every");
 	await editor.pressUntilFocused("Tab", field);
@@ -100,7 +102,9 @@ test("a lab is built, corrected, run, saved and opened from its file by keyboard
 	await keyboard.press("Control+s");
 	await page.getByText("Saved in your library as").waitFor();
 	const file = join(fixture.library, "labs/my-lab/lab.yaml");
-	expect(readFileSync(file, "utf8")).toMatch(/healthPeriod: 300ms\n +retries: 1\n.*scenario:\n +- \S+ cut balancer web-1\n/s);
+	expect(readFileSync(file, "utf8")).toMatch(
+		/healthPeriod: 300ms\n +retries: 1\n.*scenario:\n +- \S+ cut balancer web-1\n/s,
+	);
 
 	await press("Labs", "Shift+Tab");
 	await driver.button("Edit My lab").waitFor();

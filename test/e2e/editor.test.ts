@@ -36,7 +36,9 @@ test("a lab is built without typing, run, given a cut link as its scenario, save
 	await driver.button("Save").click();
 	await driver.page.getByText("Saved in your library as").waitFor();
 	await driver.button("More ways to save").click();
-	const bytes = readFileSync(await fixture.lab.saveFile(() => driver.page.getByRole("menuitem", { name: "Export lab file…" }).click()));
+	const bytes = readFileSync(
+		await fixture.lab.saveFile(() => driver.page.getByRole("menuitem", { name: "Export lab file…" }).click()),
+	);
 	expect(bytes).toEqual(readFileSync(join(fixture.library, "labs/my-lab/lab.yaml")));
 
 	const otherLibrary = testLab();

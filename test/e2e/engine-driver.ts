@@ -46,7 +46,10 @@ export class EngineDriver {
 	}
 
 	async waitFor(selector: string, text: string | RegExp = ""): Promise<void> {
-		await vi.waitFor(async () => expect(await this.count(selector, text), `${selector} ${text}`).toBeGreaterThan(0), { ...eventually, interval: 200 });
+		await vi.waitFor(async () => expect(await this.count(selector, text), `${selector} ${text}`).toBeGreaterThan(0), {
+			...eventually,
+			interval: 200,
+		});
 	}
 
 	async click(selector: string, text: string | RegExp = ""): Promise<void> {

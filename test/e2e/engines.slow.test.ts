@@ -15,7 +15,9 @@ const primaryButtonSelector = ".lesson-foot .go:not([aria-disabled=true])";
 /** The rendered text of Markdown, up to its first placeholder. */
 const plainText = (markdown: string): string => markdown.replace(/\{.*/s, "").replaceAll(/[*`]/g, "").trim();
 
-/** Presses the step's primary button. Uses the keyboard, because the page ignores the second click of a double click. */
+/**
+ * Presses the step's primary button. Uses the keyboard, because the page ignores the second click of a double click.
+ */
 async function pressPrimaryButton(driver: EngineDriver): Promise<void> {
 	await driver.waitFor(primaryButtonSelector);
 	await driver.session.evaluate(`document.querySelector("${primaryButtonSelector}").focus()`);
@@ -35,12 +37,15 @@ async function performCommand(driver: EngineDriver, command: string): Promise<vo
 	const countBefore = await driver.count(".shell-asked", shellCommand);
 	// One Enter must be enough, although the list of suggestions is open.
 	await driver.session.type(`${shellCommand}\n`);
-	await expect.poll(() => driver.count(".shell-asked", shellCommand), { message: `the shell ran "${shellCommand}"` }).toBe(countBefore + 1);
+	await expect
+		.poll(() => driver.count(".shell-asked", shellCommand), { message: `the shell ran "${shellCommand}"` })
+		.toBe(countBefore + 1);
 }
 
 async function answerBlock(driver: EngineDriver, block: LessonBlock): Promise<void> {
 	if (block.kind === "predict" || block.kind === "choice") {
-		for (const { text, isRight } of block.options) if (isRight) await driver.click(".lesson-words label.choice:has(input:enabled)", plainText(text));
+		for (const { text, isRight } of block.options)
+			if (isRight) await driver.click(".lesson-words label.choice:has(input:enabled)", plainText(text));
 		if (block.kind === "choice") await pressPrimaryButton(driver);
 	} else if (block.kind === "write") {
 		await driver.click(".lesson-words textarea");

@@ -38,7 +38,9 @@ beforeAll(async () => {
 	await page.goto(labUrl.href);
 	driver = new WindowDriver(page);
 	await driver.start("front-door", "Start paused");
-	attackerServer = createServer((_, response) => response.writeHead(200, { "Content-Type": "text/html" }).end("<!doctype html><title>Free games</title>"));
+	attackerServer = createServer((_, response) =>
+		response.writeHead(200, { "Content-Type": "text/html" }).end("<!doctype html><title>Free games</title>"),
+	);
 	await new Promise<void>((resolve) => attackerServer.listen(0, "127.0.0.1", resolve));
 	attackerPort = (attackerServer.address() as AddressInfo).port;
 });
@@ -63,7 +65,10 @@ async function expectLabWindowWorks(): Promise<void> {
 	expect(driver.pageErrors).toEqual([]);
 }
 
-/** Opens a WebSocket from the page, optionally sends one message, and returns "open", "answered", "refused" or "closed <code>". */
+/**
+ * Opens a WebSocket from the page, optionally sends one message, and returns "open", "answered", "refused" or "closed
+ * <code>".
+ */
 function trySocket(
 	page: Page,
 	url: string,
@@ -164,11 +169,16 @@ describe.each([
 		const [openedPage] = await Promise.all([
 			context.waitForEvent("page"),
 			page.evaluate((url) => {
-				const globals = globalThis as unknown as { open(url: string): { readonly closed: boolean } | null; held?: unknown };
+				const globals = globalThis as unknown as {
+					open(url: string): { readonly closed: boolean } | null;
+					held?: unknown;
+				};
 				globals.held = globals.open(url);
 			}, new URL("/", labUrl).href),
 		]);
-		await page.waitForFunction(() => (globalThis as unknown as { readonly held: { readonly closed: boolean } | null }).held?.closed !== false);
+		await page.waitForFunction(
+			() => (globalThis as unknown as { readonly held: { readonly closed: boolean } | null }).held?.closed !== false,
+		);
 		await openedPage.close();
 	});
 
@@ -210,8 +220,11 @@ describe("frames from the lab's own origin", () => {
 		["text", { text: "hello" }, /^closed 1003$/],
 		["a malformed frame", { values: [0xc1, 0xff, 0x00] }, /^answered$/],
 		["an empty frame", { bytes: 0 }, /^answered$/],
-	])("sending %s closes only that socket or gets a rejection, and other windows keep working", async (_, payload, expectedOutcome) => {
-		expect(await trySocket(page, `ws://${labUrl.host}/lab`, payload)).toMatch(expectedOutcome);
-		await expectLabWindowWorks();
-	});
+	])(
+		"sending %s closes only that socket or gets a rejection, and other windows keep working",
+		async (_, payload, expectedOutcome) => {
+			expect(await trySocket(page, `ws://${labUrl.host}/lab`, payload)).toMatch(expectedOutcome);
+			await expectLabWindowWorks();
+		},
+	);
 });

@@ -9,7 +9,8 @@ const { driver } = fixture;
 test("a student finishes the first lesson despite a typo, a restart and reloads", async () => {
 	const { page } = driver;
 	const nextButton = page.locator(".lesson-foot .go");
-	const waitForNextLabel = (text: string | RegExp): Promise<void> => expect.poll(() => nextButton.innerText(), eventually).toMatch(text);
+	const waitForNextLabel = (text: string | RegExp): Promise<void> =>
+		expect.poll(() => nextButton.innerText(), eventually).toMatch(text);
 	await driver.openLesson("Who has my file?");
 	await nextButton.click();
 	await waitForNextLabel("Choose an answer");

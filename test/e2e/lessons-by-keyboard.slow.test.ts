@@ -1,6 +1,6 @@
 /**
- * Completes three lessons by keyboard only, injecting the faults without the built-in help, then opens each run on the full run
- * screen.
+ * Completes three lessons by keyboard only, injecting the faults without the built-in help, then opens each run on the
+ * full run screen.
  */
 import { describe, expect, test } from "vitest";
 import { readLesson } from "../../src/main/run/lesson-catalog.ts";

@@ -23,7 +23,11 @@ beforeAll(async () => {
 	await quorate(["run", "ping", "--save", sessionPath, "--speed", "max"]);
 	browser = await openBrowser();
 	mkdirSync(join(folder, "library"));
-	desktop = await DesktopStandIn.open({ browser, folder: join(folder, "electron"), libraryFolder: join(folder, "library") });
+	desktop = await DesktopStandIn.open({
+		browser,
+		folder: join(folder, "electron"),
+		libraryFolder: join(folder, "library"),
+	});
 	driver = new WindowDriver(await desktop.focusedPage(0));
 	page = driver.page;
 	await page.locator(".card").first().waitFor();
@@ -41,8 +45,16 @@ const closeDialog = async (name: string): Promise<void> => {
 };
 
 /** Menu path and expected effect of each action. The tests run in this order and share one window. */
-const menuCases: { readonly [action in (typeof menuActions)[number]]: { readonly labels: readonly [string, string]; waitForEffect(): Promise<unknown> } } = {
-	about: { labels: ["Help", "About Quorate"], waitForEffect: () => page.locator(".notice", { hasText: /^Quorate \d+\.\d+\.\d+, engine \d+/ }).waitFor() },
+const menuCases: {
+	readonly [action in (typeof menuActions)[number]]: {
+		readonly labels: readonly [string, string];
+		waitForEffect(): Promise<unknown>;
+	};
+} = {
+	about: {
+		labels: ["Help", "About Quorate"],
+		waitForEffect: () => page.locator(".notice", { hasText: /^Quorate \d+\.\d+\.\d+, engine \d+/ }).waitFor(),
+	},
 	shortcuts: {
 		labels: ["Help", "Keyboard Shortcuts"],
 		async waitForEffect() {
@@ -50,7 +62,10 @@ const menuCases: { readonly [action in (typeof menuActions)[number]]: { readonly
 			await closeDialog("Keyboard shortcuts");
 		},
 	},
-	open: { labels: ["File", "Open…"], waitForEffect: () => page.getByRole("heading", { level: 1, name: "Ping" }).waitFor() },
+	open: {
+		labels: ["File", "Open…"],
+		waitForEffect: () => page.getByRole("heading", { level: 1, name: "Ping" }).waitFor(),
+	},
 	export: {
 		labels: ["File", "Export…"],
 		async waitForEffect() {
@@ -65,18 +80,27 @@ const menuCases: { readonly [action in (typeof menuActions)[number]]: { readonly
 			await closeDialog("Command");
 		},
 	},
-	toggleTheme: { labels: ["View", "Light or Dark"], waitForEffect: () => page.locator('html[data-theme="dark"]').waitFor() },
+	toggleTheme: {
+		labels: ["View", "Light or Dark"],
+		waitForEffect: () => page.locator('html[data-theme="dark"]').waitFor(),
+	},
 	verify: { labels: ["File", "Verify"], waitForEffect: () => page.getByText("Verified: all events match.").waitFor() },
-	undo: { labels: ["Edit", "Undo in New Branch"], waitForEffect: () => page.getByText("There is no command to undo.").waitFor() },
+	undo: {
+		labels: ["Edit", "Undo in New Branch"],
+		waitForEffect: () => page.getByText("There is no command to undo.").waitFor(),
+	},
 	newRun: { labels: ["File", "New Run…"], waitForEffect: () => page.locator(".card").first().waitFor() },
 };
 
-test.each(Object.entries(menuCases))("the menu item for the %s action takes effect in the window", async (action, { labels, waitForEffect }) => {
-	if (action === "open") desktop.answer("open", sessionPath);
-	await desktop.clickMenu(...labels);
-	await waitForEffect();
-	expect(driver.pageErrors).toEqual([]);
-});
+test.each(Object.entries(menuCases))(
+	"the menu item for the %s action takes effect in the window",
+	async (action, { labels, waitForEffect }) => {
+		if (action === "open") desktop.answer("open", sessionPath);
+		await desktop.clickMenu(...labels);
+		await waitForEffect();
+		expect(driver.pageErrors).toEqual([]);
+	},
+);
 
 test("File > Open shows no error when cancelled, and one error for a file that is not a session", async () => {
 	await desktop.clickMenu("File", "Open…");

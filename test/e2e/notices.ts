@@ -1,6 +1,6 @@
 /**
- * Waits for the result of an action while watching the page's notices. Watching starts before the action, so a short-lived notice is
- * not missed on a busy computer, and an error notice fails the wait immediately.
+ * Waits for the result of an action while watching the page's notices. Watching starts before the action, so a
+ * short-lived notice is not missed on a busy computer, and an error notice fails the wait immediately.
  */
 import type { Page } from "playwright-core";
 
@@ -13,7 +13,9 @@ interface Element {
 
 interface BrowserGlobals {
 	readonly document: { readonly body: unknown; querySelectorAll(selector: string): Iterable<Element> };
-	readonly MutationObserver: new (callback: () => void) => { observe(target: unknown, options: object): void; disconnect(): void };
+	readonly MutationObserver: new (
+		callback: () => void,
+	) => { observe(target: unknown, options: object): void; disconnect(): void };
 }
 
 /** Watches for the first new error notice, or a notice that starts with `successPrefix`. */
@@ -36,7 +38,13 @@ async function watchNotices(
 			}
 		};
 		const observer = new MutationObserver(scan);
-		observer.observe(document.body, { subtree: true, childList: true, characterData: true, attributes: true, attributeFilter: ["class"] });
+		observer.observe(document.body, {
+			subtree: true,
+			childList: true,
+			characterData: true,
+			attributes: true,
+			attributeFilter: ["class"],
+		});
 		return { promise, end: () => observer.disconnect() };
 	}, successPrefix);
 	return {
@@ -60,7 +68,10 @@ interface ActionOptions<Result> {
 	readonly result: Promise<Result> | string;
 }
 
-/** Performs the action and waits for its result. @throws on an error notice, with its text; on timeout, with the visible notices */
+/**
+ * Performs the action and waits for its result.
+ * @throws on an error notice, with its text; on timeout, with the visible notices
+ */
 export async function performAndWait<Result>(page: Page, { action, result }: ActionOptions<Result>): Promise<Result> {
 	const expectsNotice = typeof result === "string";
 	if (!expectsNotice) result.catch(() => {}); // Avoids an unhandled rejection; the race below reports it.
@@ -73,7 +84,14 @@ export async function performAndWait<Result>(page: Page, { action, result }: Act
 			return undefined as Result;
 		});
 		const timeout = new Promise<never>((_, reject) => {
-			timer = setTimeout(() => void describeVisibleNotices(page).then((text) => reject(new Error(`timed out; the page shows:\n${text}`)), reject), waitMsMax);
+			timer = setTimeout(
+				() =>
+					void describeVisibleNotices(page).then(
+						(text) => reject(new Error(`timed out; the page shows:\n${text}`)),
+						reject,
+					),
+				waitMsMax,
+			);
 		});
 		return await Promise.race(expectsNotice ? [noticeResult, timeout] : [result, noticeResult, timeout]);
 	} finally {

@@ -44,5 +44,7 @@ test("a student follows a message from step to step, and reads the whole error o
 	expect(await driver.pageText()).not.toContain("program.message");
 	await page.getByLabel("Search events").fill("kind=nodeCrashed");
 	await page.getByRole("option", { name: /n3 crashed/ }).click();
-	expect(await page.locator(".events-error").innerText()).toMatch(/^share\.js:6: Error: three is too many\nwhile handling share from n1/);
+	expect(await page.locator(".events-error").innerText()).toMatch(
+		/^share\.js:6: Error: three is too many\nwhile handling share from n1/,
+	);
 });

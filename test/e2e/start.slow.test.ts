@@ -1,6 +1,16 @@
 /** `npm start` from launch to shutdown, with shell scripts as stand-ins for Electron and the browser. */
 import { type ChildProcess, spawn } from "node:child_process";
-import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, watch, writeFileSync } from "node:fs";
+import {
+	chmodSync,
+	existsSync,
+	mkdirSync,
+	mkdtempSync,
+	readFileSync,
+	rmSync,
+	symlinkSync,
+	watch,
+	writeFileSync,
+} from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
@@ -39,8 +49,8 @@ function killGroup(group: number, signal: NodeJS.Signals): void {
 }
 
 /**
- * Writes an executable shell script that runs `prelude`, records its pids and arguments, and then runs `body`. The default prelude
- * spawns a child process, as browsers do.
+ * Writes an executable shell script that runs `prelude`, records its pids and arguments, and then runs `body`. The
+ * default prelude spawns a child process, as browsers do.
  */
 function writeStub(path: string, body: string, prelude = "sleep 1000 &"): void {
 	const fullPath = join(folder, path);
@@ -155,21 +165,31 @@ describe("with Electron installed", () => {
 		// The shell would miss a signal that arrives during exec.
 		const exitOnSigint = "trap 'kill $!; exit 130' INT\nsleep 1000 &";
 		writeStub("electron/electron", "wait", `[ -z "$ELECTRON_RUN_AS_NODE" ] || exit 1\n${exitOnSigint}`);
-		const { group, ended, errors } = spawnInGroup([...startCommand, "--a-switch", "monday.quorate"], { INIT_CWD: folder, ELECTRON_RUN_AS_NODE: "1" });
-		expect(await waitForStubArgs("electron/electron")).toEqual([expect.stringMatching(/[\\/]$/), "--a-switch", join(folder, "monday.quorate")]);
+		const { group, ended, errors } = spawnInGroup([...startCommand, "--a-switch", "monday.quorate"], {
+			INIT_CWD: folder,
+			ELECTRON_RUN_AS_NODE: "1",
+		});
+		expect(await waitForStubArgs("electron/electron")).toEqual([
+			expect.stringMatching(/[\\/]$/),
+			"--a-switch",
+			join(folder, "monday.quorate"),
+		]);
 		killGroup(group, "SIGINT");
 		await ended;
 		await expectAllExited("electron/electron");
 		expect(errors()).toBe("");
 	});
 
-	test.each(["exit 130", "kill -INT $$"])("no browser opens if Electron is interrupted before the launcher: %s", async (body) => {
-		writeStub("electron/electron", body, "");
-		writeStub("bin/chromium", "exit 0", "");
-		const { ended, errors } = spawnInGroup(startCommand);
-		await ended;
-		expect(errors()).toBe("");
-	});
+	test.each(["exit 130", "kill -INT $$"])(
+		"no browser opens if Electron is interrupted before the launcher: %s",
+		async (body) => {
+			writeStub("electron/electron", body, "");
+			writeStub("bin/chromium", "exit 0", "");
+			const { ended, errors } = spawnInGroup(startCommand);
+			await ended;
+			expect(errors()).toBe("");
+		},
+	);
 
 	test("a failure of Electron is reported in one line, and the window opens in a browser instead", async () => {
 		writeStub("electron/electron", "exit 1", "");
@@ -204,7 +224,9 @@ describe("without Electron", () => {
 		writeStub("bin/chromium", "wait");
 		await quorate(["run", "ping", "--save", join(folder, "homework.quorate"), "--speed", "max"]);
 		writeFileSync(join(folder, "essay.quorate"), "My holidays");
-		const { group, ended, out } = spawnInGroup([...startCommand, "homework.quorate", "essay.quorate"], { INIT_CWD: folder });
+		const { group, ended, out } = spawnInGroup([...startCommand, "homework.quorate", "essay.quorate"], {
+			INIT_CWD: folder,
+		});
 		await waitForStubArgs("bin/chromium");
 		const client = await connectClient(out().trim());
 		const [{ session }, notice] = await Promise.all([nextPush(client, "openSession"), nextPush(client, "notice")]);
@@ -250,7 +272,12 @@ describe("without Electron", () => {
 		});
 		await new Promise<void>((resolve) => mirror.listen(0, "127.0.0.1", resolve));
 		const { port } = mirror.address() as AddressInfo;
-		const env = { ELECTRON_SKIP_BINARY_DOWNLOAD: "", ELECTRON_MIRROR: `http://127.0.0.1:${port}/`, TMPDIR: folder, XDG_CACHE_HOME: folder };
+		const env = {
+			ELECTRON_SKIP_BINARY_DOWNLOAD: "",
+			ELECTRON_MIRROR: `http://127.0.0.1:${port}/`,
+			TMPDIR: folder,
+			XDG_CACHE_HOME: folder,
+		};
 		const stderrLines: string[] = [];
 		for (let i = 0; i < 2; i++) {
 			const { group, ended, errors, waitForStderr } = spawnInGroup(startCommand, env);
@@ -281,7 +308,9 @@ describe("without Electron", () => {
 
 test("Ctrl-C ends all processes when started through npm", async () => {
 	writeStub("bin/chromium", "wait");
-	const { group, ended } = spawnInGroup(["npm", "start", "--silent"], { PATH: `${join(folder, "bin")}:${process.env.PATH}` });
+	const { group, ended } = spawnInGroup(["npm", "start", "--silent"], {
+		PATH: `${join(folder, "bin")}:${process.env.PATH}`,
+	});
 	await waitForStubArgs("bin/chromium");
 	killGroup(group, "SIGINT");
 	await ended;

@@ -15,7 +15,9 @@ async function openPageWithInitScript(script: string): Promise<Page> {
 }
 
 test("the test browser reports a language tag that Intl rejects, as a system without a locale does", async () => {
-	expect(await fixture.lab.page.evaluate("Object.getPrototypeOf(navigator).__lookupGetter__('language').call(navigator)")).toBe("en-US@posix");
+	expect(
+		await fixture.lab.page.evaluate("Object.getPrototypeOf(navigator).__lookupGetter__('language').call(navigator)"),
+	).toBe("en-US@posix");
 });
 
 test.each(["", "de-DE"])("the window starts in a browser whose language is %j", async (language) => {
@@ -28,7 +30,9 @@ test.each(["", "de-DE"])("the window starts in a browser whose language is %j", 
 });
 
 test("a start-up failure in the page makes the waiting test fail immediately with the page's error", async () => {
-	const page = await openPageWithInitScript("document.getElementById = () => { throw new Error('broken by the test'); }");
+	const page = await openPageWithInitScript(
+		"document.getElementById = () => { throw new Error('broken by the test'); }",
+	);
 	const startup = page.goto(fixture.lab.page.url()).then(() => page.locator(".card").first().waitFor({ timeout: 0 }));
 	await expect(startup).rejects.toThrow(/The window cannot start: Error: broken by the test\n +at /);
 	await page.context().close();

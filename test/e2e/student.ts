@@ -1,6 +1,6 @@
 /**
- * Simulates a student who completes lessons in the window, by mouse or by keyboard only. Reads the correct answers from the lesson
- * file.
+ * Simulates a student who completes lessons in the window, by mouse or by keyboard only. Reads the correct answers from
+ * the lesson file.
  */
 import type { Locator } from "playwright-core";
 import { expect } from "vitest";
@@ -50,8 +50,8 @@ export class Student {
 	/** The primary button's label, or an ellipsis while it is busy. */
 	async #primaryButtonLabel(): Promise<string> {
 		const [label = ""] = await this.#primaryButton.evaluateAll((buttons) =>
-			(buttons as unknown as readonly { readonly ariaBusy: string; readonly innerText: string }[]).map(({ ariaBusy, innerText }) =>
-				ariaBusy === "true" ? "…" : innerText,
+			(buttons as unknown as readonly { readonly ariaBusy: string; readonly innerText: string }[]).map(
+				({ ariaBusy, innerText }) => (ariaBusy === "true" ? "…" : innerText),
 			),
 		);
 		return label.trim();
@@ -65,7 +65,9 @@ export class Student {
 					interface DomNode {
 						compareDocumentPosition(other: unknown): number;
 					}
-					const { activeElement } = (globalThis as unknown as { readonly document: { readonly activeElement: DomNode } }).document;
+					const { activeElement } = (
+						globalThis as unknown as { readonly document: { readonly activeElement: DomNode } }
+					).document;
 					const position = activeElement.compareDocumentPosition(element);
 					return position === 0 ? "here" : (position & 2) > 0 ? "before" : "after";
 				},
@@ -110,13 +112,19 @@ export class Student {
 	async #selectCorrectOptions(blocks: readonly LessonBlock[]): Promise<void> {
 		const options = this.#driver.page.locator(".lesson-words label.choice:has(input:enabled)");
 		const texts = (await options.allInnerTexts()).map(collapseWhitespace);
-		const questionText = collapseWhitespace(await this.#driver.page.locator(".choices:has(input:enabled) legend").innerText());
+		const questionText = collapseWhitespace(
+			await this.#driver.page.locator(".choices:has(input:enabled) legend").innerText(),
+		);
 		const correctTexts = blocks
 			.filter((block) => "text" in block && questionText.startsWith(toPlainText(block.text)))
 			.flatMap((block) =>
-				block.kind === "predict" || block.kind === "choice" ? block.options.filter(({ isRight }) => isRight).map(({ text }) => toPlainText(text)) : [],
+				block.kind === "predict" || block.kind === "choice"
+					? block.options.filter(({ isRight }) => isRight).map(({ text }) => toPlainText(text))
+					: [],
 			);
-		const correctIndexes = texts.flatMap((text, index) => (correctTexts.some((answer) => text.startsWith(answer)) ? [index] : []));
+		const correctIndexes = texts.flatMap((text, index) =>
+			correctTexts.some((answer) => text.startsWith(answer)) ? [index] : [],
+		);
 		expect(correctIndexes, `a right answer among ${texts.join(" | ")}`).not.toEqual([]);
 		for (const index of correctIndexes) await this.#choose(options.nth(index).locator("input"));
 	}
@@ -128,9 +136,10 @@ export class Student {
 		const skipAndReadLabel = async (): Promise<string> => {
 			if (!hasSkipped && (await skipButton.count()) > 0) {
 				hasSkipped = true;
-				await (this.#inputDevice === "mouse" ? skipButton.click({ timeout: elementWaitMs }) : skipButton.press("Enter", { timeout: elementWaitMs })).catch(
-					() => {},
-				); // the run has ended in the meantime
+				await (this.#inputDevice === "mouse"
+					? skipButton.click({ timeout: elementWaitMs })
+					: skipButton.press("Enter", { timeout: elementWaitMs })
+				).catch(() => {}); // the run has ended in the meantime
 			}
 			return this.#primaryButtonLabel();
 		};
@@ -144,7 +153,8 @@ export class Student {
 	/** Fast-forwards through all hints and clicks "Show me". */
 	async #askForHelp(): Promise<void> {
 		const helpButton = this.#driver.button("Show me");
-		for (let hintCount = 0; hintCount < hintsMax && (await helpButton.count()) === 0; hintCount++) await this.#driver.page.clock.fastForward(hintIntervalMs);
+		for (let hintCount = 0; hintCount < hintsMax && (await helpButton.count()) === 0; hintCount++)
+			await this.#driver.page.clock.fastForward(hintIntervalMs);
 		await this.press(helpButton);
 		await this.#waitForRunEnd();
 	}
@@ -155,9 +165,13 @@ export class Student {
 			case "Choose one or more answers":
 				return this.#selectCorrectOptions(blocks);
 			case "Enter a number": {
-				const questionText = collapseWhitespace(await this.#driver.page.locator(".question:has(input.number:not([readonly])) label").last().innerText());
+				const questionText = collapseWhitespace(
+					await this.#driver.page.locator(".question:has(input.number:not([readonly])) label").last().innerText(),
+				);
 				const block = blocks.find(
-					(candidate) => (candidate.kind === "number" || candidate.kind === "try") && questionText.startsWith(toPlainText(candidate.text)),
+					(candidate) =>
+						(candidate.kind === "number" || candidate.kind === "try") &&
+						questionText.startsWith(toPlainText(candidate.text)),
 				);
 				if (block?.kind === "try") return this.#askForHelp();
 				return this.#typeAnswer(block?.kind === "number" && Number.isFinite(Number(block.answer)) ? block.answer : "1");

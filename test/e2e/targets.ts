@@ -1,6 +1,7 @@
 /**
- * The hosts that end-to-end tests run on: the web host in a browser, the built desktop application under the Electron stand-in, and
- * real Electron if installed. A spec runs once per target; an unavailable target is skipped with a reason.
+ * The hosts that end-to-end tests run on: the web host in a browser, the built desktop application under the Electron
+ * stand-in, and real Electron if installed. A spec runs once per target; an unavailable target is skipped with a
+ * reason.
  */
 import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -12,7 +13,10 @@ import { DesktopStandIn } from "../support/electron-double/desktop.ts";
 import { performAndWait } from "./notices.ts";
 
 export interface OpenOptions {
-	/** The test's scratch folder; reopening with the same folder keeps the library. The web host's temporary files go to its `tmp`. */
+	/**
+	 * The test's scratch folder; reopening with the same folder keeps the library. The web host's temporary files go to
+	 * its `tmp`.
+	 */
 	readonly folder: string;
 	readonly colours: "light" | "dark";
 	/** Runs all nodes on one thread, which halves the test time. */
@@ -43,7 +47,10 @@ export interface Target {
 
 const viewport = { width: 1280, height: 720 };
 
-export async function openWeb(browser: Browser, { folder, colours, isOneThread = false }: OpenOptions): Promise<LabWindow> {
+export async function openWeb(
+	browser: Browser,
+	{ folder, colours, isOneThread = false }: OpenOptions,
+): Promise<LabWindow> {
 	const tempFolder = join(folder, "tmp");
 	mkdirSync(tempFolder, { recursive: true });
 	const executorArgs = isOneThread ? ["--executor", "inline"] : [];
@@ -52,10 +59,16 @@ export async function openWeb(browser: Browser, { folder, colours, isOneThread =
 		env: { TMPDIR: tempFolder, TEMP: tempFolder },
 	});
 	const url = await host.address();
-	const context = await browser.newContext({ viewport, colorScheme: colours, reducedMotion: "reduce", acceptDownloads: true });
+	const context = await browser.newContext({
+		viewport,
+		colorScheme: colours,
+		reducedMotion: "reduce",
+		acceptDownloads: true,
+	});
 	const strayRequests: string[] = [];
 	context.on("request", (request) => {
-		if (request.url().startsWith("http") && new URL(request.url()).host !== new URL(url).host) strayRequests.push(request.url());
+		if (request.url().startsWith("http") && new URL(request.url()).host !== new URL(url).host)
+			strayRequests.push(request.url());
 	});
 	const page = await context.newPage();
 	await page.goto(url);
@@ -88,7 +101,12 @@ export async function openWeb(browser: Browser, { folder, colours, isOneThread =
 }
 
 async function openStandIn(browser: Browser, { folder, colours }: OpenOptions): Promise<LabWindow> {
-	const desktop = await DesktopStandIn.open({ browser, folder: join(folder, "electron"), libraryFolder: join(folder, "library"), colours });
+	const desktop = await DesktopStandIn.open({
+		browser,
+		folder: join(folder, "electron"),
+		libraryFolder: join(folder, "library"),
+		colours,
+	});
 	const page = await desktop.page();
 	let saveCount = 0;
 	return {
@@ -116,9 +134,15 @@ async function openStandIn(browser: Browser, { folder, colours }: OpenOptions): 
 }
 
 /** Path of the executable inside Electron's dist folder. */
-const executablePaths: { readonly [platform: string]: string } = { darwin: "Electron.app/Contents/MacOS/Electron", win32: "electron.exe" };
+const executablePaths: { readonly [platform: string]: string } = {
+	darwin: "Electron.app/Contents/MacOS/Electron",
+	win32: "electron.exe",
+};
 
-/** Path of the Electron executable: under `ELECTRON_OVERRIDE_DIST_PATH` if set, else the one that the npm package downloaded. */
+/**
+ * Path of the Electron executable: under `ELECTRON_OVERRIDE_DIST_PATH` if set, else the one that the npm package
+ * downloaded.
+ */
 function findElectronExecutable(): string | null {
 	const overrideFolder = process.env.ELECTRON_OVERRIDE_DIST_PATH ?? "";
 	if (overrideFolder !== "") {
@@ -147,7 +171,8 @@ function electronSkipReason(): string | null {
 		return process.env.ELECTRON_OVERRIDE_DIST_PATH
 			? "ELECTRON_OVERRIDE_DIST_PATH names a folder without Electron's program"
 			: "Electron's program is not installed";
-	if (process.platform === "linux" && !process.env.DISPLAY && !process.env.WAYLAND_DISPLAY) return "there is no display";
+	if (process.platform === "linux" && !process.env.DISPLAY && !process.env.WAYLAND_DISPLAY)
+		return "there is no display";
 	if (process.platform === "linux" && process.getuid?.() === 0) return "Electron does not run its sandbox for root";
 	return null;
 }
@@ -192,7 +217,10 @@ async function openElectron(_: Browser, { folder, colours }: OpenOptions): Promi
 		},
 		async chooseFile(path, action) {
 			await app.evaluate(({ dialog }, filePath) => {
-				dialog.showOpenDialog = (async () => ({ canceled: false, filePaths: [filePath] })) as typeof dialog.showOpenDialog;
+				dialog.showOpenDialog = (async () => ({
+					canceled: false,
+					filePaths: [filePath],
+				})) as typeof dialog.showOpenDialog;
 			}, path);
 			await action();
 		},

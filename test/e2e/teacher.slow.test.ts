@@ -19,24 +19,34 @@ async function countSheets(page: Page, format: "A4" | "Letter"): Promise<number>
 	return pdf.toString("latin1").match(/\/Type\s*\/Page\b(?!s)/g)?.length ?? 0;
 }
 
-test.each(lessonIds())("the lesson %s has only true claims, questions for Moodle, and a teacher page of one A4 or Letter sheet", async (id) => {
-	// Throws if a claim is false.
-	const lesson = fillLesson(readLesson(id), createPlanCache());
-	if (!exerciseIds().includes(id)) expect(moodleXml([lesson])).toMatch(/<question type="(?!category)/);
-	const page = await fixture.browser.newPage();
-	await page.setContent(teacherDocument([lesson]));
-	expect([await countSheets(page, "A4"), await countSheets(page, "Letter")]).toEqual([1, 1]);
-	await page.close();
-});
+test.each(lessonIds())(
+	"the lesson %s has only true claims, questions for Moodle, and a teacher page of one A4 or Letter sheet",
+	async (id) => {
+		// Throws if a claim is false.
+		const lesson = fillLesson(readLesson(id), createPlanCache());
+		if (!exerciseIds().includes(id)) expect(moodleXml([lesson])).toMatch(/<question type="(?!category)/);
+		const page = await fixture.browser.newPage();
+		await page.setContent(teacherDocument([lesson]));
+		expect([await countSheets(page, "A4"), await countSheets(page, "Letter")]).toEqual([1, 1]);
+		await page.close();
+	},
+);
 
 test("without a lesson's name, the command line exports all lessons into one file", () => {
 	// A copy of the program with only two lessons, because an export simulates each of them.
 	const lessons = listLessons("en").lessons.slice(0, 2);
 	const root = join(fixture.folder, "program");
-	for (const path of ["package.json", "out/main", "resources/labs", ...lessons.map(({ id }) => `resources/lessons/${id}`)])
+	for (const path of [
+		"package.json",
+		"out/main",
+		"resources/labs",
+		...lessons.map(({ id }) => `resources/lessons/${id}`),
+	])
 		cpSync(join(rootDirectory, path), join(root, path), { recursive: true });
 	symlinkSync(join(rootDirectory, "node_modules"), join(root, "node_modules"), "junction");
-	const xml = execFileSync(process.execPath, [join(root, "out/main/cli.js"), "lessons", "--format", "moodle"], { encoding: "utf8" });
+	const xml = execFileSync(process.execPath, [join(root, "out/main/cli.js"), "lessons", "--format", "moodle"], {
+		encoding: "utf8",
+	});
 	expect(xml).toBe(moodleXml(lessons.map(({ id }) => fillLesson(readLesson(id), createPlanCache()))));
 });
 

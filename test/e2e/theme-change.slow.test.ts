@@ -33,7 +33,9 @@ async function waitForTheme(theme: "light" | "dark"): Promise<void> {
 	const otherPalette = palettes[theme === "light" ? "dark" : "light"];
 	const themeColours = new Set(Object.values(palettes[theme]));
 	// The text on the yellow time cursor is dark in both themes.
-	const otherThemeColours = new Set(Object.values(otherPalette).filter((colour) => !themeColours.has(colour) && colour !== palettes.light.ink));
+	const otherThemeColours = new Set(
+		Object.values(otherPalette).filter((colour) => !themeColours.has(colour) && colour !== palettes.light.ink),
+	);
 	await expect
 		.poll(async () => {
 			const canvasColours = await Promise.all(canvasSelectors.map(readFrequentColours));

@@ -1,6 +1,6 @@
 /**
- * Opens every service view at a representative time of a lab, and checks its summary line, its published facts and its accessibility
- * in both themes. The runs are recorded once, by the command line, and opened in turn in one window.
+ * Opens every service view at a representative time of a lab, and checks its summary line, its published facts and its
+ * accessibility in both themes. The runs are recorded once, by the command line, and opened in turn in one window.
  */
 import { cpSync, globSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -29,7 +29,12 @@ const recordingsFolder = mkdtempSync(join(tmpdir(), "quorate-recorded-"));
 beforeAll(async () => {
 	for (const viewCase of viewCases) {
 		const variantArgs = viewCase.variant === undefined ? [] : ["--variant", viewCase.variant];
-		await record(join(recordingsFolder, `${sessionNameOf(viewCase)}.quorate`), [viewCase.lab, ...variantArgs, "--until", viewCase.until]);
+		await record(join(recordingsFolder, `${sessionNameOf(viewCase)}.quorate`), [
+			viewCase.lab,
+			...variantArgs,
+			"--until",
+			viewCase.until,
+		]);
 	}
 });
 afterAll(() => rmSync(recordingsFolder, { recursive: true, force: true }));
@@ -49,7 +54,10 @@ test("every view has a test case whose lab runs its service", () => {
 /** One target is enough, because all targets show the same page. */
 describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 	const { skipReason } = target;
-	const { driver } = setUpWindow({ target, prepare: ({ library }) => cpSync(recordingsFolder, library, { recursive: true }) });
+	const { driver } = setUpWindow({
+		target,
+		prepare: ({ library }) => cpSync(recordingsFolder, library, { recursive: true }),
+	});
 
 	/** Waits for the pattern anywhere in the view's text. */
 	const waitForText = (view: Locator, pattern: RegExp): Promise<void> =>
@@ -97,22 +105,25 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		},
 	);
 
-	test.skipIf(skipReason)("a service view updates during a live run, and benchmarks the user's computer on request", async () => {
-		const { page } = driver;
-		if ((await page.locator(".lab").count()) > 0) await driver.home();
-		await driver.start("one-box-or-many", "Start");
-		await driver.button("Services").click();
-		const view = page.locator(".service-view[data-state=active]");
-		await waitForText(view, /[1-5] of 6 tasks finished|All results are correct/);
-		await view.getByRole("button", { name: "Start measurement" }).click();
-		await view.getByRole("button", { name: "Cancel" }).click();
-		await waitForText(view, /Measurement cancelled/);
-		await view.getByRole("button", { name: "Measure again" }).click();
-		await waitForText(view, /One access to shared data/);
-		await waitForText(view, /atomic operations\s*no updates lost/);
-		await waitForText(view, /the crashed thread keeps the lock/);
-		expect(await driver.axe(), "light").toEqual([]);
-		await page.emulateMedia({ colorScheme: "dark" });
-		expect(await driver.axe(["color-contrast"]), "dark").toEqual([]);
-	});
+	test.skipIf(skipReason)(
+		"a service view updates during a live run, and benchmarks the user's computer on request",
+		async () => {
+			const { page } = driver;
+			if ((await page.locator(".lab").count()) > 0) await driver.home();
+			await driver.start("one-box-or-many", "Start");
+			await driver.button("Services").click();
+			const view = page.locator(".service-view[data-state=active]");
+			await waitForText(view, /[1-5] of 6 tasks finished|All results are correct/);
+			await view.getByRole("button", { name: "Start measurement" }).click();
+			await view.getByRole("button", { name: "Cancel" }).click();
+			await waitForText(view, /Measurement cancelled/);
+			await view.getByRole("button", { name: "Measure again" }).click();
+			await waitForText(view, /One access to shared data/);
+			await waitForText(view, /atomic operations\s*no updates lost/);
+			await waitForText(view, /the crashed thread keeps the lock/);
+			expect(await driver.axe(), "light").toEqual([]);
+			await page.emulateMedia({ colorScheme: "dark" });
+			expect(await driver.axe(["color-contrast"]), "dark").toEqual([]);
+		},
+	);
 });

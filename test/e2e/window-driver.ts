@@ -1,6 +1,6 @@
 /**
- * Page object for the window, on any target. Uses only mouse, keyboard and visible text, and waits for page states, never for a
- * fixed time.
+ * Page object for the window, on any target. Uses only mouse, keyboard and visible text, and waits for page states,
+ * never for a fixed time.
  */
 import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -26,7 +26,9 @@ const tabsMax = 200;
 const menuAttemptMs = 5_000;
 
 function isAnyFocused(elements: readonly unknown[]): boolean {
-	return elements.includes((globalThis as unknown as { readonly document: { readonly activeElement: unknown } }).document.activeElement);
+	return elements.includes(
+		(globalThis as unknown as { readonly document: { readonly activeElement: unknown } }).document.activeElement,
+	);
 }
 
 interface Point {
@@ -34,7 +36,10 @@ interface Point {
 	readonly y: number;
 }
 
-/** Formats a time as the prefix of the clock's text. @param time whole days, or a time in the first minute: `3d`, `2s`, `300ms` */
+/**
+ * Formats a time as the prefix of the clock's text.
+ * @param time whole days, or a time in the first minute: `3d`, `2s`, `300ms`
+ */
 function formatClockPrefix(time: string): string {
 	const [, number, unit] = /^(\d+)(ms|s|d)$/.exec(time) ?? [];
 	if (unit === "d") return `${number} d 00:00:00`;
@@ -135,7 +140,10 @@ export class WindowDriver {
 		await this.page.locator(".lab").waitFor();
 	}
 
-	/** Runs a lab to its first second, then plays it at a tenth of real time, so that it outlasts the test on a slow computer. */
+	/**
+	 * Runs a lab to its first second, then plays it at a tenth of real time, so that it outlasts the test on a slow
+	 * computer.
+	 */
 	async startSlowly(lab: string): Promise<void> {
 		await this.start(lab, "Start paused");
 		await this.runUntil("1s");
@@ -151,7 +159,10 @@ export class WindowDriver {
 	async openSession(name?: string): Promise<void> {
 		await this.toLabs();
 		const sessions = this.page.locator(".session-open");
-		await (name === undefined ? sessions.first() : sessions.filter({ has: this.page.getByText(name, { exact: true }) })).click();
+		await (name === undefined
+			? sessions.first()
+			: sessions.filter({ has: this.page.getByText(name, { exact: true }) })
+		).click();
 		await this.page.locator(".lab").waitFor();
 	}
 
@@ -171,7 +182,10 @@ export class WindowDriver {
 		await this.button("Play").waitFor();
 	}
 
-	/** The menu closes when the focus leaves it, as it may just after a screen or dialog has changed, so it is opened again. */
+	/**
+	 * The menu closes when the focus leaves it, as it may just after a screen or dialog has changed, so it is opened
+	 * again.
+	 */
 	async #openRunUntilDialog(dialog: Locator): Promise<void> {
 		const item = this.page.getByRole("menuitem", { name: "a time" });
 		for (let attempt = 1; !(await dialog.getByLabel("Run until").isVisible()); attempt++) {
@@ -246,13 +260,16 @@ export class WindowDriver {
 	async waitForFrames(count: number): Promise<void> {
 		await this.page.evaluate(async (count) => {
 			const { requestAnimationFrame } = globalThis as unknown as { requestAnimationFrame(callback: () => void): void };
-			for (let frames = 0; frames < count; frames++) await new Promise<void>((resolve) => requestAnimationFrame(() => resolve()));
+			for (let frames = 0; frames < count; frames++)
+				await new Promise<void>((resolve) => requestAnimationFrame(() => resolve()));
 		}, count);
 	}
 
 	/** Node names in table order. */
 	async nodeNames(): Promise<readonly string[]> {
-		const rows = this.page.locator("table", { has: this.page.getByText("Nodes", { exact: true }) }).locator(".row-name");
+		const rows = this.page
+			.locator("table", { has: this.page.getByText("Nodes", { exact: true }) })
+			.locator(".row-name");
 		await rows.first().waitFor();
 		return rows.allTextContents();
 	}
@@ -268,8 +285,14 @@ export class WindowDriver {
 	async lasso(...nodes: readonly string[]): Promise<void> {
 		const positions = await Promise.all(nodes.map((node) => this.positionOf(node)));
 		const marginPx = 34;
-		const [left, right] = [Math.min(...positions.map(({ x }) => x)) - marginPx, Math.max(...positions.map(({ x }) => x)) + marginPx];
-		const [top, bottom] = [Math.min(...positions.map(({ y }) => y)) - marginPx, Math.max(...positions.map(({ y }) => y)) + marginPx];
+		const [left, right] = [
+			Math.min(...positions.map(({ x }) => x)) - marginPx,
+			Math.max(...positions.map(({ x }) => x)) + marginPx,
+		];
+		const [top, bottom] = [
+			Math.min(...positions.map(({ y }) => y)) - marginPx,
+			Math.max(...positions.map(({ y }) => y)) + marginPx,
+		];
 		await this.page.getByRole("button", { name: "Lasso" }).click();
 		const { mouse } = this.page;
 		await mouse.move(left, top);
@@ -349,13 +372,20 @@ export class WindowDriver {
 		if (await this.page.evaluate(() => !("axe" in globalThis))) await this.page.evaluate(axeSource);
 		return this.page.evaluate(async (rules) => {
 			interface AxeResult {
-				readonly violations: readonly { readonly id: string; readonly impact: string; readonly nodes: readonly { readonly html: string }[] }[];
+				readonly violations: readonly {
+					readonly id: string;
+					readonly impact: string;
+					readonly nodes: readonly { readonly html: string }[];
+				}[];
 			}
 			interface Axe {
 				run(root: unknown, options: object): Promise<AxeResult>;
 			}
 			const { axe, document } = globalThis as unknown as { axe: Axe; document: unknown };
-			const { violations } = await axe.run(document, { resultTypes: ["violations"], ...(rules === null ? {} : { runOnly: rules }) });
+			const { violations } = await axe.run(document, {
+				resultTypes: ["violations"],
+				...(rules === null ? {} : { runOnly: rules }),
+			});
 			return violations
 				.filter(({ impact }) => impact === "serious" || impact === "critical")
 				.map(({ id, nodes }) => ({ rule: id, html: nodes.slice(0, 3).map(({ html }) => html.slice(0, 200)) }));

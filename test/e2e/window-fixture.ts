@@ -1,4 +1,6 @@
-/** Test fixture that opens a window, shared by a suite or fresh for each test. Any page error fails the suite or test. */
+/**
+ * Test fixture that opens a window, shared by a suite or fresh for each test. Any page error fails the suite or test.
+ */
 import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -23,8 +25,8 @@ export interface WindowFixtureOptions {
 	readonly executor?: "inline" | "automatic";
 	readonly colours?: OpenOptions["colours"];
 	/**
-	 * "folder" gives each test its own folder and window. By default all tests share one window, because opening it takes longer than
-	 * most tests.
+	 * "folder" gives each test its own folder and window. By default all tests share one window, because opening it takes
+	 * longer than most tests.
 	 */
 	readonly perTest?: "folder";
 	/** Records canvas drawing calls, for `lastCanvasFrame`. */

@@ -20,25 +20,28 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		await driver.page.locator(".card").first().waitFor();
 	});
 
-	test.skipIf(skipReason)("a user steps a run, injects faults, rewinds and creates a branch, all by keyboard", async () => {
-		await driver.start("front-door", "Start paused");
-		await driver.keyboard.press("m");
-		await driver.waitForRowState("web-3", "up");
-		await driver.button("web-3").focus();
-		await driver.keyboard.press("x");
-		await driver.keyboard.press("m");
-		await driver.waitForRowState("web-3", "down");
-		await driver.command("cut balancer web-1");
-		await driver.keyboard.press("m");
-		await driver.waitForRowState("balancer – web-1", "cut");
-		await driver.keyboard.press("Home");
-		await driver.page.getByText("Viewing the past").waitFor();
-		await driver.waitForRowState("balancer – web-1", "up");
-		await driver.keyboard.press("End");
-		await driver.waitForRowState("balancer – web-1", "cut");
-		await driver.keyboard.press("f");
-		await driver.page.getByText("branch 1", { exact: true }).waitFor();
-	});
+	test.skipIf(skipReason)(
+		"a user steps a run, injects faults, rewinds and creates a branch, all by keyboard",
+		async () => {
+			await driver.start("front-door", "Start paused");
+			await driver.keyboard.press("m");
+			await driver.waitForRowState("web-3", "up");
+			await driver.button("web-3").focus();
+			await driver.keyboard.press("x");
+			await driver.keyboard.press("m");
+			await driver.waitForRowState("web-3", "down");
+			await driver.command("cut balancer web-1");
+			await driver.keyboard.press("m");
+			await driver.waitForRowState("balancer – web-1", "cut");
+			await driver.keyboard.press("Home");
+			await driver.page.getByText("Viewing the past").waitFor();
+			await driver.waitForRowState("balancer – web-1", "up");
+			await driver.keyboard.press("End");
+			await driver.waitForRowState("balancer – web-1", "cut");
+			await driver.keyboard.press("f");
+			await driver.page.getByText("branch 1", { exact: true }).waitFor();
+		},
+	);
 
 	test.skipIf(skipReason)("nodes selected in the list are partitioned from the rest", async () => {
 		await driver.start("front-door", "Start paused");
@@ -60,28 +63,37 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		expect(await driver.row("web-1").count()).toBe(1);
 	});
 
-	test.skipIf(skipReason)("the guide panel of a lab without a guide offers the lab's variants and lessons", async () => {
-		await driver.start("front-door", "Start paused");
-		await driver.keyboard.press("g");
-		const guide = driver.page.getByRole("region", { name: "Guide" });
-		await guide.getByRole("button", { name: "No retries" }).click();
-		const dialog = driver.page.getByRole("dialog");
-		await dialog.getByText("Makes this check fail").waitFor();
-		expect(await dialog.getByRole("combobox", { name: "Variant" }).inputValue()).toBe("no-retries");
-		await driver.keyboard.press("Escape");
-		expect(await driver.axe()).toEqual([]);
-		await guide.getByRole("region", { name: "The load balancer" }).getByRole("button", { name: "Open lesson" }).click();
-		await driver.page.getByRole("button", { name: "Work without a name" }).click();
-		await driver.page.getByRole("heading", { name: "The load balancer" }).waitFor();
-		await driver.page.getByRole("button", { name: "All lessons" }).click();
-		await driver.toLabs();
-	});
+	test.skipIf(skipReason)(
+		"the guide panel of a lab without a guide offers the lab's variants and lessons",
+		async () => {
+			await driver.start("front-door", "Start paused");
+			await driver.keyboard.press("g");
+			const guide = driver.page.getByRole("region", { name: "Guide" });
+			await guide.getByRole("button", { name: "No retries" }).click();
+			const dialog = driver.page.getByRole("dialog");
+			await dialog.getByText("Makes this check fail").waitFor();
+			expect(await dialog.getByRole("combobox", { name: "Variant" }).inputValue()).toBe("no-retries");
+			await driver.keyboard.press("Escape");
+			expect(await driver.axe()).toEqual([]);
+			await guide
+				.getByRole("region", { name: "The load balancer" })
+				.getByRole("button", { name: "Open lesson" })
+				.click();
+			await driver.page.getByRole("button", { name: "Work without a name" }).click();
+			await driver.page.getByRole("heading", { name: "The load balancer" }).waitFor();
+			await driver.page.getByRole("button", { name: "All lessons" }).click();
+			await driver.toLabs();
+		},
+	);
 
 	test.skipIf(skipReason)("links in a custom lab's guide inspect a node and prefill the new-run dialog", async () => {
 		const labFolder = join(fixture.folder, "own-lab");
 		mkdirSync(labFolder);
 		writeFileSync(join(labFolder, "lab.yaml"), readLab("front-door").text);
-		writeFileSync(join(labFolder, "guide.md"), '# My servers\n\nLook at `web-3`.\n\n- `--at "9s crash web-4"`: one more\n');
+		writeFileSync(
+			join(labFolder, "guide.md"),
+			'# My servers\n\nLook at `web-3`.\n\n- `--at "9s crash web-4"`: one more\n',
+		);
 		const path = join(fixture.folder, "guided.quorate");
 		await quorate(["run", labFolder, "--save", path, "--speed", "max", "--until", "1s"]);
 		await driver.drop({ name: "guided.quorate", bytes: readFileSync(path) }, "main");

@@ -24,7 +24,9 @@ test("a run with a crash is saved, reopened, verified and exported", async () =>
 	await driver.button("Go to end").click();
 	await page.getByText("Ended", { exact: true }).waitFor();
 	await page.getByRole("button", { name: "Export…" }).click();
-	const sessionPath = await fixture.lab.saveFile(() => page.getByRole("button", { name: "Session file: the whole run" }).click());
+	const sessionPath = await fixture.lab.saveFile(() =>
+		page.getByRole("button", { name: "Session file: the whole run" }).click(),
+	);
 	await driver.keyboard.press("Escape");
 	await driver.home();
 
@@ -35,7 +37,9 @@ test("a run with a crash is saved, reopened, verified and exported", async () =>
 	await page.getByRole("button", { name: "Export…" }).click();
 	await page.locator("input[name=format][value=jsonl]").check();
 	await driver.button("Export").click();
-	const exportPath = await fixture.lab.saveFile(() => page.locator(".jobs .notice").getByRole("button", { name: "Save…" }).click());
+	const exportPath = await fixture.lab.saveFile(() =>
+		page.locator(".jobs .notice").getByRole("button", { name: "Save…" }).click(),
+	);
 	const events: unknown[] = readFileSync(exportPath, "utf8")
 		.trimEnd()
 		.split("\n")

@@ -1,9 +1,12 @@
-/** Correct solutions that work differently from the references. They show that a judge does not expect one algorithm. */
+/**
+ * Correct solutions that work differently from the references. They show that a judge does not expect one algorithm.
+ */
 import type { Edit, ExerciseName } from "./mistakes.ts";
 
-export const alternatives: { readonly [name in ExerciseName]: { readonly [title: string]: string | readonly Edit[] } } = {
-	"at-most-once": {
-		"keeps only each customer's latest payment": `const latest = new Map();
+export const alternatives: { readonly [name in ExerciseName]: { readonly [title: string]: string | readonly Edit[] } } =
+	{
+		"at-most-once": {
+			"keeps only each customer's latest payment": `const latest = new Map();
 			for (const customer of await node.disk.keys()) latest.set(customer, { number: await node.disk.get(customer), answer: { receipt: null } });
 			async function execute(payment) {
 				await node.disk.put(payment.customer, payment.number);
@@ -16,27 +19,30 @@ export const alternatives: { readonly [name in ExerciseName]: { readonly [title:
 				if (number < latest.get(customer).number) throw node.error(14, "too old");
 				return latest.get(customer).answer;
 			});`,
-	},
-	"lamport-clocks": {
-		"uses a hybrid clock": [["Math.max(clock, received) + 1", "Math.max(clock + 1, received + 1, node.now())"]],
-	},
-	"load-balancer": {
-		"picks a backend at random": [["turn++ % alive.length", "Math.floor(node.random() * alive.length)"]],
-		"picks the backend with the fewest open requests": [
-			["let turn = 0;", "const open = Object.fromEntries(backends.map((backend) => [backend, 0]));"],
-			["alive[turn++ % alive.length];", "alive.reduce((best, other) => (open[other] < open[best] ? other : best));\nopen[backend]++;"],
-			["if (reply.ok) return { result", "open[backend]--;\nif (!reply.ok) dead.add(backend);\nelse return { result"],
-		],
-	},
-	broadcast: {
-		"gossips its whole set": `const messages = new Set();
+		},
+		"lamport-clocks": {
+			"uses a hybrid clock": [["Math.max(clock, received) + 1", "Math.max(clock + 1, received + 1, node.now())"]],
+		},
+		"load-balancer": {
+			"picks a backend at random": [["turn++ % alive.length", "Math.floor(node.random() * alive.length)"]],
+			"picks the backend with the fewest open requests": [
+				["let turn = 0;", "const open = Object.fromEntries(backends.map((backend) => [backend, 0]));"],
+				[
+					"alive[turn++ % alive.length];",
+					"alive.reduce((best, other) => (open[other] < open[best] ? other : best));\nopen[backend]++;",
+				],
+				["if (reply.ok) return { result", "open[backend]--;\nif (!reply.ok) dead.add(backend);\nelse return { result"],
+			],
+		},
+		broadcast: {
+			"gossips its whole set": `const messages = new Set();
 			node.on("broadcast", ({ message }) => void messages.add(message));
 			node.on("gossip", ({ all }) => all.forEach((message) => messages.add(message)));
 			node.on("read", () => ({ messages: [...messages] }));
 			node.every("1s", () => node.peers.forEach((peer) => node.send(peer, "gossip", { all: [...messages] })));`,
-	},
-	"leader-election": {
-		"uses leases": `const leaseMs = 600;
+		},
+		"leader-election": {
+			"uses leases": `const leaseMs = 600;
 			let highest = (await node.disk.get("term")) ?? 0;
 			// A restarted node may have forgotten a promise.
 			let promise = { term: highest, to: null, until: leaseMs };
@@ -67,23 +73,23 @@ export const alternatives: { readonly [name in ExerciseName]: { readonly [title:
 				if (node.uptime() < lease.until) await acquire(lease.term);
 				else if (node.uptime() >= promise.until) await acquire(highest + 1);
 			}`,
-	},
-	register: {
-		"writes back only if the replies differ": [
-			[
-				"const latest = await findLatest(key);",
-				`const replies = [...(await askMajority("get", { key }))];
+		},
+		register: {
+			"writes back only if the replies differ": [
+				[
+					"const latest = await findLatest(key);",
+					`const replies = [...(await askMajority("get", { key }))];
 				const latest = replies.reduce((a, b) => (isNewer(b, a) ? b : a));
 				if (replies.every((entry) => !isNewer(latest, entry))) return { value: latest.value };`,
-			],
-			[
-				"get: ({ key }) => entries[key] ?? empty,",
-				`async get({ key }) {
+				],
+				[
+					"get: ({ key }) => entries[key] ?? empty,",
+					`async get({ key }) {
 					const entry = entries[key] ?? empty;
 					await node.disk.sync();
 					return entry;
 				},`,
+				],
 			],
-		],
-	},
-};
+		},
+	};

@@ -1,6 +1,6 @@
 /**
- * The programs with which the exercises' judges are tested: the reference solutions, other correct ones, and typical mistakes. They
- * are under test/, so that no package for students contains them.
+ * The programs with which the exercises' judges are tested: the reference solutions, other correct ones, and typical
+ * mistakes. They are under test/, so that no package for students contains them.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -11,10 +11,12 @@ import { type Edit, type ExerciseName, mistakes } from "./mistakes.ts";
 
 export const exerciseNames = Object.keys(mistakes) as ExerciseName[];
 
-const folderOf = (name: ExerciseName): string => join(import.meta.dirname, "../../resources/lessons", `exercise-${name}`);
+const folderOf = (name: ExerciseName): string =>
+	join(import.meta.dirname, "../../resources/lessons", `exercise-${name}`);
 
 export const starterOf = (name: ExerciseName): string => readFileSync(join(folderOf(name), `${name}.js`), "utf8");
-export const solutionOf = (name: ExerciseName): string => readFileSync(join(import.meta.dirname, "solutions", `${name}.js`), "utf8");
+export const solutionOf = (name: ExerciseName): string =>
+	readFileSync(join(import.meta.dirname, "solutions", `${name}.js`), "utf8");
 
 /** The exercise's lab, running this source. */
 export function exerciseLab(name: ExerciseName, source: string): LabText {
@@ -26,7 +28,8 @@ function sourceOf(name: ExerciseName, program: string | readonly Edit[] | undefi
 	if (program === undefined) throw new Error(`The exercise ${name} has no such program`);
 	if (typeof program === "string") return `export default async function (node) {\n${program}\n}\n`;
 	return program.reduce((source, [before, after]) => {
-		if (source.split(before).length !== 2) throw new Error(`The solution of ${name} must contain "${before}" exactly once`);
+		if (source.split(before).length !== 2)
+			throw new Error(`The solution of ${name} must contain "${before}" exactly once`);
 		return source.replace(before, () => after);
 	}, solutionOf(name));
 }

@@ -1,4 +1,7 @@
-/** The judges of the exercises accept correct programs and explain wrong ones. scripts/test-exercises.ts runs more seeds. */
+/**
+ * The judges of the exercises accept correct programs and explain wrong ones. scripts/test-exercises.ts runs more
+ * seeds.
+ */
 import { describe, expect, test } from "vitest";
 import { testInline } from "../../src/main/batch/inline-test.ts";
 import { alternatives } from "./alternatives.ts";
@@ -20,9 +23,12 @@ describe.each(exerciseNames)("%s", (name) => {
 		expect(explanation).toMatch(/\d ?m?s/);
 	});
 
-	test.each(Object.entries(mistakes[name]))("the default test explains a solution that %s", (title, { explanation }) => {
-		const verdict = testInline(exerciseLab(name, mistakeOf(name, title)));
-		expect(verdict.status).toMatch(/^(failed|overLimit)$/);
-		expect(verdict.explanation).toMatch(explanation);
-	});
+	test.each(Object.entries(mistakes[name]))(
+		"the default test explains a solution that %s",
+		(title, { explanation }) => {
+			const verdict = testInline(exerciseLab(name, mistakeOf(name, title)));
+			expect(verdict.status).toMatch(/^(failed|overLimit)$/);
+			expect(verdict.explanation).toMatch(explanation);
+		},
+	);
 });

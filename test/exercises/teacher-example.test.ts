@@ -8,13 +8,20 @@ import type { TestVerdict } from "../../src/shared/batch/test-verdict.ts";
 import { TempFolder } from "../support/command-line.ts";
 
 const page = readFileSync(new URL("../../docs/exercises.md", import.meta.url), "utf8").replaceAll("\r\n", "\n");
-const [lesson = "", starter = "", judge = "", lab = "", solution = ""] = [...page.matchAll(/^```\w+\n(.*?)^```$/gms)].map(([, block]) => block);
+const [lesson = "", starter = "", judge = "", lab = "", solution = ""] = [
+	...page.matchAll(/^```\w+\n(.*?)^```$/gms),
+].map(([, block]) => block);
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());
 
 function save(program: string): void {
-	for (const [name, text] of Object.entries({ "lesson.md": lesson, "tickets.js": program, "judge.js": judge, "lab.yaml": lab }))
+	for (const [name, text] of Object.entries({
+		"lesson.md": lesson,
+		"tickets.js": program,
+		"judge.js": judge,
+		"lab.yaml": lab,
+	}))
 		writeFileSync(folder.file(name), text);
 }
 
@@ -25,7 +32,11 @@ function verdictOf(program: string): TestVerdict {
 
 test("the lesson is an exercise with its starter code", () => {
 	save(starter);
-	expect(readExercise(folder.file("lesson.md"), folder.file("library"))).toMatchObject({ title: "Unique tickets", file: "tickets.js", starter });
+	expect(readExercise(folder.file("lesson.md"), folder.file("library"))).toMatchObject({
+		title: "Unique tickets",
+		file: "tickets.js",
+		starter,
+	});
 });
 
 test("the solution passes", () => {
@@ -45,5 +56,8 @@ test.each([
 
 test("a program that never answers fails", () => {
 	const silent = `export default (node) => node.on("take", () => new Promise(() => {}));`;
-	expect(verdictOf(silent)).toMatchObject({ status: "failed", explanation: expect.stringContaining("the server gave no ticket") });
+	expect(verdictOf(silent)).toMatchObject({
+		status: "failed",
+		explanation: expect.stringContaining("the server gave no ticket"),
+	});
 });

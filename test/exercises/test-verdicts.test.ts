@@ -1,4 +1,7 @@
-/** A test gives the same verdict on a pool and inline, and passes only a program that finished and satisfied every check. */
+/**
+ * A test gives the same verdict on a pool and inline, and passes only a program that finished and satisfied every
+ * check.
+ */
 import { expect, onTestFinished, test, vi } from "vitest";
 import { sandboxEngine } from "../../src/core/sandbox/sandbox-engine.ts";
 import { batchTasks } from "../../src/main/batch/batch-tasks.ts";
@@ -12,7 +15,10 @@ import { describeLab } from "../../src/shared/lab/compile.ts";
 import type { SearchSpec } from "../../src/shared/search/search-spec.ts";
 import { exerciseLab, mistakeOf, solutionOf } from "./exercise-cases.ts";
 
-const pool = { threads: 2, run: (task: keyof typeof batchTasks, input: never) => batchTasks[task](input) } as SearchOptions["pool"];
+const pool = {
+	threads: 2,
+	run: (task: keyof typeof batchTasks, input: never) => batchTasks[task](input),
+} as SearchOptions["pool"];
 
 async function verdictOf(lab: LabText, overrides: Partial<SearchSpec> = {}): Promise<TestVerdict> {
 	const spec = testSpec(describeLab(lab.text).search, overrides);
@@ -56,9 +62,15 @@ test("a broadcast without retries fails with one partition, which leaves out the
 
 test("a program's error is reported with its line, instead of the checks that fail because of it", async () => {
 	const verdict = await verdictOf(
-		exerciseLab("broadcast", `export default (node) => {\n node.on("read", () => ({}));\n node.on("broadcast", () => missing);\n};`),
+		exerciseLab(
+			"broadcast",
+			`export default (node) => {\n node.on("read", () => ({}));\n node.on("broadcast", () => missing);\n};`,
+		),
 	);
-	expect(verdict).toMatchObject({ status: "failed", summary: "Seed 1 fails without any added fault: the program has an error." });
+	expect(verdict).toMatchObject({
+		status: "failed",
+		summary: "Seed 1 fails without any added fault: the program has an error.",
+	});
 	expect(verdict.explanation).toMatch(/broadcast\.js:3: ReferenceError.*while handling broadcast/s);
 });
 
@@ -66,8 +78,14 @@ test.each([
 	["it reads like a failed disk", "n1: the drive has failed, sorry", []],
 	["the lab selects other checks", "late", ["nothing-lost"]],
 ])("a program's error fails a test even if %s", async (_, message, checks) => {
-	const lab = exerciseLab("broadcast", `${solutionOf("broadcast")}\nsetTimeout(() => { throw new Error("${message}"); }, 7900);`);
-	expect(await verdictOf(lab, { seeds: 1, checks })).toMatchObject({ status: "failed", summary: expect.stringMatching(/has an error/) });
+	const lab = exerciseLab(
+		"broadcast",
+		`${solutionOf("broadcast")}\nsetTimeout(() => { throw new Error("${message}"); }, 7900);`,
+	);
+	expect(await verdictOf(lab, { seeds: 1, checks })).toMatchObject({
+		status: "failed",
+		summary: expect.stringMatching(/has an error/),
+	});
 });
 
 test("a computer without memory for a sandbox gives no verdict", async () => {
@@ -77,7 +95,9 @@ test("a computer without memory for a sandbox gives no verdict", async () => {
 	const open = vi.spyOn(sandboxEngine(), "open").mockReturnValue({ call: fail, peek: fail, close() {} });
 	onTestFinished(() => open.mockRestore());
 	// Marking leaves a program to the teacher after this code.
-	expect(() => testInline(correct)).toThrow(expect.objectContaining({ code: "too-busy", message: expect.stringContaining("could not allocate memory") }));
+	expect(() => testInline(correct)).toThrow(
+		expect.objectContaining({ code: "too-busy", message: expect.stringContaining("could not allocate memory") }),
+	);
 	const spec = testSpec({ seeds: 2 });
 	expect(testVerdict(await findFailure(prepareSearch(correct, spec), { pool }), spec).status).toBe("incomplete");
 });
@@ -92,7 +112,10 @@ test("the first run over the event limit ends the test", async () => {
 
 test("a check that is not decided does not pass", async () => {
 	const checks = `[{ id: late, expression: "errors of ticket == 0 after pause server", shows: Tickets come. }]`;
-	expect(await verdictOf(ticketLab({ checks }))).toMatchObject({ status: "undecided", explanation: expect.stringContaining("Never decided: late.") });
+	expect(await verdictOf(ticketLab({ checks }))).toMatchObject({
+		status: "undecided",
+		explanation: expect.stringContaining("Never decided: late."),
+	});
 });
 
 test("an invariant that the lab does not check fails a test, even if no added fault is needed", async () => {
@@ -105,18 +128,28 @@ test("an invariant that the lab does not check fails a test, even if no added fa
 
 test("another kind of check is explained by its value and evidence", async () => {
 	const checks = `[{ id: up, expression: "crashes of server == 0", shows: The server stays up. }]`;
-	expect((await verdictOf(ticketLab({ checks }))).explanation).toBe("Observed 1, expected crashes of server == 0. server crashed by a command.");
+	expect((await verdictOf(ticketLab({ checks }))).explanation).toBe(
+		"Observed 1, expected crashes of server == 0. server crashed by a command.",
+	);
 });
 
 test("a cancelled test does not pass", async () => {
 	const spec = testSpec({ seeds: 5 });
 	const result = await findFailure(prepareSearch(ticketLab({}), spec), { pool, signal: AbortSignal.abort() });
-	expect(testVerdict(result, spec)).toMatchObject({ status: "incomplete", summary: "The test stopped after 0 of 5 seeds." });
+	expect(testVerdict(result, spec)).toMatchObject({
+		status: "incomplete",
+		summary: "The test stopped after 0 of 5 seeds.",
+	});
 });
 
 test("a plain search takes the lab's faults and their end, but not the event limit of its test", () => {
 	const { space, limits, spec } = prepareSearch(correct, labSearchSpec(describeLab(correct.text).search));
-	expect(space).toMatchObject({ kinds: ["partition", "isolate"], nodes: ["n1", "n2", "n3"], linkOnlyTargets: [], healUs: 4_000_000 });
+	expect(space).toMatchObject({
+		kinds: ["partition", "isolate"],
+		nodes: ["n1", "n2", "n3"],
+		linkOnlyTargets: [],
+		healUs: 4_000_000,
+	});
 	expect([spec.seeds, limits.eventsMax]).toEqual([200, 50_000_000]);
 });
 

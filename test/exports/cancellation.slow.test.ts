@@ -1,6 +1,6 @@
 /**
- * An export can be cancelled at any yield point (`sink.rest`): it stops reading, closes its iterators and leaves no new file. The
- * tests count yield points instead of waiting.
+ * An export can be cancelled at any yield point (`sink.rest`): it stops reading, closes its iterators and leaves no new
+ * file. The tests count yield points instead of waiting.
  */
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -64,7 +64,11 @@ interface ExportAttempt {
 }
 
 /** @param cancelAt the yield point at which to cancel, counted from 1 */
-async function attemptExport(format: (typeof exportFormats)[number], path: string, cancelAt: number): Promise<ExportAttempt> {
+async function attemptExport(
+	format: (typeof exportFormats)[number],
+	path: string,
+	cancelAt: number,
+): Promise<ExportAttempt> {
 	const log = new CountingLog();
 	let yieldCount = 0;
 	let readAtCancel = -1;
@@ -98,7 +102,13 @@ describe("a cancelled export", () => {
 		expect(yieldCount).toBeGreaterThan(3);
 		for (const step of sampleSteps(yieldCount)) {
 			const { isCancelled, readAtCancel, log } = await attemptExport(format, path, step);
-			expect([step, isCancelled, log.eventsRead - readAtCancel, log.openIterators, readdirSync(folder)]).toEqual([step, true, 0, 0, []]);
+			expect([step, isCancelled, log.eventsRead - readAtCancel, log.openIterators, readdirSync(folder)]).toEqual([
+				step,
+				true,
+				0,
+				0,
+				[],
+			]);
 		}
 	});
 
@@ -112,26 +122,30 @@ describe("a cancelled export", () => {
 });
 
 describe("export progress", () => {
-	test.each(exportFormats)("of %s starts at 0, never decreases, stays below the total and tracks the events read", async (format) => {
-		const log = new CountingLog();
-		const eventCount = log.head().eventCount;
-		const reports: (readonly [done: number, read: number])[] = [];
-		let totalEvents = 0;
-		const onProgress = (done: number, total: number): void => {
-			reports.push([done, log.eventsRead]);
-			totalEvents = total;
-		};
-		const source = progressSource({ session: log as unknown as Session, branch: 0, eventCount, format, onProgress });
-		await exportSession(source, format, { write: () => {} });
-		const done = reports.map(([reported]) => reported);
-		expect(done[0]).toBe(0);
-		expect(done).toEqual(done.toSorted((a, b) => a - b));
-		expect(done.at(-1)).toBeLessThan(totalEvents);
-		// Progress equals the events read, except that a pass that ends early is counted in full when the next one starts.
-		for (const [reported, read] of reports) expect(Math.abs(reported - read)).toBeLessThanOrEqual(eventCount * 2);
-		expect(log.eventsRead).toBeLessThanOrEqual(totalEvents);
-		expect(totalEvents - log.eventsRead).toBeLessThanOrEqual(eventCount);
-	});
+	test.each(exportFormats)(
+		"of %s starts at 0, never decreases, stays below the total and tracks the events read",
+		async (format) => {
+			const log = new CountingLog();
+			const eventCount = log.head().eventCount;
+			const reports: (readonly [done: number, read: number])[] = [];
+			let totalEvents = 0;
+			const onProgress = (done: number, total: number): void => {
+				reports.push([done, log.eventsRead]);
+				totalEvents = total;
+			};
+			const source = progressSource({ session: log as unknown as Session, branch: 0, eventCount, format, onProgress });
+			await exportSession(source, format, { write: () => {} });
+			const done = reports.map(([reported]) => reported);
+			expect(done[0]).toBe(0);
+			expect(done).toEqual(done.toSorted((a, b) => a - b));
+			expect(done.at(-1)).toBeLessThan(totalEvents);
+			// Progress equals the events read, except that a pass that ends early is counted in full when the next one
+			// starts.
+			for (const [reported, read] of reports) expect(Math.abs(reported - read)).toBeLessThanOrEqual(eventCount * 2);
+			expect(log.eventsRead).toBeLessThanOrEqual(totalEvents);
+			expect(totalEvents - log.eventsRead).toBeLessThanOrEqual(eventCount);
+		},
+	);
 });
 
 describe("a ShiViz export of a time range", () => {

@@ -22,5 +22,10 @@ test("docs/exports.md documents exactly the flags of quorate export", async () =
 	const flags = new Set([...out.matchAll(/^ +(?:-\w, )?(--[a-z]+)/gm)].map(([, flag]) => flag));
 	const documented = new Set([...page.matchAll(/--[a-z]+/g)].map(([flag]) => flag));
 	expect([...documented].filter((flag) => !flags.has(flag))).toEqual([]);
-	expect([...flags].filter((flag) => flag !== undefined && !documented.has(flag) && !["--help", "--out", "--force", "--salvage"].includes(flag))).toEqual([]);
+	expect(
+		[...flags].filter(
+			(flag) =>
+				flag !== undefined && !documented.has(flag) && !["--help", "--out", "--force", "--salvage"].includes(flag),
+		),
+	).toEqual([]);
 });

@@ -10,7 +10,13 @@ import { eventKinds } from "../../src/shared/events/event-schema.ts";
 import { rootDirectory } from "../architecture/files.ts";
 import { openBrowser } from "../support/browser.ts";
 import { TempFolder } from "../support/command-line.ts";
-import { exportEvents, exportText, type JsonlEvent, recordFaultySession, withSession } from "../support/export-helpers.ts";
+import {
+	exportEvents,
+	exportText,
+	type JsonlEvent,
+	recordFaultySession,
+	withSession,
+} from "../support/export-helpers.ts";
 import { MemorySource } from "../support/memory-source.ts";
 import { logEvent, playSyntheticRun, syntheticPlan } from "../support/synthetic-run.ts";
 
@@ -28,7 +34,8 @@ beforeAll(async () => {
 function parseSvg(svg: string): Element {
 	const errors: string[] = [];
 	// U+FFFD is valid in text, although the parser warns about it.
-	const onError = (level: string, message: string): void => void (/replacement character/.test(message) || errors.push(`${level}: ${message}`));
+	const onError = (level: string, message: string): void =>
+		void (/replacement character/.test(message) || errors.push(`${level}: ${message}`));
 	const document = new DOMParser({ onError }).parseFromString(svg, "image/svg+xml");
 	expect(errors).toEqual([]);
 	const root = document.documentElement;
@@ -37,12 +44,15 @@ function parseSvg(svg: string): Element {
 }
 
 const elementsByTag = (root: Element, name: string): readonly Element[] => [...root.getElementsByTagName(name)];
-const textLabels = (root: Element): readonly string[] => elementsByTag(root, "text").map(({ textContent }) => textContent ?? "");
+const textLabels = (root: Element): readonly string[] =>
+	elementsByTag(root, "text").map(({ textContent }) => textContent ?? "");
 
 /** Counts message markers by shape: envelopes (requests), rings (replies) and crosses (losses). */
 function countMarkers(root: Element): { readonly requests: number; readonly replies: number; readonly losses: number } {
 	const count = (name: string, attributes: object): number =>
-		elementsByTag(root, name).filter((element) => Object.entries(attributes).every(([key, value]) => element.getAttribute(key) === value)).length;
+		elementsByTag(root, name).filter((element) =>
+			Object.entries(attributes).every(([key, value]) => element.getAttribute(key) === value),
+		).length;
 	const { message, reply, bad } = palettes.light;
 	return {
 		requests: count("path", { d: messagePaths.envelope, fill: message }),
@@ -54,7 +64,21 @@ function countMarkers(root: Element): { readonly requests: number; readonly repl
 /** Exported SVG is opened in any browser, so it must have no scripts, external resources or links. */
 function expectNoActiveContent(root: Element): void {
 	for (const element of elementsByTag(root, "*")) {
-		expect(["svg", "title", "desc", "metadata", "rect", "path", "circle", "line", "text", "tspan", "g", "defs", "clipPath"]).toContain(element.tagName);
+		expect([
+			"svg",
+			"title",
+			"desc",
+			"metadata",
+			"rect",
+			"path",
+			"circle",
+			"line",
+			"text",
+			"tspan",
+			"g",
+			"defs",
+			"clipPath",
+		]).toContain(element.tagName);
 		for (const { name, value } of [...element.attributes]) {
 			expect(name).not.toMatch(/^on|href$|^style$/i);
 			if (/url\(/.test(value)) expect(value).toMatch(/^url\(#[\w-]+\)$/);
@@ -66,16 +90,29 @@ function expectNoActiveContent(root: Element): void {
 
 describe("the topology SVG", () => {
 	test.each(["light", "dark"] as const)("shows every node with its state in the %s theme", async (theme) => {
-		const root = parseSvg(await withSession(path, (session) => exportText(session, "svg-topology", { drawing: { theme, atUs: 550_000 } })));
+		const root = parseSvg(
+			await withSession(path, (session) => exportText(session, "svg-topology", { drawing: { theme, atUs: 550_000 } })),
+		);
 		expectNoActiveContent(root);
-		expect(textLabels(root)).toEqual(expect.arrayContaining(["Load balancing", "front-door  ·  seed 1  ·  at 0.550000s", "web-1", "web-5", "down", "A", "B"]));
+		expect(textLabels(root)).toEqual(
+			expect.arrayContaining([
+				"Load balancing",
+				"front-door  ·  seed 1  ·  at 0.550000s",
+				"web-1",
+				"web-5",
+				"down",
+				"A",
+				"B",
+			]),
+		);
 		expect(elementsByTag(root, "title")[0]?.textContent).toBe("Load balancing");
 		expect(elementsByTag(root, "desc")[0]?.textContent).toMatch(/web-2 up, web-3 down/);
 		expect(elementsByTag(root, "rect")[0]?.getAttribute("fill")).toBe(palettes[theme].paper);
 	});
 
 	test("distinguishes cut and clogged links from healthy ones", async () => {
-		const exportAt = (atUs: number): Promise<string> => withSession(path, (session) => exportText(session, "svg-topology", { drawing: { atUs } }));
+		const exportAt = (atUs: number): Promise<string> =>
+			withSession(path, (session) => exportText(session, "svg-topology", { drawing: { atUs } }));
 		expect(elementsByTag(parseSvg(await exportAt(300_000)), "desc")[0]?.textContent).not.toMatch(/cut|holds/);
 		expect(elementsByTag(parseSvg(await exportAt(660_000)), "desc")[0]?.textContent).toMatch(/: cut one way/);
 		expect(elementsByTag(parseSvg(await exportAt(900_000)), "desc")[0]?.textContent).toMatch(/: holds messages/);
@@ -83,15 +120,40 @@ describe("the topology SVG", () => {
 
 	test("shows each in-flight message once, with a marker for its outcome", async () => {
 		const source = new MemorySource();
-		const message = { to: 1, name: 3, expects: 0, inReplyTo: 0, traceNode: -1, traceSequence: 0, spanNode: -1, spanSequence: 0 };
+		const message = {
+			to: 1,
+			name: 3,
+			expects: 0,
+			inReplyTo: 0,
+			traceNode: -1,
+			traceSequence: 0,
+			spanNode: -1,
+			spanSequence: 0,
+		};
 		const arrival = { from: 0, copy: 0, name: 3, inReplyTo: 0, sentUs: 100 };
 		for (let sequence = 1; sequence <= 9; sequence++)
-			logEvent(source.log, "messageSent", { atUs: 100, node: 0 }, { ...message, sequence, inReplyTo: sequence === 4 || sequence === 5 ? 1 : 0 }, null);
+			logEvent(
+				source.log,
+				"messageSent",
+				{ atUs: 100, node: 0 },
+				{ ...message, sequence, inReplyTo: sequence === 4 || sequence === 5 ? 1 : 0 },
+				null,
+			);
 		// Message 1 arrives before the drawn time. Later, 2 to 5 arrive and 6 to 8 are lost; the outcome of 9 is unknown.
 		for (let sequence = 1; sequence <= 5; sequence++)
-			logEvent(source.log, "messageDelivered", { atUs: sequence === 1 ? 200 : 2_000, node: 1 }, { ...arrival, sequence });
+			logEvent(
+				source.log,
+				"messageDelivered",
+				{ atUs: sequence === 1 ? 200 : 2_000, node: 1 },
+				{ ...arrival, sequence },
+			);
 		for (let sequence = 6; sequence <= 8; sequence++)
-			logEvent(source.log, "messageDropped", { atUs: 2_100, node: 0 }, { sequence, copy: 0, to: 1, name: 3, link: 0, reason: 0 });
+			logEvent(
+				source.log,
+				"messageDropped",
+				{ atUs: 2_100, node: 0 },
+				{ sequence, copy: 0, to: 1, name: 3, link: 0, reason: 0 },
+			);
 		logEvent(source.log, "messageSent", { atUs: 2_200, node: 0 }, { ...message, sequence: 10 }, null);
 		const root = parseSvg(await exportText(source, "svg-topology", { drawing: { atUs: 600, theme: "light" } }));
 		// The legend has one of each.
@@ -102,11 +164,21 @@ describe("the topology SVG", () => {
 
 	test("marks a duplicate from its creation to its delivery, and adds it to the legend", async () => {
 		const source = new MemorySource();
-		const message = { to: 1, name: 3, expects: 0, inReplyTo: 0, traceNode: -1, traceSequence: 0, spanNode: -1, spanSequence: 0 };
+		const message = {
+			to: 1,
+			name: 3,
+			expects: 0,
+			inReplyTo: 0,
+			traceNode: -1,
+			traceSequence: 0,
+			spanNode: -1,
+			spanSequence: 0,
+		};
 		const arrival = { from: 0, name: 3, inReplyTo: 0, sentUs: 100 };
-		for (const sequence of [1, 2, 3]) logEvent(source.log, "messageSent", { atUs: 100, node: 0 }, { ...message, sequence }, null);
-		// Message 1 is duplicated early and its original arrives first; 2 is duplicated later and its duplicate arrives first; 3 has no
-		// duplicate.
+		for (const sequence of [1, 2, 3])
+			logEvent(source.log, "messageSent", { atUs: 100, node: 0 }, { ...message, sequence }, null);
+		// Message 1 is duplicated early and its original arrives first; 2 is duplicated later and its duplicate arrives
+		// first; 3 has no duplicate.
 		logEvent(source.log, "messageDuplicated", { atUs: 200, node: 0 }, { sequence: 1, copy: 1, link: 0 });
 		logEvent(source.log, "messageDuplicated", { atUs: 1_000, node: 0 }, { sequence: 2, copy: 1, link: 0 });
 		for (const [atUs, sequence, copy] of [
@@ -120,9 +192,14 @@ describe("the topology SVG", () => {
 		const markersAt = async (atUs: number): Promise<object> => {
 			const root = parseSvg(await exportText(source, "svg-topology", { drawing: { atUs, theme: "light" } }));
 			const duplicateMarkers = elementsByTag(root, "path").filter(
-				(path) => path.getAttribute("stroke") === palettes.light.warning && path.getAttribute("d") !== messagePaths.bars,
+				(path) =>
+					path.getAttribute("stroke") === palettes.light.warning && path.getAttribute("d") !== messagePaths.bars,
 			).length;
-			return { messages: countMarkers(root).requests, duplicates: duplicateMarkers, hasLegendEntry: textLabels(root).includes("duplicate") };
+			return {
+				messages: countMarkers(root).requests,
+				duplicates: duplicateMarkers,
+				hasLegendEntry: textLabels(root).includes("duplicate"),
+			};
 		};
 		// The legend has one envelope, plus one with a duplicate marker while a duplicate is shown.
 		expect(await markersAt(150)).toEqual({ messages: 1 + 3, duplicates: 0, hasLegendEntry: false });
@@ -134,7 +211,9 @@ describe("the topology SVG", () => {
 
 	test("uses the node positions passed by the window", async () => {
 		const nameYs = async (positions: ReadonlyMap<number, Point>): Promise<readonly number[]> => {
-			const root = parseSvg(await withSession(path, (session) => exportText(session, "svg-topology", { drawing: { positions } })));
+			const root = parseSvg(
+				await withSession(path, (session) => exportText(session, "svg-topology", { drawing: { positions } })),
+			);
 			return ["crowd", "web-3"].map((name) =>
 				Number(
 					elementsByTag(root, "text")
@@ -167,10 +246,16 @@ describe("the timeline SVG", () => {
 	test("has one lane per node and shows each visible message and loss once", async () => {
 		const root = parseSvg(await withSession(path, (session) => exportText(session, "svg-timeline", { filter })));
 		expectNoActiveContent(root);
-		expect(textLabels(root)).toEqual(expect.arrayContaining(["crowd", "balancer", "web-1", "web-5", "down", "partition", "simulation time"]));
+		expect(textLabels(root)).toEqual(
+			expect.arrayContaining(["crowd", "balancer", "web-1", "web-5", "down", "partition", "simulation time"]),
+		);
 		const visible = jsonlEvents.filter(({ atUs }) => atUs >= filter.fromUs && atUs <= filter.toUs);
-		const sent = new Set(visible.flatMap(({ kind, node, fields }) => (kind === "messageSent" ? [`${node}#${fields.sequence}`] : [])));
-		const deliveredFromEarlier = visible.filter(({ kind, fields }) => kind === "messageDelivered" && !sent.has(`${fields.from}#${fields.sequence}`));
+		const sent = new Set(
+			visible.flatMap(({ kind, node, fields }) => (kind === "messageSent" ? [`${node}#${fields.sequence}`] : [])),
+		);
+		const deliveredFromEarlier = visible.filter(
+			({ kind, fields }) => kind === "messageDelivered" && !sent.has(`${fields.from}#${fields.sequence}`),
+		);
 		expect(elementsByTag(root, "desc")[0]?.textContent).toContain(
 			` ${sent.size + deliveredFromEarlier.length + countLossesSentEarlier(visible, sent)} messages, `,
 		);
@@ -180,10 +265,13 @@ describe("the timeline SVG", () => {
 		const root = parseSvg(await withSession(path, (session) => exportText(session, "svg-timeline", { filter })));
 		const isVisible = (atUs: number): boolean => atUs >= filter.fromUs && atUs <= filter.toUs;
 		const sentInRange = new Set(
-			jsonlEvents.flatMap(({ kind, atUs, node, fields }) => (kind === "messageSent" && isVisible(atUs) ? [`${node}#${fields.sequence}`] : [])),
+			jsonlEvents.flatMap(({ kind, atUs, node, fields }) =>
+				kind === "messageSent" && isVisible(atUs) ? [`${node}#${fields.sequence}`] : [],
+			),
 		);
 		const lost = jsonlEvents.filter(
-			({ kind, atUs, node, fields }) => kind === "messageDropped" && (isVisible(atUs) || sentInRange.has(`${node}#${fields.sequence}`)),
+			({ kind, atUs, node, fields }) =>
+				kind === "messageDropped" && (isVisible(atUs) || sentInRange.has(`${node}#${fields.sequence}`)),
 		);
 		expect(elementsByTag(root, "desc")[0]?.textContent).toContain(` messages, ${lost.length} lost.`);
 		expect(lost.length).toBeGreaterThan(3);
@@ -196,25 +284,41 @@ describe("the timeline SVG", () => {
 		const root = parseSvg(await exportWith("true"));
 		expectNoActiveContent(root);
 		const bars = elementsByTag(root, "title").map(({ textContent }) => textContent);
-		expect(bars).toEqual(expect.arrayContaining(["partition crowd balancer web-1 web-2 | web-4 web-5", "cut balancer → web-1", "held balancer – web-5"]));
+		expect(bars).toEqual(
+			expect.arrayContaining([
+				"partition crowd balancer web-1 web-2 | web-4 web-5",
+				"cut balancer → web-1",
+				"held balancer – web-5",
+			]),
+		);
 		const barWidth = (title: string): number =>
 			Number(
 				elementsByTag(root, "g")
-					.find((group) => [...group.childNodes].some((child) => child.nodeName === "title" && child.textContent === title))
+					.find((group) =>
+						[...group.childNodes].some((child) => child.nodeName === "title" && child.textContent === title),
+					)
 					?.getElementsByTagName("rect")[0]
 					?.getAttribute("width"),
 			);
 		// The cut lasts 50 ms, the partition 100 ms, and the clog is never healed.
-		expect(barWidth("partition crowd balancer web-1 web-2 | web-4 web-5") / barWidth("cut balancer → web-1")).toBeCloseTo(2, 1);
+		expect(
+			barWidth("partition crowd balancer web-1 web-2 | web-4 web-5") / barWidth("cut balancer → web-1"),
+		).toBeCloseTo(2, 1);
 		expect(barWidth("held balancer – web-5") / barWidth("cut balancer → web-1")).toBeCloseTo(3, 1);
 		expect(textLabels(root)).toEqual(expect.arrayContaining(["down", "network"]));
-		expect(elementsByTag(parseSvg(await exportWith("causal")), "title").map(({ textContent }) => textContent)).not.toContain("cut balancer → web-1");
+		expect(
+			elementsByTag(parseSvg(await exportWith("causal")), "title").map(({ textContent }) => textContent),
+		).not.toContain("cut balancer → web-1");
 	});
 
 	test("has no arrow that points back in time", async () => {
 		for (const timeBase of ["true", "causal", "vector"] as const) {
-			const root = parseSvg(await withSession(path, (session) => exportText(session, "svg-timeline", { filter, drawing: { timeBase } })));
-			const arrows = elementsByTag(root, "path").map((element) => /^M([\d.-]+) [\d.-]+L([\d.-]+) /.exec(element.getAttribute("d") ?? ""));
+			const root = parseSvg(
+				await withSession(path, (session) => exportText(session, "svg-timeline", { filter, drawing: { timeBase } })),
+			);
+			const arrows = elementsByTag(root, "path").map((element) =>
+				/^M([\d.-]+) [\d.-]+L([\d.-]+) /.exec(element.getAttribute("d") ?? ""),
+			);
 			const ends = arrows.flatMap((match) => (match === null ? [] : [[Number(match[1]), Number(match[2])] as const]));
 			expect(ends.length).toBeGreaterThan(30);
 			for (const [from, to] of ends) expect(to).toBeGreaterThanOrEqual(from);
@@ -225,7 +329,9 @@ describe("the timeline SVG", () => {
 		const exportAt = (atUs: number, timeBase: "true" | "causal" | "vector"): Promise<string> =>
 			withSession(path, (session) => exportText(session, "svg-timeline", { filter, drawing: { atUs, timeBase } }));
 		const cursorLines = elementsByTag(parseSvg(await exportAt(450_000, "true")), "path").filter(
-			(element) => element.getAttribute("stroke") === palettes.light.select && /^M[\d.]+ [\d.]+L/.test(element.getAttribute("d") ?? ""),
+			(element) =>
+				element.getAttribute("stroke") === palettes.light.select &&
+				/^M[\d.]+ [\d.]+L/.test(element.getAttribute("d") ?? ""),
 		);
 		// One on the diagram, and one in its legend.
 		expect(cursorLines.length).toBe(2);
@@ -245,24 +351,39 @@ describe("the timeline SVG", () => {
 	});
 
 	test("shows node faults in causal order too", async () => {
-		const root = parseSvg(await withSession(path, (session) => exportText(session, "svg-timeline", { filter, drawing: { timeBase: "causal" } })));
+		const root = parseSvg(
+			await withSession(path, (session) =>
+				exportText(session, "svg-timeline", { filter, drawing: { timeBase: "causal" } }),
+			),
+		);
 		expect(textLabels(root)).toEqual(expect.arrayContaining(["down", "network"]));
 		expect(textLabels(root).some((label) => /fault/.test(label) && /not shown in this order/.test(label))).toBe(true);
 	});
 
 	test("labels events with vector clocks that increase along each lane", async () => {
 		const narrowFilter = { fromUs: 390_000, toUs: 402_000, nodes: new Set([1, 2, 4, 5]) };
-		const root = parseSvg(await withSession(path, (session) => exportText(session, "svg-timeline", { filter: narrowFilter, drawing: { timeBase: "vector" } })));
+		const root = parseSvg(
+			await withSession(path, (session) =>
+				exportText(session, "svg-timeline", { filter: narrowFilter, drawing: { timeBase: "vector" } }),
+			),
+		);
 		expect(textLabels(root)).toEqual(expect.arrayContaining(["Σ  sum of vector clock", "through hidden lanes", "Σ1"]));
 		const clocks = elementsByTag(root, "text").flatMap((text) => {
 			const match = /^\(([\d ]+)\)$/.exec(text.textContent ?? "");
 			return match === null
 				? []
-				: [{ y: text.getAttribute("y") as string, x: Number(text.getAttribute("x")), clock: (match[1] as string).split(" ").map(Number) }];
+				: [
+						{
+							y: text.getAttribute("y") as string,
+							x: Number(text.getAttribute("x")),
+							clock: (match[1] as string).split(" ").map(Number),
+						},
+					];
 		});
 		expect(clocks.length).toBeGreaterThan(5);
 		for (const a of clocks)
-			for (const b of clocks) if (a.y === b.y && a.x < b.x) expect(a.clock.every((count, i) => count <= (b.clock[i] as number))).toBe(true);
+			for (const b of clocks)
+				if (a.y === b.y && a.x < b.x) expect(a.clock.every((count, i) => count <= (b.clock[i] as number))).toBe(true);
 	});
 
 	test("switches to density shading when there are too many events", async () => {
@@ -284,12 +405,20 @@ describe("the timeline SVG", () => {
 
 	test("states the node and kind filters in its subtitle", async () => {
 		const narrow = { ...filter, nodes: new Set([1, 2]), kinds: new Set(["messageSent"] as const) };
-		const root = parseSvg(await withSession(path, (session) => exportText(session, "svg-timeline", { filter: narrow })));
-		expect(textLabels(root).find((label) => label.startsWith("front-door"))).toMatch(/s {2}· {2}nodes balancer, web-1 {2}· {2}event kinds messageSent$/);
+		const root = parseSvg(
+			await withSession(path, (session) => exportText(session, "svg-timeline", { filter: narrow })),
+		);
+		expect(textLabels(root).find((label) => label.startsWith("front-door"))).toMatch(
+			/s {2}· {2}nodes balancer, web-1 {2}· {2}event kinds messageSent$/,
+		);
 	});
 
 	test("shows only the requested nodes", async () => {
-		const root = parseSvg(await withSession(path, (session) => exportText(session, "svg-timeline", { filter: { ...filter, nodes: new Set([1, 2]) } })));
+		const root = parseSvg(
+			await withSession(path, (session) =>
+				exportText(session, "svg-timeline", { filter: { ...filter, nodes: new Set([1, 2]) } }),
+			),
+		);
 		expect(textLabels(root).filter((label) => /^(crowd|balancer|web-\d)$/.test(label))).toEqual(["balancer", "web-1"]);
 	});
 });
@@ -297,13 +426,16 @@ describe("the timeline SVG", () => {
 /** Counts the crosses of the shaded timeline. They share one path, with two strokes each. */
 function countCrosses(root: Element): number {
 	const paths = elementsByTag(root, "path").filter(
-		(element) => element.getAttribute("stroke") === palettes.light.bad && element.getAttribute("stroke-width") === "1.6",
+		(element) =>
+			element.getAttribute("stroke") === palettes.light.bad && element.getAttribute("stroke-width") === "1.6",
 	);
 	return paths.reduce((sum, element) => sum + (element.getAttribute("d")?.match(/M/g)?.length ?? 0) / 2, 0);
 }
 
 function countLossesSentEarlier(visible: readonly JsonlEvent[], sent: ReadonlySet<string>): number {
-	return visible.filter(({ kind, node, fields }) => kind === "messageDropped" && !sent.has(`${node}#${fields.sequence}`)).length;
+	return visible.filter(
+		({ kind, node, fields }) => kind === "messageDropped" && !sent.has(`${node}#${fields.sequence}`),
+	).length;
 }
 
 /** Runs in the browser: renders an SVG and counts its distinct colours. */
@@ -339,7 +471,9 @@ describe("every SVG export", () => {
 	test("uses the colours of the window's design tokens", () => {
 		const tokens = readFileSync(join(rootDirectory, "src/renderer/style/tokens.css"), "utf8");
 		for (const [name, light] of Object.entries(palettes.light)) {
-			expect(tokens).toContain(`--${name}: light-dark(${light}, ${palettes.dark[name as keyof typeof palettes.dark]});`);
+			expect(tokens).toContain(
+				`--${name}: light-dark(${light}, ${palettes.dark[name as keyof typeof palettes.dark]});`,
+			);
 		}
 	});
 
@@ -349,7 +483,9 @@ describe("every SVG export", () => {
 			const page = await browser.newPage({ viewport: { width: 900, height: 600 } });
 			const colours = new Map<string, number>();
 			for (const format of ["svg-topology", "svg-timeline"] as const) {
-				const svg = await withSession(path, (session) => exportText(session, format, { filter: { fromUs: 390_000, toUs: 520_000 } }));
+				const svg = await withSession(path, (session) =>
+					exportText(session, format, { filter: { fromUs: 390_000, toUs: 520_000 } }),
+				);
 				colours.set(format, await page.evaluate<number>(`(${countColoursScript})(${JSON.stringify(svg)})`));
 			}
 			for (const [format, count] of colours) expect(count, format).toBeGreaterThan(50);

@@ -11,7 +11,19 @@ afterAll(() => folder.remove());
 test("faults keep their original event index in a session with summary detail", async () => {
 	const path = folder.file("short.quorate");
 	const scenario = ["--at", "1s crash web-3", "--at", "2s restart web-3"];
-	await quorate(["run", "front-door", "--executor", "inline", "--until", "3s", "--detail", "summary", ...scenario, "--save", path]);
+	await quorate([
+		"run",
+		"front-door",
+		"--executor",
+		"inline",
+		"--until",
+		"3s",
+		"--detail",
+		"summary",
+		...scenario,
+		"--save",
+		path,
+	]);
 	await withSession(path, async (session) => {
 		const crash = [...session.events({})].find(({ words, start }) => words[start] === kindId("nodeCrashed"));
 		const generator = snapshotAt(session, { atUs: 3_000_000 });

@@ -1,6 +1,6 @@
 /**
- * Tests that every export format stays valid and preserves the text when names, titles, notes and messages contain hostile strings,
- * such as markup, formulas, control characters and lone surrogates.
+ * Tests that every export format stays valid and preserves the text when names, titles, notes and messages contain
+ * hostile strings, such as markup, formulas, control characters and lone surrogates.
  */
 import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
@@ -84,19 +84,37 @@ function buildSource({ names, texts, title, word }: HostileRun): MemorySource {
 	} satisfies Plan);
 	texts.forEach((text, i) => {
 		const atUs = i * 1_000;
-		const sent = { sequence: i + 1, to: 1, name: 1, expects: 0, inReplyTo: 0, traceNode: 0, traceSequence: i + 1, spanNode: -1, spanSequence: 0 };
+		const sent = {
+			sequence: i + 1,
+			to: 1,
+			name: 1,
+			expects: 0,
+			inReplyTo: 0,
+			traceNode: 0,
+			traceSequence: i + 1,
+			spanNode: -1,
+			spanSequence: 0,
+		};
 		const delivered = { from: 0, sequence: i + 1, copy: 0, name: 1, inReplyTo: 0, sentUs: atUs };
 		logEvent(source.log, "logLine", { atUs, node: 0 }, { level: 1 }, text);
 		logEvent(source.log, "messageSent", { atUs, node: 0 }, sent, { text, [text]: 1 });
 		logEvent(source.log, "messageDelivered", { atUs: atUs + 10, node: 1 }, delivered);
 		const span = { spanSequence: i + 1, name: 3, traceNode: 1, traceSequence: i + 1 };
 		logEvent(source.log, "spanStarted", { atUs: atUs + 10, node: 1 }, { ...span, parentNode: -1, parentSequence: 0 });
-		logEvent(source.log, "spanFinished", { atUs: atUs + 20, node: 1 }, { spanSequence: i + 1, name: 3, status: 0, startedUs: atUs + 10 }, { text });
+		logEvent(
+			source.log,
+			"spanFinished",
+			{ atUs: atUs + 20, node: 1 },
+			{ spanSequence: i + 1, name: 3, status: 0, startedUs: atUs + 10 },
+			{ text },
+		);
 		logEvent(source.log, "commandApplied", { atUs: atUs + 30, node: -1 }, { commandSequence: i, origin: 1 }, text);
 		logEvent(source.log, "nodeCrashed", { atUs: atUs + 30, node: 2 }, { incarnation: 1, reason: 1 }, text);
 	});
 	source.noteList = texts.map((text, i) => ({ id: i + 1, branch: 0, eventIndex: i, wallMs: 0, text }));
-	source.verdicts = [{ id: word, ok: false, expression: title, observed: word, evidence: [{ index: 1, atUs: 2, text: title }] }];
+	source.verdicts = [
+		{ id: word, ok: false, expression: title, observed: word, evidence: [{ index: 1, atUs: 2, text: title }] },
+	];
 	return source;
 }
 
@@ -121,21 +139,32 @@ describe("with hostile strings in a run", () => {
 			expect(rows.length).toBe(source.stored.length);
 			expect(rows.filter(({ kind }) => kind === "logLine").map(({ body }) => body)).toEqual(texts.map(roundTrip));
 			for (const { kind, node, fields } of rows)
-				if (kind === "messageSent") expect([node, fields.to]).toEqual([wellFormed(names[0] ?? ""), wellFormed(names[1] ?? "")]);
+				if (kind === "messageSent")
+					expect([node, fields.to]).toEqual([wellFormed(names[0] ?? ""), wellFormed(names[1] ?? "")]);
 			// Strict JSON parsers reject lines with lone surrogates.
 			expect((await exportText(source, "jsonl")).replaceAll("\\\\", "")).not.toMatch(/\\ud[89a-f]/);
 		}, 40));
 
 	test("the CSV export parses, has no formula cells, and preserves the strings apart from the apostrophes that escape formulas", () =>
 		forAllRuns(async ({ names, texts }, source) => {
-			const rows: readonly { readonly [column: string]: string }[] = parse(await exportBytes(source, "csv"), { columns: true, record_delimiter: "\r\n" });
+			const rows: readonly { readonly [column: string]: string }[] = parse(await exportBytes(source, "csv"), {
+				columns: true,
+				record_delimiter: "\r\n",
+			});
 			expect(rows.length).toBe(source.stored.length);
-			const unescapeCell = (text = ""): string => text.replace(/^'/, "").replace(/([;\t\r\n]"*)'(?='*[=+\-@＝＋－＠])/gu, "$1");
-			expect(rows.filter(({ kind }) => kind === "logLine").map(({ body }) => unescapeCell(body))).toEqual(texts.map(roundTrip));
+			const unescapeCell = (text = ""): string =>
+				text.replace(/^'/, "").replace(/([;\t\r\n]"*)'(?='*[=+\-@＝＋－＠])/gu, "$1");
+			expect(rows.filter(({ kind }) => kind === "logLine").map(({ body }) => unescapeCell(body))).toEqual(
+				texts.map(roundTrip),
+			);
 			for (const row of rows)
 				if (row.kind === "messageSent")
-					expect([unescapeCell(row.node), unescapeCell(row.to)]).toEqual([wellFormed(names[0] ?? ""), wellFormed(names[1] ?? "")]);
-			for (const cell of rows.flatMap((row) => Object.values(row))) if (!/^-?\d+(\.\d+)?$/.test(cell)) expect(cell).not.toMatch(/^[=+\-@\t\r\n＝＋－＠]/);
+					expect([unescapeCell(row.node), unescapeCell(row.to)]).toEqual([
+						wellFormed(names[0] ?? ""),
+						wellFormed(names[1] ?? ""),
+					]);
+			for (const cell of rows.flatMap((row) => Object.values(row)))
+				if (!/^-?\d+(\.\d+)?$/.test(cell)) expect(cell).not.toMatch(/^[=+\-@\t\r\n＝＋－＠]/);
 		}, 40));
 
 	test("the ShiViz export parses as one execution that contains all events", () =>
@@ -168,9 +197,13 @@ describe("with hostile strings in a run", () => {
 	test("the pcapng export parses and preserves the strings in interface names and payloads", () =>
 		forAllRuns(async ({ names, texts }, source) => {
 			const { interfaces, packets } = parsePcapng(await exportBytes(source, "pcapng"));
-			const toInterfaceName = (name: string): string => Buffer.from(name.replaceAll("\0", " ")).subarray(0, 4_000).toString();
+			const toInterfaceName = (name: string): string =>
+				Buffer.from(name.replaceAll("\0", " ")).subarray(0, 4_000).toString();
 			expect(interfaces.slice(0, 3)).toEqual(names.map(toInterfaceName));
-			const bodies = packets.map(({ bytes }) => (JSON.parse(bytes.subarray(28).toString("utf8")) as { readonly body: { readonly text: string } }).body.text);
+			const bodies = packets.map(
+				({ bytes }) =>
+					(JSON.parse(bytes.subarray(28).toString("utf8")) as { readonly body: { readonly text: string } }).body.text,
+			);
 			expect(bodies).toEqual(texts.flatMap((text) => [roundTrip(text), roundTrip(text)]));
 		}, 40));
 
@@ -179,8 +212,12 @@ describe("with hostile strings in a run", () => {
 			for (const format of ["svg-topology", "svg-timeline"] as const) {
 				const errors: string[] = [];
 				// U+FFFD is valid in text, although the parser warns about it.
-				const onError = (level: string, message: string): void => void (/replacement character/.test(message) || errors.push(`${level}: ${message}`));
-				const root = new DOMParser({ onError }).parseFromString(await exportText(source, format), "image/svg+xml").documentElement;
+				const onError = (level: string, message: string): void =>
+					void (/replacement character/.test(message) || errors.push(`${level}: ${message}`));
+				const root = new DOMParser({ onError }).parseFromString(
+					await exportText(source, format),
+					"image/svg+xml",
+				).documentElement;
 				expect(errors).toEqual([]);
 				const description = normaliseNewlines(root?.getElementsByTagName("desc")[0]?.textContent ?? "");
 				for (const name of names) expect(description).toContain(normaliseNewlines(toDisplayedText(name)));
@@ -210,7 +247,10 @@ interface Attributes {
 	readonly attributes: readonly { readonly key: string; readonly value: { readonly stringValue?: string } }[];
 }
 interface Otlp {
-	readonly resourceSpans: readonly { readonly resource: Attributes; readonly scopeSpans: readonly { readonly spans: readonly Attributes[] }[] }[];
+	readonly resourceSpans: readonly {
+		readonly resource: Attributes;
+		readonly scopeSpans: readonly { readonly spans: readonly Attributes[] }[];
+	}[];
 }
 
 /** Returns the text as the SVG and HTML exports show it: characters that XML cannot represent become a box. */
@@ -218,14 +258,23 @@ const toDisplayedText = (text: string): string => wellFormed(text).replace(/[^\t
 const normaliseNewlines = (text: string): string => text.replace(/[\r\n\u0085\u2028\u2029]+/g, "\n");
 
 function unescapeHtml(html: string): string {
-	return html.replaceAll("&#39;", "'").replaceAll("&quot;", '"').replaceAll("&lt;", "<").replaceAll("&gt;", ">").replaceAll("&amp;", "&");
+	return html
+		.replaceAll("&#39;", "'")
+		.replaceAll("&quot;", '"')
+		.replaceAll("&lt;", "<")
+		.replaceAll("&gt;", ">")
+		.replaceAll("&amp;", "&");
 }
 
-const validator = new HtmlValidate({ extends: ["html-validate:standard", "html-validate:document", "html-validate:a11y"] });
+const validator = new HtmlValidate({
+	extends: ["html-validate:standard", "html-validate:document", "html-validate:a11y"],
+});
 
 async function validationErrors(html: string): Promise<readonly string[]> {
 	const { results } = await validator.validateString(html);
-	return results.flatMap(({ messages }) => messages.map(({ line, ruleId, message }) => `${line} ${ruleId}: ${message}`.slice(0, 300)));
+	return results.flatMap(({ messages }) =>
+		messages.map(({ line, ruleId, message }) => `${line} ${ruleId}: ${message}`.slice(0, 300)),
+	);
 }
 
 const hasXmllint = spawnSync("xmllint", ["--version"]).error === undefined;
@@ -235,7 +284,10 @@ test.skipIf(!hasXmllint)("xmllint accepts SVG exports with hostile names (if ins
 		const names = [0, 1, 2].map((i) => hostileSamples[(offset + i) % hostileSamples.length] as string);
 		const source = buildSource({ names, texts: names, title: names[0] as string, word: names[1] as string });
 		for (const format of ["svg-topology", "svg-timeline"] as const) {
-			const { status, stderr } = spawnSync("xmllint", ["--noout", "-"], { input: await exportText(source, format), encoding: "utf8" });
+			const { status, stderr } = spawnSync("xmllint", ["--noout", "-"], {
+				input: await exportText(source, format),
+				encoding: "utf8",
+			});
 			expect([names, status, stderr]).toEqual([names, 0, ""]);
 		}
 	}
@@ -247,10 +299,20 @@ test.skipIf(!hasTshark)("tshark accepts pcapng exports with hostile names (if in
 	for (let offset = 0; offset < hostileSamples.length; offset += 3) {
 		const names = [0, 1, 2].map((i) => hostileSamples[(offset + i) % hostileSamples.length] as string);
 		const capture = folder.file("hostile.pcapng");
-		writeFileSync(capture, await exportBytes(buildSource({ names, texts: names, title: names[0] as string, word: names[1] as string }), "pcapng"));
-		const { status, stdout } = spawnSync("tshark", ["-r", capture, "-N", "n", "-T", "fields", "-e", "frame.number", "-e", "_ws.malformed"], {
-			encoding: "utf8",
-		});
+		writeFileSync(
+			capture,
+			await exportBytes(
+				buildSource({ names, texts: names, title: names[0] as string, word: names[1] as string }),
+				"pcapng",
+			),
+		);
+		const { status, stdout } = spawnSync(
+			"tshark",
+			["-r", capture, "-N", "n", "-T", "fields", "-e", "frame.number", "-e", "_ws.malformed"],
+			{
+				encoding: "utf8",
+			},
+		);
 		expect([names, status, stdout.trim().split(/\s+/)]).toEqual([names, 0, ["1", "2", "3", "4", "5", "6"]]);
 	}
 });

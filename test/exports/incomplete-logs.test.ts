@@ -10,7 +10,12 @@ import { parsePcapng } from "../support/pcapng-parser.ts";
 import { logEvent, playSyntheticRun } from "../support/synthetic-run.ts";
 
 const filters: fc.Arbitrary<ExportFilter> = fc
-	.record({ kinds: fc.subarray([...eventKinds]), nodes: fc.option(fc.subarray([0, 1, 2, -1])), fromUs: fc.nat(200_000), lengthUs: fc.nat(300_000) })
+	.record({
+		kinds: fc.subarray([...eventKinds]),
+		nodes: fc.option(fc.subarray([0, 1, 2, -1])),
+		fromUs: fc.nat(200_000),
+		lengthUs: fc.nat(300_000),
+	})
 	.map(({ kinds, nodes, fromUs, lengthUs }) => ({
 		kinds: new Set(kinds),
 		...(nodes === null ? {} : { nodes: new Set(nodes) }),
@@ -20,39 +25,60 @@ const filters: fc.Arbitrary<ExportFilter> = fc
 
 /** Events of every kind in any order, with ids that may refer to nothing. */
 const inconsistentEvents = fc.array(
-	fc.record({ kind: fc.constantFrom(...eventKinds), node: fc.integer({ min: -1, max: 9 }), number: fc.integer({ min: -1, max: 12 }) }),
+	fc.record({
+		kind: fc.constantFrom(...eventKinds),
+		node: fc.integer({ min: -1, max: 9 }),
+		number: fc.integer({ min: -1, max: 12 }),
+	}),
 	{
 		minLength: 1,
 		maxLength: 30,
 	},
 );
 
-function inconsistentSource(events: readonly { readonly kind: EventKind; readonly node: number; readonly number: number }[]): MemorySource {
+function inconsistentSource(
+	events: readonly { readonly kind: EventKind; readonly node: number; readonly number: number }[],
+): MemorySource {
 	const source = new MemorySource();
 	events.forEach(({ kind, node, number }, i) => {
 		const { fields, body } = eventSchema[kind];
-		const values = Object.fromEntries(Object.entries<unknown>(fields).map(([field, type]) => [field, typeof type === "string" ? number : 0]));
-		logEvent(source.log, kind, { atUs: i * 10, node }, values as never, body === "none" ? undefined : body === "text" ? "text" : { a: number });
+		const values = Object.fromEntries(
+			Object.entries<unknown>(fields).map(([field, type]) => [field, typeof type === "string" ? number : 0]),
+		);
+		logEvent(
+			source.log,
+			kind,
+			{ atUs: i * 10, node },
+			values as never,
+			body === "none" ? undefined : body === "text" ? "text" : { a: number },
+		);
 	});
 	return source;
 }
 
 interface Spans {
 	readonly resourceSpans: readonly {
-		readonly scopeSpans: readonly { readonly spans: readonly { readonly startTimeUnixNano: string; readonly endTimeUnixNano: string }[] }[];
+		readonly scopeSpans: readonly {
+			readonly spans: readonly { readonly startTimeUnixNano: string; readonly endTimeUnixNano: string }[];
+		}[];
 	}[];
 }
 
 async function checkAll(source: MemorySource, filter: ExportFilter): Promise<void> {
 	parsePcapng(await exportBytes(source, "pcapng", { filter }));
 	const { resourceSpans } = JSON.parse(await exportText(source, "otlp", { filter })) as Spans;
-	for (const { startTimeUnixNano, endTimeUnixNano } of resourceSpans.flatMap(({ scopeSpans }) => scopeSpans.flatMap(({ spans }) => spans))) {
+	for (const { startTimeUnixNano, endTimeUnixNano } of resourceSpans.flatMap(({ scopeSpans }) =>
+		scopeSpans.flatMap(({ spans }) => spans),
+	)) {
 		expect(BigInt(endTimeUnixNano)).toBeGreaterThanOrEqual(BigInt(startTimeUnixNano));
 	}
 	for (const timeBase of ["true", "causal"] as const) {
 		const svg = await exportText(source, "svg-timeline", { filter, drawing: { timeBase } });
 		const errors: string[] = [];
-		new DOMParser({ onError: (level, message) => void errors.push(`${level}: ${message}`) }).parseFromString(svg, "image/svg+xml");
+		new DOMParser({ onError: (level, message) => void errors.push(`${level}: ${message}`) }).parseFromString(
+			svg,
+			"image/svg+xml",
+		);
 		expect(errors).toEqual([]);
 		expect(svg).not.toMatch(/NaN|Infinity|undefined/);
 	}

@@ -1,4 +1,6 @@
-/** Lesson exports for teachers: the HTML page, Moodle XML and QTI. Special characters and run values must be preserved. */
+/**
+ * Lesson exports for teachers: the HTML page, Moodle XML and QTI. Special characters and run values must be preserved.
+ */
 import { spawnSync } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -77,7 +79,13 @@ Why?
 `;
 
 function parse(source = lessonText): ParsedLesson {
-	return parseLesson({ text: source, fileName: "lesson.md", id: "odd-names", language: "en", compilePlan: createPlanCache() });
+	return parseLesson({
+		text: source,
+		fileName: "lesson.md",
+		id: "odd-names",
+		language: "en",
+		compilePlan: createPlanCache(),
+	});
 }
 
 const strictParser = new DOMParser({
@@ -86,9 +94,12 @@ const strictParser = new DOMParser({
 	},
 });
 const parseXml = (source: string): Document => strictParser.parseFromString(source, "text/xml");
-const elementsByTag = (parent: Document | Element, name: string): readonly Element[] => [...parent.getElementsByTagName(name)];
+const elementsByTag = (parent: Document | Element, name: string): readonly Element[] => [
+	...parent.getElementsByTagName(name),
+];
 const oneLine = (value: string | null | undefined): string => (value ?? "").replaceAll(/\s+/g, " ");
-const textOf = (parent: Document | Element, name: string): string => oneLine(elementsByTag(parent, name)[0]?.textContent);
+const textOf = (parent: Document | Element, name: string): string =>
+	oneLine(elementsByTag(parent, name)[0]?.textContent);
 /** The visible text of an HTML fragment. */
 const visibleText = (html: string): string => oneLine(parseXml(`<p>${html}</p>`).documentElement?.textContent);
 const exportAs = (format: LessonFormat): string => strFromU8(exportLessons([parse()], format));
@@ -98,10 +109,24 @@ const answers = ["«No», says Zoë = ~0%", "Yes: x <= 1 6"];
 
 describe("Moodle questions", () => {
 	const questions = elementsByTag(parseXml(exportAs("moodle")), "question");
-	const [category, singleChoice, multipleChoice, numeric, ordering, essay] = questions as [Element, Element, Element, Element, Element, Element];
+	const [category, singleChoice, multipleChoice, numeric, ordering, essay] = questions as [
+		Element,
+		Element,
+		Element,
+		Element,
+		Element,
+		Element,
+	];
 
 	test("use Moodle's question types", () => {
-		expect(questions.map((question) => question.getAttribute("type"))).toEqual(["category", "multichoice", "multichoice", "numerical", "matching", "essay"]);
+		expect(questions.map((question) => question.getAttribute("type"))).toEqual([
+			"category",
+			"multichoice",
+			"multichoice",
+			"numerical",
+			"matching",
+			"essay",
+		]);
 		expect(textOf(category, "category")).toBe("$course$/top/Quorate/Élodie's <tests> & {more}");
 	});
 
@@ -114,10 +139,23 @@ describe("Moodle questions", () => {
 	});
 
 	test("mark the correct answers", () => {
-		expect(elementsByTag(singleChoice, "answer").map((answer) => answer.getAttribute("fraction"))).toEqual(["0", "100"]);
-		expect(elementsByTag(multipleChoice, "answer").map((answer) => answer.getAttribute("fraction"))).toEqual(["50", "50", "-100"]);
-		expect([textOf(multipleChoice, "single"), textOf(numeric, "answer"), textOf(numeric, "tolerance")]).toEqual(["false", "60.5", "0.5"]);
-		expect(elementsByTag(ordering, "subquestion").map((item) => [visibleText(textOf(item, "text")), textOf(item, "answer")])).toEqual([
+		expect(elementsByTag(singleChoice, "answer").map((answer) => answer.getAttribute("fraction"))).toEqual([
+			"0",
+			"100",
+		]);
+		expect(elementsByTag(multipleChoice, "answer").map((answer) => answer.getAttribute("fraction"))).toEqual([
+			"50",
+			"50",
+			"-100",
+		]);
+		expect([textOf(multipleChoice, "single"), textOf(numeric, "answer"), textOf(numeric, "tolerance")]).toEqual([
+			"false",
+			"60.5",
+			"0.5",
+		]);
+		expect(
+			elementsByTag(ordering, "subquestion").map((item) => [visibleText(textOf(item, "text")), textOf(item, "answer")]),
+		).toEqual([
 			["First = 1", "1"],
 			["Second ~ 2", "2"],
 			["Third & last", "3"],
@@ -132,7 +170,9 @@ test.skipIf(importer === undefined)("Moodle's importer reads the questions (need
 	writeFileSync(path, exportAs("moodle"));
 	const { stdout, stderr } = spawnSync("php", [importer ?? "", path], { encoding: "utf8" });
 	expect(stderr).toBe("");
-	const [category, singleChoice, multipleChoice, numeric, ordering, essay] = JSON.parse(stdout) as readonly { readonly [field: string]: unknown }[];
+	const [category, singleChoice, multipleChoice, numeric, ordering, essay] = JSON.parse(stdout) as readonly {
+		readonly [field: string]: unknown;
+	}[];
 	expect(category).toMatchObject({ category: "$course$/top/Quorate/Élodie's <tests> & {more}" });
 	expect(singleChoice).toMatchObject({
 		qtype: "multichoice",
@@ -151,7 +191,9 @@ test.skipIf(importer === undefined)("Moodle's importer reads the questions (need
 });
 
 describe("QTI questions", () => {
-	const files = Object.fromEntries(Object.entries(unzipSync(exportLessons([parse()], "qti"))).map(([name, bytes]) => [name, strFromU8(bytes)]));
+	const files = Object.fromEntries(
+		Object.entries(unzipSync(exportLessons([parse()], "qti"))).map(([name, bytes]) => [name, strFromU8(bytes)]),
+	);
 	const item = (id: string): Document => parseXml(files[`items/odd-names-${id}.xml`] ?? "");
 
 	test("are all listed in the manifest and in the test", () => {
@@ -172,7 +214,9 @@ describe("QTI questions", () => {
 
 	test("mark the correct answers", () => {
 		const correctResponses = (id: string): readonly (string | null)[] =>
-			elementsByTag(item(id), "correctResponse").flatMap((match) => elementsByTag(match, "value").map((value) => value.textContent));
+			elementsByTag(item(id), "correctResponse").flatMap((match) =>
+				elementsByTag(match, "value").map((value) => value.textContent),
+			);
 		expect(["one", "several", "count", "order", "why"].map(correctResponses)).toEqual([
 			["answer_2"],
 			["answer_1", "answer_2"],
@@ -195,7 +239,9 @@ describe("QTI questions", () => {
 			const schema = join(schemas ?? "", name === "imsmanifest.xml" ? "imscp_v1p1.xsd" : "qtiv2p1/imsqti_v2p1.xsd");
 			return spawnSync("xmllint", ["--nonet", "--noout", "--schema", schema, path], { encoding: "utf8" });
 		});
-		expect(results.map(({ status, stderr }) => (status === 0 ? "" : stderr)).filter((error) => error !== "")).toEqual([]);
+		expect(results.map(({ status, stderr }) => (status === 0 ? "" : stderr)).filter((error) => error !== "")).toEqual(
+			[],
+		);
 	});
 });
 
@@ -216,8 +262,12 @@ describe("the teacher's page", () => {
 	});
 
 	test("is valid HTML without scripts", async () => {
-		const { results } = await new HtmlValidate({ extends: ["html-validate:standard", "html-validate:document", "html-validate:a11y"] }).validateString(page);
-		expect(results.flatMap(({ messages }) => messages.map(({ ruleId, message }) => `${ruleId}: ${message}`))).toEqual([]);
+		const { results } = await new HtmlValidate({
+			extends: ["html-validate:standard", "html-validate:document", "html-validate:a11y"],
+		}).validateString(page);
+		expect(results.flatMap(({ messages }) => messages.map(({ ruleId, message }) => `${ruleId}: ${message}`))).toEqual(
+			[],
+		);
 		expect(page).not.toContain("<script");
 	});
 });
@@ -230,7 +280,9 @@ test("the teacher's page reveals a hidden fault, and question exports omit quest
 			":::choice{#one}",
 			':::select{#node condition="hiddenFault"}\nWhich node crashed?\n:::\n\n:::number{#time answer=hiddenFault tolerance=1}\nWhen?\n:::\n\n:::choice{#one}',
 		);
-	const [page, questions] = (["page", "moodle"] as const).map((format) => strFromU8(exportLessons([parse(hiddenFaultLesson)], format)));
+	const [page, questions] = (["page", "moodle"] as const).map((format) =>
+		strFromU8(exportLessons([parse(hiddenFaultLesson)], format)),
+	);
 	expect(page).toMatch(/Which node crashed\?<\/p><p class="right"><b>✓<\/b><code>web-\d<\/code>/);
 	expect(page).toMatch(/When\?<\/p><p class="right"><b>✓<\/b>1\.\d+ s/);
 	expect(questions).not.toContain("When?");
@@ -238,9 +290,13 @@ test("the teacher's page reveals a hidden fault, and question exports omit quest
 
 test("a lesson that disagrees with its run is not exported", () => {
 	const inconsistentLesson = parse(
-		lessonText.replace("answer=delivered", 'answer="p50 of ping after 9s"').replace("> All {delivered}.", "> {p50 of ping after 9s}"),
+		lessonText
+			.replace("answer=delivered", 'answer="p50 of ping after 9s"')
+			.replace("> All {delivered}.", "> {p50 of ping after 9s}"),
 	);
-	expect(() => exportLessons([inconsistentLesson], "moodle")).toThrow(/says something else than its run:\n {2}line \d+: /);
+	expect(() => exportLessons([inconsistentLesson], "moodle")).toThrow(
+		/says something else than its run:\n {2}line \d+: /,
+	);
 });
 
 test.each([

@@ -4,9 +4,18 @@ import { writeFileSync } from "node:fs";
 import { DOMParser } from "@xmldom/xmldom";
 import { parse } from "csv-parse/sync";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { type ExportFilter, type ExportFormat, type ExportSource, exportFormats } from "../../src/main/export/export.ts";
+import {
+	type ExportFilter,
+	type ExportFormat,
+	type ExportSource,
+	exportFormats,
+} from "../../src/main/export/export.ts";
 import { parseSearch, type SearchQuery } from "../../src/shared/events/search-query.ts";
-import { type ExportMetadata, formatMetadataLine, serialiseMetadataAscii } from "../../src/shared/session/export-metadata.ts";
+import {
+	type ExportMetadata,
+	formatMetadataLine,
+	serialiseMetadataAscii,
+} from "../../src/shared/session/export-metadata.ts";
 import { TempFolder } from "../support/command-line.ts";
 import { exportBytes, exportText, recordFaultySession, withSession } from "../support/export-helpers.ts";
 import { MemorySource } from "../support/memory-source.ts";
@@ -38,7 +47,12 @@ const readers: { readonly [F in ExportFormat]: (file: Buffer) => Partial<ExportM
 		return parseMetadata(rows[0]?.about ?? "");
 	},
 	"csv-excel": (file) => {
-		const rows: readonly { readonly about: string }[] = parse(file, { columns: true, bom: true, delimiter: "\t", record_delimiter: "\r\n" });
+		const rows: readonly { readonly about: string }[] = parse(file, {
+			columns: true,
+			bom: true,
+			delimiter: "\t",
+			record_delimiter: "\r\n",
+		});
 		return parseMetadata(rows[0]?.about ?? "");
 	},
 	shiviz: (file) => shivizLabel(file.toString("utf8")),
@@ -46,7 +60,9 @@ const readers: { readonly [F in ExportFormat]: (file: Buffer) => Partial<ExportM
 	otlp: (file) => {
 		const { resourceSpans } = JSON.parse(file.toString("utf8")) as Otlp;
 		const resources = resourceSpans.map(({ resource: { attributes } }) =>
-			Object.fromEntries(attributes.map(({ key, value }) => [key.replace("quorate.", ""), value.stringValue ?? Number(value.intValue)])),
+			Object.fromEntries(
+				attributes.map(({ key, value }) => [key.replace("quorate.", ""), value.stringValue ?? Number(value.intValue)]),
+			),
 		);
 		for (const resource of resources) expect(resource.holds).toBe(resources[0]?.holds);
 		return { lab: String(resources[0]?.["service.namespace"]), ...resources[0] };
@@ -67,7 +83,14 @@ function parseMetadata(text: string): ExportMetadata {
 }
 
 function parseHtmlMetadata(attribute: string): ExportMetadata {
-	return parseMetadata(attribute.replaceAll("&quot;", '"').replaceAll("&#39;", "'").replaceAll("&lt;", "<").replaceAll("&gt;", ">").replaceAll("&amp;", "&"));
+	return parseMetadata(
+		attribute
+			.replaceAll("&quot;", '"')
+			.replaceAll("&#39;", "'")
+			.replaceAll("&lt;", "<")
+			.replaceAll("&gt;", ">")
+			.replaceAll("&amp;", "&"),
+	);
 }
 
 function parseSvgMetadata(file: Buffer): ExportMetadata {
@@ -75,8 +98,11 @@ function parseSvgMetadata(file: Buffer): ExportMetadata {
 	return parseMetadata(root?.getElementsByTagName("metadata")[0]?.textContent ?? "");
 }
 
-const readMetadata = async (source: ExportSource, format: ExportFormat, filter: ExportFilter = {}): Promise<Partial<ExportMetadata> | string> =>
-	readers[format](await exportBytes(source, format, { filter }));
+const readMetadata = async (
+	source: ExportSource,
+	format: ExportFormat,
+	filter: ExportFilter = {},
+): Promise<Partial<ExportMetadata> | string> => readers[format](await exportBytes(source, format, { filter }));
 
 const eventFormats = exportFormats.filter((format) => format !== "shiviz" && format !== "svg-topology");
 
@@ -93,7 +119,14 @@ describe("an unfiltered export", () => {
 			holds: "everything",
 			formatVersion: 1,
 		});
-		if (format !== "otlp") expect(metadata).toMatchObject({ program: "Quorate", format, whole: true, title: "Load balancing", sessionFinished: true });
+		if (format !== "otlp")
+			expect(metadata).toMatchObject({
+				program: "Quorate",
+				format,
+				whole: true,
+				title: "Load balancing",
+				sessionFinished: true,
+			});
 	});
 
 	test("is described in the ShiViz label", async () => {
@@ -104,7 +137,10 @@ describe("an unfiltered export", () => {
 	test("records the session's digest and event count", () =>
 		withSession(path, async (session) => {
 			const { eventCount, digest } = session.head();
-			expect(await readMetadata(session, "jsonl")).toMatchObject({ sessionEvents: eventCount, digest: Buffer.from(digest).toString("hex") });
+			expect(await readMetadata(session, "jsonl")).toMatchObject({
+				sessionEvents: eventCount,
+				digest: Buffer.from(digest).toString("hex"),
+			});
 		}));
 });
 
@@ -123,7 +159,12 @@ describe("a filtered export", () => {
 	test.each(eventFormats)("as %s records the filter", async (format) => {
 		const metadata = await withSession(path, (session) => readMetadata(session, format, createFilter(session)));
 		expect(metadata).toMatchObject({ holds: contentDescription, fromUs: 300_000, toUs: 1_000_000 });
-		const filterFields = { whole: false, nodes: ["balancer", "web-3"], kinds: ["messageSent", "messageDelivered", "spanFinished"], search: "node=web-3" };
+		const filterFields = {
+			whole: false,
+			nodes: ["balancer", "web-3"],
+			kinds: ["messageSent", "messageDelivered", "spanFinished"],
+			search: "node=web-3",
+		};
 		if (format !== "otlp") expect(metadata).toMatchObject(filterFields);
 	});
 
@@ -133,7 +174,9 @@ describe("a filtered export", () => {
 	});
 
 	test("of the topology records a single point in time", async () => {
-		const metadata = await withSession(path, (session) => readMetadata(session, "svg-topology", { fromUs: 300_000, toUs: 450_000 }));
+		const metadata = await withSession(path, (session) =>
+			readMetadata(session, "svg-topology", { fromUs: 300_000, toUs: 450_000 }),
+		);
 		expect(metadata).toMatchObject({ holds: "the cluster at 0.450000s", fromUs: 450_000, toUs: 450_000, whole: false });
 	});
 
@@ -161,15 +204,21 @@ describe("a filtered export", () => {
 describe("export metadata", () => {
 	const hostile = `a"b\n=== c ===\u2028\u0000\ud800\u202e😀</desc>--> ${"x".repeat(10_000)}`;
 
-	test.each(eventFormats.filter((format) => format !== "otlp"))("survives hostile lab and session names: %s", async (format) => {
-		const source = new MemorySource({ ...syntheticPlan(), title: hostile, labId: "l\ud800" });
-		playSyntheticRun(source.log, { eventCount: 200 });
-		const metadata = (await readMetadata(Object.assign(source, { path: `/tmp/${hostile.replace("/", "")}.quorate` }), format)) as ExportMetadata;
-		expect(metadata.holds).toBe("everything");
-		// pcapng truncates long texts.
-		if (format !== "pcapng") expect([metadata.title, metadata.lab]).toEqual([hostile.toWellFormed(), "l\ufffd"]);
-		else expect(metadata.title.startsWith('a"b === c ===')).toBe(true);
-	});
+	test.each(eventFormats.filter((format) => format !== "otlp"))(
+		"survives hostile lab and session names: %s",
+		async (format) => {
+			const source = new MemorySource({ ...syntheticPlan(), title: hostile, labId: "l\ud800" });
+			playSyntheticRun(source.log, { eventCount: 200 });
+			const metadata = (await readMetadata(
+				Object.assign(source, { path: `/tmp/${hostile.replace("/", "")}.quorate` }),
+				format,
+			)) as ExportMetadata;
+			expect(metadata.holds).toBe("everything");
+			// pcapng truncates long texts.
+			if (format !== "pcapng") expect([metadata.title, metadata.lab]).toEqual([hostile.toWellFormed(), "l\ufffd"]);
+			else expect(metadata.title.startsWith('a"b === c ===')).toBe(true);
+		},
+	);
 
 	test("has a single-line form and an ASCII form with a size limit", async () => {
 		const source = new MemorySource({ ...syntheticPlan(), title: hostile });
@@ -177,7 +226,15 @@ describe("export metadata", () => {
 		expect(formatMetadataLine({ ...metadata, session: hostile, search: hostile })).not.toMatch(/[\p{Cc}\u2028\u2029]/u);
 		expect(serialiseMetadataAscii(metadata)).toMatch(/^[\x20-\x7e]+$/);
 		const short = serialiseMetadataAscii(
-			{ ...metadata, nodes: [hostile], kinds: [hostile], search: hostile, session: hostile, lab: hostile, holds: hostile },
+			{
+				...metadata,
+				nodes: [hostile],
+				kinds: [hostile],
+				search: hostile,
+				session: hostile,
+				lab: hostile,
+				holds: hostile,
+			},
 			3_900,
 		);
 		expect(short.length).toBeLessThanOrEqual(3_900);
@@ -189,8 +246,13 @@ const hasCapinfos = spawnSync("capinfos", ["--version"]).status === 0;
 
 test.skipIf(!hasCapinfos)("capinfos shows the metadata of a pcapng file (if installed)", async () => {
 	const capture = folder.file("held.pcapng");
-	writeFileSync(capture, await withSession(path, (session) => exportBytes(session, "pcapng", { filter: { fromUs: 400_000 } })));
+	writeFileSync(
+		capture,
+		await withSession(path, (session) => exportBytes(session, "pcapng", { filter: { fromUs: 400_000 } })),
+	);
 	const { stdout } = spawnSync("capinfos", ["-A", capture], { encoding: "utf8" });
-	expect(stdout).toContain("front-door, seed 1, session Ada's trouble, 1.000000s long; content: from 0.400000s to 1.000000s");
+	expect(stdout).toContain(
+		"front-door, seed 1, session Ada's trouble, 1.000000s long; content: from 0.400000s to 1.000000s",
+	);
 	expect(stdout).toContain('{"quorate":{"program":"Quorate","format":"pcapng"');
 });

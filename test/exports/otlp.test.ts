@@ -3,7 +3,13 @@ import otlp from "@opentelemetry/otlp-transformer/build/src/generated/root.js";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { eventKinds } from "../../src/shared/events/event-schema.ts";
 import { TempFolder } from "../support/command-line.ts";
-import { exportEvents, exportText, type JsonlEvent, recordFaultySession, withSession } from "../support/export-helpers.ts";
+import {
+	exportEvents,
+	exportText,
+	type JsonlEvent,
+	recordFaultySession,
+	withSession,
+} from "../support/export-helpers.ts";
 import { MemorySource } from "../support/memory-source.ts";
 import { logEvent, syntheticPlan } from "../support/synthetic-run.ts";
 
@@ -41,14 +47,18 @@ interface MessageType {
 	verify(value: object): string | null;
 }
 
-const requestType: MessageType = (otlp as unknown as { opentelemetry: { proto: { collector: { trace: { v1: { ExportTraceServiceRequest: MessageType } } } } } })
-	.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
+const requestType: MessageType = (
+	otlp as unknown as {
+		opentelemetry: { proto: { collector: { trace: { v1: { ExportTraceServiceRequest: MessageType } } } } };
+	}
+).opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());
 let traces: Traces = { resourceSpans: [] };
 let jsonlEvents: readonly JsonlEvent[] = [];
-const allSpans = ({ resourceSpans }: Traces): readonly Span[] => resourceSpans.flatMap(({ scopeSpans }) => scopeSpans.flatMap(({ spans }) => spans));
+const allSpans = ({ resourceSpans }: Traces): readonly Span[] =>
+	resourceSpans.flatMap(({ scopeSpans }) => scopeSpans.flatMap(({ spans }) => spans));
 const attributeText = (attributes: readonly Attribute[], key: string): string | undefined => {
 	const value = attributes.find((attribute) => attribute.key === key)?.value;
 	return value?.stringValue ?? value?.intValue;
@@ -72,7 +82,10 @@ function convertIds(value: unknown, convert: IdConverter): unknown {
 	if (Array.isArray(value)) return value.map((item) => convertIds(item, convert));
 	if (typeof value !== "object" || value === null) return value;
 	return Object.fromEntries(
-		Object.entries(value).map(([key, item]) => [key, idProperties.has(key) && typeof item === "string" ? convert(item) : convertIds(item, convert)]),
+		Object.entries(value).map(([key, item]) => [
+			key,
+			idProperties.has(key) && typeof item === "string" ? convert(item) : convertIds(item, convert),
+		]),
 	);
 }
 
@@ -86,7 +99,9 @@ function protobufRoundTrip(document: object): unknown {
 
 /** Protobuf does not encode empty lists. */
 const withoutEmptyLists = (document: object): unknown =>
-	JSON.parse(JSON.stringify(document, (_, value: unknown) => (Array.isArray(value) && value.length === 0 ? undefined : value)));
+	JSON.parse(
+		JSON.stringify(document, (_, value: unknown) => (Array.isArray(value) && value.length === 0 ? undefined : value)),
+	);
 
 const stringAttribute = (key: string, stringValue: string): object => ({ key, value: { stringValue } });
 const intAttribute = (key: string, intValue: string): object => ({ key, value: { intValue } });
@@ -122,18 +137,54 @@ const messageAttributes = ({ from, to, sequence, fate }: MessageInfo): readonly 
 	stringAttribute("quorate.message.fate", fate),
 ];
 
-/** A request that is answered in a child span, a lost message, and a span and a message that are open at the end of the log. */
+/**
+ * A request that is answered in a child span, a lost message, and a span and a message that are open at the end of the
+ * log.
+ */
 function smallRun(): MemorySource {
 	const source = new MemorySource();
 	const { log } = source;
 	const traceContext = { traceNode: 0, traceSequence: 1 };
 	const noTraceContext = { traceNode: -1, traceSequence: 0, spanNode: -1, spanSequence: 0 };
-	logEvent(log, "spanStarted", { atUs: 0, node: 0 }, { spanSequence: 1, name: 3, ...traceContext, parentNode: -1, parentSequence: 0 });
-	const request = { sequence: 1, to: 1, name: 1, expects: 1, inReplyTo: 0, ...traceContext, spanNode: 0, spanSequence: 1 };
+	logEvent(
+		log,
+		"spanStarted",
+		{ atUs: 0, node: 0 },
+		{ spanSequence: 1, name: 3, ...traceContext, parentNode: -1, parentSequence: 0 },
+	);
+	const request = {
+		sequence: 1,
+		to: 1,
+		name: 1,
+		expects: 1,
+		inReplyTo: 0,
+		...traceContext,
+		spanNode: 0,
+		spanSequence: 1,
+	};
 	logEvent(log, "messageSent", { atUs: 100, node: 0 }, request, null);
-	logEvent(log, "messageDelivered", { atUs: 600, node: 1 }, { from: 0, sequence: 1, copy: 0, name: 1, inReplyTo: 0, sentUs: 100 });
-	logEvent(log, "spanStarted", { atUs: 600, node: 1 }, { spanSequence: 1, name: 2, ...traceContext, parentNode: 0, parentSequence: 1 });
-	const answer = { sequence: 1, to: 0, name: 0, expects: 0, inReplyTo: 1, ...traceContext, spanNode: 1, spanSequence: 1 };
+	logEvent(
+		log,
+		"messageDelivered",
+		{ atUs: 600, node: 1 },
+		{ from: 0, sequence: 1, copy: 0, name: 1, inReplyTo: 0, sentUs: 100 },
+	);
+	logEvent(
+		log,
+		"spanStarted",
+		{ atUs: 600, node: 1 },
+		{ spanSequence: 1, name: 2, ...traceContext, parentNode: 0, parentSequence: 1 },
+	);
+	const answer = {
+		sequence: 1,
+		to: 0,
+		name: 0,
+		expects: 0,
+		inReplyTo: 1,
+		...traceContext,
+		spanNode: 1,
+		spanSequence: 1,
+	};
 	logEvent(log, "messageSent", { atUs: 700, node: 1 }, answer, null);
 	logEvent(
 		log,
@@ -153,12 +204,39 @@ function smallRun(): MemorySource {
 			nested: { inner: false },
 		},
 	);
-	logEvent(log, "messageDelivered", { atUs: 1_200, node: 0 }, { from: 1, sequence: 1, copy: 0, name: 0, inReplyTo: 1, sentUs: 700 });
+	logEvent(
+		log,
+		"messageDelivered",
+		{ atUs: 1_200, node: 0 },
+		{ from: 1, sequence: 1, copy: 0, name: 0, inReplyTo: 1, sentUs: 700 },
+	);
 	logEvent(log, "spanFinished", { atUs: 1_300, node: 0 }, { spanSequence: 1, name: 3, status: 0, startedUs: 0 });
-	logEvent(log, "messageSent", { atUs: 1_400, node: 2 }, { sequence: 1, to: 0, name: 1, expects: 0, inReplyTo: 0, ...noTraceContext }, null);
-	logEvent(log, "messageDropped", { atUs: 1_500, node: 2 }, { sequence: 1, copy: 0, to: 0, name: 1, link: 2, reason: 3 });
-	logEvent(log, "spanStarted", { atUs: 1_600, node: 2 }, { spanSequence: 1, name: 3, traceNode: 2, traceSequence: 1, parentNode: -1, parentSequence: 0 });
-	logEvent(log, "messageSent", { atUs: 1_700, node: 2 }, { sequence: 2, to: 1, name: 1, expects: 0, inReplyTo: 0, ...noTraceContext }, null);
+	logEvent(
+		log,
+		"messageSent",
+		{ atUs: 1_400, node: 2 },
+		{ sequence: 1, to: 0, name: 1, expects: 0, inReplyTo: 0, ...noTraceContext },
+		null,
+	);
+	logEvent(
+		log,
+		"messageDropped",
+		{ atUs: 1_500, node: 2 },
+		{ sequence: 1, copy: 0, to: 0, name: 1, link: 2, reason: 3 },
+	);
+	logEvent(
+		log,
+		"spanStarted",
+		{ atUs: 1_600, node: 2 },
+		{ spanSequence: 1, name: 3, traceNode: 2, traceSequence: 1, parentNode: -1, parentSequence: 0 },
+	);
+	logEvent(
+		log,
+		"messageSent",
+		{ atUs: 1_700, node: 2 },
+		{ sequence: 2, to: 1, name: 1, expects: 0, inReplyTo: 0, ...noTraceContext },
+		null,
+	);
 	logEvent(log, "networkHealed", { atUs: 2_000, node: -1 }, {});
 	return source;
 }
@@ -237,7 +315,13 @@ const smallDocument = {
 							startTimeUnixNano: "700000",
 							endTimeUnixNano: "1200000",
 							attributes: messageAttributes({ from: "web-2", to: "web-1", sequence: "1", fate: "delivered" }),
-							links: [{ traceId: requestTrace, spanId: requestMessage, attributes: [stringAttribute("quorate.link", "in reply to")] }],
+							links: [
+								{
+									traceId: requestTrace,
+									spanId: requestMessage,
+									attributes: [stringAttribute("quorate.link", "in reply to")],
+								},
+							],
 							status: { code: 1 },
 						},
 					],
@@ -300,7 +384,9 @@ describe("OpenTelemetry spans", () => {
 
 	test("fail the round trip with an unknown field or a non-canonical number", () => {
 		const span = { traceId: requestTrace, spanId: clientSpan, startTimeUnixNano: "5" };
-		const document = (changed: object): object => ({ resourceSpans: [{ scopeSpans: [{ spans: [{ ...span, ...changed }] }] }] });
+		const document = (changed: object): object => ({
+			resourceSpans: [{ scopeSpans: [{ spans: [{ ...span, ...changed }] }] }],
+		});
 		expect(protobufRoundTrip(document({}))).toStrictEqual(document({}));
 		expect(protobufRoundTrip(document({ colour: "red" }))).not.toStrictEqual(document({ colour: "red" }));
 		expect(protobufRoundTrip(document({ startTimeUnixNano: 5 }))).not.toStrictEqual(document({ startTimeUnixNano: 5 }));
@@ -325,7 +411,8 @@ describe("OpenTelemetry spans", () => {
 			});
 			const entries = Object.entries((body ?? {}) as object).filter(([, value]) => value !== null);
 			expect(span?.attributes.map(({ key }) => key)).toEqual(entries.map(([key]) => key));
-			for (const [key, value] of entries) if (typeof value === "string") expect(attributeText(span?.attributes ?? [], key)).toBe(value);
+			for (const [key, value] of entries)
+				if (typeof value === "string") expect(attributeText(span?.attributes ?? [], key)).toBe(value);
 		}
 		expect(finished.length).toBeGreaterThan(100);
 	});
@@ -348,7 +435,9 @@ describe("OpenTelemetry spans", () => {
 	});
 
 	test("are grouped into one resource per node", () => {
-		const names = new Set(traces.resourceSpans.map(({ resource }) => attributeText(resource.attributes, "service.name")));
+		const names = new Set(
+			traces.resourceSpans.map(({ resource }) => attributeText(resource.attributes, "service.name")),
+		);
 		expect(names).toEqual(new Set(["crowd", "balancer", "web-1", "web-2", "web-3", "web-4", "web-5"]));
 	});
 
@@ -378,11 +467,20 @@ describe("OpenTelemetry spans", () => {
 
 	test("end when their node crashes", async () => {
 		const source = new MemorySource();
-		logEvent(source.log, "spanStarted", { atUs: 10, node: 0 }, { spanSequence: 1, name: 3, traceNode: 0, traceSequence: 1, parentNode: -1, parentSequence: 0 });
+		logEvent(
+			source.log,
+			"spanStarted",
+			{ atUs: 10, node: 0 },
+			{ spanSequence: 1, name: 3, traceNode: 0, traceSequence: 1, parentNode: -1, parentSequence: 0 },
+		);
 		logEvent(source.log, "nodeCrashed", { atUs: 25, node: 0 }, { incarnation: 1, reason: 0 }, "");
 		logEvent(source.log, "nodeBooted", { atUs: 90, node: 0 }, { incarnation: 2 });
 		const [span] = allSpans(JSON.parse(await exportText(source, "otlp")) as Traces);
-		expect(span).toMatchObject({ startTimeUnixNano: "10000", endTimeUnixNano: "25000", status: { code: 2, message: "node crashed" } });
+		expect(span).toMatchObject({
+			startTimeUnixNano: "10000",
+			endTimeUnixNano: "25000",
+			status: { code: 2, message: "node crashed" },
+		});
 	});
 
 	test("form a valid empty document if there are none", async () => {
@@ -395,14 +493,30 @@ describe("OpenTelemetry spans", () => {
 	test("distinguish duplicates and record the branch and variant", async () => {
 		const source = new MemorySource({ ...syntheticPlan(), variant: "twice" });
 		const { log } = source;
-		const sent = { sequence: 1, to: 1, name: 1, expects: 0, inReplyTo: 0, traceNode: -1, traceSequence: 0, spanNode: -1, spanSequence: 0 };
+		const sent = {
+			sequence: 1,
+			to: 1,
+			name: 1,
+			expects: 0,
+			inReplyTo: 0,
+			traceNode: -1,
+			traceSequence: 0,
+			spanNode: -1,
+			spanSequence: 0,
+		};
 		logEvent(log, "messageSent", { atUs: 100, node: 0 }, sent, null);
 		logEvent(log, "messageDuplicated", { atUs: 200, node: 0 }, { sequence: 1, copy: 1, link: 0 });
 		for (const [copy, atUs] of [600, 900].entries())
-			logEvent(log, "messageDelivered", { atUs, node: 1 }, { from: 0, sequence: 1, copy, name: 1, inReplyTo: 0, sentUs: 100 });
+			logEvent(
+				log,
+				"messageDelivered",
+				{ atUs, node: 1 },
+				{ from: 0, sequence: 1, copy, name: 1, inReplyTo: 0, sentUs: 100 },
+			);
 		const { resourceSpans } = JSON.parse(await exportText(source, "otlp", { filter: { branch: 3 } })) as Traces;
 		const spans = resourceSpans.flatMap(({ scopeSpans }) => scopeSpans.flatMap((scoped) => scoped.spans));
-		const copyOf = ({ attributes }: Span): string | undefined => attributes.find(({ key }) => key === "quorate.message.copy")?.value.intValue;
+		const copyOf = ({ attributes }: Span): string | undefined =>
+			attributes.find(({ key }) => key === "quorate.message.copy")?.value.intValue;
 		expect(spans.map((span) => [copyOf(span), span.endTimeUnixNano])).toEqual([
 			["0", "600000"],
 			["1", "900000"],

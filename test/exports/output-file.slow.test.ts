@@ -62,21 +62,25 @@ describe("an atomic file write", () => {
 });
 
 describe("quorate export", () => {
-	test.each(["jsonl", "pcapng", "svg-topology", "html"])("reports a full disk and leaves no %s file", async (format) => {
-		const out = folder.file(`full.${format}`);
-		const { code, err } = await quorate(["export", path, "--format", format, "--out", out], { fileKbMax: 4 });
-		expect(code).toBe(2);
-		expect(err).toMatch(/Disk full/);
-		expect(err).toMatch(/no incomplete export is left/);
-		expect(readdirSync(folder.path).filter((name) => name.startsWith("full."))).toEqual([]);
-	});
+	test.each(["jsonl", "pcapng", "svg-topology", "html"])(
+		"reports a full disk and leaves no %s file",
+		async (format) => {
+			const out = folder.file(`full.${format}`);
+			const { code, err } = await quorate(["export", path, "--format", format, "--out", out], { fileKbMax: 4 });
+			expect(code).toBe(2);
+			expect(err).toMatch(/Disk full/);
+			expect(err).toMatch(/no incomplete export is left/);
+			expect(readdirSync(folder.path).filter((name) => name.startsWith("full."))).toEqual([]);
+		},
+	);
 
 	test("leaves no file after SIGINT", async () => {
 		const largeSessionPath = folder.file("large.quorate");
 		await quorate(["run", "front-door", "--executor", "inline", "--until", "12s", "--save", largeSessionPath]);
 		const out = folder.file("called-off.jsonl");
 		const cli = new CliProcess(["export", largeSessionPath, "--format", "jsonl", "--out", out]);
-		while (!existsSync(`${out}.partial`) && cli.child.exitCode === null) await new Promise((resolve) => setImmediate(resolve));
+		while (!existsSync(`${out}.partial`) && cli.child.exitCode === null)
+			await new Promise((resolve) => setImmediate(resolve));
 		cli.child.kill("SIGINT");
 		const { code, err } = await cli.finished;
 		expect({ code, isCancelled: /cancelled/.test(err) }).toEqual({ code: 130, isCancelled: true });
@@ -84,7 +88,14 @@ describe("quorate export", () => {
 	});
 
 	test("exports the matches of a search and rejects an invalid search", async () => {
-		const matches = await quorate(["export", path, "--format", "jsonl", "--search", "node=web-3 kind=message text~/http/"]);
+		const matches = await quorate([
+			"export",
+			path,
+			"--format",
+			"jsonl",
+			"--search",
+			"node=web-3 kind=message text~/http/",
+		]);
 		const lines = matches.out
 			.trimEnd()
 			.split("\n")
@@ -119,7 +130,15 @@ describe("an export job of the lab service", () => {
 		});
 		const jobs = new Jobs({ files, onChange: ({ done }) => done > 0 && markStarted(), errorView: serialiseError });
 		const location = { path: largeSessionPath, branch: 0, salvage: false, committedEvents: Number.MAX_SAFE_INTEGER };
-		const request = { format: "trace", fromUs: null, toUs: null, kinds: null, nodes: null, search: null, drawing: null } as const;
+		const request = {
+			format: "trace",
+			fromUs: null,
+			toUs: null,
+			kinds: null,
+			nodes: null,
+			search: null,
+			drawing: null,
+		} as const;
 		const { job } = jobs.export({ request: { location, request }, name: "x", mediaType: "text/plain" });
 		await started;
 		expect(listFiles()).toEqual([expect.stringMatching(/\.partial$/)]);
@@ -135,9 +154,21 @@ describe("an export job of the lab service", () => {
 		const failed = new Promise<string>((resolve) => {
 			fail = resolve;
 		});
-		const jobs = new Jobs({ files, onChange: ({ error }) => error !== null && fail(error.message), errorView: serialiseError });
+		const jobs = new Jobs({
+			files,
+			onChange: ({ error }) => error !== null && fail(error.message),
+			errorView: serialiseError,
+		});
 		const location = { path, branch: 0, salvage: false, committedEvents: Number.MAX_SAFE_INTEGER };
-		const request = { format: "csv", fromUs: null, toUs: null, kinds: null, nodes: null, search: "node=nobody", drawing: null } as const;
+		const request = {
+			format: "csv",
+			fromUs: null,
+			toUs: null,
+			kinds: null,
+			nodes: null,
+			search: "node=nobody",
+			drawing: null,
+		} as const;
 		jobs.export({ request: { location, request }, name: "x", mediaType: "text/plain" });
 		expect(await failed).toMatch(/node not found: nobody/);
 		await jobs.closeAll();
@@ -160,7 +191,9 @@ describe("export progress", () => {
 				totals = totals.add(total);
 			};
 			const { eventCount } = session.head();
-			await exportSession(progressSource({ session, branch: 0, eventCount, format, onProgress }), format, { write: () => {} });
+			await exportSession(progressSource({ session, branch: 0, eventCount, format, onProgress }), format, {
+				write: () => {},
+			});
 			expect(reports.length).toBeGreaterThan(4);
 			expect(reports).toEqual([...reports].sort((a, b) => a - b));
 			expect(totals.size).toBe(1);
@@ -172,7 +205,13 @@ describe("export progress", () => {
 		withSession(longSessionPath, async (session) => {
 			const reports: number[] = [];
 			const { eventCount } = session.head();
-			const source = progressSource({ session, branch: 0, eventCount, format: "html", onProgress: (done) => void reports.push(done) });
+			const source = progressSource({
+				session,
+				branch: 0,
+				eventCount,
+				format: "html",
+				onProgress: (done) => void reports.push(done),
+			});
 			for (const { index } of source.events()) if (index > 9_000) break;
 			const progressAfterFirstPass = reports.at(-1);
 			for (const _ of source.events()) if (reports.length > 5) break;
@@ -198,23 +237,32 @@ describe("an export whose filter matches nothing", () => {
 			yieldCount++;
 			throw new Error("called off");
 		};
-		await expect(exportSession(source, format, { write: () => {}, onYield }, matchNothing)).rejects.toThrow("called off");
+		await expect(exportSession(source, format, { write: () => {}, onYield }, matchNothing)).rejects.toThrow(
+			"called off",
+		);
 		expect(yieldCount).toBe(1);
 	});
 });
 
 describe("every format", () => {
 	test.each(exportFormats)("is deterministic: %s", async (format) => {
-		const [first, second] = await withSession(path, async (session) => [await exportBytes(session, format), await exportBytes(session, format)]);
+		const [first, second] = await withSession(path, async (session) => [
+			await exportBytes(session, format),
+			await exportBytes(session, format),
+		]);
 		expect(first?.equals(second as Buffer)).toBe(true);
 	});
 
 	test.each(exportFormats)("supports a filter that matches no events: %s", async (format) => {
 		await withSession(path, async (session) => {
 			const unfiltered = await exportBytes(session, format);
-			const empty = await exportBytes(session, format, { filter: { fromUs: 1, toUs: 1, kinds: new Set(["diskWiped"]) } });
+			const empty = await exportBytes(session, format, {
+				filter: { fromUs: 1, toUs: 1, kinds: new Set(["diskWiped"]) },
+			});
 			expect(empty.length).toBeLessThan(unfiltered.length);
-			expect(await exportEvents(session, { filter: { fromUs: 1, toUs: 1, kinds: new Set(["diskWiped"]) } })).toEqual([]);
+			expect(await exportEvents(session, { filter: { fromUs: 1, toUs: 1, kinds: new Set(["diskWiped"]) } })).toEqual(
+				[],
+			);
 		});
 	});
 });

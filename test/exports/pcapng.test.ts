@@ -3,7 +3,13 @@ import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { TempFolder } from "../support/command-line.ts";
-import { exportBytes, exportEvents, type JsonlEvent, recordFaultySession, withSession } from "../support/export-helpers.ts";
+import {
+	exportBytes,
+	exportEvents,
+	type JsonlEvent,
+	recordFaultySession,
+	withSession,
+} from "../support/export-helpers.ts";
 import { MemorySource } from "../support/memory-source.ts";
 import { parsePcapng } from "../support/pcapng-parser.ts";
 import { logEvent, syntheticPlan } from "../support/synthetic-run.ts";
@@ -12,7 +18,17 @@ const folder = new TempFolder();
 afterAll(() => folder.remove());
 const capturePath = folder.file("run.pcapng");
 let jsonlEvents: readonly JsonlEvent[] = [];
-const messageSent = { sequence: 1, to: 1, name: 1, expects: 0, inReplyTo: 0, traceNode: -1, traceSequence: 0, spanNode: -1, spanSequence: 0 };
+const messageSent = {
+	sequence: 1,
+	to: 1,
+	name: 1,
+	expects: 0,
+	inReplyTo: 0,
+	traceNode: -1,
+	traceSequence: 0,
+	spanNode: -1,
+	spanSequence: 0,
+};
 
 beforeAll(async () => {
 	const path = await recordFaultySession(folder);
@@ -27,14 +43,18 @@ const countEvents = (kind: string): number => jsonlEvents.filter((event) => even
 describe("pcapng packets", () => {
 	test("are well-formed, in time order, and one per message event", async () => {
 		const path = await recordFaultySession(folder, "again.quorate");
-		const { interfaces, names, packets } = parsePcapng(await withSession(path, (session) => exportBytes(session, "pcapng")));
+		const { interfaces, names, packets } = parsePcapng(
+			await withSession(path, (session) => exportBytes(session, "pcapng")),
+		);
 		expect(interfaces).toEqual(["crowd", "balancer", "web-1", "web-2", "web-3", "web-4", "web-5", "network"]);
 		expect([...names]).toContainEqual(["10.0.0.1", "crowd"]);
 		const kinds = ["messageSent", "messageDelivered", "messageDropped", "messageDuplicated", "messageHeld"];
 		expect(packets.length).toBe(kinds.reduce((sum, kind) => sum + countEvents(kind), 0));
 		packets.forEach((packet, i) => {
 			expect(packet.atUs).toBeGreaterThanOrEqual(packets[i - 1]?.atUs ?? 0n);
-			expect(packet.flags).toBe(packet.interface === interfaces.length - 1 ? 0 : packet.comment.includes("delivered after") ? 1 : 2);
+			expect(packet.flags).toBe(
+				packet.interface === interfaces.length - 1 ? 0 : packet.comment.includes("delivered after") ? 1 : 2,
+			);
 		});
 	});
 
@@ -53,8 +73,14 @@ describe("pcapng packets", () => {
 
 	test("carry the sender, receiver, message id and body", async () => {
 		const { interfaces, packets } = parsePcapng(readFileSync(capturePath));
-		const messageEvents = jsonlEvents.filter(({ kind }) => /^message(Sent|Delivered|Dropped|Duplicated|Held)$/.test(kind));
-		const sent = new Map(messageEvents.flatMap((event) => (event.kind === "messageSent" ? [[`${event.node}#${event.fields.sequence}`, event]] : [])));
+		const messageEvents = jsonlEvents.filter(({ kind }) =>
+			/^message(Sent|Delivered|Dropped|Duplicated|Held)$/.test(kind),
+		);
+		const sent = new Map(
+			messageEvents.flatMap((event) =>
+				event.kind === "messageSent" ? [[`${event.node}#${event.fields.sequence}`, event]] : [],
+			),
+		);
 		const address = (name: unknown): string => `10.0.0.${interfaces.indexOf(String(name)) + 1}`;
 		packets.forEach(({ atUs, bytes, comment, ...packet }, i) => {
 			const { kind, node, fields, ...event } = messageEvents[i] as JsonlEvent;
@@ -62,9 +88,19 @@ describe("pcapng packets", () => {
 			const message = sent.get(`${from}#${fields.sequence}`) as JsonlEvent;
 			const { to, name, inReplyTo } = message.fields;
 			expect(atUs).toBe(BigInt(event.atUs));
-			expect(interfaces[packet.interface]).toBe(kind === "messageSent" || kind === "messageDelivered" ? node : "network");
-			expect([bytes[0], bytes[8], bytes[9], bytes.readUInt16BE(4)]).toEqual([0x45, 64, 17, Number(fields.sequence) & 0xffff]);
-			expect([[...bytes.subarray(12, 16)].join("."), [...bytes.subarray(16, 20)].join(".")]).toEqual([address(from), address(to)]);
+			expect(interfaces[packet.interface]).toBe(
+				kind === "messageSent" || kind === "messageDelivered" ? node : "network",
+			);
+			expect([bytes[0], bytes[8], bytes[9], bytes.readUInt16BE(4)]).toEqual([
+				0x45,
+				64,
+				17,
+				Number(fields.sequence) & 0xffff,
+			]);
+			expect([[...bytes.subarray(12, 16)].join("."), [...bytes.subarray(16, 20)].join(".")]).toEqual([
+				address(from),
+				address(to),
+			]);
 			expect([bytes.readUInt16BE(20), bytes.readUInt16BE(22)]).toEqual([47_001, 47_001]);
 			expect(JSON.parse(bytes.subarray(28).toString("utf8"))).toEqual({
 				kind: name,
@@ -75,16 +111,23 @@ describe("pcapng packets", () => {
 			});
 			const route = `${name} ${from} -> ${to}`;
 			if (kind === "messageSent") expect(comment).toBe(route);
-			if (kind === "messageDelivered") expect(comment).toBe(`${route}, delivered after ${event.atUs - message.atUs} us`);
+			if (kind === "messageDelivered")
+				expect(comment).toBe(`${route}, delivered after ${event.atUs - message.atUs} us`);
 			if (kind === "messageDropped") expect(comment).toBe(`${route}, lost: ${fields.reason}`);
-			if (kind === "messageHeld") expect(comment.startsWith(`${route}, `) && / held /.test(comment), comment).toBe(true);
+			if (kind === "messageHeld")
+				expect(comment.startsWith(`${route}, `) && / held /.test(comment), comment).toBe(true);
 		});
 	});
 
 	test("of a time range include the bodies of earlier messages, but not their send events", async () => {
 		const source = new MemorySource();
 		logEvent(source.log, "messageSent", { atUs: 10, node: 0 }, messageSent, "sent before");
-		logEvent(source.log, "messageDelivered", { atUs: 30, node: 1 }, { from: 0, sequence: 1, copy: 0, name: 1, inReplyTo: 0, sentUs: 10 });
+		logEvent(
+			source.log,
+			"messageDelivered",
+			{ atUs: 30, node: 1 },
+			{ from: 0, sequence: 1, copy: 0, name: 1, inReplyTo: 0, sentUs: 10 },
+		);
 		logEvent(source.log, "messageSent", { atUs: 50, node: 0 }, { ...messageSent, sequence: 2 }, "sent after");
 		const { packets } = parsePcapng(await exportBytes(source, "pcapng", { filter: { fromUs: 20, toUs: 40 } }));
 		expect(packets.map(({ atUs, bytes }) => [atUs, JSON.parse(bytes.subarray(28).toString("utf8"))])).toEqual([
@@ -112,9 +155,22 @@ describe("pcapng packets", () => {
 
 	test("stay valid with hostile node names and with missing send events", async () => {
 		const plan = syntheticPlan();
-		const source = new MemorySource({ ...plan, nodes: plan.nodes.map((node, i) => ({ ...node, name: ["a\0b", "ü".repeat(3_000), "😀"][i] as string })) });
-		logEvent(source.log, "messageDelivered", { atUs: 1, node: 1 }, { from: 0, sequence: 7, copy: 0, name: 1, inReplyTo: 0, sentUs: 0 });
-		logEvent(source.log, "messageDropped", { atUs: 2, node: 2 }, { sequence: 8, copy: 0, to: 1, name: 1, link: 0, reason: 2 });
+		const source = new MemorySource({
+			...plan,
+			nodes: plan.nodes.map((node, i) => ({ ...node, name: ["a\0b", "ü".repeat(3_000), "😀"][i] as string })),
+		});
+		logEvent(
+			source.log,
+			"messageDelivered",
+			{ atUs: 1, node: 1 },
+			{ from: 0, sequence: 7, copy: 0, name: 1, inReplyTo: 0, sentUs: 0 },
+		);
+		logEvent(
+			source.log,
+			"messageDropped",
+			{ atUs: 2, node: 2 },
+			{ sequence: 8, copy: 0, to: 1, name: 1, link: 0, reason: 2 },
+		);
 		const { interfaces, packets } = parsePcapng(await exportBytes(source, "pcapng"));
 		expect(interfaces[1]).toMatch(/^ü+$/);
 		expect(packets.map(({ bytes }) => JSON.parse(bytes.subarray(28).toString("utf8")).body)).toEqual([null, null]);
@@ -122,7 +178,10 @@ describe("pcapng packets", () => {
 });
 
 function tshark(...args: readonly string[]): readonly string[] {
-	const { stdout, stderr, status } = spawnSync("tshark", ["-r", capturePath, "-N", "n", ...args], { encoding: "utf8", maxBuffer: 1 << 28 });
+	const { stdout, stderr, status } = spawnSync("tshark", ["-r", capturePath, "-N", "n", ...args], {
+		encoding: "utf8",
+		maxBuffer: 1 << 28,
+	});
 	if (status !== 0) throw new Error(stderr);
 	return stdout.trimEnd().split("\n");
 }
@@ -145,22 +204,44 @@ describe("pcapng packets in tshark (if installed)", () => {
 			"-e",
 			"frame.comment",
 		);
-		const messageEvents = jsonlEvents.filter(({ kind }) => /^message(Sent|Delivered|Dropped|Duplicated|Held)$/.test(kind));
+		const messageEvents = jsonlEvents.filter(({ kind }) =>
+			/^message(Sent|Delivered|Dropped|Duplicated|Held)$/.test(kind),
+		);
 		expect(rows.length).toBe(messageEvents.length);
 		rows.forEach((row, i) => {
 			const [time = "", interfaceName, from, to, comment = ""] = row.split("\t");
 			const { kind, atUs, node, fields } = messageEvents[i] as JsonlEvent;
 			expect(Math.round(Number(time) * 1e6)).toBe(atUs);
-			if (kind === "messageSent") expect([interfaceName, from, to, comment]).toEqual([node, node, fields.to, `${fields.name} ${node} -> ${fields.to}`]);
+			if (kind === "messageSent")
+				expect([interfaceName, from, to, comment]).toEqual([
+					node,
+					node,
+					fields.to,
+					`${fields.name} ${node} -> ${fields.to}`,
+				]);
 			if (kind === "messageDelivered") expect([interfaceName, from, to]).toEqual([node, fields.from, node]);
 			if (kind === "messageDropped")
-				expect([interfaceName, from, to, comment]).toEqual(["network", node, fields.to, `${fields.name} ${node} -> ${fields.to}, lost: ${fields.reason}`]);
+				expect([interfaceName, from, to, comment]).toEqual([
+					"network",
+					node,
+					fields.to,
+					`${fields.name} ${node} -> ${fields.to}, lost: ${fields.reason}`,
+				]);
 		});
 	});
 
 	test.skipIf(!hasTshark)("are well-formed, and their bodies decode as JSON", () => {
 		expect(tshark("-Y", "_ws.malformed || ip.checksum.status == 0", "-o", "ip.check_checksum:TRUE")).toEqual([""]);
-		const kinds = tshark("-d", "udp.port==47001,json", "-T", "fields", "-e", "json.value.string", "-Y", 'frame.comment contains "lost"');
+		const kinds = tshark(
+			"-d",
+			"udp.port==47001,json",
+			"-T",
+			"fields",
+			"-e",
+			"json.value.string",
+			"-Y",
+			'frame.comment contains "lost"',
+		);
 		expect(kinds.length).toBe(countEvents("messageDropped"));
 		for (const row of kinds) expect(row).toMatch(/http\.|health/);
 	});

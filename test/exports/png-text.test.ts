@@ -20,7 +20,12 @@ test("text chunks are readable and the pixels are unchanged", () => {
 	// A view into a larger buffer, as a browser may provide.
 	const padded = new Uint8Array(png.length + 10);
 	padded.set(png, 7);
-	const { text, width, height, data: pixels } = decode(insertTextChunks(padded.subarray(7, 7 + png.length), texts), { checkCrc: true });
+	const {
+		text,
+		width,
+		height,
+		data: pixels,
+	} = decode(insertTextChunks(padded.subarray(7, 7 + png.length), texts), { checkCrc: true });
 	expect(text).toMatchObject({ Title: "Load balancing", quorate: '{"quorate":{"seed":1}}' });
 	expect([width, height, [...pixels]]).toEqual([5, 3, [...data]]);
 });
@@ -38,6 +43,8 @@ test.skipIf(!hasPngcheck)("pngcheck finds no errors (if installed)", () => {
 	const file = folder.file("texts.png");
 	writeFileSync(file, insertTextChunks(png, texts));
 	const { stdout, status } = spawnSync("pngcheck", ["-t", "-v", file], { encoding: "utf8" });
-	expect(stdout).toMatch(/chunk tEXt .*keyword: Title[\s\S]*keyword: quorate[\s\S]*chunk iTXt .*keyword: Comment[\s\S]*No errors detected/);
+	expect(stdout).toMatch(
+		/chunk tEXt .*keyword: Title[\s\S]*keyword: quorate[\s\S]*chunk iTXt .*keyword: Comment[\s\S]*No errors detected/,
+	);
 	expect(status).toBe(0);
 });

@@ -46,9 +46,13 @@ beforeAll(async () => {
 });
 
 async function validationErrors(html: string): Promise<readonly string[]> {
-	const validator = new HtmlValidate({ extends: ["html-validate:standard", "html-validate:document", "html-validate:a11y"] });
+	const validator = new HtmlValidate({
+		extends: ["html-validate:standard", "html-validate:document", "html-validate:a11y"],
+	});
 	const { results } = await validator.validateString(html);
-	return results.flatMap(({ messages }) => messages.map(({ line, ruleId, message }) => `${line} ${ruleId}: ${message}`));
+	return results.flatMap(({ messages }) =>
+		messages.map(({ line, ruleId, message }) => `${line} ${ruleId}: ${message}`),
+	);
 }
 
 /** The visible text of a page. */
@@ -110,7 +114,9 @@ describe("the report", () => {
 
 	test("lists commands with their effects and other faults in time order", async () => {
 		const content = visibleText(reportHtml);
-		expect(content).toMatch(/7 nodes sent [\d,]+ messages; [\d,]+ were lost\. Faults: 1 crash, 1 pause, 1 cut link, 1 link that held messages, 1 partition/);
+		expect(content).toMatch(
+			/7 nodes sent [\d,]+ messages; [\d,]+ were lost\. Faults: 1 crash, 1 pause, 1 cut link, 1 link that held messages, 1 partition/,
+		);
 		const expectedLines = [
 			"0.400000s crash web-3 web-3 crashed. scenario",
 			"0.500000s partition {crowd balancer web-1 web-2} {web-4 web-5} network partitioned: {crowd balancer web-1 web-2} {web-4 web-5}. scenario",
@@ -125,26 +131,36 @@ describe("the report", () => {
 	});
 
 	test("of a time range lists earlier commands but no later ones", async () => {
-		const content = await withSession(path, async (session) => visibleText(await exportText(session, "html", { filter: { fromUs: 600_000, toUs: 700_000 } })));
+		const content = await withSession(path, async (session) =>
+			visibleText(await exportText(session, "html", { filter: { fromUs: 600_000, toUs: 700_000 } })),
+		);
 		expect(content).toContain("0.400000s crash web-3");
 		expect(content).toContain("0.650000s cut balancer");
 		expect(content).not.toContain("web-2 paused");
 	});
 
 	test("shows the cluster before the first fault, at each fault, at failed checks and at the end, in order", () => {
-		const captions = [...reportHtml.matchAll(/<figcaption>(<strong>\d+\. .*?)<\/figcaption>/g)].map(([, caption]) => visibleText(caption ?? "").trim());
+		const captions = [...reportHtml.matchAll(/<figcaption>(<strong>\d+\. .*?)<\/figcaption>/g)].map(([, caption]) =>
+			visibleText(caption ?? "").trim(),
+		);
 		const [before, first, second, third] = captions;
 		expect(before).toBe("1. Before the first fault , 0.399999s");
 		expect(first).toBe("2. First fault , 0.400000s : web-3 crashed.");
 		expect(second).toBe("3. Fault 2 , 0.500000s : network partitioned: {crowd balancer web-1 web-2} {web-4 web-5}.");
 		expect(third).toBe("4. Fault 3 , 0.650000s : link from balancer to web-1 cut.");
 		expect(captions.at(-1)).toMatch(/^\d. End , 1\.000000s$/);
-		const descriptions = [...reportHtml.matchAll(/<desc id="moment-\d+-text">(.*?)<\/desc>/g)].map(([, description]) => description ?? "");
+		const descriptions = [...reportHtml.matchAll(/<desc id="moment-\d+-text">(.*?)<\/desc>/g)].map(
+			([, description]) => description ?? "",
+		);
 		expect(descriptions.length).toBe(captions.length);
 		// Each figure's description has the same time as its caption.
 		const times = captions.map((caption) => /\d+\.\d+s/.exec(caption)?.[0] ?? "");
 		expect(descriptions.map((description) => /\bat (\d+\.\d+s)/.exec(description)?.[1])).toEqual(times);
-		expect(descriptions.slice(0, 4).map((description) => [/web-3 down/.test(description), /: cut one way/.test(description)])).toEqual([
+		expect(
+			descriptions
+				.slice(0, 4)
+				.map((description) => [/web-3 down/.test(description), /: cut one way/.test(description)]),
+		).toEqual([
 			[false, false],
 			[true, false],
 			[true, false],
@@ -157,11 +173,23 @@ describe("the report", () => {
 		const source = new MemorySource(plan);
 		logEvent(source.log, "nodeCrashed", { atUs: 1, node: 58 }, { incarnation: 1, reason: 0 }, "");
 		for (let node = 15; node < 57; node++) {
-			const sent = { sequence: 1, to: 0, name: 1, expects: 0, inReplyTo: 0, traceNode: -1, traceSequence: 0, spanNode: -1, spanSequence: 0 };
+			const sent = {
+				sequence: 1,
+				to: 0,
+				name: 1,
+				expects: 0,
+				inReplyTo: 0,
+				traceNode: -1,
+				traceSequence: 0,
+				spanNode: -1,
+				spanSequence: 0,
+			};
 			logEvent(source.log, "messageSent", { atUs: 10 + node, node }, sent, null);
 		}
 		const html = await exportText(source, "html");
-		expect(visibleText(html)).toContain("All events and messages. 40 of 60 nodes are shown: those that crashed, and the busiest.");
+		expect(visibleText(html)).toContain(
+			"All events and messages. 40 of 60 nodes are shown: those that crashed, and the busiest.",
+		);
 		const [, lanes = ""] = /<desc id="timeline-text">[^<]*?\. (web-[^<]*?)\. /.exec(html) ?? [];
 		expect(lanes.split(", ")).toEqual([...Array.from({ length: 39 }, (_, i) => `web-${i + 16}`), "web-59"]);
 		expect(await validationErrors(html)).toEqual([]);
@@ -171,7 +199,13 @@ describe("the report", () => {
 		const source = new MemorySource();
 		logEvent(source.log, "commandApplied", { atUs: 10, node: -1 }, { commandSequence: 0, origin: 1 }, "crash web-1");
 		logEvent(source.log, "nodeCrashed", { atUs: 10, node: 0 }, { incarnation: 1, reason: 0 }, "");
-		logEvent(source.log, "commandRefused", { atUs: 30, node: -1 }, { commandSequence: 1, origin: 1 }, "crash web-1: it is down");
+		logEvent(
+			source.log,
+			"commandRefused",
+			{ atUs: 30, node: -1 },
+			{ commandSequence: 1, origin: 1 },
+			"crash web-1: it is down",
+		);
 		source.verdicts = [{ id: "calm", ok: false, evidence: [{ index: 1, atUs: 20, text: "a client saw it" }] }];
 		expect(visibleText(await exportText(source, "html"))).toMatch(
 			/First failed check, at 0\.000020s: “nobody notices” .* crash web-1 web-1 crashed\. user 0\.000020s ✗ calm failed: a client saw it check 0\.000030s No effect: crash web-1: it is down\. user/,
@@ -181,7 +215,9 @@ describe("the report", () => {
 	test("gives a command line that reproduces the digest", async () => {
 		const [, line] = /<pre>(quorate run [^<]*)<\/pre>/.exec(reportHtml) ?? [];
 		const commandLine = visibleText(line ?? "");
-		expect(commandLine).toContain("quorate run front-door --seed 1 --until 1s --set ratePerSecond=120 --at '400ms crash web-3'");
+		expect(commandLine).toContain(
+			"quorate run front-door --seed 1 --until 1s --set ratePerSecond=120 --at '400ms crash web-3'",
+		);
 		const args = [...commandLine.matchAll(/'([^']*)'|(\S+)/g)].map(([, quoted, bare]) => quoted ?? bare ?? "").slice(1);
 		const rerunPath = folder.file("again.quorate");
 		await quorate([...args, "--executor", "inline", "--save", rerunPath]);
@@ -199,7 +235,11 @@ describe("the report", () => {
 				});
 			const hasRerunCommand = (source: ExportSource): boolean => rerunCommand(source, 0) !== null;
 			expect(hasRerunCommand(withOverrides({}))).toBe(true);
-			expect(hasRerunCommand(withOverrides({ commands: () => [{ sequence: 0, atUs: 1, origin: "user", line: "heal all" }] }))).toBe(false);
+			expect(
+				hasRerunCommand(
+					withOverrides({ commands: () => [{ sequence: 0, atUs: 1, origin: "user", line: "heal all" }] }),
+				),
+			).toBe(false);
 			expect(hasRerunCommand(withOverrides({ labText: `${session.labText}\n# mine` }))).toBe(false);
 			expect(hasRerunCommand(withOverrides({ plan: { ...session.plan, title: "Forged" } }))).toBe(false);
 			expect(hasRerunCommand(withOverrides({ plan: { ...session.plan, labId: "../ping" } }))).toBe(false);
@@ -208,11 +248,17 @@ describe("the report", () => {
 			expect(hasRerunCommand(withOverrides({ head: () => ({ ...session.head(), untilUs: 5 }) }))).toBe(false);
 			expect(rerunCommand(withOverrides({ head: () => session.head(), commands: () => [] }), 1)).toBe(null);
 			const damaged = withOverrides({
-				damage: { reasons: ["block 3 <b>was</b> altered"], parts: new Set(["events" as const]), readableEvents: new Map([[0, 10]]) },
+				damage: {
+					reasons: ["block 3 <b>was</b> altered"],
+					parts: new Set(["events" as const]),
+					readableEvents: new Map([[0, 10]]),
+				},
 			});
 			expect(hasRerunCommand(damaged)).toBe(false);
 			const html = await exportText(damaged, "html");
-			expect(visibleText(html)).toContain("The session file is damaged (block 3 <b>was</b> altered). This report uses only the undamaged part");
+			expect(visibleText(html)).toContain(
+				"The session file is damaged (block 3 <b>was</b> altered). This report uses only the undamaged part",
+			);
 			expect(await validationErrors(html)).toEqual([]);
 			expect(visibleText(html)).toContain("This run cannot be repeated without the session file");
 		});
@@ -230,7 +276,14 @@ describe("the report", () => {
 		);
 		await quorate(["run", customLab, "--executor", "inline", "--save", file]);
 		const writer = SessionWriter.open(file);
-		const notes = ["Question 2: It <cannot> know.\nNobody can.", "name: Ada & Grace", "A remark.", "Q1) Two ways to lose it.", "Name:", "Question 0: none"];
+		const notes = [
+			"Question 2: It <cannot> know.\nNobody can.",
+			"name: Ada & Grace",
+			"A remark.",
+			"Q1) Two ways to lose it.",
+			"Name:",
+			"Question 0: none",
+		];
 		for (const text of notes) writer.annotations.addNote({ branch: 0, eventIndex: -1, wallMs: 0, text });
 		writer.close();
 		const html = await withSession(file, (session) => exportText(session, "html"));
@@ -241,16 +294,24 @@ describe("the report", () => {
 		expect(content).toMatch(
 			/Question 1 \(note 4\) Why is a ping lost more often than a message\? Two ways to lose it\. Question 2 \(note 1\) No answer has come/,
 		);
-		expect(content).toMatch(/can client-1 find out which\? It <cannot> know\. Nobody can\. Question 3 Is the check wrong\? No answer\. /);
+		expect(content).toMatch(
+			/can client-1 find out which\? It <cannot> know\. Nobody can\. Question 3 Is the check wrong\? No answer\. /,
+		);
 		expect(content).toMatch(/Notes Note 3 A remark\. Note 5 Name: Note 6 Question 0: none What happened/);
 		expect(visibleText(reportHtml)).not.toMatch(/Handed in by|Answers/);
-		const withAuthor = await withSession(file, (session) => exportText(session, "html", { drawing: { by: " Zoë <Zed> " } }));
+		const withAuthor = await withSession(file, (session) =>
+			exportText(session, "html", { drawing: { by: " Zoë <Zed> " } }),
+		);
 		expect(visibleText(withAuthor)).toMatch(/Handed in by Zoë <Zed> /);
 		expect(withAuthor).not.toContain("Ada");
 	});
 
 	test("reads no questions from outside the labs folder", () => {
-		expect(readGuideQuestions(Object.assign(new MemorySource({ ...syntheticPlan(), labId: "../labs/ping" }), { labText: "" }))).toEqual([]);
+		expect(
+			readGuideQuestions(
+				Object.assign(new MemorySource({ ...syntheticPlan(), labId: "../labs/ping" }), { labText: "" }),
+			),
+		).toEqual([]);
 	});
 
 	test("escapes all text from the session", async () => {
@@ -270,9 +331,17 @@ describe("the report", () => {
 		logEvent(source.log, "nodeCrashed", { atUs: lastUs, node: 1 }, { incarnation: 1, reason: 1 }, evil);
 		source.noteList = [
 			{ id: 1, branch: 0, eventIndex: 3, wallMs: 0, text: evil },
-			...[`Name: ${evil}`, `Question 1: ${evil}`, `Question 99: ${evil}`].map((text, i) => ({ id: i + 2, branch: 0, eventIndex: -1, wallMs: 0, text })),
+			...[`Name: ${evil}`, `Question 1: ${evil}`, `Question 99: ${evil}`].map((text, i) => ({
+				id: i + 2,
+				branch: 0,
+				eventIndex: -1,
+				wallMs: 0,
+				text,
+			})),
 		];
-		source.verdicts = [{ id: evil, ok: false, expression: evil, observed: evil, evidence: [{ index: 1, atUs: 2, text: evil }, null, 7] }];
+		source.verdicts = [
+			{ id: evil, ok: false, expression: evil, observed: evil, evidence: [{ index: 1, atUs: 2, text: evil }, null, 7] },
+		];
 		const html = await exportText(source, "html");
 		expect(html).not.toContain("<script");
 		expect(await validationErrors(html)).toEqual([]);
@@ -286,7 +355,8 @@ describe("the report", () => {
 		playSyntheticRun(source.log, { eventCount: 50 });
 		const head = { ...source.head(), finished: false };
 		const unfinished = new Proxy(source, {
-			get: (target, name: keyof MemorySource) => (name === "branches" ? [{ ...target.branches[0], head }] : target[name]),
+			get: (target, name: keyof MemorySource) =>
+				name === "branches" ? [{ ...target.branches[0], head }] : target[name],
 		});
 		const html = await exportText(unfinished, "html");
 		expect(await validationErrors(html)).toEqual([]);
@@ -313,10 +383,13 @@ describe("the report", () => {
 					"[getComputedStyle(document.body).backgroundColor, getComputedStyle(document.body).color]",
 				);
 				expect([background, foreground]).toEqual(
-					colorScheme === "light" ? ["rgb(244, 242, 236)", "rgb(23, 32, 44)"] : ["rgb(16, 20, 26)", "rgb(237, 241, 246)"],
+					colorScheme === "light"
+						? ["rgb(244, 242, 236)", "rgb(23, 32, 44)"]
+						: ["rgb(16, 20, 26)", "rgb(237, 241, 246)"],
 				);
 				await page.emulateMedia({ media: "print" });
-				const breakInsideScript = "[...document.querySelectorAll('.together, tbody tr, figure, .check')].map((one) => getComputedStyle(one).breakInside)";
+				const breakInsideScript =
+					"[...document.querySelectorAll('.together, tbody tr, figure, .check')].map((one) => getComputedStyle(one).breakInside)";
 				expect(new Set(await page.evaluate<string[]>(breakInsideScript))).toEqual(new Set(["avoid"]));
 				const tallestFigurePx = await page.evaluate<number>(
 					"Math.max(...[...document.querySelectorAll('figure')].map((one) => one.getBoundingClientRect().height))",

@@ -12,12 +12,26 @@ function runToEnd<Result>(generator: Generator<"", Result>): Result {
 describe("snapshots from one pass", () => {
 	const source = new MemorySource();
 	playSyntheticRun(source.log, { eventCount: 3_000 });
-	const sent = { name: 1, expects: 0, inReplyTo: 0, traceNode: -1, traceSequence: 0, spanNode: -1, spanSequence: 0, to: 1 };
+	const sent = {
+		name: 1,
+		expects: 0,
+		inReplyTo: 0,
+		traceNode: -1,
+		traceSequence: 0,
+		spanNode: -1,
+		spanSequence: 0,
+		to: 1,
+	};
 	const lastUs = source.log.lastUs;
 	// A duplicated message of which one copy arrives, and a message whose outcome is not in the log.
 	logEvent(source.log, "messageSent", { atUs: lastUs + 1, node: 0 }, { ...sent, sequence: 1_000_001 }, null);
 	logEvent(source.log, "messageDuplicated", { atUs: lastUs + 2, node: 0 }, { sequence: 1_000_001, copy: 1, link: 0 });
-	logEvent(source.log, "messageDelivered", { atUs: lastUs + 9, node: 1 }, { from: 0, sequence: 1_000_001, copy: 1, name: 1, inReplyTo: 0, sentUs: lastUs + 1 });
+	logEvent(
+		source.log,
+		"messageDelivered",
+		{ atUs: lastUs + 9, node: 1 },
+		{ from: 0, sequence: 1_000_001, copy: 1, name: 1, inReplyTo: 0, sentUs: lastUs + 1 },
+	);
 	logEvent(source.log, "messageSent", { atUs: lastUs + 10, node: 0 }, { ...sent, sequence: 1_000_002 }, null);
 
 	test("equal snapshots that are taken separately", () => {
@@ -28,14 +42,18 @@ describe("snapshots from one pass", () => {
 	});
 
 	test("give the outcome of each in-flight copy, or mark it unknown", () => {
-		const outcomes = ({ flights }: ClusterSnapshot): readonly string[] => flights.filter(({ enteredUs }) => enteredUs > lastUs).map(({ fate }) => fate);
+		const outcomes = ({ flights }: ClusterSnapshot): readonly string[] =>
+			flights.filter(({ enteredUs }) => enteredUs > lastUs).map(({ fate }) => fate);
 		expect(outcomes(runToEnd(snapshotAt(source, { atUs: lastUs + 5 })))).toEqual(["delivered", "unknown"]);
 		expect(outcomes(runToEnd(snapshotAt(source, { atUs: lastUs + 10 })))).toEqual(["unknown", "unknown"]);
 	});
 });
 
 describe("key times for the report", () => {
-	const fault = (atUs: number): { readonly atUs: number; readonly sentences: readonly string[] } => ({ atUs, sentences: [`broke at ${atUs}.`] });
+	const fault = (atUs: number): { readonly atUs: number; readonly sentences: readonly string[] } => ({
+		atUs,
+		sentences: [`broke at ${atUs}.`],
+	});
 	const keyTimeInput = (changes: Partial<KeyTimeInput>): KeyTimeInput => ({
 		history: { faultTimes: [], omittedFaultTimeCount: 0 },
 		violations: [],
@@ -54,19 +72,36 @@ describe("key times for the report", () => {
 
 	test("are sorted, unique and within the exported range", () => {
 		const history = { faultTimes: [fault(0), fault(100), fault(400), fault(1_000)], omittedFaultTimeCount: 0 };
-		expect(keyTimeRows({ history, violations: [{ check: "calm", atUs: 400, text: "a client saw it" }], options: { atUs: 250 } })).toEqual([
+		expect(
+			keyTimeRows({
+				history,
+				violations: [{ check: "calm", atUs: 400, text: "a client saw it" }],
+				options: { atUs: 250 },
+			}),
+		).toEqual([
 			[0, "First fault", "broke at 0."],
 			[100, "Fault 2", "broke at 100."],
 			[250, "Selected time", ""],
 			[400, "Fault 3", "broke at 400. Failed check: calm. a client saw it"],
 			[1_000, "End", "broke at 1000."],
 		]);
-		expect(keyTimeRows({ history, filter: { fromUs: 100 }, endUs: 300, violations: [{ check: "calm", atUs: 400, text: "" }] })).toEqual([
+		expect(
+			keyTimeRows({
+				history,
+				filter: { fromUs: 100 },
+				endUs: 300,
+				violations: [{ check: "calm", atUs: 400, text: "" }],
+			}),
+		).toEqual([
 			[100, "Fault 2", "broke at 100."],
 			[300, "End", ""],
 		]);
 		expect(keyTimeRows({ history, filter: { fromUs: 50 } })[0]).toEqual([99, "Before fault 2", ""]);
-		expect(keyTimeRows({ history: { faultTimes: [fault(7)], omittedFaultTimeCount: 0 } })[0]).toEqual([6, "Before the first fault", ""]);
+		expect(keyTimeRows({ history: { faultTimes: [fault(7)], omittedFaultTimeCount: 0 } })[0]).toEqual([
+			6,
+			"Before the first fault",
+			"",
+		]);
 	});
 
 	test("are limited in number, and the omitted ones are counted", () => {

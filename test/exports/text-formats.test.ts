@@ -2,7 +2,13 @@ import { parse } from "csv-parse/sync";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { eventKinds, eventSchema } from "../../src/shared/events/event-schema.ts";
 import { TempFolder } from "../support/command-line.ts";
-import { exportEvents, exportText, type JsonlEvent, recordFaultySession, withSession } from "../support/export-helpers.ts";
+import {
+	exportEvents,
+	exportText,
+	type JsonlEvent,
+	recordFaultySession,
+	withSession,
+} from "../support/export-helpers.ts";
 import { asPasted, checkShivizLog, happenedBefore } from "../support/shiviz-validator.ts";
 import { checkTrace } from "../support/trace-validator.ts";
 
@@ -10,7 +16,8 @@ const folder = new TempFolder();
 afterAll(() => folder.remove());
 let path = "";
 let jsonlEvents: readonly JsonlEvent[] = [];
-const exportAs = (format: "csv" | "jsonl" | "shiviz" | "trace"): Promise<string> => withSession(path, (session) => exportText(session, format));
+const exportAs = (format: "csv" | "jsonl" | "shiviz" | "trace"): Promise<string> =>
+	withSession(path, (session) => exportText(session, format));
 
 const formatSeconds = (us: number): string => `${Math.floor(us / 1e6)}.${String(us % 1e6).padStart(6, "0")}`;
 
@@ -65,7 +72,8 @@ describe("csv", () => {
 				[event.index, event.atUs, event.node ?? "", event.kind, event.lamport].map(String),
 			);
 			expect(row.seconds).toBe(formatSeconds(event.atUs));
-			for (const [field, value] of Object.entries(event.fields)) expect(row[field]).toBe(value === null ? "" : String(value));
+			for (const [field, value] of Object.entries(event.fields))
+				expect(row[field]).toBe(value === null ? "" : String(value));
 		});
 	});
 });
@@ -80,13 +88,21 @@ describe("shiviz", () => {
 		const log = await exportAs("shiviz");
 		const [opened, pasted] = [checkShivizLog(log), checkShivizLog(asPasted(log))];
 		expect(pasted.map(({ host, clock, text: description }) => [host, clock, description])).toEqual(
-			opened.map(({ host, clock, kind, text: description }, i) => [host, clock, `${formatSeconds(jsonlEvents[i]?.atUs ?? 0)}s ${kind} ${description}`]),
+			opened.map(({ host, clock, kind, text: description }, i) => [
+				host,
+				clock,
+				`${formatSeconds(jsonlEvents[i]?.atUs ?? 0)}s ${kind} ${description}`,
+			]),
 		);
 	});
 
 	test("orders each send before its delivery, and never the reverse", async () => {
 		const events = checkShivizLog(await exportAs("shiviz"));
-		const sent = new Map(jsonlEvents.flatMap(({ kind, node, fields }, i) => (kind === "messageSent" ? [[`${node}#${fields.sequence}`, i]] : [])));
+		const sent = new Map(
+			jsonlEvents.flatMap(({ kind, node, fields }, i) =>
+				kind === "messageSent" ? [[`${node}#${fields.sequence}`, i]] : [],
+			),
+		);
 		let deliveryCount = 0;
 		jsonlEvents.forEach(({ kind, fields }, i) => {
 			const sendIndex = kind === "messageDelivered" ? sent.get(`${fields.from}#${fields.sequence}`) : undefined;
@@ -103,8 +119,12 @@ describe("shiviz", () => {
 describe("trace", () => {
 	test("is valid and has a named process for every node", async () => {
 		const events = checkTrace(await exportAs("trace"));
-		const processes = events.filter(({ ph, name }) => ph === "M" && name === "process_name").map(({ args }) => args.name);
-		expect(new Set(processes)).toEqual(new Set(["network", "crowd", "balancer", "web-1", "web-2", "web-3", "web-4", "web-5"]));
+		const processes = events
+			.filter(({ ph, name }) => ph === "M" && name === "process_name")
+			.map(({ args }) => args.name);
+		expect(new Set(processes)).toEqual(
+			new Set(["network", "crowd", "balancer", "web-1", "web-2", "web-3", "web-4", "web-5"]),
+		);
 		expect(events.filter(({ flow_in }) => flow_in === true).length).toBeGreaterThan(300);
 	});
 });

@@ -3,7 +3,13 @@ import { parseChunked } from "@discoveryjs/json-ext";
 import { buildModel, type EventModel, type ThreadModel } from "@tracerbench/trace-model";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { TempFolder } from "../support/command-line.ts";
-import { exportEvents, exportText, type JsonlEvent, recordFaultySession, withSession } from "../support/export-helpers.ts";
+import {
+	exportEvents,
+	exportText,
+	type JsonlEvent,
+	recordFaultySession,
+	withSession,
+} from "../support/export-helpers.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());
@@ -32,13 +38,24 @@ describe("jsonl", () => {
 type FlowFields = { readonly bind_id?: string; readonly flow_in?: boolean; readonly flow_out?: boolean };
 
 describe("trace", () => {
-	const parseTrace = async () => buildModel(JSON.parse(await withSession(path, (session) => exportText(session, "trace"))));
+	const parseTrace = async () =>
+		buildModel(JSON.parse(await withSession(path, (session) => exportText(session, "trace"))));
 	const slicesOf = ({ events }: ThreadModel): readonly EventModel[] => events.filter((event) => event.isComplete());
 
 	test("has one process for the network and one per node, in order, with named threads", async () => {
 		const { processes } = await parseTrace();
-		expect(processes.map(({ name }) => name)).toEqual(["network", "crowd", "balancer", "web-1", "web-2", "web-3", "web-4", "web-5"]);
-		for (const { name, threads } of processes) for (const thread of threads) if (slicesOf(thread).length > 0) expect(thread.name, name).not.toBe("");
+		expect(processes.map(({ name }) => name)).toEqual([
+			"network",
+			"crowd",
+			"balancer",
+			"web-1",
+			"web-2",
+			"web-3",
+			"web-4",
+			"web-5",
+		]);
+		for (const { name, threads } of processes)
+			for (const thread of threads) if (slicesOf(thread).length > 0) expect(thread.name, name).not.toBe("");
 	});
 
 	test("has properly nested slices", async () => {
@@ -58,9 +75,13 @@ describe("trace", () => {
 
 	test("has one flow per delivered message, and no flow ends before it starts", async () => {
 		const { processes } = await parseTrace();
-		const slices = processes.flatMap(({ threads }) => threads.flatMap(slicesOf)).map((slice) => ({ slice, ...(slice.traceEvent as FlowFields) }));
+		const slices = processes
+			.flatMap(({ threads }) => threads.flatMap(slicesOf))
+			.map((slice) => ({ slice, ...(slice.traceEvent as FlowFields) }));
 		const networkPid = processes.find(({ name }) => name === "network")?.id;
-		const flowStarts = new Map(slices.flatMap(({ slice, bind_id, flow_out }) => (flow_out === true ? [[bind_id, slice.start] as const] : [])));
+		const flowStarts = new Map(
+			slices.flatMap(({ slice, bind_id, flow_out }) => (flow_out === true ? [[bind_id, slice.start] as const] : [])),
+		);
 		let deliveredCount = 0;
 		for (const { slice, bind_id, flow_in } of slices) {
 			if (flow_in !== true) continue;

@@ -43,9 +43,11 @@ const clickExport = (): Promise<void> => driver.page.getByRole("button", { name:
 
 test("the export dialog fits a 1280 by 720 screen without scrolling", async () => {
 	await openDialog("html");
-	const overflowPx = await driver.page.locator(".export-dialog").evaluate((dialog: { readonly scrollHeight: number; readonly clientHeight: number }) => {
-		return dialog.scrollHeight - dialog.clientHeight;
-	});
+	const overflowPx = await driver.page
+		.locator(".export-dialog")
+		.evaluate((dialog: { readonly scrollHeight: number; readonly clientHeight: number }) => {
+			return dialog.scrollHeight - dialog.clientHeight;
+		});
 	expect([driver.page.viewportSize(), overflowPx]).toEqual([{ width: 1_280, height: 720 }, 0]);
 	await driver.keyboard.press("Escape");
 });
@@ -69,7 +71,9 @@ test.each(["png-topology", "png-timeline"])("%s is a large enough image with met
 	const { quorate } = JSON.parse(text.quorate ?? "") as { readonly quorate: { readonly [name: string]: unknown } };
 	expect(quorate).toMatchObject({ program: "Quorate", format, lab: "front-door", sessionFinished: true });
 	expect(quorate.session).toMatch(/^front-door /);
-	expect(quorate.holds).toMatch(format === "png-topology" ? /^the cluster at \d+\.\d{6}s$/ : /^from \d+\.\d{6}s to \d+\.\d{6}s$/);
+	expect(quorate.holds).toMatch(
+		format === "png-topology" ? /^the cluster at \d+\.\d{6}s$/ : /^from \d+\.\d{6}s to \d+\.\d{6}s$/,
+	);
 });
 
 test("an export can be limited to the visible range", async () => {
@@ -130,7 +134,8 @@ interface ImageStats {
 /** Decodes with a third-party library, independently of the browser. */
 function analyseImage(bytes: Buffer): ImageStats {
 	const { width, height, channels, data } = decode(bytes);
-	const hexAt = (pixel: number): string => `#${[0, 1, 2].map((channel) => (data[pixel * channels + channel] ?? 0).toString(16).padStart(2, "0")).join("")}`;
+	const hexAt = (pixel: number): string =>
+		`#${[0, 1, 2].map((channel) => (data[pixel * channels + channel] ?? 0).toString(16).padStart(2, "0")).join("")}`;
 	const counts = new Map<number, number>();
 	const firstPixelByColour = new Map<number, number>();
 	for (let pixel = 0; pixel < width * height; pixel++) {
@@ -139,7 +144,9 @@ function analyseImage(bytes: Buffer): ImageStats {
 		counts.set(colour, (counts.get(colour) ?? 0) + 1);
 		if (!firstPixelByColour.has(colour)) firstPixelByColour.set(colour, pixel);
 	}
-	const colours = Object.fromEntries([...counts].map(([colour, count]) => [hexAt(firstPixelByColour.get(colour) ?? 0), count]));
+	const colours = Object.fromEntries(
+		[...counts].map(([colour, count]) => [hexAt(firstPixelByColour.get(colour) ?? 0), count]),
+	);
 	return { width, height, corners: [hexAt(0), hexAt(width - 1)], colours };
 }
 

@@ -1,4 +1,7 @@
-/** Describes a service to the fault search: a small cluster that runs it, the allowed faults, and the expected end state. */
+/**
+ * Describes a service to the fault search: a small cluster that runs it, the allowed faults, and the expected end
+ * state.
+ */
 import type { FaultSpace } from "../../src/core/fault-search/fault-space.ts";
 import type { Inspection, ServiceRegistry } from "../../src/core/node-api.ts";
 import { faultKinds as allKinds, type FaultKind } from "../../src/shared/search/fault-kinds.ts";
@@ -31,13 +34,13 @@ export interface ServiceUnderTest {
 	/** Its name on the command line. */
 	readonly name: string;
 	/**
-	 * Describes the faults outside the service's fault model, and names the document that defines the model. Printed in the usage
-	 * text.
+	 * Describes the faults outside the service's fault model, and names the document that defines the model. Printed in
+	 * the usage text.
 	 */
 	readonly excludedFaults: string;
 	/**
-	 * Maximum runs per seed under random faults. If a node loses data that others may rely on, the seed is retried with different faults after that point.
-	 * Use 1 where this happens in most runs, to try more seeds instead.
+	 * Maximum runs per seed under random faults. If a node loses data that others may rely on, the seed is retried with
+	 * different faults after that point. Use 1 where this happens in most runs, to try more seeds instead.
 	 */
 	readonly runsMax?: number;
 	cluster(seed: number): ClusterUnderTest;

@@ -1,7 +1,14 @@
 /** Collects the published facts, the `ask` requests with their answers, and the program failures of a run. */
 import type { EventObserver } from "../../src/core/log-sink.ts";
 import { decode } from "../../src/shared/codec.ts";
-import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../../src/shared/events/event-record.ts";
+import {
+	bodyOf,
+	kindId,
+	offsetOf,
+	readUs,
+	recordAtWord,
+	recordNodeWord,
+} from "../../src/shared/events/event-record.ts";
 import { crashReasons } from "../../src/shared/events/event-schema.ts";
 import type { FactValue } from "../../src/shared/fact.ts";
 import type { Plan } from "../../src/shared/plan/plan.ts";
@@ -51,10 +58,16 @@ export class FactList implements EventObserver {
 		switch (words[start]) {
 			case crashedId:
 				if (words[start + crashReasonOffset] === crashReasons.indexOf("command")) return;
-				this.failures.push(`the program of ${this.#plan.nodes[node]?.name} failed: ${String(decode(bodyOf(words, start)))}`);
+				this.failures.push(
+					`the program of ${this.#plan.nodes[node]?.name} failed: ${String(decode(bodyOf(words, start)))}`,
+				);
 				return;
 			case askedId:
-				this.#exchanges.set(words[start + askSequenceOffset] as number, { node, line: String(decode(bodyOf(words, start))), answer: null });
+				this.#exchanges.set(words[start + askSequenceOffset] as number, {
+					node,
+					line: String(decode(bodyOf(words, start))),
+					answer: null,
+				});
 				return;
 			case answeredId: {
 				const exchange = this.#exchanges.get(words[start + answerSequenceOffset] as number);
@@ -81,7 +94,11 @@ export class FactList implements EventObserver {
 	/** Facts with this name, in log order. */
 	of<Name extends string>(name: Name): readonly PublishedFact<Name>[] {
 		const facts = this.#facts.get(this.#plan.names.indexOf(name)) ?? [];
-		return facts.map(({ node, atUs, body }) => ({ node: this.#plan.nodes[node]?.name ?? "", atUs, value: decode(body) as FactValue<Name> }));
+		return facts.map(({ node, atUs, body }) => ({
+			node: this.#plan.nodes[node]?.name ?? "",
+			atUs,
+			value: decode(body) as FactValue<Name>,
+		}));
 	}
 
 	count(name: string, fromUs = 0): number {

@@ -5,7 +5,15 @@ import { crashReasons, diskFailures, dropReasons, type EventKind } from "../../s
 
 const faultNames = [
 	...["crash", "pause", "slow processor", "clock set", "clock drift"],
-	...["partition", "cut link", "link cut one way", "held messages", "message lost", "message lost on a cut link", "duplicate"],
+	...[
+		"partition",
+		"cut link",
+		"link cut one way",
+		"held messages",
+		"message lost",
+		"message lost on a cut link",
+		"duplicate",
+	],
 	...["unsynced write lost", "torn write", "read error", "wiped disk"],
 ] as const;
 
@@ -17,15 +25,16 @@ function fieldReader(kind: EventKind, name: string): (words: Int32Array, start: 
 	return (words, start) => words[start + offset] as number;
 }
 
-const [readCrashReason, readDirection, readDriftPpm, readFactorMilli, readDropReason, readTornCount, readDiskFailure] = [
-	fieldReader("nodeCrashed", "reason"),
-	fieldReader("linkCut", "direction"),
-	fieldReader("clockDriftChanged", "driftPpm"),
-	fieldReader("nodeSlowed", "factorMilli"),
-	fieldReader("messageDropped", "reason"),
-	fieldReader("diskLost", "torn"),
-	fieldReader("diskFailed", "reason"),
-];
+const [readCrashReason, readDirection, readDriftPpm, readFactorMilli, readDropReason, readTornCount, readDiskFailure] =
+	[
+		fieldReader("nodeCrashed", "reason"),
+		fieldReader("linkCut", "direction"),
+		fieldReader("clockDriftChanged", "driftPpm"),
+		fieldReader("nodeSlowed", "factorMilli"),
+		fieldReader("messageDropped", "reason"),
+		fieldReader("diskLost", "torn"),
+		fieldReader("diskFailed", "reason"),
+	];
 const faultNameByDropReason: { readonly [reason: number]: string } = {
 	[dropReasons.indexOf("loss")]: "message lost",
 	[dropReasons.indexOf("cut")]: "message lost on a cut link",
@@ -44,11 +53,14 @@ const classifiers: { readonly [kind in EventKind]?: Classifier } = {
 	messageDropped: (words, start) => faultNameByDropReason[readDropReason(words, start)] ?? null,
 	messageDuplicated: () => "duplicate",
 	diskLost: (words, start) => (readTornCount(words, start) > 0 ? "torn write" : "unsynced write lost"),
-	diskFailed: (words, start) => (readDiskFailure(words, start) === diskFailures.indexOf("readError") ? "read error" : null),
+	diskFailed: (words, start) =>
+		readDiskFailure(words, start) === diskFailures.indexOf("readError") ? "read error" : null,
 	diskWiped: () => "wiped disk",
 };
 
-const classifierByKindId = new Map((Object.keys(classifiers) as EventKind[]).map((kind) => [kindId(kind), classifiers[kind] as Classifier]));
+const classifierByKindId = new Map(
+	(Object.keys(classifiers) as EventKind[]).map((kind) => [kindId(kind), classifiers[kind] as Classifier]),
+);
 
 export class FaultTally implements EventObserver {
 	readonly kindIds: ReadonlySet<number> = new Set(classifierByKindId.keys());

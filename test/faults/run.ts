@@ -1,4 +1,6 @@
-/** One run of a service under the faults of src/core/fault-search, with its invariants and the checks of its end state. */
+/**
+ * One run of a service under the faults of src/core/fault-search, with its invariants and the checks of its end state.
+ */
 import { FaultInjector } from "../../src/core/fault-search/injector.ts";
 import type { PlannedRun } from "../../src/core/fault-search/seed-runs.ts";
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
@@ -22,7 +24,8 @@ function healCommands(kernel: Kernel): readonly string[] {
 		if (status === "paused") lines.push(`resume ${name}`);
 	}
 	for (const { a, b, forward, backward } of links) {
-		if (forward.lossRatio > 0 || backward.lossRatio > 0) lines.push(`set link ${vertexNames[a]} ${vertexNames[b]} lossRatio 0`);
+		if (forward.lossRatio > 0 || backward.lossRatio > 0)
+			lines.push(`set link ${vertexNames[a]} ${vertexNames[b]} lossRatio 0`);
 	}
 	return lines;
 }
@@ -50,13 +53,16 @@ export function runUnderFaults(options: RunOptions): { readonly problems: readon
 	while (driver.advance({ untilUs: healUs + 1 }) !== "until");
 	for (const line of healCommands(kernel)) kernel.command(line);
 	while (kernel.advance({ untilUs: plan.untilUs }) !== "until");
-	const inspect = (node: string, service: string): Inspection => (kernel.inspect(nodeIndex(plan, node))?.[service] ?? {}) as Inspection;
+	const inspect = (node: string, service: string): Inspection =>
+		(kernel.inspect(nodeIndex(plan, node))?.[service] ?? {}) as Inspection;
 	const invariantResults = invariants.verdicts();
 	options.onInvariantResults?.(invariantResults);
 	const problems = [
 		...facts.failures.filter((failure) => cluster.isExpectedFailure?.(failure) !== true),
 		...invariantResults.flatMap(({ name, violation }) =>
-			violation === null || cluster.waivedInvariants?.includes(name) === true ? [] : [`${name}: ${violation.description}`],
+			violation === null || cluster.waivedInvariants?.includes(name) === true
+				? []
+				: [`${name}: ${violation.description}`],
 		),
 		...(cluster.checkEndState?.({ facts, inspect }) ?? []),
 	];

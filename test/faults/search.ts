@@ -14,7 +14,11 @@ export interface Failure {
 }
 
 /** Runs the faults of one seed. @returns null if no problem was found */
-export function search(service: ServiceUnderTest, seed: number, hooks: Pick<RunOptions, "observers" | "onInvariantResults"> = {}): Failure | null {
+export function search(
+	service: ServiceUnderTest,
+	seed: number,
+	hooks: Pick<RunOptions, "observers" | "onInvariantResults"> = {},
+): Failure | null {
 	for (const planned of runsOfSeed(service.cluster(seed), seed, service.runsMax)) {
 		const { problems } = runUnderFaults({ cluster: service.cluster(seed), seed, planned, ...hooks });
 		if (problems.length > 0) return { seed, problems, faults: planned.faults() };

@@ -54,7 +54,10 @@ test.runIf(process.platform === "linux")("with --address, the host listens only 
 
 test("--address 0.0.0.0 is rejected, and the error suggests a specific address", async () => {
 	host = undefined;
-	const { code, out, err } = await quorate(["serve", "--no-open", "--library", join(folder, "library"), "--address", "0.0.0.0"], { cwd: folder });
+	const { code, out, err } = await quorate(
+		["serve", "--no-open", "--library", join(folder, "library"), "--address", "0.0.0.0"],
+		{ cwd: folder },
+	);
 	expect([code, out]).toEqual([2, ""]);
 	expect(err).toMatch(/0\.0\.0\.0 stands for all networks of this computer.*\n.*--address \d+\.\d+\.\d+\.\d+/);
 });

@@ -1,4 +1,7 @@
-/** With `QUORATE_ANSWERS=off`, the lab service and the command line reject the teacher's tools, which would reveal lesson answers. */
+/**
+ * With `QUORATE_ANSWERS=off`, the lab service and the command line reject the teacher's tools, which would reveal
+ * lesson answers.
+ */
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { lessonFormats } from "../../src/shared/lesson/lesson-formats.ts";
 import { quorate } from "../support/command-line.ts";
@@ -21,19 +24,28 @@ test("with answers off, the lab service rejects exports, keys and marking, but s
 	const client = lab.connectClient();
 	expect((await client.welcome).areAnswersOff).toBe(true);
 	const rejection = { code: "not-here", message: expect.stringContaining("turned off") };
-	for (const format of lessonFormats) await expect(client.call("lessons.export", { lesson, language: "en", format })).rejects.toMatchObject(rejection);
+	for (const format of lessonFormats)
+		await expect(client.call("lessons.export", { lesson, language: "en", format })).rejects.toMatchObject(rejection);
 	const lessons = [{ lesson, text: null, questions: [] }];
-	await expect(client.call("assignments.make", { title: "Key", lessons, seeds: 1, points: {} })).rejects.toMatchObject(rejection);
+	await expect(client.call("assignments.make", { title: "Key", lessons, seeds: 1, points: {} })).rejects.toMatchObject(
+		rejection,
+	);
 	await expect(client.call("marking.list", {})).rejects.toMatchObject(rejection);
 	expect((await client.call("lessons.read", { lesson, language: "en" })).lesson.id).toBe(lesson);
 });
 
-test.each([`lessons ${lesson}`, "lessons --format page", `assignment new ${lesson}`, "mark . --key key.json --out marks.csv"])(
-	"with answers off, quorate %s is rejected",
-	async (line) => {
-		expect(await quorate(line.split(" "), { cwd: lab.folder })).toMatchObject({ code: 2, out: "", err: expect.stringContaining("turned off") });
-	},
-);
+test.each([
+	`lessons ${lesson}`,
+	"lessons --format page",
+	`assignment new ${lesson}`,
+	"mark . --key key.json --out marks.csv",
+])("with answers off, quorate %s is rejected", async (line) => {
+	expect(await quorate(line.split(" "), { cwd: lab.folder })).toMatchObject({
+		code: 2,
+		out: "",
+		err: expect.stringContaining("turned off"),
+	});
+});
 
 test("with answers off, quorate lessons still lists the lessons", async () => {
 	expect(await quorate(["lessons"])).toMatchObject({ code: 0, out: expect.stringContaining(lesson) });

@@ -10,7 +10,16 @@ import { searchSpecDefault } from "../../src/shared/search/search-spec.ts";
 import { quorate } from "../support/command-line.ts";
 import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 
-const baseSpec: SweepSpec = { variant: "", firstSeed: 1, seeds: 2, settings: [], story: [], untilUs: 500_000, exploreRaces: false, measures: [] };
+const baseSpec: SweepSpec = {
+	variant: "",
+	firstSeed: 1,
+	seeds: 2,
+	settings: [],
+	story: [],
+	untilUs: 500_000,
+	exploreRaces: false,
+	measures: [],
+};
 const endlessSpec: SweepSpec = { ...baseSpec, seeds: 20_000, untilUs: 30_000_000 };
 
 let lab: TestLab;
@@ -49,11 +58,31 @@ function savedDigest(session: string): string {
 
 test("a sweep has the command line's CSV, and the run behind a point has the digest of its row", async () => {
 	const run = await openRun();
-	const spec = { ...baseSpec, variant: "lossy", firstSeed: 5, exploreRaces: true, story: ["200ms crash server-1"], measures: ["p99 of ping"] };
-	const batch = await finish(() => client.call("sweeps.start", { run, spec: { ...spec, settings: [{ name: "latency", values: "1ms..2ms" }] } }));
+	const spec = {
+		...baseSpec,
+		variant: "lossy",
+		firstSeed: 5,
+		exploreRaces: true,
+		story: ["200ms crash server-1"],
+		measures: ["p99 of ping"],
+	};
+	const batch = await finish(() =>
+		client.call("sweeps.start", { run, spec: { ...spec, settings: [{ name: "latency", values: "1ms..2ms" }] } }),
+	);
 	const out = join(lab.folder, "runs.csv");
-	const options = "--variant lossy --seed 5 --seeds 2 --until 500ms --explore-races --set latency=1ms..2ms --threads 1".split(" ");
-	await quorate(["sweep", "ping", ...options, "--at", "200ms crash server-1", "--measure", "p99 of ping", "--out", out]);
+	const options =
+		"--variant lossy --seed 5 --seeds 2 --until 500ms --explore-races --set latency=1ms..2ms --threads 1".split(" ");
+	await quorate([
+		"sweep",
+		"ping",
+		...options,
+		"--at",
+		"200ms crash server-1",
+		"--measure",
+		"p99 of ping",
+		"--out",
+		out,
+	]);
 	const { ticket } = await client.call("sweeps.export", { batch });
 	expect(readFileSync(lab.service.files.get(ticket).path, "utf8")).toBe(readFileSync(out, "utf8"));
 
@@ -72,7 +101,9 @@ test("a sweep outlives its window, is joined by a second start, and continues af
 	const [first, second] = await Promise.all([1, 2].map(() => client.call("sweeps.start", { run, spec: endlessSpec })));
 	expect(second).toEqual(first);
 	expect(lab.service.resourceUsage.transient.runningJobs).toBe(1);
-	await expect(client.call("searches.start", { run, spec: searchSpecDefault })).rejects.toThrow("A sweep is already running");
+	await expect(client.call("searches.start", { run, spec: searchSpecDefault })).rejects.toThrow(
+		"A sweep is already running",
+	);
 
 	client.close();
 	client = lab.connectClient();
@@ -94,17 +125,29 @@ test("a sweep outlives its window, is joined by a second start, and continues af
 	expect(new Set(rows.map((row) => row.status === "finished" && row.digest)).size).toBe(rows.length);
 
 	await restart();
-	for (const name of readdirSync(join(lab.folder, ".batches"))) writeFileSync(join(lab.folder, ".batches", name), '{"kind":"sweep"');
+	for (const name of readdirSync(join(lab.folder, ".batches")))
+		writeFileSync(join(lab.folder, ".batches", name), '{"kind":"sweep"');
 	expect((await readSweep(await openRun())).sweep).toBeNull();
 });
 
 test("an oversized or invalid batch is refused without a job, and a combination that is invalid fails the job", async () => {
 	const run = await openRun("front-door");
-	await expect(client.call("sweeps.start", { run, spec: { ...baseSpec, seeds: 20_001 } })).rejects.toThrow("20,001 runs");
-	await expect(client.call("searches.start", { run, spec: { ...searchSpecDefault, seeds: 20_001 } })).rejects.toThrow("20,001 seeds");
-	await expect(client.call("sweeps.start", { run, spec: { ...baseSpec, measures: ["p99 of nothing"] } })).rejects.toThrow('measure "p99 of nothing"');
+	await expect(client.call("sweeps.start", { run, spec: { ...baseSpec, seeds: 20_001 } })).rejects.toThrow(
+		"20,001 runs",
+	);
+	await expect(client.call("searches.start", { run, spec: { ...searchSpecDefault, seeds: 20_001 } })).rejects.toThrow(
+		"20,001 seeds",
+	);
+	await expect(
+		client.call("sweeps.start", { run, spec: { ...baseSpec, measures: ["p99 of nothing"] } }),
+	).rejects.toThrow('measure "p99 of nothing"');
 	expect(lab.service.resourceUsage.retained.jobs).toBe(0);
-	await finish(() => client.call("sweeps.start", { run, spec: { ...baseSpec, settings: [{ name: "servers", values: "5,4" }], story: ["1ms crash web-5"] } }));
+	await finish(() =>
+		client.call("sweeps.start", {
+			run,
+			spec: { ...baseSpec, settings: [{ name: "servers", values: "5,4" }], story: ["1ms crash web-5"] },
+		}),
+	);
 	expect((await readSweep(run)).sweep?.job.error?.message).toMatch(/^With servers=4/);
 });
 
@@ -112,7 +155,9 @@ test("a lesson's own run cannot be swept, and a sweep with a hidden fault is not
 	const story = ["100ms to 200ms crash one of web-*"];
 	const scratch = await openRun("front-door", { story, scratch: true });
 	await expect(client.call("sweeps.start", { run: scratch, spec: baseSpec })).rejects.toThrow("run of a lesson");
-	await expect(client.call("searches.start", { run: scratch, spec: searchSpecDefault })).rejects.toThrow("run of a lesson");
+	await expect(client.call("searches.start", { run: scratch, spec: searchSpecDefault })).rejects.toThrow(
+		"run of a lesson",
+	);
 	await expect(readSweep(scratch)).rejects.toThrow("run of a lesson");
 	const explored = await openRun("front-door", { story });
 	await finish(() => client.call("sweeps.start", { run: explored, spec: { ...baseSpec, story } }));
@@ -121,7 +166,12 @@ test("a lesson's own run cannot be swept, and a sweep with a hidden fault is not
 });
 
 test("a found failure survives a restart, and opens just after its violation with the digest that the search saw", async () => {
-	const spec = { ...searchSpecDefault, settings: [{ name: "tokens", value: "ignored" }], withoutScenario: true, checks: ["one-writer"] };
+	const spec = {
+		...searchSpecDefault,
+		settings: [{ name: "tokens", value: "ignored" }],
+		withoutScenario: true,
+		checks: ["one-writer"],
+	};
 	const run = await openRun("split-brain");
 	const batch = await finish(() => client.call("searches.start", { run, spec }));
 	await restart();
@@ -130,8 +180,14 @@ test("a found failure survives a restart, and opens just after its violation wit
 	expect(search?.job.state).toBe("done");
 
 	const opened = (await client.call("searches.open", { batch, speed: 1 })).run;
-	await Promise.all([nextPush(client, "status", (push) => push.run.virtualUs === failure.atUs + 1), client.call("runs.watch", { run: opened.run })]);
-	await Promise.all([nextPush(client, "run", (push) => push.run.finished), client.call("runs.toEnd", { run: opened.run })]);
+	await Promise.all([
+		nextPush(client, "status", (push) => push.run.virtualUs === failure.atUs + 1),
+		client.call("runs.watch", { run: opened.run }),
+	]);
+	await Promise.all([
+		nextPush(client, "run", (push) => push.run.finished),
+		client.call("runs.toEnd", { run: opened.run }),
+	]);
 	expect(savedDigest(opened.session)).toBe(failure.digest);
 	expect(await client.call("runs.setup", { run: opened.run })).toMatchObject({ withoutScenario: true });
 });

@@ -23,8 +23,19 @@ function setUpConnection({
 	const [received, handled, closed]: [LabFrame[], HandledCall[], string[]] = [[], [], []];
 	const clock = { nowMs: 0 };
 	const connection = new Connection({
-		port: { send: (bytes) => void received.push(readLabFrame(bytes)), backlogBytes, close: (reason) => void closed.push(reason) },
-		welcome: () => ({ appVersion: "0.0.0", engineVersion: 1, host: "web", platform: "test", hasOpenDialog: false, windows: 1 }),
+		port: {
+			send: (bytes) => void received.push(readLabFrame(bytes)),
+			backlogBytes,
+			close: (reason) => void closed.push(reason),
+		},
+		welcome: () => ({
+			appVersion: "0.0.0",
+			engineVersion: 1,
+			host: "web",
+			platform: "test",
+			hasOpenDialog: false,
+			windows: 1,
+		}),
 		handle: (call, request) => {
 			handled.push({ call, request });
 			return answer();
@@ -34,8 +45,10 @@ function setUpConnection({
 		nowMs: () => clock.nowMs,
 	});
 	let id = 0;
-	const send = (call: string, request: unknown): void => connection.receive(encode({ kind: "call", id: ++id, call, request } as PlainValue));
-	const rejectionCodes = (): readonly string[] => received.flatMap((frame) => (frame.kind === "refusal" ? [frame.error.code] : []));
+	const send = (call: string, request: unknown): void =>
+		connection.receive(encode({ kind: "call", id: ++id, call, request } as PlainValue));
+	const rejectionCodes = (): readonly string[] =>
+		received.flatMap((frame) => (frame.kind === "refusal" ? [frame.error.code] : []));
 	connection.receive(writeFrame({ kind: "hello", contractVersion }));
 	return { connection, received, handled, closed, clock, send, rejectionCodes };
 }
@@ -68,7 +81,12 @@ describe("a request", () => {
 	test("in an oversized frame is rejected", () => {
 		const { connection, rejectionCodes, handled } = setUpConnection();
 		connection.receive(
-			encode({ kind: "call", id: 1, call: "files.keep", request: { name: "a", mediaType: "image/png", bytes: new Uint8Array(windowFrameBytesMax) } }),
+			encode({
+				kind: "call",
+				id: 1,
+				call: "files.keep",
+				request: { name: "a", mediaType: "image/png", bytes: new Uint8Array(windowFrameBytesMax) },
+			}),
 		);
 		expect([rejectionCodes(), handled]).toEqual([["request-invalid"], []]);
 	});
@@ -84,7 +102,11 @@ describe("a window that sends many calls", () => {
 			}
 		};
 		await sendCalls(1_100);
-		expect([handled.length, rejectionCodes().length, new Set(rejectionCodes())]).toEqual([1_000, 100, new Set(["too-busy"])]);
+		expect([handled.length, rejectionCodes().length, new Set(rejectionCodes())]).toEqual([
+			1_000,
+			100,
+			new Set(["too-busy"]),
+		]);
 		clock.nowMs += 1_000;
 		await sendCalls(600);
 		expect(handled.length).toBe(1_500);
@@ -95,7 +117,9 @@ describe("a window that sends many calls", () => {
 
 	test("is limited to 64 calls in flight", async () => {
 		const pending: (() => void)[] = [];
-		const { send, rejectionCodes, handled } = setUpConnection({ answer: () => new Promise((resolve) => pending.push(() => resolve({}))) });
+		const { send, rejectionCodes, handled } = setUpConnection({
+			answer: () => new Promise((resolve) => pending.push(() => resolve({}))),
+		});
 		for (let i = 0; i < 70; i++) send("runs.list", {});
 		expect([handled.length, rejectionCodes()]).toEqual([64, Array.from({ length: 6 }, () => "too-busy")]);
 		pending.shift()?.();

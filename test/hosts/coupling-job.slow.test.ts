@@ -1,4 +1,7 @@
-/** The coupling benchmark ("One box or many": shared memory against messages) as a background job: progress, result and cancellation. */
+/**
+ * The coupling benchmark ("One box or many": shared memory against messages) as a background job: progress, result and
+ * cancellation.
+ */
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { nextPush, type TestLab, testLab } from "../support/lab-window.ts";
 
@@ -11,7 +14,11 @@ afterEach(() => lab.close());
 test("the benchmark runs in the background, and every window receives its result", async () => {
 	const [client, other] = [lab.connectClient(), lab.connectClient()];
 	await Promise.all([client.welcome, other.welcome]);
-	const firstProgress = nextPush(other, "job", ({ job }) => job.kind === "coupling" && job.state === "running" && job.done > 0);
+	const firstProgress = nextPush(
+		other,
+		"job",
+		({ job }) => job.kind === "coupling" && job.state === "running" && job.done > 0,
+	);
 	const finished = nextPush(other, "job", ({ job }) => job.kind === "coupling" && job.state !== "running");
 	const { job: started } = await client.call("jobs.coupling", {});
 	expect(started).toMatchObject({ kind: "coupling", state: "running", coupling: null });
@@ -31,12 +38,12 @@ test("the benchmark runs in the background, and every window receives its result
 	expect(coupling.threads).toBeGreaterThanOrEqual(2);
 	expect(coupling.counter.atomic.counted).toBe(coupling.counter.times);
 	expect(coupling.counter.plain.counted).toBeLessThanOrEqual(coupling.counter.times);
-	expect([coupling.sum.isRight, coupling.matrix.isRight, coupling.death.shared.isLockFree, coupling.death.messages.isAnswered]).toEqual([
-		true,
-		true,
-		false,
-		true,
-	]);
+	expect([
+		coupling.sum.isRight,
+		coupling.matrix.isRight,
+		coupling.death.shared.isLockFree,
+		coupling.death.messages.isAnswered,
+	]).toEqual([true, true, false, true]);
 });
 
 test("a cancelled benchmark reports its state, and another can start", async () => {

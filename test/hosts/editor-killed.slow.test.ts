@@ -25,7 +25,8 @@ test("two processes lose no save, and a killed one leaves its draft whole and th
 			const document = await readCounter(client);
 			// The writer's mark keeps two increments of one version from being the same bytes.
 			const text = `${Number.parseInt(document.text, 10) + 1} ${client === victim.client}`;
-			if ((await client.call("editor.save", { document: { ...document, text }, newName: null })).kind === "saved") saves++;
+			if ((await client.call("editor.save", { document: { ...document, text }, newName: null })).kind === "saved")
+				saves++;
 		}
 	};
 	await Promise.all([incrementTenTimes(victim.client), incrementTenTimes(survivor.client)]);
@@ -49,7 +50,8 @@ test("a save that does not fit on the disk leaves the lab as it was", async () =
 	const { client } = await startHost({ library: library.path, setupScript: "ulimit -f 200" });
 	await client.call("editor.save", { document: newLabDocument("0"), newName: "counter" });
 	const document = { ...(await readCounter(client)), text: "1".repeat(500_000) };
-	for (const newName of [null, "copy"]) await expect(client.call("editor.save", { document, newName })).rejects.toMatchObject({ code: "disk-full" });
+	for (const newName of [null, "copy"])
+		await expect(client.call("editor.save", { document, newName })).rejects.toMatchObject({ code: "disk-full" });
 	expect(readFileSync(library.file("labs/counter/lab.yaml"), "utf8")).toBe("0");
 	expect(readdirSync(library.file("labs"), { recursive: true })).toEqual(["counter", "counter/lab.yaml"]);
 });

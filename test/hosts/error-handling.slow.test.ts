@@ -40,33 +40,41 @@ describe("external changes to session files", () => {
 		renameSync(path, `${path}.away`);
 		writeFileSync(path, "not a session at all");
 		await expect(queryView(run)).rejects.toMatchObject({ code: "session-unsupported" });
-		expect((await client.call("sessions.list", {})).sessions).toMatchObject([{ session: "swapped", content: null, problem: { code: "session-unsupported" } }]);
+		expect((await client.call("sessions.list", {})).sessions).toMatchObject([
+			{ session: "swapped", content: null, problem: { code: "session-unsupported" } },
+		]);
 		expect(existsSync(path)).toBe(true);
 	});
 
-	test.runIf(process.platform !== "win32")("moving the file of a live run is reported, and the run can be forked to a new file", async () => {
-		const { run } = await client.call("runs.start", startRequest("front-door", { speed: 1, session: "taken", untilUs: 600_000_000 }));
-		await client.call("runs.watch", { run: run.run });
-		const pendingPush = nextPush(client, "notice", (notice) => notice.run === run.run);
-		await nextPush(client, "status", (status) => status.run.committedEvents > 100);
-		const path = lab.service.library.pathOf("taken");
-		// The service has recorded the file's identity by the first status pushes.
-		renameSync(path, `${path}.away`);
-		expect(await pendingPush).toMatchObject({ tone: "fault", error: { code: "session-not-found" } });
-		const { run: fork } = await client.call("runs.fork", {
-			run: run.run,
-			atUs: 100_000,
-			commands: [],
-			untilUs: null,
-			separate: true,
-			speed: 1,
-			startPaused: true,
-		});
-		expect(fork.session).toBe("taken branch");
-		const { run: originalRun } = await client.call("runs.stop", { run: run.run });
-		expect(originalRun).toMatchObject({ mode: "ended", finished: false });
-		await expect(queryView(run.run)).rejects.toMatchObject({ code: "session-not-found" });
-	});
+	test.runIf(process.platform !== "win32")(
+		"moving the file of a live run is reported, and the run can be forked to a new file",
+		async () => {
+			const { run } = await client.call(
+				"runs.start",
+				startRequest("front-door", { speed: 1, session: "taken", untilUs: 600_000_000 }),
+			);
+			await client.call("runs.watch", { run: run.run });
+			const pendingPush = nextPush(client, "notice", (notice) => notice.run === run.run);
+			await nextPush(client, "status", (status) => status.run.committedEvents > 100);
+			const path = lab.service.library.pathOf("taken");
+			// The service has recorded the file's identity by the first status pushes.
+			renameSync(path, `${path}.away`);
+			expect(await pendingPush).toMatchObject({ tone: "fault", error: { code: "session-not-found" } });
+			const { run: fork } = await client.call("runs.fork", {
+				run: run.run,
+				atUs: 100_000,
+				commands: [],
+				untilUs: null,
+				separate: true,
+				speed: 1,
+				startPaused: true,
+			});
+			expect(fork.session).toBe("taken branch");
+			const { run: originalRun } = await client.call("runs.stop", { run: run.run });
+			expect(originalRun).toMatchObject({ mode: "ended", finished: false });
+			await expect(queryView(run.run)).rejects.toMatchObject({ code: "session-not-found" });
+		},
+	);
 
 	test.runIf(process.platform !== "win32").each<[string, (path: string) => void]>([
 		["removed", (path) => rmSync(path)],
@@ -86,7 +94,10 @@ describe("external changes to session files", () => {
 		],
 	])("a live run whose file is %s reports it once, continues, and leaves the path untouched", async (_, changeFile) => {
 		await recordRun("other");
-		const { run } = await client.call("runs.start", startRequest("front-door", { speed: 1, session: "taken", untilUs: 600_000_000 }));
+		const { run } = await client.call(
+			"runs.start",
+			startRequest("front-door", { speed: 1, session: "taken", untilUs: 600_000_000 }),
+		);
 		await client.call("runs.watch", { run: run.run });
 		const notices: (string | undefined)[] = [];
 		client.on("notice", ({ error }) => void notices.push(error?.code));
@@ -100,7 +111,9 @@ describe("external changes to session files", () => {
 		await nextPush(client, "status", (status) => status.run.events > before.events && status.run.mode === "running");
 		await client.call("runs.stop", { run: run.run });
 		expect(notices).toEqual(["session-not-found"]);
-		await expect(queryView(run.run)).rejects.toMatchObject({ code: bytesAtPath?.length === 20 ? "session-unsupported" : "session-not-found" });
+		await expect(queryView(run.run)).rejects.toMatchObject({
+			code: bytesAtPath?.length === 20 ? "session-unsupported" : "session-not-found",
+		});
 		expect(existsSync(path) ? readFileSync(path) : null).toEqual(bytesAtPath);
 	});
 
@@ -110,10 +123,13 @@ describe("external changes to session files", () => {
 		await queryView(first);
 		const { run: live } = await client.call("runs.start", startRequest("ping", { startPaused: true, session: "live" }));
 		for (const name of ["first", "live"]) rmSync(library.pathOf(name));
-		for (const name of ["first", "live", "c1", "c2", "c3", "c4", "c5", "c6"]) copyFileSync(library.pathOf("second"), library.pathOf(name));
+		for (const name of ["first", "live", "c1", "c2", "c3", "c4", "c5", "c6"])
+			copyFileSync(library.pathOf("second"), library.pathOf(name));
 		// The reader caches the old file. Opening six others evicts it, so that the reader opens the new one.
-		for (let i = 1; i <= 6; i++) await queryView((await client.call("runs.open", { session: `c${i}`, branch: 0, salvage: false })).run.run);
-		for (const run of [first, live.run]) await expect(queryView(run)).rejects.toMatchObject({ code: "session-not-found" });
+		for (let i = 1; i <= 6; i++)
+			await queryView((await client.call("runs.open", { session: `c${i}`, branch: 0, salvage: false })).run.run);
+		for (const run of [first, live.run])
+			await expect(queryView(run)).rejects.toMatchObject({ code: "session-not-found" });
 		expect((await queryView(second)).view.events).toBeGreaterThan(0);
 		const { run: opened } = await client.call("runs.open", { session: "first", branch: 0, salvage: false });
 		expect(opened.run).not.toBe(first);
@@ -147,7 +163,10 @@ describe("external changes to session files", () => {
 		const other = testLab(join(file, "library"));
 		const window = other.connectClient();
 		await window.welcome;
-		await expect(window.call("runs.start", startRequest("ping"))).rejects.toMatchObject({ code: "not-here", kept: "Quorate was not started." });
+		await expect(window.call("runs.start", startRequest("ping"))).rejects.toMatchObject({
+			code: "not-here",
+			kept: "Quorate was not started.",
+		});
 		expect((await window.call("runs.list", {})).runs).toEqual([]);
 		await other.service.close();
 	});
@@ -170,8 +189,12 @@ describe("window connections", () => {
 		const { upload } = await client.call("uploads.begin", { name: "a.quorate", bytes: 10 });
 		const other = lab.connectClient();
 		await other.welcome;
-		await expect(other.call("uploads.part", { upload, part: new Uint8Array(1) })).rejects.toMatchObject({ code: "request-invalid" });
-		await expect(client.call("uploads.part", { upload, part: new Uint8Array(11) })).rejects.toMatchObject({ code: "request-invalid" });
+		await expect(other.call("uploads.part", { upload, part: new Uint8Array(1) })).rejects.toMatchObject({
+			code: "request-invalid",
+		});
+		await expect(client.call("uploads.part", { upload, part: new Uint8Array(11) })).rejects.toMatchObject({
+			code: "request-invalid",
+		});
 		await expect(client.call("uploads.end", { upload })).rejects.toMatchObject({ code: "request-invalid" });
 	});
 });
@@ -179,9 +202,16 @@ describe("window connections", () => {
 test("an internal error is logged with its stack, and the window is given the log's path", async () => {
 	const brokenLab = testLab(undefined, { saveFile: () => Promise.reject(new TypeError("the dialog is undefined")) });
 	const window = brokenLab.connectClient();
-	const { ticket } = await window.call("files.keep", { name: "a.txt", mediaType: "text/plain", bytes: new Uint8Array(1) });
+	const { ticket } = await window.call("files.keep", {
+		name: "a.txt",
+		mediaType: "text/plain",
+		bytes: new Uint8Array(1),
+	});
 	const logPath = join(brokenLab.folder, "quorate-errors.log");
-	await expect(window.call("files.save", { ticket })).rejects.toMatchObject({ code: "internal", advice: expect.stringContaining(logPath) });
+	await expect(window.call("files.save", { ticket })).rejects.toMatchObject({
+		code: "internal",
+		advice: expect.stringContaining(logPath),
+	});
 	expect(readFileSync(logPath, "utf8")).toMatch(/TypeError: the dialog is undefined\n {4}at /);
 	await brokenLab.close();
 });

@@ -15,6 +15,8 @@ test.each([
 	];
 	const links = [{ between: ["hub", "n*"], latency: "5ms" }];
 	const labText = JSON.stringify({ id: "many", title: "Many", shows: "A test.", duration: "1s", nodes, links });
-	const { run } = await lab.connectClient().call("runs.start", startRequest("many", { labText, speed: 1, startPaused: true }));
+	const { run } = await lab
+		.connectClient()
+		.call("runs.start", startRequest("many", { labText, speed: 1, startPaused: true }));
 	expect([run.executor, run.isExecutorFallback]).toEqual([executor, isFallback]);
 });

@@ -1,6 +1,6 @@
 /**
- * Fuzzes both host transports, the WebSocket and Electron IPC, with hostile frames. Each frame must get exactly one valid response,
- * other runs must be unaffected, and nothing may leak.
+ * Fuzzes both host transports, the WebSocket and Electron IPC, with hostile frames. Each frame must get exactly one
+ * valid response, other runs must be unaffected, and nothing may leak.
  */
 
 import { EventEmitter } from "node:events";
@@ -47,7 +47,8 @@ type OpenRawWindow = (onFrame: (frame: LabFrame) => void) => Promise<RawWindow>;
 
 /** Starts one run for the fuzzer to act on, and one that must stay untouched. @returns the id of the second */
 async function startRuns(client: LabClient): Promise<string> {
-	await client.call("runs.start", startRequest("ping", { startPaused: true, session: "victim" })); // r1, the id that the frames use
+	// r1, the id that the frames use
+	await client.call("runs.start", startRequest("ping", { startPaused: true, session: "victim" }));
 	const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true, session: "precious" }));
 	await client.call("runs.command", { run: run.run, line: "pause server-1", atUs: null });
 	await client.call("notes.add", { session: "precious", branch: 0, eventIndex: 0, text: "mine" });
@@ -55,7 +56,11 @@ async function startRuns(client: LabClient): Promise<string> {
 }
 
 async function expectRunUnaffected(client: LabClient, service: LabService, run: string): Promise<void> {
-	expect((await client.call("runs.describe", { run })).run).toMatchObject({ session: "precious", mode: "paused", error: null });
+	expect((await client.call("runs.describe", { run })).run).toMatchObject({
+		session: "precious",
+		mode: "paused",
+		error: null,
+	});
 	expect((await client.call("notes.list", { session: "precious" })).notes.map(({ text }) => text)).toEqual(["mine"]);
 	await client.call("runs.stop", { run });
 	const session = openSession(service.library.pathOf("precious"), { depth: "full" });
@@ -72,7 +77,9 @@ function findDefect(response: LabFrame, callNamesById: ReadonlyMap<number, strin
 		const { code, message, advice, kept } = response.error;
 		if (!knownErrorCodes.has(code)) return `an unknown code ${code}`;
 		if (code === "internal") return `an internal error: ${callNamesById.get(response.id)}`;
-		return /node_modules|\.ts:\d|\bat \w+ \(/.test(`${message} ${advice} ${kept}`) ? `leaks internal details: ${message}` : "";
+		return /node_modules|\.ts:\d|\bat \w+ \(/.test(`${message} ${advice} ${kept}`)
+			? `leaks internal details: ${message}`
+			: "";
 	}
 	if (response.kind !== "reply") return "";
 	const name = callNamesById.get(response.id);
@@ -82,7 +89,10 @@ function findDefect(response: LabFrame, callNamesById: ReadonlyMap<number, strin
 }
 
 /** Sends the frames in batches, each over a new connection, because the rate limit is per connection. */
-async function sendAll(frames: readonly HostileFrame[], openWindow: OpenRawWindow): Promise<{ readonly replies: number; readonly refusals: number }> {
+async function sendAll(
+	frames: readonly HostileFrame[],
+	openWindow: OpenRawWindow,
+): Promise<{ readonly replies: number; readonly refusals: number }> {
 	let [replies, refusals] = [0, 0];
 	for (let batchStart = 0; batchStart < frames.length; batchStart += framesPerWindow) {
 		const batch = frames.slice(batchStart, batchStart + framesPerWindow);
@@ -117,7 +127,13 @@ async function sendAll(frames: readonly HostileFrame[], openWindow: OpenRawWindo
 }
 
 /** Checks that the generator produces both valid and invalid frames. */
-function expectRepliesAndRejections({ replies, refusals }: { readonly replies: number; readonly refusals: number }): void {
+function expectRepliesAndRejections({
+	replies,
+	refusals,
+}: {
+	readonly replies: number;
+	readonly refusals: number;
+}): void {
 	expect(replies).toBeGreaterThan(frameCount / 20);
 	expect(refusals).toBeGreaterThan(frameCount / 4);
 }
@@ -182,7 +198,11 @@ class FakeContents extends EventEmitter {
 }
 
 test("the Electron host survives hostile IPC messages", async () => {
-	const lab = testLab(join(folder, "library"), { name: "electron", showOpenDialog: async () => null, saveFile: async () => ({ kind: "cancelled" }) });
+	const lab = testLab(join(folder, "library"), {
+		name: "electron",
+		showOpenDialog: async () => null,
+		saveFile: async () => ({ kind: "cancelled" }),
+	});
 	try {
 		const client = lab.connectClient();
 		await client.welcome;
@@ -230,7 +250,10 @@ test("reloading a page in Electron resets its connection and subscriptions", asy
 			});
 		windows.add(contents as never);
 		contents.sendFromPage("quorate:frame", writeFrame({ kind: "hello", contractVersion }));
-		contents.sendFromPage("quorate:frame", writeFrame({ kind: "call", id: 1, call: "runs.watch", request: { run: run.run } }));
+		contents.sendFromPage(
+			"quorate:frame",
+			writeFrame({ kind: "call", id: 1, call: "runs.watch", request: { run: run.run } }),
+		);
 		while (!received.some(({ kind }) => kind === "reply")) await nextFrame();
 		contents.emit("did-start-navigation", { isMainFrame: true, isSameDocument: false });
 		received.length = 0;

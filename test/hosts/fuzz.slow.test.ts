@@ -62,9 +62,16 @@ const plainValue: fc.Arbitrary<PlainValue> = fc.letrec<{ value: PlainValue }>((t
 		fc.string(),
 		fc.uint8Array({ maxLength: 16 }),
 		fc.array(tie("value"), { maxLength: 4 }),
-		fc.dictionary(fc.oneof(fc.string({ maxLength: 8 }), fc.constantFrom("run", "session", "__proto__", "constructor", "kind", "id")), tie("value"), {
-			maxKeys: 4,
-		}),
+		fc.dictionary(
+			fc.oneof(
+				fc.string({ maxLength: 8 }),
+				fc.constantFrom("run", "session", "__proto__", "constructor", "kind", "id"),
+			),
+			tie("value"),
+			{
+				maxKeys: 4,
+			},
+		),
 	),
 })).value;
 
@@ -113,7 +120,9 @@ const callArbitrary: fc.Arbitrary<PlainValue> = fc.oneof(
 			kind: fc.constant("call"),
 			id: fc.integer({ min: 1, max: 1_000_000 }),
 			call: fc.constant(name),
-			request: fc.record(Object.fromEntries(keys.map((key) => [key, plausibleValue])), { requiredKeys: [] }) as fc.Arbitrary<PlainValue>,
+			request: fc.record(Object.fromEntries(keys.map((key) => [key, plausibleValue])), {
+				requiredKeys: [],
+			}) as fc.Arbitrary<PlainValue>,
 		});
 	}),
 );
@@ -123,7 +132,9 @@ const frameArbitrary: fc.Arbitrary<Uint8Array> = fc.oneof(
 	{ arbitrary: plainValue.map(encode), weight: 2 },
 	{ arbitrary: fc.uint8Array({ maxLength: 64 }), weight: 2 },
 	{
-		arbitrary: fc.tuple(callArbitrary.map(encode), fc.nat(), fc.integer({ min: 0, max: 255 })).map(([bytes, offset, byte]) => withByte(bytes, offset, byte)),
+		arbitrary: fc
+			.tuple(callArbitrary.map(encode), fc.nat(), fc.integer({ min: 0, max: 255 }))
+			.map(([bytes, offset, byte]) => withByte(bytes, offset, byte)),
 		weight: 2,
 	},
 );
@@ -154,7 +165,8 @@ describe("hostile frames", () => {
 	}, async () => {
 		const client = lab.connectClient();
 		await client.welcome;
-		await client.call("runs.start", startRequest("ping", { startPaused: true, session: "victim" })); // r1, the id that the frames use
+		// r1, the id that the frames use
+		await client.call("runs.start", startRequest("ping", { startPaused: true, session: "victim" }));
 		const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true, session: "precious" }));
 
 		const frames = fc.sample(frameArbitrary, { seed: 20_26, numRuns: frameCount });
@@ -169,15 +181,18 @@ describe("hostile frames", () => {
 				weakRefs.push(new WeakRef(sent.buffer));
 				window.connection.receive(sent);
 				// A cancel frame must not change the number of responses, whether or not its call is in flight.
-				if (index % 3 === 0) window.connection.receive(writeFrame({ kind: "cancel", id: readCallId(frames[index] as Uint8Array) }));
-				if ((index + 1) % framesInFlight === 0) await window.until(() => window.responses.length > index - batchStart + 1);
+				if (index % 3 === 0)
+					window.connection.receive(writeFrame({ kind: "cancel", id: readCallId(frames[index] as Uint8Array) }));
+				if ((index + 1) % framesInFlight === 0)
+					await window.until(() => window.responses.length > index - batchStart + 1);
 			}
 			expect([window.responses.length, window.connection.pendingCallCount]).toEqual([framesPerWindow + 1, 0]);
 			lab.service.disconnect(window.connection);
 			weakRefs.push(new WeakRef(window), new WeakRef(window.connection));
 		}
 		// Wait until reader threads and jobs have finished the leftover work.
-		while (lab.service.resourceUsage.transient.pendingRequests + lab.service.resourceUsage.transient.runningJobs > 0) await turn();
+		while (lab.service.resourceUsage.transient.pendingRequests + lab.service.resourceUsage.transient.runningJobs > 0)
+			await turn();
 		const { transient, retained } = lab.service.resourceUsage;
 		expect({ ...transient, live: 0 }).toEqual({ ...usageBefore, live: 0 });
 		expect(transient.live).toBeLessThanOrEqual(usageBefore.live);
@@ -188,13 +203,19 @@ describe("hostile frames", () => {
 		).toEqual([]);
 		expect(await countRetained(weakRefs)).toBe(0);
 		expect(openFilesUnder(lab.folder).filter((path) => /\.incoming|\(deleted\)/.test(path))).toEqual([]);
-		expect((await client.call("runs.describe", { run: run.run })).run).toMatchObject({ session: "precious", mode: "paused", error: null });
+		expect((await client.call("runs.describe", { run: run.run })).run).toMatchObject({
+			session: "precious",
+			mode: "paused",
+			error: null,
+		});
 		expect((await client.call("sessions.list", {})).sessions.map(({ session }) => session)).toContain("precious");
 		// No uploads of disconnected windows remain.
 		expect(readdirSync(lab.service.library.incomingFolder())).toEqual([]);
 	});
 
-	test("are rejected with a known error code and their call id, without internal details", { timeout: 300_000 }, async () => {
+	test("are rejected with a known error code and their call id, without internal details", {
+		timeout: 300_000,
+	}, async () => {
 		const codes: ReadonlySet<string> = new Set(errorCodes);
 		await fc.assert(
 			fc.asyncProperty(fc.array(callArbitrary, { minLength: 1, maxLength: 20 }), async (batch) => {
@@ -231,9 +252,12 @@ describe("hostile frames", () => {
 	test("are rejected as too-busy above the rate limit", () => {
 		const window = new RawWindow(lab.service);
 		window.connection.receive(writeFrame({ kind: "hello", contractVersion }));
-		for (let id = 1; id <= 3_000; id++) window.connection.receive(writeFrame({ kind: "call", id, call: "runs.list", request: {} }));
+		for (let id = 1; id <= 3_000; id++)
+			window.connection.receive(writeFrame({ kind: "call", id, call: "runs.list", request: {} }));
 		const rejected = window.responses.filter((response) => response.kind === "refusal");
 		expect(rejected.length).toBeGreaterThan(1_000);
-		expect(new Set(rejected.map((response) => (response.kind === "refusal" ? response.error.code : "")))).toEqual(new Set(["too-busy"]));
+		expect(new Set(rejected.map((response) => (response.kind === "refusal" ? response.error.code : "")))).toEqual(
+			new Set(["too-busy"]),
+		);
 	});
 });

@@ -26,7 +26,15 @@ function recordStates({ job }: { readonly job: string }): { readonly states: str
 	return { states };
 }
 
-const fullExport = { format: "jsonl", fromUs: null, toUs: null, kinds: null, nodes: null, search: null, drawing: null } as const;
+const fullExport = {
+	format: "jsonl",
+	fromUs: null,
+	toUs: null,
+	kinds: null,
+	nodes: null,
+	search: null,
+	drawing: null,
+} as const;
 
 test("a cancelled verification has no result, and the next one succeeds", async () => {
 	const { job } = await client.call("jobs.verify", { session: "long", branch: null });

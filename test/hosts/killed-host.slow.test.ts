@@ -25,43 +25,65 @@ function randomBelow(seed: number, bound: number): number {
 
 const seeds = Array.from({ length: Math.min(Number(process.env.QUORATE_SEEDS ?? 3), 200) }, (_, i) => i + 1);
 
-test.each(seeds)("a host killed at a random time (seed %i) loses no committed event, and the session verifies", async (seed) => {
-	const killedHost = await startHost({ library: folder });
-	const speed = randomBelow(seed, 2) === 0 ? 1 : "max";
-	const eventsBeforeKill = 1 + randomBelow(seed, speed === 1 ? 3_000 : 60_000);
-	const { run } = await killedHost.client.call("runs.start", startRequest("front-door", { speed, session: "lesson", untilUs: 600_000_000 }));
-	await killedHost.client.call("runs.watch", { run: run.run });
-	const { run: lastStatus } = await nextPush(killedHost.client, "status", (status) => status.run.committedEvents >= eventsBeforeKill);
-	killedHost.child.kill("SIGKILL");
-	await killedHost.ended;
+test.each(seeds)(
+	"a host killed at a random time (seed %i) loses no committed event, and the session verifies",
+	async (seed) => {
+		const killedHost = await startHost({ library: folder });
+		const speed = randomBelow(seed, 2) === 0 ? 1 : "max";
+		const eventsBeforeKill = 1 + randomBelow(seed, speed === 1 ? 3_000 : 60_000);
+		const { run } = await killedHost.client.call(
+			"runs.start",
+			startRequest("front-door", { speed, session: "lesson", untilUs: 600_000_000 }),
+		);
+		await killedHost.client.call("runs.watch", { run: run.run });
+		const { run: lastStatus } = await nextPush(
+			killedHost.client,
+			"status",
+			(status) => status.run.committedEvents >= eventsBeforeKill,
+		);
+		killedHost.child.kill("SIGKILL");
+		await killedHost.ended;
 
-	const { client } = await startHost({ library: folder });
-	const { sessions } = await client.call("sessions.list", {});
-	expect(sessions).toMatchObject([{ session: "lesson", isLive: false, problem: null, content: { finished: false } }]);
-	expect(sessions[0]?.content?.events).toBeGreaterThanOrEqual(lastStatus.committedEvents);
-	const verified = nextPush(client, "job", ({ job }) => job.state !== "running");
-	await client.call("jobs.verify", { session: "lesson", branch: null });
-	expect((await verified).job).toMatchObject({ state: "done", verdict: { same: true } });
-});
+		const { client } = await startHost({ library: folder });
+		const { sessions } = await client.call("sessions.list", {});
+		expect(sessions).toMatchObject([{ session: "lesson", isLive: false, problem: null, content: { finished: false } }]);
+		expect(sessions[0]?.content?.events).toBeGreaterThanOrEqual(lastStatus.committedEvents);
+		const verified = nextPush(client, "job", ({ job }) => job.state !== "running");
+		await client.call("jobs.verify", { session: "lesson", branch: null });
+		expect((await verified).job).toMatchObject({ state: "done", verdict: { same: true } });
+	},
+);
 
 test("a host killed after the first event leaves a session that opens", async () => {
 	const killedHost = await startHost({ library: folder });
-	const { run } = await killedHost.client.call("runs.start", startRequest("front-door", { speed: 1, session: "lesson" }));
+	const { run } = await killedHost.client.call(
+		"runs.start",
+		startRequest("front-door", { speed: 1, session: "lesson" }),
+	);
 	await killedHost.client.call("runs.watch", { run: run.run });
 	await nextPush(killedHost.client, "status", (status) => status.run.events > 0);
 	killedHost.child.kill("SIGKILL");
 	await killedHost.ended;
 	const { client } = await startHost({ library: folder });
-	expect((await client.call("sessions.list", {})).sessions).toMatchObject([{ session: "lesson", problem: null, content: { finished: false } }]);
+	expect((await client.call("sessions.list", {})).sessions).toMatchObject([
+		{ session: "lesson", problem: null, content: { finished: false } },
+	]);
 	const { run: opened } = await client.call("runs.open", { session: "lesson", branch: 0, salvage: false });
 	expect((await client.call("log.view", { run: opened.run, atUs: 0 })).view.nodes.length).toBeGreaterThan(5);
 });
 
 test("renaming a killed host's session leaves one file with all committed events", async () => {
 	const killedHost = await startHost({ library: folder });
-	const { run } = await killedHost.client.call("runs.start", startRequest("front-door", { speed: 1, session: "lesson" }));
+	const { run } = await killedHost.client.call(
+		"runs.start",
+		startRequest("front-door", { speed: 1, session: "lesson" }),
+	);
 	await killedHost.client.call("runs.watch", { run: run.run });
-	const { run: lastStatus } = await nextPush(killedHost.client, "status", (status) => status.run.committedEvents > 2_000);
+	const { run: lastStatus } = await nextPush(
+		killedHost.client,
+		"status",
+		(status) => status.run.committedEvents > 2_000,
+	);
 	killedHost.child.kill("SIGKILL");
 	await killedHost.ended;
 	const files = (): readonly string[] => readdirSync(folder).filter((name) => name.includes("quorate"));
@@ -80,9 +102,16 @@ test("renaming a killed host's session leaves one file with all committed events
 
 test("a session of a killed host is listed, continued to its end and verified", async () => {
 	const killedHost = await startHost({ library: folder });
-	const { run } = await killedHost.client.call("runs.start", startRequest("front-door", { speed: 1, session: "lesson" }));
+	const { run } = await killedHost.client.call(
+		"runs.start",
+		startRequest("front-door", { speed: 1, session: "lesson" }),
+	);
 	await killedHost.client.call("runs.watch", { run: run.run });
-	const { run: lastStatus } = await nextPush(killedHost.client, "status", (status) => status.run.committedEvents > 2_000);
+	const { run: lastStatus } = await nextPush(
+		killedHost.client,
+		"status",
+		(status) => status.run.committedEvents > 2_000,
+	);
 	killedHost.child.kill("SIGKILL");
 	expect(await killedHost.ended).toBeNull();
 
@@ -90,8 +119,17 @@ test("a session of a killed host is listed, continued to its end and verified", 
 	const { sessions }: CallReply<"sessions.list"> = await client.call("sessions.list", {});
 	expect(sessions).toMatchObject([{ session: "lesson", isLive: false, problem: null, content: { finished: false } }]);
 	expect(sessions[0]?.content?.events).toBeGreaterThanOrEqual(lastStatus.committedEvents);
-	const { run: continued } = await client.call("runs.continue", { session: "lesson", branch: 0, speed: "max", startPaused: false });
-	const { run: ended } = await nextPush(client, "run", (push) => push.run.run === continued.run && push.run.mode !== "running");
+	const { run: continued } = await client.call("runs.continue", {
+		session: "lesson",
+		branch: 0,
+		speed: "max",
+		startPaused: false,
+	});
+	const { run: ended } = await nextPush(
+		client,
+		"run",
+		(push) => push.run.run === continued.run && push.run.mode !== "running",
+	);
 	expect(ended).toMatchObject({ mode: "ended", finished: true, error: null, session: "lesson", branch: 0 });
 	await client.call("jobs.verify", { session: "lesson", branch: null });
 	const { job } = await nextPush(client, "job", (push) => push.job.state !== "running");

@@ -96,7 +96,12 @@ describe("lab files", () => {
 		expect(kinds.toSorted()).toEqual(["conflict", "conflict", "conflict", "saved"]);
 		expect(readFileSync(pathOf("raced"), "utf8")).toBe(`# ${kinds.indexOf("saved")}`);
 		await saveAll("Raced");
-		expect([2, 3, 4, 5].map((suffix) => readFileSync(pathOf(`raced-${suffix}`), "utf8")).toSorted()).toEqual(["# 0", "# 1", "# 2", "# 3"]);
+		expect([2, 3, 4, 5].map((suffix) => readFileSync(pathOf(`raced-${suffix}`), "utf8")).toSorted()).toEqual([
+			"# 0",
+			"# 1",
+			"# 2",
+			"# 3",
+		]);
 	});
 
 	test("a deleted lab is not recreated by a save, and can be restored beside a newer one", async () => {
@@ -110,22 +115,37 @@ describe("lab files", () => {
 		await expect(client.call("editor.trash", { lab: "ping" })).rejects.toMatchObject({ code: "lab-not-found" });
 	});
 
-	test.skipIf(process.platform === "win32")("a file opened by path is saved in place, also from a draft in another process", async () => {
-		const [target, link] = [join(lab.folder, "target.yaml"), join(lab.folder, "link.yaml")];
-		writeFileSync(target, ping, { mode: 0o600 });
-		symlinkSync(target, link);
-		const document = await read({ kind: "file", own: (await lab.service.openLab(link)).own });
-		await client.call("drafts.write", { draft: "in-place", version: null, title: "", document: { ...document, text: "# edited" } });
-		const { found } = await otherClient.call("drafts.read", { draft: "in-place" });
-		await otherClient.call("editor.save", { document: found?.document as LabDocument, newName: null });
-		expect([readFileSync(target, "utf8"), lstatSync(link).isSymbolicLink(), statSync(target).mode & 0o777]).toEqual(["# edited", true, 0o600]);
-	});
+	test.skipIf(process.platform === "win32")(
+		"a file opened by path is saved in place, also from a draft in another process",
+		async () => {
+			const [target, link] = [join(lab.folder, "target.yaml"), join(lab.folder, "link.yaml")];
+			writeFileSync(target, ping, { mode: 0o600 });
+			symlinkSync(target, link);
+			const document = await read({ kind: "file", own: (await lab.service.openLab(link)).own });
+			await client.call("drafts.write", {
+				draft: "in-place",
+				version: null,
+				title: "",
+				document: { ...document, text: "# edited" },
+			});
+			const { found } = await otherClient.call("drafts.read", { draft: "in-place" });
+			await otherClient.call("editor.save", { document: found?.document as LabDocument, newName: null });
+			expect([readFileSync(target, "utf8"), lstatSync(link).isSymbolicLink(), statSync(target).mode & 0o777]).toEqual([
+				"# edited",
+				true,
+				0o600,
+			]);
+		},
+	);
 
 	test("a library that cannot hold labs refuses a save with advice", async () => {
 		const blocked = testLab();
 		writeFileSync(join(blocked.folder, "labs"), "");
 		const saving = blocked.connectClient().call("editor.save", { document: newLabDocument(ping), newName: "a" });
-		await expect(saving).rejects.toMatchObject({ code: "not-here", advice: expect.stringContaining("download the lab") });
+		await expect(saving).rejects.toMatchObject({
+			code: "not-here",
+			advice: expect.stringContaining("download the lab"),
+		});
 		await blocked.close();
 	});
 });
@@ -137,7 +157,10 @@ describe("drafts", () => {
 
 	test("two windows that continue one draft both keep their work", async () => {
 		const start = await write(client, "two-windows", null, "start");
-		const [first, second] = await Promise.all([write(client, start.draft, start.version, "first"), write(otherClient, start.draft, start.version, "second")]);
+		const [first, second] = await Promise.all([
+			write(client, start.draft, start.version, "first"),
+			write(otherClient, start.draft, start.version, "second"),
+		]);
 		expect([await textOf(first.draft), await textOf(second.draft)]).toEqual(["first", "second"]);
 		await client.call("drafts.discard", start);
 		expect(await textOf(start.draft)).toMatch(/first|second/);
@@ -153,7 +176,9 @@ describe("drafts", () => {
 		writeFileSync(join(lab.folder, ".drafts", "draft-truncated.json"), '{"format"');
 		const written = await write(client, "from-later", null, "mine");
 		expect(readFileSync(path, "utf8")).toContain('"version":2');
-		expect((await client.call("drafts.list", {})).drafts).toContainEqual(expect.objectContaining({ ...written, title: "mine" }));
+		expect((await client.call("drafts.list", {})).drafts).toContainEqual(
+			expect.objectContaining({ ...written, title: "mine" }),
+		);
 		await expect(textOf("from-later")).rejects.toThrow("newer version");
 	});
 });
@@ -161,7 +186,9 @@ describe("drafts", () => {
 describe("checks and runs", () => {
 	test("the catalogue has each service's settings and invariants", async () => {
 		const { services } = await client.call("editor.services", {});
-		expect(services.find(({ name }) => name === "ping")?.settings).toContainEqual(expect.objectContaining({ key: "period" }));
+		expect(services.find(({ name }) => name === "ping")?.settings).toContainEqual(
+			expect.objectContaining({ key: "period" }),
+		);
 		expect(services.flatMap(({ invariants }) => invariants).length).toBeGreaterThan(10);
 	});
 
@@ -177,7 +204,12 @@ describe("checks and runs", () => {
 
 	test("commands given by hand become scenario lines, without refused commands and hidden faults", async () => {
 		const labText = `${ping}story:\n  - 100ms to 200ms pause one of server-*\n`;
-		const { run } = (await client.call("runs.start", startRequest("mine", { labText, guide: "# Mine\n", startPaused: true, untilUs: 3_000_000 }))).run;
+		const { run } = (
+			await client.call(
+				"runs.start",
+				startRequest("mine", { labText, guide: "# Mine\n", startPaused: true, untilUs: 3_000_000 }),
+			)
+		).run;
 		await client.call("runs.command", { run, line: "resume client-1", atUs: 900_000 });
 		await client.call("runs.command", { run, line: "cut client-1 server-1", atUs: 1_234_567 });
 		const ended = nextPush(client, "run", (push) => push.run.run === run && push.run.mode === "ended");

@@ -17,17 +17,26 @@ afterEach(() => lab.close());
 describe("a run in the lab service", () => {
 	test("starts and ends, and all its events can be read", async () => {
 		const run = await runToEnd(client, "ping");
-		expect(run).toMatchObject({ labId: "ping", seed: 7, finished: true, kind: "recorded", committedEvents: run.events });
+		expect(run).toMatchObject({
+			labId: "ping",
+			seed: 7,
+			finished: true,
+			kind: "recorded",
+			committedEvents: run.events,
+		});
 		const events = await readAllEvents(client, run.run);
 		expect(events).toHaveLength(run.events);
 		expect(events.map(({ index }) => index)).toEqual(events.map((_, i) => i));
 	});
 
 	test("is reported as ended only after its file is closed, so it can be continued at once", async () => {
-		const { run, session } = (await client.call("runs.start", startRequest("front-door", { startPaused: true, untilUs: 2_000_000 }))).run;
+		const { run, session } = (
+			await client.call("runs.start", startRequest("front-door", { startPaused: true, untilUs: 2_000_000 }))
+		).run;
 		await client.call("runs.watch", { run });
 		const pushes: RunView[] = [];
-		for (const push of ["status", "run"] as const) client.on(push, (content) => void (content.run.run === run && pushes.push(content.run)));
+		for (const push of ["status", "run"] as const)
+			client.on(push, (content) => void (content.run.run === run && pushes.push(content.run)));
 		const ended = nextPush(client, "run", (push) => push.run.run === run && push.run.mode === "ended");
 		await client.call("runs.stop", { run });
 		await ended;
@@ -49,7 +58,9 @@ describe("a run in the lab service", () => {
 		expect((await delivered).virtualUs).toBeGreaterThan(0);
 		const accepted = await client.call("runs.command", { run: run.run, line: "crash web-3", atUs: null });
 		expect(accepted.line).toBe("crash web-3");
-		const crashStatus = nextPush(client, "status", ({ now }) => now.view.nodes.some(({ name, status }) => name === "web-3" && status === "down"));
+		const crashStatus = nextPush(client, "status", ({ now }) =>
+			now.view.nodes.some(({ name, status }) => name === "web-3" && status === "down"),
+		);
 		await client.call("runs.runUntil", { run: run.run, untilUs: accepted.atUs + 1_000, waitFor: null });
 		const { now } = await crashStatus;
 		expect(now.clocks).toHaveLength(now.view.nodes.length);
@@ -66,7 +77,11 @@ describe("a run in the lab service", () => {
 		const paused = nextPush(client, "paused", ({ reason }) => reason === "until");
 		await client.call("runs.runUntil", { run: run.run, untilUs: 1_000_000, waitFor: null });
 		await paused;
-		const inFlight = await nextPush(client, "status", ({ run: { committedEvents, events }, now }) => committedEvents === events && now.flights.length > 0);
+		const inFlight = await nextPush(
+			client,
+			"status",
+			({ run: { committedEvents, events }, now }) => committedEvents === events && now.flights.length > 0,
+		);
 		const { plan } = await client.call("runs.describe", { run: run.run });
 		const { from, sequence } = inFlight.now.flights[0] ?? { from: -1, sequence: -1 };
 		const message = `${plan.nodes[from]?.name}#${sequence}`;
@@ -75,17 +90,24 @@ describe("a run in the lab service", () => {
 			"status",
 			({ run: { committedEvents, events }, now }) => now.view.commandsRefused === 1 && committedEvents === events,
 		);
-		const rejectionLine = nextPush(client, "lines", ({ lines }) => lines.some(({ text }) => text.startsWith("command without effect")));
+		const rejectionLine = nextPush(client, "lines", ({ lines }) =>
+			lines.some(({ text }) => text.startsWith("command without effect")),
+		);
 		for (const line of ["crash web-3", `drop ${message}`, `delay ${message} 5ms`]) {
 			const { refusal, ...accepted } = await client.call("runs.command", { run: run.run, line, atUs: null });
 			expect(accepted).toEqual({ atUs: 1_000_000, line });
 			expect(refusal === "").toBe(!line.startsWith("delay"));
 		}
-		expect((await rejectionLine).lines.map(({ text }) => text).join("\n")).toContain(`message ${sequence} of ${plan.nodes[from]?.name} is not on its way`);
+		expect((await rejectionLine).lines.map(({ text }) => text).join("\n")).toContain(
+			`message ${sequence} of ${plan.nodes[from]?.name} is not on its way`,
+		);
 		const { run: runView, now } = await statusAfterCommands;
 		expect(runView).toMatchObject({ mode: "paused", virtualUs: 1_000_000 });
 		expect(now.view.nodes.find(({ name }) => name === "web-3")?.status).toBe("down");
-		expect(now.flights.find((flight) => flight.from === from && flight.sequence === sequence)).toMatchObject({ fate: "lost", lostUs: 1_000_000 });
+		expect(now.flights.find((flight) => flight.from === from && flight.sequence === sequence)).toMatchObject({
+			fate: "lost",
+			lostUs: 1_000_000,
+		});
 		const logged = await client.call("log.view", { run: run.run, atUs: 1_000_000 });
 		expect(logged.view).toEqual(now.view);
 		expect(logged.flights).toHaveLength(now.flights.filter(({ fate }) => fate !== "lost").length);
@@ -97,9 +119,15 @@ describe("a run in the lab service", () => {
 
 	test("rejects an invalid command and keeps its paused state", async () => {
 		const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true, speed: 1 }));
-		await expect(client.call("runs.command", { run: run.run, line: "crush client-1", atUs: null })).rejects.toMatchObject({ code: "command-invalid" });
 		await expect(
-			client.call("runs.runUntil", { run: run.run, untilUs: null, waitFor: { kind: "event", event: "nodeCrashed", node: "nobody" } }),
+			client.call("runs.command", { run: run.run, line: "crush client-1", atUs: null }),
+		).rejects.toMatchObject({ code: "command-invalid" });
+		await expect(
+			client.call("runs.runUntil", {
+				run: run.run,
+				untilUs: null,
+				waitFor: { kind: "event", event: "nodeCrashed", node: "nobody" },
+			}),
 		).rejects.toMatchObject({
 			code: "usage",
 		});
@@ -157,7 +185,11 @@ describe("a run in the lab service", () => {
 			startPaused: true,
 		});
 		expect(branch.run).toMatchObject({ session: original.session, branch: 1 });
-		expect((await client.call("runs.describe", { run: original.run })).run).toMatchObject({ mode: "ended", finished: false, kind: "recorded" });
+		expect((await client.call("runs.describe", { run: original.run })).run).toMatchObject({
+			mode: "ended",
+			finished: false,
+			kind: "recorded",
+		});
 	});
 
 	test("lets a node be inspected at a past time", async () => {
@@ -184,7 +216,9 @@ describe("the library", () => {
 		expect(await client.call("sessions.readLayout", { session: copy })).toEqual({ text: "{}" });
 		await client.call("sessions.trash", { session: "other" });
 		const { sessions } = await client.call("sessions.list", {});
-		expect(sessions).toMatchObject([{ session: copy, isLive: false, problem: null, content: { labId: "ping", seed: 7, finished: true } }]);
+		expect(sessions).toMatchObject([
+			{ session: copy, isLive: false, problem: null, content: { labId: "ping", seed: 7, finished: true } },
+		]);
 		const { run: opened } = await client.call("runs.open", { session: copy, branch: 0, salvage: false });
 		expect(opened).toMatchObject({ kind: "recorded", finished: true });
 		const { branches, damage } = await client.call("sessions.describe", { session: copy });
@@ -194,7 +228,11 @@ describe("the library", () => {
 	test("refuses to trash or continue a session that is being recorded", async () => {
 		const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true }));
 		const trashed = client.call("sessions.trash", { session: run.session });
-		await expect(trashed).rejects.toMatchObject({ code: "session-locked", kept: "Its run continues.", advice: expect.stringMatching(/^End the run first/) });
+		await expect(trashed).rejects.toMatchObject({
+			code: "session-locked",
+			kept: "Its run continues.",
+			advice: expect.stringMatching(/^End the run first/),
+		});
 		for (const call of [client.call("runs.continue", { session: run.session, branch: 0, speed: 1, startPaused: true })])
 			await expect(call).rejects.toMatchObject({ code: "session-locked" });
 	});
@@ -206,11 +244,14 @@ describe("the library", () => {
 		const bytes = new Uint8Array(readFileSync(lab.service.files.get(ticket).path));
 		const upload = async (name: string, content: Uint8Array) => {
 			const { upload: id } = await client.call("uploads.begin", { name, bytes: content.length });
-			for (let at = 0; at < content.length; at += 10_000) await client.call("uploads.part", { upload: id, part: content.slice(at, at + 10_000) });
+			for (let at = 0; at < content.length; at += 10_000)
+				await client.call("uploads.part", { upload: id, part: content.slice(at, at + 10_000) });
 			return client.call("uploads.end", { upload: id });
 		};
 		expect(await upload("../../handed in.quorate", bytes)).toEqual({ session: "handed in" });
-		await expect(upload("x.quorate", new TextEncoder().encode("hello"))).rejects.toMatchObject({ code: "session-unsupported" });
+		await expect(upload("x.quorate", new TextEncoder().encode("hello"))).rejects.toMatchObject({
+			code: "session-unsupported",
+		});
 		expect((await client.call("sessions.list", {})).sessions).toHaveLength(2);
 	});
 });
@@ -223,7 +264,16 @@ describe("jobs", () => {
 		expect((await verified).job).toMatchObject({ state: "done", verdict: { same: true } });
 
 		const exported = nextPush(client, "job", ({ job }) => job.kind === "export" && job.state !== "running");
-		await client.call("jobs.export", { run, format: "csv", fromUs: null, toUs: null, kinds: null, nodes: null, search: null, drawing: null });
+		await client.call("jobs.export", {
+			run,
+			format: "csv",
+			fromUs: null,
+			toUs: null,
+			kinds: null,
+			nodes: null,
+			search: null,
+			drawing: null,
+		});
 		const { job } = await exported;
 		expect(job).toMatchObject({ state: "done", file: { name: `${session}.csv`, mediaType: "text/csv" } });
 		expect(await client.call("files.save", { ticket: job.file?.ticket ?? "" })).toMatchObject({ kind: "download" });
@@ -277,7 +327,9 @@ describe("two windows on one service", () => {
 		await other.welcome;
 		const { run } = await client.call("runs.start", startRequest("front-door", { startPaused: true, speed: 1 }));
 		for (const window of [client, other]) await window.call("runs.watch", { run: run.run });
-		const statuses = [client, other].map((window) => nextPush(window, "status", ({ now }) => now.view.commandsApplied === 2));
+		const statuses = [client, other].map((window) =>
+			nextPush(window, "status", ({ now }) => now.view.commandsApplied === 2),
+		);
 		const crashLine = nextPush(other, "lines", ({ lines }) => lines.some(({ text }) => text.includes("web-2 crashed")));
 		// Concurrent commands are applied in order.
 		const accepted = await Promise.all([

@@ -20,10 +20,21 @@ describe("log.chart", () => {
 		const story = ["1500ms crash web-3", "3s crash web-4"];
 		const { run, seed } = await runToEnd(client, "front-door", { untilUs: 4_000_000, story });
 		const expressions = ["crashes of web-*", "throughput of visit", "maxUtilisation of web-1", "crashes after 2s"];
-		const { series, stepUs } = await client.call("log.chart", { run, fromUs: 0, toUs: 5_000_000, points: 5, expressions });
+		const { series, stepUs } = await client.call("log.chart", {
+			run,
+			fromUs: 0,
+			toUs: 5_000_000,
+			points: 5,
+			expressions,
+		});
 		expect(stepUs).toBe(1_000_000);
 		expect(series[0]).toEqual({ unit: "count", numbers: [0, 1, 0, 1, null], problem: "" });
-		const runPoint = { setup: { lab: "front-door", variant: null, parameters: {}, commands: story }, seed, commands: [], atUs: 4_000_000 };
+		const runPoint = {
+			setup: { lab: "front-door", variant: null, parameters: {}, commands: story },
+			seed,
+			commands: [],
+			atUs: 4_000_000,
+		};
 		const { values } = await client.call("lessons.simulate", {
 			query: { kind: "values", point: runPoint, expressions: ["throughput of visit between 1s and 1999999us"] },
 			watch: [],

@@ -11,7 +11,9 @@ import { createHandIn, pingLesson } from "../support/assignment.ts";
 import { parseLastJson, quorate } from "../support/command-line.ts";
 import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 
-const fastPings = readLab("ping").text.replace("title: Ping", "title: Fast pings").replace("default: 1s", "default: 100ms");
+const fastPings = readLab("ping")
+	.text.replace("title: Ping", "title: Fast pings")
+	.replace("default: 1s", "default: 100ms");
 const lessonText = pingLesson.replace("lab: ping", "lab: fast-pings");
 let lab: TestLab;
 let client: LabClient;
@@ -46,7 +48,10 @@ afterAll(() => lab.close());
 
 test("a library lab is listed and runs; unusable files are named, and a shipped name keeps its meaning", async () => {
 	const { labs, invalid } = await client.call("labs.list", {});
-	expect(labs.map(({ id, isOwn }) => [id, isOwn])).toEqual([...labIds().map((id) => [id, undefined]), ["fast-pings", true]]);
+	expect(labs.map(({ id, isOwn }) => [id, isOwn])).toEqual([
+		...labIds().map((id) => [id, undefined]),
+		["fast-pings", true],
+	]);
 	expect(problemsOf(invalid)).toEqual({
 		"labs/My Lab/lab.yaml": expect.stringContaining("lower-case"),
 		"labs/binary/lab.yaml": expect.stringContaining("not a text file"),
@@ -55,8 +60,13 @@ test("a library lab is listed and runs; unusable files are named, and a shipped 
 		"labs/loose.yaml": expect.stringContaining("its own folder"),
 	});
 	expect(invalid.flatMap((file) => file.lab ?? [])).toEqual(["binary", "broken", "ping"]);
-	expect((await client.call("runs.start", startRequest("fast-pings", { untilUs: 1_000 }))).run.title).toBe("Fast pings");
-	expect((await client.call("labs.describe", { lab: "fast-pings" })).lab).toMatchObject({ id: "fast-pings", title: "Fast pings" });
+	expect((await client.call("runs.start", startRequest("fast-pings", { untilUs: 1_000 }))).run.title).toBe(
+		"Fast pings",
+	);
+	expect((await client.call("labs.describe", { lab: "fast-pings" })).lab).toMatchObject({
+		id: "fast-pings",
+		title: "Fast pings",
+	});
 	expect((await client.call("labs.describe", { lab: "ping" })).lab.title).toBe("Ping");
 	await expect(client.call("labs.describe", { lab: "fast-ping" })).rejects.toThrow("did you mean fast-pings?");
 });
@@ -65,9 +75,17 @@ test("a library lesson is listed and carries its library lab; unusable files are
 	const { lessons, invalid } = await client.call("lessons.list", { language: "en" });
 	expect(lessons.filter(({ isOwn }) => isOwn).map(({ id }) => id)).toEqual(["one-link"]);
 	expect(lessons).toHaveLength(lessonIds().length + 1);
-	expect(Object.keys(problemsOf(invalid)).toSorted()).toEqual(["lessons/broken/lesson.md", "lessons/loose.md", "lessons/split-brain/lesson.md"]);
-	expect((await client.call("lessons.read", { lesson: "one-link", language: "en" })).lesson.labs).toEqual({ "fast-pings": fastPings });
-	expect((await client.call("lessons.read", { lesson: "split-brain", language: "en" })).lesson.title).not.toBe("One link");
+	expect(Object.keys(problemsOf(invalid)).toSorted()).toEqual([
+		"lessons/broken/lesson.md",
+		"lessons/loose.md",
+		"lessons/split-brain/lesson.md",
+	]);
+	expect((await client.call("lessons.read", { lesson: "one-link", language: "en" })).lesson.labs).toEqual({
+		"fast-pings": fastPings,
+	});
+	expect((await client.call("lessons.read", { lesson: "split-brain", language: "en" })).lesson.title).not.toBe(
+		"One link",
+	);
 	const uploaded = [{ lesson: "uploaded", text: lessonText, questions: [] }];
 	expect((await client.call("assignments.questions", { lessons: uploaded })).lessons[0]?.title).toBe("One link");
 });
@@ -93,8 +111,16 @@ test("an assignment from the library is solved and marked without that library",
 	expect(key.parts[0]?.isOpen).toBe(false);
 	for (const folder of ["labs", "lessons"]) rmSync(join(lab.folder, folder), { recursive: true });
 
-	const path = createHandIn({ folder: lab.folder, key, student: { name: "Ada", number: "" }, answers: { answers: "2", cut: "cut client-1 server-1" } });
-	const { flags, questions } = workerTasks.markHandIn({ file: { path, file: "a", hash: "", platformId: null, name: "" }, key });
+	const path = createHandIn({
+		folder: lab.folder,
+		key,
+		student: { name: "Ada", number: "" },
+		answers: { answers: "2", cut: "cut client-1 server-1" },
+	});
+	const { flags, questions } = workerTasks.markHandIn({
+		file: { path, file: "a", hash: "", platformId: null, name: "" },
+		key,
+	});
 	expect(flags).toEqual([]);
 	expect(questions[0]).toMatchObject({ state: "wrong", expected: expect.stringMatching(/^(19|20) messages$/) });
 	expect(questions.at(-1)).toMatchObject({ question: "cut", state: "right" });

@@ -1,4 +1,7 @@
-/** A library on a read-only disk, and on a disk that is removed during a run. Uses real mounts in a private mount namespace. */
+/**
+ * A library on a read-only disk, and on a disk that is removed during a run. Uses real mounts in a private mount
+ * namespace.
+ */
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -11,7 +14,8 @@ import { killHosts, startHost } from "../support/web-host-process.ts";
 const unshareCommand = ["unshare", "--user", "--map-root-user", "--mount"];
 const canMount =
 	process.platform === "linux" &&
-	spawnSync("unshare", [...unshareCommand.slice(1), "sh", "-ec", "mount -t tmpfs tmpfs /mnt"], { encoding: "utf8" }).status === 0;
+	spawnSync("unshare", [...unshareCommand.slice(1), "sh", "-ec", "mount -t tmpfs tmpfs /mnt"], { encoding: "utf8" })
+		.status === 0;
 
 let library = "";
 beforeEach(() => {
@@ -30,7 +34,10 @@ async function recordRun(client: LabClient, session: string): Promise<void> {
 }
 
 async function startLiveRun(client: LabClient, session: string): Promise<string> {
-	const { run } = await client.call("runs.start", startRequest("front-door", { session, speed: 1, untilUs: 600_000_000 }));
+	const { run } = await client.call(
+		"runs.start",
+		startRequest("front-door", { session, speed: 1, untilUs: 600_000_000 }),
+	);
 	await client.call("runs.watch", { run: run.run });
 	await nextPush(client, "status", (status) => status.run.committedEvents > 1_000);
 	return run.run;
@@ -60,19 +67,29 @@ describe.skipIf(!canMount)("a read-only library", () => {
 		const verified = nextPush(client, "job", ({ job }) => job.state !== "running");
 		await client.call("jobs.verify", { session: "whole", branch: null });
 		expect((await verified).job).toMatchObject({ state: "done", verdict: { same: true } });
-		for (const session of ["whole", "killed"]) expect((await client.call("files.session", { session })).bytes).toBeGreaterThan(10_000);
+		for (const session of ["whole", "killed"])
+			expect((await client.call("files.session", { session })).bytes).toBeGreaterThan(10_000);
 
-		const readOnlyError = { code: "session-not-found", message: expect.stringContaining("cannot be used: the disk is read-only") };
+		const readOnlyError = {
+			code: "session-not-found",
+			message: expect.stringContaining("cannot be used: the disk is read-only"),
+		};
 		await expect(client.call("runs.start", startRequest("ping"))).rejects.toMatchObject(readOnlyError);
-		await expect(client.call("notes.add", { session: "whole", branch: 0, eventIndex: 0, text: "mine" })).rejects.toMatchObject(readOnlyError);
-		await expect(client.call("runs.continue", { session: "killed", branch: 0, speed: 1, startPaused: false })).rejects.toMatchObject(readOnlyError);
+		await expect(
+			client.call("notes.add", { session: "whole", branch: 0, eventIndex: 0, text: "mine" }),
+		).rejects.toMatchObject(readOnlyError);
+		await expect(
+			client.call("runs.continue", { session: "killed", branch: 0, speed: 1, startPaused: false }),
+		).rejects.toMatchObject(readOnlyError);
 		const permissionError = {
 			code: "not-here",
 			message: expect.stringMatching(/could not be .+ \(E\w+\)$/),
 			kept: expect.stringContaining("It was not"),
 			advice: expect.stringContaining("permissions"),
 		};
-		await expect(client.call("sessions.rename", { session: "whole", to: "other" })).rejects.toMatchObject(permissionError);
+		await expect(client.call("sessions.rename", { session: "whole", to: "other" })).rejects.toMatchObject(
+			permissionError,
+		);
 		await expect(client.call("sessions.duplicate", { session: "whole" })).rejects.toMatchObject(permissionError);
 		await expect(client.call("sessions.trash", { session: "whole" })).rejects.toMatchObject(permissionError);
 		expect(readdirSync(library).sort()).toEqual(before);
@@ -81,13 +98,25 @@ describe.skipIf(!canMount)("a read-only library", () => {
 
 describe.skipIf(!canMount)("a disk that is removed during a recording", () => {
 	test("is reported at once, and the next run is recorded", async () => {
-		const { client, child } = await startHost({ library, wrapper: unshareCommand, setupScript: 'mount -t tmpfs tmpfs "$QUORATE_LIBRARY"' });
+		const { client, child } = await startHost({
+			library,
+			wrapper: unshareCommand,
+			setupScript: 'mount -t tmpfs tmpfs "$QUORATE_LIBRARY"',
+		});
 		await startLiveRun(client, "stick");
 		const notice = nextPush(client, "notice", ({ tone }) => tone === "fault");
 		expect(readFileSync(`/proc/${child.pid}/mounts`, "utf8")).toContain(library);
-		const { status, stderr } = spawnSync("nsenter", ["-t", String(child.pid), "--user", "--mount", "umount", "--lazy", library], { encoding: "utf8" });
+		const { status, stderr } = spawnSync(
+			"nsenter",
+			["-t", String(child.pid), "--user", "--mount", "umount", "--lazy", library],
+			{ encoding: "utf8" },
+		);
 		expect([status, stderr]).toEqual([0, ""]);
-		expect((await notice).error).toMatchObject({ code: "session-not-found", kept: expect.stringMatching(/./), advice: expect.stringMatching(/./) });
+		expect((await notice).error).toMatchObject({
+			code: "session-not-found",
+			kept: expect.stringMatching(/./),
+			advice: expect.stringMatching(/./),
+		});
 		await recordRun(client, "afterwards");
 		expect(readdirSync(library)).toContain("afterwards.quorate");
 		expect(child.exitCode).toBeNull();

@@ -37,18 +37,28 @@ function withSession<Result>(path: string, read: (session: Session) => Result): 
 const summarise = (path: string): SessionSummary =>
 	withSession(path, (session) => {
 		const { eventCount, digest, finished } = session.head();
-		return { events: eventCount, digest: Buffer.from(digest).toString("hex"), finished, commands: [...session.commands(0)].map(({ line }) => line) };
+		return {
+			events: eventCount,
+			digest: Buffer.from(digest).toString("hex"),
+			finished,
+			commands: [...session.commands(0)].map(({ line }) => line),
+		};
 	});
 
 /** The raw records of the events up to `toIndex`. */
 const readRecords = (path: string, toIndex: number): readonly string[] =>
 	withSession(path, (session) =>
-		[...session.events({ branch: 0, toIndex })].map(({ words, start }) => words.subarray(start, start + (words[start + recordLengthWord] as number)).join(" ")),
+		[...session.events({ branch: 0, toIndex })].map(({ words, start }) =>
+			words.subarray(start, start + (words[start + recordLengthWord] as number)).join(" "),
+		),
 	);
 
 /** Starts a long run and resolves once more than `eventCount` events are committed. */
 async function startLongRun(eventCount: number): Promise<{ readonly run: string; readonly session: string }> {
-	const { run } = await client.call("runs.start", startRequest("front-door", { speed: 20, session: "lesson", untilUs: 600_000_000 }));
+	const { run } = await client.call(
+		"runs.start",
+		startRequest("front-door", { speed: 20, session: "lesson", untilUs: 600_000_000 }),
+	);
 	await client.call("runs.watch", { run: run.run });
 	await nextPush(client, "status", (status) => status.run.committedEvents > eventCount);
 	return run;
@@ -88,25 +98,42 @@ test("a copy of a live run can be uploaded, verified and continued", async () =>
 	const { run, session } = await startLongRun(1_500);
 	await client.call("runs.command", { run, line: "crash web-3", atUs: null });
 	const lastCommand = await client.call("runs.command", { run, line: "crash web-2", atUs: null });
-	await nextPush(client, "status", (status) => status.run.committedEvents === status.run.events || status.now.view.virtualUs > lastCommand.atUs + 20_000_000);
+	await nextPush(
+		client,
+		"status",
+		(status) =>
+			status.run.committedEvents === status.run.events || status.now.view.virtualUs > lastCommand.atUs + 20_000_000,
+	);
 	const bytes = new Uint8Array(readFileSync(await copySession(session)));
 	// The original would otherwise occupy a core until the end of the test.
 	await client.call("runs.pause", { run });
 	const { upload } = await client.call("uploads.begin", { name: "homework.quorate", bytes: bytes.length });
-	for (let at = 0; at < bytes.length; at += uploadPartBytesMax) await client.call("uploads.part", { upload, part: bytes.slice(at, at + uploadPartBytesMax) });
+	for (let at = 0; at < bytes.length; at += uploadPartBytesMax)
+		await client.call("uploads.part", { upload, part: bytes.slice(at, at + uploadPartBytesMax) });
 	const { session: homework } = await client.call("uploads.end", { upload });
 	const verified = nextPush(client, "job", ({ job }) => job.state !== "running");
 	await client.call("jobs.verify", { session: homework, branch: null });
 	expect((await verified).job).toMatchObject({ state: "done", verdict: { same: true } });
-	expect(summarise(lab.service.library.pathOf(homework)).commands).toEqual(expect.arrayContaining(["crash web-3", "crash web-2"]));
-	const { run: continued } = await client.call("runs.continue", { session: homework, branch: 0, speed: "max", startPaused: true });
+	expect(summarise(lab.service.library.pathOf(homework)).commands).toEqual(
+		expect.arrayContaining(["crash web-3", "crash web-2"]),
+	);
+	const { run: continued } = await client.call("runs.continue", {
+		session: homework,
+		branch: 0,
+		speed: "max",
+		startPaused: true,
+	});
 	expect(continued).toMatchObject({ kind: "live", session: homework, branch: 0 });
 	expect((await client.call("runs.list", {})).runs.filter(({ kind }) => kind === "live")).toHaveLength(2);
 });
 
 test("a copy of a paused run has all its events", async () => {
 	const { run, session } = await startLongRun(500);
-	const paused = nextPush(client, "status", (status) => status.run.mode === "paused" && status.run.committedEvents === status.run.events);
+	const paused = nextPush(
+		client,
+		"status",
+		(status) => status.run.mode === "paused" && status.run.committedEvents === status.run.events,
+	);
 	await client.call("runs.pause", { run });
 	const { run: pausedRun } = await paused;
 	expect(summarise(await copySession(session)).events).toBe(pausedRun.events);

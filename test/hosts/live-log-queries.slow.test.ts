@@ -39,7 +39,11 @@ test("a query directly after a step sees that step's event", async () => {
 			client.call("log.view", { run, atUs: 1_000_000 }),
 			client.call("log.causality", { run, index: step - 1, limit: 10 }),
 		]);
-		expect([page.eventCount >= step, view.view.events, past.every((index) => index < step)]).toEqual([true, page.eventCount, true]);
+		expect([page.eventCount >= step, view.view.events, past.every((index) => index < step)]).toEqual([
+			true,
+			page.eventCount,
+			true,
+		]);
 		expect(readEventPage(page).map(({ index }) => index)).toEqual([page.eventCount - 1]);
 	}
 });
@@ -58,7 +62,9 @@ test("concurrent queries at full speed see at least the events of the last statu
 	await client.call("runs.watch", { run: run.run });
 	for (let round = 0; round < 5; round++) {
 		const { now } = await nextPush(client, "status");
-		const pages = await Promise.all(Array.from({ length: 6 }, () => client.call("log.events", { ...lastEventQuery, run: run.run })));
+		const pages = await Promise.all(
+			Array.from({ length: 6 }, () => client.call("log.events", { ...lastEventQuery, run: run.run })),
+		);
 		for (const page of pages) expect(page.eventCount).toBeGreaterThanOrEqual(now.view.events);
 	}
 	await client.call("runs.stop", { run: run.run });
@@ -74,7 +80,16 @@ test("copies and exports include the latest events", async () => {
 	expect(eventCount).toBeGreaterThanOrEqual(10);
 	const done = nextPush(client, "job", ({ job }) => job.state !== "running");
 	await client.call("runs.command", { run, line: "crash web-3", atUs: null });
-	await client.call("jobs.export", { run, format: "jsonl", fromUs: null, toUs: null, kinds: ["nodeCrashed"], nodes: null, search: null, drawing: null });
+	await client.call("jobs.export", {
+		run,
+		format: "jsonl",
+		fromUs: null,
+		toUs: null,
+		kinds: ["nodeCrashed"],
+		nodes: null,
+		search: null,
+		drawing: null,
+	});
 	const { file } = (await done).job;
 	expect(readFileSync(lab.service.files.get(file?.ticket ?? "").path, "utf8")).toContain("nodeCrashed");
 });

@@ -39,10 +39,24 @@ describe("log queries", () => {
 	});
 
 	test("are consistent with the event list", async () => {
-		const { run, events: eventCount } = await runToEnd(client, "front-door", { untilUs: 4_000_000, story: ["2s crash web-3"] });
+		const { run, events: eventCount } = await runToEnd(client, "front-door", {
+			untilUs: 4_000_000,
+			story: ["2s crash web-3"],
+		});
 		const events = await readAllEvents(client, run);
 		const sends = events.filter(({ kind }) => kind === "messageSent");
-		const filter = { run, fromIndex: null, toIndex: null, fromUs: null, toUs: null, kinds: null, nodes: null, text: null, limit: 10, backwards: true } as const;
+		const filter = {
+			run,
+			fromIndex: null,
+			toIndex: null,
+			fromUs: null,
+			toUs: null,
+			kinds: null,
+			nodes: null,
+			text: null,
+			limit: 10,
+			backwards: true,
+		} as const;
 
 		const newest = await client.call("log.events", filter);
 		expect(newest.indexes).toEqual(events.slice(-10).map(({ index }) => index));
@@ -55,8 +69,16 @@ describe("log queries", () => {
 		expect(counts.reduce((sum, value) => sum + value, 0)).toBe(events.filter(({ node }) => node >= 0).length);
 		expect(density.faults.map(({ kind }) => kind)).toContain("nodeCrashed");
 
-		const { messages } = await client.call("log.messages", { run, fromUs: 0, toUs: 1_000_000, nodes: null, limit: 5_000 });
-		expect(messages.map(({ sentIndex }) => sentIndex)).toEqual(sends.filter(({ atUs }) => atUs <= 1_000_000).map(({ index }) => index));
+		const { messages } = await client.call("log.messages", {
+			run,
+			fromUs: 0,
+			toUs: 1_000_000,
+			nodes: null,
+			limit: 5_000,
+		});
+		expect(messages.map(({ sentIndex }) => sentIndex)).toEqual(
+			sends.filter(({ atUs }) => atUs <= 1_000_000).map(({ index }) => index),
+		);
 
 		const view = await client.call("log.view", { run, atUs: 2_500_000 });
 		expect(view.view.nodes.find(({ name }) => name === "web-3")?.status).toBe("down");
@@ -75,19 +97,28 @@ describe("log queries", () => {
 		expect(Math.min(...future)).toBeGreaterThan(delivery?.index ?? 0);
 
 		const { traces } = await client.call("log.traces", { run, fromUs: 0, toUs: 1_000_000, order: "latest", limit: 10 });
-		const { spans } = await client.call("log.spans", { run, traceNode: traces[0]?.traceNode ?? -1, traceSequence: traces[0]?.traceSequence ?? -1 });
+		const { spans } = await client.call("log.spans", {
+			run,
+			traceNode: traces[0]?.traceNode ?? -1,
+			traceSequence: traces[0]?.traceSequence ?? -1,
+		});
 		expect(spans).toHaveLength(traces[0]?.spans ?? -1);
 
 		const series = await client.call("log.series", { run, fromUs: 0, toUs: 3_999_999, points: 4, nodes: null });
 		const delivered = new Float32Array(series.delivered.slice().buffer);
-		expect(delivered.reduce((sum, value) => sum + value, 0)).toBe(events.filter(({ kind }) => kind === "messageDelivered").length);
+		expect(delivered.reduce((sum, value) => sum + value, 0)).toBe(
+			events.filter(({ kind }) => kind === "messageDelivered").length,
+		);
 
 		const clocks = await client.call("log.clocks", { run, fromUs: 0, toUs: 4_000_000, points: 5, nodes: [0] });
 		expect(new Float64Array(clocks.wallUs.slice().buffer)).toHaveLength(5);
 	});
 
 	test("return the same facts as the live run", async () => {
-		const { run } = await client.call("runs.start", startRequest("deadlock", { startPaused: true, untilUs: 4_000_000 }));
+		const { run } = await client.call(
+			"runs.start",
+			startRequest("deadlock", { startPaused: true, untilUs: 4_000_000 }),
+		);
 		await client.call("runs.watch", { run: run.run });
 		const { plan } = await client.call("runs.describe", { run: run.run });
 		const nameIndexes = plan.names.flatMap((name, index) => (name.startsWith("deadlock.") ? [index] : []));
@@ -107,7 +138,9 @@ describe("log queries", () => {
 		expect(finalFacts.entries).not.toEqual(liveFacts.entries);
 		const pastFacts = await client.call("log.board", { run: run.run, atUs: 1_999_999, names: nameIndexes });
 		expect(pastFacts.entries).toEqual(liveFacts.entries);
-		const published = (await readAllEvents(client, run.run)).filter(({ kind, atUs }) => kind === "factStated" && atUs < 2_000_000);
+		const published = (await readAllEvents(client, run.run)).filter(
+			({ kind, atUs }) => kind === "factStated" && atUs < 2_000_000,
+		);
 		for (const { index, atUs, value } of liveFacts.entries) {
 			const event = published.find((candidate) => candidate.index === index);
 			expect([event?.atUs, decodeOrNull(event?.body ?? new Uint8Array())]).toEqual([atUs, value]);
@@ -116,15 +149,26 @@ describe("log queries", () => {
 
 	test("return the same node clocks as the live run", async () => {
 		const story = ["1s clock s1 +2s", "1500ms drift s1 500ppm"];
-		const { run } = await client.call("runs.start", startRequest("clock-sync", { startPaused: true, untilUs: 5_000_000 }));
+		const { run } = await client.call(
+			"runs.start",
+			startRequest("clock-sync", { startPaused: true, untilUs: 5_000_000 }),
+		);
 		const { plan } = await client.call("runs.describe", { run: run.run });
 		const node = plan.nodes[0]?.name ?? "";
 		for (const line of story) {
 			const [at, ...words] = line.replace("s1", node).split(" ");
-			await client.call("runs.command", { run: run.run, line: words.join(" "), atUs: at === "1s" ? 1_000_000 : 1_500_000 });
+			await client.call("runs.command", {
+				run: run.run,
+				line: words.join(" "),
+				atUs: at === "1s" ? 1_000_000 : 1_500_000,
+			});
 		}
 		await client.call("runs.watch", { run: run.run });
-		const pausedStatus = nextPush(client, "status", (status) => status.run.mode === "paused" && status.run.virtualUs === 2_500_000);
+		const pausedStatus = nextPush(
+			client,
+			"status",
+			(status) => status.run.mode === "paused" && status.run.virtualUs === 2_500_000,
+		);
 		await client.call("runs.runUntil", { run: run.run, untilUs: 2_500_000, waitFor: null });
 		const { now } = await pausedStatus;
 		expect(new Set(now.clocks.map(({ skewUs }) => skewUs)).size).toBeGreaterThan(1);
@@ -134,20 +178,33 @@ describe("log queries", () => {
 		const past = await client.call("nodes.inspect", { run: run.run, node: 0, atUs: 1_200_000 });
 		await client.call("runs.stop", { run: run.run });
 		expect((await client.call("log.view", { run: run.run, atUs: 2_500_000 })).clocks).toEqual(now.clocks);
-		expect((await client.call("log.view", { run: run.run, atUs: 1_200_000 })).clocks[0]).toEqual({ wallUs: past.wallUs, skewUs: past.skewUs });
+		expect((await client.call("log.view", { run: run.run, atUs: 1_200_000 })).clocks[0]).toEqual({
+			wallUs: past.wallUs,
+			skewUs: past.skewUs,
+		});
 	});
 
 	test("return the same in-flight messages as the live run", async () => {
-		const { run } = await client.call("runs.start", startRequest("front-door", { startPaused: true, untilUs: 2_000_000 }));
+		const { run } = await client.call(
+			"runs.start",
+			startRequest("front-door", { startPaused: true, untilUs: 2_000_000 }),
+		);
 		await client.call("runs.watch", { run: run.run });
-		const statusWithMessages = nextPush(client, "status", ({ run: { virtualUs }, now }) => virtualUs > 500_000 && now.flights.length > 2);
+		const statusWithMessages = nextPush(
+			client,
+			"status",
+			({ run: { virtualUs }, now }) => virtualUs > 500_000 && now.flights.length > 2,
+		);
 		await client.call("runs.setSpeed", { run: run.run, speed: 0.5 });
 		await client.call("runs.play", { run: run.run });
 		const { now } = await statusWithMessages;
-		expect(now.flights.every(({ link, fate, lostUs }) => link >= 0 && fate === "unknown" && lostUs === null)).toBe(true);
+		expect(now.flights.every(({ link, fate, lostUs }) => link >= 0 && fate === "unknown" && lostUs === null)).toBe(
+			true,
+		);
 		await client.call("runs.stop", { run: run.run });
 		const { flights } = await client.call("log.view", { run: run.run, atUs: now.view.virtualUs - 1 });
-		const keyOf = ({ from, to, sequence, copy, name, isReply }: (typeof flights)[number]): string => [from, to, sequence, copy, name, isReply].join();
+		const keyOf = ({ from, to, sequence, copy, name, isReply }: (typeof flights)[number]): string =>
+			[from, to, sequence, copy, name, isReply].join();
 		expect(flights.map(({ isReply }) => isReply)).toContain(true);
 		expect(now.flights.map(keyOf).sort()).toEqual(flights.map(keyOf).sort());
 	});
@@ -162,7 +219,10 @@ describe("log queries", () => {
 		other.on("reading", (reading) => void otherProgress.push(reading));
 		const densityQuery = { run, fromUs: 0, toUs: 8_000_000, buckets: 100, nodes: null };
 		// A second query runs concurrently with the scan.
-		const [density, view] = await Promise.all([client.call("log.density", densityQuery), client.call("log.view", { run, atUs: 1_000_000 })]);
+		const [density, view] = await Promise.all([
+			client.call("log.density", densityQuery),
+			client.call("log.view", { run, atUs: 1_000_000 }),
+		]);
 		expect([density.buckets, view.view.virtualUs]).toEqual([100, 1_000_000]);
 		expect(progress.at(-1)).toEqual({ run, done: events, total: events });
 		const pushCountBefore = progress.length;
@@ -172,7 +232,9 @@ describe("log queries", () => {
 
 	test("reject an invalid range and an unknown run", async () => {
 		const { run } = await runToEnd(client, "ping", { untilUs: 1_000_000 });
-		await expect(client.call("log.density", { run, fromUs: 5, toUs: 4, buckets: 1, nodes: null })).rejects.toMatchObject({ code: "usage" });
+		await expect(
+			client.call("log.density", { run, fromUs: 5, toUs: 4, buckets: 1, nodes: null }),
+		).rejects.toMatchObject({ code: "usage" });
 		await expect(client.call("log.view", { run: "r99", atUs: 0 })).rejects.toMatchObject({ code: "run-not-found" });
 	});
 });

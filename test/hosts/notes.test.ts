@@ -15,19 +15,29 @@ beforeEach(async () => {
 
 afterEach(() => lab.close());
 
-const noteTexts = async (session: string): Promise<readonly string[]> => (await client.call("notes.list", { session })).notes.map(({ text }) => text);
+const noteTexts = async (session: string): Promise<readonly string[]> =>
+	(await client.call("notes.list", { session })).notes.map(({ text }) => text);
 
 test("a note on a live run is stored at once, and survives a fork and the end of the run", async () => {
 	const { run } = await client.call("runs.start", startRequest("ping", { session: "noted", startPaused: true }));
 	await client.call("runs.watch", { run: run.run });
 	/** Steps to the next delivery and waits until its events are committed. */
 	const step = async (eventCountBefore: number): Promise<number> => {
-		const committed = nextPush(client, "status", ({ run: { events, committedEvents } }) => events === committedEvents && events > eventCountBefore);
+		const committed = nextPush(
+			client,
+			"status",
+			({ run: { events, committedEvents } }) => events === committedEvents && events > eventCountBefore,
+		);
 		await client.call("runs.stepMessage", { run: run.run });
 		return (await committed).run.events;
 	};
 	const eventCount = await step(0);
-	const { note } = await client.call("notes.add", { session: "noted", branch: 0, eventIndex: 2, text: "the first ping" });
+	const { note } = await client.call("notes.add", {
+		session: "noted",
+		branch: 0,
+		eventIndex: 2,
+		text: "the first ping",
+	});
 	expect(note).toMatchObject({ branch: 0, eventIndex: 2, text: "the first ping" });
 	await step(eventCount);
 	expect(await noteTexts("noted")).toEqual(["the first ping"]);
@@ -41,7 +51,9 @@ test("a note on a live run is stored at once, and survives a fork and the end of
 		startPaused: true,
 	});
 	await client.call("notes.add", { session: "noted", branch: 0, eventIndex: -1, text: "of the trunk, from a branch" });
-	await expect(client.call("notes.add", { session: "noted", branch: 2, eventIndex: -1, text: "of nothing" })).rejects.toMatchObject({ code: "usage" });
+	await expect(
+		client.call("notes.add", { session: "noted", branch: 2, eventIndex: -1, text: "of nothing" }),
+	).rejects.toMatchObject({ code: "usage" });
 	await client.call("runs.stop", { run: fork.run });
 	expect(await noteTexts("noted")).toEqual(["the first ping", "of the trunk, from a branch"]);
 	const session = openSession(lab.service.library.pathOf("noted"), { depth: "full" });
@@ -51,9 +63,11 @@ test("a note on a live run is stored at once, and survives a fork and the end of
 
 test("notes can be changed and deleted during and after a run", async () => {
 	const { run } = await client.call("runs.start", startRequest("ping", { session: "noted", startPaused: true }));
-	const add = async (text: string) => (await client.call("notes.add", { session: "noted", branch: 0, eventIndex: -1, text })).note;
+	const add = async (text: string) =>
+		(await client.call("notes.add", { session: "noted", branch: 0, eventIndex: -1, text })).note;
 	const [first, second, third] = [await add("the frist ping"), await add("wrong"), await add("right")];
-	const change = ({ id: _, ...note }: typeof first, newText: string | null) => client.call("notes.change", { session: "noted", note, newText });
+	const change = ({ id: _, ...note }: typeof first, newText: string | null) =>
+		client.call("notes.change", { session: "noted", note, newText });
 	await change(first, "the first ping");
 	await change(second, null);
 	await client.call("runs.stop", { run: run.run });

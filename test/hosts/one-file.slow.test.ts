@@ -1,4 +1,7 @@
-/** However a run ends, its session file contains the whole run without sidecar files (journal, lock) and passes verification. */
+/**
+ * However a run ends, its session file contains the whole run without sidecar files (journal, lock) and passes
+ * verification.
+ */
 import { copyFileSync, readdirSync } from "node:fs";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { openSession } from "../../src/main/session-store/reader.ts";
@@ -35,18 +38,29 @@ afterEach(async () => {
 });
 
 const pathOf = (session: string): string => folder.file(`library/${session}.quorate`);
-const sidecarFiles = (): readonly string[] => readdirSync(folder.file("library")).filter((name) => /\.quorate./.test(name));
+const sidecarFiles = (): readonly string[] =>
+	readdirSync(folder.file("library")).filter((name) => /\.quorate./.test(name));
 
-/** Starts a run and queries its log as a window does, so that a reader thread has the file open. @returns the id of the run */
+/**
+ * Starts a run and queries its log as a window does, so that a reader thread has the file open.
+ * @returns the id of the run
+ */
 async function startWatchedRun(session: string): Promise<string> {
 	const { run } = (await client.call("runs.start", startRequest("ping", { speed: 1, session, untilUs: hourUs }))).run;
 	await client.call("runs.watch", { run });
-	await nextPush(client, "status", (status) => status.run.run === run && status.run.virtualUs >= watchedUs && status.run.committedEvents > 0);
+	await nextPush(
+		client,
+		"status",
+		(status) => status.run.run === run && status.run.virtualUs >= watchedUs && status.run.committedEvents > 0,
+	);
 	await client.call("log.view", { run, atUs: watchedUs });
 	return run;
 }
 
-async function expectComplete(name: string, { untilUs = watchedUs, branches = 1, finished = false } = {}): Promise<void> {
+async function expectComplete(
+	name: string,
+	{ untilUs = watchedUs, branches = 1, finished = false } = {},
+): Promise<void> {
 	const copy = folder.file(`${name}.quorate`);
 	copyFileSync(pathOf(name), copy);
 	const session = openSession(copy);

@@ -25,7 +25,8 @@ afterAll(() => lab.close());
 
 /** Starts a run of the custom lab. @returns the run's title */
 const startAndGetTitle = async (ownLabId: string): Promise<string> =>
-	(await client.call("runs.start", startRequest("ping", { like: ownLabId, untilUs: 100_000, session: null }))).run.title;
+	(await client.call("runs.start", startRequest("ping", { like: ownLabId, untilUs: 100_000, session: null }))).run
+		.title;
 
 test("edits are pushed at once, errors have line and column, and the last valid version stays usable", async () => {
 	writeFileSync(path, validText);
@@ -48,7 +49,11 @@ test("edits are pushed at once, errors have line and column, and the last valid 
 });
 
 test("a lab file that is invalid from the start opens, but cannot run until it is fixed", async () => {
-	const { lab: opened } = await client.call("ownLabs.open", { own: null, name: "theirs.yaml", bytes: new TextEncoder().encode("title: [") });
+	const { lab: opened } = await client.call("ownLabs.open", {
+		own: null,
+		name: "theirs.yaml",
+		bytes: new TextEncoder().encode("title: ["),
+	});
 	expect(opened).toMatchObject({ file: "theirs.yaml", lab: null });
 	expect(opened.problem).toMatch(/^line 1, column \d+: /);
 	await expect(startAndGetTitle(opened.own)).rejects.toMatchObject({ code: "lab-not-found" });

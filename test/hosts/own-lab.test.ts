@@ -39,31 +39,61 @@ beforeAll(async () => {
 
 afterAll(() => lab.close());
 
-const openRun = async (session: string): Promise<string> => (await client.call("runs.open", { session, branch: 0, salvage: false })).run.run;
+const openRun = async (session: string): Promise<string> =>
+	(await client.call("runs.open", { session, branch: 0, salvage: false })).run.run;
 
 test("a session of a custom lab runs again with that lab and its guide", async () => {
 	const like = await openRun("own");
 	const described = await client.call("labs.describe", { lab: "ping", like });
 	expect(described).toMatchObject({ lab: { title: "My own pings" }, guide: "# What I ask of you\n", guideFrom: "lab" });
 
-	const rerun = await client.call("runs.start", startRequest("ping", { like, seed: 4, session: "again", untilUs: 500_000 }));
+	const rerun = await client.call(
+		"runs.start",
+		startRequest("ping", { like, seed: 4, session: "again", untilUs: 500_000 }),
+	);
 	expect(rerun.run.title).toBe("My own pings");
-	expect((await client.call("labs.describe", { lab: "ping", like: rerun.run.run })).guide).toBe("# What I ask of you\n");
-	expect((await client.call("runs.start", startRequest("ping", { seed: 4, untilUs: 500_000 }))).run.title).not.toBe("My own pings");
+	expect((await client.call("labs.describe", { lab: "ping", like: rerun.run.run })).guide).toBe(
+		"# What I ask of you\n",
+	);
+	expect((await client.call("runs.start", startRequest("ping", { seed: 4, untilUs: 500_000 }))).run.title).not.toBe(
+		"My own pings",
+	);
 });
 
 test("runs.setup returns the options that a run was started with", async () => {
 	const parameters = { visitors: "5000", ratePerSecond: "100" };
 	const story = ["300ms crash web-1"];
-	const first = await client.call("runs.start", startRequest("front-door", { variant: "no-admission", parameters, story, untilUs: 400_000 }));
-	expect(await client.call("runs.setup", { run: first.run.run })).toEqual({ variant: "no-admission", parameters, story, untilUs: 400_000 });
+	const first = await client.call(
+		"runs.start",
+		startRequest("front-door", { variant: "no-admission", parameters, story, untilUs: 400_000 }),
+	);
+	expect(await client.call("runs.setup", { run: first.run.run })).toEqual({
+		variant: "no-admission",
+		parameters,
+		story,
+		untilUs: 400_000,
+	});
 	const defaultRun = await client.call("runs.start", startRequest("front-door"));
-	expect(await client.call("runs.setup", { run: defaultRun.run.run })).toEqual({ variant: "", parameters: {}, story: [], untilUs: null });
+	expect(await client.call("runs.setup", { run: defaultRun.run.run })).toEqual({
+		variant: "",
+		parameters: {},
+		story: [],
+		untilUs: null,
+	});
 });
 
 test("labs.remarks warns about settings that cannot take effect", async () => {
-	const request = { lab: "front-door", variant: null, parameters: { visitors: "1000000" }, untilUs: null, story: ["25s crash web-1"] };
+	const request = {
+		lab: "front-door",
+		variant: null,
+		parameters: { visitors: "1000000" },
+		untilUs: null,
+		story: ["25s crash web-1"],
+	};
 	const { remarks } = await client.call("labs.remarks", request);
-	expect(remarks).toEqual(['"25s crash web-1" has no effect: the run ends at 20s', expect.stringContaining("about 10,000 of 1,000,000 visitors arrive")]);
+	expect(remarks).toEqual([
+		'"25s crash web-1" has no effect: the run ends at 20s',
+		expect.stringContaining("about 10,000 of 1,000,000 visitors arrive"),
+	]);
 	expect(await client.call("labs.remarks", { ...request, parameters: {}, story: [] })).toEqual({ remarks: [] });
 });

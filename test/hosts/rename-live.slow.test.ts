@@ -13,7 +13,12 @@ beforeEach(async () => {
 	lab = testLab();
 	client = lab.connectClient();
 	await client.welcome;
-	({ run } = (await client.call("runs.start", startRequest("front-door", { session: "before", startPaused: true, untilUs: 3_000_000 }))).run);
+	({ run } = (
+		await client.call(
+			"runs.start",
+			startRequest("front-door", { session: "before", startPaused: true, untilUs: 3_000_000 }),
+		)
+	).run);
 	await client.call("runs.watch", { run });
 });
 afterEach(() => lab.close());
@@ -34,7 +39,9 @@ test("a live session can be renamed while queries are in flight", async () => {
 	const renamed = client.call("sessions.rename", { session: "before", to: "after" });
 	queries.push(...Array.from({ length: 20 }, (_, i) => client.call("log.view", { run, atUs: i * 50_000 })));
 	await renamed;
-	expect((await Promise.all(queries)).map(({ view }) => view.virtualUs)).toEqual(Array.from({ length: 40 }, (_, i) => (i % 20) * 50_000));
+	expect((await Promise.all(queries)).map(({ view }) => view.virtualUs)).toEqual(
+		Array.from({ length: 40 }, (_, i) => (i % 20) * 50_000),
+	);
 	expect((await renamePush).run).toMatchObject({ run, kind: "live", mode: "paused" });
 	expect(files().filter((name) => !name.startsWith("after"))).toEqual([]);
 	expect(await client.call("sessions.readLayout", { session: "after" })).toEqual({ text: "{}" });
@@ -42,7 +49,9 @@ test("a live session can be renamed while queries are in flight", async () => {
 	await client.call("runs.command", { run, line: "crash web-3", atUs: null });
 	await client.call("notes.add", { session: "after", branch: 0, eventIndex: 1, text: "here" });
 	await runUntil(2_000_000);
-	expect((await client.call("log.view", { run, atUs: 1_500_000 })).view.nodes.find(({ name }) => name === "web-3")?.status).toBe("down");
+	expect(
+		(await client.call("log.view", { run, atUs: 1_500_000 })).view.nodes.find(({ name }) => name === "web-3")?.status,
+	).toBe("down");
 	const { run: ended } = await client.call("runs.stop", { run });
 	expect(ended).toMatchObject({ session: "after", error: null });
 	expect(files().filter((name) => !name.startsWith("after"))).toEqual([]);
@@ -76,11 +85,16 @@ test("a running session can be renamed twice without a missing-file notice", asy
 test("renaming to an existing name fails, and the run continues", async () => {
 	await runUntil(500_000);
 	const { session: copy } = await client.call("sessions.duplicate", { session: "before" });
-	await expect(client.call("sessions.rename", { session: "before", to: copy })).rejects.toMatchObject({ code: "session-exists" });
+	await expect(client.call("sessions.rename", { session: "before", to: copy })).rejects.toMatchObject({
+		code: "session-exists",
+	});
 	await runUntil(1_000_000);
 	expect((await client.call("log.view", { run, atUs: 900_000 })).view.virtualUs).toBe(900_000);
 	const { sessions } = await client.call("sessions.list", {});
-	expect(Object.fromEntries(sessions.map(({ session, isLive }) => [session, isLive]))).toEqual({ before: true, [copy]: false });
+	expect(Object.fromEntries(sessions.map(({ session, isLive }) => [session, isLive]))).toEqual({
+		before: true,
+		[copy]: false,
+	});
 });
 
 test("a live session is verified up to its current time, and continues", async () => {

@@ -42,25 +42,45 @@ describe("at the limit of live runs", () => {
 		await client.call("runs.start", startRequest("ping", { session: "one more", startPaused: true }));
 		expect((await notice).text).toMatch(/^The run of "run 2" was ended to make room.*It is saved\./);
 		const modes = await modesBySession();
-		expect([modes.get("run 0"), modes.get("run 1"), modes.get("run 2"), modes.get("run 3"), modes.get("one more")]).toEqual([
-			"paused",
-			"paused",
-			"ended",
-			"paused",
-			"paused",
-		]);
-		const unfilteredQuery = { fromIndex: null, toIndex: null, fromUs: null, toUs: null, nodes: null, text: null, limit: 100, backwards: false };
-		const page = await client.call("log.events", { run: runIds[2] as string, ...unfilteredQuery, kinds: ["nodePaused"] });
+		expect([
+			modes.get("run 0"),
+			modes.get("run 1"),
+			modes.get("run 2"),
+			modes.get("run 3"),
+			modes.get("one more"),
+		]).toEqual(["paused", "paused", "ended", "paused", "paused"]);
+		const unfilteredQuery = {
+			fromIndex: null,
+			toIndex: null,
+			fromUs: null,
+			toUs: null,
+			nodes: null,
+			text: null,
+			limit: 100,
+			backwards: false,
+		};
+		const page = await client.call("log.events", {
+			run: runIds[2] as string,
+			...unfilteredQuery,
+			kinds: ["nodePaused"],
+		});
 		expect(readEventPage(page)).toHaveLength(1);
 		const { sessions } = await client.call("sessions.list", {});
-		expect(sessions.find(({ session }) => session === "run 2")).toMatchObject({ isLive: false, content: { finished: false }, problem: null });
+		expect(sessions.find(({ session }) => session === "run 2")).toMatchObject({
+			isLive: false,
+			content: { finished: false },
+			problem: null,
+		});
 		const continued = await client.call("runs.continue", { session: "run 2", branch: 0, speed: 1, startPaused: true });
 		expect(continued.run.kind).toBe("live");
 	});
 
 	test("a new run is rejected if all others are watched or running", async () => {
 		for (let i = 0; i < liveRunsMax; i++) {
-			const { run } = await client.call("runs.start", startRequest("ping", { session: `run ${i}`, startPaused: i % 2 === 0, speed: 0.01 }));
+			const { run } = await client.call(
+				"runs.start",
+				startRequest("ping", { session: `run ${i}`, startPaused: i % 2 === 0, speed: 0.01 }),
+			);
 			if (i % 2 === 0) await client.call("runs.watch", { run: run.run });
 		}
 		await expect(client.call("runs.start", startRequest("ping", { startPaused: true }))).rejects.toMatchObject({
@@ -75,7 +95,15 @@ describe("at the limit of live runs", () => {
 		const runIds: string[] = [];
 		for (let i = 0; i < liveRunsMax; i++) runIds.push(await startIdleRun(`run ${i}`));
 		for (const run of runIds) await client.call("runs.watch", { run });
-		const forkRequest = { run: runIds[3] as string, atUs: 0, commands: [], untilUs: null, separate: false, speed: 1, startPaused: true };
+		const forkRequest = {
+			run: runIds[3] as string,
+			atUs: 0,
+			commands: [],
+			untilUs: null,
+			separate: false,
+			speed: 1,
+			startPaused: true,
+		};
 		expect((await client.call("runs.fork", forkRequest)).run.branch).toBe(1);
 	});
 });
@@ -99,7 +127,8 @@ test("unwatched recorded runs are evicted at the limit of open runs", async () =
 describe("a command that cannot be applied", () => {
 	test("returns the reason, whether the run is paused or running", async () => {
 		const { run } = await client.call("runs.start", startRequest("front-door", { startPaused: true, speed: 1 }));
-		const sendCommand = (line: string): Promise<{ readonly refusal: string }> => client.call("runs.command", { run: run.run, line, atUs: null });
+		const sendCommand = (line: string): Promise<{ readonly refusal: string }> =>
+			client.call("runs.command", { run: run.run, line, atUs: null });
 		expect((await sendCommand("crash web-3")).refusal).toBe("");
 		expect((await sendCommand("crash web-3")).refusal).toBe("web-3 is already down");
 		await client.call("runs.play", { run: run.run });
@@ -121,7 +150,15 @@ describe("a command that cannot be applied", () => {
 		const { run } = await client.call("runs.start", startRequest("front-door", { startPaused: true }));
 		await client.call("runs.command", { run: run.run, line: "crash web-3", atUs: null });
 		await client.call("runs.stepMessage", { run: run.run });
-		const forkRequest = { run: run.run, atUs: 1_000, commands: ["resume web-1", "crash web-2"], untilUs: null, separate: false, speed: 1, startPaused: true };
+		const forkRequest = {
+			run: run.run,
+			atUs: 1_000,
+			commands: ["resume web-1", "crash web-2"],
+			untilUs: null,
+			separate: false,
+			speed: 1,
+			startPaused: true,
+		};
 		const { refusals } = await client.call("runs.fork", { ...forkRequest, atUs: 0 });
 		expect(refusals).toHaveLength(1);
 		expect(refusals[0]).toMatch(/web-1/);

@@ -22,7 +22,10 @@ afterEach(() => lab.close());
 const scratchFiles = (): string[] => readdirSync(lab.service.library.scratch.folder);
 
 async function startScratch(options: Partial<CallRequest<"runs.start">> = {}, window = client): Promise<RunView> {
-	const { run } = await window.call("runs.start", startRequest("elections", { scratch: true, startPaused: true, lessonTitle: "Who leads", ...options }));
+	const { run } = await window.call(
+		"runs.start",
+		startRequest("elections", { scratch: true, startPaused: true, lessonTitle: "Who leads", ...options }),
+	);
 	await window.call("runs.watch", { run: run.run });
 	return run;
 }
@@ -34,7 +37,17 @@ async function advance(run: string, untilUs: number): Promise<void> {
 }
 
 async function fork(run: string, atUs: number): Promise<RunView> {
-	return (await client.call("runs.fork", { run, atUs, commands: [], untilUs: null, separate: true, speed: "max", startPaused: true })).run;
+	return (
+		await client.call("runs.fork", {
+			run,
+			atUs,
+			commands: [],
+			untilUs: null,
+			separate: true,
+			speed: "max",
+			startPaused: true,
+		})
+	).run;
 }
 
 async function crashFirstNode(run: string, atUs: number | null): Promise<void> {
@@ -80,7 +93,8 @@ test("scratch runs do not evict a paused run", async () => {
 
 test("a second service deletes orphaned scratch files and keeps those of live runs", async () => {
 	const { run, session } = await startScratch();
-	for (const suffix of ["", "-journal", "-lock"]) writeFileSync(join(lab.service.library.scratch.folder, `scratch-0123456789abcdef.quorate${suffix}`), "");
+	for (const suffix of ["", "-journal", "-lock"])
+		writeFileSync(join(lab.service.library.scratch.folder, `scratch-0123456789abcdef.quorate${suffix}`), "");
 	const second = testLab(lab.folder);
 	await expect.poll(() => scratchFiles().filter((name) => !name.startsWith(session)), { timeout: 30_000 }).toEqual([]);
 	await second.service.close();
@@ -101,7 +115,13 @@ test("commands and log queries work at and far past the lab's duration", async (
 	const facts = await client.call("log.board", { run, atUs: 4 * labDurationUs, names: nameIndexes });
 	expect(facts.entries).not.toEqual([]);
 	expect(facts).toEqual(await client.call("log.board", { run, atUs: null, names: nameIndexes }));
-	const chart = await client.call("log.chart", { run, fromUs: 2 * labDurationUs, toUs: 4 * labDurationUs, points: 2, expressions: ["count nodeCrashed"] });
+	const chart = await client.call("log.chart", {
+		run,
+		fromUs: 2 * labDurationUs,
+		toUs: 4 * labDurationUs,
+		points: 2,
+		expressions: ["count nodeCrashed"],
+	});
 	expect(chart.series[0]).toMatchObject({ problem: "", numbers: [0, 1] });
 });
 
@@ -115,7 +135,9 @@ test.each([0, 0.5, 1, 2])(
 		const [stopped, finished] = [await fork(run, atUs), await fork(run, atUs)];
 		expect(stopped.session).toMatch(/^Who leads \d{4}-/);
 		expect(stopped.untilUs).toBeGreaterThan(atUs);
-		expect(await client.call("log.view", { run: stopped.run, atUs })).toEqual(await client.call("log.view", { run, atUs }));
+		expect(await client.call("log.view", { run: stopped.run, atUs })).toEqual(
+			await client.call("log.view", { run, atUs }),
+		);
 		await client.call("runs.stop", { run });
 		await client.call("runs.stop", { run: stopped.run });
 		const ended = nextPush(client, "run", (push) => push.run.finished);
@@ -129,6 +151,8 @@ test.each([0, 0.5, 1, 2])(
 
 test("a scratch run uses labText instead of the built-in lab", async () => {
 	const { text } = await client.call("labs.describe", { lab: "elections" });
-	expect((await startScratch({ lab: "beside", labText: text.replace(/^title:.*$/m, "title: My lab") })).title).toBe("My lab");
+	expect((await startScratch({ lab: "beside", labText: text.replace(/^title:.*$/m, "title: My lab") })).title).toBe(
+		"My lab",
+	);
 	await expect(startScratch({ labText: "nodes: [" })).rejects.toMatchObject({ code: "lab-invalid" });
 });

@@ -44,7 +44,9 @@ async function start(args: readonly string[]): Promise<StartedProcess> {
 		errors += text;
 	});
 	const ended = new Promise<number | null>((resolve) => child.once("close", resolve));
-	const firstOutput = new Promise<string>((resolve) => child.stdout.setEncoding("utf8").once("data", (text: string) => resolve(text.split("\n")[0] ?? "")));
+	const firstOutput = new Promise<string>((resolve) =>
+		child.stdout.setEncoding("utf8").once("data", (text: string) => resolve(text.split("\n")[0] ?? "")),
+	);
 	return { child, firstLine: await Promise.race([firstOutput, ended.then(() => "")]), errors: () => errors, ended };
 }
 
@@ -74,7 +76,12 @@ describe("quorate serve with files", () => {
 		const path = join(folder, "handed in.quorate");
 		await quorate(["run", "ping", "--until", "1s", "--save", path]);
 		renameSync(path, join(folder, "handed in"));
-		const { child, firstLine, ended } = await start(["out/main/cli.js", "serve", "--no-open", join(folder, "handed in")]);
+		const { child, firstLine, ended } = await start([
+			"out/main/cli.js",
+			"serve",
+			"--no-open",
+			join(folder, "handed in"),
+		]);
 		const client = await connectClient(firstLine);
 		const { session } = await nextPush(client, "openSession");
 		expect(session).toBe("handed in");
@@ -104,7 +111,9 @@ describe("opening the window", () => {
 		expect(firstLine).toMatch(/^http:\/\/127\.0\.0\.1:/);
 		child.kill("SIGINT");
 		expect(await ended).toBe(0);
-		expect(errors()).toBe("No display found. Open the address above in a browser.\nQuorate is closing. All runs are saved.\n");
+		expect(errors()).toBe(
+			"No display found. Open the address above in a browser.\nQuorate is closing. All runs are saved.\n",
+		);
 	});
 
 	test("finds a browser in each platform's usual locations", () => {
@@ -113,7 +122,9 @@ describe("opening the window", () => {
 		expect(findOn("linux", { PATH: "/usr/local/bin:/usr/bin" }, "/usr/bin/chromium")).toBe("/usr/bin/chromium");
 		expect(findOn("linux", { PATH: "" }, "/usr/bin/chromium")).toBeNull();
 		expect(findOn("darwin", {}, "/Applications/Microsoft Edge.app/Contents/MacOS/Microsoft Edge")).toContain("Edge");
-		expect(findOn("win32", { PROGRAMFILES: "C:\\P" }, "C:\\P\\Google\\Chrome\\Application\\chrome.exe")).toContain("chrome.exe");
+		expect(findOn("win32", { PROGRAMFILES: "C:\\P" }, "C:\\P\\Google\\Chrome\\Application\\chrome.exe")).toContain(
+			"chrome.exe",
+		);
 		expect(hasDisplay({ platform: "linux", env: {} })).toBe(false);
 		expect(hasDisplay({ platform: "linux", env: { WAYLAND_DISPLAY: "wayland-0" } })).toBe(true);
 	});

@@ -22,7 +22,9 @@ test.each([
 	const session = "theirs";
 	const { run } = await other.client.call("runs.start", startRequest("ping", { session, startPaused: true }));
 	await expect(client.call("sessions.trash", { session })).rejects.toMatchObject({ code: "session-locked" });
-	await expect(client.call("sessions.rename", { session, to: "mine" })).rejects.toMatchObject({ code: "session-locked" });
+	await expect(client.call("sessions.rename", { session, to: "mine" })).rejects.toMatchObject({
+		code: "session-locked",
+	});
 	expect((await other.client.call("runs.stop", { run: run.run })).run.error).toBeNull();
 	await client.call("sessions.rename", { session, to: "mine" });
 	await client.call("sessions.trash", { session: "mine" });

@@ -43,6 +43,8 @@ test("on an uncaught error the host logs the stack, closes its recordings and ex
 	const { child, ended } = await startRecording(`export NODE_OPTIONS="--import=${preloadScript}"`);
 	child.kill("SIGUSR2");
 	expect(await ended).toBe(70);
-	expect(readFileSync(join(folder, "quorate-errors.log"), "utf8")).toMatch(/Error: a fault that nobody caught\n {4}at .*throw-on-signal/);
+	expect(readFileSync(join(folder, "quorate-errors.log"), "utf8")).toMatch(
+		/Error: a fault that nobody caught\n {4}at .*throw-on-signal/,
+	);
 	await expectClosed();
 });

@@ -39,7 +39,9 @@ async function connect(kind: "own" | "outside"): Promise<LabClient> {
 const trashFolder = (kind: "own" | "outside"): string => (kind === "own" ? join(library, ".trash") : systemTrash);
 /** Files of the session "lesson" in the library, including sidecar files but not the trash. */
 const remainingFiles = (): readonly string[] =>
-	readdirSync(library, { recursive: true, encoding: "utf8" }).filter((name) => name.includes("lesson") && !name.startsWith(".trash"));
+	readdirSync(library, { recursive: true, encoding: "utf8" }).filter(
+		(name) => name.includes("lesson") && !name.startsWith(".trash"),
+	);
 
 /** Counts the events of a session and checks that it is undamaged. */
 function countEvents(path: string): number {
@@ -50,25 +52,35 @@ function countEvents(path: string): number {
 	return count;
 }
 
-test.each(["own", "outside"] as const)("a session in the trash (%s) is intact, and leaves no files behind", async (kind) => {
-	const client = await connect(kind);
-	const ended = nextPush(client, "run", ({ run }) => run.mode === "ended");
-	await client.call("runs.start", startRequest("ping", { session: "lesson", untilUs: 1_000_000 }));
-	const { run } = await ended;
-	await client.call("sessions.writeLayout", { session: "lesson", text: "{}" });
-	await client.call("sessions.trash", { session: "lesson" });
-	expect((await client.call("sessions.list", {})).sessions).toEqual([]);
-	expect(remainingFiles()).toEqual([]);
-	const [file, ...otherFiles] = readdirSync(trashFolder(kind));
-	expect([file, otherFiles]).toEqual([expect.stringMatching(/^lesson.*\.quorate$/), []]);
-	expect(countEvents(join(trashFolder(kind), file ?? ""))).toBe(run.events);
-});
+test.each(["own", "outside"] as const)(
+	"a session in the trash (%s) is intact, and leaves no files behind",
+	async (kind) => {
+		const client = await connect(kind);
+		const ended = nextPush(client, "run", ({ run }) => run.mode === "ended");
+		await client.call("runs.start", startRequest("ping", { session: "lesson", untilUs: 1_000_000 }));
+		const { run } = await ended;
+		await client.call("sessions.writeLayout", { session: "lesson", text: "{}" });
+		await client.call("sessions.trash", { session: "lesson" });
+		expect((await client.call("sessions.list", {})).sessions).toEqual([]);
+		expect(remainingFiles()).toEqual([]);
+		const [file, ...otherFiles] = readdirSync(trashFolder(kind));
+		expect([file, otherFiles]).toEqual([expect.stringMatching(/^lesson.*\.quorate$/), []]);
+		expect(countEvents(join(trashFolder(kind), file ?? ""))).toBe(run.events);
+	},
+);
 
 test("trashing a killed host's session moves one file with all committed events", async () => {
 	const killedHost = await startHost({ library });
-	const { run } = await killedHost.client.call("runs.start", startRequest("front-door", { speed: 1, session: "lesson" }));
+	const { run } = await killedHost.client.call(
+		"runs.start",
+		startRequest("front-door", { speed: 1, session: "lesson" }),
+	);
 	await killedHost.client.call("runs.watch", { run: run.run });
-	const { run: lastStatus } = await nextPush(killedHost.client, "status", (status) => status.run.committedEvents > 2_000);
+	const { run: lastStatus } = await nextPush(
+		killedHost.client,
+		"status",
+		(status) => status.run.committedEvents > 2_000,
+	);
 	killedHost.child.kill("SIGKILL");
 	await killedHost.ended;
 	expect(remainingFiles()).toContain("lesson.quorate-lock");

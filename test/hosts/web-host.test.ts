@@ -28,19 +28,24 @@ function request(
 	{ method = "GET", headers = {} }: { readonly method?: string; readonly headers?: Record<string, string> } = {},
 ): Promise<HttpResponse> {
 	return new Promise((resolve, reject) => {
-		const outgoing = httpRequest({ host: baseUrl.hostname, port: baseUrl.port, path, method, headers: { ...headers } }, (response) => {
-			let body = "";
-			response.setEncoding("utf8").on("data", (text) => {
-				body += text;
-			});
-			response.on("end", () => resolve({ status: response.statusCode ?? 0, headers: response.headers, body }));
-		});
+		const outgoing = httpRequest(
+			{ host: baseUrl.hostname, port: baseUrl.port, path, method, headers: { ...headers } },
+			(response) => {
+				let body = "";
+				response.setEncoding("utf8").on("data", (text) => {
+					body += text;
+				});
+				response.on("end", () => resolve({ status: response.statusCode ?? 0, headers: response.headers, body }));
+			},
+		);
 		outgoing.on("error", reject);
 		outgoing.end();
 	});
 }
 
-const withCookie = (headers: Record<string, string> = {}): { readonly headers: Record<string, string> } => ({ headers: { cookie, ...headers } });
+const withCookie = (headers: Record<string, string> = {}): { readonly headers: Record<string, string> } => ({
+	headers: { cookie, ...headers },
+});
 
 /** Opens a WebSocket. Resolves to the HTTP status if the upgrade is rejected. */
 function tryUpgrade(headers: Record<string, string>, path = "/lab"): Promise<WebSocket | number> {
@@ -75,7 +80,11 @@ beforeAll(async () => {
 	writeFileSync(join(folder, "page", "index.html"), "<!doctype html><title>Quorate</title>");
 	writeFileSync(join(folder, "page", "assets", "main.js"), "0;");
 	writeFileSync(join(folder, "secret.txt"), "secret");
-	lab = await openWebLab({ libraryFolder: join(folder, "library"), pageFolder: join(folder, "page"), onLogin: () => loginCount++ });
+	lab = await openWebLab({
+		libraryFolder: join(folder, "library"),
+		pageFolder: join(folder, "page"),
+		onLogin: () => loginCount++,
+	});
 	baseUrl = new URL(lab.host.url);
 	const { status, headers } = await request(`${baseUrl.pathname}${baseUrl.search}`);
 	expect(status).toBe(303);
@@ -126,11 +135,14 @@ describe("the printed URL", () => {
 });
 
 describe("an unauthorised page", () => {
-	test.each(["/", "/index.html", "/assets/main.js", "/lab", "/files/aaaaaaaaaaaaaaaaaaaaaaaa"])("gets nothing at %s without the cookie", async (path) => {
-		const { status, body } = await request(path);
-		expect(status).toBe(403);
-		expect(body).not.toContain("<title>");
-	});
+	test.each(["/", "/index.html", "/assets/main.js", "/lab", "/files/aaaaaaaaaaaaaaaaaaaaaaaa"])(
+		"gets nothing at %s without the cookie",
+		async (path) => {
+			const { status, body } = await request(path);
+			expect(status).toBe(403);
+			expect(body).not.toContain("<title>");
+		},
+	);
 
 	test.each(["evil.example", "evil.example:80", "127.0.0.1", "127.0.0.1:1", "[::1]:80", "."])(
 		"cannot use a foreign Host header (DNS rebinding): %j",
@@ -166,7 +178,11 @@ describe("files", () => {
 		expect([status, body]).toEqual([200, "<!doctype html><title>Quorate</title>"]);
 		expect(headers["content-security-policy"]).toContain("default-src 'none'; script-src 'self'; style-src 'self'");
 		expect(headers["content-security-policy"]).not.toMatch(/unsafe|\*/);
-		expect(headers).toMatchObject({ "x-content-type-options": "nosniff", "x-frame-options": "DENY", "referrer-policy": "no-referrer" });
+		expect(headers).toMatchObject({
+			"x-content-type-options": "nosniff",
+			"x-frame-options": "DENY",
+			"referrer-policy": "no-referrer",
+		});
 	});
 
 	test.each([
@@ -189,7 +205,10 @@ describe("files", () => {
 	});
 
 	test("a generated file is downloaded by its ticket", async () => {
-		const { ticket } = lab.service.files.addDownloadFromBytes(new TextEncoder().encode("hello"), { name: '../ü".html', mediaType: "text/html" });
+		const { ticket } = lab.service.files.addDownloadFromBytes(new TextEncoder().encode("hello"), {
+			name: '../ü".html',
+			mediaType: "text/html",
+		});
 		const { status, headers, body } = await request(`/files/${ticket}`, withCookie());
 		expect([status, body]).toEqual([200, "hello"]);
 		expect(headers["content-type"]).toBe("application/octet-stream");

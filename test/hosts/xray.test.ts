@@ -1,4 +1,6 @@
-/** `log.xray` lists the nodes that took part in one traced request. In the lab used here, the user never names a server. */
+/**
+ * `log.xray` lists the nodes that took part in one traced request. In the lab used here, the user never names a server.
+ */
 import { afterEach, beforeEach, expect, test } from "vitest";
 import type { CallReply } from "../../src/shared/contract/calls.ts";
 import type { LabClient } from "../../src/shared/contract/client.ts";
@@ -20,23 +22,39 @@ test("log.xray of a file save lists the laptop first, and a majority of servers 
 	await client.call("runs.start", startRequest("budget-pdf", { untilUs: 5_000_000 }));
 	const { run } = await ended;
 	const { plan } = await client.call("runs.describe", { run: run.run });
-	const { traces } = await client.call("log.traces", { run: run.run, fromUs: 3_000_000, toUs: 5_000_000, order: "latest", limit: 100 });
+	const { traces } = await client.call("log.traces", {
+		run: run.run,
+		fromUs: 3_000_000,
+		toUs: 5_000_000,
+		order: "latest",
+		limit: 100,
+	});
 	const saveTrace = traces.find(({ name }) => plan.names[name] === "shell.save");
 	const xray = (fromUs: number, toUs: number): Promise<CallReply<"log.xray">> =>
-		client.call("log.xray", { run: run.run, traceNode: saveTrace?.traceNode ?? -1, traceSequence: saveTrace?.traceSequence ?? -1, fromUs, toUs });
+		client.call("log.xray", {
+			run: run.run,
+			traceNode: saveTrace?.traceNode ?? -1,
+			traceSequence: saveTrace?.traceSequence ?? -1,
+			fromUs,
+			toUs,
+		});
 	const { machines, hops, truncated } = await xray(3_000_000, 5_000_000);
 	const byName = new Map(machines.map((machine) => [plan.nodes[machine.node]?.name ?? "", machine]));
 	expect(truncated).toBe(false);
 	expect([...byName.keys()][0]).toBe("laptop");
 	expect(byName.get("laptop")?.diskWrites).toBe(0);
-	const writers = ["texas-1", "ireland-1", "tokyo-1"].filter((name) => (byName.get(name)?.diskWrites ?? 0) > 0 && (byName.get(name)?.diskSyncs ?? 0) > 0);
+	const writers = ["texas-1", "ireland-1", "tokyo-1"].filter(
+		(name) => (byName.get(name)?.diskWrites ?? 0) > 0 && (byName.get(name)?.diskSyncs ?? 0) > 0,
+	);
 	expect(writers.length).toBeGreaterThanOrEqual(2);
 	expect(machines.reduce((sum, { sent }) => sum + sent, 0)).toBe(hops.reduce((sum, { messages }) => sum + messages, 0));
 	expect(machines.reduce((sum, { received }) => sum + received, 0)).toBeGreaterThan(0);
 	// At the start of the request only the laptop is involved.
 	expect((await xray(3_000_000, 3_000_000)).machines.map(({ node }) => plan.nodes[node]?.name)).toEqual(["laptop"]);
 	// An unknown trace involves no nodes.
-	expect(await client.call("log.xray", { run: run.run, traceNode: 0, traceSequence: 999_999, fromUs: 0, toUs: 5_000_000 })).toEqual({
+	expect(
+		await client.call("log.xray", { run: run.run, traceNode: 0, traceSequence: 999_999, fromUs: 0, toUs: 5_000_000 }),
+	).toEqual({
 		machines: [],
 		hops: [],
 		truncated: false,

@@ -17,7 +17,9 @@ let server: ChildProcess;
 let browser: Browser;
 
 beforeAll(async () => {
-	for (const path of globSync(["src", "scripts", "resources", "docs/glossary.md", "LICENSE", "*.{json,ts}"], { cwd: rootDirectory }))
+	for (const path of globSync(["src", "scripts", "resources", "docs/glossary.md", "LICENSE", "*.{json,ts}"], {
+		cwd: rootDirectory,
+	}))
 		cpSync(join(rootDirectory, path), checkout.file(path), { recursive: true });
 	symlinkSync(join(rootDirectory, "node_modules"), checkout.file("node_modules"), "junction");
 	const env = { ...process.env, NODE_ENV: undefined, QUORATE_LIBRARY: checkout.file("library") };
@@ -62,7 +64,9 @@ test("edits to a component and a style sheet appear in a live run without a page
 
 test("the proxied socket rejects other origins", async () => {
 	const cookie = (await driver.page.context().cookies()).map(({ name, value }) => `${name}=${value}`).join("; ");
-	const socket = new WebSocket(`ws://${new URL(driver.page.url()).host}/lab`, { headers: { cookie, origin: "http://other.example" } });
+	const socket = new WebSocket(`ws://${new URL(driver.page.url()).host}/lab`, {
+		headers: { cookie, origin: "http://other.example" },
+	});
 	await expect(once(socket, "open")).rejects.toThrow("403");
 });
 

@@ -15,7 +15,16 @@ const env = { ...userEnvironment(), INIT_CWD: folder };
 
 test("a relative path is resolved against the folder in which npm was run", () => {
 	const lab = join(rootDirectory, "resources/labs/ping");
-	runAsUser(lab, "npm", ["run", "-s", "quorate", "--", "run", "lab.yaml", "--save", join(folder, "typed there.quorate")]);
+	runAsUser(lab, "npm", [
+		"run",
+		"-s",
+		"quorate",
+		"--",
+		"run",
+		"lab.yaml",
+		"--save",
+		join(folder, "typed there.quorate"),
+	]);
 	expect(existsSync(join(folder, "typed there.quorate"))).toBe(true);
 });
 
@@ -62,7 +71,9 @@ test.runIf(process.platform === "linux").each<[keyof typeof scripts, keyof typeo
 		detached: true,
 		stdio: ["ignore", "pipe", "ignore"],
 	});
-	await new Promise<void>((resolve) => npm.stdout.setEncoding("utf8").on("data", (text: string) => (text.includes(readyText) ? resolve() : undefined)));
+	await new Promise<void>((resolve) =>
+		npm.stdout.setEncoding("utf8").on("data", (text: string) => (text.includes(readyText) ? resolve() : undefined)),
+	);
 	expect(spawnedPids().length).toBeGreaterThan(1);
 	terminations[termination](npm);
 	await expect.poll(spawnedPids, { timeout: 60_000 }).toEqual([]);

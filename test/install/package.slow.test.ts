@@ -31,7 +31,9 @@ let archive = "";
 let paths: readonly string[] = [];
 beforeAll(() => {
 	const args = ["pack", "--json", "--ignore-scripts", "--pack-destination", root];
-	const output = JSON.parse(runAsUser(rootDirectory, "npm", args)) as readonly PackResult[] | { readonly [name: string]: PackResult };
+	const output = JSON.parse(runAsUser(rootDirectory, "npm", args)) as
+		| readonly PackResult[]
+		| { readonly [name: string]: PackResult };
 	const [packed] = Object.values(output);
 	if (packed === undefined) throw new Error("npm packed nothing");
 	archive = join(root, packed.filename);
@@ -47,7 +49,9 @@ test("the tarball contains only runtime files", () => {
 				),
 		),
 	).toEqual([]);
-	expect(paths.filter((path) => /\.(ts|tsx|map|test\.\w+)$/.test(path) && !path.startsWith("resources/programs/"))).toEqual([]);
+	expect(
+		paths.filter((path) => /\.(ts|tsx|map|test\.\w+)$/.test(path) && !path.startsWith("resources/programs/")),
+	).toEqual([]);
 });
 
 test("installed from the tarball, the package runs, saves, verifies, exports, runs programs and serves", async () => {
@@ -57,7 +61,9 @@ test("installed from the tarball, the package runs, saves, verifies, exports, ru
 	expect(quorate(folder, "verify", "monday.quorate")).toMatch(/^PASS: \d+ events match/);
 	expect(quorate(folder, "export", "monday.quorate", "--format", "html")).toMatch(/^<!DOCTYPE html>/);
 	const programs = "node_modules/quorate/resources/programs";
-	expect(paths).toEqual(expect.arrayContaining(["resources/programs/quorate.d.ts", "resources/programs/examples/broadcast.py"]));
+	expect(paths).toEqual(
+		expect.arrayContaining(["resources/programs/quorate.d.ts", "resources/programs/examples/broadcast.py"]),
+	);
 	expect(quorate(folder, "run", `${programs}/examples/tickets`, "--executor", "threads")).toContain("all 1 passed");
 	const server = await serveAsUser(folder, "npx", ["--no", "quorate", "serve", "--no-open", "--library", "library"]);
 	expect((await fetch(server.address, { redirect: "manual" })).status).toBeLessThan(400);
@@ -65,9 +71,17 @@ test("installed from the tarball, the package runs, saves, verifies, exports, ru
 	await expect(fetch(server.address)).rejects.toThrow();
 });
 
-const buildTools = new Set(["electron-vite", "vite", "@vitejs/plugin-react", "@jitl/quickjs-ng-wasmfile-release-sync", ...bundledPackages]);
+const buildTools = new Set([
+	"electron-vite",
+	"vite",
+	"@vitejs/plugin-react",
+	"@jitl/quickjs-ng-wasmfile-release-sync",
+	...bundledPackages,
+]);
 
-/** Creates a git repository of the current sources. Omits test and lint dependencies and Node, to keep the install fast. */
+/**
+ * Creates a git repository of the current sources. Omits test and lint dependencies and Node, to keep the install fast.
+ */
 function createRepository(): string {
 	const folder = emptyFolder("repository");
 	for (const name of [
@@ -87,10 +101,13 @@ function createRepository(): string {
 		devDependencies: { [name: string]: string };
 		optionalDependencies: object;
 	};
-	manifest.devDependencies = Object.fromEntries(Object.entries(manifest.devDependencies).filter(([name]) => buildTools.has(name)));
+	manifest.devDependencies = Object.fromEntries(
+		Object.entries(manifest.devDependencies).filter(([name]) => buildTools.has(name)),
+	);
 	manifest.optionalDependencies = {};
 	writeFileSync(join(folder, "package.json"), JSON.stringify(manifest));
-	const git = (...args: readonly string[]) => runAsUser(folder, "git", ["-c", "user.name=Test", "-c", "user.email=test@quorate.invalid", ...args]);
+	const git = (...args: readonly string[]) =>
+		runAsUser(folder, "git", ["-c", "user.name=Test", "-c", "user.email=test@quorate.invalid", ...args]);
 	git("init", "--quiet");
 	git("add", "--all");
 	git("commit", "--quiet", "--message", "all");
@@ -102,7 +119,8 @@ test("installed from git, the package builds to the same files as the tarball, a
 	const userEnv = userEnvironment();
 	const env = { ...userEnv, PATH: `${dirname(process.execPath)}:${userEnv.PATH}` };
 	install(folder, `git+${pathToFileURL(createRepository())}`, env);
-	const isDifferent = (path: string): boolean => !readFileSync(join(folder, "node_modules/quorate", path)).equals(readFileSync(join(rootDirectory, path)));
+	const isDifferent = (path: string): boolean =>
+		!readFileSync(join(folder, "node_modules/quorate", path)).equals(readFileSync(join(rootDirectory, path)));
 	expect(paths.filter((path) => !["package.json", "README.md"].includes(path)).filter(isDifferent)).toEqual([]);
 	expect(runAsUser(folder, "npx", ["--no", "quorate", "run", "ping"], env)).toMatch(/digest/);
 });

@@ -12,25 +12,40 @@ const root = mkdtempSync(join(tmpdir(), "quorate-portable-"));
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 
 describe.each(Object.keys(portableSystems))("the portable folder for %s", (system) => {
-	const files = portableContents({ system, version: "1.2.3", node: Buffer.from("node"), nodeLicense: Buffer.from("licence") });
-	const textOf = (path: string): string => Buffer.from(files.find((file) => file.path === path)?.bytes ?? []).toString("utf8");
+	const files = portableContents({
+		system,
+		version: "1.2.3",
+		node: Buffer.from("node"),
+		nodeLicense: Buffer.from("licence"),
+	});
+	const textOf = (path: string): string =>
+		Buffer.from(files.find((file) => file.path === path)?.bytes ?? []).toString("utf8");
 	const isWindows = system.startsWith("win32");
 
 	test("contains Node, only this system's SQLite binary, the program, the page and the labs", () => {
 		const paths = files.map(({ path }) => path);
-		expect(paths.filter((path) => path.endsWith(".node"))).toEqual([`program/node_modules/better-sqlite3/prebuilds/${system}.node`]);
+		expect(paths.filter((path) => path.endsWith(".node"))).toEqual([
+			`program/node_modules/better-sqlite3/prebuilds/${system}.node`,
+		]);
 		expect(paths).toEqual(
 			expect.arrayContaining([
 				isWindows ? "program/node.exe" : "program/node",
-				...["out/main/web.js", "out/main/cli.js", "out/main/quickjs.wasm", "out/renderer/index.html", "resources/labs/front-door/lab.yaml", "package.json"].map(
-					(path) => `program/${path}`,
-				),
+				...[
+					"out/main/web.js",
+					"out/main/cli.js",
+					"out/main/quickjs.wasm",
+					"out/renderer/index.html",
+					"resources/labs/front-door/lab.yaml",
+					"package.json",
+				].map((path) => `program/${path}`),
 			]),
 		);
 	});
 
 	test("has an executable launcher, named in the README, and plain ASCII text files", () => {
-		const launcher = { linux: "Quorate.desktop", darwin: "Quorate.command", win32: "Quorate.cmd" }[system.split("-")[0] ?? ""] ?? "none";
+		const launcher =
+			{ linux: "Quorate.desktop", darwin: "Quorate.command", win32: "Quorate.cmd" }[system.split("-")[0] ?? ""] ??
+			"none";
 		expect(files.find(({ path }) => path === launcher)?.isExecutable).toBe(true);
 		expect(textOf("README.txt")).toContain(launcher);
 		for (const { path } of files.filter((file) => !file.path.startsWith("program/"))) {
@@ -53,11 +68,14 @@ describe.runIf(isLinux)("the unpacked portable folder for Linux", () => {
 
 	test("runs a lab, tests a program and serves the window with an empty home and no Node or npm on the path", async () => {
 		for (const path of [folder, home, tools]) mkdirSync(path);
-		for (const name of ["sh", "dirname", "uname", "mkdir", "cp", "chmod", "mv", "rm"]) symlinkSync(join("/bin", name), join(tools, name));
+		for (const name of ["sh", "dirname", "uname", "mkdir", "cp", "chmod", "mv", "rm"])
+			symlinkSync(join("/bin", name), join(tools, name));
 		const zip = runAsUser(rootDirectory, process.execPath, ["scripts/portable/make.ts", "linux-x64"]).trim();
 		runAsUser(folder, "unzip", ["-q", zip]);
 		installFolder = join(folder, readdirSync(folder)[0] ?? "");
-		expect(runAsUser(home, join(installFolder, "Quorate.sh"), ["run", "ping"], env)).toMatch(/again +sh Quorate\.sh run ping/);
+		expect(runAsUser(home, join(installFolder, "Quorate.sh"), ["run", "ping"], env)).toMatch(
+			/again +sh Quorate\.sh run ping/,
+		);
 		const example = join(installFolder, "program/resources/programs/examples/g-counter.js");
 		const testArguments = ["test", example, "--workload", "g-counter", "--time-limit", "1", "--seeds", "2"];
 		expect(runAsUser(home, join(installFolder, "Quorate.sh"), testArguments, env)).toMatch(/pass/i);

@@ -23,7 +23,8 @@ function runLab(lab: string, lines: readonly string[], overrides: LabOverrides &
 	const crashTexts: string[] = [];
 	const crashes = {
 		onEvent(words: Int32Array, start: number): void {
-			if (list.events.at(-1)?.kind === "nodeCrashed") crashTexts.push(eventText(decodeRecord(words, start) as DecodedEvent, plan));
+			if (list.events.at(-1)?.kind === "nodeCrashed")
+				crashTexts.push(eventText(decodeRecord(words, start) as DecodedEvent, plan));
 		},
 	};
 	return { ...runPlan(plan, 1, { observers: [list, crashes] }), list, crashTexts };
@@ -58,14 +59,32 @@ test("a slow disk delays queued operations, keeps their order, and catches up wh
 });
 
 test("a full disk refuses growth, also after a restart, until it is freed", () => {
-	const lines = ["ask n1 xx", "fill disk n1", "ask n1 yy", "restart n1", "ask n1 longer", "ask n1 remove", "ask n1 x", "free disk n1", "ask n1 longer"];
-	const { list } = runService({ definition: writer, count: 1, story: lines.map((line, index) => [index * 50_000, line]) });
+	const lines = [
+		"ask n1 xx",
+		"fill disk n1",
+		"ask n1 yy",
+		"restart n1",
+		"ask n1 longer",
+		"ask n1 remove",
+		"ask n1 x",
+		"free disk n1",
+		"ask n1 longer",
+	];
+	const { list } = runService({
+		definition: writer,
+		count: 1,
+		story: lines.map((line, index) => [index * 50_000, line]),
+	});
 	expect(list.of("answered").map(({ body }) => body)).toEqual(["ok", "ok", "full", "ok", "full", "ok"]);
 });
 
 test("a Raft leader with a full disk stops with that explanation, and no guarantee is violated", () => {
-	const { crashTexts, list } = runLab("leader-election", ["1s fill disk leader of server-* for 1s"], { untilUs: 2_000_000 });
-	expect(crashTexts).toEqual([`${list.facts("raft.leader")[0]?.node} stopped because its disk is full: Error: raft cannot write its journal: full`]);
+	const { crashTexts, list } = runLab("leader-election", ["1s fill disk leader of server-* for 1s"], {
+		untilUs: 2_000_000,
+	});
+	expect(crashTexts).toEqual([
+		`${list.facts("raft.leader")[0]?.node} stopped because its disk is full: Error: raft cannot write its journal: full`,
+	]);
 	expect(list.facts("raft.leader")).toHaveLength(2);
 });
 
@@ -73,7 +92,9 @@ test("failing requests get status 500 at once, health checks pass, and the serve
 	const { list } = runLab("front-door", ["1s fail requests web-1 100% for 1s"], { untilUs: 3_000_000 });
 	const replies = (name: string, fromUs: number, toUs: number) =>
 		list.of("messageSent", "web-1").filter(({ atUs, fields }) => fields.name === name && atUs >= fromUs && atUs < toUs);
-	const statuses = (...range: Parameters<typeof replies>) => [...new Set(replies(...range).map(({ body }) => (body as { status: number }).status))];
+	const statuses = (...range: Parameters<typeof replies>) => [
+		...new Set(replies(...range).map(({ body }) => (body as { status: number }).status)),
+	];
 	expect(statuses("http.request", 1_200_000, 2_000_000)).toEqual([500]);
 	expect(statuses("http.health", 1_000_000, 2_000_000)).toEqual([200]);
 	expect(statuses("http.request", 2_000_000, 3_000_000)).toEqual([200]);
@@ -93,25 +114,32 @@ test("fail requests on a node without error replies logs a warning", () => {
 	expect(list.of("logLine").map(({ body }) => body)).toEqual([expect.stringContaining("fail requests has no effect")]);
 });
 
-test.each(["swim", "fixed", "phi"])("the detector %s suspects an overloaded node, and accepts it again afterwards", (detector) => {
-	const opinions = (factor: string): string[] =>
-		runLab("failure-detectors", [`1s slow node-3 ${factor} for 4s`], { untilUs: 7_000_000, parameters: { detector } })
-			.list.facts("membership.state", "node-1")
-			.flatMap(({ body }) => ((body as { key: string }).key === "node-3" ? [(body as { state: string }).state] : []));
-	expect(opinions("100x")).not.toContain("suspected");
-	const overloaded = opinions("10000x");
-	expect(overloaded).toContain("suspected");
-	expect(overloaded.at(-1)).toBe("alive");
-});
+test.each(["swim", "fixed", "phi"])(
+	"the detector %s suspects an overloaded node, and accepts it again afterwards",
+	(detector) => {
+		const opinions = (factor: string): string[] =>
+			runLab("failure-detectors", [`1s slow node-3 ${factor} for 4s`], { untilUs: 7_000_000, parameters: { detector } })
+				.list.facts("membership.state", "node-1")
+				.flatMap(({ body }) => ((body as { key: string }).key === "node-3" ? [(body as { state: string }).state] : []));
+		expect(opinions("100x")).not.toContain("suspected");
+		const overloaded = opinions("10000x");
+		expect(overloaded).toContain("suspected");
+		expect(overloaded.at(-1)).toBe("alive");
+	},
+);
 
 test("an overloaded Raft leader loses its office", () => {
-	const { list, failed } = runLab("leader-election", ["1s slow leader of server-* 10000x for 1s"], { untilUs: 2_500_000 });
+	const { list, failed } = runLab("leader-election", ["1s slow leader of server-* 10000x for 1s"], {
+		untilUs: 2_500_000,
+	});
 	expect(new Set(list.facts("raft.leader").map(({ node }) => node)).size).toBe(2);
 	expect(failed).toEqual([]);
 });
 
 test("the faults are visible in the node's state and as bands", () => {
-	const plan = labPlan("ping", { story: ["1s slow disk server-1 5x for 2s", "2s fill disk server-1", "2s fail requests server-1 50% for 3s"] });
+	const plan = labPlan("ping", {
+		story: ["1s slow disk server-1 5x for 2s", "2s fill disk server-1", "2s fail requests server-1 50% for 3s"],
+	});
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
 	const [projection, bands] = [new Projection(plan), new BandFold(plan)];
 	kernel.log.observe({

@@ -1,6 +1,6 @@
 /**
- * A run is a function of lab, seed and commands: for random labs, faults and seeds, the log must not depend on how the run is
- * advanced. Set `QUORATE_CASES=5000` for a long search.
+ * A run is a function of lab, seed and commands: for random labs, faults and seeds, the log must not depend on how the
+ * run is advanced. Set `QUORATE_CASES=5000` for a long search.
  */
 import fc from "fast-check";
 import { expect, test } from "vitest";

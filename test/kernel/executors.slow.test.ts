@@ -1,6 +1,6 @@
 /**
- * The threaded executors produce the same log as the inline one, byte for byte. Uses random labs, faults, seeds and ring sizes,
- * including large messages, crashes and restarts. Set `QUORATE_CASES=2000` for a long search.
+ * The threaded executors produce the same log as the inline one, byte for byte. Uses random labs, faults, seeds and
+ * ring sizes, including large messages, crashes and restarts. Set `QUORATE_CASES=2000` for a long search.
  */
 import fc from "fast-check";
 import { expect, test } from "vitest";
@@ -34,12 +34,18 @@ test(
 	"threads and inline give the same digest for any ring size and slice length",
 	async () => {
 		await fc.assert(
-			fc.asyncProperty(randomLabWithRules(4), ringBytes, ringBytes, fc.integer({ min: 5_000, max: 250_000 }), async (lab, inboxBytes, outboxBytes, sliceUs) => {
-				const threads = new ThreadsExecutor({ files: builtThreads, inboxBytes, outboxBytes });
-				const threaded = runToFingerprint(lab, threads, sliceUs);
-				await threads.closed;
-				expect(threaded).toBe(runToFingerprint(lab, new InlineExecutor(registry)));
-			}),
+			fc.asyncProperty(
+				randomLabWithRules(4),
+				ringBytes,
+				ringBytes,
+				fc.integer({ min: 5_000, max: 250_000 }),
+				async (lab, inboxBytes, outboxBytes, sliceUs) => {
+					const threads = new ThreadsExecutor({ files: builtThreads, inboxBytes, outboxBytes });
+					const threaded = runToFingerprint(lab, threads, sliceUs);
+					await threads.closed;
+					expect(threaded).toBe(runToFingerprint(lab, new InlineExecutor(registry)));
+				},
+			),
 			{ numRuns: caseCount, seed: 20_263 },
 		);
 	},
@@ -62,7 +68,11 @@ test(
 						progressMemory: HandlerProgress.memoryFor(groupsMax),
 						heapMb: 64,
 					};
-					const grouped = runToFingerprint(lab, new GroupsExecutor({ ...options, groupsMax, ringBytes: bytes }), sliceUs);
+					const grouped = runToFingerprint(
+						lab,
+						new GroupsExecutor({ ...options, groupsMax, ringBytes: bytes }),
+						sliceUs,
+					);
 					expect(grouped).toBe(runToFingerprint(lab, new InlineExecutor(registry)));
 				},
 			),

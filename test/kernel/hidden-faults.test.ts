@@ -1,4 +1,7 @@
-/** Hidden faults: the seed picks the node and the time, the plan reveals neither, and the run can be recorded and replayed. */
+/**
+ * Hidden faults: the seed picks the node and the time, the plan reveals neither, and the run can be recorded and
+ * replayed.
+ */
 import { afterAll, expect, test } from "vitest";
 import { ValueFold } from "../../src/core/checks/value-fold.ts";
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
@@ -21,14 +24,20 @@ const createKernel = (seed: number): Kernel => new Kernel({ plan, seed, executor
 
 test("the plan lists the candidates but not the outcome", () => {
 	expect(plan.story).toEqual([]);
-	expect(plan.hiddenFaults).toEqual([{ fromUs: 6_000_000, toUs: 10_000_000, line: "crash web-1 web-2 web-3 db-1 db-2 db-3" }]);
+	expect(plan.hiddenFaults).toEqual([
+		{ fromUs: 6_000_000, toUs: 10_000_000, line: "crash web-1 web-2 web-3 db-1 db-2 db-3" },
+	]);
 	expect(labPlan("shopping-cart")).not.toHaveProperty("hiddenFaults");
 });
 
 test("a lesson can refer to hiddenFault only if the run has one", () => {
 	expect(parseSelectionCondition("hiddenFault", plan)).toEqual({ kind: "hiddenFault", nodes: [2, 3, 4, 5, 6, 7] });
-	expect(() => parseSelectionCondition("hiddenFault", labPlan("shopping-cart"))).toThrow("this run has no hidden fault");
-	expect(() => parseValueExpression("hiddenFault", labPlan("shopping-cart"))).toThrow("hiddenFault is for lessons whose run has a hidden fault");
+	expect(() => parseSelectionCondition("hiddenFault", labPlan("shopping-cart"))).toThrow(
+		"this run has no hidden fault",
+	);
+	expect(() => parseValueExpression("hiddenFault", labPlan("shopping-cart"))).toThrow(
+		"hiddenFault is for lessons whose run has a hidden fault",
+	);
 });
 
 test("seeds choose every node, and times in the whole range", () => {
@@ -52,7 +61,11 @@ test("an expression gives the node and the time only after the fault", () => {
 		kernel.log.observe(fold);
 		return () => fold.read(kernel.nowUs).number;
 	};
-	const [time, isNode, isOther] = [observe("hiddenFault"), observe(`hiddenFault of ${node} >= 0s`), observe(`hiddenFault of ${other} >= 0s`)];
+	const [time, isNode, isOther] = [
+		observe("hiddenFault"),
+		observe(`hiddenFault of ${node} >= 0s`),
+		observe(`hiddenFault of ${other} >= 0s`),
+	];
 	kernel.advance({ untilUs: atUs });
 	expect([time(), isNode(), isOther()]).toEqual([null, 0, 0]);
 	kernel.advance({ untilUs: atUs + 1 });
@@ -64,7 +77,19 @@ test("a recorded run verifies and has a re-run command, even when the fault had 
 	const file = folder.file("hidden.quorate");
 	// All web servers are already down when the second hidden fault hits one.
 	const lines = ["--at", hiddenFaultCommand, "--at", "1s crash web-*", "--at", "2s to 3s crash one of web-*"];
-	const run = await quorate(["run", "shopping-cart", "--variant", "no-faults", "--until", "12s", "--seed", "5", ...lines, "--save", file]);
+	const run = await quorate([
+		"run",
+		"shopping-cart",
+		"--variant",
+		"no-faults",
+		"--until",
+		"12s",
+		"--seed",
+		"5",
+		...lines,
+		"--save",
+		file,
+	]);
 	expect(run.err).toBe("");
 	const session = openSession(file);
 	const commands = [...session.commands(0)];

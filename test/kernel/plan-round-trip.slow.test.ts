@@ -1,4 +1,6 @@
-/** A plan survives serialisation: the start of every lab's run is identical, although canonical JSON reorders the keys. */
+/**
+ * A plan survives serialisation: the start of every lab's run is identical, although canonical JSON reorders the keys.
+ */
 import { expect, test } from "vitest";
 import { canonicalJson } from "../../src/shared/encoding/canonical-json.ts";
 import type { Plan } from "../../src/shared/plan/plan.ts";

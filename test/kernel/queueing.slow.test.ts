@@ -1,7 +1,7 @@
 /**
- * Compares simulated queues of visitors, balancer and web servers with queueing theory. The formulas get the measured load (busy
- * time ratio): with 30,000 visitors it differs from the target by up to 1%, and near saturation that changes the wait by many
- * percent. The load is checked separately.
+ * Compares simulated queues of visitors, balancer and web servers with queueing theory. The formulas get the measured
+ * load (busy time ratio): with 30,000 visitors it differs from the target by up to 1%, and near saturation that changes
+ * the wait by many percent. The load is checked separately.
  */
 import { describe, expect, test } from "vitest";
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
@@ -43,7 +43,10 @@ interface Measurement {
 	readonly workUs: number;
 }
 
-function measure(plan: Plan, { seed, hops, cores }: { readonly seed: number; readonly hops: number; readonly cores: number }): Measurement {
+function measure(
+	plan: Plan,
+	{ seed, hops, cores }: { readonly seed: number; readonly hops: number; readonly cores: number },
+): Measurement {
 	const kernel = new Kernel({ plan, seed, executor: new InlineExecutor(registry) });
 	const collector = new IntervalCollector();
 	kernel.log.observe(collector);
@@ -53,9 +56,17 @@ function measure(plan: Plan, { seed, hops, cores }: { readonly seed: number; rea
 	const steadyStateVisits = visits.slice(Math.floor(visits.length / 5));
 	const fromUs = (steadyStateVisits[0] as Interval).startedUs;
 	const toUs = (steadyStateVisits.at(-1) as Interval).startedUs;
-	const busyUs = collector.work.reduce((sum, interval) => sum + Math.max(0, Math.min(toUs, interval.finishedUs) - Math.max(fromUs, interval.startedUs)), 0);
-	const mean = (list: readonly Interval[]): number => list.reduce((sum, { startedUs, finishedUs }) => sum + finishedUs - startedUs, 0) / list.length;
-	return { load: busyUs / (cores * (toUs - fromUs)), sojournUs: mean(steadyStateVisits) - 2 * hops * linkUs, workUs: mean(collector.work) };
+	const busyUs = collector.work.reduce(
+		(sum, interval) => sum + Math.max(0, Math.min(toUs, interval.finishedUs) - Math.max(fromUs, interval.startedUs)),
+		0,
+	);
+	const mean = (list: readonly Interval[]): number =>
+		list.reduce((sum, { startedUs, finishedUs }) => sum + finishedUs - startedUs, 0) / list.length;
+	return {
+		load: busyUs / (cores * (toUs - fromUs)),
+		sojournUs: mean(steadyStateVisits) - 2 * hops * linkUs,
+		workUs: mean(collector.work),
+	};
 }
 
 /** Measures a balancer with 100 servers and exponential service times with a mean of 1 s. */
@@ -72,7 +83,13 @@ function measureBalancer({
 	const names = Array.from({ length: servers }, (_, index) => `web-${index + 1}`);
 	const web: TinyNode = { services: [{ service: "web-server", config: { meanWork: "1s", queueLimit: 100_000 } }] };
 	// Disable load shedding, health checks, timeouts and slow start, leaving only the algorithm.
-	const baseConfig = { servers: "web-*", maxUtilisation: "off", healthPeriod: "1h", tryTimeout: "1h", slowStart: "0us" };
+	const baseConfig = {
+		servers: "web-*",
+		maxUtilisation: "off",
+		healthPeriod: "1h",
+		tryTimeout: "1h",
+		slowStart: "0us",
+	};
 	const crowd = { target: "balancer", visitors, ratePerSecond: load * servers, timeout: "1h", start: "1s" };
 	const nodes: { readonly [name: string]: TinyNode } = {
 		crowd: { services: [{ service: "crowd", config: crowd }] },
@@ -81,11 +98,16 @@ function measureBalancer({
 	};
 	const links = [{ a: "crowd", b: "balancer" }, ...names.map((b) => ({ a: "balancer", b }))];
 	const untilUs = Math.ceil((visitors / (load * servers) + 60) * second);
-	return measure(tinyPlan({ nodes, links, physics: { floorUs: linkUs }, untilUs }, registry), { seed: 1, hops: 2, cores: servers });
+	return measure(tinyPlan({ nodes, links, physics: { floorUs: linkUs }, untilUs }, registry), {
+		seed: 1,
+		hops: 2,
+		cores: servers,
+	});
 }
 
 /**
- * Mean sojourn time, in mean service times, with infinitely many servers when each visitor joins the shorter of two random queues.
+ * Mean sojourn time, in mean service times, with infinitely many servers when each visitor joins the shorter of two
+ * random queues.
  * @source Mitzenmacher, IEEE TPDS 12:10 (2001), the supermarket model: sum over i of load^(2^i - 2)
  */
 function supermarketSojourn(load: number): number {
@@ -112,7 +134,11 @@ describe("a hundred servers", () => {
 		[0.9, 0.03],
 		[0.95, 0.04],
 	])("with two choices at load %d match the supermarket model within %d", (load, tolerance) => {
-		const { sojournUs, load: measuredLoad } = measureBalancer({ load, visitors: 30_000, balancer: { algorithm: "power-of-two" } });
+		const { sojournUs, load: measuredLoad } = measureBalancer({
+			load,
+			visitors: 30_000,
+			balancer: { algorithm: "power-of-two" },
+		});
 		expect(Math.abs(measuredLoad - load)).toBeLessThan(0.015);
 		expect(Math.abs(sojournUs / second / supermarketSojourn(measuredLoad) - 1)).toBeLessThan(tolerance);
 	});
@@ -136,11 +162,17 @@ describe("one server", () => {
 	])("with %i cores at load 0.8 matches Erlang's C formula within %d", (cores, tolerance) => {
 		const visitors = 60_000;
 		const nodes = {
-			crowd: { services: [{ service: "crowd", config: { target: "web", visitors, ratePerSecond: 8 * cores, timeout: "1h" } }] },
+			crowd: {
+				services: [{ service: "crowd", config: { target: "web", visitors, ratePerSecond: 8 * cores, timeout: "1h" } }],
+			},
 			web: { cores, services: [{ service: "web-server", config: { meanWork: "100ms", queueLimit: 100_000 } }] },
 		};
 		const untilUs = Math.ceil((visitors / (8 * cores) + 60) * second);
-		const { sojournUs, workUs, load } = measure(tinyPlan({ nodes, physics: { floorUs: linkUs }, untilUs }, registry), { seed: 1, hops: 1, cores });
+		const { sojournUs, workUs, load } = measure(tinyPlan({ nodes, physics: { floorUs: linkUs }, untilUs }, registry), {
+			seed: 1,
+			hops: 1,
+			cores,
+		});
 		expect(Math.abs(load - 0.8)).toBeLessThan(0.015);
 		expect(Math.abs((sojournUs - workUs) / workUs / erlangWait(cores, load) - 1)).toBeLessThan(tolerance);
 	});
@@ -151,5 +183,10 @@ test("the formulas give the published values", () => {
 	expect(erlangWait(1, 0.8)).toBeCloseTo(4, 9);
 	expect(erlangWait(2, 0.8)).toBeCloseTo(16 / 9, 9);
 	// Mitzenmacher's table 1, prediction for two choices.
-	expect([0.5, 0.7, 0.9, 0.95].map((load) => supermarketSojourn(load).toFixed(4))).toEqual(["1.2657", "1.6145", "2.6141", "3.3830"]);
+	expect([0.5, 0.7, 0.9, 0.95].map((load) => supermarketSojourn(load).toFixed(4))).toEqual([
+		"1.2657",
+		"1.6145",
+		"2.6141",
+		"3.3830",
+	]);
 });

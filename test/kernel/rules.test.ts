@@ -1,4 +1,6 @@
-/** Roles, durations, repetitions and triggers on the real kernel. determinism.test.ts covers windows, steps and replays. */
+/**
+ * Roles, durations, repetitions and triggers on the real kernel. determinism.test.ts covers windows, steps and replays.
+ */
 import { describe, expect, test } from "vitest";
 import { ClockHistory } from "../../src/core/clock-history.ts";
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
@@ -18,7 +20,13 @@ import { labPlan, runPlan } from "../support/lab-run.ts";
 import { tinyPlan } from "../support/tiny-plan.ts";
 
 const idle = { services: [] };
-const trio = tinyPlan({ nodes: { a: idle, b: idle, c: { ...idle, clock: { kind: "linear", offsetUs: 0, driftPpm: 7 } } }, untilUs: 20_000_000 }, registry);
+const trio = tinyPlan(
+	{
+		nodes: { a: idle, b: idle, c: { ...idle, clock: { kind: "linear", offsetUs: 0, driftPpm: 7 } } },
+		untilUs: 20_000_000,
+	},
+	registry,
+);
 
 function withScenario(plan: Plan, lines: readonly string[]): Plan {
 	return { ...plan, story: lines.map((line) => parseScheduled(line, plan)) };
@@ -35,7 +43,8 @@ function run(lines: readonly string[], lab = trio, untilUs = lab.untilUs) {
 	kernel.log.observe(
 		new CommandRecorder(kernel, (command, reason) => {
 			commands.push(command);
-			if (command.origin === "rule" || reason !== "") derived.push(`${formatDurationUs(command.atUs)} ${command.line}${reason === "" ? "" : ` (${reason})`}`);
+			if (command.origin === "rule" || reason !== "")
+				derived.push(`${formatDurationUs(command.atUs)} ${command.line}${reason === "" ? "" : ` (${reason})`}`);
 		}),
 	);
 	kernel.advance({ untilUs });
@@ -83,21 +92,36 @@ describe("a duration", () => {
 
 	test.each([
 		["overlapping crashes end with the last", ["1s crash a for 3s", "2s crash a b for 4s"], ["6s restart a b"]],
-		["the end of an inner fault restores the outer one", ["1s slow a 2x for 8s", "2s slow a 9x for 2s"], ["4s slow a 2x", "9s slow a 1x"]],
+		[
+			"the end of an inner fault restores the outer one",
+			["1s slow a 2x for 8s", "2s slow a 9x for 2s"],
+			["4s slow a 2x", "9s slow a 1x"],
+		],
 		["the end of a superseded fault changes nothing", ["1s slow a 2x for 3s", "2s slow a 9x for 4s"], ["6s slow a 1x"]],
-		["an earlier permanent fault returns", ["1s hold a -> b", "2s cut a b for 2s"], ["4s clog a -> b", "4s heal b -> a"]],
+		[
+			"an earlier permanent fault returns",
+			["1s hold a -> b", "2s cut a b for 2s"],
+			["4s clog a -> b", "4s heal b -> a"],
+		],
 		["a permanent crash cancels the restart", ["1s crash a for 3s", "2s crash a"], []],
 		["a node that was already down stays down", ["1s crash a", "2s crash a b for 2s"], ["4s restart b"]],
 		["a manual repair cancels the end", ["1s cut a b for 3s", "1s partition {a} {c} for 3s", "2s heal all"], []],
 		["a crash ends a pause", ["1s pause a for 4s", "2s crash a for 2s"], ["4s restart a"]],
-		["the end of a cut keeps the link's other faults", ["1s set link a b loss 0.5", "2s cut a b for 2s"], ["4s heal a b", "4s set link a b lossRatio 0.5"]],
+		[
+			"the end of a cut keeps the link's other faults",
+			["1s set link a b loss 0.5", "2s cut a b for 2s"],
+			["4s heal a b", "4s set link a b lossRatio 0.5"],
+		],
 	])("%s", (_, lines, endings) => {
 		expect(run(lines).derived.filter((line) => !/^[12]s /.test(line))).toEqual(endings);
 	});
 
 	test("on a partition leaves cut links cut, and counts as heal in checks", () => {
 		const lines = ["1s cut a b", "2s partition {a} {c} for 1s", "4s pause a"];
-		expect(run(lines).list.events.filter(({ atUs }) => atUs === 3_000_000)).toMatchObject([{ kind: "commandApplied" }, { kind: "partitionHealed" }]);
+		expect(run(lines).list.events.filter(({ atUs }) => atUs === 3_000_000)).toMatchObject([
+			{ kind: "commandApplied" },
+			{ kind: "partitionHealed" },
+		]);
 		const checks = [{ id: "paused", expression: "count nodePaused == 1 after heal", shows: "" }];
 		expect(runPlan({ ...withScenario(trio, lines), checks }, 1).failures).toEqual([]);
 	});
@@ -109,18 +133,31 @@ describe("a duration", () => {
 });
 
 test("a repetition includes its last time, and skips the times before it is given", () => {
-	expect(run(["every 2s from 10s to 12s pause a for 2s"]).derived).toEqual(["10s pause a", "12s resume a", "12s pause a", "14s resume a"]);
+	expect(run(["every 2s from 10s to 12s pause a for 2s"]).derived).toEqual([
+		"10s pause a",
+		"12s resume a",
+		"12s pause a",
+		"14s resume a",
+	]);
 	expect(run(["13s every 2s from 10s to 17s wipe a"]).derived).toEqual(["14s wipe a", "16s wipe a"]);
 	expect(run(["3s every 1s 2 times crash a"]).derived).toEqual(["3s crash a", "4s crash a (a is already down)"]);
-	expect(run(["9s every 1s from 1s to 2s wipe a"]).derived).toEqual(["9s every 1s from 1s to 2s wipe a (all its times have passed)"]);
-	expect(run(["1s crash a", 'every 1s from 2s 1 times ask a "x: y"']).derived).toEqual(['2s ask a "x: y" (a is down and cannot be asked)']);
+	expect(run(["9s every 1s from 1s to 2s wipe a"]).derived).toEqual([
+		"9s every 1s from 1s to 2s wipe a (all its times have passed)",
+	]);
+	expect(run(["1s crash a", 'every 1s from 2s 1 times ask a "x: y"']).derived).toEqual([
+		'2s ask a "x: y" (a is down and cannot be asked)',
+	]);
 });
 
 test("a trigger fires once, after its delay, and counts from the time when it is given", () => {
 	const crashes = ["1s crash a for 1s", "3s crash a for 1s", "5s crash a"];
-	expect(run([...crashes, "when crashes >= 1 pause b"]).derived.filter((line) => line.includes(" b"))).toEqual(["1.001s pause b"]);
+	expect(run([...crashes, "when crashes >= 1 pause b"]).derived.filter((line) => line.includes(" b"))).toEqual([
+		"1.001s pause b",
+	]);
 	expect(run([...crashes, "2s when crashes >= 2 wait 1s pause b"]).derived).toContain("6s pause b");
-	expect(run([...crashes, "when crashes == 0 after 10s wait 1s pause b", "12s crash c"]).derived.join()).not.toContain("pause b");
+	expect(run([...crashes, "when crashes == 0 after 10s wait 1s pause b", "12s crash c"]).derived.join()).not.toContain(
+		"pause b",
+	);
 });
 
 describe("leader of", () => {
@@ -132,7 +169,11 @@ describe("leader of", () => {
 	});
 
 	test("is resolved when the command fires, and the fault ends on the former leader", () => {
-		const { list, derived } = run(["0s crash leader of server-*", "every 1500ms from 1s 2 times crash leader of server-* for 1s"], raft, 4_000_000);
+		const { list, derived } = run(
+			["0s crash leader of server-*", "every 1500ms from 1s 2 times crash leader of server-* for 1s"],
+			raft,
+			4_000_000,
+		);
 		const [first, second] = leadersOf(list);
 		expect(derived).toEqual([
 			"0us crash leader of server-* (there is no leader among server-*)",
@@ -151,9 +192,14 @@ describe("leader of", () => {
 
 	test("finds the active server of a pair and the winner of an election", () => {
 		const pair = run(["2s crash leader of server-*"], labPlan("split-brain"), 2_000_001);
-		expect(pair.derived).toEqual([`2s crash ${pair.list.facts(roleChanged).find(({ body }) => body.role === "active")?.node}`]);
+		expect(pair.derived).toEqual([
+			`2s crash ${pair.list.facts(roleChanged).find(({ body }) => body.role === "active")?.node}`,
+		]);
 		const bully = run(["2s crash leader of *", "2s crash leader of *"], labPlan("elections"), 2_000_001);
-		expect(bully.derived).toEqual([`2s crash ${bully.list.facts(electionWon).at(-1)?.node}`, "2s crash leader of * (there is no leader among *)"]);
+		expect(bully.derived).toEqual([
+			`2s crash ${bully.list.facts(electionWon).at(-1)?.node}`,
+			"2s crash leader of * (there is no leader among *)",
+		]);
 	});
 
 	test("can be crashed 1 us after its election, although the lookahead is 2 ms", () => {

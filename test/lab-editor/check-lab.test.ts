@@ -10,30 +10,46 @@ const site = templateText("web-service");
 
 /** Each problem with the text that it marks. */
 function problemsOf(text: string) {
-	return checkLab({ text, services: registry.values() }).problems.map(({ from, to, ...problem }) => ({ ...problem, marked: text.slice(from, to) }));
+	return checkLab({ text, services: registry.values() }).problems.map(({ from, to, ...problem }) => ({
+		...problem,
+		marked: text.slice(from, to),
+	}));
 }
 
 test("the templates with nodes have no problems", () => {
-	expect(labTemplates.filter(({ id }) => id !== "empty").flatMap(({ text, files }) => problemsOf(attachFiles(text, files)))).toEqual([]);
+	expect(
+		labTemplates.filter(({ id }) => id !== "empty").flatMap(({ text, files }) => problemsOf(attachFiles(text, files))),
+	).toEqual([]);
 });
 
 test("an error is reported once, and an error of a variant with the variant", () => {
-	expect(problemsOf(site.replace("latency: 20ms", "latency: soon"))).toMatchObject([{ severity: "error", marked: "soon", variant: "" }]);
-	expect(problemsOf(site.replace("retries: 0", "retries: many"))).toMatchObject([{ severity: "error", marked: "many", variant: "no-retries" }]);
+	expect(problemsOf(site.replace("latency: 20ms", "latency: soon"))).toMatchObject([
+		{ severity: "error", marked: "soon", variant: "" },
+	]);
+	expect(problemsOf(site.replace("retries: 0", "retries: many"))).toMatchObject([
+		{ severity: "error", marked: "many", variant: "no-retries" },
+	]);
 	expect(problemsOf("nodes: [")).toMatchObject([{ severity: "error", line: 1 }]);
 });
 
 test("each command after the end is marked", () => {
 	const text = `${site.replace("7s restart", "10s restart")}    addScenario:\n      - 9s to 11s crash one of web-*\n`;
 	expect(problemsOf(text)).toMatchObject([
-		{ severity: "warning", marked: "10s restart web-2", variant: "", column: 5, message: expect.stringContaining("the run ends at 10s") },
+		{
+			severity: "warning",
+			marked: "10s restart web-2",
+			variant: "",
+			column: 5,
+			message: expect.stringContaining("the run ends at 10s"),
+		},
 		{ severity: "warning", marked: "9s to 11s crash one of web-*", variant: "no-retries" },
 	]);
 });
 
 test("more load than capacity is marked at the rate", () => {
 	// Three servers with 4 ms per request answer 750 per second, of which the balancer uses 80%.
-	const withRate = (rate: number, visitors: number) => site.replace("ratePerSecond: 100", `ratePerSecond: ${rate}\n          visitors: ${visitors}`);
+	const withRate = (rate: number, visitors: number) =>
+		site.replace("ratePerSecond: 100", `ratePerSecond: ${rate}\n          visitors: ${visitors}`);
 	expect(problemsOf(withRate(700, 7_000))).toMatchObject([
 		{ marked: "700", message: expect.stringMatching(/700 visitors .* about 600 at its maxUtilisation of 80%/) },
 	]);
@@ -55,7 +71,9 @@ links:
 checks:
   - { id: quarter, expression: errors of visit <= 100, shows: About 75 of 300 time out. }
 `;
-	expect(problemsOf(text)).toMatchObject([{ marked: "uniform 2s", line: 9, message: expect.stringMatching(/from web to crowd.*head-of-line.*fifo: false/) }]);
+	expect(problemsOf(text)).toMatchObject([
+		{ marked: "uniform 2s", line: 9, message: expect.stringMatching(/from web to crowd.*head-of-line.*fifo: false/) },
+	]);
 	expect(runPlan(labPlan("jitter", {}, text), 1).failed).toEqual(["quarter"]);
 	const advised = text.replace("latency: 1ms", "latency: 1ms, fifo: false");
 	expect(problemsOf(advised)).toEqual([]);
@@ -65,18 +83,24 @@ checks:
 
 /** A short lab with a group for each entry of `services`, and an idle node. */
 function labOf(services: readonly string[], count = 1): string {
-	const nodes = services.map((service, index) => `  - { name: "n${index}-{n}", count: ${count}, services: [{ service: ${service} }] }\n`);
+	const nodes = services.map(
+		(service, index) => `  - { name: "n${index}-{n}", count: ${count}, services: [{ service: ${service} }] }\n`,
+	);
 	return `id: a\ntitle: a\nshows: a\nduration: 200ms\nnodes:\n${nodes.join("")}  - name: idle\nlinks:\n  - { between: [n*, [n*, idle]], latency: 1ms }\n`;
 }
 
 test.each([...registry.keys()])("the check warns about %s alone exactly if it would fail at boot", (service) => {
 	const { plan, problems } = checkLab({ text: labOf([service]), services: registry.values() });
 	const hasFailed = plan !== undefined && runPlan(plan, 1).failed.length > 0;
-	expect(problems.some(({ severity, message }) => severity === "warning" && message.startsWith(`${service} needs`))).toBe(hasFailed);
+	expect(
+		problems.some(({ severity, message }) => severity === "warning" && message.startsWith(`${service} needs`)),
+	).toBe(hasFailed);
 });
 
 test("a missing service is named once for a group, until the lab has it", () => {
-	expect(problemsOf(labOf(["jobs"], 3))).toMatchObject([{ marked: "jobs", message: expect.stringContaining("jobs needs a node with the service store") }]);
+	expect(problemsOf(labOf(["jobs"], 3))).toMatchObject([
+		{ marked: "jobs", message: expect.stringContaining("jobs needs a node with the service store") },
+	]);
 	expect(problemsOf(labOf(["jobs", "store"]))).toEqual([]);
 	expect(problemsOf(labOf(["pair"], 2))).toMatchObject([{ message: expect.stringContaining("pair-database") }]);
 	expect(problemsOf(labOf(["cart-server, config: { carts: memory }"]))).toEqual([]);

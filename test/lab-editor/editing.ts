@@ -5,13 +5,15 @@ import type { Catalogue, LabEdit, Outline } from "../../src/shared/lab-editor/mo
 import { readOutline } from "../../src/shared/lab-editor/outline.ts";
 import { labTemplates } from "../../src/shared/lab-editor/templates.ts";
 
-export const catalogue: Catalogue = [...registry.values()].map(({ name, summary, settings, names, invariants = [] }) => ({
-	name,
-	summary,
-	settings,
-	names,
-	invariants: invariants.map((invariant) => invariant.name),
-}));
+export const catalogue: Catalogue = [...registry.values()].map(
+	({ name, summary, settings, names, invariants = [] }) => ({
+		name,
+		summary,
+		settings,
+		names,
+		invariants: invariants.map((invariant) => invariant.name),
+	}),
+);
 
 export const templateText = (id: string): string => labTemplates.find((template) => template.id === id)?.text ?? "";
 export const outlineOf = (text: string): Outline => readOutline(text) as Outline;

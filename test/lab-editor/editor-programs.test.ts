@@ -1,4 +1,6 @@
-/** The lab editor's programs against a real lab service: saving, drafts, other editors, sessions and the command line. */
+/**
+ * The lab editor's programs against a real lab service: saving, drafts, other editors, sessions and the command line.
+ */
 import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { unzipSync } from "fflate";
@@ -39,7 +41,10 @@ function createLab(id: string, flags: Parameters<typeof newLabCommand>[1] = { te
 	return { kind: "library", lab: id };
 }
 
-async function open(source: LabSource | null, draft: string | null = null): Promise<{ readonly editor: EditorController; readonly code: LabCodeSource }> {
+async function open(
+	source: LabSource | null,
+	draft: string | null = null,
+): Promise<{ readonly editor: EditorController; readonly code: LabCodeSource }> {
 	const editor = (await openEditor(host, { draft, source })) as EditorController;
 	editors.push(editor);
 	await editor.openProgram();
@@ -50,7 +55,11 @@ const textOf = (code: LabCodeSource, path = "program.js"): string | undefined =>
 
 test("a reload in the workbench opens the workbench again", async () => {
 	const openWindow = async (route: Parameters<Editors["restore"]>[0]): Promise<Editors> => {
-		const window = new Editors({ ...host, state: { labs: [], runs: [] }, goHome: () => {} } as Partial<EditorsHost> as EditorsHost);
+		const window = new Editors({
+			...host,
+			state: { labs: [], runs: [] },
+			goHome: () => {},
+		} as Partial<EditorsHost> as EditorsHost);
 		await window.restore(route);
 		editors.push(window.current as EditorController);
 		return window;
@@ -67,7 +76,13 @@ test("a reload in the workbench opens the workbench again", async () => {
 test("`lab new` writes the programs and the editor's types, and replaces no file", () => {
 	createLab("new");
 	createLab("copy", { from: pathOf("new") });
-	expect(readdirSync(pathOf("copy")).sort()).toEqual(["jsconfig.json", "judge.js", "lab.yaml", "program.js", "quorate.d.ts"]);
+	expect(readdirSync(pathOf("copy")).sort()).toEqual([
+		"jsconfig.json",
+		"judge.js",
+		"lab.yaml",
+		"program.js",
+		"quorate.d.ts",
+	]);
 	expect(read("copy", "lab.yaml")).not.toContain("program files");
 	mkdirSync(pathOf("taken"));
 	writeFileSync(pathOf("taken", "judge.js"), "mine");
@@ -78,7 +93,9 @@ test("`lab new` writes the programs and the editor's types, and replaces no file
 test("the palette's program gets a starter file, which goes with Undo and is saved with the lab", async () => {
 	const { editor } = await open({ kind: "template", template: "empty" });
 	editor.editing.addPart("program");
-	expect(detachFiles((await editor.runRequest())?.labText ?? "").files).toEqual(new Map([["program.js", starterSource]]));
+	expect(detachFiles((await editor.runRequest())?.labText ?? "").files).toEqual(
+		new Map([["program.js", starterSource]]),
+	);
 	editor.editing.document.undo();
 	await editor.runRequest();
 	expect(editor.store.get()).toMatchObject({ hasPrograms: false, hasUnsavedChanges: false });
@@ -121,7 +138,11 @@ test("a file that both editors have changed is not overwritten until the user de
 		writeFileSync(pathOf("both", "program.js"), theirs);
 		await code.save(code.store.get().files);
 		expect(code.store.get().saveState).toBe("failed");
-		expect([read("both", "program.js"), textOf(code), editor.store.get().changedPrograms]).toEqual([theirs, "// mine", ["program.js"]]);
+		expect([read("both", "program.js"), textOf(code), editor.store.get().changedPrograms]).toEqual([
+			theirs,
+			"// mine",
+			["program.js"],
+		]);
 	};
 	await conflict("// theirs");
 	editor.loadTheirs();
@@ -161,14 +182,18 @@ test.skipIf(process.platform === "win32")("a save does not follow a link out of 
 	symlinkSync(join(lab.folder, "outside"), pathOf("linked", "lib"));
 	const { document } = await host.client.call("editor.read", { origin: { kind: "library", lab: "linked" } });
 	const files = [{ path: "lib/a.js", text: "", version: null }];
-	await expect(host.client.call("editor.save", { document: { ...document, files }, newName: null })).rejects.toThrow("a link leaves the lab's folder");
+	await expect(host.client.call("editor.save", { document: { ...document, files }, newName: null })).rejects.toThrow(
+		"a link leaves the lab's folder",
+	);
 	expect(existsSync(join(lab.folder, "outside", "a.js"))).toBe(false);
 });
 
 test("a lab with programs is exported as an archive of its folder", async () => {
 	const { editor } = await open(createLab("exported"));
 	const archive = unzipSync(readFileSync(lab.service.files.get((await editor.export()) as string).path));
-	expect(Object.keys(archive)).toEqual(["lab.yaml", "program.js", "judge.js"].map((name) => `your-own-program/${name}`));
+	expect(Object.keys(archive)).toEqual(
+		["lab.yaml", "program.js", "judge.js"].map((name) => `your-own-program/${name}`),
+	);
 	expect(Buffer.from(archive["your-own-program/program.js"] ?? []).toString()).toBe(starterSource);
 });
 

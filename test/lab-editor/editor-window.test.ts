@@ -37,8 +37,10 @@ async function open(source: LabSource | null, draft: string | null = null): Prom
 
 const openTemplate = (): Promise<EditorController> => open({ kind: "template", template: "web-service" });
 const labFile = (id = "web-service"): string => join(lab.folder, "labs", id, "lab.yaml");
-const listDrafts = async (): Promise<readonly string[]> => (await host.client.call("drafts.list", {})).drafts.map(({ title }) => title);
-const retitle = ({ editing }: EditorController, value: string): boolean => editing.apply({ kind: "set", path: ["title"], value });
+const listDrafts = async (): Promise<readonly string[]> =>
+	(await host.client.call("drafts.list", {})).drafts.map(({ title }) => title);
+const retitle = ({ editing }: EditorController, value: string): boolean =>
+	editing.apply({ kind: "set", path: ["title"], value });
 
 function fieldOf({ editing }: EditorController, node: string, key: string): Field {
 	const outline = editing.state.outline as Outline;
@@ -81,7 +83,8 @@ test("an invalid value is written into the text, blocks the run, and selects its
 test("unfinished input leaves no quotes in the text", async () => {
 	const editor = await openTemplate();
 	const { text } = editor.editing.state;
-	for (const input of ["3", "30", "30m", "30ms"]) editor.editing.setField(fieldOf(editor, "balancer", "healthPeriod"), input);
+	for (const input of ["3", "30", "30m", "30ms"])
+		editor.editing.setField(fieldOf(editor, "balancer", "healthPeriod"), input);
 	expect(editor.editing.state.text).toBe(text.replace("healthPeriod: 200ms", "healthPeriod: 30ms"));
 });
 
@@ -175,7 +178,11 @@ test("the commands from a run of a shipped lab become the scenario of a copy", a
 	const { run } = await host.client.call("runs.start", startRequest("front-door", { startPaused: true }));
 	await host.client.call("runs.command", { run: run.run, line: "cut balancer web-1", atUs: null });
 	const pages: unknown[] = [];
-	const window = new Editors({ ...host, state: { labs: [], runs: [] }, goHome: (page) => void pages.push(page) } as Partial<EditorsHost> as EditorsHost);
+	const window = new Editors({
+		...host,
+		state: { labs: [], runs: [] },
+		goHome: (page) => void pages.push(page),
+	} as Partial<EditorsHost> as EditorsHost);
 	await window.keepScenario(run);
 	const editor = window.current as EditorController;
 	editors.push(editor);

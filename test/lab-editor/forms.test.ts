@@ -32,7 +32,9 @@ test("an edit says which entry it added", () => {
 });
 
 test("a lab with unlinked nodes and invalid values is still drawn", () => {
-	const { vertices, edges } = outlineOf("nodes:\n  - { name: a, cores: many }\n  - 7\n  - { name: 'b-{n}', count: 2 }\nlinks:\n  - between: [a, [b-1, c]]\n");
+	const { vertices, edges } = outlineOf(
+		"nodes:\n  - { name: a, cores: many }\n  - 7\n  - { name: 'b-{n}', count: 2 }\nlinks:\n  - between: [a, [b-1, c]]\n",
+	);
 	expect(vertices.map(({ name, entry }) => [name, entry.path[1]])).toEqual([
 		["a", 0],
 		["b-1", 2],
@@ -43,10 +45,20 @@ test("a lab with unlinked nodes and invalid values is still drawn", () => {
 
 test("forms have the schema's types and help, and values as written", () => {
 	expect(groupsOf("web-{n}").map(({ kind }) => kind)).toEqual(["node", "service", "clock", "disk"]);
-	expect(fieldOf("web-{n}", "count")).toMatchObject({ input: `\${servers}`, type: { kind: "integer", from: 1, to: 1_024 } });
-	expect(fieldOf("web-{n}", "sync")).toMatchObject({ input: "", type: { kind: "duration" }, defaultText: "2ms", help: expect.stringContaining("synced") });
+	expect(fieldOf("web-{n}", "count")).toMatchObject({
+		input: `\${servers}`,
+		type: { kind: "integer", from: 1, to: 1_024 },
+	});
+	expect(fieldOf("web-{n}", "sync")).toMatchObject({
+		input: "",
+		type: { kind: "duration" },
+		defaultText: "2ms",
+		help: expect.stringContaining("synced"),
+	});
 	expect(fieldOf("web-{n}", "swing.period")?.path).toEqual(["nodes", 2, "clock", "swing", "period"]);
-	const linkKinds = ["latency", "loss", "fifo", "bandwidth", "jitter"].map((key) => fieldOf("crowd – balancer", key)?.type.kind);
+	const linkKinds = ["latency", "loss", "fifo", "bandwidth", "jitter"].map(
+		(key) => fieldOf("crowd – balancer", key)?.type.kind,
+	);
 	expect(linkKinds).toEqual(["duration", "number", "boolean", "text", "yaml"]);
 	expect(fieldOf("servers", "max")).toMatchObject({ input: "20", type: { kind: "integer" } });
 });

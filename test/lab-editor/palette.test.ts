@@ -27,21 +27,39 @@ test.each<readonly PartKind[]>([
 	["balancer", "server", "server", "server", "client"],
 ])("a %s, %s, %s, %s and %s serve visitors once they are connected", (...parts) => {
 	const servers = ["web-1", "web-2", "web-3"];
-	const text = edit(empty, ...parts.map(add), ...servers.map((server) => link(server, "balancer")), link("crowd", "balancer"));
-	expect(failuresOf(text, [...visitsSucceed, ...servers.map((server) => `requests http.request to ${server} >= 10`)])).toEqual([]);
+	const text = edit(
+		empty,
+		...parts.map(add),
+		...servers.map((server) => link(server, "balancer")),
+		link("crowd", "balancer"),
+	);
+	expect(
+		failuresOf(text, [...visitsSucceed, ...servers.map((server) => `requests http.request to ${server} >= 10`)]),
+	).toEqual([]);
 });
 
 const site = [add("client"), add("server"), link("crowd", "web-1")];
 const builds: { readonly [item: string]: readonly [edits: readonly LabEdit[], expressions: readonly string[]] } = {
 	client: [[...site, add("client"), link("crowd-2", "web-1")], ["throughput of visit at crowd-2 >= 50"]],
 	server: [site, visitsSucceed],
-	balancer: [[add("client"), add("balancer"), add("server"), link("crowd", "balancer"), link("balancer", "web-1")], visitsSucceed],
+	balancer: [
+		[add("client"), add("balancer"), add("server"), link("crowd", "balancer"), link("balancer", "web-1")],
+		visitsSucceed,
+	],
 	group: [
 		[add("group"), add("client"), add("balancer"), link("crowd", "balancer"), link("balancer", "web-2")],
 		[...visitsSucceed, "requests http.request to web-3 >= 10"],
 	],
 	database: [
-		[add("database"), add("database"), add("database"), add("client"), link("crowd", "db-1"), link("crowd", "db-2"), link("crowd", "db-3")],
+		[
+			add("database"),
+			add("database"),
+			add("database"),
+			add("client"),
+			link("crowd", "db-1"),
+			link("crowd", "db-2"),
+			link("crowd", "db-3"),
+		],
 		["errors of store-load.request == 0", "dropped == 0"],
 	],
 	monitor: [
@@ -49,9 +67,20 @@ const builds: { readonly [item: string]: readonly [edits: readonly LabEdit[], ex
 		["errors of ping == 0", "delivered ping.echo to crowd >= 1"],
 	],
 	program: [[add("program")], ["delivered to node-3 >= 4", "dropped == 0"]],
-	switch: [[add("client"), add("server"), add("switch"), link("crowd", "switch"), link("switch", "web-1")], visitsSucceed],
+	switch: [
+		[add("client"), add("server"), add("switch"), link("crowd", "switch"), link("switch", "web-1")],
+		visitsSucceed,
+	],
 	region: [
-		[add("region"), add("region"), add("client"), add("server"), link("crowd", "region-1"), link("region-2", "web-1"), link("region-1", "region-2")],
+		[
+			add("region"),
+			add("region"),
+			add("client"),
+			add("server"),
+			link("crowd", "region-1"),
+			link("region-2", "web-1"),
+			link("region-1", "region-2"),
+		],
 		[...visitsSucceed, "p50 of visit at @region-1 >= 80ms"],
 	],
 	crowd: [[add("server"), add("database"), link("web-1", "db-1"), addService(1, "crowd")], visitsSucceed],
@@ -70,14 +99,27 @@ const builds: { readonly [item: string]: readonly [edits: readonly LabEdit[], ex
 	],
 };
 
-test.each([...paletteParts.map(({ kind }) => kind), ...paletteServices.map(({ service }) => service)])("the palette's %s works without typing", (item) => {
-	const [edits = [], expressions = []] = builds[item] ?? [];
-	expect(failuresOf(edit(empty, ...edits), expressions)).toEqual([]);
-});
+test.each([...paletteParts.map(({ kind }) => kind), ...paletteServices.map(({ service }) => service)])(
+	"the palette's %s works without typing",
+	(item) => {
+		const [edits = [], expressions = []] = builds[item] ?? [];
+		expect(failuresOf(edit(empty, ...edits), expressions)).toEqual([]);
+	},
+);
 
 test("carts behind a balancer work when one server after the other gets them", () => {
-	const parts = [add("client"), add("balancer"), add("server"), add("server"), link("crowd", "balancer"), link("balancer", "web-1"), link("balancer", "web-2")];
-	expect(failuresOf(edit(empty, ...parts, addService(2, "cart-server"), addService(3, "cart-server")), ["noClientErrors"])).toEqual([]);
+	const parts = [
+		add("client"),
+		add("balancer"),
+		add("server"),
+		add("server"),
+		link("crowd", "balancer"),
+		link("balancer", "web-1"),
+		link("balancer", "web-2"),
+	];
+	expect(
+		failuresOf(edit(empty, ...parts, addService(2, "cart-server"), addService(3, "cart-server")), ["noClientErrors"]),
+	).toEqual([]);
 });
 
 test("connecting a client elsewhere keeps a target that it can reach", () => {
@@ -99,6 +141,7 @@ describe.each(labTemplates.filter(({ id }) => id !== "empty"))("the template $id
 		const { checks, variants } = describeLab(text);
 		expect(checks.length).toBeGreaterThan(0);
 		expect(runPlan(labPlan("template", {}, text), 1).failures).toEqual([]);
-		for (const { id, breaks } of variants) expect(runPlan(labPlan("template", { variant: id }, text), 1).failed).toContain(breaks);
+		for (const { id, breaks } of variants)
+			expect(runPlan(labPlan("template", { variant: id }, text), 1).failed).toContain(breaks);
 	});
 });

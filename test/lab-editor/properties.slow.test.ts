@@ -34,7 +34,20 @@ function pathsIn(value: unknown, path: Path = []): readonly Path[] {
 	return entries.flatMap(([key, item]) => [[...path, key], ...pathsIn(item, [...path, key])]);
 }
 
-const values = [7, true, "5ms", "a: b # c", "web-{n}", `\${x}`, "", [1, 2], [], {}, { a: { b: "x, y" } }, [{ a: 1 }, "two words"]];
+const values = [
+	7,
+	true,
+	"5ms",
+	"a: b # c",
+	"web-{n}",
+	`\${x}`,
+	"",
+	[1, 2],
+	[],
+	{},
+	{ a: { b: "x, y" } },
+	[{ a: 1 }, "two words"],
+];
 
 function randomEdit({ data, entries, vertices, edges }: Outline, choose: Choose): LabEdit {
 	const { path } = choose(entries);
@@ -64,19 +77,30 @@ function commented(text: string): string {
 /** A plan without the names of its vertices, which a rename changes. */
 function structureOf({ nodes, links, story }: Plan): unknown {
 	const wordCounts = story.map(({ line }) => line.split(" ").length);
-	return { nodes: nodes.map(({ role, region }) => [role, region]), links: links.map(({ name: _name, ...link }) => link), wordCounts };
+	return {
+		nodes: nodes.map(({ role, region }) => [role, region]),
+		links: links.map(({ name: _name, ...link }) => link),
+		wordCounts,
+	};
 }
 
 describe.each(labIds.map((lab, seed) => ({ lab, seed })))("$lab", ({ lab, seed }) => {
 	const original = labText(lab);
-	const restyled = [stringify(parse(original), { indent: 4, indentSeq: false }), stringify(parse(original), { collectionStyle: "flow" })];
+	const restyled = [
+		stringify(parse(original), { indent: 4, indentSeq: false }),
+		stringify(parse(original), { collectionStyle: "flow" }),
+	];
 
 	test("the check finds no error and no trap", () => {
 		expect(checkLab({ text: original, services: registry.values() }).problems).toEqual([]);
 	});
 
 	test("the outline has the compiler's nodes and links", () => {
-		const shapeOf = ({ nodes, switches, links }: Plan) => [nodes.map(({ name, position }) => [name, position]), switches, links.map(({ name }) => name)];
+		const shapeOf = ({ nodes, switches, links }: Plan) => [
+			nodes.map(({ name, position }) => [name, position]),
+			switches,
+			links.map(({ name }) => name),
+		];
 		expect(shapeOf(outlinePlan(outlineOf(original)))).toEqual(shapeOf(labPlan(lab)));
 	});
 
@@ -86,7 +110,9 @@ describe.each(labIds.map((lab, seed) => ({ lab, seed })))("$lab", ({ lab, seed }
 			const { path } = choose(outline.entries);
 			const { fields } = choose(fieldGroups(outline, choose(outline.entries), catalogue));
 			const field = choose(fields);
-			const sections = Object.entries(parse(original)).map(([key, value]) => ({ kind: "set", path: [key], value }) as LabEdit);
+			const sections = Object.entries(parse(original)).map(
+				([key, value]) => ({ kind: "set", path: [key], value }) as LabEdit,
+			);
 			const reorder: LabEdit = { kind: "reorder", path, toIndex: path[1] as number };
 			expect(edit(original, choose(sections), reorder, { kind: "setField", ...field })).toBe(original);
 		});
@@ -99,7 +125,9 @@ describe.each(labIds.map((lab, seed) => ({ lab, seed })))("$lab", ({ lab, seed }
 			for (let step = 0; step < 3; step++) {
 				const expected = structuredClone(outline.data);
 				const path = choose(pathsIn(expected).filter(({ length }) => length > 2));
-				const parent = path.slice(0, -1).reduce<unknown>((value, key) => (value as Record<string, unknown>)[key], expected) as never[];
+				const parent = path
+					.slice(0, -1)
+					.reduce<unknown>((value, key) => (value as Record<string, unknown>)[key], expected) as never[];
 				const [key, value] = [path.at(-1) as number, choose([...values, undefined, undefined, undefined])];
 				if (value !== undefined) parent[key] = value as never;
 				else if (Array.isArray(parent)) parent.splice(key, 1);
@@ -129,7 +157,9 @@ describe.each(labIds.map((lab, seed) => ({ lab, seed })))("$lab", ({ lab, seed }
 			const edge = choose(outlineOf(original).edges);
 			const result = applyEdit(original, { kind: "disconnect", between: edge.between }, catalogue);
 			if (!result.isApplied) return expect(result.message).toMatch(/parameter|region|direction/);
-			expect(linksOf(result.text)).toEqual(linksOf(original).filter((link) => link !== edge.between.toSorted().join(" ")));
+			expect(linksOf(result.text)).toEqual(
+				linksOf(original).filter((link) => link !== edge.between.toSorted().join(" ")),
+			);
 		});
 	});
 

@@ -38,7 +38,11 @@ variants:
     links: [{ between: [door, spare], loss: 1% }]
 `;
 
-const rename = (section: string, index: number, name: string): LabEdit => ({ kind: "rename", path: [section, index], name });
+const rename = (section: string, index: number, name: string): LabEdit => ({
+	kind: "rename",
+	path: [section, index],
+	name,
+});
 const remove = (section: string, index: number): LabEdit => ({ kind: "remove", path: [section, index] });
 const disconnect = (a: string, b: string): LabEdit => ({ kind: "disconnect", between: [a, b] });
 
@@ -67,7 +71,9 @@ test("a pattern does not capture a node that is renamed to fit it", () => {
 	const text = edit(withoutSinglePatterns, rename("nodes", 0, "web-client"));
 	expect(text).toContain("servers: [web-1, web-2, web-3, spare]");
 	expect(text).toContain("pause one of web-1 web-2 web-3");
-	expect(text.match(/nodes: web-[\d*], service: web-server/g)).toEqual([1, 2, 3].map((number) => `nodes: web-${number}, service: web-server`));
+	expect(text.match(/nodes: web-[\d*], service: web-server/g)).toEqual(
+		[1, 2, 3].map((number) => `nodes: web-${number}, service: web-server`),
+	);
 	expect(() => edit(lab, rename("nodes", 0, "web-client"))).toThrow(/^in-use/);
 });
 
@@ -99,7 +105,9 @@ test("links to the nodes of a region outlive the region", () => {
 test("a node that becomes a group keeps its links for all members", () => {
 	const text = edit(lab, { kind: "setCount", path: ["nodes", 3], count: 2 });
 	expect(linksOf(text).filter((link) => link.includes("spare"))).toEqual(["door spare-1", "door spare-2"]);
-	expect(labPlan("lab", { variant: "other" }, text).nodes[1]?.services[0]?.config).toMatchObject({ servers: ["web-*", "spare-1"] });
+	expect(labPlan("lab", { variant: "other" }, text).nodes[1]?.services[0]?.config).toMatchObject({
+		servers: ["web-*", "spare-1"],
+	});
 });
 
 test("disconnecting one pair of a pattern keeps the other pairs and their settings", () => {

@@ -1,6 +1,6 @@
 /**
- * Complements all-labs.test.ts with variants of long labs, more seeds, and every lab with threads. Set `QUORATE_SEEDS=50` for a long
- * search, which also runs variants at full size and with threads.
+ * Complements all-labs.test.ts with variants of long labs, more seeds, and every lab with threads. Set
+ * `QUORATE_SEEDS=50` for a long search, which also runs variants at full size and with threads.
  */
 import { describe, test } from "vitest";
 import { labPlan, runPlan } from "../support/lab-run.ts";
@@ -15,18 +15,19 @@ const eventsMax = (isLongSearch ? 4_000 : 2_500) * seedsMax;
 describe.each(inProcessLabs)("%s", (lab) => {
 	const isLong = longLabs.has(lab);
 
-	test.each(buildLabCases(lab, { isFullSize: isLongSearch }).filter(([, { breaks }]) => breaks !== null || !isLong || isLongSearch))(
-		"%s",
-		async (_, labCase) => {
-			const plan = labPlan(lab, labCase.overrides);
-			for (let seed = isLong ? 1 : 2, eventCount = 0; seed <= seedsMax && eventCount < eventsMax; seed++) {
-				const outcome = runPlan(plan, seed);
-				expectOutcome(labCase, outcome, seed);
-				eventCount += outcome.events;
-			}
-			if (isLongSearch) await expectSameWithThreads(plan);
-		},
-	);
+	test.each(
+		buildLabCases(lab, { isFullSize: isLongSearch }).filter(
+			([, { breaks }]) => breaks !== null || !isLong || isLongSearch,
+		),
+	)("%s", async (_, labCase) => {
+		const plan = labPlan(lab, labCase.overrides);
+		for (let seed = isLong ? 1 : 2, eventCount = 0; seed <= seedsMax && eventCount < eventsMax; seed++) {
+			const outcome = runPlan(plan, seed);
+			expectOutcome(labCase, outcome, seed);
+			eventCount += outcome.events;
+		}
+		if (isLongSearch) await expectSameWithThreads(plan);
+	});
 
 	test("the threads executor gives the same events as the inline executor", () => expectSameWithThreads(labPlan(lab)));
 });

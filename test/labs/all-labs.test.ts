@@ -1,4 +1,7 @@
-/** With seed 1, every lab passes its checks and each variant fails the check that it names. all-labs.slow.test.ts has the rest. */
+/**
+ * With seed 1, every lab passes its checks and each variant fails the check that it names. all-labs.slow.test.ts has
+ * the rest.
+ */
 import { describe, expect, test } from "vitest";
 import { labIds, labPlan, runPlan, variantsOf } from "../support/lab-run.ts";
 import { buildLabCases, expectOutcome, inProcessLabs, longLabs } from "./lab-cases.ts";
@@ -10,9 +13,14 @@ test("every lab has at least one variant", () => {
 });
 
 describe.each(inProcessLabs)("%s", (lab) => {
-	test.each(buildLabCases(lab).filter(([, { breaks }]) => breaks === null || !longLabs.has(lab)))("%s", (_, labCase) => {
-		expectOutcome(labCase, runPlan(labPlan(lab, labCase.overrides), 1), 1);
-	});
+	test.each(buildLabCases(lab).filter(([, { breaks }]) => breaks === null || !longLabs.has(lab)))(
+		"%s",
+		(_, labCase) => {
+			expectOutcome(labCase, runPlan(labPlan(lab, labCase.overrides), 1), 1);
+		},
+	);
 });
 
-test.each(["budget-pdf", "split-brain", "two-phase-commit"])("%s gives the same events with threads", (lab) => expectSameWithThreads(labPlan(lab)));
+test.each(["budget-pdf", "split-brain", "two-phase-commit"])("%s gives the same events with threads", (lab) =>
+	expectSameWithThreads(labPlan(lab)),
+);

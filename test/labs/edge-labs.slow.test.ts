@@ -1,6 +1,6 @@
 /**
- * The shopping-cart and movie-night labs: a variant fails because of the mechanism it removes and not because of the scenario, valid
- * settings pass, and video traffic takes the documented path.
+ * The shopping-cart and movie-night labs: a variant fails because of the mechanism it removes and not because of the
+ * scenario, valid settings pass, and video traffic takes the documented path.
  */
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
@@ -23,7 +23,12 @@ function readLabText(lab: string): string {
 	return readFileSync(new URL(`../../resources/labs/${lab}/lab.yaml`, import.meta.url), "utf8");
 }
 
-function run(lab: string, seed: number, overrides: LabOverrides = {}, { text = readLabText(lab), collectsEvents = false } = {}) {
+function run(
+	lab: string,
+	seed: number,
+	overrides: LabOverrides = {},
+	{ text = readLabText(lab), collectsEvents = false } = {},
+) {
 	const { plan } = compileLab({ text, fileName: `${lab}/lab.yaml`, services: registry.values(), overrides });
 	const kernel = new Kernel({ plan, seed, executor: new InlineExecutor(registry) });
 	const checks = new CheckSet(plan, registry);
@@ -49,7 +54,8 @@ describe("shopping-cart", () => {
 
 	test("in-memory carts lose nothing with sticky sessions and no crashes", () => {
 		const text = withoutFaults(readLabText("shopping-cart"));
-		for (const seed of seeds) expect(run("shopping-cart", seed, { parameters: { carts: "memory" } }, { text }).failures).toEqual([]);
+		for (const seed of seeds)
+			expect(run("shopping-cart", seed, { parameters: { carts: "memory" } }, { text }).failures).toEqual([]);
 	});
 
 	test("no item is lost with last-writer-wins and one tab, or with compare-and-set and two tabs", () => {
@@ -61,7 +67,9 @@ describe("shopping-cart", () => {
 	});
 
 	/** The last response for each cart. */
-	function lastCartResponses(parameters: LabOverrides["parameters"]): ReadonlyMap<string, FactValue<typeof cartAnswered>> {
+	function lastCartResponses(
+		parameters: LabOverrides["parameters"],
+	): ReadonlyMap<string, FactValue<typeof cartAnswered>> {
 		const { list } = run("shopping-cart", 3, { parameters: parameters ?? {} }, { collectsEvents: true });
 		const facts = list.of("factStated", "shoppers").map(({ body }) => body as FactValue<typeof cartAnswered>);
 		return new Map(facts.map((fact) => [fact.key, fact]));
@@ -98,11 +106,18 @@ describe("movie-night", () => {
 
 	test("over a slow link to Ohio, the bit rate drops while Chicago is down and recovers; a single bit rate stalls", () => {
 		for (const seed of seeds) {
-			const { failures, list } = run("movie-night", seed, { parameters: { toOhio: "256kbit/s" } }, { collectsEvents: true });
+			const { failures, list } = run(
+				"movie-night",
+				seed,
+				{ parameters: { toOhio: "256kbit/s" } },
+				{ collectsEvents: true },
+			);
 			expect(failures).not.toContain("never-stops");
 			const played = list.of("factStated", "laptop").filter(({ fields }) => fields.name === segmentPlayed);
 			const bytesBetween = (fromSeconds: number, toSeconds: number): number[] =>
-				played.flatMap(({ atUs, body }) => (atUs >= fromSeconds * 1_000_000 && atUs < toSeconds * 1_000_000 ? [(body as { bytes: number }).bytes] : []));
+				played.flatMap(({ atUs, body }) =>
+					atUs >= fromSeconds * 1_000_000 && atUs < toSeconds * 1_000_000 ? [(body as { bytes: number }).bytes] : [],
+				);
 			const mean = (sizes: readonly number[]): number => sizes.reduce((sum, bytes) => sum + bytes, 0) / sizes.length;
 			expect(mean(bytesBetween(15, 30))).toBe(4_000);
 			expect(mean(bytesBetween(33, 50))).toBeLessThan(3_000);
@@ -118,7 +133,8 @@ describe("movie-night", () => {
 
 	test("link latency equals the propagation delay between the locations", () => {
 		const { plan } = run("movie-night", 1, { untilUs: 1 });
-		const locationOf = (index: number): Place | undefined => placeOf(plan.switches[index - plan.nodes.length]?.name ?? "");
+		const locationOf = (index: number): Place | undefined =>
+			placeOf(plan.switches[index - plan.nodes.length]?.name ?? "");
 		const latencyPairs = plan.links.flatMap(({ a, b, forward }) => {
 			const [from, to] = [locationOf(a), locationOf(b)];
 			return from === undefined || to === undefined ? [] : [[forward.floorUs, propagationUs(distanceKm(from, to))]];
@@ -144,11 +160,21 @@ describe("movie-night", () => {
 			"texas-origin origin.read",
 		]);
 		const messages = list.of("messageSent").filter(isInTrace);
-		const hops = messages.map(({ node, fields }) => `${node.replace(/-\d$/, "")} > ${String(fields.to).replace(/-\d$/, "")}`);
-		const toOrigin = ["laptop > chicago-door", "chicago-door > chicago-edge", "chicago-edge > texas-origin", "texas-origin > chicago-edge"];
+		const hops = messages.map(
+			({ node, fields }) => `${node.replace(/-\d$/, "")} > ${String(fields.to).replace(/-\d$/, "")}`,
+		);
+		const toOrigin = [
+			"laptop > chicago-door",
+			"chicago-door > chicago-edge",
+			"chicago-edge > texas-origin",
+			"texas-origin > chicago-edge",
+		];
 		const toLaptop = ["chicago-edge > chicago-door", "chicago-door > laptop"];
 		const [toNames, fromNames, ...rest] = hops;
-		expect([toNames, fromNames]).toEqual([expect.stringMatching(/^laptop > names/), expect.stringMatching(/^names.* > laptop$/)]);
+		expect([toNames, fromNames]).toEqual([
+			expect.stringMatching(/^laptop > names/),
+			expect.stringMatching(/^names.* > laptop$/),
+		]);
 		expect(rest).toEqual([...toOrigin, ...toLaptop, ...toOrigin, ...toLaptop]);
 	});
 
@@ -187,7 +213,8 @@ function randomFaults(
 		const [begin, end] = randomBelow(2) === 0 ? ["crash", "restart"] : ["pause", "resume"];
 		story.push({ atUs, line: `${begin} ${node}` }, { atUs: endUs, line: `${end} ${node}` });
 	}
-	for (const node of nodes) story.push({ atUs: healUs, line: `resume ${node}` }, { atUs: healUs, line: `restart ${node}` });
+	for (const node of nodes)
+		story.push({ atUs: healUs, line: `resume ${node}` }, { atUs: healUs, line: `restart ${node}` });
 	return story.sort((a, b) => a.atUs - b.atUs).map(({ atUs, line }) => `${atUs}us ${line}`);
 }
 
@@ -221,7 +248,12 @@ describe("under random server and link faults", () => {
 			links: [...chicago.links, ...ohio.links, "chicago texas", "ohio texas"],
 		};
 		for (const seed of seedRange(filmSeedCount)) {
-			const { story } = new EdgeFaults(seed).addFaults(allTargets, { fromUs: 4_500_000, untilUs: 25_000_000, faults: 16, durationUsMax: 3_000_000 });
+			const { story } = new EdgeFaults(seed).addFaults(allTargets, {
+				fromUs: 4_500_000,
+				untilUs: 25_000_000,
+				faults: 16,
+				durationUsMax: 3_000_000,
+			});
 			const text = withScenario(readLabText("movie-night"), ['3s ask laptop "play movie"', ...story]);
 			const parameters = {
 				...{ filmSeconds: "30", viewers: "2", renditions: String(1 + (seed % 4)) },
@@ -238,9 +270,11 @@ describe("under random server and link faults", () => {
 	test("playback never stalls while the origin and one region are up", () => {
 		for (const seed of seedRange(filmSeedCount)) {
 			const faults = new EdgeFaults(seed);
-			// Name servers cannot see a cut between the laptop and a region, so surviving one needs DNS responses with two addresses.
+			// Name servers cannot see a cut between the laptop and a region, so surviving one needs DNS responses with two
+			// addresses.
 			const isPartialPartition = seed % 2 === 0;
-			const order = faults.below(2) === 0 ? (["chicago", "ohio", "chicago"] as const) : (["ohio", "chicago", "ohio"] as const);
+			const order =
+				faults.below(2) === 0 ? (["chicago", "ohio", "chicago"] as const) : (["ohio", "chicago", "ohio"] as const);
 			// Each region has 9 s of faults, then 8 s without, in which names update and the buffer refills.
 			for (const [turn, region] of order.entries())
 				faults.addFaults(regions[region], {
@@ -262,7 +296,10 @@ describe("under random server and link faults", () => {
 });
 
 function withTwoAddresses(text: string): string {
-	return text.replaceAll("service: name-service\n        config: {", "service: name-service\n        config: { answers: 2,");
+	return text.replaceAll(
+		"service: name-service\n        config: {",
+		"service: name-service\n        config: { answers: 2,",
+	);
 }
 
 function withScenario(text: string, story: readonly string[]): string {

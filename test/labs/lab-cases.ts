@@ -1,4 +1,7 @@
-/** Each lab of resources/labs and each of its variants, with the expected results of its checks. New labs are found automatically. */
+/**
+ * Each lab of resources/labs and each of its variants, with the expected results of its checks. New labs are found
+ * automatically.
+ */
 import { expect } from "vitest";
 import type { LabOverrides } from "../../src/shared/lab/compile.ts";
 import { type LabOutcome, labIds, reducedParameters, variantsOf } from "../support/lab-run.ts";
@@ -24,7 +27,10 @@ interface LabCase {
 	readonly breaks: string | null;
 }
 
-export function buildLabCases(lab: string, { isFullSize = false } = {}): readonly (readonly [title: string, LabCase])[] {
+export function buildLabCases(
+	lab: string,
+	{ isFullSize = false } = {},
+): readonly (readonly [title: string, LabCase])[] {
 	const variants = variantsOf(lab).map(({ id, breaks }) => {
 		// Thresholds assume the full size, so only an expected failure can be tested on a smaller cluster.
 		const parameters = isFullSize || breaks === "" ? {} : (reducedParameters[lab] ?? {});
@@ -33,7 +39,11 @@ export function buildLabCases(lab: string, { isFullSize = false } = {}): readonl
 	return [["every check passes", { overrides: {}, breaks: null }], ...variants];
 }
 
-export function expectOutcome({ breaks }: LabCase, { failures, failed }: Pick<LabOutcome, "failures" | "failed">, seed: number): void {
+export function expectOutcome(
+	{ breaks }: LabCase,
+	{ failures, failed }: Pick<LabOutcome, "failures" | "failed">,
+	seed: number,
+): void {
 	if (breaks === null) expect(failures, `seed ${seed}`).toEqual([]);
 	else if (breaks === "") expect(failed, `seed ${seed}`).toEqual([]);
 	else expect(failed, `seed ${seed}`).toContain(breaks);

@@ -34,47 +34,59 @@ const largerLabs: readonly (readonly [string, { readonly [name: string]: string 
 
 function expectClearLinkLabels(plan: Plan, layout: TopologyLayout): void {
 	const links = linkTexts(plan).map((text) => ({ state: "up", isForwardCut: false, text }) as const);
-	const labels = placeLinkLabels(layout, edgeLines(layout, { nodes: [], links, partition: null })).map(({ box }) => box);
+	const labels = placeLinkLabels(layout, edgeLines(layout, { nodes: [], links, partition: null })).map(
+		({ box }) => box,
+	);
 	const others = [...labels, ...layout.items.flatMap(({ body, label }) => [body, label])];
 	const isCovered = (box: Box): boolean => others.some((other) => other !== box && overlapArea(box, other) > 0);
-	expect(labels.filter((box) => isCovered(box) || layout.edges.some(({ points }) => runsThrough(points, box)))).toEqual([]);
+	expect(labels.filter((box) => isCovered(box) || layout.edges.some(({ points }) => runsThrough(points, box)))).toEqual(
+		[],
+	);
 }
 
-describe.each([...labIds.map((lab) => [lab, {}] as const), ...largerLabs])("the topology of %s %o", (lab, parameters) => {
-	const plan = labPlan(lab, { parameters });
+describe.each([...labIds.map((lab) => [lab, {}] as const), ...largerLabs])(
+	"the topology of %s %o",
+	(lab, parameters) => {
+		const plan = labPlan(lab, { parameters });
 
-	test("fills each canvas of Explore, without overlaps and with links clear of nodes and labels", () => {
-		for (const { name, zoomMin, ...size } of canvases) {
-			const layout = layOutTopology({ plan, size, hasLoad: true });
-			expect(layoutProblems(layout), name).toEqual([]);
-			expect(size.width / layout.size.width, name).toBeGreaterThanOrEqual(zoomMin);
-			expect(
-				layout.items.some(({ kind }) => kind === "summary"),
-				name,
-			).toBe(plan.nodes.length > namedNodesMax);
-			const { left, right } = boundingBox(layout.items.flatMap(({ body, label }) => [body, label])) as Box;
-			expect((right - left) / layout.size.width, name).toBeGreaterThan(0.85);
-			expectClearLinkLabels(plan, layout);
-		}
-	});
+		test("fills each canvas of Explore, without overlaps and with links clear of nodes and labels", () => {
+			for (const { name, zoomMin, ...size } of canvases) {
+				const layout = layOutTopology({ plan, size, hasLoad: true });
+				expect(layoutProblems(layout), name).toEqual([]);
+				expect(size.width / layout.size.width, name).toBeGreaterThanOrEqual(zoomMin);
+				expect(
+					layout.items.some(({ kind }) => kind === "summary"),
+					name,
+				).toBe(plan.nodes.length > namedNodesMax);
+				const { left, right } = boundingBox(layout.items.flatMap(({ body, label }) => [body, label])) as Box;
+				expect((right - left) / layout.size.width, name).toBeGreaterThan(0.85);
+				expectClearLinkLabels(plan, layout);
+			}
+		});
 
-	test("is clear in a lesson, and in an export with its groups expanded", () => {
-		const inLesson = layOutLesson(plan, lessonCanvas, { hasLoad: true, noteWidthEm: 9 });
-		expect([layoutProblems(inLesson), inLesson.size]).toEqual([[], lessonCanvas]);
-		const exported = layOutForExport(plan);
-		expect(layoutProblems(exported)).toEqual([]);
-		expect(exported.vertices.filter((vertex) => vertex === undefined || vertex.item.kind === "summary")).toEqual([]);
-	});
-});
+		test("is clear in a lesson, and in an export with its groups expanded", () => {
+			const inLesson = layOutLesson(plan, lessonCanvas, { hasLoad: true, noteWidthEm: 9 });
+			expect([layoutProblems(inLesson), inLesson.size]).toEqual([[], lessonCanvas]);
+			const exported = layOutForExport(plan);
+			expect(layoutProblems(exported)).toEqual([]);
+			expect(exported.vertices.filter((vertex) => vertex === undefined || vertex.item.kind === "summary")).toEqual([]);
+		});
+	},
+);
 
 test.each(["budget-pdf", "front-door", "one-box-or-many", "quorum-of-three", "split-brain", "which-came-first"])(
 	"%s keeps the order of its positions",
 	(lab) => {
 		const plan = labPlan(lab);
 		const { vertices } = layOutTopology({ plan, size: { width: 576, height: 544 }, hasLoad: true });
-		const nodes = plan.nodes.map(({ position = [0, 0] }, node) => ({ position, drawn: [vertices[node]?.x ?? 0, vertices[node]?.y ?? 0] }));
+		const nodes = plan.nodes.map(({ position = [0, 0] }, node) => ({
+			position,
+			drawn: [vertices[node]?.x ?? 0, vertices[node]?.y ?? 0],
+		}));
 		for (const axis of [0, 1] as const)
-			for (const a of nodes) for (const b of nodes) if (a.position[axis] < b.position[axis] - 0.05) expect(a.drawn[axis]).toBeLessThan(b.drawn[axis] as number);
+			for (const a of nodes)
+				for (const b of nodes)
+					if (a.position[axis] < b.position[axis] - 0.05) expect(a.drawn[axis]).toBeLessThan(b.drawn[axis] as number);
 	},
 );
 
@@ -82,7 +94,12 @@ test.each(canvases)("a changed link in a fan keeps its label at $name", (size) =
 	const plan = labPlan("front-door");
 	const layout = layOutTopology({ plan, size, hasLoad: true });
 	const links = plan.links.map(
-		(_, link) => ({ state: link === 4 ? "changed" : "cut", isForwardCut: false, text: link === 4 ? "1 ms · loss 10%" : "" }) as const,
+		(_, link) =>
+			({
+				state: link === 4 ? "changed" : "cut",
+				isForwardCut: false,
+				text: link === 4 ? "1 ms · loss 10%" : "",
+			}) as const,
 	);
 	expect(placeLinkLabels(layout, edgeLines(layout, { nodes: [], links, partition: null }))).toHaveLength(1);
 });

@@ -1,5 +1,7 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: lab files use this syntax for parameters
-/** The compiler with the real services: typed substitution, invariant names, and the positions of errors and warnings. */
+/**
+ * The compiler with the real services: typed substitution, invariant names, and the positions of errors and warnings.
+ */
 import { describe, expect, test } from "vitest";
 import { prepareLessonLab } from "../../src/main/run/lesson-catalog.ts";
 import { prepareLab } from "../../src/main/run/options.ts";
@@ -45,7 +47,11 @@ describe("a substituted value", () => {
 
 	test("from a parameter gets the type of its setting", () => {
 		const configOf = (service: string, config: string) => configsOf(labWith(service, config, parameters))[0];
-		expect(configOf("drives-coordinator", 'copies: "${three}", streams: "${size}", repair: "${safe}"')).toEqual({ copies: "3", streams: 2, repair: "off" });
+		expect(configOf("drives-coordinator", 'copies: "${three}", streams: "${size}", repair: "${safe}"')).toEqual({
+			copies: "3",
+			streams: 2,
+			repair: "off",
+		});
 		expect(configOf("files-blocks", 'rack: "${three}"')).toEqual({ rack: "3" });
 	});
 
@@ -54,17 +60,24 @@ describe("a substituted value", () => {
 	});
 
 	test("is checked against the setting's range", () => {
-		expect(problemsOf(labWith("pair-customer", 'prefers: "1{n}"'))[0]?.message).toContain("prefers must be a whole number from 1 to 2; got 11");
+		expect(problemsOf(labWith("pair-customer", 'prefers: "1{n}"'))[0]?.message).toContain(
+			"prefers must be a whole number from 1 to 2; got 11",
+		);
 	});
 });
 
 describe("holds", () => {
-	const labHolding = (service: string, name: string) => labWith(service, "", `checks:\n  - { id: c, expression: holds ${name}, shows: It holds. }\n`);
+	const labHolding = (service: string, name: string) =>
+		labWith(service, "", `checks:\n  - { id: c, expression: holds ${name}, shows: It holds. }\n`);
 
 	test("rejects a name that is no invariant, at its position and with a suggestion", () => {
 		const message = 'unknown invariant: "store.read"; did you mean store.linearizable?';
-		expect(problemsOf(labHolding("store", "store.read"))).toMatchObject([{ message, line: 11, column: 32, endColumn: 42, path: ["checks", 0, "expression"] }]);
-		expect(problemsOf(labHolding("store", "raft.electionSafty"))[0]?.message).toContain("did you mean raft.electionSafety?");
+		expect(problemsOf(labHolding("store", "store.read"))).toMatchObject([
+			{ message, line: 11, column: 32, endColumn: 42, path: ["checks", 0, "expression"] },
+		]);
+		expect(problemsOf(labHolding("store", "raft.electionSafty"))[0]?.message).toContain(
+			"did you mean raft.electionSafety?",
+		);
 		expect(problemsOf(labHolding("store", "store.linearizable"))).toEqual([]);
 	});
 
@@ -87,11 +100,19 @@ describe("holds", () => {
 	test("does not stop the lab of a saved session from compiling", () => {
 		const text = labHolding("store", "store.read");
 		expect(compileLabText(text, {}).checks).toHaveLength(1);
-		expect(prepareLab({ lab: "small", stored: { text, guide: "" } }, registry).warnings).toEqual([expect.stringContaining(":11:32: unknown invariant")]);
+		expect(prepareLab({ lab: "small", stored: { text, guide: "" } }, registry).warnings).toEqual([
+			expect.stringContaining(":11:32: unknown invariant"),
+		]);
 	});
 
 	test("does not stop a lab that an assignment carries from compiling", () => {
-		const setup = { lab: "small-yaml", labText: labHolding("store", "store.read"), variant: null, parameters: {}, commands: [] };
+		const setup = {
+			lab: "small-yaml",
+			labText: labHolding("store", "store.read"),
+			variant: null,
+			parameters: {},
+			commands: [],
+		};
 		expect(prepareLessonLab(setup).plan.checks).toHaveLength(1);
 	});
 });
@@ -100,7 +121,9 @@ test("every wrong setting is a problem with its path and its range in the origin
 	const text = `\ufeff${labWith("web-server", "meanWork: soon, Shape: round, colour: red")}`.replaceAll("\n", "\r\n");
 	const problems = problemsOf(text);
 	expect(problems.map(({ offset, endOffset }) => text.slice(offset, endOffset))).toEqual(["soon", "round", "colour"]);
-	expect(problems.map(({ path }) => path.join("."))).toEqual(["meanWork", "shape", "colour"].map((key) => `nodes.0.services.0.config.${key}`));
+	expect(problems.map(({ path }) => path.join("."))).toEqual(
+		["meanWork", "shape", "colour"].map((key) => `nodes.0.services.0.config.${key}`),
+	);
 	expect(problems[0]).toMatchObject({ line: 8, column: 59, endLine: 8, endColumn: 63 });
 });
 
@@ -114,6 +137,8 @@ describe("a duration setting without a unit", () => {
 	});
 
 	test("is rejected with advice if it is out of range", () => {
-		expect(problemsOf(labWith("gossip", "round: 200"))[0]?.message).toMatch(/got 200us; add a unit, for example 200ms$/);
+		expect(problemsOf(labWith("gossip", "round: 200"))[0]?.message).toMatch(
+			/got 200us; add a unit, for example 200ms$/,
+		);
 	});
 });

@@ -13,10 +13,17 @@ test("checks give the same results on a stored log as on the live run", () => {
 	const plan = labPlan("front-door", { variant: "no-admission", untilUs: 8_000_000 });
 	const live = new CheckSet(plan);
 	const stored = new RecordBuffer();
-	const storingObserver = { onEvent: (words: Int32Array, start: number) => void stored.append(words, start, words[start + recordLengthWord] as number) };
+	const storingObserver = {
+		onEvent: (words: Int32Array, start: number) =>
+			void stored.append(words, start, words[start + recordLengthWord] as number),
+	};
 	runPlan(plan, 1, { observers: [live, storingObserver] });
 	const replayed = new CheckSet(plan);
-	for (let start = 0, index = 0; start < stored.length; start += stored.words[start + recordLengthWord] as number, index++)
+	for (
+		let start = 0, index = 0;
+		start < stored.length;
+		start += stored.words[start + recordLengthWord] as number, index++
+	)
 		replayed.onEvent(stored.words, start, index);
 	expect(replayed.verdicts(plan.untilUs)).toEqual(live.verdicts(plan.untilUs));
 	expect(live.verdicts(plan.untilUs).some(({ ok }) => !ok)).toBe(true);
@@ -30,12 +37,15 @@ test.each([
 	["older-term", 'commitOldTerms: "yes"', 'commitOldTerms: "no"', "same-history"],
 	["no-quorum", "quorum: 1", "quorum: 3", "same-history"],
 	["no-pre-vote", 'preVote: "off" } }\n  #', 'preVote: "on" } }\n  #', "calm"],
-])("leader-election: the scenario of %s passes with the rule restored", (variant, brokenSetting, restoredSetting, check) => {
-	const text = labText("leader-election");
-	expect(text).toContain(brokenSetting);
-	const plan = labPlan("leader-election", { variant }, text.replace(brokenSetting, restoredSetting));
-	expect(runPlan(plan, 1).failures).not.toContain(check);
-});
+])(
+	"leader-election: the scenario of %s passes with the rule restored",
+	(variant, brokenSetting, restoredSetting, check) => {
+		const text = labText("leader-election");
+		expect(text).toContain(brokenSetting);
+		const plan = labPlan("leader-election", { variant }, text.replace(brokenSetting, restoredSetting));
+		expect(runPlan(plan, 1).failures).not.toContain(check);
+	},
+);
 
 describe("budget-pdf", () => {
 	test.each(["texas-1", "ireland-1", "tokyo-1"])("the user gets the same file back when %s crashes", (victim) => {
@@ -43,7 +53,9 @@ describe("budget-pdf", () => {
 		const list = new EventList(plan);
 		expect(runPlan(plan, 4, { observers: [list] }).failures).toEqual([]);
 		const answers = list.of("answered", "laptop").map(({ body }) => String(body));
-		const [saved, , opened, savedAgain, openedAgain, openedLast] = answers.map((answer) => /checksum (\w+)/.exec(answer)?.[1]);
+		const [saved, , opened, savedAgain, openedAgain, openedLast] = answers.map(
+			(answer) => /checksum (\w+)/.exec(answer)?.[1],
+		);
 		expect([opened, openedAgain, openedLast]).toEqual([saved, savedAgain, savedAgain]);
 		expect(saved).not.toBe(savedAgain);
 	});
@@ -55,6 +67,8 @@ test.each([{ copies: "6+3" }, { placement: "copysets" }, { copies: "6+3", placem
 	(parameters) => {
 		const lab = "ten-thousand-drives";
 		for (const seed of [1, 2])
-			expect(runAndListFailures(lab, seed, { parameters: { ...reducedParameters[lab], ...parameters } })).not.toContain("no-data-lost");
+			expect(runAndListFailures(lab, seed, { parameters: { ...reducedParameters[lab], ...parameters } })).not.toContain(
+				"no-data-lost",
+			);
 	},
 );

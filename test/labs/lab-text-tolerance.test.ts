@@ -1,4 +1,7 @@
-/** Lab files with typos or with characters from word processors and web pages are either normalised or rejected with a suggested fix. */
+/**
+ * Lab files with typos or with characters from word processors and web pages are either normalised or rejected with a
+ * suggested fix.
+ */
 import { describe, expect, test } from "vitest";
 import { registry } from "../../src/os/registry.ts";
 import { parseCheck } from "../../src/shared/check/check-grammar.ts";
@@ -83,11 +86,25 @@ const slips: readonly (readonly [what: string, apply: (text: string) => string])
 	["one star as a list marker", (text) => text.replace("- name: crowd", "* name: crowd")],
 	["long dashes in names", (text) => text.replace(/web-/g, "web–").replace("->", "–>")],
 	["curly quotes around a parameter", (text) => text.replace(/"(\$\{loss\})"/, "“$1”")],
-	["curly quotes around words", (text) => text.replace("id: shop", "id: ‘shop’").replace("target: balancer", "target: „balancer“")],
+	[
+		"curly quotes around words",
+		(text) => text.replace("id: shop", "id: ‘shop’").replace("target: balancer", "target: „balancer“"),
+	],
 	["capitalised keys", (text) => text.replace(/\b[a-z](?=\w*: )|^[a-z]/gm, (letter) => letter.toUpperCase())],
-	["capitalised words", (text) => text.replace("cut", "Cut").replace("number", "Number").replace("maxUtil", "MaxUtil").replace("e: crowd,", "e: Crowd,")],
+	[
+		"capitalised words",
+		(text) =>
+			text
+				.replace("cut", "Cut")
+				.replace("number", "Number")
+				.replace("maxUtil", "MaxUtil")
+				.replace("e: crowd,", "e: Crowd,"),
+	],
 	["decimal commas", (text) => text.replace(/0\.(\d)/g, "0,$1").replace("1500ms", "1,5s")],
-	["decimal commas in durations", (text) => text.replace(": 2s", ": 2,0s").replace("latency: 5ms", "latency: 0,005s").replace("m 2ms", "m 2,0 ms")],
+	[
+		"decimal commas in durations",
+		(text) => text.replace(": 2s", ": 2,0s").replace("latency: 5ms", "latency: 0,005s").replace("m 2ms", "m 2,0 ms"),
+	],
 	[
 		"numbers in quotes",
 		(text) =>
@@ -106,7 +123,10 @@ test.each(slips)("a lab with %s is read as meant", (_what, apply) => {
 test("any combination of slips is read as meant", () => {
 	const expected = meaningOf(cleanLab);
 	for (let chosen = 1; chosen < 2 ** slips.length; chosen += 37) {
-		const text = slips.reduce((changed, [, apply], index) => ((chosen >> index) & 1 ? apply(changed) : changed), cleanLab);
+		const text = slips.reduce(
+			(changed, [, apply], index) => ((chosen >> index) & 1 ? apply(changed) : changed),
+			cleanLab,
+		);
 		expect(meaningOf(text), text).toEqual(expected);
 	}
 });
@@ -142,7 +162,12 @@ test.each([
 		"duration: 2,000ms",
 		'5:12: expected a duration with its unit, such as 5ms or 2s; found "2,000ms" ("," between digits; type 2000 for thousands',
 	],
-	["an ambiguous comma in braces", "latency: 5ms", "latency: 1,000ms", '22:45: "," between digits; type 1000 for thousands, or a point for a fraction'],
+	[
+		"an ambiguous comma in braces",
+		"latency: 5ms",
+		"latency: 1,000ms",
+		'22:45: "," between digits; type 1000 for thousands, or a point for a fraction',
+	],
 	["an ambiguous comma in a command", "1500ms cut", "1,500ms cut", "type 1500 for thousands"],
 	[
 		"a decimal comma in a list",
@@ -150,11 +175,26 @@ test.each([
 		"position: [0,5]",
 		"10:17: expected a number from 0 to 1; found 5 (within [ ] a comma separates values; for one number type 0.5)",
 	],
-	["decimal commas in a point", "role: client", "position: [0,1, 0,1]", "(within [ ] a comma separates values; for one number type 0.1)"],
+	[
+		"decimal commas in a point",
+		"role: client",
+		"position: [0,1, 0,1]",
+		"(within [ ] a comma separates values; for one number type 0.1)",
+	],
 	["a key in both cases", "    count: 2", "    count: 2\n    Count: 3", '18:5: unknown key "Count"'],
-	["a long dash in an unknown name", "ask crowd", "ask crowd–1", '25:17: node not found: "crowd-1"; did you mean crowd?'],
+	[
+		"a long dash in an unknown name",
+		"ask crowd",
+		"ask crowd–1",
+		'25:17: node not found: "crowd-1"; did you mean crowd?',
+	],
 	["a thousand with a comma", "visitors: 100", "visitors: 1,000", "type 1000 for thousands"],
-	["a thousand with a point", "visitors: 100", "visitors: 1.000", '12:65: "1.000" can mean 1 or 1000; write it without a point'],
+	[
+		"a thousand with a point",
+		"visitors: 100",
+		"visitors: 1.000",
+		'12:65: "1.000" can mean 1 or 1000; write it without a point',
+	],
 	[
 		"a Cyrillic letter in a name",
 		"target: balancer",
@@ -174,9 +214,14 @@ test("typographic quotes and dashes are allowed in prose", () => {
 	const text = cleanLab.replace("title: A shop behind a balancer", "title: “Ann’s shop” – with a balancer…");
 	expect(labPlan("shop", {}, text).title).toBe("“Ann’s shop” – with a balancer…");
 	const shows = "Two things:\n– “one”, 1,5\n• {two: 0,5}\n";
-	const quoted = cleanLab.replace(/title: A.*\nshows: .*/, `title: “Shop”\nshows: |\n${shows.trim().replace(/^/gm, "  ")}`);
+	const quoted = cleanLab.replace(
+		/title: A.*\nshows: .*/,
+		`title: “Shop”\nshows: |\n${shows.trim().replace(/^/gm, "  ")}`,
+	);
 	expect(describeLab(quoted)).toMatchObject({ title: "“Shop”", shows: shows.trim() });
-	expect(compileError(text.replace("latency: 5ms", "latency: soon"))).toBe('22:44: expected a duration with its unit, such as 5ms or 2s; found "soon"');
+	expect(compileError(text.replace("latency: 5ms", "latency: soon"))).toBe(
+		'22:44: expected a duration with its unit, such as 5ms or 2s; found "soon"',
+	);
 });
 
 test.each([
@@ -222,7 +267,9 @@ describe("the lab compiler", () => {
 	});
 
 	test("warns about commands at or after the end, from the lab or the user", () => {
-		expect(compileWarnings({ story: ["20s crash web-1", "19s crash web-2"] })).toEqual(['"20s crash web-1" has no effect: the run ends at 20s']);
+		expect(compileWarnings({ story: ["20s crash web-1", "19s crash web-2"] })).toEqual([
+			'"20s crash web-1" has no effect: the run ends at 20s',
+		]);
 		expect(compileWarnings({ untilUs: 8_000_000 })).toEqual(['"12s restart web-3" has no effect: the run ends at 8s']);
 	});
 

@@ -1,6 +1,6 @@
 /**
- * A claim is a condition that a lesson asserts about its run. Claims must also be true for other seeds, because assignments vary the
- * seed.
+ * A claim is a condition that a lesson asserts about its run. Claims must also be true for other seeds, because
+ * assignments vary the seed.
  */
 import { expect, test } from "vitest";
 import { createPlanCache, lessonIds, readLesson } from "../../src/main/run/lesson-catalog.ts";

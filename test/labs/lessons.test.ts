@@ -1,4 +1,7 @@
-/** Runs every lesson from its first step to its last and checks its claims (conditions that it asserts) against the simulation. */
+/**
+ * Runs every lesson from its first step to its last and checks its claims (conditions that it asserts) against the
+ * simulation.
+ */
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { createPlanCache, listLessons, readLesson } from "../../src/main/run/lesson-catalog.ts";
@@ -40,12 +43,15 @@ describe.each([...parsedLessons])("%s", (id, parsed) => {
 	});
 
 	test("has a claim for every prediction and choice question", () => {
-		const questions = steps.flatMap(({ blocks }) => blocks.filter(({ kind }) => kind === "predict" || kind === "choice"));
+		const questions = steps.flatMap(({ blocks }) =>
+			blocks.filter(({ kind }) => kind === "predict" || kind === "choice"),
+		);
 		expect(parsed.claims.length).toBeGreaterThanOrEqual(questions.length);
 	});
 
 	if (!longLessons.includes(id))
-		test("has only claims that hold in its runs", () => expect(walkLesson(parsed, { seed: 42, planOf: createPlanCache() })).toEqual([]));
+		test("has only claims that hold in its runs", () =>
+			expect(walkLesson(parsed, { seed: 42, planOf: createPlanCache() })).toEqual([]));
 });
 
 describe("a false claim", () => {
@@ -53,14 +59,32 @@ describe("a false claim", () => {
 	const findings = (original: string, replacement: string): readonly string[] => {
 		expect(text).toContain(original);
 		const compilePlan = createPlanCache();
-		const parsed = parseLesson({ text: text.replace(original, replacement), fileName: "lesson.md", id: "wrong", language: "en", compilePlan });
+		const parsed = parseLesson({
+			text: text.replace(original, replacement),
+			fileName: "lesson.md",
+			id: "wrong",
+			language: "en",
+			compilePlan,
+		});
 		return walkLesson(parsed, { seed: 42, planOf: compilePlan }).map(({ line, message }) => `${line}: ${message}`);
 	};
 	const lineOf = (lineStart: string): number => text.split("\n").findIndex((line) => line.startsWith(lineStart)) + 1;
 
 	test.each([
-		["a prediction", 'check="errors >= 24"', 'check="errors == 0"', ":::result", '"errors of visit == 0" is not true; the value is'],
-		["a value that the run does not have", "{errors} visitors", "{p50 of visit after 15s} visitors", ":::result", "{p50 of visit after 15s} has no value"],
+		[
+			"a prediction",
+			'check="errors >= 24"',
+			'check="errors == 0"',
+			":::result",
+			'"errors of visit == 0" is not true; the value is',
+		],
+		[
+			"a value that the run does not have",
+			"{errors} visitors",
+			"{p50 of visit after 15s} visitors",
+			":::result",
+			"{p50 of visit after 15s} has no value",
+		],
 		["a solution", "crash web-1; crash web-2", "crash web-1", ":::wait", "the solution does not make"],
 		[
 			"a goal that is reached already",
@@ -115,5 +139,10 @@ lab: front-door
 The server has crashed.
 `;
 	const compilePlan = createPlanCache();
-	expect(walkLesson(parseLesson({ text, fileName: "lesson.md", id: "crash", language: "en", compilePlan }), { seed: 42, planOf: compilePlan })).toEqual([]);
+	expect(
+		walkLesson(parseLesson({ text, fileName: "lesson.md", id: "crash", language: "en", compilePlan }), {
+			seed: 42,
+			planOf: compilePlan,
+		}),
+	).toEqual([]);
 });

@@ -7,8 +7,21 @@ test.each(buildLabCases("misbehaving"))("%s, with the same digest under both exe
 	const { variant } = labCase.overrides;
 	// Exhausting memory takes a while, so only the endless loop gets a short watchdog timeout.
 	const watchdog = variant === "loops" ? "700ms" : "60s";
-	const args = ["run", "misbehaving", ...(variant === undefined ? [] : ["--variant", variant]), "--watchdog", watchdog, "--heap-mb", "48", "--json"];
-	const runs = await Promise.all(["inline", "threads"].map(async (executor) => parseLastJson<RunJson>(await quorate([...args, "--executor", executor]))));
+	const args = [
+		"run",
+		"misbehaving",
+		...(variant === undefined ? [] : ["--variant", variant]),
+		"--watchdog",
+		watchdog,
+		"--heap-mb",
+		"48",
+		"--json",
+	];
+	const runs = await Promise.all(
+		["inline", "threads"].map(async (executor) =>
+			parseLastJson<RunJson>(await quorate([...args, "--executor", executor])),
+		),
+	);
 	for (const { checks, seed } of runs) {
 		const failures = checks.flatMap(({ id, ok }) => (ok ? [] : [id]));
 		const failed = checks.flatMap(({ id, result }) => (result === "failed" ? [id] : []));

@@ -38,6 +38,8 @@ test.each([
 		const plan = labPlan(lab, { parameters });
 		const checks = new CheckSet(plan, registry);
 		expect(runPlan(plan, seed, { observers: [checks] }).failed).toEqual([]);
-		expect(checks.verdicts(plan.untilUs).flatMap((check) => (check.ok ? [] : [[check.id, check.reason]]))).toEqual([[id, reason]]);
+		expect(checks.verdicts(plan.untilUs).flatMap((check) => (check.ok ? [] : [[check.id, check.reason]]))).toEqual([
+			[id, reason],
+		]);
 	}
 });

@@ -19,7 +19,8 @@ function readExperiments(page: string): readonly (readonly [lab: string, flags: 
 	const experiments: (readonly [string, string])[] = [];
 	for (const line of (section.split("\n## ")[0] ?? "").split("\n")) {
 		const codeSpans = [...line.matchAll(/`([^`]+)`/g)].map(([, code = ""]) => code);
-		if (line.startsWith("|")) experiments.push(...codeSpans.flatMap((code) => (code.startsWith("--") ? [[lab, code] as const] : [])));
+		if (line.startsWith("|"))
+			experiments.push(...codeSpans.flatMap((code) => (code.startsWith("--") ? [[lab, code] as const] : [])));
 		else lab = codeSpans.findLast((code) => labIds.includes(code)) ?? lab;
 	}
 	return experiments;
@@ -42,7 +43,8 @@ test("every lab has a lesson", () => {
 test("every command line in docs/os compiles", () => {
 	const experiments = readdirSync(docs).flatMap(readExperiments);
 	expect(experiments.length).toBeGreaterThan(100);
-	for (const [lab, flags] of experiments) expect(() => parseAndCompileFlags(lab, flags), `${lab}: ${flags}`).not.toThrow();
+	for (const [lab, flags] of experiments)
+		expect(() => parseAndCompileFlags(lab, flags), `${lab}: ${flags}`).not.toThrow();
 });
 
 interface ExpectedChecks {
@@ -73,7 +75,11 @@ test.each<readonly [lab: string, flags: string, shown: ExpectedChecks]>([
 	["misbehaving", "--set habit=oversize", { passes: ["nobody-is-stopped", "nobody-else-notices"] }],
 	["misbehaving", "--variant throws", { passes: ["nobody-else-notices"] }],
 	["movie-night", "--variant thin-line --set buffer=30s", { fails: ["never-stops"] }],
-	["movie-night", "--variant thin-line --set buffer=15s --set renditions=3", { passes: ["never-stops", "whole-film", "true-film"] }],
+	[
+		"movie-night",
+		"--variant thin-line --set buffer=15s --set renditions=3",
+		{ passes: ["never-stops", "whole-film", "true-film"] },
+	],
 	["mutual-exclusion", "--set algorithm=central", { passes: ["messages", "one-at-a-time"] }],
 	["mutual-exclusion", "--set algorithm=maekawa", { passes: ["messages", "one-at-a-time", "everyone-enters"] }],
 	["mutual-exclusion", "--set algorithm=token-ring", { passes: ["one-at-a-time", "everyone-enters"] }],
@@ -82,7 +88,11 @@ test.each<readonly [lab: string, flags: string, shown: ExpectedChecks]>([
 	["one-box-or-many", "--set latency=20ms", { passes: ["memory-is-quick"], fails: ["finishes"] }],
 	["ping", "--set latency=2s", { fails: ["every-ping-answered"] }],
 	["ping", '--at "3s crash server-1"', { fails: ["every-ping-answered"] }],
-	["ping", '--at "2s set link client-1 -> server-1 floorUs 100ms"', { passes: ["every-ping-answered"], fails: ["round-trip"] }],
+	[
+		"ping",
+		'--at "2s set link client-1 -> server-1 floorUs 100ms"',
+		{ passes: ["every-ping-answered"], fails: ["round-trip"] },
+	],
 	["server-on-fire", "--set checkpointSteps=0 --until 40s", { passes: ["once", "right"] }],
 	["split-brain", "--set guard=stonith --set tokens=ignored", { passes: ["no-order-lost", "one-writer"] }],
 	["split-brain", "--set guard=lease --set tokens=ignored", { passes: ["no-order-lost", "one-writer"] }],
@@ -96,5 +106,8 @@ test.each<readonly [lab: string, flags: string, shown: ExpectedChecks]>([
 	const plan = labPlan(lab, parseAndCompileFlags(lab, flags));
 	expect(plan.checks.map(({ id }) => id)).toEqual(expect.arrayContaining([...passes, ...fails]));
 	const { failures, failed } = runPlan(plan, 1);
-	expect({ passes: passes.filter((id) => !failures.includes(id)), fails: fails.filter((id) => failed.includes(id)) }).toEqual({ passes, fails });
+	expect({
+		passes: passes.filter((id) => !failures.includes(id)),
+		fails: fails.filter((id) => failed.includes(id)),
+	}).toEqual({ passes, fails });
 });

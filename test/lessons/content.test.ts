@@ -1,6 +1,6 @@
 /**
- * Checks the content of the built-in lessons: edits do not invalidate saved answers, no guessing strategy beats chance, and the
- * textbook terms are taught.
+ * Checks the content of the built-in lessons: edits do not invalidate saved answers, no guessing strategy beats chance,
+ * and the textbook terms are taught.
  */
 import { describe, expect, test } from "vitest";
 import { listLessons, readLesson } from "../../src/main/run/lesson-catalog.ts";
@@ -11,10 +11,10 @@ import { shuffledOptions } from "../../src/shared/lesson/shuffle.ts";
 import { defaultLessonSeed } from "../../src/shared/lesson/simulation.ts";
 
 /**
- * The structure of each lesson as it was released. Saved work refers to step indices, question ids and option indices, so a lesson
- * may only grow at the end.
- * Notation: `|` separates steps; `id=N` is a multiple-choice question whose correct option has index N; `wait` is a `wait` block;
- * any other word is a block id; `-` is a step with none of these; `#` marks the first optional step.
+ * The structure of each lesson as it was released. Saved work refers to step indices, question ids and option indices,
+ * so a lesson may only grow at the end.
+ * Notation: `|` separates steps; `id=N` is a multiple-choice question whose correct option has index N; `wait` is a
+ * `wait` block; any other word is a block id; `-` is a step with none of these; `#` marks the first optional step.
  */
 const releasedOutlines: { readonly [lesson: string]: string } = {
 	"who-has-my-file": "- | crash=1 | wait | wait | name | # - | repair",
@@ -30,7 +30,8 @@ const releasedOutlines: { readonly [lesson: string]: string } = {
 	"split-brain": "- | cut=2 | lost | - | back=0 | two-links | # - | no-cut",
 	quorum: "- | - | - | alone=1 | - | four | # - | attack",
 	"film-goes-on": "- | crash=1 | - | smallest | live=1 | # - | answer",
-	review: "- | device=1 principle=2 | all=2 | - | node time technique | prices=2 | # transparency | memory | split-brain | stateless | manager",
+	review:
+		"- | device=1 principle=2 | all=2 | - | node time technique | prices=2 | # transparency | memory | split-brain | stateless | manager",
 	"lost-messages": "- | work=1 | - | both | - | wait | pay | # - | again",
 	"failure-detectors": "short=2 | - | - | wait | game | # - | others",
 	gossip: "all=1 | - | thousand | - | wait | price | # - | stop",
@@ -61,20 +62,28 @@ function buildOutline({ steps }: Lesson): readonly string[] {
 		return "id" in block ? [block.id] : [];
 	};
 	const firstOptionalIndex = steps.findIndex(({ isOptional }) => isOptional);
-	return steps.map(({ blocks }, index) => `${index === firstOptionalIndex ? "# " : ""}${blocks.flatMap(outlineEntries).join(" ") || "-"}`);
+	return steps.map(
+		({ blocks }, index) =>
+			`${index === firstOptionalIndex ? "# " : ""}${blocks.flatMap(outlineEntries).join(" ") || "-"}`,
+	);
 }
 
 /** Whether the lesson defines the term and shows it in bold in a step that is not optional. */
 function teaches({ steps, terms }: Lesson, term: string): boolean {
-	const texts = steps.flatMap(({ isOptional, blocks }) => (isOptional ? [] : blocks.flatMap((block) => Object.values(blockTexts(block)).flat())));
+	const texts = steps.flatMap(({ isOptional, blocks }) =>
+		isOptional ? [] : blocks.flatMap((block) => Object.values(blockTexts(block)).flat()),
+	);
 	return term in terms && new RegExp(`\\*\\*${term}s?\\*\\*`, "i").test(texts.join("\n"));
 }
 
-test.each(Object.entries(releasedOutlines))("the lesson %s still has the steps, question ids and correct options that it was released with", (id, outline) => {
-	const released = outline.split(" | ");
-	const current = lessons.filter((lesson) => lesson.id === id).flatMap(buildOutline);
-	expect(current.slice(0, released.length)).toEqual(released);
-});
+test.each(Object.entries(releasedOutlines))(
+	"the lesson %s still has the steps, question ids and correct options that it was released with",
+	(id, outline) => {
+		const released = outline.split(" | ");
+		const current = lessons.filter((lesson) => lesson.id === id).flatMap(buildOutline);
+		expect(current.slice(0, released.length)).toEqual(released);
+	},
+);
 
 describe("guessing strategies", () => {
 	test("the correct option is shown in each position about equally often", () => {
@@ -83,10 +92,15 @@ describe("guessing strategies", () => {
 				.flatMap(({ blocks }) => blocks.filter(isQuestion))
 				.filter(({ options }) => options.length === 3)
 				.map(({ id, options }) =>
-					shuffledOptions(options, shuffleSalt({ lesson, seed: defaultLessonSeed, isAssigned: false }, id)).findIndex((option) => options[option]?.isRight),
+					shuffledOptions(options, shuffleSalt({ lesson, seed: defaultLessonSeed, isAssigned: false }, id)).findIndex(
+						(option) => options[option]?.isRight,
+					),
 				),
 		);
-		for (const position of [0, 1, 2]) expect(positions.filter((shownPosition) => shownPosition === position).length / positions.length).toBeGreaterThan(0.22);
+		for (const position of [0, 1, 2])
+			expect(positions.filter((shownPosition) => shownPosition === position).length / positions.length).toBeGreaterThan(
+				0.22,
+			);
 	});
 
 	test.each([
@@ -99,8 +113,11 @@ describe("guessing strategies", () => {
 	});
 
 	test("the correct answer is Yes about as often as it is No", () => {
-		const countCorrectAnswersMatching = (start: RegExp): number => questions.filter((question) => start.test(correctOptionText(question))).length;
-		expect(Math.abs(countCorrectAnswersMatching(/^Yes\b/) - countCorrectAnswersMatching(/^No\b/))).toBeLessThanOrEqual(1);
+		const countCorrectAnswersMatching = (start: RegExp): number =>
+			questions.filter((question) => start.test(correctOptionText(question))).length;
+		expect(Math.abs(countCorrectAnswersMatching(/^Yes\b/) - countCorrectAnswersMatching(/^No\b/))).toBeLessThanOrEqual(
+			1,
+		);
 	});
 
 	describe.each(["predict", "choice"])("in %s blocks", (kind) => {

@@ -1,4 +1,7 @@
-/** Tests how a student's code is stored: in the action log, across tabs, and in a copy for other editors. No program runs here. */
+/**
+ * Tests how a student's code is stored: in the action log, across tabs, and in a copy for other editors. No program
+ * runs here.
+ */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, afterEach, describe, expect, test } from "vitest";
@@ -69,7 +72,9 @@ test("in practice, the block is done only while the code is the one that passed"
 });
 
 describe("a passed test", () => {
-	const oneStepPath = writeExercise(join(lab.folder, "one-step"), { "lesson.md": exerciseFiles["lesson.md"].split("## Afterwards")[0] ?? "" });
+	const oneStepPath = writeExercise(join(lab.folder, "one-step"), {
+		"lesson.md": exerciseFiles["lesson.md"].split("## Afterwards")[0] ?? "",
+	});
 	const isDone = (tab: LessonTab): boolean | undefined => tab.learners.progressOf(tab.lesson.id)?.isDone;
 
 	test("marks the exercise as done, and leaves the student at the code", async () => {
@@ -119,7 +124,10 @@ test("code that a stale tab or a reset replaces stays as an earlier version", as
 	await sourceOf(first).restore("from the first tab");
 	await save(first, counterCode.starter);
 	await first.reload();
-	expect([codeOf(first), versionsOf(first)]).toEqual([counterCode.starter, ["from the first tab", "from the second tab"]]);
+	expect([codeOf(first), versionsOf(first)]).toEqual([
+		counterCode.starter,
+		["from the first tab", "from the second tab"],
+	]);
 });
 
 describe("the copy for other editors", () => {

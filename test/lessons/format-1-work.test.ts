@@ -1,4 +1,7 @@
-/** Tests that a student can continue lesson work from format 1, which saved a snapshot of the answers instead of an action log. */
+/**
+ * Tests that a student can continue lesson work from format 1, which saved a snapshot of the answers instead of an
+ * action log.
+ */
 import { expect, test } from "vitest";
 import { createPlanCache, readLesson } from "../../src/main/run/lesson-catalog.ts";
 import { LessonSimulator } from "../../src/main/run/lesson-simulator.ts";
@@ -21,7 +24,11 @@ const restoreAction = (answers: ActionOf<"restore">["answers"]): ActionOf<"resto
 	hands: {},
 });
 
-function deriveBlock(key: string, log: ActionLog, { isAssigned }: { readonly isAssigned: boolean }): BlockProgress | undefined {
+function deriveBlock(
+	key: string,
+	log: ActionLog,
+	{ isAssigned }: { readonly isAssigned: boolean },
+): BlockProgress | undefined {
 	const lessonCase = { lesson: isAssigned ? withoutAnswers(lesson, "") : lesson, seed: 42, isAssigned };
 	return simulator
 		.run(deriveProgress(lessonCase, foldLog(log)), [])
@@ -31,7 +38,10 @@ function deriveBlock(key: string, log: ActionLog, { isAssigned }: { readonly isA
 
 test("a restored practice task stays done, and the lesson's own solution is applied to its run", () => {
 	const waitBlock = deriveBlock("wait:1", [restoreAction({})], { isAssigned: false });
-	expect([waitBlock?.status, waitBlock?.after?.commands.map(({ line }) => line)]).toEqual(["done", ["crash coordinator", "restart coordinator"]]);
+	expect([waitBlock?.status, waitBlock?.after?.commands.map(({ line }) => line)]).toEqual([
+		"done",
+		["crash coordinator", "restart coordinator"],
+	]);
 });
 
 test("the commands of a restored run replace the lesson's own commands instead of being added to them", () => {
@@ -43,13 +53,22 @@ test("the commands of a restored run replace the lesson's own commands instead o
 			{ atUs: 9_500_000, line: "restart coordinator" },
 		],
 	};
-	expect(deriveBlock("alone", [restoreAction({ alone: { ...givenAnswer, text: "Mine", run } })], { isAssigned: true })?.before).toMatchObject(run);
+	expect(
+		deriveBlock("alone", [restoreAction({ alone: { ...givenAnswer, text: "Mine", run } })], { isAssigned: true })
+			?.before,
+	).toMatchObject(run);
 });
 
 test("an assigned task whose recorded session is missing shows a warning until the student restarts the task", () => {
 	const log = [restoreAction({ majority: givenAnswer })];
-	expect(deriveBlock("majority", log, { isAssigned: true })).toMatchObject({ status: "open", warning: "runMissing", verdict: null });
-	expect(deriveBlock("majority", [...log, { kind: "restart", blocks: ["majority"] }], { isAssigned: true })?.warning).toBeNull();
+	expect(deriveBlock("majority", log, { isAssigned: true })).toMatchObject({
+		status: "open",
+		warning: "runMissing",
+		verdict: null,
+	});
+	expect(
+		deriveBlock("majority", [...log, { kind: "restart", blocks: ["majority"] }], { isAssigned: true })?.warning,
+	).toBeNull();
 });
 
 test("restoring a snapshot replaces a draft from an earlier snapshot, but not a draft that the student typed", () => {

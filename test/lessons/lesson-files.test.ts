@@ -18,16 +18,21 @@ function writeLesson(text: string): string {
 }
 
 test("a lesson that names an unknown view is rejected, and the error suggests the closest view", () => {
-	expect(() => readLessonFile(writeLesson(`${pingLesson}\n::show[Logs]{view=rafft}\n`))).toThrow(/unknown view "rafft".*raft/);
+	expect(() => readLessonFile(writeLesson(`${pingLesson}\n::show[Logs]{view=rafft}\n`))).toThrow(
+		/unknown view "rafft".*raft/,
+	);
 });
 
-test.each([" \n", "  \t\r\n", "\u00a0\n"])("a lesson parses to the same result when every line ends with %j", (lineEnd) => {
-	for (const id of lessonIds().filter((_, index) => index % 4 === 0)) {
-		const text = readFileSync(`${lessonsFolder()}/${id}/lesson.md`, "utf8");
-		const parse = (source: string) => parseLesson({ text: source, fileName: id, id, language: "en" });
-		expect(parse(text.replaceAll("\n", lineEnd))).toEqual(parse(text));
-	}
-});
+test.each([" \n", "  \t\r\n", "\u00a0\n"])(
+	"a lesson parses to the same result when every line ends with %j",
+	(lineEnd) => {
+		for (const id of lessonIds().filter((_, index) => index % 4 === 0)) {
+			const text = readFileSync(`${lessonsFolder()}/${id}/lesson.md`, "utf8");
+			const parse = (source: string) => parseLesson({ text: source, fileName: id, id, language: "en" });
+			expect(parse(text.replaceAll("\n", lineEnd))).toEqual(parse(text));
+		}
+	},
+);
 
 test("two trailing spaces within a paragraph are preserved as a Markdown line break", () => {
 	const { lesson } = readLessonFile(writeLesson(`${pingLesson}\nOne\nTwo\n`.replaceAll("\n", "  \n")));
@@ -36,11 +41,27 @@ test("two trailing spaces within a paragraph are preserved as a Markdown line br
 
 test("a lab file in the lesson's folder is embedded in the assignment and used for marking", async () => {
 	writeFileSync(folder.file("ping.yaml"), readLab("ping").text.replaceAll("server-1", "host-1"));
-	const text = { ...readLessonText(writeLesson(pingLesson.replace("lab: ping", "lab: ./ping.yaml").replaceAll("server-1", "host-1"))), id: "one-link" };
+	const text = {
+		...readLessonText(
+			writeLesson(pingLesson.replace("lab: ping", "lab: ./ping.yaml").replaceAll("server-1", "host-1")),
+		),
+		id: "one-link",
+	};
 	rmSync(folder.file("ping.yaml"));
-	const key = await makeAssignment({ title: "Own lab", seeds: 1, points: {}, lessons: [{ text, isOpen: false, questions: [] }] }, inlineTester);
-	const path = createHandIn({ folder: folder.path, key, student: { name: "Student A", number: "" }, answers: { cut: "cut client-1 host-1" } });
-	const { flags, questions } = workerTasks.markHandIn({ file: { path, file: "a", hash: "", platformId: null, name: "" }, key });
+	const key = await makeAssignment(
+		{ title: "Own lab", seeds: 1, points: {}, lessons: [{ text, isOpen: false, questions: [] }] },
+		inlineTester,
+	);
+	const path = createHandIn({
+		folder: folder.path,
+		key,
+		student: { name: "Student A", number: "" },
+		answers: { cut: "cut client-1 host-1" },
+	});
+	const { flags, questions } = workerTasks.markHandIn({
+		file: { path, file: "a", hash: "", platformId: null, name: "" },
+		key,
+	});
 	expect([flags, questions.at(-1)?.state]).toEqual([[], "right"]);
 });
 

@@ -1,13 +1,18 @@
 /**
- * Tests the lesson page's controllers without a browser, on real runs and a real progress database, with students who are slow, make
- * mistakes or are interrupted.
+ * Tests the lesson page's controllers without a browser, on real runs and a real progress database, with students who
+ * are slow, make mistakes or are interrupted.
  */
 import { readFileSync } from "node:fs";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 import { parseWithLabs } from "../../src/main/run/lesson-catalog.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { flushJournals, hasPendingActions } from "../../src/renderer/features/lessons/state/action-journal.ts";
-import { canIssueCommands, chooseMainAction, currentInput, isPlaybackLocked } from "../../src/renderer/features/lessons/state/lesson-state.ts";
+import {
+	canIssueCommands,
+	chooseMainAction,
+	currentInput,
+	isPlaybackLocked,
+} from "../../src/renderer/features/lessons/state/lesson-state.ts";
 import { StoredRuns } from "../../src/renderer/features/library/state/stored-runs.ts";
 import type { AssignmentKey } from "../../src/shared/assignment/assignment.ts";
 import { handInField } from "../../src/shared/assignment/hand-in.ts";
@@ -48,7 +53,8 @@ Why?
 :::
 `;
 
-const parseTestLesson = (text: string): Lesson => parseWithLabs({ text, fileName: "lesson.md", id: "one-link", language: "en" }).lesson;
+const parseTestLesson = (text: string): Lesson =>
+	parseWithLabs({ text, fileName: "lesson.md", id: "one-link", language: "en" }).lesson;
 
 let lab: TestLab;
 let tab: LessonTab;
@@ -96,7 +102,8 @@ describe("a task", () => {
 
 	test("has its run rebuilt from the student's commands when the page is reloaded in the next step", async () => {
 		await tab.practise("commit", 4);
-		for (const line of ["crash participant-2", "restart coordinator", "restart participant-2"]) await tab.lesson.command(line);
+		for (const line of ["crash participant-2", "restart coordinator", "restart participant-2"])
+			await tab.lesson.command(line);
 		await tab.lesson.performMainAction();
 		const eventCountBefore = runState()?.run.events;
 		await tab.reload();
@@ -112,9 +119,14 @@ describe("a task", () => {
 	});
 
 	test("accepts no more commands at its time limit, and applies the lesson's solution when the student skips it", async () => {
-		await tab.learners.logStore({ lesson: "one-link", assignment: null }).append([{ kind: "advance", block: "stop", durationUs: 1e15 }]);
+		await tab.learners
+			.logStore({ lesson: "one-link", assignment: null })
+			.append([{ kind: "advance", block: "stop", durationUs: 1e15 }]);
 		await tab.practise(parseTestLesson(taskLesson), 2);
-		expect([canIssueCommands(tab.lesson.state), tab.openBlock?.clock?.elapsedUs]).toEqual([false, waitsMax * 1_000_000]);
+		expect([canIssueCommands(tab.lesson.state), tab.openBlock?.clock?.elapsedUs]).toEqual([
+			false,
+			waitsMax * 1_000_000,
+		]);
 		await tab.lesson.skip();
 		expect([tab.block("stop").status, crashedNodes()]).toEqual(["skipped", ["server-1"]]);
 	});
@@ -122,9 +134,16 @@ describe("a task", () => {
 	test("that asks for a threshold is solved only by the exact threshold, and reports the outcome of every other value tried", async () => {
 		await tab.practise("which-event-came-first", 4);
 		await tab.answer({ text: "99999999999" });
-		expect(tab.openBlock).toMatchObject({ trials: [], verdict: { problem: expect.stringMatching(/^Type a duration from \S+ to \S+\.$/) } });
+		expect(tab.openBlock).toMatchObject({
+			trials: [],
+			verdict: { problem: expect.stringMatching(/^Type a duration from \S+ to \S+\.$/) },
+		});
 		for (const text of ["100", "0.6 s", "499"]) await tab.answer({ text });
-		expect(tab.block("error").trials.map(({ value, outcome }) => `${value} ${outcome}`)).toEqual(["100 notLimit", "600 failed", "499 solved"]);
+		expect(tab.block("error").trials.map(({ value, outcome }) => `${value} ${outcome}`)).toEqual([
+			"100 notLimit",
+			"600 failed",
+			"499 solved",
+		]);
 		expect(tab.lesson.state.run?.point.setup.parameters.offset).toBe("499ms");
 	});
 });
@@ -148,7 +167,10 @@ describe("in practice mode", () => {
 		await tab.answer({ text: "1,125" });
 		expect(tab.block("answers").verdict).toEqual({ problem: expect.stringContaining("two numbers") });
 		await tab.answer({ text: "2" });
-		expect([tab.block("answers").verdict, chooseMainAction(tab.lesson.state).kind]).toEqual([{ isRight: false }, "rejected"]);
+		expect([tab.block("answers").verdict, chooseMainAction(tab.lesson.state).kind]).toEqual([
+			{ isRight: false },
+			"rejected",
+		]);
 		await tab.answer({ text: "9/8" });
 		await tab.answer({ chosen: [0] });
 		expect(tab.openBlock?.key).toBe("who");
@@ -157,7 +179,10 @@ describe("in practice mode", () => {
 	});
 
 	test("selecting the wrong element leaves the question open, and selecting the right one completes it", async () => {
-		await tab.practise(parseTestLesson(taskLesson.replace(/:::task.*/, ':::select{#stop condition="link server-1 client-1"}')), 2);
+		await tab.practise(
+			parseTestLesson(taskLesson.replace(/:::task.*/, ':::select{#stop condition="link server-1 client-1"}')),
+			2,
+		);
 		for (const [selection, status] of [
 			[{ kind: "node", node: 0 }, "open"],
 			[{ kind: "link", link: 0 }, "done"],
@@ -191,10 +216,16 @@ describe("in practice mode", () => {
 		const { host, learners } = tab;
 		await host.client.call(
 			"runs.start",
-			startRequest("shopping-cart", { variant: "no-faults", story: ["1s to 2s crash one of web-*"], startPaused: true, session: "found" }),
+			startRequest("shopping-cart", {
+				variant: "no-faults",
+				story: ["1s to 2s crash one of web-*"],
+				startPaused: true,
+				session: "found",
+			}),
 		);
 		const canOpen = async (isTeaching = false): Promise<boolean> =>
-			(await new StoredRuns({ host, learners, runs: () => [], isTeaching: () => isTeaching }).open("found")) !== undefined;
+			(await new StoredRuns({ host, learners, runs: () => [], isTeaching: () => isTeaching }).open("found")) !==
+			undefined;
 		const log = learners.logStore({ lesson: "review", assignment: null });
 		await log.append([{ kind: "reveal", block: "node" }]);
 		expect([await canOpen(), await canOpen(true)]).toEqual([false, true]);
@@ -226,7 +257,8 @@ describe("in an assignment", () => {
 		for (let waitCount = 0; waitCount < 9; waitCount++) await tab.lesson.command();
 		await tab.lesson.command("crash server-1");
 		await answerWithDisplayedCount();
-		const ticket = tab.learners.current === null ? "" : await tab.learners.exportFile(tab.learners.current, "progress.json");
+		const ticket =
+			tab.learners.current === null ? "" : await tab.learners.exportFile(tab.learners.current, "progress.json");
 		const otherLab = testLab();
 		try {
 			const otherTab = new LessonTab(otherLab);
@@ -258,7 +290,11 @@ describe("in an assignment", () => {
 		await tab.lesson.reopen(tab.block("sent"));
 		await tab.answer({ text: "20 or 21" });
 		const { questions, path } = await tab.handIn(key);
-		expect(questions.map(({ state, answer }) => `${state} ${answer}`)).toEqual(["none ", "toMark 20 or 21", "toMark final"]);
+		expect(questions.map(({ state, answer }) => `${state} ${answer}`)).toEqual([
+			"none ",
+			"toMark 20 or 21",
+			"toMark final",
+		]);
 		const session = openSession(path);
 		expect(JSON.stringify(session.field(handInField))).not.toContain("withdrawn");
 		session.close();

@@ -73,13 +73,16 @@ export class LessonTab {
 	async practise(source: string | Lesson, step?: number): Promise<void> {
 		const lesson = typeof source === "string" ? readLesson(source).lesson : source;
 		this.#assignment = null;
-		await this.learners.logStore({ lesson: lesson.id, assignment: null }).append([{ kind: "next", to: (step ?? 0) - 1 }]);
+		await this.learners
+			.logStore({ lesson: lesson.id, assignment: null })
+			.append([{ kind: "next", to: (step ?? 0) - 1 }]);
 		await this.#open({ lesson, seed: defaultLessonSeed, isAssigned: false });
 	}
 
 	/** Opens the first lesson of an assignment. */
 	async openAssignment({ assignment }: AssignmentKey): Promise<void> {
-		if (this.learners.assignedWork(assignment.id) === null) await this.learners.beginAssignedWork(assignment.id, student);
+		if (this.learners.assignedWork(assignment.id) === null)
+			await this.learners.beginAssignedWork(assignment.id, student);
 		const [assigned] = assignCases(assignment, this.learners.assignedWork(assignment.id)?.student ?? student);
 		assert(assigned !== undefined, "the assignment has a lesson");
 		this.#assignment = assignment.id;
@@ -116,7 +119,10 @@ export class LessonTab {
 	async handIn(key: AssignmentKey): Promise<MarkedHandIn & { readonly path: string }> {
 		const { file } = await this.host.client.call("assignments.handIn", (await this.handInContent(key)).request);
 		const { path } = this.#lab.service.files.get(file.ticket);
-		return { path, ...markHandIn({ path, file: file.name, hash: "", platformId: null, name: "" }, key, new LessonSimulator(getPlan)) };
+		return {
+			path,
+			...markHandIn({ path, file: file.name, hash: "", platformId: null, name: "" }, key, new LessonSimulator(getPlan)),
+		};
 	}
 
 	close(): void {

@@ -1,12 +1,18 @@
 /**
- * A model-based test of the lesson page's controller, the progress database and automatic marking. A simulated student with two tabs
- * randomly idles, makes mistakes, skips, changes answers, goes back and reloads. The model records every answer that a tab has
- * acknowledged.
+ * A model-based test of the lesson page's controller, the progress database and automatic marking. A simulated student
+ * with two tabs randomly idles, makes mistakes, skips, changes answers, goes back and reloads. The model records every
+ * answer that a tab has acknowledged.
  */
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { makeAssignment } from "../../src/main/assignment/new-assignment.ts";
-import { createPlanCache, type LessonText, lessonsFolder, parseWithLabs, readLessonText } from "../../src/main/run/lesson-catalog.ts";
+import {
+	createPlanCache,
+	type LessonText,
+	lessonsFolder,
+	parseWithLabs,
+	readLessonText,
+} from "../../src/main/run/lesson-catalog.ts";
 import { isAtEnd } from "../../src/renderer/features/lessons/state/lesson-state.ts";
 import { RunPlayer } from "../../src/renderer/features/lessons/state/run-player.ts";
 import type { AssignmentKey } from "../../src/shared/assignment/assignment.ts";
@@ -37,7 +43,8 @@ const hourMs = 3_600_000;
 const actionsMax = 100;
 const questionKinds: readonly string[] = ["choice", "number", "order", "write"];
 
-const isAssignedQuestion = (tab: LessonTab): boolean => tab.lesson.state.isAssigned && questionKinds.includes(tab.openBlock?.block.kind ?? "");
+const isAssignedQuestion = (tab: LessonTab): boolean =>
+	tab.lesson.state.isAssigned && questionKinds.includes(tab.openBlock?.block.kind ?? "");
 
 function buildInput(
 	solvedBlock: LessonBlock,
@@ -47,11 +54,19 @@ function buildInput(
 	if ("options" in solvedBlock)
 		return {
 			text: "",
-			chosen: solvedBlock.options.flatMap((option, index) => (option.isRight !== isMistake ? [index] : [])).slice(0, isMistake ? 1 : undefined),
+			chosen: solvedBlock.options
+				.flatMap((option, index) => (option.isRight !== isMistake ? [index] : []))
+				.slice(0, isMistake ? 1 : undefined),
 		};
 	if (solvedBlock.kind === "order" && shownBlock.kind === "order")
-		return { text: "", chosen: (isMistake ? solvedBlock.items.toReversed() : solvedBlock.items).map((item) => shownBlock.items.indexOf(item)) };
-	if (solvedBlock.kind === "number") return { chosen: [], text: isMistake ? "-77" : String(Number(solvedBlock.answer) || 6) };
+		return {
+			text: "",
+			chosen: (isMistake ? solvedBlock.items.toReversed() : solvedBlock.items).map((item) =>
+				shownBlock.items.indexOf(item),
+			),
+		};
+	if (solvedBlock.kind === "number")
+		return { chosen: [], text: isMistake ? "-77" : String(Number(solvedBlock.answer) || 6) };
 	if (solvedBlock.kind === "try") return { chosen: [], text: String(Number(solvedBlock.solution) + Number(isMistake)) };
 	return { chosen: [], text: solvedBlock.kind === "select" ? `event ${choice}` : `Answer ${choice} <b>{=}` };
 }
@@ -68,14 +83,24 @@ async function attemptOpenBlock(
 	const solvedBlock = lesson.steps[step.index]?.blocks[step.blocks.indexOf(openBlock)] ?? openBlock.block;
 	if (solvedBlock.kind === "wait" || solvedBlock.kind === "task") {
 		const nodes = openBlock.before === null ? [] : getPlan(openBlock.before.setup).nodes;
-		if (options.isMistake) return tab.lesson.command(`${options.choice % 2 === 0 ? "crash" : "pause"} ${nodes[options.choice % nodes.length]?.name}`);
-		for (const line of solvedBlock.solution) if (tab.openBlock?.key === openBlock.key) await tab.lesson.command(parseDelayedCommand(line).command);
+		if (options.isMistake)
+			return tab.lesson.command(
+				`${options.choice % 2 === 0 ? "crash" : "pause"} ${nodes[options.choice % nodes.length]?.name}`,
+			);
+		for (const line of solvedBlock.solution)
+			if (tab.openBlock?.key === openBlock.key) await tab.lesson.command(parseDelayedCommand(line).command);
 	} else {
 		const input = buildInput(solvedBlock, openBlock.block, options);
 		await (solvedBlock.kind === "select" ? tab.lesson.submit(openBlock, input) : tab.answer(input));
 		const isAnswerKnown =
-			solvedBlock.kind === "choice" || solvedBlock.kind === "order" || (solvedBlock.kind === "number" && !Number.isNaN(Number(solvedBlock.answer)));
-		const isAccepted = tab.lesson.state.isAssigned || solvedBlock.kind === "write" || solvedBlock.kind === "predict" || (isAnswerKnown && !options.isMistake);
+			solvedBlock.kind === "choice" ||
+			solvedBlock.kind === "order" ||
+			(solvedBlock.kind === "number" && !Number.isNaN(Number(solvedBlock.answer)));
+		const isAccepted =
+			tab.lesson.state.isAssigned ||
+			solvedBlock.kind === "write" ||
+			solvedBlock.kind === "predict" ||
+			(isAnswerKnown && !options.isMistake);
 		const isFinal = solvedBlock.kind === "predict" && acknowledged.has(openBlock.key);
 		if (isAccepted && !isFinal && solvedBlock.kind !== "try" && solvedBlock.kind !== "select")
 			acknowledged.set(openBlock.key, { input, isRight: isAnswerKnown ? !options.isMistake : null });
@@ -90,11 +115,15 @@ const behaviours = {
 	back: (_, tab) => tab.lesson.back(),
 	restart: (_, tab) => tab.lesson.restartStep(),
 	wait: (_, tab) => (tab.openBlock?.clock == null ? Promise.resolve() : tab.lesson.command()),
-	skip: (_, tab) => (isTaskBlock(tab.openBlock?.block) || isAssignedQuestion(tab) ? tab.lesson.skip() : Promise.resolve()),
-	reveal: (_, tab) => (isTaskBlock(tab.openBlock?.block) && !tab.lesson.state.isAssigned ? tab.lesson.revealSolution() : Promise.resolve()),
+	skip: (_, tab) =>
+		isTaskBlock(tab.openBlock?.block) || isAssignedQuestion(tab) ? tab.lesson.skip() : Promise.resolve(),
+	reveal: (_, tab) =>
+		isTaskBlock(tab.openBlock?.block) && !tab.lesson.state.isAssigned ? tab.lesson.revealSolution() : Promise.resolve(),
 	/** "Change my answer" withdraws an acknowledged answer. */
 	async reopen({ acknowledged }, tab) {
-		const target = tab.lesson.state.step.blocks.findLast(({ block, status }) => questionKinds.includes(block.kind) && status !== "open");
+		const target = tab.lesson.state.step.blocks.findLast(
+			({ block, status }) => questionKinds.includes(block.kind) && status !== "open",
+		);
 		if (target === undefined || !tab.lesson.state.isAssigned) return;
 		acknowledged.delete(target.key);
 		await tab.lesson.reopen(target);
@@ -111,7 +140,8 @@ const behaviours = {
 		const { progress } = tab.lesson.state;
 		await tab.reload();
 		expect(tab.lesson.state.progress).toEqual(progress);
-		for (const [key, { input }] of acknowledged) expect(tab.block(key), key).toMatchObject({ status: "done", answer: input });
+		for (const [key, { input }] of acknowledged)
+			expect(tab.block(key), key).toMatchObject({ status: "done", answer: input });
 	},
 } satisfies { readonly [name: string]: Behaviour };
 
@@ -130,23 +160,30 @@ const command = fc.tuple(behaviourName, fc.constantFrom(0, 0, 0, 1), fc.nat(50))
 	}),
 );
 
-async function expectMarksToMatchPage({ acknowledged, solved }: Model, tab: LessonTab, key: AssignmentKey): Promise<void> {
+async function expectMarksToMatchPage(
+	{ acknowledged, solved }: Model,
+	tab: LessonTab,
+	key: AssignmentKey,
+): Promise<void> {
 	const { questions, flags } = await tab.handIn(key);
 	const { lines } = await tab.handInContent(key);
 	expect(flags).toEqual([]);
 	expect(questions.map(({ question }) => question)).toEqual(questionsOf(solved).map(({ id }) => id));
-	expect(questions.map(({ asked, answer }) => [asked, answer])).toEqual(lines.map(({ question, answer }) => [question, answer]));
+	expect(questions.map(({ asked, answer }) => [asked, answer])).toEqual(
+		lines.map(({ question, answer }) => [question, answer]),
+	);
 	for (const { question, kind, state, atUs } of questions) {
 		const pageProgress: BlockProgress = tab.block(question);
-		const expected = kind === "task" || kind === "try" ? isRight(pageProgress.verdict) : (acknowledged.get(question)?.isRight ?? null);
+		const expected =
+			kind === "task" || kind === "try" ? isRight(pageProgress.verdict) : (acknowledged.get(question)?.isRight ?? null);
 		if (expected !== null) expect(state === "right", question).toBe(expected);
 		expect(atUs, question).toBe(pageProgress.after?.atUs ?? 0);
 	}
 }
 
 /**
- * Text replacements that run the two largest lessons on about a tenth of their cluster. Their steps and blocks stay the same, and
- * their tasks stay solvable. tasks.slow.test.ts and every-lesson.slow.test.ts run them at full size.
+ * Text replacements that run the two largest lessons on about a tenth of their cluster. Their steps and blocks stay the
+ * same, and their tasks stay solvable. tasks.slow.test.ts and every-lesson.slow.test.ts run them at full size.
  */
 const reductions: { readonly [lesson: string]: readonly (readonly [original: string, replacement: string])[] } = {
 	"files-on-cheap-drives": [["\nparameters: { ", "\nparameters: { machinesEach: 1, drivesEach: 110, sparesEach: 10, "]],
@@ -168,14 +205,19 @@ function readReducedLesson(id: string): LessonText {
 	return { ...source, text };
 }
 
-/** Runs random action sequences on a lesson, in practice mode and as an assignment. `QUORATE_SEEDS` sets the number of sequences. */
+/**
+ * Runs random action sequences on a lesson, in practice mode and as an assignment. `QUORATE_SEEDS` sets the number of
+ * sequences.
+ */
 async function checkLesson(lab: TestLab, id: string, { seed }: { readonly seed: number }): Promise<void> {
 	const text = readReducedLesson(id);
 	const solved = parseWithLabs(text, getPlan).lesson;
 	const lessons = [{ text, isOpen: true, questions: [] }];
 	const originalKey = await makeAssignment({ title: id, lessons, seeds: 1, points: {} }, trustingTester);
 	// Use the seed of practice mode, so that both modes share the cached runs.
-	const parts = originalKey.assignment.parts.map(({ cases }) => ({ cases: cases.map((assignedCase) => ({ ...assignedCase, seeds: [defaultLessonSeed] })) }));
+	const parts = originalKey.assignment.parts.map(({ cases }) => ({
+		cases: cases.map((assignedCase) => ({ ...assignedCase, seeds: [defaultLessonSeed] })),
+	}));
 	const key: AssignmentKey = { ...originalKey, assignment: { ...originalKey.assignment, parts } };
 	const property = fc.asyncProperty(fc.array(command, { minLength: 45, maxLength: 60 }), async (commands) => {
 		for (const isAssigned of [false, true]) {
@@ -200,7 +242,10 @@ async function checkLesson(lab: TestLab, id: string, { seed }: { readonly seed: 
 	await fc.assert(property, { seed, numRuns: Number(process.env.QUORATE_SEEDS ?? 1), endOnFailure: true });
 }
 
-/** The lessons of the fast test tier. Their runs are short, and together they cover `task`, `try`, `select` and `number` blocks. */
+/**
+ * The lessons of the fast test tier. Their runs are short, and together they cover `task`, `try`, `select` and `number`
+ * blocks.
+ */
 export const quickLessons: readonly string[] = ["commit", "which-event-came-first", "split-brain", "gossip"];
 
 export function testLessons(ids: readonly string[]): void {
@@ -216,7 +261,8 @@ export function testLessons(ids: readonly string[]): void {
 		vi.restoreAllMocks();
 		await lab.close();
 	});
-	test.each(ids)("a student can always finish the lesson %s, loses no answer, and gets marks that match what the page shows", (id) =>
-		checkLesson(lab, id, { seed: stableHash(id) % 2 ** 31 }),
+	test.each(ids)(
+		"a student can always finish the lesson %s, loses no answer, and gets marks that match what the page shows",
+		(id) => checkLesson(lab, id, { seed: stableHash(id) % 2 ** 31 }),
 	);
 }

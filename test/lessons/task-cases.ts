@@ -1,6 +1,6 @@
 /**
- * Correct and incorrect attempts at every task of the built-in lessons, as sequences of student inputs. See `TaskAttempt.inputs` for
- * the notation.
+ * Correct and incorrect attempts at every task of the built-in lessons, as sequences of student inputs. See
+ * `TaskAttempt.inputs` for the notation.
  */
 type Inputs = readonly string[];
 
@@ -10,9 +10,9 @@ export interface TaskCase {
 	/** Input sequences that must leave the task unsolved. */
 	readonly mistakes: readonly [Inputs, ...Inputs[]];
 	/**
-	 * By default, the first solution is also tested after waiting past the end of the lab's duration. This field skips that test and
-	 * gives the reason. `expires`: the task can only be solved early in the run, so a hint must offer a restart. `costly`: the
-	 * simulation takes too long.
+	 * By default, the first solution is also tested after waiting past the end of the lab's duration. This field skips
+	 * that test and gives the reason. `expires`: the task can only be solved early in the run, so a hint must offer a
+	 * restart. `costly`: the simulation takes too long.
 	 */
 	readonly lateSolutionSkipReason?: "expires" | "costly";
 }
@@ -23,15 +23,27 @@ export const waits = (count: number): Inputs => Array.from({ length: count }, ()
 const openBudget = laptopCommand("open budget.pdf");
 const openPhoto = laptopCommand("open photo.jpg");
 const destroyRegion = (region: string): string => `crash ${region}-*; wipe ${region}-*; restart ${region}-*`;
-const destroyRacks = (...racks: string[]): Inputs => [...racks.map((rack) => `crash ${rack}-*; wipe ${rack}-*`), "wait"];
+const destroyRacks = (...racks: string[]): Inputs => [
+	...racks.map((rack) => `crash ${rack}-*; wipe ${rack}-*`),
+	"wait",
+];
 
 /** Lessons whose runs take too long for the fast test tier. */
-export const slowLessons: readonly string[] = ["fifty-servers", "files-on-cheap-drives", "film-goes-on", "job-goes-on", "copies-in-three-regions"];
+export const slowLessons: readonly string[] = [
+	"fifty-servers",
+	"files-on-cheap-drives",
+	"film-goes-on",
+	"job-goes-on",
+	"copies-in-three-regions",
+];
 
 export const taskCases: { readonly [lesson: string]: { readonly [task: string]: TaskCase } } = {
 	"who-has-my-file": {
 		"wait:1": {
-			solutions: [[laptopCommand("whereis budget.pdf")], [laptopCommand("where is budget.pdf"), laptopCommand("whereis budget.pdf")]],
+			solutions: [
+				[laptopCommand("whereis budget.pdf")],
+				[laptopCommand("where is budget.pdf"), laptopCommand("whereis budget.pdf")],
+			],
 			mistakes: [[laptopCommand("whereis budgte.pdf")], [laptopCommand("whereis")], [openBudget]],
 		},
 		"wait:2": {
@@ -61,7 +73,11 @@ export const taskCases: { readonly [lesson: string]: { readonly [task: string]: 
 	"shared-memory-or-messages": { nodes: { solutions: [["8"], ["4", "12", "8"]], mistakes: [["7"], ["9"]] } },
 	"which-event-came-first": {
 		error: { solutions: [["499"]], mistakes: [["500"], ["100"]] },
-		same: { solutions: [["cut A B"]], mistakes: [["crash B"], ["crash A"], ["pause B"], ["pause A", "resume A"]], lateSolutionSkipReason: "expires" },
+		same: {
+			solutions: [["cut A B"]],
+			mistakes: [["crash B"], ["crash A"], ["pause B"], ["pause A", "resume A"]],
+			lateSolutionSkipReason: "expires",
+		},
 	},
 	"load-balancer": {
 		"wait:1": {
@@ -207,7 +223,10 @@ export const taskCases: { readonly [lesson: string]: { readonly [task: string]: 
 		},
 	},
 	gossip: {
-		"wait:1": { solutions: [["restart node-3"], ["crash node-7", "restart node-3", "restart node-7"]], mistakes: [["crash node-7", "restart node-3"]] },
+		"wait:1": {
+			solutions: [["restart node-3"], ["crash node-7", "restart node-3", "restart node-7"]],
+			mistakes: [["crash node-7", "restart node-3"]],
+		},
 		stop: {
 			solutions: [["crash node-1"], ["pause node-1", "crash node-1"]],
 			mistakes: [["pause node-1"], ["crash node-2", "crash node-1"]],
@@ -221,8 +240,16 @@ export const taskCases: { readonly [lesson: string]: { readonly [task: string]: 
 		},
 	},
 	"causal-order": {
-		"wait:1": { solutions: [["cut node-1 node-3"]], mistakes: [["crash node-3"], ["cut node-2 node-3"], ["pause node-3"]], lateSolutionSkipReason: "expires" },
-		many: { solutions: [["cut node-1 node-2"], ["cut node-3 node-4"]], mistakes: [["pause node-1", "wait"]], lateSolutionSkipReason: "expires" },
+		"wait:1": {
+			solutions: [["cut node-1 node-3"]],
+			mistakes: [["crash node-3"], ["cut node-2 node-3"], ["pause node-3"]],
+			lateSolutionSkipReason: "expires",
+		},
+		many: {
+			solutions: [["cut node-1 node-2"], ["cut node-3 node-4"]],
+			mistakes: [["pause node-1", "wait"]],
+			lateSolutionSkipReason: "expires",
+		},
 	},
 	snapshot: {
 		"wait:1": {
@@ -262,7 +289,10 @@ export const taskCases: { readonly [lesson: string]: { readonly [task: string]: 
 				["crash client-1", "restart client-1"],
 			],
 		},
-		missing: { solutions: [["cut client-1 server"], ["pause server"]], mistakes: [["crash server"], ["crash client-1"]] },
+		missing: {
+			solutions: [["cut client-1 server"], ["pause server"]],
+			mistakes: [["crash server"], ["crash client-1"]],
+		},
 	},
 	elections: {
 		"wait:1": {
@@ -273,7 +303,10 @@ export const taskCases: { readonly [lesson: string]: { readonly [task: string]: 
 			mistakes: [["crash node-5"], ["crash node-1", "crash node-2"]],
 		},
 		alone: {
-			solutions: [[2, 3, 4, 5].map((node) => `cut node-1 node-${node}`), [5, 4, 3, 2].map((node) => `pause node-${node}`)],
+			solutions: [
+				[2, 3, 4, 5].map((node) => `cut node-1 node-${node}`),
+				[5, 4, 3, 2].map((node) => `pause node-${node}`),
+			],
 			mistakes: [[2, 3, 4, 5].map((node) => `crash node-${node}`), ["cut node-1 node-5", "wait"]],
 		},
 	},
@@ -333,7 +366,13 @@ export const taskCases: { readonly [lesson: string]: { readonly [task: string]: 
 		},
 	},
 	misbehaving: {
-		"wait:1": { solutions: [["restart bad"], ["crash good", "restart good", "restart bad"]], mistakes: [["crash good", "restart good"]] },
-		silent: { solutions: [["pause good"], ["cut watcher good"]], mistakes: [["crash good"], ["pause bad"], ["pause watcher", "resume watcher"]] },
+		"wait:1": {
+			solutions: [["restart bad"], ["crash good", "restart good", "restart bad"]],
+			mistakes: [["crash good", "restart good"]],
+		},
+		silent: {
+			solutions: [["pause good"], ["cut watcher good"]],
+			mistakes: [["crash good"], ["pause bad"], ["pause watcher", "resume watcher"]],
+		},
 	},
 };

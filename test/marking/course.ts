@@ -1,6 +1,6 @@
 /**
- * Test fixture: a teacher's folder with an answer key and hand-ins. Runs the real `mark` command, but on this thread instead of in
- * workers.
+ * Test fixture: a teacher's folder with an answer key and hand-ins. Runs the real `mark` command, but on this thread
+ * instead of in workers.
  */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -30,12 +30,23 @@ function createCache<Value>(): (id: unknown, make: () => Value) => Value {
 const handInCache = createCache<Uint8Array>();
 const resultCache = createCache<unknown>();
 
-/** Builds a hand-in file. By default it earns 4 of 10 points and has one free-text answer; `answers` overrides single answers. */
+/**
+ * Builds a hand-in file. By default it earns 4 of 10 points and has one free-text answer; `answers` overrides single
+ * answers.
+ */
 export function buildHandIn(name: string, answers: CsvRow = {}, number = ""): Uint8Array {
 	return handInCache([name, answers, number], () => {
 		const folder = new TempFolder();
 		const changes = { work: shortDigest(JSON.stringify([name, answers, number])) };
-		const bytes = readFileSync(createHandIn({ folder: folder.path, key, student: { name, number }, answers: { ...goodAnswers, ...answers }, changes }));
+		const bytes = readFileSync(
+			createHandIn({
+				folder: folder.path,
+				key,
+				student: { name, number },
+				answers: { ...goodAnswers, ...answers },
+				changes,
+			}),
+		);
 		folder.remove();
 		return bytes;
 	});
@@ -44,12 +55,14 @@ export function buildHandIn(name: string, answers: CsvRow = {}, number = ""): Ui
 /** Replaces the worker pool: marks hand-ins on this thread and caches the results. */
 export const pool = {
 	threads: 1,
-	run: async (_: string, input: Parameters<typeof workerTasks.markHandIn>[0]) => resultCache([input.file.hash, input.key], () => workerTasks.markHandIn(input)),
+	run: async (_: string, input: Parameters<typeof workerTasks.markHandIn>[0]) =>
+		resultCache([input.file.hash, input.key], () => workerTasks.markHandIn(input)),
 	close: async () => {},
 } as ReturnType<PoolFactory>;
 
 /** The path of a student's file in a Moodle download. */
-export const moodlePath = (name: string, id: number, file = "a.quorate"): string => `${name}_${id}_assignsubmission_file/${file}`;
+export const moodlePath = (name: string, id: number, file = "a.quorate"): string =>
+	`${name}_${id}_assignsubmission_file/${file}`;
 
 export const worksheetHeader = "Identifier,Full name,Group,Grade,Maximum grade,Last modified (grade),Feedback comments";
 
@@ -89,15 +102,28 @@ export class Course extends TempFolder {
 
 	/** Returns the HTML of all feedback pages, sorted by path. */
 	pages(folder = "marks/feedback"): readonly string[] {
-		const names = readdirSync(this.file(folder), { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(".html"));
+		const names = readdirSync(this.file(folder), { recursive: true, encoding: "utf8" }).filter((name) =>
+			name.endsWith(".html"),
+		);
 		return names.sort().map((name) => this.read(join(folder, name)));
 	}
 
 	/** @returns everything that the command printed */
-	async mark({ input = "in", out = "marks.csv", ...flags }: Partial<MarkFlags> & { readonly input?: string } = {}, workers = pool): Promise<string> {
+	async mark(
+		{ input = "in", out = "marks.csv", ...flags }: Partial<MarkFlags> & { readonly input?: string } = {},
+		workers = pool,
+	): Promise<string> {
 		const printed: string[] = [];
 		const stream = { on: () => {}, write: (text: string) => printed.push(text) } as unknown as WriteStream;
-		const defaults = { key: this.file("key.json"), out: this.file(out), for: "table", timeLimit: "5min", memoryMb: "1024", assign: [], set: [] };
+		const defaults = {
+			key: this.file("key.json"),
+			out: this.file(out),
+			for: "table",
+			timeLimit: "5min",
+			memoryMb: "1024",
+			assign: [],
+			set: [],
+		};
 		await markCommand(this.file(input), { ...defaults, ...flags }, new Terminal(stream, stream, {}), () => workers);
 		return printed.join("");
 	}

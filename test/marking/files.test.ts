@@ -10,15 +10,23 @@ const sampleHandIn = buildHandIn("Student 1");
 test("every file gets a status based on its content, including files in nested archives", async () => {
 	const course = new Course();
 	const entries = {
-		[moodlePath("Student 1", 1, "w.zip")]: zipSync({ "why?.txt": sampleHandIn, "../weak": buildHandIn("Student 1", { who: "1" }) }),
+		[moodlePath("Student 1", 1, "w.zip")]: zipSync({
+			"why?.txt": sampleHandIn,
+			"../weak": buildHandIn("Student 1", { who: "1" }),
+		}),
 		[moodlePath("Student 2", 2, "w.zip")]: Buffer.from("broken"),
 		[moodlePath("Student 3", 3, "essay.docx")]: zipSync({ "[Content_Types].xml": Buffer.from("x") }),
 		[moodlePath("Student 4", 4, "deep.zip")]: [1, 2, 3, 4].reduce((inner) => zipSync({ "a.zip": inner }), sampleHandIn),
 		"__MACOSX/._a.quorate": Buffer.from("x"),
 	};
 	course.write("class.zip", zipSync(entries));
-	expect(await course.mark({ input: "class.zip" })).toContain("6 files (1 marked, 1 superseded, 2 unreadable, 2 skipped)");
-	expect(course.columns(["name", "points", "status"])).toEqual(["Student 1|4|marked", ...[2, 3, 4].map((id) => `Student ${id}||unreadable`)]);
+	expect(await course.mark({ input: "class.zip" })).toContain(
+		"6 files (1 marked, 1 superseded, 2 unreadable, 2 skipped)",
+	);
+	expect(course.columns(["name", "points", "status"])).toEqual([
+		"Student 1|4|marked",
+		...[2, 3, 4].map((id) => `Student ${id}||unreadable`),
+	]);
 	expect(course.pages()[0]).toContain("4 of 10 points");
 });
 
@@ -42,7 +50,10 @@ test("an archive with too many entries is rejected without affecting other files
 test("a hand-in that hit a resource limit is retried in the next run, but a marked hand-in is not marked again", async () => {
 	const course = new Course({ "a.quorate": sampleHandIn });
 	let callCount = 0;
-	const overloadedPool = { ...pool, run: () => Promise.reject(new QuorateError("too-busy", `Too slow ${++callCount}`)) };
+	const overloadedPool = {
+		...pool,
+		run: () => Promise.reject(new QuorateError("too-busy", `Too slow ${++callCount}`)),
+	};
 	expect(await course.mark({}, overloadedPool)).toContain("Too slow 1");
 	await course.mark();
 	await course.mark({}, overloadedPool);
@@ -50,7 +61,11 @@ test("a hand-in that hit a resource limit is retried in the next run, but a mark
 });
 
 test("merging reports when one part of a split marking job is missing, and marking a folder without hand-ins is rejected", async () => {
-	const course = new Course({ "a.quorate": sampleHandIn, "b.quorate": buildHandIn("Student 2"), "other/notes.txt": "x" });
+	const course = new Course({
+		"a.quorate": sampleHandIn,
+		"b.quorate": buildHandIn("Student 2"),
+		"other/notes.txt": "x",
+	});
 	await course.mark({ part: "1/2" });
 	expect(await course.mark({ merge: true })).toMatch(/b\.quorate.*a part is missing/);
 	await expect(course.mark({ input: "in/other" })).rejects.toThrow("No hand-ins");
@@ -67,18 +82,26 @@ test.each([
 
 test("when the input folder contains the output, the hand-ins are marked and Quorate's own files are ignored", async () => {
 	const course = new Course({ "a.quorate": sampleHandIn });
-	for (let run = 0; run < 2; run++) expect(await course.mark({ input: ".", out: "in.csv" })).toContain("1 file (1 marked)");
+	for (let run = 0; run < 2; run++)
+		expect(await course.mark({ input: ".", out: "in.csv" })).toContain("1 file (1 marked)");
 });
 
-test.each(["key.json", "in/a.quorate"])("an --out path that would overwrite the input file %s is rejected", async (out) => {
-	const course = new Course({ "a.quorate": sampleHandIn });
-	await expect(course.mark({ input: "in/a.quorate", out })).rejects.toThrow("would replace");
-});
+test.each(["key.json", "in/a.quorate"])(
+	"an --out path that would overwrite the input file %s is rejected",
+	async (out) => {
+		const course = new Course({ "a.quorate": sampleHandIn });
+		await expect(course.mark({ input: "in/a.quorate", out })).rejects.toThrow("would replace");
+	},
+);
 
 test("a student's archive that declares too large an unpacked size is rejected before it is unpacked", async () => {
 	const archive = Buffer.from(zipSync({ a: sampleHandIn, b: sampleHandIn }));
-	for (const searchMethod of ["indexOf", "lastIndexOf"] as const) archive.writeUInt32LE(2 ** 30, archive[searchMethod]("PK\u0001\u0002") + 24);
-	const course = new Course({ [moodlePath("Student 1", 1)]: sampleHandIn, [moodlePath("Student 2", 2, "big.zip")]: archive });
+	for (const searchMethod of ["indexOf", "lastIndexOf"] as const)
+		archive.writeUInt32LE(2 ** 30, archive[searchMethod]("PK\u0001\u0002") + 24);
+	const course = new Course({
+		[moodlePath("Student 1", 1)]: sampleHandIn,
+		[moodlePath("Student 2", 2, "big.zip")]: archive,
+	});
 	expect(await course.mark()).toMatch(/Student 2.*unpacks to 2147483648 bytes, and the limit is 1073741824/);
 	expect(course.columns(["points"])).toEqual(["4", ""]);
 });

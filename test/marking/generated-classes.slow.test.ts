@@ -8,105 +8,159 @@ import { buildHandIn, Course, moodlePath, worksheetHeader } from "./course.ts";
 
 const teamSpec = fc.record({
 	kind: fc.constantFrom("single", "namesake", "pair", "group"),
-	files: fc.array(fc.record({ content: fc.constantFrom("strong", "weak", "damaged", "essay"), depth: fc.nat(2) }), { maxLength: 3 }),
+	files: fc.array(fc.record({ content: fc.constantFrom("strong", "weak", "damaged", "essay"), depth: fc.nat(2) }), {
+		maxLength: 3,
+	}),
 	textPoints: fc.constantFrom(0, 0.5, 2),
 	comment: fc.constantFrom("=1+1", "- a;\n- b", "schön, gut", "007"),
 	override: fc.option(fc.nat(10), { freq: 2 }),
 });
 
 test("for randomly generated classes, every output matches independently computed marks", async () => {
-	const property = fc.asyncProperty(fc.array(teamSpec, { minLength: 2, maxLength: 5 }), fc.integer({ min: 1, max: 3 }), async (specs, partCount) => {
-		const teams = specs.map((spec, index) => {
-			const ids = spec.kind === "pair" || spec.kind === "group" ? [2 * index + 1, 2 * index + 2] : [2 * index + 1];
-			const members = ids.map((id) => ({ id, name: spec.kind === "namesake" ? "Same Name" : `Student ${id}` }));
-			const scores = spec.files.flatMap(({ content }) => (content === "strong" ? 4 : content === "weak" ? 2 : []));
-			return { ...spec, index, members, scores, why: `Text of team ${index}` };
-		});
-		fc.pre(teams.some(({ scores }) => scores.length > 0));
-		// Each Moodle group id deliberately equals a participant id in the next team, to catch code that confuses the two kinds of id.
-		const course = new Course();
-		for (const { kind, index, members, files, why } of teams)
-			for (const [position, { content, depth }] of files.entries()) {
-				const intactHandIn = buildHandIn(members.map(({ name }) => name).join(", "), { why, who: content === "weak" ? "1" : "2" });
-				let bytes = content === "essay" ? Buffer.from(why) : content === "damaged" ? intactHandIn.subarray(0, 5_000) : intactHandIn;
-				for (let level = 0; level < depth; level++) bytes = zipSync({ inner: bytes }, { level: 0 });
-				course.write(
-					`in/${kind === "group" ? moodlePath(`Team ${index}`, 2 * ((index + 1) % teams.length) + 2, `${position}`) : moodlePath(members[0]?.name ?? "", 2 * index + 1, `${position}`)}`,
-					bytes,
-				);
-			}
-		const students = teams.flatMap((team) =>
-			team.members.map((member, position) => {
-				const override = position === 0 ? team.override : null;
-				return { ...member, team, override, points: String(override ?? (team.scores.length === 0 ? "" : Math.max(...team.scores) + team.textPoints)) };
-			}),
-		);
-		const roster = course.write(
-			"list.csv",
-			[worksheetHeader, ...students.map(({ id, name, team }) => `Participant ${id},${name},Team ${team.index},,10.00,-,Note ${id}`)].join("\n"),
-		);
-		for (let part = 1; part <= partCount; part++) await course.mark({ part: `${part}/${partCount}` });
-		await course.mark({ merge: true, roster, set: students.flatMap(({ id, override }) => (override === null ? [] : `moodle-${id}=${override}`)) });
-		course.editTexts(({ answer }) => {
-			const team = teams.find(({ why }) => why === answer);
-			return { points: String(team?.textPoints), comment: team?.comment ?? "", own: `On ${answer}` };
-		});
-		mkdirSync(course.file("moved"));
-		renameSync(course.file("in"), course.file("moved/week"));
-		await course.mark({ input: "moved", out: "other.csv" });
-		await course.mark({ input: "moved", for: "moodle", fill: roster });
+	const property = fc.asyncProperty(
+		fc.array(teamSpec, { minLength: 2, maxLength: 5 }),
+		fc.integer({ min: 1, max: 3 }),
+		async (specs, partCount) => {
+			const teams = specs.map((spec, index) => {
+				const ids = spec.kind === "pair" || spec.kind === "group" ? [2 * index + 1, 2 * index + 2] : [2 * index + 1];
+				const members = ids.map((id) => ({ id, name: spec.kind === "namesake" ? "Same Name" : `Student ${id}` }));
+				const scores = spec.files.flatMap(({ content }) => (content === "strong" ? 4 : content === "weak" ? 2 : []));
+				return { ...spec, index, members, scores, why: `Text of team ${index}` };
+			});
+			fc.pre(teams.some(({ scores }) => scores.length > 0));
+			// Each Moodle group id deliberately equals a participant id in the next team, to catch code that confuses the two
+			// kinds of id.
+			const course = new Course();
+			for (const { kind, index, members, files, why } of teams)
+				for (const [position, { content, depth }] of files.entries()) {
+					const intactHandIn = buildHandIn(members.map(({ name }) => name).join(", "), {
+						why,
+						who: content === "weak" ? "1" : "2",
+					});
+					let bytes =
+						content === "essay"
+							? Buffer.from(why)
+							: content === "damaged"
+								? intactHandIn.subarray(0, 5_000)
+								: intactHandIn;
+					for (let level = 0; level < depth; level++) bytes = zipSync({ inner: bytes }, { level: 0 });
+					course.write(
+						`in/${kind === "group" ? moodlePath(`Team ${index}`, 2 * ((index + 1) % teams.length) + 2, `${position}`) : moodlePath(members[0]?.name ?? "", 2 * index + 1, `${position}`)}`,
+						bytes,
+					);
+				}
+			const students = teams.flatMap((team) =>
+				team.members.map((member, position) => {
+					const override = position === 0 ? team.override : null;
+					return {
+						...member,
+						team,
+						override,
+						points: String(override ?? (team.scores.length === 0 ? "" : Math.max(...team.scores) + team.textPoints)),
+					};
+				}),
+			);
+			const roster = course.write(
+				"list.csv",
+				[
+					worksheetHeader,
+					...students.map(({ id, name, team }) => `Participant ${id},${name},Team ${team.index},,10.00,-,Note ${id}`),
+				].join("\n"),
+			);
+			for (let part = 1; part <= partCount; part++) await course.mark({ part: `${part}/${partCount}` });
+			await course.mark({
+				merge: true,
+				roster,
+				set: students.flatMap(({ id, override }) => (override === null ? [] : `moodle-${id}=${override}`)),
+			});
+			course.editTexts(({ answer }) => {
+				const team = teams.find(({ why }) => why === answer);
+				return { points: String(team?.textPoints), comment: team?.comment ?? "", own: `On ${answer}` };
+			});
+			mkdirSync(course.file("moved"));
+			renameSync(course.file("in"), course.file("moved/week"));
+			await course.mark({ input: "moved", out: "other.csv" });
+			await course.mark({ input: "moved", for: "moodle", fill: roster });
 
-		const statuses = teams.flatMap(({ files, scores }) => [
-			...scores.map((_, position) => (position === 0 ? "marked" : "superseded")),
-			...files.flatMap(({ content }) => (content === "damaged" ? "unreadable" : content === "essay" ? "skipped" : [])),
-		]);
-		expect(
-			course
-				.rows("other/reconciliation.csv")
-				.flatMap(({ file, status }) => (file === "" ? [] : status))
-				.sort(),
-		).toEqual(statuses.sort());
-		expect(course.columns(["student", "points"], "other.csv").toSorted()).toEqual(students.map(({ id, points }) => `moodle-${id}|${points}`).sort());
-		expect(course.columns(["Grade", "Feedback comments"]).map((cells) => cells.split("<br>")[0])).toEqual(
-			students.map(({ id, points }) => `${points}|Note ${id}`),
-		);
-		const pages = course.pages();
-		expect(course.pages("other/feedback")).toEqual(pages);
-		const pageTotals = pages.flatMap((page) => /"by">([^<]*)<\/p><p class="verdict open">([\d.]+) of/.exec(page)?.slice(1).join("|") ?? []);
-		expect(pageTotals.sort()).toEqual(students.flatMap(({ name, points }) => (points === "" ? [] : `${name}|${points}`)).sort());
-		for (const { why, comment, members } of teams.filter(({ scores }) => scores.length > 0)) {
-			expect(pages.filter((page) => page.includes(`>${why}<`) && page.includes(`>${comment}<`))).toHaveLength(members.length);
-			expect(course.columns(["answer", "own"], "other/texts.csv")).toContain(`${why}|On ${why}`);
-		}
-		expect(
-			course
-				.rows("other/texts.csv")
-				.flatMap(Object.values)
-				.filter((cell) => /^[=+@-]/.test(cell)),
-		).toEqual([]);
-	});
+			const statuses = teams.flatMap(({ files, scores }) => [
+				...scores.map((_, position) => (position === 0 ? "marked" : "superseded")),
+				...files.flatMap(({ content }) =>
+					content === "damaged" ? "unreadable" : content === "essay" ? "skipped" : [],
+				),
+			]);
+			expect(
+				course
+					.rows("other/reconciliation.csv")
+					.flatMap(({ file, status }) => (file === "" ? [] : status))
+					.sort(),
+			).toEqual(statuses.sort());
+			expect(course.columns(["student", "points"], "other.csv").toSorted()).toEqual(
+				students.map(({ id, points }) => `moodle-${id}|${points}`).sort(),
+			);
+			expect(course.columns(["Grade", "Feedback comments"]).map((cells) => cells.split("<br>")[0])).toEqual(
+				students.map(({ id, points }) => `${points}|Note ${id}`),
+			);
+			const pages = course.pages();
+			expect(course.pages("other/feedback")).toEqual(pages);
+			const pageTotals = pages.flatMap(
+				(page) => /"by">([^<]*)<\/p><p class="verdict open">([\d.]+) of/.exec(page)?.slice(1).join("|") ?? [],
+			);
+			expect(pageTotals.sort()).toEqual(
+				students.flatMap(({ name, points }) => (points === "" ? [] : `${name}|${points}`)).sort(),
+			);
+			for (const { why, comment, members } of teams.filter(({ scores }) => scores.length > 0)) {
+				expect(pages.filter((page) => page.includes(`>${why}<`) && page.includes(`>${comment}<`))).toHaveLength(
+					members.length,
+				);
+				expect(course.columns(["answer", "own"], "other/texts.csv")).toContain(`${why}|On ${why}`);
+			}
+			expect(
+				course
+					.rows("other/texts.csv")
+					.flatMap(Object.values)
+					.filter((cell) => /^[=+@-]/.test(cell)),
+			).toEqual([]);
+		},
+	);
 	await fc.assert(property, { seed: 20, numRuns: 30, endOnFailure: true });
 });
 
 const hasLibreOffice = spawnSync("soffice", ["--version"]).status === 0;
 
-test.runIf(hasLibreOffice)("texts.csv keeps its points, comments and extra columns when LibreOffice saves it with a German locale", async () => {
-	const comments = ["=1+1", '- schön;\n- "gut"', "007", "1/2", "12 Mai", "(5)", "falsch"];
-	const course = new Course(Object.fromEntries(comments.map((_, index) => [index, buildHandIn(`Student ${index}`)])));
-	await course.mark();
-	course.editTexts(({ file }) => ({ points: "1,5", comment: comments[Number(file)] ?? "", Notiz: "prüfen", Raum: "007" }));
-	await course.mark();
-	const pages = course.pages();
-	// Filter options: separator, quote, character set (76: UTF-8, 1: Windows-1252), first line, formats, language (1031: German).
-	const filter = "Text - txt - csv (StarCalc)";
-	const profile = `-env:UserInstallation=${pathToFileURL(course.file("profile"))}`;
-	const options = [`--infilter=${filter}:44,34,76,1,,1031,false,true`, "--convert-to", `csv:${filter}:59,34,1,1,,1031`, "--outdir", course.path];
-	spawnSync("soffice", [profile, "--headless", ...options, course.file("marks/texts.csv")], { env: { ...process.env, LC_ALL: "de_DE.UTF-8" } });
-	const saved = readFileSync(course.file("texts.csv"), "latin1");
-	expect(saved).toMatch(/;1,5;.*prüfen/);
-	course.write("marks/texts.csv", Buffer.from(saved.replace(";1,5;", ";0,5;"), "latin1"));
-	expect(await course.mark()).not.toContain("quorate:");
-	expect(course.columns(["points"])).toEqual(comments.map((_, index) => (index === 0 ? "4.5" : "5.5")));
-	expect(course.read("marks/texts.csv").match(/;prüfen;'007\r\n/g)).toHaveLength(comments.length);
-	expect(course.pages().slice(1)).toEqual(pages.slice(1));
-});
+test.runIf(hasLibreOffice)(
+	"texts.csv keeps its points, comments and extra columns when LibreOffice saves it with a German locale",
+	async () => {
+		const comments = ["=1+1", '- schön;\n- "gut"', "007", "1/2", "12 Mai", "(5)", "falsch"];
+		const course = new Course(Object.fromEntries(comments.map((_, index) => [index, buildHandIn(`Student ${index}`)])));
+		await course.mark();
+		course.editTexts(({ file }) => ({
+			points: "1,5",
+			comment: comments[Number(file)] ?? "",
+			Notiz: "prüfen",
+			Raum: "007",
+		}));
+		await course.mark();
+		const pages = course.pages();
+		// Filter options: separator, quote, character set (76: UTF-8, 1: Windows-1252), first line, formats, language
+		// (1031: German).
+		const filter = "Text - txt - csv (StarCalc)";
+		const profile = `-env:UserInstallation=${pathToFileURL(course.file("profile"))}`;
+		const options = [
+			`--infilter=${filter}:44,34,76,1,,1031,false,true`,
+			"--convert-to",
+			`csv:${filter}:59,34,1,1,,1031`,
+			"--outdir",
+			course.path,
+		];
+		spawnSync("soffice", [profile, "--headless", ...options, course.file("marks/texts.csv")], {
+			env: { ...process.env, LC_ALL: "de_DE.UTF-8" },
+		});
+		const saved = readFileSync(course.file("texts.csv"), "latin1");
+		expect(saved).toMatch(/;1,5;.*prüfen/);
+		course.write("marks/texts.csv", Buffer.from(saved.replace(";1,5;", ";0,5;"), "latin1"));
+		expect(await course.mark()).not.toContain("quorate:");
+		expect(course.columns(["points"])).toEqual(comments.map((_, index) => (index === 0 ? "4.5" : "5.5")));
+		expect(course.read("marks/texts.csv").match(/;prüfen;'007\r\n/g)).toHaveLength(comments.length);
+		expect(course.pages().slice(1)).toEqual(pages.slice(1));
+	},
+);

@@ -14,7 +14,8 @@ const sampleHandIn = buildHandIn("Student 1");
 const handInPath = moodlePath("Student 1", 1);
 const textsPath = "marks/texts.csv";
 const options = { pool, onProgress: () => {}, onBug: (error: unknown) => expect.unreachable(String(error)) };
-const studentTotals = (folder: MarkingFolder) => deriveClassResults(folder.view().records).students.map(({ points }) => points);
+const studentTotals = (folder: MarkingFolder) =>
+	deriveClassResults(folder.view().records).students.map(({ points }) => points);
 
 async function createMarkedCourse(content = sampleHandIn): Promise<Course> {
 	const course = new Course({ [handInPath]: content });
@@ -30,7 +31,9 @@ describe("texts.csv, the spreadsheet in which the teacher marks free-text answer
 		renameSync(course.file(`in/${handInPath}`), course.file("in/moved"));
 		for (const out of ["other", "marks"]) {
 			await course.mark({ out: `${out}.csv` });
-			expect(course.columns(["points", "comment", "notes"], `${out}/texts.csv`)).toEqual([expect.stringMatching(/^1[.,]5\| schön -> <b>\|ask$/)]);
+			expect(course.columns(["points", "comment", "notes"], `${out}/texts.csv`)).toEqual([
+				expect.stringMatching(/^1[.,]5\| schön -> <b>\|ask$/),
+			]);
 			expect(course.pages(`${out}/feedback`)).toEqual([expect.stringMatching(/5\.5 of 10.* schön -&gt; &lt;b&gt;/s)]);
 		}
 	});
@@ -75,16 +78,23 @@ describe("texts.csv, the spreadsheet in which the teacher marks free-text answer
 		course.write("marks.csv", "my notes");
 		expect(await course.mark()).toContain("is missing");
 		expect(course.columns(["points"])).toEqual(["3"]);
-		expect(readdirSync(course.file("marks/backups")).map((name) => course.read(`marks/backups/${name}`))).toEqual(["my notes"]);
+		expect(readdirSync(course.file("marks/backups")).map((name) => course.read(`marks/backups/${name}`))).toEqual([
+			"my notes",
+		]);
 	});
 
 	test("is backed up instead of imported if it belongs to another assignment", async () => {
 		const course = await createMarkedCourse();
 		course.editTexts(() => ({ points: "2", comment: "Last week" }));
-		const otherKeyPath = course.write("other.json", JSON.stringify({ ...key, assignment: { ...key.assignment, id: "0".repeat(16) } }));
+		const otherKeyPath = course.write(
+			"other.json",
+			JSON.stringify({ ...key, assignment: { ...key.assignment, id: "0".repeat(16) } }),
+		);
 		expect(await course.mark({ key: otherKeyPath })).toMatch(/files of another assignment.*texts\.csv was replaced/s);
 		expect(course.rows(textsPath)).toEqual([]);
-		expect(readdirSync(course.file("marks/backups")).map((name) => course.read(`marks/backups/${name}`))).toEqual([expect.stringContaining("Last week")]);
+		expect(readdirSync(course.file("marks/backups")).map((name) => course.read(`marks/backups/${name}`))).toEqual([
+			expect.stringContaining("Last week"),
+		]);
 	});
 
 	test("causes a warning if it is older than a texts.xlsx in the same folder, because Quorate does not read .xlsx files", async () => {
@@ -96,14 +106,19 @@ describe("texts.csv, the spreadsheet in which the teacher marks free-text answer
 
 	test("escapes cells that a spreadsheet would convert to dates, numbers or booleans", () => {
 		const convertibleCells = ["12 Mai", "(5)", "50 €", "falsch", "007", "3.10"];
-		for (const escapeCell of [escapeTextCell, escapeCustomCell]) expect(convertibleCells.map(escapeCell)).toEqual(convertibleCells.map((cell) => `'${cell}`));
+		for (const escapeCell of [escapeTextCell, escapeCustomCell])
+			expect(convertibleCells.map(escapeCell)).toEqual(convertibleCells.map((cell) => `'${cell}`));
 		expect([escapeTextCell("2 of 3 causes"), escapeCustomCell("1,5")]).toEqual(["2 of 3 causes", "1,5"]);
 	});
 
 	test("escapes formulas so that unescaping returns the original cell", () => {
 		const cells = fc.string({ unit: fc.constantFrom(..."'\"=-+;\n 1a") });
 		fc.assert(
-			fc.property(cells, (cell) => [escapeFormulaCell, escapeCustomCell, escapeTextCell].every((escapeCell) => unescapeCell(escapeCell(cell)) === cell)),
+			fc.property(cells, (cell) =>
+				[escapeFormulaCell, escapeCustomCell, escapeTextCell].every(
+					(escapeCell) => unescapeCell(escapeCell(cell)) === cell,
+				),
+			),
 			{ numRuns: 2_000 },
 		);
 	});
@@ -116,13 +131,16 @@ describe("correcting the answer key", () => {
 		["answers", { answer: "0,5" }, "6|10"],
 		["answers", { tolerance: "1000" }, "6|10"],
 		["cut", { drop: true }, "2|8"],
-	])("a correction of question %s with %j changes the marks and backs up the old key", async (question, correction, total) => {
-		const course = await createMarkedCourse(buildHandIn("Student 1", { answers: "0.5" }));
-		const backup = correctKeyFile(course.file("key.json"), { question: `one-link/${question}`, ...correction });
-		expect(await course.mark()).toContain(`CHANGED Student 1: 4 -> ${total[0]} points`);
-		expect(course.columns(["points", "of", "remarks"])).toEqual([`${total}|`]);
-		expect(readKeyFile(backup ?? "")).toEqual(key);
-	});
+	])(
+		"a correction of question %s with %j changes the marks and backs up the old key",
+		async (question, correction, total) => {
+			const course = await createMarkedCourse(buildHandIn("Student 1", { answers: "0.5" }));
+			const backup = correctKeyFile(course.file("key.json"), { question: `one-link/${question}`, ...correction });
+			expect(await course.mark()).toContain(`CHANGED Student 1: 4 -> ${total[0]} points`);
+			expect(course.columns(["points", "of", "remarks"])).toEqual([`${total}|`]);
+			expect(readKeyFile(backup ?? "")).toEqual(key);
+		},
+	);
 
 	test.each([
 		["who", "3"],
@@ -133,7 +151,9 @@ describe("correcting the answer key", () => {
 		["whi", "1"],
 	])("a correction of question %s to the answer %s is rejected and leaves the key unchanged", (question, answer) => {
 		const file = new Course().file("key.json");
-		expect(() => correctKeyFile(file, { question: `one-link/${question}`, answer })).toThrow(expect.objectContaining({ code: "usage" }));
+		expect(() => correctKeyFile(file, { question: `one-link/${question}`, answer })).toThrow(
+			expect.objectContaining({ code: "usage" }),
+		);
 		expect(readKeyFile(file)).toEqual(key);
 	});
 
@@ -147,27 +167,44 @@ describe("correcting the answer key", () => {
 
 test("two windows on one marking folder see each other's marks, key corrections and uploads, even uploads with the same file name", async () => {
 	const course = new Course();
-	const [firstWindow, secondWindow] = [new MarkingFolder(course.file("window")), new MarkingFolder(course.file("window"))];
+	const [firstWindow, secondWindow] = [
+		new MarkingFolder(course.file("window")),
+		new MarkingFolder(course.file("window")),
+	];
 	firstWindow.open(key);
 	for (const [folder, id] of [
 		[firstWindow, 1],
 		[secondWindow, 2],
 	] as const)
 		await folder.add(
-			course.write("upload", zipSync({ [moodlePath(`Student ${id}`, id, "w.zip")]: zipSync({ a: buildHandIn(`Student ${id}`) }) })),
+			course.write(
+				"upload",
+				zipSync({ [moodlePath(`Student ${id}`, id, "w.zip")]: zipSync({ a: buildHandIn(`Student ${id}`) }) }),
+			),
 			"class.zip",
 		);
 	expect(firstWindow.view().isComplete).toBe(false);
 	await secondWindow.mark(options);
 	const [attempt] = firstWindow.load().results().contenders;
-	expect(await firstWindow.withHandIn(attempt?.result?.hash ?? "", async (file) => readFileSync(file).equals(sampleHandIn))).toBe(true);
+	expect(
+		await firstWindow.withHandIn(attempt?.result?.hash ?? "", async (file) => readFileSync(file).equals(sampleHandIn)),
+	).toBe(true);
 	const target = { attempt: attempt?.id ?? "", question: "one-link/why", answer: "" };
 	const edit = ({ store }: MarkingFolder, fields: Partial<MarkValue>) =>
 		store.write((tables) => tables.edit({ target, before: emptyMark, after: { ...emptyMark, ...fields } }));
 	edit(firstWindow, { points: 1, comment: "Left" });
 	expect(edit(secondWindow, { comment: "Right" })).toHaveLength(1);
-	expect(firstWindow.view()).toMatchObject({ isComplete: true, records: { marks: [{ value: { points: 1, comment: "Left / Right" } }] } });
-	firstWindow.store.write((tables) => tables.edit({ target, before: { ...emptyMark, comment: "Left / Right" }, after: { ...emptyMark, comment: "Right" } }));
+	expect(firstWindow.view()).toMatchObject({
+		isComplete: true,
+		records: { marks: [{ value: { points: 1, comment: "Left / Right" } }] },
+	});
+	firstWindow.store.write((tables) =>
+		tables.edit({
+			target,
+			before: { ...emptyMark, comment: "Left / Right" },
+			after: { ...emptyMark, comment: "Right" },
+		}),
+	);
 	expect(secondWindow.view().records.marks[0]?.value.comment).toBe("Right");
 	firstWindow.correct({ question: "one-link/who", drop: true });
 	expect(secondWindow.open(key)).toHaveLength(1);
@@ -178,7 +215,8 @@ test("two windows on one marking folder see each other's marks, key corrections 
 });
 
 describe("marking folders made by release 892db54", () => {
-	const loadReleasedCourse = (): Course => new Course(unzipSync(readFileSync(new URL("format-1.zip", import.meta.url))));
+	const loadReleasedCourse = (): Course =>
+		new Course(unzipSync(readFileSync(new URL("format-1.zip", import.meta.url))));
 
 	test("can be marked again on the command line", async () => {
 		const course = loadReleasedCourse();
@@ -213,7 +251,9 @@ test("the teacher's marks and overrides survive a power cut that leaves every ou
 	await course.mark({ set: ["Student 1:one-link/who=1"] });
 	const outputs = () => [course.read("marks.csv"), course.read(textsPath), ...course.pages()];
 	const outputsBefore = outputs();
-	const files = readdirSync(course.file("marks"), { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
+	const files = readdirSync(course.file("marks"), { recursive: true, withFileTypes: true }).filter((entry) =>
+		entry.isFile(),
+	);
 	for (const { parentPath, name } of files) truncateSync(join(parentPath, name), name.includes(".json") ? 100 : 0);
 	await course.mark();
 	expect(outputs()).toEqual(outputsBefore);

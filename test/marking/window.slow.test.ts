@@ -14,7 +14,10 @@ async function expectAccessibleAndUnclipped(screen: string): Promise<void> {
 
 test("a teacher marks a 20-question assignment, assigns a file to a student, corrects the answer key and fills a Canvas gradebook", async () => {
 	const { page } = driver;
-	const extraQuestions = Array.from({ length: 15 }, (_, index) => `\n:::number{#n${index} answer=1}\nHow many links are there?\n:::\n`);
+	const extraQuestions = Array.from(
+		{ length: 15 },
+		(_, index) => `\n:::number{#n${index} answer=1}\nHow many links are there?\n:::\n`,
+	);
 	const key = await makeTestAssignment({ seeds: 1, lesson: pingLesson + extraQuestions.join("") });
 	const chooseFile = (label: string, name: string, content: Uint8Array | string) =>
 		page
@@ -33,7 +36,12 @@ test("a teacher marks a 20-question assignment, assigns a file to a student, cor
 		["Same Name", "42"],
 		["Typo", ""],
 	] as const) {
-		const path = createHandIn({ folder: fixture.folder, key, student: { name, number }, answers: { ...goodAnswers, n0: "2" } });
+		const path = createHandIn({
+			folder: fixture.folder,
+			key,
+			student: { name, number },
+			answers: { ...goodAnswers, n0: "2" },
+		});
 		await chooseFile("Open files…", "class.zip", zipSync({ "a.quorate": readFileSync(path) }));
 	}
 	await page.getByText("Files: 3 marked.").waitFor();
@@ -53,7 +61,8 @@ test("a teacher marks a 20-question assignment, assigns a file to a student, cor
 	// Question columns scroll sideways, so only accessibility is checked here.
 	expect(await driver.axe()).toEqual([]);
 
-	const gradebook = "Student,ID,SIS User ID,Section,Quiz (7)\nSame Name,1,41,A,\nSame Name,2,42,A,\nÉlève 3,3,43,A,\nStudent 4,4,44,A,";
+	const gradebook =
+		"Student,ID,SIS User ID,Section,Quiz (7)\nSame Name,1,41,A,\nSame Name,2,42,A,\nÉlève 3,3,43,A,\nStudent 4,4,44,A,";
 	await driver.button("Check the files…").click();
 	await chooseFile("Open a class list…", "list.csv", Buffer.from(gradebook, "latin1"));
 	await page.getByText("Typo: Not on the class list.").waitFor();

@@ -1,6 +1,6 @@
 /**
- * A Maelstrom echo server with one fault, for the tests of `--bin`: `node fake-node.mjs FAULT PID_FILE`. It starts a child of its own, and
- * appends both process IDs to the file.
+ * A Maelstrom echo server with one fault, for the tests of `--bin`: `node fake-node.mjs FAULT PID_FILE`. It starts a
+ * child of its own, and appends both process IDs to the file.
  */
 import { spawn } from "node:child_process";
 import { appendFileSync, writeSync } from "node:fs";
@@ -14,7 +14,11 @@ writeSync(2, "starting up\n");
 
 function reply({ src, dest, body }, fields) {
 	// JSON.stringify cannot write this integer.
-	const line = JSON.stringify({ src: dest, dest: src, body: { type: `${body.type}_ok`, in_reply_to: body.msg_id, ...fields } });
+	const line = JSON.stringify({
+		src: dest,
+		dest: src,
+		body: { type: `${body.type}_ok`, in_reply_to: body.msg_id, ...fields },
+	});
 	process.stdout.write(`${line.replace('"LONG"', "9007199254740993")}\r\n`);
 }
 

@@ -17,7 +17,15 @@ let pidFileCount = 0;
 const newPidFile = (): string => folder.file(`pids-${pidFileCount++}`);
 
 async function recordFake(fault: string, pidFile: string, options: Partial<RecordOptions> = {}): Promise<Plan> {
-	return (await recordProcesses({ plan: processLab().plan, seed: 1, command: process.execPath, args: [fakeNodePath, fault, pidFile], ...options })).plan;
+	return (
+		await recordProcesses({
+			plan: processLab().plan,
+			seed: 1,
+			command: process.execPath,
+			args: [fakeNodePath, fault, pidFile],
+			...options,
+		})
+	).plan;
 }
 
 const expectNoSurvivors = async (pidFile: string): Promise<void> => {
@@ -51,25 +59,50 @@ describe.skipIf(process.platform === "win32")("real processes", () => {
 	});
 
 	test("output without a newline is not mistaken for a missing flush", async () => {
-		const plan = await recordFake("none", newPidFile(), { command: "sh", args: ["-c", "printf '{}'; sleep 600"], limits: { initMs: 1_000 } });
+		const plan = await recordFake("none", newPidFile(), {
+			command: "sh",
+			args: ["-c", "printf '{}'; sleep 600"],
+			limits: { initMs: 1_000 },
+		});
 		expect(playBack(plan).bodies("nodeCrashed")[0]).toContain("has no newline");
 	});
 
 	test("a command that cannot start is refused with the cause", async () => {
-		const refusal = (command: string): Promise<unknown> => recordFake("none", newPidFile(), { command }).catch((error) => error);
+		const refusal = (command: string): Promise<unknown> =>
+			recordFake("none", newPidFile(), { command }).catch((error) => error);
 		writeFileSync(folder.file("plain.py"), "#!/bin/sh\n");
 		writeFileSync(folder.file("crlf.sh"), "#!/bin/sh\r\n", { mode: 0o755 });
-		expect(await refusal(folder.file("missing.py"))).toMatchObject({ code: "usage", message: expect.stringContaining("does not exist") });
-		expect(await refusal(folder.path)).toMatchObject({ code: "usage", message: expect.stringContaining("is not a file") });
-		expect(await refusal("quorate-no-such-command")).toMatchObject({ code: "usage", message: expect.stringContaining("PATH") });
-		expect(await refusal(folder.file("plain.py"))).toMatchObject({ code: "usage", advice: expect.stringContaining("chmod +x") });
-		expect(await refusal(folder.file("crlf.sh"))).toMatchObject({ code: "usage", message: expect.stringContaining("Windows line endings") });
-		expect(await refusal("python3 echo.py")).toMatchObject({ code: "usage", advice: expect.stringContaining("leave out the quotes") });
+		expect(await refusal(folder.file("missing.py"))).toMatchObject({
+			code: "usage",
+			message: expect.stringContaining("does not exist"),
+		});
+		expect(await refusal(folder.path)).toMatchObject({
+			code: "usage",
+			message: expect.stringContaining("is not a file"),
+		});
+		expect(await refusal("quorate-no-such-command")).toMatchObject({
+			code: "usage",
+			message: expect.stringContaining("PATH"),
+		});
+		expect(await refusal(folder.file("plain.py"))).toMatchObject({
+			code: "usage",
+			advice: expect.stringContaining("chmod +x"),
+		});
+		expect(await refusal(folder.file("crlf.sh"))).toMatchObject({
+			code: "usage",
+			message: expect.stringContaining("Windows line endings"),
+		});
+		expect(await refusal("python3 echo.py")).toMatchObject({
+			code: "usage",
+			advice: expect.stringContaining("leave out the quotes"),
+		});
 	});
 
 	test("a fault that needs control of the clock is refused before anything starts", async () => {
 		const pidFile = newPidFile();
-		await expect(recordFake("none", pidFile, processLab({ story: ["100ms pause n0"] }))).rejects.toThrow("not possible with --bin");
+		await expect(recordFake("none", pidFile, processLab({ story: ["100ms pause n0"] }))).rejects.toThrow(
+			"not possible with --bin",
+		);
 		expect(readPids(pidFile)).toEqual([]);
 	});
 
@@ -84,28 +117,46 @@ describe.skipIf(process.platform === "win32")("real processes", () => {
 		await expect.poll(() => existsSync(`${pidFile}.second-request`), { timeout: 30_000 }).toBe(true);
 		cli.child.kill("SIGINT");
 		const result = await cli.finished;
-		expect({ code: result.code, ...parseLastJson<object>(result) }).toMatchObject({ code: 130, status: "incomplete", saved: session, checks: [], errors: [] });
+		expect({ code: result.code, ...parseLastJson<object>(result) }).toMatchObject({
+			code: 130,
+			status: "incomplete",
+			saved: session,
+			checks: [],
+			errors: [],
+		});
 		await expectNoSurvivors(pidFile);
-		const [verified, replayed] = await Promise.all([quorate(["verify", session]), quorate(["replay", session, "--node", "n0"])]);
+		const [verified, replayed] = await Promise.all([
+			quorate(["verify", session]),
+			quorate(["replay", session, "--node", "n0"]),
+		]);
 		expect(verified).toMatchObject({ code: 0, out: expect.stringContaining("the run is not finished") });
 		expect(replayed.out).toContain("echo_ok");
 		expect(replayed.out).not.toContain("The recording");
 	});
 
-	test.each(["SIGINT", "SIGTERM", "SIGHUP"] as const)("%s before init_ok ends all processes, and says that nothing was saved", async (signal) => {
-		const [pidFile, session] = [newPidFile(), folder.file(`${signal}.quorate`)];
-		const cli = startTest("noInit", pidFile, session);
-		await expect.poll(() => readPids(pidFile), { timeout: 30_000 }).toHaveLength(2);
-		cli.child.kill(signal);
-		expect(await cli.finished).toMatchObject({ code: 130, err: expect.stringContaining("Nothing was saved") });
-		expect(existsSync(session)).toBe(false);
-		await expectNoSurvivors(pidFile);
-	});
+	test.each(["SIGINT", "SIGTERM", "SIGHUP"] as const)(
+		"%s before init_ok ends all processes, and says that nothing was saved",
+		async (signal) => {
+			const [pidFile, session] = [newPidFile(), folder.file(`${signal}.quorate`)];
+			const cli = startTest("noInit", pidFile, session);
+			await expect.poll(() => readPids(pidFile), { timeout: 30_000 }).toHaveLength(2);
+			cli.child.kill(signal);
+			expect(await cli.finished).toMatchObject({ code: 130, err: expect.stringContaining("Nothing was saved") });
+			expect(existsSync(session)).toBe(false);
+			await expectNoSurvivors(pidFile);
+		},
+	);
 
 	test("an exit during a recording, as after a second Ctrl-C, leaves no process", async () => {
 		const pidFile = newPidFile();
 		const url = JSON.stringify(new URL("../../src/main/processes/record-processes.ts", import.meta.url));
-		const options = { command: process.execPath, args: [fakeNodePath, "noInit", pidFile], seed: 1, plan: processLab().plan, limits: { initMs: 600_000 } };
+		const options = {
+			command: process.execPath,
+			args: [fakeNodePath, "noInit", pidFile],
+			seed: 1,
+			plan: processLab().plan,
+			limits: { initMs: 600_000 },
+		};
 		const script = `import { recordProcesses } from ${url}; process.on("SIGINT", () => process.exit(130)); await recordProcesses(${JSON.stringify(options)});`;
 		const child = spawn(process.execPath, ["--input-type=module", "--eval", script], { stdio: "ignore" });
 		await expect.poll(() => readPids(pidFile), { timeout: 30_000 }).toHaveLength(2);
@@ -126,7 +177,8 @@ describe.skipIf(process.platform === "win32")("real processes", () => {
 		const pidFile = newPidFile();
 		const session = folder.file("recorded.quorate");
 		const { text, plan: unrecorded } = processLab({ story: ["1200ms restart n0"] });
-		const run = async (...args: readonly string[]): Promise<RunJson> => parseLastJson<RunJson>(await quorate(["run", ...args, "--json"]));
+		const run = async (...args: readonly string[]): Promise<RunJson> =>
+			parseLastJson<RunJson>(await quorate(["run", ...args, "--json"]));
 		let plan = unrecorded;
 		let pids: readonly string[] = [];
 
@@ -134,8 +186,13 @@ describe.skipIf(process.platform === "win32")("real processes", () => {
 			plan = await recordFake("none", pidFile, { plan: unrecorded });
 			pids = readPids(pidFile);
 			const created = newSession({ plan, seed: 1, labText: text, detail: "full", executor: "inline", createdMs: 0 });
-			await new LabRun({ ...defaultTask({ plan, seed: 1 }), recording: { kind: "at-once", target: { kind: "create", path: session, session: created } } }, {})
-				.outcome;
+			await new LabRun(
+				{
+					...defaultTask({ plan, seed: 1 }),
+					recording: { kind: "at-once", target: { kind: "create", path: session, session: created } },
+				},
+				{},
+			).outcome;
 		});
 
 		test("has the replies with all their digits, and a start for each restart", async () => {

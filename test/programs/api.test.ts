@@ -6,9 +6,12 @@ const logCall = (call: string): string => `node.log(JSON.stringify(await node.ca
 
 describe("messages", () => {
 	test("a call and its reply are Maelstrom bodies, and handlers see only the fields", () => {
-		const run = runApi(`node.on("add", async (body, message) => { node.log(body, message); await node.sleep(5); return { sum: body.a + 1 }; });`, {
-			client: logCall(`"n1", "add", { a: 1 }`),
-		});
+		const run = runApi(
+			`node.on("add", async (body, message) => { node.log(body, message); await node.sleep(5); return { sum: body.a + 1 }; });`,
+			{
+				client: logCall(`"n1", "add", { a: 1 }`),
+			},
+		);
 		expect(run.sent()).toEqual([
 			{ type: "add", a: 1, msg_id: 1 },
 			{ type: "add_ok", sum: 2, in_reply_to: 1 },
@@ -17,26 +20,35 @@ describe("messages", () => {
 	});
 
 	test("a one-way message gets no reply, whatever its handler returns", () => {
-		const run = runApi(`node.on("note", (_, { id }) => new Set([node.log(id)]));`, { client: `node.send("n1", "note");` });
+		const run = runApi(`node.on("note", (_, { id }) => new Set([node.log(id)]));`, {
+			client: `node.send("n1", "note");`,
+		});
 		expect([run.sent(), run.log(), run.crashes]).toEqual([[{ type: "note" }], ["undefined"], []]);
 	});
 
 	test("a thrown node.error refuses the call", () => {
-		const run = runApi(`node.on("get", () => { throw node.error(20, "no such key"); });`, { client: logCall(`"n1", "get"`) });
+		const run = runApi(`node.on("get", () => { throw node.error(20, "no such key"); });`, {
+			client: logCall(`"n1", "get"`),
+		});
 		expect(run.log()).toEqual(['{"ok":false,"error":"refused","code":20,"text":"no such key"}']);
 	});
 
 	test("a call times out on time, and its late reply is ignored", () => {
-		const run = runApi(`node.on("slow", () => node.sleep("1s"));`, { client: `${logCall(`"n1", "slow", {}, "0.25s"`)} node.log(node.uptime());` });
+		const run = runApi(`node.on("slow", () => node.sleep("1s"));`, {
+			client: `${logCall(`"n1", "slow", {}, "0.25s"`)} node.log(node.uptime());`,
+		});
 		expect([run.log(), run.sent("n1").length, run.crashes]).toEqual([['{"ok":false,"error":"timeout"}', "250"], 1, []]);
 	});
 
 	test("a reply to a call from before a crash does not answer a later call", () => {
-		const run = runApi(`let count = 0; node.on("count", async () => { const own = ++count; await node.sleep("2s"); return { own }; });`, {
-			client: logCall(`"n1", "count", {}, "5s"`),
-			story: ["500ms crash c1", "600ms restart c1"],
-			duration: "6s",
-		});
+		const run = runApi(
+			`let count = 0; node.on("count", async () => { const own = ++count; await node.sleep("2s"); return { own }; });`,
+			{
+				client: logCall(`"n1", "count", {}, "5s"`),
+				story: ["500ms crash c1", "600ms restart c1"],
+				duration: "6s",
+			},
+		);
 		expect(run.log()).toEqual(['{"ok":true,"body":{"own":2}}']);
 	});
 
@@ -60,12 +72,19 @@ describe("messages", () => {
 				if (JSON.stringify((await node.call("n1", "store", body)).body) === JSON.stringify(body)) equalCount++;
 			}
 			node.log(equalCount);`;
-		const run = runApi(`node.on("store", async (body) => { await node.disk.put("k", body); return node.disk.get("k"); });`, { client });
+		const run = runApi(
+			`node.on("store", async (body) => { await node.disk.put("k", body); return node.disk.get("k"); });`,
+			{ client },
+		);
 		expect([run.crashes, run.log()]).toEqual([[], ["60"]]);
 	});
 
 	test("peers and nodes are the nodes with the same program, and config is the lab's", () => {
-		const run = runApi("node.log(node.id, node.peers, node.nodes, node.config);", { count: 2, config: { size: 3 }, client: "" });
+		const run = runApi("node.log(node.id, node.peers, node.nodes, node.config);", {
+			count: 2,
+			config: { size: 3 },
+			client: "",
+		});
 		expect(run.log("n2")).toEqual(["n2 [ 'n1' ] [ 'n1', 'n2' ] { size: 3 }"]);
 	});
 });
@@ -91,13 +110,19 @@ describe("time and randomness", () => {
 
 	test("random numbers depend on the seed, the node and the start, and on nothing else", () => {
 		const draw = (seed: number): string[] =>
-			runApi("node.log(Math.random()); node.log(node.random());", { seed, count: 2, story: ["1s crash n1", "2s restart n1"] }).log();
+			runApi("node.log(Math.random()); node.log(node.random());", {
+				seed,
+				count: 2,
+				story: ["1s crash n1", "2s restart n1"],
+			}).log();
 		expect(draw(1)).toEqual(draw(1));
 		expect(new Set([...draw(1), ...draw(2)]).size).toBe(12);
 	});
 
 	test("random numbers are spread evenly from 0 to 1", () => {
-		const run = runApi("const bins = [0, 0, 0, 0]; for (let i = 0; i < 4000; i++) bins[Math.floor(node.random() * 4)]++; node.log(JSON.stringify(bins));");
+		const run = runApi(
+			"const bins = [0, 0, 0, 0]; for (let i = 0; i < 4000; i++) bins[Math.floor(node.random() * 4)]++; node.log(JSON.stringify(bins));",
+		);
 		const bins = JSON.parse(run.log()[0]!) as number[];
 		expect(bins.map((count) => Math.round(count / 250))).toEqual([4, 4, 4, 4]);
 	});
@@ -114,7 +139,11 @@ describe("disk", () => {
 	test("a write survives a crash for certain only after sync", () => {
 		const readAfterCrash = (sync: string): Set<string | undefined> => {
 			const body = `node.log(await node.disk.get("vote")); await node.disk.put("vote", "n2"); ${sync} node.send("n1", "voted"); node.on("voted", () => {});`;
-			return new Set([1, 2, 3, 4, 5, 6, 7, 8].map((seed) => runApi(body, { seed, story: ["1s crash n1", "1.5s restart n1"] }).log()[1]));
+			return new Set(
+				[1, 2, 3, 4, 5, 6, 7, 8].map(
+					(seed) => runApi(body, { seed, story: ["1s crash n1", "1.5s restart n1"] }).log()[1],
+				),
+			);
 		};
 		expect(readAfterCrash("await node.disk.sync();")).toEqual(new Set(["n2"]));
 		expect(readAfterCrash("")).toEqual(new Set(["n2", "undefined"]));
@@ -131,7 +160,12 @@ describe("show", () => {
 		const [state] = runApi(
 			`node.show(() => ({ seen: new Set([1, 2]), votes: new Map([["n1", true], [2, NaN]]), none: undefined, long: Array(300).fill(0) }));`,
 		).states;
-		expect(state).toEqual({ seen: [1, 2], votes: { n1: true, 2: "NaN" }, none: null, long: [...Array(200).fill(0), "… 100 more"] });
+		expect(state).toEqual({
+			seen: [1, 2],
+			votes: { n1: true, 2: "NaN" },
+			none: null,
+			long: [...Array(200).fill(0), "… 100 more"],
+		});
 	});
 
 	test("showing the state has no effect on the run", () => {
@@ -165,9 +199,17 @@ describe("judges", () => {
 	});
 
 	test("another program cannot pass a run, even by forging the runtime's output", () => {
-		expect(runApi("node.judge.pass();").error).toMatchObject({ line: 2, message: expect.stringContaining("judge: true") });
-		const forged = runApi(`Array.prototype.toJSON = () => { delete Array.prototype.toJSON; return ["judgePass"]; }; node.log("x");`);
-		expect([forged.error?.message, forged.list.of("factStated")]).toEqual(["only a program with judge: true in the lab can decide a run", []]);
+		expect(runApi("node.judge.pass();").error).toMatchObject({
+			line: 2,
+			message: expect.stringContaining("judge: true"),
+		});
+		const forged = runApi(
+			`Array.prototype.toJSON = () => { delete Array.prototype.toJSON; return ["judgePass"]; }; node.log("x");`,
+		);
+		expect([forged.error?.message, forged.list.of("factStated")]).toEqual([
+			"only a program with judge: true in the lab can decide a run",
+			[],
+		]);
 	});
 });
 

@@ -3,13 +3,17 @@ import { expect, test } from "vitest";
 import { runApi, runProgram } from "./program-run.ts";
 
 /** With 32 program nodes, each has 8 MiB, or 8,192 items. Only n1 runs the body. */
-const runShared = (body: string, story: readonly string[] = []) => runApi(`if (node.id !== "n1") return;\n${body}`, { count: 32, story, duration: "20s" });
+const runShared = (body: string, story: readonly string[] = []) =>
+	runApi(`if (node.id !== "n1") return;\n${body}`, { count: 32, story, duration: "20s" });
 const repeat = (count: number, statement: string): string =>
 	`for (let n = 0; n < ${count}; n++) { ${statement}; if (n % 500 === 499) await node.sleep(50); } node.log("done");`;
 
 test.each([
 	["too many timers", `node.after("1h", Object)`],
-	["too many timers", "const { set } = Map.prototype; Map.prototype.set = () => {}; setTimeout(Object, 1e6); Map.prototype.set = set"],
+	[
+		"too many timers",
+		"const { set } = Map.prototype; Map.prototype.set = () => {}; setTimeout(Object, 1e6); Map.prototype.set = set",
+	],
 	["too many calls", `node.call("n1", "ignored", {}, "1h")`],
 	["too many disk operations", "node.disk.sync()"],
 	["without a sync", `await node.disk.put("key", n)`],
@@ -29,7 +33,9 @@ test.each([
 	`await node.disk.put("key" + n, n); await node.disk.remove("key" + n); if (n % 100 === 0) await node.disk.sync()`,
 	`await node.disk.put("key", n); if (n % 100 === 0) await node.disk.sync()`,
 ])("finished work leaves the backlog: %s", (statement) => {
-	const run = runShared(`node.on("answered", () => {}); node.on("unanswered", () => new Promise(Object)); ${repeat(9_000, statement)}`);
+	const run = runShared(
+		`node.on("answered", () => {}); node.on("unanswered", () => new Promise(Object)); ${repeat(9_000, statement)}`,
+	);
 	expect([run.crashes, run.log()]).toEqual([[], ["done"]]);
 });
 
@@ -45,7 +51,10 @@ test("stored keys count after a restart, but not after a wipe", () => {
 test("messages that wait for a program to answer init are limited", () => {
 	const client = `export default (node) => node.every(50, () => node.send("n1", "big", { text: "x".repeat(200_000) }));`;
 	const run = runProgram({ files: { "main.js": `process.stdin.on("data", () => {});`, "client.js": client } });
-	expect(run.error).toMatchObject({ message: expect.stringContaining("too many messages before it was ready"), context: "while starting" });
+	expect(run.error).toMatchObject({
+		message: expect.stringContaining("too many messages before it was ready"),
+		context: "while starting",
+	});
 });
 
 const flood = { client: `await node.sleep(100); ${repeat(10_100, `node.send("n1", "add")`)}`, duration: "6s" };

@@ -9,52 +9,88 @@ describe("an error names the program's line and the message", () => {
 	test.each([
 		["in a handler", `node.on("put", () => {\nnull.x;\n});`, handling],
 		["after a sleep", `node.on("put", async () => { await node.sleep(5);\nnull.x;\n});`, handling],
-		["after a call", `node.on("own", () => {}); node.on("put", async () => { await node.call("n1", "own");\nnull.x;\n});`, handling],
-		["in a promise that nobody awaits", `async function later() { await node.disk.sync();\nnull.x;\n} node.on("put", () => { later(); });`, handling],
+		[
+			"after a call",
+			`node.on("own", () => {}); node.on("put", async () => { await node.call("n1", "own");\nnull.x;\n});`,
+			handling,
+		],
+		[
+			"in a promise that nobody awaits",
+			`async function later() { await node.disk.sync();\nnull.x;\n} node.on("put", () => { later(); });`,
+			handling,
+		],
 		["in a timer", `node.on("put", () => { node.after(5, () => {\nnull.x;\n}); });`, `in a timer set ${handling}`],
 		["in an async timer", "setInterval(async () => {\nnull.x;\n}, 1);", "in a timer set while starting"],
 		["at the start", "\nnull.x;", "while starting"],
 		["after a sleep in the default function", `node.on("put", () => {}); await node.sleep("2s");\nnull.x;`, resumed],
-		["after a call in the default function", `node.on("put", () => {}); await node.call("n1", "put");\nnull.x;`, resumed],
+		[
+			"after a call in the default function",
+			`node.on("put", () => {}); await node.call("n1", "put");\nnull.x;`,
+			resumed,
+		],
 		["after a read in the default function", `await node.disk.get("key");\nnull.x;`, resumed],
-		["in a timer that the default function sets later", "await node.sleep(1); node.after(1, () => {\nnull.x;\n});", `in a timer set ${resumed}`],
+		[
+			"in a timer that the default function sets later",
+			"await node.sleep(1); node.after(1, () => {\nnull.x;\n});",
+			`in a timer set ${resumed}`,
+		],
 		[
 			"in a handler that another message resumes",
 			`let resume; node.on("go", () => resume()); node.on("put", async () => { node.send("n1", "go"); await new Promise((resolve) => { resume = resolve; });\nnull.x;\n});`,
 			"while handling put from c1",
 		],
 	])("%s", (_, body, context) => {
-		expect(runApi(body, { client }).error).toMatchObject({ path: "main.js", line: 3, message: expect.stringMatching(/^TypeError: .*null/), context });
+		expect(runApi(body, { client }).error).toMatchObject({
+			path: "main.js",
+			line: 3,
+			message: expect.stringMatching(/^TypeError: .*null/),
+			context,
+		});
 	});
 
 	test("in an imported TypeScript file, with its callers and without the runtime's frames", () => {
 		const files = {
 			"main.js": `import { check } from "./lib/check.ts";\n${withNode(`node.on("put", ({ key }) => {\ncheck(key);\n});`)}`,
-			"lib/check.ts": "interface Unused {\n}\nexport function check(key: number): void {\nthrow new RangeError(`bad\\nkey ` + key);\n}",
+			"lib/check.ts":
+				"interface Unused {\n}\nexport function check(key: number): void {\nthrow new RangeError(`bad\\nkey ` + key);\n}",
 			"client.js": withNode(client),
 		};
-		expect(runProgram({ files }).crashes).toEqual([`lib/check.ts:4: RangeError: bad key 7\n${handling}\ncalled from main.js:4`]);
+		expect(runProgram({ files }).crashes).toEqual([
+			`lib/check.ts:4: RangeError: bad key 7\n${handling}\ncalled from main.js:4`,
+		]);
 	});
 
 	test("a thrown value without a stack points at its handler", () => {
-		expect(runApi(`\nnode.on("put", () => { throw { code: 1 }; });`, { client }).error).toMatchObject({ line: 3, message: "the program threw { code: 1 }" });
+		expect(runApi(`\nnode.on("put", () => { throw { code: 1 }; });`, { client }).error).toMatchObject({
+			line: 3,
+			message: "the program threw { code: 1 }",
+		});
 	});
 });
 
 test("a rejection that is handled later in the same step is no error", () => {
-	const run = runApi(`const failed = (async () => null.x)(); await null; await null; await failed.catch(() => node.log("handled"));`);
+	const run = runApi(
+		`const failed = (async () => null.x)(); await null; await null; await failed.catch(() => node.log("handled"));`,
+	);
 	expect([run.log(), run.crashes]).toEqual([["handled"], []]);
 });
 
 test.each([
 	["node.sleep(5); node.sleep(6);", ["Nothing waited for node.sleep(5). Did you forget await?"]],
-	["node.sleep(5).then(() => {}); await Promise.race([node.sleep(5), node.sleep(6)]); await (async () => node.sleep(5))();", []],
+	[
+		"node.sleep(5).then(() => {}); await Promise.race([node.sleep(5), node.sleep(6)]); await (async () => node.sleep(5))();",
+		[],
+	],
 ])("%s gives the warnings %j", (body, warnings) => {
 	expect(runApi(body).log()).toEqual(warnings);
 });
 
 test("a syntax error that only the engine finds has its line", () => {
-	expect(runApi("let twice;\nlet twice;").error).toMatchObject({ line: 3, message: expect.stringMatching(/^SyntaxError/), context: "while starting" });
+	expect(runApi("let twice;\nlet twice;").error).toMatchObject({
+		line: 3,
+		message: expect.stringMatching(/^SyntaxError/),
+		context: "while starting",
+	});
 });
 
 test.each([
@@ -104,7 +140,10 @@ test.each([
 	['require("uuid")', "packages are not available"],
 	["try { process.exit(3); } catch {}", "the program called process.exit(3)"],
 ])("the mistake %s is explained at its line", (mistake, explanation) => {
-	expect(runApi(`\n${mistake};`, { client }).error).toMatchObject({ line: 3, message: expect.stringContaining(explanation) });
+	expect(runApi(`\n${mistake};`, { client }).error).toMatchObject({
+		line: 3,
+		message: expect.stringContaining(explanation),
+	});
 });
 
 test("a message without a handler names the handlers that exist", () => {
@@ -113,26 +152,43 @@ test("a message without a handler names the handlers that exist", () => {
 	]);
 });
 
-test.each(["", "export function main(node) {}", "setInterval(() => {}, 1000);"])("the program %j fails with a missing entry point error", (source) => {
-	expect(runProgram({ files: { "main.js": source }, duration: "11s" }).error?.message).toContain("neither exports a default function nor reads stdin");
-});
+test.each(["", "export function main(node) {}", "setInterval(() => {}, 1000);"])(
+	"the program %j fails with a missing entry point error",
+	(source) => {
+		expect(runProgram({ files: { "main.js": source }, duration: "11s" }).error?.message).toContain(
+			"neither exports a default function nor reads stdin",
+		);
+	},
+);
 
 test("a program that breaks the runtime's built-ins gets an error of its own", () => {
-	expect(runApi(`Array.prototype.toJSON = () => 1; node.log("x");`).error?.message).toContain("changed a built-in object");
+	expect(runApi(`Array.prototype.toJSON = () => 1; node.log("x");`).error?.message).toContain(
+		"changed a built-in object",
+	);
 });
 
 describe("limits", () => {
 	test("a loop is stopped with the message that it was handling", () => {
-		expect(runApi(`node.on("put", () => {\nfor (;;) node.random();\n});`, { client }).error).toMatchObject({ line: 3, context: handling });
+		expect(runApi(`node.on("put", () => {\nfor (;;) node.random();\n});`, { client }).error).toMatchObject({
+			line: 3,
+			context: handling,
+		});
 	});
 
 	test("the log drops lines past the limits of a step and of a start, and says so", () => {
-		const run = runApi("for (let step = 0; step < 6; step++) { for (let line = 0; line < 1000; line++) node.log('x'); await node.sleep(1); }");
+		const run = runApi(
+			"for (let step = 0; step < 6; step++) { for (let line = 0; line < 1000; line++) node.log('x'); await node.sleep(1); }",
+		);
 		expect([run.log().length, run.crashes]).toEqual([5 * 201 + 1, []]);
-		expect(run.log().slice(-2)).toEqual(["The log keeps only the first 200 lines of a step.", "The log keeps only the first 5,000 lines after a node starts."]);
+		expect(run.log().slice(-2)).toEqual([
+			"The log keeps only the first 200 lines of a step.",
+			"The log keeps only the first 5,000 lines after a node starts.",
+		]);
 	});
 
 	test("a message that is too long is refused", () => {
-		expect(runApi(`node.send("n1", "x", { text: "x".repeat(1_000_000) });`).error?.message).toBe("a message has more than 1,000,000 characters");
+		expect(runApi(`node.send("n1", "x", { text: "x".repeat(1_000_000) });`).error?.message).toBe(
+			"a message has more than 1,000,000 characters",
+		);
 	});
 });

@@ -31,7 +31,9 @@ test("the counter's nodes agree after a cut link heals", () => {
 });
 
 test("the manual's first program runs in the manual's lab", () => {
-	const [program, lab] = ["js", "yaml"].map((language) => new RegExp(`\`\`\`${language}\n([^]*?)\`\`\``).exec(read("docs/programs.md"))![1]!);
+	const [program, lab] = ["js", "yaml"].map(
+		(language) => new RegExp(`\`\`\`${language}\n([^]*?)\`\`\``).exec(read("docs/programs.md"))![1]!,
+	);
 	const outcome = runPlan(labPlan("hello", {}, attachFiles(lab!, new Map([["hello.js", program!]]))), 1);
 	expect(outcome.failures).toEqual([]);
 	expect(outcome.events).toBeGreaterThan(50);

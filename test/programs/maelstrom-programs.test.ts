@@ -7,16 +7,23 @@ const answer = `function answer(line) {
 	const { src, dest, body } = JSON.parse(line);
 	return JSON.stringify({ src: dest, dest: src, body: { type: body.type + "_ok", in_reply_to: body.msg_id, echo: body.echo } });
 }`;
-const onLine = (action: string): string => `require("readline").createInterface({ input: process.stdin }).on("line", (line) => {\n${action}\n});\n${answer}`;
+const onLine = (action: string): string =>
+	`require("readline").createInterface({ input: process.stdin }).on("line", (line) => {\n${action}\n});\n${answer}`;
 
 test.each([
-	["line events, a shebang and sloppy mode", `#!/usr/bin/env node\nundeclared = 1; ${onLine("console.log(answer(line));")}`],
+	[
+		"line events, a shebang and sloppy mode",
+		`#!/usr/bin/env node\nundeclared = 1; ${onLine("console.log(answer(line));")}`,
+	],
 	[
 		"imports and top-level for await",
 		`import * as readline from "node:readline"; import { stdin, stdout } from "node:process";
 		for await (const line of readline.createInterface({ input: stdin })) stdout.write(answer(line) + "\\n");`,
 	],
-	["buffers from stdin and fs.writeSync", `process.stdin.on("data", (data) => require("fs").writeSync(1, Buffer.from(answer(data.toString()) + "\\n")));`],
+	[
+		"buffers from stdin and fs.writeSync",
+		`process.stdin.on("data", (data) => require("fs").writeSync(1, Buffer.from(answer(data.toString()) + "\\n")));`,
+	],
 	[
 		"readable events and partial writes",
 		`process.stdin.setEncoding("utf8").on("readable", () => { for (const part of [answer(process.stdin.read().trim()), "\\n"]) process.stdout.write(part); });`,
@@ -36,13 +43,19 @@ test.each([
 		const lines = readline.createInterface(process.stdin); for (;;) console.log(answer(await lines.question("")));`,
 	],
 ])("an echo server with %s runs", (_, source) => {
-	const run = runProgram({ files: { "main.js": source.includes(answer) ? source : `${source}\n${answer}`, "client.js": client } });
+	const run = runProgram({
+		files: { "main.js": source.includes(answer) ? source : `${source}\n${answer}`, "client.js": client },
+	});
 	expect([run.crashes, run.log("c1")]).toEqual([[], ["héllo 😀"]]);
 });
 
 test("every start begins with init, and other messages wait for init_ok", () => {
 	const source = onLine("console.error(line); setTimeout(() => console.log(answer(line)), 300);");
-	const run = runProgram({ files: { "main.js": source, "client.js": client }, count: 2, story: ["1s crash n1", "2s restart n1"] });
+	const run = runProgram({
+		files: { "main.js": source, "client.js": client },
+		count: 2,
+		story: ["1s crash n1", "2s restart n1"],
+	});
 	const init = { src: "c0", dest: "n1", body: { type: "init", msg_id: 1, node_id: "n1", node_ids: ["n1", "n2"] } };
 	const lines = run.list.of("logLine", "n1");
 	expect(lines.map(({ body }) => JSON.parse(String(body)))).toEqual([
@@ -57,7 +70,10 @@ test("a program may call another node before it answers init", () => {
 	const source = onLine(`const { body } = JSON.parse(line);
 		if (body.type === "init") { init = line; console.log(JSON.stringify({ src: "n1", dest: "c1", body: { type: "read", msg_id: 1 } })); }
 		else { console.log(answer(init)); console.error(body.type); }`);
-	const run = runProgram({ files: { "main.js": source, "client.js": withNode(`node.on("read", () => {});`) }, duration: "11s" });
+	const run = runProgram({
+		files: { "main.js": source, "client.js": withNode(`node.on("read", () => {});`) },
+		duration: "11s",
+	});
 	expect([run.crashes, run.log()]).toEqual([[], ["read_ok"]]);
 });
 
@@ -65,27 +81,51 @@ test("a forwarded request keeps its src, so the second server answers the client
 	const source = onLine(`const message = JSON.parse(line);
 		console.log(message.body.type === "echo" && message.dest === "n1" ? JSON.stringify({ ...message, dest: "n2" }) : answer(line));`);
 	const run = runProgram({ files: { "main.js": source, "client.js": client }, count: 2 });
-	expect(run.list.of("messageSent").map(({ node, fields }) => `${node} ${fields.to}`)).toEqual(["c1 n1", "n1 n2", "n2 c1"]);
+	expect(run.list.of("messageSent").map(({ node, fields }) => `${node} ${fields.to}`)).toEqual([
+		"c1 n1",
+		"n1 n2",
+		"n2 c1",
+	]);
 });
 
 test.each([
-	['console.log("got", line);', 2, "a line on stdout is not JSON. Write one message on each line, and everything else to stderr. The line was: got {"],
+	[
+		'console.log("got", line);',
+		2,
+		"a line on stdout is not JSON. Write one message on each line, and everything else to stderr. The line was: got {",
+	],
 	["console.log(JSON.parse(answer(line)));", 2, "a line on stdout is not JSON"],
-	['console.log(JSON.stringify({ type: "init_ok" }));', null, 'must be an object with "src", "dest" and an object "body"'],
-	['console.log(JSON.stringify({ dest: "c0", body: {} }));', null, `the "src" of a message must be this node's name, "n1"`],
+	[
+		'console.log(JSON.stringify({ type: "init_ok" }));',
+		null,
+		'must be an object with "src", "dest" and an object "body"',
+	],
+	[
+		'console.log(JSON.stringify({ dest: "c0", body: {} }));',
+		null,
+		`the "src" of a message must be this node's name, "n1"`,
+	],
 	['console.log(JSON.stringify({ src: "n1", body: {} }));', null, 'the "dest" of a message must be the name of a node'],
 	['console.log(JSON.stringify({ src: "n1", dest: "n7", body: {} }));', null, 'there is no node called "n7"'],
 	['console.log(JSON.stringify({ src: "n1", dest: "c0", body: { type: "init_ok" } }));', null, '"in_reply_to": 1'],
-	['console.log(`{"src":"n1","dest":"n1","body":{"a":` + "[".repeat(1e5) + "]".repeat(1e5) + "}}");', null, "nested more than 64 levels"],
+	[
+		'console.log(`{"src":"n1","dest":"n1","body":{"a":` + "[".repeat(1e5) + "]".repeat(1e5) + "}}");',
+		null,
+		"nested more than 64 levels",
+	],
 	["process.stdout.write(answer(line));", null, "did not answer init with init_ok within 10 seconds"],
 	['Promise.reject(new Error("lost"));', 2, "Error: lost"],
 ])("%s gets a clear error", (action, line, message) => {
-	expect(runProgram({ files: { "main.js": onLine(action) }, duration: "11s" }).error).toMatchObject({ line, message: expect.stringContaining(message) });
+	expect(runProgram({ files: { "main.js": onLine(action) }, duration: "11s" }).error).toMatchObject({
+		line,
+		message: expect.stringContaining(message),
+	});
 });
 
 test("ids from crypto and the process differ between nodes and starts, and repeat with the seed", () => {
 	const source = `${onLine("console.log(answer(line));")} console.error(require("crypto").randomUUID()); console.error(process.pid);`;
-	const draw = (): string[] => runProgram({ files: { "main.js": source }, count: 2, story: ["1s crash n1", "2s restart n1"] }).log();
+	const draw = (): string[] =>
+		runProgram({ files: { "main.js": source }, count: 2, story: ["1s crash n1", "2s restart n1"] }).log();
 	expect(draw()).toEqual(draw());
 	expect(new Set(draw()).size).toBe(6);
 	expect(draw()[0]).toMatch(/^[\da-f]{8}-[\da-f]{4}-4[\da-f]{3}-[89ab][\da-f]{3}-[\da-f]{12}$/);

@@ -24,11 +24,23 @@ export interface ProgramRunOptions {
 }
 
 /** Every link has a latency of 10 ms. */
-function programLab({ files, count = 1, node = {}, config = {}, story = [], duration = "3s" }: ProgramRunOptions): string {
+function programLab({
+	files,
+	count = 1,
+	node = {},
+	config = {},
+	story = [],
+	duration = "3s",
+}: ProgramRunOptions): string {
 	const services = [{ service: `./${Object.keys(files)[0]}`, config }];
 	const servers = Array.from({ length: count }, (_, index) => ({ name: `n${index + 1}`, services, ...node }));
-	const nodes = [...servers, ...("client.js" in files ? [{ name: "c1", services: [{ service: "./client.js", judge: true }] }] : [])];
-	const links = nodes.flatMap((a, index) => nodes.slice(index + 1).map((b) => ({ between: [a.name, b.name], latency: "10ms" })));
+	const nodes = [
+		...servers,
+		...("client.js" in files ? [{ name: "c1", services: [{ service: "./client.js", judge: true }] }] : []),
+	];
+	const links = nodes.flatMap((a, index) =>
+		nodes.slice(index + 1).map((b) => ({ between: [a.name, b.name], latency: "10ms" })),
+	);
 	const lab = { format: 1, id: "test", title: "Test", shows: "Test.", duration, nodes, links, story };
 	return attachFiles(JSON.stringify(lab), new Map(Object.entries(files)));
 }
@@ -47,7 +59,9 @@ export function runProgram(options: ProgramRunOptions) {
 		inspectAll();
 	}
 	kernel.advance({ untilUs: plan.untilUs });
-	const crashes = list.of("nodeCrashed").flatMap(({ fields, body }) => (fields.reason === "exception" ? [String(body)] : []));
+	const crashes = list
+		.of("nodeCrashed")
+		.flatMap(({ fields, body }) => (fields.reason === "exception" ? [String(body)] : []));
 	const run = {
 		list,
 		crashes,
@@ -56,7 +70,8 @@ export function runProgram(options: ProgramRunOptions) {
 		verdict: judge.verdicts()[0]!,
 		digest: kernel.log.digest(),
 		log: (node?: string): string[] => list.of("logLine", node).map(({ body }) => String(body)),
-		sent: (node?: string): unknown[] => list.of("messageSent", node).map(({ body }) => JSON.parse((body as string[])[1]!)),
+		sent: (node?: string): unknown[] =>
+			list.of("messageSent", node).map(({ body }) => JSON.parse((body as string[])[1]!)),
 	};
 	kernel.close();
 	return run;
@@ -66,6 +81,12 @@ export function runProgram(options: ProgramRunOptions) {
 export const withNode = (body: string): string => `export default async function (node) {\n${body}\n}`;
 
 /** Runs `body` on the n nodes, and `client` on c1. */
-export function runApi(body: string, { client, ...options }: Omit<ProgramRunOptions, "files"> & { readonly client?: string } = {}) {
-	return runProgram({ ...options, files: { "main.js": withNode(body), ...(client !== undefined && { "client.js": withNode(client) }) } });
+export function runApi(
+	body: string,
+	{ client, ...options }: Omit<ProgramRunOptions, "files"> & { readonly client?: string } = {},
+) {
+	return runProgram({
+		...options,
+		files: { "main.js": withNode(body), ...(client !== undefined && { "client.js": withNode(client) }) },
+	});
 }

@@ -12,6 +12,9 @@ test.each([
 	const args = ["-w", "broadcast", "--node-count", "3", "--time-limit", "1", "--topology", name];
 	const options = parseWorkloadOptions(addTestOptions(new Command()).parse(args, { from: "user" }).opts<TestFlags>());
 	const source = withNode(`node.on("topology", (body) => { throw new Error(JSON.stringify(body)); });`);
-	const { explanation } = testInline(workloadLab(options, { service: "./main.js", files: new Map([["main.js", source]]) }), { seeds: 1 });
+	const { explanation } = testInline(
+		workloadLab(options, { service: "./main.js", files: new Map([["main.js", source]]) }),
+		{ seeds: 1 },
+	);
 	expect(explanation).toContain(JSON.stringify({ topology }));
 });

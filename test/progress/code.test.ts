@@ -21,11 +21,18 @@ test("a progress file has version 3 only if it has code, and carries the code to
 test("the log keeps the last text of the latest writers, however much they type and test", () => {
 	let entries: readonly LogEntry[] = [];
 	for (let edit = 0; edit < 300; edit++) {
-		const actions: LessonAction[] = [code(String(edit)), { kind: "tested", block: "counter", digest: "", isPassed: false }];
+		const actions: LessonAction[] = [
+			code(String(edit)),
+			{ kind: "tested", block: "counter", digest: "", isPassed: false },
+		];
 		entries = appendActions(entries, actions, { writer: writerId(Math.floor(edit / 10)), nowMs: 0 });
 	}
 	expect(entries).toHaveLength(2 * logLimits.codeVersions);
-	expect(entries.flatMap(({ action }) => (action.kind === "code" ? [action.text] : [])).slice(-3)).toEqual(["279", "289", "299"]);
+	expect(entries.flatMap(({ action }) => (action.kind === "code" ? [action.text] : [])).slice(-3)).toEqual([
+		"279",
+		"289",
+		"299",
+	]);
 });
 
 test("logs with code merge to the same result in any order", () => {
@@ -34,7 +41,10 @@ test("logs with code merge to the same result in any order", () => {
 		{ kind: "code", block: "counter", text: "b", isKept: true },
 		{ kind: "code", block: "other", text: "c" },
 	);
-	const history = fc.array(fc.record({ writer: fc.nat(14), action, copies: fc.nat(7) }), { minLength: 20, maxLength: 60 });
+	const history = fc.array(fc.record({ writer: fc.nat(14), action, copies: fc.nat(7) }), {
+		minLength: 20,
+		maxLength: 60,
+	});
 	const property = fc.property(history, (items) => {
 		const entries = items.map((item, atMs) => ({ atMs, writer: writerId(item.writer), action: item.action }));
 		const [a = [], b = [], c = []] = [1, 2, 4].map((bit) =>

@@ -25,7 +25,13 @@ test("a draft replaces the previous draft only if that draft is the last log ent
 	computer.append("ada", [draft("a")], { writer });
 	computer.append("ada", [draft("other tab")]);
 	computer.append("ada", [draft("ab"), draft("abc"), draft("x", "how"), draft("abcd")], { writer });
-	expect(computer.log("ada")).toEqual([answer("first"), draft("other tab"), draft("abc"), draft("x", "how"), draft("abcd")]);
+	expect(computer.log("ada")).toEqual([
+		answer("first"),
+		draft("other tab"),
+		draft("abc"),
+		draft("x", "how"),
+		draft("abcd"),
+	]);
 });
 
 test.each([
@@ -41,7 +47,11 @@ test.each<[string, (path: string) => void, string]>([
 	["text", (path) => writeFileSync(path, "my notes\n".repeat(100)), "is damaged"],
 	["a truncated database", (path) => truncateSync(path, 8_192), "is damaged"],
 	["an invalid row", (path) => execute(path, "UPDATE entries SET action = '{}'"), "is damaged"],
-	["another program's database", (path) => execute(path, "PRAGMA application_id = 0; PRAGMA user_version = 0"), "is damaged"],
+	[
+		"another program's database",
+		(path) => execute(path, "PRAGMA application_id = 0; PRAGMA user_version = 0"),
+		"is damaged",
+	],
 	["a newer schema", (path) => execute(path, "PRAGMA user_version = 999"), "newer Quorate"],
 ])("a database file that contains %s causes an error and is left unchanged", (_, damage, message) => {
 	const computer = computerWithAda();
@@ -56,7 +66,9 @@ test.each<[string, (path: string) => void, string]>([
 
 test("when the library folder cannot be created, the error says that saved work is unchanged", () => {
 	const store = new ProgressStore(computerWithAda().databasePath);
-	expect(() => store.create({ learner: "bo", people: [] })).toThrow(expect.objectContaining({ code: "not-here", kept: "What was saved before is unchanged." }));
+	expect(() => store.create({ learner: "bo", people: [] })).toThrow(
+		expect.objectContaining({ code: "not-here", kept: "What was saved before is unchanged." }),
+	);
 });
 
 test("removing a learner erases their name and answers from the database file", () => {

@@ -4,11 +4,14 @@ import { answer, Computer, computerWithAda } from "./fixtures.ts";
 const sampleFileText = (): string => new TextDecoder().decode(computerWithAda().transfer.exportFile("ada"));
 const withLessons = (text: string, lessons: unknown): string => JSON.stringify({ ...JSON.parse(text), lessons });
 
-test.each(["utf8", "utf16le"] as const)("a progress file re-saved as %s with a byte-order mark and CRLF can be imported", (encoding) => {
-	const computer = new Computer();
-	computer.import(Buffer.from(`\ufeff${sampleFileText().replaceAll("\n", "\r\n")}`, encoding));
-	expect(computer.log("ada")).toEqual([answer("first")]);
-});
+test.each(["utf8", "utf16le"] as const)(
+	"a progress file re-saved as %s with a byte-order mark and CRLF can be imported",
+	(encoding) => {
+		const computer = new Computer();
+		computer.import(Buffer.from(`\ufeff${sampleFileText().replaceAll("\n", "\r\n")}`, encoding));
+		expect(computer.log("ada")).toEqual([answer("first")]);
+	},
+);
 
 test.each<[string, (text: string) => string]>([
 	["is empty", () => "\n"],
@@ -19,7 +22,11 @@ test.each<[string, (text: string) => string]>([
 	["is damaged at id", (text) => text.replace('"ada"', '"a/b"')],
 	["more than 20,000 items", (text) => withLessons(text, Array(20_001).fill(0))],
 	["more than 300,000 values", (text) => withLessons(text, Array(20).fill(Array(20_000).fill(0)))],
-	["is damaged", (text) => JSON.stringify({ ...JSON.parse(text), works: [{ lessons: Array(4).fill({ entries: Array(20_000).fill({}) }) }] })],
+	[
+		"is damaged",
+		(text) =>
+			JSON.stringify({ ...JSON.parse(text), works: [{ lessons: Array(4).fill({ entries: Array(20_000).fill({}) }) }] }),
+	],
 	["the limit is 32 levels", () => "[".repeat(100_000)],
 	["at most 16000000", (text) => text.padEnd(16_000_001)],
 ])("an invalid progress file is rejected with an error that contains: %s", (expectedMessage, corrupt) => {

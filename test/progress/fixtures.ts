@@ -11,7 +11,12 @@ import type { ActionLog, ActionOf } from "../../src/shared/lesson/action-log.ts"
 export const samplePath = (name: string): string => join(import.meta.dirname, "format-1", name);
 export const copySampleLibrary = (folder: string): void => cpSync(samplePath("library"), folder, { recursive: true });
 
-export const answer = (text: string, block = "why"): ActionOf<"answer"> => ({ kind: "answer", block, chosen: [], text });
+export const answer = (text: string, block = "why"): ActionOf<"answer"> => ({
+	kind: "answer",
+	block,
+	chosen: [],
+	text,
+});
 export const draft = (text: string, block = "why"): ActionOf<"draft"> => ({ kind: "draft", block, chosen: [], text });
 
 export function temporaryFolder(): string {
@@ -25,8 +30,8 @@ let writerCount = 0;
 export const newWriter = (): string => (++writerCount).toString(16).padStart(16, "0");
 
 /**
- * Simulates one computer: a progress store in its own library folder, called directly instead of through a worker thread. All action
- * logs belong to the lesson `commit`.
+ * Simulates one computer: a progress store in its own library folder, called directly instead of through a worker
+ * thread. All action logs belong to the lesson `commit`.
  */
 export class Computer {
 	nowMs = 1_900_000_000_000;

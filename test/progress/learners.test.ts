@@ -3,7 +3,11 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { continueWithFile } from "../../src/renderer/app/continue-with-file.ts";
 import { Learners } from "../../src/renderer/features/learners/state/learner.ts";
-import { findKnownStudents, hasWork, searchLearners } from "../../src/renderer/features/learners/state/learner-names.ts";
+import {
+	findKnownStudents,
+	hasWork,
+	searchLearners,
+} from "../../src/renderer/features/learners/state/learner-names.ts";
 import { type TestLab, testLab } from "../support/lab-window.ts";
 import { answer, copySampleLibrary } from "./fixtures.ts";
 
@@ -23,7 +27,11 @@ afterEach(async () => {
 });
 
 async function openTab(learner: string | null = null): Promise<Learners> {
-	const learners = new Learners({ client: lab.connectClient(), fail: (error) => errors.push(error), remembered: { get: () => learner, set: () => {} } });
+	const learners = new Learners({
+		client: lab.connectClient(),
+		fail: (error) => errors.push(error),
+		remembered: { get: () => learner, set: () => {} },
+	});
 	await learners.load();
 	return learners;
 }
@@ -33,10 +41,15 @@ test("going back a step in an older tab does not undo the lessons finished in an
 	const log = olderTab.logStore(practiceLog);
 	await log.append([{ kind: "next", to: 1 }]);
 	const newerTab = await openTab(olderTab.current?.id);
-	for (const lesson of ["quorum", "raft"]) await newerTab.logStore({ lesson, assignment: null }).append([{ kind: "finish" }]);
+	for (const lesson of ["quorum", "raft"])
+		await newerTab.logStore({ lesson, assignment: null }).append([{ kind: "finish" }]);
 	await log.append([{ kind: "back", to: 0 }]);
 	const reloaded = await openTab(olderTab.current?.id);
-	expect(["commit", "quorum", "raft"].map((lesson) => reloaded.progressOf(lesson)?.isDone)).toEqual([false, true, true]);
+	expect(["commit", "quorum", "raft"].map((lesson) => reloaded.progressOf(lesson)?.isDone)).toEqual([
+		false,
+		true,
+		true,
+	]);
 });
 
 test("a log store keeps writing to its original learner after the tab switches to a new learner", async () => {
@@ -59,7 +72,11 @@ test("after a restart, assigned work is found by the student's name or number", 
 	const tabAfterRestart = await openTab();
 	const { all } = tabAfterRestart.store.get();
 	const findStudents = (name: string, number = "") => findKnownStudents(all, assignment, { name, number });
-	expect([findStudents("example,  ZOE"), findStudents("Z.", "7"), findStudents("Bo")]).toMatchObject([[{ work: { student } }], [{ work: { student } }], []]);
+	expect([findStudents("example,  ZOE"), findStudents("Z.", "7"), findStudents("Bo")]).toMatchObject([
+		[{ work: { student } }],
+		[{ work: { student } }],
+		[],
+	]);
 	expect(["exam zoe", "7", "bo"].map((query) => searchLearners(all, query).length)).toEqual([1, 1, 0]);
 	tabAfterRestart.choose(all[0]?.id ?? null);
 	await tabAfterRestart.beginAssignedWork(assignment, student);
@@ -84,7 +101,9 @@ test("correcting a name keeps the answers if the student number is the same", as
 	await tab.logStore(assignedLog).append([answer("kept")]);
 	await tab.dropAssignedWork(assignment);
 	const corrected = { ...student, name: "Zoë Sample" };
-	expect([corrected, { ...student, number: "8" }].map((enteredStudent) => hasWork(tab.current, assignment, enteredStudent))).toEqual([true, false]);
+	expect(
+		[corrected, { ...student, number: "8" }].map((enteredStudent) => hasWork(tab.current, assignment, enteredStudent)),
+	).toEqual([true, false]);
 	await tab.beginAssignedWork(assignment, corrected);
 	expect(tab.assignedWork(assignment)?.student).toEqual(corrected);
 	expect(await tab.logStore(assignedLog).append([])).toEqual([answer("kept")]);

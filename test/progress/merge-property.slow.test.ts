@@ -19,7 +19,8 @@ test("computers that exchange progress files in any order converge, and neither 
 		const writers = computers.map(newWriter);
 		const answers = ["first"];
 		const lastDrafts = new Map<string, string>();
-		const readAnswers = (computer: Computer): string[] => computer.log("ada").flatMap((action) => (action.kind === "answer" ? action.text : []));
+		const readAnswers = (computer: Computer): string[] =>
+			computer.log("ada").flatMap((action) => (action.kind === "answer" ? action.text : []));
 		for (const [index, { kind, on, pick, clockChangeMs }] of steps.entries()) {
 			const [computer, writer, text] = [computers[on] as Computer, writers[on] as string, String(index)];
 			computer.nowMs += clockChangeMs;

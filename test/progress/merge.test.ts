@@ -57,7 +57,9 @@ test.each([
 		const { learner } = computer.store.selectWork({ learner: "ada", assignment, student: { name: "Ada", number } });
 		computer.append("ada", [answer(text)], { work: learner.works[0]?.work ?? null });
 	}
-	const works = school.import(exportFile(home)).works.toSorted((a, b) => Number(a.student.number) - Number(b.student.number));
+	const works = school
+		.import(exportFile(home))
+		.works.toSorted((a, b) => Number(a.student.number) - Number(b.student.number));
 	expect(works.map(({ work }) => school.log("ada", work))).toEqual(logs);
 	expect(works.filter(({ isActive }) => isActive)).toMatchObject([{ student: { number: homeNumber } }]);
 });

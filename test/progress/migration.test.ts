@@ -4,11 +4,17 @@ import { expect, test } from "vitest";
 import { foldLog } from "../../src/shared/lesson/lesson-work.ts";
 import { answer, Computer, copySampleLibrary, samplePath } from "./fixtures.ts";
 
-const [pairId, adaId, work] = ["9c0f376a69fe80f151022f31775b93fa", "c36ad92f0c871ae2ab9a5a2d6146a7d9", "0c1a29e9b8e066d3"] as const;
+const [pairId, adaId, work] = [
+	"9c0f376a69fe80f151022f31775b93fa",
+	"c36ad92f0c871ae2ab9a5a2d6146a7d9",
+	"0c1a29e9b8e066d3",
+] as const;
 const practiceFile = readFileSync(samplePath("practice.progress.json"), "utf8");
 const assignmentFile = readFileSync(samplePath("assignment.progress.json"), "utf8");
 const legacyFilePath = ({ folder }: Computer, learner: string): string => join(folder, ".learners", `${learner}.json`);
-const laterPracticeFile = practiceFile.replace("if the others", "if they booked").replace(/"savedMs": \d+/, '"savedMs": 1800000000000');
+const laterPracticeFile = practiceFile
+	.replace("if the others", "if they booked")
+	.replace(/"savedMs": \d+/, '"savedMs": 1800000000000');
 
 function createMigratedComputer(): Computer {
 	const computer = new Computer();
@@ -19,7 +25,11 @@ function createMigratedComputer(): Computer {
 
 test("migration preserves the names, step, answers and draft of practice work, and leaves the old file unchanged", () => {
 	const computer = createMigratedComputer();
-	expect(computer.store.list()[1]).toMatchObject({ people: ["Zoë", "Bo"], lesson: "commit", lessons: [{ step: 4, isDone: false }] });
+	expect(computer.store.list()[1]).toMatchObject({
+		people: ["Zoë", "Bo"],
+		lesson: "commit",
+		lessons: [{ step: 4, isDone: false }],
+	});
 	expect(Object.fromEntries(foldLog(computer.log(pairId)).blocks)).toMatchObject({
 		"earlier-safe": { attempts: [{ text: "A majority has it." }] },
 		silent: { attempts: [{ chosen: [1] }] },
@@ -35,7 +45,10 @@ test("a migrated task keeps its commands and sessions, even after an export to a
 	]);
 	const { blocks, sessions, isDone } = foldLog(otherComputer.log(adaId, work));
 	expect(blocks.get("majority")?.restored?.run?.commands).toMatchObject([{ line: "crash coordinator" }]);
-	expect(blocks.get("alone")?.restored?.run?.commands).toMatchObject([{ line: "crash coordinator" }, { line: "restart coordinator" }]);
+	expect(blocks.get("alone")?.restored?.run?.commands).toMatchObject([
+		{ line: "crash coordinator" },
+		{ line: "restart coordinator" },
+	]);
 	expect([sessions.size, isDone]).toEqual([2, true]);
 });
 
@@ -53,7 +66,9 @@ test("work that the old release saves after a migration is picked up by the next
 	const computer = createMigratedComputer();
 	writeFileSync(legacyFilePath(computer, pairId), laterPracticeFile.replace('"isGiven": false', '"isGiven": true'));
 	computer.transfer.migrate();
-	expect(foldLog(computer.log(pairId)).blocks.get("alone")?.attempts).toMatchObject([{ text: "It is wrong if they booked" }]);
+	expect(foldLog(computer.log(pairId)).blocks.get("alone")?.attempts).toMatchObject([
+		{ text: "It is wrong if they booked" },
+	]);
 });
 
 test("migrating again does not restore reset lessons or removed learners", () => {
@@ -72,8 +87,11 @@ test("migration reports an unreadable progress file, and continues despite that 
 	const computer = new Computer();
 	copySampleLibrary(computer.folder);
 	writeFileSync(legacyFilePath(computer, pairId), practiceFile.slice(0, 100));
-	for (const name of readdirSync(computer.folder)) if (name.endsWith(".quorate")) writeFileSync(join(computer.folder, name), "damaged");
-	expect(computer.transfer.migrate()).toEqual([{ file: join(".learners", `${pairId}.json`), problem: expect.stringContaining("incomplete") }]);
+	for (const name of readdirSync(computer.folder))
+		if (name.endsWith(".quorate")) writeFileSync(join(computer.folder, name), "damaged");
+	expect(computer.transfer.migrate()).toEqual([
+		{ file: join(".learners", `${pairId}.json`), problem: expect.stringContaining("incomplete") },
+	]);
 	expect(foldLog(computer.log(adaId, work)).blocks.get("majority")?.restored).toEqual({ run: null });
 });
 

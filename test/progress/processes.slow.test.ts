@@ -10,7 +10,8 @@ afterEach(killHosts);
 
 const logKey = { learner: "ada", work: null, lesson: "commit" };
 const createLearner = ({ client }: HostProcess) => client.call("progress.create", { learner: "ada", people: ["Ada"] });
-const append = ({ client }: HostProcess, actions: ActionLog) => client.call("progress.append", { ...logKey, writer: newWriter(), actions });
+const append = ({ client }: HostProcess, actions: ActionLog) =>
+	client.call("progress.append", { ...logKey, writer: newWriter(), actions });
 const readLog = async ({ client }: HostProcess): Promise<ActionLog> => (await client.call("progress.read", logKey)).log;
 
 test("two processes migrate one library and append to one log without losing an entry", async () => {
@@ -19,7 +20,8 @@ test("two processes migrate one library and append to one log without losing an 
 	const hosts = await Promise.all([startHost({ library }), startHost({ library })]);
 	const lists = await Promise.all(hosts.map(({ client }) => client.call("progress.list", {})));
 	for (const { learners, unreadable } of lists) expect([learners.length, unreadable]).toEqual([2, []]);
-	const buildAnswers = (host: number): ActionLog => Array.from({ length: 100 }, (_, index) => answer(String(index), `host-${host}`));
+	const buildAnswers = (host: number): ActionLog =>
+		Array.from({ length: 100 }, (_, index) => answer(String(index), `host-${host}`));
 	await Promise.all(
 		hosts.map(async (host, index) => {
 			await createLearner(host);
@@ -27,7 +29,8 @@ test("two processes migrate one library and append to one log without losing an 
 		}),
 	);
 	const log = await readLog(hosts[0]);
-	for (const host of [0, 1]) expect(log.filter((action) => "block" in action && action.block === `host-${host}`)).toEqual(buildAnswers(host));
+	for (const host of [0, 1])
+		expect(log.filter((action) => "block" in action && action.block === `host-${host}`)).toEqual(buildAnswers(host));
 });
 
 test("when a process is killed during a write, the log contains every acknowledged append and no partial append", async () => {
@@ -63,11 +66,14 @@ test("while an append waits for another program's database lock, the host still 
 });
 
 const wrapper = ["unshare", "--user", "--map-root-user", "--mount"];
-const canMount = process.platform === "linux" && spawnSync("unshare", [...wrapper.slice(1), "sh", "-ec", "mount -t tmpfs tmpfs /mnt"]).status === 0;
+const canMount =
+	process.platform === "linux" &&
+	spawnSync("unshare", [...wrapper.slice(1), "sh", "-ec", "mount -t tmpfs tmpfs /mnt"]).status === 0;
 
 describe.skipIf(!canMount)("with the library in a private mount namespace", () => {
 	test("a read-only library can be read and exported, but rejects appends", async () => {
-		const setupScript = 'mount --bind "$QUORATE_LIBRARY" "$QUORATE_LIBRARY"; mount -o remount,bind,ro "$QUORATE_LIBRARY"';
+		const setupScript =
+			'mount --bind "$QUORATE_LIBRARY" "$QUORATE_LIBRARY"; mount -o remount,bind,ro "$QUORATE_LIBRARY"';
 		const host = await startHost({ library: computerWithAda().folder, wrapper, setupScript });
 		await expect(append(host, [answer("second")])).rejects.toThrow("is read-only");
 		expect(await readLog(host)).toEqual([answer("first")]);
@@ -75,7 +81,11 @@ describe.skipIf(!canMount)("with the library in a private mount namespace", () =
 	});
 
 	test("an append fails when the disk is full, and the log stays intact", async () => {
-		const host = await startHost({ library: temporaryFolder(), wrapper, setupScript: 'mount -t tmpfs -o size=256k tmpfs "$QUORATE_LIBRARY"' });
+		const host = await startHost({
+			library: temporaryFolder(),
+			wrapper,
+			setupScript: 'mount -t tmpfs -o size=256k tmpfs "$QUORATE_LIBRARY"',
+		});
 		await createLearner(host);
 		await append(host, [answer("first")]);
 		await expect(append(host, Array(50).fill(answer("x".repeat(8_000))))).rejects.toMatchObject({ code: "disk-full" });

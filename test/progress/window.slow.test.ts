@@ -10,11 +10,13 @@ const fixture = setUpWindow({
 	prepare({ library }) {
 		copySampleLibrary(library);
 		writeFileSync(join(library, ".learners", "broken.json"), "{");
-		for (let index = 1; index <= 30; index++) new ProgressStore(library).create({ learner: `student-${index}`, people: [`Student ${index}`] });
+		for (let index = 1; index <= 30; index++)
+			new ProgressStore(library).create({ learner: `student-${index}`, people: [`Student ${index}`] });
 	},
 });
 const { driver } = fixture;
-const countLearnersNamed = (name: string): number => new ProgressStore(fixture.library).list().filter(({ people }) => people.join(", ") === name).length;
+const countLearnersNamed = (name: string): number =>
+	new ProgressStore(fixture.library).list().filter(({ people }) => people.join(", ") === name).length;
 
 async function selectInMenu(item: string): Promise<void> {
 	await driver.button(/^Working:/).click();

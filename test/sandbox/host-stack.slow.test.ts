@@ -20,8 +20,16 @@ const script = `
 		console.log(sandbox.call("").stop.reason);
 	}`;
 
-// V8's two WebAssembly compilers lay out frames differently. The smallest stack in use is the main thread's, with 984 KiB.
-test.each(["--liftoff-only", "--no-liftoff"])("with %s, a recursion reaches the sandbox's limit within 700 KiB of the host's stack", (compiler) => {
-	const out = execFileSync(process.execPath, [compiler, "--stack-size=700", "--input-type=module", "--eval", script], { encoding: "utf8" });
-	expect(out.trim().split("\n")).toEqual(recursions.map(() => "stack"));
-});
+// V8's two WebAssembly compilers lay out frames differently. The smallest stack in use is the main thread's, with 984
+// KiB.
+test.each(["--liftoff-only", "--no-liftoff"])(
+	"with %s, a recursion reaches the sandbox's limit within 700 KiB of the host's stack",
+	(compiler) => {
+		const out = execFileSync(
+			process.execPath,
+			[compiler, "--stack-size=700", "--input-type=module", "--eval", script],
+			{ encoding: "utf8" },
+		);
+		expect(out.trim().split("\n")).toEqual(recursions.map(() => "stack"));
+	},
+);

@@ -12,11 +12,20 @@ afterAll(() => folder.remove());
 const runaways: { readonly [name: string]: readonly [body: string, error: RegExp] } = {
 	loop: ["let n = 0; for (;;) try { n++; } catch {}", /^exception: loop\.js:3: .*endless loop/],
 	regex: [`/(a+)+$/.test("a".repeat(50) + "b");`, /^exception: regex\.js:3: .*endless loop/],
-	allocate: ["const kept = []; for (;;) try { kept.push(new ArrayBuffer(1e5)); } catch {}", /^exception: allocate\.js:3: .*16 MiB/],
+	allocate: [
+		"const kept = []; for (;;) try { kept.push(new ArrayBuffer(1e5)); } catch {}",
+		/^exception: allocate\.js:3: .*16 MiB/,
+	],
 	recurse: ["const f = () => { try { f(); } catch {} }; f();", /^exception: recurse\.js:3: .*recursion/],
 	flood: [`for (;;) try { node.send("healthy", "hello"); } catch {}`, /^exception: flood\.js:3: .*too much/],
-	busy: [`const bytes = new Uint8Array(4e6); node.every(1, () => { for (let i = 0; i < 60; i++) bytes.fill(i); });`, /^exception: busy\.js.*busy all the time/],
-	timers: ["const again = () => { node.after(0, again); node.after(0, again); }; again();", /^exception: timers\.js.*(busy all the time|too many timers)/],
+	busy: [
+		`const bytes = new Uint8Array(4e6); node.every(1, () => { for (let i = 0; i < 60; i++) bytes.fill(i); });`,
+		/^exception: busy\.js.*busy all the time/,
+	],
+	timers: [
+		"const again = () => { node.after(0, again); node.after(0, again); }; again();",
+		/^exception: timers\.js.*(busy all the time|too many timers)/,
+	],
 	files: [`require("node:fs").readFileSync("lab.yaml");`, /^exception: files\.js:3: /],
 	network: [`await fetch("http://localhost/");`, /^exception: network\.js:3: /],
 	processes: [`node.log.constructor("return process")().binding("spawn_sync");`, /^exception: processes\.js:3: /],
@@ -26,19 +35,29 @@ function writeLab(name: string, bodies: { readonly [node: string]: string }): st
 	const labFolder = folder.file(name);
 	mkdirSync(labFolder);
 	const nodes = Object.entries(bodies).map(([node, body]) => {
-		writeFileSync(join(labFolder, `${node}.js`), `export default async function (node) {\nawait node.sleep(10); node.log("last words");\n${body}\n}\n`);
+		writeFileSync(
+			join(labFolder, `${node}.js`),
+			`export default async function (node) {\nawait node.sleep(10); node.log("last words");\n${body}\n}\n`,
+		);
 		return { name: node, services: [{ service: `./${node}.js` }] };
 	});
 	const links = [{ between: ["healthy", "*"], latency: "5ms" }];
-	writeFileSync(join(labFolder, "lab.yaml"), JSON.stringify({ id: name, title: name, shows: "A test.", duration: "1s", nodes, links }));
+	writeFileSync(
+		join(labFolder, "lab.yaml"),
+		JSON.stringify({ id: name, title: name, shows: "A test.", duration: "1s", nodes, links }),
+	);
 	return labFolder;
 }
 
 const healthy = `node.on("hello", () => {}); node.every(50, () => node.log(node.random(), Math.random(), Date.now()));`;
-const run = async (...args: readonly string[]): Promise<RunJson> => parseLastJson<RunJson>(await quorate(["run", ...args, "--json"]));
+const run = async (...args: readonly string[]): Promise<RunJson> =>
+	parseLastJson<RunJson>(await quorate(["run", ...args, "--json"]));
 
 test("programs that loop, allocate, recurse, flood or ask for the host stop alike inline, with threads and in groups", async () => {
-	const lab = writeLab("runaways", { healthy, ...Object.fromEntries(Object.entries(runaways).map(([name, [body]]) => [name, body])) });
+	const lab = writeLab("runaways", {
+		healthy,
+		...Object.fromEntries(Object.entries(runaways).map(([name, [body]]) => [name, body])),
+	});
 	// The restart reuses an instance inline, and gets a fresh one with threads.
 	const args = [lab, "--at", "500ms restart allocate"];
 	const inline = await run(...args, "--executor", "inline", "--save", folder.file("runaways.quorate"));
@@ -46,13 +65,22 @@ test("programs that loop, allocate, recurse, flood or ask for the host stop alik
 		healthy: "",
 		...Object.fromEntries(Object.entries(runaways).map(([name, [, error]]) => [name, expect.stringMatching(error)])),
 	});
-	for (const executor of ["threads", "groups"]) expect(await run(...args, "--executor", executor)).toMatchObject({ executor, digest: inline.digest });
+	for (const executor of ["threads", "groups"])
+		expect(await run(...args, "--executor", executor)).toMatchObject({ executor, digest: inline.digest });
 	expect((await quorate(["replay", folder.file("runaways.quorate"), "--node", "loop"])).out).toContain("last words");
 });
 
 test("timers that large messages have set do not fill the heap of a node thread", async () => {
 	const hoarder = `const text = "€".repeat(1e5); node.on("big", () => void node.after("1h", () => {})); node.every(50, () => node.send(node.id, "big", { text }));`;
-	const { nodes } = await run(writeLab("hoard", { healthy, hoarder }), "--until", "6s", "--executor", "threads", "--heap-mb", "16");
+	const { nodes } = await run(
+		writeLab("hoard", { healthy, hoarder }),
+		"--until",
+		"6s",
+		"--executor",
+		"threads",
+		"--heap-mb",
+		"16",
+	);
 	expect(nodes.map(({ lastError }) => lastError)).toEqual(["", ""]);
 });
 
@@ -75,12 +103,16 @@ test("programs that make the host retain or parse much stop alike under every ex
 		expect.stringContaining("too many keys"),
 		expect.stringContaining("a message on stdout must be an object"),
 	]);
-	for (const executor of ["threads", "groups"]) expect((await run(...args, "--executor", executor)).digest).toBe(inline.digest);
+	for (const executor of ["threads", "groups"])
+		expect((await run(...args, "--executor", executor)).digest).toBe(inline.digest);
 	expect(await quorate(["verify", session, "--executor", "threads"])).toMatchObject({ code: 0 });
 });
 
 test("a session verifies, replays and branches after its program files are deleted", async () => {
-	const lab = writeLab("deleted", { healthy, sender: `node.every(100, () => node.send("healthy", "hello", { word: "quince" }));` });
+	const lab = writeLab("deleted", {
+		healthy,
+		sender: `node.every(100, () => node.send("healthy", "hello", { word: "quince" }));`,
+	});
 	const session = folder.file("deleted.quorate");
 	await run(lab, "--save", session);
 	const whole = await run(lab);

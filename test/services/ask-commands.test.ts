@@ -12,7 +12,10 @@ import { labPlan, runPlan } from "../support/lab-run.ts";
 
 const folder = new URL("../../docs/os/", import.meta.url);
 
-/** Usage lines such as `drain NODE`: from paragraphs that say "Commands (`ask`):", and from the first column of the shell's table. */
+/**
+ * Usage lines such as `drain NODE`: from paragraphs that say "Commands (`ask`):", and from the first column of the
+ * shell's table.
+ */
 const documented: readonly string[] = readdirSync(folder).flatMap((page) => {
 	const text = readFileSync(new URL(page, folder), "utf8");
 	const lists = [...text.matchAll(/\(`ask`\):([\s\S]*?)\n\n/g)].map(([, list]) => list);
@@ -23,7 +26,8 @@ const documented: readonly string[] = readdirSync(folder).flatMap((page) => {
 
 const wordOf = (usage: string): string => usage.split(" ")[0] as string;
 const examples: { readonly [placeholder: string]: string } = { N: "1", DRIVE: "9", JOB: "9", SIZE: "1KB" };
-const exampleOf = (usage: string): string => usage.replace(/ \[.*/, "").replace(/\b[A-Z]+\b/g, (placeholder) => examples[placeholder] ?? "x");
+const exampleOf = (usage: string): string =>
+	usage.replace(/ \[.*/, "").replace(/\b[A-Z]+\b/g, (placeholder) => examples[placeholder] ?? "x");
 
 function answering(name: string, commands?: readonly string[]): ServiceDefinition {
 	return {
@@ -40,12 +44,21 @@ function answering(name: string, commands?: readonly string[]): ServiceDefinitio
 function shopWithShell(): Plan {
 	const plan = labPlan("shopping-cart");
 	const shell = { service: "shell", config: null };
-	const nodes = plan.nodes.map((node) => (node.services.some(({ service }) => service === "shoppers") ? { ...node, services: [shell] } : node));
-	return { ...plan, nodes, checks: [], names: [...new Set([...plan.names, ...(registry.get("shell")?.names ?? [])])].sort() };
+	const nodes = plan.nodes.map((node) =>
+		node.services.some(({ service }) => service === "shoppers") ? { ...node, services: [shell] } : node,
+	);
+	return {
+		...plan,
+		nodes,
+		checks: [],
+		names: [...new Set([...plan.names, ...(registry.get("shell")?.names ?? [])])].sort(),
+	};
 }
 
 /** The first node of each service that declares commands. */
-function declaredCommands(plan: Plan): ReadonlyMap<string, { readonly node: string; readonly words: readonly string[] }> {
+function declaredCommands(
+	plan: Plan,
+): ReadonlyMap<string, { readonly node: string; readonly words: readonly string[] }> {
 	const found = new Map<string, { readonly node: string; readonly words: readonly string[] }>();
 	const recording = [...registry].map(([name, definition]): [string, ServiceDefinition] => [
 		name,
@@ -53,7 +66,8 @@ function declaredCommands(plan: Plan): ReadonlyMap<string, { readonly node: stri
 			...definition,
 			start(ctx, config) {
 				const service = definition.start(ctx, config);
-				if (service.commands !== undefined && !found.has(name)) found.set(name, { node: ctx.self.name, words: service.commands });
+				if (service.commands !== undefined && !found.has(name))
+					found.set(name, { node: ctx.self.name, words: service.commands });
 				return service;
 			},
 		},
@@ -75,10 +89,21 @@ test("the documented commands are those that services declare, and each one is a
 			return usages.map((usage) => `ask ${node} "${exampleOf(usage)}"`);
 		});
 		if (asks.length === 0) continue;
-		const nodes = plan.nodes.map((node) => ({ ...node, services: [{ service: "first", config: null }, ...node.services] }));
-		const crowded = { ...plan, nodes, story: asks.map((line, index) => ({ atUs: 1_500_000 + 10_000 * index, line })), untilUs: 3_500_000 };
+		const nodes = plan.nodes.map((node) => ({
+			...node,
+			services: [{ service: "first", config: null }, ...node.services],
+		}));
+		const crowded = {
+			...plan,
+			nodes,
+			story: asks.map((line, index) => ({ atUs: 1_500_000 + 10_000 * index, line })),
+			untilUs: 3_500_000,
+		};
 		const list = new EventList(crowded);
-		runPlan(crowded, 1, { executor: new InlineExecutor(new Map([...registry, ["first", answering("first")]])), observers: [list] });
+		runPlan(crowded, 1, {
+			executor: new InlineExecutor(new Map([...registry, ["first", answering("first")]])),
+			observers: [list],
+		});
 		const answers = list.of("answered").map(({ body }) => String(body));
 		expect(answers, asks.join("; ")).toHaveLength(asks.length);
 		for (const answer of answers) expect(answer).not.toMatch(/^$|^first got|unknown command|\{"(asked|bytes)"/);
@@ -92,6 +117,10 @@ test.each([
 	["an unknown command gets the commands of the other services", "sotp", "a got sotp\nb answers status, stop"],
 ])("%s", (_, line, answer) => {
 	const definitions = [answering("a", ["status"]), answering("b", ["status", "stop"])];
-	const { list } = runCluster(definitions, { nodes: { n: { services: ["a", "b"] } }, story: [[1_000, `ask n "${line}"`]], untilUs: 2_000 }, 1);
+	const { list } = runCluster(
+		definitions,
+		{ nodes: { n: { services: ["a", "b"] } }, story: [[1_000, `ask n "${line}"`]], untilUs: 2_000 },
+		1,
+	);
 	expect(list.of("answered").map(({ body }) => body)).toEqual([answer]);
 });

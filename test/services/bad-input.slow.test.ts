@@ -1,22 +1,41 @@
-/** Invalid shell commands from two users of a cluster with files and jobs. Each gets a clear error, and existing data is unchanged. */
+/**
+ * Invalid shell commands from two users of a cluster with files and jobs. Each gets a clear error, and existing data is
+ * unchanged.
+ */
 import { describe, expect, test } from "vitest";
 import type { Scenario } from "../support/files-run.ts";
 import { type LaptopOptions, typeAtLaptops } from "../support/two-laptops.ts";
 
 const second = 1_000_000;
-const runLines = (lines: Scenario, options: LaptopOptions = {}): readonly string[] => typeAtLaptops(lines, options).answers;
+const runLines = (lines: Scenario, options: LaptopOptions = {}): readonly string[] =>
+	typeAtLaptops(lines, options).answers;
 
 /** Schedules the lines far enough apart for each to be answered. */
-const spacedOut = (lines: readonly string[]): Scenario => lines.map((line, index) => [2 * second + index * 300_000, line] as const);
+const spacedOut = (lines: readonly string[]): Scenario =>
+	lines.map((line, index) => [2 * second + index * 300_000, line] as const);
 
 describe("a user gets a clear error and loses no data when the user", () => {
 	test("asks for an unknown file", () => {
-		expect(runLines(spacedOut(["open holiday.jpg", "rm holiday.jpg", "whereis holiday.jpg"]))).toEqual(Array(3).fill("file not found: holiday.jpg"));
+		expect(runLines(spacedOut(["open holiday.jpg", "rm holiday.jpg", "whereis holiday.jpg"]))).toEqual(
+			Array(3).fill("file not found: holiday.jpg"),
+		);
 	});
 
 	test("uses a name with wrong slashes, or one that is 10 MB long", () => {
 		const slash = "a name must not start or end with a slash, or contain two in a row";
-		expect(runLines(spacedOut(["save /a", "save a/", "save a//b", "save ../a", "save a/b/c 1KB", "open a/b/c", `save ${"n".repeat(300)}`]))).toEqual([
+		expect(
+			runLines(
+				spacedOut([
+					"save /a",
+					"save a/",
+					"save a//b",
+					"save ../a",
+					"save a/b/c 1KB",
+					"open a/b/c",
+					`save ${"n".repeat(300)}`,
+				]),
+			),
+		).toEqual([
 			slash,
 			slash,
 			slash,
@@ -25,7 +44,9 @@ describe("a user gets a clear error and loses no data when the user", () => {
 			expect.stringMatching(/^a\/b\/c: 1.0 KB, exactly as it was saved/),
 			"the name has 300 characters; the maximum is 255",
 		]);
-		expect(runLines(spacedOut([`save ${"n".repeat(100_000)}`]))).toEqual(["the line is too long: the maximum is 4,096 characters"]);
+		expect(runLines(spacedOut([`save ${"n".repeat(100_000)}`]))).toEqual([
+			"the line is too long: the maximum is 4,096 characters",
+		]);
 	});
 
 	test("saves a file of 10 MB, which is too large", () => {
@@ -36,16 +57,25 @@ describe("a user gets a clear error and loses no data when the user", () => {
 	});
 
 	test("saves more than fits on the drives", () => {
-		const [saveResult, openResult, smallSaveResult] = runLines(spacedOut(["save film.mp4 60KB", "open film.mp4", "save note.txt 1KB"]), {
-			capacityBytes: 40_000,
-		});
+		const [saveResult, openResult, smallSaveResult] = runLines(
+			spacedOut(["save film.mp4 60KB", "open film.mp4", "save note.txt 1KB"]),
+			{
+				capacityBytes: 40_000,
+			},
+		);
 		expect(saveResult).toMatch(/^the drives have no space for block \d+ of film.mp4; nothing was changed$/);
 		expect(openResult).toBe("file not found: film.mp4");
 		expect(smallSaveResult).toMatch(/^note.txt is saved/);
 	});
 
 	test("saves more than a quota allows", () => {
-		const lines = spacedOut(["save school/a 8KB", "save school/b 8KB", "open school/b", "rm school/a", "save school/b 8KB"]);
+		const lines = spacedOut([
+			"save school/a 8KB",
+			"save school/b 8KB",
+			"open school/b",
+			"rm school/a",
+			"save school/b 8KB",
+		]);
 		const answers = runLines(lines, { story: [[1.8 * second, 'ask k1 "quota school 10KB"']] });
 		expect(answers).toEqual([
 			expect.stringMatching(/^school\/a is saved/),
@@ -58,7 +88,10 @@ describe("a user gets a clear error and loses no data when the user", () => {
 
 	test("starts a job that never ends", () => {
 		const answers = runLines(
-			[[2 * second, "run forever"], ...spacedOut(["ben: ps", "ben: run primes 1000"]).map(([atUs, line]) => [atUs + second, line] as const)],
+			[
+				[2 * second, "run forever"],
+				...spacedOut(["ben: ps", "ben: run primes 1000"]).map(([atUs, line]) => [atUs + second, line] as const),
+			],
 			{
 				untilUs: 80 * second,
 			},
@@ -117,7 +150,10 @@ describe("a user gets a clear error and loses no data when the user", () => {
 			["kill everything", "no job number given; usage: kill JOB; ps lists the jobs"],
 			["move 1", "usage: move JOB NODE"],
 			["help save me", "too many arguments for help; put a name with spaces in quotes"],
-			["\u0000\u0007", 'unknown command "\u0000\u0007"; there is save, open, ls, rm, whereis, put, get, run and 6 more'],
+			[
+				"\u0000\u0007",
+				'unknown command "\u0000\u0007"; there is save, open, ls, rm, whereis, put, get, run and 6 more',
+			],
 		];
 		expect(runLines(spacedOut(invalidLines.map(([line]) => line)))).toEqual(invalidLines.map(([, answer]) => answer));
 	});

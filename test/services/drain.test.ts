@@ -26,7 +26,11 @@ story:
 
 test.each([
 	[4, "data-1: being emptied, 1 copy left", "data-1: finished; it can be switched off"],
-	[3, expect.stringContaining("stuck"), "data-1: stuck with 1 copy left: every other available node already has a copy; add or restart a node"],
+	[
+		3,
+		expect.stringContaining("stuck"),
+		"data-1: stuck with 1 copy left: every other available node already has a copy; add or restart a node",
+	],
 ])("with %i data nodes, drains reports progress and the outcome", (dataNodes, ...expected) => {
 	expect(observeRun(labPlan("drain", {}, lab(dataNodes))).answers.slice(-2)).toEqual(expected);
 });

@@ -11,7 +11,10 @@ const mutation = vi.hoisted(() => ({ joinsAtOnce: false }));
 
 vi.mock("../../src/os/elections/restart-rules.ts", async (load) => {
 	const real = await load<typeof Rules>();
-	return { ...real, joinsRoundsWhileAsking: (incarnation: number) => mutation.joinsAtOnce || real.joinsRoundsWhileAsking(incarnation) };
+	return {
+		...real,
+		joinsRoundsWhileAsking: (incarnation: number) => mutation.joinsAtOnce || real.joinsRoundsWhileAsking(incarnation),
+	};
 });
 
 afterEach(() => {
@@ -33,17 +36,41 @@ test("a member that restarts in the middle of an election does not win the round
 test("the fault search finds two winners if a restarted member joins the current round", () => {
 	mutation.joinsAtOnce = true;
 	const seeds = Array.from({ length: 300 }, (_, index) => 2 * (index + 1));
-	expect(seeds.some((seed) => search(electionsService, seed)?.problems.map(problemKind).includes("election.oneLeaderARound"))).toBe(true);
+	expect(
+		seeds.some((seed) =>
+			search(electionsService, seed)?.problems.map(problemKind).includes("election.oneLeaderARound"),
+		),
+	).toBe(true);
 });
 
-test.each(["bully", "ring"])("%s: members that are never up together use different rounds, also after a wipe", (algorithm) => {
-	const lines = ["crash n1", "restart n2", "crash n2", "restart n1", "crash n1", "wipe n2", "restart n2", "crash n2", "wipe n1", "restart n1"];
-	const story = lines.map((line, index) => [(index + 1) * 1_000_000, line] as const);
-	const run = runService({ definition: electionsDefinition, count: 2, config: { algorithm }, story, untilUs: 11_000_000 });
-	const wins = run.facts(electionWon).filter(({ atUs }) => atUs > 2_000_000);
-	expect(wins.map(({ node }) => node)).toEqual(["n2", "n1", "n2", "n1"]);
-	expect(new Set(wins.map(({ body }) => body)).size).toBe(4);
-});
+test.each(["bully", "ring"])(
+	"%s: members that are never up together use different rounds, also after a wipe",
+	(algorithm) => {
+		const lines = [
+			"crash n1",
+			"restart n2",
+			"crash n2",
+			"restart n1",
+			"crash n1",
+			"wipe n2",
+			"restart n2",
+			"crash n2",
+			"wipe n1",
+			"restart n1",
+		];
+		const story = lines.map((line, index) => [(index + 1) * 1_000_000, line] as const);
+		const run = runService({
+			definition: electionsDefinition,
+			count: 2,
+			config: { algorithm },
+			story,
+			untilUs: 11_000_000,
+		});
+		const wins = run.facts(electionWon).filter(({ atUs }) => atUs > 2_000_000);
+		expect(wins.map(({ node }) => node)).toEqual(["n2", "n1", "n2", "n1"]);
+		expect(new Set(wins.map(({ body }) => body)).size).toBe(4);
+	},
+);
 
 test("a restarted member continues with the next round if another member has stayed up", () => {
 	const story = [

@@ -22,7 +22,10 @@ const mutation = vi.hoisted(() => ({ joinsAtOnce: false }));
 
 vi.mock("../../src/os/elections/restart-rules.ts", async (load) => {
 	const real = await load<typeof Rules>();
-	return { ...real, joinsRoundsWhileAsking: (incarnation: number) => mutation.joinsAtOnce || real.joinsRoundsWhileAsking(incarnation) };
+	return {
+		...real,
+		joinsRoundsWhileAsking: (incarnation: number) => mutation.joinsAtOnce || real.joinsRoundsWhileAsking(incarnation),
+	};
 });
 
 afterEach(() => {
@@ -30,18 +33,27 @@ afterEach(() => {
 });
 
 /** Runs the tasks on this thread. */
-const poolOf = (threads: number) => ({ threads, run: (task: keyof typeof batchTasks, input: never) => batchTasks[task](input) }) as SearchOptions["pool"];
-const prepare = (lab: string, spec: Partial<SearchSpec>): SearchSetup => prepareSearch(readLab(lab), { ...searchSpecDefault, ...spec });
-const search = async (lab: string, spec: Partial<SearchSpec>, options: Partial<SearchOptions> = {}): Promise<SearchResult> =>
-	searchResult.parse(await findFailure(prepare(lab, spec), { pool: poolOf(1), ...options }));
+const poolOf = (threads: number) =>
+	({ threads, run: (task: keyof typeof batchTasks, input: never) => batchTasks[task](input) }) as SearchOptions["pool"];
+const prepare = (lab: string, spec: Partial<SearchSpec>): SearchSetup =>
+	prepareSearch(readLab(lab), { ...searchSpecDefault, ...spec });
+const search = async (
+	lab: string,
+	spec: Partial<SearchSpec>,
+	options: Partial<SearchOptions> = {},
+): Promise<SearchResult> => searchResult.parse(await findFailure(prepare(lab, spec), { pool: poolOf(1), ...options }));
 
 /** Repeats the failure from its text, with all its commands and without each one. */
 function expectMinimal(lab: string, spec: Partial<SearchSpec>, found: SearchFailure | null): void {
 	const failure = found ?? expect.unreachable("no failure found");
 	const fails = (commands: readonly string[]): boolean =>
-		runPlan(labPlan(lab, failureOverrides({ ...searchSpecDefault, ...spec }, { ...failure, commands })), failure.seed).failures.includes(failure.check);
+		runPlan(
+			labPlan(lab, failureOverrides({ ...searchSpecDefault, ...spec }, { ...failure, commands })),
+			failure.seed,
+		).failures.includes(failure.check);
 	expect(fails(failure.commands)).toBe(true);
-	for (const command of failure.commands) expect(fails(failure.commands.filter((other) => other !== command)), command).toBe(false);
+	for (const command of failure.commands)
+		expect(fails(failure.commands.filter((other) => other !== command)), command).toBe(false);
 }
 
 const unguardedPair: Partial<SearchSpec> = {
@@ -57,15 +69,25 @@ test("the bully fault is found and shrunk to one restart if its fix is removed",
 	const { failure, kinds } = await search("elections", spec);
 	expect(kinds).toEqual(["crash"]);
 	expect(failure?.drawnFaults).toBeGreaterThan(1);
-	expect(failure).toMatchObject({ check: "one-leader-a-round", commands: [expect.stringMatching(/s restart node-4$/)], outsideModel: [] });
+	expect(failure).toMatchObject({
+		check: "one-leader-a-round",
+		commands: [expect.stringMatching(/s restart node-4$/)],
+		outsideModel: [],
+	});
 	expectMinimal("elections", spec, failure);
 	mutation.joinsAtOnce = false;
-	expect(await search("elections", { ...spec, firstSeed: failure?.seed ?? 0, seeds: 1 })).toMatchObject({ status: "notFound" });
+	expect(await search("elections", { ...spec, firstSeed: failure?.seed ?? 0, seeds: 1 })).toMatchObject({
+		status: "notFound",
+	});
 });
 
 test("split brain is found in an unguarded pair with an empty scenario, whatever the number of threads", async () => {
 	const result = await search("split-brain", unguardedPair);
-	expect(result.failure).toMatchObject({ check: "one-writer", observed: expect.stringContaining("wrote with token 1"), commands: [expect.any(String)] });
+	expect(result.failure).toMatchObject({
+		check: "one-writer",
+		observed: expect.stringContaining("wrote with token 1"),
+		commands: [expect.any(String)],
+	});
 	expect(result.failure?.drawnFaults).toBeGreaterThan(1);
 	expectMinimal("split-brain", unguardedPair, result.failure);
 	expect(await search("split-brain", unguardedPair, { pool: poolOf(3) })).toEqual(result);
@@ -81,7 +103,11 @@ test("long delays alone elect two leaders, and the result says that they are out
 
 test("a check that fails without any fault is the result at once", async () => {
 	const result = await search("elections", { variant: "impatient" });
-	expect(result).toMatchObject({ status: "found", failure: { seed: 1, check: "one-leader-a-round", commands: [] }, tried: { seeds: 0 } });
+	expect(result).toMatchObject({
+		status: "found",
+		failure: { seed: 1, check: "one-leader-a-round", commands: [] },
+		tried: { seeds: 0 },
+	});
 });
 
 test("an invariant that the lab does not check is watched, unless it is violated without any fault", async () => {
@@ -91,7 +117,13 @@ test("an invariant that the lab does not check is watched, unless it is violated
 	const { checks, alreadyViolated } = await findFailure(prepareSearch(withoutChecks, spec), { pool: poolOf(1) });
 	expect(alreadyViolated).toContain("election.oneLeaderARound");
 	expect(checks).not.toContain("election.oneLeaderARound");
-	expect(prepare("split-brain", {}).checks.map(({ id }) => id)).toEqual(["no-order-lost", "one-writer", "served", "program errors", "pair.oneLeader"]);
+	expect(prepare("split-brain", {}).checks.map(({ id }) => id)).toEqual([
+		"no-order-lost",
+		"one-writer",
+		"served",
+		"program errors",
+		"pair.oneLeader",
+	]);
 });
 
 test("a cancelled search continues to the same result", async () => {
@@ -100,7 +132,10 @@ test("a cancelled search continues to the same result", async () => {
 	const controller = new AbortController();
 	const openStore = () => ({ saved: [...saved], append: (result: SeedResult) => void saved.push(result) });
 	const onProgress = ({ done }: { done: number }): void => (done > 0 ? controller.abort() : undefined);
-	expect(await search("elections", spec, { openStore, signal: controller.signal, onProgress })).toMatchObject({ status: "cancelled", tried: { seeds: 1 } });
+	expect(await search("elections", spec, { openStore, signal: controller.signal, onProgress })).toMatchObject({
+		status: "cancelled",
+		tried: { seeds: 1 },
+	});
 	const whole = await search("elections", spec);
 	expect(whole).toMatchObject({ status: "notFound", tried: { seeds: 6, faults: [{ kind: "crash" }] } });
 	expect(await search("elections", spec, { openStore })).toEqual(whole);
@@ -108,14 +143,35 @@ test("a cancelled search continues to the same result", async () => {
 });
 
 test("runs that decide nothing and seeds over a limit are counted", async () => {
-	const spec: Partial<SearchSpec> = { checks: ["taken-over"], withoutScenario: true, kinds: ["pause"], seeds: 2, untilUs: 1_000_000 };
-	expect((await search("elections", spec)).tried).toMatchObject({ runs: 2, undecidedRuns: 2, neverDecided: ["taken-over"] });
+	const spec: Partial<SearchSpec> = {
+		checks: ["taken-over"],
+		withoutScenario: true,
+		kinds: ["pause"],
+		seeds: 2,
+		untilUs: 1_000_000,
+	};
+	expect((await search("elections", spec)).tried).toMatchObject({
+		runs: 2,
+		undecidedRuns: 2,
+		neverDecided: ["taken-over"],
+	});
 	const setup = { ...prepare("elections", spec), limits: { eventsMax: 10 } };
-	expect((await findFailure(setup, { pool: poolOf(1) })).tried).toMatchObject({ runs: 0, overLimit: 2, firstProblem: "seed 1: It has more than 10 events" });
+	expect((await findFailure(setup, { pool: poolOf(1) })).tried).toMatchObject({
+		runs: 0,
+		overLimit: 2,
+		firstProblem: "seed 1: It has more than 10 events",
+	});
 });
 
 test.each(faultKinds)("%s is drawn alone, within the limits, as commands that the lab accepts", async (kind) => {
-	const spec: Partial<SearchSpec> = { checks: ["program errors"], kinds: [kind], nodes: ["node-2"], faultsMax: 2, seeds: 3, untilUs: 3_000_000 };
+	const spec: Partial<SearchSpec> = {
+		checks: ["program errors"],
+		kinds: [kind],
+		nodes: ["node-2"],
+		faultsMax: 2,
+		seeds: 3,
+		untilUs: 3_000_000,
+	};
 	const { tried } = await search("elections", spec);
 	expect(tried).toMatchObject({ errors: 0 });
 	expect(tried.faults.map((entry) => entry.kind)).toEqual(kind === "wipe" ? ["crash", "wipe"] : [kind]);
@@ -124,7 +180,11 @@ test.each(faultKinds)("%s is drawn alone, within the limits, as commands that th
 
 test("by default, faults spare the clients and stay inside the fault models of the watched invariants", () => {
 	expect(prepare("tickets", {}).space.nodes).toEqual(["server"]);
-	expect(prepare("split-brain", { nodes: ["role:server", "witness"] }).space.nodes).toEqual(["server-1", "server-2", "witness"]);
+	expect(prepare("split-brain", { nodes: ["role:server", "witness"] }).space.nodes).toEqual([
+		"server-1",
+		"server-2",
+		"witness",
+	]);
 	expect(prepare("mutual-exclusion", {}).space.kinds).toEqual(["pause", "clog"]);
 	expect(prepare("mutual-exclusion", { checks: ["mutex.oneAtATime"] }).space.kinds).toContain("crash");
 	const invariants = [...registry.values()].flatMap((service) => service.invariants ?? []).map(({ name }) => name);

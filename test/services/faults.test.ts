@@ -1,6 +1,6 @@
 /**
- * Runs each service under random faults with a few seeds; `npm run faults -- SERVICE --seeds 2000` runs many. Services with a safety
- * rule removed show that the search can find bugs.
+ * Runs each service under random faults with a few seeds; `npm run faults -- SERVICE --seeds 2000` runs many. Services
+ * with a safety rule removed show that the search can find bugs.
  */
 import { afterEach, describe, expect, test, vi } from "vitest";
 import type { InvariantResult } from "../../src/core/invariants.ts";
@@ -30,7 +30,15 @@ function withOverrides<T extends object>(real: T, values: Partial<T>): T {
 
 const defaultSeedCount = 8;
 /** More seeds where fault timing matters most, fewer where runs are slow. */
-const seedCounts: { readonly [service: string]: number } = { commit: 25, pair: 25, raft: 16, files: 4, films: 4, carts: 4, jobs: 4 };
+const seedCounts: { readonly [service: string]: number } = {
+	commit: 25,
+	pair: 25,
+	raft: 16,
+	files: 4,
+	films: 4,
+	carts: 4,
+	jobs: 4,
+};
 
 const tally = new FaultTally();
 const tested = new Set<string>();
@@ -43,9 +51,11 @@ function onInvariantResults(results: readonly InvariantResult[]): void {
 test.each(servicesUnderTest)("$name violates no invariant under faults", (service) => {
 	const failures: string[] = [];
 	for (let seed = 1; seed <= (seedCounts[service.name] ?? defaultSeedCount); seed++) {
-		for (const { services } of service.cluster(seed).plan.nodes) for (const servicePlan of services) tested.add(servicePlan.service);
+		for (const { services } of service.cluster(seed).plan.nodes)
+			for (const servicePlan of services) tested.add(servicePlan.service);
 		const failure = search(service, seed, { observers: [tally], onInvariantResults });
-		if (failure !== null) failures.push(`${failure.problems.join(", ")}\n${reproCommand(service.name, shrink(service, failure))}`);
+		if (failure !== null)
+			failures.push(`${failure.problems.join(", ")}\n${reproCommand(service.name, shrink(service, failure))}`);
 	}
 	expect(failures).toEqual([]);
 });
@@ -80,28 +90,66 @@ describe("the search finds a violation in", () => {
 
 	/** Lets services send before their writes are synced. */
 	function withoutOutputCommit(cluster: ClusterUnderTest): ClusterUnderTest {
-		const changed: ServiceRegistry = new Map([...cluster.registry].map(([name, definition]) => [name, { ...definition, outputCommit: false }]));
+		const changed: ServiceRegistry = new Map(
+			[...cluster.registry].map(([name, definition]) => [name, { ...definition, outputCommit: false }]),
+		);
 		return { ...cluster, registry: changed };
 	}
 
 	/** Pins the incarnation and the disk generation to 1, so that services cannot detect a wiped disk. */
 	function withoutWipeDetection(cluster: ClusterUnderTest): ClusterUnderTest {
 		const asFirstBoot = (ctx: NodeContext): NodeContext =>
-			withOverrides(ctx, { incarnation: 1, drives: ctx.drives.map((drive) => withOverrides(drive, { generation: 1 })) });
+			withOverrides(ctx, {
+				incarnation: 1,
+				drives: ctx.drives.map((drive) => withOverrides(drive, { generation: 1 })),
+			});
 		const changed: ServiceRegistry = new Map(
-			[...cluster.registry].map(([name, definition]) => [name, { ...definition, start: (ctx, config) => definition.start(asFirstBoot(ctx), config) }]),
+			[...cluster.registry].map(([name, definition]) => [
+				name,
+				{ ...definition, start: (ctx, config) => definition.start(asFirstBoot(ctx), config) },
+			]),
 		);
 		return { ...cluster, registry: changed };
 	}
 
 	test.each<[what: string, invariant: string, cluster: (seed: number) => ClusterUnderTest, firstSeed?: number]>([
-		["Paxos Commit that answers before its disk has synced", "commit.atomic", (seed) => withoutOutputCommit(commitUnderFaults(seed, { protocol: "paxos" }))],
-		["voters that answer before their disks have synced", "pair.oneLeader", (seed) => withoutOutputCommit(pairUnderFaults(seed, "quorum")), 41],
-		["voters that do not notice a wiped disk", "pair.oneLeader", (seed) => withoutWipeDetection(pairUnderFaults(seed, "quorum"))],
-		["Paxos Commit that does not notice a wiped disk", "commit.atomic", (seed) => withoutWipeDetection(commitUnderFaults(seed, { protocol: "paxos" }))],
-		["Raft servers that do not notice a wiped disk", "raft.leaderCompleteness", (seed) => withoutWipeDetection(changingMembership(seed))],
-		["stores of shopping carts that do not notice a wiped disk", "quorum.readsSeeWrites", (seed) => withoutWipeDetection(quorumUnderFaults(seed))],
-		["shopping carts that are not synced", "quorum.nothingLost", (seed) => quorumUnderFaults(seed, { sync: "off" }), 51],
+		[
+			"Paxos Commit that answers before its disk has synced",
+			"commit.atomic",
+			(seed) => withoutOutputCommit(commitUnderFaults(seed, { protocol: "paxos" })),
+		],
+		[
+			"voters that answer before their disks have synced",
+			"pair.oneLeader",
+			(seed) => withoutOutputCommit(pairUnderFaults(seed, "quorum")),
+			41,
+		],
+		[
+			"voters that do not notice a wiped disk",
+			"pair.oneLeader",
+			(seed) => withoutWipeDetection(pairUnderFaults(seed, "quorum")),
+		],
+		[
+			"Paxos Commit that does not notice a wiped disk",
+			"commit.atomic",
+			(seed) => withoutWipeDetection(commitUnderFaults(seed, { protocol: "paxos" })),
+		],
+		[
+			"Raft servers that do not notice a wiped disk",
+			"raft.leaderCompleteness",
+			(seed) => withoutWipeDetection(changingMembership(seed)),
+		],
+		[
+			"stores of shopping carts that do not notice a wiped disk",
+			"quorum.readsSeeWrites",
+			(seed) => withoutWipeDetection(quorumUnderFaults(seed)),
+		],
+		[
+			"shopping carts that are not synced",
+			"quorum.nothingLost",
+			(seed) => quorumUnderFaults(seed, { sync: "off" }),
+			51,
+		],
 		["files that are not synced", "files.acknowledgedStands", (seed) => filesUnderFaults(seed, { sync: "off" })],
 	])("%s", (_, invariant, cluster, firstSeed) => {
 		expect(findsViolation(invariant, cluster, firstSeed)).toBe(true);

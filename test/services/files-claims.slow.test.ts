@@ -8,7 +8,10 @@ const second = 1_000_000;
 
 function run(lines: Scenario, lab: FilesLab = {}) {
 	let list: EventList | undefined;
-	const story = [...lines.map(([atUs, line]) => [atUs, `ask user ${JSON.stringify(line)}`] as const), ...(lab.story ?? [])].sort(([a], [b]) => a - b);
+	const story = [
+		...lines.map(([atUs, line]) => [atUs, `ask user ${JSON.stringify(line)}`] as const),
+		...(lab.story ?? []),
+	].sort(([a], [b]) => a - b);
 	const filesRun = runFiles({ untilUs: 8 * second, ...lab, story }, 5, (plan) => {
 		list = new EventList(plan);
 		return list;
@@ -31,7 +34,11 @@ function readBlockMoves(events: EventList): readonly BlockMove[] {
 		.of("factStated")
 		.filter(({ fields }) => fields.name === "files.moving")
 		.map(({ atUs, node, body }) => {
-			const { key, from = [], gone = false } = body as { readonly key: string; readonly from?: readonly string[]; readonly gone?: boolean };
+			const {
+				key,
+				from = [],
+				gone = false,
+			} = body as { readonly key: string; readonly from?: readonly string[]; readonly gone?: boolean };
 			return { atUs, machine: node, part: key, from, isFinished: gone };
 		});
 }
@@ -55,7 +62,9 @@ function peakRepairs(events: EventList): { readonly total: number; readonly perN
 describe("a save", () => {
 	test("uses a pipeline: the laptop sends each packet to one node, which forwards it at once", () => {
 		const { events } = run([[2 * second, "save a 4KB"]]);
-		const writes = events.of("messageSent").filter(({ fields, atUs }) => fields.name === "files.write" && fields.expects !== "nothing" && atUs > second);
+		const writes = events
+			.of("messageSent")
+			.filter(({ fields, atUs }) => fields.name === "files.write" && fields.expects !== "nothing" && atUs > second);
 		const requests = writes.filter(({ fields }) => fields.inReplyTo === 0 || fields.inReplyTo === -1);
 		const hops = requests.map(({ node, fields }) => `${node}>${String(fields.to)}`);
 		expect(new Set(hops).size).toBe(3);
@@ -72,7 +81,9 @@ describe("a save", () => {
 		expect(new Set(storedFacts.map(({ node }) => node)).size).toBe(3);
 		for (const { node, atUs } of storedFacts) {
 			expect(atUs).toBeLessThan(answeredUs);
-			expect(events.of("diskSynced", node).some((synced) => synced.atUs <= atUs && synced.atUs > 2 * second)).toBe(true);
+			expect(events.of("diskSynced", node).some((synced) => synced.atUs <= atUs && synced.atUs > 2 * second)).toBe(
+				true,
+			);
 		}
 	});
 
@@ -83,7 +94,11 @@ describe("a save", () => {
 			[3 * second, "save usual"],
 			[5 * second, "whereis five"],
 		]);
-		expect(answers.map((answer) => /, (\d of \d cop\w+)/.exec(answer)?.[1]).slice(0, 3)).toEqual(["1 of 1 copy", "5 of 5 copies", "3 of 3 copies"]);
+		expect(answers.map((answer) => /, (\d of \d cop\w+)/.exec(answer)?.[1]).slice(0, 3)).toEqual([
+			"1 of 1 copy",
+			"5 of 5 copies",
+			"3 of 3 copies",
+		]);
 		const [, block = ""] = (answers[3] ?? "").split("\n").filter((line) => line.includes("(block "));
 		expect(new Set(block.match(/m\d/g)).size).toBe(5);
 	});
@@ -93,16 +108,26 @@ describe("repairs", () => {
 	const twoNodesCrash = { machines: 6, untilUs: 12 * second, story: [[4 * second, "crash m1 m2"]] as Scenario };
 
 	test("are limited in number: in total, and for one node", () => {
-		const tightLimits = run([[2 * second, "save a 120KB"]], { ...twoNodesCrash, steward: { repairsMax: 2, repairsEach: 1 } });
+		const tightLimits = run([[2 * second, "save a 120KB"]], {
+			...twoNodesCrash,
+			steward: { repairsMax: 2, repairsEach: 1 },
+		});
 		expect(peakRepairs(tightLimits.events)).toEqual({ total: 2, perNode: 1 });
-		const looseLimits = run([[2 * second, "save a 120KB"]], { ...twoNodesCrash, steward: { repairsMax: 8, repairsEach: 4 } });
+		const looseLimits = run([[2 * second, "save a 120KB"]], {
+			...twoNodesCrash,
+			steward: { repairsMax: 8, repairsEach: 4 },
+		});
 		expect(peakRepairs(looseLimits.events).total).toBeGreaterThan(2);
 		expect(peakRepairs(looseLimits.events).total).toBeLessThanOrEqual(8);
 	});
 
 	test("use no more bandwidth than allowed", () => {
 		const meanRepairUs = (steward: FilesLab["steward"]): number => {
-			const { events } = run([[2 * second, "save a 80KB"]], { ...twoNodesCrash, untilUs: 20 * second, steward: { repairsMax: 1, repairsEach: 1, ...steward } });
+			const { events } = run([[2 * second, "save a 80KB"]], {
+				...twoNodesCrash,
+				untilUs: 20 * second,
+				steward: { repairsMax: 1, repairsEach: 1, ...steward },
+			});
 			const moves = readBlockMoves(events);
 			const repairCount = moves.filter(({ isFinished }) => !isFinished).length;
 			expect(repairCount).toBeGreaterThan(5);
@@ -126,7 +151,11 @@ describe("repairs", () => {
 			.map(({ part }) => part.split("/")[0] as string);
 		const [fourCopyFileId, twoCopyFileId] = [
 			...new Set(
-				events.of("factStated").flatMap(({ fields, body }) => (fields.name === "files.held" ? [String((body as { key: string }).key).split("/")[0]] : [])),
+				events
+					.of("factStated")
+					.flatMap(({ fields, body }) =>
+						fields.name === "files.held" ? [String((body as { key: string }).key).split("/")[0]] : [],
+					),
 			),
 		];
 		expect(new Set(order)).toEqual(new Set([fourCopyFileId, twoCopyFileId]));
@@ -152,9 +181,15 @@ test("a drained node can be switched off, and no block is ever under-replicated"
 	);
 	expect(answers[1]).toContain("exactly as it was saved");
 	expect(answers[2]).not.toMatch(/m1 drive \d \(/);
-	const healthFacts = events.of("factStated").filter(({ fields, atUs }) => fields.name === "files.health" && atUs > 3 * second);
+	const healthFacts = events
+		.of("factStated")
+		.filter(({ fields, atUs }) => fields.name === "files.health" && atUs > 3 * second);
 	expect(
-		healthFacts.filter(({ body }) => (body as { readonly standing?: number }).standing !== undefined && (body as { readonly standing: number }).standing < 3),
+		healthFacts.filter(
+			({ body }) =>
+				(body as { readonly standing?: number }).standing !== undefined &&
+				(body as { readonly standing: number }).standing < 3,
+		),
 	).toEqual([]);
 });
 
@@ -170,7 +205,11 @@ test("copies are rebalanced automatically if disk usage differs too much", () =>
 				[4 * second, "restart m1"],
 			],
 		});
-		return ["m1", "m4"].map((machine) => ((filesRun.inspect(machine, "files-blocks").drives as readonly { readonly used: number }[])[0]?.used ?? 0) / 300_000);
+		return ["m1", "m4"].map(
+			(machine) =>
+				((filesRun.inspect(machine, "files-blocks").drives as readonly { readonly used: number }[])[0]?.used ?? 0) /
+				300_000,
+		);
 	};
 	const [usedM1 = 0, usedM4 = 1] = usageRatios(0.2);
 	expect(Math.abs(usedM1 - usedM4)).toBeLessThan(0.25);
@@ -184,11 +223,19 @@ test("a photo is stored in Texas, Ireland and Tokyo, and can be opened after any
 			const plan = labPlan("three-copies", { parameters: { firstFire, secondFire } });
 			const list = new EventList(plan);
 			// Cut the scenario short: its later faults assume that the metadata nodes in Ireland are still up.
-			const { failures } = runPlan({ ...plan, untilUs: 50 * second, story: plan.story.filter(({ atUs }) => atUs < 50 * second) }, 2, { observers: [list] });
+			const { failures } = runPlan(
+				{ ...plan, untilUs: 50 * second, story: plan.story.filter(({ atUs }) => atUs < 50 * second) },
+				2,
+				{ observers: [list] },
+			);
 			const answers = list.of("answered", "laptop").map(({ body }) => String(body));
 			for (const block of (answers[1] ?? "").split("\n").filter((line) => line.includes("(block ")))
 				for (const region of regions) expect(block).toContain(`(${region})`);
-			expect([firstFire, secondFire, answers[2]]).toEqual([firstFire, secondFire, expect.stringContaining("exactly as it was saved")]);
+			expect([firstFire, secondFire, answers[2]]).toEqual([
+				firstFire,
+				secondFire,
+				expect.stringContaining("exactly as it was saved"),
+			]);
 			expect(failures).toEqual([]);
 		}
 	}

@@ -1,7 +1,7 @@
 /**
- * Races in the file system: crashes during a save, a writer that returns too late, a delete during a write, and a slow node that is
- * considered dead. Each is tried at many timings. Invariants are checked on every fact, and at the end names, blocks, copies and
- * used space must agree.
+ * Races in the file system: crashes during a save, a writer that returns too late, a delete during a write, and a slow
+ * node that is considered dead. Each is tried at many timings. Invariants are checked on every fact, and at the end
+ * names, blocks, copies and used space must agree.
  */
 import { expect, test } from "vitest";
 import { keys } from "../../src/os/files/records.ts";
@@ -22,7 +22,10 @@ function runLines(lines: Scenario, options: LaptopOptions): LaptopRun {
 
 /** Number of copies listed in the metadata. */
 function listedCopies({ entries }: LaptopRun): number {
-	const blocks = entriesWithPrefix<{ readonly shards: readonly { readonly at: readonly unknown[] }[] }>(entries, keys.blocks);
+	const blocks = entriesWithPrefix<{ readonly shards: readonly { readonly at: readonly unknown[] }[] }>(
+		entries,
+		keys.blocks,
+	);
 	return blocks.reduce((sum, [, { shards }]) => sum + shards.reduce((count, { at }) => count + at.length, 0), 0);
 }
 
@@ -48,7 +51,12 @@ test("if a database server and a node of the pipeline crash at any time during a
 		);
 		const [saved = "", opened = ""] = run.answers;
 		if (saved.includes("is saved"))
-			expect(opened).toBe(saved.replace(/ is saved \((.*), \d of 3 copies, checksum (.*)\)/, ": $1, exactly as it was saved (checksum $2)"));
+			expect(opened).toBe(
+				saved.replace(
+					/ is saved \((.*), \d of 3 copies, checksum (.*)\)/,
+					": $1, exactly as it was saved (checksum $2)",
+				),
+			);
 		else expect(saved).toMatch(/nothing was changed|did not answer in time/);
 		expect([i, run.copies]).toEqual([i, listedCopies(run)]);
 	}
@@ -75,7 +83,9 @@ test("a writer that returns after its reservation has expired changes nothing", 
 			/^the reservation of report.txt expired|^report.txt is saved \(200.0 KB|^only \d nodes? stored block \d+ in time|did not answer in time/,
 		);
 		expect(saved).toMatch(/^report.txt is saved \(1.0 KB, 3 of 3 copies/);
-		expect(opened).toBe(saved.replace(/ is saved \((.*), 3 of 3 copies, checksum (.*)\)/, ": $1, exactly as it was saved (checksum $2)"));
+		expect(opened).toBe(
+			saved.replace(/ is saved \((.*), 3 of 3 copies, checksum (.*)\)/, ": $1, exactly as it was saved (checksum $2)"),
+		);
 		expect(run.copies).toBe(canaryCopies + 3);
 	}
 });
@@ -94,7 +104,9 @@ test("a name that is deleted at any time while it is written has the new file or
 			{},
 		);
 		const opened = run.answers.at(-1) ?? "";
-		expect(run.answers.filter((answer) => answer === "report.txt is deleted" || answer === "file not found: report.txt")).not.toEqual([]);
+		expect(
+			run.answers.filter((answer) => answer === "report.txt is deleted" || answer === "file not found: report.txt"),
+		).not.toEqual([]);
 		expect(opened).toMatch(/^report.txt: 20.0 KB|^file not found: report.txt$/);
 		outcomes.add(opened.slice(0, 12));
 	}

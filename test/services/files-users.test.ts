@@ -8,7 +8,10 @@ const second = 1_000_000;
 /** Types shell lines at the given times. */
 function runLines(lines: Scenario, lab: FilesLab = {}) {
 	let list: EventList | undefined;
-	const story = [...lines.map(([atUs, line]) => [atUs, `ask user ${JSON.stringify(line)}`] as const), ...(lab.story ?? [])].sort(([a], [b]) => a - b);
+	const story = [
+		...lines.map(([atUs, line]) => [atUs, `ask user ${JSON.stringify(line)}`] as const),
+		...(lab.story ?? []),
+	].sort(([a], [b]) => a - b);
 	const run = runFiles({ untilUs: 8 * second, ...lab, story }, 5, (plan) => {
 		list = new EventList(plan);
 		return list;
@@ -49,7 +52,9 @@ describe("a user", () => {
 			[3 * second, "save b 1KB"],
 			[4 * second, "rm a"],
 		]);
-		const copies = ["m1", "m2", "m3", "m4", "m5", "m6"].map((machine) => (run.inspect(machine, "files-blocks").copies as readonly unknown[]).length);
+		const copies = ["m1", "m2", "m3", "m4", "m5", "m6"].map(
+			(machine) => (run.inspect(machine, "files-blocks").copies as readonly unknown[]).length,
+		);
 		expect(copies.reduce((sum, count) => sum + count)).toBe(3);
 	});
 
@@ -142,7 +147,9 @@ describe("a user", () => {
 			{ story: [[1 * second, 'ask k2 "quota photos 10KB"']] },
 		);
 		expect(events.of("answered", "k2").map(({ body }) => body)).toEqual(["photos can use 10.0 KB"]);
-		expect(answers[1]).toBe("quota exceeded: the folder photos can use 10.0 KB and already uses 8.0 KB; nothing was changed");
+		expect(answers[1]).toBe(
+			"quota exceeded: the folder photos can use 10.0 KB and already uses 8.0 KB; nothing was changed",
+		);
 		for (const index of [0, 2, 4]) expect(answers[index]).toContain("is saved");
 	});
 
@@ -165,18 +172,21 @@ describe("a user", () => {
 
 test("`whereis` answers at any time, with nodes, drives and blocks", () => {
 	const whereisCommands = Array.from({ length: 44 }, (_, i) => [2_030_000 + i * 220_000, "whereis a"] as const);
-	const { answers } = runLines([[2 * second, "save a 200KB"], ...whereisCommands, [11.7 * second, "save none 0"], [12 * second, "whereis none"]], {
-		machines: 4,
-		untilUs: 13 * second,
-		story: [
-			[4 * second, "crash m1"],
-			[7 * second, "restart m1"],
-			[8 * second, 'ask m2 "scrap 0"'],
-			[9 * second, "crash m1 m2 m3 m4"],
-			[9 * second, "wipe m1 m2 m3 m4"],
-			[9.3 * second, "restart m1 m2 m3 m4"],
-		],
-	});
+	const { answers } = runLines(
+		[[2 * second, "save a 200KB"], ...whereisCommands, [11.7 * second, "save none 0"], [12 * second, "whereis none"]],
+		{
+			machines: 4,
+			untilUs: 13 * second,
+			story: [
+				[4 * second, "crash m1"],
+				[7 * second, "restart m1"],
+				[8 * second, 'ask m2 "scrap 0"'],
+				[9 * second, "crash m1 m2 m3 m4"],
+				[9 * second, "wipe m1 m2 m3 m4"],
+				[9.3 * second, "restart m1 m2 m3 m4"],
+			],
+		},
+	);
 	const expectedPatterns = [
 		/^a is being saved; it has no location yet$/,
 		/bytes 0 to 4095 \(block [\d/-]+\): m\d drive \d \(\w+\); m\d drive \d \(\w+\); m\d drive \d \(\w+\)\n/,
@@ -185,17 +195,26 @@ test("`whereis` answers at any time, with nodes, drives and blocks", () => {
 		/no copy left; 3 of 3 missing\n/,
 		/removed: a copy at m1, drive \d: it was missing after a restart of its node/,
 	];
-	const locations = answers.filter((answer) => answer.startsWith("a is stored:") || answer.startsWith("a is being saved"));
+	const locations = answers.filter(
+		(answer) => answer.startsWith("a is stored:") || answer.startsWith("a is being saved"),
+	);
 	expect(locations).toHaveLength(whereisCommands.length);
 	for (const answer of locations)
 		if (answer.startsWith("a is stored:"))
-			expect(answer).toMatch(/in 50 blocks, 3 copies of each:.*its name: in the shared database.*You do not need to know this/s);
+			expect(answer).toMatch(
+				/in 50 blocks, 3 copies of each:.*its name: in the shared database.*You do not need to know this/s,
+			);
 	expect(expectedPatterns.filter((pattern) => !locations.some((answer) => pattern.test(answer)))).toEqual([]);
 	expect(answers.at(-1)).toContain("in no block: the file is empty");
 });
 
-/** Block health by block, as last published by a steward (metadata server). `standing` is the number of available replicas. */
-function readBlockHealth(events: EventList): ReadonlyMap<string, { readonly state: string; readonly standing: number }> {
+/**
+ * Block health by block, as last published by a steward (metadata server). `standing` is the number of available
+ * replicas.
+ */
+function readBlockHealth(
+	events: EventList,
+): ReadonlyMap<string, { readonly state: string; readonly standing: number }> {
 	const health = new Map();
 	for (const { fields, body } of events.of("factStated")) {
 		if (fields.name !== "files.health") continue;
@@ -225,7 +244,9 @@ describe("the steward", () => {
 		);
 		expect(answers[1]).not.toContain("which does not answer");
 		expect(answers[1]).toContain("its node did not answer for too long");
-		expect([...readBlockHealth(events).values()].every(({ state, standing }) => state === "whole" && standing === 3)).toBe(true);
+		expect(
+			[...readBlockHealth(events).values()].every(({ state, standing }) => state === "whole" && standing === 3),
+		).toBe(true);
 		expect(violationsOf(run)).toEqual([]);
 	});
 
@@ -265,11 +286,16 @@ describe("the steward", () => {
 				],
 			},
 		);
-		expect(String(events.of("answered", "m1")[0]?.body)).toMatch(/^changed a bit in \d of \d copies; the system has not detected it yet$/);
+		expect(String(events.of("answered", "m1")[0]?.body)).toMatch(
+			/^changed a bit in \d of \d copies; the system has not detected it yet$/,
+		);
 		expect(
 			events
 				.of("factStated")
-				.some(({ fields, body }) => fields.name === "files.held" && String((body as { why?: string }).why).includes("its data was corrupted")),
+				.some(
+					({ fields, body }) =>
+						fields.name === "files.held" && String((body as { why?: string }).why).includes("its data was corrupted"),
+				),
 		).toBe(true);
 		expect(answers[1]).toContain("exactly as it was saved");
 		expect([...readBlockHealth(events).values()].every(({ state }) => state === "whole")).toBe(true);
@@ -279,7 +305,9 @@ describe("the steward", () => {
 	test("drains a node, and all blocks are fully replicated afterwards", () => {
 		const { events, run } = runLines([[2 * second, "save a 24KB"]], { story: [[3 * second, 'ask k1 "drain m1"']] });
 		expect(run.inspect("m1", "files-blocks").copies).toEqual([]);
-		expect([...readBlockHealth(events).values()].every(({ state, standing }) => state === "whole" && standing === 3)).toBe(true);
+		expect(
+			[...readBlockHealth(events).values()].every(({ state, standing }) => state === "whole" && standing === 3),
+		).toBe(true);
 		expect(violationsOf(run)).toEqual([]);
 	});
 
@@ -294,7 +322,8 @@ describe("the steward", () => {
 				[5 * second, 'ask k1 "rebalance"'],
 			],
 		});
-		const usageRatio = (machine: string) => ((run.inspect(machine, "files-blocks").drives as readonly { readonly used: number }[])[0]?.used ?? 0) / 300_000;
+		const usageRatio = (machine: string) =>
+			((run.inspect(machine, "files-blocks").drives as readonly { readonly used: number }[])[0]?.used ?? 0) / 300_000;
 		expect(usageRatio("m1")).toBeGreaterThan(0.2);
 		expect(Math.abs(usageRatio("m1") - usageRatio("m4"))).toBeLessThan(0.1);
 		expect(violationsOf(run)).toEqual([]);
@@ -318,14 +347,17 @@ describe("the steward", () => {
 			},
 		);
 		expect(answers[1]).not.toContain("tokyo");
-		for (const block of (answers[2] as string).split("\n").filter((line) => line.includes("(block "))) expect(block).toContain("tokyo");
+		for (const block of (answers[2] as string).split("\n").filter((line) => line.includes("(block ")))
+			expect(block).toContain("tokyo");
 	});
 });
 
 test("the replacement of a drive in a running node is detected, and its blocks are re-replicated", () => {
 	const { events, run } = runLines([[2 * second, "save a 24KB"]], { story: [[3 * second, 'ask m1 "scrap 0"']] });
 	expect(String(events.of("answered", "m1")[0]?.body)).toBe("drive 0 was replaced by an empty one");
-	expect([...readBlockHealth(events).values()].every(({ state, standing }) => state === "whole" && standing === 3)).toBe(true);
+	expect(
+		[...readBlockHealth(events).values()].every(({ state, standing }) => state === "whole" && standing === 3),
+	).toBe(true);
 	expect(violationsOf(run)).toEqual([]);
 });
 
@@ -341,7 +373,9 @@ test("a failed drive is distinguished from an empty one and not used, and its bl
 	expect(answers[1]).toContain("b is saved (24.0 KB, 3 of 3 copies");
 	expect(answers[2]).not.toMatch(/m\d drive 0/);
 	expect(answers[2]).toContain("drive 0: the drive failed");
-	expect([...readBlockHealth(events).values()].every(({ state, standing }) => state === "whole" && standing === 3)).toBe(true);
+	expect(
+		[...readBlockHealth(events).values()].every(({ state, standing }) => state === "whole" && standing === 3),
+	).toBe(true);
 	expect(violationsOf(run)).toEqual([]);
 });
 

@@ -17,7 +17,12 @@ test("anti-entropy restores the versions that a quorum replica could not store",
 		[300_000, `fill disk ${owner}`],
 		[1_500_000, `free disk ${owner}`],
 	] as const;
-	const run = runQuorum({ story, store: { readRepair: "off" }, client: { carts: 1, lasts: "1s" }, untilUs: 3 * second });
+	const run = runQuorum({
+		story,
+		store: { readRepair: "off" },
+		client: { carts: 1, lasts: "1s" },
+		untilUs: 3 * second,
+	});
 	expect(run.list.of("diskFailed", owner).length).toBeGreaterThan(0);
 	expect(run.facts(versionsStored, owner).at(-1)?.atUs).toBeGreaterThan(1_500_000);
 	expect(run.violations).toEqual([]);
@@ -36,7 +41,10 @@ test("a wiped node stays out of votes until it has stored how far its lost promi
 			ctx.fact("voter.ready", forgotten.upTo);
 		},
 	}));
-	const story = [...["crash", "wipe", "fill disk", "restart"].map((verb) => [second, `${verb} n1`] as const), [2 * second, "free disk n1"] as const];
+	const story = [
+		...["crash", "wipe", "fill disk", "restart"].map((verb) => [second, `${verb} n1`] as const),
+		[2 * second, "free disk n1"] as const,
+	];
 	const run = runCluster([voter], { nodes: { n1: { services: ["voter"] } }, story, untilUs: 3 * second }, 1);
 	const afterWipe = run.facts("voter.ready").filter(({ atUs }) => atUs >= second);
 	expect(afterWipe).toMatchObject([{ body: 7 }]);

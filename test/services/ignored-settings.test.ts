@@ -31,7 +31,10 @@ test("each condition names choices of another setting of its service", () => {
 		for (const { key, onlyWith } of settings) {
 			if (onlyWith === undefined) continue;
 			const selector = settings.find((setting) => setting.key === onlyWith.key);
-			expect(selector, `${name} ${key}`).toMatchObject({ default: expect.any(String), type: { choices: expect.arrayContaining([...onlyWith.choices]) } });
+			expect(selector, `${name} ${key}`).toMatchObject({
+				default: expect.any(String),
+				type: { choices: expect.arrayContaining([...onlyWith.choices]) },
+			});
 		}
 });
 
@@ -39,11 +42,15 @@ test("the warning has the setting's position, before a run and in lab check, onc
 	const text = membersWith("{ detector: phi, indirect: 2, threshold: 5 }");
 	const message = "indirect has no effect with detector: phi; it needs detector: swim";
 	expect(warningsOf(text)).toEqual([`lab.yaml:10:44: ${message}`]);
-	expect(checkLab({ text, services: registry.values() }).problems).toMatchObject([{ severity: "warning", line: 10, column: 44, message }]);
+	expect(checkLab({ text, services: registry.values() }).problems).toMatchObject([
+		{ severity: "warning", line: 10, column: 44, message },
+	]);
 });
 
 test("the default algorithm counts as chosen", () => {
-	expect(warningsOf(membersWith("{ suspicion: 2s }"))).toEqual([expect.stringContaining("with detector: swim; it needs detector: fixed or phi")]);
+	expect(warningsOf(membersWith("{ suspicion: 2s }"))).toEqual([
+		expect.stringContaining("with detector: swim; it needs detector: fixed or phi"),
+	]);
 });
 
 test("if a variant selects the algorithm, only the variant's own settings are reported", () => {
@@ -51,7 +58,9 @@ test("if a variant selects the algorithm, only the variant's own settings are re
 		"variants:\n  - { id: fixed, title: A timeout, breaks: up, services: [{ nodes: node-*, service: membership, config: { detector: fixed, lambda: 2 } }] }";
 	const text = membersWith("{ timeout: 2s, indirect: 2 }", variant);
 	expect(warningsOf(text)).toEqual([]);
-	expect(warningsOf(text, { variant: "fixed" })).toEqual([expect.stringContaining("lambda has no effect with detector: fixed")]);
+	expect(warningsOf(text, { variant: "fixed" })).toEqual([
+		expect.stringContaining("lambda has no effect with detector: fixed"),
+	]);
 });
 
 test("if a parameter selects the algorithm, only the user's own settings are reported", () => {

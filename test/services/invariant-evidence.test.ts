@@ -24,7 +24,9 @@ describe("without evidence", () => {
 	function passing(plan: Plan, untilUs: number | null): readonly string[] {
 		const monitor = new InvariantMonitor(plan, collectInvariants(plan, registry));
 		if (untilUs !== null) runPlan(plan, 1, { untilUs, observers: [monitor] });
-		return monitor.verdicts().flatMap(({ name, violation, undecided }) => (violation === null && undecided === "" ? [name] : []));
+		return monitor
+			.verdicts()
+			.flatMap(({ name, violation, undecided }) => (violation === null && undecided === "" ? [name] : []));
 	}
 
 	test("these runs have every invariant", () => {
@@ -93,30 +95,42 @@ describe("the check fails if", () => {
 			[23_900_000, "crash database"],
 			[23_900_000, "wipe database"],
 		]);
-		expect(run.verdict("no-order-lost").observed).toMatch(/^the disk of database was wiped, with \d+ acknowledged orders$/);
+		expect(run.verdict("no-order-lost").observed).toMatch(
+			/^the disk of database was wiped, with \d+ acknowledged orders$/,
+		);
 	});
 
 	test("a transaction is committed without the vote of a participant", () => {
 		const plan = labPlan("two-phase-commit", { parameters: { mistake: "ignore-votes", yesRatio: "1" } });
 		const silent = plan.nodes.at(-1)?.name;
 		const { id } = plan.checks.find(({ expression }) => expression === "holds commit.votesCount") ?? { id: "" };
-		expect(observeRun({ ...plan, story: [] }, [[0, `crash ${silent}`]]).verdict(id).observed).toContain(`although ${silent} had not voted`);
+		expect(observeRun({ ...plan, story: [] }, [[0, `crash ${silent}`]]).verdict(id).observed).toContain(
+			`although ${silent} had not voted`,
+		);
 	});
 });
 
 describe("quorum.converges", () => {
 	const [owner] = new HashRing(quorumStores, 32).preference("cart-1");
-	const withoutRepair = { store: { readRepair: "off", antiEntropy: "0us", handoff: "0us" }, client: { carts: 1 }, untilUs: 2_500_000 };
+	const withoutRepair = {
+		store: { readRepair: "off", antiEntropy: "0us", handoff: "0us" },
+		client: { carts: 1 },
+		untilUs: 2_500_000,
+	};
 	const crash = [0, `crash ${owner}`] as const;
 
 	test("fails if a running replica has never received a key", () => {
 		const { violations } = runQuorum({ ...withoutRepair, story: [crash, [2 * second, `restart ${owner}`]] });
-		expect(violations).toEqual([expect.stringContaining(`quorum.converges: ${owner} has no copy of cart-1 at the end`)]);
+		expect(violations).toEqual([
+			expect.stringContaining(`quorum.converges: ${owner} has no copy of cart-1 at the end`),
+		]);
 	});
 
 	test("fails if a wiped replica has not copied a key back", () => {
 		const story = ["crash", "wipe", "restart"].map((verb) => [2_450_000, `${verb} ${owner}`] as const);
-		expect(runQuorum({ ...withoutRepair, story }).violations).toEqual([expect.stringContaining(`${owner} has no copy of cart-1`)]);
+		expect(runQuorum({ ...withoutRepair, story }).violations).toEqual([
+			expect.stringContaining(`${owner} has no copy of cart-1`),
+		]);
 	});
 
 	test("expects no copy on a replica that is down", () => {
@@ -125,12 +139,17 @@ describe("quorum.converges", () => {
 });
 
 describe("with facts that a correct service does not publish,", () => {
-	function startFold(lab: string, name: string): InvariantFold & { state(node: string, fact: string, value: PlainValue): string | null } {
+	function startFold(
+		lab: string,
+		name: string,
+	): InvariantFold & { state(node: string, fact: string, value: PlainValue): string | null } {
 		const plan = labPlan(lab);
 		const fold = collectInvariants(plan, registry)
 			.find((invariant) => invariant.name === name)!
 			.start(new ClusterTracker(plan));
-		return Object.assign(fold, { state: (node: string, fact: string, value: PlainValue) => fold.onFact({ node, name: fact, value, atUs: 0 }) });
+		return Object.assign(fold, {
+			state: (node: string, fact: string, value: PlainValue) => fold.onFact({ node, name: fact, value, atUs: 0 }),
+		});
 	}
 	const crashOf = (node: string) => ({ node, kind: "crashed", atUs: 0 }) as const;
 
@@ -189,7 +208,9 @@ checks:
 	const plan = labPlan("late-clock", {}, text);
 
 	test("says that a write was dropped for its old timestamp", () => {
-		expect(observeRun(plan, [[0, "clock db-3 -2s"]]).verdict("kept").observed).toContain("dropped on arrival, because its timestamp was older");
+		expect(observeRun(plan, [[0, "clock db-3 -2s"]]).verdict("kept").observed).toContain(
+			"dropped on arrival, because its timestamp was older",
+		);
 	});
 
 	test("names the wiped disk with the last copy, even if its node stays down", () => {

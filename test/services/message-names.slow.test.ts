@@ -17,7 +17,10 @@ import { labIds, labPlan, reducedParameters, runPlan, variantsOf } from "../supp
 const safeLabs = labIds.filter((id) => id !== "misbehaving");
 const untilUs = 5_000_000;
 /** Five overloaded servers send the same kinds of message as fifty. */
-const parametersByLab: typeof reducedParameters = { ...reducedParameters, "fifty-servers": { servers: "5", ratePerSecond: "1000" } };
+const parametersByLab: typeof reducedParameters = {
+	...reducedParameters,
+	"fifty-servers": { servers: "5", ratePerSecond: "1000" },
+};
 
 const isList = (value: PlainValue): value is readonly PlainValue[] => Array.isArray(value);
 
@@ -25,9 +28,14 @@ const isList = (value: PlainValue): value is readonly PlainValue[] => Array.isAr
 function isNamed(value: PlainValue, shape: BodyShape | undefined, hasNamedParent: boolean): boolean {
 	if (value === null || value instanceof Uint8Array) return true;
 	if (typeof shape === "object" && "words" in shape) return typeof value === "number" && value < shape.words.length;
-	if (typeof shape === "object" && "each" in shape) return isList(value) && value.every((item) => isNamed(item, shape.each, true));
+	if (typeof shape === "object" && "each" in shape)
+		return isList(value) && value.every((item) => isNamed(item, shape.each, true));
 	if (typeof shape === "object" && "parts" in shape) {
-		return isList(value) && value.length === shape.parts.length && value.every((item, index) => isNamed(item, shape.parts[index], true));
+		return (
+			isList(value) &&
+			value.length === shape.parts.length &&
+			value.every((item, index) => isNamed(item, shape.parts[index], true))
+		);
 	}
 	const hasName = hasNamedParent || typeof shape === "string";
 	if (typeof value !== "object") return hasName;
@@ -35,14 +43,19 @@ function isNamed(value: PlainValue, shape: BodyShape | undefined, hasNamedParent
 	if (isList(value)) return hasName && value.every((item) => !isList(item) && isNamed(item, undefined, true));
 	const fieldShapes = typeof shape === "object" && "within" in shape ? shape.within : {};
 	// Client values are opaque to the store, so their content needs no names.
-	return Object.entries(value).every(([field, item]) => (field === "value" && "key" in value) || isNamed(item, fieldShapes[field], true));
+	return Object.entries(value).every(
+		([field, item]) => (field === "value" && "key" in value) || isNamed(item, fieldShapes[field], true),
+	);
 }
 
 test("every part of every message of every lab, and of its variants, has a name", () => {
 	const unnamed = new Map<string, string>();
 	for (const lab of safeLabs) {
 		for (const variant of [undefined, ...variantsOf(lab).map(({ id }) => id)]) {
-			const plan = labPlan(lab, { parameters: parametersByLab[lab] ?? {}, ...(variant === undefined ? {} : { variant }) });
+			const plan = labPlan(lab, {
+				parameters: parametersByLab[lab] ?? {},
+				...(variant === undefined ? {} : { variant }),
+			});
 			const shapes = messageShapesOf(plan);
 			const onEvent = (words: Int32Array, start: number): void => {
 				const event = decodeRecord(words, start);
@@ -51,9 +64,13 @@ test("every part of every message of every lab, and of its variants, has a name"
 				const isAnswer = event.fields.inReplyTo !== 0;
 				const body = decodeOrNull(event.body);
 				const shape = isAnswer ? shapes[name]?.answer : shapes[name]?.body;
-				if (!isNamed(body, shape, false)) unnamed.set(`${name}${isAnswer ? ", answered" : ""}`, JSON.stringify(body).slice(0, 100));
+				if (!isNamed(body, shape, false))
+					unnamed.set(`${name}${isAnswer ? ", answered" : ""}`, JSON.stringify(body).slice(0, 100));
 			};
-			runPlan(plan, 1, { untilUs: Math.min(plan.untilUs, untilUs), observers: [{ kindIds: new Set([kindId("messageSent")]), onEvent }] });
+			runPlan(plan, 1, {
+				untilUs: Math.min(plan.untilUs, untilUs),
+				observers: [{ kindIds: new Set([kindId("messageSent")]), onEvent }],
+			});
 		}
 	}
 	expect([...unnamed]).toEqual([]);
@@ -63,8 +80,19 @@ test("names are in the order in which the code writes the parts", () => {
 	const update = { member: 3, state: "suspected", life: 5, incarnation: 7 } as const;
 	expect(labelBody(encodeUpdates([update]), { name: "updates", ...updatesShape })).toEqual({ updates: [update] });
 	const accepted = encodeAccepted([{ participant: 2, ballot: 9, value: "prepared" }]);
-	expect(labelBody(accepted, { name: "accepted", ...acceptedShape })).toEqual({ accepted: [{ participant: 2, ballot: 9, isPrepared: true }] });
-	const write = { writer: 1, sequence: 2, text: "x", stamp: [7, 8, 1] as const, wallUs: 3, lamport: 4, hybrid: { physicalUs: 5, count: 6 }, vector: [9, 9] };
+	expect(labelBody(accepted, { name: "accepted", ...acceptedShape })).toEqual({
+		accepted: [{ participant: 2, ballot: 9, isPrepared: true }],
+	});
+	const write = {
+		writer: 1,
+		sequence: 2,
+		text: "x",
+		stamp: [7, 8, 1] as const,
+		wallUs: 3,
+		lamport: 4,
+		hybrid: { physicalUs: 5, count: 6 },
+		vector: [9, 9],
+	};
 	expect(labelBody(bodyOfWrite(write), writeShape)).toEqual({
 		write: { writer: 1, sequence: 2, wallUs: 3, lamport: 4, hybridUs: 5, hybridCount: 6 },
 		stamp: { high: 7, low: 8, writer: 1 },

@@ -1,6 +1,6 @@
 /**
- * A service's definition must name a message's parts in the order in which its code writes and reads them. Messages are positional
- * lists, so nothing else would detect swapped names.
+ * A service's definition must name a message's parts in the order in which its code writes and reads them. Messages are
+ * positional lists, so nothing else would detect swapped names.
  */
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -35,7 +35,8 @@ function parseBracketLists(text: string): readonly (readonly string[])[] {
 			innermost.from = offset + 1;
 		} else if ("])}".includes(char) && innermost !== undefined) {
 			openBrackets.pop();
-			if (innermost.bracket === "[") lists.push([...innermost.items, text.slice(innermost.from, offset)].map((item) => item.trim()));
+			if (innermost.bracket === "[")
+				lists.push([...innermost.items, text.slice(innermost.from, offset)].map((item) => item.trim()));
 		}
 	}
 	return lists;
@@ -48,12 +49,16 @@ function itemName(item: string): string {
 
 /** The folder and exports of each module that the registry imports. */
 const modules = await Promise.all(
-	[...readFileSync(join(rootDirectory, "src/os/registry.ts"), "utf8").matchAll(/from "(\.\/[\w./-]+)"/g)].map(async ([, path = ""]) => ({
-		folder: `src/os/${dirname(path).split("/")[1]}/`,
-		exported: Object.values((await import(join(rootDirectory, "src/os", path))) as Readonly<Record<string, unknown>>),
-	})),
+	[...readFileSync(join(rootDirectory, "src/os/registry.ts"), "utf8").matchAll(/from "(\.\/[\w./-]+)"/g)].map(
+		async ([, path = ""]) => ({
+			folder: `src/os/${dirname(path).split("/")[1]}/`,
+			exported: Object.values((await import(join(rootDirectory, "src/os", path))) as Readonly<Record<string, unknown>>),
+		}),
+	),
 );
-const sources = [...readTree(rootDirectory, ["src/os"], [".ts"])].filter(([path]) => !isTestFile(path)).map(([path, text]) => ({ path, text }));
+const sources = [...readTree(rootDirectory, ["src/os"], [".ts"])]
+	.filter(([path]) => !isTestFile(path))
+	.map(([path, text]) => ({ path, text }));
 
 function findSourceLists(service: ServiceDefinition): readonly (readonly string[])[] {
 	const module = modules.find(({ exported }) => exported.includes(service));
@@ -63,7 +68,8 @@ function findSourceLists(service: ServiceDefinition): readonly (readonly string[
 		.flatMap(({ text }) => parseBracketLists(withoutComments(text)).map((items) => items.map(itemName)));
 }
 
-const isSame = (a: readonly string[], b: readonly string[]): boolean => a.length === b.length && a.every((name, index) => name === b[index]);
+const isSame = (a: readonly string[], b: readonly string[]): boolean =>
+	a.length === b.length && a.every((name, index) => name === b[index]);
 
 const tuples = [...registry].flatMap(([service, definition]) =>
 	Object.entries(definition.bodies ?? {}).flatMap(([message, { body, answer }]) =>

@@ -1,7 +1,8 @@
 /**
- * Mutation tests: breaks one Raft rule at a time and shows that the property that depends on it then fails, on random walks of the
- * pure core (checked against the servers' logs), in store runs under faults (checked by the lab invariants) or in a scripted
- * scenario. The mutations replace rules of src/os/raft/safety.ts, shrink the quorum, overwrite log entries or lose persisted state.
+ * Mutation tests: breaks one Raft rule at a time and shows that the property that depends on it then fails, on random
+ * walks of the pure core (checked against the servers' logs), in store runs under faults (checked by the lab
+ * invariants) or in a scripted scenario. The mutations replace rules of src/os/raft/safety.ts, shrink the quorum,
+ * overwrite log entries or lose persisted state.
  */
 import { afterEach, expect, test, vi } from "vitest";
 import { entriesAppended, type Link } from "../../src/os/raft/fact-names.ts";
@@ -40,7 +41,8 @@ function failsOnWalks(
 	options: Partial<RaftOptions> = {},
 	walkOptions: Mutations & { readonly steps?: number } = {},
 ): boolean {
-	for (let seed = 1; seed <= walkCount; seed++) if (walk(seed, { ...options, unsafe: true }, walkOptions)?.startsWith(`${property}:`)) return true;
+	for (let seed = 1; seed <= walkCount; seed++)
+		if (walk(seed, { ...options, unsafe: true }, walkOptions)?.startsWith(`${property}:`)) return true;
 	return false;
 }
 
@@ -57,8 +59,14 @@ function violatedInvariants(seed: number, lab: StoreLab, kinds: readonly FaultKi
 }
 
 /** Whether one of the runs violates the invariant. */
-function failsInRuns(invariant: string, runCount: number, store: NonNullable<StoreLab["store"]>, kinds: readonly FaultKind[]): boolean {
-	for (let seed = 1; seed <= runCount; seed++) if (violatedInvariants(seed, { store }, kinds).includes(invariant)) return true;
+function failsInRuns(
+	invariant: string,
+	runCount: number,
+	store: NonNullable<StoreLab["store"]>,
+	kinds: readonly FaultKind[],
+): boolean {
+	for (let seed = 1; seed <= runCount; seed++)
+		if (violatedInvariants(seed, { store }, kinds).includes(invariant)) return true;
 	return false;
 }
 
@@ -78,22 +86,25 @@ test("election safety fails, and is detected, when half of the votes are enough 
 	expect(failsInRuns("raft.electionSafety", 60, { ...timing, quorum: 1, preVote: "off" }, networkFaults)).toBe(true);
 });
 
-test.each([false, true])("election safety fails only if a crash loses a vote (thesis 3.8); vote lost: %s", (losesVote) => {
-	const cluster = new RaftCluster(["a", "b", "c"], { preVote: false, unsafe: true });
-	cluster.nowUs = 100;
-	cluster.timeOut("a");
-	cluster.timeOut("c");
-	cluster.deliverBetween("a", "b");
-	cluster.deliverBetween("b", "a");
-	const b = cluster.server("b");
-	if (losesVote) b.stored = { ...b.stored, hardState: { ...b.stored.hardState, vote: null } };
-	cluster.restart("b");
-	cluster.deliverBetween("c", "b");
-	cluster.deliverBetween("b", "c");
-	const leaders = cluster.leaders();
-	expect(leaders).toEqual(losesVote ? ["a", "c"] : ["a"]);
-	expect(leaders.map((name) => cluster.server(name).raft.term)).toEqual(leaders.map(() => 1));
-});
+test.each([false, true])(
+	"election safety fails only if a crash loses a vote (thesis 3.8); vote lost: %s",
+	(losesVote) => {
+		const cluster = new RaftCluster(["a", "b", "c"], { preVote: false, unsafe: true });
+		cluster.nowUs = 100;
+		cluster.timeOut("a");
+		cluster.timeOut("c");
+		cluster.deliverBetween("a", "b");
+		cluster.deliverBetween("b", "a");
+		const b = cluster.server("b");
+		if (losesVote) b.stored = { ...b.stored, hardState: { ...b.stored.hardState, vote: null } };
+		cluster.restart("b");
+		cluster.deliverBetween("c", "b");
+		cluster.deliverBetween("b", "c");
+		const leaders = cluster.leaders();
+		expect(leaders).toEqual(losesVote ? ["a", "c"] : ["a"]);
+		expect(leaders.map((name) => cluster.server(name).raft.term)).toEqual(leaders.map(() => 1));
+	},
+);
 
 test("leader append-only fails, and is detected, when a leader replaces one of its own entries (thesis 3.5)", () => {
 	expect(failsOnWalks("leader append-only", 50, {}, { leaderOverwrites: true })).toBe(true);
@@ -115,7 +126,8 @@ test("log matching fails, and is detected, when a follower does not compare the 
 	mutated.rules = { hasEntry: (log, { index }) => log.termAt(index) !== undefined };
 	expect(failsOnWalks("log matching", 400)).toBe(true);
 	const logMatching = raftInvariants.find(({ name }) => name === "raft.logMatching")?.start();
-	const appends = (node: string, links: readonly Link[]) => logMatching?.onFact({ node, atUs: 0, name: entriesAppended, value: { after: 0, links } });
+	const appends = (node: string, links: readonly Link[]) =>
+		logMatching?.onFact({ node, atUs: 0, name: entriesAppended, value: { after: 0, links } });
 	expect(
 		appends("a", [
 			[1, 10],
@@ -154,9 +166,15 @@ test("state-machine safety fails, and is detected, when half of the copies are e
 });
 
 test("state-machine safety fails, and is detected, when members change before the leader has committed an entry of its own term (correction of 2015)", () => {
-	// The example of Ongaro's report: only e receives a's change, only c receives b's, and the two majorities share no server.
+	// The example of Ongaro's report: only e receives a's change, only c receives b's, and the two majorities share no
+	// server.
 	const runScenario = (): RaftCluster => {
-		const cluster = new RaftCluster(["a", "b", "c", "d", "e"], { preVote: false, unsafe: true }, () => 0, ["a", "b", "c", "d"]);
+		const cluster = new RaftCluster(["a", "b", "c", "d", "e"], { preVote: false, unsafe: true }, () => 0, [
+			"a",
+			"b",
+			"c",
+			"d",
+		]);
 		cluster.elect("a");
 		cluster.deliverAll();
 		cluster.change("a", { kind: "voter", node: "e" });
@@ -173,7 +191,9 @@ test("state-machine safety fails, and is detected, when members change before th
 	const withRule = runScenario();
 	expect(withRule.server("b").raft.members.voters).toContain("a");
 	expect(withRule.hasConflictingCommits("a", "b")).toBe(false);
-	mutated.rules = { whyNoChange: ({ changeIndex, commit }) => (changeIndex > commit ? "another change is under way" : null) };
+	mutated.rules = {
+		whyNoChange: ({ changeIndex, commit }) => (changeIndex > commit ? "another change is under way" : null),
+	};
 	const withoutRule = runScenario();
 	expect(withoutRule.server("b").raft.members.voters).toEqual(["b", "c", "d"]);
 	expect(withoutRule.hasConflictingCommits("a", "b")).toBe(true);
@@ -181,7 +201,11 @@ test("state-machine safety fails, and is detected, when members change before th
 
 test("state-machine safety fails, and is detected, when two servers are added at once (thesis 4.1)", () => {
 	const runScenario = (): RaftCluster => {
-		const cluster = new RaftCluster(["a", "b", "c", "d", "e"], { preVote: false, unsafe: true }, () => 0, ["a", "b", "c"]);
+		const cluster = new RaftCluster(["a", "b", "c", "d", "e"], { preVote: false, unsafe: true }, () => 0, [
+			"a",
+			"b",
+			"c",
+		]);
 		cluster.elect("a");
 		cluster.deliverAll();
 		for (const node of ["d", "e"]) cluster.change("a", { kind: "voter", node });
@@ -211,5 +235,6 @@ test("an acknowledged write is lost, and this is detected, when servers vote for
 
 test("control: with no rule broken, random walks and store runs violate no invariant", () => {
 	for (let seed = 1; seed <= 200; seed++) expect(walk(seed, { unsafe: true }), `walk ${seed}`).toBeNull();
-	for (let seed = 1; seed <= 20; seed++) expect(violatedInvariants(seed, { store: withoutAssertions }, allFaults), `run ${seed}`).toEqual([]);
+	for (let seed = 1; seed <= 20; seed++)
+		expect(violatedInvariants(seed, { store: withoutAssertions }, allFaults), `run ${seed}`).toEqual([]);
 });

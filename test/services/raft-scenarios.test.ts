@@ -1,6 +1,7 @@
 /**
  * Golden tests for the Raft scripts in test/scenarios/raft, which hold actions and expected results.
- * `UPDATE_GOLDEN=1 vitest run test/services/raft-scenarios.test.ts` regenerates them; review the diff before committing.
+ * `UPDATE_GOLDEN=1 vitest run test/services/raft-scenarios.test.ts` regenerates them; review the diff before
+ * committing.
  */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";

@@ -1,6 +1,6 @@
 /**
- * Regression tests for safety bugs: a node announced state before it was on disk, or trusted a disk that had lost it. In each
- * scenario, other nodes rely on a node just before it crashes.
+ * Regression tests for safety bugs: a node announced state before it was on disk, or trusted a disk that had lost it.
+ * In each scenario, other nodes rely on a node just before it crashes.
  */
 import { expect, test } from "vitest";
 import type { LabOverrides } from "../../src/shared/lab/compile.ts";

@@ -1,7 +1,7 @@
 /**
- * Backward compatibility: sessions saved by earlier releases open with all their events, checks, commands and notes. They can be
- * replayed and exported, and verified as far as the code that they depend on is unchanged. Format 1 was saved by commit 0b31c89,
- * format 2 by commit 9a7e050.
+ * Backward compatibility: sessions saved by earlier releases open with all their events, checks, commands and notes.
+ * They can be replayed and exported, and verified as far as the code that they depend on is unchanged. Format 1 was
+ * saved by commit 0b31c89, format 2 by commit 9a7e050.
  */
 import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -25,7 +25,9 @@ const formats = [
 describe.each(formats)("a session of format $format", ({ format, journalSuffix }) => {
 	const samplesFolder = join(import.meta.dirname, `format-${format}`);
 	/** The content of each sample, as read by the release that saved it. */
-	const expectedSummaries = JSON.parse(readFileSync(join(samplesFolder, "facts.json"), "utf8")) as { readonly [sample: string]: readonly object[] };
+	const expectedSummaries = JSON.parse(readFileSync(join(samplesFolder, "facts.json"), "utf8")) as {
+		readonly [sample: string]: readonly object[];
+	};
 	const names = Object.keys(expectedSummaries);
 	const [firstSample = ""] = names;
 
@@ -82,7 +84,11 @@ describe.each(formats)("a session of format $format", ({ format, journalSuffix }
 		const { code, out } = await quorate(["replay", pathOf(firstSample)]);
 		expect(code).toBe(0);
 		expect(expectedSummaries[firstSample]).toMatchObject([
-			{ branches: expect.arrayContaining([expect.objectContaining({ branch: 0, stored: out.trimEnd().split("\n").length })]) },
+			{
+				branches: expect.arrayContaining([
+					expect.objectContaining({ branch: 0, stored: out.trimEnd().split("\n").length }),
+				]),
+			},
 		]);
 	});
 

@@ -16,7 +16,9 @@ afterAll(() => folder.remove());
 
 function saveWithOtherVersion(name: string, events: "same" | "different"): string {
 	const path = join(folder.path, `${name}.quorate`);
-	withChangedEchoService(events, () => recordPing(path, { detail: "messages", commands: [{ atUs: 1_500_000, line: "crash server-1", origin: "user" }] }));
+	withChangedEchoService(events, () =>
+		recordPing(path, { detail: "messages", commands: [{ atUs: 1_500_000, line: "crash server-1", origin: "user" }] }),
+	);
 	return path;
 }
 
@@ -25,7 +27,8 @@ function verify(path: string): Promise<BranchVerification> {
 	return verifyBranch(session, 0, { registry, executor: executorOptionsFor("inline") }).finally(() => session.close());
 }
 
-const fork = (path: string) => prepareFork({ path, branch: 0, atUs: 1_000_000, story: [], save: null, executor: {}, speed: "max" });
+const fork = (path: string) =>
+	prepareFork({ path, branch: 0, atUs: 1_000_000, story: [], save: null, executor: {}, speed: "max" });
 
 test("a session whose digest still matches is verified, and can be branched", async () => {
 	const path = saveWithOtherVersion("same", "same");
@@ -41,13 +44,25 @@ test("another check result fails verification, unless the rule of that check has
 	const [invariant, count] = ["no-ticket-twice", "goes-on"];
 	const olderEngine = { engineVersion: 2 };
 	const otherService = { serviceVersions: { "ticket-client": 1, "ticket-server": 99 } };
-	expect(await verifyWith("current", { invertedCheck: invariant })).toMatchObject({ kind: "verdicts", ids: [invariant] });
+	expect(await verifyWith("current", { invertedCheck: invariant })).toMatchObject({
+		kind: "verdicts",
+		ids: [invariant],
+	});
 	for (const [name, header] of Object.entries({ olderEngine, otherService })) {
-		expect(await verifyWith(`${name}-invariant`, { header, invertedCheck: invariant })).toMatchObject({ kind: "rulesChanged", ids: [invariant] });
-		expect(await verifyWith(`${name}-count`, { header, invertedCheck: count })).toMatchObject({ kind: "verdicts", ids: [count] });
+		expect(await verifyWith(`${name}-invariant`, { header, invertedCheck: invariant })).toMatchObject({
+			kind: "rulesChanged",
+			ids: [invariant],
+		});
+		expect(await verifyWith(`${name}-count`, { header, invertedCheck: count })).toMatchObject({
+			kind: "verdicts",
+			ids: [count],
+		});
 	}
 	const { code, out } = await quorate(["verify", folder.file("olderEngine-invariant.quorate")]);
-	expect([code, out]).toEqual([6, expect.stringMatching(/^PARTLY VERIFIED: .* judges these checks differently: no-ticket-twice/)]);
+	expect([code, out]).toEqual([
+		6,
+		expect.stringMatching(/^PARTLY VERIFIED: .* judges these checks differently: no-ticket-twice/),
+	]);
 });
 
 test("an outdated session cannot be branched, but runs again with its lab, seed and commands", async () => {
@@ -64,6 +79,14 @@ test("the window runs a finished outdated session again, and can branch from the
 	const client = lab.connectClient();
 	const { run } = await client.call("runs.again", { session: "old", branch: 0 });
 	await expect.poll(async () => (await client.call("runs.describe", { run: run.run })).run.virtualUs).toBe(2_000_000);
-	const request = { run: run.run, atUs: 1_000_000, commands: [], untilUs: null, separate: false, speed: 1, startPaused: true };
+	const request = {
+		run: run.run,
+		atUs: 1_000_000,
+		commands: [],
+		untilUs: null,
+		separate: false,
+		speed: 1,
+		startPaused: true,
+	};
 	expect(await client.call("runs.fork", request)).toMatchObject({ run: { session: "old again", branch: 1 } });
 });

@@ -30,7 +30,11 @@ const plan = programPlan({
 		[550_000, "partition {n2} {n0 n1 c1}"],
 		[950_000, 'ask c1 "explode"'],
 	],
-	checks: [...Object.keys(counts).map((subject) => `${subject} >= 0`), "dropped gossip == 0"].map((expression) => ({ id: expression, expression, shows: "" })),
+	checks: [...Object.keys(counts).map((subject) => `${subject} >= 0`), "dropped gossip == 0"].map((expression) => ({
+		id: expression,
+		expression,
+		shows: "",
+	})),
 });
 const folder = new TempFolder();
 let recording: ProgramRecording;
@@ -42,15 +46,31 @@ beforeAll(() => {
 afterAll(() => folder.remove());
 
 /** Each query has a fresh reader, which has not seen the earlier events. */
-async function query<Name extends QueryName & `log.${string}`>(name: Name, request: object): Promise<QueryResult<Name>> {
-	const [reader, hooks] = [new LogReader({ registry: programRegistry() }), { onProgress: () => {}, yieldControl: async () => {} }];
+async function query<Name extends QueryName & `log.${string}`>(
+	name: Name,
+	request: object,
+): Promise<QueryResult<Name>> {
+	const [reader, hooks] = [
+		new LogReader({ registry: programRegistry() }),
+		{ onProgress: () => {}, yieldControl: async () => {} },
+	];
 	const result = await reader.handle(name, { location, request } as QueryParams<Name>, hooks);
 	await reader.handle("forget", location, hooks);
 	return result;
 }
 
 async function findEvents(filter: object): Promise<readonly PagedEvent[]> {
-	const all = { fromIndex: null, toIndex: null, fromUs: null, toUs: null, kinds: null, nodes: null, text: null, limit: 2_000, backwards: false };
+	const all = {
+		fromIndex: null,
+		toIndex: null,
+		fromUs: null,
+		toUs: null,
+		kinds: null,
+		nodes: null,
+		text: null,
+		limit: 2_000,
+		backwards: false,
+	};
 	return readEventPage(await query("log.events", { ...all, ...filter }));
 }
 
@@ -64,14 +84,19 @@ describe("queries", () => {
 
 	test("a text search finds losses by type, in both directions", async () => {
 		for (const backwards of [false, true])
-			expect((await findEvents({ text: "(gossip)", backwards })).map(({ kind, messageType }) => `${kind} ${messageType}`)).toEqual(
-				Array(4).fill("messageDropped gossip"),
-			);
+			expect(
+				(await findEvents({ text: "(gossip)", backwards })).map(({ kind, messageType }) => `${kind} ${messageType}`),
+			).toEqual(Array(4).fill("messageDropped gossip"));
 	});
 
 	test("arrows and flights have their type, and replies are marked", async () => {
 		const { messages } = await query("log.messages", { fromUs: 0, toUs: 199_999, nodes: null, limit: 100 });
-		expect(messages.map(({ type, isReply }) => `${type} ${isReply}`)).toEqual(["add false", "gossip false", "gossip false", "add_ok true"]);
+		expect(messages.map(({ type, isReply }) => `${type} ${isReply}`)).toEqual([
+			"add false",
+			"gossip false",
+			"gossip false",
+			"add_ok true",
+		]);
 		expect((await query("log.view", { atUs: 100_001 })).flights).toMatchObject([{ type: "add" }]);
 	});
 
@@ -87,7 +112,12 @@ describe("queries", () => {
 	});
 
 	test("a chart counts a message that was sent in an earlier period", async () => {
-		const { series } = await query("log.chart", { fromUs: 100_001, toUs: 200_001, points: 1, expressions: ["delivered add"] });
+		const { series } = await query("log.chart", {
+			fromUs: 100_001,
+			toUs: 200_001,
+			points: 1,
+			expressions: ["delivered add"],
+		});
 		expect(series[0]?.numbers).toEqual([1]);
 	});
 });
@@ -132,7 +162,9 @@ test("the flights of a live run have their type", () => {
 
 describe("exports", () => {
 	test.each(exportFormats)("%s never has the shared name", async (format) => {
-		const bytes = await withSession(location.path, (session) => exportBytes(session, format, { filter: { toUs: 102_000, fromUs: 99_000 } }));
+		const bytes = await withSession(location.path, (session) =>
+			exportBytes(session, format, { filter: { toUs: 102_000, fromUs: 99_000 } }),
+		);
 		const text = bytes.toString(format === "csv-excel" ? "utf16le" : "utf8");
 		expect(text).not.toContain("program.message");
 		if (format !== "svg-topology") expect(text).toContain("add_ok");
@@ -140,16 +172,22 @@ describe("exports", () => {
 
 	test("JSONL has the type as the name and the JSON as the body, and its search finds deliveries by type", async () => {
 		const search = parseSearch("text~/add_ok/", plan) as SearchQuery;
-		const [sent, delivered] = await withSession(location.path, (session) => exportEvents(session, { filter: { search } }));
-		expect(sent).toMatchObject({ kind: "messageSent", fields: { name: "add_ok" }, body: { type: "add_ok", in_reply_to: 101 } });
+		const [sent, delivered] = await withSession(location.path, (session) =>
+			exportEvents(session, { filter: { search } }),
+		);
+		expect(sent).toMatchObject({
+			kind: "messageSent",
+			fields: { name: "add_ok" },
+			body: { type: "add_ok", in_reply_to: 101 },
+		});
 		expect(delivered).toMatchObject({ kind: "messageDelivered", fields: { name: "add_ok" } });
 	});
 
 	test("OTLP links each reply to its request", async () => {
 		const text = await withSession(location.path, (session) => exportText(session, "otlp"));
 		type Span = { name: string; spanId: string; links?: { spanId: string }[] };
-		const spans = (JSON.parse(text) as { resourceSpans: { scopeSpans: { spans: Span[] }[] }[] }).resourceSpans.flatMap(({ scopeSpans }) =>
-			scopeSpans.flatMap((scope) => scope.spans),
+		const spans = (JSON.parse(text) as { resourceSpans: { scopeSpans: { spans: Span[] }[] }[] }).resourceSpans.flatMap(
+			({ scopeSpans }) => scopeSpans.flatMap((scope) => scope.spans),
 		);
 		const named = (type: string): Span[] => spans.filter(({ name }) => name === `message ${type}`);
 		expect(named("add")).toHaveLength(9);

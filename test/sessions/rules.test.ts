@@ -15,11 +15,23 @@ test("pending repetitions, triggers and endings survive continuing, branching an
 	const client = lab.connectClient();
 	await client.welcome;
 	const story = ["every 1s from 1s to 2s cut clients-1 server-* for 700ms"];
-	const { run: first } = await client.call("runs.start", startRequest("leader-election", { startPaused: true, untilUs: 3_000_000, story }));
+	const { run: first } = await client.call(
+		"runs.start",
+		startRequest("leader-election", { startPaused: true, untilUs: 3_000_000, story }),
+	);
 	const { run, session } = first;
 	const untilEnded = () => nextPush(client, "run", (push) => push.run.mode === "ended");
 	const commandsOf = async (id: string, text: string): Promise<string[]> => {
-		const filter = { fromIndex: null, toIndex: null, fromUs: null, toUs: null, nodes: null, text, limit: 100, backwards: false };
+		const filter = {
+			fromIndex: null,
+			toIndex: null,
+			fromUs: null,
+			toUs: null,
+			nodes: null,
+			text,
+			limit: 100,
+			backwards: false,
+		};
 		const page = await client.call("log.events", { run: id, kinds: ["commandApplied"], ...filter });
 		return readEventPage(page).map(({ atUs, body }) => `${atUs} ${decodeOrNull(body)}`);
 	};
@@ -30,8 +42,13 @@ test("pending repetitions, triggers and endings survive continuing, branching an
 	const paused = nextPush(client, "paused", ({ reason }) => reason === "until");
 	await client.call("runs.runUntil", { run, untilUs: 1_200_000, waitFor: null });
 	await paused;
-	const lines = ["when facts raft.leader >= 1 then pause leader of server-* for 100ms", "crash leader of role:server for 1s", "at 2.9s fill disk server-1"];
-	for (const line of lines) expect(await client.call("runs.command", { run, line, atUs: null })).toMatchObject({ line, refusal: "" });
+	const lines = [
+		"when facts raft.leader >= 1 then pause leader of server-* for 100ms",
+		"crash leader of role:server for 1s",
+		"at 2.9s fill disk server-1",
+	];
+	for (const line of lines)
+		expect(await client.call("runs.command", { run, line, atUs: null })).toMatchObject({ line, refusal: "" });
 	const stopped = untilEnded();
 	await client.call("runs.stop", { run });
 	await stopped;
@@ -41,11 +58,25 @@ test("pending repetitions, triggers and endings survive continuing, branching an
 	const continued = (await finished).run;
 	expect(await commandsOf(continued.run, "user: ")).toEqual(lines.map((line) => `1200000 ${line}`));
 	const derived = await commandsOf(continued.run, "rule: ");
-	expect(derived.filter((line) => !line.includes("clients-1")).map((line) => line.split(" ")[1])).toEqual(["crash", "pause", "resume", "restart", "fill"]);
+	expect(derived.filter((line) => !line.includes("clients-1")).map((line) => line.split(" ")[1])).toEqual([
+		"crash",
+		"pause",
+		"resume",
+		"restart",
+		"fill",
+	]);
 	expect(derived).toHaveLength(5 + 2 * 2 * 5);
 
 	const forkEnded = untilEnded();
-	await client.call("runs.fork", { run: continued.run, atUs: 1_200_001, commands: [], untilUs: null, separate: false, speed: "max", startPaused: false });
+	await client.call("runs.fork", {
+		run: continued.run,
+		atUs: 1_200_001,
+		commands: [],
+		untilUs: null,
+		separate: false,
+		speed: "max",
+		startPaused: false,
+	});
 	const fork = (await forkEnded).run;
 	expect((await client.call("log.compare", { run: continued.run, other: fork.run })).sameEvents).toBe(continued.events);
 
@@ -58,12 +89,17 @@ test("a lesson accepts rules, and a hand-in with them is verified", async () => 
 	const line = "every 100ms 2 times cut client-* server-1 for 50ms";
 	const key = await makeTestAssignment({ seeds: 1, lesson: pingLesson.replace("cut client-1 server-1", line) });
 	const path = createHandIn({ folder: lab.folder, key, student: { name: "Ann", number: "1" }, answers: { cut: line } });
-	const { flags, questions } = workerTasks.markHandIn({ file: { path, file: "a", hash: "", platformId: null, name: "" }, key });
+	const { flags, questions } = workerTasks.markHandIn({
+		file: { path, file: "a", hash: "", platformId: null, name: "" },
+		key,
+	});
 	expect(flags).toEqual([]);
 	expect(questions.find(({ question }) => question === "cut")?.points).toBeGreaterThan(0);
 });
 
 test("the warning about the end of the run covers repetitions", () => {
 	const plan = labPlan("ping", { untilUs: 3_000_000, story: ["every 1s from 1s to 9s pause server-1 for 10ms"] });
-	expect(lateCommandWarnings(plan)).toEqual(['"1s every 1s from 1s to 9s pause server-1 for 10ms" is repeated only 2 of 9 times: the run ends at 3s']);
+	expect(lateCommandWarnings(plan)).toEqual([
+		'"1s every 1s from 1s to 9s pause server-1 for 10ms" is repeated only 2 of 9 times: the run ends at 3s',
+	]);
 });

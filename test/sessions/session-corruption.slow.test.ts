@@ -1,6 +1,6 @@
 /**
- * Random corruption of a session file. Each damaged file must be rejected with a reason or read with identical content. Opening it
- * must never crash, return wrong data or modify the file.
+ * Random corruption of a session file. Each damaged file must be rejected with a reason or read with identical content.
+ * Opening it must never crash, return wrong data or modify the file.
  */
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -60,10 +60,15 @@ function readContent(path: string, options: OpenOptions = {}): Content {
 	try {
 		const events: string[] = [];
 		for (const { index, words, start } of session.events()) {
-			events.push(`${index} ${Buffer.from(words.buffer, words.byteOffset + start * 4, (words[start + 1] as number) * 4).toString("base64")}`);
+			events.push(
+				`${index} ${Buffer.from(words.buffer, words.byteOffset + start * 4, (words[start + 1] as number) * 4).toString("base64")}`,
+			);
 		}
 		const { header, plan, labText, branches } = session;
-		return { events, rest: JSON.stringify([header, plan, labText, branches, [...session.commands()], [...session.notes()]]) };
+		return {
+			events,
+			rest: JSON.stringify([header, plan, labText, branches, [...session.commands()], [...session.notes()]]),
+		};
 	} finally {
 		session.close();
 	}
@@ -92,7 +97,12 @@ function tryRead(path: string, options?: OpenOptions): Content | QuorateError {
 	try {
 		return readContent(path, options);
 	} catch (error) {
-		if (error instanceof QuorateError && ["session-damaged", "session-unsupported"].includes(error.code) && error.message.length > 20) return error;
+		if (
+			error instanceof QuorateError &&
+			["session-damaged", "session-unsupported"].includes(error.code) &&
+			error.message.length > 20
+		)
+			return error;
 		throw error;
 	}
 }
@@ -132,7 +142,8 @@ describe("a corrupted session", () => {
 			const result = tryRead(path, { damaged: "prefix" });
 			if (result instanceof QuorateError) continue;
 			expectPrefix(result, `corruption ${trial} of seed ${corruptionSeed + 1}`);
-			if (result.events.length > 0 && result.events.length < expected.events.length) salvaged[isTruncated(trial) ? "cutOff" : "altered"]++;
+			if (result.events.length > 0 && result.events.length < expected.events.length)
+				salvaged[isTruncated(trial) ? "cutOff" : "altered"]++;
 		}
 		expect(salvaged.cutOff).toBeGreaterThan(5);
 		expect(salvaged.altered).toBeGreaterThan(20);

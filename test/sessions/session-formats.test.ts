@@ -36,7 +36,9 @@ function summarise(session: Session): object {
 		lab: [labText.length, plan.title, plan.nodes.map(({ name }) => name)],
 		branches: session.branches.map(({ branch, parent, forkIndex, forkUs, name, head }) => {
 			const { eventCount, untilUs, digest, finished, verdicts } = head;
-			const commands = [...session.commands(branch)].map(({ sequence, atUs, origin, line }) => `${sequence} ${atUs} ${origin} ${line}`);
+			const commands = [...session.commands(branch)].map(
+				({ sequence, atUs, origin, line }) => `${sequence} ${atUs} ${origin} ${line}`,
+			);
 			return {
 				branch,
 				parent,
@@ -88,7 +90,12 @@ const format1 = {
 			verdicts: [],
 		},
 	],
-	header: { detail: "messages", digestHeader: "quorate engine 1 events 2 lab synthetic 1 seed 7", labId: "synthetic", seed: 7 },
+	header: {
+		detail: "messages",
+		digestHeader: "quorate engine 1 events 2 lab synthetic 1 seed 7",
+		labId: "synthetic",
+		seed: 7,
+	},
 	lab: [35, "A made-up run", ["web-1", "web-2", "web-3"]],
 	notes: [{ branch: 1, eventIndex: 1519, id: 1, text: "here it turns", wallMs: 1767225600000 }],
 };

@@ -17,12 +17,19 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-/** Starts a recording and kills it once it has committed `committedMin` events. @returns the last committed count that it reported */
+/**
+ * Starts a recording and kills it once it has committed `committedMin` events.
+ * @returns the last committed count that it reported
+ */
 function recordAndKill(path: string, kind: "direct" | "thread", committedMin: number): Promise<number> {
 	return new Promise((resolve, reject) => {
-		const child = spawn(process.execPath, [join(import.meta.dirname, "../support/record-until-killed.ts"), path, kind], {
-			stdio: ["ignore", "pipe", "inherit"],
-		});
+		const child = spawn(
+			process.execPath,
+			[join(import.meta.dirname, "../support/record-until-killed.ts"), path, kind],
+			{
+				stdio: ["ignore", "pipe", "inherit"],
+			},
+		);
 		let text = "";
 		child.stdout.on("data", (chunk: Buffer) => {
 			text += chunk.toString();
@@ -39,9 +46,13 @@ function recordAndKill(path: string, kind: "direct" | "thread", committedMin: nu
 /** Starts a recording and waits for its first commit. */
 function startRecording(path: string): Promise<ChildProcess> {
 	return new Promise((resolve, reject) => {
-		const child = spawn(process.execPath, [join(import.meta.dirname, "../support/record-until-killed.ts"), path, "direct"], {
-			stdio: ["ignore", "pipe", "inherit"],
-		});
+		const child = spawn(
+			process.execPath,
+			[join(import.meta.dirname, "../support/record-until-killed.ts"), path, "direct"],
+			{
+				stdio: ["ignore", "pipe", "inherit"],
+			},
+		);
 		child.stdout.once("data", () => resolve(child));
 		child.on("error", reject);
 	});
@@ -121,7 +132,9 @@ describe("a session that another process is writing", () => {
 		const child = await startRecording(path);
 		try {
 			expect(() => SessionWriter.open(path)).toThrowError(expect.objectContaining({ code: "session-locked" }));
-			expect(() => new DirectRecorder({ kind: "create", path, session: syntheticSession() })).toThrowError(expect.objectContaining({ code: "session-locked" }));
+			expect(() => new DirectRecorder({ kind: "create", path, session: syntheticSession() })).toThrowError(
+				expect.objectContaining({ code: "session-locked" }),
+			);
 			const session = openSession(path);
 			expect([...session.events()].length).toBe(session.head().eventCount);
 			session.close();

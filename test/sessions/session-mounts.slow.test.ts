@@ -1,6 +1,6 @@
 /**
- * Full disks and read-only folders, using real mounts in a private mount namespace. Where that is not allowed, writer.test.ts covers
- * the same with a file size limit.
+ * Full disks and read-only folders, using real mounts in a private mount namespace. Where that is not allowed,
+ * writer.test.ts covers the same with a file size limit.
  */
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
@@ -19,24 +19,39 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 const support = join(import.meta.dirname, "../support");
 
 /** Runs a shell script in a private mount namespace. `$1` is the folder, `$2` the Node executable. */
-function runInMountNamespace(script: string): { readonly status: number | null; readonly stdout: string; readonly stderr: string } {
-	return spawnSync("unshare", ["--user", "--map-root-user", "--mount", "sh", "-ec", script, "sh", folder, process.execPath], { encoding: "utf8" });
+function runInMountNamespace(script: string): {
+	readonly status: number | null;
+	readonly stdout: string;
+	readonly stderr: string;
+} {
+	return spawnSync(
+		"unshare",
+		["--user", "--map-root-user", "--mount", "sh", "-ec", script, "sh", folder, process.execPath],
+		{ encoding: "utf8" },
+	);
 }
 
 const canMount =
 	process.platform === "linux" &&
-	spawnSync("unshare", ["--user", "--map-root-user", "--mount", "sh", "-ec", "mount -t tmpfs tmpfs /mnt"], { encoding: "utf8" }).status === 0;
+	spawnSync("unshare", ["--user", "--map-root-user", "--mount", "sh", "-ec", "mount -t tmpfs tmpfs /mnt"], {
+		encoding: "utf8",
+	}).status === 0;
 
 describe.skipIf(!canMount)("a 512 KiB disk", () => {
-	it.each(["direct", "thread"])("fills up under the %s recorder: the run continues, and all committed events are readable", (kind) => {
-		const { stdout, stderr } = runInMountNamespace(`mount -t tmpfs -o size=512k tmpfs "$1"; "$2" ${support}/record-and-read-back.ts "$1" ${kind} 60000`);
-		expect(stderr).toBe("");
-		const report = JSON.parse(stdout) as { readonly [key: string]: unknown };
-		expect(report).toMatchObject({ failure: "disk-full", isPrefix: true, finished: false });
-		expect(report.playedCount).toBeGreaterThan(59_999);
-		expect(report.committedCount).toBeGreaterThan(100);
-		expect(report.readCount).toBeGreaterThanOrEqual(report.committedCount as number);
-	});
+	it.each(["direct", "thread"])(
+		"fills up under the %s recorder: the run continues, and all committed events are readable",
+		(kind) => {
+			const { stdout, stderr } = runInMountNamespace(
+				`mount -t tmpfs -o size=512k tmpfs "$1"; "$2" ${support}/record-and-read-back.ts "$1" ${kind} 60000`,
+			);
+			expect(stderr).toBe("");
+			const report = JSON.parse(stdout) as { readonly [key: string]: unknown };
+			expect(report).toMatchObject({ failure: "disk-full", isPrefix: true, finished: false });
+			expect(report.playedCount).toBeGreaterThan(59_999);
+			expect(report.committedCount).toBeGreaterThan(100);
+			expect(report.readCount).toBeGreaterThanOrEqual(report.committedCount as number);
+		},
+	);
 });
 
 describe.skipIf(!canMount)("an unclosed session of an earlier version", () => {
@@ -73,9 +88,16 @@ describe.skipIf(!canMount)("a read-only folder", () => {
 		`);
 		expect(stderr.replace(/.*Killed.*\n?/g, "")).toBe("");
 		const [committed, report] = stdout.split("\n");
-		const { events, files } = JSON.parse(report ?? "") as { readonly events: number; readonly files: readonly string[] };
+		const { events, files } = JSON.parse(report ?? "") as {
+			readonly events: number;
+			readonly files: readonly string[];
+		};
 		expect(events).toBeGreaterThanOrEqual(Number(committed));
 		expect(events).toBeGreaterThan(19_999);
-		expect(files.filter((name) => name !== "run.quorate-journal")).toEqual(["promises", "run.quorate", "run.quorate-lock"]);
+		expect(files.filter((name) => name !== "run.quorate-journal")).toEqual([
+			"promises",
+			"run.quorate",
+			"run.quorate-lock",
+		]);
 	});
 });

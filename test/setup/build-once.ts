@@ -1,6 +1,6 @@
 /**
- * Vitest global setup: rebuilds out/ if it is stale, because tests start threads and the CLI from it. Runs in the runner's main
- * process.
+ * Vitest global setup: rebuilds out/ if it is stale, because tests start threads and the CLI from it. Runs in the
+ * runner's main process.
  */
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";

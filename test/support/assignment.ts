@@ -71,14 +71,22 @@ Cut the link.
 :::
 `;
 
-export function makeTestAssignment(options: { readonly title?: string; readonly seeds?: number; readonly lesson?: string } = {}): Promise<AssignmentKey> {
+export function makeTestAssignment(
+	options: { readonly title?: string; readonly seeds?: number; readonly lesson?: string } = {},
+): Promise<AssignmentKey> {
 	const { title = "One link", seeds = 8, lesson = pingLesson } = options;
 	return makeAssignment(
 		{
 			title,
 			seeds,
 			points: {},
-			lessons: [{ text: { text: lesson, fileName: "one-link/lesson.md", id: "one-link", language: "en" }, isOpen: false, questions: [] }],
+			lessons: [
+				{
+					text: { text: lesson, fileName: "one-link/lesson.md", id: "one-link", language: "en" },
+					isOpen: false,
+					questions: [],
+				},
+			],
 		},
 		inlineTester,
 	);
@@ -102,13 +110,26 @@ export interface HandInOptions {
 }
 
 /** Works through the assignment and saves the hand-in. Returns its path. */
-export function createHandIn({ folder, key, student, answers = goodAnswers, changes = {}, casesOfStudent = student, fileName }: HandInOptions): string {
+export function createHandIn({
+	folder,
+	key,
+	student,
+	answers = goodAnswers,
+	changes = {},
+	casesOfStudent = student,
+	fileName,
+}: HandInOptions): string {
 	const workFolder = join(folder, `.work-${stableHash(student.name + (fileName ?? ""))}`);
 	mkdirSync(workFolder, { recursive: true });
 	const sheet = join(workFolder, "answers.yaml");
 	writeFileSync(sheet, JSON.stringify({ "one-link": answers }));
 	const { assignment } = key;
-	const { lessons } = applyAnswerSheet({ cases: assignCases(assignment, casesOfStudent), sheet: AnswerSheet.read(sheet), simulator, print: () => {} });
+	const { lessons } = applyAnswerSheet({
+		cases: assignCases(assignment, casesOfStudent),
+		sheet: AnswerSheet.read(sheet),
+		simulator,
+		print: () => {},
+	});
 	const workId = stableHash(`work ${student.name} ${student.number}`).toString(16).padStart(16, "0");
 	const header: HandInHeader = {
 		assignment: assignment.id,

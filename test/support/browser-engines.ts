@@ -47,7 +47,13 @@ async function openChromium(): Promise<BrowserSession> {
 async function openFirefox(): Promise<BrowserSession> {
 	// The page is at an IP address. Without DNS, Firefox's background services reach no other host.
 	const extraPrefsFirefox = { "network.dns.disabled": true, "network.proxy.type": 0 };
-	const browser = await launch({ browser: "firefox", executablePath: firefox, defaultViewport: viewport, extraPrefsFirefox, timeout });
+	const browser = await launch({
+		browser: "firefox",
+		executablePath: firefox,
+		defaultViewport: viewport,
+		extraPrefsFirefox,
+		timeout,
+	});
 	const page = await browser.newPage();
 	page.setDefaultTimeout(timeout);
 	return toSession(page, browser);
@@ -55,10 +61,16 @@ async function openFirefox(): Promise<BrowserSession> {
 
 export const browserEngines: readonly BrowserEngine[] = [
 	{ name: "Chromium", skipReason: null, open: openChromium },
-	{ name: "Firefox", skipReason: firefox === "" ? "install firefox-esr or set QUORATE_FIREFOX" : null, open: openFirefox },
+	{
+		name: "Firefox",
+		skipReason: firefox === "" ? "install firefox-esr or set QUORATE_FIREFOX" : null,
+		open: openFirefox,
+	},
 	{
 		name: "WebKit",
-		skipReason: ["WebKitWebDriver", "xvfb-run", "xauth"].every(findOnPath) ? null : "install webkit2gtk-driver, xvfb and xauth",
+		skipReason: ["WebKitWebDriver", "xvfb-run", "xauth"].every(findOnPath)
+			? null
+			: "install webkit2gtk-driver, xvfb and xauth",
 		open: openWebKit,
 	},
 ];

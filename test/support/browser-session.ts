@@ -1,4 +1,7 @@
-/** The operations common to all three browser drivers. Needed because Playwright cannot drive an installed Firefox or WebKit. */
+/**
+ * The operations common to all three browser drivers. Needed because Playwright cannot drive an installed Firefox or
+ * WebKit.
+ */
 export interface BrowserSession {
 	goto(url: string): Promise<unknown>;
 	evaluate(expression: string): Promise<unknown>;

@@ -1,12 +1,14 @@
 /**
- * Launches Chromium for tests: an installed one or, on Linux, the one from an npm package. Pages see the locale of a system with
- * none configured, as in containers.
+ * Launches Chromium for tests: an installed one or, on Linux, the one from an npm package. Pages see the locale of a
+ * system with none configured, as in containers.
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { type Browser, type BrowserContext, chromium, type Page } from "playwright-core";
 
-const windowsFolders = [process.env.PROGRAMFILES, process.env["PROGRAMFILES(X86)"], process.env.LOCALAPPDATA].filter((folder) => folder !== undefined);
+const windowsFolders = [process.env.PROGRAMFILES, process.env["PROGRAMFILES(X86)"], process.env.LOCALAPPDATA].filter(
+	(folder) => folder !== undefined,
+);
 
 const installPaths = [
 	"/usr/bin/chromium-headless-shell",
@@ -14,7 +16,9 @@ const installPaths = [
 	"/usr/bin/chromium-browser",
 	"/usr/bin/google-chrome",
 	"/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
-	...["Google/Chrome/Application/chrome.exe", "Microsoft/Edge/Application/msedge.exe"].flatMap((path) => windowsFolders.map((folder) => join(folder, path))),
+	...["Google/Chrome/Application/chrome.exe", "Microsoft/Edge/Application/msedge.exe"].flatMap((path) =>
+		windowsFolders.map((folder) => join(folder, path)),
+	),
 ];
 
 /** Chromium's sandbox does not work as root. */
@@ -22,12 +26,15 @@ const sandboxArgs: readonly string[] = process.getuid?.() === 0 ? ["--no-sandbox
 
 /** @throws Error if no browser is available */
 export async function findBrowser(): Promise<{ readonly executablePath: string; readonly args: readonly string[] }> {
-	const installedPath = [process.env.QUORATE_CHROMIUM, ...installPaths].find((path) => path !== undefined && existsSync(path));
+	const installedPath = [process.env.QUORATE_CHROMIUM, ...installPaths].find(
+		(path) => path !== undefined && existsSync(path),
+	);
 	if (installedPath !== undefined) return { executablePath: installedPath, args: ["--disable-gpu", ...sandboxArgs] };
 	if (process.platform !== "linux" || process.arch !== "x64")
 		throw new Error("No browser found. Install Chromium or Google Chrome, or set QUORATE_CHROMIUM to its executable.");
 	const { default: packaged } = await import("@sparticuz/chromium");
-	// The packaged build has no sandbox. Its default arguments select single-process mode, which exits when the first page closes.
+	// The packaged build has no sandbox. Its default arguments select single-process mode, which exits when the first
+	// page closes.
 	return { executablePath: await packaged.executablePath(), args: ["--disable-gpu", "--no-sandbox", "--no-zygote"] };
 }
 
@@ -46,10 +53,14 @@ const posixLanguageScript = `Object.defineProperty(Navigator.prototype, "languag
 
 function failFastOnStartupError(context: BrowserContext): void {
 	const ignore = (): void => {}; // The page has closed or navigated in the meantime.
-	context.on("weberror", (error) => void closeIfBlank(error.page(), error.error().stack ?? String(error.error())).catch(ignore));
+	context.on(
+		"weberror",
+		(error) => void closeIfBlank(error.page(), error.error().stack ?? String(error.error())).catch(ignore),
+	);
 	context.on("response", (response) => {
 		const isScript = response.request().resourceType() === "script";
-		if (isScript && response.status() >= 400) void closeIfBlank(response.frame().page(), `${response.status()} for ${response.url()}`).catch(ignore);
+		if (isScript && response.status() >= 400)
+			void closeIfBlank(response.frame().page(), `${response.status()} for ${response.url()}`).catch(ignore);
 	});
 }
 

@@ -1,6 +1,6 @@
 /**
- * Records the canvas calls (text, strokes, fills and images) of each canvas's latest frame. Tests assert on these calls because
- * pixels vary between machines.
+ * Records the canvas calls (text, strokes, fills and images) of each canvas's latest frame. Tests assert on these calls
+ * because pixels vary between machines.
  */
 import type { Page } from "playwright-core";
 

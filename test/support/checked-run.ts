@@ -18,7 +18,10 @@ export interface CheckedRunOptions {
 	readonly seed: number;
 }
 
-export function runWithInvariants({ plan, registry, seed }: CheckedRunOptions, ...observers: readonly EventObserver[]): CheckedRun {
+export function runWithInvariants(
+	{ plan, registry, seed }: CheckedRunOptions,
+	...observers: readonly EventObserver[]
+): CheckedRun {
 	const kernel = new Kernel({ plan, seed, executor: new InlineExecutor(registry) });
 	const invariants = new InvariantMonitor(plan, collectInvariants(plan, registry));
 	for (const observer of [invariants, ...observers]) kernel.log.observe(observer);

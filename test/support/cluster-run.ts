@@ -19,17 +19,28 @@ export interface ClusterRun {
 	inspect(node: string, service: string): { readonly [field: string]: PlainValue };
 }
 
-export function runCluster(definitions: readonly ServiceDefinition[], tiny: TinyPlan, seed: number, observers: readonly EventObserver[] = []): ClusterRun {
+export function runCluster(
+	definitions: readonly ServiceDefinition[],
+	tiny: TinyPlan,
+	seed: number,
+	observers: readonly EventObserver[] = [],
+): ClusterRun {
 	const registry = registryOf(...definitions);
 	const plan = tinyPlan(tiny, registry);
 	const list = new EventList(plan);
 	const { kernel, invariants } = runWithInvariants({ plan, registry, seed }, list, ...observers);
 	return {
 		list,
-		violations: invariants.verdicts().flatMap(({ name, violation }) => (violation === null ? [] : [`${name}: ${violation.description}`])),
-		exceptions: list.of("nodeCrashed").flatMap(({ fields, body }) => (fields.reason === "exception" ? [String(body)] : [])),
+		violations: invariants
+			.verdicts()
+			.flatMap(({ name, violation }) => (violation === null ? [] : [`${name}: ${violation.description}`])),
+		exceptions: list
+			.of("nodeCrashed")
+			.flatMap(({ fields, body }) => (fields.reason === "exception" ? [String(body)] : [])),
 		facts: (name, node) => list.facts(name, node),
 		inspect: (node, service) =>
-			(kernel.inspect(plan.nodes.findIndex(({ name }) => name === node))?.[service] ?? {}) as { readonly [field: string]: PlainValue },
+			(kernel.inspect(plan.nodes.findIndex(({ name }) => name === node))?.[service] ?? {}) as {
+				readonly [field: string]: PlainValue;
+			},
 	};
 }

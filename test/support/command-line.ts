@@ -36,7 +36,8 @@ export class CliProcess {
 
 	constructor(args: readonly string[], { cwd = tmpdir(), env, fileKbMax }: RunOptions = {}) {
 		const command = [process.execPath, cliPath, ...args];
-		const [file = "", ...rest] = fileKbMax === undefined ? command : ["bash", "-c", `ulimit -f ${fileKbMax}; exec "$0" "$@"`, ...command];
+		const [file = "", ...rest] =
+			fileKbMax === undefined ? command : ["bash", "-c", `ulimit -f ${fileKbMax}; exec "$0" "$@"`, ...command];
 		this.child = spawn(file, rest, { cwd, env: childEnvironment(env), stdio: ["ignore", "pipe", "pipe"] });
 		this.child.stdout?.setEncoding("utf8").on("data", (text: string) => {
 			this.#out += text;
@@ -62,7 +63,8 @@ export class CliProcess {
 			result = finished;
 		});
 		while (!pattern.test(this.#out) && !pattern.test(this.#err)) {
-			if (result !== undefined) throw new Error(`exited with ${result.code} before printing ${pattern}:\n${result.out}\n${result.err}`);
+			if (result !== undefined)
+				throw new Error(`exited with ${result.code} before printing ${pattern}:\n${result.out}\n${result.err}`);
 			await new Promise<void>((resolve) => this.#waiters.add(resolve));
 		}
 	}
@@ -86,7 +88,10 @@ export function quorate(args: readonly string[], options: RunOptions = {}): Prom
 /** Exit codes of a completed run, whatever the results of its checks. */
 export const completedRunCodes: readonly number[] = [0, 1, 4, 5];
 
-/** Records a run to a session file. Failed checks are accepted, because a shortened run may fail checks meant for the full one. */
+/**
+ * Records a run to a session file. Failed checks are accepted, because a shortened run may fail checks meant for the
+ * full one.
+ */
 export async function record(path: string, args: readonly string[]): Promise<void> {
 	const { code, err } = await quorate(["run", ...args, "--executor", "inline", "--save", path]);
 	if (!completedRunCodes.includes(code ?? -1)) throw new Error(`${args.join(" ")}: ${code} ${err}`);
@@ -125,7 +130,11 @@ export interface RunJson {
 	readonly virtualUs: number;
 	readonly wallMs: number;
 	readonly events: number;
-	readonly messages: { readonly sent: number; readonly delivered: number; readonly dropped: { readonly [reason: string]: number } };
+	readonly messages: {
+		readonly sent: number;
+		readonly delivered: number;
+		readonly dropped: { readonly [reason: string]: number };
+	};
 	readonly digest: string;
 	readonly checks: readonly {
 		readonly id: string;
@@ -134,6 +143,11 @@ export interface RunJson {
 		readonly reason: string;
 		readonly evidence: readonly unknown[];
 	}[];
-	readonly nodes: readonly { readonly name: string; readonly status: string; readonly incarnation: number; readonly lastError: string }[];
+	readonly nodes: readonly {
+		readonly name: string;
+		readonly status: string;
+		readonly incarnation: number;
+		readonly lastError: string;
+	}[];
 	readonly saved: string | null;
 }

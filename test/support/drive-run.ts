@@ -1,6 +1,6 @@
 /**
- * Runs drive nodes and their coordinator on the real kernel, and reads the actual contents of the drives. Data is stored in stripes,
- * each made of several units (replicas or erasure-coded fragments).
+ * Runs drive nodes and their coordinator on the real kernel, and reads the actual contents of the drives. Data is
+ * stored in stripes, each made of several units (replicas or erasure-coded fragments).
  */
 import type { InvariantMonitor, InvariantResult } from "../../src/core/invariants.ts";
 import type { Kernel } from "../../src/core/kernel.ts";
@@ -66,10 +66,24 @@ export class DriveRun {
 			...(startFailureRatio === undefined ? {} : { startFailureRatio }),
 		};
 		const nodes: { [name: string]: TinyNode } = {
-			boss: { services: [{ service: "drives-coordinator", config: { copies, unitsPerDrive: 6, spread: "node", ...options.coordinator } }] },
+			boss: {
+				services: [
+					{
+						service: "drives-coordinator",
+						config: { copies, unitsPerDrive: 6, spread: "node", ...options.coordinator },
+					},
+				],
+			},
 		};
 		for (let i = 1; i <= machines; i++) {
-			const config = { coordinator: "boss", heartbeat: "6h", unitGigabytes: 36, pieces: 1, repairMegabytesPerSecond: 10, ...options.node };
+			const config = {
+				coordinator: "boss",
+				heartbeat: "6h",
+				unitGigabytes: 36,
+				pieces: 1,
+				repairMegabytesPerSecond: 10,
+				...options.node,
+			};
 			nodes[`m${i}`] = { services: [{ service: "drives", config }], disk };
 		}
 		const plan = tinyPlan({ nodes, untilUs, story: options.story ?? [], physics: options.physics ?? {} }, registry);
@@ -115,14 +129,15 @@ export class DriveRun {
 	}
 
 	/**
-	 * Counts from the actual drive contents. `lost`: stripes with too few units to be read; `missing`: stripes that lack any unit;
-	 * `duplicated`: surplus copies of units.
+	 * Counts from the actual drive contents. `lost`: stripes with too few units to be read; `missing`: stripes that lack
+	 * any unit; `duplicated`: surplus copies of units.
 	 */
 	actualCounts(): { readonly lost: number; readonly missing: number; readonly duplicated: number } {
 		const { units, needed } = codes[this.#copies];
 		const storedUnits = this.catalogues().flatMap((drive) => [...drive.units]);
 		const unitCountByStripe = new Map<number, number>();
-		for (const unit of new Set(storedUnits)) unitCountByStripe.set(Math.floor(unit / units), (unitCountByStripe.get(Math.floor(unit / units)) ?? 0) + 1);
+		for (const unit of new Set(storedUnits))
+			unitCountByStripe.set(Math.floor(unit / units), (unitCountByStripe.get(Math.floor(unit / units)) ?? 0) + 1);
 		const stripeCount = this.coordinatorState.stripes as number;
 		const counts = Array.from({ length: stripeCount }, (_, stripe) => unitCountByStripe.get(stripe) ?? 0);
 		return {

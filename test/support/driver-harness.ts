@@ -12,7 +12,10 @@ import { QuorateError } from "../../src/shared/errors.ts";
 import type { RecordedCommand as StoredCommand } from "../../src/shared/session/session.ts";
 import { registryOf, service, tinyPlan } from "./tiny-plan.ts";
 
-const echo = service("echo", ["say"], (ctx: NodeContext) => ({ on: { say: (message: Message) => ctx.reply(message, null) }, inspect: () => ({ well: true }) }));
+const echo = service("echo", ["say"], (ctx: NodeContext) => ({
+	on: { say: (message: Message) => ctx.reply(message, null) },
+	inspect: () => ({ well: true }),
+}));
 const caller = service("caller", ["say", "tick"], (ctx: NodeContext) => ({
 	boot: () =>
 		void ctx.every(10_000, "tick", function* () {
@@ -32,7 +35,11 @@ export const driverPlan = tinyPlan(
 	},
 	driverRegistry,
 );
-export const driverTask: RunTask = defaultTask({ plan: driverPlan, seed: 1, executor: { name: "inline", watchdogMs: 5_000, heapMb: 512 } });
+export const driverTask: RunTask = defaultTask({
+	plan: driverPlan,
+	seed: 1,
+	executor: { name: "inline", watchdogMs: 5_000, heapMb: 512 },
+});
 
 /** Digest of the same run on a bare kernel, without a driver. */
 export function referenceDigest(commands: readonly RecordedCommand[] = [], untilUs = driverPlan.untilUs): string {
@@ -110,7 +117,12 @@ export class DriverHarness {
 	wallMs = 0;
 	sleepCount = 0;
 
-	constructor({ task: taskOverrides, onSleep, createExecutor, recorderFailsAt = Number.POSITIVE_INFINITY }: HarnessOptions) {
+	constructor({
+		task: taskOverrides,
+		onSleep,
+		createExecutor,
+		recorderFailsAt = Number.POSITIVE_INFINITY,
+	}: HarnessOptions) {
 		this.driver = new RunDriver({
 			task: { ...driverTask, ...taskOverrides },
 			executor: createExecutor?.(this) ?? new InlineExecutor(driverRegistry),
@@ -135,7 +147,9 @@ export class DriverHarness {
 
 	/** The messages of this kind that the driver has posted. */
 	of<K extends FromCluster["kind"]>(kind: K): Extract<FromCluster, { readonly kind: K }>[] {
-		return this.posted.filter((message): message is Extract<FromCluster, { readonly kind: K }> => message.kind === kind);
+		return this.posted.filter(
+			(message): message is Extract<FromCluster, { readonly kind: K }> => message.kind === kind,
+		);
 	}
 
 	send(request: ToCluster): void {
@@ -143,7 +157,9 @@ export class DriverHarness {
 	}
 }
 
-export async function runDriver(options: HarnessOptions = {}): Promise<{ readonly harness: DriverHarness; readonly outcome: RunOutcome }> {
+export async function runDriver(
+	options: HarnessOptions = {},
+): Promise<{ readonly harness: DriverHarness; readonly outcome: RunOutcome }> {
 	const harness = new DriverHarness(options);
 	return { harness, outcome: await harness.driver.run() };
 }

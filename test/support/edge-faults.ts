@@ -1,4 +1,6 @@
-/** Generates seeded random fault scenarios for the movie-night lab: crashes, pauses, cuts, partitions and packet loss. */
+/**
+ * Generates seeded random fault scenarios for the movie-night lab: crashes, pauses, cuts, partitions and packet loss.
+ */
 import { Philox, wordToIntBelow } from "../../src/core/random.ts";
 
 /** Philox purpose word for scenario draws; distinct from the kernel's purposes. */
@@ -38,7 +40,12 @@ export interface FaultOptions {
 }
 
 const viewers = ["laptop", "viewers-chicago", "texas-origin"];
-const allNodes = [...viewers, "viewers-ohio", "names-texas", ...Object.values(regions).flatMap(({ machines }) => machines)];
+const allNodes = [
+	...viewers,
+	"viewers-ohio",
+	"names-texas",
+	...Object.values(regions).flatMap(({ machines }) => machines),
+];
 
 export class EdgeFaults {
 	readonly #philox: Philox;
@@ -56,11 +63,14 @@ export class EdgeFaults {
 	}
 
 	/**
-	 * Adds `faults` random faults in the time range, all repaired by `untilUs`. One time in three, it also partitions the target nodes
-	 * from all others or, with `isPartialPartition`, only from the viewers and the origin, so that the nodes that monitor them notice
-	 * nothing.
+	 * Adds `faults` random faults in the time range, all repaired by `untilUs`. One time in three, it also partitions the
+	 * target nodes from all others or, with `isPartialPartition`, only from the viewers and the origin, so that the nodes
+	 * that monitor them notice nothing.
 	 */
-	addFaults({ machines, links }: FaultTargets, { fromUs, untilUs, faults, durationUsMax, isPartialPartition = false }: FaultOptions): this {
+	addFaults(
+		{ machines, links }: FaultTargets,
+		{ fromUs, untilUs, faults, durationUsMax, isPartialPartition = false }: FaultOptions,
+	): this {
 		const hasPartition = this.below(3) === 0;
 		for (let fault = 0; fault < faults; fault++) {
 			const atUs = fromUs + this.below(untilUs - fromUs - 10_000);
@@ -78,9 +88,11 @@ export class EdgeFaults {
 		if (hasPartition) {
 			const atUs = fromUs + this.below((untilUs - fromUs) / 2);
 			const others = (isPartialPartition ? viewers : allNodes).filter((node) => !machines.includes(node));
-			if (others.length > 0) this.#commands.push({ atUs, line: `partition {${machines.join(" ")}} {${others.join(" ")}}` });
+			if (others.length > 0)
+				this.#commands.push({ atUs, line: `partition {${machines.join(" ")}} {${others.join(" ")}}` });
 		}
-		for (const machine of machines) this.#commands.push({ atUs: untilUs, line: `resume ${machine}` }, { atUs: untilUs, line: `restart ${machine}` });
+		for (const machine of machines)
+			this.#commands.push({ atUs: untilUs, line: `resume ${machine}` }, { atUs: untilUs, line: `restart ${machine}` });
 		for (const link of links) this.#commands.push({ atUs: untilUs, line: `set link ${link} lossRatio 0` });
 		this.#commands.push({ atUs: untilUs, line: "heal all" });
 		return this;

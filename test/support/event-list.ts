@@ -58,6 +58,8 @@ export class EventList implements EventObserver {
 	}
 
 	facts<Name extends string>(name: Name, node?: string): ListedFact<Name>[] {
-		return this.of("factStated", node).filter((event): event is ListedEvent & ListedFact<Name> => event.fields.name === name);
+		return this.of("factStated", node).filter(
+			(event): event is ListedEvent & ListedFact<Name> => event.fields.name === name,
+		);
 	}
 }

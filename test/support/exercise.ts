@@ -59,7 +59,8 @@ const judge = `export default async function (node) {
 }
 `;
 
-const handling = (handler: string): string => `export default function (node) {\n  let value = 0;\n  node.on("next", ${handler});\n}\n`;
+const handling = (handler: string): string =>
+	`export default function (node) {\n  let value = 0;\n  node.on("next", ${handler});\n}\n`;
 
 export const counterCode = {
 	starter: handling("() => {}"),
@@ -84,6 +85,7 @@ export const exerciseFiles = {
 export function writeExercise(parent: string, changes: { readonly [name: string]: string | Uint8Array } = {}): string {
 	const folder = join(parent, "rising");
 	mkdirSync(folder, { recursive: true });
-	for (const [name, content] of Object.entries({ ...exerciseFiles, ...changes })) writeFileSync(join(folder, name), content);
+	for (const [name, content] of Object.entries({ ...exerciseFiles, ...changes }))
+		writeFileSync(join(folder, name), content);
 	return join(folder, "lesson.md");
 }

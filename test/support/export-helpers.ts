@@ -1,5 +1,10 @@
 /** Helpers for export tests: record a session with many kinds of fault, and export it to bytes or text. */
-import { type ExportFormat, type ExportOptions, type ExportSource, exportSession } from "../../src/main/export/export.ts";
+import {
+	type ExportFormat,
+	type ExportOptions,
+	type ExportSource,
+	exportSession,
+} from "../../src/main/export/export.ts";
 import { openSession, type Session } from "../../src/main/session-store/reader.ts";
 import { SessionWriter } from "../../src/main/session-store/writer.ts";
 import { eventSchema } from "../../src/shared/events/event-schema.ts";
@@ -19,15 +24,34 @@ const faultCommands = [
 	"880ms clock web-4 +20ms",
 ];
 
-/** Records one second of the front-door lab with faults, and adds two notes: one on the first crash, one on no event. */
+/**
+ * Records one second of the front-door lab with faults, and adds two notes: one on the first crash, one on no event.
+ */
 export async function recordFaultySession(folder: TempFolder, name = "trouble.quorate"): Promise<string> {
 	const path = folder.file(name);
 	const scenarioArgs = faultCommands.flatMap((line) => ["--at", line]);
-	const run = await quorate(["run", "front-door", "--executor", "inline", "--until", "1s", "--save", path, "--set", "ratePerSecond=120", ...scenarioArgs]);
+	const run = await quorate([
+		"run",
+		"front-door",
+		"--executor",
+		"inline",
+		"--until",
+		"1s",
+		"--save",
+		path,
+		"--set",
+		"ratePerSecond=120",
+		...scenarioArgs,
+	]);
 	if (!completedRunCodes.includes(run.code ?? -1)) throw new Error(run.err);
 	const writer = SessionWriter.open(path);
 	try {
-		writer.annotations.addNote({ branch: 0, eventIndex: firstCrashIndex(path), wallMs: 0, text: "Here it <breaks> & nobody notices." });
+		writer.annotations.addNote({
+			branch: 0,
+			eventIndex: firstCrashIndex(path),
+			wallMs: 0,
+			text: "Here it <breaks> & nobody notices.",
+		});
 		writer.annotations.addNote({ branch: 0, eventIndex: -1, wallMs: 0, text: "A remark about nothing in particular." });
 	} finally {
 		writer.close();
@@ -38,20 +62,29 @@ export async function recordFaultySession(folder: TempFolder, name = "trouble.qu
 function firstCrashIndex(path: string): number {
 	const session = openSession(path);
 	try {
-		for (const { index, words, start } of session.events()) if (words[start] === eventSchema.nodeCrashed.id) return index;
+		for (const { index, words, start } of session.events())
+			if (words[start] === eventSchema.nodeCrashed.id) return index;
 		throw new Error("nothing crashed");
 	} finally {
 		session.close();
 	}
 }
 
-export async function exportBytes(source: ExportSource, format: ExportFormat, options: ExportOptions = {}): Promise<Buffer> {
+export async function exportBytes(
+	source: ExportSource,
+	format: ExportFormat,
+	options: ExportOptions = {},
+): Promise<Buffer> {
 	const chunks: Uint8Array[] = [];
 	await exportSession(source, format, { write: (bytes) => void chunks.push(bytes) }, options);
 	return Buffer.concat(chunks);
 }
 
-export async function exportText(source: ExportSource, format: ExportFormat, options: ExportOptions = {}): Promise<string> {
+export async function exportText(
+	source: ExportSource,
+	format: ExportFormat,
+	options: ExportOptions = {},
+): Promise<string> {
 	return (await exportBytes(source, format, options)).toString("utf8");
 }
 

@@ -13,7 +13,12 @@ export function factTableBuilder(nodes: { readonly [name: string]: readonly stri
 			.map((name) => [name, {} as never]),
 	);
 	const plan = tinyPlan(
-		{ nodes: Object.fromEntries(Object.entries(nodes).map(([name, serviceNames]) => [name, { services: [...serviceNames] }])), links: [] },
+		{
+			nodes: Object.fromEntries(
+				Object.entries(nodes).map(([name, serviceNames]) => [name, { services: [...serviceNames] }]),
+			),
+			links: [],
+		},
 		services,
 	);
 	/** As in the real fact table, a later fact replaces an earlier one with the same node, name and key. */

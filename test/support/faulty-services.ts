@@ -1,6 +1,6 @@
 /**
- * Services that stress their thread, for executor tests: they loop forever, exhaust memory, throw, flood the output or hang in
- * `inspect`.
+ * Services that stress their thread, for executor tests: they loop forever, exhaust memory, throw, flood the output or
+ * hang in `inspect`.
  */
 import type { Message, NodeContext, PlainValue, Service } from "../../src/core/node-api.ts";
 import { registryOf, service } from "./tiny-plan.ts";
@@ -17,8 +17,8 @@ function exhaustMemory(): void {
 }
 
 /**
- * Logs a random number and the tick in separate handlers. Calls `misbehave` at tick `faultTick` (0: at boot) of the first
- * incarnation.
+ * Logs a random number and the tick in separate handlers. Calls `misbehave` at tick `faultTick` (0: at boot) of the
+ * first incarnation.
  */
 function faulty(misbehave: () => void): (ctx: NodeContext, faultTick: number) => Service {
 	return (ctx, faultTick) => {

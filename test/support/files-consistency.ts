@@ -1,4 +1,7 @@
-/** Consistency check of the file system's metadata (file records, blocks and space usage) in the database once the cluster is idle. */
+/**
+ * Consistency check of the file system's metadata (file records, blocks and space usage) in the database once the
+ * cluster is idle.
+ */
 import { folderOf } from "../../src/os/files/names.ts";
 import { type BlockRecord, type FileRecord, keys, type UsageRecord } from "../../src/os/files/records.ts";
 import { entriesWithPrefix, type ProbeEntries } from "./probe.ts";
@@ -11,7 +14,9 @@ export function findInconsistencies(entries: ProbeEntries | null): readonly stri
 	if (entries === null) return ["no database dump at the end"];
 	const files = entriesWithPrefix<FileRecord>(entries, keys.names);
 	const blocks = entriesWithPrefix<BlockRecord>(entries, keys.blocks);
-	const problems = [keys.opens, keys.trash].flatMap((prefix) => entriesWithPrefix(entries, prefix).map(([rest]) => `${prefix}${rest} was left behind`));
+	const problems = [keys.opens, keys.trash].flatMap((prefix) =>
+		entriesWithPrefix(entries, prefix).map(([rest]) => `${prefix}${rest} was left behind`),
+	);
 	const usedBytes = new Map<string, number>();
 	for (const [path, { id, bytes, blocks: count }] of files) {
 		usedBytes.set(folderOf(path), (usedBytes.get(folderOf(path)) ?? 0) + bytes);
@@ -21,10 +26,13 @@ export function findInconsistencies(entries: ProbeEntries | null): readonly stri
 			problems.push(`${path} has ${fileBlocks.length} of ${count} blocks, and ${totalBytes} of ${bytes} bytes`);
 	}
 	const fileIds = new Set(files.map(([, { id }]) => id));
-	for (const [block] of blocks) if (!fileIds.has(block.split("/")[0] as string)) problems.push(`block ${block} belongs to no file`);
+	for (const [block] of blocks)
+		if (!fileIds.has(block.split("/")[0] as string)) problems.push(`block ${block} belongs to no file`);
 	for (const [folder, { bytes }] of entriesWithPrefix<UsageRecord>(entries, keys.usages)) {
 		if (bytes !== (usedBytes.get(folder) ?? 0))
-			problems.push(`folder ${folder} has a recorded usage of ${bytes} bytes, but its files total ${usedBytes.get(folder) ?? 0}`);
+			problems.push(
+				`folder ${folder} has a recorded usage of ${bytes} bytes, but its files total ${usedBytes.get(folder) ?? 0}`,
+			);
 	}
 	return problems;
 }

@@ -1,6 +1,6 @@
 /**
- * Runs the distributed file system on a small cluster: three nodes with the store and the stewards (metadata servers), block servers
- * in three regions, and a user node.
+ * Runs the distributed file system on a small cluster: three nodes with the store and the stewards (metadata servers),
+ * block servers in three regions, and a user node.
  */
 import type { InvariantResult } from "../../src/core/invariants.ts";
 import type { Kernel } from "../../src/core/kernel.ts";
@@ -50,8 +50,8 @@ export interface FilesLab {
 const regions = ["texas", "ireland", "tokyo"] as const;
 
 /**
- * Service configs with short timeouts for fast tests; src/os/files/config.ts explains the keys. `FilesLab` can override `blocks` and
- * `steward`.
+ * Service configs with short timeouts for fast tests; src/os/files/config.ts explains the keys. `FilesLab` can override
+ * `blocks` and `steward`.
  */
 export const fastFilesConfig = {
 	blocks: { beat: "150ms", report: "600ms", scrub: "150ms", idle: "1s" },
@@ -81,7 +81,16 @@ export function filesPlan(lab: FilesLab): { readonly plan: Plan; readonly regist
 		probeDefinition,
 		...(lab.program === undefined ? [] : [lab.program]),
 	);
-	const disk = { drives, capacityBytes, writeUs: 20, readUs: 50, syncUs: 1_000, bytesPerSecond: 0, readErrorRatio, tornRatio };
+	const disk = {
+		drives,
+		capacityBytes,
+		writeUs: 20,
+		readUs: 50,
+		syncUs: 1_000,
+		bytesPerSecond: 0,
+		readErrorRatio,
+		tornRatio,
+	};
 	const metadataNode = (region: number): TinyNode => ({
 		region,
 		services: [
@@ -93,7 +102,9 @@ export function filesPlan(lab: FilesLab): { readonly plan: Plan; readonly regist
 	});
 	const blockServer = (index: number): TinyNode => ({
 		region: index % 3,
-		services: [{ service: "files-blocks", config: { ...fastFilesConfig.blocks, rack: `rack-${index % 2}`, ...lab.blocks } }],
+		services: [
+			{ service: "files-blocks", config: { ...fastFilesConfig.blocks, rack: `rack-${index % 2}`, ...lab.blocks } },
+		],
 		disk,
 		bootDelayUs: 20_000,
 	});
@@ -104,7 +115,10 @@ export function filesPlan(lab: FilesLab): { readonly plan: Plan; readonly regist
 		...(lab.hasProbe === true ? [["probe", { region: 0, services: ["probe"] }] as const] : []),
 	]);
 	const physics = lossyLinkModel(lossRatio);
-	return { plan: tinyPlan({ nodes, physics, regions, story: lab.story ?? [], untilUs: lab.untilUs ?? 5_000_000 }, registry), registry };
+	return {
+		plan: tinyPlan({ nodes, physics, regions, story: lab.story ?? [], untilUs: lab.untilUs ?? 5_000_000 }, registry),
+		registry,
+	};
 }
 
 function userServices({ user }: FilesLab): TinyNode["services"] {
@@ -121,7 +135,11 @@ export interface FilesRun {
 	inspect(node: string, service: string): { readonly [field: string]: PlainValue };
 }
 
-export function runFiles(lab: FilesLab, seed: number, ...observers: readonly ((plan: Plan) => EventObserver)[]): FilesRun {
+export function runFiles(
+	lab: FilesLab,
+	seed: number,
+	...observers: readonly ((plan: Plan) => EventObserver)[]
+): FilesRun {
 	const { plan, registry } = filesPlan(lab);
 	const { kernel, invariants } = runWithInvariants({ plan, registry, seed }, ...observers.map((make) => make(plan)));
 	return {
@@ -129,7 +147,9 @@ export function runFiles(lab: FilesLab, seed: number, ...observers: readonly ((p
 		plan,
 		verdicts: invariants.verdicts(),
 		inspect: (node, service) =>
-			(kernel.inspect(plan.nodes.findIndex(({ name }) => name === node))?.[service] ?? {}) as { readonly [field: string]: PlainValue },
+			(kernel.inspect(plan.nodes.findIndex(({ name }) => name === node))?.[service] ?? {}) as {
+				readonly [field: string]: PlainValue;
+			},
 	};
 }
 

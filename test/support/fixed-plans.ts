@@ -1,6 +1,6 @@
 /**
- * Plans for the fixed runs (see fixed-runs.ts): labs with fewer events and early faults. Every service is in at least one. Only used
- * to regenerate a run.
+ * Plans for the fixed runs (see fixed-runs.ts): labs with fewer events and early faults. Every service is in at least
+ * one. Only used to regenerate a run.
  */
 import { registry } from "../../src/os/registry.ts";
 import type { PlainValue } from "../../src/shared/codec.ts";
@@ -26,9 +26,14 @@ interface PlanChanges {
 function fromLab(lab: string, { overrides, story, extraService }: PlanChanges = {}): Plan {
 	const plan = labPlan(lab, overrides);
 	const nodes = plan.nodes.map(({ position: _, ...node }) =>
-		extraService?.node === node.name ? { ...node, services: [...node.services, { service: extraService.service, config: extraService.config }] } : node,
+		extraService?.node === node.name
+			? { ...node, services: [...node.services, { service: extraService.service, config: extraService.config }] }
+			: node,
 	);
-	const names = new Set([...plan.names, ...(extraService === undefined ? [] : (registry.get(extraService.service)?.names ?? []))]);
+	const names = new Set([
+		...plan.names,
+		...(extraService === undefined ? [] : (registry.get(extraService.service)?.names ?? [])),
+	]);
 	return {
 		...plan,
 		nodes,
@@ -41,7 +46,10 @@ function fromLab(lab: string, { overrides, story, extraService }: PlanChanges = 
 }
 
 /** An exercise with its reference solution. */
-const fromExercise = (name: ExerciseName): Plan => ({ ...labPlan(name, {}, exerciseLab(name, solutionOf(name)).text), checks: [] });
+const fromExercise = (name: ExerciseName): Plan => ({
+	...labPlan(name, {}, exerciseLab(name, solutionOf(name)).text),
+	checks: [],
+});
 
 const ms = 1_000;
 const crashAndRestart = (node: string): Scenario => [
@@ -52,7 +60,15 @@ const crashAndRestart = (node: string): Scenario => [
 /** The clients use all four services as servers, so their replies are not linearizable. */
 function maelstromPlan(): Plan {
 	const stores = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"];
-	const config = { workload: "lin-kv", servers: stores, rate: 60, timeLimit: "600ms", recovery: "100ms", timeout: "100ms", routing: "any" };
+	const config = {
+		workload: "lin-kv",
+		servers: stores,
+		rate: 60,
+		timeLimit: "600ms",
+		recovery: "100ms",
+		timeout: "100ms",
+		routing: "any",
+	};
 	const clients = ["c1", "c2"].map((name) => [name, { services: [{ service: "maelstrom-client", config }] }]);
 	const nodes = Object.fromEntries([...stores.map((name) => [name, { services: [name] }]), ...clients]);
 	return tinyPlan({ nodes, story: crashAndRestart("lin-kv") }, registry);
@@ -61,7 +77,11 @@ function maelstromPlan(): Plan {
 /** Enough events to exercise the services, and few enough that all runs finish in seconds. */
 const defaultEventsMax = 2_000;
 /** Higher limits for runs whose services start slowly. */
-const eventsMaxByRun: { readonly [run: string]: number } = { "files-user": 6_000, jobs: 6_000, "ten-thousand-drives": 3_500 };
+const eventsMaxByRun: { readonly [run: string]: number } = {
+	"files-user": 6_000,
+	jobs: 6_000,
+	"ten-thousand-drives": 3_500,
+};
 
 export function eventsMax(run: string): number {
 	return eventsMaxByRun[run] ?? defaultEventsMax;
@@ -71,7 +91,13 @@ export const fixedPlans: { readonly [name: string]: () => Plan } = {
 	"bank-snapshot": () => fromLab("bank-snapshot"),
 	"causal-broadcast": () => fromLab("causal-broadcast"),
 	chatter: () =>
-		tinyPlan({ nodes: Object.fromEntries(["a", "b", "c"].map((name) => [name, { services: ["chatter"] }])), story: crashAndRestart("b") }, registry),
+		tinyPlan(
+			{
+				nodes: Object.fromEntries(["a", "b", "c"].map((name) => [name, { services: ["chatter"] }])),
+				story: crashAndRestart("b"),
+			},
+			registry,
+		),
 	"clock-sync": () => fromLab("clock-sync"),
 	deadlock: () => fromLab("deadlock"),
 	elections: () => fromLab("elections"),
@@ -86,7 +112,8 @@ export const fixedPlans: { readonly [name: string]: () => Plan } = {
 			story: [[2_000 * ms, "crash texas-1"]],
 			extraService: { node: "laptop", service: "files-user", config: { think: "100ms" } },
 		}),
-	"front-door": () => fromLab("front-door", { overrides: { parameters: { ratePerSecond: "100" } }, story: crashAndRestart("web-3") }),
+	"front-door": () =>
+		fromLab("front-door", { overrides: { parameters: { ratePerSecond: "100" } }, story: crashAndRestart("web-3") }),
 	gossip: () => fromLab("gossip"),
 	jobs: () =>
 		fromLab("server-on-fire", {
@@ -95,11 +122,13 @@ export const fixedPlans: { readonly [name: string]: () => Plan } = {
 				[1_400 * ms, "crash machine-2"],
 			],
 		}),
-	"leader-election": () => fromLab("leader-election", { overrides: { parameters: { think: "200ms" } }, story: crashAndRestart("server-*") }),
+	"leader-election": () =>
+		fromLab("leader-election", { overrides: { parameters: { think: "200ms" } }, story: crashAndRestart("server-*") }),
 	leaderless: () => fromLab("leaderless", { story: crashAndRestart("store-3") }),
 	maelstrom: maelstromPlan,
 	misbehaving: () => fromLab("misbehaving", { overrides: { variant: "throws" } }),
-	"movie-night": () => fromLab("movie-night", { story: [[1_000 * ms, 'ask laptop "play movie"'], ...crashAndRestart("chicago-edge-1")] }),
+	"movie-night": () =>
+		fromLab("movie-night", { story: [[1_000 * ms, 'ask laptop "play movie"'], ...crashAndRestart("chicago-edge-1")] }),
 	"mutual-exclusion": () => fromLab("mutual-exclusion"),
 	"one-box-or-many": () => fromLab("one-box-or-many"),
 	ping: () => fromLab("ping"),
@@ -113,14 +142,28 @@ export const fixedPlans: { readonly [name: string]: () => Plan } = {
 			],
 		}),
 	"shopping-cart": () => fromLab("shopping-cart", { story: crashAndRestart("web-2") }),
-	"slowest-answer": () => fromLab("slowest-answer", { overrides: { parameters: { servers: "10", slowRatio: "0.05" } }, story: crashAndRestart("server-3") }),
-	"split-brain": () => fromLab("split-brain", { overrides: { parameters: { guard: "stonith" } }, story: [[1_000 * ms, "cut server-1 server-2"]] }),
+	"slowest-answer": () =>
+		fromLab("slowest-answer", {
+			overrides: { parameters: { servers: "10", slowRatio: "0.05" } },
+			story: crashAndRestart("server-3"),
+		}),
+	"split-brain": () =>
+		fromLab("split-brain", {
+			overrides: { parameters: { guard: "stonith" } },
+			story: [[1_000 * ms, "cut server-1 server-2"]],
+		}),
 	"ten-thousand-drives": () =>
 		fromLab("ten-thousand-drives", {
-			overrides: { parameters: { machinesEach: "3", drivesEach: "30", sparesEach: "3", unitsPerDrive: "1", heartbeat: "1h" } },
+			overrides: {
+				parameters: { machinesEach: "3", drivesEach: "30", sparesEach: "3", unitsPerDrive: "1", heartbeat: "1h" },
+			},
 			story: [[3_600_000 * ms, "fail drive texas-a-* 3"]],
 		}),
-	tickets: () => fromLab("tickets", { overrides: { parameters: { period: "100ms" } }, story: [...crashAndRestart("server"), [800 * ms, "crash client-1"]] }),
+	tickets: () =>
+		fromLab("tickets", {
+			overrides: { parameters: { period: "100ms" } },
+			story: [...crashAndRestart("server"), [800 * ms, "crash client-1"]],
+		}),
 	"two-phase-commit": () => fromLab("two-phase-commit"),
 	"which-came-first": () => fromLab("which-came-first"),
 };

@@ -1,14 +1,21 @@
 /**
- * Fixed runs are golden-file tests: short runs whose expected events are stored in test/fixed-runs, one file each. Rerunning them
- * detects a behaviour change and attributes it to the part (the kernel or a service) that caused the first differing event. The plan
- * is stored too, because a saved session is verified against its own plan.
+ * Fixed runs are golden-file tests: short runs whose expected events are stored in test/fixed-runs, one file each.
+ * Rerunning them detects a behaviour change and attributes it to the part (the kernel or a service) that caused the
+ * first differing event. The plan is stored too, because a saved session is verified against its own plan.
  */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { engineVersion } from "../../src/core/event-log.ts";
 import type { EventObserver } from "../../src/core/log-sink.ts";
 import { registry } from "../../src/os/registry.ts";
 import { canonicalJson } from "../../src/shared/encoding/canonical-json.ts";
-import { type DecodedEvent, decodeRecord, readUs, recordAtWord, recordLengthWord, recordNodeWord } from "../../src/shared/events/event-record.ts";
+import {
+	type DecodedEvent,
+	decodeRecord,
+	readUs,
+	recordAtWord,
+	recordLengthWord,
+	recordNodeWord,
+} from "../../src/shared/events/event-record.ts";
 import { eventSchema } from "../../src/shared/events/event-schema.ts";
 import type { Plan } from "../../src/shared/plan/plan.ts";
 import { eventText, formatTime } from "../../src/shared/projection/event-text.ts";
@@ -43,7 +50,10 @@ export interface Change {
 /** Version by part name. */
 export type Versions = { readonly [part: string]: number };
 
-export const versions: Versions = { [kernelPart]: engineVersion, ...Object.fromEntries([...registry.values()].map(({ name, version }) => [name, version])) };
+export const versions: Versions = {
+	[kernelPart]: engineVersion,
+	...Object.fromEntries([...registry.values()].map(({ name, version }) => [name, version])),
+};
 
 const releasedFile = new URL("../fixed-runs-released.json", import.meta.url);
 /** Versions in the latest release. A higher version is unreleased, so its behaviour may still change. */
@@ -76,11 +86,14 @@ class Recorder implements EventObserver {
 	}
 
 	onEvent(words: Int32Array, start: number): void {
-		if (this.records.length < this.#max) this.records.push(words.slice(start, start + (words[start + recordLengthWord] as number)));
+		if (this.records.length < this.#max)
+			this.records.push(words.slice(start, start + (words[start + recordLengthWord] as number)));
 	}
 
 	signatures(): string {
-		return this.records.map((record) => `${alphabet[((record[recordNodeWord] as number) + 1) & 63]}${alphabet[hashRecord(record) & 63]}`).join("");
+		return this.records
+			.map((record) => `${alphabet[((record[recordNodeWord] as number) + 1) & 63]}${alphabet[hashRecord(record) & 63]}`)
+			.join("");
 	}
 }
 
@@ -134,14 +147,15 @@ export function detectChange(run: string): Change | null {
 	const { node, index } = firstDifference(events.join(""), recorder.signatures());
 	const name = plan.nodes[node]?.name ?? "the network";
 	const record = recorder.records[index];
-	if (record === undefined) return { run, parts: servicesAt(plan, node), event: `an event of ${name} does not happen any more` };
+	if (record === undefined)
+		return { run, parts: servicesAt(plan, node), event: `an event of ${name} does not happen any more` };
 	const event = decodeRecord(record, 0) as DecodedEvent;
 	return { run, parts: suspectParts(event, plan), event: `${formatTime(event.atUs)} ${eventText(event, plan)}` };
 }
 
 /**
- * Finds the node whose own event sequence diverges first, and that event's index in the new run (-1 if it is missing). Compares per
- * node, because a missing event shifts the whole log and would blame another node.
+ * Finds the node whose own event sequence diverges first, and that event's index in the new run (-1 if it is missing).
+ * Compares per node, because a missing event shifts the whole log and would blame another node.
  */
 function firstDifference(before: string, after: string): { readonly node: number; readonly index: number } {
 	const oldByNode = groupByNode(before);
@@ -154,7 +168,10 @@ function firstDifference(before: string, after: string): { readonly node: number
 			(_, i) => oldEvents[i]?.hashChar !== newEvents[i]?.hashChar,
 		);
 		if (mismatch < 0) continue;
-		const position = Math.min(oldEvents[mismatch]?.index ?? Number.POSITIVE_INFINITY, newEvents[mismatch]?.index ?? Number.POSITIVE_INFINITY);
+		const position = Math.min(
+			oldEvents[mismatch]?.index ?? Number.POSITIVE_INFINITY,
+			newEvents[mismatch]?.index ?? Number.POSITIVE_INFINITY,
+		);
 		if (position < first.position) first = { position, node, index: newEvents[mismatch]?.index ?? -1 };
 	}
 	return first;
@@ -178,7 +195,10 @@ function servicesAt(plan: Plan, node: number): readonly string[] {
 
 /** The services that may have caused an event, or the kernel. */
 function suspectParts({ kind, node, fields }: DecodedEvent, plan: Plan): readonly string[] {
-	const isFromService = eventSchema[kind].class === "node" || kind === "messageSent" || (kind === "nodeCrashed" && fields.reason !== "command");
+	const isFromService =
+		eventSchema[kind].class === "node" ||
+		kind === "messageSent" ||
+		(kind === "nodeCrashed" && fields.reason !== "command");
 	if (!isFromService) return [kernelPart];
 	const all = servicesAt(plan, node);
 	const name = typeof fields.name === "number" ? plan.names[fields.name] : undefined;

@@ -1,4 +1,7 @@
-/** Tampers with hand-in files, for tests of tamper detection: by editing the database, or by rewriting the file with a valid seal. */
+/**
+ * Tampers with hand-in files, for tests of tamper detection: by editing the database, or by rewriting the file with a
+ * valid seal.
+ */
 import { renameSync } from "node:fs";
 import { blockEvents } from "../../src/core/log-sink.ts";
 import { Database } from "../../src/main/database/database.ts";
@@ -38,11 +41,22 @@ export function forge(path: string, { header = {}, commands = (all) => all, reco
 	for (const { block, eventCount, fromUs, untilUs, digest } of session.blocks()) {
 		const blockEventList = events.slice(block * blockEvents, block * blockEvents + eventCount);
 		const words = Int32Array.from(
-			blockEventList.flatMap((event) => [...event.words.subarray(event.start, event.start + (event.words[event.start + recordLengthWord] as number))]),
+			blockEventList.flatMap((event) => [
+				...event.words.subarray(event.start, event.start + (event.words[event.start + recordLengthWord] as number)),
+			]),
 		);
 		records(words, block);
 		const parts = packRecords({ words, wordCount: words.length, storedCount: eventCount, prefixed: false });
-		writer.writeBlock(0, { block, eventCount, fromUs, untilUs, digest, complete: eventCount === blockEvents, storedCount: eventCount, parts });
+		writer.writeBlock(0, {
+			block,
+			eventCount,
+			fromUs,
+			untilUs,
+			digest,
+			complete: eventCount === blockEvents,
+			storedCount: eventCount,
+			parts,
+		});
 	}
 	const { untilUs, finished, verdicts } = session.head();
 	writer.setHead(0, { untilUs, finished, verdicts });

@@ -1,4 +1,7 @@
-/** Runs a crowd, a load balancer and web servers inline on the real kernel, without a lab file, and offers queries for service tests. */
+/**
+ * Runs a crowd, a load balancer and web servers inline on the real kernel, without a lab file, and offers queries for
+ * service tests.
+ */
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel } from "../../src/core/kernel.ts";
 import type { PlainValue } from "../../src/core/node-api.ts";
@@ -59,7 +62,11 @@ export class FrontDoorRun {
 			.of("spanFinished", "crowd")
 			.filter(({ fields }) => fields.name === "visit")
 			.map((event): Visit => {
-				const { status, outcome = "", method = "GET" } = event.body as { status: number; outcome?: string; method?: string };
+				const {
+					status,
+					outcome = "",
+					method = "GET",
+				} = event.body as { status: number; outcome?: string; method?: string };
 				const startedUs = event.fields.startedUs as number;
 				const ok = event.fields.status === "ok";
 				return { startedUs, finishedUs: event.atUs, latencyUs: event.atUs - startedUs, ok, status, outcome, method };
@@ -70,7 +77,9 @@ export class FrontDoorRun {
 	requestsTo(server: string | undefined, fromUs = 0, toUs = Number.POSITIVE_INFINITY): ListedEvent[] {
 		return this.list
 			.of("messageSent", "balancer")
-			.filter(({ atUs, fields }) => fields.name === "http.request" && fields.inReplyTo === 0 && atUs >= fromUs && atUs < toUs)
+			.filter(
+				({ atUs, fields }) => fields.name === "http.request" && fields.inReplyTo === 0 && atUs >= fromUs && atUs < toUs,
+			)
 			.filter(({ fields }) => server === undefined || fields.to === server);
 	}
 
@@ -98,20 +107,43 @@ export function serverNames(servers = 5): string[] {
 }
 
 function buildPlan(options: FrontDoorOptions) {
-	const { crowd, balancer, webServer, servers = 5, cores = 1, physics = {}, serverPhysics = {}, story = [], untilUs = 10_000_000 } = options;
-	const web: TinyNode = { role: "web", cores, services: [{ service: "web-server", config: { meanWork: "4ms", ...webServer } }] };
+	const {
+		crowd,
+		balancer,
+		webServer,
+		servers = 5,
+		cores = 1,
+		physics = {},
+		serverPhysics = {},
+		story = [],
+		untilUs = 10_000_000,
+	} = options;
+	const web: TinyNode = {
+		role: "web",
+		cores,
+		services: [{ service: "web-server", config: { meanWork: "4ms", ...webServer } }],
+	};
 	const nodes: { readonly [name: string]: TinyNode } = {
-		crowd: { role: "client", services: [{ service: "crowd", config: { target: "balancer", visitors: 1_000, ratePerSecond: 500, ...crowd } }] },
+		crowd: {
+			role: "client",
+			services: [{ service: "crowd", config: { target: "balancer", visitors: 1_000, ratePerSecond: 500, ...crowd } }],
+		},
 		balancer: { role: "balancer", services: [{ service: "balancer", config: { servers: "web-*", ...balancer } }] },
 		...Object.fromEntries(serverNames(servers).map((name) => [name, web])),
 	};
-	const links = [{ a: "crowd", b: "balancer" }, ...serverNames(servers).map((name) => ({ a: "balancer", b: name, physics: serverPhysics }))];
-	return tinyPlan({ nodes, links, physics: { jitter: { kind: "uniform", maxUs: 500 }, ...physics }, story, untilUs }, registry);
+	const links = [
+		{ a: "crowd", b: "balancer" },
+		...serverNames(servers).map((name) => ({ a: "balancer", b: name, physics: serverPhysics })),
+	];
+	return tinyPlan(
+		{ nodes, links, physics: { jitter: { kind: "uniform", maxUs: 500 }, ...physics }, story, untilUs },
+		registry,
+	);
 }
 
 /**
- * Returns the most CPU time used in any one-second window. Cumulative CPU time is piecewise linear, so the busiest window starts or
- * ends at a breakpoint.
+ * Returns the most CPU time used in any one-second window. Cumulative CPU time is piecewise linear, so the busiest
+ * window starts or ends at a breakpoint.
  */
 function busiestSecondUs(computed: readonly ListedEvent[]): number {
 	const edges = computed.flatMap(({ atUs, fields }) => [

@@ -6,7 +6,9 @@ import { runInNewContext } from "node:vm";
 setFlagsFromString("--expose-gc");
 const collect = runInNewContext("gc") as () => void;
 
-/** Unreachable objects are collected within a turn or two of the event loop; leaked ones survive any number of turns. */
+/**
+ * Unreachable objects are collected within a turn or two of the event loop; leaked ones survive any number of turns.
+ */
 const turnsMax = 30;
 
 /** Forces garbage collection and returns how many of the objects are still reachable. */

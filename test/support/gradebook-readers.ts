@@ -26,13 +26,21 @@ export function readMoodleWorksheet(text: string): ReadonlyMap<string, ImportedG
 		if (index < 0) throw new Error(`the import finds no column "${column}"`);
 		return index;
 	};
-	const [id, grade, comments, name] = [requireColumn("Identifier"), requireColumn("Grade"), requireColumn("Feedback comments"), requireColumn("Full name")];
+	const [id, grade, comments, name] = [
+		requireColumn("Identifier"),
+		requireColumn("Grade"),
+		requireColumn("Feedback comments"),
+		requireColumn("Full name"),
+	];
 	requireColumn("Last modified (grade)");
 	return new Map(
 		rows.map((row) => {
 			const participant = row[id] ?? "";
 			if (!participant.startsWith("Participant ")) throw new Error(`invalid participant ID: ${participant}`);
-			return [participant.slice("Participant ".length), { points: parsePoints(row[grade]), name: row[name] ?? "", comment: row[comments] ?? "" }];
+			return [
+				participant.slice("Participant ".length),
+				{ points: parsePoints(row[grade]), name: row[name] ?? "", comment: row[comments] ?? "" },
+			];
 		}),
 	);
 }
@@ -41,7 +49,8 @@ export function readMoodleWorksheet(text: string): ReadonlyMap<string, ImportedG
 export function readCanvasGradebook(text: string, assignment: string): ReadonlyMap<string, ImportedGrade> {
 	const [header = [], ...rows] = parseCsv(text);
 	const section = header.indexOf("Section");
-	if (header[0]?.includes("Student") !== true || header[1]?.includes("ID") !== true || section < 2) throw new Error("the header row is invalid");
+	if (header[0]?.includes("Student") !== true || header[1]?.includes("ID") !== true || section < 2)
+		throw new Error("the header row is invalid");
 	const column = header.findIndex((name, index) => index > section && name.replace(/ \(\d+\)$/, "") === assignment);
 	if (column < 0) throw new Error(`no column for ${assignment}`);
 	if (rows[0]?.[0]?.includes("Points Possible") !== true) throw new Error("the second row is not 'Points Possible'");
@@ -73,4 +82,7 @@ export const gradescopeSchema = z
 			)
 			.optional(),
 	})
-	.refine(({ score, tests }) => score !== undefined || tests?.every((test) => test.score !== undefined) === true, "a score is missing");
+	.refine(
+		({ score, tests }) => score !== undefined || tests?.every((test) => test.score !== undefined) === true,
+		"a score is missing",
+	);

@@ -1,4 +1,7 @@
-/** A tiny lab with programs: the judge asks the greeter to start, and must get a greeting that is first sent after one second. */
+/**
+ * A tiny lab with programs: the judge asks the greeter to start, and must get a greeting that is first sent after one
+ * second.
+ */
 
 export const greetingLab = `format: 1
 id: greeting
@@ -42,7 +45,9 @@ export const greetingPrograms = {
   node.every("400ms", () => node.send("greeter", "start"));
 }
 `,
-	once: greeter('if (!globalThis.isStarted) node.after("1s", () => node.send("judge", "hello"));\n    globalThis.isStarted = true;'),
+	once: greeter(
+		'if (!globalThis.isStarted) node.after("1s", () => node.send("judge", "hello"));\n    globalThis.isStarted = true;',
+	),
 	retrying: greeter('node.log("greeting");\n    node.send("judge", "hello");'),
 	throwing: greeter("node.missing();"),
 } as const;

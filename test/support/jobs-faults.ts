@@ -1,6 +1,6 @@
 /**
- * Runs jobs under faults on three database nodes (k1 to k3), three worker nodes (m1 to m3) and a user's shell. At the end, a probe
- * node dumps the database so that its contents can be checked.
+ * Runs jobs under faults on three database nodes (k1 to k3), three worker nodes (m1 to m3) and a user's shell. At the
+ * end, a probe node dumps the database so that its contents can be checked.
  */
 import type { EventObserver } from "../../src/core/log-sink.ts";
 import { effectKey, type JobRecord } from "../../src/os/jobs/records.ts";
@@ -21,7 +21,9 @@ export interface JobsFaultLab {
 	readonly story: Scenario;
 	/** Config overrides for the `jobs` service. */
 	readonly jobs?: { readonly [option: string]: PlainValue };
-	/** Whether checkpoints go to the distributed file system, on the workers' drives. Otherwise they go to the database. */
+	/**
+	 * Whether checkpoints go to the distributed file system, on the workers' drives. Otherwise they go to the database.
+	 */
 	readonly hasFiles: boolean;
 	readonly untilUs: number;
 	readonly lossRatio?: number;
@@ -48,10 +50,21 @@ const databaseNodes = ["k1", "k2", "k3"] as const;
 
 export function jobsPlan(lab: JobsFaultLab): Plan {
 	const { hasFiles, lossRatio = 0, tornRatio = 0, readErrorRatio = 0, capacityBytes = 1_000_000 } = lab;
-	const disk = { drives: 2, capacityBytes, writeUs: 20, readUs: 50, syncUs: 1_000, bytesPerSecond: 0, readErrorRatio, tornRatio };
+	const disk = {
+		drives: 2,
+		capacityBytes,
+		writeUs: 20,
+		readUs: 50,
+		syncUs: 1_000,
+		bytesPerSecond: 0,
+		readErrorRatio,
+		tornRatio,
+	};
 	const storeService = { service: "store", config: fastFilesConfig.store };
 	const databaseNode: TinyNode = {
-		services: hasFiles ? [{ service: "files-steward", config: { ...fastFilesConfig.steward, copies: 2 } }, storeService] : [storeService],
+		services: hasFiles
+			? [{ service: "files-steward", config: { ...fastFilesConfig.steward, copies: 2 } }, storeService]
+			: [storeService],
 		disk: { ...disk, drives: 1, capacityBytes: 64_000_000, readErrorRatio: 0 },
 		bootDelayUs: 20_000,
 	};
@@ -107,9 +120,12 @@ class JobsObserver implements EventObserver {
 	onEvent(words: Int32Array, start: number): void {
 		const body = (): string => String(decode(bodyOf(words, start)));
 		const node = this.#plan.nodes[words[start + recordNodeWord] as number]?.name;
-		if (words[start] === crashedId && words[start + crashReasonOffset] !== 0) this.problems.push(`the program of ${node} failed: ${body()}`);
-		if (words[start] === askedId && node === "user") this.exchanges.set(words[start + askSequenceOffset] as number, { line: body(), answer: null });
-		if (words[start] === answeredId && node === "user") this.#recordAnswer(words[start + answerSequenceOffset] as number, body());
+		if (words[start] === crashedId && words[start + crashReasonOffset] !== 0)
+			this.problems.push(`the program of ${node} failed: ${body()}`);
+		if (words[start] === askedId && node === "user")
+			this.exchanges.set(words[start + askSequenceOffset] as number, { line: body(), answer: null });
+		if (words[start] === answeredId && node === "user")
+			this.#recordAnswer(words[start + answerSequenceOffset] as number, body());
 		if (words[start] === answeredId && node === "probe") this.databaseDump = body();
 		if (words[start] === logLineId && body().includes("is not available")) this.lostCheckpoints++;
 	}
@@ -120,8 +136,8 @@ class JobsObserver implements EventObserver {
 }
 
 /**
- * Checks the probe's database dump: no checkpoint is left, every job is done or killed, each completed step took effect exactly
- * once, and a job that is done completed all its steps.
+ * Checks the probe's database dump: no checkpoint is left, every job is done or killed, each completed step took effect
+ * exactly once, and a job that is done completed all its steps.
  */
 export function checkFinalState(databaseDump: string): readonly string[] {
 	const entries = parseProbeAnswer(databaseDump);
@@ -144,14 +160,20 @@ export function runJobsFaults(lab: JobsFaultLab, seed: number): JobsFaultRun {
 	const plan = jobsPlan(lab);
 	const observer = new JobsObserver(plan);
 	const { invariants } = runWithInvariants({ plan, registry: jobsRegistry, seed }, observer);
-	const violations = invariants.verdicts().flatMap(({ name, violation }) => (violation === null ? [] : [`${name}: ${violation.description}`]));
+	const violations = invariants
+		.verdicts()
+		.flatMap(({ name, violation }) => (violation === null ? [] : [`${name}: ${violation.description}`]));
 	const { exchanges, databaseDump, lostCheckpoints } = observer;
-	return { problems: [...observer.problems, ...violations, ...checkFinalState(databaseDump)], exchanges: [...exchanges.values()], lostCheckpoints };
+	return {
+		problems: [...observer.problems, ...violations, ...checkFinalState(databaseDump)],
+		exchanges: [...exchanges.values()],
+		lostCheckpoints,
+	};
 }
 
 /**
- * Time allowed for recovery after the last fault is healed. Covers detecting a crash, the expiry of a file's write lease and of the
- * active metadata server's lease, and the remaining work.
+ * Time allowed for recovery after the last fault is healed. Covers detecting a crash, the expiry of a file's write
+ * lease and of the active metadata server's lease, and the remaining work.
  */
 export const jobsRecoveryUsMax = 4_000_000;
 
@@ -166,7 +188,9 @@ const validAnswers: { readonly [line: string]: RegExp } = {
 };
 
 /** Describes each wrong or missing answer. */
-export function wrongAnswers(exchanges: readonly { readonly line: string; readonly answer: string | null }[]): readonly string[] {
+export function wrongAnswers(
+	exchanges: readonly { readonly line: string; readonly answer: string | null }[],
+): readonly string[] {
 	const hasKillCommand = exchanges.some(({ line }) => line === "kill 2");
 	return exchanges.flatMap(({ line, answer }) => {
 		if (answer === null) return [`${line} was not answered within ${jobsRecoveryUsMax / 1_000_000} s of the healing`];

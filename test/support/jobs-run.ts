@@ -25,7 +25,11 @@ export interface JobsRun {
 	/** The shell's answers to the commands. */
 	readonly answers: readonly unknown[];
 	/** Decoded facts with the given name. */
-	facts(name: string): readonly { readonly node: string; readonly atUs: number; readonly value: { readonly [field: string]: PlainValue } }[];
+	facts(name: string): readonly {
+		readonly node: string;
+		readonly atUs: number;
+		readonly value: { readonly [field: string]: PlainValue };
+	}[];
 	/** Descriptions of service crashes and violated invariants. */
 	readonly violations: readonly string[];
 }
@@ -43,7 +47,10 @@ export function runJobs(lab: JobsLab): JobsRun {
 				...Object.fromEntries(Array.from({ length: workers }, (_, index) => [`w${index + 1}`, worker])),
 				laptop: { services: [{ service: "shell", config: {} }] },
 			},
-			story: [...lab.lines.map(([atUs, line]) => [atUs, `ask laptop ${JSON.stringify(line)}`] as const), ...(lab.story ?? [])].sort(([a], [b]) => a - b),
+			story: [
+				...lab.lines.map(([atUs, line]) => [atUs, `ask laptop ${JSON.stringify(line)}`] as const),
+				...(lab.story ?? []),
+			].sort(([a], [b]) => a - b),
 			untilUs,
 		},
 		registry,
@@ -57,7 +64,9 @@ export function runJobs(lab: JobsLab): JobsRun {
 		facts: (name) =>
 			list
 				.of("factStated")
-				.flatMap(({ node, atUs, fields, body }) => (fields.name === name ? [{ node, atUs, value: body as { readonly [field: string]: PlainValue } }] : [])),
+				.flatMap(({ node, atUs, fields, body }) =>
+					fields.name === name ? [{ node, atUs, value: body as { readonly [field: string]: PlainValue } }] : [],
+				),
 		violations: [
 			...crashes.map(({ node, body }) => `the program of ${node} failed: ${String(body)}`),
 			...invariants.verdicts().flatMap(({ violation }) => (violation === null ? [] : [violation.description])),

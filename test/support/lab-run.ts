@@ -65,8 +65,8 @@ export function runPlan(
 }
 
 /**
- * Parameters that shrink long-running labs to under a third of the cluster: the same racks, regions and scenario, with fewer
- * machines and drives. Data loss in the small cluster implies data loss in the full one.
+ * Parameters that shrink long-running labs to under a third of the cluster: the same racks, regions and scenario, with
+ * fewer machines and drives. Data loss in the small cluster implies data loss in the full one.
  */
 export const reducedParameters: { readonly [lab: string]: NonNullable<LabOverrides["parameters"]> } = {
 	"ten-thousand-drives": { machinesEach: "3", drivesEach: "110", sparesEach: "10" },

@@ -15,7 +15,8 @@ const services: readonly ServiceInfo[] = [
 
 function checkConfig(config: PlainValue): PlainValue {
 	const port = (config as { readonly port?: PlainValue }).port;
-	if (port !== undefined && typeof port !== "number") throw new Error(`web-server: port must be a number; got ${JSON.stringify(port)}`);
+	if (port !== undefined && typeof port !== "number")
+		throw new Error(`web-server: port must be a number; got ${JSON.stringify(port)}`);
 	return config;
 }
 

@@ -1,4 +1,6 @@
-/** A lab service with a temporary session library, and in-process clients that need neither Electron nor a web server. */
+/**
+ * A lab service with a temporary session library, and in-process clients that need neither Electron nor a web server.
+ */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -78,7 +80,10 @@ export function testLab(
 }
 
 /** A `runs.start` request with default options. */
-export function startRequest(lab: string, overrides: Partial<CallRequest<"runs.start">> = {}): CallRequest<"runs.start"> {
+export function startRequest(
+	lab: string,
+	overrides: Partial<CallRequest<"runs.start">> = {},
+): CallRequest<"runs.start"> {
 	return {
 		lab,
 		variant: null,
@@ -96,7 +101,11 @@ export function startRequest(lab: string, overrides: Partial<CallRequest<"runs.s
 }
 
 /** Resolves with the next push of this name that satisfies the predicate. */
-export function nextPush<Name extends PushName>(client: LabClient, name: Name, predicate: (content: Push<Name>) => boolean = () => true): Promise<Push<Name>> {
+export function nextPush<Name extends PushName>(
+	client: LabClient,
+	name: Name,
+	predicate: (content: Push<Name>) => boolean = () => true,
+): Promise<Push<Name>> {
 	return new Promise((resolve, reject) => {
 		const unsubscribe = client.on(name, (content) => {
 			if (!predicate(content)) return;

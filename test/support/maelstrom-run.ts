@@ -40,19 +40,27 @@ function fakeServer(create: (node: FakeNode) => Handler) {
 			const body = JSON.parse(json) as MaelstromBody;
 			const reply = handle(body, from);
 			if (typeof reply === "string") sendJson(from, reply.replace("ID", String(body.msg_id)));
-			else if (reply !== undefined) sendJson(from, JSON.stringify({ type: `${body.type}_ok`, in_reply_to: body.msg_id, ...reply }));
+			else if (reply !== undefined)
+				sendJson(from, JSON.stringify({ type: `${body.type}_ok`, in_reply_to: body.msg_id, ...reply }));
 		};
 		return { on: { [programMessageName]: receive } };
 	});
 }
 
 /** Three servers and three clients. The load lasts until 1 s, and the final requests begin at 1.5 s. */
-export function runWorkload(config: Config, create: (node: FakeNode) => Handler, { story = [] as Scenario, seed = 1, untilUs = 2_500_000 } = {}): WorkloadRun {
+export function runWorkload(
+	config: Config,
+	create: (node: FakeNode) => Handler,
+	{ story = [] as Scenario, seed = 1, untilUs = 2_500_000 } = {},
+): WorkloadRun {
 	const services = new Map([...registry, ["fake", fakeServer(create)]]);
 	const clientConfig = { rate: 40, startAfter: "0us", timeLimit: "1s", recovery: "500ms", timeout: "50ms", ...config };
 	const nodes = Object.fromEntries([
 		...["n0", "n1", "n2"].map((name) => [name, { role: "server", services: ["fake"] }]),
-		...["c1", "c2", "c3"].map((name) => [name, { role: "client", services: [{ service: clientService, config: clientConfig }] }]),
+		...["c1", "c2", "c3"].map((name) => [
+			name,
+			{ role: "client", services: [{ service: clientService, config: clientConfig }] },
+		]),
 	]);
 	const plan = tinyPlan({ nodes, story, untilUs }, services);
 	const list = new EventList(plan);
@@ -65,6 +73,9 @@ export function runWorkload(config: Config, create: (node: FakeNode) => Handler,
 	);
 	for (const fact of facts) history.add(fact);
 	const keyOf = ({ name }: Pick<Invariant, "name">): string => name.replace("maelstrom.", "");
-	const results = invariants.map((result) => [keyOf(result), result.violation?.description ?? (result.undecided === "" ? "passed" : "undecided")]);
+	const results = invariants.map((result) => [
+		keyOf(result),
+		result.violation?.description ?? (result.undecided === "" ? "passed" : "undecided"),
+	]);
 	return { results: Object.fromEntries(results), invariants, operations: history.operations };
 }

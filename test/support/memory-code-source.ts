@@ -17,7 +17,12 @@ export class MemoryCodeSource implements CodeSource {
 
 	constructor(files: { readonly [path: string]: string }, lab = "") {
 		this.starter = new Map(Object.entries(files));
-		this.store = new Store<CodeState>({ labText: attachFiles(lab, this.starter), files: this.starter, saveState: "saved", saveError: "" });
+		this.store = new Store<CodeState>({
+			labText: attachFiles(lab, this.starter),
+			files: this.starter,
+			saveState: "saved",
+			saveError: "",
+		});
 	}
 
 	change(path: string, text: string): void {

@@ -16,16 +16,28 @@ export class MemoryLog {
 
 	constructor(
 		lab: string,
-		{ variant, untilUs, story = [] }: { readonly variant?: string; readonly untilUs?: number; readonly story?: readonly string[] } = {},
+		{
+			variant,
+			untilUs,
+			story = [],
+		}: { readonly variant?: string; readonly untilUs?: number; readonly story?: readonly string[] } = {},
 	) {
 		const fileName = `resources/labs/${lab}/lab.yaml`;
 		const text = readFileSync(new URL(`../../${fileName}`, import.meta.url), "utf8");
-		const overrides = { ...(variant === undefined ? {} : { variant }), ...(untilUs === undefined ? {} : { untilUs }), story };
+		const overrides = {
+			...(variant === undefined ? {} : { variant }),
+			...(untilUs === undefined ? {} : { untilUs }),
+			story,
+		};
 		const { plan } = compileLab({ text, fileName, services: registry.values(), overrides });
 		this.kernel = new Kernel({ plan, seed: 3, executor: new InlineExecutor(registry) });
 		this.kernel.log.observe({
 			onEvent: (words, start, index) =>
-				void this.events.push({ index, words: words.slice(start, start + (words[start + recordLengthWord] as number)), start: 0 }),
+				void this.events.push({
+					index,
+					words: words.slice(start, start + (words[start + recordLengthWord] as number)),
+					start: 0,
+				}),
 		});
 		this.kernel.advance({ untilUs: plan.untilUs });
 	}
@@ -47,7 +59,8 @@ export class MemoryLog {
 			head: () => ({ untilUs: eventCount === 0 ? 0 : this.atUs(eventCount - 1) }),
 			commands: () => this.kernel.plan.story.map((command) => ({ ...command, origin: "lab" })),
 			*events({ fromIndex = 0, toIndex = Number.POSITIVE_INFINITY }: EventQuery) {
-				for (const event of events) if (event.index >= fromIndex && event.index <= Math.min(toIndex, eventCount - 1)) yield countRead(event);
+				for (const event of events)
+					if (event.index >= fromIndex && event.index <= Math.min(toIndex, eventCount - 1)) yield countRead(event);
 			},
 		};
 		return { session: session as unknown as Session, branch: 0, eventCount };

@@ -27,7 +27,12 @@ export class MemorySource implements ExportSource {
 	}
 
 	/** Applies the query's index and time ranges, as a session file does. */
-	*events({ fromIndex = 0, toIndex = Number.POSITIVE_INFINITY, fromUs = 0, toUs = Number.POSITIVE_INFINITY }: EventQuery = {}): Generator<StoredEvent> {
+	*events({
+		fromIndex = 0,
+		toIndex = Number.POSITIVE_INFINITY,
+		fromUs = 0,
+		toUs = Number.POSITIVE_INFINITY,
+	}: EventQuery = {}): Generator<StoredEvent> {
 		for (const stored of this.stored) {
 			const atUs = readUs(stored.words, stored.start + recordAtWord);
 			if (stored.index >= fromIndex && stored.index <= toIndex && atUs >= fromUs && atUs <= toUs) yield stored;
@@ -39,7 +44,13 @@ export class MemorySource implements ExportSource {
 	}
 
 	head(): SessionHead {
-		return { eventCount: this.stored.length, untilUs: this.log.lastUs, digest: new Uint8Array(32), finished: true, verdicts: this.verdicts };
+		return {
+			eventCount: this.stored.length,
+			untilUs: this.log.lastUs,
+			digest: new Uint8Array(32),
+			finished: true,
+			verdicts: this.verdicts,
+		};
 	}
 
 	commands(): readonly RecordedCommand[] {

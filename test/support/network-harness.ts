@@ -1,4 +1,7 @@
-/** Test harness for the network alone, without nodes: injects messages, advances time as the kernel does, and records the outcome. */
+/**
+ * Test harness for the network alone, without nodes: injects messages, advances time as the kernel does, and records
+ * the outcome.
+ */
 
 import { InFlightMessage } from "../../src/core/network/in-flight-message.ts";
 import { Network } from "../../src/core/network/network.ts";

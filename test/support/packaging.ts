@@ -6,7 +6,10 @@ import { z } from "zod";
 import { rootDirectory } from "../architecture/files.ts";
 
 const stringList = z.array(z.string()).min(1);
-/** Per-platform files must be a file set: electron-builder would take plain strings as the only patterns and ignore the shared ones. */
+/**
+ * Per-platform files must be a file set: electron-builder would take plain strings as the only patterns and ignore the
+ * shared ones.
+ */
 const platformFiles = z.array(z.strictObject({ filter: z.string() })).length(1);
 
 const associations = z.array(
@@ -61,7 +64,11 @@ const configSchema = z.strictObject({
 		fileAssociations: associations,
 	}),
 	win: z.strictObject({ files: platformFiles, target: stringList, fileAssociations: associations }),
-	nsis: z.strictObject({ oneClick: z.boolean(), perMachine: z.boolean(), allowToChangeInstallationDirectory: z.boolean() }),
+	nsis: z.strictObject({
+		oneClick: z.boolean(),
+		perMachine: z.boolean(),
+		allowToChangeInstallationDirectory: z.boolean(),
+	}),
 });
 
 export type BuilderConfig = z.infer<typeof configSchema>;
@@ -76,9 +83,13 @@ function candidateFiles(): readonly string[] {
 	const filesIn = (folder: string): readonly string[] =>
 		readdirSync(join(rootDirectory, folder), { recursive: true, withFileTypes: true })
 			.filter((entry) => entry.isFile())
-			.map((entry) => join(entry.parentPath, entry.name).slice(rootDirectory.length).split(sep).join("/").replace(/^\//, ""));
+			.map((entry) =>
+				join(entry.parentPath, entry.name).slice(rootDirectory.length).split(sep).join("/").replace(/^\//, ""),
+			);
 	const top = readdirSync(rootDirectory, { withFileTypes: true });
-	const folders = top.filter((entry) => entry.isDirectory() && !entry.name.startsWith(".") && !["node_modules", "dist"].includes(entry.name));
+	const folders = top.filter(
+		(entry) => entry.isDirectory() && !entry.name.startsWith(".") && !["node_modules", "dist"].includes(entry.name),
+	);
 	return [
 		...top.filter((entry) => entry.isFile()).map(({ name }) => name),
 		...folders.flatMap(({ name }) => filesIn(name)),
@@ -88,11 +99,16 @@ function candidateFiles(): readonly string[] {
 
 /** Returns the packaged paths, sorted. As in electron-builder, the last matching pattern wins. */
 export function packagedFiles(config: BuilderConfig, platform: Platform, arch: string): readonly string[] {
-	const patterns = [...config.files, ...config[platform].files.map(({ filter }) => filter)].map((pattern) => pattern.replaceAll(/\$\{arch\}/g, arch));
+	const patterns = [...config.files, ...config[platform].files.map(({ filter }) => filter)].map((pattern) =>
+		pattern.replaceAll(/\$\{arch\}/g, arch),
+	);
 	return candidateFiles()
 		.filter((path) =>
 			patterns.reduce(
-				(isIncluded, pattern) => (pattern.startsWith("!") ? isIncluded && !matchesGlob(path, pattern.slice(1)) : isIncluded || matchesGlob(path, pattern)),
+				(isIncluded, pattern) =>
+					pattern.startsWith("!")
+						? isIncluded && !matchesGlob(path, pattern.slice(1))
+						: isIncluded || matchesGlob(path, pattern),
 				false,
 			),
 		)

@@ -45,13 +45,19 @@ export interface PairRun extends ClusterRun {
 }
 
 /**
- * Nodes: servers s1 and s2, database db, witness w, management controllers b1 and b2 (which control the power of s1 and s2), power
- * switch pw, and customers c1 and c2 (which prefer s1 and s2).
+ * Nodes: servers s1 and s2, database db, witness w, management controllers b1 and b2 (which control the power of s1 and
+ * s2), power switch pw, and customers c1 and c2 (which prefer s1 and s2).
  */
 export function pairCluster(lab: PairLab): TinyPlan {
 	const disk = { ...plainDisk, ...lab.disk };
 	const customerConfig = (prefers: number): Config => ({ prefers, think: "60ms", timeout: "100ms", ...lab.customer });
-	const server = { services: [{ service: "pair", config: { timeout: "300ms", period: "50ms", drain: "60ms", ...lab.pair } }, "power-supply"], disk };
+	const server = {
+		services: [
+			{ service: "pair", config: { timeout: "300ms", period: "50ms", drain: "60ms", ...lab.pair } },
+			"power-supply",
+		],
+		disk,
+	};
 	const nodes = {
 		s1: server,
 		s2: server,

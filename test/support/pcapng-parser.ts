@@ -58,13 +58,17 @@ function parseNameRecords(body: Buffer): readonly (readonly [string, string])[] 
 	}
 }
 
-/** Validates the IPv4 checksum (the one's complement sum of the header's 16-bit words is 0xffff) and the IP and UDP lengths. */
+/**
+ * Validates the IPv4 checksum (the one's complement sum of the header's 16-bit words is 0xffff) and the IP and UDP
+ * lengths.
+ */
 function checkHeader(packet: Buffer): void {
 	let sum = 0;
 	for (let offset = 0; offset < 20; offset += 2) sum += packet.readUInt16BE(offset);
 	while (sum > 0xffff) sum = (sum & 0xffff) + (sum >>> 16);
 	if (sum !== 0xffff) throw new Error("the header's checksum is wrong");
-	if (packet.readUInt16BE(2) !== packet.length || packet.readUInt16BE(24) !== packet.length - 20) throw new Error("the lengths of the headers are wrong");
+	if (packet.readUInt16BE(2) !== packet.length || packet.readUInt16BE(24) !== packet.length - 20)
+		throw new Error("the lengths of the headers are wrong");
 }
 
 /** @throws Error describing the first format violation */
@@ -79,7 +83,8 @@ export function parsePcapng(file: Buffer): PcapFile {
 		if (length % 4 !== 0 || offset + length > file.length || file.readUInt32LE(offset + length - 4) !== length)
 			throw new Error(`the block at ${offset} has an invalid length`);
 		const body = file.subarray(offset + 8, offset + length - 4);
-		if (offset === 0 && (type !== 0x0a0d0d0a || body.readUInt32LE(0) !== 0x1a2b3c4d)) throw new Error("the file does not start with a section header");
+		if (offset === 0 && (type !== 0x0a0d0d0a || body.readUInt32LE(0) !== 0x1a2b3c4d))
+			throw new Error("the file does not start with a section header");
 		if (type === 1) {
 			const options = parseOptions(body.subarray(8));
 			if (options.get(9)?.[0] !== 6) throw new Error("the timestamp resolution is not microseconds");

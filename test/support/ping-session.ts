@@ -27,11 +27,24 @@ export interface PingSessionOptions {
 
 export function recordPing(
 	path: string,
-	{ detail = "full", header = {}, seedOfEvents = 1, isEmpty = false, commands = [], stopUs, lab: labId = "ping", invertedCheck }: PingSessionOptions = {},
+	{
+		detail = "full",
+		header = {},
+		seedOfEvents = 1,
+		isEmpty = false,
+		commands = [],
+		stopUs,
+		lab: labId = "ping",
+		invertedCheck,
+	}: PingSessionOptions = {},
 ): void {
 	const { plan, lab } = prepareLab({ lab: labId, untilUs: 2_000_000 }, registry);
 	const session = newSession({ plan, seed: 1, labText: lab.text, detail, executor: "inline", createdMs: 0 });
-	const recorder = new DirectRecorder({ kind: "create", path, session: { ...session, header: { ...session.header, ...header } } });
+	const recorder = new DirectRecorder({
+		kind: "create",
+		path,
+		session: { ...session, header: { ...session.header, ...header } },
+	});
 	const kernel = new Kernel({ plan, seed: seedOfEvents, commands, executor: new InlineExecutor(registry) });
 	kernel.log.observe(new CommandRecorder(kernel, (command) => recorder.onCommand(command)));
 	kernel.log.addSink(recorder);
@@ -41,8 +54,16 @@ export function recordPing(
 	kernel.flush();
 	const results = checks
 		.verdicts(plan.untilUs)
-		.map((verdict) => (verdict.id === invertedCheck ? { ...verdict, ok: !verdict.ok, result: verdict.ok ? "failed" : "passed" } : verdict));
+		.map((verdict) =>
+			verdict.id === invertedCheck
+				? { ...verdict, ok: !verdict.ok, result: verdict.ok ? "failed" : "passed" }
+				: verdict,
+		);
 	const verdicts = isEmpty ? [] : (results as unknown as readonly RecordedCheckResult[]);
-	recorder.close({ untilUs: isEmpty ? 0 : (stopUs ?? plan.untilUs), finished: !isEmpty && stopUs === undefined, verdicts });
+	recorder.close({
+		untilUs: isEmpty ? 0 : (stopUs ?? plan.untilUs),
+		finished: !isEmpty && stopUs === undefined,
+		verdicts,
+	});
 	if (recorder.failure !== null) throw recorder.failure;
 }

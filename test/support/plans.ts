@@ -21,7 +21,16 @@ export function nodePlan(name: string, overrides: Partial<NodePlan> = {}): NodeP
 		region: -1,
 		cores: 1,
 		clock: { kind: "perfect", offsetUs: 0 },
-		disk: { drives: 1, capacityBytes: 1_048_576, writeUs: 10, readUs: 10, syncUs: 100, bytesPerSecond: 0, readErrorRatio: 0, tornRatio: 0 },
+		disk: {
+			drives: 1,
+			capacityBytes: 1_048_576,
+			writeUs: 10,
+			readUs: 10,
+			syncUs: 100,
+			bytesPerSecond: 0,
+			readErrorRatio: 0,
+			tornRatio: 0,
+		},
 		bootDelayUs: 0,
 		services: [],
 		...overrides,
@@ -29,12 +38,18 @@ export function nodePlan(name: string, overrides: Partial<NodePlan> = {}): NodeP
 }
 
 export function linkPlan(a: number, b: number, overrides: Partial<LinkModel> = {}): LinkPlan {
-	return { name: `link-${a}-${b}`, a, b, forward: { ...physics, ...overrides }, backward: { ...physics, ...overrides } };
+	return {
+		name: `link-${a}-${b}`,
+		a,
+		b,
+		forward: { ...physics, ...overrides },
+		backward: { ...physics, ...overrides },
+	};
 }
 
 /**
- * A plan with client-1, balancer and web-1 to web-5, all linked to the balancer. web-1 and web-2 are in the region east, whose
- * switch is linked to web-1.
+ * A plan with client-1, balancer and web-1 to web-5, all linked to the balancer. web-1 and web-2 are in the region
+ * east, whose switch is linked to web-1.
  */
 export function frontPlan(overrides: Partial<Plan> = {}): Plan {
 	const servers = [1, 2, 3, 4, 5].map((n) => nodePlan(`web-${n}`, { role: "web", region: n <= 2 ? 0 : -1 }));

@@ -1,4 +1,7 @@
-/** Child process script: opens the session file given as argument, and prints its event count and the files in its folder as JSON. */
+/**
+ * Child process script: opens the session file given as argument, and prints its event count and the files in its
+ * folder as JSON.
+ */
 import { readdirSync } from "node:fs";
 import { dirname } from "node:path";
 import { openSession } from "../../src/main/session-store/reader.ts";

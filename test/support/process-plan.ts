@@ -8,16 +8,30 @@ import { tinyPlan } from "./tiny-plan.ts";
 const hello: ProcessMessage = ["hello", '{"type":"hello"}'];
 const latencyUs = 1_000;
 
-function recorded(batches: ProcessBoot["batches"]): { readonly services: readonly { readonly service: string; readonly config: PlainValue }[] } {
-	return { services: [{ service: "process", config: { boots: [{ incarnation: 1, batches, endLocalUs: 500_000 }] } as unknown as PlainValue }] };
+function recorded(batches: ProcessBoot["batches"]): {
+	readonly services: readonly { readonly service: string; readonly config: PlainValue }[];
+} {
+	return {
+		services: [
+			{
+				service: "process",
+				config: { boots: [{ incarnation: 1, batches, endLocalUs: 500_000 }] } as unknown as PlainValue,
+			},
+		],
+	};
 }
 
 export function processPlan(): Plan {
 	const afterHello = hashInput(0, 10_000 + latencyUs, { from: "n0", body: hello });
 	const nodes = {
 		n0: recorded([[10_000, 0, ["n1", "n2"].map((to) => ["send", to, hello] as const)]]),
-		n1: recorded([[20_000, afterHello, [["log", "greeted"] as const, ["fail", "the process exited with status 1"] as const]]]),
+		n1: recorded([
+			[20_000, afterHello, [["log", "greeted"] as const, ["fail", "the process exited with status 1"] as const]],
+		]),
 		n2: recorded([[20_000, 0, [["log", "never played"]]]]),
 	};
-	return tinyPlan({ nodes, physics: { floorUs: latencyUs, jitter: { kind: "constant", us: 0 } }, story: [[600_000, "restart n0"]] }, registry);
+	return tinyPlan(
+		{ nodes, physics: { floorUs: latencyUs, jitter: { kind: "constant", us: 0 } }, story: [[600_000, "restart n0"]] },
+		registry,
+	);
 }

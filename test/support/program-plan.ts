@@ -41,4 +41,5 @@ export default async function (node) {
   });
 }`;
 
-export const programPlan = (): Plan => labPlan("program", {}, attachFiles(lab, new Map(Object.entries({ "server.js": server, "client.js": client }))));
+export const programPlan = (): Plan =>
+	labPlan("program", {}, attachFiles(lab, new Map(Object.entries({ "server.js": server, "client.js": client }))));

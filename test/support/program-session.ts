@@ -1,4 +1,7 @@
-/** Records a small cluster that speaks the protocol of programs. A built-in service stands in for the sandbox, which keeps tests fast. */
+/**
+ * Records a small cluster that speaks the protocol of programs. A built-in service stands in for the sandbox, which
+ * keeps tests fast.
+ */
 
 import { CheckSet } from "../../src/core/checks/check-set.ts";
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
@@ -9,7 +12,12 @@ import { collectServiceVersions } from "../../src/main/run/parts.ts";
 import type { LogLocation } from "../../src/main/session-store/log-location.ts";
 import { CommandRecorder } from "../../src/main/simulation/command-recorder.ts";
 import type { Plan } from "../../src/shared/plan/plan.ts";
-import { type MaelstromBody, type ProgramMessage, programMessageName, toProgramMessage } from "../../src/shared/program/message.ts";
+import {
+	type MaelstromBody,
+	type ProgramMessage,
+	programMessageName,
+	toProgramMessage,
+} from "../../src/shared/program/message.ts";
 import type { SessionDetail } from "../../src/shared/session/session.ts";
 import { DirectRecorder } from "./direct-recorder.ts";
 import { registryOf, service, type TinyPlan, tinyPlan } from "./tiny-plan.ts";
@@ -28,7 +36,8 @@ function startServer(ctx: NodeContext, reply: string): Service {
 		state.seen.push(value);
 		if (type !== "add") return;
 		ctx.log(`adding ${value}`);
-		for (const { name } of ctx.nodes) if (name.startsWith("n") && name !== ctx.self.name) send(name, { type: "gossip", value });
+		for (const { name } of ctx.nodes)
+			if (name.startsWith("n") && name !== ctx.self.name) send(name, { type: "gossip", value });
 		send(from, { type: reply, in_reply_to: msg_id });
 	};
 	return {
@@ -65,7 +74,10 @@ export const programRegistry = (reply = "add_ok"): ServiceRegistry =>
 /** The nodes n0, n1, n2 and c1, for one second. */
 export function programPlan(overrides: Partial<TinyPlan> = {}, serverService = "program"): Plan {
 	const server = { services: [serverService] };
-	return tinyPlan({ nodes: { n0: server, n1: server, n2: server, c1: { services: ["client"] } }, ...overrides }, programRegistry());
+	return tinyPlan(
+		{ nodes: { n0: server, n1: server, n2: server, c1: { services: ["client"] } }, ...overrides },
+		programRegistry(),
+	);
 }
 
 /** A run that is being recorded. */
@@ -77,7 +89,10 @@ export class ProgramRecording {
 
 	constructor(path: string, plan: Plan, detail: SessionDetail = "full", registry: ServiceRegistry = programRegistry()) {
 		const created = newSession({ plan, seed: 1, labText: "", detail, executor: "inline", createdMs: 0 });
-		const session = { ...created, header: { ...created.header, serviceVersions: collectServiceVersions(plan, registry) } };
+		const session = {
+			...created,
+			header: { ...created.header, serviceVersions: collectServiceVersions(plan, registry) },
+		};
 		this.#path = path;
 		this.#recorder = new DirectRecorder({ kind: "create", path, session });
 		this.kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
@@ -97,7 +112,11 @@ export class ProgramRecording {
 	finish(): LogLocation {
 		const { untilUs } = this.kernel.plan;
 		const location = this.advance(untilUs);
-		this.#recorder.close({ untilUs, finished: true, verdicts: JSON.parse(JSON.stringify(this.checks.verdicts(untilUs))) });
+		this.#recorder.close({
+			untilUs,
+			finished: true,
+			verdicts: JSON.parse(JSON.stringify(this.checks.verdicts(untilUs))),
+		});
 		this.kernel.close();
 		return location;
 	}

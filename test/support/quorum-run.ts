@@ -37,12 +37,27 @@ export const quorumRegistry = registryOf(quorumStoreDefinition, quorumClientDefi
 export function quorumCluster(lab: QuorumLab): TinyPlan {
 	const untilUs = lab.untilUs ?? 5_000_000;
 	const store = {
-		services: [{ service: "quorum-store", config: { timeout: "30ms", antiEntropy: "150ms", handoff: "100ms", ...lab.store } }],
+		services: [
+			{ service: "quorum-store", config: { timeout: "30ms", antiEntropy: "150ms", handoff: "100ms", ...lab.store } },
+		],
 		disk: { ...plainDisk, ...lab.disk },
 	};
-	const config: Config = { shoppers: 2, think: "60ms", timeout: "150ms", lasts: `${untilUs - 1_500_000}us`, adds: 1_000, ...lab.client };
-	const clientWith = (overrides: Config = {}) => ({ services: [{ service: "quorum-client", config: { ...config, ...overrides } }] });
-	const nodes = { ...Object.fromEntries(quorumStores.map((name) => [name, store])), c1: clientWith(), c2: clientWith(lab.secondClient) };
+	const config: Config = {
+		shoppers: 2,
+		think: "60ms",
+		timeout: "150ms",
+		lasts: `${untilUs - 1_500_000}us`,
+		adds: 1_000,
+		...lab.client,
+	};
+	const clientWith = (overrides: Config = {}) => ({
+		services: [{ service: "quorum-client", config: { ...config, ...overrides } }],
+	});
+	const nodes = {
+		...Object.fromEntries(quorumStores.map((name) => [name, store])),
+		c1: clientWith(),
+		c2: clientWith(lab.secondClient),
+	};
 	const physics = { jitter: { kind: "uniform", maxUs: 2_000 }, ...lab.physics } as const;
 	return { nodes, physics, story: lab.story ?? [], untilUs };
 }

@@ -1,10 +1,19 @@
 /**
- * A cluster of pure Raft cores without a kernel: the test controls message delivery and time. Storage is perfect: a restarted server
- * has everything that `ready` asked to persist.
+ * A cluster of pure Raft cores without a kernel: the test controls message delivery and time. Storage is perfect: a
+ * restarted server has everything that `ready` asked to persist.
  */
 import type { MemberChange } from "../../src/os/raft/membership.ts";
 import { Raft } from "../../src/os/raft/raft.ts";
-import type { Entry, Envelope, HardState, RaftMessage, RaftOptions, Ready, Snapshot, StoredState } from "../../src/os/raft/types.ts";
+import type {
+	Entry,
+	Envelope,
+	HardState,
+	RaftMessage,
+	RaftOptions,
+	Ready,
+	Snapshot,
+	StoredState,
+} from "../../src/os/raft/types.ts";
 
 const defaultOptions: RaftOptions = {
 	electionUs: 100,
@@ -35,7 +44,8 @@ function entryText({ body }: Entry): string {
 	return body.kind === "command" ? String(body.command) : body.kind;
 }
 
-const encodeSnapshot = (lines: readonly string[]): Uint8Array => Uint8Array.from([...lines.join("\n")].map((character) => character.charCodeAt(0)));
+const encodeSnapshot = (lines: readonly string[]): Uint8Array =>
+	Uint8Array.from([...lines.join("\n")].map((character) => character.charCodeAt(0)));
 const decodeSnapshot = (data: Uint8Array): string[] =>
 	data.length === 0
 		? []
@@ -66,15 +76,30 @@ export class RaftCluster {
 	) {
 		this.options = { ...defaultOptions, ...options };
 		this.#random = random;
-		this.#initialSnapshot = { index: 0, term: 0, members: { voters: [...voters], learners: [] }, data: new Uint8Array(0) };
+		this.#initialSnapshot = {
+			index: 0,
+			term: 0,
+			members: { voters: [...voters], learners: [] },
+			data: new Uint8Array(0),
+		};
 		for (const name of names) {
-			const entries = (logs[name] ?? []).map((term, i): Entry => ({ index: i + 1, term, body: { kind: "command", command: `${i + 1}@${term}` }, bytes: 1 }));
-			this.#start(name, { hardState: { term: entries.at(-1)?.term ?? 0, vote: null, disk: 1 }, snapshot: this.#initialSnapshot, entries });
+			const entries = (logs[name] ?? []).map(
+				(term, i): Entry => ({ index: i + 1, term, body: { kind: "command", command: `${i + 1}@${term}` }, bytes: 1 }),
+			);
+			this.#start(name, {
+				hardState: { term: entries.at(-1)?.term ?? 0, vote: null, disk: 1 },
+				snapshot: this.#initialSnapshot,
+				entries,
+			});
 		}
 	}
 
 	/** Creates a cluster whose first server is the leader, with no messages in flight. */
-	static withLeader(names: readonly string[], options: Partial<RaftOptions> = {}, voters: readonly string[] = names): RaftCluster {
+	static withLeader(
+		names: readonly string[],
+		options: Partial<RaftOptions> = {},
+		voters: readonly string[] = names,
+	): RaftCluster {
 		const cluster = new RaftCluster(names, options, () => 0, voters);
 		cluster.nowUs = 100;
 		cluster.timeOut(names[0] as string);
@@ -90,7 +115,13 @@ export class RaftCluster {
 
 	#start(name: string, stored: StoredState): void {
 		const raft = new Raft({ self: name, options: this.options, stored, random: this.#random, nowUs: this.nowUs });
-		this.servers.set(name, { raft, up: true, stored, applied: decodeSnapshot(stored.snapshot.data), appliedIndex: stored.snapshot.index });
+		this.servers.set(name, {
+			raft,
+			up: true,
+			stored,
+			applied: decodeSnapshot(stored.snapshot.data),
+			appliedIndex: stored.snapshot.index,
+		});
 	}
 
 	/** Processes a server's pending `Ready` outputs: persists, applies and queues messages. */
@@ -115,7 +146,8 @@ export class RaftCluster {
 		let stored: { hardState: HardState; snapshot: Snapshot; entries: readonly Entry[] } = { ...server.stored };
 		if (hardState !== null) stored.hardState = hardState;
 		if (snapshot !== null) stored = { ...stored, snapshot, entries: [] };
-		if (append !== null) stored.entries = [...stored.entries.filter(({ index }) => index <= append.after), ...append.entries];
+		if (append !== null)
+			stored.entries = [...stored.entries.filter(({ index }) => index <= append.after), ...append.entries];
 		server.stored = stored;
 	}
 
@@ -134,7 +166,9 @@ export class RaftCluster {
 		this.flush(envelope.to);
 	}
 
-	/** Delivers messages, including those sent in response, until none are left. Drops those that `shouldDeliver` rejects. */
+	/**
+	 * Delivers messages, including those sent in response, until none are left. Drops those that `shouldDeliver` rejects.
+	 */
 	deliverAll(shouldDeliver: (envelope: RoutedMessage) => boolean = () => true): void {
 		for (let count = 0; this.inFlight.length > 0; count++) {
 			if (count > 10_000) throw new Error("message delivery does not terminate");
@@ -172,7 +206,8 @@ export class RaftCluster {
 	/** Whether two servers have different committed entries at an index. */
 	hasConflictingCommits(a: string, b: string): boolean {
 		const [raftA, raftB] = [this.server(a).raft, this.server(b).raft];
-		for (let index = Math.min(raftA.commit, raftB.commit); index > 0; index--) if (raftA.log.termAt(index) !== raftB.log.termAt(index)) return true;
+		for (let index = Math.min(raftA.commit, raftB.commit); index > 0; index--)
+			if (raftA.log.termAt(index) !== raftB.log.termAt(index)) return true;
 		return false;
 	}
 
@@ -204,20 +239,31 @@ export class RaftCluster {
 	/** Restarts the server with a new, empty disk. */
 	wipe(name: string): void {
 		const { disk } = this.server(name).stored.hardState;
-		this.#start(name, { hardState: { term: 0, vote: null, disk: disk + 1 }, snapshot: this.#initialSnapshot, entries: [] });
+		this.#start(name, {
+			hardState: { term: 0, vote: null, disk: disk + 1 },
+			snapshot: this.#initialSnapshot,
+			entries: [],
+		});
 	}
 
 	/** Makes a snapshot of all applied entries. */
 	compact(name: string): void {
 		const server = this.server(name);
 		const snapshot = server.raft.compact(server.appliedIndex, encodeSnapshot(server.applied));
-		server.stored = { ...server.stored, snapshot, entries: server.stored.entries.filter(({ index }) => index > snapshot.index) };
+		server.stored = {
+			...server.stored,
+			snapshot,
+			entries: server.stored.entries.filter(({ index }) => index > snapshot.index),
+		};
 	}
 
 	/** Formats a log as `term:command` items, after `[..N]` if there is a snapshot up to index N. */
 	formatLog(name: string): string {
 		const { log } = this.server(name).raft;
 		const base = log.snapshotIndex > 0 ? [`[..${log.snapshotIndex}]`] : [];
-		return [...base, ...log.slice(log.snapshotIndex + 1, log.lastIndex).map((entry) => `${entry.term}:${entryText(entry)}`)].join(" ");
+		return [
+			...base,
+			...log.slice(log.snapshotIndex + 1, log.lastIndex).map((entry) => `${entry.term}:${entryText(entry)}`),
+		].join(" ");
 	}
 }

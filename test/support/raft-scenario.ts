@@ -1,6 +1,6 @@
 /**
- * Runs Raft scenario scripts (golden files). A line starting with `>` is a command, and the indented lines below it are its expected
- * output. `#` starts a comment. `UPDATE_GOLDEN=1` regenerates the output.
+ * Runs Raft scenario scripts (golden files). A line starting with `>` is a command, and the indented lines below it are
+ * its expected output. `#` starts a comment. `UPDATE_GOLDEN=1` regenerates the output.
  */
 import type { MemberChange } from "../../src/os/raft/membership.ts";
 import type { RaftMessage, RaftOptions, Ready } from "../../src/os/raft/types.ts";
@@ -117,32 +117,40 @@ class Scenario {
 	#printReady(server: string, { hardState, snapshot, append, messages, committed, reads }: Ready): void {
 		const { raft } = this.#cluster.server(server);
 		if (hardState !== null)
-			this.#print(`${server} stores term ${hardState.term}${hardState.vote === null ? "" : `, vote for ${hardState.vote}`} (${raft.role})`);
+			this.#print(
+				`${server} stores term ${hardState.term}${hardState.vote === null ? "" : `, vote for ${hardState.vote}`} (${raft.role})`,
+			);
 		if (snapshot !== null) this.#print(`${server} installs the snapshot up to ${snapshot.index}`);
 		if (append !== null) this.#print(`${server} writes${entriesText(append.entries)} after ${append.after}`);
 		for (const { to, message } of messages) this.#print(`${server} -> ${to}: ${messageText(message)}`);
-		for (const { index, body } of committed) this.#print(`${server} applies ${index}: ${body.kind === "command" ? String(body.command) : body.kind}`);
-		for (const { id, index } of reads) this.#print(index < 0 ? `${server} cannot answer read ${id}` : `${server} can answer read ${id} at ${index}`);
+		for (const { index, body } of committed)
+			this.#print(`${server} applies ${index}: ${body.kind === "command" ? String(body.command) : body.kind}`);
+		for (const { id, index } of reads)
+			this.#print(index < 0 ? `${server} cannot answer read ${id}` : `${server} can answer read ${id} at ${index}`);
 	}
 
 	#isDeliverable = ({ from, to }: RoutedMessage): boolean => !this.#isolated.has(from) && !this.#isolated.has(to);
 
 	/**
-	 * `deliver` runs until no messages are left. `deliver a b` delivers only those currently in flight from a to b (`*` matches any
-	 * server).
+	 * `deliver` runs until no messages are left. `deliver a b` delivers only those currently in flight from a to b (`*`
+	 * matches any server).
 	 */
 	#deliver(from: string, to: string): void {
 		if (from === "") {
 			this.#cluster.deliverAll(this.#isDeliverable);
 			return;
 		}
-		const selected = this.#cluster.inFlight.filter((envelope) => (from === "*" || envelope.from === from) && (to === "*" || envelope.to === to));
+		const selected = this.#cluster.inFlight.filter(
+			(envelope) => (from === "*" || envelope.from === from) && (to === "*" || envelope.to === to),
+		);
 		this.#cluster.inFlight = this.#cluster.inFlight.filter((envelope) => !selected.includes(envelope));
 		for (const envelope of selected) if (this.#isDeliverable(envelope)) this.#cluster.deliver(envelope);
 	}
 
 	#dropMessages(from: string, to: string): void {
-		this.#cluster.inFlight = this.#cluster.inFlight.filter((envelope) => !((from === "*" || envelope.from === from) && (to === "*" || envelope.to === to)));
+		this.#cluster.inFlight = this.#cluster.inFlight.filter(
+			(envelope) => !((from === "*" || envelope.from === from) && (to === "*" || envelope.to === to)),
+		);
 	}
 
 	#printServers(): void {

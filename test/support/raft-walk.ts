@@ -1,7 +1,7 @@
 /**
- * Randomised testing of the Raft core: reordered, duplicated and lost messages, timeouts, crashes, snapshots, membership changes and
- * leadership transfers. The safety properties of thesis figure 3.2 are checked against the servers' logs. Without a kernel, it runs
- * thousands of steps per second.
+ * Randomised testing of the Raft core: reordered, duplicated and lost messages, timeouts, crashes, snapshots,
+ * membership changes and leadership transfers. The safety properties of thesis figure 3.2 are checked against the
+ * servers' logs. Without a kernel, it runs thousands of steps per second.
  */
 import { Philox, wordToIntBelow } from "../../src/core/random.ts";
 import type { RaftLog } from "../../src/os/raft/log.ts";
@@ -31,7 +31,10 @@ class RaftWalk {
 	/** The leader of each term. */
 	readonly #leaderByTerm = new Map<number, string>();
 	/** Each leader's last log entry at the previous check. */
-	readonly #leaderLogEnds = new Map<string, { readonly leaderTerm: number; readonly index: number; readonly term: number }>();
+	readonly #leaderLogEnds = new Map<
+		string,
+		{ readonly leaderTerm: number; readonly index: number; readonly term: number }
+	>();
 	/** The first entry that any server applied at each index. */
 	readonly #applied = new Map<number, string>();
 	#proposalCount = 0;
@@ -85,7 +88,8 @@ class RaftWalk {
 	#maybeOverwriteLastEntry(name: string): void {
 		const { raft } = this.cluster.server(name);
 		const [last] = raft.log.slice(raft.log.lastIndex, raft.log.lastIndex);
-		if (last !== undefined && last.index > raft.commit && this.#randomBelow(10) === 0) (raft.log as RaftLog).merge([{ ...last, term: last.term - 1 }]);
+		if (last !== undefined && last.index > raft.commit && this.#randomBelow(10) === 0)
+			(raft.log as RaftLog).merge([{ ...last, term: last.term - 1 }]);
 	}
 
 	/** Stops all faults and lets the cluster converge. Returns why it did not, or null. */
@@ -104,7 +108,9 @@ class RaftWalk {
 		const leaders = this.names.filter((name) => cluster.server(name).raft.role === "leader");
 		const { members } = cluster.server(leaders[0] ?? "a").raft;
 		const finalStates = new Set(
-			[...members.voters, ...members.learners].map((name) => `${cluster.server(name).raft.commit} ${cluster.server(name).applied.join()}`),
+			[...members.voters, ...members.learners].map(
+				(name) => `${cluster.server(name).raft.commit} ${cluster.server(name).applied.join()}`,
+			),
 		);
 		if (leaders.length !== 1) return `${leaders.length} leaders`;
 		return finalStates.size === 1 ? null : "members differ in what they applied";
@@ -137,7 +143,10 @@ class RaftWalk {
 
 	#changeMembers(name: string): void {
 		const node = this.names[this.#randomBelow(this.names.length)] as string;
-		this.cluster.change(name, { kind: (["learner", "voter", "remove"] as const)[this.#randomBelow(3)] ?? "voter", node });
+		this.cluster.change(name, {
+			kind: (["learner", "voter", "remove"] as const)[this.#randomBelow(3)] ?? "voter",
+			node,
+		});
 	}
 
 	#fail(description: string): void {
@@ -147,7 +156,8 @@ class RaftWalk {
 	#checkStateMachineSafety(name: string, entry: Entry): void {
 		const known = this.#applied.get(entry.index);
 		if (known === undefined) this.#applied.set(entry.index, entryKey(entry));
-		else if (known !== entryKey(entry)) this.#fail(`state-machine safety: ${name} applies another entry ${entry.index}`);
+		else if (known !== entryKey(entry))
+			this.#fail(`state-machine safety: ${name} applies another entry ${entry.index}`);
 	}
 
 	#checkLeaders(): void {
@@ -177,7 +187,8 @@ class RaftWalk {
 		for (const [index, text] of this.#applied) {
 			if (index <= log.snapshotIndex) continue;
 			const [entry] = log.slice(index, index);
-			if (entry === undefined || entryKey(entry) !== text) this.#fail(`leader completeness: ${leader} leads without entry ${index}`);
+			if (entry === undefined || entryKey(entry) !== text)
+				this.#fail(`leader completeness: ${leader} leads without entry ${index}`);
 		}
 	}
 
@@ -192,7 +203,8 @@ class RaftWalk {
 				const known = seen.get(position);
 				if (known !== undefined && known !== text) this.#fail(`log matching: ${name} has another entry ${position}`);
 				const before = seen.get(`before ${position}`);
-				if (previous !== "" && before !== undefined && before !== previous) this.#fail(`log matching: ${name} has another entry before ${position}`);
+				if (previous !== "" && before !== undefined && before !== previous)
+					this.#fail(`log matching: ${name} has another entry before ${position}`);
 				seen.set(position, text);
 				if (previous !== "") seen.set(`before ${position}`, previous);
 				previous = `${entry.index} ${text}`;
@@ -208,7 +220,12 @@ export function walk(
 	{ steps = 400, ...mutations }: Mutations & { readonly steps?: number } = {},
 ): string | null {
 	const serverCount = 3 + (seed % 3);
-	const randomWalk = new RaftWalk(seed, serverCount, { batchEntries: 1 + (seed % 4), preVote: seed % 2 === 0, ...options }, mutations);
+	const randomWalk = new RaftWalk(
+		seed,
+		serverCount,
+		{ batchEntries: 1 + (seed % 4), preVote: seed % 2 === 0, ...options },
+		mutations,
+	);
 	for (let i = 0; i < steps && randomWalk.violation === null; i++) randomWalk.step();
 	const livenessFailure = randomWalk.violation === null && options.unsafe !== true ? randomWalk.settle(150) : null;
 	return randomWalk.violation ?? (livenessFailure === null ? null : `liveness: ${livenessFailure}`);

@@ -30,13 +30,18 @@ const diskFault = fc.constantFrom("slow disk n0 20x", "fill disk n0");
 
 export function randomRule({ hasDisk }: { readonly hasDisk: boolean }): fc.Arbitrary<string> {
 	const duration = fc.constantFrom("", "for 1us", "for 7ms", "for 30ms");
-	return fc.tuple(timing, hasDisk ? fc.oneof({ weight: 4, arbitrary: fault }, diskFault) : fault, duration).map((parts) => parts.join(" ").trim());
+	return fc
+		.tuple(timing, hasDisk ? fc.oneof({ weight: 4, arbitrary: fault }, diskFault) : fault, duration)
+		.map((parts) => parts.join(" ").trim());
 }
 
 export function randomLabWithRules(nodesMax: number): fc.Arbitrary<RandomLab> {
 	return randomLab(nodesMax).chain(({ plan, seed }) => {
 		const line = randomRule({ hasDisk: (plan.nodes[0]?.disk.drives ?? 0) > 0 });
 		const rules = fc.array(fc.record({ atUs: fc.integer({ min: 0, max: 50_000 }), line }), { maxLength: 4 });
-		return rules.map((added) => ({ seed, plan: { ...plan, story: [...plan.story, ...added].sort((a, b) => a.atUs - b.atUs) } }));
+		return rules.map((added) => ({
+			seed,
+			plan: { ...plan, story: [...plan.story, ...added].sort((a, b) => a.atUs - b.atUs) },
+		}));
 	});
 }

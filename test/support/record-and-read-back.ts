@@ -1,6 +1,6 @@
 /**
- * Child process script: records into a folder that may run out of space, reads the file back and prints the outcome as JSON.
- * Arguments: the folder, `thread` or `direct`, and the number of events.
+ * Child process script: records into a folder that may run out of space, reads the file back and prints the outcome as
+ * JSON. Arguments: the folder, `thread` or `direct`, and the number of events.
  */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
@@ -17,7 +17,8 @@ const target = { kind: "create", path, session } as const;
 const recorder = kind === "thread" ? new RecorderClient(target) : new DirectRecorder(target);
 const log = syntheticLog(session);
 const events: string[] = [];
-const recordText = (words: Int32Array, start: number) => words.subarray(start, start + (words[start + recordLengthWord] as number)).join(" ");
+const recordText = (words: Int32Array, start: number) =>
+	words.subarray(start, start + (words[start + recordLengthWord] as number)).join(" ");
 let committedCount = 0;
 log.addSink(recorder);
 log.observe({ onEvent: (words, start) => void events.push(recordText(words, start)) });
@@ -38,5 +39,13 @@ const isPrefix = readBack.every((event, index) => event === events[index]);
 const { finished } = stored.head();
 stored.close();
 process.stdout.write(
-	JSON.stringify({ failure, playedCount: events.length, committedCount, readCount: readBack.length, isPrefix, finished, files: readdirSync(folder).sort() }),
+	JSON.stringify({
+		failure,
+		playedCount: events.length,
+		committedCount,
+		readCount: readBack.length,
+		isPrefix,
+		finished,
+		files: readdirSync(folder).sort(),
+	}),
 );

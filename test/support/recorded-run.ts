@@ -91,4 +91,5 @@ export function expectSameEvents(actual: readonly [number, string][], expected: 
 	expect(actual.length).toBe(expected.length);
 }
 
-export const withIndices = (events: readonly string[]): [number, string][] => events.map((text, index) => [index, text]);
+export const withIndices = (events: readonly string[]): [number, string][] =>
+	events.map((text, index) => [index, text]);

@@ -31,10 +31,14 @@ export class LogBuilder {
 	}
 
 	/** Passes the events to an observer, respecting its `kindIds` as `EventLog` does. */
-	feed(observer: { readonly kindIds?: ReadonlySet<number>; onEvent(words: Int32Array, start: number, index: number): void }): void {
+	feed(observer: {
+		readonly kindIds?: ReadonlySet<number>;
+		onEvent(words: Int32Array, start: number, index: number): void;
+	}): void {
 		for (const [index, start] of this.starts.entries()) {
 			const { words } = this.buffer;
-			if (observer.kindIds === undefined || observer.kindIds.has(words[start] as number)) observer.onEvent(words, start, index);
+			if (observer.kindIds === undefined || observer.kindIds.has(words[start] as number))
+				observer.onEvent(words, start, index);
 		}
 	}
 

@@ -24,7 +24,16 @@ function seededRatios(seed: number): () => number {
 	};
 }
 
-export function generateHistory({ seed, calls, clients, unanswered, values, swapRatio, reportsFound = false, staleReads = 0 }: HistoryOptions): Call[] {
+export function generateHistory({
+	seed,
+	calls,
+	clients,
+	unanswered,
+	values,
+	swapRatio,
+	reportsFound = false,
+	staleReads = 0,
+}: HistoryOptions): Call[] {
 	const ratio = seededRatios(seed);
 	const below = (limit: number): number => Math.floor(ratio() * limit);
 	const sample = (count: number, isAllowed: (index: number) => boolean): Set<number> => {
@@ -42,7 +51,8 @@ export function generateHistory({ seed, calls, clients, unanswered, values, swap
 		const calledUs = (freeUs[index % clients] as number) + 1 + below(30);
 		const durationUs = 1 + below(100);
 		freeUs[index % clients] = calledUs + durationUs;
-		if (!lost.has(index)) return { index, calledUs, answeredUs: calledUs + durationUs, effectUs: calledUs + ratio() * durationUs };
+		if (!lost.has(index))
+			return { index, calledUs, answeredUs: calledUs + durationUs, effectUs: calledUs + ratio() * durationUs };
 		const effectUs = ratio() < 0.5 ? Number.MAX_SAFE_INTEGER : calledUs + ratio() * (ratio() < 0.5 ? 100 : 5_000);
 		return { index, calledUs, answeredUs: Number.POSITIVE_INFINITY, effectUs };
 	});

@@ -14,6 +14,7 @@ let hash = 0;
 for (let count = 0; count < messages; count++) {
 	while (!receiver.receive()) receiver.waitForFrame(count % 3 === 0 ? 0 : 100, Number.POSITIVE_INFINITY);
 	hash = Math.imul(hash ^ receiver.length, 16_777_619);
-	for (let index = 0; index < receiver.length; index++) hash = Math.imul(hash ^ (receiver.words[receiver.start + index] as number), 16_777_619);
+	for (let index = 0; index < receiver.length; index++)
+		hash = Math.imul(hash ^ (receiver.words[receiver.start + index] as number), 16_777_619);
 }
 parentPort?.postMessage(hash);

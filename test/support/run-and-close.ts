@@ -1,13 +1,24 @@
-/** Child process script: runs briefly on the threads executor and closes the kernel. The process must then exit by itself. */
+/**
+ * Child process script: runs briefly on the threads executor and closes the kernel. The process must then exit by
+ * itself.
+ */
 import { Kernel } from "../../src/core/kernel.ts";
 import { ThreadsExecutor } from "../../src/main/threads/nodes/threads-executor.ts";
 import { threadFilesFor } from "./built-threads.ts";
 import { faultyRegistry } from "./faulty-services.ts";
 import { tinyPlan } from "./tiny-plan.ts";
 
-const nodes = { a: { services: [{ service: "looper", config: 3 }] }, b: { services: [{ service: "ticker", config: 0 }] }, c: { services: ["twoMemories"] } };
+const nodes = {
+	a: { services: [{ service: "looper", config: 3 }] },
+	b: { services: [{ service: "ticker", config: 0 }] },
+	c: { services: ["twoMemories"] },
+};
 const plan = tinyPlan({ nodes, story: [[6_000, "restart c"]] }, faultyRegistry);
-const kernel = new Kernel({ plan, seed: 1, executor: new ThreadsExecutor({ files: threadFilesFor(new URL(process.argv[2] as string)), handlerMsMax: 200 }) });
+const kernel = new Kernel({
+	plan,
+	seed: 1,
+	executor: new ThreadsExecutor({ files: threadFilesFor(new URL(process.argv[2] as string)), handlerMsMax: 200 }),
+});
 kernel.advance({ untilUs: 30_000 });
 kernel.close();
 process.stdout.write("closed\n");

@@ -8,7 +8,11 @@ import { nextPush, startRequest } from "./lab-window.ts";
 export type RunView = Push<"run">["run"];
 
 /** Starts a run and waits for it to end. */
-export async function runToEnd(client: LabClient, lab: string, overrides: Parameters<typeof startRequest>[1] = {}): Promise<RunView> {
+export async function runToEnd(
+	client: LabClient,
+	lab: string,
+	overrides: Parameters<typeof startRequest>[1] = {},
+): Promise<RunView> {
 	const ended = nextPush(client, "run", ({ run }) => run.mode === "ended" || run.mode === "failed");
 	await client.call("runs.start", startRequest(lab, overrides));
 	const { run } = await ended;

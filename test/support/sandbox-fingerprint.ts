@@ -1,6 +1,7 @@
 /**
- * A hash of everything that decides where a program stops: the engine, its limits and the code inside it. A change can move that event
- * by a single unit of fuel, which no fixed run would show. So the hash is stored with the version of the service `program`.
+ * A hash of everything that decides where a program stops: the engine, its limits and the code inside it. A change can
+ * move that event by a single unit of fuel, which no fixed run would show. So the hash is stored with the version of
+ * the service `program`.
  */
 import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -15,7 +16,9 @@ import { isVersionBumped } from "./fixed-runs.ts";
 const file = new URL("../fixed-sandbox.json", import.meta.url);
 
 function currentText(): string {
-	const messages = (["fuel", "work", "memory", "stack", "output"] as const).map((reason) => limitMessage(reason, sandboxLimits.heapBytes));
+	const messages = (["fuel", "work", "memory", "stack", "output"] as const).map((reason) =>
+		limitMessage(reason, sandboxLimits.heapBytes),
+	);
 	const hash = createHash("sha256").update(instrumentedQuickJs());
 	const fingerprint = hash.update(JSON.stringify([sandboxLimits, messages, prelude, guestCode])).digest("hex");
 	return `${JSON.stringify({ version: programDefinition.version, fingerprint }, null, "\t")}\n`;

@@ -1,4 +1,7 @@
-/** Runs one service on several nodes, inline on the real kernel, and offers queries for tests. By default the nodes form a full mesh. */
+/**
+ * Runs one service on several nodes, inline on the real kernel, and offers queries for tests. By default the nodes form
+ * a full mesh.
+ */
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { InvariantMonitor } from "../../src/core/invariants.ts";
 import { Kernel } from "../../src/core/kernel.ts";
@@ -24,7 +27,15 @@ export class ServiceRun {
 	readonly #definition: ServiceDefinition;
 	readonly #invariants: InvariantMonitor;
 
-	constructor({ definition, count, config = {}, configs = {}, nodes: nodeOverrides = {}, seed = 1, ...tiny }: ServiceRunOptions) {
+	constructor({
+		definition,
+		count,
+		config = {},
+		configs = {},
+		nodes: nodeOverrides = {},
+		seed = 1,
+		...tiny
+	}: ServiceRunOptions) {
 		this.#definition = definition;
 		const registry = registryOf(definition);
 		const names = Array.from({ length: count }, (_, index) => `n${index + 1}`);

@@ -1,4 +1,7 @@
-/** Summarises what this build reads from a session file. The summaries are stored next to the sample files of each format version. */
+/**
+ * Summarises what this build reads from a session file. The summaries are stored next to the sample files of each
+ * format version.
+ */
 import { createHash } from "node:crypto";
 import { openSession, type Session } from "../../src/main/session-store/reader.ts";
 import { recordLengthWord } from "../../src/shared/events/event-record.ts";

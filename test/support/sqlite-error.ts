@@ -1,6 +1,6 @@
 /**
- * Creates real `SqliteError` instances, for failures that a test cannot provoke. The class comes from an error of opening a
- * directory.
+ * Creates real `SqliteError` instances, for failures that a test cannot provoke. The class comes from an error of
+ * opening a directory.
  */
 import { tmpdir } from "node:os";
 import { Database } from "../../src/main/database/database.ts";

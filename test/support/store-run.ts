@@ -33,11 +33,34 @@ export interface StoreLab {
 }
 
 export function storePlan(lab: StoreLab): Plan {
-	const { servers = 3, loads = 1, lossRatio = 0, tornRatio = 0, readErrorRatio = 0, syncUs = 1_000, capacityBytes = 4_000_000 } = lab;
-	const disk = { drives: 1, capacityBytes, writeUs: 20, readUs: 50, syncUs, bytesPerSecond: 0, readErrorRatio, tornRatio };
+	const {
+		servers = 3,
+		loads = 1,
+		lossRatio = 0,
+		tornRatio = 0,
+		readErrorRatio = 0,
+		syncUs = 1_000,
+		capacityBytes = 4_000_000,
+	} = lab;
+	const disk = {
+		drives: 1,
+		capacityBytes,
+		writeUs: 20,
+		readUs: 50,
+		syncUs,
+		bytesPerSecond: 0,
+		readErrorRatio,
+		tornRatio,
+	};
 	const nodes = Object.fromEntries([
-		...serverNames(servers).map((name) => [name, { services: [{ service: "store", config: lab.store ?? {} }], disk, bootDelayUs: 20_000 }] as const),
-		...Array.from({ length: loads }, (_, i) => [`c${i + 1}`, { services: [{ service: "store-load", config: lab.load ?? {} }] }]),
+		...serverNames(servers).map(
+			(name) =>
+				[name, { services: [{ service: "store", config: lab.store ?? {} }], disk, bootDelayUs: 20_000 }] as const,
+		),
+		...Array.from({ length: loads }, (_, i) => [
+			`c${i + 1}`,
+			{ services: [{ service: "store-load", config: lab.load ?? {} }] },
+		]),
 	]);
 	const physics = lossyLinkModel(lossRatio);
 	return tinyPlan({ nodes, physics, story: lab.story ?? [], untilUs: lab.untilUs ?? 3_000_000 }, storeRegistry);
@@ -59,7 +82,10 @@ export function runStore(lab: StoreLab, seed: number, ...observers: readonly Eve
 		kernel,
 		plan,
 		verdicts: invariants.verdicts(),
-		inspect: (node) => (kernel.inspect(plan.nodes.findIndex(({ name }) => name === node))?.store ?? {}) as { readonly [field: string]: PlainValue },
+		inspect: (node) =>
+			(kernel.inspect(plan.nodes.findIndex(({ name }) => name === node))?.store ?? {}) as {
+				readonly [field: string]: PlainValue;
+			},
 	};
 }
 

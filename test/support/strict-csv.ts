@@ -6,7 +6,9 @@ export function parseCsv(text: string, separator = ","): string[][] {
 	let record: string[] = [];
 	let offset = 0;
 	const fail = (problem: string): never => {
-		throw new Error(`${problem} at character ${offset}: ${JSON.stringify(text.slice(Math.max(0, offset - 20), offset + 20))}`);
+		throw new Error(
+			`${problem} at character ${offset}: ${JSON.stringify(text.slice(Math.max(0, offset - 20), offset + 20))}`,
+		);
 	};
 	const readQuoted = (): string => {
 		let value = "";
@@ -44,8 +46,8 @@ export function parseCsv(text: string, separator = ","): string[][] {
 }
 
 /**
- * Splits text into cells as a lenient spreadsheet does with the given separator, even a wrong one. A quote is special only at the
- * start of a cell, text after the closing quote joins the cell, and any unquoted line break ends the row.
+ * Splits text into cells as a lenient spreadsheet does with the given separator, even a wrong one. A quote is special
+ * only at the start of a cell, text after the closing quote joins the cell, and any unquoted line break ends the row.
  */
 export function splitLikeSpreadsheet(text: string, separator: string): string[] {
 	const cells: string[] = [];
@@ -60,7 +62,8 @@ export function splitLikeSpreadsheet(text: string, separator: string): string[] 
 			}
 			offset++;
 		}
-		while (offset < text.length && text[offset] !== separator && text[offset] !== "\r" && text[offset] !== "\n") cell += text[offset++];
+		while (offset < text.length && text[offset] !== separator && text[offset] !== "\r" && text[offset] !== "\n")
+			cell += text[offset++];
 		cells.push(cell);
 		offset++;
 	}

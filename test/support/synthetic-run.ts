@@ -1,6 +1,6 @@
 /**
- * Generates plausible, seeded traffic between a few nodes, for tests of the session store and exports. Writes to a real `EventLog`,
- * but runs no kernel or network model.
+ * Generates plausible, seeded traffic between a few nodes, for tests of the session store and exports. Writes to a real
+ * `EventLog`, but runs no kernel or network model.
  */
 
 import { digestHeader, EventLog } from "../../src/core/event-log.ts";
@@ -34,7 +34,16 @@ export function syntheticPlan(nodeCount = 3): Plan {
 		region: 0,
 		cores: 2,
 		clock: { kind: "perfect", offsetUs: 0 } as const,
-		disk: { drives: 1, capacityBytes: 1e9, writeUs: 100, readUs: 100, syncUs: 1_000, bytesPerSecond: 0, readErrorRatio: 0, tornRatio: 0 },
+		disk: {
+			drives: 1,
+			capacityBytes: 1e9,
+			writeUs: 100,
+			readUs: 100,
+			syncUs: 1_000,
+			bytesPerSecond: 0,
+			readErrorRatio: 0,
+			tornRatio: 0,
+		},
 		bootDelayUs: 1_000,
 		services: [{ service: "ping", config: { peers: ["web-1"], every: 10 } }],
 	}));
@@ -49,14 +58,22 @@ export function syntheticPlan(nodeCount = 3): Plan {
 		regions: ["home"],
 		nodes,
 		switches: [{ name: "switch-1", region: 0 }],
-		links: nodes.map(({ name }, i) => ({ name: `${name}~switch-1`, a: i, b: nodeCount, forward: physics, backward: physics })),
+		links: nodes.map(({ name }, i) => ({
+			name: `${name}~switch-1`,
+			a: i,
+			b: nodeCount,
+			forward: physics,
+			backward: physics,
+		})),
 		story: [{ atUs: 2_000, line: "crash web-3" }],
 		checks: [{ id: "calm", expression: "noClientErrors", shows: "nobody notices" }],
 		names: ["ping.reply", "ping.request", "ping.timer", "ping.work"],
 	};
 }
 
-export function syntheticSession(options: { readonly seed?: number; readonly detail?: SessionDetail; readonly plan?: Plan } = {}): NewSession {
+export function syntheticSession(
+	options: { readonly seed?: number; readonly detail?: SessionDetail; readonly plan?: Plan } = {},
+): NewSession {
 	const { seed = 7, detail = "full", plan = syntheticPlan() } = options;
 	const { labId, labVersion } = plan;
 	return {
@@ -90,7 +107,13 @@ export function logEvent<K extends EventKind>(
 ): void {
 	const layout = layoutOf(kind);
 	const buffer = new RecordBuffer(64);
-	const start = buffer.begin(layout, at.atUs, at.node, at.lamport ?? 0, body === undefined ? undefined : fullRange(encode(body)));
+	const start = buffer.begin(
+		layout,
+		at.atUs,
+		at.node,
+		at.lamport ?? 0,
+		body === undefined ? undefined : fullRange(encode(body)),
+	);
 	for (const { name, type } of layout.fields) {
 		const value = (fields as { readonly [field: string]: number })[name] as number;
 		const offset = start + offsetOf(kind, name as EventFields<K>);
@@ -113,7 +136,11 @@ interface InFlight {
 /** Plays `eventCount` events (or a few more) into the log. */
 export function playSyntheticRun(
 	log: EventLog,
-	options: { readonly seed?: number; readonly eventCount: number; readonly onCommand?: (command: RecordedCommand) => void },
+	options: {
+		readonly seed?: number;
+		readonly eventCount: number;
+		readonly onCommand?: (command: RecordedCommand) => void;
+	},
 ): void {
 	const { seed = 7, eventCount, onCommand } = options;
 	const random = new Philox(seed);
@@ -139,7 +166,17 @@ export function playSyntheticRun(
 			{ atUs, node: from },
 			{ spanSequence, name: 3, traceNode: from, traceSequence: spanSequence, parentNode: -1, parentSequence: 0 },
 		);
-		const sent = { sequence, to, name: 1, expects: 1, inReplyTo: 0, traceNode: from, traceSequence: spanSequence, spanNode: from, spanSequence };
+		const sent = {
+			sequence,
+			to,
+			name: 1,
+			expects: 1,
+			inReplyTo: 0,
+			traceNode: from,
+			traceSequence: spanSequence,
+			spanNode: from,
+			spanSequence,
+		};
 		logEvent(log, "messageSent", { atUs, node: from, lamport: step }, sent, {
 			text: `=hello ${step}, "you"\n`,
 			bytes: new Uint8Array([step & 255, 1, 2]),
@@ -148,9 +185,20 @@ export function playSyntheticRun(
 		const isLost = random.w3 % 10 === 0;
 		inFlight.push({ atUs: atUs + 500, from, to, sequence, sentUs: atUs, spanSequence, isLost });
 		if (step % 50 !== 49) continue;
-		const command: RecordedCommand = { sequence: commands++, atUs, origin: step % 100 === 49 ? "user" : "lab", line: `slow web-${from + 1} ${step}x` };
+		const command: RecordedCommand = {
+			sequence: commands++,
+			atUs,
+			origin: step % 100 === 49 ? "user" : "lab",
+			line: `slow web-${from + 1} ${step}x`,
+		};
 		onCommand?.(command);
-		logEvent(log, "commandApplied", { atUs, node: -1 }, { commandSequence: command.sequence, origin: command.origin === "lab" ? 0 : 1 }, command.line);
+		logEvent(
+			log,
+			"commandApplied",
+			{ atUs, node: -1 },
+			{ commandSequence: command.sequence, origin: command.origin === "lab" ? 0 : 1 },
+			command.line,
+		);
 		logEvent(log, "nodeSlowed", { atUs, node: from }, { factorMilli: step * 1_000 });
 	}
 }
@@ -159,12 +207,24 @@ function logArrival(log: EventLog, message: InFlight): void {
 	const { atUs, from, to, sequence, sentUs, spanSequence, isLost } = message;
 	if (isLost) {
 		logEvent(log, "messageDropped", { atUs, node: from }, { sequence, copy: 0, to, name: 1, link: from, reason: 0 });
-		logEvent(log, "spanFinished", { atUs, node: from }, { spanSequence, name: 3, status: 1, startedUs: sentUs }, { error: "timeout" });
+		logEvent(
+			log,
+			"spanFinished",
+			{ atUs, node: from },
+			{ spanSequence, name: 3, status: 1, startedUs: sentUs },
+			{ error: "timeout" },
+		);
 		return;
 	}
 	logEvent(log, "messageDelivered", { atUs, node: to }, { from, sequence, copy: 0, name: 1, inReplyTo: 0, sentUs });
 	logEvent(log, "computeFinished", { atUs, node: to }, { askedUs: atUs - 60, startedUs: atUs - 50 });
-	logEvent(log, "spanFinished", { atUs, node: from }, { spanSequence, name: 3, status: 0, startedUs: sentUs }, { tries: 1 });
+	logEvent(
+		log,
+		"spanFinished",
+		{ atUs, node: from },
+		{ spanSequence, name: 3, status: 0, startedUs: sentUs },
+		{ tries: 1 },
+	);
 }
 
 function increment(counters: number[], index: number): number {

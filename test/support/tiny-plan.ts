@@ -53,7 +53,9 @@ export function tinyPlan(tiny: TinyPlan, registry: ServiceRegistry): Plan {
 		const physics = { ...defaultLink, ...tiny.physics, ...("physics" in link ? link.physics : {}) };
 		return { name: `${a}-${b}`, a: nodeNames.indexOf(a), b: nodeNames.indexOf(b), forward: physics, backward: physics };
 	});
-	const names = new Set(nodes.flatMap(({ services }) => services.flatMap(({ service }) => registry.get(service)?.names ?? [])));
+	const names = new Set(
+		nodes.flatMap(({ services }) => services.flatMap(({ service }) => registry.get(service)?.names ?? [])),
+	);
 	return {
 		labId: "tiny",
 		labVersion: 1,

@@ -1,6 +1,7 @@
 /**
- * Validates Trace Event JSON. Each event must have the fields of its phase, and the slices of a thread must nest or be disjoint. A
- * flow must not end before it starts, and its ID must be one that Perfetto can read: hexadecimal, at most 64 bits.
+ * Validates Trace Event JSON. Each event must have the fields of its phase, and the slices of a thread must nest or be
+ * disjoint. A flow must not end before it starts, and its ID must be one that Perfetto can read: hexadecimal, at most
+ * 64 bits.
  */
 
 export interface TraceEvent {
@@ -25,7 +26,9 @@ function checkNesting(slices: readonly TraceEvent[]): void {
 		while ((open.at(-1)?.ts ?? 0) + (open.at(-1)?.dur ?? 0) <= slice.ts && open.length > 0) open.pop();
 		const parent = open.at(-1);
 		if (parent !== undefined && slice.ts + slice.dur > parent.ts + parent.dur)
-			throw new Error(`${slice.name} at ${slice.ts} overlaps ${parent.name} at ${parent.ts} on thread ${slice.pid}/${slice.tid}`);
+			throw new Error(
+				`${slice.name} at ${slice.ts} overlaps ${parent.name} at ${parent.ts} on thread ${slice.pid}/${slice.tid}`,
+			);
 		open.push(slice);
 	}
 }
@@ -38,12 +41,14 @@ export function checkTrace(text: string): readonly TraceEvent[] {
 	const flowStarts = new Map<string, number>();
 	for (const event of traceEvents) {
 		const eventText = `${JSON.stringify(event)}`;
-		if (!phases.has(event.ph) || typeof event.name !== "string" || !Number.isInteger(event.pid)) throw new Error(`not a trace event: ${eventText}`);
+		if (!phases.has(event.ph) || typeof event.name !== "string" || !Number.isInteger(event.pid))
+			throw new Error(`not a trace event: ${eventText}`);
 		if (event.ph === "M") {
 			namedTracks.add(event.name === "process_name" ? `${event.pid}` : `${event.pid}/${event.tid}`);
 			continue;
 		}
-		if (!Number.isInteger(event.ts) || event.ts < 0 || !Number.isInteger(event.tid)) throw new Error(`no time or thread: ${eventText}`);
+		if (!Number.isInteger(event.ts) || event.ts < 0 || !Number.isInteger(event.tid))
+			throw new Error(`no time or thread: ${eventText}`);
 		if (!namedTracks.has(`${event.pid}`)) throw new Error(`a process without a name: ${eventText}`);
 		if (event.ph === "X") {
 			if (!Number.isInteger(event.dur) || event.dur < 0) throw new Error(`no duration: ${eventText}`);
@@ -63,7 +68,8 @@ export function checkTrace(text: string): readonly TraceEvent[] {
 			if (flowStarts.has(flowId)) throw new Error(`a flow starts twice: ${eventText}`);
 			flowStarts.set(flowId, event.ts);
 		} else {
-			if ((flowStarts.get(flowId) ?? Number.POSITIVE_INFINITY) > event.ts) throw new Error(`a flow ends before it starts: ${eventText}`);
+			if ((flowStarts.get(flowId) ?? Number.POSITIVE_INFINITY) > event.ts)
+				throw new Error(`a flow ends before it starts: ${eventText}`);
 			flowStarts.delete(flowId);
 		}
 	}

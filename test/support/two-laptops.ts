@@ -1,6 +1,6 @@
 /**
- * Runs shell commands from two laptops, Anna's and Ben's, on a cluster with files and jobs. A canary file is saved before the
- * commands and opened after them, and must be unchanged.
+ * Runs shell commands from two laptops, Anna's and Ben's, on a cluster with files and jobs. A canary file is saved
+ * before the commands and opened after them, and must be unchanged.
  */
 import { expect } from "vitest";
 import { registry as builtInServices } from "../../src/os/registry.ts";
@@ -32,14 +32,23 @@ export interface LaptopRun {
 }
 
 /**
- * Types each line at Anna's laptop, or at Ben's if it starts with `ben: `. Asserts that no service crashes, no invariant is violated
- * and the canary file is intact.
+ * Types each line at Anna's laptop, or at Ben's if it starts with `ben: `. Asserts that no service crashes, no
+ * invariant is violated and the canary file is intact.
  */
 export function typeAtLaptops(
 	lines: Scenario,
 	{ story = [], capacityBytes = 1_000_000, untilUs = 9 * second, seed = 3, machines = 3 }: LaptopOptions = {},
 ): LaptopRun {
-	const disk = { drives: 1, capacityBytes, writeUs: 20, readUs: 50, syncUs: 1_000, bytesPerSecond: 0, readErrorRatio: 0, tornRatio: 0 };
+	const disk = {
+		drives: 1,
+		capacityBytes,
+		writeUs: 20,
+		readUs: 50,
+		syncUs: 1_000,
+		bytesPerSecond: 0,
+		readErrorRatio: 0,
+		tornRatio: 0,
+	};
 	const metadataNode: TinyNode = {
 		services: [
 			{ service: "files-steward", config: fastFilesConfig.steward },
@@ -78,16 +87,31 @@ export function typeAtLaptops(
 	);
 	const list = new EventList(plan);
 	const { kernel, invariants } = runWithInvariants({ plan, registry, seed }, list);
-	const answerById = new Map(list.of("answered").map(({ node, fields, body }) => [`${node} ${fields.askSequence}`, String(body)]));
+	const answerById = new Map(
+		list.of("answered").map(({ node, fields, body }) => [`${node} ${fields.askSequence}`, String(body)]),
+	);
 	const requests = list.of("asked").filter(({ node }) => node === "anna" || node === "ben");
 	const answers = requests.map(({ node, fields }) => answerById.get(`${node} ${fields.askSequence}`) ?? "(no answer)");
 	expect(list.of("nodeCrashed").filter(({ fields }) => fields.reason !== "command")).toEqual([]);
-	expect(invariants.verdicts().flatMap(({ violation }) => (violation === null ? [] : [violation.description]))).toEqual([]);
-	expect(answers.at(-1)).toBe(answers[0]?.replace(/ is saved \((.*), 3 of 3 copies, checksum (.*)\)/, ": $1, exactly as it was saved (checksum $2)"));
+	expect(invariants.verdicts().flatMap(({ violation }) => (violation === null ? [] : [violation.description]))).toEqual(
+		[],
+	);
+	expect(answers.at(-1)).toBe(
+		answers[0]?.replace(
+			/ is saved \((.*), 3 of 3 copies, checksum (.*)\)/,
+			": $1, exactly as it was saved (checksum $2)",
+		),
+	);
 	const replicaCounts = names.map((name) => {
-		const blocks = kernel.inspect(plan.nodes.findIndex((node) => node.name === name))?.["files-blocks"] as { readonly copies?: readonly unknown[] } | undefined;
+		const blocks = kernel.inspect(plan.nodes.findIndex((node) => node.name === name))?.["files-blocks"] as
+			| { readonly copies?: readonly unknown[] }
+			| undefined;
 		return blocks?.copies?.length ?? 0;
 	});
 	const entries = parseProbeAnswer(list.of("answered", "probe").map(({ body }) => String(body))[0] ?? "");
-	return { answers: answers.slice(1, -1), entries: entries ?? {}, copies: replicaCounts.reduce((sum, count) => sum + count, 0) };
+	return {
+		answers: answers.slice(1, -1),
+		entries: entries ?? {},
+		copies: replicaCounts.reduce((sum, count) => sum + count, 0),
+	};
 }

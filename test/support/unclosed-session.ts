@@ -6,8 +6,8 @@ import { tables } from "../../src/main/session-store/schema.ts";
 import { SessionWriter } from "../../src/main/session-store/writer.ts";
 
 /**
- * Leaves only the start of the run in the file and the rest in `-wal`, as the first release did when it was killed, or closed while
- * a reader was open.
+ * Leaves only the start of the run in the file and the rest in `-wal`, as the first release did when it was killed, or
+ * closed while a reader was open.
  */
 export function leaveUnclosed(path: string): void {
 	const completePath = `${path}.whole`;
@@ -20,7 +20,8 @@ export function leaveUnclosed(path: string): void {
 	database.pragma("wal_autocheckpoint = 0");
 	database.prepare("ATTACH ? AS whole").run(completePath);
 	database.execute("BEGIN");
-	for (const [table] of tables) database.execute(`DELETE FROM main.${table}; INSERT INTO main.${table} SELECT * FROM whole.${table}`);
+	for (const [table] of tables)
+		database.execute(`DELETE FROM main.${table}; INSERT INTO main.${table} SELECT * FROM whole.${table}`);
 	database.execute("COMMIT");
 	for (const suffix of ["", "-wal"]) copyFileSync(path + suffix, `${path}${suffix}.left`);
 	database.close();

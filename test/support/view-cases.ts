@@ -54,7 +54,12 @@ export const viewCases: readonly ViewCase[] = [
 		tab: "Memory or messages",
 		lab: "one-box-or-many",
 		until: "4s",
-		expectedText: [/All results are correct/, /messages take [\d.]+ times as long/, /[\d,]+ accesses/, /not part of the run/],
+		expectedText: [
+			/All results are correct/,
+			/messages take [\d.]+ times as long/,
+			/[\d,]+ accesses/,
+			/not part of the run/,
+		],
 		expectedElements: [".log-fill", 6],
 	},
 	{
@@ -103,7 +108,12 @@ export const viewCases: readonly ViewCase[] = [
 		tab: "Jobs",
 		lab: "server-on-fire",
 		until: "14s",
-		expectedText: [/1 job running/, /\d takeovers?/, /checkpoint at step [\d,]+/, /machine-\d took over from machine-\d at step \d+/],
+		expectedText: [
+			/1 job running/,
+			/\d takeovers?/,
+			/checkpoint at step [\d,]+/,
+			/machine-\d took over from machine-\d at step \d+/,
+		],
 		expectedElements: [".jobs-stretch:not(.is-key)", 1],
 	},
 	{
@@ -186,7 +196,13 @@ export const viewCases: readonly ViewCase[] = [
 		tab: "Streaming",
 		lab: "movie-night",
 		until: "26s",
-		expectedText: [/playing/, /no stalls/, /chicago-door: \d+ segments/, /chicago-door is not healthy/, /disk read \d+ ms/],
+		expectedText: [
+			/playing/,
+			/no stalls/,
+			/chicago-door: \d+ segments/,
+			/chicago-door is not healthy/,
+			/disk read \d+ ms/,
+		],
 		expectedElements: [".streaming-cell.is-seen", 10],
 	},
 ];

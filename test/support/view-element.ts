@@ -1,6 +1,6 @@
 /**
- * Builds React elements of service views from the facts of real runs, for rendering without a window. The renderer is a separate
- * TypeScript project, so it is imported dynamically and the needed types are declared here.
+ * Builds React elements of service views from the facts of real runs, for rendering without a window. The renderer is a
+ * separate TypeScript project, so it is imported dynamically and the needed types are declared here.
  */
 import { join } from "node:path";
 import { type ComponentType, type Context, createElement, type ReactElement } from "react";
@@ -17,7 +17,8 @@ interface View {
 	readonly Component: ComponentType<object>;
 }
 
-const importFromRenderer = async <Module>(path: string): Promise<Module> => (await import(join(rootDirectory, "src/renderer", path))) as Module;
+const importFromRenderer = async <Module>(path: string): Promise<Module> =>
+	(await import(join(rootDirectory, "src/renderer", path))) as Module;
 
 export interface ViewFixture {
 	readonly plan: Plan;
@@ -27,12 +28,21 @@ export interface ViewFixture {
 }
 
 export const causality = (index: number, past: readonly number[], future: readonly number[]) =>
-	({ index, past: new Set(past), future: new Set(future), cone: { nodes: new Map(), links: new Map(), messages: new Map() }, truncated: false }) as const;
+	({
+		index,
+		past: new Set(past),
+		future: new Set(future),
+		cone: { nodes: new Map(), links: new Map(), messages: new Map() },
+		truncated: false,
+	}) as const;
 
 /** Loads a view, and runs its lab to collect the published facts. */
 export async function loadViewFixture({ view: name, lab, variant, until }: ViewCase): Promise<ViewFixture> {
 	const { view } = await importFromRenderer<{ readonly view: View }>(`views/${name}/${name}.view.tsx`);
-	const plan = labPlan(lab, { ...(variant === undefined ? {} : { variant }), parameters: reducedParameters[lab] ?? {} });
+	const plan = labPlan(lab, {
+		...(variant === undefined ? {} : { variant }),
+		parameters: reducedParameters[lab] ?? {},
+	});
 	const latestFacts = new LatestFacts();
 	const untilUs = parseDurationUs(until);
 	runPlan(plan, 1, { untilUs, observers: [latestFacts] });
@@ -47,14 +57,28 @@ export interface ViewHost {
 }
 
 /** @param selection causality of the selected event; null if nothing is selected */
-export async function createViewHost({ plan }: ViewFixture, selection: ReturnType<typeof causality> | null = null): Promise<ViewHost> {
-	const { AppContext, RunContext } = await importFromRenderer<{ readonly [name: string]: Context<unknown> }>("parts/context.ts");
-	const { SelectionContext } = await importFromRenderer<{ readonly [name: string]: Context<unknown> }>("views/parts/FactLink.tsx");
+export async function createViewHost(
+	{ plan }: ViewFixture,
+	selection: ReturnType<typeof causality> | null = null,
+): Promise<ViewHost> {
+	const { AppContext, RunContext } = await importFromRenderer<{ readonly [name: string]: Context<unknown> }>(
+		"parts/context.ts",
+	);
+	const { SelectionContext } = await importFromRenderer<{ readonly [name: string]: Context<unknown> }>(
+		"views/parts/FactLink.tsx",
+	);
 	const { Store } = await importFromRenderer<{ readonly Store: new (state: object) => object }>("state/store.ts");
-	const { initialRunState } = await importFromRenderer<{ initialRunState(run: object, plan: Plan): object }>("state/run-state.ts");
-	if (AppContext === undefined || RunContext === undefined || SelectionContext === undefined) throw new Error("a React context is no longer exported");
+	const { initialRunState } = await importFromRenderer<{ initialRunState(run: object, plan: Plan): object }>(
+		"state/run-state.ts",
+	);
+	if (AppContext === undefined || RunContext === undefined || SelectionContext === undefined)
+		throw new Error("a React context is no longer exported");
 	const app = { store: new Store({ theme: "light", jobs: [] }) };
-	const run = { plan, queryLog: () => new Promise(() => {}), store: new Store(initialRunState({ kind: "recorded", mode: "ended" }, plan)) };
+	const run = {
+		plan,
+		queryLog: () => new Promise(() => {}),
+		store: new Store(initialRunState({ kind: "recorded", mode: "ended" }, plan)),
+	};
 	const selected = { causality: selection, select: () => {} };
 	const callbacks = { nameOf: ({ name }: FactEntry) => plan.names[name] ?? "", command: () => {} };
 	return {

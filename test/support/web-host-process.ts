@@ -1,4 +1,7 @@
-/** Runs the built web host as a child process that tests can kill or limit, and connects clients to it without a browser. */
+/**
+ * Runs the built web host as a child process that tests can kill or limit, and connects clients to it without a
+ * browser.
+ */
 import { type ChildProcess, spawn } from "node:child_process";
 import { join } from "node:path";
 import { WebSocket } from "ws";
@@ -45,12 +48,26 @@ const running: ChildProcess[] = [];
 /** Starts the built web host and connects a client. */
 export async function startHost({ library, setupScript = "", wrapper = [] }: HostOptions): Promise<HostProcess> {
 	const { DISPLAY: _, WAYLAND_DISPLAY: __, ...env } = process.env;
-	const [program = "", ...args] = [...wrapper, "bash", "-ec", `${setupScript}\nexec "$0" "$1"`, process.execPath, join(rootDirectory, "out/main/web.js")];
-	const child = spawn(program, args, { env: { ...env, QUORATE_LIBRARY: library }, stdio: ["ignore", "pipe", "ignore"] });
+	const [program = "", ...args] = [
+		...wrapper,
+		"bash",
+		"-ec",
+		`${setupScript}\nexec "$0" "$1"`,
+		process.execPath,
+		join(rootDirectory, "out/main/web.js"),
+	];
+	const child = spawn(program, args, {
+		env: { ...env, QUORATE_LIBRARY: library },
+		stdio: ["ignore", "pipe", "ignore"],
+	});
 	running.push(child);
 	const ended = new Promise<number | null>((resolve) => child.once("exit", resolve));
-	const address = new Promise<string>((resolve) => child.stdout?.setEncoding("utf8").once("data", (line: string) => resolve(line.trim())));
-	const earlyExit = ended.then((code) => Promise.reject(new Error(`the host exited with ${code} before printing its URL`)));
+	const address = new Promise<string>((resolve) =>
+		child.stdout?.setEncoding("utf8").once("data", (line: string) => resolve(line.trim())),
+	);
+	const earlyExit = ended.then((code) =>
+		Promise.reject(new Error(`the host exited with ${code} before printing its URL`)),
+	);
 	earlyExit.catch(() => {}); // The host normally exits long after the race below is settled.
 	return { client: await connectClient(await Promise.race([address, earlyExit])), child, ended };
 }

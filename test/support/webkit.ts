@@ -28,12 +28,23 @@ async function request<Value>(method: string, url: string, body?: object): Promi
 /** @param folder for the browser's temporary files */
 export async function openWebKit(folder: string): Promise<BrowserSession> {
 	const port = await freePort();
-	const driver = spawn("xvfb-run", ["--auto-servernum", "--server-args=-screen 0 1280x900x24", "WebKitWebDriver", `--port=${port}`], {
-		// Without a GPU, compositing would take most of the CPU time.
-		env: { ...process.env, TMPDIR: folder, XDG_CACHE_HOME: folder, XDG_DATA_HOME: folder, GDK_BACKEND: "x11", WEBKIT_DISABLE_COMPOSITING_MODE: "1" },
-		stdio: "ignore",
-		detached: true,
-	});
+	const driver = spawn(
+		"xvfb-run",
+		["--auto-servernum", "--server-args=-screen 0 1280x900x24", "WebKitWebDriver", `--port=${port}`],
+		{
+			// Without a GPU, compositing would take most of the CPU time.
+			env: {
+				...process.env,
+				TMPDIR: folder,
+				XDG_CACHE_HOME: folder,
+				XDG_DATA_HOME: folder,
+				GDK_BACKEND: "x11",
+				WEBKIT_DISABLE_COMPOSITING_MODE: "1",
+			},
+			stdio: "ignore",
+			detached: true,
+		},
+	);
 	const exited = once(driver, "exit");
 	async function stop(): Promise<void> {
 		if (driver.pid !== undefined && driver.exitCode === null) process.kill(-driver.pid, "SIGTERM");
@@ -46,15 +57,21 @@ export async function openWebKit(folder: string): Promise<BrowserSession> {
 		const sessionUrl = `${origin}/session/${sessionId}`;
 		await request("POST", `${sessionUrl}/window/rect`, { width: 1280, height: 800 });
 		async function findElementUrl(selector: string): Promise<string> {
-			const reference = await request<{ [elementKey]: string }>("POST", `${sessionUrl}/element`, { using: "css selector", value: selector });
+			const reference = await request<{ [elementKey]: string }>("POST", `${sessionUrl}/element`, {
+				using: "css selector",
+				value: selector,
+			});
 			return `${sessionUrl}/element/${reference[elementKey]}`;
 		}
 		return {
 			goto: (url) => request("POST", `${sessionUrl}/url`, { url }),
-			evaluate: (expression) => request("POST", `${sessionUrl}/execute/sync`, { script: `return (${expression});`, args: [] }),
+			evaluate: (expression) =>
+				request("POST", `${sessionUrl}/execute/sync`, { script: `return (${expression});`, args: [] }),
 			click: async (selector) => request("POST", `${await findElementUrl(selector)}/click`, {}),
 			type(text) {
-				const actions = [...text.replaceAll("\n", enterKey)].flatMap((value) => ["keyDown", "keyUp"].map((type) => ({ type, value })));
+				const actions = [...text.replaceAll("\n", enterKey)].flatMap((value) =>
+					["keyDown", "keyUp"].map((type) => ({ type, value })),
+				);
 				return request("POST", `${sessionUrl}/actions`, { actions: [{ type: "key", id: "keyboard", actions }] });
 			},
 			close: () => request<void>("DELETE", sessionUrl).finally(stop),

@@ -22,7 +22,11 @@ function fillForm(lessonText: string) {
 			return "saved";
 		},
 	});
-	maker.edit({ title: "Week 5", seeds: 1, picked: addPickedFiles(noPickedLessons, [{ fileName: "one-link.md", text: lessonText }], []) });
+	maker.edit({
+		title: "Week 5",
+		seeds: 1,
+		picked: addPickedFiles(noPickedLessons, [{ fileName: "one-link.md", text: lessonText }], []),
+	});
 	return { maker, errors, saved, user };
 }
 

@@ -19,7 +19,8 @@ const staticLayer = (): Promise<CanvasFrame> => lastCanvasFrame(driver.page, ".t
 const animatedLayer = (): Promise<CanvasFrame> => lastCanvasFrame(driver.page, ".topology-canvas", 1);
 const scrubber = (): Promise<CanvasFrame> => lastCanvasFrame(driver.page, ".scrubber canvas");
 const timeline = (): Promise<CanvasFrame> => lastCanvasFrame(driver.page, ".timeline-canvas");
-const countOccurrences = <Value>(values: readonly Value[], target: Value): number => values.filter((value) => value === target).length;
+const countOccurrences = <Value>(values: readonly Value[], target: Value): number =>
+	values.filter((value) => value === target).length;
 const textsOf = ({ words }: CanvasFrame): readonly string[] => words.map(({ text }) => text);
 
 /** The texts drawn at and below a node's name. */
@@ -27,11 +28,14 @@ async function readNodeLabels(node: string): Promise<readonly string[]> {
 	const { words } = await staticLayer();
 	const nameLabel = words.find(({ text }) => text === node);
 	if (nameLabel === undefined) return [];
-	return words.filter(({ x, y }) => Math.abs(y - nameLabel.y - 12) < 16 && Math.abs(x - nameLabel.x) < 170).map(({ text }) => text);
+	return words
+		.filter(({ x, y }) => Math.abs(y - nameLabel.y - 12) < 16 && Math.abs(x - nameLabel.x) < 170)
+		.map(({ text }) => text);
 }
 
 test("each node is drawn with its name, state, clock offset and state icon", async () => {
-	for (const command of ["crash web-1", "pause web-2", "slow web-3 4x", "clock web-4 +2s"]) await driver.command(command);
+	for (const command of ["crash web-1", "pause web-2", "slow web-3 4x", "clock web-4 +2s"])
+		await driver.command(command);
 	await driver.waitForRowState("web-3", "slow");
 	for (const [node, state] of [
 		["web-1", "down"],
@@ -42,7 +46,9 @@ test("each node is drawn with its name, state, clock offset and state icon", asy
 		await expect.poll(() => readNodeLabels(node), eventually).toContain(state);
 	expect(await readNodeLabels("web-5")).toEqual(["web-5", "0%"]);
 	const { icons } = await staticLayer();
-	expect([nodeIcons.down, nodeIcons.paused, nodeIcons.slow, nodeIcons.up].map((icon) => countOccurrences(icons, icon))).toEqual([1, 1, 1, 4]);
+	expect(
+		[nodeIcons.down, nodeIcons.paused, nodeIcons.slow, nodeIcons.up].map((icon) => countOccurrences(icons, icon)),
+	).toEqual([1, 1, 1, 4]);
 });
 
 test("a busy node shows its queue length, and its load bar turns red above the threshold", async () => {
@@ -52,7 +58,9 @@ test("a busy node shows its queue length, and its load bar turns red above the t
 	const redBarCount = async (): Promise<number> => countOccurrences((await staticLayer()).fills, colours.bad);
 	expect(await redBarCount()).toBe(0);
 	await driver.runUntil("2s");
-	await expect.poll(() => readNodeLabels("web-2"), eventually).toEqual(expect.arrayContaining(["slow", expect.stringMatching(/^queue [1-9]/)]));
+	await expect
+		.poll(() => readNodeLabels("web-2"), eventually)
+		.toEqual(expect.arrayContaining(["slow", expect.stringMatching(/^queue [1-9]/)]));
 	await expect.poll(redBarCount, eventually).toBeGreaterThan(0);
 });
 
@@ -71,12 +79,19 @@ test("a link shows its latency and loss, and its dash pattern shows its state", 
 	}
 	await driver.command("cut balancer -> web-3");
 	await driver.waitForRowState("balancer – web-3", "cut one way");
-	await expect.poll(async () => countOccurrences((await staticLayer()).lines, `${colours.bad} 9,6`), eventually).toBe(2);
+	await expect
+		.poll(async () => countOccurrences((await staticLayer()).lines, `${colours.bad} 9,6`), eventually)
+		.toBe(2);
 	await driver.command("set link balancer web-5 floorUs 30ms");
-	const drawnTexts = async (): Promise<readonly string[]> => [...textsOf(await staticLayer()), ...textsOf(await animatedLayer())];
+	const drawnTexts = async (): Promise<readonly string[]> => [
+		...textsOf(await staticLayer()),
+		...textsOf(await animatedLayer()),
+	];
 	await expect.poll(drawnTexts, eventually).toEqual(expect.arrayContaining(["1 ms · loss 10%", "30 ms"]));
 	await driver.command("heal all");
-	await expect.poll(async () => countOccurrences((await staticLayer()).lines, `${colours.bad} 9,6`), eventually).toBe(0);
+	await expect
+		.poll(async () => countOccurrences((await staticLayer()).lines, `${colours.bad} 9,6`), eventually)
+		.toBe(0);
 });
 
 test("each side of a partition has a boundary labelled with a letter, until the partition is healed", async () => {
@@ -87,15 +102,19 @@ test("each side of a partition has a boundary labelled with a letter, until the 
 	};
 	expect(await readPartitionBoundaries()).toEqual({ letters: [], first: false, second: false });
 	await driver.command("partition {web-1 web-2} {crowd balancer web-3 web-4 web-5}");
-	await expect.poll(readPartitionBoundaries, eventually).toMatchObject({ letters: ["A", "B"], first: true, second: true });
+	await expect
+		.poll(readPartitionBoundaries, eventually)
+		.toMatchObject({ letters: ["A", "B"], first: true, second: true });
 	await driver.command("heal all");
 	await expect.poll(readPartitionBoundaries, eventually).toEqual({ letters: [], first: false, second: false });
 });
 
 test("an in-flight message is drawn as an envelope, becomes a cross when dropped, and arrives later when delayed", async () => {
 	await driver.runUntil("30ms");
-	const crossCount = async (): Promise<number> => (await animatedLayer()).stamps.filter((stamp) => stamp.includes(colours.bad)).length;
-	const envelopeCount = async (): Promise<number> => (await animatedLayer()).stamps.filter((stamp) => stamp.includes(colours.message)).length;
+	const crossCount = async (): Promise<number> =>
+		(await animatedLayer()).stamps.filter((stamp) => stamp.includes(colours.bad)).length;
+	const envelopeCount = async (): Promise<number> =>
+		(await animatedLayer()).stamps.filter((stamp) => stamp.includes(colours.message)).length;
 	expect(await crossCount()).toBe(0);
 	const envelopesBefore = await envelopeCount();
 	expect(envelopesBefore).toBeGreaterThan(0);
@@ -113,7 +132,8 @@ test("an in-flight message is drawn as an envelope, becomes a cross when dropped
 	await row.locator(".row-name").press("Enter");
 	await driver.page.locator(".inspect-head", { hasText: messageName }).waitFor();
 	const arrivalMs = async (): Promise<number> => {
-		const text = (await driver.page.locator(".view-facts div", { hasText: "Arrives" }).locator("dd").textContent()) ?? "";
+		const text =
+			(await driver.page.locator(".view-facts div", { hasText: "Arrives" }).locator("dd").textContent()) ?? "";
 		return Number(/^([\d.]+)s/.exec(text)?.[1]) * 1_000;
 	};
 	const arrivalBeforeMs = await arrivalMs();
@@ -127,7 +147,8 @@ test("an in-flight message is drawn as an envelope, becomes a cross when dropped
 
 test("a duplicate message has its own symbol and is labelled in the legend, the list and the inspector", async () => {
 	const legend = driver.page.locator(".legend", { hasText: "duplicate" });
-	const duplicateCount = async (): Promise<number> => (await animatedLayer()).stamps.filter((stamp) => stamp.includes(colours.warning)).length;
+	const duplicateCount = async (): Promise<number> =>
+		(await animatedLayer()).stamps.filter((stamp) => stamp.includes(colours.warning)).length;
 	await driver.runUntil("30ms");
 	await expect.poll(async () => (await animatedLayer()).stamps.length, eventually).toBeGreaterThan(0);
 	expect([await duplicateCount(), await legend.count()]).toEqual([0, 0]);
@@ -177,7 +198,9 @@ test("the timeline's axis switches between simulation time, node clocks, Lamport
 	await driver.command("clock web-1 +1s");
 	await driver.runUntil("300ms");
 	await driver.keyboard.press("3");
-	await expect.poll(readLaneNames, eventually).toEqual(["crowd", "balancer", "web-1", "web-2", "web-3", "web-4", "web-5"]);
+	await expect
+		.poll(readLaneNames, eventually)
+		.toEqual(["crowd", "balancer", "web-1", "web-2", "web-3", "web-4", "web-5"]);
 	const selectedTimeBase = () => driver.page.locator(".time-base option:checked").innerText();
 	const readAxisLabelKinds = async () => {
 		const axisLabels = (await timeline()).words.filter(({ x, y }) => y < 24 && x > 104).map(({ text }) => text);
@@ -203,7 +226,9 @@ test("lanes are reordered and zoomed by keyboard, and every view highlights the 
 	await driver.button("Lanes").press("Enter");
 	await driver.button("Move web-1 up").press("Enter");
 	await driver.keyboard.press("Escape");
-	await expect.poll(readLaneNames, eventually).toEqual(["crowd", "web-1", "balancer", "web-2", "web-3", "web-4", "web-5"]);
+	await expect
+		.poll(readLaneNames, eventually)
+		.toEqual(["crowd", "web-1", "balancer", "web-2", "web-3", "web-4", "web-5"]);
 
 	const visibleEventCount = async (): Promise<number> =>
 		Number(((await driver.page.locator(".timeline-bar [role=status]").textContent()) ?? "").replaceAll(/[^\d]/g, ""));
@@ -237,7 +262,10 @@ test("lanes are reordered and zoomed by keyboard, and every view highlights the 
 	for (const side of ["past", "future"]) await driver.page.locator(`.event-row.${side}`).first().waitFor();
 	await driver.page.getByRole("tab", { name: "Nodes", exact: true }).click();
 	await driver.page.locator("tr .cone-sign").first().waitFor();
-	for (const label of [/a cause of the selected event|a cause and an effect/, /an effect of the selected event|a cause and an effect/])
+	for (const label of [
+		/a cause of the selected event|a cause and an effect/,
+		/an effect of the selected event|a cause and an effect/,
+	])
 		await driver.page.locator("tr").filter({ hasText: label }).first().waitFor();
 	await driver.keyboard.press("Escape");
 	await expect.poll(readHighlights, eventually).toEqual({ topology: [false, false], timeline: [false, false] });

@@ -1,6 +1,6 @@
 /**
- * The window disables commands that would have no effect. Its rules must match the kernel's, and both must use the same names for
- * node states.
+ * The window disables commands that would have no effect. Its rules must match the kernel's, and both must use the same
+ * names for node states.
  */
 import { expect, test } from "vitest";
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
@@ -35,7 +35,10 @@ const commands = [
 
 /** Runs the command on a node with the given status and returns the kernel's rejection messages. */
 function collectKernelRejections(status: NodeStatusView, line: string): readonly string[] {
-	const plan = tinyPlan({ nodes: { a: { services: [] }, b: { services: [] } }, story: [...setupCommands[status], [10_000, line]] }, new Map());
+	const plan = tinyPlan(
+		{ nodes: { a: { services: [] }, b: { services: [] } }, story: [...setupCommands[status], [10_000, line]] },
+		new Map(),
+	);
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(new Map()) });
 	const eventList = new EventList(plan);
 	kernel.log.observe(eventList);
@@ -50,6 +53,7 @@ test.each(nodeStatuses.flatMap((status) => commands.map((line) => ({ status, lin
 		const nodes = [status, "up"].map((nodeStatus) => ({ status: nodeStatus }) as NodeView);
 		const rejections = collectKernelRejections(status, line);
 		expect(commandDisabledReason(parseCommand(line, plan), { plan, nodes }) !== undefined).toBe(rejections.length > 0);
-		for (const rejection of rejections) expect(rejection).toContain(`a is ${/already/.test(rejection) ? "already " : ""}${strings.nodeStates[status]}`);
+		for (const rejection of rejections)
+			expect(rejection).toContain(`a is ${/already/.test(rejection) ? "already " : ""}${strings.nodeStates[status]}`);
 	},
 );

@@ -6,10 +6,15 @@ import { setUpWindow } from "../e2e/window-fixture.ts";
 const { driver } = setUpWindow();
 
 /** Matches a menu item with or without its trailing shortcut. */
-const menuItem = (name: string) => driver.page.getByRole("menuitem", { name: new RegExp(`^${name.replaceAll(/[.…]/g, ".")} ?([a-zA-Z/]|Enter)?$`) });
+const menuItem = (name: string) =>
+	driver.page.getByRole("menuitem", { name: new RegExp(`^${name.replaceAll(/[.…]/g, ".")} ?([a-zA-Z/]|Enter)?$`) });
 
 /** Clicks a context menu item, or reaches a submenu item by keyboard. */
-async function clickMenuItem(position: { readonly x: number; readonly y: number }, itemName: string, subitemName?: string): Promise<void> {
+async function clickMenuItem(
+	position: { readonly x: number; readonly y: number },
+	itemName: string,
+	subitemName?: string,
+): Promise<void> {
 	await driver.page.mouse.click(position.x, position.y, { button: "right" });
 	if (subitemName === undefined) await menuItem(itemName).click();
 	else {
@@ -20,7 +25,8 @@ async function clickMenuItem(position: { readonly x: number; readonly y: number 
 }
 
 /** The value of a labelled field in the active panel. */
-const fieldValue = (name: string) => driver.page.locator(".panel[data-state=active] dl div", { hasText: name }).locator("dd").first();
+const fieldValue = (name: string) =>
+	driver.page.locator(".panel[data-state=active] dl div", { hasText: name }).locator("dd").first();
 
 test("a node's context menu pauses, slows, crashes and restarts it, and sets its clock skew and drift", async () => {
 	await driver.start("front-door", "Start paused");

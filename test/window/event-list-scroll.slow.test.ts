@@ -4,7 +4,9 @@ import { test } from "vitest";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 import { record } from "../support/command-line.ts";
 
-const { driver } = setUpWindow({ prepare: ({ library }) => record(join(library, "door.quorate"), ["front-door", "--until", "6s"]) });
+const { driver } = setUpWindow({
+	prepare: ({ library }) => record(join(library, "door.quorate"), ["front-door", "--until", "6s"]),
+});
 
 /** Runs in the page: whether the last event up to the viewed time is scrolled into view. */
 function isCurrentEventVisible(): boolean {
@@ -13,15 +15,21 @@ function isCurrentEventVisible(): boolean {
 		getBoundingClientRect(): { readonly top: number; readonly bottom: number };
 	}
 	interface BrowserGlobals {
-		readonly document: { querySelector(selector: string): Element | null; querySelectorAll(selector: string): Iterable<Element> };
+		readonly document: {
+			querySelector(selector: string): Element | null;
+			querySelectorAll(selector: string): Iterable<Element>;
+		};
 	}
 	const { document } = globalThis as unknown as BrowserGlobals;
 	const listBox = document.querySelector(".events .listbox")?.getBoundingClientRect();
 	if (listBox === undefined) return false;
-	const rows = [...document.querySelectorAll(".event-row")].sort((a, b) => a.getBoundingClientRect().top - b.getBoundingClientRect().top);
+	const rows = [...document.querySelectorAll(".event-row")].sort(
+		(a, b) => a.getBoundingClientRect().top - b.getBoundingClientRect().top,
+	);
 	const pastRows = rows.filter(({ className }) => !className.split(" ").includes("later"));
 	const lastPastBox = pastRows.at(-1)?.getBoundingClientRect();
-	if (lastPastBox === undefined || lastPastBox.bottom < listBox.top + 2 || lastPastBox.top > listBox.bottom - 2) return false;
+	if (lastPastBox === undefined || lastPastBox.bottom < listBox.top + 2 || lastPastBox.top > listBox.bottom - 2)
+		return false;
 	return pastRows.length < rows.length || document.querySelector(".clock") !== null;
 }
 

@@ -1,4 +1,6 @@
-/** The inspector's fields: no line break inside a word or between a number and its unit, and the inbox of a paused node. */
+/**
+ * The inspector's fields: no line break inside a word or between a number and its unit, and the inbox of a paused node.
+ */
 import { expect, test } from "vitest";
 import { eventually } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
@@ -33,23 +35,27 @@ function findLayoutProblems(): Promise<readonly string[]> {
 			range.setEnd(node, to);
 			return new Set([...range.getClientRects()].map(({ top }) => Math.round(top))).size;
 		};
-		const collectTextNodes = (node: DomNode): readonly DomNode[] => (node.nodeType === 3 ? [node] : [...node.childNodes].flatMap(collectTextNodes));
+		const collectTextNodes = (node: DomNode): readonly DomNode[] =>
+			node.nodeType === 3 ? [node] : [...node.childNodes].flatMap(collectTextNodes);
 		return (lists as unknown as readonly DomNode[]).flatMap((list) =>
 			[...list.querySelectorAll("dt, dd")].flatMap((field) => {
 				const textNodes = collectTextNodes(field);
 				const splitWords = textNodes.flatMap((textNode) =>
-					[...textNode.textContent.matchAll(/\d[\d.,]* ?(?:µs|ms|s|%)(?=[\s,)]|$)|\S+/g)].flatMap(({ 0: word, index }) =>
-						countLines(textNode, index, index + word.length) > 1 ? [word] : [],
+					[...textNode.textContent.matchAll(/\d[\d.,]* ?(?:µs|ms|s|%)(?=[\s,)]|$)|\S+/g)].flatMap(
+						({ 0: word, index }) => (countLines(textNode, index, index + word.length) > 1 ? [word] : []),
 					),
 				);
 				const [fieldBox, listBox] = [field.getBoundingClientRect(), list.getBoundingClientRect()];
-				return fieldBox.left < listBox.left - 1 || fieldBox.right > listBox.right + 1 ? [...splitWords, `out of its list: ${field.textContent}`] : splitWords;
+				return fieldBox.left < listBox.left - 1 || fieldBox.right > listBox.right + 1
+					? [...splitWords, `out of its list: ${field.textContent}`]
+					: splitWords;
 			}),
 		);
 	});
 }
 
-const fieldValue = (name: string) => driver.page.locator(".panel[data-state=active] dl div", { hasText: name }).locator("dd").first();
+const fieldValue = (name: string) =>
+	driver.page.locator(".panel[data-state=active] dl div", { hasText: name }).locator("dd").first();
 
 test("the inspector never breaks a line inside a word or between a number and its unit, for a message, a link or a node", async () => {
 	await driver.start("front-door", "Start paused");
@@ -71,7 +77,9 @@ test("the inspector never breaks a line inside a word or between a number and it
 	await row.locator(".row-name").press("Enter");
 	await fieldValue("On this link since").waitFor();
 	// This link's minimum latency is 20 ms.
-	await expect.poll(() => fieldValue("On this link since").textContent(), eventually).toMatch(/^0\.(2[789]\d{4}|300000)s, [\d.]+ (ms|µs) ago$/);
+	await expect
+		.poll(() => fieldValue("On this link since").textContent(), eventually)
+		.toMatch(/^0\.(2[789]\d{4}|300000)s, [\d.]+ (ms|µs) ago$/);
 	expect(await fieldValue("Arrives").textContent()).toMatch(/^0\.3[012]\d{4}s, in [\d.]+ (ms|µs)$/);
 	expect(await findLayoutProblems()).toEqual([]);
 });
@@ -84,7 +92,9 @@ test("the inspector lists a paused node's inbox, which empties on resume", async
 	await driver.runUntil("600ms");
 	await driver.keyboard.press("2");
 	await driver.row("web-1").getByRole("button", { name: "web-1", exact: true }).press("Enter");
-	const inbox = driver.page.locator(".block", { has: driver.page.getByRole("heading", { name: "Inbox", exact: true }) });
+	const inbox = driver.page.locator(".block", {
+		has: driver.page.getByRole("heading", { name: "Inbox", exact: true }),
+	});
 	const rows = inbox.locator("li");
 	// The node gets about 100 visitors per second until the balancer considers it dead.
 	await expect.poll(() => rows.count(), eventually).toBeGreaterThan(5);

@@ -1,4 +1,6 @@
-/** The inspector for nodes, messages and failed checks, and the highlighting of a selected event's causes and effects. */
+/**
+ * The inspector for nodes, messages and failed checks, and the highlighting of a selected event's causes and effects.
+ */
 import { join } from "node:path";
 import type { Locator } from "playwright-core";
 import { expect, test } from "vitest";
@@ -10,7 +12,15 @@ const { driver } = setUpWindow({
 	async prepare({ library }) {
 		await record(join(library, "votes.quorate"), ["leader-election", "--until", "700ms"]);
 		await record(join(library, "carts.quorate"), ["shopping-cart", "--variant", "in-memory", "--until", "8s"]);
-		await record(join(library, "stale.quorate"), ["leader-election", "--variant", "stale-reads", "--set", "think=20ms", "--until", "11s"]);
+		await record(join(library, "stale.quorate"), [
+			"leader-election",
+			"--variant",
+			"stale-reads",
+			"--set",
+			"think=20ms",
+			"--until",
+			"11s",
+		]);
 	},
 });
 
@@ -40,7 +50,9 @@ test("the inspected node stays selected across steps, and changed state is marke
 
 /** Runs in the page: whether the clock's text has changed. */
 function clockDiffersFrom(clockBefore: string): boolean {
-	const { document } = globalThis as unknown as { readonly document: { querySelector(selector: string): { readonly innerText: string } | null } };
+	const { document } = globalThis as unknown as {
+		readonly document: { querySelector(selector: string): { readonly innerText: string } | null };
+	};
 	return document.querySelector(".clock")?.innerText !== clockBefore;
 }
 
@@ -49,14 +61,15 @@ test("the inspector shows a message's receipt, its processing and the messages s
 	await driver.page.getByRole("tab", { name: "Events" }).click();
 	await driver.page.locator("#event-search").fill("kind=messageDelivered node=web-1");
 	await driver.page.locator(".event-row", { hasNotText: "delivered" }).first().waitFor({ state: "detached" });
-	// Pick a request from the middle, because rows at the ends may still be loading. Use a click and a key, because the list may move
-	// during a double click.
+	// Pick a request from the middle, because rows at the ends may still be loading. Use a click and a key, because the
+	// list may move during a double click.
 	const healthChecks = driver.page.locator(".event-row", { hasText: /delivered to web-1 .*http\.health/ });
 	await healthChecks.first().waitFor();
 	await healthChecks.nth(Math.floor((await healthChecks.count()) / 2)).click();
 	await driver.keyboard.press("i");
 	const sectionHeadings = driver.page.locator(".block > header h3");
-	for (const title of ["Received", "Sent", "Processed", "Sent"]) await sectionHeadings.filter({ hasText: title }).first().waitFor();
+	for (const title of ["Received", "Sent", "Processed", "Sent"])
+		await sectionHeadings.filter({ hasText: title }).first().waitFor();
 	expect(await driver.axe()).toEqual([]);
 });
 
@@ -64,7 +77,11 @@ test("a failed check links to its event, which is highlighted in the service vie
 	await openAtEnd("carts");
 	await driver.page.getByRole("tab", { name: "Checks" }).click();
 	await driver.button("Every confirmed item is in the cart, whichever server answers.").click();
-	await driver.page.locator(".block", { hasText: "Event that caused the failure" }).locator(".neighbour").first().waitFor();
+	await driver.page
+		.locator(".block", { hasText: "Event that caused the failure" })
+		.locator(".neighbour")
+		.first()
+		.waitFor();
 	await driver.button("Go to this time").click();
 	await driver.page.locator(".inspect-event").waitFor();
 	await driver.button("Services").click();
@@ -106,7 +123,9 @@ test("new effects of the selected event are highlighted as the run continues", a
 	const newestEventIndex = Math.max(...(await readEventIndexes(view)));
 	await driver.runUntil("500ms");
 	await renderedView.waitFor();
-	await expect.poll(async () => Math.max(...(await readEventIndexes(view, ".cone-future"))), eventually).toBeGreaterThan(newestEventIndex);
+	await expect
+		.poll(async () => Math.max(...(await readEventIndexes(view, ".cone-future"))), eventually)
+		.toBeGreaterThan(newestEventIndex);
 });
 
 /** Finds the fact link that refers to the latest event. */
@@ -124,7 +143,9 @@ async function readEventIndexes(view: Locator, highlightSelector = ""): Promise<
 	const texts = await view
 		.locator(`${highlightSelector}[data-events]`)
 		.evaluateAll((elements) =>
-			(elements as unknown as readonly { getAttribute(name: string): string | null }[]).map((element) => element.getAttribute("data-events") ?? ""),
+			(elements as unknown as readonly { getAttribute(name: string): string | null }[]).map(
+				(element) => element.getAttribute("data-events") ?? "",
+			),
 		);
 	return [-1, ...texts.flatMap((text) => text.split(" ").map(Number))];
 }

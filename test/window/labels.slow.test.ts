@@ -1,6 +1,6 @@
 /**
- * Labels in panels, menus and dialogs: reasons for disabled actions, branch names and the report's author. Also covers chart
- * resizing.
+ * Labels in panels, menus and dialogs: reasons for disabled actions, branch names and the report's author. Also covers
+ * chart resizing.
  */
 import { readFileSync } from "node:fs";
 import type { Locator } from "playwright-core";
@@ -55,7 +55,10 @@ test("charts shrink with the window and extend to the current time", async () =>
 	await charts.locator("canvas").nth(2).waitFor();
 	const measureWidths = (): Promise<{ readonly needed: number; readonly available: number }> =>
 		charts.evaluate((element) => {
-			const { scrollWidth, clientWidth } = element as unknown as { readonly scrollWidth: number; readonly clientWidth: number };
+			const { scrollWidth, clientWidth } = element as unknown as {
+				readonly scrollWidth: number;
+				readonly clientWidth: number;
+			};
 			return { needed: scrollWidth, available: clientWidth };
 		});
 	const wide = await measureWidths();
@@ -74,7 +77,9 @@ test("charts shrink with the window and extend to the current time", async () =>
 			interface Canvas {
 				readonly width: number;
 				readonly height: number;
-				getContext(kind: "2d"): { getImageData(x: number, y: number, width: number, height: number): { readonly data: Uint8ClampedArray } };
+				getContext(kind: "2d"): {
+					getImageData(x: number, y: number, width: number, height: number): { readonly data: Uint8ClampedArray };
+				};
 			}
 			const canvas = element as unknown as Canvas;
 			const { width, height } = canvas;
@@ -118,7 +123,8 @@ test("every branch has a unique name that is the same everywhere", async () => {
 	};
 	const stageEdge = await rightEdgeOf(driver.page.locator("main.stage"));
 	const lines = driver.page.locator(".branch-lines");
-	for (const marker of await lines.locator("circle").all()) expect(await rightEdgeOf(marker)).toBeLessThanOrEqual(await rightEdgeOf(lines));
+	for (const marker of await lines.locator("circle").all())
+		expect(await rightEdgeOf(marker)).toBeLessThanOrEqual(await rightEdgeOf(lines));
 	for (const row of await rows.all()) {
 		const labelBox = await row.locator(".branch-words").boundingBox();
 		expect(labelBox?.height).toBeLessThan(70);
@@ -149,7 +155,11 @@ test("a report includes the typed name, and the name is cleared after leaving th
 	// The next student opens the session.
 	await driver.home();
 	await driver.page.locator(".session .chip", { hasText: /^ ?paused$/ }).waitFor();
-	expect(await driver.page.evaluate(() => JSON.stringify((globalThis as unknown as { readonly localStorage: object }).localStorage))).not.toContain("Ada");
+	expect(
+		await driver.page.evaluate(() =>
+			JSON.stringify((globalThis as unknown as { readonly localStorage: object }).localStorage),
+		),
+	).not.toContain("Ada");
 	await driver.openSession();
 	await openDialog();
 	expect(await nameField.inputValue()).toBe("");

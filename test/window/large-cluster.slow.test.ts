@@ -44,16 +44,21 @@ beforeAll(async () => {
 /** The texts that are painted within the stage. */
 async function visibleWords(): Promise<readonly PaintedText[]> {
 	const { width = 0, height = 0 } = (await driver.page.locator(".topology-graph").boundingBox()) ?? {};
-	return (await lastCanvasFrame(driver.page, ".topology-canvas")).words.filter(({ x, y }) => x >= 0 && y >= 0 && x <= width && y <= height);
+	return (await lastCanvasFrame(driver.page, ".topology-canvas")).words.filter(
+		({ x, y }) => x >= 0 && y >= 0 && x <= width && y <= height,
+	);
 }
 
 const visibleTexts = async (): Promise<readonly string[]> => (await visibleWords()).map(({ text }) => text);
 /** The members of an expanded group are labelled with their numbers. */
-const visibleServerCount = async (): Promise<number> => (await visibleTexts()).filter((text) => /^\d+$/.test(text)).length;
+const visibleServerCount = async (): Promise<number> =>
+	(await visibleTexts()).filter((text) => /^\d+$/.test(text)).length;
 const button = (name: string) => driver.page.locator(".topology").getByRole("button", { name, exact: true });
 
 test("the servers are a summary that names the crashed one, and that expands on a click or on Enter", async () => {
-	await expect.poll(visibleTexts, eventually).toEqual(expect.arrayContaining(["hub", "web-*", "web-150 down", "198 up"]));
+	await expect
+		.poll(visibleTexts, eventually)
+		.toEqual(expect.arrayContaining(["hub", "web-*", "web-150 down", "198 up"]));
 	expect(await visibleServerCount()).toBe(0);
 	const position = (await visibleWords()).find(({ text }) => text === "web-*");
 	await driver.page.locator(".topology-graph").click({ position: { x: position?.x ?? 0, y: position?.y ?? 0 } });

@@ -7,7 +7,8 @@ import { lastCanvasFrame } from "../support/canvas-recorder.ts";
 
 const { driver } = setUpWindow({ recordsCanvas: true });
 const charts = (): Locator => driver.page.locator(".drives-curves canvas");
-const pixelsOf = (canvas: Locator): Promise<string> => canvas.evaluate((element) => (element as unknown as { toDataURL(): string }).toDataURL());
+const pixelsOf = (canvas: Locator): Promise<string> =>
+	canvas.evaluate((element) => (element as unknown as { toDataURL(): string }).toDataURL());
 
 async function runUntilDay(day: number): Promise<void> {
 	await driver.runUntil(`${day}d`);
@@ -32,7 +33,9 @@ test("new data is drawn on the existing canvas", async () => {
 	const canvas = await charts().first().elementHandle();
 	await runUntilDay(9);
 	await expect.poll(() => pixelsOf(charts().first()), eventually).not.toBe(before);
-	expect(await canvas?.evaluate((element) => (element as unknown as { readonly isConnected: boolean }).isConnected)).toBe(true);
+	expect(
+		await canvas?.evaluate((element) => (element as unknown as { readonly isConnected: boolean }).isConnected),
+	).toBe(true);
 });
 
 test("a chart out of view is repainted only when it is scrolled into view", async () => {
@@ -49,7 +52,8 @@ test("a chart follows the system's colour scheme and the window's width", async 
 	const light = await settledPixelsOf(charts().first());
 	await driver.page.emulateMedia({ colorScheme: "dark" });
 	await expect.poll(() => pixelsOf(charts().first()), eventually).not.toBe(light);
-	const readWidth = async (locator: Locator): Promise<number> => Math.round((await locator.boundingBox())?.width ?? Number.NaN);
+	const readWidth = async (locator: Locator): Promise<number> =>
+		Math.round((await locator.boundingBox())?.width ?? Number.NaN);
 	const widthBefore = await readWidth(charts().first());
 	await driver.page.setViewportSize({ width: (driver.page.viewportSize()?.width ?? 0) - 40, height: 720 });
 	await expect.poll(() => readWidth(charts().first()), eventually).toBeLessThan(widthBefore);
@@ -62,7 +66,10 @@ const axisLabelsOf = async (selector: string, index: number): Promise<readonly s
 test("an axis of counts has only whole ticks", async () => {
 	const lostStripes = 2;
 	await settledPixelsOf(charts().nth(lostStripes));
-	expect((await axisLabelsOf(".drives-curves canvas", lostStripes)).filter((label) => !label.endsWith(" d"))).toEqual(["0", "1"]);
+	expect((await axisLabelsOf(".drives-curves canvas", lostStripes)).filter((label) => !label.endsWith(" d"))).toEqual([
+		"0",
+		"1",
+	]);
 });
 
 test("the charts of a long run count days, say when they have no data, and mark the time shown", async () => {

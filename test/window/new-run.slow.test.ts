@@ -22,5 +22,9 @@ test("parameters set by the variant or the user are marked as changed, apply to 
 
 	await driver.button("Run again with another seed…").click();
 	await dialog.getByText("Changed from 5").waitFor();
-	expect([await serversField.inputValue(), await rateField.inputValue(), await dialog.getByLabel("Seed").inputValue()]).toEqual(["4", "1000", "43"]);
+	expect([
+		await serversField.inputValue(),
+		await rateField.inputValue(),
+		await dialog.getByLabel("Seed").inputValue(),
+	]).toEqual(["4", "1000", "43"]);
 });

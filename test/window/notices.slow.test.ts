@@ -7,15 +7,17 @@ const { driver } = setUpWindow();
 
 const invalidFile = { name: "milk.txt", bytes: new TextEncoder().encode("milk") };
 
-async function measureBox(element: Locator): Promise<{ readonly left: number; readonly right: number; readonly top: number; readonly bottom: number }> {
+async function measureBox(
+	element: Locator,
+): Promise<{ readonly left: number; readonly right: number; readonly top: number; readonly bottom: number }> {
 	const box = await element.boundingBox();
 	if (box === null) throw new Error("the element is not visible");
 	return { left: box.x, right: box.x + box.width, top: box.y, bottom: box.y + box.height };
 }
 
 /**
- * Returns the selectors whose elements the given element overlaps. Measures them in one evaluation, because a later update may move
- * them.
+ * Returns the selectors whose elements the given element overlaps. Measures them in one evaluation, because a later
+ * update may move them.
  */
 async function findOverlapped(element: Locator, candidateSelectors: readonly string[]): Promise<readonly string[]> {
 	return element.evaluate((overlay, selectors) => {
@@ -28,11 +30,16 @@ async function findOverlapped(element: Locator, candidateSelectors: readonly str
 		interface MeasurableElement {
 			getBoundingClientRect(): Box;
 		}
-		const { document } = globalThis as unknown as { readonly document: { querySelectorAll(selector: string): Iterable<MeasurableElement> } };
+		const { document } = globalThis as unknown as {
+			readonly document: { querySelectorAll(selector: string): Iterable<MeasurableElement> };
+		};
 		const box = (overlay as unknown as MeasurableElement).getBoundingClientRect();
 		const overlaps = (other: Box): boolean =>
-			Math.min(box.right, other.right) - Math.max(box.left, other.left) > 1 && Math.min(box.bottom, other.bottom) - Math.max(box.top, other.top) > 1;
-		return selectors.filter((selector) => [...document.querySelectorAll(selector)].some((other) => overlaps(other.getBoundingClientRect())));
+			Math.min(box.right, other.right) - Math.max(box.left, other.left) > 1 &&
+			Math.min(box.bottom, other.bottom) - Math.max(box.top, other.top) > 1;
+		return selectors.filter((selector) =>
+			[...document.querySelectorAll(selector)].some((other) => overlaps(other.getBoundingClientRect())),
+		);
 	}, candidateSelectors);
 }
 
@@ -90,7 +97,9 @@ test("a warning covers nothing on the start page, and is removed on leaving the 
 	await driver.drop(invalidFile, "main");
 	const warning = driver.page.locator(".notice.warning");
 	await warning.waitFor();
-	expect(await findOverlapped(warning, [".top-bar", ".section-head", ".topic-head", ".input", ".card", ".drop"])).toEqual([]);
+	expect(
+		await findOverlapped(warning, [".top-bar", ".section-head", ".topic-head", ".input", ".card", ".drop"]),
+	).toEqual([]);
 	await driver.page.locator(".home").click();
 	await warning.waitFor({ state: "detached" });
 });

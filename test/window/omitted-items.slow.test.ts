@@ -8,7 +8,14 @@ import { record } from "../support/command-line.ts";
 const faultArgs = Array.from({ length: 520 }, (_, i) => ["--at", `${i + 1}ms slow web-1 ${2 + (i % 2)}x`]).flat();
 const { driver } = setUpWindow({
 	async prepare({ library }) {
-		await record(join(library, "much.quorate"), ["front-door", "--set", "ratePerSecond=10", "--until", "1s", ...faultArgs]);
+		await record(join(library, "much.quorate"), [
+			"front-door",
+			"--set",
+			"ratePerSecond=10",
+			"--until",
+			"1s",
+			...faultArgs,
+		]);
 	},
 });
 
@@ -28,6 +35,7 @@ test("the thumbnail, scrubber and timeline show how many items they omit, and zo
 	await omittedLabel.waitFor();
 	await driver.page.getByText("460 more faults", { exact: true }).waitFor({ state: "attached" });
 	expect(await driver.axe()).toEqual([]);
-	for (let presses = 0; presses < 2; presses++) await timelineBar.getByRole("button", { name: "Zoom in", exact: true }).click();
+	for (let presses = 0; presses < 2; presses++)
+		await timelineBar.getByRole("button", { name: "Zoom in", exact: true }).click();
 	await omittedLabel.waitFor({ state: "detached" });
 });

@@ -27,7 +27,9 @@ function readViewport(): Promise<Viewport> {
 		interface GraphContainer {
 			readonly clientWidth: number;
 			readonly clientHeight: number;
-			readonly _cyreg: { readonly cy: { zoom(): number; pan(): Point; nodes(): { toArray(): readonly { renderedPosition(): Point }[] } } };
+			readonly _cyreg: {
+				readonly cy: { zoom(): number; pan(): Point; nodes(): { toArray(): readonly { renderedPosition(): Point }[] } };
+			};
 		}
 		const { clientWidth: width, clientHeight: height, _cyreg } = element as unknown as GraphContainer;
 		const { cy } = _cyreg;
@@ -39,12 +41,18 @@ function readViewport(): Promise<Viewport> {
 				const { x, y } = node.renderedPosition();
 				return x > 0 && y > 0 && x < width && y < height;
 			});
-		const middle = { x: Math.round((100 * (width / 2 - pan.x)) / zoom / width), y: Math.round((100 * (height / 2 - pan.y)) / zoom / height) };
+		const middle = {
+			x: Math.round((100 * (width / 2 - pan.x)) / zoom / width),
+			y: Math.round((100 * (height / 2 - pan.y)) / zoom / height),
+		};
 		return { size: `${width} x ${height}`, zoom: Math.round(zoom * 1_000), middle, isWhole };
 	});
 }
 
-/** Runs an action that resizes the stage. Returns a getter for the viewport, which gives null until the size has changed. */
+/**
+ * Runs an action that resizes the stage. Returns a getter for the viewport, which gives null until the size has
+ * changed.
+ */
 async function resizeAndWatch(action: () => Promise<void>): Promise<() => Promise<Viewport | null>> {
 	const { size } = await readViewport();
 	await action();
@@ -114,5 +122,7 @@ test("the topology fits itself to the stage until the user pans or zooms, and ag
 	await driver.button("Fit").click();
 	await expect.poll(async () => (await readViewport()).isWhole, eventually).toBe(true);
 	const readLargerViewport = await resizeAndWatch(() => driver.page.setViewportSize(largeWindow));
-	await expect.poll(readLargerViewport, eventually).toMatchObject({ zoom: initial.zoom, middle: initial.middle, isWhole: true });
+	await expect
+		.poll(readLargerViewport, eventually)
+		.toMatchObject({ zoom: initial.zoom, middle: initial.middle, isWhole: true });
 });

@@ -1,6 +1,6 @@
 /**
- * State that survives reopening: layout, seeds, notes, sessions, and the run of a killed server. Also covers cancelling a
- * verification.
+ * State that survives reopening: layout, seeds, notes, sessions, and the run of a killed server. Also covers cancelling
+ * a verification.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -12,14 +12,18 @@ import { CliProcess, quorate } from "../support/command-line.ts";
 const fixture = setUpWindow({ perTest: "folder" });
 const { driver } = fixture;
 
-const sessionRow = (name: string) => driver.page.locator(".session", { has: driver.page.locator(".session-name", { hasText: new RegExp(`^${name}$`) }) });
-const listSessionFiles = (): readonly string[] => readdirSync(fixture.library).filter((name) => name.endsWith(".quorate"));
+const sessionRow = (name: string) =>
+	driver.page.locator(".session", { has: driver.page.locator(".session-name", { hasText: new RegExp(`^${name}$`) }) });
+const listSessionFiles = (): readonly string[] =>
+	readdirSync(fixture.library).filter((name) => name.endsWith(".quorate"));
 
 /** A node's position in model coordinates, independent of pan and zoom. */
 const readModelPosition = (nodeIndex: number) =>
 	driver.page.locator(".topology-graph").evaluate((element, id) => {
 		interface GraphContainer {
-			readonly _cyreg: { readonly cy: { getElementById(id: string): { position(): { readonly x: number; readonly y: number } } } };
+			readonly _cyreg: {
+				readonly cy: { getElementById(id: string): { position(): { readonly x: number; readonly y: number } } };
+			};
 		}
 		const { x, y } = (element as unknown as GraphContainer)._cyreg.cy.getElementById(id).position();
 		return { x: Math.round(x), y: Math.round(y) };
@@ -45,7 +49,9 @@ test("a dragged node and a hidden lane are restored when the session is reopened
 	await driver.button("1 hidden").waitFor();
 	const [sessionFile = ""] = listSessionFiles();
 	const layoutPath = join(fixture.library, ".layouts", sessionFile.replace(".quorate", ".json"));
-	await expect.poll(() => existsSync(layoutPath) && readFileSync(layoutPath, "utf8"), eventually).toMatch(/"web-3".*"hidden":\["web-5"\]/);
+	await expect
+		.poll(() => existsSync(layoutPath) && readFileSync(layoutPath, "utf8"), eventually)
+		.toMatch(/"web-3".*"hidden":\["web-5"\]/);
 
 	await driver.endRun();
 	await driver.home();
@@ -94,7 +100,10 @@ test("a note is pinned to the selected event and links back to it after a reload
 	await fixture.lab.reload();
 	await driver.page.locator(".lab").waitFor();
 	await driver.keyboard.press("o");
-	await driver.page.locator(".pinned-note", { hasText: "Here it began" }).getByRole("button", { name: eventLabel }).click();
+	await driver.page
+		.locator(".pinned-note", { hasText: "Here it began" })
+		.getByRole("button", { name: eventLabel })
+		.click();
 	await title.filter({ hasText: eventTitle }).waitFor();
 });
 
@@ -119,8 +128,8 @@ test("sessions are searched, renamed, duplicated and deleted by keyboard", async
 });
 
 /**
- * Clicks Cancel from inside the page as soon as the job shows progress; a click from the test could arrive after the job has
- * finished. @returns the progress label
+ * Clicks Cancel from inside the page as soon as the job shows progress; a click from the test could arrive after the
+ * job has finished. @returns the progress label
  */
 function cancelOnFirstProgress(): Promise<string> {
 	return driver.page.evaluate(() => {
@@ -130,12 +139,17 @@ function cancelOnFirstProgress(): Promise<string> {
 		}
 		interface BrowserGlobals {
 			readonly document: { readonly body: unknown; querySelector(selector: string): Element | null };
-			readonly MutationObserver: new (callback: () => void) => { observe(target: unknown, options: object): void; disconnect(): void };
+			readonly MutationObserver: new (
+				callback: () => void,
+			) => { observe(target: unknown, options: object): void; disconnect(): void };
 		}
 		const { document, MutationObserver } = globalThis as unknown as BrowserGlobals;
 		return new Promise<string>((resolve) => {
 			const observer = new MutationObserver(() => {
-				const [progress, button] = [document.querySelector(".jobs progress"), document.querySelector(".jobs button[aria-label=Cancel]")];
+				const [progress, button] = [
+					document.querySelector(".jobs progress"),
+					document.querySelector(".jobs button[aria-label=Cancel]"),
+				];
 				if (progress === null || button === null) return;
 				observer.disconnect();
 				resolve(progress.ariaLabel);
@@ -172,7 +186,9 @@ test("the window reports that its server was killed and offers an unsaved note, 
 			stdout += text;
 		});
 		await host.waitForOutput(/token=\S+\n/);
-		const page = await (await fixture.browser.newContext({ viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" })).newPage();
+		const page = await (
+			await fixture.browser.newContext({ viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" })
+		).newPage();
 		await page.goto(stdout.trim());
 		return { host, driver: new WindowDriver(page) };
 	};
@@ -188,7 +204,10 @@ test("the window reports that its server was killed and offers an unsaved note, 
 	await first.driver.page.getByText("Connection lost").waitFor();
 	await first.driver.page.getByText("These last changes are not saved").waitFor();
 	expect(await first.driver.page.getByRole("textbox", { name: /your note$/ }).inputValue()).toBe("Half a thought");
-	const [download] = await Promise.all([first.driver.page.waitForEvent("download"), first.driver.button("Download file").click()]);
+	const [download] = await Promise.all([
+		first.driver.page.waitForEvent("download"),
+		first.driver.button("Download file").click(),
+	]);
 	expect(readFileSync(await download.path(), "utf8")).toBe("Half a thought");
 	await first.driver.page.context().close();
 

@@ -1,4 +1,7 @@
-/** Steps through sandboxed programs with a run controller and a real lab service: live, on a branch, and in an opened session. */
+/**
+ * Steps through sandboxed programs with a run controller and a real lab service: live, on a branch, and in an opened
+ * session.
+ */
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { RunController } from "../../src/renderer/features/explore/state/run-controller.ts";
 import type { RunHost } from "../../src/renderer/features/explore/state/run-host.ts";
@@ -38,7 +41,8 @@ async function settled({ programSteps }: RunController): Promise<StepReply> {
 	return reply as StepReply;
 }
 
-const seenBy = ({ states }: StepReply): unknown[] => states.map(({ state }) => (state === null ? null : JSON.parse(state).seen));
+const seenBy = ({ states }: StepReply): unknown[] =>
+	states.map(({ state }) => (state === null ? null : JSON.parse(state).seen));
 
 test("Next step advances a paused live run, and no quick press is lost", async () => {
 	const { run: view } = await client.call("runs.start", startRequest("sharing", { startPaused: true }));
@@ -47,12 +51,17 @@ test("Next step advances a paused live run, and no quick press is lost", async (
 	// Three starts, three reads of the disk, the timer of n1 and the two deliveries.
 	await Promise.all(Array.from({ length: 9 - position }, () => run.programSteps.move("next")));
 	const reply = await settled(run);
-	expect(reply).toMatchObject({ position: 9, step: { node: 2, cause: { type: "share", body: expect.stringContaining('"value":1') }, lines: ["got 1"] } });
+	expect(reply).toMatchObject({
+		position: 9,
+		step: { node: 2, cause: { type: "share", body: expect.stringContaining('"value":1') }, lines: ["got 1"] },
+	});
 	expect(seenBy(reply)).toEqual([[1], [1], [1]]);
 	expect([shownUs(run.state), run.state.selection]).toEqual([110_100, { kind: "event", index: reply.step?.index }]);
 	await run.programSteps.move("previous");
 	expect(seenBy(await settled(run))).toEqual([[1], [1], []]);
-	expect((await client.call("log.view", { run: run.id, atUs: 110_100 })).view.nodes.map(({ lastError }) => lastError)).toEqual(["", "", ""]);
+	expect(
+		(await client.call("log.view", { run: run.id, atUs: 110_100 })).view.nodes.map(({ lastError }) => lastError),
+	).toEqual(["", "", ""]);
 });
 
 test("steps follow a seek in a finished run, in its opened session and on a branch", async () => {
@@ -69,7 +78,14 @@ test("steps follow a seek in a finished run, in its opened session and on a bran
 	}
 
 	const branchEnded = nextPush(client, "run", ({ run }) => run.branch === 1 && run.mode === "ended");
-	const fork = { atUs: 150_000, commands: ["crash n2"], untilUs: null, separate: false, speed: "max", startPaused: false } as const;
+	const fork = {
+		atUs: 150_000,
+		commands: ["crash n2"],
+		untilUs: null,
+		separate: false,
+		speed: "max",
+		startPaused: false,
+	} as const;
 	await client.call("runs.fork", { run: ended.run, ...fork, commands: [...fork.commands] });
 	const branch = await show((await branchEnded).run);
 	branch.programSteps.showNode(0);

@@ -13,7 +13,17 @@ const { driver } = setUpWindow({
 			["second", "2", "3s"],
 			["short", "1", "2s"],
 		] as const) {
-			const args = ["front-door", "--seed", seed, "--set", "ratePerSecond=100", "--until", until, "--at", "1s crash web-2"];
+			const args = [
+				"front-door",
+				"--seed",
+				seed,
+				"--set",
+				"ratePerSecond=100",
+				"--until",
+				until,
+				"--at",
+				"1s crash web-2",
+			];
 			await record(join(library, `${name}.quorate`), args);
 		}
 		cpSync(join(library, "first.quorate"), join(library, "same.quorate"));
@@ -89,7 +99,10 @@ test("comparing sessions finds the first differing event, and finds no differenc
 		driver.page.getByRole("region", { name: "This branch: main branch · seed 1" }),
 		driver.page.getByRole("region", { name: "Other branch: main branch · seed 2" }),
 	];
-	const texts = [await thisBranch.locator(".beside-event").textContent(), await otherBranch.locator(".beside-event").textContent()];
+	const texts = [
+		await thisBranch.locator(".beside-event").textContent(),
+		await otherBranch.locator(".beside-event").textContent(),
+	];
 	expect(texts[0]).toMatch(/^◆ ./);
 	expect(texts[1]).toMatch(/^◆ ./);
 	await driver.keyboard.press("End");
@@ -124,14 +137,17 @@ test("events are searched by node, kind and text; an invalid query shows an erro
 
 test("the chart tables show p50 at most p99, a load between 0 and 1, and lost messages only after the crash", async () => {
 	await driver.keyboard.press("6");
-	const chart = (title: string) => driver.page.locator(".chart", { has: driver.page.getByRole("heading", { name: title }) });
+	const chart = (title: string) =>
+		driver.page.locator(".chart", { has: driver.page.getByRole("heading", { name: title }) });
 	const readChartTable = async (title: string): Promise<readonly (readonly number[])[]> => {
 		await chart(title).getByText("Show as table").click();
 		const rows = chart(title).locator("tbody tr");
 		await rows.first().waitFor();
 		const texts = await rows.evaluateAll((elements) =>
 			elements.map((row) =>
-				[...(row as unknown as { readonly cells: Iterable<{ readonly textContent: string }> }).cells].map(({ textContent }) => textContent),
+				[...(row as unknown as { readonly cells: Iterable<{ readonly textContent: string }> }).cells].map(
+					({ textContent }) => textContent,
+				),
 			),
 		);
 		const unitFactors: { readonly [unit: string]: number } = { µs: 1, ms: 1_000, s: 1_000_000, "%": 0.01, "": 1 };

@@ -26,7 +26,13 @@ test("the latest requests are listed, and selecting one shows its waterfall", as
 	await finishedRow.click();
 	const waterfall = driver.page.locator(".waterfall");
 	await waterfall.locator(".span-time", { hasText: durationText }).first().waitFor();
-	for (const spanLabel of ["crowd \u2192 balancer", /^balancer \u2192 web-\d$/, /^web-\d$/, /^web-\d \u2192 balancer$/, "balancer \u2192 crowd"])
+	for (const spanLabel of [
+		"crowd \u2192 balancer",
+		/^balancer \u2192 web-\d$/,
+		/^web-\d$/,
+		/^web-\d \u2192 balancer$/,
+		"balancer \u2192 crowd",
+	])
 		await waterfall.locator(".span strong", { hasText: spanLabel }).first().waitFor();
 	await waterfall.locator(".span-bar").first().click();
 	await driver.page.locator(".inspect-event").waitFor();
@@ -47,6 +53,8 @@ test("requests can be sorted by duration or filtered to show only failures", asy
 		.filter({ hasText: /^\d+ failed requests? started in the 2 s before this time/ })
 		.waitFor();
 	const errorIcons = driver.page.locator(".request svg[aria-label=error]");
-	await expect.poll(async () => [await rows().count(), await errorIcons.count()], eventually).toEqual([await rows().count(), await rows().count()]);
+	await expect
+		.poll(async () => [await rows().count(), await errorIcons.count()], eventually)
+		.toEqual([await rows().count(), await rows().count()]);
 	expect(await errorIcons.count()).toBeGreaterThan(0);
 });

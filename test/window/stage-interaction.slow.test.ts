@@ -12,7 +12,11 @@ beforeEach(async () => {
 });
 
 test("Shift-drag selects the enclosed nodes, and Shift-click adds another node to the selection", async () => {
-	const [web4, web5, web3] = [await driver.positionOf("web-4"), await driver.positionOf("web-5"), await driver.positionOf("web-3")];
+	const [web4, web5, web3] = [
+		await driver.positionOf("web-4"),
+		await driver.positionOf("web-5"),
+		await driver.positionOf("web-3"),
+	];
 	const { mouse } = driver.page;
 	const [left, right] = [Math.min(web4.x, web5.x) - 34, Math.max(web4.x, web5.x) + 34];
 	const [top, bottom] = [Math.min(web4.y, web5.y) - 24, Math.max(web4.y, web5.y) + 34];

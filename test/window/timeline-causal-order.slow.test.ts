@@ -1,6 +1,6 @@
 /**
- * The timeline in causal order. When a run has too many events to draw, the timeline shows those near the viewed time and their
- * count.
+ * The timeline in causal order. When a run has too many events to draw, the timeline shows those near the viewed time
+ * and their count.
  */
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -15,7 +15,8 @@ const { driver } = setUpWindow({
 });
 
 const statusText = () => driver.page.locator(".timeline-bar [role=status]");
-const clickTimelineButton = (name: string) => driver.page.locator(".timeline-bar").getByRole("button", { name, exact: true }).click();
+const clickTimelineButton = (name: string) =>
+	driver.page.locator(".timeline-bar").getByRole("button", { name, exact: true }).click();
 const timeline = (): Promise<CanvasFrame> => lastCanvasFrame(driver.page, ".timeline-canvas");
 
 /** The largest Lamport timestamp on the axis. */
@@ -62,7 +63,9 @@ test("a busy live run shows its newest events in causal order, with a count, and
 	await expect.poll(largestTimestamp, eventually).toBeGreaterThan(initialTimestamp + 500);
 	await driver.button("Pause").waitFor();
 	await driver.orderBy("vector clocks");
-	await expect.poll(async () => (await timeline()).words.some(({ text }) => /^Σ\d+$/.test(text)), eventually).toBe(true);
+	await expect
+		.poll(async () => (await timeline()).words.some(({ text }) => /^Σ\d+$/.test(text)), eventually)
+		.toBe(true);
 });
 
 test("a paused session shows the events near the viewed time, and dragging or zooming reveals the others", async () => {
@@ -75,7 +78,9 @@ test("a paused session shows the events near the viewed time, and dragging or zo
 	await statusText()
 		.filter({ hasText: /^[\d,]+ of 1\d,\d{3} events: drag or zoom to see the others$/ })
 		.waitFor();
-	const cutDescription = driver.page.getByText(/^Consistent cut at 00:01\.5\d\d: crowd after L\d+, balancer after L\d+, /);
+	const cutDescription = driver.page.getByText(
+		/^Consistent cut at 00:01\.5\d\d: crowd after L\d+, balancer after L\d+, /,
+	);
 	await cutDescription.waitFor({ state: "attached" });
 	const initialTimestamp = await largestTimestamp();
 	await dragTimeline(await canvasWidth());

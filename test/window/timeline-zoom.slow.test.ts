@@ -1,7 +1,11 @@
 /** The timeline's automatic zoom shows single messages in every lab. Uses the lab service without a browser. */
 import { readdirSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
-import { cursorRatio, messagesMaxFor, readableSpan } from "../../src/renderer/features/explore/timeline/readable-span.ts";
+import {
+	cursorRatio,
+	messagesMaxFor,
+	readableSpan,
+} from "../../src/renderer/features/explore/timeline/readable-span.ts";
 import { sampleTraffic } from "../../src/renderer/features/explore/timeline/traffic-sample.ts";
 import { nextPush, startRequest, testLab } from "../support/lab-window.ts";
 
@@ -13,7 +17,11 @@ afterAll(() => lab.close());
 const widthPx = 470;
 const labIds = readdirSync(new URL("../../resources/labs", import.meta.url));
 /** Short for the busy labs, to save time. */
-const durationsUs: { readonly [lab: string]: number } = { "fifty-servers": 200_000, "slowest-answer": 300_000, "front-door": 500_000 };
+const durationsUs: { readonly [lab: string]: number } = {
+	"fifty-servers": 200_000,
+	"slowest-answer": 300_000,
+	"front-door": 500_000,
+};
 
 test.each(labIds)("the timeline of %s shows some messages, but not too many to tell apart", async (id) => {
 	const untilUs = durationsUs[id] ?? 2_500_000;
@@ -21,7 +29,11 @@ test.each(labIds)("the timeline of %s shows some messages, but not too many to t
 	const { run } = (await client.call("runs.start", startRequest(id, { untilUs }))).run;
 	await ended;
 	for (const isPlaying of [false, true]) {
-		const sample = await sampleTraffic(client, { run, atUs: untilUs, widthPx, isPlaying }, new AbortController().signal);
+		const sample = await sampleTraffic(
+			client,
+			{ run, atUs: untilUs, widthPx, isPlaying },
+			new AbortController().signal,
+		);
 		const { spanUs } = readableSpan(sample, widthPx);
 		const fromUs = Math.max(0, Math.floor(sample.anchorUs - spanUs * cursorRatio));
 		const { messages } = await client.call("log.messages", { run, fromUs, toUs: untilUs, nodes: null, limit: 5_000 });

@@ -1,4 +1,6 @@
-/** The timeline: arranging lanes by mouse and keyboard, and the text alternative of the viewed time in each time base. */
+/**
+ * The timeline: arranging lanes by mouse and keyboard, and the text alternative of the viewed time in each time base.
+ */
 import type { Locator } from "playwright-core";
 import { expect, test } from "vitest";
 import { setUpWindow } from "../e2e/window-fixture.ts";
@@ -23,7 +25,9 @@ test("lanes can be moved and hidden by keyboard while the lane list stays open, 
 	// The focus follows the lane, so the same key moves it again.
 	await driver.keyboard.press("Enter");
 	await laneLabels().first().waitFor();
-	await driver.page.waitForFunction(`document.querySelectorAll(".lane-list li label")[2]?.textContent.trim() === "crowd"`);
+	await driver.page.waitForFunction(
+		`document.querySelectorAll(".lane-list li label")[2]?.textContent.trim() === "crowd"`,
+	);
 	await driver.page.getByRole("checkbox", { name: "web-2", exact: true }).focus();
 	await driver.keyboard.press(" ");
 	await driver.button("1 hidden").waitFor();
@@ -66,10 +70,14 @@ test("the viewed time is described by each node's clock, or as a consistent cut 
 	await driver.keyboard.press("3");
 	for (let step = 0; step < 40; step++) await driver.keyboard.press(".");
 	await driver.orderBy("node clocks");
-	await driver.page.getByText(/^Clocks at simulation time 00:0\d\.\d{3}: A -?[\d.]+ \S+, B -?[\d.]+ \S+, C -?[\d.]+ \S+\.$/).waitFor({ state: "attached" });
+	await driver.page
+		.getByText(/^Clocks at simulation time 00:0\d\.\d{3}: A -?[\d.]+ \S+, B -?[\d.]+ \S+, C -?[\d.]+ \S+\.$/)
+		.waitFor({ state: "attached" });
 	await driver.orderBy("Lamport time");
 	await driver.page
-		.getByText(/^Consistent cut at 00:0\d\.\d{3}: .*\b[ABC] after L\d+.*\. All causes of an event before the cut are before it, too\.$/)
+		.getByText(
+			/^Consistent cut at 00:0\d\.\d{3}: .*\b[ABC] after L\d+.*\. All causes of an event before the cut are before it, too\.$/,
+		)
 		.waitFor({ state: "attached" });
 	await driver.orderBy("vector clocks");
 	await driver.page.getByText(/^Consistent cut at 00:0\d\.\d{3}: .*\b[ABC] after Σ\d+/).waitFor({ state: "attached" });

@@ -18,14 +18,18 @@ async function openTopology(lab: string): Promise<void> {
 const staticLayer = (): Promise<CanvasFrame> => lastCanvasFrame(driver.page, ".topology-canvas", 0);
 
 /** Node positions in canvas coordinates. */
-async function canvasPositionsOf(...nodes: readonly string[]): Promise<readonly { readonly x: number; readonly y: number }[]> {
+async function canvasPositionsOf(
+	...nodes: readonly string[]
+): Promise<readonly { readonly x: number; readonly y: number }[]> {
 	const box = await driver.page.locator(".topology-graph").boundingBox();
 	const positions = await Promise.all(nodes.map((node) => driver.positionOf(node)));
 	return positions.map(({ x, y }) => ({ x: x - (box?.x ?? 0), y: y - (box?.y ?? 0) }));
 }
 
-const contains = ({ left, right, top, bottom }: PaintedOutline, { x, y }: { readonly x: number; readonly y: number }): boolean =>
-	x > left && x < right && y > top && y < bottom;
+const contains = (
+	{ left, right, top, bottom }: PaintedOutline,
+	{ x, y }: { readonly x: number; readonly y: number },
+): boolean => x > left && x < right && y > top && y < bottom;
 
 test("a region is drawn as a labelled frame that contains exactly its nodes", async () => {
 	const regions = {
@@ -40,11 +44,15 @@ test("a region is drawn as a labelled frame that contains exactly its nodes", as
 	for (const [region, members] of Object.entries(regions)) {
 		const isMember = (nodeIndex: number): boolean => members.includes(allNodes[nodeIndex] ?? "");
 		const frames = outlines.filter(
-			(outline) => outline.form === "R" && positions.every((position, nodeIndex) => !isMember(nodeIndex) || contains(outline, position)),
+			(outline) =>
+				outline.form === "R" &&
+				positions.every((position, nodeIndex) => !isMember(nodeIndex) || contains(outline, position)),
 		);
 		expect(frames).toHaveLength(1);
 		const [frame] = frames as [PaintedOutline];
-		expect(allNodes.filter((_, nodeIndex) => contains(frame, positions[nodeIndex] as { x: number; y: number }))).toEqual(members);
+		expect(
+			allNodes.filter((_, nodeIndex) => contains(frame, positions[nodeIndex] as { x: number; y: number })),
+		).toEqual(members);
 		const titles = words.filter(({ text }) => text === region);
 		expect(titles).toHaveLength(1);
 		expect(titles.every((title) => contains(frame, title))).toBe(true);
@@ -55,7 +63,9 @@ test("a node's outline shows its role", async () => {
 	await openTopology("front-door");
 	const countOutlines = async (): Promise<readonly number[]> => {
 		const { icons } = await staticLayer();
-		return [nodeOutlines.circle, nodeOutlines.diamond, nodeOutlines.square].map((outline) => icons.filter((icon) => icon === outline).length);
+		return [nodeOutlines.circle, nodeOutlines.diamond, nodeOutlines.square].map(
+			(outline) => icons.filter((icon) => icon === outline).length,
+		);
 	};
 	await expect.poll(countOutlines, eventually).toEqual([1, 1, 5]);
 });

@@ -17,7 +17,9 @@ afterAll(() => lab.close());
 
 test("a lesson lists the latest code and answer that were not stored, also after it is closed", async () => {
 	const question = ":::write{#why}\nWhy?\n\n> Because.\n:::\n\n:::program";
-	const { lesson } = readLessonFile(writeExercise(lab.folder, { "lesson.md": exerciseFiles["lesson.md"].replace(":::program", question) }));
+	const { lesson } = readLessonFile(
+		writeExercise(lab.folder, { "lesson.md": exerciseFiles["lesson.md"].replace(":::program", question) }),
+	);
 	const tab = new LessonTab(lab);
 	await tab.practise(lesson, 1);
 	const source = tab.lesson.codeSourceOf(programBlocksOf(lesson.steps)[0] as ProgramBlock);
@@ -65,7 +67,10 @@ test("the lab editor lists only the files that its draft lacks, and the draft ha
 
 	unsavedWriters.clear();
 	const restored = await edit(null, first.editor.store.get().draft);
-	expect([restored.editor.editing.state.text, restored.code?.store.get().files.get("program.js")]).toEqual([labText, "// stored"]);
+	expect([restored.editor.editing.state.text, restored.code?.store.get().files.get("program.js")]).toEqual([
+		labText,
+		"// stored",
+	]);
 	restored.client.close();
 	restored.editor.editing.document.type(`${labText}# too late\n`);
 	expect(listUnsavedWrites()).toMatchObject([{ name: "lab.yaml", text: `${labText}# too late\n` }]);

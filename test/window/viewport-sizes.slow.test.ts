@@ -106,7 +106,9 @@ test("long names and states in the node table, and the rows of branches, fit eve
 		const overflowsPx = await driver.page
 			.locator(".workspace .scroll, .branch-words")
 			.evaluateAll((elements) =>
-				(elements as unknown as { scrollWidth: number; clientWidth: number }[]).map(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth),
+				(elements as unknown as { scrollWidth: number; clientWidth: number }[]).map(
+					({ scrollWidth, clientWidth }) => scrollWidth - clientWidth,
+				),
 			);
 		expect.soft(overflowsPx, name).toEqual([0, 0, 0]);
 	}

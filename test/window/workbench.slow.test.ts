@@ -45,7 +45,12 @@ async function open(code: string) {
 		await expect.poll(() => !workbench.runs.state.isStarting && workbench.runs.state.outcome !== null).toBe(true);
 		const { run, outcome } = workbench.runs.state;
 		if (run === null || outcome === null) throw new Error("no run is shown");
-		return { run: run.controller, faults: run.inputs.scenario.faults, seed: run.controller.state.run.seed, violation: outcome.violation };
+		return {
+			run: run.controller,
+			faults: run.inputs.scenario.faults,
+			seed: run.controller.state.run.seed,
+			violation: outcome.violation,
+		};
 	};
 	const type = (text: string): void => workbench.files.document("greeter.js")?.type(text);
 	const close = async (): Promise<void> => {
@@ -85,7 +90,11 @@ test("a failed test opens its shrunk faults at the violation, Save keeps them, a
 
 test("a reload keeps the seed, the faults and the test result, and leaving the workbench forgets them", async () => {
 	const items = new Map<string, string>();
-	vi.stubGlobal("sessionStorage", { getItem: (key: string) => items.get(key) ?? null, setItem: items.set.bind(items), removeItem: items.delete.bind(items) });
+	vi.stubGlobal("sessionStorage", {
+		getItem: (key: string) => items.get(key) ?? null,
+		setItem: items.set.bind(items),
+		removeItem: items.delete.bind(items),
+	});
 	const scenario = { seed: 3, faults: ["500ms cut greeter judge"] };
 	const first = await open(once);
 	await first.workbench.runTest();
@@ -99,7 +108,10 @@ test("a reload keeps the seed, the faults and the test result, and leaving the w
 	expect(reloaded.workbench.isCurrent(inputs)).toBe(true);
 	reloaded.source.lifetime.abort();
 	const reopened = await open(once);
-	expect([await reopened.shown(), reopened.workbench.test.state]).toMatchObject([{ seed: 7, faults: [] }, { kind: "none" }]);
+	expect([await reopened.shown(), reopened.workbench.test.state]).toMatchObject([
+		{ seed: 7, faults: [] },
+		{ kind: "none" },
+	]);
 });
 
 test.each([
@@ -125,7 +137,9 @@ test("a test that stops at the event limit opens a run that floods too, although
 	const { source, workbench, shown, close } = await open(floodsAfterSilence);
 	const eventsMax = 1_000;
 	expect((await shown()).run.state.run.events).toBeLessThan(eventsMax);
-	source.store.set({ labText: source.store.get().labText.replace("seeds: 12", `seeds: 12\n  eventsMax: ${eventsMax}`) });
+	source.store.set({
+		labText: source.store.get().labText.replace("seeds: 12", `seeds: 12\n  eventsMax: ${eventsMax}`),
+	});
 	await workbench.runTest();
 	const { verdict } = workbench.test.state as FinishedTest;
 	const { seed, run } = await shown();
@@ -136,7 +150,9 @@ test("a test that stops at the event limit opens a run that floods too, although
 
 test("errors appear at their lines, and a file saved by another editor runs at once", async () => {
 	const { source, workbench, shown, type, close } = await open(throwing);
-	expect(workbench.state.problems).toMatchObject([{ kind: "run", line: 3, message: expect.stringContaining("while handling start from judge") }]);
+	expect(workbench.state.problems).toMatchObject([
+		{ kind: "run", line: 3, message: expect.stringContaining("while handling start from judge") },
+	]);
 	const before = await shown();
 	type("export default function (node) {\n  let = = 1;\n}\n");
 	await workbench.runTest();
@@ -171,7 +187,10 @@ test("a command repeats the run with that fault at the displayed time, and Explo
 
 test("a long run pauses instead of filling the disk", async () => {
 	const { source, workbench } = await open(once);
-	const longLab = readFileSync(new URL("../../resources/labs/front-door/lab.yaml", import.meta.url), "utf8").replace("duration: 20s", "duration: 1d");
+	const longLab = readFileSync(new URL("../../resources/labs/front-door/lab.yaml", import.meta.url), "utf8").replace(
+		"duration: 20s",
+		"duration: 1d",
+	);
 	source.store.set({ labText: longLab });
 	const isPausedAtLimit = (): boolean => {
 		const run = workbench.runs.state.run?.controller.state.run;
@@ -189,12 +208,18 @@ test("a test says when another batch is running, and can be cancelled", async ()
 		spec: { ...searchSpecDefault, seeds: 20_000, kinds: ["slow"], checks: ["program errors"], withoutScenario: true },
 	});
 	await workbench.runTest();
-	expect(workbench.test.state).toMatchObject({ kind: "refused", isBusy: true, reason: expect.stringContaining("A search is already running") });
+	expect(workbench.test.state).toMatchObject({
+		kind: "refused",
+		isBusy: true,
+		reason: expect.stringContaining("A search is already running"),
+	});
 	const { search } = await client.call("searches.read", { run: run.run });
 	await client.call("jobs.cancel", { job: search?.job.job ?? "" });
 
 	source.store.set({ labText: source.store.get().labText.replace("seeds: 12", "seeds: 20000") });
-	workbench.test.store.subscribe(() => workbench.test.state.kind === "running" && workbench.test.state.progress !== null && workbench.test.cancel());
+	workbench.test.store.subscribe(
+		() => workbench.test.state.kind === "running" && workbench.test.state.progress !== null && workbench.test.cancel(),
+	);
 	await workbench.runTest();
 	expect([workbench.test.state, source.results]).toEqual([{ kind: "cancelled" }, []]);
 	source.lifetime.abort();

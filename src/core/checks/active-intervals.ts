@@ -1,7 +1,7 @@
 /**
- * The closed intervals of simulation time in which a check applies, as given by its `after`, `before` or `between` clause. An
- * event-based bound opens or closes an interval on every occurrence; if both bounds use the same event, each occurrence opens one
- * fixed-length interval. Events logged at the same time but before the opening event are outside.
+ * The closed intervals of simulation time in which a check applies, as given by its `after`, `before` or `between`
+ * clause. An event-based bound opens or closes an interval on every occurrence; if both bounds use the same event, each
+ * occurrence opens one fixed-length interval. Events logged at the same time but before the opening event are outside.
  */
 import { anchorEvents, type CheckInterval, type TimePoint } from "../../shared/check/check.ts";
 import { kindId, readUs, recordAtWord, recordNodeWord } from "../../shared/events/event-record.ts";
@@ -57,12 +57,17 @@ function describeEvent({ word, nodes }: Extract<TimePoint, { kind: "event" }>, p
 function describeBound(timePoint: TimePoint, plan: Plan): string {
 	if (timePoint.kind === "end") return "the end";
 	if (timePoint.kind === "at") return formatDurationUs(timePoint.us);
-	return timePoint.offsetUs === 0 ? describeEvent(timePoint, plan) : `${describeEvent(timePoint, plan)} + ${formatDurationUs(timePoint.offsetUs)}`;
+	return timePoint.offsetUs === 0
+		? describeEvent(timePoint, plan)
+		: `${describeEvent(timePoint, plan)} + ${formatDurationUs(timePoint.offsetUs)}`;
 }
 
 function isSameEvent({ from, to }: CheckInterval): boolean {
 	if (from.kind !== "event" || to.kind !== "event" || from.word !== to.word) return false;
-	return from.nodes === null || (from.nodes.length === to.nodes?.length && from.nodes.every((node, index) => node === to.nodes?.[index]));
+	return (
+		from.nodes === null ||
+		(from.nodes.length === to.nodes?.length && from.nodes.every((node, index) => node === to.nodes?.[index]))
+	);
 }
 
 export class ActiveIntervals {
@@ -86,7 +91,11 @@ export class ActiveIntervals {
 		this.#closingEvent = clause.to.kind === "event" ? new EventBound(clause.to, plan) : null;
 		this.#toUs = fixedTimeUs(clause.to);
 		this.#isSameEvent = isSameEvent(clause);
-		this.kindIds = new Set([this.#openingEvent, this.#closingEvent].flatMap((bound) => (bound === null ? [] : [bound.kindId, bound.otherKindId])));
+		this.kindIds = new Set(
+			[this.#openingEvent, this.#closingEvent].flatMap((bound) =>
+				bound === null ? [] : [bound.kindId, bound.otherKindId],
+			),
+		);
 		if (this.#openingEvent === null) this.#open(fixedTimeUs(clause.from));
 	}
 
@@ -180,7 +189,9 @@ export class ActiveIntervals {
 		if (from.kind !== "event") return `the run did not reach ${describeBound(from, this.#plan)}`;
 		if (!this.#hasOpeningEventOccurred) return `no ${describeEvent(from, this.#plan)} happened`;
 		const [fromText, toText] = [describeBound(from, this.#plan), describeBound(to, this.#plan)];
-		return this.#intervals.some(({ fromUs, toUs }) => fromUs <= toUs) ? `${fromText} has not happened yet` : `${toText} happened before ${fromText}`;
+		return this.#intervals.some(({ fromUs, toUs }) => fromUs <= toUs)
+			? `${fromText} has not happened yet`
+			: `${toText} happened before ${fromText}`;
 	}
 
 	/** Whether no time after `endUs` can be active. */

@@ -1,9 +1,9 @@
 /**
  * Streaming sliding-window sum of one node's CPU time. A window consists of 100 steps and slides by one step.
  *
- * A computation is reported only when it finishes. On one core computations finish in order, so every step before the latest finish
- * is final. On several cores a step becomes final nine windows later, and a longer computation counts only for its last nine
- * windows.
+ * A computation is reported only when it finishes. On one core computations finish in order, so every step before the
+ * latest finish is final. On several cores a step becomes final nine windows later, and a longer computation counts
+ * only for its last nine windows.
  */
 
 export const windowSteps = 100;
@@ -96,7 +96,10 @@ export class BusyWindow {
 		return sum;
 	}
 
-	/** Log index of the last computation that finished in the window ending at `lastStep`, or -1. Valid only during `onWindow`. */
+	/**
+	 * Log index of the last computation that finished in the window ending at `lastStep`, or -1. Valid only during
+	 * `onWindow`.
+	 */
 	findLastLogIndex(lastStep: number): number {
 		for (let step = Math.min(lastStep, this.#latestBusyStep); step > lastStep - windowSteps && step >= 0; step--) {
 			const logIndex = this.#logIndexes[step & ringMask] as number;

@@ -1,6 +1,6 @@
 /**
- * Filters the log for a check: selects events that satisfy its matcher within its active intervals, and updates those intervals as
- * events pass.
+ * Filters the log for a check: selects events that satisfy its matcher within its active intervals, and updates those
+ * intervals as events pass.
  */
 import { readUs, recordAtWord } from "../../shared/events/event-record.ts";
 import type { ActiveIntervals } from "./active-intervals.ts";

@@ -1,7 +1,7 @@
 /**
- * Common interface and helpers of check folds. A fold evaluates one check incrementally: it observes the log, keeps a bounded
- * summary, and can report its verdict (the check's result with evidence) at any time. It works the same on a live log and on one
- * read from a file.
+ * Common interface and helpers of check folds. A fold evaluates one check incrementally: it observes the log, keeps a
+ * bounded summary, and can report its verdict (the check's result with evidence) at any time. It works the same on a
+ * live log and on one read from a file.
  */
 import type { CallHistory } from "../../shared/check/call-history.ts";
 import type { Operator } from "../../shared/check/check.ts";
@@ -45,8 +45,8 @@ export interface CheckFold extends EventObserver {
 	/** The measured value at `endUs`, in the check's unit; null if there is no data. */
 	value(endUs: number): number | string | null;
 	/**
-	 * Copies the current state. The clone may share state with the original, so it must never be fed beyond the original's position in
-	 * the log.
+	 * Copies the current state. The clone may share state with the original, so it must never be fed beyond the
+	 * original's position in the log.
 	 */
 	clone(): CheckFold;
 }
@@ -65,13 +65,27 @@ export interface Evaluation {
 }
 
 /** A check that is not satisfied but still could be is undecided until the lab's end time, and fails only then. */
-export function buildVerdict({ id, expression }: Pick<CheckPlan, "id" | "expression">, plan: Plan, evaluation: Evaluation): CheckVerdict {
+export function buildVerdict(
+	{ id, expression }: Pick<CheckPlan, "id" | "expression">,
+	plan: Plan,
+	evaluation: Evaluation,
+): CheckVerdict {
 	const { endUs, isSatisfied, noDataReason, isFinal, observed, evidence } = evaluation;
 	const labUntilUs = plan.labUntilUs ?? plan.untilUs;
 	const canStillPass = !isSatisfied && !isFinal && endUs < labUntilUs;
-	const reason = noDataReason !== "" ? noDataReason : canStillPass ? `the lab runs until ${formatDurationText(labUntilUs)}` : "";
+	const reason =
+		noDataReason !== "" ? noDataReason : canStillPass ? `the lab runs until ${formatDurationText(labUntilUs)}` : "";
 	const result = reason !== "" ? "undecided" : isSatisfied ? "passed" : "failed";
-	return { id, ok: result === "passed", result, reason, final: isFinal, expression, observed, evidence: result === "passed" ? [] : evidence };
+	return {
+		id,
+		ok: result === "passed",
+		result,
+		reason,
+		final: isFinal,
+		expression,
+		observed,
+		evidence: result === "passed" ? [] : evidence,
+	};
 }
 
 export const evidenceMax = 5;

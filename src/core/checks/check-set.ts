@@ -1,6 +1,6 @@
 /**
- * Creates a fold (an incremental evaluator) for each check of a plan and feeds them a live or recorded log. Runs on the kernel's
- * thread.
+ * Creates a fold (an incremental evaluator) for each check of a plan and feeds them a live or recorded log. Runs on the
+ * kernel's thread.
  */
 
 import { type Check, programErrorsCheck } from "../../shared/check/check.ts";
@@ -32,7 +32,13 @@ export function createCheckFold(checkPlan: CheckPlan, plan: Plan, services: Serv
  * Creates the fold for an already parsed check.
  * @param messageTypes for a fold that starts in the middle of a log: the types of the messages sent before
  */
-export function createFoldForCheck(check: Check, checkPlan: CheckPlan, plan: Plan, services: ServiceRegistry, messageTypes?: MessageTypes | null): CheckFold {
+export function createFoldForCheck(
+	check: Check,
+	checkPlan: CheckPlan,
+	plan: Plan,
+	services: ServiceRegistry,
+	messageTypes?: MessageTypes | null,
+): CheckFold {
 	const { subject } = check;
 	switch (subject.kind) {
 		case "invariant":
@@ -60,7 +66,9 @@ export function createFoldForCheck(check: Check, checkPlan: CheckPlan, plan: Pla
 /** One fold per check in plan order, plus the built-in check for program errors. */
 function createCheckFolds(plan: Plan, services: ServiceRegistry = new Map()): CheckFold[] {
 	const builtIn = builtInCheck(plan);
-	return [...plan.checks, ...(builtIn === null ? [] : [builtIn])].map((check) => createCheckFold(check, plan, services));
+	return [...plan.checks, ...(builtIn === null ? [] : [builtIn])].map((check) =>
+		createCheckFold(check, plan, services),
+	);
 }
 
 /** All checks of a plan as a single observer. */
@@ -71,7 +79,11 @@ export class CheckSet implements EventObserver {
 	/** Indexed by event kind id. */
 	readonly #foldsByKind: (readonly CheckFold[])[] = [];
 
-	constructor(plan: Plan, services: ServiceRegistry = new Map(), folds: readonly CheckFold[] = createCheckFolds(plan, services)) {
+	constructor(
+		plan: Plan,
+		services: ServiceRegistry = new Map(),
+		folds: readonly CheckFold[] = createCheckFolds(plan, services),
+	) {
 		this.#plan = plan;
 		this.#folds = folds;
 		this.kindIds = new Set(this.#folds.flatMap(({ kindIds }) => [...kindIds]));

@@ -1,6 +1,6 @@
 /**
- * Incrementally evaluates checks that count events (requests, deliveries, drops, errors, facts, events of a kind) and checks on
- * throughput, the rate of successful spans.
+ * Incrementally evaluates checks that count events (requests, deliveries, drops, errors, facts, events of a kind) and
+ * checks on throughput, the rate of successful spans.
  */
 
 import { type Check, compare } from "../../shared/check/check.ts";
@@ -11,7 +11,14 @@ import { usPerSecond } from "../../shared/units.ts";
 import type { ServiceRegistry } from "../node-api.ts";
 import { ActiveIntervals } from "./active-intervals.ts";
 import { CheckEventFilter } from "./check-event-filter.ts";
-import { buildVerdict, type CheckFold, type CheckVerdict, EvidenceList, isLowerBound, isUpperBound } from "./check-fold.ts";
+import {
+	buildVerdict,
+	type CheckFold,
+	type CheckVerdict,
+	EvidenceList,
+	isLowerBound,
+	isUpperBound,
+} from "./check-fold.ts";
 import { type CountPrecondition, countPrecondition } from "./count-precondition.ts";
 import { describeRecord } from "./evidence-text.ts";
 import { type CountedSubject, createMatcher } from "./matchers.ts";
@@ -58,7 +65,11 @@ export class CountFold implements CheckFold {
 			...(this.#precondition === null ? [] : [this.#precondition.kindId]),
 		]);
 		const isCountLimit = isUpperBound(check.operator) && !this.#isRate;
-		this.#evidenceFrom = isCountLimit ? (check.operator === "<" ? check.value : check.value + 1) : Number.POSITIVE_INFINITY;
+		this.#evidenceFrom = isCountLimit
+			? check.operator === "<"
+				? check.value
+				: check.value + 1
+			: Number.POSITIVE_INFINITY;
 	}
 
 	onEvent(words: Int32Array, start: number, index: number): void {
@@ -69,15 +80,26 @@ export class CountFold implements CheckFold {
 			this.#evidence = new EvidenceList();
 		}
 		const atUs = this.#filter.matchTimeUs(words, start);
-		if (!this.#isPreconditionMet && this.#precondition?.isMetBy(words, start, this.#filter.intervals)) this.#isPreconditionMet = true;
+		if (!this.#isPreconditionMet && this.#precondition?.isMetBy(words, start, this.#filter.intervals))
+			this.#isPreconditionMet = true;
 		if (atUs < 0) return;
 		this.#count++;
 		if (this.#count < this.#evidenceFrom || this.#evidence.isFull) return;
-		this.#evidence.add({ index, atUs, text: describeRecord(words, start, this.#plan, this.#messageTypes?.typeOfRecord(words, start)) });
+		this.#evidence.add({
+			index,
+			atUs,
+			text: describeRecord(words, start, this.#plan, this.#messageTypes?.typeOfRecord(words, start)),
+		});
 	}
 
 	clone(): CountFold {
-		const copy = new CountFold({ id: this.id, expression: this.#expression, shows: "" }, this.#check, this.#plan, this.#services, this.#messageTypes);
+		const copy = new CountFold(
+			{ id: this.id, expression: this.#expression, shows: "" },
+			this.#check,
+			this.#plan,
+			this.#services,
+			this.#messageTypes,
+		);
 		copy.#filter = this.#filter.clone();
 		copy.#evidence = new EvidenceList(this.#evidence.items);
 		copy.#count = this.#count;
@@ -88,7 +110,9 @@ export class CountFold implements CheckFold {
 	/** Why there is no data: no interval was active, or the precondition was not met. Otherwise empty. */
 	#noDataReason(endUs: number): string {
 		const inactiveReason = this.#filter.intervals.inactiveReason(endUs);
-		return inactiveReason !== "" || this.#count > 0 || this.#precondition === null || this.#isPreconditionMet ? inactiveReason : this.#precondition.unmetReason;
+		return inactiveReason !== "" || this.#count > 0 || this.#precondition === null || this.#isPreconditionMet
+			? inactiveReason
+			: this.#precondition.unmetReason;
 	}
 
 	value(endUs: number): number {
@@ -104,7 +128,9 @@ export class CountFold implements CheckFold {
 		const isMonotonic = !this.#isRate && !this.#check.when.isLastOnly;
 		// For a monotonic count, an exceeded upper bound or a reached lower bound is final.
 		const isDecided =
-			isMonotonic && ((isUpperBound(operator) && !isSatisfied && this.#count > value - (operator === "<" ? 1 : 0)) || (isLowerBound(operator) && isSatisfied));
+			isMonotonic &&
+			((isUpperBound(operator) && !isSatisfied && this.#count > value - (operator === "<" ? 1 : 0)) ||
+				(isLowerBound(operator) && isSatisfied));
 		return buildVerdict({ id: this.id, expression: this.#expression }, this.#plan, {
 			endUs,
 			isSatisfied,

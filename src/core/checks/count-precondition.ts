@@ -1,6 +1,6 @@
 /**
- * Activity that must occur before a count is meaningful: zero errors among zero requests proves nothing. Plain event counts
- * (crashes, requests, deliveries) have no precondition.
+ * Activity that must occur before a count is meaningful: zero errors among zero requests proves nothing. Plain event
+ * counts (crashes, requests, deliveries) have no precondition.
  */
 
 import type { NameFilter } from "../../shared/check/check.ts";
@@ -23,18 +23,31 @@ function withinIntervals(matcher: Matcher, unmetReason: string): CountPreconditi
 		kindId: matcher.kindId,
 		unmetReason,
 		isMetBy: (words, start, intervals) =>
-			words[start] === matcher.kindId && matcher.matches(words, start) && intervals.contains(readUs(words, start + recordAtWord)),
+			words[start] === matcher.kindId &&
+			matcher.matches(words, start) &&
+			intervals.contains(readUs(words, start + recordAtWord)),
 	};
 }
 
 /** Returns null if a count of 0 is meaningful by itself. */
-export function countPrecondition(subject: CountedSubject, plan: Plan, types: MessageTypes | null): CountPrecondition | null {
-	const nameOrDefault = (nameIndex: NameFilter, fallback: string): string => (nameIndex < 0 ? fallback : (plan.names[nameIndex] ?? fallback));
+export function countPrecondition(
+	subject: CountedSubject,
+	plan: Plan,
+	types: MessageTypes | null,
+): CountPrecondition | null {
+	const nameOrDefault = (nameIndex: NameFilter, fallback: string): string =>
+		nameIndex < 0 ? fallback : (plan.names[nameIndex] ?? fallback);
 	switch (subject.kind) {
 		case "errors":
-			return withinIntervals(spanMatcher("spanFinished", subject, plan), `no ${nameOrDefault(subject.name, "request")} was finished`);
+			return withinIntervals(
+				spanMatcher("spanFinished", subject, plan),
+				`no ${nameOrDefault(subject.name, "request")} was finished`,
+			);
 		case "dropped":
-			return withinIntervals(sentMatcher(subject, plan, types), `no ${subject.type ?? nameOrDefault(subject.name, "message")} was sent`);
+			return withinIntervals(
+				sentMatcher(subject, plan, types),
+				`no ${subject.type ?? nameOrDefault(subject.name, "message")} was sent`,
+			);
 		case "throughput": {
 			// Spans started before the active interval count too, because they may finish within it.
 			const { kindId, matches } = spanMatcher("spanStarted", subject, plan);

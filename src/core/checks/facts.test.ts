@@ -67,7 +67,10 @@ describe("counts of nodes by fact", () => {
 	});
 
 	test("are undecided if the fact was never published", () => {
-		expect(evaluate("nodes role <= 1", new LogBuilder())).toMatchObject({ result: "undecided", reason: "no role was published" });
+		expect(evaluate("nodes role <= 1", new LogBuilder())).toMatchObject({
+			result: "undecided",
+			reason: "no role was published",
+		});
 	});
 });
 
@@ -88,7 +91,8 @@ describe("facts", () => {
 
 	test("match a bare field filter only if the field is non-empty", () => {
 		const emptyFieldLog = new LogBuilder();
-		for (const lost of [[], ["lamp"], "", new Uint8Array(0)]) publish(emptyFieldLog, second, web1, "record", { key: "", lost });
+		for (const lost of [[], ["lamp"], "", new Uint8Array(0)])
+			publish(emptyFieldLog, second, web1, "record", { key: "", lost });
 		expect(readValue("facts record with lost", emptyFieldLog).number).toBe(1);
 	});
 
@@ -118,7 +122,8 @@ describe("values", () => {
 
 	test("are formatted for display", () => {
 		const log = new LogBuilder();
-		for (let i = 1; i <= 1_200; i++) log.add("spanFinished", { atUs: i * 10_000, node: 0 }, { name: 3, status: "ok", startedUs: i * 10_000 - 42_000 });
+		for (let i = 1; i <= 1_200; i++)
+			log.add("spanFinished", { atUs: i * 10_000, node: 0 }, { name: 3, status: "ok", startedUs: i * 10_000 - 42_000 });
 		expect(readValue("throughput of visit", log, 12 * second).text).toBe("100");
 		expect(readValue("p50 of visit", log).text).toBe("42 ms");
 		expect(readValue("delivered", log).text).toBe("0");
@@ -148,8 +153,14 @@ describe("after last", () => {
 	});
 
 	test("drops earlier evidence, and is not final while another event can reset it", () => {
-		expect(evaluate("facts record == 0 after last crash web-1", log, plan.untilUs)).toMatchObject({ result: "failed", evidence: [{ index: latestFactIndex }] });
-		expect(evaluate("facts record >= 1 after last crash web-1", log, 5 * second)).toMatchObject({ result: "passed", final: false });
+		expect(evaluate("facts record == 0 after last crash web-1", log, plan.untilUs)).toMatchObject({
+			result: "failed",
+			evidence: [{ index: latestFactIndex }],
+		});
+		expect(evaluate("facts record >= 1 after last crash web-1", log, 5 * second)).toMatchObject({
+			result: "passed",
+			final: false,
+		});
 	});
 
 	test.each([

@@ -1,6 +1,6 @@
 /**
- * Incrementally evaluates checks on the time of the first hidden fault at given nodes: "hiddenFault of web-* >= 6s". A hidden fault
- * is a scenario command whose time and target are drawn from the seed.
+ * Incrementally evaluates checks on the time of the first hidden fault at given nodes: "hiddenFault of web-* >= 6s". A
+ * hidden fault is a scenario command whose time and target are drawn from the seed.
  */
 import { type Check, compare, type Subject } from "../../shared/check/check.ts";
 import { hiddenFaultTarget } from "../../shared/command/hidden-fault.ts";
@@ -27,7 +27,10 @@ function createHiddenFaultMatcher({ nodes }: HiddenFaultSubject, plan: Plan): Ma
 		kindId: kindId("commandApplied"),
 		matches(words, start) {
 			if (words[start + originOffset] !== labOrigin) return false;
-			const node = hiddenFaultTarget({ atUs: readUs(words, start + recordAtWord), line: String(decodeOrNull(bodyOf(words, start))) }, plan);
+			const node = hiddenFaultTarget(
+				{ atUs: readUs(words, start + recordAtWord), line: String(decodeOrNull(bodyOf(words, start))) },
+				plan,
+			);
 			return node !== null && mask.has(node);
 		},
 	};
@@ -47,7 +50,10 @@ export class HiddenFaultFold implements CheckFold {
 		this.#expression = expression;
 		this.#plan = plan;
 		this.#check = check;
-		this.#filter = new CheckEventFilter(createHiddenFaultMatcher(check.subject, plan), new ActiveIntervals(check.when, plan));
+		this.#filter = new CheckEventFilter(
+			createHiddenFaultMatcher(check.subject, plan),
+			new ActiveIntervals(check.when, plan),
+		);
 		this.kindIds = this.#filter.kindIds;
 	}
 

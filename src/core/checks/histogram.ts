@@ -44,7 +44,11 @@ export class Histogram {
 	#bucketIndex(value: number): number {
 		if (value < exactBelow) return value;
 		const shift = highestBit(value) - 7;
-		return exactBelow + (shift - 1) * bucketsPerOctave + (Math.floor(value / (powersOfTwo[shift] as number)) - bucketsPerOctave);
+		return (
+			exactBelow +
+			(shift - 1) * bucketsPerOctave +
+			(Math.floor(value / (powersOfTwo[shift] as number)) - bucketsPerOctave)
+		);
 	}
 
 	/** The largest value in a bucket. */

@@ -1,6 +1,6 @@
 /**
- * Incrementally evaluates `holds NAME` checks by delegating to a service's invariant, which examines published facts. End conditions
- * (such as linearizability of the history) are evaluated only when the run reaches its end.
+ * Incrementally evaluates `holds NAME` checks by delegating to a service's invariant, which examines published facts.
+ * End conditions (such as linearizability of the history) are evaluated only when the run reaches its end.
  */
 import { assert } from "../../shared/errors.ts";
 import type { CheckPlan, Plan } from "../../shared/plan/plan.ts";
@@ -55,8 +55,14 @@ export class InvariantCheckFold implements CheckFold {
 		return this.#toVerdict(this.#monitor?.verdictsAfter(index)[0] ?? unknownInvariantResult, false);
 	}
 
-	#toVerdict({ violation, undecided }: Pick<InvariantResult, "violation" | "undecided">, hasRunEnded: boolean): CheckVerdict {
-		const evidence = violation === null || violation.eventIndex < 0 ? [] : [{ index: violation.eventIndex, atUs: violation.atUs, text: violation.description }];
+	#toVerdict(
+		{ violation, undecided }: Pick<InvariantResult, "violation" | "undecided">,
+		hasRunEnded: boolean,
+	): CheckVerdict {
+		const evidence =
+			violation === null || violation.eventIndex < 0
+				? []
+				: [{ index: violation.eventIndex, atUs: violation.atUs, text: violation.description }];
 		const verdict = buildVerdict({ id: this.id, expression: this.#expression }, this.#plan, {
 			endUs: this.#plan.untilUs,
 			isSatisfied: violation === null,
@@ -70,8 +76,8 @@ export class InvariantCheckFold implements CheckFold {
 }
 
 /**
- * Clone of an `InvariantCheckFold`. A service's fold cannot be copied, so this tracks only a log position and asks the original for
- * its verdict at that position.
+ * Clone of an `InvariantCheckFold`. A service's fold cannot be copied, so this tracks only a log position and asks the
+ * original for its verdict at that position.
  */
 class InvariantFoldView implements CheckFold {
 	readonly id: string;

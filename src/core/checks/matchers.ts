@@ -1,6 +1,6 @@
 /**
- * Builds the matcher for each check subject (the quantity that a check measures): one event kind and a test on the encoded record. A
- * negative name index matches any name.
+ * Builds the matcher for each check subject (the quantity that a check measures): one event kind and a test on the
+ * encoded record. A negative name index matches any name.
  */
 
 import type { MessageFilter, Subject } from "../../shared/check/check.ts";
@@ -16,9 +16,17 @@ import type { Matcher } from "./matcher.ts";
 import { NodeMask } from "./node-mask.ts";
 import { programErrorMatcher } from "./program-errors.ts";
 
-const sentOffsets = { to: offsetOf("messageSent", "to"), name: offsetOf("messageSent", "name"), expects: offsetOf("messageSent", "expects") };
+const sentOffsets = {
+	to: offsetOf("messageSent", "to"),
+	name: offsetOf("messageSent", "name"),
+	expects: offsetOf("messageSent", "expects"),
+};
 const deliveredOffsets = { from: offsetOf("messageDelivered", "from"), name: offsetOf("messageDelivered", "name") };
-const droppedOffsets = { to: offsetOf("messageDropped", "to"), name: offsetOf("messageDropped", "name"), reason: offsetOf("messageDropped", "reason") };
+const droppedOffsets = {
+	to: offsetOf("messageDropped", "to"),
+	name: offsetOf("messageDropped", "name"),
+	reason: offsetOf("messageDropped", "reason"),
+};
 const statusOffset = offsetOf("spanFinished", "status");
 const expectsReply = messageExpectations.indexOf("reply");
 
@@ -36,7 +44,10 @@ export function namedMatcher(kind: "measured" | "spanFinished", { name, nodes }:
 /** Narrows a matcher to the program messages of one type. */
 function withType(matcher: Matcher, type: string | undefined, types: MessageTypes | null): Matcher {
 	if (type === undefined) return matcher;
-	return { kindId: matcher.kindId, matches: (words, start) => matcher.matches(words, start) && types?.typeOfRecord(words, start) === type };
+	return {
+		kindId: matcher.kindId,
+		matches: (words, start) => matcher.matches(words, start) && types?.typeOfRecord(words, start) === type,
+	};
 }
 
 /** A program message expects a reply if it has a `msg_id` and is not a reply itself. */
@@ -47,7 +58,11 @@ function isProgramRequest(words: Int32Array, start: number): boolean {
 
 /** Matches sent messages by name, sender and receiver. */
 export function sentMatcher(route: MessageFilter, plan: Plan, types: MessageTypes | null): Matcher {
-	const [to, from, nameIndex] = [new NodeMask(route.to, plan.nodes.length), new NodeMask(route.from, plan.nodes.length), route.name];
+	const [to, from, nameIndex] = [
+		new NodeMask(route.to, plan.nodes.length),
+		new NodeMask(route.from, plan.nodes.length),
+		route.name,
+	];
 	const matcher: Matcher = {
 		kindId: kindId("messageSent"),
 		matches: (words, start) =>
@@ -60,31 +75,49 @@ export function sentMatcher(route: MessageFilter, plan: Plan, types: MessageType
 
 /** Matches span starts or finishes of any status, by node and optionally by name. */
 export function spanMatcher(kind: "spanStarted" | "spanFinished", subject: NamedSubject, plan: Plan): Matcher {
-	const [nodes, nameIndex, nameOffset] = [new NodeMask(subject.nodes, plan.nodes.length), subject.name, offsetOf(kind, "name")];
+	const [nodes, nameIndex, nameOffset] = [
+		new NodeMask(subject.nodes, plan.nodes.length),
+		subject.name,
+		offsetOf(kind, "name"),
+	];
 	return {
 		kindId: kindId(kind),
-		matches: (words, start) => (nameIndex < 0 || words[start + nameOffset] === nameIndex) && nodes.has(words[start + recordNodeWord] as number),
+		matches: (words, start) =>
+			(nameIndex < 0 || words[start + nameOffset] === nameIndex) && nodes.has(words[start + recordNodeWord] as number),
 	};
 }
 
-export type CountedSubject = Extract<Subject, { kind: "requests" | "delivered" | "dropped" | "errors" | "throughput" | "facts" | "count" | "programErrors" }>;
+export type CountedSubject = Extract<
+	Subject,
+	{ kind: "requests" | "delivered" | "dropped" | "errors" | "throughput" | "facts" | "count" | "programErrors" }
+>;
 
 /**
  * @param services declare which exceptions are intentional (`stopsNode`)
  * @param types must have seen each event before the matcher does
  */
-export function createMatcher(subject: CountedSubject, plan: Plan, services: ServiceRegistry, types: MessageTypes | null): Matcher {
+export function createMatcher(
+	subject: CountedSubject,
+	plan: Plan,
+	services: ServiceRegistry,
+	types: MessageTypes | null,
+): Matcher {
 	const nodeCount = plan.nodes.length;
 	switch (subject.kind) {
 		case "requests": {
 			const { kindId: sentId, matches } = sentMatcher(subject, plan, types);
 			const programName = programMessageIndex(plan);
 			const isRequest = (words: Int32Array, start: number): boolean =>
-				words[start + sentOffsets.expects] === expectsReply || (words[start + sentOffsets.name] === programName && isProgramRequest(words, start));
+				words[start + sentOffsets.expects] === expectsReply ||
+				(words[start + sentOffsets.name] === programName && isProgramRequest(words, start));
 			return { kindId: sentId, matches: (words, start) => matches(words, start) && isRequest(words, start) };
 		}
 		case "delivered": {
-			const [to, from, nameIndex] = [new NodeMask(subject.to, nodeCount), new NodeMask(subject.from, nodeCount), subject.name];
+			const [to, from, nameIndex] = [
+				new NodeMask(subject.to, nodeCount),
+				new NodeMask(subject.from, nodeCount),
+				subject.name,
+			];
 			const matcher: Matcher = {
 				kindId: kindId("messageDelivered"),
 				matches: (words, start) =>
@@ -95,7 +128,11 @@ export function createMatcher(subject: CountedSubject, plan: Plan, services: Ser
 			return withType(matcher, subject.type, types);
 		}
 		case "dropped": {
-			const [to, from, nameIndex] = [new NodeMask(subject.to, nodeCount), new NodeMask(subject.from, nodeCount), subject.name];
+			const [to, from, nameIndex] = [
+				new NodeMask(subject.to, nodeCount),
+				new NodeMask(subject.from, nodeCount),
+				subject.name,
+			];
 			const reason = subject.reason === null ? -1 : dropReasons.indexOf(subject.reason);
 			const matcher: Matcher = {
 				kindId: kindId("messageDropped"),
@@ -111,7 +148,10 @@ export function createMatcher(subject: CountedSubject, plan: Plan, services: Ser
 		case "throughput": {
 			const { kindId: finishedId, matches } = spanMatcher("spanFinished", subject, plan);
 			const status = spanStatuses.indexOf(subject.kind === "errors" ? "error" : "ok");
-			return { kindId: finishedId, matches: (words, start) => words[start + statusOffset] === status && matches(words, start) };
+			return {
+				kindId: finishedId,
+				matches: (words, start) => words[start + statusOffset] === status && matches(words, start),
+			};
 		}
 		case "facts":
 			return factMatcher(subject, plan);
@@ -119,7 +159,10 @@ export function createMatcher(subject: CountedSubject, plan: Plan, services: Ser
 			return programErrorMatcher(subject.nodes, plan, services);
 		case "count": {
 			const nodes = new NodeMask(subject.nodes, nodeCount);
-			return { kindId: kindId(subject.event), matches: (words, start) => nodes.has(words[start + recordNodeWord] as number) };
+			return {
+				kindId: kindId(subject.event),
+				matches: (words, start) => nodes.has(words[start + recordNodeWord] as number),
+			};
 		}
 		default:
 			return unreachable(subject);

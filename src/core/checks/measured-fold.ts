@@ -30,7 +30,10 @@ export class MeasuredFold implements CheckFold {
 		this.#plan = plan;
 		this.#check = check;
 		this.#subject = check.subject;
-		this.#filter = new CheckEventFilter(namedMatcher("measured", check.subject, plan), new ActiveIntervals(check.when, plan));
+		this.#filter = new CheckEventFilter(
+			namedMatcher("measured", check.subject, plan),
+			new ActiveIntervals(check.when, plan),
+		);
 		this.kindIds = this.#filter.kindIds;
 	}
 
@@ -38,7 +41,8 @@ export class MeasuredFold implements CheckFold {
 		const atUs = this.#filter.matchTimeUs(words, start);
 		if (atUs < 0) return;
 		const value = readUs(words, start + valueOffset);
-		const isExtreme = this.#extreme === null || (this.#subject.extreme === "highest" ? value > this.#extreme : value < this.#extreme);
+		const isExtreme =
+			this.#extreme === null || (this.#subject.extreme === "highest" ? value > this.#extreme : value < this.#extreme);
 		const isEvidence = !this.#evidence.isFull && !compare(value, this.#check.operator, this.#check.value);
 		if (!isExtreme && !isEvidence) return;
 		const evidence = { index, atUs, text: describeRecord(words, start, this.#plan) };
@@ -60,7 +64,9 @@ export class MeasuredFold implements CheckFold {
 	/** Whether any single value can violate the check: an upper bound on `highest` or a lower bound on `lowest`. */
 	get #appliesToEveryValue(): boolean {
 		const { operator } = this.#check;
-		return this.#subject.extreme === "highest" ? operator === "<=" || operator === "<" : operator === ">=" || operator === ">";
+		return this.#subject.extreme === "highest"
+			? operator === "<=" || operator === "<"
+			: operator === ">=" || operator === ">";
 	}
 
 	value(): number | null {
@@ -70,13 +76,15 @@ export class MeasuredFold implements CheckFold {
 	verdict(endUs: number): CheckVerdict {
 		const { operator, value } = this.#check;
 		const isSatisfied = this.#extreme !== null && compare(this.#extreme, operator, value);
-		const noDataReason = this.#extreme === null ? `no ${this.#plan.names[this.#subject.name] ?? "number"} was reported` : "";
+		const noDataReason =
+			this.#extreme === null ? `no ${this.#plan.names[this.#subject.name] ?? "number"} was reported` : "";
 		const evidence = this.#extremeEvidence === null ? [] : [this.#extremeEvidence];
 		return buildVerdict({ id: this.id, expression: this.#expression }, this.#plan, {
 			endUs,
 			isSatisfied,
 			noDataReason: this.#filter.intervals.inactiveReason(endUs) || noDataReason,
-			isFinal: (this.#appliesToEveryValue && !isSatisfied && this.#extreme !== null) || this.#filter.intervals.isOver(endUs),
+			isFinal:
+				(this.#appliesToEveryValue && !isSatisfied && this.#extreme !== null) || this.#filter.intervals.isOver(endUs),
 			observed: this.#extreme === null ? noDataReason : String(this.#extreme),
 			evidence: this.#appliesToEveryValue ? [...this.#evidence.items] : evidence,
 		});

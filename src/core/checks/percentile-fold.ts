@@ -1,6 +1,7 @@
 /**
- * Incrementally evaluates checks on span durations: "p99 of visit <= 250ms". The verdict is exact, because it needs only the number
- * of spans on each side of the limit. The reported percentile comes from a histogram and may be up to 1/128 too high.
+ * Incrementally evaluates checks on span durations: "p99 of visit <= 250ms". The verdict is exact, because it needs
+ * only the number of spans on each side of the limit. The reported percentile comes from a histogram and may be up to
+ * 1/128 too high.
  */
 import type { Check, Subject } from "../../shared/check/check.ts";
 import { offsetOf, readUs } from "../../shared/events/event-record.ts";
@@ -37,7 +38,10 @@ export class PercentileFold implements CheckFold {
 		this.#plan = plan;
 		this.#check = check;
 		this.#subject = check.subject;
-		this.#filter = new CheckEventFilter(namedMatcher("spanFinished", check.subject, plan), new ActiveIntervals(check.when, plan));
+		this.#filter = new CheckEventFilter(
+			namedMatcher("spanFinished", check.subject, plan),
+			new ActiveIntervals(check.when, plan),
+		);
 		this.kindIds = this.#filter.kindIds;
 	}
 
@@ -67,7 +71,10 @@ export class PercentileFold implements CheckFold {
 		return copy;
 	}
 
-	/** One-based rank of the percentile, by the nearest-rank method. `rankMilli` is in thousandths of a percent: 99,000 for p99. */
+	/**
+	 * One-based rank of the percentile, by the nearest-rank method. `rankMilli` is in thousandths of a percent: 99,000
+	 * for p99.
+	 */
 	#rank(): number {
 		return Math.max(1, Math.ceil((this.#histogram.count * this.#subject.rankMilli) / 100_000));
 	}
@@ -95,7 +102,12 @@ export class PercentileFold implements CheckFold {
 	/** The maximum (p100) never decreases, so exceeding an upper bound is final. */
 	#isFinalFailure(isSatisfied: boolean): boolean {
 		const { operator } = this.#check;
-		return !isSatisfied && this.#histogram.count > 0 && this.#subject.rankMilli === 100_000 && (operator === "<=" || operator === "<");
+		return (
+			!isSatisfied &&
+			this.#histogram.count > 0 &&
+			this.#subject.rankMilli === 100_000 &&
+			(operator === "<=" || operator === "<")
+		);
 	}
 
 	value(): number | null {
@@ -112,7 +124,10 @@ export class PercentileFold implements CheckFold {
 			isSatisfied,
 			noDataReason: this.#filter.intervals.inactiveReason(endUs) || noDataReason,
 			isFinal: this.#isFinalFailure(isSatisfied) || this.#filter.intervals.isOver(endUs),
-			observed: count === 0 ? noDataReason : `${formatDurationText(this.#histogram.atRank(this.#rank()))} (${formatCount(count, "span")})`,
+			observed:
+				count === 0
+					? noDataReason
+					: `${formatDurationText(this.#histogram.atRank(this.#rank()))} (${formatCount(count, "span")})`,
 			evidence: [...this.#evidence.items],
 		});
 	}

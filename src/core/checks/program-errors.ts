@@ -1,6 +1,6 @@
 /**
- * Detects program errors: crashes caused by a service instead of a command. Every run has a built-in check for zero, shown only when
- * it fails. A lab that expects some overrides it with its own `programErrors` check.
+ * Detects program errors: crashes caused by a service instead of a command. Every run has a built-in check for zero,
+ * shown only when it fails. A lab that expects some overrides it with its own `programErrors` check.
  */
 import { type NodeFilter, programErrorsCheck } from "../../shared/check/check.ts";
 import { parseCheck } from "../../shared/check/check-grammar.ts";
@@ -19,7 +19,8 @@ const [commandReason, exceptionReason] = [crashReasons.indexOf("command"), crash
 export function programErrorMatcher(nodes: NodeFilter, plan: Plan, services: ServiceRegistry): Matcher {
 	const mask = new NodeMask(nodes, plan.nodes.length);
 	const isIntentional = (node: number, errorText: string): boolean =>
-		diskStopCause(errorText) !== null || (plan.nodes[node]?.services ?? []).some(({ service }) => services.get(service)?.stopsNode?.test(errorText));
+		diskStopCause(errorText) !== null ||
+		(plan.nodes[node]?.services ?? []).some(({ service }) => services.get(service)?.stopsNode?.test(errorText));
 	return {
 		kindId: kindId("nodeCrashed"),
 		matches(words, start) {
@@ -32,5 +33,7 @@ export function programErrorMatcher(nodes: NodeFilter, plan: Plan, services: Ser
 
 /** Returns null if the lab has its own `programErrors` check. */
 export function builtInCheck(plan: Plan): CheckPlan | null {
-	return plan.checks.some(({ expression }) => parseCheck(expression, plan).subject.kind === "programErrors") ? null : programErrorsCheck;
+	return plan.checks.some(({ expression }) => parseCheck(expression, plan).subject.kind === "programErrors")
+		? null
+		: programErrorsCheck;
 }

@@ -1,11 +1,19 @@
 /**
- * Incrementally evaluates checks on current state. "nodes pair.role with role=active <= 1" counts the nodes whose latest fact
- * matches (a crash clears a node's fact); "latest jobs.checkpoint step >= 40" reads a field of the last matching fact. The check
- * must hold throughout its active intervals. Changes at the same time are applied atomically.
+ * Incrementally evaluates checks on current state. "nodes pair.role with role=active <= 1" counts the nodes whose
+ * latest fact matches (a crash clears a node's fact); "latest jobs.checkpoint step >= 40" reads a field of the last
+ * matching fact. The check must hold throughout its active intervals. Changes at the same time are applied atomically.
  */
 import { type Check, compare, type Subject } from "../../shared/check/check.ts";
 import { getFieldByPath, matchesFields } from "../../shared/check/fact-fields.ts";
-import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordKindWord, recordNodeWord } from "../../shared/events/event-record.ts";
+import {
+	bodyOf,
+	kindId,
+	offsetOf,
+	readUs,
+	recordAtWord,
+	recordKindWord,
+	recordNodeWord,
+} from "../../shared/events/event-record.ts";
 import { decodeOrNull } from "../../shared/events/preview.ts";
 import type { CheckPlan, Plan } from "../../shared/plan/plan.ts";
 import { formatDurationText } from "../../shared/units.ts";
@@ -67,7 +75,8 @@ export class StateFold implements CheckFold {
 		const node = words[start + recordNodeWord] as number;
 		const previousValue = this.value();
 		if (kind === crashKindId) this.#matchingNodes.delete(node);
-		else if (kind === factKindId && words[start + nameOffset] === this.#check.subject.name && this.#mask.has(node)) this.#applyFact(words, start, node);
+		else if (kind === factKindId && words[start + nameOffset] === this.#check.subject.name && this.#mask.has(node))
+			this.#applyFact(words, start, node);
 		else return;
 		if (this.value() !== previousValue) this.#cause = { index, atUs, text: describeRecord(words, start, this.#plan) };
 	}
@@ -115,13 +124,18 @@ export class StateFold implements CheckFold {
 
 	verdict(endUs: number): CheckVerdict {
 		const violation = this.#violation ?? this.#violationUntil(Math.max(endUs, this.#sinceUs));
-		const noDataReason = this.#hasFacts ? "" : `no ${this.#plan.names[this.#check.subject.name] ?? "fact"} was published`;
+		const noDataReason = this.#hasFacts
+			? ""
+			: `no ${this.#plan.names[this.#check.subject.name] ?? "fact"} was published`;
 		return buildVerdict({ id: this.id, expression: this.#expression }, this.#plan, {
 			endUs,
 			isSatisfied: violation === null,
 			noDataReason: this.#intervals.inactiveReason(endUs) || noDataReason,
 			isFinal: violation !== null || this.#intervals.isOver(endUs),
-			observed: violation === null ? String(this.value() ?? noDataReason) : `${violation.state} at ${formatDurationText(violation.atUs)}`,
+			observed:
+				violation === null
+					? String(this.value() ?? noDataReason)
+					: `${violation.state} at ${formatDurationText(violation.atUs)}`,
 			evidence: violation?.evidence == null ? [] : [violation.evidence],
 		});
 	}

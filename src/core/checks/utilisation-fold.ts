@@ -1,6 +1,6 @@
 /**
- * Incrementally evaluates checks on CPU utilisation: "maxUtilisation of web-* <= 0.8 over 1s". Considers every sliding window that
- * lies within an active interval. Work aborted by a crash is not counted.
+ * Incrementally evaluates checks on CPU utilisation: "maxUtilisation of web-* <= 0.8 over 1s". Considers every sliding
+ * window that lies within an active interval. Work aborted by a crash is not counted.
  */
 import { type Check, compare, type Subject } from "../../shared/check/check.ts";
 import { kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../../shared/events/event-record.ts";
@@ -8,7 +8,14 @@ import type { CheckPlan, Plan } from "../../shared/plan/plan.ts";
 import { formatDurationText } from "../../shared/units.ts";
 import { ActiveIntervals } from "./active-intervals.ts";
 import { BusyWindow, type WindowSink, windowSteps } from "./busy-window.ts";
-import { buildVerdict, type CheckFold, type CheckVerdict, type Evidence, evidenceMax, isUpperBound } from "./check-fold.ts";
+import {
+	buildVerdict,
+	type CheckFold,
+	type CheckVerdict,
+	type Evidence,
+	evidenceMax,
+	isUpperBound,
+} from "./check-fold.ts";
 import { percentText } from "./evidence-text.ts";
 import { NodeMask } from "./node-mask.ts";
 
@@ -45,7 +52,11 @@ class NodeTracker implements WindowSink {
 	/** End of the last evidence window; later evidence must not overlap it. */
 	#evidenceEndUs = 0;
 
-	constructor(fold: UtilisationFold, options: { readonly node: number; readonly cores: number; readonly stepUs: number }, peak: Peak) {
+	constructor(
+		fold: UtilisationFold,
+		options: { readonly node: number; readonly cores: number; readonly stepUs: number },
+		peak: Peak,
+	) {
 		this.#fold = fold;
 		this.#node = options.node;
 		this.#cores = options.cores;
@@ -74,7 +85,11 @@ class NodeTracker implements WindowSink {
 		}
 		if (!isEvidence || this.peak.evidence.length >= evidenceMax) return;
 		this.#evidenceEndUs = toUs;
-		this.peak.evidence.push({ index: this.busyWindow.findLastLogIndex(lastStep), atUs: toUs, text: this.#fold.describe(this.#node, ratio, toUs) });
+		this.peak.evidence.push({
+			index: this.busyWindow.findLastLogIndex(lastStep),
+			atUs: toUs,
+			text: this.#fold.describe(this.#node, ratio, toUs),
+		});
 	}
 
 	/** Evaluates the non-final windows into `peak`, leaving this tracker unchanged. */
@@ -139,7 +154,12 @@ export class UtilisationFold implements CheckFold {
 
 	/** Whether a single window with this utilisation violates the check. */
 	isViolatedBy(ratio: number): boolean {
-		return isUpperBound(this.#check.operator) && ratio > 0 && !compare(ratio, this.#check.operator, this.#check.value) && ratio >= this.#check.value;
+		return (
+			isUpperBound(this.#check.operator) &&
+			ratio > 0 &&
+			!compare(ratio, this.#check.operator, this.#check.value) &&
+			ratio >= this.#check.value
+		);
 	}
 
 	/** Whether the window ending at `toUs` lies within an active interval. */
@@ -169,9 +189,16 @@ export class UtilisationFold implements CheckFold {
 		return buildVerdict({ id: this.id, expression: this.#expression }, this.#plan, {
 			endUs,
 			isSatisfied,
-			noDataReason: this.#intervals.inactiveReason(endUs) || (isTooShort ? `the checked period is shorter than ${formatDurationText(this.windowUs)}` : ""),
-			isFinal: (isUpperBound(this.#check.operator) && !isSatisfied && peak.ratio >= this.#check.value) || this.#intervals.isOver(endUs),
-			observed: peak.node < 0 ? `no work in any ${formatDurationText(this.windowUs)}` : this.describe(peak.node, peak.ratio, peak.toUs),
+			noDataReason:
+				this.#intervals.inactiveReason(endUs) ||
+				(isTooShort ? `the checked period is shorter than ${formatDurationText(this.windowUs)}` : ""),
+			isFinal:
+				(isUpperBound(this.#check.operator) && !isSatisfied && peak.ratio >= this.#check.value) ||
+				this.#intervals.isOver(endUs),
+			observed:
+				peak.node < 0
+					? `no work in any ${formatDurationText(this.windowUs)}`
+					: this.describe(peak.node, peak.ratio, peak.toUs),
 			evidence: peak.evidence.sort((a, b) => a.atUs - b.atUs || a.index - b.index),
 		});
 	}

@@ -1,7 +1,7 @@
 /**
- * Evaluates lesson value expressions at any point of the log, as a number and as text. An expression is a check without its
- * comparison (`errors of visit`), a full check (`errors of visit >= 1`: 1 if currently true, else 0), or `not` plus a check (1 if
- * the check has failed).
+ * Evaluates lesson value expressions at any point of the log, as a number and as text. An expression is a check without
+ * its comparison (`errors of visit`), a full check (`errors of visit >= 1`: 1 if currently true, else 0), or `not` plus
+ * a check (1 if the check has failed).
  */
 
 import { compare, type Unit } from "../../shared/check/check.ts";
@@ -23,7 +23,8 @@ export interface ValueReading {
 
 /** Services report unitless numbers, so a name ending in `Us` (`time.roundTripUs`) marks a duration for formatting. */
 function displayUnit({ subject, unit }: ParsedValue, plan: Plan): Unit {
-	const name = subject.kind === "measured" ? (plan.names[subject.name] ?? "") : subject.kind === "latest" ? subject.field : "";
+	const name =
+		subject.kind === "measured" ? (plan.names[subject.name] ?? "") : subject.kind === "latest" ? subject.field : "";
 	return /[a-z]Us$/.test(String(name)) ? "us" : unit;
 }
 
@@ -71,7 +72,11 @@ export class ValueFold implements EventObserver {
 		if (subject.kind === "nodes" || subject.kind === "latest") {
 			// State expressions use the current value only, not the whole active interval.
 			const value = this.#fold.value(endUs);
-			return typeof value === "number" && comparison !== null && compare(value, comparison.operator, comparison.value) !== isNegated;
+			return (
+				typeof value === "number" &&
+				comparison !== null &&
+				compare(value, comparison.operator, comparison.value) !== isNegated
+			);
 		}
 		const { result, final } = this.#fold.verdict(endUs);
 		// A check over a fixed interval ("at most 80% between 5s and 15s") counts only once its result is final.

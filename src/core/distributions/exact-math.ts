@@ -1,6 +1,7 @@
 /**
- * ln and exp built from + - * / only. "Exact" means bit-identical on every platform, not correctly rounded: the error is about 2
- * ulp. `Math.log` and `Math.exp` may differ in the last bit between platforms, which could change a delay by a microsecond.
+ * ln and exp built from + - * / only. "Exact" means bit-identical on every platform, not correctly rounded: the error
+ * is about 2 ulp. `Math.log` and `Math.exp` may differ in the last bit between platforms, which could change a delay by
+ * a microsecond.
  */
 import { assert } from "../../shared/errors.ts";
 
@@ -25,8 +26,8 @@ export function naturalLog(x: number): number {
 }
 
 /**
- * e^x, accurate to about 2 ulp. Returns Infinity for x > 709 and 0 for x < -708, slightly before a double would overflow or become
- * subnormal.
+ * e^x, accurate to about 2 ulp. Returns Infinity for x > 709 and 0 for x < -708, slightly before a double would
+ * overflow or become subnormal.
  */
 export function exponential(x: number): number {
 	if (x > 709) return Number.POSITIVE_INFINITY;

@@ -1,8 +1,8 @@
 /**
- * A quantile function (inverse CDF) tabulated over uniform 32-bit random words. The table stores its value at sample points
- * ("knots"), which get denser towards word 0, so the far tail is as accurate as the centre: each word below 128 has its own knot,
- * and each octave (power-of-two range) above has 128, as in HDR histograms. Lookups interpolate linearly, take O(1), and are
- * monotonic if the knots are.
+ * A quantile function (inverse CDF) tabulated over uniform 32-bit random words. The table stores its value at sample
+ * points ("knots"), which get denser towards word 0, so the far tail is as accurate as the centre: each word below 128
+ * has its own knot, and each octave (power-of-two range) above has 128, as in HDR histograms. Lookups interpolate
+ * linearly, take O(1), and are monotonic if the knots are.
  */
 
 const knotBitsPerOctave = 7;

@@ -4,8 +4,8 @@ import type { JitterModel } from "../../shared/plan/plan.ts";
 import { createJitterSampler, JitterSamplers, sampleExponential, sampleNormal } from "./samplers.ts";
 
 /**
- * A sampler maps a "word", a uniformly random 32-bit unsigned integer, to a sample. Each word stands for one of 2^32 equal
- * probability intervals.
+ * A sampler maps a "word", a uniformly random 32-bit unsigned integer, to a sample. Each word stands for one of 2^32
+ * equal probability intervals.
  */
 const wordCount = 4_294_967_296;
 /** Large scales, so that rounding to whole numbers does not hide the tables' own error. */
@@ -35,12 +35,18 @@ describe("quantiles against closed forms, within 1 part in 10,000", () => {
 	test.each(probabilities)("exponential at %d", (probability) => {
 		const expected = -Math.log(1 - probability) * scale;
 		// For short delays the tolerance is absolute: 1e-5 of the mean.
-		expect(Math.abs(sampleExponential(scale, probabilityToWord(probability)) - expected)).toBeLessThan(Math.max(1e-4 * expected, 1e-5 * scale));
+		expect(Math.abs(sampleExponential(scale, probabilityToWord(probability)) - expected)).toBeLessThan(
+			Math.max(1e-4 * expected, 1e-5 * scale),
+		);
 	});
 
 	test.each(Object.entries(normalQuantiles))("normal at %s", (probability, z) => {
-		expect(Math.abs(sampleNormal(0, scale, probabilityToWord(Number(probability))) - z * scale)).toBeLessThan(1e-4 * scale);
-		expect(Math.abs(sampleNormal(0, scale, probabilityToWord(1 - Number(probability))) + z * scale)).toBeLessThan(1e-4 * scale);
+		expect(Math.abs(sampleNormal(0, scale, probabilityToWord(Number(probability))) - z * scale)).toBeLessThan(
+			1e-4 * scale,
+		);
+		expect(Math.abs(sampleNormal(0, scale, probabilityToWord(1 - Number(probability))) + z * scale)).toBeLessThan(
+			1e-4 * scale,
+		);
 	});
 
 	test.each(Object.entries(normalQuantiles))("lognormal at %s", (probability, z) => {
@@ -54,15 +60,28 @@ describe("quantiles against closed forms, within 1 part in 10,000", () => {
 	test("uniform yields every integer from 0 to its maximum equally often", () => {
 		const sampler = createJitterSampler({ kind: "uniform", maxUs: 3 });
 		expect(
-			[0, wordCount / 4 - 1, wordCount / 4, wordCount / 2 - 1, wordCount / 2, (3 * wordCount) / 4 - 1, (3 * wordCount) / 4, wordCount - 1].map(sampler),
+			[
+				0,
+				wordCount / 4 - 1,
+				wordCount / 4,
+				wordCount / 2 - 1,
+				wordCount / 2,
+				(3 * wordCount) / 4 - 1,
+				(3 * wordCount) / 4,
+				wordCount - 1,
+			].map(sampler),
 		).toEqual([0, 0, 1, 1, 2, 2, 3, 3]);
 	});
 
 	test("empirical quantiles are equally spaced and interpolated", () => {
 		const sampler = createJitterSampler({ kind: "empirical", quantilesUs: [100, 200, 1_000] });
-		expect([0, probabilityToWord(0.25), probabilityToWord(0.5), probabilityToWord(0.75), wordCount - 1].map(sampler)).toEqual([100, 150, 200, 600, 1_000]);
+		expect(
+			[0, probabilityToWord(0.25), probabilityToWord(0.5), probabilityToWord(0.75), wordCount - 1].map(sampler),
+		).toEqual([100, 150, 200, 600, 1_000]);
 		expect(createJitterSampler({ kind: "empirical", quantilesUs: [7] })(wordCount - 1)).toBe(7);
-		expect(createJitterSampler({ kind: "empirical", quantilesUs: [0, 1_000 * scale] })(wordCount - 1)).toBe(1_000 * scale);
+		expect(createJitterSampler({ kind: "empirical", quantilesUs: [0, 1_000 * scale] })(wordCount - 1)).toBe(
+			1_000 * scale,
+		);
 	});
 
 	test("the smallest and largest words map to the midpoints of their probability intervals", () => {
@@ -109,15 +128,25 @@ const model: fc.Arbitrary<JitterModel> = fc.oneof(
 	fc.record({ kind: fc.constant("constant" as const), us: fc.nat(1_000_000) }),
 	fc.record({ kind: fc.constant("uniform" as const), maxUs: fc.nat(1_000_000) }),
 	fc.record({ kind: fc.constant("normal" as const), meanUs: fc.nat(1_000_000), deviationUs: fc.nat(1_000_000) }),
-	fc.record({ kind: fc.constant("lognormal" as const), medianUs: fc.nat(1_000_000), sigma: fc.double({ min: 0, max: 3, noNaN: true }) }),
+	fc.record({
+		kind: fc.constant("lognormal" as const),
+		medianUs: fc.nat(1_000_000),
+		sigma: fc.double({ min: 0, max: 3, noNaN: true }),
+	}),
 	fc.record({ kind: fc.constant("exponential" as const), meanUs: fc.nat(1_000_000) }),
 	fc.record({
 		kind: fc.constant("empirical" as const),
-		quantilesUs: fc.array(fc.nat(1_000_000), { minLength: 1, maxLength: 20 }).map((values) => values.sort((a, b) => a - b)),
+		quantilesUs: fc
+			.array(fc.nat(1_000_000), { minLength: 1, maxLength: 20 })
+			.map((values) => values.sort((a, b) => a - b)),
 	}),
 );
 
-const word = fc.oneof(fc.integer({ min: 0, max: wordCount - 1 }), fc.integer({ min: 0, max: 300 }), fc.integer({ min: wordCount - 300, max: wordCount - 1 }));
+const word = fc.oneof(
+	fc.integer({ min: 0, max: wordCount - 1 }),
+	fc.integer({ min: 0, max: 300 }),
+	fc.integer({ min: wordCount - 300, max: wordCount - 1 }),
+);
 
 test("every sampler is monotonic and returns non-negative integers", () => {
 	fc.assert(

@@ -1,6 +1,6 @@
 /**
- * Maps a uniform 32-bit word to an integer from a given distribution, using inverse-CDF tables built with deterministic arithmetic.
- * Every sampler is monotonic: a larger word never gives a shorter delay.
+ * Maps a uniform 32-bit word to an integer from a given distribution, using inverse-CDF tables built with deterministic
+ * arithmetic. Every sampler is monotonic: a larger word never gives a shorter delay.
  */
 import { assert, unreachable } from "../../shared/errors.ts";
 import type { JitterModel } from "../../shared/plan/plan.ts";
@@ -45,8 +45,8 @@ export function sampleNormal(mean: number, deviation: number, word: number): num
 export type JitterSampler = (word: number) => number;
 
 /**
- * Per-run cache of samplers by model, so that the thousands of links of a mesh share one table. Samplers are pure, so sharing cannot
- * affect a run.
+ * Per-run cache of samplers by model, so that the thousands of links of a mesh share one table. Samplers are pure, so
+ * sharing cannot affect a run.
  */
 export class JitterSamplers {
 	readonly #byModel = new Map<string, JitterSampler>();
@@ -106,13 +106,18 @@ function createEmpirical(quantilesUs: readonly number[]): JitterSampler {
 	assert(quantilesUs.length > 0, "an empirical jitter has at least one quantile");
 	const table = Float64Array.from(quantilesUs);
 	table.forEach((us, index) => {
-		assert(us >= (index === 0 ? 0 : (table[index - 1] as number)), "empirical jitter quantiles are non-negative and ascending");
+		assert(
+			us >= (index === 0 ? 0 : (table[index - 1] as number)),
+			"empirical jitter quantiles are non-negative and ascending",
+		);
 	});
 	const lastIndex = table.length - 1;
 	return (word) => {
 		const position = (word / wordMax) * lastIndex;
 		const index = Math.floor(position);
 		const low = table[index] as number;
-		return index === lastIndex ? Math.round(low) : Math.round(low + ((table[index + 1] as number) - low) * (position - index));
+		return index === lastIndex
+			? Math.round(low)
+			: Math.round(low + ((table[index + 1] as number) - low) * (position - index));
 	};
 }

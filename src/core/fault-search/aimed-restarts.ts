@@ -1,6 +1,6 @@
 /**
- * Aims the end of a crash: the node comes up just after it has missed a message, and receives the rest of that exchange. A restart
- * begins one boot delay earlier, so the time comes from an earlier run of the same seed.
+ * Aims the end of a crash: the node comes up just after it has missed a message, and receives the rest of that
+ * exchange. A restart begins one boot delay earlier, so the time comes from an earlier run of the same seed.
  */
 
 import { kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../../shared/events/event-record.ts";
@@ -44,7 +44,8 @@ export class AimedRestarts implements EventObserver {
 	onEvent(words: Int32Array, start: number): void {
 		const isDelivered = words[start] === deliveredId;
 		// A restarted node waits for no reply.
-		if (isDelivered ? words[start + deliveredReplyOffset] !== 0 : words[start + droppedReasonOffset] !== nodeDownReason) return;
+		if (isDelivered ? words[start + deliveredReplyOffset] !== 0 : words[start + droppedReasonOffset] !== nodeDownReason)
+			return;
 		const node = words[start + (isDelivered ? recordNodeWord : droppedToOffset)] as number;
 		const atUs = readUs(words, start + recordAtWord);
 		const { plan, fromUs, healUs } = this.#space;

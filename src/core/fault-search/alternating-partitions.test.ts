@@ -6,13 +6,18 @@ const seeds = Array.from({ length: 100 }, (_, index) => index + 1);
 
 function draw(seed: number, { nodeCount = 5, healUs = 100 * second, intervalUs = 2 * second } = {}) {
 	const nodes = Array.from({ length: nodeCount }, (_, index) => `n${index}`);
-	return drawAlternatingPartitions({ nodes, kinds: ["partition"], faultsMax: 200, fromUs: second, healUs }, { seed, intervalUs });
+	return drawAlternatingPartitions(
+		{ nodes, kinds: ["partition"], faultsMax: 200, fromUs: second, healUs },
+		{ seed, intervalUs },
+	);
 }
 
 test("splits alternate with healed periods of the same mean length, and end in time", () => {
 	const splits = seeds.map((seed) => [...new Map(draw(seed).map((fault) => [fault.atUs, fault])).values()]);
 	const isOrdered = splits.every((faults) =>
-		faults.every(({ atUs, durationUs }, i) => atUs > second && atUs + durationUs <= (faults[i + 1]?.atUs ?? 100 * second)),
+		faults.every(
+			({ atUs, durationUs }, i) => atUs > second && atUs + durationUs <= (faults[i + 1]?.atUs ?? 100 * second),
+		),
 	);
 	expect(isOrdered).toBe(true);
 	const all = splits.flat();

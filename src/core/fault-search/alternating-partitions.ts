@@ -1,6 +1,6 @@
 /**
- * Draws the faults of Maelstrom's partition nemesis: the network is split and healed in turns. Only the targets are split, so all
- * other nodes reach everybody. Pure.
+ * Draws the faults of Maelstrom's partition nemesis: the network is split and healed in turns. Only the targets are
+ * split, so all other nodes reach everybody. Pure.
  *
  * @source Jepsen, nemesis/combined.clj
  */
@@ -21,7 +21,9 @@ function shuffle(nodes: readonly string[], choices: Choices): readonly string[] 
 
 function splitOff(nodes: readonly string[], count: number, choices: Choices): Split {
 	const minority = shuffle(nodes, choices).slice(0, Math.max(1, count));
-	const groups = [true, false].map((isInMinority) => `{${nodes.filter((node) => minority.includes(node) === isInMinority).join(" ")}}`);
+	const groups = [true, false].map(
+		(isInMinority) => `{${nodes.filter((node) => minority.includes(node) === isInMinority).join(" ")}}`,
+	);
 	return [{ kind: "partition", line: `partition ${groups.join(" ")}` }];
 }
 
@@ -30,7 +32,9 @@ function splitIntoRing(nodes: readonly string[], choices: Choices): Split {
 	const ring = shuffle(nodes, choices);
 	const reach = Math.ceil(Math.floor(ring.length / 2) / 2);
 	return ring.flatMap((a, i) =>
-		ring.flatMap((b, j): Split => (j - i > reach && ring.length - (j - i) > reach ? [{ kind: "cut", line: `cut ${a} ${b}` }] : [])),
+		ring.flatMap(
+			(b, j): Split => (j - i > reach && ring.length - (j - i) > reach ? [{ kind: "cut", line: `cut ${a} ${b}` }] : []),
+		),
 	);
 }
 
@@ -47,8 +51,12 @@ export function drawAlternatingPartitions(
 	// The first split is in the first half, so that even a short run has one.
 	let atUs = fromUs + drawUs(Math.min(2 * intervalUs, (healUs - fromUs) / 2));
 	while (nodes.length > 1 && atUs < healUs && faults.length < faultsMax) {
-		const canBeRing = nodes.length >= ringSizes.min && nodes.length <= ringSizes.max && 2 * (faults.length + ringSizes.max) <= faultsMax;
-		const split = canBeRing && choices.oneIn(4) ? splitIntoRing(nodes, choices) : splitOff(nodes, choices.pick(sizes), choices);
+		const canBeRing =
+			nodes.length >= ringSizes.min &&
+			nodes.length <= ringSizes.max &&
+			2 * (faults.length + ringSizes.max) <= faultsMax;
+		const split =
+			canBeRing && choices.oneIn(4) ? splitIntoRing(nodes, choices) : splitOff(nodes, choices.pick(sizes), choices);
 		const durationUs = Math.min(drawUs(2 * intervalUs), healUs - atUs);
 		faults.push(...split.map((command) => ({ ...command, atUs, durationUs })));
 		atUs += durationUs + drawUs(2 * intervalUs);

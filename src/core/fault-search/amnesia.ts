@@ -1,8 +1,17 @@
 /**
- * The amnesia pattern, which has broken many protocols: a node sends a vote or an acknowledgement to one group, forgets it in a
- * crash, and then talks to the other group.
+ * The amnesia pattern, which has broken many protocols: a node sends a vote or an acknowledgement to one group, forgets
+ * it in a crash, and then talks to the other group.
  */
-import { drawDurationUs, durationUsMax, type EndFault, type FaultSequence, linkedPeers, type RunningCluster, vertexName, type Wait } from "./fault-space.ts";
+import {
+	drawDurationUs,
+	durationUsMax,
+	type EndFault,
+	type FaultSequence,
+	linkedPeers,
+	type RunningCluster,
+	vertexName,
+	type Wait,
+} from "./fault-space.ts";
 import type { Trigger, TriggerKind } from "./triggers.ts";
 
 /** The pattern needs about this many faults. */
@@ -12,7 +21,12 @@ const peersMax = 12;
 
 export function canDrawAmnesia({ space, faultsMax }: RunningCluster): boolean {
 	const { kinds, nodes } = space;
-	return faultsMax >= faultsMin && kinds.includes("crash") && kinds.includes("cut") && nodes.some((node) => linkedPeers(space, node).length >= 2);
+	return (
+		faultsMax >= faultsMin &&
+		kinds.includes("crash") &&
+		kinds.includes("cut") &&
+		nodes.some((node) => linkedPeers(space, node).length >= 2)
+	);
 }
 
 export function* scheduleAdminCommands(run: RunningCluster, node: string): FaultSequence {
@@ -34,20 +48,30 @@ interface MessageFilter {
 	readonly kind?: TriggerKind;
 }
 
-function waitForMessage(run: RunningCluster, { from, to, kind = "sent" }: MessageFilter, waitUsMax = durationUsMax(run.space)): Wait {
+function waitForMessage(
+	run: RunningCluster,
+	{ from, to, kind = "sent" }: MessageFilter,
+	waitUsMax = durationUsMax(run.space),
+): Wait {
 	const { space } = run;
 	return {
 		untilUs: run.nowUs() + Math.ceil(waitUsMax),
-		matches: (trigger) => trigger.kind === kind && from.includes(vertexName(space, trigger.node)) && to.includes(vertexName(space, trigger.receiver)),
+		matches: (trigger) =>
+			trigger.kind === kind &&
+			from.includes(vertexName(space, trigger.node)) &&
+			to.includes(vertexName(space, trigger.receiver)),
 	};
 }
 
-const cutLink = (run: RunningCluster, link: string): EndFault => run.begin({ kind: "cut", line: `cut ${link}`, recovery: `heal ${link}` });
-const holdLink = (run: RunningCluster, link: string): EndFault => run.begin({ kind: "clog", line: `hold ${link}`, recovery: `heal ${link}` });
+const cutLink = (run: RunningCluster, link: string): EndFault =>
+	run.begin({ kind: "cut", line: `cut ${link}`, recovery: `heal ${link}` });
+const holdLink = (run: RunningCluster, link: string): EndFault =>
+	run.begin({ kind: "clog", line: `hold ${link}`, recovery: `heal ${link}` });
 
 /**
- * Splits a node's neighbours into two groups that cannot reach each other. The node sends a message to the first group, crashes, and
- * then reaches only the second group, which does not know of that message. Held messages are released at that point.
+ * Splits a node's neighbours into two groups that cannot reach each other. The node sends a message to the first group,
+ * crashes, and then reaches only the second group, which does not know of that message. Held messages are released at
+ * that point.
  */
 export function* amnesiaFault(run: RunningCluster): FaultSequence {
 	const { space, choices } = run;
@@ -61,25 +85,36 @@ export function* amnesiaFault(run: RunningCluster): FaultSequence {
 	if (choices.oneIn(2)) yield* scheduleAdminCommands(run, node);
 	const [firstGroup, secondGroup] = choices.split(peers);
 	const toSecondGroup = secondGroup.map((other) =>
-		canHold && choices.oneIn(2) ? holdLink(run, `${other} ${choices.pick(["", "-> "])}${node}`) : cutLink(run, `${other} ${node}`),
+		canHold && choices.oneIn(2)
+			? holdLink(run, `${other} ${choices.pick(["", "-> "])}${node}`)
+			: cutLink(run, `${other} ${node}`),
 	);
 	// Lets the last messages between the groups arrive before they are separated.
 	if (choices.oneIn(2)) {
 		yield waitForMessage(run, { from: secondGroup, to: [node] });
 		yield { untilUs: run.nowUs() + 1_000 + choices.below(10_000) };
 	}
-	const paused = kinds.includes("pause") && choices.oneIn(3) ? secondGroup.filter((other) => nodes.includes(other)) : [];
-	const openFaults = paused.map((other) => run.begin({ kind: "pause", line: `pause ${other}`, recovery: `resume ${other}` }));
+	const paused =
+		kinds.includes("pause") && choices.oneIn(3) ? secondGroup.filter((other) => nodes.includes(other)) : [];
+	const openFaults = paused.map((other) =>
+		run.begin({ kind: "pause", line: `pause ${other}`, recovery: `resume ${other}` }),
+	);
 	for (const a of firstGroup) {
-		for (const b of linkedPeers(space, a)) if (secondGroup.includes(b) && (nodes.includes(a) || nodes.includes(b))) openFaults.push(cutLink(run, `${a} ${b}`));
+		for (const b of linkedPeers(space, a))
+			if (secondGroup.includes(b) && (nodes.includes(a) || nodes.includes(b)))
+				openFaults.push(cutLink(run, `${a} ${b}`));
 	}
 	if (canHold && choices.oneIn(2)) yield* deliverInBurst(run, firstGroup, node);
 	else if (choices.oneIn(2)) yield { untilUs: run.nowUs() + drawDurationUs(run) };
 
 	// Prefer a crash before the disk has synced, although few services send at that point.
 	const toFirstGroup: MessageFilter = { from: [node], to: firstGroup };
-	const unsyncedMessage = choices.oneIn(2) ? yield waitForMessage(run, { ...toFirstGroup, kind: "sentBeforeSync" }, longUs / 10) : null;
-	const forgottenMessage = unsyncedMessage ?? (yield waitForMessage(run, { ...toFirstGroup, kind: choices.pick<TriggerKind>(["sentAfterSync", "sent"]) }));
+	const unsyncedMessage = choices.oneIn(2)
+		? yield waitForMessage(run, { ...toFirstGroup, kind: "sentBeforeSync" }, longUs / 10)
+		: null;
+	const forgottenMessage =
+		unsyncedMessage ??
+		(yield waitForMessage(run, { ...toFirstGroup, kind: choices.pick<TriggerKind>(["sentAfterSync", "sent"]) }));
 	if (forgottenMessage !== null) {
 		const isWiped = yield* crashBriefly(run, node);
 		if (isWiped || choices.oneIn(2)) {
@@ -112,10 +147,14 @@ function* crashBriefly(run: RunningCluster, node: string): Generator<Wait, boole
 	return isWiped;
 }
 
-/** Holds several messages to a node and releases them together, so that it answers the last while still writing the first. */
+/**
+ * Holds several messages to a node and releases them together, so that it answers the last while still writing the
+ * first.
+ */
 function* deliverInBurst(run: RunningCluster, from: readonly string[], to: string): FaultSequence {
 	const held = from.map((sender) => holdLink(run, `${sender} -> ${to}`));
-	for (let messagesLeft = run.choices.below(5); messagesLeft > 0; messagesLeft--) yield waitForMessage(run, { from, to: [to] });
+	for (let messagesLeft = run.choices.below(5); messagesLeft > 0; messagesLeft--)
+		yield waitForMessage(run, { from, to: [to] });
 	const deliverUs = run.nowUs() + run.choices.below(5_000);
 	for (const release of held) release(deliverUs);
 }

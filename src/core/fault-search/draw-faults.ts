@@ -1,4 +1,6 @@
-/** Generates random faults during a run. Some occur at arbitrary times, some directly after a write, sync or message. */
+/**
+ * Generates random faults during a run. Some occur at arbitrary times, some directly after a write, sync or message.
+ */
 import type { FaultKind } from "../../shared/search/fault-kinds.ts";
 import { amnesiaFault, canDrawAmnesia, scheduleAdminCommands } from "./amnesia.ts";
 import { drawDurationUs, type FaultSequence, linkedPeers, type RunningCluster, vertexName } from "./fault-space.ts";
@@ -9,7 +11,16 @@ type LastingKind = Exclude<FaultKind, "delay" | "drop">;
 
 export const isLastingKind = (kind: FaultKind): kind is LastingKind => kind !== "delay" && kind !== "drop";
 
-const triggeredKinds: readonly LastingKind[] = ["crash", "crash", "crash", "powerCut", "pause", "isolate", "wipe", "cut"];
+const triggeredKinds: readonly LastingKind[] = [
+	"crash",
+	"crash",
+	"crash",
+	"powerCut",
+	"pause",
+	"isolate",
+	"wipe",
+	"cut",
+];
 
 /** Generates faults until `healUs`. They may overlap. */
 export function* drawFaults(run: RunningCluster): FaultSequence {
@@ -68,7 +79,9 @@ function injectFault(run: RunningCluster, aim: Aim): void {
 function drawLine({ space, choices }: RunningCluster, { kind, node, peer }: Aim): string | null {
 	const { nodes, linkOnlyTargets = [], plan } = space;
 	const nodePlan = plan.nodes.find(({ name }) => name === node);
-	const groupable = plan.nodes.map(({ name }) => name).filter((name) => nodes.includes(name) || linkOnlyTargets.includes(name));
+	const groupable = plan.nodes
+		.map(({ name }) => name)
+		.filter((name) => nodes.includes(name) || linkOnlyTargets.includes(name));
 	const partition = (group: readonly string[]): string | null => {
 		const rest = groupable.filter((other) => !group.includes(other));
 		return group.length === 0 || rest.length === 0 ? null : `partition {${group.join(" ")}} {${rest.join(" ")}}`;
@@ -106,7 +119,9 @@ function drawLine({ space, choices }: RunningCluster, { kind, node, peer }: Aim)
 			return `clock ${node} ${choices.oneIn(2) ? "+" : "-"}${1 + choices.below(5)}s`;
 		case "drift":
 			// A drift that varies by itself has no earlier value to return to.
-			return nodePlan?.clock.kind === "periodic" || nodePlan?.clock.kind === "randomWalk" ? null : `drift ${node} ${choices.below(200_000) - 99_999}ppm`;
+			return nodePlan?.clock.kind === "periodic" || nodePlan?.clock.kind === "randomWalk"
+				? null
+				: `drift ${node} ${choices.below(200_000) - 99_999}ppm`;
 		case "slow":
 			return `slow ${node} ${2 + choices.below(20)}x`;
 		case "slowDisk":

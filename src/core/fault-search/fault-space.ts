@@ -81,6 +81,10 @@ export function isSafeLink({ safeLinks = [] }: FaultSpace, ends: readonly [strin
 export function linkedPeers(space: FaultSpace, name: string): readonly string[] {
 	const { plan, nodes, linkOnlyTargets = [] } = space;
 	const vertex = [...plan.nodes, ...plan.switches].findIndex((candidate) => candidate.name === name);
-	const neighbours = new Set(plan.links.filter(({ a, b }) => a === vertex || b === vertex).map(({ a, b }) => vertexName(space, a === vertex ? b : a)));
+	const neighbours = new Set(
+		plan.links
+			.filter(({ a, b }) => a === vertex || b === vertex)
+			.map(({ a, b }) => vertexName(space, a === vertex ? b : a)),
+	);
 	return [...nodes, ...linkOnlyTargets].filter((other) => neighbours.has(other) && !isSafeLink(space, [name, other]));
 }

@@ -40,7 +40,8 @@ test("every fault involves a target, and has ended by the time of healing", () =
 });
 
 test("the faults of a seed do not depend on how the caller slices the run", () => {
-	for (let seed = 1; seed <= 10; seed++) expect(inject(spaceOf(faultKinds), newKernel(seed), 1)).toEqual(inject(spaceOf(faultKinds), newKernel(seed)));
+	for (let seed = 1; seed <= 10; seed++)
+		expect(inject(spaceOf(faultKinds), newKernel(seed), 1)).toEqual(inject(spaceOf(faultKinds), newKernel(seed)));
 });
 
 test("delays and drops hit messages in transit, and their commands repeat the run", () => {

@@ -38,7 +38,8 @@ export class FaultInjector implements RunningCluster {
 		kernel.log.observe(this.#triggers);
 		// A quarter of the runs have message faults, and half of those have no others.
 		const choices = new Choices(kernel.seed, "messages");
-		const hasMessageFaults = !space.kinds.every(isLastingKind) && (choices.oneIn(4) || !space.kinds.some(isLastingKind));
+		const hasMessageFaults =
+			!space.kinds.every(isLastingKind) && (choices.oneIn(4) || !space.kinds.some(isLastingKind));
 		this.#sequence = hasMessageFaults && choices.oneIn(2) ? null : drawFaults(this);
 		if (hasMessageFaults) kernel.log.observe(new MessageFaults(space, choices, (fault) => this.#onMessageFault(fault)));
 	}
@@ -70,7 +71,9 @@ export class FaultInjector implements RunningCluster {
 		this.faults.push(fault);
 	}
 
-	/** The run gets two commands, and the record has one with a duration. They can differ in effect where faults overlap. */
+	/**
+	 * The run gets two commands, and the record has one with a duration. They can differ in effect where faults overlap.
+	 */
 	begin({ kind, line, recovery }: Parameters<RunningCluster["begin"]>[0]): EndFault {
 		const fault: Fault = { kind, atUs: this.nowUs(), line, durationUs: 0 };
 		const index = this.faults.length;

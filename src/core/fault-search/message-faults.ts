@@ -1,6 +1,7 @@
 /**
- * Long delays and losses of single messages. They find mistakes that need an old message to arrive in a later round. Each seed draws
- * its own ratios. Each affected message gets a `delay` or `drop` command instead of a link setting, so that it can be shrunk away.
+ * Long delays and losses of single messages. They find mistakes that need an old message to arrive in a later round.
+ * Each seed draws its own ratios. Each affected message gets a `delay` or `drop` command instead of a link setting, so
+ * that it can be shrunk away.
  */
 
 import { kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../../shared/events/event-record.ts";
@@ -48,7 +49,8 @@ export class MessageFaults implements EventObserver {
 		if (from === to || !this.#isExposed([from, to])) return;
 		const message = `${from}#${words[start + sequenceOffset]}`;
 		const percent = this.#choices.below(100);
-		if (percent < this.#latePercent) this.#onFault({ kind: "delay", line: `delay ${message} ${1 + this.#choices.below(this.#delayMsMax)}ms` });
+		if (percent < this.#latePercent)
+			this.#onFault({ kind: "delay", line: `delay ${message} ${1 + this.#choices.below(this.#delayMsMax)}ms` });
 		else if (percent < this.#latePercent + this.#lostPercent) this.#onFault({ kind: "drop", line: `drop ${message}` });
 	}
 

@@ -17,14 +17,19 @@ export interface PlannedRun {
 	faults(): readonly Fault[];
 }
 
-export const replayOf = (given: readonly Fault[]): PlannedRun => ({ given, drive: (kernel) => kernel, faults: () => given });
+export const replayOf = (given: readonly Fault[]): PlannedRun => ({
+	given,
+	drive: (kernel) => kernel,
+	faults: () => given,
+});
 
 const aimedRunsMax = 4;
 
 /**
- * A seed starts with one run under random faults. If a node loses data that others may rely on, it is repeated with different faults
- * after that point, in up to `variationsMax` runs. A third of the seeds then repeat their first run with aimed restarts. If the lab has a
- * scenario, half of these aim at a run without random faults, which could mask the effect.
+ * A seed starts with one run under random faults. If a node loses data that others may rely on, it is repeated with
+ * different faults after that point, in up to `variationsMax` runs. A third of the seeds then repeat their first run
+ * with aimed restarts. If the lab has a scenario, half of these aim at a run without random faults, which could mask
+ * the effect.
  */
 export function* runsOfSeed(space: FaultSpace, seed: number, variationsMax = 8): Generator<PlannedRun, void> {
 	if (space.partitionIntervalUs !== undefined) {

@@ -4,7 +4,12 @@ import { Choices } from "./choices.ts";
 import { shrinkWith } from "./shrink.ts";
 
 const crashes = (count: number): readonly Fault[] =>
-	Array.from({ length: count }, (_, index) => ({ kind: "crash", atUs: 1_234_567 * (index + 1), line: `crash n${index}`, durationUs: 345_678 }));
+	Array.from({ length: count }, (_, index) => ({
+		kind: "crash",
+		atUs: 1_234_567 * (index + 1),
+		line: `crash n${index}`,
+		durationUs: 345_678,
+	}));
 
 test("the result fails and is 1-minimal, even if failing is not monotonic and depends on the times", () => {
 	for (let seed = 1; seed <= 200; seed++) {
@@ -24,7 +29,8 @@ test("the result fails and is 1-minimal, even if failing is not monotonic and de
 
 test("only the needed faults remain, with the roundest times that still fail", () => {
 	const fails = (faults: readonly Fault[]): boolean =>
-		faults.some(({ line }) => line === "crash n1") && faults.some(({ line, atUs }) => line === "crash n6" && Math.abs(atUs - 8_641_969) < 5_000);
+		faults.some(({ line }) => line === "crash n1") &&
+		faults.some(({ line, atUs }) => line === "crash n6" && Math.abs(atUs - 8_641_969) < 5_000);
 	expect(shrinkWith(crashes(40), fails)).toEqual([
 		{ kind: "crash", atUs: 2_000_000, line: "crash n1", durationUs: 300_000 },
 		{ kind: "crash", atUs: 8_640_000, line: "crash n6", durationUs: 300_000 },

@@ -1,6 +1,6 @@
 /**
- * Shrinks a list of faults until none can be removed, and rounds its times. It executes nothing, so that the caller can try the
- * candidates of a step in parallel. Pure.
+ * Shrinks a list of faults until none can be removed, and rounds its times. It executes nothing, so that the caller can
+ * try the candidates of a step in parallel. Pure.
  *
  * @source Zeller, Hildebrandt: Simplifying and Isolating Failure-Inducing Input (IEEE TSE 2002)
  */
@@ -23,7 +23,8 @@ const roundedFaultsMax = 12;
 export function* shrinkFaults(drawn: Faults, healUs = Number.POSITIVE_INFINITY): Shrinking {
 	if (drawn.length === 0 || (yield [[]]) === 0) return [];
 	let faults = sortedByTime(drawn);
-	for (let size = Math.ceil(faults.length / 2); size > 1; size = Math.ceil(size / 2)) faults = yield* removeChunks(faults, size);
+	for (let size = Math.ceil(faults.length / 2); size > 1; size = Math.ceil(size / 2))
+		faults = yield* removeChunks(faults, size);
 	faults = yield* removeSingleFaults(faults);
 	if (faults.length > roundedFaultsMax) return faults;
 	const rounded = yield* roundTimes(faults, healUs);
@@ -38,7 +39,9 @@ function* removeChunks(faults: Faults, size: number): Shrinking {
 	let remaining = faults;
 	for (let end = remaining.length; end > 0 && remaining.length > size; ) {
 		const ends = Array.from({ length: Math.ceil(end / size) }, (_, index) => end - index * size);
-		const candidates = ends.map((chunkEnd) => remaining.filter((_, index) => index < chunkEnd - size || index >= chunkEnd));
+		const candidates = ends.map((chunkEnd) =>
+			remaining.filter((_, index) => index < chunkEnd - size || index >= chunkEnd),
+		);
 		const found = yield candidates;
 		if (found < 0) break;
 		remaining = candidates[found] as Faults;
@@ -47,7 +50,10 @@ function* removeChunks(faults: Faults, size: number): Shrinking {
 	return remaining;
 }
 
-/** Repeats until a pass removes nothing, because a fault may have been needed only by one that was removed after it was tried. */
+/**
+ * Repeats until a pass removes nothing, because a fault may have been needed only by one that was removed after it was
+ * tried.
+ */
 function* removeSingleFaults(faults: Faults): Shrinking {
 	for (let remaining = faults; ; ) {
 		const fewer = yield* removeChunks(remaining, 1);
@@ -62,8 +68,13 @@ function* roundTimes(faults: Faults, healUs: number): Shrinking {
 		for (const field of ["atUs", "durationUs"] as const) {
 			const fault = current[index] as Fault;
 			const values = new Set(roundingStepsUs.map((stepUs) => Math.round(fault[field] / stepUs) * stepUs));
-			const rounder = [...values].filter((value) => value > 0 && value !== fault[field] && fault.atUs + fault.durationUs - fault[field] + value <= healUs);
-			const candidates = rounder.map((value) => current.map((other) => (other === fault ? { ...fault, [field]: value } : other)));
+			const rounder = [...values].filter(
+				(value) =>
+					value > 0 && value !== fault[field] && fault.atUs + fault.durationUs - fault[field] + value <= healUs,
+			);
+			const candidates = rounder.map((value) =>
+				current.map((other) => (other === fault ? { ...fault, [field]: value } : other)),
+			);
 			if (candidates.length > 0) current = candidates[yield candidates] ?? current;
 		}
 	}

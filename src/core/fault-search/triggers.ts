@@ -1,6 +1,6 @@
 /**
- * Watches a run for the events after which a fault does most harm: disk writes, syncs, and the messages sent around them. The caller
- * stops the run there, to inject a fault directly after the event.
+ * Watches a run for the events after which a fault does most harm: disk writes, syncs, and the messages sent around
+ * them. The caller stops the run there, to inject a fault directly after the event.
  */
 
 import { kindId, offsetOf, recordNodeWord } from "../../shared/events/event-record.ts";

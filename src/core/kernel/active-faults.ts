@@ -1,8 +1,9 @@
 /**
  * Tracks which faults are in force, to compute the commands that end a fault with a duration.
  *
- * A slot is one setting of one node or link direction, such as the speed of a CPU. Of overlapping faults in a slot, the latest one
- * that has not ended applies; after the last, the slot returns to its earlier setting. A command without a duration replaces them all.
+ * A slot is one setting of one node or link direction, such as the speed of a CPU. Of overlapping faults in a slot, the
+ * latest one that has not ended applies; after the last, the slot returns to its earlier setting. A command without a
+ * duration replaces them all.
  */
 import { type Command, linkProperties } from "../../shared/command/command.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
@@ -39,15 +40,20 @@ const slotNames: { readonly [kind in Command["kind"]]?: string } = {
 	healPartition: "partition",
 };
 
-const linkSlot = (name: string, { link, direction }: { readonly link: number; readonly direction: string }): string => `link ${link} ${direction} ${name}`;
+const linkSlot = (name: string, { link, direction }: { readonly link: number; readonly direction: string }): string =>
+	`link ${link} ${direction} ${name}`;
 
 function settingsOf(command: Command): readonly Setting[] {
 	const name = command.kind === "setLink" ? command.property : slotNames[command.kind];
 	if (name === undefined) return [];
-	if ("nodes" in command) return command.nodes.map((node) => ({ slot: `${name} ${node}`, command: { ...command, nodes: [node] } }));
+	if ("nodes" in command)
+		return command.nodes.map((node) => ({ slot: `${name} ${node}`, command: { ...command, nodes: [node] } }));
 	if (!("link" in command)) return [{ slot: name, command }];
 	const directions = command.direction === "both" ? (["forward", "backward"] as const) : [command.direction];
-	return directions.map((direction) => ({ slot: linkSlot(name, { ...command, direction }), command: { ...command, direction } }));
+	return directions.map((direction) => ({
+		slot: linkSlot(name, { ...command, direction }),
+		command: { ...command, direction },
+	}));
 }
 
 /** The slots of the link properties that a `heal` of one direction resets. */
@@ -91,7 +97,8 @@ function merge(commands: readonly Command[]): readonly Command[] {
 		const key = JSON.stringify({ ...command, nodes: null, direction: null });
 		const earlier = merged.get(key);
 		if (earlier === undefined) merged.set(key, command);
-		else if ("nodes" in earlier && "nodes" in command) merged.set(key, { ...earlier, nodes: [...earlier.nodes, ...command.nodes] });
+		else if ("nodes" in earlier && "nodes" in command)
+			merged.set(key, { ...earlier, nodes: [...earlier.nodes, ...command.nodes] });
 		else if ("link" in earlier) merged.set(key, { ...earlier, direction: "both" });
 	}
 	return [...merged.values()];
@@ -105,7 +112,10 @@ export class ActiveFaults {
 		this.#plan = plan;
 	}
 
-	/** Whether the node is down (`crash`) or paused (`pause`) only until a duration ends. A further such command extends that. */
+	/**
+	 * Whether the node is down (`crash`) or paused (`pause`) only until a duration ends. A further such command extends
+	 * that.
+	 */
 	isTemporary(kind: "crash" | "pause", node: number): boolean {
 		return (this.#slots.get(`${slotNames[kind]} ${node}`)?.timed.length ?? 0) > 0;
 	}
@@ -114,7 +124,8 @@ export class ActiveFaults {
 	set(command: Command): void {
 		this.#forgetPause(command);
 		if (command.kind === "healAll") {
-			for (const slot of this.#slots.keys()) if (slot.startsWith("link ") || slot === "partition") this.#slots.delete(slot);
+			for (const slot of this.#slots.keys())
+				if (slot.startsWith("link ") || slot === "partition") this.#slots.delete(slot);
 		}
 		for (const setting of settingsOf(command)) {
 			// A node that accepts a later crash or pause is running, and returns to that state.
@@ -158,6 +169,7 @@ export class ActiveFaults {
 	}
 
 	#forgetPause(command: Command): void {
-		if (command.kind === "crash" || command.kind === "restart") for (const node of command.nodes) this.#slots.delete(`pause ${node}`);
+		if (command.kind === "crash" || command.kind === "restart")
+			for (const node of command.nodes) this.#slots.delete(`pause ${node}`);
 	}
 }

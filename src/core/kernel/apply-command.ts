@@ -1,4 +1,7 @@
-/** Validates and applies a command. A multi-node command applies to the nodes that can accept it, and is rejected only if none can. */
+/**
+ * Validates and applies a command. A multi-node command applies to the nodes that can accept it, and is rejected only
+ * if none can.
+ */
 import type { Command } from "../../shared/command/command.ts";
 import { unreachable } from "../../shared/errors.ts";
 import type { Network } from "../network/network.ts";
@@ -58,12 +61,15 @@ function applyToNodes(command: Exclude<Command, NetworkCommand>, atUs: number, c
 		case "halt":
 			break;
 		default:
-			for (const node of command.nodes) if (nodeRejectionReason(command, node, cluster) === null) applyToNode(command, node, atUs, cluster);
+			for (const node of command.nodes)
+				if (nodeRejectionReason(command, node, cluster) === null) applyToNode(command, node, atUs, cluster);
 	}
 }
 
 function nodeRejectionReason(command: NodesCommand, node: number, cluster: Cluster): string | null {
-	return command.kind === "failDrive" ? cluster.driveRejectionReason(node, command.drive) : cluster.rejectionReason(command.kind, node);
+	return command.kind === "failDrive"
+		? cluster.driveRejectionReason(node, command.drive)
+		: cluster.rejectionReason(command.kind, node);
 }
 
 function applyToNode(command: NodesCommand, node: number, atUs: number, cluster: Cluster): void {
@@ -126,7 +132,8 @@ function logNetworkCommand(command: NetworkCommand, atUs: number, events: Kernel
 			events.networkPartitioned(atUs, command.groups);
 			break;
 		case "setLink":
-			if (command.value !== null) events.linkChanged(atUs, command.link, command.direction, { property: command.property, value: command.value });
+			if (command.value !== null)
+				events.linkChanged(atUs, command.link, command.direction, { property: command.property, value: command.value });
 			break;
 		case "drop":
 		case "delay":

@@ -1,7 +1,7 @@
 /**
- * Node lifecycle: boot, crash, restart, pause, resume, slow, disk and clock faults, and `ask`. Each operation logs its event,
- * notifies the executor and updates the state that survives a crash. The kernel calls it at a window boundary, before any event at
- * that time.
+ * Node lifecycle: boot, crash, restart, pause, resume, slow, disk and clock faults, and `ask`. Each operation logs its
+ * event, notifies the executor and updates the state that survives a crash. The kernel calls it at a window boundary,
+ * before any event at that time.
  */
 
 import type { Command } from "../../shared/command/command.ts";
@@ -49,7 +49,9 @@ export class Cluster {
 	constructor(dependencies: ClusterDependencies) {
 		this.#dependencies = dependencies;
 		this.states = dependencies.plan.nodes.map(newNodeState);
-		this.#clocks = dependencies.plan.nodes.map(({ clock }, node) => new NodeClock(clock, node, dependencies.philox, { atUs: 0, state: null }));
+		this.#clocks = dependencies.plan.nodes.map(
+			({ clock }, node) => new NodeClock(clock, node, dependencies.philox, { atUs: 0, state: null }),
+		);
 	}
 
 	state(node: number): NodeState {
@@ -89,7 +91,9 @@ export class Cluster {
 		state.incarnation++;
 		events.nodeBooted(atUs, node, state.incarnation);
 		this.#startDrives(atUs, node, state.incarnation);
-		const halt = this.#dependencies.halts.find((candidate) => candidate.node === node && candidate.incarnation === state.incarnation);
+		const halt = this.#dependencies.halts.find(
+			(candidate) => candidate.node === node && candidate.incarnation === state.incarnation,
+		);
 		executor.boot({
 			node,
 			plan: this.#plan(node),
@@ -188,7 +192,9 @@ export class Cluster {
 	}
 
 	driveRejectionReason(node: number, drive: number): string | null {
-		return this.#dependencies.disks.isFailed(node, drive) ? `drive ${drive} of ${this.#plan(node).name} is dead already` : null;
+		return this.#dependencies.disks.isFailed(node, drive)
+			? `drive ${drive} of ${this.#plan(node).name} is dead already`
+			: null;
 	}
 
 	failDrive(atUs: number, node: number, drive: number, cause: DriveFailureCause): void {
@@ -241,7 +247,11 @@ export class Cluster {
 				this.stage(node, delivery);
 				return true;
 			case "paused":
-				if (state.held.length < waitingProgramMessagesMax || this.#dependencies.plan.names[delivery.name] !== programMessageName) state.held.push(delivery);
+				if (
+					state.held.length < waitingProgramMessagesMax ||
+					this.#dependencies.plan.names[delivery.name] !== programMessageName
+				)
+					state.held.push(delivery);
 				else this.#dependencies.network.returnDelivery(delivery, "queueFull");
 				return true;
 			default:

@@ -1,10 +1,13 @@
 /**
- * Queue of boots, drive wear-outs and commands, ordered by (atUs, rank, insertion order). The kernel advances the nodes in windows
- * of simulation time, and ends a window at this queue's next entry, so each entry applies at its exact time.
+ * Queue of boots, drive wear-outs and commands, ordered by (atUs, rank, insertion order). The kernel advances the nodes
+ * in windows of simulation time, and ends a window at this queue's next entry, so each entry applies at its exact time.
  */
 import { assert } from "../../shared/errors.ts";
 
-/** A boot is skipped if its `bootToken` differs from the node's current one, which means that a later crash or restart superseded it. */
+/**
+ * A boot is skipped if its `bootToken` differs from the node's current one, which means that a later crash or restart
+ * superseded it.
+ */
 export type ControlEntry =
 	| { readonly kind: "boot"; readonly atUs: number; readonly node: number; readonly bootToken: number }
 	| { readonly kind: "wear"; readonly atUs: number; readonly node: number; readonly drive: number }
@@ -13,8 +16,8 @@ export type ControlEntry =
 	| { readonly kind: "command"; readonly atUs: number; readonly line: string; readonly origin: "lab" | "user" };
 
 /**
- * Order at equal times. Faults end before others begin. User commands come last, because a paused run may have applied the other
- * entries of that time before the user gives one.
+ * Order at equal times. Faults end before others begin. User commands come last, because a paused run may have applied
+ * the other entries of that time before the user gives one.
  */
 const ranks = { boot: 0, wear: 1, ending: 2, lab: 3, firing: 4, user: 5 } as const;
 

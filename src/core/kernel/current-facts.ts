@@ -1,9 +1,16 @@
 /**
- * The latest fact of each name on each node, kept encoded. A rule can be given at any time, so the kernel needs this state to find
- * a leader or to start a trigger.
+ * The latest fact of each name on each node, kept encoded. A rule can be given at any time, so the kernel needs this
+ * state to find a leader or to start a trigger.
  */
 import { getFieldByPath } from "../../shared/check/fact-fields.ts";
-import { bodyOf, kindId, offsetOf, recordKindWord, recordLengthWord, recordNodeWord } from "../../shared/events/event-record.ts";
+import {
+	bodyOf,
+	kindId,
+	offsetOf,
+	recordKindWord,
+	recordLengthWord,
+	recordNodeWord,
+} from "../../shared/events/event-record.ts";
 import { decodeOrNull } from "../../shared/events/preview.ts";
 import { leaderRoleByFact } from "../../shared/plan/leader-facts.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
@@ -62,7 +69,9 @@ export class CurrentFacts implements EventObserver {
 		return index > (this.#crashIndexes[node] as number);
 	}
 
-	/** Of the candidates that claim to lead, the one with the highest term, then the latest claim; null if there is none. */
+	/**
+	 * Of the candidates that claim to lead, the one with the highest term, then the latest claim; null if there is none.
+	 */
 	findLeader(candidates: readonly number[]): number | null {
 		const isCandidate = new Set(candidates);
 		const claims = [...leaderRoleByFact].flatMap(([name, role]) => {

@@ -36,7 +36,10 @@ function run(...story: readonly (readonly [atUs: number, line: string])[]) {
 
 test.each(["heal all", "heal a b"])("%s restores the properties changed by set link", (heal) => {
 	const changes = ["lossRatio 1", "floorUs 5ms", "jitterUs 1ms", "bitsPerSecond 1kbit/s", "duplicateRatio 0.5"];
-	const { events, arrivals, openBands } = run(...changes.map((change) => [30_000, `set link a b ${change}`] as const), [60_000, heal]);
+	const { events, arrivals, openBands } = run(...changes.map((change) => [30_000, `set link a b ${change}`] as const), [
+		60_000,
+		heal,
+	]);
 	const baseline = run().arrivals;
 	expect(arrivals).toEqual(baseline.filter((atUs) => atUs < 30_000 || atUs > 60_000));
 	const healed = events.of("linkChanged").filter(({ atUs }) => atUs === 60_000);

@@ -31,11 +31,23 @@ export class KernelEvents implements NetworkLog {
 
 	// --- control
 
-	commandApplied(atUs: number, command: { readonly sequence: number; readonly origin: CommandOrigin; readonly line: string }): void {
-		this.#write("commandApplied", { atUs, node: -1 }, { commandSequence: command.sequence, origin: commandOrigins.indexOf(command.origin) }, command.line);
+	commandApplied(
+		atUs: number,
+		command: { readonly sequence: number; readonly origin: CommandOrigin; readonly line: string },
+	): void {
+		this.#write(
+			"commandApplied",
+			{ atUs, node: -1 },
+			{ commandSequence: command.sequence, origin: commandOrigins.indexOf(command.origin) },
+			command.line,
+		);
 	}
 
-	commandRefused(atUs: number, command: { readonly sequence: number; readonly origin: CommandOrigin; readonly line: string }, reason: string): void {
+	commandRefused(
+		atUs: number,
+		command: { readonly sequence: number; readonly origin: CommandOrigin; readonly line: string },
+		reason: string,
+	): void {
 		this.#write(
 			"commandRefused",
 			{ atUs, node: -1 },
@@ -48,15 +60,28 @@ export class KernelEvents implements NetworkLog {
 		this.#write("nodeBooted", { atUs, node }, { incarnation });
 	}
 
-	nodeCrashed(atUs: number, node: number, crash: { readonly incarnation: number; readonly reason: CrashReason; readonly detail: string }): void {
-		this.#write("nodeCrashed", { atUs, node }, { incarnation: crash.incarnation, reason: crashReasons.indexOf(crash.reason) }, crash.detail);
+	nodeCrashed(
+		atUs: number,
+		node: number,
+		crash: { readonly incarnation: number; readonly reason: CrashReason; readonly detail: string },
+	): void {
+		this.#write(
+			"nodeCrashed",
+			{ atUs, node },
+			{ incarnation: crash.incarnation, reason: crashReasons.indexOf(crash.reason) },
+			crash.detail,
+		);
 	}
 
 	nodeRestarting(atUs: number, node: number, readyUs: number): void {
 		this.#write("nodeRestarting", { atUs, node }, { readyUs });
 	}
 
-	nodeEvent(kind: "nodePaused" | "nodeResumed" | "diskWiped" | "diskFilled" | "diskFreed", atUs: number, node: number): void {
+	nodeEvent(
+		kind: "nodePaused" | "nodeResumed" | "diskWiped" | "diskFilled" | "diskFreed",
+		atUs: number,
+		node: number,
+	): void {
 		this.#write(kind, { atUs, node }, {});
 	}
 
@@ -92,12 +117,22 @@ export class KernelEvents implements NetworkLog {
 		this.#write(kind, { atUs, node: -1 }, { link, direction: directions.indexOf(direction) });
 	}
 
-	linkChanged(atUs: number, link: number, direction: Direction, change: { readonly property: string; readonly value: number }): void {
+	linkChanged(
+		atUs: number,
+		link: number,
+		direction: Direction,
+		change: { readonly property: string; readonly value: number },
+	): void {
 		this.#write("linkChanged", { atUs, node: -1 }, { link, direction: directions.indexOf(direction) }, { ...change });
 	}
 
 	linkRestored(atUs: number, { link, direction, property, value }: RestoredProperty): void {
-		this.#write("linkChanged", { atUs, node: -1 }, { link, direction: directions.indexOf(direction) }, { property, value, restored: true });
+		this.#write(
+			"linkChanged",
+			{ atUs, node: -1 },
+			{ link, direction: directions.indexOf(direction) },
+			{ property, value, restored: true },
+		);
 	}
 
 	networkPartitioned(atUs: number, groups: readonly (readonly number[])[]): void {
@@ -120,11 +155,19 @@ export class KernelEvents implements NetworkLog {
 
 	messageDropped(atUs: number, message: InFlightMessage, link: number, reason: DropReason): void {
 		const { sequence, copy, to, name } = message;
-		this.#write("messageDropped", { atUs, node: message.from }, { sequence, copy, to, name, link, reason: dropReasons.indexOf(reason) });
+		this.#write(
+			"messageDropped",
+			{ atUs, node: message.from },
+			{ sequence, copy, to, name, link, reason: dropReasons.indexOf(reason) },
+		);
 	}
 
 	messageDuplicated(atUs: number, message: InFlightMessage, link: number): void {
-		this.#write("messageDuplicated", { atUs, node: message.from }, { sequence: message.sequence, copy: message.copy, link });
+		this.#write(
+			"messageDuplicated",
+			{ atUs, node: message.from },
+			{ sequence: message.sequence, copy: message.copy, link },
+		);
 	}
 
 	messageHeld(atUs: number, message: InFlightMessage, link: number): void {
@@ -132,10 +175,19 @@ export class KernelEvents implements NetworkLog {
 	}
 
 	messageForwarded(atUs: number, message: InFlightMessage, vertex: number, link: number): void {
-		this.#write("messageForwarded", { atUs, node: message.from }, { sequence: message.sequence, copy: message.copy, vertex, link });
+		this.#write(
+			"messageForwarded",
+			{ atUs, node: message.from },
+			{ sequence: message.sequence, copy: message.copy, vertex, link },
+		);
 	}
 
-	#write<K extends EventKind>(kind: K, header: { readonly atUs: number; readonly node: number }, values: FieldValues<K>, body?: PlainValue): void {
+	#write<K extends EventKind>(
+		kind: K,
+		header: { readonly atUs: number; readonly node: number },
+		values: FieldValues<K>,
+		body?: PlainValue,
+	): void {
 		const layout = layoutOf(kind);
 		this.#log.write(layout, header, body === undefined ? undefined : encode(body), (words, start) => {
 			for (const { name, type, offset } of layout.fields) {

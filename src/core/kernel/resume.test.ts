@@ -26,7 +26,15 @@ test("a crash during resume drops the remaining queued messages, and time never 
 		[5_500, "pause b"],
 		[20_500, "resume b"],
 	] as const;
-	const plan = tinyPlan({ nodes: { a: { services: ["sender"] }, b: { services: ["listener"] } }, physics: { floorUs: 50 }, story, untilUs: 22_000 }, registry);
+	const plan = tinyPlan(
+		{
+			nodes: { a: { services: ["sender"] }, b: { services: ["listener"] } },
+			physics: { floorUs: 50 },
+			story,
+			untilUs: 22_000,
+		},
+		registry,
+	);
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
 	const events = new EventList(plan);
 	kernel.log.observe(events);
@@ -38,5 +46,7 @@ test("a crash during resume drops the remaining queued messages, and time never 
 	const sentCount = events.of("messageSent", "a").filter(({ atUs }) => atUs < 20_450).length;
 	expect(events.of("messageDelivered", "b")).toHaveLength(9);
 	expect(events.of("nodeCrashed").map(({ atUs }) => atUs)).toEqual([20_500]);
-	expect(events.of("messageDropped").filter(({ atUs, fields }) => atUs === 20_500 && fields.reason === "nodeDown")).toHaveLength(sentCount - 9);
+	expect(
+		events.of("messageDropped").filter(({ atUs, fields }) => atUs === 20_500 && fields.reason === "nodeDown"),
+	).toHaveLength(sentCount - 9);
 });

@@ -1,7 +1,8 @@
 /**
- * Executes command lines. A plain command is applied as it is. From any other rule the runner derives plain commands: for the
- * current leader, for each matching link, for a later time, for each repetition, after a trigger, and at the end of a duration. They are logged with the
- * origin `rule`. They follow from the plan, the seed and the given lines, so a replay derives them again.
+ * Executes command lines. A plain command is applied as it is. From any other rule the runner derives plain commands:
+ * for the current leader, for each matching link, for a later time, for each repetition, after a trigger, and at the
+ * end of a duration. They are logged with the origin `rule`. They follow from the plan, the seed and the given lines,
+ * so a replay derives them again.
  */
 import type { Command } from "../../shared/command/command.ts";
 import { formatCommand } from "../../shared/command/command-format.ts";
@@ -37,7 +38,12 @@ export class RuleRunner {
 		log,
 		control,
 		targets,
-	}: { readonly plan: Plan; readonly log: EventLog; readonly control: ControlQueue; readonly targets: CommandTargets }) {
+	}: {
+		readonly plan: Plan;
+		readonly log: EventLog;
+		readonly control: ControlQueue;
+		readonly targets: CommandTargets;
+	}) {
 		this.#plan = plan;
 		this.#targets = targets;
 		this.#control = control;
@@ -61,7 +67,10 @@ export class RuleRunner {
 
 	#postpone(rule: Rule, atUs: number, given: GivenLine): void {
 		this.log(given, atUs < given.atUs ? "its time has passed" : null);
-		const run = (): void => (rule.timing === null ? this.#fire(rule, atUs) : this.#start(rule, { atUs, line: formatRule(rule, this.#plan), origin: "rule" }));
+		const run = (): void =>
+			rule.timing === null
+				? this.#fire(rule, atUs)
+				: this.#start(rule, { atUs, line: formatRule(rule, this.#plan), origin: "rule" });
 		if (atUs === given.atUs) run();
 		else if (atUs > given.atUs) this.#control.add({ kind: "firing", atUs, run });
 	}
@@ -72,7 +81,9 @@ export class RuleRunner {
 		else if (timing.kind === "every") this.#startRepeating(rule, timing, given);
 		else {
 			this.log(given, null);
-			this.#triggers.arm(timing, given.atUs, (atUs) => this.#control.add({ kind: "firing", atUs, run: () => this.#fire(rule, atUs) }));
+			this.#triggers.arm(timing, given.atUs, (atUs) =>
+				this.#control.add({ kind: "firing", atUs, run: () => this.#fire(rule, atUs) }),
+			);
 		}
 	}
 
@@ -113,7 +124,8 @@ export class RuleRunner {
 
 	#fire(rule: Rule, atUs: number): void {
 		const commands = this.#resolve(rule);
-		if (typeof commands === "string") this.log({ atUs, line: formatRule({ ...rule, timing: null }, this.#plan), origin: "rule" }, commands);
+		if (typeof commands === "string")
+			this.log({ atUs, line: formatRule({ ...rule, timing: null }, this.#plan), origin: "rule" }, commands);
 		else this.#applyDerived(commands, rule, atUs);
 	}
 
@@ -138,7 +150,12 @@ export class RuleRunner {
 		this.log(given, reason);
 		if (reason !== null) return;
 		const accepted =
-			"nodes" in command ? { ...command, nodes: command.nodes.filter((node) => this.#rejectionReason({ ...command, nodes: [node] }) === null) } : command;
+			"nodes" in command
+				? {
+						...command,
+						nodes: command.nodes.filter((node) => this.#rejectionReason({ ...command, nodes: [node] }) === null),
+					}
+				: command;
 		applyCommand(command, given.atUs, this.#targets);
 		if (durationUs === null) {
 			this.#faults.set(accepted);
@@ -159,7 +176,8 @@ export class RuleRunner {
 
 	#rejectionReason(command: Command): string | null {
 		const { kind } = command;
-		const isExtension = (kind === "crash" || kind === "pause") && command.nodes.some((node) => this.#faults.isTemporary(kind, node));
+		const isExtension =
+			(kind === "crash" || kind === "pause") && command.nodes.some((node) => this.#faults.isTemporary(kind, node));
 		return isExtension ? null : commandRejectionReason(command, this.#targets);
 	}
 }

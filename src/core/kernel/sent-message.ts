@@ -1,6 +1,12 @@
 /** Converts a `messageSent` record to an `InFlightMessage`. */
 import type { ByteArena } from "../../shared/encoding/byte-range.ts";
-import { type RecordBuffer, readUs, recordAtWord, recordLamportWord, recordNodeWord } from "../../shared/events/event-record.ts";
+import {
+	type RecordBuffer,
+	readUs,
+	recordAtWord,
+	recordLamportWord,
+	recordNodeWord,
+} from "../../shared/events/event-record.ts";
 import { InFlightMessage } from "../network/in-flight-message.ts";
 import { sentLayout, sentOffsets } from "../sent-layout.ts";
 

@@ -1,9 +1,9 @@
 /**
- * Watches the log for the conditions of `when` rules. A condition is tested after each event that can change it, in log order, so the
- * event that makes it true does not depend on window boundaries.
+ * Watches the log for the conditions of `when` rules. A condition is tested after each event that can change it, in log
+ * order, so the event that makes it true does not depend on window boundaries.
  *
- * Nodes have already run to the end of a window when the kernel sees its events. While a trigger waits, windows are therefore no
- * longer than its delay, and its command never falls into the window of its cause.
+ * Nodes have already run to the end of a window when the kernel sees its events. While a trigger waits, windows are
+ * therefore no longer than its delay, and its command never falls into the window of its cause.
  */
 
 import { type Check, compare } from "../../shared/check/check.ts";
@@ -74,7 +74,13 @@ export class Triggers {
 
 	/** Counts start at zero. A condition on state starts from the facts that the nodes have published. */
 	#createFold(condition: Check): CheckFold {
-		const fold = createFoldForCheck(condition, { id: "trigger", expression: "", shows: "" }, this.#plan, new Map(), this.#messageTypes);
+		const fold = createFoldForCheck(
+			condition,
+			{ id: "trigger", expression: "", shows: "" },
+			this.#plan,
+			new Map(),
+			this.#messageTypes,
+		);
 		const { subject } = condition;
 		if (subject.kind !== "nodes" && subject.kind !== "latest") return fold;
 		for (const fact of this.#facts.named(subject.name)) {

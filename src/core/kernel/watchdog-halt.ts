@@ -1,6 +1,6 @@
 /**
- * The watchdog's decision to halt a node whose handler hung or ran out of memory. It depends on real time, so it is recorded as a
- * `halt` command, which stops the node at the same handler in a replay.
+ * The watchdog's decision to halt a node whose handler hung or ran out of memory. It depends on real time, so it is
+ * recorded as a `halt` command, which stops the node at the same handler in a replay.
  */
 import { formatCommand, parseCommand } from "../../shared/command/command-grammar.ts";
 import { assert } from "../../shared/errors.ts";

@@ -16,7 +16,12 @@ function createStream(node: number, times: readonly number[], failureUs?: number
 	const sorted = [...times].sort((a, b) => a - b);
 	sorted.forEach((atUs, index) => void records.begin(layoutOf("nodePaused"), atUs, node, index));
 	const last = sorted[sorted.length - 1] ?? 0;
-	return { node, records, failure: failureUs === undefined ? null : { reason: "exception", atUs: Math.max(last, failureUs), step: 1, detail: "" } };
+	return {
+		node,
+		records,
+		failure:
+			failureUs === undefined ? null : { reason: "exception", atUs: Math.max(last, failureUs), step: 1, detail: "" },
+	};
 }
 
 function mergeStreams(streams: readonly WindowStream[]): {
@@ -29,7 +34,8 @@ function mergeStreams(streams: readonly WindowStream[]): {
 	const failures: [number, number][] = [];
 	const merge = new WindowMerge({
 		onTimeAdvanced: (atUs) => instants.push(atUs),
-		onRecord: (node, { words }, start) => order.push([readUs(words, start + recordAtWord), node, words[start + 5] as number]),
+		onRecord: (node, { words }, start) =>
+			order.push([readUs(words, start + recordAtWord), node, words[start + 5] as number]),
 		onFailure: (node, { atUs }) => failures.push([atUs, node]),
 	});
 	// Merge an earlier window first, to check that reused cursors retain no state.
@@ -49,8 +55,15 @@ test("records are ordered by time, node and per-node order, regardless of the or
 			const streams = perNode.map((nodeTimes, node) => createStream(node, nodeTimes));
 			const rotated = streams.map((_, index) => streams[(index + shift) % streams.length] as WindowStream);
 			const { order } = mergeStreams(rotated);
-			const expected = perNode.flatMap((nodeTimes, node) => [...nodeTimes].sort((a, b) => a - b).map((atUs, index) => [atUs, node, index]));
-			expected.sort((a, b) => (a[0] as number) - (b[0] as number) || (a[1] as number) - (b[1] as number) || (a[2] as number) - (b[2] as number));
+			const expected = perNode.flatMap((nodeTimes, node) =>
+				[...nodeTimes].sort((a, b) => a - b).map((atUs, index) => [atUs, node, index]),
+			);
+			expected.sort(
+				(a, b) =>
+					(a[0] as number) - (b[0] as number) ||
+					(a[1] as number) - (b[1] as number) ||
+					(a[2] as number) - (b[2] as number),
+			);
 			expect(order).toEqual(expected);
 		}),
 		{ numRuns: 300, seed: 1 },

@@ -1,6 +1,6 @@
 /**
- * K-way merge of the nodes' records for one window, ordered by (atUs, node) and stable within a node. This alone defines the log
- * order, which therefore depends on neither window length nor thread timing.
+ * K-way merge of the nodes' records for one window, ordered by (atUs, node) and stable within a node. This alone
+ * defines the log order, which therefore depends on neither window length nor thread timing.
  */
 import { RecordBuffer, readUs, recordAtWord, recordLengthWord } from "../../shared/events/event-record.ts";
 import type { NodeFailure } from "../executor.ts";

@@ -15,7 +15,14 @@ const key = fc.record({
 	copy: fc.integer({ min: 0, max: 1 }),
 });
 
-const keyToTuple = ({ atUs, nextVertex, tieBreaker, from, sequence, copy }: Key): number[] => [atUs, nextVertex, tieBreaker, from, sequence, copy];
+const keyToTuple = ({ atUs, nextVertex, tieBreaker, from, sequence, copy }: Key): number[] => [
+	atUs,
+	nextVertex,
+	tieBreaker,
+	from,
+	sequence,
+	copy,
+];
 const distinctKeys = fc.uniqueArray(key, { selector: (messageKey) => keyToTuple(messageKey).join(), maxLength: 80 });
 
 function drain(heap: InFlightHeap): number[][] {
@@ -69,6 +76,7 @@ test("extract leaves the remaining messages in order", () => {
 
 test("grows beyond its initial capacity", () => {
 	const heap = new InFlightHeap();
-	for (let i = 0; i < 2_000; i++) heap.push(Object.assign(new InFlightMessage(), { atUs: (i * 7_919) % 2_000, sequence: i }));
+	for (let i = 0; i < 2_000; i++)
+		heap.push(Object.assign(new InFlightMessage(), { atUs: (i * 7_919) % 2_000, sequence: i }));
 	expect(drain(heap).map(([atUs]) => atUs)).toEqual(Array.from({ length: 2_000 }, (_, i) => i));
 });

@@ -1,6 +1,6 @@
 /**
- * Binary min-heap of in-flight messages, ordered by `compareByArrival`. Arrival times are mirrored in a typed array, so most
- * comparisons touch no object. The order is total, so it does not depend on insertion order.
+ * Binary min-heap of in-flight messages, ordered by `compareByArrival`. Arrival times are mirrored in a typed array, so
+ * most comparisons touch no object. The order is total, so it does not depend on insertion order.
  */
 import { assert } from "../../shared/errors.ts";
 import { compareAtSameTime, InFlightMessage } from "./in-flight-message.ts";
@@ -31,7 +31,8 @@ export class InFlightHeap {
 		while (hole > 0) {
 			const parent = (hole - 1) >> 1;
 			const parentUs = times[parent] as number;
-			if (parentUs < atUs || (parentUs === atUs && compareAtSameTime(messages[parent] as InFlightMessage, message) < 0)) break;
+			if (parentUs < atUs || (parentUs === atUs && compareAtSameTime(messages[parent] as InFlightMessage, message) < 0))
+				break;
 			times[hole] = parentUs;
 			messages[hole] = messages[parent] as InFlightMessage;
 			hole = parent;
@@ -69,7 +70,8 @@ export class InFlightHeap {
 		this.#messages.fill(placeholder, remaining, this.#size);
 		this.#size = remaining;
 		for (let i = 0; i < remaining; i++) this.#times[i] = (this.#messages[i] as InFlightMessage).atUs;
-		for (let i = (remaining >> 1) - 1; i >= 0; i--) this.#siftDown(i, this.#messages[i] as InFlightMessage, this.#times[i] as number);
+		for (let i = (remaining >> 1) - 1; i >= 0; i--)
+			this.#siftDown(i, this.#messages[i] as InFlightMessage, this.#times[i] as number);
 		return extracted;
 	}
 
@@ -85,12 +87,17 @@ export class InFlightHeap {
 			const right = child + 1;
 			if (right < size) {
 				const rightUs = times[right] as number;
-				if (rightUs < childUs || (rightUs === childUs && compareAtSameTime(messages[right] as InFlightMessage, messages[child] as InFlightMessage) < 0)) {
+				if (
+					rightUs < childUs ||
+					(rightUs === childUs &&
+						compareAtSameTime(messages[right] as InFlightMessage, messages[child] as InFlightMessage) < 0)
+				) {
 					child = right;
 					childUs = rightUs;
 				}
 			}
-			if (atUs < childUs || (atUs === childUs && compareAtSameTime(message, messages[child] as InFlightMessage) < 0)) break;
+			if (atUs < childUs || (atUs === childUs && compareAtSameTime(message, messages[child] as InFlightMessage) < 0))
+				break;
 			times[hole] = childUs;
 			messages[hole] = messages[child] as InFlightMessage;
 			hole = child;

@@ -1,8 +1,8 @@
 /**
  * One copy of a message in transit, on one link at a time.
  *
- * The kernel creates it from a `messageSent` record, the network moves it, and the same object becomes the receiver's `Delivery`, so
- * a message costs one allocation. Runs on the kernel's thread.
+ * The kernel creates it from a `messageSent` record, the network moves it, and the same object becomes the receiver's
+ * `Delivery`, so a message costs one allocation. Runs on the kernel's thread.
  */
 import { type ByteRange, emptyRange } from "../../shared/encoding/byte-range.ts";
 import type { Delivery } from "../executor.ts";
@@ -38,7 +38,9 @@ export class InFlightMessage implements Delivery {
 	atUs = 0;
 	/** Orders arrivals at the same time; random if the plan sets `exploreRaces`, otherwise 0. */
 	tieBreaker = 0;
-	/** Copy number: 0 for the original. A duplicate of copy `c` made on hop `h` is `c + 2^h`, so copy numbers are unique. */
+	/**
+	 * Copy number: 0 for the original. A duplicate of copy `c` made on hop `h` is `c + 2^h`, so copy numbers are unique.
+	 */
 	copy = 0;
 	/** Index of the current link direction: link * 2, plus 1 if backward. */
 	directionIndex = -1;

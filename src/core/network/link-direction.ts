@@ -1,6 +1,6 @@
 /**
- * One direction of a link: its current parameters and its state (transmit backlog, last arrival, messages held while clogged).
- * Independent of routes, partitions and the log. Runs on the kernel's thread.
+ * One direction of a link: its current parameters and its state (transmit backlog, last arrival, messages held while
+ * clogged). Independent of routes, partitions and the log. Runs on the kernel's thread.
  */
 import type { LinkProperty } from "../../shared/command/command.ts";
 import { assert } from "../../shared/errors.ts";
@@ -45,7 +45,10 @@ export class LinkDirection {
 	corruptThreshold = 0;
 	reorderThreshold = 0;
 	sampleJitterUs: JitterSampler;
-	/** False if jitter is constant and loss, duplication and reordering are off, so that a message needs no random numbers. */
+	/**
+	 * False if jitter is constant and loss, duplication and reordering are off, so that a message needs no random
+	 * numbers.
+	 */
 	needsRandomDraw = false;
 	/** 0 means unlimited. */
 	bitsPerSecond: number;
@@ -57,12 +60,17 @@ export class LinkDirection {
 
 	#hasConstantJitter: boolean;
 	#lastArrivalUs = 0;
-	/** Time at which the transmit backlog is empty: whole microseconds, plus a remainder in units of 1 / bitsPerSecond us. */
+	/**
+	 * Time at which the transmit backlog is empty: whole microseconds, plus a remainder in units of 1 / bitsPerSecond us.
+	 */
 	#backlogEndUs = 0;
 	#backlogEndRemainder = 0;
 
 	constructor(endpoints: LinkEndpoints, model: LinkModel, samplers: JitterSamplers) {
-		assert(model.floorUs >= 1 && Number.isSafeInteger(model.floorUs), `the minimum latency is a positive integer, got ${model.floorUs} us`);
+		assert(
+			model.floorUs >= 1 && Number.isSafeInteger(model.floorUs),
+			`the minimum latency is a positive integer, got ${model.floorUs} us`,
+		);
 		this.index = endpoints.index;
 		this.link = endpoints.link;
 		this.from = endpoints.from;
@@ -140,8 +148,9 @@ export class LinkDirection {
 	}
 
 	/**
-	 * Returns the earliest time at or after `arrivalUs` that is strictly later than every earlier arrival, because equal times would
-	 * be ordered by the tie-breaker. Returns `arrivalUs` unchanged if the link is not FIFO or a command has enabled reordering.
+	 * Returns the earliest time at or after `arrivalUs` that is strictly later than every earlier arrival, because equal
+	 * times would be ordered by the tie-breaker. Returns `arrivalUs` unchanged if the link is not FIFO or a command has
+	 * enabled reordering.
 	 */
 	enforceFifo(arrivalUs: number): number {
 		if (arrivalUs > this.#lastArrivalUs) {
@@ -164,7 +173,9 @@ export class LinkDirection {
 		this.#backlogEndRemainder = 0;
 	}
 
-	/** Shifts the transmit backlog by the duration of a clog. The caller records released messages with `recordArrival`. */
+	/**
+	 * Shifts the transmit backlog by the duration of a clog. The caller records released messages with `recordArrival`.
+	 */
 	resumeAfterClog(clogDurationUs: number): void {
 		if (this.#backlogEndUs >= this.cloggedSinceUs) this.#backlogEndUs += clogDurationUs;
 	}
@@ -175,6 +186,7 @@ export class LinkDirection {
 	}
 
 	#updateNeedsRandomDraw(): void {
-		this.needsRandomDraw = !this.#hasConstantJitter || this.lossThreshold > 0 || this.duplicateThreshold > 0 || this.reorderThreshold > 0;
+		this.needsRandomDraw =
+			!this.#hasConstantJitter || this.lossThreshold > 0 || this.duplicateThreshold > 0 || this.reorderThreshold > 0;
 	}
 }

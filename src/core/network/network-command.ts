@@ -1,10 +1,18 @@
 /** Identifies network commands, and validates, sets and restores link properties. */
-import { type Command, type LinkDirection as CommandDirection, type LinkProperty, linkProperties } from "../../shared/command/command.ts";
+import {
+	type Command,
+	type LinkDirection as CommandDirection,
+	type LinkProperty,
+	linkProperties,
+} from "../../shared/command/command.ts";
 import { unreachable } from "../../shared/errors.ts";
 import type { LinkModel, Plan } from "../../shared/plan/plan.ts";
 import type { LinkDirection } from "./link-direction.ts";
 
-export type NetworkCommand = Extract<Command, { kind: "cut" | "clog" | "heal" | "healAll" | "healPartition" | "partition" | "setLink" | "drop" | "delay" }>;
+export type NetworkCommand = Extract<
+	Command,
+	{ kind: "cut" | "clog" | "heal" | "healAll" | "healPartition" | "partition" | "setLink" | "drop" | "delay" }
+>;
 
 export function isNetworkCommand(command: Command): command is NetworkCommand {
 	switch (command.kind) {
@@ -31,10 +39,14 @@ export function setLinkRejectionReason(plan: Plan, command: Extract<Command, { k
 	if (value === null) return null;
 	switch (property) {
 		case "floorUs":
-			return Number.isSafeInteger(value) && value >= 1 ? null : `floorUs is ${value}; it must be a whole number of microseconds, 1 at least`;
+			return Number.isSafeInteger(value) && value >= 1
+				? null
+				: `floorUs is ${value}; it must be a whole number of microseconds, 1 at least`;
 		case "jitterUs":
 		case "bitsPerSecond":
-			return Number.isSafeInteger(value) && value >= 0 ? null : `${property} is ${value}; it must be a whole number, 0 at least`;
+			return Number.isSafeInteger(value) && value >= 0
+				? null
+				: `${property} is ${value}; it must be a whole number, 0 at least`;
 		case "reorderRatio":
 		case "lossRatio":
 		case "duplicateRatio":
@@ -65,7 +77,10 @@ function plannedValue(model: LinkModel, property: LinkProperty): number | null {
 	return jitter.kind === "constant" && jitter.us === 0 ? 0 : null;
 }
 
-/** The overridden properties of a link, in property order. Two directions that return to the same value yield one `both` entry. */
+/**
+ * The overridden properties of a link, in property order. Two directions that return to the same value yield one `both`
+ * entry.
+ */
 export function propertiesToRestore(
 	plan: Plan,
 	[forward, backward]: readonly [LinkDirection, LinkDirection],
@@ -76,7 +91,10 @@ export function propertiesToRestore(
 	return linkProperties.flatMap((property): readonly RestoredProperty[] => {
 		const isForwardOverridden = direction !== "backward" && forward.overriddenProperties.has(property);
 		const isBackwardOverridden = direction !== "forward" && backward.overriddenProperties.has(property);
-		const values = { forward: plannedValue(planned.forward, property), backward: plannedValue(planned.backward, property) };
+		const values = {
+			forward: plannedValue(planned.forward, property),
+			backward: plannedValue(planned.backward, property),
+		};
 		if (isForwardOverridden && isBackwardOverridden && values.forward === values.backward)
 			return [{ link, direction: "both", property, value: values.forward }];
 		return [
@@ -87,7 +105,11 @@ export function propertiesToRestore(
 }
 
 /** Resets overridden properties to their planned values. */
-export function restoreProperties(direction: LinkDirection, model: LinkModel, properties: readonly LinkProperty[] = linkProperties): void {
+export function restoreProperties(
+	direction: LinkDirection,
+	model: LinkModel,
+	properties: readonly LinkProperty[] = linkProperties,
+): void {
 	for (const property of properties) {
 		if (!direction.overriddenProperties.has(property)) continue;
 		if (property === "jitterUs") direction.setJitter(model.jitter);

@@ -1,6 +1,6 @@
 /**
- * Events that the network emits; the kernel implements this by appending to the log. Calls come in time order. The network mutates
- * `message` later, so do not retain it.
+ * Events that the network emits; the kernel implements this by appending to the log. Calls come in time order. The
+ * network mutates `message` later, so do not retain it.
  */
 import type { DropReason } from "../../shared/events/event-schema.ts";
 import type { InFlightMessage } from "./in-flight-message.ts";

@@ -8,9 +8,17 @@ const twoNodeGraph = (overrides = {}) => graph([linkPlan(0, 1, overrides)]);
 
 describe("routes", () => {
 	/** n0 - s0 - s1 - n1 (floors 10 + 10 + 10) beside n0 - n1 (floor 50); vertices: s0 = 2, s1 = 3. */
-	const detour = graph([linkPlan(0, 1, { floorUs: 50 }), linkPlan(0, 2, { floorUs: 10 }), linkPlan(2, 3, { floorUs: 10 }), linkPlan(3, 1, { floorUs: 10 })], {
-		switches: 2,
-	});
+	const detour = graph(
+		[
+			linkPlan(0, 1, { floorUs: 50 }),
+			linkPlan(0, 2, { floorUs: 10 }),
+			linkPlan(2, 3, { floorUs: 10 }),
+			linkPlan(3, 1, { floorUs: 10 }),
+		],
+		{
+			switches: 2,
+		},
+	);
 
 	test("a message takes the live path with the lowest minimum latency, hop by hop", () => {
 		const harness = new NetworkHarness(detour);
@@ -31,21 +39,35 @@ describe("routes", () => {
 		const harness = new NetworkHarness(graph([linkPlan(0, 1, { floorUs: 7 }), linkPlan(0, 1, { floorUs: 7 })]));
 		harness.send();
 		expect(harness.network.inFlightCount).toBe(1);
-		expect(harness.network.inFlight()).toMatchObject([{ link: 0, direction: "forward", enteredUs: 0, arrivesUs: 7, sequence: 1, copy: 0, from: 0, to: 1 }]);
+		expect(harness.network.inFlight()).toMatchObject([
+			{ link: 0, direction: "forward", enteredUs: 0, arrivesUs: 7, sequence: 1, copy: 0, from: 0, to: 1 },
+		]);
 	});
 
 	test("after a cut, messages are rerouted from their current switch or dropped if no route remains", () => {
 		const harness = new NetworkHarness(
-			graph([linkPlan(0, 2, { floorUs: 10 }), linkPlan(2, 1, { floorUs: 10 }), linkPlan(2, 3, { floorUs: 20 }), linkPlan(3, 1, { floorUs: 20 })], {
-				switches: 2,
-			}),
+			graph(
+				[
+					linkPlan(0, 2, { floorUs: 10 }),
+					linkPlan(2, 1, { floorUs: 10 }),
+					linkPlan(2, 3, { floorUs: 20 }),
+					linkPlan(3, 1, { floorUs: 20 }),
+				],
+				{
+					switches: 2,
+				},
+			),
 		);
 		harness.send();
 		harness.apply({ kind: "cut", link: 1, direction: "both" }, 5);
 		harness.send({ atUs: 6 });
 		harness.apply({ kind: "cut", link: 2, direction: "forward" }, 12);
 		expect(harness.finish()).toEqual([]);
-		expect(harness.lines).toEqual(["10 forwarded 0#1.0 vertex 2 link 2", "12 cut 0#1.0 link 2", "16 noRoute 0#2.0 link -1"]);
+		expect(harness.lines).toEqual([
+			"10 forwarded 0#1.0 vertex 2 link 2",
+			"12 cut 0#1.0 link 2",
+			"16 noRoute 0#2.0 link -1",
+		]);
 	});
 
 	test("changing floorUs reroutes later messages", () => {
@@ -57,7 +79,9 @@ describe("routes", () => {
 
 	test("routes can be asymmetric", () => {
 		const oneWay = linkPlan(0, 1, { floorUs: 5 });
-		const harness = new NetworkHarness(graph([{ ...oneWay, backward: { ...physics, floorUs: 90 } }, linkPlan(0, 1, { floorUs: 20 })]));
+		const harness = new NetworkHarness(
+			graph([{ ...oneWay, backward: { ...physics, floorUs: 90 } }, linkPlan(0, 1, { floorUs: 20 })]),
+		);
 		harness.send({ from: 0, to: 1 });
 		harness.send({ from: 1, to: 0 });
 		expect(harness.finish()).toEqual(["5 0#1.0 > 1", "20 1#2.0 > 0"]);
@@ -110,7 +134,11 @@ describe("arrivals", () => {
 		harness.send({ to: 1 });
 		harness.send({ to: 2 });
 		expect(harness.finish()).toEqual(["1998 0#3.0 > 2"]);
-		expect(harness.lines).toEqual(["999 forwarded 0#3.0 vertex 4 link 2", "1000 nodeDown 0#2.0 link -1", "1001 corruption 0#1.0 link 3"]);
+		expect(harness.lines).toEqual([
+			"999 forwarded 0#3.0 vertex 4 link 2",
+			"1000 nodeDown 0#2.0 link -1",
+			"1001 corruption 0#1.0 link 3",
+		]);
 	});
 
 	test("a delivery that its node never handled is logged as nodeDown", () => {
@@ -164,7 +192,10 @@ describe("one-way cuts and partitions", () => {
 		harness.send({ atUs: 200, from: 0, to: 2 });
 		harness.send({ atUs: 200, from: 2, to: 1 });
 		expect(harness.finish()).toEqual(["2200 2#4.0 > 1", "2200 0#3.0 > 2"]);
-		expect(harness.lines.filter((line) => !line.includes("forwarded"))).toEqual(["100 partition 0#1.0 link 0", "200 partition 0#2.0 link -1"]);
+		expect(harness.lines.filter((line) => !line.includes("forwarded"))).toEqual([
+			"100 partition 0#1.0 link 0",
+			"200 partition 0#2.0 link -1",
+		]);
 	});
 
 	test("a second partition replaces the first, and healing all ends it", () => {
@@ -222,7 +253,9 @@ describe("clogs", () => {
 	});
 
 	test("messages sent during a clog travel as if sent at the heal, in order, and can be duplicated", () => {
-		const harness = new NetworkHarness(twoNodeGraph({ fifo: false, duplicateRatio: 0.5, jitter: { kind: "uniform", maxUs: 5_000 } }));
+		const harness = new NetworkHarness(
+			twoNodeGraph({ fifo: false, duplicateRatio: 0.5, jitter: { kind: "uniform", maxUs: 5_000 } }),
+		);
 		harness.apply({ kind: "clog", link: 0, direction: "forward" }, 0);
 		for (let i = 0; i < 50; i++) harness.send({ atUs: 10 + i });
 		harness.apply({ kind: "heal", link: 0, direction: "forward" }, 100);
@@ -289,7 +322,9 @@ describe("drop and delay commands", () => {
 		const harness = new NetworkHarness(twoNodeGraph({ duplicateRatio: 1 }));
 		harness.send();
 		expect(harness.apply({ kind: "drop", from: 0, sequence: 1 }, 10)).toBeNull();
-		expect(harness.apply({ kind: "drop", from: 0, sequence: 1 }, 10)).toBe("message 1 of n0 is not on its way: it has arrived, was lost or was never sent");
+		expect(harness.apply({ kind: "drop", from: 0, sequence: 1 }, 10)).toBe(
+			"message 1 of n0 is not on its way: it has arrived, was lost or was never sent",
+		);
 		expect(harness.finish()).toEqual([]);
 		expect(harness.lines).toEqual(["0 duplicated 0#1.1 link 0", "10 command 0#1.0 link 0", "10 command 0#1.1 link 0"]);
 	});
@@ -317,7 +352,9 @@ describe("drop and delay commands", () => {
 		const harness = new NetworkHarness(twoNodeGraph());
 		harness.send();
 		expect(harness.apply({ kind: "delay", from: 0, sequence: 1, byUs: -1 }, 1)).toContain("0 at least");
-		expect(harness.apply({ kind: "delay", from: 0, sequence: 1, byUs: Number.MAX_SAFE_INTEGER }, 1)).toContain("end of time");
+		expect(harness.apply({ kind: "delay", from: 0, sequence: 1, byUs: Number.MAX_SAFE_INTEGER }, 1)).toContain(
+			"end of time",
+		);
 		expect(harness.finish()).toEqual(["1000 0#1.0 > 1"]);
 	});
 });
@@ -334,14 +371,17 @@ describe("settings", () => {
 		["bitsPerSecond", -1],
 	] as const)("%s cannot be %d", (property, value) => {
 		const harness = new NetworkHarness(twoNodeGraph());
-		expect(harness.apply({ kind: "setLink", link: 0, direction: "both", property, value }, 0)).toContain(`${property} is ${value}`);
+		expect(harness.apply({ kind: "setLink", link: 0, direction: "both", property, value }, 0)).toContain(
+			`${property} is ${value}`,
+		);
 		harness.send();
 		expect(harness.finish()).toEqual(["1000 0#1.0 > 1"]);
 	});
 
 	test("reorderRatio suspends FIFO order until it is reset to 0", () => {
 		const harness = new NetworkHarness(twoNodeGraph({ fifo: true }));
-		const reorder = (value: number) => ({ kind: "setLink", link: 0, direction: "both", property: "reorderRatio", value }) as const;
+		const reorder = (value: number) =>
+			({ kind: "setLink", link: 0, direction: "both", property: "reorderRatio", value }) as const;
 		harness.apply(reorder(1), 0);
 		for (let i = 0; i < 50; i++) harness.send({ atUs: i });
 		harness.apply(reorder(0), 50);

@@ -1,12 +1,12 @@
 /**
- * The simulated network: routes each message hop by hop from send to arrival, and applies fault commands. `Transit` models a single
- * link crossing. Call order matters only for FIFO links and bandwidth queues, which messages enter in log order. Runs on the
- * kernel's thread.
+ * The simulated network: routes each message hop by hop from send to arrival, and applies fault commands. `Transit`
+ * models a single link crossing. Call order matters only for FIFO links and bandwidth queues, which messages enter in
+ * log order. Runs on the kernel's thread.
  *
  * "Key order" is the order of `compareByArrival`. A clogged link holds its messages until it is healed.
  *
- * Random draws are keyed by message identity, so adding a message or removing a fault does not change the outcome for other
- * messages.
+ * Random draws are keyed by message identity, so adding a message or removing a fault does not change the outcome for
+ * other messages.
  */
 
 import type { Command, LinkDirection as CommandDirection } from "../../shared/command/command.ts";
@@ -76,7 +76,9 @@ export class Network {
 		this.#lookaheadUs = this.#computeLookaheadUs();
 	}
 
-	/** The smallest minimum latency of any direction that is not cut, or Infinity. No message sent now can arrive sooner. */
+	/**
+	 * The smallest minimum latency of any direction that is not cut, or Infinity. No message sent now can arrive sooner.
+	 */
 	lookaheadUs(): number {
 		return this.#lookaheadUs;
 	}
@@ -91,12 +93,16 @@ export class Network {
 		return this.#transit.internalEvents.nextUs;
 	}
 
-	/** Sends a message at its `sentUs`. Call in log order, after its `messageSent` event and after `advanceHops(message.sentUs)`. */
+	/**
+	 * Sends a message at its `sentUs`. Call in log order, after its `messageSent` event and after
+	 * `advanceHops(message.sentUs)`.
+	 */
 	send(message: InFlightMessage): void {
 		const atUs = message.sentUs;
 		this.#transit.assignTieBreaker(message);
 		if (lengthOf(message.body) > messageBytesMax) this.#log.messageDropped(atUs, message, -1, "tooLarge");
-		else if (this.#partition.separates(message.from, message.to)) this.#log.messageDropped(atUs, message, -1, "partition");
+		else if (this.#partition.separates(message.from, message.to))
+			this.#log.messageDropped(atUs, message, -1, "partition");
 		else {
 			const directionIndex = this.#routing.nextEdge(message.from, message.to);
 			if (directionIndex < 0) this.#log.messageDropped(atUs, message, -1, "noRoute");
@@ -109,15 +115,16 @@ export class Network {
 		const { internalEvents } = this.#transit;
 		while (internalEvents.nextUs < beforeUs) {
 			const message = internalEvents.pop();
-			if (message.pendingDrop === "corruption") this.#log.messageDropped(message.atUs, message, message.directionIndex >> 1, "corruption");
+			if (message.pendingDrop === "corruption")
+				this.#log.messageDropped(message.atUs, message, message.directionIndex >> 1, "corruption");
 			else if (message.pendingDrop !== "none") this.#log.messageDropped(message.atUs, message, -1, message.pendingDrop);
 			else this.#forward(message);
 		}
 	}
 
 	/**
-	 * Passes every delivery strictly before `endUs` to the sink, in key order. A rejected one is logged as `nodeDown` when
-	 * `advanceHops` reaches its time.
+	 * Passes every delivery strictly before `endUs` to the sink, in key order. A rejected one is logged as `nodeDown`
+	 * when `advanceHops` reaches its time.
 	 */
 	takeDeliveries(endUs: number, sink: DeliverySink): void {
 		const { deliveries } = this.#transit;
@@ -128,8 +135,8 @@ export class Network {
 	}
 
 	/**
-	 * Takes back a delivery that its node will not handle. It is logged as dropped at its `atUs`, which must not precede the log's
-	 * latest event.
+	 * Takes back a delivery that its node will not handle. It is logged as dropped at its `atUs`, which must not precede
+	 * the log's latest event.
 	 */
 	returnDelivery(delivery: Delivery, reason: ReceiverDrop = "nodeDown"): void {
 		assert(delivery instanceof InFlightMessage, "a returned delivery is an InFlightMessage");
@@ -159,9 +166,12 @@ export class Network {
 
 	/** The link properties that a command would reset to the values of the lab. */
 	propertiesRestoredBy(command: NetworkCommand): readonly RestoredProperty[] {
-		if (command.kind === "heal") return propertiesToRestore(this.#plan, this.#bothDirections(command.link), command.direction);
+		if (command.kind === "heal")
+			return propertiesToRestore(this.#plan, this.#bothDirections(command.link), command.direction);
 		if (command.kind === "setLink" && command.value === null)
-			return propertiesToRestore(this.#plan, this.#bothDirections(command.link), command.direction).filter(({ property }) => property === command.property);
+			return propertiesToRestore(this.#plan, this.#bothDirections(command.link), command.direction).filter(
+				({ property }) => property === command.property,
+			);
 		if (command.kind !== "healAll") return [];
 		return this.#plan.links.flatMap((_, link) => propertiesToRestore(this.#plan, this.#bothDirections(link), "both"));
 	}
@@ -184,8 +194,8 @@ export class Network {
 	}
 
 	/**
-	 * Applies a command at a window boundary: after all events before `atUs` and before any at `atUs`. Messages that it drops or holds
-	 * are logged during the call, in key order.
+	 * Applies a command at a window boundary: after all events before `atUs` and before any at `atUs`. Messages that it
+	 * drops or holds are logged during the call, in key order.
 	 * @returns the rejection reason if nothing was changed, otherwise null
 	 */
 	apply(command: Command, atUs: number): string | null {
@@ -220,7 +230,8 @@ export class Network {
 				for (const direction of this.#selectDirections(command)) this.#cut(direction, atUs);
 				return;
 			case "clog":
-				for (const direction of this.#selectDirections(command)) if (direction.state !== "clogged") this.#transit.clog(direction, atUs);
+				for (const direction of this.#selectDirections(command))
+					if (direction.state !== "clogged") this.#transit.clog(direction, atUs);
 				return;
 			case "heal":
 				for (const direction of this.#selectDirections(command)) this.#heal(direction, atUs);
@@ -243,17 +254,30 @@ export class Network {
 				}
 				return;
 			case "drop":
-				this.#transit.drop((message) => message.from === command.from && message.sequence === command.sequence, atUs, "command");
+				this.#transit.drop(
+					(message) => message.from === command.from && message.sequence === command.sequence,
+					atUs,
+					"command",
+				);
 				return;
 			case "delay":
-				this.#transit.delay((message) => message.from === command.from && message.sequence === command.sequence, command.byUs);
+				this.#transit.delay(
+					(message) => message.from === command.from && message.sequence === command.sequence,
+					command.byUs,
+				);
 				return;
 			default:
 				unreachable(command);
 		}
 	}
 
-	#selectDirections({ link, direction }: { readonly link: number; readonly direction: CommandDirection }): LinkDirection[] {
+	#selectDirections({
+		link,
+		direction,
+	}: {
+		readonly link: number;
+		readonly direction: CommandDirection;
+	}): LinkDirection[] {
 		const both = this.#bothDirections(link);
 		return direction === "both" ? [...both] : [both[direction === "forward" ? 0 : 1]];
 	}
@@ -279,18 +303,25 @@ export class Network {
 		else direction.state = "live";
 	}
 
-	#messageRejectionReason({ from, sequence }: { readonly from: number; readonly sequence: number }, delayUs: number): string | null {
-		const copies = this.#transit.listMessages().filter((message) => message.from === from && message.sequence === sequence);
+	#messageRejectionReason(
+		{ from, sequence }: { readonly from: number; readonly sequence: number },
+		delayUs: number,
+	): string | null {
+		const copies = this.#transit
+			.listMessages()
+			.filter((message) => message.from === from && message.sequence === sequence);
 		if (copies.length === 0)
 			return `message ${sequence} of ${this.#plan.nodes[from]?.name ?? `node ${from}`} is not on its way: it has arrived, was lost or was never sent`;
-		if (!Number.isSafeInteger(delayUs) || delayUs < 0) return `a delay of ${delayUs} us; it must be a whole number of microseconds, 0 at least`;
+		if (!Number.isSafeInteger(delayUs) || delayUs < 0)
+			return `a delay of ${delayUs} us; it must be a whole number of microseconds, 0 at least`;
 		const latestUs = Math.max(...copies.map(({ atUs, sentUs }) => (atUs === Number.POSITIVE_INFINITY ? sentUs : atUs)));
 		return latestUs + delayUs <= usMax ? null : `a delay of ${delayUs} us leads beyond the end of time`;
 	}
 
 	#computeLookaheadUs(): number {
 		let lookaheadUs = Number.POSITIVE_INFINITY;
-		for (const direction of this.#directions) if (direction.isRoutable && direction.floorUs < lookaheadUs) lookaheadUs = direction.floorUs;
+		for (const direction of this.#directions)
+			if (direction.isRoutable && direction.floorUs < lookaheadUs) lookaheadUs = direction.floorUs;
 		return lookaheadUs;
 	}
 }

@@ -20,7 +20,8 @@ function distancesTo(destination: number, edges: readonly Edge[]): number[] {
 	for (let round = 0; round < vertexCount; round++)
 		for (const { from, to, floorUs, isRoutable } of edges) {
 			const canForward = to === destination || to >= nodeCount;
-			if (isRoutable && canForward && from !== destination) distances[from] = Math.min(distances[from] as number, floorUs + (distances[to] as number));
+			if (isRoutable && canForward && from !== destination)
+				distances[from] = Math.min(distances[from] as number, floorUs + (distances[to] as number));
 		}
 	return distances;
 }

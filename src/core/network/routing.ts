@@ -1,6 +1,7 @@
 /**
- * Next-hop routing along the live path with the lowest total minimum latency. Only switches forward. Ties go to the lowest direction
- * index, so routes depend on the graph alone. Tables are built lazily per destination and invalidated when the topology changes.
+ * Next-hop routing along the live path with the lowest total minimum latency. Only switches forward. Ties go to the
+ * lowest direction index, so routes depend on the graph alone. Tables are built lazily per destination and invalidated
+ * when the topology changes.
  *
  * @source Dijkstra: A Note on Two Problems in Connexion with Graphs (1959), run backward from the destination
  */
@@ -64,7 +65,8 @@ export class Routing {
 	}
 
 	#buildTable(destination: number): void {
-		if ((this.#tables[destination] as Int32Array).length === 0) this.#tables[destination] = new Int32Array(this.#vertexCount);
+		if ((this.#tables[destination] as Int32Array).length === 0)
+			this.#tables[destination] = new Int32Array(this.#vertexCount);
 		const table = (this.#tables[destination] as Int32Array).fill(-1);
 		const distance = this.#distanceUs.fill(Number.POSITIVE_INFINITY);
 		const frontier = new Frontier();

@@ -18,7 +18,10 @@ function countEvents(harness: NetworkHarness, eventName: string): number {
 	return harness.lines.filter((line) => line.includes(` ${eventName} `)).length;
 }
 
-/** Five standard deviations of a binomial count. Correct code exceeds it for about one seed in two million, and the seeds are fixed. */
+/**
+ * Five standard deviations of a binomial count. Correct code exceeds it for about one seed in two million, and the
+ * seeds are fixed.
+ */
 function fiveSigma(count: number, ratio: number): number {
 	return 5 * Math.sqrt(count * ratio * (1 - ratio));
 }
@@ -38,8 +41,14 @@ describe("random faults", () => {
 	});
 
 	test("a fraction reorderRatio of messages is delayed by 1 to reorderUs", () => {
-		const harness = sendMany(new NetworkHarness(twoNodeGraph({ fifo: false, reorderRatio: 0.2, reorderUs: 500 }), { seed: 7 }), count, 10);
-		const extraDelaysUs = harness.arrivals.map(({ atUs, sequence }) => atUs - 1_000 - (sequence - 1) * 10).filter((us) => us !== 0);
+		const harness = sendMany(
+			new NetworkHarness(twoNodeGraph({ fifo: false, reorderRatio: 0.2, reorderUs: 500 }), { seed: 7 }),
+			count,
+			10,
+		);
+		const extraDelaysUs = harness.arrivals
+			.map(({ atUs, sequence }) => atUs - 1_000 - (sequence - 1) * 10)
+			.filter((us) => us !== 0);
 		expect(Math.abs(extraDelaysUs.length - count * 0.2)).toBeLessThan(fiveSigma(count, 0.2));
 		expect(Math.min(...extraDelaysUs)).toBe(1);
 		expect(Math.max(...extraDelaysUs)).toBe(500);
@@ -48,7 +57,11 @@ describe("random faults", () => {
 	});
 
 	test("the reordering delay defaults to at most floorUs", () => {
-		const harness = sendMany(new NetworkHarness(twoNodeGraph({ fifo: false, reorderRatio: 1 }), { seed: 3 }), 5_000, 10);
+		const harness = sendMany(
+			new NetworkHarness(twoNodeGraph({ fifo: false, reorderRatio: 1 }), { seed: 3 }),
+			5_000,
+			10,
+		);
 		const extraDelaysUs = harness.arrivals.map(({ atUs, sequence }) => atUs - 1_000 - (sequence - 1) * 10);
 		expect(Math.min(...extraDelaysUs)).toBeGreaterThanOrEqual(1);
 		expect(Math.max(...extraDelaysUs)).toBeGreaterThan(990);
@@ -63,25 +76,42 @@ describe("random faults", () => {
 	});
 
 	test("duplication and corruption are independent", () => {
-		const harness = sendMany(new NetworkHarness(twoNodeGraph({ fifo: false, duplicateRatio: 0.5, corruptRatio: 0.5 }), { seed: 11 }), count, 10);
-		const corrupt = new Set(harness.lines.filter((line) => line.includes("corruption")).map((line) => line.split(" ")[2]));
-		const duplicated = harness.lines.filter((line) => line.includes("duplicated")).map((line) => line.split(" ")[2]?.replace(".1", ""));
+		const harness = sendMany(
+			new NetworkHarness(twoNodeGraph({ fifo: false, duplicateRatio: 0.5, corruptRatio: 0.5 }), { seed: 11 }),
+			count,
+			10,
+		);
+		const corrupt = new Set(
+			harness.lines.filter((line) => line.includes("corruption")).map((line) => line.split(" ")[2]),
+		);
+		const duplicated = harness.lines
+			.filter((line) => line.includes("duplicated"))
+			.map((line) => line.split(" ")[2]?.replace(".1", ""));
 		const originalsCorrupt = duplicated.filter((original) => corrupt.has(`${original}.0`)).length;
 		const duplicatesCorrupt = duplicated.filter((original) => corrupt.has(`${original}.1`)).length;
-		const bothCorrupt = duplicated.filter((original) => corrupt.has(`${original}.0`) && corrupt.has(`${original}.1`)).length;
+		const bothCorrupt = duplicated.filter(
+			(original) => corrupt.has(`${original}.0`) && corrupt.has(`${original}.1`),
+		).length;
 		expect(Math.abs(originalsCorrupt - duplicated.length / 2)).toBeLessThan(fiveSigma(duplicated.length, 0.5));
 		expect(Math.abs(duplicatesCorrupt - duplicated.length / 2)).toBeLessThan(fiveSigma(duplicated.length, 0.5));
 		expect(Math.abs(bothCorrupt - duplicated.length / 4)).toBeLessThan(fiveSigma(duplicated.length, 0.25));
 	});
 
 	test("corruption is independent of loss", () => {
-		const harness = sendMany(new NetworkHarness(twoNodeGraph({ fifo: false, lossRatio: 0.4, corruptRatio: 0.4 }), { seed: 13 }), count, 10);
+		const harness = sendMany(
+			new NetworkHarness(twoNodeGraph({ fifo: false, lossRatio: 0.4, corruptRatio: 0.4 }), { seed: 13 }),
+			count,
+			10,
+		);
 		const arrived = count - countEvents(harness, "loss");
 		expect(Math.abs(countEvents(harness, "corruption") - arrived * 0.4)).toBeLessThan(fiveSigma(arrived, 0.4));
 	});
 
 	test("draws are independent per link and per message sent at the same time", () => {
-		const harness = new NetworkHarness(graph([linkPlan(0, 2, { lossRatio: 0.5 }), linkPlan(2, 1, { lossRatio: 0.5 })], { switches: 1 }), { seed: 17 });
+		const harness = new NetworkHarness(
+			graph([linkPlan(0, 2, { lossRatio: 0.5 }), linkPlan(2, 1, { lossRatio: 0.5 })], { switches: 1 }),
+			{ seed: 17 },
+		);
 		sendMany(harness, 10_000, 0);
 		expect(Math.abs(harness.arrivals.length - 2_500)).toBeLessThan(fiveSigma(10_000, 0.25));
 	});
@@ -96,7 +126,11 @@ describe("random faults", () => {
 	});
 
 	test("latency is floorUs plus a jitter drawn from the link's distribution", () => {
-		const harness = sendMany(new NetworkHarness(twoNodeGraph({ fifo: false, jitter: { kind: "uniform", maxUs: 99 } }), { seed: 5 }), count, 10);
+		const harness = sendMany(
+			new NetworkHarness(twoNodeGraph({ fifo: false, jitter: { kind: "uniform", maxUs: 99 } }), { seed: 5 }),
+			count,
+			10,
+		);
 		const jitters = harness.arrivals.map(({ atUs, sequence }) => atUs - 1_000 - (sequence - 1) * 10);
 		expect(Math.min(...jitters)).toBe(0);
 		expect(Math.max(...jitters)).toBe(99);
@@ -114,11 +148,15 @@ describe("duplicates", () => {
 		const harness = new NetworkHarness(graph(links, { switches: 3 }));
 		harness.send();
 		harness.finish();
-		expect(harness.arrivals.map(({ copy }) => copy).sort((a, b) => a - b)).toEqual(Array.from({ length: 16 }, (_, i) => i));
+		expect(harness.arrivals.map(({ copy }) => copy).sort((a, b) => a - b)).toEqual(
+			Array.from({ length: 16 }, (_, i) => i),
+		);
 	});
 
 	test("a message is not duplicated after 30 hops", () => {
-		const line = Array.from({ length: 32 }, (_, i) => linkPlan(i === 0 ? 0 : i + 1, i === 31 ? 1 : i + 2, { duplicateRatio: i === 31 ? 1 : 0 }));
+		const line = Array.from({ length: 32 }, (_, i) =>
+			linkPlan(i === 0 ? 0 : i + 1, i === 31 ? 1 : i + 2, { duplicateRatio: i === 31 ? 1 : 0 }),
+		);
 		const harness = new NetworkHarness(graph(line, { switches: 31 }));
 		harness.send();
 		expect(harness.finish()).toEqual(["32000 0#1.0 > 1"]);
@@ -160,12 +198,19 @@ describe("bandwidth", () => {
 		harness.send({ atUs: 100 }); // 200 + 100 bytes do not fit
 		harness.send({ atUs: 1_000, bodyBytes: 5_000 });
 		harness.finish();
-		expect(harness.lines).toEqual(["0 queueFull 0#3.0 link 0", "0 queueFull 0#4.0 link 0", "100 queueFull 0#6.0 link 0"]);
+		expect(harness.lines).toEqual([
+			"0 queueFull 0#3.0 link 0",
+			"0 queueFull 0#4.0 link 0",
+			"100 queueFull 0#6.0 link 0",
+		]);
 		expect(harness.arrivals.map(({ sequence }) => sequence)).toEqual([1, 2, 5, 7]);
 	});
 
 	test("all senders share a link's bandwidth", () => {
-		const plan = graph([linkPlan(0, 3), linkPlan(1, 3), linkPlan(3, 2, { bitsPerSecond: 8_000_000, queueBytes: 10_000 })], { nodes: 3, switches: 1 });
+		const plan = graph(
+			[linkPlan(0, 3), linkPlan(1, 3), linkPlan(3, 2, { bitsPerSecond: 8_000_000, queueBytes: 10_000 })],
+			{ nodes: 3, switches: 1 },
+		);
 		const harness = new NetworkHarness(plan);
 		harness.send({ from: 0, to: 2 });
 		harness.send({ from: 1, to: 2 });
@@ -222,7 +267,11 @@ const seed = 20_240_601;
 const jitter = fc.oneof(
 	fc.record({ kind: fc.constant("uniform" as const), maxUs: fc.integer({ min: 0, max: 3_000 }) }),
 	fc.record({ kind: fc.constant("exponential" as const), meanUs: fc.integer({ min: 0, max: 3_000 }) }),
-	fc.record({ kind: fc.constant("lognormal" as const), medianUs: fc.integer({ min: 0, max: 3_000 }), sigma: fc.double({ min: 0, max: 2, noNaN: true }) }),
+	fc.record({
+		kind: fc.constant("lognormal" as const),
+		medianUs: fc.integer({ min: 0, max: 3_000 }),
+		sigma: fc.double({ min: 0, max: 2, noNaN: true }),
+	}),
 );
 
 const anyLinkModel = fc.record({
@@ -238,19 +287,30 @@ const anyLinkModel = fc.record({
 	queueBytes: fc.constantFrom(1_000, 1_000_000),
 });
 
-const sendSchedule = fc.array(fc.record({ gapUs: fc.integer({ min: 0, max: 300 }), from: fc.integer({ min: 0, max: 1 }) }), { minLength: 1, maxLength: 60 });
+const sendSchedule = fc.array(
+	fc.record({ gapUs: fc.integer({ min: 0, max: 300 }), from: fc.integer({ min: 0, max: 1 }) }),
+	{ minLength: 1, maxLength: 60 },
+);
 
 describe("properties", () => {
 	test("inFlight(limit) is a prefix of the full list, and inFlightCount is its length", () => {
 		fc.assert(
-			fc.property(fc.array(fc.tuple(fc.nat(500), fc.nat(3)), { minLength: 1, maxLength: 60 }), fc.nat(70), fc.boolean(), (sends, limit, clogged) => {
-				const harness = new NetworkHarness(twoNodeGraph({ fifo: false, duplicateRatio: 0.3, jitter: { kind: "uniform", maxUs: 5 } }));
-				if (clogged) harness.apply({ kind: "clog", link: 0, direction: "backward" }, 0);
-				for (const [atUs, from] of sends.sort(([a], [b]) => a - b)) harness.send({ atUs, from: from % 2, to: 1 - (from % 2) });
-				const all = harness.network.inFlight();
-				expect(harness.network.inFlightCount).toBe(all.length);
-				expect(harness.network.inFlight(limit)).toEqual(all.slice(0, limit));
-			}),
+			fc.property(
+				fc.array(fc.tuple(fc.nat(500), fc.nat(3)), { minLength: 1, maxLength: 60 }),
+				fc.nat(70),
+				fc.boolean(),
+				(sends, limit, clogged) => {
+					const harness = new NetworkHarness(
+						twoNodeGraph({ fifo: false, duplicateRatio: 0.3, jitter: { kind: "uniform", maxUs: 5 } }),
+					);
+					if (clogged) harness.apply({ kind: "clog", link: 0, direction: "backward" }, 0);
+					for (const [atUs, from] of sends.sort(([a], [b]) => a - b))
+						harness.send({ atUs, from: from % 2, to: 1 - (from % 2) });
+					const all = harness.network.inFlight();
+					expect(harness.network.inFlightCount).toBe(all.length);
+					expect(harness.network.inFlight(limit)).toEqual(all.slice(0, limit));
+				},
+			),
 			{ seed: 5, numRuns: 200 },
 		);
 	});
@@ -268,28 +328,35 @@ describe("properties", () => {
 
 	test("a FIFO direction preserves order under any link model and clog", () => {
 		fc.assert(
-			fc.property(anyLinkModel, sendSchedule, fc.integer({ min: 0, max: 5_000 }), fc.integer({ min: 0, max: 5_000 }), (overrides, sends, clogUs, spanUs) => {
-				const harness = new NetworkHarness(twoNodeGraph({ ...overrides, fifo: true, duplicateRatio: 0 }));
-				const commands = [
-					{ atUs: clogUs, command: { kind: "clog", link: 0, direction: "both" } as const },
-					{ atUs: clogUs + spanUs, command: { kind: "heal", link: 0, direction: "both" } as const },
-				];
-				let atUs = 0;
-				for (const { gapUs, from } of sends) {
-					atUs += gapUs;
-					while (commands[0] !== undefined && commands[0].atUs <= atUs) harness.apply(commands[0].command, (commands.shift() as (typeof commands)[0]).atUs);
-					harness.send({ atUs, from, to: 1 - from });
-				}
-				for (const { atUs: commandUs, command } of commands) harness.apply(command, commandUs);
-				harness.finish();
-				for (const to of [0, 1]) {
-					const arrivals = harness.arrivals.filter((arrival) => arrival.to === to);
-					for (let i = 1; i < arrivals.length; i++) {
-						expect(arrivals[i]?.sequence).toBeGreaterThan(arrivals[i - 1]?.sequence as number);
-						expect(arrivals[i]?.atUs).toBeGreaterThan(arrivals[i - 1]?.atUs as number);
+			fc.property(
+				anyLinkModel,
+				sendSchedule,
+				fc.integer({ min: 0, max: 5_000 }),
+				fc.integer({ min: 0, max: 5_000 }),
+				(overrides, sends, clogUs, spanUs) => {
+					const harness = new NetworkHarness(twoNodeGraph({ ...overrides, fifo: true, duplicateRatio: 0 }));
+					const commands = [
+						{ atUs: clogUs, command: { kind: "clog", link: 0, direction: "both" } as const },
+						{ atUs: clogUs + spanUs, command: { kind: "heal", link: 0, direction: "both" } as const },
+					];
+					let atUs = 0;
+					for (const { gapUs, from } of sends) {
+						atUs += gapUs;
+						while (commands[0] !== undefined && commands[0].atUs <= atUs)
+							harness.apply(commands[0].command, (commands.shift() as (typeof commands)[0]).atUs);
+						harness.send({ atUs, from, to: 1 - from });
 					}
-				}
-			}),
+					for (const { atUs: commandUs, command } of commands) harness.apply(command, commandUs);
+					harness.finish();
+					for (const to of [0, 1]) {
+						const arrivals = harness.arrivals.filter((arrival) => arrival.to === to);
+						for (let i = 1; i < arrivals.length; i++) {
+							expect(arrivals[i]?.sequence).toBeGreaterThan(arrivals[i - 1]?.sequence as number);
+							expect(arrivals[i]?.atUs).toBeGreaterThan(arrivals[i - 1]?.atUs as number);
+						}
+					}
+				},
+			),
 			{ seed, numRuns: 200 },
 		);
 	});
@@ -312,9 +379,14 @@ describe("properties", () => {
 				}
 				harness.finish();
 				const duplicated = countEvents(harness, "duplicated");
-				const dropped = ["loss", "corruption", "queueFull"].reduce((sum, eventName) => sum + countEvents(harness, eventName), 0);
+				const dropped = ["loss", "corruption", "queueFull"].reduce(
+					(sum, eventName) => sum + countEvents(harness, eventName),
+					0,
+				);
 				expect(harness.arrivals.length + dropped).toBe(sends.length + duplicated);
-				expect(new Set(harness.arrivals.map(({ sequence, copy }) => `${sequence}.${copy}`)).size).toBe(harness.arrivals.length);
+				expect(new Set(harness.arrivals.map(({ sequence, copy }) => `${sequence}.${copy}`)).size).toBe(
+					harness.arrivals.length,
+				);
 				for (const { atUs, sequence } of harness.arrivals)
 					expect(atUs - (sentUs[sequence - 1] as number)).toBeGreaterThanOrEqual(first.floorUs + second.floorUs);
 				const times = harness.lines.map((line) => Number(line.split(" ")[0]));
@@ -345,12 +417,19 @@ describe("properties", () => {
 	});
 
 	test("faults on one link do not change the outcomes on another", () => {
-		const twoLinks = graph([linkPlan(0, 1, { lossRatio: 0.3, fifo: false, jitter: { kind: "uniform", maxUs: 500 } }), linkPlan(0, 2, { lossRatio: 0.1 })], {
-			nodes: 3,
-		});
+		const twoLinks = graph(
+			[
+				linkPlan(0, 1, { lossRatio: 0.3, fifo: false, jitter: { kind: "uniform", maxUs: 500 } }),
+				linkPlan(0, 2, { lossRatio: 0.1 }),
+			],
+			{
+				nodes: 3,
+			},
+		);
 		const run = (hasFault: boolean): string[] => {
 			const harness = new NetworkHarness(twoLinks);
-			if (hasFault) harness.apply({ kind: "setLink", link: 1, direction: "both", property: "lossRatio", value: 0.9 }, 0);
+			if (hasFault)
+				harness.apply({ kind: "setLink", link: 1, direction: "both", property: "lossRatio", value: 0.9 }, 0);
 			for (let i = 0; i < 200; i++) harness.send({ atUs: i * 10, to: 1 + (i % 2) });
 			return [...harness.finish(), ...harness.lines].filter((line) => line.endsWith("> 1") || line.endsWith("link 0"));
 		};
@@ -359,26 +438,36 @@ describe("properties", () => {
 
 	test("window boundaries do not affect the result", () => {
 		fc.assert(
-			fc.property(anyLinkModel, sendSchedule, fc.array(fc.integer({ min: 1, max: 20_000 }), { maxLength: 20 }), (overrides, sends, stops) => {
-				const plan = graph([linkPlan(0, 2, overrides), linkPlan(2, 1, overrides)], { switches: 1 });
-				const run = (windowEnds: readonly number[]): string[] => {
-					const harness = new NetworkHarness(plan);
-					let atUs = 0;
-					for (const { gapUs, from } of sends) {
-						atUs += gapUs;
-						harness.send({ atUs, from, to: 1 - from });
-					}
-					for (const endUs of windowEnds) if (endUs > atUs) harness.runTo(endUs);
-					return [...harness.finish(), ...harness.lines];
-				};
-				expect(run([...stops].sort((a, b) => a - b))).toEqual(run([]));
-			}),
+			fc.property(
+				anyLinkModel,
+				sendSchedule,
+				fc.array(fc.integer({ min: 1, max: 20_000 }), { maxLength: 20 }),
+				(overrides, sends, stops) => {
+					const plan = graph([linkPlan(0, 2, overrides), linkPlan(2, 1, overrides)], { switches: 1 });
+					const run = (windowEnds: readonly number[]): string[] => {
+						const harness = new NetworkHarness(plan);
+						let atUs = 0;
+						for (const { gapUs, from } of sends) {
+							atUs += gapUs;
+							harness.send({ atUs, from, to: 1 - from });
+						}
+						for (const endUs of windowEnds) if (endUs > atUs) harness.runTo(endUs);
+						return [...harness.finish(), ...harness.lines];
+					};
+					expect(run([...stops].sort((a, b) => a - b))).toEqual(run([]));
+				},
+			),
 			{ seed, numRuns: 100 },
 		);
 	});
 
 	test("the same seed repeats the result and another seed changes it", () => {
-		const plan = twoNodeGraph({ lossRatio: 0.3, duplicateRatio: 0.3, fifo: false, jitter: { kind: "exponential", meanUs: 400 } });
+		const plan = twoNodeGraph({
+			lossRatio: 0.3,
+			duplicateRatio: 0.3,
+			fifo: false,
+			jitter: { kind: "exponential", meanUs: 400 },
+		});
 		const run = (runSeed: number): string => {
 			const harness = sendMany(new NetworkHarness(plan, { seed: runSeed }), 200, 10);
 			return JSON.stringify([harness.arrivals, harness.lines]);
@@ -394,7 +483,8 @@ describe("properties", () => {
 		);
 		const run = (exploreRaces: boolean, runSeed: number) => {
 			const harness = new NetworkHarness(star, { exploreRaces, seed: runSeed });
-			for (let round = 0; round < 4; round++) for (let from = 0; from < 6; from++) harness.send({ atUs: round * 100, from, to: 6 });
+			for (let round = 0; round < 4; round++)
+				for (let from = 0; from < 6; from++) harness.send({ atUs: round * 100, from, to: 6 });
 			harness.finish();
 			return harness.arrivals;
 		};

@@ -1,10 +1,11 @@
 /**
- * Models a message crossing one link: queueing, latency, loss, duplication, corruption and clogs (a clogged link holds its messages
- * until it is healed). Independent of routes, partitions and node status. Runs on the kernel's thread.
+ * Models a message crossing one link: queueing, latency, loss, duplication, corruption and clogs (a clogged link holds
+ * its messages until it is healed). Independent of routes, partitions and node status. Runs on the kernel's thread.
  *
- * Moving messages are in one of two heaps: `deliveries` (arrivals at the receiver) and `internalEvents` (arrivals at a switch, and
- * drops for corruption or a down receiver). Only `internalEvents` writes to the log, at each event's own time, so the log stays
- * ordered although deliveries are dequeued a time window ahead. "Key order" is the order of `compareByArrival`.
+ * Moving messages are in one of two heaps: `deliveries` (arrivals at the receiver) and `internalEvents` (arrivals at a
+ * switch, and drops for corruption or a down receiver). Only `internalEvents` writes to the log, at each event's own
+ * time, so the log stays ordered although deliveries are dequeued a time window ahead. "Key order" is the order of
+ * `compareByArrival`.
  */
 import { lengthOf } from "../../shared/encoding/byte-range.ts";
 import type { DropReason } from "../../shared/events/event-schema.ts";
@@ -68,7 +69,10 @@ export class Transit {
 
 	/** Up to `limit` messages: moving ones in key order, then held ones by link and release order. */
 	listMessages(limit = Number.POSITIVE_INFINITY): InFlightMessage[] {
-		const moving = selectEarliest(this.deliveries.toArray().concat(this.internalEvents.toArray().filter(isOnLink)), limit).sort(compareByArrival);
+		const moving = selectEarliest(
+			this.deliveries.toArray().concat(this.internalEvents.toArray().filter(isOnLink)),
+			limit,
+		).sort(compareByArrival);
 		return moving.concat(...this.#directions.map((direction) => direction.heldMessages)).slice(0, limit);
 	}
 
@@ -91,7 +95,8 @@ export class Transit {
 
 	/** Applies a `delay` command. Later messages may overtake the delayed one, even on a FIFO link. */
 	delay(matches: MessagePredicate, byUs: number): void {
-		for (const direction of this.#directions) for (const message of direction.heldMessages) if (matches(message)) message.extraDelayUs += byUs;
+		for (const direction of this.#directions)
+			for (const message of direction.heldMessages) if (matches(message)) message.extraDelayUs += byUs;
 		for (const message of this.#extractMoving(matches)) {
 			message.atUs += byUs;
 			this.#scheduleArrival(message);
@@ -109,8 +114,9 @@ export class Transit {
 	}
 
 	/**
-	 * Releases held messages in order. Those that were moving finish their remaining travel time; those that entered later travel as
-	 * if sent now. Arrivals are strictly increasing and strictly after the heal, so the next window sees them all.
+	 * Releases held messages in order. Those that were moving finish their remaining travel time; those that entered
+	 * later travel as if sent now. Arrivals are strictly increasing and strictly after the heal, so the next window sees
+	 * them all.
 	 */
 	release(direction: LinkDirection, atUs: number): void {
 		const held = direction.heldMessages;
@@ -133,8 +139,9 @@ export class Transit {
 	}
 
 	/**
-	 * Decides a message's delay and faults on one link. Uses one Philox draw per message, copy and direction, plus a second for
-	 * duplication, reordering and corruption. A randomly dropped message still consumes bandwidth; a duplicate does not.
+	 * Decides a message's delay and faults on one link. Uses one Philox draw per message, copy and direction, plus a
+	 * second for duplication, reordering and corruption. A randomly dropped message still consumes bandwidth; a duplicate
+	 * does not.
 	 * @param notBeforeUs earliest allowed arrival
 	 * @returns the arrival time, or -1 if the message was dropped
 	 */

@@ -6,10 +6,17 @@ import { InlineExecutor } from "../inline-executor.ts";
 import { Kernel } from "../kernel.ts";
 import type { Message, NodeContext, Service } from "../node-api.ts";
 
-function run(start: (ctx: NodeContext) => Service, startPeer: (ctx: NodeContext) => Service = () => ({}), story: readonly (readonly [number, string])[] = []) {
+function run(
+	start: (ctx: NodeContext) => Service,
+	startPeer: (ctx: NodeContext) => Service = () => ({}),
+	story: readonly (readonly [number, string])[] = [],
+) {
 	const names = ["p.alarm", "p.beat", "p.ask", "p.tell", "p.fact", "p.work"];
 	const registry = registryOf(service("p", names, start), service("q", names, startPeer));
-	const plan = tinyPlan({ nodes: { a: { services: ["p"] }, b: { services: ["q"] } }, untilUs: 100_000, story }, registry);
+	const plan = tinyPlan(
+		{ nodes: { a: { services: ["p"] }, b: { services: ["q"] } }, untilUs: 100_000, story },
+		registry,
+	);
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
 	const events = new EventList(plan);
 	kernel.log.observe(events);
@@ -42,7 +49,9 @@ describe("an alarm", () => {
 				ctx.after(10_000, "p.beat", () => alarm.set(1_000));
 			},
 		}));
-		expect(events.of("timerFired", "a").flatMap(({ atUs, fields }) => (fields.name === "p.alarm" ? [atUs] : []))).toEqual([11_000, 12_000, 13_000]);
+		expect(
+			events.of("timerFired", "a").flatMap(({ atUs, fields }) => (fields.name === "p.alarm" ? [atUs] : [])),
+		).toEqual([11_000, 12_000, 13_000]);
 	});
 
 	test("that falls due during a pause fires on resume", () => {
@@ -97,6 +106,10 @@ test("`after` inherits the current trace, but alarms and `every` do not", () => 
 });
 
 test("a fact is logged with its name and value, and `nodes` includes the node itself", () => {
-	const events = run((ctx) => ({ boot: () => ctx.fact("p.fact", { nodes: ctx.nodes.map(({ name }) => name), self: ctx.self.name }) }));
-	expect(events.of("factStated").map(({ node, fields, body }) => [node, fields.name, body])).toEqual([["a", "p.fact", { nodes: ["a", "b"], self: "a" }]]);
+	const events = run((ctx) => ({
+		boot: () => ctx.fact("p.fact", { nodes: ctx.nodes.map(({ name }) => name), self: ctx.self.name }),
+	}));
+	expect(events.of("factStated").map(({ node, fields, body }) => [node, fields.name, body])).toEqual([
+		["a", "p.fact", { nodes: ["a", "b"], self: "a" }],
+	]);
 });

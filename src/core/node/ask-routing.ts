@@ -1,6 +1,6 @@
 /**
- * Chooses the service of a node that answers an `ask` line: the one named by a prefix such as `store: members`, else the first that
- * declares the line's first word, else the first that takes free text, else the first of all.
+ * Chooses the service of a node that answers an `ask` line: the one named by a prefix such as `store: members`, else
+ * the first that declares the line's first word, else the first that takes free text, else the first of all.
  */
 import type { Service } from "../node-api.ts";
 
@@ -17,14 +17,23 @@ export interface AskRoute<Responder> {
 	readonly hint: string;
 }
 
-export function routeAsk<Responder extends NamedService>(services: readonly Responder[], line: string): AskRoute<Responder> {
+export function routeAsk<Responder extends NamedService>(
+	services: readonly Responder[],
+	line: string,
+): AskRoute<Responder> {
 	const responders = services.filter(({ service }) => service.ask !== undefined);
 	const [first, ...others] = responders;
 	if (others.length === 0) return { responder: first, line, hint: "" };
 	const [word = ""] = line.trim().split(/\s/, 1);
 	const named = responders.find(({ name }) => `${name}:` === word);
 	if (named !== undefined) return { responder: named, line: line.trim().slice(word.length).trim(), hint: "" };
-	const responder = responders.find(({ service }) => service.commands?.includes(word)) ?? responders.find(({ service }) => service.commands === undefined);
+	const responder =
+		responders.find(({ service }) => service.commands?.includes(word)) ??
+		responders.find(({ service }) => service.commands === undefined);
 	if (responder !== undefined) return { responder, line, hint: "" };
-	return { responder: first, line, hint: others.map(({ name, service }) => `\n${name} answers ${service.commands?.join(", ")}`).join("") };
+	return {
+		responder: first,
+		line,
+		hint: others.map(({ name, service }) => `\n${name} answers ${service.commands?.join(", ")}`).join(""),
+	};
 }

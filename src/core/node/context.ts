@@ -1,6 +1,6 @@
 /**
- * Implements `NodeContext` (core/node-api.ts) on a `Machine`. Each effect becomes a record, and each wait a `Suspension` that the
- * runtime settles.
+ * Implements `NodeContext` (core/node-api.ts) on a `Machine`. Each effect becomes a record, and each wait a
+ * `Suspension` that the runtime settles.
  */
 
 import { decode, encode, encodeTransient, type PlainValue } from "../../shared/codec.ts";
@@ -10,7 +10,21 @@ import { messageBytesMax } from "../../shared/plan/plan.ts";
 import type { Program } from "../../shared/program/program.ts";
 import type { LocalUs } from "../../shared/units.ts";
 import type { Delivery } from "../executor.ts";
-import type { Alarm, Call, CallOptions, Drive, Handled, Message, NodeContext, PeerInfo, Random, Signal, Span, Task, Timer } from "../node-api.ts";
+import type {
+	Alarm,
+	Call,
+	CallOptions,
+	Drive,
+	Handled,
+	Message,
+	NodeContext,
+	PeerInfo,
+	Random,
+	Signal,
+	Span,
+	Task,
+	Timer,
+} from "../node-api.ts";
 import type { Sandbox, SandboxScript } from "../sandbox/sandbox-api.ts";
 import { openSandbox } from "../sandbox/sandbox-engine.ts";
 import { CallbackTarget, eventRanks } from "./local-events.ts";
@@ -118,7 +132,11 @@ export class ProgramContext implements NodeContext {
 
 	sleep(delayUs: number, name: string): Task {
 		const suspension = new Suspension<void>("timer");
-		this.#machine.scheduleTimer(delayUs, this.#nameIndex(name), new CallbackTarget(() => this.#machine.tasks.settle(suspension, undefined)));
+		this.#machine.scheduleTimer(
+			delayUs,
+			this.#nameIndex(name),
+			new CallbackTarget(() => this.#machine.tasks.settle(suspension, undefined)),
+		);
 		return suspension;
 	}
 

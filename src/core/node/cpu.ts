@@ -1,6 +1,6 @@
 /**
- * A node's CPU: several cores and one FIFO queue. Durations are given at normal speed; slowing a node scales them, including the
- * remainder of running work.
+ * A node's CPU: several cores and one FIFO queue. Durations are given at normal speed; slowing a node scales them,
+ * including the remainder of running work.
  */
 import { assert } from "../../shared/errors.ts";
 import type { LocalEvent, LocalEventTarget } from "./local-events.ts";
@@ -21,7 +21,12 @@ export class CpuWork extends Suspension<void> implements LocalEventTarget {
 	event: LocalEvent | null = null;
 	readonly #onFinished: (work: CpuWork) => void;
 
-	constructor(submittedUs: number, durationUs: number, requestTrace: TraceContext, onFinished: (work: CpuWork) => void) {
+	constructor(
+		submittedUs: number,
+		durationUs: number,
+		requestTrace: TraceContext,
+		onFinished: (work: CpuWork) => void,
+	) {
 		super("compute");
 		this.submittedUs = submittedUs;
 		this.durationUs = durationUs;
@@ -45,7 +50,10 @@ export const overloadFactorMilli = 100_000;
 /** CPU time of one handler at normal speed. */
 const handlerCostUs = 50;
 
-/** The time that an overloaded node needs for each handler; 0 if it is not overloaded. Grows from 0, so there is no jump at the limit. */
+/**
+ * The time that an overloaded node needs for each handler; 0 if it is not overloaded. Grows from 0, so there is no jump
+ * at the limit.
+ */
 export function handlerDurationUs(factorMilli: number): number {
 	return factorMilli <= overloadFactorMilli ? 0 : scaleDurationUs(handlerCostUs, factorMilli - overloadFactorMilli);
 }
@@ -65,7 +73,11 @@ export class Cpu {
 	 * @param options.factorMilli slowdown factor in thousandths; 1,000 is normal speed
 	 * @param options.schedule must arrange a call of `completeWork(work)` at `work.finishUs`
 	 */
-	constructor(options: { readonly cores: number; readonly factorMilli: number; readonly schedule: (work: CpuWork) => void }) {
+	constructor(options: {
+		readonly cores: number;
+		readonly factorMilli: number;
+		readonly schedule: (work: CpuWork) => void;
+	}) {
 		this.cores = options.cores;
 		this.#factorMilli = options.factorMilli;
 		this.#schedule = options.schedule;
@@ -104,7 +116,8 @@ export class Cpu {
 
 	/** Changes the speed and updates `finishUs` of running work; the caller must reschedule the events. */
 	setSlowdown(factorMilli: number, nowUs: number): void {
-		for (const work of this.#running) work.finishUs = nowUs + Math.ceil(((work.finishUs - nowUs) * factorMilli) / this.#factorMilli);
+		for (const work of this.#running)
+			work.finishUs = nowUs + Math.ceil(((work.finishUs - nowUs) * factorMilli) / this.#factorMilli);
 		this.#factorMilli = factorMilli;
 	}
 

@@ -1,6 +1,6 @@
 /**
- * The in-memory file table of one drive, without timing or faults. Used by the running node for the drive's cached view and by the
- * kernel for the durable view.
+ * The in-memory file table of one drive, without timing or faults. Used by the running node for the drive's cached view
+ * and by the kernel for the durable view.
  */
 import type { diskOperations } from "../../shared/events/event-schema.ts";
 import type { DriveImage } from "../executor.ts";
@@ -25,7 +25,8 @@ export class DriveFiles {
 
 	constructor(image?: DriveImage) {
 		for (const file of image?.files ?? []) {
-			for (const record of file.records) this.apply({ operation: file.appendable ? "append" : "put", path: file.path, record });
+			for (const record of file.records)
+				this.apply({ operation: file.appendable ? "append" : "put", path: file.path, record });
 		}
 	}
 
@@ -34,7 +35,11 @@ export class DriveFiles {
 	}
 
 	/** Change in used bytes that the operation would cause; may be negative. */
-	sizeDeltaBytes(change: { readonly operation: DiskOperation; readonly path: string; readonly record: Uint8Array }): number {
+	sizeDeltaBytes(change: {
+		readonly operation: DiskOperation;
+		readonly path: string;
+		readonly record: Uint8Array;
+	}): number {
 		const file = this.#files.get(change.path);
 		const currentBytes = file === undefined ? 0 : file.bytes + fileOverheadBytes;
 		if (change.operation === "remove") return -currentBytes;
@@ -50,7 +55,8 @@ export class DriveFiles {
 			return;
 		}
 		const file = this.#files.get(path);
-		if (file === undefined || operation === "put") this.#files.set(path, { appendable: operation === "append", records: [record], bytes: record.length });
+		if (file === undefined || operation === "put")
+			this.#files.set(path, { appendable: operation === "append", records: [record], bytes: record.length });
 		else {
 			file.appendable = true;
 			file.records.push(record);

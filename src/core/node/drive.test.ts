@@ -11,9 +11,18 @@ function runDriveScript(
 	script: (drive: Drive, ctx: NodeContext) => Task,
 	options: { readonly disk?: Partial<DiskPlan>; readonly story?: TinyPlan["story"] } = {},
 ): EventList {
-	const scripted = service("scripted", ["scripted.wait"], (ctx) => ({ boot: () => script(ctx.drives[0] as Drive, ctx) }));
+	const scripted = service("scripted", ["scripted.wait"], (ctx) => ({
+		boot: () => script(ctx.drives[0] as Drive, ctx),
+	}));
 	const registry = registryOf(scripted);
-	const plan = tinyPlan({ nodes: { a: { services: ["scripted"], disk: { ...plainDisk, ...options.disk } } }, links: [], story: options.story ?? [] }, registry);
+	const plan = tinyPlan(
+		{
+			nodes: { a: { services: ["scripted"], disk: { ...plainDisk, ...options.disk } } },
+			links: [],
+			story: options.story ?? [],
+		},
+		registry,
+	);
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
 	const events = new EventList(plan);
 	kernel.log.observe(events);
@@ -21,7 +30,8 @@ function runDriveScript(
 	return events;
 }
 
-const formatResult = (result: DiskResult<unknown>): string => (result.ok ? JSON.stringify(result.value ?? "done") : result.error);
+const formatResult = (result: DiskResult<unknown>): string =>
+	result.ok ? JSON.stringify(result.value ?? "done") : result.error;
 const logLines = (events: EventList): unknown[] => events.of("logLine").map(({ body }) => body);
 
 describe("a drive", () => {
@@ -198,7 +208,9 @@ describe("a drive", () => {
 					yield* drive.sync();
 					ctx.log(formatResult(yield* drive.put("page", 2)));
 				}
-				ctx.log(`${drive.isDead} ${drive.list("").length} ${formatResult(yield* drive.get("page"))} ${formatResult(yield* drive.sync())}`);
+				ctx.log(
+					`${drive.isDead} ${drive.list("").length} ${formatResult(yield* drive.get("page"))} ${formatResult(yield* drive.sync())}`,
+				);
 			},
 			{
 				story: [
@@ -211,26 +223,42 @@ describe("a drive", () => {
 		);
 		expect(logLines(events)).toEqual(["dead", "true 0 dead dead", "true 0 dead dead"]);
 		expect(events.of("driveFailed").map(({ atUs, fields }) => [atUs, fields.drive])).toEqual([[2_150, 0]]);
-		expect(events.of("commandRefused").map(({ body }) => body)).toEqual(["fail drive a 0: drive 0 of a is dead already"]);
+		expect(events.of("commandRefused").map(({ body }) => body)).toEqual([
+			"fail drive a 0: drive 0 of a is dead already",
+		]);
 	});
 });
 
 describe("drive wear-out", () => {
 	const yearUs = 365 * 86_400_000_000;
-	const createNodePlan = (disk: Partial<DiskPlan>, bootDelayUs = 10_000) => ({ services: ["idle"], disk: { ...plainDisk, ...disk }, bootDelayUs });
+	const createNodePlan = (disk: Partial<DiskPlan>, bootDelayUs = 10_000) => ({
+		services: ["idle"],
+		disk: { ...plainDisk, ...disk },
+		bootDelayUs,
+	});
 	const idle = service("idle", [], () => ({}));
 
-	function runFailures(nodes: { readonly [name: string]: Partial<DiskPlan> }, seed: number, options: Partial<TinyPlan> = {}) {
+	function runFailures(
+		nodes: { readonly [name: string]: Partial<DiskPlan> },
+		seed: number,
+		options: Partial<TinyPlan> = {},
+	) {
 		const registry = registryOf(idle);
 		const plan = tinyPlan(
-			{ nodes: Object.fromEntries(Object.entries(nodes).map(([name, disk]) => [name, createNodePlan(disk)])), untilUs: yearUs, ...options },
+			{
+				nodes: Object.fromEntries(Object.entries(nodes).map(([name, disk]) => [name, createNodePlan(disk)])),
+				untilUs: yearUs,
+				...options,
+			},
 			registry,
 		);
 		const kernel = new Kernel({ plan, seed, executor: new InlineExecutor(registry) });
 		const events = new EventList(plan);
 		kernel.log.observe(events);
 		kernel.advance({ untilUs: plan.untilUs });
-		return events.of("driveFailed").map(({ atUs, node, fields }) => ({ atUs, node, drive: fields.drive, cause: fields.cause }));
+		return events
+			.of("driveFailed")
+			.map(({ atUs, node, fields }) => ({ atUs, node, drive: fields.drive, cause: fields.cause }));
 	}
 
 	test("about 393 of 1,000 drives fail in a year at 0.5 annual failures", () => {
@@ -244,9 +272,13 @@ describe("drive wear-out", () => {
 
 	test("failure times do not depend on other nodes or on commands", () => {
 		const alone = runFailures({ a: { drives: 50, annualFailures: 0.5 } }, 4);
-		const withOtherNode = runFailures({ a: { drives: 50, annualFailures: 0.5 }, b: { drives: 50, annualFailures: 2 } }, 4, {
-			story: [[yearUs / 2, "crash a"]],
-		});
+		const withOtherNode = runFailures(
+			{ a: { drives: 50, annualFailures: 0.5 }, b: { drives: 50, annualFailures: 2 } },
+			4,
+			{
+				story: [[yearUs / 2, "crash a"]],
+			},
+		);
 		expect(alone.length).toBeGreaterThan(10);
 		expect(withOtherNode.filter(({ node }) => node === "a")).toEqual(alone);
 	});
@@ -259,7 +291,9 @@ describe("drive wear-out", () => {
 				[500_000, "restart a"],
 			],
 		});
-		const [first, second] = [110_000, 510_000].map((us) => failures.filter(({ atUs, cause }) => atUs === us && cause === "start").length) as [number, number];
+		const [first, second] = [110_000, 510_000].map(
+			(us) => failures.filter(({ atUs, cause }) => atUs === us && cause === "start").length,
+		) as [number, number];
 		expect(first + second).toBe(failures.length);
 		expect(Math.abs(first - 100)).toBeLessThan(38);
 		expect(Math.abs(second - 90)).toBeLessThan(38);

@@ -12,10 +12,21 @@ import { type Philox, purposes, wordToRatio } from "../random.ts";
 import { type DiskOperation, DriveFiles, tornRecord } from "./drive-files.ts";
 
 export type DriveRecord =
-	| { readonly kind: "written"; readonly diskSequence: number; readonly operation: DiskOperation; readonly path: string; readonly record: Uint8Array }
+	| {
+			readonly kind: "written";
+			readonly diskSequence: number;
+			readonly operation: DiskOperation;
+			readonly path: string;
+			readonly record: Uint8Array;
+	  }
 	| { readonly kind: "synced"; readonly diskSequence: number }
 	| { readonly kind: "read"; readonly diskSequence: number; readonly bytes: number; readonly path: string }
-	| { readonly kind: "failed"; readonly diskSequence: number; readonly reason: "full" | "readError" | "notFound" | "corrupt" | "dead"; readonly path: string };
+	| {
+			readonly kind: "failed";
+			readonly diskSequence: number;
+			readonly reason: "full" | "readError" | "notFound" | "corrupt" | "dead";
+			readonly path: string;
+	  };
 
 /** What a drive needs from its node: the time, sequence numbers, scheduling and event recording. */
 export interface DriveHost {
@@ -164,7 +175,9 @@ export class RunningDrive implements Drive {
 		const diskSequence = this.#host.nextDiskSequence();
 		const change = { operation, path, record };
 		const growthBytes = Math.max(0, this.#files.sizeDeltaBytes(change));
-		const isFull = (this.#isFilled && growthBytes > 0) || this.#files.usedBytes + this.#reservedBytes + growthBytes > this.#plan.capacityBytes;
+		const isFull =
+			(this.#isFilled && growthBytes > 0) ||
+			this.#files.usedBytes + this.#reservedBytes + growthBytes > this.#plan.capacityBytes;
 		if (!isFull) this.#reservedBytes += growthBytes;
 		return this.#host.completeAt<void>(this.#enqueue(this.#plan.writeUs, isFull ? 0 : record.length), () => {
 			if (this.#isDead) return this.#fail(diskSequence, "dead", path);
@@ -176,7 +189,10 @@ export class RunningDrive implements Drive {
 		});
 	}
 
-	#read<Value>(path: string, decodeRecords: (records: readonly Uint8Array[]) => Value | undefined): Task<DiskResult<Value>> {
+	#read<Value>(
+		path: string,
+		decodeRecords: (records: readonly Uint8Array[]) => Value | undefined,
+	): Task<DiskResult<Value>> {
 		const diskSequence = this.#host.nextDiskSequence();
 		const bytes = this.#files.fileBytes(path);
 		return this.#host.completeAt<Value>(this.#enqueue(this.#plan.readUs, bytes), () => {
@@ -185,7 +201,8 @@ export class RunningDrive implements Drive {
 			if (records === undefined) return this.#fail(diskSequence, "notFound", path);
 			if (this.#plan.readErrorRatio > 0) {
 				this.#philox.draw(purposes.disk, (this.#node << 12) | this.#index, diskSequence, 0);
-				if (wordToRatio(this.#philox.w0) < this.#plan.readErrorRatio) return this.#fail(diskSequence, "readError", path);
+				if (wordToRatio(this.#philox.w0) < this.#plan.readErrorRatio)
+					return this.#fail(diskSequence, "readError", path);
 			}
 			const value = decodeRecords(records);
 			if (value === undefined) return this.#fail(diskSequence, "corrupt", path);
@@ -194,7 +211,11 @@ export class RunningDrive implements Drive {
 		});
 	}
 
-	#fail(diskSequence: number, reason: "full" | "readError" | "notFound" | "corrupt" | "dead", path: string): DiskResult<never> {
+	#fail(
+		diskSequence: number,
+		reason: "full" | "readError" | "notFound" | "corrupt" | "dead",
+		path: string,
+	): DiskResult<never> {
 		this.#host.recordDiskEvent(this.#index, { kind: "failed", diskSequence, reason, path });
 		return { ok: false, error: reason };
 	}

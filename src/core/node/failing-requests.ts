@@ -1,4 +1,7 @@
-/** The fault `fail requests`: a node answers a share of its requests with its services' `errorReplies`, without running their handlers. */
+/**
+ * The fault `fail requests`: a node answers a share of its requests with its services' `errorReplies`, without running
+ * their handlers.
+ */
 import type { Delivery } from "../executor.ts";
 import type { PlainValue, ServiceDefinition } from "../node-api.ts";
 import { purposes, wordToRatio } from "../random.ts";
@@ -14,7 +17,8 @@ export class FailingRequests {
 	}
 
 	register({ errorReplies = {} }: ServiceDefinition): void {
-		for (const [name, reply] of Object.entries(errorReplies)) this.#replies.set(this.#machine.plan.names.indexOf(name), reply);
+		for (const [name, reply] of Object.entries(errorReplies))
+			this.#replies.set(this.#machine.plan.names.indexOf(name), reply);
 	}
 
 	/** The error for this request, or undefined if it is served. All copies of a request have the same outcome. */
@@ -28,6 +32,9 @@ export class FailingRequests {
 	/** Only the node knows its services, so it reports a fault that they do not support. */
 	warnIfIneffective(): void {
 		if (this.#machine.faults.errorPpm === 0 || this.#replies.size > 0) return;
-		this.#machine.recorder.logLine("warn", "fail requests has no effect: no service of this node can answer with an error");
+		this.#machine.recorder.logLine(
+			"warn",
+			"fail requests has no effect: no service of this node can answer with an error",
+		);
 	}
 }

@@ -4,12 +4,29 @@ import { LocalEvent, LocalEvents } from "./local-events.ts";
 import { noTrace } from "./trace.ts";
 
 function createEvent(atUs: number, rank: number, sequence: number, tieBreaker = 0): LocalEvent {
-	return new LocalEvent({ atUs, rank, tieBreaker, sequence, deadlineMonoUs: -1, nameIndex: -1, trace: noTrace, target: { onDue: () => undefined } });
+	return new LocalEvent({
+		atUs,
+		rank,
+		tieBreaker,
+		sequence,
+		deadlineMonoUs: -1,
+		nameIndex: -1,
+		trace: noTrace,
+		target: { onDue: () => undefined },
+	});
 }
 
-const sortKey = ({ atUs, rank, tieBreaker, sequence }: LocalEvent): readonly number[] => [atUs, rank, tieBreaker, sequence];
+const sortKey = ({ atUs, rank, tieBreaker, sequence }: LocalEvent): readonly number[] => [
+	atUs,
+	rank,
+	tieBreaker,
+	sequence,
+];
 
-const keys = fc.uniqueArray(fc.tuple(fc.nat(5), fc.nat(3), fc.nat(2), fc.nat(30)), { maxLength: 60, selector: (parts) => parts.join() });
+const keys = fc.uniqueArray(fc.tuple(fc.nat(5), fc.nat(3), fc.nat(2), fc.nat(30)), {
+	maxLength: 60,
+	selector: (parts) => parts.join(),
+});
 
 describe("LocalEvents", () => {
 	test("pops events in key order regardless of insertion order", () => {
@@ -22,7 +39,9 @@ describe("LocalEvents", () => {
 				}
 				const popped: (readonly number[])[] = [];
 				for (let next = queue.pop(); next !== undefined; next = queue.pop()) popped.push(sortKey(next));
-				const sorted = parts.map((part) => [...part]).sort((a, b) => a.map((value, i) => value - (b[i] as number)).find((difference) => difference !== 0) ?? 0);
+				const sorted = parts
+					.map((part) => [...part])
+					.sort((a, b) => a.map((value, i) => value - (b[i] as number)).find((difference) => difference !== 0) ?? 0);
 				expect(popped).toEqual(sorted);
 			}),
 			{ numRuns: 300, seed: 1 },
@@ -34,7 +53,8 @@ describe("LocalEvents", () => {
 			fc.property(keys, fc.array(fc.nat(59)), (parts, cancellations) => {
 				const queue = new LocalEvents();
 				const events = parts.map(([atUs, rank, tie, sequence]) => createEvent(atUs, rank, sequence, tie));
-				for (const [index, localEvent] of events.entries()) index % 2 === 0 ? queue.push(localEvent) : queue.pushTimeout(localEvent);
+				for (const [index, localEvent] of events.entries())
+					index % 2 === 0 ? queue.push(localEvent) : queue.pushTimeout(localEvent);
 				for (const index of cancellations) {
 					const localEvent = events[index];
 					if (localEvent !== undefined) queue.cancel(localEvent);

@@ -1,6 +1,6 @@
 /**
- * Priority queue of a node's local events: timers, CPU and disk completions, boot, `ask` commands and loopback messages. Ordered by
- * (atUs, rank, tieBreaker, sequence), independently of insertion order.
+ * Priority queue of a node's local events: timers, CPU and disk completions, boot, `ask` commands and loopback
+ * messages. Ordered by (atUs, rank, tieBreaker, sequence), independently of insertion order.
  */
 import { noTrace, type TraceContext } from "./trace.ts";
 
@@ -177,7 +177,8 @@ class EventQueue {
 
 	onCancelled(): void {
 		this.#cancelledCount++;
-		if (this.#cancelledCount > sweepThreshold.queue && this.#cancelledCount * 2 > this.#items.length - this.#head) this.#items = this.takePending();
+		if (this.#cancelledCount > sweepThreshold.queue && this.#cancelledCount * 2 > this.#items.length - this.#head)
+			this.#items = this.takePending();
 	}
 
 	/** Empties the queue and returns its pending events. */

@@ -1,6 +1,6 @@
 /**
- * The simulated hardware of one node: current time, clock, CPU, drives, local event queue and sequence counters. Passive;
- * node-runtime.ts drives it.
+ * The simulated hardware of one node: current time, clock, CPU, drives, local event queue and sequence counters.
+ * Passive; node-runtime.ts drives it.
  */
 import { type NodeFaults, noNodeFaults } from "../../shared/events/node-faults.ts";
 import type { NodePlan, ProgramPlan } from "../../shared/plan/plan.ts";
@@ -45,10 +45,22 @@ export class Machine {
 		this.recorder = new NodeRecorder(boot.node, boot.lamport);
 		this.recorder.nowUs = boot.atUs;
 		this.clock = new NodeClock(this.nodePlan.clock, boot.node, this.philox, { atUs: boot.atUs, state: boot.clock });
-		this.cpu = new Cpu({ cores: this.nodePlan.cores, factorMilli: boot.factorMilli, schedule: (work) => this.#scheduleWork(work) });
+		this.cpu = new Cpu({
+			cores: this.nodePlan.cores,
+			factorMilli: boot.factorMilli,
+			schedule: (work) => this.#scheduleWork(work),
+		});
 		this.drives = Array.from(
 			{ length: this.nodePlan.disk.drives },
-			(_, index) => new RunningDrive({ index, node: boot.node, plan: this.nodePlan.disk, image: boot.drives[index], philox: this.philox, host: this }),
+			(_, index) =>
+				new RunningDrive({
+					index,
+					node: boot.node,
+					plan: this.nodePlan.disk,
+					image: boot.drives[index],
+					philox: this.philox,
+					host: this,
+				}),
 		);
 		if (boot.faults !== undefined) this.setFaults(boot.faults, boot.atUs);
 	}
@@ -64,7 +76,8 @@ export class Machine {
 		for (const drive of this.drives) drive.setFilled(faults.isDiskFull);
 		if (faults.diskFactor === earlierFactor) return;
 		// Factors are whole numbers, so queued operations keep distinct times and their order.
-		const retime = (atUs: number): number => (atUs <= fromUs ? atUs : fromUs + Math.ceil((atUs - fromUs) / earlierFactor) * faults.diskFactor);
+		const retime = (atUs: number): number =>
+			atUs <= fromUs ? atUs : fromUs + Math.ceil((atUs - fromUs) / earlierFactor) * faults.diskFactor;
 		for (const drive of this.drives) drive.setSlowdown(faults.diskFactor, retime);
 		this.events.rebuild((event) => {
 			if (event.rank === eventRanks.completion && !(event.target instanceof CpuWork)) event.atUs = retime(event.atUs);
@@ -143,7 +156,8 @@ export class Machine {
 	}
 
 	/**
-	 * Requeues a timer that was dequeued before its deadline, which happens when `simulationUsAtMono` hit its look-ahead limit.
+	 * Requeues a timer that was dequeued before its deadline, which happens when `simulationUsAtMono` hit its look-ahead
+	 * limit.
 	 * @param atUs when the timer would fire: its scheduled time, or the end of a pause
 	 * @returns whether the timer was requeued
 	 */
@@ -188,7 +202,13 @@ export class Machine {
 
 	#scheduleWork(work: CpuWork): void {
 		const rank = eventRanks.completion;
-		work.event = this.schedule({ atUs: work.finishUs, rank, sequence: ++this.#completionSequence, trace: work.requestTrace, target: work });
+		work.event = this.schedule({
+			atUs: work.finishUs,
+			rank,
+			sequence: ++this.#completionSequence,
+			trace: work.requestTrace,
+			target: work,
+		});
 	}
 
 	readonly #finishWork = (work: CpuWork): void => {
@@ -197,7 +217,10 @@ export class Machine {
 		this.tasks.settle(work, undefined);
 	};
 
-	/** Moves a CPU completion event to its work's current finish time. @returns false, and changes nothing, for any other event */
+	/**
+	 * Moves a CPU completion event to its work's current finish time.
+	 * @returns false, and changes nothing, for any other event
+	 */
 	#retimeIfCpuWork(event: LocalEvent): boolean {
 		if (!(event.target instanceof CpuWork)) return false;
 		event.atUs = event.target.finishUs;

@@ -23,7 +23,10 @@ function runService(
 	}));
 	const registry = registryOf({ ...service("p", names, start), outputCommit: options.outputCommit ?? true }, client);
 	const disk = { ...plainDisk, drives: options.drives ?? 1 };
-	const plan = tinyPlan({ nodes: { a: { services: ["p"], disk }, b: { services: ["q"] } }, untilUs: 100_000, story: options.story ?? [] }, registry);
+	const plan = tinyPlan(
+		{ nodes: { a: { services: ["p"], disk }, b: { services: ["q"] } }, untilUs: 100_000, story: options.story ?? [] },
+		registry,
+	);
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
 	const list = new EventList(plan);
 	kernel.log.observe(list);
@@ -33,7 +36,9 @@ function runService(
 
 const firstDrive = (ctx: NodeContext): Drive => ctx.drives[0] as Drive;
 const outputEventKinds = (list: EventList): string[] =>
-	list.events.filter(({ node, kind }) => node === "a" && /disk|factStated|messageSent/.test(kind)).map(({ kind }) => kind);
+	list.events
+		.filter(({ node, kind }) => node === "a" && /disk|factStated|messageSent/.test(kind))
+		.map(({ kind }) => kind);
 
 /** Writes, publishes a fact and replies within one handler. */
 function writeAndReply(ctx: NodeContext): Service {
@@ -148,5 +153,9 @@ describe("a service with output commit", () => {
 });
 
 test("a service without output commit emits its output immediately", () => {
-	expect(outputEventKinds(runService(writeAndReply, { outputCommit: false }))).toEqual(["factStated", "messageSent", "diskWritten"]);
+	expect(outputEventKinds(runService(writeAndReply, { outputCommit: false }))).toEqual([
+		"factStated",
+		"messageSent",
+		"diskWritten",
+	]);
 });

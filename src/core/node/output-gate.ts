@@ -1,16 +1,16 @@
 /**
- * Output commit: messages, facts and `ask` responses that follow a write are held until that write is synced, so no other node or
- * check depends on state that a crash could undo. A service can update memory, write and reply in one handler; the gate issues the
- * sync.
+ * Output commit: messages, facts and `ask` responses that follow a write are held until that write is synced, so no
+ * other node or check depends on state that a crash could undo. A service can update memory, write and reply in one
+ * handler; the gate issues the sync.
  *
- * On by default. Services that opt out (`outputCommit` in their definition) either sync only the one of many drives that a reply
- * concerns (files-blocks, drives) or write only recomputable data (origin). `sync: off` disables it for store and quorum-store, so
- * that a lab can demonstrate the mistake.
+ * On by default. Services that opt out (`outputCommit` in their definition) either sync only the one of many drives
+ * that a reply concerns (files-blocks, drives) or write only recomputable data (origin). `sync: off` disables it for
+ * store and quorum-store, so that a lab can demonstrate the mistake.
  *
  * It does not protect against a wipe, which erases synced writes too: see `Drive.generation`.
  *
- * @source Strom and Yemini, Optimistic Recovery in Distributed Systems (ACM TOCS 3, 1985), section 2: output is committed when the
- * state it depends on can be recovered
+ * @source Strom and Yemini, Optimistic Recovery in Distributed Systems (ACM TOCS 3, 1985), section 2: output is
+ * committed when the state it depends on can be recovered
  */
 import type { DiskResult, Drive, PlainValue, Task } from "../node-api.ts";
 import type { RunningDrive } from "./drive.ts";
@@ -34,13 +34,18 @@ export class OutputGate {
 
 	constructor(drives: readonly RunningDrive[], tasks: TaskRunner) {
 		this.#tasks = tasks;
-		this.#drives = drives.map((drive) => new TrackedDrive(drive, { nextWrite: () => ++this.#writeCount, onSynced: () => this.#release() }));
+		this.#drives = drives.map(
+			(drive) => new TrackedDrive(drive, { nextWrite: () => ++this.#writeCount, onSynced: () => this.#release() }),
+		);
 		this.drives = this.#drives;
 	}
 
 	/** Whether new output must be held: a write is unsynced, or earlier output is still held. */
 	get isClosed(): boolean {
-		return this.#writeCount > 0 && (this.#held.length > 0 || this.#drives.some(({ oldestUnsynced }) => oldestUnsynced <= this.#writeCount));
+		return (
+			this.#writeCount > 0 &&
+			(this.#held.length > 0 || this.#drives.some(({ oldestUnsynced }) => oldestUnsynced <= this.#writeCount))
+		);
 	}
 
 	/** Calls `emit` once all writes so far are synced. Held output keeps its order. */
@@ -48,16 +53,23 @@ export class OutputGate {
 		this.#held.push({ afterWrite: this.#writeCount, trace: this.#tasks.trace, emit });
 	}
 
-	/** Group commit, called after every handler: syncs each drive that held output waits for, unless it is already syncing. */
+	/**
+	 * Group commit, called after every handler: syncs each drive that held output waits for, unless it is already
+	 * syncing.
+	 */
 	sync(): void {
 		if (this.#held.length === 0) return;
 		const last = this.#held[this.#held.length - 1] as HeldOutput;
-		for (const drive of this.#drives) if (drive.oldestUnsynced <= last.afterWrite && !drive.isSyncing) drive.syncOrCrash();
+		for (const drive of this.#drives)
+			if (drive.oldestUnsynced <= last.afterWrite && !drive.isSyncing) drive.syncOrCrash();
 	}
 
 	#release(): void {
 		const { trace } = this.#tasks;
-		const oldestUnsynced = this.#drives.reduce((oldest, drive) => Math.min(oldest, drive.oldestUnsynced), Number.POSITIVE_INFINITY);
+		const oldestUnsynced = this.#drives.reduce(
+			(oldest, drive) => Math.min(oldest, drive.oldestUnsynced),
+			Number.POSITIVE_INFINITY,
+		);
 		const firstBlocked = this.#held.findIndex(({ afterWrite }) => afterWrite >= oldestUnsynced);
 		const released = this.#held.splice(0, firstBlocked < 0 ? this.#held.length : firstBlocked);
 		for (const held of released) {

@@ -44,8 +44,8 @@ const cancelled: CallResult = { ok: false, error: "cancelled" };
 const slotCount = 1_024;
 
 /**
- * Pending calls by message sequence number. Numbers are consecutive and most calls are short, so a direct-mapped array holds nearly
- * all of them; a call evicted from its slot moves to a map.
+ * Pending calls by message sequence number. Numbers are consecutive and most calls are short, so a direct-mapped array
+ * holds nearly all of them; a call evicted from its slot moves to a map.
  */
 class CallTable {
 	readonly #recent = new Array<PendingCall | null>(slotCount).fill(null);

@@ -1,4 +1,7 @@
-/** Encodes a node's events directly in the log's record format, with one method per event kind. Runs on the node's thread. */
+/**
+ * Encodes a node's events directly in the log's record format, with one method per event kind. Runs on the node's
+ * thread.
+ */
 
 import { encodeTransient, type PlainValue } from "../../shared/codec.ts";
 import type { ByteRange } from "../../shared/encoding/byte-range.ts";
@@ -22,7 +25,10 @@ const deliveredOffsets = {
 const timerFiredLayout = layoutOf("timerFired");
 const timerOffsets = { name: offsetOf("timerFired", "name"), sequence: offsetOf("timerFired", "timerSequence") };
 const computedLayout = layoutOf("computeFinished");
-const computedOffsets = { submitted: offsetOf("computeFinished", "askedUs"), started: offsetOf("computeFinished", "startedUs") };
+const computedOffsets = {
+	submitted: offsetOf("computeFinished", "askedUs"),
+	started: offsetOf("computeFinished", "startedUs"),
+};
 const writtenLayout = layoutOf("diskWritten");
 const writtenOffsets = {
 	drive: offsetOf("diskWritten", "drive"),
@@ -32,9 +38,17 @@ const writtenOffsets = {
 const syncedLayout = layoutOf("diskSynced");
 const syncedOffsets = { drive: offsetOf("diskSynced", "drive"), sequence: offsetOf("diskSynced", "diskSequence") };
 const readLayout = layoutOf("diskRead");
-const readOffsets = { drive: offsetOf("diskRead", "drive"), sequence: offsetOf("diskRead", "diskSequence"), bytes: offsetOf("diskRead", "bytes") };
+const readOffsets = {
+	drive: offsetOf("diskRead", "drive"),
+	sequence: offsetOf("diskRead", "diskSequence"),
+	bytes: offsetOf("diskRead", "bytes"),
+};
 const failedLayout = layoutOf("diskFailed");
-const failedOffsets = { drive: offsetOf("diskFailed", "drive"), sequence: offsetOf("diskFailed", "diskSequence"), reason: offsetOf("diskFailed", "reason") };
+const failedOffsets = {
+	drive: offsetOf("diskFailed", "drive"),
+	sequence: offsetOf("diskFailed", "diskSequence"),
+	reason: offsetOf("diskFailed", "reason"),
+};
 const spanStartedLayout = layoutOf("spanStarted");
 const spanStartedOffsets = {
 	sequence: offsetOf("spanStarted", "spanSequence"),
@@ -154,7 +168,12 @@ export class NodeRecorder {
 		}
 	}
 
-	spanStarted(span: { readonly sequence: number; readonly nameIndex: number; readonly trace: TraceContext; readonly parent: TraceContext }): void {
+	spanStarted(span: {
+		readonly sequence: number;
+		readonly nameIndex: number;
+		readonly trace: TraceContext;
+		readonly parent: TraceContext;
+	}): void {
 		const start = this.#begin(spanStartedLayout);
 		const words = this.out.words;
 		words[start + spanStartedOffsets.sequence] = span.sequence;
@@ -202,6 +221,12 @@ export class NodeRecorder {
 	}
 
 	#begin(layout: ReturnType<typeof layoutOf>, body?: PlainValue): number {
-		return this.out.begin(layout, this.nowUs, this.#node, ++this.lamport, body === undefined ? undefined : encodeTransient(body));
+		return this.out.begin(
+			layout,
+			this.nowUs,
+			this.#node,
+			++this.lamport,
+			body === undefined ? undefined : encodeTransient(body),
+		);
 	}
 }

@@ -1,14 +1,14 @@
 /**
- * Scheduler for generator tasks. A task yields a `Suspension`, and resumes when the runtime settles it. Generators replace promises
- * so that microtask order cannot affect a run. A crash discards all suspensions and thus all tasks.
+ * Scheduler for generator tasks. A task yields a `Suspension`, and resumes when the runtime settles it. Generators
+ * replace promises so that microtask order cannot affect a run. A crash discards all suspensions and thus all tasks.
  */
 import type { Handled, Task, Wait } from "../node-api.ts";
 import { noTrace, type TraceContext } from "./trace.ts";
 
 /**
- * A pending result that a task waits for with `yield* suspension`. It is its own iterator and iterator result (`value` is itself
- * until `done`, then the result), because allocating a generator and result objects for each of millions of waits would dominate
- * garbage collection.
+ * A pending result that a task waits for with `yield* suspension`. It is its own iterator and iterator result (`value`
+ * is itself until `done`, then the result), because allocating a generator and result objects for each of millions of
+ * waits would dominate garbage collection.
  */
 export class Suspension<Value = unknown> implements Wait, Task<Value> {
 	readonly wait: Wait["wait"];

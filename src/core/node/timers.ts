@@ -1,6 +1,6 @@
 /**
- * One-shot, repeating and resettable timers on the node's monotonic clock. A one-shot timer inherits the current trace; the others
- * run outside any trace.
+ * One-shot, repeating and resettable timers on the node's monotonic clock. A one-shot timer inherits the current trace;
+ * the others run outside any trace.
  */
 import { assert } from "../../shared/errors.ts";
 import type { Alarm, Handled, Timer } from "../node-api.ts";

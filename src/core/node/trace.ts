@@ -1,6 +1,6 @@
 /**
- * The current trace and span. The runtime propagates it through messages and suspensions, so that requests can be traced without
- * help from services.
+ * The current trace and span. The runtime propagates it through messages and suspensions, so that requests can be
+ * traced without help from services.
  *
  * @source W3C Trace Context, with (node, sequence) instead of random ids
  */

@@ -1,6 +1,6 @@
 /**
- * The host's side of the sandbox. `core` cannot load WebAssembly, so each thread's entry point installs an engine (src/main/sandbox).
- * An engine caches compiled code and memory for all kernels of its thread, and has no other state.
+ * The host's side of the sandbox. `core` cannot load WebAssembly, so each thread's entry point installs an engine
+ * (src/main/sandbox). An engine caches compiled code and memory for all kernels of its thread, and has no other state.
  */
 import { assert, QuorateError } from "../../shared/errors.ts";
 import type { Sandbox, SandboxScript } from "./sandbox-api.ts";
@@ -35,13 +35,20 @@ export function sandboxEngine(): SandboxEngine {
 	return engine;
 }
 
-/** This computer cannot run a sandbox. It ends the run, because a crash of the node would blame the program and change the digest. */
+/**
+ * This computer cannot run a sandbox. It ends the run, because a crash of the node would blame the program and change
+ * the digest.
+ */
 export class SandboxFailure extends QuorateError {
 	constructor(cause: unknown) {
-		super("too-busy", `This computer cannot run the sandbox for programs (${cause instanceof Error ? cause.message : String(cause)})`, {
-			advice: "Close other programs, use fewer threads, or remove the limit on virtual memory (ulimit -v).",
-			cause,
-		});
+		super(
+			"too-busy",
+			`This computer cannot run the sandbox for programs (${cause instanceof Error ? cause.message : String(cause)})`,
+			{
+				advice: "Close other programs, use fewer threads, or remove the limit on virtual memory (ulimit -v).",
+				cause,
+			},
+		);
 	}
 }
 
@@ -57,5 +64,9 @@ function onHost<Result>(action: () => Result): Result {
 /** @throws SandboxFailure, also from the sandbox's methods */
 export function openSandbox(scripts: readonly SandboxScript[], options: SandboxOptions): OpenSandbox {
 	const sandbox = onHost(() => sandboxEngine().open(scripts, options));
-	return { call: (input) => onHost(() => sandbox.call(input)), peek: (input) => onHost(() => sandbox.peek(input)), close: () => sandbox.close() };
+	return {
+		call: (input) => onHost(() => sandbox.call(input)),
+		peek: (input) => onHost(() => sandbox.peek(input)),
+		close: () => sandbox.close(),
+	};
 }

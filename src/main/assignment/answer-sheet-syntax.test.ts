@@ -2,7 +2,9 @@ import { expect, test } from "vitest";
 import { parseAnswerSheet } from "./answer-sheet-syntax.ts";
 
 const parseAnswer = (answer: string) =>
-	parseAnswerSheet(`quiz:\n  first: &one 1\n  why: ${answer}\n  # a comment\n  last: 2\n`, "a.yaml").get("quiz")?.get("why");
+	parseAnswerSheet(`quiz:\n  first: &one 1\n  why: ${answer}\n  # a comment\n  last: 2\n`, "a.yaml")
+		.get("quiz")
+		?.get("why");
 
 test.each([
 	"Server #3 is down",

@@ -1,7 +1,7 @@
 /**
- * Parses an answer sheet, the text file in which a student lists answers by lesson and question. It is YAML, except that answers
- * need no quotes: YAML would cut a sentence at ` #`, and reject one with `: `. So each answer is read on its own, and quoted before
- * the sheet is parsed.
+ * Parses an answer sheet, the text file in which a student lists answers by lesson and question. It is YAML, except
+ * that answers need no quotes: YAML would cut a sentence at ` #`, and reject one with `: `. So each answer is read on
+ * its own, and quoted before the sheet is parsed.
  */
 import { Lexer, Parser, parseDocument } from "yaml";
 import { nestingMax } from "../../shared/encoding/json-limits.ts";
@@ -25,7 +25,8 @@ const tokensMax = 50_000;
 
 const quotedAnswer = z.strictObject({ value: z.string(), text: z.string() });
 
-const isMap = (value: unknown): value is { readonly [name: string]: unknown } => typeof value === "object" && value !== null && !Array.isArray(value);
+const isMap = (value: unknown): value is { readonly [name: string]: unknown } =>
+	typeof value === "object" && value !== null && !Array.isArray(value);
 const indentOf = (line: string): number => normaliseLine(line).replaceAll("\t", "    ").search(/\S/);
 const isBlankOrComment = (line: string): boolean => /^\s*(#|$)/.test(line);
 const withoutComment = (line: string): string => line.replace(/(^|\s)#.*/, "");
@@ -49,8 +50,13 @@ function parseYaml(source: string, fileName: string): { readonly value?: unknown
 	let tokenCount = 0;
 	for (const token of new Lexer().lex(source)) {
 		Array.from(parser.next(token));
-		if (parser.stack.length > nestingMax) throw new QuorateError("usage", `${fileName} is nested too deeply: the limit is ${nestingMax} levels`);
-		if (++tokenCount > tokensMax) throw new QuorateError("usage", `${fileName} is too large: the limit is ${formatThousands(tokensMax)} words and symbols`);
+		if (parser.stack.length > nestingMax)
+			throw new QuorateError("usage", `${fileName} is nested too deeply: the limit is ${nestingMax} levels`);
+		if (++tokenCount > tokensMax)
+			throw new QuorateError(
+				"usage",
+				`${fileName} is too large: the limit is ${formatThousands(tokensMax)} words and symbols`,
+			);
 	}
 	// Answers stay text: YAML would read `1.000` as 1.
 	const document = parseDocument(source, { schema: "failsafe", customTags: ["null"], logLevel: "error" });
@@ -67,10 +73,13 @@ function parseYaml(source: string, fileName: string): { readonly value?: unknown
 /** @param lines the rest of the question's line, and the lines below it */
 function readAnswer(lines: readonly string[], fileName: string): SheetAnswer {
 	const uncommented = foldLines(lines.map(withoutComment));
-	if (uncommented === "~" || uncommented === "null") return { value: "", text: uncommented === "~" ? "" : foldLines(lines) };
+	if (uncommented === "~" || uncommented === "null")
+		return { value: "", text: uncommented === "~" ? "" : foldLines(lines) };
 	// A comment on its own is no answer, but "#3 has crashed" is.
 	const text = uncommented === "" && /^#(\s|$)/.test(foldLines(lines)) ? "" : foldLines(lines);
-	const { value: entry } = /^(["'|>[]|- |!!)/.test(uncommented) ? parseYaml(`answer: ${lines.join("\n")}`, fileName) : {};
+	const { value: entry } = /^(["'|>[]|- |!!)/.test(uncommented)
+		? parseYaml(`answer: ${lines.join("\n")}`, fileName)
+		: {};
 	const value = isMap(entry) ? flattenToText(entry.answer) : undefined;
 	if (value === undefined) return { value: uncommented, text };
 	const isQuoted = /^(["'|>]|!!)/.test(uncommented) && !/^(["']).*\1\s+#[^\s"'][^"']*$/.test(text);
@@ -89,7 +98,10 @@ function findAnswerEnd(lines: readonly string[], start: number): number {
 	return end;
 }
 
-/** Rewrites each answer as a JSON `SheetAnswer`. Preserves line numbers, anchors, aliases, and lessons that are written in braces. */
+/**
+ * Rewrites each answer as a JSON `SheetAnswer`. Preserves line numbers, anchors, aliases, and lessons that are written
+ * in braces.
+ */
 function quoteAnswers(lines: readonly string[], fileName: string): string {
 	const quoted = [...lines];
 	const firstEntryLine = lines.find((line) => !isBlankOrComment(line) && !/^(---|%)/.test(line)) ?? "";
@@ -128,12 +140,17 @@ export function parseAnswerSheet(source: string, fileName: string): SheetAnswers
 	if (!isMap(lessons)) return reject(problem ?? "expected the names of lessons, each with its answers below it");
 	const toSheetAnswer = (question: string, rawAnswer: unknown): SheetAnswer => {
 		const text = flattenToText(rawAnswer);
-		return text === undefined ? (quotedAnswer.safeParse(rawAnswer).data ?? reject(`put the answer to ${question} in quotation marks`)) : { value: text, text };
+		return text === undefined
+			? (quotedAnswer.safeParse(rawAnswer).data ?? reject(`put the answer to ${question} in quotation marks`))
+			: { value: text, text };
 	};
 	return new Map(
 		Object.entries(lessons).map(([lesson, answers]) => {
 			if (!isMap(answers)) return reject(`expected indented answers below ${lesson}, such as "spare: 2"`);
-			return [lesson, new Map(Object.entries(answers).map(([question, rawAnswer]) => [question, toSheetAnswer(question, rawAnswer)]))];
+			return [
+				lesson,
+				new Map(Object.entries(answers).map(([question, rawAnswer]) => [question, toSheetAnswer(question, rawAnswer)])),
+			];
 		}),
 	);
 }

@@ -1,5 +1,6 @@
 /**
- * An answer sheet: the text file in which a student lists answers by lesson and question, to do an assignment on the command line.
+ * An answer sheet: the text file in which a student lists answers by lesson and question, to do an assignment on the
+ * command line.
  *
  *     load-balancer:
  *       spare: 2
@@ -7,8 +8,8 @@
  *       step 6: crash web-1; crash web-2
  *       broadcast: ./broadcast.js
  *
- * Options and items to order are given by their numbers. The commands for a step or a task are separated by semicolons. A program
- * is given by its file.
+ * Options and items to order are given by their numbers. The commands for a step or a task are separated by semicolons.
+ * A program is given by its file.
  */
 
 import { dirname, resolve } from "node:path";
@@ -36,7 +37,10 @@ export class AnswerSheet {
 
 	/** @throws QuorateError `usage`, `lab-invalid`, `lab-not-found` */
 	static read(path: string): AnswerSheet {
-		return new AnswerSheet(path, parseAnswerSheet(readTextFile(path, { fileName: path, bytesMax: sheetBytesMax }), path));
+		return new AnswerSheet(
+			path,
+			parseAnswerSheet(readTextFile(path, { fileName: path, bytesMax: sheetBytesMax }), path),
+		);
 	}
 
 	/** @returns undefined if the question is unanswered */
@@ -55,10 +59,17 @@ export class AnswerSheet {
 		const name = this.get(lesson, question);
 		if (name === undefined) return undefined;
 		const path = resolve(dirname(this.#fileName), name);
-		if (!mayBeFile(path)) throw new QuorateError("usage", `${lesson}/${question}: expected the file with your program; there is no file ${path}`);
+		if (!mayBeFile(path))
+			throw new QuorateError(
+				"usage",
+				`${lesson}/${question}: expected the file with your program; there is no file ${path}`,
+			);
 		const code = normaliseSource(readTextFile(path, { fileName: name, bytesMax: 4 * lessonLimits.codeChars }));
 		if (code.length > lessonLimits.codeChars)
-			throw new QuorateError("usage", `${name}: expected at most ${lessonLimits.codeChars} characters; found ${code.length}`);
+			throw new QuorateError(
+				"usage",
+				`${name}: expected at most ${lessonLimits.codeChars} characters; found ${code.length}`,
+			);
 		return code;
 	}
 
@@ -68,7 +79,10 @@ export class AnswerSheet {
 			for (const question of answers.keys()) {
 				const name = `${lesson}/${question}`;
 				if (!this.#lookedUp.has(name))
-					throw new QuorateError("usage", `${this.#fileName}: there is no question "${name}"${suggestionHint(name, [...this.#lookedUp])}`);
+					throw new QuorateError(
+						"usage",
+						`${this.#fileName}: there is no question "${name}"${suggestionHint(name, [...this.#lookedUp])}`,
+					);
 			}
 	}
 }

@@ -18,8 +18,8 @@ export interface RecordedEvent {
 export interface RecordedLog {
 	readonly eventCount: number;
 	/**
-	 * Events are hashed in blocks of `blockEvents`. This is the chained digest after each block, in hex; the last block may be
-	 * partial.
+	 * Events are hashed in blocks of `blockEvents`. This is the chained digest after each block, in hex; the last block
+	 * may be partial.
 	 */
 	readonly digests: readonly string[];
 	/** Stored events, in index order. */

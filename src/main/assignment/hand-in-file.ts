@@ -1,6 +1,6 @@
 /**
- * Opens a hand-in, the session file that a student submits. Damage, tampering and unsupported versions are returned as flags
- * (warnings for the teacher). The "seal" is the file's checksum of its answers. Simulates nothing.
+ * Opens a hand-in, the session file that a student submits. Damage, tampering and unsupported versions are returned as
+ * flags (warnings for the teacher). The "seal" is the file's checksum of its answers. Simulates nothing.
  */
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import { type HandIn, handInField, handInSchema, handInVersion } from "../../shared/assignment/hand-in.ts";
@@ -33,10 +33,15 @@ function readFileHeader(path: string): FileHeader | null {
 	const header = Buffer.alloc(headerBytes);
 	const descriptor = openSync(path, "r");
 	try {
-		if (readSync(descriptor, header, 0, headerBytes, 0) < headerBytes || header.readInt32BE(applicationIdOffset) !== applicationId) return null;
+		if (
+			readSync(descriptor, header, 0, headerBytes, 0) < headerBytes ||
+			header.readInt32BE(applicationIdOffset) !== applicationId
+		)
+			return null;
 		return {
 			format: header.readInt32BE(versionOffset),
-			isComplete: fstatSync(descriptor).size >= header.readUInt16BE(pageSizeOffset) * header.readUInt32BE(pageCountOffset),
+			isComplete:
+				fstatSync(descriptor).size >= header.readUInt16BE(pageSizeOffset) * header.readUInt32BE(pageCountOffset),
 		};
 	} finally {
 		closeSync(descriptor);
@@ -44,15 +49,27 @@ function readFileHeader(path: string): FileHeader | null {
 }
 
 function newerVersionFlag(createdWith: string): Flag {
-	return { kind: "version", reason: `Not marked: made with ${createdWith}. This version of Quorate cannot run it again.` };
+	return {
+		kind: "version",
+		reason: `Not marked: made with ${createdWith}. This version of Quorate cannot run it again.`,
+	};
 }
 
 const damageFlags: { readonly [part in DamagedPart]: Flag } = {
 	end: { kind: "incomplete", reason: "The end of the file is missing. Ask for the file again." },
 	pages: { kind: "incomplete", reason: "The file is damaged. Ask for the file again." },
-	events: { kind: "events", reason: "Events in the file were changed after the run: they do not match their checksums." },
-	commands: { kind: "commands", reason: "Commands in the file were changed after the run: they do not match their checksums." },
-	annotations: { kind: "seal", reason: "The answers do not match the seal of the file: something was changed after it was handed in." },
+	events: {
+		kind: "events",
+		reason: "Events in the file were changed after the run: they do not match their checksums.",
+	},
+	commands: {
+		kind: "commands",
+		reason: "Commands in the file were changed after the run: they do not match their checksums.",
+	},
+	annotations: {
+		kind: "seal",
+		reason: "The answers do not match the seal of the file: something was changed after it was handed in.",
+	},
 };
 
 const partsBySeverity: readonly DamagedPart[] = ["end", "pages", "events", "commands", "annotations"];
@@ -69,21 +86,36 @@ export function openHandIn(path: string): OpenedHandIn {
 	try {
 		const header = readFileHeader(path);
 		if (header !== null && header.format > schemaVersion)
-			return { session: null, handIn: null, flags: [newerVersionFlag(`a newer version of Quorate (session format ${header.format})`)] };
+			return {
+				session: null,
+				handIn: null,
+				flags: [newerVersionFlag(`a newer version of Quorate (session format ${header.format})`)],
+			};
 		if (header?.isComplete === false) return { session: null, handIn: null, flags: [damageFlags.end] };
 		session = openSession(path, { damaged: "prefix" });
-		return { session, ...parseHandIn(session.damage === null ? session.field(handInField) : session.unsealedField(handInField), flagDamage(session)) };
+		return {
+			session,
+			...parseHandIn(
+				session.damage === null ? session.field(handInField) : session.unsealedField(handInField),
+				flagDamage(session),
+			),
+		};
 	} catch (error) {
 		session?.close();
 		if (!(error instanceof QuorateError) || error.code === "internal") throw error;
-		const reason = errorSentences({ message: error.message.replace(`${path} is `, "This file is "), kept: "", advice: error.advice }).join(". ");
+		const reason = errorSentences({
+			message: error.message.replace(`${path} is `, "This file is "),
+			kept: "",
+			advice: error.advice,
+		}).join(". ");
 		return { session: null, handIn: null, flags: [{ kind: "incomplete", reason }] };
 	}
 }
 
 function parseHandIn(value: JsonValue | undefined, flags: readonly Flag[]): Pick<OpenedHandIn, "handIn" | "flags"> {
 	const { version, quorate } = (value ?? {}) as { readonly version?: unknown; readonly quorate?: unknown };
-	if (typeof version === "number" && version > handInVersion) return { handIn: null, flags: [newerVersionFlag(`Quorate ${String(quorate)}`), ...flags] };
+	if (typeof version === "number" && version > handInVersion)
+		return { handIn: null, flags: [newerVersionFlag(`Quorate ${String(quorate)}`), ...flags] };
 	const parsed = handInSchema.safeParse(value);
 	if (parsed.success) return { handIn: parsed.data, flags };
 	if (flags.length > 0) return { handIn: null, flags };

@@ -1,6 +1,7 @@
 /**
- * Reads a lesson's action log (the student's answers and commands, in order) from a hand-in, the file that a student submits. The
- * legacy format 1 has no log, only answers with a time in a recorded run; these are migrated to a log here.
+ * Reads a lesson's action log (the student's answers and commands, in order) from a hand-in, the file that a student
+ * submits. The legacy format 1 has no log, only answers with a time in a recorded run; these are migrated to a log
+ * here.
  */
 
 import type { LoggedLesson } from "../../shared/assignment/answers.ts";
@@ -38,13 +39,19 @@ type StoredFormat1Answer = Extract<HandIn, { version: 1 }>["answers"][number];
 export function readHandInLog({ recordings, handIn }: HandInSource, assigned: AssignedCase): HandInLog {
 	const { lesson } = assigned;
 	if (handIn.version !== 1) {
-		const { seed, log, runs } = handIn.lessons.find((entry) => entry.lesson === lesson.id) ?? { seed: assigned.seed, log: [], runs: [] };
+		const { seed, log, runs } = handIn.lessons.find((entry) => entry.lesson === lesson.id) ?? {
+			seed: assigned.seed,
+			log: [],
+			runs: [],
+		};
 		return {
 			lesson,
 			seed,
 			log,
 			timesUs: [],
-			runs: new Map(runs.filter(({ run }) => run < recordings.count).map(({ question, run }) => [question, { run, branch: 0 }])),
+			runs: new Map(
+				runs.filter(({ run }) => run < recordings.count).map(({ question, run }) => [question, { run, branch: 0 }]),
+			),
 		};
 	}
 	const storedAnswers = handIn.answers.filter((answer) => answer.lesson === lesson.id);
@@ -52,7 +59,10 @@ export function readHandInLog({ recordings, handIn }: HandInSource, assigned: As
 	for (const [run, answers] of Map.groupBy(storedAnswers, (answer) => answer.run)) {
 		if (run === null || run >= recordings.count) continue;
 		withAllCommands(recordings, run, (session) => {
-			for (const group of Map.groupBy(answers, ({ branch, atUs, text }) => `${branch} ${atUs} ${selectedEventPattern.exec(text)?.[1]}`).values()) {
+			for (const group of Map.groupBy(
+				answers,
+				({ branch, atUs, text }) => `${branch} ${atUs} ${selectedEventPattern.exec(text)?.[1]}`,
+			).values()) {
 				const recovery = recoverAnswerRun(session, group[0] as StoredFormat1Answer);
 				for (const answer of group) recovered.set(answer, recovery);
 			}
@@ -62,8 +72,8 @@ export function readHandInLog({ recordings, handIn }: HandInSource, assigned: As
 }
 
 /**
- * Calls `read` with a session that has all commands of the run. The intact prefix of a damaged run can lack some, so such a run is
- * read without checking its events.
+ * Calls `read` with a session that has all commands of the run. The intact prefix of a damaged run can lack some, so
+ * such a run is read without checking its events.
  */
 function withAllCommands(recordings: Recordings, run: number, read: (session: Session) => void): void {
 	if (recordings.use(run, ({ damage }) => damage === null)) {
@@ -116,8 +126,8 @@ function migrateFormat1Answers(
 	const answers = new Map<string, ActionOf<"restore">["answers"][string]>();
 	const runs = new Map<string, RunReference>();
 	const timesUs: number[] = [];
-	// A `try` block reruns the lab with a value that the student enters. If none was entered, later answers refer to an earlier run,
-	// not to the run that their questions are about.
+	// A `try` block reruns the lab with a value that the student enters. If none was entered, later answers refer to an
+	// earlier run, not to the run that their questions are about.
 	let hasRun = false;
 	const migrateBlock = (block: LessonBlock): LessonBlock => {
 		const answer = "id" in block ? storedAnswers.find(({ question }) => question === block.id) : undefined;

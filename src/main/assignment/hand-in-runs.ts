@@ -1,7 +1,7 @@
 /**
- * Verifies the recorded runs in a hand-in (the file that a student submits). Each answer claims to have been given at a "run point":
- * a lab setup, seed, command list and time. The recording must contain that point, and must replay exactly. Discrepancies become
- * flags, which are warnings for the teacher.
+ * Verifies the recorded runs in a hand-in (the file that a student submits). Each answer claims to have been given at a
+ * "run point": a lab setup, seed, command list and time. The recording must contain that point, and must replay
+ * exactly. Discrepancies become flags, which are warnings for the teacher.
  */
 
 import { DigestChain, toHex } from "../../core/digest.ts";
@@ -41,7 +41,10 @@ function readRecording(session: Session, branch: number): RecordedLog {
 	};
 }
 
-const sequenceOffsets = { applied: offsetOf("commandApplied", "commandSequence"), refused: offsetOf("commandRefused", "commandSequence") };
+const sequenceOffsets = {
+	applied: offsetOf("commandApplied", "commandSequence"),
+	refused: offsetOf("commandRefused", "commandSequence"),
+};
 
 /** Compares the stored command list with the command events. @returns the first command that only one of them has */
 function findUnmatchedCommand(session: Session, branch: number): string | null {
@@ -51,7 +54,9 @@ function findUnmatchedCommand(session: Session, branch: number): string | null {
 		const kind = kindOf(event);
 		if (kind !== idOf.commandApplied && kind !== idOf.commandRefused) continue;
 		const { words, start } = event;
-		const sequence = words[start + (kind === idOf.commandApplied ? sequenceOffsets.applied : sequenceOffsets.refused)] as number;
+		const sequence = words[
+			start + (kind === idOf.commandApplied ? sequenceOffsets.applied : sequenceOffsets.refused)
+		] as number;
 		const [line, atUs] = [String(decode(bodyOf(words, start))), atUsOf(event)];
 		const command = listedCommands.get(sequence);
 		if (command === undefined || command.atUs !== atUs || !line.startsWith(command.line)) return describe(line, atUs);
@@ -63,7 +68,11 @@ function findUnmatchedCommand(session: Session, branch: number): string | null {
 
 function mismatchFlag(session: Session, branch: number, firstMismatchIndex: number): Flag {
 	const command = findUnmatchedCommand(session, branch);
-	if (command !== null) return { kind: "commands", reason: `The commands in the file do not give these events. The first that does not fit: ${command}.` };
+	if (command !== null)
+		return {
+			kind: "commands",
+			reason: `The commands in the file do not give these events. The first that does not fit: ${command}.`,
+		};
 	const [event] = session.events({ branch, fromIndex: firstMismatchIndex });
 	const timeText = event === undefined ? "at the end" : `from ${formatDurationText(atUsOf(event))} on`;
 	return { kind: "events", reason: `Events in the file were changed: ${timeText}, the run gives other ones.` };
@@ -79,15 +88,16 @@ function containsPoint(session: Session, { branch, point }: Pick<ClaimedRun, "br
 			.join("\n");
 	return (
 		session.header.seed === point.seed &&
-		formatAppliedCommands(point.commands) === formatAppliedCommands(externalCommands(session, branch).filter(({ origin }) => origin === "user"))
+		formatAppliedCommands(point.commands) ===
+			formatAppliedCommands(externalCommands(session, branch).filter(({ origin }) => origin === "user"))
 	);
 }
 
 export interface RunVerification {
 	readonly flags: readonly Flag[];
 	/**
-	 * False if the student saw a different run than this version of Quorate produces. The teacher must then mark the answers that
-	 * depend on it.
+	 * False if the student saw a different run than this version of Quorate produces. The teacher must then mark the
+	 * answers that depend on it.
 	 */
 	readonly isUsable: boolean;
 }
@@ -99,26 +109,39 @@ export interface VerifyContext {
 	readonly watch: readonly string[];
 }
 
-/** Recomputes the run's final digest from its stored events. @returns null if events are missing, or do not match the stored digests */
+/**
+ * Recomputes the run's final digest from its stored events.
+ * @returns null if events are missing, or do not match the stored digests
+ */
 function recomputeDigest(session: Session, branch: number): string | null {
 	const chain = new DigestChain(session.header.digestHeader, sha256);
 	const blockDigests: string[] = [];
 	for (const { words, start } of session.events({ branch }))
-		if (chain.add(words, start, words[start + recordLengthWord] as number)) blockDigests.push(toHex(chain.closeBlock()));
+		if (chain.add(words, start, words[start + recordLengthWord] as number))
+			blockDigests.push(toHex(chain.closeBlock()));
 	if (chain.openBlockEventCount > 0) blockDigests.push(toHex(chain.value()));
 	return blockDigests.join() === readRecording(session, branch).digests.join() ? toHex(chain.value()) : null;
 }
 
 /** The fast path: marking simulates the run anyway, and students with the same run share its cached digest. */
-function matchesSimulation(session: Session, { branch, point }: ClaimedRun, { simulator, watch }: VerifyContext): boolean {
+function matchesSimulation(
+	session: Session,
+	{ branch, point }: ClaimedRun,
+	{ simulator, watch }: VerifyContext,
+): boolean {
 	const { untilUs } = session.head(branch);
 	const recordedCommands = externalCommands(session, branch);
-	if (untilUs > Math.max(point.atUs, session.plan.untilUs) || recordedCommands.some(({ origin }) => origin !== "user")) return false;
+	if (untilUs > Math.max(point.atUs, session.plan.untilUs) || recordedCommands.some(({ origin }) => origin !== "user"))
+		return false;
 	// The cache is keyed by commands as they were typed, whereas the file stores their canonical form.
 	const pointAsTyped = { ...point, atUs: untilUs };
 	const endPoint = containsPoint(session, { branch, point: pointAsTyped }, session.plan)
 		? pointAsTyped
-		: { ...pointAsTyped, seed: session.header.seed, commands: recordedCommands.map(({ atUs, line }) => ({ atUs, line })) };
+		: {
+				...pointAsTyped,
+				seed: session.header.seed,
+				commands: recordedCommands.map(({ atUs, line }) => ({ atUs, line })),
+			};
 	return recomputeDigest(session, branch) === simulator.digestAt(endPoint, watch);
 }
 
@@ -130,11 +153,18 @@ function findDiscrepancy(session: Session, claims: readonly ClaimedRun[], contex
 	// The digest covers the lab's id and version. They affect no event, so the recording's values are used.
 	const plan = { ...context.simulator.planOf(point.setup), labId, labVersion };
 	if (!matchesSimulation(session, lastClaim, context)) {
-		const firstMismatchIndex = findFirstDifference({ plan, seed, commands: externalCommands(session, branch), recorded: readRecording(session, branch) });
+		const firstMismatchIndex = findFirstDifference({
+			plan,
+			seed,
+			commands: externalCommands(session, branch),
+			recorded: readRecording(session, branch),
+		});
 		if (firstMismatchIndex !== null) return mismatchFlag(session, branch, firstMismatchIndex);
 	}
 	// Many questions are about the same point of a run.
-	const distinctClaims = new Map(claims.map((claim) => [JSON.stringify([claim.point.seed, claim.point.atUs, claim.point.commands]), claim]));
+	const distinctClaims = new Map(
+		claims.map((claim) => [JSON.stringify([claim.point.seed, claim.point.atUs, claim.point.commands]), claim]),
+	);
 	return [...distinctClaims.values()].every((claim) => containsPoint(session, claim, plan))
 		? null
 		: { kind: "commands", reason: `Run ${run + 1} is not the run that the answers describe.` };
@@ -151,9 +181,13 @@ function verifySession(session: Session, claims: readonly ClaimedRun[], context:
 	const changedComponents = changedPartNames(session, registry);
 	// Only the labs of the assignment are run, whatever the file contains.
 	if (runIdentity(plan) !== runIdentity(session.plan)) {
-		const isAssignedLab = point.setup.labText === undefined ? plan.labId === session.plan.labId : point.setup.labText === session.labText;
+		const isAssignedLab =
+			point.setup.labText === undefined ? plan.labId === session.plan.labId : point.setup.labText === session.labText;
 		if (isAssignedLab) return versionMismatch(session, [...changedComponents, "the setup of the lab"]);
-		return { flags: [{ kind: "assignment", reason: `Run ${run + 1} (${session.header.labId}) is none of this assignment.` }], isUsable: false };
+		return {
+			flags: [{ kind: "assignment", reason: `Run ${run + 1} (${session.header.labId}) is none of this assignment.` }],
+			isUsable: false,
+		};
 	}
 	if (session.damage !== null) return { flags: flagDamage(session), isUsable: changedComponents.length === 0 };
 	try {

@@ -18,7 +18,8 @@ beforeAll(async () => {
 });
 afterAll(() => folder.remove());
 
-const mark = (path: string) => markHandIn({ path, file: "a", hash: "", platformId: null, name: "ada_17" }, answerKey, simulator);
+const mark = (path: string) =>
+	markHandIn({ path, file: "a", hash: "", platformId: null, name: "ada_17" }, answerKey, simulator);
 const ada = { name: "Ada Lovelace", number: "" };
 let fileCount = 0;
 const writeHandIn = (options: Partial<Parameters<typeof createHandIn>[0]> = {}): string =>
@@ -26,7 +27,9 @@ const writeHandIn = (options: Partial<Parameters<typeof createHandIn>[0]> = {}):
 
 describe("a hand-in", () => {
 	test("is marked against a replay of its run", () => {
-		const { flags, questions, isMarked, student } = mark(writeHandIn({ answers: { ...goodAnswers, order: "1, 2, 3" } }));
+		const { flags, questions, isMarked, student } = mark(
+			writeHandIn({ answers: { ...goodAnswers, order: "1, 2, 3" } }),
+		);
 		expect(flags).toEqual([]);
 		expect({ isMarked, student }).toEqual({ isMarked: true, student: ada });
 		expect(questions.map(({ question, state }) => [question, state])).toEqual([
@@ -36,7 +39,11 @@ describe("a hand-in", () => {
 			["why", "toMark"],
 			["cut", "right"],
 		]);
-		expect(questions[3]).toMatchObject({ answer: goodAnswers.why, expected: "Because the answer takes time.", points: null });
+		expect(questions[3]).toMatchObject({
+			answer: goodAnswers.why,
+			expected: "Because the answer takes time.",
+			points: null,
+		});
 	});
 
 	test("gets points for a number only if it matches the student's own run", () => {
@@ -44,11 +51,18 @@ describe("a hand-in", () => {
 		expect(first?.state).toBe("wrong");
 		const expectedCount = /^(\d+) messages$/.exec(first?.expected ?? "")?.[1] ?? "";
 		expect(Number(expectedCount)).toBeGreaterThan(0);
-		expect(mark(writeHandIn({ answers: { answers: expectedCount } })).questions[0]).toMatchObject({ state: "right", points: 2 });
+		expect(mark(writeHandIn({ answers: { answers: expectedCount } })).questions[0]).toMatchObject({
+			state: "right",
+			points: 2,
+		});
 	});
 
 	test("gets no points for a task whose goal was not reached", () => {
-		expect(mark(writeHandIn({ answers: { cut: "crash client-1" } })).questions[4]).toMatchObject({ question: "cut", state: "wrong", points: 0 });
+		expect(mark(writeHandIn({ answers: { cut: "crash client-1" } })).questions[4]).toMatchObject({
+			question: "cut",
+			state: "wrong",
+			points: 0,
+		});
 	});
 });
 
@@ -63,7 +77,9 @@ describe("a hand-in is flagged without aborting marking", () => {
 		expect(flagKinds(edited)).toEqual(["events"]);
 		const resealed = writeHandIn();
 		forge(resealed, { records: (words) => words.set([words[4] === 0 ? 1 : 0], 4) });
-		expect(mark(resealed).flags).toEqual([{ kind: "events", reason: expect.stringContaining("Events in the file were changed: from 0") }]);
+		expect(mark(resealed).flags).toEqual([
+			{ kind: "events", reason: expect.stringContaining("Events in the file were changed: from 0") },
+		]);
 	});
 
 	test("when its answers do not match their checksum (the seal), and is still marked", () => {
@@ -80,7 +96,12 @@ describe("a hand-in is flagged without aborting marking", () => {
 		expect(flagKinds(edited)).toEqual(["commands"]);
 		const resealed = writeHandIn();
 		forge(resealed, { commands: withoutUserCommands });
-		expect(mark(resealed).flags).toEqual([{ kind: "commands", reason: expect.stringContaining("The first that does not fit: cut client-1 server-1 at 2 s") }]);
+		expect(mark(resealed).flags).toEqual([
+			{
+				kind: "commands",
+				reason: expect.stringContaining("The first that does not fit: cut client-1 server-1 at 2 s"),
+			},
+		]);
 	});
 
 	test.each([0, 50, 5_000, 20_000])("when it is truncated to %d bytes", (bytes) => {
@@ -107,7 +128,10 @@ describe("a hand-in is flagged without aborting marking", () => {
 	test("when it belongs to another assignment", async () => {
 		const otherAnswerKey = await makeTestAssignment({ title: "Two links", seeds: 1 });
 		const marked = mark(writeHandIn({ key: otherAnswerKey }));
-		expect(marked).toMatchObject({ isMarked: false, flags: [{ kind: "assignment", reason: expect.stringContaining("Two links") }] });
+		expect(marked).toMatchObject({
+			isMarked: false,
+			flags: [{ kind: "assignment", reason: expect.stringContaining("Two links") }],
+		});
 	});
 
 	test("when its session format is newer, and gets no total", () => {
@@ -119,7 +143,9 @@ describe("a hand-in is flagged without aborting marking", () => {
 });
 
 test("the students' assignment file contains no answers", () => {
-	const studentFileJson = JSON.stringify(answerKey.assignment, (name, value: unknown) => (name === "labs" ? undefined : value));
+	const studentFileJson = JSON.stringify(answerKey.assignment, (name, value: unknown) =>
+		name === "labs" ? undefined : value,
+	);
 	const secrets = ["takes time", '"isRight":true', "cut client-1 server-1", "count messageDelivered"];
 	expect(secrets.filter((secret) => !JSON.stringify(answerKey.parts).includes(secret))).toEqual([]);
 	expect(secrets.filter((secret) => studentFileJson.includes(secret))).toEqual([]);

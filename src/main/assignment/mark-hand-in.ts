@@ -1,7 +1,7 @@
 /**
- * Marks one hand-in (the file that a student submits) against the answer key, by replaying its logs of student actions through the
- * lesson engine. Trusts no result stored in the file. Suspicious findings become flags, which are warnings for the teacher. A "run
- * point" is a simulation run and a time in it.
+ * Marks one hand-in (the file that a student submits) against the answer key, by replaying its logs of student actions
+ * through the lesson engine. Trusts no result stored in the file. Suspicious findings become flags, which are warnings
+ * for the teacher. A "run point" is a simulation run and a time in it.
  */
 
 import { deriveAnswers, type StudentAnswer } from "../../shared/assignment/answers.ts";
@@ -35,7 +35,11 @@ export interface HandInFile {
 }
 
 /** @throws QuorateError for a bad key or an internal error; a bad hand-in is flagged instead */
-export function markHandIn({ path, file, hash, platformId, name }: HandInFile, answerKey: AssignmentKey, simulator: LessonSimulator): MarkedHandIn {
+export function markHandIn(
+	{ path, file, hash, platformId, name }: HandInFile,
+	answerKey: AssignmentKey,
+	simulator: LessonSimulator,
+): MarkedHandIn {
 	const { session, handIn, flags } = openHandIn(path);
 	const unmarked = {
 		file,
@@ -48,9 +52,13 @@ export function markHandIn({ path, file, hash, platformId, name }: HandInFile, a
 	};
 	const recordings = session && new Recordings(path, session);
 	try {
-		if (recordings === null || handIn === null) return { ...unmarked, assignment: handIn?.assignment ?? null, flags: [...flags] };
+		if (recordings === null || handIn === null)
+			return { ...unmarked, assignment: handIn?.assignment ?? null, flags: [...flags] };
 		if (handIn.assignment !== answerKey.assignment.id) {
-			const wrongAssignment: Flag = { kind: "assignment", reason: `This is a hand-in for another assignment: ${handIn.title}.` };
+			const wrongAssignment: Flag = {
+				kind: "assignment",
+				reason: `This is a hand-in for another assignment: ${handIn.title}.`,
+			};
 			return { ...unmarked, assignment: handIn.assignment, flags: [...flags, wrongAssignment] };
 		}
 		const marked = markLessons({ recordings, handIn }, answerKey, simulator);
@@ -79,9 +87,14 @@ interface MarksAndFlags {
 function markLessons(source: HandInSource, answerKey: AssignmentKey, simulator: LessonSimulator): MarksAndFlags {
 	const lessons = assignCases(answerKey.assignment, source.handIn.student).map((assigned, lessonIndex) => {
 		const solved = answerKey.parts[lessonIndex]?.cases[assigned.index];
-		if (solved === undefined) throw new QuorateError("usage", "The key does not fit its assignment", { advice: "Use the key as Quorate has saved it." });
+		if (solved === undefined)
+			throw new QuorateError("usage", "The key does not fit its assignment", {
+				advice: "Use the key as Quorate has saved it.",
+			});
 		const logged = readHandInLog(source, assigned);
-		const blockEndsUs = solved.steps.flatMap(({ blocks }) => blocks.flatMap((block) => ("untilUs" in block ? [block.untilUs] : [])));
+		const blockEndsUs = solved.steps.flatMap(({ blocks }) =>
+			blocks.flatMap((block) => ("untilUs" in block ? [block.untilUs] : [])),
+		);
 		return simulator.withStops([...blockEndsUs, ...logged.timesUs], () =>
 			markLesson(source, { assigned, solved, logged, points: answerKey.points }, simulator),
 		);
@@ -98,20 +111,31 @@ interface LessonToMark {
 	readonly points: AssignmentKey["points"];
 }
 
-function markLesson({ recordings, handIn }: HandInSource, { assigned, solved, logged, points }: LessonToMark, simulator: LessonSimulator): MarksAndFlags {
+function markLesson(
+	{ recordings, handIn }: HandInSource,
+	{ assigned, solved, logged, points }: LessonToMark,
+	simulator: LessonSimulator,
+): MarksAndFlags {
 	const watch = expressionsToMark(solved);
-	// The log is replayed on the lesson without solutions, as the student had it: with solutions, a skipped task would change the run.
+	// The log is replayed on the lesson without solutions, as the student had it: with solutions, a skipped task would
+	// change the run.
 	const answers = simulator.run(deriveAnswers(logged), watch);
 	const { flags, unusable } = verifyRecordings(answers, logged, { recordings, simulator, watch });
 	const questions = answers.flatMap((loggedAnswer): readonly QuestionMark[] => {
 		const question = questionsOf(solved).find(({ id }) => id === loggedAnswer.question.id);
 		if (question === undefined) return [];
 		const runReference = logged.runs.get(question.id);
-		// Without a recording, the run that the student saw is known only from a log (format 1 has none), and only if this version of
-		// Quorate replays it faithfully.
-		const isRunUnknown = runReference === undefined ? loggedAnswer.input !== null && (handIn.version === 1 || unusable.size > 0) : unusable.has(question.id);
+		// Without a recording, the run that the student saw is known only from a log (format 1 has none), and only if this
+		// version of Quorate replays it faithfully.
+		const isRunUnknown =
+			runReference === undefined
+				? loggedAnswer.input !== null && (handIn.version === 1 || unusable.size > 0)
+				: unusable.has(question.id);
 		const answer = isRunUnknown ? withoutRun(question, loggedAnswer) : loggedAnswer;
-		const automaticMark = simulator.run(markAnswer(question, answer, points[qualifiedQuestionId(solved.id, question.id)] ?? defaultPoints), watch);
+		const automaticMark = simulator.run(
+			markAnswer(question, answer, points[qualifiedQuestionId(solved.id, question.id)] ?? defaultPoints),
+			watch,
+		);
 		const mark = {
 			lesson: solved.id,
 			...automaticMark,
@@ -120,7 +144,9 @@ function markLesson({ recordings, handIn }: HandInSource, { assigned, solved, lo
 			atUs: loggedAnswer.point?.atUs ?? 0,
 		};
 		if (handIn.version !== 1) return [mark];
-		const typedText = handIn.answers.find((stored) => stored.lesson === solved.id && stored.question === question.id)?.text;
+		const typedText = handIn.answers.find(
+			(stored) => stored.lesson === solved.id && stored.question === question.id,
+		)?.text;
 		return [simulator.run(applyFormat1Rules(mark, { question, typed: typedText, point: answer.point }), watch)];
 	});
 	const ownSeeds = allowedSeeds(assigned, handIn);
@@ -131,12 +157,16 @@ function markLesson({ recordings, handIn }: HandInSource, { assigned, solved, lo
 }
 
 /**
- * The expressions to evaluate during the run. Each one slows the run down, so those that appear only in the lesson's prose are left
- * out.
+ * The expressions to evaluate during the run. Each one slows the run down, so those that appear only in the lesson's
+ * prose are left out.
  */
 function expressionsToMark({ steps }: Lesson): readonly string[] {
 	return expressionsInLesson({
-		steps: steps.map((step) => ({ ...step, heading: "", blocks: step.blocks.filter((block) => isGradable(block) || block.kind === "wait") })),
+		steps: steps.map((step) => ({
+			...step,
+			heading: "",
+			blocks: step.blocks.filter((block) => isGradable(block) || block.kind === "wait"),
+		})),
 	});
 }
 
@@ -150,7 +180,10 @@ function verifyRecordings(
 		const runReference = runs.get(id);
 		return runReference === undefined || point === null ? [] : [{ ...runReference, point, id }];
 	});
-	const verifications = [...Map.groupBy(claims, ({ run, branch }) => `${run} ${branch}`).values()].map((group) => ({ group, ...verifyRun(group, context) }));
+	const verifications = [...Map.groupBy(claims, ({ run, branch }) => `${run} ${branch}`).values()].map((group) => ({
+		group,
+		...verifyRun(group, context),
+	}));
 	return {
 		flags: verifications.flatMap(({ flags }) => flags),
 		unusable: new Set(verifications.flatMap(({ group, isUsable }) => (isUsable ? [] : group.map(({ id }) => id)))),
@@ -158,8 +191,8 @@ function verifyRecordings(
 }
 
 /**
- * Strips the run from an answer, so that marking leaves it to the teacher if it depends on the run. A selected node or link needs
- * only the lab.
+ * Strips the run from an answer, so that marking leaves it to the teacher if it depends on the run. A selected node or
+ * link needs only the lab.
  */
 function withoutRun(question: GradableBlock, answer: StudentAnswer): StudentAnswer {
 	const needsOnlyLab = question.kind === "select" && /^\s*(node|link)\s/.test(question.condition);
@@ -167,10 +200,13 @@ function withoutRun(question: GradableBlock, answer: StudentAnswer): StudentAnsw
 }
 
 /**
- * The seeds that this student's runs can have. In format 1 hand-ins, `try` blocks (reruns with a value that the student enters) used
- * the default seed.
+ * The seeds that this student's runs can have. In format 1 hand-ins, `try` blocks (reruns with a value that the student
+ * enters) used the default seed.
  */
 function allowedSeeds({ lesson, seed }: AssignedCase, { version }: HandIn): ReadonlySet<number> {
 	const runBlocks = lesson.steps.flatMap(({ blocks }) => blocks.filter((block) => "seed" in block));
-	return new Set([seed, ...runBlocks.map((block) => block.seed ?? (version === 1 && block.kind === "try" ? defaultLessonSeed : seed))]);
+	return new Set([
+		seed,
+		...runBlocks.map((block) => block.seed ?? (version === 1 && block.kind === "try" ? defaultLessonSeed : seed)),
+	]);
 }

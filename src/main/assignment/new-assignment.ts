@@ -1,10 +1,16 @@
 /**
- * Creates an assignment from lessons, or from a subset of their questions, and separates the students' file from the answer key.
- * Students get different random seeds, so only seeds are used for which the lesson's claims (its checkable statements about a run)
- * hold. A lesson with a table of per-student numbers expands into one "case" per row.
+ * Creates an assignment from lessons, or from a subset of their questions, and separates the students' file from the
+ * answer key. Students get different random seeds, so only seeds are used for which the lesson's claims (its checkable
+ * statements about a run) hold. A lesson with a table of per-student numbers expands into one "case" per row.
  */
 import { randomBytes, randomInt } from "node:crypto";
-import { type Assignment, type AssignmentKey, assignmentLimits, readKey, requiredVersion } from "../../shared/assignment/assignment.ts";
+import {
+	type Assignment,
+	type AssignmentKey,
+	assignmentLimits,
+	readKey,
+	requiredVersion,
+} from "../../shared/assignment/assignment.ts";
 import { qualifiedQuestionId, questionsOf, withoutAnswers, withQuestions } from "../../shared/assignment/questions.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { programBlocksOf } from "../../shared/lesson/exercise.ts";
@@ -51,7 +57,10 @@ const firstSeed = 1;
 /** Far above the seeds that students try, and too many to try them all. */
 const testSeedRange = [1_000_000, 1_000_000_000] as const;
 
-export function createSeedTester(pool: Pick<WorkPool, "threads" | "run">, onProgress: SeedTester["onProgress"]): SeedTester {
+export function createSeedTester(
+	pool: Pick<WorkPool, "threads" | "run">,
+	onProgress: SeedTester["onProgress"],
+): SeedTester {
 	return {
 		testSeed: (lesson, seed) => pool.run("testSeed", { lesson, seed }),
 		checkExercises: (lesson, firstTestSeed) => pool.run("checkExercises", { lesson, firstSeed: firstTestSeed }),
@@ -70,17 +79,30 @@ function parseAndSelect(text: LessonText, questions: readonly string[]): Lesson 
 	const { lesson } = parseWithLabs(text);
 	const questionIds = questionsOf(lesson).map(({ id }) => id);
 	const unknownId = questions.find((id) => !questionIds.includes(id));
-	if (unknownId !== undefined) throw new QuorateError("usage", `${lesson.id} has no question "${unknownId}"${suggestionHint(unknownId, questionIds)}`);
+	if (unknownId !== undefined)
+		throw new QuorateError(
+			"usage",
+			`${lesson.id} has no question "${unknownId}"${suggestionHint(unknownId, questionIds)}`,
+		);
 	const selected = questions.length === 0 ? lesson : withQuestions(lesson, new Set(questions));
-	if (questionsOf(selected).length === 0) throw new QuorateError("usage", `The lesson "${lesson.title}" has no question that gives points`);
+	if (questionsOf(selected).length === 0)
+		throw new QuorateError("usage", `The lesson "${lesson.title}" has no question that gives points`);
 	return { ...selected, earlier: null };
 }
 
-/** Embeds every lab that the lesson uses, including built-in ones, so that an update of Quorate cannot change a published assignment. */
+/**
+ * Embeds every lab that the lesson uses, including built-in ones, so that an update of Quorate cannot change a
+ * published assignment.
+ */
 function embedLabs(lesson: Lesson): Lesson {
 	const embeddedLabs = new Map(Object.entries(lesson.labs ?? {}));
-	const usedLabs = new Set(lesson.steps.flatMap(({ blocks }) => blocks.flatMap((block) => ("lab" in block ? [block.lab] : []))));
-	return { ...lesson, labs: Object.fromEntries([...usedLabs].map((lab) => [lab, embeddedLabs.get(lab) ?? readLab(lab).text])) };
+	const usedLabs = new Set(
+		lesson.steps.flatMap(({ blocks }) => blocks.flatMap((block) => ("lab" in block ? [block.lab] : []))),
+	);
+	return {
+		...lesson,
+		labs: Object.fromEntries([...usedLabs].map((lab) => [lab, embeddedLabs.get(lab) ?? readLab(lab).text])),
+	};
 }
 
 export interface LessonQuestions {
@@ -89,7 +111,10 @@ export interface LessonQuestions {
 	readonly questions: readonly { readonly question: string; readonly text: string }[];
 }
 
-/** Lists the questions that give points, by lesson, as students see them. @throws QuorateError `usage`, `lab-invalid` */
+/**
+ * Lists the questions that give points, by lesson, as students see them.
+ * @throws QuorateError `usage`, `lab-invalid`
+ */
 export function questionsToAssign(lessons: readonly AssignedLesson[]): readonly LessonQuestions[] {
 	return lessons.map((assigned) => {
 		const [text = assigned.text] = expandCases(assigned);
@@ -102,8 +127,15 @@ export function questionsToAssign(lessons: readonly AssignedLesson[]): readonly 
 	});
 }
 
-/** Finds seeds for which the lesson's claims hold. @throws QuorateError `lab-invalid` if too few do, citing the first failure */
-async function findValidSeeds(text: LessonText, requiredCount: number, { testSeed, threads, onProgress }: SeedTester): Promise<readonly number[]> {
+/**
+ * Finds seeds for which the lesson's claims hold.
+ * @throws QuorateError `lab-invalid` if too few do, citing the first failure
+ */
+async function findValidSeeds(
+	text: LessonText,
+	requiredCount: number,
+	{ testSeed, threads, onProgress }: SeedTester,
+): Promise<readonly number[]> {
 	const validSeeds: number[] = [];
 	let [nextSeed, firstFailure] = [firstSeed, ""];
 	const seedLimit = firstSeed + requiredCount * triesPerSeed;
@@ -112,7 +144,8 @@ async function findValidSeeds(text: LessonText, requiredCount: number, { testSee
 			const seed = nextSeed++;
 			const [finding] = await testSeed(text, seed);
 			if (finding === undefined) validSeeds.push(seed);
-			else if (firstFailure === "") firstFailure = `${text.fileName}:${finding.line}: ${finding.message} (seed ${seed})`;
+			else if (firstFailure === "")
+				firstFailure = `${text.fileName}:${finding.line}: ${finding.message} (seed ${seed})`;
 			onProgress(Math.min(validSeeds.length, requiredCount), requiredCount);
 		}
 	};
@@ -129,14 +162,19 @@ async function findValidSeeds(text: LessonText, requiredCount: number, { testSee
 }
 
 /** Draws the secret seeds for marking programs. Undefined if there is no program. @throws QuorateError `lab-invalid` */
-async function drawTestSeed(cases: readonly { readonly text: LessonText; readonly lesson: Lesson }[], tester: SeedTester): Promise<number | undefined> {
+async function drawTestSeed(
+	cases: readonly { readonly text: LessonText; readonly lesson: Lesson }[],
+	tester: SeedTester,
+): Promise<number | undefined> {
 	const exercises = cases.filter(({ lesson }) => programBlocksOf(lesson.steps).length > 0);
 	if (exercises.length === 0) return undefined;
 	const firstTestSeed = randomInt(...testSeedRange);
 	for (const { text } of exercises) {
 		const [finding] = await tester.checkExercises(text, firstTestSeed);
 		if (finding !== undefined)
-			throw new QuorateError("lab-invalid", `${text.fileName}:${finding.line}: ${finding.message}`, { advice: "Correct the exercise." });
+			throw new QuorateError("lab-invalid", `${text.fileName}:${finding.line}: ${finding.message}`, {
+				advice: "Correct the exercise.",
+			});
 	}
 	return firstTestSeed;
 }
@@ -145,17 +183,26 @@ async function drawTestSeed(cases: readonly { readonly text: LessonText; readonl
 const hasPublicAnswers = (lesson: Lesson): boolean => questionsOf(lesson).some(({ kind }) => kind !== "program");
 
 /** @throws QuorateError `usage`, `lab-invalid` */
-export async function makeAssignment({ title, lessons, seeds, points }: NewAssignment, tester: SeedTester): Promise<AssignmentKey> {
+export async function makeAssignment(
+	{ title, lessons, seeds, points }: NewAssignment,
+	tester: SeedTester,
+): Promise<AssignmentKey> {
 	if (lessons.length === 0 || lessons.length > assignmentLimits.parts)
 		throw new QuorateError("usage", `An assignment has 1 to ${assignmentLimits.parts} lessons, not ${lessons.length}`);
 	const id = randomBytes(8).toString("hex");
-	const casesByLesson = lessons.map((assigned) => expandCases(assigned).map((text) => ({ text, lesson: parseAndSelect(text, assigned.questions) })));
+	const casesByLesson = lessons.map((assigned) =>
+		expandCases(assigned).map((text) => ({ text, lesson: parseAndSelect(text, assigned.questions) })),
+	);
 	const selected = casesByLesson.map(([first]) => (first as { readonly lesson: Lesson }).lesson);
 	const duplicate = selected.find((lesson, index) => selected.findIndex((other) => other.id === lesson.id) !== index);
-	if (duplicate !== undefined) throw new QuorateError("usage", `The lesson "${duplicate.id}" is there twice; name all its questions at once`);
-	const questionIds = selected.flatMap((lesson) => questionsOf(lesson).map((question) => qualifiedQuestionId(lesson.id, question.id)));
+	if (duplicate !== undefined)
+		throw new QuorateError("usage", `The lesson "${duplicate.id}" is there twice; name all its questions at once`);
+	const questionIds = selected.flatMap((lesson) =>
+		questionsOf(lesson).map((question) => qualifiedQuestionId(lesson.id, question.id)),
+	);
 	const unknownId = Object.keys(points).find((name) => !questionIds.includes(name));
-	if (unknownId !== undefined) throw new QuorateError("usage", `There is no question "${unknownId}"${suggestionHint(unknownId, questionIds)}`);
+	if (unknownId !== undefined)
+		throw new QuorateError("usage", `There is no question "${unknownId}"${suggestionHint(unknownId, questionIds)}`);
 	const firstTestSeed = await drawTestSeed(casesByLesson.flat(), tester);
 	const parts: Assignment["parts"][number][] = [];
 	for (const lessonCases of casesByLesson) {
@@ -167,7 +214,9 @@ export async function makeAssignment({ title, lessons, seeds, points }: NewAssig
 			});
 		parts.push({ cases: testedCases });
 	}
-	const version = requiredVersion([...casesByLesson, ...parts.map(({ cases }) => cases)].flat().map(({ lesson }) => lesson));
+	const version = requiredVersion(
+		[...casesByLesson, ...parts.map(({ cases }) => cases)].flat().map(({ lesson }) => lesson),
+	);
 	const assignment: Assignment = { format: "quorate-assignment", version, id, title, quorate: programVersion(), parts };
 	const solvedParts = casesByLesson.map((lessonCases, index) => ({
 		isOpen: lessons[index]?.isOpen === true && lessonCases.some(({ lesson }) => hasPublicAnswers(lesson)),

@@ -10,14 +10,15 @@ export function makeOutputFolder(path: string): void {
 		mkdirSync(path, { recursive: true });
 	} catch (error) {
 		const { code } = error as NodeJS.ErrnoException;
-		if (code === "EEXIST" || code === "ENOENT") throw new QuorateError("usage", `"${path}" is not a folder`, { advice: "Give a folder after --out." });
+		if (code === "EEXIST" || code === "ENOENT")
+			throw new QuorateError("usage", `"${path}" is not a folder`, { advice: "Give a folder after --out." });
 		throw translateFileSystemError(error, path) ?? error;
 	}
 }
 
 /**
- * The backup of an answer key keeps `.json`, so that it can still be opened. The backup of a student's hand-in gets another
- * extension, so that it is not uploaded by mistake.
+ * The backup of an answer key keeps `.json`, so that it can still be opened. The backup of a student's hand-in gets
+ * another extension, so that it is not uploaded by mistake.
  */
 const backupPath = (path: string, number: number): string => path.replace(/(\.json)?$/, `.backup-${number}$1`);
 

@@ -1,4 +1,7 @@
-/** Tests code for a lesson's `program` block in the sandbox, on the calling thread. Limits are counts, so every computer gets the same verdict. */
+/**
+ * Tests code for a lesson's `program` block in the sandbox, on the calling thread. Limits are counts, so every computer
+ * gets the same verdict.
+ */
 
 import type { TestVerdict } from "../../shared/batch/test-verdict.ts";
 import { QuorateError } from "../../shared/errors.ts";
@@ -32,7 +35,13 @@ export function testCode(toTest: CodeToTest): TestVerdict {
 		return testInline(labWithCode(toTest.lesson, toTest.block, toTest.code), testOverrides(toTest));
 	} catch (error) {
 		if (!(error instanceof QuorateError) || error.code !== "lab-invalid") throw error;
-		return { status: "failed", summary: "The program does not compile.", explanation: error.message, seed: null, commands: [] };
+		return {
+			status: "failed",
+			summary: "The program does not compile.",
+			explanation: error.message,
+			seed: null,
+			commands: [],
+		};
 	}
 }
 
@@ -52,11 +61,16 @@ export function checkExercises({ lesson, lines, solutions }: ParsedLesson, first
 			if (block.kind !== "program") continue;
 			const line = lines[stepIndex]?.[blockIndex] ?? 1;
 			const test = (code: string): TestVerdict => testCode({ lesson, block, code, firstSeed });
-			if (test(starterCode(lesson, block)).status === "passed") findings.push({ line, message: `the starter code ${block.file} passes the test already` });
+			if (test(starterCode(lesson, block)).status === "passed")
+				findings.push({ line, message: `the starter code ${block.file} passes the test already` });
 			const solution = solutions.get(block.id);
 			if (solution === undefined) continue;
 			const verdict = test(solution.code);
-			if (verdict.status !== "passed") findings.push({ line, message: `the solution ${solution.fileName} does not pass. ${describeVerdict(verdict)}` });
+			if (verdict.status !== "passed")
+				findings.push({
+					line,
+					message: `the solution ${solution.fileName} does not pass. ${describeVerdict(verdict)}`,
+				});
 		}
 	return findings;
 }

@@ -1,10 +1,12 @@
 /**
- * Cache of the recorded simulation runs in one hand-in (a student's submitted file). Opening a run as a `Session` verifies all its
- * events, so each run is opened only once.
+ * Cache of the recorded simulation runs in one hand-in (a student's submitted file). Opening a run as a `Session`
+ * verifies all its events, so each run is opened only once.
  */
 import { openSession, type Session } from "../session-store/reader.ts";
 
-/** Limit on cached sessions. Other runs are reopened on each use, so that a file cannot exhaust the file descriptors. */
+/**
+ * Limit on cached sessions. Other runs are reopened on each use, so that a file cannot exhaust the file descriptors.
+ */
 const openSessionsMax = 16;
 
 export class Recordings {

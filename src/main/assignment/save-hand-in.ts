@@ -1,11 +1,17 @@
 /**
- * Writes a hand-in, the session file that a student submits: each lesson's log of student actions, and recordings of the simulation
- * runs rebuilt from those logs. A `RunPoint` describes a run up to a time. Also extracts a single run from a hand-in.
+ * Writes a hand-in, the session file that a student submits: each lesson's log of student actions, and recordings of
+ * the simulation runs rebuilt from those logs. A `RunPoint` describes a run up to a time. Also extracts a single run
+ * from a hand-in.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { deriveAnswers, findCoveringRuns, type LoggedLesson, renderQuestionAndAnswer } from "../../shared/assignment/answers.ts";
+import {
+	deriveAnswers,
+	findCoveringRuns,
+	type LoggedLesson,
+	renderQuestionAndAnswer,
+} from "../../shared/assignment/answers.ts";
 import { type HandIn, type HandInHeader, handInField } from "../../shared/assignment/hand-in.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { QuorateError } from "../../shared/errors.ts";
@@ -38,18 +44,32 @@ export interface HandInCounts {
 }
 
 /** A session file needs a run, even if no answer refers to one. */
-const emptyRun: RunPoint = { setup: { lab: "ping", variant: null, parameters: {}, commands: [] }, seed: 0, commands: [], atUs: 0 };
+const emptyRun: RunPoint = {
+	setup: { lab: "ping", variant: null, parameters: {}, commands: [] },
+	seed: 0,
+	commands: [],
+	atUs: 0,
+};
 /** Size limit of a session field in characters; one character takes up to three bytes of UTF-8. */
 const fieldCharsMax = Math.floor(sessionLimits.fieldBytes / 3);
 
 const annotationCharsMax = Math.floor(sessionLimits.noteBytes / 3);
 
 /** The readable copy of a long program is cut off. The log has all of it. */
-const shorten = (answer: string): string => (answer.length <= annotationCharsMax ? answer : `${answer.slice(0, annotationCharsMax - 1).toWellFormed()}…`);
+const shorten = (answer: string): string =>
+	answer.length <= annotationCharsMax ? answer : `${answer.slice(0, annotationCharsMax - 1).toWellFormed()}…`;
 
 function recordRun(path: string, point: RunPoint, createdMs: number): void {
 	const { lab, plan } = prepareLessonLab(point.setup);
-	const session = newSession({ plan, seed: point.seed, labText: lab.text, guide: lab.guide, detail: "full", executor: "inline", createdMs });
+	const session = newSession({
+		plan,
+		seed: point.seed,
+		labText: lab.text,
+		guide: lab.guide,
+		detail: "full",
+		executor: "inline",
+		createdMs,
+	});
 	const recorder = new DirectRecorder({ kind: "create", path, session });
 	const run = new LessonRun(plan, point);
 	try {
@@ -86,12 +106,23 @@ function recordRuns(target: string, [first = emptyRun, ...others]: readonly RunP
 	}
 }
 
-/** @param target must not exist @throws QuorateError as SessionWriter.create does, and `usage` if the logs are too long */
-export function saveHandIn(target: string, { header, lessons, attachments, nowMs }: HandInContents, simulator: LessonSimulator): HandInCounts {
+/**
+ * @param target must not exist
+ * @throws QuorateError as SessionWriter.create does, and `usage` if the logs are too long
+ */
+export function saveHandIn(
+	target: string,
+	{ header, lessons, attachments, nowMs }: HandInContents,
+	simulator: LessonSimulator,
+): HandInCounts {
 	const answeredLessons = lessons.map((logged) => {
 		const watch = expressionsInLesson(logged.lesson);
 		const answers = simulator.run(deriveAnswers(logged), watch).filter(({ input }) => input !== null);
-		return { ...logged, answers, readable: answers.map((answer) => simulator.run(renderQuestionAndAnswer(answer), watch)) };
+		return {
+			...logged,
+			answers,
+			readable: answers.map((answer) => simulator.run(renderQuestionAndAnswer(answer), watch)),
+		};
 	});
 	const runs = findCoveringRuns(answeredLessons.flatMap(({ answers }) => answers));
 	const handIn: HandIn = {
@@ -107,9 +138,13 @@ export function saveHandIn(target: string, { header, lessons, attachments, nowMs
 		})),
 	};
 	if (canonicalJson(handIn).length > fieldCharsMax)
-		throw new QuorateError("usage", `The work is too long for a hand-in: the limit is ${formatThousands(fieldCharsMax)} characters`, {
-			advice: "Shorten your longest answers.",
-		});
+		throw new QuorateError(
+			"usage",
+			`The work is too long for a hand-in: the limit is ${formatThousands(fieldCharsMax)} characters`,
+			{
+				advice: "Shorten your longest answers.",
+			},
+		);
 	recordRuns(target, runs, nowMs);
 	for (const path of attachments) appendRun(target, { path });
 	const renderedAnswers = answeredLessons.flatMap((lesson) => lesson.readable);

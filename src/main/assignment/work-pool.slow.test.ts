@@ -18,15 +18,21 @@ const createLesson = (until: string, parameters = "{}", lab = "front-door"): Les
 	text: `---\ntitle: Long\nsummary: s\nlab: ${lab}\nparameters: ${parameters}\n---\n\n## Long\n\n::run[Start]{until=${until}}\n`,
 });
 const endlessLesson = createLesson("4s", "{ habit: loop }", "misbehaving");
-const memoryHeavyLesson = createLesson("12s", "{ ratePerSecond: 1000000, servers: 3, visitors: 1000000, meanWork: 1s }");
+const memoryHeavyLesson = createLesson(
+	"12s",
+	"{ ratePerSecond: 1000000, servers: 3, visitors: 1000000, meanWork: 1s }",
+);
 
 test.each([
 	["time", endlessLesson, { timeMs: 8_000 }, "It takes longer than 8 s"],
 	["memory", memoryHeavyLesson, { heapMb: 40 }, "It needs more than 40 MB of memory"],
-])("a task that exceeds the %s limit is terminated, and the queued task still runs", async (_, heavyLesson, limit, message) => {
-	const pool = createPool({ threads: 1, ...limit });
-	const heavy = pool.run("testSeed", { lesson: heavyLesson, seed: 1 });
-	const queued = pool.run("testSeed", { lesson: createLesson("10ms"), seed: 1 });
-	await expect(heavy).rejects.toMatchObject({ code: "too-busy", message });
-	expect(await queued).toEqual([]);
-});
+])(
+	"a task that exceeds the %s limit is terminated, and the queued task still runs",
+	async (_, heavyLesson, limit, message) => {
+		const pool = createPool({ threads: 1, ...limit });
+		const heavy = pool.run("testSeed", { lesson: heavyLesson, seed: 1 });
+		const queued = pool.run("testSeed", { lesson: createLesson("10ms"), seed: 1 });
+		await expect(heavy).rejects.toMatchObject({ code: "too-busy", message });
+		expect(await queued).toEqual([]);
+	},
+);

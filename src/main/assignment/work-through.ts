@@ -1,6 +1,7 @@
 /**
- * Implements `quorate assignment work`: converts an answer sheet (a student's text file of answers) into the log of actions that the
- * same answers would produce in the window. A lesson consists of steps, and a step of blocks: texts, runs, questions and tasks.
+ * Implements `quorate assignment work`: converts an answer sheet (a student's text file of answers) into the log of
+ * actions that the same answers would produce in the window. A lesson consists of steps, and a step of blocks: texts,
+ * runs, questions and tasks.
  */
 import type { LoggedLesson } from "../../shared/assignment/answers.ts";
 import { isGradable, qualifiedQuestionId } from "../../shared/assignment/questions.ts";
@@ -37,7 +38,9 @@ export interface WorkOptions {
 
 export interface CompletedWork {
 	readonly lessons: readonly LoggedLesson[];
-	/** Names of the unanswered questions (`missing`), and of the tasks whose answer does not reach the goal (`unsolved`). */
+	/**
+	 * Names of the unanswered questions (`missing`), and of the tasks whose answer does not reach the goal (`unsolved`).
+	 */
 	readonly missing: readonly string[];
 	readonly unsolved: readonly string[];
 	/** One line for each program that does not pass the students' test. */
@@ -55,7 +58,11 @@ export function applyAnswerSheet(options: WorkOptions): CompletedWork {
 
 type IncompleteAnswers = { readonly missing: string[]; readonly unsolved: string[]; readonly failedTests: string[] };
 
-function* applySheetToLesson({ lesson, seed }: AssignedCase, { sheet, simulator, print }: WorkOptions, incomplete: IncompleteAnswers): Simulated<LoggedLesson> {
+function* applySheetToLesson(
+	{ lesson, seed }: AssignedCase,
+	{ sheet, simulator, print }: WorkOptions,
+	incomplete: IncompleteAnswers,
+): Simulated<LoggedLesson> {
 	const { missing, unsolved } = incomplete;
 	const log: LessonAction[] = [];
 	function* deriveStep(index: number): Simulated<StepProgress> {
@@ -76,7 +83,8 @@ function* applySheetToLesson({ lesson, seed }: AssignedCase, { sheet, simulator,
 			if (block.kind === "predict") sheet.get(lesson.id, block.id);
 			const questionId = block.kind === "wait" ? `step ${index + 1}` : isGradable(block) ? block.id : null;
 			const name = qualifiedQuestionId(lesson.id, questionId ?? "");
-			const answerText = questionId === null ? undefined : sheet.get(lesson.id, questionId, block.kind === "write" ? "text" : "value");
+			const answerText =
+				questionId === null ? undefined : sheet.get(lesson.id, questionId, block.kind === "write" ? "text" : "value");
 			if (answerText !== undefined) {
 				log.push(...parseAnswerActions(progress, { written: answerText, name, planOf: simulator.planOf }));
 				print(`> ${answerText}${formatParsedNumberNote(block, answerText)}\n`);
@@ -103,7 +111,9 @@ function applyProgramAnswer(
 	const starter = starterCode(lesson, block);
 	const code = sheet.getCode(lesson.id, block.id) ?? starter;
 	const isUnchanged = code.trim() === starter.trim();
-	print(`${isUnchanged ? `[no answer: ${lesson.id}, ${block.id}] Starter code of ` : "> "}${block.file}:\n\n${code.trimEnd()}\n`);
+	print(
+		`${isUnchanged ? `[no answer: ${lesson.id}, ${block.id}] Starter code of ` : "> "}${block.file}:\n\n${code.trimEnd()}\n`,
+	);
 	if (isUnchanged) {
 		missing.push(name);
 		return [{ kind: "skip", block: block.id }];
@@ -122,12 +132,16 @@ function optionsOf(block: LessonBlock): readonly string[] {
 function printedTexts(block: LessonBlock): readonly string[] {
 	if (block.kind === "result") return [`${block.happened}\n`];
 	const unit = "unit" in block && block.unit !== "" ? ` [${block.unit}]` : "";
-	return "text" in block ? [`${block.text}${unit}\n`, ...optionsOf(block).map((option, index) => `${index + 1}. ${option}`)] : [];
+	return "text" in block
+		? [`${block.text}${unit}\n`, ...optionsOf(block).map((option, index) => `${index + 1}. ${option}`)]
+		: [];
 }
 
 function formatParsedNumberNote(block: LessonBlock, answerText: string): string {
 	const parsed = "unit" in block ? readTypedNumber(answerText, block.unit) : null;
-	return parsed === null || "problem" in parsed || String(parsed.value) === answerText ? "" : ` (read as ${formatNumberWithUnit(parsed)})`;
+	return parsed === null || "problem" in parsed || String(parsed.value) === answerText
+		? ""
+		: ` (read as ${formatNumberWithUnit(parsed)})`;
 }
 
 interface SheetEntry {
@@ -139,10 +153,13 @@ interface SheetEntry {
 }
 
 /**
- * Converts one answer to log actions. `key` identifies the block, `before` is the run at its start, and `clock` is non-null if it
- * takes commands.
+ * Converts one answer to log actions. `key` identifies the block, `before` is the run at its start, and `clock` is
+ * non-null if it takes commands.
  */
-function parseAnswerActions({ key, block, before, clock }: BlockProgress, { written: answerText, name, planOf }: SheetEntry): ActionLog {
+function parseAnswerActions(
+	{ key, block, before, clock }: BlockProgress,
+	{ written: answerText, name, planOf }: SheetEntry,
+): ActionLog {
 	const reject = (message: string): never => {
 		throw new QuorateError("usage", `${name}: ${message}`);
 	};

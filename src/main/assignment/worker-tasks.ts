@@ -1,6 +1,6 @@
 /**
- * The tasks that `WorkPool` threads run to create assignments and to save and mark hand-ins (students' submitted files). Each
- * depends only on its input.
+ * The tasks that `WorkPool` threads run to create assignments and to save and mark hand-ins (students' submitted
+ * files). Each depends only on its input.
  */
 import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
 import type { MarkedHandIn } from "../../shared/assignment/marked-hand-in.ts";
@@ -24,7 +24,13 @@ export const workerTasks = {
 	},
 
 	/** Tests the starter code and the solution of each exercise, with the seeds that will mark it. */
-	checkExercises({ lesson, firstSeed }: { readonly lesson: LessonText; readonly firstSeed: number }): readonly Finding[] {
+	checkExercises({
+		lesson,
+		firstSeed,
+	}: {
+		readonly lesson: LessonText;
+		readonly firstSeed: number;
+	}): readonly Finding[] {
 		return checkExercises(parseWithLabs(lesson, planOf), firstSeed);
 	},
 

@@ -2,10 +2,15 @@
 import { replayFaults, searchSeed } from "./search-job.ts";
 import { combinationWarnings, sweepRun } from "./sweep-job.ts";
 
-/** Long enough to hide the round trip to the main thread, and short enough for smooth progress and an even load at the end. */
+/**
+ * Long enough to hide the round trip to the main thread, and short enough for smooth progress and an even load at the
+ * end.
+ */
 const chunkMs = 100;
 
-/** Makes a task that runs jobs until its time is used up, and returns the results of that non-empty prefix of `indices`. */
+/**
+ * Makes a task that runs jobs until its time is used up, and returns the results of that non-empty prefix of `indices`.
+ */
 function chunked<Setup, Result>(
 	job: (setup: Setup, index: number) => Result | Promise<Result>,
 ): (chunk: { readonly setup: Setup; readonly indices: readonly number[] }) => Promise<readonly Result[]> {

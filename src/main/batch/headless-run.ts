@@ -13,7 +13,10 @@ import { nodeThreadFiles } from "../threads/thread-entry.ts";
 export interface RunLimits {
 	/** A count, so that the same runs exceed it on every computer. */
 	readonly eventsMax: number;
-	/** Real time after which a handler of a service with `needsOwnThread` counts as hung. Defaults to that of `quorate run`. */
+	/**
+	 * Real time after which a handler of a service with `needsOwnThread` counts as hung. Defaults to that of
+	 * `quorate run`.
+	 */
 	readonly watchdogMs?: number | undefined;
 }
 
@@ -40,7 +43,10 @@ function runOn(executor: Executor, { plan, seed, observers, limits, drive }: Hea
 		const { log } = kernel;
 		for (const observer of observers) log.observe(observer);
 		const driver = drive?.(kernel) ?? kernel;
-		while (log.eventCount <= limits.eventsMax && driver.advance({ untilUs: plan.untilUs, windowsMax: windowsPerSlice }) !== "until");
+		while (
+			log.eventCount <= limits.eventsMax &&
+			driver.advance({ untilUs: plan.untilUs, windowsMax: windowsPerSlice }) !== "until"
+		);
 		return log.eventCount > limits.eventsMax ? null : { digest: log.digest(), events: log.eventCount };
 	} finally {
 		executor.close();
@@ -50,11 +56,18 @@ function runOn(executor: Executor, { plan, seed, observers, limits, drive }: Hea
 /** Runs to `plan.untilUs` on the calling thread, where nothing stops a service with `needsOwnThread` that hangs. */
 const runInline = (run: HeadlessRun): RunEnd => runOn(new InlineExecutor(registry), run);
 
-/** Runs to `plan.untilUs`. Labs whose programs may hang or exhaust memory get a thread for each node, so that only that node stops. */
+/**
+ * Runs to `plan.untilUs`. Labs whose programs may hang or exhaust memory get a thread for each node, so that only that
+ * node stops.
+ */
 export async function runHeadless(run: HeadlessRun): Promise<RunEnd> {
 	const { name, watchdogMs, heapMb } = defaultTask(run).executor;
 	if (name !== "threads") return runInline(run);
-	const executor = new ThreadsExecutor({ files: nodeThreadFiles(), handlerMsMax: run.limits.watchdogMs ?? watchdogMs, heapMbMax: heapMb });
+	const executor = new ThreadsExecutor({
+		files: nodeThreadFiles(),
+		handlerMsMax: run.limits.watchdogMs ?? watchdogMs,
+		heapMbMax: heapMb,
+	});
 	try {
 		return runOn(executor, run);
 	} finally {

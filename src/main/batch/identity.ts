@@ -1,4 +1,7 @@
-/** Identifies a batch, so that saved results are never mixed with those of another lab, other options or another simulator. */
+/**
+ * Identifies a batch, so that saved results are never mixed with those of another lab, other options or another
+ * simulator.
+ */
 import { hash } from "node:crypto";
 import { engineVersion } from "../../core/event-log.ts";
 import { registry } from "../../os/registry.ts";
@@ -7,7 +10,12 @@ import { type Infer, z } from "../../shared/encoding/schema.ts";
 import { programVersion } from "../files/program-folder.ts";
 
 /** Separate hashes, so that a message can name the difference. */
-export const batchIdentity = z.strictObject({ kind: z.string(), lab: z.string(), options: z.string(), simulator: z.string() });
+export const batchIdentity = z.strictObject({
+	kind: z.string(),
+	lab: z.string(),
+	options: z.string(),
+	simulator: z.string(),
+});
 export type BatchIdentity = Infer<typeof batchIdentity>;
 
 export const hashJson = (value: unknown): string => hash("sha256", canonicalJson(value));
@@ -21,9 +29,17 @@ export function simulatorVersions(): { readonly engineVersion: number; readonly 
  * @param kind the command, such as `sweep`
  * @param options everything else that a result depends on, as JSON
  */
-export function identifyBatch(kind: string, { labText, options }: { readonly labText: string; readonly options: unknown }): BatchIdentity {
+export function identifyBatch(
+	kind: string,
+	{ labText, options }: { readonly labText: string; readonly options: unknown },
+): BatchIdentity {
 	// Checks and measures have no version of their own, so the program's version counts too.
-	return { kind, lab: hashJson(labText), options: hashJson(options), simulator: hashJson([programVersion(), simulatorVersions()]) };
+	return {
+		kind,
+		lab: hashJson(labText),
+		options: hashJson(options),
+		simulator: hashJson([programVersion(), simulatorVersions()]),
+	};
 }
 
 const differenceTexts: { readonly [field in keyof BatchIdentity]: string } = {

@@ -23,7 +23,11 @@ afterEach(() => folder.remove());
 /** Runs or resumes a part, up to `countMax` results. */
 function runPart(
 	part: Part,
-	{ countMax = Number.POSITIVE_INFINITY, canReplace = false, ...changes }: Partial<JournalHeader> & { countMax?: number; canReplace?: boolean } = {},
+	{
+		countMax = Number.POSITIVE_INFINITY,
+		canReplace = false,
+		...changes
+	}: Partial<JournalHeader> & { countMax?: number; canReplace?: boolean } = {},
 ): string {
 	const header: JournalHeader = { format: 1, identity, ...part, total: 10, details: null, ...changes };
 	const path = journalPath(out, part);
@@ -34,7 +38,9 @@ function runPart(
 	return path;
 }
 
-const merged = (isLast = (_: string): boolean => false): string[] => [...mergeParts(findParts(out, "sweep"), { schema, isLast })];
+const merged = (isLast = (_: string): boolean => false): string[] => [
+	...mergeParts(findParts(out, "sweep"), { schema, isLast }),
+];
 
 test("a journal that is cut off anywhere is resumed to the same results", () => {
 	const path = runPart(wholeBatch, { total: 2 });

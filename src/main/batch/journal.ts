@@ -1,7 +1,8 @@
 /**
- * The saved results of one part of a batch, from which it is resumed and merged. JSON Lines: a header, then `[position, result]` for
- * each job in order. The file is only appended to, each entry starts with its line break, and readers skip every line that is not
- * the next entry. A line torn by a killed process, or repeated by a second one, therefore does no harm.
+ * The saved results of one part of a batch, from which it is resumed and merged. JSON Lines: a header, then
+ * `[position, result]` for each job in order. The file is only appended to, each entry starts with its line break, and
+ * readers skip every line that is not the next entry. A line torn by a killed process, or repeated by a second one,
+ * therefore does no harm.
  */
 import { closeSync, existsSync, fsyncSync, openSync, readSync, statSync, writeSync } from "node:fs";
 import { count, type Infer, z } from "../../shared/encoding/schema.ts";
@@ -87,7 +88,10 @@ export function* readJournal<Result>(path: string, schema: ResultSchema<Result>)
 }
 
 /** Counts the saved results. The last one tells whether the part has ended early. */
-export function journalProgress<Result>(path: string, schema: ResultSchema<Result>): { readonly saved: number; readonly last: Result | undefined } {
+export function journalProgress<Result>(
+	path: string,
+	schema: ResultSchema<Result>,
+): { readonly saved: number; readonly last: Result | undefined } {
 	let saved = 0;
 	let last: Result | undefined;
 	for (last of readJournal(path, schema)) saved++;
@@ -100,11 +104,22 @@ function canResume(path: string, header: JournalHeader): boolean {
 	const found = readJournalHeader(path);
 	// The process was killed while it wrote the header.
 	const headerText = JSON.stringify(header);
-	if (found === undefined && statSync(path).size < Buffer.byteLength(headerText) && headerText.startsWith(readBlock(path, 0).toString("utf8"))) return false;
+	if (
+		found === undefined &&
+		statSync(path).size < Buffer.byteLength(headerText) &&
+		headerText.startsWith(readBlock(path, 0).toString("utf8"))
+	)
+		return false;
 	const isSamePart = found?.part === header.part && found.parts === header.parts;
-	const difference = found === undefined ? null : (identityDifference(found.identity, header.identity) ?? (isSamePart ? null : "another --part"));
+	const difference =
+		found === undefined
+			? null
+			: (identityDifference(found.identity, header.identity) ?? (isSamePart ? null : "another --part"));
 	if (found !== undefined && difference === null) return true;
-	const problem = found === undefined ? "is damaged, or was not written by this version of Quorate" : `has results that were made with ${difference}`;
+	const problem =
+		found === undefined
+			? "is damaged, or was not written by this version of Quorate"
+			: `has results that were made with ${difference}`;
 	throw new QuorateError("usage", `${path} ${problem}`, {
 		kept: "It was not changed.",
 		advice: "Use another --out, or --force to discard it and start again.",
@@ -122,7 +137,11 @@ export class JournalWriter<Result> {
 	 * Continues the file if it belongs to the same batch and part, or else creates it.
 	 * @throws QuorateError `usage` if the file belongs to another batch and `canReplace` is false
 	 */
-	constructor(path: string, header: JournalHeader, { schema, canReplace }: { readonly schema: ResultSchema<Result>; readonly canReplace: boolean }) {
+	constructor(
+		path: string,
+		header: JournalHeader,
+		{ schema, canReplace }: { readonly schema: ResultSchema<Result>; readonly canReplace: boolean },
+	) {
 		let isResumed = false;
 		try {
 			isResumed = canResume(path, header);
@@ -153,7 +172,10 @@ export class JournalWriter<Result> {
 		} catch (error) {
 			const { code, message } = translateFileSystemError(error, this.#path) ?? (error as QuorateError);
 			if (code !== "disk-full") throw error;
-			throw new QuorateError(code, message, { kept: "The finished runs are saved.", advice: "Free some space, then give the same command again." });
+			throw new QuorateError(code, message, {
+				kept: "The finished runs are saved.",
+				advice: "Free some space, then give the same command again.",
+			});
 		}
 	}
 }

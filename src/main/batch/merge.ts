@@ -6,8 +6,12 @@ import { QuorateError } from "../../shared/errors.ts";
 import { identityDifference } from "./identity.ts";
 import { type JournalHeader, journalProgress, type ResultSchema, readJournal, readJournalHeader } from "./journal.ts";
 
-/** The journal next to the output file: `runs.csv.part-3-of-16.jsonl`, or `runs.csv.progress.jsonl` for an unsplit batch. */
-export const journalPath = (out: string, part: Part | null): string => `${out}.${part === null ? "progress" : `part-${part.part}-of-${part.parts}`}.jsonl`;
+/**
+ * The journal next to the output file: `runs.csv.part-3-of-16.jsonl`, or `runs.csv.progress.jsonl` for an unsplit
+ * batch.
+ */
+export const journalPath = (out: string, part: Part | null): string =>
+	`${out}.${part === null ? "progress" : `part-${part.part}-of-${part.parts}`}.jsonl`;
 
 export interface FoundParts {
 	/** The header of one part. All parts have the same identity, total and details. */
@@ -32,23 +36,36 @@ export function findParts(out: string, kind: string): FoundParts {
 		const path = join(folder, name);
 		const header = readJournalHeader(path);
 		if (header?.identity.kind === kind && journalPath(prefix, header) === name) return { path, header };
-		throw new QuorateError("usage", `${path} is damaged, was renamed, or is not a part of a ${kind}`, { advice: "Remove it, and run that part again." });
+		throw new QuorateError("usage", `${path} is damaged, was renamed, or is not a part of a ${kind}`, {
+			advice: "Remove it, and run that part again.",
+		});
 	});
 	const [first] = parts;
-	if (first === undefined) throw new QuorateError("usage", `No parts of ${out} found`, { advice: "Run all parts with --part and the same --out first." });
+	if (first === undefined)
+		throw new QuorateError("usage", `No parts of ${out} found`, {
+			advice: "Run all parts with --part and the same --out first.",
+		});
 	for (const { path, header } of parts) {
 		const isSameSplit = header.parts === first.header.parts && header.total === first.header.total;
-		const difference = identityDifference(header.identity, first.header.identity) ?? (isSameSplit ? null : "another number of parts");
+		const difference =
+			identityDifference(header.identity, first.header.identity) ?? (isSameSplit ? null : "another number of parts");
 		if (difference !== null)
-			throw new QuorateError("usage", `${path} and ${first.path} are not parts of the same ${kind}: one was made with ${difference}`, {
-				kept: "Nothing was merged.",
-				advice: "Remove the parts that do not belong, and run them again.",
-			});
+			throw new QuorateError(
+				"usage",
+				`${path} and ${first.path} are not parts of the same ${kind}: one was made with ${difference}`,
+				{
+					kept: "Nothing was merged.",
+					advice: "Remove the parts that do not belong, and run them again.",
+				},
+			);
 	}
 	return { header: first.header, paths: new Map(parts.map(({ path, header }) => [header.part, path])) };
 }
 
-function requireComplete<Result>({ header: { parts, total }, paths }: FoundParts, { schema, isLast }: MergeRules<Result>): void {
+function requireComplete<Result>(
+	{ header: { parts, total }, paths }: FoundParts,
+	{ schema, isLast }: MergeRules<Result>,
+): void {
 	const numbers = Array.from({ length: parts }, (_, index) => index + 1);
 	const missing = numbers.filter((part) => !paths.has(part));
 	const unfinished = numbers.filter((part) => {
@@ -75,11 +92,16 @@ function requireComplete<Result>({ header: { parts, total }, paths }: FoundParts
 export function mergeParts<Result>(found: FoundParts, rules: MergeRules<Result>): Iterable<Result> {
 	requireComplete(found, rules);
 	const { parts, total } = found.header;
-	const readers = Array.from({ length: parts }, (_, index) => readJournal(found.paths.get(index + 1) as string, rules.schema));
+	const readers = Array.from({ length: parts }, (_, index) =>
+		readJournal(found.paths.get(index + 1) as string, rules.schema),
+	);
 	return (function* (): Generator<Result> {
 		for (let index = 0; index < total; index++) {
 			const next = (readers[index % parts] as Generator<Result, void>).next();
-			if (next.done === true) throw new QuorateError("usage", `Part ${(index % parts) + 1} changed during the merge`, { advice: "Merge again." });
+			if (next.done === true)
+				throw new QuorateError("usage", `Part ${(index % parts) + 1} changed during the merge`, {
+					advice: "Merge again.",
+				});
 			yield next.value;
 			if (rules.isLast?.(next.value) === true) return;
 		}

@@ -15,7 +15,10 @@ function erraticPool(noise: readonly number[], job: (index: number) => number): 
 	};
 }
 
-const schedule = fc.record({ threads: fc.integer({ min: 1, max: 8 }), noise: fc.array(fc.nat(60), { minLength: 1, maxLength: 20 }) });
+const schedule = fc.record({
+	threads: fc.integer({ min: 1, max: 8 }),
+	noise: fc.array(fc.nat(60), { minLength: 1, maxLength: 20 }),
+});
 const someJobs = fc.array(fc.nat(199), { maxLength: 4 });
 
 test("any threads and chunks deliver the results of a sequential loop, up to the first stop or error", async () => {
@@ -42,7 +45,9 @@ test("any threads and chunks deliver the results of a sequential loop, up to the
 			const isError = first !== undefined && errors.includes(first);
 			const end = first === undefined ? 200 : first + Number(!isError);
 			expect(delivered).toEqual(range(resumeAt, end).map((index) => [index, resultOf(index)]));
-			expect(outcome).toEqual(isError ? `job ${first}` : { status: first === undefined ? "complete" : "stopped", delivered: end });
+			expect(outcome).toEqual(
+				isError ? `job ${first}` : { status: first === undefined ? "complete" : "stopped", delivered: end },
+			);
 		}),
 		{ seed: 1, numRuns: 200 },
 	);
@@ -73,7 +78,13 @@ test("a cancelled batch starts no chunk, ignores the errors of its closed pool, 
 				},
 			});
 			expect([first.status, lateChunks]).toEqual(["cancelled", 0]);
-			await runBatch({ count: 5_000, threads, resumeAt: first.delivered, onResult, runChunk: async (indices) => indices });
+			await runBatch({
+				count: 5_000,
+				threads,
+				resumeAt: first.delivered,
+				onResult,
+				runChunk: async (indices) => indices,
+			});
 			expect(delivered.join()).toBe(range(0, 5_000).join());
 		}),
 		{ seed: 1, numRuns: 20 },

@@ -1,7 +1,7 @@
 /**
- * The batch runner of marking, sweeps and search. Keeps every thread of a pool busy with chunks of numbered jobs, and delivers their
- * results in index order, so that no outcome depends on the number of threads or on the chunks. Its memory is bounded. Knows nothing
- * of terminals, windows or files. Thread: main.
+ * The batch runner of marking, sweeps and search. Keeps every thread of a pool busy with chunks of numbered jobs, and
+ * delivers their results in index order, so that no outcome depends on the number of threads or on the chunks. Its
+ * memory is bounded. Knows nothing of terminals, windows or files. Thread: main.
  */
 import { assert, QuorateError } from "../../shared/errors.ts";
 
@@ -16,7 +16,10 @@ export interface Batch<Result> {
 	readonly chunkSizeMax?: number;
 	/** Returns the results of a non-empty prefix of `indices`. The runner schedules the rest again. */
 	runChunk(indices: readonly number[]): Promise<readonly Result[]>;
-	/** The result of a job that exceeds the pool's time or memory limit on its own. Without it, such a job fails the batch. */
+	/**
+	 * The result of a job that exceeds the pool's time or memory limit on its own. Without it, such a job fails the
+	 * batch.
+	 */
 	overLimit?(error: QuorateError, index: number): Result;
 	/** Ends the batch at the lowest index for which this is true. That result is the last one delivered. */
 	isLast?(result: Result): boolean;
@@ -24,7 +27,10 @@ export interface Batch<Result> {
 	onResult?(result: Result, index: number): void;
 	/** `done` includes the jobs whose results still wait for an earlier one. */
 	onProgress?(done: number, total: number): void;
-	/** When aborted, no further chunk starts, and errors of the running ones are ignored. Close the pool to end those at once. */
+	/**
+	 * When aborted, no further chunk starts, and errors of the running ones are ignored. Close the pool to end those at
+	 * once.
+	 */
 	readonly signal?: AbortSignal | undefined;
 }
 
@@ -74,7 +80,8 @@ class BatchRun<Result> {
 			// The pool must be idle when the caller reuses it, or a stale chunk would count against the next batch's threads.
 			await Promise.all(this.#running);
 		}
-		if (this.#delivered < this.#end || (this.#failure !== null && signal?.aborted === true)) return { status: "cancelled", delivered: this.#delivered };
+		if (this.#delivered < this.#end || (this.#failure !== null && signal?.aborted === true))
+			return { status: "cancelled", delivered: this.#delivered };
 		if (this.#failure !== null) throw this.#failure.error;
 		return { status: this.#isStopped ? "stopped" : "complete", delivered: this.#delivered };
 	}
@@ -122,7 +129,10 @@ class BatchRun<Result> {
 		this.#chunkSize = Math.min(size, this.#batch.chunkSizeMax ?? chunkSizeMaxDefault);
 	}
 
-	/** An error does not tell which job of a chunk caused it, so each is repeated on its own. @returns null in that case */
+	/**
+	 * An error does not tell which job of a chunk caused it, so each is repeated on its own.
+	 * @returns null in that case
+	 */
 	#recover(error: unknown, indices: readonly number[]): readonly Result[] | null {
 		if (indices.length > 1) {
 			for (const index of indices) this.#retry([index]);
@@ -150,7 +160,10 @@ class BatchRun<Result> {
 	}
 }
 
-/** @throws the error of the failing job with the lowest index, after all earlier results are delivered; or an error of a callback */
+/**
+ * @throws the error of the failing job with the lowest index, after all earlier results are delivered; or an error of a
+ * callback
+ */
 export function runBatch<Result>(batch: Batch<Result>): Promise<BatchOutcome> {
 	return new BatchRun(batch).run();
 }

@@ -1,4 +1,7 @@
-/** The file in which the window keeps a lab's latest sweep or search. It is a cache: a file that cannot be used is ignored. */
+/**
+ * The file in which the window keeps a lab's latest sweep or search. It is a cache: a file that cannot be used is
+ * ignored.
+ */
 import { readFileSync, statSync } from "node:fs";
 import { type SweepRow, sweepRow } from "../../shared/batch/sweep-row.ts";
 import { sweepSpec } from "../../shared/batch/sweep-spec.ts";
@@ -22,7 +25,11 @@ export interface SweepState {
 	warnings: readonly string[];
 }
 
-const searchState = z.strictObject({ seeds: list(seedResult, windowLimits.seeds), progress: searchProgress, result: searchResult.nullable() });
+const searchState = z.strictObject({
+	seeds: list(seedResult, windowLimits.seeds),
+	progress: searchProgress,
+	result: searchResult.nullable(),
+});
 export interface SearchState {
 	readonly seeds: SeedResult[];
 	progress: SearchProgress;
@@ -40,7 +47,9 @@ export type SavedBatch = z.output<typeof savedBatch>;
 export function readSavedBatch(path: string): SavedBatch | null {
 	try {
 		const stats = statSync(path);
-		return stats.isFile() && stats.size <= savedBytesMax ? (savedBatch.safeParse(JSON.parse(readFileSync(path, "utf8"))).data ?? null) : null;
+		return stats.isFile() && stats.size <= savedBytesMax
+			? (savedBatch.safeParse(JSON.parse(readFileSync(path, "utf8"))).data ?? null)
+			: null;
 	} catch (error) {
 		if (error instanceof SyntaxError || (error as NodeJS.ErrnoException).syscall !== undefined) return null;
 		throw error;

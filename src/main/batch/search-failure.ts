@@ -13,10 +13,16 @@ export interface Candidate {
 }
 
 /** @throws QuorateError `usage` if the check does not fail in this run */
-export function describeFailure({ seed, check, faults }: Candidate, run: CheckedRun | null, drawnFaults: number): SearchFailure {
+export function describeFailure(
+	{ seed, check, faults }: Candidate,
+	run: CheckedRun | null,
+	drawnFaults: number,
+): SearchFailure {
 	const verdict = failedVerdicts(run).find(({ id }) => id === check.id);
 	if (run === null || verdict === undefined)
-		throw new QuorateError("usage", `Seed ${seed} failed, but not when it was repeated`, { advice: "Raise the time limit, and search again." });
+		throw new QuorateError("usage", `Seed ${seed} failed, but not when it was repeated`, {
+			advice: "Raise the time limit, and search again.",
+		});
 	const [evidence] = verdict.evidence;
 	const excluded = new Set(check.invariant === null ? [] : faultsExcludedFor(check.invariant));
 	return {

@@ -29,10 +29,19 @@ export interface CheckedRun {
 	readonly verdicts: readonly CheckVerdict[];
 }
 
-/** Known faults become part of the scenario, as with `quorate run --at`. @returns null if the run has too many events */
-export function* checkedRun(setup: SearchSetup, seed: number, { given, drive }: PlannedRun): RunSequence<CheckedRun | null> {
+/**
+ * Known faults become part of the scenario, as with `quorate run --at`.
+ * @returns null if the run has too many events
+ */
+export function* checkedRun(
+	setup: SearchSetup,
+	seed: number,
+	{ given, drive }: PlannedRun,
+): RunSequence<CheckedRun | null> {
 	const base = cachedPlan(setup);
-	const story = [...base.story, ...given.map((fault) => parseScheduled(scheduledFaultLine(fault), base))].sort((a, b) => a.atUs - b.atUs);
+	const story = [...base.story, ...given.map((fault) => parseScheduled(scheduledFaultLine(fault), base))].sort(
+		(a, b) => a.atUs - b.atUs,
+	);
 	const plan = { ...base, story };
 	const folds = setup.checks.map((check) => createCheckFold(check, plan, registry));
 	const checks = new CheckSet(plan, registry, folds);
@@ -40,7 +49,8 @@ export function* checkedRun(setup: SearchSetup, seed: number, { given, drive }: 
 	return end === null ? null : { digest: end.digest, untilUs: plan.untilUs, verdicts: checks.verdicts(plan.untilUs) };
 }
 
-export const failedVerdicts = (run: CheckedRun | null): readonly CheckVerdict[] => run?.verdicts.filter(({ result }) => result === "failed") ?? [];
+export const failedVerdicts = (run: CheckedRun | null): readonly CheckVerdict[] =>
+	run?.verdicts.filter(({ result }) => result === "failed") ?? [];
 
 export interface Replays {
 	readonly search: SearchSetup;
@@ -54,7 +64,11 @@ export function replayFaults({ search, seed, candidates }: Replays, index: numbe
 
 /** A test reports the faults, because a program may flood only after one of them. */
 export function overEventLimit({ limits, spec }: SearchSetup, faults: readonly Fault[] = []): SeedResult {
-	return { status: "overLimit", reason: eventLimitReason(limits.eventsMax), ...(isTest(spec) && faults.length > 0 && { faults: [...faults] }) };
+	return {
+		status: "overLimit",
+		reason: eventLimitReason(limits.eventsMax),
+		...(isTest(spec) && faults.length > 0 && { faults: [...faults] }),
+	};
 }
 
 export function* runSeed(setup: SearchSetup, seed: number): RunSequence<SeedResult> {
@@ -66,11 +80,14 @@ export function* runSeed(setup: SearchSetup, seed: number): RunSequence<SeedResu
 	for (const planned of runsOfSeed({ ...setup.space, plan: cachedPlan(setup) }, seed)) {
 		let run = yield* checkedRun(setup, seed, planned);
 		// Only a failure that its recorded commands repeat is of use.
-		if (failedVerdicts(run).length > 0 && planned.faults().length > planned.given.length) run = yield* checkedRun(setup, seed, replayOf(planned.faults()));
+		if (failedVerdicts(run).length > 0 && planned.faults().length > planned.given.length)
+			run = yield* checkedRun(setup, seed, replayOf(planned.faults()));
 		if (run === null) return overEventLimit(setup, planned.faults());
 		const [failed] = failedVerdicts(run);
 		faults.push(...planned.faults());
-		undecidedByRun.push(run.verdicts.flatMap(({ id, result }) => (result === "undecided" && requiredIds.includes(id) ? [id] : [])));
+		undecidedByRun.push(
+			run.verdicts.flatMap(({ id, result }) => (result === "undecided" && requiredIds.includes(id) ? [id] : [])),
+		);
 		if (failed === undefined) continue;
 		failure = { check: failed.id, faults: [...planned.faults()] };
 		break;
@@ -87,5 +104,8 @@ export function* runSeed(setup: SearchSetup, seed: number): RunSequence<SeedResu
 
 export function searchSeed(setup: SearchSetup, index: number): Promise<SeedResult> {
 	// One seed that hits a bug must not end the search.
-	return executeHeadless(runSeed(setup, setup.spec.firstSeed + index)).catch((error: unknown) => ({ status: "error", reason: toQuorateError(error).message }));
+	return executeHeadless(runSeed(setup, setup.spec.firstSeed + index)).catch((error: unknown) => ({
+		status: "error",
+		reason: toQuorateError(error).message,
+	}));
 }

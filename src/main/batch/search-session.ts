@@ -35,10 +35,26 @@ export async function saveFailure(
 ): Promise<void> {
 	const plan = recordedPlan ?? compile(lab, registry, failureOverrides(spec, failure)).plan;
 	const { seed } = failure;
-	const task = defaultTask({ plan, seed, executor: limits.watchdogMs === undefined ? {} : { watchdogMs: limits.watchdogMs } });
-	const session = newSession({ plan, seed, labText: lab.text, guide: lab.guide, detail: "full", executor: task.executor.name, createdMs: Date.now() });
+	const task = defaultTask({
+		plan,
+		seed,
+		executor: limits.watchdogMs === undefined ? {} : { watchdogMs: limits.watchdogMs },
+	});
+	const session = newSession({
+		plan,
+		seed,
+		labText: lab.text,
+		guide: lab.guide,
+		detail: "full",
+		executor: task.executor.name,
+		createdMs: Date.now(),
+	});
 	const run: LabRun = new LabRun(
-		{ ...task, startPaused: stopUs !== undefined, recording: { kind: "at-once", target: { kind: "create", path, session, replaces } } },
+		{
+			...task,
+			startPaused: stopUs !== undefined,
+			recording: { kind: "at-once", target: { kind: "create", path, session, replaces } },
+		},
 		{ onMessage: (message) => message.kind === "paused" && message.reason === "until" && run.send({ kind: "stop" }) },
 	);
 	if (stopUs !== undefined) run.send({ kind: "runUntil", untilUs: stopUs });

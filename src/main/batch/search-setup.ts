@@ -1,4 +1,6 @@
-/** Validates a search, and resolves its defaults: the checks to watch, the kinds of faults, and their targets and times. */
+/**
+ * Validates a search, and resolves its defaults: the checks to watch, the kinds of faults, and their targets and times.
+ */
 import { builtInCheck } from "../../core/checks/program-errors.ts";
 import { ClusterTracker } from "../../core/cluster-tracker.ts";
 import type { FaultSpace } from "../../core/fault-search/fault-space.ts";
@@ -39,30 +41,70 @@ export interface SearchSetup {
 }
 
 /** Every service is meant to survive these, except as `fault-models.ts` says. */
-const usualKinds: readonly FaultKind[] = ["crash", "pause", "partition", "isolate", "cut", "oneWay", "clog", "loss", "delay", "drop"];
+const usualKinds: readonly FaultKind[] = [
+	"crash",
+	"pause",
+	"partition",
+	"isolate",
+	"cut",
+	"oneWay",
+	"clog",
+	"loss",
+	"delay",
+	"drop",
+];
 /** These nodes produce the load and report the results, so a crash there would only blind the checks. */
 const clientRoles = ["client", "laptop"];
 
-export function labOverridesOf({ variant, settings, untilUs, story, exploreRaces, withoutScenario }: SearchSpec): LabOverrides {
+export function labOverridesOf({
+	variant,
+	settings,
+	untilUs,
+	story,
+	exploreRaces,
+	withoutScenario,
+}: SearchSpec): LabOverrides {
 	const parameters = Object.fromEntries(settings.map(({ name, value }) => [name, value]));
-	return { variant, parameters, untilUs: untilUs ?? undefined, story, exploreRaces: exploreRaces || undefined, withoutScenario };
+	return {
+		variant,
+		parameters,
+		untilUs: untilUs ?? undefined,
+		story,
+		exploreRaces: exploreRaces || undefined,
+		withoutScenario,
+	};
 }
 
 /** The lab's checks, the built-in one, and then the other invariants of its services. */
 function searchableChecks(plan: Plan): readonly WatchedCheck[] {
 	const own = [...plan.checks, builtInCheck(plan) ?? []].flat().map((check): WatchedCheck => {
 		const { subject } = parseCheck(check.expression, plan);
-		return { ...check, invariant: subject.kind === "invariant" ? (plan.names[subject.name] ?? null) : null, isAdded: false };
+		return {
+			...check,
+			invariant: subject.kind === "invariant" ? (plan.names[subject.name] ?? null) : null,
+			isAdded: false,
+		};
 	});
-	const others = collectInvariants(plan, registry).filter(({ name }) => !own.some(({ invariant }) => invariant === name));
-	return [...own, ...others.map(({ name }) => ({ ...invariantCheck(name, plan, [...registry.values()]), invariant: name, isAdded: true }))];
+	const others = collectInvariants(plan, registry).filter(
+		({ name }) => !own.some(({ invariant }) => invariant === name),
+	);
+	return [
+		...own,
+		...others.map(({ name }) => ({
+			...invariantCheck(name, plan, [...registry.values()]),
+			invariant: name,
+			isAdded: true,
+		})),
+	];
 }
 
 /** Leaves out the added invariants that the lab cannot decide, such as that of a judge if it has none. */
 function defaultChecks(plan: Plan): readonly WatchedCheck[] {
 	const cluster = new ClusterTracker(plan);
 	const undecidable = collectInvariants(plan, registry).filter((invariant) => invariant.appliesTo?.(cluster) === false);
-	return searchableChecks(plan).filter(({ isAdded, invariant }) => !isAdded || !undecidable.some(({ name }) => name === invariant));
+	return searchableChecks(plan).filter(
+		({ isAdded, invariant }) => !isAdded || !undecidable.some(({ name }) => name === invariant),
+	);
 }
 
 function selectChecks(plan: Plan, names: readonly string[]): readonly WatchedCheck[] {
@@ -77,17 +119,26 @@ function selectChecks(plan: Plan, names: readonly string[]): readonly WatchedChe
 	return all.filter((check) => selected.includes(check));
 }
 
-/** A test always watches for program errors. They come first, because the first failed check is reported, and they explain later failures. */
+/**
+ * A test always watches for program errors. They come first, because the first failed check is reported, and they
+ * explain later failures.
+ */
 function selectTestChecks(plan: Plan, names: readonly string[]): readonly WatchedCheck[] {
-	const isAboutErrors = ({ expression }: WatchedCheck): boolean => parseCheck(expression, plan).subject.kind === "programErrors";
-	return [...searchableChecks(plan).filter(isAboutErrors), ...selectChecks(plan, names).filter((check) => !isAboutErrors(check))];
+	const isAboutErrors = ({ expression }: WatchedCheck): boolean =>
+		parseCheck(expression, plan).subject.kind === "programErrors";
+	return [
+		...searchableChecks(plan).filter(isAboutErrors),
+		...selectChecks(plan, names).filter((check) => !isAboutErrors(check)),
+	];
 }
 
 function selectKinds(checks: readonly WatchedCheck[]): readonly FaultKind[] {
 	const excluded = checks.flatMap(({ invariant }) => (invariant === null ? [] : faultsExcludedFor(invariant)));
 	const kinds = usualKinds.filter((kind) => !excluded.includes(kind));
 	if (kinds.length > 0) return kinds;
-	throw new QuorateError("usage", "No kind of fault is inside the fault models of all these checks", { advice: "Select one check, or the kinds of faults." });
+	throw new QuorateError("usage", "No kind of fault is inside the fault models of all these checks", {
+		advice: "Select one check, or the kinds of faults.",
+	});
 }
 
 function parseNodes(text: string, plan: Plan): readonly number[] {
@@ -95,13 +146,17 @@ function parseNodes(text: string, plan: Plan): readonly number[] {
 	const targets = takeTargets(cursor, plan);
 	if (cursor.peek().kind !== "end") cursor.fail(cursor.peek(), "a node");
 	if (targets.some(({ standing }) => standing !== null))
-		throw new QuorateError("usage", `A search needs fixed nodes, and "${text}" changes during a run`, { advice: "Use names, patterns, regions or roles." });
+		throw new QuorateError("usage", `A search needs fixed nodes, and "${text}" changes during a run`, {
+			advice: "Use names, patterns, regions or roles.",
+		});
 	return verticesOf(targets);
 }
 
 function selectNodes(plan: Plan, targets: readonly string[]): readonly string[] {
 	const named = new Set(targets.flatMap((text) => parseNodes(text, plan)));
-	const selected = plan.nodes.filter(({ role }, node) => (targets.length > 0 ? named.has(node) : !clientRoles.includes(role)));
+	const selected = plan.nodes.filter(({ role }, node) =>
+		targets.length > 0 ? named.has(node) : !clientRoles.includes(role),
+	);
 	return (selected.length > 0 ? selected : plan.nodes).map(({ name }) => name);
 }
 
@@ -110,7 +165,8 @@ function selectNodes(plan: Plan, targets: readonly string[]): readonly string[] 
  * @throws QuorateError `usage`, `lab-invalid`, `command-invalid`, `check-invalid`
  */
 export function prepareSearch(lab: LabText, spec: SearchSpec, limits: RunLimits = runLimitsDefault): SearchSetup {
-	if (spec.firstSeed > Number.MAX_SAFE_INTEGER - (spec.seeds - 1)) throw new QuorateError("usage", `The last seed is above ${Number.MAX_SAFE_INTEGER}`);
+	if (spec.firstSeed > Number.MAX_SAFE_INTEGER - (spec.seeds - 1))
+		throw new QuorateError("usage", `The last seed is above ${Number.MAX_SAFE_INTEGER}`);
 	const overrides = labOverridesOf(spec);
 	const { plan, warnings } = compile(lab, registry, overrides);
 	const checks = isTest(spec) ? selectTestChecks(plan, spec.checks) : selectChecks(plan, spec.checks);
@@ -118,7 +174,9 @@ export function prepareSearch(lab: LabText, spec: SearchSpec, limits: RunLimits 
 	const spared = new Set(spec.spared?.flatMap((text) => parseNodes(text, plan)));
 	const space: SearchSetup["space"] = {
 		nodes,
-		linkOnlyTargets: [...plan.nodes, ...plan.switches].map(({ name }) => name).filter((name, vertex) => !nodes.includes(name) && !spared.has(vertex)),
+		linkOnlyTargets: [...plan.nodes, ...plan.switches]
+			.map(({ name }) => name)
+			.filter((name, vertex) => !nodes.includes(name) && !spared.has(vertex)),
 		kinds: spec.kinds.length > 0 ? spec.kinds : selectKinds(checks),
 		faultsMax: spec.faultsMax,
 		wipesMax: 1,

@@ -46,7 +46,12 @@ interface Replayed {
 }
 
 /** @returns null if cancelled */
-async function replayUntilFailure(search: SearchSetup, seed: number, lists: readonly (readonly Fault[])[], options: SearchOptions): Promise<Replayed | null> {
+async function replayUntilFailure(
+	search: SearchSetup,
+	seed: number,
+	lists: readonly (readonly Fault[])[],
+	options: SearchOptions,
+): Promise<Replayed | null> {
 	const { pool, signal } = options;
 	let run: CheckedRun | null = null;
 	const { status, delivered } = await runBatch<CheckedRun | null>({
@@ -55,7 +60,8 @@ async function replayUntilFailure(search: SearchSetup, seed: number, lists: read
 		signal,
 		// The runs after the first failing one are wasted.
 		chunkSizeMax: 1,
-		runChunk: ([index = 0]) => pool.run("searchReplays", { setup: { search, seed, candidates: lists.slice(index, index + 1) }, indices: [0] }),
+		runChunk: ([index = 0]) =>
+			pool.run("searchReplays", { setup: { search, seed, candidates: lists.slice(index, index + 1) }, indices: [0] }),
 		overLimit: () => null,
 		isLast: (result) => failedVerdicts(result).length > 0,
 		onResult(result) {
@@ -66,7 +72,11 @@ async function replayUntilFailure(search: SearchSetup, seed: number, lists: read
 }
 
 /** @returns null if cancelled */
-async function shrinkFailure(setup: SearchSetup, found: Candidate, options: SearchOptions): Promise<SearchFailure | null> {
+async function shrinkFailure(
+	setup: SearchSetup,
+	found: Candidate,
+	options: SearchOptions,
+): Promise<SearchFailure | null> {
 	const search = { ...setup, checks: [found.check] };
 	const total = found.faults.length;
 	options.onProgress?.({ phase: "shrinking", done: 0, total });
@@ -90,7 +100,10 @@ interface SeedsOutcome {
 }
 
 /** Ends at the lowest seed that fails. */
-async function trySeeds(setup: SearchSetup, { pool, signal, onProgress, openStore, part: givenPart }: SearchOptions): Promise<SeedsOutcome> {
+async function trySeeds(
+	setup: SearchSetup,
+	{ pool, signal, onProgress, openStore, part: givenPart }: SearchOptions,
+): Promise<SeedsOutcome> {
 	const part = givenPart ?? wholeBatch;
 	let outcome: SeedsOutcome = { tried: nothingTried, found: null, isCancelled: false };
 	const add = (result: SeedResult): void => {
@@ -99,7 +112,8 @@ async function trySeeds(setup: SearchSetup, { pool, signal, onProgress, openStor
 		if (result.status !== "finished" || result.failure === null) return;
 		const { check: id, faults } = result.failure;
 		const check = setup.checks.find((candidate) => candidate.id === id);
-		if (check === undefined) throw new QuorateError("usage", `The saved result of seed ${seed} is damaged: this search has no check "${id}"`);
+		if (check === undefined)
+			throw new QuorateError("usage", `The saved result of seed ${seed} is damaged: this search has no check "${id}"`);
 		outcome = { ...outcome, found: { seed, check, faults } };
 	};
 	const store = openStore?.();
@@ -114,7 +128,8 @@ async function trySeeds(setup: SearchSetup, { pool, signal, onProgress, openStor
 		resumeAt: outcome.tried.seeds,
 		threads: pool.threads,
 		signal,
-		runChunk: (positions) => pool.run("searchSeeds", { setup, indices: positions.map((position) => indexInBatch(position, part)) }),
+		runChunk: (positions) =>
+			pool.run("searchSeeds", { setup, indices: positions.map((position) => indexInBatch(position, part)) }),
 		overLimit: ({ message }) => ({ status: "overLimit", reason: message }),
 		isLast: (result) => endsSearch(setup.spec, result),
 		onResult(result) {
@@ -127,8 +142,8 @@ async function trySeeds(setup: SearchSetup, { pool, signal, onProgress, openStor
 }
 
 /**
- * First runs the first seed without faults. If a check of the lab or a selected one fails there, that is the result. The result does
- * not depend on the number of threads.
+ * First runs the first seed without faults. If a check of the lab or a selected one fails there, that is the result.
+ * The result does not depend on the number of threads.
  */
 export async function findFailure(prepared: SearchSetup, options: SearchOptions): Promise<SearchResult> {
 	const { spec, space } = prepared;
@@ -136,13 +151,23 @@ export async function findFailure(prepared: SearchSetup, options: SearchOptions)
 	const baseline = await replayUntilFailure(prepared, seed, [[]], options);
 	const failedIds = failedVerdicts(baseline?.run ?? null).map(({ id }) => id);
 	const mayLeaveOut = spec.checks.length === 0 && !isTest(spec);
-	const alreadyViolated = prepared.checks.filter(({ id, isAdded }) => isAdded && mayLeaveOut && failedIds.includes(id)).map(({ id }) => id);
+	const alreadyViolated = prepared.checks
+		.filter(({ id, isAdded }) => isAdded && mayLeaveOut && failedIds.includes(id))
+		.map(({ id }) => id);
 	const setup = { ...prepared, checks: prepared.checks.filter(({ id }) => !alreadyViolated.includes(id)) };
 	const checks = setup.checks.map(({ id }) => id);
-	const empty = { failure: null, checks, alreadyViolated, kinds: [...space.kinds], nodes: [...space.nodes], tried: nothingTried };
+	const empty = {
+		failure: null,
+		checks,
+		alreadyViolated,
+		kinds: [...space.kinds],
+		nodes: [...space.nodes],
+		tried: nothingTried,
+	};
 	if (baseline === null) return { ...empty, status: "cancelled" };
 	const check = setup.checks.find(({ id }) => failedIds.includes(id));
-	if (check !== undefined) return { ...empty, status: "found", failure: describeFailure({ seed, check, faults: [] }, baseline.run, 0) };
+	if (check !== undefined)
+		return { ...empty, status: "found", failure: describeFailure({ seed, check, faults: [] }, baseline.run, 0) };
 	assert(checks.length > 0, "the check for program errors is never left out");
 
 	const { tried, found, isCancelled } = await trySeeds(setup, options);

@@ -4,7 +4,13 @@ import { CheckSet } from "../../core/checks/check-set.ts";
 import { ValueFold } from "../../core/checks/value-fold.ts";
 import { registry } from "../../os/registry.ts";
 import type { SweepLayout, SweepRow } from "../../shared/batch/sweep-row.ts";
-import { combinationAt, combinationLabel, runAt, type SweepGrid, type SweepSpec } from "../../shared/batch/sweep-spec.ts";
+import {
+	combinationAt,
+	combinationLabel,
+	runAt,
+	type SweepGrid,
+	type SweepSpec,
+} from "../../shared/batch/sweep-spec.ts";
 import { type ParsedValue, parseValueExpression } from "../../shared/check/value-expression.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
@@ -41,7 +47,11 @@ function withContext<Result>(context: string, action: () => Result): Result {
 }
 
 /** @throws QuorateError if the lab, a command or a measure is not valid with this combination */
-export function compileCombination({ lab, spec }: Pick<SweepSetup, "lab" | "spec">, grid: SweepGrid, combination: number): CompiledCombination {
+export function compileCombination(
+	{ lab, spec }: Pick<SweepSetup, "lab" | "spec">,
+	grid: SweepGrid,
+	combination: number,
+): CompiledCombination {
 	const label = combinationLabel(grid, combination);
 	return withContext(label === "" ? "" : `With ${label}`, () => {
 		const { plan, warnings } = compile(lab, registry, {
@@ -51,7 +61,9 @@ export function compileCombination({ lab, spec }: Pick<SweepSetup, "lab" | "spec
 			story: spec.story,
 			exploreRaces: spec.exploreRaces || undefined,
 		});
-		const measures = spec.measures.map((expression) => withContext(`measure "${expression}"`, () => parseValueExpression(expression, plan)));
+		const measures = spec.measures.map((expression) =>
+			withContext(`measure "${expression}"`, () => parseValueExpression(expression, plan)),
+		);
 		return { plan, measures, warnings };
 	});
 }
@@ -61,13 +73,15 @@ const compiled = new LRUCache<string, CompiledCombination>({ max: 16 });
 
 function cachedCombination(setup: SweepSetup, combination: number): CompiledCombination {
 	const key = `${setup.id} ${combination}`;
-	const entry = compiled.get(key) ?? (combination === 0 ? setup.first : compileCombination(setup, setup.layout.grid, combination));
+	const entry =
+		compiled.get(key) ?? (combination === 0 ? setup.first : compileCombination(setup, setup.layout.grid, combination));
 	compiled.set(key, entry);
 	return entry;
 }
 
 /** @throws like `compileCombination` */
-export const combinationWarnings = (setup: SweepSetup, combination: number): readonly string[] => cachedCombination(setup, combination).warnings;
+export const combinationWarnings = (setup: SweepSetup, combination: number): readonly string[] =>
+	cachedCombination(setup, combination).warnings;
 
 export async function sweepRun(setup: SweepSetup, index: number): Promise<SweepRow> {
 	const { layout, limits } = setup;
@@ -77,14 +91,17 @@ export async function sweepRun(setup: SweepSetup, index: number): Promise<SweepR
 		const checks = new CheckSet(plan, registry);
 		const folds = measures.map((measure) => new ValueFold(measure, plan, registry));
 		const end = await runHeadless({ plan, seed, observers: [checks, ...folds], limits });
-		if (end === null) return { status: "overLimit", reason: `It has more than ${formatThousands(limits.eventsMax)} events` };
+		if (end === null)
+			return { status: "overLimit", reason: `It has more than ${formatThousands(limits.eventsMax)} events` };
 		const results = new Map(checks.verdicts(plan.untilUs).map(({ id, result }) => [id, result]));
 		return {
 			status: "finished",
 			...end,
 			// The built-in check for program errors has a verdict only if it does not pass.
 			checks: layout.checks.map((id) => results.get(id) ?? "passed"),
-			measures: folds.map((fold) => fold.read(plan.untilUs)).map(({ number, text }) => number ?? (text === "" ? null : text)),
+			measures: folds
+				.map((fold) => fold.read(plan.untilUs))
+				.map(({ number, text }) => number ?? (text === "" ? null : text)),
 		};
 	} catch (error) {
 		// One run that hits a bug must not cost the results of all others.

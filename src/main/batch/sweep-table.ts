@@ -13,7 +13,8 @@ const noteColumn = "note";
 const unitSuffixes: { readonly [unit: string]: string } = { us: " (us)", perSecond: " (per second)" };
 
 /** A negative number is a number, not a formula. */
-const formatCell = (cell: Cell): string => (typeof cell === "number" || /^-\d+(\.\d+)?(e-?\d+)?$/.test(cell ?? "") ? String(cell) : csvTextCell(cell ?? ""));
+const formatCell = (cell: Cell): string =>
+	typeof cell === "number" || /^-\d+(\.\d+)?(e-?\d+)?$/.test(cell ?? "") ? String(cell) : csvTextCell(cell ?? "");
 
 const formatLine = (cells: readonly Cell[]): string => `${cells.map(formatCell).join(",")}\r\n`;
 
@@ -50,7 +51,11 @@ const writeCharsMin = 65_536;
  * @param rows all rows of the sweep, in order
  * @throws QuorateError `usage`, `disk-full`
  */
-export async function writeSweepCsv(path: string, layout: SweepLayout, rows: Iterable<SweepRow>): Promise<SweepSummary> {
+export async function writeSweepCsv(
+	path: string,
+	layout: SweepLayout,
+	rows: Iterable<SweepRow>,
+): Promise<SweepSummary> {
 	const summary = new SweepSummary(layout);
 	const total = runCount(layout.grid);
 	await writeFileAtomically(path, async (sink) => {
@@ -64,7 +69,10 @@ export async function writeSweepCsv(path: string, layout: SweepLayout, rows: Ite
 			await sink.write(Buffer.from(text));
 			text = "";
 		}
-		if (index < total) throw new QuorateError("usage", `${path} was not written: its saved runs were changed`, { advice: "Give the same command again." });
+		if (index < total)
+			throw new QuorateError("usage", `${path} was not written: its saved runs were changed`, {
+				advice: "Give the same command again.",
+			});
 		await sink.write(Buffer.from(text));
 	});
 	return summary;

@@ -10,21 +10,34 @@ import { prepareSweep, type SweepOptions, validateSweep } from "./sweep.ts";
 import { sweepRun } from "./sweep-job.ts";
 import { writeSweepCsv } from "./sweep-table.ts";
 
-const baseSpec: SweepSpec = { variant: "", firstSeed: 1, seeds: 1, settings: [], story: [], untilUs: null, exploreRaces: false, measures: [] };
+const baseSpec: SweepSpec = {
+	variant: "",
+	firstSeed: 1,
+	seeds: 1,
+	settings: [],
+	story: [],
+	untilUs: null,
+	exploreRaces: false,
+	measures: [],
+};
 /** Runs the tasks on this thread. */
-const pool = { threads: 2, run: (task: keyof typeof batchTasks, input: never) => batchTasks[task](input) } as SweepOptions["pool"];
+const pool = {
+	threads: 2,
+	run: (task: keyof typeof batchTasks, input: never) => batchTasks[task](input),
+} as SweepOptions["pool"];
 
 test("a command or measure that is invalid in a later combination is refused, with that combination", async () => {
 	const settings = [{ name: "servers", values: "5,4" }];
 	const setup = prepareSweep(readLab("front-door"), { ...baseSpec, settings, measures: ["requests to web-5"] });
 	await expect(validateSweep(setup, { pool })).rejects.toThrow(/^With servers=4: measure "requests to web-5": .*web-5/);
-	await expect(validateSweep(prepareSweep(readLab("front-door"), { ...baseSpec, settings, story: ["1s crash web-5"] }), { pool })).rejects.toThrow(
-		"With servers=4",
-	);
+	await expect(
+		validateSweep(prepareSweep(readLab("front-door"), { ...baseSpec, settings, story: ["1s crash web-5"] }), { pool }),
+	).rejects.toThrow("With servers=4");
 });
 
 test("a run may have exactly the limit of events, and one more makes a row that says so", async () => {
-	const rowWith = (eventsMax: number): Promise<SweepRow> => sweepRun(prepareSweep(readLab("ping"), { ...baseSpec, untilUs: 1_000_000 }, { eventsMax }), 0);
+	const rowWith = (eventsMax: number): Promise<SweepRow> =>
+		sweepRun(prepareSweep(readLab("ping"), { ...baseSpec, untilUs: 1_000_000 }, { eventsMax }), 0);
 	const row = await rowWith(1_000_000);
 	const events = row.status === "finished" ? row.events : expect.unreachable(row.reason);
 	expect(await rowWith(events)).toEqual(row);
@@ -58,7 +71,12 @@ test("the table has a row for each run, and no cell that a spreadsheet would eva
 		["a,b", "-2", "8", "", "", "over limit", "", "", "Too long"],
 	]);
 	expect(summary.combinations).toMatchObject([
-		{ runs: 2, results: { passed: 1, failed: 1 }, failuresByCheck: [1], measures: [{ count: 2, sum: 6, min: -3, max: 9 }] },
+		{
+			runs: 2,
+			results: { passed: 1, failed: 1 },
+			failuresByCheck: [1],
+			measures: [{ count: 2, sum: 6, min: -3, max: 9 }],
+		},
 		{ runs: 2, results: { failed: 0, undecided: 1, overLimit: 1 }, failuresByCheck: [0], measures: [{ count: 0 }] },
 	]);
 });

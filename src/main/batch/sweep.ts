@@ -17,7 +17,8 @@ import { compileCombination, type SweepSetup } from "./sweep-job.ts";
  * @throws QuorateError `usage`, `lab-invalid`, `command-invalid`, `check-invalid`
  */
 export function prepareSweep(lab: LabText, spec: SweepSpec, limits: RunLimits = runLimitsDefault): SweepSetup {
-	if (spec.measures.length > sweepLimits.measures) throw new QuorateError("usage", `A sweep can have at most ${sweepLimits.measures} measures`);
+	if (spec.measures.length > sweepLimits.measures)
+		throw new QuorateError("usage", `A sweep can have at most ${sweepLimits.measures} measures`);
 	const grid = resolveGrid(spec, describeLab(lab.text, lab.fileName).parameters);
 	const first = compileCombination({ lab, spec }, grid, 0);
 	const { plan, measures } = first;
@@ -25,7 +26,10 @@ export function prepareSweep(lab: LabText, spec: SweepSpec, limits: RunLimits = 
 		grid,
 		parameters: Object.entries(plan.parameters).map(([name, value]) => ({ name, value: String(value) })),
 		checks: [...plan.checks, builtInCheck(plan)].flatMap((check) => check?.id ?? []),
-		measures: measures.map(({ unit, comparison }, position) => ({ expression: spec.measures[position] as string, unit: comparison === null ? unit : "count" })),
+		measures: measures.map(({ unit, comparison }, position) => ({
+			expression: spec.measures[position] as string,
+			unit: comparison === null ? unit : "count",
+		})),
 	};
 	return { id: hashJson([lab.text, spec]), lab: { ...lab, guide: "" }, spec, layout, limits, first };
 }
@@ -46,7 +50,8 @@ export async function validateSweep(setup: SweepSetup, { pool, ...options }: Poo
 	await runBatch({
 		...options,
 		count: combinationCount(setup.layout.grid),
-		// `prepareSweep` has compiled the first. A sweep over seeds alone thus starts all its threads at once, with its first runs.
+		// `prepareSweep` has compiled the first. A sweep over seeds alone thus starts all its threads at once, with its
+		// first runs.
 		resumeAt: 1,
 		threads: pool.threads,
 		runChunk: (indices) => pool.run("combinationWarnings", { setup, indices }),
@@ -67,12 +72,16 @@ export interface SweepOptions extends PoolOptions, Pick<Batch<unknown>, "resumeA
 }
 
 /** Call `validateSweep` first. */
-export function runSweep(setup: SweepSetup, { pool, part = wholeBatch, onRow, ...options }: SweepOptions): Promise<BatchOutcome> {
+export function runSweep(
+	setup: SweepSetup,
+	{ pool, part = wholeBatch, onRow, ...options }: SweepOptions,
+): Promise<BatchOutcome> {
 	return runBatch<SweepRow>({
 		...options,
 		count: partSize(runCount(setup.layout.grid), part),
 		threads: pool.threads,
-		runChunk: (positions) => pool.run("sweepRuns", { setup, indices: positions.map((position) => indexInBatch(position, part)) }),
+		runChunk: (positions) =>
+			pool.run("sweepRuns", { setup, indices: positions.map((position) => indexInBatch(position, part)) }),
 		overLimit: ({ message }) => ({ status: "overLimit", reason: message }),
 		onResult: (row, position) => onRow(row, indexInBatch(position, part)),
 	});

@@ -1,6 +1,6 @@
 /**
- * Runs the tasks of a thread entry in parallel on worker threads, with time and memory limits. A thread that exceeds a limit is
- * terminated and replaced.
+ * Runs the tasks of a thread entry in parallel on worker threads, with time and memory limits. A thread that exceeds a
+ * limit is terminated and replaced.
  */
 import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";
@@ -34,7 +34,10 @@ export class TaskPool<Tasks extends TaskTable> {
 	#closed: Promise<unknown> | null = null;
 
 	/** @param entry a thread entry that calls `serveTasks` with `Tasks` */
-	constructor(entry: URL, { threads = availableParallelism(), heapMb = defaultLimits.heapMb, timeMs = defaultLimits.timeMs }: WorkLimits = {}) {
+	constructor(
+		entry: URL,
+		{ threads = availableParallelism(), heapMb = defaultLimits.heapMb, timeMs = defaultLimits.timeMs }: WorkLimits = {},
+	) {
 		this.threads = threads;
 		this.#limits = { heapMb, timeMs };
 		this.#enqueue = pLimit(threads);
@@ -45,15 +48,24 @@ export class TaskPool<Tasks extends TaskTable> {
 		});
 	}
 
-	/** Starts up to `countMax` threads ahead of the first task. A thread that fails to start is replaced, and the task reports the cause. */
+	/**
+	 * Starts up to `countMax` threads ahead of the first task. A thread that fails to start is replaced, and the task
+	 * reports the cause.
+	 */
 	startThreads(countMax: number): void {
 		// `methods` is workerpool's built-in task that does no work.
-		for (let thread = 0; thread < Math.min(countMax, this.threads); thread++) this.#enqueue(() => this.#execute("methods", null)).catch(() => undefined);
+		for (let thread = 0; thread < Math.min(countMax, this.threads); thread++)
+			this.#enqueue(() => this.#execute("methods", null)).catch(() => undefined);
 	}
 
 	/** @throws QuorateError from the task, `too-busy` if it exceeds a limit, or `cancelled` if the pool is closed */
-	async run<Task extends keyof Tasks & string>(task: Task, input: Parameters<Tasks[Task]>[0]): Promise<Awaited<ReturnType<Tasks[Task]>>> {
-		const result = (await this.#enqueue(() => this.#execute(task, input))) as TaskResult<Awaited<ReturnType<Tasks[Task]>>>;
+	async run<Task extends keyof Tasks & string>(
+		task: Task,
+		input: Parameters<Tasks[Task]>[0],
+	): Promise<Awaited<ReturnType<Tasks[Task]>>> {
+		const result = (await this.#enqueue(() => this.#execute(task, input))) as TaskResult<
+			Awaited<ReturnType<Tasks[Task]>>
+		>;
 		if ("error" in result) throw deserialiseError(result.error);
 		return result.output;
 	}
@@ -67,8 +79,10 @@ export class TaskPool<Tasks extends TaskTable> {
 		} catch (error) {
 			const { name, message } = error as Error;
 			const limitText = formatDurationText(timeMs * 1_000);
-			if (/memory limit/i.test(message)) throw new QuorateError("too-busy", `It needs more than ${heapMb} MB of memory`);
-			if (/timeout/i.test(`${name} ${message}`)) throw new QuorateError("too-busy", `It takes longer than ${limitText}`);
+			if (/memory limit/i.test(message))
+				throw new QuorateError("too-busy", `It needs more than ${heapMb} MB of memory`);
+			if (/timeout/i.test(`${name} ${message}`))
+				throw new QuorateError("too-busy", `It takes longer than ${limitText}`);
 			throw this.#closed === null ? error : new QuorateError("cancelled", "Cancelled");
 		}
 	}

@@ -12,7 +12,12 @@ import { lessonIdFor } from "../../shared/lesson/lesson-id.ts";
 import { formatCount } from "../../shared/units.ts";
 import { AnswerSheet } from "../assignment/answer-sheet.ts";
 import { openHandIn } from "../assignment/hand-in-file.ts";
-import { type AssignedLesson, createSeedTester, makeAssignment, questionsToAssign } from "../assignment/new-assignment.ts";
+import {
+	type AssignedLesson,
+	createSeedTester,
+	makeAssignment,
+	questionsToAssign,
+} from "../assignment/new-assignment.ts";
 import { backUp, makeOutputFolder, writeJson } from "../assignment/output-files.ts";
 import { saveHandIn } from "../assignment/save-hand-in.ts";
 import { WorkPool } from "../assignment/work-pool.ts";
@@ -34,7 +39,10 @@ export interface NewAssignmentFlags extends LibraryFlag {
 	readonly force?: boolean;
 }
 
-/** Parses a lesson argument: `load-balancer`, `./mine/lesson.md`, or either with questions: `load-balancer:spare,balancer`. */
+/**
+ * Parses a lesson argument: `load-balancer`, `./mine/lesson.md`, or either with questions:
+ * `load-balancer:spare,balancer`.
+ */
 function parseLessonArgument(argument: string, flags: LibraryFlag, terminal: Terminal): AssignedLesson {
 	const [, name = argument, list = ""] = /^(.+?)(?::([a-z0-9,-]+))?$/.exec(argument) ?? [];
 	const isOpen = lessonIds().includes(name);
@@ -42,10 +50,14 @@ function parseLessonArgument(argument: string, flags: LibraryFlag, terminal: Ter
 	return { text, isOpen, questions: list.split(",").filter((question) => question !== "") };
 }
 
-/** A lesson file's id is its folder name. If different files would share an id, each gets a unique id derived from its path. */
+/**
+ * A lesson file's id is its folder name. If different files would share an id, each gets a unique id derived from its
+ * path.
+ */
 function withDistinctIds(lessons: readonly AssignedLesson[]): readonly AssignedLesson[] {
 	const collides = ({ text, isOpen }: AssignedLesson): boolean =>
-		!isOpen && lessons.some((other) => other.text.id === text.id && resolve(other.text.fileName) !== resolve(text.fileName));
+		!isOpen &&
+		lessons.some((other) => other.text.id === text.id && resolve(other.text.fileName) !== resolve(text.fileName));
 	const usedIds = lessons.filter((lesson) => !collides(lesson)).map(({ text }) => text.id);
 	return lessons.map((lesson) => {
 		if (!collides(lesson)) return lesson;
@@ -63,13 +75,16 @@ function resolveTitle(lessons: readonly AssignedLesson[], titleOption: string | 
 			.map((lesson) => lesson.title)
 			.join(", ");
 	if (title.trim() === "" || title.length > assignmentLimits.titleChars)
-		throw new QuorateError("usage", `The title needs 1 to ${assignmentLimits.titleChars} characters`, { advice: "Give another one with --title." });
+		throw new QuorateError("usage", `The title needs 1 to ${assignmentLimits.titleChars} characters`, {
+			advice: "Give another one with --title.",
+		});
 	return title;
 }
 
 function parseIntegerOption(option: string, argument: string, max: number): number {
 	const number = /^\d{1,9}$/.test(argument) ? Number(argument) : 0;
-	if (number < 1 || number > max) throw new QuorateError("usage", `"${argument}" is not possible for ${option}; write 1 to ${max}`);
+	if (number < 1 || number > max)
+		throw new QuorateError("usage", `"${argument}" is not possible for ${option}; write 1 to ${max}`);
 	return number;
 }
 
@@ -77,7 +92,8 @@ function parsePointsOption(argument: readonly string[]): AssignmentKey["points"]
 	return Object.fromEntries(
 		argument.map((entry) => {
 			const [, name = "", points = ""] = /^([^=]+)=(\d{1,3}(?:\.5)?)$/.exec(entry) ?? [];
-			if (name === "" || Number(points) > 100) throw new QuorateError("usage", `"${entry}" is not possible for --points; write load-balancer/spare=3`);
+			if (name === "" || Number(points) > 100)
+				throw new QuorateError("usage", `"${entry}" is not possible for --points; write load-balancer/spare=3`);
 			return [name, Number(points)];
 		}),
 	);
@@ -92,15 +108,22 @@ const slugify = (title: string): string =>
 		.slice(0, 60) || "assignment";
 
 /** @throws QuorateError `usage`, `lab-invalid` */
-export async function newAssignmentCommand(names: readonly string[], flags: NewAssignmentFlags, terminal: Terminal): Promise<ExitCode> {
+export async function newAssignmentCommand(
+	names: readonly string[],
+	flags: NewAssignmentFlags,
+	terminal: Terminal,
+): Promise<ExitCode> {
 	const lessons = withDistinctIds(names.map((name) => parseLessonArgument(name, flags, terminal)));
 	const seeds = parseIntegerOption("--seeds", flags.seeds, 1_000);
 	const title = resolveTitle(lessons, flags.title);
-	const [assignmentFile, keyFile] = ["assignment", "key"].map((kind) => join(flags.out, `${slugify(title)}.${kind}.json`)) as [string, string];
+	const [assignmentFile, keyFile] = ["assignment", "key"].map((kind) =>
+		join(flags.out, `${slugify(title)}.${kind}.json`),
+	) as [string, string];
 	const existing = [assignmentFile, keyFile].find((path) => existsSync(path));
 	if (existing !== undefined && flags.force !== true)
 		throw new QuorateError("usage", `${existing} already exists`, {
-			advice: "Use another title. Or use --force for a new assignment with this title; the old files are kept as backups.",
+			advice:
+				"Use another title. Or use --force for a new assignment with this title; the old files are kept as backups.",
 		});
 	makeOutputFolder(flags.out);
 	const pool = new WorkPool();
@@ -119,9 +142,15 @@ export async function newAssignmentCommand(names: readonly string[], flags: NewA
 		terminal.line(`${title}: ${formatCount(questions.length, "question")}, ${formatCount(seeds, "different run")}`);
 		terminal.line(`  ${assignmentFile}  for students; it has no answers`);
 		terminal.line(`  ${keyFile}  your key; keep it`);
-		if (backups.length > 0) terminal.note(`quorate: this is a new assignment. Hand-ins for the old one need the old key. Kept: ${backups.join(", ")}`);
+		if (backups.length > 0)
+			terminal.note(
+				`quorate: this is a new assignment. Hand-ins for the old one need the old key. Kept: ${backups.join(", ")}`,
+			);
 		const builtInTitles = key.parts.filter(({ isOpen }) => isOpen).map(({ cases }) => cases[0]?.title);
-		if (builtInTitles.length > 0) terminal.note(`quorate: for practice only, because everybody can read the answers in Quorate: ${builtInTitles.join(", ")}`);
+		if (builtInTitles.length > 0)
+			terminal.note(
+				`quorate: for practice only, because everybody can read the answers in Quorate: ${builtInTitles.join(", ")}`,
+			);
 		return exitCodes.ok;
 	} finally {
 		progress.end();
@@ -136,7 +165,10 @@ export interface WorkFlags {
 	readonly out?: string;
 }
 
-/** Prints the assignment with the answers so far; with `--out`, writes the hand-in instead. @throws QuorateError `usage` */
+/**
+ * Prints the assignment with the answers so far; with `--out`, writes the hand-in instead.
+ * @throws QuorateError `usage`
+ */
 export function workCommand(path: string, { name, number, answers, out }: WorkFlags, terminal: Terminal): ExitCode {
 	const assignment = readAssignment(readTextFile(path, { fileName: path, bytesMax: assignmentLimits.fileBytes }), path);
 	const student = studentSchema.safeParse({ name: name.trim(), number: number.trim() });
@@ -146,19 +178,34 @@ export function workCommand(path: string, { name, number, answers, out }: WorkFl
 	const print = (text: string): void => {
 		if (out === undefined) terminal.line(text.replaceAll(/[^\t\n\P{Cc}]/gu, " "));
 	};
-	const { lessons, missing, unsolved, failedTests } = applyAnswerSheet({ cases: assignCases(assignment, student.data), sheet, simulator, print });
+	const { lessons, missing, unsolved, failedTests } = applyAnswerSheet({
+		cases: assignCases(assignment, student.data),
+		sheet,
+		simulator,
+		print,
+	});
 	sheet.rejectUnknownQuestions();
 	if (unsolved.length > 0) terminal.note(`quorate: the goal is not reached: ${unsolved.join(", ")}`);
 	for (const failedTest of failedTests) terminal.note(`quorate: ${failedTest}`);
 	if (out === undefined) return exitCodes.ok;
-	const header = { assignment: assignment.id, title: assignment.title, quorate: programVersion(), student: student.data, work: randomBytes(8).toString("hex") };
+	const header = {
+		assignment: assignment.id,
+		title: assignment.title,
+		quorate: programVersion(),
+		student: student.data,
+		work: randomBytes(8).toString("hex"),
+	};
 	const target = join(out, handInFileName(header));
 	makeOutputFolder(out);
 	const work = existsSync(target) ? existingWorkId(target, header) : header.work;
 	const staging = mkdtempSync(join(out, ".hand-in-"));
 	try {
 		const staged = join(staging, "partial");
-		const counts = saveHandIn(staged, { header: { ...header, work }, lessons, attachments: [], nowMs: Date.now() }, simulator);
+		const counts = saveHandIn(
+			staged,
+			{ header: { ...header, work }, lessons, attachments: [], nowMs: Date.now() },
+			simulator,
+		);
 		const [backup] = backUp([target]);
 		renameSync(staged, target);
 		terminal.line(`${target}: ${formatCount(counts.answers, "answer")}, ${formatCount(counts.runs, "run")}`);
@@ -170,7 +217,10 @@ export function workCommand(path: string, { name, number, answers, out }: WorkFl
 	return exitCodes.ok;
 }
 
-/** The work id of the hand-in that is about to be replaced. @throws QuorateError `usage` if the file is anything else */
+/**
+ * The work id of the hand-in that is about to be replaced.
+ * @throws QuorateError `usage` if the file is anything else
+ */
 function existingWorkId(path: string, { assignment, student }: HandInHeader): string {
 	const { session, handIn } = openHandIn(path);
 	session?.close();

@@ -15,16 +15,26 @@ export function addAssignmentCommands(program: Command, terminal: Terminal, fini
 	const assignment = program.command("assignment").description("make an assignment, or work on one without the window");
 	assignment
 		.command("new")
-		.argument("<lessons...>", "names of lessons, or your own lesson files; with :question,question for some of their questions")
+		.argument(
+			"<lessons...>",
+			"names of lessons, or your own lesson files; with :question,question for some of their questions",
+		)
 		.description("make the file for students, and the key")
 		.option("--title <text>", "title (default: that of the lessons)")
 		.option("--seeds <n>", "how many different runs there are", "30")
-		.option("--points <name=n>", "points of a question, such as load-balancer/spare=3 (default: 2); can be repeated", collect, [])
+		.option(
+			"--points <name=n>",
+			"points of a question, such as load-balancer/spare=3 (default: 2); can be repeated",
+			collect,
+			[],
+		)
 		.option("--out <folder>", "folder for the two files", ".")
 		.option("--force", "replace existing files, and keep them as backups")
 		.option(...libraryOption)
 		.hook("preAction", requireAnswersOn)
-		.action(async (lessons: readonly string[], flags: NewAssignmentFlags) => finish(await newAssignmentCommand(lessons, flags, terminal)));
+		.action(async (lessons: readonly string[], flags: NewAssignmentFlags) =>
+			finish(await newAssignmentCommand(lessons, flags, terminal)),
+		);
 	assignment
 		.command("work")
 		.argument("<file>", "the file of the assignment")
@@ -44,7 +54,9 @@ export function addAssignmentCommands(program: Command, terminal: Terminal, fini
 		.option("--points <n>", "points of the question")
 		.option("--drop", "remove the question from all marks")
 		.option("--case <n>", "only for students with this set of the lesson's numbers", Number)
-		.action((key: string, question: string | undefined, flags: CorrectFlags) => finish(correctCommand(key, question, flags, terminal)));
+		.action((key: string, question: string | undefined, flags: CorrectFlags) =>
+			finish(correctCommand(key, question, flags, terminal)),
+		);
 
 	const mark = program
 		.command("mark")
@@ -58,7 +70,12 @@ export function addAssignmentCommands(program: Command, terminal: Terminal, fini
 		.option("--overwrite", "replace points that were entered by hand in --fill")
 		.option("--roster <file>", "the class list: a downloaded gradebook, or a table with name and number")
 		.option("--assign <file=student>", "say whose hand-in a file is; can be repeated", collect, [])
-		.option("--set <student=points>", "override a total, or with student:lesson/question one answer; can be repeated", collect, []);
+		.option(
+			"--set <student=points>",
+			"override a total, or with student:lesson/question one answer; can be repeated",
+			collect,
+			[],
+		);
 	addPoolOptions(mark, "hand-in")
 		.hook("preAction", requireAnswersOn)
 		.action(async (folder: string | undefined, flags: MarkFlags) => finish(await markCommand(folder, flags, terminal)));

@@ -26,7 +26,10 @@ export function collect(value: string, previous: readonly string[]): readonly st
 export function addRunLimitOptions(command: Command): Command {
 	return command
 		.option("--max-events <n>", "events for each run", String(runLimitsDefault.eventsMax))
-		.option("--watchdog <duration>", "in labs with faulty programs, stop a node that does not respond for this time (default: 5s)");
+		.option(
+			"--watchdog <duration>",
+			"in labs with faulty programs, stop a node that does not respond for this time (default: 5s)",
+		);
 }
 
 export function parseRunLimits({ maxEvents, watchdog }: RunLimitFlags): RunLimits {
@@ -37,9 +40,14 @@ export function parseRunLimits({ maxEvents, watchdog }: RunLimitFlags): RunLimit
 }
 
 /** For commands whose parts are journals next to `--out`. @returns null without `--part` */
-export function parsePartFlags({ part, merge, out }: Pick<PoolFlags, "part" | "merge"> & { readonly out?: string }): Part | null {
+export function parsePartFlags({
+	part,
+	merge,
+	out,
+}: Pick<PoolFlags, "part" | "merge"> & { readonly out?: string }): Part | null {
 	if (part !== undefined && merge === true) throw new QuorateError("usage", "Use --part or --merge, not both");
-	if ((part !== undefined || merge === true) && out === undefined) throw new QuorateError("usage", "--part and --merge need --out FILE");
+	if ((part !== undefined || merge === true) && out === undefined)
+		throw new QuorateError("usage", "--part and --merge need --out FILE");
 	return part === undefined ? null : parsePart(part);
 }
 
@@ -67,7 +75,11 @@ export interface BatchControls {
 
 /** Runs `work` with a progress bar and signal handling, and closes the pool afterwards. */
 export async function withBatchControls<Result>(
-	{ terminal, label, pool }: { readonly terminal: Terminal; readonly label: string; readonly pool: { close(): Promise<void> } },
+	{
+		terminal,
+		label,
+		pool,
+	}: { readonly terminal: Terminal; readonly label: string; readonly pool: { close(): Promise<void> } },
 	work: (controls: BatchControls) => Promise<Result>,
 ): Promise<Result> {
 	const progress = new Progress(terminal, label);

@@ -9,14 +9,21 @@ function findBenchScript(): string {
 	for (let folder = import.meta.dirname; ; folder = dirname(folder)) {
 		const candidate = join(folder, "scripts", "bench", "run.ts");
 		if (existsSync(candidate)) return candidate;
-		if (dirname(folder) === folder) throw new QuorateError("usage", "This installation has no benchmarks", { advice: "Run them in a checkout of Quorate." });
+		if (dirname(folder) === folder)
+			throw new QuorateError("usage", "This installation has no benchmarks", {
+				advice: "Run them in a checkout of Quorate.",
+			});
 	}
 }
 
 export function benchCommand(args: readonly string[]): Promise<ExitCode> {
 	const child = spawn(process.execPath, [findBenchScript(), ...args], { stdio: "inherit" });
 	return new Promise((resolve, reject) => {
-		child.once("error", (error) => reject(new QuorateError("internal", `The benchmarks could not be started: ${error.message}`)));
-		child.once("close", (status) => resolve(status === 0 ? exitCodes.ok : status === 2 ? exitCodes.usage : exitCodes.internal));
+		child.once("error", (error) =>
+			reject(new QuorateError("internal", `The benchmarks could not be started: ${error.message}`)),
+		);
+		child.once("close", (status) =>
+			resolve(status === 0 ? exitCodes.ok : status === 2 ? exitCodes.usage : exitCodes.internal),
+		);
 	});
 }

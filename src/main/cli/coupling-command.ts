@@ -16,7 +16,10 @@ const threadsMax = 64;
 export async function couplingCommand(flags: CouplingFlags, terminal: Terminal): Promise<ExitCode> {
 	const threads = flags.threads === undefined ? defaultThreadCount() : Number(flags.threads);
 	if (!Number.isInteger(threads) || threads < 2 || threads > threadsMax)
-		throw new QuorateError("usage", `--threads must be a whole number from 2 to ${threadsMax}; found "${flags.threads}"`);
+		throw new QuorateError(
+			"usage",
+			`--threads must be a whole number from 2 to ${threadsMax}; found "${flags.threads}"`,
+		);
 	const report = await runCouplingBenchmark({ threads });
 	if (flags.json !== true) printReport(report, terminal);
 	else terminal.line(JSON.stringify(report));
@@ -30,14 +33,29 @@ function formatNanoseconds(nanoseconds: number): string {
 
 function printReport({ threads, counter, sum, matrix, death }: CouplingReport, terminal: Terminal): void {
 	const { atomic, plain, roundTrip } = counter;
-	const row = (label: string, shared: string, messages: string) => terminal.line(`${label.padEnd(38)}${shared.padEnd(26)}${messages}`);
-	terminal.line(`Shared memory and messages on this computer, with ${threads} threads. The results vary with the load.`);
+	const row = (label: string, shared: string, messages: string) =>
+		terminal.line(`${label.padEnd(38)}${shared.padEnd(26)}${messages}`);
+	terminal.line(
+		`Shared memory and messages on this computer, with ${threads} threads. The results vary with the load.`,
+	);
 	terminal.line();
 	row("", "shared memory", "messages");
-	row("one access to shared data", formatNanoseconds(atomic.nanosecondsEach), `${formatNanoseconds(roundTrip.nanosecondsEach)} round trip`);
+	row(
+		"one access to shared data",
+		formatNanoseconds(atomic.nanosecondsEach),
+		`${formatNanoseconds(roundTrip.nanosecondsEach)} round trip`,
+	);
 	row(`sum of ${formatCount(sum.items)} numbers`, `${sum.sharedMs.toFixed(1)} ms`, `${sum.sentMs.toFixed(1)} ms`);
-	row(`product of ${matrix.order} x ${matrix.order} matrices`, `${matrix.sharedMs.toFixed(1)} ms`, `${matrix.sentMs.toFixed(1)} ms`);
-	row("results", sum.isRight && matrix.isRight ? "correct" : "WRONG", sum.isRight && matrix.isRight ? "correct" : "WRONG");
+	row(
+		`product of ${matrix.order} x ${matrix.order} matrices`,
+		`${matrix.sharedMs.toFixed(1)} ms`,
+		`${matrix.sentMs.toFixed(1)} ms`,
+	);
+	row(
+		"results",
+		sum.isRight && matrix.isRight ? "correct" : "WRONG",
+		sum.isRight && matrix.isRight ? "correct" : "WRONG",
+	);
 	row(
 		"after one thread crashes",
 		death.shared.isLockFree ? "the others continue" : "the others wait",
@@ -47,5 +65,7 @@ function printReport({ threads, counter, sum, matrix, death }: CouplingReport, t
 	terminal.line(
 		`${formatCount(counter.times)} increments without atomic operations: ${formatCount(plain.counted)} counted, ${(plain.lostRatio * 100).toFixed(1)}% lost, ${formatNanoseconds(plain.nanosecondsEach)} each. With atomic operations: ${formatCount(atomic.counted)} counted.`,
 	);
-	terminal.line(`One message takes as long as ${formatCount(roundTrip.nanosecondsEach / atomic.nanosecondsEach)} accesses to shared memory.`);
+	terminal.line(
+		`One message takes as long as ${formatCount(roundTrip.nanosecondsEach / atomic.nanosecondsEach)} accesses to shared memory.`,
+	);
 }

@@ -10,7 +10,10 @@ import { Terminal } from "./terminal.ts";
 
 function createTerminal(): { readonly terminal: Terminal; stderr(): string } {
 	const [out, err] = [new PassThrough(), new PassThrough()];
-	return { terminal: new Terminal(out as unknown as WriteStream, err as unknown as WriteStream, {}), stderr: () => String(err.read() ?? "") };
+	return {
+		terminal: new Terminal(out as unknown as WriteStream, err as unknown as WriteStream, {}),
+		stderr: () => String(err.read() ?? ""),
+	};
 }
 
 function assertionError(): unknown {
@@ -36,11 +39,25 @@ describe("crash report", () => {
 
 	test("an internal error writes the seed, repro command and stack, and returns exit code 70", () => {
 		const { terminal, stderr } = createTerminal();
-		const code = printRunError(assertionError(), { lab: "ping", seed: 42, again: "quorate run ping --seed 42", saved: "a.quorate" }, terminal);
+		const code = printRunError(
+			assertionError(),
+			{ lab: "ping", seed: 42, again: "quorate run ping --seed 42", saved: "a.quorate" },
+			terminal,
+		);
 		const [name = ""] = readdirSync(folder);
-		const report = JSON.parse(readFileSync(join(folder, name), "utf8")) as { seed: number; again: string; error: string; stack: string };
+		const report = JSON.parse(readFileSync(join(folder, name), "utf8")) as {
+			seed: number;
+			again: string;
+			error: string;
+			stack: string;
+		};
 		expect(code).toBe(70);
-		expect(report).toMatchObject({ lab: "ping", seed: 42, again: "quorate run ping --seed 42", error: "invariant broken: one is more than two" });
+		expect(report).toMatchObject({
+			lab: "ping",
+			seed: 42,
+			again: "quorate run ping --seed 42",
+			error: "invariant broken: one is more than two",
+		});
 		expect(report.stack).toContain("crash-report.test");
 		const text = stderr();
 		expect(text).toMatch(/internal error: invariant broken: one is more than two/);
@@ -57,7 +74,13 @@ describe("crash report", () => {
 
 	test("is not written for expected errors", () => {
 		const { terminal, stderr } = createTerminal();
-		expect(printRunError(new QuorateError("usage", "no such thing", { kept: "All is well.", advice: "Ask for another." }), {}, terminal)).toBe(2);
+		expect(
+			printRunError(
+				new QuorateError("usage", "no such thing", { kept: "All is well.", advice: "Ask for another." }),
+				{},
+				terminal,
+			),
+		).toBe(2);
 		expect(printRunError(new QuorateError("verify-differs", "it differs"), {}, terminal)).toBe(3);
 		expect(stderr()).toBe("quorate: no such thing\n  All is well.\n  Ask for another.\nquorate: it differs\n");
 		expect(readdirSync(folder)).toEqual([]);
@@ -77,8 +100,10 @@ describe("Terminal", () => {
 	});
 
 	test("uses colour only on a TTY, and respects NO_COLOR", () => {
-		const stream = (isTTY: boolean): WriteStream => Object.assign(new PassThrough(), { isTTY }) as unknown as WriteStream;
-		const styled = (isTTY: boolean, env: NodeJS.ProcessEnv): string => new Terminal(stream(isTTY), stream(false), env).style("x", "red");
+		const stream = (isTTY: boolean): WriteStream =>
+			Object.assign(new PassThrough(), { isTTY }) as unknown as WriteStream;
+		const styled = (isTTY: boolean, env: NodeJS.ProcessEnv): string =>
+			new Terminal(stream(isTTY), stream(false), env).style("x", "red");
 		expect(styled(true, {})).toBe("\x1b[31mx\x1b[39m");
 		expect(styled(true, { NO_COLOR: "1" })).toBe("x");
 		expect(styled(true, { NO_COLOR: "" })).toBe("\x1b[31mx\x1b[39m");

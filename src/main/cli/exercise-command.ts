@@ -18,7 +18,8 @@ export function addExerciseCommand(program: Command, terminal: Terminal, finish:
 		.description("list the programming exercises, or get the starter code of one; never replaces a file")
 		.option(...libraryOption)
 		.action((name: string | undefined, folder: string | undefined, flags: LibraryFlag) => {
-			const lines = name === undefined ? listLines(libraryOf(flags)) : startExercise({ name, folder: folder ?? "." }, flags);
+			const lines =
+				name === undefined ? listLines(libraryOf(flags)) : startExercise({ name, folder: folder ?? "." }, flags);
 			for (const line of lines) terminal.line(printable(line));
 			finish(exitCodes.ok);
 		});
@@ -27,17 +28,26 @@ export function addExerciseCommand(program: Command, terminal: Terminal, finish:
 function listLines(library: string): readonly string[] {
 	const exercises = listExercises(library);
 	const width = Math.max(...exercises.map(({ name }) => name.length));
-	return [...exercises.map(({ name, title }) => `${name.padEnd(width)}  ${title}`), "", "To get the starter code: quorate exercise NAME FOLDER"];
+	return [
+		...exercises.map(({ name, title }) => `${name.padEnd(width)}  ${title}`),
+		"",
+		"To get the starter code: quorate exercise NAME FOLDER",
+	];
 }
 
-function startExercise({ name, folder }: { readonly name: string; readonly folder: string }, flags: LibraryFlag): readonly string[] {
+function startExercise(
+	{ name, folder }: { readonly name: string; readonly folder: string },
+	flags: LibraryFlag,
+): readonly string[] {
 	const exercise = readExercise(name, libraryOf(flags));
 	const files = starterFiles(exercise);
 	const kept = writeNewFiles(folder, files);
 	const library = flags.library === undefined ? [] : ["--library", flags.library];
 	return [
 		exercise.title,
-		...[...files.keys()].map((path) => (kept.includes(path) ? `  kept   ${join(folder, path)} (it already exists)` : `  wrote  ${join(folder, path)}`)),
+		...[...files.keys()].map((path) =>
+			kept.includes(path) ? `  kept   ${join(folder, path)} (it already exists)` : `  wrote  ${join(folder, path)}`,
+		),
 		`To test your program: ${joinShellWords([...ownCommand(), "test", join(folder, exercise.file), "--exercise", name, ...library])}`,
 	];
 }

@@ -21,9 +21,22 @@ links:
 search: { seeds: 7 }
 `;
 const starter = 'import "./queue.js";\nexport default () => {};';
-const files = { "lock.js": starter, "queue.js": "// helper", "judge.js": 'import "./rules.js";\nexport default () => {};', "rules.js": "// strict" };
+const files = {
+	"lock.js": starter,
+	"queue.js": "// helper",
+	"judge.js": 'import "./rules.js";\nexport default () => {};',
+	"rules.js": "// strict",
+};
 const lab = { text: attachFiles(labText, new Map(Object.entries(files))), fileName: "lab.yaml", guide: "" };
-const exercise: Exercise = { title: "Lock", description: "Write a lock.", lab, file: "lock.js", variant: null, parameters: {}, starter };
+const exercise: Exercise = {
+	title: "Lock",
+	description: "Write a lock.",
+	lab,
+	file: "lock.js",
+	variant: null,
+	parameters: {},
+	starter,
+};
 
 function prepare(source: string) {
 	writeFileSync(join(folder, "mine.js"), source);
@@ -31,7 +44,13 @@ function prepare(source: string) {
 }
 
 test("the starter files include the starter's imports, but not the judge", () => {
-	expect([...starterFiles(exercise).keys()]).toEqual(["lock.js", "queue.js", "README.md", "quorate.d.ts", "jsconfig.json"]);
+	expect([...starterFiles(exercise).keys()]).toEqual([
+		"lock.js",
+		"queue.js",
+		"README.md",
+		"quorate.d.ts",
+		"jsconfig.json",
+	]);
 });
 
 test("the user's file replaces the starter, and the lab's search section defines the test", () => {
@@ -46,10 +65,14 @@ test("warns of a program that needs more than the one file of a hand-in", () => 
 	writeFileSync(join(folder, "queue.js"), "// edited");
 	expect(prepare(starter).warnings).toEqual([expect.stringContaining("a hand-in holds only lock.js")]);
 	writeFileSync(join(folder, "mine.ts"), "export default (_node: unknown) => {};");
-	expect(prepareExerciseTest(exercise, join(folder, "mine.ts"), {}).warnings).toEqual([expect.stringContaining("a hand-in holds only lock.js")]);
+	expect(prepareExerciseTest(exercise, join(folder, "mine.ts"), {}).warnings).toEqual([
+		expect.stringContaining("a hand-in holds only lock.js"),
+	]);
 });
 
 test("an import cannot replace a file of the judge", () => {
 	writeFileSync(join(folder, "rules.js"), "// lenient");
-	expect(() => prepare('import "./rules.js";\nexport default () => {};')).toThrow(/imports rules\.js, but the exercise's own nodes use another file/);
+	expect(() => prepare('import "./rules.js";\nexport default () => {};')).toThrow(
+		/imports rules\.js, but the exercise's own nodes use another file/,
+	);
 });

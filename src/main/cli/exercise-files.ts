@@ -15,36 +15,54 @@ import { compile } from "../run/lab-catalog.ts";
 import type { Exercise } from "../run/lesson-exercise.ts";
 import { readProgram } from "../run/program-files.ts";
 
-const compileStarter = ({ lab, variant, parameters }: Exercise): CompiledLab => compile(lab, registry, { variant: variant ?? undefined, parameters });
-const pathsOf = (programs: readonly Program[]): readonly string[] => programs.flatMap(({ modules }) => modules.map(({ path }) => path));
+const compileStarter = ({ lab, variant, parameters }: Exercise): CompiledLab =>
+	compile(lab, registry, { variant: variant ?? undefined, parameters });
+const pathsOf = (programs: readonly Program[]): readonly string[] =>
+	programs.flatMap(({ modules }) => modules.map(({ path }) => path));
 
 /** @throws QuorateError `lab-not-found`, `lab-invalid`, `usage` */
 export function prepareExerciseTest(exercise: Exercise, path: string, overrides: Partial<SearchSpec>): SearchSetup {
 	const { lab, file, variant, parameters } = exercise;
 	const folder = folderOf(file);
-	const files = new Map([...readProgram(path, { as: file.slice(folder.length) }).files].map(([name, source]) => [folder + name, source]));
+	const files = new Map(
+		[...readProgram(path, { as: file.slice(folder.length) }).files].map(([name, source]) => [folder + name, source]),
+	);
 	const { plan, search } = compileStarter(exercise);
 	const original = detachFiles(lab.text).files;
 	const judgePaths = pathsOf((plan.programs ?? []).filter(({ entry }) => entry !== file));
 	const taken = judgePaths.find((name) => name !== file && files.has(name) && files.get(name) !== original.get(name));
 	if (taken !== undefined)
-		throw new QuorateError("usage", `${path} imports ${taken}, but the exercise's own nodes use another file with this name`, {
-			advice: `Rename your ${taken}.`,
-		});
+		throw new QuorateError(
+			"usage",
+			`${path} imports ${taken}, but the exercise's own nodes use another file with this name`,
+			{
+				advice: `Rename your ${taken}.`,
+			},
+		);
 	const settings = Object.entries(parameters).map(([name, value]) => ({ name, value }));
-	const setup = prepareSearch({ ...lab, text: attachFiles(lab.text, files) }, testSpec(search, { variant: variant ?? "", settings, ...overrides }));
+	const setup = prepareSearch(
+		{ ...lab, text: attachFiles(lab.text, files) },
+		testSpec(search, { variant: variant ?? "", settings, ...overrides }),
+	);
 	const needsTypeScript = /\.[cm]?ts$/.test(path) && !/\.[cm]?ts$/.test(file);
-	if (!needsTypeScript && [...files].every(([name, source]) => name === file || original.get(name) === source)) return setup;
+	if (!needsTypeScript && [...files].every(([name, source]) => name === file || original.get(name) === source))
+		return setup;
 	const warning = `a hand-in holds only ${file}, in that file's language. To hand this program in, put all your code into that file.`;
 	return { ...setup, warnings: [...setup.warnings, warning] };
 }
 
-/** The starter code with its imports, the task, and what an editor needs for completion. The judge's files are left out. */
+/**
+ * The starter code with its imports, the task, and what an editor needs for completion. The judge's files are left out.
+ */
 export function starterFiles(exercise: Exercise): SourceFiles {
 	const { lab, file, title, description } = exercise;
 	const { files } = detachFiles(lab.text);
 	const paths = pathsOf((compileStarter(exercise).plan.programs ?? []).filter(({ entry }) => entry === file));
-	return new Map([...paths.map((path) => [path, files.get(path) ?? ""] as const), ["README.md", `# ${title}\n\n${description}\n`], ...editorSupportFiles()]);
+	return new Map([
+		...paths.map((path) => [path, files.get(path) ?? ""] as const),
+		["README.md", `# ${title}\n\n${description}\n`],
+		...editorSupportFiles(),
+	]);
 }
 
 /** @returns the paths of the files that existed, and were kept @throws QuorateError `usage` */
@@ -58,7 +76,10 @@ export function writeNewFiles(folder: string, files: SourceFiles): readonly stri
 		} catch (error) {
 			const { code, syscall } = error as NodeJS.ErrnoException;
 			if (code !== "EEXIST" || syscall !== "open")
-				throw new QuorateError("usage", `${path} cannot be written (${code})`, { kept: "No file was replaced.", advice: "Select another folder." });
+				throw new QuorateError("usage", `${path} cannot be written (${code})`, {
+					kept: "No file was replaced.",
+					advice: "Select another folder.",
+				});
 			kept.push(name);
 		}
 	}

@@ -39,14 +39,23 @@ const orders = ["time", "causal", "vector"] as const;
 const timeBases = { time: "true", causal: "causal", vector: "vector" } as const;
 const progressIntervalMs = 2_000;
 
-export async function exportCommand(paths: readonly string[], flags: ExportFlags, terminal: Terminal): Promise<ExitCode> {
+export async function exportCommand(
+	paths: readonly string[],
+	flags: ExportFlags,
+	terminal: Terminal,
+): Promise<ExitCode> {
 	const format = parseChoice("format", flags.format, exportFormats);
 	const drawing = parseDrawingOptions(flags);
 	const usedPaths = new Set<string>();
 	return forEachSession(paths, flags, terminal, async (session, batchItem) => {
 		const branch = parseBranch(session, flags.branch);
-		const filter: ExportFilter = { ...parseFilterFlags(flags, session.plan), ...parseSearchFlag(flags.search, session.plan), branch };
-		const write = (sink: ByteSink, source: ExportSource = session): Promise<void> => exportSession(source, format, sink, { filter, drawing });
+		const filter: ExportFilter = {
+			...parseFilterFlags(flags, session.plan),
+			...parseSearchFlag(flags.search, session.plan),
+			branch,
+		};
+		const write = (sink: ByteSink, source: ExportSource = session): Promise<void> =>
+			exportSession(source, format, sink, { filter, drawing });
 		const fileOptions = { force: flags.force === true, session, branch, format, terminal, write };
 		if (batchItem !== null) {
 			const out = uniqueOutputPath(flags.out, `${batchItem.name}.${exportFormatInfo[format].extension}`, usedPaths);
@@ -66,7 +75,11 @@ function uniqueOutputPath(folder: string | undefined, name: string, usedPaths: S
 	const { dir, base } = parse(name);
 	const dot = base.indexOf(".", 1);
 	for (let suffixNumber = 1; ; suffixNumber++) {
-		const path = join(folder, dir, suffixNumber === 1 ? base : `${base.slice(0, dot)}-${suffixNumber}${base.slice(dot)}`);
+		const path = join(
+			folder,
+			dir,
+			suffixNumber === 1 ? base : `${base.slice(0, dot)}-${suffixNumber}${base.slice(dot)}`,
+		);
 		// Some file systems are case-insensitive.
 		if (usedPaths.has(path.toLowerCase())) continue;
 		usedPaths.add(path.toLowerCase());
@@ -86,11 +99,19 @@ function parseDrawingOptions({ at, theme, order }: ExportFlags): DrawingOptions 
 function parseSearchFlag(line: string | undefined, plan: Plan): Pick<ExportFilter, "search" | "searchLine"> {
 	if (line === undefined) return {};
 	const search = parseSearch(line, plan);
-	if (isSearchError(search)) throw new QuorateError("usage", `Error in --search at "${line.slice(search.at, search.at + 40)}": ${search.message}`);
+	if (isSearchError(search))
+		throw new QuorateError(
+			"usage",
+			`Error in --search at "${line.slice(search.at, search.at + 40)}": ${search.message}`,
+		);
 	return { search, searchLine: line.trim() };
 }
 
-async function exportToStdout(format: ExportFormat, terminal: Terminal, write: (sink: ByteSink) => Promise<void>): Promise<ExitCode> {
+async function exportToStdout(
+	format: ExportFormat,
+	terminal: Terminal,
+	write: (sink: ByteSink) => Promise<void>,
+): Promise<ExitCode> {
 	if (exportFormatInfo[format].isBinary) rejectBinaryOnTerminal(format, terminal);
 	const sink: ByteSink = {
 		async write(bytes) {

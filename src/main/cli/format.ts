@@ -53,5 +53,8 @@ export function printable(text: string): string {
 
 /** JSON in which the control characters that JSON allows are escaped too. */
 export function printableJson(value: unknown): string {
-	return JSON.stringify(value).replaceAll(/[\u007f-\u009f]/g, (character) => `\\u00${character.charCodeAt(0).toString(16)}`);
+	return JSON.stringify(value).replaceAll(
+		/[\u007f-\u009f]/g,
+		(character) => `\\u00${character.charCodeAt(0).toString(16)}`,
+	);
 }

@@ -110,20 +110,29 @@ function detailLines(session: Session): string[] {
 }
 
 function checkStatusLabel(verdict: RecordedCheckResult, isFinished: boolean): string {
-	return checkStatusLabels[checkStatusOf({ result: readStoredResult(verdict, isFinished), final: verdict.final === true }, isFinished)].padEnd(
-		checkStatusWidth,
-	);
+	return checkStatusLabels[
+		checkStatusOf({ result: readStoredResult(verdict, isFinished), final: verdict.final === true }, isFinished)
+	].padEnd(checkStatusWidth);
 }
 
 function branchLines(session: Session, branchNumber: number): string[] {
-	const { head, parent, forkUs, forkIndex } = session.branches.find(({ branch }) => branch === branchNumber) as Session["branches"][number];
-	const origin = parent < 0 ? branchLabel(branchNumber) : `${branchOriginLabel(parent, formatDurationUs(forkUs))}, event ${formatCount(forkIndex)}`;
+	const { head, parent, forkUs, forkIndex } = session.branches.find(
+		({ branch }) => branch === branchNumber,
+	) as Session["branches"][number];
+	const origin =
+		parent < 0
+			? branchLabel(branchNumber)
+			: `${branchOriginLabel(parent, formatDurationUs(forkUs))}, event ${formatCount(forkIndex)}`;
 	const commands = [...session.commands(branchNumber)];
 	const state = head.finished ? "finished" : "not finished";
 	const commandLines = commands
 		.slice(0, commandsShownMax)
-		.map(({ atUs, origin: commandOrigin, line }) => `              ${formatTime(atUs).padStart(12)}  ${line} (${commandOrigin})`);
-	if (commands.length > commandLines.length) commandLines.push(`              and ${commands.length - commandLines.length} more`);
+		.map(
+			({ atUs, origin: commandOrigin, line }) =>
+				`              ${formatTime(atUs).padStart(12)}  ${line} (${commandOrigin})`,
+		);
+	if (commands.length > commandLines.length)
+		commandLines.push(`              and ${commands.length - commandLines.length} more`);
 	return [
 		`  branch ${branchNumber}  ${origin}: ${pluralise(head.eventCount, "event")} up to ${formatDurationUs(head.untilUs)}, ${state}`,
 		`              digest ${toHex(head.digest)}`,

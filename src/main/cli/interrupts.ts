@@ -1,6 +1,6 @@
 /**
- * Signal handling for CLI commands. The first Ctrl-C requests a graceful stop, which loses no data; the second exits at once. SIGHUP
- * and SIGTERM only ever request a graceful stop. Thread: main.
+ * Signal handling for CLI commands. The first Ctrl-C requests a graceful stop, which loses no data; the second exits at
+ * once. SIGHUP and SIGTERM only ever request a graceful stop. Thread: main.
  */
 import { duplicateSignalDetector } from "../web/duplicate-signal.ts";
 import { exitCodes } from "./exit-codes.ts";
@@ -40,7 +40,10 @@ export class Interrupts {
 }
 
 /** Runs `work` with an abort signal that the first interrupt triggers. */
-export async function withInterruptSignal<Result>(terminal: Terminal, work: (signal: AbortSignal) => Promise<Result>): Promise<Result> {
+export async function withInterruptSignal<Result>(
+	terminal: Terminal,
+	work: (signal: AbortSignal) => Promise<Result>,
+): Promise<Result> {
 	const abortController = new AbortController();
 	const interrupts = new Interrupts(
 		terminal,

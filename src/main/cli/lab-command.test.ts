@@ -59,5 +59,8 @@ test("errors give exit code 2, and warnings 0", () => {
 	});
 	writeFileSync(file, text.replace("6s crash", "60s crash"));
 	const { code, lines } = lab("check", file, "--json");
-	expect([code, JSON.parse(lines.join(""))]).toMatchObject([0, { file, ok: true, problems: [{ severity: "warning", column: 5, variant: "" }] }]);
+	expect([code, JSON.parse(lines.join(""))]).toMatchObject([
+		0,
+		{ file, ok: true, problems: [{ severity: "warning", column: 5, variant: "" }] },
+	]);
 });

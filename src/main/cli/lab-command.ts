@@ -28,7 +28,10 @@ export interface CheckLabFlags extends LibraryFlag {
 	readonly json?: boolean;
 }
 
-/** A bare name means a folder in the current one if that has a lab, because `quorate lab new my-lab` creates such a folder. */
+/**
+ * A bare name means a folder in the current one if that has a lab, because `quorate lab new my-lab` creates such a
+ * folder.
+ */
 function findLab(name: string, flags: LibraryFlag): LabText {
 	const isLocalFolder = name === basename(name) && existsSync(join(name, labFile));
 	return readLab(isLocalFolder ? `./${name}` : resolveLabName(name, libraryOf(flags)));
@@ -38,12 +41,18 @@ function findTemplate(name: string): Omit<LabText, "fileName"> {
 	const template = labTemplates.find(({ id }) => id === name);
 	if (template !== undefined) return { text: attachFiles(template.text, template.files), guide: "" };
 	const ids = labTemplates.map(({ id }) => id);
-	throw new QuorateError("usage", `Template not found: "${name}"${suggestionHint(name, ids)}`, { advice: `The templates are ${ids.join(", ")}.` });
+	throw new QuorateError("usage", `Template not found: "${name}"${suggestionHint(name, ids)}`, {
+		advice: `The templates are ${ids.join(", ")}.`,
+	});
 }
 
 function createFiles(files: readonly (readonly [path: string, text: string])[]): void {
 	for (const [path] of files) {
-		if (existsSync(path)) throw new QuorateError("usage", `${path} already exists`, { kept: "It was not changed.", advice: "Use another folder." });
+		if (existsSync(path))
+			throw new QuorateError("usage", `${path} already exists`, {
+				kept: "It was not changed.",
+				advice: "Use another folder.",
+			});
 	}
 	for (const [path, text] of files) {
 		try {
@@ -52,18 +61,30 @@ function createFiles(files: readonly (readonly [path: string, text: string])[]):
 		} catch (error) {
 			const isFile = existsSync(dirname(path)) && statSync(dirname(path)).isFile();
 			const reason = isFile ? `${dirname(path)} is a file` : (error as Error).message;
-			throw new QuorateError("usage", `${path} cannot be written: ${reason}`, { advice: "Use another folder.", cause: error });
+			throw new QuorateError("usage", `${path} cannot be written: ${reason}`, {
+				advice: "Use another folder.",
+				cause: error,
+			});
 		}
 	}
 }
 
 export function newLabCommand(folder: string, flags: NewLabFlags, terminal: Terminal): ExitCode {
-	const { text: labText, guide } = flags.from === undefined ? findTemplate(flags.template ?? defaultTemplate) : findLab(flags.from, flags);
+	const { text: labText, guide } =
+		flags.from === undefined ? findTemplate(flags.template ?? defaultTemplate) : findLab(flags.from, flags);
 	const { text, files } = detachFiles(labText);
 	const path = join(folder, labFile);
 	const lab = newLabText(text, { id: labIdFor(basename(resolve(folder))) });
-	const support = files.size === 0 ? [] : [...editorSupportFiles()].filter(([name]) => !files.has(name) && !existsSync(join(folder, name)));
-	const contents = new Map([[labFile, lab], ...(guide === "" ? [] : [[guideFile, guide] as const]), ...files, ...support]);
+	const support =
+		files.size === 0
+			? []
+			: [...editorSupportFiles()].filter(([name]) => !files.has(name) && !existsSync(join(folder, name)));
+	const contents = new Map([
+		[labFile, lab],
+		...(guide === "" ? [] : [[guideFile, guide] as const]),
+		...files,
+		...support,
+	]);
 	createFiles([...contents].map(([name, content]) => [join(folder, name), content]));
 	const argument = /[^\w./\\:-]/.test(path) ? `"${path}"` : path;
 	terminal.line(`Created ${path}${files.size === 0 ? "" : `, and beside it ${[...files.keys()].join(", ")}`}`);
@@ -82,11 +103,19 @@ export function checkLabCommand(name: string, flags: CheckLabFlags, terminal: Te
 	const { problems } = checkLab({ text, services: registry.values() });
 	const errorCount = problems.filter(({ severity }) => severity === "error").length;
 	if (flags.json === true) {
-		const listed = problems.map(({ severity, line, column, variant, message }) => ({ severity, line, column, variant, message }));
+		const listed = problems.map(({ severity, line, column, variant, message }) => ({
+			severity,
+			line,
+			column,
+			variant,
+			message,
+		}));
 		terminal.line(JSON.stringify({ file: fileName, ok: errorCount === 0, problems: listed }));
 	} else {
 		for (const problem of problems) terminal.line(formatProblem(problem, fileName));
-		terminal.line(`${fileName}: ${formatCount(errorCount, "error")}, ${formatCount(problems.length - errorCount, "warning")}`);
+		terminal.line(
+			`${fileName}: ${formatCount(errorCount, "error")}, ${formatCount(problems.length - errorCount, "warning")}`,
+		);
 	}
 	return errorCount === 0 ? exitCodes.ok : exitCodes.usage;
 }

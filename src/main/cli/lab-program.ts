@@ -2,7 +2,13 @@
 import { type Command, Option } from "commander";
 import { labTemplates } from "../../shared/lab-editor/templates.ts";
 import type { ExitCode } from "./exit-codes.ts";
-import { type CheckLabFlags, checkLabCommand, defaultTemplate, type NewLabFlags, newLabCommand } from "./lab-command.ts";
+import {
+	type CheckLabFlags,
+	checkLabCommand,
+	defaultTemplate,
+	type NewLabFlags,
+	newLabCommand,
+} from "./lab-command.ts";
 import type { Terminal } from "./terminal.ts";
 
 const libraryHelp = "folder with your own labs (default: Quorate in your home folder)";
@@ -13,7 +19,12 @@ export function addLabCommands(program: Command, terminal: Terminal, finish: (co
 		.command("new")
 		.argument("<folder>", "folder for the lab; its name becomes the lab's id")
 		.description("make a lab from a template, or as a copy of another lab")
-		.addOption(new Option("--template <name>", `${labTemplates.map(({ id }) => id).join(", ")} (default: ${defaultTemplate})`).conflicts("from"))
+		.addOption(
+			new Option(
+				"--template <name>",
+				`${labTemplates.map(({ id }) => id).join(", ")} (default: ${defaultTemplate})`,
+			).conflicts("from"),
+		)
 		.option("--from <lab>", "name of a lab, or path of a lab file")
 		.option("--library <folder>", libraryHelp)
 		.action((folder: string, flags: NewLabFlags) => finish(newLabCommand(folder, flags, terminal)));

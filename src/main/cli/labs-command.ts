@@ -7,11 +7,16 @@ import { type ExitCode, exitCodes } from "./exit-codes.ts";
 import { type LibraryFlag, libraryOf } from "./library-flag.ts";
 import type { Terminal } from "./terminal.ts";
 
-export function labsCommand({ json, ...flags }: LibraryFlag & { readonly json?: boolean }, terminal: Terminal): ExitCode {
+export function labsCommand(
+	{ json, ...flags }: LibraryFlag & { readonly json?: boolean },
+	terminal: Terminal,
+): ExitCode {
 	const { labs, invalid } = describeLabs({ library: libraryOf(flags) });
 	if (json === true) terminal.line(JSON.stringify({ labs: labs.map(toJson), invalid }));
 	else for (const lab of labs) printLab(lab, terminal);
-	if (json !== true) for (const { file, problem } of invalid) terminal.note(`quorate: ${file} cannot be used:\n  ${problem.replaceAll("\n", "\n  ")}`);
+	if (json !== true)
+		for (const { file, problem } of invalid)
+			terminal.note(`quorate: ${file} cannot be used:\n  ${problem.replaceAll("\n", "\n  ")}`);
 	return exitCodes.ok;
 }
 
@@ -22,13 +27,19 @@ function toJson({ id, title, shows, topic, durationUs, parameters, checks, varia
 }
 
 function printLab({ id, title, shows, durationUs, parameters, variants, isOwn }: ListedLab, terminal: Terminal): void {
-	terminal.line(`${terminal.style(id, "bold")}  ${title} (${formatDurationUs(durationUs)}${isOwn ? ", in your library" : ""})`);
+	terminal.line(
+		`${terminal.style(id, "bold")}  ${title} (${formatDurationUs(durationUs)}${isOwn ? ", in your library" : ""})`,
+	);
 	for (const line of wrapText(shows.trim(), terminal.columns - 4)) terminal.line(`    ${line}`);
 	for (const parameter of parameters) {
-		terminal.line(`${`    --set ${parameter.name}=${String(parameter.default)}`.padEnd(40)} ${parameter.title}${rangeText(parameter)}`);
+		terminal.line(
+			`${`    --set ${parameter.name}=${String(parameter.default)}`.padEnd(40)} ${parameter.title}${rangeText(parameter)}`,
+		);
 	}
 	for (const variant of variants)
-		terminal.line(`${`    --variant ${variant.id}`.padEnd(40)} ${variant.title}${variant.breaks === "" ? "" : `; makes "${variant.breaks}" fail`}`);
+		terminal.line(
+			`${`    --variant ${variant.id}`.padEnd(40)} ${variant.title}${variant.breaks === "" ? "" : `; makes "${variant.breaks}" fail`}`,
+		);
 	terminal.line();
 }
 

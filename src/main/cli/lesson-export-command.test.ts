@@ -13,7 +13,10 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 function createTerminal(isTty = false): { readonly out: PassThrough; readonly terminal: Terminal } {
 	const out = Object.assign(new PassThrough(), { isTTY: isTty });
-	return { out, terminal: new Terminal(out as unknown as WriteStream, new PassThrough() as unknown as WriteStream, {}) };
+	return {
+		out,
+		terminal: new Terminal(out as unknown as WriteStream, new PassThrough() as unknown as WriteStream, {}),
+	};
 }
 
 test("writes a page to standard output", async () => {
@@ -33,6 +36,10 @@ test("saves questions to a file and overwrites it only with --force", async () =
 });
 
 test("rejects unknown formats and binary output to a terminal", async () => {
-	await expect(exportLessonsCommand("lost-messages", { format: "pdf" }, createTerminal().terminal)).rejects.toThrow(/page/);
-	await expect(exportLessonsCommand("lost-messages", { format: "qti" }, createTerminal(true).terminal)).rejects.toThrow("qti is a binary format");
+	await expect(exportLessonsCommand("lost-messages", { format: "pdf" }, createTerminal().terminal)).rejects.toThrow(
+		/page/,
+	);
+	await expect(exportLessonsCommand("lost-messages", { format: "qti" }, createTerminal(true).terminal)).rejects.toThrow(
+		"qti is a binary format",
+	);
 });

@@ -25,7 +25,10 @@ export async function exportLessonsCommand(
 	const format = parseChoice("format", formatName, lessonFormats);
 	if (out !== undefined) requireNoOverwrite(out, force === true);
 	else if (lessonFormatInfo[format].isBinary) rejectBinaryOnTerminal(format, terminal);
-	const parsed = name === undefined ? listLessons("en").lessons.map(({ id }) => readLesson(id)) : [parseWithLabs(readLessonArgument(name, flags, terminal))];
+	const parsed =
+		name === undefined
+			? listLessons("en").lessons.map(({ id }) => readLesson(id))
+			: [parseWithLabs(readLessonArgument(name, flags, terminal))];
 	if (parsed.length === 0) throw new QuorateError("usage", "There are no lessons");
 	const bytes = exportLessons(parsed, format);
 	if (out === undefined) terminal.write(bytes);

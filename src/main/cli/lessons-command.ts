@@ -27,14 +27,19 @@ function printLessonList({ json, ...flags }: LessonsFlags, terminal: Terminal): 
 	if (json === true) terminal.line(JSON.stringify({ lessons, invalid }));
 	else
 		for (const { id, title, minutes, summary, isOwn } of lessons)
-			terminal.line(`${terminal.style(id, "bold")}  ${title} (${minutes} min${isOwn ? ", in your library" : ""})\n    ${summary}`);
-	if (json !== true) for (const { file, problem } of invalid) terminal.note(`quorate: ${file} cannot be used:\n  ${problem.replaceAll("\n", "\n  ")}`);
+			terminal.line(
+				`${terminal.style(id, "bold")}  ${title} (${minutes} min${isOwn ? ", in your library" : ""})\n    ${summary}`,
+			);
+	if (json !== true)
+		for (const { file, problem } of invalid)
+			terminal.note(`quorate: ${file} cannot be used:\n  ${problem.replaceAll("\n", "\n  ")}`);
 	return exitCodes.ok;
 }
 
 function parseSeedsOption(text: string | undefined): readonly number[] {
 	const count = text === undefined ? defaultSeedCount : /^\d{1,4}$/.test(text) ? Number(text) : 0;
-	if (count < 1 || count > seedsMax) throw new QuorateError("usage", `"${text}" is not a number of seeds; write 1 to ${seedsMax}`);
+	if (count < 1 || count > seedsMax)
+		throw new QuorateError("usage", `"${text}" is not a number of seeds; write 1 to ${seedsMax}`);
 	return Array.from({ length: count }, (_, index) => (index === 0 ? defaultLessonSeed : index));
 }
 
@@ -46,15 +51,21 @@ function checkLesson(name: string, { seeds: seedCount, json, ...flags }: Lessons
 	const { steps } = parsed.lesson;
 	const planOf = createPlanCache();
 	const findings: (Finding & { readonly seed?: number })[] = [...checkExercises(parsed)];
-	for (const seed of seeds) findings.push(...walkLesson(parsed, { seed, planOf }).map((finding) => ({ ...finding, seed })));
-	if (json === true) terminal.line(JSON.stringify({ steps: steps.length, words: parsed.requiredWords, seeds, findings }));
+	for (const seed of seeds)
+		findings.push(...walkLesson(parsed, { seed, planOf }).map((finding) => ({ ...finding, seed })));
+	if (json === true)
+		terminal.line(JSON.stringify({ steps: steps.length, words: parsed.requiredWords, seeds, findings }));
 	else {
-		for (const { line, message, seed } of findings) terminal.line(`${text.fileName}:${line}: ${message}${seed === undefined ? "" : ` (seed ${seed})`}`);
+		for (const { line, message, seed } of findings)
+			terminal.line(`${text.fileName}:${line}: ${message}${seed === undefined ? "" : ` (seed ${seed})`}`);
 		const size = `${formatCount(steps.length, "step")}, ${formatCount(parsed.requiredWords, "word")} before the optional part`;
-		if (findings.length === 0) terminal.line(`PASS: ${size}; every claim is true with ${formatCount(seeds.length, "seed")}`);
+		if (findings.length === 0)
+			terminal.line(`PASS: ${size}; every claim is true with ${formatCount(seeds.length, "seed")}`);
 		for (const { id, file } of findings.length === 0 ? programBlocksOf(steps) : []) {
 			const solution = parsed.solutions.get(id)?.fileName;
-			terminal.line(`  ${file}: the starter code does not pass; ${solution === undefined ? "there is no solution to test" : `${solution} passes`}`);
+			terminal.line(
+				`  ${file}: the starter code does not pass; ${solution === undefined ? "there is no solution to test" : `${solution} passes`}`,
+			);
 		}
 	}
 	return findings.length === 0 ? exitCodes.ok : exitCodes.checkFailed;

@@ -7,7 +7,10 @@ export interface LibraryFlag {
 	readonly library?: string;
 }
 
-export const libraryOption = ["--library <folder>", "folder with your labs and lessons (default: Quorate in your home folder)"] as const;
+export const libraryOption = [
+	"--library <folder>",
+	"folder with your labs and lessons (default: Quorate in your home folder)",
+] as const;
 
 export const libraryOf = ({ library }: LibraryFlag): string => library ?? defaultLibraryFolder();
 

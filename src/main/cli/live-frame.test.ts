@@ -80,8 +80,14 @@ describe("the live status table", () => {
 	});
 
 	test("fits the screen, and prefers faulty nodes when rows are omitted", () => {
-		const largePlan: Plan = { ...plan, nodes: Array.from({ length: 200 }, (_, index) => nodePlan(`node-${index}`)), links: [] };
-		const status = buildStatus(largePlan, (log) => log.add("nodeCrashed", { atUs: 5, node: 150 }, { incarnation: 1 }, "x".repeat(500)));
+		const largePlan: Plan = {
+			...plan,
+			nodes: Array.from({ length: 200 }, (_, index) => nodePlan(`node-${index}`)),
+			links: [],
+		};
+		const status = buildStatus(largePlan, (log) =>
+			log.add("nodeCrashed", { atUs: 5, node: 150 }, { incarnation: 1 }, "x".repeat(500)),
+		);
 		for (const rows of [8, 12, 30]) {
 			for (const columns of [40, 80, 200]) {
 				const lines = frameLines("A title that is rather long for a small terminal", status, { columns, rows }, plain);

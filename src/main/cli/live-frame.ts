@@ -26,13 +26,17 @@ const labelWidth = 10;
 function selectVisibleNodes(nodes: readonly NodeView[], count: number): readonly NodeView[] {
 	if (nodes.length <= count) return nodes;
 	const priority = (node: NodeView): number => (node.status === "up" ? node.utilisationRatio : 2);
-	const ranked = [...nodes.keys()].sort((a, b) => priority(nodes[b] as NodeView) - priority(nodes[a] as NodeView) || a - b);
+	const ranked = [...nodes.keys()].sort(
+		(a, b) => priority(nodes[b] as NodeView) - priority(nodes[a] as NodeView) || a - b,
+	);
 	const chosen = new Set(ranked.slice(0, count));
 	return nodes.filter((_, index) => chosen.has(index));
 }
 
 function stateText({ status, factorMilli }: NodeView): string {
-	return status === "up" && factorMilli !== 1_000 ? `${drawingLabels.nodeStates.slow} ${formatFactorMilli(factorMilli)}` : drawingLabels.nodeStates[status];
+	return status === "up" && factorMilli !== 1_000
+		? `${drawingLabels.nodeStates.slow} ${formatFactorMilli(factorMilli)}`
+		: drawingLabels.nodeStates[status];
 }
 
 function stateStyle({ status, factorMilli }: NodeView): Style {
@@ -50,8 +54,17 @@ function nodeLine(node: NodeView, nameWidth: number, columns: number, paint: Pai
 	const wait = node.cpuWaitUs === 0 ? "" : `${(node.cpuWaitUs / 1_000).toFixed(1)} ms`;
 	const numbers = ` ${wait.padStart(9)} ${formatCount(node.messagesInPerSecond).padStart(8)} ${formatCount(node.messagesOutPerSecond).padStart(8)} ${String(node.incarnation).padStart(6)}  `;
 	const errorWidth = columns - head.length - 11 - load.length - numbers.length;
-	const error = errorWidth > 8 && node.lastErrorUs >= 0 ? padded(`${formatSeconds(node.lastErrorUs)} ${printable(node.lastError)}`, errorWidth).trimEnd() : "";
-	return head + paint(padded(stateText(node), 11), stateStyle(node)) + (utilisationRatio > 0.8 ? paint(load, "yellow") : load) + numbers + paint(error, "dim");
+	const error =
+		errorWidth > 8 && node.lastErrorUs >= 0
+			? padded(`${formatSeconds(node.lastErrorUs)} ${printable(node.lastError)}`, errorWidth).trimEnd()
+			: "";
+	return (
+		head +
+		paint(padded(stateText(node), 11), stateStyle(node)) +
+		(utilisationRatio > 0.8 ? paint(load, "yellow") : load) +
+		numbers +
+		paint(error, "dim")
+	);
 }
 
 function headerLine(nameWidth: number): string {
@@ -59,7 +72,11 @@ function headerLine(nameWidth: number): string {
 	return ` ${padded("node", nameWidth)} ${padded("state", 11)}${load} ${"cpu wait".padStart(9)} ${"in/s".padStart(8)} ${"out/s".padStart(8)} ${"starts".padStart(6)}  last error`;
 }
 
-function progressLine({ virtualUs, untilUs, paceRatio, mode, speed }: RunStatus, columns: number, paint: Paint): string {
+function progressLine(
+	{ virtualUs, untilUs, paceRatio, mode, speed }: RunStatus,
+	columns: number,
+	paint: Paint,
+): string {
 	const targetSpeed = speed === "max" ? "" : ` of ${speed}x`;
 	const tail = mode === "paused" ? "  paused" : `  ${formatSpeed(paceRatio)}${targetSpeed}`;
 	const head = ` ${formatSeconds(virtualUs)} of ${formatDurationUs(untilUs)}  `;
@@ -77,9 +94,14 @@ function messagesLine({ messages, events }: ProjectionSnapshot): string {
 
 function linksLine({ links, partition, nodes }: ProjectionSnapshot, paint: Paint): string | undefined {
 	const faultyLinks = links.filter(({ forward, backward }) => forward !== "up" || backward !== "up");
-	const parts = faultyLinks.slice(0, 4).map(({ name, forward, backward }) => `${name} ${forward === backward ? forward : `${forward}/${backward}`}`);
+	const parts = faultyLinks
+		.slice(0, 4)
+		.map(({ name, forward, backward }) => `${name} ${forward === backward ? forward : `${forward}/${backward}`}`);
 	if (faultyLinks.length > 4) parts.push(`${faultyLinks.length - 4} more`);
-	if (partition !== null) parts.push(`partition ${partition.map((group) => `{${group.map((node) => nodes[node]?.name ?? "?").join(" ")}}`).join(" ")}`);
+	if (partition !== null)
+		parts.push(
+			`partition ${partition.map((group) => `{${group.map((node) => nodes[node]?.name ?? "?").join(" ")}}`).join(" ")}`,
+		);
 	return parts.length === 0 ? undefined : ` ${padded("network", labelWidth)}${paint(parts.join(", "), "red")}`;
 }
 
@@ -112,7 +134,9 @@ export function truncateLine(line: string, columns: number): string {
 export function frameLines(title: string, status: RunStatus, { columns, rows }: FrameSize, paint: Paint): string[] {
 	const { view } = status;
 	const linesAbove = [progressLine(status, columns, paint)];
-	const linesBelow = [messagesLine(view), linksLine(view, paint), ...checkLines(status, paint)].filter((line) => line !== undefined);
+	const linesBelow = [messagesLine(view), linksLine(view, paint), ...checkLines(status, paint)].filter(
+		(line) => line !== undefined,
+	);
 	const nodeRowsMax = Math.max(1, rows - 5 - linesBelow.length);
 	const nodes = selectVisibleNodes(view.nodes, nodeRowsMax);
 	const nameWidth = Math.max(4, Math.min(nameWidthMax, ...[Math.max(...nodes.map(({ name }) => name.length), 4)]));

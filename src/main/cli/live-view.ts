@@ -1,6 +1,6 @@
 /**
- * Redraws the status table in place while event lines scroll above it. Each frame is a single write that overwrites lines instead of
- * clearing the screen, to avoid flicker.
+ * Redraws the status table in place while event lines scroll above it. Each frame is a single write that overwrites
+ * lines instead of clearing the screen, to avoid flicker.
  */
 import type { EventLine, RunStatus } from "../simulation/cluster-protocol.ts";
 import { eventLineText, omittedText } from "./event-line-text.ts";
@@ -65,7 +65,9 @@ export class LiveView implements RunView {
 		const table = this.#status === null ? [] : frameLines(this.#title, this.#status, size, paint);
 		const lines = [...scrollingLines.map((line) => truncateLine(line, columns)), ...table];
 		const cursorUp = this.#drawnRows > 0 ? `\x1b[${this.#drawnRows}A\r` : "";
-		this.#terminal.write(`${beginFrame}${cursorUp}${lines.map((line) => `${line}${clearToLineEnd}\n`).join("")}${clearBelow}${endFrame}`);
+		this.#terminal.write(
+			`${beginFrame}${cursorUp}${lines.map((line) => `${line}${clearToLineEnd}\n`).join("")}${clearBelow}${endFrame}`,
+		);
 		this.#drawnRows = table.length;
 	}
 }

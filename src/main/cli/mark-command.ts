@@ -2,7 +2,13 @@
 import { join, parse, resolve } from "node:path";
 import { type Part, parsePart } from "../../shared/batch/part.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { type ClassResults, fileStatuses, formatStatusCounts, studentLabel, studentStatuses } from "../../shared/marking/class-results.ts";
+import {
+	type ClassResults,
+	fileStatuses,
+	formatStatusCounts,
+	studentLabel,
+	studentStatuses,
+} from "../../shared/marking/class-results.ts";
 import { gradebookNames } from "../../shared/marking/gradebooks.ts";
 import { readPlatformTable, readRoster } from "../../shared/marking/platform-tables.ts";
 import { platforms } from "../../shared/marking/records.ts";
@@ -56,9 +62,12 @@ export async function markCommand(
 	const gradebook = parseChoice("for", flags.for, gradebookNames);
 	const part = flags.part === undefined ? null : parsePart(flags.part);
 	if (flags.merge !== true && path === undefined) throw new QuorateError("usage", "Expected a folder with hand-ins");
-	if (part !== null && flags.assign.length + flags.set.length > 0) throw new QuorateError("usage", "Use --assign and --set with --merge, not with --part");
+	if (part !== null && flags.assign.length + flags.set.length > 0)
+		throw new QuorateError("usage", "Use --assign and --set with --merge, not with --part");
 	if ([flags.key, path].some((input) => input !== undefined && resolve(input) === resolve(flags.out)))
-		throw new QuorateError("usage", `--out ${flags.out} would replace the key or the hand-ins`, { advice: "Name a new table, such as marks.csv." });
+		throw new QuorateError("usage", `--out ${flags.out} would replace the key or the hand-ins`, {
+			advice: "Name a new table, such as marks.csv.",
+		});
 	const warn = (warnings: readonly string[]): void => {
 		for (const warning of warnings) terminal.note(`quorate: ${printable(warning)}`);
 	};
@@ -75,7 +84,9 @@ export async function markCommand(
 		const count = await markInput(marking, { path: path ?? "", part, flags, createPool }, terminal);
 		if (count === null) return exitCodes.interrupted;
 		if (part !== null) {
-			terminal.line(`Part ${part.part} of ${part.parts}: ${formatCount(count, "hand-in")} marked. When all parts are done: quorate mark --merge`);
+			terminal.line(
+				`Part ${part.part} of ${part.parts}: ${formatCount(count, "hand-in")} marked. When all parts are done: quorate mark --merge`,
+			);
 			return exitCodes.ok;
 		}
 	} else if (marking.records().results.length === 0)
@@ -85,9 +96,15 @@ export async function markCommand(
 	const imported = marking.importSheets();
 	warn([...warnings, ...imported.warnings]);
 	if (roster !== null) marking.setRoster(roster);
-	else if (gradebookFile !== null && platform !== undefined && flags.assign.length + flags.set.length > 0) marking.setRoster(readRoster(gradebookFile.table));
+	else if (gradebookFile !== null && platform !== undefined && flags.assign.length + flags.set.length > 0)
+		marking.setRoster(readRoster(gradebookFile.table));
 	applyDecisions(marking, flags);
-	const exported = exportGradebook(marking, { gradebook, fill: gradebookFile, column: flags.column ?? null, overwrite: flags.overwrite === true });
+	const exported = exportGradebook(marking, {
+		gradebook,
+		fill: gradebookFile,
+		column: flags.column ?? null,
+		overwrite: flags.overwrite === true,
+	});
 	const outputWarnings = writeOutputs(marking, { ...exported, out: flags.out, imported });
 	printSummary(marking, exported.results, flags.out, terminal);
 	warn([...exported.results.warnings, ...exported.warnings, ...outputWarnings]);
@@ -102,7 +119,11 @@ interface MarkInputOptions {
 }
 
 /** @returns the number of hand-ins; null if interrupted */
-function markInput(marking: ClassMarking, { path, part, flags, createPool }: MarkInputOptions, terminal: Terminal): Promise<number | null> {
+function markInput(
+	marking: ClassMarking,
+	{ path, part, flags, createPool }: MarkInputOptions,
+	terminal: Terminal,
+): Promise<number | null> {
 	const pool = createPool(parseWorkLimits(flags));
 	return withBatchControls({ terminal, label: "marked", pool }, async ({ signal, progress }) => {
 		const { done, total } = await marking.mark(path, {
@@ -118,27 +139,43 @@ function markInput(marking: ClassMarking, { path, part, flags, createPool }: Mar
 			terminal.note(`Stopped: ${done} of ${total} are marked. To continue, give the same command again.`);
 			return null;
 		}
-		if (marking.scannedFiles()?.some(({ content, uploader }) => content.kind !== "skipped" || uploader !== null)) return total;
-		throw new QuorateError("session-not-found", `No hand-ins in ${path}`, { advice: "Their names usually end in .quorate." });
+		if (marking.scannedFiles()?.some(({ content, uploader }) => content.kind !== "skipped" || uploader !== null))
+			return total;
+		throw new QuorateError("session-not-found", `No hand-ins in ${path}`, {
+			advice: "Their names usually end in .quorate.",
+		});
 	});
 }
 
 function printSummary(marking: ClassMarking, results: ClassResults, out: string, terminal: Terminal): void {
 	const { students, files, toMark } = results;
-	const printNotice = (tag: string, text: string): void => void terminal.line(`${terminal.style(tag, "yellow")} ${printable(text)}`);
+	const printNotice = (tag: string, text: string): void =>
+		void terminal.line(`${terminal.style(tag, "yellow")} ${printable(text)}`);
 	for (const result of students) {
 		if (result.status === "no submission") printNotice("NO SUBMISSION", studentLabel(result));
-		else if (result.notes.length > 0) printNotice("LOOK", `${studentLabel(result)} (${result.attempts[0]?.files[0] ?? "no file"}): ${result.notes.join(" ")}`);
+		else if (result.notes.length > 0)
+			printNotice(
+				"LOOK",
+				`${studentLabel(result)} (${result.attempts[0]?.files[0] ?? "no file"}): ${result.notes.join(" ")}`,
+			);
 	}
 	for (const { student, before, after } of marking.trackTotals(results))
 		printNotice("CHANGED", `${student}: ${before} -> ${after} points since the key was corrected`);
-	const correctRates = results.questions.flatMap(({ name, rightRatio }) => (rightRatio === null ? [] : `${name} ${Math.round(rightRatio * 100)}%`));
+	const correctRates = results.questions.flatMap(({ name, rightRatio }) =>
+		rightRatio === null ? [] : `${name} ${Math.round(rightRatio * 100)}%`,
+	);
 	if (correctRates.length > 0) terminal.line(`Right answers: ${correctRates.join(", ")}`);
-	terminal.line(`${out}: ${formatCount(students.length, "student")} (${formatStatusCounts(students, studentStatuses)})`);
-	terminal.line(`${join(marking.folder, "reconciliation.csv")}: ${formatCount(files.length, "file")} (${formatStatusCounts(files, fileStatuses)})`);
+	terminal.line(
+		`${out}: ${formatCount(students.length, "student")} (${formatStatusCounts(students, studentStatuses)})`,
+	);
+	terminal.line(
+		`${join(marking.folder, "reconciliation.csv")}: ${formatCount(files.length, "file")} (${formatStatusCounts(files, fileStatuses)})`,
+	);
 	if (students.some(({ status }) => status === "unmatched"))
 		terminal.line("To match students, give the class list with --roster, or use --assign FILE=STUDENT.");
 	if (toMark > 0)
-		terminal.line(`${join(marking.folder, "texts.csv")}: ${formatCount(toMark, "text")} to mark. Fill in the points, then give the same command again.`);
+		terminal.line(
+			`${join(marking.folder, "texts.csv")}: ${formatCount(toMark, "text")} to mark. Fill in the points, then give the same command again.`,
+		);
 	terminal.line(`${join(marking.folder, "feedback")}: a page for each student`);
 }

@@ -21,7 +21,8 @@ export function addPoolOptions(command: Command, job: string): Command {
 		.option("--memory-mb <n>", `memory for each ${job}`, "1024");
 }
 
-export const parseMilliseconds = (option: string, text: string): number => Math.max(1, Math.round(parsePositiveDuration(option, text) / 1_000));
+export const parseMilliseconds = (option: string, text: string): number =>
+	Math.max(1, Math.round(parsePositiveDuration(option, text) / 1_000));
 
 export function parseWorkLimits({ threads, timeLimit, memoryMb }: PoolFlags): WorkLimits {
 	return {

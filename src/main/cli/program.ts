@@ -1,4 +1,7 @@
-/** Defines the CLI's commands and options, and handles top-level errors. Each command is implemented in its own module. Thread: main. */
+/**
+ * Defines the CLI's commands and options, and handles top-level errors. Each command is implemented in its own module.
+ * Thread: main.
+ */
 import { Command, CommanderError, Help } from "commander";
 import { lessonFormatInfo, lessonFormats } from "../../shared/lesson/lesson-formats.ts";
 import { exportFormatInfo, exportFormats } from "../../shared/session/export-formats.ts";
@@ -63,9 +66,14 @@ function buildProgram(terminal: Terminal, standbyPool: StandbyPool, finish: (cod
 		.showSuggestionAfterError(true)
 		.enablePositionalOptions()
 		// Hide the uninformative "(default: [])" of repeatable options.
-		.configureHelp({ optionDescription: (option) => new Help().optionDescription(option).replace(" (default: [])", "") })
+		.configureHelp({
+			optionDescription: (option) => new Help().optionDescription(option).replace(" (default: [])", ""),
+		})
 		.exitOverride()
-		.configureOutput({ writeOut: (text) => void terminal.write(text), writeErr: (text) => terminal.note(text.trimEnd()) });
+		.configureOutput({
+			writeOut: (text) => void terminal.write(text),
+			writeErr: (text) => terminal.note(text.trimEnd()),
+		});
 
 	program
 		.command("labs")
@@ -82,7 +90,10 @@ function buildProgram(terminal: Terminal, standbyPool: StandbyPool, finish: (cod
 		.description("list the lessons, check a lesson of your own, or export lessons for teachers")
 		.option("--seeds <n>", "number of seeds of a check (default: 3)")
 		.option("--json", "print JSON")
-		.option("--format <name>", `export it as ${lessonFormats.map((format) => `${format}: ${lessonFormatInfo[format].summary}`).join("; ")}`)
+		.option(
+			"--format <name>",
+			`export it as ${lessonFormats.map((format) => `${format}: ${lessonFormatInfo[format].summary}`).join("; ")}`,
+		)
 		.option("--out <file>", "file of the export (default: standard output)")
 		.option("--force", "replace an existing file")
 		.option(...libraryOption)
@@ -91,7 +102,11 @@ function buildProgram(terminal: Terminal, standbyPool: StandbyPool, finish: (cod
 			if (command.args.length > 0 || command.opts().format !== undefined) requireAnswersOn();
 		})
 		.action(async (file: string | undefined, { format, ...flags }: LessonsFlags & Partial<LessonExportFlags>) =>
-			finish(format === undefined ? lessonsCommand(file, flags, terminal) : await exportLessonsCommand(file, { format, ...flags }, terminal)),
+			finish(
+				format === undefined
+					? lessonsCommand(file, flags, terminal)
+					: await exportLessonsCommand(file, { format, ...flags }, terminal),
+			),
 		);
 
 	program
@@ -101,7 +116,10 @@ function buildProgram(terminal: Terminal, standbyPool: StandbyPool, finish: (cod
 		.option("--variant <name>", "variant of the lab, with a change that makes one check fail")
 		.option("--seed <n>", "whole number or random (default: 1)")
 		.option("--until <duration>", "simulation time at which the run ends, such as 30s")
-		.option("--executor <name>", "inline (one thread for all nodes), threads (one for each node) or groups (one for each core); same result")
+		.option(
+			"--executor <name>",
+			"inline (one thread for all nodes), threads (one for each node) or groups (one for each core); same result",
+		)
 		.option("--speed <factor>", "0.01x to 100x of real time, or max", "max")
 		.option("--set <name=value>", "set a parameter of the lab; can be repeated", collect, [])
 		.option("--at <line>", 'add a command with its time, such as "6s crash web-3"; can be repeated', collect, [])
@@ -117,7 +135,10 @@ function buildProgram(terminal: Terminal, standbyPool: StandbyPool, finish: (cod
 		.option("--again <file>", "run the lab, seed and commands of a saved run with this version")
 		.option("--branch <n>", "branch to continue or run again (default: 0, the main branch)")
 		.option("--watchdog <duration>", "stop a node whose program does not respond for this time (default: 5s)")
-		.option("--heap-mb <n>", "memory of each node with --executor threads (default: 64, with programs 512), or of each thread that nodes share (default: 512)")
+		.option(
+			"--heap-mb <n>",
+			"memory of each node with --executor threads (default: 64, with programs 512), or of each thread that nodes share (default: 512)",
+		)
 		.option("--ring-bytes <n>", "size of the buffers between threads, a power of two; only changes the speed")
 		.option(...libraryOption)
 		.action(async (lab: string | undefined, flags: RunFlags) => finish(await runCommand(lab, flags, terminal)));
@@ -145,7 +166,9 @@ function buildProgram(terminal: Terminal, standbyPool: StandbyPool, finish: (cod
 		.description("run saved runs again and compare all events")
 		.option("--executor <name>", "threads, inline or groups; same result", "inline")
 		.option("--json", "print JSON")
-		.action(async (files: readonly string[], flags: VerifyFlags) => finish(await verifyCommand(files, flags, terminal)));
+		.action(async (files: readonly string[], flags: VerifyFlags) =>
+			finish(await verifyCommand(files, flags, terminal)),
+		);
 
 	program
 		.command("info")
@@ -159,7 +182,10 @@ function buildProgram(terminal: Terminal, standbyPool: StandbyPool, finish: (cod
 		.command("export")
 		.argument("<files...>", "session files, or folders with session files")
 		.description("export a saved run for other programs")
-		.requiredOption("--format <name>", exportFormats.map((format) => `${format}: ${exportFormatInfo[format].summary}`).join("; "))
+		.requiredOption(
+			"--format <name>",
+			exportFormats.map((format) => `${format}: ${exportFormatInfo[format].summary}`).join("; "),
+		)
 		.option("--out <file>", "file, or folder for several runs (default: standard output)")
 		.option("--force", "replace an existing file")
 		.option("--from <time>", "first time, such as 5s")
@@ -169,10 +195,15 @@ function buildProgram(terminal: Terminal, standbyPool: StandbyPool, finish: (cod
 		.option("--search <line>", "only events that match, such as 'node=web-3 kind=message text~/503/'")
 		.option("--at <time>", "time to draw in svg-topology and html (default: the end), or to mark in svg-timeline")
 		.option("--theme <name>", "colours of drawings: light or dark (default: light)")
-		.option("--order <name>", "order of svg-timeline: time, causal (Lamport time) or vector (vector clocks) (default: time)")
+		.option(
+			"--order <name>",
+			"order of svg-timeline: time, causal (Lamport time) or vector (vector clocks) (default: time)",
+		)
 		.option("--branch <n>", "branch (default: 0, the main branch)")
 		.option("--salvage", "read the undamaged part of a damaged file")
-		.action(async (files: readonly string[], flags: ExportFlags) => finish(await exportCommand(files, flags, terminal)));
+		.action(async (files: readonly string[], flags: ExportFlags) =>
+			finish(await exportCommand(files, flags, terminal)),
+		);
 
 	addAssignmentCommands(program, terminal, finish);
 
@@ -183,7 +214,10 @@ function buildProgram(terminal: Terminal, standbyPool: StandbyPool, finish: (cod
 		.option("--port <n>", "port (default: any free port)")
 		.option("--address <ip>", "address for other computers, at your own risk (default: 127.0.0.1, this computer only)")
 		.option("--library <folder>", "folder with your sessions, labs and lessons (default: Quorate in your home folder)")
-		.option("--executor <name>", "for all runs: inline (one thread for all nodes, for slow computers), threads (one for each node) or groups; same result")
+		.option(
+			"--executor <name>",
+			"for all runs: inline (one thread for all nodes, for slow computers), threads (one for each node) or groups; same result",
+		)
 		.option("--no-open", "do not open a browser")
 		.action(async (files: readonly string[], flags: ServeFlags) => finish(await serveCommand(files, flags, terminal)));
 

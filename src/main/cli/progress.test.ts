@@ -5,7 +5,12 @@ import { Terminal } from "./terminal.ts";
 
 function createProgress(isTTY: boolean): { readonly progress: Progress; readonly written: string[] } {
 	const written: string[] = [];
-	const stream = { isTTY, columns: 80, on: () => {}, write: (text: string) => written.push(text) } as unknown as WriteStream;
+	const stream = {
+		isTTY,
+		columns: 80,
+		on: () => {},
+		write: (text: string) => written.push(text),
+	} as unknown as WriteStream;
 	return { progress: new Progress(new Terminal(stream, stream, {}), "runs"), written };
 }
 

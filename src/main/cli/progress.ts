@@ -1,4 +1,7 @@
-/** A self-overwriting progress bar with a count ("3 of 10 ...") and the time left. Prints nothing unless stdout is a terminal. */
+/**
+ * A self-overwriting progress bar with a count ("3 of 10 ...") and the time left. Prints nothing unless stdout is a
+ * terminal.
+ */
 import { bar, formatCount, formatWallTime } from "./format.ts";
 import type { Terminal } from "./terminal.ts";
 
@@ -24,7 +27,8 @@ export class Progress {
 		this.#drawnMs = nowMs;
 		this.#start ??= { atMs: nowMs, done };
 		const [elapsedMs, doneSince] = [nowMs - this.#start.atMs, done - this.#start.done];
-		const secondsLeft = elapsedMs < estimateAfterMs || doneSince <= 0 ? 0 : Math.ceil(((total - done) * elapsedMs) / doneSince / 1_000);
+		const secondsLeft =
+			elapsedMs < estimateAfterMs || doneSince <= 0 ? 0 : Math.ceil(((total - done) * elapsedMs) / doneSince / 1_000);
 		const estimate = secondsLeft > 0 ? `, about ${formatWallTime(secondsLeft * 1_000).replace(".0", "")} left` : "";
 		const line = `${bar(total === 0 ? 1 : done / total, barWidth)} ${formatCount(done)} of ${formatCount(total)} ${this.#label}${estimate}`;
 		// A wrapped line could not be overwritten.

@@ -8,7 +8,14 @@ import type { Session, StoredEvent } from "../session-store/reader.ts";
 import { decodeStoredEvent } from "../session-store/stored-event.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
 import { formatCount, padded, pluralise, printable } from "./format.ts";
-import { type EventSelection, type FilterFlags, parseBranch, parseFilterFlags, type ReadFlags, withSession } from "./sessions.ts";
+import {
+	type EventSelection,
+	type FilterFlags,
+	parseBranch,
+	parseFilterFlags,
+	type ReadFlags,
+	withSession,
+} from "./sessions.ts";
 import type { Terminal } from "./terminal.ts";
 
 const timeWidth = 14;
@@ -40,10 +47,18 @@ function formatEvent(stored: StoredEvent, plan: Plan, nodeWidth: number): string
 	return `${formatTime(event.atUs).padStart(timeWidth)}  ${padded(node, nodeWidth)}  ${padded(event.kind, kindWidth)}  ${printable(eventText(event, plan))}`;
 }
 
-async function printEvents(session: Session, branch: number, filter: EventSelection, terminal: Terminal): Promise<number> {
+async function printEvents(
+	session: Session,
+	branch: number,
+	filter: EventSelection,
+	terminal: Terminal,
+): Promise<number> {
 	const { plan } = session;
 	const nodeWidth = Math.min(24, Math.max(4, ...plan.nodes.map(({ name }) => name.length)));
-	const bounds = { ...(filter.fromUs === undefined ? {} : { fromUs: filter.fromUs }), ...(filter.toUs === undefined ? {} : { toUs: filter.toUs }) };
+	const bounds = {
+		...(filter.fromUs === undefined ? {} : { fromUs: filter.fromUs }),
+		...(filter.toUs === undefined ? {} : { toUs: filter.toUs }),
+	};
 	let printedCount = 0;
 	let chunk = "";
 	for (const event of session.events({ branch, ...bounds })) {
@@ -60,13 +75,19 @@ async function printEvents(session: Session, branch: number, filter: EventSelect
 	return printedCount;
 }
 
-export async function replayCommand(path: string, flags: FilterFlags & ReadFlags, terminal: Terminal): Promise<ExitCode> {
+export async function replayCommand(
+	path: string,
+	flags: FilterFlags & ReadFlags,
+	terminal: Terminal,
+): Promise<ExitCode> {
 	return withSession(path, flags, terminal, async (session) => {
 		const branch = parseBranch(session, flags.branch);
 		const printedCount = await printEvents(session, branch, parseFilterFlags(flags, session.plan), terminal);
 		const { detail } = session.header;
 		const detailNote = detail === "full" ? "" : `. The run was saved with detail ${detail}, not with every event`;
-		terminal.note(`${formatCount(printedCount)} of ${pluralise(session.head(branch).eventCount, "event")}${detailNote}`);
+		terminal.note(
+			`${formatCount(printedCount)} of ${pluralise(session.head(branch).eventCount, "event")}${detailNote}`,
+		);
 		return exitCodes.ok;
 	});
 }

@@ -59,7 +59,11 @@ function messagesLine({ sent, delivered, dropped, duplicated }: MessageCounts): 
 	const lost = Object.entries(dropped).filter(([, count]) => count > 0);
 	const total = lost.reduce((sum, [, count]) => sum + count, 0);
 	const reasons = lost.map(([reason, count]) => `${dropText(reason)} ${formatCount(count)}`).join(", ");
-	const parts = [`${formatCount(sent)} sent`, `${formatCount(delivered)} delivered`, `${formatCount(total)} lost${total > 0 ? ` (${reasons})` : ""}`];
+	const parts = [
+		`${formatCount(sent)} sent`,
+		`${formatCount(delivered)} delivered`,
+		`${formatCount(total)} lost${total > 0 ? ` (${reasons})` : ""}`,
+	];
 	if (duplicated > 0) parts.push(`${formatCount(duplicated)} duplicated`);
 	return parts.join(", ");
 }
@@ -72,13 +76,23 @@ function nodesLine(outcome: RunOutcome): string {
 	return `${parts.join(", ")}${crashes > 0 ? `; ${pluralise(crashes, "crash", "crashes")}` : ""}`;
 }
 
-function checkLines(terminal: Terminal, { checks }: RunIdentity, results: readonly CheckVerdict[], isFinished: boolean): string[] {
+function checkLines(
+	terminal: Terminal,
+	{ checks }: RunIdentity,
+	results: readonly CheckVerdict[],
+	isFinished: boolean,
+): string[] {
 	return results.flatMap((result) => {
 		const { id, expression, observed, reason, evidence } = result;
 		const status = checkStatusOf(result, isFinished);
-		const statusLabel = terminal.style(checkStatusLabels[status].padEnd(checkStatusWidth), ...checkStatusStyles[status]);
+		const statusLabel = terminal.style(
+			checkStatusLabels[status].padEnd(checkStatusWidth),
+			...checkStatusStyles[status],
+		);
 		const indent = " ".repeat(checkStatusWidth + 6);
-		const evidenceLines = evidence.map(({ index, atUs, text }) => `${indent}${formatTime(atUs)}  ${printable(text)} (event ${index})`);
+		const evidenceLines = evidence.map(
+			({ index, atUs, text }) => `${indent}${formatTime(atUs)}  ${printable(text)} (event ${index})`,
+		);
 		return [
 			`    ${statusLabel}  ${id}: ${checkDescription(id, checks)}`,
 			`${indent}${expression}; ${reason === "" ? `observed: ${printable(observed)}` : reason}`,
@@ -91,10 +105,13 @@ function checkLines(terminal: Terminal, { checks }: RunIdentity, results: readon
 function checksLine(results: readonly CheckVerdict[], isFinished: boolean): string {
 	if (results.length === 0) return "none";
 	const counts = new Map<CheckStatus, number>();
-	for (const result of results) counts.set(checkStatusOf(result, isFinished), (counts.get(checkStatusOf(result, isFinished)) ?? 0) + 1);
+	for (const result of results)
+		counts.set(checkStatusOf(result, isFinished), (counts.get(checkStatusOf(result, isFinished)) ?? 0) + 1);
 	if (counts.get("passed") === results.length) return `all ${results.length} passed`;
 	const worstFirst = ["failed", "undecided", "open", "soFar", "passed"] as const;
-	return worstFirst.flatMap((status) => (counts.has(status) ? [`${counts.get(status)} ${checkStatusLabels[status]}`] : [])).join(", ");
+	return worstFirst
+		.flatMap((status) => (counts.has(status) ? [`${counts.get(status)} ${checkStatusLabels[status]}`] : []))
+		.join(", ");
 }
 
 export function reportLines(terminal: Terminal, run: RunIdentity, outcome: RunOutcome): string[] {

@@ -22,7 +22,14 @@ import { type LibraryFlag, libraryOf } from "./library-flag.ts";
 import { LiveView } from "./live-view.ts";
 import { ownCommand } from "./own-command.ts";
 import { type RunIdentity, reportLines, reportObject } from "./report.ts";
-import { parseChoice, parseExecutorOptions, parsePositiveDuration, parseSettings, parseWholeNumber, type RunFlags } from "./run-flags.ts";
+import {
+	parseChoice,
+	parseExecutorOptions,
+	parsePositiveDuration,
+	parseSettings,
+	parseWholeNumber,
+	type RunFlags,
+} from "./run-flags.ts";
 import { PlainView, type RunView, SilentView } from "./run-view.ts";
 import type { Terminal } from "./terminal.ts";
 
@@ -41,7 +48,8 @@ const executorText: { readonly [name in ExecutorName]: string } = {
 	threads: "a thread for each node (isolated)",
 	groups: "nodes in groups, one for each core",
 };
-const fallbackNote = "Note: a thread for each node is too slow for this speed, so all nodes run on one thread. The result is the same.";
+const fallbackNote =
+	"Note: a thread for each node is too slow for this speed, so all nodes run on one thread. The result is the same.";
 
 export async function runCommand(lab: string | undefined, flags: RunFlags, terminal: Terminal): Promise<ExitCode> {
 	const view = createView(flags, terminal);
@@ -55,7 +63,8 @@ export async function runCommand(lab: string | undefined, flags: RunFlags, termi
 		{
 			onStatus: (status) => view.onStatus(status),
 			onLines: (lines, omitted) => view.onLines(lines, omitted),
-			onWatchdogHalt: (line) => view.note(`Node stopped by the watchdog (${line}). The run is repeated up to this point.`),
+			onWatchdogHalt: (line) =>
+				view.note(`Node stopped by the watchdog (${line}). The run is repeated up to this point.`),
 			onExecutorChanged: () => view.note(fallbackNote),
 		},
 	);
@@ -90,7 +99,13 @@ function exitCodeFor(outcome: RunOutcome, isInterrupted: boolean, terminal: Term
 }
 
 function crashContext(lab: string | undefined, flags: RunFlags, task: RunTask, identity: RunIdentity): CrashContext {
-	return { lab: lab ?? `branch of ${flags.fork}`, variant: task.plan.variant, seed: task.seed, again: identity.reproCommand, saved: identity.savedPath };
+	return {
+		lab: lab ?? `branch of ${flags.fork}`,
+		variant: task.plan.variant,
+		seed: task.seed,
+		again: identity.reproCommand,
+		saved: identity.savedPath,
+	};
 }
 
 function createView({ json }: RunFlags, terminal: Terminal): RunView {
@@ -107,8 +122,12 @@ async function prepareRun(lab: string | undefined, flags: RunFlags): Promise<Pre
 		if (lab !== undefined) throw new QuorateError("usage", "--fork uses the lab of the session; do not give a lab");
 		return prepareBranch(flags, flags.fork);
 	}
-	if (lab === undefined) throw new QuorateError("usage", "No lab given", { advice: "To list the labs: quorate labs. Example: quorate run front-door" });
-	if (flags.from !== undefined || flags.branch !== undefined) throw new QuorateError("usage", "--from and --branch need --fork FILE");
+	if (lab === undefined)
+		throw new QuorateError("usage", "No lab given", {
+			advice: "To list the labs: quorate labs. Example: quorate run front-door",
+		});
+	if (flags.from !== undefined || flags.branch !== undefined)
+		throw new QuorateError("usage", "--from and --branch need --fork FILE");
 	return prepareFromLab(lab, flags);
 }
 
@@ -131,10 +150,17 @@ function prepareFromLab(name: string, flags: RunFlags & LibraryFlag): PreparedRu
 	const savedPath = flags.save ?? null;
 	const base = defaultTask({ plan, seed, executor: parseExecutorOptions(flags), speed: parseSpeed(flags.speed) });
 	const executor = base.executor.name;
-	const session = () => newSession({ plan, seed, labText: lab.text, guide: lab.guide, detail, executor, createdMs: Date.now() });
+	const session = () =>
+		newSession({ plan, seed, labText: lab.text, guide: lab.guide, detail, executor, createdMs: Date.now() });
 	const task: RunTask = {
 		...base,
-		recording: savedPath === null ? null : { kind: "at-once", target: { kind: "create", path: savedPath, session: session(), replaces: flags.force === true } },
+		recording:
+			savedPath === null
+				? null
+				: {
+						kind: "at-once",
+						target: { kind: "create", path: savedPath, session: session(), replaces: flags.force === true },
+					},
 	};
 	const { variant } = plan;
 	const title = `${plan.title}${variant === "" ? "" : ` (${variant})`}: seed ${seed}, ${formatDurationUs(plan.untilUs)}, ${executorText[executor]}${savedPath === null ? "" : `, saved in ${savedPath}`}`;
@@ -164,7 +190,11 @@ function reproArgs(flags: RunFlags, seed: number): string[] {
 }
 
 /** Rejects the options that configure a lab, plus `others`, because the session determines them. */
-function rejectSetupOptions(mode: "--fork" | "--again", flags: RunFlags, others: { readonly [option: string]: string | undefined }): void {
+function rejectSetupOptions(
+	mode: "--fork" | "--again",
+	flags: RunFlags,
+	others: { readonly [option: string]: string | undefined },
+): void {
 	const options = {
 		"--seed": flags.seed,
 		"--variant": flags.variant,
@@ -175,25 +205,39 @@ function rejectSetupOptions(mode: "--fork" | "--again", flags: RunFlags, others:
 		...others,
 	};
 	for (const [name, value] of Object.entries(options))
-		if (value !== undefined) throw new QuorateError("usage", `${name} cannot be used with ${mode}: the session decides it`);
+		if (value !== undefined)
+			throw new QuorateError("usage", `${name} cannot be used with ${mode}: the session decides it`);
 }
 
-const parseBranch = ({ branch }: RunFlags): number => (branch === undefined ? 0 : parseWholeNumber("--branch", branch, { min: 0 }));
+const parseBranch = ({ branch }: RunFlags): number =>
+	branch === undefined ? 0 : parseWholeNumber("--branch", branch, { min: 0 });
 
 const rerunCommand = (path: string, branch: number): string =>
 	joinShellWords([...ownCommand(), "run", "--again", path, ...(branch === 0 ? [] : ["--branch", String(branch)])]);
 
 function prepareFromSession(flags: RunFlags, path: string): PreparedRun {
-	rejectSetupOptions("--again", flags, { "--fork": flags.fork, "--from": flags.from, "--until": flags.until, "--at": flags.at[0] });
+	rejectSetupOptions("--again", flags, {
+		"--fork": flags.fork,
+		"--from": flags.from,
+		"--until": flags.until,
+		"--at": flags.at[0],
+	});
 	const branch = parseBranch(flags);
 	const rerun = prepareRerun(path, branch);
 	const { plan, seed, commands, untilUs } = rerun;
 	const base = defaultTask({ plan, seed, executor: parseExecutorOptions(flags), speed: parseSpeed(flags.speed) });
 	const executor = base.executor.name;
 	const savedPath = flags.save ?? null;
-	const session = newSession({ ...rerun, detail: parseChoice("detail", flags.detail ?? rerun.detail, sessionDetails), executor, createdMs: Date.now() });
+	const session = newSession({
+		...rerun,
+		detail: parseChoice("detail", flags.detail ?? rerun.detail, sessionDetails),
+		executor,
+		createdMs: Date.now(),
+	});
 	const recording: RunTask["recording"] =
-		savedPath === null ? null : { kind: "at-once", target: { kind: "create", path: savedPath, session, replaces: flags.force === true } };
+		savedPath === null
+			? null
+			: { kind: "at-once", target: { kind: "create", path: savedPath, session, replaces: flags.force === true } };
 	const title = `${plan.title}: ${path} again, seed ${seed}, ${formatDurationUs(untilUs)}, ${executorText[executor]}${savedPath === null ? "" : `, saved in ${savedPath}`}`;
 	const identity: RunIdentity = {
 		lab: plan.labId,
@@ -209,7 +253,8 @@ function prepareFromSession(flags: RunFlags, path: string): PreparedRun {
 
 async function prepareBranch(flags: RunFlags, path: string): Promise<PreparedRun> {
 	rejectSetupOptions("--fork", flags, { "--detail": flags.save === undefined ? flags.detail : undefined });
-	if (flags.from === undefined) throw new QuorateError("usage", "--fork needs the time at which the new branch begins, such as --from 6s");
+	if (flags.from === undefined)
+		throw new QuorateError("usage", "--fork needs the time at which the new branch begins, such as --from 6s");
 	const savedPath = flags.save ?? path;
 	const branch = parseBranch(flags);
 	const fork = await prepareFork({
@@ -221,7 +266,12 @@ async function prepareBranch(flags: RunFlags, path: string): Promise<PreparedRun
 		save:
 			flags.save === undefined
 				? null
-				: { path: flags.save, detail: parseChoice("detail", flags.detail ?? "full", sessionDetails), createdMs: Date.now(), replaces: flags.force === true },
+				: {
+						path: flags.save,
+						detail: parseChoice("detail", flags.detail ?? "full", sessionDetails),
+						createdMs: Date.now(),
+						replaces: flags.force === true,
+					},
 		executor: parseExecutorOptions(flags),
 		speed: parseSpeed(flags.speed),
 	}).catch((error: unknown) => {
@@ -232,8 +282,24 @@ async function prepareBranch(flags: RunFlags, path: string): Promise<PreparedRun
 	const { plan, seed } = fork;
 	const executor = fork.executor.name;
 	const title = `${plan.title}: branch of ${path} from ${flags.from}, seed ${seed}, ${formatDurationUs(fork.untilUs)}, ${executorText[executor]}, saved in ${savedPath}`;
-	const reproCommand = joinShellWords([...ownCommand(), "run", "--fork", path, "--from", flags.from, ...flags.at.flatMap((line) => ["--at", line])]);
-	const identity: RunIdentity = { lab: plan.labId, variant: plan.variant, seed, executor, checks: plan.checks, savedPath, reproCommand };
+	const reproCommand = joinShellWords([
+		...ownCommand(),
+		"run",
+		"--fork",
+		path,
+		"--from",
+		flags.from,
+		...flags.at.flatMap((line) => ["--at", line]),
+	]);
+	const identity: RunIdentity = {
+		lab: plan.labId,
+		variant: plan.variant,
+		seed,
+		executor,
+		checks: plan.checks,
+		savedPath,
+		reproCommand,
+	};
 	const warnings = lateCommandWarnings({ story: fork.initialCommands, untilUs: fork.untilUs });
 	return { task: fork, title, identity, warnings, newSessionPath: flags.save ?? null };
 }

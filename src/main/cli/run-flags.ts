@@ -31,19 +31,29 @@ export interface RunFlags {
 
 export const executorNames = ["threads", "inline", "groups"] as const satisfies readonly ExecutorName[];
 
-export function parseChoice<const Choice extends string>(name: string, text: string, choices: readonly Choice[]): Choice {
+export function parseChoice<const Choice extends string>(
+	name: string,
+	text: string,
+	choices: readonly Choice[],
+): Choice {
 	const match = choices.find((candidate) => candidate === text);
-	if (match === undefined) throw new QuorateError("usage", `--${name} must be one of ${choices.join(", ")}; found "${text}"`);
+	if (match === undefined)
+		throw new QuorateError("usage", `--${name} must be one of ${choices.join(", ")}; found "${text}"`);
 	return match;
 }
 
 export function parsePositiveDuration(name: string, text: string): number {
 	const durationUs = parseDurationUs(text);
-	if (durationUs <= 0) throw new QuorateError("usage", `${name} must be a duration above zero, such as 30s; found ${text}`);
+	if (durationUs <= 0)
+		throw new QuorateError("usage", `${name} must be a duration above zero, such as 30s; found ${text}`);
 	return durationUs;
 }
 
-export function parseWholeNumber(name: string, text: string, { min, max = Number.MAX_SAFE_INTEGER }: { readonly min: number; readonly max?: number }): number {
+export function parseWholeNumber(
+	name: string,
+	text: string,
+	{ min, max = Number.MAX_SAFE_INTEGER }: { readonly min: number; readonly max?: number },
+): number {
 	const value = /^\d{1,15}$/.test(text) ? Number(text) : Number.NaN;
 	if (value >= min && value <= max) return value;
 	const range = max === Number.MAX_SAFE_INTEGER ? `of at least ${min}` : `from ${min} to ${max}`;
@@ -54,7 +64,8 @@ export function parseWholeNumber(name: string, text: string, { min, max = Number
 export function parseSettings(texts: readonly string[]): { readonly [name: string]: string } {
 	const entries = texts.map((text): readonly [string, string] => {
 		const separator = text.indexOf("=");
-		if (separator < 1) throw new QuorateError("usage", `Invalid --set "${text}". Use name=value, such as --set servers=10`);
+		if (separator < 1)
+			throw new QuorateError("usage", `Invalid --set "${text}". Use name=value, such as --set servers=10`);
 		return [text.slice(0, separator).trim(), text.slice(separator + 1).trim()];
 	});
 	return Object.fromEntries(entries);
@@ -69,7 +80,9 @@ export const heapMbRange = { min: 16, max: 65_536 };
 export function parseExecutorOptions({ executor, ringBytes, watchdog, heapMb }: RunFlags): ExecutorOverrides {
 	return {
 		...(executor === undefined ? {} : { name: parseChoice("executor", executor, executorNames) }),
-		...(watchdog === undefined ? {} : { watchdogMs: Math.max(1, Math.round(parsePositiveDuration("--watchdog", watchdog) / 1_000)) }),
+		...(watchdog === undefined
+			? {}
+			: { watchdogMs: Math.max(1, Math.round(parsePositiveDuration("--watchdog", watchdog) / 1_000)) }),
 		...(heapMb === undefined ? {} : { heapMb: parseWholeNumber("--heap-mb", heapMb, heapMbRange) }),
 		...(ringBytes === undefined ? {} : { ringBytes: parseRingBytes(ringBytes) }),
 	};
@@ -78,6 +91,9 @@ export function parseExecutorOptions({ executor, ringBytes, watchdog, heapMb }: 
 function parseRingBytes(text: string): number {
 	const value = parseWholeNumber("--ring-bytes", text, { min: ringBytesMin, max: ringBytesMax });
 	if (!Number.isInteger(Math.log2(value)))
-		throw new QuorateError("usage", `--ring-bytes must be a power of two from ${ringBytesMin} to ${ringBytesMax}; found ${text}`);
+		throw new QuorateError(
+			"usage",
+			`--ring-bytes must be a power of two from ${ringBytesMin} to ${ringBytesMax}; found ${text}`,
+		);
 	return value;
 }

@@ -7,7 +7,15 @@ import { labSearchSpec } from "../../shared/batch/test-spec.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { describeLab } from "../../shared/lab/compile.ts";
 import { faultKinds, faultKindWords, parseFaultKinds } from "../../shared/search/fault-kinds.ts";
-import { hasFailure, type SearchResult, type SearchSpec, type SeedResult, searchDefaults, searchLimits, seedResult } from "../../shared/search/search-spec.ts";
+import {
+	hasFailure,
+	type SearchResult,
+	type SearchSpec,
+	type SeedResult,
+	searchDefaults,
+	searchLimits,
+	seedResult,
+} from "../../shared/search/search-spec.ts";
 import { joinShellWords } from "../../shared/text/shell-words.ts";
 import { type BatchIdentity, identifyBatch, identityDifference } from "../batch/identity.ts";
 import { JournalWriter, readJournal } from "../batch/journal.ts";
@@ -41,7 +49,10 @@ import { Progress } from "./progress.ts";
 import { parsePositiveDuration, parseSettings, parseWholeNumber, type RunFlags } from "./run-flags.ts";
 import { type SearchReport, searchReportJson, searchReportLines, searchTitle } from "./search-report.ts";
 
-type SharedRunFlags = Pick<RunFlags, "variant" | "seed" | "until" | "set" | "at" | "scenario" | "exploreRaces" | "save" | "force" | "json">;
+type SharedRunFlags = Pick<
+	RunFlags,
+	"variant" | "seed" | "until" | "set" | "at" | "scenario" | "exploreRaces" | "save" | "force" | "json"
+>;
 
 interface SearchFlags extends PoolFlags, LibraryFlag, RunLimitFlags, SharedRunFlags {
 	readonly seeds?: string;
@@ -58,11 +69,26 @@ export function addSearchCommand(program: Command, context: BatchContext, finish
 		.command("search")
 		.argument("<lab>", "name of a lab, or path of your own lab file")
 		.description("run a lab with random faults until a check fails, and find the fewest faults that do it")
-		.option("--check <id>", "a check of the lab, or an invariant of its services; can be repeated (default: all)", collect, [])
+		.option(
+			"--check <id>",
+			"a check of the lab, or an invariant of its services; can be repeated (default: all)",
+			collect,
+			[],
+		)
 		.option("--seeds <n>", `number of seeds (default: that of the lab, or ${searchDefaults.seeds})`)
 		.option("--seed <n>", "first seed (default: 1)")
-		.option("--faults <kinds>", `all, or some of ${faultKindWords(faultKinds)} (default: usual ones that the services should survive)`, collect, [])
-		.option("--nodes <targets>", "nodes that faults hit, such as server-* or role:web; can be repeated (default: all except clients)", collect, [])
+		.option(
+			"--faults <kinds>",
+			`all, or some of ${faultKindWords(faultKinds)} (default: usual ones that the services should survive)`,
+			collect,
+			[],
+		)
+		.option(
+			"--nodes <targets>",
+			"nodes that faults hit, such as server-* or role:web; can be repeated (default: all except clients)",
+			collect,
+			[],
+		)
 		.option("--max-faults <n>", `faults in each run (default: that of the lab, or ${searchDefaults.faultsMax})`)
 		.option("--max-duration <duration>", "longest fault or delay (default: an eighth of the run)")
 		.option("--no-scenario", "leave out the commands of the lab's scenario")
@@ -76,12 +102,15 @@ export function addSearchCommand(program: Command, context: BatchContext, finish
 		.option("--force", "replace existing files")
 		.option("--json", "print the result as JSON")
 		.option(...libraryOption);
-	addRunLimitOptions(addPoolOptions(command, "seed")).action(async (lab: string, flags: SearchFlags) => finish(await searchCommand(lab, flags, context)));
+	addRunLimitOptions(addPoolOptions(command, "seed")).action(async (lab: string, flags: SearchFlags) =>
+		finish(await searchCommand(lab, flags, context)),
+	);
 }
 
 /** @param defaults from the lab's `search` section */
 function parseSpec(flags: SearchFlags, defaults: SearchSpec): SearchSpec {
-	if (flags.seed === "random" && flags.out !== undefined) throw new QuorateError("usage", "A search with --out needs fixed seeds; give --seed a number");
+	if (flags.seed === "random" && flags.out !== undefined)
+		throw new QuorateError("usage", "A search with --out needs fixed seeds; give --seed a number");
 	return {
 		...defaults,
 		variant: flags.variant ?? "",
@@ -91,12 +120,21 @@ function parseSpec(flags: SearchFlags, defaults: SearchSpec): SearchSpec {
 		untilUs: flags.until === undefined ? null : parsePositiveDuration("--until", flags.until),
 		exploreRaces: flags.exploreRaces === true,
 		firstSeed: parseSeed(flags.seed),
-		seeds: flags.seeds === undefined ? defaults.seeds : parseWholeNumber("--seeds", flags.seeds, { min: 1, max: searchLimits.seeds }),
+		seeds:
+			flags.seeds === undefined
+				? defaults.seeds
+				: parseWholeNumber("--seeds", flags.seeds, { min: 1, max: searchLimits.seeds }),
 		checks: flags.check.length === 0 ? defaults.checks : flags.check,
 		kinds: flags.faults.length === 0 ? defaults.kinds : parseFaultKinds(flags.faults.join(",")),
 		nodes: flags.nodes.length === 0 ? defaults.nodes : flags.nodes.flatMap((targets) => targets.split(",")),
-		faultsMax: flags.maxFaults === undefined ? defaults.faultsMax : parseWholeNumber("--max-faults", flags.maxFaults, { min: 1, max: searchLimits.faults }),
-		faultDurationUsMax: flags.maxDuration === undefined ? defaults.faultDurationUsMax : parsePositiveDuration("--max-duration", flags.maxDuration),
+		faultsMax:
+			flags.maxFaults === undefined
+				? defaults.faultsMax
+				: parseWholeNumber("--max-faults", flags.maxFaults, { min: 1, max: searchLimits.faults }),
+		faultDurationUsMax:
+			flags.maxDuration === undefined
+				? defaults.faultDurationUsMax
+				: parsePositiveDuration("--max-duration", flags.maxDuration),
 	};
 }
 
@@ -114,26 +152,49 @@ async function searchCommand(labName: string, flags: SearchFlags, context: Batch
 	const part = parsePartFlags(flags);
 	if (out !== undefined) requireWritableOut(out, { ...flags, example: "result.json" });
 	if (save !== undefined && part === null) {
-		if (checkedPath(save) === resolve(out ?? "")) throw new QuorateError("usage", "--save and --out need different files");
+		if (checkedPath(save) === resolve(out ?? ""))
+			throw new QuorateError("usage", "--save and --out need different files");
 		if (!force) requireNewSessionPath(save);
 	}
 	const workLimits = parseWorkLimits(flags);
 	const lab = readLab(resolveLabName(labName, libraryOf(flags)));
-	const setup = prepareSearch(lab, parseSpec(flags, labSearchSpec(describeLab(lab.text, lab.fileName).search)), parseRunLimits(flags));
+	const setup = prepareSearch(
+		lab,
+		parseSpec(flags, labSearchSpec(describeLab(lab.text, lab.fileName).search)),
+		parseRunLimits(flags),
+	);
 	const { spec, limits, space } = setup;
-	const identity = identifyBatch("search", { labText: lab.text, options: { spec, limits, workLimits: { ...workLimits, threads: undefined } } });
-	for (const warning of [...takenLabNameWarnings(labName, libraryOf(flags)), ...setup.warnings]) terminal.note(`Note: ${warning}`);
+	const identity = identifyBatch("search", {
+		labText: lab.text,
+		options: { spec, limits, workLimits: { ...workLimits, threads: undefined } },
+	});
+	for (const warning of [...takenLabNameWarnings(labName, libraryOf(flags)), ...setup.warnings])
+		terminal.note(`Note: ${warning}`);
 	if (flags.json !== true && flags.merge !== true) terminal.line(searchTitle({ ...space, seeds: spec.seeds }));
 
 	const result = await execute({ setup, workLimits, identity, part, flags }, context);
 	if (result.status === "cancelled") {
-		const advice = out === undefined ? "With --out FILE, a stopped search can continue." : "To continue, give the same command again.";
+		const advice =
+			out === undefined
+				? "With --out FILE, a stopped search can continue."
+				: "To continue, give the same command again.";
 		terminal.note(`Stopped after ${pluralise(result.tried.seeds, "seed")}. ${advice}`);
 		return exitCodes.interrupted;
 	}
 	const { failure } = result;
-	const repeat = failure && runArguments({ lab: labName, seed: failure.seed, library: flags.library, overrides: failureOverrides(spec, failure) });
-	const report: SearchReport = { ...result, command: repeat && joinShellWords([...ownCommand(), ...repeat]), saved: null };
+	const repeat =
+		failure &&
+		runArguments({
+			lab: labName,
+			seed: failure.seed,
+			library: flags.library,
+			overrides: failureOverrides(spec, failure),
+		});
+	const report: SearchReport = {
+		...result,
+		command: repeat && joinShellWords([...ownCommand(), ...repeat]),
+		saved: null,
+	};
 	let saved: string | null = null;
 	try {
 		if (failure !== null && save !== undefined && part === null) {
@@ -142,16 +203,24 @@ async function searchCommand(labName: string, flags: SearchFlags, context: Batch
 		}
 	} finally {
 		// A full disk must not cost the result of a long search.
-		for (const line of flags.json === true ? [searchReportJson({ ...report, saved })] : searchReportLines({ ...report, saved })) terminal.line(line);
+		for (const line of flags.json === true
+			? [searchReportJson({ ...report, saved })]
+			: searchReportLines({ ...report, saved }))
+			terminal.line(line);
 	}
 	if (out !== undefined && part === null) {
 		requireNoOverwrite(out, force);
 		writeFileSync(out, `${searchReportJson({ ...report, saved })}\n`);
 		rmSync(journalPath(out, null), { force: true });
 	}
-	if (part !== null && flags.json !== true) terminal.line("When all parts are done, give the same command with --merge instead of --part.");
+	if (part !== null && flags.json !== true)
+		terminal.line("When all parts are done, give the same command with --merge instead of --part.");
 	if (result.status !== "notFound") return exitCodes.checkFailed;
-	return result.tried.errors > 0 ? exitCodes.internal : result.tried.runs === 0 && result.tried.seeds > 0 ? exitCodes.checkUndecided : exitCodes.ok;
+	return result.tried.errors > 0
+		? exitCodes.internal
+		: result.tried.runs === 0 && result.tried.seeds > 0
+			? exitCodes.checkUndecided
+			: exitCodes.ok;
 }
 
 function mergedSeeds({ identity }: Search, out: string): Iterable<SeedResult> {

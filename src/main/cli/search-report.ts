@@ -19,7 +19,16 @@ function nameList(names: readonly string[]): string {
 	return rest > 0 ? `${names.slice(0, namesShownMax).join(", ")} and ${formatCount(rest)} more` : names.join(", ");
 }
 
-function triedLines({ seeds, runs, faults, undecidedRuns, neverDecided, overLimit, errors, firstProblem }: SearchTried): readonly string[] {
+function triedLines({
+	seeds,
+	runs,
+	faults,
+	undecidedRuns,
+	neverDecided,
+	overLimit,
+	errors,
+	firstProblem,
+}: SearchTried): readonly string[] {
 	if (seeds === 0) return [];
 	const faultCounts = faults.map(({ kind, count }) => `${faultKindInfo[kind].word} ${formatCount(count)}`);
 	const givenUp = [
@@ -34,7 +43,18 @@ function triedLines({ seeds, runs, faults, undecidedRuns, neverDecided, overLimi
 	];
 }
 
-function failureLines({ seed, check, shows, expression, observed, atUs, eventIndex, commands, drawnFaults, outsideModel }: SearchFailure): readonly string[] {
+function failureLines({
+	seed,
+	check,
+	shows,
+	expression,
+	observed,
+	atUs,
+	eventIndex,
+	commands,
+	drawnFaults,
+	outsideModel,
+}: SearchFailure): readonly string[] {
 	const cause = commands.length === 0 ? "without any added fault" : `with ${pluralise(commands.length, "fault")}`;
 	const when = eventIndex === null ? "at the end of the run" : `event ${eventIndex}, ${formatTime(atUs).trim()}`;
 	const shrinking = `None of them can be removed; the first failing run had ${formatCount(drawnFaults)}.`;
@@ -44,28 +64,51 @@ function failureLines({ seed, check, shows, expression, observed, atUs, eventInd
 		`            ${expression}; observed: ${observed} (${when})`,
 		...commands.map((line, index) => `  ${(index === 0 ? "faults" : "").padEnd(10)}${line}`),
 		...(commands.length > 1 ? [`            ${shrinking}`] : []),
-		...(outsideModel.length === 0 ? [] : [`  note      The service does not promise this under these faults: ${faultKindWords(outsideModel)}.`]),
+		...(outsideModel.length === 0
+			? []
+			: [`  note      The service does not promise this under these faults: ${faultKindWords(outsideModel)}.`]),
 	];
 }
 
 function resultLines({ status, failure, tried, checks, command, saved }: SearchReport): readonly string[] {
 	if (failure !== null) {
-		const advice = tried.seeds === 0 ? ["To search for other failures, use --no-scenario, or --check with another check."] : [];
+		const advice =
+			tried.seeds === 0 ? ["To search for other failures, use --no-scenario, or --check with another check."] : [];
 		const savedLines = saved === null ? [] : [`  saved     ${saved}`];
-		return [...failureLines(failure), ...triedLines(tried), `  digest    ${failure.digest}`, ...savedLines, `  again     ${command}`, ...advice];
+		return [
+			...failureLines(failure),
+			...triedLines(tried),
+			`  digest    ${failure.digest}`,
+			...savedLines,
+			`  again     ${command}`,
+			...advice,
+		];
 	}
-	if (status === "partFailed") return ["A seed of this part fails. The merge shrinks the first failure of all parts.", ...triedLines(tried)];
-	const headline = tried.runs === 0 && tried.seeds > 0 ? "No run was finished, so nothing was tested." : "No failure found.";
-	return [headline, `  checks    ${nameList(checks)}`, ...triedLines(tried), "This is no proof: other seeds or faults can still fail."];
+	if (status === "partFailed")
+		return ["A seed of this part fails. The merge shrinks the first failure of all parts.", ...triedLines(tried)];
+	const headline =
+		tried.runs === 0 && tried.seeds > 0 ? "No run was finished, so nothing was tested." : "No failure found.";
+	return [
+		headline,
+		`  checks    ${nameList(checks)}`,
+		...triedLines(tried),
+		"This is no proof: other seeds or faults can still fail.",
+	];
 }
 
 export function searchReportLines(report: SearchReport): readonly string[] {
-	const leftOut = report.alreadyViolated.map((name) => `Note: ${name} was left out. The lab does not check it, and it fails without any added fault.`);
+	const leftOut = report.alreadyViolated.map(
+		(name) => `Note: ${name} was left out. The lab does not check it, and it fails without any added fault.`,
+	);
 	// Labs and parts can come from strangers.
 	return [...leftOut, ...resultLines(report)].map(printable);
 }
 
-export function searchTitle({ seeds, kinds, nodes }: Pick<SearchResult, "kinds" | "nodes"> & { readonly seeds: number }): string {
+export function searchTitle({
+	seeds,
+	kinds,
+	nodes,
+}: Pick<SearchResult, "kinds" | "nodes"> & { readonly seeds: number }): string {
 	return `Searching ${pluralise(seeds, "seed")}. Faults: ${faultKindWords(kinds)}. Nodes: ${nameList(nodes)}.`;
 }
 
@@ -75,6 +118,9 @@ export function searchReportJson({ kinds, tried, failure, ...report }: SearchRep
 		...report,
 		failure: failure && { ...failure, outsideModel: failure.outsideModel.map((kind) => faultKindInfo[kind].word) },
 		kinds: kinds.map((kind) => faultKindInfo[kind].word),
-		tried: { ...tried, faults: Object.fromEntries(tried.faults.map(({ kind, count }) => [faultKindInfo[kind].word, count])) },
+		tried: {
+			...tried,
+			faults: Object.fromEntries(tried.faults.map(({ kind, count }) => [faultKindInfo[kind].word, count])),
+		},
 	});
 }

@@ -15,7 +15,11 @@ export interface ServeFlags {
 const portMax = 65_535;
 
 /** @param files sessions to import and open; validated before the server starts */
-export async function serveCommand(files: readonly string[], { port, address, library, executor, open }: ServeFlags, terminal: Terminal): Promise<ExitCode> {
+export async function serveCommand(
+	files: readonly string[],
+	{ port, address, library, executor, open }: ServeFlags,
+	terminal: Terminal,
+): Promise<ExitCode> {
 	// Imported lazily, so that other commands do not load the server.
 	const { serve } = await import("../web/serve.ts");
 	const { validateFileArgs } = await import("../lab-service/library/session-files.ts");

@@ -1,6 +1,6 @@
 /**
- * Batch processing for commands that accept several sessions: files, folders (recursively) and files with several runs. Each session
- * gets one line of output, and an unreadable one does not stop the batch.
+ * Batch processing for commands that accept several sessions: files, folders (recursively) and files with several runs.
+ * Each session gets one line of output, and an unreadable one does not stop the batch.
  */
 import { readdirSync, statSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
@@ -73,7 +73,12 @@ class WorstExitCode {
  * @returns the most severe exit code
  * @throws QuorateError if a single file was given and cannot be used
  */
-export async function forEachSession(paths: readonly string[], flags: SessionsFlags, terminal: Terminal, use: SessionHandler): Promise<ExitCode> {
+export async function forEachSession(
+	paths: readonly string[],
+	flags: SessionsFlags,
+	terminal: Terminal,
+	use: SessionHandler,
+): Promise<ExitCode> {
 	const [firstPath] = paths;
 	if (firstPath !== undefined && paths.length === 1 && !isFolder(firstPath)) {
 		const { code, runCount } = await withSession(firstPath, flags, terminal, async (session) => ({

@@ -22,7 +22,8 @@ export async function withSession<Result>(
 ): Promise<Result> {
 	const session = openSession(path, { damaged: flags.salvage === true ? "prefix" : "refuse" });
 	try {
-		if (session.problem !== null) terminal.note(`quorate: ${session.problem.message}\n  Only the undamaged part is used.`);
+		if (session.problem !== null)
+			terminal.note(`quorate: ${session.problem.message}\n  Only the undamaged part is used.`);
 		return await use(session);
 	} finally {
 		session.close();
@@ -58,15 +59,24 @@ export interface EventSelection {
 const eventClasses = ["control", "network", "node"] as const;
 
 function resolveKinds(term: string): readonly EventKind[] {
-	if (eventClasses.some((className) => className === term)) return eventKinds.filter((kind) => eventSchema[kind].class === term);
+	if (eventClasses.some((className) => className === term))
+		return eventKinds.filter((kind) => eventSchema[kind].class === term);
 	const kind = eventKinds.find((candidate) => candidate.toLowerCase() === term.toLowerCase());
-	if (kind === undefined) throw new QuorateError("usage", `Unknown kind of event: "${term}"${suggestionHint(term, [...eventKinds, ...eventClasses])}`);
+	if (kind === undefined)
+		throw new QuorateError(
+			"usage",
+			`Unknown kind of event: "${term}"${suggestionHint(term, [...eventKinds, ...eventClasses])}`,
+		);
 	return [kind];
 }
 
 function resolveNodes(target: string, plan: Plan): readonly number[] {
 	const nodes = planIndexOf(plan).nodesMatching(target);
-	if (nodes.length === 0) throw new QuorateError("usage", `Node not found: "${target}"${suggestionHint(target, planIndexOf(plan).nodeNames)}`);
+	if (nodes.length === 0)
+		throw new QuorateError(
+			"usage",
+			`Node not found: "${target}"${suggestionHint(target, planIndexOf(plan).nodeNames)}`,
+		);
 	return nodes;
 }
 
@@ -78,7 +88,8 @@ function splitCommas(values: readonly string[]): readonly string[] {
 export function parseFilterFlags({ from, to, node = [], kind = [] }: FilterFlags, plan: Plan): EventSelection {
 	const fromUs = from === undefined ? undefined : parseDurationUs(from);
 	const toUs = to === undefined ? undefined : parseDurationUs(to);
-	if (fromUs !== undefined && toUs !== undefined && toUs < fromUs) throw new QuorateError("usage", `--to ${to} is earlier than --from ${from}`);
+	if (fromUs !== undefined && toUs !== undefined && toUs < fromUs)
+		throw new QuorateError("usage", `--to ${to} is earlier than --from ${from}`);
 	return {
 		...(fromUs === undefined ? {} : { fromUs }),
 		...(toUs === undefined ? {} : { toUs }),

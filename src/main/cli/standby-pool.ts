@@ -1,6 +1,6 @@
 /**
- * Starts the threads of a sweep or search before the rest of the CLI is loaded, so that they load the simulator on otherwise idle
- * cores. Must not import the simulator itself. Thread: main.
+ * Starts the threads of a sweep or search before the rest of the CLI is loaded, so that they load the simulator on
+ * otherwise idle cores. Must not import the simulator itself. Thread: main.
  */
 import { isDeepStrictEqual } from "node:util";
 import { Command, CommanderError } from "commander";
@@ -13,7 +13,10 @@ const batchCommands: readonly string[] = ["sweep", "search"];
 /** The size of the batch is not known yet, and a small one would not use all cores of a large computer. */
 const threadsMax = 4;
 
-/** Guesses the pool that a command line needs, without knowing its other options. @returns null if it needs none or is invalid */
+/**
+ * Guesses the pool that a command line needs, without knowing its other options.
+ * @returns null if it needs none or is invalid
+ */
 export function expectedWorkLimits([name = "", ...args]: readonly string[]): WorkLimits | null {
 	if (!batchCommands.includes(name)) return null;
 	const parser = addPoolOptions(new Command(), "run")

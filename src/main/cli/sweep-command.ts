@@ -34,7 +34,11 @@ import { parsePositiveDuration, parseSettings, parseWholeNumber, type RunFlags }
 import { type SweepDetails, sweepDetails, sweepReportLines } from "./sweep-report.ts";
 import type { Terminal } from "./terminal.ts";
 
-interface SweepFlags extends PoolFlags, LibraryFlag, RunLimitFlags, Pick<RunFlags, "variant" | "seed" | "until" | "set" | "at" | "exploreRaces" | "force"> {
+interface SweepFlags
+	extends PoolFlags,
+		LibraryFlag,
+		RunLimitFlags,
+		Pick<RunFlags, "variant" | "seed" | "until" | "set" | "at" | "exploreRaces" | "force"> {
 	readonly seeds?: string;
 	readonly measure: readonly string[];
 	readonly out?: string;
@@ -49,7 +53,12 @@ export function addSweepCommand(program: Command, context: BatchContext, finish:
 		.description("run a lab with many seeds and parameter values, and count how often it fails")
 		.option("--seeds <n>", `number of seeds for each combination of values (default: ${seedsDefault})`)
 		.option("--seed <n>", "first seed (default: 1)")
-		.option("--set <name=values>", "values of a parameter, such as servers=3..9, think=100ms..1s:300ms or guard=none,lease; can be repeated", collect, [])
+		.option(
+			"--set <name=values>",
+			"values of a parameter, such as servers=3..9, think=100ms..1s:300ms or guard=none,lease; can be repeated",
+			collect,
+			[],
+		)
 		.option("--measure <value>", 'add a column, such as "p99 of visit"; can be repeated', collect, [])
 		.option("--variant <name>", "variant of the lab")
 		.option("--at <line>", 'add a command with its time, such as "6s crash web-3"; can be repeated', collect, [])
@@ -77,7 +86,9 @@ function readSweep(labName: string, flags: SweepFlags): Sweep {
 		firstSeed: flags.seed === undefined ? seedDefault : parseWholeNumber("--seed", flags.seed, { min: 0 }),
 		seeds: flags.seeds === undefined ? seedsDefault : parseWholeNumber("--seeds", flags.seeds, { min: 1 }),
 		// One by one, so that a parameter that is set twice is noticed.
-		settings: flags.set.flatMap((text) => Object.entries(parseSettings([text]))).map(([name, values]) => ({ name, values })),
+		settings: flags.set
+			.flatMap((text) => Object.entries(parseSettings([text])))
+			.map(([name, values]) => ({ name, values })),
 		story: flags.at,
 		untilUs: flags.until === undefined ? null : parsePositiveDuration("--until", flags.until),
 		exploreRaces: flags.exploreRaces === true,
@@ -102,21 +113,37 @@ async function sweepCommand(labName: string | undefined, flags: SweepFlags, cont
 	const part = parsePartFlags(flags);
 	if (out !== undefined) requireWritableOut(out, { ...flags, example: "runs.csv" });
 	if (out !== undefined && flags.merge === true) return mergeSweep(labName, { ...flags, out }, terminal);
-	if (labName === undefined) throw new QuorateError("usage", "No lab given", { advice: "Example: quorate sweep split-brain --seeds 200 --out runs.csv" });
+	if (labName === undefined)
+		throw new QuorateError("usage", "No lab given", {
+			advice: "Example: quorate sweep split-brain --seeds 200 --out runs.csv",
+		});
 	const sweep = readSweep(labName, flags);
 	const { layout } = sweep.setup;
 	for (const warning of takenLabNameWarnings(labName, libraryOf(flags))) terminal.note(`Note: ${warning}`);
 	if (out === undefined) {
 		const summary = new SweepSummary(layout);
-		const isComplete = await execute(sweep, { ...context, part, openSink: () => ({ append: (row, index) => summary.add(row, index) }) });
+		const isComplete = await execute(sweep, {
+			...context,
+			part,
+			openSink: () => ({ append: (row, index) => summary.add(row, index) }),
+		});
 		return isComplete ? report(summary, sweep.details, terminal) : exitCodes.interrupted;
 	}
 	const path = journalPath(out, part);
-	const header: JournalHeader = { format: 1, identity: sweep.identity, ...(part ?? wholeBatch), total: runCount(layout.grid), details: sweep.details };
-	const openSink = (): RowSink => new JournalWriter(path, header, { schema: sweepRow, canReplace: flags.force === true });
+	const header: JournalHeader = {
+		format: 1,
+		identity: sweep.identity,
+		...(part ?? wholeBatch),
+		total: runCount(layout.grid),
+		details: sweep.details,
+	};
+	const openSink = (): RowSink =>
+		new JournalWriter(path, header, { schema: sweepRow, canReplace: flags.force === true });
 	if (!(await execute(sweep, { ...context, part, openSink }))) return exitCodes.interrupted;
 	if (part !== null) {
-		terminal.line(`Part ${part.part} of ${part.parts} is saved in ${path}. When all parts are done, give the same command with --merge instead of --part.`);
+		terminal.line(
+			`Part ${part.part} of ${part.parts} is saved in ${path}. When all parts are done, give the same command with --merge instead of --part.`,
+		);
 		return exitCodes.ok;
 	}
 	const exitCode = await writeTable(readJournal(path, sweepRow), { ...flags, out, details: sweep.details }, terminal);
@@ -160,23 +187,36 @@ function execute({ setup, workLimits }: Sweep, { part, terminal, standbyPool, op
 			onProgress: (done) => progress.show(done, total),
 		}).finally(() => sink.close?.());
 		progress.end();
-		const advice = sink.resumed === undefined ? "With --out FILE, a stopped sweep can continue." : "To continue, give the same command again.";
-		if (status === "cancelled") terminal.note(`Stopped: ${formatCount(delivered)} of ${formatCount(total)} runs are done. ${advice}`);
+		const advice =
+			sink.resumed === undefined
+				? "With --out FILE, a stopped sweep can continue."
+				: "To continue, give the same command again.";
+		if (status === "cancelled")
+			terminal.note(`Stopped: ${formatCount(delivered)} of ${formatCount(total)} runs are done. ${advice}`);
 		return status !== "cancelled";
 	});
 }
 
 /** The parts describe their sweep. If the command line does too, it must be the same one. */
-function mergeSweep(labName: string | undefined, flags: SweepFlags & { readonly out: string }, terminal: Terminal): Promise<ExitCode> {
+function mergeSweep(
+	labName: string | undefined,
+	flags: SweepFlags & { readonly out: string },
+	terminal: Terminal,
+): Promise<ExitCode> {
 	const found = findParts(flags.out, "sweep");
 	const details = sweepDetails.safeParse(found.header.details).data;
 	if (details === undefined || runCount(details.layout.grid) !== found.header.total)
-		throw new QuorateError("usage", `The parts of ${flags.out} are damaged, or were not written by this version of Quorate`);
+		throw new QuorateError(
+			"usage",
+			`The parts of ${flags.out} are damaged, or were not written by this version of Quorate`,
+		);
 	const hasOptions =
 		flags.set.length + flags.at.length + flags.measure.length > 0 ||
 		(flags.variant ?? flags.seed ?? flags.seeds ?? flags.until ?? flags.exploreRaces) !== undefined;
-	if (labName === undefined && hasOptions) throw new QuorateError("usage", "A merge cannot change the sweep", { advice: "Give only --merge and --out." });
-	const difference = labName === undefined ? null : identityDifference(found.header.identity, readSweep(labName, flags).identity);
+	if (labName === undefined && hasOptions)
+		throw new QuorateError("usage", "A merge cannot change the sweep", { advice: "Give only --merge and --out." });
+	const difference =
+		labName === undefined ? null : identityDifference(found.header.identity, readSweep(labName, flags).identity);
 	if (difference !== null)
 		throw new QuorateError("usage", `The parts of ${flags.out} were made with ${difference}`, {
 			kept: "Nothing was merged.",
@@ -190,7 +230,11 @@ interface TableOptions extends Pick<SweepFlags, "force"> {
 	readonly details: SweepDetails;
 }
 
-async function writeTable(rows: Iterable<SweepRow>, { out, force, details }: TableOptions, terminal: Terminal): Promise<ExitCode> {
+async function writeTable(
+	rows: Iterable<SweepRow>,
+	{ out, force, details }: TableOptions,
+	terminal: Terminal,
+): Promise<ExitCode> {
 	// Again, because the file may have appeared during the sweep.
 	requireNoOverwrite(out, force === true);
 	const summary = await writeSweepCsv(out, details.layout, rows);

@@ -1,4 +1,7 @@
-/** The summary that `quorate sweep` prints: how often each combination fails, its measures, and a command that repeats a failure. */
+/**
+ * The summary that `quorate sweep` prints: how often each combination fails, its measures, and a command that repeats a
+ * failure.
+ */
 import { sweepLayout } from "../../shared/batch/sweep-row.ts";
 import { combinationAt, runAt, sweepSpec } from "../../shared/batch/sweep-spec.ts";
 import { type CombinationTally, formatShare, type SweepSummary } from "../../shared/batch/sweep-summary.ts";
@@ -10,7 +13,12 @@ import { formatCount, pluralise, printable } from "./format.ts";
 import { ownCommand } from "./own-command.ts";
 
 /** Saved with each part, so that a merge needs no other input. */
-export const sweepDetails = z.strictObject({ labName: z.string(), library: z.string().nullable(), spec: sweepSpec, layout: sweepLayout });
+export const sweepDetails = z.strictObject({
+	labName: z.string(),
+	library: z.string().nullable(),
+	spec: sweepSpec,
+	layout: sweepLayout,
+});
 export type SweepDetails = Infer<typeof sweepDetails>;
 
 interface Column {
@@ -22,7 +30,8 @@ const roundMean = (value: number): number => Number(value.toFixed(Math.abs(value
 
 function measureColumns({ layout }: SweepSummary): readonly Column[] {
 	return layout.measures.map(({ expression, unit }, position) => {
-		const format = (value: number): string => valueText(unit === "count" || unit === "number" ? roundMean(value) : value, unit);
+		const format = (value: number): string =>
+			valueText(unit === "count" || unit === "number" ? roundMean(value) : value, unit);
 		return {
 			heading: `${expression}: mean (range)`,
 			cell({ measures }) {
@@ -44,8 +53,14 @@ function columnsOf(summary: SweepSummary): readonly Column[] {
 	const failedChecks = ({ failuresByCheck }: CombinationTally): string =>
 		failuresByCheck.flatMap((count, check) => (count === 0 ? [] : `${checks[check]} ${formatCount(count)}`)).join(", ");
 	return [
-		...grid.axes.map(({ name }): Column => ({ heading: name, cell: (_, combination) => combinationAt(grid, combination)[name] ?? "" })),
-		{ heading: "failed", cell: ({ runs, results: { failed } }) => `${formatCount(failed)} of ${formatCount(runs)} (${formatShare(failed, runs)})` },
+		...grid.axes.map(
+			({ name }): Column => ({ heading: name, cell: (_, combination) => combinationAt(grid, combination)[name] ?? "" }),
+		),
+		{
+			heading: "failed",
+			cell: ({ runs, results: { failed } }) =>
+				`${formatCount(failed)} of ${formatCount(runs)} (${formatShare(failed, runs)})`,
+		},
 		...otherResults.flatMap(([result, heading]): readonly Column[] =>
 			summary.total(result) === 0 ? [] : [{ heading, cell: ({ results }) => formatCount(results[result]) }],
 		),
@@ -66,7 +81,11 @@ function tableLines(summary: SweepSummary): readonly string[] {
 
 function runCommandAt({ labName, library, spec, layout }: SweepDetails, index: number): string {
 	const { combination, seed } = runAt(layout.grid, index);
-	const overrides = { ...spec, untilUs: spec.untilUs ?? undefined, parameters: combinationAt(layout.grid, combination) };
+	const overrides = {
+		...spec,
+		untilUs: spec.untilUs ?? undefined,
+		parameters: combinationAt(layout.grid, combination),
+	};
 	return joinShellWords([...ownCommand(), ...runArguments({ lab: labName, seed, library, overrides })]);
 }
 
@@ -82,9 +101,17 @@ export function sweepReportLines(summary: SweepSummary, details: SweepDetails): 
 		const first = summary.firstRuns.get(result);
 		if (first === undefined) return [];
 		const reason = first.row.status === "finished" ? "" : ` (${first.row.reason})`;
-		return [`${pluralise(summary.total(result), "run")} ${text}. The first${reason}:`, `  ${runCommandAt(details, first.index)}`];
+		return [
+			`${pluralise(summary.total(result), "run")} ${text}. The first${reason}:`,
+			`  ${runCommandAt(details, first.index)}`,
+		];
 	});
-	const lines = ["", ...tableLines(summary), "", ...(findings.length > 0 ? findings : ["No run failed. Other seeds or faults can still fail."])];
+	const lines = [
+		"",
+		...tableLines(summary),
+		"",
+		...(findings.length > 0 ? findings : ["No run failed. Other seeds or faults can still fail."]),
+	];
 	// Labs and parts can come from strangers.
 	return lines.map(printable);
 }

@@ -19,7 +19,11 @@ export class Terminal {
 	#isPipeClosed = false;
 	#pipeClosedListener: (() => void) | null = null;
 
-	constructor(out: WriteStream = process.stdout, err: WriteStream = process.stderr, env: NodeJS.ProcessEnv = process.env) {
+	constructor(
+		out: WriteStream = process.stdout,
+		err: WriteStream = process.stderr,
+		env: NodeJS.ProcessEnv = process.env,
+	) {
 		this.#out = out;
 		this.#err = err;
 		this.#env = env;
@@ -65,7 +69,10 @@ export class Terminal {
 
 	style(text: string, ...styles: readonly Style[]): string {
 		if (!this.hasColour) return text;
-		return styles.reduce((styled, style) => `\x1b[${styleCodes[style][0]}m${styled}\x1b[${styleCodes[style][1]}m`, text);
+		return styles.reduce(
+			(styled, style) => `\x1b[${styleCodes[style][0]}m${styled}\x1b[${styleCodes[style][1]}m`,
+			text,
+		);
 	}
 
 	/** Writes to stdout. @returns false on backpressure; await `drained` before writing more */

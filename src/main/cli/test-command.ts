@@ -10,7 +10,14 @@ import { joinShellWords } from "../../shared/text/shell-words.ts";
 import { BatchPool } from "../batch/batch-pool.ts";
 import { findFailure } from "../batch/search.ts";
 import type { SearchSetup } from "../batch/search-setup.ts";
-import { observeResult, type RecordRun, relevantVerdicts, saveRun, type TestOutcome, testInTurn } from "../maelstrom/test-run.ts";
+import {
+	observeResult,
+	type RecordRun,
+	relevantVerdicts,
+	saveRun,
+	type TestOutcome,
+	testInTurn,
+} from "../maelstrom/test-run.ts";
 import { prepareWorkloadTest } from "../maelstrom/workload-lab.ts";
 import { recordProcesses } from "../processes/record-processes.ts";
 import { readExercise } from "../run/lesson-exercise.ts";
@@ -26,7 +33,14 @@ import { ownCommand } from "./own-command.ts";
 import { parseWorkLimits } from "./pool-flags.ts";
 import { Progress } from "./progress.ts";
 import type { Terminal } from "./terminal.ts";
-import { addTestOptions, labArguments, nemesisArguments, parseSpecOverrides, parseWorkloadOptions, type TestFlags } from "./test-flags.ts";
+import {
+	addTestOptions,
+	labArguments,
+	nemesisArguments,
+	parseSpecOverrides,
+	parseWorkloadOptions,
+	type TestFlags,
+} from "./test-flags.ts";
 import { type TestReport, testReportLines } from "./test-report.ts";
 
 export function addTestCommand(program: Command, terminal: Terminal, finish: (code: ExitCode) => void): void {
@@ -34,7 +48,9 @@ export function addTestCommand(program: Command, terminal: Terminal, finish: (co
 		.command("test")
 		.argument("[file...]", "your program in JavaScript or TypeScript; with --bin, the arguments of the command")
 		.description("test a program with a Maelstrom workload, or against an exercise");
-	addTestOptions(command).action(async (args: readonly string[], flags: TestFlags) => finish(await testCommand(args, flags, terminal)));
+	addTestOptions(command).action(async (args: readonly string[], flags: TestFlags) =>
+		finish(await testCommand(args, flags, terminal)),
+	);
 }
 
 interface RunToRepeat {
@@ -46,7 +62,9 @@ interface Test {
 	readonly setup: SearchSetup;
 	readonly title: string;
 	/** Only with `--bin`. */
-	readonly record?: (run: Parameters<RecordRun>[0] & { readonly signal: AbortSignal | undefined }) => ReturnType<RecordRun>;
+	readonly record?: (
+		run: Parameters<RecordRun>[0] & { readonly signal: AbortSignal | undefined },
+	) => ReturnType<RecordRun>;
 	/** The arguments that repeat one run. */
 	repeatArguments(run: RunToRepeat): readonly string[];
 }
@@ -59,22 +77,39 @@ function workloadArguments(flags: TestFlags, { seed, faults }: RunToRepeat): rea
 
 function requireOneFile(args: readonly string[]): string {
 	const [file, other] = args;
-	if (file === undefined) throw new QuorateError("usage", "No program given", { advice: "Example: quorate test echo.js --workload echo" });
+	if (file === undefined)
+		throw new QuorateError("usage", "No program given", { advice: "Example: quorate test echo.js --workload echo" });
 	if (other !== undefined)
-		throw new QuorateError("usage", `Give one program; found ${args.join(", ")}`, { advice: "The files that it imports are found without naming them." });
+		throw new QuorateError("usage", `Give one program; found ${args.join(", ")}`, {
+			advice: "The files that it imports are found without naming them.",
+		});
 	return file;
 }
 
 function exerciseTest(args: readonly string[], name: string, flags: TestFlags): Test {
 	const [option] = [...labArguments(flags), ...nemesisArguments(flags), ...(flags.bin === undefined ? [] : ["--bin"])];
-	if (option !== undefined) throw new QuorateError("usage", `${option} cannot be used with --exercise, which has its own lab and runs in the sandbox`);
+	if (option !== undefined)
+		throw new QuorateError(
+			"usage",
+			`${option} cannot be used with --exercise, which has its own lab and runs in the sandbox`,
+		);
 	const file = requireOneFile(args);
 	const exercise = readExercise(name, libraryOf(flags));
 	const library = flags.library === undefined ? [] : ["--library", flags.library];
 	return {
 		setup: prepareExerciseTest(exercise, file, parseSpecOverrides(flags)),
 		title: `Testing ${file} against the exercise "${exercise.title}"`,
-		repeatArguments: ({ seed }) => [file, "--exercise", name, ...library, "--seed", String(seed), "--seeds", "1", ...atArguments(flags.at)],
+		repeatArguments: ({ seed }) => [
+			file,
+			"--exercise",
+			name,
+			...library,
+			"--seed",
+			String(seed),
+			"--seeds",
+			"1",
+			...atArguments(flags.at),
+		],
 	};
 }
 
@@ -84,7 +119,12 @@ function processTest(args: readonly string[], command: string, flags: TestFlags)
 		setup: prepareWorkloadTest(options, { service: processService, files: new Map() }, parseSpecOverrides(flags)),
 		title: `Testing ${joinShellWords([command, ...args])} in real time with the workload ${options.workload} on ${pluralise(options.nodeCount, "node")}`,
 		record: (run) => recordProcesses({ ...run, command, args }),
-		repeatArguments: (run) => ["--bin", command, ...workloadArguments(flags, run), ...(args.length === 0 ? [] : ["--", ...args])],
+		repeatArguments: (run) => [
+			"--bin",
+			command,
+			...workloadArguments(flags, run),
+			...(args.length === 0 ? [] : ["--", ...args]),
+		],
 	};
 }
 
@@ -108,17 +148,25 @@ function search(setup: SearchSetup, flags: TestFlags, terminal: Terminal): Promi
 	return withBatchControls({ terminal, label: "seeds", pool }, ({ signal, progress }) => {
 		signal.addEventListener("abort", () => void pool.close());
 		const bars = { searching: progress, shrinking };
-		return findFailure(setup, { pool, signal, onProgress: ({ phase, done, total }) => flags.json !== true && bars[phase].show(done, total) }).finally(() =>
-			shrinking.end(),
-		);
+		return findFailure(setup, {
+			pool,
+			signal,
+			onProgress: ({ phase, done, total }) => flags.json !== true && bars[phase].show(done, total),
+		}).finally(() => shrinking.end());
 	});
 }
 
-async function execute({ setup, record }: Test, flags: TestFlags, terminal: Terminal, signal?: AbortSignal): Promise<TestOutcome> {
+async function execute(
+	{ setup, record }: Test,
+	flags: TestFlags,
+	terminal: Terminal,
+	signal?: AbortSignal,
+): Promise<TestOutcome> {
 	if (record !== undefined) return testInTurn(setup, (run) => record({ ...run, signal }));
 	if (setup.spec.seeds === 1 && setup.space.kinds.length === 0) return testInTurn(setup);
 	if (setup.spec.seeds === 1 && flags.exercise === undefined) {
-		// A search would run the seed without faults, with them, and again for the report. Only a failure needs it, for shrinking.
+		// A search would run the seed without faults, with them, and again for the report. Only a failure needs it, for
+		// shrinking.
 		const outcome = await testInTurn(setup);
 		if (outcome.result.failure === null) return outcome;
 	}
@@ -137,7 +185,8 @@ function buildReport({ setup, repeatArguments }: Test, { result, run }: TestOutc
 	return {
 		status: verdict.status,
 		summary: verdict.summary,
-		explanation: verdict.status === "overLimit" ? `${verdict.explanation} To allow more, use --max-events.` : verdict.explanation,
+		explanation:
+			verdict.status === "overLimit" ? `${verdict.explanation} To allow more, use --max-events.` : verdict.explanation,
 		seedsTried: Math.max(result.tried.seeds, result.failure === null ? 0 : 1),
 		seed,
 		faults,
@@ -146,7 +195,10 @@ function buildReport({ setup, repeatArguments }: Test, { result, run }: TestOutc
 		statistics: statistics?.operations === 0 ? null : statistics,
 		digest: checked?.digest ?? null,
 		saved: null,
-		command: seed === null ? null : joinShellWords([...ownCommand(), "test", ...redraw, ...limit, ...repeatArguments({ seed, faults })]),
+		command:
+			seed === null
+				? null
+				: joinShellWords([...ownCommand(), "test", ...redraw, ...limit, ...repeatArguments({ seed, faults })]),
 	};
 }
 
@@ -166,7 +218,9 @@ function exitCodeOfTest({ status, checks }: TestReport, result: SearchResult): E
 
 /** Maelstrom has only `--bin`, so a pasted command would miss the sandbox. */
 function sandboxHints({ bin }: TestFlags): readonly string[] {
-	return bin !== undefined && isScriptPath(bin) ? [`without --bin, ${bin} runs in the sandbox, which is faster and repeats a failure exactly.`] : [];
+	return bin !== undefined && isScriptPath(bin)
+		? [`without --bin, ${bin} runs in the sandbox, which is faster and repeats a failure exactly.`]
+		: [];
 }
 
 async function testCommand(args: readonly string[], flags: TestFlags, terminal: Terminal): Promise<ExitCode> {
@@ -178,20 +232,31 @@ async function testCommand(args: readonly string[], flags: TestFlags, terminal: 
 	if (!json) terminal.line(printable(`${test.title}, ${pluralise(setup.spec.seeds, "seed")}.`));
 	if (test.record === undefined) return reportOutcome(test, await execute(test, flags, terminal), flags, terminal);
 	// A run of real processes cannot be repeated, so the first signal must let it be saved.
-	return withInterruptSignal(terminal, async (signal) => reportOutcome(test, await execute(test, flags, terminal, signal), flags, terminal));
+	return withInterruptSignal(terminal, async (signal) =>
+		reportOutcome(test, await execute(test, flags, terminal, signal), flags, terminal),
+	);
 }
 
-async function reportOutcome(test: Test, { result, run }: TestOutcome, flags: TestFlags, terminal: Terminal): Promise<ExitCode> {
+async function reportOutcome(
+	test: Test,
+	{ result, run }: TestOutcome,
+	flags: TestFlags,
+	terminal: Terminal,
+): Promise<ExitCode> {
 	const { save, force = false, json = false } = flags;
 	let report = buildReport(test, { result, run }, flags);
 	try {
 		if (save !== undefined && run !== null) {
 			await saveRun(test.setup, { result, run }, { path: save, replaces: force });
 			report = { ...report, saved: save };
-		} else if (save !== undefined && result.status === "cancelled") terminal.note("Nothing was saved, because the test stopped before it had a run to report.");
+		} else if (save !== undefined && result.status === "cancelled")
+			terminal.note("Nothing was saved, because the test stopped before it had a run to report.");
 	} finally {
 		// A full disk must not cost the result of a long test.
-		for (const line of json ? [printableJson(report)] : testReportLines(report, result.failure?.check === programErrorsCheck.id)) terminal.line(line);
+		for (const line of json
+			? [printableJson(report)]
+			: testReportLines(report, result.failure?.check === programErrorsCheck.id))
+			terminal.line(line);
 	}
 	return exitCodeOfTest(report, result);
 }

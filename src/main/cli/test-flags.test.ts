@@ -7,7 +7,8 @@ import { type WorkloadOptions, workloadLab } from "../maelstrom/workload-lab.ts"
 import { compile } from "../run/lab-catalog.ts";
 import { addTestOptions, parseWorkloadOptions, type TestFlags } from "./test-flags.ts";
 
-const parse = (line: string): WorkloadOptions => parseWorkloadOptions(addTestOptions(new Command()).parse(line.split(" "), { from: "user" }).opts<TestFlags>());
+const parse = (line: string): WorkloadOptions =>
+	parseWorkloadOptions(addTestOptions(new Command()).parse(line.split(" "), { from: "user" }).opts<TestFlags>());
 
 function refusal(line: string): string {
 	try {
@@ -19,13 +20,27 @@ function refusal(line: string): string {
 }
 
 test("options have Maelstrom's defaults and units", () => {
-	const defaults = { nodeCount: 5, clientCount: 5, timeLimitUs: 60e6, ratePerSecond: 5, latencyUs: 0, latencyDistribution: "constant", topology: "grid" };
+	const defaults = {
+		nodeCount: 5,
+		clientCount: 5,
+		timeLimitUs: 60e6,
+		ratePerSecond: 5,
+		latencyUs: 0,
+		latencyDistribution: "constant",
+		topology: "grid",
+	};
 	expect(parse("-w broadcast --nemesis partition")).toMatchObject({ ...defaults, partitionIntervalUs: 10e6 });
-	expect(parse("-w g-set --node-count 3 --concurrency 4n --time-limit 20 --latency 100 --rate 0.5 --availability total")).toMatchObject({
+	expect(
+		parse("-w g-set --node-count 3 --concurrency 4n --time-limit 20 --latency 100 --rate 0.5 --availability total"),
+	).toMatchObject({
 		...{ clientCount: 12, timeLimitUs: 20e6, latencyUs: 100e3 },
 		...{ ratePerSecond: 0.5, availabilityRatio: 1, partitionIntervalUs: null },
 	});
-	expect(parse("-w lin-kv --time-limit 500ms --latency 1s")).toMatchObject({ clientCount: 10, timeLimitUs: 500e3, latencyUs: 1e6 });
+	expect(parse("-w lin-kv --time-limit 500ms --latency 1s")).toMatchObject({
+		clientCount: 10,
+		timeLimitUs: 500e3,
+		latencyUs: 1e6,
+	});
 });
 
 test.each([
@@ -50,8 +65,14 @@ test.each([
 
 test.each(workloadNames)("the lab of %s compiles without warnings", (workload) => {
 	for (const options of ["--node-count 1", "--node-count 3 --concurrency 1 --latency 7 --latency-dist uniform"]) {
-		const { plan, warnings } = compile(workloadLab(parse(`-w ${workload} ${options}`), { service: "echo", files: new Map() }), registry, {});
+		const { plan, warnings } = compile(
+			workloadLab(parse(`-w ${workload} ${options}`), { service: "echo", files: new Map() }),
+			registry,
+			{},
+		);
 		expect(warnings).toEqual([]);
-		expect(plan.nodes.map(({ name }) => name)).toEqual(expect.arrayContaining(["n0", "c1", "lin-kv", "seq-kv", "lww-kv", "lin-tso"]));
+		expect(plan.nodes.map(({ name }) => name)).toEqual(
+			expect.arrayContaining(["n0", "c1", "lin-kv", "seq-kv", "lww-kv", "lin-tso"]),
+		);
 	}
 });

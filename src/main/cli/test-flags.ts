@@ -68,7 +68,8 @@ const refusedOptions: { readonly [name: string]: string } = {
 const seedsWithNemesis = 10;
 
 export function addTestOptions(command: Command): Command {
-	for (const [flags, help] of [...Object.values(labOptions), ...Object.values(nemesisOptions)]) command.option(flags, help);
+	for (const [flags, help] of [...Object.values(labOptions), ...Object.values(nemesisOptions)])
+		command.option(flags, help);
 	for (const [name, advice] of Object.entries(refusedOptions)) {
 		command.addOption(new Option(`--${name} [value]`).hideHelp()).on(`option:${name}`, () => {
 			// An unsupported workload is the more useful answer.
@@ -81,9 +82,15 @@ export function addTestOptions(command: Command): Command {
 		.option("--exercise <name>", "run the test of an exercise instead of a workload: its name, or a lesson file")
 		.option("--bin <command>", "run this program as real processes, in real time and outside the sandbox")
 		.addOption(
-			new Option("--root <folder>", "the folder that the program's imports must stay in (default: that of the program)").conflicts(["bin", "exercise"]),
+			new Option(
+				"--root <folder>",
+				"the folder that the program's imports must stay in (default: that of the program)",
+			).conflicts(["bin", "exercise"]),
 		)
-		.option("--seeds <n>", `number of seeds (default: that of the exercise, ${seedsWithNemesis} with --nemesis in the sandbox, otherwise 1)`)
+		.option(
+			"--seeds <n>",
+			`number of seeds (default: that of the exercise, ${seedsWithNemesis} with --nemesis in the sandbox, otherwise 1)`,
+		)
 		.addOption(new Option("--test-count <n>").hideHelp().conflicts("seeds"))
 		.option("--seed <n>", "first seed: a whole number or random (default: 1)")
 		.option("--at <line>", 'add a command to every run, such as "6s crash n1 for 2s"; can be repeated', collect, [])
@@ -97,7 +104,10 @@ export function addTestOptions(command: Command): Command {
 
 const longName = (flags: string): string => /--[a-z-]+/.exec(flags)?.[0] ?? flags;
 
-function givenOptions(flags: WorkloadFlags, options: { readonly [key: string]: readonly [string, string] }): readonly string[] {
+function givenOptions(
+	flags: WorkloadFlags,
+	options: { readonly [key: string]: readonly [string, string] },
+): readonly string[] {
 	return Object.entries(options).flatMap(([key, [name]]) => {
 		const value = flags[key as keyof WorkloadFlags];
 		return value === undefined ? [] : [longName(name), value];
@@ -110,7 +120,11 @@ export const nemesisArguments = (flags: TestFlags): readonly string[] => givenOp
 
 const decimal = /^(\d+\.?\d*|\.\d+)$/;
 
-function parseNumber(name: string, text: string, { max, expected }: { readonly max: number; readonly expected: string }): number {
+function parseNumber(
+	name: string,
+	text: string,
+	{ max, expected }: { readonly max: number; readonly expected: string },
+): number {
 	if (decimal.test(text) && Number(text) <= max) return Number(text);
 	throw new QuorateError("usage", `${name} must be ${expected}; found "${text}"`);
 }
@@ -121,10 +135,15 @@ function parseTime(
 	text: string,
 	{ unit, minUs, maxUs }: { readonly unit: "seconds" | "milliseconds"; readonly minUs: number; readonly maxUs: number },
 ): number {
-	const us = decimal.test(text) ? Math.round(Number(text) * (unit === "seconds" ? usPerSecond : 1_000)) : tryParseDurationUs(text);
+	const us = decimal.test(text)
+		? Math.round(Number(text) * (unit === "seconds" ? usPerSecond : 1_000))
+		: tryParseDurationUs(text);
 	if (us !== undefined && us >= minUs && us <= maxUs) return us;
 	const range = `from ${minUs === 0 ? 0 : formatDurationUs(minUs)} to ${formatDurationUs(maxUs)}`;
-	throw new QuorateError("usage", `${name} must be a number of ${unit}, or a duration with a unit, ${range}; found "${text}"`);
+	throw new QuorateError(
+		"usage",
+		`${name} must be a number of ${unit}, or a duration with a unit, ${range}; found "${text}"`,
+	);
 }
 
 const otherWorkloads = ["kafka", "txn-list-append", "txn-rw-register"];
@@ -132,12 +151,17 @@ const otherWorkloads = ["kafka", "txn-list-append", "txn-rw-register"];
 function parseWorkload(text: string | undefined): WorkloadName {
 	const advice = `The workloads are ${workloadNames.join(", ")}.`;
 	if (text === undefined)
-		throw new QuorateError("usage", "Give --workload NAME or --exercise NAME", { advice: `${advice} To list the exercises: quorate exercise.` });
+		throw new QuorateError("usage", "Give --workload NAME or --exercise NAME", {
+			advice: `${advice} To list the exercises: quorate exercise.`,
+		});
 	const workload = workloadNames.find((name) => name === text);
 	if (workload !== undefined) return workload;
-	if (otherWorkloads.includes(text)) throw new QuorateError("usage", `Maelstrom's workload ${text} is not supported`, { advice });
+	if (otherWorkloads.includes(text))
+		throw new QuorateError("usage", `Maelstrom's workload ${text} is not supported`, { advice });
 	const near = closestMatch(text, workloadNames);
-	throw new QuorateError("usage", `Unknown workload: "${text}"${near === undefined ? "" : `; did you mean ${near}?`}`, { advice });
+	throw new QuorateError("usage", `Unknown workload: "${text}"${near === undefined ? "" : `; did you mean ${near}?`}`, {
+		advice,
+	});
 }
 
 /** With these, the generated lab stays below the limit of links. */
@@ -150,7 +174,10 @@ function parseConcurrency(text: string, nodeCount: number): number {
 	const count = Number(digits) * (perNode === "n" ? nodeCount : 1);
 	const max = Math.min(clientCountMax, Math.floor(clientLinksMax / nodeCount));
 	if (count >= 1 && count <= max) return count;
-	throw new QuorateError("usage", `--concurrency must be a number such as 10, or 2n for two per node, and give 1 to ${max} clients; found "${text}"`);
+	throw new QuorateError(
+		"usage",
+		`--concurrency must be a number such as 10, or 2n for two per node, and give 1 to ${max} clients; found "${text}"`,
+	);
 }
 
 const hourUs = 3_600 * usPerSecond;
@@ -177,21 +204,37 @@ function parsePartitionInterval(
 
 function parseAvailability(text: string | undefined): number | null {
 	if (text === undefined) return null;
-	return text === "total" ? 1 : parseNumber("--availability", text, { max: 1, expected: "a number from 0 to 1, or total" });
+	return text === "total"
+		? 1
+		: parseNumber("--availability", text, { max: 1, expected: "a number from 0 to 1, or total" });
 }
 
 /** @throws QuorateError `usage` */
 export function parseWorkloadOptions(flags: TestFlags): WorkloadOptions {
 	const workload = parseWorkload(flags.workload);
 	const nodeCount = parseWholeNumber("--node-count", flags.nodeCount ?? "5", { min: 1, max: nodeCountMax });
-	const timeLimitUs = parseTime("--time-limit", flags.timeLimit ?? "60", { unit: "seconds", minUs: 10_000, maxUs: hourUs });
+	const timeLimitUs = parseTime("--time-limit", flags.timeLimit ?? "60", {
+		unit: "seconds",
+		minUs: 10_000,
+		maxUs: hourUs,
+	});
 	return {
 		workload,
 		nodeCount,
-		clientCount: parseConcurrency(flags.concurrency ?? (workload === "lin-kv" && 2 * nodeCount * nodeCount <= clientLinksMax ? "2n" : "1n"), nodeCount),
+		clientCount: parseConcurrency(
+			flags.concurrency ?? (workload === "lin-kv" && 2 * nodeCount * nodeCount <= clientLinksMax ? "2n" : "1n"),
+			nodeCount,
+		),
 		timeLimitUs,
-		ratePerSecond: parseNumber("--rate", flags.rate ?? "5", { max: rateMax, expected: `a number from 0 to ${rateMax}` }),
-		latencyUs: parseTime("--latency", flags.latency ?? "0", { unit: "milliseconds", minUs: 0, maxUs: 60 * usPerSecond }),
+		ratePerSecond: parseNumber("--rate", flags.rate ?? "5", {
+			max: rateMax,
+			expected: `a number from 0 to ${rateMax}`,
+		}),
+		latencyUs: parseTime("--latency", flags.latency ?? "0", {
+			unit: "milliseconds",
+			minUs: 0,
+			maxUs: 60 * usPerSecond,
+		}),
 		latencyDistribution: parseChoice("latency-dist", flags.latencyDist ?? "constant", latencyDistributions),
 		topology: parseChoice("topology", flags.topology ?? "grid", topologyNames),
 		availabilityRatio: parseAvailability(flags.availability),
@@ -207,8 +250,13 @@ export function parseSpecOverrides(flags: TestFlags): Partial<SearchSpec> {
 		firstSeed: parseSeed(flags.seed),
 		story: [...flags.at],
 		...(seeds !== undefined && {
-			seeds: parseWholeNumber(flags.testCount === undefined ? "--seeds" : "--test-count", seeds, { min: 1, max: searchLimits.seeds }),
+			seeds: parseWholeNumber(flags.testCount === undefined ? "--seeds" : "--test-count", seeds, {
+				min: 1,
+				max: searchLimits.seeds,
+			}),
 		}),
-		...(flags.maxEvents !== undefined && { testEventsMax: parseWholeNumber("--max-events", flags.maxEvents, { min: 1 }) }),
+		...(flags.maxEvents !== undefined && {
+			testEventsMax: parseWholeNumber("--max-events", flags.maxEvents, { min: 1 }),
+		}),
 	};
 }

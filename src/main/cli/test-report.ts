@@ -1,4 +1,7 @@
-/** The text that `quorate test` prints: the verdict, the errors of programs, the statistics of one run, and how to repeat it. */
+/**
+ * The text that `quorate test` prints: the verdict, the errors of programs, the statistics of one run, and how to
+ * repeat it.
+ */
 import type { CheckVerdict } from "../../core/checks/check-fold.ts";
 import { timeText } from "../../os/common/time-text.ts";
 import type { Latencies } from "../../os/maelstrom/statistics.ts";
@@ -29,13 +32,24 @@ const labelWidth = 14;
 const labelled = (label: string, lines: readonly string[]): readonly string[] =>
 	lines.map((line, index) => `  ${(index === 0 ? label : "").padEnd(labelWidth)}${line}`);
 
-const millisecondsText = (us: number): string => `${us < 10_000 ? Number((us / 1_000).toFixed(1)) : formatCount(us / 1_000)} ms`;
+const millisecondsText = (us: number): string =>
+	`${us < 10_000 ? Number((us / 1_000).toFixed(1)) : formatCount(us / 1_000)} ms`;
 
 function latencyLines(latencies: Latencies | null, meaning: string): readonly string[] {
-	return latencies === null ? [] : [`median ${millisecondsText(latencies.medianUs)}, maximum ${millisecondsText(latencies.maxUs)} ${meaning}`];
+	return latencies === null
+		? []
+		: [`median ${millisecondsText(latencies.medianUs)}, maximum ${millisecondsText(latencies.maxUs)} ${meaning}`];
 }
 
-function statisticsLines({ operations, succeeded, availability, latency, stableLatency, messages, messagesPerOperation }: RunStatistics): readonly string[] {
+function statisticsLines({
+	operations,
+	succeeded,
+	availability,
+	latency,
+	stableLatency,
+	messages,
+	messagesPerOperation,
+}: RunStatistics): readonly string[] {
 	const perOperation = (kind: "all" | "servers"): string => `${messagesPerOperation?.[kind].toFixed(2)} per operation`;
 	// Rounded down, so that 100% means all.
 	const share = availability === null ? "" : ` (availability ${Math.floor(availability * 1_000) / 10}%)`;
@@ -45,7 +59,10 @@ function statisticsLines({ operations, succeeded, availability, latency, stableL
 			`${perOperation("servers")} between servers (${formatCount(messages.servers)})`,
 			`${perOperation("all")} in all (${formatCount(messages.all)})`,
 		]),
-		...labelled("latency", [...latencyLines(latency, "until the reply"), ...latencyLines(stableLatency, "until every read has a value (stable latency)")]),
+		...labelled("latency", [
+			...latencyLines(latency, "until the reply"),
+			...latencyLines(stableLatency, "until every read has a value (stable latency)"),
+		]),
 	];
 }
 
@@ -53,9 +70,16 @@ function errorLines([first, ...others]: readonly NodeError[]): readonly string[]
 	if (first === undefined) return [];
 	// The error of a process already ends with its stderr.
 	const log = first.log.filter((line) => !first.error.includes(`\n${line}`));
-	const later = others.length === 0 ? [] : [`${pluralise(others.length, "other node")} stopped too: ${others.map(({ node }) => node).join(", ")}`];
+	const later =
+		others.length === 0
+			? []
+			: [`${pluralise(others.length, "other node")} stopped too: ${others.map(({ node }) => node).join(", ")}`];
 	return [
-		...labelled("error", [`${first.node} stopped at ${timeText(first.atUs)}`, ...first.error.trimEnd().split("\n"), ...later]),
+		...labelled("error", [
+			`${first.node} stopped at ${timeText(first.atUs)}`,
+			...first.error.trimEnd().split("\n"),
+			...later,
+		]),
 		...labelled(
 			`log of ${first.node} `,
 			log.flatMap((line) => line.split("\n")),
@@ -65,7 +89,9 @@ function errorLines([first, ...others]: readonly NodeError[]): readonly string[]
 
 /** The calls that no order explains. The window draws them. */
 function historyLines(checks: readonly CheckVerdict[]): readonly string[] {
-	const calls = checks.find(({ history }) => history !== undefined)?.history?.calls.filter(({ isConflicting }) => isConflicting) ?? [];
+	const calls =
+		checks.find(({ history }) => history !== undefined)?.history?.calls.filter(({ isConflicting }) => isConflicting) ??
+		[];
 	return calls.map(({ client, label, calledUs, answeredUs }) => {
 		return `${client}: ${label}, from ${formatDurationText(calledUs)} ${answeredUs === null ? "without a reply" : `to ${formatDurationText(answeredUs)}`}`;
 	});
@@ -81,7 +107,9 @@ export function testReportLines(report: TestReport, isProgramError: boolean): re
 		...labelled("reason", isProgramError && errors.length > 0 ? [] : optional(explanation)),
 		...labelled("requests", historyLines(checks)),
 		...errorLines(errors),
-		...(isFailure ? labelled("faults", faults) : labelled("last run", digest === null ? [] : [`seed ${seed}, ${pluralise(faults.length, "fault")}`])),
+		...(isFailure
+			? labelled("faults", faults)
+			: labelled("last run", digest === null ? [] : [`seed ${seed}, ${pluralise(faults.length, "fault")}`])),
 		...(statistics === null || isProgramError ? [] : statisticsLines(statistics)),
 		...labelled("digest", optional(digest)),
 		...labelled("saved", optional(saved)),

@@ -3,7 +3,13 @@ import { registry } from "../../os/registry.ts";
 import { branchLabel } from "../../shared/projection/common-labels.ts";
 import { executorDefaultsFor, executorOptionsFor } from "../run/options.ts";
 import { type ChangedPart, changedParts } from "../run/parts.ts";
-import { type BranchVerification, obstacleMessages, overallResult, type VerifyResult, verifyBranch } from "../run/verify-session.ts";
+import {
+	type BranchVerification,
+	obstacleMessages,
+	overallResult,
+	type VerifyResult,
+	verifyBranch,
+} from "../run/verify-session.ts";
 import type { Session } from "../session-store/reader.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
 import { formatCount, pluralise, printable } from "./format.ts";
@@ -23,17 +29,23 @@ const exitCodeByResult: { readonly [result in VerifyResult]: ExitCode } = {
 	differs: exitCodes.verifyDiffers,
 };
 
-export async function verifyCommand(paths: readonly string[], flags: VerifyFlags, terminal: Terminal): Promise<ExitCode> {
+export async function verifyCommand(
+	paths: readonly string[],
+	flags: VerifyFlags,
+	terminal: Terminal,
+): Promise<ExitCode> {
 	const executorName = parseChoice("executor", flags.executor, executorNames);
 	return forEachSession(paths, { json: flags.json === true }, terminal, async (session, batchItem) => {
 		const executor = executorOptionsFor(executorName, executorDefaultsFor(Object.keys(session.header.serviceVersions)));
 		const verdicts: BranchVerification[] = [];
-		for (const { branch } of session.branches) verdicts.push(await verifyBranch(session, branch, { registry, executor }));
+		for (const { branch } of session.branches)
+			verdicts.push(await verifyBranch(session, branch, { registry, executor }));
 		const result = overallResult(verdicts);
 		const changed = changedParts(session, registry);
 		if (flags.json === true) terminal.line(JSON.stringify(toJson(session, { result, changed, verdicts })));
 		else if (batchItem === null) {
-			for (const verification of verdicts) for (const line of branchLines(session, verification, terminal)) terminal.line(line);
+			for (const verification of verdicts)
+				for (const line of branchLines(session, verification, terminal)) terminal.line(line);
 			for (const line of changedLines(changed)) terminal.line(line);
 		} else terminal.line(`${batchItem.label}: ${summaryLine(session, { result, changed, verdicts }, terminal)}`);
 		return exitCodeByResult[result];
@@ -48,7 +60,16 @@ interface SessionVerification {
 
 function toJson({ path, header, run, runCount }: Session, { result, changed, verdicts }: SessionVerification): object {
 	const runField = runCount === 1 ? {} : { run: run + 1 };
-	return { file: path, ...runField, lab: header.labId, seed: header.seed, same: result === "same", result, changed, branches: verdicts };
+	return {
+		file: path,
+		...runField,
+		lab: header.labId,
+		seed: header.seed,
+		same: result === "same",
+		result,
+		changed,
+		branches: verdicts,
+	};
 }
 
 function changedLines(changed: readonly ChangedPart[]): readonly string[] {
@@ -61,10 +82,15 @@ function changedLines(changed: readonly ChangedPart[]): readonly string[] {
 /** One-line summary for a batch, taken from the worst branch. */
 function summaryLine(session: Session, { result, changed, verdicts }: SessionVerification, terminal: Terminal): string {
 	if (result === "same") {
-		const events = verdicts.reduce((sum, verification) => sum + (verification.kind === "same" ? verification.events : 0), 0);
+		const events = verdicts.reduce(
+			(sum, verification) => sum + (verification.kind === "same" ? verification.events : 0),
+			0,
+		);
 		return `${terminal.style("PASS", "green")}: ${pluralise(events, "event")} match in ${pluralise(verdicts.length, "branch", "branches")}`;
 	}
-	const worst = verdicts.find((verification) => overallResult([verification]) === result) ?? verdicts.find(({ kind }) => kind !== "same");
+	const worst =
+		verdicts.find((verification) => overallResult([verification]) === result) ??
+		verdicts.find(({ kind }) => kind !== "same");
 	const [firstLine = ""] = worst === undefined ? [] : branchLines(session, worst, terminal);
 	return [firstLine, ...changedLines(changed).map((line) => line.trim())].join("; ");
 }
@@ -78,7 +104,9 @@ function branchLines(session: Session, verification: BranchVerification, termina
 		case "same": {
 			const { finished } = session.head(verification.branch);
 			const suffix = finished ? "" : " (the run is not finished)";
-			return [`${branch}${terminal.style("PASS", "green")}: ${pluralise(verification.events, "event")} match${suffix}; digest ${verification.digest}`];
+			return [
+				`${branch}${terminal.style("PASS", "green")}: ${pluralise(verification.events, "event")} match${suffix}; digest ${verification.digest}`,
+			];
 		}
 		case "partly":
 			return [
@@ -89,7 +117,9 @@ function branchLines(session: Session, verification: BranchVerification, termina
 				`${warningLabel("PARTLY VERIFIED")}: ${pluralise(verification.events, "event")} match. This version of Quorate judges these checks differently: ${verification.ids.join(", ")}`,
 			];
 		case "notRun":
-			return [`${warningLabel("NOT VERIFIED")}: the file is undamaged, but it cannot be run again: ${obstacleMessages[verification.obstacle]}`];
+			return [
+				`${warningLabel("NOT VERIFIED")}: the file is undamaged, but it cannot be run again: ${obstacleMessages[verification.obstacle]}`,
+			];
 		case "empty":
 			return [`${warningLabel("NOT VERIFIED")}: the file has no events`];
 		case "verdicts":
@@ -99,7 +129,11 @@ function branchLines(session: Session, verification: BranchVerification, termina
 			const location = exact
 				? `first difference at event ${formatCount(index)}`
 				: `first difference between events ${formatCount(fromIndex)} and ${formatCount(index)} (not every event is in the file: detail ${session.header.detail})`;
-			return [`${failLabel}: ${location}`, `  saved     ${printable(recorded ?? "nothing")}`, `  repeated  ${printable(repeated ?? "nothing")}`];
+			return [
+				`${failLabel}: ${location}`,
+				`  saved     ${printable(recorded ?? "nothing")}`,
+				`  repeated  ${printable(repeated ?? "nothing")}`,
+			];
 		}
 	}
 }

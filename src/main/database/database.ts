@@ -1,6 +1,6 @@
 /**
- * The SQLite wrapper: opens files with hardened settings, caches prepared statements and translates SQLite errors into actionable
- * ones. Must not depend on the session schema.
+ * The SQLite wrapper: opens files with hardened settings, caches prepared statements and translates SQLite errors into
+ * actionable ones. Must not depend on the session schema.
  *
  * Thread: the owner of the connection (the recorder thread for writing, any for reading).
  */
@@ -40,7 +40,9 @@ export function translateError(error: unknown, path: string): Error {
 	const message = sanitiseText(error.message);
 	if (code === "SQLITE_FULL") return diskFullError(path);
 	if (code.startsWith("SQLITE_BUSY") || code.startsWith("SQLITE_LOCKED"))
-		return new QuorateError("session-locked", `${path} is used by another program`, { advice: "Wait until that program has finished." });
+		return new QuorateError("session-locked", `${path} is used by another program`, {
+			advice: "Wait until that program has finished.",
+		});
 	// A read error, such as from an unplugged USB drive, does not mean that the file is damaged.
 	if (code === "SQLITE_IOERR_READ")
 		return new QuorateError("session-not-found", `The disk cannot read ${path}`, {
@@ -57,20 +59,30 @@ export function translateError(error: unknown, path: string): Error {
 			advice: "Check the disk, or save to another one.",
 		});
 	}
-	if (code.startsWith("SQLITE_CANTOPEN") || code.startsWith("SQLITE_READONLY") || code === "SQLITE_PERM" || code === "SQLITE_AUTH")
+	if (
+		code.startsWith("SQLITE_CANTOPEN") ||
+		code.startsWith("SQLITE_READONLY") ||
+		code === "SQLITE_PERM" ||
+		code === "SQLITE_AUTH"
+	)
 		return new QuorateError("session-not-found", `${path} cannot be opened: ${message}`, {
 			kept: "Data saved before is unchanged.",
 			advice: "Check the path and your permissions for the folder.",
 		});
-	return new QuorateError("session-damaged", `${path} cannot be read: ${message} (${code})`, { kept: "The file was not changed." });
+	return new QuorateError("session-damaged", `${path} cannot be read: ${message} (${code})`, {
+		kept: "The file was not changed.",
+	});
 }
 
 /**
- * Whether the file cannot be read in place: the location is read-only or full, supports no locks or shared memory (network drives),
- * or its path is too long for SQLite.
+ * Whether the file cannot be read in place: the location is read-only or full, supports no locks or shared memory
+ * (network drives), or its path is too long for SQLite.
  */
 export function needsCopy(error: unknown): boolean {
-	return error instanceof Sqlite.SqliteError && /^SQLITE_(READONLY|CANTOPEN|FULL|PROTOCOL|IOERR_(SHM|LOCK|RDLOCK|WRITE|TRUNCATE))/.test(error.code);
+	return (
+		error instanceof Sqlite.SqliteError &&
+		/^SQLITE_(READONLY|CANTOPEN|FULL|PROTOCOL|IOERR_(SHM|LOCK|RDLOCK|WRITE|TRUNCATE))/.test(error.code)
+	);
 }
 
 /** Whether another connection holds a conflicting lock. */
@@ -84,8 +96,8 @@ export function isCorruptionError(error: unknown): boolean {
 }
 
 /**
- * Readers and commits block each other, but for long only on a slow disk or while a large session is copied. A second writer fails
- * immediately at the lock file.
+ * Readers and commits block each other, but for long only on a slow disk or while a large session is copied. A second
+ * writer fails immediately at the lock file.
  */
 const busyTimeoutMs = 60_000;
 
@@ -100,12 +112,16 @@ export class Database {
 	}
 
 	/**
-	 * @param mode `create` creates a missing file and fails at once if it is busy (see `enableBusyTimeout`); `write` and `read` need
-	 * an existing file
+	 * @param mode `create` creates a missing file and fails at once if it is busy (see `enableBusyTimeout`); `write` and
+	 * `read` need an existing file
 	 * @throws the raw SQLite error, for the caller to translate
 	 */
 	static open(path: string, mode: "create" | "write" | "read"): Database {
-		const database = new Sqlite(path, { readonly: mode === "read", fileMustExist: mode !== "create", timeout: mode === "create" ? 0 : busyTimeoutMs });
+		const database = new Sqlite(path, {
+			readonly: mode === "read",
+			fileMustExist: mode !== "create",
+			timeout: mode === "create" ? 0 : busyTimeoutMs,
+		});
 		try {
 			// better-sqlite3 already enables defensive mode.
 			database.pragma("trusted_schema = OFF");
@@ -142,7 +158,10 @@ export class Database {
 		this.#database.exec(sql);
 	}
 
-	/** Runs `action` in a read transaction. It must be short, because it blocks the writer, and must leave no statement unfinished. */
+	/**
+	 * Runs `action` in a read transaction. It must be short, because it blocks the writer, and must leave no statement
+	 * unfinished.
+	 */
 	inReadTransaction<Result>(action: () => Result): Result {
 		if (this.inTransaction) return action();
 		this.prepare("BEGIN").run();

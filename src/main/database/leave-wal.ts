@@ -1,5 +1,6 @@
 /**
- * Merges the `-wal` file into the database and leaves WAL mode. Needed for sessions that an earlier version did not close.
+ * Merges the `-wal` file into the database and leaves WAL mode. Needed for sessions that an earlier version did not
+ * close.
  * https://www.sqlite.org/wal.html
  */
 import { rmSync } from "node:fs";

@@ -1,7 +1,7 @@
 /**
- * Enforces one writer per session with an exclusive lock on an empty sidecar database, `name.quorate-lock`. The operating system
- * releases the lock however the process ends, so a killed writer blocks nobody. Readers never touch it. SQLite's exclusive mode on
- * the session itself would lock readers out of a running session.
+ * Enforces one writer per session with an exclusive lock on an empty sidecar database, `name.quorate-lock`. The
+ * operating system releases the lock however the process ends, so a killed writer blocks nobody. Readers never touch
+ * it. SQLite's exclusive mode on the session itself would lock readers out of a running session.
  *
  * The writer removes the lock file on close. A stale one is harmless and is reused.
  */
@@ -17,8 +17,8 @@ export interface SessionLock {
 const attemptsMax = 8;
 
 /**
- * @returns the connection that holds the lock; "busy" if another writer holds it; "retry" if the lock file was created, deleted or
- * replaced during the attempt
+ * @returns the connection that holds the lock; "busy" if another writer holds it; "retry" if the lock file was created,
+ * deleted or replaced during the attempt
  */
 function tryLock(path: string): Database | "busy" | "retry" {
 	const identityBefore = readFileIdentity(path);

@@ -2,10 +2,21 @@
  * Opens a session file read-only. No lock is held between queries, so the writer is never blocked for long.
  *
  * A temporary copy is read instead of the file if:
- * - SQLite cannot write sidecar files or share memory there (read-only folder, full disk, network drive), or the path is too long;
+ * - SQLite cannot write sidecar files or share memory there (read-only folder, full disk, network drive), or the path
+ *   is too long;
  * - the file is truncated. The copy is padded with zeros, and the hash chains show how much is intact.
  */
-import { closeSync, copyFileSync, existsSync, mkdtempSync, openSync, readFileSync, readSync, rmSync, truncateSync } from "node:fs";
+import {
+	closeSync,
+	copyFileSync,
+	existsSync,
+	mkdtempSync,
+	openSync,
+	readFileSync,
+	readSync,
+	rmSync,
+	truncateSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
@@ -53,7 +64,8 @@ function openCopy(path: string, modifyCopy: (copy: string) => void): Omit<Readab
 	const remove = () => rmSync(folder, { recursive: true, force: true });
 	try {
 		const copy = join(folder, "copy.quorate"); // the original name may be too long for a journal suffix
-		for (const suffix of ["", ...journalSuffixes]) if (existsSync(path + suffix)) copyFileSync(path + suffix, copy + suffix);
+		for (const suffix of ["", ...journalSuffixes])
+			if (existsSync(path + suffix)) copyFileSync(path + suffix, copy + suffix);
 		modifyCopy(copy);
 		const database = open(copy, "write");
 		const close = () => {
@@ -87,7 +99,8 @@ function readFileHeader(path: string): FileHeader | null {
 	const header = Buffer.alloc(headerBytes);
 	const file = openSync(path, "r");
 	try {
-		if (readSync(file, header, 0, headerBytes, 0) < headerBytes || header.toString("latin1", 0, 16) !== magic) return null;
+		if (readSync(file, header, 0, headerBytes, 0) < headerBytes || header.toString("latin1", 0, 16) !== magic)
+			return null;
 	} finally {
 		closeSync(file);
 	}
@@ -112,7 +125,10 @@ function missingWal(path: string): MissingData {
 }
 
 export function incompleteError(path: string, { reason, advice }: MissingData, kept = ""): QuorateError {
-	return new QuorateError("session-damaged", `${path} is incomplete: ${reason}`, { kept: `${kept}The file was not changed.`, advice });
+	return new QuorateError("session-damaged", `${path} is incomplete: ${reason}`, {
+		kept: `${kept}The file was not changed.`,
+		advice,
+	});
 }
 
 /** Bypassing SQLite is safe here, because no writer has such a small file open. */
@@ -149,8 +165,8 @@ function openPadded(path: string): ReadableFile | undefined {
 }
 
 /**
- * @throws QuorateError `session-damaged` if too little of the file is left, or `disk-full`; otherwise the raw SQLite or file system
- * error, for the caller to translate
+ * @throws QuorateError `session-damaged` if too little of the file is left, or `disk-full`; otherwise the raw SQLite or
+ * file system error, for the caller to translate
  */
 export function openReadable(path: string): ReadableFile {
 	const bytes = fileSizeOf(path);
@@ -161,7 +177,12 @@ export function openReadable(path: string): ReadableFile {
 		const database = open(path, "read");
 		const missingData = closeOnError(database, () => detectMissingData(path, database, journalBytes));
 		const identity = readFileIdentity(path);
-		return { database, missingData, isCurrent: () => readFileIdentity(path) === identity, close: () => database.close() };
+		return {
+			database,
+			missingData,
+			isCurrent: () => readFileIdentity(path) === identity,
+			close: () => database.close(),
+		};
 	} catch (error) {
 		if (needsCopy(error)) {
 			const missingData = journalBytes === 0 && readFileHeader(path)?.usesWal === true ? missingWal(path) : null;

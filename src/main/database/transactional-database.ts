@@ -1,6 +1,6 @@
 /**
- * A database shared by several processes, with schema migrations, transactions and user-facing errors. Each transaction reopens the
- * file, so no lock or stale handle outlives it. Blocks its thread.
+ * A database shared by several processes, with schema migrations, transactions and user-facing errors. Each transaction
+ * reopens the file, so no lock or stale handle outlives it. Blocks its thread.
  */
 import { mkdirSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
@@ -61,11 +61,14 @@ export class TransactionalDatabase {
 			mkdirSync(dirname(this.path), { recursive: true });
 			return this.#withConnection("create", (database) => {
 				// The default rollback journal works on network drives; WAL does not. EXTRA also syncs the journal's deletion.
-				database.execute("PRAGMA synchronous = EXTRA; PRAGMA foreign_keys = ON; PRAGMA secure_delete = ON; BEGIN IMMEDIATE");
+				database.execute(
+					"PRAGMA synchronous = EXTRA; PRAGMA foreign_keys = ON; PRAGMA secure_delete = ON; BEGIN IMMEDIATE",
+				);
 				const { applicationId, migrations } = this.#format;
 				const pendingMigrations = migrations.slice(this.#readVersion(database));
 				for (const migration of pendingMigrations) database.execute(migration);
-				if (pendingMigrations.length > 0) database.execute(`PRAGMA application_id = ${applicationId}; PRAGMA user_version = ${migrations.length}`);
+				if (pendingMigrations.length > 0)
+					database.execute(`PRAGMA application_id = ${applicationId}; PRAGMA user_version = ${migrations.length}`);
 				const result = change(database);
 				database.execute("COMMIT");
 				return result;
@@ -96,10 +99,14 @@ export class TransactionalDatabase {
 		if (version === 0 && database.prepare("SELECT 1 FROM sqlite_schema").get() === undefined) return 0;
 		if (version < 1 || database.pragma("application_id") !== applicationId) throw this.#damagedError();
 		if (version <= migrations.length) return version;
-		throw new QuorateError("session-unsupported", `${this.#format.subject} in ${this.path} was saved by a newer Quorate.`, {
-			kept: "The file was not changed.",
-			advice: "Update Quorate on this computer.",
-		});
+		throw new QuorateError(
+			"session-unsupported",
+			`${this.#format.subject} in ${this.path} was saved by a newer Quorate.`,
+			{
+				kept: "The file was not changed.",
+				advice: "Update Quorate on this computer.",
+			},
+		);
 	}
 
 	#damagedError(cause?: unknown): QuorateError {
@@ -112,17 +119,30 @@ export class TransactionalDatabase {
 
 	#translate(error: unknown, verb: "read" | "saved"): unknown {
 		if (error instanceof QuorateError) return error;
-		if (isCorruptionError(error) || error instanceof SyntaxError || error instanceof z.core.$ZodError) return this.#damagedError(error);
+		if (isCorruptionError(error) || error instanceof SyntaxError || error instanceof z.core.$ZodError)
+			return this.#damagedError(error);
 		const { code = "" } = error as NodeJS.ErrnoException;
 		const failureMessage = `${this.#format.subject} cannot be ${verb}`;
 		const details = (advice: string) => ({ kept: savedWorkIsSafe, advice, cause: error });
 		if (isBusy(error))
-			return new QuorateError("session-locked", `${failureMessage}: another program is using ${this.path}.`, details("Try again in a moment."));
+			return new QuorateError(
+				"session-locked",
+				`${failureMessage}: another program is using ${this.path}.`,
+				details("Try again in a moment."),
+			);
 		if (/^(SQLITE_READONLY|EROFS)/.test(code))
-			return new QuorateError("not-here", `${failureMessage}: ${this.path} is read-only.`, details(`Check your permissions for ${this.#format.folderName}.`));
+			return new QuorateError(
+				"not-here",
+				`${failureMessage}: ${this.path} is read-only.`,
+				details(`Check your permissions for ${this.#format.folderName}.`),
+			);
 		if (!/^(SQLITE_(FULL|IOERR|CANTOPEN|PERM|PROTOCOL)|E[A-Z]+$)/.test(code)) return error;
 		if (/^(SQLITE_FULL|ENOSPC|EDQUOT)$/.test(code) || isDiskFull(this.path))
-			return new QuorateError("disk-full", `Disk full. ${failureMessage}.`, details("Free some space, then try again."));
+			return new QuorateError(
+				"disk-full",
+				`Disk full. ${failureMessage}.`,
+				details("Free some space, then try again."),
+			);
 		return new QuorateError(
 			"not-here",
 			`${failureMessage} in ${this.path} (${code}).`,

@@ -1,6 +1,6 @@
 /**
- * Computes cluster snapshots at several times in one pass over the log: node states, in-flight messages with their outcomes, node
- * roles and clock skew. Memory is bounded by the messages in flight.
+ * Computes cluster snapshots at several times in one pass over the log: node states, in-flight messages with their
+ * outcomes, node roles and clock skew. Memory is bounded by the messages in flight.
  */
 
 import { ClockHistory } from "../../core/clock-history.ts";
@@ -53,7 +53,8 @@ class PendingSnapshot {
 	/** Called at the end of the log: the outcome of the remaining messages is `unknown`. */
 	close(): void {
 		for (const [message, copies] of this.#unresolved)
-			for (const copy of copies) if (this.flights.length < messagesInFlightMax) this.flights.push(toTopologyMessage(message, copy, undefined));
+			for (const copy of copies)
+				if (this.flights.length < messagesInFlightMax) this.flights.push(toTopologyMessage(message, copy, undefined));
 	}
 }
 
@@ -75,7 +76,11 @@ export function* snapshotsAt(
 		projection.advanceTo(timesUs[pending.length] as number);
 		const snapshot = projection.snapshot();
 		pending.push(
-			new PendingSnapshot(snapshot, serviceStanding.resolve(plan, facts.entries(roleFactNames, queryEntriesMax), snapshot.nodes), tracker.remaining),
+			new PendingSnapshot(
+				snapshot,
+				serviceStanding.resolve(plan, facts.entries(roleFactNames, queryEntriesMax), snapshot.nodes),
+				tracker.remaining,
+			),
 		);
 	};
 	let eventCount = 0;
@@ -98,24 +103,50 @@ export function* snapshotsAt(
 	while (pending.length < timesUs.length) takeSnapshot();
 	for (const entry of pending) entry.close();
 	return pending.map(({ view: snapshot, flights, nodeRoles }, i) => {
-		const skewsUs = new ClockHistory(plan, header.seed, source.commands(branch)).at(timesUs[i] as number).map(({ skewUs }) => skewUs);
+		const skewsUs = new ClockHistory(plan, header.seed, source.commands(branch))
+			.at(timesUs[i] as number)
+			.map(({ skewUs }) => skewUs);
 		return { view: snapshot, flights, nodeRoles, skewsUs };
 	});
 }
 
-export function* snapshotAt(source: ExportSource, { branch = 0, atUs }: { readonly branch?: number; readonly atUs: number }): Generator<"", ClusterSnapshot> {
+export function* snapshotAt(
+	source: ExportSource,
+	{ branch = 0, atUs }: { readonly branch?: number; readonly atUs: number },
+): Generator<"", ClusterSnapshot> {
 	const [snapshot] = yield* snapshotsAt(source, { branch, timesUs: [atUs] });
 	return snapshot as ClusterSnapshot;
 }
 
 /** After the last snapshot time, only the outcomes of in-flight messages matter. */
 function isTracked(kind: string, hasAllSnapshots: boolean): boolean {
-	return kind === "messageDelivered" || kind === "messageDropped" || kind === "messageDuplicated" || (!hasAllSnapshots && kind === "messageSent");
+	return (
+		kind === "messageDelivered" ||
+		kind === "messageDropped" ||
+		kind === "messageDuplicated" ||
+		(!hasAllSnapshots && kind === "messageSent")
+	);
 }
 
-function toTopologyMessage({ from, to, name, sentUs, sent }: SentMessage, copy: number, end: IndexedEvent | undefined): TopologyMessage {
+function toTopologyMessage(
+	{ from, to, name, sentUs, sent }: SentMessage,
+	copy: number,
+	end: IndexedEvent | undefined,
+): TopologyMessage {
 	const isReply = Number(sent.fields.inReplyTo) > 0;
 	const fate = end === undefined ? "unknown" : end.kind === "messageDropped" ? "lost" : "delivered";
 	const type = sent.messageType === undefined ? {} : { type: sent.messageType };
-	return { from, to, name, ...type, copy, isReply, link: -1, backward: false, enteredUs: sentUs, arrivesUs: end?.atUs ?? -1, fate };
+	return {
+		from,
+		to,
+		name,
+		...type,
+		copy,
+		isReply,
+		link: -1,
+		backward: false,
+		enteredUs: sentUs,
+		arrivesUs: end?.atUs ?? -1,
+		fate,
+	};
 }

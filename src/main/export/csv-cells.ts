@@ -14,7 +14,9 @@ export function escapeFormulas(value: string, isText: (value: string) => boolean
 	return `${isText(value) ? "" : "'"}${value.replace(formulaWithin, "$1'")}`;
 }
 
-/** Uses `\u` escapes, which keep the JSON value intact. JSON has no raw tabs or line breaks, so only semicolons matter. */
+/**
+ * Uses `\u` escapes, which keep the JSON value intact. JSON has no raw tabs or line breaks, so only semicolons matter.
+ */
 export function escapeJsonFormulas(value: string): string {
 	return value.replace(formulaInJson, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }
@@ -29,4 +31,5 @@ export function quoteIfNeeded(value: string): string {
 }
 
 /** A text cell of a comma-separated file, which no spreadsheet evaluates. */
-export const csvTextCell = (value: string): string => quoteIfNeeded(escapeFormulas(value, (text) => !formulaStart.test(text)));
+export const csvTextCell = (value: string): string =>
+	quoteIfNeeded(escapeFormulas(value, (text) => !formulaStart.test(text)));

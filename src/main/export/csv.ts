@@ -1,14 +1,15 @@
 /**
- * Two table formats with one row per event and one column per field name: `csv` (RFC 4180) for programs and `csv-excel` for
- * spreadsheets. One file cannot serve both: Excel splits on the locale's list separator, and reads UTF-8 only after a byte order
- * mark, which other programs treat as part of the first column name. Tab-separated UTF-16 with a byte order mark opens the same in
- * every locale.
+ * Two table formats with one row per event and one column per field name: `csv` (RFC 4180) for programs and `csv-excel`
+ * for spreadsheets. One file cannot serve both: Excel splits on the locale's list separator, and reads UTF-8 only after
+ * a byte order mark, which other programs treat as part of the first column name. Tab-separated UTF-16 with a byte
+ * order mark opens the same in every locale.
  *
- * Spreadsheets evaluate cells that start with = + - @, and a run's text comes from programs and users. These characters therefore
- * get a leading apostrophe, also inside a text wherever another separator would start a new cell or row. Numbers are unchanged.
+ * Spreadsheets evaluate cells that start with = + - @, and a run's text comes from programs and users. These characters
+ * therefore get a leading apostrophe, also inside a text wherever another separator would start a new cell or row.
+ * Numbers are unchanged.
  *
- * CSV has no comments and sidecar files get lost, so the export metadata is stored as JSON in the last column of the first row.
- * Every row remains an event and every column keeps its type.
+ * CSV has no comments and sidecar files get lost, so the export metadata is stored as JSON in the last column of the
+ * first row. Every row remains an event and every column keeps its type.
  *
  * @source RFC 4180; OWASP, CSV Injection; SAP Community Wiki, "Excel files - CSV format"
  */
@@ -20,7 +21,9 @@ import { type ExportFilter, type ExportSource, filteredEvents, type IndexedEvent
 import { bodyValue, valueJson } from "./value-json.ts";
 
 /** Distinct field names, in schema order. */
-const fieldColumns: readonly string[] = [...new Set(eventKinds.flatMap((kind) => Object.keys(eventSchema[kind].fields)))];
+const fieldColumns: readonly string[] = [
+	...new Set(eventKinds.flatMap((kind) => Object.keys(eventSchema[kind].fields))),
+];
 
 function columnsWith(time: string): readonly string[] {
 	return ["index", "atUs", time, "node", "kind", "lamport", ...fieldColumns, "body", "about"];
@@ -56,7 +59,9 @@ const excelCharsMax = 32_767;
 
 function excelText(value: string): string {
 	const printable = value.replaceAll("\0", "□");
-	return quoted(printable.length <= excelCharsMax ? printable : `${printable.slice(0, excelCharsMax - 1).toWellFormed()}…`);
+	return quoted(
+		printable.length <= excelCharsMax ? printable : `${printable.slice(0, excelCharsMax - 1).toWellFormed()}…`,
+	);
 }
 
 const excelDialect: Dialect = {
@@ -71,7 +76,10 @@ const excelDialect: Dialect = {
 	json: (value) => excelText(escapeJsonFormulas(value)),
 };
 
-/** Strings are written as text, other values as JSON, which never starts like a formula (a negative number is still a number). */
+/**
+ * Strings are written as text, other values as JSON, which never starts like a formula (a negative number is still a
+ * number).
+ */
 function bodyCell(event: IndexedEvent, { text, number, json }: Dialect): string {
 	const value = bodyValue(event);
 	if (value === null) return "";

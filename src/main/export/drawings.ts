@@ -15,7 +15,9 @@ import type { ExportFilter, ExportSource } from "./source.ts";
 import { readTimelineData } from "./timeline-data.ts";
 
 export interface DrawingOptions {
-	/** Topology: the time to draw, by default the end of the exported range. Timeline: the time to mark, by default none. */
+	/**
+	 * Topology: the time to draw, by default the end of the exported range. Timeline: the time to mark, by default none.
+	 */
 	readonly atUs?: number;
 	readonly theme?: DrawingTheme;
 	/** Node positions from the window. */
@@ -52,16 +54,29 @@ export function* topologyFile(source: ExportSource, filter: ExportFilter, option
 	const snapshot = yield* snapshotAt(source, { branch: filter.branch ?? 0, atUs });
 	const layout = layOutForExport(source.plan, options.positions);
 	const heading = buildHeading(source, drawingLabels.at(formatTime(atUs)));
-	const svg = topologySvg({ ...snapshot, plan: source.plan, layout, heading, palette: palettes[options.theme ?? "light"] });
+	const svg = topologySvg({
+		...snapshot,
+		plan: source.plan,
+		layout,
+		heading,
+		palette: palettes[options.theme ?? "light"],
+	});
 	const { branch = 0 } = filter;
 	yield embedMetadata(svg, buildMetadata(source, { branch }, "svg-topology", atUs));
 }
 
-export function* timelineFile(source: ExportSource, filter: ExportFilter, { theme, timeBase, atUs }: DrawingOptions): Generator<string> {
+export function* timelineFile(
+	source: ExportSource,
+	filter: ExportFilter,
+	{ theme, timeBase, atUs }: DrawingOptions,
+): Generator<string> {
 	const nodes = filteredNodes(source, filter);
 	const timeline = yield* readTimelineData(source, { filter, nodes, eventsMax: eventsDrawnMax, buckets: 400 });
 	const { fromUs: _, toUs: __, ...filterWithoutTime } = filter;
-	const { title, details } = buildHeading(source, drawingLabels.between(formatTime(timeline.fromUs), formatTime(timeline.toUs)));
+	const { title, details } = buildHeading(
+		source,
+		drawingLabels.between(formatTime(timeline.fromUs), formatTime(timeline.toUs)),
+	);
 	const heading = { title, details: [...details, ...describeOmissions(source, filterWithoutTime)] };
 	const svg = timelineSvg({
 		...timeline,

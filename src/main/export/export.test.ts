@@ -40,7 +40,17 @@ async function jsonLines(source: ExportSource, filter: ExportFilter = {}): Promi
 	return lines.map((line) => JSON.parse(line) as JsonLine);
 }
 
-const messageSent = { sequence: 1, to: 1, name: 1, expects: 1, inReplyTo: 0, traceNode: 0, traceSequence: 1, spanNode: 0, spanSequence: 1 };
+const messageSent = {
+	sequence: 1,
+	to: 1,
+	name: 1,
+	expects: 1,
+	inReplyTo: 0,
+	traceNode: 0,
+	traceSequence: 1,
+	spanNode: 0,
+	spanSequence: 1,
+};
 
 /** One event of each kind, with all fields set to 0. */
 function sourceWithEveryKind(): MemorySource {
@@ -48,7 +58,13 @@ function sourceWithEveryKind(): MemorySource {
 	eventKinds.forEach((kind, i) => {
 		const { fields, body } = eventSchema[kind];
 		const zeros = Object.fromEntries(Object.keys(fields).map((field) => [field, 0]));
-		logEvent(source.log, kind, { atUs: i * 1_500_000, node: i % 3 }, zeros as never, body === "none" ? undefined : body === "text" ? "a text" : { a: 1 });
+		logEvent(
+			source.log,
+			kind,
+			{ atUs: i * 1_500_000, node: i % 3 },
+			zeros as never,
+			body === "none" ? undefined : body === "text" ? "a text" : { a: 1 },
+		);
 	});
 	return source;
 }
@@ -86,20 +102,23 @@ describe("every export", () => {
 		}
 	});
 
-	it.each(exportFormats.filter((format) => !/svg|html/.test(format)))("%s writes bounded chunks and respects backpressure", async (format) => {
-		const sizes: number[] = [];
-		let pendingWrites = 0;
-		await exportSession(syntheticSource(5_000), format, {
-			write: async (bytes) => {
-				expect(pendingWrites++).toBe(0);
-				sizes.push(bytes.length);
-				await Promise.resolve();
-				pendingWrites--;
-			},
-		});
-		expect(sizes.length).toBeGreaterThan(3);
-		expect(Math.max(...sizes)).toBeLessThan(100_000);
-	});
+	it.each(exportFormats.filter((format) => !/svg|html/.test(format)))(
+		"%s writes bounded chunks and respects backpressure",
+		async (format) => {
+			const sizes: number[] = [];
+			let pendingWrites = 0;
+			await exportSession(syntheticSource(5_000), format, {
+				write: async (bytes) => {
+					expect(pendingWrites++).toBe(0);
+					sizes.push(bytes.length);
+					await Promise.resolve();
+					pendingWrites--;
+				},
+			});
+			expect(sizes.length).toBeGreaterThan(3);
+			expect(Math.max(...sizes)).toBeLessThan(100_000);
+		},
+	);
 });
 
 describe("jsonl", () => {
@@ -110,8 +129,18 @@ describe("jsonl", () => {
 			bytes: new Uint8Array([1, 2]),
 			odd: [Number.NaN, -0.5, null],
 		});
-		logEvent(source.log, "messageDropped", { atUs: 1_500_001, node: 0 }, { sequence: 1, copy: 0, to: 1, name: 1, link: 2, reason: 3 });
-		logEvent(source.log, "messageForwarded", { atUs: 1_500_001, node: 0 }, { sequence: 1, copy: 0, vertex: 3, link: -1 });
+		logEvent(
+			source.log,
+			"messageDropped",
+			{ atUs: 1_500_001, node: 0 },
+			{ sequence: 1, copy: 0, to: 1, name: 1, link: 2, reason: 3 },
+		);
+		logEvent(
+			source.log,
+			"messageForwarded",
+			{ atUs: 1_500_001, node: 0 },
+			{ sequence: 1, copy: 0, vertex: 3, link: -1 },
+		);
 		logEvent(source.log, "networkHealed", { atUs: 1_500_002, node: -1 }, {});
 		expect(await jsonLines(source)).toEqual([
 			{
@@ -134,7 +163,16 @@ describe("jsonl", () => {
 				},
 				body: { text: "hi", bytes: { $base64: "AQI=" }, odd: [{ $number: "NaN" }, -0.5, null] },
 			},
-			expect.objectContaining({ fields: { sequence: 1, copy: 0, to: "web-2", name: "ping.request", link: "web-3~switch-1", reason: "partition" } }),
+			expect.objectContaining({
+				fields: {
+					sequence: 1,
+					copy: 0,
+					to: "web-2",
+					name: "ping.request",
+					link: "web-3~switch-1",
+					reason: "partition",
+				},
+			}),
 			expect.objectContaining({ fields: { sequence: 1, copy: 0, vertex: "switch-1", link: null } }),
 			{ index: 3, atUs: 1_500_002, time: "1.500002s", node: null, kind: "networkHealed", lamport: 0, fields: {} },
 		]);
@@ -144,10 +182,17 @@ describe("jsonl", () => {
 		const source = syntheticSource(2_000);
 		const all = await jsonLines(source);
 		const [fromUs, toUs] = [20_000, 60_000];
-		const expected = all.filter(({ atUs, node, kind }) => atUs >= fromUs && atUs <= toUs && node === "web-2" && kind !== "timerFired");
-		expect(await jsonLines(source, { fromUs, toUs, nodes: new Set([1]), kinds: new Set(eventKinds.filter((kind) => kind !== "timerFired")) })).toEqual(
-			expected,
+		const expected = all.filter(
+			({ atUs, node, kind }) => atUs >= fromUs && atUs <= toUs && node === "web-2" && kind !== "timerFired",
 		);
+		expect(
+			await jsonLines(source, {
+				fromUs,
+				toUs,
+				nodes: new Set([1]),
+				kinds: new Set(eventKinds.filter((kind) => kind !== "timerFired")),
+			}),
+		).toEqual(expected);
 		expect(expected.length).toBeGreaterThan(20);
 	});
 
@@ -175,11 +220,14 @@ describe("csv", () => {
 		);
 	});
 
-	it.each(["=1+1", "+1", "-1", "@SUM(A1)", "\tx", "＝1", "'=1"])("escapes the leading formula character of %j", async (line) => {
-		const source = new MemorySource();
-		logEvent(source.log, "logLine", { atUs: 0, node: 0 }, { level: 1 }, line);
-		expect(parseCsv(await exportText(source, "csv"))[1]?.at(-2)).toBe(`'${line}`);
-	});
+	it.each(["=1+1", "+1", "-1", "@SUM(A1)", "\tx", "＝1", "'=1"])(
+		"escapes the leading formula character of %j",
+		async (line) => {
+			const source = new MemorySource();
+			logEvent(source.log, "logLine", { atUs: 0, node: 0 }, { level: 1 }, line);
+			expect(parseCsv(await exportText(source, "csv"))[1]?.at(-2)).toBe(`'${line}`);
+		},
+	);
 
 	it.each([
 		["a;=1+1;b", "a;'=1+1;b"],
@@ -203,7 +251,8 @@ describe("csv", () => {
 				logEvent(source.log, "logLine", { atUs: 0, node: 0 }, { level: 1 }, line);
 				logEvent(source.log, "messageSent", { atUs: 0, node: 0 }, messageSent, { text: line, [line]: 1 });
 				const csv = await exportText(source, "csv");
-				for (const separator of [",", ";", "\t"]) expect(splitLikeSpreadsheet(csv, separator).filter((cell) => /^[=+\-@＝]/.test(cell))).toEqual([]);
+				for (const separator of [",", ";", "\t"])
+					expect(splitLikeSpreadsheet(csv, separator).filter((cell) => /^[=+\-@＝]/.test(cell))).toEqual([]);
 				const [, first, second] = parseCsv(csv);
 				expect(unescapeCell(first?.at(-2))).toBe(line);
 				expect(JSON.parse(second?.at(-2) ?? "")).toEqual({ text: line, [line]: 1 });
@@ -240,7 +289,9 @@ describe("csv-excel", () => {
 		const [, ...csvRows] = parseCsv(await exportText(source, "csv"));
 		expect(header).toEqual([...excelColumns]);
 		// Excludes the time column, which has a unit, and the metadata column.
-		expect(rows.map((row) => [...row.slice(0, 2), ...row.slice(3, -1)])).toEqual(csvRows.map((row) => [...row.slice(0, 2), ...row.slice(3, -1)]));
+		expect(rows.map((row) => [...row.slice(0, 2), ...row.slice(3, -1)])).toEqual(
+			csvRows.map((row) => [...row.slice(0, 2), ...row.slice(3, -1)]),
+		);
 		expect(rows.map((row) => row[2])).toEqual(csvRows.map((row) => `${row[2]}s`));
 	});
 
@@ -266,13 +317,25 @@ describe("otlp", () => {
 		const span = { traceNode: 0, traceSequence: 1, parentNode: -1, parentSequence: 0 };
 		for (let i = 1; i <= 40; i++) {
 			logEvent(source.log, "spanStarted", { atUs: i, node: i % 2 }, { spanSequence: i, name: 3, ...span });
-			logEvent(source.log, "spanFinished", { atUs: i, node: i % 2 }, { spanSequence: i, name: 3, status: 0, startedUs: i }, { text: "ü".repeat(40_000) });
+			logEvent(
+				source.log,
+				"spanFinished",
+				{ atUs: i, node: i % 2 },
+				{ spanSequence: i, name: 3, status: 0, startedUs: i },
+				{ text: "ü".repeat(40_000) },
+			);
 		}
 		const lines = (await exportText(source, "otlp")).trimEnd().split("\n");
 		expect(lines.length).toBeGreaterThan(2);
 		expect(Math.max(...lines.map((line) => Buffer.byteLength(line)))).toBeLessThan(1_048_576);
-		const documents = lines.map((line) => JSON.parse(line) as { resourceSpans: { scopeSpans: { spans: object[] }[] }[] });
-		expect(documents.flatMap(({ resourceSpans }) => resourceSpans.flatMap(({ scopeSpans }) => scopeSpans.flatMap(({ spans }) => spans)))).toHaveLength(40);
+		const documents = lines.map(
+			(line) => JSON.parse(line) as { resourceSpans: { scopeSpans: { spans: object[] }[] }[] },
+		);
+		expect(
+			documents.flatMap(({ resourceSpans }) =>
+				resourceSpans.flatMap(({ scopeSpans }) => scopeSpans.flatMap(({ spans }) => spans)),
+			),
+		).toHaveLength(40);
 	});
 
 	it("writes a small export as a single JSON document", async () => {
@@ -292,7 +355,12 @@ describe("shiviz", () => {
 				fc.nat(200_000),
 				fc.nat(300_000),
 				async (kinds, nodes, fromUs, duration) => {
-					const filter = { kinds: new Set(kinds), ...(nodes === null ? {} : { nodes: new Set(nodes) }), fromUs, toUs: fromUs + duration };
+					const filter = {
+						kinds: new Set(kinds),
+						...(nodes === null ? {} : { nodes: new Set(nodes) }),
+						fromUs,
+						toUs: fromUs + duration,
+					};
 					const events = checkShivizLog(await exportText(source, "shiviz", filter));
 					expect(events.length).toBe((await exportText(source, "jsonl", filter)).split("\n").length - 2);
 				},
@@ -307,7 +375,12 @@ describe("shiviz", () => {
 		logEvent(source.log, "logLine", { atUs: 1, node: 1 }, { level: 1 }, "elsewhere");
 		logEvent(source.log, "messageSent", { atUs: 2, node: 0 }, messageSent, null);
 		logEvent(source.log, "logLine", { atUs: 3, node: 0 }, { level: 1 }, "not yet known");
-		logEvent(source.log, "messageDelivered", { atUs: 4, node: 1 }, { from: 0, sequence: 1, copy: 0, name: 1, inReplyTo: 0, sentUs: 2 });
+		logEvent(
+			source.log,
+			"messageDelivered",
+			{ atUs: 4, node: 1 },
+			{ from: 0, sequence: 1, copy: 0, name: 1, inReplyTo: 0, sentUs: 2 },
+		);
 		logEvent(source.log, "logLine", { atUs: 5, node: 1 }, { level: 1 }, "after");
 		const events = checkShivizLog(await exportText(source, "shiviz", { kinds: new Set<EventKind>(["logLine"]) }));
 		expect(events.map(({ host, clock }) => [host, Object.fromEntries(clock)])).toEqual([
@@ -329,7 +402,12 @@ describe("shiviz", () => {
 	it("a lost message is in no node's causal past", async () => {
 		const source = new MemorySource();
 		logEvent(source.log, "messageSent", { atUs: 2, node: 0 }, messageSent, null);
-		logEvent(source.log, "messageDropped", { atUs: 3, node: 0 }, { sequence: 1, copy: 0, to: 1, name: 1, link: 2, reason: 0 });
+		logEvent(
+			source.log,
+			"messageDropped",
+			{ atUs: 3, node: 0 },
+			{ sequence: 1, copy: 0, to: 1, name: 1, link: 2, reason: 0 },
+		);
 		logEvent(source.log, "logLine", { atUs: 5, node: 0 }, { level: 1 }, "no idea");
 		const events = checkShivizLog(await exportText(source, "shiviz"));
 		expect(events.map(({ host, clock }) => [host, Object.fromEntries(clock)])).toEqual([
@@ -342,7 +420,10 @@ describe("shiviz", () => {
 	it("makes host names unique and free of spaces", async () => {
 		const plan = syntheticPlan();
 		const names = ["a b", "a_b", "network"];
-		const source = new MemorySource({ ...plan, nodes: plan.nodes.map((node, i) => ({ ...node, name: names[i] as string })) });
+		const source = new MemorySource({
+			...plan,
+			nodes: plan.nodes.map((node, i) => ({ ...node, name: names[i] as string })),
+		});
 		playSyntheticRun(source.log, { eventCount: 200 });
 		const hosts = new Set(checkShivizLog(await exportText(source, "shiviz")).map(({ host }) => host));
 		expect([...hosts].sort()).toEqual(["a_b", "a_b_", "network", "network_"]);
@@ -363,8 +444,19 @@ describe("shiviz", () => {
 
 	it("releases a message once all its copies have arrived", () => {
 		const source = syntheticSource(3_000);
-		logEvent(source.log, "messageSent", { atUs: source.log.lastUs, node: 0 }, { ...messageSent, sequence: 1_000_000 }, null);
-		logEvent(source.log, "messageDuplicated", { atUs: source.log.lastUs, node: 0 }, { sequence: 1_000_000, copy: 1, link: 0 });
+		logEvent(
+			source.log,
+			"messageSent",
+			{ atUs: source.log.lastUs, node: 0 },
+			{ ...messageSent, sequence: 1_000_000 },
+			null,
+		);
+		logEvent(
+			source.log,
+			"messageDuplicated",
+			{ atUs: source.log.lastUs, node: 0 },
+			{ sequence: 1_000_000, copy: 1, link: 0 },
+		);
 		const clocks = new VectorClocks(3);
 		let inFlightMax = 0;
 		for (const stored of source.stored) {
@@ -379,9 +471,14 @@ describe("trace", () => {
 	it("is structurally valid under any filter", async () => {
 		const source = syntheticSource(1_500);
 		await fc.assert(
-			fc.asyncProperty(fc.subarray([...eventKinds]), fc.nat(200_000), fc.nat(300_000), async (kinds, fromUs, duration) => {
-				checkTrace(await exportText(source, "trace", { kinds: new Set(kinds), fromUs, toUs: fromUs + duration }));
-			}),
+			fc.asyncProperty(
+				fc.subarray([...eventKinds]),
+				fc.nat(200_000),
+				fc.nat(300_000),
+				async (kinds, fromUs, duration) => {
+					checkTrace(await exportText(source, "trace", { kinds: new Set(kinds), fromUs, toUs: fromUs + duration }));
+				},
+			),
 			{ seed: 13, numRuns: 60 },
 		);
 	});
@@ -390,19 +487,28 @@ describe("trace", () => {
 		const source = syntheticSource(1_500);
 		const trace = checkTrace(await exportText(source, "trace"));
 		const count = (kind: EventKind) => source.stored.filter(({ words }) => words[0] === eventSchema[kind].id).length;
-		expect(trace.filter(({ flow_in }) => flow_in === true).length).toBe(count("messageDelivered") + count("messageDropped"));
+		expect(trace.filter(({ flow_in }) => flow_in === true).length).toBe(
+			count("messageDelivered") + count("messageDropped"),
+		);
 		expect(trace.filter(({ flow_out }) => flow_out === true).length).toBe(count("messageSent"));
 		const computed = trace.filter(({ name }) => name === "compute");
 		expect(computed.length).toBe(count("computeFinished"));
 		expect(computed.every(({ dur }) => dur === 50)).toBe(true);
 		const spans = trace.filter(({ ph, tid }) => ph === "X" && tid >= 10_000);
 		expect(spans.length).toBe(count("spanStarted"));
-		expect(spans.filter(({ args }) => args.unfinished === true).length).toBe(count("spanStarted") - count("spanFinished"));
+		expect(spans.filter(({ args }) => args.unfinished === true).length).toBe(
+			count("spanStarted") - count("spanFinished"),
+		);
 	});
 
 	it("ends the spans of a node that crashes", async () => {
 		const source = new MemorySource();
-		logEvent(source.log, "spanStarted", { atUs: 10, node: 0 }, { spanSequence: 1, name: 3, traceNode: 0, traceSequence: 1, parentNode: -1, parentSequence: 0 });
+		logEvent(
+			source.log,
+			"spanStarted",
+			{ atUs: 10, node: 0 },
+			{ spanSequence: 1, name: 3, traceNode: 0, traceSequence: 1, parentNode: -1, parentSequence: 0 },
+		);
 		logEvent(source.log, "nodeCrashed", { atUs: 25, node: 0 }, { incarnation: 1, reason: 0 }, "");
 		logEvent(source.log, "nodeBooted", { atUs: 90, node: 0 }, { incarnation: 2 });
 		const span = checkTrace(await exportText(source, "trace")).find(({ name }) => name === "ping.work");

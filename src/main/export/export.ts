@@ -1,6 +1,6 @@
 /**
- * Exports a session in the formats of other tools. Event formats are streamed in constant memory. Drawings and the report are built
- * in memory from a bounded part of the log.
+ * Exports a session in the formats of other tools. Event formats are streamed in constant memory. Drawings and the
+ * report are built in memory from a bounded part of the log.
  */
 
 import type { ExportFormat } from "../../shared/session/export-formats.ts";
@@ -20,7 +20,11 @@ export { type ExportFormat, exportFormats } from "../../shared/session/export-fo
 export type { DrawingOptions } from "./drawings.ts";
 export type { ExportFilter, ExportSource } from "./source.ts";
 
-type FormatWriter = (source: ExportSource, filter: ExportFilter, drawing: DrawingOptions) => Iterable<Piece> | AsyncIterable<Piece>;
+type FormatWriter = (
+	source: ExportSource,
+	filter: ExportFilter,
+	drawing: DrawingOptions,
+) => Iterable<Piece> | AsyncIterable<Piece>;
 
 const formatWriters: { readonly [F in ExportFormat]: FormatWriter } = {
 	jsonl: jsonlText,
@@ -80,7 +84,12 @@ export interface ExportOptions {
 }
 
 /** @throws QuorateError `session-damaged` if the log is unreadable; output that was already written remains */
-export async function exportSession(rawSource: ExportSource, format: ExportFormat, sink: ByteSink, options: ExportOptions = {}): Promise<void> {
+export async function exportSession(
+	rawSource: ExportSource,
+	format: ExportFormat,
+	sink: ByteSink,
+	options: ExportOptions = {},
+): Promise<void> {
 	const { filter = {}, drawing = {} } = options;
 	const source = wellFormedSource(rawSource);
 	const chunks = new ChunkBuffer();

@@ -1,6 +1,6 @@
 /**
- * Tracks each send event until all copies of the message are delivered or dropped, because those events identify a message only by
- * sender and sequence number. The size is capped to withstand forged files.
+ * Tracks each send event until all copies of the message are delivered or dropped, because those events identify a
+ * message only by sender and sequence number. The size is capped to withstand forged files.
  */
 import type { IndexedEvent } from "./source.ts";
 
@@ -66,7 +66,15 @@ export class InFlightMessages {
 
 	#onSent(event: IndexedEvent): void {
 		const sequence = Number(event.fields.sequence);
-		const message = { from: event.node, to: Number(event.fields.to), sequence, name: Number(event.fields.name), sentUs: event.atUs, sent: event, copies: [0] };
+		const message = {
+			from: event.node,
+			to: Number(event.fields.to),
+			sequence,
+			name: Number(event.fields.name),
+			sentUs: event.atUs,
+			sent: event,
+			copies: [0],
+		};
 		this.#messages.set(`${event.node}:${sequence}`, message);
 		if (this.#messages.size <= trackedMessagesMax) return;
 		for (const oldest of this.#messages.keys()) {

@@ -14,7 +14,15 @@ export function* jsonlText(source: ExportSource, filter: ExportFilter): Generato
 			continue;
 		}
 		const { index, atUs, kind, lamport } = event;
-		const head = { index, atUs, time: `${secondsText(atUs)}s`, node: names.node(event.node), kind, lamport, fields: names.fields(event) };
+		const head = {
+			index,
+			atUs,
+			time: `${secondsText(atUs)}s`,
+			node: names.node(event.node),
+			kind,
+			lamport,
+			fields: names.fields(event),
+		};
 		const body = eventSchema[kind].body === "none" ? "" : `,"body":${valueJson(bodyValue(event))}`;
 		yield `${JSON.stringify(head).slice(0, -1)}${body}}\n`;
 	}

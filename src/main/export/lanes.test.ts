@@ -8,13 +8,20 @@ it("intervals on a lane never overlap, and the lane count is at most the peak co
 		fc.property(spans, (pairs) => {
 			const lanes = new Lanes();
 			// Sorted by end time, as in a log.
-			const intervals = pairs.map(([startUs, durationUs]) => ({ startUs, endUs: startUs + durationUs })).sort((a, b) => a.endUs - b.endUs);
-			const assigned = intervals.map((interval) => ({ ...interval, lane: lanes.assign(interval.startUs, interval.endUs) }));
+			const intervals = pairs
+				.map(([startUs, durationUs]) => ({ startUs, endUs: startUs + durationUs }))
+				.sort((a, b) => a.endUs - b.endUs);
+			const assigned = intervals.map((interval) => ({
+				...interval,
+				lane: lanes.assign(interval.startUs, interval.endUs),
+			}));
 			for (const [i, a] of assigned.entries())
-				for (const b of assigned.slice(i + 1)) if (a.lane === b.lane) expect(a.endUs <= b.startUs || b.endUs <= a.startUs).toBe(true);
+				for (const b of assigned.slice(i + 1))
+					if (a.lane === b.lane) expect(a.endUs <= b.startUs || b.endUs <= a.startUs).toBe(true);
 			const isEmpty = ({ startUs, endUs }: { readonly startUs: number; readonly endUs: number }) => startUs === endUs;
 			const concurrency = intervals.map(
-				({ startUs }) => intervals.filter((other) => other.startUs <= startUs && (startUs < other.endUs || isEmpty(other))).length,
+				({ startUs }) =>
+					intervals.filter((other) => other.startUs <= startUs && (startUs < other.endUs || isEmpty(other))).length,
 			);
 			expect(lanes.count).toBeLessThanOrEqual(Math.max(0, ...concurrency));
 		}),

@@ -1,6 +1,6 @@
 /**
- * Assigns time intervals to lanes so that none overlap within a lane. Trace viewers draw a lane as a call stack and misrender
- * partial overlaps.
+ * Assigns time intervals to lanes so that none overlap within a lane. Trace viewers draw a lane as a call stack and
+ * misrender partial overlaps.
  */
 export class Lanes {
 	/** Time from which each lane is free; Infinity while it has an open interval. */
@@ -25,7 +25,8 @@ export class Lanes {
 	assign(startUs: number, endUs: number): number {
 		let bestLane = -1;
 		this.#freeFromUs.forEach((freeFromUs, lane) => {
-			if (freeFromUs <= startUs && (bestLane < 0 || freeFromUs > (this.#freeFromUs[bestLane] as number))) bestLane = lane;
+			if (freeFromUs <= startUs && (bestLane < 0 || freeFromUs > (this.#freeFromUs[bestLane] as number)))
+				bestLane = lane;
 		});
 		const lane = bestLane < 0 ? this.count : bestLane;
 		this.#freeFromUs[lane] = endUs;

@@ -11,7 +11,11 @@ export interface MessageRow {
 }
 
 type Column = "sent" | "delivered" | "lost";
-const columns: { readonly [kind: string]: Column } = { messageSent: "sent", messageDelivered: "delivered", messageDropped: "lost" };
+const columns: { readonly [kind: string]: Column } = {
+	messageSent: "sent",
+	messageDelivered: "delivered",
+	messageDropped: "lost",
+};
 
 export class MessageTable {
 	readonly #names: NameResolver;
@@ -30,7 +34,11 @@ export class MessageTable {
 		const row = this.#rows.get(name) ?? { sent: 0, delivered: 0, lost: 0 };
 		row[column]++;
 		this.#rows.set(name, row);
-		if (column === "lost") this.#lossCountsByReason.set(String(fields.reason), (this.#lossCountsByReason.get(String(fields.reason)) ?? 0) + 1);
+		if (column === "lost")
+			this.#lossCountsByReason.set(
+				String(fields.reason),
+				(this.#lossCountsByReason.get(String(fields.reason)) ?? 0) + 1,
+			);
 	}
 
 	/** Sorted by sent count, descending. */
@@ -40,6 +48,8 @@ export class MessageTable {
 	}
 
 	get reasons(): readonly { readonly reason: string; readonly count: number }[] {
-		return [...this.#lossCountsByReason].map(([reason, count]) => ({ reason, count })).sort((a, b) => b.count - a.count);
+		return [...this.#lossCountsByReason]
+			.map(([reason, count]) => ({ reason, count }))
+			.sort((a, b) => b.count - a.count);
 	}
 }

@@ -2,7 +2,12 @@
 import { basename } from "node:path";
 import { toHex } from "../../core/digest.ts";
 import type { ExportFormat } from "../../shared/session/export-formats.ts";
-import { buildExportMetadata, describeFilters, type ExportMetadata, type ExportScope } from "../../shared/session/export-metadata.ts";
+import {
+	buildExportMetadata,
+	describeFilters,
+	type ExportMetadata,
+	type ExportScope,
+} from "../../shared/session/export-metadata.ts";
 import type { ExportFilter, ExportSource } from "./source.ts";
 
 const extension = ".quorate";
@@ -33,7 +38,12 @@ export function describeOmissions(source: ExportSource, filter: ExportFilter): r
 }
 
 /** @param atUs the time shown, for a snapshot drawing */
-export function buildMetadata(source: ExportSource, filter: ExportFilter, format: ExportFormat, atUs?: number): ExportMetadata {
+export function buildMetadata(
+	source: ExportSource,
+	filter: ExportFilter,
+	format: ExportFormat,
+	atUs?: number,
+): ExportMetadata {
 	const { header, plan, path } = source;
 	const { branch = 0 } = filter;
 	const head = source.head(branch);

@@ -1,10 +1,10 @@
 /**
- * Exports spans as OTLP JSON: one resource per node, with the spans of its programs and of the messages it sent. Timestamps are
- * simulation times from the Unix epoch, so equal runs give equal files. Spans left open by a crash or the end of the log end there
- * and are marked as unfinished.
+ * Exports spans as OTLP JSON: one resource per node, with the spans of its programs and of the messages it sent.
+ * Timestamps are simulation times from the Unix epoch, so equal runs give equal files. Spans left open by a crash or
+ * the end of the log end there and are marked as unfinished.
  *
- * Each line is a complete JSON document, as the collector's file receiver expects. The receiver truncates lines over 1 MiB, so a
- * long log takes several lines. A single-line file is also plain JSON.
+ * Each line is a complete JSON document, as the collector's file receiver expects. The receiver truncates lines over 1
+ * MiB, so a long log takes several lines. A single-line file is also plain JSON.
  *
  * @source OpenTelemetry Protocol 1.x, "JSON Protobuf Encoding": hexadecimal ids, 64-bit numbers as strings;
  * OpenTelemetry Protocol File Exporter, "JSON lines file"; opentelemetry-collector-contrib, pkg/stanza/fileconsumer:
@@ -56,15 +56,20 @@ function toAnyValue(value: unknown, depth = 0): Json {
 	if (typeof value === "string") return { stringValue: value };
 	if (typeof value === "boolean") return { boolValue: value };
 	if (typeof value === "number")
-		return Number.isSafeInteger(value) ? { intValue: String(value) } : { doubleValue: Number.isFinite(value) ? value : String(value) };
+		return Number.isSafeInteger(value)
+			? { intValue: String(value) }
+			: { doubleValue: Number.isFinite(value) ? value : String(value) };
 	if (value instanceof Uint8Array) return { bytesValue: Buffer.from(value).toString("base64") };
-	if (value === null || typeof value !== "object" || depth >= depthMax) return value === null || value === undefined ? {} : { stringValue: "..." };
+	if (value === null || typeof value !== "object" || depth >= depthMax)
+		return value === null || value === undefined ? {} : { stringValue: "..." };
 	if (Array.isArray(value)) return { arrayValue: { values: value.map((item) => toAnyValue(item, depth + 1)) } };
 	return { kvlistValue: { values: toAttributes(value, depth + 1) } };
 }
 
 function toAttributes(values: object, depth = 0): readonly Json[] {
-	return Object.entries(values).flatMap(([key, value]) => (value === null || value === undefined ? [] : [{ key, value: toAnyValue(value, depth) }]));
+	return Object.entries(values).flatMap(([key, value]) =>
+		value === null || value === undefined ? [] : [{ key, value: toAnyValue(value, depth) }],
+	);
 }
 
 /** Attributes that the program set on its span, with their original keys. */
@@ -73,14 +78,19 @@ function programAttributes(body: Uint8Array): readonly Json[] {
 	try {
 		const value = decode(body);
 		if (value === null) return [];
-		return typeof value === "object" && !Array.isArray(value) && !(value instanceof Uint8Array) ? toAttributes(value) : toAttributes({ value });
+		return typeof value === "object" && !Array.isArray(value) && !(value instanceof Uint8Array)
+			? toAttributes(value)
+			: toAttributes({ value });
 	} catch {
 		return toAttributes({ "quorate.undecodable": body.slice() });
 	}
 }
 
 /** Equal keys link a request and its reply. Programs do so by `msg_id`, built-in services by sequence number. */
-function callKeysOf({ node, fields, body, messageType }: IndexedEvent): { readonly request?: string; readonly reply?: string } {
+function callKeysOf({ node, fields, body, messageType }: IndexedEvent): {
+	readonly request?: string;
+	readonly reply?: string;
+} {
 	if (messageType !== undefined) {
 		const { id, inReplyTo } = readCallIds(body);
 		if (inReplyTo !== undefined) return { reply: `${fields.to}>${node}:${inReplyTo}` };
@@ -137,7 +147,10 @@ class OtlpWriter {
 		for (const node of [...new Set([...this.#openSpans.values()].map((span) => span.node))])
 			yield* this.#abortSpans(node, this.#lastUs, "not finished at the end of the run");
 		for (const message of this.#messages.remaining)
-			yield* this.#addSpan(message.from, this.#messageSpan(message, 0, { endUs: this.#lastUs, status: { code: statusCodes.unset }, fate: "underWay" }));
+			yield* this.#addSpan(
+				message.from,
+				this.#messageSpan(message, 0, { endUs: this.#lastUs, status: { code: statusCodes.unset }, fate: "underWay" }),
+			);
 		for (const [node, { spans }] of this.#batches) if (spans.length > 0) yield this.#serialiseBatch(node, spans);
 	}
 
@@ -145,9 +158,20 @@ class OtlpWriter {
 		const sequence = Number(fields.spanSequence);
 		const parentNode = Number(fields.parentNode);
 		const parent = parentNode < 0 ? {} : { parentSpanId: spanId(parentNode, Number(fields.parentSequence)) };
-		const ids = { traceId: traceId(Number(fields.traceNode), Number(fields.traceSequence)), spanId: spanId(node, sequence), ...parent };
+		const ids = {
+			traceId: traceId(Number(fields.traceNode), Number(fields.traceSequence)),
+			spanId: spanId(node, sequence),
+			...parent,
+		};
 		const kind = parentNode >= 0 && parentNode !== node ? spanKinds.server : spanKinds.internal;
-		this.#openSpans.set(`${node}:${sequence}`, { node, sequence, name: this.#names.field("name", fields.name ?? -1) as string, startedUs: atUs, ids, kind });
+		this.#openSpans.set(`${node}:${sequence}`, {
+			node,
+			sequence,
+			name: this.#names.field("name", fields.name ?? -1) as string,
+			startedUs: atUs,
+			ids,
+			kind,
+		});
 	}
 
 	#finishSpan({ node, atUs, fields, body }: IndexedEvent): readonly string[] {
@@ -212,11 +236,20 @@ class OtlpWriter {
 
 	#endMessage({ message, copy }: MessageEnd, end: IndexedEvent): readonly string[] {
 		const isLost = end.kind === "messageDropped";
-		const status = isLost ? { code: statusCodes.error, message: `lost: ${String(end.fields.reason)}` } : { code: statusCodes.ok };
-		return this.#addSpan(message.from, this.#messageSpan(message, copy, { endUs: end.atUs, status, fate: isLost ? "lost" : "delivered" }));
+		const status = isLost
+			? { code: statusCodes.error, message: `lost: ${String(end.fields.reason)}` }
+			: { code: statusCodes.ok };
+		return this.#addSpan(
+			message.from,
+			this.#messageSpan(message, copy, { endUs: end.atUs, status, fate: isLost ? "lost" : "delivered" }),
+		);
 	}
 
-	#messageSpan(message: SentMessage, copy: number, end: { readonly endUs: number; readonly status: Json; readonly fate: string }): Json {
+	#messageSpan(
+		message: SentMessage,
+		copy: number,
+		end: { readonly endUs: number; readonly status: Json; readonly fate: string },
+	): Json {
 		const { from, to, sequence, sentUs, sent } = message;
 		const { reply = "" } = callKeysOf(sent);
 		const request = this.#requests.get(reply);
@@ -237,7 +270,15 @@ class OtlpWriter {
 			}),
 			...(request === undefined
 				? {}
-				: { links: [{ traceId: requestTrace, spanId: requestSpan, attributes: toAttributes({ "quorate.link": "in reply to" }) }] }),
+				: {
+						links: [
+							{
+								traceId: requestTrace,
+								spanId: requestSpan,
+								attributes: toAttributes({ "quorate.link": "in reply to" }),
+							},
+						],
+					}),
 			status: end.status,
 		};
 	}

@@ -1,14 +1,18 @@
 /**
- * Exports messages as packets for Wireshark. Each node is a named address with an interface. A message is a datagram that leaves one
- * interface and arrives at another, in simulation microseconds. A lost message ends as a packet on the interface `network`, with the
- * reason in its comment. Other events are omitted.
+ * Exports messages as packets for Wireshark. Each node is a named address with an interface. A message is a datagram
+ * that leaves one interface and arrives at another, in simulation microseconds. A lost message ends as a packet on the
+ * interface `network`, with the reason in its comment. Other events are omitted.
  */
 
 import { oneLine } from "../../shared/events/preview.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { eventText } from "../../shared/projection/event-text.ts";
 import { NameResolver } from "../../shared/projection/named-fields.ts";
-import { type ExportMetadata, formatMetadataLine, serialiseMetadataAscii } from "../../shared/session/export-metadata.ts";
+import {
+	type ExportMetadata,
+	formatMetadataLine,
+	serialiseMetadataAscii,
+} from "../../shared/session/export-metadata.ts";
 import { InFlightMessages, type SentMessage } from "./in-flight-messages.ts";
 import { buildMetadata } from "./metadata.ts";
 import {
@@ -22,10 +26,25 @@ import {
 	textOption,
 	uint32Option,
 } from "./pcapng-blocks.ts";
-import { decodeEvent, type ExportFilter, type ExportSource, type IndexedEvent, matchesFilter, toEventQuery } from "./source.ts";
+import {
+	decodeEvent,
+	type ExportFilter,
+	type ExportSource,
+	type IndexedEvent,
+	matchesFilter,
+	toEventQuery,
+} from "./source.ts";
 import { bodyValue, valueJson } from "./value-json.ts";
 
-const optionCodes = { comment: 1, applicationName: 4, interfaceName: 2, interfaceDescription: 3, address: 4, resolution: 9, flags: 2 } as const;
+const optionCodes = {
+	comment: 1,
+	applicationName: 4,
+	interfaceName: 2,
+	interfaceDescription: 3,
+	address: 4,
+	resolution: 9,
+	flags: 2,
+} as const;
 const titleCharsMax = 500;
 /** Keeps the metadata comment below the length limit of a text option. */
 const metadataCharsMax = 3_900;
@@ -83,7 +102,8 @@ class PacketWriter {
 			textOption(optionCodes.applicationName, "Quorate"),
 		]);
 		yield* interfaces(plan);
-		if (plan.nodes.length > 0) yield nameResolution(plan.nodes.map(({ name }, node) => ({ address: addressOf(node), name })));
+		if (plan.nodes.length > 0)
+			yield nameResolution(plan.nodes.map(({ name }, node) => ({ address: addressOf(node), name })));
 	}
 
 	/** @returns the packet for a visible message event, otherwise undefined */
@@ -96,14 +116,29 @@ class PacketWriter {
 		if (!isVisible) return undefined;
 		switch (kind) {
 			case "messageSent":
-				return this.#packet(event, this.#messages.get(node, sequence), { interface: node, direction: outbound, from: node, to: Number(fields.to) });
+				return this.#packet(event, this.#messages.get(node, sequence), {
+					interface: node,
+					direction: outbound,
+					from: node,
+					to: Number(fields.to),
+				});
 			case "messageDelivered":
 				return this.#packet(event, tracked, { interface: node, direction: inbound, from: sender, to: node });
 			case "messageDropped":
-				return this.#packet(event, tracked, { interface: this.#networkInterface, direction: 0, from: node, to: Number(fields.to) });
+				return this.#packet(event, tracked, {
+					interface: this.#networkInterface,
+					direction: 0,
+					from: node,
+					to: Number(fields.to),
+				});
 			case "messageDuplicated":
 			case "messageHeld":
-				return this.#packet(event, tracked, { interface: this.#networkInterface, direction: 0, from: node, to: tracked?.to ?? -1 });
+				return this.#packet(event, tracked, {
+					interface: this.#networkInterface,
+					direction: 0,
+					from: node,
+					to: tracked?.to ?? -1,
+				});
 			default:
 				return undefined;
 		}
@@ -130,10 +165,19 @@ class PacketWriter {
 			textOption(optionCodes.comment, this.#comment(event, message, route)),
 			...(route.direction === 0 ? [] : [uint32Option(optionCodes.flags, route.direction)]),
 		];
-		return enhancedPacket({ interface: isKnownInterface ? route.interface : this.#networkInterface, atUs: event.atUs, bytes, options });
+		return enhancedPacket({
+			interface: isKnownInterface ? route.interface : this.#networkInterface,
+			atUs: event.atUs,
+			bytes,
+			options,
+		});
 	}
 
-	#comment(event: IndexedEvent, message: SentMessage | undefined, route: { readonly from: number; readonly to: number }): string {
+	#comment(
+		event: IndexedEvent,
+		message: SentMessage | undefined,
+		route: { readonly from: number; readonly to: number },
+	): string {
 		const name = this.#names.name(message?.sent ?? event) ?? "message";
 		const summary = `${name} ${this.#names.node(route.from) ?? "?"} -> ${this.#names.node(route.to) ?? "?"}`;
 		switch (event.kind) {
@@ -161,7 +205,10 @@ class PacketWriter {
 		const body = message === undefined ? "null" : valueJson(bodyValue(message.sent));
 		const payload = Buffer.from(`${JSON.stringify(head).slice(0, -1)},"body":${body}}`, "utf8");
 		if (payload.length <= payloadBytesMax) return payload;
-		return Buffer.from(JSON.stringify({ ...head, body: { $tooLong: { bytes: payload.length, begin: body.slice(0, 8_192) } } }), "utf8");
+		return Buffer.from(
+			JSON.stringify({ ...head, body: { $tooLong: { bytes: payload.length, begin: body.slice(0, 8_192) } } }),
+			"utf8",
+		);
 	}
 }
 

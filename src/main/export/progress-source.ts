@@ -29,7 +29,13 @@ export interface ProgressSourceOptions {
 
 const progressIntervalEvents = 4_096;
 
-export function progressSource({ session, branch, eventCount, format, onProgress }: ProgressSourceOptions): ExportSource {
+export function progressSource({
+	session,
+	branch,
+	eventCount,
+	format,
+	onProgress,
+}: ProgressSourceOptions): ExportSource {
 	const total = Math.max(1, eventCount) * passCounts[format];
 	let passesDone = 0;
 	let done = 0;

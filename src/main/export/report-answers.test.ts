@@ -7,9 +7,12 @@ const classify = (...texts: string[]) =>
 		0,
 	);
 
-test.each(["Question 2: it is", "question\u00a02 – it is", "Q2) it is", "\u200bAnswer #2：it is", "  Q 2. it is\r\n"])("%j is an answer", (text) => {
-	expect(classify(text)).toMatchObject({ answers: [{ question: 2, text: "it is" }], remarks: [] });
-});
+test.each(["Question 2: it is", "question\u00a02 – it is", "Q2) it is", "\u200bAnswer #2：it is", "  Q 2. it is\r\n"])(
+	"%j is an answer",
+	(text) => {
+		expect(classify(text)).toMatchObject({ answers: [{ question: 2, text: "it is" }], remarks: [] });
+	},
+);
 
 test.each(["Name: Ada", "Name：Ada", "Student - Ada"])("%j names the author", (text) => {
 	expect(classify(text)).toMatchObject({ by: "Ada", answers: [], remarks: [] });

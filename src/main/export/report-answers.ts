@@ -1,6 +1,6 @@
 /**
- * Extracts the author's name and the answers to the lab guide's questions from a student's notes. Both are notes with a prefix
- * (`Name: Ada`, `Question 2: because ...`), so they are stored in the session and covered by its seal.
+ * Extracts the author's name and the answers to the lab guide's questions from a student's notes. Both are notes with a
+ * prefix (`Name: Ada`, `Question 2: because ...`), so they are stored in the session and covered by its seal.
  */
 import { guideOfIdenticalLab } from "../run/lab-catalog.ts";
 import type { ExportSource } from "./source.ts";
@@ -36,7 +36,11 @@ const invisibleStart = /^[\s\u200b-\u200f\u2060]+/;
  * @param questionCount number of questions in the guide; unanswered ones are listed if at least one is answered
  * @param author overrides the name in the notes
  */
-export function classifyNotes<Note extends { readonly text: string }>(notes: readonly Note[], questionCount: number, author = ""): ClassifiedNotes<Note> {
+export function classifyNotes<Note extends { readonly text: string }>(
+	notes: readonly Note[],
+	questionCount: number,
+	author = "",
+): ClassifiedNotes<Note> {
 	const names = new Set<string>();
 	const answers: Answer<Note>[] = [];
 	const remarks: Note[] = [];
@@ -45,13 +49,18 @@ export function classifyNotes<Note extends { readonly text: string }>(notes: rea
 		const name = namePattern.exec(text)?.[1];
 		const [, question = "0", answer] = answerPattern.exec(text) ?? [];
 		if (name !== undefined) names.add(name.trim());
-		else if (answer !== undefined && Number(question) > 0) answers.push({ question: Number(question), text: answer, note });
+		else if (answer !== undefined && Number(question) > 0)
+			answers.push({ question: Number(question), text: answer, note });
 		else remarks.push(note);
 	}
 	const answered = new Set(answers.map(({ question }) => question));
 	for (let question = 1; answers.length > 0 && question <= questionCount; question++)
 		if (!answered.has(question)) answers.push({ question, text: "", note: null });
-	return { by: (author.trim() || [...names].join(", ")).slice(0, nameCharsMax), answers: answers.sort((a, b) => a.question - b.question), remarks };
+	return {
+		by: (author.trim() || [...names].join(", ")).slice(0, nameCharsMax),
+		answers: answers.sort((a, b) => a.question - b.question),
+		remarks,
+	};
 }
 
 /** Parses the numbered questions at the end of a guide, each joined into one line. */
@@ -65,6 +74,7 @@ function parseQuestions(guide: string): readonly string[] {
 
 /** Uses the guide stored in the session, or else the built-in guide if the lab is identical. */
 export function readGuideQuestions(source: ExportSource): readonly string[] {
-	const guide = source.guide?.() ?? (source.labText === undefined ? "" : guideOfIdenticalLab(source.plan.labId, source.labText));
+	const guide =
+		source.guide?.() ?? (source.labText === undefined ? "" : guideOfIdenticalLab(source.plan.labId, source.labText));
 	return parseQuestions(guide);
 }

@@ -13,5 +13,7 @@ test("a stored history becomes a drawing and a list, with its texts escaped", ()
 
 test("a missing or malformed history is left out", () => {
 	expect(callHistoryFigure({ id: "c", ok: false }, 0)).toBe("");
-	expect(callHistoryFigure({ id: "c", ok: false, history: { ...history, calls: [{ ...call, calledUs: "soon" }] } }, 0)).toBe("");
+	expect(
+		callHistoryFigure({ id: "c", ok: false, history: { ...history, calls: [{ ...call, calledUs: "soon" }] } }, 0),
+	).toBe("");
 });

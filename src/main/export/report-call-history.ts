@@ -22,8 +22,14 @@ export function callHistoryFigure({ history: stored }: RecordedCheckResult, posi
 	paintHistory(surface, layout, pagePalette);
 	const title = `Requests for ${history.key}`;
 	const description = "A bar lasts from a request to its answer. Numbered bars conflict. A dashed arrow has no answer.";
-	const svg = svgDocument({ widthPx, heightPx: layout.heightPx, title, description, background: pagePalette.surface, id }, surface.take(), true);
+	const svg = svgDocument(
+		{ widthPx, heightPx: layout.heightPx, title, description, background: pagePalette.surface, id },
+		surface.take(),
+		true,
+	);
 	const omission = history.omittedCount === 0 ? "" : ` Not shown: ${history.omittedCount} more in this period.`;
-	const items = history.calls.filter(({ isConflicting }) => isConflicting).map((call) => htmlElement("li", text(historyCallText(call))));
+	const items = history.calls
+		.filter(({ isConflicting }) => isConflicting)
+		.map((call) => htmlElement("li", text(historyCallText(call))));
 	return `${figure(svg, `${title}. ${description}${omission}`)}${htmlElement("ol", items.join(""))}`;
 }

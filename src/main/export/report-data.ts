@@ -117,7 +117,9 @@ export function findViolations(verdicts: readonly RecordedCheckResult[]): readon
 	const violations = verdicts.flatMap((checkResult): readonly Violation[] => {
 		if (readStoredResult(checkResult, true) !== "failed") return [];
 		const evidence = evidenceOf(checkResult).flatMap(({ atUs, text }) =>
-			typeof atUs === "number" && Number.isSafeInteger(atUs) && atUs >= 0 ? [{ check: checkResult.id, atUs, text: String(text ?? "") }] : [],
+			typeof atUs === "number" && Number.isSafeInteger(atUs) && atUs >= 0
+				? [{ check: checkResult.id, atUs, text: String(text ?? "") }]
+				: [],
 		);
 		return evidence.sort((a, b) => a.atUs - b.atUs).slice(0, 1);
 	});
@@ -138,7 +140,10 @@ interface FocusInput {
 	readonly verdicts: readonly RecordedCheckResult[];
 }
 
-function* readFocusTimeline(source: ExportSource, { filter, overview, lanes, verdicts }: FocusInput): Generator<"", TimelineData | null> {
+function* readFocusTimeline(
+	source: ExportSource,
+	{ filter, overview, lanes, verdicts }: FocusInput,
+): Generator<"", TimelineData | null> {
 	if (overview.density === null) return null;
 	const aroundUs = focusTimeUs(verdicts, overview) ?? overview.fromUs;
 	// Cover `focusEventCount` events after the focus time, and a third of that duration before it.
@@ -150,7 +155,12 @@ function* readFocusTimeline(source: ExportSource, { filter, overview, lanes, ver
 		if (++eventCount >= focusEventCount) break;
 	}
 	fromUs = Math.max(overview.fromUs, aroundUs - Math.ceil((toUs - aroundUs) / 3) - 1);
-	return yield* readTimelineData(source, { filter: { ...filter, fromUs, toUs }, nodes: lanes, eventsMax: timelineEventsMax, buckets: 300 });
+	return yield* readTimelineData(source, {
+		filter: { ...filter, fromUs, toUs },
+		nodes: lanes,
+		eventsMax: timelineEventsMax,
+		buckets: 300,
+	});
 }
 
 function* eventsFrom(source: ExportSource, filter: ExportFilter): Generator<{ readonly atUs: number }> {
@@ -164,7 +174,8 @@ function* readHistory(source: ExportSource, filter: ExportFilter): Generator<"",
 	let scannedCount = 0;
 	for (const stored of source.events(queryFromStart)) {
 		if (++scannedCount % 1_024 === 0) yield "";
-		if (readUs(stored.words, stored.start + recordAtWord) <= (filter.toUs ?? Number.POSITIVE_INFINITY)) history.apply(stored);
+		if (readUs(stored.words, stored.start + recordAtWord) <= (filter.toUs ?? Number.POSITIVE_INFINITY))
+			history.apply(stored);
 	}
 	return history;
 }
@@ -176,12 +187,18 @@ function selectLaneNodes(nodes: readonly number[], { view }: ClusterSnapshot): r
 		const { crashes = 0, messagesIn = 0, messagesOut = 0 } = view.nodes[node] ?? {};
 		return crashes > 0 ? Number.POSITIVE_INFINITY : messagesIn + messagesOut;
 	};
-	const heaviest = nodes.toSorted((a, b) => Number(weight(b) > weight(a)) - Number(weight(b) < weight(a)) || a - b).slice(0, lanesMax);
+	const heaviest = nodes
+		.toSorted((a, b) => Number(weight(b) > weight(a)) - Number(weight(b) < weight(a)) || a - b)
+		.slice(0, lanesMax);
 	return heaviest.sort((a, b) => a - b);
 }
 
 /** Yields periodically to allow cancellation. */
-export function* readReportData(source: ExportSource, filter: ExportFilter, options: DrawingOptions): Generator<"", ReportData> {
+export function* readReportData(
+	source: ExportSource,
+	filter: ExportFilter,
+	options: DrawingOptions,
+): Generator<"", ReportData> {
 	const branch = source.branches.find((candidate) => candidate.branch === (filter.branch ?? 0)) as SessionBranch;
 	const atUs = rangeEndUs(source, filter);
 	const verdicts = yield* readCheckResults(source, branch);
@@ -201,9 +218,17 @@ export function* readReportData(source: ExportSource, filter: ExportFilter, opti
 		endUs: atUs,
 		options,
 	});
-	const snapshots = yield* snapshotsAt(source, { branch: branch.branch, timesUs: keyTimes.map((keyTime) => keyTime.atUs) });
+	const snapshots = yield* snapshotsAt(source, {
+		branch: branch.branch,
+		timesUs: keyTimes.map((keyTime) => keyTime.atUs),
+	});
 	const lanes = selectLaneNodes(filteredNodes(source, filter), snapshots.at(-1) as ClusterSnapshot);
-	const overview = yield* readTimelineData(source, { filter, nodes: lanes, eventsMax: timelineEventsMax, buckets: 300 });
+	const overview = yield* readTimelineData(source, {
+		filter,
+		nodes: lanes,
+		eventsMax: timelineEventsMax,
+		buckets: 300,
+	});
 	return {
 		source,
 		filter,

@@ -22,7 +22,9 @@ const tallTimelineLanes = 14;
 function timelineFigure(data: ReportData, timeline: TimelineData, id: string): string {
 	const { source, lanes, notes } = data;
 	const pins = notes.flatMap(({ event }, i) =>
-		event === null || event.atUs < timeline.fromUs || event.atUs > timeline.toUs ? [] : [{ atUs: event.atUs, node: event.node, label: String(i + 1) }],
+		event === null || event.atUs < timeline.fromUs || event.atUs > timeline.toUs
+			? []
+			: [{ atUs: event.atUs, node: event.node, label: String(i + 1) }],
 	);
 	const range = drawingLabels.between(formatTime(timeline.fromUs), formatTime(timeline.toUs));
 	return timelineSvg({
@@ -51,14 +53,28 @@ function snapshotFigures({ source, keySnapshots, undrawnFaultCount }: ReportData
 	const layout = layOutForExport(source.plan, options.positions);
 	const figures = keySnapshots.map(({ atUs, title, description, snapshot }, i) => {
 		const heading = buildHeading(source, drawingLabels.at(formatTime(atUs)));
-		const svg = topologySvg({ ...snapshot, plan: source.plan, layout, heading, palette: pagePalette, isInline: true, id: `moment-${i + 1}` });
+		const svg = topologySvg({
+			...snapshot,
+			plan: source.plan,
+			layout,
+			heading,
+			palette: pagePalette,
+			isInline: true,
+			id: `moment-${i + 1}`,
+		});
 		return captioned(
 			svg,
 			`<strong>${i + 1}. ${text(title)}</strong>, <span class="mono">${formatTime(atUs)}</span>${description === "" ? "" : `: ${text(description)}`}`,
 		);
 	});
 	const omissionNote =
-		undrawnFaultCount === 0 ? "" : htmlElement("p", `${formatCount(undrawnFaultCount, "more fault")} without a drawing: see “What happened”.`, "shows");
+		undrawnFaultCount === 0
+			? ""
+			: htmlElement(
+					"p",
+					`${formatCount(undrawnFaultCount, "more fault")} without a drawing: see “What happened”.`,
+					"shows",
+				);
 	return section(
 		"The cluster over time",
 		`<div class="moments${figures.length === 1 || source.plan.nodes.length > sideBySideNodesMax ? " one" : ""}">${figures.join("\n")}</div>`,
@@ -71,7 +87,10 @@ function timelinesSection(data: ReportData, overview: TimelineData, focus: Timel
 	const { lanes, source, filter } = data;
 	const className = lanes.length > tallTimelineLanes ? "tall" : "";
 	const { length: nodeCount } = filteredNodes(source, filter);
-	const laneNote = lanes.length === nodeCount ? "" : ` ${lanes.length} of ${nodeCount} nodes are shown: those that crashed, and the busiest.`;
+	const laneNote =
+		lanes.length === nodeCount
+			? ""
+			: ` ${lanes.length} of ${nodeCount} nodes are shown: those that crashed, and the busiest.`;
 	return section(
 		"Events and messages",
 		figure(
@@ -79,7 +98,13 @@ function timelinesSection(data: ReportData, overview: TimelineData, focus: Timel
 			`${overview.density === null ? "All events and messages." : "Number of events on each node. Marks at the upper edge are lost messages."}${laneNote}`,
 			className,
 		),
-		focus === null ? "" : figure(timelineFigure(data, focus, "focus"), "Detail: around the first failed check or the first fault.", className),
+		focus === null
+			? ""
+			: figure(
+					timelineFigure(data, focus, "focus"),
+					"Detail: around the first failed check or the first fault.",
+					className,
+				),
 	);
 }
 
@@ -90,10 +115,16 @@ const formatNumber = (value: number): string => String(Math.round(value * 100) /
 export function chartsSection({ source, filter, branch, overview }: ReportData): string {
 	const { fromUs, toUs } = overview;
 	const nodes = filteredNodes(source, filter);
-	const series = computeSeries({ session: source, branch: branch.branch, eventCount: branch.head.eventCount }, { fromUs, toUs, points: chartPoints, nodes });
+	const series = computeSeries(
+		{ session: source, branch: branch.branch, eventCount: branch.head.eventCount },
+		{ fromUs, toUs, points: chartPoints, nodes },
+	);
 	const loads = toFloats(series.utilisation);
 	const lines = series.nodes
-		.map((node, lane) => ({ name: source.plan.nodes[node]?.name ?? `#${node}`, values: loads.subarray(lane * chartPoints, (lane + 1) * chartPoints) }))
+		.map((node, lane) => ({
+			name: source.plan.nodes[node]?.name ?? `#${node}`,
+			values: loads.subarray(lane * chartPoints, (lane + 1) * chartPoints),
+		}))
 		.map((line) => ({ ...line, sum: line.values.reduce((sum, value) => sum + value, 0) }))
 		.filter(({ sum }) => sum > 0)
 		.sort((a, b) => b.sum - a.sum);
@@ -118,7 +149,9 @@ export function chartsSection({ source, filter, branch, overview }: ReportData):
 						valueText: formatPercent,
 						limit: { value: 0.8, name: "80%" },
 					}),
-					lines.length > chartLinesMax ? `Load: the ${chartLinesMax} busiest of ${lines.length} nodes.` : "Load of the nodes.",
+					lines.length > chartLinesMax
+						? `Load: the ${chartLinesMax} busiest of ${lines.length} nodes.`
+						: "Load of the nodes.",
 				),
 		p50.every((value) => !Number.isFinite(value))
 			? ""

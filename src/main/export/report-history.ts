@@ -1,6 +1,6 @@
 /**
- * Chronological history for the report: commands with their effects, and faults without a command. Entries beyond a limit are only
- * counted.
+ * Chronological history for the report: commands with their effects, and faults without a command. Entries beyond a
+ * limit are only counted.
  */
 import { readUs, recordAtWord, recordKindWord } from "../../shared/events/event-record.ts";
 import { eventKindById, eventSchema } from "../../shared/events/event-schema.ts";
@@ -108,7 +108,12 @@ export class RunHistory {
 		const line = typeof body === "string" ? oneLine(body, lineCharsMax) : "";
 		const origin = String(event.fields.origin);
 		// The event after a rejected command gives the reason.
-		this.#addEntry({ atUs: event.atUs, command: isRejected ? "" : line, origin, sentences: isRejected ? [`No effect: ${line}.`] : [] });
+		this.#addEntry({
+			atUs: event.atUs,
+			command: isRejected ? "" : line,
+			origin,
+			sentences: isRejected ? [`No effect: ${line}.`] : [],
+		});
 	}
 
 	#addEffect(event: IndexedEvent): void {
@@ -116,7 +121,8 @@ export class RunHistory {
 		this.#countsByKind.set(kind, (this.#countsByKind.get(kind) ?? 0) + 1);
 		const sentence = `${eventText(event, this.#plan)}.`;
 		if (kind in faultLabels) this.#addFault(atUs, sentence);
-		if (this.#currentEntry === null || this.#currentEntry.atUs !== atUs) this.#addEntry({ atUs, command: "", origin: "", sentences: [sentence] });
+		if (this.#currentEntry === null || this.#currentEntry.atUs !== atUs)
+			this.#addEntry({ atUs, command: "", origin: "", sentences: [sentence] });
 		else if (this.#currentEntry.sentences.length < sentencesMax) this.#currentEntry.sentences.push(sentence);
 	}
 

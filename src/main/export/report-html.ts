@@ -18,10 +18,17 @@ export function section(title: string, ...content: readonly string[]): string {
 	return `<section>\n<h2>${text(title)}</h2>\n${content.join("\n")}\n</section>`;
 }
 
-export function table(columns: readonly { readonly name: string; readonly isNumber?: boolean }[], rows: readonly string[], emptyText: string): string {
+export function table(
+	columns: readonly { readonly name: string; readonly isNumber?: boolean }[],
+	rows: readonly string[],
+	emptyText: string,
+): string {
 	if (rows.length === 0) return htmlElement("p", text(emptyText), "shows");
-	const cells = columns.map(({ name, isNumber }) => `<th scope="col"${isNumber === true ? ' class="number"' : ""}>${text(name)}</th>`).join("");
-	const omissionNote = rows.length > rowsMax ? htmlElement("p", `${rows.length - rowsMax} more rows are in the session.`, "shows") : "";
+	const cells = columns
+		.map(({ name, isNumber }) => `<th scope="col"${isNumber === true ? ' class="number"' : ""}>${text(name)}</th>`)
+		.join("");
+	const omissionNote =
+		rows.length > rowsMax ? htmlElement("p", `${rows.length - rowsMax} more rows are in the session.`, "shows") : "";
 	return `<div class="wide"><table><thead><tr>${cells}</tr></thead><tbody>\n${rows.slice(0, rowsMax).join("\n")}\n</tbody></table></div>${omissionNote}`;
 }
 

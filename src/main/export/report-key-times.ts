@@ -34,8 +34,8 @@ const largeClusterNodes = 60;
 const descriptionCharsMax = 300;
 
 /**
- * Selects the time before the first fault, the faults in range up to a limit, the first check violation, the time that the user
- * selected, and the end.
+ * Selects the time before the first fault, the faults in range up to a limit, the first check violation, the time that
+ * the user selected, and the end.
  * @returns distinct times in ascending order, ending with `endUs`, and the number of fault times without a drawing
  */
 export function selectKeyTimes({ history, violations, nodeCount, filter, endUs, options }: KeyTimeInput): {
@@ -44,15 +44,26 @@ export function selectKeyTimes({ history, violations, nodeCount, filter, endUs, 
 } {
 	const { fromUs = 0 } = filter;
 	const isInRange = (atUs: number): boolean => atUs >= fromUs && atUs <= endUs;
-	const numberedFaults = history.faultTimes.map((fault, i) => ({ ...fault, name: i === 0 ? "the first fault" : `fault ${i + 1}` }));
+	const numberedFaults = history.faultTimes.map((fault, i) => ({
+		...fault,
+		name: i === 0 ? "the first fault" : `fault ${i + 1}`,
+	}));
 	const faults = numberedFaults.filter(({ atUs }) => isInRange(atUs));
 	const drawnFaults = faults.slice(0, nodeCount > largeClusterNodes ? 2 : faultDrawingsMax);
 	const [firstFault] = faults;
 	const [violation] = violations;
 	const candidates: readonly (KeyTime | null)[] = [
-		...drawnFaults.map((fault) => ({ atUs: fault.atUs, title: fault.name.replace(/^(the )?f/, "F"), description: describeFault(fault) })),
-		violation === undefined ? null : { atUs: violation.atUs, title: `Failed check: ${violation.check}`, description: truncate(violation.text) },
-		firstFault === undefined ? null : { atUs: firstFault.atUs - 1, title: `Before ${firstFault.name}`, description: "" },
+		...drawnFaults.map((fault) => ({
+			atUs: fault.atUs,
+			title: fault.name.replace(/^(the )?f/, "F"),
+			description: describeFault(fault),
+		})),
+		violation === undefined
+			? null
+			: { atUs: violation.atUs, title: `Failed check: ${violation.check}`, description: truncate(violation.text) },
+		firstFault === undefined
+			? null
+			: { atUs: firstFault.atUs - 1, title: `Before ${firstFault.name}`, description: "" },
 		options.atUs === undefined ? null : { atUs: options.atUs, title: "Selected time", description: "" },
 	];
 	const byTime = new Map<number, KeyTime>();
@@ -63,13 +74,24 @@ export function selectKeyTimes({ history, violations, nodeCount, filter, endUs, 
 			candidate.atUs,
 			existing === undefined
 				? candidate
-				: { ...existing, description: [existing.description, `${candidate.title}.`, candidate.description].filter((part) => part !== "").join(" ") },
+				: {
+						...existing,
+						description: [existing.description, `${candidate.title}.`, candidate.description]
+							.filter((part) => part !== "")
+							.join(" "),
+					},
 		);
 	}
 	const faultAtEnd = faults.find(({ atUs }) => atUs === endUs);
 	const sorted = [...byTime.values()].sort((a, b) => a.atUs - b.atUs);
 	const undrawnCount = faults.length - drawnFaults.length + history.omittedFaultTimeCount;
-	return { keyTimes: [...sorted, { atUs: endUs, title: "End", description: faultAtEnd === undefined ? "" : describeFault(faultAtEnd) }], undrawnCount };
+	return {
+		keyTimes: [
+			...sorted,
+			{ atUs: endUs, title: "End", description: faultAtEnd === undefined ? "" : describeFault(faultAtEnd) },
+		],
+		undrawnCount,
+	};
 }
 
 const describeFault = ({ sentences }: FaultTime): string => truncate(sentences.join(" "));

@@ -1,7 +1,11 @@
-/** Style sheet of the report. Uses the window's palettes, follows the reader's colour scheme and prints in the light one. */
+/**
+ * Style sheet of the report. Uses the window's palettes, follows the reader's colour scheme and prints in the light
+ * one.
+ */
 import { colourNames, type DrawingTheme, palettes } from "../../shared/drawing/palette.ts";
 
-const variables = (theme: DrawingTheme): string => colourNames.map((name) => `--${name}:${palettes[theme][name]}`).join(";");
+const variables = (theme: DrawingTheme): string =>
+	colourNames.map((name) => `--${name}:${palettes[theme][name]}`).join(";");
 
 export const reportStyle = `
 :root{color-scheme:light;${variables("light")};--good-wash:#dff0f0;--bad-wash:#fbe5db;--warning-wash:#f8ecd0}

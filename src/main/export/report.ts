@@ -1,7 +1,7 @@
 /**
- * The HTML report that students hand in: one self-contained page without scripts or external resources. It has the setup, commands,
- * check results with evidence, notes, drawings, charts, statistics and instructions for verifying it. All content is read from the
- * session and escaped.
+ * The HTML report that students hand in: one self-contained page without scripts or external resources. It has the
+ * setup, commands, check results with evidence, notes, drawings, charts, statistics and instructions for verifying it.
+ * All content is read from the session and escaped.
  */
 import { createHash } from "node:crypto";
 import { basename } from "node:path";
@@ -27,12 +27,24 @@ import { reportStyle } from "./report-style.ts";
 import type { ExportFilter, ExportSource } from "./source.ts";
 
 function checkSummaryLine(verdicts: readonly RecordedCheckResult[], isFinished: boolean): string {
-	if (!isFinished) return htmlElement("p", "The run is not finished. This report shows it up to its latest saved event.", "verdict open");
+	if (!isFinished)
+		return htmlElement(
+			"p",
+			"The run is not finished. This report shows it up to its latest saved event.",
+			"verdict open",
+		);
 	if (verdicts.length === 0) return htmlElement("p", "This lab has no checks.", "verdict open");
-	const countResults = (result: CheckResult): number => verdicts.filter((checkResult) => readStoredResult(checkResult, true) === result).length;
+	const countResults = (result: CheckResult): number =>
+		verdicts.filter((checkResult) => readStoredResult(checkResult, true) === result).length;
 	const [failedCount, undecidedCount] = [countResults("failed"), countResults("undecided")];
-	if (failedCount > 0) return htmlElement("p", `${resultMarks.failed} ${failedCount} of ${verdicts.length} checks failed`, "verdict bad");
-	if (undecidedCount > 0) return htmlElement("p", `${resultMarks.undecided} ${undecidedCount} of ${verdicts.length} checks not decided`, "verdict undecided");
+	if (failedCount > 0)
+		return htmlElement("p", `${resultMarks.failed} ${failedCount} of ${verdicts.length} checks failed`, "verdict bad");
+	if (undecidedCount > 0)
+		return htmlElement(
+			"p",
+			`${resultMarks.undecided} ${undecidedCount} of ${verdicts.length} checks not decided`,
+			"verdict undecided",
+		);
 	return htmlElement("p", `${resultMarks.passed} All ${verdicts.length} checks passed`, "verdict good");
 }
 
@@ -53,22 +65,42 @@ function runDetailsList({ source, branch, atUs, filter }: ReportData): string {
 			"Run",
 			`${shortDuration(branch.head.untilUs)} of simulation time, ${formatThousands(branch.head.eventCount)} events${branch.head.finished ? "" : ", not finished"}`,
 		],
-		...(branch.parent < 0 ? [] : [["Branch", `${branchLabel(branch.branch)}, ${branchOriginLabel(branch.parent, formatTime(branch.forkUs))}`] as const]),
+		...(branch.parent < 0
+			? []
+			: [
+					[
+						"Branch",
+						`${branchLabel(branch.branch)}, ${branchOriginLabel(branch.parent, formatTime(branch.forkUs))}`,
+					] as const,
+				]),
 		["Content", describeOmissions(source, filter).join("; ") || `everything up to ${formatTime(atUs)}`],
 		["Cluster", `${plan.nodes.length} nodes, ${plan.links.length} links`],
 		...(header.createdMs === 0 ? [] : [["Recorded", new Date(header.createdMs).toISOString()] as const]),
-		["Versions", `engine ${header.engineVersion}, events ${header.eventSchemaVersion}, session format ${header.formatVersion}`],
+		[
+			"Versions",
+			`engine ${header.engineVersion}, events ${header.eventSchemaVersion}, session format ${header.formatVersion}`,
+		],
 	];
 	const digest = `<dt>Digest</dt><dd><code>${toHex(branch.head.digest)}</code></dd>`;
 	return `<dl>${details.map(([name, value]) => `<dt>${text(name)}</dt><dd>${text(value)}</dd>`).join("")}${digest}</dl>`;
 }
 
 /** @param isFinished whether the run has ended; results are provisional until then */
-function checkCard(checkResult: RecordedCheckResult, description: string, isFinished: boolean, position: number): string {
+function checkCard(
+	checkResult: RecordedCheckResult,
+	description: string,
+	isFinished: boolean,
+	position: number,
+): string {
 	const { id, expression, observed, reason } = checkResult;
 	const result = readStoredResult(checkResult, isFinished);
 	const checkStatus = checkStatusOf({ result, final: checkResult.final === true }, isFinished);
-	const observation = checkStatus === "undecided" && reason ? `Not decided because: ${reason}` : observed === undefined ? "" : `Observed: ${observed}`;
+	const observation =
+		checkStatus === "undecided" && reason
+			? `Not decided because: ${reason}`
+			: observed === undefined
+				? ""
+				: `Observed: ${observed}`;
 	const evidence = evidenceOf(checkResult).map(({ index, atUs, text: content }) => {
 		const timeHtml = typeof atUs === "number" ? `<span class="mono">${formatTime(atUs)}</span> ` : "";
 		return `<li>${timeHtml}${text(String(content ?? ""))}${typeof index === "number" ? ` <span class="shows">(event ${index})</span>` : ""}</li>`;
@@ -80,12 +112,19 @@ function checkCard(checkResult: RecordedCheckResult, description: string, isFini
 }
 
 function checksSection({ source, branch, verdicts }: ReportData): string {
-	const cards = verdicts.map((checkResult, i) => checkCard(checkResult, checkDescription(checkResult.id, source.plan.checks), branch.head.finished, i));
+	const cards = verdicts.map((checkResult, i) =>
+		checkCard(checkResult, checkDescription(checkResult.id, source.plan.checks), branch.head.finished, i),
+	);
 	return section("Checks", ...(cards.length === 0 ? [htmlElement("p", "No results.", "shows")] : cards));
 }
 
 const reasonsMax = 5;
-const originLabels: { readonly [origin: string]: string } = { lab: "scenario", user: "user", watchdog: "watchdog", "": "simulation" };
+const originLabels: { readonly [origin: string]: string } = {
+	lab: "scenario",
+	user: "user",
+	watchdog: "watchdog",
+	"": "simulation",
+};
 
 /** A summary of the run in a few sentences. */
 function leadParagraph({ source, history, verdicts, messages }: ReportData): string {
@@ -112,7 +151,10 @@ function historySection(data: ReportData): string {
 	const historyRows = history.entries.map(({ atUs, command, origin, sentences }): Row => {
 		const line = command === "" ? "" : `<code>${text(command)}</code>`;
 		const paragraphs = sentences.map((sentence) => htmlElement("p", text(sentence)));
-		return { atUs, cells: `<td class="story">${line}${paragraphs.join("")}</td><td>${text(originLabels[origin] ?? origin)}</td>` };
+		return {
+			atUs,
+			cells: `<td class="story">${line}${paragraphs.join("")}</td><td>${text(originLabels[origin] ?? origin)}</td>`,
+		};
 	});
 	const violationRows = findViolations(verdicts)
 		.filter(({ atUs }) => atUs <= endUs)
@@ -120,36 +162,57 @@ function historySection(data: ReportData): string {
 			const mark = `<p><span class="mark">✗</span>${text(check)} failed: ${text(evidence)}</p>`;
 			return { atUs, cells: `<td class="story bad">${mark}</td><td>check</td>` };
 		});
-	const rows = [...historyRows, ...violationRows].sort((a, b) => a.atUs - b.atUs).map(({ atUs, cells }) => `<tr>${timeCell(atUs)}${cells}</tr>`);
-	const omissionNote = history.omittedCount === 0 ? "" : htmlElement("p", `${history.omittedCount} more lines are in the session.`, "shows");
+	const rows = [...historyRows, ...violationRows]
+		.sort((a, b) => a.atUs - b.atUs)
+		.map(({ atUs, cells }) => `<tr>${timeCell(atUs)}${cells}</tr>`);
+	const omissionNote =
+		history.omittedCount === 0
+			? ""
+			: htmlElement("p", `${history.omittedCount} more lines are in the session.`, "shows");
 	const head = [{ name: "Time" }, { name: "What happened" }, { name: "Source" }];
-	return section("What happened", leadParagraph(data), table(head, rows, "There were no commands and no faults."), omissionNote);
+	return section(
+		"What happened",
+		leadParagraph(data),
+		table(head, rows, "There were no commands and no faults."),
+		omissionNote,
+	);
 }
 
 /** Describes the event that a note is pinned to. */
 function describePinnedEvent({ event, eventIndex }: PinnedNote): string {
-	if (event !== null) return htmlElement("p", `<span class="mono">${formatTime(event.atUs)}</span> ${text(event.text)} (event ${eventIndex})`, "shows");
+	if (event !== null)
+		return htmlElement(
+			"p",
+			`<span class="mono">${formatTime(event.atUs)}</span> ${text(event.text)} (event ${eventIndex})`,
+			"shows",
+		);
 	return eventIndex < 0 ? "" : htmlElement("p", `about event ${eventIndex}`, "shows");
 }
 
 function notesSection({ notes: allNotes, classifiedNotes: { remarks } }: ReportData): string {
 	if (remarks.length === 0) return "";
 	const cards = remarks.map(
-		(note) => `<div class="note"><h3>Note ${allNotes.indexOf(note) + 1}</h3><p class="lines">${text(note.text)}</p>${describePinnedEvent(note)}</div>`,
+		(note) =>
+			`<div class="note"><h3>Note ${allNotes.indexOf(note) + 1}</h3><p class="lines">${text(note.text)}</p>${describePinnedEvent(note)}</div>`,
 	);
 	return section("Notes", ...cards);
 }
 
 /** Renders a guide question. Inline code is the only Markdown that is supported. */
 function questionHtml(question: string | undefined): string {
-	return question === undefined ? "" : htmlElement("p", text(question).replace(/`([^`]+)`/g, "<code>$1</code>"), "asked");
+	return question === undefined
+		? ""
+		: htmlElement("p", text(question).replace(/`([^`]+)`/g, "<code>$1</code>"), "asked");
 }
 
 function answersSection({ notes: allNotes, questions, classifiedNotes }: ReportData): string {
 	if (classifiedNotes.answers.length === 0) return "";
 	const cards = classifiedNotes.answers.map(({ question, text: content, note }) => {
 		const head = `<h3>Question ${question}${note === null ? "" : ` <span class="shows">(note ${allNotes.indexOf(note) + 1})</span>`}</h3>`;
-		const answer = note === null ? htmlElement("p", "No answer.", "shows") : `<p class="lines">${text(content)}</p>${describePinnedEvent(note)}`;
+		const answer =
+			note === null
+				? htmlElement("p", "No answer.", "shows")
+				: `<p class="lines">${text(content)}</p>${describePinnedEvent(note)}`;
 		return `<div class="note${note === null ? " missing" : ""}">${head}${questionHtml(questions[question - 1])}${answer}</div>`;
 	});
 	return section("Answers", ...cards);
@@ -157,15 +220,20 @@ function answersSection({ notes: allNotes, questions, classifiedNotes }: ReportD
 
 /** Without an author, the printed page has a blank line for the name. */
 function byLine({ classifiedNotes: { by } }: ReportData): string {
-	return by === "" ? htmlElement("p", "Name", "blank") : `<p class="by">Handed in by <strong><bdi>${text(by)}</bdi></strong></p>`;
+	return by === ""
+		? htmlElement("p", "Name", "blank")
+		: `<p class="by">Handed in by <strong><bdi>${text(by)}</bdi></strong></p>`;
 }
 
 function statisticsSection({ source, messages, finalSnapshot: { view } }: ReportData): string {
 	const numberCell = (value: number): string => `<td class="number">${formatThousands(value)}</td>`;
 	const rows = messages.rows.map(
-		({ name, sent, delivered, lost }) => `<tr><td><code>${text(name)}</code></td>${numberCell(sent)}${numberCell(delivered)}${numberCell(lost)}</tr>`,
+		({ name, sent, delivered, lost }) =>
+			`<tr><td><code>${text(name)}</code></td>${numberCell(sent)}${numberCell(delivered)}${numberCell(lost)}</tr>`,
 	);
-	const reasons = messages.reasons.map(({ reason, count }) => `<tr><td>${text(dropText(reason))}</td>${numberCell(count)}</tr>`);
+	const reasons = messages.reasons.map(
+		({ reason, count }) => `<tr><td>${text(dropText(reason))}</td>${numberCell(count)}</tr>`,
+	);
 	const nodes = view.nodes.map(
 		({ name, role, status, crashes, messagesIn, messagesOut }) =>
 			`<tr><td>${text(name)}</td><td>${text(role)}</td><td>${nodeStatusLabels[status]}</td>${numberCell(crashes)}${numberCell(messagesIn)}${numberCell(messagesOut)}</tr>`,
@@ -180,7 +248,14 @@ function statisticsSection({ source, messages, finalSnapshot: { view } }: Report
 		),
 		reasons.length === 0 ? "" : table([{ name: "Reason for loss" }, numberColumn("Messages")], reasons, ""),
 		table(
-			[{ name: "Node" }, { name: "Role" }, { name: "State at the end" }, numberColumn("Crashes"), numberColumn("Messages in"), numberColumn("Messages out")],
+			[
+				{ name: "Node" },
+				{ name: "Role" },
+				{ name: "State at the end" },
+				numberColumn("Crashes"),
+				numberColumn("Messages in"),
+				numberColumn("Messages out"),
+			],
 			nodes,
 			`${source.plan.nodes.length} nodes`,
 		),
@@ -192,7 +267,10 @@ function verificationSection({ source, branch, rerunCommandLine }: ReportData): 
 	const branchNumber = branch.branch;
 	return section(
 		"How to verify this report",
-		htmlElement("p", "This report was made from a session file. With that file, Quorate can repeat the run and compare every event:"),
+		htmlElement(
+			"p",
+			"This report was made from a session file. With that file, Quorate can repeat the run and compare every event:",
+		),
 		`<pre>${text(`quorate verify ${file}\nquorate info ${file}`)}</pre>`,
 		htmlElement(
 			"p",
@@ -200,7 +278,10 @@ function verificationSection({ source, branch, rerunCommandLine }: ReportData): 
 		),
 		...(rerunCommandLine === null
 			? [htmlElement("p", "This run cannot be repeated without the session file.", "shows")]
-			: [htmlElement("p", "Without the file, this command gives the same run with the same digest:"), `<pre>${text(rerunCommandLine)}</pre>`]),
+			: [
+					htmlElement("p", "Without the file, this command gives the same run with the same digest:"),
+					`<pre>${text(rerunCommandLine)}</pre>`,
+				]),
 	);
 }
 
@@ -209,7 +290,11 @@ function damageLine({ source }: ReportData): string {
 	const damage = source.damage ?? null;
 	if (damage === null) return "";
 	const reasons = damage.reasons.slice(0, reasonsMax).join("; ");
-	return htmlElement("p", text(`⚠ The session file is damaged (${reasons}). This report uses only the undamaged part, without notes.`), "damage");
+	return htmlElement(
+		"p",
+		text(`⚠ The session file is damaged (${reasons}). This report uses only the undamaged part, without notes.`),
+		"damage",
+	);
 }
 
 function sumColumn({ rows }: MessageTable, column: "sent" | "delivered" | "lost"): number {
@@ -219,10 +304,15 @@ function sumColumn({ rows }: MessageTable, column: "sent" | "delivered" | "lost"
 /** Six headline numbers of the run. */
 function summaryTiles({ branch, messages, finalSnapshot: { view }, verdicts }: ReportData): string {
 	const passedCount = verdicts.filter(({ ok }) => ok).length;
-	const openCount = verdicts.filter((verdict) => readStoredResult(verdict, branch.head.finished) === "undecided").length;
+	const openCount = verdicts.filter(
+		(verdict) => readStoredResult(verdict, branch.head.finished) === "undecided",
+	).length;
 	const openNote = openCount === 0 ? "" : `, ${openCount} ${branch.head.finished ? "not decided" : "open"}`;
 	const numbers: readonly (readonly [name: string, value: string])[] = [
-		[`${branch.head.finished ? "checks passed" : "checks OK so far"}${openNote}`, verdicts.length === 0 ? "none" : `${passedCount} of ${verdicts.length}`],
+		[
+			`${branch.head.finished ? "checks passed" : "checks OK so far"}${openNote}`,
+			verdicts.length === 0 ? "none" : `${passedCount} of ${verdicts.length}`,
+		],
 		["simulation time", shortDuration(branch.head.untilUs)],
 		["events", formatThousands(branch.head.eventCount)],
 		["messages delivered", formatThousands(sumColumn(messages, "delivered"))],
@@ -237,7 +327,11 @@ function contentSecurityPolicy(): string {
 	return `default-src 'none'; style-src 'sha256-${createHash("sha256").update(reportStyle, "utf8").digest("base64")}'; base-uri 'none'; form-action 'none'`;
 }
 
-export async function* reportPage(source: ExportSource, filter: ExportFilter, options: DrawingOptions): AsyncGenerator<string> {
+export async function* reportPage(
+	source: ExportSource,
+	filter: ExportFilter,
+	options: DrawingOptions,
+): AsyncGenerator<string> {
 	const data = yield* readReportData(source, filter, options);
 	const { plan, header } = source;
 	const { by } = data.classifiedNotes;

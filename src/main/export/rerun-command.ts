@@ -1,6 +1,6 @@
 /**
- * Builds the shell command that reproduces a recorded run. A command is returned only if the lab is identical to the built-in one,
- * the run had no manual commands, and the command's options compile to the session's plan.
+ * Builds the shell command that reproduces a recorded run. A command is returned only if the lab is identical to the
+ * built-in one, the run had no manual commands, and the command's options compile to the session's plan.
  */
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { QuorateError } from "../../shared/errors.ts";
@@ -24,8 +24,8 @@ export function rerunCommand(source: ExportSource, branch: number): string | nul
 }
 
 /**
- * Manual commands have another origin than scenario commands, and a branch has its own history. The command line can express
- * neither.
+ * Manual commands have another origin than scenario commands, and a branch has its own history. The command line can
+ * express neither.
  */
 function isReproducible(source: ExportSource, branch: number): boolean {
 	const { finished, untilUs } = source.head(branch);

@@ -29,9 +29,15 @@ describe("load and latency over time", () => {
 		expect(partial.reachUs).toBe(log.atUs(halfEventCount - 1));
 		const completeBuckets = Math.floor((partial.reachUs + 1) / partial.stepUs);
 		expect(completeBuckets).toBe(20);
-		expect(toFloats(partial.delivered).subarray(0, completeBuckets)).toEqual(toFloats(full.delivered).subarray(0, completeBuckets));
-		expect(toFloats(partial.p99Us).subarray(0, completeBuckets)).toEqual(toFloats(full.p99Us).subarray(0, completeBuckets));
+		expect(toFloats(partial.delivered).subarray(0, completeBuckets)).toEqual(
+			toFloats(full.delivered).subarray(0, completeBuckets),
+		);
+		expect(toFloats(partial.p99Us).subarray(0, completeBuckets)).toEqual(
+			toFloats(full.p99Us).subarray(0, completeBuckets),
+		);
 		// The last bucket is incomplete, so it must not be drawn.
-		expect(toFloats(partial.delivered)[completeBuckets]).toBeLessThan((toFloats(full.delivered)[completeBuckets] as number) * 0.9);
+		expect(toFloats(partial.delivered)[completeBuckets]).toBeLessThan(
+			(toFloats(full.delivered)[completeBuckets] as number) * 0.9,
+		);
 	});
 });

@@ -1,6 +1,6 @@
 /**
- * Time series of load and latency for charts, aggregated from the events in a range. A point is one time bucket of `stepUs`; a lane
- * is a node's row in the result.
+ * Time series of load and latency for charts, aggregated from the events in a range. A point is one time bucket of
+ * `stepUs`; a lane is a node's row in the result.
  */
 import type { CallReply } from "../../shared/contract/calls.ts";
 import { offsetOf, readUs } from "../../shared/events/event-record.ts";
@@ -10,7 +10,11 @@ import { atUsOf, idOf, kindOf, nodeOf } from "../session-store/log-location.ts";
 import type { EventQuery, StoredEvent } from "../session-store/reader.ts";
 
 export interface SeriesLog {
-	readonly session: { readonly plan: Plan; events(query: EventQuery): Iterable<StoredEvent>; head(branch?: number): { readonly untilUs: number } };
+	readonly session: {
+		readonly plan: Plan;
+		events(query: EventQuery): Iterable<StoredEvent>;
+		head(branch?: number): { readonly untilUs: number };
+	};
 	readonly branch: number;
 	readonly eventCount: number;
 }
@@ -46,7 +50,9 @@ class LatencySample {
 	/** Nearest-rank percentiles; NaN for an empty sample. */
 	percentiles(ranks: readonly number[]): number[] {
 		const sorted = [...this.#values].sort((a, b) => a - b);
-		return ranks.map((rank) => (sorted.length === 0 ? Number.NaN : (sorted[Math.max(0, Math.ceil(rank * sorted.length) - 1)] as number)));
+		return ranks.map((rank) =>
+			sorted.length === 0 ? Number.NaN : (sorted[Math.max(0, Math.ceil(rank * sorted.length) - 1)] as number),
+		);
 	}
 }
 
@@ -90,7 +96,8 @@ const bytesOf = (values: Float32Array): Uint8Array => new Uint8Array(values.buff
 export function computeSeries(log: SeriesLog, range: SeriesRange): CallReply<"log.series"> {
 	const fold = new SeriesFold(log.session.plan, range);
 	const { fromUs, toUs } = range;
-	for (const event of log.session.events({ branch: log.branch, fromUs, toUs, toIndex: log.eventCount - 1 })) fold.add(event);
+	for (const event of log.session.events({ branch: log.branch, fromUs, toUs, toIndex: log.eventCount - 1 }))
+		fold.add(event);
 	return fold.result(log.session.head(log.branch).untilUs);
 }
 
@@ -126,7 +133,12 @@ export class SeriesFold {
 		const point = Math.min(points - 1, Math.floor((atUs - fromUs) / stepUs));
 		switch (kindOf(event)) {
 			case idOf.computeFinished:
-				distributeBusyTime(sums.busyUs, lane, { startUs: readUs(event.words, event.start + computeStartedOffset), endUs: atUs }, this.#grid);
+				distributeBusyTime(
+					sums.busyUs,
+					lane,
+					{ startUs: readUs(event.words, event.start + computeStartedOffset), endUs: atUs },
+					this.#grid,
+				);
 				return;
 			case idOf.messageDelivered:
 				addAt(sums.delivered, point, 1);
@@ -152,7 +164,8 @@ export class SeriesFold {
 		const utilisation = new Float32Array(lanes.length * points);
 		for (const [lane, node] of lanes.entries()) {
 			const cores = this.#plan.nodes[node]?.cores ?? 1;
-			for (let point = 0; point < points; point++) utilisation[lane * points + point] = (sums.busyUs[lane * points + point] as number) / (stepUs * cores);
+			for (let point = 0; point < points; point++)
+				utilisation[lane * points + point] = (sums.busyUs[lane * points + point] as number) / (stepUs * cores);
 		}
 		const p50 = new Float32Array(points).fill(Number.NaN);
 		const p99 = new Float32Array(points).fill(Number.NaN);

@@ -1,9 +1,9 @@
 /**
- * Exports a ShiViz log. ShiViz requires that a host's own clock starts at 1 and increases by exactly 1, and that no clock names a
- * host without events.
+ * Exports a ShiViz log. ShiViz requires that a host's own clock starts at 1 and increases by exactly 1, and that no
+ * clock names a host without events.
  *
- * Line 1 is the parser regex and line 2 the execution delimiter regex. A delimiter line with the metadata follows, then two lines
- * per event. An empty export omits the delimiter line, which ShiViz would parse as an event.
+ * Line 1 is the parser regex and line 2 the execution delimiter regex. A delimiter line with the metadata follows, then
+ * two lines per event. An empty export omits the delimiter line, which ShiViz would parse as an event.
  *
  * @source Beschastnikh et al., ShiViz log format
  */
@@ -12,18 +12,28 @@ import type { Plan } from "../../shared/plan/plan.ts";
 import { eventText } from "../../shared/projection/event-text.ts";
 import { formatMetadataLine } from "../../shared/session/export-metadata.ts";
 import { buildMetadata } from "./metadata.ts";
-import { decodeEvent, type ExportFilter, type ExportSource, matchesFilter, secondsText, toEventQuery } from "./source.ts";
+import {
+	decodeEvent,
+	type ExportFilter,
+	type ExportSource,
+	matchesFilter,
+	secondsText,
+	toEventQuery,
+} from "./source.ts";
 import { VectorClocks } from "./vector-clocks.ts";
 
-/** `at` and `kind` become searchable fields. The group order matches the default expression, which ShiViz applies to pasted logs. */
+/**
+ * `at` and `kind` become searchable fields. The group order matches the default expression, which ShiViz applies to
+ * pasted logs.
+ */
 const shivizParser = "(?<at>\\S*) (?<kind>\\S*) (?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})";
 
 /** ShiViz shows the `trace` group above the diagram. Host names never contain an equals sign. */
 const shivizDelimiter = "=== (?<trace>.*) ===";
 
 /**
- * Unique names without spaces. The last one is the host for network events. ShiViz stores hosts as keys of plain objects, so keys of
- * `Object.prototype` such as `constructor` are avoided.
+ * Unique names without spaces. The last one is the host for network events. ShiViz stores hosts as keys of plain
+ * objects, so keys of `Object.prototype` such as `constructor` are avoided.
  */
 function hostNames(plan: Plan): readonly string[] {
 	const taken = new Set<string>(Object.getOwnPropertyNames(Object.prototype));
@@ -37,7 +47,8 @@ function hostNames(plan: Plan): readonly string[] {
 
 function clockText(clock: Int32Array, names: readonly string[]): string {
 	const entries: string[] = [];
-	for (let host = 0; host < clock.length; host++) if (clock[host] !== 0) entries.push(`${JSON.stringify(names[host])}:${clock[host]}`);
+	for (let host = 0; host < clock.length; host++)
+		if (clock[host] !== 0) entries.push(`${JSON.stringify(names[host])}:${clock[host]}`);
 	return `{${entries.join(",")}}`;
 }
 
@@ -53,7 +64,8 @@ export function* shivizText(source: ExportSource, filter: ExportFilter): Generat
 		const isVisible = matchesFilter(stored, filter, source.plan);
 		const clock = clocks.advance(event, isVisible);
 		if (!isVisible) continue;
-		const text = eventText(event, source.plan).replace(/[\r\n\u2028\u2029]/g, " "); // everything that a regex treats as a line break
+		// everything that a regex treats as a line break
+		const text = eventText(event, source.plan).replace(/[\r\n\u2028\u2029]/g, " ");
 		yield `${pendingHeader}${secondsText(event.atUs)}s ${event.kind} ${text}\n${names[clocks.hostOf(event)]} ${clockText(clock, names)}\n`;
 		pendingHeader = "";
 	}

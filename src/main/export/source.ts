@@ -6,7 +6,14 @@ import { type EventKind, eventKindById } from "../../shared/events/event-schema.
 import { matchesSearch as matches, type SearchQuery } from "../../shared/events/search-query.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { eventText } from "../../shared/projection/event-text.ts";
-import type { RecordedCommand, SessionBranch, SessionDamage, SessionHead, SessionHeader, SessionNote } from "../../shared/session/session.ts";
+import type {
+	RecordedCommand,
+	SessionBranch,
+	SessionDamage,
+	SessionHead,
+	SessionHeader,
+	SessionNote,
+} from "../../shared/session/session.ts";
 import type { EventQuery, StoredEvent } from "../session-store/reader.ts";
 import { decodeStoredEvent } from "../session-store/stored-event.ts";
 
@@ -50,20 +57,28 @@ export function matchesFilter(stored: StoredEvent, filter: ExportFilter, plan: P
 	if (filter.nodes !== undefined && !filter.nodes.has(words[start + recordNodeWord] as number)) return false;
 	const atUs = readUs(words, start + recordAtWord);
 	if (atUs < (filter.fromUs ?? 0) || atUs > (filter.toUs ?? Number.POSITIVE_INFINITY)) return false;
-	return filter.search === undefined || filter.search.isEmpty || matchesSearch(decodeEvent(stored), filter.search, plan);
+	return (
+		filter.search === undefined || filter.search.isEmpty || matchesSearch(decodeEvent(stored), filter.search, plan)
+	);
 }
 
 function matchesSearch(event: IndexedEvent, search: SearchQuery, plan: Plan): boolean {
 	const { kind, node, atUs, fields } = event;
-	return matches(search, { kind, node, atUs, peer: Number(fields.to ?? fields.from ?? -1), text: search.texts.length > 0 ? eventText(event, plan) : "" });
+	return matches(search, {
+		kind,
+		node,
+		atUs,
+		peer: Number(fields.to ?? fields.from ?? -1),
+		text: search.texts.length > 0 ? eventText(event, plan) : "",
+	});
 }
 
 /** Number of scanned events between two yields. */
 const yieldIntervalEvents = 1_024;
 
 /**
- * Yields the matching events in order, and null periodically even if nothing matches, so that the caller can report progress or
- * cancel.
+ * Yields the matching events in order, and null periodically even if nothing matches, so that the caller can report
+ * progress or cancel.
  */
 export function* filteredEvents(source: ExportSource, filter: ExportFilter): Generator<IndexedEvent | null> {
 	let scannedCount = 0;
@@ -78,7 +93,11 @@ export type Piece = string | Uint8Array;
 
 /** The part of a filter that the session reader applies. */
 export function toEventQuery({ branch, fromUs, toUs }: ExportFilter): EventQuery {
-	return { ...(branch === undefined ? {} : { branch }), ...(fromUs === undefined ? {} : { fromUs }), ...(toUs === undefined ? {} : { toUs }) };
+	return {
+		...(branch === undefined ? {} : { branch }),
+		...(fromUs === undefined ? {} : { fromUs }),
+		...(toUs === undefined ? {} : { toUs }),
+	};
 }
 
 export interface IndexedEvent extends DecodedEvent {

@@ -1,6 +1,6 @@
 /**
- * Hexadecimal trace and span ids. They are derived from node and sequence number instead of being random, so equal runs give equal
- * ids. Messages use a separate id space.
+ * Hexadecimal trace and span ids. They are derived from node and sequence number instead of being random, so equal runs
+ * give equal ids. Messages use a separate id space.
  *
  * @source OpenTelemetry: a trace id has 16 bytes, a span id 8, and neither may be all zero
  */

@@ -1,10 +1,22 @@
 /** Reads the data of a timeline drawing from a log. Above a limit, a density map replaces the individual events. */
 import { type Band, BandFold } from "../../shared/drawing/bands.ts";
-import type { DiagramArrow, DiagramDensity, DiagramEvent, DiagramFault } from "../../shared/drawing/timeline/timeline-types.ts";
+import type {
+	DiagramArrow,
+	DiagramDensity,
+	DiagramEvent,
+	DiagramFault,
+} from "../../shared/drawing/timeline/timeline-types.ts";
 import { readUs, recordAtWord, recordNodeWord } from "../../shared/events/event-record.ts";
 import { eventKindById, eventSchema } from "../../shared/events/event-schema.ts";
 import { InFlightMessages } from "./in-flight-messages.ts";
-import { decodeEvent, type ExportFilter, type ExportSource, type IndexedEvent, matchesFilter, toEventQuery } from "./source.ts";
+import {
+	decodeEvent,
+	type ExportFilter,
+	type ExportSource,
+	type IndexedEvent,
+	matchesFilter,
+	toEventQuery,
+} from "./source.ts";
 
 export interface TimelineData {
 	readonly fromUs: number;
@@ -30,7 +42,10 @@ const faultsMax = 4_000;
 const bandsMax = 1_000;
 
 /** Yields periodically to allow cancellation. */
-export function* readTimelineData(source: ExportSource, { filter, nodes, eventsMax, buckets }: TimelineDataOptions): Generator<"", TimelineData> {
+export function* readTimelineData(
+	source: ExportSource,
+	{ filter, nodes, eventsMax, buckets }: TimelineDataOptions,
+): Generator<"", TimelineData> {
 	const headUs = source.head(filter.branch ?? 0).untilUs;
 	const fromUs = filter.fromUs ?? 0;
 	const toUs = Math.max(fromUs + 1, Math.min(filter.toUs ?? headUs, Math.max(headUs, fromUs + 1)));
@@ -57,20 +72,24 @@ export function* readTimelineData(source: ExportSource, { filter, nodes, eventsM
 			if (faults.length < faultsMax) faults.push({ atUs, kind, node });
 		}
 		const isMessage = kind.startsWith("message");
-		const isVisible = shownNodes.has(node) && atUs >= fromUs && atUs <= toUs && matchesFilter(stored, filter, source.plan);
+		const isVisible =
+			shownNodes.has(node) && atUs >= fromUs && atUs <= toUs && matchesFilter(stored, filter, source.plan);
 		if (isVisible) densityMap.add(node, atUs, kind === "messageDropped");
 		if (isOverLimit || (!isVisible && !isMessage)) continue;
 		const event = decodeEvent(stored);
-		if (isVisible && kind !== "messageDropped") events.push({ index: event.index, atUs, node, kind, lamport: event.lamport });
+		if (isVisible && kind !== "messageDropped")
+			events.push({ index: event.index, atUs, node, kind, lamport: event.lamport });
 		if (isMessage) {
 			if (kind === "messageSent" && isVisible) visibleSends.add(messageKey(node, event.fields.sequence));
-			if (atUs <= toUs || kind !== "messageSent") applyMessageEvent(event, { inFlight, visibleSends, isVisible, arrows });
+			if (atUs <= toUs || kind !== "messageSent")
+				applyMessageEvent(event, { inFlight, visibleSends, isVisible, arrows });
 		}
 		if (events.length > eventsMax) isOverLimit = true;
 	}
 	if (!isOverLimit)
 		for (const message of inFlight.remaining)
-			if (visibleSends.has(messageKey(message.from, message.sequence))) for (const copy of message.copies) arrows.push(toArrow(message, copy, undefined));
+			if (visibleSends.has(messageKey(message.from, message.sequence)))
+				for (const copy of message.copies) arrows.push(toArrow(message, copy, undefined));
 	const { bands } = bandFold.within(fromUs, toUs, bandsMax);
 	const range = { fromUs, toUs, headUs: Math.max(headUs, 1) };
 	if (isOverLimit) return { ...range, events: [], arrows: [], density: densityMap.density, faults, bands };
@@ -91,27 +110,61 @@ interface ArrowContext {
 function applyMessageEvent(event: IndexedEvent, { inFlight, visibleSends, isVisible, arrows }: ArrowContext): void {
 	const ended = inFlight.apply(event);
 	if (ended === undefined) return;
-	if (isVisible || visibleSends.has(messageKey(ended.message.from, ended.message.sequence))) arrows.push(toArrow(ended.message, ended.copy, event));
+	if (isVisible || visibleSends.has(messageKey(ended.message.from, ended.message.sequence)))
+		arrows.push(toArrow(ended.message, ended.copy, event));
 }
 
 function toArrow(
-	{ from, to, name, sentUs, sent }: { readonly from: number; readonly to: number; readonly name: number; readonly sentUs: number; readonly sent: IndexedEvent },
+	{
+		from,
+		to,
+		name,
+		sentUs,
+		sent,
+	}: {
+		readonly from: number;
+		readonly to: number;
+		readonly name: number;
+		readonly sentUs: number;
+		readonly sent: IndexedEvent;
+	},
 	copy: number,
 	end: IndexedEvent | undefined,
 ): DiagramArrow {
 	const fate = end === undefined ? "underWay" : end.kind === "messageDropped" ? "lost" : "delivered";
 	const type = sent.messageType === undefined ? {} : { type: sent.messageType };
-	return { from, to, name, ...type, copy, sentIndex: sent.index, sentUs, endIndex: end?.index ?? -1, endUs: end?.atUs ?? -1, fate };
+	return {
+		from,
+		to,
+		name,
+		...type,
+		copy,
+		sentIndex: sent.index,
+		sentUs,
+		endIndex: end?.index ?? -1,
+		endUs: end?.atUs ?? -1,
+		fate,
+	};
 }
 
 class DensityMap {
 	readonly #lanes: ReadonlyMap<number, number>;
 	readonly #density: DiagramDensity & { readonly counts: Float64Array; readonly lost: Float64Array };
 
-	constructor(nodes: readonly number[], { fromUs, toUs, buckets }: { readonly fromUs: number; readonly toUs: number; readonly buckets: number }) {
+	constructor(
+		nodes: readonly number[],
+		{ fromUs, toUs, buckets }: { readonly fromUs: number; readonly toUs: number; readonly buckets: number },
+	) {
 		this.#lanes = new Map(nodes.map((node, lane) => [node, lane]));
 		const bucketUs = (toUs - fromUs + 1) / buckets;
-		this.#density = { fromUs, bucketUs, buckets, nodes, counts: new Float64Array(nodes.length * buckets), lost: new Float64Array(buckets) };
+		this.#density = {
+			fromUs,
+			bucketUs,
+			buckets,
+			nodes,
+			counts: new Float64Array(nodes.length * buckets),
+			lost: new Float64Array(buckets),
+		};
 	}
 
 	get density(): DiagramDensity {

@@ -1,9 +1,10 @@
 /**
- * Exports Trace Event JSON for Perfetto and chrome://tracing, in simulation time. Each node is a process. Spans and CPU work are
- * complete events on their own lanes, messages are short slices joined by flow arrows, and all other events are instant events.
+ * Exports Trace Event JSON for Perfetto and chrome://tracing, in simulation time. Each node is a process. Spans and CPU
+ * work are complete events on their own lanes, messages are short slices joined by flow arrows, and all other events
+ * are instant events.
  *
- * Arrows use `bind_id` on their two slices. Flow events (phases s and f) would bind to the thread's most recent slice, which is the
- * wrong one for simultaneous messages.
+ * Arrows use `bind_id` on their two slices. Flow events (phases s and f) would bind to the thread's most recent slice,
+ * which is the wrong one for simultaneous messages.
  *
  * @source Trace Event Format (Chromium project); Perfetto's importer, which parses flow ids as hexadecimal
  */
@@ -77,23 +78,50 @@ class TraceWriter {
 				this.#writeMessage("out", event, arrowId(node, numberField("sequence"), 0), this.#ensureProcess(node));
 				return;
 			case "messageDuplicated":
-				this.#writeMessage("out", event, arrowId(node, numberField("sequence"), numberField("copy")), this.#ensureProcess(-1));
+				this.#writeMessage(
+					"out",
+					event,
+					arrowId(node, numberField("sequence"), numberField("copy")),
+					this.#ensureProcess(-1),
+				);
 				return;
 			case "messageDelivered":
-				this.#writeMessage("in", event, arrowId(numberField("from"), numberField("sequence"), numberField("copy")), this.#ensureProcess(node));
+				this.#writeMessage(
+					"in",
+					event,
+					arrowId(numberField("from"), numberField("sequence"), numberField("copy")),
+					this.#ensureProcess(node),
+				);
 				return;
 			case "messageDropped":
-				this.#writeMessage("in", event, arrowId(node, numberField("sequence"), numberField("copy")), this.#ensureProcess(-1));
+				this.#writeMessage(
+					"in",
+					event,
+					arrowId(node, numberField("sequence"), numberField("copy")),
+					this.#ensureProcess(-1),
+				);
 				return;
 			case "computeFinished": {
 				const lane = this.#track(node).compute.assign(numberField("startedUs"), atUs);
 				const waitedUs = numberField("startedUs") - numberField("askedUs");
-				this.#writeSlice(node, firstComputeThread + lane, `cpu ${lane + 1}`, "compute", numberField("startedUs"), atUs, { waitedUs });
+				this.#writeSlice(
+					node,
+					firstComputeThread + lane,
+					`cpu ${lane + 1}`,
+					"compute",
+					numberField("startedUs"),
+					atUs,
+					{ waitedUs },
+				);
 				return;
 			}
 			case "spanStarted": {
 				const track = this.#track(node);
-				track.open.set(numberField("spanSequence"), { lane: track.spans.acquire(atUs), name: this.#fieldText("name", event), startedUs: atUs });
+				track.open.set(numberField("spanSequence"), {
+					lane: track.spans.acquire(atUs),
+					name: this.#fieldText("name", event),
+					startedUs: atUs,
+				});
 				return;
 			}
 			case "spanFinished":
@@ -101,7 +129,15 @@ class TraceWriter {
 				return;
 			case "measured": {
 				const name = this.#fieldText("name", event);
-				this.#push({ ph: "C", name, cat: "measured", pid: this.#ensureProcess(node), tid: eventsThread, ts: atUs, args: { [name]: numberField("value") } });
+				this.#push({
+					ph: "C",
+					name,
+					cat: "measured",
+					pid: this.#ensureProcess(node),
+					tid: eventsThread,
+					ts: atUs,
+					args: { [name]: numberField("value") },
+				});
 				return;
 			}
 			case "nodeCrashed":
@@ -122,7 +158,15 @@ class TraceWriter {
 		open.delete(sequence);
 		spans.release(lane, atUs);
 		const args = { status: fields.status, text: eventText(event, this.#plan) };
-		this.#writeSlice(node, firstSpanThread + lane, `spans ${lane + 1}`, this.#fieldText("name", event), span?.startedUs ?? startedUs, atUs, args);
+		this.#writeSlice(
+			node,
+			firstSpanThread + lane,
+			`spans ${lane + 1}`,
+			this.#fieldText("name", event),
+			span?.startedUs ?? startedUs,
+			atUs,
+			args,
+		);
 	}
 
 	/** Closes a node's open spans after a crash or at the end of the log. */
@@ -138,9 +182,20 @@ class TraceWriter {
 	#writeMessage(direction: "out" | "in", event: IndexedEvent, id: string, pid: number): void {
 		const { atUs, kind } = event;
 		const args = { ...this.#names.fields(event), text: eventText(event, this.#plan) };
-		const name = kind === "messageDropped" ? `lost: ${String(event.fields.reason)}` : this.#fieldText("name", event) || kind;
+		const name =
+			kind === "messageDropped" ? `lost: ${String(event.fields.reason)}` : this.#fieldText("name", event) || kind;
 		this.#ensureThread(pid, eventsThread, "events");
-		this.#push({ ph: "X", name, cat: kind, pid, tid: eventsThread, ts: atUs, dur: messageDurationUs, ...this.#flowProperties(direction, id), args });
+		this.#push({
+			ph: "X",
+			name,
+			cat: kind,
+			pid,
+			tid: eventsThread,
+			ts: atUs,
+			dur: messageDurationUs,
+			...this.#flowProperties(direction, id),
+			args,
+		});
 	}
 
 	/** No arrow is drawn if the send precedes the exported range, or for a repeated send in a forged file. */
@@ -159,10 +214,27 @@ class TraceWriter {
 		this.#push({ ph: "i", s: scope, name: event.kind, cat: event.kind, pid, tid: eventsThread, ts: event.atUs, args });
 	}
 
-	#writeSlice(node: number, tid: number, thread: string, name: string, startUs: number, endUs: number, args: Properties): void {
+	#writeSlice(
+		node: number,
+		tid: number,
+		thread: string,
+		name: string,
+		startUs: number,
+		endUs: number,
+		args: Properties,
+	): void {
 		const pid = this.#ensureProcess(node);
 		this.#ensureThread(pid, tid, thread);
-		this.#push({ ph: "X", name, cat: tid < firstSpanThread ? "compute" : "span", pid, tid, ts: startUs, dur: Math.max(0, endUs - startUs), args });
+		this.#push({
+			ph: "X",
+			name,
+			cat: tid < firstSpanThread ? "compute" : "span",
+			pid,
+			tid,
+			ts: startUs,
+			dur: Math.max(0, endUs - startUs),
+			args,
+		});
 	}
 
 	/** The network has pid 1 and a node its index + 2. Viewers reserve pid 0 for the system. */
@@ -170,7 +242,12 @@ class TraceWriter {
 		const pid = node >= 0 ? node + 2 : 1;
 		if (this.#processes.has(pid)) return pid;
 		this.#processes.add(pid);
-		this.#push({ ...metadataFields, name: "process_name", pid, args: { name: node >= 0 ? (this.#names.node(node) ?? `#${node}`) : "network" } });
+		this.#push({
+			...metadataFields,
+			name: "process_name",
+			pid,
+			args: { name: node >= 0 ? (this.#names.node(node) ?? `#${node}`) : "network" },
+		});
 		this.#push({ ...metadataFields, name: "process_sort_index", pid, args: { sort_index: pid } });
 		return pid;
 	}

@@ -1,6 +1,6 @@
 /**
- * Serialises any decoded value as JSON. Bytes become `{"$base64": "..."}`, non-finite numbers `{"$number": "NaN"}` and overly nested
- * values `{"$tooDeep": true}`.
+ * Serialises any decoded value as JSON. Bytes become `{"$base64": "..."}`, non-finite numbers `{"$number": "NaN"}` and
+ * overly nested values `{"$tooDeep": true}`.
  */
 
 import { decode } from "../../shared/codec.ts";
@@ -15,7 +15,9 @@ function serialiseObject(value: object, depth: number): string {
 	if (Array.isArray(value)) return `[${value.map((item) => serialiseValue(item, depth + 1)).join(",")}]`;
 	const prototype: unknown = Object.getPrototypeOf(value);
 	if (prototype !== Object.prototype && prototype !== null) return `{"$unknown":${JSON.stringify(String(value))}}`;
-	const properties = Object.entries(value).map(([key, property]) => `${JSON.stringify(key)}:${serialiseValue(property, depth + 1)}`);
+	const properties = Object.entries(value).map(
+		([key, property]) => `${JSON.stringify(key)}:${serialiseValue(property, depth + 1)}`,
+	);
 	return `{${properties.join(",")}}`;
 }
 
@@ -30,7 +32,9 @@ export function valueJson(value: unknown): string {
 	return serialiseValue(value, 0);
 }
 
-/** @returns the decoded body (the JSON body of a program message), or `{ $undecodable: bytes }` for an invalid encoding */
+/**
+ * @returns the decoded body (the JSON body of a program message), or `{ $undecodable: bytes }` for an invalid encoding
+ */
 export function bodyValue({ body, messageType }: Pick<DecodedEvent, "body" | "messageType">): unknown {
 	if (body.length === 0) return null;
 	try {

@@ -1,10 +1,10 @@
 /**
- * Derives vector clocks from a log, using program order on each host and an edge from each send to the message's later events. Only
- * visible events tick, so a host's own counter starts at 1 and increases by exactly 1 under any filter. Hidden events still
- * propagate causality.
+ * Derives vector clocks from a log, using program order on each host and an edge from each send to the message's later
+ * events. Only visible events tick, so a host's own counter starts at 1 and increases by exactly 1 under any filter.
+ * Hidden events still propagate causality.
  *
- * The hosts are the nodes plus a network host for network faults and message losses. That host never sends, so a loss is in no
- * node's causal past.
+ * The hosts are the nodes plus a network host for network faults and message losses. That host never sends, so a loss
+ * is in no node's causal past.
  *
  * @source Fidge (1988), Mattern (1989)
  */
@@ -52,9 +52,11 @@ export class VectorClocks {
 		const host = this.hostOf(event);
 		const clock = this.#clocks[host] as Int32Array;
 		const senderClock = this.#clockAtSend(event);
-		if (senderClock !== undefined) for (let i = 0; i < clock.length; i++) clock[i] = Math.max(clock[i] as number, senderClock[i] as number);
+		if (senderClock !== undefined)
+			for (let i = 0; i < clock.length; i++) clock[i] = Math.max(clock[i] as number, senderClock[i] as number);
 		if (isVisible) clock[host] = (clock[host] as number) + 1;
-		if (event.kind === "messageSent") this.#inFlight.set(messageKey(event.node, event.fields.sequence), { clock: clock.slice(), copies: 1 });
+		if (event.kind === "messageSent")
+			this.#inFlight.set(messageKey(event.node, event.fields.sequence), { clock: clock.slice(), copies: 1 });
 		return clock;
 	}
 

@@ -1,6 +1,6 @@
 /**
- * Sanitises text for export. A plan comes from JSON, which can encode lone surrogates. UTF-8 cannot, and strict JSON parsers reject
- * them. Bodies, notes and commands are already well-formed when read.
+ * Sanitises text for export. A plan comes from JSON, which can encode lone surrogates. UTF-8 cannot, and strict JSON
+ * parsers reject them. Bodies, notes and commands are already well-formed when read.
  *
  * @source RFC 8259, 8.2; RFC 7493, 2.1; Unicode Standard Annex 9 (bidirectional text)
  */
@@ -33,7 +33,9 @@ function deepToWellFormed<Value>(value: Value): Value {
 	if (typeof value === "string") return value.toWellFormed() as Value;
 	if (Array.isArray(value)) return value.map(deepToWellFormed) as Value;
 	if (typeof value !== "object" || value === null) return value;
-	return Object.fromEntries(Object.entries(value).map(([key, item]) => [key.toWellFormed(), deepToWellFormed(item)])) as Value;
+	return Object.fromEntries(
+		Object.entries(value).map(([key, item]) => [key.toWellFormed(), deepToWellFormed(item)]),
+	) as Value;
 }
 
 const bidiOpener = /[\u202a\u202b\u202d\u202e\u2066\u2067\u2068]/;

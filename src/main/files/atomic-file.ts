@@ -1,4 +1,6 @@
-/** Writes an export atomically: to a temporary file that is renamed when complete, and removed on error or cancellation. */
+/**
+ * Writes an export atomically: to a temporary file that is renamed when complete, and removed on error or cancellation.
+ */
 import { closeSync, fsyncSync, openSync, renameSync, rmSync, writeSync } from "node:fs";
 import { QuorateError } from "../../shared/errors.ts";
 import { translateFileSystemError } from "./file-errors.ts";
@@ -21,7 +23,10 @@ export function writeFully(bytes: Uint8Array, partialWrite: PartialWrite): void 
 	for (let offset = 0; offset < bytes.length; ) {
 		const written = partialWrite(bytes, offset);
 		if (!(written > 0))
-			throw new QuorateError("disk-full", "Disk full", { kept: "No incomplete export is left.", advice: "Free some space, or save to another disk." });
+			throw new QuorateError("disk-full", "Disk full", {
+				kept: "No incomplete export is left.",
+				advice: "Free some space, or save to another disk.",
+			});
 		offset += written;
 	}
 }
@@ -74,7 +79,8 @@ function toWriteError(path: string, error: unknown): unknown {
 	if (error instanceof QuorateError) return error;
 	const kept = "No other file was changed, and no incomplete export is left.";
 	const advice = "Check the path and your permissions for the folder.";
-	if ((error as NodeJS.ErrnoException).code === "ENOENT") return new QuorateError("usage", `${path} cannot be written: folder not found`, { kept, advice });
+	if ((error as NodeJS.ErrnoException).code === "ENOENT")
+		return new QuorateError("usage", `${path} cannot be written: folder not found`, { kept, advice });
 	const pathError = translateFileSystemError(error, path);
 	if (pathError === undefined) return error;
 	const { code, message } = pathError;

@@ -38,7 +38,10 @@ const reasonByErrno: { readonly [code: string]: string } = {
 const pathCharsMax = 200;
 
 /** @returns undefined for any other error, which may be a bug */
-export function translateFileSystemError(error: unknown, path = (error as NodeJS.ErrnoException | undefined)?.path ?? "a file"): QuorateError | undefined {
+export function translateFileSystemError(
+	error: unknown,
+	path = (error as NodeJS.ErrnoException | undefined)?.path ?? "a file",
+): QuorateError | undefined {
 	const code = error instanceof Error ? (error as NodeJS.ErrnoException).code : undefined;
 	if (code === undefined) return undefined;
 	if (code === "ENOSPC" || code === "EDQUOT" || code === "EFBIG") return diskFullError(path);

@@ -18,7 +18,8 @@ function lengthOf(text: string): number {
 /** @throws QuorateError `usage` for a name that SQLite would misinterpret, `session-not-found` for a missing folder */
 export function checkedPath(input: string): string {
 	const path = resolve(input);
-	if (input === "" || path !== path.trim() || path.includes("\0")) throw new QuorateError("usage", `"${input}" is not a valid session name`);
+	if (input === "" || path !== path.trim() || path.includes("\0"))
+		throw new QuorateError("usage", `"${input}" is not a valid session name`);
 	requireLength(basename(path), nameMax, "name of the file");
 	if (!existsSync(dirname(path))) throw new QuorateError("session-not-found", `Folder not found: ${dirname(path)}`);
 	return path;
@@ -37,8 +38,12 @@ function requireLength(text: string, max: number, subject: string): void {
 	const length = lengthOf(text);
 	if (length <= max) return;
 	const unit = process.platform === "win32" ? "characters" : "bytes";
-	throw new QuorateError("usage", `The ${subject} is too long: ${length} ${unit}, at most ${max} are possible (${text.slice(0, 60)}...)`, {
-		kept: "Nothing was changed.",
-		advice: `Use a shorter name${subject.startsWith("path") ? ", or a folder with a shorter path" : ""}. Letters that English does not have need 2 to 4 bytes each.`,
-	});
+	throw new QuorateError(
+		"usage",
+		`The ${subject} is too long: ${length} ${unit}, at most ${max} are possible (${text.slice(0, 60)}...)`,
+		{
+			kept: "Nothing was changed.",
+			advice: `Use a shorter name${subject.startsWith("path") ? ", or a folder with a shorter path" : ""}. Letters that English does not have need 2 to 4 bytes each.`,
+		},
+	);
 }

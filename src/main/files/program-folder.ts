@@ -12,6 +12,8 @@ export function programFolder(): string {
 }
 
 export function programVersion(): string {
-	const { version } = JSON.parse(readFileSync(join(programFolder(), "package.json"), "utf8")) as { readonly version: string };
+	const { version } = JSON.parse(readFileSync(join(programFolder(), "package.json"), "utf8")) as {
+		readonly version: string;
+	};
 	return version;
 }

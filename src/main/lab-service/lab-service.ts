@@ -1,6 +1,6 @@
 /**
- * The backend of the window, shared by both hosts. Owns the runs, the session library, jobs and file transfers; handles calls and
- * pushes updates to the connected windows. Independent of the transport. Must never block its thread.
+ * The backend of the window, shared by both hosts. Owns the runs, the session library, jobs and file transfers; handles
+ * calls and pushes updates to the connected windows. Independent of the transport. Must never block its thread.
  */
 
 import { writeFile } from "node:fs/promises";
@@ -84,16 +84,27 @@ export class LabService {
 
 	constructor({ host, libraryFolder, executor }: LabServiceOptions) {
 		this.#host = host;
-		this.library = new Library(libraryFolder, async (path, target) => void (await this.#fileReader.query("copy", { path, target })));
+		this.library = new Library(
+			libraryFolder,
+			async (path, target) => void (await this.#fileReader.query("copy", { path, target })),
+		);
 		void this.library.sweepIncoming(Date.now());
 		void this.library.scratch.sweep();
 		this.files = new FileTransfers(() => this.library.incomingFolder());
 		this.errors = new ErrorLog(libraryFolder);
 		this.#progress = new ProgressService(libraryFolder, this.files);
-		this.#assignments = new Assignments({ files: this.files, libraryFolder, onBug: (error) => void this.errors.toView(error) });
+		this.#assignments = new Assignments({
+			files: this.files,
+			libraryFolder,
+			onBug: (error) => void this.errors.toView(error),
+		});
 		const errorView = (error: unknown): SerialisedError => this.errors.toView(error);
 		this.#summaries = new SummaryCache(this.#fileReader, errorView);
-		this.#jobs = new Jobs({ files: this.files, onChange: (job) => this.#connections.broadcast("job", { job }), errorView });
+		this.#jobs = new Jobs({
+			files: this.files,
+			onChange: (job) => this.#connections.broadcast("job", { job }),
+			errorView,
+		});
 		this.#runs = new Runs({
 			library: this.library,
 			reader: this.#reader,
@@ -133,7 +144,8 @@ export class LabService {
 				windows: connections.length,
 				watched: connections.reduce((sum, { watched }) => sum + watched.length, 0),
 				calls: connections.reduce((sum, { pendingCallCount }) => sum + pendingCallCount, 0),
-				pendingRequests: this.#reader.pendingCount + this.#fileReader.pendingCount + this.#summaries.pendingCount + pending,
+				pendingRequests:
+					this.#reader.pendingCount + this.#fileReader.pendingCount + this.#summaries.pendingCount + pending,
 				uploads,
 				runningJobs,
 				live,
@@ -156,7 +168,11 @@ export class LabService {
 			}),
 			handle: async (call, request, caller, signal) => {
 				if (revealsAnswers(call)) requireAnswersOn();
-				return (this.#handlers[call] as (request: unknown, caller: Connection, signal: AbortSignal) => unknown)(request, caller, signal);
+				return (this.#handlers[call] as (request: unknown, caller: Connection, signal: AbortSignal) => unknown)(
+					request,
+					caller,
+					signal,
+				);
 			},
 			onGreeted: (greeted) => {
 				for (const deliver of this.#queuedPushes.splice(0)) deliver(greeted);
@@ -173,7 +189,8 @@ export class LabService {
 		connection.end();
 		this.#connections.all.delete(connection);
 		for (const run of connection.watched) this.#runs.onUnwatched(run);
-		for (const [run, owner] of this.#connections.scratchOwners) if (owner === connection) this.#runs.stop(run).catch(this.errors.logUnexpected);
+		for (const [run, owner] of this.#connections.scratchOwners)
+			if (owner === connection) this.#runs.stop(run).catch(this.errors.logUnexpected);
 		this.files.abortAllOf(connection).catch(this.errors.logUnexpected);
 	}
 
@@ -201,7 +218,8 @@ export class LabService {
 	/** Broadcasts a push from the host. If no window is connected, queues it for the first one. */
 	pushFromHost<Name extends "openSession" | "ownLab" | "menu" | "notice">(push: Name, content: Push<Name>): void {
 		if ([...this.#connections.all].some(({ isGreeted }) => isGreeted)) this.#connections.broadcast(push, content);
-		else if (this.#queuedPushes.length < queuedPushesMax) this.#queuedPushes.push((connection) => connection.push(push, content));
+		else if (this.#queuedPushes.length < queuedPushesMax)
+			this.#queuedPushes.push((connection) => connection.push(push, content));
 	}
 
 	/** Stops all runs, jobs and threads, and closes the recordings. */
@@ -211,7 +229,12 @@ export class LabService {
 		this.#ownLabs.close();
 		await this.#jobs.closeAll();
 		// Close the readers first: the last connection to a session checkpoints its WAL, and that must be the writer.
-		await Promise.all([this.#reader.close(), this.#fileReader.close(), this.#lessonExporter.close(), this.#lessonWorker.close()]);
+		await Promise.all([
+			this.#reader.close(),
+			this.#fileReader.close(),
+			this.#lessonExporter.close(),
+			this.#lessonWorker.close(),
+		]);
 		await this.#runs.closeAll();
 		await this.#assignments.close();
 		await this.#progress.close();
@@ -229,11 +252,25 @@ export class LabService {
 			onChange: (): void => this.#connections.broadcast("library", {}),
 		};
 		return {
-			...runCalls({ ...common, connections: this.#connections, resolveLabSource: (sourceId) => this.#resolveLabSource(sourceId) }),
+			...runCalls({
+				...common,
+				connections: this.#connections,
+				resolveLabSource: (sourceId) => this.#resolveLabSource(sourceId),
+			}),
 			...logCalls(this.#runs, this.#reader),
 			...sessionCalls({ ...common, summaries: this.#summaries, trashFile: this.#host.trashFile }),
-			...fileCalls({ ...common, host: this.#host, openLab: (path) => this.openLab(path), importSession: (path) => this.importSession(path) }),
-			...assignmentCalls({ ...common, assignments: this.#assignments, lessonWorker: this.#lessonWorker, appVersion: this.#host.appVersion }),
+			...fileCalls({
+				...common,
+				host: this.#host,
+				openLab: (path) => this.openLab(path),
+				importSession: (path) => this.importSession(path),
+			}),
+			...assignmentCalls({
+				...common,
+				assignments: this.#assignments,
+				lessonWorker: this.#lessonWorker,
+				appVersion: this.#host.appVersion,
+			}),
 			...this.#progress.handlers(),
 			...this.#editor.handlers(),
 			...batchHandlers({
@@ -248,10 +285,17 @@ export class LabService {
 			"errors.report": ({ stack }) => ({ advice: this.errors.toView(windowError(stack)).advice }),
 
 			"labs.list": () => this.#fileReader.query("labs", { library }),
-			"labs.describe": ({ lab, like: sourceId }) => this.#fileReader.query("lab", { library, lab, stored: this.#resolveLabSource(sourceId) }),
+			"labs.describe": ({ lab, like: sourceId }) =>
+				this.#fileReader.query("lab", { library, lab, stored: this.#resolveLabSource(sourceId) }),
 
 			"labs.remarks": async ({ lab, like: sourceId, variant, parameters, untilUs, ...others }) => {
-				const options = { lab, stored: this.#resolveLabSource(sourceId), variant: variant ?? undefined, parameters, untilUs: untilUs ?? undefined };
+				const options = {
+					lab,
+					stored: this.#resolveLabSource(sourceId),
+					variant: variant ?? undefined,
+					parameters,
+					untilUs: untilUs ?? undefined,
+				};
 				const { warnings } = await this.#fileReader.query("compile", { ...options, ...others, library });
 				return { remarks: [...warnings] };
 			},
@@ -286,7 +330,9 @@ export class LabService {
 			"jobs.export": async ({ run, ...request }) => {
 				const { extension, mediaType } = exportFormatInfo[request.format];
 				const name = `${this.#runs.get(run).session}.${extension}`;
-				return { job: this.#jobs.export({ request: { location: await this.#runs.locateLog(run), request }, name, mediaType }) };
+				return {
+					job: this.#jobs.export({ request: { location: await this.#runs.locateLog(run), request }, name, mediaType }),
+				};
 			},
 			"jobs.coupling": () => ({ job: this.#jobs.coupling() }),
 			"jobs.cancel": async ({ job }) => ({ job: await this.#jobs.cancel(job) }),

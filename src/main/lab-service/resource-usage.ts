@@ -14,5 +14,11 @@ export interface ResourceUsage {
 		readonly live: number;
 	};
 	/** Retained across windows, each up to a limit. `lruSize` counts the entries of the run limit's LRU list. */
-	readonly retained: { readonly runs: number; readonly lruSize: number; readonly jobs: number; readonly files: number; readonly fileBytes: number };
+	readonly retained: {
+		readonly runs: number;
+		readonly lruSize: number;
+		readonly jobs: number;
+		readonly files: number;
+		readonly fileBytes: number;
+	};
 }

@@ -11,14 +11,19 @@ import { teacherDocument } from "./teacher-page.ts";
 
 /** Leaves out exercises that have no other question. */
 function forQuestionBank(lessons: readonly FilledLesson[]): readonly FilledLesson[] {
-	const included = lessons.filter((filled) => programBlocksOf(filled.lesson.steps).length === 0 || exportableQuestions(filled).length > 0);
+	const included = lessons.filter(
+		(filled) => programBlocksOf(filled.lesson.steps).length === 0 || exportableQuestions(filled).length > 0,
+	);
 	if (included.length > 0) return included;
 	throw new QuorateError("usage", "This exercise has no question to export: only Quorate can test a program", {
 		advice: "Make an assignment from it instead.",
 	});
 }
 
-/** @throws QuorateError `lab-invalid` if a lesson's runs contradict its claims, `usage` if a question bank would have only programs */
+/**
+ * @throws QuorateError `lab-invalid` if a lesson's runs contradict its claims, `usage` if a question bank would have
+ * only programs
+ */
 export function exportLessons(parsed: readonly ParsedLesson[], format: LessonFormat): Uint8Array {
 	const planOf = createPlanCache();
 	const lessons = parsed.map((lesson) => fillLesson(lesson, planOf));

@@ -1,6 +1,6 @@
 /**
- * Replaces each `{value}` placeholder in a lesson with its value from a run, for exports that are read without Quorate. Simulates on
- * the calling thread.
+ * Replaces each `{value}` placeholder in a lesson with its value from a run, for exports that are read without Quorate.
+ * Simulates on the calling thread.
  */
 
 import { QuorateError } from "../../shared/errors.ts";
@@ -18,7 +18,9 @@ import { formatNumberWithUnit } from "../../shared/lesson/typed-number.ts";
 import { walkLesson } from "../run/lesson-walk.ts";
 
 /** A question that can be answered without a run. `context` is the text that precedes it in its step. */
-export type Question = (BlockOf<"choice"> | BlockOf<"number"> | BlockOf<"order"> | BlockOf<"write">) & { readonly context: string };
+export type Question = (BlockOf<"choice"> | BlockOf<"number"> | BlockOf<"order"> | BlockOf<"write">) & {
+	readonly context: string;
+};
 
 export interface FilledLesson {
 	readonly lesson: Lesson;
@@ -41,15 +43,24 @@ const valueFormatterAt =
 
 function fillBlock({ block, before, after }: BlockProgress, lesson: Lesson, simulate: Simulate): LessonBlock {
 	const resolved = fillDeep(block, valueFormatterAt(before, simulate), lesson);
-	if (block.kind === "try" && resolved.kind === "try") return { ...fillDeep(block, valueFormatterAt(after, simulate), lesson), text: resolved.text };
-	if (block.kind === "task" && resolved.kind === "task") return { ...resolved, feedback: fillDeep(block.feedback, valueFormatterAt(after, simulate), lesson) };
+	if (block.kind === "try" && resolved.kind === "try")
+		return { ...fillDeep(block, valueFormatterAt(after, simulate), lesson), text: resolved.text };
+	if (block.kind === "task" && resolved.kind === "task")
+		return { ...resolved, feedback: fillDeep(block.feedback, valueFormatterAt(after, simulate), lesson) };
 	if (resolved.kind === "number" && isExpression(resolved.answer)) {
 		const expected = simulate(expectedNumber(resolved, before));
-		return { ...resolved, answer: expected === null ? "" : formatNumberWithUnit({ ...expected, unit: resolved.unit === "" ? expected.unit : "" }) };
+		return {
+			...resolved,
+			answer:
+				expected === null ? "" : formatNumberWithUnit({ ...expected, unit: resolved.unit === "" ? expected.unit : "" }),
+		};
 	}
 	if (resolved.kind !== "select" || !asksForHiddenFault(resolved)) return resolved;
 	// Prepend the faulty node as the first hint, which the teacher page prints as the answer.
-	return { ...resolved, hints: [`\`${simulate(findCorrectSelection(resolved, before)).replace(/^node /, "")}\``, ...resolved.hints] };
+	return {
+		...resolved,
+		hints: [`\`${simulate(findCorrectSelection(resolved, before)).replace(/^node /, "")}\``, ...resolved.hints],
+	};
 }
 
 /** @throws QuorateError `lab-invalid` if the lesson's runs contradict its claims */
@@ -66,23 +77,39 @@ export function fillLesson(parsed: ParsedLesson, planOf: PlanCompiler): FilledLe
 				isOptional,
 				blocks: blocks.map((block) => fillBlock(block, lesson, simulate)),
 			});
-			valueSentences.push(blocks.flatMap((progress) => fillDeep(sentencesWithValues(progress.block), valueFormatterAt(progress.before, simulate), lesson)));
+			valueSentences.push(
+				blocks.flatMap((progress) =>
+					fillDeep(sentencesWithValues(progress.block), valueFormatterAt(progress.before, simulate), lesson),
+				),
+			);
 		},
 	});
 	const { id, title } = parsed.lesson;
 	if (findings.length > 0) {
 		const lines = findings.slice(0, findingsMax).map(({ line, message }) => `  line ${line}: ${message}`);
-		throw new QuorateError("lab-invalid", `The lesson “${title}” says something else than its run:\n${lines.join("\n")}`, {
-			advice: `To see everything: quorate lessons ${id}`,
-		});
+		throw new QuorateError(
+			"lab-invalid",
+			`The lesson “${title}” says something else than its run:\n${lines.join("\n")}`,
+			{
+				advice: `To see everything: quorate lessons ${id}`,
+			},
+		);
 	}
 	const runDependentQuestionIds = parsed.lesson.steps.flatMap(({ blocks }) =>
 		blocks.flatMap((block) => ("id" in block && asksForHiddenFault(block) ? [block.id] : [])),
 	);
-	return { lesson: { ...parsed.lesson, steps }, teacher: parsed.teacher, seed: defaultLessonSeed, runDependentQuestionIds, valueSentences };
+	return {
+		lesson: { ...parsed.lesson, steps },
+		teacher: parsed.teacher,
+		seed: defaultLessonSeed,
+		runDependentQuestionIds,
+		valueSentences,
+	};
 }
 
-/** Fills the placeholders of all strings, recursively. Safe for commands and expressions, which never contain braces. */
+/**
+ * Fills the placeholders of all strings, recursively. Safe for commands and expressions, which never contain braces.
+ */
 function fillDeep<Part>(part: Part, formatValue: (expression: string) => string, lesson: Lesson): Part {
 	if (typeof part === "string") return fillPlaceholders(part, formatValue, lesson) as Part;
 	if (Array.isArray(part)) return part.map((inner) => fillDeep(inner, formatValue, lesson)) as Part;
@@ -93,11 +120,20 @@ function fillDeep<Part>(part: Part, formatValue: (expression: string) => string,
 
 function sentencesWithValues(block: LessonBlock): readonly string[] {
 	const text =
-		block.kind === "text" || block.kind === "note" ? block.text : block.kind === "result" ? block.happened : block.kind === "show" ? block.heading : "";
+		block.kind === "text" || block.kind === "note"
+			? block.text
+			: block.kind === "result"
+				? block.happened
+				: block.kind === "show"
+					? block.heading
+					: "";
 	return text.split(/(?<=[.!?])\s+|\n{2,}/).filter((sentence) => findPlaceholders(sentence).length > 0);
 }
 
-/** The exportable questions. Predictions become single-choice questions; optional steps and questions that need a run are omitted. */
+/**
+ * The exportable questions. Predictions become single-choice questions; optional steps and questions that need a run
+ * are omitted.
+ */
 export function exportableQuestions({ lesson, runDependentQuestionIds }: FilledLesson): readonly Question[] {
 	const questions = lesson.steps.flatMap((step) =>
 		step.isOptional ? [] : step.blocks.flatMap((block, index) => toQuestions(block, precedingText(step, index))),

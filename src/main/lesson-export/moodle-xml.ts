@@ -1,6 +1,6 @@
 /**
- * Exports questions as Moodle XML, one category per lesson. Ordering questions become matching questions (item to position), a type
- * that every Moodle version has.
+ * Exports questions as Moodle XML, one category per lesson. Ordering questions become matching questions (item to
+ * position), a type that every Moodle version has.
  *
  * @source Moodle, question/format/xml/format.php (import) and question/engine/bank.php (accepted fractions)
  */
@@ -43,7 +43,10 @@ class MoodleWriter {
 		return this.#element("question", { type }, [
 			this.#element("name", {}, [this.#text(questionName(this.#tree, lesson, question.text))]),
 			this.#html("questiontext", `${question.context}\n\n${question.text}`),
-			this.#html("generalfeedback", question.kind === "choice" ? "" : question.kind === "write" ? question.model : question.feedback),
+			this.#html(
+				"generalfeedback",
+				question.kind === "choice" ? "" : question.kind === "write" ? question.model : question.feedback,
+			),
 			...this.#answers(question),
 		]);
 	}
@@ -58,11 +61,16 @@ class MoodleWriter {
 					this.#simpleElement("tolerance", String(question.tolerance)),
 				]);
 				const unit = [this.#simpleElement("multiplier", "1"), this.#simpleElement("unit_name", question.unit)];
-				return question.unit === "" ? [answer] : [answer, this.#element("units", {}, [this.#element("unit", {}, unit)])];
+				return question.unit === ""
+					? [answer]
+					: [answer, this.#element("units", {}, [this.#element("unit", {}, unit)])];
 			}
 			case "order": {
 				const items = question.items.map((item, index) =>
-					this.#element("subquestion", { format: "html" }, [this.#text(this.#inlineHtml(item)), this.#element("answer", {}, [this.#text(String(index + 1))])]),
+					this.#element("subquestion", { format: "html" }, [
+						this.#text(this.#inlineHtml(item)),
+						this.#element("answer", {}, [this.#text(String(index + 1))]),
+					]),
 				);
 				return [this.#simpleElement("shuffleanswers", "true"), ...items];
 			}
@@ -70,14 +78,18 @@ class MoodleWriter {
 				return [
 					this.#simpleElement("responseformat", "plain"),
 					this.#simpleElement("responsefieldlines", "5"),
-					this.#html("graderinfo", `${question.model}\n\n${question.criteria.map((criterion) => `- ${criterion}`).join("\n")}`),
+					this.#html(
+						"graderinfo",
+						`${question.model}\n\n${question.criteria.map((criterion) => `- ${criterion}`).join("\n")}`,
+					),
 					this.#element("responsetemplate", { format: "plain_text" }, [this.#text(question.start)]),
 				];
 		}
 	}
 
 	#choice({ options, severalRight }: BlockOf<"choice">): readonly Element[] {
-		const countOptions = (isRight: boolean): number => Math.min(fractionDenominatorMax, options.filter((option) => option.isRight === isRight).length);
+		const countOptions = (isRight: boolean): number =>
+			Math.min(fractionDenominatorMax, options.filter((option) => option.isRight === isRight).length);
 		// Wrong options are penalised so that selecting everything scores zero.
 		const fractions = { right: 100 / countOptions(true), wrong: severalRight ? -100 / countOptions(false) : 0 };
 		return [
@@ -85,15 +97,20 @@ class MoodleWriter {
 			this.#simpleElement("shuffleanswers", String(!options.some(refersToOtherOptions))),
 			this.#simpleElement("answernumbering", "none"),
 			...options.map(({ text, feedback, isRight }) =>
-				this.#element("answer", { fraction: Number((isRight ? fractions.right : fractions.wrong).toFixed(5)), format: "html" }, [
-					this.#text(this.#inlineHtml(text)),
-					this.#html("feedback", feedback),
-				]),
+				this.#element(
+					"answer",
+					{ fraction: Number((isRight ? fractions.right : fractions.wrong).toFixed(5)), format: "html" },
+					[this.#text(this.#inlineHtml(text)), this.#html("feedback", feedback)],
+				),
 			),
 		];
 	}
 
-	#element(name: string, attributes: { readonly [name: string]: string | number }, children: readonly Child[]): Element {
+	#element(
+		name: string,
+		attributes: { readonly [name: string]: string | number },
+		children: readonly Child[],
+	): Element {
 		return this.#tree.element(name, attributes, children);
 	}
 
@@ -101,13 +118,18 @@ class MoodleWriter {
 		return this.#element(name, {}, [value]);
 	}
 
-	/** Wraps text or HTML in a `<text>` element, as CDATA on one line: Moodle's parser drops line breaks and spaces next to entities. */
+	/**
+	 * Wraps text or HTML in a `<text>` element, as CDATA on one line: Moodle's parser drops line breaks and spaces next
+	 * to entities.
+	 */
 	#text(value: string): Element {
 		return this.#element("text", {}, [this.#tree.cdata(value.replaceAll(/\s*\n\s*/g, " "))]);
 	}
 
 	#html(name: string, markdown: string): Element {
-		return this.#element(name, { format: "html" }, [this.#text(serialiseFragment(renderBlocks(this.#tree, markdown)).replaceAll("\n", "&#10;"))]);
+		return this.#element(name, { format: "html" }, [
+			this.#text(serialiseFragment(renderBlocks(this.#tree, markdown)).replaceAll("\n", "&#10;")),
+		]);
 	}
 
 	#inlineHtml(markdown: string): string {

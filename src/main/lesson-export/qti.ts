@@ -1,6 +1,6 @@
 /**
- * Exports questions as a QTI 2.1 package, the newest version that Canvas reads: a zip file with a manifest, a test with one section
- * per lesson, and one file per question.
+ * Exports questions as a QTI 2.1 package, the newest version that Canvas reads: a zip file with a manifest, a test with
+ * one section per lesson, and one file per question.
  *
  * @source 1EdTech, QTI 2.1 (Assessment Test, Section and Item; Integration Guide); Canvas, gems/plugins/qti_exporter
  */
@@ -37,28 +37,42 @@ export function qtiPackage(lessons: readonly FilledLesson[]): Uint8Array {
 		}),
 	}));
 	const items = sections.flatMap((section) => section.items);
-	const test = tree.element("assessmentTest", { identifier: "quorate", title: lessons.length === 1 ? (lessons[0]?.lesson.title ?? "") : "Quorate" }, [
-		tree.element(
-			"testPart",
-			{ identifier: "part", navigationMode: "nonlinear", submissionMode: "individual" },
-			sections.map(({ id, title, items: sectionItems }) =>
-				tree.element(
-					"assessmentSection",
-					{ identifier: id, title, visible: "true" },
-					sectionItems.map((item) => tree.element("assessmentItemRef", { identifier: item.id, href: item.href })),
+	const test = tree.element(
+		"assessmentTest",
+		{ identifier: "quorate", title: lessons.length === 1 ? (lessons[0]?.lesson.title ?? "") : "Quorate" },
+		[
+			tree.element(
+				"testPart",
+				{ identifier: "part", navigationMode: "nonlinear", submissionMode: "individual" },
+				sections.map(({ id, title, items: sectionItems }) =>
+					tree.element(
+						"assessmentSection",
+						{ identifier: id, title, visible: "true" },
+						sectionItems.map((item) => tree.element("assessmentItemRef", { identifier: item.id, href: item.href })),
+					),
 				),
 			),
-		),
-	]);
-	const files = { "imsmanifest.xml": buildManifest(items), "test.xml": test, ...Object.fromEntries(items.map(({ href, root }) => [href, root])) };
-	return zipSync(Object.fromEntries(Object.entries(files).map(([name, root]) => [name, strToU8(serialiseDocument(root))])), { mtime: zipTimestamp });
+		],
+	);
+	const files = {
+		"imsmanifest.xml": buildManifest(items),
+		"test.xml": test,
+		...Object.fromEntries(items.map(({ href, root }) => [href, root])),
+	};
+	return zipSync(
+		Object.fromEntries(Object.entries(files).map(([name, root]) => [name, strToU8(serialiseDocument(root))])),
+		{ mtime: zipTimestamp },
+	);
 }
 
 function buildManifest(items: readonly Item[]): Element {
 	const tree = new XmlTree(packagingNamespace);
 	const file = (href: string): Element => tree.element("file", { href });
 	return tree.element("manifest", { identifier: "quorate-questions" }, [
-		tree.element("metadata", {}, [tree.element("schema", {}, ["QTIv2.1 Package"]), tree.element("schemaversion", {}, ["1.0.0"])]),
+		tree.element("metadata", {}, [
+			tree.element("schema", {}, ["QTIv2.1 Package"]),
+			tree.element("schemaversion", {}, ["1.0.0"]),
+		]),
 		tree.element("organizations", {}),
 		tree.element("resources", {}, [
 			tree.element("resource", { identifier: "test", type: "imsqti_test_xmlv2p1", href: "test.xml" }, [
@@ -106,9 +120,11 @@ class ItemWriter {
 							correct.map((value) => this.#element("value", {}, [value])),
 						),
 			]),
-			this.#element("outcomeDeclaration", { identifier: "SCORE", cardinality: "single", baseType: "float", normalMaximum: 1 }, [
-				this.#element("defaultValue", {}, [this.#element("value", {}, ["0"])]),
-			]),
+			this.#element(
+				"outcomeDeclaration",
+				{ identifier: "SCORE", cardinality: "single", baseType: "float", normalMaximum: 1 },
+				[this.#element("defaultValue", {}, [this.#element("value", {}, ["0"])])],
+			),
 			this.#element("outcomeDeclaration", { identifier: "FEEDBACK", cardinality: "multiple", baseType: "identifier" }),
 			this.#element("itemBody", {}, [
 				this.#element("div", {}, renderBlocks(this.#tree, `${this.#question.context}\n\n${this.#question.text}`)),
@@ -129,7 +145,11 @@ class ItemWriter {
 			case "number":
 				return { cardinality: "single", baseType: "float", correct: [plainNumber(question.answer)] };
 			case "order":
-				return { cardinality: "ordered", baseType: "identifier", correct: question.items.map((_, index) => answerId(index)) };
+				return {
+					cardinality: "ordered",
+					baseType: "identifier",
+					correct: question.items.map((_, index) => answerId(index)),
+				};
 			case "write":
 				return { cardinality: "single", baseType: "string", correct: [] };
 		}
@@ -143,12 +163,21 @@ class ItemWriter {
 				return [
 					this.#element(
 						"choiceInteraction",
-						{ responseIdentifier, shuffle: String(!question.options.some(refersToOtherOptions)), maxChoices: question.severalRight ? 0 : 1 },
+						{
+							responseIdentifier,
+							shuffle: String(!question.options.some(refersToOtherOptions)),
+							maxChoices: question.severalRight ? 0 : 1,
+						},
 						question.options.map(({ text }, index) => this.#simpleChoice(text, index)),
 					),
 				];
 			case "number":
-				return [this.#element("p", {}, [this.#element("textEntryInteraction", { responseIdentifier, expectedLength: 10 }), ` ${question.unit}`])];
+				return [
+					this.#element("p", {}, [
+						this.#element("textEntryInteraction", { responseIdentifier, expectedLength: 10 }),
+						` ${question.unit}`,
+					]),
+				];
 			case "order":
 				return [
 					this.#element(
@@ -177,22 +206,33 @@ class ItemWriter {
 	/** The model answer and criteria, for the marker. */
 	#rubric({ model, criteria }: BlockOf<"write">): readonly Child[] {
 		const listItems = criteria.map((criterion) => this.#element("li", {}, renderInline(this.#tree, criterion)));
-		return [...renderBlocks(this.#tree, model), listItems.length === 0 ? undefined : this.#element("ul", {}, listItems)];
+		return [
+			...renderBlocks(this.#tree, model),
+			listItems.length === 0 ? undefined : this.#element("ul", {}, listItems),
+		];
 	}
 
 	#processing(): readonly Element[] {
 		const question = this.#question;
 		const response = (): Element => this.#element("variable", { identifier: "RESPONSE" });
 		const correct = (): Element => this.#element("correct", { identifier: "RESPONSE" });
-		const score = this.#element("setOutcomeValue", { identifier: "SCORE" }, [this.#element("baseValue", { baseType: "float" }, ["1"])]);
+		const score = this.#element("setOutcomeValue", { identifier: "SCORE" }, [
+			this.#element("baseValue", { baseType: "float" }, ["1"]),
+		]);
 		const showGeneralFeedback = this.#showFeedback(generalFeedbackId);
 		switch (question.kind) {
 			case "write":
 				return [showGeneralFeedback];
 			case "number": {
 				const { tolerance } = question;
-				const toleranceAttributes = tolerance === 0 ? { toleranceMode: "exact" } : { toleranceMode: "absolute", tolerance: `${tolerance} ${tolerance}` };
-				return [this.#when(this.#element("equal", toleranceAttributes, [response(), correct()]), score), showGeneralFeedback];
+				const toleranceAttributes =
+					tolerance === 0
+						? { toleranceMode: "exact" }
+						: { toleranceMode: "absolute", tolerance: `${tolerance} ${tolerance}` };
+				return [
+					this.#when(this.#element("equal", toleranceAttributes, [response(), correct()]), score),
+					showGeneralFeedback,
+				];
 			}
 			case "order":
 				return [this.#when(this.#element("match", {}, [response(), correct()]), score), showGeneralFeedback];
@@ -202,7 +242,9 @@ class ItemWriter {
 					...question.options.flatMap(({ feedback }, index) => {
 						if (feedback === "") return [];
 						const chosen = this.#element("baseValue", { baseType: "identifier" }, [answerId(index)]);
-						const isChosen = question.severalRight ? this.#element("member", {}, [chosen, response()]) : this.#element("match", {}, [response(), chosen]);
+						const isChosen = question.severalRight
+							? this.#element("member", {}, [chosen, response()])
+							: this.#element("match", {}, [response(), chosen]);
 						return [this.#when(isChosen, this.#showFeedback(`${answerId(index)}_feedback`))];
 					}),
 				];
@@ -219,7 +261,9 @@ class ItemWriter {
 			this.#element("variable", { identifier: "FEEDBACK" }),
 			this.#element("baseValue", { baseType: "identifier" }, [feedback]),
 		];
-		return this.#element("setOutcomeValue", { identifier: "FEEDBACK" }, [this.#element("multiple", {}, [currentFeedback, addedFeedback])]);
+		return this.#element("setOutcomeValue", { identifier: "FEEDBACK" }, [
+			this.#element("multiple", {}, [currentFeedback, addedFeedback]),
+		]);
 	}
 
 	#feedback(): readonly Element[] {
@@ -232,11 +276,16 @@ class ItemWriter {
 							this.#element("div", {}, renderBlocks(this.#tree, markdown)),
 						]),
 					];
-		if (question.kind === "choice") return question.options.flatMap(({ feedback }, index) => modal(`${answerId(index)}_feedback`, feedback));
+		if (question.kind === "choice")
+			return question.options.flatMap(({ feedback }, index) => modal(`${answerId(index)}_feedback`, feedback));
 		return modal(generalFeedbackId, question.kind === "write" ? question.model : question.feedback);
 	}
 
-	#element(name: string, attributes: { readonly [name: string]: string | number | undefined }, children: readonly Child[] = []): Element {
+	#element(
+		name: string,
+		attributes: { readonly [name: string]: string | number | undefined },
+		children: readonly Child[] = [],
+	): Element {
 		return this.#tree.element(name, attributes, children);
 	}
 }

@@ -1,6 +1,6 @@
 /**
- * Converts lesson Markdown to the elements common to HTML and QTI. Raw HTML is escaped. Links point into a run, so only their text
- * is exported.
+ * Converts lesson Markdown to the elements common to HTML and QTI. Raw HTML is escaped. Links point into a run, so only
+ * their text is exported.
  */
 import type { Element, Node } from "@xmldom/xmldom";
 import { lexer, type MarkedToken, type Token } from "marked";
@@ -48,7 +48,11 @@ function renderBlockToken(tree: XmlTree, token: MarkedToken): readonly Node[] {
 					token.items.map(({ tokens }) =>
 						element(
 							"li",
-							tokens.flatMap((inner) => (inner.type === "text" ? renderInlineTokens(tree, [inner]) : renderBlockToken(tree, inner as MarkedToken))),
+							tokens.flatMap((inner) =>
+								inner.type === "text"
+									? renderInlineTokens(tree, [inner])
+									: renderBlockToken(tree, inner as MarkedToken),
+							),
 						),
 					),
 				),
@@ -61,7 +65,9 @@ function renderBlockToken(tree: XmlTree, token: MarkedToken): readonly Node[] {
 					"tr",
 					cells.map(({ tokens }) => element(name, renderInlineTokens(tree, tokens))),
 				);
-			return [element("table", [element("tbody", [row("th", token.header), ...token.rows.map((cells) => row("td", cells))])])];
+			return [
+				element("table", [element("tbody", [row("th", token.header), ...token.rows.map((cells) => row("td", cells))])]),
+			];
 		}
 		default:
 			return [element("p", renderInlineTokens(tree, [token]))];

@@ -1,6 +1,6 @@
 /**
- * Renders a lesson as one printable teacher page (A4 or Letter; HTML without scripts): the key idea, the common misconception, and
- * each step's answers, feedback, discussion prompts and run values.
+ * Renders a lesson as one printable teacher page (A4 or Letter; HTML without scripts): the key idea, the common
+ * misconception, and each step's answers, feedback, discussion prompts and run values.
  */
 import type { Element } from "@xmldom/xmldom";
 import type { BlockOf, LessonBlock } from "../../shared/lesson/lesson.ts";
@@ -40,9 +40,13 @@ class PageWriter {
 		const { lesson, teacher, seed } = this.#filled;
 		const { title, chapter, minutes, earlier, steps } = lesson;
 		const content = [
-			earlier === null ? undefined : this.#section("↩", `From the lesson “${earlier.title}”`, this.#block(earlier.question)),
+			earlier === null
+				? undefined
+				: this.#section("↩", `From the lesson “${earlier.title}”`, this.#block(earlier.question)),
 			...steps.map(({ heading, blocks }, index) => {
-				const valueLines = (this.#filled.valueSentences[index] ?? []).map((sentence) => this.#line("p", "result", sentence));
+				const valueLines = (this.#filled.valueSentences[index] ?? []).map((sentence) =>
+					this.#line("p", "result", sentence),
+				);
 				const items = [...valueLines, ...blocks.flatMap((block) => this.#block(block))];
 				return items.length === 0 ? undefined : this.#section(String(index + 1), heading, items);
 			}),
@@ -50,7 +54,10 @@ class PageWriter {
 		const body = this.#element("div", "steps", content);
 		const size = fontSizeThresholds.filter((chars) => (body.textContent ?? "").length > chars).length;
 		return this.#element("article", `sheet size-${size}`, [
-			this.#element("header", "", [this.#element("h1", "", [title]), this.#element("p", "", [`${chapter} · ${minutes} minutes · numbers of seed ${seed}`])]),
+			this.#element("header", "", [
+				this.#element("h1", "", [title]),
+				this.#element("p", "", [`${chapter} · ${minutes} minutes · numbers of seed ${seed}`]),
+			]),
 			teacher === null ? undefined : this.#ideas(teacher),
 			body,
 		]);
@@ -59,7 +66,10 @@ class PageWriter {
 	#ideas({ idea, wrongIdea }: TeacherNotes): Element {
 		const part = (className: string, title: string, markdown: string): Element =>
 			this.#element("section", className, [this.#element("h2", "", [title]), ...renderBlocks(this.#tree, markdown)]);
-		return this.#element("div", "ideas", [part("idea", "The idea", idea), part("wrong-idea", "The usual wrong idea", wrongIdea)]);
+		return this.#element("div", "ideas", [
+			part("idea", "The idea", idea),
+			part("wrong-idea", "The usual wrong idea", wrongIdea),
+		]);
 	}
 
 	#section(badge: string, heading: string, items: readonly Child[]): Element {
@@ -69,18 +79,30 @@ class PageWriter {
 
 	/** Empty for blocks that require no answer or action. */
 	#block(block: LessonBlock): readonly Child[] {
-		const questionNodes = "id" in block ? [this.#line("p", "question", block.text), ...this.#answer(block), this.#discussionPrompt(block.id)] : [];
-		return block.kind === "wait" ? [this.#line("p", "question", block.text), this.#solution(block.solution)] : questionNodes;
+		const questionNodes =
+			"id" in block
+				? [this.#line("p", "question", block.text), ...this.#answer(block), this.#discussionPrompt(block.id)]
+				: [];
+		return block.kind === "wait"
+			? [this.#line("p", "question", block.text), this.#solution(block.solution)]
+			: questionNodes;
 	}
 
 	#answer(block: Extract<LessonBlock, { readonly id: string }>): readonly Child[] {
-		const feedback = "feedback" in block && block.feedback !== "" ? this.#line("p", "feedback", block.feedback) : undefined;
+		const feedback =
+			"feedback" in block && block.feedback !== "" ? this.#line("p", "feedback", block.feedback) : undefined;
 		switch (block.kind) {
 			case "predict":
 			case "choice":
 				return [this.#options(block)];
 			case "number":
-				return [this.#correctAnswer("p", [this.#quantity(block.answer, block.unit), block.tolerance === 0 ? "" : ` (± ${block.tolerance})`]), feedback];
+				return [
+					this.#correctAnswer("p", [
+						this.#quantity(block.answer, block.unit),
+						block.tolerance === 0 ? "" : ` (± ${block.tolerance})`,
+					]),
+					feedback,
+				];
 			case "order":
 				return [
 					this.#element(
@@ -102,13 +124,26 @@ class PageWriter {
 							),
 				];
 			case "select":
-				return [...block.hints.slice(0, 1).map((hint) => this.#correctAnswer("p", renderInline(this.#tree, hint))), feedback];
+				return [
+					...block.hints.slice(0, 1).map((hint) => this.#correctAnswer("p", renderInline(this.#tree, hint))),
+					feedback,
+				];
 			case "task":
 				return [this.#solution(block.solution), feedback];
 			case "program":
-				return [this.#element("p", "", ["Students write ", this.#element("code", "", [block.file]), ". “Test” checks it."]), feedback];
+				return [
+					this.#element("p", "", ["Students write ", this.#element("code", "", [block.file]), ". “Test” checks it."]),
+					feedback,
+				];
 			case "try":
-				return [this.#correctAnswer("p", [this.#quantity(block.solution, block.unit), ": ", ...renderInline(this.#tree, block.shows)]), feedback];
+				return [
+					this.#correctAnswer("p", [
+						this.#quantity(block.solution, block.unit),
+						": ",
+						...renderInline(this.#tree, block.shows),
+					]),
+					feedback,
+				];
 		}
 	}
 
@@ -121,8 +156,13 @@ class PageWriter {
 			"ul",
 			"options",
 			options.map(({ text: option, feedback, isRight }) => {
-				const line = [...renderInline(this.#tree, option), feedback === "" ? undefined : this.#line("span", "feedback", feedback)];
-				return isRight ? this.#correctAnswer("li", line) : this.#element("li", "", [this.#element("b", "", ["✗"]), ...line]);
+				const line = [
+					...renderInline(this.#tree, option),
+					feedback === "" ? undefined : this.#line("span", "feedback", feedback),
+				];
+				return isRight
+					? this.#correctAnswer("li", line)
+					: this.#element("li", "", [this.#element("b", "", ["✗"]), ...line]);
 			}),
 		);
 	}
@@ -132,13 +172,18 @@ class PageWriter {
 	}
 
 	#solution(commands: readonly string[]): Element {
-		const codeNodes = commands.flatMap((command, index) => [index === 0 ? undefined : ", ", this.#element("code", "", [command])]);
+		const codeNodes = commands.flatMap((command, index) => [
+			index === 0 ? undefined : ", ",
+			this.#element("code", "", [command]),
+		]);
 		return this.#correctAnswer("p", codeNodes);
 	}
 
 	#discussionPrompt(question: string): Element | undefined {
 		const prompt = this.#filled.teacher?.discuss?.[question];
-		return prompt === undefined ? undefined : this.#element("p", "discuss", [this.#element("b", "", ["Discuss"]), " ", ...renderInline(this.#tree, prompt)]);
+		return prompt === undefined
+			? undefined
+			: this.#element("p", "discuss", [this.#element("b", "", ["Discuss"]), " ", ...renderInline(this.#tree, prompt)]);
 	}
 
 	#line(name: string, className: string, markdown: string): Element {

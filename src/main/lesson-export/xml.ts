@@ -16,8 +16,10 @@ export class XmlTree {
 	/** Skips undefined attributes and children. @param namespace overrides the document's namespace */
 	element(name: string, attributes: Attributes, children: readonly Child[] = [], namespace = this.#namespace): Element {
 		const element = this.#document.createElementNS(namespace, name);
-		for (const [key, value] of Object.entries(attributes)) if (value !== undefined) element.setAttribute(key, sanitiseXmlText(String(value)));
-		for (const child of children) if (child !== undefined) element.appendChild(typeof child === "string" ? this.text(child) : child);
+		for (const [key, value] of Object.entries(attributes))
+			if (value !== undefined) element.setAttribute(key, sanitiseXmlText(String(value)));
+		for (const child of children)
+			if (child !== undefined) element.appendChild(typeof child === "string" ? this.text(child) : child);
 		return element;
 	}
 

@@ -1,6 +1,6 @@
 /**
- * Compares an event's causal cone (its causal past and future, with their nodes, links and messages) with a brute-force search over
- * the happened-before relation.
+ * Compares an event's causal cone (its causal past and future, with their nodes, links and messages) with a brute-force
+ * search over the happened-before relation.
  */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -12,7 +12,13 @@ import type { OpenLog } from "../session-store/log-location.ts";
 import { computeCausalCone } from "./causality.ts";
 
 const runs = [
-	["front-door", { untilUs: 900_000, story: ["300ms crash web-3", "400ms cut balancer web-2", "600ms heal all", "700ms restart web-3"] }],
+	[
+		"front-door",
+		{
+			untilUs: 900_000,
+			story: ["300ms crash web-3", "400ms cut balancer web-2", "600ms heal all", "700ms restart web-3"],
+		},
+	],
 	["elections", { untilUs: 1_500_000 }],
 	["causal-broadcast", { variant: "lossy" }],
 ] as const;
@@ -72,7 +78,11 @@ function reachableFrom(edges: readonly (readonly [number, number])[], from: numb
 
 /** Uses short slices, which must not affect the result. */
 function queryCone(openLog: OpenLog, index: number, limit: number): ReturnType<typeof computeCausalCone> {
-	return computeCausalCone({ log: () => openLog, sliceEvents: 100, yieldControl: () => Promise.resolve() }, index, limit);
+	return computeCausalCone(
+		{ log: () => openLog, sliceEvents: 100, yieldControl: () => Promise.resolve() },
+		index,
+		limit,
+	);
 }
 
 describe.each(runs)("in %s", (lab, overrides) => {
@@ -81,7 +91,8 @@ describe.each(runs)("in %s", (lab, overrides) => {
 	const events = log.events.map(({ words, start }) => decodeRecord(words, start) as TestEvent);
 	const edges = happenedBeforeEdges(events);
 	const reversedEdges = edges.map(([a, b]) => [b, a] as const);
-	const isNodeEvent = (index: number): boolean => !commandKinds.has(events[index]?.kind ?? "") && (events[index]?.node ?? -1) >= 0;
+	const isNodeEvent = (index: number): boolean =>
+		!commandKinds.has(events[index]?.kind ?? "") && (events[index]?.node ?? -1) >= 0;
 	const indexes = events.flatMap((_, index) => (isNodeEvent(index) ? [index] : []));
 
 	test("the cone has exactly the events that happened before and after an event", async () => {
@@ -91,7 +102,9 @@ describe.each(runs)("in %s", (lab, overrides) => {
 				const cone = await queryCone(openLog, index, 20_000);
 				expect(cone.truncated).toBe(false);
 				// Commands are reported in addition; they have no happened-before edges.
-				expect(new Set(cone.past.filter((entry) => !commandKinds.has(events[entry]?.kind ?? "")))).toEqual(reachableFrom(reversedEdges, index));
+				expect(new Set(cone.past.filter((entry) => !commandKinds.has(events[entry]?.kind ?? "")))).toEqual(
+					reachableFrom(reversedEdges, index),
+				);
 				expect(new Set(cone.future)).toEqual(reachableFrom(edges, index));
 			}),
 			{ seed: 4, numRuns: 40 },
@@ -117,9 +130,17 @@ describe.each(runs)("in %s", (lab, overrides) => {
 				const futureSent = [index, ...future].filter((entry) => events[entry]?.kind === "messageSent");
 				expect(messages.filter(({ side }) => side === "future").length).toBe(futureSent.length);
 				const arrived = [...past, ...originIndexes].filter((entry) => events[entry]?.kind === "messageDelivered");
-				const expectedPast = new Set(arrived.map((entry) => messageKey(Number(events[entry]?.fields.from), Number(events[entry]?.fields.sequence))));
+				const expectedPast = new Set(
+					arrived.map((entry) =>
+						messageKey(Number(events[entry]?.fields.from), Number(events[entry]?.fields.sequence)),
+					),
+				);
 				if (originIndexes.length > 0)
-					expect(new Set(messages.filter(({ side }) => side === "past").map(({ from, sequence }) => messageKey(from, sequence)))).toEqual(expectedPast);
+					expect(
+						new Set(
+							messages.filter(({ side }) => side === "past").map(({ from, sequence }) => messageKey(from, sequence)),
+						),
+					).toEqual(expectedPast);
 				for (const { link, side } of links) {
 					const { a, b } = log.kernel.plan.links[link] ?? { a: -1, b: -1 };
 					// Both ends of a link in the cone are in the cone too, unless one is a switch.
@@ -148,7 +169,12 @@ test("a command's effects are in its future, and the command is in their past", 
 	expect(nodes).toContainEqual({ node: planIndex.vertexOf("web-3"), side: "future" });
 	const cutIndex = events.findIndex(({ kind }) => kind === "linkCut");
 	const { links } = await queryCone(log.open(), cutIndex, 5_000);
-	expect(links).toEqual([{ link: planIndex.linkBetween(planIndex.vertexOf("balancer") ?? -1, planIndex.vertexOf("web-2") ?? -1), side: "both" }]);
+	expect(links).toEqual([
+		{
+			link: planIndex.linkBetween(planIndex.vertexOf("balancer") ?? -1, planIndex.vertexOf("web-2") ?? -1),
+			side: "both",
+		},
+	]);
 });
 
 test("a truncated cone still reports the nodes that it reaches", async () => {
@@ -162,14 +188,20 @@ test("a truncated cone still reports the nodes that it reaches", async () => {
 test("nodes are listed in the order in which the cone reaches them", async () => {
 	const log = new MemoryLog("front-door", runs[0][1]);
 	const events = log.events.map(({ words, start }) => decodeRecord(words, start) as TestEvent);
-	const nodeEventIndexes = events.flatMap(({ kind, node }, index) => (node >= 0 && !transitKinds.has(kind) && !commandKinds.has(kind) ? [index] : []));
+	const nodeEventIndexes = events.flatMap(({ kind, node }, index) =>
+		node >= 0 && !transitKinds.has(kind) && !commandKinds.has(kind) ? [index] : [],
+	);
 	await fc.assert(
 		fc.asyncProperty(fc.constantFrom(...nodeEventIndexes), async (index) => {
 			const { past, future, nearest } = await queryCone(log.open(), index, 20_000);
 			const originNode = events[index]?.node;
 			const inOrder = (side: readonly number[]): readonly number[] => [
 				...new Set(
-					side.flatMap((entry) => (transitKinds.has(events[entry]?.kind ?? "") || (events[entry]?.node ?? -1) < 0 ? [] : [events[entry]?.node as number])),
+					side.flatMap((entry) =>
+						transitKinds.has(events[entry]?.kind ?? "") || (events[entry]?.node ?? -1) < 0
+							? []
+							: [events[entry]?.node as number],
+					),
 				),
 			];
 			expect(nearest.past).toEqual(inOrder(past).filter((node) => node !== originNode));

@@ -1,7 +1,7 @@
 /**
- * Computes the causal cone of an event (the origin): its causal past and future, from program order and send-to-delivery edges, with
- * one scan in each direction. Network events such as forwarding and loss belong to the message, not to its sender, which cannot
- * observe them.
+ * Computes the causal cone of an event (the origin): its causal past and future, from program order and
+ * send-to-delivery edges, with one scan in each direction. Network events such as forwarding and loss belong to the
+ * message, not to its sender, which cannot observe them.
  * @source Lamport: Time, Clocks, and the Ordering of Events in a Distributed System (CACM 1978)
  */
 import type { CallReply } from "../../shared/contract/calls.ts";
@@ -27,7 +27,9 @@ const sequenceOffsets: ReadonlyMap<number, number> = new Map([
 	[idOf.messageHeld, offsetOf("messageHeld", "sequence")],
 	[idOf.messageForwarded, offsetOf("messageForwarded", "sequence")],
 ]);
-const controlKinds: ReadonlySet<number> = new Set(eventKinds.filter((kind) => eventSchema[kind].class === "control").map((kind) => idOf[kind]));
+const controlKinds: ReadonlySet<number> = new Set(
+	eventKinds.filter((kind) => eventSchema[kind].class === "control").map((kind) => idOf[kind]),
+);
 const commandKinds: ReadonlySet<number> = new Set([idOf.commandApplied, idOf.commandRefused]);
 const linkOffsets: ReadonlyMap<number, number> = new Map([
 	[idOf.linkCut, offsetOf("linkCut", "link")],
@@ -37,7 +39,12 @@ const linkOffsets: ReadonlyMap<number, number> = new Map([
 ]);
 const dropReasonOffset = offsetOf("messageDropped", "reason");
 /** Drop reasons that a command can cause immediately. */
-const commandDropReasons: ReadonlySet<DropReason | undefined> = new Set<DropReason>(["cut", "partition", "command", "nodeDown"]);
+const commandDropReasons: ReadonlySet<DropReason | undefined> = new Set<DropReason>([
+	"cut",
+	"partition",
+	"command",
+	"nodeDown",
+]);
 
 const scanEventsMax = 400_000;
 /** Events scanned after truncation, to find more nodes and links of the cone. */
@@ -84,7 +91,11 @@ class ConeSideScan {
 	/** Counts one scanned event. Returns false when the scan should stop. */
 	shouldContinue(): boolean {
 		if (++this.#scannedCount > scanEventsMax) this.truncated = true;
-		else if (this.truncated && (++this.#scannedAfterTruncationCount > afterTruncationEventsMax || this.#cone.isSaturated(this.#side))) return false;
+		else if (
+			this.truncated &&
+			(++this.#scannedAfterTruncationCount > afterTruncationEventsMax || this.#cone.isSaturated(this.#side))
+		)
+			return false;
 		return this.#scannedCount <= scanEventsMax;
 	}
 
@@ -122,7 +133,8 @@ function initialRoute(origin: StoredEvent): number[] {
 }
 
 function isCommandEffect(event: StoredEvent): boolean {
-	if (kindOf(event) === idOf.messageDropped) return commandDropReasons.has(dropReasons[readWord(event, dropReasonOffset)]);
+	if (kindOf(event) === idOf.messageDropped)
+		return commandDropReasons.has(dropReasons[readWord(event, dropReasonOffset)]);
 	return controlKinds.has(kindOf(event)) && !commandKinds.has(kindOf(event));
 }
 
@@ -131,7 +143,11 @@ async function scanPast(context: ScanContext, origin: StoredEvent, side: ConeSid
 	let commandUs = controlKinds.has(kindOf(origin)) && !commandKinds.has(kindOf(origin)) ? atUsOf(origin) : -1;
 	const trackMessage = (event: StoredEvent): void => {
 		if (kindOf(event) === idOf.messageDelivered)
-			side.messages.set(deliveredMessageKey(event), { copy: readWord(event, deliveredCopyOffset), to: nodeOf(event), via: [] });
+			side.messages.set(deliveredMessageKey(event), {
+				copy: readWord(event, deliveredCopyOffset),
+				to: nodeOf(event),
+				via: [],
+			});
 	};
 	const originKey = networkMessageKey(origin);
 	if (originKey !== null) side.messages.set(originKey, { copy: null, to: -1, via: initialRoute(origin) });
@@ -144,7 +160,10 @@ async function scanPast(context: ScanContext, origin: StoredEvent, side: ConeSid
 		if (key !== null) {
 			const message = side.messages.get(key);
 			if (message === undefined || kind === idOf.messageDropped) return false;
-			if (kind === idOf.messageForwarded && (message.copy === null || message.copy === readWord(event, forwardedCopyOffset)))
+			if (
+				kind === idOf.messageForwarded &&
+				(message.copy === null || message.copy === readWord(event, forwardedCopyOffset))
+			)
 				message.via.unshift(readWord(event, forwardedVertexOffset));
 			side.addEvent(event);
 			return false;
@@ -176,7 +195,8 @@ async function scanFuture(context: ScanContext, origin: StoredEvent, side: ConeS
 	};
 	const originKey = networkMessageKey(origin);
 	if (originKey === null && nodeOf(origin) >= 0) side.nodes.add(nodeOf(origin));
-	else if (originKey !== null && kindOf(origin) !== idOf.messageDropped) side.messages.set(originKey, { copy: null, to: -1, via: initialRoute(origin) });
+	else if (originKey !== null && kindOf(origin) !== idOf.messageDropped)
+		side.messages.set(originKey, { copy: null, to: -1, via: initialRoute(origin) });
 	trackMessage(origin);
 	const visit = (event: StoredEvent): boolean => {
 		if (!side.shouldContinue()) return true;
@@ -194,7 +214,8 @@ async function scanFuture(context: ScanContext, origin: StoredEvent, side: ConeS
 		if (commandUs >= 0) side.addChangedLink(event);
 		const message = kind === idOf.messageDelivered ? side.messages.get(deliveredMessageKey(event)) : undefined;
 		if (message === undefined && commandUs < 0 && (nodeOf(event) < 0 || !side.nodes.has(nodeOf(event)))) return false;
-		if (message !== undefined) side.addRoute(event, readWord(event, deliveredFromOffset), { ...message, to: nodeOf(event) });
+		if (message !== undefined)
+			side.addRoute(event, readWord(event, deliveredFromOffset), { ...message, to: nodeOf(event) });
 		if (nodeOf(event) >= 0) side.addNode(nodeOf(event));
 		trackMessage(event);
 		side.addEvent(event);
@@ -204,7 +225,11 @@ async function scanFuture(context: ScanContext, origin: StoredEvent, side: ConeS
 }
 
 /** @param limit maximum number of events per side; the scan for nodes and links goes a little further */
-export async function computeCausalCone(context: ScanContext, index: number, limit: number): Promise<CallReply<"log.causality">> {
+export async function computeCausalCone(
+	context: ScanContext,
+	index: number,
+	limit: number,
+): Promise<CallReply<"log.causality">> {
 	const log = context.log();
 	const cone = new ConeBuilder(log.session.plan, { messagesMax: limit });
 	const past = new ConeSideScan(cone, "past", limit);

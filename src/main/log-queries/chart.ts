@@ -11,7 +11,9 @@ import { atUsOf, kindOf } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
 import { type ScanContext, scanInSlices } from "./sliced-scan.ts";
 
-type Parsed<Result> = { readonly value: Result; readonly problem: "" } | { readonly value: null; readonly problem: string };
+type Parsed<Result> =
+	| { readonly value: Result; readonly problem: "" }
+	| { readonly value: null; readonly problem: string };
 
 function tryParse<Result>(parse: () => Result): Parsed<Result> {
 	try {
@@ -42,10 +44,16 @@ class Curve {
 		this.value = value;
 		// Shared by all periods, because a message can arrive in a later period than it was sent in.
 		const messageTypes = MessageTypes.forPlan(plan);
-		this.isState = value.subject.kind === "nodes" || value.subject.kind === "latest" || value.subject.kind === "invariant";
+		this.isState =
+			value.subject.kind === "nodes" || value.subject.kind === "latest" || value.subject.kind === "invariant";
 		this.#createFold = (fromUs, toUs) => {
 			const when = { from: { kind: "at", us: fromUs }, to: { kind: "at", us: toUs } } as const;
-			return new ValueFold(this.isState ? value : { ...value, when, subject: fitToPeriod(value.subject, toUs - fromUs) }, plan, registry, messageTypes);
+			return new ValueFold(
+				this.isState ? value : { ...value, when, subject: fitToPeriod(value.subject, toUs - fromUs) },
+				plan,
+				registry,
+				messageTypes,
+			);
 		};
 		this.fold = this.#createFold(0, 0);
 	}
@@ -83,9 +91,12 @@ export async function computeChart(
 	let period = -1;
 	const nextPeriod = (): void => {
 		const endUs = Math.min(periodStartUs(period + 1), inputs.reachUs);
-		if (period >= 0) for (const { numbers, fold } of validCurves) numbers.push(periodStartUs(period) < inputs.reachUs ? fold.read(endUs).number : null);
+		if (period >= 0)
+			for (const { numbers, fold } of validCurves)
+				numbers.push(periodStartUs(period) < inputs.reachUs ? fold.read(endUs).number : null);
 		period++;
-		for (const curve of validCurves) curve.begin(periodStartUs(period), Math.max(periodStartUs(period), periodStartUs(period + 1) - 1));
+		for (const curve of validCurves)
+			curve.begin(periodStartUs(period), Math.max(periodStartUs(period), periodStartUs(period + 1) - 1));
 	};
 	nextPeriod();
 	const needsHistory = validCurves.some(({ isState, value: { subject } }) => isState || "type" in subject);
@@ -103,6 +114,10 @@ export async function computeChart(
 	return {
 		stepUs,
 		reachUs: inputs.reachUs,
-		series: curves.map(({ value, problem }) => ({ unit: value?.value.unit ?? "number", numbers: value?.numbers ?? [], problem })),
+		series: curves.map(({ value, problem }) => ({
+			unit: value?.value.unit ?? "number",
+			numbers: value?.numbers ?? [],
+			problem,
+		})),
 	};
 }

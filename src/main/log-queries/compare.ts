@@ -27,7 +27,10 @@ export interface ComparisonContext {
 const blockCostEvents = 256;
 
 /** Compares block digests and returns the first event index of the first differing block. */
-async function firstDifferingBlock({ logs, sliceEvents, yieldControl }: ComparisonContext, eventCount: number): Promise<number> {
+async function firstDifferingBlock(
+	{ logs, sliceEvents, yieldControl }: ComparisonContext,
+	eventCount: number,
+): Promise<number> {
 	const sliceBlocks = Math.max(1, Math.floor(sliceEvents / blockCostEvents));
 	for (let sameEventCount = 0; ; await yieldControl()) {
 		const [thisLog, otherLog] = logs();
@@ -37,7 +40,12 @@ async function firstDifferingBlock({ logs, sliceEvents, yieldControl }: Comparis
 		for (const block of thisLog.session.blocks({ branch: thisLog.branch, fromIndex: sameEventCount })) {
 			if (budget-- === 0) break;
 			const other = otherBlocks.next();
-			if (other.done === true || other.value.eventCount !== block.eventCount || !sameBytes(other.value.digest, block.digest)) return block.firstIndex;
+			if (
+				other.done === true ||
+				other.value.eventCount !== block.eventCount ||
+				!sameBytes(other.value.digest, block.digest)
+			)
+				return block.firstIndex;
 			sameEventCount = block.firstIndex + block.eventCount;
 		}
 		if (budget >= 0 || sameEventCount >= eventCount) return Math.min(sameEventCount, eventCount);
@@ -47,22 +55,39 @@ async function firstDifferingBlock({ logs, sliceEvents, yieldControl }: Comparis
 /** Compares the events that both logs had at the start of the call. */
 export async function compareLogs(context: ComparisonContext): Promise<CallReply<"log.compare">> {
 	const [thisEventCount, otherEventCount] = context.logs().map(({ eventCount }) => eventCount) as [number, number];
-	const summarise = (event: StoredEvent | undefined, log: OpenLog): { index: number; atUs: number; text: string } | null =>
-		event === undefined ? null : { index: event.index, atUs: atUsOf(event), text: formatEventText(event, log.session.plan).slice(0, 1_000) };
+	const summarise = (
+		event: StoredEvent | undefined,
+		log: OpenLog,
+	): { index: number; atUs: number; text: string } | null =>
+		event === undefined
+			? null
+			: { index: event.index, atUs: atUsOf(event), text: formatEventText(event, log.session.plan).slice(0, 1_000) };
 	let sameEvents = await firstDifferingBlock(context, thisEventCount);
 	for (;;) {
 		const [thisLog, otherLog] = context.logs();
-		const otherEvents = otherLog.session.events({ branch: otherLog.branch, fromIndex: sameEvents, toIndex: otherEventCount - 1 });
+		const otherEvents = otherLog.session.events({
+			branch: otherLog.branch,
+			fromIndex: sameEvents,
+			toIndex: otherEventCount - 1,
+		});
 		let budget = context.sliceEvents;
 		let isAtEnd = true;
-		for (const event of thisLog.session.events({ branch: thisLog.branch, fromIndex: sameEvents, toIndex: thisEventCount - 1 })) {
+		for (const event of thisLog.session.events({
+			branch: thisLog.branch,
+			fromIndex: sameEvents,
+			toIndex: thisEventCount - 1,
+		})) {
 			if (budget-- === 0) {
 				isAtEnd = false;
 				break;
 			}
 			const other = otherEvents.next();
 			if (other.done === true || !isSameEvent(event, other.value))
-				return { sameEvents, here: summarise(event, thisLog), there: summarise(other.done === true ? undefined : other.value, otherLog) };
+				return {
+					sameEvents,
+					here: summarise(event, thisLog),
+					there: summarise(other.done === true ? undefined : other.value, otherLog),
+				};
 			sameEvents = event.index + 1;
 		}
 		if (isAtEnd) {

@@ -10,7 +10,10 @@ function slowCommands(count: number): readonly string[] {
 	return Array.from({ length: count }, (_, i) => `${i + 1}ms slow server-1 ${2 + (i % 2)}x`);
 }
 
-function queryDensity(log: MemoryLog, { fromUs, toUs }: { readonly fromUs: number; readonly toUs: number }): CallReply<"log.density"> {
+function queryDensity(
+	log: MemoryLog,
+	{ fromUs, toUs }: { readonly fromUs: number; readonly toUs: number },
+): CallReply<"log.density"> {
 	const index = new DensityIndex(log.kernel.plan);
 	while (!index.advance(log.open(), 4_096));
 	return index.query(log.open(), { fromUs, toUs, buckets: 1, nodes: null });
@@ -21,7 +24,9 @@ function controlEventIndexes(log: MemoryLog, fromUs: number, toUs: number): read
 	return log.events.flatMap((event) => {
 		const kind = eventKindById[kindOf(event)];
 		const atUs = log.atUs(event.index);
-		return kind !== undefined && eventSchema[kind].class === "control" && atUs >= fromUs && atUs <= toUs ? [event.index] : [];
+		return kind !== undefined && eventSchema[kind].class === "control" && atUs >= fromUs && atUs <= toUs
+			? [event.index]
+			: [];
 	});
 }
 
@@ -34,7 +39,10 @@ describe("with more faults than the response limit", () => {
 		expect(result.faults.map(({ index }) => index)).toEqual(allIndexes.slice(-1_000));
 		expect(result.faultsOmitted).toBe(allIndexes.length - 1_000);
 		expect(result.bandsOmitted).toBe(700 - result.bands.length);
-		expect(queryDensity(log, { fromUs: 600_000, toUs: 1_000_000 })).toMatchObject({ faultsOmitted: 0, bandsOmitted: 0 });
+		expect(queryDensity(log, { fromUs: 600_000, toUs: 1_000_000 })).toMatchObject({
+			faultsOmitted: 0,
+			bandsOmitted: 0,
+		});
 	});
 
 	test("faults evicted from the index are still counted", () => {

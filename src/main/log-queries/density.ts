@@ -1,6 +1,7 @@
 /**
- * Event counts by node and time at any zoom level. The log is read once into a fixed number of base buckets, which widen as it
- * grows. Long ranges are answered from these buckets, short ones from the events. Memory depends only on the node count.
+ * Event counts by node and time at any zoom level. The log is read once into a fixed number of base buckets, which
+ * widen as it grows. Long ranges are answered from these buckets, short ones from the events. Memory depends only on
+ * the node count.
  */
 import type { CallReply } from "../../shared/contract/calls.ts";
 import { bandsMax } from "../../shared/contract/log-calls.ts";
@@ -54,7 +55,8 @@ export class DensityIndex {
 	/** Indexes up to `eventsMax` new events. @returns whether the index has caught up */
 	advance(log: OpenLog, eventsMax: number): boolean {
 		const endIndex = Math.min(log.eventCount, this.#nextIndex + eventsMax);
-		for (const event of log.session.events({ branch: log.branch, fromIndex: this.#nextIndex, toIndex: endIndex - 1 })) this.#apply(event, log);
+		for (const event of log.session.events({ branch: log.branch, fromIndex: this.#nextIndex, toIndex: endIndex - 1 }))
+			this.#apply(event, log);
 		this.#nextIndex = Math.max(this.#nextIndex, endIndex);
 		return this.#nextIndex >= log.eventCount;
 	}
@@ -72,7 +74,13 @@ export class DensityIndex {
 		const decoded = decodeRecord(event.words, event.start);
 		if (typeof decoded === "string") return;
 		this.#bands.take(decoded, event.index);
-		this.#faults.push({ index: event.index, atUs, kind: kindName, node, text: eventText(decoded, plan).slice(0, 1_000) });
+		this.#faults.push({
+			index: event.index,
+			atUs,
+			kind: kindName,
+			node,
+			text: eventText(decoded, plan).slice(0, 1_000),
+		});
 		if (this.#faults.length > 2 * faultsRetained) this.#evictOldFaults();
 	}
 
@@ -86,7 +94,8 @@ export class DensityIndex {
 	#widen(): void {
 		for (let lane = 0; lane <= this.#nodeCount; lane++) {
 			const counts = this.#counts.subarray(lane * baseBucketCount, (lane + 1) * baseBucketCount);
-			for (let i = 0; i < baseBucketCount / 2; i++) counts[i] = (counts[2 * i] as number) + (counts[2 * i + 1] as number);
+			for (let i = 0; i < baseBucketCount / 2; i++)
+				counts[i] = (counts[2 * i] as number) + (counts[2 * i + 1] as number);
 			counts.fill(0, baseBucketCount / 2);
 		}
 		this.#baseBucketUs *= 2;
@@ -101,10 +110,19 @@ export class DensityIndex {
 		else countEvents(log, { fromUs, toUs, bucketUs, buckets, lanes, counts, lost });
 		const inRange = this.#faults.filter(({ atUs }) => atUs >= fromUs && atUs <= toUs);
 		const faults = inRange.slice(-faultsReturnedMax);
-		const faultsOmitted = inRange.length - faults.length + (fromUs <= this.#lastEvictedUs ? this.#evictedFaultCount : 0);
+		const faultsOmitted =
+			inRange.length - faults.length + (fromUs <= this.#lastEvictedUs ? this.#evictedFaultCount : 0);
 		const { bands, omitted: bandsOmitted } = this.#bands.within(fromUs, toUs, bandsMax);
 		const faultFields = { faults, faultsOmitted, bands, bandsOmitted };
-		return { fromUs, bucketUs, buckets, nodes: lanes, counts: new Uint8Array(counts.buffer), lost: new Uint8Array(lost.buffer), ...faultFields };
+		return {
+			fromUs,
+			bucketUs,
+			buckets,
+			nodes: lanes,
+			counts: new Uint8Array(counts.buffer),
+			lost: new Uint8Array(lost.buffer),
+			...faultFields,
+		};
 	}
 
 	/** Adds each base bucket entirely to the result bucket in which it starts. */
@@ -113,7 +131,8 @@ export class DensityIndex {
 		for (let base = first; base < baseBucketCount; base++) {
 			const bucket = Math.floor(Math.max(0, base * this.#baseBucketUs - fromUs) / bucketUs);
 			if (bucket >= buckets) break;
-			for (const [lane, node] of lanes.entries()) add(counts, lane * buckets + bucket, this.#counts[node * baseBucketCount + base] as number);
+			for (const [lane, node] of lanes.entries())
+				add(counts, lane * buckets + bucket, this.#counts[node * baseBucketCount + base] as number);
 			add(lost, bucket, this.#counts[this.#nodeCount * baseBucketCount + base] as number);
 		}
 	}
@@ -136,7 +155,10 @@ function increment(counts: Uint32Array, index: number): void {
 	add(counts, index, 1);
 }
 
-function countEvents(log: OpenLog, { fromUs, toUs, bucketUs, buckets, lanes, counts, lost }: ResultBuckets & { readonly toUs: number }): void {
+function countEvents(
+	log: OpenLog,
+	{ fromUs, toUs, bucketUs, buckets, lanes, counts, lost }: ResultBuckets & { readonly toUs: number },
+): void {
 	const laneByNode = new Map(lanes.map((node, lane) => [node, lane]));
 	for (const event of log.session.events({ branch: log.branch, fromUs, toUs, toIndex: log.eventCount - 1 })) {
 		const bucket = Math.min(buckets - 1, Math.floor((atUsOf(event) - fromUs) / bucketUs));

@@ -18,7 +18,15 @@ function parseOptionalSearch(line: string | null, log: OpenLog): SearchQuery | u
 /** @throws QuorateError `usage` for an invalid search; other codes for an unreadable log or a full disk */
 export async function exportLog(
 	log: OpenLog,
-	{ request, target, onProgress }: { readonly request: QueryParams<"export">["request"]; readonly target: string; readonly onProgress: ProgressListener },
+	{
+		request,
+		target,
+		onProgress,
+	}: {
+		readonly request: QueryParams<"export">["request"];
+		readonly target: string;
+		readonly onProgress: ProgressListener;
+	},
 ): Promise<{ readonly bytes: number }> {
 	const { format, fromUs, toUs, kinds, nodes, drawing } = request;
 	const search = parseOptionalSearch(request.search, log);
@@ -40,7 +48,11 @@ export async function exportLog(
 					positions: new Map(drawing.places.map(({ vertex, x, y }) => [vertex, { x, y }])),
 				};
 	const source = progressSource({ ...log, format, onProgress });
-	const bytes = await writeFileAtomically(target, (sink) => exportSession(source, format, sink, { filter, drawing: drawingOptions }), { mode: 0o600 });
+	const bytes = await writeFileAtomically(
+		target,
+		(sink) => exportSession(source, format, sink, { filter, drawing: drawingOptions }),
+		{ mode: 0o600 },
+	);
 	onProgress(log.eventCount, log.eventCount);
 	return { bytes };
 }

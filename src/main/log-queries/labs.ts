@@ -7,7 +7,16 @@ import { describeLab } from "../../shared/lab/compile.ts";
 import { fileStampSync } from "../files/file-stamp.ts";
 import type { CatalogFolders } from "../run/catalog-folders.ts";
 import { FileSummaries } from "../run/file-summaries.ts";
-import { compile, guideOfIdenticalLab, type LabText, readCatalogue, readLab, readLabFile, resolveLabName, stripFileName } from "../run/lab-catalog.ts";
+import {
+	compile,
+	guideOfIdenticalLab,
+	type LabText,
+	readCatalogue,
+	readLab,
+	readLabFile,
+	resolveLabName,
+	stripFileName,
+} from "../run/lab-catalog.ts";
 import { buildClusterThumbnail } from "./cluster-thumbnail.ts";
 
 const listedLabsMax = 10_000;
@@ -20,16 +29,24 @@ export interface ListOptions extends CatalogFolders {
 }
 
 /** Compiles each lab for its thumbnail. That costs no more than describing it, because YAML parsing dominates both. */
-export function listLabs(registry: ServiceRegistry, { summaries = new FileSummaries(), ...folders }: ListOptions = {}): CallReply<"labs.list"> {
+export function listLabs(
+	registry: ServiceRegistry,
+	{ summaries = new FileSummaries(), ...folders }: ListOptions = {},
+): CallReply<"labs.list"> {
 	const summariseLab = (lab: LabText, id: string) => {
 		const { plan, description } = compile(lab, registry, {});
 		const { title, shows, durationUs, topic, place } = description;
 		return { id, title, shows, durationUs, topic, place, cluster: buildClusterThumbnail(plan) };
 	};
-	const { labs, invalid } = readCatalogue((lab, id) => summaries.getOrCompute({ kind: "lab", id, text: lab.text }, () => summariseLab(lab, id)), folders);
+	const { labs, invalid } = readCatalogue(
+		(lab, id) => summaries.getOrCompute({ kind: "lab", id, text: lab.text }, () => summariseLab(lab, id)),
+		folders,
+	);
 	return {
 		labs: labs.slice(0, listedLabsMax),
-		invalid: invalid.slice(0, invalidLabsListedMax).map((lab) => ({ ...lab, problem: lab.problem.slice(0, problemCharsMax) })),
+		invalid: invalid
+			.slice(0, invalidLabsListedMax)
+			.map((lab) => ({ ...lab, problem: lab.problem.slice(0, problemCharsMax) })),
 	};
 }
 
@@ -45,7 +62,11 @@ export interface StoredLab {
  * @param stored the lab of a session, described instead of the built-in one
  */
 export function describeLabFully(
-	{ lab, stored, library }: { readonly lab: string; readonly stored?: StoredLab | undefined; readonly library?: string },
+	{
+		lab,
+		stored,
+		library,
+	}: { readonly lab: string; readonly stored?: StoredLab | undefined; readonly library?: string },
 	folder?: string,
 ): CallReply<"labs.describe"> {
 	if (stored === undefined) {
@@ -54,7 +75,12 @@ export function describeLabFully(
 	}
 	const { text, guide } = stored;
 	const builtInGuide = guide === "" ? guideOfIdenticalLab(lab, text, folder) : "";
-	return { lab: describeLab(text), guide: guide || builtInGuide, guideFrom: builtInGuide === "" ? "lab" : "program", text };
+	return {
+		lab: describeLab(text),
+		guide: guide || builtInGuide,
+		guideFrom: builtInGuide === "" ? "lab" : "program",
+		text,
+	};
 }
 
 /** Result of reading a user's lab file. `stored` and `lab` are null if the file has errors. */
@@ -67,19 +93,34 @@ export interface UserLabResult {
 }
 
 function refuseUploadedPrograms(): never {
-	throw new QuorateError("lab-invalid", "This lab runs program files, which did not come with it. Put the lab's folder into the folder labs of your library.");
+	throw new QuorateError(
+		"lab-invalid",
+		"This lab runs program files, which did not come with it. Put the lab's folder into the folder labs of your library.",
+	);
 }
 
-/** Reads and compiles a user's lab file without running it. @param fileName used in error messages; an uploaded copy has another name */
-export function readUserLab({ path, fileName }: { readonly path: string; readonly fileName: string }, registry: ServiceRegistry): UserLabResult {
+/**
+ * Reads and compiles a user's lab file without running it.
+ * @param fileName used in error messages; an uploaded copy has another name
+ */
+export function readUserLab(
+	{ path, fileName }: { readonly path: string; readonly fileName: string },
+	registry: ServiceRegistry,
+): UserLabResult {
 	const programStamps = new Map<string, string>();
-	const stamp = (program: string): void => void programStamps.set(program, programStamps.get(program) ?? fileStampSync(program));
+	const stamp = (program: string): void =>
+		void programStamps.set(program, programStamps.get(program) ?? fileStampSync(program));
 	try {
 		const lab = readLabFile(path, fileName, basename(path) === fileName ? stamp : refuseUploadedPrograms);
 		const { id, title } = compile(lab, registry, {}).description;
 		return { stored: { text: lab.text, guide: lab.guide }, lab: { id, title }, problem: "", programStamps };
 	} catch (error) {
 		if (!(error instanceof QuorateError) || error.code === "internal") throw error;
-		return { stored: null, lab: null, problem: stripFileName(error.message, fileName).slice(0, problemCharsMax), programStamps };
+		return {
+			stored: null,
+			lab: null,
+			problem: stripFileName(error.message, fileName).slice(0, problemCharsMax),
+			programStamps,
+		};
 	}
 }

@@ -39,7 +39,17 @@ function record(path: string, story: readonly string[]): number {
 }
 
 const range = { fromUs: 0, toUs: 2_000_000 };
-const pageRequest = { fromIndex: 0, toIndex: null, fromUs: null, toUs: null, kinds: null, nodes: null, text: null, limit: 10, backwards: false };
+const pageRequest = {
+	fromIndex: 0,
+	toIndex: null,
+	fromUs: null,
+	toUs: null,
+	kinds: null,
+	nodes: null,
+	text: null,
+	limit: 10,
+	backwards: false,
+};
 const noProgress = (): never => expect.unreachable("unexpected progress report");
 const noYield = (): Promise<void> => Promise.reject(new Error("unexpected yield"));
 const unslicedHooks: QueryHooks = { onProgress: noProgress, yieldControl: noYield };
@@ -54,13 +64,21 @@ test("a first read is sliced, lets other queries interleave, and matches an unsl
 	const reader = new LogReader({ registry, sliceEvents: 1_000 });
 	const yieldControl = async (): Promise<void> => {
 		yieldCount++;
-		expect(await reader.handle("log.events", { location, request: pageRequest }, unslicedHooks)).toMatchObject({ nextIndex: 10 });
+		expect(await reader.handle("log.events", { location, request: pageRequest }, unslicedHooks)).toMatchObject({
+			nextIndex: 10,
+		});
 	};
 	const request = { ...range, buckets: 50, nodes: null };
-	const sliced = await reader.handle("log.density", { location, request }, { onProgress: (done, total) => void progress.push([done, total]), yieldControl });
+	const sliced = await reader.handle(
+		"log.density",
+		{ location, request },
+		{ onProgress: (done, total) => void progress.push([done, total]), yieldControl },
+	);
 	expect(eventCount).toBeGreaterThan(3_000);
 	const sliceCount = Math.ceil(eventCount / 1_000);
-	expect(progress).toEqual(Array.from({ length: sliceCount }, (_, slice) => [Math.min(eventCount, (slice + 1) * 1_000), eventCount]));
+	expect(progress).toEqual(
+		Array.from({ length: sliceCount }, (_, slice) => [Math.min(eventCount, (slice + 1) * 1_000), eventCount]),
+	);
 	expect(yieldCount).toBe(progress.length - 1);
 	expect(sliced).toEqual(await queryUnsliced("log.density", { location, request }));
 	// The index is cached, so a second query does not yield.
@@ -83,7 +101,8 @@ const scanRequests = {
 } as const;
 type ScanQuery = keyof typeof scanRequests;
 const queries = Object.keys(scanRequests) as ScanQuery[];
-const paramsOf = (query: ScanQuery): QueryParams<ScanQuery> => ({ location, request: scanRequests[query] }) as unknown as QueryParams<ScanQuery>;
+const paramsOf = (query: ScanQuery): QueryParams<ScanQuery> =>
+	({ location, request: scanRequests[query] }) as unknown as QueryParams<ScanQuery>;
 
 describe.each(queries)("%s", (query) => {
 	test("gives the unsliced result, even if the file is closed between slices", async () => {
@@ -98,7 +117,10 @@ describe.each(queries)("%s", (query) => {
 			};
 			const sliced = await reader.handle(query, paramsOf(query), { onProgress: () => {}, yieldControl });
 			expect(sliced).toEqual(await queryUnsliced(query, paramsOf(query)));
-			expect([yieldCount >= Math.floor(eventCount / sliceEvents) - 1, yieldCount <= Math.ceil(eventCount / sliceEvents)]).toEqual([true, true]);
+			expect([
+				yieldCount >= Math.floor(eventCount / sliceEvents) - 1,
+				yieldCount <= Math.ceil(eventCount / sliceEvents),
+			]).toEqual([true, true]);
 		}
 	});
 
@@ -106,8 +128,11 @@ describe.each(queries)("%s", (query) => {
 		const reader = new LogReader({ registry, sliceEvents: 500 });
 		const eventsSpy = vi.spyOn(Session.prototype, "events");
 		let yieldCount = 0;
-		const yieldControl = (): Promise<void> => (++yieldCount < 2 ? Promise.resolve() : Promise.reject(new QuorateError("cancelled", "Cancelled")));
-		await expect(reader.handle(query, paramsOf(query), { onProgress: () => {}, yieldControl })).rejects.toMatchObject({ code: "cancelled" });
+		const yieldControl = (): Promise<void> =>
+			++yieldCount < 2 ? Promise.resolve() : Promise.reject(new QuorateError("cancelled", "Cancelled"));
+		await expect(reader.handle(query, paramsOf(query), { onProgress: () => {}, yieldControl })).rejects.toMatchObject({
+			code: "cancelled",
+		});
 		// One read per slice, or per block when scanning backwards, plus the lookup of the first or last event.
 		expect(eventsSpy.mock.calls.length).toBeLessThanOrEqual(5);
 		expect(yieldCount).toBe(2);
@@ -119,15 +144,24 @@ test("concurrent queries for different times each get their own result", async (
 	const reader = new LogReader({ registry, sliceEvents: 400 });
 	const timesUs = [1_900_000, 400_000, 1_200_000, 1_999_999];
 	const yieldControl = (): Promise<void> => new Promise(setImmediate);
-	const results = await Promise.all(timesUs.map((atUs) => reader.handle("log.view", { location, request: { atUs } }, { onProgress: () => {}, yieldControl })));
-	for (const [i, atUs] of timesUs.entries()) expect(results[i]).toEqual(await queryUnsliced("log.view", { location, request: { atUs } }));
+	const results = await Promise.all(
+		timesUs.map((atUs) =>
+			reader.handle("log.view", { location, request: { atUs } }, { onProgress: () => {}, yieldControl }),
+		),
+	);
+	for (const [i, atUs] of timesUs.entries())
+		expect(results[i]).toEqual(await queryUnsliced("log.view", { location, request: { atUs } }));
 });
 
 test("a backward page is the same when sliced", async () => {
 	const request = { ...pageRequest, fromIndex: null, backwards: true, text: "web-3", limit: 50 };
 	let yieldCount = 0;
 	const yieldControl = async (): Promise<void> => void yieldCount++;
-	const sliced = await new LogReader({ registry, sliceEvents: 800 }).handle("log.events", { location, request }, { onProgress: () => {}, yieldControl });
+	const sliced = await new LogReader({ registry, sliceEvents: 800 }).handle(
+		"log.events",
+		{ location, request },
+		{ onProgress: () => {}, yieldControl },
+	);
 	expect(sliced).toEqual(await queryUnsliced("log.events", { location, request }));
 	// Text search costs more per event, so its slices are shorter.
 	expect(yieldCount).toBeGreaterThan(2);
@@ -142,7 +176,10 @@ describe("log comparison", () => {
 			const params = { location, other: { ...location, path: other, committedEvents: otherCount } };
 			let yieldCount = 0;
 			const yieldControl = async (): Promise<void> => void yieldCount++;
-			const sliced = await new LogReader({ registry, sliceEvents: 256 }).handle("log.compare", params, { onProgress: noProgress, yieldControl });
+			const sliced = await new LogReader({ registry, sliceEvents: 256 }).handle("log.compare", params, {
+				onProgress: noProgress,
+				yieldControl,
+			});
 			expect(sliced).toEqual(await queryUnsliced("log.compare", params));
 			expect(sliced.here === null).toBe(command === null);
 			// One block per slice.
@@ -154,7 +191,11 @@ describe("log comparison", () => {
 		const yieldControl = (): Promise<void> => Promise.reject(new QuorateError("cancelled", "Cancelled"));
 		const blocksSpy = vi.spyOn(Session.prototype, "blocks");
 		await expect(
-			new LogReader({ registry, sliceEvents: 256 }).handle("log.compare", { location, other: location }, { onProgress: noProgress, yieldControl }),
+			new LogReader({ registry, sliceEvents: 256 }).handle(
+				"log.compare",
+				{ location, other: location },
+				{ onProgress: noProgress, yieldControl },
+			),
 		).rejects.toMatchObject({
 			code: "cancelled",
 		});

@@ -1,6 +1,6 @@
 /**
- * Handles queries about recorded logs, with one handler per query. Runs on a reader thread, so it may block. Independent of live
- * runs and windows.
+ * Handles queries about recorded logs, with one handler per query. Runs on a reader thread, so it may block.
+ * Independent of live runs and windows.
  */
 
 import type { ServiceRegistry } from "../../core/node-api.ts";
@@ -69,20 +69,35 @@ export class LogReader {
 	}
 
 	/** @throws QuorateError */
-	async handle<Name extends QueryName>(query: Name, params: QueryParams<Name>, hooks: QueryHooks): Promise<QueryResult<Name>> {
-		const handler = (this.#handlers as { readonly [query: string]: (params: never, hooks: QueryHooks) => unknown })[query];
+	async handle<Name extends QueryName>(
+		query: Name,
+		params: QueryParams<Name>,
+		hooks: QueryHooks,
+	): Promise<QueryResult<Name>> {
+		const handler = (this.#handlers as { readonly [query: string]: (params: never, hooks: QueryHooks) => unknown })[
+			query
+		];
 		if (handler === undefined) throw new QuorateError("internal", `Unknown request: ${query}`);
 		return (await handler(params as never, hooks)) as QueryResult<Name>;
 	}
 
-	readonly #handlers: { readonly [Name in QueryName]: (params: QueryParams<Name>, hooks: QueryHooks) => QueryResult<Name> | Promise<QueryResult<Name>> } = {
+	readonly #handlers: {
+		readonly [Name in QueryName]: (
+			params: QueryParams<Name>,
+			hooks: QueryHooks,
+		) => QueryResult<Name> | Promise<QueryResult<Name>>;
+	} = {
 		"log.events": ({ location, request }, hooks) => queryEventPage(this.#scanContext(location, hooks), request),
 		"log.event": ({ location, request: { index } }) => {
 			const log = this.#logs.open(location);
 			const event = eventAt(log, index);
-			return { page: singleEventPage(event, log.eventCount), neighbours: event === undefined ? [] : findNeighbours(log, event) };
+			return {
+				page: singleEventPage(event, log.eventCount),
+				neighbours: event === undefined ? [] : findNeighbours(log, event),
+			};
 		},
-		"log.causality": ({ location, request: { index, limit } }, hooks) => computeCausalCone(this.#scanContext(location, hooks), index, limit),
+		"log.causality": ({ location, request: { index, limit } }, hooks) =>
+			computeCausalCone(this.#scanContext(location, hooks), index, limit),
 		"log.density": async ({ location, request }, { onProgress, yieldControl }) => {
 			requireValidRange(request);
 			let log = this.#logs.open(location);
@@ -107,11 +122,17 @@ export class LogReader {
 			return stateIndex.at(log, atUs);
 		},
 		"log.board": async ({ location, request }, hooks) => {
-			const { log, stateIndex } = await this.#advanceIndex(location, request.atUs ?? lastEventUs(this.#logs.open(location)), hooks);
+			const { log, stateIndex } = await this.#advanceIndex(
+				location,
+				request.atUs ?? lastEventUs(this.#logs.open(location)),
+				hooks,
+			);
 			return stateIndex.factsAt(log, request);
 		},
 		"log.step": ({ location, request }, hooks) =>
-			this.#logs.indexesFor(location, this.#logs.open(location)).programSteps.query(this.#scanContext(location, hooks), request),
+			this.#logs
+				.indexesFor(location, this.#logs.open(location))
+				.programSteps.query(this.#scanContext(location, hooks), request),
 		"log.traces": async ({ location, request }, hooks) => {
 			requireValidRange(request);
 			const fold = new TraceFold(request);
@@ -141,8 +162,14 @@ export class LogReader {
 		"log.clocks": ({ location, request }) => {
 			requireValidRange(request);
 			const log = this.#logs.open(location);
-			const nodes = (request.nodes ?? log.session.plan.nodes.map((_, node) => node)).filter((node) => node < log.session.plan.nodes.length);
-			const grid = { fromUs: request.fromUs, stepUs: (request.toUs - request.fromUs) / (request.points - 1), points: request.points };
+			const nodes = (request.nodes ?? log.session.plan.nodes.map((_, node) => node)).filter(
+				(node) => node < log.session.plan.nodes.length,
+			);
+			const grid = {
+				fromUs: request.fromUs,
+				stepUs: (request.toUs - request.fromUs) / (request.points - 1),
+				points: request.points,
+			};
 			const wallTimesUs = this.#logs.indexesFor(location, log).stateIndex.clocks(log, nodes, grid);
 			return { ...grid, nodes, wallUs: new Uint8Array(wallTimesUs.buffer) };
 		},
@@ -156,7 +183,11 @@ export class LogReader {
 			});
 		},
 		"log.compare": ({ location, other }, { yieldControl }) =>
-			compareLogs({ logs: () => [this.#logs.open(location), this.#logs.open(other)], sliceEvents: this.#sliceEvents, yieldControl }),
+			compareLogs({
+				logs: () => [this.#logs.open(location), this.#logs.open(other)],
+				sliceEvents: this.#sliceEvents,
+				yieldControl,
+			}),
 		labs: ({ library }) => listLabs(this.#registry, { library, summaries: this.#summaries }),
 		lab: (params) => describeLabFully(params),
 		ownLab: (params) => readUserLab(params, this.#registry),
@@ -166,7 +197,9 @@ export class LogReader {
 		}),
 		lessons: ({ language, library }) => listLessons(language, { library, summaries: this.#summaries }),
 		lesson: ({ lesson, language, library }) => ({ lesson: readLesson(lesson, language, { library }).lesson }),
-		lessonExport: ({ lesson, language, format, library }) => ({ bytes: exportLessons([readLesson(lesson, language, { library })], format) }),
+		lessonExport: ({ lesson, language, format, library }) => ({
+			bytes: exportLessons([readLesson(lesson, language, { library })], format),
+		}),
 		compile: ({ library, ...options }) => {
 			const name = options.stored === undefined ? resolveLabName(options.lab, library) : options.lab;
 			const { lab, plan, warnings } = prepareLab({ ...options, lab: name }, this.#registry);
@@ -176,7 +209,14 @@ export class LogReader {
 		prepareSearch: ({ lab, spec }) => prepareSearch(lab, spec),
 		savedBatch: ({ path }) => readSavedBatch(path),
 		setup: ({ plan, labText }) => {
-			const { variant = "", parameters = {}, untilUs = null, story = [], withoutScenario, invariants } = recoverOverrides(plan, labText);
+			const {
+				variant = "",
+				parameters = {},
+				untilUs = null,
+				story = [],
+				withoutScenario,
+				invariants,
+			} = recoverOverrides(plan, labText);
 			return {
 				variant,
 				parameters: { ...parameters },
@@ -200,9 +240,14 @@ export class LogReader {
 				guide: session.guide() ?? "",
 			};
 		},
-		summary: ({ path }) => withSession(path, "structure", (session) => ({ content: summariseSession(session), problem: serialiseProblem(session) })),
+		summary: ({ path }) =>
+			withSession(path, "structure", (session) => ({
+				content: summariseSession(session),
+				problem: serialiseProblem(session),
+			})),
 		describe: ({ path }) => withSession(path, "structure", describeSession),
-		notes: ({ path }) => withSession(path, "structure", (session) => ({ notes: [...session.notes()].slice(0, notesReturnedMax) })),
+		notes: ({ path }) =>
+			withSession(path, "structure", (session) => ({ notes: [...session.notes()].slice(0, notesReturnedMax) })),
 		addNote: ({ path, note }) => {
 			this.#logs.forget(path);
 			const writer = SessionWriter.open(path);
@@ -249,7 +294,8 @@ export class LogReader {
 		},
 		verify: ({ path, branch }, { onProgress }) => verifySession(path, { branch, registry: this.#registry, onProgress }),
 		coupling: (_, { onProgress }) => runCouplingBenchmark({ onProgress }),
-		export: ({ location, request, target }, { onProgress }) => exportLog(this.#logs.open(location), { request, target, onProgress }),
+		export: ({ location, request, target }, { onProgress }) =>
+			exportLog(this.#logs.open(location), { request, target, onProgress }),
 	};
 
 	#scanContext(location: LogLocation, { yieldControl }: QueryHooks): ScanContext {
@@ -257,7 +303,11 @@ export class LogReader {
 	}
 
 	/** Advances the state index to `atUs`, in slices. */
-	async #advanceIndex(location: LogLocation, atUs: number, { yieldControl }: QueryHooks): Promise<{ readonly log: OpenLog; readonly stateIndex: StateIndex }> {
+	async #advanceIndex(
+		location: LogLocation,
+		atUs: number,
+		{ yieldControl }: QueryHooks,
+	): Promise<{ readonly log: OpenLog; readonly stateIndex: StateIndex }> {
 		let log = this.#logs.open(location);
 		const { stateIndex } = this.#logs.indexesFor(location, log);
 		while (!stateIndex.advanceTowards(log, atUs, this.#sliceEvents)) {
@@ -286,16 +336,20 @@ function requireValidRange({ fromUs, toUs }: { readonly fromUs: number; readonly
 }
 
 function requireResultSize(bytes: number): void {
-	if (bytes > pageBytesMax) throw new QuorateError("usage", "The result is too large", { advice: "Select a shorter period or fewer nodes." });
+	if (bytes > pageBytesMax)
+		throw new QuorateError("usage", "The result is too large", { advice: "Select a shorter period or fewer nodes." });
 }
 
 async function prepareContinue({ path, branch, executor, speed }: QueryParams<"prepareContinue">): Promise<RunTask> {
 	const session = openSession(path, { damaged: "prefix" });
 	try {
 		if (session.damage !== null)
-			throw new QuorateError("session-damaged", "A damaged session can be viewed, but not continued", { kept: "The file was not changed." });
+			throw new QuorateError("session-damaged", "A damaged session can be viewed, but not continued", {
+				kept: "The file was not changed.",
+			});
 		const { finished, untilUs } = session.head(branch);
-		if (finished) throw new QuorateError("usage", "This run has ended", { advice: "To try something else, create a branch." });
+		if (finished)
+			throw new QuorateError("usage", "This run has ended", { advice: "To try something else, create a branch." });
 		await requireReproducible(session, branch);
 		const { plan, header } = session;
 		return {

@@ -12,6 +12,8 @@ const deliveredSequenceOffset = offsetOf("messageDelivered", "sequence");
 export const readWord = ({ words, start }: StoredEvent, offset: number): number => words[start + offset] as number;
 
 /** Key of a `messageSent` event. */
-export const sentMessageKey = (event: StoredEvent): string => messageKey(nodeOf(event), readWord(event, sentSequenceOffset));
+export const sentMessageKey = (event: StoredEvent): string =>
+	messageKey(nodeOf(event), readWord(event, sentSequenceOffset));
 /** Key of a `messageDelivered` event. */
-export const deliveredMessageKey = (event: StoredEvent): string => messageKey(readWord(event, deliveredFromOffset), readWord(event, deliveredSequenceOffset));
+export const deliveredMessageKey = (event: StoredEvent): string =>
+	messageKey(readWord(event, deliveredFromOffset), readWord(event, deliveredSequenceOffset));

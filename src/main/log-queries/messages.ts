@@ -30,7 +30,10 @@ const droppedOffsets = {
 	copy: offsetOf("messageDropped", "copy"),
 	reason: offsetOf("messageDropped", "reason"),
 };
-const duplicatedOffsets = { sequence: offsetOf("messageDuplicated", "sequence"), copy: offsetOf("messageDuplicated", "copy") };
+const duplicatedOffsets = {
+	sequence: offsetOf("messageDuplicated", "sequence"),
+	copy: offsetOf("messageDuplicated", "copy"),
+};
 
 const readWord = ({ words, start }: StoredEvent, offset: number): number => words[start + offset] as number;
 const copyKey = (from: number, sequence: number, copy: number): string => `${from}:${sequence}:${copy}`;
@@ -38,10 +41,15 @@ const copyKey = (from: number, sequence: number, copy: number): string => `${fro
 /** The name and type of the message that an event sends, and whether it is a reply. */
 export function identifySend(event: StoredEvent): Pick<Arrow, "name" | "type" | "isReply"> {
 	const [name, type] = [readWord(event, sentOffsets.name), event.messageType];
-	return type === undefined ? { name, isReply: readWord(event, sentOffsets.inReplyTo) !== 0 } : { name, type, isReply: isReplyType(type) };
+	return type === undefined
+		? { name, isReply: readWord(event, sentOffsets.inReplyTo) !== 0 }
+		: { name, type, isReply: isReplyType(type) };
 }
 
-/** Tracks in-flight messages. Sequence numbers are not reset on restart, so sender, sequence and copy identify a message uniquely. */
+/**
+ * Tracks in-flight messages. Sequence numbers are not reset on restart, so sender, sequence and copy identify a message
+ * uniquely.
+ */
 export class MessageTracker {
 	/** In-flight messages, oldest first. */
 	readonly open: Map<string, Arrow>;
@@ -62,7 +70,11 @@ export class MessageTracker {
 			case idOf.messageDelivered:
 				return this.#onEnded(
 					event,
-					copyKey(readWord(event, deliveredOffsets.from), readWord(event, deliveredOffsets.sequence), readWord(event, deliveredOffsets.copy)),
+					copyKey(
+						readWord(event, deliveredOffsets.from),
+						readWord(event, deliveredOffsets.sequence),
+						readWord(event, deliveredOffsets.copy),
+					),
 					-1,
 				);
 			case idOf.messageDropped:
@@ -107,7 +119,9 @@ export class MessageTracker {
 		if (inFlight === undefined) return undefined;
 		this.open.delete(key);
 		const ended = { ...inFlight, endIndex: event.index, endUs: atUsOf(event) };
-		return reason < 0 ? { ...ended, fate: "delivered" } : { ...ended, fate: "lost", reason: dropReasons[reason] ?? null };
+		return reason < 0
+			? { ...ended, fate: "delivered" }
+			: { ...ended, fate: "lost", reason: dropReasons[reason] ?? null };
 	}
 }
 
@@ -129,7 +143,8 @@ export async function findMessagesInRange(
 	{ fromUs, toUs, nodes, limit }: MessageRange,
 ): Promise<{ readonly messages: readonly Arrow[]; readonly truncated: boolean }> {
 	const nodeFilter = nodes === null ? null : new Set(nodes);
-	const isMatch = (arrow: Arrow): boolean => arrow.endUs >= fromUs && (nodeFilter === null || nodeFilter.has(arrow.from) || nodeFilter.has(arrow.to));
+	const isMatch = (arrow: Arrow): boolean =>
+		arrow.endUs >= fromUs && (nodeFilter === null || nodeFilter.has(arrow.from) || nodeFilter.has(arrow.to));
 	const tracker = new MessageTracker();
 	const matches: Arrow[] = [];
 	let scannedAfterCount = 0;
@@ -143,7 +158,8 @@ export async function findMessagesInRange(
 		return truncated || (isAfter && (tracker.open.size === 0 || ++scannedAfterCount > lookAheadEvents));
 	});
 	for (const arrow of tracker.open.values()) {
-		if (arrow.sentUs > toUs || (nodeFilter !== null && !nodeFilter.has(arrow.from) && !nodeFilter.has(arrow.to))) continue;
+		if (arrow.sentUs > toUs || (nodeFilter !== null && !nodeFilter.has(arrow.from) && !nodeFilter.has(arrow.to)))
+			continue;
 		if (matches.length >= limit) truncated = true;
 		else matches.push(arrow);
 	}

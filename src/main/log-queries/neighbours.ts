@@ -1,6 +1,6 @@
 /**
- * Finds the events related to an event: the previous and next one on its node, the other end of its message, and its request or
- * reply. Scans are bounded.
+ * Finds the events related to an event: the previous and next one on its node, the other end of its message, and its
+ * request or reply. Scans are bounded.
  */
 
 import type { CallReply } from "../../shared/contract/calls.ts";
@@ -25,7 +25,12 @@ export function findNeighbours(log: OpenLog, origin: StoredEvent): readonly Neig
 	const neighbours: Neighbour[] = [];
 	const add = (event: StoredEvent, relation: Neighbour["relation"]): void => {
 		if (neighbours.length < neighboursMax)
-			neighbours.push({ index: event.index, atUs: atUsOf(event), relation, text: formatEventText(event, plan).slice(0, 1_000) });
+			neighbours.push({
+				index: event.index,
+				atUs: atUsOf(event),
+				relation,
+				text: formatEventText(event, plan).slice(0, 1_000),
+			});
 	};
 	scanBackward(log, origin, add);
 	scanForward(log, origin, add);
@@ -76,7 +81,8 @@ function scanForward({ session, branch, eventCount }: OpenLog, origin: StoredEve
 	for (const event of session.events({ branch, fromIndex: origin.index + 1, toIndex: eventCount - 1 })) {
 		if (++scannedCount > neighbourScanMax || (hasFoundNext && originMessageKey === null && requestKey === null)) return;
 		const kind = kindOf(event);
-		if (kind === idOf.messageDelivered && originMessageKey !== null && deliveredMessageKey(event) === originMessageKey) add(event, "delivery");
+		if (kind === idOf.messageDelivered && originMessageKey !== null && deliveredMessageKey(event) === originMessageKey)
+			add(event, "delivery");
 		else if (
 			kind === idOf.messageDropped &&
 			originMessageKey !== null &&

@@ -1,6 +1,6 @@
 /**
- * LRU cache of sessions open for reading and of the indexes of their logs. A file that is still being written is refreshed
- * incrementally when it has more committed events than were read.
+ * LRU cache of sessions open for reading and of the indexes of their logs. A file that is still being written is
+ * refreshed incrementally when it has more committed events than were read.
  */
 
 import type { ServiceRegistry } from "../../core/node-api.ts";
@@ -91,7 +91,11 @@ export class OpenLogs {
 	}
 
 	#openFile(path: string, salvage: boolean): OpenFile {
-		return { path, salvage, session: openSession(path, { damaged: salvage ? "prefix" : "refuse", depth: "structure" }) };
+		return {
+			path,
+			salvage,
+			session: openSession(path, { damaged: salvage ? "prefix" : "refuse", depth: "structure" }),
+		};
 	}
 
 	#reopen(file: OpenFile): void {

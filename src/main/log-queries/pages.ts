@@ -1,4 +1,7 @@
-/** Pages through events, forwards or backwards, filtered by index, time, kind, node and text. The work per page is bounded. */
+/**
+ * Pages through events, forwards or backwards, filtered by index, time, kind, node and text. The work per page is
+ * bounded.
+ */
 
 import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import { recordLengthWord } from "../../shared/events/event-record.ts";
@@ -36,7 +39,15 @@ class PageBuilder {
 		this.#wordCount += length;
 	}
 
-	page({ backwards, nextIndex, eventCount }: { readonly backwards: boolean; readonly nextIndex: number | null; readonly eventCount: number }): EventPage {
+	page({
+		backwards,
+		nextIndex,
+		eventCount,
+	}: {
+		readonly backwards: boolean;
+		readonly nextIndex: number | null;
+		readonly eventCount: number;
+	}): EventPage {
 		if (backwards) {
 			this.indexes.reverse();
 			this.#records.reverse();
@@ -98,9 +109,14 @@ export async function queryEventPage(context: ScanContext, request: PageRequest)
 		if (matches(event)) builder.add(event);
 		return false;
 	};
-	const range = { fromIndex: request.fromIndex ?? 0, toIndex: request.toIndex ?? eventCount - 1, isBackwards: backwards };
+	const range = {
+		fromIndex: request.fromIndex ?? 0,
+		toIndex: request.toIndex ?? eventCount - 1,
+		isBackwards: backwards,
+	};
 	const timeRange = backwards ? {} : { fromUs: fromUs ?? 0, toUs: toUs ?? Number.MAX_SAFE_INTEGER };
-	const sliceEvents = request.text === null ? context.sliceEvents : Math.max(1, Math.floor(context.sliceEvents / textCostEvents));
+	const sliceEvents =
+		request.text === null ? context.sliceEvents : Math.max(1, Math.floor(context.sliceEvents / textCostEvents));
 	await scanInSlices({ ...context, sliceEvents }, { ...range, ...timeRange }, visit);
 	return builder.page({ backwards, nextIndex, eventCount });
 }

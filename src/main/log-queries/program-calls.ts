@@ -1,4 +1,7 @@
-/** Links the events of program messages: a delivery to its send, and a request to its reply by `msg_id` and `in_reply_to`. */
+/**
+ * Links the events of program messages: a delivery to its send, and a request to its reply by `msg_id` and
+ * `in_reply_to`.
+ */
 import { bodyOf, offsetOf, readUs } from "../../shared/events/event-record.ts";
 import { type CallIds, readCallIds } from "../../shared/events/program-messages.ts";
 import { idOf, iterateBackwards, kindOf, nodeOf, type OpenLog } from "../session-store/log-location.ts";
@@ -12,8 +15,14 @@ const scanEventsMax = 50_000;
 
 const callIdsOf = ({ words, start }: StoredEvent): CallIds => readCallIds(bodyOf(words, start));
 
-const isProgramSendBetween = (event: StoredEvent, { from, to }: { readonly from: number; readonly to: number }): boolean =>
-	event.messageType !== undefined && kindOf(event) === idOf.messageSent && nodeOf(event) === from && readWord(event, toOffset) === to;
+const isProgramSendBetween = (
+	event: StoredEvent,
+	{ from, to }: { readonly from: number; readonly to: number },
+): boolean =>
+	event.messageType !== undefined &&
+	kindOf(event) === idOf.messageSent &&
+	nodeOf(event) === from &&
+	readWord(event, toOffset) === to;
 
 export function findSend({ session, branch }: OpenLog, delivery: StoredEvent): StoredEvent | undefined {
 	const [key, sentUs] = [deliveredMessageKey(delivery), readUs(delivery.words, delivery.start + sentUsOffset)];
@@ -36,9 +45,17 @@ function findRequest(log: OpenLog, reply: StoredEvent): StoredEvent | undefined 
 	/** The latest delivery of each message before the reply. */
 	const deliveries = new Map<string, StoredEvent>();
 	for (const event of iterateBackwards(log, reply.index - 1, Math.max(0, reply.index - scanEventsMax))) {
-		if (kindOf(event) === idOf.messageDelivered && nodeOf(event) === route.to && !deliveries.has(deliveredMessageKey(event)))
+		if (
+			kindOf(event) === idOf.messageDelivered &&
+			nodeOf(event) === route.to &&
+			!deliveries.has(deliveredMessageKey(event))
+		)
 			deliveries.set(deliveredMessageKey(event), event);
-		else if (isProgramSendBetween(event, route) && deliveries.has(sentMessageKey(event)) && callIdsOf(event).id === inReplyTo)
+		else if (
+			isProgramSendBetween(event, route) &&
+			deliveries.has(sentMessageKey(event)) &&
+			callIdsOf(event).id === inReplyTo
+		)
 			return deliveries.get(sentMessageKey(event));
 	}
 	return undefined;

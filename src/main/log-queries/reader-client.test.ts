@@ -30,7 +30,9 @@ it("cancels queued queries, and a running one at its next yield", async () => {
 	expect(await Promise.all(results)).toEqual([...controllers.slice(0, -1).map(() => "cancelled"), 111]);
 	const aborted = new AbortController();
 	aborted.abort();
-	await expect(reader.query("labs", { library: folder.path }, { signal: aborted.signal })).rejects.toMatchObject({ code: "cancelled" });
+	await expect(reader.query("labs", { library: folder.path }, { signal: aborted.signal })).rejects.toMatchObject({
+		code: "cancelled",
+	});
 });
 
 it("defers queries about a file during exclusive access and resumes them afterwards", async () => {

@@ -1,6 +1,6 @@
 /**
- * Promise-based client for a reader thread. Starts the thread on first use and again after a crash; `close` terminates it
- * immediately. Never blocks.
+ * Promise-based client for a reader thread. Starts the thread on first use and again after a crash; `close` terminates
+ * it immediately. Never blocks.
  */
 
 import { Worker } from "node:worker_threads";
@@ -19,7 +19,10 @@ interface PendingQuery {
 }
 
 function extractPath(params: unknown): string | undefined {
-	const { path, location } = (params ?? {}) as { readonly path?: string; readonly location?: { readonly path?: string } };
+	const { path, location } = (params ?? {}) as {
+		readonly path?: string;
+		readonly location?: { readonly path?: string };
+	};
 	return location?.path ?? path;
 }
 
@@ -47,7 +50,11 @@ export class ReaderClient {
 	}
 
 	/** @throws QuorateError the reader's own error; `cancelled` on abort or close; `too-busy` */
-	query<Name extends QueryName>(name: Name, params: QueryParams<Name>, options: RequestOptions = {}): Promise<QueryResult<Name>> {
+	query<Name extends QueryName>(
+		name: Name,
+		params: QueryParams<Name>,
+		options: RequestOptions = {},
+	): Promise<QueryResult<Name>> {
 		const { onProgress, signal } = options;
 		if (signal?.aborted === true) return Promise.reject(new QuorateError("cancelled", "Cancelled"));
 		if (this.#closing !== null) return Promise.reject(new QuorateError("cancelled", "Quorate is closing"));
@@ -55,7 +62,9 @@ export class ReaderClient {
 		const lock = path === undefined || name === "forget" ? undefined : this.#locks.get(path);
 		if (lock !== undefined) return lock.then(() => this.query(name, params, options));
 		if (this.#pending.size >= pendingMax)
-			return Promise.reject(new QuorateError("too-busy", "Too many requests are waiting", { advice: "Try again in a moment." }));
+			return Promise.reject(
+				new QuorateError("too-busy", "Too many requests are waiting", { advice: "Try again in a moment." }),
+			);
 		const id = ++this.#lastId;
 		const { promise, resolve, reject } = Promise.withResolvers<QueryResult<Name>>();
 		const cancel = (): void => this.#worker?.postMessage({ kind: "cancel", id } satisfies ToReader);
@@ -67,15 +76,17 @@ export class ReaderClient {
 	}
 
 	/**
-	 * Runs `work` while the reader has the file closed, because a writer that opens it changes its journal mode. Waits for pending
-	 * queries about the file and defers new ones. `work` must not query that file through this reader.
+	 * Runs `work` while the reader has the file closed, because a writer that opens it changes its journal mode. Waits
+	 * for pending queries about the file and defers new ones. `work` must not query that file through this reader.
 	 */
 	async withExclusiveAccess<Result>(path: string, work: () => Promise<Result>): Promise<Result> {
 		for (let lock = this.#locks.get(path); lock !== undefined; lock = this.#locks.get(path)) await lock;
 		const { promise, resolve } = Promise.withResolvers<void>();
 		this.#locks.set(path, promise);
 		try {
-			await Promise.all([...this.#pending.values()].flatMap((pending) => (pending.path === path ? [pending.settled] : [])));
+			await Promise.all(
+				[...this.#pending.values()].flatMap((pending) => (pending.path === path ? [pending.settled] : [])),
+			);
 			await this.query("forget", { path });
 			return await work();
 		} finally {
@@ -100,7 +111,10 @@ export class ReaderClient {
 
 	#ensureWorker(): Worker {
 		if (this.#worker !== null) return this.#worker;
-		const worker = new Worker(threadEntry("reader-thread"), { name: "reader", resourceLimits: { maxOldGenerationSizeMb: heapMb } });
+		const worker = new Worker(threadEntry("reader-thread"), {
+			name: "reader",
+			resourceLimits: { maxOldGenerationSizeMb: heapMb },
+		});
 		this.#worker = worker;
 		worker.on("message", (message: FromReader) => this.#onMessage(message));
 		let cause: unknown;

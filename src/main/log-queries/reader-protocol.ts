@@ -1,6 +1,6 @@
 /**
- * Requests and responses of a reader thread, as plain data. Reading, checking and re-running a session file is too slow for the
- * thread that serves the window.
+ * Requests and responses of a reader thread, as plain data. Reading, checking and re-running a session file is too slow
+ * for the thread that serves the window.
  */
 
 import type { SweepSpec } from "../../shared/batch/sweep-spec.ts";
@@ -61,45 +61,88 @@ interface InLibrary {
 
 interface OtherQueries {
 	readonly labs: { readonly params: InLibrary; readonly result: CallReply<"labs.list"> };
-	readonly lab: { readonly params: InLibrary & { readonly lab: string; readonly stored?: StoredLab | undefined }; readonly result: CallReply<"labs.describe"> };
+	readonly lab: {
+		readonly params: InLibrary & { readonly lab: string; readonly stored?: StoredLab | undefined };
+		readonly result: CallReply<"labs.describe">;
+	};
 	/** Reads and compiles a user's own lab file. */
-	readonly ownLab: { readonly params: { readonly path: string; readonly fileName: string }; readonly result: UserLabResult };
+	readonly ownLab: {
+		readonly params: { readonly path: string; readonly fileName: string };
+		readonly result: UserLabResult;
+	};
 	readonly checkLab: { readonly params: EditorCheck; readonly result: CallReply<"editor.check"> };
 	readonly scenario: {
 		readonly params: { readonly location: LogLocation; readonly plan: Plan; readonly labText: string };
 		readonly result: CallReply<"editor.scenario">;
 	};
-	readonly lessons: { readonly params: InLibrary & CallRequest<"lessons.list">; readonly result: CallReply<"lessons.list"> };
-	readonly lesson: { readonly params: InLibrary & CallRequest<"lessons.read">; readonly result: CallReply<"lessons.read"> };
-	readonly lessonExport: { readonly params: InLibrary & CallRequest<"lessons.export">; readonly result: { readonly bytes: Uint8Array } };
+	readonly lessons: {
+		readonly params: InLibrary & CallRequest<"lessons.list">;
+		readonly result: CallReply<"lessons.list">;
+	};
+	readonly lesson: {
+		readonly params: InLibrary & CallRequest<"lessons.read">;
+		readonly result: CallReply<"lessons.read">;
+	};
+	readonly lessonExport: {
+		readonly params: InLibrary & CallRequest<"lessons.export">;
+		readonly result: { readonly bytes: Uint8Array };
+	};
 	readonly compile: { readonly params: InLibrary & LabOptions; readonly result: CompiledRequest };
 	/** Recovers the overrides with which a plan was compiled from its lab. */
-	readonly setup: { readonly params: { readonly plan: Plan; readonly labText: string }; readonly result: CallReply<"runs.setup"> };
-	readonly prepareSweep: { readonly params: { readonly lab: LabText; readonly spec: SweepSpec }; readonly result: SweepSetup };
-	readonly prepareSearch: { readonly params: { readonly lab: LabText; readonly spec: SearchSpec }; readonly result: SearchSetup };
+	readonly setup: {
+		readonly params: { readonly plan: Plan; readonly labText: string };
+		readonly result: CallReply<"runs.setup">;
+	};
+	readonly prepareSweep: {
+		readonly params: { readonly lab: LabText; readonly spec: SweepSpec };
+		readonly result: SweepSetup;
+	};
+	readonly prepareSearch: {
+		readonly params: { readonly lab: LabText; readonly spec: SearchSpec };
+		readonly result: SearchSetup;
+	};
 	readonly savedBatch: { readonly params: { readonly path: string }; readonly result: SavedBatch | null };
-	readonly "log.compare": { readonly params: { readonly location: LogLocation; readonly other: LogLocation }; readonly result: CallReply<"log.compare"> };
+	readonly "log.compare": {
+		readonly params: { readonly location: LogLocation; readonly other: LogLocation };
+		readonly result: CallReply<"log.compare">;
+	};
 	readonly open: { readonly params: { readonly location: LogLocation }; readonly result: OpenedBranch };
 	/** Summary of a file for the session library. */
 	readonly summary: {
 		readonly params: { readonly path: string };
 		readonly result: Pick<CallReply<"sessions.list">["sessions"][number], "content" | "problem">;
 	};
-	readonly describe: { readonly params: { readonly path: string }; readonly result: Omit<CallReply<"sessions.describe">, "session"> };
+	readonly describe: {
+		readonly params: { readonly path: string };
+		readonly result: Omit<CallReply<"sessions.describe">, "session">;
+	};
 	readonly notes: { readonly params: { readonly path: string }; readonly result: CallReply<"notes.list"> };
 	readonly addNote: {
 		readonly params: {
 			readonly path: string;
-			readonly note: { readonly branch: number; readonly eventIndex: number; readonly wallMs: number; readonly text: string };
+			readonly note: {
+				readonly branch: number;
+				readonly eventIndex: number;
+				readonly wallMs: number;
+				readonly text: string;
+			};
 		};
 		readonly result: CallReply<"notes.add">;
 	};
 	readonly changeNote: { readonly params: { readonly path: string; readonly note: NoteChange }; readonly result: null };
 	readonly prepareFork: { readonly params: { readonly options: BranchOptions }; readonly result: RunTask };
-	readonly prepareRerun: { readonly params: { readonly path: string; readonly branch: number }; readonly result: Rerun };
+	readonly prepareRerun: {
+		readonly params: { readonly path: string; readonly branch: number };
+		readonly result: Rerun;
+	};
 	/** Builds the task that resumes an interrupted recording. */
 	readonly prepareContinue: {
-		readonly params: { readonly path: string; readonly branch: number; readonly executor: ExecutorOverrides; readonly speed: RunTask["speed"] };
+		readonly params: {
+			readonly path: string;
+			readonly branch: number;
+			readonly executor: ExecutorOverrides;
+			readonly speed: RunTask["speed"];
+		};
 		readonly result: RunTask;
 	};
 	/** Closes the file, so that it can be moved. */
@@ -109,16 +152,29 @@ interface OtherQueries {
 	/** Copies a session to a single file, even while it is being read. */
 	readonly copy: { readonly params: { readonly path: string; readonly target: string }; readonly result: null };
 	/** Lists the graded questions of lessons. */
-	readonly questions: { readonly params: { readonly lessons: readonly AssignedLesson[] }; readonly result: readonly LessonQuestions[] };
+	readonly questions: {
+		readonly params: { readonly lessons: readonly AssignedLesson[] };
+		readonly result: readonly LessonQuestions[];
+	};
 	/** Extracts one run of a session into its own file. */
-	readonly takeRun: { readonly params: { readonly path: string; readonly run: number; readonly target: string }; readonly result: null };
+	readonly takeRun: {
+		readonly params: { readonly path: string; readonly run: number; readonly target: string };
+		readonly result: null;
+	};
 	/** Runs the full integrity check on a file. */
 	readonly check: { readonly params: { readonly path: string }; readonly result: null };
-	readonly verify: { readonly params: { readonly path: string; readonly branch: number | null }; readonly result: VerifyReport };
+	readonly verify: {
+		readonly params: { readonly path: string; readonly branch: number | null };
+		readonly result: VerifyReport;
+	};
 	/** Runs the coupling benchmark on this computer, on its own threads. */
 	readonly coupling: { readonly params: null; readonly result: CouplingReport };
 	readonly export: {
-		readonly params: { readonly location: LogLocation; readonly request: Omit<CallRequest<"jobs.export">, "run">; readonly target: string };
+		readonly params: {
+			readonly location: LogLocation;
+			readonly request: Omit<CallRequest<"jobs.export">, "run">;
+			readonly target: string;
+		};
 		readonly result: { readonly bytes: number };
 	};
 }
@@ -136,7 +192,9 @@ export interface ReaderRequest {
 }
 
 /** A new request, or the cancellation of one. */
-export type ToReader = ({ readonly kind: "request" } & ReaderRequest) | { readonly kind: "cancel"; readonly id: number };
+export type ToReader =
+	| ({ readonly kind: "request" } & ReaderRequest)
+	| { readonly kind: "cancel"; readonly id: number };
 
 export type FromReader =
 	| { readonly kind: "result"; readonly id: number; readonly result: unknown }

@@ -1,6 +1,6 @@
 /**
- * Entry of a reader thread: answers the lab service's queries about recorded logs, interleaving them cooperatively and dropping
- * cancelled ones.
+ * Entry of a reader thread: answers the lab service's queries about recorded logs, interleaving them cooperatively and
+ * dropping cancelled ones.
  */
 import { parentPort } from "node:worker_threads";
 import { registry } from "../../os/registry.ts";
@@ -19,7 +19,8 @@ const progressIntervalMs = 100;
 let lastProgressMs = 0;
 
 const post = (message: FromReader): void => port.postMessage(message);
-const postError = (id: number, error: unknown): void => post({ kind: "error", id, error: serialiseError(translateFileSystemError(error) ?? error, "thread") });
+const postError = (id: number, error: unknown): void =>
+	post({ kind: "error", id, error: serialiseError(translateFileSystemError(error) ?? error, "thread") });
 
 async function runQuery({ id, query, params }: ReaderRequest, yieldControl: () => Promise<void>): Promise<void> {
 	try {
@@ -29,7 +30,11 @@ async function runQuery({ id, query, params }: ReaderRequest, yieldControl: () =
 			lastProgressMs = nowMs;
 			post({ kind: "progress", id, done, total });
 		};
-		post({ kind: "result", id, result: await reader.handle(query, params as never, { onProgress: reportProgress, yieldControl }) });
+		post({
+			kind: "result",
+			id,
+			result: await reader.handle(query, params as never, { onProgress: reportProgress, yieldControl }),
+		});
 	} catch (error) {
 		postError(id, error);
 	}
@@ -40,4 +45,6 @@ const scheduler = new RequestScheduler({
 	drop: ({ id }) => postError(id, cancelledError()),
 	pollMessages: () => new Promise(setImmediate),
 });
-port.on("message", (message: ToReader) => (message.kind === "cancel" ? scheduler.cancel(message.id) : scheduler.enqueue(message)));
+port.on("message", (message: ToReader) =>
+	message.kind === "cancel" ? scheduler.cancel(message.id) : scheduler.enqueue(message),
+);

@@ -78,7 +78,17 @@ describe("log queries", () => {
 			for (const id of [11, 12, 13]) reader.enqueue(id, "log.events");
 		});
 		const trace = await reader.finalTrace();
-		expect(trace.filter((entry) => !entry.endsWith("answered"))).toEqual(["1.1", "2.1", "1.2", "11.1", "2.2", "12.1", "1.3", "13.1", "2.3"]);
+		expect(trace.filter((entry) => !entry.endsWith("answered"))).toEqual([
+			"1.1",
+			"2.1",
+			"1.2",
+			"11.1",
+			"2.2",
+			"12.1",
+			"1.3",
+			"13.1",
+			"2.3",
+		]);
 	});
 
 	test("an exclusive request waits for running queries, then runs alone", async () => {

@@ -1,9 +1,10 @@
 /**
  * Cooperative scheduler for a reader's requests, independent of threads and logs.
  *
- * Log queries are interleaved: each runs until its next yield, and a new one waits for at most one such step. Other requests may
- * change files, so they wait for all running queries and then run exclusively. Queries that overtake a waiting exclusive request run
- * without interleaving, so that it does not starve. A cancelled request is dropped from the queue or stopped at its next yield.
+ * Log queries are interleaved: each runs until its next yield, and a new one waits for at most one such step. Other
+ * requests may change files, so they wait for all running queries and then run exclusively. Queries that overtake a
+ * waiting exclusive request run without interleaving, so that it does not starve. A cancelled request is dropped from
+ * the queue or stopped at its next yield.
  */
 import { QuorateError } from "../../shared/errors.ts";
 import type { ReaderRequest } from "./reader-protocol.ts";
@@ -11,7 +12,8 @@ import type { ReaderRequest } from "./reader-protocol.ts";
 export interface RequestSchedulerDependencies {
 	/**
 	 * Never rejects.
-	 * @param yieldControl to call wherever the work can be interrupted; throws QuorateError `cancelled` after cancellation
+	 * @param yieldControl to call wherever the work can be interrupted; throws QuorateError `cancelled` after
+	 * cancellation
 	 */
 	handle(request: ReaderRequest, yieldControl: () => Promise<void>): Promise<void>;
 	/** Called for a request that was cancelled before it started. */
@@ -122,7 +124,9 @@ export class RequestScheduler {
 
 	#startNext(): RunningRequest | undefined {
 		const isIdle = this.#running.length === 0;
-		const index = this.#queue.findIndex((candidate, position) => (isIdle && position === 0) || (canInterleave(candidate) && !this.#isExclusiveRunning()));
+		const index = this.#queue.findIndex(
+			(candidate, position) => (isIdle && position === 0) || (canInterleave(candidate) && !this.#isExclusiveRunning()),
+		);
 		const request = this.#queue[index];
 		if (request === undefined) return undefined;
 		const isUninterrupted = this.#queue.slice(0, index).some((other) => !canInterleave(other));

@@ -1,7 +1,7 @@
 /**
- * Scans a range of a log in slices, so that a long scan does not block other queries. These may reopen the file, so each slice
- * fetches the log again and continues at the next index. No event is visited twice, and events appended after the start are ignored.
- * Runs on the reader thread.
+ * Scans a range of a log in slices, so that a long scan does not block other queries. These may reopen the file, so
+ * each slice fetches the log again and continues at the next index. No event is visited twice, and events appended
+ * after the start are ignored. Runs on the reader thread.
  */
 
 import { iterateBackwards, type OpenLog } from "../session-store/log-location.ts";
@@ -28,7 +28,11 @@ export async function scanInSlices(
 	visit: (event: StoredEvent, log: OpenLog) => boolean,
 ): Promise<void> {
 	const lastIndex = log().eventCount - 1;
-	const range = { ...scanRange, fromIndex: scanRange.fromIndex ?? 0, toIndex: Math.min(scanRange.toIndex ?? lastIndex, lastIndex) };
+	const range = {
+		...scanRange,
+		fromIndex: scanRange.fromIndex ?? 0,
+		toIndex: Math.min(scanRange.toIndex ?? lastIndex, lastIndex),
+	};
 	for (;;) {
 		const current = log();
 		let budget = sliceEvents;
@@ -47,7 +51,12 @@ export async function scanInSlices(
 	}
 }
 
-function readEvents(log: OpenLog, { isBackwards, ...range }: ScanRange & { readonly fromIndex: number; readonly toIndex: number }): Iterable<StoredEvent> {
+function readEvents(
+	log: OpenLog,
+	{ isBackwards, ...range }: ScanRange & { readonly fromIndex: number; readonly toIndex: number },
+): Iterable<StoredEvent> {
 	if (range.toIndex < range.fromIndex) return [];
-	return isBackwards === true ? iterateBackwards(log, range.toIndex, range.fromIndex) : log.session.events({ ...range, branch: log.branch });
+	return isBackwards === true
+		? iterateBackwards(log, range.toIndex, range.fromIndex)
+		: log.session.events({ ...range, branch: log.branch });
 }

@@ -1,6 +1,6 @@
 /**
- * Regardless of earlier queries, the state at a time equals the state computed from the start of the log, and costs a bounded number
- * of events.
+ * Regardless of earlier queries, the state at a time equals the state computed from the start of the log, and costs a
+ * bounded number of events.
  */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -33,21 +33,32 @@ describe.each(runs)("seeking in %s", (lab, overrides) => {
 	const names = log.kernel.plan.names.map((_, index) => index);
 
 	test("matches a fold from the start, in any query order, while the log grows", () => {
-		const seek = fc.record({ growthEvents: fc.integer({ min: 0, max: 400 }), positionPermille: fc.integer({ min: 0, max: 1_100 }), isAtEvent: fc.boolean() });
+		const seek = fc.record({
+			growthEvents: fc.integer({ min: 0, max: 400 }),
+			positionPermille: fc.integer({ min: 0, max: 1_100 }),
+			isAtEvent: fc.boolean(),
+		});
 		fc.assert(
-			fc.property(fc.array(seek, { minLength: 1, maxLength: 8 }), fc.integer({ min: 20, max: 400 }), (seeks, spacingEvents) => {
-				let visibleEvents = Math.ceil(log.events.length / 4);
-				const stateIndex = new StateIndex(log.open(visibleEvents), registry, { spacingEvents, checkpointsMax: 6 });
-				for (const { growthEvents, positionPermille, isAtEvent } of seeks) {
-					visibleEvents = Math.min(log.events.length, visibleEvents + (growthEvents > 300 ? log.events.length : growthEvents));
-					const openLog = log.open(visibleEvents);
-					const atUs = isAtEvent
-						? log.atUs(Math.min(visibleEvents - 1, Math.floor((visibleEvents * positionPermille) / 1_000)))
-						: Math.floor((log.endUs * positionPermille) / 1_000);
-					const actual = { ...stateIndex.at(openLog, atUs), facts: stateIndex.factsAt(openLog, { atUs, names }) };
-					expect(actual).toEqual(foldFromStart(openLog, atUs, names));
-				}
-			}),
+			fc.property(
+				fc.array(seek, { minLength: 1, maxLength: 8 }),
+				fc.integer({ min: 20, max: 400 }),
+				(seeks, spacingEvents) => {
+					let visibleEvents = Math.ceil(log.events.length / 4);
+					const stateIndex = new StateIndex(log.open(visibleEvents), registry, { spacingEvents, checkpointsMax: 6 });
+					for (const { growthEvents, positionPermille, isAtEvent } of seeks) {
+						visibleEvents = Math.min(
+							log.events.length,
+							visibleEvents + (growthEvents > 300 ? log.events.length : growthEvents),
+						);
+						const openLog = log.open(visibleEvents);
+						const atUs = isAtEvent
+							? log.atUs(Math.min(visibleEvents - 1, Math.floor((visibleEvents * positionPermille) / 1_000)))
+							: Math.floor((log.endUs * positionPermille) / 1_000);
+						const actual = { ...stateIndex.at(openLog, atUs), facts: stateIndex.factsAt(openLog, { atUs, names }) };
+						expect(actual).toEqual(foldFromStart(openLog, atUs, names));
+					}
+				},
+			),
 			{ seed: 9, numRuns: 15 },
 		);
 	});
@@ -76,7 +87,8 @@ test("an invariant fails exactly from the time of the violating event", () => {
 	const failedCheck = stateIndex.at(openLog, log.endUs).checks.find(({ ok }) => !ok);
 	const violation = failedCheck?.evidence[0];
 	expect(violation).toBeDefined();
-	const isOkAt = (atUs: number): boolean | undefined => stateIndex.at(openLog, atUs).checks.find(({ id }) => id === failedCheck?.id)?.ok;
+	const isOkAt = (atUs: number): boolean | undefined =>
+		stateIndex.at(openLog, atUs).checks.find(({ id }) => id === failedCheck?.id)?.ok;
 	expect([isOkAt((violation?.atUs ?? 0) - 1), isOkAt(violation?.atUs ?? 0)]).toEqual([true, false]);
 });
 

@@ -1,7 +1,7 @@
 /**
- * Reconstructs the state at any time by running the folds (incremental reducers over events) of a live run over the log. The leading
- * folds, which have advanced furthest, save checkpoints at intervals. A backward seek resumes from the nearest checkpoint, so it
- * reads a bounded part of the log.
+ * Reconstructs the state at any time by running the folds (incremental reducers over events) of a live run over the
+ * log. The leading folds, which have advanced furthest, save checkpoints at intervals. A backward seek resumes from the
+ * nearest checkpoint, so it reads a bounded part of the log.
  */
 import { CheckSet } from "../../core/checks/check-set.ts";
 import { ClockHistory } from "../../core/clock-history.ts";
@@ -37,20 +37,34 @@ class Folds {
 	}
 
 	static fresh(plan: Plan, registry: ServiceRegistry): Folds {
-		return new Folds({ view: new Projection(plan), checks: new CheckSet(plan, registry), messages: new MessageTracker(), facts: new LatestFacts() });
+		return new Folds({
+			view: new Projection(plan),
+			checks: new CheckSet(plan, registry),
+			messages: new MessageTracker(),
+			facts: new LatestFacts(),
+		});
 	}
 
 	/** The clone's checks share data with the original, so the clone must not advance beyond it. */
 	clone(): Folds {
 		const { view, checks, messages, facts } = this;
-		const copy = new Folds({ view: view.clone(), checks: checks.clone(), messages: new MessageTracker(messages.open), facts: facts.clone() });
+		const copy = new Folds({
+			view: view.clone(),
+			checks: checks.clone(),
+			messages: new MessageTracker(messages.open),
+			facts: facts.clone(),
+		});
 		copy.nextIndex = this.nextIndex;
 		copy.atUs = this.atUs;
 		return copy;
 	}
 
 	/** Applies events up to and including `atUs`, at most `eventsMax` of them. @returns whether `atUs` was reached */
-	advance({ session, branch, eventCount }: OpenLog, atUs: number, { eventsMax, onFolded }: AdvanceOptions = { eventsMax: Number.POSITIVE_INFINITY }): boolean {
+	advance(
+		{ session, branch, eventCount }: OpenLog,
+		atUs: number,
+		{ eventsMax, onFolded }: AdvanceOptions = { eventsMax: Number.POSITIVE_INFINITY },
+	): boolean {
 		const { view, checks, messages, facts } = this;
 		let budget = eventsMax;
 		for (const event of session.events({ branch, fromIndex: this.nextIndex, toIndex: eventCount - 1 })) {
@@ -111,7 +125,10 @@ export class StateIndex {
 	#spacingEvents: number;
 	#nextCheckpointIndex: number;
 	#recentFolds: Folds[] = [];
-	/** Event count of the log when the leading folds were finalised at the end of the run, or -1. Finalised folds cannot advance. */
+	/**
+	 * Event count of the log when the leading folds were finalised at the end of the run, or -1. Finalised folds cannot
+	 * advance.
+	 */
 	#finalisedEventCount = -1;
 
 	constructor(log: OpenLog, registry: ServiceRegistry, options: StateIndexOptions = {}) {
@@ -119,7 +136,8 @@ export class StateIndex {
 		this.#plan = plan;
 		this.#registry = registry;
 		this.#checkpointsMax =
-			options.checkpointsMax ?? Math.max(checkpointLimitMin, Math.min(checkpointLimitMax, Math.floor(checkpointsTimesNodes / plan.nodes.length)));
+			options.checkpointsMax ??
+			Math.max(checkpointLimitMin, Math.min(checkpointLimitMax, Math.floor(checkpointsTimesNodes / plan.nodes.length)));
 		this.#initialSpacingEvents = options.spacingEvents ?? spacingEventsDefault;
 		this.#spacingEvents = this.#initialSpacingEvents;
 		this.#nextCheckpointIndex = this.#spacingEvents;
@@ -130,8 +148,8 @@ export class StateIndex {
 	}
 
 	/**
-	 * Advances the leading folds towards `atUs` by at most `eventsMax` events. A first visit may need the whole log; a backward seek
-	 * is short and is left to the query.
+	 * Advances the leading folds towards `atUs` by at most `eventsMax` events. A first visit may need the whole log; a
+	 * backward seek is short and is left to the query.
 	 * @returns whether `atUs` can be queried cheaply
 	 */
 	advanceTowards(log: OpenLog, atUs: number, eventsMax: number): boolean {
@@ -152,7 +170,10 @@ export class StateIndex {
 	}
 
 	/** The facts published up to `atUs`, or up to the end of the log if it is null. */
-	factsAt(log: OpenLog, { atUs: requestedUs, names }: { readonly atUs: number | null; readonly names: readonly number[] }): CallReply<"log.board"> {
+	factsAt(
+		log: OpenLog,
+		{ atUs: requestedUs, names }: { readonly atUs: number | null; readonly names: readonly number[] },
+	): CallReply<"log.board"> {
 		const atUs = requestedUs ?? lastEventUs(log);
 		return { atUs, ...this.#foldsAt(log, atUs).facts.query(new Set(names)) };
 	}
@@ -167,7 +188,8 @@ export class StateIndex {
 		const clocks = this.#currentClocks(log);
 		for (let point = 0; point < points; point++) {
 			const readings = clocks.at(Math.floor(fromUs + point * stepUs));
-			for (const [lane, node] of nodes.entries()) wallTimesUs[lane * points + point] = readings[node]?.wallUs ?? Number.NaN;
+			for (const [lane, node] of nodes.entries())
+				wallTimesUs[lane * points + point] = readings[node]?.wallUs ?? Number.NaN;
 		}
 		return wallTimesUs;
 	}
@@ -230,10 +252,15 @@ export class StateIndex {
 	/** The furthest folds that are not past `atUs`: recent ones, or a clone of a checkpoint. */
 	#nearestFolds(atUs: number): Folds {
 		const checkpoint = this.#checkpoints.findLast((candidate) => candidate.atUs <= atUs);
-		const recent = this.#recentFolds.filter((candidate) => candidate.atUs <= atUs).sort((a, b) => b.nextIndex - a.nextIndex)[0];
+		const recent = this.#recentFolds
+			.filter((candidate) => candidate.atUs <= atUs)
+			.sort((a, b) => b.nextIndex - a.nextIndex)[0];
 		const isNearer = recent !== undefined && recent.nextIndex >= (checkpoint?.nextIndex ?? 0);
 		const folds = isNearer ? recent : (checkpoint as Folds).clone();
-		this.#recentFolds = [folds, ...this.#recentFolds.filter((candidate) => candidate !== folds)].slice(0, recentFoldsMax);
+		this.#recentFolds = [folds, ...this.#recentFolds.filter((candidate) => candidate !== folds)].slice(
+			0,
+			recentFoldsMax,
+		);
 		return folds;
 	}
 

@@ -11,7 +11,10 @@ const damageReasonsMax = 100;
 export function summariseSession(session: Session): NonNullable<QueryResult<"summary">["content"]> {
 	const { header, plan, branches, damage } = session;
 	const mainHead = session.head(0);
-	const longest = branches.reduce((best, { branch, head }) => (head.untilUs > best.head.untilUs ? { branch, head } : best), { branch: 0, head: mainHead });
+	const longest = branches.reduce(
+		(best, { branch, head }) => (head.untilUs > best.head.untilUs ? { branch, head } : best),
+		{ branch: 0, head: mainHead },
+	);
 	const isFromLesson = session.labFilePaths().includes(lessonTitleFile);
 	const checkResults = isFromLesson ? [] : mainHead.verdicts;
 	return {
@@ -26,8 +29,11 @@ export function summariseSession(session: Session): NonNullable<QueryResult<"sum
 		branches: branches.length,
 		finished: damage === null && branches.every(({ head }) => head.finished),
 		isFromLesson,
-		checksFailed: checkResults.filter((checkResult) => readStoredResult(checkResult, mainHead.finished) === "failed").length,
-		checksUndecided: checkResults.filter((checkResult) => readStoredResult(checkResult, mainHead.finished) === "undecided").length,
+		checksFailed: checkResults.filter((checkResult) => readStoredResult(checkResult, mainHead.finished) === "failed")
+			.length,
+		checksUndecided: checkResults.filter(
+			(checkResult) => readStoredResult(checkResult, mainHead.finished) === "undecided",
+		).length,
 		nodes: plan.nodes.length,
 		thumbnail: buildThumbnail(session, longest.branch),
 	};
@@ -44,7 +50,10 @@ export function describeSession(session: Session): Omit<CallReply<"sessions.desc
 			eventCount: head.eventCount,
 			untilUs: head.untilUs,
 			finished: head.finished,
-			checks: head.verdicts.map((checkResult) => ({ id: checkResult.id, result: readStoredResult(checkResult, head.finished) })),
+			checks: head.verdicts.map((checkResult) => ({
+				id: checkResult.id,
+				result: readStoredResult(checkResult, head.finished),
+			})),
 		})),
 		damage: (session.damage?.reasons ?? []).slice(0, damageReasonsMax).map((reason) => reason.slice(0, 4_000)),
 		labText: session.labText,

@@ -35,11 +35,16 @@ describe.each([
 			}
 			// A bucket's error is at most the two sampled segments at its edges.
 			const tolerance = eventCount <= 4_096 ? 1 : 2 * 1_024 * Math.ceil(eventCount / 1_024 / 256);
-			for (const [bucket, count] of thumbnail.counts.entries()) expect(Math.abs(count - (exactCounts[bucket] as number))).toBeLessThanOrEqual(tolerance);
+			for (const [bucket, count] of thumbnail.counts.entries())
+				expect(Math.abs(count - (exactCounts[bucket] as number))).toBeLessThanOrEqual(tolerance);
 			const sum = thumbnail.counts.reduce((total, count) => total + count, 0);
 			expect(Math.abs(sum - recorded.events.length)).toBeLessThanOrEqual(thumbnailBuckets / 2);
 			const commands = [...session.commands(0)];
-			expect(thumbnail.marks).toEqual(commands.slice(0, thumbnailMarksMax).map(({ atUs, line }) => ({ atUs, verb: line.split(" ")[0]?.slice(0, 16) })));
+			expect(thumbnail.marks).toEqual(
+				commands
+					.slice(0, thumbnailMarksMax)
+					.map(({ atUs, line }) => ({ atUs, verb: line.split(" ")[0]?.slice(0, 16) })),
+			);
 			expect(thumbnail.marksOmitted).toBe(Math.min(1_000, Math.max(0, commands.length - thumbnailMarksMax)));
 		} finally {
 			session.close();

@@ -1,6 +1,6 @@
 /**
- * Builds a session's thumbnail for the library: topology, event counts over time and command marks. Long logs are sampled by block
- * start times, so the cost is about constant.
+ * Builds a session's thumbnail for the library: topology, event counts over time and command marks. Long logs are
+ * sampled by block start times, so the cost is about constant.
  */
 import { blockEvents } from "../../core/log-sink.ts";
 import { isFromHiddenFault } from "../../shared/command/hidden-fault.ts";
@@ -23,9 +23,15 @@ export function buildThumbnail(session: Session, branch: number): Thumbnail {
 	const bucketUs = Math.max(1, untilUs + 1) / thumbnailBuckets;
 	const histogram: Histogram = { counts, bucketUs };
 	if (eventCount <= countedEventsMax)
-		for (const event of session.events({ branch })) addSegment(histogram, { fromUs: atUsOf(event), toUs: atUsOf(event), events: 1 });
+		for (const event of session.events({ branch }))
+			addSegment(histogram, { fromUs: atUsOf(event), toUs: atUsOf(event), events: 1 });
 	else for (const segment of segments(session, { branch, eventCount, untilUs })) addSegment(histogram, segment);
-	return { ...buildClusterThumbnail(session.plan), untilUs, counts: counts.map(Math.round), ...collectCommandMarks(session, branch) };
+	return {
+		...buildClusterThumbnail(session.plan),
+		untilUs,
+		counts: counts.map(Math.round),
+		...collectCommandMarks(session, branch),
+	};
 }
 
 interface Histogram {
@@ -55,7 +61,8 @@ function* segments(
 			break;
 		}
 	}
-	if (previous !== null) yield { fromUs: previous.fromUs, toUs: Math.max(previous.fromUs, untilUs), events: eventCount - previous.index };
+	if (previous !== null)
+		yield { fromUs: previous.fromUs, toUs: Math.max(previous.fromUs, untilUs), events: eventCount - previous.index };
 }
 
 /** Distributes a segment's events over the buckets that it overlaps. */
@@ -65,7 +72,8 @@ function addSegment({ counts, bucketUs }: Histogram, { fromUs, toUs, events }: S
 	const end = Math.min(last, Math.floor(toUs / bucketUs));
 	const lengthUs = Math.max(1, toUs - fromUs);
 	for (let bucket = first; bucket <= end; bucket++) {
-		const shareUs = first === end ? lengthUs : Math.min(toUs, (bucket + 1) * bucketUs) - Math.max(fromUs, bucket * bucketUs);
+		const shareUs =
+			first === end ? lengthUs : Math.min(toUs, (bucket + 1) * bucketUs) - Math.max(fromUs, bucket * bucketUs);
 		counts[bucket] = (counts[bucket] as number) + (events * shareUs) / lengthUs;
 	}
 }
@@ -80,7 +88,8 @@ function collectCommandMarks(session: Session, branch: number): Pick<Thumbnail, 
 		if (origin === "rule" && session.plan.hiddenFaults !== undefined) continue;
 		// The commands that follow from these lines have their own marks.
 		if (/^(at|every|when) /.test(line)) continue;
-		if (marks.length < thumbnailMarksMax) marks.push({ atUs, verb: (line.split(" ", 1)[0] ?? "").slice(0, verbCharsMax) });
+		if (marks.length < thumbnailMarksMax)
+			marks.push({ atUs, verb: (line.split(" ", 1)[0] ?? "").slice(0, verbCharsMax) });
 		else if (++omittedCount >= marksCountedMax) break;
 	}
 	return { marks, marksOmitted: omittedCount };

@@ -14,9 +14,14 @@ describe("traces in a time range", () => {
 	/** Root spans, computed independently from the log. */
 	const roots = new Map<number, { readonly startedUs: number; finishedUs: number; status: string }>();
 	for (const { index, words, start } of log.events) {
-		const readField = (kind: "spanStarted" | "spanFinished", field: string): number => words[start + offsetOf(kind, field as never)] as number;
+		const readField = (kind: "spanStarted" | "spanFinished", field: string): number =>
+			words[start + offsetOf(kind, field as never)] as number;
 		if (words[start] === kindId("spanStarted") && readField("spanStarted", "parentSequence") === 0)
-			roots.set(readField("spanStarted", "spanSequence"), { startedUs: log.atUs(index), finishedUs: -1, status: "open" });
+			roots.set(readField("spanStarted", "spanSequence"), {
+				startedUs: log.atUs(index),
+				finishedUs: -1,
+				status: "open",
+			});
 		else if (words[start] === kindId("spanFinished")) {
 			const root = roots.get(readField("spanFinished", "spanSequence"));
 			const startedUs = readUs(words, start + offsetOf("spanFinished", "startedUs"));
@@ -24,7 +29,9 @@ describe("traces in a time range", () => {
 			[root.finishedUs, root.status] = [log.atUs(index), spanStatuses[readField("spanFinished", "status")] ?? ""];
 		}
 	}
-	const rootsInRange = [...roots.values()].filter(({ startedUs }) => startedUs >= range.fromUs && startedUs <= range.toUs);
+	const rootsInRange = [...roots.values()].filter(
+		({ startedUs }) => startedUs >= range.fromUs && startedUs <= range.toUs,
+	);
 
 	function query(order: CallRequest<"log.traces">["order"], limit: number): CallReply<"log.traces"> {
 		const fold = new TraceFold({ ...range, order, limit });
@@ -49,8 +56,13 @@ describe("traces in a time range", () => {
 	});
 
 	test("can be sorted slowest first, with unfinished traces at the top", () => {
-		const durationOf = ({ startedUs, finishedUs }: { readonly startedUs: number; readonly finishedUs: number }): number =>
-			finishedUs < 0 ? Number.POSITIVE_INFINITY : finishedUs - startedUs;
+		const durationOf = ({
+			startedUs,
+			finishedUs,
+		}: {
+			readonly startedUs: number;
+			readonly finishedUs: number;
+		}): number => (finishedUs < 0 ? Number.POSITIVE_INFINITY : finishedUs - startedUs);
 		const slowest = query("slowest", 500).traces.map(durationOf);
 		expect(slowest).toEqual(
 			rootsInRange
@@ -96,12 +108,15 @@ describe("a single trace", () => {
 		const { spans, messages, truncated } = querySpans(succeeded);
 		expect([spans.length, truncated]).toEqual([succeeded.spans, false]);
 		const nameOf = (node: number): string => (log.kernel.plan.nodes[node]?.name ?? "").replace(/\d/, "N");
-		const hops = messages.map(({ from, to, isReply, fate }) => `${nameOf(from)} ${nameOf(to)} ${isReply ? "reply" : "asks"} ${fate}`);
+		const hops = messages.map(
+			({ from, to, isReply, fate }) => `${nameOf(from)} ${nameOf(to)} ${isReply ? "reply" : "asks"} ${fate}`,
+		);
 		expect(hops.slice(0, 2)).toEqual(["crowd balancer asks delivered", "balancer web-N asks delivered"]);
 		expect(hops.slice(-2)).toEqual(["web-N balancer reply delivered", "balancer crowd reply delivered"]);
 		// The messages span the whole trace, and each is sent after the previous one arrived.
 		expect([messages[0]?.sentUs, messages.at(-1)?.endUs]).toEqual([succeeded.startedUs, succeeded.finishedUs]);
-		for (const [i, { sentUs }] of messages.entries()) if (i > 0) expect(sentUs).toBeGreaterThanOrEqual(messages[i - 1]?.endUs ?? 0);
+		for (const [i, { sentUs }] of messages.entries())
+			if (i > 0) expect(sentUs).toBeGreaterThanOrEqual(messages[i - 1]?.endUs ?? 0);
 	});
 
 	test("reports a lost message with its reason", () => {
@@ -118,7 +133,8 @@ describe("a duplicated message", () => {
 	/** Delivery and drop events of each message's copies, in log order. */
 	const ends = new Map<string, { readonly index: number; readonly isDelivery: boolean }[]>();
 	for (const { index, words, start } of log.events) {
-		const readField = (kind: "messageDelivered" | "messageDropped", field: string): number => words[start + offsetOf(kind, field as never)] as number;
+		const readField = (kind: "messageDelivered" | "messageDropped", field: string): number =>
+			words[start + offsetOf(kind, field as never)] as number;
 		const isDelivery = words[start] === kindId("messageDelivered");
 		if (!isDelivery && words[start] !== kindId("messageDropped")) continue;
 		const from = isDelivery ? readField("messageDelivered", "from") : (words[start + recordNodeWord] as number);
@@ -141,7 +157,9 @@ describe("a duplicated message", () => {
 		["the first copy is lost and a later one arrives", [false, true]],
 		["the first copy arrives and a later one is lost", [true, false]],
 	] as const)("is delivered when %s", (_, order) => {
-		const matching = duplicated.filter((message) => message.ends[0]?.isDelivery === order[0] && message.ends[1]?.isDelivery === order[1]);
+		const matching = duplicated.filter(
+			(message) => message.ends[0]?.isDelivery === order[0] && message.ends[1]?.isDelivery === order[1],
+		);
 		expect(matching.length).toBeGreaterThan(3);
 		for (const { fate, endIndex, ends: copies } of matching)
 			expect([fate, endIndex]).toEqual(["delivered", copies.find(({ isDelivery }) => isDelivery)?.index]);
@@ -150,6 +168,7 @@ describe("a duplicated message", () => {
 	test("is lost at its first drop if all copies are dropped", () => {
 		const matching = duplicated.filter((message) => message.ends.every(({ isDelivery }) => !isDelivery));
 		expect(matching.length).toBeGreaterThan(3);
-		for (const { fate, endIndex, ends: copies } of matching) expect([fate, endIndex]).toEqual(["lost", copies[0]?.index]);
+		for (const { fate, endIndex, ends: copies } of matching)
+			expect([fate, endIndex]).toEqual(["lost", copies[0]?.index]);
 	});
 });

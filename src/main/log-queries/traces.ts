@@ -33,8 +33,14 @@ const sentOffsets = {
 	traceNode: offsetOf("messageSent", "traceNode"),
 	traceSequence: offsetOf("messageSent", "traceSequence"),
 };
-const deliveredOffsets = { from: offsetOf("messageDelivered", "from"), sequence: offsetOf("messageDelivered", "sequence") };
-const droppedOffsets = { sequence: offsetOf("messageDropped", "sequence"), reason: offsetOf("messageDropped", "reason") };
+const deliveredOffsets = {
+	from: offsetOf("messageDelivered", "from"),
+	sequence: offsetOf("messageDelivered", "sequence"),
+};
+const droppedOffsets = {
+	sequence: offsetOf("messageDropped", "sequence"),
+	reason: offsetOf("messageDropped", "reason"),
+};
 const scanEventsMax = 1_000_000;
 const spansMax = 2_000;
 const messagesMax = 2_000;
@@ -42,14 +48,17 @@ const messagesMax = 2_000;
 const tracesMax = 20_000;
 const readWord = ({ words, start }: StoredEvent, offset: number): number => words[start + offset] as number;
 const keyOf = (node: number, sequence: number): string => `${node}:${sequence}`;
-const readSpanStatus = (event: StoredEvent): Span["status"] => spanStatuses[readWord(event, finishedOffsets.status)] ?? "error";
+const readSpanStatus = (event: StoredEvent): Span["status"] =>
+	spanStatuses[readWord(event, finishedOffsets.status)] ?? "error";
 
 type TraceOrder = CallRequest<"log.traces">["order"];
 type TraceRequest = Pick<CallRequest<"log.traces">, "fromUs" | "toUs" | "order" | "limit">;
 
-const byLatestStart = (a: Trace, b: Trace): number => b.startedUs - a.startedUs || b.traceNode - a.traceNode || b.traceSequence - a.traceSequence;
+const byLatestStart = (a: Trace, b: Trace): number =>
+	b.startedUs - a.startedUs || b.traceNode - a.traceNode || b.traceSequence - a.traceSequence;
 /** Unfinished traces rank as slower than all finished ones. */
-const durationUs = ({ startedUs, finishedUs }: Trace): number => (finishedUs < 0 ? Number.MAX_SAFE_INTEGER - startedUs : finishedUs - startedUs);
+const durationUs = ({ startedUs, finishedUs }: Trace): number =>
+	finishedUs < 0 ? Number.MAX_SAFE_INTEGER - startedUs : finishedUs - startedUs;
 const comparators: { readonly [order in TraceOrder]: (a: Trace, b: Trace) => number } = {
 	latest: byLatestStart,
 	failed: byLatestStart,
@@ -81,11 +90,18 @@ export class TraceFold {
 	result(): CallReply<"log.traces"> {
 		const { order, limit } = this.#request;
 		const matching = [...this.#traces.values()].filter(({ status }) => order !== "failed" || status === "error");
-		return { traces: matching.sort(comparators[order]).slice(0, limit), count: matching.length, truncated: this.#truncated };
+		return {
+			traces: matching.sort(comparators[order]).slice(0, limit),
+			count: matching.length,
+			truncated: this.#truncated,
+		};
 	}
 
 	#onSpanStarted(event: StoredEvent): void {
-		const [traceNode, traceSequence] = [readWord(event, startedOffsets.traceNode), readWord(event, startedOffsets.traceSequence)];
+		const [traceNode, traceSequence] = [
+			readWord(event, startedOffsets.traceNode),
+			readWord(event, startedOffsets.traceSequence),
+		];
 		const key = keyOf(traceNode, traceSequence);
 		const existing = this.#traces.get(key);
 		if (existing !== undefined) {
@@ -99,19 +115,31 @@ export class TraceFold {
 		}
 		this.#roots.set(keyOf(nodeOf(event), readWord(event, startedOffsets.sequence)), key);
 		const name = readWord(event, startedOffsets.name);
-		this.#traces.set(key, { traceNode, traceSequence, name, startedUs: atUsOf(event), finishedUs: -1, status: "open", spans: 1 });
+		this.#traces.set(key, {
+			traceNode,
+			traceSequence,
+			name,
+			startedUs: atUsOf(event),
+			finishedUs: -1,
+			status: "open",
+			spans: 1,
+		});
 	}
 
 	#onSpanFinished(event: StoredEvent): void {
 		const root = keyOf(nodeOf(event), readWord(event, finishedOffsets.sequence));
 		const key = this.#roots.get(root);
 		const trace = key === undefined ? undefined : this.#traces.get(key);
-		if (key !== undefined && trace !== undefined) this.#traces.set(key, { ...trace, finishedUs: atUsOf(event), status: readSpanStatus(event) });
+		if (key !== undefined && trace !== undefined)
+			this.#traces.set(key, { ...trace, finishedUs: atUsOf(event), status: readSpanStatus(event) });
 		this.#roots.delete(root);
 	}
 }
 
-/** Collects the spans of one trace, parents before children, and its messages. Expects the events from the start of the log. */
+/**
+ * Collects the spans of one trace, parents before children, and its messages. Expects the events from the start of the
+ * log.
+ */
 export class SpanFold {
 	readonly #trace: { readonly traceNode: number; readonly traceSequence: number };
 	readonly #spans = new Map<string, Span>();
@@ -129,8 +157,13 @@ export class SpanFold {
 		const kind = kindOf(event);
 		if (kind === idOf.messageSent) this.#onMessageSent(event);
 		else if (kind === idOf.messageDelivered)
-			this.#endMessage(event, `${readWord(event, deliveredOffsets.from)}:${readWord(event, deliveredOffsets.sequence)}`, "delivered");
-		else if (kind === idOf.messageDropped) this.#endMessage(event, `${nodeOf(event)}:${readWord(event, droppedOffsets.sequence)}`, "lost");
+			this.#endMessage(
+				event,
+				`${readWord(event, deliveredOffsets.from)}:${readWord(event, deliveredOffsets.sequence)}`,
+				"delivered",
+			);
+		else if (kind === idOf.messageDropped)
+			this.#endMessage(event, `${nodeOf(event)}:${readWord(event, droppedOffsets.sequence)}`, "lost");
 		else if (kind === idOf.spanStarted && this.#belongsToTrace(event)) {
 			if (this.#spans.size >= spansMax) {
 				this.#truncated = true;
@@ -149,11 +182,18 @@ export class SpanFold {
 	}
 
 	#belongsToTrace(event: StoredEvent): boolean {
-		return readWord(event, startedOffsets.traceNode) === this.#trace.traceNode && readWord(event, startedOffsets.traceSequence) === this.#trace.traceSequence;
+		return (
+			readWord(event, startedOffsets.traceNode) === this.#trace.traceNode &&
+			readWord(event, startedOffsets.traceSequence) === this.#trace.traceSequence
+		);
 	}
 
 	#onMessageSent(event: StoredEvent): void {
-		if (readWord(event, sentOffsets.traceNode) !== this.#trace.traceNode || readWord(event, sentOffsets.traceSequence) !== this.#trace.traceSequence) return;
+		if (
+			readWord(event, sentOffsets.traceNode) !== this.#trace.traceNode ||
+			readWord(event, sentOffsets.traceSequence) !== this.#trace.traceSequence
+		)
+			return;
 		if (this.#messages.size >= messagesMax) {
 			this.#truncated = true;
 			return;

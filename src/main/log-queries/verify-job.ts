@@ -27,15 +27,29 @@ function toBranchReport(verification: BranchVerification, events: number): Branc
 	});
 	switch (verification.kind) {
 		case "partly":
-			return inconclusive(`${verification.events} events match. Not run again, because their services have changed: ${verification.leftOut.join(", ")}`);
+			return inconclusive(
+				`${verification.events} events match. Not run again, because their services have changed: ${verification.leftOut.join(", ")}`,
+			);
 		case "rulesChanged":
-			return inconclusive(`${verification.events} events match. This version of Quorate judges these checks differently: ${verification.ids.join(", ")}`);
+			return inconclusive(
+				`${verification.events} events match. This version of Quorate judges these checks differently: ${verification.ids.join(", ")}`,
+			);
 		case "notRun":
-			return inconclusive(`The file is undamaged, but it cannot be run again: ${obstacleMessages[verification.obstacle]}.`);
+			return inconclusive(
+				`The file is undamaged, but it cannot be run again: ${obstacleMessages[verification.obstacle]}.`,
+			);
 		case "empty":
 			return inconclusive("The file has no events.");
 		case "same":
-			return { branch, same: true, events, text: `${verification.events} events match`, index: null, recorded: null, repeated: null };
+			return {
+				branch,
+				same: true,
+				events,
+				text: `${verification.events} events match`,
+				index: null,
+				recorded: null,
+				repeated: null,
+			};
 		case "verdicts":
 			return {
 				branch,
@@ -48,14 +62,27 @@ function toBranchReport(verification: BranchVerification, events: number): Branc
 			};
 		case "differs": {
 			const { index, exact, fromIndex, recorded, repeated } = verification.difference;
-			const text = exact ? `First difference at event ${index}.` : `First difference between events ${fromIndex} and ${index}.`;
-			return { branch, same: false, events, text, index, recorded: recorded?.slice(0, 4_000) ?? null, repeated: repeated?.slice(0, 4_000) ?? null };
+			const text = exact
+				? `First difference at event ${index}.`
+				: `First difference between events ${fromIndex} and ${index}.`;
+			return {
+				branch,
+				same: false,
+				events,
+				text,
+				index,
+				recorded: recorded?.slice(0, 4_000) ?? null,
+				repeated: repeated?.slice(0, 4_000) ?? null,
+			};
 		}
 	}
 }
 
 /** @throws QuorateError if the session cannot be read or re-run */
-export async function verifySession(path: string, { branch, registry, onProgress: reportProgress }: VerifyJobOptions): Promise<VerifyReport> {
+export async function verifySession(
+	path: string,
+	{ branch, registry, onProgress: reportProgress }: VerifyJobOptions,
+): Promise<VerifyReport> {
 	const session = openSession(path);
 	try {
 		const selected = session.branches.filter((candidate) => branch === null || candidate.branch === branch);
@@ -63,13 +90,18 @@ export async function verifySession(path: string, { branch, registry, onProgress
 		let doneEvents = 0;
 		const verifications: BranchVerification[] = [];
 		for (const { branch: branchNumber, head } of selected) {
-			const onProgress = (events: number): void => reportProgress(doneEvents + Math.min(events, head.eventCount), total);
-			verifications.push(await verifyBranch(session, branchNumber, { registry, executor: executorOptionsFor("inline"), onProgress }));
+			const onProgress = (events: number): void =>
+				reportProgress(doneEvents + Math.min(events, head.eventCount), total);
+			verifications.push(
+				await verifyBranch(session, branchNumber, { registry, executor: executorOptionsFor("inline"), onProgress }),
+			);
 			doneEvents += head.eventCount;
 			reportProgress(doneEvents, total);
 		}
 		const result = overallResult(verifications);
-		const branches = verifications.map((verification) => toBranchReport(verification, session.head(verification.branch).eventCount));
+		const branches = verifications.map((verification) =>
+			toBranchReport(verification, session.head(verification.branch).eventCount),
+		);
 		return { same: result === "same", result, branches };
 	} finally {
 		session.close();

@@ -1,7 +1,7 @@
 /**
- * The X-ray query: finds every node that worked on a request, with the messages, CPU time and disk operations that it spent. The log
- * links only messages and spans to a trace, so other work in the same handler step is attributed to the request too. The scan is
- * bounded.
+ * The X-ray query: finds every node that worked on a request, with the messages, CPU time and disk operations that it
+ * spent. The log links only messages and spans to a trace, so other work in the same handler step is attributed to the
+ * request too. The scan is bounded.
  */
 import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import { offsetOf, readUs } from "../../shared/events/event-record.ts";
@@ -19,7 +19,10 @@ const sentOffsets = {
 	traceNode: offsetOf("messageSent", "traceNode"),
 	traceSequence: offsetOf("messageSent", "traceSequence"),
 };
-const deliveredOffsets = { from: offsetOf("messageDelivered", "from"), sequence: offsetOf("messageDelivered", "sequence") };
+const deliveredOffsets = {
+	from: offsetOf("messageDelivered", "from"),
+	sequence: offsetOf("messageDelivered", "sequence"),
+};
 const spanStartedOffsets = {
 	sequence: offsetOf("spanStarted", "spanSequence"),
 	traceNode: offsetOf("spanStarted", "traceNode"),
@@ -35,7 +38,13 @@ const messagesMax = 100_000;
 const readWord = ({ words, start }: StoredEvent, offset: number): number => words[start + offset] as number;
 const zeroCounts = (): Counts => ({ received: 0, sent: 0, computeUs: 0, diskWrites: 0, diskSyncs: 0, diskReads: 0 });
 /** Events that invoke a handler and so start a new step. */
-const stepStartKinds: ReadonlySet<number> = new Set([idOf.messageDelivered, idOf.timerFired, idOf.computeFinished, idOf.diskSynced, idOf.diskRead]);
+const stepStartKinds: ReadonlySet<number> = new Set([
+	idOf.messageDelivered,
+	idOf.timerFired,
+	idOf.computeFinished,
+	idOf.diskSynced,
+	idOf.diskRead,
+]);
 
 /** A node's work since its last handler invocation, and whether it belongs to the request. */
 class Step {
@@ -74,7 +83,9 @@ class XrayScan {
 
 	result(truncated: boolean): Xray {
 		for (const [node, step] of this.#steps) this.#endStep(node, step);
-		const machines = [...this.#workByNode].map(([node, counts]) => ({ node, ...counts })).sort((a, b) => a.firstUs - b.firstUs || a.node - b.node);
+		const machines = [...this.#workByNode]
+			.map(([node, counts]) => ({ node, ...counts }))
+			.sort((a, b) => a.firstUs - b.firstUs || a.node - b.node);
 		return { machines, hops: [...this.#hops.values()].slice(0, 2_000), truncated };
 	}
 
@@ -82,14 +93,21 @@ class XrayScan {
 		const { counts } = step;
 		switch (kind) {
 			case idOf.messageSent:
-				if (!this.#belongsToTrace(event, sentOffsets.traceNode, sentOffsets.traceSequence) || this.#messages.size >= messagesMax) return;
+				if (
+					!this.#belongsToTrace(event, sentOffsets.traceNode, sentOffsets.traceSequence) ||
+					this.#messages.size >= messagesMax
+				)
+					return;
 				step.belongsToTrace = true;
 				counts.sent++;
 				this.#messages.add(`${node} ${readWord(event, sentOffsets.sequence)}`);
 				this.#addHop(node, readWord(event, sentOffsets.to));
 				return;
 			case idOf.messageDelivered:
-				if (!this.#messages.has(`${readWord(event, deliveredOffsets.from)} ${readWord(event, deliveredOffsets.sequence)}`)) return;
+				if (
+					!this.#messages.has(`${readWord(event, deliveredOffsets.from)} ${readWord(event, deliveredOffsets.sequence)}`)
+				)
+					return;
 				step.belongsToTrace = true;
 				counts.received++;
 				return;
@@ -121,7 +139,10 @@ class XrayScan {
 	}
 
 	#belongsToTrace(event: StoredEvent, nodeOffset: number, sequenceOffset: number): boolean {
-		return readWord(event, nodeOffset) === this.#request.traceNode && readWord(event, sequenceOffset) === this.#request.traceSequence;
+		return (
+			readWord(event, nodeOffset) === this.#request.traceNode &&
+			readWord(event, sequenceOffset) === this.#request.traceSequence
+		);
 	}
 
 	#addHop(from: number, to: number): void {
@@ -146,7 +167,12 @@ export async function computeXray(context: ScanContext, request: Omit<CallReques
 	let scannedCount = 0;
 	let scannedAfterCount = 0;
 	await scanInSlices(context, { fromUs: request.fromUs }, (event) => {
-		if (++scannedCount > scanEventsMax || atUsOf(event) > request.toUs || (scan.isFinished && ++scannedAfterCount > afterFinishEventsMax)) return true;
+		if (
+			++scannedCount > scanEventsMax ||
+			atUsOf(event) > request.toUs ||
+			(scan.isFinished && ++scannedAfterCount > afterFinishEventsMax)
+		)
+			return true;
 		scan.apply(event);
 		return false;
 	});

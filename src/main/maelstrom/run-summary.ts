@@ -1,4 +1,7 @@
-/** Collects what `quorate test` reports about one run: message counts, the clients' statistics, and the errors of programs. */
+/**
+ * Collects what `quorate test` reports about one run: message counts, the clients' statistics, and the errors of
+ * programs.
+ */
 import type { EventObserver } from "../../core/log-sink.ts";
 import { historyFacts } from "../../os/maelstrom/fact-names.ts";
 import { History } from "../../os/maelstrom/history.ts";
@@ -25,7 +28,12 @@ export interface NodeError {
 }
 
 const logLinesMax = 10;
-const [sentKind, factKind, logKind, crashKind] = [kindId("messageSent"), kindId("factStated"), kindId("logLine"), kindId("nodeCrashed")];
+const [sentKind, factKind, logKind, crashKind] = [
+	kindId("messageSent"),
+	kindId("factStated"),
+	kindId("logLine"),
+	kindId("nodeCrashed"),
+];
 const receiverOffset = offsetOf("messageSent", "to");
 const factNameOffset = offsetOf("factStated", "name");
 const crashReasonOffset = offsetOf("nodeCrashed", "reason");
@@ -57,7 +65,8 @@ export class RunSummary implements EventObserver {
 		switch (words[start]) {
 			case sentKind:
 				this.#messages.all++;
-				if (!this.#isClient[index] && !this.#isClient[words[start + receiverOffset] as number]) this.#messages.servers++;
+				if (!this.#isClient[index] && !this.#isClient[words[start + receiverOffset] as number])
+					this.#messages.servers++;
 				break;
 			case factKind: {
 				const name = this.#plan.names[words[start + factNameOffset] as number] ?? "";
@@ -68,7 +77,11 @@ export class RunSummary implements EventObserver {
 				if (log.push(String(decode(bodyOf(words, start)))) > logLinesMax) log.shift();
 				break;
 			case crashKind:
-				if (crashReasons[words[start + crashReasonOffset] as number] === "command" || this.errors.some((error) => error.node === node)) break;
+				if (
+					crashReasons[words[start + crashReasonOffset] as number] === "command" ||
+					this.errors.some((error) => error.node === node)
+				)
+					break;
 				this.errors.push({ node, atUs, error: String(decode(bodyOf(words, start))), log: [...log] });
 		}
 	}
@@ -77,6 +90,10 @@ export class RunSummary implements EventObserver {
 		const history = measureHistory(this.#history.operations);
 		const { all, servers } = this.#messages;
 		const { operations } = history;
-		return { ...history, messages: { all, servers }, messagesPerOperation: operations === 0 ? null : { all: all / operations, servers: servers / operations } };
+		return {
+			...history,
+			messages: { all, servers },
+			messagesPerOperation: operations === 0 ? null : { all: all / operations, servers: servers / operations },
+		};
 	}
 }

@@ -34,18 +34,38 @@ export interface TestOutcome {
 	readonly run: ObservedRun | null;
 }
 
-/** Runs a plan with real processes, and returns a plan that plays their output back, up to `abortedUs` if that is not null. */
-export type RecordRun = (run: Pick<HeadlessRun, "plan" | "seed">) => Promise<{ readonly plan: Plan; readonly abortedUs: number | null }>;
+/**
+ * Runs a plan with real processes, and returns a plan that plays their output back, up to `abortedUs` if that is not
+ * null.
+ */
+export type RecordRun = (
+	run: Pick<HeadlessRun, "plan" | "seed">,
+) => Promise<{ readonly plan: Plan; readonly abortedUs: number | null }>;
 
-async function observe(setup: SearchSetup, seed: number, planned: PlannedRun, record?: RecordRun): Promise<ObservedRun> {
+async function observe(
+	setup: SearchSetup,
+	seed: number,
+	planned: PlannedRun,
+	record?: RecordRun,
+): Promise<ObservedRun> {
 	const sequence = checkedRun(setup, seed, planned);
 	const start = sequence.next();
 	assert(start.done !== true, "a checked run yields one run");
 	const { plan, observers } = start.value;
 	const summary = new RunSummary(plan);
 	const { plan: recordedPlan, abortedUs = null } = (await record?.({ plan, seed })) ?? {};
-	if (abortedUs !== null) return { seed, commands: planned.faults().map(scheduledFaultLine), checked: null, summary, recordedPlan, abortedUs };
-	const end = sequence.next(await runHeadless({ ...start.value, plan: recordedPlan ?? plan, observers: [...observers, summary] }));
+	if (abortedUs !== null)
+		return {
+			seed,
+			commands: planned.faults().map(scheduledFaultLine),
+			checked: null,
+			summary,
+			recordedPlan,
+			abortedUs,
+		};
+	const end = sequence.next(
+		await runHeadless({ ...start.value, plan: recordedPlan ?? plan, observers: [...observers, summary] }),
+	);
 	assert(end.done === true, "a checked run yields one run");
 	return { seed, commands: planned.faults().map(scheduledFaultLine), checked: end.value, summary, recordedPlan };
 }
@@ -60,7 +80,11 @@ function firstRunOfSeed(setup: SearchSetup, seed: number): PlannedRun {
  * Repeats the run that the report of a finished search describes.
  * @param includesOverLimit whether to repeat a run with too many events too
  */
-export async function observeResult(setup: SearchSetup, result: SearchResult, includesOverLimit: boolean): Promise<TestOutcome> {
+export async function observeResult(
+	setup: SearchSetup,
+	result: SearchResult,
+	includesOverLimit: boolean,
+): Promise<TestOutcome> {
 	const { lab, spec, limits } = setup;
 	const { failure } = result;
 	if (failure !== null) {
@@ -75,26 +99,47 @@ export async function observeResult(setup: SearchSetup, result: SearchResult, in
 
 /** Leaves out the undecided invariants that the lab does not check. */
 export function relevantVerdicts({ checks }: SearchSetup, { verdicts }: CheckedRun): CheckedRun["verdicts"] {
-	return verdicts.filter(({ id, result }) => result !== "undecided" || checks.some((check) => check.id === id && !check.isAdded));
+	return verdicts.filter(
+		({ id, result }) => result !== "undecided" || checks.some((check) => check.id === id && !check.isAdded),
+	);
 }
 
 function seedResultOf(setup: SearchSetup, checked: CheckedRun | null, faults: readonly Fault[]): SeedResult {
 	if (checked === null) return overEventLimit(setup);
 	const undecided = relevantVerdicts(setup, checked).flatMap(({ id, result }) => (result === "undecided" ? [id] : []));
 	const undecidedRuns = undecided.length > 0 && failedVerdicts(checked).length === 0 ? 1 : 0;
-	return { status: "finished", runs: 1, faults: sumByKind(faults.map(({ kind }) => ({ kind, count: 1 }))), undecidedRuns, undecided, failure: null };
+	return {
+		status: "finished",
+		runs: 1,
+		faults: sumByKind(faults.map(({ kind }) => ({ kind, count: 1 }))),
+		undecidedRuns,
+		undecided,
+		failure: null,
+	};
 }
 
-/** Runs each seed exactly once and does not shrink: for real processes, which cannot repeat a run, and for a single run of a workload. */
+/**
+ * Runs each seed exactly once and does not shrink: for real processes, which cannot repeat a run, and for a single run
+ * of a workload.
+ */
 export async function testInTurn(setup: SearchSetup, record?: RecordRun): Promise<TestOutcome> {
 	const { spec, space, checks } = setup;
-	const watched = { checks: checks.map(({ id }) => id), alreadyViolated: [], kinds: [...space.kinds], nodes: [...space.nodes] };
+	const watched = {
+		checks: checks.map(({ id }) => id),
+		alreadyViolated: [],
+		kinds: [...space.kinds],
+		nodes: [...space.nodes],
+	};
 	let tried = nothingTried;
 	let previous: ObservedRun | null = null;
 	for (let seed = spec.firstSeed; ; seed++) {
 		const planned = firstRunOfSeed(setup, seed);
 		const run = await observe(setup, seed, planned, record);
-		if (run.abortedUs !== undefined) return { result: { status: "cancelled", failure: null, ...watched, tried }, run: run.abortedUs > 0 ? run : previous };
+		if (run.abortedUs !== undefined)
+			return {
+				result: { status: "cancelled", failure: null, ...watched, tried },
+				run: run.abortedUs > 0 ? run : previous,
+			};
 		previous = run;
 		const faults = planned.faults();
 		tried = addSeed(tried, seedResultOf(setup, run.checked, faults), seed);
@@ -105,8 +150,15 @@ export async function testInTurn(setup: SearchSetup, record?: RecordRun): Promis
 	}
 }
 
-/** A run with too many events is saved up to its limit, and an aborted one as unfinished. @throws QuorateError `session-exists`, `disk-full` */
-export function saveRun(setup: SearchSetup, { result, run }: TestOutcome & { readonly run: ObservedRun }, target: SaveTarget): Promise<void> {
+/**
+ * A run with too many events is saved up to its limit, and an aborted one as unfinished.
+ * @throws QuorateError `session-exists`, `disk-full`
+ */
+export function saveRun(
+	setup: SearchSetup,
+	{ result, run }: TestOutcome & { readonly run: ObservedRun },
+	target: SaveTarget,
+): Promise<void> {
 	const spec = run.checked === null ? { ...setup.spec, untilUs: Math.max(1, run.summary.lastUs) } : setup.spec;
 	const saved = result.failure ?? { seed: run.seed, commands: [...run.commands], check: "", isAddedInvariant: false };
 	return saveFailure({ ...setup, spec }, saved, { ...target, stopUs: run.abortedUs }, run.recordedPlan);

@@ -36,7 +36,10 @@ export interface ServerProgram {
 
 const serviceNames = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"] as const;
 
-/** Stands for Maelstrom's latency of zero. With less, a program that retries without a pause would take millions of steps per second. */
+/**
+ * Stands for Maelstrom's latency of zero. With less, a program that retries without a pause would take millions of
+ * steps per second.
+ */
 const loopbackUs = 100;
 
 const rules: { readonly [name in WorkloadName]: string } = {
@@ -52,8 +55,10 @@ const rules: { readonly [name in WorkloadName]: string } = {
 /** Leaves time for `init` handlers that call a service. */
 const startUs = ({ latencyUs }: WorkloadOptions): number => 500_000 + 10 * latencyUs;
 /** Maelstrom's values. */
-const timeoutUs = ({ workload, latencyUs }: WorkloadOptions): number => (workload === "lin-kv" ? Math.max(usPerSecond, 10 * latencyUs) : 5 * usPerSecond);
-const recoveryUs = ({ workload }: WorkloadOptions): number => (workload === "echo" || workload === "unique-ids" ? 1 : 10) * usPerSecond;
+const timeoutUs = ({ workload, latencyUs }: WorkloadOptions): number =>
+	workload === "lin-kv" ? Math.max(usPerSecond, 10 * latencyUs) : 5 * usPerSecond;
+const recoveryUs = ({ workload }: WorkloadOptions): number =>
+	(workload === "echo" || workload === "unique-ids" ? 1 : 10) * usPerSecond;
 
 function durationUs(options: WorkloadOptions): number {
 	// The final requests of lin-kv are a sequence.
@@ -62,9 +67,14 @@ function durationUs(options: WorkloadOptions): number {
 }
 
 function serverLink({ latencyUs, latencyDistribution }: WorkloadOptions): object {
-	if (latencyDistribution === "constant" || latencyUs === 0) return { latency: formatDurationUs(Math.max(loopbackUs, latencyUs)) };
+	if (latencyDistribution === "constant" || latencyUs === 0)
+		return { latency: formatDurationUs(Math.max(loopbackUs, latencyUs)) };
 	const jitterUs = latencyDistribution === "uniform" ? 2 * latencyUs : latencyUs;
-	return { latency: formatDurationUs(loopbackUs), jitter: `${latencyDistribution} ${formatDurationUs(jitterUs)}`, fifo: false };
+	return {
+		latency: formatDurationUs(loopbackUs),
+		jitter: `${latencyDistribution} ${formatDurationUs(jitterUs)}`,
+		fifo: false,
+	};
 }
 
 function clientConfig(options: WorkloadOptions): object {
@@ -101,7 +111,12 @@ export function workloadLab(options: WorkloadOptions, { service, files }: Server
 		shows: `Clients test a program with the workload ${workload}.`,
 		duration: formatDurationUs(durationUs(options)),
 		nodes: [
-			...servers.map((name, index) => ({ name, role: "server", position: serverPosition(index, nodeCount), services: [{ service }] })),
+			...servers.map((name, index) => ({
+				name,
+				role: "server",
+				position: serverPosition(index, nodeCount),
+				services: [{ service }],
+			})),
 			{
 				name: "c{n}",
 				count: options.clientCount,
@@ -141,9 +156,16 @@ function eventsMaxDefault(options: WorkloadOptions): number {
 }
 
 /** @throws QuorateError `usage`, `lab-invalid`, `command-invalid` */
-export function prepareWorkloadTest(options: WorkloadOptions, program: ServerProgram, overrides: Partial<SearchSpec>): SearchSetup {
+export function prepareWorkloadTest(
+	options: WorkloadOptions,
+	program: ServerProgram,
+	overrides: Partial<SearchSpec>,
+): SearchSetup {
 	const { partitionIntervalUs } = options;
-	const spec = testSpec({ nodes: ["role:server"], faultsMax: searchLimits.faults, testEventsMax: eventsMaxDefault(options) }, overrides);
+	const spec = testSpec(
+		{ nodes: ["role:server"], faultsMax: searchLimits.faults, testEventsMax: eventsMaxDefault(options) },
+		overrides,
+	);
 	const setup = prepareSearch(workloadLab(options, program), spec);
 	const fromUs = startUs(options);
 	const faults = partitionIntervalUs === null ? { kinds: [] } : { kinds: ["partition" as const], partitionIntervalUs };

@@ -15,14 +15,32 @@ const utf8Flag = 0x800;
 
 /** macOS and Canvas write UTF-8 names without setting the flag. */
 function decodeEntryName({ generalPurposeBitFlag, fileNameRaw, extraFields }: Entry): string {
-	return yauzl.getFileNameLowLevel(generalPurposeBitFlag | (isUtf8(fileNameRaw) ? utf8Flag : 0), fileNameRaw, extraFields, false);
+	return yauzl.getFileNameLowLevel(
+		generalPurposeBitFlag | (isUtf8(fileNameRaw) ? utf8Flag : 0),
+		fileNameRaw,
+		extraFields,
+		false,
+	);
 }
 
-/** Passes the archive's files, without folders, to `use`. @throws Error if the archive is damaged or has too many entries */
-export async function withArchive<Result>(path: string, entriesMax: number, use: (entries: readonly ArchiveEntry[]) => Promise<Result>): Promise<Result> {
-	const zip = await yauzl.openPromise(path, { lazyEntries: true, autoClose: false, decodeStrings: false, validateEntrySizes: true });
+/**
+ * Passes the archive's files, without folders, to `use`.
+ * @throws Error if the archive is damaged or has too many entries
+ */
+export async function withArchive<Result>(
+	path: string,
+	entriesMax: number,
+	use: (entries: readonly ArchiveEntry[]) => Promise<Result>,
+): Promise<Result> {
+	const zip = await yauzl.openPromise(path, {
+		lazyEntries: true,
+		autoClose: false,
+		decodeStrings: false,
+		validateEntrySizes: true,
+	});
 	try {
-		if (zip.entryCount > entriesMax) throw new Error(`it has ${zip.entryCount} entries, and the limit is ${entriesMax}`);
+		if (zip.entryCount > entriesMax)
+			throw new Error(`it has ${zip.entryCount} entries, and the limit is ${entriesMax}`);
 		const entries: ArchiveEntry[] = [];
 		for await (const entry of zip.eachEntry()) {
 			const name = decodeEntryName(entry);

@@ -1,7 +1,7 @@
 /**
- * Marks one class's hand-ins (the files that students submit) against the answer key, and combines the automatic results with the
- * teacher's input. The teacher marks free-text answers in the window or in `texts.csv`, a spreadsheet in the output folder. Shared
- * by the window and the command line.
+ * Marks one class's hand-ins (the files that students submit) against the answer key, and combines the automatic
+ * results with the teacher's input. The teacher marks free-text answers in the window or in `texts.csv`, a spreadsheet
+ * in the output folder. Shared by the window and the command line.
  */
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
@@ -13,7 +13,13 @@ import { z } from "../../shared/encoding/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { type ClassResults, deriveClassResults, studentLabel } from "../../shared/marking/class-results.ts";
 import { parseUploader } from "../../shared/marking/platform-names.ts";
-import { type MarkingRecords, type ReceivedFile, type Roster, receivedFile, type TotalChange } from "../../shared/marking/records.ts";
+import {
+	type MarkingRecords,
+	type ReceivedFile,
+	type Roster,
+	receivedFile,
+	type TotalChange,
+} from "../../shared/marking/records.ts";
 import type { WorkPool } from "../assignment/work-pool.ts";
 import { runBatch } from "../batch/runner.ts";
 import { hashContent, readCached, replaceFile } from "../files/durable-file.ts";
@@ -38,25 +44,43 @@ export interface MarkOptions {
 	onBug(error: unknown): void;
 }
 
-/** Names of the files that Quorate writes. The output folder can also contain hand-ins, so the scan excludes only these. */
-const outputNamePattern = /^(\.unpacked-.*|feedback|backups|results.*\.jsonl|(files|outputs)\.json|(texts|reconciliation)\.csv)$/;
+/**
+ * Names of the files that Quorate writes. The output folder can also contain hand-ins, so the scan excludes only these.
+ */
+const outputNamePattern =
+	/^(\.unpacked-.*|feedback|backups|results.*\.jsonl|(files|outputs)\.json|(texts|reconciliation)\.csv)$/;
 const scratchAgeMsMax = 86_400_000;
 
 function failedResult(hash: string, cause: string): MarkedHandIn {
-	const flags = [{ kind: "failed" as const, reason: `Not marked: ${cause.slice(0, 1_000)}. It is tried again the next time.` }];
-	return { file: "", hash, platformId: null, student: { name: "?", number: "" }, assignment: null, work: "", isMarked: false, flags, questions: [] };
+	const flags = [
+		{ kind: "failed" as const, reason: `Not marked: ${cause.slice(0, 1_000)}. It is tried again the next time.` },
+	];
+	return {
+		file: "",
+		hash,
+		platformId: null,
+		student: { name: "?", number: "" },
+		assignment: null,
+		work: "",
+		isMarked: false,
+		flags,
+		questions: [],
+	};
 }
 
 export class ClassMarking {
 	/** The answer key. */
 	readonly key: AssignmentKey;
-	/** The output folder: feedback pages, cached results and texts.csv. Everything in it can be regenerated, except texts.csv. */
+	/**
+	 * The output folder: feedback pages, cached results and texts.csv. Everything in it can be regenerated, except
+	 * texts.csv.
+	 */
 	readonly folder: string;
 	/** The database of the teacher's marks, decisions and rosters (class lists). */
 	readonly store: TeacherStore;
 	/**
-	 * The output folder's path relative to the database. Namespaces this class's rows, because classes with one answer key share a
-	 * database.
+	 * The output folder's path relative to the database. Namespaces this class's rows, because classes with one answer
+	 * key share a database.
 	 */
 	readonly scope: string;
 	readonly #resultCache: ResultCache;
@@ -91,8 +115,14 @@ export class ClassMarking {
 	mark(inputPath: string, options: MarkOptions): Promise<{ readonly done: number; readonly total: number }> {
 		const { pool, part = null, ownPaths = [], signal, onProgress } = options;
 		return this.withScratch(async (scratch) => {
-			const outputPaths = readdirSync(this.folder).flatMap((name) => (outputNamePattern.test(name) ? join(this.folder, name) : []));
-			const { files, paths } = await scanHandIns(inputPath, { scratch, signal, ownPaths: [...outputPaths, this.store.path, ...ownPaths] });
+			const outputPaths = readdirSync(this.folder).flatMap((name) =>
+				outputNamePattern.test(name) ? join(this.folder, name) : [],
+			);
+			const { files, paths } = await scanHandIns(inputPath, {
+				scratch,
+				signal,
+				ownPaths: [...outputPaths, this.store.path, ...ownPaths],
+			});
 			if (signal?.aborted === true) return { done: 0, total: paths.size };
 			replaceFile(join(this.folder, "files.json"), JSON.stringify(files));
 			const handInsOfPart = [...paths].filter((_, index) => part === null || isInPart(index, part));
@@ -109,7 +139,13 @@ export class ClassMarking {
 				if (JSON.stringify(result) !== JSON.stringify(cached.get(hash)?.result)) this.#resultCache.add(result);
 				onProgress(++done, handInsOfPart.length);
 			};
-			await runBatch({ count: pending.length, threads: pool.threads, chunkSizeMax: 1, signal, runChunk: (indices) => Promise.all(indices.map(markAndCache)) });
+			await runBatch({
+				count: pending.length,
+				threads: pool.threads,
+				chunkSizeMax: 1,
+				signal,
+				runChunk: (indices) => Promise.all(indices.map(markAndCache)),
+			});
 			return { done, total: handInsOfPart.length };
 		});
 	}
@@ -119,19 +155,28 @@ export class ClassMarking {
 		programs: ProgramMarker,
 		{ pool, signal, onBug }: MarkOptions,
 	): Promise<MarkedHandIn | null> {
-		const withoutPath = (message: string): string => message.replaceAll(path, "The file").replaceAll(/\b\d+\.quorate\b/g, "FILE");
+		const withoutPath = (message: string): string =>
+			message.replaceAll(path, "The file").replaceAll(/\b\d+\.quorate\b/g, "FILE");
 		try {
-			const result = await programs.mark(await pool.run("markHandIn", { file: { path, hash, file: "", platformId: null, name: "" }, key: this.key }));
-			return markedHandIn.parse({ ...result, flags: result.flags.map(({ kind, reason }) => ({ kind, reason: withoutPath(reason).slice(0, 2_000) })) });
+			const result = await programs.mark(
+				await pool.run("markHandIn", { file: { path, hash, file: "", platformId: null, name: "" }, key: this.key }),
+			);
+			return markedHandIn.parse({
+				...result,
+				flags: result.flags.map(({ kind, reason }) => ({ kind, reason: withoutPath(reason).slice(0, 2_000) })),
+			});
 		} catch (error) {
 			if (signal?.aborted === true) return null;
-			if (error instanceof QuorateError && error.code !== "internal") return failedResult(hash, withoutPath(error.message));
+			if (error instanceof QuorateError && error.code !== "internal")
+				return failedResult(hash, withoutPath(error.message));
 			onBug(error);
 			return failedResult(hash, "Quorate failed while it marked this file");
 		}
 	}
 
-	/** The files found by the last scan. Undefined before the first scan, and in an output folder of the legacy format 1. */
+	/**
+	 * The files found by the last scan. Undefined before the first scan, and in an output folder of the legacy format 1.
+	 */
 	scannedFiles(): readonly ReceivedFile[] | undefined {
 		return readCached(join(this.folder, "files.json"), z.array(receivedFile));
 	}
@@ -139,22 +184,40 @@ export class ClassMarking {
 	/** Format 1 stored no file list, so the list is rebuilt from its cached results. */
 	#format1Files(): readonly ReceivedFile[] {
 		const hashes = new Map(this.#resultCache.format1Results().map(({ file, hash }) => [file, hash]));
-		return [...hashes].map(([file, hash]) => ({ file, source: { stored: "", entries: [] }, uploader: parseUploader(file), content: { kind: "handIn", hash } }));
+		return [...hashes].map(([file, hash]) => ({
+			file,
+			source: { stored: "", entries: [] },
+			uploader: parseUploader(file),
+			content: { kind: "handIn", hash },
+		}));
 	}
 
 	/** Loads everything that the class's results are derived from. */
 	records(): MarkingRecords {
 		const files = this.scannedFiles() ?? this.#format1Files();
 		const cached = this.#resultCache.read();
-		const results = [...new Set(files.flatMap(({ content }) => (content.kind === "handIn" ? (cached.get(content.hash)?.result ?? []) : [])))];
-		const stored = this.store.read((tables) => ({ marks: tables.marks(), decisions: tables.decisions(), rosters: tables.entries("roster") }));
+		const results = [
+			...new Set(
+				files.flatMap(({ content }) => (content.kind === "handIn" ? (cached.get(content.hash)?.result ?? []) : [])),
+			),
+		];
+		const stored = this.store.read((tables) => ({
+			marks: tables.marks(),
+			decisions: tables.decisions(),
+			rosters: tables.entries("roster"),
+		}));
 		const records = { files, results, marks: stored?.marks ?? [], decisions: stored?.decisions ?? [] };
 		// A new output folder inherits the latest roster that identifies at least half of the students who have points.
 		const matchesClass = (roster: Roster): boolean => {
-			const studentsWithPoints = deriveClassResults({ ...records, roster }).students.filter(({ points }) => points !== null);
+			const studentsWithPoints = deriveClassResults({ ...records, roster }).students.filter(
+				({ points }) => points !== null,
+			);
 			return studentsWithPoints.filter(({ status }) => status === "marked").length * 2 >= studentsWithPoints.length;
 		};
-		return { ...records, roster: stored?.rosters.get(this.scope) ?? [...(stored?.rosters.values() ?? [])].findLast(matchesClass) ?? null };
+		return {
+			...records,
+			roster: stored?.rosters.get(this.scope) ?? [...(stored?.rosters.values() ?? [])].findLast(matchesClass) ?? null,
+		};
 	}
 
 	results(): ClassResults {
@@ -179,7 +242,9 @@ export class ClassMarking {
 			const findTarget = createTargetFinder(results, new ResultCache(folder, this.key).format1Results());
 			return { sheet, ...this.store.write((tables) => importTextsSheet(tables, sheet, { path, scope, findTarget })) };
 		};
-		const otherScopes = [...(this.store.read((tables) => tables.entries("sheet"))?.keys() ?? [])].filter((scope) => scope !== this.scope);
+		const otherScopes = [...(this.store.read((tables) => tables.entries("sheet"))?.keys() ?? [])].filter(
+			(scope) => scope !== this.scope,
+		);
 		const warnings = otherScopes.flatMap((scope) => {
 			const folder = resolve(dirname(this.store.path), scope);
 			try {
@@ -190,13 +255,20 @@ export class ClassMarking {
 			}
 		});
 		const thisFolderImport = importFrom(this.scope, this.folder);
-		return { ...thisFolderImport, warnings: [...warnings, ...thisFolderImport.warnings, ...unreadSpreadsheetWarnings(join(this.folder, "texts.csv"))] };
+		return {
+			...thisFolderImport,
+			warnings: [
+				...warnings,
+				...thisFolderImport.warnings,
+				...unreadSpreadsheetWarnings(join(this.folder, "texts.csv")),
+			],
+		};
 	}
 
 	/**
-	 * Detects the student totals that a correction of the answer key changed. Each total is stored with the digest of the answer key,
-	 * and is compared with the stored total when that digest differs. A change is reported on every call until the answer key changes
-	 * again.
+	 * Detects the student totals that a correction of the answer key changed. Each total is stored with the digest of the
+	 * answer key, and is compared with the stored total when that digest differs. A change is reported on every call
+	 * until the answer key changes again.
 	 */
 	trackTotals({ students }: ClassResults): readonly TotalChange[] {
 		const answerKeyDigest = hashContent(canonicalJson(this.key));

@@ -1,6 +1,6 @@
 /**
- * Renders an HTML feedback page for each student: every question with the student's answer, the expected answer, the points and the
- * teacher's comment. An "attempt" is one submitted file; the page shows the best one.
+ * Renders an HTML feedback page for each student: every question with the student's answer, the expected answer, the
+ * points and the teacher's comment. An "attempt" is one submitted file; the page shows the best one.
  */
 import { Marked } from "marked";
 import type { MarkState } from "../../shared/assignment/points.ts";
@@ -19,7 +19,10 @@ const stateLabels: { readonly [state in MarkState]: readonly [label: string, cla
 	toMark: ["Not marked yet", "undecided"],
 };
 
-/** Raw HTML is escaped. Links and images are reduced to their labels, because the run that they refer to is not on this page. */
+/**
+ * Raw HTML is escaped. Links and images are reduced to their labels, because the run that they refer to is not on this
+ * page.
+ */
 const markdownConverter = new Marked({
 	tokenizer: { html: () => undefined, tag: () => undefined },
 	renderer: {
@@ -63,13 +66,22 @@ function renderQuestion(mark: Mark): string {
 		...(mark.kind === "program" ? renderProgram(mark) : renderAnswer(mark)),
 		comment === "" ? "" : `<strong>Comment</strong>${renderPlainText(comment)}`,
 	];
-	return htmlElement("div", `<h3><span class="mark">${text(points)}</span></h3>${parts.join("")}`, `check ${className}`);
+	return htmlElement(
+		"div",
+		`<h3><span class="mark">${text(points)}</span></h3>${parts.join("")}`,
+		`check ${className}`,
+	);
 }
 
-function renderFeedbackPage({ student, points, isOverridden, attempts: [bestAttempt] }: StudentResult, title: string, pointsMax: number): string {
+function renderFeedbackPage(
+	{ student, points, isOverridden, attempts: [bestAttempt] }: StudentResult,
+	title: string,
+	pointsMax: number,
+): string {
 	const unmarkedCount = bestAttempt?.total.toMark ?? 0;
 	const total = points === null ? "Not marked" : `${points} of ${formatCount(pointsMax, "point")}`;
-	const unmarkedNote = unmarkedCount === 0 ? "" : htmlElement("p", `${formatCount(unmarkedCount, "answer")} not marked yet.`, "facts");
+	const unmarkedNote =
+		unmarkedCount === 0 ? "" : htmlElement("p", `${formatCount(unmarkedCount, "answer")} not marked yet.`, "facts");
 	const reason = isOverridden ? "Your teacher set this total." : bestAttempt?.problem?.reason;
 	const reasonNote = reason === undefined ? "" : htmlElement("p", text(reason), "lead");
 	const questionsHtml = (bestAttempt?.marks ?? []).map(renderQuestion);
@@ -90,9 +102,10 @@ function safeFileName(name: string): string {
 }
 
 /**
- * The path of a student's page, without extension. Moodle assigns uploaded feedback by the id in the folder name; Canvas by the
- * start of the file name.
- * @param hasGroupFolders if true, Moodle reads every id as a group id, so a participant id would reach an unrelated group
+ * The path of a student's page, without extension. Moodle assigns uploaded feedback by the id in the folder name;
+ * Canvas by the start of the file name.
+ * @param hasGroupFolders if true, Moodle reads every id as a group id, so a participant id would reach an unrelated
+ * group
  * @source Moodle, mod/assign/feedback/file/importziplib.php
  */
 function buildPagePathStem(result: StudentResult, hasGroupFolders: boolean): string {
@@ -100,16 +113,23 @@ function buildPagePathStem(result: StudentResult, hasGroupFolders: boolean): str
 		student,
 		attempts: [bestAttempt],
 	} = result;
-	const isUploader = bestAttempt?.group.some((member) => member.student.id === student.id && member.role === "author") === true;
+	const isUploader =
+		bestAttempt?.group.some((member) => member.student.id === student.id && member.role === "author") === true;
 	const isSoleAuthor = bestAttempt?.group.length === 1;
 	const uploader = isUploader ? bestAttempt?.uploader : null;
-	const moodleFolder = (name: string, id: string): string => `${safeFileName(sanitiseMoodleName(name))}_${id}_assignsubmission_file`;
-	if (uploader?.platform === "moodle" && (bestAttempt?.isGroupFolder === true || student.account?.platform !== "moodle"))
+	const moodleFolder = (name: string, id: string): string =>
+		`${safeFileName(sanitiseMoodleName(name))}_${id}_assignsubmission_file`;
+	if (
+		uploader?.platform === "moodle" &&
+		(bestAttempt?.isGroupFolder === true || student.account?.platform !== "moodle")
+	)
 		return `${moodleFolder(uploader.name, uploader.id)}/${isSoleAuthor ? "feedback" : safeFileName(`feedback ${studentLabel(result)}`)}`;
 	if (hasGroupFolders) return safeFileName(sanitiseMoodleName(studentLabel(result)));
 	if (student.account?.platform === "moodle") return `${moodleFolder(student.name, student.account.id)}/feedback`;
 	const isOwnFile = isUploader && (isSoleAuthor || (uploader?.id ?? "") === student.account?.id);
-	const pathSegments = isOwnFile ? (bestAttempt?.files[0] ?? "").replace(/\.quorate$/i, "").split("/") : [studentLabel(result)];
+	const pathSegments = isOwnFile
+		? (bestAttempt?.files[0] ?? "").replace(/\.quorate$/i, "").split("/")
+		: [studentLabel(result)];
 	return pathSegments
 		.slice(uploader?.platform === "canvas" ? -1 : -2)
 		.map(safeFileName)

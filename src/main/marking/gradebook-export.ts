@@ -1,8 +1,20 @@
 /** Exports the results of a class as a plain CSV table, or as a gradebook file for Moodle, Canvas or Gradescope. */
 import { QuorateError } from "../../shared/errors.ts";
-import { type ClassResults, deriveClassResults, type StudentResult, studentLabel } from "../../shared/marking/class-results.ts";
+import {
+	type ClassResults,
+	deriveClassResults,
+	type StudentResult,
+	studentLabel,
+} from "../../shared/marking/class-results.ts";
 import { fillGradebook } from "../../shared/marking/gradebook-fill.ts";
-import { type Gradebook, type GradeTable, gradescopeResults, marksTable, moodleGradebook, newPlatformTable } from "../../shared/marking/gradebooks.ts";
+import {
+	type Gradebook,
+	type GradeTable,
+	gradescopeResults,
+	marksTable,
+	moodleGradebook,
+	newPlatformTable,
+} from "../../shared/marking/gradebooks.ts";
 import { readPlatformTable, readRoster, type Table } from "../../shared/marking/platform-tables.ts";
 import type { ClassMarking } from "./class-marking.ts";
 import { byteOrderMark, type CsvTable, escapeFormulaCell, escapePlatformCell, formatCsvTable } from "./tables.ts";
@@ -11,8 +23,8 @@ export interface ExportOptions {
 	/** The export format. */
 	readonly gradebook: Gradebook;
 	/**
-	 * A gradebook downloaded from Moodle or Canvas, to be filled in. It also becomes the roster (class list) if it matches any
-	 * student.
+	 * A gradebook downloaded from Moodle or Canvas, to be filled in. It also becomes the roster (class list) if it
+	 * matches any student.
 	 */
 	readonly fill: CsvTable | null;
 	/** Heading of the grade column in `fill`; null detects the column. */
@@ -49,14 +61,23 @@ function studentListWarning(text: string, students: readonly StudentResult[]): r
 }
 
 /** Stores the exported totals, so that a later export may replace them in the gradebook, and collects warnings. */
-function recordExport({ store }: ClassMarking, { students }: ClassResults, { exported, warnings }: GradeTable): Pick<GradebookExport, "filled" | "warnings"> {
+function recordExport(
+	{ store }: ClassMarking,
+	{ students }: ClassResults,
+	{ exported, warnings }: GradeTable,
+): Pick<GradebookExport, "filled" | "warnings"> {
 	store.write((tables) => {
 		const previousExports = tables.entries("exported");
-		for (const { student, points } of exported) tables.put("exported", student.id, [...new Set([...(previousExports.get(student.id) ?? []), points ?? 0])]);
+		for (const { student, points } of exported)
+			tables.put("exported", student.id, [...new Set([...(previousExports.get(student.id) ?? []), points ?? 0])]);
 	});
-	const partlyMarkedCount = exported.filter(({ isOverridden, attempts: [best] }) => !isOverridden && (best?.total.toMark ?? 0) > 0).length;
+	const partlyMarkedCount = exported.filter(
+		({ isOverridden, attempts: [best] }) => !isOverridden && (best?.total.toMark ?? 0) > 0,
+	).length;
 	const pendingWarnings =
-		partlyMarkedCount === 0 ? [] : [`Not final: ${partlyMarkedCount} of ${exported.length} totals lack answers that you have not marked yet.`];
+		partlyMarkedCount === 0
+			? []
+			: [`Not final: ${partlyMarkedCount} of ${exported.length} totals lack answers that you have not marked yet.`];
 	const unreadable = students.filter(({ status }) => status === "unreadable");
 	const flagged = exported.filter(({ notes, isOverridden }) => notes.length > 0 && !isOverridden);
 	const reviewWarnings = [
@@ -67,24 +88,42 @@ function recordExport({ store }: ClassMarking, { students }: ClassResults, { exp
 }
 
 /** @throws QuorateError `usage` */
-export function exportGradebook(marking: ClassMarking, { gradebook, fill, column, overwrite }: ExportOptions): GradebookExport {
+export function exportGradebook(
+	marking: ClassMarking,
+	{ gradebook, fill, column, overwrite }: ExportOptions,
+): GradebookExport {
 	const { title } = marking.key.assignment;
 	if (fill !== null && (gradebook === "moodle" || gradebook === "canvas")) {
 		const platformTable = readPlatformTable(fill.table, gradebook);
 		const roster = readRoster(fill.table);
 		const results = deriveClassResults({ ...marking.records(), roster });
 		const previousExports = marking.store.read((tables) => tables.entries("exported"));
-		const mayReplace = (student: string, points: number): boolean => overwrite || previousExports?.get(student)?.includes(points) === true;
+		const mayReplace = (student: string, points: number): boolean =>
+			overwrite || previousExports?.get(student)?.includes(points) === true;
 		const filledTable = fillGradebook(results, platformTable, { title, column, mayReplace });
 		if (results.students.some(({ status }) => status === "marked")) marking.setRoster(roster);
 		const escapeCell = (cell: string, index: number): string =>
-			platformTable.nameColumns.includes(index) && !cell.startsWith("'") ? escapeFormulaCell(cell) : escapePlatformCell(cell);
-		return { text: formatCsvTable({ ...fill, table: filledTable.table }, escapeCell), results, ...recordExport(marking, results, filledTable) };
+			platformTable.nameColumns.includes(index) && !cell.startsWith("'")
+				? escapeFormulaCell(cell)
+				: escapePlatformCell(cell);
+		return {
+			text: formatCsvTable({ ...fill, table: filledTable.table }, escapeCell),
+			results,
+			...recordExport(marking, results, filledTable),
+		};
 	}
 	const records = marking.records();
 	const results = deriveClassResults(records);
-	if (gradebook === "table") return { text: spreadsheetText(marksTable(results)), results, filled: results.students.length, warnings: [] };
+	if (gradebook === "table")
+		return { text: spreadsheetText(marksTable(results)), results, filled: results.students.length, warnings: [] };
 	if (gradebook === "gradescope") return { text: formatGradescopeJson(results), results, filled: 1, warnings: [] };
-	const newTable = gradebook === "moodle-gradebook" ? moodleGradebook(results, title, records.roster) : newPlatformTable(results, gradebook, title);
-	return { text: formatCsvTable({ table: newTable.table, separator: "," }), results, ...recordExport(marking, results, newTable) };
+	const newTable =
+		gradebook === "moodle-gradebook"
+			? moodleGradebook(results, title, records.roster)
+			: newPlatformTable(results, gradebook, title);
+	return {
+		text: formatCsvTable({ table: newTable.table, separator: "," }),
+		results,
+		...recordExport(marking, results, newTable),
+	};
 }

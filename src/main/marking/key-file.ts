@@ -1,6 +1,6 @@
 /**
- * Reads, writes and corrects the file with an assignment's answer key ("key" in this module). Each replacement backs up the previous
- * key as `NAME.before-N.json`.
+ * Reads, writes and corrects the file with an assignment's answer key ("key" in this module). Each replacement backs up
+ * the previous key as `NAME.before-N.json`.
  */
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { type AssignmentKey, readKey } from "../../shared/assignment/assignment.ts";
@@ -20,7 +20,8 @@ import { createPlanCache } from "../run/lesson-catalog.ts";
 const bytesMax = 67_108_864;
 
 /** @throws QuorateError */
-export const readKeyFile = (path: string): AssignmentKey => readKey(readTextFile(path, { fileName: path, bytesMax }), path);
+export const readKeyFile = (path: string): AssignmentKey =>
+	readKey(readTextFile(path, { fileName: path, bytesMax }), path);
 
 const isSameKey = (a: AssignmentKey, b: AssignmentKey): boolean => canonicalJson(a) === canonicalJson(b);
 
@@ -57,17 +58,27 @@ export function restorePreviousKey(path: string): void {
 }
 
 /**
- * Checks the syntax of an answer that is an expression about the simulation run, against the last lab that starts before the
- * question.
+ * Checks the syntax of an answer that is an expression about the simulation run, against the last lab that starts
+ * before the question.
  */
 function checkAnswerSyntax(lesson: Lesson, questionId: string): void {
 	const blocks = lesson.steps.flatMap((step) => step.blocks);
-	const index = blocks.findIndex((block) => isGradable(block) && qualifiedQuestionId(lesson.id, block.id) === questionId);
+	const index = blocks.findIndex(
+		(block) => isGradable(block) && qualifiedQuestionId(lesson.id, block.id) === questionId,
+	);
 	const question = blocks[index];
 	if (question?.kind !== "select" && !(question?.kind === "number" && isExpression(question.answer))) return;
-	const errorDetails = { kept: "The key was not changed.", advice: "Write the answer as in a lesson file; a number has no unit." };
+	const errorDetails = {
+		kept: "The key was not changed.",
+		advice: "Write the answer as in a lesson file; a number has no unit.",
+	};
 	const labBlock = blocks.slice(0, index).findLast((block) => "lab" in block && block.kind !== "program");
-	if (labBlock === undefined) throw new QuorateError("usage", `The answer of ${questionId} must be a number, because no run comes before it`, errorDetails);
+	if (labBlock === undefined)
+		throw new QuorateError(
+			"usage",
+			`The answer of ${questionId} must be a number, because no run comes before it`,
+			errorDetails,
+		);
 	const { lab, variant, parameters, commands } = labBlock;
 	const plan = createPlanCache()({ lab, variant, parameters, commands, labText: lesson.labs?.[lab] });
 	try {
@@ -85,6 +96,7 @@ function checkAnswerSyntax(lesson: Lesson, questionId: string): void {
  */
 export function correctKeyFile(path: string, correction: KeyCorrection): string | null {
 	const key = readKey(JSON.stringify(correctKey(readKeyFile(path), correction)), "The corrected key");
-	if (correction.answer !== undefined) for (const lesson of key.parts.flatMap(({ cases }) => cases)) checkAnswerSyntax(lesson, correction.question);
+	if (correction.answer !== undefined)
+		for (const lesson of key.parts.flatMap(({ cases }) => cases)) checkAnswerSyntax(lesson, correction.question);
 	return saveKey(path, key);
 }

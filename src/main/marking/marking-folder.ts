@@ -1,6 +1,6 @@
 /**
- * The folder in which the window stores one assignment's marking: the answer key ("key" below), the uploaded hand-ins (students'
- * files), and the teacher's marks. Caches nothing, so processes can share it.
+ * The folder in which the window stores one assignment's marking: the answer key ("key" below), the uploaded hand-ins
+ * (students' files), and the teacher's marks. Caches nothing, so processes can share it.
  */
 import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
@@ -57,15 +57,21 @@ export class MarkingFolder {
 		return [];
 	}
 
-	/** Corrects a question in the answer key. @param correction null undoes the last correction @throws QuorateError `usage` */
+	/**
+	 * Corrects a question in the answer key.
+	 * @param correction null undoes the last correction
+	 * @throws QuorateError `usage`
+	 */
 	correct(correction: KeyCorrection | null): void {
 		this.#trackTotals();
-		this.store.write(() => (correction === null ? restorePreviousKey(this.#keyPath) : correctKeyFile(this.#keyPath, correction)));
+		this.store.write(() =>
+			correction === null ? restorePreviousKey(this.#keyPath) : correctKeyFile(this.#keyPath, correction),
+		);
 	}
 
 	/**
-	 * Stores each student's current total. Call before the key changes, so that points entered since the last marking are not
-	 * attributed to the correction.
+	 * Stores each student's current total. Call before the key changes, so that points entered since the last marking are
+	 * not attributed to the correction.
 	 */
 	#trackTotals(): void {
 		try {
@@ -77,7 +83,10 @@ export class MarkingFolder {
 		}
 	}
 
-	/** Moves the file at `uploadPath` into the folder without overwriting any file. @param name a relative path with `/` separators */
+	/**
+	 * Moves the file at `uploadPath` into the folder without overwriting any file.
+	 * @param name a relative path with `/` separators
+	 */
 	async add(uploadPath: string, name: string): Promise<void> {
 		const segments = name.split("/").map((part) => part.replaceAll(/[<>:"|?*]/g, ""));
 		for (let copyNumber = 1; ; copyNumber++) {
@@ -93,7 +102,8 @@ export class MarkingFolder {
 				return true;
 			});
 			if (isMoved) return;
-			if (statSync(target).isFile() && (await hashFile(target)) === (await hashFile(uploadPath))) return rmSync(uploadPath);
+			if (statSync(target).isFile() && (await hashFile(target)) === (await hashFile(uploadPath)))
+				return rmSync(uploadPath);
 		}
 	}
 
@@ -109,9 +119,13 @@ export class MarkingFolder {
 		const records = marking.records();
 		const { id: assignment, title } = marking.key.assignment;
 		const markedHashes = new Set(records.results.map(({ hash }) => hash));
-		const isEveryFileMarked = records.files.every(({ content }) => content.kind !== "handIn" || markedHashes.has(content.hash));
+		const isEveryFileMarked = records.files.every(
+			({ content }) => content.kind !== "handIn" || markedHashes.has(content.hash),
+		);
 		const changes = isEveryFileMarked ? marking.trackTotals(deriveClassResults(records)) : [];
-		const hasResultsToRetry = records.results.some(({ flags }) => flags.some(({ kind }) => kind === "failed" || kind === "version"));
+		const hasResultsToRetry = records.results.some(({ flags }) =>
+			flags.some(({ kind }) => kind === "failed" || kind === "version"),
+		);
 		const isScanned = isEveryFileMarked && this.#isScanned(records);
 		const isComplete = isScanned && !hasResultsToRetry;
 		return {
@@ -143,13 +157,22 @@ export class MarkingFolder {
 		if (received === undefined) throw new QuorateError("session-not-found", "Hand-in not found", errorDetails);
 		const name = basename(received.file);
 		return marking.withScratch(async (scratch) => {
-			const path = await extractScannedFile(received.source, { root: this.#handInsFolder, scratch }).catch((cause: Error) => {
-				throw new QuorateError("session-damaged", `${name} could not be unpacked: ${cause.message}`, { ...errorDetails, cause });
-			});
+			const path = await extractScannedFile(received.source, { root: this.#handInsFolder, scratch }).catch(
+				(cause: Error) => {
+					throw new QuorateError("session-damaged", `${name} could not be unpacked: ${cause.message}`, {
+						...errorDetails,
+						cause,
+					});
+				},
+			);
 			return read(path, name).catch((error: unknown) => {
 				if (!(error instanceof QuorateError) || error.code === "internal") throw error;
 				const { code, message, kept, advice } = error;
-				throw new QuorateError(code, message.replaceAll(path, name), { kept, advice: advice.replaceAll(basename(path), name), cause: error });
+				throw new QuorateError(code, message.replaceAll(path, name), {
+					kept,
+					advice: advice.replaceAll(basename(path), name),
+					cause: error,
+				});
 			});
 		});
 	}

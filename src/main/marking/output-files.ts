@@ -1,7 +1,7 @@
 /**
  * Writes the outputs of `quorate mark`: the marks table (`--out`) and, in the output folder beside it, feedback pages,
- * reconciliation.csv (the status of each file) and texts.csv (where the teacher marks free-text answers). A file that was edited
- * since Quorate wrote it is copied to `backups` first.
+ * reconciliation.csv (the status of each file) and texts.csv (where the teacher marks free-text answers). A file that
+ * was edited since Quorate wrote it is copied to `backups` first.
  */
 import { accessSync, constants, existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join, parse, relative, resolve } from "node:path";
@@ -26,8 +26,8 @@ function isWritable(folder: string): boolean {
 }
 
 /**
- * Finds the database of the teacher's marks. It is stored next to the answer key, so that every `--out` finds it. The output folder
- * records its path in case the answer key moves.
+ * Finds the database of the teacher's marks. It is stored next to the answer key, so that every `--out` finds it. The
+ * output folder records its path in case the answer key moves.
  */
 export function locateDatabase(
 	assignment: string,
@@ -40,13 +40,17 @@ export function locateDatabase(
 	if (recordedPath !== null && existsSync(recordedPath)) return { database: recordedPath, warnings: [] };
 	if (existsSync(pathBesideKey)) return { database: pathBesideKey, warnings: [] };
 	const warnings =
-		recordedPath === null ? [] : [`${recordedPath} is missing. Marks in texts.csv count, but totals and authors that you set are only in that file.`];
+		recordedPath === null
+			? []
+			: [
+					`${recordedPath} is missing. Marks in texts.csv count, but totals and authors that you set are only in that file.`,
+				];
 	return { database: isWritable(dirname(pathBesideKey)) ? pathBesideKey : resolve(folder, name), warnings };
 }
 
 /**
- * Imported rows that a regenerated texts.csv would drop: rows that the teacher added, and marks of hand-ins that are no longer
- * present.
+ * Imported rows that a regenerated texts.csv would drop: rows that the teacher added, and marks of hand-ins that are no
+ * longer present.
  */
 function findUnmatchedRows(rows: readonly ImportedRow[], { files }: ClassResults): readonly TextRow[] {
 	const toTargetId = ({ attempt, question }: Omit<MarkTarget, "answer">): string => `${attempt} ${question}`;
@@ -69,12 +73,17 @@ interface Outputs extends Pick<GradebookExport, "text" | "results"> {
 }
 
 /** @returns warnings */
-export function writeOutputs({ folder, key, store, scope }: ClassMarking, { out, text, results, imported }: Outputs): readonly string[] {
+export function writeOutputs(
+	{ folder, key, store, scope }: ClassMarking,
+	{ out, text, results, imported }: Outputs,
+): readonly string[] {
 	store.write((tables) => tables.put("sheet", scope, true));
 	const manifest = readManifest(folder);
 	const isFolderReused = belongsToOtherAssignment(folder, store.path);
 	const hashes = new Map<string, string>();
-	const warnings = isFolderReused ? [`${folder} had the files of another assignment. Its marks are kept beside its key; mark it with another --out.`] : [];
+	const warnings = isFolderReused
+		? [`${folder} had the files of another assignment. Its marks are kept beside its key; mark it with another --out.`]
+		: [];
 	const textsPath = join(folder, "texts.csv");
 	const toRelativePath = (path: string): string => relative(folder, path).replaceAll("\\", "/").normalize("NFC");
 	const backUp = (path: string, oldContent: Buffer): void => {
@@ -93,25 +102,37 @@ export function writeOutputs({ folder, key, store, scope }: ClassMarking, { out,
 		if (oldContent !== null) backUp(path, oldContent);
 		replaceFile(path, content, { flush });
 	};
-	write(textsPath, formatTextsCsv(results, { ...imported.sheet, rows: findUnmatchedRows(imported.rows, results) }), true);
+	write(
+		textsPath,
+		formatTextsCsv(results, { ...imported.sheet, rows: findUnmatchedRows(imported.rows, results) }),
+		true,
+	);
 	// A pipe or device cannot be read back or replaced.
 	if (statSync(out, { throwIfNoEntry: false })?.isFile() === false) writeFileSync(out, text);
 	else write(out, text, true);
 	write(join(folder, "reconciliation.csv"), spreadsheetText(reconciliationTable(results)), false);
 	const feedbackFolder = join(folder, "feedback");
-	for (const { path, page } of generateFeedbackFiles(results, key.assignment.title)) write(join(feedbackFolder, path), page, false);
+	for (const { path, page } of generateFeedbackFiles(results, key.assignment.title))
+		write(join(feedbackFolder, path), page, false);
 	// Delete stale feedback pages, which would give a student a second result.
 	const currentHashes = new Set(hashes.values());
 	const currentNames = new Set([...hashes.keys()].map((name) => name.toLowerCase()));
-	for (const entry of existsSync(feedbackFolder) ? readdirSync(feedbackFolder, { recursive: true, withFileTypes: true }) : []) {
+	for (const entry of existsSync(feedbackFolder)
+		? readdirSync(feedbackFolder, { recursive: true, withFileTypes: true })
+		: []) {
 		const path = join(entry.parentPath, entry.name);
-		if (!entry.isFile() || !entry.name.endsWith(".html") || hashes.has(toRelativePath(path)) || !existsSync(path)) continue;
+		if (!entry.isFile() || !entry.name.endsWith(".html") || hashes.has(toRelativePath(path)) || !existsSync(path))
+			continue;
 		const oldContent = readFileSync(path);
-		const isSameFile = currentNames.has(toRelativePath(path).toLowerCase()) && currentHashes.has(hashContent(oldContent));
+		const isSameFile =
+			currentNames.has(toRelativePath(path).toLowerCase()) && currentHashes.has(hashContent(oldContent));
 		if (isSameFile || !oldContent.includes('<p class="verdict open">')) continue;
 		backUp(path, oldContent);
 		rmSync(path, { force: true });
 	}
-	writeManifest(folder, { database: toRelativePath(store.path), hashes: { ...manifest?.hashes, ...Object.fromEntries(hashes) } });
+	writeManifest(folder, {
+		database: toRelativePath(store.path),
+		hashes: { ...manifest?.hashes, ...Object.fromEntries(hashes) },
+	});
 	return warnings;
 }

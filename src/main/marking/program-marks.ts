@@ -1,4 +1,7 @@
-/** Marks the programs of hand-ins: tests the code against the key's lab with the key's secret seeds. Identical code is tested once. */
+/**
+ * Marks the programs of hand-ins: tests the code against the key's lab with the key's secret seeds. Identical code is
+ * tested once.
+ */
 import { registry } from "../../os/registry.ts";
 import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
 import { type Flag, type MarkedHandIn, programTestLimits } from "../../shared/assignment/marked-hand-in.ts";
@@ -22,13 +25,16 @@ function codeToTest(key: AssignmentKey, { student }: MarkedHandIn, mark: Questio
 	const lesson = lessons.find((candidate) => candidate?.id === mark.lesson);
 	const block = programBlocksOf(lesson?.steps ?? []).find(({ id }) => id === mark.question);
 	if (lesson?.labs === undefined || block === undefined || key.firstTestSeed === undefined)
-		throw new QuorateError("usage", "The key does not fit its assignment", { advice: "Use the key as Quorate has saved it." });
+		throw new QuorateError("usage", "The key does not fit its assignment", {
+			advice: "Use the key as Quorate has saved it.",
+		});
 	return { lesson: { labs: lesson.labs }, block, code: mark.answer, firstSeed: key.firstTestSeed };
 }
 
 function toProgramTest({ status, summary, explanation, seed, commands }: TestVerdict): ProgramTest {
 	const clip = (text: string): string => text.slice(0, programTestLimits.textChars).toWellFormed();
-	const failure = status === "failed" && seed !== null ? { seed, commands: commands.slice(0, programTestLimits.commands) } : null;
+	const failure =
+		status === "failed" && seed !== null ? { seed, commands: commands.slice(0, programTestLimits.commands) } : null;
 	return { summary: clip(summary), explanation: clip(explanation), failure };
 }
 
@@ -42,7 +48,9 @@ export class ProgramMarker {
 		this.#runTest = runTest;
 	}
 
-	/** A program gets all of its points or none. If its test cannot finish on this computer, it is left to the teacher. */
+	/**
+	 * A program gets all of its points or none. If its test cannot finish on this computer, it is left to the teacher.
+	 */
 	async mark(result: MarkedHandIn): Promise<MarkedHandIn> {
 		const questions: QuestionMark[] = [];
 		const flags: Flag[] = [];
@@ -54,10 +62,17 @@ export class ProgramMarker {
 			const verdict = await this.#test(codeToTest(this.#key, result, mark));
 			const test = toProgramTest(verdict);
 			if (verdict.status === "incomplete") {
-				flags.push({ kind: "failed", reason: `A program was not tested: ${mark.lesson}/${mark.question}. It is tried again the next time.` });
+				flags.push({
+					kind: "failed",
+					reason: `A program was not tested: ${mark.lesson}/${mark.question}. It is tried again the next time.`,
+				});
 				questions.push({ ...mark, test });
 			} else
-				questions.push(verdict.status === "passed" ? { ...mark, test, state: "right", points: mark.pointsMax } : { ...mark, test, state: "wrong", points: 0 });
+				questions.push(
+					verdict.status === "passed"
+						? { ...mark, test, state: "right", points: mark.pointsMax }
+						: { ...mark, test, state: "wrong", points: 0 },
+				);
 		}
 		return { ...result, questions, flags: [...result.flags, ...flags.slice(0, 1)] };
 	}
@@ -69,22 +84,34 @@ export class ProgramMarker {
 			this.#runTest(toTest).catch((error: unknown): TestVerdict => {
 				// The thread's limits of time and memory depend on the computer, so they must not decide a mark.
 				if (!(error instanceof QuorateError) || error.code !== "too-busy") throw error;
-				return { status: "incomplete", summary: "The test did not finish.", explanation: `${error.message}.`, seed: null, commands: [] };
+				return {
+					status: "incomplete",
+					summary: "The test did not finish.",
+					explanation: `${error.message}.`,
+					seed: null,
+					commands: [],
+				};
 			});
 		this.#verdicts.set(id, verdict);
 		return verdict;
 	}
 }
 
-/** Repeats the run in which a student's program failed, and saves it as a session. @throws QuorateError `session-not-found`, `disk-full` */
+/**
+ * Repeats the run in which a student's program failed, and saves it as a session.
+ * @throws QuorateError `session-not-found`, `disk-full`
+ */
 export async function saveFailingRun(
 	path: string,
 	key: AssignmentKey,
 	{ result, question }: { readonly result: MarkedHandIn | undefined; readonly question: string },
 ): Promise<void> {
-	const mark = result?.questions.find((candidate) => qualifiedQuestionId(candidate.lesson, candidate.question) === question);
+	const mark = result?.questions.find(
+		(candidate) => qualifiedQuestionId(candidate.lesson, candidate.question) === question,
+	);
 	const failure = mark?.test?.failure ?? null;
-	if (result === undefined || mark === undefined || failure === null) throw new QuorateError("session-not-found", "This program has no failing run");
+	if (result === undefined || mark === undefined || failure === null)
+		throw new QuorateError("session-not-found", "This program has no failing run");
 	const toTest = codeToTest(key, result, mark);
 	const lab = labWithCode(toTest.lesson, toTest.block, toTest.code);
 	const overrides = testOverrides(toTest);

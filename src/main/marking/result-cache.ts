@@ -1,7 +1,7 @@
 /**
- * Caches the automatic marks of hand-ins (students' files) by content hash, so that marking can be resumed and sharded. Each process
- * appends to its own file, so computers need no locks. A file's first line is a fingerprint of the answer key and the simulator
- * version.
+ * Caches the automatic marks of hand-ins (students' files) by content hash, so that marking can be resumed and sharded.
+ * Each process appends to its own file, so computers need no locks. A file's first line is a fingerprint of the answer
+ * key and the simulator version.
  */
 import { randomBytes } from "node:crypto";
 import { appendFileSync, existsSync, readdirSync, readFileSync, statSync } from "node:fs";
@@ -28,36 +28,51 @@ export class ResultCache {
 		this.#appendPath = join(folder, `${this.#fileNamePrefix}${randomBytes(6).toString("hex")}.jsonl`);
 	}
 
-	/** Results by content hash. A result that may be due to a resource limit or a version mismatch is not final, and is recomputed. */
+	/**
+	 * Results by content hash. A result that may be due to a resource limit or a version mismatch is not final, and is
+	 * recomputed.
+	 */
 	read(): ReadonlyMap<string, { readonly result: MarkedHandIn; readonly isFinal: boolean }> {
-		const legacy = this.#load((name) => format1NamePattern.test(name), this.#fingerprint).map((result) => ({ result, isFinal: result.flags.length === 0 }));
+		const legacy = this.#load((name) => format1NamePattern.test(name), this.#fingerprint).map((result) => ({
+			result,
+			isFinal: result.flags.length === 0,
+		}));
 		const current = this.#load((name) => name.startsWith(this.#fileNamePrefix), this.#fingerprint).map((result) => ({
 			result,
 			isFinal: result.isMarked && !result.flags.some(({ kind }) => kind === "failed" || kind === "version"),
 		}));
 		const rank = ({ result, isFinal }: (typeof legacy)[number]): number => Number(result.isMarked) + Number(isFinal);
-		return new Map([...legacy, ...current].sort((a, b) => rank(a) - rank(b)).map((entry) => [entry.result.hash, entry]));
+		return new Map(
+			[...legacy, ...current].sort((a, b) => rank(a) - rank(b)).map((entry) => [entry.result.hash, entry]),
+		);
 	}
 
 	/**
-	 * Legacy results, whichever answer key produced them. Used to map a file path in a legacy texts.csv (the teacher's marks) to its
-	 * content hash.
+	 * Legacy results, whichever answer key produced them. Used to map a file path in a legacy texts.csv (the teacher's
+	 * marks) to its content hash.
 	 */
 	format1Results(): readonly MarkedHandIn[] {
 		return this.#load((name) => format1NamePattern.test(name), null);
 	}
 
 	add(result: MarkedHandIn): void {
-		appendFileSync(this.#appendPath, `${existsSync(this.#appendPath) ? "" : this.#fingerprint}\n${JSON.stringify(result)}`);
+		appendFileSync(
+			this.#appendPath,
+			`${existsSync(this.#appendPath) ? "" : this.#fingerprint}\n${JSON.stringify(result)}`,
+		);
 	}
 
 	#load(matchesName: (name: string) => boolean, fingerprint: string | null): readonly MarkedHandIn[] {
-		const paths = (existsSync(this.#folder) ? readdirSync(this.#folder) : []).filter(matchesName).map((name) => join(this.#folder, name));
+		const paths = (existsSync(this.#folder) ? readdirSync(this.#folder) : [])
+			.filter(matchesName)
+			.map((name) => join(this.#folder, name));
 		return paths
 			.sort((a, b) => statSync(a).mtimeMs - statSync(b).mtimeMs)
 			.flatMap((path) => {
 				const [firstLine, ...lines] = readFileSync(path, "utf8").split("\n");
-				return fingerprint === null || firstLine === fingerprint ? lines.flatMap((line) => parseCached(line, markedHandIn) ?? []) : [];
+				return fingerprint === null || firstLine === fingerprint
+					? lines.flatMap((line) => parseCached(line, markedHandIn) ?? [])
+					: [];
 			});
 	}
 }

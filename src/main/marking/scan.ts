@@ -1,6 +1,7 @@
 /**
- * Lists every file of a folder or archive, including nested archives, and recognises hand-ins (students' session files) by content.
- * The "uploader" is the Moodle or Canvas account named in a file's path. A bad file does not abort the scan.
+ * Lists every file of a folder or archive, including nested archives, and recognises hand-ins (students' session files)
+ * by content. The "uploader" is the Moodle or Canvas account named in a file's path. A bad file does not abort the
+ * scan.
  */
 import { closeSync, openSync, readdirSync, readSync, rmSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
@@ -16,8 +17,8 @@ const gibibyte = 2 ** 30;
 const depthMax = 4;
 
 /**
- * Entries and bytes that may still be extracted. Each student's archive has its own small budget, so that it cannot exhaust the
- * budget of the class.
+ * Entries and bytes that may still be extracted. Each student's archive has its own small budget, so that it cannot
+ * exhaust the budget of the class.
  */
 interface ExtractionBudget {
 	entries: number;
@@ -40,13 +41,15 @@ interface ScanOptions {
 	readonly signal?: AbortSignal | undefined;
 }
 
-const isSystemFile = (file: string): boolean => /(^|\/)(__MACOSX\/|\._|\.DS_Store$|Thumbs\.db$|desktop\.ini$)/.test(file);
-const isOfficeDocument = (entries: readonly ArchiveEntry[]): boolean => entries.some(({ name }) => name === "[Content_Types].xml" || name === "mimetype");
+const isSystemFile = (file: string): boolean =>
+	/(^|\/)(__MACOSX\/|\._|\.DS_Store$|Thumbs\.db$|desktop\.ini$)/.test(file);
+const isOfficeDocument = (entries: readonly ArchiveEntry[]): boolean =>
+	entries.some(({ name }) => name === "[Content_Types].xml" || name === "mimetype");
 const notAHandIn = { kind: "skipped", reason: "This file is not a hand-in." } as const;
 
 /**
- * Classifies a file by its magic bytes. The extension is only a fallback, so that a damaged hand-in or archive is reported instead
- * of skipped.
+ * Classifies a file by its magic bytes. The extension is only a fallback, so that a damaged hand-in or archive is
+ * reported instead of skipped.
  */
 function detectFileKind(path: string, name: string): "handIn" | "archive" | "other" {
 	const head = Buffer.alloc(72);
@@ -75,16 +78,28 @@ class Scanner implements Scan {
 	}
 
 	async scanFolder(root: string, prefix: string): Promise<void> {
-		for (const entry of readdirSync(join(root, prefix), { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1))) {
+		for (const entry of readdirSync(join(root, prefix), { withFileTypes: true }).sort((a, b) =>
+			a.name < b.name ? -1 : 1,
+		)) {
 			const stored = `${prefix}${entry.name}`;
 			const path = join(root, stored);
 			if (this.#options.ownPaths.includes(path)) continue;
-			if (this.files.length >= 2 * markingLimits.files) throw new QuorateError("usage", `${root} has more than ${2 * markingLimits.files} files`);
-			const location = { file: stored, source: { stored, entries: [] }, uploader: parseUploader(`${basename(root)}/${stored}`) };
+			if (this.files.length >= 2 * markingLimits.files)
+				throw new QuorateError("usage", `${root} has more than ${2 * markingLimits.files} files`);
+			const location = {
+				file: stored,
+				source: { stored, entries: [] },
+				uploader: parseUploader(`${basename(root)}/${stored}`),
+			};
 			await this.#tryRead(location, async () => {
-				if (entry.isDirectory() && (!entry.name.startsWith(".") || location.uploader !== null)) await this.scanFolder(root, `${stored}/`);
+				if (entry.isDirectory() && (!entry.name.startsWith(".") || location.uploader !== null))
+					await this.scanFolder(root, `${stored}/`);
 				else if (statSync(path).isFile()) await this.scanFile(path, location, null);
-				else this.#add(location, { kind: "skipped", reason: "Hidden folders, linked folders and special files are not opened." });
+				else
+					this.#add(location, {
+						kind: "skipped",
+						reason: "Hidden folders, linked folders and special files are not opened.",
+					});
 			});
 		}
 	}
@@ -107,14 +122,21 @@ class Scanner implements Scan {
 		if (source.entries.length >= depthMax) throw new Error(`archives are nested more than ${depthMax} deep`);
 		await withArchive(path, Math.min(parentBudget?.entries ?? Infinity, this.#classBudget.entries), async (entries) => {
 			if (entries.length === 0 || isOfficeDocument(entries)) return this.#add(location, notAHandIn);
-			// An archive with files of several uploaders is that of the whole class, even if its own name looks like a Canvas upload.
-			const isClassArchive = location.uploader?.platform !== "moodle" && new Set(entries.flatMap(({ name }) => parseUploader(name)?.id ?? [])).size > 1;
+			// An archive with files of several uploaders is that of the whole class, even if its own name looks like a Canvas
+			// upload.
+			const isClassArchive =
+				location.uploader?.platform !== "moodle" &&
+				new Set(entries.flatMap(({ name }) => parseUploader(name)?.id ?? [])).size > 1;
 			const uploader = isClassArchive && parentBudget === null ? null : location.uploader;
 			const budget = parentBudget ?? (uploader === null ? null : { entries: 1_000, bytes: gibibyte });
 			this.#chargeBudget(entries, budget);
 			for (const [index, entry] of entries.entries()) {
 				const name = file === "" ? entry.name : `${file}/${entry.name}`;
-				const entryLocation = { file: name, source: { ...source, entries: [...source.entries, index] }, uploader: uploader ?? parseUploader(entry.name) };
+				const entryLocation = {
+					file: name,
+					source: { ...source, entries: [...source.entries, index] },
+					uploader: uploader ?? parseUploader(entry.name),
+				};
 				await this.#tryRead(entryLocation, () => this.#scanEntry(entry, entryLocation, budget));
 			}
 		});
@@ -123,7 +145,8 @@ class Scanner implements Scan {
 	#chargeBudget(entries: readonly ArchiveEntry[], studentBudget: ExtractionBudget | null): void {
 		const bytes = entries.reduce((sum, entry) => sum + (entry.bytes > gibibyte ? 0 : entry.bytes), 0);
 		for (const budget of studentBudget === null ? [this.#classBudget] : [studentBudget, this.#classBudget]) {
-			if (entries.length > budget.entries) throw new Error(`it has ${entries.length} entries, and the limit is ${budget.entries}`);
+			if (entries.length > budget.entries)
+				throw new Error(`it has ${entries.length} entries, and the limit is ${budget.entries}`);
 			if (bytes > budget.bytes) throw new Error(`it unpacks to ${bytes} bytes, and the limit is ${budget.bytes}`);
 			budget.entries -= entries.length;
 			budget.bytes -= bytes;
@@ -144,12 +167,16 @@ class Scanner implements Scan {
 
 	async #tryRead(location: FileLocation, read: () => Promise<void>): Promise<void> {
 		if (this.#options.signal?.aborted === true) return;
-		if (isSystemFile(location.file)) return this.#add({ ...location, uploader: null }, { kind: "skipped", reason: "This is a system file." });
+		if (isSystemFile(location.file))
+			return this.#add({ ...location, uploader: null }, { kind: "skipped", reason: "This is a system file." });
 		try {
 			await read();
 		} catch (error) {
 			if (isFatal(error)) throw error;
-			this.#add(location, { kind: "unreadable", reason: `This file cannot be opened: ${sanitiseText((error as Error).message)}.` });
+			this.#add(location, {
+				kind: "unreadable",
+				reason: `This file cannot be opened: ${sanitiseText((error as Error).message)}.`,
+			});
 		}
 	}
 
@@ -162,7 +189,8 @@ class Scanner implements Scan {
 }
 
 /** A full disk is not the fault of a student's file. */
-const isFatal = (error: unknown): boolean => error instanceof QuorateError || /^(ENOSPC|EDQUOT)$/.test((error as NodeJS.ErrnoException).code ?? "");
+const isFatal = (error: unknown): boolean =>
+	error instanceof QuorateError || /^(ENOSPC|EDQUOT)$/.test((error as NodeJS.ErrnoException).code ?? "");
 
 /** The result is incomplete if `signal` aborts. @throws QuorateError `session-not-found`, `usage` */
 export async function scanHandIns(input: string, options: ScanOptions): Promise<Scan> {
@@ -174,8 +202,14 @@ export async function scanHandIns(input: string, options: ScanOptions): Promise<
 	const source = { stored: file, entries: [] };
 	try {
 		if (stat.isDirectory()) await scanner.scanFolder(path, "");
-		else if (detectFileKind(path, file) === "archive") await scanner.scanArchive(path, { file: "", source, uploader: parseUploader(file) }, null);
-		else await scanner.scanFile(path, { file, source, uploader: parseUploader(`${basename(dirname(path))}/${file}`) }, null);
+		else if (detectFileKind(path, file) === "archive")
+			await scanner.scanArchive(path, { file: "", source, uploader: parseUploader(file) }, null);
+		else
+			await scanner.scanFile(
+				path,
+				{ file, source, uploader: parseUploader(`${basename(dirname(path))}/${file}`) },
+				null,
+			);
 	} catch (error) {
 		if (isFatal(error)) throw error;
 		throw new QuorateError("usage", `${input} cannot be opened: ${sanitiseText((error as Error).message)}`, {

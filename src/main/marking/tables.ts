@@ -1,4 +1,7 @@
-/** Reads and writes CSV in the dialects of spreadsheets and learning platforms, and escapes cells against formula injection. */
+/**
+ * Reads and writes CSV in the dialects of spreadsheets and learning platforms, and escapes cells against formula
+ * injection.
+ */
 import { parse } from "csv-parse/sync";
 import { QuorateError } from "../../shared/errors.ts";
 import type { Table } from "../../shared/marking/platform-tables.ts";
@@ -20,8 +23,13 @@ function detectSeparator(text: string): string {
 		.slice(0, 65_536)
 		.replaceAll(/"[^"]*"/g, "")
 		.split(/[\r\n]+/, 10);
-	const line = lines.find((candidate) => candidate.split(/[,;\t]/).length > 3) ?? lines.find((candidate) => /[,;\t]/.test(candidate)) ?? "";
-	return [",", ";", "\t"].reduce((best, separator) => (line.split(separator).length > line.split(best).length ? separator : best));
+	const line =
+		lines.find((candidate) => candidate.split(/[,;\t]/).length > 3) ??
+		lines.find((candidate) => /[,;\t]/.test(candidate)) ??
+		"";
+	return [",", ";", "\t"].reduce((best, separator) =>
+		line.split(separator).length > line.split(best).length ? separator : best,
+	);
 }
 
 /** @throws QuorateError `usage` */
@@ -32,10 +40,19 @@ export function parseTable(text: string, fileName: string): CsvTable {
 	const [, ...headings] = (text.slice(separatorLine.length).split(/[\r\n]/, 1)[0] ?? "").split(separator);
 	const ltrim = separator !== "\t" && headings.length > 1 && headings.every((heading) => heading.startsWith(" "));
 	try {
-		const options = { delimiter: separator, record_delimiter: ["\r\n", "\n", "\r"], bom: true, ltrim, relax_column_count: true, skip_empty_lines: true };
+		const options = {
+			delimiter: separator,
+			record_delimiter: ["\r\n", "\n", "\r"],
+			bom: true,
+			ltrim,
+			relax_column_count: true,
+			skip_empty_lines: true,
+		};
 		return { table: parse(text.slice(separatorLine.length), options) as Table, separator };
 	} catch (error) {
-		throw new QuorateError("usage", `${fileName} is no table: ${(error as Error).message}`, { advice: "Save it as CSV with a spreadsheet." });
+		throw new QuorateError("usage", `${fileName} is no table: ${(error as Error).message}`, {
+			advice: "Save it as CSV with a spreadsheet.",
+		});
 	}
 }
 
@@ -45,30 +62,50 @@ export const readTable = (path: string): CsvTable => parseTable(readTextFile(pat
 const isNumberOrDash = (cell: string): boolean => /^(-|-?\d+([.,]\d+)?)$/.test(cell);
 
 /** Escapes formulas with an apostrophe, but leaves numbers such as `-1` as they are. */
-export const escapeFormulaCell = (cell: string): string => (isNumberOrDash(cell) ? cell : escapeFormulas(cell, (text) => !formulaStart.test(text)));
+export const escapeFormulaCell = (cell: string): string =>
+	isNumberOrDash(cell) ? cell : escapeFormulas(cell, (text) => !formulaStart.test(text));
 
-const booleanWord = /^\s*(true|false|wahr|falsch|vrai|faux|verdadero|verdadeiro|vero|falso|waar|onwaar|sant|falskt|prawda|fałsz)\s*$/i;
+const booleanWord =
+	/^\s*(true|false|wahr|falsch|vrai|faux|verdadero|verdadeiro|vero|falso|waar|onwaar|sant|falskt|prawda|fałsz)\s*$/i;
 
-/** Digits with at most one word can be a number, an amount, a date or a time in some locale: `(5)`, `50 €`, `12 Mai`, `3 pm`. */
-const looksLikeValue = (text: string): boolean => booleanWord.test(text) || (/\d/.test(text) && (text.match(/\p{L}+/gu)?.length ?? 0) <= 1);
+/**
+ * Digits with at most one word can be a number, an amount, a date or a time in some locale: `(5)`, `50 €`, `12 Mai`,
+ * `3 pm`.
+ */
+const looksLikeValue = (text: string): boolean =>
+	booleanWord.test(text) || (/\d/.test(text) && (text.match(/\p{L}+/gu)?.length ?? 0) <= 1);
 
 /** Escapes formulas, and also text that a spreadsheet would convert to a value and save in another spelling. */
-export const escapeTextCell = (cell: string): string => escapeFormulas(cell, (text) => !formulaStart.test(text) && !looksLikeValue(text));
+export const escapeTextCell = (cell: string): string =>
+	escapeFormulas(cell, (text) => !formulaStart.test(text) && !looksLikeValue(text));
 
 /** For columns that the teacher added: plain numbers stay numbers, so that they can be sorted and summed. */
-export const escapeCustomCell = (cell: string): string => (/^(-|-?(0|[1-9]\d{0,14})([.,]\d?[1-9])?)$/.test(cell) ? cell : escapeTextCell(cell));
+export const escapeCustomCell = (cell: string): string =>
+	/^(-|-?(0|[1-9]\d{0,14})([.,]\d?[1-9])?)$/.test(cell) ? cell : escapeTextCell(cell);
 
-/** Removes the apostrophes that the escape functions above added. Any other apostrophe was typed by the teacher and stays. */
+/**
+ * Removes the apostrophes that the escape functions above added. Any other apostrophe was typed by the teacher and
+ * stays.
+ */
 export function unescapeCell(cell: string): string {
 	const unescaped = cell.replaceAll(/([;\t\r\n]"*)'(?='*[=+\-@＝＋－＠])/gu, "$1");
-	return unescaped.startsWith("'") && escapeTextCell(unescaped.slice(1)).startsWith("'") ? unescaped.slice(1) : unescaped;
+	return unescaped.startsWith("'") && escapeTextCell(unescaped.slice(1)).startsWith("'")
+		? unescaped.slice(1)
+		: unescaped;
 }
 
-/** For cells that a platform imports and displays: escapes with a space, which is invisible there, unlike an apostrophe. */
+/**
+ * For cells that a platform imports and displays: escapes with a space, which is invisible there, unlike an apostrophe.
+ */
 export const escapePlatformCell = (cell: string): string =>
 	isNumberOrDash(cell) ? cell : cell.replaceAll(/^(?=[=+\-@＝＋－＠\t\r])|(?<=[;\t\r\n])(?="*=)/gu, " ");
 
 /** Formats a table as RFC 4180 CSV. */
-export function formatCsvTable({ table, separator }: CsvTable, escapeCell: (cell: string, column: number) => string = escapeFormulaCell): string {
-	return table.map((row) => `${row.map((cell, column) => quoteIfNeeded(escapeCell(cell, column))).join(separator)}\r\n`).join("");
+export function formatCsvTable(
+	{ table, separator }: CsvTable,
+	escapeCell: (cell: string, column: number) => string = escapeFormulaCell,
+): string {
+	return table
+		.map((row) => `${row.map((cell, column) => quoteIfNeeded(escapeCell(cell, column))).join(separator)}\r\n`)
+		.join("");
 }

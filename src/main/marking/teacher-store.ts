@@ -1,11 +1,20 @@
 /**
- * SQLite store of the teacher's input for one assignment: marks (points and a comment for one answer in one attempt, a submitted
- * file) and decisions (an overridden total, or the authors of a file). Both are append-only, so no entered value is ever erased.
+ * SQLite store of the teacher's input for one assignment: marks (points and a comment for one answer in one attempt, a
+ * submitted file) and decisions (an overridden total, or the authors of a file). Both are append-only, so no entered
+ * value is ever erased.
  */
 import { randomBytes } from "node:crypto";
 import { type Infer, z } from "../../shared/encoding/schema.ts";
 import { mergeEdit } from "../../shared/marking/mark-merge.ts";
-import { type Decision, decision, type MarkEdit, markValue, roster, type TeacherMark, teacherMark } from "../../shared/marking/records.ts";
+import {
+	type Decision,
+	decision,
+	type MarkEdit,
+	markValue,
+	roster,
+	type TeacherMark,
+	teacherMark,
+} from "../../shared/marking/records.ts";
 import type { Database, Row } from "../database/database.ts";
 import { type DatabaseFormat, TransactionalDatabase } from "../database/transactional-database.ts";
 
@@ -20,7 +29,8 @@ const format: DatabaseFormat = {
 	],
 	subject: "Your marking",
 	folderName: "its folder",
-	recoveryAdvice: "Restore it from a backup. Or move it away and mark again: points and comments in a texts.csv are read again.",
+	recoveryAdvice:
+		"Restore it from a backup. Or move it away and mark again: points and comments in a texts.csv are read again.",
 };
 
 const points = z.number().nullable();
@@ -29,22 +39,30 @@ const points = z.number().nullable();
 const topics = {
 	/** The class list, by output folder, because classes can share an answer key and thus a database. */
 	roster,
-	/** By output folder: present if the folder has a texts.csv, the spreadsheet in which the teacher marks free-text answers. */
+	/**
+	 * By output folder: present if the folder has a texts.csv, the spreadsheet in which the teacher marks free-text
+	 * answers.
+	 */
 	sheet: z.literal(true),
 	/** By row of a texts.csv: the cells at the last import. */
 	imported: markValue,
 	/** By student: totals that Quorate wrote into gradebooks, and may therefore replace there. */
 	exported: z.array(z.number()),
 	/**
-	 * By student: the last total, the digest of the answer key that produced it (`key`), and the change from the total under the
-	 * previous answer key.
+	 * By student: the last total, the digest of the answer key that produced it (`key`), and the change from the total
+	 * under the previous answer key.
 	 */
-	total: z.strictObject({ key: z.string(), points, change: z.strictObject({ before: points, after: points }).nullable() }),
+	total: z.strictObject({
+		key: z.string(),
+		points,
+		change: z.strictObject({ before: points, after: points }).nullable(),
+	}),
 } as const;
 type Topic = keyof typeof topics;
 type Entry<Name extends Topic> = Infer<(typeof topics)[Name]>;
 
-const parseRow = <Schema extends z.ZodType>(schema: Schema, { json }: Row): Infer<Schema> => schema.parse(JSON.parse(String(json))) as Infer<Schema>;
+const parseRow = <Schema extends z.ZodType>(schema: Schema, { json }: Row): Infer<Schema> =>
+	schema.parse(JSON.parse(String(json))) as Infer<Schema>;
 
 /** Typed access to the tables. Valid during one transaction. */
 export class TeacherTables {
@@ -56,7 +74,9 @@ export class TeacherTables {
 
 	/** The latest revision for each answer, oldest first. */
 	marks(): readonly TeacherMark[] {
-		const rows = this.#database.prepare("SELECT json FROM marks WHERE id IN (SELECT max(id) FROM marks GROUP BY attempt, question) ORDER BY id").all();
+		const rows = this.#database
+			.prepare("SELECT json FROM marks WHERE id IN (SELECT max(id) FROM marks GROUP BY attempt, question) ORDER BY id")
+			.all();
 		return rows.map((row) => parseRow(teacherMark, row));
 	}
 
@@ -66,12 +86,14 @@ export class TeacherTables {
 	}
 
 	/**
-	 * Merges an edit into the answer's latest mark, and appends the result as a new revision. @returns a description of each conflict
-	 * with another writer
+	 * Merges an edit into the answer's latest mark, and appends the result as a new revision. @returns a description of
+	 * each conflict with another writer
 	 */
 	edit(edit: MarkEdit): readonly string[] {
 		const { attempt, question } = edit.target;
-		const row = this.#database.prepare("SELECT json FROM marks WHERE attempt = ? AND question = ? ORDER BY id DESC LIMIT 1").get(attempt, question);
+		const row = this.#database
+			.prepare("SELECT json FROM marks WHERE attempt = ? AND question = ? ORDER BY id DESC LIMIT 1")
+			.get(attempt, question);
 		const current = row === undefined ? edit.before : parseRow(teacherMark, row).value;
 		const { value, conflicts } = mergeEdit(current, edit);
 		if (JSON.stringify(value) === JSON.stringify(current)) return conflicts;
@@ -103,7 +125,9 @@ export class TeacherTables {
 	}
 
 	put<Name extends Topic>(topic: Name, name: string, entry: Entry<Name>): void {
-		this.#database.prepare("REPLACE INTO entries (topic, name, json) VALUES (?, ?, ?)").run(topic, name, JSON.stringify(entry));
+		this.#database
+			.prepare("REPLACE INTO entries (topic, name, json) VALUES (?, ?, ?)")
+			.run(topic, name, JSON.stringify(entry));
 	}
 }
 

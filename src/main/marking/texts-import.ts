@@ -1,6 +1,6 @@
 /**
- * Imports the teacher's edits from texts.csv (the "sheet"), which has one row of points and comment per free-text answer. A row's
- * "target" is the answer that it marks. Importing the same file again changes nothing.
+ * Imports the teacher's edits from texts.csv (the "sheet"), which has one row of points and comment per free-text
+ * answer. A row's "target" is the answer that it marks. Importing the same file again changes nothing.
  */
 import type { MarkedHandIn } from "../../shared/assignment/marked-hand-in.ts";
 import { qualifiedQuestionId } from "../../shared/assignment/questions.ts";
@@ -16,14 +16,17 @@ import type { TextRow, TextsSheet } from "./texts-file.ts";
 type TargetFinder = (row: TextRow) => MarkTarget | undefined;
 
 /**
- * Finds the target of a row that lacks the `mark` column's reference: by file path, or by student name and answer digest if the file
- * has moved.
+ * Finds the target of a row that lacks the `mark` column's reference: by file path, or by student name and answer
+ * digest if the file has moved.
  */
 export function createTargetFinder({ files }: ClassResults, format1Results: readonly MarkedHandIn[]): TargetFinder {
-	const currentFiles = files.flatMap(({ file, attempt: { id, result } }) => (result === null ? [] : { file, id, result }));
+	const currentFiles = files.flatMap(({ file, attempt: { id, result } }) =>
+		result === null ? [] : { file, id, result },
+	);
 	const legacyFiles = format1Results.map((result) => {
 		const sameFile = currentFiles.find(
-			(candidate) => candidate.result.hash === result.hash && `/${candidate.file}`.endsWith(`/${result.file.normalize("NFC")}`),
+			(candidate) =>
+				candidate.result.hash === result.hash && `/${candidate.file}`.endsWith(`/${result.file.normalize("NFC")}`),
 		);
 		return { file: result.file, id: sameFile?.id ?? uploadId(parseUploader(result.file), result), result };
 	});
@@ -33,7 +36,11 @@ export function createTargetFinder({ files }: ClassResults, format1Results: read
 				.flatMap(({ id, result }) =>
 					result.questions
 						.filter(({ lesson, question }) => lesson === cells.lesson.trim() && question === cells.id.trim())
-						.map(({ lesson, question, answer }) => ({ attempt: id, question: qualifiedQuestionId(lesson, question), answer: answerDigest(answer) })),
+						.map(({ lesson, question, answer }) => ({
+							attempt: id,
+							question: qualifiedQuestionId(lesson, question),
+							answer: answerDigest(answer),
+						})),
 				)
 				.filter(({ answer }) => cells.text.trim() === "" || answer === cells.text.trim());
 		const uniqueTarget = (targets: readonly MarkTarget[]): MarkTarget | undefined =>
@@ -46,14 +53,19 @@ export function createTargetFinder({ files }: ClassResults, format1Results: read
 	};
 }
 
-const isEmpty = ({ points, comment, extra }: MarkValue): boolean => points === null && comment === "" && extra.length === 0;
+const isEmpty = ({ points, comment, extra }: MarkValue): boolean =>
+	points === null && comment === "" && extra.length === 0;
 
 /**
- * Applies the sheet's edited cells to `before`. A cell that still shows the exported value is not an edit, so importing a stale copy
- * reverts nothing.
+ * Applies the sheet's edited cells to `before`. A cell that still shows the exported value is not an edit, so importing
+ * a stale copy reverts nothing.
  */
-function applySheetEdits(sheetValue: MarkValue, { exported, before }: { readonly exported: MarkValue; readonly before: MarkValue }): MarkValue {
-	const mergeCell = <Cell>(read: (value: MarkValue) => Cell): Cell => read(read(sheetValue) === read(exported) ? before : sheetValue);
+function applySheetEdits(
+	sheetValue: MarkValue,
+	{ exported, before }: { readonly exported: MarkValue; readonly before: MarkValue },
+): MarkValue {
+	const mergeCell = <Cell>(read: (value: MarkValue) => Cell): Cell =>
+		read(read(sheetValue) === read(exported) ? before : sheetValue);
 	const extra = [...new Set([...before.extra, ...sheetValue.extra].map(({ column }) => column))]
 		.map((column) => ({ column, cell: mergeCell((value) => extraCell(value, column)) }))
 		.filter(({ cell }) => cell !== "");
@@ -85,11 +97,15 @@ export function importTextsSheet(
 	const previousImports = tables.entries("imported");
 	const warnings: string[] = [];
 	const editedRows = new Map<string, TextRow>();
-	const rows = sheet.rows.map((row) => ({ row, target: row.reference?.target ?? (isEmpty(row.value) ? undefined : findTarget(row)) }));
+	const rows = sheet.rows.map((row) => ({
+		row,
+		target: row.reference?.target ?? (isEmpty(row.value) ? undefined : findTarget(row)),
+	}));
 	for (const { row, target } of rows) {
 		const location = `${path}, row ${row.number} (${row.cells.name || row.cells.file})`;
 		if (target === undefined) {
-			if (row.cells.points.trim() !== "" || row.value.comment !== "") warnings.push(`${location} fits no answer. The row is kept, but does not count.`);
+			if (row.cells.points.trim() !== "" || row.value.comment !== "")
+				warnings.push(`${location} fits no answer. The row is kept, but does not count.`);
 			continue;
 		}
 		const revision = row.reference?.revision ?? "";
@@ -106,9 +122,13 @@ export function importTextsSheet(
 		};
 		const earlierRow = editedRows.get(importKey) ?? row;
 		if (earlierRow.value.points !== null && row.value.points !== null && earlierRow.value.points !== row.value.points)
-			throw new QuorateError("usage", `${location} and row ${earlierRow.number} give different points for the same answer`, {
-				advice: "Delete one of the rows.",
-			});
+			throw new QuorateError(
+				"usage",
+				`${location} and row ${earlierRow.number} give different points for the same answer`,
+				{
+					advice: "Delete one of the rows.",
+				},
+			);
 		editedRows.set(importKey, row);
 		warnings.push(...tables.edit({ target, before, after }).map((conflict) => `${location}: ${conflict}`));
 		tables.put("imported", importKey, after);

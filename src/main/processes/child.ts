@@ -1,4 +1,7 @@
-/** One child process with line-based input and output, in a process group of its own so that its descendants can be killed too. */
+/**
+ * One child process with line-based input and output, in a process group of its own so that its descendants can be
+ * killed too.
+ */
 import { type ChildProcessWithoutNullStreams, spawn, spawnSync } from "node:child_process";
 import type { Readable } from "node:stream";
 import type { QuorateError } from "../../shared/errors.ts";
@@ -93,7 +96,8 @@ export class Child {
 		this.#isKilled = true;
 		try {
 			if (!isWindows) process.kill(-pid, "SIGKILL");
-			else if (this.#process.exitCode === null) spawnSync("taskkill", ["/pid", String(pid), "/t", "/f"], { windowsHide: true });
+			else if (this.#process.exitCode === null)
+				spawnSync("taskkill", ["/pid", String(pid), "/t", "/f"], { windowsHide: true });
 		} catch {
 			// The group has no members left.
 		}

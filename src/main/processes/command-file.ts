@@ -15,7 +15,8 @@ const interpreters: ReadonlyMap<string, string> = new Map([
 	...[".js", ".mjs", ".cjs", ".ts"].map((extension) => [extension, "node"] as const),
 ]);
 
-const withInterpreter = (file: string): string => joinShellWords(["--bin", interpreters.get(extname(file)) ?? "INTERPRETER", file]);
+const withInterpreter = (file: string): string =>
+	joinShellWords(["--bin", interpreters.get(extname(file)) ?? "INTERPRETER", file]);
 
 /** One character for each byte. Empty if the file may be executed but not read. */
 function readHead(file: string): string {
@@ -35,19 +36,26 @@ function readHead(file: string): string {
 function requireShebang(file: string): void {
 	const head = readHead(file);
 	const refuse = (problem: string, remedy: string): never => {
-		throw new QuorateError("usage", `${file} ${problem}`, { advice: `${remedy}, or name its interpreter: ${withInterpreter(file)}` });
+		throw new QuorateError("usage", `${file} ${problem}`, {
+			advice: `${remedy}, or name its interpreter: ${withInterpreter(file)}`,
+		});
 	};
 	if (/^(\xff\xfe|\xfe\xff)/.test(head))
-		throw new QuorateError("usage", `${file} is saved as UTF-16`, { advice: "Save it as UTF-8 without a byte order mark." });
-	if (head.startsWith("\xef\xbb\xbf")) refuse("begins with a byte order mark, which hides its #! line", "Save it as UTF-8 without one");
-	if (/^#![^\n]*\r/.test(head)) refuse("has Windows line endings (CRLF), which break its #! line", "Save it with LF line endings");
+		throw new QuorateError("usage", `${file} is saved as UTF-16`, {
+			advice: "Save it as UTF-8 without a byte order mark.",
+		});
+	if (head.startsWith("\xef\xbb\xbf"))
+		refuse("begins with a byte order mark, which hides its #! line", "Save it as UTF-8 without one");
+	if (/^#![^\n]*\r/.test(head))
+		refuse("has Windows line endings (CRLF), which break its #! line", "Save it with LF line endings");
 	const interpreter = interpreters.get(extname(file)) ?? "sh";
 	if (head !== "" && !head.startsWith("#!") && interpreter !== "sh")
 		refuse("does not begin with a #! line", `Make #!/usr/bin/env ${interpreter} its first line`);
 }
 
 /** @returns advice for a command that was quoted together with its arguments */
-const quotingAdvice = (command: string): string => (/\s/.test(command) ? `If it has arguments, leave out the quotes: --bin ${command}` : "");
+const quotingAdvice = (command: string): string =>
+	/\s/.test(command) ? `If it has arguments, leave out the quotes: --bin ${command}` : "";
 
 /**
  * A file's path is made absolute. Any other bare name is left to the PATH.
@@ -56,12 +64,15 @@ const quotingAdvice = (command: string): string => (/\s/.test(command) ? `If it 
 export function resolveCommand(command: string): string {
 	const stats = statSync(command, { throwIfNoEntry: false });
 	if (/^[^.]/.test(command) && basename(command) === command && stats?.isFile() !== true) return command;
-	if (stats === undefined) throw new QuorateError("usage", `${command} does not exist`, { advice: quotingAdvice(command) });
+	if (stats === undefined)
+		throw new QuorateError("usage", `${command} does not exist`, { advice: quotingAdvice(command) });
 	if (!stats.isFile()) throw new QuorateError("usage", `${command} is not a file`);
 	try {
 		accessSync(command, constants.X_OK);
 	} catch {
-		throw new QuorateError("usage", `${command} is not executable`, { advice: `Run chmod +x on it, or name its interpreter: ${withInterpreter(command)}` });
+		throw new QuorateError("usage", `${command} is not executable`, {
+			advice: `Run chmod +x on it, or name its interpreter: ${withInterpreter(command)}`,
+		});
 	}
 	if (!isWindows) requireShebang(command);
 	return resolve(command);
@@ -69,7 +80,9 @@ export function resolveCommand(command: string): string {
 
 export function startError(command: string, { code }: NodeJS.ErrnoException): QuorateError {
 	if (basename(command) === command && code === "ENOENT")
-		return new QuorateError("usage", `${command} is not a file here, nor a command on the PATH`, { advice: quotingAdvice(command) });
+		return new QuorateError("usage", `${command} is not a file here, nor a command on the PATH`, {
+			advice: quotingAdvice(command),
+		});
 	const advice = isWindows
 		? `Name the interpreter of a script: ${withInterpreter(command)}`
 		: "Check that its first line (#!) names an installed interpreter, or that it was compiled for this computer.";

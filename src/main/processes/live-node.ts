@@ -1,10 +1,19 @@
 /** The service `process` while it is recorded: connects one start of a node to its process. */
 import type { Message, NodeContext, Service } from "../../core/node-api.ts";
-import { applyOutputs, hashInput, type OutputBatch, outputTimerName, type ProcessMessage, type ProcessOutput } from "../../os/process/recording.ts";
+import {
+	applyOutputs,
+	hashInput,
+	type OutputBatch,
+	outputTimerName,
+	type ProcessMessage,
+	type ProcessOutput,
+} from "../../os/process/recording.ts";
 import { programMessageName } from "../../shared/program/message.ts";
 import type { NodeProcess } from "./node-process.ts";
 
-/** Output enters the simulation from a timer, as it does in the playback, so that both order it alike among deliveries. */
+/**
+ * Output enters the simulation from a timer, as it does in the playback, so that both order it alike among deliveries.
+ */
 const pollUs = 1_000;
 
 export class LiveNode implements Service {

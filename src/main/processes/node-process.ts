@@ -17,7 +17,12 @@ export interface ProcessLimits {
 	readonly backlogBytes: number;
 }
 
-export const processLimits: ProcessLimits = { initMs: 10_000, messages: 250_000, recordingBytes: 48 * 1_048_576, backlogBytes: 16 * 1_048_576 };
+export const processLimits: ProcessLimits = {
+	initMs: 10_000,
+	messages: 250_000,
+	recordingBytes: 48 * 1_048_576,
+	backlogBytes: 16 * 1_048_576,
+};
 
 export interface NodeProcessOptions {
 	readonly commandLine: CommandLine;
@@ -70,7 +75,10 @@ export class NodeProcess {
 				this.#hasEnded = true;
 			},
 		});
-		this.#initTimer = setTimeout(() => this.fail(`the process did not answer init within ${limits.initMs / 1_000} s. ${this.#silenceAdvice()}`), limits.initMs);
+		this.#initTimer = setTimeout(
+			() => this.fail(`the process did not answer init within ${limits.initMs / 1_000} s. ${this.#silenceAdvice()}`),
+			limits.initMs,
+		);
 		void this.child.ended.then(() => clearTimeout(this.#initTimer));
 		this.child.writeLine(JSON.stringify({ src: initSender, dest: name, body: initBody(name, servers) }));
 	}
@@ -98,17 +106,24 @@ export class NodeProcess {
 		if (this.child.backlogBytes > this.#options.limits.backlogBytes) this.fail("the process has stopped reading stdin");
 	}
 
-	/** The output since the last call. A failure comes last, once the process has ended and all of its stderr is known. */
+	/**
+	 * The output since the last call. A failure comes last, once the process has ended and all of its stderr is known.
+	 */
 	takeOutputs(): readonly ProcessOutput[] {
 		const outputs = this.#outputs;
 		this.#outputs = [];
 		if (!this.#hasEnded) return outputs;
-		const stderr = this.#stderrTail.length === 0 ? ["It wrote nothing to stderr."] : ["Its last lines on stderr:", ...this.#stderrTail];
+		const stderr =
+			this.#stderrTail.length === 0
+				? ["It wrote nothing to stderr."]
+				: ["Its last lines on stderr:", ...this.#stderrTail];
 		return [...outputs, ["fail", [this.#problem, ...stderr].join("\n")]];
 	}
 
 	failAsSilent(): void {
-		this.fail(`the process received requests, but no process has written a message since init_ok. ${this.#silenceAdvice()}`);
+		this.fail(
+			`the process received requests, but no process has written a message since init_ok. ${this.#silenceAdvice()}`,
+		);
 	}
 
 	fail(problem: string): void {
@@ -117,22 +132,31 @@ export class NodeProcess {
 	}
 
 	#silenceAdvice(): string {
-		return this.child.hasOpenLine() ? "Its last output has no newline: end each message with one." : "Does it flush stdout after each line?";
+		return this.child.hasOpenLine()
+			? "Its last output has no newline: end each message with one."
+			: "Does it flush stdout after each line?";
 	}
 
 	#readMessage(line: string): void {
 		const { name, addresses, limits } = this.#options;
 		if (this.hasFailed || line.trim() === "") return;
 		const isTooLong = line.length > lineLengthMax || Buffer.byteLength(line) > lineLengthMax;
-		const message = isTooLong ? { problem: `a line on stdout has more than ${formatThousands(lineLengthMax)} bytes` } : parseStdoutLine(line, name, addresses);
+		const message = isTooLong
+			? { problem: `a line on stdout has more than ${formatThousands(lineLengthMax)} bytes` }
+			: parseStdoutLine(line, name, addresses);
 		if ("problem" in message) this.fail(message.problem);
 		else if (message.dest === initSender && !this.isInitialised) this.#readInitReply(message.body);
-		else if (++this.#messageCount > limits.messages) this.fail(`the process sent more than ${formatThousands(limits.messages)} messages`);
+		else if (++this.#messageCount > limits.messages)
+			this.fail(`the process sent more than ${formatThousands(limits.messages)} messages`);
 		else if (addresses.includes(message.dest)) {
 			const { src, dest, body } = message;
-			const parts = [typeof body.type === "string" ? shorten(body.type, typeLengthMax) : "", bodyText(line, body)] as const;
+			const parts = [
+				typeof body.type === "string" ? shorten(body.type, typeLengthMax) : "",
+				bodyText(line, body),
+			] as const;
 			this.#queue(["send", dest, src === name ? parts : [...parts, src]]);
-		} else if (message.dest !== initSender) this.fail(`there is no node called ${shorten(JSON.stringify(message.dest), typeLengthMax)}`);
+		} else if (message.dest !== initSender)
+			this.fail(`there is no node called ${shorten(JSON.stringify(message.dest), typeLengthMax)}`);
 	}
 
 	#readInitReply(body: MaelstromBody): void {
@@ -149,13 +173,15 @@ export class NodeProcess {
 	#readLogLine(line: string): void {
 		if (this.#stderrTail.push(shorten(line, stderrLineLengthShown)) > stderrLinesShown) this.#stderrTail.shift();
 		if (++this.#stderrLineCount <= logLinesMax) this.#queue(["log", shorten(line, logLineLengthMax)]);
-		if (this.#stderrLineCount === logLinesMax) this.#queue(["log", `The log keeps only the first ${formatThousands(logLinesMax)} lines after a node starts.`]);
+		if (this.#stderrLineCount === logLinesMax)
+			this.#queue(["log", `The log keeps only the first ${formatThousands(logLinesMax)} lines after a node starts.`]);
 	}
 
 	#queue(output: ProcessOutput): void {
 		const { recorded, limits } = this.#options;
 		recorded.bytes += Buffer.byteLength(JSON.stringify(output)) + batchBytes;
 		if (recorded.bytes <= limits.recordingBytes) this.#outputs.push(output);
-		else this.fail(`the processes wrote more than ${limits.recordingBytes / 1_048_576} MiB, which is too much to record`);
+		else
+			this.fail(`the processes wrote more than ${limits.recordingBytes / 1_048_576} MiB, which is too much to record`);
 	}
 }

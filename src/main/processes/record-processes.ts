@@ -1,6 +1,7 @@
 /**
- * Runs a plan at real-time pace, with a real process for each node that has the service `process`, and records their output. The result
- * is an ordinary plan, which repeats the run without them. Only `quorate test --bin` may import this folder. Thread: main.
+ * Runs a plan at real-time pace, with a real process for each node that has the service `process`, and records their
+ * output. The result is an ordinary plan, which repeats the run without them. Only `quorate test --bin` may import this
+ * folder. Thread: main.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { InlineExecutor } from "../../core/inline-executor.ts";
@@ -21,7 +22,10 @@ import { NodeProcess, type ProcessLimits, processLimits } from "./node-process.t
 export interface RecordOptions extends CommandLine {
 	readonly plan: Plan;
 	readonly seed: number;
-	/** Ends the recording early. The caller must handle signals: being in groups of their own, the processes do not get them. */
+	/**
+	 * Ends the recording early. The caller must handle signals: being in groups of their own, the processes do not get
+	 * them.
+	 */
 	readonly signal?: AbortSignal | undefined;
 	readonly limits?: Partial<ProcessLimits>;
 }
@@ -32,7 +36,10 @@ export interface ProcessRecording {
 	readonly abortedUs: number | null;
 }
 
-/** After a stall of this computer, simulation time falls behind. A jump would let requests time out that no process has seen. */
+/**
+ * After a stall of this computer, simulation time falls behind. A jump would let requests time out that no process has
+ * seen.
+ */
 const advanceUsMax = 10_000;
 const silenceUsMax = 5_000_000;
 const unsupportedFaults: ReadonlySet<string> = new Set(["pause", "slow", "clockStep", "clockDrift"]);
@@ -58,12 +65,17 @@ class ProcessRun {
 
 	constructor(options: RecordOptions) {
 		this.#options = options;
-		this.#servers = options.plan.nodes.filter(({ services }) => services.some(({ service }) => service === processService)).map(({ name }) => name);
+		this.#servers = options.plan.nodes
+			.filter(({ services }) => services.some(({ service }) => service === processService))
+			.map(({ name }) => name);
 	}
 
 	async run(): Promise<ProcessRecording> {
 		for (const name of this.#servers) this.#firstProcesses.set(name, this.#startProcess(name));
-		while (!this.#processes.every(({ isInitialised }) => isInitialised) && !this.#processes.some(({ hasEnded }) => hasEnded))
+		while (
+			!this.#processes.every(({ isInitialised }) => isInitialised) &&
+			!this.#processes.some(({ hasEnded }) => hasEnded)
+		)
 			if (!(await this.#wait())) return { plan: this.#options.plan, abortedUs: 0 };
 		const kernel = this.#createKernel();
 		try {
@@ -105,8 +117,17 @@ class ProcessRun {
 	#bootNode(ctx: NodeContext): LiveNode {
 		const { name } = ctx.self;
 		try {
-			const node = new LiveNode(ctx, (ctx.incarnation === 1 ? this.#firstProcesses.get(name) : undefined) ?? this.#startProcess(name));
-			this.#boots.push({ name, node, incarnation: ctx.incarnation, atUs: this.#bootTimesUs.get(name) ?? 0, isUp: true });
+			const node = new LiveNode(
+				ctx,
+				(ctx.incarnation === 1 ? this.#firstProcesses.get(name) : undefined) ?? this.#startProcess(name),
+			);
+			this.#boots.push({
+				name,
+				node,
+				incarnation: ctx.incarnation,
+				atUs: this.#bootTimesUs.get(name) ?? 0,
+				isUp: true,
+			});
 			return node;
 		} catch (error) {
 			// The kernel would only crash the node.
@@ -118,7 +139,11 @@ class ProcessRun {
 	#createKernel(): Kernel {
 		const { plan, seed } = this.#options;
 		const live: ServiceDefinition = { ...processDefinition, start: (ctx) => this.#bootNode(ctx) };
-		const kernel = new Kernel({ plan, seed, executor: new InlineExecutor(new Map([...registry, [processService, live]])) });
+		const kernel = new Kernel({
+			plan,
+			seed,
+			executor: new InlineExecutor(new Map([...registry, [processService, live]])),
+		});
 		const bootedId = kindId("nodeBooted");
 		kernel.log.observe({
 			kindIds: new Set([bootedId, kindId("nodeCrashed")]),
@@ -139,7 +164,10 @@ class ProcessRun {
 		}
 	}
 
-	/** Ends at the plan's end, or at the first failure of a process. @returns the time at which it was aborted, if it was */
+	/**
+	 * Ends at the plan's end, or at the first failure of a process.
+	 * @returns the time at which it was aborted, if it was
+	 */
 	async #simulate(kernel: Kernel): Promise<number | null> {
 		const { untilUs } = this.#options.plan;
 		let lastMs = performance.now();
@@ -160,7 +188,8 @@ class ProcessRun {
 
 	/** A single node may have reasons not to answer, but not the whole cluster. */
 	#failIfSilent(running: readonly LiveNode[], ageUsMax: number): boolean {
-		if (this.#processes.some(({ hasSent }) => hasSent) || running.some(({ process }) => process.hasFailed)) return false;
+		if (this.#processes.some(({ hasSent }) => hasSent) || running.some(({ process }) => process.hasFailed))
+			return false;
 		const silent = running.find(({ requestAgeUs }) => requestAgeUs > ageUsMax);
 		silent?.process.failAsSilent();
 		return silent !== undefined;
@@ -172,26 +201,41 @@ class ProcessRun {
 		const failed = this.#boots.find(({ node }) => node.hasFailed);
 		const configOf = (name: string): PlainValue => {
 			const boots = this.#boots.filter((boot) => boot.name === name);
-			if (failed !== undefined && boots.at(-1)?.isUp === true) boots.at(-1)?.node.recordNote(`Quorate stopped this process, because ${failed.name} failed.`);
-			const recorded = boots.map(({ node, incarnation, atUs }): ProcessBoot => ({ incarnation, batches: node.batches, endLocalUs: endUs - atUs }));
+			if (failed !== undefined && boots.at(-1)?.isUp === true)
+				boots.at(-1)?.node.recordNote(`Quorate stopped this process, because ${failed.name} failed.`);
+			const recorded = boots.map(
+				({ node, incarnation, atUs }): ProcessBoot => ({
+					incarnation,
+					batches: node.batches,
+					endLocalUs: endUs - atUs,
+				}),
+			);
 			return { boots: recorded } as unknown as PlainValue;
 		};
 		const nodes = plan.nodes.map((node) => ({
 			...node,
-			services: node.services.map((entry) => (entry.service === processService ? { ...entry, config: configOf(node.name) } : entry)),
+			services: node.services.map((entry) =>
+				entry.service === processService ? { ...entry, config: configOf(node.name) } : entry,
+			),
 		}));
 		return { ...plan, nodes };
 	}
 }
 
 /**
- * A process that exits, or breaks the protocol or a limit, crashes its node in the returned plan. No process outlives the call.
- * @throws QuorateError `usage` if the command cannot be started or the scenario has a fault that a process cannot suffer
+ * A process that exits, or breaks the protocol or a limit, crashes its node in the returned plan. No process outlives
+ * the call.
+ * @throws QuorateError `usage` if the command cannot be started or the scenario has a fault that a process cannot
+ * suffer
  */
 export async function recordProcesses(options: RecordOptions): Promise<ProcessRecording> {
 	const { plan, command } = options;
 	const unsupported = plan.story.find(({ line }) => unsupportedFaults.has(parseRule(line, plan).template.kind));
-	if (unsupported !== undefined) throw new QuorateError("usage", `"${unsupported.line}" is not possible with --bin: real processes use this computer's clock`);
+	if (unsupported !== undefined)
+		throw new QuorateError(
+			"usage",
+			`"${unsupported.line}" is not possible with --bin: real processes use this computer's clock`,
+		);
 	const run = new ProcessRun({ ...options, command: resolveCommand(command) });
 	process.on("exit", run.kill);
 	try {

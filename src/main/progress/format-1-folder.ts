@@ -14,7 +14,8 @@ interface FolderContent {
 	readonly unreadable: UnreadableFile[];
 }
 
-const isMissing = (error: unknown): boolean => ["ENOENT", "ENOTDIR"].includes((error as NodeJS.ErrnoException).code ?? "");
+const isMissing = (error: unknown): boolean =>
+	["ENOENT", "ENOTDIR"].includes((error as NodeJS.ErrnoException).code ?? "");
 
 export function readFormat1Folder(libraryFolder: string): FolderContent {
 	const content: FolderContent = { files: new Map(), unreadable: [] };
@@ -22,7 +23,11 @@ export function readFormat1Folder(libraryFolder: string): FolderContent {
 	try {
 		names = readdirSync(join(libraryFolder, format1Folder)).sort();
 	} catch (error) {
-		if (!isMissing(error)) content.unreadable.push({ file: format1Folder, problem: `The folder cannot be read (${(error as NodeJS.ErrnoException).code}).` });
+		if (!isMissing(error))
+			content.unreadable.push({
+				file: format1Folder,
+				problem: `The folder cannot be read (${(error as NodeJS.ErrnoException).code}).`,
+			});
 	}
 	for (const name of names) {
 		const id = name.replace(/\.json$/, "");
@@ -31,7 +36,11 @@ export function readFormat1Folder(libraryFolder: string): FolderContent {
 		try {
 			const progressFile = readProgressFile({ path: join(libraryFolder, file), name });
 			if (progressFile.version === 1) content.files.set(id, progressFile);
-			else content.unreadable.push({ file, problem: "This file does not belong here. Open it with “Continue with a file…”." });
+			else
+				content.unreadable.push({
+					file,
+					problem: "This file does not belong here. Open it with “Continue with a file…”.",
+				});
 		} catch (error) {
 			if (!(error instanceof QuorateError)) throw error;
 			content.unreadable.push({ file, problem: error.message });

@@ -23,7 +23,13 @@ const answer = z.strictObject({
 });
 
 const step = z.int().min(0).max(lessonLimits.steps);
-const snapshot = z.strictObject({ step, reached: step, isDone: z.boolean(), answers: z.record(text(80), answer), hands: z.record(text(80), votes) });
+const snapshot = z.strictObject({
+	step,
+	reached: step,
+	isDone: z.boolean(),
+	answers: z.record(text(80), answer),
+	hands: z.record(text(80), votes),
+});
 const lessons = z.record(lessonKey, snapshot);
 
 export const format1File = z.strictObject({
@@ -39,9 +45,13 @@ export type Format1File = Infer<typeof format1File>;
 
 type RecoverRun = (reference: RunReference) => RecoveredRun | null;
 
-export const shortHash = (value: unknown): string => createHash("sha256").update(JSON.stringify(value)).digest("hex").slice(0, 16);
+export const shortHash = (value: unknown): string =>
+	createHash("sha256").update(JSON.stringify(value)).digest("hex").slice(0, 16);
 
-/** Format 1 has no ids. They are derived from the names and the time of saving, so the same file always gives the same entries. */
+/**
+ * Format 1 has no ids. They are derived from the names and the time of saving, so the same file always gives the same
+ * entries.
+ */
 export function convertFormat1(file: Format1File, recover: RecoverRun): LearnerRecord {
 	const { people, lesson, savedMs, assignments = {} } = file;
 	const id = shortHash([people, savedMs]);
@@ -60,6 +70,11 @@ export function convertFormat1(file: Format1File, recover: RecoverRun): LearnerR
 	};
 	const toLessonLogs = (snapshots: Infer<typeof lessons>): LessonLogs =>
 		Object.entries(snapshots).map(([lesson, saved]) => ({ lesson, entries: toLogEntries(saved) }));
-	const works = Object.entries(assignments).map(([assignment, work]) => ({ ...work, assignment, isActive: true, lessons: toLessonLogs(work.lessons) }));
+	const works = Object.entries(assignments).map(([assignment, work]) => ({
+		...work,
+		assignment,
+		isActive: true,
+		lessons: toLessonLogs(work.lessons),
+	}));
 	return { id, people, lesson, savedMs, lessons: toLessonLogs(file.lessons), works };
 }

@@ -4,10 +4,20 @@ import { type Infer, list, z } from "../../shared/encoding/schema.ts";
 import { logLimits } from "../../shared/lesson/action-log.ts";
 import { logEntry, wallMs } from "./log-entries.ts";
 
-const lessons = list(z.strictObject({ lesson: lessonKey, entries: list(logEntry, logLimits.actions) }), progressLimits.lessons);
+const lessons = list(
+	z.strictObject({ lesson: lessonKey, entries: list(logEntry, logLimits.actions) }),
+	progressLimits.lessons,
+);
 
-export const learnerRecord = learnerView.extend({ savedMs: wallMs, lessons, works: list(assignedWorkView.extend({ lessons }), progressLimits.works) });
+export const learnerRecord = learnerView.extend({
+	savedMs: wallMs,
+	lessons,
+	works: list(assignedWorkView.extend({ lessons }), progressLimits.works),
+});
 export type LearnerRecord = Infer<typeof learnerRecord>;
 export type LessonLogs = LearnerRecord["lessons"];
 
-export const allLogs = (record: LearnerRecord): LessonLogs => [...record.lessons, ...record.works.flatMap((work) => work.lessons)];
+export const allLogs = (record: LearnerRecord): LessonLogs => [
+	...record.lessons,
+	...record.works.flatMap((work) => work.lessons),
+];

@@ -1,6 +1,6 @@
 /**
- * Reads and writes the rows of learners, works and logs, within the caller's transaction. A work is one student's attempt at an
- * assignment. Validates rows and enforces the limits.
+ * Reads and writes the rows of learners, works and logs, within the caller's transaction. A work is one student's
+ * attempt at an assignment. Validates rows and enforces the limits.
  */
 import { identityOf, type Student } from "../../shared/assignment/student.ts";
 import { type LearnerView, type LogKey, learnerView, progressLimits } from "../../shared/contract/progress-calls.ts";
@@ -25,13 +25,21 @@ export function learnerRemovedError(): QuorateError {
 
 function requireAtMost(count: unknown, max: number, { of, per }: { readonly of: string; readonly per: string }): void {
 	if (Number(count) > max)
-		throw new QuorateError("usage", `The progress cannot be saved: the limit is ${max.toLocaleString("en")} ${of}s per ${per}.`, { kept: savedWorkIsSafe });
+		throw new QuorateError(
+			"usage",
+			`The progress cannot be saved: the limit is ${max.toLocaleString("en")} ${of}s per ${per}.`,
+			{ kept: savedWorkIsSafe },
+		);
 }
 
 function readLearnerView(database: Database, row: Row): LearnerView {
 	const id = String(row.id);
-	const logs = Map.groupBy(database.prepare("SELECT * FROM logs WHERE learner = ? ORDER BY work, lesson").all(id), ({ work }) => work);
-	const lessonsOf = (work: unknown) => (logs.get(work) ?? []).map((log) => ({ lesson: log.lesson, step: log.step, isDone: log.is_done === 1 }));
+	const logs = Map.groupBy(
+		database.prepare("SELECT * FROM logs WHERE learner = ? ORDER BY work, lesson").all(id),
+		({ work }) => work,
+	);
+	const lessonsOf = (work: unknown) =>
+		(logs.get(work) ?? []).map((log) => ({ lesson: log.lesson, step: log.step, isDone: log.is_done === 1 }));
 	const works = database
 		.prepare("SELECT * FROM works WHERE learner = ? ORDER BY work")
 		.all(id)
@@ -69,13 +77,19 @@ export function getLearner(database: Database, id: string): LearnerView {
 	return learner;
 }
 
-export function putLearner(database: Database, { id, people, lesson, savedMs }: Omit<LearnerView, "lessons" | "works">): void {
+export function putLearner(
+	database: Database,
+	{ id, people, lesson, savedMs }: Omit<LearnerView, "lessons" | "works">,
+): void {
 	database
 		.prepare(
 			"INSERT INTO learners VALUES (?, ?, ?, ?) ON CONFLICT DO UPDATE SET people = excluded.people, lesson = excluded.lesson, saved_ms = excluded.saved_ms",
 		)
 		.run(id, JSON.stringify(people), lesson, savedMs);
-	requireAtMost(database.prepare("SELECT count(*) AS n FROM learners").get()?.n, progressLimits.learners, { of: "learner", per: "session folder" });
+	requireAtMost(database.prepare("SELECT count(*) AS n FROM learners").get()?.n, progressLimits.learners, {
+		of: "learner",
+		per: "session folder",
+	});
 }
 
 export function deleteLearner(database: Database, id: string): void {
@@ -91,29 +105,51 @@ export function findWork({ works }: LearnerView, assignment: string, student: St
 	return works.find((work) => work.assignment === assignment && identityOf(work.student) === identityOf(student));
 }
 
-export function putWork(database: Database, learner: string, { work, assignment, student }: Pick<Work, "work" | "assignment" | "student">): void {
+export function putWork(
+	database: Database,
+	learner: string,
+	{ work, assignment, student }: Pick<Work, "work" | "assignment" | "student">,
+): void {
 	database
-		.prepare("INSERT INTO works VALUES (?, ?, ?, ?, ?, 0) ON CONFLICT DO UPDATE SET name = excluded.name, number = excluded.number")
+		.prepare(
+			"INSERT INTO works VALUES (?, ?, ?, ?, ?, 0) ON CONFLICT DO UPDATE SET name = excluded.name, number = excluded.number",
+		)
 		.run(learner, work, assignment, student.name, student.number);
-	requireAtMost(database.prepare("SELECT count(*) AS n FROM works WHERE learner = ?").get(learner)?.n, progressLimits.works, {
-		of: "assignment",
-		per: "learner",
-	});
+	requireAtMost(
+		database.prepare("SELECT count(*) AS n FROM works WHERE learner = ?").get(learner)?.n,
+		progressLimits.works,
+		{
+			of: "assignment",
+			per: "learner",
+		},
+	);
 }
 
-export function activateWork(database: Database, learner: string, { assignment, work }: { readonly assignment: string; readonly work: string | null }): void {
-	database.prepare("UPDATE works SET is_active = (work IS ?) WHERE learner = ? AND assignment = ?").run(work, learner, assignment);
+export function activateWork(
+	database: Database,
+	learner: string,
+	{ assignment, work }: { readonly assignment: string; readonly work: string | null },
+): void {
+	database
+		.prepare("UPDATE works SET is_active = (work IS ?) WHERE learner = ? AND assignment = ?")
+		.run(work, learner, assignment);
 }
 
 export function readEntries(database: Database, { learner, work, lesson }: LogKey): readonly LogEntry[] {
 	return database
-		.prepare("SELECT at_ms, writer, action FROM entries JOIN logs ON log = id WHERE learner = ? AND work = ? AND lesson = ? ORDER BY at_ms, writer")
+		.prepare(
+			"SELECT at_ms, writer, action FROM entries JOIN logs ON log = id WHERE learner = ? AND work = ? AND lesson = ? ORDER BY at_ms, writer",
+		)
 		.all(learner, work ?? practiceWorkId, lesson)
 		.map((row) => logEntry.parse({ atMs: row.at_ms, writer: row.writer, action: JSON.parse(String(row.action)) }));
 }
 
 /** Writes only the entries that `update` adds or drops, and caches the log's position for lists of learners. */
-export function updateLog(database: Database, key: LogKey, update: (entries: readonly LogEntry[]) => readonly LogEntry[]): readonly LogEntry[] {
+export function updateLog(
+	database: Database,
+	key: LogKey,
+	update: (entries: readonly LogEntry[]) => readonly LogEntry[],
+): readonly LogEntry[] {
 	const before = readEntries(database, key);
 	const after = update(before);
 	const actions = after.map(({ action }) => action);
@@ -123,7 +159,9 @@ export function updateLog(database: Database, key: LogKey, update: (entries: rea
 	const { step, isDone } = foldLog(actions);
 	const scope = [key.learner, key.work ?? practiceWorkId];
 	const row = database
-		.prepare("INSERT INTO logs VALUES (NULL, ?, ?, ?, ?, ?) ON CONFLICT DO UPDATE SET step = excluded.step, is_done = excluded.is_done RETURNING id")
+		.prepare(
+			"INSERT INTO logs VALUES (NULL, ?, ?, ?, ?, ?) ON CONFLICT DO UPDATE SET step = excluded.step, is_done = excluded.is_done RETURNING id",
+		)
 		.get(...scope, key.lesson, step, Number(isDone));
 	const logCount = database.prepare("SELECT count(*) AS n FROM logs WHERE learner = ? AND work = ?").get(...scope)?.n;
 	requireAtMost(logCount, progressLimits.lessons, { of: "lesson", per: "learner" });
@@ -131,9 +169,12 @@ export function updateLog(database: Database, key: LogKey, update: (entries: rea
 	const dropped = new Map(before.map((entry) => [entryId(entry), entry]));
 	for (const entry of after) {
 		if (!dropped.delete(entryId(entry)))
-			database.prepare("INSERT INTO entries VALUES (?, ?, ?, ?)").run(logId, entry.atMs, entry.writer, JSON.stringify(entry.action));
+			database
+				.prepare("INSERT INTO entries VALUES (?, ?, ?, ?)")
+				.run(logId, entry.atMs, entry.writer, JSON.stringify(entry.action));
 	}
-	for (const { atMs, writer } of dropped.values()) database.prepare("DELETE FROM entries WHERE log = ? AND at_ms = ? AND writer = ?").run(logId, atMs, writer);
+	for (const { atMs, writer } of dropped.values())
+		database.prepare("DELETE FROM entries WHERE log = ? AND at_ms = ? AND writer = ?").run(logId, atMs, writer);
 	return after;
 }
 
@@ -142,5 +183,9 @@ export function readRecord(database: Database, learner: string): LearnerRecord {
 	const view = getLearner(database, learner);
 	const readLogs = (work: string | null, lessons: LearnerView["lessons"]): LessonLogs =>
 		lessons.map(({ lesson }) => ({ lesson, entries: readEntries(database, { learner, work, lesson }) }));
-	return { ...view, lessons: readLogs(null, view.lessons), works: view.works.map((work) => ({ ...work, lessons: readLogs(work.work, work.lessons) })) };
+	return {
+		...view,
+		lessons: readLogs(null, view.lessons),
+		works: view.works.map((work) => ({ ...work, lessons: readLogs(work.work, work.lessons) })),
+	};
 }

@@ -1,4 +1,7 @@
-/** The stored form of an action log: a set of timestamped entries, so that copies from several computers merge by union. Pure. */
+/**
+ * The stored form of an action log: a set of timestamped entries, so that copies from several computers merge by union.
+ * Pure.
+ */
 import { hexId } from "../../shared/contract/progress-calls.ts";
 import { type Infer, z } from "../../shared/encoding/schema.ts";
 import { type ActionLog, isProgramAction, lessonAction, logLimits } from "../../shared/lesson/action-log.ts";
@@ -13,7 +16,10 @@ export type LogEntry = Infer<typeof logEntry>;
 
 export const entryId = ({ atMs, writer }: LogEntry): string => `${atMs} ${writer}`;
 
-/** Timestamps are a hybrid logical clock: new entries sort after all known ones, even if this computer's clock is behind. */
+/**
+ * Timestamps are a hybrid logical clock: new entries sort after all known ones, even if this computer's clock is
+ * behind.
+ */
 export function appendActions(
 	entries: readonly LogEntry[],
 	actions: ActionLog,
@@ -32,8 +38,8 @@ export function mergeEntries(local: readonly LogEntry[], incoming: readonly LogE
 const compact = (entries: readonly LogEntry[]): readonly LogEntry[] => withoutOldCode(withoutReplacedDrafts(entries));
 
 /**
- * Keeps each writer's latest code and test result of a block, and code that `isKept`; of those, the latest `codeVersions`. So typing
- * does not grow a log, and the last text of another tab or computer survives.
+ * Keeps each writer's latest code and test result of a block, and code that `isKept`; of those, the latest
+ * `codeVersions`. So typing does not grow a log, and the last text of another tab or computer survives.
  */
 function withoutOldCode(entries: readonly LogEntry[]): readonly LogEntry[] {
 	const seenWriters = new Set<string>();
@@ -59,7 +65,12 @@ function withoutReplacedDrafts(entries: readonly LogEntry[]): readonly LogEntry[
 	// Entries of programs are skipped, so that the result does not depend on whether they were dropped already.
 	for (const entry of entries.filter(({ action }) => !isProgramAction(action))) {
 		const previous = latest.get(entry.writer);
-		if (previous?.action.kind === "draft" && entry.action.kind === "draft" && previous.action.block === entry.action.block) retained.delete(previous);
+		if (
+			previous?.action.kind === "draft" &&
+			entry.action.kind === "draft" &&
+			previous.action.block === entry.action.block
+		)
+			retained.delete(previous);
 		latest.set(entry.writer, entry);
 	}
 	return [...retained];

@@ -5,17 +5,30 @@ import type { LearnerView } from "../../shared/contract/progress-calls.ts";
 import { isProgramAction } from "../../shared/lesson/action-log.ts";
 import type { Database } from "../database/database.ts";
 import { allLogs, type LearnerRecord, type LessonLogs } from "./learner-record.ts";
-import { activateWork, findLearner, findWork, getLearner, putLearner, putWork, readRecord, updateLog } from "./learner-tables.ts";
+import {
+	activateWork,
+	findLearner,
+	findWork,
+	getLearner,
+	putLearner,
+	putWork,
+	readRecord,
+	updateLog,
+} from "./learner-tables.ts";
 import { entryId, type LogEntry, mergeEntries } from "./log-entries.ts";
 
 const allEntries = (record: LearnerRecord): readonly LogEntry[] => allLogs(record).flatMap(({ entries }) => entries);
 const nameKey = ({ people }: Pick<LearnerView, "people">): string => identityOf({ name: people.join(","), number: "" });
 
-/** True if `record` has every entry of `other`. Ignores what later typing replaces: drafts, and code of a writer that `record` knows. */
+/**
+ * True if `record` has every entry of `other`. Ignores what later typing replaces: drafts, and code of a writer that
+ * `record` knows.
+ */
 function includesEntries(record: LearnerRecord, other: LearnerRecord): boolean {
 	const ids = new Set(allEntries(record).map(entryId));
 	const writers = new Set(allEntries(record).map(({ writer }) => writer));
-	const isReplaceable = ({ writer, action }: LogEntry): boolean => action.kind === "draft" || (isProgramAction(action) && writers.has(writer));
+	const isReplaceable = ({ writer, action }: LogEntry): boolean =>
+		action.kind === "draft" || (isProgramAction(action) && writers.has(writer));
 	return allEntries(other).every((entry) => isReplaceable(entry) || ids.has(entryId(entry)));
 }
 
@@ -33,17 +46,22 @@ function relatedLearners(database: Database, record: LearnerRecord): readonly Le
 }
 
 /**
- * Decides which learner a file belongs to. Equal names alone are not enough, because of namesakes. Copies that differ in both
- * names and work stay apart: they come from a group that has split up.
+ * Decides which learner a file belongs to. Equal names alone are not enough, because of namesakes. Copies that differ
+ * in both names and work stay apart: they come from a group that has split up.
  * @param currentId the learner of the importing window, who may have typed their name just before opening the file
  */
 export function resolveOwnerId(database: Database, record: LearnerRecord, currentId: string | null): string {
 	const related = relatedLearners(database, record);
 	const owner =
-		related.find((local) => nameKey(local) === nameKey(record)) ?? related.find((local) => includesEntries(local, record) || includesEntries(record, local));
+		related.find((local) => nameKey(local) === nameKey(record)) ??
+		related.find((local) => includesEntries(local, record) || includesEntries(record, local));
 	if (owner !== undefined) return owner.id;
 	const current = currentId === null ? undefined : findLearner(database, currentId);
-	if (current !== undefined && nameKey(current) === nameKey(record) && [current, ...current.works].every(({ lessons }) => lessons.length === 0))
+	if (
+		current !== undefined &&
+		nameKey(current) === nameKey(record) &&
+		[current, ...current.works].every(({ lessons }) => lessons.length === 0)
+	)
 		return current.id;
 	return related.some(({ id }) => id === record.id) ? randomBytes(16).toString("hex") : record.id;
 }
@@ -55,16 +73,22 @@ export function mergeRecord(database: Database, record: LearnerRecord): LearnerV
 	const isNewer = local === undefined || record.savedMs > local.savedMs;
 	putLearner(database, isNewer ? record : { ...local, lesson: local.lesson ?? record.lesson });
 	const mergeLogs = (work: string | null, logs: LessonLogs): void => {
-		for (const { lesson, entries } of logs) updateLog(database, { learner, work, lesson }, (stored) => mergeEntries(stored, entries));
+		for (const { lesson, entries } of logs)
+			updateLog(database, { learner, work, lesson }, (stored) => mergeEntries(stored, entries));
 	};
 	mergeLogs(null, record.lessons);
 	let merged = getLearner(database, learner);
 	for (const incoming of record.works) {
 		const existingWork = findWork(merged, incoming.assignment, incoming.student);
 		const isIdTaken = merged.works.some(({ work }) => work === incoming.work);
-		const work = { ...incoming, work: existingWork?.work ?? (isIdTaken ? randomBytes(8).toString("hex") : incoming.work) };
+		const work = {
+			...incoming,
+			work: existingWork?.work ?? (isIdTaken ? randomBytes(8).toString("hex") : incoming.work),
+		};
 		if (existingWork === undefined || isNewer) putWork(database, learner, work);
-		const hasLocalWork = merged.works.some(({ assignment, isActive, lessons }) => assignment === work.assignment && isActive && lessons.length > 0);
+		const hasLocalWork = merged.works.some(
+			({ assignment, isActive, lessons }) => assignment === work.assignment && isActive && lessons.length > 0,
+		);
 		if (work.isActive && (!hasLocalWork || (isNewer && work.lessons.length > 0))) activateWork(database, learner, work);
 		mergeLogs(work.work, work.lessons);
 		if (existingWork === undefined) merged = { ...merged, works: [...merged.works, { ...work, lessons: [] }] };

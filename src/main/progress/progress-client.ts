@@ -24,7 +24,8 @@ export class ProgressClient<Target extends keyof ProgressTargets> {
 		...args: Parameters<Callable<ProgressTargets[Target][Method]>>
 	): Promise<ReturnType<Callable<ProgressTargets[Target][Method]>>> {
 		if (this.#isClosed) throw new QuorateError("cancelled", "Quorate is closing");
-		if (this.#pending.length >= pendingMax) throw new QuorateError("too-busy", "Too many requests are waiting", { advice: "Try again in a moment." });
+		if (this.#pending.length >= pendingMax)
+			throw new QuorateError("too-busy", "Too many requests are waiting", { advice: "Try again in a moment." });
 		this.#worker ??= this.#start();
 		this.#worker.postMessage({ method, args } satisfies ProgressRequest);
 		const pending = Promise.withResolvers<ProgressReply>();
@@ -54,7 +55,8 @@ export class ProgressClient<Target extends keyof ProgressTargets> {
 		});
 		worker.on("exit", () => {
 			this.#worker = null;
-			for (const { resolve } of this.#pending.splice(0)) resolve({ bug: new Error("The progress thread exited", { cause }) });
+			for (const { resolve } of this.#pending.splice(0))
+				resolve({ bug: new Error("The progress thread exited", { cause }) });
 		});
 		return worker;
 	}

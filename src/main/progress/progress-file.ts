@@ -13,28 +13,40 @@ const format = "quorate-progress";
 /** Version 3 adds the actions of programs. A file without them has version 2, which earlier releases can read. */
 const version = 3;
 
-const progressFile = z.discriminatedUnion("version", [format1File, learnerRecord.extend({ format: z.literal(format), version: z.literal([2, version]) })]);
+const progressFile = z.discriminatedUnion("version", [
+	format1File,
+	learnerRecord.extend({ format: z.literal(format), version: z.literal([2, version]) }),
+]);
 
 const defaultAdvice = "To get a progress file, select “Save progress as a file…” on the start page.";
 
 /**
- * Describes the size limit that the JSON value exceeds, if any. Runs before validation, which would otherwise collect an issue for
- * each of millions of values.
+ * Describes the size limit that the JSON value exceeds, if any. Runs before validation, which would otherwise collect
+ * an issue for each of millions of values.
  */
 function exceededLimit(root: unknown): string | null {
 	const values = [root];
 	for (const value of values) {
 		if (typeof value !== "object" || value === null) continue;
 		const children: readonly unknown[] = Array.isArray(value) ? value : Object.values(value);
-		if (children.length > logLimits.actions) return `a list has more than ${logLimits.actions.toLocaleString("en")} items`;
-		if (values.push(...children) > progressLimits.fileValues) return `it has more than ${progressLimits.fileValues.toLocaleString("en")} values`;
+		if (children.length > logLimits.actions)
+			return `a list has more than ${logLimits.actions.toLocaleString("en")} items`;
+		if (values.push(...children) > progressLimits.fileValues)
+			return `it has more than ${progressLimits.fileValues.toLocaleString("en")} values`;
 	}
 	return null;
 }
 
 /** @throws QuorateError that names the file and the cause */
-export function readProgressFile({ path, name }: { readonly path: string; readonly name: string }): Infer<typeof progressFile> {
-	const fileError = (problem: string, advice = defaultAdvice): QuorateError => new QuorateError("usage", `“${name}” ${sanitiseText(problem)}.`, { advice });
+export function readProgressFile({
+	path,
+	name,
+}: {
+	readonly path: string;
+	readonly name: string;
+}): Infer<typeof progressFile> {
+	const fileError = (problem: string, advice = defaultAdvice): QuorateError =>
+		new QuorateError("usage", `“${name}” ${sanitiseText(problem)}.`, { advice });
 	const text = readTextFile(path, { fileName: name, bytesMax: progressLimits.fileBytes });
 	if (text.trim() === "") throw fileError("is empty");
 	const nestingProblem = exceededJsonLimit(text);
@@ -43,7 +55,9 @@ export function readProgressFile({ path, name }: { readonly path: string; readon
 	try {
 		json = JSON.parse(text);
 	} catch (error) {
-		throw fileError(text.includes(format) ? `is incomplete or damaged: ${(error as Error).message}` : "is not a progress file");
+		throw fileError(
+			text.includes(format) ? `is incomplete or damaged: ${(error as Error).message}` : "is not a progress file",
+		);
 	}
 	if (json?.format !== format) throw fileError("is not a progress file");
 	if (typeof json.version === "number" && json.version > version)
@@ -67,7 +81,12 @@ export function encodeProgressFile(record: LearnerRecord): Uint8Array {
 	const file = { format, version: hasPrograms ? version : 2, ...record };
 	const bytes = new TextEncoder().encode(`${JSON.stringify(file, null, "\t")}\n`);
 	const limitProblem =
-		bytes.length > progressLimits.fileBytes ? `it has more than ${progressLimits.fileBytes.toLocaleString("en")} bytes` : exceededLimit(file);
-	if (limitProblem !== null) throw new QuorateError("usage", `The progress is too large for a file: ${limitProblem}.`, { kept: "It stays on this computer." });
+		bytes.length > progressLimits.fileBytes
+			? `it has more than ${progressLimits.fileBytes.toLocaleString("en")} bytes`
+			: exceededLimit(file);
+	if (limitProblem !== null)
+		throw new QuorateError("usage", `The progress is too large for a file: ${limitProblem}.`, {
+			kept: "It stays on this computer.",
+		});
 	return bytes;
 }

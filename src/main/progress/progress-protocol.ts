@@ -19,4 +19,7 @@ export interface ProgressRequest {
 }
 
 /** `bug` is an unexpected error, passed on with its stack for the error log. */
-export type ProgressReply = { readonly result: unknown } | { readonly error: SerialisedError } | { readonly bug: Error };
+export type ProgressReply =
+	| { readonly result: unknown }
+	| { readonly error: SerialisedError }
+	| { readonly bug: Error };

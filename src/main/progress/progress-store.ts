@@ -43,7 +43,9 @@ export class ProgressStore {
 	}
 
 	rename({ learner, people }: CallRequest<"progress.rename">): CallReply<"progress.rename"> {
-		return this.#database.write((database) => ({ learner: this.#save(database, { ...getLearner(database, learner), people }) }));
+		return this.#database.write((database) => ({
+			learner: this.#save(database, { ...getLearner(database, learner), people }),
+		}));
 	}
 
 	reset({ learner }: CallRequest<"progress.reset">): CallReply<"progress.reset"> {
@@ -87,7 +89,9 @@ export class ProgressStore {
 				// Another tab may have deactivated it; the hand-in must show the work that is being answered.
 				activateWork(database, key.learner, work);
 			}
-			const entries = updateLog(database, key, (stored) => appendActions(stored, actions, { writer, nowMs: this.#nowMs() }));
+			const entries = updateLog(database, key, (stored) =>
+				appendActions(stored, actions, { writer, nowMs: this.#nowMs() }),
+			);
 			const learner = this.#save(database, { ...before, lesson: key.work === null ? key.lesson : before.lesson });
 			return { learner, log: entries.map(({ action }) => action) };
 		});

@@ -8,7 +8,9 @@ const port = parentPort;
 assert(port !== null, "progress is stored by a worker thread");
 const { libraryFolder, target } = workerData as ProgressThreadData;
 // Imported lazily: transfers need the session reader, and loading it would delay the store's start.
-const instance = new (target === "store" ? ProgressStore : (await import("./progress-transfer.ts")).ProgressTransfer)(libraryFolder);
+const instance = new (target === "store" ? ProgressStore : (await import("./progress-transfer.ts")).ProgressTransfer)(
+	libraryFolder,
+);
 
 function handle({ method, args }: ProgressRequest): ProgressReply {
 	try {

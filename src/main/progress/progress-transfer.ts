@@ -1,4 +1,7 @@
-/** The long operations on a library's progress. Files and sessions are read outside of transactions, so that appends do not wait. */
+/**
+ * The long operations on a library's progress. Files and sessions are read outside of transactions, so that appends do
+ * not wait.
+ */
 import { join } from "node:path";
 import { type LearnerView, progressLimits, type UnreadableFile } from "../../shared/contract/progress-calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
@@ -32,17 +35,34 @@ export class ProgressTransfer {
 		return encodeProgressFile(record);
 	}
 
-	importFile({ path, name, current }: { readonly path: string; readonly name: string; readonly current: string | null }): LearnerView {
+	importFile({
+		path,
+		name,
+		current,
+	}: {
+		readonly path: string;
+		readonly name: string;
+		readonly current: string | null;
+	}): LearnerView {
 		const file = readProgressFile({ path, name });
 		const record =
-			file.version === 1 ? convertWithRuns(file, this.#folder, findOtherStudentsSessions(file, [...readFormat1Folder(this.#folder).files.values()])) : file;
-		return this.#database.write((database) => mergeRecord(database, { ...record, id: resolveOwnerId(database, record, current) }));
+			file.version === 1
+				? convertWithRuns(
+						file,
+						this.#folder,
+						findOtherStudentsSessions(file, [...readFormat1Folder(this.#folder).files.values()]),
+					)
+				: file;
+		return this.#database.write((database) =>
+			mergeRecord(database, { ...record, id: resolveOwnerId(database, record, current) }),
+		);
 	}
 
 	/** Copies the library's format 1 files into the database, and leaves them in place. @returns the files that failed */
 	migrate(): readonly UnreadableFile[] {
 		const { files, unreadable } = readFormat1Folder(this.#folder);
-		const pending = this.#database.read((database) => [...files].filter(([id, file]) => needsMigration(database, id, file))) ?? files;
+		const pending =
+			this.#database.read((database) => [...files].filter(([id, file]) => needsMigration(database, id, file))) ?? files;
 		for (const [id, file] of pending) {
 			try {
 				const record = convertWithRuns(file, this.#folder);

@@ -14,7 +14,11 @@ test.each([
 ])("with the program in %s, %s turns answers off: %s", (program, marker, isOff) => {
 	const root = mkdtempSync(join(tmpdir(), "quorate-policy-"));
 	onTestFinished(() => rmSync(root, { recursive: true }));
-	const installation = { folder: join(root, program), platform: "win32", env: { ProgramData: join(root, "data"), QUORATE_ANSWERS: "on" } } as const;
+	const installation = {
+		folder: join(root, program),
+		platform: "win32",
+		env: { ProgramData: join(root, "data"), QUORATE_ANSWERS: "on" },
+	} as const;
 	expect(areAnswersOff(installation)).toBe(false);
 	mkdirSync(dirname(join(root, marker)), { recursive: true });
 	writeFileSync(join(root, marker), "");

@@ -1,6 +1,7 @@
 /**
- * Whether a teacher has turned off the tools that show answers. The setting is a marker file or an environment variable.
- * Quorate writes neither, and neither can override the other. It is not in the library, which students can choose and edit.
+ * Whether a teacher has turned off the tools that show answers. The setting is a marker file or an environment
+ * variable. Quorate writes neither, and neither can override the other. It is not in the library, which students can
+ * choose and edit.
  */
 import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
@@ -23,12 +24,17 @@ function markerFolders({ folder, platform, env }: Installation): readonly string
 	return [...installFolders, platform === "darwin" ? "/Library/Application Support/Quorate" : "/etc/quorate"];
 }
 
-export function areAnswersOff(installation: Installation = { folder: programFolder(), platform: process.platform, env: process.env }): boolean {
+export function areAnswersOff(
+	installation: Installation = { folder: programFolder(), platform: process.platform, env: process.env },
+): boolean {
 	if (installation.env.QUORATE_ANSWERS?.trim().toLowerCase() === "off") return true;
 	return markerFolders(installation).some((folder) => markerNames.some((name) => existsSync(join(folder, name))));
 }
 
 /** @throws QuorateError `not-here` */
 export function requireAnswersOn(): void {
-	if (areAnswersOff()) throw new QuorateError("not-here", "Answers and tools for teachers are turned off on this computer", { advice: "Ask your teacher." });
+	if (areAnswersOff())
+		throw new QuorateError("not-here", "Answers and tools for teachers are turned off on this computer", {
+			advice: "Ask your teacher.",
+		});
 }

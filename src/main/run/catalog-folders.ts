@@ -26,7 +26,10 @@ export function listEntries(folder: string): readonly Dirent[] {
 	}
 }
 
-/** False for a pipe or a device, whose reader could wait forever. An unreadable file counts, so that its reader reports the error. */
+/**
+ * False for a pipe or a device, whose reader could wait forever. An unreadable file counts, so that its reader reports
+ * the error.
+ */
 export function mayBeFile(path: string): boolean {
 	try {
 		return statSync(path).isFile();
@@ -43,7 +46,8 @@ export function foldersWith(folder: string, fileName: string): readonly string[]
 		.sort();
 }
 
-export const folderNameProblem = (name: string): string => `expected a folder of lower-case letters, digits and hyphens, such as front-door; found "${name}"`;
+export const folderNameProblem = (name: string): string =>
+	`expected a folder of lower-case letters, digits and hyphens, such as front-door; found "${name}"`;
 
 /** A shipped name always means the shipped file, so that commands, lessons and instructions work in every library. */
 export const takenNameProblem = (kind: "lab" | "lesson", name: string): string =>

@@ -19,24 +19,43 @@ export type EditorCheck = Omit<CallRequest<"editor.check">, "place"> & {
 };
 
 /** Independent of the encoding and the line ends. */
-export const sourceVersion = (source: string): string => createHash("sha256").update(normaliseSource(source)).digest("hex");
+export const sourceVersion = (source: string): string =>
+	createHash("sha256").update(normaliseSource(source)).digest("hex");
 
 /** The compiler takes a refused file for a missing one. */
 function withRefusals(problems: readonly LabProblem[], refusals: readonly string[]): readonly LabProblem[] {
 	if (refusals.length === 0) return problems;
 	const isMissingFile = ({ message }: LabProblem): boolean => message.includes("file not found");
-	const position = problems.find(isMissingFile) ?? { severity: "error", from: 0, to: 0, line: 1, column: 1, variant: "" };
-	return [...refusals.map((message) => ({ ...position, message })), ...problems.filter((problem) => !isMissingFile(problem))];
+	const position = problems.find(isMissingFile) ?? {
+		severity: "error",
+		from: 0,
+		to: 0,
+		line: 1,
+		column: 1,
+		variant: "",
+	};
+	return [
+		...refusals.map((message) => ({ ...position, message })),
+		...problems.filter((problem) => !isMissingFile(problem)),
+	];
 }
 
 /** Limits the problems to what the contract carries. */
-export function checkEditedLab({ text, files: unsaved = [], folder }: EditorCheck, services: Iterable<ServiceInfo>): CallReply<"editor.check"> {
+export function checkEditedLab(
+	{ text, files: unsaved = [], folder }: EditorCheck,
+	services: Iterable<ServiceInfo>,
+): CallReply<"editor.check"> {
 	const findSaved: FindSource = folder === undefined ? () => undefined : findOnDisk(folder);
-	const find: FindSource = (path, programFolder) => unsaved.find((file) => file.path === path)?.text ?? findSaved(path, programFolder);
+	const find: FindSource = (path, programFolder) =>
+		unsaved.find((file) => file.path === path)?.text ?? findSaved(path, programFolder);
 	const { files, refusals } = collectProgramFiles(text, find);
 	const problems = withRefusals(checkLab({ text: attachFiles(text, files), services }).problems, refusals)
 		.slice(0, labProblemsMax)
-		.map((problem) => ({ ...problem, message: problem.message.slice(0, messageCharsMax), variant: problem.variant.slice(0, 1_024) }));
+		.map((problem) => ({
+			...problem,
+			message: problem.message.slice(0, messageCharsMax),
+			variant: problem.variant.slice(0, 1_024),
+		}));
 	const entries = findProgramEntries(text);
 	if (entries.length + unsaved.length === 0) return { problems };
 	const saved = [...new Set([...files.keys(), ...unsaved.map(({ path }) => path)])].flatMap((path) => {

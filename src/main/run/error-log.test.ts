@@ -30,7 +30,11 @@ test("an internal error is logged once with its stack and cause, and the advice 
 
 test("an expected error is not logged", () => {
 	const log = new ErrorLog(folder);
-	for (const error of [new QuorateError("usage", "no such lab"), new QuorateError("too-busy", "wait"), Object.assign(new Error("full"), { code: "ENOSPC" })])
+	for (const error of [
+		new QuorateError("usage", "no such lab"),
+		new QuorateError("too-busy", "wait"),
+		Object.assign(new Error("full"), { code: "ENOSPC" }),
+	])
 		expect(log.toView(error).code).not.toBe("internal");
 	expect(readdirSync(folder)).toEqual([]);
 });

@@ -1,6 +1,6 @@
 /**
- * Logs internal errors (bugs) with their stacks to a text file, and converts them to a message that names the file. Thread: main;
- * other threads forward their errors with the stack.
+ * Logs internal errors (bugs) with their stacks to a text file, and converts them to a message that names the file.
+ * Thread: main; other threads forward their errors with the stack.
  */
 
 import { appendFileSync, mkdirSync, renameSync, statSync } from "node:fs";
@@ -43,8 +43,12 @@ export class ErrorLog {
 		const cached = key === undefined ? undefined : loggedErrors.get(key);
 		if (cached !== undefined) return cached;
 		const path = this.#write(formatError(error));
-		const logAdvice = path === null ? "The error log could not be written." : `Please report this error. Details: ${path}`;
-		const logged: SerialisedError = { ...serialised, advice: serialised.advice === "" ? logAdvice : `${serialised.advice} ${logAdvice}` };
+		const logAdvice =
+			path === null ? "The error log could not be written." : `Please report this error. Details: ${path}`;
+		const logged: SerialisedError = {
+			...serialised,
+			advice: serialised.advice === "" ? logAdvice : `${serialised.advice} ${logAdvice}`,
+		};
 		if (key !== undefined) loggedErrors.set(key, logged);
 		return logged;
 	}

@@ -11,7 +11,8 @@ import { listLessons } from "./lesson-catalog.ts";
 const folder = mkdtempSync(join(tmpdir(), "quorate-summaries-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-const builtSummaries = () => new FileSummaries(JSON.parse(readFileSync(join(import.meta.dirname, "../../../out/main", summariesFile), "utf8")));
+const builtSummaries = () =>
+	new FileSummaries(JSON.parse(readFileSync(join(import.meta.dirname, "../../../out/main", summariesFile), "utf8")));
 
 test("the build's summaries match every bundled lab and lesson", () => {
 	const emptyRegistry = new Map(); // no lab compiles without services, so the results must come from the cache
@@ -23,5 +24,7 @@ test("a file changed after the build is parsed again", () => {
 	cpSync(join(labsFolder(), "ping"), join(folder, "ping"), { recursive: true });
 	const path = join(folder, "ping", "lab.yaml");
 	writeFileSync(path, readFileSync(path, "utf8").replace(/^title: .*$/m, "title: My ping"));
-	expect(listLabs(registry, { folder, summaries: builtSummaries() }).labs.map(({ title }) => title)).toEqual(["My ping"]);
+	expect(listLabs(registry, { folder, summaries: builtSummaries() }).labs.map(({ title }) => title)).toEqual([
+		"My ping",
+	]);
 });

@@ -1,6 +1,6 @@
 /**
- * Cache of the lab and lesson summaries that the window lists, keyed by a hash of the file's content. Parsing all files takes over a
- * second, so the build precomputes the cache.
+ * Cache of the lab and lesson summaries that the window lists, keyed by a hash of the file's content. Parsing all files
+ * takes over a second, so the build precomputes the cache.
  */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -24,7 +24,9 @@ export class FileSummaries {
 	/** Loads the precomputed cache; empty when running from the sources. */
 	static fromBuild(): FileSummaries {
 		const moduleFolder = import.meta.dirname;
-		const path = [join(moduleFolder, summariesFile), join(moduleFolder, "..", summariesFile)].find((candidate) => existsSync(candidate));
+		const path = [join(moduleFolder, summariesFile), join(moduleFolder, "..", summariesFile)].find((candidate) =>
+			existsSync(candidate),
+		);
 		return new FileSummaries(path === undefined ? {} : JSON.parse(readFileSync(path, "utf8")));
 	}
 

@@ -33,7 +33,9 @@ test("an invalid lab is reported by file, and the others stay usable", () => {
 	expect(problemOf("old")).toContain('"ä"');
 	expect(problemOf("My Lab")).toContain("expected a folder of lower-case letters");
 	expect(problemOf("notepad")).toBe("a lab file must have the name lab.yaml; rename it");
-	expect(problemOf("loose")).toBe(`each lab needs its own folder; move the file to ${join("resources", "labs", "loose", "lab.yaml")}`);
+	expect(problemOf("loose")).toBe(
+		`each lab needs its own folder; move the file to ${join("resources", "labs", "loose", "lab.yaml")}`,
+	);
 	expect(invalid).toHaveLength(6);
 
 	// Service settings cannot be validated without the registry.

@@ -10,7 +10,15 @@ import { guideFile } from "../../shared/session/session.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import { normaliseText } from "../../shared/text/typed-text.ts";
 import { readTextFile } from "../files/text-file.ts";
-import { type CatalogFolders, folderNameProblem, foldersWith, type InvalidFile, listEntries, mayBeFile, takenNameProblem } from "./catalog-folders.ts";
+import {
+	type CatalogFolders,
+	folderNameProblem,
+	foldersWith,
+	type InvalidFile,
+	listEntries,
+	mayBeFile,
+	takenNameProblem,
+} from "./catalog-folders.ts";
 import { attachProgramFiles } from "./program-files.ts";
 
 export const labFile = "lab.yaml";
@@ -32,7 +40,8 @@ export function labsFolder(): string {
 	for (let folder = import.meta.dirname; ; folder = dirname(folder)) {
 		const candidate = join(folder, "resources", "labs");
 		if (existsSync(candidate)) return candidate;
-		if (dirname(folder) === folder) throw new QuorateError("internal", "The folder resources/labs of Quorate is missing");
+		if (dirname(folder) === folder)
+			throw new QuorateError("internal", "The folder resources/labs of Quorate is missing");
 	}
 }
 
@@ -64,12 +73,19 @@ export function resolveLabName(name: string, library: string): string {
 /** A warning if the name means a shipped lab although the library has a lab of that name. */
 export function takenLabNameWarnings(name: string, library: string): readonly string[] {
 	const folder = libraryLabsFolder(library);
-	return labIds().includes(name) && labIds(folder).includes(name) ? [`${join(folder, name)}: ${takenNameProblem("lab", name)}`] : [];
+	return labIds().includes(name) && labIds(folder).includes(name)
+		? [`${join(folder, name)}: ${takenNameProblem("lab", name)}`]
+		: [];
 }
 
 /** See `attachProgramFiles` for the parameters. */
 export function readLabFile(path: string, fileName: string, beforeLookup?: (path: string) => void): LabText {
-	const text = attachProgramFiles(readTextFile(path, { fileName, bytesMax: labBytesMax }), path, fileName, beforeLookup);
+	const text = attachProgramFiles(
+		readTextFile(path, { fileName, bytesMax: labBytesMax }),
+		path,
+		fileName,
+		beforeLookup,
+	);
 	return { text, fileName, guide: readGuide(join(dirname(path), guideFile)) };
 }
 
@@ -94,19 +110,25 @@ function looksLikePath(name: string): boolean {
  */
 export function readLab(name: string, folder = labsFolder()): LabText {
 	const ids = labIds(folder);
-	if (ids.includes(name)) return readLabFile(join(folder, name, labFile), join(basename(dirname(folder)), basename(folder), name, labFile));
+	if (ids.includes(name))
+		return readLabFile(join(folder, name, labFile), join(basename(dirname(folder)), basename(folder), name, labFile));
 	if (looksLikePath(name)) {
 		const path = resolve(name);
 		const stat = statSync(path, { throwIfNoEntry: false });
-		if (stat?.isDirectory() && existsSync(join(path, labFile))) return readLabFile(join(path, labFile), join(name, labFile));
+		if (stat?.isDirectory() && existsSync(join(path, labFile)))
+			return readLabFile(join(path, labFile), join(name, labFile));
 		if (stat?.isFile() && isScriptPath(name))
 			throw new QuorateError("lab-invalid", `${name} is a program, not a lab`, {
 				advice: `Test it with quorate test, or name it in a lab file: service: ./${basename(name)}. See docs/programs.md.`,
 			});
 		if (stat?.isFile()) return readLabFile(path, name);
-		throw new QuorateError("lab-not-found", stat === undefined ? `File not found: ${name}` : `${name} is not a lab file and has no ${labFile}`, {
-			advice: `The labs of Quorate have names without a path: ${ids.join(", ")}.`,
-		});
+		throw new QuorateError(
+			"lab-not-found",
+			stat === undefined ? `File not found: ${name}` : `${name} is not a lab file and has no ${labFile}`,
+			{
+				advice: `The labs of Quorate have names without a path: ${ids.join(", ")}.`,
+			},
+		);
 	}
 	throw labNotFound(name, ids);
 }
@@ -147,13 +169,17 @@ function misplacedFiles({ folder, displayFolder }: LabsFolder): readonly Invalid
 		const { name } = entry;
 		if (entry.isFile() && /\.ya?ml(\.txt)?$/i.test(name)) {
 			const expectedPath = join(displayFolder, name.replace(/\..*$/, ""), labFile);
-			return [{ file: join(displayFolder, name), problem: `each lab needs its own folder; move the file to ${expectedPath}` }];
+			return [
+				{ file: join(displayFolder, name), problem: `each lab needs its own folder; move the file to ${expectedPath}` },
+			];
 		}
 		if (!entry.isDirectory() || existsSync(join(folder, name, labFile))) return [];
 		const misnamed = listEntries(join(folder, name))
 			.map((file) => file.name)
 			.find((file) => /\.ya?ml(\.txt)?$/i.test(file) && file !== "key.yaml");
-		return misnamed === undefined ? [] : [{ file: join(displayFolder, name, misnamed), problem: `a lab file must have the name ${labFile}; rename it` }];
+		return misnamed === undefined
+			? []
+			: [{ file: join(displayFolder, name, misnamed), problem: `a lab file must have the name ${labFile}; rename it` }];
 	});
 }
 
@@ -178,14 +204,21 @@ function readFolder<Lab>(read: LabReader<Lab>, source: LabsFolder): Catalogue<La
 			labs.push({ ...read(readLabFile(join(folder, id, labFile), file), id), ...(isOwn && { isOwn }) });
 		} catch (error) {
 			if (!(error instanceof QuorateError) || error.code === "internal") throw error;
-			invalid.push({ file, problem: stripFileName(error.message, file), ...(isOwn && labIdPattern.test(id) && { lab: id }) });
+			invalid.push({
+				file,
+				problem: stripFileName(error.message, file),
+				...(isOwn && labIdPattern.test(id) && { lab: id }),
+			});
 		}
 	}
 	return { labs, invalid: [...invalid, ...misplacedFiles(source)] };
 }
 
 /** Reads the shipped labs, then those of the library. An invalid lab is reported and does not affect the others. */
-export function readCatalogue<Lab>(read: LabReader<Lab>, { folder = labsFolder(), library }: CatalogFolders = {}): Catalogue<Lab> {
+export function readCatalogue<Lab>(
+	read: LabReader<Lab>,
+	{ folder = labsFolder(), library }: CatalogFolders = {},
+): Catalogue<Lab> {
 	const shipped = readFolder(read, { folder, displayFolder: join(basename(dirname(folder)), basename(folder)) });
 	if (library === undefined) return shipped;
 	const ownFolder = libraryLabsFolder(library);

@@ -13,7 +13,10 @@ class RunObserver {
 	readonly messages: FromCluster[] = [];
 	readonly watchdogCommands: string[] = [];
 	readonly run: LabRun;
-	#waiters: { readonly matches: (message: FromCluster) => boolean; readonly resolve: (message: FromCluster) => void }[] = [];
+	#waiters: {
+		readonly matches: (message: FromCluster) => boolean;
+		readonly resolve: (message: FromCluster) => void;
+	}[] = [];
 
 	/** @param onHalt called during a watchdog restart, between the old thread's exit and the new one's start */
 	constructor(task: RunTask, onHalt: (run: LabRun) => void = () => {}) {
@@ -34,7 +37,10 @@ class RunObserver {
 	/** The next message of a kind. */
 	next<K extends FromCluster["kind"]>(kind: K): Promise<Extract<FromCluster, { readonly kind: K }>> {
 		return new Promise((resolve) => {
-			this.#waiters.push({ matches: (message) => message.kind === kind, resolve: (message) => resolve(message as Extract<FromCluster, { readonly kind: K }>) });
+			this.#waiters.push({
+				matches: (message) => message.kind === kind,
+				resolve: (message) => resolve(message as Extract<FromCluster, { readonly kind: K }>),
+			});
 		});
 	}
 }
@@ -52,7 +58,10 @@ describe("a run on its own thread", () => {
 	beforeAll(() => {
 		ping = prepareLab({ lab: "ping" }, registry);
 	});
-	const task = (overrides: Partial<RunTask> = {}): RunTask => ({ ...defaultTask({ plan: ping.plan, seed: 1, executor: inlineExecutor }), ...overrides });
+	const task = (overrides: Partial<RunTask> = {}): RunTask => ({
+		...defaultTask({ plan: ping.plan, seed: 1, executor: inlineExecutor }),
+		...overrides,
+	});
 
 	test("can be paused, inspected, given a command and resumed, and the result is reproducible", async () => {
 		const observer = new RunObserver(task({ startPaused: true }));
@@ -90,7 +99,9 @@ describe("a run on its own thread", () => {
 	});
 
 	test("rejects with a typed error if the plan is invalid", async () => {
-		const observer = new RunObserver(task({ plan: { ...ping.plan, checks: [{ id: "x", expression: "nonsense", shows: "" }] } }));
+		const observer = new RunObserver(
+			task({ plan: { ...ping.plan, checks: [{ id: "x", expression: "nonsense", shows: "" }] } }),
+		);
 		await expect(observer.run.outcome).rejects.toMatchObject({ code: "check-invalid" });
 	});
 });
@@ -102,9 +113,19 @@ describe("a node that hangs under the inline executor", () => {
 	test("the run is replayed and continues, keeping a command sent during the restart and a complete file", async () => {
 		const lab = prepareLab({ lab: "misbehaving", variant: "loops" }, registry);
 		const path = folder.file("hung.quorate");
-		const session = newSession({ plan: lab.plan, seed: 1, labText: lab.lab.text, detail: "full", executor: "inline", createdMs: 0 });
+		const session = newSession({
+			plan: lab.plan,
+			seed: 1,
+			labText: lab.lab.text,
+			detail: "full",
+			executor: "inline",
+			createdMs: 0,
+		});
 		const observer = new RunObserver(
-			{ ...defaultTask({ plan: lab.plan, seed: 1, executor: inlineExecutor }), recording: { kind: "at-once", target: { kind: "create", path, session } } },
+			{
+				...defaultTask({ plan: lab.plan, seed: 1, executor: inlineExecutor }),
+				recording: { kind: "at-once", target: { kind: "create", path, session } },
+			},
 			(run) => run.command("slow good 2x"),
 		);
 		const outcome = await observer.run.outcome;
@@ -123,7 +144,11 @@ describe("a node that hangs under the inline executor", () => {
 
 	test("the restarted run keeps the latest speed and play state, not the initial ones", async () => {
 		const { plan } = prepareLab({ lab: "misbehaving", variant: "loops" }, registry);
-		const { run } = new RunObserver({ ...defaultTask({ plan, seed: 1, executor: inlineExecutor }), startPaused: true, speed: 0.01 });
+		const { run } = new RunObserver({
+			...defaultTask({ plan, seed: 1, executor: inlineExecutor }),
+			startPaused: true,
+			speed: 0.01,
+		});
 		run.send({ kind: "speed", speed: "max" });
 		run.send({ kind: "resume" });
 		expect(await run.outcome).toMatchObject({ finished: true, virtualUs: plan.untilUs });

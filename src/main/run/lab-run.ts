@@ -1,9 +1,9 @@
 /**
- * The main thread's handle on a run: starts the cluster thread, relays requests and messages, and acts as watchdog for nodes that
- * share that thread. Never blocks.
- * A handler that hangs or exhausts the heap takes the whole thread down. The watchdog then terminates the thread, records a `halt`
- * command, and starts a new thread that replays the run and halts the node at that handler. This is correct because a run is a
- * function of lab, seed and commands.
+ * The main thread's handle on a run: starts the cluster thread, relays requests and messages, and acts as watchdog for
+ * nodes that share that thread. Never blocks.
+ * A handler that hangs or exhausts the heap takes the whole thread down. The watchdog then terminates the thread,
+ * records a `halt` command, and starts a new thread that replays the run and halts the node at that handler. This is
+ * correct because a run is a function of lab, seed and commands.
  */
 import type { RecordedCommand } from "../../core/kernel.ts";
 import { formatCommand } from "../../shared/command/command-grammar.ts";
@@ -48,7 +48,9 @@ export class LabRun {
 	#executor: ExecutorOptions;
 	#stopWatchdog: (() => void) | null = null;
 	#reachedUs = 0;
-	/** Latest control request of each kind (speed, CPU share, breakpoint, play/pause), resent after a watchdog restart. */
+	/**
+	 * Latest control request of each kind (speed, CPU share, breakpoint, play/pause), resent after a watchdog restart.
+	 */
 	readonly #controlRequests = new Map<string, ToCluster>();
 	#nextLineIndex: number;
 	#recordingTarget: { readonly path: string; readonly branch: number } | null = null;
@@ -133,10 +135,20 @@ export class LabRun {
 		return id;
 	}
 
-	/** Builds a task that replays this run up to `atUs` and then diverges. Starts nothing and does not affect this run. */
+	/**
+	 * Builds a task that replays this run up to `atUs` and then diverges. Starts nothing and does not affect this run.
+	 */
 	forkTask(atUs: number, forkCommands: RunTask["initialCommands"] = []): RunTask {
 		const commands = this.#commands.filter((command) => command.atUs < atUs);
-		return { ...this.#task, commands, fork: { atUs, expected: null }, initialCommands: forkCommands, recording: null, catchUpUs: 0, linesFromIndex: 0 };
+		return {
+			...this.#task,
+			commands,
+			fork: { atUs, expected: null },
+			initialCommands: forkCommands,
+			recording: null,
+			catchUpUs: 0,
+			linesFromIndex: 0,
+		};
 	}
 
 	/** Terminates the run; only committed events remain in the file. */
@@ -184,7 +196,8 @@ export class LabRun {
 				this.#recordingTarget = message;
 				return;
 			case "fileMoved":
-				if (message.error === null && this.#recordingTarget !== null) this.#recordingTarget = { ...this.#recordingTarget, path: message.path };
+				if (message.error === null && this.#recordingTarget !== null)
+					this.#recordingTarget = { ...this.#recordingTarget, path: message.path };
 				return;
 			case "executorChanged":
 				this.#executor = message.executor;
@@ -217,7 +230,11 @@ export class LabRun {
 
 	#startWatchdog(client: ClusterClient): void {
 		if (!sharesThreads(this.#executor)) return;
-		this.#stopWatchdog = watchInlineHandlers(client, watchLimits(this.#executor), (handler, failure) => void this.#restartWithHalt(handler, failure));
+		this.#stopWatchdog = watchInlineHandlers(
+			client,
+			watchLimits(this.#executor),
+			(handler, failure) => void this.#restartWithHalt(handler, failure),
+		);
 	}
 
 	#cancelWatchdog(): void {
@@ -234,7 +251,9 @@ export class LabRun {
 		}
 		this.#settle.reject(
 			death.reason === "outOfMemory"
-				? new QuorateError("internal", "The simulation ran out of memory", { advice: "Use more memory with --heap-mb, or run with --executor threads." })
+				? new QuorateError("internal", "The simulation ran out of memory", {
+						advice: "Use more memory with --heap-mb, or run with --executor threads.",
+					})
 				: new QuorateError("internal", `The simulation thread failed: ${death.error.message}`),
 		);
 	}
@@ -266,7 +285,8 @@ export class LabRun {
 			linesFromIndex: this.#nextLineIndex,
 			recording: this.#continuedRecording(),
 		});
-		for (const request of [...this.#controlRequests.values(), ...this.#pendingRequests.values()]) this.#client.send(request);
+		for (const request of [...this.#controlRequests.values(), ...this.#pendingRequests.values()])
+			this.#client.send(request);
 		if (this.#isStopRequested) this.#client.send({ kind: "stop" });
 	}
 
@@ -277,7 +297,10 @@ export class LabRun {
 	}
 }
 
-function withRunPosition(error: QuorateError, { virtualUs, events }: { readonly virtualUs: number; readonly events: number }): QuorateError {
+function withRunPosition(
+	error: QuorateError,
+	{ virtualUs, events }: { readonly virtualUs: number; readonly events: number },
+): QuorateError {
 	const annotated = new QuorateError(error.code, error.message, error);
 	annotated.stack = `${error.stack}\n    at ${virtualUs} us of the run, after ${events} events`;
 	return annotated;

@@ -41,7 +41,8 @@ describe("lesson catalog", () => {
 		write("b/lesson.de.md", lessonText("Zweite", "number: 2\n"));
 		write("a/lesson.md", lessonText("Without a number"));
 		write("c/lesson.md", lessonText("First", "number: 1\n"));
-		const titles = (language: string) => listLessons(language, { folder }).lessons.map((lesson) => `${lesson.language} ${lesson.title}`);
+		const titles = (language: string) =>
+			listLessons(language, { folder }).lessons.map((lesson) => `${lesson.language} ${lesson.title}`);
 		expect(titles("en")).toEqual(["en First", "en Second", "en Without a number"]);
 		expect(titles("de-AT")).toEqual(["en First", "de Zweite", "en Without a number"]);
 		expect(listLessons("en", { folder }).lessons.map(({ lab }) => lab)).toEqual(["ping", "ping", "ping"]);
@@ -54,23 +55,36 @@ describe("lesson catalog", () => {
 		const { lessons, invalid } = listLessons("en", { folder });
 		expect(lessons.map(({ id }) => id)).toEqual(["good"]);
 		expect(invalid).toEqual([
-			{ file: join("resources", "lessons", "bad", "lesson.md"), problem: expect.stringContaining('5:1: unknown key "minuets"; did you mean minutes?') },
+			{
+				file: join("resources", "lessons", "bad", "lesson.md"),
+				problem: expect.stringContaining('5:1: unknown key "minuets"; did you mean minutes?'),
+			},
 		]);
 	});
 
 	test("resolves a review question from an earlier lesson", () => {
 		write("old/lesson.md", lessonText("Old"));
 		write("new/lesson.md", lessonText("New", "repeats: old easy\n"));
-		expect(readLesson("new", "en", { folder }).lesson.earlier).toMatchObject({ lesson: "old", title: "Old", question: { kind: "choice", id: "easy" } });
+		expect(readLesson("new", "en", { folder }).lesson.earlier).toMatchObject({
+			lesson: "old",
+			title: "Old",
+			question: { kind: "choice", id: "easy" },
+		});
 		write("new/lesson.md", lessonText("New", "repeats: old esay\n"));
-		expect(() => readLesson("new", "en", { folder })).toThrow("old has no question esay that can be asked without a run; did you mean easy?");
+		expect(() => readLesson("new", "en", { folder })).toThrow(
+			"old has no question esay that can be asked without a run; did you mean easy?",
+		);
 		expect(() => readLesson("odl", "en", { folder })).toThrow('Lesson not found: "odl"; did you mean old?');
 	});
 });
 
 test("readLessonFile decodes UTF-16 and rejects binary or missing files", () => {
-	const utf16 = new Uint8Array(new Uint16Array([...`\ufeff${lessonText("Größe")}`].map((character) => character.charCodeAt(0))).buffer);
+	const utf16 = new Uint8Array(
+		new Uint16Array([...`\ufeff${lessonText("Größe")}`].map((character) => character.charCodeAt(0))).buffer,
+	);
 	expect(readLessonFile(write("mine/lesson.md", utf16)).lesson).toMatchObject({ id: "mine", title: "Größe" });
-	expect(() => readLessonFile(write("x.md", new Uint8Array([0x50, 0x4b, 3, 4, 0])))).toThrow("a word processor document");
+	expect(() => readLessonFile(write("x.md", new Uint8Array([0x50, 0x4b, 3, 4, 0])))).toThrow(
+		"a word processor document",
+	);
 	expect(() => readLessonFile(join(folder, "none.md"))).toThrow("cannot be read");
 });

@@ -1,6 +1,6 @@
 /**
- * Loads shipped and library lessons by id, and others by path. `lesson.md` is English; translations such as `lesson.de.md` are next
- * to it. Reads files and compiles labs, but starts no run.
+ * Loads shipped and library lessons by id, and others by path. `lesson.md` is English; translations such as
+ * `lesson.de.md` are next to it. Reads files and compiles labs, but starts no run.
  */
 import { existsSync, lstatSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
@@ -11,14 +11,34 @@ import { QuorateError } from "../../shared/errors.ts";
 import { programBlocksOf } from "../../shared/lesson/exercise.ts";
 import type { PlanCompiler, RunSetup } from "../../shared/lesson/lab-validator.ts";
 import type { EarlierQuestion, Lesson } from "../../shared/lesson/lesson.ts";
-import { type EarlierQuestionLookup, type LessonFile, type ParsedLesson, parseLesson } from "../../shared/lesson/parse-lesson.ts";
+import {
+	type EarlierQuestionLookup,
+	type LessonFile,
+	type ParsedLesson,
+	parseLesson,
+} from "../../shared/lesson/parse-lesson.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import { normaliseText } from "../../shared/text/typed-text.ts";
 import { readTextFile } from "../files/text-file.ts";
-import { type CatalogFolders, folderNameProblem, foldersWith, type InvalidFile, listEntries, takenNameProblem } from "./catalog-folders.ts";
+import {
+	type CatalogFolders,
+	folderNameProblem,
+	foldersWith,
+	type InvalidFile,
+	listEntries,
+	takenNameProblem,
+} from "./catalog-folders.ts";
 import { FileSummaries } from "./file-summaries.ts";
-import { compile, type LabText, labFile, labsFolder, libraryLabIds, libraryLabsFolder, readLab } from "./lab-catalog.ts";
+import {
+	compile,
+	type LabText,
+	labFile,
+	labsFolder,
+	libraryLabIds,
+	libraryLabsFolder,
+	readLab,
+} from "./lab-catalog.ts";
 import { lessonFileBytesMax, readLessonLab, readSiblingFiles } from "./lesson-lab-files.ts";
 import type { PreparedLab } from "./options.ts";
 
@@ -41,7 +61,9 @@ export function lessonIds(folder = lessonsFolder()): readonly string[] {
 
 /** The shipped lessons, then the library's lessons whose name is free. */
 export function allLessonIds({ folder, library }: CatalogFolders): readonly string[] {
-	return [...new Set([...lessonIds(folder), ...(library === undefined ? [] : lessonIds(libraryLessonsFolder(library)))])];
+	return [
+		...new Set([...lessonIds(folder), ...(library === undefined ? [] : lessonIds(libraryLessonsFolder(library)))]),
+	];
 }
 
 interface LessonLocation {
@@ -54,20 +76,30 @@ interface LessonLocation {
 	readonly library: string | undefined;
 }
 
-const languagesIn = (folder: string): readonly string[] => listEntries(folder).flatMap(({ name }) => filePattern.exec(name)?.[1] ?? []);
+const languagesIn = (folder: string): readonly string[] =>
+	listEntries(folder).flatMap(({ name }) => filePattern.exec(name)?.[1] ?? []);
 
 /** Falls back from the requested language (`de-AT`) to its base language (`de`), then to English. */
-function locateLesson(id: string, requestedLanguage: string, { folder = lessonsFolder(), library }: CatalogFolders): LessonLocation {
+function locateLesson(
+	id: string,
+	requestedLanguage: string,
+	{ folder = lessonsFolder(), library }: CatalogFolders,
+): LessonLocation {
 	const isOwn = library !== undefined && !lessonIds(folder).includes(id);
 	const lessonFolder = join(isOwn ? libraryLessonsFolder(library) : folder, id);
 	const languages = languagesIn(lessonFolder);
-	const language = [requestedLanguage, requestedLanguage.split("-")[0]].find((candidate) => candidate !== undefined && languages.includes(candidate));
+	const language = [requestedLanguage, requestedLanguage.split("-")[0]].find(
+		(candidate) => candidate !== undefined && languages.includes(candidate),
+	);
 	const path = join(lessonFolder, language === undefined ? lessonFile : `lesson.${language}.md`);
 	const fileName = isOwn ? path : join("resources", "lessons", id, basename(path));
 	return { id, path, fileName, language: language ?? defaultLanguage, library: isOwn ? library : undefined };
 }
 
-/** A lab whose text a lesson carries. Assignments and keys must stay usable even if it has a mistake that only a later release refuses. */
+/**
+ * A lab whose text a lesson carries. Assignments and keys must stay usable even if it has a mistake that only a later
+ * release refuses.
+ */
 export function embeddedLab(id: string, text: string): LabText & { readonly isSaved: true } {
 	return { text, guide: "", isSaved: true, fileName: id.replace(/-(ya?ml)$/, ".$1") };
 }
@@ -89,11 +121,16 @@ export function createPlanCache(): PlanCompiler {
 	};
 }
 
-/** Adds the library's labs that the lesson names. The parsed lesson then carries their text, and works without the library. */
+/**
+ * Adds the library's labs that the lesson names. The parsed lesson then carries their text, and works without the
+ * library.
+ */
 export function withLibraryLabs(lesson: LessonText, library: string | undefined): LessonText {
 	if (library === undefined) return lesson;
 	const names = new Set(
-		[...normaliseText(lesson.text).text.matchAll(/\blab\W{0,4}[:=]\W{0,12}([a-z0-9][a-z0-9-]*)(?![\w-]|\.ya?ml)/gi)].map(([, name]) => name),
+		[
+			...normaliseText(lesson.text).text.matchAll(/\blab\W{0,4}[:=]\W{0,12}([a-z0-9][a-z0-9-]*)(?![\w-]|\.ya?ml)/gi),
+		].map(([, name]) => name),
 	);
 	const readText = (id: string): string => {
 		const path = join(libraryLabsFolder(library), id, labFile);
@@ -113,7 +150,9 @@ function createEarlierQuestionLookup(language: string, folders: CatalogFolders):
 		const ids = allLessonIds(folders);
 		if (!ids.includes(lesson)) return `no lesson is called ${lesson}${suggestionHint(lesson, ids)}`;
 		const { title, steps } = parseLesson(loadText(locateLesson(lesson, language, folders))).lesson;
-		const questions = steps.flatMap(({ blocks }) => blocks.flatMap((block) => (isAnswerableWithoutRun(block) ? [block] : [])));
+		const questions = steps.flatMap(({ blocks }) =>
+			blocks.flatMap((block) => (isAnswerableWithoutRun(block) ? [block] : [])),
+		);
 		const match = questions.find(({ id }) => id === question);
 		const questionIds = questions.map(({ id }) => id);
 		return match === undefined
@@ -123,7 +162,12 @@ function createEarlierQuestionLookup(language: string, folders: CatalogFolders):
 }
 
 function isAnswerableWithoutRun(block: Lesson["steps"][number]["blocks"][number]): block is EarlierQuestion {
-	return block.kind === "choice" || block.kind === "order" || block.kind === "write" || (block.kind === "number" && /^[\d.+-]+$/.test(block.answer));
+	return (
+		block.kind === "choice" ||
+		block.kind === "order" ||
+		block.kind === "write" ||
+		(block.kind === "number" && /^[\d.+-]+$/.test(block.answer))
+	);
 }
 
 /** All languages in which at least one lesson exists. */
@@ -137,7 +181,18 @@ function parseSummary(text: LessonText): LessonSummary {
 	const { lesson, lab } = parseLesson(text);
 	const { title, minutes, chapter, number, summary, steps, language } = lesson;
 	const isExercise = programBlocksOf(steps).length > 0;
-	return { id: text.id, language, title, minutes, chapter, number, summary, steps: steps.length, lab, ...(isExercise && { isExercise }) };
+	return {
+		id: text.id,
+		language,
+		title,
+		minutes,
+		chapter,
+		number,
+		summary,
+		steps: steps.length,
+		lab,
+		...(isExercise && { isExercise }),
+	};
 }
 
 export interface ListOptions extends CatalogFolders {
@@ -156,13 +211,21 @@ function misnamedLessons({ folder, library }: CatalogFolders): readonly InvalidF
 			const problem = shippedIds.includes(name) ? takenNameProblem("lesson", name) : folderNameProblem(name);
 			return idPattern.test(name) && !shippedIds.includes(name) ? [] : [{ file: join(file, lessonFile), problem }];
 		}
-		const hasMarkdown = [name, ...listEntries(file).map((entry) => entry.name)].some((candidate) => /\.md(\.txt)?$/i.test(candidate));
+		const hasMarkdown = [name, ...listEntries(file).map((entry) => entry.name)].some((candidate) =>
+			/\.md(\.txt)?$/i.test(candidate),
+		);
 		return hasMarkdown ? [{ file, problem: `each lesson needs its own folder with a file named ${lessonFile}` }] : [];
 	});
 }
 
-/** Lists lessons and then exercises by number, in the requested language or else in English. Invalid files are reported separately. */
-export function listLessons(language: string, { summaries = new FileSummaries(), ...folders }: ListOptions = {}): CallReply<"lessons.list"> {
+/**
+ * Lists lessons and then exercises by number, in the requested language or else in English. Invalid files are reported
+ * separately.
+ */
+export function listLessons(
+	language: string,
+	{ summaries = new FileSummaries(), ...folders }: ListOptions = {},
+): CallReply<"lessons.list"> {
 	const lessons: LessonSummary[] = [];
 	const invalid: InvalidFile[] = [];
 	for (const id of allLessonIds(folders).slice(0, listedLessonsMax)) {
@@ -170,7 +233,9 @@ export function listLessons(language: string, { summaries = new FileSummaries(),
 		try {
 			// A summary does not depend on the lesson's labs, whose programs are slow to collect.
 			const text = readTextFile(file.path, { fileName: file.fileName, bytesMax: lessonFileBytesMax });
-			const summary = summaries.getOrCompute({ kind: "lesson", id: `${id} ${file.language}`, text }, () => parseSummary({ ...file, text }));
+			const summary = summaries.getOrCompute({ kind: "lesson", id: `${id} ${file.language}`, text }, () =>
+				parseSummary({ ...file, text }),
+			);
 			lessons.push(file.library === undefined ? summary : { ...summary, isOwn: true });
 		} catch (error) {
 			if (!(error instanceof QuorateError) || error.code === "internal") throw error;
@@ -178,7 +243,9 @@ export function listLessons(language: string, { summaries = new FileSummaries(),
 		}
 	}
 	const sortKey = (number: number | null): number => number ?? Number.POSITIVE_INFINITY;
-	lessons.sort((a, b) => (sortKey(a.number) === sortKey(b.number) ? (a.id < b.id ? -1 : 1) : sortKey(a.number) - sortKey(b.number)));
+	lessons.sort((a, b) =>
+		sortKey(a.number) === sortKey(b.number) ? (a.id < b.id ? -1 : 1) : sortKey(a.number) - sortKey(b.number),
+	);
 	lessons.sort((a, b) => Number(a.isExercise ?? false) - Number(b.isExercise ?? false));
 	return { lessons, invalid: [...invalid, ...misnamedLessons(folders)].slice(0, invalidLessonsMax) };
 }
@@ -193,7 +260,9 @@ export interface LessonText extends Pick<LessonFile, "text" | "fileName" | "id" 
 export function readListedLessonText(id: string, language = defaultLanguage, folders: CatalogFolders = {}): LessonText {
 	const ids = allLessonIds(folders);
 	if (!ids.includes(id))
-		throw new QuorateError("lab-not-found", `Lesson not found: "${id}"${suggestionHint(id, ids)}`, { advice: "To list lessons: quorate lessons" });
+		throw new QuorateError("lab-not-found", `Lesson not found: "${id}"${suggestionHint(id, ids)}`, {
+			advice: "To list lessons: quorate lessons",
+		});
 	return loadText(locateLesson(id, language, folders));
 }
 
@@ -203,7 +272,11 @@ export function readListedLessonText(id: string, language = defaultLanguage, fol
  */
 export function readLesson(id: string, language = defaultLanguage, folders: CatalogFolders = {}): ParsedLesson {
 	const text = readListedLessonText(id, language, folders);
-	return parseLesson({ ...text, compilePlan: createPlanCache(), findEarlierQuestion: createEarlierQuestionLookup(language, folders) });
+	return parseLesson({
+		...text,
+		compilePlan: createPlanCache(),
+		findEarlierQuestion: createEarlierQuestionLookup(language, folders),
+	});
 }
 
 /** @throws QuorateError `lab-not-found` */
@@ -214,12 +287,15 @@ export function readLessonText(path: string, library?: string): LessonText {
 }
 
 /**
- * Reads the lesson that a command line names: a shipped one, else a file, else one of the library, else a folder with a lesson.
+ * Reads the lesson that a command line names: a shipped one, else a file, else one of the library, else a folder with a
+ * lesson.
  * @throws QuorateError `lab-not-found`
  */
 export function readNamedLessonText(name: string, library: string): LessonText {
 	if (lessonIds().includes(name)) return readLessonText(join(lessonsFolder(), name, lessonFile));
-	const isOwn = lessonIds(libraryLessonsFolder(library)).includes(name) && lstatSync(name, { throwIfNoEntry: false })?.isFile() !== true;
+	const isOwn =
+		lessonIds(libraryLessonsFolder(library)).includes(name) &&
+		lstatSync(name, { throwIfNoEntry: false })?.isFile() !== true;
 	const pathInFolder = join(isOwn ? join(libraryLessonsFolder(library), name) : name, lessonFile);
 	return readLessonText(existsSync(pathInFolder) ? pathInFolder : name, library);
 }
@@ -227,12 +303,18 @@ export function readNamedLessonText(name: string, library: string): LessonText {
 /** A warning if the name means a shipped lesson although the library has a lesson of that name. */
 export function takenLessonNameWarnings(name: string, library: string): readonly string[] {
 	const folder = libraryLessonsFolder(library);
-	return lessonIds().includes(name) && lessonIds(folder).includes(name) ? [`${join(folder, name)}: ${takenNameProblem("lesson", name)}`] : [];
+	return lessonIds().includes(name) && lessonIds(folder).includes(name)
+		? [`${join(folder, name)}: ${takenNameProblem("lesson", name)}`]
+		: [];
 }
 
 /** @throws QuorateError `lab-invalid` */
 export function parseWithLabs(lesson: LessonText, compilePlan = createPlanCache()): ParsedLesson {
-	return parseLesson({ ...lesson, compilePlan, findEarlierQuestion: createEarlierQuestionLookup(lesson.language, { library: lesson.library }) });
+	return parseLesson({
+		...lesson,
+		compilePlan,
+		findEarlierQuestion: createEarlierQuestionLookup(lesson.language, { library: lesson.library }),
+	});
 }
 
 /** Reads a lesson from any path. @throws QuorateError `lab-not-found`, `lab-invalid` */

@@ -26,7 +26,10 @@ export const labWithCode = (lesson: Pick<Lesson, "labs">, block: ProgramBlock, c
 /** The shipped exercises and those of the library, with the names that `readExercise` accepts. */
 export function listExercises(library: string): readonly { readonly name: string; readonly title: string }[] {
 	const exercises = listLessons("en", { library }).lessons.filter(({ isExercise }) => isExercise);
-	return exercises.map(({ id, title, isOwn }) => ({ name: isOwn === true ? id : id.slice(shippedPrefix.length), title }));
+	return exercises.map(({ id, title, isOwn }) => ({
+		name: isOwn === true ? id : id.slice(shippedPrefix.length),
+		title,
+	}));
 }
 
 const exerciseNames = (library: string): readonly string[] => listExercises(library).map(({ name }) => name);
@@ -44,7 +47,8 @@ function resolveLessonName(name: string, library: string): string {
 }
 
 /**
- * @param name `broadcast` for the lesson `exercise-broadcast`, a lesson's id, or a lesson file. `NAME#BLOCK` selects one of several programs.
+ * @param name `broadcast` for the lesson `exercise-broadcast`, a lesson's id, or a lesson file. `NAME#BLOCK` selects
+ * one of several programs.
  * @throws QuorateError `lab-not-found`, `lab-invalid`, `usage`
  */
 export function readExercise(name: string, library: string): Exercise {
@@ -57,11 +61,24 @@ export function readExercise(name: string, library: string): Exercise {
 		});
 	const [block, ...others] = blocks.filter(({ id }) => blockId === undefined || id === blockId);
 	if (block === undefined || others.length > 0)
-		throw new QuorateError("usage", `Name one program of "${lesson.title}": ${blocks.map(({ id }) => `${lessonName}#${id}`).join(", ")}`);
+		throw new QuorateError(
+			"usage",
+			`Name one program of "${lesson.title}": ${blocks.map(({ id }) => `${lessonName}#${id}`).join(", ")}`,
+		);
 	const stepBlocks = lesson.steps.find((step) => step.blocks.includes(block))?.blocks ?? [];
-	const texts = stepBlocks.slice(0, stepBlocks.indexOf(block) + 1).flatMap((candidate) => ("text" in candidate ? [candidate.text] : []));
+	const texts = stepBlocks
+		.slice(0, stepBlocks.indexOf(block) + 1)
+		.flatMap((candidate) => ("text" in candidate ? [candidate.text] : []));
 	const { file, variant, parameters } = block;
 	const starter = starterCode(lesson, block);
 	const description = fillPlaceholders(texts.join("\n\n"), () => "…");
-	return { title: lesson.title, description, lab: labWithCode(lesson, block, starter), file, variant, parameters, starter };
+	return {
+		title: lesson.title,
+		description,
+		lab: labWithCode(lesson, block, starter),
+		file,
+		variant,
+		parameters,
+		starter,
+	};
 }

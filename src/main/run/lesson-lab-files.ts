@@ -1,4 +1,7 @@
-/** Collects the files that belong to a lesson: its labs, with their programs attached, and the solutions of its exercises. */
+/**
+ * Collects the files that belong to a lesson: its labs, with their programs attached, and the solutions of its
+ * exercises.
+ */
 import { lstatSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
@@ -18,22 +21,37 @@ const isLabName = (name: string): boolean => /\.ya?ml$/i.test(name);
 
 function checkLabSize(text: string, fileName: string): string {
 	if (text.length <= lessonLimits.labChars) return text;
-	throw new QuorateError("lab-invalid", `${fileName} and its programs are too long for a lesson: the limit is ${lessonLimits.labChars} characters`);
+	throw new QuorateError(
+		"lab-invalid",
+		`${fileName} and its programs are too long for a lesson: the limit is ${lessonLimits.labChars} characters`,
+	);
 }
 
 /** @throws QuorateError `lab-invalid`, `lab-not-found` */
 export function readLessonLab(path: string, fileName: string): string {
-	return checkLabSize(attachProgramFiles(readTextFile(path, { fileName, bytesMax: lessonFileBytesMax }), path, fileName), fileName);
+	return checkLabSize(
+		attachProgramFiles(readTextFile(path, { fileName, bytesMax: lessonFileBytesMax }), path, fileName),
+		fileName,
+	);
 }
 
 /** Reads the files that a lesson names from its own folder. Links are not followed: the text goes into assignments. */
 export function readSiblingFiles(lessonPath: string, lessonText: string): LabFiles {
 	const { text } = normaliseText(lessonText);
-	const names = new Set([...text.matchAll(labNamePattern), ...text.matchAll(solutionAttributePattern)].map(([, name = ""]) => name));
+	const names = new Set(
+		[...text.matchAll(labNamePattern), ...text.matchAll(solutionAttributePattern)].map(([, name = ""]) => name),
+	);
 	const files = [...names].flatMap((name) => {
 		const path = join(dirname(lessonPath), name);
 		if (lstatSync(path, { throwIfNoEntry: false })?.isFile() !== true) return [];
-		return [[name, isLabName(name) ? readLessonLab(path, name) : readTextFile(path, { fileName: name, bytesMax: lessonFileBytesMax })] as const];
+		return [
+			[
+				name,
+				isLabName(name)
+					? readLessonLab(path, name)
+					: readTextFile(path, { fileName: name, bytesMax: lessonFileBytesMax }),
+			] as const,
+		];
 	});
 	return Object.fromEntries(files);
 }
@@ -41,7 +59,8 @@ export function readSiblingFiles(lessonPath: string, lessonText: string): LabFil
 const nameOf = (path: string): string => path.split("/").at(-1) ?? "";
 
 /**
- * Attaches the programs to the labs among files that were picked in the window. Those have no folders, so a program is found by its name.
+ * Attaches the programs to the labs among files that were picked in the window. Those have no folders, so a program is
+ * found by its name.
  * @throws QuorateError `lab-invalid`
  */
 export function attachPickedPrograms(picked: LabFiles): LabFiles {
@@ -51,9 +70,15 @@ export function attachPickedPrograms(picked: LabFiles): LabFiles {
 		const paths = [...files.keys()];
 		const namesakes = paths.filter((path) => paths.some((other) => other !== path && nameOf(other) === nameOf(path)));
 		if (namesakes.length === 0) return attachFiles(labText, files);
-		throw new QuorateError("lab-invalid", `Files with the same name cannot be told apart here: ${namesakes.join(", ")}`, {
-			advice: "Rename one, or put the lesson's folder into your library.",
-		});
+		throw new QuorateError(
+			"lab-invalid",
+			`Files with the same name cannot be told apart here: ${namesakes.join(", ")}`,
+			{
+				advice: "Rename one, or put the lesson's folder into your library.",
+			},
+		);
 	};
-	return Object.fromEntries([...texts].map(([name, text]) => [name, isLabName(name) ? checkLabSize(attach(text), name) : text]));
+	return Object.fromEntries(
+		[...texts].map(([name, text]) => [name, isLabName(name) ? checkLabSize(attach(text), name) : text]),
+	);
 }

@@ -1,6 +1,6 @@
 /**
- * A headless simulation that evaluates a lesson's expressions. Its position is a `RunPoint`: the lab setup, seed, commands and time,
- * which together determine the state. It only moves forward. All nodes run on the calling thread.
+ * A headless simulation that evaluates a lesson's expressions. Its position is a `RunPoint`: the lab setup, seed,
+ * commands and time, which together determine the state. It only moves forward. All nodes run on the calling thread.
  */
 import { ValueFold } from "../../core/checks/value-fold.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";
@@ -24,7 +24,10 @@ const pollsPerLabMax = 10_000;
 
 export class LessonRun {
 	readonly kernel: Kernel;
-	/** One evaluator per expression; null if the expression is invalid in this lab because it belongs to another lab of the lesson. */
+	/**
+	 * One evaluator per expression; null if the expression is invalid in this lab because it belongs to another lab of
+	 * the lesson.
+	 */
 	readonly #evaluators = new Map<string, ((atUs: number) => RunValue) | null>();
 	#point: RunPoint;
 
@@ -32,10 +35,14 @@ export class LessonRun {
 		this.kernel = new Kernel({ plan, seed, executor: new InlineExecutor(registry), sha256 });
 		this.#point = { setup, seed, commands: [], atUs: 0 };
 		const unboundedPlan: Plan = { ...plan, untilUs: usMax, labUntilUs: plan.labUntilUs ?? plan.untilUs };
-		for (const expression of expressions) this.#evaluators.set(expression, this.#createEvaluator(expression, unboundedPlan));
+		for (const expression of expressions)
+			this.#evaluators.set(expression, this.#createEvaluator(expression, unboundedPlan));
 	}
 
-	/** Subscribes the expression to the event log and returns its evaluator. A `ValueFold` computes a value incrementally from events. */
+	/**
+	 * Subscribes the expression to the event log and returns its evaluator. A `ValueFold` computes a value incrementally
+	 * from events.
+	 */
 	#createEvaluator(expression: string, unboundedPlan: Plan): ((atUs: number) => RunValue) | null {
 		const { plan, log } = this.kernel;
 		try {
@@ -43,8 +50,8 @@ export class LessonRun {
 			const fold = new ValueFold(parsed, plan, registry);
 			log.observe(fold);
 			if (parsed.subject.kind !== "invariant") return (atUs) => fold.read(atUs);
-			// Evaluating an invariant at the lab's end time finalises its result. A lesson task may run past that time, so all other times
-			// use a second fold whose plan has no end.
+			// Evaluating an invariant at the lab's end time finalises its result. A lesson task may run past that time, so
+			// all other times use a second fold whose plan has no end.
 			const unboundedFold = new ValueFold(parsed, unboundedPlan, registry);
 			log.observe(unboundedFold);
 			return (atUs) => (atUs === plan.untilUs ? fold : unboundedFold).read(atUs);
@@ -64,7 +71,9 @@ export class LessonRun {
 
 	/** The value of every observed expression at the current point. */
 	readAll(): ReadonlyMap<string, RunValue | null> {
-		return new Map([...this.#evaluators].map(([expression, evaluate]) => [expression, evaluate?.(this.#point.atUs) ?? null]));
+		return new Map(
+			[...this.#evaluators].map(([expression, evaluate]) => [expression, evaluate?.(this.#point.atUs) ?? null]),
+		);
 	}
 
 	/**
@@ -80,11 +89,13 @@ export class LessonRun {
 	/** Advances until just after the first matching event, or to `untilUs`. */
 	advanceToEvent({ event, node }: NonNullable<BlockOf<"run">["waitFor"]>, untilUs: number): void {
 		const breakpoint = { kind: "event", event, ...(node === null ? {} : { node }) } as const;
-		const unobserve = this.kernel.log.observe(eventWatch(this.kernel.plan, breakpoint, () => this.kernel.requestStop()));
+		const unobserve = this.kernel.log.observe(
+			eventWatch(this.kernel.plan, breakpoint, () => this.kernel.requestStop()),
+		);
 		this.#advance(untilUs);
 		unobserve();
-		// The kernel may stop mid-tick (a tick is 1 µs), right after a command. A `RunPoint` cannot describe a partial tick, so finish
-		// the tick.
+		// The kernel may stop mid-tick (a tick is 1 µs), right after a command. A `RunPoint` cannot describe a partial
+		// tick, so finish the tick.
 		this.#advance(Math.min(untilUs, this.#point.atUs + 1));
 	}
 

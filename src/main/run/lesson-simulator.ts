@@ -1,6 +1,7 @@
 /**
- * Answers the lesson engine's queries by running labs on this thread. A query names a `RunPoint`: lab setup, seed, commands and
- * time. Caches results, and keeps the last runs alive so that the next query can continue one. No result depends on what is cached.
+ * Answers the lesson engine's queries by running labs on this thread. A query names a `RunPoint`: lab setup, seed,
+ * commands and time. Caches results, and keeps the last runs alive so that the next query can continue one. No result
+ * depends on what is cached.
  */
 import { hash } from "node:crypto";
 import { LRUCache } from "lru-cache";
@@ -36,13 +37,18 @@ interface Snapshot {
 }
 
 /** Commands that have not taken effect do not change the values at a point. */
-const snapshotKey = ({ setup, seed, commands, atUs }: RunPoint): string => cacheKey([setup, seed, atUs, commands.filter((command) => command.atUs < atUs)]);
+const snapshotKey = ({ setup, seed, commands, atUs }: RunPoint): string =>
+	cacheKey([setup, seed, atUs, commands.filter((command) => command.atUs < atUs)]);
 
 export class LessonSimulator {
 	readonly planOf: PlanCompiler;
 	readonly #results = new LRUCache<string, SimulationResult>(cacheLimits);
 	readonly #snapshots = new LRUCache<string, Snapshot>(cacheLimits);
-	readonly #selections = new LRUCache<string, readonly string[]>({ max: 500, maxSize: 200_000, sizeCalculation: (matches) => matches.length + 1 });
+	readonly #selections = new LRUCache<string, readonly string[]>({
+		max: 500,
+		maxSize: 200_000,
+		sizeCalculation: (matches) => matches.length + 1,
+	});
 	#snapshotTimesUs: readonly number[] = [];
 	/** Most recently used first. */
 	#liveRuns: readonly LessonRun[] = [];
@@ -61,7 +67,10 @@ export class LessonSimulator {
 		return next.value;
 	}
 
-	/** While `work` runs, every run caches its values as it passes these times, so that asking for them later repeats nothing. */
+	/**
+	 * While `work` runs, every run caches its values as it passes these times, so that asking for them later repeats
+	 * nothing.
+	 */
 	withStops<Result>(snapshotTimesUs: readonly number[], work: () => Result): Result {
 		this.#snapshotTimesUs = snapshotTimesUs.toSorted((a, b) => a - b);
 		try {
@@ -73,13 +82,22 @@ export class LessonSimulator {
 
 	/** The digest of all events before the point, in hexadecimal. @throws as `answer` does */
 	digestAt(point: RunPoint, watch: readonly string[]): string {
-		return this.#snapshots.get(snapshotKey(point))?.digest ?? this.#withRun(point, { needed: [], watch }, (run) => run.kernel.log.digest());
+		return (
+			this.#snapshots.get(snapshotKey(point))?.digest ??
+			this.#withRun(point, { needed: [], watch }, (run) => run.kernel.log.digest())
+		);
 	}
 
 	/** @throws QuorateError if the point has a lab or a command that is not valid */
 	answer({ query, watch }: SimulationRequest): SimulationResult {
 		const key = cacheKey(query);
-		const result = this.#results.get(key) ?? { ok: true, atUs: 0, text: "", values: [], ...this.#compute(query, watch) };
+		const result = this.#results.get(key) ?? {
+			ok: true,
+			atUs: 0,
+			text: "",
+			values: [],
+			...this.#compute(query, watch),
+		};
 		this.#results.set(key, result);
 		return result;
 	}
@@ -93,8 +111,12 @@ export class LessonSimulator {
 			case "goal": {
 				const { point, condition, untilUs } = query;
 				const parts = conditionParts(condition);
-				if (untilUs <= point.atUs) return { ok: this.#evaluate(point, parts, watch).every((value) => value?.number === 1), atUs: point.atUs };
-				return this.#withRun(point, { needed: parts, watch }, (run) => ({ ok: run.advanceToGoal(parts, untilUs), atUs: run.point.atUs }));
+				if (untilUs <= point.atUs)
+					return { ok: this.#evaluate(point, parts, watch).every((value) => value?.number === 1), atUs: point.atUs };
+				return this.#withRun(point, { needed: parts, watch }, (run) => ({
+					ok: run.advanceToGoal(parts, untilUs),
+					atUs: run.point.atUs,
+				}));
 			}
 			case "event":
 				return this.#withRun(query.point, { needed: [], watch }, (run) => {
@@ -127,21 +149,30 @@ export class LessonSimulator {
 
 	#evaluate(point: RunPoint, needed: readonly string[], watch: readonly string[]): SimulationResult["values"] {
 		const cached = this.#snapshots.get(snapshotKey(point))?.values;
-		const values = cached !== undefined && needed.every((name) => cached.has(name)) ? cached : this.#withRun(point, { needed, watch }, (run) => run.readAll());
+		const values =
+			cached !== undefined && needed.every((name) => cached.has(name))
+				? cached
+				: this.#withRun(point, { needed, watch }, (run) => run.readAll());
 		return needed.map((name) => values.get(name) ?? null);
 	}
 
-	/** Calls `use` with a run positioned at `point`. Reuses a live run if it can reach the point and observes the `needed` expressions. */
+	/**
+	 * Calls `use` with a run positioned at `point`. Reuses a live run if it can reach the point and observes the `needed`
+	 * expressions.
+	 */
 	#withRun<Result>(
 		point: RunPoint,
 		{ needed, watch }: { readonly needed: readonly string[]; readonly watch: readonly string[] },
 		use: (run: LessonRun) => Result,
 	): Result {
-		const reusable = this.#liveRuns.find((live) => canContinueTo(live.point, point) && needed.every((name) => live.observes(name)));
+		const reusable = this.#liveRuns.find(
+			(live) => canContinueTo(live.point, point) && needed.every((name) => live.observes(name)),
+		);
 		const run = reusable ?? new LessonRun(this.planOf(point.setup), point, new Set([...needed, ...watch]));
 		// A run that throws must not be used again.
 		this.#liveRuns = this.#liveRuns.filter((live) => live !== run);
-		const takeSnapshot = (): void => void this.#snapshots.set(snapshotKey(run.point), { values: run.readAll(), digest: run.kernel.log.digest() });
+		const takeSnapshot = (): void =>
+			void this.#snapshots.set(snapshotKey(run.point), { values: run.readAll(), digest: run.kernel.log.digest() });
 		for (const atUs of this.#snapshotTimesUs) {
 			if (atUs <= run.point.atUs || atUs >= point.atUs) continue;
 			run.advanceTo({ ...point, atUs });
@@ -179,7 +210,8 @@ export class LessonSimulator {
 			kindIds: new Set([kindId(criteria.subject.kind === "count" ? criteria.subject.event : "factStated")]),
 			onEvent(words, start, index) {
 				const event = decodeRecord(words, start);
-				if (typeof event !== "string" && matchesEvent(criteria, event)) matches.push(formatSelected({ kind: "event", index }, plan));
+				if (typeof event !== "string" && matchesEvent(criteria, event))
+					matches.push(formatSelected({ kind: "event", index }, plan));
 			},
 		});
 		run.advanceTo(point);

@@ -42,6 +42,8 @@ const walk = (solution: number): readonly string[] => {
 test("a lesson continues with the value that solves a try block", () => expect(walk(6)).toEqual([]));
 
 test("reports a solution that fails the condition or is not the boundary value", () => {
-	expect(walk(5)).toEqual([expect.stringMatching(/^13: the solution does not make "errors of visit == 0" true; the value is [\d,]+ at 8s$/)]);
+	expect(walk(5)).toEqual([
+		expect.stringMatching(/^13: the solution does not make "errors of visit == 0" true; the value is [\d,]+ at 8s$/),
+	]);
 	expect(walk(20)[0]).toBe('13: "errors of visit == 0" is true also one step below and above the solution at 8s');
 });

@@ -1,7 +1,15 @@
-/** Checks a lesson against its runs: drives the engine like a student who asks for every solution, and tests each claim and value. */
+/**
+ * Checks a lesson against its runs: drives the engine like a student who asks for every solution, and tests each claim
+ * and value.
+ */
 import type { LessonAction } from "../../shared/lesson/action-log.ts";
 import { deriveProgress } from "../../shared/lesson/engine.ts";
-import { blockTexts, conditionParts, expressionsInLesson, expressionsInTexts } from "../../shared/lesson/expressions.ts";
+import {
+	blockTexts,
+	conditionParts,
+	expressionsInLesson,
+	expressionsInTexts,
+} from "../../shared/lesson/expressions.ts";
 import type { PlanCompiler } from "../../shared/lesson/lab-validator.ts";
 import { foldLog } from "../../shared/lesson/lesson-work.ts";
 import { expectedNumber, findCorrectSelection } from "../../shared/lesson/marking.ts";
@@ -26,8 +34,14 @@ export interface WalkOptions {
 
 /** The lesson's expressions, plus those of its claims and chart series. */
 export function checkedExpressions({ lesson, claims }: ParsedLesson): readonly string[] {
-	const series = lesson.steps.flatMap(({ blocks }) => blocks.flatMap((block) => (block.kind === "show" ? block.series : [])));
-	return [...expressionsInLesson(lesson), ...claims.map(({ condition }) => condition), ...series.map(({ expression }) => expression)];
+	const series = lesson.steps.flatMap(({ blocks }) =>
+		blocks.flatMap((block) => (block.kind === "show" ? block.series : [])),
+	);
+	return [
+		...expressionsInLesson(lesson),
+		...claims.map(({ condition }) => condition),
+		...series.map(({ expression }) => expression),
+	];
 }
 
 /** @returns findings in the order of the lesson */
@@ -37,11 +51,13 @@ export function walkLesson(parsed: ParsedLesson, { seed, planOf, onStep }: WalkO
 	const watch = checkedExpressions(parsed);
 	const simulate = <Result>(task: Simulated<Result>): Result => simulator.run(task, watch);
 	const log: LessonAction[] = [];
-	const derive = (index: number): StepProgress => stepAt(simulate(deriveProgress({ lesson, seed, isAssigned: false }, foldLog(log))), index);
+	const derive = (index: number): StepProgress =>
+		stepAt(simulate(deriveProgress({ lesson, seed, isAssigned: false }, foldLog(log))), index);
 	// Step by step, so that each run only moves forward.
 	return lesson.steps.flatMap((_, index) => {
 		log.push({ kind: "next", to: index });
-		for (const { key, block } of derive(index).blocks) log.push({ kind: isRunBlock(block) ? "run" : "reveal", block: key });
+		for (const { key, block } of derive(index).blocks)
+			log.push({ kind: isRunBlock(block) ? "run" : "reveal", block: key });
 		const step = derive(index);
 		onStep?.(step, simulate);
 		return simulate(checkStep(parsed, step));
@@ -51,7 +67,8 @@ export function walkLesson(parsed: ParsedLesson, { seed, planOf, onStep }: WalkO
 /** Tests the claims, values and solutions of a completed step. */
 export function* checkStep({ claims, lines }: ParsedLesson, step: StepProgress): Simulated<readonly Finding[]> {
 	const findings: Finding[] = [];
-	const report = (line: number, messages: readonly string[]): void => void findings.push(...messages.map((message) => ({ line, message })));
+	const report = (line: number, messages: readonly string[]): void =>
+		void findings.push(...messages.map((message) => ({ line, message })));
 	report(lines[step.index]?.[0] ?? 1, yield* missingValues([step.heading], step.before));
 	for (let index = 0; index <= step.blocks.length; index++) {
 		const point = step.blocks[index - 1]?.after ?? step.before;
@@ -60,13 +77,18 @@ export function* checkStep({ claims, lines }: ParsedLesson, step: StepProgress):
 		const progress = step.blocks[index];
 		if (progress === undefined) break;
 		const { before, after } = blockTexts(progress.block);
-		const messages = [...(yield* missingValues(before, progress.before)), ...(yield* checkBlock(progress)), ...(yield* missingValues(after, progress.after))];
+		const messages = [
+			...(yield* missingValues(before, progress.before)),
+			...(yield* checkBlock(progress)),
+			...(yield* missingValues(after, progress.after)),
+		];
 		report(lines[step.index]?.[index] ?? 1, messages);
 	}
 	return findings;
 }
 
-const formatTimeSuffix = (point: RunPoint | null): string => (point === null ? "" : ` at ${formatDurationUs(point.atUs)}`);
+const formatTimeSuffix = (point: RunPoint | null): string =>
+	point === null ? "" : ` at ${formatDurationUs(point.atUs)}`;
 
 function* readValue(expression: string, point: RunPoint | null): Simulated<RunValue | null> {
 	return (yield* valuesAt(point, [expression])).get(expression) ?? null;
@@ -75,20 +97,35 @@ function* readValue(expression: string, point: RunPoint | null): Simulated<RunVa
 function* missingValues(texts: readonly string[], point: RunPoint | null): Simulated<readonly string[]> {
 	const expressions = expressionsInTexts(texts);
 	const values = yield* valuesAt(point, expressions);
-	return expressions.filter((name) => (values.get(name)?.text ?? "") === "").map((name) => `{${name}} has no value${formatTimeSuffix(point)}`);
+	return expressions
+		.filter((name) => (values.get(name)?.text ?? "") === "")
+		.map((name) => `{${name}} has no value${formatTimeSuffix(point)}`);
 }
 
 /** Describes the first false part of a condition, with the value that was compared. */
-function* describeUnmet(condition: string, point: RunPoint | null, describe: (part: string) => string): Simulated<readonly string[]> {
+function* describeUnmet(
+	condition: string,
+	point: RunPoint | null,
+	describe: (part: string) => string,
+): Simulated<readonly string[]> {
 	for (const part of conditionParts(condition)) {
 		if ((yield* readValue(part, point))?.number === 1) continue;
-		const observed = (yield* readValue(part.replace(/^not\s+/, "").replace(/\s*(?:<=|>=|==|!=|<|>).*$/, ""), point))?.text ?? "";
+		const observed =
+			(yield* readValue(part.replace(/^not\s+/, "").replace(/\s*(?:<=|>=|==|!=|<|>).*$/, ""), point))?.text ?? "";
 		return [`${describe(part)}${observed === "" ? "" : `; the value is ${observed}`}${formatTimeSuffix(point)}`];
 	}
 	return [];
 }
 
-function* checkBlock({ block, before, after, compared, status, clock, trials }: BlockProgress): Simulated<readonly string[]> {
+function* checkBlock({
+	block,
+	before,
+	after,
+	compared,
+	status,
+	clock,
+	trials,
+}: BlockProgress): Simulated<readonly string[]> {
 	switch (block.kind) {
 		case "run":
 		case "continue":
@@ -103,17 +140,25 @@ function* checkBlock({ block, before, after, compared, status, clock, trials }: 
 				before,
 				block.series.map(({ expression }) => expression),
 			);
-			return [...values].flatMap(([expression, value]) => (value === null ? [`"${expression}" has no value${formatTimeSuffix(before)}`] : []));
+			return [...values].flatMap(([expression, value]) =>
+				value === null ? [`"${expression}" has no value${formatTimeSuffix(before)}`] : [],
+			);
 		}
 		case "number":
-			return (yield* expectedNumber(block, before)) === null ? [`"${block.answer}" is not a number${formatTimeSuffix(before)}`] : [];
+			return (yield* expectedNumber(block, before)) === null
+				? [`"${block.answer}" is not a number${formatTimeSuffix(before)}`]
+				: [];
 		case "select":
-			return (yield* findCorrectSelection(block, before)) === "" ? [`there is no ${block.condition} to select${formatTimeSuffix(before)}`] : [];
+			return (yield* findCorrectSelection(block, before)) === ""
+				? [`there is no ${block.condition} to select${formatTimeSuffix(before)}`]
+				: [];
 		case "wait":
 		case "task":
 		case "try":
-			if (status === "done" && clock?.elapsedUs === 0) return [`"${block.condition}" is true before the student has done anything${formatTimeSuffix(before)}`];
-			if (trials.at(-1)?.outcome === "notLimit") return [`"${block.condition}" is true also one step below and above the solution${formatTimeSuffix(after)}`];
+			if (status === "done" && clock?.elapsedUs === 0)
+				return [`"${block.condition}" is true before the student has done anything${formatTimeSuffix(before)}`];
+			if (trials.at(-1)?.outcome === "notLimit")
+				return [`"${block.condition}" is true also one step below and above the solution${formatTimeSuffix(after)}`];
 			return yield* describeUnmet(block.condition, after, (part) => `the solution does not make "${part}" true`);
 		default:
 			return [];

@@ -1,4 +1,7 @@
-/** Turns user options into a run task and a session header, applying defaults and limits. Shared by all hosts; starts nothing. */
+/**
+ * Turns user options into a run task and a session header, applying defaults and limits. Shared by all hosts; starts
+ * nothing.
+ */
 import { randomInt } from "node:crypto";
 import { availableParallelism } from "node:os";
 import { digestHeader, engineVersion } from "../../core/event-log.ts";
@@ -11,10 +14,23 @@ import { eventSchemaVersion } from "../../shared/events/event-schema.ts";
 import type { LabDescription } from "../../shared/lab/describe.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { programService } from "../../shared/program/program.ts";
-import { guideFile, lessonTitleFile, type SessionDetail, type SessionHeader, sessionFormatVersion } from "../../shared/session/session.ts";
+import {
+	guideFile,
+	lessonTitleFile,
+	type SessionDetail,
+	type SessionHeader,
+	sessionFormatVersion,
+} from "../../shared/session/session.ts";
 import { normaliseNumber, normaliseQuantity } from "../../shared/text/typed-text.ts";
 import type { NewSession } from "../session-store/recording.ts";
-import { type ExecutorName, type ExecutorOptions, type RunTask, type Speed, speedMax, speedMin } from "../simulation/cluster-protocol.ts";
+import {
+	type ExecutorName,
+	type ExecutorOptions,
+	type RunTask,
+	type Speed,
+	speedMax,
+	speedMin,
+} from "../simulation/cluster-protocol.ts";
 import { compile, type LabText, readLab } from "./lab-catalog.ts";
 import { collectServiceVersions } from "./parts.ts";
 
@@ -36,16 +52,18 @@ export function executorOptionsFor(name: ExecutorName, overrides: ExecutorOverri
 }
 
 /**
- * Users' programs must stop at their counted limits, never at the heap limit of one executor. Parsing their JSON, and the messages of one
- * time window, can briefly take more than a node thread's usual heap, so it gets that of a shared thread. This reserves no memory.
+ * Users' programs must stop at their counted limits, never at the heap limit of one executor. Parsing their JSON, and
+ * the messages of one time window, can briefly take more than a node thread's usual heap, so it gets that of a shared
+ * thread. This reserves no memory.
  */
 export function executorDefaultsFor(services: readonly string[]): ExecutorOverrides {
 	return services.includes(programService) || services.includes(processService) ? { heapMb: heapMbDefault.inline } : {};
 }
 
 /**
- * Services that may hang or exhaust memory get a thread per node, so that only the offending node is stopped. Otherwise all nodes
- * share one thread at full speed, which is fastest. A paced run gets a thread per node for as long as that keeps up.
+ * Services that may hang or exhaust memory get a thread per node, so that only the offending node is stopped. Otherwise
+ * all nodes share one thread at full speed, which is fastest. A paced run gets a thread per node for as long as that
+ * keeps up.
  */
 function chooseExecutor(plan: Plan, speed: Speed, given: ExecutorOverrides): ExecutorOptions {
 	const services = plan.nodes.flatMap((node) => node.services.map(({ service }) => service));
@@ -55,7 +73,11 @@ function chooseExecutor(plan: Plan, speed: Speed, given: ExecutorOverrides): Exe
 	if (needsThreads) return executorOptionsFor("threads", overrides);
 	if (speed === "max") return executorOptionsFor("inline", overrides);
 	// A heap limit that was meant for one node would be too small for all of them.
-	const fallback = executorOptionsFor("inline", { ...overrides, heapMb: Math.max(heapMbDefault.inline, overrides.heapMb ?? 0), isFallback: true });
+	const fallback = executorOptionsFor("inline", {
+		...overrides,
+		heapMb: Math.max(heapMbDefault.inline, overrides.heapMb ?? 0),
+		isFallback: true,
+	});
 	const isTooLarge = plan.nodes.length > Math.min(nodeThreadsMax, nodeThreadsPerCoreMax * availableParallelism());
 	return isTooLarge ? fallback : executorOptionsFor("threads", { ...overrides, fallback });
 }
@@ -63,7 +85,10 @@ function chooseExecutor(plan: Plan, speed: Speed, given: ExecutorOverrides): Exe
 export interface LabOptions {
 	/** Id or path. */
 	readonly lab: string;
-	/** Lab source to use instead of reading a file, such as the one saved in a session. `lab` then only appears in messages. */
+	/**
+	 * Lab source to use instead of reading a file, such as the one saved in a session. `lab` then only appears in
+	 * messages.
+	 */
 	readonly stored?: { readonly text: string; readonly guide: string } | undefined;
 	readonly variant?: string | undefined;
 	readonly parameters?: { readonly [name: string]: string } | undefined;
@@ -87,7 +112,10 @@ export interface PreparedLab {
 export function prepareLab(options: LabOptions, registry: ServiceRegistry): PreparedLab {
 	const { lab: name, stored, variant, parameters, untilUs, story, exploreRaces, withoutScenario, invariants } = options;
 	const lab = stored === undefined ? readLab(name) : { ...stored, fileName: `${name} of the session`, isSaved: true };
-	return { lab, ...compile(lab, registry, { variant, parameters, untilUs, story, exploreRaces, withoutScenario, invariants }) };
+	return {
+		lab,
+		...compile(lab, registry, { variant, parameters, untilUs, story, exploreRaces, withoutScenario, invariants }),
+	};
 }
 
 /** Parses `7` or `random`. @throws QuorateError `usage` */
@@ -96,7 +124,10 @@ export function parseSeed(text: string | undefined): number {
 	if (text === "random") return randomInt(1, randomSeedLimit);
 	const seed = /^\d{1,16}$/.test(text) ? Number(text) : Number.NaN;
 	if (Number.isSafeInteger(seed)) return seed;
-	throw new QuorateError("usage", `"${text}" is not a seed; use a whole number from 0 to ${Number.MAX_SAFE_INTEGER}, or random`);
+	throw new QuorateError(
+		"usage",
+		`"${text}" is not a seed; use a whole number from 0 to ${Number.MAX_SAFE_INTEGER}, or random`,
+	);
 }
 
 /** Parses `1x`, `0.5x`, `10` or `max`. @throws QuorateError `usage` */
@@ -151,7 +182,16 @@ export interface SessionOptions {
 	readonly createdMs: number;
 }
 
-export function newSession({ plan, seed, labText, guide = "", lessonTitle = "", detail, executor, createdMs }: SessionOptions): NewSession {
+export function newSession({
+	plan,
+	seed,
+	labText,
+	guide = "",
+	lessonTitle = "",
+	detail,
+	executor,
+	createdMs,
+}: SessionOptions): NewSession {
 	const { labId, labVersion } = plan;
 	const header: SessionHeader = {
 		formatVersion: sessionFormatVersion,

@@ -1,6 +1,6 @@
 /**
- * Versions of the "parts" (kernel and services) that a run uses, and which have changed since a session was recorded. An unchanged
- * part reproduces its events.
+ * Versions of the "parts" (kernel and services) that a run uses, and which have changed since a session was recorded.
+ * An unchanged part reproduces its events.
  */
 import { engineVersion } from "../../core/event-log.ts";
 import { checkRuleDiffers, kernelDiffers } from "../../core/kernel-changes.ts";
@@ -43,7 +43,9 @@ export function changedParts(session: RecordedSession, registry: ServiceRegistry
 
 /** Names of the changed parts for messages, including a newer lab format. */
 export function changedPartNames(session: Session, registry: ServiceRegistry): readonly string[] {
-	const names = changedParts(session, registry).map(({ part }) => (part === kernelPart ? "the simulator" : `the service ${part}`));
+	const names = changedParts(session, registry).map(({ part }) =>
+		part === kernelPart ? "the simulator" : `the service ${part}`,
+	);
 	return session.unknownFields.length > 0 ? [...names, "the lab format"] : names;
 }
 
@@ -55,5 +57,8 @@ export function hasCheckRuleChanged(session: RecordedSession, checkId: string, r
 	const check = parseCheck(expression, plan);
 	// Services define their invariants, and which of their errors are deliberate.
 	const dependsOnServices = check.subject.kind === "invariant" || checkId === programErrorsCheck.id;
-	return checkRuleDiffers(header.engineVersion, check) || (dependsOnServices && changedParts(session, registry).some(({ part }) => part !== kernelPart));
+	return (
+		checkRuleDiffers(header.engineVersion, check) ||
+		(dependsOnServices && changedParts(session, registry).some(({ part }) => part !== kernelPart))
+	);
 }

@@ -24,7 +24,9 @@ function write(files: { readonly [path: string]: string | Uint8Array }): void {
 
 const labText = (service: string): string =>
 	`id: mine\ntitle: Mine\nshows: It runs.\nduration: 1s\nnodes:\n  - name: a\n    services:\n      - service: ${service}\n`;
-const attachedPaths = (folder = "lab"): readonly string[] => [...detachFiles(readLab(join(root, folder)).text).files.keys()];
+const attachedPaths = (folder = "lab"): readonly string[] => [
+	...detachFiles(readLab(join(root, folder)).text).files.keys(),
+];
 
 test("a lab carries the files that its programs import, and no others", () => {
 	write({
@@ -39,7 +41,8 @@ test("a lab carries the files that its programs import, and no others", () => {
 });
 
 test("a lab carries the program of every value of a parameter", () => {
-	const parameter = "parameters:\n  - { name: which, title: Which, type: choice, choices: [a, b, unwritten], default: a }\n";
+	const parameter =
+		"parameters:\n  - { name: which, title: Which, type: choice, choices: [a, b, unwritten], default: a }\n";
 	write({ "lab/lab.yaml": labText("./${which}.js") + parameter, "lab/a.js": "", "lab/b.js": "", "lab/c.js": "" });
 	expect(attachedPaths()).toEqual(["a.js", "b.js"]);
 });
@@ -55,12 +58,21 @@ test("the encoding and the line ends of a source do not change the lab's text", 
 });
 
 describe("refused files", () => {
-	beforeEach(() => write({ "lab/lab.yaml": labText("./a.js"), "lab/a.js": 'require("./sub/b.js");', "lab/sub/c.js": "", "private/b.js": "" }));
+	beforeEach(() =>
+		write({
+			"lab/lab.yaml": labText("./a.js"),
+			"lab/a.js": 'require("./sub/b.js");',
+			"lab/sub/c.js": "",
+			"private/b.js": "",
+		}),
+	);
 	const isWindows = process.platform === "win32";
 
 	test("the case of each folder and file must match", () => {
 		write({ "lab/sub/B.js": "" });
-		expect(attachedPaths).toThrow('a.js:1:9: cannot import "./sub/b.js": its name is sub/B.js; upper and lower case must match');
+		expect(attachedPaths).toThrow(
+			'a.js:1:9: cannot import "./sub/b.js": its name is sub/B.js; upper and lower case must match',
+		);
 	});
 
 	test.skipIf(isWindows)("a link may lead only to a source file inside the folder", () => {
@@ -93,15 +105,24 @@ describe("refused files", () => {
 
 	test("a lab that lies directly in Downloads cannot take the JSON files there", () => {
 		const files = { "lab.yaml": labText("./a.js"), "a.js": 'require("./credentials");', "credentials.json": "1" };
-		for (const [name, text] of Object.entries(files)) write({ [`Downloads/${name}`]: text, [`Downloads/own/${name}`]: text });
+		for (const [name, text] of Object.entries(files))
+			write({ [`Downloads/${name}`]: text, [`Downloads/own/${name}`]: text });
 		expect(() => attachedPaths("Downloads")).toThrow("JSON files in Downloads may be private");
 		expect(attachedPaths("Downloads/own")).toEqual(["a.js", "credentials.json"]);
 	});
 });
 
 test("a broken program hides no other lab of the library", () => {
-	write({ "labs/bad/lab.yaml": labText("./a.js"), "labs/bad/a.js": "\n(", "labs/good/lab.yaml": labText("./a.js"), "labs/good/a.js": "" });
-	const { labs, invalid } = readCatalogue((lab, id) => ({ id, ...compile(lab, registry, {}) }), { folder: join(root, "none"), library: root });
+	write({
+		"labs/bad/lab.yaml": labText("./a.js"),
+		"labs/bad/a.js": "\n(",
+		"labs/good/lab.yaml": labText("./a.js"),
+		"labs/good/a.js": "",
+	});
+	const { labs, invalid } = readCatalogue((lab, id) => ({ id, ...compile(lab, registry, {}) }), {
+		folder: join(root, "none"),
+		library: root,
+	});
 	expect(labs.map(({ id }) => id)).toEqual(["good"]);
 	expect(invalid).toMatchObject([{ lab: "bad", problem: expect.stringMatching(/bad.a\.js:2:2: syntax error/) }]);
 });
@@ -123,9 +144,13 @@ describe("readProgram", () => {
 			"x.js": "",
 		});
 		const [repo, main] = [join(root, "repo"), join(root, "repo/a/b/main.js")];
-		expect(() => readProgram(main)).toThrow(expect.objectContaining({ advice: expect.stringMatching(/--root \S+repo'?$/) }));
+		expect(() => readProgram(main)).toThrow(
+			expect.objectContaining({ advice: expect.stringMatching(/--root \S+repo'?$/) }),
+		);
 		expect([...readProgram(main, { root: repo }).files.keys()]).toEqual(["_start.js", "a/b/main.js", "lib/index.js"]);
-		expect(() => readProgram(join(repo, "a/far.js"), { root: repo })).toThrow(`${join(repo, "a")}/far.js:1:9: cannot import`);
+		expect(() => readProgram(join(repo, "a/far.js"), { root: repo })).toThrow(
+			`${join(repo, "a")}/far.js:1:9: cannot import`,
+		);
 		for (const other of ["repo/lib", "re", "missing"])
 			expect(() => readProgram(main, { root: join(root, other) })).toThrow("--root must be a folder that contains");
 	});
@@ -136,7 +161,10 @@ describe("readProgram", () => {
 	});
 
 	test("renames a TypeScript entry to the JavaScript file that a lab expects", () => {
-		write({ "mine.ts": 'import { b } from "./b";\nexport default b as number;', "b.ts": "export const b: number = 1;" });
+		write({
+			"mine.ts": 'import { b } from "./b";\nexport default b as number;',
+			"b.ts": "export const b: number = 1;",
+		});
 		const { entry, files } = readProgram(join(root, "mine.ts"), { as: "lock.js" });
 		expect([entry, [...files.keys()]]).toEqual(["lock.js", ["b.ts", "lock.js"]]);
 		expect(files.get(entry)).toBe('import { b } from "./b";\nexport default b ;');

@@ -1,6 +1,6 @@
 /**
- * Reads the source files of programs from disk. A lab may come from a stranger and its session may go back to one, so only imported
- * files are read, and only regular files that really are inside the program's folder.
+ * Reads the source files of programs from disk. A lab may come from a stranger and its session may go back to one, so
+ * only imported files are read, and only regular files that really are inside the program's folder.
  */
 import { readdirSync, realpathSync, statSync } from "node:fs";
 import { homedir, tmpdir } from "node:os";
@@ -8,9 +8,22 @@ import { basename, dirname, join, posix, relative, sep } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
 import { findProgramEntries, parseProgramReference } from "../../shared/lab/program-references.ts";
 import { attachFiles, type SourceFiles } from "../../shared/program/attached-files.ts";
-import { bundleProgram, findExceededLimit, formatProgramProblem, launcherSource, type ProgramProblem, type SourceFile } from "../../shared/program/bundle.ts";
+import {
+	bundleProgram,
+	findExceededLimit,
+	formatProgramProblem,
+	launcherSource,
+	type ProgramProblem,
+	type SourceFile,
+} from "../../shared/program/bundle.ts";
 import { caseRefusal, type FindSource, type Refusal } from "../../shared/program/resolve-import.ts";
-import { findPathProblem, folderOf, isJsonPath, isTypeScriptPath, programLimits } from "../../shared/program/source-path.ts";
+import {
+	findPathProblem,
+	folderOf,
+	isJsonPath,
+	isTypeScriptPath,
+	programLimits,
+} from "../../shared/program/source-path.ts";
 import { stripTypes } from "../../shared/program/transform-module.ts";
 import { joinShellWords } from "../../shared/text/shell-words.ts";
 import { readTextFile } from "../files/text-file.ts";
@@ -33,29 +46,45 @@ function isSharedFolder(realFolder: string): boolean {
 }
 
 /** Finds a file by listing its folders, because Windows and macOS would also open it by a name in another case. */
-function locateFile(root: string, path: string, listFolder: (folder: string) => readonly string[]): string | Refusal | undefined {
+function locateFile(
+	root: string,
+	path: string,
+	listFolder: (folder: string) => readonly string[],
+): string | Refusal | undefined {
 	const actual: string[] = [];
 	for (const segment of path.split("/")) {
 		const names = listFolder(join(root, ...actual));
-		const name = names.find((each) => each.normalize("NFC") === segment) ?? names.find((each) => each.normalize("NFC").toLowerCase() === segment.toLowerCase());
+		const name =
+			names.find((each) => each.normalize("NFC") === segment) ??
+			names.find((each) => each.normalize("NFC").toLowerCase() === segment.toLowerCase());
 		if (name === undefined) return undefined;
 		actual.push(name);
 	}
 	return actual.join("/").normalize("NFC") === path ? join(root, ...actual) : caseRefusal(actual.join("/"));
 }
 
-function readSource(root: string, file: string, { path, programFolder }: { readonly path: string; readonly programFolder: string }): ReturnType<FindSource> {
+function readSource(
+	root: string,
+	file: string,
+	{ path, programFolder }: { readonly path: string; readonly programFolder: string },
+): ReturnType<FindSource> {
 	const realFile = tryRealPath(file);
 	if (realFile === undefined) return { refusal: "it is a link to a missing file" };
 	const target = relative(root, realFile).split(sep).join("/").normalize("NFC");
-	const isInside = target.startsWith(programFolder) && !target.startsWith("../") && join(root, target).normalize("NFC") === realFile.normalize("NFC");
+	const isInside =
+		target.startsWith(programFolder) &&
+		!target.startsWith("../") &&
+		join(root, target).normalize("NFC") === realFile.normalize("NFC");
 	if (!isInside) return { refusal: "it is a link that leaves the program's folder" };
-	if (findPathProblem(target) !== undefined || isJsonPath(target) !== isJsonPath(path)) return { refusal: "it is a link to another kind of file" };
+	if (findPathProblem(target) !== undefined || isJsonPath(target) !== isJsonPath(path))
+		return { refusal: "it is a link to another kind of file" };
 	const stat = statSync(realFile, { throwIfNoEntry: false });
 	if (stat === undefined || stat.isDirectory()) return undefined;
 	if (!stat.isFile()) return { refusal: "it is not a regular file" };
 	if (isJsonPath(path) && isSharedFolder(root))
-		return { refusal: `JSON files in ${basename(root)} may be private; move the program and its files to a folder of their own` };
+		return {
+			refusal: `JSON files in ${basename(root)} may be private; move the program and its files to a folder of their own`,
+		};
 	try {
 		return readTextFile(realFile, { fileName: path, bytesMax: sourceBytesMax });
 	} catch (error) {
@@ -89,7 +118,10 @@ export function findOnDisk(folder: string): FindSource {
 
 export interface CollectedFiles {
 	readonly files: SourceFiles;
-	/** Messages about files that exist but cannot be used. The compiler reports all other problems, and would call these files missing. */
+	/**
+	 * Messages about files that exist but cannot be used. The compiler reports all other problems, and would call these
+	 * files missing.
+	 */
 	readonly refusals: readonly string[];
 }
 
@@ -116,14 +148,20 @@ export function collectProgramFiles(labText: string, find: FindSource): Collecte
  * @param beforeLookup receives the path of each file that is looked for, whether or not it exists
  * @throws QuorateError `lab-invalid`
  */
-export function attachProgramFiles(labText: string, labPath: string, fileName = labPath, beforeLookup?: (path: string) => void): string {
+export function attachProgramFiles(
+	labText: string,
+	labPath: string,
+	fileName = labPath,
+	beforeLookup?: (path: string) => void,
+): string {
 	let find: FindSource | undefined;
 	const { files, refusals } = collectProgramFiles(labText, (path, programFolder) => {
 		beforeLookup?.(join(dirname(labPath), path));
 		find ??= findOnDisk(dirname(labPath));
 		return find(path, programFolder);
 	});
-	if (refusals.length > 0) throw new QuorateError("lab-invalid", refusals.map((refusal) => `${fileName}: ${refusal}`).join("\n"));
+	if (refusals.length > 0)
+		throw new QuorateError("lab-invalid", refusals.map((refusal) => `${fileName}: ${refusal}`).join("\n"));
 	return files.size === 0 ? labText : attachFiles(labText, files);
 }
 
@@ -135,10 +173,18 @@ export interface ProgramFiles {
 function renameEntry({ entry, files }: ProgramFiles, name: string): ProgramFiles {
 	if (name === entry) return { entry, files };
 	if (files.has(name))
-		throw new QuorateError("lab-invalid", `${entry} imports ${name}, which is the name that it runs under here`, { advice: `Rename ${name}.` });
+		throw new QuorateError("lab-invalid", `${entry} imports ${name}, which is the name that it runs under here`, {
+			advice: `Rename ${name}.`,
+		});
 	const source = files.get(entry) ?? "";
 	const others = [...files].filter(([path]) => path !== entry);
-	return { entry: name, files: new Map([...others, [name, isTypeScriptPath(entry) && !isTypeScriptPath(name) ? stripTypes(source) : source]]) };
+	return {
+		entry: name,
+		files: new Map([
+			...others,
+			[name, isTypeScriptPath(entry) && !isTypeScriptPath(name) ? stripTypes(source) : source],
+		]),
+	};
 }
 
 /** The real folder that imports must stay in, and the program's path from there. */
@@ -165,7 +211,10 @@ function rootAdvice(shownFolder: string, problems: readonly ProgramProblem[]): s
 	const targets = problems.flatMap(({ path, outsideImport }) =>
 		outsideImport === undefined ? [] : [posix.join(folderOf(path), outsideImport.replaceAll("\\", "/"))],
 	);
-	const levels = Math.max(0, ...targets.map((target) => target.split("/").filter((segment) => segment === "..").length));
+	const levels = Math.max(
+		0,
+		...targets.map((target) => target.split("/").filter((segment) => segment === "..").length),
+	);
 	if (levels === 0) return "";
 	const root = join(shownFolder, ...Array<string>(levels).fill(".."));
 	return `To allow imports from a folder further up, name it: ${joinShellWords(["--root", root])}`;
@@ -186,11 +235,16 @@ export function readProgram(path: string, { as, root }: ReadOptions = {}): Progr
 	const { folder, main } = locateProgram(path, root);
 	const find = findOnDisk(folder);
 	const source = find(main, "");
-	if (typeof source !== "string") throw new QuorateError("lab-invalid", `cannot use ${path}: ${source?.refusal ?? "it is not a file"}`);
+	if (typeof source !== "string")
+		throw new QuorateError("lab-invalid", `cannot use ${path}: ${source?.refusal ?? "it is not a file"}`);
 	const entry = folderOf(main) === "" ? { path: main, source } : launcherOf(main, find);
 	const { files, problems } = bundleProgram(entry, find);
 	if (problems.length === 0) return renameEntry({ entry: entry.path, files }, as ?? entry.path);
 	const shownFolder = root === undefined ? path.slice(0, path.length - basename(path).length) : join(root, sep);
 	const advice = as === undefined ? rootAdvice(shownFolder, problems) : "";
-	throw new QuorateError("lab-invalid", problems.map((problem) => shownFolder + formatProgramProblem(problem)).join("\n"), { advice });
+	throw new QuorateError(
+		"lab-invalid",
+		problems.map((problem) => shownFolder + formatProgramProblem(problem)).join("\n"),
+		{ advice },
+	);
 }

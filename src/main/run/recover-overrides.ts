@@ -8,10 +8,13 @@ import { formatDurationUs } from "../../shared/units.ts";
 
 /** @throws QuorateError if the lab does not compile, because it was tampered with or is from another version */
 export function compileLabText(labText: string, overrides: LabOverrides): Plan {
-	return compileLab({ text: labText, fileName: "lab.yaml", services: registry.values(), overrides, isSaved: true }).plan;
+	return compileLab({ text: labText, fileName: "lab.yaml", services: registry.values(), overrides, isSaved: true })
+		.plan;
 }
 
-/** The commands that were added to the lab's scenario at the start, as by `--at` or a search. Hidden faults stay hidden. */
+/**
+ * The commands that were added to the lab's scenario at the start, as by `--at` or a search. Hidden faults stay hidden.
+ */
 export function addedCommandLines(plan: Plan, labText: string): readonly string[] {
 	const hidden = new Set(plan.hiddenFaults?.map(formatHiddenFault));
 	return (recoverOverrides(plan, labText).story ?? []).filter((line) => !hidden.has(line));
@@ -25,22 +28,29 @@ export function addedCommandLines(plan: Plan, labText: string): readonly string[
 export function recoverOverrides(plan: Plan, labText: string): LabOverrides {
 	const { variant } = plan;
 	const defaultPlan = compileLabText(labText, { variant });
-	const changed = Object.entries(plan.parameters).filter(([name, value]) => canonicalJson(value) !== canonicalJson(defaultPlan.parameters[name] ?? null));
+	const changed = Object.entries(plan.parameters).filter(
+		([name, value]) => canonicalJson(value) !== canonicalJson(defaultPlan.parameters[name] ?? null),
+	);
 	const parameters = Object.fromEntries(changed.map(([name, value]) => [name, String(value)]));
 	const keyOf = ({ atUs, line }: ScheduledCommand): string => `${atUs} ${line}`;
 	// The lab's scenario may depend on its parameters.
 	const lab = changed.length === 0 ? defaultPlan : compileLabText(labText, { variant, parameters });
-	const scenarioOf = ({ story, hiddenFaults = [] }: Plan): ReadonlySet<string> => new Set([...story.map(keyOf), ...hiddenFaults.map(formatHiddenFault)]);
+	const scenarioOf = ({ story, hiddenFaults = [] }: Plan): ReadonlySet<string> =>
+		new Set([...story.map(keyOf), ...hiddenFaults.map(formatHiddenFault)]);
 	const runCommands = scenarioOf(plan);
 	const withoutScenario = [...scenarioOf(lab)].some((command) => !runCommands.has(command));
 	const labCommands = withoutScenario ? new Set<string>() : scenarioOf(lab);
-	const invariants = plan.checks.filter(({ id, expression }) => expression === `holds ${id}` && !lab.checks.some((own) => own.id === id)).map(({ id }) => id);
+	const invariants = plan.checks
+		.filter(({ id, expression }) => expression === `holds ${id}` && !lab.checks.some((own) => own.id === id))
+		.map(({ id }) => id);
 	return {
 		variant,
 		parameters,
 		...(plan.untilUs === defaultPlan.untilUs ? {} : { untilUs: plan.untilUs }),
 		story: [
-			...plan.story.filter((command) => !labCommands.has(keyOf(command))).map(({ atUs, line }) => `${formatDurationUs(atUs)} ${line}`),
+			...plan.story
+				.filter((command) => !labCommands.has(keyOf(command)))
+				.map(({ atUs, line }) => `${formatDurationUs(atUs)} ${line}`),
 			...(plan.hiddenFaults ?? []).map(formatHiddenFault).filter((fault) => !labCommands.has(fault)),
 		],
 		exploreRaces: plan.exploreRaces,

@@ -1,6 +1,6 @@
 /**
- * Builds the task for a new branch of a saved session: replay up to the fork time, then apply new commands. The parent branch stays
- * in the file.
+ * Builds the task for a new branch of a saved session: replay up to the fork time, then apply new commands. The parent
+ * branch stays in the file.
  */
 import { hash } from "node:crypto";
 import { basename } from "node:path";
@@ -27,21 +27,37 @@ export interface BranchOptions {
 	/** Commands of the new branch, such as `8s restart web-3`. */
 	readonly story: readonly string[];
 	/** Records into a separate file; null adds a branch to the session. */
-	readonly save: { readonly path: string; readonly detail: SessionDetail; readonly createdMs: number; readonly replaces?: boolean } | null;
+	readonly save: {
+		readonly path: string;
+		readonly detail: SessionDetail;
+		readonly createdMs: number;
+		readonly replaces?: boolean;
+	} | null;
 	readonly executor: ExecutorOverrides;
 	readonly speed: Speed;
 }
 
-/** Caches successful checks: every inspection of a node's past prepares a branch, and must not re-run the whole session. */
+/**
+ * Caches successful checks: every inspection of a node's past prepares a branch, and must not re-run the whole session.
+ */
 const reproducibleCache = new LRUCache<string, true>({ max: 100 });
 
-/** Re-runs the branch if another version recorded it. @throws QuorateError `session-outdated` if its events differ now */
+/**
+ * Re-runs the branch if another version recorded it.
+ * @throws QuorateError `session-outdated` if its events differ now
+ */
 export async function requireReproducible(session: Session, branch: number): Promise<void> {
 	const changed = changedPartNames(session, registry);
 	if (changed.length === 0) return;
 	const lastDigest = [...session.blocks({ branch })].at(-1)?.digest;
-	const key = hash("sha256", JSON.stringify([session.header, session.planText, externalCommands(session, branch), lastDigest]));
-	if (!reproducibleCache.has(key) && (await tryReproduce(session, branch, { registry, executor: executorOptionsFor("inline") })) === null)
+	const key = hash(
+		"sha256",
+		JSON.stringify([session.header, session.planText, externalCommands(session, branch), lastDigest]),
+	);
+	if (
+		!reproducibleCache.has(key) &&
+		(await tryReproduce(session, branch, { registry, executor: executorOptionsFor("inline") })) === null
+	)
 		throw new QuorateError(
 			"session-outdated",
 			`${basename(session.path)} cannot be continued, because this has changed since it was saved: ${changed.join(", ")}`,
@@ -62,14 +78,24 @@ export async function prepareFork(options: BranchOptions): Promise<RunTask> {
 	}
 }
 
-function buildForkTask(session: Session, { path, branch, atUs, untilUs, story, save, executor, speed }: BranchOptions): RunTask {
+function buildForkTask(
+	session: Session,
+	{ path, branch, atUs, untilUs, story, save, executor, speed }: BranchOptions,
+): RunTask {
 	const { plan, header, labText } = session;
 	const head = session.head(branch);
 	if (atUs < 0 || atUs > head.untilUs) {
-		throw new QuorateError("usage", `${path} ends at ${formatDurationUs(head.untilUs)}, so no branch can begin at ${formatDurationUs(atUs)}`);
+		throw new QuorateError(
+			"usage",
+			`${path} ends at ${formatDurationUs(head.untilUs)}, so no branch can begin at ${formatDurationUs(atUs)}`,
+		);
 	}
 	const endUs = untilUs ?? Math.max(plan.untilUs, head.untilUs);
-	if (endUs <= atUs) throw new QuorateError("usage", `A branch from ${formatDurationUs(atUs)} is not possible: the run ends at ${formatDurationUs(endUs)}`);
+	if (endUs <= atUs)
+		throw new QuorateError(
+			"usage",
+			`A branch from ${formatDurationUs(atUs)} is not possible: the run ends at ${formatDurationUs(endUs)}`,
+		);
 	const forkCommands = story.map((line) => parseScheduled(line, plan, atUs));
 	const tooEarlyCommand = forkCommands.find((command) => command.atUs < atUs);
 	if (tooEarlyCommand !== undefined)

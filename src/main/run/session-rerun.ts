@@ -29,7 +29,16 @@ export function prepareRerun(path: string, branch: number): Rerun {
 		const commands = externalCommands(session, branch).filter(({ origin }) => origin === "user");
 		const { untilUs: reachedUs, finished } = session.head(branch);
 		const untilUs = finished ? reachedUs : Math.max(plan.untilUs, reachedUs);
-		return { plan, seed: header.seed, labText, guide: session.guide() ?? "", detail: header.detail, commands, reachedUs, untilUs };
+		return {
+			plan,
+			seed: header.seed,
+			labText,
+			guide: session.guide() ?? "",
+			detail: header.detail,
+			commands,
+			reachedUs,
+			untilUs,
+		};
 	} finally {
 		session.close();
 	}

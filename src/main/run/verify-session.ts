@@ -1,7 +1,7 @@
 /**
- * Verifies a session: re-executes a branch and finds the first differing event, as precisely as the file's detail level allows. If
- * changed services produce other events, their nodes are played back from the file and only the rest are re-executed
- * (core/playback-executor.ts). The file is read on the calling thread; the re-execution has its own.
+ * Verifies a session: re-executes a branch and finds the first differing event, as precisely as the file's detail level
+ * allows. If changed services produce other events, their nodes are played back from the file and only the rest are
+ * re-executed (core/playback-executor.ts). The file is read on the calling thread; the re-execution has its own.
  */
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { isNeededForPlayback, type PlaybackRecording } from "../../core/playback-executor.ts";
@@ -54,9 +54,21 @@ export const obstacleMessages: { readonly [obstacle in Obstacle]: string } = {
 export type BranchVerification =
 	| { readonly kind: "same"; readonly branch: number; readonly events: number; readonly digest: string }
 	/** The nodes in `leftOut` were played back because their services have changed; all events match. */
-	| { readonly kind: "partly"; readonly branch: number; readonly events: number; readonly digest: string; readonly leftOut: readonly string[] }
+	| {
+			readonly kind: "partly";
+			readonly branch: number;
+			readonly events: number;
+			readonly digest: string;
+			readonly leftOut: readonly string[];
+	  }
 	/** All events match. The checks in `ids` have different results, but their rules have changed since the run. */
-	| { readonly kind: "rulesChanged"; readonly branch: number; readonly events: number; readonly digest: string; readonly ids: readonly string[] }
+	| {
+			readonly kind: "rulesChanged";
+			readonly branch: number;
+			readonly events: number;
+			readonly digest: string;
+			readonly ids: readonly string[];
+	  }
 	| { readonly kind: "notRun"; readonly branch: number; readonly events: number; readonly obstacle: Obstacle }
 	| { readonly kind: "empty"; readonly branch: number }
 	| { readonly kind: "differs"; readonly branch: number; readonly difference: EventDifference }
@@ -70,7 +82,9 @@ export type VerifyResult = "same" | "partly" | "nothing" | "differs";
 export function overallResult(results: readonly BranchVerification[]): VerifyResult {
 	if (results.some(({ kind }) => kind === "differs" || kind === "verdicts")) return "differs";
 	if (results.every(({ kind }) => kind === "same")) return "same";
-	return results.some(({ kind }) => kind === "same" || kind === "partly" || kind === "rulesChanged") ? "partly" : "nothing";
+	return results.some(({ kind }) => kind === "same" || kind === "partly" || kind === "rulesChanged")
+		? "partly"
+		: "nothing";
 }
 
 /** How much can be re-executed: all nodes except `leftOut`, or nothing. */
@@ -81,20 +95,28 @@ function determineCoverage(session: Session, registry: ServiceRegistry): Coverag
 	const changed = new Set(changedParts(session, registry).map(({ part }) => part));
 	if (unknownFields.length > 0) return { obstacle: "later" };
 	if (changed.has(kernelPart)) return { obstacle: "kernel" };
-	const leftOut = plan.nodes.flatMap(({ services }, node) => (services.some(({ service }) => changed.has(service)) ? [node] : []));
+	const leftOut = plan.nodes.flatMap(({ services }, node) =>
+		services.some(({ service }) => changed.has(service)) ? [node] : [],
+	);
 	if (leftOut.length === plan.nodes.length) return { obstacle: "services" };
 	return leftOut.length > 0 && header.detail !== "full" ? { obstacle: "detail" } : { leftOut };
 }
 
 /** @throws QuorateError `session-unsupported` if an unchanged service rejects its options */
 function requireValidOptions({ path, plan }: Session, registry: ServiceRegistry, leftOut: readonly number[]): void {
-	for (const { service, config } of plan.nodes.filter((_, node) => !leftOut.includes(node)).flatMap(({ services }) => services)) {
+	for (const { service, config } of plan.nodes
+		.filter((_, node) => !leftOut.includes(node))
+		.flatMap(({ services }) => services)) {
 		try {
 			registry.get(service)?.configure(config);
 		} catch (error) {
-			throw new QuorateError("session-unsupported", `${path} cannot be run again: invalid options for the service ${service}: ${(error as Error).message}`, {
-				kept: "The file was not changed, and you can still view it.",
-			});
+			throw new QuorateError(
+				"session-unsupported",
+				`${path} cannot be run again: invalid options for the service ${service}: ${(error as Error).message}`,
+				{
+					kept: "The file was not changed, and you can still view it.",
+				},
+			);
 		}
 	}
 }
@@ -155,7 +177,11 @@ export interface VerifyOptions {
  * Re-runs a branch that another version recorded. Most changes to a service affect only some of its runs.
  * @returns null if the events differ, or if this version cannot run the plan
  */
-export async function tryReproduce(session: Session, branch: number, options: VerifyOptions): Promise<Extract<Verification, { kind: "same" }> | null> {
+export async function tryReproduce(
+	session: Session,
+	branch: number,
+	options: VerifyOptions,
+): Promise<Extract<Verification, { kind: "same" }> | null> {
 	if (session.unknownFields.length > 0) return null;
 	const recorded = loadRecordedRun(session, branch);
 	try {
@@ -169,27 +195,40 @@ export async function tryReproduce(session: Session, branch: number, options: Ve
 }
 
 /** The result for a branch whose events all match. */
-function compareCheckResults(session: Session, branch: number, match: Extract<Verification, { kind: "same" }>, registry: ServiceRegistry): BranchVerification {
+function compareCheckResults(
+	session: Session,
+	branch: number,
+	match: Extract<Verification, { kind: "same" }>,
+	registry: ServiceRegistry,
+): BranchVerification {
 	const { finished, verdicts } = session.head(branch);
 	const { events, digest } = match;
 	const ids = finished ? differingResults(verdicts, match.verdicts) : [];
 	if (ids.length === 0) return { kind: "same", branch, events, digest };
 	const unexplainedIds = ids.filter((id) => !hasCheckRuleChanged(session, id, registry));
-	return unexplainedIds.length > 0 ? { kind: "verdicts", branch, ids: unexplainedIds } : { kind: "rulesChanged", branch, events, digest, ids };
+	return unexplainedIds.length > 0
+		? { kind: "verdicts", branch, ids: unexplainedIds }
+		: { kind: "rulesChanged", branch, events, digest, ids };
 }
 
 /** @throws QuorateError if the re-execution fails */
-export async function verifyBranch(session: Session, branch: number, options: VerifyOptions): Promise<BranchVerification> {
+export async function verifyBranch(
+	session: Session,
+	branch: number,
+	options: VerifyOptions,
+): Promise<BranchVerification> {
 	const { eventCount } = session.head(branch);
 	if (eventCount === 0) return { kind: "empty", branch };
-	const match = changedParts(session, options.registry).length > 0 ? await tryReproduce(session, branch, options) : null;
+	const match =
+		changedParts(session, options.registry).length > 0 ? await tryReproduce(session, branch, options) : null;
 	if (match !== null) return compareCheckResults(session, branch, match, options.registry);
 	const coverage = determineCoverage(session, options.registry);
 	if ("obstacle" in coverage) return { kind: "notRun", branch, events: eventCount, obstacle: coverage.obstacle };
 	const { leftOut } = coverage;
 	requireValidOptions(session, options.registry, leftOut);
 	const played = leftOut.length === 0 ? undefined : collectPlayback(session, branch, leftOut);
-	if (leftOut.length > 0 && played === undefined) return { kind: "notRun", branch, events: eventCount, obstacle: "size" };
+	if (leftOut.length > 0 && played === undefined)
+		return { kind: "notRun", branch, events: eventCount, obstacle: "size" };
 	const verification = await reexecute({ ...loadRecordedRun(session, branch), played }, options);
 	switch (verification.kind) {
 		case "differs":
@@ -199,7 +238,14 @@ export async function verifyBranch(session: Session, branch: number, options: Ve
 		case "same": {
 			const { events, digest } = verification;
 			// Check results are not compared: a changed service may evaluate its invariants differently.
-			if (played !== undefined) return { kind: "partly", branch, events, digest, leftOut: leftOut.map((node) => session.plan.nodes[node]?.name ?? "") };
+			if (played !== undefined)
+				return {
+					kind: "partly",
+					branch,
+					events,
+					digest,
+					leftOut: leftOut.map((node) => session.plan.nodes[node]?.name ?? ""),
+				};
 			return compareCheckResults(session, branch, verification, options.registry);
 		}
 	}
@@ -222,7 +268,9 @@ function reexecute(recorded: RecordedRun, { executor, onProgress }: VerifyOption
 				},
 				onDeath(death) {
 					const reason = death.reason === "outOfMemory" ? "ran out of memory" : `failed: ${death.error.message}`;
-					end(() => reject(new QuorateError("verify-differs", `the repeated run ${reason}, but the saved run did not`)));
+					end(() =>
+						reject(new QuorateError("verify-differs", `the repeated run ${reason}, but the saved run did not`)),
+					);
 				},
 			},
 		);
@@ -269,7 +317,11 @@ function splitRecords(words: Int32Array): RecordSlice[] {
 	return records;
 }
 
-function firstDifference(session: Session, branch: number, { firstIndex, eventCount, words }: Verification & { readonly kind: "differs" }): EventDifference {
+function firstDifference(
+	session: Session,
+	branch: number,
+	{ firstIndex, eventCount, words }: Verification & { readonly kind: "differs" },
+): EventDifference {
 	const { plan } = session;
 	const repeatedRecords = splitRecords(words);
 	const toIndex = firstIndex + eventCount - 1;
@@ -291,10 +343,21 @@ function firstDifference(session: Session, branch: number, { firstIndex, eventCo
 	return { index: toIndex, exact: false, fromIndex: firstUnmatchedIndex, recorded: null, repeated: null };
 }
 
-function lengthDifference(session: Session, branch: number, verification: Verification & { readonly kind: "otherLength" }): EventDifference {
+function lengthDifference(
+	session: Session,
+	branch: number,
+	verification: Verification & { readonly kind: "otherLength" },
+): EventDifference {
 	const { recordedEvents, repeatedEvents, lastUs } = verification;
 	const index = Math.min(recordedEvents, repeatedEvents);
-	if (repeatedEvents > recordedEvents) return { index, exact: true, fromIndex: index, recorded: null, repeated: `another event, by ${formatTime(lastUs)}` };
+	if (repeatedEvents > recordedEvents)
+		return {
+			index,
+			exact: true,
+			fromIndex: index,
+			recorded: null,
+			repeated: `another event, by ${formatTime(lastUs)}`,
+		};
 	for (const { words, start } of session.events({ branch, fromIndex: index, toIndex: index })) {
 		return {
 			index,
@@ -304,5 +367,11 @@ function lengthDifference(session: Session, branch: number, verification: Verifi
 			repeated: null,
 		};
 	}
-	return { index, exact: true, fromIndex: index, recorded: "an event that the file does not have in full", repeated: null };
+	return {
+		index,
+		exact: true,
+		fromIndex: index,
+		recorded: "an event that the file does not have in full",
+		repeated: null,
+	};
 }

@@ -1,4 +1,7 @@
-/** One entry into a QuickJS instance, under the limits: loading the scripts, or a call. See core/sandbox/sandbox-api.ts for the hooks. */
+/**
+ * One entry into a QuickJS instance, under the limits: loading the scripts, or a call. See core/sandbox/sandbox-api.ts
+ * for the hooks.
+ */
 import type { SandboxResult, SandboxScript, SandboxStop } from "../../core/sandbox/sandbox-api.ts";
 import { sandboxLimits } from "./limits.ts";
 import { type InstanceHost, isTrap, type QuickJsInstance, reserveBytes } from "./quickjs-instance.ts";
@@ -29,7 +32,10 @@ export const prelude = `(emit) => {
 	globalThis.quorateHost = { emit, onIdle() {}, onRejection(reason) { throw reason; } };
 	return (error) => stringify([text(error), text(error?.stack ?? "")]);
 }`;
-/** QuickJS collects cycles by the number of allocations, not their size. If they are large, each step of the heap requests a collection. */
+/**
+ * QuickJS collects cycles by the number of allocations, not their size. If they are large, each step of the heap
+ * requests a collection.
+ */
 const heapStepBytes = 1_048_576;
 const largeAllocationBytes = 256;
 /** For describing a stop. */
@@ -121,8 +127,11 @@ export class GuestCall implements InstanceHost {
 		const { counters, words } = this.#instance;
 		counters.heapPages.value = Math.floor(Math.min(limit, endAddress + heapStepBytes) / pageBytes);
 		const { runtime, context } = this.#guest;
-		const hasLargeAllocations = endAddress - addresses.stackTop > largeAllocationBytes * (words[(runtime + runtimeOffsets.allocationCount) / 4] as number);
-		if (context !== 0 && hasLargeAllocations && !this.#isDescribing) words[(runtime + runtimeOffsets.collectionThreshold) / 4] = 0;
+		const hasLargeAllocations =
+			endAddress - addresses.stackTop >
+			largeAllocationBytes * (words[(runtime + runtimeOffsets.allocationCount) / 4] as number);
+		if (context !== 0 && hasLargeAllocations && !this.#isDescribing)
+			words[(runtime + runtimeOffsets.collectionThreshold) / 4] = 0;
 	}
 
 	#runUntilIdle(): void {
@@ -143,14 +152,16 @@ export class GuestCall implements InstanceHost {
 		// Converting an object would run guest code below the host's frames, which the stack limit does not count.
 		const text = this.#tag(value) === tags.object ? "[object]" : this.#readString(value);
 		this.#outputBytes += text.length;
-		if (this.#outputBytes > sandboxLimits.outputBytes || this.#output.length >= sandboxLimits.outputCount) throw new Stopped("output");
+		if (this.#outputBytes > sandboxLimits.outputBytes || this.#output.length >= sandboxLimits.outputCount)
+			throw new Stopped("output");
 		this.#output.push(text);
 	}
 
 	#trackRejection(address: number, reason: readonly [number, number], isHandled: boolean): void {
 		this.#rejections ??= new Map();
 		const known = this.#rejections.get(address);
-		if (!isHandled) this.#rejections.set(address, { promise: this.#retain([address, tags.object]), reason: this.#retain(reason) });
+		if (!isHandled)
+			this.#rejections.set(address, { promise: this.#retain([address, tags.object]), reason: this.#retain(reason) });
 		else if (known !== undefined) {
 			this.#rejections.delete(address);
 			for (const value of [known.promise, known.reason]) this.#engine.freeValue(this.#guest.context, value);
@@ -178,15 +189,19 @@ export class GuestCall implements InstanceHost {
 
 	#describeStop(error: unknown, fuel: number): SandboxStop {
 		if (error instanceof GuestThrew) {
-			const [message = "The program threw a value that cannot be shown", stack = ""] = this.#describe(() => error.value);
+			const [message = "The program threw a value that cannot be shown", stack = ""] = this.#describe(
+				() => error.value,
+			);
 			return { reason: "exception", message, stack };
 		}
 		const reason = this.#limitReached(error);
-		const message = reason === "exception" ? "The JavaScript engine failed" : limitMessage(reason, this.#heapBytes, fuel);
+		const message =
+			reason === "exception" ? "The JavaScript engine failed" : limitMessage(reason, this.#heapBytes, fuel);
 		// The trap has left the guest's frames in memory, so an error that is created now lists them.
 		const { counters, words } = this.#instance;
 		const frame = words[(this.#guest.runtime + runtimeOffsets.currentFrame) / 4] as number;
-		if (counters.programCounter.value !== 0) words[(frame + frameOffsets.programCounter) / 4] = counters.programCounter.value + 1;
+		if (counters.programCounter.value !== 0)
+			words[(frame + frameOffsets.programCounter) / 4] = counters.programCounter.value + 1;
 		return { reason, message, stack: this.#describe(() => this.#engine.newError(this.#guest.context))[1] ?? "" };
 	}
 
@@ -198,7 +213,10 @@ export class GuestCall implements InstanceHost {
 		return fuel.value < 0 ? "fuel" : "exception";
 	}
 
-	/** The text and stack of an error. Empty if that fails too: it can run the guest's getters, on a heap that a trap has interrupted. */
+	/**
+	 * The text and stack of an error. Empty if that fails too: it can run the guest's getters, on a heap that a trap has
+	 * interrupted.
+	 */
 	#describe(createError: () => number): readonly string[] {
 		const { counters, words } = this.#instance;
 		this.#isDescribing = true;
@@ -214,7 +232,8 @@ export class GuestCall implements InstanceHost {
 			// The guest can define `toJSON` for all arrays.
 			return Array.isArray(texts) && texts.every((text) => typeof text === "string") ? texts : [];
 		} catch (error) {
-			if (error instanceof Stopped || error instanceof GuestThrew || error instanceof SyntaxError || isTrap(error)) return [];
+			if (error instanceof Stopped || error instanceof GuestThrew || error instanceof SyntaxError || isTrap(error))
+				return [];
 			throw error;
 		}
 	}
@@ -226,7 +245,8 @@ export class GuestCall implements InstanceHost {
 	}
 
 	#checked(value: number): number {
-		if (this.#tag(value) === tags.exception) throw new GuestThrew(this.#engine.takeException(this.#guest.context, value));
+		if (this.#tag(value) === tags.exception)
+			throw new GuestThrew(this.#engine.takeException(this.#guest.context, value));
 		return value;
 	}
 

@@ -1,6 +1,7 @@
 /**
- * The limits of a sandbox. All are counts, so a program stops at the same event on every computer. They are part of the version of the
- * service `program`. A unit of fuel is about one bytecode instruction; a current processor uses 100 million a second or more.
+ * The limits of a sandbox. All are counts, so a program stops at the same event on every computer. They are part of the
+ * version of the service `program`. A unit of fuel is about one bytecode instruction; a current processor uses 100
+ * million a second or more.
  */
 export const sandboxLimits = {
 	callFuel: 20_000_000,
@@ -8,7 +9,10 @@ export const sandboxLimits = {
 	peekFuel: 5_000_000,
 	/** For parsing and running the scripts. */
 	loadFuel: 100_000_000,
-	/** All calls together: about one processor's worth of simulation time. The surcharges stand for the kernel's part of the work. */
+	/**
+	 * All calls together: about one processor's worth of simulation time. The surcharges stand for the kernel's part of
+	 * the work.
+	 */
 	work: { reserveFuel: 100_000_000, fuelPerUs: 100, fuelPerCall: 5_000, fuelPerOutput: 2_000, fuelPerOutputByte: 16 },
 	/** The fuel that calls use beyond `fromFuel`. */
 	longCalls: { fromFuel: 5_000_000, reserveFuel: 50_000_000, fuelPerUs: 1 },

@@ -10,7 +10,10 @@ interface Options {
 }
 
 /** `body` starts on line 2 of `p.js`. */
-function open(body: string, { engine = sandboxEngine(), sandboxCount = 1, nowUs = () => 0 }: Options = {}): OpenSandbox {
+function open(
+	body: string,
+	{ engine = sandboxEngine(), sandboxCount = 1, nowUs = () => 0 }: Options = {},
+): OpenSandbox {
 	const code = `const { emit } = quorateHost; let state = []; quorateHost.onCall = (input) => {\n${body}\n};`;
 	return engine.open([{ name: "p.js", code }], { sandboxCount, nowUs });
 }
@@ -46,7 +49,11 @@ describe("a call", () => {
 		["a throw after tampering with JSON", "Array.prototype.toJSON = () => null; throw 3;", /cannot be shown/, ""],
 		["a throw of a value that cannot be shown", "throw { toString() { for (;;); } };", /cannot be shown/, ""],
 	])("reports %s", (_, body, message, place) => {
-		expect(callOnce(body).stop).toEqual({ reason: "exception", message: expect.stringMatching(message), stack: expect.stringContaining(place) });
+		expect(callOnce(body).stop).toEqual({
+			reason: "exception",
+			message: expect.stringMatching(message),
+			stack: expect.stringContaining(place),
+		});
 	});
 
 	test("does not report a rejection that is handled later in the call", () => {
@@ -55,7 +62,10 @@ describe("a call", () => {
 	});
 
 	test("runs no guest code while it reads an output", () => {
-		expect(callOnce("const value = { toString: () => emit(value) }; emit(value);")).toEqual({ output: ["[object]"], stop: null });
+		expect(callOnce("const value = { toString: () => emit(value) }; emit(value);")).toEqual({
+			output: ["[object]"],
+			stop: null,
+		});
 	});
 
 	test("sees no host, clock or time zone", () => {
@@ -80,17 +90,25 @@ describe("a limit", () => {
 		["output", "a flood", `\nfor (;;) emit("x");`],
 		["output", "long texts", `const text = "x".repeat(1e5);\nfor (;;) emit(text);`],
 	])("on %s stops %s, cannot be caught, and names the line", (reason, _, body) => {
-		const { output, stop } = callOnce(`emit("before"); try { ${body} } catch { emit("caught"); } finally { emit("finally"); }`);
+		const { output, stop } = callOnce(
+			`emit("before"); try { ${body} } catch { emit("caught"); } finally { emit("finally"); }`,
+		);
 		expect(stop).toMatchObject({ reason, stack: expect.stringContaining("p.js:3") });
 		expect(output.filter((text) => !text.startsWith("x"))).toEqual(["before"]);
 	});
 
 	test("allows 900 nested calls", () => {
-		expect(callOnce("const depth = (n) => (n === 0 ? 0 : 1 + depth(n - 1)); emit(depth(900));")).toEqual({ output: ["900"], stop: null });
+		expect(callOnce("const depth = (n) => (n === 0 ? 0 : 1 + depth(n - 1)); emit(depth(900));")).toEqual({
+			output: ["900"],
+			stop: null,
+		});
 	});
 
 	test("on memory does not count unreachable cycles", () => {
-		expect(callOnce("for (let i = 0; i < 100; i++) { const cycle = { buffer: new ArrayBuffer(5e5) }; cycle.self = cycle; }").stop).toBeNull();
+		expect(
+			callOnce("for (let i = 0; i < 100; i++) { const cycle = { buffer: new ArrayBuffer(5e5) }; cycle.self = cycle; }")
+				.stop,
+		).toBeNull();
 	});
 
 	test("on memory is shared by the sandboxes of a large lab", () => {

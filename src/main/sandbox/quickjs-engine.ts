@@ -1,9 +1,9 @@
 /**
- * The sandboxes of one thread. Scripts run once, and their memory is cached as an image. Instances are pooled, because a search opens
- * thousands of sandboxes a second.
+ * The sandboxes of one thread. Scripts run once, and their memory is cached as an image. Instances are pooled, because
+ * a search opens thousands of sandboxes a second.
  *
- * Each WebAssembly memory reserves gigabytes of address space. Beyond `instancesMax`, or when the process has no more, sandboxes take
- * turns: the one that got its instance first saves its memory and hands the instance over.
+ * Each WebAssembly memory reserves gigabytes of address space. Beyond `instancesMax`, or when the process has no more,
+ * sandboxes take turns: the one that got its instance first saves its memory and hands the instance over.
  */
 import type { SandboxResult, SandboxScript, SandboxStop } from "../../core/sandbox/sandbox-api.ts";
 import type { OpenSandbox, SandboxEngine, SandboxOptions } from "../../core/sandbox/sandbox-engine.ts";
@@ -91,7 +91,9 @@ class QuickJsSandbox implements OpenSandbox {
 		if (this.#stop !== null) return { output: [], stop: this.#stop };
 		const result = new GuestCall(this.#instance(), this.#guest, this.#heapBytes).run(input, sandboxLimits.callFuel);
 		const isWithinBudget = this.#budget.charge(result, this.#nowUs());
-		this.#stop = result.stop ?? (isWithinBudget ? null : { reason: "work", message: limitMessage("work", this.#heapBytes), stack: "" });
+		this.#stop =
+			result.stop ??
+			(isWithinBudget ? null : { reason: "work", message: limitMessage("work", this.#heapBytes), stack: "" });
 		return { output: result.output, stop: this.#stop };
 	}
 
@@ -127,7 +129,10 @@ class QuickJsSandbox implements OpenSandbox {
 }
 
 function areSameScripts(left: readonly SandboxScript[], right: readonly SandboxScript[]): boolean {
-	return left.length === right.length && left.every(({ name, code }, index) => name === right[index]?.name && code === right[index].code);
+	return (
+		left.length === right.length &&
+		left.every(({ name, code }, index) => name === right[index]?.name && code === right[index].code)
+	);
 }
 
 export class QuickJsEngine implements SandboxEngine {

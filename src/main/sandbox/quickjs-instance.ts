@@ -1,15 +1,29 @@
 /**
- * One WebAssembly instance of the instrumented QuickJS: its imports, counters and memory. The imports give it no access to the host.
- * Its whole state is a `Snapshot`, so an instance that has restored one is indistinguishable from any other that has.
+ * One WebAssembly instance of the instrumented QuickJS: its imports, counters and memory. The imports give it no access
+ * to the host. Its whole state is a `Snapshot`, so an instance that has restored one is indistinguishable from any
+ * other that has.
  */
 import { sandboxLimits } from "./limits.ts";
-import { addresses, type counterNames, exportNames, importNames, pageBytes, type QuickJsFunctions } from "./quickjs-layout.ts";
+import {
+	addresses,
+	type counterNames,
+	exportNames,
+	importNames,
+	pageBytes,
+	type QuickJsFunctions,
+} from "./quickjs-layout.ts";
 
 /** The part of the WebAssembly API in use. Node's type declarations lack it. */
 declare const WebAssembly: {
 	readonly Module: new (bytes: Uint8Array) => QuickJsModule;
-	readonly Memory: new (pages: { readonly initial: number; readonly maximum: number }) => { readonly buffer: ArrayBuffer };
-	readonly Instance: new (module: QuickJsModule, imports: object) => { readonly exports: { readonly [name: string]: unknown } };
+	readonly Memory: new (pages: {
+		readonly initial: number;
+		readonly maximum: number;
+	}) => { readonly buffer: ArrayBuffer };
+	readonly Instance: new (
+		module: QuickJsModule,
+		imports: object,
+	) => { readonly exports: { readonly [name: string]: unknown } };
 	readonly RuntimeError: ErrorConstructor;
 };
 
@@ -21,7 +35,10 @@ export const isTrap = (error: unknown): error is Error => error instanceof WebAs
 
 export interface Snapshot {
 	readonly data: Uint8Array;
-	/** The used part of the stack, and the heap. Leftovers on the stack are included, in case the engine reads uninitialised memory. */
+	/**
+	 * The used part of the stack, and the heap. Leftovers on the stack are included, in case the engine reads
+	 * uninitialised memory.
+	 */
 	readonly stackAndHeap: Uint8Array;
 	readonly stackLow: number;
 	readonly heapPages: number;
@@ -56,10 +73,17 @@ export class QuickJsInstance {
 		const memory = new WebAssembly.Memory({ initial: memoryPages, maximum: memoryPages });
 		this.bytes = Buffer.from(memory.buffer);
 		this.words = new Int32Array(memory.buffer);
-		const { exports } = new WebAssembly.Instance(module, { [importNames.module]: { ...this.#importedFunctions(), [importNames.memory]: memory } });
-		this.functions = Object.fromEntries(Object.entries(exportNames).map(([name, minified]) => [name, exports[minified]])) as unknown as QuickJsFunctions;
+		const { exports } = new WebAssembly.Instance(module, {
+			[importNames.module]: { ...this.#importedFunctions(), [importNames.memory]: memory },
+		});
+		this.functions = Object.fromEntries(
+			Object.entries(exportNames).map(([name, minified]) => [name, exports[minified]]),
+		) as unknown as QuickJsFunctions;
 		this.counters = exports as Counters;
-		this.rejectionTracker = (exports.table as { grow(count: number, entry: unknown): number }).grow(1, exports.rejectionTracker);
+		this.rejectionTracker = (exports.table as { grow(count: number, entry: unknown): number }).grow(
+			1,
+			exports.rejectionTracker,
+		);
 		this.counters.stackLow.value = addresses.stackTop;
 		this.blank = this.save();
 	}
@@ -106,7 +130,13 @@ export class QuickJsInstance {
 			[importNames.environmentSizes]: (count: number, bytes: number): number => this.#zero([count, 4], [bytes, 4]),
 			[importNames.clock]: (_id: number, _precision: bigint, result: number): number => this.#zero([result, 8]),
 			[importNames.localTime]: (_seconds: bigint, result: number): number => this.#zero([result, 40]),
-			[importNames.callHost]: (first: number, second: number, third: number, fourth: number, functionId: number): number => {
+			[importNames.callHost]: (
+				first: number,
+				second: number,
+				third: number,
+				fourth: number,
+				functionId: number,
+			): number => {
 				this.host?.callHost(first, second, third, fourth, functionId);
 				return 0;
 			},

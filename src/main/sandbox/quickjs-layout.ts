@@ -1,20 +1,38 @@
 /**
- * Names and addresses in the pinned QuickJS build, whose imports and exports are minified. The names come from the package's
- * `emscripten-module.mjs`, the signatures from quickjs-emscripten's `c/interface.c`, and the offsets from QuickJS-ng 0.12.1.
+ * Names and addresses in the pinned QuickJS build, whose imports and exports are minified. The names come from the
+ * package's `emscripten-module.mjs`, the signatures from quickjs-emscripten's `c/interface.c`, and the offsets from
+ * QuickJS-ng 0.12.1.
  */
 
 /** The module's globals, in order. scripts/sandbox/instrument.ts adds all but the first. */
-export const counterNames = ["stackPointer", "fuel", "frameBytesLeft", "stackLow", "stackLimit", "heapPages", "programCounter", "scratch"] as const;
+export const counterNames = [
+	"stackPointer",
+	"fuel",
+	"frameBytesLeft",
+	"stackLow",
+	"stackLimit",
+	"heapPages",
+	"programCounter",
+	"scratch",
+] as const;
 
 export const pageBytes = 65_536;
 
 /** Linear memory holds the static data, then the stack, which grows downwards, then the heap. */
 export const addresses = { heapEndVariable: 96_576, dataEnd: 99_952, stackTop: 5_342_832 } as const;
 
-export const runtimeOffsets = { allocationCount: 20, collectionThreshold: 116, currentFrame: 156, rejectionTracker: 180 } as const;
+export const runtimeOffsets = {
+	allocationCount: 20,
+	collectionThreshold: 116,
+	currentFrame: 156,
+	rejectionTracker: 180,
+} as const;
 export const frameOffsets = { programCounter: 28 } as const;
 
-/** A `JSValue` is two words: the payload, then the tag. A tag outside `first` to `last` is part of a floating-point number. */
+/**
+ * A `JSValue` is two words: the payload, then the tag. A tag outside `first` to `last` is part of a floating-point
+ * number.
+ */
 export const tags = { first: -9, object: -1, exception: 6, last: 7 } as const;
 
 export const importNames = {
@@ -46,7 +64,14 @@ export interface QuickJsFunctions {
 	freeValue(context: number, value: number): void;
 	getProperty(context: number, object: number, name: number): number;
 	call(context: number, callee: number, self: number, argumentCount: number, argumentList: number): number;
-	evaluate(context: number, code: number, codeBytes: number, fileName: number, detectModule: number, flags: number): number;
+	evaluate(
+		context: number,
+		code: number,
+		codeBytes: number,
+		fileName: number,
+		detectModule: number,
+		flags: number,
+	): number;
 	/** Takes the pending exception if `value` is the exception marker. Otherwise returns 0. */
 	takeException(context: number, value: number): number;
 	isJobPending(runtime: number): number;

@@ -4,7 +4,11 @@ import { sandboxLimits } from "./limits.ts";
 
 const mebibyte = 1_048_576;
 
-export function limitMessage(reason: Exclude<SandboxStop["reason"], "exception">, heapBytes: number, fuel: number = sandboxLimits.callFuel): string {
+export function limitMessage(
+	reason: Exclude<SandboxStop["reason"], "exception">,
+	heapBytes: number,
+	fuel: number = sandboxLimits.callFuel,
+): string {
 	switch (reason) {
 		case "fuel":
 			return `The program ran ${fuel / 1_000_000} million instructions without waiting. Look for an endless loop.`;

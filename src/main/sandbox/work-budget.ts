@@ -1,4 +1,6 @@
-/** Limits a sandbox's work over simulation time, so that a program cannot stay just below the limits of a call forever. */
+/**
+ * Limits a sandbox's work over simulation time, so that a program cannot stay just below the limits of a call forever.
+ */
 import type { CallResult } from "./guest-call.ts";
 import { sandboxLimits } from "./limits.ts";
 
@@ -20,7 +22,9 @@ export class WorkBudget {
 		const cost = fuel + work.fuelPerCall + output.length * work.fuelPerOutput + outputBytes * work.fuelPerOutputByte;
 		this.#refilledAtUs = nowUs;
 		this.#workLeft = Math.min(work.reserveFuel, this.#workLeft + elapsedUs * work.fuelPerUs) - cost;
-		this.#longCallsLeft = Math.min(longCalls.reserveFuel, this.#longCallsLeft + elapsedUs * longCalls.fuelPerUs) - Math.max(0, fuel - longCalls.fromFuel);
+		this.#longCallsLeft =
+			Math.min(longCalls.reserveFuel, this.#longCallsLeft + elapsedUs * longCalls.fuelPerUs) -
+			Math.max(0, fuel - longCalls.fromFuel);
 		return this.#workLeft >= 0 && this.#longCallsLeft >= 0;
 	}
 }

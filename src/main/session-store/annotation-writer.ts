@@ -1,7 +1,13 @@
 /** Writes notes, answers and fields to a session. The session writer commits them. */
 import { canonicalJson, type JsonValue } from "../../shared/encoding/canonical-json.ts";
 import { assert } from "../../shared/errors.ts";
-import { type NoteChange, type SessionAnswer, type SessionFieldKey, type SessionNote, sessionLimits } from "../../shared/session/session.ts";
+import {
+	type NoteChange,
+	type SessionAnswer,
+	type SessionFieldKey,
+	type SessionNote,
+	sessionLimits,
+} from "../../shared/session/session.ts";
 import type { Database } from "../database/database.ts";
 import { deleteAnnotation, findNoteId, insertAnswer, insertNote, putField } from "./annotations.ts";
 
@@ -53,7 +59,10 @@ export class AnnotationWriter {
 	 * @throws QuorateError `usage` when the session has no such branch
 	 */
 	addAnswer(answer: Omit<SessionAnswer, "id">): number {
-		assert(Math.max(answer.question.length, answer.answer.length) * 3 <= sessionLimits.noteBytes, "The answer is too long");
+		assert(
+			Math.max(answer.question.length, answer.answer.length) * 3 <= sessionLimits.noteBytes,
+			"The answer is too long",
+		);
 		return this.#annotate(answer.branch, (database) => insertAnswer(database, this.#runId, answer));
 	}
 
@@ -63,7 +72,10 @@ export class AnnotationWriter {
 
 	/** Sets or replaces a field's value. */
 	setField(field: SessionFieldKey, value: JsonValue): void {
-		assert(canonicalJson(value).length * 3 <= sessionLimits.fieldBytes && field.name.length * 3 <= sessionLimits.nameBytes, "The field is too long");
+		assert(
+			canonicalJson(value).length * 3 <= sessionLimits.fieldBytes && field.name.length * 3 <= sessionLimits.nameBytes,
+			"The field is too long",
+		);
 		this.#annotate(0, (database) => putField(database, this.#runId, field, value));
 	}
 }

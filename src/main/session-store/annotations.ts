@@ -1,10 +1,16 @@
 /**
- * Storage of annotations: notes, answers, lab files and fields (key-value metadata). Rows are validated on read, as in rows.ts, and
- * one hash over all of them is part of the file's seal (see seal.ts).
+ * Storage of annotations: notes, answers, lab files and fields (key-value metadata). Rows are validated on read, as in
+ * rows.ts, and one hash over all of them is part of the file's seal (see seal.ts).
  */
 import { sameBytes } from "../../shared/encoding/bytes.ts";
 import { canonicalJson, type JsonValue } from "../../shared/encoding/canonical-json.ts";
-import { type LabFile, type SessionAnswer, type SessionFieldKey, type SessionNote, sessionLimits } from "../../shared/session/session.ts";
+import {
+	type LabFile,
+	type SessionAnswer,
+	type SessionFieldKey,
+	type SessionNote,
+	sessionLimits,
+} from "../../shared/session/session.ts";
 import type { Database, Row } from "../database/database.ts";
 import { anyNaN, isHash, isIntegerInRange, isText, readIntegerColumn, storedBranch } from "./rows.ts";
 import { SealHash, sha256 } from "./seal.ts";
@@ -27,12 +33,16 @@ export function insertNote(database: Database, run: number, note: Omit<SessionNo
 /** @returns the id of a note with exactly this content, or undefined */
 export function findNoteId(database: Database, run: number, note: Omit<SessionNote, "id">): number | undefined {
 	const sql = "SELECT id FROM notes WHERE branch = ? AND event_index = ? AND wall_ms = ? AND text = ? LIMIT 1";
-	return database.prepare(sql).get(storedBranch(run, note.branch), note.eventIndex, note.wallMs, note.text)?.id as number | undefined;
+	return database.prepare(sql).get(storedBranch(run, note.branch), note.eventIndex, note.wallMs, note.text)?.id as
+		| number
+		| undefined;
 }
 
 export function insertAnswer(database: Database, run: number, answer: Omit<SessionAnswer, "id">): number {
 	const sql = "INSERT INTO answers (branch, event_index, wall_ms, question, answer) VALUES (?, ?, ?, ?, ?)";
-	database.prepare(sql).run(storedBranch(run, answer.branch), answer.eventIndex, answer.wallMs, answer.question, answer.answer);
+	database
+		.prepare(sql)
+		.run(storedBranch(run, answer.branch), answer.eventIndex, answer.wallMs, answer.question, answer.answer);
 	return lastInsertId(database);
 }
 
@@ -54,18 +64,22 @@ function readCommonColumns(row: Row, run: number, afterId: number): Omit<Session
 	return anyNaN(Object.values(common)) ? undefined : common;
 }
 
-/** @returns the run's first note with an id above `afterId`, a message if it is invalid, or undefined if there is none */
+/**
+ * @returns the run's first note with an id above `afterId`, a message if it is invalid, or undefined if there is none
+ */
 export function noteRow(database: Database, run: number, afterId: number): SessionNote | string | undefined {
 	const where = "FROM notes WHERE id > ? AND branch >= ? AND branch < ? ORDER BY id LIMIT 1";
 	const bindings = [afterId, storedBranch(run, 0), storedBranch(run + 1, 0)] as const;
 	const size = database.prepare(`SELECT octet_length(text) AS text ${where}`).get(...bindings);
 	if (size === undefined) return undefined;
-	if (!isIntegerInRange(size.text, 0, sessionLimits.noteBytes)) return `the note after number ${afterId} has an invalid size`;
+	if (!isIntegerInRange(size.text, 0, sessionLimits.noteBytes))
+		return `the note after number ${afterId} has an invalid size`;
 	const row = database.prepare(`SELECT id, branch, event_index, wall_ms, text ${where}`).get(...bindings);
 	if (row === undefined) return undefined;
 	const common = readCommonColumns(row, run, afterId);
 	const { text } = row;
-	if (common === undefined || !isText(text, sessionLimits.noteBytes)) return `the note after number ${afterId} is unreadable`;
+	if (common === undefined || !isText(text, sessionLimits.noteBytes))
+		return `the note after number ${afterId} is unreadable`;
 	return { ...common, text };
 }
 
@@ -73,7 +87,9 @@ export function noteRow(database: Database, run: number, afterId: number): Sessi
 export function answerRow(database: Database, run: number, afterId: number): SessionAnswer | string | undefined {
 	const where = "FROM answers WHERE id > ? AND branch >= ? AND branch < ? ORDER BY id LIMIT 1";
 	const bindings = [afterId, storedBranch(run, 0), storedBranch(run + 1, 0)] as const;
-	const size = database.prepare(`SELECT octet_length(question) AS question, octet_length(answer) AS answer ${where}`).get(...bindings);
+	const size = database
+		.prepare(`SELECT octet_length(question) AS question, octet_length(answer) AS answer ${where}`)
+		.get(...bindings);
 	if (size === undefined) return undefined;
 	const { noteBytes } = sessionLimits;
 	if (!isIntegerInRange(size.question, 0, noteBytes) || !isIntegerInRange(size.answer, 0, noteBytes))
@@ -82,7 +98,8 @@ export function answerRow(database: Database, run: number, afterId: number): Ses
 	if (row === undefined) return undefined;
 	const common = readCommonColumns(row, run, afterId);
 	const { question, answer } = row;
-	if (common === undefined || !isText(question, noteBytes) || !isText(answer, noteBytes)) return `the answer after number ${afterId} is unreadable`;
+	if (common === undefined || !isText(question, noteBytes) || !isText(answer, noteBytes))
+		return `the answer after number ${afterId} is unreadable`;
 	return { ...common, question, answer };
 }
 
@@ -102,13 +119,17 @@ export function labFileRow(database: Database, run: number, path: string): LabFi
 	if (!isIntegerInRange(bytes, 0, sessionLimits.labFileBytes)) return `the lab file ${path} has an invalid size`;
 	const row = database.prepare(`SELECT checksum, content ${where}`).get(run, storedPath);
 	const { checksum, content } = row ?? {};
-	if (!(content instanceof Uint8Array) || !isHash(checksum) || !sameBytes(sha256(content), checksum)) return `the lab file ${path} does not match its checksum`;
+	if (!(content instanceof Uint8Array) || !isHash(checksum) || !sameBytes(sha256(content), checksum))
+		return `the lab file ${path} does not match its checksum`;
 	return { path, content };
 }
 
 export function labFilePaths(database: Database, run: number): readonly string[] {
-	const sql = "SELECT path FROM files WHERE run = ? AND octet_length(path) <= ? AND substr(path, 1, ?) = ? ORDER BY path LIMIT ?";
-	const rows = database.prepare(sql).all(run, sessionLimits.nameBytes, labFolder.length, labFolder, sessionLimits.labFiles);
+	const sql =
+		"SELECT path FROM files WHERE run = ? AND octet_length(path) <= ? AND substr(path, 1, ?) = ? ORDER BY path LIMIT ?";
+	const rows = database
+		.prepare(sql)
+		.all(run, sessionLimits.nameBytes, labFolder.length, labFolder, sessionLimits.labFiles);
 	return rows.map(({ path }) => String(path).slice(labFolder.length));
 }
 
@@ -118,7 +139,8 @@ export function filesAreIntact(database: Database): boolean {
 	for (let afterId = 0; ; ) {
 		const size = database.prepare(`SELECT id, octet_length(content) AS bytes ${nextRowClause}`).get(afterId);
 		if (size === undefined) return true;
-		if (!isIntegerInRange(size.id, afterId + 1) || !isIntegerInRange(size.bytes, 0, sessionLimits.labFileBytes)) return false;
+		if (!isIntegerInRange(size.id, afterId + 1) || !isIntegerInRange(size.bytes, 0, sessionLimits.labFileBytes))
+			return false;
 		const { checksum, content } = database.prepare(`SELECT checksum, content ${nextRowClause}`).get(afterId) ?? {};
 		if (!(content instanceof Uint8Array) || !isHash(checksum) || !sameBytes(sha256(content), checksum)) return false;
 		afterId = size.id;
@@ -139,7 +161,10 @@ export function putField(database: Database, run: number, field: SessionFieldKey
 	// UPDATE instead of DELETE and INSERT, to preserve the columns of later versions.
 	const exists = database.prepare(`SELECT id FROM fields ${where} LIMIT 1`).get(...bindings) !== undefined;
 	if (exists) database.prepare(`UPDATE fields SET value = ? ${where}`).run(canonicalJson(value), ...bindings);
-	else database.prepare("INSERT INTO fields (subject, of, name, value) VALUES (?, ?, ?, ?)").run(...bindings, canonicalJson(value));
+	else
+		database
+			.prepare("INSERT INTO fields (subject, of, name, value) VALUES (?, ?, ?, ?)")
+			.run(...bindings, canonicalJson(value));
 }
 
 /** @returns undefined if the field is missing or unreadable */
@@ -166,8 +191,14 @@ type SealedTables = readonly (readonly [table: string, sql: string])[];
 /** In hash order. A checkpoint's `state` and a file's `content` are covered by their checksums. */
 const sealedTablesInFormat1: SealedTables = [
 	["notes", "SELECT id, branch, event_index, wall_ms, text FROM notes WHERE id > ? ORDER BY id LIMIT 1"],
-	["answers", "SELECT id, branch, event_index, wall_ms, question, answer FROM answers WHERE id > ? ORDER BY id LIMIT 1"],
-	["checkpoints", "SELECT id, branch, event_index, at_us, kind, raw_bytes, checksum FROM checkpoints WHERE id > ? ORDER BY id LIMIT 1"],
+	[
+		"answers",
+		"SELECT id, branch, event_index, wall_ms, question, answer FROM answers WHERE id > ? ORDER BY id LIMIT 1",
+	],
+	[
+		"checkpoints",
+		"SELECT id, branch, event_index, at_us, kind, raw_bytes, checksum FROM checkpoints WHERE id > ? ORDER BY id LIMIT 1",
+	],
 ];
 const sealedTables: SealedTables = [
 	...sealedTablesInFormat1,

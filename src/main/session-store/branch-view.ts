@@ -18,7 +18,13 @@ export function createBranchView(checked: CheckedBranch, isIntact: boolean): Bra
 	if (isIntact) {
 		const verdicts = readVerdicts(row.verdicts);
 		if (verdicts instanceof QuorateError) throw verdicts;
-		const head = { eventCount: row.eventCount, untilUs: row.untilUs, digest: row.digest, finished: row.finished === 1, verdicts };
+		const head = {
+			eventCount: row.eventCount,
+			untilUs: row.untilUs,
+			digest: row.digest,
+			finished: row.finished === 1,
+			verdicts,
+		};
 		return { branch, parent, forkIndex, forkUs, name: row.name, head, checked, readable: row.eventCount };
 	}
 	// Only a branch's own blocks authenticate its fork point.
@@ -30,6 +36,12 @@ export function createBranchView(checked: CheckedBranch, isIntact: boolean): Bra
 function createPrefixView(checked: CheckedBranch, readable: number): BranchView {
 	const { branch, parent, forkIndex, forkUs } = checked.row;
 	const digest = checked.lastBlock?.digest ?? new Uint8Array(32);
-	const head = { eventCount: readable, untilUs: checked.lastBlock?.untilUs ?? 0, digest, finished: false, verdicts: [] };
+	const head = {
+		eventCount: readable,
+		untilUs: checked.lastBlock?.untilUs ?? 0,
+		digest,
+		finished: false,
+		verdicts: [],
+	};
 	return { branch, parent, forkIndex, forkUs, name: "", head, checked, readable };
 }

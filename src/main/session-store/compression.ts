@@ -1,9 +1,9 @@
 /**
- * Converts between log words and stored blobs: splits records into parts of bounded size, and compresses and decompresses them.
- * Independent of SQLite.
+ * Converts between log words and stored blobs: splits records into parts of bounded size, and compresses and
+ * decompresses them. Independent of SQLite.
  *
- * At detail `full`, records are stored back to back. At other details, each is prefixed with one word, its offset in the block.
- * Words are little-endian.
+ * At detail `full`, records are stored back to back. At other details, each is prefixed with one word, its offset in
+ * the block. Words are little-endian.
  */
 import { constants as zlib, zstdCompressSync, zstdDecompressSync } from "node:zlib";
 import { assert, QuorateError } from "../../shared/errors.ts";
@@ -29,8 +29,18 @@ export interface PackedBlock extends SealedBlock {
 /** Level 1, because the recorder must keep up with the kernel. */
 const compressionOptions = { params: { [zlib.ZSTD_c_compressionLevel]: 1 } };
 
-function packPart(selection: SelectedRecords, fromWord: number, toWord: number, firstOffset: number, storedCount: number): PackedPart {
-	const raw = new Uint8Array(selection.words.buffer, selection.words.byteOffset + fromWord * 4, (toWord - fromWord) * 4);
+function packPart(
+	selection: SelectedRecords,
+	fromWord: number,
+	toWord: number,
+	firstOffset: number,
+	storedCount: number,
+): PackedPart {
+	const raw = new Uint8Array(
+		selection.words.buffer,
+		selection.words.byteOffset + fromWord * 4,
+		(toWord - fromWord) * 4,
+	);
 	const records = new Uint8Array(zstdCompressSync(raw, compressionOptions));
 	return { firstOffset, storedCount, rawBytes: raw.length, checksum: sha256(records), records };
 }
@@ -40,14 +50,16 @@ export function packRecords(selection: SelectedRecords): PackedPart[] {
 	const { words, wordCount, prefixed } = selection;
 	if (selection.storedCount === 0) return [];
 	const prefixWords = prefixed ? 1 : 0;
-	if (wordCount * 4 <= sessionLimits.partBytesWanted) return [packPart(selection, 0, wordCount, prefixed ? (words[0] as number) : 0, selection.storedCount)];
+	if (wordCount * 4 <= sessionLimits.partBytesWanted)
+		return [packPart(selection, 0, wordCount, prefixed ? (words[0] as number) : 0, selection.storedCount)];
 	const parts: PackedPart[] = [];
 	let fromWord = 0;
 	let firstOffset = prefixed ? (words[0] as number) : 0;
 	let recordsInPart = 0;
 	for (let offset = 0, index = 0; offset < wordCount; index++) {
 		const end = offset + prefixWords + (words[offset + prefixWords + recordLengthWord] as number);
-		if ((end - offset) * 4 > sessionLimits.partBytes) throw new QuorateError("internal", "an event is too large for a session");
+		if ((end - offset) * 4 > sessionLimits.partBytes)
+			throw new QuorateError("internal", "an event is too large for a session");
 		if (recordsInPart > 0 && (end - fromWord) * 4 > sessionLimits.partBytesWanted) {
 			parts.push(packPart(selection, fromWord, offset, firstOffset, recordsInPart));
 			fromWord = offset;
@@ -69,7 +81,11 @@ export function packRecords(selection: SelectedRecords): PackedPart[] {
 export function unpack(records: Uint8Array, rawBytes: number): Int32Array | undefined {
 	if (rawBytes <= 0 || rawBytes % 4 !== 0 || rawBytes > sessionLimits.partBytes) return undefined;
 	try {
-		const options = { maxOutputLength: rawBytes, chunkSize: Math.max(rawBytes, 64), params: { [zlib.ZSTD_d_windowLogMax]: 23 } };
+		const options = {
+			maxOutputLength: rawBytes,
+			chunkSize: Math.max(rawBytes, 64),
+			params: { [zlib.ZSTD_d_windowLogMax]: 23 },
+		};
 		const raw = zstdDecompressSync(records, options);
 		if (raw.length !== rawBytes) return undefined;
 		if (raw.byteOffset % 4 === 0) return new Int32Array(raw.buffer, raw.byteOffset, rawBytes / 4);

@@ -32,7 +32,8 @@ function startRecording(): DirectRecorder {
 	return recorder;
 }
 
-const close = (recorder: DirectRecorder): void => recorder.close({ untilUs: 1_000_000_000, finished: true, verdicts: [] });
+const close = (recorder: DirectRecorder): void =>
+	recorder.close({ untilUs: 1_000_000_000, finished: true, verdicts: [] });
 
 function readSummary(file: string) {
 	const session = openSession(file);

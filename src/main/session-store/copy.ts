@@ -1,6 +1,6 @@
 /**
- * Copies a session while it may be in use. The copy goes through SQLite because on POSIX systems, closing any other descriptor of
- * the file releases all of the process's locks on it, which would endanger its other readers and writers.
+ * Copies a session while it may be in use. The copy goes through SQLite because on POSIX systems, closing any other
+ * descriptor of the file releases all of the process's locks on it, which would endanger its other readers and writers.
  */
 import { constants, copyFileSync, existsSync, rmSync } from "node:fs";
 import { basename } from "node:path";
@@ -9,9 +9,9 @@ import { Database, isCorruptionError, needsCopy, translateError } from "../datab
 import { sidecarSuffixes } from "../files/identity.ts";
 
 /**
- * Produces a single file: a journal or WAL left by a killed run is applied to the copy. Falls back to a byte copy if SQLite cannot
- * read the file in place (in a read-only location, for example) or the database is corrupt. The byte copy of a corrupt database
- * keeps its journal files beside it.
+ * Produces a single file: a journal or WAL left by a killed run is applied to the copy. Falls back to a byte copy if
+ * SQLite cannot read the file in place (in a read-only location, for example) or the database is corrupt. The byte copy
+ * of a corrupt database keeps its journal files beside it.
  * @param target must not exist
  * @throws QuorateError `disk-full`, `session-locked` or `session-not-found`; the partial copy is removed
  */
@@ -46,7 +46,8 @@ async function copyPages(path: string, target: string): Promise<unknown> {
 }
 
 function copyBytes(path: string, target: string): void {
-	for (const suffix of ["-wal", "-journal", ""]) if (existsSync(path + suffix)) copyFileSync(path + suffix, target + suffix, constants.COPYFILE_EXCL);
+	for (const suffix of ["-wal", "-journal", ""])
+		if (existsSync(path + suffix)) copyFileSync(path + suffix, target + suffix, constants.COPYFILE_EXCL);
 }
 
 function mergeJournal(path: string): void {

@@ -21,7 +21,9 @@ test("commits are synced to disk, in both new and reopened files", () => {
 	for (const openWriter of [() => SessionWriter.create(path, syntheticSession()), () => SessionWriter.open(path)]) {
 		open.mockClear();
 		const writer = openWriter();
-		const [database] = open.mock.results.filter(({ type, value }) => type === "return" && value.path === path).slice(-1);
+		const [database] = open.mock.results
+			.filter(({ type, value }) => type === "return" && value.path === path)
+			.slice(-1);
 		settings.push([database?.value.pragma("journal_mode"), database?.value.pragma("synchronous")]);
 		writer.close();
 	}
@@ -41,7 +43,14 @@ test.each([
 		},
 	],
 	["SQLITE_IOERR_FSYNC", { code: "disk-full", kept: "The run is saved up to the last successful write." }],
-	["SQLITE_IOERR_READ", { code: "session-not-found", message: "The disk cannot read /stick/run.quorate", kept: "The file was not changed." }],
+	[
+		"SQLITE_IOERR_READ",
+		{
+			code: "session-not-found",
+			message: "The disk cannot read /stick/run.quorate",
+			kept: "The file was not changed.",
+		},
+	],
 	["SQLITE_IOERR_SHORT_READ", { code: "session-damaged" }],
 ])("an I/O error is not reported as a damaged session: %s", (code, expected) => {
 	expect(translateError(sqliteError(code), "/stick/run.quorate")).toMatchObject(expected);

@@ -69,7 +69,10 @@ export class EventScanner {
 	*records(query: EventQuery): Generator<StoredEvent> {
 		const { branch = 0, fromUs = 0, toUs = Number.POSITIVE_INFINITY } = query;
 		const { readable } = this.#source.branch(branch);
-		const fromIndex = Math.max(query.fromIndex ?? 0, fromUs > 0 ? this.#findBlockByTime(branch, readable, fromUs) * blockEvents : 0);
+		const fromIndex = Math.max(
+			query.fromIndex ?? 0,
+			fromUs > 0 ? this.#findBlockByTime(branch, readable, fromUs) * blockEvents : 0,
+		);
 		const toIndex = Math.min(query.toIndex ?? readable - 1, readable - 1);
 		for (let block = Math.floor(fromIndex / blockEvents); block * blockEvents <= toIndex; block++) {
 			const { ownerBranch, row } = this.#block(branch, block);
@@ -111,11 +114,21 @@ export class EventScanner {
 			records: partRecords(this.#source.database, storedBranchId, block, part),
 		}));
 		const sealedPart = typeof row === "object" && row.eventCount >= eventCount ? row.parts[part] : undefined;
-		if (typeof row !== "object" || sealedPart === undefined || records === undefined || !sameBytes(sha256(records), sealedPart.checksum))
+		if (
+			typeof row !== "object" ||
+			sealedPart === undefined ||
+			records === undefined ||
+			!sameBytes(sha256(records), sealedPart.checksum)
+		)
 			throw this.#source.damagedError(`the records of block ${block} do not match their checksum`);
 		const words = unpack(records, sealedPart.rawBytes);
 		if (words === undefined) throw this.#source.damagedError(`the records of block ${block} cannot be unpacked`);
-		return { words, firstOffset: sealedPart.firstOffset, storedCount: sealedPart.storedCount, eventCount: row.eventCount };
+		return {
+			words,
+			firstOffset: sealedPart.firstOffset,
+			storedCount: sealedPart.storedCount,
+			eventCount: row.eventCount,
+		};
 	}
 
 	/** Resolves a block of a branch to the ancestor that stores it. */
@@ -124,7 +137,9 @@ export class EventScanner {
 		while (block < view.checked.firstBlock) view = this.#source.branch(view.parent);
 		const { lastBlock } = view.checked;
 		if (lastBlock?.block === block) return { ownerBranch: view.branch, row: lastBlock };
-		const row = this.#source.read(() => blockRow(this.#source.database, storedBranch(this.#source.run, view.branch), block));
+		const row = this.#source.read(() =>
+			blockRow(this.#source.database, storedBranch(this.#source.run, view.branch), block),
+		);
 		if (typeof row !== "object") throw this.#source.damagedError(row ?? `block ${block} is missing`);
 		return { ownerBranch: view.branch, row };
 	}

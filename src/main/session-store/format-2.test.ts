@@ -61,7 +61,9 @@ function record(file: string, { seed, eventCount }: { readonly seed: number; rea
 }
 
 const readEvents = (session: Session): string[] =>
-	[...session.events()].map(({ index, words, start }) => `${index} ${words.slice(start, start + (words[start + 1] as number))}`);
+	[...session.events()].map(
+		({ index, words, start }) => `${index} ${words.slice(start, start + (words[start + 1] as number))}`,
+	);
 
 describe("a session of format 2", () => {
 	beforeEach(() => record(path, { seed: 7, eventCount: 1_500 }));
@@ -85,13 +87,18 @@ describe("a session of format 2", () => {
 			writer.annotations.setField(markField(answerId), 3);
 			return answerId;
 		});
-		expect(withSession(path, (session) => [[...session.answers()], session.field(personField), session.field(markField(id))])).toEqual([
-			[{ id, ...answer }],
-			"Ada Lovelace",
-			3,
-		]);
+		expect(
+			withSession(path, (session) => [
+				[...session.answers()],
+				session.field(personField),
+				session.field(markField(id)),
+			]),
+		).toEqual([[{ id, ...answer }], "Ada Lovelace", 3]);
 		withWriter(path, (writer) => writer.annotations.removeAnswer(id));
-		expect(withSession(path, (session) => [[...session.answers()], session.field(markField(id))])).toEqual([[], undefined]);
+		expect(withSession(path, (session) => [[...session.answers()], session.field(markField(id))])).toEqual([
+			[],
+			undefined,
+		]);
 	});
 
 	it("detects an altered lab file", () => {
@@ -106,12 +113,20 @@ describe("a session of format 2", () => {
 		second.annotations.addNote({ ...note, text: "of the second" });
 		second.close();
 		withWriter(path, (writer) => writer.annotations.addNote(note));
-		expect(withSession(path, (session) => [session.runCount, session.header.seed, [...session.notes()].map(({ text }) => text)])).toEqual([2, 7, ["seen"]]);
-		expect(withSession(path, (session) => [session.run, session.header.seed, [...session.notes()].map(({ text }) => text)], 1)).toEqual([
-			1,
-			8,
-			["of the second"],
-		]);
+		expect(
+			withSession(path, (session) => [
+				session.runCount,
+				session.header.seed,
+				[...session.notes()].map(({ text }) => text),
+			]),
+		).toEqual([2, 7, ["seen"]]);
+		expect(
+			withSession(
+				path,
+				(session) => [session.run, session.header.seed, [...session.notes()].map(({ text }) => text)],
+				1,
+			),
+		).toEqual([1, 8, ["of the second"]]);
 		expect(() => openSession(path, { run: 2 })).toThrow("Run not found: 2");
 	});
 
@@ -153,7 +168,11 @@ const futureTablesSql =
 function writeAsLaterVersion(file: string): void {
 	const database = Database.open(file, "write");
 	database.execute(`${futureColumnsSql}; ${futureTablesSql}`);
-	const session = database.prepare("SELECT header, lab, plan FROM session WHERE id = 0").get() as { header: string; lab: string; plan: string };
+	const session = database.prepare("SELECT header, lab, plan FROM session WHERE id = 0").get() as {
+		header: string;
+		lab: string;
+		plan: string;
+	};
 	const header = canonicalJson({ ...JSON.parse(session.header), mood: "good" });
 	const plan = canonicalJson({ ...JSON.parse(session.plan), weather: { wind: 3 } });
 	database.prepare("UPDATE session SET header = ?, plan = ? WHERE id = 0").run(header, plan);
@@ -175,7 +194,12 @@ function writeAsLaterVersion(file: string): void {
 describe("data added by a later version", () => {
 	const readFutureRows = (): unknown[] => {
 		const database = Database.open(path, "read");
-		const sqls = ["SELECT id, subject, name, since FROM fields", "SELECT * FROM files", "SELECT header, plan FROM session", "SELECT * FROM drawings"];
+		const sqls = [
+			"SELECT id, subject, name, since FROM fields",
+			"SELECT * FROM files",
+			"SELECT header, plan FROM session",
+			"SELECT * FROM drawings",
+		];
 		const rows = sqls.map((sql) => database.prepare(sql).all());
 		database.close();
 		return rows;
@@ -193,11 +217,9 @@ describe("data added by a later version", () => {
 			writer.annotations.setField(personField, "Grace");
 		});
 		expect(readFutureRows()).toEqual(before);
-		expect(withSession(path, (session) => [session.unknownFields, [...session.notes()].length, session.field(personField)])).toEqual([
-			["mood", "weather"],
-			1,
-			"Grace",
-		]);
+		expect(
+			withSession(path, (session) => [session.unknownFields, [...session.notes()].length, session.field(personField)]),
+		).toEqual([["mood", "weather"], 1, "Grace"]);
 	});
 
 	it("is covered by the seal", () => {
@@ -219,7 +241,14 @@ describe("a session of format 1", () => {
 	beforeEach(() => copyFileSync(join(import.meta.dirname, "../../../test/sessions/format-1.quorate"), path));
 
 	it("is migrated on the first write and keeps its content", () => {
-		const readContent = (session: Session) => [session.header, session.plan, session.labText, session.branches, readEvents(session), [...session.commands()]];
+		const readContent = (session: Session) => [
+			session.header,
+			session.plan,
+			session.labText,
+			session.branches,
+			readEvents(session),
+			[...session.commands()],
+		];
 		const before = withSession(path, readContent);
 		expect(readFormatVersion()).toBe(1);
 		withWriter(path, (writer) => writer.annotations.setField(personField, "Ada"));

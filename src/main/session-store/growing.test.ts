@@ -95,12 +95,17 @@ it("an open iterator continues after a refresh", () => {
 	advanceTo(400_000);
 	const refreshed = session.refresh();
 	expect(refreshed?.head().eventCount).toBeGreaterThan(eventCount);
-	expect([...before, ...[...events].map(({ index }) => index)]).toEqual(Array.from({ length: eventCount }, (_, i) => i));
+	expect([...before, ...[...events].map(({ index }) => index)]).toEqual(
+		Array.from({ length: eventCount }, (_, i) => i),
+	);
 	refreshed?.close();
 });
 
 it.each([
-	["whose new block was altered", "UPDATE blocks SET until_us = until_us + 1 WHERE block = (SELECT max(block) FROM blocks)"],
+	[
+		"whose new block was altered",
+		"UPDATE blocks SET until_us = until_us + 1 WHERE block = (SELECT max(block) FROM blocks)",
+	],
 	["whose head was altered", "UPDATE branches SET event_count = event_count - 1"],
 	["whose seal was altered", "UPDATE seal SET value = zeroblob(32)"],
 	["with a forged command", "INSERT INTO commands VALUES (0, 99, 5, 'user', 'crash web-1', zeroblob(32))"],

@@ -24,7 +24,17 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }));
 /** Anyone who can write a file can also seal it, so a file with valid checksums may have arbitrary records. */
 function forge(path: string, detail: (typeof sessionDetails)[number], block: Partial<PackedBlock>): void {
 	const writer = SessionWriter.create(path, syntheticSession({ detail }));
-	writer.writeBlock(0, { block: 0, eventCount: 1, storedCount: 1, fromUs: 0, untilUs: 0, digest: new Uint8Array(32), parts: [], complete: true, ...block });
+	writer.writeBlock(0, {
+		block: 0,
+		eventCount: 1,
+		storedCount: 1,
+		fromUs: 0,
+		untilUs: 0,
+		digest: new Uint8Array(32),
+		parts: [],
+		complete: true,
+		...block,
+	});
 	writer.close();
 }
 
@@ -43,7 +53,12 @@ const plausibleWords = fc
 		fc.oneof(
 			fc.integer({ min: -(2 ** 31), max: 2 ** 31 - 1 }).map((word) => [word]),
 			fc
-				.tuple(fc.constantFrom(...eventKinds), fc.nat(12), fc.nat(40), fc.array(fc.integer({ min: -2, max: 70 }), { maxLength: 24 }))
+				.tuple(
+					fc.constantFrom(...eventKinds),
+					fc.nat(12),
+					fc.nat(40),
+					fc.array(fc.integer({ min: -2, max: 70 }), { maxLength: 24 }),
+				)
 				.map(([kind, offset, bodyBytes, rest]) => {
 					const { id, fixedWords, bodyLengthWord } = layoutOf(kind);
 					const words = [offset, id, fixedWords + (bodyLengthWord < 0 ? 0 : Math.ceil(bodyBytes / 4)), ...rest];
@@ -58,18 +73,23 @@ const plausibleWords = fc
 it("forged records are either read or rejected as damaged", async () => {
 	let fileCount = 0;
 	await fc.assert(
-		fc.asyncProperty(plausibleWords, fc.integer({ min: 1, max: 8 }), fc.constantFrom(...sessionDetails), async (words, storedCount, detail) => {
-			const path = join(folder, `${fileCount++}.quorate`);
-			const [part] = packRecords({ words, wordCount: words.length, storedCount: 1, prefixed: true });
-			if (part === undefined) throw new Error("expected one part");
-			forge(path, detail, { eventCount: 8, storedCount, parts: [{ ...part, firstOffset: 0, storedCount }] });
-			try {
-				await readEverything(path);
-			} catch (error) {
-				if (!(error instanceof QuorateError && error.code === "session-damaged")) throw error;
-			}
-			rmSync(path);
-		}),
+		fc.asyncProperty(
+			plausibleWords,
+			fc.integer({ min: 1, max: 8 }),
+			fc.constantFrom(...sessionDetails),
+			async (words, storedCount, detail) => {
+				const path = join(folder, `${fileCount++}.quorate`);
+				const [part] = packRecords({ words, wordCount: words.length, storedCount: 1, prefixed: true });
+				if (part === undefined) throw new Error("expected one part");
+				forge(path, detail, { eventCount: 8, storedCount, parts: [{ ...part, firstOffset: 0, storedCount }] });
+				try {
+					await readEverything(path);
+				} catch (error) {
+					if (!(error instanceof QuorateError && error.code === "session-damaged")) throw error;
+				}
+				rmSync(path);
+			},
+		),
 		{ seed: 21, numRuns: 150 },
 	);
 });
@@ -77,7 +97,9 @@ it("forged records are either read or rejected as damaged", async () => {
 it("a decompression bomb is rejected without being decompressed", async () => {
 	const path = join(folder, "bomb.quorate");
 	const records = new Uint8Array(zstdCompressSync(new Uint8Array(300_000_000)));
-	forge(path, "full", { parts: [{ firstOffset: 0, storedCount: 1, rawBytes: 64, checksum: sha256(records), records }] });
+	forge(path, "full", {
+		parts: [{ firstOffset: 0, storedCount: 1, rawBytes: 64, checksum: sha256(records), records }],
+	});
 	const before = process.memoryUsage().arrayBuffers;
 	await expect(readEverything(path)).rejects.toMatchObject({ code: "session-damaged" });
 	expect(process.memoryUsage().arrayBuffers - before).toBeLessThan(50_000_000);

@@ -1,9 +1,9 @@
 /**
- * Checks a session file before it is read, and determines how much of a damaged file can be trusted. Never writes. A "seal" is a
- * value of a hash chain; see seal.ts.
+ * Checks a session file before it is read, and determines how much of a damaged file can be trusted. Never writes. A
+ * "seal" is a value of a hash chain; see seal.ts.
  *
- * Order matters: no table is queried until the schema is known to match exactly. Every hash chain starts at the root (header, lab
- * and plan), so an intact link authenticates everything before it.
+ * Order matters: no table is queried until the schema is known to match exactly. Every hash chain starts at the root
+ * (header, lab and plan), so an intact link authenticates everything before it.
  */
 
 import { blockEvents } from "../../core/log-sink.ts";
@@ -14,9 +14,26 @@ import type { Plan } from "../../shared/plan/plan.ts";
 import { type DamagedPart, type SessionHeader, sessionLimits } from "../../shared/session/session.ts";
 import { type Database, notASessionError, sanitiseText, translateError } from "../database/database.ts";
 import { annotationsDigest, filesAreIntact } from "./annotations.ts";
-import { allBranches, type BlockRow, blockRow, branchCount, branchRow, commandRow, partRecords, runCount, storedBranch } from "./rows.ts";
+import {
+	allBranches,
+	type BlockRow,
+	blockRow,
+	branchCount,
+	branchRow,
+	commandRow,
+	partRecords,
+	runCount,
+	storedBranch,
+} from "./rows.ts";
 import { applicationId, isKnownFormat, matchesFormat, type SchemaRow, schemaVersion } from "./schema.ts";
-import { type BranchRow, computeBlockSeal, computeCommandSeal, computeRootSeal, computeSessionSeal, sha256 } from "./seal.ts";
+import {
+	type BranchRow,
+	computeBlockSeal,
+	computeCommandSeal,
+	computeRootSeal,
+	computeSessionSeal,
+	sha256,
+} from "./seal.ts";
 import { readHeader, readPlan, type StoredHeader } from "./session-json.ts";
 
 /** `full` verifies every byte of the log. `structure` skips the records, which are verified when read. */
@@ -90,14 +107,20 @@ function readFormatVersion(database: Database, path: string): number {
 	if (database.pragma("application_id") !== applicationId) throw notASessionError(path);
 	const version = database.pragma("user_version");
 	if (isKnownFormat(version)) return version;
-	throw new QuorateError("session-unsupported", `${path} has session format ${version}; this version of Quorate reads formats up to ${schemaVersion}`, {
-		kept: "The file was not changed.",
-		advice: "Open it with a newer version of Quorate.",
-	});
+	throw new QuorateError(
+		"session-unsupported",
+		`${path} has session format ${version}; this version of Quorate reads formats up to ${schemaVersion}`,
+		{
+			kept: "The file was not changed.",
+			advice: "Open it with a newer version of Quorate.",
+		},
+	);
 }
 
 function checkSchema(database: Database, path: string, formatVersion: number): void {
-	const rows = database.prepare("SELECT type, name, tbl_name, sql FROM sqlite_schema LIMIT ?").all(schemaRowsMax + 1) as readonly unknown[];
+	const rows = database
+		.prepare("SELECT type, name, tbl_name, sql FROM sqlite_schema LIMIT ?")
+		.all(schemaRowsMax + 1) as readonly unknown[];
 	if (rows.length > schemaRowsMax || !matchesFormat(rows as readonly SchemaRow[], formatVersion))
 		throw damagedError(path, "its tables are not those of a session");
 }
@@ -112,14 +135,21 @@ function quickCheck(database: Database, reasons: string[]): void {
 }
 
 function readTexts(database: Database, path: string, run: number): { header: string; lab: string; plan: string } {
-	const sql = "SELECT octet_length(header) AS header, octet_length(lab) AS lab, octet_length(plan) AS plan FROM session WHERE id = ?";
+	const sql =
+		"SELECT octet_length(header) AS header, octet_length(lab) AS lab, octet_length(plan) AS plan FROM session WHERE id = ?";
 	const sizes = database.prepare(sql).get(run);
 	const { headerBytes, labBytes, planBytes } = sessionLimits;
 	const fits = (size: unknown, max: number) => typeof size === "number" && size <= max;
-	if (sizes === undefined || !fits(sizes.header, headerBytes) || !fits(sizes.lab, labBytes) || !fits(sizes.plan, planBytes))
+	if (
+		sizes === undefined ||
+		!fits(sizes.header, headerBytes) ||
+		!fits(sizes.lab, labBytes) ||
+		!fits(sizes.plan, planBytes)
+	)
 		throw damagedError(path, "its header is missing or has an invalid size");
 	const row = database.prepare("SELECT header, lab, plan FROM session WHERE id = ?").get(run);
-	if (typeof row?.header !== "string" || typeof row.lab !== "string" || typeof row.plan !== "string") throw damagedError(path, "its header is not text");
+	if (typeof row?.header !== "string" || typeof row.lab !== "string" || typeof row.plan !== "string")
+		throw damagedError(path, "its header is not text");
 	return { header: row.header, lab: row.lab, plan: row.plan };
 }
 
@@ -152,7 +182,11 @@ interface ChainResult extends BlockLink {
 }
 
 /** Follows a branch's block chain from `from` until it ends or a link is broken. */
-function followBlocks(database: Database, branch: number, { run, firstBlock, from, depth }: FollowOptions): ChainResult {
+function followBlocks(
+	database: Database,
+	branch: number,
+	{ run, firstBlock, from, depth }: FollowOptions,
+): ChainResult {
 	const storedBranchId = storedBranch(run, branch);
 	let { seal, last } = from;
 	let lastFull = from;
@@ -164,9 +198,13 @@ function followBlocks(database: Database, branch: number, { run, firstBlock, fro
 		if (row === undefined) return end(undefined);
 		if (typeof row === "string") return end(row);
 		if (last !== undefined && last.eventCount < blockEvents) return end(`block ${block} follows one that is not full`);
-		if (!sameBytes(row.seal, computeBlockSeal(seal, branch, row))) return end(`block ${block} does not match its checksum`);
+		if (!sameBytes(row.seal, computeBlockSeal(seal, branch, row)))
+			return end(`block ${block} does not match its checksum`);
 		const recordsResult = depth === "structure" || tryRead(() => recordsAreIntact(database, storedBranchId, row));
-		if (recordsResult !== true) return end(typeof recordsResult === "string" ? recordsResult : `the records of block ${block} do not match their checksum`);
+		if (recordsResult !== true)
+			return end(
+				typeof recordsResult === "string" ? recordsResult : `the records of block ${block} do not match their checksum`,
+			);
 		seal = row.seal;
 		last = row;
 		if (row.eventCount === blockEvents) lastFull = { blocks: blocks + 1, seal, last };
@@ -181,14 +219,20 @@ interface FollowOptions {
 	readonly depth: CheckDepth;
 }
 
-function followCommands(database: Database, branch: number, run: number, from: CommandLink): CommandLink & { readonly problem: string | undefined } {
+function followCommands(
+	database: Database,
+	branch: number,
+	run: number,
+	from: CommandLink,
+): CommandLink & { readonly problem: string | undefined } {
 	let { seal, sequence } = from;
 	for (let { commands } = from; ; commands++) {
 		const end = (problem: string | undefined) => ({ commands, seal, sequence, problem });
 		if (commands >= sessionLimits.commands) return end("there are too many commands");
 		const row = tryRead(() => commandRow(database, storedBranch(run, branch), sequence));
 		if (row === undefined || typeof row === "string") return end(row);
-		if (!sameBytes(row.seal, computeCommandSeal(seal, branch, row))) return end(`command ${row.sequence} does not match its checksum`);
+		if (!sameBytes(row.seal, computeCommandSeal(seal, branch, row)))
+			return end(`command ${row.sequence} does not match its checksum`);
 		seal = row.seal;
 		sequence = row.sequence;
 	}
@@ -247,21 +291,47 @@ function checkBranch(
 		return undefined;
 	}
 	const previous = known.get(branch);
-	const chain = followBlocks(database, branch, { run, firstBlock, from: previous?.lastFullBlock ?? { blocks: 0, seal: startSeal, last: undefined }, depth });
-	const commands = followCommands(database, branch, run, previous?.lastCommand ?? { commands: 0, seal: root, sequence: -1 });
+	const chain = followBlocks(database, branch, {
+		run,
+		firstBlock,
+		from: previous?.lastFullBlock ?? { blocks: 0, seal: startSeal, last: undefined },
+		depth,
+	});
+	const commands = followCommands(
+		database,
+		branch,
+		run,
+		previous?.lastCommand ?? { commands: 0, seal: root, sequence: -1 },
+	);
 	if (chain.problem !== undefined) report(chain.problem);
-	else if (chain.blocks !== row.blockCount || !sameBytes(chain.seal, row.blockSeal)) report("its blocks do not match its header");
-	else if (chain.last !== undefined && (row.eventCount !== chain.last.block * blockEvents + chain.last.eventCount || !sameBytes(row.digest, chain.last.digest)))
+	else if (chain.blocks !== row.blockCount || !sameBytes(chain.seal, row.blockSeal))
+		report("its blocks do not match its header");
+	else if (
+		chain.last !== undefined &&
+		(row.eventCount !== chain.last.block * blockEvents + chain.last.eventCount ||
+			!sameBytes(row.digest, chain.last.digest))
+	)
 		report("its header does not match its last block");
 	if (commands.problem !== undefined) report(commands.problem, "commands");
-	else if (commands.commands !== row.commandCount || !sameBytes(commands.seal, row.commandSeal)) report("its commands do not match its header", "commands");
+	else if (commands.commands !== row.commandCount || !sameBytes(commands.seal, row.commandSeal))
+		report("its commands do not match its header", "commands");
 	const sealAt = (block: number): Uint8Array | undefined => {
 		if (block < firstBlock) return checked.get(row.parent)?.sealAt(block);
-		const sealedRow = block < firstBlock + chain.blocks ? blockRow(database, storedBranch(run, branch), block) : undefined;
+		const sealedRow =
+			block < firstBlock + chain.blocks ? blockRow(database, storedBranch(run, branch), block) : undefined;
 		return typeof sealedRow === "object" ? sealedRow.seal : undefined;
 	};
 	const { blocks: intactBlocks, last: lastBlock, lastFull: lastFullBlock } = chain;
-	return { row, firstBlock, intactBlocks, lastBlock, intactCommands: commands.commands, lastFullBlock, lastCommand: commands, sealAt };
+	return {
+		row,
+		firstBlock,
+		intactBlocks,
+		lastBlock,
+		intactCommands: commands.commands,
+		lastFullBlock,
+		lastCommand: commands,
+		sealAt,
+	};
 }
 
 interface IntegrityCheckOptions {
@@ -272,9 +342,14 @@ interface IntegrityCheckOptions {
 
 /**
  * @returns the run's verified content and any damage
- * @throws QuorateError `session-unsupported`, `session-damaged` if even the header is invalid, or `usage` for an unknown run
+ * @throws QuorateError `session-unsupported`, `session-damaged` if even the header is invalid, or `usage` for an
+ * unknown run
  */
-export function checkSession(database: Database, path: string, { depth, run = 0 }: IntegrityCheckOptions): CheckedSession {
+export function checkSession(
+	database: Database,
+	path: string,
+	{ depth, run = 0 }: IntegrityCheckOptions,
+): CheckedSession {
 	try {
 		const formatVersion = readFormatVersion(database, path);
 		checkSchema(database, path, formatVersion);
@@ -287,8 +362,18 @@ export function checkSession(database: Database, path: string, { depth, run = 0 
 		const texts = readTexts(database, path, run);
 		const { header, unknownFields } = parseHeader(texts.header, path, formatVersion);
 		const plan = unwrap(readPlan(texts.plan, header.formatVersion), path);
-		const roots = Array.from({ length: runs }, (_, runIndex) => computeRootSeal(runIndex === run ? texts : readTexts(database, path, runIndex)));
-		const branches = checkBranches(database, { formatVersion, run, roots, depth, reasons, damaged: damagedParts, known: new Map() });
+		const roots = Array.from({ length: runs }, (_, runIndex) =>
+			computeRootSeal(runIndex === run ? texts : readTexts(database, path, runIndex)),
+		);
+		const branches = checkBranches(database, {
+			formatVersion,
+			run,
+			roots,
+			depth,
+			reasons,
+			damaged: damagedParts,
+			known: new Map(),
+		});
 		return {
 			formatVersion,
 			run,
@@ -308,7 +393,11 @@ export function checkSession(database: Database, path: string, { depth, run = 0 
 	}
 }
 
-function parseHeader(text: string, path: string, formatVersion: number): { readonly header: StoredHeader; readonly unknownFields: readonly string[] } {
+function parseHeader(
+	text: string,
+	path: string,
+	formatVersion: number,
+): { readonly header: StoredHeader; readonly unknownFields: readonly string[] } {
 	const { value: header, unknownFields } = unwrap(readHeader(text, formatVersion), path);
 	if (header.formatVersion > formatVersion || (header.formatVersion > 1 && header.serviceVersions === undefined))
 		throw damagedError(path, "its header has another format than the file");
@@ -327,17 +416,31 @@ function versionsOfFormat1({ nodes }: Plan): SessionHeader["serviceVersions"] {
 }
 
 /**
- * Incrementally checks an intact session that its writer has appended to, by resuming the chains where the previous check ended.
+ * Incrementally checks an intact session that its writer has appended to, by resuming the chains where the previous
+ * check ended.
  * @returns undefined if the file has changed in any other way and needs a full check
  */
 export function checkAppended(database: Database, previousCheck: CheckedSession): CheckedSession | undefined {
 	const reasons: string[] = [];
 	const { formatVersion, run, roots } = previousCheck;
 	try {
-		const branches = checkBranches(database, { formatVersion, run, roots, depth: "structure", reasons, damaged: new Set(), known: previousCheck.branches });
+		const branches = checkBranches(database, {
+			formatVersion,
+			run,
+			roots,
+			depth: "structure",
+			reasons,
+			damaged: new Set(),
+			known: previousCheck.branches,
+		});
 		const hasShrunk = [...previousCheck.branches].some(([branch, { row }]) => {
 			const current = branches.get(branch)?.row;
-			return current === undefined || current.forkIndex !== row.forkIndex || current.parent !== row.parent || current.eventCount < row.eventCount;
+			return (
+				current === undefined ||
+				current.forkIndex !== row.forkIndex ||
+				current.parent !== row.parent ||
+				current.eventCount < row.eventCount
+			);
 		});
 		return reasons.length > 0 || hasShrunk ? undefined : { ...previousCheck, branches };
 	} catch {
@@ -355,14 +458,19 @@ function checkBranches(database: Database, context: CheckContext): ReadonlyMap<n
 		if (checked !== undefined) branches.set(branch, checked);
 	}
 	if (reasons.length > 0) return branches;
-	if (depth === "full" && formatVersion > 1 && tryRead(() => filesAreIntact(database)) !== true) reasons.push("a file of its lab does not match its checksum");
+	if (depth === "full" && formatVersion > 1 && tryRead(() => filesAreIntact(database)) !== true)
+		reasons.push("a file of its lab does not match its checksum");
 	const isValid = tryRead(() => isSealValid(database, context, branches));
 	if (isValid !== true) reasons.push("its checksum is wrong: a header, a check result or a note was changed");
 	if (reasons.length > 0) damaged.add("annotations");
 	return branches;
 }
 
-function isSealValid(database: Database, { formatVersion, run, roots }: CheckContext, branches: ReadonlyMap<number, CheckedBranch>): boolean {
+function isSealValid(
+	database: Database,
+	{ formatVersion, run, roots }: CheckContext,
+	branches: ReadonlyMap<number, CheckedBranch>,
+): boolean {
 	const runs = roots.map((root, runIndex) => ({
 		root,
 		branches: runIndex === run ? [...branches.values()].map(({ row }) => row) : allBranches(database, runIndex),

@@ -31,17 +31,27 @@ export interface OpenLog {
 }
 
 /** Numeric id of each event kind. */
-export const idOf = Object.fromEntries(Object.entries(eventSchema).map(([kind, { id }]) => [kind, id])) as { readonly [Kind in EventKind]: number };
+export const idOf = Object.fromEntries(Object.entries(eventSchema).map(([kind, { id }]) => [kind, id])) as {
+	readonly [Kind in EventKind]: number;
+};
 
 export const kindOf = ({ words, start }: StoredEvent): number => words[start + recordKindWord] as number;
 export const nodeOf = ({ words, start }: StoredEvent): number => words[start + recordNodeWord] as number;
 export const atUsOf = ({ words, start }: StoredEvent): number => readUs(words, start + recordAtWord);
 
 /** Yields events from `fromIndex` down to `toIndex`, holding one block in memory at a time. */
-export function* iterateBackwards({ session, branch }: OpenLog, fromIndex: number, toIndex = 0): Generator<StoredEvent> {
+export function* iterateBackwards(
+	{ session, branch }: OpenLog,
+	fromIndex: number,
+	toIndex = 0,
+): Generator<StoredEvent> {
 	for (let block = Math.floor(fromIndex / blockEvents); block >= 0 && (block + 1) * blockEvents > toIndex; block--) {
 		const events = [
-			...session.events({ branch, fromIndex: Math.max(toIndex, block * blockEvents), toIndex: Math.min(fromIndex, (block + 1) * blockEvents - 1) }),
+			...session.events({
+				branch,
+				fromIndex: Math.max(toIndex, block * blockEvents),
+				toIndex: Math.min(fromIndex, (block + 1) * blockEvents - 1),
+			}),
 		];
 		for (let i = events.length - 1; i >= 0; i--) yield events[i] as StoredEvent;
 	}

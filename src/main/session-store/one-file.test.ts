@@ -1,13 +1,33 @@
-/** A session is a single file while it is written, after it is closed, and after a crash once it is opened for writing. */
+/**
+ * A session is a single file while it is written, after it is closed, and after a crash once it is opened for writing.
+ */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { copyFileSync, existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
+import {
+	copyFileSync,
+	existsSync,
+	mkdtempSync,
+	readdirSync,
+	readFileSync,
+	renameSync,
+	rmSync,
+	statSync,
+	truncateSync,
+	writeFileSync,
+} from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { DirectRecorder } from "../../../test/support/direct-recorder.ts";
-import { catchQuorateError, expectSameEvents, play, readAll, record, withIndices } from "../../../test/support/recorded-run.ts";
+import {
+	catchQuorateError,
+	expectSameEvents,
+	play,
+	readAll,
+	record,
+	withIndices,
+} from "../../../test/support/recorded-run.ts";
 import { sqliteError } from "../../../test/support/sqlite-error.ts";
 import { syntheticSession } from "../../../test/support/synthetic-run.ts";
 import { interruptCommit, leaveUnclosed } from "../../../test/support/unclosed-session.ts";
@@ -101,7 +121,10 @@ describe("another program that holds a read lock", () => {
 		expect(recorder.committedEvents).toBe(events.length);
 		otherReader.execute("BEGIN; SELECT count(*) FROM blocks");
 		recorder.close({ untilUs: log.lastUs, finished: true, verdicts: [] });
-		expect(recorder.failure).toMatchObject({ code: "session-locked", kept: "The run is saved up to the last successful write." });
+		expect(recorder.failure).toMatchObject({
+			code: "session-locked",
+			kept: "The run is saved up to the last successful write.",
+		});
 		otherReader.close();
 		expectSameEvents(readAll(path), withIndices(events));
 	});
@@ -115,8 +138,12 @@ describe("a session that an earlier version did not close", () => {
 		copyFileSync(path, copyPath);
 		expect(catchQuorateError(() => openSession(copyPath))).toMatchObject({
 			code: "session-damaged",
-			message: expect.stringMatching(/copy\.quorate is incomplete: the latest part of the run is missing\. It was saved in copy\.quorate-wal$/),
-			advice: expect.stringMatching(/^Copy copy\.quorate-wal into the same folder\. Or open the original file once in Quorate, and copy it again\./),
+			message: expect.stringMatching(
+				/copy\.quorate is incomplete: the latest part of the run is missing\. It was saved in copy\.quorate-wal$/,
+			),
+			advice: expect.stringMatching(
+				/^Copy copy\.quorate-wal into the same folder\. Or open the original file once in Quorate, and copy it again\./,
+			),
 		});
 		const salvaged = openSession(copyPath, { damaged: "prefix" });
 		expect(salvaged.damage?.reasons[0]).toMatch(/the latest part of the run is missing/);
@@ -198,16 +225,36 @@ describe("a partially copied session", () => {
 		record(path, "full", 3_000);
 		const fileBytes = readFileSync(path);
 		const cutOffsets = Array.from({ length: 12 }, (_, i) => Math.floor((fileBytes.length * (i + 1)) / 13));
-		for (const bytes of [0, 1, 15, 16, 99, 100, 4_095, 4_096, 4_097, ...cutOffsets, fileBytes.length - 4_096, fileBytes.length - 100, fileBytes.length - 1]) {
+		for (const bytes of [
+			0,
+			1,
+			15,
+			16,
+			99,
+			100,
+			4_095,
+			4_096,
+			4_097,
+			...cutOffsets,
+			fileBytes.length - 4_096,
+			fileBytes.length - 100,
+			fileBytes.length - 1,
+		]) {
 			writeFileSync(path, fileBytes.subarray(0, bytes));
 			expect(
 				catchQuorateError(() => openSession(path)),
 				`${bytes} bytes`,
 			).toMatchObject({
 				code: "session-damaged",
-				message: expect.stringMatching(bytes === 0 ? /is incomplete: it is empty$/ : /is incomplete: its end is missing: it has \d+ of (at least )?\d+ bytes$/),
+				message: expect.stringMatching(
+					bytes === 0
+						? /is incomplete: it is empty$/
+						: /is incomplete: its end is missing: it has \d+ of (at least )?\d+ bytes$/,
+				),
 				kept: expect.stringContaining("The file was not changed."),
-				advice: expect.stringContaining("Copy run.quorate again from the original, and wait until the copy is complete."),
+				advice: expect.stringContaining(
+					"Copy run.quorate again from the original, and wait until the copy is complete.",
+				),
 			});
 		}
 	});

@@ -1,6 +1,6 @@
 /**
- * Helpers for opening a file for writing: lock it, open it, limit its size and clean up on failure. Independent of the session
- * schema.
+ * Helpers for opening a file for writing: lock it, open it, limit its size and clean up on failure. Independent of the
+ * session schema.
  *
  * Thread: the writer's.
  */
@@ -23,10 +23,14 @@ export function requireAbsent(path: string): void {
 			advice: "Use another name, or move the existing file.",
 		});
 	if (fileSizeOf(`${path}-wal`) > 0)
-		throw new QuorateError("session-exists", `${path}-wal already exists. It has the latest part of a session with that name`, {
-			kept: "The file was not changed.",
-			advice: "Use another name, or move this file to the folder of its session.",
-		});
+		throw new QuorateError(
+			"session-exists",
+			`${path}-wal already exists. It has the latest part of a session with that name`,
+			{
+				kept: "The file was not changed.",
+				advice: "Use another name, or move this file to the folder of its session.",
+			},
+		);
 	for (const suffix of ["-wal", "-shm", "-journal"]) rmSync(path + suffix, { force: true });
 }
 
@@ -67,7 +71,11 @@ export function withNewDatabase<Result>(path: string, action: (database: Databas
 }
 
 /** On success `action` owns the database. If it throws, the database is closed. */
-export function withDatabase<Result>(path: string, mode: "create" | "write", action: (database: Database) => Result): Result {
+export function withDatabase<Result>(
+	path: string,
+	mode: "create" | "write",
+	action: (database: Database) => Result,
+): Result {
 	const database = Database.open(path, mode);
 	try {
 		return action(database);

@@ -19,9 +19,13 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }));
 describe("an invalid session file", () => {
 	it("is reported as not found if the file or its folder is missing", () => {
 		expect(catchQuorateError(() => openSession(path))).toMatchObject({ code: "session-not-found" });
-		expect(catchQuorateError(() => openSession(join(folder, "none/run.quorate")))).toMatchObject({ code: "session-not-found" });
+		expect(catchQuorateError(() => openSession(join(folder, "none/run.quorate")))).toMatchObject({
+			code: "session-not-found",
+		});
 		expect(catchQuorateError(() => openSession(folder))).toMatchObject({ code: "session-not-found" });
-		expect(catchQuorateError(() => SessionWriter.create(join(folder, "none/run.quorate"), syntheticSession()))).toMatchObject({ code: "session-not-found" });
+		expect(
+			catchQuorateError(() => SessionWriter.create(join(folder, "none/run.quorate"), syntheticSession())),
+		).toMatchObject({ code: "session-not-found" });
 	});
 
 	it.each([
@@ -45,13 +49,22 @@ describe("an invalid session file", () => {
 		const database = Database.open(path, "write");
 		database.execute("PRAGMA user_version = 3");
 		database.close();
-		expect(catchQuorateError(() => openSession(path))).toMatchObject({ code: "session-unsupported", message: expect.stringContaining("format 3") });
+		expect(catchQuorateError(() => openSession(path))).toMatchObject({
+			code: "session-unsupported",
+			message: expect.stringContaining("format 3"),
+		});
 		expect(catchQuorateError(() => SessionWriter.open(path)).code).toBe("session-unsupported");
 	});
 
 	it.each([
-		["a table with a CHECK constraint", "CREATE TABLE extra (id INTEGER PRIMARY KEY CHECK (length(zeroblob(id)) > 0)) STRICT"],
-		["a table with a generated column", "CREATE TABLE extra (id INTEGER PRIMARY KEY, bytes BLOB AS (zeroblob(id))) STRICT"],
+		[
+			"a table with a CHECK constraint",
+			"CREATE TABLE extra (id INTEGER PRIMARY KEY CHECK (length(zeroblob(id)) > 0)) STRICT",
+		],
+		[
+			"a table with a generated column",
+			"CREATE TABLE extra (id INTEGER PRIMARY KEY, bytes BLOB AS (zeroblob(id))) STRICT",
+		],
 		["a generated column", "ALTER TABLE notes ADD COLUMN bytes BLOB AS (zeroblob(9))"],
 		["an index", "CREATE INDEX extra ON notes (length(zeroblob(wall_ms)))"],
 		["a trigger", "CREATE TRIGGER t AFTER INSERT ON notes BEGIN DELETE FROM commands; END"],
@@ -61,7 +74,10 @@ describe("an invalid session file", () => {
 		["a removed command", "DELETE FROM commands WHERE sequence = 3"],
 		["a changed command time", "UPDATE commands SET at_us = at_us + 1 WHERE sequence = 0"],
 		["a removed block", "DELETE FROM blocks WHERE block = 1"],
-		["a shortened branch", "DELETE FROM blocks WHERE block = 2; UPDATE branches SET block_count = 2, event_count = 2048"],
+		[
+			"a shortened branch",
+			"DELETE FROM blocks WHERE block = 2; UPDATE branches SET block_count = 2, event_count = 2048",
+		],
 		["a changed block time", "UPDATE blocks SET until_us = until_us + 1 WHERE block = 0"],
 		["a removed last block", "DELETE FROM blocks WHERE block = 2"],
 		["swapped records", "UPDATE parts SET records = (SELECT records FROM parts WHERE block = 0) WHERE block = 1"],

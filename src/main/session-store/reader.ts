@@ -1,6 +1,6 @@
 /**
- * Read-only access to sessions. A file is checked when it is opened, and its records again when they are read. Memory does not grow
- * with the file size.
+ * Read-only access to sessions. A file is checked when it is opened, and its records again when they are read. Memory
+ * does not grow with the file size.
  *
  * Thread: any except the one that serves the window.
  */
@@ -91,18 +91,31 @@ export class Session {
 			read: (action) => this.#read(action),
 			damagedError: (reason) => this.#damagedError(reason),
 		});
-		this.#messageTypes = previous !== undefined ? previous.#messageTypes : programMessageIndex(checked.plan) < 0 ? null : new Map();
+		this.#messageTypes =
+			previous !== undefined ? previous.#messageTypes : programMessageIndex(checked.plan) < 0 ? null : new Map();
 		const isIntact = checked.reasons.length === 0;
-		const views = [...checked.branches.values()].map((branch) => createBranchView(branch, isIntact)).filter((view) => view !== undefined);
+		const views = [...checked.branches.values()]
+			.map((branch) => createBranchView(branch, isIntact))
+			.filter((view) => view !== undefined);
 		this.#branches = new Map(views.map((view) => [view.branch, view]));
 		const reasons = [...(file.missingData === null ? [] : [file.missingData.reason]), ...checked.reasons];
 		const parts = new Set<DamagedPart>([...(file.missingData === null ? [] : (["end"] as const)), ...checked.damaged]);
-		this.damage = reasons.length === 0 ? null : { reasons, parts, readableEvents: new Map(views.map((view) => [view.branch, view.readable])) };
+		this.damage =
+			reasons.length === 0
+				? null
+				: { reasons, parts, readableEvents: new Map(views.map((view) => [view.branch, view.readable])) };
 		this.problem = this.damage === null ? null : createDamageError(path, this.damage, file.missingData);
 	}
 
 	get branches(): readonly SessionBranch[] {
-		return [...this.#branches.values()].map(({ branch, parent, forkIndex, forkUs, name, head }) => ({ branch, parent, forkIndex, forkUs, name, head }));
+		return [...this.#branches.values()].map(({ branch, parent, forkIndex, forkUs, name, head }) => ({
+			branch,
+			parent,
+			forkIndex,
+			forkUs,
+			name,
+			head,
+		}));
 	}
 
 	get runCount(): number {
@@ -161,10 +174,15 @@ export class Session {
 
 	/** Reads a field even from a damaged file, where it may have been tampered with. Callers must tell the user so. */
 	unsealedField(field: SessionFieldKey): JsonValue | undefined {
-		return this.#checked.formatVersion === 1 ? undefined : this.#read(() => fieldValue(this.#database, this.run, field));
+		return this.#checked.formatVersion === 1
+			? undefined
+			: this.#read(() => fieldValue(this.#database, this.run, field));
 	}
 
-	/** Whether lab files and fields (format 2) are available. Only the seal authenticates them, so the file must be intact. */
+	/**
+	 * Whether lab files and fields (format 2) are available. Only the seal authenticates them, so the file must be
+	 * intact.
+	 */
 	get #hasAnnotations(): boolean {
 		return this.damage === null && this.#checked.formatVersion > 1;
 	}
@@ -196,12 +214,14 @@ export class Session {
 		const { branch = 0 } = query;
 		const types = this.#messageTypes.get(branch) ?? new BranchMessageTypes(this.plan);
 		this.#messageTypes.set(branch, types);
-		return types.annotate(this.#scanner.records(query), (fromIndex, toIndex) => this.#scanner.records({ branch, fromIndex, toIndex }));
+		return types.annotate(this.#scanner.records(query), (fromIndex, toIndex) =>
+			this.#scanner.records({ branch, fromIndex, toIndex }),
+		);
 	}
 
 	/**
-	 * Returns a session that includes newly committed data, checking only that data. It replaces this one, whose open iterators remain
-	 * valid.
+	 * Returns a session that includes newly committed data, checking only that data. It replaces this one, whose open
+	 * iterators remain valid.
 	 * @returns null if the file must be reopened; the caller must then close this session
 	 */
 	refresh(): Session | null {
@@ -216,7 +236,12 @@ export class Session {
 
 	/** Copies this run into another session that is open for writing. */
 	copyInto(database: Database, run: number): void {
-		this.#read(() => copyRun({ database: this.#database, run: this.run, formatVersion: this.#checked.formatVersion }, { database, run }));
+		this.#read(() =>
+			copyRun(
+				{ database: this.#database, run: this.run, formatVersion: this.#checked.formatVersion },
+				{ database, run },
+			),
+		);
 	}
 
 	close(): void {
@@ -239,24 +264,31 @@ export class Session {
 	}
 
 	#damagedError(reason: string): QuorateError {
-		return new QuorateError("session-damaged", `${this.path} is damaged: ${reason}`, { kept: "The file was not changed." });
+		return new QuorateError("session-damaged", `${this.path} is damaged: ${reason}`, {
+			kept: "The file was not changed.",
+		});
 	}
 }
 
 /**
- * @throws QuorateError `session-not-found`, `session-unsupported` (not a session, or a later format) or `session-damaged` (with the
- * reason and the number of intact events)
+ * @throws QuorateError `session-not-found`, `session-unsupported` (not a session, or a later format) or
+ * `session-damaged` (with the reason and the number of intact events)
  */
-export function openSession(givenPath: string, { damaged = "refuse", depth = "full", run = 0 }: OpenOptions = {}): Session {
+export function openSession(
+	givenPath: string,
+	{ damaged = "refuse", depth = "full", run = 0 }: OpenOptions = {},
+): Session {
 	const path = checkedPath(givenPath);
-	if (!statSync(path, { throwIfNoEntry: false })?.isFile()) throw new QuorateError("session-not-found", `File not found: ${path}`);
+	if (!statSync(path, { throwIfNoEntry: false })?.isFile())
+		throw new QuorateError("session-not-found", `File not found: ${path}`);
 	let file: ReadableFile | undefined;
 	try {
 		const opened = openReadable(path);
 		file = opened;
 		const checked = opened.database.inReadTransaction(() => checkSession(opened.database, path, { depth, run }));
 		const session = new Session(path, checked, opened);
-		if (session.problem !== null && damaged === "refuse") throw withSalvageAdvice(session.problem, session.head().eventCount);
+		if (session.problem !== null && damaged === "refuse")
+			throw withSalvageAdvice(session.problem, session.head().eventCount);
 		return session;
 	} catch (error) {
 		file?.close();
@@ -267,7 +299,9 @@ export function openSession(givenPath: string, { damaged = "refuse", depth = "fu
 /** For an incomplete file, the missing data is a more useful message than SQLite's error. */
 function missingDataError(path: string, missingData: MissingData, error: unknown): Error {
 	const translated = translateError(error, path);
-	return !(translated instanceof QuorateError) || translated.message.includes(missingData.reason) ? translated : incompleteError(path, missingData);
+	return !(translated instanceof QuorateError) || translated.message.includes(missingData.reason)
+		? translated
+		: incompleteError(path, missingData);
 }
 
 function createDamageError(path: string, damage: SessionDamage, missingData: MissingData | null): QuorateError {
@@ -282,5 +316,8 @@ function createDamageError(path: string, damage: SessionDamage, missingData: Mis
 
 function withSalvageAdvice({ code, message, kept, advice }: QuorateError, readable: number): QuorateError {
 	if (readable === 0) return new QuorateError(code, message, { kept, advice });
-	return new QuorateError(code, message, { kept, advice: `${advice} To read the undamaged part: quorate info --salvage.` });
+	return new QuorateError(code, message, {
+		kept,
+		advice: `${advice} To read the undamaged part: quorate info --salvage.`,
+	});
 }

@@ -15,7 +15,11 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-function recordRun(recorder: SessionRecorder, session: ReturnType<typeof syntheticSession>, eventCount: number): string {
+function recordRun(
+	recorder: SessionRecorder,
+	session: ReturnType<typeof syntheticSession>,
+	eventCount: number,
+): string {
 	const log = syntheticLog(session);
 	log.addSink(recorder);
 	playSyntheticRun(log, { eventCount, onCommand: (command) => recorder.onCommand(command) });
@@ -26,24 +30,32 @@ function recordRun(recorder: SessionRecorder, session: ReturnType<typeof synthet
 
 function readContent(path: string): unknown {
 	const session = openSession(path);
-	const events = [...session.events()].map(({ index, words, start }) => [index, ...words.subarray(start, start + (words[start + recordLengthWord] as number))]);
+	const events = [...session.events()].map(({ index, words, start }) => [
+		index,
+		...words.subarray(start, start + (words[start + recordLengthWord] as number)),
+	]);
 	const content = { events, head: session.head(), commands: [...session.commands()] };
 	session.close();
 	return content;
 }
 
 describe("the recorder thread", () => {
-	it.each(["full", "messages", "summary"] as const)("writes the same content as DirectRecorder at detail %s", (detail) => {
-		const session = syntheticSession({ detail });
-		const directPath = join(folder, "near.quorate");
-		const threadedPath = join(folder, "far.quorate");
-		const client = new RecorderClient({ kind: "create", path: threadedPath, session });
-		const digest = recordRun(client, session, 20_000);
-		expect(client.failure).toBeNull();
-		expect(recordRun(new DirectRecorder({ kind: "create", path: directPath, session }), session, 20_000)).toBe(digest);
-		expect(readContent(threadedPath)).toEqual(readContent(directPath));
-		expect(readdirSync(folder)).toEqual(["far.quorate", "near.quorate"]);
-	});
+	it.each(["full", "messages", "summary"] as const)(
+		"writes the same content as DirectRecorder at detail %s",
+		(detail) => {
+			const session = syntheticSession({ detail });
+			const directPath = join(folder, "near.quorate");
+			const threadedPath = join(folder, "far.quorate");
+			const client = new RecorderClient({ kind: "create", path: threadedPath, session });
+			const digest = recordRun(client, session, 20_000);
+			expect(client.failure).toBeNull();
+			expect(recordRun(new DirectRecorder({ kind: "create", path: directPath, session }), session, 20_000)).toBe(
+				digest,
+			);
+			expect(readContent(threadedPath)).toEqual(readContent(directPath));
+			expect(readdirSync(folder)).toEqual(["far.quorate", "near.quorate"]);
+		},
+	);
 
 	it("throws session-exists before the run starts and leaves the file unchanged", () => {
 		const session = syntheticSession();
@@ -59,7 +71,9 @@ describe("the recorder thread", () => {
 		const path = join(folder, "run.quorate");
 		recordRun(new RecorderClient({ kind: "create", path, session }), session, 3_000);
 		const first = new RecorderClient({ kind: "continue", path, branch: 0 });
-		expect(() => new RecorderClient({ kind: "continue", path, branch: 0 })).toThrowError(expect.objectContaining({ code: "session-locked" }));
+		expect(() => new RecorderClient({ kind: "continue", path, branch: 0 })).toThrowError(
+			expect.objectContaining({ code: "session-locked" }),
+		);
 		first.close();
 		new RecorderClient({ kind: "continue", path, branch: 0 }).close();
 		expect(openSession(path).head().eventCount).toBeGreaterThan(2_999);

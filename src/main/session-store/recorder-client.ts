@@ -1,7 +1,7 @@
 /**
- * The cluster thread's client for the recorder thread: copies each block into a batch buffer and transfers it. Blocks only for
- * back-pressure (`queuedBytesMax`) and to open, move or close the file. Needs no event loop, because a running kernel does not yield
- * to one.
+ * The cluster thread's client for the recorder thread: copies each block into a batch buffer and transfers it. Blocks
+ * only for back-pressure (`queuedBytesMax`) and to open, move or close the file. Needs no event loop, because a running
+ * kernel does not yield to one.
  *
  * Must run on a thread that may block.
  */
@@ -12,7 +12,13 @@ import { deserialiseError, QuorateError } from "../../shared/errors.ts";
 import { type NoteChange, type RecordedCommand, sessionDetails } from "../../shared/session/session.ts";
 import { StandbyWorker } from "../threads/standby-worker.ts";
 import { threadEntry } from "../threads/thread-entry.ts";
-import { control, type FromRecorder, type RecorderBatch, type RecorderItem, recorderStates } from "./recorder-protocol.ts";
+import {
+	control,
+	type FromRecorder,
+	type RecorderBatch,
+	type RecorderItem,
+	recorderStates,
+} from "./recorder-protocol.ts";
 import { BlockSelector, type RecordingEnd, type RecordingTarget, type SessionRecorder } from "./recording.ts";
 
 /** Back-pressure limit: beyond this, the kernel waits for the recorder. */
@@ -28,7 +34,9 @@ const spareBuffersMax = 8;
 const stallTimeoutMs = 120_000;
 const waitSliceMs = 1_000;
 
-export const standbyRecorderThread = new StandbyWorker(() => new Worker(threadEntry("recorder-thread"), { name: "recorder" }));
+export const standbyRecorderThread = new StandbyWorker(
+	() => new Worker(threadEntry("recorder-thread"), { name: "recorder" }),
+);
 
 export class RecorderClient implements SessionRecorder {
 	/** The shared control block, as 32-bit words and as 64-bit counters; see `control`. */
@@ -52,8 +60,8 @@ export class RecorderClient implements SessionRecorder {
 
 	/**
 	 * Starts the thread and blocks until the file is open.
-	 * @throws QuorateError `session-exists`, `session-locked`, `session-not-found`, `session-damaged`, `session-unsupported`,
-	 * `disk-full`
+	 * @throws QuorateError `session-exists`, `session-locked`, `session-not-found`, `session-damaged`,
+	 * `session-unsupported`, `disk-full`
 	 */
 	constructor(target: RecordingTarget) {
 		const shared = new SharedArrayBuffer(control.words * 4);
@@ -65,7 +73,9 @@ export class RecorderClient implements SessionRecorder {
 		port1.unref();
 		this.#worker = standbyRecorderThread.take();
 		this.#worker.postMessage({ target, control: shared, port: port2 }, [port2]);
-		this.#worker.on("error", (error) => this.#fail(new QuorateError("internal", `${target.path} could not be written: ${error.message}`)));
+		this.#worker.on("error", (error) =>
+			this.#fail(new QuorateError("internal", `${target.path} could not be written: ${error.message}`)),
+		);
 		this.#worker.unref();
 		this.#waitUntil(control.state, () => Atomics.load(this.#controlWords, control.state) !== recorderStates.starting);
 		this.#drain();
@@ -82,7 +92,8 @@ export class RecorderClient implements SessionRecorder {
 	}
 
 	get failure(): QuorateError | null {
-		if (this.#failure === null && Atomics.load(this.#controlWords, control.state) === recorderStates.failed) this.#drain();
+		if (this.#failure === null && Atomics.load(this.#controlWords, control.state) === recorderStates.failed)
+			this.#drain();
 		return this.#failure;
 	}
 
@@ -118,7 +129,8 @@ export class RecorderClient implements SessionRecorder {
 	}
 
 	moveTo(path: string): void {
-		if (this.failure !== null || this.#isClosed) throw this.failure ?? new QuorateError("internal", "This run is no longer saved");
+		if (this.failure !== null || this.#isClosed)
+			throw this.failure ?? new QuorateError("internal", "This run is no longer saved");
 		this.#moveResult = null;
 		this.#send({ moveTo: path });
 		this.#waitUntil(control.progress, () => Atomics.load(this.#controlWords, control.queuedBytes) === 0);
@@ -132,7 +144,10 @@ export class RecorderClient implements SessionRecorder {
 		if (this.#isClosed) return;
 		if (this.failure === null) {
 			this.#send("close", end);
-			this.#waitUntil(control.state, () => Atomics.load(this.#controlWords, control.state) !== recorderStates.recording);
+			this.#waitUntil(
+				control.state,
+				() => Atomics.load(this.#controlWords, control.state) !== recorderStates.recording,
+			);
 		}
 		this.#isClosed = true;
 		this.#drain();
@@ -188,7 +203,10 @@ export class RecorderClient implements SessionRecorder {
 			const progress = Atomics.load(this.#controlWords, control.progress);
 			if (isReady() || this.#failure !== null) return;
 			const outcome = Atomics.wait(this.#controlWords, word, seen, waitSliceMs);
-			idleMs = outcome === "timed-out" && Atomics.load(this.#controlWords, control.progress) === progress ? idleMs + waitSliceMs : 0;
+			idleMs =
+				outcome === "timed-out" && Atomics.load(this.#controlWords, control.progress) === progress
+					? idleMs + waitSliceMs
+					: 0;
 			if (idleMs >= stallTimeoutMs) this.#fail(new QuorateError("internal", `Writing ${this.path} takes too long`));
 		}
 	}
@@ -200,8 +218,10 @@ export class RecorderClient implements SessionRecorder {
 			if (received === undefined) return;
 			const { message } = received;
 			if (message.kind === "failed") this.#fail(deserialiseError(message.error));
-			else if (message.kind === "moved") this.#moveResult = { error: message.error === null ? null : deserialiseError(message.error) };
-			else if (message.buffer.byteLength === bufferBytes && this.#spareBuffers.length < spareBuffersMax) this.#spareBuffers.push(message.buffer);
+			else if (message.kind === "moved")
+				this.#moveResult = { error: message.error === null ? null : deserialiseError(message.error) };
+			else if (message.buffer.byteLength === bufferBytes && this.#spareBuffers.length < spareBuffersMax)
+				this.#spareBuffers.push(message.buffer);
 		}
 	}
 

@@ -1,7 +1,7 @@
 /**
- * Messages between the cluster thread and the recorder thread. Word buffers are transferred with their blocks and returned for
- * reuse, so recording barely allocates in the steady state. Consecutive blocks share a batch, because a message costs more than a
- * copy.
+ * Messages between the cluster thread and the recorder thread. Word buffers are transferred with their blocks and
+ * returned for reuse, so recording barely allocates in the steady state. Consecutive blocks share a batch, because a
+ * message costs more than a copy.
  */
 import type { SerialisedError } from "../../shared/errors.ts";
 import type { NoteChange, RecordedCommand } from "../../shared/session/session.ts";

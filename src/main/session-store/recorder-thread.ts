@@ -1,17 +1,25 @@
 /**
- * Entry of the recorder thread: receives blocks and commands from the cluster thread, compresses and writes them, and commits
- * periodically. It is the file's only writer. After an error the thread stops writing but keeps returning buffers, so that the
- * kernel never blocks on it.
+ * Entry of the recorder thread: receives blocks and commands from the cluster thread, compresses and writes them, and
+ * commits periodically. It is the file's only writer. After an error the thread stops writing but keeps returning
+ * buffers, so that the kernel never blocks on it.
  */
 import { once } from "node:events";
 import { type MessagePort, parentPort } from "node:worker_threads";
 import { assert, serialiseError } from "../../shared/errors.ts";
 import { sessionDetails } from "../../shared/session/session.ts";
-import { control, type FromRecorder, type RecorderBatch, type RecorderInit, recorderStates } from "./recorder-protocol.ts";
+import {
+	control,
+	type FromRecorder,
+	type RecorderBatch,
+	type RecorderInit,
+	recorderStates,
+} from "./recorder-protocol.ts";
 import { asQuorateError, commitEveryMs, RecordingJob } from "./recording-job.ts";
 
 assert(parentPort !== null, "the recorder runs on a thread of its own");
-const [{ target, control: shared, port }] = (await once(parentPort, "message")) as [RecorderInit & { readonly port: MessagePort }];
+const [{ target, control: shared, port }] = (await once(parentPort, "message")) as [
+	RecorderInit & { readonly port: MessagePort },
+];
 /** The shared control block, as 32-bit words and as 64-bit counters; see `control`. */
 const controlWords = new Int32Array(shared);
 const controlCounters = new BigInt64Array(shared);
@@ -55,7 +63,10 @@ function writeBatch(recording: RecordingJob, { items, buffer, nextAction, end }:
 			continue;
 		}
 		const { input, firstWord, wordCount, storedCount, prefixed } = item;
-		recording.block({ ...input, selection: { words: records.subarray(firstWord, firstWord + wordCount), wordCount, storedCount, prefixed } });
+		recording.block({
+			...input,
+			selection: { words: records.subarray(firstWord, firstWord + wordCount), wordCount, storedCount, prefixed },
+		});
 	}
 	if (nextAction === "commit") recording.commit();
 	if (typeof nextAction === "object") moveFile(recording, nextAction.moveTo);

@@ -36,7 +36,8 @@ function recordMainBranch() {
 	return { session, events: log.eventCount, untilUs: log.lastUs };
 }
 
-const forkTarget = (forkUs: number, forkIndex: number) => ({ kind: "fork", path, branch: { parent: 0, forkIndex, forkUs, name: "what if" } }) as const;
+const forkTarget = (forkUs: number, forkIndex: number) =>
+	({ kind: "fork", path, branch: { parent: 0, forkIndex, forkUs, name: "what if" } }) as const;
 
 test("a branch that starts mid-block is not committed before that block", () => {
 	const { session, events, untilUs } = recordMainBranch();
@@ -47,7 +48,9 @@ test("a branch that starts mid-block is not committed before that block", () => 
 
 	const replayLog = syntheticLog(session);
 	const selector = new BlockSelector("full");
-	replayLog.addSink({ onBlock: (block) => block.block > 0 && job.block(selector.input(block, selector.select(block))) });
+	replayLog.addSink({
+		onBlock: (block) => block.block > 0 && job.block(selector.input(block, selector.select(block))),
+	});
 	playSyntheticRun(replayLog, { eventCount: 1_600 });
 	replayLog.flush();
 	expect(job.committedEvents).toBe(0);

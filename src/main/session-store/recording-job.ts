@@ -1,6 +1,6 @@
 /**
- * The file side of a recording: compresses and writes blocks, and commits periodically. Used by both the recorder thread and the
- * direct recorder.
+ * The file side of a recording: compresses and writes blocks, and commits periodically. Used by both the recorder
+ * thread and the direct recorder.
  */
 import { QuorateError } from "../../shared/errors.ts";
 import type { NoteChange, RecordedCommand } from "../../shared/session/session.ts";
@@ -73,7 +73,10 @@ export class RecordingJob {
 
 	commitIfDue(): void {
 		if (this.#dirtySinceMs < 0) return;
-		const isDue = this.#nowMs() - this.#dirtySinceMs >= commitEveryMs || this.#uncommittedBlocks >= commitBlocksMax || this.#uncommittedBytes >= commitBytesMax;
+		const isDue =
+			this.#nowMs() - this.#dirtySinceMs >= commitEveryMs ||
+			this.#uncommittedBlocks >= commitBlocksMax ||
+			this.#uncommittedBytes >= commitBytesMax;
 		if (isDue) this.commit();
 	}
 

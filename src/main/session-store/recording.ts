@@ -1,7 +1,7 @@
 /**
- * The kernel side of a recording: targets, the recorder interface, and the selection of records by detail level. direct-recorder.ts
- * implements the interface on the caller's thread. session-store/recorder-client.ts makes one copy and leaves the rest to the
- * recorder thread. Must not import SQLite, because the cluster thread imports this module.
+ * The kernel side of a recording: targets, the recorder interface, and the selection of records by detail level.
+ * direct-recorder.ts implements the interface on the caller's thread. session-store/recorder-client.ts makes one copy
+ * and leaves the rest to the recorder thread. Must not import SQLite, because the cluster thread imports this module.
  */
 import type { LogBlock, LogSink } from "../../core/log-sink.ts";
 import type { QuorateError } from "../../shared/errors.ts";
@@ -41,9 +41,15 @@ export type RecordingTarget = { readonly bytesMax?: number } & RecordingDestinat
 type RecordingDestination =
 	/** `replaces` overwrites an existing session of that name. */
 	| { readonly kind: "create"; readonly path: string; readonly session: NewSession; readonly replaces?: boolean }
-	/** A new branch of an existing session. The kernel replays the run up to the branch point, and only later events are stored. */
+	/**
+	 * A new branch of an existing session. The kernel replays the run up to the branch point, and only later events are
+	 * stored.
+	 */
 	| { readonly kind: "fork"; readonly path: string; readonly branch: NewBranch }
-	/** Resumes an existing branch. The kernel replays the stored events, which are compared, and later events are appended. */
+	/**
+	 * Resumes an existing branch. The kernel replays the stored events, which are compared, and later events are
+	 * appended.
+	 */
 	| { readonly kind: "continue"; readonly path: string; readonly branch: number };
 
 export interface RecordingEnd {
@@ -54,7 +60,10 @@ export interface RecordingEnd {
 	readonly verdicts: readonly RecordedCheckResult[];
 }
 
-/** A log sink that writes a session. It never affects the run: after a write error it sets `failure` and discards further input. */
+/**
+ * A log sink that writes a session. It never affects the run: after a write error it sets `failure` and discards
+ * further input.
+ */
 export interface SessionRecorder extends LogSink {
 	readonly path: string;
 	readonly branch: number;
@@ -135,13 +144,22 @@ export class BlockSelector {
 
 	/** @returns a view of the block's own words, or of a scratch buffer that is valid until the next call */
 	select(block: LogBlock): SelectedRecords {
-		if (this.#detail === "full") return { words: block.words, wordCount: block.wordCount, storedCount: block.eventCount, prefixed: false };
+		if (this.#detail === "full")
+			return { words: block.words, wordCount: block.wordCount, storedCount: block.eventCount, prefixed: false };
 		const storedCount = selectRecords(block, this.#storedKindMask, this.#scratch);
 		return { words: this.#scratch.words, wordCount: this.#scratch.length, storedCount, prefixed: true };
 	}
 
 	input(block: LogBlock, selection: SelectedRecords): BlockInput {
 		const { block: blockIndex, eventCount, untilUs, digest, complete } = block;
-		return { block: blockIndex, eventCount, fromUs: readUs(block.words, recordAtWord), untilUs, digest, complete, selection };
+		return {
+			block: blockIndex,
+			eventCount,
+			fromUs: readUs(block.words, recordAtWord),
+			untilUs,
+			digest,
+			complete,
+			selection,
+		};
 	}
 }

@@ -1,6 +1,6 @@
 /**
- * Recovers a session that was not closed into a single file: applies its WAL or rolls back an interrupted commit, then removes the
- * journal. Does not read the session's content.
+ * Recovers a session that was not closed into a single file: applies its WAL or rolls back an interrupted commit, then
+ * removes the journal. Does not read the session's content.
  *
  * Thread: any that may block on disk I/O.
  */
@@ -14,8 +14,8 @@ import { applicationId } from "./schema.ts";
 
 /**
  * Leaves a file that is not a session untouched.
- * @throws QuorateError `session-locked` (it is being written, or an earlier version is reading it), `session-not-found`,
- * `session-damaged` or `disk-full`; no data is lost
+ * @throws QuorateError `session-locked` (it is being written, or an earlier version is reading it),
+ * `session-not-found`, `session-damaged` or `disk-full`; no data is lost
  */
 export function recoverSession(givenPath: string): void {
 	const path = checkedPath(givenPath);

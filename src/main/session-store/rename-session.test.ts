@@ -68,38 +68,46 @@ it.each(recorders)("recording continues under the new name and leaves no old fil
 	expect(readdirSync(folder)).toEqual(["after.quorate"]);
 });
 
-it.runIf(process.platform !== "win32").each(recorders)("an open reader keeps working across the rename (%s)", (_, Recorder) => {
-	const eventCount = recordWith(Recorder, (recorder) => {
-		recorder.commit();
-		waitForCommit(recorder);
-		const reader = openSession(path, { depth: "structure" });
-		const iterator = reader.events();
-		iterator.next();
-		recorder.moveTo(target);
-		expect([...iterator].length).toBe(reader.head().eventCount - 1);
-		reader.close();
-	});
-	expect(countEvents(target)).toBe(eventCount);
-	expect(readdirSync(folder)).toEqual(["after.quorate"]);
-});
+it.runIf(process.platform !== "win32").each(recorders)(
+	"an open reader keeps working across the rename (%s)",
+	(_, Recorder) => {
+		const eventCount = recordWith(Recorder, (recorder) => {
+			recorder.commit();
+			waitForCommit(recorder);
+			const reader = openSession(path, { depth: "structure" });
+			const iterator = reader.events();
+			iterator.next();
+			recorder.moveTo(target);
+			expect([...iterator].length).toBe(reader.head().eventCount - 1);
+			reader.close();
+		});
+		expect(countEvents(target)).toBe(eventCount);
+		expect(readdirSync(folder)).toEqual(["after.quorate"]);
+	},
+);
 
 it.each(recorders)("an existing target is not overwritten (%s)", (_, Recorder) => {
 	writeFileSync(target, "somebody's own");
-	const eventCount = recordWith(Recorder, (recorder) => expect(catchQuorateError(() => recorder.moveTo(target))).toMatchObject({ code: "session-exists" }));
+	const eventCount = recordWith(Recorder, (recorder) =>
+		expect(catchQuorateError(() => recorder.moveTo(target))).toMatchObject({ code: "session-exists" }),
+	);
 	expect(countEvents(path)).toBe(eventCount);
 	expect(readFileSync(target, "utf8")).toBe("somebody's own");
 });
 
-it.runIf(process.platform !== "win32").each(recorders)("a file that replaced the session is not renamed (%s)", (_, Recorder) => {
-	const eventCount = recordWith(Recorder, (recorder) => {
-		recorder.commit();
-		waitForCommit(recorder);
-		renameSync(path, join(folder, "away.quorate"));
-		writeFileSync(path, "somebody's own");
-		expect(catchQuorateError(() => recorder.moveTo(target))).toMatchObject({ code: "session-not-found" });
-		expect(readFileSync(path, "utf8")).toBe("somebody's own");
-		rmSync(path);
-		renameSync(join(folder, "away.quorate"), path);
-	});
-	expect(countEvents(path)).toBe(eventCount);
-});
+it.runIf(process.platform !== "win32").each(recorders)(
+	"a file that replaced the session is not renamed (%s)",
+	(_, Recorder) => {
+		const eventCount = recordWith(Recorder, (recorder) => {
+			recorder.commit();
+			waitForCommit(recorder);
+			renameSync(path, join(folder, "away.quorate"));
+			writeFileSync(path, "somebody's own");
+			expect(catchQuorateError(() => recorder.moveTo(target))).toMatchObject({ code: "session-not-found" });
+			expect(readFileSync(path, "utf8")).toBe("somebody's own");
+			rmSync(path);
+			renameSync(join(folder, "away.quorate"), path);
+		});
+		expect(countEvents(path)).toBe(eventCount);
+	},
+);

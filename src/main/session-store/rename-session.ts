@@ -5,7 +5,10 @@ import { readFileIdentity } from "../files/identity.ts";
 
 const kept = "Its name was not changed, and the run continues.";
 
-/** @param identity of the expected file @throws QuorateError `session-not-found` if the file is missing or was replaced */
+/**
+ * @param identity of the expected file
+ * @throws QuorateError `session-not-found` if the file is missing or was replaced
+ */
 export function requireSameFile(path: string, identity: string): void {
 	if (readFileIdentity(path) !== identity) throw renameError(path, "it was moved or replaced");
 }
@@ -17,7 +20,9 @@ export function renameTo(path: string, target: string): void {
 	} catch (error) {
 		const { code = "unknown" } = error as NodeJS.ErrnoException;
 		// Windows cannot rename a file that is open.
-		throw process.platform === "win32" && ["EBUSY", "EPERM", "EACCES"].includes(code) ? fileInUseError(path) : renameError(path, code);
+		throw process.platform === "win32" && ["EBUSY", "EPERM", "EACCES"].includes(code)
+			? fileInUseError(path)
+			: renameError(path, code);
 	}
 }
 
@@ -36,5 +41,8 @@ export function finalCommitBlockedError(path: string): QuorateError {
 }
 
 function renameError(path: string, reason: string): QuorateError {
-	return new QuorateError("session-not-found", `${path} cannot be renamed (${reason})`, { kept, advice: "Check your permissions for the folder." });
+	return new QuorateError("session-not-found", `${path} cannot be renamed (${reason})`, {
+		kept,
+		advice: "Check your permissions for the folder.",
+	});
 }

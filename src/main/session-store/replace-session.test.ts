@@ -16,7 +16,8 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-const replace = (bytesMax?: number): void => SessionWriter.create(path, syntheticSession(), { replaces: true, bytesMax }).close();
+const replace = (bytesMax?: number): void =>
+	SessionWriter.create(path, syntheticSession(), { replaces: true, bytesMax }).close();
 
 function eventCount(): number {
 	const session = openSession(path);
@@ -42,7 +43,10 @@ describe("replacing a session", () => {
 	test("keeps the old session if creation fails", () => {
 		record(path, "full", 10);
 		const before = readFileSync(path);
-		expect(catchQuorateError(() => replace(8_192))).toMatchObject({ code: "disk-full", kept: "Nothing was saved there." });
+		expect(catchQuorateError(() => replace(8_192))).toMatchObject({
+			code: "disk-full",
+			kept: "Nothing was saved there.",
+		});
 		expect(readdirSync(folder)).toEqual(["run.quorate"]);
 		expect(readFileSync(path).equals(before)).toBe(true);
 	});

@@ -13,7 +13,11 @@ function isSession(path: string): boolean {
 	try {
 		const length = readSync(file, header, 0, headerBytes, 0);
 		if (length === 0) return true; // an empty file is safe to replace
-		return length === headerBytes && header.toString("latin1", 0, 15) === "SQLite format 3" && header.readInt32BE(applicationIdOffset) === applicationId;
+		return (
+			length === headerBytes &&
+			header.toString("latin1", 0, 15) === "SQLite format 3" &&
+			header.readInt32BE(applicationIdOffset) === applicationId
+		);
 	} finally {
 		closeSync(file);
 	}
@@ -23,8 +27,8 @@ function isSession(path: string): boolean {
 const suffixes = ["", "-wal", "-journal"];
 
 /**
- * The caller must hold the session lock: closing any descriptor of a file releases all of the process's locks on it, and this
- * process might be writing it.
+ * The caller must hold the session lock: closing any descriptor of a file releases all of the process's locks on it,
+ * and this process might be writing it.
  * @param create creates the new session; if it throws, the old one is restored
  * @throws QuorateError `usage` if the existing file is not a session
  */

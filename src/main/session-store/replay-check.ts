@@ -35,7 +35,9 @@ export function checkExtendedBlock({ path, database, branch, stored, block }: Bl
 		checkReplayedBlock(path, stored, block);
 		return;
 	}
-	const storedBytes = Buffer.concat(stored.parts.map((part, i) => decompress(partRecords(database, branch, block.block, i), part.rawBytes)));
+	const storedBytes = Buffer.concat(
+		stored.parts.map((part, i) => decompress(partRecords(database, branch, block.block, i), part.rawBytes)),
+	);
 	const replayedBytes = Buffer.concat(block.parts.map((part) => decompress(part.records, part.rawBytes)));
 	if (stored.eventCount > block.eventCount || !storedBytes.equals(replayedBytes.subarray(0, storedBytes.length)))
 		throw mismatchError(path, block.block, stored.eventCount);
@@ -43,10 +45,14 @@ export function checkExtendedBlock({ path, database, branch, stored, block }: Bl
 
 function mismatchError(path: string, block: number, eventCount: number): QuorateError {
 	const firstIndex = block * blockEvents;
-	return new QuorateError("verify-differs", `${path} cannot be continued: when repeated, its events ${firstIndex} to ${firstIndex + eventCount - 1} differ`, {
-		kept: "The file was not changed.",
-		advice: "It was saved by another version of Quorate. Run the lab again.",
-	});
+	return new QuorateError(
+		"verify-differs",
+		`${path} cannot be continued: when repeated, its events ${firstIndex} to ${firstIndex + eventCount - 1} differ`,
+		{
+			kept: "The file was not changed.",
+			advice: "It was saved by another version of Quorate. Run the lab again.",
+		},
+	);
 }
 
 function decompress(records: Uint8Array | undefined, rawBytes: number): Uint8Array {

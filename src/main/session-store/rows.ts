@@ -1,9 +1,9 @@
 /**
- * Reads and writes the rows of a session file. Reads trust nothing: they return a validated value, undefined for a missing row, or a
- * string that describes the defect.
+ * Reads and writes the rows of a session file. Reads trust nothing: they return a validated value, undefined for a
+ * missing row, or a string that describes the defect.
  *
- * A file holds several runs, each with branches numbered from 0. The `branch` column holds the number from `storedBranch`. Functions
- * that take a run convert it themselves.
+ * A file holds several runs, each with branches numbered from 0. The `branch` column holds the number from
+ * `storedBranch`. Functions that take a run convert it themselves.
  */
 import { blockEvents } from "../../core/log-sink.ts";
 import { type CommandOrigin, commandOrigins } from "../../shared/events/event-schema.ts";
@@ -44,15 +44,23 @@ const branchColumns =
 
 export function branchRow(database: Database, run: number, branch: number): BranchRow | string | undefined {
 	const storedBranchId = storedBranch(run, branch);
-	const size = database.prepare("SELECT octet_length(verdicts) AS verdicts, octet_length(name) AS name FROM branches WHERE branch = ?").get(storedBranchId);
+	const size = database
+		.prepare("SELECT octet_length(verdicts) AS verdicts, octet_length(name) AS name FROM branches WHERE branch = ?")
+		.get(storedBranchId);
 	if (size === undefined) return undefined;
-	if (!isIntegerInRange(size.verdicts, 0, sessionLimits.verdictBytes) || !isIntegerInRange(size.name, 0, sessionLimits.nameBytes))
+	if (
+		!isIntegerInRange(size.verdicts, 0, sessionLimits.verdictBytes) ||
+		!isIntegerInRange(size.name, 0, sessionLimits.nameBytes)
+	)
 		return `branch ${branch} has texts with an invalid size`;
 	const row = database.prepare(`SELECT ${branchColumns} FROM branches WHERE branch = ?`).get(storedBranchId);
 	if (row === undefined) return undefined;
 	const { name, verdicts, digest, block_seal: blockSeal, command_seal: commandSeal } = row;
 	const numbers = {
-		parent: row.parent === -1 ? -1 : readIntegerColumn(row, "parent", storedBranch(run, 0), storedBranchId - 1) - storedBranch(run, 0),
+		parent:
+			row.parent === -1
+				? -1
+				: readIntegerColumn(row, "parent", storedBranch(run, 0), storedBranchId - 1) - storedBranch(run, 0),
 		forkIndex: readIntegerColumn(row, "fork_index", 0),
 		forkUs: readIntegerColumn(row, "fork_us", 0),
 		eventCount: readIntegerColumn(row, "event_count", 0, sessionLimits.blocks * blockEvents),
@@ -61,14 +69,17 @@ export function branchRow(database: Database, run: number, branch: number): Bran
 		blockCount: readIntegerColumn(row, "block_count", 0, sessionLimits.blocks),
 		commandCount: readIntegerColumn(row, "command_count", 0, sessionLimits.commands),
 	};
-	if (anyNaN(Object.values(numbers)) || (branch === 0) !== (numbers.parent === -1)) return `branch ${branch} has an invalid number`;
+	if (anyNaN(Object.values(numbers)) || (branch === 0) !== (numbers.parent === -1))
+		return `branch ${branch} has an invalid number`;
 	if (!isHash(digest) || !isHash(blockSeal) || !isHash(commandSeal)) return `branch ${branch} has an invalid hash`;
-	if (!isText(name, sessionLimits.nameBytes) || !isText(verdicts, sessionLimits.verdictBytes)) return `branch ${branch} has an invalid text`;
+	if (!isText(name, sessionLimits.nameBytes) || !isText(verdicts, sessionLimits.verdictBytes))
+		return `branch ${branch} has an invalid text`;
 	const { forkIndex, eventCount, blockCount } = numbers;
 	const firstBlock = Math.floor(forkIndex / blockEvents);
 	const expectedBlockCount = Math.ceil(eventCount / blockEvents) - firstBlock;
 	const isFresh = blockCount === 0 && eventCount === forkIndex;
-	if (eventCount < forkIndex || (!isFresh && blockCount !== expectedBlockCount)) return `branch ${branch} has ${blockCount} blocks for ${eventCount} events`;
+	if (eventCount < forkIndex || (!isFresh && blockCount !== expectedBlockCount))
+		return `branch ${branch} has ${blockCount} blocks for ${eventCount} events`;
 	return { branch, ...numbers, name, verdicts, digest, blockSeal, commandSeal };
 }
 
@@ -141,10 +152,15 @@ export interface BlockRow extends SealedBlock {
 	readonly seal: Uint8Array;
 }
 
-/** Reads a block and its parts without their records. @param branch the stored branch number, as in all functions below */
+/**
+ * Reads a block and its parts without their records.
+ * @param branch the stored branch number, as in all functions below
+ */
 export function blockRow(database: Database, branch: number, block: number): BlockRow | string | undefined {
 	const row = database
-		.prepare("SELECT event_count, stored_count, from_us, until_us, part_count, digest, seal FROM blocks WHERE branch = ? AND block = ?")
+		.prepare(
+			"SELECT event_count, stored_count, from_us, until_us, part_count, digest, seal FROM blocks WHERE branch = ? AND block = ?",
+		)
 		.get(branch, block);
 	if (row === undefined) return undefined;
 	const eventCount = readIntegerColumn(row, "event_count", 1, blockEvents);
@@ -168,14 +184,17 @@ export function blockRow(database: Database, branch: number, block: number): Blo
 
 function partRow(database: Database, branch: number, block: number, part: number): SealedPart | string | undefined {
 	const row = database
-		.prepare("SELECT first_offset, stored_count, raw_bytes, checksum FROM parts WHERE branch = ? AND block = ? AND part = ?")
+		.prepare(
+			"SELECT first_offset, stored_count, raw_bytes, checksum FROM parts WHERE branch = ? AND block = ? AND part = ?",
+		)
 		.get(branch, block, part);
 	if (row === undefined) return undefined;
 	const firstOffset = readIntegerColumn(row, "first_offset", 0, blockEvents - 1);
 	const storedCount = readIntegerColumn(row, "stored_count", 1, blockEvents);
 	const rawBytes = readIntegerColumn(row, "raw_bytes", 1, sessionLimits.partBytes);
 	const { checksum } = row;
-	if (anyNaN([firstOffset, storedCount, rawBytes]) || !isHash(checksum)) return `part ${part} of block ${block} has an invalid number or hash`;
+	if (anyNaN([firstOffset, storedCount, rawBytes]) || !isHash(checksum))
+		return `part ${part} of block ${block} has an invalid number or hash`;
 	return { firstOffset, storedCount, rawBytes, checksum };
 }
 
@@ -200,12 +219,31 @@ export function insertBlock(
 		.prepare(
 			"INSERT OR REPLACE INTO blocks (branch, block, event_count, stored_count, from_us, until_us, part_count, digest, seal) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
 		)
-		.run(branch, block.block, block.eventCount, block.storedCount, block.fromUs, block.untilUs, block.parts.length, block.digest, seal);
+		.run(
+			branch,
+			block.block,
+			block.eventCount,
+			block.storedCount,
+			block.fromUs,
+			block.untilUs,
+			block.parts.length,
+			block.digest,
+			seal,
+		);
 	const statement = database.prepare(
 		"INSERT INTO parts (branch, block, part, first_offset, stored_count, raw_bytes, checksum, records) VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
 	);
 	block.parts.forEach((part, index) => {
-		statement.run(branch, block.block, index, part.firstOffset, part.storedCount, part.rawBytes, part.checksum, part.records);
+		statement.run(
+			branch,
+			block.block,
+			index,
+			part.firstOffset,
+			part.storedCount,
+			part.rawBytes,
+			part.checksum,
+			part.records,
+		);
 	});
 }
 
@@ -223,13 +261,16 @@ export function commandRow(database: Database, branch: number, afterSequence: nu
 	const where = "FROM commands WHERE branch = ? AND sequence > ? ORDER BY sequence LIMIT 1";
 	const size = database.prepare(`SELECT octet_length(line) AS line ${where}`).get(branch, afterSequence);
 	if (size === undefined) return undefined;
-	if (!isIntegerInRange(size.line, 0, sessionLimits.lineBytes)) return `the command after number ${afterSequence} has an invalid size`;
+	if (!isIntegerInRange(size.line, 0, sessionLimits.lineBytes))
+		return `the command after number ${afterSequence} has an invalid size`;
 	const row = database.prepare(`SELECT sequence, at_us, origin, line, seal ${where}`).get(branch, afterSequence);
 	if (row === undefined) return undefined;
 	const sequence = readIntegerColumn(row, "sequence", afterSequence + 1);
 	const atUs = readIntegerColumn(row, "at_us", 0);
 	const { origin, line, seal } = row;
-	if (anyNaN([sequence, atUs]) || !isText(line, sessionLimits.lineBytes) || !isHash(seal)) return `the command after number ${afterSequence} is unreadable`;
-	if (!commandOrigins.includes(origin as CommandOrigin)) return `the command after number ${afterSequence} has no origin`;
+	if (anyNaN([sequence, atUs]) || !isText(line, sessionLimits.lineBytes) || !isHash(seal))
+		return `the command after number ${afterSequence} is unreadable`;
+	if (!commandOrigins.includes(origin as CommandOrigin))
+		return `the command after number ${afterSequence} has no origin`;
 	return { sequence, atUs, origin: origin as CommandOrigin, line, seal };
 }

@@ -1,6 +1,6 @@
 /**
- * The tables of a session file. A file whose schema does not match its format is rejected before any table is queried. Later
- * versions may add plain data columns and tables. docs/session-format.md describes the columns.
+ * The tables of a session file. A file whose schema does not match its format is rejected before any table is queried.
+ * Later versions may add plain data columns and tables. docs/session-format.md describes the columns.
  */
 
 /** "Quor" in ASCII. Identifies a session among SQLite files. */
@@ -11,7 +11,10 @@ export const schemaVersion = 2;
 type Tables = readonly (readonly [name: string, sql: string])[];
 
 const tablesOfFormat1: Tables = [
-	["session", "CREATE TABLE session (id INTEGER PRIMARY KEY, header TEXT NOT NULL, lab TEXT NOT NULL, plan TEXT NOT NULL) STRICT"],
+	[
+		"session",
+		"CREATE TABLE session (id INTEGER PRIMARY KEY, header TEXT NOT NULL, lab TEXT NOT NULL, plan TEXT NOT NULL) STRICT",
+	],
 	["seal", "CREATE TABLE seal (id INTEGER PRIMARY KEY, value BLOB NOT NULL) STRICT"],
 	[
 		"branches",
@@ -45,8 +48,14 @@ const tablesOfFormat1: Tables = [
 
 /** Tables added in format 2. A format 1 file gets them on its first write. */
 export const tablesAddedInFormat2: Tables = [
-	["files", "CREATE TABLE files (id INTEGER PRIMARY KEY, run INTEGER NOT NULL, path TEXT NOT NULL, checksum BLOB NOT NULL, content BLOB NOT NULL) STRICT"],
-	["fields", "CREATE TABLE fields (id INTEGER PRIMARY KEY, subject TEXT NOT NULL, of INTEGER NOT NULL, name TEXT NOT NULL, value TEXT NOT NULL) STRICT"],
+	[
+		"files",
+		"CREATE TABLE files (id INTEGER PRIMARY KEY, run INTEGER NOT NULL, path TEXT NOT NULL, checksum BLOB NOT NULL, content BLOB NOT NULL) STRICT",
+	],
+	[
+		"fields",
+		"CREATE TABLE fields (id INTEGER PRIMARY KEY, subject TEXT NOT NULL, of INTEGER NOT NULL, name TEXT NOT NULL, value TEXT NOT NULL) STRICT",
+	],
 ];
 
 /** All tables, in creation order. */
@@ -78,13 +87,19 @@ function endOfColumns(sql: string): number {
 function matchesKnownTable(sql: string, expected: string): boolean {
 	const end = endOfColumns(expected);
 	const suffixLength = expected.length - end;
-	if (!sql.startsWith(expected.slice(0, end)) || !sql.endsWith(expected.slice(end)) || sql.length < expected.length) return false;
+	if (!sql.startsWith(expected.slice(0, end)) || !sql.endsWith(expected.slice(end)) || sql.length < expected.length)
+		return false;
 	return addedColumnsPattern.test(sql.slice(end, sql.length - suffixLength));
 }
 
 /** Whether the row is an automatic index for a PRIMARY KEY or UNIQUE constraint. Only SQLite can create such names. */
 function isAutoIndex({ type, name, tbl_name: table, sql }: SchemaRow): boolean {
-	return type === "index" && sql === null && typeof name === "string" && name.startsWith(`sqlite_autoindex_${String(table)}_`);
+	return (
+		type === "index" &&
+		sql === null &&
+		typeof name === "string" &&
+		name.startsWith(`sqlite_autoindex_${String(table)}_`)
+	);
 }
 
 /** Tables of each readable format. Format 1 is fixed; format 2 may be extended. */

@@ -1,7 +1,7 @@
 /**
- * Integrity hashes of a session. Every significant row is hashed into a chain, and each commit updates the seal, a hash over all
- * chains, so any alteration is detected. This guards against corruption, not forgery: anyone who can write the file can recompute
- * the seal. Forgery is detected by re-running the session.
+ * Integrity hashes of a session. Every significant row is hashed into a chain, and each commit updates the seal, a hash
+ * over all chains, so any alteration is detected. This guards against corruption, not forgery: anyone who can write the
+ * file can recompute the seal. Forgery is detected by re-running the session.
  */
 import { createHash, type Hash } from "node:crypto";
 
@@ -51,7 +51,15 @@ export function sha256(bytes: Uint8Array): Uint8Array {
 }
 
 /** The root of all of a run's chains. */
-export function computeRootSeal({ header, lab, plan }: { readonly header: string; readonly lab: string; readonly plan: string }): Uint8Array {
+export function computeRootSeal({
+	header,
+	lab,
+	plan,
+}: {
+	readonly header: string;
+	readonly lab: string;
+	readonly plan: string;
+}): Uint8Array {
 	return new SealHash("quorate root 1").text(header).text(lab).text(plan).value();
 }
 
@@ -74,9 +82,15 @@ export interface SealedBlock {
 
 /** Next link in a branch's block chain. */
 export function computeBlockSeal(previous: Uint8Array, branch: number, row: SealedBlock): Uint8Array {
-	const hash = new SealHash("quorate block 1").bytes(previous).integer(branch).integer(row.block).integer(row.eventCount).integer(row.storedCount);
+	const hash = new SealHash("quorate block 1")
+		.bytes(previous)
+		.integer(branch)
+		.integer(row.block)
+		.integer(row.eventCount)
+		.integer(row.storedCount);
 	hash.integer(row.fromUs).integer(row.untilUs).bytes(row.digest).integer(row.parts.length);
-	for (const part of row.parts) hash.integer(part.firstOffset).integer(part.storedCount).integer(part.rawBytes).bytes(part.checksum);
+	for (const part of row.parts)
+		hash.integer(part.firstOffset).integer(part.storedCount).integer(part.rawBytes).bytes(part.checksum);
 	return hash.value();
 }
 
@@ -89,7 +103,14 @@ export interface SealedCommand {
 
 /** Next link in a branch's command chain. */
 export function computeCommandSeal(previous: Uint8Array, branch: number, row: SealedCommand): Uint8Array {
-	return new SealHash("quorate command 1").bytes(previous).integer(branch).integer(row.sequence).integer(row.atUs).text(row.origin).text(row.line).value();
+	return new SealHash("quorate command 1")
+		.bytes(previous)
+		.integer(branch)
+		.integer(row.sequence)
+		.integer(row.atUs)
+		.text(row.origin)
+		.text(row.line)
+		.value();
 }
 
 /** A row of the `branches` table. */
@@ -118,7 +139,11 @@ export interface SealedRun {
 }
 
 /** The seal of the whole file. Format 1 has one run. */
-export function computeSessionSeal(runs: readonly SealedRun[], annotations: Uint8Array, formatVersion: number): Uint8Array {
+export function computeSessionSeal(
+	runs: readonly SealedRun[],
+	annotations: Uint8Array,
+	formatVersion: number,
+): Uint8Array {
 	const hash = new SealHash(`quorate session ${formatVersion}`);
 	if (formatVersion > 1) hash.integer(runs.length);
 	for (const { root, branches } of runs) {

@@ -35,7 +35,10 @@ describe("session JSON", () => {
 		["no nodes", { nodes: [] }],
 		["too many nodes", { nodes: Array.from({ length: 1_025 }, () => node) }],
 		["a node in an unknown region", { nodes: [{ ...node, region: 4 }] }],
-		["a clock that runs backwards", { nodes: [{ ...node, clock: { kind: "linear", offsetUs: 0, driftPpm: -2_000_000 } }] }],
+		[
+			"a clock that runs backwards",
+			{ nodes: [{ ...node, clock: { kind: "linear", offsetUs: 0, driftPpm: -2_000_000 } }] },
+		],
 	])("rejects a plan with %s", (_, change) => {
 		expect(errorMessageOf(readPlan(canonicalJson({ ...syntheticPlan(), ...change }), currentFormat))).toContain("plan");
 	});
@@ -43,13 +46,20 @@ describe("session JSON", () => {
 	it("strips and lists plan fields of a later version", () => {
 		const [, ...others] = syntheticPlan().nodes;
 		const nodes = [{ ...node, colour: "red", disk: { ...node.disk, brand: "best" } }, ...others];
-		const { value, unknownFields } = readPlan(canonicalJson({ ...syntheticPlan(), nodes, mood: 1 }), currentFormat) as ParsedJson<Plan>;
+		const { value, unknownFields } = readPlan(
+			canonicalJson({ ...syntheticPlan(), nodes, mood: 1 }),
+			currentFormat,
+		) as ParsedJson<Plan>;
 		expect(value).toEqual(syntheticPlan());
 		expect([...unknownFields].sort()).toEqual(["mood", "nodes.0.colour", "nodes.0.disk.brand"]);
 	});
 
 	it("still rejects an invalid plan that has fields of a later version", () => {
-		expect(errorMessageOf(readPlan(canonicalJson({ ...syntheticPlan(), mood: 1, links: [{ ...link, a: 99 }] }), currentFormat))).toContain("ends nowhere");
+		expect(
+			errorMessageOf(
+				readPlan(canonicalJson({ ...syntheticPlan(), mood: 1, links: [{ ...link, a: 99 }] }), currentFormat),
+			),
+		).toContain("ends nowhere");
 	});
 
 	it("rejects unknown fields in format 1", () => {
@@ -60,7 +70,10 @@ describe("session JSON", () => {
 		const { header } = syntheticSession();
 		expect(readHeader(canonicalJson(header), currentFormat)).toEqual({ value: header, unknownFields: [] });
 		for (const key of Object.keys(header)) {
-			if (key !== "serviceVersions") expect(errorMessageOf(readHeader(canonicalJson({ ...header, [key]: undefined }), currentFormat))).toContain(key);
+			if (key !== "serviceVersions")
+				expect(errorMessageOf(readHeader(canonicalJson({ ...header, [key]: undefined }), currentFormat))).toContain(
+					key,
+				);
 			expect(errorMessageOf(readHeader(canonicalJson({ ...header, [key]: [] }), currentFormat))).toContain(key);
 		}
 	});

@@ -1,6 +1,6 @@
 /**
- * Validates the JSON in a session: header, plan and check results. A plan is checked only for what the kernel assumes (indices and
- * bounds); the lab compiler has checked its meaning.
+ * Validates the JSON in a session: header, plan and check results. A plan is checked only for what the kernel assumes
+ * (indices and bounds); the lab compiler has checked its meaning.
  */
 import { z } from "zod";
 import { QuorateError } from "../../shared/errors.ts";
@@ -36,7 +36,13 @@ const clock = z.discriminatedUnion("kind", [
 	z.strictObject({ kind: z.literal("linear"), offsetUs: us, driftPpm: z.number().min(-1_000_000) }),
 	z.strictObject({ kind: z.literal("periodic"), offsetUs: us, amplitudePpm: z.number(), periodUs: z.int().min(1) }),
 	z.strictObject({ kind: z.literal("step"), offsetUs: us, stepUs: us, atUs: spanUs }),
-	z.strictObject({ kind: z.literal("randomWalk"), offsetUs: us, stepPpm: z.number(), limitPpm: z.number(), periodUs: z.int().min(1) }),
+	z.strictObject({
+		kind: z.literal("randomWalk"),
+		offsetUs: us,
+		stepPpm: z.number(),
+		limitPpm: z.number(),
+		periodUs: z.int().min(1),
+	}),
 	z.strictObject({ kind: z.literal("strobe"), offsetUs: us, amplitudeUs: us, periodUs: z.int().min(1) }),
 ]);
 
@@ -94,7 +100,11 @@ const path = z.string().max(4_096);
 const program = z.strictObject({
 	entry: path,
 	main: path.optional(),
-	modules: z.array(z.strictObject({ path, code: z.string(), imports: z.record(path, path), isAsync: z.literal(true).optional() })).max(65_536),
+	modules: z
+		.array(
+			z.strictObject({ path, code: z.string(), imports: z.record(path, path), isAsync: z.literal(true).optional() }),
+		)
+		.max(65_536),
 });
 
 const planSchema = z
@@ -110,21 +120,27 @@ const planSchema = z
 		regions: z.array(name).max(65_536),
 		nodes: z.array(node).min(1).max(nodesMax),
 		switches: z.array(z.strictObject({ name, region: z.int().min(-1) })).max(65_536),
-		links: z.array(z.strictObject({ name, a: z.int().min(0), b: z.int().min(0), forward: physics, backward: physics })).max(1_048_576),
+		links: z
+			.array(z.strictObject({ name, a: z.int().min(0), b: z.int().min(0), forward: physics, backward: physics }))
+			.max(1_048_576),
 		story: z.array(z.strictObject({ atUs: spanUs, line: z.string().max(1_048_576) })).max(1_048_576),
 		hiddenFaults: z
 			.array(z.strictObject({ fromUs: spanUs, toUs: spanUs, line: z.string().max(1_048_576) }))
 			.max(1_000)
 			.optional(),
-		checks: z.array(z.strictObject({ id: name, expression: z.string().max(65_536), shows: z.string().max(65_536) })).max(65_536),
+		checks: z
+			.array(z.strictObject({ id: name, expression: z.string().max(65_536), shows: z.string().max(65_536) }))
+			.max(65_536),
 		names: z.array(name).max(1_048_576),
 		programs: z.array(program).max(nodesMax).optional(),
 	})
 	.superRefine((plan, context) => {
 		const vertexCount = plan.nodes.length + plan.switches.length;
 		const addIssue = (message: string) => context.addIssue({ code: "custom", message });
-		for (const link of plan.links) if (link.a >= vertexCount || link.b >= vertexCount) addIssue(`link ${link.name} ends nowhere`);
-		for (const { name, region } of [...plan.nodes, ...plan.switches]) if (region >= plan.regions.length) addIssue(`${name} lies in no region`);
+		for (const link of plan.links)
+			if (link.a >= vertexCount || link.b >= vertexCount) addIssue(`link ${link.name} ends nowhere`);
+		for (const { name, region } of [...plan.nodes, ...plan.switches])
+			if (region >= plan.regions.length) addIssue(`${name} lies in no region`);
 	});
 
 const verdictsSchema = z.array(z.looseObject({ id: name, ok: z.boolean() })).max(65_536);
@@ -159,7 +175,12 @@ interface ParseOptions {
 	readonly allowsUnknownFields: boolean;
 }
 
-function parseJson<Value>({ text, schema, subject, allowsUnknownFields }: ParseOptions): ParsedJson<Value> | QuorateError {
+function parseJson<Value>({
+	text,
+	schema,
+	subject,
+	allowsUnknownFields,
+}: ParseOptions): ParsedJson<Value> | QuorateError {
 	try {
 		const value: unknown = JSON.parse(text);
 		const parsed = schema.safeParse(value);
@@ -185,7 +206,12 @@ export function readPlan(text: string, formatVersion: number): ParsedJson<Plan> 
 }
 
 export function readVerdicts(text: string): readonly RecordedCheckResult[] | QuorateError {
-	const verdicts = parseJson<readonly RecordedCheckResult[]>({ text, schema: verdictsSchema, subject: "list of verdicts", allowsUnknownFields: false });
+	const verdicts = parseJson<readonly RecordedCheckResult[]>({
+		text,
+		schema: verdictsSchema,
+		subject: "list of verdicts",
+		allowsUnknownFields: false,
+	});
 	return verdicts instanceof QuorateError ? verdicts : verdicts.value;
 }
 

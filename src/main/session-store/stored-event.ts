@@ -31,11 +31,15 @@ export class BranchMessageTypes {
 	 * @param events consecutive stored events
 	 * @param readRange reads the branch's events between two inclusive indexes
 	 */
-	*annotate(events: Iterable<StoredEvent>, readRange: (fromIndex: number, toIndex: number) => Iterable<StoredEvent>): Generator<StoredEvent> {
+	*annotate(
+		events: Iterable<StoredEvent>,
+		readRange: (fromIndex: number, toIndex: number) => Iterable<StoredEvent>,
+	): Generator<StoredEvent> {
 		let isFirst = true;
 		for (const event of events) {
 			const { index, words, start } = event;
-			if (isFirst && index > this.#nextIndex) for (const skipped of readRange(this.#nextIndex, index - 1)) this.#add(skipped);
+			if (isFirst && index > this.#nextIndex)
+				for (const skipped of readRange(this.#nextIndex, index - 1)) this.#add(skipped);
 			isFirst = false;
 			if (index >= this.#nextIndex) this.#add(event);
 			const messageType = this.#types?.typeOfRecord(words, start);

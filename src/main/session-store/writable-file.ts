@@ -1,8 +1,8 @@
 /**
  * The connection, lock and path of a session that is being written. Independent of the session schema.
  *
- * Uses a rollback journal, so the main file is complete after every commit. WAL mode would leave recent changes in `-wal` for as
- * long as anyone reads.
+ * Uses a rollback journal, so the main file is complete after every commit. WAL mode would leave recent changes in
+ * `-wal` for as long as anyone reads.
  *
  * Thread: the writer's.
  */
@@ -46,8 +46,8 @@ export class WritableFile {
 	}
 
 	/**
-	 * SQLite writes no journal for a file that was moved or deleted externally. Recording then continues with an in-memory journal
-	 * until the file is back.
+	 * SQLite writes no journal for a file that was moved or deleted externally. Recording then continues with an
+	 * in-memory journal until the file is back.
 	 */
 	beginTransaction(): void {
 		const isMoved = readFileIdentity(this.#path) !== this.#identity;
@@ -85,8 +85,8 @@ export class WritableFile {
 
 	/**
 	 * Renames the file within the same disk. Everything must be committed first.
-	 * @throws QuorateError `session-exists`, `session-not-found` (moved externally) or `session-locked` (on Windows, while it is being
-	 * read); the old name then remains
+	 * @throws QuorateError `session-exists`, `session-not-found` (moved externally) or `session-locked` (on Windows,
+	 * while it is being read); the old name then remains
 	 */
 	moveTo(path: string): void {
 		requireSameFile(this.#path, this.#identity);

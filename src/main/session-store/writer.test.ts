@@ -40,7 +40,12 @@ describe("a session", () => {
 			withIndices(events).filter(([, text]) => stored[Number(text.split(" ")[0])] === 1),
 		);
 		expect(Buffer.from(session.head().digest).toString("hex")).toBe(log.digest());
-		expect(session.head()).toMatchObject({ eventCount: events.length, untilUs: log.lastUs + 5, finished: true, verdicts });
+		expect(session.head()).toMatchObject({
+			eventCount: events.length,
+			untilUs: log.lastUs + 5,
+			finished: true,
+			verdicts,
+		});
 		expect([...session.commands()]).toEqual(commands);
 		expect(session.header).toEqual(syntheticSession({ detail }).header);
 		expect(session.labText).toBe(syntheticSession().labText);
@@ -87,13 +92,24 @@ describe("a session", () => {
 		const recorder = new DirectRecorder({ kind: "create", path, session: syntheticSession() });
 		const { events } = play(recorder, 100, {
 			afterwards: (log) => {
-				for (let i = 0; i < 20; i++) logEvent(log, "linkChanged", { atUs: log.lastUs, node: -1 }, { link: 0, direction: 0 }, new Uint8Array(1_000_000).fill(i));
+				for (let i = 0; i < 20; i++)
+					logEvent(
+						log,
+						"linkChanged",
+						{ atUs: log.lastUs, node: -1 },
+						{ link: 0, direction: 0 },
+						new Uint8Array(1_000_000).fill(i),
+					);
 			},
 		});
 		recorder.close();
 		expectSameEvents(readAll(path), withIndices(events));
 		const database = Database.open(path, "read");
-		expect(database.prepare("SELECT count(*) AS parts, max(raw_bytes) < 5000000 AS bounded FROM parts").get()).toEqual({ parts: 5, bounded: 1 }); // four messages per part
+		// four messages per part
+		expect(database.prepare("SELECT count(*) AS parts, max(raw_bytes) < 5000000 AS bounded FROM parts").get()).toEqual({
+			parts: 5,
+			bounded: 1,
+		});
 		database.close();
 	});
 
@@ -140,10 +156,15 @@ describe("writing to a session", () => {
 	it("stores branches without changing their parent", () => {
 		const main = record(path, "full", 5_000);
 		const fork = (parent: number, forkIndex: number, name: string, logLineCount: number): PlayedRun => {
-			const recorder = new DirectRecorder({ kind: "fork", path, branch: { parent, forkIndex, forkUs: main.timesUs[forkIndex] as number, name } });
+			const recorder = new DirectRecorder({
+				kind: "fork",
+				path,
+				branch: { parent, forkIndex, forkUs: main.timesUs[forkIndex] as number, name },
+			});
 			const played = play(recorder, forkIndex, {
 				afterwards: (log) => {
-					for (let i = 0; i < logLineCount; i++) logEvent(log, "logLine", { atUs: log.lastUs, node: 0 }, { level: 1 }, `${name} ${i}`);
+					for (let i = 0; i < logLineCount; i++)
+						logEvent(log, "logLine", { atUs: log.lastUs, node: 0 }, { level: 1 }, `${name} ${i}`);
 				},
 			});
 			recorder.close({ untilUs: played.log.lastUs, finished: true, verdicts: [] });
@@ -226,29 +247,32 @@ describe("writing to a session", () => {
 });
 
 describe("a full disk", () => {
-	it.each([60_000, 200_000])("at %i bytes stops the recording but not the run, and committed events stay readable", (bytesMax) => {
-		const recorder = new DirectRecorder({ kind: "create", path, session: syntheticSession(), bytesMax });
-		let committedEvents = 0;
-		const log = syntheticLog(syntheticSession());
-		const events: string[] = [];
-		log.addSink(recorder);
-		log.observe({ onEvent: (words, start) => void events.push(recordText(words, start)) });
-		playSyntheticRun(log, {
-			eventCount: 20_000,
-			onCommand: (command) => {
-				recorder.onCommand(command);
-				log.flush();
-				recorder.commit();
-				committedEvents = recorder.committedEvents;
-			},
-		});
-		expect(recorder.failure).toMatchObject({ code: "disk-full" });
-		recorder.close({ untilUs: log.lastUs, finished: true, verdicts: [] });
-		expectSameEvents(readAll(path), withIndices(events.slice(0, committedEvents)));
-		expect(committedEvents).toBeGreaterThan(0);
-		expect(events.length).toBeGreaterThan(19_999);
-		expect(readdirSync(folder)).toEqual(["run.quorate"]);
-	});
+	it.each([60_000, 200_000])(
+		"at %i bytes stops the recording but not the run, and committed events stay readable",
+		(bytesMax) => {
+			const recorder = new DirectRecorder({ kind: "create", path, session: syntheticSession(), bytesMax });
+			let committedEvents = 0;
+			const log = syntheticLog(syntheticSession());
+			const events: string[] = [];
+			log.addSink(recorder);
+			log.observe({ onEvent: (words, start) => void events.push(recordText(words, start)) });
+			playSyntheticRun(log, {
+				eventCount: 20_000,
+				onCommand: (command) => {
+					recorder.onCommand(command);
+					log.flush();
+					recorder.commit();
+					committedEvents = recorder.committedEvents;
+				},
+			});
+			expect(recorder.failure).toMatchObject({ code: "disk-full" });
+			recorder.close({ untilUs: log.lastUs, finished: true, verdicts: [] });
+			expectSameEvents(readAll(path), withIndices(events.slice(0, committedEvents)));
+			expect(committedEvents).toBeGreaterThan(0);
+			expect(events.length).toBeGreaterThan(19_999);
+			expect(readdirSync(folder)).toEqual(["run.quorate"]);
+		},
+	);
 
 	it("during creation leaves no partial file", () => {
 		const target: RecordingTarget = { kind: "create", path, session: syntheticSession(), bytesMax: 8_192 };

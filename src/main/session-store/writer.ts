@@ -1,6 +1,6 @@
 /**
- * Writes a session: creates or opens the file, stores blocks, commands and notes, and commits them with an updated seal (the hash
- * chain that detects corruption). A failure rolls back to the last commit and disables the writer.
+ * Writes a session: creates or opens the file, stores blocks, commands and notes, and commits them with an updated seal
+ * (the hash chain that detects corruption). A failure rolls back to the last commit and disables the writer.
  *
  * Thread: the recorder thread, or the caller's in tests and for short tasks.
  */
@@ -16,7 +16,14 @@ import { checkedPath } from "../files/path.ts";
 import { AnnotationWriter } from "./annotation-writer.ts";
 import { annotationsDigest, insertLabFile } from "./annotations.ts";
 import type { PackedBlock } from "./compression.ts";
-import { limitSize, requireAbsent, requireWritable, withDatabase, withLock, withNewDatabase } from "./open-for-writing.ts";
+import {
+	limitSize,
+	requireAbsent,
+	requireWritable,
+	withDatabase,
+	withLock,
+	withNewDatabase,
+} from "./open-for-writing.ts";
 import { openSession, type Session } from "./reader.ts";
 import type { NewBranch, NewSession } from "./recording.ts";
 import { fileInUseError, finalCommitBlockedError } from "./rename-session.ts";
@@ -24,7 +31,15 @@ import { replaceSession } from "./replace-session.ts";
 import { checkExtendedBlock, checkReplayedBlock } from "./replay-check.ts";
 import { allBranches, blockRow, insertBlock, insertBranch, insertCommand, storedBranch, updateBranch } from "./rows.ts";
 import { applicationId, schemaVersion, tables } from "./schema.ts";
-import { type BranchRow, computeBlockSeal, computeCommandSeal, computeRootSeal, computeSessionSeal, type SealedRun, sha256 } from "./seal.ts";
+import {
+	type BranchRow,
+	computeBlockSeal,
+	computeCommandSeal,
+	computeRootSeal,
+	computeSessionSeal,
+	type SealedRun,
+	sha256,
+} from "./seal.ts";
 import { upgradeFormat } from "./upgrade.ts";
 import { WritableFile } from "./writable-file.ts";
 
@@ -49,7 +64,9 @@ function lacksFirstBlock({ row, firstBlock, ownsTail }: OpenBranch): boolean {
 }
 
 function tooManyRunsError(path: string): QuorateError {
-	return new QuorateError("usage", `${path} is full: a session has at most ${sessionLimits.runs} runs`, { kept: "The file was not changed." });
+	return new QuorateError("usage", `${path} is full: a session has at most ${sessionLimits.runs} runs`, {
+		kept: "The file was not changed.",
+	});
 }
 
 export interface CreateOptions {
@@ -69,14 +86,18 @@ interface OpenRun {
 function insertRun(database: Database, run: number, session: NewSession): Uint8Array {
 	const header = canonicalJson(session.header);
 	assertSizes(session, header);
-	database.prepare("INSERT INTO session (id, header, lab, plan) VALUES (?, ?, ?, ?)").run(run, header, session.labText, session.planText);
+	database
+		.prepare("INSERT INTO session (id, header, lab, plan) VALUES (?, ?, ?, ?)")
+		.run(run, header, session.labText, session.planText);
 	for (const file of session.labFiles ?? []) insertLabFile(database, run, file);
 	return computeRootSeal({ header, lab: session.labText, plan: session.planText });
 }
 
 /** Creates the tables of a new session and leaves the transaction open. */
 function initialiseFile(database: Database, bytesMax: number | undefined): void {
-	database.execute(`PRAGMA page_size = ${pageBytes}; PRAGMA auto_vacuum = NONE; PRAGMA encoding = 'UTF-8'; PRAGMA synchronous = FULL`);
+	database.execute(
+		`PRAGMA page_size = ${pageBytes}; PRAGMA auto_vacuum = NONE; PRAGMA encoding = 'UTF-8'; PRAGMA synchronous = FULL`,
+	);
 	limitSize(database, bytesMax);
 	database.execute(`BEGIN; PRAGMA application_id = ${applicationId}; PRAGMA user_version = ${schemaVersion}`);
 	for (const [, sql] of tables) database.execute(sql);
@@ -122,7 +143,11 @@ export class SessionWriter {
 	 * Creates and commits a file with an empty main branch.
 	 * @throws QuorateError `session-exists`, `session-locked`, `session-not-found` (no such folder), `disk-full`
 	 */
-	static create(givenPath: string, session: NewSession, { bytesMax, replaces = false }: CreateOptions = {}): SessionWriter {
+	static create(
+		givenPath: string,
+		session: NewSession,
+		{ bytesMax, replaces = false }: CreateOptions = {},
+	): SessionWriter {
 		const path = checkedPath(givenPath);
 		return withLock(path, (lock) => {
 			const createFile = () => SessionWriter.#createFile(path, session, { bytesMax, lock });
@@ -151,7 +176,10 @@ export class SessionWriter {
 	 * Opens a finished or interrupted session to add a branch, continue one or write notes. Migrates an older format.
 	 * @throws QuorateError `session-not-found`, `session-locked`, `session-damaged`, `session-unsupported`
 	 */
-	static open(givenPath: string, { bytesMax, run = 0 }: { readonly bytesMax?: number | undefined; readonly run?: number } = {}): SessionWriter {
+	static open(
+		givenPath: string,
+		{ bytesMax, run = 0 }: { readonly bytesMax?: number | undefined; readonly run?: number } = {},
+	): SessionWriter {
 		return SessionWriter.#reopen(givenPath, { bytesMax, run }, (file, { header, runs }) => {
 			const writer = new SessionWriter(file, { header, run, runs });
 			writer.#annotationsDigest = annotationsDigest(file.database, schemaVersion);
@@ -166,7 +194,11 @@ export class SessionWriter {
 			if (runs.length >= sessionLimits.runs) throw tooManyRunsError(file.path);
 			file.database.execute("BEGIN IMMEDIATE");
 			const root = insertRun(file.database, runs.length, session);
-			const writer = new SessionWriter(file, { header: session.header, run: runs.length, runs: [...runs, { root, branches: [] }] });
+			const writer = new SessionWriter(file, {
+				header: session.header,
+				run: runs.length,
+				runs: [...runs, { root, branches: [] }],
+			});
 			writer.#createMainBranch();
 			return writer;
 		});
@@ -194,7 +226,11 @@ export class SessionWriter {
 	static #copyRunInto(file: WritableFile, source: Session, runs: readonly SealedRun[]): SessionWriter {
 		const run = runs.length;
 		source.copyInto(file.database, run);
-		const writer = new SessionWriter(file, { header: source.header, run, runs: [...runs, { root: source.root, branches: [] }] });
+		const writer = new SessionWriter(file, {
+			header: source.header,
+			run,
+			runs: [...runs, { root: source.root, branches: [] }],
+		});
 		writer.#annotationsDigest = annotationsDigest(file.database, schemaVersion);
 		for (const row of allBranches(file.database, run)) writer.#loadBranch(row);
 		writer.commit();
@@ -231,7 +267,10 @@ export class SessionWriter {
 				const file = new WritableFile({ path, database, lock, bytesMax });
 				file.begin();
 				upgradeFormat(database, root);
-				return createWriter(file, { header, runs: roots.map((runRoot, runIndex) => ({ root: runRoot, branches: allBranches(database, runIndex) })) });
+				return createWriter(file, {
+					header,
+					runs: roots.map((runRoot, runIndex) => ({ root: runRoot, branches: allBranches(database, runIndex) })),
+				});
 			});
 		});
 	}
@@ -244,7 +283,10 @@ export class SessionWriter {
 	/** @returns the number of the new branch */
 	createBranch(branch: NewBranch): number {
 		const parent = this.#branch(branch.parent);
-		assert(branch.forkIndex >= 0 && branch.forkIndex <= parent.row.eventCount, `a fork at event ${branch.forkIndex} of a branch with ${parent.row.eventCount}`);
+		assert(
+			branch.forkIndex >= 0 && branch.forkIndex <= parent.row.eventCount,
+			`a fork at event ${branch.forkIndex} of a branch with ${parent.row.eventCount}`,
+		);
 		assert(this.#branches.length < sessionLimits.branches, "The session has too many branches");
 		const firstBlock = Math.floor(branch.forkIndex / blockEvents);
 		const seal = firstBlock === 0 ? this.#rootHash : this.#storedBlock(branch.parent, firstBlock - 1)?.seal;
@@ -253,7 +295,8 @@ export class SessionWriter {
 	}
 
 	/**
-	 * Stores a block. A continued run replays first, so a block that the branch already has or inherits is compared instead.
+	 * Stores a block. A continued run replays first, so a block that the branch already has or inherits is compared
+	 * instead.
 	 * @throws QuorateError `verify-differs` if a replayed block differs from the stored one
 	 */
 	writeBlock(branch: number, block: PackedBlock): void {
@@ -297,7 +340,9 @@ export class SessionWriter {
 		});
 	}
 
-	/** Records a command, unless a continued run is replaying it. Call before writing the block that contains its event. */
+	/**
+	 * Records a command, unless a continued run is replaying it. Call before writing the block that contains its event.
+	 */
 	writeCommand(branch: number, command: RecordedCommand): void {
 		const branchState = this.#branch(branch);
 		if (command.sequence <= branchState.lastSequence) return;
@@ -314,12 +359,20 @@ export class SessionWriter {
 	}
 
 	/** Records a branch's end time, completion and check results. */
-	setHead(branch: number, head: { readonly untilUs: number; readonly finished: boolean; readonly verdicts: readonly RecordedCheckResult[] }): void {
+	setHead(
+		branch: number,
+		head: { readonly untilUs: number; readonly finished: boolean; readonly verdicts: readonly RecordedCheckResult[] },
+	): void {
 		const branchState = this.#branch(branch);
 		const verdicts = canonicalJson(head.verdicts);
 		assert(verdicts.length * 3 <= sessionLimits.verdictBytes, "The check results are too large for a session");
 		this.#transact(() => {
-			branchState.row = { ...branchState.row, untilUs: Math.max(branchState.row.untilUs, head.untilUs), finished: head.finished ? 1 : 0, verdicts };
+			branchState.row = {
+				...branchState.row,
+				untilUs: Math.max(branchState.row.untilUs, head.untilUs),
+				finished: head.finished ? 1 : 0,
+				verdicts,
+			};
 		});
 	}
 
@@ -341,22 +394,27 @@ export class SessionWriter {
 		return !this.#database.inTransaction;
 	}
 
-	/** Commits pending writes. Deferred while a new branch lacks its first block, or if readers hold the file for too long. */
+	/**
+	 * Commits pending writes. Deferred while a new branch lacks its first block, or if readers hold the file for too
+	 * long.
+	 */
 	commit(): void {
 		if (this.isCommitted || this.#branches.some(lacksFirstBlock)) return;
 		this.#transact(() => {
 			for (const { row } of this.#branches) updateBranch(this.#database, this.#runIndex, row);
 			const branches = this.#branches.map(({ row }) => row);
 			const runs = this.#runs.with(this.#runIndex, { root: this.#rootHash, branches });
-			this.#database.prepare("UPDATE seal SET value = ? WHERE id = 0").run(computeSessionSeal(runs, this.#annotationsDigest, schemaVersion));
+			this.#database
+				.prepare("UPDATE seal SET value = ? WHERE id = 0")
+				.run(computeSessionSeal(runs, this.#annotationsDigest, schemaVersion));
 			this.#file.commit();
 		});
 	}
 
 	/**
 	 * Commits and renames the file within the same disk. Readers must close it first.
-	 * @throws QuorateError `session-exists`, `session-locked` (it is being read, or a new branch lacks its first block) or
-	 * `session-not-found` (moved externally); writing then continues under the old name
+	 * @throws QuorateError `session-exists`, `session-locked` (it is being read, or a new branch lacks its first block)
+	 * or `session-not-found` (moved externally); writing then continues under the old name
 	 */
 	moveTo(givenPath: string): void {
 		const path = checkedPath(givenPath);
@@ -402,7 +460,14 @@ export class SessionWriter {
 			commandSeal: this.#rootHash,
 		};
 		insertBranch(this.#database, this.#runIndex, row);
-		this.#branches.push({ row, firstBlock: Math.floor(branch.forkIndex / blockEvents), completeBlocks: 0, sealBefore: seal, lastSequence: -1, ownsTail: true });
+		this.#branches.push({
+			row,
+			firstBlock: Math.floor(branch.forkIndex / blockEvents),
+			completeBlocks: 0,
+			sealBefore: seal,
+			lastSequence: -1,
+			ownsTail: true,
+		});
 		return branchIndex;
 	}
 
@@ -411,10 +476,13 @@ export class SessionWriter {
 		const firstBlock = Math.floor(row.forkIndex / blockEvents);
 		const last = this.#ownBlock(row.branch, firstBlock + row.blockCount - 1);
 		const completeBlocks = row.blockCount - (last !== undefined && last.eventCount < blockEvents ? 1 : 0);
-		const lastComplete = completeBlocks === row.blockCount ? last : this.#ownBlock(row.branch, firstBlock + completeBlocks - 1);
+		const lastComplete =
+			completeBlocks === row.blockCount ? last : this.#ownBlock(row.branch, firstBlock + completeBlocks - 1);
 		const forkSeal = firstBlock === 0 ? this.#rootHash : this.#storedBlock(row.parent, firstBlock - 1)?.seal;
 		assert(forkSeal !== undefined, "the block before the branch point is missing");
-		const sequence = this.#database.prepare("SELECT max(sequence) AS last FROM commands WHERE branch = ?").get(storedBranch(this.#runIndex, row.branch))?.last;
+		const sequence = this.#database
+			.prepare("SELECT max(sequence) AS last FROM commands WHERE branch = ?")
+			.get(storedBranch(this.#runIndex, row.branch))?.last;
 		const lastSequence = typeof sequence === "number" ? sequence : -1;
 		const sealBefore = completeBlocks === 0 ? forkSeal : lastComplete?.seal;
 		assert(sealBefore !== undefined, "the last complete block is missing");
@@ -464,5 +532,8 @@ function assertSizes({ labText, planText, labFiles = [] }: NewSession, header: s
 	assert(planText.length * 3 <= sessionLimits.planBytes, "The cluster is too large for a session");
 	assert(labFiles.length <= sessionLimits.labFiles, "The lab has too many files for a session");
 	for (const { path, content } of labFiles)
-		assert(path.length * 3 <= sessionLimits.nameBytes && content.length <= sessionLimits.labFileBytes, `The lab file ${path} is too large for a session`);
+		assert(
+			path.length * 3 <= sessionLimits.nameBytes && content.length <= sessionLimits.labFileBytes,
+			`The lab file ${path} is too large for a session`,
+		);
 }

@@ -1,6 +1,6 @@
 /**
- * Advances a run until a breakpoint hits: an event, a new leader or a check that starts to fail. Does not read the wall clock. Runs
- * on the cluster thread.
+ * Advances a run until a breakpoint hits: an event, a new leader or a check that starts to fail. Does not read the wall
+ * clock. Runs on the cluster thread.
  */
 import type { CheckSet } from "../../core/checks/check-set.ts";
 import type { Kernel } from "../../core/kernel.ts";
@@ -45,7 +45,9 @@ export class BreakpointRunner {
 			this.#kernel.requestStop();
 		};
 		const observer =
-			breakpoint.kind === "event" ? eventWatch(plan, breakpoint, stop) : leaderWatch(plan, { known: knownFacts, afterUs: breakpoint.afterUs }, stop);
+			breakpoint.kind === "event"
+				? eventWatch(plan, breakpoint, stop)
+				: leaderWatch(plan, { known: knownFacts, afterUs: breakpoint.afterUs }, stop);
 		this.#unwatch = log.observe(observer);
 	}
 
@@ -57,7 +59,9 @@ export class BreakpointRunner {
 			const current = this.#currentResults();
 			// Hits once when a check becomes failed, or stops being passed.
 			this.#results = current;
-			this.isHit = [...current].some(([id, result]) => result !== previous.get(id) && (result === "failed" || previous.get(id) === "passed"));
+			this.isHit = [...current].some(
+				([id, result]) => result !== previous.get(id) && (result === "failed" || previous.get(id) === "passed"),
+			);
 			if (this.isHit || outcome !== "windows" || isTimeUp()) return outcome;
 		}
 	}

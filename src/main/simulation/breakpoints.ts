@@ -11,10 +11,17 @@ import { suggestionHint } from "../../shared/text/nearest.ts";
 import type { Breakpoint } from "./cluster-protocol.ts";
 
 /** @returns an observer that calls `stop` for each matching event */
-export function eventWatch(plan: Plan, breakpoint: Breakpoint & { readonly kind: "event" }, stop: () => void): EventObserver {
+export function eventWatch(
+	plan: Plan,
+	breakpoint: Breakpoint & { readonly kind: "event" },
+	stop: () => void,
+): EventObserver {
 	const node = breakpoint.node === undefined ? -1 : planIndexOf(plan).nodeNames.indexOf(breakpoint.node);
 	if (breakpoint.node !== undefined && node < 0)
-		throw new QuorateError("usage", `Node not found: "${breakpoint.node}"${suggestionHint(breakpoint.node, planIndexOf(plan).nodeNames)}`);
+		throw new QuorateError(
+			"usage",
+			`Node not found: "${breakpoint.node}"${suggestionHint(breakpoint.node, planIndexOf(plan).nodeNames)}`,
+		);
 	const afterUs = breakpoint.afterUs ?? -1;
 	return {
 		kindIds: new Set([kindId(breakpoint.event)]),
@@ -34,7 +41,10 @@ const resetKindIds: ReadonlySet<number> = new Set([kindId("nodeCrashed"), kindId
  */
 export function leaderWatch(
 	plan: Plan,
-	{ known, afterUs }: { readonly known: readonly Pick<FactEntry, "node" | "name" | "value">[]; readonly afterUs: number },
+	{
+		known,
+		afterUs,
+	}: { readonly known: readonly Pick<FactEntry, "node" | "name" | "value">[]; readonly afterUs: number },
 	stop: () => void,
 ): EventObserver {
 	const leaders = new Set<number>();
@@ -51,7 +61,9 @@ export function leaderWatch(
 		onEvent(words, start) {
 			const node = words[start + recordNodeWord] as number;
 			if (resetKindIds.has(words[start] as number)) leaders.delete(node);
-			else if (applyFact(node, words[start + factNameWord] as number, decodeOrNull(bodyOf(words, start)) as FactEntry["value"])) {
+			else if (
+				applyFact(node, words[start + factNameWord] as number, decodeOrNull(bodyOf(words, start)) as FactEntry["value"])
+			) {
 				if (readUs(words, start + recordAtWord) > afterUs) stop();
 			}
 		},

@@ -1,13 +1,19 @@
 /**
- * The main thread's handle for a cluster thread: starts it with a job, exchanges messages, and reports an unexpected exit. Never
- * blocks.
+ * The main thread's handle for a cluster thread: starts it with a job, exchanges messages, and reports an unexpected
+ * exit. Never blocks.
  */
 import { availableParallelism } from "node:os";
 import { Worker, type WorkerOptions } from "node:worker_threads";
 import { HandlerProgress, type RunningHandler } from "../threads/handler-progress.ts";
 import { StandbyWorker } from "../threads/standby-worker.ts";
 import { threadEntry } from "../threads/thread-entry.ts";
-import { type ClusterJob, type ExecutorName, type FromCluster, sharesThreads, type ToCluster } from "./cluster-protocol.ts";
+import {
+	type ClusterJob,
+	type ExecutorName,
+	type FromCluster,
+	sharesThreads,
+	type ToCluster,
+} from "./cluster-protocol.ts";
 import type { ClusterThreadData } from "./cluster-thread.ts";
 
 /** Why a cluster thread exited without sending a final message. */
@@ -23,7 +29,8 @@ export interface ClusterListener {
 const youngHeapMb = 32;
 const shutdownTimeoutMs = 10_000;
 
-const startThread = (options: WorkerOptions = {}): Worker => new Worker(threadEntry("cluster-thread"), { name: "cluster", ...options });
+const startThread = (options: WorkerOptions = {}): Worker =>
+	new Worker(threadEntry("cluster-thread"), { name: "cluster", ...options });
 
 /** Serves the next job with a thread for each node. Other jobs have heap limits, which a thread gets at its start. */
 export const standbyClusterThread = new StandbyWorker(startThread);
@@ -75,7 +82,9 @@ export class ClusterClient {
 		this.#worker.postMessage(message);
 	}
 
-	/** Heap plus external memory. With `groups`, the workers are not visible from here, so this is the RSS of the process. */
+	/**
+	 * Heap plus external memory. With `groups`, the workers are not visible from here, so this is the RSS of the process.
+	 */
 	async memoryBytes(): Promise<number> {
 		if (this.#executor === "groups") return process.memoryUsage.rss();
 		const { used_heap_size: heap, external_memory: external } = await this.#worker.getHeapStatistics();

@@ -1,6 +1,6 @@
 /**
- * Messages between the main thread and the cluster thread: a run's initial task, control requests and status reports. Plain data for
- * `postMessage`. Must not depend on threads, files or views.
+ * Messages between the main thread and the cluster thread: a run's initial task, control requests and status reports.
+ * Plain data for `postMessage`. Must not depend on threads, files or views.
  */
 
 import type { CheckVerdict } from "../../core/checks/check-fold.ts";
@@ -56,7 +56,10 @@ export interface ExecutorOptions {
 /** The branch point in a recorded run. Everything before `atUs` is replayed and must match the recording. */
 export interface ForkPoint {
 	readonly atUs: number;
-	/** Digest that the replay must reach after the last full block before the branch point; null if there is no such block. */
+	/**
+	 * Digest that the replay must reach after the last full block before the branch point; null if there is no such
+	 * block.
+	 */
 	readonly expected: { readonly block: number; readonly digest: Uint8Array } | null;
 }
 
@@ -88,7 +91,10 @@ export interface RunTask {
 	/** Wall time between status reports. With 0, only the final outcome is reported. */
 	readonly statusEveryMs: number;
 	readonly reportsLines: boolean;
-	/** Whether a UI window shows this run. If so, the driver also tracks the latest facts and in-flight messages. Off by default. */
+	/**
+	 * Whether a UI window shows this run. If so, the driver also tracks the latest facts and in-flight messages. Off by
+	 * default.
+	 */
 	readonly tracksLiveState?: boolean;
 }
 
@@ -203,13 +209,22 @@ export type FromCluster =
 	/** `omitted`: lines dropped since the last message because of the limit. */
 	| { readonly kind: "lines"; readonly lines: readonly EventLine[]; readonly omitted: number }
 	/** `sequence`: number of the request that led to this pause, or 0. */
-	| { readonly kind: "paused"; readonly virtualUs: number; readonly reason: "asked" | "until" | "predicate" | "step"; readonly sequence: number }
+	| {
+			readonly kind: "paused";
+			readonly virtualUs: number;
+			readonly reason: "asked" | "until" | "predicate" | "step";
+			readonly sequence: number;
+	  }
 	| { readonly kind: "commandAccepted"; readonly id: number; readonly command: RecordedCommand }
 	| { readonly kind: "commandRefused"; readonly id: number; readonly error: SerialisedError }
 	/** Follows `commandAccepted`. `rejectionReason` is empty if the command took effect or is scheduled for later. */
 	| { readonly kind: "commandDone"; readonly id: number; readonly rejectionReason: string }
 	/** Acknowledges `initialCommands`. `rejectionReasons` covers only those that were due immediately. */
-	| { readonly kind: "initialCommandsAccepted"; readonly commands: readonly RecordedCommand[]; readonly rejectionReasons: readonly string[] }
+	| {
+			readonly kind: "initialCommandsAccepted";
+			readonly commands: readonly RecordedCommand[];
+			readonly rejectionReasons: readonly string[];
+	  }
 	| ({ readonly kind: "inspected"; readonly id: number } & NodeContents)
 	| ({ readonly kind: "facts"; readonly id: number; readonly atUs: number } & FactQueryResult)
 	/** `error` is set if the rename failed. */

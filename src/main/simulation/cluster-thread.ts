@@ -1,6 +1,6 @@
 /**
- * Entry of the cluster thread, which executes one run or verification. Hosts the kernel and its executor, and reports to the main
- * thread by messages.
+ * Entry of the cluster thread, which executes one run or verification. Hosts the kernel and its executor, and reports
+ * to the main thread by messages.
  */
 import { availableParallelism } from "node:os";
 import { type MessagePort, parentPort, receiveMessageOnPort } from "node:worker_threads";
@@ -29,7 +29,8 @@ export interface ClusterThreadData {
 }
 
 function makeExecutor({ fallback, ...options }: ExecutorOptions, progressMemory: SharedArrayBuffer): Executor {
-	if (fallback !== undefined) return new FallbackExecutor(makeExecutor(options, progressMemory), () => makeExecutor(fallback, progressMemory));
+	if (fallback !== undefined)
+		return new FallbackExecutor(makeExecutor(options, progressMemory), () => makeExecutor(fallback, progressMemory));
 	const { name, ringBytes, watchdogMs, heapMb } = options;
 	const localExecutor = new WatchedExecutor(registry, new HandlerProgress(progressMemory));
 	if (name === "inline") return localExecutor;
@@ -78,7 +79,12 @@ interface ThreadContext {
 
 function reportFailure(error: unknown, driver: RunDriver | undefined, post: (message: FromCluster) => void): void {
 	driver?.abandon();
-	post({ kind: "failed", error: serialiseError(toQuorateError(error), "thread"), virtualUs: driver?.nowUs ?? 0, events: driver?.events ?? 0 });
+	post({
+		kind: "failed",
+		error: serialiseError(toQuorateError(error), "thread"),
+		virtualUs: driver?.nowUs ?? 0,
+		events: driver?.events ?? 0,
+	});
 }
 
 async function run(task: RunTask, { port, progressMemory, post }: ThreadContext): Promise<void> {
@@ -111,7 +117,10 @@ async function run(task: RunTask, { port, progressMemory, post }: ThreadContext)
 const verifySliceWindows = 256;
 const progressIntervalMs = 100;
 
-function verify({ recorded, executor: options }: ClusterJob & { readonly kind: "verify" }, { progressMemory, post }: ThreadContext): void {
+function verify(
+	{ recorded, executor: options }: ClusterJob & { readonly kind: "verify" },
+	{ progressMemory, post }: ThreadContext,
+): void {
 	const executor = makeExecutor(options, progressMemory);
 	try {
 		const verifier = new Verifier(recorded, executor, registry, sha256);

@@ -1,6 +1,6 @@
 /**
- * Passes each command to the recorder as soon as its event is logged, so that a file never has a command's event without the
- * command. The log is the only source of truth. Runs on the cluster thread.
+ * Passes each command to the recorder as soon as its event is logged, so that a file never has a command's event
+ * without the command. The log is the only source of truth. Runs on the cluster thread.
  */
 import type { RecordedCommand as GivenCommand } from "../../core/kernel.ts";
 import type { EventObserver } from "../../core/log-sink.ts";
@@ -41,16 +41,23 @@ export class CommandRecorder implements EventObserver {
 		const body = decode(bodyOf(words, start));
 		assert(origin !== undefined && typeof body === "string", "a command event lacks its origin or line");
 		const line = words[start] === refusedKindId ? this.#findRejectedLine(body, atUs, origin) : body;
-		this.#onCommand({ sequence: words[start + sequenceWord] as number, atUs, origin, line }, body.slice(line.length + 2));
+		this.#onCommand(
+			{ sequence: words[start + sequenceWord] as number, atUs, origin, line },
+			body.slice(line.length + 2),
+		);
 	}
 
-	/** A rejection's body is `line: reason`. The line may itself contain `: `, so it is matched against the submitted commands. */
+	/**
+	 * A rejection's body is `line: reason`. The line may itself contain `: `, so it is matched against the submitted
+	 * commands.
+	 */
 	#findRejectedLine(body: string, atUs: number, origin: CommandOrigin): string {
 		if (origin === "rule") return derivedLinePattern.exec(body)?.[0] ?? "";
 		const submitted = origin === "lab" ? this.#source.story : this.#source.commands;
 		let longest = "";
 		for (const command of submitted) {
-			if (command.atUs === atUs && command.line.length > longest.length && body.startsWith(`${command.line}: `)) longest = command.line;
+			if (command.atUs === atUs && command.line.length > longest.length && body.startsWith(`${command.line}: `))
+				longest = command.line;
 		}
 		assert(longest !== "", "a rejected command matches no submitted command");
 		return longest;

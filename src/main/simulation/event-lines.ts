@@ -1,6 +1,6 @@
 /**
- * Formats notable events (faults, repairs and program logs) as lines for live display. Buffers up to `linesMax` between two calls of
- * `take` and counts the rest. Runs on the cluster thread.
+ * Formats notable events (faults, repairs and program logs) as lines for live display. Buffers up to `linesMax` between
+ * two calls of `take` and counts the rest. Runs on the cluster thread.
  */
 
 import type { EventObserver } from "../../core/log-sink.ts";
@@ -25,7 +25,9 @@ const nonFaultKinds: ReadonlySet<EventKind> = new Set<EventKind>([
 	"asked",
 	"answered",
 ]);
-const reportedKinds = eventKinds.filter((kind) => eventSchema[kind].class === "control" || kind === "logLine" || kind === "diskFailed" || kind === "answered");
+const reportedKinds = eventKinds.filter(
+	(kind) => eventSchema[kind].class === "control" || kind === "logLine" || kind === "diskFailed" || kind === "answered",
+);
 
 /** Whether no other event shows the command at once. */
 function hasNoEffectEvent(line: unknown): boolean {

@@ -1,6 +1,13 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { type DriverHarness, driverPlan, driverRegistry, driverTask, referenceDigest, runDriver } from "../../../test/support/driver-harness.ts";
+import {
+	type DriverHarness,
+	driverPlan,
+	driverRegistry,
+	driverTask,
+	referenceDigest,
+	runDriver,
+} from "../../../test/support/driver-harness.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";
 import { defaultTask } from "../run/options.ts";
 import type { ToCluster } from "./cluster-protocol.ts";
@@ -78,14 +85,18 @@ test("commands and steps before and after a switch give the digest of an undistu
 	);
 	let switchCount = 0;
 	await fc.assert(
-		fc.asyncProperty(fc.array(fc.tuple(fc.integer({ min: 1, max: 60 }), requests), { minLength: 5, maxLength: 12 }), async (schedule) => {
-			const { harness, outcome, executors } = await runWithFallback(20, (current) => {
-				for (const [sleep, due] of schedule) if (sleep === current.sleepCount) for (const request of due) current.send(request);
-			});
-			expect(outcome.digest).toBe(referenceDigest(outcome.commands));
-			expect(executors.filter(({ isClosed }) => !isClosed)).toEqual([]);
-			switchCount += harness.of("executorChanged").length;
-		}),
+		fc.asyncProperty(
+			fc.array(fc.tuple(fc.integer({ min: 1, max: 60 }), requests), { minLength: 5, maxLength: 12 }),
+			async (schedule) => {
+				const { harness, outcome, executors } = await runWithFallback(20, (current) => {
+					for (const [sleep, due] of schedule)
+						if (sleep === current.sleepCount) for (const request of due) current.send(request);
+				});
+				expect(outcome.digest).toBe(referenceDigest(outcome.commands));
+				expect(executors.filter(({ isClosed }) => !isClosed)).toEqual([]);
+				switchCount += harness.of("executorChanged").length;
+			},
+		),
 		{ seed: 1, numRuns: 40 },
 	);
 	expect(switchCount).toBeGreaterThan(10); // some faults leave too little load
@@ -108,7 +119,10 @@ test.each<readonly [string, readonly ToCluster[]]>([
 
 test("a paced run starts with threads and may fall back, unless the user chose the executor", () => {
 	const options = { plan: driverPlan, seed: 1, speed: 1 };
-	expect(defaultTask(options).executor).toMatchObject({ name: "threads", fallback: { name: "inline", isFallback: true } });
+	expect(defaultTask(options).executor).toMatchObject({
+		name: "threads",
+		fallback: { name: "inline", isFallback: true },
+	});
 	expect(defaultTask({ ...options, executor: { name: "threads" } }).executor.fallback).toBeUndefined();
 });
 

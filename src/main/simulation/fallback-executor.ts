@@ -1,7 +1,7 @@
 /**
- * Moves a run to a faster executor when the first one cannot keep up. A node's state cannot be copied between threads, so a second
- * kernel repeats the run on the faster executor. When it reaches the same event, its nodes replace the original ones. The run's own
- * kernel, log and recording are not affected. Runs on the cluster thread.
+ * Moves a run to a faster executor when the first one cannot keep up. A node's state cannot be copied between threads,
+ * so a second kernel repeats the run on the faster executor. When it reaches the same event, its nodes replace the
+ * original ones. The run's own kernel, log and recording are not affected. Runs on the cluster thread.
  */
 import type { BootInput, Delivery, Executor, NodeControl, NodeInspection, WindowResult } from "../../core/executor.ts";
 import { Kernel } from "../../core/kernel.ts";
@@ -47,8 +47,8 @@ export class FallbackExecutor implements Executor {
 	}
 
 	/**
-	 * Continues the replay until `isTimeUp`, and switches if it has caught up with `run`. A step or a command in the meantime cancels
-	 * the attempt.
+	 * Continues the replay until `isTimeUp`, and switches if it has caught up with `run`. A step or a command in the
+	 * meantime cancels the attempt.
 	 * @returns whether the fallback is now active
 	 */
 	prepareSwitch(run: Kernel, isTimeUp: () => boolean): boolean {

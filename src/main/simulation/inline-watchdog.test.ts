@@ -11,7 +11,9 @@ describe("the inline watchdog", () => {
 	function startWatchdog(bytes: () => number = () => 1_000_000) {
 		const progress = new HandlerProgress();
 		const failures: [RunningHandler, HandlerFailure][] = [];
-		const stop = watchInlineHandlers({ progress, memoryBytes: async () => bytes() }, limits, (handler, failure) => failures.push([handler, failure]));
+		const stop = watchInlineHandlers({ progress, memoryBytes: async () => bytes() }, limits, (handler, failure) =>
+			failures.push([handler, failure]),
+		);
 		return { progress, failures, stop };
 	}
 
@@ -21,9 +23,9 @@ describe("the inline watchdog", () => {
 		await vi.advanceTimersByTimeAsync(4_500);
 		expect(failures).toEqual([]);
 		await vi.advanceTimersByTimeAsync(60_000);
-		expect(failures.map(([handler, failure]) => [handler.node, handler.incarnation, handler.step, handler.atUs, failure])).toEqual([
-			[3, 2, 77, 6_000_000, "hung"],
-		]);
+		expect(
+			failures.map(([handler, failure]) => [handler.node, handler.incarnation, handler.step, handler.atUs, failure]),
+		).toEqual([[3, 2, 77, 6_000_000, "hung"]]);
 	});
 
 	test("ignores a long sequence of short handlers", async () => {

@@ -1,6 +1,6 @@
 /**
- * Polls handler progress from the main thread and reports a handler that runs too long or keeps allocating. It counts polls instead
- * of elapsed time, so a suspended or busy computer causes no false alarm.
+ * Polls handler progress from the main thread and reports a handler that runs too long or keeps allocating. It counts
+ * polls instead of elapsed time, so a suspended or busy computer causes no false alarm.
  */
 
 import type { RunningHandler } from "../threads/handler-progress.ts";
@@ -36,7 +36,11 @@ class Watchdog {
 	#latestBytes = 0;
 	#isStopped = false;
 
-	constructor(thread: WatchedThread, limits: WatchLimits, onFailure: (handler: RunningHandler, failure: HandlerFailure) => void) {
+	constructor(
+		thread: WatchedThread,
+		limits: WatchLimits,
+		onFailure: (handler: RunningHandler, failure: HandlerFailure) => void,
+	) {
 		this.#thread = thread;
 		this.#limits = limits;
 		this.#onFailure = onFailure;
@@ -71,7 +75,8 @@ class Watchdog {
 				if (this.#isStopped || this.#lastHandlerCount !== handler.count) return;
 				if (this.#baselineBytes === 0) this.#baselineBytes = bytes;
 				this.#latestBytes = bytes;
-				if (bytes > this.#limits.memoryBytes && this.#thread.progress.read()?.count === handler.count) this.#report(handler, "outOfMemory");
+				if (bytes > this.#limits.memoryBytes && this.#thread.progress.read()?.count === handler.count)
+					this.#report(handler, "outOfMemory");
 			},
 			() => {}, // the thread has exited, which is reported elsewhere
 		);
@@ -93,7 +98,10 @@ export function watchInlineHandlers(
 	return () => watchdog.stop();
 }
 
-/** Limits for an executor with shared threads. With `groups`, per-thread memory is unknown, so only each heap's own limit applies. */
+/**
+ * Limits for an executor with shared threads. With `groups`, per-thread memory is unknown, so only each heap's own
+ * limit applies.
+ */
 export function watchLimits({ name, watchdogMs, heapMb }: ExecutorOptions): WatchLimits {
 	return { handlerMs: watchdogMs, memoryBytes: name === "groups" ? Number.POSITIVE_INFINITY : heapMb * 1_048_576 };
 }

@@ -1,6 +1,6 @@
 /**
- * Run state that only the UI needs: in-flight and lost messages, node clocks, latest facts and node contents. Headless runs skip it.
- * Read-only; runs on the cluster thread.
+ * Run state that only the UI needs: in-flight and lost messages, node clocks, latest facts and node contents. Headless
+ * runs skip it. Read-only; runs on the cluster thread.
  */
 
 import type { Kernel } from "../../core/kernel.ts";
@@ -18,7 +18,16 @@ const reportedFlightsMax = 2_000;
 const lossVisibleMs = 700;
 const reportedInboxMax = 1_000;
 
-const emptyContents: NodeContents = { services: null, disks: null, atUs: 0, wallUs: 0, timers: [], timersOmitted: 0, inbox: [], inboxOmitted: 0 };
+const emptyContents: NodeContents = {
+	services: null,
+	disks: null,
+	atUs: 0,
+	wallUs: 0,
+	timers: [],
+	timersOmitted: 0,
+	inbox: [],
+	inboxOmitted: 0,
+};
 
 export class LiveState {
 	readonly #kernel: Kernel;
@@ -47,12 +56,19 @@ export class LiveState {
 		this.#flights = this.#kernel.inFlight(reportedFlightsMax);
 		const wallClocksUs = plan.nodes.map((_, node) => this.#kernel.wallUs(node));
 		const flights = isSampled ? sampleFastFlights(this.#flights, paceRatio) : this.#flights;
-		return { wallClocksUs, flights: this.#withTypes(flights), omitted: this.#kernel.inFlightCount - flights.length, lost: this.#withTypes(lost) };
+		return {
+			wallClocksUs,
+			flights: this.#withTypes(flights),
+			omitted: this.#kernel.inFlightCount - flights.length,
+			lost: this.#withTypes(lost),
+		};
 	}
 
 	#withTypes<Flight extends InFlightSummary>(flights: readonly Flight[]): readonly Flight[] {
 		const types = this.#messageTypes;
-		return types === null ? flights : flights.map((flight) => ({ ...flight, type: types.typeOf(flight.from, flight.sequence) }));
+		return types === null
+			? flights
+			: flights.map((flight) => ({ ...flight, type: types.typeOf(flight.from, flight.sequence) }));
 	}
 
 	/**
@@ -71,9 +87,24 @@ export function inspectNodeContents(kernel: Kernel, node: number): NodeContents 
 	const waiting = kernel.inbox(node);
 	const inbox = waiting.slice(0, reportedInboxMax).map(({ from, sequence, name, atUs, body }) => {
 		const isFromProgram = kernel.plan.names[name] === programMessageName;
-		return { from, sequence, name, atUs, ...(isFromProgram && { type: readMessageType(body.bytes.subarray(body.start, body.end)) }) };
+		return {
+			from,
+			sequence,
+			name,
+			atUs,
+			...(isFromProgram && { type: readMessageType(body.bytes.subarray(body.start, body.end)) }),
+		};
 	});
 	const { nowUs: atUs } = kernel;
 	const inboxOmitted = waiting.length - inbox.length;
-	return { services, disks: kernel.inspectDisks(node), atUs, wallUs: kernel.wallUs(node), timers, timersOmitted, inbox, inboxOmitted };
+	return {
+		services,
+		disks: kernel.inspectDisks(node),
+		atUs,
+		wallUs: kernel.wallUs(node),
+		timers,
+		timersOmitted,
+		inbox,
+		inboxOmitted,
+	};
 }

@@ -1,4 +1,7 @@
-/** Detects that a run leaves too little idle time to hold its speed and keep the window smooth. The caller supplies the wall clock. */
+/**
+ * Detects that a run leaves too little idle time to hold its speed and keep the window smooth. The caller supplies the
+ * wall clock.
+ */
 
 const sampleMs = 500;
 const busyRatioMax = 0.8;

@@ -1,6 +1,6 @@
 /**
- * Maps wall time to a target simulation time. A computer that lags or was suspended continues from its current position instead of
- * catching up. The caller supplies the wall clock.
+ * Maps wall time to a target simulation time. A computer that lags or was suspended continues from its current position
+ * instead of catching up. The caller supplies the wall clock.
  */
 import type { Speed } from "./cluster-protocol.ts";
 

@@ -1,6 +1,7 @@
 /**
- * Submits users' commands to the kernel and replies to their senders. A command for the current time is answered after the kernel
- * has applied or rejected it. A command for a later time is answered as soon as it is scheduled. Runs on the cluster thread.
+ * Submits users' commands to the kernel and replies to their senders. A command for the current time is answered after
+ * the kernel has applied or rejected it. A command for a later time is answered as soon as it is scheduled. Runs on the
+ * cluster thread.
  */
 import type { Kernel, RecordedCommand } from "../../core/kernel.ts";
 import { QuorateError, serialiseError } from "../../shared/errors.ts";
@@ -26,18 +27,30 @@ export class PendingCommands {
 
 	/**
 	 * Schedules a command in the kernel.
-	 * @returns the scheduled command, which can still be rejected when it is applied; null if the command is invalid or is scheduled
-	 * for a future time at or after the end of the run
+	 * @returns the scheduled command, which can still be rejected when it is applied; null if the command is invalid or
+	 * is scheduled for a future time at or after the end of the run
 	 */
-	submit({ id, line, atUs }: { readonly id: number; readonly line: string; readonly atUs: number }): RecordedCommand | null {
+	submit({
+		id,
+		line,
+		atUs,
+	}: {
+		readonly id: number;
+		readonly line: string;
+		readonly atUs: number;
+	}): RecordedCommand | null {
 		try {
 			if (atUs > this.#kernel.commandUs && atUs >= this.#untilUs)
-				throw new QuorateError("command-invalid", `The run ends at ${formatDurationUs(this.#untilUs)}, before this command`);
+				throw new QuorateError(
+					"command-invalid",
+					`The run ends at ${formatDurationUs(this.#untilUs)}, before this command`,
+				);
 			const command = this.#kernel.command(normaliseLine(line), atUs);
 			this.#post({ kind: "commandAccepted", id, command });
 			const { commandUs } = this.#kernel;
 			if (command.atUs > commandUs) this.#post({ kind: "commandDone", id, rejectionReason: "" });
-			else if (commandUs >= this.#untilUs) this.#post({ kind: "commandDone", id, rejectionReason: "The run has ended" });
+			else if (commandUs >= this.#untilUs)
+				this.#post({ kind: "commandDone", id, rejectionReason: "The run has ended" });
 			else this.#pending.push({ id, ...command });
 			return command;
 		} catch (error) {
@@ -51,7 +64,10 @@ export class PendingCommands {
 	 * Submits the commands that the run starts with.
 	 * @param applyDue applies the commands that are due at the current time, if the run allows it
 	 */
-	submitInitial(initialCommands: RunTask["initialCommands"], applyDue: (commands: readonly RecordedCommand[]) => void): void {
+	submitInitial(
+		initialCommands: RunTask["initialCommands"],
+		applyDue: (commands: readonly RecordedCommand[]) => void,
+	): void {
 		const commands = initialCommands.map(({ atUs, line }) => this.#kernel.command(line, atUs));
 		this.#rejectionReasons = [];
 		applyDue(commands);

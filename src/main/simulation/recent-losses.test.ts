@@ -15,8 +15,17 @@ function collectLosses(build: (log: LogBuilder) => void): RecentLosses {
 	return losses;
 }
 
-const logDrop = (log: LogBuilder, atUs: number, overrides: { readonly [field: string]: number } = {}, node = firstLink.a): number =>
-	log.add("messageDropped", { atUs, node }, { sequence: 7, copy: 0, to: firstLink.b, name: 1, link: 0, reason: "cut", ...overrides });
+const logDrop = (
+	log: LogBuilder,
+	atUs: number,
+	overrides: { readonly [field: string]: number } = {},
+	node = firstLink.a,
+): number =>
+	log.add(
+		"messageDropped",
+		{ atUs, node },
+		{ sequence: 7, copy: 0, to: firstLink.b, name: 1, link: 0, reason: "cut", ...overrides },
+	);
 const makeFlight = (overrides: Partial<InFlightSummary> = {}): InFlightSummary => ({
 	from: firstLink.a,
 	to: firstLink.b,
@@ -33,11 +42,17 @@ const makeFlight = (overrides: Partial<InFlightSummary> = {}): InFlightSummary =
 
 describe("a recently lost message", () => {
 	test("keeps its last seen flight times, or uses the loss time if it was never seen", () => {
-		expect(collectLosses((log) => logDrop(log, 200)).pruneAndList(0, [makeFlight()])).toMatchObject([{ enteredUs: 100, arrivesUs: 300, lostUs: 200, link: 0 }]);
-		expect(collectLosses((log) => logDrop(log, 200)).pruneAndList(0, [])).toMatchObject([{ enteredUs: 200, arrivesUs: 200, lostUs: 200 }]);
+		expect(collectLosses((log) => logDrop(log, 200)).pruneAndList(0, [makeFlight()])).toMatchObject([
+			{ enteredUs: 100, arrivesUs: 300, lostUs: 200, link: 0 },
+		]);
+		expect(collectLosses((log) => logDrop(log, 200)).pruneAndList(0, [])).toMatchObject([
+			{ enteredUs: 200, arrivesUs: 200, lostUs: 200 },
+		]);
 		// A different copy, message and link.
 		const others = [makeFlight({ copy: 1 }), makeFlight({ sequence: 8 }), makeFlight({ link: 1 })];
-		expect(collectLosses((log) => logDrop(log, 200)).pruneAndList(0, others)).toMatchObject([{ enteredUs: 200, arrivesUs: 200 }]);
+		expect(collectLosses((log) => logDrop(log, 200)).pruneAndList(0, others)).toMatchObject([
+			{ enteredUs: 200, arrivesUs: 200 },
+		]);
 	});
 
 	test("that was held on a link keeps its direction and uses the loss time as its arrival time", () => {
@@ -78,7 +93,9 @@ describe("a recently lost message", () => {
 		const losses = collectLosses((log) => {
 			for (let i = 0; i < 1_000; i++) logDrop(log, i, { sequence: i });
 		});
-		expect(losses.pruneAndList(990, []).map(({ sequence }) => sequence)).toEqual([990, 991, 992, 993, 994, 995, 996, 997, 998, 999]);
+		expect(losses.pruneAndList(990, []).map(({ sequence }) => sequence)).toEqual([
+			990, 991, 992, 993, 994, 995, 996, 997, 998, 999,
+		]);
 		expect(losses.pruneAndList(0, [])).toHaveLength(10);
 		const cappedLosses = collectLosses((log) => {
 			for (let i = 0; i < 1_000; i++) logDrop(log, i, { sequence: i });

@@ -1,9 +1,16 @@
 /**
- * Log observer that retains the latest lost messages, so that the UI can show where they were lost. The log does not record how far
- * a message got, so that is taken from the previous in-flight report. Runs on the cluster thread.
+ * Log observer that retains the latest lost messages, so that the UI can show where they were lost. The log does not
+ * record how far a message got, so that is taken from the previous in-flight report. Runs on the cluster thread.
  */
 import type { InFlightSummary } from "../../core/network/network.ts";
-import { kindId, offsetOf, readUs, recordAtWord, recordKindWord, recordNodeWord } from "../../shared/events/event-record.ts";
+import {
+	kindId,
+	offsetOf,
+	readUs,
+	recordAtWord,
+	recordKindWord,
+	recordNodeWord,
+} from "../../shared/events/event-record.ts";
 import { dropReasons } from "../../shared/events/event-schema.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 
@@ -32,10 +39,23 @@ const nameWord = offsetOf("messageDropped", "name");
 const linkWord = offsetOf("messageDropped", "link");
 const reasonWord = offsetOf("messageDropped", "reason");
 
-const keyOf = ({ from, sequence, copy }: { readonly from: number; readonly sequence: number; readonly copy: number }): string => `${from}:${sequence}:${copy}`;
+const keyOf = ({
+	from,
+	sequence,
+	copy,
+}: {
+	readonly from: number;
+	readonly sequence: number;
+	readonly copy: number;
+}): string => `${from}:${sequence}:${copy}`;
 
 export class RecentLosses {
-	readonly kindIds: ReadonlySet<number> = new Set([kindId("messageDropped"), linkHealedId, networkHealedId, partitionHealedId]);
+	readonly kindIds: ReadonlySet<number> = new Set([
+		kindId("messageDropped"),
+		linkHealedId,
+		networkHealedId,
+		partitionHealedId,
+	]);
 	readonly #plan: Plan;
 	#losses: Loss[] = [];
 	/** Number of latest losses that were not yet matched with in-flight messages. */
@@ -76,7 +96,11 @@ export class RecentLosses {
 			arrivesUs: lostUs,
 			lostUs,
 		};
-		this.#losses.push({ flight, link, isPartitioned: dropReasons[words[start + reasonWord] as number] === "partition" });
+		this.#losses.push({
+			flight,
+			link,
+			isPartitioned: dropReasons[words[start + reasonWord] as number] === "partition",
+		});
 		this.#unmatchedCount++;
 		if (this.#losses.length >= 2 * retainedMax) this.#losses = this.#losses.slice(-retainedMax);
 	}
@@ -102,13 +126,23 @@ export class RecentLosses {
 			// A message that has moved to another link is no longer where it was seen.
 			if (lastSeen === undefined || lastSeen.link !== link) continue;
 			const { direction, enteredUs, isReply } = lastSeen;
-			const arrivesUs = Number.isFinite(lastSeen.arrivesUs) ? Math.max(lastSeen.arrivesUs, flight.lostUs) : flight.lostUs;
+			const arrivesUs = Number.isFinite(lastSeen.arrivesUs)
+				? Math.max(lastSeen.arrivesUs, flight.lostUs)
+				: flight.lostUs;
 			this.#losses[i] = { ...loss, flight: { ...flight, link, direction, enteredUs, arrivesUs, isReply } };
 		}
 	}
 
 	/** Infers the direction from the link's ends. Gives link -1 for a link between two switches. */
-	#inferDirection({ from, to, link }: { readonly from: number; readonly to: number; readonly link: number }): Pick<InFlightSummary, "link" | "direction"> {
+	#inferDirection({
+		from,
+		to,
+		link,
+	}: {
+		readonly from: number;
+		readonly to: number;
+		readonly link: number;
+	}): Pick<InFlightSummary, "link" | "direction"> {
 		const ends = this.#plan.links[link];
 		if (ends === undefined) return { link: -1, direction: "forward" };
 		if (ends.a === from || ends.b === to) return { link, direction: "forward" };

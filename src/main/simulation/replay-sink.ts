@@ -1,6 +1,6 @@
 /**
- * Stands in for the recorder while a branch replays its parent. Captures the digest to compare with the recording, and forwards
- * blocks from the branch point on. Runs on the cluster thread.
+ * Stands in for the recorder while a branch replays its parent. Captures the digest to compare with the recording, and
+ * forwards blocks from the branch point on. Runs on the cluster thread.
  */
 import type { LogBlock, LogSink } from "../../core/log-sink.ts";
 import { sameBytes } from "../../shared/encoding/bytes.ts";

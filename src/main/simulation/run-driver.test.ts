@@ -1,11 +1,21 @@
 import { describe, expect, test } from "vitest";
-import { type DriverHarness, driverPlan, hasPaused, referenceDigest, runDriver, script, send } from "../../../test/support/driver-harness.ts";
+import {
+	type DriverHarness,
+	driverPlan,
+	hasPaused,
+	referenceDigest,
+	runDriver,
+	script,
+	send,
+} from "../../../test/support/driver-harness.ts";
 import type { RecordedCommand } from "../../core/kernel.ts";
 import type { ToCluster } from "./cluster-protocol.ts";
 
 describe("RunDriver", () => {
 	test("produces the same digest at any speed", async () => {
-		const digests = await Promise.all((["max", 0.5, 100] as const).map(async (speed) => (await runDriver({ task: { speed } })).outcome.digest));
+		const digests = await Promise.all(
+			(["max", 0.5, 100] as const).map(async (speed) => (await runDriver({ task: { speed } })).outcome.digest),
+		);
 		expect(digests).toEqual([referenceDigest(), referenceDigest(), referenceDigest()]);
 	});
 
@@ -23,14 +33,22 @@ describe("RunDriver", () => {
 
 	test("takes much longer with a small CPU share, and produces the same digest", async () => {
 		const fullShare = await runDriver();
-		const smallShare = await runDriver({ onSleep: script({ when: () => true, act: send({ kind: "share", ratio: 0.001 }) }) });
+		const smallShare = await runDriver({
+			onSleep: script({ when: () => true, act: send({ kind: "share", ratio: 0.001 }) }),
+		});
 		expect(smallShare.outcome.digest).toBe(referenceDigest());
 		expect(smallShare.outcome.wallMs).toBeGreaterThan(fullShare.outcome.wallMs * 20);
 	});
 
 	test("finishes with check results, view and digest", async () => {
 		const { outcome } = await runDriver();
-		expect(outcome).toMatchObject({ finished: true, virtualUs: 2_000_000, digest: referenceDigest(), commands: [], recordingFailure: null });
+		expect(outcome).toMatchObject({
+			finished: true,
+			virtualUs: 2_000_000,
+			digest: referenceDigest(),
+			commands: [],
+			recordingFailure: null,
+		});
 		expect(outcome.verdicts.map(({ id, ok }) => [id, ok])).toEqual([["answered", true]]);
 		expect(outcome.view.events).toBe(outcome.events);
 		expect(outcome.view.messages.sent).toBe(outcome.view.messages.delivered);
@@ -50,20 +68,25 @@ describe("RunDriver", () => {
 		const plan = { ...driverPlan, untilUs: 5_000_000, story: [{ atUs: 0, line: "clog a b" }] };
 		const { harness } = await runDriver({ task: { plan, untilUs: plan.untilUs, speed: 1, statusEveryMs: 100 } });
 		const timesUs = harness.of("status").map(({ status }) => status.virtualUs);
-		const countIn = (fromUs: number): number => timesUs.filter((atUs) => atUs >= fromUs && atUs < fromUs + 2_000_000).length;
+		const countIn = (fromUs: number): number =>
+			timesUs.filter((atUs) => atUs >= fromUs && atUs < fromUs + 2_000_000).length;
 		expect(countIn(0) / countIn(2_500_000)).toBeCloseTo(2, 0);
 	});
 
 	test("lists a sample of hundreds of fast messages while running, and all of them afterwards", async () => {
 		// The link holds 300 requests at a time, which cross it in 30 ms at this speed.
 		const plan = { ...driverPlan, untilUs: 20_000_000, story: [{ atUs: 0, line: "set link a b latency 3s" }] };
-		const { harness } = await runDriver({ task: { plan, untilUs: plan.untilUs, speed: 100, statusEveryMs: 10, tracksLiveState: true } });
+		const { harness } = await runDriver({
+			task: { plan, untilUs: plan.untilUs, speed: 100, statusEveryMs: 10, tracksLiveState: true },
+		});
 		const statuses = harness.of("status").map(({ status }) => status);
 		const running = statuses.filter(({ mode, virtualUs }) => mode === "running" && virtualUs > 7_000_000);
 		expect(running.length).toBeGreaterThan(2);
 		for (const { renderState, view } of running) {
 			expect(renderState?.flights.length).toBeLessThanOrEqual(32);
-			expect(renderState?.omitted).toBe(view.messages.sent - view.messages.delivered - (renderState?.flights.length ?? 0));
+			expect(renderState?.omitted).toBe(
+				view.messages.sent - view.messages.delivered - (renderState?.flights.length ?? 0),
+			);
 		}
 		expect(statuses.at(-1)?.renderState?.omitted).toBe(0);
 		expect(statuses.at(-1)?.renderState?.flights.length).toBeGreaterThan(500);
@@ -71,7 +94,9 @@ describe("RunDriver", () => {
 
 	test("reports in-flight and lost messages only if the task tracks live state", async () => {
 		const lossCommand = { atUs: 1_000_000, line: "set link a b lossRatio 1" };
-		const { harness } = await runDriver({ task: { speed: 0.1, statusEveryMs: 1, tracksLiveState: true, initialCommands: [lossCommand] } });
+		const { harness } = await runDriver({
+			task: { speed: 0.1, statusEveryMs: 1, tracksLiveState: true, initialCommands: [lossCommand] },
+		});
 		const statuses = harness.of("status").map(({ status }) => status);
 		const withFlights = statuses.filter(({ renderState }) => (renderState?.flights.length ?? 0) > 0);
 		expect(withFlights.length).toBeGreaterThan(10);
@@ -79,8 +104,10 @@ describe("RunDriver", () => {
 			const { sent, delivered, dropped } = view.messages;
 			expect(renderState?.wallClocksUs).toEqual([virtualUs, virtualUs]);
 			expect(renderState?.flights).toHaveLength(sent - delivered - (dropped.loss ?? 0));
-			for (const { enteredUs, arrivesUs } of renderState?.flights ?? []) expect([enteredUs < virtualUs, arrivesUs >= virtualUs]).toEqual([true, true]);
-			for (const { lostUs } of renderState?.lost ?? []) expect([lostUs < virtualUs, lostUs >= virtualUs - 70_000]).toEqual([true, true]);
+			for (const { enteredUs, arrivesUs } of renderState?.flights ?? [])
+				expect([enteredUs < virtualUs, arrivesUs >= virtualUs]).toEqual([true, true]);
+			for (const { lostUs } of renderState?.lost ?? [])
+				expect([lostUs < virtualUs, lostUs >= virtualUs - 70_000]).toEqual([true, true]);
 			expect((renderState?.lost.length ?? 0) > 0).toBe(virtualUs > lossCommand.atUs);
 		}
 		const headless = await runDriver({ task: { speed: 0.1, statusEveryMs: 1 } });
@@ -88,7 +115,10 @@ describe("RunDriver", () => {
 	});
 
 	test("stops on request with an unfinished outcome", async () => {
-		const { harness, outcome } = await runDriver({ task: { speed: 1 }, onSleep: script({ when: ({ wallMs }) => wallMs > 500, act: send({ kind: "stop" }) }) });
+		const { harness, outcome } = await runDriver({
+			task: { speed: 1 },
+			onSleep: script({ when: ({ wallMs }) => wallMs > 500, act: send({ kind: "stop" }) }),
+		});
 		expect(outcome.finished).toBe(false);
 		expect(outcome.virtualUs).toBeGreaterThan(480_000);
 		expect(outcome.virtualUs).toBeLessThan(520_000);
@@ -97,7 +127,10 @@ describe("RunDriver", () => {
 	});
 
 	test("when continuing a file, does not stop before reaching the file's end", async () => {
-		const { outcome } = await runDriver({ task: { speed: 1, catchUpUs: 1_500_000 }, onSleep: script({ when: () => true, act: send({ kind: "stop" }) }) });
+		const { outcome } = await runDriver({
+			task: { speed: 1, catchUpUs: 1_500_000 },
+			onSleep: script({ when: () => true, act: send({ kind: "stop" }) }),
+		});
 		expect(outcome).toMatchObject({ finished: false, virtualUs: 1_500_000 });
 	});
 });

@@ -1,7 +1,7 @@
 /**
- * Drives one run on the cluster thread. Advances the kernel in short slices of simulation windows (its time steps), and between
- * slices handles requests, paces the run, reports status and flushes the recording. Wall time is not used below this layer, and here
- * it affects only when the run is observed, never its events.
+ * Drives one run on the cluster thread. Advances the kernel in short slices of simulation windows (its time steps), and
+ * between slices handles requests, paces the run, reports status and flushes the recording. Wall time is not used below
+ * this layer, and here it affects only when the run is observed, never its events.
  */
 import { CheckSet } from "../../core/checks/check-set.ts";
 import type { Executor } from "../../core/executor.ts";
@@ -50,7 +50,10 @@ const pausedSleepMs = 250;
 /** Polling interval while a commit is pending. */
 const commitPollMs = 5;
 const paceSampleMs = 1_000;
-/** With more messages in flight, a status is expensive to send and draw so a running run sends half as many, with fewer messages. */
+/**
+ * With more messages in flight, a status is expensive to send and draw so a running run sends half as many, with fewer
+ * messages.
+ */
 const crowdedFlightCount = 200;
 
 export class RunDriver {
@@ -99,7 +102,9 @@ export class RunDriver {
 		this.#lines = new EventLines(task.plan, { index: task.linesFromIndex, atUs: task.fork?.atUs ?? 0 });
 		const { log } = this.#kernel;
 		log.observe({ onEvent: (words, start) => this.#projection.apply(words, start) });
-		log.observe(new CommandRecorder(this.#kernel, (command, rejectionReason) => this.#onCommand(command, rejectionReason)));
+		log.observe(
+			new CommandRecorder(this.#kernel, (command, rejectionReason) => this.#onCommand(command, rejectionReason)),
+		);
 		if (task.reportsLines) log.observe(this.#lines);
 		this.#checks = new CheckSet(task.plan, dependencies.services);
 		log.observe(this.#checks);
@@ -169,15 +174,18 @@ export class RunDriver {
 		while (this.#kernel.nowUs < replayUntilUs && !this.#isStopped) {
 			this.#advance(replayUntilUs);
 			await this.#dependencies.sleep(0);
-			// Requests wait until the replay has caught up. Only a branch that has not started may stop early: a continued file would get
-			// an end before its stored events.
+			// Requests wait until the replay has caught up. Only a branch that has not started may stop early: a continued
+			// file would get an end before its stored events.
 			this.#isStopped = fork !== null && this.#requests.some(({ kind }) => kind === "stop");
 		}
 		if (fork !== null && !this.#isStopped) this.#recording.startBranch(this.#kernel, fork.atUs);
 		// Commands given while the run was paused at this time are already in its file, so apply them.
 		if (fork === null) this.#applyDueCommands(this.#task.commands.filter(({ atUs }) => atUs === replayUntilUs));
 		if (initialCommands.length > 0)
-			this.#pendingCommands.submitInitial(initialCommands, (commands) => this.#task.startPaused && this.#applyDueCommands(commands));
+			this.#pendingCommands.submitInitial(
+				initialCommands,
+				(commands) => this.#task.startPaused && this.#applyDueCommands(commands),
+			);
 		this.#pacer.anchor(this.#dependencies.nowMs(), this.#kernel.nowUs);
 		// Exclude the replay from the pace measurement.
 		if (replayUntilUs > 0) this.#pace = { fromMs: this.#dependencies.nowMs(), fromUs: this.#kernel.nowUs, ratio: 0 };
@@ -214,7 +222,8 @@ export class RunDriver {
 	#switchExecutor(fallback: FallbackExecutor, startMs: number): number {
 		const { nowMs, post } = this.#dependencies;
 		const executor = this.#task.executor.fallback;
-		if (fallback.prepareSwitch(this.#kernel, () => nowMs() - startMs > sliceMsMax) && executor !== undefined) post({ kind: "executorChanged", executor });
+		if (fallback.prepareSwitch(this.#kernel, () => nowMs() - startMs > sliceMsMax) && executor !== undefined)
+			post({ kind: "executorChanged", executor });
 		this.#pacer.anchor(nowMs(), this.#kernel.nowUs);
 		return 0;
 	}
@@ -225,7 +234,8 @@ export class RunDriver {
 		const isTimeUp = (): boolean => this.#dependencies.nowMs() - startMs > sliceMsMin;
 		const outcome = this.#breakpoints.advance({ untilUs, windowsMax: this.#windowsPerSlice, isTimeUp });
 		const elapsedMs = this.#dependencies.nowMs() - startMs;
-		if (outcome === "windows" && elapsedMs < sliceMsMin) this.#windowsPerSlice = Math.min(windowsPerSliceMax, this.#windowsPerSlice * 2);
+		if (outcome === "windows" && elapsedMs < sliceMsMin)
+			this.#windowsPerSlice = Math.min(windowsPerSliceMax, this.#windowsPerSlice * 2);
 		else if (elapsedMs > sliceMsMax) this.#windowsPerSlice = Math.max(1, this.#windowsPerSlice >>> 1);
 	}
 
@@ -272,7 +282,11 @@ export class RunDriver {
 				this.#recording.onNote(request.note);
 				return;
 			case "inspect":
-				this.#dependencies.post({ kind: "inspected", id: request.id, ...inspectNodeContents(this.#kernel, request.node) });
+				this.#dependencies.post({
+					kind: "inspected",
+					id: request.id,
+					...inspectNodeContents(this.#kernel, request.node),
+				});
 				return;
 			case "facts":
 				this.#reportFacts(request.id, request.names);
@@ -321,7 +335,10 @@ export class RunDriver {
 	}
 
 	#setBreakpoint(breakpoint: Breakpoint | null): void {
-		const knownFacts = breakpoint?.kind === "leader" ? this.#liveState?.latestFacts(serviceStanding.factNameIndexes(this.#task.plan)).entries : undefined;
+		const knownFacts =
+			breakpoint?.kind === "leader"
+				? this.#liveState?.latestFacts(serviceStanding.factNameIndexes(this.#task.plan)).entries
+				: undefined;
 		this.#breakpoints.watch(breakpoint, knownFacts ?? []);
 	}
 
@@ -386,7 +403,9 @@ export class RunDriver {
 				view: this.#projection.snapshot(),
 				checks: this.#checks.verdicts(this.#kernel.nowUs),
 				committedEvents: this.#reportedCommittedEvents,
-				...(this.#liveState === null ? {} : { renderState: this.#liveState.renderState(this.#viewerPaceRatio, { isSampled: this.#isCrowded }) }),
+				...(this.#liveState === null
+					? {}
+					: { renderState: this.#liveState.renderState(this.#viewerPaceRatio, { isSampled: this.#isCrowded }) }),
 			},
 		});
 	}
@@ -400,7 +419,8 @@ export class RunDriver {
 		const { fromMs, fromUs } = this.#pace;
 		const { nowUs } = this.#kernel;
 		if (nowMs - fromMs < paceSampleMs && this.#pace.ratio > 0) return;
-		if (nowMs > fromMs) this.#pace = { fromMs: nowMs, fromUs: nowUs, ratio: (nowUs - fromUs) / 1_000 / (nowMs - fromMs) };
+		if (nowMs > fromMs)
+			this.#pace = { fromMs: nowMs, fromUs: nowUs, ratio: (nowUs - fromUs) / 1_000 / (nowMs - fromMs) };
 	}
 
 	#end(): RunOutcome {
@@ -411,7 +431,11 @@ export class RunDriver {
 		const verdicts = this.#checks.verdicts(nowUs);
 		const wallMs = this.#dependencies.nowMs() - this.#startMs;
 		this.#kernel.flush();
-		this.#recording.close({ untilUs: nowUs, finished, verdicts: verdicts as unknown as readonly RecordedCheckResult[] });
+		this.#recording.close({
+			untilUs: nowUs,
+			finished,
+			verdicts: verdicts as unknown as readonly RecordedCheckResult[],
+		});
 		this.#reportLines();
 		if (this.#task.statusEveryMs > 0) this.#reportStatus(this.#dependencies.nowMs());
 		this.#kernel.close();

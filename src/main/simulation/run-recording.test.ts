@@ -114,7 +114,8 @@ describe("a flush request", () => {
 		});
 		const replies = harness.of("flushed");
 		expect(replies.map(({ id }) => id)).toEqual([1, 2, 3, 4]);
-		for (const { id, committedEvents } of replies) expect(committedEvents).toBeGreaterThanOrEqual(eventsAtRequest.get(id) ?? Number.POSITIVE_INFINITY);
+		for (const { id, committedEvents } of replies)
+			expect(committedEvents).toBeGreaterThanOrEqual(eventsAtRequest.get(id) ?? Number.POSITIVE_INFINITY);
 		expect((commitCounts[1] ?? 0) - (commitCounts[0] ?? 0)).toBe(1);
 	});
 
@@ -123,7 +124,10 @@ describe("a flush request", () => {
 		const { harness } = await runDriver({
 			task: { recording, startPaused: true },
 			onSleep: script(
-				{ when: ({ sleepCount }) => sleepCount >= 5, act: send({ kind: "step" }, { kind: "step" }, { kind: "step" }, flushRequest(7)) },
+				{
+					when: ({ sleepCount }) => sleepCount >= 5,
+					act: send({ kind: "step" }, { kind: "step" }, { kind: "step" }, flushRequest(7)),
+				},
 				{
 					when: ({ posted }) => posted.some(({ kind }) => kind === "flushed"),
 					act: (harness) => {
@@ -138,7 +142,10 @@ describe("a flush request", () => {
 	});
 
 	test("is acknowledged immediately if the run is not recorded", async () => {
-		const { harness } = await runDriver({ task: { speed: 1 }, onSleep: script({ when: isPast(300_000), act: send(flushRequest(1)) }) });
+		const { harness } = await runDriver({
+			task: { speed: 1 },
+			onSleep: script({ when: isPast(300_000), act: send(flushRequest(1)) }),
+		});
 		expect(harness.of("flushed")).toEqual([{ kind: "flushed", id: 1, committedEvents: 0 }]);
 	});
 });
@@ -154,14 +161,23 @@ describe("a branch", () => {
 
 	test("replays its parent unpaced, then diverges at the branch point", async () => {
 		const { outcome, harness } = await runDriver({ task: { ...fork, speed: 1 } });
-		expect(outcome.digest).toBe(referenceDigest([...parentCommands, { atUs: 1_200_000, line: "resume b", origin: "user" }]));
+		expect(outcome.digest).toBe(
+			referenceDigest([...parentCommands, { atUs: 1_200_000, line: "resume b", origin: "user" }]),
+		);
 		expect(outcome.wallMs).toBeGreaterThan(990);
 		expect(outcome.wallMs).toBeLessThan(1_100);
-		expect(harness.of("initialCommandsAccepted")[0]?.commands).toEqual([{ atUs: 1_200_000, line: "resume b", origin: "user" }]);
+		expect(harness.of("initialCommandsAccepted")[0]?.commands).toEqual([
+			{ atUs: 1_200_000, line: "resume b", origin: "user" },
+		]);
 	});
 
 	test("records from the branch point, including earlier commands", async () => {
-		const parentKernel = new Kernel({ plan: driverPlan, seed: 1, executor: new InlineExecutor(driverRegistry), commands: parentCommands });
+		const parentKernel = new Kernel({
+			plan: driverPlan,
+			seed: 1,
+			executor: new InlineExecutor(driverRegistry),
+			commands: parentCommands,
+		});
 		parentKernel.advance({ untilUs: 1_000_000 });
 		const { harness } = await runDriver({ task: fork });
 		expect(harness.recorder?.target).toEqual({
@@ -174,6 +190,8 @@ describe("a branch", () => {
 
 	test("is rejected if its replay differs from the recording", async () => {
 		const expected = { block: 0, digest: new Uint8Array(32) };
-		await expect(runDriver({ task: { ...fork, fork: { atUs: 1_900_000, expected } } })).rejects.toThrow(/cannot be continued/);
+		await expect(runDriver({ task: { ...fork, fork: { atUs: 1_900_000, expected } } })).rejects.toThrow(
+			/cannot be continued/,
+		);
 	});
 });

@@ -1,6 +1,6 @@
 /**
- * Connects a run to its recorder: from the first event, from the branch point, or not at all. Flushes periodically while running,
- * and completely on a pause. Runs on the cluster thread; the recorder does the writing.
+ * Connects a run to its recorder: from the first event, from the branch point, or not at all. Flushes periodically
+ * while running, and completely on a pause. Runs on the cluster thread; the recorder does the writing.
  */
 import type { Kernel } from "../../core/kernel.ts";
 import { QuorateError } from "../../shared/errors.ts";
@@ -43,13 +43,20 @@ export class RunRecording {
 		if (this.#recorder !== null) log.addSink(this.#recorder);
 	}
 
-	/** Starts recording the branch after the replay. @throws QuorateError `verify-differs` if the replay differs from the recording */
+	/**
+	 * Starts recording the branch after the replay.
+	 * @throws QuorateError `verify-differs` if the replay differs from the recording
+	 */
 	startBranch(kernel: Kernel, atUs: number): void {
 		this.#replaySink?.check();
 		const { recording } = this.#dependencies.task;
 		if (recording?.kind !== "from-fork") return;
 		const { path, parent, name } = recording;
-		const recorder = this.#openRecorder({ kind: "fork", path, branch: { parent, forkIndex: kernel.log.eventCount, forkUs: atUs, name } });
+		const recorder = this.#openRecorder({
+			kind: "fork",
+			path,
+			branch: { parent, forkIndex: kernel.log.eventCount, forkUs: atUs, name },
+		});
 		for (const command of this.#earlyCommands) recorder.onCommand(command);
 		this.#earlyCommands.length = 0;
 		this.#replaySink?.forwardTo(recorder);
@@ -99,8 +106,10 @@ export class RunRecording {
 	/** Acknowledges satisfied flush requests and flushes for the rest, with at most one commit in progress. */
 	serveFlushRequests(kernel: Kernel, nowMs: number): void {
 		const { committedEvents } = this;
-		const isCommitted = ({ events }: { readonly events: number }): boolean => this.#recorder === null || events <= committedEvents;
-		for (const { id } of this.#flushRequests.filter(isCommitted)) this.#dependencies.post({ kind: "flushed", id, committedEvents });
+		const isCommitted = ({ events }: { readonly events: number }): boolean =>
+			this.#recorder === null || events <= committedEvents;
+		for (const { id } of this.#flushRequests.filter(isCommitted))
+			this.#dependencies.post({ kind: "flushed", id, committedEvents });
 		this.#flushRequests = this.#flushRequests.filter((request) => !isCommitted(request));
 		if (this.hasFlushRequests && committedEvents >= this.#flushedEvents) this.flush(kernel, nowMs);
 	}

@@ -8,5 +8,12 @@ import { WindowBarrier } from "./nodes/window-barrier.ts";
 
 export function enterThread(services: ServiceSource): void {
 	const { barrierMemory, slotCount, slot, memory, sizes, plan, seed } = workerData as NodeThreadData;
-	new NodeLoop({ plan, seed, services, barrier: new WindowBarrier(barrierMemory, slotCount), slot, memory: new ThreadMemory(memory, sizes) }).serve();
+	new NodeLoop({
+		plan,
+		seed,
+		services,
+		barrier: new WindowBarrier(barrierMemory, slotCount),
+		slot,
+		memory: new ThreadMemory(memory, sizes),
+	}).serve();
 }

@@ -1,6 +1,6 @@
 /**
- * Shared memory in which a thread publishes the handler that it is running, so that another thread can identify a hung one. One
- * writer, any number of readers. Never affects a run's result.
+ * Shared memory in which a thread publishes the handler that it is running, so that another thread can identify a hung
+ * one. One writer, any number of readers. Never affects a run's result.
  */
 import { readUs, writeUs } from "../../shared/events/event-record.ts";
 

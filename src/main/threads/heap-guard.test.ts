@@ -3,7 +3,10 @@ import { promisify } from "node:util";
 import { Worker } from "node:worker_threads";
 import { expect, test } from "vitest";
 
-/** Runs a worker that retains `megabytes` and then spins. `--max-old-space-size` makes Node ignore the worker's own limit. */
+/**
+ * Runs a worker that retains `megabytes` and then spins. `--max-old-space-size` makes Node ignore the worker's own
+ * limit.
+ */
 async function runWorker(megabytes: number, spinMs: number): Promise<string> {
 	const work = `globalThis.arrays = Array.from({ length: ${megabytes} }, () => new Array(131072).fill(0.5));
 		for (const end = Date.now() + ${spinMs}; Date.now() < end; );`;

@@ -1,6 +1,6 @@
 /**
- * Backs up the `resourceLimits` of the workers that this thread starts. Electron excludes Node's test of these limits from its own
- * test suite, so they may not be enforced there.
+ * Backs up the `resourceLimits` of the workers that this thread starts. Electron excludes Node's test of these limits
+ * from its own test suite, so they may not be enforced there.
  * @source Electron, script/node-disabled-tests.json
  */
 import type { Worker } from "node:worker_threads";
@@ -15,7 +15,9 @@ async function checkHeap(worker: Worker): Promise<"within" | "exceeded" | "exite
 	const heap = await worker.getHeapStatistics().catch(() => null);
 	const { maxOldGenerationSizeMb = Infinity, maxYoungGenerationSizeMb = 0 } = worker.resourceLimits ?? {};
 	if (heap === null) return "exited";
-	return heap.used_heap_size > (maxOldGenerationSizeMb * garbageFactor + maxYoungGenerationSizeMb) * bytesPerMb ? "exceeded" : "within";
+	return heap.used_heap_size > (maxOldGenerationSizeMb * garbageFactor + maxYoungGenerationSizeMb) * bytesPerMb
+		? "exceeded"
+		: "within";
 }
 
 function watchHeap(worker: Worker): void {
@@ -27,7 +29,9 @@ function watchHeap(worker: Worker): void {
 		// Node's own code and message, which the owners of the workers already handle.
 		worker.emit(
 			"error",
-			Object.assign(new Error("Worker terminated due to reaching memory limit: JS heap out of memory"), { code: "ERR_WORKER_OUT_OF_MEMORY" }),
+			Object.assign(new Error("Worker terminated due to reaching memory limit: JS heap out of memory"), {
+				code: "ERR_WORKER_OUT_OF_MEMORY",
+			}),
 		);
 	}, pollIntervalMs).unref();
 }

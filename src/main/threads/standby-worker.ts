@@ -1,4 +1,7 @@
-/** Starts a worker before it is needed, so that its user does not wait for its code to load. The worker gets its job by message. */
+/**
+ * Starts a worker before it is needed, so that its user does not wait for its code to load. The worker gets its job by
+ * message.
+ */
 import type { Worker } from "node:worker_threads";
 
 export class StandbyWorker {

@@ -1,6 +1,6 @@
 /**
- * Locates the built entry files of worker threads: next to the running bundle, or in out/ when running from source, as tests do. A
- * thread starts three times as fast from a bundle.
+ * Locates the built entry files of worker threads: next to the running bundle, or in out/ when running from source, as
+ * tests do. A thread starts three times as fast from a bundle.
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";

@@ -1,6 +1,6 @@
 /**
- * Wraps the inline executor to publish the running handler, so that the main thread can terminate this thread if a handler hangs.
- * Runs on the cluster thread and does not affect results.
+ * Wraps the inline executor to publish the running handler, so that the main thread can terminate this thread if a
+ * handler hangs. Runs on the cluster thread and does not affect results.
  */
 import type { BootInput, Delivery, Executor, NodeControl, NodeInspection, WindowResult } from "../../core/executor.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";
@@ -17,7 +17,9 @@ export class WatchedExecutor implements Executor {
 
 	constructor(registry: ServiceRegistry, progress: HandlerProgress) {
 		this.#progress = progress;
-		this.#inner = new InlineExecutor(registry, (node, step, atUs) => progress.enter(node, this.#incarnations[node] as number, step, atUs));
+		this.#inner = new InlineExecutor(registry, (node, step, atUs) =>
+			progress.enter(node, this.#incarnations[node] as number, step, atUs),
+		);
 	}
 
 	open(plan: Plan, seed: number): void {

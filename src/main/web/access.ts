@@ -1,9 +1,10 @@
 /**
- * Authentication for the web host. The printed URL contains a one-time token, which is exchanged for a session cookie. The Host
- * header is checked against DNS rebinding, and the Origin header against cross-site WebSockets.
- * Browsers send cookies to every port of a host, so the cookie name includes the port, and each server expires the oldest cookies of
- * other instances. The cookie is `SameSite=Lax`: links from other pages work, but cross-site frames, scripts and forms are sent
- * without it. Prefixes such as `__Host-` require `Secure`, which not every browser accepts over plain HTTP.
+ * Authentication for the web host. The printed URL contains a one-time token, which is exchanged for a session cookie.
+ * The Host header is checked against DNS rebinding, and the Origin header against cross-site WebSockets.
+ * Browsers send cookies to every port of a host, so the cookie name includes the port, and each server expires the
+ * oldest cookies of other instances. The cookie is `SameSite=Lax`: links from other pages work, but cross-site frames,
+ * scripts and forms are sent without it. Prefixes such as `__Host-` require `Secure`, which not every browser accepts
+ * over plain HTTP.
  * @source RFC 6265, 8.5 (ports); RFC 6265bis, 4.1.2.7 (SameSite), 4.1.3 (prefixes)
  */
 import { createHash, randomBytes, timingSafeEqual } from "node:crypto";
@@ -63,13 +64,20 @@ export class AccessControl {
 		this.#token = newSecret();
 		const secret = `${this.#now().toString(36)}.${newSecret()}`;
 		this.#secrets = [...this.#secrets, secret].slice(-sessionsMax);
-		return [`${this.#cookieName}=${secret}; ${cookieAttributes}`, ...this.#excessCookies(request).map((name) => `${name}=; Max-Age=0; ${cookieAttributes}`)];
+		return [
+			`${this.#cookieName}=${secret}; ${cookieAttributes}`,
+			...this.#excessCookies(request).map((name) => `${name}=; Max-Age=0; ${cookieAttributes}`),
+		];
 	}
 
 	isAuthenticated(request: IncomingMessage): boolean {
 		const cookies = parseCookies(request).filter(([name]) => name === this.#cookieName);
 		// Compare with every secret, so that timing does not reveal which one matched.
-		return cookies.reduce((anyMatch, [, value]) => this.#secrets.reduce((matches, secret) => safeEqual(value, secret) || matches, false) || anyMatch, false);
+		return cookies.reduce(
+			(anyMatch, [, value]) =>
+				this.#secrets.reduce((matches, secret) => safeEqual(value, secret) || matches, false) || anyMatch,
+			false,
+		);
 	}
 
 	/** Names of other instances' cookies beyond `cookiesMax`, the oldest ones. */

@@ -27,13 +27,24 @@ interface Environment {
 	isProgram(path: string): boolean;
 }
 
-const linuxNames = ["google-chrome", "google-chrome-stable", "chromium", "chromium-browser", "microsoft-edge", "microsoft-edge-stable"];
+const linuxNames = [
+	"google-chrome",
+	"google-chrome-stable",
+	"chromium",
+	"chromium-browser",
+	"microsoft-edge",
+	"microsoft-edge-stable",
+];
 const macPaths = [
 	"/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
 	"/Applications/Chromium.app/Contents/MacOS/Chromium",
 	"/Applications/Microsoft Edge.app/Contents/MacOS/Microsoft Edge",
 ];
-const windowsPaths = ["Google\\Chrome\\Application\\chrome.exe", "Chromium\\Application\\chrome.exe", "Microsoft\\Edge\\Application\\msedge.exe"];
+const windowsPaths = [
+	"Google\\Chrome\\Application\\chrome.exe",
+	"Chromium\\Application\\chrome.exe",
+	"Microsoft\\Edge\\Application\\msedge.exe",
+];
 
 function isProgram(path: string): boolean {
 	try {
@@ -47,11 +58,17 @@ function isProgram(path: string): boolean {
 const currentEnvironment: Environment = { platform: process.platform, env: process.env, isProgram };
 
 export function hasDisplay({ platform, env }: Pick<Environment, "platform" | "env"> = currentEnvironment): boolean {
-	return platform === "win32" || platform === "darwin" || (env.DISPLAY ?? "") !== "" || (env.WAYLAND_DISPLAY ?? "") !== "";
+	return (
+		platform === "win32" || platform === "darwin" || (env.DISPLAY ?? "") !== "" || (env.WAYLAND_DISPLAY ?? "") !== ""
+	);
 }
 
 /** @returns the path of a browser that supports `--app` windows, or null */
-export function findChromium({ platform, env, isProgram: isExecutable }: Environment = currentEnvironment): string | null {
+export function findChromium({
+	platform,
+	env,
+	isProgram: isExecutable,
+}: Environment = currentEnvironment): string | null {
 	const candidates =
 		platform === "darwin"
 			? macPaths
@@ -60,12 +77,17 @@ export function findChromium({ platform, env, isProgram: isExecutable }: Environ
 						const folder = env[name];
 						return folder === undefined ? [] : windowsPaths.map((relativePath) => `${folder}\\${relativePath}`);
 					})
-				: (env.PATH ?? "").split(delimiter).flatMap((folder) => (folder === "" ? [] : linuxNames.map((name) => join(folder, name))));
+				: (env.PATH ?? "")
+						.split(delimiter)
+						.flatMap((folder) => (folder === "" ? [] : linuxNames.map((name) => join(folder, name))));
 	return candidates.find(isExecutable) ?? null;
 }
 
 /** The platform's command for opening a URL in the default browser. */
-export function desktopOpener(platform: NodeJS.Platform, url: string): readonly [program: string, args: readonly string[]] {
+export function desktopOpener(
+	platform: NodeJS.Platform,
+	url: string,
+): readonly [program: string, args: readonly string[]] {
 	switch (platform) {
 		case "darwin":
 			return ["open", [url]];
@@ -94,7 +116,9 @@ function killGroup({ pid }: ChildProcess, signal: NodeJS.Signals): boolean {
 	}
 }
 
-/** Uses a temporary profile, so that the window is a separate process that we can close and that leaves no data behind. */
+/**
+ * Uses a temporary profile, so that the window is a separate process that we can close and that leaves no data behind.
+ */
 function openAppWindow(program: string, url: string, { onClosed, onFailed }: WindowListener): BrowserHandle | null {
 	const folder = mkdtempSync(join(tmpdir(), "quorate-window-"));
 	const removeProfile = (): void => {

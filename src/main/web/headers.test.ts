@@ -22,7 +22,10 @@ const baseDirectives = {
 describe("Content Security Policy", () => {
 	test("in a browser allows only the page's own files and socket, and forbids framing", () => {
 		const headers = securityHeaders("127.0.0.1:8080");
-		expect(parseDirectives(headers["Content-Security-Policy"])).toEqual({ ...baseDirectives, "connect-src": "'self' ws://127.0.0.1:8080" });
+		expect(parseDirectives(headers["Content-Security-Policy"])).toEqual({
+			...baseDirectives,
+			"connect-src": "'self' ws://127.0.0.1:8080",
+		});
 		expect(headers).toMatchObject({
 			"Cross-Origin-Opener-Policy": "same-origin",
 			"Cross-Origin-Embedder-Policy": "require-corp",
@@ -31,10 +34,14 @@ describe("Content Security Policy", () => {
 			"X-Content-Type-Options": "nosniff",
 			"X-Frame-Options": "DENY",
 		});
-		for (const feature of ["camera", "microphone", "geolocation", "usb", "serial"]) expect(headers["Permissions-Policy"]).toContain(`${feature}=()`);
+		for (const feature of ["camera", "microphone", "geolocation", "usb", "serial"])
+			expect(headers["Permissions-Policy"]).toContain(`${feature}=()`);
 	});
 
 	test("in the desktop app allows only the page's own files", () => {
-		expect(parseDirectives(pageHeaders()["Content-Security-Policy"])).toEqual({ ...baseDirectives, "connect-src": "'self'" });
+		expect(parseDirectives(pageHeaders()["Content-Security-Policy"])).toEqual({
+			...baseDirectives,
+			"connect-src": "'self'",
+		});
 	});
 });

@@ -22,8 +22,8 @@ export function pageHeaders(): { readonly [header: string]: string } {
 }
 
 /**
- * For every response of the web host. @param host such as `127.0.0.1:8080`; named explicitly because `'self'` does not cover
- * WebSockets in every browser
+ * For every response of the web host. @param host such as `127.0.0.1:8080`; named explicitly because `'self'` does not
+ * cover WebSockets in every browser
  */
 export function securityHeaders(host: string): { readonly [header: string]: string } {
 	return {

@@ -1,6 +1,6 @@
 /**
- * Resolves the web host's listen address and the Host headers that match it. Wildcard addresses are rejected: browsers cannot open
- * 0.0.0.0, and exposing the server to a network should be a deliberate choice.
+ * Resolves the web host's listen address and the Host headers that match it. Wildcard addresses are rejected: browsers
+ * cannot open 0.0.0.0, and exposing the server to a network should be a deliberate choice.
  */
 import { lookup } from "node:dns/promises";
 import { BlockList, isIPv6 } from "node:net";
@@ -36,13 +36,20 @@ function externalAddresses(): readonly string[] {
 }
 
 /** @throws QuorateError `usage` if `input` is invalid or a wildcard */
-export async function resolveListenAddress(input: string, listAlternatives: () => readonly string[] = externalAddresses): Promise<ListenAddress> {
+export async function resolveListenAddress(
+	input: string,
+	listAlternatives: () => readonly string[] = externalAddresses,
+): Promise<ListenAddress> {
 	const resolved = input.trim() === "" ? null : await lookup(input).catch(() => null);
 	const name = resolved === null ? undefined : URL.parse(`http://${isIPv6(input) ? `[${input}]` : input}/`)?.hostname;
 	if (resolved === null || name === undefined || name === "") {
-		throw new QuorateError("usage", `${input.trim() === "" ? "An empty text" : input} is not an address of this computer`, {
-			advice: "Example: --address 192.168.1.5",
-		});
+		throw new QuorateError(
+			"usage",
+			`${input.trim() === "" ? "An empty text" : input} is not an address of this computer`,
+			{
+				advice: "Example: --address 192.168.1.5",
+			},
+		);
 	}
 	const { address } = resolved;
 	const family = resolved.family === 6 ? "ipv6" : "ipv4";

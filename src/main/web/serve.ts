@@ -1,6 +1,6 @@
 /**
- * Runs the web host until a signal arrives: prints its URL as the first line, optionally opens a browser, and shuts down cleanly.
- * Thread: main.
+ * Runs the web host until a signal arrives: prints its URL as the first line, optionally opens a browser, and shuts
+ * down cleanly. Thread: main.
  */
 
 import type { LabService } from "../lab-service/lab-service.ts";
@@ -35,8 +35,8 @@ const shutdownTimeoutMs = 10_000;
 const exitInternal = 70;
 
 /**
- * Starts a graceful shutdown on the first signal. Further signals are ignored, because one Ctrl-C can arrive several times, until
- * `shutdownTimeoutMs` has passed; then they exit at once.
+ * Starts a graceful shutdown on the first signal. Further signals are ignored, because one Ctrl-C can arrive several
+ * times, until `shutdownTimeoutMs` has passed; then they exit at once.
  */
 function shutDownOnSignal(shutDown: () => void): void {
 	let firstSignalMs = Number.POSITIVE_INFINITY;
@@ -73,18 +73,31 @@ async function openFile(service: LabService, path: string): Promise<void> {
 		if (isLabFile(path)) service.pushFromHost("ownLab", { lab: await service.openLab(path), isOpened: true });
 		else service.pushFromHost("openSession", { session: await service.importSession(path) });
 	} catch (error) {
-		service.pushFromHost("notice", { run: null, tone: "warning", text: `${path} could not be opened.`, error: service.errors.toView(error) });
+		service.pushFromHost("notice", {
+			run: null,
+			tone: "warning",
+			text: `${path} could not be opened.`,
+			error: service.errors.toView(error),
+		});
 	}
 }
 
 /** @throws QuorateError `usage` if the port is unavailable; also rethrows an uncaught exception after the shutdown */
-export async function serve({ open, exitsWithWindow, files = [], print, note, ...options }: ServeOptions): Promise<void> {
+export async function serve({
+	open,
+	exitsWithWindow,
+	files = [],
+	print,
+	note,
+	...options
+}: ServeOptions): Promise<void> {
 	const { promise: shutdownRequested, resolve: shutDown } = Promise.withResolvers<void>();
 	shutDownOnSignal(shutDown);
 	const getFailure = shutDownOnUncaughtError(new ErrorLog(options.libraryFolder ?? defaultLibraryFolder()), shutDown);
 	const lab = await openWebLab({
 		...options,
-		onLogin: () => (lab.host.isLocal ? undefined : note(`This address was used. Address for the next browser: ${lab.host.url}`)),
+		onLogin: () =>
+			lab.host.isLocal ? undefined : note(`This address was used. Address for the next browser: ${lab.host.url}`),
 	});
 	print(lab.host.url);
 	if (!lab.host.isLocal) note(remoteAccessWarning);
@@ -93,7 +106,8 @@ export async function serve({ open, exitsWithWindow, files = [], print, note, ..
 		onFailed: () => note("The browser did not start. Open the address above in a browser."),
 	};
 	const browser = open ? openBrowser(lab.host.url, listener) : null;
-	if (open && browser === null) note(`${hasDisplay() ? "No browser found" : "No display found"}. Open the address above in a browser.`);
+	if (open && browser === null)
+		note(`${hasDisplay() ? "No browser found" : "No display found"}. Open the address above in a browser.`);
 	for (const file of files) await openFile(lab.service, file);
 	await shutdownRequested;
 	note("Quorate is closing. All runs are saved.");

@@ -12,7 +12,12 @@ const policyViolation = 1008;
 const unsupportedData = 1003;
 
 export class Sockets {
-	readonly #server = new WebSocketServer({ noServer: true, maxPayload: windowFrameBytesMax, perMessageDeflate: false, clientTracking: true });
+	readonly #server = new WebSocketServer({
+		noServer: true,
+		maxPayload: windowFrameBytesMax,
+		perMessageDeflate: false,
+		clientTracking: true,
+	});
 	readonly #service: LabService;
 	readonly #awaitingPong = new Set<WebSocket>();
 	readonly #timer: NodeJS.Timeout;

@@ -35,7 +35,8 @@ export function listPageFiles(folder: string): ReadonlyMap<string, PageFile> {
 		files.set(urlPath, { path, mediaType, isHashed: urlPath.startsWith("/assets/") });
 	}
 	const page = files.get("/index.html");
-	if (page === undefined) throw new QuorateError("internal", "The window has not been built", { advice: "Build it with: npm run build" });
+	if (page === undefined)
+		throw new QuorateError("internal", "The window has not been built", { advice: "Build it with: npm run build" });
 	files.set("/", page);
 	return files;
 }

@@ -28,7 +28,14 @@ export interface WebHostOptions {
 const headerBytesMax = 65_536;
 const requestTimeoutMs = 30_000;
 const connectionsMax = 256;
-const statusTexts = { 400: "Bad request", 403: "Forbidden", 404: "Not found", 405: "Method not allowed", 421: "Misdirected request", 503: "Too busy" } as const;
+const statusTexts = {
+	400: "Bad request",
+	403: "Forbidden",
+	404: "Not found",
+	405: "Method not allowed",
+	421: "Misdirected request",
+	503: "Too busy",
+} as const;
 type ErrorStatus = keyof typeof statusTexts;
 /** Messages for errors that a user can reach by following a link. */
 const userMessages: { readonly [S in ErrorStatus]?: string } = {
@@ -125,7 +132,12 @@ export class WebHost {
 			this.#sendError(response, 403);
 			return;
 		}
-		response.writeHead(303, { ...securityHeaders(this.#host), "Set-Cookie": [...(cookies ?? [])], Location: "/", "Cache-Control": "no-store" });
+		response.writeHead(303, {
+			...securityHeaders(this.#host),
+			"Set-Cookie": [...(cookies ?? [])],
+			Location: "/",
+			"Cache-Control": "no-store",
+		});
 		response.end();
 		if (cookies !== null) this.#onLogin();
 	}
@@ -160,7 +172,8 @@ export class WebHost {
 			response.end();
 			return;
 		}
-		pipeline(createReadStream(download.path, { end: Math.max(0, download.bytes - 1) }), response, () => {}); // an aborted download is not an error
+		// an aborted download is not an error
+		pipeline(createReadStream(download.path, { end: Math.max(0, download.bytes - 1) }), response, () => {});
 	}
 
 	#upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
@@ -183,7 +196,11 @@ export class WebHost {
 
 	#sendError(response: ServerResponse, status: ErrorStatus): void {
 		const text = userMessages[status] ?? statusTexts[status];
-		response.writeHead(status, { ...securityHeaders(this.#host), "Content-Type": "text/plain; charset=utf-8", "Cache-Control": "no-store" });
+		response.writeHead(status, {
+			...securityHeaders(this.#host),
+			"Content-Type": "text/plain; charset=utf-8",
+			"Cache-Control": "no-store",
+		});
 		response.end(`${text}\n`);
 	}
 }
@@ -205,8 +222,15 @@ function parseRequestUrl({ url }: IncomingMessage): URL | null {
 
 function listenError(error: NodeJS.ErrnoException, { port, address }: WebHostOptions): QuorateError {
 	if (error.code === "EADDRNOTAVAIL")
-		return new QuorateError("usage", `${address} is not an address of this computer`, { advice: "Example: --address 192.168.1.5" });
-	const reason = error.code === "EADDRINUSE" ? "is in use" : error.code === "EACCES" ? "is reserved for administrators" : `cannot be used (${error.code})`;
+		return new QuorateError("usage", `${address} is not an address of this computer`, {
+			advice: "Example: --address 192.168.1.5",
+		});
+	const reason =
+		error.code === "EADDRINUSE"
+			? "is in use"
+			: error.code === "EACCES"
+				? "is reserved for administrators"
+				: `cannot be used (${error.code})`;
 	return new QuorateError("usage", `Port ${port} of ${address} ${reason}`, {
 		advice: "Use another port with --port. Without --port, Quorate selects a free one.",
 	});

@@ -26,7 +26,12 @@ export interface WebLab {
 }
 
 export async function openWebLab(options: WebLabOptions = {}): Promise<WebLab> {
-	const { port = 0, address = "127.0.0.1", libraryFolder = defaultLibraryFolder(), pageFolder = join(programFolder(), "out", "renderer") } = options;
+	const {
+		port = 0,
+		address = "127.0.0.1",
+		libraryFolder = defaultLibraryFolder(),
+		pageFolder = join(programFolder(), "out", "renderer"),
+	} = options;
 	const service = new LabService({
 		host: {
 			name: "web",
@@ -38,7 +43,13 @@ export async function openWebLab(options: WebLabOptions = {}): Promise<WebLab> {
 		...(options.executor === undefined ? {} : { executor: options.executor }),
 	});
 	try {
-		const host = await WebHost.open({ service, pageFolder, port, address, ...(options.onLogin === undefined ? {} : { onLogin: options.onLogin }) });
+		const host = await WebHost.open({
+			service,
+			pageFolder,
+			port,
+			address,
+			...(options.onLogin === undefined ? {} : { onLogin: options.onLogin }),
+		});
 		return {
 			service,
 			host,

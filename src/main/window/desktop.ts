@@ -1,6 +1,6 @@
 /**
- * The desktop app: connects the lab service to Electron's windows, menu and file dialogs. Runs on Electron's main thread and never
- * blocks it.
+ * The desktop app: connects the lab service to Electron's windows, menu and file dialogs. Runs on Electron's main
+ * thread and never blocks it.
  */
 import { join } from "node:path";
 import { app, BrowserWindow, session as electronSession, shell } from "electron";
@@ -63,13 +63,19 @@ export class Desktop {
 		this.show();
 		for (const path of paths) {
 			try {
-				if (isLabFile(path)) this.#pushToActiveWindow("ownLab", { lab: await this.#service.openLab(path), isOpened: true });
+				if (isLabFile(path))
+					this.#pushToActiveWindow("ownLab", { lab: await this.#service.openLab(path), isOpened: true });
 				else this.#pushToActiveWindow("openSession", { session: await this.#service.importSession(path) });
 				app.addRecentDocument(path);
 				this.#recent.add(path);
 			} catch (error) {
 				this.#recent.remove(path);
-				this.#pushToActiveWindow("notice", { run: null, tone: "warning", text: `${path} could not be opened.`, error: this.#service.errors.toView(error) });
+				this.#pushToActiveWindow("notice", {
+					run: null,
+					tone: "warning",
+					text: `${path} could not be opened.`,
+					error: this.#service.errors.toView(error),
+				});
 			}
 		}
 		if (paths.length > 0) this.#updateMenu();
@@ -82,9 +88,13 @@ export class Desktop {
 	}
 
 	/** Pushes to the active window only, so that an action is not executed by all windows. */
-	#pushToActiveWindow<Name extends "openSession" | "ownLab" | "menu" | "notice">(push: Name, content: Push<Name>): void {
+	#pushToActiveWindow<Name extends "openSession" | "ownLab" | "menu" | "notice">(
+		push: Name,
+		content: Push<Name>,
+	): void {
 		const window = this.#activeWindow;
-		if (window === null || !this.#windows.push(window.webContents, push, content)) this.#service.pushFromHost(push, content);
+		if (window === null || !this.#windows.push(window.webContents, push, content))
+			this.#service.pushFromHost(push, content);
 	}
 
 	#updateMenu(): void {

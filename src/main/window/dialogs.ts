@@ -12,7 +12,9 @@ export async function showOpenDialog(): Promise<string | null> {
 		filters: [{ name: "Sessions, labs and assignments", extensions: ["quorate", "yaml", "yml", "json"] }],
 	};
 	const window = BrowserWindow.getFocusedWindow();
-	const { canceled, filePaths } = await (window === null ? dialog.showOpenDialog(options) : dialog.showOpenDialog(window, options));
+	const { canceled, filePaths } = await (window === null
+		? dialog.showOpenDialog(options)
+		: dialog.showOpenDialog(window, options));
 	return canceled ? null : (filePaths[0] ?? null);
 }
 
@@ -23,7 +25,9 @@ export async function saveFile({ path, name }: Download): Promise<CallReply<"fil
 		...(extension === "" ? {} : { filters: [{ name: extension.toUpperCase(), extensions: [extension] }] }),
 	};
 	const window = BrowserWindow.getFocusedWindow();
-	const { canceled, filePath } = await (window === null ? dialog.showSaveDialog(options) : dialog.showSaveDialog(window, options));
+	const { canceled, filePath } = await (window === null
+		? dialog.showSaveDialog(options)
+		: dialog.showSaveDialog(window, options));
 	if (canceled || filePath === "") return { kind: "cancelled" };
 	await copyFile(path, filePath);
 	return { kind: "saved", name: basename(filePath) };

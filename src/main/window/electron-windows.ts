@@ -1,6 +1,6 @@
 /**
- * IPC transport for Electron: one connection per page, replaced on reload. Accepts messages only from the main frame of our own
- * windows while it shows our page.
+ * IPC transport for Electron: one connection per page, replaced on reload. Accepts messages only from the main frame of
+ * our own windows while it shows our page.
  */
 import { type IpcMainEvent, ipcMain, type WebContents } from "electron";
 import { labFrameBytesMax } from "../../shared/contract/limits.ts";

@@ -1,7 +1,8 @@
 /**
- * Handles uncaught errors in Electron's main process: logs the error, then quits gracefully so that the recordings are closed. Runs
- * on Electron's main thread.
- * @source Electron, lib/browser/init.ts (a listener replaces its default dialog); `--unhandled-rejections` is `warn` there
+ * Handles uncaught errors in Electron's main process: logs the error, then quits gracefully so that the recordings are
+ * closed. Runs on Electron's main thread.
+ * @source Electron, lib/browser/init.ts (a listener replaces its default dialog); `--unhandled-rejections` is `warn`
+ * there
  */
 import { app, dialog } from "electron";
 import type { SerialisedError } from "../../shared/errors.ts";

@@ -10,7 +10,8 @@ function editMenu(isMac: boolean): readonly MenuItemConstructorOptions[] {
 	return menu.find(({ label }) => label === "Edit")?.submenu as MenuItemConstructorOptions[];
 }
 
-const rolesOf = (items: readonly MenuItemConstructorOptions[]): readonly unknown[] => items.flatMap(({ role }) => role ?? []);
+const rolesOf = (items: readonly MenuItemConstructorOptions[]): readonly unknown[] =>
+	items.flatMap(({ role }) => role ?? []);
 
 test("the macOS Edit menu has every text editing role, without conflicting shortcuts", () => {
 	const items = editMenu(true);
@@ -27,7 +28,15 @@ test("other platforms have only the clipboard roles, and Ctrl+Shift+Z for our un
 
 test("each action with a menu entry is in one menu", () => {
 	const triggered: string[] = [];
-	const menus = menuTemplate({ isMac: false, recent: [], newWindow: noop, openFile: noop, clearRecent: noop, runAction: (id) => void triggered.push(id) });
-	for (const { submenu } of menus) for (const item of (submenu ?? []) as MenuItemConstructorOptions[]) (item.click as (() => void) | undefined)?.();
+	const menus = menuTemplate({
+		isMac: false,
+		recent: [],
+		newWindow: noop,
+		openFile: noop,
+		clearRecent: noop,
+		runAction: (id) => void triggered.push(id),
+	});
+	for (const { submenu } of menus)
+		for (const item of (submenu ?? []) as MenuItemConstructorOptions[]) (item.click as (() => void) | undefined)?.();
 	expect(triggered.sort()).toEqual([...menuActions].sort());
 });

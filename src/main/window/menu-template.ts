@@ -21,7 +21,11 @@ function recentMenu({ isMac, recent, openFile, clearRecent }: MenuActions): Menu
 		label: "Open Recent",
 		submenu: [
 			// Escape "&", which marks an access key.
-			...recent.map((path) => ({ label: basename(path).replaceAll("&", "&&"), toolTip: path, click: () => openFile(path) })),
+			...recent.map((path) => ({
+				label: basename(path).replaceAll("&", "&&"),
+				toolTip: path,
+				click: () => openFile(path),
+			})),
 			{ type: "separator" },
 			{ label: "Clear List", click: clearRecent },
 		],
@@ -50,7 +54,11 @@ export function menuTemplate(actions: MenuActions): MenuItemConstructorOptions[]
 		const { menu } = menuEntries.find(({ id }) => id === actionId) as (typeof menuEntries)[number];
 		const { title, accelerator, macAccelerator = accelerator }: MenuEntry = menu;
 		const shortcut = isMac ? macAccelerator : accelerator;
-		return { label: title, click: () => runAction(actionId), ...(shortcut === undefined ? {} : { accelerator: shortcut }) };
+		return {
+			label: title,
+			click: () => runAction(actionId),
+			...(shortcut === undefined ? {} : { accelerator: shortcut }),
+		};
 	};
 	return [
 		...(isMac ? [{ role: "appMenu" as const }] : []),

@@ -9,7 +9,9 @@ export const pageUrl = `${scheme}://${host}/`;
 
 /** Must be called before the app is ready. */
 export function registerPageScheme(): void {
-	protocol.registerSchemesAsPrivileged([{ scheme, privileges: { standard: true, secure: true, supportFetchAPI: true, corsEnabled: false } }]);
+	protocol.registerSchemesAsPrivileged([
+		{ scheme, privileges: { standard: true, secure: true, supportFetchAPI: true, corsEnabled: false } },
+	]);
 }
 
 /** @param folder the built page: `out/renderer` */
@@ -19,6 +21,8 @@ export function servePage(session: Session, folder: string): void {
 		const url = URL.parse(request.url);
 		const file = url?.host === host && request.method === "GET" ? files.get(url.pathname) : undefined;
 		if (file === undefined) return new Response(null, { status: 404, headers: pageHeaders() });
-		return new Response(new Uint8Array(readPageFile(file)), { headers: { ...pageHeaders(), "Content-Type": file.mediaType, "Cache-Control": "no-store" } });
+		return new Response(new Uint8Array(readPageFile(file)), {
+			headers: { ...pageHeaders(), "Content-Type": file.mediaType, "Cache-Control": "no-store" },
+		});
 	});
 }

@@ -1,7 +1,8 @@
 /**
- * Routes signals and system shutdown to `app.quit()`, so that the recordings are closed first. Runs on Electron's main thread.
- * @source Electron, shell/browser/electron_browser_main_parts_posix.cc (signals); API of `app`: "before-quit" is not emitted when
- * Windows shuts down; API of `BrowserWindow`: "query-session-end"; API of `powerMonitor`: "shutdown"
+ * Routes signals and system shutdown to `app.quit()`, so that the recordings are closed first. Runs on Electron's main
+ * thread.
+ * @source Electron, shell/browser/electron_browser_main_parts_posix.cc (signals); API of `app`: "before-quit" is not
+ * emitted when Windows shuts down; API of `BrowserWindow`: "query-session-end"; API of `powerMonitor`: "shutdown"
  */
 import { app, powerMonitor } from "electron";
 
@@ -9,8 +10,8 @@ import { app, powerMonitor } from "electron";
 export const quitFlag = "--end-quorate";
 
 /**
- * Call only once the app is ready. During start-up Chromium installs its own signal handlers, which replace earlier ones and let a
- * second signal kill the process.
+ * Call only once the app is ready. During start-up Chromium installs its own signal handlers, which replace earlier
+ * ones and let a second signal kill the process.
  */
 export function installQuitHandlers(): void {
 	for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(signal, () => app.quit());

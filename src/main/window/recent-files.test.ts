@@ -30,11 +30,14 @@ test("at most ten files are listed", () => {
 	expect(recent.files[0]).toBe("/29.quorate");
 });
 
-test.each(["", "{", '{"a":1}', '["relative.quorate", 5, null]', `["/${"x".repeat(70_000)}"]`])("a malformed list is read as empty: %j", (text) => {
-	const damaged = join(folder, "recent.json");
-	writeFileSync(damaged, text);
-	expect(new RecentFiles(damaged).files).toEqual([]);
-});
+test.each(["", "{", '{"a":1}', '["relative.quorate", 5, null]', `["/${"x".repeat(70_000)}"]`])(
+	"a malformed list is read as empty: %j",
+	(text) => {
+		const damaged = join(folder, "recent.json");
+		writeFileSync(damaged, text);
+		expect(new RecentFiles(damaged).files).toEqual([]);
+	},
+);
 
 test("the list still works in memory if its file is not writable", () => {
 	writeFileSync(join(folder, "file"), "");

@@ -47,7 +47,9 @@ function readRecentFiles(path: string): readonly string[] {
 	try {
 		const text = readFileSync(path, "utf8");
 		const parsed: unknown = text.length > bytesMax ? [] : JSON.parse(text);
-		return Array.isArray(parsed) ? parsed.filter((file): file is string => typeof file === "string" && isAbsolute(file)).slice(0, filesMax) : [];
+		return Array.isArray(parsed)
+			? parsed.filter((file): file is string => typeof file === "string" && isAbsolute(file)).slice(0, filesMax)
+			: [];
 	} catch {
 		return []; // missing or malformed
 	}

@@ -1,4 +1,6 @@
-/** Creates the app's windows: sandboxed, context-isolated and unable to navigate away. Runs on Electron's main thread. */
+/**
+ * Creates the app's windows: sandboxed, context-isolated and unable to navigate away. Runs on Electron's main thread.
+ */
 import { join } from "node:path";
 import { app, BrowserWindow, type FilesystemPermissionRequest, type Session } from "electron";
 import type { ErrorLog } from "../run/error-log.ts";
@@ -13,12 +15,16 @@ function developmentUrl(): string | undefined {
 
 export function isOurPage(url: string): boolean {
 	const development = developmentUrl();
-	return url.startsWith(pageUrl) || (development !== undefined && URL.parse(url)?.origin === URL.parse(development)?.origin);
+	return (
+		url.startsWith(pageUrl) || (development !== undefined && URL.parse(url)?.origin === URL.parse(development)?.origin)
+	);
 }
 
 /**
- * The page may write to the clipboard, for its copy buttons, and read a file that the user dropped, to reload an edited lab.
- * @source Electron, file_system_access_permission_context.cc: the check handler decides every read through a file handle
+ * The page may write to the clipboard, for its copy buttons, and read a file that the user dropped, to reload an edited
+ * lab.
+ * @source Electron, file_system_access_permission_context.cc: the check handler decides every read through a file
+ * handle
  */
 function isPermitted(permission: string, url: string, details: object): boolean {
 	const { fileAccessType, isDirectory } = details as Partial<FilesystemPermissionRequest>;
@@ -28,8 +34,12 @@ function isPermitted(permission: string, url: string, details: object): boolean 
 
 /** Denies every other permission, such as camera, notifications and devices. */
 function restrictPermissions(session: Session): void {
-	session.setPermissionRequestHandler((_contents, permission, respond, details) => respond(isPermitted(permission, details.requestingUrl, details)));
-	session.setPermissionCheckHandler((_contents, permission, origin, details) => isPermitted(permission, origin, details));
+	session.setPermissionRequestHandler((_contents, permission, respond, details) =>
+		respond(isPermitted(permission, details.requestingUrl, details)),
+	);
+	session.setPermissionCheckHandler((_contents, permission, origin, details) =>
+		isPermitted(permission, origin, details),
+	);
 	session.setDevicePermissionHandler(() => false);
 }
 

@@ -7,7 +7,9 @@ import { type HttpResponse, isHttpResponse, requestMessage } from "../common/htt
 import type { Backend } from "./backend.ts";
 import { OpenTry } from "./open-tries.ts";
 
-export type Outcome = { readonly kind: "answered"; readonly response: HttpResponse } | { readonly kind: "timeout" | "down" };
+export type Outcome =
+	| { readonly kind: "answered"; readonly response: HttpResponse }
+	| { readonly kind: "timeout" | "down" };
 
 const timedOut: Outcome = { kind: "timeout" };
 const wentDown: Outcome = { kind: "down" };

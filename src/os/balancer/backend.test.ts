@@ -28,11 +28,17 @@ const peers = [peer("web-2", "web"), peer("client-1", "client"), peer("web-1", "
 test("servers are found by pattern, role or name, each one once, in the order of the plan", () => {
 	expect(selectServers(peers, ["web-*"]).map(({ name }) => name)).toEqual(["web-2", "web-1"]);
 	expect(selectServers(peers, ["role:web"]).map(({ name }) => name)).toEqual(["web-2", "web-1", "spare"]);
-	expect(selectServers(peers, ["spare", "web-1", "web-*"]).map(({ name }) => name)).toEqual(["web-2", "web-1", "spare"]);
+	expect(selectServers(peers, ["spare", "web-1", "web-*"]).map(({ name }) => name)).toEqual([
+		"web-2",
+		"web-1",
+		"spare",
+	]);
 });
 
 test("a pattern that matches no node is refused", () => {
-	expect(() => selectServers(peers, ["web-*", "db-*"])).toThrow('balancer: servers "db-*" matches no other node of this lab');
+	expect(() => selectServers(peers, ["web-*", "db-*"])).toThrow(
+		'balancer: servers "db-*" matches no other node of this lab',
+	);
 });
 
 test.each([
@@ -48,5 +54,10 @@ test.each([
 
 test("without configuration the balancer uses round robin for the role web, with at most 80 % utilisation", () => {
 	const config = readBalancerConfig(null);
-	expect(config).toMatchObject({ servers: ["role:web"], algorithm: "round-robin", healthPeriodUs: 500_000, budget: { maxUtilisation: 0.8 } });
+	expect(config).toMatchObject({
+		servers: ["role:web"],
+		algorithm: "round-robin",
+		healthPeriodUs: 500_000,
+		budget: { maxUtilisation: 0.8 },
+	});
 });

@@ -1,6 +1,6 @@
 /**
- * What the balancer knows about one server: its health, the CPU time that it can still get, and the requests that wait for
- * its answer. The real state of the server can be different.
+ * What the balancer knows about one server: its health, the CPU time that it can still get, and the requests that wait
+ * for its answer. The real state of the server can be different.
  */
 import type { PeerInfo, PlainValue } from "../../core/node-api.ts";
 import type { BalancerConfig } from "./config.ts";
@@ -102,9 +102,12 @@ const rolePrefix = "role:";
  */
 export function selectServers(peers: readonly PeerInfo[], patterns: readonly string[]): readonly PeerInfo[] {
 	const matches = (peer: PeerInfo, pattern: string): boolean =>
-		pattern.startsWith(rolePrefix) ? peer.role === pattern.slice(rolePrefix.length) : matchesPattern(peer.name, pattern);
+		pattern.startsWith(rolePrefix)
+			? peer.role === pattern.slice(rolePrefix.length)
+			: matchesPattern(peer.name, pattern);
 	for (const pattern of patterns) {
-		if (!peers.some((peer) => matches(peer, pattern))) throw new Error(`balancer: servers ${JSON.stringify(pattern)} matches no other node of this lab`);
+		if (!peers.some((peer) => matches(peer, pattern)))
+			throw new Error(`balancer: servers ${JSON.stringify(pattern)} matches no other node of this lab`);
 	}
 	return peers.filter((peer) => patterns.some((pattern) => matches(peer, pattern)));
 }

@@ -1,5 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { type FrontDoorOptions, type FrontDoorRun, runFrontDoor, serverNames } from "../../../test/support/front-door.ts";
+import {
+	type FrontDoorOptions,
+	type FrontDoorRun,
+	runFrontDoor,
+	serverNames,
+} from "../../../test/support/front-door.ts";
 import type { PlainValue } from "../../core/node-api.ts";
 import { algorithms } from "./strategies/index.ts";
 
@@ -27,10 +32,18 @@ describe("a healthy cluster", () => {
 		expect(run.visits).toHaveLength(1_000);
 		expect(badVisits(run)).toEqual([]);
 		expect(run.inspect("crowd", "crowd")).toMatchObject({ come: 1_000, ok: 1_000, waiting: 0 });
-		expect(run.inspect("balancer", "balancer")).toMatchObject({ algorithm, requests: 1_000, answered: 1_000, retried: 0, refused: 0 });
+		expect(run.inspect("balancer", "balancer")).toMatchObject({
+			algorithm,
+			requests: 1_000,
+			answered: 1_000,
+			retried: 0,
+			refused: 0,
+		});
 		for (const server of servers) {
 			const sent = run.requestsTo(server).length;
-			expect(run.inspect("balancer", "balancer").servers).toMatchObject({ [server]: { state: "up", sent, answered: sent, outstanding: 0 } });
+			expect(run.inspect("balancer", "balancer").servers).toMatchObject({
+				[server]: { state: "up", sent, answered: sent, outstanding: 0 },
+			});
 			expect(run.inspect(server, "web-server")).toMatchObject({ served: sent, working: 0, waiting: 0 });
 		}
 	});
@@ -38,7 +51,9 @@ describe("a healthy cluster", () => {
 	test("reports the real CPU time", () => {
 		const run = runFrontDoor({});
 		for (const server of servers) {
-			const spentUs = run.list.of("computeFinished", server).reduce((sum, { atUs, fields }) => sum + atUs - (fields.startedUs as number), 0);
+			const spentUs = run.list
+				.of("computeFinished", server)
+				.reduce((sum, { atUs, fields }) => sum + atUs - (fields.startedUs as number), 0);
 			const { cpuUs, healthChecks } = run.inspect(server, "web-server") as { cpuUs: number; healthChecks: number };
 			expect(cpuUs).toBeGreaterThanOrEqual(spentUs);
 			// If a request waits for a health check of 50 us, this wait counts as CPU time.
@@ -60,13 +75,16 @@ describe("a healthy cluster", () => {
 			crowd: { ratePerSecond: 20, visitors: 150, paths: { "/a": 1, "/b": 1 } },
 			balancer: { algorithm: "consistent-hash", hashBy: "path", loadFactor: "off", maxUtilisation: "off" },
 		});
-		const homes = new Set(run.requestsTo(undefined).map(({ body, fields }) => `${(body as { path: string }).path} ${fields.to}`));
+		const homes = new Set(
+			run.requestsTo(undefined).map(({ body, fields }) => `${(body as { path: string }).path} ${fields.to}`),
+		);
 		expect(homes.size).toBe(2);
 	});
 
 	test("is not changed by the inspector", () => {
 		const door: FrontDoorOptions = { ...crashing, untilUs: 4 * second };
-		const onSample: FrontDoorOptions["onSample"] = (kernel) => kernel.plan.nodes.forEach((_, node) => void kernel.inspect(node));
+		const onSample: FrontDoorOptions["onSample"] = (kernel) =>
+			kernel.plan.nodes.forEach((_, node) => void kernel.inspect(node));
 		expect(runFrontDoor({ ...door, onSample }).kernel.log.digest()).toBe(runFrontDoor(door).kernel.log.digest());
 	});
 
@@ -79,17 +97,24 @@ describe("a healthy cluster", () => {
 describe("a server that crashes", () => {
 	const runs = [1, 2, 3].flatMap((seed) => algorithms.map((algorithm) => ({ seed, algorithm })));
 
-	test.each(runs)("gets no more requests after the maximum time of its health checks ($algorithm, seed $seed)", ({ seed, algorithm }) => {
-		const run = runFrontDoor({ ...crashing, seed, balancer: { ...crashing.balancer, algorithm } });
-		expect(run.requestsTo("web-3", 2 * second).length).toBeGreaterThan(0);
-		expect(run.requestsTo("web-3", 2 * second + detectionUs)).toEqual([]);
-		expect(run.lines("balancer")).toContain("web-3 is down: 2 health checks in a row failed");
-		expect(badVisits(run)).toEqual([]);
-		expect(run.visits).toHaveLength(2_000);
-	});
+	test.each(runs)(
+		"gets no more requests after the maximum time of its health checks ($algorithm, seed $seed)",
+		({ seed, algorithm }) => {
+			const run = runFrontDoor({ ...crashing, seed, balancer: { ...crashing.balancer, algorithm } });
+			expect(run.requestsTo("web-3", 2 * second).length).toBeGreaterThan(0);
+			expect(run.requestsTo("web-3", 2 * second + detectionUs)).toEqual([]);
+			expect(run.lines("balancer")).toContain("web-3 is down: 2 health checks in a row failed");
+			expect(badVisits(run)).toEqual([]);
+			expect(run.visits).toHaveLength(2_000);
+		},
+	);
 
 	test("delays no visitor after it is known to be down, even with a long timeout", () => {
-		const run = runFrontDoor({ ...crashing, crowd: { ...crashing.crowd, timeout: "20s" }, balancer: { ...crashing.balancer, tryTimeout: "20s" } });
+		const run = runFrontDoor({
+			...crashing,
+			crowd: { ...crashing.crowd, timeout: "20s" },
+			balancer: { ...crashing.balancer, tryTimeout: "20s" },
+		});
 		expect(badVisits(run)).toEqual([]);
 		const slowest = Math.max(...run.visits.map(({ latencyUs }) => latencyUs));
 		expect(slowest).toBeGreaterThan(100_000);
@@ -98,7 +123,10 @@ describe("a server that crashes", () => {
 	});
 
 	test("gets a limited number of requests before the crash is detected", () => {
-		const run = runFrontDoor({ ...crashing, balancer: { healthPeriod: "1min", tryTimeout: "10s", outstandingWork: "40ms" } });
+		const run = runFrontDoor({
+			...crashing,
+			balancer: { healthPeriod: "1min", tryTimeout: "10s", outstandingWork: "40ms" },
+		});
 		const stuck = run.requestsTo("web-3", 2 * second).length;
 		expect(stuck).toBeGreaterThan(0);
 		expect(stuck).toBeLessThanOrEqual(40);
@@ -132,7 +160,11 @@ describe("a server that crashes", () => {
 
 	test("has its repeated requests in the trace of the visit", () => {
 		const run = runFrontDoor(crashing);
-		const visits = new Map(run.list.of("messageSent", "crowd").map(({ body, fields }) => [(body as { visitor: number }).visitor, fields.traceSequence]));
+		const visits = new Map(
+			run.list
+				.of("messageSent", "crowd")
+				.map(({ body, fields }) => [(body as { visitor: number }).visitor, fields.traceSequence]),
+		);
 		const retries = run.list.of("spanFinished", "balancer").filter(({ fields }) => fields.name === "balancer.retry");
 		expect(retries.length).toBeGreaterThan(0);
 		for (const { body, fields } of run.requestsTo(undefined)) {
@@ -151,7 +183,9 @@ describe("a server that crashes", () => {
 			],
 			untilUs: 10 * second,
 		});
-		const upUs = run.list.of("logLine", "balancer").find(({ body }) => body === "web-3 is up again; slow start over 4s")?.atUs ?? 0;
+		const upUs =
+			run.list.of("logLine", "balancer").find(({ body }) => body === "web-3 is up again; slow start over 4s")?.atUs ??
+			0;
 		expect(upUs).toBeGreaterThan(3 * second);
 		expect(upUs).toBeLessThan(4 * second);
 		const shares = [0, 1, 2, 3, 4].map((after) => {
@@ -167,23 +201,31 @@ describe("a server that crashes", () => {
 describe("an overloaded cluster", () => {
 	const shapes = [1, 2].flatMap((seed) => ["constant", "exponential", "heavy"].map((shape) => ({ seed, shape })));
 
-	test.each(shapes)("keeps every server at or below 80 % in every second and refuses further requests ($shape work, seed $seed)", ({ shape, seed }) => {
-		const run = runFrontDoor({ ...overloaded, seed, webServer: { shape } });
-		for (const server of servers) {
-			expect(run.maxUtilisation(server)).toBeLessThanOrEqual(0.8);
-			expect(run.maxUtilisation(server)).toBeGreaterThan(0.65);
-		}
-		const rejected = run.visits.filter(({ outcome }) => outcome === "rejected");
-		expect(rejected.length).toBeGreaterThan(1_000);
-		expect(rejected.every(({ status }) => status === 503)).toBe(true);
-		expect(run.visits.every(({ ok, outcome }) => ok || outcome === "rejected")).toBe(true);
-		expect(run.inspect("crowd", "crowd")).toMatchObject({ rejected: rejected.length, timedOut: 0, failed: 0 });
-	});
+	test.each(shapes)(
+		"keeps every server at or below 80 % in every second and refuses further requests ($shape work, seed $seed)",
+		({ shape, seed }) => {
+			const run = runFrontDoor({ ...overloaded, seed, webServer: { shape } });
+			for (const server of servers) {
+				expect(run.maxUtilisation(server)).toBeLessThanOrEqual(0.8);
+				expect(run.maxUtilisation(server)).toBeGreaterThan(0.65);
+			}
+			const rejected = run.visits.filter(({ outcome }) => outcome === "rejected");
+			expect(rejected.length).toBeGreaterThan(1_000);
+			expect(rejected.every(({ status }) => status === 503)).toBe(true);
+			expect(run.visits.every(({ ok, outcome }) => ok || outcome === "rejected")).toBe(true);
+			expect(run.inspect("crowd", "crowd")).toMatchObject({ rejected: rejected.length, timedOut: 0, failed: 0 });
+		},
+	);
 
 	test("includes health checks: expensive ones leave less for visitors", () => {
 		// One worker on two cores, so that checks find a free core and no request's cost includes them.
 		const webServer = { healthWork: "40ms", concurrency: 1, shape: "constant" };
-		const run = runFrontDoor({ ...overloaded, cores: 2, webServer, balancer: { healthPeriod: "200ms", maxUtilisation: 0.4 } });
+		const run = runFrontDoor({
+			...overloaded,
+			cores: 2,
+			webServer,
+			balancer: { healthPeriod: "200ms", maxUtilisation: 0.4 },
+		});
 		for (const server of servers) expect(run.maxUtilisation(server)).toBeLessThanOrEqual(0.4);
 	});
 
@@ -194,7 +236,13 @@ describe("an overloaded cluster", () => {
 
 	test("respects the limit with several cores, and with a server that is four times slower", () => {
 		const story = [[2 * second, "slow web-1 4x"] as const];
-		const run = runFrontDoor({ servers: 2, cores: 4, crowd: { visitors: 9_000, ratePerSecond: 2_500 }, story, untilUs: 5 * second });
+		const run = runFrontDoor({
+			servers: 2,
+			cores: 4,
+			crowd: { visitors: 9_000, ratePerSecond: 2_500 },
+			story,
+			untilUs: 5 * second,
+		});
 		expect(run.maxUtilisation("web-1")).toBeLessThanOrEqual(0.8);
 		expect(run.maxUtilisation("web-2")).toBeLessThanOrEqual(0.8);
 		expect(run.maxUtilisation("web-2")).toBeGreaterThan(0.65);
@@ -202,7 +250,9 @@ describe("an overloaded cluster", () => {
 
 	test("answers 503 with a time to try again after the maximum wait in the queue", () => {
 		const run = runFrontDoor({ ...overloaded, balancer: { queueTimeout: "300ms" } });
-		const answers = run.list.of("messageSent", "balancer").filter(({ body, fields }) => fields.to === "crowd" && (body as { status: number }).status === 503);
+		const answers = run.list
+			.of("messageSent", "balancer")
+			.filter(({ body, fields }) => fields.to === "crowd" && (body as { status: number }).status === 503);
 		expect(answers.length).toBeGreaterThan(0);
 		for (const { body } of answers) {
 			const { retryAfterUs } = body as { retryAfterUs: number };
@@ -228,7 +278,11 @@ describe("an overloaded cluster", () => {
 
 describe("bad links", () => {
 	test("that lose messages cause delays, but no errors", () => {
-		const run = runFrontDoor({ crowd: { timeout: "5s" }, balancer: { tryTimeout: "200ms", retries: 5 }, serverPhysics: { lossRatio: 0.03 } });
+		const run = runFrontDoor({
+			crowd: { timeout: "5s" },
+			balancer: { tryTimeout: "200ms", retries: 5 },
+			serverPhysics: { lossRatio: 0.03 },
+		});
 		expect(badVisits(run)).toEqual([]);
 		expect(run.inspect("balancer", "balancer").retried).toBeGreaterThan(20);
 	});
@@ -272,7 +326,11 @@ test("a balancer continues after a crash, with empty memory", () => {
 		[second, "crash balancer"],
 		[2 * second, "restart balancer"],
 	] as const;
-	const run = runFrontDoor({ crowd: { visitors: 2_000, ratePerSecond: 400, timeout: "500ms" }, story, untilUs: 8 * second });
+	const run = runFrontDoor({
+		crowd: { visitors: 2_000, ratePerSecond: 400, timeout: "500ms" },
+		story,
+		untilUs: 8 * second,
+	});
 	const after = run.visits.filter(({ startedUs }) => startedUs > 3 * second);
 	expect(after.length).toBeGreaterThan(500);
 	expect(after.every(({ ok }) => ok)).toBe(true);

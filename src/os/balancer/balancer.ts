@@ -5,15 +5,23 @@
  * request (attempt.ts). If that fails, it tries another server, provided that the request is idempotent and the retry
  * budget allows it. If the queue is full, the answer is 503 with a time to try again.
  *
- * With `sticky: cookie` a visitor stays with the server that answered first. The answer has the server's name in a cookie,
- * and a request with this cookie goes to the same server while it is up. The balancer stores no sessions.
+ * With `sticky: cookie` a visitor stays with the server that answered first. The answer has the server's name in a
+ * cookie, and a request with this cookie goes to the same server while it is up. The balancer stores no sessions.
  *
  * Must not know: how servers work, or that nodes crash. It sees only answers and timeouts.
  */
 import type { Inspection, Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import { mixHash, textHash } from "../common/hash.ts";
-import { type HttpRequest, type HttpResponse, healthMessage, httpErrorReplies, isHttpRequest, isIdempotent, requestMessage } from "../common/http/contract.ts";
+import {
+	type HttpRequest,
+	type HttpResponse,
+	healthMessage,
+	httpErrorReplies,
+	isHttpRequest,
+	isIdempotent,
+	requestMessage,
+} from "../common/http/contract.ts";
 import { Attempt, type Outcome } from "./attempt.ts";
 import { Backend, selectServers } from "./backend.ts";
 import { type BalancerConfig, balancerSettings, readBalancerConfig } from "./config.ts";
@@ -54,14 +62,19 @@ class Balancer {
 		this.#ctx = ctx;
 		this.#config = config;
 		this.#backends = selectServers(ctx.peers, config.servers).map(({ name }) => new Backend(name, config));
-		const strategy = strategyOf(config.algorithm, this.#backends, { random: ctx.random, loadFactor: config.loadFactor });
+		const strategy = strategyOf(config.algorithm, this.#backends, {
+			random: ctx.random,
+			loadFactor: config.loadFactor,
+		});
 		this.#dispatcher = new Dispatcher(ctx, config, { backends: this.#backends, strategy });
 		this.#retryBudget = new RetryBudget({ ratio: config.retryRatio, floor: retryFloor });
 		this.#tryOptions = { timeoutUs: config.tryTimeoutUs };
 	}
 
 	boot(): void {
-		new HealthChecks(this.#ctx, this.#config, { changed: (backend, before) => this.#healthChanged(backend, before) }).begin(this.#backends);
+		new HealthChecks(this.#ctx, this.#config, {
+			changed: (backend, before) => this.#healthChanged(backend, before),
+		}).begin(this.#backends);
 		this.#ctx.every(reportPeriodUs, reportTimer, () => {
 			this.#ctx.measure(waitingMeasure, this.#dispatcher.waiting);
 			this.#ctx.measure(refusedMeasure, this.#tally.refused - this.#refusedBefore);
@@ -93,7 +106,11 @@ class Balancer {
 
 	#routingFor(request: HttpRequest): Routing {
 		const key = this.#config.hashBy === "path" ? textHash(request.path) : mixHash(request.visitor);
-		return { key, tried: noBackends, home: this.#config.sticky === "cookie" ? this.#homeOf(request.cookie) : undefined };
+		return {
+			key,
+			tried: noBackends,
+			home: this.#config.sticky === "cookie" ? this.#homeOf(request.cookie) : undefined,
+		};
 	}
 
 	/** The cookie can contain anything; an unknown name is ignored. */
@@ -114,7 +131,9 @@ class Balancer {
 		else this.#dispatcher.abandon(lease);
 	}
 
-	/** A request refused with 503 was not executed and can always be repeated. After a timeout it may have been executed. */
+	/**
+	 * A request refused with 503 was not executed and can always be repeated. After a timeout it may have been executed.
+	 */
 	#triesAgain(request: HttpRequest, outcome: Outcome, tries: number): boolean {
 		const refused = outcome.kind === "answered" && outcome.response.status === 503;
 		if (outcome.kind === "answered" && !refused) return false;
@@ -154,7 +173,10 @@ class Balancer {
 		else this.#drain(backend);
 		if (isPanicking === wasPanicking) return;
 		const consequence = isPanicking ? "panic: requests go to all servers" : "panic is over";
-		this.#ctx.log(`${notDown} of ${this.#backends.length} servers are up; ${consequence}`, isPanicking ? "warn" : "info");
+		this.#ctx.log(
+			`${notDown} of ${this.#backends.length} servers are up; ${consequence}`,
+			isPanicking ? "warn" : "info",
+		);
 	}
 
 	#takeBack(backend: Backend, before: HealthState): void {
@@ -169,7 +191,8 @@ class Balancer {
 
 	*#warmUp(backend: Backend): Task {
 		const round = backend.tally.wentDown;
-		while (backend.tally.wentDown === round && backend.warmUp(this.#ctx.monoUs())) yield* this.#ctx.sleep(warmUpStepUs, warmUpTimer);
+		while (backend.tally.wentDown === round && backend.warmUp(this.#ctx.monoUs()))
+			yield* this.#ctx.sleep(warmUpStepUs, warmUpTimer);
 	}
 
 	/** Cancels all requests that wait for a server that is down. */
@@ -183,7 +206,9 @@ class Balancer {
 	/** `servers` lists them with their state. */
 	ask(line: string): string {
 		if (line.trim() !== "servers") return 'the balancer answers "servers"';
-		return this.#backends.map(({ name, health, outstanding }) => `${name} ${health.state}, ${outstanding} outstanding`).join("\n");
+		return this.#backends
+			.map(({ name, health, outstanding }) => `${name} ${health.state}, ${outstanding} outstanding`)
+			.join("\n");
 	}
 
 	inspect(): Inspection {
@@ -201,8 +226,20 @@ class Balancer {
 export const balancerDefinition: ServiceDefinition = {
 	name: "balancer",
 	version: 2,
-	summary: "Distributes requests among servers, avoids servers that do not answer, and limits the utilisation of each server.",
-	names: [requestMessage, healthMessage, releaseTimer, healthTimer, reportTimer, warmUpTimer, waitSpan, retrySpan, waitingMeasure, refusedMeasure],
+	summary:
+		"Distributes requests among servers, avoids servers that do not answer, and limits the utilisation of each server.",
+	names: [
+		requestMessage,
+		healthMessage,
+		releaseTimer,
+		healthTimer,
+		reportTimer,
+		warmUpTimer,
+		waitSpan,
+		retrySpan,
+		waitingMeasure,
+		refusedMeasure,
+	],
 	errorReplies: httpErrorReplies,
 	settings: balancerSettings,
 	configure: readBalancerConfig,

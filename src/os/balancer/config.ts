@@ -69,7 +69,11 @@ export const balancerSettings = [
 		key: "sticky",
 		label: "Sticky sessions",
 		help: "Whether a visitor keeps one server.",
-		type: { kind: "choice", choices: ["off", "cookie"], labels: { cookie: "a visitor stays with the server that answered first" } },
+		type: {
+			kind: "choice",
+			choices: ["off", "cookie"],
+			labels: { cookie: "a visitor stays with the server that answered first" },
+		},
 		default: "off",
 	},
 	{
@@ -131,7 +135,14 @@ export const balancerSettings = [
 		type: { kind: "duration", from: "1us", to: "1h" },
 		default: "500ms",
 	},
-	{ key: "retries", label: "Retries", help: "Further tries, on other servers.", type: { kind: "integer", from: 0, to: 100 }, default: 2, isBasic: true },
+	{
+		key: "retries",
+		label: "Retries",
+		help: "Further tries, on other servers.",
+		type: { kind: "integer", from: 0, to: 100 },
+		default: 2,
+		isBasic: true,
+	},
 	{
 		key: "retryRatio",
 		label: "Retry budget",

@@ -1,11 +1,13 @@
 /**
- * Estimates the CPU time of a request from earlier requests: the mean is the estimate, and the largest recent value shows
- * how wrong it can be. Pure; any thread.
+ * Estimates the CPU time of a request from earlier requests: the mean is the estimate, and the largest recent value
+ * shows how wrong it can be. Pure; any thread.
  */
 
 /** Weight of the newest value in the mean: a slow server is noticed after a few dozen requests. */
 const newestShare = 1 / 16;
-/** The largest value shrinks by this part with each request, so a single outlier has an effect for about 1,000 requests. */
+/**
+ * The largest value shrinks by this part with each request, so a single outlier has an effect for about 1,000 requests.
+ */
 const forgottenShare = 1 / 1_024;
 
 export class CostEstimate {

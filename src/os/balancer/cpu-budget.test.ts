@@ -5,7 +5,13 @@ import { CostEstimate } from "./cost-estimate.ts";
 import { CpuBudget, type CpuBudgetOptions, sustainableRate } from "./cpu-budget.ts";
 import { SlowStart } from "./slow-start.ts";
 
-const options: CpuBudgetOptions = { maxUtilisation: 0.8, burstUs: 20_000, jitterUs: 10_000, inFlightUs: 250_000, expectedWorkUs: 5_000 };
+const options: CpuBudgetOptions = {
+	maxUtilisation: 0.8,
+	burstUs: 20_000,
+	jitterUs: 10_000,
+	inFlightUs: 250_000,
+	expectedWorkUs: 5_000,
+};
 
 function budgetOf(over: Partial<CpuBudgetOptions> = {}, cores = 1): CpuBudget {
 	const budget = new CpuBudget({ ...options, ...over }, new SlowStart({ durationUs: 0, fromRatio: 1 }));
@@ -21,13 +27,16 @@ interface Busy {
 /** The maximum utilisation in any window of one second. All windows that begin or end with a request are tried. */
 function fullestSecondUs(work: readonly Busy[]): number {
 	const busyIn = (startUs: number): number =>
-		work.reduce((sum, { fromUs, toUs }) => sum + Math.max(0, Math.min(toUs, startUs + usPerSecond) - Math.max(fromUs, startUs)), 0);
+		work.reduce(
+			(sum, { fromUs, toUs }) => sum + Math.max(0, Math.min(toUs, startUs + usPerSecond) - Math.max(fromUs, startUs)),
+			0,
+		);
 	return Math.max(0, ...work.flatMap(({ fromUs, toUs }) => [busyIn(fromUs), busyIn(toUs - usPerSecond)]));
 }
 
 /**
- * One server with one core behind a budget. It gets too many requests, processes them in order, and has links with varying
- * latency. Answers contain the true cost.
+ * One server with one core behind a budget. It gets too many requests, processes them in order, and has links with
+ * varying latency. Answers contain the true cost.
  */
 function serve(budget: CpuBudget, costs: readonly number[], delays: readonly number[]): Busy[] {
 	const work: Busy[] = [];
@@ -57,7 +66,9 @@ describe("a server's CPU budget", () => {
 		const delays = fc.array(fc.nat(10_000), { minLength: 1, maxLength: 7 });
 		fc.assert(
 			fc.property(costs, delays, (work, roads) => {
-				expect(fullestSecondUs(serve(budgetOf({ expectedWorkUs: 40_000 }), work, roads))).toBeLessThanOrEqual(0.8 * usPerSecond);
+				expect(fullestSecondUs(serve(budgetOf({ expectedWorkUs: 40_000 }), work, roads))).toBeLessThanOrEqual(
+					0.8 * usPerSecond,
+				);
 			}),
 			{ seed: 31, numRuns: 60 },
 		);

@@ -2,19 +2,19 @@
  * Admission control for one server. It limits the CPU time of requests, so that the utilisation stays below
  * `maxUtilisation` in every window of one second.
  *
- * Each request reserves the mean CPU time of earlier requests. The answer contains the true CPU time, and the difference is
- * corrected. Health checks count too. There are two limits:
+ * Each request reserves the mean CPU time of earlier requests. The answer contains the true CPU time, and the
+ * difference is corrected. Health checks count too. There are two limits:
  *
- * 1. The token bucket. Its rate is lower than `maxUtilisation`, because other things can increase the load of a window: the
- *    burst that the bucket allows; the largest recent request, since an estimate can be wrong by this much; and requests
- *    from before the window, which waited in the server's queue or were delayed by jitter:
+ * 1. The token bucket. Its rate is lower than `maxUtilisation`, because other things can increase the load of a window:
+ *    the burst that the bucket allows; the largest recent request, since an estimate can be wrong by this much; and
+ *    requests from before the window, which waited in the server's queue or were delayed by jitter:
  *
  *        rate * (second + (burst + largest) / cores + jitter) + burst + largest <= maxUtilisation * cores * second
  *
  * 2. The requests in transit. A server that stops answering gets requests with at most `inFlightUs` of CPU time.
  *
- * It cannot limit a single request that needs more than the whole window, or load from other sources. Pure; times are those
- * of the balancer's own clock.
+ * It cannot limit a single request that needs more than the whole window, or load from other sources. Pure; times are
+ * those of the balancer's own clock.
  */
 import { usPerSecond } from "../../shared/units.ts";
 import { CostEstimate } from "./cost-estimate.ts";
@@ -143,12 +143,18 @@ export class CpuBudget {
 	#resize(nowUs: number): void {
 		this.#sizedForUs = this.#cost.largestUs;
 		const capacityUs = this.#options.burstUs * this.#cores;
-		this.#bucket.resize(nowUs, { rate: sustainableRate(this.#options, { cores: this.#cores, largestUs: this.#sizedForUs }), capacityUs });
+		this.#bucket.resize(nowUs, {
+			rate: sustainableRate(this.#options, { cores: this.#cores, largestUs: this.#sizedForUs }),
+			capacityUs,
+		});
 	}
 }
 
 /** The rate of CPU time for a server, per microsecond. Solves the inequality in the header for the rate. */
-export function sustainableRate(options: CpuBudgetOptions, { cores, largestUs }: { readonly cores: number; readonly largestUs: number }): number {
+export function sustainableRate(
+	options: CpuBudgetOptions,
+	{ cores, largestUs }: { readonly cores: number; readonly largestUs: number },
+): number {
 	const allowed = (options.maxUtilisation ?? 1) * cores;
 	const roomUs = options.burstUs * cores + largestUs;
 	const stretchedUs = usPerSecond + roomUs / cores + options.jitterUs;

@@ -1,8 +1,8 @@
 /**
  * Assigns requests to servers. A lease allows one request to use a server that is up, and a part of its CPU budget.
- * Requests without a lease wait in a queue, repeated ones first. They get a lease when a server has capacity again, or are
- * refused after a time. Requests with a session wait in a separate queue for their server, so that one busy server does
- * not delay the others.
+ * Requests without a lease wait in a queue, repeated ones first. They get a lease when a server has capacity again, or
+ * are refused after a time. Requests with a session wait in a separate queue for their server, so that one busy server
+ * does not delay the others.
  */
 import type { Alarm, NodeContext, PlainValue, Signal, Task } from "../../core/node-api.ts";
 import { Fifo } from "../common/fifo.ts";
@@ -61,7 +61,11 @@ export class Dispatcher {
 	/** For the next event: a server has capacity, or a request has waited too long. */
 	readonly #wake: Alarm;
 
-	constructor(ctx: NodeContext, config: BalancerConfig, dependencies: { readonly backends: readonly Backend[]; readonly strategy: Strategy }) {
+	constructor(
+		ctx: NodeContext,
+		config: BalancerConfig,
+		dependencies: { readonly backends: readonly Backend[]; readonly strategy: Strategy },
+	) {
 		this.#ctx = ctx;
 		this.#backends = dependencies.backends;
 		this.#strategy = dependencies.strategy;
@@ -85,7 +89,11 @@ export class Dispatcher {
 	*waitForLease(routing: Routing): Task<Lease | undefined> {
 		if (this.waiting >= this.#queueLimit) return undefined;
 		const queue = this.#queueFor(routing);
-		const waiter: Waiter = { routing, deadlineUs: this.#ctx.monoUs() + this.#queueTimeoutUs, granted: this.#ctx.signal<Lease | undefined>() };
+		const waiter: Waiter = {
+			routing,
+			deadlineUs: this.#ctx.monoUs() + this.#queueTimeoutUs,
+			granted: this.#ctx.signal<Lease | undefined>(),
+		};
 		queue.push(waiter);
 		// If the first request must wait, this one must too.
 		if (queue.size === 1) this.release();
@@ -121,7 +129,9 @@ export class Dispatcher {
 		let servedPerSecond = 0;
 		for (const { isUsable, budget } of this.#backends)
 			if (isUsable) servedPerSecond += (budget.sustainedUtilisation * budget.cores * 1_000_000) / budget.expectedUs;
-		return servedPerSecond === 0 ? Number.POSITIVE_INFINITY : Math.ceil(((this.waiting + 1) * 1_000_000) / servedPerSecond);
+		return servedPerSecond === 0
+			? Number.POSITIVE_INFINITY
+			: Math.ceil(((this.waiting + 1) * 1_000_000) / servedPerSecond);
 	}
 
 	inspect(): { readonly [field: string]: PlainValue } {

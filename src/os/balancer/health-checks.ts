@@ -44,7 +44,9 @@ export class HealthChecks {
 	}
 
 	*#check(backend: Backend): Task {
-		const result = yield* this.#ctx.call<HealthReport>(backend.name, healthMessage, null, { timeoutUs: this.#config.healthTimeoutUs });
+		const result = yield* this.#ctx.call<HealthReport>(backend.name, healthMessage, null, {
+			timeoutUs: this.#config.healthTimeoutUs,
+		});
 		const report = result.ok ? result.body : undefined;
 		if (report !== undefined) this.#learn(backend, report);
 		const before = backend.health.report(report?.status === 200);

@@ -15,11 +15,26 @@ describe("the state of a server", () => {
 	});
 
 	test("is down only after the given number of failures in a row", () => {
-		expect(statesAfter(new Health({ failures: 3, successes: 2 }), "+--+---")).toEqual(["up", "up", "up", "up", "up", "up", "down"]);
+		expect(statesAfter(new Health({ failures: 3, successes: 2 }), "+--+---")).toEqual([
+			"up",
+			"up",
+			"up",
+			"up",
+			"up",
+			"up",
+			"down",
+		]);
 	});
 
 	test("is up again only after the given number of successes in a row", () => {
-		expect(statesAfter(new Health({ failures: 1, successes: 2 }), "+-+-++")).toEqual(["up", "down", "down", "down", "down", "up"]);
+		expect(statesAfter(new Health({ failures: 1, successes: 2 }), "+-+-++")).toEqual([
+			"up",
+			"down",
+			"down",
+			"down",
+			"down",
+			"up",
+		]);
 	});
 
 	test("is down for a server that never answered; it then needs several successes", () => {
@@ -28,7 +43,13 @@ describe("the state of a server", () => {
 
 	test("is reported once when it changes, with the previous state", () => {
 		const health = new Health({ failures: 1, successes: 1 });
-		expect([true, true, false, false, true].map((healthy) => health.report(healthy))).toEqual(["unknown", undefined, "up", undefined, "down"]);
+		expect([true, true, false, false, true].map((healthy) => health.report(healthy))).toEqual([
+			"unknown",
+			undefined,
+			"up",
+			undefined,
+			"down",
+		]);
 	});
 });
 

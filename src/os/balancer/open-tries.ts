@@ -1,6 +1,6 @@
 /**
- * The tries that wait for one server, oldest first, as a linked list. For a million requests this is several times faster
- * than a set. Pure.
+ * The tries that wait for one server, oldest first, as a linked list. For a million requests this is several times
+ * faster than a set. Pure.
  */
 
 /** A try that can be cancelled. `OpenTries` sets its neighbours. */

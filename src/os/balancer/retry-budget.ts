@@ -1,6 +1,7 @@
 /**
- * Limits retries. Retries help if few requests fail. If many fail because the servers are overloaded, retries increase the
- * load. So in any ten seconds, retries can be at most a fixed part of the requests, plus a few for times with little load.
+ * Limits retries. Retries help if few requests fail. If many fail because the servers are overloaded, retries increase
+ * the load. So in any ten seconds, retries can be at most a fixed part of the requests, plus a few for times with
+ * little load.
  *
  * @source Google, Site Reliability Engineering (2016), ch. 21, "Deciding to retry"; Finagle RetryBudget
  */

@@ -22,34 +22,47 @@ interface Sessions {
 }
 
 /** Visitors who send many requests, each with the last cookie that they received. */
-const sessionsDefinition = service("sessions", [requestMessage, "sessions.pause", "sessions.heard"], (ctx: NodeContext, config: never) => {
-	const {
-		sessions,
-		gapUs,
-		cookie: firstCookie,
-		homebound = sessions,
-		keepsCookies = true,
-		workUs,
-		method,
-		asks = Number.POSITIVE_INFINITY,
-	} = config as Sessions;
-	function* live(visitor: number): Task {
-		let cookie = visitor <= homebound ? firstCookie : undefined;
-		for (let asked = 0; asked < asks; asked++) {
-			yield* ctx.sleep(1 + ctx.random.below(2 * gapUs), "sessions.pause");
-			const own = { ...(cookie !== undefined && { cookie }), ...(workUs !== undefined && { workUs }), ...(method !== undefined && { method }) };
-			const result = yield* ctx.call<HttpResponse>("balancer", requestMessage, { visitor, path: "/", ...own }, { timeoutUs: 5_000_000 });
-			const answer = result.ok ? result.body : undefined;
-			if (keepsCookies) cookie = answer?.cookie ?? cookie;
-			ctx.fact("sessions.heard", { visitor, status: answer?.status ?? 0, cookie: answer?.cookie ?? "" });
+const sessionsDefinition = service(
+	"sessions",
+	[requestMessage, "sessions.pause", "sessions.heard"],
+	(ctx: NodeContext, config: never) => {
+		const {
+			sessions,
+			gapUs,
+			cookie: firstCookie,
+			homebound = sessions,
+			keepsCookies = true,
+			workUs,
+			method,
+			asks = Number.POSITIVE_INFINITY,
+		} = config as Sessions;
+		function* live(visitor: number): Task {
+			let cookie = visitor <= homebound ? firstCookie : undefined;
+			for (let asked = 0; asked < asks; asked++) {
+				yield* ctx.sleep(1 + ctx.random.below(2 * gapUs), "sessions.pause");
+				const own = {
+					...(cookie !== undefined && { cookie }),
+					...(workUs !== undefined && { workUs }),
+					...(method !== undefined && { method }),
+				};
+				const result = yield* ctx.call<HttpResponse>(
+					"balancer",
+					requestMessage,
+					{ visitor, path: "/", ...own },
+					{ timeoutUs: 5_000_000 },
+				);
+				const answer = result.ok ? result.body : undefined;
+				if (keepsCookies) cookie = answer?.cookie ?? cookie;
+				ctx.fact("sessions.heard", { visitor, status: answer?.status ?? 0, cookie: answer?.cookie ?? "" });
+			}
 		}
-	}
-	return {
-		boot() {
-			for (let visitor = 1; visitor <= sessions; visitor++) ctx.spawn(live(visitor));
-		},
-	};
-});
+		return {
+			boot() {
+				for (let visitor = 1; visitor <= sessions; visitor++) ctx.spawn(live(visitor));
+			},
+		};
+	},
+);
 
 const own = registryOf(sessionsDefinition, ...registry.values());
 const second = 1_000_000;
@@ -67,7 +80,9 @@ function run({ visitors = {}, balancer = {}, story = [], untilUs = 6 * second }:
 	const health = { healthPeriod: "100ms", healthTimeout: "50ms", healthFailures: 2, slowStart: "0us" };
 	const nodes = {
 		visitors: { services: [{ service: "sessions", config }] },
-		balancer: { services: [{ service: "balancer", config: { servers: "web-*", sticky: "cookie", ...health, ...balancer } }] },
+		balancer: {
+			services: [{ service: "balancer", config: { servers: "web-*", sticky: "cookie", ...health, ...balancer } }],
+		},
 		"web-1": web,
 		"web-2": web,
 		"web-3": web,
@@ -81,13 +96,16 @@ function run({ visitors = {}, balancer = {}, story = [], untilUs = 6 * second }:
 		.of("messageSent", "balancer")
 		.filter(({ fields }) => fields.name === requestMessage && fields.inReplyTo === 0)
 		.map(({ atUs, body, fields }) => ({ atUs, to: String(fields.to), visitor: (body as { visitor: number }).visitor }));
-	const heard = list.of("factStated", "visitors").map(({ atUs, body }) => ({ atUs, ...(body as { visitor: number; status: number; cookie: string }) }));
+	const heard = list
+		.of("factStated", "visitors")
+		.map(({ atUs, body }) => ({ atUs, ...(body as { visitor: number; status: number; cookie: string }) }));
 	/** The servers of a visitor, in order, without repetitions. */
 	const stations = (visitor: number, fromUs = 0): string[] => {
 		const all = requests.filter((request) => request.visitor === visitor && request.atUs >= fromUs).map(({ to }) => to);
 		return all.filter((to, index) => to !== all[index - 1]);
 	};
-	const busyUs = (server: string): number => list.of("computeFinished", server).reduce((sum, { atUs, fields }) => sum + atUs - (fields.startedUs as number), 0);
+	const busyUs = (server: string): number =>
+		list.of("computeFinished", server).reduce((sum, { atUs, fields }) => sum + atUs - (fields.startedUs as number), 0);
 	return { requests, heard, stations, busyUs };
 }
 
@@ -146,7 +164,10 @@ describe("a visitor with a cookie", () => {
 
 	test("does not delay others while it waits", () => {
 		const visitors = { sessions: 24, homebound: 16, cookie: "web-2", workUs: 60_000, gapUs: 100_000 };
-		const { heard } = run({ visitors, balancer: { queueTimeout: "5s", tryTimeout: "5s", healthPeriod: "1s", healthTimeout: "900ms" } });
+		const { heard } = run({
+			visitors,
+			balancer: { queueTimeout: "5s", tryTimeout: "5s", healthPeriod: "1s", healthTimeout: "900ms" },
+		});
 		const [bound, free] = [heard.filter(({ visitor }) => visitor <= 16), heard.filter(({ visitor }) => visitor > 16)];
 		// 16 visitors share one server, 8 the others. With a single queue, all would get the same number of answers.
 		expect(free.length / 8).toBeGreaterThan((2 * bound.length) / 16);

@@ -6,7 +6,10 @@ import { TokenBucket } from "./token-bucket.ts";
 
 const warm = { durationUs: 0, fromRatio: 1 };
 
-function bucketOf({ rate, capacityUs }: { rate: number; capacityUs: number }, slowStart = new SlowStart(warm)): TokenBucket {
+function bucketOf(
+	{ rate, capacityUs }: { rate: number; capacityUs: number },
+	slowStart = new SlowStart(warm),
+): TokenBucket {
 	const bucket = new TokenBucket(slowStart);
 	bucket.resize(0, { rate, capacityUs });
 	return bucket;
@@ -18,7 +21,10 @@ interface Admission {
 }
 
 /** Requests at these intervals; each one is admitted if the level is high enough. */
-function admitted(bucket: TokenBucket, offers: readonly { readonly gapUs: number; readonly costUs: number }[]): Admission[] {
+function admitted(
+	bucket: TokenBucket,
+	offers: readonly { readonly gapUs: number; readonly costUs: number }[],
+): Admission[] {
 	const taken: Admission[] = [];
 	let nowUs = 0;
 	for (const { gapUs, costUs } of offers) {
@@ -45,12 +51,20 @@ function fullestWindowUs(admissions: readonly Admission[], windowUs: number): nu
 
 describe("a token bucket", () => {
 	test("admits in any second at most its rate plus its capacity", () => {
-		const offers = fc.array(fc.record({ gapUs: fc.oneof(fc.constant(0), fc.nat(20_000)), costUs: fc.integer({ min: 1, max: 30_000 }) }), { maxLength: 400 });
+		const offers = fc.array(
+			fc.record({ gapUs: fc.oneof(fc.constant(0), fc.nat(20_000)), costUs: fc.integer({ min: 1, max: 30_000 }) }),
+			{ maxLength: 400 },
+		);
 		fc.assert(
-			fc.property(fc.double({ min: 0.05, max: 8, noNaN: true }), fc.integer({ min: 30_000, max: 200_000 }), offers, (rate, capacityUs, work) => {
-				const admissions = admitted(bucketOf({ rate, capacityUs }), work);
-				expect(fullestWindowUs(admissions, usPerSecond)).toBeLessThanOrEqual(rate * usPerSecond + capacityUs + 0.001);
-			}),
+			fc.property(
+				fc.double({ min: 0.05, max: 8, noNaN: true }),
+				fc.integer({ min: 30_000, max: 200_000 }),
+				offers,
+				(rate, capacityUs, work) => {
+					const admissions = admitted(bucketOf({ rate, capacityUs }), work);
+					expect(fullestWindowUs(admissions, usPerSecond)).toBeLessThanOrEqual(rate * usPerSecond + capacityUs + 0.001);
+				},
+			),
 			{ seed: 21, numRuns: 300 },
 		);
 	});
@@ -93,16 +107,20 @@ describe("a token bucket", () => {
 
 	test("is not changed by reading, not even by rounding", () => {
 		fc.assert(
-			fc.property(fc.double({ min: 0.05, max: 2, noNaN: true }), fc.array(fc.nat(9_999), { maxLength: 30 }), (rate, looks) => {
-				const slowStart = new SlowStart({ durationUs: 7_777, fromRatio: 0.1 });
-				slowStart.begin(0);
-				const watched = bucketOf({ rate, capacityUs: 100_000 }, slowStart);
-				for (const atUs of looks) {
-					watched.levelUs(atUs);
-					watched.waitUs(atUs, 50_000);
-				}
-				expect(watched.levelUs(10_000)).toBe(bucketOf({ rate, capacityUs: 100_000 }, slowStart).levelUs(10_000));
-			}),
+			fc.property(
+				fc.double({ min: 0.05, max: 2, noNaN: true }),
+				fc.array(fc.nat(9_999), { maxLength: 30 }),
+				(rate, looks) => {
+					const slowStart = new SlowStart({ durationUs: 7_777, fromRatio: 0.1 });
+					slowStart.begin(0);
+					const watched = bucketOf({ rate, capacityUs: 100_000 }, slowStart);
+					for (const atUs of looks) {
+						watched.levelUs(atUs);
+						watched.waitUs(atUs, 50_000);
+					}
+					expect(watched.levelUs(10_000)).toBe(bucketOf({ rate, capacityUs: 100_000 }, slowStart).levelUs(10_000));
+				},
+			),
 			{ seed: 22, numRuns: 100 },
 		);
 	});
@@ -118,7 +136,9 @@ describe("slow start", () => {
 
 	test("increases linearly from the first share to the full one", () => {
 		slowStart.begin(1_000_000);
-		expect([1_000_000, 2_000_000, 5_000_000, 9_000_000].map((atUs) => slowStart.ratioAt(atUs))).toEqual([0.2, 0.4, 1, 1]);
+		expect([1_000_000, 2_000_000, 5_000_000, 9_000_000].map((atUs) => slowStart.ratioAt(atUs))).toEqual([
+			0.2, 0.4, 1, 1,
+		]);
 	});
 
 	test("has the exact integral, also across its end and in several parts", () => {

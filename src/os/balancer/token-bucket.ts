@@ -1,7 +1,7 @@
 /**
- * A token bucket. A token is one microsecond of CPU time. It fills at `rate` up to `capacityUs`, and requests take tokens.
- * When the true CPU time is known, the difference is corrected, so the level can be negative until the bucket has filled
- * again.
+ * A token bucket. A token is one microsecond of CPU time. It fills at `rate` up to `capacityUs`, and requests take
+ * tokens. When the true CPU time is known, the difference is corrected, so the level can be negative until the bucket
+ * has filled again.
  *
  * In any T microseconds at most `rate * T + capacityUs` is taken, apart from the errors of open estimates (see
  * cpu-budget.ts).

@@ -72,7 +72,8 @@ test("with reordered and duplicated messages, all members deliver everything onc
 });
 
 test.each(["fifo", "plain"])("with %s broadcast, some member delivers an answer before its question", (order) => {
-	for (const seed of seeds) expect(run({ seed, config: { order } }).violationOf("broadcast.causalOrder")).not.toBeNull();
+	for (const seed of seeds)
+		expect(run({ seed, config: { order } }).violationOf("broadcast.causalOrder")).not.toBeNull();
 });
 
 test("after a lost message, all its effects wait", () => {
@@ -95,7 +96,9 @@ test("a member that has lost its memory leaves the group and reports this", () =
 	];
 	const result = run({ story });
 	expect(result.violationOf("broadcast.causalOrder")).toBeNull();
-	expect(result.list.of("answered").map(({ body }) => body)).toEqual(["not posted: this node lost its vector clock in a crash and is no longer in the group"]);
+	expect(result.list.of("answered").map(({ body }) => body)).toEqual([
+		"not posted: this node lost its vector clock in a crash and is no longer in the group",
+	]);
 });
 
 test("an invalid configuration is refused with what was expected", () => {

@@ -1,10 +1,18 @@
 /**
- * Nodes broadcast questions to a group and answer the questions that they receive. With causal order, no node delivers an
- * answer before its question. With plain broadcast this can happen.
+ * Nodes broadcast questions to a group and answer the questions that they receive. With causal order, no node delivers
+ * an answer before its question. With plain broadcast this can happen.
  *
  * Must not know: what the other nodes have delivered. The invariants check that.
  */
-import type { Inspection, Message, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
+import type {
+	Inspection,
+	Message,
+	NodeContext,
+	PlainValue,
+	Service,
+	ServiceDefinition,
+	Task,
+} from "../../core/node-api.ts";
 import type { MessageShapes } from "../../shared/plan/body-shape.ts";
 import { formatThousands } from "../../shared/units.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
@@ -97,7 +105,8 @@ class Talker {
 
 	ask(line: string): string {
 		const text = line.trim();
-		if (text === "" || text.length > textMax) return `not posted: the text must have 1 to ${formatThousands(textMax)} characters`;
+		if (text === "" || text.length > textMax)
+			return `not posted: the text must have 1 to ${formatThousands(textMax)} characters`;
 		if (!this.#isMember) return "not posted: this node lost its vector clock in a crash and is no longer in the group";
 		this.#post(text);
 		return "posted";
@@ -120,7 +129,10 @@ class Talker {
 function readBroadcast(sender: number, body: PlainValue, members: number): Broadcast | undefined {
 	if (sender < 0 || !Array.isArray(body)) return undefined;
 	const [vector, text] = body as readonly PlainValue[];
-	const isVector = Array.isArray(vector) && vector.length === members && vector.every((count) => Number.isSafeInteger(count) && count >= 0);
+	const isVector =
+		Array.isArray(vector) &&
+		vector.length === members &&
+		vector.every((count) => Number.isSafeInteger(count) && count >= 0);
 	if (!isVector || typeof text !== "string") return undefined;
 	return { sender, vector: vector as readonly number[], text };
 }
@@ -130,8 +142,17 @@ const bodies: MessageShapes = { [message]: { body: { parts: ["vector", "text"] }
 export const broadcastDefinition: ServiceDefinition = {
 	name: serviceName,
 	version: 2,
-	summary: "Nodes broadcast messages to a group. They are delivered in causal order, in the order of each sender, or as they arrive.",
-	names: [message, startTimer, periodTimer, heldBackMeasure, messagePosted, messageDelivered, ...broadcastInvariants.map(({ name }) => name)],
+	summary:
+		"Nodes broadcast messages to a group. They are delivered in causal order, in the order of each sender, or as they arrive.",
+	names: [
+		message,
+		startTimer,
+		periodTimer,
+		heldBackMeasure,
+		messagePosted,
+		messageDelivered,
+		...broadcastInvariants.map(({ name }) => name),
+	],
 	invariants: broadcastInvariants,
 	bodies,
 	settings: broadcastSettings,

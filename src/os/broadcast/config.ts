@@ -19,7 +19,11 @@ export const broadcastSettings = [
 		key: "order",
 		label: "Order",
 		help: "The order of delivery.",
-		type: { kind: "choice", choices: deliveryOrders, labels: { fifo: "the order of each sender", plain: "as messages arrive" } },
+		type: {
+			kind: "choice",
+			choices: deliveryOrders,
+			labels: { fifo: "the order of each sender", plain: "as messages arrive" },
+		},
 		default: "causal",
 		isBasic: true,
 	},

@@ -1,14 +1,14 @@
 /**
- * Decides in which order broadcasts are delivered. A message carries a vector: the number of messages of each member that
- * its sender had delivered, its own included. A receiver that has not delivered all of them holds the message back. Pure:
- * messages in, deliverable messages out.
+ * Decides in which order broadcasts are delivered. A message carries a vector: the number of messages of each member
+ * that its sender had delivered, its own included. A receiver that has not delivered all of them holds the message
+ * back. Pure: messages in, deliverable messages out.
  *
  * @source Birman, Schiper and Stephenson, Lightweight Causal and Atomic Group Multicast (TOCS 1991), section 5.1
  */
 
 /**
- * - `causal`: after everything that its sender had seen. - `fifo`: only after its sender's earlier messages. - `plain`: as
- * it arrives.
+ * - `causal`: after everything that its sender had seen. - `fifo`: only after its sender's earlier messages. - `plain`:
+ *   as it arrives.
  */
 export const deliveryOrders = ["causal", "fifo", "plain"] as const;
 export type DeliveryOrder = (typeof deliveryOrders)[number];
@@ -30,7 +30,11 @@ export class DeliveryQueue {
 	readonly #delivered: number[];
 	#waiting: Broadcast[] = [];
 
-	constructor({ me, members, order }: { readonly me: number; readonly members: number; readonly order: DeliveryOrder }) {
+	constructor({
+		me,
+		members,
+		order,
+	}: { readonly me: number; readonly members: number; readonly order: DeliveryOrder }) {
 		this.#me = me;
 		this.#order = order;
 		this.#delivered = Array.from({ length: members }, () => 0);
@@ -56,7 +60,8 @@ export class DeliveryQueue {
 			this.#note(message);
 			return [message];
 		}
-		const isKnown = numberOf(message) <= this.#count(message.sender) || this.#waiting.some((other) => isSame(other, message));
+		const isKnown =
+			numberOf(message) <= this.#count(message.sender) || this.#waiting.some((other) => isSame(other, message));
 		if (isKnown || this.#waiting.length >= heldBackMax) return [];
 		this.#waiting.push(message);
 		const ready: Broadcast[] = [];

@@ -1,6 +1,6 @@
 /**
- * The invariants of causal broadcast. They compute from facts what each member had delivered when it sent a message, and
- * do not use the vectors of the messages. Pure folds.
+ * The invariants of causal broadcast. They compute from facts what each member had delivered when it sent a message,
+ * and do not use the vectors of the messages. Pure folds.
  */
 import type { Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
 import { isFact } from "../../shared/fact.ts";
@@ -86,7 +86,9 @@ class CausalOrder implements InvariantFold {
 		const missing = delivered.missing(past, message);
 		delivered.learn(past);
 		delivered.add(message);
-		return missing === undefined ? null : `${node} delivered ${nameOf(message)} before ${nameOf(missing)}, which is one of its causes`;
+		return missing === undefined
+			? null
+			: `${node} delivered ${nameOf(message)} before ${nameOf(missing)}, which is one of its causes`;
 	}
 }
 
@@ -120,7 +122,8 @@ class AllDelivered implements InvariantFold {
 export const broadcastInvariants: readonly Invariant[] = [
 	{
 		name: "broadcast.causalOrder",
-		shows: "Each member delivers a message only after all messages that its sender had delivered or sent before it (Birman, Schiper, Stephenson 1991).",
+		shows:
+			"Each member delivers a message only after all messages that its sender had delivered or sent before it (Birman, Schiper, Stephenson 1991).",
 		facts: [messagePosted, messageDelivered],
 		start: () => new CausalOrder(),
 	},

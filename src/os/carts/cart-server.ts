@@ -4,7 +4,15 @@
  *
  * Must not know: that there is a balancer, or that there are other servers.
  */
-import type { Inspection, Message, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
+import type {
+	Inspection,
+	Message,
+	NodeContext,
+	PlainValue,
+	Service,
+	ServiceDefinition,
+	Task,
+} from "../../core/node-api.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { readSettings } from "../common/config/read-settings.ts";
 import {
@@ -56,7 +64,13 @@ const settings = [
 		default: "compare-and-set",
 		isBasic: true,
 	},
-	{ key: "work", label: "CPU time", help: "The CPU time of one request.", type: { kind: "duration", from: "1us", to: "1min" }, default: "3ms" },
+	{
+		key: "work",
+		label: "CPU time",
+		help: "The CPU time of one request.",
+		type: { kind: "duration", from: "1us", to: "1min" },
+		default: "3ms",
+	},
 	{
 		key: "patience",
 		label: "Database timeout",
@@ -161,7 +175,8 @@ class CartServer {
 	}
 
 	#responseFor(result: CartResult): HttpResponse {
-		if (result.ok) return { status: 200, content: { items: result.items, by: this.#ctx.self.name } satisfies CartContent };
+		if (result.ok)
+			return { status: 200, content: { items: result.items, by: this.#ctx.self.name } satisfies CartContent };
 		this.#tally.unavailable++;
 		return result.error === "full" ? { status: 507 } : { status: 503, retryAfterUs };
 	}

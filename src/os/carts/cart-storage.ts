@@ -1,6 +1,6 @@
 /**
- * Stores carts, in the memory of one web server or in the shared database. Carts in memory are visible to this server only
- * and are lost in a crash. Carts in the database are visible to all servers.
+ * Stores carts, in the memory of one web server or in the shared database. Carts in memory are visible to this server
+ * only and are lost in a crash. Carts in the database are visible to all servers.
  *
  * With the database, a server reads a cart, changes it and writes it back. Another server can do the same at the same
  * time: `compare-and-set` detects this and starts again, `last-writer-wins` overwrites the other change.
@@ -95,7 +95,8 @@ export class DatabaseCarts implements CartStorage {
 	/** @returns whether it was written; with last-writer-wins, always */
 	*#writeBack(key: string, found: Versioned | null, value: PlainValue): Task<StoreResult<boolean>> {
 		if (this.#write === "compare-and-set") {
-			const unchanged: Condition = found === null ? { key, is: "absent" } : { key, is: "version", version: found.version };
+			const unchanged: Condition =
+				found === null ? { key, is: "absent" } : { key, is: "version", version: found.version };
 			return yield* this.#store.compareAndSet(unchanged, value);
 		}
 		const put = yield* this.#store.put(key, value);

@@ -16,7 +16,10 @@ const second = 1_000_000;
 /** Runs the script of a test on a node that is linked to the shop. */
 function runScript(
 	script: (ctx: NodeContext) => Task,
-	{ servers = { carts: "memory" }, story = [] }: { servers?: { [key: string]: PlainValue }; story?: readonly (readonly [number, string])[] } = {},
+	{
+		servers = { carts: "memory" },
+		story = [],
+	}: { servers?: { [key: string]: PlainValue }; story?: readonly (readonly [number, string])[] } = {},
 ) {
 	const scripted = service("scripted", [...cartClientNames, "scripted.pause"], (ctx) => ({ boot: () => script(ctx) }));
 	const own = registryOf(scripted, ...registry.values());
@@ -24,7 +27,14 @@ function runScript(
 	const store: TinyNode = { services: [{ service: "store", config: { electionTimeout: "100ms", heartbeat: "30ms" } }] };
 	const plan = tinyPlan(
 		{
-			nodes: { laptop: { services: ["scripted"] }, "web-1": web, "web-2": web, "db-1": store, "db-2": store, "db-3": store },
+			nodes: {
+				laptop: { services: ["scripted"] },
+				"web-1": web,
+				"web-2": web,
+				"db-1": store,
+				"db-2": store,
+				"db-3": store,
+			},
 			story,
 			untilUs: 10 * second,
 		},
@@ -105,7 +115,10 @@ describe("a cart", () => {
 				],
 			},
 		);
-		expect(said).toMatchObject([{ value: { items: ["kettle", "lamp"], by: "web-2" } }, { value: { items: ["kettle", "lamp"], by: "web-1" } }]);
+		expect(said).toMatchObject([
+			{ value: { items: ["kettle", "lamp"], by: "web-2" } },
+			{ value: { items: ["kettle", "lamp"], by: "web-1" } },
+		]);
 	});
 
 	test.each([
@@ -214,7 +227,9 @@ describe("a server of carts", () => {
 			function* (ctx) {
 				yield* ctx.sleep(second, "scripted.pause");
 				const request = { visitor: 1, path: "/cart", content: { cart: "mine" } };
-				const calls = [1, 2, 3].map(() => ctx.call<HttpResponse>("web-1", requestMessage, request, { timeoutUs: second }));
+				const calls = [1, 2, 3].map(() =>
+					ctx.call<HttpResponse>("web-1", requestMessage, request, { timeoutUs: second }),
+				);
 				for (const call of calls) {
 					const result = yield* call;
 					heard.push(result.ok ? result.body.status : 0);
@@ -243,7 +258,9 @@ describe("the guarantee that no item is lost", () => {
 	}
 
 	test("is violated by an answer without a confirmed item", () => {
-		expect(judge({ item: "lamp", items: ["lamp"] }, { after: 1, items: ["kite"] })).toBe("cart cart-1 lost lamp: web-1 showed 1 item at 5us");
+		expect(judge({ item: "lamp", items: ["lamp"] }, { after: 1, items: ["kite"] })).toBe(
+			"cart cart-1 lost lamp: web-1 showed 1 item at 5us",
+		);
 	});
 
 	test("allows an answer to a request from before the confirmation", () => {
@@ -251,7 +268,13 @@ describe("the guarantee that no item is lost", () => {
 	});
 
 	test("distinguishes carts", () => {
-		expect(judge({ item: "lamp", items: ["lamp"] }, { key: "cart-2", after: 0, items: [] }, { after: 1, items: ["lamp", "kite"] })).toBeNull();
+		expect(
+			judge(
+				{ item: "lamp", items: ["lamp"] },
+				{ key: "cart-2", after: 0, items: [] },
+				{ after: 1, items: ["lamp", "kite"] },
+			),
+		).toBeNull();
 	});
 
 	test("does not depend on what the shopper reports as lost", () => {

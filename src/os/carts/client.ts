@@ -1,6 +1,6 @@
 /**
- * The client of a shop, for one cart. It stores the cookie and repeats a request without an answer. That is safe because a
- * cart is a set.
+ * The client of a shop, for one cart. It stores the cookie and repeats a request without an answer. That is safe
+ * because a cart is a set.
  */
 import type { NodeContext, Task } from "../../core/node-api.ts";
 import { type HttpRequest, type HttpResponse, isHttpResponse, requestMessage } from "../common/http/contract.ts";
@@ -63,7 +63,9 @@ export class CartClient {
 	*#ask(method: string, item: string | undefined): Task<CartAnswer> {
 		const { target, timeoutUs, tries } = this.#options;
 		for (let tried = 1; ; tried++) {
-			const result = yield* this.#ctx.call<HttpResponse>(target, requestMessage, this.#request(method, item), { timeoutUs });
+			const result = yield* this.#ctx.call<HttpResponse>(target, requestMessage, this.#request(method, item), {
+				timeoutUs,
+			});
 			const response = result.ok && isHttpResponse(result.body) ? result.body : undefined;
 			if (response?.cookie !== undefined) this.#cookie = response.cookie;
 			const status = response?.status ?? 0;

@@ -1,4 +1,6 @@
-/** What shoppers and the web servers of a shop publish. The invariant, the view and lessons read it. `key` is the cart. */
+/**
+ * What shoppers and the web servers of a shop publish. The invariant, the view and lessons read it. `key` is the cart.
+ */
 import { factName } from "../../shared/fact.ts";
 
 /** A shopper has received an answer. */

@@ -4,7 +4,15 @@
  *
  * Items and times are drawn when the node starts. So they do not depend on the shop, and two shops can be compared.
  */
-import type { Inspection, NodeContext, PlainValue, Service, ServiceDefinition, Signal, Task } from "../../core/node-api.ts";
+import type {
+	Inspection,
+	NodeContext,
+	PlainValue,
+	Service,
+	ServiceDefinition,
+	Signal,
+	Task,
+} from "../../core/node-api.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { readSettings } from "../common/config/read-settings.ts";
@@ -24,8 +32,34 @@ const lostMeasure = "shoppers.lost";
 const paidMeasure = "shoppers.paid";
 
 const catalogue = [
-	...["umbrella", "kettle", "lamp", "novel", "scarf", "teapot", "globe", "puzzle", "candle", "basket", "mirror", "clock"],
-	...["blanket", "compass", "violin", "hammock", "lantern", "easel", "thermos", "kite", "whistle", "abacus", "telescope", "tricycle"],
+	...[
+		"umbrella",
+		"kettle",
+		"lamp",
+		"novel",
+		"scarf",
+		"teapot",
+		"globe",
+		"puzzle",
+		"candle",
+		"basket",
+		"mirror",
+		"clock",
+	],
+	...[
+		"blanket",
+		"compass",
+		"violin",
+		"hammock",
+		"lantern",
+		"easel",
+		"thermos",
+		"kite",
+		"whistle",
+		"abacus",
+		"telescope",
+		"tricycle",
+	],
 ];
 
 interface ShoppersConfig {
@@ -42,7 +76,14 @@ interface ShoppersConfig {
 }
 
 const settings = [
-	{ key: "target", label: "Target", help: "The node that receives the requests of the shop.", type: { kind: "node" }, isRequired: true, isBasic: true },
+	{
+		key: "target",
+		label: "Target",
+		help: "The node that receives the requests of the shop.",
+		type: { kind: "node" },
+		isRequired: true,
+		isBasic: true,
+	},
 	{
 		key: "shoppers",
 		label: "Shoppers",
@@ -66,10 +107,34 @@ const settings = [
 		type: { kind: "integer", from: 1, to: 4, unit: "tabs" },
 		default: 1,
 	},
-	{ key: "arrive", label: "Arrive within", help: "All shoppers begin within this time.", type: { kind: "duration", from: "0us", to: "1h" }, default: "3s" },
-	{ key: "think", label: "Pause", help: "The mean pause before each item.", type: { kind: "duration", from: "0us", to: "1h" }, default: "1s" },
-	{ key: "timeout", label: "Timeout", help: "The longest wait for one answer.", type: { kind: "duration", from: "1ms", to: "1h" }, default: "2s" },
-	{ key: "tries", label: "Tries", help: "The number of tries for one request.", type: { kind: "integer", from: 1, to: 100, unit: "tries" }, default: 8 },
+	{
+		key: "arrive",
+		label: "Arrive within",
+		help: "All shoppers begin within this time.",
+		type: { kind: "duration", from: "0us", to: "1h" },
+		default: "3s",
+	},
+	{
+		key: "think",
+		label: "Pause",
+		help: "The mean pause before each item.",
+		type: { kind: "duration", from: "0us", to: "1h" },
+		default: "1s",
+	},
+	{
+		key: "timeout",
+		label: "Timeout",
+		help: "The longest wait for one answer.",
+		type: { kind: "duration", from: "1ms", to: "1h" },
+		default: "2s",
+	},
+	{
+		key: "tries",
+		label: "Tries",
+		help: "The number of tries for one request.",
+		type: { kind: "integer", from: 1, to: 100, unit: "tries" },
+		default: 8,
+	},
 ] as const satisfies readonly Setting[];
 
 function configure(config: PlainValue, lab?: LabContext): ShoppersConfig {
@@ -193,7 +258,17 @@ export const shoppersDefinition: ServiceDefinition = {
 	name: "shoppers",
 	version: 1,
 	summary: "Simulates many shoppers. Each one fills a cart and then checks that all items are still in it.",
-	names: [...cartClientNames, startTimer, thinkTimer, addSpan, lookSpan, lostMeasure, paidMeasure, cartAnswered, ...cartInvariants.map(({ name }) => name)],
+	names: [
+		...cartClientNames,
+		startTimer,
+		thinkTimer,
+		addSpan,
+		lookSpan,
+		lostMeasure,
+		paidMeasure,
+		cartAnswered,
+		...cartInvariants.map(({ name }) => name),
+	],
 	invariants: cartInvariants,
 	settings,
 	configure,

@@ -1,9 +1,18 @@
 /**
- * A program that uses all functions of a node at random: messages, calls, timers, CPU, disk, spans, signals, messages to
- * itself. It is a test program: its runs show that a run can be repeated exactly.
+ * A program that uses all functions of a node at random: messages, calls, timers, CPU, disk, spans, signals, messages
+ * to itself. It is a test program: its runs show that a run can be repeated exactly.
  */
 
-import type { DiskResult, Drive, Message, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
+import type {
+	DiskResult,
+	Drive,
+	Message,
+	NodeContext,
+	PlainValue,
+	Service,
+	ServiceDefinition,
+	Task,
+} from "../../core/node-api.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { readSettings } from "../common/config/read-settings.ts";
 
@@ -18,7 +27,15 @@ export interface ChatterConfig {
 	readonly bugRatio: number;
 }
 
-const names = ["chatter.tell", "chatter.ask", "chatter.self", "chatter.act", "chatter.nap", "chatter.alarm", "chatter.heard"] as const;
+const names = [
+	"chatter.tell",
+	"chatter.ask",
+	"chatter.self",
+	"chatter.act",
+	"chatter.nap",
+	"chatter.alarm",
+	"chatter.heard",
+] as const;
 
 const settings = [
 	{
@@ -37,7 +54,13 @@ const settings = [
 		default: 2_000,
 		isBasic: true,
 	},
-	{ key: "workMax", label: "Longest computation", help: "The maximum CPU time of a computation.", type: { kind: "duration", from: "0us" }, default: "3ms" },
+	{
+		key: "workMax",
+		label: "Longest computation",
+		help: "The maximum CPU time of a computation.",
+		type: { kind: "duration", from: "0us" },
+		default: "3ms",
+	},
 	{
 		key: "bugRatio",
 		label: "Share of bugs",
@@ -64,7 +87,13 @@ function start(ctx: NodeContext, config: ChatterConfig): Service {
 
 	const payload = (): PlainValue => {
 		const bytes = random.chance(0.1) ? random.below(config.bytesMax + 1) : random.below(40);
-		return { acts, from: ctx.self.name, at: ctx.wallUs(), bulk: new Uint8Array(bytes).fill(acts & 0xff), ratio: random.ratio() };
+		return {
+			acts,
+			from: ctx.self.name,
+			at: ctx.wallUs(),
+			bulk: new Uint8Array(bytes).fill(acts & 0xff),
+			ratio: random.ratio(),
+		};
 	};
 
 	const onMessage = (message: Message): void => {
@@ -114,7 +143,9 @@ function start(ctx: NodeContext, config: ChatterConfig): Service {
 			const drive = ctx.drives[0];
 			if (drive !== undefined) yield* store(drive);
 		}
-		const alarm = ctx.after(random.exponential(10_000), "chatter.alarm", () => ctx.log(`timer of action ${acts}`, "debug"));
+		const alarm = ctx.after(random.exponential(10_000), "chatter.alarm", () =>
+			ctx.log(`timer of action ${acts}`, "debug"),
+		);
 		if (random.chance(0.7)) alarm.cancel();
 	}
 

@@ -1,6 +1,7 @@
 /**
  * An acceptor of Paxos Commit, for one transaction. For each participant there is one instance of Paxos, which decides
- * whether the participant is prepared. All instances share their ballots. Pure: rules and state, no network and no disk.
+ * whether the participant is prepared. All instances share their ballots. Pure: rules and state, no network and no
+ * disk.
  *
  * @source Gray and Lamport, Consensus on Transaction Commit (ACM TODS 31, 2006), section 4
  */
@@ -56,13 +57,15 @@ export class Acceptor {
 }
 
 /**
- * What a leader must propose for a participant, from what a majority of acceptors has accepted: the value of the highest
- * ballot, because it may have been chosen. If there is none, "aborted", because "prepared" cannot have been chosen.
+ * What a leader must propose for a participant, from what a majority of acceptors has accepted: the value of the
+ * highest ballot, because it may have been chosen. If there is none, "aborted", because "prepared" cannot have been
+ * chosen.
  */
 export function proposalFor(participant: number, reports: readonly (readonly Accepted[])[]): Value {
 	let highest: Accepted | null = null;
 	for (const report of reports)
-		for (const accepted of report) if (accepted.participant === participant && accepted.ballot > (highest?.ballot ?? -1)) highest = accepted;
+		for (const accepted of report)
+			if (accepted.participant === participant && accepted.ballot > (highest?.ballot ?? -1)) highest = accepted;
 	return highest?.value ?? "aborted";
 }
 
@@ -83,7 +86,8 @@ export function decodeAccepted(value: unknown, participants: number): readonly A
 	return value.slice(0, participants).flatMap((item): Accepted[] => {
 		if (!Array.isArray(item)) return [];
 		const [participant, ballot, isPrepared] = item as unknown[];
-		if (!isCount(participant) || participant >= participants || !isCount(ballot) || typeof isPrepared !== "boolean") return [];
+		if (!isCount(participant) || participant >= participants || !isCount(ballot) || typeof isPrepared !== "boolean")
+			return [];
 		return [{ participant, ballot, value: isPrepared ? "prepared" : "aborted" }];
 	});
 }

@@ -15,7 +15,8 @@ describe("what participants can decide without their coordinator", () => {
 		expect(terminate("two-phase", ["prepared", "none"])).toBe("abort");
 	});
 
-	test("two-phase: if all have voted yes, they are blocked", () => expect(terminate("two-phase", ["prepared", "prepared"])).toBeNull());
+	test("two-phase: if all have voted yes, they are blocked", () =>
+		expect(terminate("two-phase", ["prepared", "prepared"])).toBeNull());
 
 	test("three-phase: they commit if one is precommitted, otherwise they abort", () => {
 		expect(terminate("three-phase", ["prepared", "precommitted"])).toBe("commit");
@@ -34,7 +35,9 @@ const seeds = [1, 2, 3, 4, 5];
 const slowCoordinator = { n1: { disk: { ...plainDisk, syncUs: 100_000 } } };
 
 /** After a crash, all unsynced writes are torn. */
-const tearing = Object.fromEntries(["n1", "n2", "n3", "n4"].map((name) => [name, { disk: { ...plainDisk, tornRatio: 1 } }]));
+const tearing = Object.fromEntries(
+	["n1", "n2", "n3", "n4"].map((name) => [name, { disk: { ...plainDisk, tornRatio: 1 } }]),
+);
 
 function run(options: Partial<ServiceRunOptions>): ServiceRun {
 	const nodes = slowCoordinator;
@@ -50,7 +53,8 @@ function run(options: Partial<ServiceRunOptions>): ServiceRun {
 
 function hold(result: ServiceRun): void {
 	expect(result.exceptions).toEqual([]);
-	for (const name of ["commit.atomic", "commit.votesCount", "commit.allDecide"]) expect(`${name}: ${result.violationOf(name)}`).toBe(`${name}: null`);
+	for (const name of ["commit.atomic", "commit.votesCount", "commit.allDecide"])
+		expect(`${name}: ${result.violationOf(name)}`).toBe(`${name}: null`);
 }
 
 describe.each(["two-phase", "three-phase", "paxos"] as const)("%s", (protocol) => {
@@ -65,7 +69,9 @@ describe.each(["two-phase", "three-phase", "paxos"] as const)("%s", (protocol) =
 		for (const seed of seeds) {
 			const result = run({ seed, config: { protocol, yesRatio: 0.8 } });
 			hold(result);
-			const outcomes = new Set(result.facts(transactionDecided).map(({ body }) => (body as { outcome: string }).outcome));
+			const outcomes = new Set(
+				result.facts(transactionDecided).map(({ body }) => (body as { outcome: string }).outcome),
+			);
 			expect(outcomes).toEqual(new Set(["commit", "abort"]));
 		}
 	});
@@ -105,7 +111,8 @@ describe("a coordinator that crashes between votes and decision", () => {
 describe("paxos", () => {
 	const runPaxos = (options: Partial<ServiceRunOptions>): ServiceRun =>
 		run({ count: 6, nodes: {}, ...options, config: { protocol: "paxos", yesRatio: 1, ...options.config } });
-	const outcomes = (result: ServiceRun): string[] => result.facts(transactionDecided, "n1").map(({ body }) => (body as { outcome: string }).outcome);
+	const outcomes = (result: ServiceRun): string[] =>
+		result.facts(transactionDecided, "n1").map(({ body }) => (body as { outcome: string }).outcome);
 
 	test("the number of messages is (N + 1)(F + 3) - 2, as in the paper, plus N acknowledgements", () => {
 		for (const [count, faults] of [
@@ -156,7 +163,12 @@ describe("paxos", () => {
 		const slow = { n1: { disk: { ...plainDisk, syncUs: 20_000 } } };
 		const broken = (mistake: string) =>
 			seeds.filter((seed) =>
-				runPaxos({ seed, story, nodes: slow, config: { mistake, timeout: "60ms", period: "20ms", transactions: 100 } }).violationOf("commit.atomic"),
+				runPaxos({
+					seed,
+					story,
+					nodes: slow,
+					config: { mistake, timeout: "60ms", period: "20ms", transactions: 100 },
+				}).violationOf("commit.atomic"),
 			);
 		expect(broken("none")).toEqual([]);
 		expect(broken("hasty-leader")).toEqual(seeds);
@@ -168,7 +180,12 @@ describe("paxos", () => {
 });
 
 describe("an acceptor", () => {
-	const action = fc.record({ isPromise: fc.boolean(), participant: fc.nat(2), ballot: fc.nat(5), isPrepared: fc.boolean() });
+	const action = fc.record({
+		isPromise: fc.boolean(),
+		participant: fc.nat(2),
+		ballot: fc.nat(5),
+		isPrepared: fc.boolean(),
+	});
 
 	test("promises a ballot once, and never accepts a lower one", () => {
 		fc.assert(
@@ -181,7 +198,10 @@ describe("an acceptor", () => {
 						expect(acceptor.promise(ballot)).toBe(ballot > before);
 						if (ballot > before) expect(promised.has(ballot)).toBe(false);
 						promised.add(acceptor.promised);
-					} else expect(acceptor.accept({ participant, ballot, value: isPrepared ? "prepared" : "aborted" })).toBe(ballot >= before);
+					} else
+						expect(acceptor.accept({ participant, ballot, value: isPrepared ? "prepared" : "aborted" })).toBe(
+							ballot >= before,
+						);
 					expect(acceptor.promised).toBeGreaterThanOrEqual(before);
 				}
 			}),
@@ -192,11 +212,17 @@ describe("an acceptor", () => {
 	test("a leader proposes the value of the highest ballot, or `aborted` if there is none", () => {
 		const low = { participant: 0, ballot: 0, value: "prepared" } as const;
 		const high = { participant: 0, ballot: 7, value: "aborted" } as const;
-		expect([proposalFor(0, [[low], [high]]), proposalFor(0, [[low], []]), proposalFor(1, [[low], [high]])]).toEqual(["aborted", "prepared", "aborted"]);
+		expect([proposalFor(0, [[low], [high]]), proposalFor(0, [[low], []]), proposalFor(1, [[low], [high]])]).toEqual([
+			"aborted",
+			"prepared",
+			"aborted",
+		]);
 	});
 
 	test("accepts only valid data about participants", () => {
-		expect(decodeAccepted([[0, 1, true], [3, 0, true], [1, -1, true], "x", [1, 2, 3]], 3)).toEqual([{ participant: 0, ballot: 1, value: "prepared" }]);
+		expect(decodeAccepted([[0, 1, true], [3, 0, true], [1, -1, true], "x", [1, 2, 3]], 3)).toEqual([
+			{ participant: 0, ballot: 1, value: "prepared" },
+		]);
 	});
 });
 
@@ -219,7 +245,13 @@ test("three-phase: a participant that was down while the others decided does not
 		[6_000_000, "restart n1"],
 		[6_000_000, "restart n2"],
 	];
-	const result = run({ count: 3, nodes: {}, physics: { floorUs: 5_000 }, story, config: { protocol: "three-phase", transactions: 1, yesRatio: 1 } });
+	const result = run({
+		count: 3,
+		nodes: {},
+		physics: { floorUs: 5_000 },
+		story,
+		config: { protocol: "three-phase", transactions: 1, yesRatio: 1 },
+	});
 	hold(result);
 	expect(result.facts(transactionDecided, "n2")[0]).toMatchObject({ body: { outcome: "commit" } });
 	expect(result.facts(transactionDecided, "n3")[0]?.atUs).toBeGreaterThan(6_000_000);
@@ -235,13 +267,18 @@ describe("each rule is needed", () => {
 		for (const seed of seeds) {
 			const config = { yesRatio: 1, transactions: 30 };
 			const nodes = { ...tearing, ...slowCoordinator };
-			expect(run({ seed, story: crashes, nodes, config: { ...config, mistake: "unsynced-vote" } }).violationOf("commit.atomic")).not.toBeNull();
+			expect(
+				run({ seed, story: crashes, nodes, config: { ...config, mistake: "unsynced-vote" } }).violationOf(
+					"commit.atomic",
+				),
+			).not.toBeNull();
 			hold(run({ seed, story: crashes, nodes, config }));
 		}
 	});
 
 	test("without counting votes, a transaction is committed although a participant voted no", () => {
-		for (const seed of seeds) expect(run({ seed, config: { mistake: "ignore-votes" } }).violationOf("commit.votesCount")).not.toBeNull();
+		for (const seed of seeds)
+			expect(run({ seed, config: { mistake: "ignore-votes" } }).violationOf("commit.votesCount")).not.toBeNull();
 	});
 
 	test("three-phase during a partition: one side commits, the other aborts", () => {
@@ -256,7 +293,9 @@ describe("each rule is needed", () => {
 			[4_000_000 + index * 4_070_000, "heal all"],
 		]).flat();
 		const broken = (protocol: string, seed: number) =>
-			run({ seed, links, story, config: { protocol, yesRatio: 1, transactions: 80 }, untilUs: 40_000_000 }).violationOf("commit.atomic");
+			run({ seed, links, story, config: { protocol, yesRatio: 1, transactions: 80 }, untilUs: 40_000_000 }).violationOf(
+				"commit.atomic",
+			);
 		for (const seed of seeds) {
 			expect(broken("three-phase", seed)).not.toBeNull();
 			expect(broken("two-phase", seed)).toBeNull();
@@ -266,5 +305,7 @@ describe("each rule is needed", () => {
 });
 
 test("an invalid configuration is refused with what was expected", () => {
-	expect(() => readCommitConfig({ protocol: "one-phase" })).toThrow("commit: protocol must be one of two-phase, three-phase, paxos");
+	expect(() => readCommitConfig({ protocol: "one-phase" })).toThrow(
+		"commit: protocol must be one of two-phase, three-phase, paxos",
+	);
 });

@@ -1,9 +1,17 @@
 /**
- * Atomic commit. The first member coordinates transactions, all others are participants. If the coordinator crashes at the
- * wrong time: with two-phase commit the participants must wait, and their data stays locked; with three-phase commit they
- * can continue if there is no partition; with Paxos Commit they can continue while a majority is available.
+ * Atomic commit. The first member coordinates transactions, all others are participants. If the coordinator crashes at
+ * the wrong time: with two-phase commit the participants must wait, and their data stays locked; with three-phase
+ * commit they can continue if there is no partition; with Paxos Commit they can continue while a majority is available.
  */
-import type { Handled, Inspection, Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
+import type {
+	Handled,
+	Inspection,
+	Message,
+	NodeContext,
+	Service,
+	ServiceDefinition,
+	Task,
+} from "../../core/node-api.ts";
 import type { MessageShapes } from "../../shared/plan/body-shape.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
 import { type CommitConfig, commitSettings, readCommitConfig } from "./config.ts";
@@ -19,11 +27,25 @@ import {
 	stateMessage,
 	transactionSpan,
 } from "./coordinator.ts";
-import { transactionBegun, transactionDecided, transactionDone, transactionPrecommitted, transactionVoted } from "./fact-names.ts";
+import {
+	transactionBegun,
+	transactionDecided,
+	transactionDone,
+	transactionPrecommitted,
+	transactionVoted,
+} from "./fact-names.ts";
 import { commitInvariants } from "./invariants.ts";
 import { CommitLog } from "./log.ts";
 import { inDoubtMeasure, inDoubtSpan, Participant } from "./participant.ts";
-import { acceptedMessage, ballotMessage, ballotTimer, PaxosCommit, paxosBodies, proposeMessage, voteMessage } from "./paxos.ts";
+import {
+	acceptedMessage,
+	ballotMessage,
+	ballotTimer,
+	PaxosCommit,
+	paxosBodies,
+	proposeMessage,
+	voteMessage,
+} from "./paxos.ts";
 import { type CommitProtocol, messagesPerTransaction, type Outcome } from "./protocol.ts";
 
 const serviceName = "commit";
@@ -50,9 +72,12 @@ class CommitMember {
 		this.#config = config;
 		this.#group = groupOf(ctx, serviceName);
 		this.#log = new CommitLog(ctx);
-		this.#paxos = config.protocol === "paxos" ? new PaxosCommit(ctx, config, this.#group.names, this.#log.forgotten) : null;
+		this.#paxos =
+			config.protocol === "paxos" ? new PaxosCommit(ctx, config, this.#group.names, this.#log.forgotten) : null;
 		const isCoordinator = this.#group.me === 0;
-		this.#coordinator = isCoordinator ? new Coordinator(ctx, config, this.#log, this.#group.names.slice(1), this.#paxos) : null;
+		this.#coordinator = isCoordinator
+			? new Coordinator(ctx, config, this.#log, this.#group.names.slice(1), this.#paxos)
+			: null;
 		this.#participant = isCoordinator ? null : new Participant(ctx, config, this.#log, this.#group.names, this.#paxos);
 	}
 
@@ -69,12 +94,16 @@ class CommitMember {
 	receive(name: string, message: Message): Handled {
 		const participant = this.#participant;
 		if (!this.#isReady || message.copy > 0) return undefined;
-		if (name === decideMessage) return isDecision(message.body) ? participant?.decide(message as Message as Message<readonly [number, Outcome]>) : undefined;
+		if (name === decideMessage)
+			return isDecision(message.body)
+				? participant?.decide(message as Message as Message<readonly [number, Outcome]>)
+				: undefined;
 		if (name === voteMessage) return this.#paxos?.voted(message);
 		if (name === ballotMessage) return this.#paxos?.asked(message);
 		if (name === proposeMessage) return this.#paxos?.proposed(message);
 		if (name === acceptedMessage) return this.#paxos?.told(message);
-		if (name === latestMessage) return this.#coordinator === null ? undefined : this.#ctx.reply(message, this.#coordinator.latest);
+		if (name === latestMessage)
+			return this.#coordinator === null ? undefined : this.#ctx.reply(message, this.#coordinator.latest);
 		if (!Number.isSafeInteger(message.body)) return undefined;
 		const about = message as Message as Message<number>;
 		if (name === prepareMessage) return participant?.prepare(about);
@@ -88,16 +117,27 @@ class CommitMember {
 		const participants = this.#group.names.length - 1;
 		return {
 			protocol,
-			...(this.#coordinator === null ? { role: "participant", ...this.#participant?.tally } : { role: "coordinator", ...this.#coordinator.tally }),
+			...(this.#coordinator === null
+				? { role: "participant", ...this.#participant?.tally }
+				: { role: "coordinator", ...this.#coordinator.tally }),
 			inDoubt: this.#participant?.inDoubt ?? [],
 			messagesExpected: `${formulas[protocol]} = ${messagesPerTransaction(protocol, participants, faults)}`,
-			disk: { prepared: this.#log.in("prepared", "precommitted"), committed: this.#log.in("commit").length, aborted: this.#log.in("abort").length },
+			disk: {
+				prepared: this.#log.in("prepared", "precommitted"),
+				committed: this.#log.in("commit").length,
+				aborted: this.#log.in("abort").length,
+			},
 		};
 	}
 }
 
 function isDecision(body: unknown): boolean {
-	return Array.isArray(body) && body.length === 2 && Number.isSafeInteger(body[0]) && (body[1] === "commit" || body[1] === "abort");
+	return (
+		Array.isArray(body) &&
+		body.length === 2 &&
+		Number.isSafeInteger(body[0]) &&
+		(body[1] === "commit" || body[1] === "abort")
+	);
 }
 
 const messageNames = [
@@ -124,7 +164,8 @@ const bodies: MessageShapes = {
 export const commitDefinition: ServiceDefinition = {
 	name: serviceName,
 	version: 4,
-	summary: "Transactions that all nodes commit or all abort. Uses two-phase commit, three-phase commit or Paxos Commit.",
+	summary:
+		"Transactions that all nodes commit or all abort. Uses two-phase commit, three-phase commit or Paxos Commit.",
 	names: [
 		...messageNames,
 		periodTimer,

@@ -1,7 +1,7 @@
 /**
  * The coordinator: asks for votes, decides, writes the decision to disk, and sends it until all participants have
- * acknowledged it. After a crash it continues from its log. Transactions without a decision are aborted (two-phase), or the
- * coordinator asks the participants (three-phase) or the acceptors (paxos), which may have decided without it.
+ * acknowledged it. After a crash it continues from its log. Transactions without a decision are aborted (two-phase), or
+ * the coordinator asks the participants (three-phase) or the acceptors (paxos), which may have decided without it.
  *
  * @source Gray, Notes on Data Base Operating Systems (1978), 5.8.3; Skeen, Nonblocking Commit Protocols (1981)
  */
@@ -41,7 +41,13 @@ export class Coordinator {
 	readonly #voting = new Set<number>();
 	readonly tally = { begun: 0, committed: 0, aborted: 0 };
 
-	constructor(ctx: NodeContext, config: CommitConfig, log: CommitLog, participants: readonly string[], paxos: PaxosCommit | null) {
+	constructor(
+		ctx: NodeContext,
+		config: CommitConfig,
+		log: CommitLog,
+		participants: readonly string[],
+		paxos: PaxosCommit | null,
+	) {
 		this.#ctx = ctx;
 		this.#config = config;
 		this.#log = log;
@@ -69,7 +75,8 @@ export class Coordinator {
 
 	*live(): Task {
 		for (const transaction of this.#log.in("prepared", "precommitted")) this.#ctx.spawn(this.#recover(transaction));
-		for (const transaction of this.#log.in("commit", "abort")) this.#ctx.spawn(this.#sendOutcome(transaction, this.#log.stateOf(transaction) as Outcome));
+		for (const transaction of this.#log.in("commit", "abort"))
+			this.#ctx.spawn(this.#sendOutcome(transaction, this.#log.stateOf(transaction) as Outcome));
 		const last = this.#log.forgotten.upTo + this.#config.transactions;
 		for (let transaction = this.latest + 1; transaction <= last; transaction++) {
 			yield* this.#ctx.sleep(this.#config.periodUs, periodTimer);
@@ -85,7 +92,8 @@ export class Coordinator {
 		this.#log.write(transaction, "prepared");
 		yield* this.#log.synced();
 		this.#ctx.fact(transactionBegun, { key: String(transaction), transaction, protocol: this.#config.protocol });
-		const { outcome, messages } = this.#paxos === null ? yield* this.#vote(transaction) : yield* this.#voteByPaxos(transaction, this.#paxos);
+		const { outcome, messages } =
+			this.#paxos === null ? yield* this.#vote(transaction) : yield* this.#voteByPaxos(transaction, this.#paxos);
 		this.#decide(transaction, outcome);
 		const tries = yield* this.#sendOutcome(transaction, outcome);
 		this.#ctx.measure(messagesMeasure, messages + 2 * tries);
@@ -106,7 +114,10 @@ export class Coordinator {
 	}
 
 	/** Asks for votes; the acceptors report them. */
-	*#voteByPaxos(transaction: number, paxos: PaxosCommit): Task<{ readonly outcome: Outcome; readonly messages: number }> {
+	*#voteByPaxos(
+		transaction: number,
+		paxos: PaxosCommit,
+	): Task<{ readonly outcome: Outcome; readonly messages: number }> {
 		paxos.expect(transaction);
 		for (const participant of this.#participants) this.#ctx.send(participant, prepareMessage, transaction);
 		const outcome = yield* paxos.outcome(transaction);
@@ -114,7 +125,9 @@ export class Coordinator {
 	}
 
 	*#requestAll<Body>(name: string, transaction: number): Task<readonly CallResult<Body>[]> {
-		const calls = this.#participants.map((participant) => this.#ctx.call<Body>(participant, name, transaction, { timeoutUs: this.#config.timeoutUs }));
+		const calls = this.#participants.map((participant) =>
+			this.#ctx.call<Body>(participant, name, transaction, { timeoutUs: this.#config.timeoutUs }),
+		);
 		const results: CallResult<Body>[] = [];
 		for (const call of calls) results.push(yield* call);
 		return results;
@@ -140,7 +153,10 @@ export class Coordinator {
 		for (let tries = 0; missing.length > 0 && tries < sendTriesMax; tries++) {
 			if (tries > 0) yield* this.#ctx.sleep(this.#config.timeoutUs, retryTimer);
 			const body = [transaction, outcome];
-			const calls = missing.map((name) => ({ name, call: this.#ctx.call(name, decideMessage, body, { timeoutUs: this.#config.timeoutUs }) }));
+			const calls = missing.map((name) => ({
+				name,
+				call: this.#ctx.call(name, decideMessage, body, { timeoutUs: this.#config.timeoutUs }),
+			}));
 			sent += calls.length;
 			missing = [];
 			for (const { name, call } of calls) if (!(yield* call).ok) missing.push(name);
@@ -162,8 +178,8 @@ export class Coordinator {
 	}
 
 	/**
-	 * What the participants have decided, or what follows from their states. All must answer, because a missing one may know
-	 * more.
+	 * What the participants have decided, or what follows from their states. All must answer, because a missing one may
+	 * know more.
 	 */
 	*#learn(transaction: number): Task<Outcome> {
 		for (;;) {

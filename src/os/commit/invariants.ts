@@ -19,7 +19,9 @@ class Atomic implements InvariantFold {
 		const known = this.#outcomes.get(transaction) ?? { outcome, node };
 		this.#outcomes.set(transaction, known);
 		this.#hasCompared ||= known.node !== node;
-		return known.outcome === outcome ? null : `transaction ${transaction}: ${known.node} decided ${known.outcome}, ${node} decided ${outcome}`;
+		return known.outcome === outcome
+			? null
+			: `transaction ${transaction}: ${known.node} decided ${known.outcome}, ${node} decided ${outcome}`;
 	}
 }
 

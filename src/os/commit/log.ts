@@ -1,7 +1,7 @@
 /**
- * A member's log of transactions on its first drive, with one record per step. Memory and disk change together; answers that
- * follow from a record wait until it is synced (output commit). The log also knows which transactions were lost with a wiped
- * disk. The member takes no part in them, because it cannot know its votes.
+ * A member's log of transactions on its first drive, with one record per step. Memory and disk change together; answers
+ * that follow from a record wait until it is synced (output commit). The log also knows which transactions were lost
+ * with a wiped disk. The member takes no part in them, because it cannot know its votes.
  */
 import type { NodeContext, PlainValue, Task } from "../../core/node-api.ts";
 import { Forgotten } from "../common/journal/forgotten.ts";
@@ -46,7 +46,9 @@ export class CommitLog {
 
 	/** Transactions in one of these states, lowest first. */
 	in(...wanted: readonly ParticipantState[]): readonly number[] {
-		return [...this.#states].flatMap(([transaction, state]) => (wanted.includes(state) ? [transaction] : [])).sort((a, b) => a - b);
+		return [...this.#states]
+			.flatMap(([transaction, state]) => (wanted.includes(state) ? [transaction] : []))
+			.sort((a, b) => a - b);
 	}
 
 	write(transaction: number, state: ParticipantState): void {

@@ -1,6 +1,6 @@
 /**
- * A participant. It votes yes or no. After a yes vote it must wait for the decision, even across crashes. In doubt, it asks
- * the coordinator and the other participants.
+ * A participant. It votes yes or no. After a yes vote it must wait for the decision, even across crashes. In doubt, it
+ * asks the coordinator and the other participants.
  *
  * @source Gray, Notes on Data Base Operating Systems (1978), 5.8.3; Skeen, Nonblocking Commit Protocols (1981)
  */
@@ -33,7 +33,13 @@ export class Participant {
 	readonly #doubts = new Map<number, Doubt>();
 	readonly tally = { votedYes: 0, votedNo: 0, committed: 0, aborted: 0 };
 
-	constructor(ctx: NodeContext, config: CommitConfig, log: CommitLog, names: readonly string[], paxos: PaxosCommit | null) {
+	constructor(
+		ctx: NodeContext,
+		config: CommitConfig,
+		log: CommitLog,
+		names: readonly string[],
+		paxos: PaxosCommit | null,
+	) {
 		this.#ctx = ctx;
 		this.#config = config;
 		this.#log = log;
@@ -61,7 +67,8 @@ export class Participant {
 
 	/** Continues from the log. It publishes its decisions again, because it may have crashed before the first time. */
 	live(): void {
-		for (const transaction of this.#log.in("commit", "abort")) this.#stateDecision(transaction, this.#log.stateOf(transaction) as Outcome);
+		for (const transaction of this.#log.in("commit", "abort"))
+			this.#stateDecision(transaction, this.#log.stateOf(transaction) as Outcome);
 		for (const transaction of this.#log.in("prepared", "precommitted")) this.#doubt(transaction, { wasDown: true });
 	}
 
@@ -115,7 +122,8 @@ export class Participant {
 		// Without a record, its yes vote was lost because it was not on disk.
 		if (known === "none") this.#settle(transaction, "abort");
 		else if (!isDecided(known)) this.#settle(transaction, outcome);
-		else if (known !== outcome) this.#ctx.log(`transaction ${transaction}: own state is ${known}, the decision is ${outcome}`, "error");
+		else if (known !== outcome)
+			this.#ctx.log(`transaction ${transaction}: own state is ${known}, the decision is ${outcome}`, "error");
 		this.#ctx.reply(message, null);
 	}
 
@@ -148,7 +156,9 @@ export class Participant {
 			// Enough time for a transaction without faults, including the votes.
 			yield* this.#ctx.sleep(3 * timeoutUs, retryTimer);
 			if (!this.#doubts.has(transaction)) return;
-			const answers = [this.#coordinator, ...this.#fellows].map((name) => this.#ctx.call<ParticipantState>(name, stateMessage, transaction, { timeoutUs }));
+			const answers = [this.#coordinator, ...this.#fellows].map((name) =>
+				this.#ctx.call<ParticipantState>(name, stateMessage, transaction, { timeoutUs }),
+			);
 			const [ofCoordinator, ...ofFellows] = answers;
 			const told = ofCoordinator === undefined ? undefined : yield* ofCoordinator;
 			const states: ParticipantState[] = [];
@@ -157,7 +167,11 @@ export class Participant {
 				if (answer.ok) states.push(answer.body);
 			}
 			if (!this.#doubts.has(transaction)) return;
-			const known = this.#conclude({ told: told?.ok ? told.body : null, states: [...states, this.#log.stateOf(transaction)], wasDown });
+			const known = this.#conclude({
+				told: told?.ok ? told.body : null,
+				states: [...states, this.#log.stateOf(transaction)],
+				wasDown,
+			});
 			const outcome = known ?? (yield* this.#findOut(transaction));
 			if (outcome === null) continue;
 			this.#settle(transaction, outcome);

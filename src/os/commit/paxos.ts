@@ -1,8 +1,8 @@
 /**
- * Paxos Commit on the nodes. Participants send their votes to the acceptors as proposals in ballot 0. If the coordinator
- * does not send the outcome in time, any member can lead a higher ballot, in which it finds the outcome or aborts the
- * transaction. All members find the same outcome, with any crashes and partitions. There is an outcome if F + 1 of the 2F +
- * 1 acceptors answer.
+ * Paxos Commit on the nodes. Participants send their votes to the acceptors as proposals in ballot 0. If the
+ * coordinator does not send the outcome in time, any member can lead a higher ballot, in which it finds the outcome or
+ * aborts the transaction. All members find the same outcome, with any crashes and partitions. There is an outcome if F
+ * + 1 of the 2F + 1 acceptors answer.
  *
  * @source Gray and Lamport, Consensus on Transaction Commit (ACM TODS 31, 2006), section 4
  */
@@ -10,7 +10,15 @@ import type { Message, NodeContext, PlainValue, Signal, Task } from "../../core/
 import type { MessageShapes } from "../../shared/plan/body-shape.ts";
 import type { Forgotten } from "../common/journal/forgotten.ts";
 import { Journal } from "../common/journal/journal.ts";
-import { type Accepted, Acceptor, acceptedShape, decodeAccepted, encodeAccepted, proposalFor, type Value } from "./acceptor.ts";
+import {
+	type Accepted,
+	Acceptor,
+	acceptedShape,
+	decodeAccepted,
+	encodeAccepted,
+	proposalFor,
+	type Value,
+} from "./acceptor.ts";
 import { type CommitConfig, participantsFor } from "./config.ts";
 import type { Outcome } from "./protocol.ts";
 
@@ -32,7 +40,10 @@ interface Tally {
 export const paxosBodies: MessageShapes = {
 	[voteMessage]: { body: { parts: ["transaction", "isPrepared"] } },
 	[acceptedMessage]: { body: { parts: ["transaction", { name: "accepted", ...acceptedShape }, "votesSeen"] } },
-	[ballotMessage]: { body: { parts: ["transaction", "ballot"] }, answer: { parts: ["isPromised", "promised", { name: "accepted", ...acceptedShape }] } },
+	[ballotMessage]: {
+		body: { parts: ["transaction", "ballot"] },
+		answer: { parts: ["isPromised", "promised", { name: "accepted", ...acceptedShape }] },
+	},
 	[proposeMessage]: { body: { parts: ["transaction", { name: "proposals", ...acceptedShape }] }, answer: "isAccepted" },
 };
 
@@ -50,7 +61,9 @@ export class PaxosCommit {
 	readonly #states = new Map<number, Acceptor>();
 	/** Votes that the coordinator has received so far. */
 	readonly #tallies = new Map<number, Tally>();
-	/** By number of the transaction. An acceptor that has lost its disk may have accepted anything in these transactions. */
+	/**
+	 * By number of the transaction. An acceptor that has lost its disk may have accepted anything in these transactions.
+	 */
 	readonly #forgotten: Forgotten;
 	/** Number of messages of ballot 0 of a transaction, as far as this member knows. */
 	readonly #seen = new Map<number, number>();
@@ -66,7 +79,8 @@ export class PaxosCommit {
 		this.#members = names.length;
 		this.#me = names.indexOf(ctx.self.name);
 		const count = participantsFor(config.faults);
-		if (participants.length < count) throw new Error(`faults: ${config.faults} needs ${count} participants; there are ${participants.length}`);
+		if (participants.length < count)
+			throw new Error(`faults: ${config.faults} needs ${count} participants; there are ${participants.length}`);
 		this.#acceptors = participants.slice(0, count);
 		this.#journal = new Journal(ctx, "commit/acceptor");
 	}
@@ -92,7 +106,8 @@ export class PaxosCommit {
 
 	/** Sends the vote to the minimum number of acceptors. The leader of a higher ballot asks all of them. */
 	vote(transaction: number, value: Value): void {
-		for (const acceptor of this.#acceptors.slice(0, this.#majority)) this.#ctx.send(acceptor, voteMessage, [transaction, value === "prepared"]);
+		for (const acceptor of this.#acceptors.slice(0, this.#majority))
+			this.#ctx.send(acceptor, voteMessage, [transaction, value === "prepared"]);
 	}
 
 	// --- acceptor
@@ -119,9 +134,15 @@ export class PaxosCommit {
 		// message, after the last vote.
 		const { accepted } = state;
 		const report = isPrepared ? accepted : [own];
-		const isReported = !isPrepared || (accepted.length === this.#participants.length && accepted.every(({ value }) => value === "prepared"));
+		const isReported =
+			!isPrepared ||
+			(accepted.length === this.#participants.length && accepted.every(({ value }) => value === "prepared"));
 		if (!isReported || state.promised > 0) return;
-		this.#ctx.send(this.#coordinator, acceptedMessage, [transaction, encodeAccepted(report), this.#seen.get(transaction) ?? 0]);
+		this.#ctx.send(this.#coordinator, acceptedMessage, [
+			transaction,
+			encodeAccepted(report),
+			this.#seen.get(transaction) ?? 0,
+		]);
 	}
 
 	asked(message: Message): void {
@@ -154,9 +175,15 @@ export class PaxosCommit {
 		const [transaction, accepted, votesSeen] = pairOf(message.body);
 		const tally = isNumber(transaction) ? this.#tallies.get(transaction) : undefined;
 		if (tally === undefined || !this.#acceptors.includes(message.from)) return;
-		this.#seen.set(transaction as number, (this.#seen.get(transaction as number) ?? 0) + 1 + (isNumber(votesSeen) ? votesSeen : 0));
+		this.#seen.set(
+			transaction as number,
+			(this.#seen.get(transaction as number) ?? 0) + 1 + (isNumber(votesSeen) ? votesSeen : 0),
+		);
 		const reported = tally.reports.get(message.from) ?? [];
-		tally.reports.set(message.from, [...reported, ...decodeAccepted(accepted, this.#participants.length)].slice(0, 2 * this.#participants.length));
+		tally.reports.set(
+			message.from,
+			[...reported, ...decodeAccepted(accepted, this.#participants.length)].slice(0, 2 * this.#participants.length),
+		);
 		const outcome = this.#outcomeOf([...tally.reports.values()]);
 		if (outcome !== null) tally.decided.fire(outcome);
 	}
@@ -164,7 +191,9 @@ export class PaxosCommit {
 	/** A value that a majority of acceptors has accepted in ballot 0 is chosen. */
 	#outcomeOf(reports: readonly (readonly Accepted[])[]): Outcome | null {
 		const count = (participant: number, value: Value): number =>
-			reports.filter((report) => report.some((one) => one.participant === participant && one.ballot === 0 && one.value === value)).length;
+			reports.filter((report) =>
+				report.some((one) => one.participant === participant && one.ballot === 0 && one.value === value),
+			).length;
 		const positions = this.#participants.map((_, participant) => participant);
 		if (positions.some((participant) => count(participant, "aborted") >= this.#majority)) return "abort";
 		return positions.every((participant) => count(participant, "prepared") >= this.#majority) ? "commit" : null;
@@ -207,7 +236,9 @@ export class PaxosCommit {
 		const ballot = yield* this.#nextBallot(transaction);
 		if (ballot === null) return null;
 		const { reports, number } = ballot;
-		const proposals = this.#participants.map((_, participant): Accepted => ({ participant, ballot: number, value: proposalFor(participant, reports) }));
+		const proposals = this.#participants.map(
+			(_, participant): Accepted => ({ participant, ballot: number, value: proposalFor(participant, reports) }),
+		);
 		const calls = this.#askAcceptors(proposeMessage, [transaction, encodeAccepted(proposals)]);
 		let accepted = 0;
 		for (const call of calls) {
@@ -219,7 +250,9 @@ export class PaxosCommit {
 	}
 
 	/** Phase 1: a majority that refuses lower ballots, and what it has accepted so far. */
-	*#nextBallot(transaction: number): Task<{ readonly number: number; readonly reports: readonly (readonly Accepted[])[] } | null> {
+	*#nextBallot(
+		transaction: number,
+	): Task<{ readonly number: number; readonly reports: readonly (readonly Accepted[])[] } | null> {
 		const state = this.#stateOf(transaction);
 		const number = this.#members * (1 + Math.floor(state.promised / this.#members)) + this.#me;
 		if (this.#config.mistake === "hasty-leader") return { number, reports: [] };
@@ -236,7 +269,9 @@ export class PaxosCommit {
 	}
 
 	#askAcceptors(name: string, body: PlainValue) {
-		return this.#acceptors.map((acceptor) => this.#ctx.call(acceptor, name, body, { timeoutUs: this.#config.timeoutUs }));
+		return this.#acceptors.map((acceptor) =>
+			this.#ctx.call(acceptor, name, body, { timeoutUs: this.#config.timeoutUs }),
+		);
 	}
 }
 

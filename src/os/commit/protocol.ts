@@ -8,8 +8,8 @@ export type CommitProtocol = (typeof commitProtocols)[number];
 export type Outcome = "commit" | "abort";
 
 /**
- * State of a member in one transaction, according to its log. `none`: it has not voted. `unknown`: it has lost the disk with
- * its vote.
+ * State of a member in one transaction, according to its log. `none`: it has not voted. `unknown`: it has lost the disk
+ * with its vote.
  */
 export type ParticipantState = "none" | "unknown" | "prepared" | "precommitted" | Outcome;
 
@@ -27,10 +27,10 @@ export function laterState(a: ParticipantState, b: ParticipantState): Participan
 }
 
 /**
- * What participants decide without their coordinator. `states` has the states of all participants that answered, including
- * the one that asks. Two-phase: one that knows the decision or has not voted can decide. If all are prepared they are
- * blocked: the result is null. Three-phase: if one is only prepared, none can have committed, so there is always a decision.
- * But it is only correct if all participants without an answer have crashed.
+ * What participants decide without their coordinator. `states` has the states of all participants that answered,
+ * including the one that asks. Two-phase: one that knows the decision or has not voted can decide. If all are prepared
+ * they are blocked: the result is null. Three-phase: if one is only prepared, none can have committed, so there is
+ * always a decision. But it is only correct if all participants without an answer have crashed.
  *
  * @source Gray, Notes on Data Base Operating Systems (1978), section 5.8.3; Skeen, Nonblocking Commit Protocols (SIGMOD
  * 1981), the termination protocol
@@ -44,9 +44,9 @@ export function terminate(protocol: CommitProtocol, states: readonly Participant
 }
 
 /**
- * Number of messages of a transaction that commits without faults, including acknowledgements. Two-phase: prepare, vote,
- * decision, acknowledgement. Three-phase: one more pair. Paxos Commit: N prepares, N (F + 1) votes to acceptors, F + 1
- * messages from them, N decisions, which is the paper's (N + 1)(F + 3) - 2; and N acknowledgements.
+ * Number of messages of a transaction that commits without faults, including acknowledgements. Two-phase: prepare,
+ * vote, decision, acknowledgement. Three-phase: one more pair. Paxos Commit: N prepares, N (F + 1) votes to acceptors,
+ * F + 1 messages from them, N decisions, which is the paper's (N + 1)(F + 3) - 2; and N acknowledgements.
  * @source Gray (1978); Skeen (1981); Gray and Lamport (2006), section 5
  * @param faults F; only for Paxos Commit
  */

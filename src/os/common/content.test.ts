@@ -9,6 +9,8 @@ test("the sum is FNV-1a of 32 bits", () => {
 
 test("content depends only on the name and the number, and is different for others", () => {
 	expect(contentFor("a.txt", 1, 100)).toEqual(contentFor("a.txt", 1, 100));
-	const sums = ["a.txt", "b.txt"].flatMap((name) => [1, 2, 3].map((number) => contentSum(contentFor(name, number, 100))));
+	const sums = ["a.txt", "b.txt"].flatMap((name) =>
+		[1, 2, 3].map((number) => contentSum(contentFor(name, number, 100))),
+	);
 	expect(new Set(sums).size).toBe(6);
 });

@@ -1,6 +1,6 @@
 /**
- * A first-in-first-out queue with constant time at both ends. It frees the memory of removed items. The owner limits its
- * size. Pure; any thread.
+ * A first-in-first-out queue with constant time at both ends. It frees the memory of removed items. The owner limits
+ * its size. Pure; any thread.
  */
 export class Fifo<Item> {
 	#items: (Item | undefined)[] = [];

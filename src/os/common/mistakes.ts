@@ -1,4 +1,7 @@
-/** A deliberate error that belongs to another algorithm would leave the program correct, and the lab would show that it is harmless. */
+/**
+ * A deliberate error that belongs to another algorithm would leave the program correct, and the lab would show that it
+ * is harmless.
+ */
 import type { LabContext } from "../../shared/lab/lab-context.ts";
 import { refuseTogether } from "./config/agreement.ts";
 

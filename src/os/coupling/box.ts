@@ -49,13 +49,22 @@ class Box {
 		for (const signal of ended) yield* signal.wait();
 		span.finish("ok");
 		const { number, touches } = this.#shared;
-		ctx.fact(workDone, { key, world, work, expected: answerTo(work, sizes), got: number, tookUs: ctx.monoUs() - startedUs, touches });
+		ctx.fact(workDone, {
+			key,
+			world,
+			work,
+			expected: answerTo(work, sizes),
+			got: number,
+			tookUs: ctx.monoUs() - startedUs,
+			touches,
+		});
 	}
 
 	*#thread(work: WorkName, thread: number, ended: { fire(value: null): void }): Task {
 		const { threads, sizes } = this.#config;
 		if (work === "counter") {
-			const mine = Math.floor((sizes.increments * (thread + 1)) / threads) - Math.floor((sizes.increments * thread) / threads);
+			const mine =
+				Math.floor((sizes.increments * (thread + 1)) / threads) - Math.floor((sizes.increments * thread) / threads);
 			for (let i = 0; i < mine; i++) yield* this.#add(1);
 		} else for (let part = thread; part < sizes.parts; part += threads) yield* this.#part(work, part, thread);
 		ended.fire(null);
@@ -86,14 +95,20 @@ class Box {
 	}
 
 	inspect(): Inspection {
-		return { work: this.#work, number: this.#shared.number, touches: this.#shared.touches, threads: this.#config.threads };
+		return {
+			work: this.#work,
+			number: this.#shared.number,
+			touches: this.#shared.touches,
+			threads: this.#config.threads,
+		};
 	}
 }
 
 export const boxDefinition: ServiceDefinition = {
 	name: boxService,
 	version: 1,
-	summary: "One node whose threads share memory. They compute a counter, a sum and a matrix product, with or without atomic operations.",
+	summary:
+		"One node whose threads share memory. They compute a counter, a sum and a matrix product, with or without atomic operations.",
 	names: [...Object.values(spans), workBegun, partDone, partUnanswered, workDone, ...Object.values(names)],
 	invariants: couplingInvariants,
 	settings: boxSettings,

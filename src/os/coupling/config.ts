@@ -45,8 +45,20 @@ const workSettings = [
 		type: { kind: "integer", from: 1, to: 100_000, unit: "increments" },
 		default: 400,
 	},
-	{ key: "items", label: "Items", help: "The size of the sum.", type: { kind: "integer", from: 1, to: 100_000, unit: "items" }, default: 1_600 },
-	{ key: "order", label: "Matrix order", help: "The size of the matrices.", type: { kind: "integer", from: 1, to: 128, unit: "rows" }, default: 16 },
+	{
+		key: "items",
+		label: "Items",
+		help: "The size of the sum.",
+		type: { kind: "integer", from: 1, to: 100_000, unit: "items" },
+		default: 1_600,
+	},
+	{
+		key: "order",
+		label: "Matrix order",
+		help: "The size of the matrices.",
+		type: { kind: "integer", from: 1, to: 128, unit: "rows" },
+		default: 16,
+	},
 	{
 		key: "parts",
 		label: "Parts",
@@ -55,7 +67,13 @@ const workSettings = [
 		default: 16,
 		isBasic: true,
 	},
-	{ key: "partWork", label: "CPU time of a part", help: "The CPU time of one part.", type: { kind: "duration", from: "1us", to: "1h" }, default: "100ms" },
+	{
+		key: "partWork",
+		label: "CPU time of a part",
+		help: "The CPU time of one part.",
+		type: { kind: "duration", from: "1us", to: "1h" },
+		default: "100ms",
+	},
 ] as const satisfies readonly Setting[];
 
 function readWork(values: SettingValues<typeof workSettings>): WorkConfig {
@@ -72,7 +90,14 @@ function readWork(values: SettingValues<typeof workSettings>): WorkConfig {
 
 export const boxSettings = [
 	...workSettings,
-	{ key: "threads", label: "Threads", help: "The number of threads.", type: { kind: "integer", from: 1, to: 64, unit: "threads" }, default: 4, isBasic: true },
+	{
+		key: "threads",
+		label: "Threads",
+		help: "The number of threads.",
+		type: { kind: "integer", from: 1, to: 64, unit: "threads" },
+		default: 4,
+		isBasic: true,
+	},
 	{
 		key: "access",
 		label: "Access time",
@@ -124,7 +149,11 @@ export const leadSettings = [
 		key: "onSilence",
 		label: "On silence",
 		help: "What the lead does then.",
-		type: { kind: "choice", choices: ["give-again", "start-over", "wait"], labels: { "give-again": "to another worker" } },
+		type: {
+			kind: "choice",
+			choices: ["give-again", "start-over", "wait"],
+			labels: { "give-again": "to another worker" },
+		},
 		default: "give-again",
 		isBasic: true,
 	},
@@ -149,7 +178,14 @@ export function readLeadConfig(config: PlainValue): LeadConfig {
 }
 
 export const workerSettings = [
-	{ key: "lead", label: "Lead", help: "The node that runs coupling-lead.", type: { kind: "node" }, isRequired: true, isBasic: true },
+	{
+		key: "lead",
+		label: "Lead",
+		help: "The node that runs coupling-lead.",
+		type: { kind: "node" },
+		isRequired: true,
+		isBasic: true,
+	},
 	{
 		key: "patience",
 		label: "Patience",

@@ -25,25 +25,40 @@ interface Setting {
 }
 
 /** @param where "box", or the number of workers without shared memory */
-function run(where: "box" | number, { box = {}, lead = {}, cores = 4, lossRatio = 0, story = [] }: Setting = {}, seed = 1) {
+function run(
+	where: "box" | number,
+	{ box = {}, lead = {}, cores = 4, lossRatio = 0, story = [] }: Setting = {},
+	seed = 1,
+) {
 	const nodes: { [name: string]: TinyNode } =
 		where === "box"
 			? { box: { services: [{ service: "coupling-box", config: box }], cores } }
 			: {
 					lead: { services: [{ service: "coupling-lead", config: lead }] },
 					...Object.fromEntries(
-						Array.from({ length: where }, (_, i) => [`w${i + 1}`, { services: [{ service: "coupling-worker", config: { lead: "lead" } }] } satisfies TinyNode]),
+						Array.from({ length: where }, (_, i) => [
+							`w${i + 1}`,
+							{ services: [{ service: "coupling-worker", config: { lead: "lead" } }] } satisfies TinyNode,
+						]),
 					),
 				};
 	const plan = tinyPlan(
-		{ nodes, untilUs: 20_000_000, physics: { floorUs: 250, lossRatio, duplicateRatio: lossRatio }, story, ...(where === "box" ? { links: [] } : {}) },
+		{
+			nodes,
+			untilUs: 20_000_000,
+			physics: { floorUs: 250, lossRatio, duplicateRatio: lossRatio },
+			story,
+			...(where === "box" ? { links: [] } : {}),
+		},
 		registry,
 	);
 	const list = new EventList(plan);
 	const { invariants } = runWithInvariants({ plan, registry, seed }, list);
 	const stated = <Value extends PlainValue>(name: FactName<Value>): Value[] =>
 		list.of("factStated").flatMap(({ fields, body }) => (fields.name === name ? [body as Value] : []));
-	const broken = invariants.verdicts().flatMap(({ name, violation }: InvariantResult) => (violation === null ? [] : [name]));
+	const broken = invariants
+		.verdicts()
+		.flatMap(({ name, violation }: InvariantResult) => (violation === null ? [] : [name]));
 	return { results: stated(workDone), parts: stated(partDone), broken, list };
 }
 
@@ -63,13 +78,17 @@ describe("a node with shared memory", () => {
 			for (const cores of [1, 2, 4, 8]) {
 				const { results, broken } = run("box", { cores, box: { threads: 4, partWork: "1ms" } }, seed);
 				expect(broken, `seed ${seed}`).toEqual([]);
-				expect(results.map(({ work, got }) => [work, got])).toEqual((["counter", "sum", "matrix"] as const).map((work) => [work, answerTo(work, sizes)]));
+				expect(results.map(({ work, got }) => [work, got])).toEqual(
+					(["counter", "sum", "matrix"] as const).map((work) => [work, answerTo(work, sizes)]),
+				);
 			}
 	});
 
 	test("loses updates without atomic operations, but only if threads run at the same time", () => {
 		for (const seed of seeds) {
-			const counted = run("box", { box: { atomics: "off", partWork: "1ms" } }, seed).results[0] as FactValue<typeof workDone>;
+			const counted = run("box", { box: { atomics: "off", partWork: "1ms" } }, seed).results[0] as FactValue<
+				typeof workDone
+			>;
 			expect(counted.got).toBeLessThan(390);
 			expect(counted.got).toBeGreaterThanOrEqual(100);
 			expect(counted.touches).toBe(400);
@@ -90,7 +109,9 @@ describe("several nodes", () => {
 		for (const seed of seeds) {
 			const { results, broken } = run(4, { lossRatio: 0.1 }, seed);
 			expect(broken, `seed ${seed}`).toEqual([]);
-			expect(results.map(({ got }) => got)).toEqual((["counter", "sum", "matrix"] as const).map((work) => answerTo(work, sizes)));
+			expect(results.map(({ got }) => got)).toEqual(
+				(["counter", "sum", "matrix"] as const).map((work) => answerTo(work, sizes)),
+			);
 			expect(results[0]?.touches).toBeGreaterThan(400);
 		}
 		// 100 increments each, one after the other: 0.5 ms for the round trip, plus the first message.
@@ -98,7 +119,10 @@ describe("several nodes", () => {
 	});
 
 	test("count too much if repeated requests count again", () => {
-		for (const seed of seeds) expect(run(4, { lossRatio: 0.1, lead: { steps: "counted-each-time" } }, seed).broken).toContain("coupling.rightAnswer");
+		for (const seed of seeds)
+			expect(run(4, { lossRatio: 0.1, lead: { steps: "counted-each-time" } }, seed).broken).toContain(
+				"coupling.rightAnswer",
+			);
 	});
 
 	test("lose only the parts that a crashed one was computing", () => {
@@ -135,11 +159,16 @@ describe("several nodes", () => {
 		const story: [number, string][] = [[300_000, "crash w2"]];
 		expect(run(4, { story, lead: { onSilence: "wait" } }).broken).toEqual(["coupling.finishes"]);
 		// If one worker stays down, all wait for it after each new start.
-		expect(run(4, { story, lead: { onSilence: "start-over" } }).broken).toEqual(["coupling.finishes", "coupling.littleRedone"]);
+		expect(run(4, { story, lead: { onSilence: "start-over" } }).broken).toEqual([
+			"coupling.finishes",
+			"coupling.littleRedone",
+		]);
 	});
 });
 
 test("an invalid configuration is refused with what was expected", () => {
 	expect(() => readBoxConfig({ atomics: "maybe" })).toThrow("coupling-box: atomics must be one of on, off");
-	expect(() => readLeadConfig({ onSilence: "weep" })).toThrow("coupling-lead: onSilence must be one of give-again, start-over, wait");
+	expect(() => readLeadConfig({ onSilence: "weep" })).toThrow(
+		"coupling-lead: onSilence must be one of give-again, start-over, wait",
+	);
 });

@@ -6,13 +6,25 @@ type Variant = "box" | "many";
 type Work = "counter" | "sum" | "matrix";
 
 /** A computation was started. `key` is the variant and the computation. */
-export const workBegun = factName<{ readonly key: string; readonly world: Variant; readonly work: Work; readonly workers: number }>("coupling.begun");
+export const workBegun = factName<{
+	readonly key: string;
+	readonly world: Variant;
+	readonly work: Work;
+	readonly workers: number;
+}>("coupling.begun");
 
 /** A part was computed, for the first time or again. */
-export const partDone = factName<{ readonly world: Variant; readonly work: Work; readonly part: number; readonly by: string }>("coupling.partDone");
+export const partDone = factName<{
+	readonly world: Variant;
+	readonly work: Work;
+	readonly part: number;
+	readonly by: string;
+}>("coupling.partDone");
 
 /** The lead received no answer about a part in time. The worker may have computed it. */
-export const partUnanswered = factName<{ readonly work: Work; readonly part: number; readonly worker: string }>("coupling.unanswered");
+export const partUnanswered = factName<{ readonly work: Work; readonly part: number; readonly worker: string }>(
+	"coupling.unanswered",
+);
 
 /** A computation is finished. */
 export const workDone = factName<{

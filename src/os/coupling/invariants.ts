@@ -1,10 +1,16 @@
-/** The invariants of both variants: correct results, finished computations, and few parts that are computed again. Pure. */
+/**
+ * The invariants of both variants: correct results, finished computations, and few parts that are computed again. Pure.
+ */
 import type { Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
 import { isFact } from "../../shared/fact.ts";
 import { partDone, partUnanswered, workBegun, workDone } from "./fact-names.ts";
 import type { WorkName } from "./works.ts";
 
-export const names = { right: "coupling.rightAnswer", finishes: "coupling.finishes", little: "coupling.littleRedone" } as const;
+export const names = {
+	right: "coupling.rightAnswer",
+	finishes: "coupling.finishes",
+	little: "coupling.littleRedone",
+} as const;
 
 /** Parts that can be computed again without a fact about a missing answer, as in sessions of earlier versions. */
 const redoneMaxDefault = 2;
@@ -23,7 +29,8 @@ function finishFold(): InvariantFold {
 	const open = new Map<string, string>();
 	return {
 		onFact(fact: Fact): null {
-			if (isFact(fact, workBegun)) open.set(fact.value.key, `${fact.node} started the ${fact.value.work} but did not finish it`);
+			if (isFact(fact, workBegun))
+				open.set(fact.value.key, `${fact.node} started the ${fact.value.work} but did not finish it`);
 			if (isFact(fact, workDone)) open.delete(fact.value.key);
 			return null;
 		},
@@ -55,14 +62,27 @@ function littleFold(): InvariantFold {
 			}
 			const count = countIn(again, work);
 			const expected = Math.max(redoneMaxDefault, unanswered.get(work) ?? 0);
-			return count > expected ? `${count} parts of the ${work} were computed again, expected ${expected} at most` : null;
+			return count > expected
+				? `${count} parts of the ${work} were computed again, expected ${expected} at most`
+				: null;
 		},
 	};
 }
 
 export const couplingInvariants: readonly Invariant[] = [
-	{ name: names.right, shows: "Every result equals the result of a single worker.", facts: [workDone], start: rightFold },
-	{ name: names.finishes, shows: "Every computation that was started is finished.", facts: [workBegun, workDone], isAboutEnd: true, start: finishFold },
+	{
+		name: names.right,
+		shows: "Every result equals the result of a single worker.",
+		facts: [workDone],
+		start: rightFold,
+	},
+	{
+		name: names.finishes,
+		shows: "Every computation that was started is finished.",
+		facts: [workBegun, workDone],
+		isAboutEnd: true,
+		start: finishFold,
+	},
 	{
 		name: names.little,
 		shows: "After a worker crashes, only the parts that it was computing are computed again.",

@@ -1,13 +1,31 @@
 /**
  * Distributes a computation to nodes without shared memory. The lead divides the work into parts, sends them to the
- * workers with all necessary data, and receives the results. It also has the shared counter: each increment is a request
- * and an answer. If a worker crashes, only the parts that it was computing are lost.
+ * workers with all necessary data, and receives the results. It also has the shared counter: each increment is a
+ * request and an answer. If a worker crashes, only the parts that it was computing are lost.
  */
-import type { Inspection, Message, NodeContext, Service, ServiceDefinition, Signal, Task } from "../../core/node-api.ts";
+import type {
+	Inspection,
+	Message,
+	NodeContext,
+	Service,
+	ServiceDefinition,
+	Signal,
+	Task,
+} from "../../core/node-api.ts";
 import { type LeadConfig, leadSettings, readLeadConfig } from "./config.ts";
 import { partDone, partUnanswered, workBegun, workDone } from "./fact-names.ts";
 import { couplingInvariants, names } from "./invariants.ts";
-import { type AddBody, type CountBody, leadService, messages, type PartBody, type PartReply, spans, timers, workerService } from "./protocol.ts";
+import {
+	type AddBody,
+	type CountBody,
+	leadService,
+	messages,
+	type PartBody,
+	type PartReply,
+	spans,
+	timers,
+	workerService,
+} from "./protocol.ts";
 import { answerTo, type PartedWork, partOf, type WorkName, workNames } from "./works.ts";
 
 const world = "many";
@@ -50,7 +68,15 @@ class Lead {
 			const got = yield* work === "counter" ? this.#count() : this.#distribute(work);
 			span.finish("ok");
 			const expected = answerTo(work, this.#config.sizes);
-			this.#ctx.fact(workDone, { key, world, work, expected, got, tookUs: this.#ctx.monoUs() - startedUs, touches: this.#touches });
+			this.#ctx.fact(workDone, {
+				key,
+				world,
+				work,
+				expected,
+				got,
+				tookUs: this.#ctx.monoUs() - startedUs,
+				touches: this.#touches,
+			});
 		}
 		this.#work = null;
 	}
@@ -93,7 +119,13 @@ class Lead {
 	*#distribute(work: PartedWork): Task<number> {
 		const { parts } = this.#config.sizes;
 		const all = Array.from({ length: parts }, (_, part) => part);
-		const distribution: Distribution = { work, shares: all.map(() => null), waiting: [...all], done: this.#ctx.signal<null>(), round: 1 };
+		const distribution: Distribution = {
+			work,
+			shares: all.map(() => null),
+			waiting: [...all],
+			done: this.#ctx.signal<null>(),
+			round: 1,
+		};
 		for (const worker of this.#workers) this.#ctx.spawn(this.#feed(worker, distribution));
 		yield* distribution.done.wait();
 		return distribution.shares.reduce<number>((sum, share) => sum + (share ?? 0), 0);
@@ -109,7 +141,12 @@ class Lead {
 				continue;
 			}
 			const { round } = distribution;
-			const body: PartBody = { round: this.#ctx.incarnation * 1_000 + round, part, input: partOf(distribution.work, sizes, part), workUs: partUs };
+			const body: PartBody = {
+				round: this.#ctx.incarnation * 1_000 + round,
+				part,
+				input: partOf(distribution.work, sizes, part),
+				workUs: partUs,
+			};
 			this.#touches += 2;
 			// A message can be lost without a crash. A worker that has already computed the part only repeats its answer.
 			const reply = (yield* this.#ask(worker, body)) ?? (yield* this.#ask(worker, body));
@@ -141,7 +178,11 @@ class Lead {
 		if (onSilence !== "start-over" || round !== distribution.round) return;
 		distribution.round++;
 		distribution.shares.fill(null);
-		distribution.waiting.splice(0, distribution.waiting.length, ...Array.from({ length: sizes.parts }, (_, index) => index));
+		distribution.waiting.splice(
+			0,
+			distribution.waiting.length,
+			...Array.from({ length: sizes.parts }, (_, index) => index),
+		);
 	}
 
 	inspect(): Inspection {
@@ -153,7 +194,17 @@ export const leadDefinition: ServiceDefinition = {
 	name: leadService,
 	version: 2,
 	summary: "Distributes a computation to nodes without shared memory. If a worker crashes, other workers do its parts.",
-	names: [messages.part, messages.count, timers.again, ...Object.values(spans), workBegun, partDone, partUnanswered, workDone, ...Object.values(names)],
+	names: [
+		messages.part,
+		messages.count,
+		timers.again,
+		...Object.values(spans),
+		workBegun,
+		partDone,
+		partUnanswered,
+		workDone,
+		...Object.values(names),
+	],
 	invariants: couplingInvariants,
 	settings: leadSettings,
 	configure: readLeadConfig,

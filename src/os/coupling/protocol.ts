@@ -17,12 +17,23 @@ export const messages = {
 
 export const timers = { again: "coupling.again" } as const;
 /** One span for each computation. */
-export const spans: { readonly [work in WorkName]: string } = { counter: "coupling.counter", sum: "coupling.sum", matrix: "coupling.matrix" };
+export const spans: { readonly [work in WorkName]: string } = {
+	counter: "coupling.counter",
+	sum: "coupling.sum",
+	matrix: "coupling.matrix",
+};
 
 /** `workUs`: CPU time of the part. `round`: number of starts; in one round, each worker computes a part only once. */
-export type PartBody = { readonly round: number; readonly part: number; readonly input: PartInput; readonly workUs: number };
+export type PartBody = {
+	readonly round: number;
+	readonly part: number;
+	readonly input: PartInput;
+	readonly workUs: number;
+};
 /** Rows of numbers. */
-export const workBodies: MessageShapes = { [messages.part]: { body: { within: { input: { within: { rows: { each: "row" }, by: { each: "row" } } } } } } };
+export const workBodies: MessageShapes = {
+	[messages.part]: { body: { within: { input: { within: { rows: { each: "row" }, by: { each: "row" } } } } } },
+};
 export type PartReply = { readonly share: number };
 export type CountBody = { readonly increments: number; readonly round: number };
 /** `step` identifies the increment, so that a repeated request counts once. */

@@ -2,10 +2,26 @@
  * A worker node without shared memory: receives parts, computes them and sends the results. Its data is lost when it
  * crashes.
  */
-import type { Inspection, Message, NodeContext, Service, ServiceDefinition, Signal, Task } from "../../core/node-api.ts";
+import type {
+	Inspection,
+	Message,
+	NodeContext,
+	Service,
+	ServiceDefinition,
+	Signal,
+	Task,
+} from "../../core/node-api.ts";
 import { readWorkerConfig, type WorkerConfig, workerSettings } from "./config.ts";
 import { partDone } from "./fact-names.ts";
-import { type AddBody, type CountBody, messages, type PartBody, type PartReply, workBodies, workerService } from "./protocol.ts";
+import {
+	type AddBody,
+	type CountBody,
+	messages,
+	type PartBody,
+	type PartReply,
+	workBodies,
+	workerService,
+} from "./protocol.ts";
 import { workOn } from "./works.ts";
 
 const world = "many";
@@ -33,7 +49,9 @@ class Worker {
 		for (let step = 1; step <= body.increments && this.#round === body.round; step++) {
 			const add: AddBody = { step, round: body.round };
 			for (;;) {
-				const reply = yield* this.#ctx.call(this.#config.lead, messages.add, add, { timeoutUs: this.#config.patienceUs });
+				const reply = yield* this.#ctx.call(this.#config.lead, messages.add, add, {
+					timeoutUs: this.#config.patienceUs,
+				});
 				if (reply.ok) break;
 			}
 			this.#counted++;

@@ -1,6 +1,6 @@
 /**
- * The three computations: a counter, a sum and a matrix product, divided into parts that can be computed in parallel. They
- * use whole numbers, so results can be compared exactly. Pure.
+ * The three computations: a counter, a sum and a matrix product, divided into parts that can be computed in parallel.
+ * They use whole numbers, so results can be compared exactly. Pure.
  */
 export const workNames = ["counter", "sum", "matrix"] as const;
 export type WorkName = (typeof workNames)[number];
@@ -21,14 +21,21 @@ export interface Sizes {
 /** All data for one part. With shared memory it is read there, otherwise it is sent. */
 export type PartInput =
 	| { readonly work: "sum"; readonly numbers: readonly number[] }
-	| { readonly work: "matrix"; readonly firstRow: number; readonly rows: readonly (readonly number[])[]; readonly by: readonly (readonly number[])[] };
+	| {
+			readonly work: "matrix";
+			readonly firstRow: number;
+			readonly rows: readonly (readonly number[])[];
+			readonly by: readonly (readonly number[])[];
+	  };
 
 function itemAt(index: number): number {
 	return (index * index * 31 + index * 7 + 3) % 1_009;
 }
 
 function matrixOf(order: number, seed: number): number[][] {
-	return Array.from({ length: order }, (_, row) => Array.from({ length: order }, (_, column) => (row * 17 + column * 5 + seed) % 23));
+	return Array.from({ length: order }, (_, row) =>
+		Array.from({ length: order }, (_, column) => (row * 17 + column * 5 + seed) % 23),
+	);
 }
 
 /** Start (included) and end (excluded) of a part. */
@@ -43,15 +50,18 @@ export function partOf(work: PartedWork, sizes: Sizes, part: number): PartInput 
 }
 
 /**
- * The result of a part; the results are added up. Each cell of the product is multiplied by its position, so that exchanged
- * cells change the sum.
+ * The result of a part; the results are added up. Each cell of the product is multiplied by its position, so that
+ * exchanged cells change the sum.
  */
 export function workOn(input: PartInput): number {
 	if (input.work === "sum") return input.numbers.reduce((sum, number) => sum + number, 0);
 	let share = 0;
 	for (const [index, row] of input.rows.entries()) {
 		for (let column = 0; column < input.by.length; column++) {
-			const cell = row.reduce((sum, value, k) => sum + value * ((input.by[k] as readonly number[])[column] as number), 0);
+			const cell = row.reduce(
+				(sum, value, k) => sum + value * ((input.by[k] as readonly number[])[column] as number),
+				0,
+			);
 			share += cell * ((input.firstRow + index) * input.by.length + column + 1);
 		}
 	}
@@ -61,5 +71,8 @@ export function workOn(input: PartInput): number {
 /** The result of a single worker. */
 export function answerTo(work: WorkName, sizes: Sizes): number {
 	if (work === "counter") return sizes.increments;
-	return Array.from({ length: sizes.parts }, (_, part) => workOn(partOf(work, sizes, part))).reduce((sum, share) => sum + share, 0);
+	return Array.from({ length: sizes.parts }, (_, part) => workOn(partOf(work, sizes, part))).reduce(
+		(sum, share) => sum + share,
+		0,
+	);
 }

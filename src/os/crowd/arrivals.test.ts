@@ -49,7 +49,9 @@ describe.each(arrivalShapes)("%s arrivals", (shape) => {
 });
 
 test("uniform arrivals have equal intervals, without accumulated rounding", () => {
-	expect(arrivalsOf({ shape: "uniform", ratePerSecond: 3 }, 6)).toEqual([333_333, 666_666, 1_000_000, 1_333_333, 1_666_666, 2_000_000]);
+	expect(arrivalsOf({ shape: "uniform", ratePerSecond: 3 }, 6)).toEqual([
+		333_333, 666_666, 1_000_000, 1_333_333, 1_666_666, 2_000_000,
+	]);
 });
 
 test("a wave has its minimum and maximum rate according to its depth", () => {
@@ -58,7 +60,8 @@ test("a wave has its minimum and maximum rate according to its depth", () => {
 	let crest = 0;
 	for (let period = 0; period < 9; period++) {
 		const startUs = period * 10_000_000;
-		trough += countIn(arrivals, startUs, startUs + 100_000) + countIn(arrivals, startUs + 9_900_000, startUs + 10_000_000);
+		trough +=
+			countIn(arrivals, startUs, startUs + 100_000) + countIn(arrivals, startUs + 9_900_000, startUs + 10_000_000);
 		crest += countIn(arrivals, startUs + 4_900_000, startUs + 5_100_000);
 	}
 	// 0.2 and 1.8 times 1000 a second over nine times 0.2 s: 360 and 3240, a little towards the middle.
@@ -88,9 +91,11 @@ test("the transformation does not change the ends of periods and the order of ar
 			fc.array(fc.nat(50_000_000), { minLength: 2 }),
 			(shape, waveDepth, burstFactor, instants) => {
 				const bent: ArrivalModel = { ...model, shape, waveDepth, burstFactor };
-				for (let period = 0; period < 5; period++) expect(bentUs(bent, period * 10_000_000)).toBeCloseTo(period * 10_000_000, 0);
+				for (let period = 0; period < 5; period++)
+					expect(bentUs(bent, period * 10_000_000)).toBeCloseTo(period * 10_000_000, 0);
 				const sorted = [...instants].sort((a, b) => a - b).map((atUs) => bentUs(bent, atUs));
-				for (let i = 1; i < sorted.length; i++) expect((sorted[i] ?? 0) - (sorted[i - 1] ?? 0)).toBeGreaterThanOrEqual(-0.01);
+				for (let i = 1; i < sorted.length; i++)
+					expect((sorted[i] ?? 0) - (sorted[i - 1] ?? 0)).toBeGreaterThanOrEqual(-0.01);
 			},
 		),
 		{ seed: 41 },

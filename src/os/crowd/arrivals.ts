@@ -1,7 +1,7 @@
 /**
- * Draws the arrival times of visitors, with one random number per visitor at most. Arrivals are drawn at a constant mean
- * rate. Then the time scale is stretched and compressed to get waves and bursts. So `ratePerSecond` is the long-run mean
- * for every shape.
+ * Draws the arrival times of visitors, with one random number per visitor at most. Arrivals are drawn at a constant
+ * mean rate. Then the time scale is stretched and compressed to get waves and bursts. So `ratePerSecond` is the
+ * long-run mean for every shape.
  *
  * @source Cinlar, Introduction to Stochastic Processes (1975), 4.7: a Poisson process with a varying rate is one with a
  * constant rate, transformed by the inverse of the cumulative rate
@@ -90,6 +90,7 @@ function bentByBurstUs(evenUs: number, { burstPeriodUs, burstLengthUs, burstFact
 	const period = Math.floor(evenUs / burstPeriodUs);
 	const within = evenUs - period * burstPeriodUs;
 	const quietVisitors = quietUs * quietRate;
-	const bent = within < quietVisitors ? within / quietRate : quietUs + (within - quietVisitors) / (quietRate * burstFactor);
+	const bent =
+		within < quietVisitors ? within / quietRate : quietUs + (within - quietVisitors) / (quietRate * burstFactor);
 	return period * burstPeriodUs + bent;
 }

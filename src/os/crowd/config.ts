@@ -30,7 +30,14 @@ export interface CrowdConfig {
 const almostAll = 0.9;
 
 export const crowdSettings = [
-	{ key: "target", label: "Target", help: "The node that receives the requests.", type: { kind: "node" }, isRequired: true, isBasic: true },
+	{
+		key: "target",
+		label: "Target",
+		help: "The node that receives the requests.",
+		type: { kind: "node" },
+		isRequired: true,
+		isBasic: true,
+	},
 	{
 		key: "visitors",
 		label: "Visitors",
@@ -171,7 +178,8 @@ export function readCrowdConfig(config: PlainValue, lab?: LabContext): CrowdConf
 		idempotentRatio: values.idempotentRatio,
 		work: readWork(read),
 	};
-	const arriving = (untilUs: number): number => Math.round((Math.max(0, untilUs - crowd.startUs) / usPerSecond) * crowd.arrivals.ratePerSecond);
+	const arriving = (untilUs: number): number =>
+		Math.round((Math.max(0, untilUs - crowd.startUs) / usPerSecond) * crowd.arrivals.ratePerSecond);
 	read.remarkUnless(
 		"visitors",
 		(untilUs) => arriving(untilUs) >= crowd.visitors * almostAll,

@@ -27,7 +27,11 @@ function runCrowd(
 	options: { story?: [number, string][]; untilUs?: number; seed?: number } = {},
 ) {
 	const nodes = {
-		crowd: { services: [{ service: "crowd", config: { target: "server", visitors: 1, ratePerSecond: 10, timeout: "200ms", ...crowd } }] },
+		crowd: {
+			services: [
+				{ service: "crowd", config: { target: "server", visitors: 1, ratePerSecond: 10, timeout: "200ms", ...crowd } },
+			],
+		},
 		server: { services: [{ service: "scripted", config: statuses }] },
 	};
 	const plan = tinyPlan({ nodes, untilUs: options.untilUs ?? 5_000_000, story: options.story ?? [] }, own);
@@ -72,7 +76,9 @@ test("a failed request is not repeated", () => {
 
 test("the configured number of visitors arrives, numbered from 1", () => {
 	const { requests, list } = runCrowd({ visitors: 100, ratePerSecond: 100 });
-	expect(requests.map(({ body }) => (body as { visitor: number }).visitor)).toEqual(Array.from({ length: 100 }, (_, index) => index + 1));
+	expect(requests.map(({ body }) => (body as { visitor: number }).visitor)).toEqual(
+		Array.from({ length: 100 }, (_, index) => index + 1),
+	);
 	const lastTimerUs = list.of("timerFired", "crowd").at(-1)?.atUs ?? 0;
 	expect(lastTimerUs).toBeLessThan(3_000_000);
 });
@@ -125,13 +131,21 @@ test("the error for an unknown target contains its name", () => {
 
 test("a web server answers 503 if its queue is full", () => {
 	const nodes = {
-		crowd: { services: [{ service: "crowd", config: { target: "web", visitors: 100, shape: "uniform", ratePerSecond: 1_000, meanWork: "10ms" } }] },
+		crowd: {
+			services: [
+				{
+					service: "crowd",
+					config: { target: "web", visitors: 100, shape: "uniform", ratePerSecond: 1_000, meanWork: "10ms" },
+				},
+			],
+		},
 		web: { services: [{ service: "web-server", config: { concurrency: 1, queueLimit: 5 } }] },
 	};
 	const plan = tinyPlan({ nodes, untilUs: 3_000_000 }, registry);
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
 	kernel.advance({ untilUs: 3_000_000 });
-	// Visitors arrive from 1 to 100 ms; answers are sent at 11, 21, ... 91 ms, and 6 requests are in the server at the end.
+	// Visitors arrive from 1 to 100 ms; answers are sent at 11, 21, ... 91 ms, and 6 requests are in the server at the
+	// end.
 	expect(kernel.inspect(0)?.crowd).toMatchObject({ ok: 15, rejected: 85 });
 	expect(kernel.inspect(1)?.["web-server"]).toMatchObject({ served: 15, refused: 85, cpuUs: 150_000 });
 });

@@ -1,14 +1,20 @@
 /**
  * A crowd: one node that simulates up to a million visitors. Each one sends a request and waits for the answer.
  *
- * A visit is a span. It ends with `ok` and the status of a successful answer, or with `error` and an `outcome`: `rejected`
- * (503 with a time to try again), `failed` (any other error status) or `timeout` (no answer; status 0). Users are
- * unaffected if every visit is ok.
+ * A visit is a span. It ends with `ok` and the status of a successful answer, or with `error` and an `outcome`:
+ * `rejected` (503 with a time to try again), `failed` (any other error status) or `timeout` (no answer; status 0).
+ * Users are unaffected if every visit is ok.
  *
  * Cost: one arrival timer at a time. A visitor needs a task only while it waits.
  */
 import type { NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
-import { type HttpRequest, type HttpResponse, isHttpResponse, isIdempotent, requestMessage } from "../common/http/contract.ts";
+import {
+	type HttpRequest,
+	type HttpResponse,
+	isHttpResponse,
+	isIdempotent,
+	requestMessage,
+} from "../common/http/contract.ts";
 import { drawWorkUs } from "../common/http/work.ts";
 import { Arrivals } from "./arrivals.ts";
 import { type CrowdConfig, crowdSettings, readCrowdConfig } from "./config.ts";
@@ -39,7 +45,8 @@ class Crowd {
 	#tally = { ok: 0, rejected: 0, failed: 0, timedOut: 0, retried: 0 };
 
 	constructor(ctx: NodeContext, config: CrowdConfig) {
-		if (!ctx.peers.some(({ name }) => name === config.target)) throw new Error(`crowd: target ${JSON.stringify(config.target)} is no other node of this lab`);
+		if (!ctx.peers.some(({ name }) => name === config.target))
+			throw new Error(`crowd: target ${JSON.stringify(config.target)} is no other node of this lab`);
 		this.#ctx = ctx;
 		this.#config = config;
 		this.#arrivals = new Arrivals(config.arrivals, ctx.random);
@@ -118,7 +125,10 @@ class Crowd {
 	#request(visitor: number): HttpRequest {
 		const { idempotentRatio, work } = this.#config;
 		const { random } = this.#ctx;
-		const request: { visitor: number; path: string; method?: string; workUs?: number } = { visitor, path: this.#path() };
+		const request: { visitor: number; path: string; method?: string; workUs?: number } = {
+			visitor,
+			path: this.#path(),
+		};
 		if (idempotentRatio < 1 && !random.chance(idempotentRatio)) request.method = "POST";
 		if (work !== undefined) request.workUs = drawWorkUs(work, random);
 		return request;

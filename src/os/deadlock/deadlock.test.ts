@@ -6,12 +6,18 @@ import { EdgeChaser, type Probe, type Waiting } from "./edge-chasing.ts";
 import { deadlockFound } from "./fact-names.ts";
 import { Lock } from "./lock-table.ts";
 
-/** Member i has locked resource i and waits for resource i + 1, which member i + 1 has locked; the last one waits for the first. */
+/**
+ * Member i has locked resource i and waits for resource i + 1, which member i + 1 has locked; the last one waits for
+ * the first.
+ */
 function ringOf(length: number) {
 	const queue: { to: number; probe: Probe }[] = [];
 	const found: { member: number; length: number }[] = [];
 	let sent = 0;
-	const waitings = Array.from({ length }, (_, member): Waiting => ({ wait: 1, resource: (member + 1) % length, holder: (member + 1) % length }));
+	const waitings = Array.from(
+		{ length },
+		(_, member): Waiting => ({ wait: 1, resource: (member + 1) % length, holder: (member + 1) % length }),
+	);
 	const chasers = waitings.map(
 		(_, member) =>
 			new EdgeChaser(member, {
@@ -25,19 +31,25 @@ function ringOf(length: number) {
 	const begin = (member: number, broken = -1) => {
 		chasers[member]?.begin(waitings[member] as Waiting);
 		for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
-			chasers[next.to]?.receive(next.probe, { holds: new Set([next.to]), waiting: next.to === broken ? null : (waitings[next.to] as Waiting) });
+			chasers[next.to]?.receive(next.probe, {
+				holds: new Set([next.to]),
+				waiting: next.to === broken ? null : (waitings[next.to] as Waiting),
+			});
 		}
 	};
 	return { begin, found, sent: () => sent };
 }
 
 describe("edge chasing", () => {
-	test.each([2, 3, 5, 20])("a cycle of %i members is detected by the highest one, with one probe for each edge", (length) => {
-		const ring = ringOf(length);
-		ring.begin(length - 1);
-		expect(ring.found).toEqual([{ member: length - 1, length }]);
-		expect(ring.sent()).toBe(length);
-	});
+	test.each([2, 3, 5, 20])(
+		"a cycle of %i members is detected by the highest one, with one probe for each edge",
+		(length) => {
+			const ring = ringOf(length);
+			ring.begin(length - 1);
+			expect(ring.found).toEqual([{ member: length - 1, length }]);
+			expect(ring.sent()).toBe(length);
+		},
+	);
 
 	test("if all start, only one detects the cycle, with at most n(n+1)/2 probes", () => {
 		const ring = ringOf(5);
@@ -90,21 +102,30 @@ function run(options: Partial<ServiceRunOptions>): ServiceRun {
 	});
 }
 
-const done = (result: ServiceRun) => [1, 2, 3, 4, 5].reduce((sum, number) => sum + (result.inspect(`n${number}`).done as number), 0);
+const done = (result: ServiceRun) =>
+	[1, 2, 3, 4, 5].reduce((sum, number) => sum + (result.inspect(`n${number}`).done as number), 0);
 
-test.each([2, 3])("members that need %i resources get into deadlocks, detect them, and finish all tasks", (resources) => {
-	for (const seed of seeds) {
-		const result = run({ seed, config: { resources, patience: "60ms" } });
-		expect(result.exceptions).toEqual([]);
-		expect(result.facts(deadlockFound).length).toBeGreaterThan(0);
-		for (const name of ["noneImagined", "noneLeft", "probesAsInTheBook"]) expect(`${name}: ${result.violationOf(`deadlock.${name}`)}`).toBe(`${name}: null`);
-		expect(done(result)).toBe(100);
-	}
-});
+test.each([2, 3])(
+	"members that need %i resources get into deadlocks, detect them, and finish all tasks",
+	(resources) => {
+		for (const seed of seeds) {
+			const result = run({ seed, config: { resources, patience: "60ms" } });
+			expect(result.exceptions).toEqual([]);
+			expect(result.facts(deadlockFound).length).toBeGreaterThan(0);
+			for (const name of ["noneImagined", "noneLeft", "probesAsInTheBook"])
+				expect(`${name}: ${result.violationOf(`deadlock.${name}`)}`).toBe(`${name}: null`);
+			expect(done(result)).toBe(100);
+		}
+	},
+);
 
 test("no deadlock is reported wrongly in 40 busy runs", () => {
 	for (let seed = 1; seed <= 40; seed++) {
-		const result = run({ seed, config: { think: "0us", hold: "5ms", patience: "20ms", resources: 3 }, untilUs: 2_000_000 });
+		const result = run({
+			seed,
+			config: { think: "0us", hold: "5ms", patience: "20ms", resources: 3 },
+			untilUs: 2_000_000,
+		});
 		expect(`seed ${seed}: ${result.violationOf("deadlock.noneImagined")}`).toBe(`seed ${seed}: null`);
 	}
 });
@@ -119,14 +140,20 @@ test("locking resources in ascending order prevents deadlocks (Havender 1968)", 
 
 describe("each rule is needed", () => {
 	test("without detection, deadlocks remain", () => {
-		for (const seed of seeds) expect(run({ seed, config: { detector: "off" } }).violationOf("deadlock.noneLeft")).not.toBeNull();
+		for (const seed of seeds)
+			expect(run({ seed, config: { detector: "off" } }).violationOf("deadlock.noneLeft")).not.toBeNull();
 	});
 
 	test("with `detector: timeout`, some deadlocks are reported wrongly", () => {
-		for (const seed of seeds) expect(run({ seed, config: { detector: "timeout", patience: "30ms" } }).violationOf("deadlock.noneImagined")).not.toBeNull();
+		for (const seed of seeds)
+			expect(
+				run({ seed, config: { detector: "timeout", patience: "30ms" } }).violationOf("deadlock.noneImagined"),
+			).not.toBeNull();
 	});
 });
 
 test("an invalid configuration is refused with what was expected", () => {
-	expect(() => readDeadlockConfig({ detector: "probe" })).toThrow("deadlock: detector must be one of probes, timeout, off");
+	expect(() => readDeadlockConfig({ detector: "probe" })).toThrow(
+		"deadlock: detector must be one of probes, timeout, off",
+	);
 });

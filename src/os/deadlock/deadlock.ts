@@ -1,10 +1,21 @@
 /**
- * Each member has a resource that others can lock. A task needs several resources and locks them one after the other. So
- * members can wait for each other in a cycle. A member that detects this releases all its resources and tries again later.
+ * Each member has a resource that others can lock. A task needs several resources and locks them one after the other.
+ * So members can wait for each other in a cycle. A member that detects this releases all its resources and tries again
+ * later.
  *
  * Requires links that lose no messages, and members that do not crash: the lock of a crashed member is never released.
  */
-import type { Alarm, Inspection, Message, NodeContext, PlainValue, Service, ServiceDefinition, Signal, Task } from "../../core/node-api.ts";
+import type {
+	Alarm,
+	Inspection,
+	Message,
+	NodeContext,
+	PlainValue,
+	Service,
+	ServiceDefinition,
+	Signal,
+	Task,
+} from "../../core/node-api.ts";
 import type { MessageShapes } from "../../shared/plan/body-shape.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
 import { type DeadlockConfig, deadlockSettings, readDeadlockConfig } from "./config.ts";
@@ -155,7 +166,13 @@ class Worker {
 	}
 
 	#deadlocked(length: number): void {
-		this.#ctx.fact(deadlockFound, { member: this.#group.me, length, hops: length, expected: probesPerRing(length), count: ++this.#found });
+		this.#ctx.fact(deadlockFound, {
+			member: this.#group.me,
+			length,
+			hops: length,
+			expected: probesPerRing(length),
+			count: ++this.#found,
+		});
 		this.#ctx.measure(ringMeasure, length);
 		this.#ctx.measure(probesMeasure, this.#tally.probesSent);
 		this.#longestRing = Math.max(this.#longestRing, length);
@@ -192,7 +209,8 @@ class Worker {
 
 	/** No cycle is longer than the group. */
 	#probe(probe: Probe): void {
-		if (probe.hops <= this.#group.names.length) this.#chaser.receive(probe, { holds: this.#locked, waiting: this.#waiting });
+		if (probe.hops <= this.#group.names.length)
+			this.#chaser.receive(probe, { holds: this.#locked, waiting: this.#waiting });
 	}
 
 	indexOf(name: string): number {
@@ -258,7 +276,11 @@ export const deadlockDefinition: ServiceDefinition = {
 		return {
 			boot: () => worker.live(),
 			on: Object.fromEntries(
-				messageNames.map((name) => [name, ({ from, body, copy }: Message) => (copy === 0 ? worker.receive(worker.indexOf(from), name, body) : undefined)]),
+				messageNames.map((name) => [
+					name,
+					({ from, body, copy }: Message) =>
+						copy === 0 ? worker.receive(worker.indexOf(from), name, body) : undefined,
+				]),
 			),
 			inspect: () => worker.inspect(),
 		};

@@ -1,12 +1,12 @@
 /**
  * Edge chasing. A member that waits too long sends a probe to the member that holds the resource. A member that is also
  * waiting forwards the probe. If a probe returns to its sender, there is a cycle of waiting members. A probe names a
- * resource and is valid only while that resource is still held, so every edge that it passed still exists. Only the member
- * with the highest number detects the cycle, because a waiting member does not forward probes of lower members. Pure:
- * probes in, probes out.
+ * resource and is valid only while that resource is still held, so every edge that it passed still exists. Only the
+ * member with the highest number detects the cycle, because a waiting member does not forward probes of lower members.
+ * Pure: probes in, probes out.
  *
- * @source Chandy, Misra and Haas, Distributed Deadlock Detection (TOCS 1983), section 4, the resource model; the order of
- * members as in Mitchell and Merritt (PODC 1984)
+ * @source Chandy, Misra and Haas, Distributed Deadlock Detection (TOCS 1983), section 4, the resource model; the order
+ * of members as in Mitchell and Merritt (PODC 1984)
  */
 export interface Probe {
 	readonly initiator: number;
@@ -50,7 +50,10 @@ export class EdgeChaser {
 	 * @param holds what the member holds now
 	 * @param waiting what it waits for now, if it does
 	 */
-	receive(probe: Probe, { holds, waiting }: { readonly holds: ReadonlySet<number>; readonly waiting: Waiting | null }): void {
+	receive(
+		probe: Probe,
+		{ holds, waiting }: { readonly holds: ReadonlySet<number>; readonly waiting: Waiting | null },
+	): void {
 		if (waiting === null || !holds.has(probe.resource)) return;
 		if (probe.initiator === this.#me) {
 			if (probe.wait === waiting.wait) this.#port.found(probe.hops);

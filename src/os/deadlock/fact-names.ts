@@ -1,4 +1,7 @@
-/** What members publish about locks. The invariants, the view and lessons read it. Members and their resources have the same numbers. */
+/**
+ * What members publish about locks. The invariants, the view and lessons read it. Members and their resources have the
+ * same numbers.
+ */
 import { factName } from "../../shared/fact.ts";
 
 /** A member's resource has another holder; null: nobody holds it. */

@@ -1,6 +1,6 @@
 /**
- * The invariants of deadlock detection. They compute from facts who holds and who waits for which resource, and search for
- * cycles themselves. Pure folds.
+ * The invariants of deadlock detection. They compute from facts who holds and who waits for which resource, and search
+ * for cycles themselves. Pure folds.
  */
 import type { Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
 import { isFact } from "../../shared/fact.ts";
@@ -62,7 +62,9 @@ class NoneImagined implements InvariantFold {
 			return null;
 		}
 		const { member } = fact.value;
-		return this.#edges.ringThrough(member) > 0 ? null : `${fact.node} reported a deadlock, but it is in no cycle of waiting nodes`;
+		return this.#edges.ringThrough(member) > 0
+			? null
+			: `${fact.node} reported a deadlock, but it is in no cycle of waiting nodes`;
 	}
 }
 
@@ -76,7 +78,9 @@ class NoneLeft implements InvariantFold {
 
 	end(): string | null {
 		const member = this.#edges.waiting.find((candidate) => this.#edges.ringThrough(candidate) > 0);
-		return member === undefined ? null : `${this.#edges.ringThrough(member)} members still wait for each other, one of them is member ${member + 1}`;
+		return member === undefined
+			? null
+			: `${this.#edges.ringThrough(member)} members still wait for each other, one of them is member ${member + 1}`;
 	}
 }
 

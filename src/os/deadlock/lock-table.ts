@@ -1,6 +1,6 @@
 /**
- * The resource of one member: who holds it, and who waits for it, first come, first served. Each waiting member learns who
- * holds the resource, and learns it again when this changes, because probes are sent to the holder. Pure.
+ * The resource of one member: who holds it, and who waits for it, first come, first served. Each waiting member learns
+ * who holds the resource, and learns it again when this changes, because probes are sent to the holder. Pure.
  */
 export interface LockPort {
 	grant(member: number, wait: number): void;

@@ -50,7 +50,14 @@ export interface CoordinatorConfig {
 }
 
 export const driveNodeSettings = [
-	{ key: "coordinator", label: "Coordinator", help: "The node that runs drives-coordinator.", type: { kind: "node" }, isRequired: true, isBasic: true },
+	{
+		key: "coordinator",
+		label: "Coordinator",
+		help: "The node that runs drives-coordinator.",
+		type: { kind: "node" },
+		isRequired: true,
+		isBasic: true,
+	},
 	{
 		key: "rack",
 		label: "Rack",
@@ -59,7 +66,13 @@ export const driveNodeSettings = [
 		defaultText: "the node alone",
 		isBasic: true,
 	},
-	{ key: "heartbeat", label: "Heartbeat every", help: "The time between two heartbeats.", type: { kind: "duration", from: "1s", to: "100d" }, default: "12h" },
+	{
+		key: "heartbeat",
+		label: "Heartbeat every",
+		help: "The time between two heartbeats.",
+		type: { kind: "duration", from: "1s", to: "100d" },
+		default: "12h",
+	},
 	{
 		key: "report",
 		label: "Report every",
@@ -67,7 +80,13 @@ export const driveNodeSettings = [
 		type: { kind: "duration", from: "1min", to: "1000d" },
 		default: "90d",
 	},
-	{ key: "unitGigabytes", label: "Unit size", help: "The size of a unit.", type: { kind: "number", from: 0.001, to: 10_000, unit: "gigabytes" }, default: 20 },
+	{
+		key: "unitGigabytes",
+		label: "Unit size",
+		help: "The size of a unit.",
+		type: { kind: "number", from: 0.001, to: 10_000, unit: "gigabytes" },
+		default: 20,
+	},
 	{
 		key: "pieces",
 		label: "Pieces",
@@ -105,7 +124,13 @@ export const driveNodeSettings = [
 		default: 50,
 		isBasic: true,
 	},
-	{ key: "streams", label: "Streams", help: "Units restored at a time.", type: { kind: "integer", from: 1, to: 64, unit: "units" }, default: 4 },
+	{
+		key: "streams",
+		label: "Streams",
+		help: "Units restored at a time.",
+		type: { kind: "integer", from: 1, to: 64, unit: "units" },
+		default: 4,
+	},
 ] as const satisfies readonly Setting[];
 
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
@@ -171,7 +196,14 @@ export const coordinatorSettings = [
 		type: { kind: "choice", choices: spreads, labels: { region: "then racks, then nodes" } },
 		default: "region",
 	},
-	{ key: "repair", label: "Repair", help: "Whether lost units are restored.", type: { kind: "choice", choices: ["on", "off"] }, default: "on", isBasic: true },
+	{
+		key: "repair",
+		label: "Repair",
+		help: "Whether lost units are restored.",
+		type: { kind: "choice", choices: ["on", "off"] },
+		default: "on",
+		isBasic: true,
+	},
 	{
 		key: "patience",
 		label: "Dead after",
@@ -195,7 +227,13 @@ export const coordinatorSettings = [
 		type: { kind: "integer", from: 1, to: 64, unit: "repairs" },
 		default: 4,
 	},
-	{ key: "sample", label: "Status every", help: "The time between two status facts.", type: { kind: "duration", from: "1s", to: "365d" }, default: "1d" },
+	{
+		key: "sample",
+		label: "Status every",
+		help: "The time between two status facts.",
+		type: { kind: "duration", from: "1s", to: "365d" },
+		default: "1d",
+	},
 ] as const satisfies readonly Setting[];
 
 /** @throws QuorateError `lab-invalid` with the key and what was expected */

@@ -29,13 +29,20 @@ export interface CoordinatorState {
 }
 
 /** A state in which no unit has a place yet. */
-export function createState(ctx: NodeContext, config: CoordinatorConfig, { members, stripes }: StoredState): CoordinatorState {
+export function createState(
+	ctx: NodeContext,
+	config: CoordinatorConfig,
+	{ members, stripes }: StoredState,
+): CoordinatorState {
 	const { code, placement, permutations, unitsPerDrive, spread } = config;
 	const fleet = new DriveInventory(members, { spread, roomUnits: Math.ceil(unitsPerDrive * roomFactor) });
 	return {
 		fleet,
 		ledger: new UnitTracker(fleet, code, stripes),
-		placement: placement === "random" ? randomPlacement(fleet, code.units, ctx.random) : copysetPlacement(fleet, code.units, permutations, ctx.random),
+		placement:
+			placement === "random"
+				? randomPlacement(fleet, code.units, ctx.random)
+				: copysetPlacement(fleet, code.units, permutations, ctx.random),
 		heardUs: members.map(() => ctx.monoUs()),
 		lives: members.map(() => 1),
 		awaited: new Set(),

@@ -1,10 +1,10 @@
 /**
- * Decides where units are stored, and has them restored when drives fail. It has no access to the drives: it learns from
- * the nodes which drives work and where units are, and asks all nodes again after a crash. On its own drive it stores only
- * the list of nodes and the amount of data.
+ * Decides where units are stored, and has them restored when drives fail. It has no access to the drives: it learns
+ * from the nodes which drives work and where units are, and asks all nodes again after a crash. On its own drive it
+ * stores only the list of nodes and the amount of data.
  *
- * @source Ghemawat, Gobioff, Leung: The Google File System (SOSP 2003), sections 2.6 and 4.3: the master keeps no record
- * of who has what, asks at startup, and copies first what is nearest to its loss
+ * @source Ghemawat, Gobioff, Leung: The Google File System (SOSP 2003), sections 2.6 and 4.3: the master keeps no
+ * record of who has what, asks at startup, and copies first what is nearest to its loss
  */
 import type { Drive, Inspection, Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import { type CoordinatorConfig, coordinatorSettings, readCoordinatorConfig } from "./config.ts";
@@ -13,7 +13,15 @@ import { stateSampled, stripesFound, stripesLost, stripesPlaced } from "./fact-n
 import { placeInitialUnits } from "./initial-placement.ts";
 import { driveInvariants, noDataLost } from "./invariants.ts";
 import { InventorySync } from "./inventory-sync.ts";
-import { coordinatorService, type HeartbeatBody, measures, messages, type RebuiltBody, type ReportBody, timers } from "./protocol.ts";
+import {
+	coordinatorService,
+	type HeartbeatBody,
+	measures,
+	messages,
+	type RebuiltBody,
+	type ReportBody,
+	timers,
+} from "./protocol.ts";
 import { Repairs } from "./repairs.ts";
 import { Statements } from "./statements.ts";
 
@@ -58,7 +66,9 @@ class Coordinator {
 
 	inspect(): Inspection {
 		const cluster = this.#cluster;
-		return cluster === null ? { state: "asking the nodes for their drives" } : cluster.statements.inspection(this.#config.code, cluster.repairs.underWay);
+		return cluster === null
+			? { state: "asking the nodes for their drives" }
+			: cluster.statements.inspection(this.#config.code, cluster.repairs.underWay);
 	}
 }
 
@@ -144,7 +154,8 @@ class Cluster {
 		const nowUs = this.#ctx.monoUs();
 		const { fleet, ledger, heardUs, awaited } = this.#state;
 		for (const member of fleet.members.keys())
-			if (!fleet.isSilent(member) && nowUs - (heardUs[member] as number) >= this.#config.patienceUs) this.#inventorySync.considerDead(member);
+			if (!fleet.isSilent(member) && nowUs - (heardUs[member] as number) >= this.#config.patienceUs)
+				this.#inventorySync.considerDead(member);
 		if (awaited.size === 0 && this.#isRecovering) this.#countMissing();
 		this.repairs.giveUpOverdue();
 		ledger.retry();

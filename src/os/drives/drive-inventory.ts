@@ -1,6 +1,6 @@
 /**
- * The drives of the cluster as the coordinator knows them: node, rack and region of each, which ones failed or are spares,
- * and how full they are. Also chooses a drive that is as far as possible from some others. Pure.
+ * The drives of the cluster as the coordinator knows them: node, rack and region of each, which ones failed or are
+ * spares, and how full they are. Also chooses a drive that is as far as possible from some others. Pure.
  */
 import { assert } from "../../shared/errors.ts";
 import type { Spread } from "./config.ts";
@@ -40,7 +40,10 @@ export class DriveInventory {
 	#deadCount = 0;
 	#fittedCount = 0;
 
-	constructor(members: readonly Member[], { spread, roomUnits }: { readonly spread: Spread; readonly roomUnits: number }) {
+	constructor(
+		members: readonly Member[],
+		{ spread, roomUnits }: { readonly spread: Spread; readonly roomUnits: number },
+	) {
 		this.members = members;
 		this.spread = spread;
 		this.#roomUnits = roomUnits;
@@ -53,7 +56,8 @@ export class DriveInventory {
 		this.#first = first;
 		this.count = count;
 		this.#memberOf = new Int32Array(count);
-		for (const [member, { drives }] of members.entries()) this.#memberOf.fill(member, first[member], (first[member] as number) + drives);
+		for (const [member, { drives }] of members.entries())
+			this.#memberOf.fill(member, first[member], (first[member] as number) + drives);
 		this.#isDead = new Uint8Array(count);
 		this.#isShelved = new Uint8Array(count);
 		for (const [member, { drives, spares }] of members.entries()) {
@@ -64,7 +68,9 @@ export class DriveInventory {
 		this.#isSilent = members.map(() => false);
 		this.#regionOf = numbered(members.map(({ region }) => region));
 		// Without a rack, a node counts as its own rack.
-		this.#rackOf = numbered(members.map(({ region, rack, name }) => (rack === "" ? `node ${name}` : `${region} ${rack}`)));
+		this.#rackOf = numbered(
+			members.map(({ region, rack, name }) => (rack === "" ? `node ${name}` : `${region} ${rack}`)),
+		);
 	}
 
 	/** Number of drives in service when none has failed. */

@@ -1,11 +1,21 @@
 /**
- * A node with drives. It stores units, reports failed drives to the coordinator, sends units to other nodes and restores
- * units. Each drive has a catalogue of its units, which the node reads when it starts. Spares replace failed drives.
+ * A node with drives. It stores units, reports failed drives to the coordinator, sends units to other nodes and
+ * restores units. Each drive has a catalogue of its units, which the node reads when it starts. Spares replace failed
+ * drives.
  *
- * A unit is transferred in pieces. Each piece is a message of the same size as the piece, and uses the same links as other
- * messages. The content of units is not simulated, only their place and size.
+ * A unit is transferred in pieces. Each piece is a message of the same size as the piece, and uses the same links as
+ * other messages. The content of units is not simulated, only their place and size.
  */
-import type { Drive, Inspection, Message, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
+import type {
+	Drive,
+	Inspection,
+	Message,
+	NodeContext,
+	PlainValue,
+	Service,
+	ServiceDefinition,
+	Task,
+} from "../../core/node-api.ts";
 import type { BodyShape, MessageShapes } from "../../shared/plan/body-shape.ts";
 import { Fifo } from "../common/fifo.ts";
 import { type DriveNodeConfig, driveNodeSettings, readDriveNodeConfig } from "./config.ts";
@@ -88,7 +98,10 @@ class DriveNode {
 		this.#ctx = ctx;
 		this.#config = config;
 		this.#units = ctx.drives.map(() => new Set<number>());
-		const lane = { megabytesPerSecond: config.repairMegabytesPerSecond, pieceGigabytes: config.unitGigabytes / config.pieces };
+		const lane = {
+			megabytesPerSecond: config.repairMegabytesPerSecond,
+			pieceGigabytes: config.unitGigabytes / config.pieces,
+		};
 		this.#outgoing = new RepairBandwidth(lane);
 		this.#incoming = new RepairBandwidth(lane);
 		this.#piece = pieceData(config);
@@ -108,7 +121,11 @@ class DriveNode {
 	}
 
 	describe(message: Message): void {
-		const description: DescribeReply = { rack: this.#config.rack, drives: this.#ctx.drives.length, spares: this.#spares.spares };
+		const description: DescribeReply = {
+			rack: this.#config.rack,
+			drives: this.#ctx.drives.length,
+			spares: this.#spares.spares,
+		};
 		this.#ctx.reply(message, description);
 	}
 
@@ -123,7 +140,10 @@ class DriveNode {
 	*fetch(message: Message<FetchBody>): Task {
 		const { unit, drive, piece } = message.body;
 		yield* this.#ctx.sleep(this.#outgoing.take(this.#ctx.monoUs()), timers.lane);
-		const isHere = piece === 0 ? yield* this.#isInCatalogue(drive, unit) : !this.#drive(drive).isDead && this.#unitsOn(drive).has(unit);
+		const isHere =
+			piece === 0
+				? yield* this.#isInCatalogue(drive, unit)
+				: !this.#drive(drive).isDead && this.#unitsOn(drive).has(unit);
 		if (isHere) this.#sentPieces++;
 		const reply: FetchReply = isHere ? { ok: true, data: this.#piece } : { ok: false };
 		this.#ctx.reply(message, reply);
@@ -246,7 +266,11 @@ class DriveNode {
 
 	#sendHeartbeat(): void {
 		this.#spares.callForSpares();
-		const body: HeartbeatBody = { dead: this.#failedDrives(), fitted: this.#spares.fitted(), making: [...this.#making] };
+		const body: HeartbeatBody = {
+			dead: this.#failedDrives(),
+			fitted: this.#spares.fitted(),
+			making: [...this.#making],
+		};
 		this.#ctx.send(this.#config.coordinator, messages.heartbeat, body);
 	}
 
@@ -299,8 +323,18 @@ const bodies: MessageShapes = {
 export const driveNodeDefinition: ServiceDefinition = {
 	name: nodeService,
 	version: 1,
-	summary: "A node with many drives that store units of data. It reports failed drives and restores units when the coordinator asks for them.",
-	names: [messages.rebuilt, messages.heartbeat, messages.report, messages.fetch, timers.heartbeat, timers.report, timers.lane, timers.replace],
+	summary:
+		"A node with many drives that store units of data. It reports failed drives and restores units when the coordinator asks for them.",
+	names: [
+		messages.rebuilt,
+		messages.heartbeat,
+		messages.report,
+		messages.fetch,
+		timers.heartbeat,
+		timers.report,
+		timers.lane,
+		timers.replace,
+	],
 	bodies,
 	settings: driveNodeSettings,
 	configure: readDriveNodeConfig,

@@ -1,4 +1,7 @@
-/** Nodes with drives on the real kernel. The reported failures, repairs and losses are compared with the real content of the drives. */
+/**
+ * Nodes with drives on the real kernel. The reported failures, repairs and losses are compared with the real content of
+ * the drives.
+ */
 import { describe, expect, test } from "vitest";
 import { DriveRun, type DriveRunOptions, dayUs } from "../../../test/support/drive-run.ts";
 import type { PlainValue } from "../../core/node-api.ts";
@@ -15,7 +18,11 @@ describe("a cluster of drives", () => {
 	test.each(["1", "2", "3", "6+3"] as const)("has all units at the start, %s", (copies) => {
 		const run = new DriveRun({ copies, machines: 9, untilUs: dayUs });
 		expect(run.actualCounts()).toEqual(whole);
-		expect(run.coordinatorState).toMatchObject({ stripes: Math.floor((9 * 4 * 6) / codes[copies].units), stripesMissingUnits: 0, stripesLost: 0 });
+		expect(run.coordinatorState).toMatchObject({
+			stripes: Math.floor((9 * 4 * 6) / codes[copies].units),
+			stripesMissingUnits: 0,
+			stripesLost: 0,
+		});
 		const held = run.catalogues();
 		expect(held.length).toBe(36);
 		for (const { units } of held) expect(units.size).toBeLessThanOrEqual(24);
@@ -32,7 +39,9 @@ describe("a cluster of drives", () => {
 
 	test("detects a failure with the next heartbeat", () => {
 		const run = new DriveRun({ story: [[2 * dayUs, "fail drive m2 1"]], collectEvents: true });
-		const beat = run.list.of("messageSent", "m2").find(({ atUs, fields }) => fields.name === "drives.heartbeat" && atUs >= 2 * dayUs);
+		const beat = run.list
+			.of("messageSent", "m2")
+			.find(({ atUs, fields }) => fields.name === "drives.heartbeat" && atUs >= 2 * dayUs);
 		const orders = run.list.of("messageSent", "boss").filter(({ fields }) => fields.name === "drives.rebuild");
 		expect(beat?.body).toEqual({ dead: [1], fitted: [], making: [] });
 		expect(orders.length).toBeGreaterThan(0);
@@ -42,8 +51,11 @@ describe("a cluster of drives", () => {
 	test("limits the repair bandwidth of a node: 36 GB at 10 MB/s take an hour", () => {
 		const run = new DriveRun({ story: [[2 * dayUs, "fail drive m2 1"]], collectEvents: true });
 		for (const machine of ["m1", "m3", "m4", "m5"]) {
-			const replies = run.list.of("messageSent", machine).filter(({ fields }) => fields.name === "drives.fetch" && fields.inReplyTo !== 0);
-			for (const [index, { atUs }] of replies.entries()) if (index > 0) expect(atUs - (replies[index - 1]?.atUs as number)).toBeGreaterThanOrEqual(hourUs);
+			const replies = run.list
+				.of("messageSent", machine)
+				.filter(({ fields }) => fields.name === "drives.fetch" && fields.inReplyTo !== 0);
+			for (const [index, { atUs }] of replies.entries())
+				if (index > 0) expect(atUs - (replies[index - 1]?.atUs as number)).toBeGreaterThanOrEqual(hourUs);
 		}
 		const rebuilt = run.list.of("messageSent").filter(({ fields }) => fields.name === "drives.rebuilt");
 		const order = run.list.of("messageSent", "boss").find(({ fields }) => fields.name === "drives.rebuild");
@@ -57,7 +69,14 @@ describe("a cluster of drives", () => {
 			[2 * dayUs, "wipe m1"],
 			[4.5 * dayUs, "fail drive m2 0"],
 		];
-		const run = new DriveRun({ machines: 6, drives: 8, story, untilUs: 30 * dayUs, coordinator: { patience: "2d" }, node: { repairMegabytesPerSecond: 4 } });
+		const run = new DriveRun({
+			machines: 6,
+			drives: 8,
+			story,
+			untilUs: 30 * dayUs,
+			coordinator: { patience: "2d" },
+			node: { repairMegabytesPerSecond: 4 },
+		});
 		expect(run.actualCounts()).toMatchObject({ lost: 0, missing: 0 });
 	});
 });
@@ -66,9 +85,21 @@ describe("a cluster of drives", () => {
 describe("the transfer of a unit", () => {
 	const gigabit = 20; // bits per second, if a byte stands for 50 MB
 
-	function repairOf({ bitsPerSecond = 0, queueBytes = 1_000_000, node = {}, ...more }: DriveRunOptions & { bitsPerSecond?: number; queueBytes?: number }) {
+	function repairOf({
+		bitsPerSecond = 0,
+		queueBytes = 1_000_000,
+		node = {},
+		...more
+	}: DriveRunOptions & { bitsPerSecond?: number; queueBytes?: number }) {
 		const run = new DriveRun({
-			...{ machines: 6, drives: 4, collectEvents: true, untilUs: 60 * dayUs, story: [[2 * dayUs, "fail drive m2 1"]], ...more },
+			...{
+				machines: 6,
+				drives: 4,
+				collectEvents: true,
+				untilUs: 60 * dayUs,
+				story: [[2 * dayUs, "fail drive m2 1"]],
+				...more,
+			},
 			node: { unitGigabytes: 200, pieces: 4, repairMegabytesPerSecond: 1_000, megabytesPerByte: 50, ...node },
 			physics: { bitsPerSecond, queueBytes },
 		});
@@ -79,7 +110,9 @@ describe("the transfer of a unit", () => {
 
 	test("has messages of the scaled size: 200 GB in four messages, one byte for 50 MB", () => {
 		const { run, units } = repairOf({});
-		const pieces = run.list.of("messageSent").filter(({ fields }) => fields.name === "drives.fetch" && fields.inReplyTo !== 0);
+		const pieces = run.list
+			.of("messageSent")
+			.filter(({ fields }) => fields.name === "drives.fetch" && fields.inReplyTo !== 0);
 		expect(pieces.length).toBe(4 * units);
 		// With the header of 64 bytes that every message has on the wire.
 		for (const { body } of pieces) expect(encode(body).length + 64).toBe(1_000);
@@ -110,17 +143,29 @@ describe("the transfer of a unit", () => {
 	});
 
 	test("is repeated after a loss on a full link, and finally all units are restored", () => {
-		const { run } = repairOf({ bitsPerSecond: gigabit, queueBytes: 2_500, machines: 3, coordinator: { streams: 8 }, node: { streams: 8 } });
+		const { run } = repairOf({
+			bitsPerSecond: gigabit,
+			queueBytes: 2_500,
+			machines: 3,
+			coordinator: { streams: 8 },
+			node: { streams: 8 },
+		});
 		expect(run.list.of("messageDropped").some(({ fields }) => fields.reason === "queueFull")).toBe(true);
 		expect(run.actualCounts()).toEqual(whole);
 		expect(run.exceptions).toEqual([]);
 	});
 
 	test("is not ordered again while its node reports it", () => {
-		const { run, units } = repairOf({ bitsPerSecond: gigabit / 50, coordinator: { repairTimeout: "13h" }, node: { heartbeat: "6h" } });
+		const { run, units } = repairOf({
+			bitsPerSecond: gigabit / 50,
+			coordinator: { repairTimeout: "13h" },
+			node: { heartbeat: "6h" },
+		});
 		const orders = run.list
 			.of("messageSent", "boss")
-			.flatMap(({ fields, body }) => (fields.name === "drives.rebuild" ? (body as { orders: { unit: number }[] }).orders : []));
+			.flatMap(({ fields, body }) =>
+				fields.name === "drives.rebuild" ? (body as { orders: { unit: number }[] }).orders : [],
+			);
 		// A unit needs more than a day at this rate.
 		expect(run.actualCounts()).toEqual(whole);
 		expect(orders.length).toBe(units);
@@ -137,7 +182,9 @@ describe("spares", () => {
 		for (const { drive } of early.catalogues()) expect(drive).toBeLessThan(4);
 		const run = new DriveRun({ ...shelf, untilUs: 30 * dayUs, story: [[2 * dayUs, "fail drive m2 1"]] });
 		expect(run.coordinatorState).toMatchObject({ drives: 24, dead: 1, replaced: 1, stripesMissingUnits: 0 });
-		expect(run.list.of("diskWritten", "m2").filter(({ body }) => (body as PlainValue[])[0] === "fitted").length).toBe(1);
+		expect(run.list.of("diskWritten", "m2").filter(({ body }) => (body as PlainValue[])[0] === "fitted").length).toBe(
+			1,
+		);
 	});
 
 	test("replace all failed drives, while there are any", () => {
@@ -154,7 +201,9 @@ describe("spares", () => {
 		];
 		const run = new DriveRun({ ...shelf, untilUs: 30 * dayUs, story });
 		expect(run.coordinatorState).toMatchObject({ dead: 1, replaced: 1 });
-		expect(run.list.of("diskWritten", "m2").find(({ body }) => (body as PlainValue[])[0] === "fitted")?.fields.drive).toBe(5);
+		expect(
+			run.list.of("diskWritten", "m2").find(({ body }) => (body as PlainValue[])[0] === "fitted")?.fields.drive,
+		).toBe(5);
 	});
 
 	test("stay in service after a crash of their node and of the coordinator", () => {
@@ -176,7 +225,9 @@ describe("spares", () => {
 			...[1, 2, 3].map((drive): [number, string] => [(10 + 8 * drive) * dayUs, `fail drive m2 ${drive}`]),
 		];
 		const run = new DriveRun({ ...shelf, untilUs: 90 * dayUs, story, coordinator: { unitsPerDrive: 20 } });
-		expect(run.catalogues().find(({ machine, drive }) => machine === "m1" && drive === 4)?.units.size).toBeGreaterThan(0);
+		expect(run.catalogues().find(({ machine, drive }) => machine === "m1" && drive === 4)?.units.size).toBeGreaterThan(
+			0,
+		);
 	});
 });
 
@@ -220,7 +271,9 @@ describe("a node with drives", () => {
 	});
 
 	test("that crashes during repairs gets its orders again after the restart", () => {
-		const beats = new DriveRun({ collectEvents: true }).list.of("messageSent", "m2").filter(({ fields }) => fields.name === "drives.heartbeat");
+		const beats = new DriveRun({ collectEvents: true }).list
+			.of("messageSent", "m2")
+			.filter(({ fields }) => fields.name === "drives.heartbeat");
 		const newsUs = beats.find(({ atUs }) => atUs > 2 * dayUs)?.atUs as number;
 		const story: [number, string][] = [
 			[newsUs - hourUs, "fail drive m2 1"],
@@ -268,7 +321,9 @@ describe("the coordinator", () => {
 
 	test("answers a command with a sentence", () => {
 		const run = new DriveRun({ story: [[10 * dayUs, 'ask boss "how is it?"']], collectEvents: true });
-		expect(run.list.of("answered").map(({ body }) => body)).toEqual(["0 of 20 drives failed; 0 nodes do not answer; 0 of 40 stripes miss units, 0 are lost"]);
+		expect(run.list.of("answered").map(({ body }) => body)).toEqual([
+			"0 of 20 drives failed; 0 nodes do not answer; 0 of 40 stripes miss units, 0 are lost",
+		]);
 	});
 
 	test("finally knows the real content of the drives, after any failures and lost messages: 24 seeds", () => {
@@ -287,7 +342,15 @@ describe("the coordinator", () => {
 				[14.2 * dayUs, "resume boss"],
 			];
 			const run = new DriveRun({
-				...{ copies, machines: 10, startFailureRatio: 0.1, seed, untilUs: 90 * dayUs, physics: { lossRatio: seed > 12 ? 0.03 : 0 }, collectEvents: true },
+				...{
+					copies,
+					machines: 10,
+					startFailureRatio: 0.1,
+					seed,
+					untilUs: 90 * dayUs,
+					physics: { lossRatio: seed > 12 ? 0.03 : 0 },
+					collectEvents: true,
+				},
 				...{ story: [...deaths, ...story].sort((a, b) => a[0] - b[0]), node: { report: "7d" } },
 			});
 			const { lost, missing } = run.actualCounts();
@@ -302,6 +365,8 @@ describe("the coordinator", () => {
 });
 
 test("an invalid configuration is refused with what was expected", () => {
-	expect(() => readCoordinatorConfig({ copies: "4" })).toThrow("drives-coordinator: copies must be one of 1, 2, 3, 6+3");
+	expect(() => readCoordinatorConfig({ copies: "4" })).toThrow(
+		"drives-coordinator: copies must be one of 1, 2, 3, 6+3",
+	);
 	expect(() => readDriveNodeConfig({})).toThrow("drives: coordinator is missing");
 });

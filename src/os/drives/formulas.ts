@@ -1,6 +1,6 @@
 /**
- * The expected results: the probability that a stripe is lost, from the Markov chain of a mirrored system. Each unit fails
- * at a rate, and each missing unit is restored at a rate. Exact arithmetic only.
+ * The expected results: the probability that a stripe is lost, from the Markov chain of a mirrored system. Each unit
+ * fails at a rate, and each missing unit is restored at a rate. Exact arithmetic only.
  *
  * @source Patterson, Gibson, Katz: A Case for Redundant Arrays of Inexpensive Disks (SIGMOD 1988), section 6; Cidon and
  * others (2013), section 2, for drives that fail together
@@ -18,7 +18,10 @@ export interface MarkovStripe {
 const stepsPerRepair = 200;
 
 /** The probability that a stripe with all its units is lost within this number of years. */
-export function lossProbability({ units, needed, failuresPerYear, repairsPerYear }: MarkovStripe, years: number): number {
+export function lossProbability(
+	{ units, needed, failuresPerYear, repairsPerYear }: MarkovStripe,
+	years: number,
+): number {
 	const fatal = units - needed + 1;
 	const steps = Math.ceil(years * (fatal * repairsPerYear + units * failuresPerYear) * stepsPerRepair);
 	const step = years / steps;
@@ -40,15 +43,27 @@ export function lossProbability({ units, needed, failuresPerYear, repairsPerYear
 }
 
 /**
- * Expected number of lost stripes if drives fail together, each with the same probability. The mean does not depend on the
- * placement.
+ * Expected number of lost stripes if drives fail together, each with the same probability. The mean does not depend on
+ * the placement.
  * @param part the probability for each drive
  */
-export function expectedLostTogether({ stripes, units, needed, part }: { stripes: number; units: number; needed: number; part: number }): number {
+export function expectedLostTogether({
+	stripes,
+	units,
+	needed,
+	part,
+}: {
+	stripes: number;
+	units: number;
+	needed: number;
+	part: number;
+}): number {
 	/** By the number of working units so far. */
 	let chances: number[] = Array.from({ length: units + 1 }, (_, alive) => (alive === 0 ? 1 : 0));
 	for (let unit = 0; unit < units; unit++)
-		chances = chances.map((chance, alive) => chance * part + (alive > 0 ? (chances[alive - 1] as number) * (1 - part) : 0));
+		chances = chances.map(
+			(chance, alive) => chance * part + (alive > 0 ? (chances[alive - 1] as number) * (1 - part) : 0),
+		);
 	return stripes * chances.slice(0, needed).reduce((sum, chance) => sum + chance, 0);
 }
 

@@ -1,6 +1,6 @@
 /**
- * Places all units when a cluster starts for the first time: asks each node for its drives, distributes the units, and waits
- * until all are stored. The coordinator does nothing else during this time.
+ * Places all units when a cluster starts for the first time: asks each node for its drives, distributes the units, and
+ * waits until all are stored. The coordinator does nothing else during this time.
  */
 import type { NodeContext, PlainValue, Task } from "../../core/node-api.ts";
 import type { CoordinatorConfig } from "./config.ts";
@@ -63,7 +63,12 @@ function* layOut(ctx: NodeContext, { code }: CoordinatorConfig, state: Coordinat
 	for (const signal of done) yield* signal.wait();
 }
 
-function* fill(ctx: NodeContext, state: CoordinatorState, member: number, unitsOf: readonly (readonly number[])[]): Task {
+function* fill(
+	ctx: NodeContext,
+	state: CoordinatorState,
+	member: number,
+	unitsOf: readonly (readonly number[])[],
+): Task {
 	const { name, drives, spares } = memberAt(state, member);
 	const driveCount = drives - spares;
 	let piece: [number, readonly number[]][] = [];

@@ -26,7 +26,8 @@ function lossFold(cluster: ClusterView): InvariantFold {
 		end() {
 			if (lost === 0 || first === null) return null;
 			const examples = first.stripes.slice(0, 3).join(", ");
-			const begun = first.count === 1 ? `the first one was ${examples}` : `the first ${first.count} include ${examples}`;
+			const begun =
+				first.count === 1 ? `the first one was ${examples}` : `the first ${first.count} include ${examples}`;
 			return `${formatCount(lost, "stripe is", "stripes are")} lost at the end; ${begun}: ${first.why}`;
 		},
 	};

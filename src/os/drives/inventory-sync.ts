@@ -1,7 +1,7 @@
 /**
- * Compares the reports of nodes with the coordinator's map: which nodes answer, which drives failed or were replaced, and
- * where units are. It orders no repairs; it only tells its listener which units are missing or found. Pure except for the
- * clock.
+ * Compares the reports of nodes with the coordinator's map: which nodes answer, which drives failed or were replaced,
+ * and where units are. It orders no repairs; it only tells its listener which units are missing or found. Pure except
+ * for the clock.
  */
 import type { NodeContext } from "../../core/node-api.ts";
 import { type CoordinatorState, memberAt } from "./coordinator-state.ts";
@@ -74,10 +74,15 @@ export class InventorySync {
 		}
 	}
 
-	/** Compares a report with the map: records found units, deletes those that were restored elsewhere, and finds missing ones. */
+	/**
+	 * Compares a report with the map: records found units, deletes those that were restored elsewhere, and finds missing
+	 * ones.
+	 */
 	#compare(member: number, { drives, isFirst }: ReportBody): void {
 		const { fleet, ledger } = this.#state;
-		const expected = isFirst ? this.#expectedOf(member) : (this.#state.expected.get(member) ?? new Map<number, Set<number>>());
+		const expected = isFirst
+			? this.#expectedOf(member)
+			: (this.#state.expected.get(member) ?? new Map<number, Set<number>>());
 		this.#state.expected.set(member, expected);
 		const surplus: number[] = [];
 		const missing: number[] = [];

@@ -1,7 +1,7 @@
 /**
- * The size of a unit in messages. A unit has many gigabytes and is transferred in a few messages of a few thousand bytes:
- * one byte of a message stands for `megabytesPerByte` of the unit. A lab scales the bandwidth of its links by the same
- * factor. Pure.
+ * The size of a unit in messages. A unit has many gigabytes and is transferred in a few messages of a few thousand
+ * bytes: one byte of a message stands for `megabytesPerByte` of the unit. A lab scales the bandwidth of its links by
+ * the same factor. Pure.
  */
 
 export interface UnitWeight {

@@ -22,12 +22,23 @@ function chooserOf(seed: number): Chooser {
 	};
 }
 
-function members(shape: { readonly regions: number; readonly racks: number; readonly machines: number; readonly drives: number }): Member[] {
+function members(shape: {
+	readonly regions: number;
+	readonly racks: number;
+	readonly machines: number;
+	readonly drives: number;
+}): Member[] {
 	const list: Member[] = [];
 	for (let region = 0; region < shape.regions; region++)
 		for (let rack = 0; rack < shape.racks; rack++)
 			for (let machine = 0; machine < shape.machines; machine++)
-				list.push({ name: `m${region}-${rack}-${machine}`, region: `r${region}`, rack: `${rack}`, drives: shape.drives, spares: 0 });
+				list.push({
+					name: `m${region}-${rack}-${machine}`,
+					region: `r${region}`,
+					rack: `${rack}`,
+					drives: shape.drives,
+					spares: 0,
+				});
 	return list;
 }
 
@@ -50,7 +61,8 @@ describe.each([
 	};
 
 	test("copies are in different regions, and nine units in nine racks, at most two per region", () => {
-		for (const drives of placed(fleetOf("region"), 3)) expect(different(placeOf(fleetOf("region"), drives, "region"))).toBe(3);
+		for (const drives of placed(fleetOf("region"), 3))
+			expect(different(placeOf(fleetOf("region"), drives, "region"))).toBe(3);
 		for (const drives of placed(fleetOf("region"), 9)) {
 			const regions = placeOf(fleetOf("region"), drives, "region");
 			expect(different(placeOf(fleetOf("region"), drives, "rack"))).toBe(9);
@@ -82,7 +94,8 @@ describe.each([
 test("a full cluster has no space for another stripe", () => {
 	const fleet = fleetOf("region", { regions: 3, racks: 1, machines: 1, drives: 2 }, 1);
 	const placement = randomPlacement(fleet, 3, chooserOf(1));
-	for (let stripe = 0; stripe < 2; stripe++) for (const drive of placement.place() as readonly number[]) fleet.loaded(drive, 1);
+	for (let stripe = 0; stripe < 2; stripe++)
+		for (const drive of placement.place() as readonly number[]) fleet.loaded(drive, 1);
 	expect(placement.place()).toBeNull();
 	expect(placement.replace([])).toBe(-1);
 });
@@ -99,7 +112,8 @@ describe("copysets", () => {
 			const key = (placement.place() as readonly number[]).join();
 			seen.set(key, (seen.get(key) ?? 0) + 1);
 		}
-		for (const drive of [...seen.keys()].flatMap((key) => key.split(",").map(Number))) inSets.set(drive, (inSets.get(drive) ?? 0) + 1);
+		for (const drive of [...seen.keys()].flatMap((key) => key.split(",").map(Number)))
+			inSets.set(drive, (inSets.get(drive) ?? 0) + 1);
 		expect(Math.max(...inSets.values())).toBeLessThanOrEqual(4);
 		expect(seen.size).toBe(placement.sets);
 		expect(new Set(seen.values())).toEqual(new Set([5]));
@@ -126,7 +140,8 @@ function lossesOf(
 		const fleet = fleetOf("region", { regions: 3, racks: 2, machines: 5, drives: 10 });
 		const placement = placementOf(fleet, chooser);
 		const where = Array.from({ length: stripes }, () => placement.place() as readonly number[]);
-		for (let drive = 0; drive < fleet.count; drive++) if (chooser.below(1_000_000) < part * 1_000_000) fleet.kill(drive);
+		for (let drive = 0; drive < fleet.count; drive++)
+			if (chooser.below(1_000_000) < part * 1_000_000) fleet.kill(drive);
 		return where.filter((drives) => drives.every((drive) => fleet.isDead(drive))).length;
 	});
 }
@@ -160,7 +175,8 @@ describe("the map of units", () => {
 		expect([map.lostStripes, map.isLost(0), map.missingUnit(0)]).toEqual([2, true, 0]);
 		expect(map.unitsOf(0)).toEqual([1, 2, 3, 6, 7]);
 		expect(map.unitsOn((drive) => drive < 103)).toEqual([1, 2]);
-		for (let drive = 100; drive < 110; drive++) expect(map.unitsOnDrive(drive)).toEqual(map.unitsOn((holder) => holder === drive));
+		for (let drive = 100; drive < 110; drive++)
+			expect(map.unitsOnDrive(drive)).toEqual(map.unitsOn((holder) => holder === drive));
 	});
 });
 

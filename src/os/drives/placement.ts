@@ -1,7 +1,7 @@
 /**
- * Chooses the drives for the units of a stripe. With random placement, each stripe has its own drives, so almost any few
- * drives that fail together contain all units of some stripe. With copysets, drives are divided into sets once, and a
- * stripe is stored within one set. Data is lost only if a whole set fails: rarely, but then much of it. Pure.
+ * Chooses the drives for the units of a stripe. With random placement, each stripe has its own drives, so almost any
+ * few drives that fail together contain all units of some stripe. With copysets, drives are divided into sets once, and
+ * a stripe is stored within one set. Data is lost only if a whole set fails: rarely, but then much of it. Pure.
  *
  * @source Cidon, Rumble, Stutsman, Katti, Ousterhout, Rosenblum: Copysets: Reducing the Frequency of Data Loss in Cloud
  * Storage (USENIX ATC 2013), section 4
@@ -36,10 +36,16 @@ export function randomPlacement(fleet: DriveInventory, units: number, chooser: C
 /** Maximum number of stored replacements, enough for the sets of any lab. */
 const replacementsMax = 100_000;
 
-export function copysetPlacement(fleet: DriveInventory, units: number, permutations: number, chooser: Chooser): Placement {
+export function copysetPlacement(
+	fleet: DriveInventory,
+	units: number,
+	permutations: number,
+	chooser: Chooser,
+): Placement {
 	const sets = Array.from({ length: permutations }, () => deal(fleet, units, chooser)).flat();
 	/**
-	 * Replacements by the remaining drives of a set. All stripes of a set get the same one, so that no new set is created.
+	 * Replacements by the remaining drives of a set. All stripes of a set get the same one, so that no new set is
+	 * created.
 	 */
 	const replacements = new Map<string, number>();
 	let next = 0;
@@ -65,13 +71,15 @@ export function copysetPlacement(fleet: DriveInventory, units: number, permutati
 }
 
 /**
- * Divides the drives into sets once; some drives can be left over. For the last sets there are few nodes to choose from. A
- * set that is less spread than the first one is not used.
+ * Divides the drives into sets once; some drives can be left over. For the last sets there are few nodes to choose
+ * from. A set that is less spread than the first one is not used.
  */
 function deal(fleet: DriveInventory, units: number, chooser: Chooser): number[][] {
 	const left = fleet.members.map(({ drives }, member) =>
 		shuffled(
-			Array.from({ length: drives }, (_, drive) => fleet.driveAt(member, drive)).filter((drive) => fleet.hasRoom(drive)),
+			Array.from({ length: drives }, (_, drive) => fleet.driveAt(member, drive)).filter((drive) =>
+				fleet.hasRoom(drive),
+			),
 			chooser,
 		),
 	);

@@ -1,6 +1,6 @@
 /**
- * The messages between the coordinator and the nodes with drives. The number of a unit is the number of its stripe times
- * the units per stripe, plus its index in the stripe. The drives of a node are numbered from 0.
+ * The messages between the coordinator and the nodes with drives. The number of a unit is the number of its stripe
+ * times the units per stripe, plus its index in the stripe. The drives of a node are numbered from 0.
  */
 import type { PartsOf } from "../../shared/plan/body-shape.ts";
 
@@ -59,7 +59,11 @@ export type DescribeReply = { readonly rack: string; readonly drives: number; re
 export type DriveUnits = readonly (readonly [drive: number, units: readonly number[]])[];
 export const driveUnitsParts: PartsOf<DriveUnits[number]> = ["drive", "units"];
 /** `fitted`: working spares in service; `making`: units that are being restored. */
-export type HeartbeatBody = { readonly dead: readonly number[]; readonly fitted: readonly number[]; readonly making: readonly number[] };
+export type HeartbeatBody = {
+	readonly dead: readonly number[];
+	readonly fitted: readonly number[];
+	readonly making: readonly number[];
+};
 /** Without failed drives. `isLast`: the report is complete. `life`: number of starts of the node. */
 export type ReportBody = {
 	readonly drives: DriveUnits;
@@ -77,7 +81,13 @@ export type FetchBody = { readonly unit: number; readonly drive: number; readonl
 /** `data` has the size of the piece, not its content. */
 export type FetchReply = { readonly ok: true; readonly data: Uint8Array } | { readonly ok: false };
 /** `deaf`: nodes that did not send the requested units. */
-export type RebuiltBody = { readonly unit: number; readonly drive: number; readonly ok: boolean; readonly gigabytes: number; readonly deaf: readonly string[] };
+export type RebuiltBody = {
+	readonly unit: number;
+	readonly drive: number;
+	readonly ok: boolean;
+	readonly gigabytes: number;
+	readonly deaf: readonly string[];
+};
 export type DropBody = { readonly units: readonly number[] };
 
 /** Maximum number of numbers in a message; far below the size limit. */

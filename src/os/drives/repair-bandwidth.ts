@@ -4,7 +4,10 @@ export class RepairBandwidth {
 	readonly pieceUs: number;
 	#busyUntilUs = 0;
 
-	constructor({ megabytesPerSecond, pieceGigabytes }: { readonly megabytesPerSecond: number; readonly pieceGigabytes: number }) {
+	constructor({
+		megabytesPerSecond,
+		pieceGigabytes,
+	}: { readonly megabytesPerSecond: number; readonly pieceGigabytes: number }) {
 		this.pieceUs = Math.ceil((pieceGigabytes * 1_000 * 1_000_000) / megabytesPerSecond);
 	}
 

@@ -1,6 +1,6 @@
 /**
- * Stripes that need a repair. Those that can lose the fewest further units come first, then the one that was found first.
- * If a waiting stripe becomes more urgent, it is also queued at the new level, and taken once. Pure.
+ * Stripes that need a repair. Those that can lose the fewest further units come first, then the one that was found
+ * first. If a waiting stripe becomes more urgent, it is also queued at the new level, and taken once. Pure.
  */
 import { Fifo } from "../common/fifo.ts";
 

@@ -1,6 +1,6 @@
 /**
- * Orders the repair of units. The most urgent stripes come first, and each node gets as many orders as it can process at a
- * time. An order is given again if its node crashed or no longer reports it.
+ * Orders the repair of units. The most urgent stripes come first, and each node gets as many orders as it can process
+ * at a time. An order is given again if its node crashed or no longer reports it.
  */
 import type { NodeContext } from "../../core/node-api.ts";
 import type { CoordinatorConfig } from "./config.ts";
@@ -66,7 +66,11 @@ export class Repairs {
 	}
 
 	/** @param recordPlace records a drive for a unit that was missing */
-	answered(member: number, { unit, drive: number, ok }: RebuiltBody, recordPlace: (unit: number, drive: number) => void): void {
+	answered(
+		member: number,
+		{ unit, drive: number, ok }: RebuiltBody,
+		recordPlace: (unit: number, drive: number) => void,
+	): void {
 		const { fleet, ledger } = this.#state;
 		const drive = fleet.driveAt(member, number);
 		const isOrdered = this.#orders.get(unit)?.drive === drive;
@@ -77,7 +81,8 @@ export class Repairs {
 		}
 		const isWanted = ok && ledger.map.holderOf(unit) < 0 && !fleet.isDead(drive) && !fleet.isSilent(member);
 		if (isWanted) recordPlace(unit, drive);
-		else if (ok && ledger.map.isWhole(stripe)) this.#ctx.send(memberAt(this.#state, member).name, messages.drop, { units: [unit] });
+		else if (ok && ledger.map.isWhole(stripe))
+			this.#ctx.send(memberAt(this.#state, member).name, messages.drop, { units: [unit] });
 		if (isOrdered) ledger.release(stripe, !isWanted);
 	}
 
@@ -87,7 +92,8 @@ export class Repairs {
 	}
 
 	giveUpAt(member: number): void {
-		for (const [unit, order] of this.#orders) if (this.#state.fleet.memberOf(order.drive) === member) this.#giveUp(unit, order);
+		for (const [unit, order] of this.#orders)
+			if (this.#state.fleet.memberOf(order.drive) === member) this.#giveUp(unit, order);
 	}
 
 	#giveUp(unit: number, { drive }: Repair): void {

@@ -66,7 +66,8 @@ export class SpareDrives {
 	/** Spares that have not failed, used or not. */
 	#living(): number[] {
 		const living: number[] = [];
-		for (let drive = this.#driveCount; drive < this.#ctx.drives.length; drive++) if (!this.#drive(drive).isDead) living.push(drive);
+		for (let drive = this.#driveCount; drive < this.#ctx.drives.length; drive++)
+			if (!this.#drive(drive).isDead) living.push(drive);
 		return living;
 	}
 

@@ -32,7 +32,13 @@ export class Statements {
 
 	laidOut({ units, needed }: RedundancyScheme): void {
 		const { fleet, ledger, placement } = this.#state;
-		this.#ctx.fact(stripesPlaced, { drives: fleet.bayCount, stripes: ledger.map.stripes, units, needed, sets: placement.sets });
+		this.#ctx.fact(stripesPlaced, {
+			drives: fleet.bayCount,
+			stripes: ledger.map.stripes,
+			units,
+			needed,
+			sets: placement.sets,
+		});
 	}
 
 	loss(stripes: readonly number[], count: number, why: string): void {

@@ -1,6 +1,6 @@
 /**
- * Which drive stores which unit, as far as the coordinator knows. A unit without a drive is missing. A stripe with fewer
- * units than needed is lost. Pure; uses only a few bytes per unit, because there are hundreds of thousands.
+ * Which drive stores which unit, as far as the coordinator knows. A unit without a drive is missing. A stripe with
+ * fewer units than needed is lost. Pure; uses only a few bytes per unit, because there are hundreds of thousands.
  */
 import type { RedundancyScheme } from "./redundancy.ts";
 
@@ -84,7 +84,8 @@ export class UnitMap {
 	/** Units on one drive, in ascending order. Much faster than `unitsOn`. */
 	unitsOnDrive(drive: number): number[] {
 		const units: number[] = [];
-		for (let unit = this.#holder.indexOf(drive); unit >= 0; unit = this.#holder.indexOf(drive, unit + 1)) units.push(unit);
+		for (let unit = this.#holder.indexOf(drive); unit >= 0; unit = this.#holder.indexOf(drive, unit + 1))
+			units.push(unit);
 		return units;
 	}
 

@@ -46,11 +46,15 @@ describe("by the buffer alone", () => {
 	});
 
 	test("the result is always valid, and a fuller buffer never gives a lower rendition", () => {
-		const falling = fc.uniqueArray(fc.integer({ min: 1, max: 10_000 }), { minLength: 1, maxLength: 5 }).map((list) => list.sort((a, b) => b - a));
+		const falling = fc
+			.uniqueArray(fc.integer({ min: 1, max: 10_000 }), { minLength: 1, maxLength: 5 })
+			.map((list) => list.sort((a, b) => b - a));
 		fc.assert(
 			fc.property(falling, fc.nat(5), fc.nat(10 * second), fc.nat(10 * second), (list, previous, oneUs, otherUs) => {
 				const before = (previous % (list.length + 1)) - 1;
-				const [less, more] = [Math.min(oneUs, otherUs), Math.max(oneUs, otherUs)].map((us) => nextRendition(list, before, us, map)) as [number, number];
+				const [less, more] = [Math.min(oneUs, otherUs), Math.max(oneUs, otherUs)].map((us) =>
+					nextRendition(list, before, us, map),
+				) as [number, number];
 				return less >= 0 && less < list.length && more >= 0 && more <= less;
 			}),
 			{ seed: 7, numRuns: 2_000 },

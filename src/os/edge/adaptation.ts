@@ -1,7 +1,8 @@
 /**
  * Chooses the next rendition of a film from the level of the buffer alone: a full buffer shows that the link is fast
- * enough, an empty one that it is not. The speed of the link is not estimated. Between the two limits the bit rate follows
- * the buffer. It changes only when the allowed rate reaches another rendition, so that it does not change too often. Pure.
+ * enough, an empty one that it is not. The speed of the link is not estimated. Between the two limits the bit rate
+ * follows the buffer. It changes only when the allowed rate reaches another rendition, so that it does not change too
+ * often. Pure.
  *
  * @source Huang, Johari, McKeown, Trunnell, Watson: A Buffer-Based Approach to Rate Adaptation: Evidence from a Large
  * Video Streaming Service (SIGCOMM 2014), section 4, figure 6 and algorithm 1 (BBA-0)
@@ -27,7 +28,12 @@ export function bufferMapOf(bufferUs: number): BufferMap {
  * @param previous the last rendition, -1 before the first segment
  * @returns the rendition to load
  */
-export function nextRendition(rates: readonly number[], previous: number, bufferedUs: number, { reservoirUs, fullUs }: BufferMap): number {
+export function nextRendition(
+	rates: readonly number[],
+	previous: number,
+	bufferedUs: number,
+	{ reservoirUs, fullUs }: BufferMap,
+): number {
 	const [best, poorest] = [0, rates.length - 1];
 	if (bufferedUs <= reservoirUs) return poorest;
 	if (bufferedUs >= fullUs) return best;

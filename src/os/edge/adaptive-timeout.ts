@@ -1,9 +1,10 @@
 /**
- * How long a player waits for a server. It starts with the setting of the lab. A server behind a full link is slow but not
- * dead, and repeated requests would only add load. So the timeout follows the duration of the answers, and grows with each
- * timeout after the second. Pure.
+ * How long a player waits for a server. It starts with the setting of the lab. A server behind a full link is slow but
+ * not dead, and repeated requests would only add load. So the timeout follows the duration of the answers, and grows
+ * with each timeout after the second. Pure.
  *
- * @source RFC 6298, Computing TCP's Retransmission Timer: sections 2 (it follows what is measured) and 5.5 (it backs off)
+ * @source RFC 6298, Computing TCP's Retransmission Timer: sections 2 (it follows what is measured) and 5.5 (it backs
+ * off)
  */
 
 /** Maximum timeout, as a multiple of the setting. */

@@ -45,7 +45,13 @@ const settings = [
 		default: {},
 		defaultText: "only movie",
 	},
-	{ key: "start", label: "Start after", help: "The time until the first viewer can begin.", type: { kind: "duration", from: "0us", to: "1h" }, default: "0us" },
+	{
+		key: "start",
+		label: "Start after",
+		help: "The time until the first viewer can begin.",
+		type: { kind: "duration", from: "0us", to: "1h" },
+		default: "0us",
+	},
 	{
 		key: "arrive",
 		label: "Arrive within",

@@ -49,7 +49,14 @@ class NaiveCache {
 			const first = this.#entries.reduce((worst, entry) => (this.#goesBefore(entry, worst) ? entry : worst));
 			this.#entries = this.#entries.filter((candidate) => candidate !== first);
 		}
-		this.#entries.push({ key, size, staleUs: nowUs + this.#freshUs, cameAt: this.#clock, usedAt: this.#clock, uses: 1 });
+		this.#entries.push({
+			key,
+			size,
+			staleUs: nowUs + this.#freshUs,
+			cameAt: this.#clock,
+			usedAt: this.#clock,
+			uses: 1,
+		});
 	}
 
 	get bytes(): number {
@@ -69,29 +76,39 @@ class NaiveCache {
 
 type Act = { readonly do: "get" | "put"; readonly key: number; readonly size: number; readonly passUs: number };
 const acts: fc.Arbitrary<Act[]> = fc.array(
-	fc.record({ do: fc.constantFrom("get", "put"), key: fc.nat(9), size: fc.integer({ min: 1, max: 60 }), passUs: fc.nat(20) }),
+	fc.record({
+		do: fc.constantFrom("get", "put"),
+		key: fc.nat(9),
+		size: fc.integer({ min: 1, max: 60 }),
+		passUs: fc.nat(20),
+	}),
 	{ maxLength: 120 },
 );
 
 describe.each(cachePolicies)("%s", (policy) => {
 	test("has the same content as the simple implementation, for any operations", () => {
 		fc.assert(
-			fc.property(acts, fc.integer({ min: 40, max: 200 }), fc.integer({ min: 50, max: 2_000 }), (list, capacityBytes, freshUs) => {
-				const cache = new Cache({ policy, capacityBytes, freshUs });
-				const naive = new NaiveCache(policy, capacityBytes, freshUs);
-				let nowUs = 0;
-				for (const { do: act, key, size, passUs } of list) {
-					nowUs += passUs;
-					if (act === "get") expect(cache.get(`k${key}`, nowUs) !== undefined).toBe(naive.get(`k${key}`, nowUs));
-					else {
-						cache.put(`k${key}`, bytes(size), nowUs);
-						naive.put(`k${key}`, size, nowUs);
+			fc.property(
+				acts,
+				fc.integer({ min: 40, max: 200 }),
+				fc.integer({ min: 50, max: 2_000 }),
+				(list, capacityBytes, freshUs) => {
+					const cache = new Cache({ policy, capacityBytes, freshUs });
+					const naive = new NaiveCache(policy, capacityBytes, freshUs);
+					let nowUs = 0;
+					for (const { do: act, key, size, passUs } of list) {
+						nowUs += passUs;
+						if (act === "get") expect(cache.get(`k${key}`, nowUs) !== undefined).toBe(naive.get(`k${key}`, nowUs));
+						else {
+							cache.put(`k${key}`, bytes(size), nowUs);
+							naive.put(`k${key}`, size, nowUs);
+						}
+						expect([...cache.keys()].sort()).toEqual(naive.keys().sort());
+						expect(cache.bytes).toBe(naive.bytes);
+						expect(cache.bytes).toBeLessThanOrEqual(capacityBytes);
 					}
-					expect([...cache.keys()].sort()).toEqual(naive.keys().sort());
-					expect(cache.bytes).toBe(naive.bytes);
-					expect(cache.bytes).toBeLessThanOrEqual(capacityBytes);
-				}
-			}),
+				},
+			),
 			{ seed: 11, numRuns: 400 },
 		);
 	});
@@ -141,7 +158,10 @@ function drawer(ratios: readonly number[], seed: number): () => number {
 }
 
 /** Ratio of hits for data of equal size, after the cache is full. */
-function hitRatio(policy: CachePolicy, { room, draw, requests }: { readonly room: number; readonly draw: () => number; readonly requests: number }): number {
+function hitRatio(
+	policy: CachePolicy,
+	{ room, draw, requests }: { readonly room: number; readonly draw: () => number; readonly requests: number },
+): number {
 	const cache = new Cache({ policy, capacityBytes: room, freshUs: undefined });
 	let hits = 0;
 	for (let request = 0; request < 2 * requests; request++) {
@@ -178,7 +198,9 @@ describe("the hit ratio for 1,000 entries with the popularity of films", () => {
 		[300, 1],
 	])("with %i entries, exponent %d and lru agrees with the theory, within 0.01", (room, exponent) => {
 		const ratios = zipfRatios(things, exponent);
-		expect(Math.abs(hitRatio("lru", { room, draw: drawer(ratios, 1), requests }) - cheRatio(ratios, room))).toBeLessThan(0.01);
+		expect(
+			Math.abs(hitRatio("lru", { room, draw: drawer(ratios, 1), requests }) - cheRatio(ratios, room)),
+		).toBeLessThan(0.01);
 	});
 
 	test("with lfu is close to the optimum, and higher than with lru", () => {
@@ -198,6 +220,7 @@ describe("the hit ratio for 1,000 entries with the popularity of films", () => {
 			philox.draw(7, ++draws, 0, 0);
 			return wordToIntBelow(philox.w0, 200);
 		};
-		for (const policy of cachePolicies) expect(Math.abs(hitRatio(policy, { room: 50, draw, requests: 40_000 }) - 0.25)).toBeLessThan(0.01);
+		for (const policy of cachePolicies)
+			expect(Math.abs(hitRatio(policy, { room: 50, draw, requests: 40_000 }) - 0.25)).toBeLessThan(0.01);
 	});
 });

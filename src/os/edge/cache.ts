@@ -166,7 +166,12 @@ export class Cache {
 			this.#drop(this.#order.first() as Entry);
 			this.#evicted++;
 		}
-		const entry: Entry = { key, data, staleUs: freshUs === undefined ? Number.POSITIVE_INFINITY : nowUs + freshUs, uses: 1 };
+		const entry: Entry = {
+			key,
+			data,
+			staleUs: freshUs === undefined ? Number.POSITIVE_INFINITY : nowUs + freshUs,
+			uses: 1,
+		};
 		this.#entries.set(key, entry);
 		this.#order.add(entry);
 		this.#bytes += bytes;

@@ -18,7 +18,12 @@ export type Resolution = { readonly addresses: readonly string[]; readonly ttlUs
 export function isResolution(value: unknown): value is Resolution {
 	if (typeof value !== "object" || value === null) return false;
 	const { addresses, ttlUs } = value as { readonly [field: string]: PlainValue | undefined };
-	return Array.isArray(addresses) && addresses.every((address) => typeof address === "string") && Number.isSafeInteger(ttlUs) && (ttlUs as number) >= 0;
+	return (
+		Array.isArray(addresses) &&
+		addresses.every((address) => typeof address === "string") &&
+		Number.isSafeInteger(ttlUs) &&
+		(ttlUs as number) >= 0
+	);
 }
 
 /** Answered by every available server. */
@@ -28,7 +33,8 @@ export const healthPath = "/health";
 export type FilmPath = { readonly film: string; readonly part: "manifest" | number; readonly rendition: number };
 
 export const manifestPath = (film: string): string => `/${film}/manifest`;
-export const segmentPath = (film: string, segment: number, rendition: number): string => `/${film}/${segment}${rendition === 0 ? "" : `/${rendition}`}`;
+export const segmentPath = (film: string, segment: number, rendition: number): string =>
+	`/${film}/${segment}${rendition === 0 ? "" : `/${rendition}`}`;
 
 /** @returns undefined if the path is not one of a film */
 export function parseFilmPath(path: string): FilmPath | undefined {
@@ -38,8 +44,14 @@ export function parseFilmPath(path: string): FilmPath | undefined {
 	return { film, part: segment === undefined ? "manifest" : Number(segment), rendition: Number(rendition) };
 }
 
-/** The servers that an answer has passed and their times, the farthest last (the idea of the Server-Timing field, W3C). */
-export type Hop = { readonly at: string; readonly did: "hit" | "stale" | "miss" | "joined" | "read"; readonly us: number };
+/**
+ * The servers that an answer has passed and their times, the farthest last (the idea of the Server-Timing field, W3C).
+ */
+export type Hop = {
+	readonly at: string;
+	readonly did: "hit" | "stale" | "miss" | "joined" | "read";
+	readonly us: number;
+};
 
 /** Content of an answer. The manifest is `data` too, encoded. */
 export type FilmContent = { readonly data: Uint8Array; readonly hops: readonly Hop[] };

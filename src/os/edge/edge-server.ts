@@ -1,8 +1,17 @@
 /**
- * A cache server near the viewers. It returns cached data at once. It loads other data from the origin, with one request
- * for all viewers that wait for it. The cache is in memory and empty after a crash.
+ * A cache server near the viewers. It returns cached data at once. It loads other data from the origin, with one
+ * request for all viewers that wait for it. The cache is in memory and empty after a crash.
  */
-import type { Inspection, Message, NodeContext, PlainValue, Service, ServiceDefinition, Signal, Task } from "../../core/node-api.ts";
+import type {
+	Inspection,
+	Message,
+	NodeContext,
+	PlainValue,
+	Service,
+	ServiceDefinition,
+	Signal,
+	Task,
+} from "../../core/node-api.ts";
 import type { FactValue } from "../../shared/fact.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { readSettings } from "../common/config/read-settings.ts";
@@ -52,7 +61,12 @@ const settings = [
 		type: {
 			kind: "choice",
 			choices: ["lru", "lfu", "ttl", "off"],
-			labels: { lru: "the least recently used", lfu: "the least frequently used", ttl: "what expires first", off: "no cache" },
+			labels: {
+				lru: "the least recently used",
+				lfu: "the least frequently used",
+				ttl: "what expires first",
+				off: "no cache",
+			},
 		},
 		default: "lru",
 		isBasic: true,
@@ -97,11 +111,21 @@ const settings = [
 		key: "coalesce",
 		label: "Coalesce requests",
 		help: "Whether viewers share a request to the origin.",
-		type: { kind: "choice", choices: ["on", "off"], labels: { off: "each viewer causes a request, even for a segment that is already being loaded" } },
+		type: {
+			kind: "choice",
+			choices: ["on", "off"],
+			labels: { off: "each viewer causes a request, even for a segment that is already being loaded" },
+		},
 		default: "on",
 		isBasic: true,
 	},
-	{ key: "work", label: "CPU time", help: "The CPU time of one request.", type: { kind: "duration", from: "1us", to: "1min" }, default: "300us" },
+	{
+		key: "work",
+		label: "CPU time",
+		help: "The CPU time of one request.",
+		type: { kind: "duration", from: "1us", to: "1min" },
+		default: "300us",
+	},
 	{
 		key: "originTimeout",
 		label: "Origin timeout",
@@ -129,7 +153,8 @@ function configure(config: PlainValue): EdgeConfig {
 	const { values, refuse } = readSettings("edge", settings, config);
 	const policy = values.cache;
 	const freshUs = values.freshFor ?? (policy === "ttl" ? ttlFreshUs : undefined);
-	if (values.serveStale !== "off" && (policy === "off" || freshUs === undefined)) refuse("serveStale", "off unless there is a cache with freshFor");
+	if (values.serveStale !== "off" && (policy === "off" || freshUs === undefined))
+		refuse("serveStale", "off unless there is a cache with freshFor");
 	return {
 		policy: policy === "off" ? undefined : policy,
 		capacityBytes: values.capacityBytes,
@@ -170,7 +195,10 @@ class Edge {
 		this.#origins = ctx.peers.filter(({ services }) => services.includes(originServiceName)).map(({ name }) => name);
 		if (this.#origins.length === 0) throw new Error("edge: no other node of this lab runs the origin");
 		const { policy, capacityBytes, freshUs, serveStale, staleUs } = config;
-		this.#cache = policy === undefined ? undefined : new Cache({ policy, capacityBytes, freshUs, keepStaleUs: serveStale === "off" ? 0 : staleUs });
+		this.#cache =
+			policy === undefined
+				? undefined
+				: new Cache({ policy, capacityBytes, freshUs, keepStaleUs: serveStale === "off" ? 0 : staleUs });
 	}
 
 	boot(): void {
@@ -183,7 +211,8 @@ class Edge {
 		const request = message.body;
 		if (!isHttpRequest(request)) return this.#ctx.reply(message, { status: 400 } satisfies HttpResponse);
 		if (request.path === healthPath) return this.#ctx.reply(message, { status: 200 } satisfies HttpResponse);
-		if (parseFilmPath(request.path) === undefined) return this.#ctx.reply(message, { status: 404 } satisfies HttpResponse);
+		if (parseFilmPath(request.path) === undefined)
+			return this.#ctx.reply(message, { status: 404 } satisfies HttpResponse);
 		if (this.#working >= this.#config.requestsMax) {
 			this.#tally.refused++;
 			return this.#ctx.reply(message, { status: 503, retryAfterUs } satisfies HttpResponse);
@@ -197,7 +226,10 @@ class Edge {
 		this.#working--;
 		if (fetched.content === null) this.#tally.failed++;
 		span.finish(fetched.content === null ? "error" : "ok", { path: request.path, did });
-		this.#ctx.reply(message, this.#responseFor(fetched, { at: this.#ctx.self.name, did, us: this.#ctx.monoUs() - startedUs }, cpuUs));
+		this.#ctx.reply(
+			message,
+			this.#responseFor(fetched, { at: this.#ctx.self.name, did, us: this.#ctx.monoUs() - startedUs }, cpuUs),
+		);
 	}
 
 	#responseFor({ status, content }: Fetched, hop: Hop, cpuUs: number): HttpResponse {
@@ -251,7 +283,12 @@ class Edge {
 		for (let tried = 0; tried < originTries; tried++) {
 			if (tried > 0) yield* this.#ctx.sleep(pauseUs, fetchTimer);
 			const origin = this.#origins[tried % this.#origins.length] as string;
-			const result = yield* this.#ctx.call<HttpResponse>(origin, requestMessage, { visitor: 0, path }, { timeoutUs: originTimeoutUs });
+			const result = yield* this.#ctx.call<HttpResponse>(
+				origin,
+				requestMessage,
+				{ visitor: 0, path },
+				{ timeoutUs: originTimeoutUs },
+			);
 			if (!result.ok || !isHttpResponse(result.body)) continue;
 			status = result.body.status;
 			const { content } = result.body;
@@ -285,7 +322,16 @@ class Edge {
 		const { hits, misses, joined } = this.#tally;
 		const cache = this.#cache;
 		const { policy = "off", capacityBytes } = this.#config;
-		return { policy, capacityBytes, bytes: cache?.bytes ?? 0, things: cache?.size ?? 0, evicted: cache?.evicted ?? 0, hits, misses, joined };
+		return {
+			policy,
+			capacityBytes,
+			bytes: cache?.bytes ?? 0,
+			things: cache?.size ?? 0,
+			evicted: cache?.evicted ?? 0,
+			hits,
+			misses,
+			joined,
+		};
 	}
 
 	inspect(): Inspection {
@@ -296,7 +342,8 @@ class Edge {
 export const edgeDefinition: ServiceDefinition = {
 	name: "edge",
 	version: 1,
-	summary: "Caches what viewers request. If something is missing, it sends one request to the origin for all waiting viewers.",
+	summary:
+		"Caches what viewers request. If something is missing, it sends one request to the origin for all waiting viewers.",
 	names: [requestMessage, healthMessage, fetchTimer, reportTimer, serveSpan, fetchSpan, cacheStated],
 	errorReplies: httpErrorReplies,
 	settings,

@@ -12,7 +12,12 @@ import { edgeDefinition } from "./edge-server.ts";
 import { originDefinition } from "./origin.ts";
 
 const second = 1_000_000;
-type Answer = { readonly status: number; readonly did: string; readonly hops: number; readonly data: Uint8Array | null };
+type Answer = {
+	readonly status: number;
+	readonly did: string;
+	readonly hops: number;
+	readonly data: Uint8Array | null;
+};
 
 interface World {
 	readonly edge?: { readonly [key: string]: PlainValue };
@@ -26,10 +31,20 @@ interface World {
 function run({ edge = {}, origin = {}, originDisk, story = [], untilUs = 10 * second, script }: World) {
 	const viewer = service("viewer", [requestMessage, "viewer.pause"], (ctx) => {
 		function* get(path: string): Task<Answer> {
-			const result = yield* ctx.call<HttpResponse>("edge", requestMessage, { visitor: 1, path }, { timeoutUs: 5 * second });
+			const result = yield* ctx.call<HttpResponse>(
+				"edge",
+				requestMessage,
+				{ visitor: 1, path },
+				{ timeoutUs: 5 * second },
+			);
 			if (!result.ok) return { status: 0, did: "", hops: 0, data: null };
 			const content = result.body.content as FilmContent | undefined;
-			return { status: result.body.status, did: content?.hops[0]?.did ?? "", hops: content?.hops.length ?? 0, data: content?.data ?? null };
+			return {
+				status: result.body.status,
+				did: content?.hops[0]?.did ?? "",
+				hops: content?.hops.length ?? 0,
+				data: content?.data ?? null,
+			};
 		}
 		return {
 			*boot() {
@@ -53,14 +68,24 @@ function run({ edge = {}, origin = {}, originDisk, story = [], untilUs = 10 * se
 	const nodes: { readonly [name: string]: TinyNode } = {
 		viewer: { services: ["viewer"] },
 		edge: { services: [{ service: "edge", config: edge }] },
-		origin: { disk, services: [{ service: "origin", config: { films: ["movie"], filmSeconds: 20, kilobitsPerSecond: 8, work: "10ms", ...origin } }] },
+		origin: {
+			disk,
+			services: [
+				{
+					service: "origin",
+					config: { films: ["movie"], filmSeconds: 20, kilobitsPerSecond: 8, work: "10ms", ...origin },
+				},
+			],
+		},
 	};
 	const plan = tinyPlan({ nodes, story, untilUs }, own);
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(own) });
 	const list = new EventList(plan);
 	kernel.log.observe(list);
 	kernel.advance({ untilUs });
-	const fetches = list.of("messageSent", "edge").filter(({ fields }) => fields.name === requestMessage && fields.inReplyTo === 0);
+	const fetches = list
+		.of("messageSent", "edge")
+		.filter(({ fields }) => fields.name === requestMessage && fields.inReplyTo === 0);
 	return {
 		list,
 		fetches,
@@ -121,7 +146,10 @@ describe("an edge", () => {
 
 	test("removes data when the cache is full", () => {
 		const heard: Answer[] = [];
-		const { edge } = run({ edge: { capacityBytes: 2_500 }, script: gets(["/movie/1", "/movie/2", "/movie/3", "/movie/1"], heard) });
+		const { edge } = run({
+			edge: { capacityBytes: 2_500 },
+			script: gets(["/movie/1", "/movie/2", "/movie/3", "/movie/1"], heard),
+		});
 		expect(heard.map(({ did }) => did)).toEqual(["miss", "miss", "miss", "miss"]);
 		expect(edge).toMatchObject({ evicted: 2, things: 2, bytes: 2_000 });
 	});

@@ -45,7 +45,12 @@ export const segmentPlayed = factName<{
 }>("player.played");
 
 /** A stall has ended. `key` is its number. */
-export const filmStalled = factName<{ readonly key: string; readonly play: string; readonly positionUs: number; readonly us: number }>("player.stall");
+export const filmStalled = factName<{
+	readonly key: string;
+	readonly play: string;
+	readonly positionUs: number;
+	readonly us: number;
+}>("player.stall");
 
 /** The state of a cache; published twice a second if it has changed. */
 export const cacheStated = factName<{
@@ -60,7 +65,9 @@ export const cacheStated = factName<{
 }>("edge.cache");
 
 /** What a name server thinks of a server. `key` is the server. */
-export const serverChecked = factName<{ readonly key: string; readonly state: "unknown" | "up" | "down" }>("names.server");
+export const serverChecked = factName<{ readonly key: string; readonly state: "unknown" | "up" | "down" }>(
+	"names.server",
+);
 
 /** The state of all viewers of an audience; published once a second if it has changed. */
 export const audienceStated = factName<{

@@ -4,12 +4,21 @@ import { isFilmContent, parseFilmPath } from "./contract.ts";
 import { isManifest, shapeOf } from "./film.ts";
 
 test("a film has whole segments, with a size according to its bit rate", () => {
-	expect(shapeOf({ lengthUs: 61_500_000, segmentUs: 2_000_000, bitsPerSecond: 64_000 })).toEqual({ segments: 30, segmentUs: 2_000_000, segmentBytes: 16_000 });
-	expect(shapeOf({ lengthUs: 10, segmentUs: 2_000_000, bitsPerSecond: 1 })).toMatchObject({ segments: 1, segmentBytes: 1 });
+	expect(shapeOf({ lengthUs: 61_500_000, segmentUs: 2_000_000, bitsPerSecond: 64_000 })).toEqual({
+		segments: 30,
+		segmentUs: 2_000_000,
+		segmentBytes: 16_000,
+	});
+	expect(shapeOf({ lengthUs: 10, segmentUs: 2_000_000, bitsPerSecond: 1 })).toMatchObject({
+		segments: 1,
+		segmentBytes: 1,
+	});
 });
 
 test("all segments are different, and each one is always the same", () => {
-	const sums = ["movie", "news"].flatMap((film) => [0, 1, 2, 3].map((segment) => contentSum(contentFor(film, segment, 100))));
+	const sums = ["movie", "news"].flatMap((film) =>
+		[0, 1, 2, 3].map((segment) => contentSum(contentFor(film, segment, 100))),
+	);
 	expect(new Set(sums).size).toBe(8);
 	expect(contentSum(contentFor("movie", 3, 100))).toBe(sums[3]);
 });
@@ -47,14 +56,22 @@ test.each([
 	{ segments: 1, segmentUs: 1, segmentBytes: 1, checksums: ["1"] },
 	{ segments: 1, segmentUs: 1, segmentBytes: 1, checksums: [1], poorer: [{ segmentBytes: 1, checksums: [] }] },
 	{ segments: 1, segmentUs: 1, segmentBytes: 1, checksums: [1], poorer: 1 },
-	{ segments: 1, segmentUs: 1, segmentBytes: 1, checksums: [1], poorer: Array.from({ length: 5 }, () => ({ segmentBytes: 1, checksums: [1] })) },
+	{
+		segments: 1,
+		segmentUs: 1,
+		segmentBytes: 1,
+		checksums: [1],
+		poorer: Array.from({ length: 5 }, () => ({ segmentBytes: 1, checksums: [1] })),
+	},
 ])("%o is not a valid manifest", (value) => {
 	expect(isManifest(value)).toBe(false);
 });
 
-test.each([null, { data: "text", hops: [] }, { data: new Uint8Array(1) }, { data: new Uint8Array(1), hops: Array.from({ length: 9 }, () => ({})) }])(
-	"%o is no content of a film",
-	(value) => {
-		expect(isFilmContent(value)).toBe(false);
-	},
-);
+test.each([
+	null,
+	{ data: "text", hops: [] },
+	{ data: new Uint8Array(1) },
+	{ data: new Uint8Array(1), hops: Array.from({ length: 9 }, () => ({})) },
+])("%o is no content of a film", (value) => {
+	expect(isFilmContent(value)).toBe(false);
+});

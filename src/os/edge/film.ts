@@ -1,7 +1,7 @@
 /**
  * A film consists of segments of equal length. Their bytes are computed from the name of the film and the number of the
- * segment, so an invariant can check what a player showed. A film can have several renditions, each with half the bit rate
- * of the one before. Pure.
+ * segment, so an invariant can check what a player showed. A film can have several renditions, each with half the bit
+ * rate of the one before. Pure.
  */
 
 export type FilmShape = {
@@ -13,7 +13,9 @@ export type FilmShape = {
 /** One rendition of a film: size of a segment, and a checksum for each one. */
 export type Rendition = { readonly segmentBytes: number; readonly checksums: readonly number[] };
 
-/** The first answer to a player: properties of the original film, and renditions with lower bit rates, highest first. */
+/**
+ * The first answer to a player: properties of the original film, and renditions with lower bit rates, highest first.
+ */
 export type Manifest = FilmShape & Rendition & { readonly poorer?: readonly Rendition[] };
 
 export const segmentsMax = 10_000;
@@ -54,8 +56,13 @@ export function kilobitsPerSecond(segmentBytes: number, segmentUs: number): numb
 export function isManifest(value: unknown): value is Manifest {
 	if (typeof value !== "object" || value === null) return false;
 	const { segments, segmentUs, poorer = [] } = value as { readonly [field: string]: unknown };
-	if (!isCount(segments, segmentsMax) || !isCount(segmentUs, 3_600_000_000) || !isRendition(value, segments)) return false;
-	return Array.isArray(poorer) && poorer.length < renditionsMax && poorer.every((rendition) => isRendition(rendition, segments));
+	if (!isCount(segments, segmentsMax) || !isCount(segmentUs, 3_600_000_000) || !isRendition(value, segments))
+		return false;
+	return (
+		Array.isArray(poorer) &&
+		poorer.length < renditionsMax &&
+		poorer.every((rendition) => isRendition(rendition, segments))
+	);
 }
 
 function isCount(number: unknown, most: number): number is number {
@@ -66,6 +73,9 @@ function isRendition(value: unknown, segments: number): value is Rendition {
 	if (typeof value !== "object" || value === null) return false;
 	const { segmentBytes, checksums } = value as { readonly [field: string]: unknown };
 	return (
-		isCount(segmentBytes, segmentBytesMax) && Array.isArray(checksums) && checksums.length === segments && checksums.every((sum) => Number.isSafeInteger(sum))
+		isCount(segmentBytes, segmentBytesMax) &&
+		Array.isArray(checksums) &&
+		checksums.length === segments &&
+		checksums.every((sum) => Number.isSafeInteger(sum))
 	);
 }

@@ -19,7 +19,8 @@ function trueFilm(): InvariantFold {
 			const place = `${node} ${play}`;
 			const due = expected.get(place) ?? 0;
 			expected.set(place, segment + 1);
-			if (segment !== due) return `${node} played segment ${segment} of ${film} at ${formatDurationUs(atUs)}, expected segment ${due}`;
+			if (segment !== due)
+				return `${node} played segment ${segment} of ${film} at ${formatDurationUs(atUs)}, expected segment ${due}`;
 			if (checksum === contentSum(contentFor(film, segment, bytes))) return null;
 			return `segment ${segment} of ${film}, which ${node} played at ${formatDurationUs(atUs)}, differs from the origin's`;
 		},

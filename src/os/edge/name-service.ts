@@ -5,7 +5,16 @@
  *
  * Must not know: what the servers serve, or how clients use an answer.
  */
-import type { Inspection, Message, NodeContext, PeerInfo, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
+import type {
+	Inspection,
+	Message,
+	NodeContext,
+	PeerInfo,
+	PlainValue,
+	Service,
+	ServiceDefinition,
+	Task,
+} from "../../core/node-api.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { selectServers } from "../balancer/backend.ts";
@@ -48,7 +57,11 @@ const settings = [
 		key: "choose",
 		label: "Order of servers",
 		help: "Which servers come first in an answer.",
-		type: { kind: "choice", choices: ["nearest", "any"], labels: { nearest: "the servers nearest to the client", any: "in the order of the lab" } },
+		type: {
+			kind: "choice",
+			choices: ["nearest", "any"],
+			labels: { nearest: "the servers nearest to the client", any: "in the order of the lab" },
+		},
 		default: "nearest",
 		isBasic: true,
 	},
@@ -59,7 +72,14 @@ const settings = [
 		type: { kind: "integer", from: 1, to: 100, unit: "addresses" },
 		default: 1,
 	},
-	{ key: "ttl", label: "Time to live", help: "How long an answer is valid.", type: { kind: "duration", from: "0us", to: "1d" }, default: "2s", isBasic: true },
+	{
+		key: "ttl",
+		label: "Time to live",
+		help: "How long an answer is valid.",
+		type: { kind: "duration", from: "0us", to: "1d" },
+		default: "2s",
+		isBasic: true,
+	},
 	{
 		key: "healthChecks",
 		label: "Health checks",
@@ -135,7 +155,11 @@ class NameService {
 	constructor(ctx: NodeContext, config: NameServiceConfig) {
 		this.#ctx = ctx;
 		this.#config = config;
-		this.#servers = selectServers(ctx.peers, config.servers).map(({ name, region }) => ({ name, region, health: new Health(config.healthRule) }));
+		this.#servers = selectServers(ctx.peers, config.servers).map(({ name, region }) => ({
+			name,
+			region,
+			health: new Health(config.healthRule),
+		}));
 		if (config.choose === "nearest") for (const server of this.#servers) requirePlace(server);
 	}
 
@@ -152,7 +176,9 @@ class NameService {
 	*#check({ name, health }: NamedServer): Task {
 		this.#tally.healthChecks++;
 		const request: HttpRequest = { visitor: 0, path: healthPath, method: "HEAD" };
-		const result = yield* this.#ctx.call<HttpResponse>(name, requestMessage, request, { timeoutUs: this.#config.healthTimeoutUs });
+		const result = yield* this.#ctx.call<HttpResponse>(name, requestMessage, request, {
+			timeoutUs: this.#config.healthTimeoutUs,
+		});
 		const isWell = result.ok && isHttpResponse(result.body) && result.body.status === 200;
 		if (health.report(isWell) === undefined) return;
 		this.#ctx.fact(serverChecked, { key: name, state: health.state });
@@ -174,7 +200,8 @@ class NameService {
 	#addressesFor(client: string): readonly string[] {
 		const region = this.#ctx.nodes.find(({ name }) => name === client)?.region ?? "";
 		const all = this.#config.choose === "nearest" ? this.#nearestFirst(region) : this.#servers;
-		const isNamed = ({ health }: NamedServer): boolean => this.#config.healthPeriodUs === undefined || health.state === "up";
+		const isNamed = ({ health }: NamedServer): boolean =>
+			this.#config.healthPeriodUs === undefined || health.state === "up";
 		return all
 			.filter(isNamed)
 			.slice(0, this.#config.answers)
@@ -195,14 +222,20 @@ class NameService {
 	}
 
 	inspect(): Inspection {
-		return { name: this.#config.name, servers: Object.fromEntries(this.#servers.map(({ name, health }) => [name, health.state])), ...this.#tally };
+		return {
+			name: this.#config.name,
+			servers: Object.fromEntries(this.#servers.map(({ name, health }) => [name, health.state])),
+			...this.#tally,
+		};
 	}
 }
 
 function requirePlace({ name, region }: Pick<PeerInfo, "name" | "region">) {
 	const place = placeOf(region);
 	if (place !== undefined) return place;
-	throw new Error(`name-service: ${name} is in the unknown region ${JSON.stringify(region)}; known regions: ${places.map((known) => known.name).join(", ")}`);
+	throw new Error(
+		`name-service: ${name} is in the unknown region ${JSON.stringify(region)}; known regions: ${places.map((known) => known.name).join(", ")}`,
+	);
 }
 
 export const nameServiceDefinition: ServiceDefinition = {

@@ -13,7 +13,9 @@ const second = 1_000_000;
 const regions = ["chicago", "ohio", "texas", "tokyo", "nowhere"];
 
 /** Answers everything with 200. */
-const door = service("door", [requestMessage], (ctx) => ({ on: { [requestMessage]: (message: Message) => ctx.reply(message, { status: 200 }) } }));
+const door = service("door", [requestMessage], (ctx) => ({
+	on: { [requestMessage]: (message: Message) => ctx.reply(message, { status: 200 }) },
+}));
 
 interface World {
 	readonly names?: { readonly [key: string]: PlainValue };
@@ -25,7 +27,14 @@ interface World {
 	readonly askerRegion?: string;
 }
 
-function run({ names = {}, doors = ["chicago", "ohio", "tokyo"], story = [], untilUs = 20 * second, script, askerRegion = "chicago" }: World) {
+function run({
+	names = {},
+	doors = ["chicago", "ohio", "tokyo"],
+	story = [],
+	untilUs = 20 * second,
+	script,
+	askerRegion = "chicago",
+}: World) {
 	const asker = service("asker", [...resolverNames, "asker.pause"], (ctx) => ({
 		boot: () => script(ctx, new Resolver(ctx, { name: "movies", timeoutUs: 200_000 })),
 	}));
@@ -39,7 +48,9 @@ function run({ names = {}, doors = ["chicago", "ohio", "tokyo"], story = [], unt
 		asker: { region: region(askerRegion), services: ["asker"] },
 		"names-1": nameServer,
 		"names-2": nameServer,
-		...Object.fromEntries(doors.map((name): [string, TinyNode] => [`${name}-door`, { region: region(name), services: ["door"] }])),
+		...Object.fromEntries(
+			doors.map((name): [string, TinyNode] => [`${name}-door`, { region: region(name), services: ["door"] }]),
+		),
 	};
 	const plan = tinyPlan({ nodes, regions, story, untilUs }, own);
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(own) });
@@ -80,8 +91,19 @@ describe("a name", () => {
 
 	test("from an unknown region, or with `any`: servers are in the order of the lab", () => {
 		const said: (readonly string[])[] = [];
-		run({ doors: ["tokyo", "ohio"], names: { answers: 2 }, askerRegion: "nowhere", script: sayAt([second], said), untilUs: 2 * second });
-		run({ doors: ["tokyo", "ohio"], names: { answers: 2, choose: "any" }, script: sayAt([second], said), untilUs: 2 * second });
+		run({
+			doors: ["tokyo", "ohio"],
+			names: { answers: 2 },
+			askerRegion: "nowhere",
+			script: sayAt([second], said),
+			untilUs: 2 * second,
+		});
+		run({
+			doors: ["tokyo", "ohio"],
+			names: { answers: 2, choose: "any" },
+			script: sayAt([second], said),
+			untilUs: 2 * second,
+		});
 		expect(said).toEqual([
 			["tokyo-door", "ohio-door"],
 			["tokyo-door", "ohio-door"],
@@ -104,7 +126,9 @@ describe("a name", () => {
 
 	test("of servers in an unknown region is refused with an error", () => {
 		const { list } = run({ doors: ["nowhere"], script: sayAt([], []) });
-		expect(String(list.of("nodeCrashed", "names-1")[0]?.body)).toContain('nowhere-door is in the unknown region "nowhere"');
+		expect(String(list.of("nodeCrashed", "names-1")[0]?.body)).toContain(
+			'nowhere-door is in the unknown region "nowhere"',
+		);
 	});
 });
 
@@ -176,7 +200,11 @@ describe("two name servers", () => {
 
 	test("replace each other", () => {
 		const said: (readonly string[])[] = [];
-		const { asked } = run({ names: { ttl: "100ms" }, story: [[2 * second, "crash names-1"]], script: sayAt([second, 3 * second, 4 * second], said) });
+		const { asked } = run({
+			names: { ttl: "100ms" },
+			story: [[2 * second, "crash names-1"]],
+			script: sayAt([second, 3 * second, 4 * second], said),
+		});
 		expect(said).toEqual([["chicago-door"], ["chicago-door"], ["chicago-door"]]);
 		// The one that does not answer is asked once; then the other one is asked first.
 		expect(asked.map(({ fields }) => fields.to)).toEqual(["names-1", "names-1", "names-2", "names-2"]);
@@ -184,7 +212,11 @@ describe("two name servers", () => {
 
 	test("without any answer, the last one is used, however old", () => {
 		const said: (readonly string[])[] = [];
-		run({ names: { ttl: "100ms" }, story: [[2 * second, "crash names-1 names-2"]], script: sayAt([second, 5 * second], said) });
+		run({
+			names: { ttl: "100ms" },
+			story: [[2 * second, "crash names-1 names-2"]],
+			script: sayAt([second, 5 * second], said),
+		});
 		expect(said).toEqual([["chicago-door"], ["chicago-door"]]);
 	});
 });

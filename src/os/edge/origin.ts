@@ -1,17 +1,48 @@
 /**
- * The server that has all films on its drive. Each request needs CPU time. The films are written once, at the first start,
- * and survive a crash.
+ * The server that has all films on its drive. Each request needs CPU time. The films are written once, at the first
+ * start, and survive a crash.
  *
  * Must not know: that there are edge servers.
  */
-import type { Inspection, Message, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
+import type {
+	Inspection,
+	Message,
+	NodeContext,
+	PlainValue,
+	Service,
+	ServiceDefinition,
+	Task,
+} from "../../core/node-api.ts";
 import { encode } from "../../shared/codec.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { readSettings } from "../common/config/read-settings.ts";
 import { contentFor, contentSum } from "../common/content.ts";
-import { type HttpRequest, type HttpResponse, httpErrorReplies, isHttpRequest, requestMessage } from "../common/http/contract.ts";
-import { type FilmContent, type FilmPath, filmsUsual, healthPath, originServiceName, parseFilmPath, segmentPath } from "./contract.ts";
-import { type FilmShape, type Manifest, type Rendition, renditionBytes, renditionsMax, segmentBytesMax, segmentsMax, shapeOf } from "./film.ts";
+import {
+	type HttpRequest,
+	type HttpResponse,
+	httpErrorReplies,
+	isHttpRequest,
+	requestMessage,
+} from "../common/http/contract.ts";
+import {
+	type FilmContent,
+	type FilmPath,
+	filmsUsual,
+	healthPath,
+	originServiceName,
+	parseFilmPath,
+	segmentPath,
+} from "./contract.ts";
+import {
+	type FilmShape,
+	type Manifest,
+	type Rendition,
+	renditionBytes,
+	renditionsMax,
+	segmentBytesMax,
+	segmentsMax,
+	shapeOf,
+} from "./film.ts";
 
 const readSpan = "origin.read";
 
@@ -27,7 +58,14 @@ interface OriginConfig {
 }
 
 const settings = [
-	{ key: "films", label: "Films", help: "The names of the films.", type: { kind: "texts" }, default: filmsUsual, isBasic: true },
+	{
+		key: "films",
+		label: "Films",
+		help: "The names of the films.",
+		type: { kind: "texts" },
+		default: filmsUsual,
+		isBasic: true,
+	},
 	{
 		key: "filmSeconds",
 		label: "Film length",
@@ -36,7 +74,13 @@ const settings = [
 		default: 60,
 		isBasic: true,
 	},
-	{ key: "segment", label: "Segment length", help: "The length of a segment.", type: { kind: "duration", from: "100ms", to: "1min" }, default: "1s" },
+	{
+		key: "segment",
+		label: "Segment length",
+		help: "The length of a segment.",
+		type: { kind: "duration", from: "100ms", to: "1min" },
+		default: "1s",
+	},
 	{
 		key: "kilobitsPerSecond",
 		label: "Bit rate",
@@ -52,7 +96,13 @@ const settings = [
 		type: { kind: "integer", from: 1, to: renditionsMax },
 		default: 1,
 	},
-	{ key: "work", label: "CPU time", help: "The CPU time of one request.", type: { kind: "duration", from: "1us", to: "1min" }, default: "10ms" },
+	{
+		key: "work",
+		label: "CPU time",
+		help: "The CPU time of one request.",
+		type: { kind: "duration", from: "1us", to: "1min" },
+		default: "10ms",
+	},
 	{
 		key: "requestsMax",
 		label: "Requests at a time",
@@ -71,7 +121,8 @@ function configure(config: PlainValue): OriginConfig {
 	const shape = shapeOf({ lengthUs, segmentUs, bitsPerSecond });
 	if (shape.segments > segmentsMax) refuse("filmSeconds", `a film of at most ${segmentsMax} segments`);
 	if (shape.segmentBytes > segmentBytesMax) refuse("kilobitsPerSecond", `segments of at most ${segmentBytesMax} bytes`);
-	if (films.length > 100 || !films.every((film) => parseFilmPath(`/${film}/0`) !== undefined)) refuse("films", "at most 100 names of letters, digits, - and _");
+	if (films.length > 100 || !films.every((film) => parseFilmPath(`/${film}/0`) !== undefined))
+		refuse("films", "at most 100 names of letters, digits, - and _");
 	return {
 		films,
 		shape,
@@ -81,7 +132,8 @@ function configure(config: PlainValue): OriginConfig {
 	};
 }
 
-const fileOf = (film: string, segment: number, rendition: number): string => `film${segmentPath(film, segment, rendition)}`;
+const fileOf = (film: string, segment: number, rendition: number): string =>
+	`film${segmentPath(film, segment, rendition)}`;
 const retryAfterUs = 500_000;
 
 class Origin {
@@ -146,7 +198,10 @@ class Origin {
 		}
 		this.#tally.served++;
 		this.#tally.bytesOut += data.length;
-		return { status: 200, content: { data, hops: [{ at: this.#ctx.self.name, did: "read", us }] } satisfies FilmContent };
+		return {
+			status: 200,
+			content: { data, hops: [{ at: this.#ctx.self.name, did: "read", us }] } satisfies FilmContent,
+		};
 	}
 
 	#has({ film, part, rendition }: FilmPath): boolean {
@@ -181,7 +236,12 @@ class Origin {
 function manifestOf(film: string, { shape, renditions }: Pick<OriginConfig, "shape" | "renditions">): Manifest {
 	const [asMade, ...poorer] = Array.from({ length: renditions }, (_, rendition): Rendition => {
 		const segmentBytes = renditionBytes(shape, rendition);
-		return { segmentBytes, checksums: Array.from({ length: shape.segments }, (_, segment) => contentSum(contentFor(film, segment, segmentBytes))) };
+		return {
+			segmentBytes,
+			checksums: Array.from({ length: shape.segments }, (_, segment) =>
+				contentSum(contentFor(film, segment, segmentBytes)),
+			),
+		};
 	});
 	return { ...shape, ...(asMade as Rendition), poorer };
 }

@@ -6,7 +6,9 @@ const radians = (degrees: number): number => (degrees * Math.PI) / 180;
 /** @source Sinnott, Virtues of the Haversine, Sky and Telescope 68:2 (1984) */
 function haversineKm(a: Place, b: Place): number {
 	const half = (from: number, to: number): number => Math.sin(radians(to - from) / 2) ** 2;
-	const h = half(a.latitude, b.latitude) + Math.cos(radians(a.latitude)) * Math.cos(radians(b.latitude)) * half(a.longitude, b.longitude);
+	const h =
+		half(a.latitude, b.latitude) +
+		Math.cos(radians(a.latitude)) * Math.cos(radians(b.latitude)) * half(a.longitude, b.longitude);
 	return 2 * 6_371 * Math.asin(Math.sqrt(h));
 }
 
@@ -26,7 +28,8 @@ test("the direction of every place agrees with its latitude and longitude", () =
 });
 
 test("every distance agrees with the haversine formula, within a metre", () => {
-	for (const a of places) for (const b of places) expect(Math.abs(distanceKm(a, b) - haversineKm(a, b))).toBeLessThan(0.001);
+	for (const a of places)
+		for (const b of places) expect(Math.abs(distanceKm(a, b) - haversineKm(a, b))).toBeLessThan(0.001);
 });
 
 describe("known distances", () => {

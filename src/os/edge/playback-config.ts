@@ -13,7 +13,12 @@ export interface Viewing {
 }
 
 /** The values of a setting on all nodes with these services, or its default; undefined if there is no such node. */
-function given(lab: LabContext | undefined, service: string, key: string, usual: readonly string[]): readonly string[] | undefined {
+function given(
+	lab: LabContext | undefined,
+	service: string,
+	key: string,
+	usual: readonly string[],
+): readonly string[] | undefined {
 	const settings = lab && settingsOf(service, lab);
 	return settings?.flatMap((config) => {
 		const value = (config as { readonly [key: string]: PlainValue } | null)?.[key];
@@ -22,7 +27,11 @@ function given(lab: LabContext | undefined, service: string, key: string, usual:
 }
 
 /** Refuses films that are on no origin. */
-export function checkFilms<Key extends string>(read: SettingChecks<Key>, key: NoInfer<Key>, lab: LabContext | undefined): void {
+export function checkFilms<Key extends string>(
+	read: SettingChecks<Key>,
+	key: NoInfer<Key>,
+	lab: LabContext | undefined,
+): void {
 	read.refuseUnknown(key, "a film that the origin has", given(lab, originServiceName, "films", filmsUsual));
 }
 
@@ -89,7 +98,10 @@ export const viewingSettings = [
 ] as const satisfies readonly Setting[];
 
 /** @param lab what settings can name, while a lab is read */
-export function readViewing({ values, refuseUnknown }: ReadSettings<typeof viewingSettings>, lab: LabContext | undefined): Viewing {
+export function readViewing(
+	{ values, refuseUnknown }: ReadSettings<typeof viewingSettings>,
+	lab: LabContext | undefined,
+): Viewing {
 	refuseUnknown("name", "a name that a name-service knows", given(lab, nameServiceName, "name", [nameUsual]));
 	return {
 		playback: {

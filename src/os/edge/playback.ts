@@ -1,7 +1,7 @@
 /**
  * Plays one film: resolves the name to a server, loads segments ahead into a buffer, and plays them by the clock of its
- * node. If a server does not answer, it tries the same segment again at the server that the name then gives. It only plays
- * segments that are complete and correct.
+ * node. If a server does not answer, it tries the same segment again at the server that the name then gives. It only
+ * plays segments that are complete and correct.
  *
  * Must not know: how many servers there are, or where.
  */
@@ -24,7 +24,15 @@ const playSpan = "player.play";
 const segmentSpan = "player.segment";
 
 /** For the `names` of every service that plays films. */
-export const playbackNames: readonly string[] = [requestMessage, ...resolverNames, startTimer, playTimer, againTimer, playSpan, segmentSpan];
+export const playbackNames: readonly string[] = [
+	requestMessage,
+	...resolverNames,
+	startTimer,
+	playTimer,
+	againTimer,
+	playSpan,
+	segmentSpan,
+];
 
 export interface PlaybackOptions {
 	readonly film: string;
@@ -123,7 +131,11 @@ export class Playback {
 	/** Fired when a segment was loaded or played; then replaced by a new one. */
 	#change: Signal<null>;
 
-	constructor(ctx: NodeContext, options: PlaybackOptions, dependencies: { readonly resolver: Resolver; readonly listener: PlaybackListener }) {
+	constructor(
+		ctx: NodeContext,
+		options: PlaybackOptions,
+		dependencies: { readonly resolver: Resolver; readonly listener: PlaybackListener },
+	) {
 		this.#ctx = ctx;
 		this.#options = options;
 		this.#resolver = dependencies.resolver;
@@ -166,7 +178,8 @@ export class Playback {
 	get bufferedUs(): number {
 		if (this.#manifest === null) return 0;
 		const { segmentUs } = this.#manifest;
-		const within = this.#phase === "playing" ? segmentUs - Math.min(segmentUs, this.#ctx.monoUs() - this.#playingSinceUs) : 0;
+		const within =
+			this.#phase === "playing" ? segmentUs - Math.min(segmentUs, this.#ctx.monoUs() - this.#playingSinceUs) : 0;
 		return within + this.#readyInRow() * segmentUs;
 	}
 
@@ -178,7 +191,11 @@ export class Playback {
 	*begin(): Task<boolean> {
 		const { film } = this.#options;
 		const span = this.#ctx.startSpan(playSpan);
-		const request: SegmentRequest = { path: manifestPath(film), rendition: 0, isFine: ({ data }) => isManifest(decodedOrNull(data)) };
+		const request: SegmentRequest = {
+			path: manifestPath(film),
+			rendition: 0,
+			isFine: ({ data }) => isManifest(decodedOrNull(data)),
+		};
 		const got = yield* this.#get(() => request);
 		const manifest = got === undefined ? null : (decodedOrNull(got.content.data) as Manifest);
 		this.#manifest = manifest;
@@ -227,7 +244,16 @@ export class Playback {
 		const { content, from, tries, tryUs, rendition } = got;
 		this.#ready.set(segment, content.data);
 		const rate = kilobitsPerSecond(content.data.length, segmentUs);
-		this.#listener.arrived?.({ segment, rendition, kilobitsPerSecond: rate, from, tries, tryUs, us: this.#ctx.monoUs() - startedUs, hops: content.hops });
+		this.#listener.arrived?.({
+			segment,
+			rendition,
+			kilobitsPerSecond: rate,
+			from,
+			tries,
+			tryUs,
+			us: this.#ctx.monoUs() - startedUs,
+			hops: content.hops,
+		});
 		this.#changed();
 		return true;
 	}
@@ -244,7 +270,11 @@ export class Playback {
 		const rendition = adapts ? nextRendition(rates, this.#rendition, bufferedUs, bufferMapOf(bufferUs)) : 0;
 		this.#rendition = rendition;
 		const checksum = renditions[rendition]?.checksums[segment];
-		return { path: segmentPath(film, segment, rendition), rendition, isFine: ({ data }) => contentSum(data) === checksum };
+		return {
+			path: segmentPath(film, segment, rendition),
+			rendition,
+			isFine: ({ data }) => contentSum(data) === checksum,
+		};
 	}
 
 	/** Repeats the request until there is a correct answer, the film is stopped, or the time is over. */
@@ -257,7 +287,12 @@ export class Playback {
 			if (server === undefined) continue;
 			const startedUs = this.#ctx.monoUs();
 			const { path, rendition, isFine } = requestOf(tries);
-			const result = yield* this.#ctx.call<HttpResponse>(server, requestMessage, { visitor, path }, { timeoutUs: this.#timeout.timeoutUs(server) });
+			const result = yield* this.#ctx.call<HttpResponse>(
+				server,
+				requestMessage,
+				{ visitor, path },
+				{ timeoutUs: this.#timeout.timeoutUs(server) },
+			);
 			const response = result.ok && isHttpResponse(result.body) ? result.body : undefined;
 			if (response?.status === 200 && isFilmContent(response.content) && isFine(response.content)) {
 				this.#server = server;
@@ -271,7 +306,8 @@ export class Playback {
 	}
 
 	/**
-	 * The server for the next try. A new resolution starts with its best address; after a failure the next address is used.
+	 * The server for the next try. A new resolution starts with its best address; after a failure the next address is
+	 * used.
 	 */
 	*#chooseServer(): Task<string | undefined> {
 		if (!this.#options.failover && this.#pinned !== undefined) return this.#pinned;

@@ -17,7 +17,11 @@ const noPlayer: PlayerAnswer = { ok: false, text: "this node has no player" };
 const noAnswer: PlayerAnswer = { ok: false, text: "the film did not start in time; try again" };
 
 /** Starts a film on this node. */
-export function playFilm(ctx: NodeContext, film: string, { patienceUs = 10_000_000 }: { readonly patienceUs?: number } = {}): Task<PlayerAnswer> {
+export function playFilm(
+	ctx: NodeContext,
+	film: string,
+	{ patienceUs = 10_000_000 }: { readonly patienceUs?: number } = {},
+): Task<PlayerAnswer> {
 	return ask(ctx, playMessage, { film }, patienceUs);
 }
 
@@ -25,7 +29,12 @@ export function stopFilm(ctx: NodeContext): Task<PlayerAnswer> {
 	return ask(ctx, stopMessage, {}, 1_000_000);
 }
 
-function* ask(ctx: NodeContext, message: string, body: { readonly film?: string }, timeoutUs: number): Task<PlayerAnswer> {
+function* ask(
+	ctx: NodeContext,
+	message: string,
+	body: { readonly film?: string },
+	timeoutUs: number,
+): Task<PlayerAnswer> {
 	if (!ctx.self.services.includes(playerServiceName)) return noPlayer;
 	const result = yield* ctx.call<PlayerAnswer>(ctx.self.name, message, body, { timeoutUs });
 	return result.ok ? result.body : noAnswer;

@@ -21,18 +21,28 @@ const segments = 20;
 const bytes = 500;
 
 /**
- * A server of films for tests: it needs `delayUs` for each segment, sends wrong bytes in the first `lies` answers, and counts
- * its clients.
+ * A server of films for tests: it needs `delayUs` for each segment, sends wrong bytes in the first `lies` answers, and
+ * counts its clients.
  */
 const studio = service("studio", [requestMessage, "studio.work"], (ctx: NodeContext, config: never) => {
-	const { delayUs = 1_000, lies = 0, poorer = 0, manifest } = (config ?? {}) as { delayUs?: number; lies?: number; poorer?: number; manifest?: PlainValue };
+	const {
+		delayUs = 1_000,
+		lies = 0,
+		poorer = 0,
+		manifest,
+	} = (config ?? {}) as { delayUs?: number; lies?: number; poorer?: number; manifest?: PlainValue };
 	let lied = 0;
 	const rendition = (segmentBytes: number) => ({
 		segmentBytes,
 		checksums: Array.from({ length: segments }, (_, segment) => contentSum(contentFor("movie", segment, segmentBytes))),
 	});
 	const bytesOf = (number: number): number => renditionBytes({ segmentBytes: bytes }, number);
-	const film = { segments, segmentUs: second, ...rendition(bytes), poorer: Array.from({ length: poorer }, (_, n) => rendition(bytesOf(n + 1))) };
+	const film = {
+		segments,
+		segmentUs: second,
+		...rendition(bytes),
+		poorer: Array.from({ length: poorer }, (_, n) => rendition(bytesOf(n + 1))),
+	};
 	const content = (path: string): Uint8Array | undefined => {
 		const parsed = parseFilmPath(path);
 		if (parsed?.film !== "movie") return undefined;
@@ -65,18 +75,34 @@ interface World {
 
 const regions = ["chicago", "ohio"];
 
-function run({ player = {}, names = {}, studio: studioConfig = {}, story, untilUs = 40 * second, bitsPerSecond = 0 }: World) {
+function run({
+	player = {},
+	names = {},
+	studio: studioConfig = {},
+	story,
+	untilUs = 40 * second,
+	bitsPerSecond = 0,
+}: World) {
 	const own = registryOf(playerDefinition, nameServiceDefinition, studio);
 	const door: TinyNode = { services: [{ service: "studio", config: studioConfig }] };
 	const nodes: { readonly [name: string]: TinyNode } = {
 		laptop: { region: 0, services: [{ service: "player", config: player }] },
-		names: { region: 1, services: [{ service: "name-service", config: { servers: "*-door", healthPeriod: "200ms", ttl: "1s", ...names } }] },
+		names: {
+			region: 1,
+			services: [
+				{ service: "name-service", config: { servers: "*-door", healthPeriod: "200ms", ttl: "1s", ...names } },
+			],
+		},
 		"chicago-door": { region: 0, ...door },
 		"ohio-door": { region: 1, ...door },
 	};
 	const nodeNames = Object.keys(nodes);
 	const links = nodeNames.flatMap((a, i) =>
-		nodeNames.slice(i + 1).map((b) => ({ a, b, ...(a === "laptop" && b !== "names" ? { physics: { bitsPerSecond, queueBytes: 100_000 } } : {}) })),
+		nodeNames.slice(i + 1).map((b) => ({
+			a,
+			b,
+			...(a === "laptop" && b !== "names" ? { physics: { bitsPerSecond, queueBytes: 100_000 } } : {}),
+		})),
 	);
 	const plan = tinyPlan({ nodes, regions, story: story ?? [[second, 'ask laptop "play movie"']], untilUs, links }, own);
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(own) });
@@ -84,7 +110,9 @@ function run({ player = {}, names = {}, studio: studioConfig = {}, story, untilU
 	kernel.log.observe(list);
 	kernel.advance({ untilUs });
 	const facts = <Value extends PlainValue>(name: FactName<Value>) =>
-		list.of("factStated", "laptop").flatMap(({ atUs, fields, body }) => (fields.name === name ? [{ atUs, body: body as Value }] : []));
+		list
+			.of("factStated", "laptop")
+			.flatMap(({ atUs, fields, body }) => (fields.name === name ? [{ atUs, body: body as Value }] : []));
 	const measured = (name: string) =>
 		list
 			.of("measured", "laptop")
@@ -117,7 +145,8 @@ describe("a film", () => {
 
 	test("starts when `startAfter` is loaded", () => {
 		const [soon, late] = ["1s", "4s"].map(
-			(startAfter) => run({ player: { startAfter }, studio: { delayUs: 100_000 } }).measured("player.startMs")[0] as number,
+			(startAfter) =>
+				run({ player: { startAfter }, studio: { delayUs: 100_000 } }).measured("player.startMs")[0] as number,
 		);
 		// Two at a time, 0.1 s each: the first one is loaded alone, after the manifest.
 		expect(soon).toBeGreaterThan(200);
@@ -132,7 +161,9 @@ describe("a film", () => {
 		// The present segment and five more.
 		expect(most).toBeGreaterThan(5 * second);
 		expect(most).toBeLessThanOrEqual(6 * second);
-		const asked = list.of("messageSent", "laptop").filter(({ atUs, fields }) => fields.name === requestMessage && atUs < 2 * second);
+		const asked = list
+			.of("messageSent", "laptop")
+			.filter(({ atUs, fields }) => fields.name === requestMessage && atUs < 2 * second);
 		expect(asked).toHaveLength(1 + 6);
 	});
 
@@ -160,7 +191,10 @@ describe("a film", () => {
 	});
 
 	test("stalls until its server restarts without `failover`", () => {
-		const { states, measured } = run({ player: { failover: "off" }, story: [...crash, [20 * second, "restart chicago-door"]] });
+		const { states, measured } = run({
+			player: { failover: "off" },
+			story: [...crash, [20 * second, "restart chicago-door"]],
+		});
 		expect(states.at(-1)).toMatchObject({ phase: "finished", server: "chicago-door" });
 		expect(measured("player.stalledMs").at(-1)).toBeGreaterThan(5_000);
 	});
@@ -175,13 +209,18 @@ describe("a film", () => {
 
 	test("is played with correct bytes only, however often a server sends wrong ones", () => {
 		const { played, facts, list } = run({ studio: { lies: 5 } });
-		expect(played.map(({ checksum }) => checksum)).toEqual(Array.from({ length: segments }, (_, segment) => contentSum(contentFor("movie", segment, bytes))));
+		expect(played.map(({ checksum }) => checksum)).toEqual(
+			Array.from({ length: segments }, (_, segment) => contentSum(contentFor("movie", segment, bytes))),
+		);
 		expect(facts(segmentLoaded).some(({ body }) => body.tries > 1)).toBe(true);
 		expect(list.of("factStated", "laptop").length).toBeGreaterThan(0);
 	});
 
 	test("stops if no server answers within `patience`", () => {
-		const { states, measured } = run({ player: { patience: "12s" }, story: [...crash, [8 * second, "crash ohio-door"]] });
+		const { states, measured } = run({
+			player: { patience: "12s" },
+			story: [...crash, [8 * second, "crash ohio-door"]],
+		});
 		expect(states.at(-1)?.phase).toBe("failed");
 		// Seven seconds were played, six are in the buffer, and one is playing: then it stalls until `patience` is over.
 		const [playedSeconds = 0] = measured("player.playedSeconds");
@@ -195,7 +234,8 @@ describe("a film", () => {
 /** Segments of 500, 250 and 125 bytes: with headers about 4.7, 2.7 and 1.7 kbit/s. */
 describe("a film in several renditions", () => {
 	const studioOf = { poorer: 2, delayUs: 10_000 };
-	const sizes = (world: World): readonly number[] => run({ studio: studioOf, ...world }).played.map((piece) => piece.bytes);
+	const sizes = (world: World): readonly number[] =>
+		run({ studio: studioOf, ...world }).played.map((piece) => piece.bytes);
 
 	test("starts with the lowest bit rate, and has the highest one when the buffer is full", () => {
 		const shown = sizes({});
@@ -242,7 +282,9 @@ describe("a film in several renditions", () => {
 describe("commands", () => {
 	test("an unknown film, an invalid name and an unknown command get an error", () => {
 		const lines = ["play opera", "play ../etc", "play", "dance", "status", "stop"];
-		const { answers } = run({ story: lines.map((line, index) => [(index + 1) * second, `ask laptop ${JSON.stringify(line)}`] as const) });
+		const { answers } = run({
+			story: lines.map((line, index) => [(index + 1) * second, `ask laptop ${JSON.stringify(line)}`] as const),
+		});
 		expect(answers).toEqual([
 			"opera cannot be played: there is no such film, or no server answers",
 			"the name of a film can have letters, digits, - and _ only",
@@ -317,7 +359,15 @@ describe("the guarantee of the correct film", () => {
 	const played = (segment: number, over: Partial<FactValue<typeof segmentPlayed>> = {}): Fact => ({
 		node: "laptop",
 		name: segmentPlayed,
-		value: { film: "movie", play: "1.1", segment, segments, bytes, checksum: contentSum(contentFor("movie", segment, bytes)), ...over },
+		value: {
+			film: "movie",
+			play: "1.1",
+			segment,
+			segments,
+			bytes,
+			checksum: contentSum(contentFor("movie", segment, bytes)),
+			...over,
+		},
 		atUs: 9,
 	});
 
@@ -333,7 +383,11 @@ describe("the guarantee of the correct film", () => {
 	test.each([
 		["left out", [played(0), played(2)], "laptop played segment 2 of movie at 9us, expected segment 1"],
 		["twice", [played(0), played(0)], "laptop played segment 0 of movie at 9us, expected segment 1"],
-		["of other bytes", [played(0, { checksum: 1 })], "segment 0 of movie, which laptop played at 9us, differs from the origin's"],
+		[
+			"of other bytes",
+			[played(0, { checksum: 1 })],
+			"segment 0 of movie, which laptop played at 9us, differs from the origin's",
+		],
 	])("is violated by a segment %s", (_, facts, complaint) => {
 		expect(judge(...facts)).toBe(complaint);
 	});

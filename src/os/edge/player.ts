@@ -1,8 +1,17 @@
 /**
- * A film player. It takes the command `play movie`, or a message from another program of the same node (player-client.ts).
- * It plays one film at a time and publishes its state as facts.
+ * A film player. It takes the command `play movie`, or a message from another program of the same node
+ * (player-client.ts). It plays one film at a time and publishes its state as facts.
  */
-import type { Inspection, Message, NodeContext, PlainValue, Service, ServiceDefinition, Task, Timer } from "../../core/node-api.ts";
+import type {
+	Inspection,
+	Message,
+	NodeContext,
+	PlainValue,
+	Service,
+	ServiceDefinition,
+	Task,
+	Timer,
+} from "../../core/node-api.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { formatCount } from "../../shared/units.ts";
@@ -36,8 +45,21 @@ interface PlayerConfig extends Viewing {
 }
 
 const settings = [
-	{ key: "autoplay", label: "Autoplay", help: "A film that starts automatically.", type: { kind: "text" }, defaultText: "none", isBasic: true },
-	{ key: "autoplayAfter", label: "Autoplay after", help: "When that film starts.", type: { kind: "duration", from: "1us", to: "1h" }, default: "1s" },
+	{
+		key: "autoplay",
+		label: "Autoplay",
+		help: "A film that starts automatically.",
+		type: { kind: "text" },
+		defaultText: "none",
+		isBasic: true,
+	},
+	{
+		key: "autoplayAfter",
+		label: "Autoplay after",
+		help: "When that film starts.",
+		type: { kind: "duration", from: "1us", to: "1h" },
+		default: "1s",
+	},
 	...viewingSettings,
 ] as const satisfies readonly Setting[];
 
@@ -91,7 +113,8 @@ class Player {
 
 	/** Starts a film and stops the present one. */
 	*play(film: string): Task<PlayerAnswer> {
-		if (parseFilmPath(`/${film}/0`) === undefined) return { ok: false, text: "the name of a film can have letters, digits, - and _ only" };
+		if (parseFilmPath(`/${film}/0`) === undefined)
+			return { ok: false, text: "the name of a film can have letters, digits, - and _ only" };
 		this.#playback?.stop();
 		this.#plays++;
 		this.#film = film;
@@ -101,7 +124,11 @@ class Player {
 		this.#stalledPublishedUs = 0;
 		this.#phasePublished = "";
 		this.#ratePublished = 0;
-		const playback = new Playback(this.#ctx, { ...this.#config.playback, film, visitor: 1 }, { resolver: this.#resolver, listener: this.#listener(film) });
+		const playback = new Playback(
+			this.#ctx,
+			{ ...this.#config.playback, film, visitor: 1 },
+			{ resolver: this.#resolver, listener: this.#listener(film) },
+		);
 		this.#playback = playback;
 		this.#publish();
 		const began = yield* playback.begin();
@@ -123,7 +150,14 @@ class Player {
 			arrived: (arrival) => this.#publishPiece(arrival),
 			played: ({ segment, data, manifest }) => {
 				const { segments, segmentUs } = manifest;
-				this.#ctx.fact(segmentPlayed, { film, play, segment, segments, bytes: data.length, checksum: contentSum(data) });
+				this.#ctx.fact(segmentPlayed, {
+					film,
+					play,
+					segment,
+					segments,
+					bytes: data.length,
+					checksum: contentSum(data),
+				});
 				this.#measureRate(kilobitsPerSecond(data.length, segmentUs));
 			},
 		};
@@ -174,10 +208,16 @@ class Player {
 	#onPhase({ phase, stalls, stalledUs, positionUs }: Playback): void {
 		const before = this.#phasePublished;
 		this.#phasePublished = phase;
-		if (phase === "playing" && before === "starting") this.#ctx.measure(startMeasure, Math.ceil((this.#ctx.monoUs() - this.#pressedUs) / 1_000));
+		if (phase === "playing" && before === "starting")
+			this.#ctx.measure(startMeasure, Math.ceil((this.#ctx.monoUs() - this.#pressedUs) / 1_000));
 		if (before === "stalled" && stalls > this.#stallsPublished) {
 			this.#stallsPublished = stalls;
-			this.#ctx.fact(filmStalled, { key: String(stalls), play: this.#play, positionUs, us: stalledUs - this.#stalledBeforeUs });
+			this.#ctx.fact(filmStalled, {
+				key: String(stalls),
+				play: this.#play,
+				positionUs,
+				us: stalledUs - this.#stalledBeforeUs,
+			});
 			this.#stalledBeforeUs = stalledUs;
 		}
 		const isOn = phase === "starting" || phase === "playing" || phase === "stalled";

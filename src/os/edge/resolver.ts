@@ -1,6 +1,7 @@
 /**
- * The client of the name service. It uses an answer only while it is valid. If a name server does not answer, it asks the
- * next one. If none answers, it uses the last answer, however old, because an old address may still work (RFC 8767).
+ * The client of the name service. It uses an answer only while it is valid. If a name server does not answer, it asks
+ * the next one. If none answers, it uses the last answer, however old, because an old address may still work (RFC
+ * 8767).
  */
 import type { NodeContext, Signal, Task } from "../../core/node-api.ts";
 import { isResolution, nameServiceName, type Resolution, resolveMessage } from "./contract.ts";

@@ -6,7 +6,10 @@ import { type FilmContent, segmentPath } from "./contract.ts";
 import { edgeDefinition } from "./edge-server.ts";
 import { originDefinition } from "./origin.ts";
 
-/** Requests one segment at 1 s, 4 s, 7 s and 10 s; it is fresh for 1 s. Returns each answer's source or status, and whether it was slow. */
+/**
+ * Requests one segment at 1 s, 4 s, 7 s and 10 s; it is fresh for 1 s. Returns each answer's source or status, and
+ * whether it was slow.
+ */
 function answers(edge: Config, story: readonly (readonly [number, string])[]): readonly string[] {
 	const seen: string[] = [];
 	const viewer: ServiceDefinition = {
@@ -19,8 +22,15 @@ function answers(edge: Config, story: readonly (readonly [number, string])[]): r
 			*boot(): Task {
 				for (const atUs of [1_000_000, 4_000_000, 7_000_000, 10_000_000]) {
 					yield* ctx.sleep(atUs - ctx.monoUs(), "viewer.wait");
-					const result = yield* ctx.call<HttpResponse>("edge", requestMessage, { visitor: 1, path: segmentPath("movie", 0, 0) }, { timeoutUs: 2_000_000 });
-					const outcome = result.ok ? ((result.body.content as FilmContent | undefined)?.hops[0]?.did ?? result.body.status) : "timeout";
+					const result = yield* ctx.call<HttpResponse>(
+						"edge",
+						requestMessage,
+						{ visitor: 1, path: segmentPath("movie", 0, 0) },
+						{ timeoutUs: 2_000_000 },
+					);
+					const outcome = result.ok
+						? ((result.body.content as FilmContent | undefined)?.hops[0]?.did ?? result.body.status)
+						: "timeout";
 					seen.push(`${outcome}${ctx.monoUs() - atUs > 1_000_000 ? " slow" : ""}`);
 				}
 			},
@@ -49,5 +59,7 @@ test("with a working origin, on-error returns no stale data, and while-refreshin
 });
 
 test("serveStale is refused if nothing ever expires", () => {
-	expect(() => edgeDefinition.configure({ serveStale: "on-error" })).toThrow("serveStale must be off unless there is a cache with freshFor");
+	expect(() => edgeDefinition.configure({ serveStale: "on-error" })).toThrow(
+		"serveStale must be off unless there is a cache with freshFor",
+	);
 });

@@ -1,10 +1,10 @@
 /**
- * Bully algorithm. The highest available member wins and informs all lower ones. To find out whether it is the highest, a
- * member asks all higher ones; a member that answers continues the election. The algorithm depends on time: if an answer
- * takes longer than the timeout, there can be two leaders (assumptions 8 and 9 of the paper).
+ * Bully algorithm. The highest available member wins and informs all lower ones. To find out whether it is the highest,
+ * a member asks all higher ones; a member that answers continues the election. The algorithm depends on time: if an
+ * answer takes longer than the timeout, there can be two leaders (assumptions 8 and 9 of the paper).
  *
- * @source Garcia-Molina, Elections in a Distributed Computing System (IEEE Trans. Computers 1982), section III; the messages
- * as in Tanenbaum and van Steen, Distributed Systems, 6.5
+ * @source Garcia-Molina, Elections in a Distributed Computing System (IEEE Trans. Computers 1982), section III; the
+ * messages as in Tanenbaum and van Steen, Distributed Systems, 6.5
  */
 import type { ElectionCore, ElectionMessage, ElectionMessageKind, ElectionOptions, ElectionPort } from "./election.ts";
 

@@ -24,7 +24,11 @@ export const electionSettings = [
 		key: "algorithm",
 		label: "Algorithm",
 		help: "How the leader is elected.",
-		type: { kind: "choice", choices: electionAlgorithms, labels: { bully: "Garcia-Molina 1982", ring: "Chang and Roberts 1979" } },
+		type: {
+			kind: "choice",
+			choices: electionAlgorithms,
+			labels: { bully: "Garcia-Molina 1982", ring: "Chang and Roberts 1979" },
+		},
 		default: "bully",
 		isBasic: true,
 	},
@@ -66,7 +70,10 @@ export const electionSettings = [
 		type: {
 			kind: "choice",
 			choices: electionMistakes,
-			labels: { impatient: "a member wins without waiting for answers", "same-identity": "two members have the same identity" },
+			labels: {
+				impatient: "a member wins without waiting for answers",
+				"same-identity": "two members have the same identity",
+			},
 		},
 		default: "none",
 	},

@@ -1,7 +1,7 @@
 /**
- * The common interface of both algorithms: members numbered from 0, incoming and outgoing messages, one alarm. Elections are
- * numbered by rounds. A member that starts one uses a higher round than all it has seen, and members join every higher
- * round. A round has at most one winner. Pure: without time and network.
+ * The common interface of both algorithms: members numbered from 0, incoming and outgoing messages, one alarm.
+ * Elections are numbered by rounds. A member that starts one uses a higher round than all it has seen, and members join
+ * every higher round. A round has at most one winner. Pure: without time and network.
  */
 
 export const electionAlgorithms = ["bully", "ring"] as const;
@@ -20,8 +20,8 @@ export interface ElectionMessage {
 }
 
 /**
- * Deliberate errors. `impatient`: a member wins without waiting for answers. `same-identity`: the two highest members have
- * the same identity.
+ * Deliberate errors. `impatient`: a member wins without waiting for answers. `same-identity`: the two highest members
+ * have the same identity.
  */
 export const electionMistakes = ["none", "impatient", "same-identity"] as const;
 export type ElectionMistake = (typeof electionMistakes)[number];
@@ -30,8 +30,8 @@ export interface ElectionPort {
 	/** On the ring, messages go to the next member, and `to` is null. */
 	send(to: number | null, message: ElectionMessage): void;
 	/**
-	 * Wakes the core with `timeout`, unless it is set again or stopped. Used while an answer or the announcement of a winner
-	 * is expected.
+	 * Wakes the core with `timeout`, unless it is set again or stopped. Used while an answer or the announcement of a
+	 * winner is expected.
 	 */
 	await(what: "answer" | "coordinator"): void;
 	stopWaiting(): void;

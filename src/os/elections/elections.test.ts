@@ -25,7 +25,9 @@ class Table {
 	#step = 0;
 
 	constructor(make: Make, identities: readonly number[]) {
-		this.cores = identities.map((identity, me) => make({ me, members: identities.length, identity, mistake: "none", port: this.#port(me, identities.length) }));
+		this.cores = identities.map((identity, me) =>
+			make({ me, members: identities.length, identity, mistake: "none", port: this.#port(me, identities.length) }),
+		);
 	}
 
 	#port(me: number, members: number): ElectionPort {
@@ -44,7 +46,8 @@ class Table {
 	run(): this {
 		for (let guard = 0; guard < 10_000 && (this.#flying.length > 0 || this.#dueSteps.size > 0); guard++) {
 			this.#step++;
-			for (const { from, to, message } of this.#flying.splice(0)) if (!this.dead.has(to)) this.cores[to]?.receive(from, message);
+			for (const { from, to, message } of this.#flying.splice(0))
+				if (!this.dead.has(to)) this.cores[to]?.receive(from, message);
 			for (const [me, step] of [...this.#dueSteps]) {
 				if (step > this.#step) continue;
 				this.#dueSteps.delete(me);
@@ -62,16 +65,19 @@ class Table {
 const upTo = (count: number): number[] => Array.from({ length: count }, (_, index) => index + 1);
 
 describe("the bully algorithm", () => {
-	test.each([2, 3, 5, 10, 32])("needs n^2 - n - 1 messages when the lowest of %i detects that the highest has crashed", (count) => {
-		const table = new Table(bully, upTo(count));
-		table.dead.add(count - 1);
-		table.cores[0]?.start();
-		table.run();
-		expect(table.sent).toHaveLength(bullyWorstCase(count));
-		expect(bullyWorstCase(count)).toBe(count * count - count - 1);
-		expect(table.won).toEqual([count - 2]);
-		for (const core of table.cores.slice(0, -1)) expect(core.leader).toBe(count - 1);
-	});
+	test.each([2, 3, 5, 10, 32])(
+		"needs n^2 - n - 1 messages when the lowest of %i detects that the highest has crashed",
+		(count) => {
+			const table = new Table(bully, upTo(count));
+			table.dead.add(count - 1);
+			table.cores[0]?.start();
+			table.run();
+			expect(table.sent).toHaveLength(bullyWorstCase(count));
+			expect(bullyWorstCase(count)).toBe(count * count - count - 1);
+			expect(table.won).toEqual([count - 2]);
+			for (const core of table.cores.slice(0, -1)) expect(core.leader).toBe(count - 1);
+		},
+	);
 
 	test("needs n - 2 messages when the second highest detects it", () => {
 		const table = new Table(bully, upTo(5));
@@ -146,7 +152,9 @@ describe("Chang and Roberts", () => {
 
 	test("the mean over all 120 rings of five members is exactly n H(n)", () => {
 		const orders = (rest: readonly number[]): number[][] =>
-			rest.length === 0 ? [[]] : rest.flatMap((first) => orders(rest.filter((other) => other !== first)).map((tail) => [first, ...tail]));
+			rest.length === 0
+				? [[]]
+				: rest.flatMap((first) => orders(rest.filter((other) => other !== first)).map((tail) => [first, ...tail]));
 		const all = orders(upTo(5));
 		expect(all.reduce((sum, order) => sum + candidacies(order), 0) / all.length).toBeCloseTo(ringMean(5), 10);
 	});
@@ -211,7 +219,9 @@ describe.each(["bully", "ring"])("%s, on nodes that crash", (algorithm) => {
 });
 
 test("with random identities the largest one wins, at any position", () => {
-	const winners = seeds.map((seed) => leaders(run({ config: { algorithm: "ring", identities: "drawn" }, seed, untilUs: 2_000_000 })));
+	const winners = seeds.map((seed) =>
+		leaders(run({ config: { algorithm: "ring", identities: "drawn" }, seed, untilUs: 2_000_000 })),
+	);
 	for (const names of winners) expect(new Set(names).size).toBe(1);
 	expect(new Set(winners.map(([name]) => name)).size).toBeGreaterThan(1);
 });
@@ -268,17 +278,21 @@ test("a write that a crash interrupts does not damage the previous round", () =>
 
 describe("each rule is needed", () => {
 	test("the bully algorithm elects several leaders if members do not wait for answers", () => {
-		for (const seed of seeds) expect(run({ config: { mistake: "impatient" }, seed }).violationOf("election.oneLeaderARound")).not.toBeNull();
+		for (const seed of seeds)
+			expect(run({ config: { mistake: "impatient" }, seed }).violationOf("election.oneLeaderARound")).not.toBeNull();
 	});
 
 	test("the bully algorithm elects several leaders if answers take longer than the timeout", () => {
 		const slow = { floorUs: 80_000 };
-		for (const seed of seeds) expect(run({ physics: slow, seed }).violationOf("election.oneLeaderARound")).not.toBeNull();
+		for (const seed of seeds)
+			expect(run({ physics: slow, seed }).violationOf("election.oneLeaderARound")).not.toBeNull();
 	});
 
 	test("the ring algorithm elects two leaders if an identity occurs twice", () => {
 		for (const seed of seeds)
-			expect(run({ config: { algorithm: "ring", mistake: "same-identity" }, seed }).violationOf("election.oneLeaderARound")).not.toBeNull();
+			expect(
+				run({ config: { algorithm: "ring", mistake: "same-identity" }, seed }).violationOf("election.oneLeaderARound"),
+			).not.toBeNull();
 	});
 });
 

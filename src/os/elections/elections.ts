@@ -1,11 +1,21 @@
 /**
  * Elections: the members choose a leader, and choose another one if it does not answer, or if a member restarts. The
- * algorithms are pure and in separate files. This file has the network, the alarm, the checks of the leader, and the disk.
+ * algorithms are pure and in separate files. This file has the network, the alarm, the checks of the leader, and the
+ * disk.
  *
- * A round must never be used twice, even by a member that has crashed. So a member stores a round before it sends messages
- * in it (output commit delays them), and asks the others for their round when it starts (restart-rules.ts).
+ * A round must never be used twice, even by a member that has crashed. So a member stores a round before it sends
+ * messages in it (output commit delays them), and asks the others for their round when it starts (restart-rules.ts).
  */
-import type { Alarm, Inspection, Message, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
+import type {
+	Alarm,
+	Inspection,
+	Message,
+	NodeContext,
+	PlainValue,
+	Service,
+	ServiceDefinition,
+	Task,
+} from "../../core/node-api.ts";
 import type { MessageShapes, PartsOf } from "../../shared/plan/body-shape.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
 import { Journal } from "../common/journal/journal.ts";
@@ -89,7 +99,9 @@ class ElectionMember {
 		const { me, names } = this.#group;
 		const { algorithm, identities, mistake } = this.#config;
 		if (mistake === "same-identity") return Math.min(me, names.length - 2) + 1;
-		return algorithm === "bully" || identities === "order" ? me + 1 : this.#ctx.random.below(drawnBelow) * identitiesApart + me + 1;
+		return algorithm === "bully" || identities === "order"
+			? me + 1
+			: this.#ctx.random.below(drawnBelow) * identitiesApart + me + 1;
 	}
 
 	/** Reads the disk, asks the others for their round, and starts an election. */
@@ -105,7 +117,10 @@ class ElectionMember {
 		ctx.every(this.#config.checkPeriodUs, checkTimer, () => this.#checkLeader());
 	}
 
-	/** A round that is at least as high as every round that began before this start, or the beginning of an unused block of rounds. */
+	/**
+	 * A round that is at least as high as every round that began before this start, or the beginning of an unused block
+	 * of rounds.
+	 */
 	*#findLatestRound(): Task<number> {
 		const { me, names } = this.#group;
 		const answers = yield* this.#askRounds(null);
@@ -124,7 +139,9 @@ class ElectionMember {
 
 	*#askRounds(request: null | typeof witnessesOnly): Task<readonly number[]> {
 		const others = this.#group.names.filter((_, index) => index !== this.#group.me);
-		const calls = others.map((name) => this.#ctx.call<number>(name, roundMessage, request, { timeoutUs: this.#config.answerTimeoutUs }));
+		const calls = others.map((name) =>
+			this.#ctx.call<number>(name, roundMessage, request, { timeoutUs: this.#config.answerTimeoutUs }),
+		);
 		const rounds: number[] = [];
 		for (const call of calls) {
 			const answer = yield* call;
@@ -239,7 +256,9 @@ class ElectionMember {
 		for (let step = 1; step < names.length; step++) {
 			this.#count(message);
 			const next = this.#group.nameOf((me + step) % names.length);
-			const passed = yield* this.#ctx.call(next, messageName(message.kind), body, { timeoutUs: this.#config.answerTimeoutUs });
+			const passed = yield* this.#ctx.call(next, messageName(message.kind), body, {
+				timeoutUs: this.#config.answerTimeoutUs,
+			});
 			if (passed.ok) return;
 		}
 		this.#core.receive(me, message);
@@ -264,7 +283,9 @@ class ElectionMember {
 			electing: this.#core.isElecting,
 			sentInRound: this.#sent,
 			messagesExpected:
-				algorithm === "bully" ? `worst case ${bullyWorstCase(members)}` : `n H(n) = ${Math.round(10 * ringMean(members)) / 10} and n announcements`,
+				algorithm === "bully"
+					? `worst case ${bullyWorstCase(members)}`
+					: `n H(n) = ${Math.round(10 * ringMean(members)) / 10} and n announcements`,
 			disk: { round: this.#savedRound },
 		};
 	}
@@ -314,7 +335,9 @@ export const electionsDefinition: ServiceDefinition = {
 			on: {
 				[aliveMessage]: (message: Message) => member.answerAlive(message),
 				[roundMessage]: (message: Message) => member.answerRound(message),
-				...Object.fromEntries(electionMessageKinds.map((kind) => [messageName(kind), (message: Message) => member.receive(kind, message)])),
+				...Object.fromEntries(
+					electionMessageKinds.map((kind) => [messageName(kind), (message: Message) => member.receive(kind, message)]),
+				),
 			},
 			inspect: () => member.inspect(),
 		};

@@ -19,4 +19,8 @@ export const electionSettled = factName<{
 }>("election.settled");
 
 /** The leader that a member follows, published when it changes; empty: no leader. */
-export const leaderFollowed = factName<{ readonly round: number; readonly isElecting: boolean; readonly leader: string }>("election.member");
+export const leaderFollowed = factName<{
+	readonly round: number;
+	readonly isElecting: boolean;
+	readonly leader: string;
+}>("election.member");

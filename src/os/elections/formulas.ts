@@ -9,8 +9,8 @@ export function harmonic(n: number): number {
 }
 
 /**
- * The highest of `members` has crashed and the lowest detects it: each member asks all higher ones, all available higher
- * ones answer, and the highest available one informs the lower ones:
+ * The highest of `members` has crashed and the lowest detects it: each member asks all higher ones, all available
+ * higher ones answer, and the highest available one informs the lower ones:
  *
  *     n(n-1)/2 + (n-1)(n-2)/2 + (n-2) = n^2 - n - 1
  *
@@ -26,8 +26,8 @@ export function bullyMost(members: number): number {
 }
 
 /**
- * Messages until the largest identity has passed the whole ring, if all members start at once: the mean over all orders of
- * the ring.
+ * Messages until the largest identity has passed the whole ring, if all members start at once: the mean over all orders
+ * of the ring.
  */
 export function ringMean(members: number): number {
 	return members * harmonic(members);
@@ -44,8 +44,8 @@ export function ringBest(members: number): number {
 }
 
 /**
- * Expected number, including announcements: for bully if the lowest member detects that the highest has crashed, for the
- * ring the mean.
+ * Expected number, including announcements: for bully if the lowest member detects that the highest has crashed, for
+ * the ring the mean.
  */
 export function roundExpected(algorithm: ElectionAlgorithm, members: number): number {
 	return algorithm === "bully" ? bullyWorstCase(members) : ringMean(members) + members;

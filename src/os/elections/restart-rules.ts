@@ -1,6 +1,6 @@
 /**
- * The rules that keep a round to one winner when members restart. Both papers assume that a member is either up or down for a whole
- * election. Pure.
+ * The rules that keep a round to one winner when members restart. Both papers assume that a member is either up or down
+ * for a whole election. Pure.
  */
 
 /** More rounds than a run ever uses without a jump to another block. */
@@ -9,8 +9,9 @@ const roundsPerBlock = 1_000_000;
 const disksMax = 16;
 
 /**
- * A restarted member has missed messages, so a lower one may have found it silent and be about to win the current round. It stays out
- * of all rounds until it has asked the others, and then starts a higher one. At the first start, no member has missed anything.
+ * A restarted member has missed messages, so a lower one may have found it silent and be about to win the current
+ * round. It stays out of all rounds until it has asked the others, and then starts a higher one. At the first start, no
+ * member has missed anything.
  */
 export function joinsRoundsWhileAsking(incarnation: number): boolean {
 	return incarnation === 1;
@@ -28,9 +29,9 @@ export interface Restart {
 }
 
 /**
- * The round after which a restarted member continues if it cannot see all disks. A member that has stayed up knows every round won
- * in its block. Without such a witness, a member that is down may have won any later round, so the restarted one jumps to a block
- * that only it can open.
+ * The round after which a restarted member continues if it cannot see all disks. A member that has stayed up knows
+ * every round won in its block. Without such a witness, a member that is down may have won any later round, so the
+ * restarted one jumps to a block that only it can open.
  */
 export function roundToContinueFrom({ me, members, disk, highestRound, witnessedRound }: Restart): number {
 	const highestBlock = Math.floor(highestRound / roundsPerBlock);

@@ -2,8 +2,8 @@
  * Ring algorithm. Each member sends its identity around the ring. Members forward larger identities than their own and
  * discard smaller ones. Only the largest identity returns to its member, which then informs all others.
  *
- * @source Chang and Roberts, An Improved Algorithm for Decentralized Extrema-Finding in Circular Configurations of Processes
- * (CACM 1979)
+ * @source Chang and Roberts, An Improved Algorithm for Decentralized Extrema-Finding in Circular Configurations of
+ * Processes (CACM 1979)
  */
 import type { ElectionCore, ElectionMessage, ElectionOptions, ElectionPort } from "./election.ts";
 

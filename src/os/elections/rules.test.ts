@@ -1,4 +1,7 @@
-/** The rules of both algorithms from their papers, for one member at a time. For numbers of messages see elections.test.ts. */
+/**
+ * The rules of both algorithms from their papers, for one member at a time. For numbers of messages see
+ * elections.test.ts.
+ */
 import { describe, expect, test } from "vitest";
 import { BullyElection } from "./bully.ts";
 import type { ElectionCore, ElectionMessageKind, ElectionOptions } from "./election.ts";
@@ -10,7 +13,8 @@ function member(make: (options: ElectionOptions) => ElectionCore, me: number, me
 	const core = make({
 		...{ me, members, identity: me + 1, mistake: "none" },
 		port: {
-			send: (to, { kind, identity, round }) => did.push(`${kind} ${identity} of round ${round}${to === null ? "" : ` to ${to}`}`),
+			send: (to, { kind, identity, round }) =>
+				did.push(`${kind} ${identity} of round ${round}${to === null ? "" : ` to ${to}`}`),
 			await: (what) => did.push(`awaits ${what}`),
 			stopWaiting: () => {},
 			won: () => did.push("wins"),
@@ -22,8 +26,13 @@ function member(make: (options: ElectionOptions) => ElectionCore, me: number, me
 		act();
 		return [...did];
 	};
-	const onHearing = (from: number, kind: ElectionMessageKind, round: number, identity: number, hops = 1): readonly string[] =>
-		doing(() => core.receive(from, { kind, round, identity, hops }));
+	const onHearing = (
+		from: number,
+		kind: ElectionMessageKind,
+		round: number,
+		identity: number,
+		hops = 1,
+	): readonly string[] => doing(() => core.receive(from, { kind, round, identity, hops }));
 	return { core, onHearing, onTimeout: () => doing(() => core.timeout()), onStart: () => doing(() => core.start()) };
 }
 
@@ -91,7 +100,12 @@ describe("the bully algorithm", () => {
 
 	test("a member that is asked by a lower one answers and starts one election of its own", () => {
 		const { onHearing } = third();
-		expect(onHearing(0, "election", 1, 1)).toEqual(["answer 3 of round 1 to 0", "election 3 of round 1 to 3", "election 3 of round 1 to 4", "awaits answer"]);
+		expect(onHearing(0, "election", 1, 1)).toEqual([
+			"answer 3 of round 1 to 0",
+			"election 3 of round 1 to 3",
+			"election 3 of round 1 to 4",
+			"awaits answer",
+		]);
 		expect(onHearing(1, "election", 1, 2)).toEqual(["answer 3 of round 1 to 1"]);
 	});
 

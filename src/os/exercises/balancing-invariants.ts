@@ -1,4 +1,7 @@
-/** Judges the exercise on load balancing from the visitor's answers, the backends' work, and the true times of their crashes. Pure. */
+/**
+ * Judges the exercise on load balancing from the visitor's answers, the backends' work, and the true times of their
+ * crashes. Pure.
+ */
 import type { ClusterView, Fact, Invariant, InvariantFold, NodeEvent } from "../../core/node-api.ts";
 import { isFact } from "../../shared/fact.ts";
 import { timeText } from "../common/time-text.ts";
@@ -16,7 +19,8 @@ const noticeUs = 500 * ms;
 /** A timeout must be longer than the work, so no request that waited for a crashed backend is this fast. */
 const directUsMax = 2 * workUs;
 
-const backendsOf = (cluster: ClusterView): readonly string[] => cluster.nodesWith("exercise-backend").map(({ name }) => name);
+const backendsOf = (cluster: ClusterView): readonly string[] =>
+	cluster.nodesWith("exercise-backend").map(({ name }) => name);
 
 /** A backend that has been running since `noticeUs` before `askedUs`, or since the start. */
 function findKnownBackend(cluster: ClusterView, askedUs: number): string | undefined {
@@ -35,7 +39,10 @@ function startAnswered(cluster: ClusterView): InvariantFold {
 			const { id, ageUs, result, problem } = fact.value;
 			const askedUs = fact.atUs - ageUs;
 			const request = `request ${id}, sent at ${timeText(askedUs)},`;
-			if (result !== null) return idByResult.get(result) === id ? null : `${request} got the result ${result}, which no backend had computed for this id`;
+			if (result !== null)
+				return idByResult.get(result) === id
+					? null
+					: `${request} got the result ${result}, which no backend had computed for this id`;
 			const running = findKnownBackend(cluster, askedUs);
 			return running === undefined ? null : `${request} ${problem}, although ${running} was running all the time`;
 		},
@@ -63,12 +70,15 @@ class AvoidsCrashed implements InvariantFold {
 		const { id, ageUs } = fact.value;
 		const askedUs = fact.atUs - ageUs;
 		const crashes = [...this.#crashedUs];
-		if (crashes.some(([, atUs]) => atUs + noticeUs > askedUs) || findKnownBackend(this.#cluster, askedUs) === undefined) return null;
+		if (crashes.some(([, atUs]) => atUs + noticeUs > askedUs) || findKnownBackend(this.#cluster, askedUs) === undefined)
+			return null;
 		this.#isDecided = true;
 		if (ageUs <= directUsMax) return null;
 		const down = crashes.find(([node]) => (this.#cluster.bootOf(node)?.atUs ?? fact.atUs) > askedUs);
 		const state =
-			down === undefined ? "All backends were running" : `${down[0]} had been down since ${timeText(down[1])}, long enough for a health check to notice`;
+			down === undefined
+				? "All backends were running"
+				: `${down[0]} had been down since ${timeText(down[1])}, long enough for a health check to notice`;
 		return `request ${id}, sent at ${timeText(askedUs)}, took ${timeText(ageUs)}; the limit is ${timeText(directUsMax)}. ${state}`;
 	}
 
@@ -83,19 +93,25 @@ function startShared(cluster: ClusterView): InvariantFold {
 	let settledCount = 0;
 	return {
 		onFact(fact) {
-			if (isFact(fact, workDone)) workersById.set(fact.value.id, [...(workersById.get(fact.value.id) ?? []).slice(0, 1), fact.node]);
+			if (isFact(fact, workDone))
+				workersById.set(fact.value.id, [...(workersById.get(fact.value.id) ?? []).slice(0, 1), fact.node]);
 			if (!isFact(fact, visitEnded) || !fact.value.isSettled || fact.value.result === null) return null;
 			const workers = workersById.get(fact.value.id) ?? [];
 			const request = `request ${fact.value.id}, sent at ${timeText(fact.atUs - fact.value.ageUs)},`;
-			if (workers.length > 1) return `${request} was worked on by ${workers.join(" and again by ")}, although all backends were running`;
+			if (workers.length > 1)
+				return `${request} was worked on by ${workers.join(" and again by ")}, although all backends were running`;
 			settledWorkers.push(...workers);
 			if (++settledCount !== settledRequests) return null;
-			const shares = backendsOf(cluster).map((name) => ({ name, count: settledWorkers.filter((worker) => worker === name).length }));
+			const shares = backendsOf(cluster).map((name) => ({
+				name,
+				count: settledWorkers.filter((worker) => worker === name).length,
+			}));
 			if (shares.every(({ count }) => count >= shareMin && count <= shareMax)) return null;
 			const list = shares.map(({ name, count }) => `${name} got ${count}`).join(", ");
 			return `all backends were running for the ${settledRequests} requests before ${timeText(fact.atUs)}, but ${list}. Each must get ${shareMin} to ${shareMax}`;
 		},
-		undecided: () => (settledCount >= settledRequests ? null : "the requests after the faults have not all been answered"),
+		undecided: () =>
+			settledCount >= settledRequests ? null : "the requests after the faults have not all been answered",
 	};
 }
 
@@ -112,5 +128,10 @@ export const balancingInvariants: readonly Invariant[] = [
 		facts: [visitEnded],
 		start: (cluster) => new AvoidsCrashed(cluster),
 	},
-	{ name: "balancing.shared", shows: "Running backends share the requests, and do each one once.", facts: [workDone, visitEnded], start: startShared },
+	{
+		name: "balancing.shared",
+		shows: "Running backends share the requests, and do each one once.",
+		facts: [workDone, visitEnded],
+		start: startShared,
+	},
 ];

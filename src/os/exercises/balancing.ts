@@ -1,6 +1,6 @@
 /**
- * The exercise on load balancing. A visitor sends requests to the student's balancer. Each result of a backend is random, so an answer
- * proves which backend did the work.
+ * The exercise on load balancing. A visitor sends requests to the student's balancer. Each result of a backend is
+ * random, so an answer proves which backend did the work.
  */
 import type { NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
@@ -13,15 +13,27 @@ import { answerUsMax, balancingInvariants, settledRequests, workUs } from "./bal
 import { visitEnded, workDone } from "./fact-names.ts";
 import { drawToken, judgeTimer, ms, settledSetting } from "./judging.ts";
 
-/** Short enough that several requests are open at once, so that a least-connections balancer needs every backend too. */
+/**
+ * Short enough that several requests are open at once, so that a least-connections balancer needs every backend too.
+ */
 const settledGapUs = 10 * ms;
 
 const visitorSettings = [
-	{ key: "balancer", label: "Balancer", help: "The node that runs the program.", type: { kind: "node" }, isRequired: true, isBasic: true },
+	{
+		key: "balancer",
+		label: "Balancer",
+		help: "The node that runs the program.",
+		type: { kind: "node" },
+		isRequired: true,
+		isBasic: true,
+	},
 	settledSetting,
 ] as const satisfies readonly Setting[];
 
-function startVisitor(ctx: NodeContext, { balancer, settled: settledUs }: SettingValues<typeof visitorSettings>): Service {
+function startVisitor(
+	ctx: NodeContext,
+	{ balancer, settled: settledUs }: SettingValues<typeof visitorSettings>,
+): Service {
 	const rpc = new RpcClient(ctx);
 	let lastId = (ctx.incarnation - 1) * 1_000_000;
 
@@ -30,7 +42,13 @@ function startVisitor(ctx: NodeContext, { balancer, settled: settledUs }: Settin
 		const askedUs = ctx.monoUs();
 		const reply = yield* rpc.call(balancer, { type: "request", id }, answerUsMax);
 		const result = reply.kind === "ok" ? excerpt(jsonText(reply.body.result)) : null;
-		ctx.fact(visitEnded, { id: String(id), ageUs: ctx.monoUs() - askedUs, result, problem: reply.kind === "ok" ? "" : reply.problem, isSettled });
+		ctx.fact(visitEnded, {
+			id: String(id),
+			ageUs: ctx.monoUs() - askedUs,
+			result,
+			problem: reply.kind === "ok" ? "" : reply.problem,
+			isSettled,
+		});
 	}
 
 	function* boot(): Task {
@@ -52,10 +70,12 @@ function startVisitor(ctx: NodeContext, { balancer, settled: settledUs }: Settin
 function startBackend(ctx: NodeContext): Service {
 	function* answer(from: string, { type, msg_id, id }: MaelstromBody): Task {
 		const reply = (type: string, fields: object = {}): void => {
-			if (typeof msg_id === "number") ctx.send(from, programMessageName, toProgramMessage({ type, ...fields, in_reply_to: msg_id }));
+			if (typeof msg_id === "number")
+				ctx.send(from, programMessageName, toProgramMessage({ type, ...fields, in_reply_to: msg_id }));
 		};
 		if (type === "health") return reply("health_ok");
-		if (type !== "work") return reply("error", { code: errorCodes.notSupported, text: "a backend knows only health and work" });
+		if (type !== "work")
+			return reply("error", { code: errorCodes.notSupported, text: "a backend knows only health and work" });
 		const result = `${ctx.self.name}:${drawToken(ctx)}`;
 		ctx.fact(workDone, { id: excerpt(jsonText(id)), result: jsonText(result) });
 		yield* ctx.sleep(workUs, judgeTimer);

@@ -1,6 +1,6 @@
 /**
- * What the judges of the exercises publish: their own requests, and the messages that they received. `ageUs` is the time since the
- * request. A `problem` completes a sentence about the request, such as "got no reply".
+ * What the judges of the exercises publish: their own requests, and the messages that they received. `ageUs` is the
+ * time since the request. A `problem` completes a sentence about the request, such as "got no reply".
  */
 import { factName } from "../../shared/fact.ts";
 
@@ -9,11 +9,16 @@ export type Payment = { readonly customer: string; readonly number: number; read
 export const paymentOrdered = factName<Payment>("payments.ordered");
 /** `payment` is the canonical JSON of the fields that the bank received. */
 export const paymentCharged = factName<{ readonly payment: string; readonly receipt: string }>("payments.charged");
-/** `receipt` is JSON. `isSettled`: the payment was ordered after the faults. `isRepeat`: the customer already had a receipt. */
-export const paymentAnswered = factName<Payment & { readonly shop: string; readonly receipt: string; readonly isSettled: boolean; readonly isRepeat: boolean }>(
-	"payments.answered",
+/**
+ * `receipt` is JSON. `isSettled`: the payment was ordered after the faults. `isRepeat`: the customer already had a
+ * receipt.
+ */
+export const paymentAnswered = factName<
+	Payment & { readonly shop: string; readonly receipt: string; readonly isSettled: boolean; readonly isRepeat: boolean }
+>("payments.answered");
+export const paymentAbandoned = factName<Payment & { readonly ageUs: number; readonly problem: string }>(
+	"payments.abandoned",
 );
-export const paymentAbandoned = factName<Payment & { readonly ageUs: number; readonly problem: string }>("payments.abandoned");
 
 export type StampedEvent = {
 	readonly node: string;
@@ -26,9 +31,12 @@ export type StampedEvent = {
 
 export const eventStamped = factName<StampedEvent>("lamport.stamped");
 /** `isExcusable`: a crash of the node would explain it. */
-export const stampMissed = factName<{ readonly node: string; readonly ageUs: number; readonly problem: string; readonly isExcusable: boolean }>(
-	"lamport.missed",
-);
+export const stampMissed = factName<{
+	readonly node: string;
+	readonly ageUs: number;
+	readonly problem: string;
+	readonly isExcusable: boolean;
+}>("lamport.missed");
 
 export const workDone = factName<{ readonly id: string; readonly result: string }>("balancing.worked");
 /** `id` and `result` are JSON. `result` is null if there is a `problem`. */
@@ -43,7 +51,10 @@ export const visitEnded = factName<{
 export type LeaderClaim = { readonly node: string; readonly term: number };
 
 export const leadershipClaimed = factName<LeaderClaim & { readonly ageUs: number }>("leadership.claimed");
-/** The answers to a question to all nodes, at a time when there must be one stable leader. `isolated` is null before the failover. */
+/**
+ * The answers to a question to all nodes, at a time when there must be one stable leader. `isolated` is null before the
+ * failover.
+ */
 export const leadersPolled = factName<{
 	readonly leaders: readonly LeaderClaim[];
 	readonly isolated: string | null;

@@ -1,5 +1,6 @@
 /**
- * Judges the exercise on Lamport clocks. It uses only the order that the judge has witnessed, and expects no particular numbers. Pure.
+ * Judges the exercise on Lamport clocks. It uses only the order that the judge has witnessed, and expects no particular
+ * numbers. Pure.
  *
  * @source Lamport: Time, Clocks, and the Ordering of Events in a Distributed System (1978), the Clock Condition
  */
@@ -19,7 +20,9 @@ const eventText = ({ node, kind, event, time, reportedUs }: Witnessed): string =
 	`${node} ${verbs[kind]} ${event} with timestamp ${time} (reported at ${timeText(reportedUs)})`;
 
 function happenedBefore(first: Witnessed, second: Witnessed): boolean {
-	return first.event === second.event ? first.kind === "send" : first.node === second.node && first.reportedUs <= second.askedUs;
+	return first.event === second.event
+		? first.kind === "send"
+		: first.node === second.node && first.reportedUs <= second.askedUs;
 }
 
 class ClockCondition implements InvariantFold {
@@ -47,11 +50,16 @@ class ClockCondition implements InvariantFold {
 		const [first, second] = happenedBefore(latest, earlier) ? [latest, earlier] : [earlier, latest];
 		if (!happenedBefore(first, second)) {
 			const isTie = first.node === second.node && first.time === second.time;
-			return isTie ? `${eventText(first)}, and ${eventText(second)}. Two events of one node need different timestamps` : null;
+			return isTie
+				? `${eventText(first)}, and ${eventText(second)}. Two events of one node need different timestamps`
+				: null;
 		}
 		if (first.time < second.time) return null;
 		const bootUs = this.#cluster.bootOf(second.node)?.atUs ?? 0;
-		const restart = first.node === second.node && bootUs > first.reportedUs ? ` ${second.node} restarted at ${timeText(bootUs)}.` : "";
+		const restart =
+			first.node === second.node && bootUs > first.reportedUs
+				? ` ${second.node} restarted at ${timeText(bootUs)}.`
+				: "";
 		return `${eventText(first)}.${restart} Then ${eventText(second)}, which must be greater than ${first.time}`;
 	}
 

@@ -1,6 +1,6 @@
 /**
- * The exercise on Lamport clocks. The judge causes events at the nodes, one at a time, and collects their timestamps. An event's
- * name is random, so a node that reports receiving it must really have got a message that followed the send.
+ * The exercise on Lamport clocks. The judge causes events at the nodes, one at a time, and collects their timestamps.
+ * An event's name is random, so a node that reports receiving it must really have got a message that followed the send.
  */
 import type { NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
@@ -30,7 +30,12 @@ function startJudge(ctx: NodeContext, { nodes, settled: settledUs }: SettingValu
 			return;
 		}
 		const given = time === undefined ? "no field time" : `the time ${excerpt(jsonText(time))}`;
-		ctx.fact(stampMissed, { node, ageUs, problem: `the message of ${node} about a ${kind} event had ${given}; it must be a number`, isExcusable: false });
+		ctx.fact(stampMissed, {
+			node,
+			ageUs,
+			problem: `the message of ${node} about a ${kind} event had ${given}; it must be a number`,
+			isExcusable: false,
+		});
 	}
 
 	const rpc = new RpcClient(ctx, (from, body) => {
@@ -49,7 +54,13 @@ function startJudge(ctx: NodeContext, { nodes, settled: settledUs }: SettingValu
 		const result = yield* rpc.call(node, { type: kind, event, ...(to !== null && { to }) }, answerTimeoutUs);
 		const ageUs = ctx.monoUs() - askedUs;
 		if (result.kind === "ok") publish({ node, kind, event, ageUs }, result.body);
-		else ctx.fact(stampMissed, { node, ageUs, problem: `the request ${kind} to ${node} ${result.problem}, although ${node} was running`, isExcusable: true });
+		else
+			ctx.fact(stampMissed, {
+				node,
+				ageUs,
+				problem: `the request ${kind} to ${node} ${result.problem}, although ${node} was running`,
+				isExcusable: true,
+			});
 		return event;
 	}
 
@@ -66,7 +77,8 @@ function startJudge(ctx: NodeContext, { nodes, settled: settledUs }: SettingValu
 			const event = yield* causeEvent(node, to);
 			yield* ctx.sleep(reportTimeoutUs, judgeTimer);
 			const problem = `${node} was asked to send ${event} to ${to}, but ${to} did not report it with a message of the type received`;
-			if (unreported.has(event)) ctx.fact(stampMissed, { node: to, ageUs: ctx.monoUs() - askedUs, problem, isExcusable: false });
+			if (unreported.has(event))
+				ctx.fact(stampMissed, { node: to, ageUs: ctx.monoUs() - askedUs, problem, isExcusable: false });
 		}
 	}
 

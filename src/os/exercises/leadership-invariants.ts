@@ -1,6 +1,6 @@
 /**
- * Judges the exercise on leader election. One leader per term alone would allow every node to lead a term of its own, so the terms
- * must also follow real time. Leases and a confirmation by a majority both achieve that. Pure.
+ * Judges the exercise on leader election. One leader per term alone would allow every node to lead a term of its own,
+ * so the terms must also follow real time. Leases and a confirmation by a majority both achieve that. Pure.
  */
 import type { Invariant, InvariantFold } from "../../core/node-api.ts";
 import { isFact } from "../../shared/fact.ts";
@@ -21,7 +21,8 @@ function startNoSplitBrain(): InvariantFold {
 			const askedUs = fact.atUs - ageUs;
 			const first = claims.get(term) ?? { node, term, atUs: fact.atUs };
 			claims.set(term, first);
-			if (first.node !== node) return `term ${term} has two leaders: ${first.node} at ${timeText(first.atUs)}, and ${node} at ${timeText(fact.atUs)}`;
+			if (first.node !== node)
+				return `term ${term} has two leaders: ${first.node} at ${timeText(first.atUs)}, and ${node} at ${timeText(fact.atUs)}`;
 			const newer = [...claims.values()].find((claim) => claim.term > term && claim.atUs <= askedUs);
 			if (newer === undefined) return null;
 			return `at ${timeText(newer.atUs)}, ${claimText(newer)}. Asked afterwards, at ${timeText(askedUs)}, ${node} answered as leader of the older term ${term}`;

@@ -1,6 +1,7 @@
 /**
- * The exercise on leader election. The judge keeps asking the nodes whether they lead. After the faults it expects one stable leader,
- * has the lab's scenario cut that leader off, and expects another one. After that it only watches for a split-brain.
+ * The exercise on leader election. The judge keeps asking the nodes whether they lead. After the faults it expects one
+ * stable leader, has the lab's scenario cut that leader off, and expects another one. After that it only watches for a
+ * split-brain.
  */
 import type { NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
@@ -63,7 +64,12 @@ class LeadershipJudge implements Service {
 			const askedUs = ctx.monoUs();
 			const answers = yield* this.#askAll();
 			leaders = answers.flatMap(({ claim }) => claim ?? []);
-			ctx.fact(leadersPolled, { leaders, isolated, ageUs: ctx.monoUs() - askedUs, problem: answers.find(({ problem }) => problem !== "")?.problem ?? "" });
+			ctx.fact(leadersPolled, {
+				leaders,
+				isolated,
+				ageUs: ctx.monoUs() - askedUs,
+				problem: answers.find(({ problem }) => problem !== "")?.problem ?? "",
+			});
 			yield* sleepUntil(ctx, askedUs + stablePollGapUs);
 		}
 		return leaders[0]?.node;
@@ -86,7 +92,10 @@ class LeadershipJudge implements Service {
 		return answers;
 	}
 
-	/** @param checksPredecessor a new leader makes the judge ask the previous one at once, when a split-brain is most likely */
+	/**
+	 * @param checksPredecessor a new leader makes the judge ask the previous one at once, when a split-brain is most
+	 * likely
+	 */
 	*#ask(node: string, checksPredecessor: boolean): Task<Answer> {
 		const ctx = this.#ctx;
 		const askedUs = ctx.monoUs();
@@ -103,7 +112,8 @@ class LeadershipJudge implements Service {
 		const claim = { node, term };
 		ctx.fact(leadershipClaimed, { ...claim, ageUs: ctx.monoUs() - askedUs });
 		if (previous === null || term > previous.term) this.#latest = claim;
-		if (checksPredecessor && previous !== null && term > previous.term && previous.node !== node) ctx.spawn(this.#ask(previous.node, false));
+		if (checksPredecessor && previous !== null && term > previous.term && previous.node !== node)
+			ctx.spawn(this.#ask(previous.node, false));
 		return { claim, problem: "" };
 	}
 }
@@ -112,7 +122,14 @@ export const leadershipJudgeDefinition: ServiceDefinition = {
 	name: "exercise-leader-judge",
 	version: 1,
 	summary: "Asks nodes that run a program whether they lead, and judges whether there is always at most one leader.",
-	names: [...rpcNames, judgeTimer, leadershipClaimed, leadersPolled, isolationWanted, ...leadershipInvariants.map(({ name }) => name)],
+	names: [
+		...rpcNames,
+		judgeTimer,
+		leadershipClaimed,
+		leadersPolled,
+		isolationWanted,
+		...leadershipInvariants.map(({ name }) => name),
+	],
 	invariants: leadershipInvariants,
 	settings,
 	configure: (config, lab?: LabContext) => readSettings("exercise-leader-judge", settings, config, lab).values,

@@ -19,13 +19,16 @@ class AtMostOnce implements InvariantFold {
 	#hasCharge = false;
 
 	onFact(fact: Fact): string | null {
-		if (isFact(fact, paymentOrdered)) this.#orders.set(keyOf(fact.value), { payment: fact.value, atUs: fact.atUs, charge: null });
-		if (isFact(fact, paymentCharged)) return this.#onCharge(fact.value.payment, { receipt: jsonText(fact.value.receipt), atUs: fact.atUs });
+		if (isFact(fact, paymentOrdered))
+			this.#orders.set(keyOf(fact.value), { payment: fact.value, atUs: fact.atUs, charge: null });
+		if (isFact(fact, paymentCharged))
+			return this.#onCharge(fact.value.payment, { receipt: jsonText(fact.value.receipt), atUs: fact.atUs });
 		if (!isFact(fact, paymentAnswered) || fact.value.receipt === "null") return null;
 		const charge = this.#orders.get(keyOf(fact.value))?.charge ?? null;
 		if (charge?.receipt === fact.value.receipt) return null;
 		const owner = [...this.#orders.values()].find((order) => order.charge?.receipt === fact.value.receipt);
-		const atBank = charge === null ? "the bank has not charged this payment" : `the bank gave it the receipt ${charge.receipt}`;
+		const atBank =
+			charge === null ? "the bank has not charged this payment" : `the bank gave it the receipt ${charge.receipt}`;
 		const truth = owner === undefined ? atBank : `that is the receipt for ${paymentText(owner.payment)}`;
 		return `at ${timeText(fact.atUs)}, ${fact.value.shop} answered ${paymentText(fact.value)} with the receipt ${fact.value.receipt}, but ${truth}`;
 	}
@@ -33,8 +36,10 @@ class AtMostOnce implements InvariantFold {
 	#onCharge(key: string, charge: NonNullable<Order["charge"]>): string | null {
 		this.#hasCharge = true;
 		const order = this.#orders.get(key);
-		if (order === undefined) return `at ${timeText(charge.atUs)}, the bank was asked to charge ${key}, which no customer had ordered`;
-		if (order.charge !== null) return `the bank charged ${paymentText(order.payment)} twice, at ${timeText(order.charge.atUs)} and at ${timeText(charge.atUs)}`;
+		if (order === undefined)
+			return `at ${timeText(charge.atUs)}, the bank was asked to charge ${key}, which no customer had ordered`;
+		if (order.charge !== null)
+			return `the bank charged ${paymentText(order.payment)} twice, at ${timeText(order.charge.atUs)} and at ${timeText(charge.atUs)}`;
 		order.charge = charge;
 		return null;
 	}

@@ -1,6 +1,7 @@
 /**
- * The exercise on at-most-once requests. Customers repeat a payment until the shop, which is the student's program, answers. The bank
- * charges every request that it gets, so its record shows how often the shop really executed a payment.
+ * The exercise on at-most-once requests. Customers repeat a payment until the shop, which is the student's program,
+ * answers. The bank charges every request that it gets, so its record shows how often the shop really executed a
+ * payment.
  */
 import type { Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
@@ -22,11 +23,21 @@ const numbersPerBoot = 1_000;
 const bankDelaysUs = [10 * ms, 10 * ms, 250 * ms];
 
 const customerSettings = [
-	{ key: "shop", label: "Shop", help: "The node that runs the program.", type: { kind: "node" }, isRequired: true, isBasic: true },
+	{
+		key: "shop",
+		label: "Shop",
+		help: "The node that runs the program.",
+		type: { kind: "node" },
+		isRequired: true,
+		isBasic: true,
+	},
 	settledSetting,
 ] as const satisfies readonly Setting[];
 
-function startCustomer(ctx: NodeContext, { shop, settled: settledUs }: SettingValues<typeof customerSettings>): Service {
+function startCustomer(
+	ctx: NodeContext,
+	{ shop, settled: settledUs }: SettingValues<typeof customerSettings>,
+): Service {
 	const rpc = new RpcClient(ctx);
 
 	/** @returns the receipt as JSON; null if the customer gave up */
@@ -64,7 +75,8 @@ function startCustomer(ctx: NodeContext, { shop, settled: settledUs }: SettingVa
 			const isSettled = ctx.monoUs() >= settledUs;
 			if (isSettled) settledLeft--;
 			// Few amounts, so that different payments often look alike.
-			if (!(yield* pay({ customer: ctx.self.name, number: ++number, amount: ctx.random.pick([5, 20]) }, isSettled))) return;
+			if (!(yield* pay({ customer: ctx.self.name, number: ++number, amount: ctx.random.pick([5, 20]) }, isSettled)))
+				return;
 		}
 	}
 
@@ -81,7 +93,8 @@ function startBank(ctx: NodeContext): Service {
 		seen.add(`${from}#${sequence}`);
 		const { type, msg_id, customer, number, amount } = body;
 		const reply = (type: string, fields: object): void => {
-			if (typeof msg_id === "number") ctx.send(from, programMessageName, toProgramMessage({ type, ...fields, in_reply_to: msg_id }));
+			if (typeof msg_id === "number")
+				ctx.send(from, programMessageName, toProgramMessage({ type, ...fields, in_reply_to: msg_id }));
 		};
 		if (type !== "charge") return reply("error", { code: errorCodes.notSupported, text: "the bank knows only charge" });
 		const receipt = `R${drawToken(ctx)}`;
@@ -97,7 +110,15 @@ export const payerDefinition: ServiceDefinition = {
 	name: "exercise-customer",
 	version: 1,
 	summary: "Repeats each payment until a program answers, and judges whether it was charged at most once.",
-	names: [...rpcNames, judgeTimer, paymentOrdered, paymentAnswered, paymentAbandoned, paymentCharged, ...paymentInvariants.map(({ name }) => name)],
+	names: [
+		...rpcNames,
+		judgeTimer,
+		paymentOrdered,
+		paymentAnswered,
+		paymentAbandoned,
+		paymentCharged,
+		...paymentInvariants.map(({ name }) => name),
+	],
 	invariants: paymentInvariants,
 	settings: customerSettings,
 	configure: (config, lab?: LabContext) => readSettings("exercise-customer", customerSettings, config, lab).values,

@@ -1,6 +1,7 @@
 /**
- * Progress in the exercise on a replicated register. Maelstrom's clients judge linearizability, which a single server would satisfy
- * too. While the lab's scenario crashes one node after the other, this probe writes and reads a key of its own at the others.
+ * Progress in the exercise on a replicated register. Maelstrom's clients judge linearizability, which a single server
+ * would satisfy too. While the lab's scenario crashes one node after the other, this probe writes and reads a key of
+ * its own at the others.
  */
 import type { Invariant, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import { isFact } from "../../shared/fact.ts";
@@ -18,11 +19,27 @@ const key = "probe";
 
 const settings = [
 	nodesSetting,
-	{ key: "from", label: "First probe", help: "A time at which the first node is down.", type: { kind: "duration", from: "0us" }, default: "4s", isBasic: true },
-	{ key: "period", label: "Probe every", help: "The time until the next node is down instead.", type: { kind: "duration", from: "1s" }, default: "3s" },
+	{
+		key: "from",
+		label: "First probe",
+		help: "A time at which the first node is down.",
+		type: { kind: "duration", from: "0us" },
+		default: "4s",
+		isBasic: true,
+	},
+	{
+		key: "period",
+		label: "Probe every",
+		help: "The time until the next node is down instead.",
+		type: { kind: "duration", from: "1s" },
+		default: "3s",
+	},
 ] as const satisfies readonly Setting[];
 
-function startProbe(ctx: NodeContext, { nodes, from: fromUs, period: periodUs }: SettingValues<typeof settings>): Service {
+function startProbe(
+	ctx: NodeContext,
+	{ nodes, from: fromUs, period: periodUs }: SettingValues<typeof settings>,
+): Service {
 	const rpc = new RpcClient(ctx);
 
 	/** @returns the problem; empty if there is none */
@@ -31,7 +48,8 @@ function startProbe(ctx: NodeContext, { nodes, from: fromUs, period: periodUs }:
 		const write = yield* rpc.call(writer, { type: "write", key, value }, answerTimeoutUs);
 		if (write.kind !== "ok") return `a write at ${writer} ${write.problem}`;
 		const read = yield* rpc.call(reader, { type: "read", key }, answerTimeoutUs);
-		if (read.kind !== "ok") return `${writer} acknowledged a write of ${value}, but a read at ${reader} then ${read.problem}`;
+		if (read.kind !== "ok")
+			return `${writer} acknowledged a write of ${value}, but a read at ${reader} then ${read.problem}`;
 		return read.body.value === value
 			? ""
 			: `${writer} acknowledged a write of ${value}, but a read at ${reader} then found ${excerpt(jsonText(read.body.value))}`;
@@ -42,7 +60,9 @@ function startProbe(ctx: NodeContext, { nodes, from: fromUs, period: periodUs }:
 			const atUs = fromUs + index * periodUs;
 			yield* sleepUntil(ctx, atUs);
 			const problem = yield* writeAndRead(ctx.random.shuffle(nodes.filter((node) => node !== down)));
-			ctx.fact(minorityProbed, { problem: problem === "" ? "" : `at ${timeText(atUs)}, when only ${down} was down, ${problem}` });
+			ctx.fact(minorityProbed, {
+				problem: problem === "" ? "" : `at ${timeText(atUs)}, when only ${down} was down, ${problem}`,
+			});
 		}
 	}
 
@@ -53,7 +73,9 @@ const survivesOneCrash: Invariant = {
 	name: "register.survivesOneCrash",
 	shows: "While any one node is down, the others serve reads and writes.",
 	facts: [minorityProbed],
-	start: () => ({ onFact: (fact) => (isFact(fact, minorityProbed) && fact.value.problem !== "" ? fact.value.problem : null) }),
+	start: () => ({
+		onFact: (fact) => (isFact(fact, minorityProbed) && fact.value.problem !== "" ? fact.value.problem : null),
+	}),
 };
 
 export const registerProbeDefinition: ServiceDefinition = {

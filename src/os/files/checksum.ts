@@ -1,6 +1,6 @@
 /**
- * Checksums. CRC-32C protects every chunk in messages and on drives. The checksum of the whole file (../common/content.ts)
- * uses another algorithm, so that a mistake in one of them is detected. Pure.
+ * Checksums. CRC-32C protects every chunk in messages and on drives. The checksum of the whole file
+ * (../common/content.ts) uses another algorithm, so that a mistake in one of them is detected. Pure.
  *
  * @source Castagnoli et al., Optimization of cyclic redundancy-check codes (1993); RFC 3720, B.4
  */

@@ -12,7 +12,8 @@ const second = 1_000_000;
 /** A program with two clients that logs its results. */
 function run(program: (a: FilesClient, b: FilesClient, ctx: NodeContext) => Task, lab: FilesLab = {}) {
 	const user = service("program", [...filesClientNames, "program.wait"], (ctx) => ({
-		boot: () => program(new FilesClient(ctx, { patienceUs: 4 * second }), new FilesClient(ctx, { patienceUs: 4 * second }), ctx),
+		boot: () =>
+			program(new FilesClient(ctx, { patienceUs: 4 * second }), new FilesClient(ctx, { patienceUs: 4 * second }), ctx),
 	}));
 	let list: EventList | undefined;
 	const done = runFiles({ untilUs: 9 * second, ...lab, program: user }, 7, (plan) => {
@@ -49,7 +50,9 @@ test("if two clients write a file at the same time, one gets the error `busy`, a
 		results.push(`again ${short(yield* b.save("shared", content(50, 2)))}`);
 		ctx.log(JSON.stringify(results));
 	});
-	expect(said).toEqual([["second busy: shared is being written by user; nothing was changed", "first ok", "40000 of 1", "again ok"]]);
+	expect(said).toEqual([
+		["second busy: shared is being written by user; nothing was changed", "first ok", "40000 of 1", "again ok"],
+	]);
 });
 
 test("the reservation of a crashed writer expires, and its blocks are removed", () => {

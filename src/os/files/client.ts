@@ -1,10 +1,10 @@
 /**
- * The client library of the file system: `yield* files.save("jobs/7/checkpoint", bytes)`. Names are paths with or without
- * slashes; contents are bytes. Callers need no node names.
+ * The client library of the file system: `yield* files.save("jobs/7/checkpoint", bytes)`. Names are paths with or
+ * without slashes; contents are bytes. Callers need no node names.
  *
  * One client per service is enough. The service adds `filesClientNames` to its names, and its lab needs nodes that run
- * `store`, `files-steward` and `files-blocks`. The client sends its requests to the store and the block servers; there is no
- * separate name server that could fail.
+ * `store`, `files-steward` and `files-blocks`. The client sends its requests to the store and the block servers; there
+ * is no separate name server that could fail.
  */
 import type { NodeContext, Task } from "../../core/node-api.ts";
 import { contentSum } from "../common/content.ts";
@@ -15,13 +15,28 @@ import { FileReader, readBlocks } from "./client/open-file.ts";
 import { noAnswer, refuse } from "./client/refusal.ts";
 import { FileSaver, leaseTimer } from "./client/save-file.ts";
 import { pauseTimer } from "./client/write-part.ts";
-import type { FileInfo, FileList, FilesResult, OpenedFile, PlacedBlock, SavedFile, SaveOptions, Whereabouts } from "./contract.ts";
+import type {
+	FileInfo,
+	FileList,
+	FilesResult,
+	OpenedFile,
+	PlacedBlock,
+	SavedFile,
+	SaveOptions,
+	Whereabouts,
+} from "./contract.ts";
 import { changeBegun, changeEnded, openingBegun, openingEnded } from "./fact-names.ts";
 import { folderOf, whyNotPath } from "./names.ts";
 import { doubtMessage, haveMessage, readMessage, writeMessage } from "./protocol.ts";
 import { type BlockRecord, type FileRecord, keys, layoutOf, type MachineState, type UsageRecord } from "./records.ts";
 
-const spans = { save: "files.save", open: "files.open", list: "files.list", remove: "files.remove", whereis: "files.whereis" } as const;
+const spans = {
+	save: "files.save",
+	open: "files.open",
+	list: "files.list",
+	remove: "files.remove",
+	whereis: "files.whereis",
+} as const;
 
 /** To add to the `names` of every service with a client. Includes those of the store's client. */
 export const filesClientNames: readonly string[] = [
@@ -92,12 +107,19 @@ export class FilesClient {
 	}
 
 	/** @param path null if the request has no path */
-	*#traced<Value>(spanName: string, path: string | null, act: () => Task<FilesResult<Value>>): Task<FilesResult<Value>> {
+	*#traced<Value>(
+		spanName: string,
+		path: string | null,
+		act: () => Task<FilesResult<Value>>,
+	): Task<FilesResult<Value>> {
 		const whyNot = path === null ? null : whyNotPath(path);
 		if (whyNot !== null) return refuse("badName", whyNot);
 		const span = this.#ctx.startSpan(spanName);
 		const result = yield* act();
-		span.finish(result.ok ? "ok" : "error", result.ok ? { path: path ?? "" } : { path: path ?? "", error: result.error });
+		span.finish(
+			result.ok ? "ok" : "error",
+			result.ok ? { path: path ?? "" } : { path: path ?? "", error: result.error },
+		);
 		return result;
 	}
 
@@ -126,7 +148,10 @@ export class FilesClient {
 	// --- save
 
 	*#save(path: string, content: Uint8Array, { replication, code = false }: SaveOptions): Task<FilesResult<SavedFile>> {
-		if (replication !== undefined && !(Number.isInteger(replication) && replication >= 1 && replication <= 9 && !code)) {
+		if (
+			replication !== undefined &&
+			!(Number.isInteger(replication) && replication >= 1 && replication <= 9 && !code)
+		) {
 			return refuse("tooLarge", "a file must have 1 to 9 copies, or be coded");
 		}
 		const deadlineUs = this.#deadlineUs();
@@ -136,7 +161,13 @@ export class FilesClient {
 		const copies = code ? 0 : (replication ?? cluster.settings.copies);
 		const call = this.#newCall();
 		this.#ctx.fact(changeBegun, { call, path, id, checksum: contentSum(content) });
-		const saver = new FileSaver(this.#ctx, this.#store, this.#view, cluster.settings, { path, content, copies, id, deadlineUs });
+		const saver = new FileSaver(this.#ctx, this.#store, this.#view, cluster.settings, {
+			path,
+			content,
+			copies,
+			id,
+			deadlineUs,
+		});
 		const { result, fact } = yield* saver.save();
 		this.#ctx.fact(changeEnded, { call, ...fact });
 		return result;
@@ -159,7 +190,11 @@ export class FilesClient {
 		const result = yield* this.#openFile(path);
 		this.#ctx.fact(openingEnded, {
 			call,
-			outcome: result.ok ? "content" : result.error === "notFound" || result.error === "lost" ? result.error : "unavailable",
+			outcome: result.ok
+				? "content"
+				: result.error === "notFound" || result.error === "lost"
+					? result.error
+					: "unavailable",
 			id: result.ok ? result.value.id : null,
 			checksum: result.ok ? contentSum(result.value.content) : 0,
 			lost: result.ok ? [] : (result.blocks ?? []).map(({ block }) => block),
@@ -174,7 +209,10 @@ export class FilesClient {
 		const reader = new FileReader(this.#ctx, this.#store, this.#view, cluster.settings, deadlineUs);
 		for (let replaced = 0; replaced <= replacedMax; replaced++) {
 			const found = yield* this.#find(path);
-			if (!found.ok) return replaced > 0 && found.error === "notFound" ? refuse("notFound", `${path} was deleted while it was read`) : found;
+			if (!found.ok)
+				return replaced > 0 && found.error === "notFound"
+					? refuse("notFound", `${path} was deleted while it was read`)
+					: found;
 			const content = yield* reader.read(found.value);
 			if (!content.ok) return content;
 			if (content.value !== null) return { ok: true, value: { ...infoOf(path, found.value), content: content.value } };
@@ -185,17 +223,22 @@ export class FilesClient {
 	*#find(path: string): Task<FilesResult<FileRecord>> {
 		const found = yield* this.#store.get(keys.names + path);
 		if (!found.ok) return refuse("unavailable", noAnswer);
-		return found.value === null ? refuse("notFound", `file not found: ${path}`) : { ok: true, value: found.value.value as FileRecord };
+		return found.value === null
+			? refuse("notFound", `file not found: ${path}`)
+			: { ok: true, value: found.value.value as FileRecord };
 	}
 
 	// --- names
 
 	*#list(prefix: string): Task<FilesResult<FileList>> {
-		if (typeof prefix !== "string" || prefix.length > 255) return refuse("badName", "a name can have at most 255 characters");
+		if (typeof prefix !== "string" || prefix.length > 255)
+			return refuse("badName", "a name can have at most 255 characters");
 		const from = keys.names + prefix;
 		const found = yield* this.#store.range(from, `${from}\uffff`, Math.min(listMax + 1, rangeLimitMax));
 		if (!found.ok) return refuse("unavailable", noAnswer);
-		const files = found.value.slice(0, listMax).map(({ key, value }) => infoOf(key.slice(keys.names.length), value as FileRecord));
+		const files = found.value
+			.slice(0, listMax)
+			.map(({ key, value }) => infoOf(key.slice(keys.names.length), value as FileRecord));
 		return { ok: true, value: { files, more: found.value.length > listMax } };
 	}
 
@@ -223,7 +266,9 @@ export class FilesClient {
 			const result = yield* this.#store.transact({
 				when: [
 					{ key: name.key, is: "version", version: name.version },
-					usage === undefined ? { key: usageKey, is: "absent" } : { key: usageKey, is: "version", version: usage.version },
+					usage === undefined
+						? { key: usageKey, is: "absent" }
+						: { key: usageKey, is: "version", version: usage.version },
 				],
 				run: [
 					{ do: "delete", key: name.key },
@@ -250,7 +295,11 @@ export class FilesClient {
 		const placed = blocks.blocks.map(({ block, record }): PlacedBlock => {
 			const places = record.shards.flatMap(({ at }, shard) =>
 				at.map(([machine, drive]) => {
-					const { region = "", rack = "", state: machineState = "silent" as MachineState } = machines.get(machine) ?? {};
+					const {
+						region = "",
+						rack = "",
+						state: machineState = "silent" as MachineState,
+					} = machines.get(machine) ?? {};
 					return { machine, drive, region, rack, shard, state: machineState };
 				}),
 			);
@@ -263,7 +312,10 @@ export class FilesClient {
 	*#whyNowhere(path: string): Task<FilesResult<never>> {
 		const open = yield* this.#store.get(keys.opens + path);
 		if (!open.ok) return refuse("unavailable", noAnswer);
-		return refuse("notFound", open.value === null ? `file not found: ${path}` : `${path} is being saved; it has no location yet`);
+		return refuse(
+			"notFound",
+			open.value === null ? `file not found: ${path}` : `${path} is being saved; it has no location yet`,
+		);
 	}
 }
 

@@ -23,7 +23,14 @@ export interface BlocksConfig {
 }
 
 export const blocksSettings = [
-	{ key: "rack", label: "Rack", help: "Nodes of one rack can fail together.", type: { kind: "text" }, default: "rack-1", isBasic: true },
+	{
+		key: "rack",
+		label: "Rack",
+		help: "Nodes of one rack can fail together.",
+		type: { kind: "text" },
+		default: "rack-1",
+		isBasic: true,
+	},
 	{
 		key: "beat",
 		label: "Heartbeat every",
@@ -75,7 +82,13 @@ export const blocksSettings = [
 		type: { kind: "choice", choices: ["on", "off"], labels: { off: "a deliberate error" } },
 		default: "on",
 	},
-	{ key: "work", label: "CPU time", help: "The CPU time of a packet or request.", type: { kind: "duration", from: "0us", to: "1h" }, default: "50us" },
+	{
+		key: "work",
+		label: "CPU time",
+		help: "The CPU time of a packet or request.",
+		type: { kind: "duration", from: "0us", to: "1h" },
+		default: "50us",
+	},
 ] as const satisfies readonly Setting[];
 
 export function readBlocksConfig(config: PlainValue): BlocksConfig {
@@ -112,8 +125,8 @@ export interface StewardConfig {
 	/** Time until the blocks of deleted files are removed. */
 	readonly trashUs: number;
 	/**
-	 * Copies move by themselves if the used space of the fullest and the emptiest node differs by more than this ratio; 1:
-	 * never.
+	 * Copies move by themselves if the used space of the fullest and the emptiest node differs by more than this ratio;
+	 * 1: never.
 	 */
 	readonly rebalanceAbove: number;
 }
@@ -123,11 +136,22 @@ export const stewardSettings = [
 		key: "layout",
 		label: "Layout",
 		help: "The default layout for files.",
-		type: { kind: "choice", choices: ["copies", "code"], labels: { copies: "whole copies", code: "Reed-Solomon shards" } },
+		type: {
+			kind: "choice",
+			choices: ["copies", "code"],
+			labels: { copies: "whole copies", code: "Reed-Solomon shards" },
+		},
 		default: "copies",
 		isBasic: true,
 	},
-	{ key: "copies", label: "Copies", help: "The number of copies.", type: { kind: "integer", from: 1, to: 9, unit: "copies" }, default: 3, isBasic: true },
+	{
+		key: "copies",
+		label: "Copies",
+		help: "The number of copies.",
+		type: { kind: "integer", from: 1, to: 9, unit: "copies" },
+		default: 3,
+		isBasic: true,
+	},
 	{
 		key: "blockBytes",
 		label: "Block size",
@@ -135,7 +159,13 @@ export const stewardSettings = [
 		type: { kind: "integer", from: 16, to: 524_288, unit: "bytes" },
 		default: 16_384,
 	},
-	{ key: "packetBytes", label: "Packet size", help: "The size of a message.", type: { kind: "integer", from: 16, to: 524_288, unit: "bytes" }, default: 8_192 },
+	{
+		key: "packetBytes",
+		label: "Packet size",
+		help: "The size of a message.",
+		type: { kind: "integer", from: 16, to: 524_288, unit: "bytes" },
+		default: 8_192,
+	},
 	{
 		key: "chunkBytes",
 		label: "Chunk size",
@@ -154,7 +184,11 @@ export const stewardSettings = [
 		key: "spread",
 		label: "Spread",
 		help: "Where copies are placed.",
-		type: { kind: "choice", choices: spreads, labels: { regions: "in different regions and racks", nearest: "a deliberate error" } },
+		type: {
+			kind: "choice",
+			choices: spreads,
+			labels: { regions: "in different regions and racks", nearest: "a deliberate error" },
+		},
 		default: "regions",
 	},
 	{
@@ -178,7 +212,13 @@ export const stewardSettings = [
 		type: { kind: "duration", from: "10ms", to: "1h" },
 		default: "6s",
 	},
-	{ key: "round", label: "Round", help: "The time between two rounds.", type: { kind: "duration", from: "1ms", to: "1h" }, default: "1s" },
+	{
+		key: "round",
+		label: "Round",
+		help: "The time between two rounds.",
+		type: { kind: "duration", from: "1ms", to: "1h" },
+		default: "1s",
+	},
 	{
 		key: "chair",
 		label: "Take over after",

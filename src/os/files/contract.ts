@@ -1,6 +1,6 @@
 /**
- * The interface for callers of the file system: files, the location of their blocks, and all possible errors. Plain data.
- * Pure.
+ * The interface for callers of the file system: files, the location of their blocks, and all possible errors. Plain
+ * data. Pure.
  */
 
 /** How a file is stored: as whole copies, or as six data shards and three parity shards (any six restore it). */
@@ -78,8 +78,8 @@ export interface LostBlock {
 /**
  * `unavailable`: no answer in time. A change may or may not have been made; for `open`, the nodes with the file are
  * unavailable now. After all other errors nothing was changed.
- * `busy`: another client is writing this file. `lost`: some blocks are lost (`blocks` says which ones and why). `full`: the
- * drives have no space. `quota`: the folder has reached its limit. `badName`, `tooLarge`: see `detail`.
+ * `busy`: another client is writing this file. `lost`: some blocks are lost (`blocks` says which ones and why). `full`:
+ * the drives have no space. `quota`: the folder has reached its limit. `badName`, `tooLarge`: see `detail`.
  */
 export type FilesError = "unavailable" | "notFound" | "busy" | "full" | "quota" | "tooLarge" | "badName" | "lost";
 

@@ -1,11 +1,26 @@
-/** What nodes and clients of the file system publish. The invariants, the view and lessons read it; the file system itself does not. */
+/**
+ * What nodes and clients of the file system publish. The invariants, the view and lessons read it; the file system
+ * itself does not.
+ */
 import { factName, type Gone } from "../../shared/fact.ts";
 
 /** A block server stores a copy, or no longer does. `key` is the part. */
 export const copyHeld = factName<
-	| { readonly key: string; readonly copy: number; readonly drive: number; readonly bytes: number; readonly isSynced: boolean }
+	| {
+			readonly key: string;
+			readonly copy: number;
+			readonly drive: number;
+			readonly bytes: number;
+			readonly isSynced: boolean;
+	  }
 	/** `wasHarmed`: the copy was lost because of a simulated fault, not removed by the system. */
-	| { readonly key: string; readonly gone: true; readonly copy: number; readonly why: string; readonly wasHarmed: boolean }
+	| {
+			readonly key: string;
+			readonly gone: true;
+			readonly copy: number;
+			readonly why: string;
+			readonly wasHarmed: boolean;
+	  }
 >("files.held");
 
 /** All copies that a block server found when it started. */
@@ -15,7 +30,9 @@ export const copiesFound = factName<{
 	readonly copies: readonly (readonly [part: string, copy: number, drive: number])[];
 }>("files.inventory");
 
-/** A simulated fault: a bit of this copy was changed, or its drive was replaced. No program knows it. `key` is the part. */
+/**
+ * A simulated fault: a bit of this copy was changed, or its drive was replaced. No program knows it. `key` is the part.
+ */
 export const copyHarmed = factName<{ readonly key: string; readonly copy: number }>("files.harmed");
 
 /** The drives of a block server. */
@@ -25,9 +42,9 @@ export const drivesStated = factName<{
 }>("files.machine");
 
 /** A copy is being made at this block server, or no longer is. `key` is the part. */
-export const copyMoving = factName<{ readonly key: string; readonly from: readonly string[]; readonly bytes: number } | ({ readonly key: string } & Gone)>(
-	"files.moving",
-);
+export const copyMoving = factName<
+	{ readonly key: string; readonly from: readonly string[]; readonly bytes: number } | ({ readonly key: string } & Gone)
+>("files.moving");
 
 export type BlockHealth = {
 	/** The block. */

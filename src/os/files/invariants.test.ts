@@ -2,7 +2,16 @@
 import { describe, expect, test } from "vitest";
 import { type FilesLab, runFiles, type Scenario, violationsOf } from "../../../test/support/files-run.ts";
 import type { PlainValue } from "../../core/node-api.ts";
-import { blockStated, changeBegun, changeEnded, copiesFound, copyHarmed, copyHeld, openingBegun, openingEnded } from "./fact-names.ts";
+import {
+	blockStated,
+	changeBegun,
+	changeEnded,
+	copiesFound,
+	copyHarmed,
+	copyHeld,
+	openingBegun,
+	openingEnded,
+} from "./fact-names.ts";
 import { filesInvariants } from "./invariants.ts";
 
 type Told = readonly [node: string, name: string, value: PlainValue];
@@ -18,9 +27,21 @@ function judged(name: string, told: readonly Told[]): string | null {
 }
 
 const part = "1-1/00/0";
-const held = (node: string, isSynced = true): Told => [node, copyHeld, { key: part, copy: 7, drive: 0, bytes: 9, isSynced }];
-const dropped = (node: string, wasHarmed: boolean): Told => [node, copyHeld, { key: part, gone: true, copy: 7, why: "so", wasHarmed }];
-const calls = (call: string, id: string | null, checksum = 5): Told => ["user", changeBegun, { call, path: "a", id, checksum }];
+const held = (node: string, isSynced = true): Told => [
+	node,
+	copyHeld,
+	{ key: part, copy: 7, drive: 0, bytes: 9, isSynced },
+];
+const dropped = (node: string, wasHarmed: boolean): Told => [
+	node,
+	copyHeld,
+	{ key: part, gone: true, copy: 7, why: "so", wasHarmed },
+];
+const calls = (call: string, id: string | null, checksum = 5): Told => [
+	"user",
+	changeBegun,
+	{ call, path: "a", id, checksum },
+];
 const ends = (call: string, outcome: string, machines: readonly string[] = [], wanted = 3): Told => [
 	"user",
 	changeEnded,
@@ -28,23 +49,32 @@ const ends = (call: string, outcome: string, machines: readonly string[] = [], w
 		call,
 		outcome,
 		spare: 1,
-		blocks: machines.length === 0 ? [] : [{ block: "1-1/00", needed: 1, wanted, copies: machines.map((machine) => [machine, part, 7]) }],
+		blocks:
+			machines.length === 0
+				? []
+				: [{ block: "1-1/00", needed: 1, wanted, copies: machines.map((machine) => [machine, part, 7]) }],
 	},
 ];
 const asks = (call: string): Told => ["user", openingBegun, { call, path: "a" }];
-const gets = (call: string, outcome: string, id: string | null, checksum = 5): Told => ["user", openingEnded, { call, outcome, id, checksum, lost: [] }];
+const gets = (call: string, outcome: string, id: string | null, checksum = 5): Told => [
+	"user",
+	openingEnded,
+	{ call, outcome, id, checksum, lost: [] },
+];
 const saved = [calls("1", "1-1"), held("x"), held("y"), held("z"), ends("1", "done", ["x", "y", "z"])];
 
 describe("files.noneLost", () => {
 	test("is violated if the system removes the last copies", () => {
-		expect(judged("files.noneLost", [...saved, dropped("x", true), dropped("y", false), dropped("z", false)])).toContain(
-			"is lost, although only 1 copy was destroyed",
-		);
+		expect(
+			judged("files.noneLost", [...saved, dropped("x", true), dropped("y", false), dropped("z", false)]),
+		).toContain("is lost, although only 1 copy was destroyed");
 	});
 
 	test("is violated if copies are missing after a restart", () => {
 		const restart = (node: string): Told => [node, copiesFound, { wiped: [false], copies: [] }];
-		expect(judged("files.noneLost", [...saved, restart("x"), restart("y"), restart("z")])).toContain("it was missing after a restart");
+		expect(judged("files.noneLost", [...saved, restart("x"), restart("y"), restart("z")])).toContain(
+			"it was missing after a restart",
+		);
 	});
 
 	test("is violated if an existing file is reported as lost", () => {
@@ -61,9 +91,9 @@ describe("files.noneLost", () => {
 
 	test("does not count copies that were destroyed before all existed again", () => {
 		const again = [dropped("x", true), dropped("y", true), held("x"), held("y")];
-		expect(judged("files.noneLost", [...saved, ...again, dropped("x", true), dropped("y", false), dropped("z", false)])).toContain(
-			"is lost, although only 1 copy",
-		);
+		expect(
+			judged("files.noneLost", [...saved, ...again, dropped("x", true), dropped("y", false), dropped("z", false)]),
+		).toContain("is lost, although only 1 copy");
 	});
 
 	test("ignores deleted files", () => {
@@ -87,23 +117,51 @@ test("files.acknowledgedStands counts a copy that was synced just before a crash
 
 test("files.rightBytes is violated by a single wrong byte", () => {
 	expect(judged("files.rightBytes", [...saved, asks("2"), gets("2", "content", "1-1")])).toBeNull();
-	expect(judged("files.rightBytes", [...saved, asks("2"), gets("2", "content", "1-1", 6)])).toContain("received wrong bytes");
+	expect(judged("files.rightBytes", [...saved, asks("2"), gets("2", "content", "1-1", 6)])).toContain(
+		"received wrong bytes",
+	);
 });
 
 describe("files.namesHold", () => {
 	const second = [calls("2", "1-2"), ends("2", "done")];
 
 	test("is violated by an older file, and by no file", () => {
-		expect(judged("files.namesHold", [...saved, ...second, asks("3"), gets("3", "content", "1-1")])).toContain("the older file");
+		expect(judged("files.namesHold", [...saved, ...second, asks("3"), gets("3", "content", "1-1")])).toContain(
+			"the older file",
+		);
 		expect(judged("files.namesHold", [...saved, asks("3"), gets("3", "notFound", null)])).toContain("received no file");
 	});
 
 	test("allows both files while the second one is being saved, or if that save was never answered", () => {
 		for (const seen of ["1-1", "1-2"]) {
-			expect(judged("files.namesHold", [...saved, calls("2", "1-2"), asks("3"), ends("2", "done"), gets("3", "content", seen)])).toBeNull();
-			expect(judged("files.namesHold", [...saved, calls("2", "1-2"), ends("2", "unknown"), asks("3"), gets("3", "content", seen)])).toBeNull();
+			expect(
+				judged("files.namesHold", [
+					...saved,
+					calls("2", "1-2"),
+					asks("3"),
+					ends("2", "done"),
+					gets("3", "content", seen),
+				]),
+			).toBeNull();
+			expect(
+				judged("files.namesHold", [
+					...saved,
+					calls("2", "1-2"),
+					ends("2", "unknown"),
+					asks("3"),
+					gets("3", "content", seen),
+				]),
+			).toBeNull();
 		}
-		expect(judged("files.namesHold", [...saved, calls("2", "1-2"), ends("2", "not"), asks("3"), gets("3", "content", "1-2")])).not.toBeNull();
+		expect(
+			judged("files.namesHold", [
+				...saved,
+				calls("2", "1-2"),
+				ends("2", "not"),
+				asks("3"),
+				gets("3", "content", "1-2"),
+			]),
+		).not.toBeNull();
 	});
 });
 
@@ -131,11 +189,16 @@ describe("without one of the rules, the same run", () => {
 
 	test("loses files in a power failure without sync", () => {
 		expect(brokenBy({ tornRatio: 1 }, power)).toEqual([]);
-		expect(brokenBy({ tornRatio: 1, blocks: { sync: "off" } }, power)).toEqual(["files.acknowledgedStands", "files.noneLost"]);
+		expect(brokenBy({ tornRatio: 1, blocks: { sync: "off" } }, power)).toEqual([
+			"files.acknowledgedStands",
+			"files.noneLost",
+		]);
 	});
 
 	test("returns wrong bytes from corrupted drives without checksums", () => {
 		expect(brokenBy({}, rot)).toEqual([]);
-		expect(brokenBy({ blocks: { checksums: "off" }, steward: { checksums: "off" } }, rot)).toEqual(["files.rightBytes"]);
+		expect(brokenBy({ blocks: { checksums: "off" }, steward: { checksums: "off" } }, rot)).toEqual([
+			"files.rightBytes",
+		]);
 	});
 });

@@ -1,14 +1,23 @@
 /**
  * The guarantees of the file system, checked with what clients receive and with the copies that really exist.
  *
- * Data may be lost in one case only: since all copies (or shards) of a block last existed at the same time, simulated faults
- * have destroyed more of them than its layout tolerates. Copies that the system itself removed or never wrote do not count
- * as destroyed.
+ * Data may be lost in one case only: since all copies (or shards) of a block last existed at the same time, simulated
+ * faults have destroyed more of them than its layout tolerates. Copies that the system itself removed or never wrote do
+ * not count as destroyed.
  */
 import type { Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
 import { type FactValue, isFact } from "../../shared/fact.ts";
 import { formatCount } from "../../shared/units.ts";
-import { blockStated, changeBegun, changeEnded, copiesFound, copyHarmed, copyHeld, openingBegun, openingEnded } from "./fact-names.ts";
+import {
+	blockStated,
+	changeBegun,
+	changeEnded,
+	copiesFound,
+	copyHarmed,
+	copyHeld,
+	openingBegun,
+	openingEnded,
+} from "./fact-names.ts";
 import { Copies, type CopyEvent } from "./invariants/copies.ts";
 import { type Change, History } from "./invariants/history.ts";
 import { parsePart, partName } from "./records.ts";
@@ -71,7 +80,10 @@ function noneLost(): InvariantFold {
 		if (kind === "destroyed") guard.destroyed++;
 		return standing >= guard.told.needed
 			? null
-			: judge(guard, `${standing} of ${guard.told.needed} needed parts ${standing === 1 ? "is" : "are"} left after: ${what}`);
+			: judge(
+					guard,
+					`${standing} of ${guard.told.needed} needed parts ${standing === 1 ? "is" : "are"} left after: ${what}`,
+				);
 	}
 
 	function judge(guard: Guarded, what: string): string | null {
@@ -111,7 +123,9 @@ function declaredLost(fact: Fact): readonly string[] {
 	return "state" in told && told.state === "lost" ? [told.key] : [];
 }
 
-/** A save is acknowledged only when enough copies are on synced drives: those needed, plus the guaranteed spare ones. */
+/**
+ * A save is acknowledged only when enough copies are on synced drives: those needed, plus the guaranteed spare ones.
+ */
 function acknowledgedStands(): InvariantFold {
 	const history = new History();
 	const copies = new Copies();

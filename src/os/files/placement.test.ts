@@ -14,35 +14,55 @@ const hall = ["texas", "ireland", "tokyo"].flatMap((region) =>
 	["a", "b"].flatMap((rack) => [1, 2].map((number) => machine(`${region}-${rack}${number}`, region, rack))),
 );
 
-function choose(machines: readonly Candidate[], count: number, more: Partial<PlacementRequest> = {}): readonly Candidate[] {
-	return choosePlaces({ machines, count, bytes: 1_000, spread: "regions", taken: [], excluded: new Set(), nearness: () => 0, below: () => 0, ...more });
+function choose(
+	machines: readonly Candidate[],
+	count: number,
+	more: Partial<PlacementRequest> = {},
+): readonly Candidate[] {
+	return choosePlaces({
+		machines,
+		count,
+		bytes: 1_000,
+		spread: "regions",
+		taken: [],
+		excluded: new Set(),
+		nearness: () => 0,
+		below: () => 0,
+		...more,
+	});
 }
 
-const kinds = (chosen: readonly Candidate[], of: (machine: Candidate) => string): number => new Set(chosen.map(of)).size;
+const kinds = (chosen: readonly Candidate[], of: (machine: Candidate) => string): number =>
+	new Set(chosen.map(of)).size;
 
 describe("copies of a block", () => {
 	test("are in as many regions as possible, within them in as many racks, each on a different node", () => {
 		fc.assert(
-			fc.property(fc.shuffledSubarray(hall, { minLength: 1 }), fc.integer({ min: 1, max: 9 }), fc.infiniteStream(fc.nat()), (machines, count, draws) => {
-				const below = (limit: number): number => (draws.next().value as number) % limit;
-				const chosen = choose(machines, count, { below });
-				expect(chosen.length).toBe(Math.min(count, machines.length));
-				expect(kinds(chosen, ({ name }) => name)).toBe(chosen.length);
-				expect(kinds(chosen, ({ region }) => region)).toBe(
-					Math.min(
-						chosen.length,
-						kinds(machines, ({ region }) => region),
-					),
-				);
-				for (const { region } of chosen) {
-					const inRegion = chosen.filter((other) => other.region === region);
-					const racks = kinds(
-						machines.filter((other) => other.region === region),
-						({ rack }) => rack,
+			fc.property(
+				fc.shuffledSubarray(hall, { minLength: 1 }),
+				fc.integer({ min: 1, max: 9 }),
+				fc.infiniteStream(fc.nat()),
+				(machines, count, draws) => {
+					const below = (limit: number): number => (draws.next().value as number) % limit;
+					const chosen = choose(machines, count, { below });
+					expect(chosen.length).toBe(Math.min(count, machines.length));
+					expect(kinds(chosen, ({ name }) => name)).toBe(chosen.length);
+					expect(kinds(chosen, ({ region }) => region)).toBe(
+						Math.min(
+							chosen.length,
+							kinds(machines, ({ region }) => region),
+						),
 					);
-					expect(kinds(inRegion, ({ rack }) => rack)).toBe(Math.min(inRegion.length, racks));
-				}
-			}),
+					for (const { region } of chosen) {
+						const inRegion = chosen.filter((other) => other.region === region);
+						const racks = kinds(
+							machines.filter((other) => other.region === region),
+							({ rack }) => rack,
+						);
+						expect(kinds(inRegion, ({ rack }) => rack)).toBe(Math.min(inRegion.length, racks));
+					}
+				},
+			),
 			{ seed: 17 },
 		);
 	});

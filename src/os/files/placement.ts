@@ -56,7 +56,13 @@ function nextPlace(request: PlacementRequest, taken: readonly Taken[]): Candidat
 	const { machines, bytes, excluded, spread, nearness, below } = request;
 	const isTaken = new Set(taken.map(({ name }) => name));
 	const ranked = machines
-		.filter((machine) => machine.state === "live" && !excluded.has(machine.name) && !isTaken.has(machine.name) && hasRoom(machine, bytes))
+		.filter(
+			(machine) =>
+				machine.state === "live" &&
+				!excluded.has(machine.name) &&
+				!isTaken.has(machine.name) &&
+				hasRoom(machine, bytes),
+		)
 		.map((machine) => {
 			const near = nearness(machine);
 			const inRegion = countOf(taken, ({ region }) => region === machine.region);
@@ -67,8 +73,8 @@ function nextPlace(request: PlacementRequest, taken: readonly Taken[]): Candidat
 	const [first] = ranked;
 	if (first === undefined) return undefined;
 	const equals = ranked.filter(({ rank }) => compare(rank, first.rank) === 0).map(({ machine }) => machine);
-	// Of two random nodes, the one with more free space. This is balanced in the long run, without sending everything to the
-	// emptiest node.
+	// Of two random nodes, the one with more free space. This is balanced in the long run, without sending everything to
+	// the emptiest node.
 	const [one, other] = [equals[below(equals.length)] as Candidate, equals[below(equals.length)] as Candidate];
 	return roomOn(other) > roomOn(one) ? other : one;
 }

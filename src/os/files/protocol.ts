@@ -1,6 +1,6 @@
 /**
- * The messages between clients, block servers and stewards. Each receiver checks the bodies (validate.ts), because they can
- * contain anything. Plain data. Pure.
+ * The messages between clients, block servers and stewards. Each receiver checks the bodies (validate.ts), because they
+ * can contain anything. Plain data. Pure.
  */
 import type { PartsOf } from "../../shared/plan/body-shape.ts";
 
@@ -51,7 +51,10 @@ export type WriteReply = { readonly fates: readonly Fate[] };
 
 export type HaveRequest = { readonly part: string };
 /** `packets`: number of packets from the first one on, without a gap. */
-export type HaveReply = { readonly packets: number; readonly held: { readonly drive: number; readonly copy: number } | null };
+export type HaveReply = {
+	readonly packets: number;
+	readonly held: { readonly drive: number; readonly copy: number } | null;
+};
 
 export type ReadRequest = { readonly part: string };
 export type ReadReply =
@@ -93,15 +96,23 @@ export type MakeRequest = Order & {
 	readonly sum: number;
 	readonly chunkBytes: number;
 	/**
-	 * The shards to use, each with the nodes that have it, nearest first. If only the requested one is listed, it is copied.
+	 * The shards to use, each with the nodes that have it, nearest first. If only the requested one is listed, it is
+	 * copied.
 	 */
-	readonly sources: readonly { readonly shard: number; readonly bytes: number; readonly sum: number; readonly machines: readonly string[] }[];
+	readonly sources: readonly {
+		readonly shard: number;
+		readonly bytes: number;
+		readonly sum: number;
+		readonly machines: readonly string[];
+	}[];
 	readonly needed: number;
 	/** 0: no limit. */
 	readonly bytesPerSecond: number;
 	readonly waitUs: number;
 };
-export type MakeReply = { readonly kind: "held"; readonly drive: number; readonly copy: number } | { readonly kind: "failed"; readonly why: string };
+export type MakeReply =
+	| { readonly kind: "held"; readonly drive: number; readonly copy: number }
+	| { readonly kind: "failed"; readonly why: string };
 
 export type KeepRequest = Order & { readonly part: string; readonly copy: number };
 export type KeepReply = { readonly kept: boolean; readonly drive: number };

@@ -1,10 +1,10 @@
 /**
- * The records of the file system in the replicated store: names, blocks and their locations, writers, files to remove, and
- * nodes. Clients read and change them directly; there is no server in between. So names are available while the store is.
- * Pure.
+ * The records of the file system in the replicated store: names, blocks and their locations, writers, files to remove,
+ * and nodes. Clients read and change them directly; there is no server in between. So names are available while the
+ * store is. Pure.
  *
- * While a file is being saved, it has only an `open` record. One transaction creates its name and blocks. After that only
- * the steward changes the record of a block, until it removes it.
+ * While a file is being saved, it has only an `open` record. One transaction creates its name and blocks. After that
+ * only the steward changes the record of a block, until it removes it.
  */
 import type { PlainValue } from "../../shared/codec.ts";
 import type { FileLayout } from "./contract.ts";

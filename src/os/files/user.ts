@@ -1,6 +1,6 @@
 /**
- * Simulated users of the file system. They save, open and delete files in the same folder at the same time. For commands of
- * real users see the shell.
+ * Simulated users of the file system. They save, open and delete files in the same folder at the same time. For
+ * commands of real users see the shell.
  */
 import type { NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
@@ -27,7 +27,14 @@ interface UserConfig extends Pace {
 }
 
 const settings = [
-	{ key: "workers", label: "Users", help: "The number of users.", type: { kind: "integer", from: 1, to: 1_000, unit: "users" }, default: 1, isBasic: true },
+	{
+		key: "workers",
+		label: "Users",
+		help: "The number of users.",
+		type: { kind: "integer", from: 1, to: 1_000, unit: "users" },
+		default: 1,
+		isBasic: true,
+	},
 	{
 		key: "files",
 		label: "Files",
@@ -44,12 +51,48 @@ const settings = [
 		default: 20_000,
 		isBasic: true,
 	},
-	{ key: "think", label: "Pause", help: "The mean pause between requests.", type: { kind: "duration", from: "0us", to: "1000h" }, default: "100ms" },
-	{ key: "saveRatio", label: "Share of saves", help: "The share of requests that are saves.", type: { kind: "number", from: 0, to: 1 }, default: 0.4 },
-	{ key: "removeRatio", label: "Share of removals", help: "The share of requests that are removals.", type: { kind: "number", from: 0, to: 1 }, default: 0.1 },
-	{ key: "codeRatio", label: "Share of coded files", help: "The share of saves with Reed-Solomon.", type: { kind: "number", from: 0, to: 1 }, default: 0 },
-	{ key: "patience", label: "Patience", help: "The maximum duration of a request.", type: { kind: "duration", from: "1ms", to: "1h" }, default: "20s" },
-	{ key: "lasts", label: "Stop after", help: "The users stop after this time.", type: { kind: "duration", from: "0us", to: "100000h" }, default: "100000h" },
+	{
+		key: "think",
+		label: "Pause",
+		help: "The mean pause between requests.",
+		type: { kind: "duration", from: "0us", to: "1000h" },
+		default: "100ms",
+	},
+	{
+		key: "saveRatio",
+		label: "Share of saves",
+		help: "The share of requests that are saves.",
+		type: { kind: "number", from: 0, to: 1 },
+		default: 0.4,
+	},
+	{
+		key: "removeRatio",
+		label: "Share of removals",
+		help: "The share of requests that are removals.",
+		type: { kind: "number", from: 0, to: 1 },
+		default: 0.1,
+	},
+	{
+		key: "codeRatio",
+		label: "Share of coded files",
+		help: "The share of saves with Reed-Solomon.",
+		type: { kind: "number", from: 0, to: 1 },
+		default: 0,
+	},
+	{
+		key: "patience",
+		label: "Patience",
+		help: "The maximum duration of a request.",
+		type: { kind: "duration", from: "1ms", to: "1h" },
+		default: "20s",
+	},
+	{
+		key: "lasts",
+		label: "Stop after",
+		help: "The users stop after this time.",
+		type: { kind: "duration", from: "0us", to: "100000h" },
+		default: "100000h",
+	},
 ] as const satisfies readonly Setting[];
 
 function configure(config: PlainValue): UserConfig {
@@ -96,7 +139,8 @@ class User {
 			const path = `folder/file-${random.below(files)}`;
 			const choice = random.ratio();
 			if (choice < this.#config.saveRatio) yield* this.#saveSome(path);
-			else if (choice < this.#config.saveRatio + this.#config.removeRatio) this.#count("remove", yield* this.#files.remove(path));
+			else if (choice < this.#config.saveRatio + this.#config.removeRatio)
+				this.#count("remove", yield* this.#files.remove(path));
 			else yield* this.#openSome(path);
 		}
 	}

@@ -22,17 +22,29 @@ function isPart(value: unknown): value is string {
 }
 
 function isLast(value: unknown): value is LastPacket {
-	return isFields(value) && isCount(value.packets, packetsMax) && isCount(value.bytes, partBytesMax) && isCount(value.sum, 0xffffffff);
+	return (
+		isFields(value) &&
+		isCount(value.packets, packetsMax) &&
+		isCount(value.bytes, partBytesMax) &&
+		isCount(value.sum, 0xffffffff)
+	);
 }
 
 /** @param known the names of all nodes */
 export function asWrite(body: unknown, known: ReadonlySet<string>): WriteRequest | null {
-	if (!isFields(body) || !isPart(body.part) || !isCount(body.packet, packetsMax) || !(body.bytes instanceof Uint8Array)) return null;
+	if (!isFields(body) || !isPart(body.part) || !isCount(body.packet, packetsMax) || !(body.bytes instanceof Uint8Array))
+		return null;
 	const { bytes, sums, last, rest } = body;
 	if (!isCount(body.chunkBytes, partBytesMax) || body.chunkBytes === 0 || !isCount(body.hopUs, hopUsMax)) return null;
-	if (!Array.isArray(sums) || sums.length !== Math.ceil(bytes.length / body.chunkBytes) || !sums.every((sum) => isCount(sum, 0xffffffff))) return null;
+	if (
+		!Array.isArray(sums) ||
+		sums.length !== Math.ceil(bytes.length / body.chunkBytes) ||
+		!sums.every((sum) => isCount(sum, 0xffffffff))
+	)
+		return null;
 	if (last !== null && (!isLast(last) || last.packets !== body.packet + 1)) return null;
-	if (!Array.isArray(rest) || rest.length > machinesMax || !rest.every((machine) => known.has(machine as string))) return null;
+	if (!Array.isArray(rest) || rest.length > machinesMax || !rest.every((machine) => known.has(machine as string)))
+		return null;
 	return body as unknown as WriteRequest;
 }
 
@@ -41,5 +53,7 @@ export function asPart(body: unknown): HaveRequest | ReadRequest | null {
 }
 
 export function asDoubt(body: unknown): DoubtRequest | null {
-	return isFields(body) && isPart(body.part) && isCount(body.copy, Number.MAX_SAFE_INTEGER) ? { part: body.part, copy: body.copy } : null;
+	return isFields(body) && isPart(body.part) && isCount(body.copy, Number.MAX_SAFE_INTEGER)
+		? { part: body.part, copy: body.copy }
+		: null;
 }

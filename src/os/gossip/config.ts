@@ -21,12 +21,23 @@ export const gossipSettings = [
 		type: {
 			kind: "choice",
 			choices: gossipModes,
-			labels: { push: "members that know the rumour send it", pull: "members that do not know it ask", "push-pull": "both" },
+			labels: {
+				push: "members that know the rumour send it",
+				pull: "members that do not know it ask",
+				"push-pull": "both",
+			},
 		},
 		default: "push-pull",
 		isBasic: true,
 	},
-	{ key: "round", label: "Round", help: "The time between two calls.", type: { kind: "duration", from: "1ms", to: "1h" }, default: "100ms", isBasic: true },
+	{
+		key: "round",
+		label: "Round",
+		help: "The time between two calls.",
+		type: { kind: "duration", from: "1ms", to: "1h" },
+		default: "100ms",
+		isBasic: true,
+	},
 	{
 		key: "rounds",
 		label: "Rounds",

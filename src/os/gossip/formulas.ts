@@ -23,9 +23,10 @@ export function pushRounds(members: number): number {
 }
 
 /**
- * Mean number of members that know the rumour after each round, from round 0. It applies to a large group with random calls
- * and no losses. By push, a member does not learn it from one that knows it with probability 1 - 1/(n-1). By pull, it does
- * not learn it if the member that it asks does not know it. The list ends when less than half a member is missing.
+ * Mean number of members that know the rumour after each round, from round 0. It applies to a large group with random
+ * calls and no losses. By push, a member does not learn it from one that knows it with probability 1 - 1/(n-1). By
+ * pull, it does not learn it if the member that it asks does not know it. The list ends when less than half a member is
+ * missing.
  * @source Demers and others (1987), section 1.3
  */
 export function expectedSpread(mode: GossipMode, members: number, roundsMax: number): readonly number[] {

@@ -125,8 +125,8 @@ describe("rounds until all members know the rumour", () => {
 	});
 
 	/**
-	 * By pull the number of members that know the rumour is a Markov chain: each of the others asks one of them with the probability
-	 * k/(n-1). So the mean is exact, also for small groups.
+	 * By pull the number of members that know the rumour is a Markov chain: each of the others asks one of them with the
+	 * probability k/(n-1). So the mean is exact, also for small groups.
 	 */
 	function pullRounds(members: number): number {
 		const expected = new Float64Array(members + 1);
@@ -151,7 +151,9 @@ describe("rounds until all members know the rumour", () => {
 		expect(Math.abs(meanRounds(members, "pull", 80) - pullRounds(members))).toBeLessThan(0.5);
 	});
 
-	/** @source Karp, Schindelhauer, Shenker, Vocking: Randomized Rumor Spreading (FOCS 2000): log3 n, plus a few rounds */
+	/**
+	 * @source Karp, Schindelhauer, Shenker, Vocking: Randomized Rumor Spreading (FOCS 2000): log3 n, plus a few rounds
+	 */
 	test.each([64, 256, 1_024])("push-pull, %i members: from log3 n to log3 n + log2 log2 n + 2", (members) => {
 		const [log3, loglog] = [Math.log(members) / Math.log(3), Math.log2(Math.log2(members))];
 		const mean = meanRounds(members, "push-pull", 30);
@@ -160,15 +162,19 @@ describe("rounds until all members know the rumour", () => {
 	});
 
 	test("push-pull needs fewer rounds than push or pull alone", () => {
-		const [push, pull, both] = (["push", "pull", "push-pull"] as const).map((mode) => meanRounds(256, mode, 30)) as [number, number, number];
+		const [push, pull, both] = (["push", "pull", "push-pull"] as const).map((mode) => meanRounds(256, mode, 30)) as [
+			number,
+			number,
+			number,
+		];
 		expect(both).toBeLessThan(push);
 		expect(both).toBeLessThan(pull);
 	});
 });
 
 /**
- * Push with feedback and a counter among 1,000 members: share of members that never learn the rumour (s), mean number of
- * rumours sent by each member (m), and the round in which the last one learns it.
+ * Push with feedback and a counter among 1,000 members: share of members that never learn the rumour (s), mean number
+ * of rumours sent by each member (m), and the round in which the last one learns it.
  * @source Demers and others (1987), table 1
  */
 describe.each([
@@ -224,7 +230,13 @@ test("logarithms as sums: ln 2, ln 1000", () => {
 const seeds = [1, 2, 3, 4, 5];
 
 function run(options: Partial<ServiceRunOptions>): ServiceRun {
-	return runService({ definition: gossipDefinition, count: 24, physics: { jitter: { kind: "uniform", maxUs: 5_000 } }, untilUs: 6_000_000, ...options });
+	return runService({
+		definition: gossipDefinition,
+		count: 24,
+		physics: { jitter: { kind: "uniform", maxUs: 5_000 } },
+		untilUs: 6_000_000,
+		...options,
+	});
 }
 
 describe.each(["push", "pull", "push-pull"])("%s, on nodes", (mode) => {
@@ -244,14 +256,18 @@ describe.each(["push", "pull", "push-pull"])("%s, on nodes", (mode) => {
 });
 
 test("push needs about log2 n + ln n rounds on nodes too", () => {
-	const last = seeds.map((seed) => Math.max(...run({ seed, config: { mode: "push" } }).measured("gossip.learnedInRound")));
+	const last = seeds.map((seed) =>
+		Math.max(...run({ seed, config: { mode: "push" } }).measured("gossip.learnedInRound")),
+	);
 	const mean = last.reduce((sum, round) => sum + round, 0) / last.length;
 	expect(Math.abs(mean - pushRounds(24))).toBeLessThan(2.5);
 });
 
 test("push-pull on nodes is not faster than its model", () => {
 	const count = 64;
-	const runs = Array.from({ length: 12 }, (_, index) => run({ count, seed: index + 1, config: { mode: "push-pull" }, untilUs: 1_500_000 }));
+	const runs = Array.from({ length: 12 }, (_, index) =>
+		run({ count, seed: index + 1, config: { mode: "push-pull" }, untilUs: 1_500_000 }),
+	);
 	const learned = runs.map((result) => result.measured("gossip.learnedInRound"));
 	for (const [round, expected] of expectedSpread("push-pull", count, 100).entries()) {
 		const knowing = learned.map((rounds) => rounds.filter((learnedIn) => learnedIn <= round).length);
@@ -262,7 +278,8 @@ test("push-pull on nodes is not faster than its model", () => {
 });
 
 test("if members stop too soon, some do not learn the rumour", () => {
-	for (const seed of seeds) expect(run({ seed, config: { mode: "push", interest: 1 } }).violationOf("gossip.everyoneLearns")).not.toBeNull();
+	for (const seed of seeds)
+		expect(run({ seed, config: { mode: "push", interest: 1 } }).violationOf("gossip.everyoneLearns")).not.toBeNull();
 });
 
 test("an invalid configuration is refused with what was expected", () => {
@@ -272,7 +289,9 @@ test("an invalid configuration is refused with what was expected", () => {
 describe("the expected curve", () => {
 	test("ends within two rounds of the expected number by push, and push-pull is the fastest", () => {
 		for (const members of [32, 128, 512]) {
-			const [push, pull, both] = (["push", "pull", "push-pull"] as const).map((mode) => expectedSpread(mode, members, 100)) as [number[], number[], number[]];
+			const [push, pull, both] = (["push", "pull", "push-pull"] as const).map((mode) =>
+				expectedSpread(mode, members, 100),
+			) as [number[], number[], number[]];
 			expect(Math.abs(push.length - 1 - pushRounds(members))).toBeLessThan(2);
 			expect(both.length).toBeLessThan(Math.min(push.length, pull.length));
 		}

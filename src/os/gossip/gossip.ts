@@ -1,8 +1,16 @@
 /**
- * Gossip: one member knows a rumour, and in every round members call each other at random until all know it. No member is
- * essential, and losing a tenth of all messages costs only one or two rounds.
+ * Gossip: one member knows a rumour, and in every round members call each other at random until all know it. No member
+ * is essential, and losing a tenth of all messages costs only one or two rounds.
  */
-import type { Fact, Inspection, Invariant, Message, NodeContext, Service, ServiceDefinition } from "../../core/node-api.ts";
+import type {
+	Fact,
+	Inspection,
+	Invariant,
+	Message,
+	NodeContext,
+	Service,
+	ServiceDefinition,
+} from "../../core/node-api.ts";
 import { isFact } from "../../shared/fact.ts";
 import type { MessageShapes } from "../../shared/plan/body-shape.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
@@ -43,7 +51,14 @@ class Gossip {
 			ctx.fact(rumourStarted, this.#group.names.length);
 			const { mode, roundUs, interest } = this.#config;
 			const members = this.#group.names.length;
-			ctx.fact(spreadExpected, { mode, roundUs, interest, members, knowing: expectedSpread(mode, members, spreadRoundsMax), pushRounds: pushRounds(members) });
+			ctx.fact(spreadExpected, {
+				mode,
+				roundUs,
+				interest,
+				members,
+				knowing: expectedSpread(mode, members, spreadRoundsMax),
+				pushRounds: pushRounds(members),
+			});
 			this.#spreader.learn();
 			this.#learned();
 		}
@@ -107,7 +122,8 @@ const gossipInvariants: readonly Invariant[] = [
 					else if (isFact(fact, rumourLearned)) knowing.add(fact.node);
 					return null;
 				},
-				end: () => (knowing.size >= members ? null : `${members - knowing.size} of ${members} members did not learn the rumour`),
+				end: () =>
+					knowing.size >= members ? null : `${members - knowing.size} of ${members} members did not learn the rumour`,
 			};
 		},
 	},
@@ -119,7 +135,15 @@ export const gossipDefinition: ServiceDefinition = {
 	name: serviceName,
 	version: 2,
 	summary: "Spreads a rumour with calls between random nodes: push, pull, or both.",
-	names: [...gossipKinds.map(messageName), roundTimer, learnedMeasure, rumourStarted, rumourLearned, spreadExpected, everyoneLearns],
+	names: [
+		...gossipKinds.map(messageName),
+		roundTimer,
+		learnedMeasure,
+		rumourStarted,
+		rumourLearned,
+		spreadExpected,
+		everyoneLearns,
+	],
 	invariants: gossipInvariants,
 	bodies,
 	settings: gossipSettings,
@@ -128,7 +152,9 @@ export const gossipDefinition: ServiceDefinition = {
 		const gossip = new Gossip(ctx, config);
 		return {
 			boot: () => gossip.boot(),
-			on: Object.fromEntries(gossipKinds.map((kind) => [messageName(kind), (message: Message) => gossip.receive(kind, message)])),
+			on: Object.fromEntries(
+				gossipKinds.map((kind) => [messageName(kind), (message: Message) => gossip.receive(kind, message)]),
+			),
 			inspect: () => gossip.inspect(),
 		};
 	},

@@ -1,9 +1,9 @@
 /**
- * How a rumour spreads, from the view of one member. In every round it can call another member, and one or both tell what
- * they know. Pure.
+ * How a rumour spreads, from the view of one member. In every round it can call another member, and one or both tell
+ * what they know. Pure.
  *
- * @source Demers and others, Epidemic Algorithms for Replicated Database Maintenance (PODC 1987), section 1.3: anti-entropy
- * by push, pull and push-pull; section 1.4: rumour mongering with feedback and a counter
+ * @source Demers and others, Epidemic Algorithms for Replicated Database Maintenance (PODC 1987), section 1.3:
+ * anti-entropy by push, pull and push-pull; section 1.4: rumour mongering with feedback and a counter
  */
 export const gossipModes = ["push", "pull", "push-pull"] as const;
 export type GossipMode = (typeof gossipModes)[number];
@@ -26,7 +26,9 @@ export class Spreader {
 	readonly #mode: GossipMode;
 	readonly #interest: number;
 	#knows = false;
-	/** Whether it knew the rumour when the present round began. What it learns in a round, it forwards in the next one. */
+	/**
+	 * Whether it knew the rumour when the present round began. What it learns in a round, it forwards in the next one.
+	 */
 	#knewBefore = false;
 	/** Number of calls in a row to members that already knew the rumour. */
 	#inVain = 0;

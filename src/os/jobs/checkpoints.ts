@@ -1,7 +1,8 @@
 /**
- * Stores the checkpoints of jobs in the distributed file system, or in the shared database if the lab has no file system. It
- * also finds checkpoints that are no longer needed: a node can crash after it has saved a checkpoint and before the job's
- * record contains it, or before it has removed the previous one. All nodes can recognise them by name and remove them.
+ * Stores the checkpoints of jobs in the distributed file system, or in the shared database if the lab has no file
+ * system. It also finds checkpoints that are no longer needed: a node can crash after it has saved a checkpoint and
+ * before the job's record contains it, or before it has removed the previous one. All nodes can recognise them by name
+ * and remove them.
  */
 import type { NodeContext, PlainValue, Task } from "../../core/node-api.ts";
 import { decode, encode } from "../../shared/codec.ts";
@@ -57,11 +58,15 @@ export function isStale(path: string, job: JobRecord | null): boolean {
 }
 
 /**
- * Removes checkpoints that are no longer needed. The paths are read before the jobs, so that a missing job means a removed
- * one, not a new one.
+ * Removes checkpoints that are no longer needed. The paths are read before the jobs, so that a missing job means a
+ * removed one, not a new one.
  * @param id only for this job; if missing, for all jobs
  */
-export function* sweepCheckpoints(checkpoints: Checkpoints, read: (id: string) => Task<JobRecord | null | undefined>, id?: string): Task {
+export function* sweepCheckpoints(
+	checkpoints: Checkpoints,
+	read: (id: string) => Task<JobRecord | null | undefined>,
+	id?: string,
+): Task {
 	const paths = yield* checkpoints.list(id === undefined ? checkpointFolder : folderOf(id));
 	const known = new Map<string, JobRecord | null | undefined>();
 	for (const path of paths) {
@@ -128,5 +133,7 @@ class StoreCheckpoints implements Checkpoints {
 }
 
 export function checkpointsOf(ctx: NodeContext, store: StoreClient): Checkpoints {
-	return ctx.nodes.some(({ services }) => services.includes(blocksServiceName)) ? new FileCheckpoints(ctx, store) : new StoreCheckpoints(store);
+	return ctx.nodes.some(({ services }) => services.includes(blocksServiceName))
+		? new FileCheckpoints(ctx, store)
+		: new StoreCheckpoints(store);
 }

@@ -1,6 +1,6 @@
 /**
- * The client library for jobs: `yield* jobs.run("primes", 2_000_000, patience)`. The caller names no node: any worker can
- * answer, and if it crashes, another one is asked.
+ * The client library for jobs: `yield* jobs.run("primes", 2_000_000, patience)`. The caller names no node: any worker
+ * can answer, and if it crashes, another one is asked.
  */
 import type { NodeContext, Task } from "../../core/node-api.ts";
 import type { StoreClient } from "../store/client.ts";
@@ -26,7 +26,14 @@ const pollTimer = "jobs.poll";
 const submitSpan = "jobs.submit";
 
 /** To add to the `names` of every service with a client, together with those of the store. */
-export const jobsClientNames: readonly string[] = [newMessage, statusMessage, pollTimer, submitSpan, jobRecorded, answerReceived];
+export const jobsClientNames: readonly string[] = [
+	newMessage,
+	statusMessage,
+	pollTimer,
+	submitSpan,
+	jobRecorded,
+	answerReceived,
+];
 
 export type JobResult<Value> =
 	| { readonly ok: true; readonly value: Value }
@@ -84,7 +91,13 @@ export class JobsClient {
 			if (reply?.kind === "job") {
 				last = reply.job;
 				if (isOver(last)) {
-					if (last.state === "done") ctx.fact(answerReceived, { key: id, program: last.program, argument: last.argument, answer: last.answer ?? "" });
+					if (last.state === "done")
+						ctx.fact(answerReceived, {
+							key: id,
+							program: last.program,
+							argument: last.argument,
+							answer: last.answer ?? "",
+						});
 					return { ok: true, value: last };
 				}
 			}
@@ -100,13 +113,22 @@ export class JobsClient {
 	}
 
 	kill(id: string): Task<JobResult<JobRecord>> {
-		return this.#change(id, (job) => ({ ...job, state: "killed", helper: null, wanted: null, answer: "stopped by its user" }));
+		return this.#change(id, (job) => ({
+			...job,
+			state: "killed",
+			helper: null,
+			wanted: null,
+			answer: "stopped by its user",
+		}));
 	}
 
 	/** Moves the job to another node, where it continues. */
 	*migrate(id: string, worker: string): Task<JobResult<JobRecord>> {
-		if (!this.#workers.includes(worker)) return refused(`${worker.slice(0, 40)} does not run jobs; nodes that do: ${this.#workers.join(", ")}`);
-		return yield* this.#change(id, (job) => (job.owner === worker || job.owner === null ? job : { ...job, wanted: worker }));
+		if (!this.#workers.includes(worker))
+			return refused(`${worker.slice(0, 40)} does not run jobs; nodes that do: ${this.#workers.join(", ")}`);
+		return yield* this.#change(id, (job) =>
+			job.owner === worker || job.owner === null ? job : { ...job, wanted: worker },
+		);
 	}
 
 	*#submit(name: string, argument: number): Task<JobResult<string>> {
@@ -124,7 +146,11 @@ export class JobsClient {
 			const job = newJob(id, name, argument);
 			const oldest = jobs.length >= jobsMax ? jobs.find((current) => isOver(current.job)) : undefined;
 			const result = yield* this.#store.transact({
-				when: [last === undefined ? { key: lastJobKey, is: "absent" } : { key: lastJobKey, is: "version", version: last.version }],
+				when: [
+					last === undefined
+						? { key: lastJobKey, is: "absent" }
+						: { key: lastJobKey, is: "version", version: last.version },
+				],
 				run: [
 					{ do: "put", key: lastJobKey, value: Number(id) },
 					putJob(job),
@@ -146,7 +172,8 @@ export class JobsClient {
 			const current: VersionedJob | null | undefined = yield* this.#table.read(id);
 			if (current === undefined) return noAnswerResult;
 			if (current === null) return refused(`job ${id} does not exist`);
-			if (isOver(current.job)) return refused(`job ${id} has already ended: ${current.job.answer ?? current.job.state}`);
+			if (isOver(current.job))
+				return refused(`job ${id} has already ended: ${current.job.answer ?? current.job.state}`);
 			const next = alter(current.job);
 			if (next === current.job) return { ok: true, value: next };
 			const change = yield* this.#table.change(current, next);
@@ -172,7 +199,8 @@ export class JobsClient {
 
 function whyNotRun(name: string, argument: number): string | null {
 	const program = programs.get(name);
-	if (program === undefined) return `unknown program ${name.slice(0, 40)}; programs: ${[...programs.keys()].join(", ")}`;
+	if (program === undefined)
+		return `unknown program ${name.slice(0, 40)}; programs: ${[...programs.keys()].join(", ")}`;
 	const { argumentMin, argumentMax } = program;
 	if (Number.isSafeInteger(argument) && argument >= argumentMin && argument <= argumentMax) return null;
 	return `${name} needs a whole number from ${argumentMin} to ${argumentMax}`;
@@ -180,5 +208,18 @@ function whyNotRun(name: string, argument: number): string | null {
 
 function newJob(id: string, name: string, argument: number): JobRecord {
 	const steps = Math.min(stepsMax, programs.get(name)?.steps(argument) ?? 0);
-	return { id, program: name, argument, state: "queued", owner: null, helper: null, wanted: null, moves: 0, done: 0, steps, saved: null, answer: null };
+	return {
+		id,
+		program: name,
+		argument,
+		state: "queued",
+		owner: null,
+		helper: null,
+		wanted: null,
+		moves: 0,
+		done: 0,
+		steps,
+		saved: null,
+		answer: null,
+	};
 }

@@ -1,5 +1,6 @@
 /**
- * The messages between workers and clients. Plain data; a worker checks each body, because it can contain anything. Pure.
+ * The messages between workers and clients. Plain data; a worker checks each body, because it can contain anything.
+ * Pure.
  */
 import type { JobRecord } from "./records.ts";
 
@@ -14,7 +15,9 @@ export const pollUs = 250_000;
 
 export type JobRequest = { readonly id: string };
 /** `unavailable`: this worker cannot reach the shared database now. */
-export type StatusReply = { readonly kind: "job"; readonly job: JobRecord } | { readonly kind: "noJob" | "unavailable" | "refused" };
+export type StatusReply =
+	| { readonly kind: "job"; readonly job: JobRecord }
+	| { readonly kind: "noJob" | "unavailable" | "refused" };
 
 export function isJobRequest(body: unknown): body is JobRequest {
 	return typeof body === "object" && body !== null && /^\d{1,6}$/.test(String((body as { readonly id?: unknown }).id));

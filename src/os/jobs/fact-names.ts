@@ -27,7 +27,9 @@ export const jobRecorded = factName<{
 }>("jobs.job");
 
 /** The effect of a step was applied. `count`: number of effects of the job so far, including this one. */
-export const effectApplied = factName<{ readonly job: string; readonly step: number; readonly count: number }>("jobs.effect");
+export const effectApplied = factName<{ readonly job: string; readonly step: number; readonly count: number }>(
+	"jobs.effect",
+);
 
 /** A user has received the final answer. `key` is the job. */
 export const answerReceived = factName<{

@@ -1,4 +1,7 @@
-/** The guarantees of jobs: each step takes effect once and in order, and users receive only correct answers, despite any crashes. Pure. */
+/**
+ * The guarantees of jobs: each step takes effect once and in order, and users receive only correct answers, despite any
+ * crashes. Pure.
+ */
 import type { Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
 import { isFact } from "../../shared/fact.ts";
 import { formatDurationUs } from "../../shared/units.ts";
@@ -18,7 +21,9 @@ function effectsOnce(): InvariantFold {
 			if (before !== undefined)
 				return `step ${step} of job ${job} took effect at ${before.node} (${formatDurationUs(before.atUs)}) and again at ${node} (${formatDurationUs(atUs)})`;
 			// A node can crash before it publishes an effect. The count shows such effects.
-			return count === step ? null : `step ${step} of job ${job} took effect at ${node} (${formatDurationUs(atUs)}), but it was effect ${count} of the job`;
+			return count === step
+				? null
+				: `step ${step} of job ${job} took effect at ${node} (${formatDurationUs(atUs)}), but it was effect ${count} of the job`;
 		},
 	};
 }
@@ -47,5 +52,10 @@ export const jobInvariants: readonly Invariant[] = [
 		facts: [effectApplied],
 		start: effectsOnce,
 	},
-	{ name: "jobs.rightAnswer", shows: "Every answer to a user is the one that the program gives without faults.", facts: [answerReceived], start: rightAnswer },
+	{
+		name: "jobs.rightAnswer",
+		shows: "Every answer to a user is the one that the program gives without faults.",
+		facts: [answerReceived],
+		start: rightAnswer,
+	},
 ];

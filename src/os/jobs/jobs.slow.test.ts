@@ -8,7 +8,11 @@ import type { JobRecord } from "./records.ts";
 const second = 1_000_000;
 /** The known number of primes up to 500,000. */
 const answer = "there are 41538 primes up to 500000";
-const job = (lab: Partial<JobsLab>): JobsLab => ({ lines: [[second, "run primes 500000"]], jobs: { checkpointSteps: 2 }, ...lab });
+const job = (lab: Partial<JobsLab>): JobsLab => ({
+	lines: [[second, "run primes 500000"]],
+	jobs: { checkpointSteps: 2 },
+	...lab,
+});
 
 describe("a program", () => {
 	test("counts the same number of primes in segments and at once", () => {
@@ -20,7 +24,9 @@ describe("a program", () => {
 
 	test("finds the longest chain of the 3n+1 rule", () => {
 		const collatz = programs.get("collatz");
-		expect(collatz === undefined ? "" : answerOf(collatz, 10_000)).toBe("the longest chain below 10000 starts at 6171 and has 262 numbers");
+		expect(collatz === undefined ? "" : answerOf(collatz, 10_000)).toBe(
+			"the longest chain below 10000 starts at 6171 and has 262 numbers",
+		);
 	});
 });
 
@@ -35,7 +41,9 @@ describe("a job", () => {
 	test("survives a crash of its node: another one continues from the last checkpoint, and the user gets an answer", () => {
 		const undisturbed = runJobs(job({}));
 		const owner = undisturbed.facts(effectApplied)[0]?.node ?? "";
-		const { answers, facts, violations } = runJobs(job({ story: [[1_400_000, `crash ${owner}`]], jobs: { checkpointSteps: 2, stragglerFactor: 0 } }));
+		const { answers, facts, violations } = runJobs(
+			job({ story: [[1_400_000, `crash ${owner}`]], jobs: { checkpointSteps: 2, stragglerFactor: 0 } }),
+		);
 		expect(answers).toEqual([answer]);
 		expect(violations).toEqual([]);
 		const effects = facts(effectApplied);
@@ -138,7 +146,9 @@ describe("a job", () => {
 	test("keeps the order of its steps if a user changes its record while a step is recorded", () => {
 		for (let i = 0; i < 12; i++) {
 			const move = [3_200_000 + i * 5_000, "move 1 w3"] as const;
-			const { answers, facts, violations } = runJobs(job({ lines: [[3 * second, "run primes 500000"], move], story: [[1_500_000, "crash w3"]] }));
+			const { answers, facts, violations } = runJobs(
+				job({ lines: [[3 * second, "run primes 500000"], move], story: [[1_500_000, "crash w3"]] }),
+			);
 			expect(answers.at(-1)).toBe(answer);
 			expect(facts(effectApplied).map(({ value }) => value.count)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11]);
 			expect(violations).toEqual([]);
@@ -201,7 +211,9 @@ describe("the trace of a run", () => {
 	function triedBy({ list }: ReturnType<typeof runJobs>): readonly string[] {
 		const [root] = list.of("spanStarted", "laptop").filter(({ fields }) => fields.name === "shell.run");
 		const attempts = list.of("spanStarted").filter(({ fields }) => fields.name === "jobs.attempt");
-		return attempts.filter(({ fields }) => fields.traceNode === "laptop" && fields.traceSequence === root?.fields.traceSequence).map(({ node }) => node);
+		return attempts
+			.filter(({ fields }) => fields.traceNode === "laptop" && fields.traceSequence === root?.fields.traceSequence)
+			.map(({ node }) => node);
 	}
 
 	test("shows the takeover: the crashed node and the one that continued, for any time of the crash", () => {
@@ -239,7 +251,10 @@ describe("without the rule", () => {
 	test("of conditional changes, a node that returns repeats steps of a job", () => {
 		const owner = runJobs(job({})).facts(effectApplied)[0]?.node ?? "";
 		const found = firstBroken(10, (index) => {
-			const lab = { ...job({ jobs: { checkpointSteps: 2, fencing: "off", silence: "600ms" }, story: pauses(owner) }), seed: index + 1 };
+			const lab = {
+				...job({ jobs: { checkpointSteps: 2, fencing: "off", silence: "600ms" }, story: pauses(owner) }),
+				seed: index + 1,
+			};
 			return runJobs({ ...lab, lines: [[second, "run primes 2500000"]] }).violations;
 		});
 		expect(found).toMatch(/took effect at w\d .* and again at w\d/);
@@ -247,33 +262,56 @@ describe("without the rule", () => {
 
 	test("that the effect and its record are one transaction, a crash in between repeats a step", () => {
 		const owner = runJobs(job({})).facts(effectApplied)[0]?.node ?? "";
-		const crashed = (index: number) => job({ jobs: { checkpointSteps: 2, atomicEffects: "off" }, story: [[1_350_000 + index * 2_000, `crash ${owner}`]] });
+		const crashed = (index: number) =>
+			job({
+				jobs: { checkpointSteps: 2, atomicEffects: "off" },
+				story: [[1_350_000 + index * 2_000, `crash ${owner}`]],
+			});
 		expect(firstBroken(30, (index) => runJobs(crashed(index)).violations)).toMatch(/took effect/);
 	});
 
 	test("of takeovers, a job ends with its node", () => {
 		const owner = runJobs(job({})).facts(effectApplied)[0]?.node ?? "";
-		const { answers } = runJobs(job({ jobs: { takeOver: "off", stragglerFactor: 0 }, story: [[1_400_000, `crash ${owner}`]] }));
+		const { answers } = runJobs(
+			job({ jobs: { takeOver: "off", stragglerFactor: 0 }, story: [[1_400_000, `crash ${owner}`]] }),
+		);
 		expect(answers).toEqual([]);
 	});
 });
 
 describe("a checkpoint that is no longer needed", () => {
 	const job = (saved: number | null, state: JobRecord["state"] = "running"): JobRecord => ({
-		...{ id: "7", program: "primes", argument: 1, state, owner: "w1", helper: null, wanted: null, moves: 0, done: 9, steps: 10 },
+		...{
+			id: "7",
+			program: "primes",
+			argument: 1,
+			state,
+			owner: "w1",
+			helper: null,
+			wanted: null,
+			moves: 0,
+			done: 9,
+			steps: 10,
+		},
 		saved: saved === null ? null : { path: checkpointPath("7", saved, "w1"), done: saved },
 		answer: null,
 	});
 
 	test("is older than that of the job's record, or belongs to a job that has ended or was removed", () => {
 		const of = (done: number, worker = "w1"): string => checkpointPath("7", done, worker);
-		expect([of(4), of(5), of(5, "w2"), of(6, "w2")].map((path) => isStale(path, job(5)))).toEqual([true, false, true, false]);
+		expect([of(4), of(5), of(5, "w2"), of(6, "w2")].map((path) => isStale(path, job(5)))).toEqual([
+			true,
+			false,
+			true,
+			false,
+		]);
 		expect(isStale(of(4), job(null))).toBe(false);
 		expect(isStale(of(5), job(5, "killed"))).toBe(true);
 		expect(isStale(of(5), null)).toBe(true);
 	});
 
 	test("is not confused with a file that has a similar name", () => {
-		for (const path of ["jobs/last", "jobs/7/notes", "jobs/7/5-", "photos/jobs/7/5-w1", "jobs/x/5-w1"]) expect(isStale(path, null)).toBe(false);
+		for (const path of ["jobs/last", "jobs/7/notes", "jobs/7/5-", "photos/jobs/7/5-w1", "jobs/x/5-w1"])
+			expect(isStale(path, null)).toBe(false);
 	});
 });

@@ -1,6 +1,6 @@
 /**
- * The programs of jobs. A program is a series of steps. Each step computes a new state from the previous one, and depends
- * only on this state, its number and the argument. So another node can repeat it with the same result. Pure.
+ * The programs of jobs. A program is a series of steps. Each step computes a new state from the previous one, and
+ * depends only on this state, its number and the argument. So another node can repeat it with the same result. Pure.
  */
 import type { PlainValue } from "../../core/node-api.ts";
 
@@ -28,7 +28,8 @@ export function countPrimes(from: number, to: number): number {
 	if (to <= start) return 0;
 	const crossed = new Uint8Array(to - start);
 	for (const prime of primesUpTo(Math.floor(Math.sqrt(to)))) {
-		for (let multiple = Math.max(prime * prime, Math.ceil(start / prime) * prime); multiple < to; multiple += prime) crossed[multiple - start] = 1;
+		for (let multiple = Math.max(prime * prime, Math.ceil(start / prime) * prime); multiple < to; multiple += prime)
+			crossed[multiple - start] = 1;
 	}
 	let count = 0;
 	for (const mark of crossed) if (mark === 0) count++;
@@ -54,12 +55,17 @@ const primes: Program = {
 	steps: (argument) => Math.ceil((argument + 1) / candidatesPerStep),
 	stepUs: (step, argument) => candidateUs * Math.min(candidatesPerStep, argument + 1 - step * candidatesPerStep),
 	initial: 0,
-	run: (step, argument, state) => (state as number) + countPrimes(step * candidatesPerStep, Math.min(argument + 1, (step + 1) * candidatesPerStep)),
+	run: (step, argument, state) =>
+		(state as number) + countPrimes(step * candidatesPerStep, Math.min(argument + 1, (step + 1) * candidatesPerStep)),
 	answer: (state, argument) => `there are ${state as number} primes up to ${argument}`,
 };
 
 /** The longest chain of the Collatz rule that starts below N. The steps need different times. */
-function longestChain(from: number, to: number, best: readonly [start: number, length: number]): readonly [number, number] {
+function longestChain(
+	from: number,
+	to: number,
+	best: readonly [start: number, length: number],
+): readonly [number, number] {
 	let [start, longest] = best;
 	for (let number = Math.max(1, from); number < to; number++) {
 		let length = 1;
@@ -79,7 +85,12 @@ const collatz: Program = {
 	steps: (argument) => Math.ceil(argument / startsPerStep),
 	stepUs: () => 40_000,
 	initial: [1, 1],
-	run: (step, argument, state) => longestChain(step * startsPerStep, Math.min(argument, (step + 1) * startsPerStep), state as readonly [number, number]),
+	run: (step, argument, state) =>
+		longestChain(
+			step * startsPerStep,
+			Math.min(argument, (step + 1) * startsPerStep),
+			state as readonly [number, number],
+		),
 	answer: (state, argument) => {
 		const [start, length] = state as readonly [number, number];
 		return `the longest chain below ${argument} starts at ${start} and has ${length} numbers`;
@@ -99,7 +110,9 @@ const forever: Program = {
 	answer: () => "",
 };
 
-export const programs: ReadonlyMap<string, Program> = new Map([primes, collatz, forever].map((program) => [program.name, program]));
+export const programs: ReadonlyMap<string, Program> = new Map(
+	[primes, collatz, forever].map((program) => [program.name, program]),
+);
 
 /** Runs all steps at once. */
 export function answerOf({ steps, initial, run, answer }: Program, argument: number): string {

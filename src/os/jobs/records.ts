@@ -1,7 +1,7 @@
 /**
  * The records of jobs in the shared database. A job's record says which node runs it, how many of its steps have taken
- * effect, and where its last checkpoint is. A record is changed only if no other node has changed it in the meantime. So a
- * node that was considered dead and returns changes nothing. Pure.
+ * effect, and where its last checkpoint is. A record is changed only if no other node has changed it in the meantime.
+ * So a node that was considered dead and returns changes nothing. Pure.
  */
 import type { FactValue } from "../../shared/fact.ts";
 import type { Condition, Operation, Versioned } from "../store/contract.ts";

@@ -1,8 +1,8 @@
 /**
- * Runs one job on one node, from the last checkpoint to the end, or until another node has the job. Each step is computed
- * first. Then one transaction applies its effect and records the step as done, but only if no other node has changed the
- * job. So a node can crash, be considered dead, or run the job together with another one: the effects are always those of a
- * run without faults.
+ * Runs one job on one node, from the last checkpoint to the end, or until another node has the job. Each step is
+ * computed first. Then one transaction applies its effect and records the step as done, but only if no other node has
+ * changed the job. So a node can crash, be considered dead, or run the job together with another one: the effects are
+ * always those of a run without faults.
  *
  * @source Dean and Ghemawat, MapReduce (OSDI 2004), sections 3.3 and 3.6: re-execution, backup tasks
  */
@@ -120,7 +120,10 @@ export class Runner {
 	/** The checkpoint is not available. This is recorded, and its steps are computed again. */
 	*#doWithout(): Task {
 		const { ctx, table } = this.#dependencies;
-		ctx.log(`job ${this.job.id}: the checkpoint after step ${this.job.saved?.done ?? 0} is not available; its steps are computed again`, "warn");
+		ctx.log(
+			`job ${this.job.id}: the checkpoint after step ${this.job.saved?.done ?? 0} is not available; its steps are computed again`,
+			"warn",
+		);
 		const next: JobRecord = { ...this.job, saved: null };
 		const change = yield* table.change(this.#current, next);
 		if (change.kind !== "made") return yield* this.#reread();
@@ -169,7 +172,8 @@ export class Runner {
 		const { config, checkpoints, table, ctx } = this.#dependencies;
 		const before = this.job.saved;
 		const steps = at - Math.max(before?.done ?? 0, force ? 0 : this.#triedAt);
-		if (at > this.job.done || steps <= 0 || config.checkpointSteps === 0 || (!force && steps < config.checkpointSteps)) return;
+		if (at > this.job.done || steps <= 0 || config.checkpointSteps === 0 || (!force && steps < config.checkpointSteps))
+			return;
 		this.#triedAt = at;
 		const path = checkpointPath(this.job.id, at, this.#me);
 		if (!(yield* checkpoints.save(path, state))) return;
@@ -200,7 +204,9 @@ export class Runner {
 		const { job } = this;
 		if (!this.#isMine() || job.wanted === null) return;
 		const isRefused = isSilent(job.wanted);
-		const next: JobRecord = isRefused ? { ...job, wanted: null } : { ...job, owner: job.wanted, helper: null, wanted: null, moves: job.moves + 1 };
+		const next: JobRecord = isRefused
+			? { ...job, wanted: null }
+			: { ...job, owner: job.wanted, helper: null, wanted: null, moves: job.moves + 1 };
 		const change = yield* table.change(this.#current, next);
 		if (change.kind !== "made") return yield* this.#reread();
 		this.#current = change.current;

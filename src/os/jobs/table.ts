@@ -8,7 +8,9 @@ import type { Operation } from "../store/contract.ts";
 import { effectKey, type JobRecord, jobKey, putJob, unchanged, type VersionedJob, versionedJobOf } from "./records.ts";
 
 /** `lost`: another change was first. `unavailable`: it is not known whether the record was changed. */
-export type Change = { readonly kind: "made"; readonly current: VersionedJob } | { readonly kind: "lost" | "unavailable" };
+export type Change =
+	| { readonly kind: "made"; readonly current: VersionedJob }
+	| { readonly kind: "lost" | "unavailable" };
 
 export class JobTable {
 	readonly #store: StoreClient;
@@ -35,7 +37,11 @@ export class JobTable {
 
 	/** Replaces `held` by `job`, together with the other operations of the change. */
 	*change(current: VersionedJob, job: JobRecord, also: readonly Operation[] = []): Task<Change> {
-		const result = yield* this.#store.transact({ when: this.#fences ? [unchanged(current)] : [], run: [putJob(job), ...also], otherwise: [] });
+		const result = yield* this.#store.transact({
+			when: this.#fences ? [unchanged(current)] : [],
+			run: [putJob(job), ...also],
+			otherwise: [],
+		});
 		if (!result.ok) return { kind: "unavailable" };
 		return result.value.held ? { kind: "made", current: { job, version: result.value.version } } : { kind: "lost" };
 	}

@@ -32,8 +32,8 @@ const beatTimer = "jobs.beat";
 const workersMax = 200;
 const patienceUs = 3_000_000;
 /**
- * When a worker finds work by itself, it first waits this long. A client that waits for the job asks for its status in this
- * time, and the following events then belong to the trace of that request.
+ * When a worker finds work by itself, it first waits this long. A client that waits for the job asks for its status in
+ * this time, and the following events then belong to the trace of that request.
  */
 const graceUs = 2 * pollUs;
 
@@ -55,7 +55,8 @@ class JobWorker {
 	/** Jobs that are being processed now. */
 	readonly #processing = new Set<string>();
 	#signs: ReadonlyMap<string, Sign> = new Map();
-	#progress: ReadonlyMap<string, { readonly done: number; readonly moves: number; readonly sinceUs: number }> = new Map();
+	#progress: ReadonlyMap<string, { readonly done: number; readonly moves: number; readonly sinceUs: number }> =
+		new Map();
 	/** Unfinished jobs by owner, as last read. */
 	#loads: ReadonlyMap<string, number> = new Map();
 	#beat = 0;
@@ -122,7 +123,9 @@ class JobWorker {
 		const nowUs = this.#ctx.monoUs();
 		const before = this.#signs;
 		// A worker can receive a job before its first heartbeat.
-		const withoutHeartbeat = open.flatMap(({ job: { owner, helper } }) => [owner, helper]).filter((name) => name !== null && !beats.has(name));
+		const withoutHeartbeat = open
+			.flatMap(({ job: { owner, helper } }) => [owner, helper])
+			.filter((name) => name !== null && !beats.has(name));
 		this.#signs = new Map(
 			[...beats, ...withoutHeartbeat.map((name) => [name as string, 0] as const)].map(([worker, beat]) => {
 				const sign = before.get(worker);
@@ -141,7 +144,8 @@ class JobWorker {
 			}),
 		);
 		const loads = new Map<string, number>();
-		for (const { owner, helper } of open) for (const name of [owner, helper]) if (name !== null) loads.set(name, (loads.get(name) ?? 0) + 1);
+		for (const { owner, helper } of open)
+			for (const name of [owner, helper]) if (name !== null) loads.set(name, (loads.get(name) ?? 0) + 1);
 		this.#loads = loads;
 	}
 
@@ -164,7 +168,8 @@ class JobWorker {
 		const afterUs = trigger === "look" ? graceUs : 0;
 		if (this.#running.has(job.id)) {
 			// The second worker continues alone.
-			if (takesOver && job.helper === me && this.#isSilent(job.owner)) yield* this.#take(current, `${job.owner} sends no heartbeats`);
+			if (takesOver && job.helper === me && this.#isSilent(job.owner))
+				yield* this.#take(current, `${job.owner} sends no heartbeats`);
 		} else if (job.owner === me || job.helper === me) {
 			// Its own job, from before its restart, or moved to it.
 			if (takesOver || trigger === "told") this.#start(current);
@@ -183,13 +188,20 @@ class JobWorker {
 	/** No available worker has fewer jobs. */
 	#isNext(): boolean {
 		const mine = this.#loads.get(this.#ctx.self.name) ?? 0;
-		return this.#hasCapacity() && [...this.#signs.keys()].every((worker) => this.#isSilent(worker) || (this.#loads.get(worker) ?? 0) >= mine);
+		return (
+			this.#hasCapacity() &&
+			[...this.#signs.keys()].every((worker) => this.#isSilent(worker) || (this.#loads.get(worker) ?? 0) >= mine)
+		);
 	}
 
 	/** @param afterUs additional time without heartbeats */
 	#isSilent(worker: string | null, afterUs = 0): boolean {
 		const sign = worker === null ? undefined : this.#signs.get(worker);
-		return worker !== this.#ctx.self.name && sign !== undefined && this.#ctx.monoUs() - sign.sinceUs > this.#config.silenceUs + afterUs;
+		return (
+			worker !== this.#ctx.self.name &&
+			sign !== undefined &&
+			this.#ctx.monoUs() - sign.sinceUs > this.#config.silenceUs + afterUs
+		);
 	}
 
 	/** Time since the last change of a job that this node has seen. */
@@ -201,7 +213,13 @@ class JobWorker {
 		const { stragglerFactor, beatUs } = this.#config;
 		const seen = this.#progress.get(id);
 		const stepUs = programs.get(program)?.stepUs(done, argument) ?? 0;
-		if ((helper !== null && !this.#isSilent(helper)) || stragglerFactor === 0 || seen === undefined || seen.done !== done) return false;
+		if (
+			(helper !== null && !this.#isSilent(helper)) ||
+			stragglerFactor === 0 ||
+			seen === undefined ||
+			seen.done !== done
+		)
+			return false;
 		return this.#ctx.monoUs() - seen.sinceUs > stragglerFactor * stepUs + 2 * beatUs + afterUs;
 	}
 
@@ -213,7 +231,13 @@ class JobWorker {
 		if (change.kind !== "made") return;
 		this.#ctx.fact(jobRecorded, { key: next.id, ...next });
 		if (job.owner !== null) {
-			this.#ctx.fact(jobTakenOver, { key: `${job.id}.${next.moves}`, from: job.owner, to: owner, step: job.saved?.done ?? 0, why });
+			this.#ctx.fact(jobTakenOver, {
+				key: `${job.id}.${next.moves}`,
+				from: job.owner,
+				to: owner,
+				step: job.saved?.done ?? 0,
+				why,
+			});
 			this.#ctx.log(`takes over job ${job.id} from ${job.owner}: ${why}`);
 		}
 		// If this node already runs the job, it will find that it is now the owner.
@@ -261,11 +285,14 @@ class JobWorker {
 		const me = this.#ctx.self.name;
 		const mine = open.filter(({ job }) => job.owner === me && job.state === "running");
 		if (mine.length < 2 || mine.some(({ job }) => job.wanted !== null)) return;
-		const idle = [...this.#signs.keys()].find((worker) => worker !== me && !this.#isSilent(worker) && !this.#loads.has(worker));
+		const idle = [...this.#signs.keys()].find(
+			(worker) => worker !== me && !this.#isSilent(worker) && !this.#loads.has(worker),
+		);
 		const last = mine[mine.length - 1];
 		if (idle === undefined || last === undefined) return;
 		const wanted: JobRecord = { ...last.job, wanted: idle };
-		if ((yield* this.#dependencies.table.change(last, wanted)).kind === "made") this.#ctx.fact(jobRecorded, { key: wanted.id, ...wanted });
+		if ((yield* this.#dependencies.table.change(last, wanted)).kind === "made")
+			this.#ctx.fact(jobRecorded, { key: wanted.id, ...wanted });
 	}
 
 	/** A client has reported a new job. The following events belong to its request. */
@@ -290,7 +317,9 @@ class JobWorker {
 
 	#inspect(): Inspection {
 		return {
-			running: [...this.#running.values()].map(({ job }) => `${job.id}: ${job.program} ${job.argument}, ${job.done} of ${job.steps} steps`),
+			running: [...this.#running.values()].map(
+				({ job }) => `${job.id}: ${job.program} ${job.argument}, ${job.done} of ${job.steps} steps`,
+			),
 			silent: [...this.#signs.keys()].filter((worker) => this.#isSilent(worker)),
 		};
 	}

@@ -19,5 +19,10 @@ export const noteWritten = factName<{
 	readonly hybrid: readonly [physicalUs: number, count: number];
 }>("clock.write");
 
-/** A member knows two writes and keeps one of them. `key` is the other one, so that a view has what happened to each write. */
-export const noteKept = factName<{ readonly key: string; readonly winner: WriteId; readonly loser: WriteId }>("clock.kept");
+/**
+ * A member knows two writes and keeps one of them. `key` is the other one, so that a view has what happened to each
+ * write.
+ */
+export const noteKept = factName<{ readonly key: string; readonly winner: WriteId; readonly loser: WriteId }>(
+	"clock.kept",
+);

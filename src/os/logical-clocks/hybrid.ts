@@ -1,6 +1,6 @@
 /**
- * Hybrid logical clocks: times close to physical time that respect cause and effect. `physicalUs` is the highest wall clock
- * time of the event and all its causes. `count` orders events with the same `physicalUs`. Pure.
+ * Hybrid logical clocks: times close to physical time that respect cause and effect. `physicalUs` is the highest wall
+ * clock time of the event and all its causes. `count` orders events with the same `physicalUs`. Pure.
  *
  * @source Kulkarni, Demirbas, Madappa, Avva and Leone, Logical Physical Clocks (OPODIS 2014), figure 5
  */

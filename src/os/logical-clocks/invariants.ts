@@ -1,6 +1,6 @@
 /**
- * The guarantees of logical clocks. The invariants know only the direct causes of each write (the writer's last write, and
- * those received since) and compute the others. Pure.
+ * The guarantees of logical clocks. The invariants know only the direct causes of each write (the writer's last write,
+ * and those received since) and compute the others. Pure.
  */
 import type { Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
 import { type FactValue, isFact } from "../../shared/fact.ts";
@@ -36,7 +36,8 @@ class Causes {
 		const [writer, sequence] = fact.id;
 		const causes = [[writer, sequence - 1] as const, ...fact.heard].flatMap((id) => this.get(id) ?? []);
 		const past = new Map([[incarnationOf(fact.id), fact.id]]);
-		for (const id of causes.flatMap((cause) => [...cause.past.values()])) if (id[1] > (past.get(incarnationOf(id))?.[1] ?? 0)) past.set(incarnationOf(id), id);
+		for (const id of causes.flatMap((cause) => [...cause.past.values()]))
+			if (id[1] > (past.get(incarnationOf(id))?.[1] ?? 0)) past.set(incarnationOf(id), id);
 		this.#writes.set(`${writer} ${sequence}`, { fact, past });
 		return { past, causes };
 	}
@@ -88,7 +89,8 @@ class VectorsExact implements InvariantFold {
 		const write = stated.value;
 		this.#writes++;
 		const seen = write.vector.map(() => 0);
-		for (const [writer, sequence] of this.#causes.add(write).past.values()) seen[writer] = Math.max(seen[writer] ?? 0, sequence);
+		for (const [writer, sequence] of this.#causes.add(write).past.values())
+			seen[writer] = Math.max(seen[writer] ?? 0, sequence);
 		const isExact = seen.every((count, member) => count === write.vector[member]);
 		return isExact ? null : `${told(write.id)} has the vector ${write.vector.join(" ")}, expected ${seen.join(" ")}`;
 	}

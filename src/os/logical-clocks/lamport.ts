@@ -1,6 +1,6 @@
 /**
- * Lamport's clock: a number that increases with every event and is larger than the time of every received message. An effect
- * has a larger number than its cause; but a larger number does not prove an effect. Pure.
+ * Lamport's clock: a number that increases with every event and is larger than the time of every received message. An
+ * effect has a larger number than its cause; but a larger number does not prove an effect. Pure.
  *
  * @source Lamport, Time, Clocks, and the Ordering of Events in a Distributed System (CACM 1978), rules IR1 and IR2
  */

@@ -31,7 +31,11 @@ describe("vectors", () => {
 	});
 
 	test("a message contains everything that its sender had seen", () => {
-		const [a, b, c] = [0, 1, 2].map((me) => new VectorClock({ me, members: 3 })) as [VectorClock, VectorClock, VectorClock];
+		const [a, b, c] = [0, 1, 2].map((me) => new VectorClock({ me, members: 3 })) as [
+			VectorClock,
+			VectorClock,
+			VectorClock,
+		];
 		const first = a.tick();
 		b.merge(first);
 		const second = b.tick();
@@ -109,18 +113,27 @@ function run(options: Partial<ServiceRunOptions>): ServiceRun {
 
 describe.each(["wall", "lamport", "hybrid"])("timestamps of the clock %s", (stamp) => {
 	const breaks = stamp === "wall";
-	test(breaks ? "can contradict cause and effect, and then updates are lost" : "always respect cause and effect, and no update is lost", () => {
-		for (const seed of seeds) {
-			const result = run({ config: { stamp }, seed });
-			expect(result.exceptions).toEqual([]);
-			expect(result.violationOf("clock.stampsFollowCauses") !== null).toBe(breaks);
-			expect(result.violationOf("clock.noUpdateLost") !== null).toBe(breaks);
-		}
-	});
+	test(
+		breaks
+			? "can contradict cause and effect, and then updates are lost"
+			: "always respect cause and effect, and no update is lost",
+		() => {
+			for (const seed of seeds) {
+				const result = run({ config: { stamp }, seed });
+				expect(result.exceptions).toEqual([]);
+				expect(result.violationOf("clock.stampsFollowCauses") !== null).toBe(breaks);
+				expect(result.violationOf("clock.noUpdateLost") !== null).toBe(breaks);
+			}
+		},
+	);
 
 	test("Lamport times and vectors are correct, whichever clock decides", () => {
 		for (const seed of seeds) {
-			const result = run({ config: { stamp }, seed, physics: { duplicateRatio: 0.1, reorderRatio: 0.2, reorderUs: 200_000, lossRatio: 0.05 } });
+			const result = run({
+				config: { stamp },
+				seed,
+				physics: { duplicateRatio: 0.1, reorderRatio: 0.2, reorderUs: 200_000, lossRatio: 0.05 },
+			});
 			expect(result.violationOf("clock.lamportCondition")).toBeNull();
 			expect(result.violationOf("clock.vectorsExact")).toBeNull();
 		}
@@ -142,7 +155,12 @@ test("for an answer at 12:00:01 to a question at 12:00:02, only the wall clocks 
 		"written at 12:00:02.500",
 		"not written: the present note has a later time than 12:00:01.000",
 	]);
-	expect(result.inspect("n1").lastHeardAgainstLastOwn).toEqual({ wall: "after", lamport: "before", hybrid: "before", vector: "before" });
+	expect(result.inspect("n1").lastHeardAgainstLastOwn).toEqual({
+		wall: "after",
+		lamport: "before",
+		hybrid: "before",
+		vector: "before",
+	});
 	expect(result.inspect("n3").note).toBe("question");
 	expect(run({ config: { stamp: "hybrid", writes: 0 }, story }).inspect("n3").note).toBe("answer");
 });
@@ -185,11 +203,14 @@ test("a member that restarts has not seen its earlier writes, even if they arriv
 
 test("the answer to an unknown command lists the known ones", () => {
 	const result = run({ config: { writes: 0 }, story: [[1_000_000, "ask n1 wipe"]] });
-	expect(result.list.of("answered").map(({ body }) => body)).toEqual(['unknown command; use "show", or "write TEXT" with up to 1000 characters']);
+	expect(result.list.of("answered").map(({ body }) => body)).toEqual([
+		'unknown command; use "show", or "write TEXT" with up to 1000 characters',
+	]);
 });
 
 test("an invalid write is refused", () => {
-	for (const body of [null, 3, [], [[1], [1, 2, 3], [0], "x"], [[1, 2, 3, 4, 5, 6], [1, 2, 3], [0, 0], "x"]]) expect(readWrite(body, 3)).toBeUndefined();
+	for (const body of [null, 3, [], [[1], [1, 2, 3], [0], "x"], [[1, 2, 3, 4, 5, 6], [1, 2, 3], [0, 0], "x"]])
+		expect(readWrite(body, 3)).toBeUndefined();
 });
 
 test("equal timestamps are ordered by the writer", () => expect(compareStamps([5, 0, 1], [5, 0, 2])).toBeLessThan(0));
@@ -201,5 +222,7 @@ test("times of day are correct across midnight, in both directions", () => {
 });
 
 test("an invalid configuration is refused with what was expected", () => {
-	expect(() => readClocksConfig({ stamp: "vector" })).toThrow("logical-clocks: stamp must be one of wall, lamport, hybrid");
+	expect(() => readClocksConfig({ stamp: "vector" })).toThrow(
+		"logical-clocks: stamp must be one of wall, lamport, hybrid",
+	);
 });

@@ -1,7 +1,7 @@
 /**
- * Members share one note that each of them can overwrite; the last write wins. Each write contains the times of four clocks
- * (wall, Lamport, vector, hybrid), and the lab names the one that decides which write is the last. With wall clocks, writes
- * of a member with a slow clock are lost.
+ * Members share one note that each of them can overwrite; the last write wins. Each write contains the times of four
+ * clocks (wall, Lamport, vector, hybrid), and the lab names the one that decides which write is the last. With wall
+ * clocks, writes of a member with a slow clock are lost.
  *
  * Must not know: simulation time. The invariants check which writes each write had seen.
  */
@@ -68,8 +68,19 @@ class NoteWriter {
 		const ctx = this.#ctx;
 		const wallUs = ctx.wallUs();
 		const writer = this.#group.me;
-		const reading = { wallUs, lamport: this.#lamport.tick(), hybrid: this.#hybrid.tick(wallUs), vector: this.#vector.tick() };
-		const write: Write = { ...reading, writer, sequence: ++this.#sequence, text, stamp: stampOf(this.#config.stamp, reading, writer) };
+		const reading = {
+			wallUs,
+			lamport: this.#lamport.tick(),
+			hybrid: this.#hybrid.tick(wallUs),
+			vector: this.#vector.tick(),
+		};
+		const write: Write = {
+			...reading,
+			writer,
+			sequence: ++this.#sequence,
+			text,
+			stamp: stampOf(this.#config.stamp, reading, writer),
+		};
 		const { stamp, lamport, vector, hybrid } = write;
 		const written: FactValue<typeof noteWritten> = {
 			key: String(write.sequence),
@@ -87,7 +98,8 @@ class NoteWriter {
 		ctx.fact(noteWritten, written);
 		ctx.measure(hybridAheadMeasure, write.hybrid.physicalUs - wallUs);
 		this.#apply(write);
-		for (const [member, name] of this.#group.names.entries()) if (member !== writer) ctx.send(name, noteMessage, bodyOfWrite(write));
+		for (const [member, name] of this.#group.names.entries())
+			if (member !== writer) ctx.send(name, noteMessage, bodyOfWrite(write));
 		return write;
 	}
 
@@ -119,11 +131,15 @@ class NoteWriter {
 	ask(line: string): string {
 		const [word = "", ...rest] = line.trim().split(/\s+/);
 		const text = rest.join(" ");
-		if (word === "show" && text === "") return this.#note === null ? "there is no note yet" : `${this.#note.text} (${timeOfDay(this.#note.wallUs)})`;
-		if (word !== "write" || text === "" || text.length > textMax) return `unknown command; use "show", or "write TEXT" with up to ${textMax} characters`;
+		if (word === "show" && text === "")
+			return this.#note === null ? "there is no note yet" : `${this.#note.text} (${timeOfDay(this.#note.wallUs)})`;
+		if (word !== "write" || text === "" || text.length > textMax)
+			return `unknown command; use "show", or "write TEXT" with up to ${textMax} characters`;
 		const write = this.#write(text);
 		const isKept = this.#note === write;
-		return isKept ? `written at ${timeOfDay(write.wallUs)}` : `not written: the present note has a later time than ${timeOfDay(write.wallUs)}`;
+		return isKept
+			? `written at ${timeOfDay(write.wallUs)}`
+			: `not written: the present note has a later time than ${timeOfDay(write.wallUs)}`;
 	}
 
 	inspect(): Inspection {
@@ -136,7 +152,8 @@ class NoteWriter {
 			vector: this.#vector.value,
 			note: note === null ? null : note.text,
 			discarded: this.#discarded,
-			lastHeardAgainstLastOwn: this.#lastOwn === null || this.#lastReceived === null ? null : said(this.#lastReceived, this.#lastOwn),
+			lastHeardAgainstLastOwn:
+				this.#lastOwn === null || this.#lastReceived === null ? null : said(this.#lastReceived, this.#lastOwn),
 		};
 	}
 }
@@ -149,7 +166,12 @@ function idOf({ writer, sequence }: Write): WriteId {
 function said(a: Write, b: Write): Inspection {
 	const order = (difference: number): string => (difference < 0 ? "before" : difference > 0 ? "after" : "same");
 	const hybrid = a.hybrid.physicalUs - b.hybrid.physicalUs || a.hybrid.count - b.hybrid.count;
-	return { wall: order(a.wallUs - b.wallUs), lamport: order(a.lamport - b.lamport), hybrid: order(hybrid), vector: causalOrder(a.vector, b.vector) };
+	return {
+		wall: order(a.wallUs - b.wallUs),
+		lamport: order(a.lamport - b.lamport),
+		hybrid: order(hybrid),
+		vector: causalOrder(a.vector, b.vector),
+	};
 }
 
 const bodies: MessageShapes = { [noteMessage]: { body: writeShape } };
@@ -157,7 +179,8 @@ const bodies: MessageShapes = { [noteMessage]: { body: writeShape } };
 export const logicalClocksDefinition: ServiceDefinition = {
 	name: serviceName,
 	version: 3,
-	summary: "A shared note that each node can overwrite. A wall clock, a Lamport clock or a hybrid clock decides which write is the last.",
+	summary:
+		"A shared note that each node can overwrite. A wall clock, a Lamport clock or a hybrid clock decides which write is the last.",
 	names: [
 		noteMessage,
 		startTimer,

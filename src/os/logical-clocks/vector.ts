@@ -1,9 +1,9 @@
 /**
- * Vector clocks: one number for each member. They show for any two events whether one is a cause of the other or both are
- * concurrent. Each message must contain all numbers. Pure.
+ * Vector clocks: one number for each member. They show for any two events whether one is a cause of the other or both
+ * are concurrent. Each message must contain all numbers. Pure.
  *
- * @source Fidge, Timestamps in Message-Passing Systems That Preserve the Partial Ordering (1988); Mattern, Virtual Time and
- * Global States of Distributed Systems (1989)
+ * @source Fidge, Timestamps in Message-Passing Systems That Preserve the Partial Ordering (1988); Mattern, Virtual Time
+ * and Global States of Distributed Systems (1989)
  */
 export type Vector = readonly number[];
 

@@ -1,10 +1,19 @@
-/** One client of a Maelstrom workload. It sends one request at a time, and publishes every request and outcome as facts. */
+/**
+ * One client of a Maelstrom workload. It sends one request at a time, and publishes every request and outcome as facts.
+ */
 import type { Inspection, NodeContext, Service, Task } from "../../core/node-api.ts";
 import type { MaelstromBody } from "../../shared/program/message.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import { selectServers } from "../balancer/backend.ts";
 import { type ClientConfig, clientService } from "./config.ts";
-import { type Outcome, type Phase, type RequestBody, recoveryEnded, requestCompleted, requestInvoked } from "./fact-names.ts";
+import {
+	type Outcome,
+	type Phase,
+	type RequestBody,
+	recoveryEnded,
+	requestCompleted,
+	requestInvoked,
+} from "./fact-names.ts";
 import { isAnswer } from "./history.ts";
 import { RpcClient, type RpcResult } from "./rpc.ts";
 import { buildTopology } from "./topology.ts";
@@ -65,17 +74,23 @@ export class WorkloadClient implements Service {
 			if (dueUs > ctx.monoUs()) yield* ctx.sleep(dueUs - ctx.monoUs(), pauseTimer);
 			dueUs = ctx.monoUs() + ctx.random.exponential(gapUsMean);
 			const isFirst: boolean = this.#index === 0 && previous === null;
-			const request: RequestBody = isFirst ? this.#workload.first(this.#context) : this.#workload.next(this.#context, previous);
+			const request: RequestBody = isFirst
+				? this.#workload.first(this.#context)
+				: this.#workload.next(this.#context, previous);
 			previous = { request, outcome: yield* this.#request(this.#pickServer(), "load", request) };
 		}
 	}
 
 	#pickServer(): string {
 		if (this.#config.routing === "any") return this.#ctx.random.pick(this.#servers);
-		return this.#assigned.length > 0 ? this.#ctx.random.pick(this.#assigned) : (this.#servers[this.#index % this.#servers.length] as string);
+		return this.#assigned.length > 0
+			? this.#ctx.random.pick(this.#assigned)
+			: (this.#servers[this.#index % this.#servers.length] as string);
 	}
 
-	/** All servers get their topology at the same time, so that none hears from a peer before it knows its own neighbours. */
+	/**
+	 * All servers get their topology at the same time, so that none hears from a peer before it knows its own neighbours.
+	 */
 	*#sendTopology(): Task {
 		const ctx = this.#ctx;
 		if (this.#config.topology === "none" || this.#assigned.length === 0) return;
@@ -86,7 +101,8 @@ export class WorkloadClient implements Service {
 			yield* attempts;
 			if (--pendingCount === 0) done.fire(null);
 		};
-		for (const server of this.#assigned) ctx.spawn(send(this.#insist(server, "setup", () => ({ type: "topology" }), { topology })));
+		for (const server of this.#assigned)
+			ctx.spawn(send(this.#insist(server, "setup", () => ({ type: "topology" }), { topology })));
 		yield* done.wait();
 	}
 
@@ -98,7 +114,9 @@ export class WorkloadClient implements Service {
 	*#sendFinalRequests(server: string): Task {
 		for (const [position, request] of this.#workload.final(this.#context).entries()) {
 			// A repeated write needs a value of its own.
-			yield* this.#insist(server, "final", (attempt) => (attempt === 1 ? request : (this.#workload.final(this.#context)[position] as RequestBody)));
+			yield* this.#insist(server, "final", (attempt) =>
+				attempt === 1 ? request : (this.#workload.final(this.#context)[position] as RequestBody),
+			);
 		}
 	}
 

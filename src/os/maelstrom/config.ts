@@ -40,7 +40,14 @@ export const clientSettings = [
 		default: "echo",
 		isBasic: true,
 	},
-	{ key: "servers", label: "Servers", help: "The nodes that run the program.", type: { kind: "servers" }, default: "role:server", isBasic: true },
+	{
+		key: "servers",
+		label: "Servers",
+		help: "The nodes that run the program.",
+		type: { kind: "servers" },
+		default: "role:server",
+		isBasic: true,
+	},
 	{
 		key: "rate",
 		label: "Requests per second",
@@ -49,7 +56,13 @@ export const clientSettings = [
 		default: 5,
 		isBasic: true,
 	},
-	{ key: "startAfter", label: "Start after", help: "The time that the servers get to start.", type: { kind: "duration", from: "0us" }, default: "100ms" },
+	{
+		key: "startAfter",
+		label: "Start after",
+		help: "The time that the servers get to start.",
+		type: { kind: "duration", from: "0us" },
+		default: "100ms",
+	},
 	{
 		key: "timeLimit",
 		label: "Time limit",
@@ -65,12 +78,22 @@ export const clientSettings = [
 		type: { kind: "duration", from: "0us" },
 		default: "10s",
 	},
-	{ key: "timeout", label: "Timeout", help: "How long the client waits for a reply.", type: { kind: "duration", from: "1ms" }, default: "5s" },
+	{
+		key: "timeout",
+		label: "Timeout",
+		help: "How long the client waits for a reply.",
+		type: { kind: "duration", from: "1ms" },
+		default: "5s",
+	},
 	{
 		key: "routing",
 		label: "Server of a request",
 		help: "Where the client sends each request.",
-		type: { kind: "choice", choices: ["own", "any"], labels: { own: "the clients divide the servers among themselves", any: "a random server" } },
+		type: {
+			kind: "choice",
+			choices: ["own", "any"],
+			labels: { own: "the clients divide the servers among themselves", any: "a random server" },
+		},
 		default: "own",
 	},
 	{
@@ -124,10 +147,15 @@ export function readClientConfig(config: PlainValue, lab?: LabContext): ClientCo
 		(untilUs) => untilUs > finalUs,
 		(until) => `the run ends at ${until}, before the final requests, so the checks of the workload are not decided`,
 	);
-	const other = lab && settingsOfOthers(lab, clientService, readClientConfig).find(({ config }) => config.workload !== workload);
+	const other =
+		lab && settingsOfOthers(lab, clientService, readClientConfig).find(({ config }) => config.workload !== workload);
 	if (other !== undefined) {
 		const setting = { service: clientService, key: "workload" };
-		refuseTogether({ ...setting, value: workload }, { ...setting, value: other.config.workload, node: other.node }, "all clients need the same workload");
+		refuseTogether(
+			{ ...setting, value: workload },
+			{ ...setting, value: other.config.workload, node: other.node },
+			"all clients need the same workload",
+		);
 	}
 	return {
 		workload,

@@ -1,4 +1,7 @@
-/** Checks the counter workloads: each final read is the sum of the acknowledged adds and of some adds with unknown outcome. Pure. */
+/**
+ * Checks the counter workloads: each final read is the sum of the acknowledged adds and of some adds with unknown
+ * outcome. Pure.
+ */
 import { formatCount } from "../../shared/units.ts";
 import { timeText } from "../common/time-text.ts";
 import type { Checker, Operation } from "./history.ts";
@@ -29,7 +32,10 @@ export class CounterChecker implements Checker {
 		this.#hasFinalRead ||= certain.length > 0;
 		const sum = sumOf(certain);
 		if (isSubsetSum(uncertain, outcome.value - sum)) return null;
-		const others = uncertain.length === 0 ? "" : `, and the ${formatCount(uncertain.length, "add")} with unknown outcome cannot explain the difference`;
+		const others =
+			uncertain.length === 0
+				? ""
+				: `, and the ${formatCount(uncertain.length, "add")} with unknown outcome cannot explain the difference`;
 		return `the final read of ${server} at ${timeText(calledUs)} returned ${outcome.value}, but the sum of the ${formatCount(certain.length, "acknowledged add")} is ${sum}${others}`;
 	}
 

@@ -26,7 +26,15 @@ export class History {
 	add(fact: Fact): Operation | null {
 		if (isFact(fact, requestInvoked)) {
 			const { id, server, phase, request } = fact.value;
-			const operation: Operation = { client: fact.node, server, phase, request, calledUs: fact.atUs, completedUs: Number.POSITIVE_INFINITY, outcome: null };
+			const operation: Operation = {
+				client: fact.node,
+				server,
+				phase,
+				request,
+				calledUs: fact.atUs,
+				completedUs: Number.POSITIVE_INFINITY,
+				outcome: null,
+			};
 			this.operations.push(operation);
 			this.#pending.set(`${fact.node} ${id}`, operation);
 			return operation;
@@ -47,7 +55,8 @@ export function isAnswer({ request, outcome }: Pick<Operation, "request" | "outc
 	if (outcome === null) return false;
 	if (outcome.kind !== "failed" || request.key === undefined) return outcome.kind === "ok";
 	return (
-		(request.type !== "write" && outcome.code === errorCodes.keyDoesNotExist) || (request.type === "cas" && outcome.code === errorCodes.preconditionFailed)
+		(request.type !== "write" && outcome.code === errorCodes.keyDoesNotExist) ||
+		(request.type === "cas" && outcome.code === errorCodes.preconditionFailed)
 	);
 }
 

@@ -1,4 +1,6 @@
-/** The invariants of Maelstrom's workloads. They read only the facts of clients, which programs cannot publish. Pure. */
+/**
+ * The invariants of Maelstrom's workloads. They read only the facts of clients, which programs cannot publish. Pure.
+ */
 import type { ClusterView, Invariant, InvariantFold } from "../../core/node-api.ts";
 import { type ClientConfig, clientService, readClientConfig, type WorkloadName } from "./config.ts";
 import { CounterChecker } from "./counter-checker.ts";
@@ -20,7 +22,8 @@ const checkers: { readonly [name in WorkloadName]: () => Checker } = {
 };
 
 /** The first client's settings decide the rules. */
-const configOf = (cluster: ClusterView): ClientConfig => readClientConfig(cluster.nodesWith(clientService)[0]?.config ?? null);
+const configOf = (cluster: ClusterView): ClientConfig =>
+	readClientConfig(cluster.nodesWith(clientService)[0]?.config ?? null);
 
 function foldOf(checker: Checker): InvariantFold {
 	const history = new History();
@@ -57,7 +60,8 @@ function progress(cluster: ClusterView): InvariantFold {
 			return null;
 		},
 		end: () => (loading.size > 0 ? null : findLackOfProgress(history.operations, configOf(cluster))),
-		undecided: () => (loading.size > 0 || history.operations.length === 0 ? "not every client has begun its final requests" : null),
+		undecided: () =>
+			loading.size > 0 || history.operations.length === 0 ? "not every client has begun its final requests" : null,
 	};
 }
 

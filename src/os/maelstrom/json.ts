@@ -1,6 +1,6 @@
 /**
- * Reads and writes the JSON bodies of programs, which are untrusted. Integers beyond 2^53, such as Snowflake IDs from Go or Python,
- * keep all their digits. Pure.
+ * Reads and writes the JSON bodies of programs, which are untrusted. Integers beyond 2^53, such as Snowflake IDs from
+ * Go or Python, keep all their digits. Pure.
  */
 import type { MaelstromBody } from "../../shared/program/message.ts";
 
@@ -18,7 +18,10 @@ function tagLongIntegers(json: string): string {
 	);
 }
 
-/** @returns null unless the message is a `ProgramMessage` whose JSON is an object. A missing `type` becomes the empty string. */
+/**
+ * @returns null unless the message is a `ProgramMessage` whose JSON is an object. A missing `type` becomes the empty
+ * string.
+ */
 export function parseBody(message: unknown): MaelstromBody | null {
 	const json: unknown = Array.isArray(message) ? message[1] : null;
 	if (typeof json !== "string") return null;
@@ -38,7 +41,11 @@ export function isTooDeep(value: unknown, depthLeft = depthMax): boolean {
 
 /** Canonical JSON of a parsed value that is not too deep: equal values have equal texts. */
 export function jsonText(value: unknown): string {
-	if (typeof value === "string" && value.startsWith(longIntegerTag) && /^-?[1-9]\d*$/.test(value.slice(longIntegerTag.length)))
+	if (
+		typeof value === "string" &&
+		value.startsWith(longIntegerTag) &&
+		/^-?[1-9]\d*$/.test(value.slice(longIntegerTag.length))
+	)
 		return value.slice(longIntegerTag.length);
 	if (typeof value !== "object" || value === null) return JSON.stringify(value) ?? "null";
 	if (Array.isArray(value)) return `[${value.map(jsonText).join(",")}]`;

@@ -1,4 +1,7 @@
-/** The client of Maelstrom's workloads, and the four services that Maelstrom offers to programs. See docs/os/maelstrom.md. */
+/**
+ * The client of Maelstrom's workloads, and the four services that Maelstrom offers to programs. See
+ * docs/os/maelstrom.md.
+ */
 import type { NodeContext, ServiceDefinition } from "../../core/node-api.ts";
 import { programMessageName } from "../../shared/program/message.ts";
 import { readSettings } from "../common/config/read-settings.ts";
@@ -8,7 +11,14 @@ import { historyFacts } from "./fact-names.ts";
 import { workloadInvariants } from "./invariants.ts";
 import { rpcNames } from "./rpc.ts";
 import { StoreServer } from "./store-server.ts";
-import { gossipTimer, lastWriteWinsStore, linearizableStore, type Store, sequentialStore, timestampOracle } from "./stores.ts";
+import {
+	gossipTimer,
+	lastWriteWinsStore,
+	linearizableStore,
+	type Store,
+	sequentialStore,
+	timestampOracle,
+} from "./stores.ts";
 
 const invariants = Object.values(workloadInvariants);
 
@@ -23,7 +33,10 @@ export const maelstromClientDefinition: ServiceDefinition = {
 	start: (ctx, config: ClientConfig) => new WorkloadClient(ctx, config),
 };
 
-function storeDefinition({ name, summary }: Pick<ServiceDefinition, "name" | "summary">, createStore: (ctx: NodeContext) => Store): ServiceDefinition {
+function storeDefinition(
+	{ name, summary }: Pick<ServiceDefinition, "name" | "summary">,
+	createStore: (ctx: NodeContext) => Store,
+): ServiceDefinition {
 	return {
 		name,
 		version: 1,
@@ -35,7 +48,10 @@ function storeDefinition({ name, summary }: Pick<ServiceDefinition, "name" | "su
 	};
 }
 
-export const linKvDefinition = storeDefinition({ name: "lin-kv", summary: "A linearizable key-value store for programs." }, linearizableStore);
+export const linKvDefinition = storeDefinition(
+	{ name: "lin-kv", summary: "A linearizable key-value store for programs." },
+	linearizableStore,
+);
 
 export const seqKvDefinition = storeDefinition(
 	{ name: "seq-kv", summary: "A sequentially consistent key-value store for programs. Its reads can be stale." },
@@ -47,4 +63,7 @@ export const lwwKvDefinition = storeDefinition(
 	lastWriteWinsStore,
 );
 
-export const linTsoDefinition = storeDefinition({ name: "lin-tso", summary: "Gives programs increasing timestamps." }, timestampOracle);
+export const linTsoDefinition = storeDefinition(
+	{ name: "lin-tso", summary: "Gives programs increasing timestamps." },
+	timestampOracle,
+);

@@ -9,14 +9,21 @@ import { measureHistory } from "./statistics.ts";
 import { buildTopology, topologyNames } from "./topology.ts";
 
 test("JSON keeps long integers, and does not mistake texts or fractions for them", () => {
-	const json = '{"a":[18446744073709551615,-9007199254740993,"18446744073709551615","\\"12345678901234567890",0.12345678901234568],"type":"x"}';
+	const json =
+		'{"a":[18446744073709551615,-9007199254740993,"18446744073709551615","\\"12345678901234567890",0.12345678901234568],"type":"x"}';
 	expect(jsonText(parseBody(["x", json]))).toBe(json);
 });
 
 const nodes = (count: number): readonly string[] => Array.from({ length: count }, (_, index) => `n${index}`);
 
 test("topologies have Maelstrom's shapes", () => {
-	expect(buildTopology("grid", nodes(5))).toEqual({ n0: ["n3", "n1"], n1: ["n4", "n2", "n0"], n2: ["n1"], n3: ["n0", "n4"], n4: ["n1", "n3"] });
+	expect(buildTopology("grid", nodes(5))).toEqual({
+		n0: ["n3", "n1"],
+		n1: ["n4", "n2", "n0"],
+		n2: ["n1"],
+		n3: ["n0", "n4"],
+		n4: ["n1", "n3"],
+	});
 	expect(buildTopology("line", nodes(3))).toEqual({ n0: ["n1"], n1: ["n0", "n2"], n2: ["n1"] });
 	expect(buildTopology("total", nodes(3)).n1).toEqual(["n0", "n2"]);
 	expect(buildTopology("tree", nodes(6))).toMatchObject({ n0: ["n1", "n2"], n1: ["n0", "n3", "n4"], n2: ["n0", "n5"] });
@@ -27,9 +34,12 @@ test.each(topologyNames)("the topology %s is symmetric and connected at every si
 	for (let count = 1; count <= 26; count++) {
 		const topology = buildTopology(name, nodes(count));
 		const reached = new Set(["n0"]);
-		for (const node of reached) for (const other of topology[node]!) if (topology[other]!.includes(node)) reached.add(other);
+		for (const node of reached)
+			for (const other of topology[node]!) if (topology[other]!.includes(node)) reached.add(other);
 		expect(reached.size).toBe(count);
-		expect(Object.entries(topology).filter(([node, others]) => others.some((other) => !topology[other]!.includes(node)))).toEqual([]);
+		expect(
+			Object.entries(topology).filter(([node, others]) => others.some((other) => !topology[other]!.includes(node))),
+		).toEqual([]);
 	}
 });
 
@@ -57,5 +67,10 @@ test("the stable latency ends with the last read that lacks the value", () => {
 		read(900, [1, 2, 3]),
 		{ ...read(950, []), outcome: { kind: "unknown", code: null, problem: "got no reply" } },
 	]);
-	expect(statistics).toMatchObject({ operations: 9, succeeded: 8, latency: { maxUs: 10 }, stableLatency: { medianUs: 90, maxUs: 490 } });
+	expect(statistics).toMatchObject({
+		operations: 9,
+		succeeded: 8,
+		latency: { maxUs: 10 },
+		stableLatency: { medianUs: 90, maxUs: 490 },
+	});
 });

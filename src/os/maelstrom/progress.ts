@@ -1,9 +1,14 @@
-/** Decides whether the servers did enough work. Without it, a program that never answers would violate no rule. Pure. */
+/**
+ * Decides whether the servers did enough work. Without it, a program that never answers would violate no rule. Pure.
+ */
 import { formatCount, formatThousands } from "../../shared/units.ts";
 import type { ClientConfig } from "./config.ts";
 import { isAnswer, type Operation, problemText } from "./history.ts";
 
-function groupBy(operations: readonly Operation[], keyOf: (operation: Operation) => string): readonly (readonly Operation[])[] {
+function groupBy(
+	operations: readonly Operation[],
+	keyOf: (operation: Operation) => string,
+): readonly (readonly Operation[])[] {
 	const groups = new Map<string, Operation[]>();
 	for (const operation of operations) {
 		const group = groups.get(keyOf(operation));
@@ -14,26 +19,38 @@ function groupBy(operations: readonly Operation[], keyOf: (operation: Operation)
 }
 
 /** The first operation of the first group in which no request was answered. */
-function findUnanswered(operations: readonly Operation[], keyOf: (operation: Operation) => string): Operation | undefined {
+function findUnanswered(
+	operations: readonly Operation[],
+	keyOf: (operation: Operation) => string,
+): Operation | undefined {
 	return groupBy(operations, keyOf).find((group) => !group.some(isAnswer))?.[0];
 }
 
 function checkSetup(operations: readonly Operation[]): string | null {
 	const setup = operations.filter(({ phase }) => phase === "setup");
 	const unanswered = findUnanswered(setup, ({ server }) => server);
-	return unanswered === undefined ? null : `${unanswered.server} did not accept its topology: ${problemText(unanswered)}`;
+	return unanswered === undefined
+		? null
+		: `${unanswered.server} did not accept its topology: ${problemText(unanswered)}`;
 }
 
 /** Reads and swaps are left to the final requests, because the few of a short run can all fall into a fault. */
 function checkChanges(operations: readonly Operation[]): string | null {
-	const changes = operations.filter(({ phase, request }) => phase !== "setup" && request.type !== "read" && request.type !== "cas");
+	const changes = operations.filter(
+		({ phase, request }) => phase !== "setup" && request.type !== "read" && request.type !== "cas",
+	);
 	const unanswered = findUnanswered(changes, ({ request }) => request.type);
-	return unanswered === undefined ? null : `no ${unanswered.request.type} request succeeded: ${problemText(unanswered)}`;
+	return unanswered === undefined
+		? null
+		: `no ${unanswered.request.type} request succeeded: ${problemText(unanswered)}`;
 }
 
 function checkFinalAnswers(operations: readonly Operation[], { finalAnswers }: ClientConfig): string | null {
 	const final = operations.filter(({ phase }) => phase === "final");
-	const unanswered = findUnanswered(final, ({ server, request }) => `${finalAnswers === "every" ? server : ""} ${request.type}`);
+	const unanswered = findUnanswered(
+		final,
+		({ server, request }) => `${finalAnswers === "every" ? server : ""} ${request.type}`,
+	);
 	if (unanswered === undefined) return null;
 	return `${finalAnswers === "every" ? `${unanswered.server} does not work` : "no server works"} at the end of the run: ${problemText(unanswered)}`;
 }
@@ -53,5 +70,10 @@ function checkAvailability(operations: readonly Operation[], { availabilityRatio
 
 /** @returns the most basic lack of progress, or null */
 export function findLackOfProgress(operations: readonly Operation[], config: ClientConfig): string | null {
-	return checkSetup(operations) ?? checkChanges(operations) ?? checkFinalAnswers(operations, config) ?? checkAvailability(operations, config);
+	return (
+		checkSetup(operations) ??
+		checkChanges(operations) ??
+		checkFinalAnswers(operations, config) ??
+		checkAvailability(operations, config)
+	);
 }

@@ -15,9 +15,16 @@ function registerOperation(operation: Operation): RegisterOperation | null {
 	if (outcome?.kind === "failed" && outcome.code === errorCodes.keyDoesNotExist) return { kind: "read", value: null };
 	if (request.type === "write") return { kind: "write", value: String(request.value) };
 	if (request.type === "cas")
-		return { kind: "swap", expected: String(request.from), value: String(request.to), succeeded: isAnswered ? outcome?.kind === "ok" : undefined };
+		return {
+			kind: "swap",
+			expected: String(request.from),
+			value: String(request.to),
+			succeeded: isAnswered ? outcome?.kind === "ok" : undefined,
+		};
 	// A shortened value cannot be mistaken for a written one, which is an integer.
-	return outcome?.kind === "ok" ? { kind: "read", value: outcome.value === "null" ? null : excerpt(String(outcome.value), 40) } : null;
+	return outcome?.kind === "ok"
+		? { kind: "read", value: outcome.value === "null" ? null : excerpt(String(outcome.value), 40) }
+		: null;
 }
 
 function callsByKey(operations: readonly Operation[]): ReadonlyMap<string, readonly ClientCall[]> {
@@ -28,7 +35,13 @@ function callsByKey(operations: readonly Operation[]): ReadonlyMap<string, reado
 		const { client, server, request, calledUs, completedUs } = recorded;
 		const key = `key ${request.key}`;
 		const calls = byKey.get(key) ?? [];
-		calls.push({ client, server, operation, calledUs, answeredUs: isAnswer(recorded) ? completedUs : Number.POSITIVE_INFINITY });
+		calls.push({
+			client,
+			server,
+			operation,
+			calledUs,
+			answeredUs: isAnswer(recorded) ? completedUs : Number.POSITIVE_INFINITY,
+		});
 		byKey.set(key, calls);
 	}
 	return byKey;
@@ -40,10 +53,13 @@ export function registerChecker(): Checker {
 	return {
 		onOperation: () => null,
 		end(operations) {
-			undecided = operations.some(({ request, outcome }) => request.type === "write" && outcome?.kind === "ok") ? null : "no write has succeeded";
+			undecided = operations.some(({ request, outcome }) => request.type === "write" && outcome?.kind === "ok")
+				? null
+				: "no write has succeeded";
 			for (const [key, calls] of callsByKey(operations)) {
 				const explanation = explain(calls);
-				if (explanation.kind === "undecided") undecided = `the search for an order of the requests to ${key} took too long`;
+				if (explanation.kind === "undecided")
+					undecided = `the search for an order of the requests to ${key} took too long`;
 				if (explanation.kind !== "impossible") continue;
 				history = conflictHistory(key, explanation.conflict, calls);
 				return conflictSentence(key, explanation.conflict, calls);

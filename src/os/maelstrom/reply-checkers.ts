@@ -12,7 +12,9 @@ export function echoChecker(): Checker {
 			if (outcome?.kind !== "ok") return null;
 			hasReply = true;
 			const sent = jsonText(request.echo);
-			return outcome.value === sent ? null : `${server} was asked to echo ${sent}, but returned ${excerpt(String(outcome.value))}`;
+			return outcome.value === sent
+				? null
+				: `${server} was asked to echo ${sent}, but returned ${excerpt(String(outcome.value))}`;
 		},
 		undecided: () => (hasReply ? null : noReplyReason),
 	};

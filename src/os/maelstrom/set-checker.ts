@@ -1,6 +1,6 @@
 /**
- * Checks the workloads `broadcast` and `g-set`: reads contain only elements that were sent, and each final read contains every
- * element that was acknowledged or read before. Pure.
+ * Checks the workloads `broadcast` and `g-set`: reads contain only elements that were sent, and each final read
+ * contains every element that was acknowledged or read before. Pure.
  */
 import { formatCount } from "../../shared/units.ts";
 import { timeText } from "../common/time-text.ts";
@@ -27,7 +27,10 @@ export class SetChecker implements Checker {
 		}
 		const elements = elementsRead(operation);
 		if (elements === null) return null;
-		return this.#checkOrigins(operation, elements) ?? (operation.phase === "final" ? this.#checkComplete(operation, new Set(elements)) : null);
+		return (
+			this.#checkOrigins(operation, elements) ??
+			(operation.phase === "final" ? this.#checkComplete(operation, new Set(elements)) : null)
+		);
 	}
 
 	#checkOrigins(read: Operation, elements: readonly (number | string)[]): string | null {

@@ -25,13 +25,14 @@ export interface HistoryStatistics {
 function summarise(durationsUs: readonly number[]): Latencies | null {
 	if (durationsUs.length === 0) return null;
 	const sorted = durationsUs.toSorted((a, b) => a - b);
-	const quantile = (ratio: number): number => sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * ratio))] as number;
+	const quantile = (ratio: number): number =>
+		sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * ratio))] as number;
 	return { medianUs: quantile(0.5), p95Us: quantile(0.95), p99Us: quantile(0.99), maxUs: quantile(1) };
 }
 
 /**
- * An element is known from its acknowledgement or its first read, whichever is earlier. It is stable if a read that contains it began
- * after the last one that did not.
+ * An element is known from its acknowledgement or its first read, whichever is earlier. It is stable if a read that
+ * contains it began after the last one that did not.
  *
  * @source Jepsen, the checker `set-full`
  */
@@ -40,7 +41,12 @@ function stableLatenciesUs(operations: readonly Operation[]): readonly number[] 
 	for (const { request, outcome, completedUs } of operations) {
 		const value = elementOf(request);
 		if (value !== undefined)
-			elements.push({ value, knownUs: outcome?.kind === "ok" ? completedUs : Number.POSITIVE_INFINITY, lastAbsentUs: 0, isStable: false });
+			elements.push({
+				value,
+				knownUs: outcome?.kind === "ok" ? completedUs : Number.POSITIVE_INFINITY,
+				lastAbsentUs: 0,
+				isStable: false,
+			});
 	}
 	for (const read of operations) {
 		const values = elementsRead(read);
@@ -52,7 +58,9 @@ function stableLatenciesUs(operations: readonly Operation[]): readonly number[] 
 			else element.lastAbsentUs = read.calledUs;
 		}
 	}
-	return elements.filter(({ isStable }) => isStable).map(({ knownUs, lastAbsentUs }) => Math.max(0, lastAbsentUs - knownUs));
+	return elements
+		.filter(({ isStable }) => isStable)
+		.map(({ knownUs, lastAbsentUs }) => Math.max(0, lastAbsentUs - knownUs));
 }
 
 /** @param all in the order of their calls */

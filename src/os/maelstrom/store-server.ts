@@ -9,7 +9,9 @@ import { type Entry, errorResponse, type Store } from "./stores.ts";
 const inspectedKeysMax = 20;
 
 export class StoreServer implements Service {
-	readonly on: NonNullable<Service["on"]> = { [programMessageName]: (message: Message<unknown>) => this.#receive(message) };
+	readonly on: NonNullable<Service["on"]> = {
+		[programMessageName]: (message: Message<unknown>) => this.#receive(message),
+	};
 	readonly #ctx: NodeContext;
 	readonly #store: Store;
 	readonly #journal: Journal;
@@ -29,7 +31,8 @@ export class StoreServer implements Service {
 
 	*#receive({ from: sender, body: message }: Message<unknown>): Task {
 		// A program can forward a request in the name of its client.
-		const from = (Array.isArray(message) ? this.#ctx.nodes.find(({ name }) => name === message[2])?.name : undefined) ?? sender;
+		const from =
+			(Array.isArray(message) ? this.#ctx.nodes.find(({ name }) => name === message[2])?.name : undefined) ?? sender;
 		const request = parseBody(message);
 		// Answering a reply could start an endless exchange of errors.
 		if (request === null || (request.in_reply_to ?? null) !== null) return;
@@ -47,6 +50,9 @@ export class StoreServer implements Service {
 
 	inspect(): Inspection {
 		const { values } = this.#store;
-		return { keys: values.size, values: [...values].slice(0, inspectedKeysMax).map(([key, value]) => `${excerpt(key, 40)}: ${excerpt(value)}`) };
+		return {
+			keys: values.size,
+			values: [...values].slice(0, inspectedKeysMax).map(([key, value]) => `${excerpt(key, 40)}: ${excerpt(value)}`),
+		};
 	}
 }

@@ -17,7 +17,11 @@ function runScripts(store: string, scripts: readonly Script[], story: Scenario =
 		const rpc = new RpcClient(ctx);
 		function* ask(body: MaelstromBody): Task<unknown> {
 			const result = yield* rpc.call("store", body, 100_000);
-			return result.kind === "ok" ? (result.body.value ?? result.body.ts ?? "ok") : result.kind === "error" ? `error ${result.code}` : result.kind;
+			return result.kind === "ok"
+				? (result.body.value ?? result.body.ts ?? "ok")
+				: result.kind === "error"
+					? `error ${result.code}`
+					: result.kind;
 		}
 		function* boot(): Task {
 			yield* scripts[Number(ctx.self.name.slice(1))]!(ask, ctx);
@@ -25,7 +29,10 @@ function runScripts(store: string, scripts: readonly Script[], story: Scenario =
 		}
 		return { on: rpc.on, boot };
 	});
-	const nodes = { store: { services: [store] }, ...Object.fromEntries(scripts.map((_, index) => [`n${index}`, { services: ["script"] }])) };
+	const nodes = {
+		store: { services: [store] },
+		...Object.fromEntries(scripts.map((_, index) => [`n${index}`, { services: ["script"] }])),
+	};
 	expect(runCluster([registry.get(store)!, client], { nodes, story, untilUs: 20_000_000 }, 1).exceptions).toEqual([]);
 	expect(finishedCount).toBe(scripts.length);
 }

@@ -1,5 +1,6 @@
 /**
- * The services that Maelstrom offers to programs. The three key-value stores share one API and differ in the state that a request sees.
+ * The services that Maelstrom offers to programs. The three key-value stores share one API and differ in the state that
+ * a request sees.
  *
  * @source Maelstrom, doc/services.md
  */
@@ -27,7 +28,10 @@ export interface Store {
 	handle(client: string, request: MaelstromBody): Response;
 }
 
-export const errorResponse = (code: number, text: string): Response => ({ type: "error", fields: `,"code":${code},"text":${JSON.stringify(text)}` });
+export const errorResponse = (code: number, text: string): Response => ({
+	type: "error",
+	fields: `,"code":${code},"text":${JSON.stringify(text)}`,
+});
 const notSupported = ({ type }: MaelstromBody, known: string): Response =>
 	errorResponse(errorCodes.notSupported, `unknown type "${excerpt(type, 40)}"; use ${known}`);
 
@@ -44,7 +48,10 @@ function execute(request: MaelstromBody, current: string | undefined): Response 
 			const expected = jsonText(request.from);
 			if (current === undefined && request.create_if_not_exists !== true) return missing();
 			if (current !== undefined && current !== expected)
-				return errorResponse(errorCodes.preconditionFailed, `current value ${excerpt(current)} is not ${excerpt(expected)}`);
+				return errorResponse(
+					errorCodes.preconditionFailed,
+					`current value ${excerpt(current)} is not ${excerpt(expected)}`,
+				);
 			return { type: "cas_ok", fields: "", written: [key, jsonText(request.to)] };
 		}
 		default:
@@ -68,8 +75,8 @@ export function linearizableStore(): Store {
 const stalenessMax = 31;
 
 /**
- * Each client moves forwards through one sequence of states. A request that changes nothing may run on any state from the client's
- * last one on; any other request runs on the latest.
+ * Each client moves forwards through one sequence of states. A request that changes nothing may run on any state from
+ * the client's last one on; any other request runs on the latest.
  */
 export function sequentialStore({ random }: NodeContext): Store {
 	const values = new Map<string, string>();
@@ -113,16 +120,25 @@ interface StampedValue {
 	readonly stampUs: number;
 }
 
-/** Each request goes to a random replica. A write reaches the others later, and the higher timestamp wins, although their clocks differ. */
+/**
+ * Each request goes to a random replica. A write reaches the others later, and the higher timestamp wins, although
+ * their clocks differ.
+ */
 export function lastWriteWinsStore(ctx: NodeContext): Store {
 	const values = new Map<string, string>();
-	const replicas = Array.from({ length: replicaCount }, () => ({ skewUs: ctx.random.below(skewUsMax), entries: new Map<string, StampedValue>() }));
+	const replicas = Array.from({ length: replicaCount }, () => ({
+		skewUs: ctx.random.below(skewUsMax),
+		entries: new Map<string, StampedValue>(),
+	}));
 	/** The values that were on disk at boot, for the keys that have been written since. */
 	const initial = new Map<string, string | undefined>();
 	const winners = new Map<string, StampedValue>();
 	const merge = (entries: Map<string, StampedValue>, key: string, stamped: StampedValue): boolean => {
 		const old = entries.get(key);
-		const wins = old === undefined || stamped.stampUs > old.stampUs || (stamped.stampUs === old.stampUs && stamped.value > old.value);
+		const wins =
+			old === undefined ||
+			stamped.stampUs > old.stampUs ||
+			(stamped.stampUs === old.stampUs && stamped.value > old.value);
 		if (wins) entries.set(key, stamped);
 		return wins;
 	};
@@ -131,13 +147,24 @@ export function lastWriteWinsStore(ctx: NodeContext): Store {
 		handle(_, request) {
 			const key = jsonText(request.key);
 			const { skewUs, entries } = ctx.random.pick(replicas);
-			const { written, ...reply } = execute(request, entries.get(key)?.value ?? (initial.has(key) ? initial : values).get(key));
+			const { written, ...reply } = execute(
+				request,
+				entries.get(key)?.value ?? (initial.has(key) ? initial : values).get(key),
+			);
 			if (written === undefined) return reply;
 			if (!initial.has(key)) initial.set(key, values.get(key));
-			const stamped = { value: written[1], stampUs: Math.max(ctx.monoUs() + skewUs, (entries.get(key)?.stampUs ?? 0) + 1) };
+			const stamped = {
+				value: written[1],
+				stampUs: Math.max(ctx.monoUs() + skewUs, (entries.get(key)?.stampUs ?? 0) + 1),
+			};
 			merge(entries, key, stamped);
 			for (const other of replicas)
-				if (other.entries !== entries) ctx.after(1 + ctx.random.exponential(gossipUsMean), gossipTimer, () => void merge(other.entries, key, stamped));
+				if (other.entries !== entries)
+					ctx.after(
+						1 + ctx.random.exponential(gossipUsMean),
+						gossipTimer,
+						() => void merge(other.entries, key, stamped),
+					);
 			if (!merge(winners, key, stamped)) return reply;
 			values.set(...written);
 			return { ...reply, written };

@@ -1,4 +1,7 @@
-/** The neighbours that the `topology` message of the broadcast workload suggests. The network itself connects all servers. Pure. */
+/**
+ * The neighbours that the `topology` message of the broadcast workload suggests. The network itself connects all
+ * servers. Pure.
+ */
 
 export const topologyNames = ["grid", "line", "total", "tree", "tree2", "tree3", "tree4"] as const;
 export type TopologyName = (typeof topologyNames)[number];
@@ -13,7 +16,10 @@ function gridNeighbours(index: number, count: number): readonly number[] {
 
 /** The parent, then the children. */
 function treeNeighbours(index: number, branching: number): readonly number[] {
-	return [Math.floor((index - 1) / branching), ...Array.from({ length: branching }, (_, child) => index * branching + child + 1)];
+	return [
+		Math.floor((index - 1) / branching),
+		...Array.from({ length: branching }, (_, child) => index * branching + child + 1),
+	];
 }
 
 /** May include positions that do not exist. */
@@ -35,6 +41,14 @@ function neighbourIndices(name: TopologyName, index: number, count: number): rea
 	}
 }
 
-export function buildTopology(name: TopologyName, nodes: readonly string[]): { readonly [node: string]: readonly string[] } {
-	return Object.fromEntries(nodes.map((node, index) => [node, neighbourIndices(name, index, nodes.length).flatMap((other) => nodes[other] ?? [])]));
+export function buildTopology(
+	name: TopologyName,
+	nodes: readonly string[],
+): { readonly [node: string]: readonly string[] } {
+	return Object.fromEntries(
+		nodes.map((node, index) => [
+			node,
+			neighbourIndices(name, index, nodes.length).flatMap((other) => nodes[other] ?? []),
+		]),
+	);
 }

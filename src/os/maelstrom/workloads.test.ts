@@ -11,12 +11,16 @@ const error = (code: number) => ({ type: "error", code, text: "no" });
 function replicated(read: (changes: readonly MaelstromBody[]) => object, retries = true): (node: FakeNode) => Handler {
 	return (node) => {
 		const changes = new Map<string, MaelstromBody>();
-		const gossip = (entries: unknown): void => node.peers.forEach((peer) => void node.send(peer, { type: "gossip", entries }));
+		const gossip = (entries: unknown): void =>
+			node.peers.forEach((peer) => void node.send(peer, { type: "gossip", entries }));
 		if (retries) node.every(200_000, () => gossip([...changes]));
 		return (body, from) => {
 			if (body.type === "read") return read([...changes.values()]);
 			if (body.type === "topology") return {};
-			const entries = body.type === "gossip" ? (body.entries as [string, MaelstromBody][]) : [[`${from} ${body.msg_id}`, body] as const];
+			const entries =
+				body.type === "gossip"
+					? (body.entries as [string, MaelstromBody][])
+					: [[`${from} ${body.msg_id}`, body] as const];
 			for (const [id, change] of entries) changes.set(id, change);
 			if (body.type === "gossip") return undefined;
 			gossip(entries);
@@ -27,7 +31,9 @@ function replicated(read: (changes: readonly MaelstromBody[]) => object, retries
 
 const readMessages = (changes: readonly MaelstromBody[]) => ({ messages: changes.map(({ message }) => message) });
 const readElements = (changes: readonly MaelstromBody[]) => ({ value: changes.map(({ element }) => element) });
-const readSum = (changes: readonly MaelstromBody[]) => ({ value: changes.reduce((sum, { delta }) => sum + Number(delta), 0) });
+const readSum = (changes: readonly MaelstromBody[]) => ({
+	value: changes.reduce((sum, { delta }) => sum + Number(delta), 0),
+});
 
 function keyValue(values = new Map<unknown, unknown>()): Handler {
 	return ({ type, key, value, from, to }) => {
@@ -63,36 +69,61 @@ const correct: { readonly [name in WorkloadName]: () => (node: FakeNode) => Hand
 };
 
 /** Lets `change` replace the replies of a correct server. */
-function altered(workload: WorkloadName, change: (body: MaelstromBody, node: string, reply: () => ReturnType<Handler>) => ReturnType<Handler>) {
+function altered(
+	workload: WorkloadName,
+	change: (body: MaelstromBody, node: string, reply: () => ReturnType<Handler>) => ReturnType<Handler>,
+) {
 	const create = correct[workload]();
 	return (node: FakeNode): Handler => {
 		const handle = create(node);
-		return (body, from) => (body.type === "gossip" ? handle(body, from) : change(body, node.id, () => handle(body, from)));
+		return (body, from) =>
+			body.type === "gossip" ? handle(body, from) : change(body, node.id, () => handle(body, from));
 	};
 }
 
 describe.each(workloadNames)("%s", (workload) => {
 	test("passes with correct servers, also under a partition", () => {
-		for (const seed of [1, 2]) expect(runWorkload({ workload, availability: 1 }, correct[workload](), { ...partition, seed }).results).toEqual(allPassed);
+		for (const seed of [1, 2])
+			expect(runWorkload({ workload, availability: 1 }, correct[workload](), { ...partition, seed }).results).toEqual(
+				allPassed,
+			);
 	});
 
 	test("fails if the servers do nothing, or only return errors", () => {
-		expect(runWorkload({ workload }, () => () => undefined).results.progress).toMatch(/request from c1 to n0 at 0 µs got no reply$/);
-		for (const code of [11, 13, 20]) expect(runWorkload({ workload }, () => () => error(code)).results.progress).toContain(`got error ${code} (no)`);
+		expect(runWorkload({ workload }, () => () => undefined).results.progress).toMatch(
+			/request from c1 to n0 at 0 µs got no reply$/,
+		);
+		for (const code of [11, 13, 20])
+			expect(runWorkload({ workload }, () => () => error(code)).results.progress).toContain(`got error ${code} (no)`);
 	});
 });
 
 describe("a wrong server is explained:", () => {
 	test.each<readonly [WorkloadName, string, (node: FakeNode) => Handler, RegExp]>([
-		["echo", "another payload", () => () => ({ echo: "hello" }), /^n0 was asked to echo "Please echo 0", but returned "hello"$/],
-		["unique-ids", "a local counter", counting((id) => ({ id })), /^n\d returned the ID 0 at .*s, which n0 had already returned at .*s$/],
+		[
+			"echo",
+			"another payload",
+			() => () => ({ echo: "hello" }),
+			/^n0 was asked to echo "Please echo 0", but returned "hello"$/,
+		],
+		[
+			"unique-ids",
+			"a local counter",
+			counting((id) => ({ id })),
+			/^n\d returned the ID 0 at .*s, which n0 had already returned at .*s$/,
+		],
 		[
 			"broadcast",
 			"no retries",
 			replicated(readMessages, false),
 			/^n\d never got \d+, which n\d acknowledged at .*s; its final read at 1.5 s lacks \d+ of \d+ values$/,
 		],
-		["broadcast", "nothing stored", replicated(() => ({ messages: null })), /^n0 does not have 0, which it acknowledged at /],
+		[
+			"broadcast",
+			"nothing stored",
+			replicated(() => ({ messages: null })),
+			/^n0 does not have 0, which it acknowledged at /,
+		],
 		["g-set", "no retries", replicated(readElements, false), /^n\d never got \d+, which n\d acknowledged/],
 		[
 			"g-set",
@@ -100,7 +131,12 @@ describe("a wrong server is explained:", () => {
 			replicated((all) => ({ value: all.map(({ element }) => `${element}`) })),
 			/returned "0" at .*, which no client had sent; the clients send only integers$/,
 		],
-		["g-counter", "no retries", replicated(readSum, false), /^the final read of n\d at 1.5 s returned \d+, but the sum of the \d+ acknowledged adds is \d+$/],
+		[
+			"g-counter",
+			"no retries",
+			replicated(readSum, false),
+			/^the final read of n\d at 1.5 s returned \d+, but the sum of the \d+ acknowledged adds is \d+$/,
+		],
 		["g-counter", "always 0", replicated(() => ({ value: 0 })), /returned 0, but the sum/],
 		[
 			"pn-counter",
@@ -125,7 +161,9 @@ describe("a wrong server is explained:", () => {
 			{ workload: "lin-kv", keys: 1 },
 			() => (body, from) => handle(body.type === "cas" ? { ...body, type: "write", value: body.to } : body, from),
 		);
-		const conflicting = invariants.flatMap(({ violation }) => violation?.history?.calls ?? []).filter(({ isConflicting }) => isConflicting);
+		const conflicting = invariants
+			.flatMap(({ violation }) => violation?.history?.calls ?? [])
+			.filter(({ isConflicting }) => isConflicting);
 		expect(conflicting.map(({ label }) => label)).toContainEqual(expect.stringMatching(/^swap \d+ to \d+$/));
 	});
 });
@@ -158,49 +196,73 @@ describe("replies", () => {
 		["g-set", { value: {} }, 'but it must have the field "value" with a list'],
 		["g-counter", { value: "3" }, 'but it must have the field "value" with an integer'],
 		["g-counter", '{"type":"read_ok","in_reply_to":ID,"value":1e999}', "its type must be add_ok"],
-		["unique-ids", `{"type":"generate_ok","in_reply_to":ID,"id":${"[".repeat(20_000)}${"]".repeat(20_000)}}`, "more than 200 levels"],
+		[
+			"unique-ids",
+			`{"type":"generate_ok","in_reply_to":ID,"id":${"[".repeat(20_000)}${"]".repeat(20_000)}}`,
+			"more than 200 levels",
+		],
 	])("%s refuses a malformed reply (%#)", (workload, reply, problem) => {
 		expect(runWorkload({ workload, rate: 10 }, () => () => reply).results.validReplies).toContain(problem);
 	});
 
-	test.each(["{", "null", "[1]", '"ok"', '{"in_reply_to":{"__proto__":1}}', '{"type":"echo_ok","in_reply_to":99999}'])("%s is no reply", (json) => {
-		expect(runWorkload({ workload: "echo" }, () => () => json).results).toMatchObject({
-			validReplies: "undecided",
-			progress: expect.stringContaining("got no reply"),
-		});
-	});
+	test.each(["{", "null", "[1]", '"ok"', '{"in_reply_to":{"__proto__":1}}', '{"type":"echo_ok","in_reply_to":99999}'])(
+		"%s is no reply",
+		(json) => {
+			expect(runWorkload({ workload: "echo" }, () => () => json).results).toMatchObject({
+				validReplies: "undecided",
+				progress: expect.stringContaining("got no reply"),
+			});
+		},
+	);
 
 	test("a forgotten in_reply_to is named", () => {
-		const { progress } = runWorkload({ workload: "echo" }, () => (body) => ({ echo: body.echo, in_reply_to: undefined })).results;
+		const { progress } = runWorkload({ workload: "echo" }, () => (body) => ({
+			echo: body.echo,
+			in_reply_to: undefined,
+		})).results;
 		expect(progress).toContain("n0 sent echo_ok, but without the request's msg_id as in_reply_to");
 	});
 
 	test("a program's text is shortened and has no control characters", () => {
-		const { progress } = runWorkload({ workload: "echo" }, () => () => ({ type: "error", code: 13, text: `\u001b[2J\u009b${"x".repeat(9_000)}` })).results;
+		const { progress } = runWorkload({ workload: "echo" }, () => () => ({
+			type: "error",
+			code: 13,
+			text: `\u001b[2J\u009b${"x".repeat(9_000)}`,
+		})).results;
 		expect(progress).toMatch(/^[^\p{Cc}]{100,300}$/u);
 	});
 
 	test("64-bit IDs that differ only in their last digits are unique", () => {
-		const snowflake = counting((count, node) => `{"type":"generate_ok","in_reply_to":ID,"id":72057594037927${node.slice(1)}${String(count).padStart(3, "0")}}`);
+		const snowflake = counting(
+			(count, node) =>
+				`{"type":"generate_ok","in_reply_to":ID,"id":72057594037927${node.slice(1)}${String(count).padStart(3, "0")}}`,
+		);
 		expect(runWorkload({ workload: "unique-ids" }, snowflake).results).toEqual(allPassed);
 	});
 });
 
 describe("progress", () => {
-	const withoutN2 = (workload: WorkloadName) => altered(workload, (body, node, reply) => (node === "n2" && body.type !== "topology" ? error(11) : reply()));
+	const withoutN2 = (workload: WorkloadName) =>
+		altered(workload, (body, node, reply) => (node === "n2" && body.type !== "topology" ? error(11) : reply()));
 
 	test("every server must answer in the end, but only one of lin-kv", () => {
 		expect(runWorkload({ workload: "broadcast" }, withoutN2("broadcast")).results.progress).toBe(
 			"n2 does not work at the end of the run: the read request from c3 to n2 at 1.5 s got error 11 (no)",
 		);
 		expect(runWorkload({ workload: "lin-kv" }, withoutN2("lin-kv")).results).toEqual(allPassed);
-		expect(runWorkload({ workload: "lin-kv", finalAnswers: "every" }, withoutN2("lin-kv")).results.progress).toMatch(/^n2 does not work/);
+		expect(runWorkload({ workload: "lin-kv", finalAnswers: "every" }, withoutN2("lin-kv")).results.progress).toMatch(
+			/^n2 does not work/,
+		);
 	});
 
 	test("lin-kv needs compare-and-set, unless the lab asks only for reads and writes", () => {
 		const withoutCas = () => altered("lin-kv", ({ type }, _, reply) => (type === "cas" ? error(10) : reply()));
-		expect(runWorkload({ workload: "lin-kv" }, withoutCas()).results.progress).toMatch(/^no server works at the end of the run: the cas request/);
-		expect(runWorkload({ workload: "lin-kv", operations: "read-write", availability: 1 }, withoutCas()).results).toEqual(allPassed);
+		expect(runWorkload({ workload: "lin-kv" }, withoutCas()).results.progress).toMatch(
+			/^no server works at the end of the run: the cas request/,
+		);
+		expect(
+			runWorkload({ workload: "lin-kv", operations: "read-write", availability: 1 }, withoutCas()).results,
+		).toEqual(allPassed);
 	});
 
 	test("availability is the share of answered requests", () => {
@@ -219,7 +281,9 @@ describe("progress", () => {
 });
 
 test("the clients together keep the rate, and stop at the time limit", () => {
-	const load = runWorkload({ workload: "echo", rate: 200 }, correct.echo()).operations.filter(({ phase }) => phase === "load");
+	const load = runWorkload({ workload: "echo", rate: 200 }, correct.echo()).operations.filter(
+		({ phase }) => phase === "load",
+	);
 	expect(load.length).toBeGreaterThan(160);
 	expect(load.length).toBeLessThan(240);
 	expect(Math.max(...load.map(({ calledUs }) => calledUs))).toBeLessThan(1_000_000);

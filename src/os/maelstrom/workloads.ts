@@ -75,7 +75,10 @@ function changingAndReading(change: (context: RequestContext) => RequestBody, re
 }
 
 function counter(deltaMin: number): Workload {
-	const workload = changingAndReading(({ random }) => ({ type: "add", delta: deltaMin + random.below(5 - deltaMin) }), integer("value"));
+	const workload = changingAndReading(
+		({ random }) => ({ type: "add", delta: deltaMin + random.below(5 - deltaMin) }),
+		integer("value"),
+	);
 	// Adding 0 would let a counter pass that never counts.
 	return { ...workload, first: ({ random }) => ({ type: "add", delta: 1 + random.below(4) }) };
 }
@@ -93,7 +96,8 @@ const linearizableStore: Workload = {
 	first: ({ unique }) => ({ type: "write", key: 0, value: unique() }),
 	next({ config, random, unique }, previous) {
 		const known = knownValue(previous);
-		if (config.usesCas && known !== null && random.chance(0.4)) return { type: "cas", key: known.key, from: known.value, to: unique() };
+		if (config.usesCas && known !== null && random.chance(0.4))
+			return { type: "cas", key: known.key, from: known.value, to: unique() };
 		const key = random.below(config.keyCount);
 		return random.chance(0.6) ? { type: "read", key } : { type: "write", key, value: unique() };
 	},
@@ -122,5 +126,9 @@ export function readOkReply(workload: Workload, request: RequestBody, body: Mael
 	if (field === undefined) return { kind: "ok", value: null };
 	const value = Object.hasOwn(body, field.name) ? field.read(body[field.name]) : undefined;
 	if (value !== undefined) return { kind: "ok", value };
-	return { kind: "malformed", code: null, problem: `got the reply ${excerpt(jsonText(body))}, but it must have the field "${field.name}"${field.expected}` };
+	return {
+		kind: "malformed",
+		code: null,
+		problem: `got the reply ${excerpt(jsonText(body))}, but it must have the field "${field.name}"${field.expected}`,
+	};
 }

@@ -44,7 +44,11 @@ export const membershipSettings = [
 		key: "detector",
 		label: "Failure detector",
 		help: "How a member finds out that another has failed.",
-		type: { kind: "choice", choices: detectors, labels: { fixed: "heartbeats with a fixed timeout", phi: "heartbeats with phi-accrual" } },
+		type: {
+			kind: "choice",
+			choices: detectors,
+			labels: { fixed: "heartbeats with a fixed timeout", phi: "heartbeats with phi-accrual" },
+		},
 		default: "swim",
 		isBasic: true,
 	},
@@ -180,6 +184,7 @@ export function readMembershipConfig(config: PlainValue, lab?: LabContext): Memb
 		targets: values.targets,
 		mistake: values.mistake,
 	};
-	if (membership.detector === "swim" && membership.pingTimeoutUs >= membership.periodUs) refuse("pingTimeout", "shorter than period");
+	if (membership.detector === "swim" && membership.pingTimeoutUs >= membership.periodUs)
+		refuse("pingTimeout", "shorter than period");
 	return membership;
 }

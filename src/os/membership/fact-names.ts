@@ -6,7 +6,10 @@ export type Opinion = {
 	readonly state: "alive" | "suspected" | "dead";
 	/** Number of times the other has started, as far as known; 0: no message from it yet. */
 	readonly life: number;
-	/** Only the other itself increases it: its messages with a higher number are newer. With heartbeats, the number of the last one. */
+	/**
+	 * Only the other itself increases it: its messages with a higher number are newer. With heartbeats, the number of the
+	 * last one.
+	 */
 	readonly incarnation: number;
 };
 

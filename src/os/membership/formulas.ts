@@ -11,7 +11,9 @@ export function meanDetectionPeriods(members: number): number {
 	return 1 / (1 - nobody);
 }
 
-/** Messages per period of a whole group without faults: a ping and its answer for each member. @source SWIM, section 3.1 */
+/**
+ * Messages per period of a whole group without faults: a ping and its answer for each member. @source SWIM, section 3.1
+ */
 export function swimMessagesAPeriod(members: number): number {
 	return 2 * members;
 }
@@ -26,7 +28,15 @@ export function logOf(members: number): number {
  * suspect learns of the suspicion, and until its answer reaches all members.
  * @source SWIM, section 4.2; the factor log n: Dadgar, Phillips, Currey, Lifeguard (DSN 2018), its suspicion
  */
-export function suspicionDurationUs({ factor, members, periodUs }: { readonly factor: number; readonly members: number; readonly periodUs: number }): number {
+export function suspicionDurationUs({
+	factor,
+	members,
+	periodUs,
+}: {
+	readonly factor: number;
+	readonly members: number;
+	readonly periodUs: number;
+}): number {
 	return Math.round(factor * logOf(members) * periodUs);
 }
 

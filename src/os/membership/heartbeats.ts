@@ -1,6 +1,6 @@
 /**
- * Failure detection with heartbeats. Each member sends heartbeats to all others, and a member without heartbeats for too
- * long is suspected. The limit is a fixed time, or follows from the earlier intervals (phi).
+ * Failure detection with heartbeats. Each member sends heartbeats to all others, and a member without heartbeats for
+ * too long is suspected. The limit is a fixed time, or follows from the earlier intervals (phi).
  */
 import type { Alarm, Inspection, Message, NodeContext } from "../../core/node-api.ts";
 import type { Group } from "../common/group/group.ts";
@@ -36,7 +36,10 @@ export class Heartbeats implements Detector {
 		this.#ctx = ctx;
 		this.#config = config;
 		this.#group = group;
-		this.#roster = new Roster(ctx, group, { suspicionUs: config.suspicionUs, onGivenUp: (member) => this.#roster.setState(member, "dead") });
+		this.#roster = new Roster(ctx, group, {
+			suspicionUs: config.suspicionUs,
+			onGivenUp: (member) => this.#roster.setState(member, "dead"),
+		});
 	}
 
 	boot(): void {
@@ -58,7 +61,8 @@ export class Heartbeats implements Detector {
 
 	#beat(): void {
 		this.#number++;
-		for (const member of this.#roster.others) this.#ctx.send(this.#group.nameOf(member), heartbeatMessage, [this.#ctx.incarnation, this.#number]);
+		for (const member of this.#roster.others)
+			this.#ctx.send(this.#group.nameOf(member), heartbeatMessage, [this.#ctx.incarnation, this.#number]);
 		this.#roster.report();
 	}
 
@@ -89,7 +93,8 @@ export class Heartbeats implements Detector {
 	}
 
 	#onSilence(member: number): void {
-		if (this.#roster.of(member).state === "alive") this.#roster.setState(member, this.#config.suspicionUs > 0 ? "suspected" : "dead");
+		if (this.#roster.of(member).state === "alive")
+			this.#roster.setState(member, this.#config.suspicionUs > 0 ? "suspected" : "dead");
 	}
 
 	inspect(): Inspection {
@@ -97,6 +102,9 @@ export class Heartbeats implements Detector {
 			const tenths = Math.round(10 * intervals.phiAfter(this.#ctx.monoUs() - lastUs));
 			return [this.#group.nameOf(member), tenths / 10];
 		});
-		return { members: this.#roster.inspect(), ...(this.#config.detector === "phi" ? { phi: Object.fromEntries(phi) } : {}) };
+		return {
+			members: this.#roster.inspect(),
+			...(this.#config.detector === "phi" ? { phi: Object.fromEntries(phi) } : {}),
+		};
 	}
 }

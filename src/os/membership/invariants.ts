@@ -39,8 +39,17 @@ class SuspectsSpeakForThemselves implements InvariantFold {
 		this.#stated.set(id, stated);
 		this.#isAnySuspected ||= stated.state !== "alive";
 		// Life 0 is assumed after a start: the member no longer knows its earlier opinion.
-		if (before === undefined || before.state === "alive" || stated.state !== "alive" || stated.life !== before.life || stated.life === 0) return null;
-		return isLaterWord(stated, before) ? null : `${node} no longer considers ${stated.key} ${before.state}, without a message from ${stated.key}`;
+		if (
+			before === undefined ||
+			before.state === "alive" ||
+			stated.state !== "alive" ||
+			stated.life !== before.life ||
+			stated.life === 0
+		)
+			return null;
+		return isLaterWord(stated, before)
+			? null
+			: `${node} no longer considers ${stated.key} ${before.state}, without a message from ${stated.key}`;
 	}
 }
 
@@ -95,7 +104,8 @@ export const membershipInvariants: readonly Invariant[] = [
 	},
 	{
 		name: "membership.ownWord",
-		shows: "A member that is suspected or dead is considered alive again only after a newer message from itself (SWIM 2002, 4.2).",
+		shows:
+			"A member that is suspected or dead is considered alive again only after a newer message from itself (SWIM 2002, 4.2).",
 		facts: [opinionChanged],
 		start: () => new SuspectsSpeakForThemselves(),
 	},

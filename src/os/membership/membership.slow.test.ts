@@ -14,7 +14,11 @@ import { type TargetChoice, Targets } from "./targets.ts";
 import { Dissemination, decodeUpdates, encodeUpdates, sendsFor } from "./updates.ts";
 
 /** Random numbers of a test, from its own seed. */
-function drawsOf(seed: number): { below(below: number): number; pick<T>(items: readonly T[]): T; shuffle<T>(items: readonly T[]): T[] } {
+function drawsOf(seed: number): {
+	below(below: number): number;
+	pick<T>(items: readonly T[]): T;
+	shuffle<T>(items: readonly T[]): T[];
+} {
 	const philox = new Philox(seed);
 	let draws = 0;
 	const below = (limit: number): number => {
@@ -36,7 +40,11 @@ function drawsOf(seed: number): { below(below: number): number; pick<T>(items: r
 }
 
 describe("opinions", () => {
-	const opinion: fc.Arbitrary<Opinion> = fc.record({ state: fc.constantFrom(...memberStates), life: fc.nat(3), incarnation: fc.nat(3) });
+	const opinion: fc.Arbitrary<Opinion> = fc.record({
+		state: fc.constantFrom(...memberStates),
+		life: fc.nat(3),
+		incarnation: fc.nat(3),
+	});
 	const better = (a: Opinion, b: Opinion): Opinion => (overrides(a, b) ? a : b);
 
 	test("opinions do not depend on the order of the news (SWIM 4.2)", () => {
@@ -67,7 +75,9 @@ describe("opinions", () => {
 	])(
 		"a later incarnation replaces an earlier one, and for the same incarnation the worse state counts (SWIM 4.2): %s with incarnation %i over %s with %i: %s",
 		(state, incarnation, known, knownIncarnation, wins) => {
-			expect(overrides({ state, life: 1, incarnation }, { state: known, life: 1, incarnation: knownIncarnation })).toBe(wins);
+			expect(overrides({ state, life: 1, incarnation }, { state: known, life: 1, incarnation: knownIncarnation })).toBe(
+				wins,
+			);
 		},
 	);
 });
@@ -102,7 +112,8 @@ describe("phi", () => {
 	test("the table equals the quantiles of AS 241", () => {
 		for (let phi = 0.5; phi <= 16; phi += 0.5) expect(deviationsAt(phi)).toBeCloseTo(-normalQuantile(10 ** -phi), 7);
 		// With interpolation: within 0.05 deviations.
-		for (let phi = 0.5; phi <= 16; phi += 0.07) expect(Math.abs(deviationsAt(phi) + normalQuantile(10 ** -phi))).toBeLessThan(0.05);
+		for (let phi = 0.5; phi <= 16; phi += 0.07)
+			expect(Math.abs(deviationsAt(phi) + normalQuantile(10 ** -phi))).toBeLessThan(0.05);
 	});
 
 	test("the functions between phi and the time without heartbeats are inverse to each other (phi 4)", () => {
@@ -130,7 +141,12 @@ describe("phi", () => {
 });
 
 /** All members ping once per period, at the same time. @returns periods until one of them pings the crashed member */
-function periodsUntilPinged(members: number, choice: TargetChoice, seed: number, until: "first" | "last"): { readonly first: number; readonly last: number } {
+function periodsUntilPinged(
+	members: number,
+	choice: TargetChoice,
+	seed: number,
+	until: "first" | "last",
+): { readonly first: number; readonly last: number } {
 	const draws = drawsOf(seed);
 	const dead = 0;
 	const pingers = Array.from({ length: members - 1 }, (_, index) => {
@@ -163,15 +179,19 @@ describe("SWIM's detection time", () => {
 		[8, "random"],
 		[64, "random"],
 		[64, "round-robin"],
-	] as const)("a crashed member is pinged after the expected number of periods, within 5 % (SWIM 3.1): %i members, %s", (members, choice) => {
-		const runs = 1_000;
-		let sum = 0;
-		for (let seed = 1; seed <= runs; seed++) sum += periodsUntilPinged(members, choice, seed, "first").first;
-		expect(Math.abs(sum / runs / meanDetectionPeriods(members) - 1)).toBeLessThan(0.05);
-	});
+	] as const)(
+		"a crashed member is pinged after the expected number of periods, within 5 % (SWIM 3.1): %i members, %s",
+		(members, choice) => {
+			const runs = 1_000;
+			let sum = 0;
+			for (let seed = 1; seed <= runs; seed++) sum += periodsUntilPinged(members, choice, seed, "first").first;
+			expect(Math.abs(sum / runs / meanDetectionPeriods(members) - 1)).toBeLessThan(0.05);
+		},
+	);
 
 	test("round-robin: all members have pinged the crashed one after at most 2n - 1 periods (SWIM 4.3)", () => {
-		for (let seed = 1; seed <= 100; seed++) expect(periodsUntilPinged(16, "round-robin", seed, "last").last).toBeLessThanOrEqual(2 * 16 - 1);
+		for (let seed = 1; seed <= 100; seed++)
+			expect(periodsUntilPinged(16, "round-robin", seed, "last").last).toBeLessThanOrEqual(2 * 16 - 1);
 	});
 });
 
@@ -179,7 +199,13 @@ const seeds = [1, 2, 3, 4, 5];
 const jitter = { kind: "exponential", meanUs: 5_000 } as const;
 
 function run(options: Partial<ServiceRunOptions>): ServiceRun {
-	return runService({ definition: membershipDefinition, count: 8, physics: { floorUs: 5_000, jitter }, untilUs: 12_000_000, ...options });
+	return runService({
+		definition: membershipDefinition,
+		count: 8,
+		physics: { floorUs: 5_000, jitter },
+		untilUs: 12_000_000,
+		...options,
+	});
 }
 
 function hold(result: ServiceRun, ...names: readonly string[]): void {
@@ -206,7 +232,8 @@ describe.each(detectors)("%s", (detector, config) => {
 			const after = run({ seed, config, story });
 			hold(after);
 			for (const [pair, state] of opinions(after))
-				if (!pair.startsWith("n3")) expect(`${pair} ${state}`).toBe(`${pair} ${pair.endsWith("n3") ? "dead" : "alive"}`);
+				if (!pair.startsWith("n3"))
+					expect(`${pair} ${state}`).toBe(`${pair} ${pair.endsWith("n3") ? "dead" : "alive"}`);
 			const back = run({ seed, config, story: [...story, [8_000_000, "restart n3"]] });
 			hold(back);
 			expect(new Set(opinions(back).values())).toEqual(new Set(["alive"]));
@@ -255,7 +282,11 @@ describe.each(detectors)("%s", (detector, config) => {
 });
 
 /** Periods from the crash of n3 until the first member, and until all members suspected it. */
-function detectionPeriods(result: ServiceRun, crashUs: number, periodUs: number): { readonly first: number; readonly all: number } {
+function detectionPeriods(
+	result: ServiceRun,
+	crashUs: number,
+	periodUs: number,
+): { readonly first: number; readonly all: number } {
 	const noticed = result.facts(opinionChanged).filter(({ atUs, body }) => {
 		const { key, state } = body;
 		return atUs > crashUs && key === "n3" && state === "suspected";
@@ -270,12 +301,19 @@ test("on nodes, a crash is first suspected after e/(e-1) + 1 periods, and soon a
 	const runs = 40;
 	for (let seed = 1; seed <= runs; seed++) {
 		const crashUs = 1_000_000 + seed * 4_970;
-		const result = run({ count: 16, seed, config: { targets: "random", suspicionFactor: 1_000 }, story: [[crashUs, "crash n3"]], untilUs: 4_000_000 });
+		const result = run({
+			count: 16,
+			seed,
+			config: { targets: "random", suspicionFactor: 1_000 },
+			story: [[crashUs, "crash n3"]],
+			untilUs: 4_000_000,
+		});
 		const periods = detectionPeriods(result, crashUs, 200_000);
 		first += periods.first / runs;
 		all += periods.all / runs;
 	}
-	// Members ping at different times: in a large group the time until the first ping is exponential with mean 1. The suspicion follows a period later.
+	// Members ping at different times: in a large group the time until the first ping is exponential with mean 1. The
+	// suspicion follows a period later.
 	expect(first).toBeGreaterThan(meanDetectionPeriods(16) - 0.1);
 	expect(first).toBeLessThan(meanDetectionPeriods(16) + 1);
 	// The news needs about log2 n more periods.
@@ -287,7 +325,8 @@ describe("each rule is needed", () => {
 		[3_000_000, "cut n1 n2"],
 		[9_000_000, "heal n1 n2"],
 	];
-	const suspicionsIn = (result: ServiceRun): number => result.facts(opinionChanged).filter(({ body }) => body.state === "suspected").length;
+	const suspicionsIn = (result: ServiceRun): number =>
+		result.facts(opinionChanged).filter(({ body }) => body.state === "suspected").length;
 
 	test("one cut link causes no suspicion, because others are asked to ping too (SWIM 3.1)", () => {
 		for (const seed of seeds) {
@@ -303,7 +342,9 @@ describe("each rule is needed", () => {
 		];
 		for (const seed of seeds) {
 			hold(run({ seed, config: { suspicionFactor: 3 }, story }));
-			expect(run({ seed, config: { suspicionFactor: 0 }, story }).violationOf("membership.noFalseDeath")).not.toBeNull();
+			expect(
+				run({ seed, config: { suspicionFactor: 0 }, story }).violationOf("membership.noFalseDeath"),
+			).not.toBeNull();
 		}
 	});
 
@@ -315,7 +356,11 @@ describe("each rule is needed", () => {
 		const buries = (count: number, periods: number): number =>
 			seeds.filter((seed) => {
 				const suspicionFactor = periods / logOf(count);
-				return run({ count, seed, config: { suspicionFactor }, story, untilUs: 6_000_000 }).violationOf("membership.noFalseDeath") !== null;
+				return (
+					run({ count, seed, config: { suspicionFactor }, story, untilUs: 6_000_000 }).violationOf(
+						"membership.noFalseDeath",
+					) !== null
+				);
 			}).length;
 		expect([buries(8, 4), buries(8, 12), buries(64, 21)]).toEqual([0, 0, 0]);
 		expect(buries(64, 4)).toBeGreaterThan(2);
@@ -340,7 +385,9 @@ describe("each rule is needed", () => {
 		const physics = { floorUs: 5_000, jitter: { kind: "exponential", meanUs: 30_000 } } as const;
 		for (const seed of seeds) {
 			const config = { detector: "fixed", suspicion: "0us" };
-			expect(run({ seed, physics, config: { ...config, timeout: "230ms" } }).violationOf("membership.noFalseDeath")).not.toBeNull();
+			expect(
+				run({ seed, physics, config: { ...config, timeout: "230ms" } }).violationOf("membership.noFalseDeath"),
+			).not.toBeNull();
 			hold(run({ seed, physics, config: { ...config, timeout: "1s" } }));
 			// Phi adapts to the jitter.
 			hold(run({ seed, physics, config: { detector: "phi", threshold: 12, suspicion: "1s" } }));
@@ -359,6 +406,8 @@ describe("each rule is needed", () => {
 });
 
 test("an invalid configuration is refused with what was expected", () => {
-	expect(() => readMembershipConfig({ detector: "crystal ball" })).toThrow("membership: detector must be one of fixed, phi, swim");
+	expect(() => readMembershipConfig({ detector: "crystal ball" })).toThrow(
+		"membership: detector must be one of fixed, phi, swim",
+	);
 	expect(() => readMembershipConfig({ pingTimeout: "300ms" })).toThrow("shorter than period");
 });

@@ -33,7 +33,8 @@ const bodies: MessageShapes = {
 export const membershipDefinition: ServiceDefinition = {
 	name: serviceName,
 	version: 1,
-	summary: "Detects which nodes are alive, suspected or dead. Uses heartbeats with a fixed timeout, phi-accrual, or SWIM.",
+	summary:
+		"Detects which nodes are alive, suspected or dead. Uses heartbeats with a fixed timeout, phi-accrual, or SWIM.",
 	names: [
 		heartbeatMessage,
 		pingMessage,
@@ -64,7 +65,9 @@ export const membershipDefinition: ServiceDefinition = {
 			inspect: () => ({
 				detector: config.detector,
 				...detector.inspect(),
-				messagesExpected: isSwim ? `2 N = ${swimMessagesAPeriod(members)} a period` : `N (N-1) = ${heartbeatMessagesAPeriod(members)} a period`,
+				messagesExpected: isSwim
+					? `2 N = ${swimMessagesAPeriod(members)} a period`
+					: `N (N-1) = ${heartbeatMessagesAPeriod(members)} a period`,
 			}),
 		};
 	},

@@ -1,17 +1,18 @@
 /**
- * The phi-accrual detector. It computes how unlikely the present silence is, from the earlier intervals between heartbeats.
- * phi = 3 means that only one interval in a thousand is so long. Pure. It needs no logarithms: phi and the tail of the
- * normal distribution are related by a table of quantiles.
+ * The phi-accrual detector. It computes how unlikely the present silence is, from the earlier intervals between
+ * heartbeats. phi = 3 means that only one interval in a thousand is so long. Pure. It needs no logarithms: phi and the
+ * tail of the normal distribution are related by a table of quantiles.
  *
- * @source Hayashibara, Defago, Yared, Katayama: The phi Accrual Failure Detector (SRDS 2004), section 4: phi(t) = -log10
- * P(an interval is longer than t), with normally distributed intervals and a window of samples
+ * @source Hayashibara, Defago, Yared, Katayama: The phi Accrual Failure Detector (SRDS 2004), section 4: phi(t) =
+ * -log10 P(an interval is longer than t), with normally distributed intervals and a window of samples
  */
 
 /** z with P(Z > z) = 10^-phi, for phi = 0.5, 1, 1.5, ... 16. A test compares it with algorithm AS 241. */
 const quantiles: readonly number[] = [
-	0.47827353, 1.28155157, 1.85746129, 2.32634787, 2.73046237, 3.09023231, 3.41729996, 3.71901649, 4.0003624, 4.26489079, 4.51523848, 4.75342431, 4.98103361,
-	5.19933758, 5.40937365, 5.61200124, 5.80794164, 5.99780702, 6.18212216, 6.3613409, 6.53585882, 6.70602316, 6.87214064, 7.03448383, 7.19329615, 7.3487961,
-	7.50118065, 7.65062809, 7.79730042, 7.94134533, 8.08289794, 8.22208222,
+	0.47827353, 1.28155157, 1.85746129, 2.32634787, 2.73046237, 3.09023231, 3.41729996, 3.71901649, 4.0003624, 4.26489079,
+	4.51523848, 4.75342431, 4.98103361, 5.19933758, 5.40937365, 5.61200124, 5.80794164, 5.99780702, 6.18212216, 6.3613409,
+	6.53585882, 6.70602316, 6.87214064, 7.03448383, 7.19329615, 7.3487961, 7.50118065, 7.65062809, 7.79730042, 7.94134533,
+	8.08289794, 8.22208222,
 ];
 const phiStep = 0.5;
 export const phiMax = phiStep * quantiles.length;

@@ -1,6 +1,6 @@
 /**
- * One member's opinions of all others. They are in memory, each change is published, and each suspicion has its own timer.
- * The detectors decide who is suspected.
+ * One member's opinions of all others. They are in memory, each change is published, and each suspicion has its own
+ * timer. The detectors decide who is suspected.
  */
 import type { NodeContext, PlainValue, Timer } from "../../core/node-api.ts";
 import type { Group } from "../common/group/group.ts";

@@ -1,11 +1,11 @@
 /**
- * SWIM. In each period a member pings another one. Without an answer, it asks a few others to ping it too. If there is no
- * answer by the end of the period, the member is suspected. News is sent with the pings and answers. The number of messages
- * of a member does not depend on the size of the group.
+ * SWIM. In each period a member pings another one. Without an answer, it asks a few others to ping it too. If there is
+ * no answer by the end of the period, the member is suspected. News is sent with the pings and answers. The number of
+ * messages of a member does not depend on the size of the group.
  *
  * @source Das, Gupta, Motivala, Scalable Weakly-consistent Infection-style Process Group Membership Protocol: SWIM (DSN
- * 2002), sections 3.1 (failure detector), 4.1 (dissemination), 4.2 (suspicion), 4.3 (round-robin). A ping also contains the
- * sender's opinion of its target: Dadgar, Phillips, Currey, Lifeguard (DSN 2018), the buddy system
+ * 2002), sections 3.1 (failure detector), 4.1 (dissemination), 4.2 (suspicion), 4.3 (round-robin). A ping also contains
+ * the sender's opinion of its target: Dadgar, Phillips, Currey, Lifeguard (DSN 2018), the buddy system
  */
 import type { Alarm, Inspection, Message, NodeContext, PlainValue } from "../../core/node-api.ts";
 import type { Group } from "../common/group/group.ts";
@@ -59,9 +59,11 @@ export class Swim implements Detector {
 	/** Its own. */
 	#incarnation = 0;
 	readonly on = {
-		[pingMessage]: (message: Message) => this.#receive(message, (from, sequence) => this.#send(from, ackMessage, sequence)),
+		[pingMessage]: (message: Message) =>
+			this.#receive(message, (from, sequence) => this.#send(from, ackMessage, sequence)),
 		[ackMessage]: (message: Message) => this.#receive(message, (_, sequence) => this.#answered(sequence)),
-		[pingRequestMessage]: (message: Message) => this.#receive(message, (from, sequence, target) => this.#pingFor({ requester: from, sequence }, target)),
+		[pingRequestMessage]: (message: Message) =>
+			this.#receive(message, (from, sequence, target) => this.#pingFor({ requester: from, sequence }, target)),
 	};
 
 	constructor(ctx: NodeContext, config: MembershipConfig, group: Group) {
@@ -70,7 +72,10 @@ export class Swim implements Detector {
 		this.#group = group;
 		const members = group.names.length;
 		this.#suspicionUs = suspicionDurationUs({ factor: config.suspicionFactor, members, periodUs: config.periodUs });
-		this.#roster = new Roster(ctx, group, { suspicionUs: this.#suspicionUs, onGivenUp: (member) => this.#changeState(member, "dead") });
+		this.#roster = new Roster(ctx, group, {
+			suspicionUs: this.#suspicionUs,
+			onGivenUp: (member) => this.#changeState(member, "dead"),
+		});
 		this.#targets = new Targets(this.#roster.others, config.targets, ctx.random);
 		this.#news = new Dissemination({ sendsMax: sendsFor(config.lambda, members), perMessage: config.piggyback });
 		this.#direct = ctx.alarm(directTimer, () => this.#askOthers());
@@ -106,7 +111,8 @@ export class Swim implements Detector {
 		const probe = this.#probe;
 		if (probe === null || probe.isAnswered) return;
 		const isHelper = (member: number): boolean => member !== probe.target && this.#roster.of(member).state === "alive";
-		for (const helper of this.#targets.several(this.#config.indirect, isHelper)) this.#send(helper, pingRequestMessage, probe.sequence, probe.target);
+		for (const helper of this.#targets.several(this.#config.indirect, isHelper))
+			this.#send(helper, pingRequestMessage, probe.sequence, probe.target);
 	}
 
 	#pingFor(relay: Relay, target: number): void {
@@ -132,7 +138,8 @@ export class Swim implements Detector {
 	// --- suspicion, section 4.2
 
 	#suspect(member: number): void {
-		if (this.#roster.of(member).state === "alive") this.#changeState(member, this.#suspicionUs > 0 ? "suspected" : "dead");
+		if (this.#roster.of(member).state === "alive")
+			this.#changeState(member, this.#suspicionUs > 0 ? "suspected" : "dead");
 	}
 
 	#changeState(member: number, state: "suspected" | "dead"): void {
@@ -145,7 +152,10 @@ export class Swim implements Detector {
 			this.#refute(update);
 			return;
 		}
-		const isTakenBack = this.#config.mistake === "hearsay" && update.state === "alive" && this.#roster.of(update.member).state === "suspected";
+		const isTakenBack =
+			this.#config.mistake === "hearsay" &&
+			update.state === "alive" &&
+			this.#roster.of(update.member).state === "suspected";
 		if (isTakenBack) this.#roster.setState(update.member, "alive");
 		else if (this.#roster.receive(update)) this.#news.add(update);
 	}
@@ -161,7 +171,12 @@ export class Swim implements Detector {
 	}
 
 	#announce(): void {
-		this.#news.add({ member: this.#group.me, state: "alive", life: this.#ctx.incarnation, incarnation: this.#incarnation });
+		this.#news.add({
+			member: this.#group.me,
+			state: "alive",
+			life: this.#ctx.incarnation,
+			incarnation: this.#incarnation,
+		});
 	}
 
 	// --- messages and the news in them: section 4.1
@@ -184,6 +199,11 @@ export class Swim implements Detector {
 	}
 
 	inspect(): Inspection {
-		return { members: this.#roster.inspect(), incarnation: this.#incarnation, period: this.#period, newsUnderWay: this.#news.size };
+		return {
+			members: this.#roster.inspect(),
+			incarnation: this.#incarnation,
+			period: this.#period,
+			newsUnderWay: this.#news.size,
+		};
 	}
 }

@@ -1,8 +1,8 @@
 /**
  * Chooses the next member to ping. Pure, except for the given random source.
  *
- * @source SWIM (2002), section 3.1 (at random) and 4.3 (round-robin through a shuffled list, which limits the time until all
- * members have been pinged to 2n - 1 periods)
+ * @source SWIM (2002), section 3.1 (at random) and 4.3 (round-robin through a shuffled list, which limits the time
+ * until all members have been pinged to 2n - 1 periods)
  */
 import type { Random } from "../../core/node-api.ts";
 

@@ -1,8 +1,8 @@
 /**
  * News about members, added to messages that are sent anyway. Pure.
  *
- * @source SWIM (2002), section 4.1 (infection-style dissemination): each piece of news is sent at most lambda log n times,
- * those sent least often first
+ * @source SWIM (2002), section 4.1 (infection-style dissemination): each piece of news is sent at most lambda log n
+ * times, those sent least often first
  */
 
 import type { PlainValue } from "../../shared/codec.ts";
@@ -55,11 +55,18 @@ export class Dissemination {
 }
 
 export function encodeUpdates(updates: readonly Update[]): PlainValue {
-	return updates.map(({ member, state, life, incarnation }) => [member, memberStates.indexOf(state), life, incarnation]);
+	return updates.map(({ member, state, life, incarnation }) => [
+		member,
+		memberStates.indexOf(state),
+		life,
+		incarnation,
+	]);
 }
 
 /** The meaning of the items in an update. */
-export const updatesShape = { each: { parts: ["member", { name: "state", words: memberStates }, "life", "incarnation"] } } satisfies BodyShape;
+export const updatesShape = {
+	each: { parts: ["member", { name: "state", words: memberStates }, "life", "incarnation"] },
+} satisfies BodyShape;
 
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
 
@@ -70,7 +77,8 @@ export function decodeUpdates(value: unknown, members: number): readonly Update[
 		if (!Array.isArray(item)) return [];
 		const [member, state, life, incarnation] = item as unknown[];
 		const word = isCount(state) ? memberStates[state] : undefined;
-		if (!isCount(member) || member >= members || word === undefined || !isCount(life) || !isCount(incarnation)) return [];
+		if (!isCount(member) || member >= members || word === undefined || !isCount(life) || !isCount(incarnation))
+			return [];
 		return [{ member, state: word, life, incarnation }];
 	});
 }

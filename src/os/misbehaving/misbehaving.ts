@@ -1,6 +1,6 @@
 /**
- * A faulty program. Some time after the start it does one of these: it loops forever, uses all memory, throws an error, or
- * sends a message that is too large. Labs use it to show that only its own node stops.
+ * A faulty program. Some time after the start it does one of these: it loops forever, uses all memory, throws an error,
+ * or sends a message that is too large. Labs use it to show that only its own node stops.
  *
  * Must not know: what stops it. A program cannot see the watchdog.
  */
@@ -36,7 +36,12 @@ const settings = [
 		type: {
 			kind: "choice",
 			choices: habits,
-			labels: { loop: "an endless loop", allocate: "uses all memory", throw: "an uncaught exception", oversize: "a message that is too large" },
+			labels: {
+				loop: "an endless loop",
+				allocate: "uses all memory",
+				throw: "an uncaught exception",
+				oversize: "a message that is too large",
+			},
 		},
 		default: "none",
 		isBasic: true,
@@ -56,7 +61,13 @@ const settings = [
 		type: { kind: "integer", from: 0, to: 1_000_000, unit: "starts" },
 		default: 1,
 	},
-	{ key: "peer", label: "Peer", help: "The receiver of the oversize message.", type: { kind: "node" }, defaultText: "required for oversize" },
+	{
+		key: "peer",
+		label: "Peer",
+		help: "The receiver of the oversize message.",
+		type: { kind: "node" },
+		defaultText: "required for oversize",
+	},
 ] as const satisfies readonly Setting[];
 
 function configure(config: PlainValue, lab?: LabContext): MisbehavingConfig {
@@ -112,7 +123,8 @@ function misbehave(ctx: NodeContext, { habit, peer }: MisbehavingConfig): void {
 export const misbehaving: ServiceDefinition = {
 	name: "misbehaving",
 	version: 2,
-	summary: "A faulty program: it loops forever, uses all memory, throws an error, or sends a message that is too large.",
+	summary:
+		"A faulty program: it loops forever, uses all memory, throws an error, or sends a message that is too large.",
 	names: [moment, oversizeMessage],
 	needsOwnThread: true,
 	settings,

@@ -1,12 +1,21 @@
 /**
- * The common interface of the four algorithms for mutual exclusion: members numbered from 0, incoming and outgoing messages,
- * one request of this member at a time. Pure: without time and network.
+ * The common interface of the four algorithms for mutual exclusion: members numbered from 0, incoming and outgoing
+ * messages, one request of this member at a time. Pure: without time and network.
  */
 import type { Consent, MutexAlgorithm } from "./fact-names.ts";
 
 export const mutexAlgorithms: readonly MutexAlgorithm[] = ["central", "token-ring", "ricart-agrawala", "maekawa"];
 
-export const mutexMessageKinds = ["request", "reply", "grant", "release", "token", "failed", "inquire", "yield"] as const;
+export const mutexMessageKinds = [
+	"request",
+	"reply",
+	"grant",
+	"release",
+	"token",
+	"failed",
+	"inquire",
+	"yield",
+] as const;
 export type MutexMessageKind = (typeof mutexMessageKinds)[number];
 
 export interface MutexMessage {
@@ -18,7 +27,14 @@ export interface MutexMessage {
 }
 
 /** Deliberate errors, each of which leaves out a rule. */
-export const mutexMistakes = ["none", "never-defer", "split-quorums", "no-inquiry", "unnumbered-token", "two-tokens"] as const;
+export const mutexMistakes = [
+	"none",
+	"never-defer",
+	"split-quorums",
+	"no-inquiry",
+	"unnumbered-token",
+	"two-tokens",
+] as const;
 export type MutexMistake = (typeof mutexMistakes)[number];
 
 /** What an algorithm can do. */

@@ -16,7 +16,8 @@ interface Heard {
 function heard(make: (port: MutexPort) => MutexCore): Heard {
 	const did: string[] = [];
 	const core = make({
-		send: (to, { kind, number, idleHops }) => did.push(`${kind} ${number}${idleHops === undefined ? "" : ` after ${idleHops}`} to ${to}`),
+		send: (to, { kind, number, idleHops }) =>
+			did.push(`${kind} ${number}${idleHops === undefined ? "" : ` after ${idleHops}`} to ${to}`),
 		consent: () => {},
 		granted: () => did.push("in"),
 	});
@@ -28,12 +29,14 @@ function heard(make: (port: MutexPort) => MutexCore): Heard {
 	return {
 		wants: () => upon(() => core.request()),
 		leaves: () => upon(() => core.release()),
-		hears: (from, kind, number, idleHops) => upon(() => core.receive(from, { kind, number, ...(idleHops === undefined ? {} : { idleHops }) })),
+		hears: (from, kind, number, idleHops) =>
+			upon(() => core.receive(from, { kind, number, ...(idleHops === undefined ? {} : { idleHops }) })),
 	};
 }
 
 /** Member 0. Its quorum: itself and member 1 if there are three members; itself, 1 and 3 if there are seven. */
-const maekawa = (members: number): Heard => heard((port) => new MaekawaMutex({ me: 0, members, mistake: "none", port }));
+const maekawa = (members: number): Heard =>
+	heard((port) => new MaekawaMutex({ me: 0, members, mistake: "none", port }));
 
 describe("Maekawa's inquiries", () => {
 	test("a member that can still win keeps its votes", () => {

@@ -1,6 +1,6 @@
 /**
- * The coordinator manages the queue: request, grant, release. An entry needs three messages, but none for the coordinator
- * itself. The coordinator is member 0 and is never replaced.
+ * The coordinator manages the queue: request, grant, release. An entry needs three messages, but none for the
+ * coordinator itself. The coordinator is member 0 and is never replaced.
  *
  * @source Tanenbaum and van Steen, Distributed Systems, 6.3: a centralized algorithm
  */

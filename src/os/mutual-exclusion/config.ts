@@ -51,7 +51,13 @@ export const mutexSettings = [
 		default: "10ms",
 		isBasic: true,
 	},
-	{ key: "mistake", label: "Mistake", help: "A rule that is left out.", type: { kind: "choice", choices: mutexMistakes }, default: "none" },
+	{
+		key: "mistake",
+		label: "Mistake",
+		help: "A rule that is left out.",
+		type: { kind: "choice", choices: mutexMistakes },
+		default: "none",
+	},
 ] as const satisfies readonly Setting[];
 
 /** @throws QuorateError `lab-invalid` with the key and what was expected */

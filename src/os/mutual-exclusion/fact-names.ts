@@ -1,4 +1,7 @@
-/** What members publish when they want to enter the critical section, enter and leave. The invariants, the view and the drawing of a lesson read it. */
+/**
+ * What members publish when they want to enter the critical section, enter and leave. The invariants, the view and the
+ * drawing of a lesson read it.
+ */
 import { factName } from "../../shared/fact.ts";
 
 /**
@@ -11,8 +14,8 @@ export type MutexAlgorithm = "central" | "token-ring" | "ricart-agrawala" | "mae
 
 /**
  * The state of this member's request at another member: `given`: it agrees; `refused`: another request has its vote
- * (Maekawa's `failed`); `asked-back`: it wants its vote back for an earlier request (`inquire`); `given-back`: this member
- * has returned the vote (`yield`, called relinquish in the paper).
+ * (Maekawa's `failed`); `asked-back`: it wants its vote back for an earlier request (`inquire`); `given-back`: this
+ * member has returned the vote (`yield`, called relinquish in the paper).
  */
 export type Consent = "given" | "refused" | "asked-back" | "given-back";
 
@@ -26,7 +29,9 @@ export const entryWanted = factName<{
 }>("mutex.wanted");
 
 /** A member that was asked, which is the key, has answered. */
-export const consentChanged = factName<{ readonly key: string; readonly consent: Consent; readonly request: number }>("mutex.consent");
+export const consentChanged = factName<{ readonly key: string; readonly consent: Consent; readonly request: number }>(
+	"mutex.consent",
+);
 
 /** The member is in the critical section from now on. */
 export const sectionEntered = factName<null>("mutex.entered");

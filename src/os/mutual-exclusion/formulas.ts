@@ -28,7 +28,11 @@ export function entryCost(algorithm: MutexAlgorithm, members: number): EntryCost
 		case "maekawa": {
 			const quorum = quorumOf(0, members).length;
 			// A quorum in a square has more than sqrt(N) members; then the maximum is five for each of them.
-			return { formula: "3 sqrt(N) to 5 sqrt(N)", least: 3 * (smallestQuorum(members) - 1), most: 5 * Math.max(quorum - 1, Math.sqrt(members)) };
+			return {
+				formula: "3 sqrt(N) to 5 sqrt(N)",
+				least: 3 * (smallestQuorum(members) - 1),
+				most: 5 * Math.max(quorum - 1, Math.sqrt(members)),
+			};
 		}
 	}
 }

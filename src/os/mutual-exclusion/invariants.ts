@@ -1,6 +1,6 @@
 /**
- * The guarantees of mutual exclusion, checked with the facts that members publish when they want to enter, enter and leave.
- * Pure.
+ * The guarantees of mutual exclusion, checked with the facts that members publish when they want to enter, enter and
+ * leave. Pure.
  */
 import type { Fact, Invariant, InvariantFold, NodeEvent } from "../../core/node-api.ts";
 import { isFact } from "../../shared/fact.ts";
@@ -22,7 +22,9 @@ class OneAtATime implements InvariantFold {
 		if (!isFact(fact, sectionEntered)) return null;
 		const others = [...this.#inside];
 		this.#inside.add(node);
-		return others.length === 0 ? null : `${node} entered while ${others.join(" and ")} ${others.length === 1 ? "was" : "were"} in the critical section`;
+		return others.length === 0
+			? null
+			: `${node} entered while ${others.join(" and ")} ${others.length === 1 ? "was" : "were"} in the critical section`;
 	}
 }
 

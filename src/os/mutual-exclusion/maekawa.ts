@@ -7,7 +7,14 @@
  * @source Sanders, The Information Structure of Distributed Mutual Exclusion Algorithms (TOCS 1987): a request that is
  * overtaken in an arbiter's queue must receive `failed` too, otherwise a deadlock is possible
  */
-import { type MutexCore, type MutexMessage, type MutexOptions, type MutexPort, precedes, type RequestId } from "./algorithm.ts";
+import {
+	type MutexCore,
+	type MutexMessage,
+	type MutexOptions,
+	type MutexPort,
+	precedes,
+	type RequestId,
+} from "./algorithm.ts";
 import { quorumOf } from "./quorums.ts";
 
 function isSame(a: RequestId | null, b: RequestId): boolean {

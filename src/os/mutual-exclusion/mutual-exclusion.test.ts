@@ -22,7 +22,11 @@ interface Options {
 const seeds = [1, 2, 3, 4, 5];
 const jitter = { jitter: { kind: "uniform", maxUs: 3_000 }, fifo: true } as const;
 
-function run(count: number, config: Config, { physics = jitter, seed = 1, configs = {}, untilUs = 5_000_000 }: Options = {}): ServiceRun {
+function run(
+	count: number,
+	config: Config,
+	{ physics = jitter, seed = 1, configs = {}, untilUs = 5_000_000 }: Options = {},
+): ServiceRun {
 	return runService({ definition: mutualExclusionDefinition, count, config, configs, physics, seed, untilUs });
 }
 
@@ -65,17 +69,22 @@ describe("message counts", () => {
 
 	test.each([3, 7, 13, 21, 31])("Maekawa: 3(K-1) messages per entry without competition, with %i members", (count) => {
 		const quorum = quorumOf(0, count).length;
-		expect(sentBy(alone("maekawa", count), "request", "grant", "release", "failed", "inquire", "yield")).toBe(5 * 3 * (quorum - 1));
+		expect(sentBy(alone("maekawa", count), "request", "grant", "release", "failed", "inquire", "yield")).toBe(
+			5 * 3 * (quorum - 1),
+		);
 	});
 
-	test.each([7, 13, 21, 31])("Maekawa: on average at most 5 sqrt(N) messages per entry if all compete, with %i members", (count) => {
-		for (const seed of seeds) {
-			const result = run(count, { ...busy, entries: 4, algorithm: "maekawa" }, { seed });
-			const mean = sentBy(result, "request", "grant", "release", "failed", "inquire", "yield") / (4 * count);
-			expect(mean).toBeGreaterThan(3 * (quorumOf(0, count).length - 1));
-			expect(mean).toBeLessThanOrEqual(5 * Math.sqrt(count));
-		}
-	});
+	test.each([7, 13, 21, 31])(
+		"Maekawa: on average at most 5 sqrt(N) messages per entry if all compete, with %i members",
+		(count) => {
+			for (const seed of seeds) {
+				const result = run(count, { ...busy, entries: 4, algorithm: "maekawa" }, { seed });
+				const mean = sentBy(result, "request", "grant", "release", "failed", "inquire", "yield") / (4 * count);
+				expect(mean).toBeGreaterThan(3 * (quorumOf(0, count).length - 1));
+				expect(mean).toBeLessThanOrEqual(5 * Math.sqrt(count));
+			}
+		},
+	);
 
 	test("token ring: one hop per entry if all members want to enter, whole rounds if only one does", () => {
 		const crowded = run(5, { ...busy, think: "0us", algorithm: "token-ring" });
@@ -87,29 +96,35 @@ describe("message counts", () => {
 });
 
 describe("the permissions that a member publishes", () => {
-	test.each(["central", "ricart-agrawala", "maekawa"])("%s: when it enters, all members that it asked have agreed", (algorithm) => {
-		for (const seed of seeds) {
-			const result = run(7, { ...busy, algorithm }, { seed });
-			const latest = new Map<string, FactValue<typeof consentChanged>>();
-			const wanted = new Map<string, FactValue<typeof entryWanted>>();
-			for (const { node, fields, body } of result.list.of("factStated")) {
-				const fact = { node, name: String(fields.name), value: body };
-				if (isFact(fact, entryWanted)) wanted.set(node, fact.value);
-				else if (isFact(fact, consentChanged)) latest.set(`${node} ${fact.value.key}`, fact.value);
-				else if (isFact(fact, sectionEntered)) {
-					const { asks, request } = wanted.get(node) as FactValue<typeof entryWanted>;
-					const said = asks.map((name) => latest.get(`${node} ${name}`));
-					// A vote that is asked back is still valid.
-					expect(said).toEqual(asks.map((key) => ({ key, consent: expect.stringMatching(/^(given|asked-back)$/), request })));
+	test.each(["central", "ricart-agrawala", "maekawa"])(
+		"%s: when it enters, all members that it asked have agreed",
+		(algorithm) => {
+			for (const seed of seeds) {
+				const result = run(7, { ...busy, algorithm }, { seed });
+				const latest = new Map<string, FactValue<typeof consentChanged>>();
+				const wanted = new Map<string, FactValue<typeof entryWanted>>();
+				for (const { node, fields, body } of result.list.of("factStated")) {
+					const fact = { node, name: String(fields.name), value: body };
+					if (isFact(fact, entryWanted)) wanted.set(node, fact.value);
+					else if (isFact(fact, consentChanged)) latest.set(`${node} ${fact.value.key}`, fact.value);
+					else if (isFact(fact, sectionEntered)) {
+						const { asks, request } = wanted.get(node) as FactValue<typeof entryWanted>;
+						const said = asks.map((name) => latest.get(`${node} ${name}`));
+						// A vote that is asked back is still valid.
+						expect(said).toEqual(
+							asks.map((key) => ({ key, consent: expect.stringMatching(/^(given|asked-back)$/), request })),
+						);
+					}
 				}
+				expect(latest.size).toBeGreaterThan(5);
 			}
-			expect(latest.size).toBeGreaterThan(5);
-		}
-	});
+		},
+	);
 
 	test("Maekawa's refusals, inquiries and yields are published too, one for each message", () => {
 		const result = run(13, { ...busy, entries: 4, algorithm: "maekawa" });
-		const told = (consent: string): number => result.facts(consentChanged).filter(({ body }) => body.consent === consent).length;
+		const told = (consent: string): number =>
+			result.facts(consentChanged).filter(({ body }) => body.consent === consent).length;
 		for (const [consent, kind] of [
 			["given", "grant"],
 			["given-back", "yield"],
@@ -126,41 +141,67 @@ describe("the permissions that a member publishes", () => {
 describe("each rule is needed", () => {
 	test("Ricart-Agrawala admits two members if none defers its answer", () => {
 		for (const seed of seeds)
-			expect(run(5, { ...busy, algorithm: "ricart-agrawala", mistake: "never-defer" }, { seed }).violationOf("mutex.oneAtATime")).not.toBeNull();
+			expect(
+				run(5, { ...busy, algorithm: "ricart-agrawala", mistake: "never-defer" }, { seed }).violationOf(
+					"mutex.oneAtATime",
+				),
+			).not.toBeNull();
 	});
 
 	test("Maekawa admits two members if quorums do not share a member", () => {
 		for (const seed of seeds)
-			expect(run(7, { ...busy, algorithm: "maekawa", mistake: "split-quorums" }, { seed }).violationOf("mutex.oneAtATime")).not.toBeNull();
+			expect(
+				run(7, { ...busy, algorithm: "maekawa", mistake: "split-quorums" }, { seed }).violationOf("mutex.oneAtATime"),
+			).not.toBeNull();
 	});
 
 	test("Maekawa has a deadlock without inquiries", () => {
 		for (const seed of seeds)
-			expect(run(7, { ...busy, algorithm: "maekawa", mistake: "no-inquiry" }, { seed }).violationOf("mutex.everyoneEnters")).not.toBeNull();
+			expect(
+				run(7, { ...busy, algorithm: "maekawa", mistake: "no-inquiry" }, { seed }).violationOf("mutex.everyoneEnters"),
+			).not.toBeNull();
 	});
 
 	test("two tokens admit two members", () => {
 		for (const seed of seeds)
-			expect(run(5, { ...busy, algorithm: "token-ring", mistake: "two-tokens" }, { seed }).violationOf("mutex.oneAtATime")).not.toBeNull();
+			expect(
+				run(5, { ...busy, algorithm: "token-ring", mistake: "two-tokens" }, { seed }).violationOf("mutex.oneAtATime"),
+			).not.toBeNull();
 	});
 
 	test("a link that duplicates messages creates a second token, unless tokens are numbered", () => {
 		// The number of tokens grows quickly, so the run is short.
 		const options = { physics: { ...jitter, duplicateRatio: 0.05 }, untilUs: 800_000 };
 		const broken = (seed: number, mistake: string): string | null =>
-			run(5, { algorithm: "token-ring", entries: 1_000, think: "20ms", hold: "5ms", mistake }, { ...options, seed }).violationOf("mutex.oneAtATime");
+			run(
+				5,
+				{ algorithm: "token-ring", entries: 1_000, think: "20ms", hold: "5ms", mistake },
+				{ ...options, seed },
+			).violationOf("mutex.oneAtATime");
 		expect(seeds.filter((seed) => broken(seed, "none") !== null)).toEqual([]);
 		expect(seeds.filter((seed) => broken(seed, "unnumbered-token") !== null).length).toBeGreaterThanOrEqual(2);
 	});
 
-	test.each(["central", "ricart-agrawala", "maekawa"])("%s: duplicated messages do not admit a second member", (algorithm) => {
-		for (const seed of seeds)
-			expect(run(5, { ...busy, algorithm }, { physics: { ...jitter, duplicateRatio: 0.2 }, seed }).violationOf("mutex.oneAtATime")).toBeNull();
-	});
+	test.each(["central", "ricart-agrawala", "maekawa"])(
+		"%s: duplicated messages do not admit a second member",
+		(algorithm) => {
+			for (const seed of seeds)
+				expect(
+					run(5, { ...busy, algorithm }, { physics: { ...jitter, duplicateRatio: 0.2 }, seed }).violationOf(
+						"mutex.oneAtATime",
+					),
+				).toBeNull();
+		},
+	);
 });
 
 test("a member shows its number of messages and the expected one", () => {
-	expect(alone("ricart-agrawala", 4).inspect("n4")).toMatchObject({ entries: 5, messagesOfLastEntry: 6, messagesExpected: "2(N-1)", state: "thinking" });
+	expect(alone("ricart-agrawala", 4).inspect("n4")).toMatchObject({
+		entries: 5,
+		messagesOfLastEntry: 6,
+		messagesExpected: "2(N-1)",
+		state: "thinking",
+	});
 });
 
 test.each([

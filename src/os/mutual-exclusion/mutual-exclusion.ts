@@ -1,13 +1,21 @@
 /**
- * Mutual exclusion. Each member wants to enter the critical section several times, works there and leaves. The algorithms
- * are pure and in separate files. This file has the network, the waiting and the counting.
+ * Mutual exclusion. Each member wants to enter the critical section several times, works there and leaves. The
+ * algorithms are pure and in separate files. This file has the network, the waiting and the counting.
  *
  * Each message belongs to one request and is sent or received by the requester; only the token belongs to none. So the
  * requester knows the number of messages for its entry.
  *
  * Must not know: which other members are in the critical section. The invariants check that.
  */
-import type { Inspection, Message, NodeContext, Service, ServiceDefinition, Signal, Task } from "../../core/node-api.ts";
+import type {
+	Inspection,
+	Message,
+	NodeContext,
+	Service,
+	ServiceDefinition,
+	Signal,
+	Task,
+} from "../../core/node-api.ts";
 import type { MessageShapes } from "../../shared/plan/body-shape.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
 import { type MutexCore, type MutexMessage, type MutexMessageKind, mutexMessageKinds } from "./algorithm.ts";
@@ -117,7 +125,11 @@ class MutexMember {
 		const { algorithm, mistake } = this.#config;
 		const asks = askedBy(algorithm, { me: this.#group.me, members: this.#group.names.length, mistake });
 		const others = asks.filter((member) => member !== this.#group.me);
-		this.#ctx.fact(entryWanted, { algorithm, asks: others.map((member) => this.#group.nameOf(member)), request: this.#requests });
+		this.#ctx.fact(entryWanted, {
+			algorithm,
+			asks: others.map((member) => this.#group.nameOf(member)),
+			request: this.#requests,
+		});
 	}
 
 	/** Its own consent is not published. */
@@ -163,13 +175,17 @@ class MutexMember {
 }
 
 const bodies: MessageShapes = Object.fromEntries(
-	mutexMessageKinds.map((kind) => [`mutex.${kind}`, { body: kind === "token" ? { parts: ["hops", "idleHops"] } : "number" }]),
+	mutexMessageKinds.map((kind) => [
+		`mutex.${kind}`,
+		{ body: kind === "token" ? { parts: ["hops", "idleHops"] } : "number" },
+	]),
 );
 
 export const mutualExclusionDefinition: ServiceDefinition = {
 	name: serviceName,
 	version: 2,
-	summary: "Allows one node at a time in the critical section. Uses a coordinator, a token, the consent of all nodes, or a quorum.",
+	summary:
+		"Allows one node at a time in the critical section. Uses a coordinator, a token, the consent of all nodes, or a quorum.",
 	names: [
 		...messageNames,
 		startTimer,
@@ -194,7 +210,10 @@ export const mutualExclusionDefinition: ServiceDefinition = {
 		return {
 			boot: () => (hasForgotten ? undefined : member.live()),
 			on: Object.fromEntries(
-				mutexMessageKinds.map((kind) => [`mutex.${kind}`, (message: Message<number>) => (hasForgotten ? undefined : member.receive(kind, message))]),
+				mutexMessageKinds.map((kind) => [
+					`mutex.${kind}`,
+					(message: Message<number>) => (hasForgotten ? undefined : member.receive(kind, message)),
+				]),
 			),
 			inspect: () => member.inspect(),
 		};

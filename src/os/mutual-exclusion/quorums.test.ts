@@ -22,6 +22,7 @@ describe("quorums", () => {
 	});
 
 	test("other sizes need less than two rows of a square", () => {
-		for (const members of sizes) expect(quorumOf(0, members).length).toBeLessThanOrEqual(2 * Math.ceil(Math.sqrt(members)) - 1);
+		for (const members of sizes)
+			expect(quorumOf(0, members).length).toBeLessThanOrEqual(2 * Math.ceil(Math.sqrt(members)) - 1);
 	});
 });

@@ -1,7 +1,7 @@
 /**
- * Quorums for Maekawa's algorithm: a set of members for each member, so that any two sets share a member. For some sizes a
- * finite projective plane is known as a difference set. Then quorums have the smallest possible size K, with K(K-1)+1 = N.
- * Otherwise a quorum is a row and a column of a square, with about twice as many members.
+ * Quorums for Maekawa's algorithm: a set of members for each member, so that any two sets share a member. For some
+ * sizes a finite projective plane is known as a difference set. Then quorums have the smallest possible size K, with
+ * K(K-1)+1 = N. Otherwise a quorum is a row and a column of a square, with about twice as many members.
  *
  * @source Maekawa, A sqrt(N) Algorithm for Mutual Exclusion in Decentralized Systems (TOCS 1985), section 4
  * @source Singer, A theorem in finite projective geometry (1938), for the difference sets

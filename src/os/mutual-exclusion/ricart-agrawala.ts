@@ -1,10 +1,17 @@
 /**
- * All members must agree. A request goes to all others. They answer at once, unless they are in the critical section or have
- * an earlier request; then they answer when they leave. Each entry needs exactly 2(N-1) messages.
+ * All members must agree. A request goes to all others. They answer at once, unless they are in the critical section or
+ * have an earlier request; then they answer when they leave. Each entry needs exactly 2(N-1) messages.
  *
  * @source Ricart and Agrawala, An Optimal Algorithm for Mutual Exclusion in Computer Networks (CACM 1981)
  */
-import { type MutexCore, type MutexMessage, type MutexOptions, type MutexPort, precedes, type RequestId } from "./algorithm.ts";
+import {
+	type MutexCore,
+	type MutexMessage,
+	type MutexOptions,
+	type MutexPort,
+	precedes,
+	type RequestId,
+} from "./algorithm.ts";
 
 export class RicartAgrawalaMutex implements MutexCore {
 	readonly #me: number;
@@ -61,6 +68,10 @@ export class RicartAgrawalaMutex implements MutexCore {
 	}
 
 	inspect() {
-		return { highestNumber: this.#highest, awaiting: [...this.#awaited], deferred: this.#deferred.map(({ member }) => member) };
+		return {
+			highestNumber: this.#highest,
+			awaiting: [...this.#awaited],
+			deferred: this.#deferred.map(({ member }) => member),
+		};
 	}
 }

@@ -1,6 +1,7 @@
 /**
- * A token circulates, and the member that has it can enter. An entry needs any number of hops: N if no other member wants to
- * enter. The token counts its hops, so that an old copy from a link that duplicates messages is detected and discarded.
+ * A token circulates, and the member that has it can enter. An entry needs any number of hops: N if no other member
+ * wants to enter. The token counts its hops, so that an old copy from a link that duplicates messages is detected and
+ * discarded.
  *
  * @source Le Lann, Distributed systems: towards a formal approach (1977)
  */
@@ -60,7 +61,11 @@ export class TokenRingMutex implements MutexCore {
 	#pass(): void {
 		if (this.#members === 1) return;
 		this.#holds = false;
-		this.#port.send((this.#me + 1) % this.#members, { kind: "token", number: this.#hops + 1, idleHops: this.#idleHops + 1 });
+		this.#port.send((this.#me + 1) % this.#members, {
+			kind: "token",
+			number: this.#hops + 1,
+			idleHops: this.#idleHops + 1,
+		});
 	}
 
 	inspect() {

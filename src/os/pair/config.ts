@@ -43,7 +43,12 @@ export const pairSettings = [
 		type: {
 			kind: "choice",
 			choices: guards,
-			labels: { none: "nothing more", quorum: "the votes of a majority", lease: "a lease from the witness", stonith: "the other server is switched off" },
+			labels: {
+				none: "nothing more",
+				quorum: "the votes of a majority",
+				lease: "a lease from the witness",
+				stonith: "the other server is switched off",
+			},
 		},
 		default: "none",
 		isBasic: true,
@@ -64,7 +69,13 @@ export const pairSettings = [
 		default: "600ms",
 		isBasic: true,
 	},
-	{ key: "work", label: "CPU time", help: "The CPU time of an order.", type: { kind: "duration", from: "1us", to: "1h" }, default: "200us" },
+	{
+		key: "work",
+		label: "CPU time",
+		help: "The CPU time of an order.",
+		type: { kind: "duration", from: "1us", to: "1h" },
+		default: "200us",
+	},
 	{
 		key: "votes",
 		label: "Votes",
@@ -127,7 +138,14 @@ export interface WitnessConfig {
 }
 
 export const witnessSettings = [
-	{ key: "lease", label: "Lease", help: "The duration of a lease.", type: { kind: "duration", from: "1ms", to: "1h" }, default: "1s", isBasic: true },
+	{
+		key: "lease",
+		label: "Lease",
+		help: "The duration of a lease.",
+		type: { kind: "duration", from: "1ms", to: "1h" },
+		default: "1s",
+		isBasic: true,
+	},
 	{
 		key: "leader",
 		label: "Leader timeout",
@@ -163,14 +181,25 @@ function checkAgreement(pair: PairConfig, lab: LabContext): void {
 	const { guard, periodUs, timeoutUs, votes } = pair;
 	const own = (key: string, value: number | string) => ({ service: pairService, key, value });
 	if (periodUs >= timeoutUs)
-		refuseTogether(own("period", periodUs), own("timeout", timeoutUs), "a server would be considered dead between two heartbeats; period must be shorter");
+		refuseTogether(
+			own("period", periodUs),
+			own("timeout", timeoutUs),
+			"a server would be considered dead between two heartbeats; period must be shorter",
+		);
 	if (guard === "quorum" && votes > votersOfPair)
 		refuseTogether(own("votes", String(votes)), own("guard", guard), "there are 3 voters; votes must be 3 or less");
 	if (pair.fenceDelayUs > 0 && guard !== "stonith")
-		refuseTogether(own("fenceDelay", pair.fenceDelayUs), own("guard", guard), "only stonith switches a server off; remove fenceDelay");
+		refuseTogether(
+			own("fenceDelay", pair.fenceDelayUs),
+			own("guard", guard),
+			"only stonith switches a server off; remove fenceDelay",
+		);
 	const helper = { none: null, quorum: witnessService, lease: witnessService, stonith: powerService }[guard];
 	if (helper !== null && !lab.nodes.some(({ services }) => services.some(({ service }) => service === helper)))
-		throw new SettingError(`${pairService}: guard: ${guard} needs a node that runs ${helper}; without it no server could take over`, ["guard"]);
+		throw new SettingError(
+			`${pairService}: guard: ${guard} needs a node that runs ${helper}; without it no server could take over`,
+			["guard"],
+		);
 	for (const { node, config } of settingsOfOthers(lab, pairService, readPairConfig)) {
 		if (config.guard !== guard)
 			refuseTogether(
@@ -189,7 +218,10 @@ function checkAgreement(pair: PairConfig, lab: LabContext): void {
 }
 
 /** The right to lead must be over for its holder before the witness gives it to another. */
-function checkWitness({ guard, periodUs, timeoutUs, marginUs }: PairConfig, { node, config }: { readonly node: string; readonly config: WitnessConfig }): void {
+function checkWitness(
+	{ guard, periodUs, timeoutUs, marginUs }: PairConfig,
+	{ node, config }: { readonly node: string; readonly config: WitnessConfig },
+): void {
 	const own = (key: string, value: number) => ({ service: pairService, key, value });
 	const theirs = (key: string, value: number) => ({ service: witnessService, key, value, node });
 	if (guard === "quorum" && timeoutUs > config.leaderUs)

@@ -23,7 +23,9 @@ export const writeMessage = "pair.write";
 export const voteMessage = "pair.vote";
 /** A leader to the other voters. Body: the term. Answer: `VoteAnswer`. */
 export const renewMessage = "pair.renew";
-/** From a voter that has lost its disk to the others. Body: null. Answer: the newest term that they know; null: unknown. */
+/**
+ * From a voter that has lost its disk to the others. Body: null. Answer: the newest term that they know; null: unknown.
+ */
 export const termMessage = "pair.term";
 /** Server to witness. Body: null. Answer: whether the lease is granted. */
 export const leaseMessage = "pair.lease";
@@ -43,11 +45,19 @@ export const pairBodies: MessageShapes = {
 	[leaseMessage]: { answer: "leaseUs" },
 	[offMessage]: { body: "server", answer: "isOff" },
 };
-export const powerBodies: MessageShapes = { [cutPowerMessage]: { answer: "isOpen" }, [powerOffMessage]: { body: "onBehalfOf" } };
+export const powerBodies: MessageShapes = {
+	[cutPowerMessage]: { answer: "isOpen" },
+	[powerOffMessage]: { body: "onBehalfOf" },
+};
 
 export type Heartbeat = { readonly role: Role; readonly token: number };
-export type OrderAnswer = { readonly kind: "accepted"; readonly number: number } | { readonly kind: "not-active" } | { readonly kind: "unknown" };
-export type OpenAnswer = { readonly kind: "opened"; readonly token: number; readonly next: number } | { readonly kind: "fenced" };
+export type OrderAnswer =
+	| { readonly kind: "accepted"; readonly number: number }
+	| { readonly kind: "not-active" }
+	| { readonly kind: "unknown" };
+export type OpenAnswer =
+	| { readonly kind: "opened"; readonly token: number; readonly next: number }
+	| { readonly kind: "fenced" };
 export type WriteRequest = { readonly token: number; readonly number: number; readonly order: string };
 export type WriteAnswer = { readonly kind: "written" } | { readonly kind: "fenced" };
 export type VoteAnswer = { readonly granted: boolean; readonly term: number };

@@ -24,7 +24,14 @@ interface CustomerConfig extends Rhythm {
 }
 
 const settings = [
-	{ key: "prefers", label: "Preferred server", help: "The server that it tries first.", type: { kind: "integer", from: 1, to: 2 }, default: 1, isBasic: true },
+	{
+		key: "prefers",
+		label: "Preferred server",
+		help: "The server that it tries first.",
+		type: { kind: "integer", from: 1, to: 2 },
+		default: 1,
+		isBasic: true,
+	},
 	{
 		key: "think",
 		label: "Pause",
@@ -33,8 +40,20 @@ const settings = [
 		default: "400ms",
 		isBasic: true,
 	},
-	{ key: "timeout", label: "Timeout", help: "How long to wait for a server.", type: { kind: "duration", from: "1ms", to: "1h" }, default: "300ms" },
-	{ key: "rounds", label: "Rounds", help: "How often both servers are tried.", type: { kind: "integer", from: 1, to: 100, unit: "rounds" }, default: 5 },
+	{
+		key: "timeout",
+		label: "Timeout",
+		help: "How long to wait for a server.",
+		type: { kind: "duration", from: "1ms", to: "1h" },
+		default: "300ms",
+	},
+	{
+		key: "rounds",
+		label: "Rounds",
+		help: "How often both servers are tried.",
+		type: { kind: "integer", from: 1, to: 100, unit: "rounds" },
+		default: 5,
+	},
 	{
 		key: "lasts",
 		label: "Stop after",
@@ -84,8 +103,11 @@ class Customer {
 	*#order(order: string): Task<FactValue<typeof orderAcknowledged> | null> {
 		for (let round = 0; round < this.#config.rounds; round++) {
 			for (const by of this.#servers) {
-				const answer = yield* this.#ctx.call<OrderAnswer>(by, orderMessage, order, { timeoutUs: this.#config.timeoutUs });
-				if (answer.ok && answer.body.kind === "accepted") return { key: order, record: recordName(answer.body.number), by };
+				const answer = yield* this.#ctx.call<OrderAnswer>(by, orderMessage, order, {
+					timeoutUs: this.#config.timeoutUs,
+				});
+				if (answer.ok && answer.body.kind === "accepted")
+					return { key: order, record: recordName(answer.body.number), by };
 			}
 			yield* this.#ctx.sleep(this.#config.timeoutUs, thinkTimer);
 		}

@@ -1,15 +1,32 @@
 /**
- * The database that both servers use: records on a drive. It accepts every write, unless it checks tokens. Then each server
- * that opens it gets a higher token than all before, and a write with an older token is refused.
+ * The database that both servers use: records on a drive. It accepts every write, unless it checks tokens. Then each
+ * server that opens it gets a higher token than all before, and a write with an older token is refused.
  *
- * @source Gray and Cheriton, Leases (SOSP 1989); Burrows, The Chubby Lock Service (OSDI 2006), section 2.4, sequencers: the
- * resource itself must check, because no other node knows which writes are still in transit
+ * @source Gray and Cheriton, Leases (SOSP 1989); Burrows, The Chubby Lock Service (OSDI 2006), section 2.4, sequencers:
+ * the resource itself must check, because no other node knows which writes are still in transit
  */
-import type { Inspection, Message, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
+import type {
+	Inspection,
+	Message,
+	NodeContext,
+	PlainValue,
+	Service,
+	ServiceDefinition,
+	Task,
+} from "../../core/node-api.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { readSettings } from "../common/config/read-settings.ts";
 import { Journal } from "../common/journal/journal.ts";
-import { databaseService, isCountBody, type OpenAnswer, openMessage, readWrite, recordName, type WriteAnswer, writeMessage } from "./contract.ts";
+import {
+	databaseService,
+	isCountBody,
+	type OpenAnswer,
+	openMessage,
+	readWrite,
+	recordName,
+	type WriteAnswer,
+	writeMessage,
+} from "./contract.ts";
 import { type Content, recordWritten, writeRefused } from "./fact-names.ts";
 import { pairInvariants } from "./invariants.ts";
 
@@ -25,7 +42,11 @@ const settings = [
 		key: "tokens",
 		label: "Fencing tokens",
 		help: "Whether the database compares the tokens of writes.",
-		type: { kind: "choice", choices: ["checked", "ignored"], labels: { checked: "writes with older tokens are refused" } },
+		type: {
+			kind: "choice",
+			choices: ["checked", "ignored"],
+			labels: { checked: "writes with older tokens are refused" },
+		},
 		default: "checked",
 		isBasic: true,
 	},
@@ -110,7 +131,12 @@ class Database {
 	}
 
 	inspect(): Inspection {
-		return { tokens: this.#config.tokens, newestToken: this.#newestToken, records: this.#records.size, refused: this.#refused };
+		return {
+			tokens: this.#config.tokens,
+			newestToken: this.#newestToken,
+			records: this.#records.size,
+			refused: this.#refused,
+		};
 	}
 }
 
@@ -126,7 +152,10 @@ export const databaseDefinition: ServiceDefinition = {
 		const database = new Database(ctx, config);
 		return {
 			boot: () => database.boot(),
-			on: { [openMessage]: (message: Message) => database.open(message), [writeMessage]: (message: Message) => database.write(message) },
+			on: {
+				[openMessage]: (message: Message) => database.open(message),
+				[writeMessage]: (message: Message) => database.write(message),
+			},
 			inspect: () => database.inspect(),
 		};
 	},

@@ -5,7 +5,12 @@ import { pairCluster, pairRegistry, runPair } from "../../../test/support/pair-r
 
 /** The servers that lose power when both start without the link between them. */
 function switchedOff(seed: number, fenceDelay: string): string {
-	const lab = { pair: { guard: "stonith" }, story: [[0, "cut s1 s2"]] as const, physics: { floorUs: 20_000 }, untilUs: 1_500_000 };
+	const lab = {
+		pair: { guard: "stonith" },
+		story: [[0, "cut s1 s2"]] as const,
+		physics: { floorUs: 20_000 },
+		untilUs: 1_500_000,
+	};
 	const cluster = pairCluster(lab);
 	const delayed = pairCluster({ ...lab, pair: { ...lab.pair, fenceDelay } });
 	const nodes = { ...cluster.nodes, s2: delayed.nodes.s2 as (typeof cluster.nodes)[string] };
@@ -28,7 +33,8 @@ test("a heartbeat during the fencing delay saves the other server", () => {
 		[1_000_000, "cut s1 s2"],
 		[1_600_000, "heal all"],
 	] as const;
-	const crashes = (fenceDelay: string): number => runPair({ pair: { guard: "stonith", fenceDelay }, story, untilUs: 2_500_000 }).list.of("nodeCrashed").length;
+	const crashes = (fenceDelay: string): number =>
+		runPair({ pair: { guard: "stonith", fenceDelay }, story, untilUs: 2_500_000 }).list.of("nodeCrashed").length;
 	expect([crashes("0us"), crashes("500ms")]).toEqual([1, 0]);
 });
 

@@ -4,7 +4,15 @@
  */
 import type { NodeContext, Task } from "../../core/node-api.ts";
 import type { PairConfig } from "./config.ts";
-import { leaseMessage, offMessage, powerService, renewMessage, type VoteAnswer, voteMessage, witnessService } from "./contract.ts";
+import {
+	leaseMessage,
+	offMessage,
+	powerService,
+	renewMessage,
+	type VoteAnswer,
+	voteMessage,
+	witnessService,
+} from "./contract.ts";
 import type { Voter } from "./votes.ts";
 
 export interface Guard {
@@ -61,8 +69,8 @@ function theNode(ctx: NodeContext, service: string): string {
 }
 
 /**
- * The power of the other server is switched off first, so that it sends no more writes. Its last writes can be in transit,
- * so the guard waits `drain`, which is longer than they usually take.
+ * The power of the other server is switched off first, so that it sends no more writes. Its last writes can be in
+ * transit, so the guard waits `drain`, which is longer than they usually take.
  */
 class StonithGuard implements Guard {
 	readonly #options: GuardOptions;
@@ -178,7 +186,8 @@ class QuorumGuard implements Guard {
 			yield* question;
 			if (--open === 0 || isEnough()) done.fire();
 		};
-		for (const other of this.#others) ctx.spawn(ask(this.#ask(other, voteMessage, term), () => 1 + this.#granted.size >= this.#needed));
+		for (const other of this.#others)
+			ctx.spawn(ask(this.#ask(other, voteMessage, term), () => 1 + this.#granted.size >= this.#needed));
 		return done.wait();
 	}
 

@@ -35,7 +35,9 @@ class NoLostOrder implements InvariantFold {
 	onNodeEvent({ node, kind }: NodeEvent): string | null {
 		if (kind !== "wiped" || node !== this.#database) return null;
 		this.#records.clear();
-		return this.#acknowledged.size === 0 ? null : `the disk of ${node} was wiped, with ${formatCount(this.#acknowledged.size, "acknowledged order")}`;
+		return this.#acknowledged.size === 0
+			? null
+			: `the disk of ${node} was wiped, with ${formatCount(this.#acknowledged.size, "acknowledged order")}`;
 	}
 
 	onFact(fact: Fact): string | null {
@@ -56,7 +58,8 @@ class NoLostOrder implements InvariantFold {
 		const told = this.#acknowledged.get(record);
 		const there = this.#records.get(record);
 		if (told === undefined || there?.order === told.key) return null;
-		if (there === undefined) return `${record} with ${told.key} was acknowledged by ${told.by} but is not in the database`;
+		if (there === undefined)
+			return `${record} with ${told.key} was acknowledged by ${told.by} but is not in the database`;
 		return `${record}: ${there.by} overwrote ${told.key}, acknowledged by ${told.by}, with ${there.order}`;
 	}
 
@@ -90,7 +93,8 @@ class OneLeader implements InvariantFold {
 export const pairInvariants: readonly Invariant[] = [
 	{
 		name: "pair.oneWriter",
-		shows: "Each token has one writer, and after a write with a newer token no older one is accepted (Burrows 2006, 2.4).",
+		shows:
+			"Each token has one writer, and after a write with a newer token no older one is accepted (Burrows 2006, 2.4).",
 		facts: [recordWritten],
 		start: () => new OneWriter(),
 	},

@@ -64,7 +64,9 @@ describe("without the link between the servers", () => {
 describe("the power switch", () => {
 	test("switches off the other server: its node crashes and stays down", () => {
 		const result = runPair({ pair: { guard: "stonith" }, story: cutCable });
-		expect(result.list.of("nodeCrashed").map(({ node, body }) => `${node}: ${body}`)).toEqual(["s1: Error: power cut by b1"]);
+		expect(result.list.of("nodeCrashed").map(({ node, body }) => `${node}: ${body}`)).toEqual([
+			"s1: Error: power cut by b1",
+		]);
 		expect(result.facts(roleChanged, "s1").at(-1)?.atUs).toBeLessThan(cutUs);
 		expect(activeAt(result, 6_000_000)).toContain("s2");
 	});
@@ -82,11 +84,21 @@ describe("the power switch", () => {
 			[resumeUs, "resume s1"],
 		];
 		for (const seed of seeds) {
-			const result = runPair({ seed, pair: { guard: "stonith" }, database: { tokens: "ignored" }, customer: { think: "5ms" }, story });
+			const result = runPair({
+				seed,
+				pair: { guard: "stonith" },
+				database: { tokens: "ignored" },
+				customer: { think: "5ms" },
+				story,
+			});
 			hold(result);
 			expect(activeAt(result, resumeUs - 1)).toContain("s2");
 			expect(result.list.of("nodeCrashed").map(({ node, atUs }) => [node, atUs])).toEqual([["s1", resumeUs]]);
-			expect(result.list.of("messageSent", "s1").filter(({ atUs, fields }) => atUs >= resumeUs && fields.name === "pair.write")).toEqual([]);
+			expect(
+				result.list
+					.of("messageSent", "s1")
+					.filter(({ atUs, fields }) => atUs >= resumeUs && fields.name === "pair.write"),
+			).toEqual([]);
 			expect(result.acknowledged(2_500_000)).toBeGreaterThan(30);
 		}
 	});
@@ -94,7 +106,9 @@ describe("the power switch", () => {
 	test("does not confirm if the BMC does not answer: no server takes over, unless this counts as off", () => {
 		const story: [number, string][] = [[cutUs, "crash s1 b1"]];
 		expect(activeAt(runPair({ pair: { guard: "stonith" }, story }), 6_000_000)).not.toContain("s2");
-		expect(activeAt(runPair({ pair: { guard: "stonith" }, power: { noAnswer: "off" }, story }), 6_000_000)).toContain("s2");
+		expect(activeAt(runPair({ pair: { guard: "stonith" }, power: { noAnswer: "off" }, story }), 6_000_000)).toContain(
+			"s2",
+		);
 	});
 
 	test("protects the data without a link to the BMC only if a missing answer does not count as off", () => {
@@ -123,7 +137,12 @@ describe("the lease", () => {
 	test("ends for its holder earlier than for the witness, if the drift is less than the margin (Leases 2)", () => {
 		for (const seed of seeds) {
 			// 10 % of 400 ms is less than 50 ms; 40 % is more.
-			const lab = { seed, pair: { guard: "lease", timeout: "100ms" }, database: { tokens: "ignored" }, customer: { think: "5ms" } };
+			const lab = {
+				seed,
+				pair: { guard: "lease", timeout: "100ms" },
+				database: { tokens: "ignored" },
+				customer: { think: "5ms" },
+			};
 			hold(runPair({ ...lab, story: [[100_000, "drift s1 -100000ppm"], ...cut] }));
 			expect(runPair({ ...lab, story: [[100_000, "drift s1 -500000ppm"], ...cut] }).violations).not.toEqual([]);
 			hold(runPair({ ...lab, story: [[100_000, "drift s1 -500000ppm"], ...cut], database: { tokens: "checked" } }));
@@ -133,7 +152,12 @@ describe("the lease", () => {
 	test("without a margin the holder still writes when the next lease begins", () => {
 		const drift: [number, string] = [100_000, "drift s1 -100000ppm"];
 		const broken = seeds.filter((seed) => {
-			const lab = { seed, pair: { guard: "lease", margin: "0us", timeout: "150ms" }, database: { tokens: "ignored" }, customer: { think: "2ms" } };
+			const lab = {
+				seed,
+				pair: { guard: "lease", margin: "0us", timeout: "150ms" },
+				database: { tokens: "ignored" },
+				customer: { think: "2ms" },
+			};
 			return runPair({ ...lab, story: [drift, ...cut] }).violations.length > 0;
 		});
 		expect(broken.length).toBeGreaterThan(0);
@@ -147,7 +171,13 @@ describe("the lease", () => {
 			[cutUs, "crash w"],
 			[cutUs + 1_000, "restart w"],
 		];
-		const lab = { pair: { guard: "lease", timeout: "100ms" }, witness: { lease: "2s" }, database: { tokens: "ignored" }, customer: { think: "5ms" }, story };
+		const lab = {
+			pair: { guard: "lease", timeout: "100ms" },
+			witness: { lease: "2s" },
+			database: { tokens: "ignored" },
+			customer: { think: "5ms" },
+			story,
+		};
 		for (const seed of seeds) {
 			hold(runPair({ ...lab, seed }));
 			expect(runPair({ ...lab, seed, witness: { lease: "2s", mistake: "forgets" } }).violations).not.toEqual([]);
@@ -158,7 +188,11 @@ describe("the lease", () => {
 describe("votes", () => {
 	test("with any one of three voters down, orders are accepted", () => {
 		for (const victim of ["s1", "s2", "w"]) {
-			const result = runPair({ pair: { guard: "quorum" }, database: { tokens: "ignored" }, story: [[cutUs, `crash ${victim}`]] });
+			const result = runPair({
+				pair: { guard: "quorum" },
+				database: { tokens: "ignored" },
+				story: [[cutUs, `crash ${victim}`]],
+			});
 			hold(result);
 			expect(result.acknowledged(4_000_000)).toBeGreaterThan(30);
 		}
@@ -168,7 +202,10 @@ describe("votes", () => {
 		for (const seed of seeds) {
 			const result = runPair({ seed, pair: { guard: "quorum" }, database: { tokens: "ignored" }, story: cutCable });
 			hold(result);
-			expect([activeAt(result, healUs), result.facts(roleChanged).filter(({ body }) => body.role === "active").length]).toEqual([["s1"], 1]);
+			expect([
+				activeAt(result, healUs),
+				result.facts(roleChanged).filter(({ body }) => body.role === "active").length,
+			]).toEqual([["s1"], 1]);
 		}
 	});
 
@@ -201,7 +238,10 @@ describe("votes", () => {
 
 	test("one vote is not enough (thesis 3.4)", () => {
 		for (const seed of seeds) {
-			expect(runPair({ seed, story: cutCable, pair: { guard: "quorum", votes: 1 }, database: { tokens: "ignored" } }).violations).not.toEqual([]);
+			expect(
+				runPair({ seed, story: cutCable, pair: { guard: "quorum", votes: 1 }, database: { tokens: "ignored" } })
+					.violations,
+			).not.toEqual([]);
 		}
 	});
 
@@ -220,7 +260,10 @@ describe("votes", () => {
 
 describe("the database", () => {
 	test("loses no acknowledged record in crashes that tear unsynced writes", () => {
-		const story = Array.from({ length: 6 }, (_, index): [number, string] => [1_000_000 + index * 317_000, index % 2 === 0 ? "crash db" : "restart db"]);
+		const story = Array.from({ length: 6 }, (_, index): [number, string] => [
+			1_000_000 + index * 317_000,
+			index % 2 === 0 ? "crash db" : "restart db",
+		]);
 		for (const seed of seeds) {
 			const result = runPair({ seed, story, disk: { tornRatio: 1 } });
 			hold(result);

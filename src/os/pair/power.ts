@@ -1,21 +1,29 @@
 /**
  * STONITH ("shoot the other node in the head"). A power switch, which is a separate node, switches off a server at the
- * request of the other one, and confirms it afterwards. Each server has a BMC (baseboard management controller): a small
- * node with its own processor and link that controls the server's power, even if the server hangs or is paused. The BMC
- * opens a relay, which takes a moment, and then answers.
+ * request of the other one, and confirms it afterwards. Each server has a BMC (baseboard management controller): a
+ * small node with its own processor and link that controls the server's power, even if the server hangs or is paused.
+ * The BMC opens a relay, which takes a moment, and then answers.
  *
- * The service `power-supply` on the server receives the signal, and the whole node crashes at once. A paused node crashes at
- * the time when it would resume, before it computes anything.
+ * The service `power-supply` on the server receives the signal, and the whole node crashes at once. A paused node
+ * crashes at the time when it would resume, before it computes anything.
  *
  * If a BMC does not answer, it can have no power itself, or be unreachable. `noAnswer` says how the switch treats this:
- * `unknown`: no server takes over; `off`: the server counts as off, which is correct only if the link to the BMC cannot be
- * cut.
+ * `unknown`: no server takes over; `off`: the server counts as off, which is correct only if the link to the BMC cannot
+ * be cut.
  */
 import type { Message, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import { powerCutError, powerCutPattern } from "../../shared/events/power-cut.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { readSettings } from "../common/config/read-settings.ts";
-import { bmcService, cutPowerMessage, offMessage, powerBodies, powerOffMessage, powerService, powerSupplyService } from "./contract.ts";
+import {
+	bmcService,
+	cutPowerMessage,
+	offMessage,
+	powerBodies,
+	powerOffMessage,
+	powerService,
+	powerSupplyService,
+} from "./contract.ts";
 
 const relayTimer = "bmc.relay";
 /** The signal is repeated, because a link of the simulated network can lose a message. */
@@ -107,7 +115,11 @@ const switchSettings = [
 		key: "noAnswer",
 		label: "Without an answer",
 		help: "How it treats a BMC that does not answer.",
-		type: { kind: "choice", choices: ["unknown", "off"], labels: { unknown: "no server takes over", off: "the server counts as switched off" } },
+		type: {
+			kind: "choice",
+			choices: ["unknown", "off"],
+			labels: { unknown: "no server takes over", off: "the server counts as switched off" },
+		},
 		default: "unknown",
 		isBasic: true,
 	},

@@ -1,7 +1,7 @@
 /**
  * One of two servers: one is active, the other is on standby. They send each other heartbeats over a direct link. If
- * heartbeats are missing, the standby takes over, provided that its guard allows it. The active server numbers the orders of
- * customers and writes them to the database. It stores the number of the next order in memory.
+ * heartbeats are missing, the standby takes over, provided that its guard allows it. The active server numbers the
+ * orders of customers and writes them to the database. It stores the number of the next order in memory.
  */
 import type { Inspection, Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import { type PairConfig, pairSettings, readPairConfig } from "./config.ts";
@@ -59,7 +59,8 @@ class Server {
 		const servers = ctx.nodes.filter(({ services }) => services.includes(pairService)).map(({ name }) => name);
 		const [peer] = servers.filter((name) => name !== ctx.self.name);
 		const database = ctx.peers.find(({ services }) => services.includes(databaseService));
-		if (servers.length !== 2 || peer === undefined || database === undefined) throw new Error("a pair needs two servers and one database");
+		if (servers.length !== 2 || peer === undefined || database === undefined)
+			throw new Error("a pair needs two servers and one database");
 		this.#peer = peer;
 		this.#isFirst = servers[0] === ctx.self.name;
 		this.#database = database.name;
@@ -97,7 +98,8 @@ class Server {
 		const heartbeat = message.from === this.#peer && message.copy === 0 ? readHeartbeat(message.body) : null;
 		if (heartbeat === null) return undefined;
 		if (this.#role === "active") {
-			if (heartbeat.role === "active" && heartbeat.token > this.#token) this.#stepDown("the other server is active with a newer token");
+			if (heartbeat.role === "active" && heartbeat.token > this.#token)
+				this.#stepDown("the other server is active with a newer token");
 			return undefined;
 		}
 		if (this.#role === "taking-over") return undefined;
@@ -127,7 +129,9 @@ class Server {
 	*#open(reason: { readonly isPeerSilent: boolean }): Task<boolean> {
 		const term = yield* this.#guard.acquire(reason);
 		if (term === null) return false;
-		const answer = yield* this.#ctx.call<OpenAnswer>(this.#database, openMessage, term, { timeoutUs: this.#config.timeoutUs });
+		const answer = yield* this.#ctx.call<OpenAnswer>(this.#database, openMessage, term, {
+			timeoutUs: this.#config.timeoutUs,
+		});
 		if (!answer.ok || answer.body.kind !== "opened" || !this.#guard.holds()) return false;
 		this.#role = "active";
 		this.#token = answer.body.token;
@@ -167,7 +171,9 @@ class Server {
 		const request: WriteRequest = { token: this.#token, number: this.#nextNumber++, order };
 		// The server may lose its permission while it works.
 		yield* this.#ctx.compute(this.#config.workUs);
-		const answer = yield* this.#ctx.call<WriteAnswer>(this.#database, writeMessage, request, { timeoutUs: this.#config.timeoutUs });
+		const answer = yield* this.#ctx.call<WriteAnswer>(this.#database, writeMessage, request, {
+			timeoutUs: this.#config.timeoutUs,
+		});
 		if (!answer.ok) return { kind: "unknown" };
 		if (answer.body.kind === "written") {
 			this.#tally.served++;
@@ -179,7 +185,14 @@ class Server {
 	}
 
 	inspect(): Inspection {
-		return { guard: this.#config.guard, role: this.#role, token: this.#token, nextOrder: this.#nextNumber, ...this.#tally, vote: this.voter.inspect() };
+		return {
+			guard: this.#config.guard,
+			role: this.#role,
+			token: this.#token,
+			nextOrder: this.#nextNumber,
+			...this.#tally,
+			vote: this.voter.inspect(),
+		};
 	}
 }
 

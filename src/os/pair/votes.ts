@@ -1,10 +1,10 @@
 /**
- * A voter. It votes once per term, and not while it receives messages from a leader. Output commit delays its answer until
- * the vote is synced. A voter whose disk was wiped may have voted in any term that the others know, so it votes only in
- * later ones.
+ * A voter. It votes once per term, and not while it receives messages from a leader. Output commit delays its answer
+ * until the vote is synced. A voter whose disk was wiped may have voted in any term that the others know, so it votes
+ * only in later ones.
  *
- * @source Raft thesis (Ongaro 2014), 3.4 (one vote per term, for the first candidate), 3.8 (persisted before the answer),
- * 4.2.3 (no vote against an available leader)
+ * @source Raft thesis (Ongaro 2014), 3.4 (one vote per term, for the first candidate), 3.8 (persisted before the
+ * answer), 4.2.3 (no vote against an available leader)
  */
 import type { Message, NodeContext, Task } from "../../core/node-api.ts";
 import { Forgotten } from "../common/journal/forgotten.ts";
@@ -66,8 +66,12 @@ export class Voter {
 
 	/** The newest term that any other voter knows. A server that was elected with the lost vote is one of them. */
 	*#newestTerm(): Task<number | null> {
-		const others = this.#ctx.peers.filter(({ services }) => services.includes(pairService) || services.includes(witnessService));
-		const calls = others.map(({ name }) => this.#ctx.call<number | null>(name, termMessage, null, { timeoutUs: findOutUs }));
+		const others = this.#ctx.peers.filter(
+			({ services }) => services.includes(pairService) || services.includes(witnessService),
+		);
+		const calls = others.map(({ name }) =>
+			this.#ctx.call<number | null>(name, termMessage, null, { timeoutUs: findOutUs }),
+		);
 		let newest: number | null = 0;
 		for (const call of calls) {
 			const answer = yield* call;

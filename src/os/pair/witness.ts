@@ -1,6 +1,6 @@
 /**
- * The third node. It accepts no orders and stores no data. It has one vote and can grant a lease. Both survive its crashes:
- * a vote is on its drive, and after a restart it grants no lease until the last one must have ended.
+ * The third node. It accepts no orders and stores no data. It has one vote and can grant a lease. Both survive its
+ * crashes: a vote is on its drive, and after a restart it grants no lease until the last one must have ended.
  *
  * @source Gray and Cheriton, Leases (SOSP 1989), section 2: after a crash the longest lease is waited out
  */

@@ -22,7 +22,14 @@ export const pingSettings = [
 		type: { kind: "nodes" },
 		defaultText: "none",
 	},
-	{ key: "peers", label: "Peers", help: "A list of the names of nodes to ping.", type: { kind: "nodes" }, defaultText: "none", isBasic: true },
+	{
+		key: "peers",
+		label: "Peers",
+		help: "A list of the names of nodes to ping.",
+		type: { kind: "nodes" },
+		defaultText: "none",
+		isBasic: true,
+	},
 	{
 		key: "period",
 		label: "Ping every",

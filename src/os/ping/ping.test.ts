@@ -8,21 +8,37 @@ import type { LinkModel } from "../../shared/plan/plan.ts";
 import { registry } from "../registry.ts";
 import { readPingConfig } from "./config.ts";
 
-function runPing(config: PlainValue, options: { readonly physics?: Partial<LinkModel>; readonly story?: [number, string][] } = {}) {
-	const nodes = { a: { services: [{ service: "ping", config }] }, b: { services: ["echo"] }, c: { services: ["ping"] } };
-	const plan = tinyPlan({ nodes, untilUs: 1_000_000, physics: { floorUs: 3_000, ...options.physics }, story: options.story ?? [] }, registry);
+function runPing(
+	config: PlainValue,
+	options: { readonly physics?: Partial<LinkModel>; readonly story?: [number, string][] } = {},
+) {
+	const nodes = {
+		a: { services: [{ service: "ping", config }] },
+		b: { services: ["echo"] },
+		c: { services: ["ping"] },
+	};
+	const plan = tinyPlan(
+		{ nodes, untilUs: 1_000_000, physics: { floorUs: 3_000, ...options.physics }, story: options.story ?? [] },
+		registry,
+	);
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
 	const list = new EventList(plan);
 	kernel.log.observe(list);
 	kernel.advance({ untilUs: plan.untilUs });
-	return { list, spans: list.of("spanFinished", "a"), state: kernel.inspect(0)?.ping as { readonly [peer: string]: unknown } };
+	return {
+		list,
+		spans: list.of("spanFinished", "a"),
+		state: kernel.inspect(0)?.ping as { readonly [peer: string]: unknown },
+	};
 }
 
 test("a round trip takes twice the latency of the link, and has one span and one measure", () => {
 	const { list, spans, state } = runPing({ peer: "b", period: "100ms", timeout: "50ms" });
 	expect(spans).toHaveLength(10);
 	for (const { body, fields } of spans) expect([fields.status, body]).toEqual(["ok", { peer: "b", rttUs: 6_000 }]);
-	expect(list.of("measured", "a").map(({ fields }) => [fields.name, fields.value])).toEqual(spans.map(() => ["ping.rttUs", 6_000]));
+	expect(list.of("measured", "a").map(({ fields }) => [fields.name, fields.value])).toEqual(
+		spans.map(() => ["ping.rttUs", 6_000]),
+	);
 	expect(state).toEqual({ b: { sent: 10, answered: 10, lost: 0, rttUsLast: 6_000, rttUsMin: 6_000, rttUsMax: 6_000 } });
 });
 
@@ -53,5 +69,7 @@ test.each([
 });
 
 test("an unknown peer is refused at the start", () => {
-	expect(runPing({ peer: "z" }).list.of("nodeCrashed", "a")[0]?.body).toContain('ping: peer "z" is no other node of this lab');
+	expect(runPing({ peer: "z" }).list.of("nodeCrashed", "a")[0]?.body).toContain(
+		'ping: peer "z" is no other node of this lab',
+	);
 });

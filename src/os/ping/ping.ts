@@ -1,6 +1,6 @@
 /**
- * Measures round trips: a node sends a message to other nodes at regular intervals and measures, with its own clock, how
- * long the answer takes. `echo` only answers.
+ * Measures round trips: a node sends a message to other nodes at regular intervals and measures, with its own clock,
+ * how long the answer takes. `echo` only answers.
  *
  * Must not know: what is between the nodes. A lost message and a crashed node look the same.
  */
@@ -36,9 +36,15 @@ class Pinger {
 		this.#ctx = ctx;
 		this.#config = config;
 		for (const peer of config.peers) {
-			if (!ctx.peers.some(({ name }) => name === peer)) throw new Error(`ping: peer ${JSON.stringify(peer)} is no other node of this lab`);
+			if (!ctx.peers.some(({ name }) => name === peer))
+				throw new Error(`ping: peer ${JSON.stringify(peer)} is no other node of this lab`);
 		}
-		this.#tallies = new Map(config.peers.map((peer) => [peer, { sent: 0, answered: 0, lost: 0, rttUsLast: null, rttUsMin: null, rttUsMax: null }]));
+		this.#tallies = new Map(
+			config.peers.map((peer) => [
+				peer,
+				{ sent: 0, answered: 0, lost: 0, rttUsLast: null, rttUsMin: null, rttUsMax: null },
+			]),
+		);
 	}
 
 	boot(): void {

@@ -1,35 +1,55 @@
 /**
- * Stands in for a real process by playing back its recorded output (src/main/processes records it). It never starts one.
+ * Stands in for a real process by playing back its recorded output (src/main/processes records it). It never starts
+ * one.
  *
- * Output is played only while the node receives exactly what the process received. In a branch, nobody knows what the process would have
- * done with other input, so the node stops and says so.
+ * Output is played only while the node receives exactly what the process received. In a branch, nobody knows what the
+ * process would have done with other input, so the node stops and says so.
  */
 import type { Message, NodeContext, PlainValue, Service, ServiceDefinition } from "../../core/node-api.ts";
 import { playbackStopPattern, playbackStopText } from "../../shared/events/playback-stop.ts";
 import { isConfigMap } from "../../shared/lab/settings.ts";
 import { programMessageName } from "../../shared/program/message.ts";
-import { applyOutputs, hashInput, outputTimerName, type ProcessBoot, type ProcessConfig, type ProcessMessage, processService } from "./recording.ts";
+import {
+	applyOutputs,
+	hashInput,
+	outputTimerName,
+	type ProcessBoot,
+	type ProcessConfig,
+	type ProcessMessage,
+	processService,
+} from "./recording.ts";
 
 const isList = (value: unknown): value is readonly unknown[] => Array.isArray(value);
 const isText = (value: unknown): boolean => typeof value === "string";
 
 function isOutput(value: unknown): boolean {
 	if (!isList(value) || !isText(value[1])) return false;
-	return value[0] === "send" ? isList(value[2]) && value[2].length >= 2 && value[2].every(isText) : value[0] === "log" || value[0] === "fail";
+	return value[0] === "send"
+		? isList(value[2]) && value[2].length >= 2 && value[2].every(isText)
+		: value[0] === "log" || value[0] === "fail";
 }
 
 function isBatch(value: unknown): boolean {
-	return isList(value) && Number.isSafeInteger(value[0]) && Number.isSafeInteger(value[1]) && isList(value[2]) && value[2].every(isOutput);
+	return (
+		isList(value) &&
+		Number.isSafeInteger(value[0]) &&
+		Number.isSafeInteger(value[1]) &&
+		isList(value[2]) &&
+		value[2].every(isOutput)
+	);
 }
 
 function isBoot(value: unknown): value is ProcessBoot {
 	const { incarnation, batches, endLocalUs } = (value ?? {}) as Partial<ProcessBoot>;
-	return Number.isSafeInteger(incarnation) && isList(batches) && batches.every(isBatch) && Number.isSafeInteger(endLocalUs);
+	return (
+		Number.isSafeInteger(incarnation) && isList(batches) && batches.every(isBatch) && Number.isSafeInteger(endLocalUs)
+	);
 }
 
 function readConfig(given: PlainValue): ProcessConfig {
 	const { boots = [], ...others }: { readonly [key: string]: unknown } = isConfigMap(given) ? given : {};
-	if (!isList(boots) || !boots.every(isBoot) || Object.keys(others).length > 0) throw new Error("process: only quorate test --bin can configure this service");
+	if (!isList(boots) || !boots.every(isBoot) || Object.keys(others).length > 0)
+		throw new Error("process: only quorate test --bin can configure this service");
 	return { boots };
 }
 
@@ -39,7 +59,8 @@ function playBack(ctx: NodeContext, { batches, endLocalUs }: ProcessBoot): Servi
 	const waitForNext = (): void => alarm.set((batches[played]?.[0] ?? endLocalUs) - ctx.monoUs());
 	const alarm = ctx.alarm(outputTimerName, () => {
 		const [, recordedHash, outputs] = batches[played++] ?? ctx.crash(playbackStopText("The recording ends here."));
-		if (recordedHash !== inputHash) ctx.crash(playbackStopText("The recording does not apply, because the node received other messages."));
+		if (recordedHash !== inputHash)
+			ctx.crash(playbackStopText("The recording does not apply, because the node received other messages."));
 		applyOutputs(ctx, outputs);
 		waitForNext();
 	});

@@ -1,4 +1,7 @@
-/** What a real process did in a run, as the config of its node. Property names and positions are part of the session format. Pure. */
+/**
+ * What a real process did in a run, as the config of its node. Property names and positions are part of the session
+ * format. Pure.
+ */
 import type { Message, NodeContext } from "../../core/node-api.ts";
 import { programMessageName } from "../../shared/program/message.ts";
 
@@ -14,7 +17,9 @@ export type ProcessOutput =
 	/** The process broke the protocol or a limit, or exited. */
 	| readonly [kind: "fail", text: string];
 
-/** The output that the node passed on at one time of its monotonic clock, and the hash of what it had received by then. */
+/**
+ * The output that the node passed on at one time of its monotonic clock, and the hash of what it had received by then.
+ */
 export type OutputBatch = readonly [localUs: number, inputHash: number, outputs: readonly ProcessOutput[]];
 
 export interface ProcessBoot {
@@ -30,7 +35,11 @@ export interface ProcessConfig {
 }
 
 /** Folds a delivery into the hash of a node's input. @source 32-bit FNV-1a, over UTF-16 code units */
-export function hashInput(hash: number, localUs: number, { from, body }: Pick<Message<ProcessMessage>, "from" | "body">): number {
+export function hashInput(
+	hash: number,
+	localUs: number,
+	{ from, body }: Pick<Message<ProcessMessage>, "from" | "body">,
+): number {
 	const text = `${localUs} ${from} ${body[1]} ${body[2] ?? ""}`;
 	let result = hash;
 	for (let index = 0; index < text.length; index++) result = Math.imul(result ^ text.charCodeAt(index), 16_777_619);

@@ -1,4 +1,7 @@
-/** Maps the messages, calls and replies of the students' API to Maelstrom bodies. Runs outside the sandbox, where it is much cheaper. */
+/**
+ * Maps the messages, calls and replies of the students' API to Maelstrom bodies. Runs outside the sandbox, where it is
+ * much cheaper.
+ */
 import type { NodeContext, Timer } from "../../core/node-api.ts";
 import { type Backlog, itemBytes } from "./backlog.ts";
 import type { Cause } from "./failure.ts";
@@ -38,20 +41,36 @@ export class ApiMessages {
 		const body = { ...{ type }, ...fields, ...{ type } };
 		if (effect[0] === "send") this.#guest.send(to, body);
 		else if (effect[0] === "reply") this.#guest.send(to, Object.assign(body, { in_reply_to: effect[4] }));
-		else this.#guest.send(to, Object.assign(body, { msg_id: this.#openCall(to, { guestId: effect[4], timeoutUs: effect[5] }) }));
+		else
+			this.#guest.send(
+				to,
+				Object.assign(body, { msg_id: this.#openCall(to, { guestId: effect[4], timeoutUs: effect[5] }) }),
+			);
 	}
 
 	receive({ from, body, cause }: Incoming): void {
 		const { type, msg_id: messageId, in_reply_to: inReplyTo, ...fields } = body;
 		if (inReplyTo === undefined || inReplyTo === null) {
-			this.#guest.step(["message", from, typeof type === "string" ? type : "", Number.isSafeInteger(messageId) ? (messageId as number) : null, fields], cause);
+			this.#guest.step(
+				[
+					"message",
+					from,
+					typeof type === "string" ? type : "",
+					Number.isSafeInteger(messageId) ? (messageId as number) : null,
+					fields,
+				],
+				cause,
+			);
 			return;
 		}
 		const call = this.#calls.get(inReplyTo);
 		if (call?.to !== from) return; // a late or duplicate reply
 		this.#closeCall(inReplyTo);
 		call.timeout.cancel();
-		const result = type === "error" ? { ok: false, error: "refused", code: fields.code ?? crashCode, text: fields.text ?? "" } : { ok: true, body: fields };
+		const result =
+			type === "error"
+				? { ok: false, error: "refused", code: fields.code ?? crashCode, text: fields.text ?? "" }
+				: { ok: true, body: fields };
 		this.#guest.step(["result", call.guestId, result], call.cause);
 	}
 

@@ -1,6 +1,6 @@
 /**
- * Limits the memory that a program makes its host retain outside the sandbox. Sizes are fixed estimates, not measurements, so a program
- * stops at the same event under every executor, and long before a thread's heap is full.
+ * Limits the memory that a program makes its host retain outside the sandbox. Sizes are fixed estimates, not
+ * measurements, so a program stops at the same event under every executor, and long before a thread's heap is full.
  */
 import type { NodeContext } from "../../core/node-api.ts";
 import type { GuestPort } from "./guest-port.ts";
@@ -34,7 +34,10 @@ export class Backlog {
 
 	constructor(ctx: Pick<NodeContext, "nodes">, guest: Pick<GuestPort, "fail">) {
 		this.#guest = guest;
-		this.#bytesMax = Math.min(nodeBytesMax, labBytesMax / ctx.nodes.filter(({ program }) => program !== undefined).length);
+		this.#bytesMax = Math.min(
+			nodeBytesMax,
+			labBytesMax / ctx.nodes.filter(({ program }) => program !== undefined).length,
+		);
 	}
 
 	/** Past the limit, stops the node with an error that names the largest part of the backlog. */

@@ -1,13 +1,20 @@
-/** Parses the runtime's effects. A program shares its built-ins with the runtime and can make it say anything, so nothing is trusted. */
+/**
+ * Parses the runtime's effects. A program shares its built-ins with the runtime and can make it say anything, so
+ * nothing is trusted.
+ */
 import { delayUsMax, type Effect, jsonDepthMax } from "./protocol.ts";
 
 type Check = (value: unknown) => boolean;
 
-export const isJsonObject = (value: unknown): value is { [field: string]: unknown } => typeof value === "object" && value !== null && !Array.isArray(value);
+export const isJsonObject = (value: unknown): value is { [field: string]: unknown } =>
+	typeof value === "object" && value !== null && !Array.isArray(value);
 
 export function isNestedDeeperThan(value: unknown, depth: number): boolean {
 	if (typeof value !== "object" || value === null) return false;
-	return depth === 0 || (Array.isArray(value) ? value : Object.values(value)).some((item) => isNestedDeeperThan(item, depth - 1));
+	return (
+		depth === 0 ||
+		(Array.isArray(value) ? value : Object.values(value)).some((item) => isNestedDeeperThan(item, depth - 1))
+	);
 }
 
 /** Returns undefined if the text is not JSON. */
@@ -52,11 +59,18 @@ const checksByKind = new Map<unknown, readonly Check[]>(
 	} satisfies Record<Effect[0], readonly Check[]>),
 );
 
-const damagedRuntime: Effect = ["failed", "the program changed a built-in object that Quorate needs, such as Object.prototype or Array.prototype", "", "", ""];
+const damagedRuntime: Effect = [
+	"failed",
+	"the program changed a built-in object that Quorate needs, such as Object.prototype or Array.prototype",
+	"",
+	"",
+	"",
+];
 
 /** A text that is no effect becomes a failure. */
 export function parseEffect(json: string): Effect {
 	const effect = tryParseJson(json);
-	const isValid = Array.isArray(effect) && checksByKind.get(effect[0])?.every((check, index) => check(effect[index + 1])) === true;
+	const isValid =
+		Array.isArray(effect) && checksByKind.get(effect[0])?.every((check, index) => check(effect[index + 1])) === true;
 	return isValid ? (effect as unknown as Effect) : damagedRuntime;
 }

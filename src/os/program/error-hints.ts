@@ -5,6 +5,7 @@ export function errorHint(message: string, lineText: string): string {
 	// The engine reads a misplaced `await` as a name, and stumbles over what follows it.
 	if (/^SyntaxError: (expecting|Unexpected)/i.test(message) && /\bawait\b/.test(lineText))
 		return "await works only in an async function. Is the innermost function marked async?";
-	if (message === "TypeError: not a function") return "Check the spelling of each function that this line calls, and that its object has it.";
+	if (message === "TypeError: not a function")
+		return "Check the spelling of each function that this line calls, and that its object has it.";
 	return "";
 }

@@ -27,11 +27,14 @@ const bodyLengthMax = 200;
 const callersMax = 5;
 
 /**
- * Copies only the start of the body, which is all that an error quotes. Timers retain their cause outside the sandbox's limit, so whole
- * bodies, which a slice would retain too, could fill the heap of a node thread.
+ * Copies only the start of the body, which is all that an error quotes. Timers retain their cause outside the sandbox's
+ * limit, so whole bodies, which a slice would retain too, could fill the heap of a node thread.
  */
 export function messageCause(from: string, type: string, json: string): Cause {
-	return { message: { from, type, json: json.length <= bodyLengthMax ? json : [...json.slice(0, bodyLengthMax + 1)].join("") }, isTimer: false };
+	return {
+		message: { from, type, json: json.length <= bodyLengthMax ? json : [...json.slice(0, bodyLengthMax + 1)].join("") },
+		isTimer: false,
+	};
 }
 
 function describeCause({ message, isTimer, isResumed }: Cause): string {
@@ -49,14 +52,16 @@ function findOwnFrames(stack: string, { modules }: Program): SourceLine[] {
 		if (position === null) continue;
 		const place = frame.slice(0, position.index);
 		const module = modules.find(({ path }) => place.endsWith(`(${path}`) || place.trim() === `at ${path}`);
-		if (module !== undefined) frames.set(`${module.path}:${position[1]}`, { path: module.path, line: Number(position[1]) });
+		if (module !== undefined)
+			frames.set(`${module.path}:${position[1]}`, { path: module.path, line: Number(position[1]) });
 	}
 	return [...frames.values()];
 }
 
 export function describeFailure({ message, stack = "" }: Failure, program: Program, cause: Cause): string {
 	const [innermost, ...callers] = findOwnFrames(stack, program);
-	const lineText = innermost && program.modules.find(({ path }) => path === innermost.path)?.code.split("\n")[innermost.line - 1];
+	const lineText =
+		innermost && program.modules.find(({ path }) => path === innermost.path)?.code.split("\n")[innermost.line - 1];
 	const hint = errorHint(message, lineText ?? "");
 	return formatProgramError({
 		...(innermost ?? { path: program.entry, line: null }),

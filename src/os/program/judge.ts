@@ -5,7 +5,9 @@ import { programService } from "../../shared/program/program.ts";
 import { judgeFailedFact, judgePassedFact } from "./fact-names.ts";
 
 function judgesOf(cluster: Pick<ClusterView, "nodesWith">): readonly string[] {
-	return cluster.nodesWith(programService).flatMap(({ name, config }) => ((config as { readonly isJudge?: unknown } | null)?.isJudge === true ? [name] : []));
+	return cluster
+		.nodesWith(programService)
+		.flatMap(({ name, config }) => ((config as { readonly isJudge?: unknown } | null)?.isJudge === true ? [name] : []));
 }
 
 export const judgeInvariant: Invariant = {
@@ -23,7 +25,10 @@ export const judgeInvariant: Invariant = {
 				waiting.delete(fact.node);
 				return null;
 			},
-			end: () => (waiting.size === 0 ? null : `the run ended before the judge on ${[...waiting].join(" and ")} saw enough progress`),
+			end: () =>
+				waiting.size === 0
+					? null
+					: `the run ended before the judge on ${[...waiting].join(" and ")} saw enough progress`,
 			undecided: () => (judges.length === 0 ? "no program of this lab has judge: true" : null),
 		};
 	},

@@ -26,15 +26,23 @@ export class Outbox {
 
 	/** Returns the reason if the message is refused. */
 	send(to: string, body: MaelstromBody, src: string = this.#ctx.self.name): string | null {
-		if (!this.#addresses.has(to)) return `there is no node called ${JSON.stringify(to)}. The nodes are ${[...this.#addresses].join(", ")}`;
+		if (!this.#addresses.has(to))
+			return `there is no node called ${JSON.stringify(to)}. The nodes are ${[...this.#addresses].join(", ")}`;
 		const json = JSON.stringify(body);
 		this.#characterCount += json.length;
-		if (json.length > messageCharactersMax) return `a message has more than ${formatThousands(messageCharactersMax)} characters`;
-		if (++this.#messageCount > messagesMax) return `the node sent more than ${formatThousands(messagesMax)} messages. Do nodes answer each other without end?`;
-		if (this.#characterCount > charactersMax) return `the node sent more than ${formatThousands(charactersMax)} characters. Do its messages keep growing?`;
+		if (json.length > messageCharactersMax)
+			return `a message has more than ${formatThousands(messageCharactersMax)} characters`;
+		if (++this.#messageCount > messagesMax)
+			return `the node sent more than ${formatThousands(messagesMax)} messages. Do nodes answer each other without end?`;
+		if (this.#characterCount > charactersMax)
+			return `the node sent more than ${formatThousands(charactersMax)} characters. Do its messages keep growing?`;
 		const type = typeof body.type === "string" ? shorten(body.type, typeLengthMax) : "";
 		const message: ProgramMessage = [type, json];
-		this.#ctx.send(to, programMessageName, src === this.#ctx.self.name ? message : ([...message, src] satisfies ForwardedMessage));
+		this.#ctx.send(
+			to,
+			programMessageName,
+			src === this.#ctx.self.name ? message : ([...message, src] satisfies ForwardedMessage),
+		);
 		return null;
 	}
 }

@@ -12,8 +12,11 @@ const keyLengthMax = 1_000;
 
 function* read(drive: Drive, path: string): Task<DiskResult<unknown>> {
 	let result = yield* drive.get(path);
-	for (let attempt = 1; attempt < readAttemptsMax && !result.ok && result.error === "readError"; attempt++) result = yield* drive.get(path);
-	return !result.ok && (result.error === "notFound" || result.error === "corrupt") ? { ok: true, value: undefined } : result;
+	for (let attempt = 1; attempt < readAttemptsMax && !result.ok && result.error === "readError"; attempt++)
+		result = yield* drive.get(path);
+	return !result.ok && (result.error === "notFound" || result.error === "corrupt")
+		? { ok: true, value: undefined }
+		: result;
 }
 
 function* perform(ctx: NodeContext, drive: Drive, effect: DiskEffect): Task<DiskResult<unknown>> {
@@ -62,13 +65,16 @@ export class ProgramDisk {
 		const guest = this.#guest;
 		const { cause } = guest;
 		const [kind, id, key = "", json = ""] = effect;
-		const drive = this.#ctx.drives[0] ?? guest.fail({ message: "this node has no disk, because the lab gives it drives: 0" });
-		if (key !== shorten(key, keyLengthMax)) guest.fail({ message: `a key on the disk is a well-formed text of at most ${keyLengthMax} characters` });
+		const drive =
+			this.#ctx.drives[0] ?? guest.fail({ message: "this node has no disk, because the lab gives it drives: 0" });
+		if (key !== shorten(key, keyLengthMax))
+			guest.fail({ message: `a key on the disk is a well-formed text of at most ${keyLengthMax} characters` });
 		const pendingBytes = itemBytesWith(key) + itemBytesWith(json);
 		this.countKeys();
 		this.#backlog.add("diskOperations", pendingBytes);
 		const result = yield* perform(this.#ctx, drive, effect);
-		// Like the built-in services, stop the node when its disk is full or broken. This form of text does not count as a program error.
+		// Like the built-in services, stop the node when its disk is full or broken. This form of text does not count as a
+		// program error.
 		if (!result.ok) throw new Error(`program: disk.${kind} failed: ${result.error}`);
 		this.#backlog.remove("diskOperations", pendingBytes);
 		guest.cause = cause;

@@ -1,4 +1,7 @@
-/** A program's log. Lines past a limit are dropped instead of stopping the node, because many programs log every message. */
+/**
+ * A program's log. Lines past a limit are dropped instead of stopping the node, because many programs log every
+ * message.
+ */
 import type { NodeContext } from "../../core/node-api.ts";
 import { formatThousands } from "../../shared/units.ts";
 import { type LogLevel, logLineLengthMax, logLinesMax } from "./protocol.ts";
@@ -26,7 +29,9 @@ export class ProgramLog {
 	write(level: LogLevel, text: string): void {
 		if (++this.#lineCount > logLinesMax) return;
 		if (++this.#stepLineCount <= stepLinesMax) this.#ctx.log(shorten(text, logLineLengthMax), level);
-		else if (this.#stepLineCount === stepLinesMax + 1) this.#ctx.log(`The log keeps only the first ${stepLinesMax} lines of a step.`, "warn");
-		if (this.#lineCount === logLinesMax) this.#ctx.log(`The log keeps only the first ${formatThousands(logLinesMax)} lines after a node starts.`, "warn");
+		else if (this.#stepLineCount === stepLinesMax + 1)
+			this.#ctx.log(`The log keeps only the first ${stepLinesMax} lines of a step.`, "warn");
+		if (this.#lineCount === logLinesMax)
+			this.#ctx.log(`The log keeps only the first ${formatThousands(logLinesMax)} lines after a node starts.`, "warn");
 	}
 }

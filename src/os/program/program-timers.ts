@@ -33,7 +33,10 @@ export class ProgramTimers {
 			if (kind !== "every") this.#forget(id);
 			this.#guest.step(kind === "sleep" ? ["result", id] : ["timer", id], cause);
 		};
-		this.#timers.set(id, kind === "every" ? this.#ctx.every(delayUs, timerName, fire) : this.#ctx.after(delayUs, timerName, fire));
+		this.#timers.set(
+			id,
+			kind === "every" ? this.#ctx.every(delayUs, timerName, fire) : this.#ctx.after(delayUs, timerName, fire),
+		);
 	}
 
 	#forget(id: number): void {

@@ -1,4 +1,7 @@
-/** The service that runs a user's program in the sandbox. A lab names the program's file, and the compiler supplies this service's config. */
+/**
+ * The service that runs a user's program in the sandbox. A lab names the program's file, and the compiler supplies this
+ * service's config.
+ */
 import type { PlainValue, Service, ServiceDefinition } from "../../core/node-api.ts";
 import { isConfigMap } from "../../shared/lab/settings.ts";
 import { programMessageName } from "../../shared/program/message.ts";
@@ -9,7 +12,11 @@ import { judgeInvariant } from "./judge.ts";
 import { RunningProgram } from "./running-program.ts";
 
 function readProgramConfig(given: PlainValue): ProgramConfig {
-	const { entry, config = {}, isJudge = false } = isConfigMap(given) ? given : ({} as { readonly [key: string]: PlainValue });
+	const {
+		entry,
+		config = {},
+		isJudge = false,
+	} = isConfigMap(given) ? given : ({} as { readonly [key: string]: PlainValue });
 	if (typeof entry !== "string" || !isConfigMap(config) || typeof isJudge !== "boolean")
 		throw new Error("program: name the program's file as the service, such as service: ./lock.ts");
 	return { entry, config, isJudge };
@@ -27,6 +34,10 @@ export const programDefinition: ServiceDefinition = {
 	configure: readProgramConfig,
 	start(ctx, config: ProgramConfig): Service {
 		const program = new RunningProgram(ctx, config);
-		return { boot: () => program.boot(), on: { [programMessageName]: (message) => program.receive(message) }, inspect: () => program.inspect() };
+		return {
+			boot: () => program.boot(),
+			on: { [programMessageName]: (message) => program.receive(message) },
+			inspect: () => program.inspect(),
+		};
 	},
 };

@@ -1,4 +1,7 @@
-/** The JSON texts that pass between the service and its runtime inside the sandbox (`guest/`). Both sides import this file. */
+/**
+ * The JSON texts that pass between the service and its runtime inside the sandbox (`guest/`). Both sides import this
+ * file.
+ */
 
 export type JsonObject = { readonly [field: string]: unknown };
 
@@ -42,7 +45,9 @@ export type MessageEffect =
 	| readonly [kind: "call", to: string, type: string, body: JsonObject, id: number, timeoutUs: number]
 	| readonly [kind: "reply", to: string, type: string, body: JsonObject, inReplyTo: number];
 
-export type TimerEffect = readonly [kind: "after" | "every" | "sleep", id: number, delayUs: number] | readonly [kind: "cancel", id: number];
+export type TimerEffect =
+	| readonly [kind: "after" | "every" | "sleep", id: number, delayUs: number]
+	| readonly [kind: "cancel", id: number];
 
 export type Effect =
 	| MessageEffect

@@ -21,8 +21,10 @@ import { StdioMessages } from "./stdio-messages.ts";
 /** As in Maelstrom. */
 const initTimeoutUs = 10_000_000;
 const explanationLengthMax = 2_000;
-const noEntryPoint = "the program neither exports a default function nor reads stdin. Start it with: export default function (node) { ... }";
-const noInitReply = "the program did not answer init with init_ok within 10 seconds. Does each message on stdout end with a newline?";
+const noEntryPoint =
+	"the program neither exports a default function nor reads stdin. Start it with: export default function (node) { ... }";
+const noInitReply =
+	"the program did not answer init with init_ok within 10 seconds. Does each message on stdout end with a newline?";
 
 function describeStart(ctx: NodeContext, { entry, config, isJudge }: ProgramConfig, { main }: Program): StartInfo {
 	const addresses = ctx.nodes.map(({ name }) => name);
@@ -61,7 +63,10 @@ export class RunningProgram implements GuestPort {
 	readonly #stdio: StdioMessages;
 	/** Null until the program's top level has shown which kind it is. */
 	#mode: ProgramMode | null = null;
-	/** Messages that arrived before the program was ready; null once it is. They are unparsed, because JSON can parse to many times its size. */
+	/**
+	 * Messages that arrived before the program was ready; null once it is. They are unparsed, because JSON can parse to
+	 * many times its size.
+	 */
 	#held: Received[] | null = [];
 	#startDeadline: Timer | null = null;
 	#isInitSent = false;
@@ -69,7 +74,9 @@ export class RunningProgram implements GuestPort {
 
 	constructor(ctx: NodeContext, config: ProgramConfig) {
 		this.#ctx = ctx;
-		this.#program = ctx.programs.find(({ entry }) => entry === config.entry) ?? fail(`program: the lab has no program ${config.entry}`);
+		this.#program =
+			ctx.programs.find(({ entry }) => entry === config.entry) ??
+			fail(`program: the lab has no program ${config.entry}`);
 		this.#info = describeStart(ctx, config, this.#program);
 		this.#sandbox = ctx.openSandbox(scriptsOf(this.#program));
 		this.#log = new ProgramLog(ctx);

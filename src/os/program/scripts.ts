@@ -1,4 +1,7 @@
-/** Turns a program into the scripts of a sandbox. They only define functions, so their result can be cached: the program runs at each start. */
+/**
+ * Turns a program into the scripts of a sandbox. They only define functions, so their result can be cached: the program
+ * runs at each start.
+ */
 import type { SandboxScript } from "../../core/node-api.ts";
 import type { Program, ProgramModule } from "../../shared/program/program.ts";
 import { guestCode } from "./guest-code.ts";
@@ -10,12 +13,15 @@ const nodeFeaturePattern = /\b(process|Buffer|crypto|TextEncoder|TextDecoder)\b|
 const pathParameters = ["filename", "dirname"].map((name) => `__${name}`).join(", ");
 
 /**
- * The wrapper starts on the first line, so that stack traces have the source's line numbers. It has two levels, because an ES module
- * may declare the names of CommonJS for itself.
+ * The wrapper starts on the first line, so that stack traces have the source's line numbers. It has two levels, because
+ * an ES module may declare the names of CommonJS for itself.
  */
 function wrapModule({ path, code, imports, isAsync }: ProgramModule): SandboxScript {
 	const header = `(exports, require, module, ${pathParameters}) => ${isAsync ? "async " : ""}function ()`;
-	return { name: path, code: `quorateHost.define(${header} {${code}\n}, ${JSON.stringify(path)}, ${JSON.stringify(imports)});` };
+	return {
+		name: path,
+		code: `quorateHost.define(${header} {${code}\n}, ${JSON.stringify(path)}, ${JSON.stringify(imports)});`,
+	};
 }
 
 const scriptsByProgram = new WeakMap<Program, readonly SandboxScript[]>();

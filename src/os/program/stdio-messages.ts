@@ -19,7 +19,11 @@ export class StdioMessages {
 
 	sendInit(): void {
 		const body = initBody(this.#info.id, this.#info.nodes);
-		this.receive({ from: initSender, body, cause: { message: { from: initSender, type: body.type, json: JSON.stringify(body) }, isTimer: false } });
+		this.receive({
+			from: initSender,
+			body,
+			cause: { message: { from: initSender, type: body.type, json: JSON.stringify(body) }, isTimer: false },
+		});
 	}
 
 	receive({ from, src = from, body, cause }: Incoming): void {

@@ -1,12 +1,20 @@
 /**
- * Clients that add items to shopping carts. A client reads a cart at some node, joins all versions that it receives, adds an
- * item, and writes the result together with the versions that it has seen. It publishes acknowledged items as facts.
+ * Clients that add items to shopping carts. A client reads a cart at some node, joins all versions that it receives,
+ * adds an item, and writes the result together with the versions that it has seen. It publishes acknowledged items as
+ * facts.
  */
 import type { Inspection, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { readSettings } from "../common/config/read-settings.ts";
 import { type Rhythm, think } from "../common/config/think-time.ts";
-import { type GetAnswer, getMessage, type PutRequest, putMessage, quorumClientService, quorumStoreService } from "./contract.ts";
+import {
+	type GetAnswer,
+	getMessage,
+	type PutRequest,
+	putMessage,
+	quorumClientService,
+	quorumStoreService,
+} from "./contract.ts";
 import { itemAdded, readAnswered, readSent, type Vector } from "./fact-names.ts";
 import { itemsOf, merged } from "./versions.ts";
 
@@ -39,7 +47,14 @@ const settings = [
 		default: 1,
 		isBasic: true,
 	},
-	{ key: "carts", label: "Carts", help: "The carts that they share.", type: { kind: "integer", from: 1, to: 1_000, unit: "carts" }, default: 2, isBasic: true },
+	{
+		key: "carts",
+		label: "Carts",
+		help: "The carts that they share.",
+		type: { kind: "integer", from: 1, to: 1_000, unit: "carts" },
+		default: 2,
+		isBasic: true,
+	},
 	{
 		key: "think",
 		label: "Pause",
@@ -48,7 +63,13 @@ const settings = [
 		default: "200ms",
 		isBasic: true,
 	},
-	{ key: "lookRatio", label: "Share of reads", help: "The share of visits that only read.", type: { kind: "number", from: 0, to: 1 }, default: 0.3 },
+	{
+		key: "lookRatio",
+		label: "Share of reads",
+		help: "The share of visits that only read.",
+		type: { kind: "number", from: 0, to: 1 },
+		default: 0.3,
+	},
 	{
 		key: "adds",
 		label: "Items",
@@ -56,9 +77,27 @@ const settings = [
 		type: { kind: "integer", from: 0, to: 1_000, unit: "items" },
 		default: 40,
 	},
-	{ key: "timeout", label: "Timeout", help: "The time until another node is tried.", type: { kind: "duration", from: "1ms", to: "1h" }, default: "400ms" },
-	{ key: "tries", label: "Tries", help: "The maximum number of tries.", type: { kind: "integer", from: 1, to: 100, unit: "tries" }, default: 3 },
-	{ key: "lasts", label: "Stop after", help: "The shoppers stop after this time.", type: { kind: "duration", from: "0us", to: "100000h" }, default: "100000h" },
+	{
+		key: "timeout",
+		label: "Timeout",
+		help: "The time until another node is tried.",
+		type: { kind: "duration", from: "1ms", to: "1h" },
+		default: "400ms",
+	},
+	{
+		key: "tries",
+		label: "Tries",
+		help: "The maximum number of tries.",
+		type: { kind: "integer", from: 1, to: 100, unit: "tries" },
+		default: 3,
+	},
+	{
+		key: "lasts",
+		label: "Stop after",
+		help: "The shoppers stop after this time.",
+		type: { kind: "duration", from: "0us", to: "100000h" },
+		default: "100000h",
+	},
 ] as const satisfies readonly Setting[];
 
 function configure(config: PlainValue): ClientConfig {
@@ -100,7 +139,10 @@ class Shopper {
 
 	*live(): Task {
 		const { random } = this.#ctx;
-		while (this.tally.added + this.tally.failed < this.#config.adds && (yield* think(this.#ctx, this.#config, thinkTimer))) {
+		while (
+			this.tally.added + this.tally.failed < this.#config.adds &&
+			(yield* think(this.#ctx, this.#config, thinkTimer))
+		) {
 			const cart = `cart-${1 + random.below(this.#config.carts)}`;
 			const looksOnly = random.chance(this.#config.lookRatio);
 			const span = this.#ctx.startSpan(looksOnly ? lookSpan : addSpan);
@@ -143,7 +185,11 @@ class Shopper {
 	}
 
 	/** Tries any node, then others. */
-	*#askAround<Body extends PlainValue | GetAnswer>(name: string, body: PlainValue, isGood: (answer: Body) => boolean): Task<Body | null> {
+	*#askAround<Body extends PlainValue | GetAnswer>(
+		name: string,
+		body: PlainValue,
+		isGood: (answer: Body) => boolean,
+	): Task<Body | null> {
 		for (const node of this.#ctx.random.shuffle(this.#nodes).slice(0, this.#config.tries)) {
 			const answer = yield* this.#ctx.call<Body>(node, name, body, { timeoutUs: this.#config.timeoutUs });
 			if (answer.ok && isGood(answer.body)) return answer.body;
@@ -165,7 +211,8 @@ export const quorumClientDefinition: ServiceDefinition = {
 			boot(): void {
 				for (const shopper of shoppers) ctx.spawn(shopper.live());
 			},
-			inspect: (): Inspection => Object.fromEntries(shoppers.map(({ tally }, index) => [`shopper-${index + 1}`, { ...tally }])),
+			inspect: (): Inspection =>
+				Object.fromEntries(shoppers.map(({ tally }, index) => [`shopper-${index + 1}`, { ...tally }])),
 		};
 	},
 };

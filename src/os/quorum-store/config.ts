@@ -66,7 +66,11 @@ export const quorumSettings = [
 		key: "versions",
 		label: "Versions",
 		help: "Which of several concurrent versions are kept.",
-		type: { kind: "choice", choices: reconciliations, labels: { vector: "all", clock: "only the one with the latest time" } },
+		type: {
+			kind: "choice",
+			choices: reconciliations,
+			labels: { vector: "all", clock: "only the one with the latest time" },
+		},
 		default: "vector",
 	},
 	{
@@ -90,7 +94,13 @@ export const quorumSettings = [
 		type: { kind: "duration", from: "0us", to: "1h" },
 		default: "500ms",
 	},
-	{ key: "timeout", label: "Timeout", help: "How long to wait for the answer of a node.", type: { kind: "duration", from: "1ms", to: "1h" }, default: "100ms" },
+	{
+		key: "timeout",
+		label: "Timeout",
+		help: "How long to wait for the answer of a node.",
+		type: { kind: "duration", from: "1ms", to: "1h" },
+		default: "100ms",
+	},
 	{
 		key: "places",
 		label: "Positions on the ring",
@@ -102,7 +112,11 @@ export const quorumSettings = [
 		key: "sync",
 		label: "Sync",
 		help: "Whether a node waits for its drive.",
-		type: { kind: "choice", choices: ["on", "off"], labels: { off: "a write is acknowledged before it is on a drive" } },
+		type: {
+			kind: "choice",
+			choices: ["on", "off"],
+			labels: { off: "a write is acknowledged before it is on a drive" },
+		},
 		default: "on",
 	},
 ] as const satisfies readonly Setting[];

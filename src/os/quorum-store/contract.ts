@@ -18,14 +18,23 @@ export const storeMessage = "quorum.store";
 /** Node to node. Body: `[[key, fingerprint], ...]`. Answer: `[[key, versions], ...]` for the keys that differ. */
 export const compareMessage = "quorum.compare";
 /**
- * Node to node, after a wiped disk. Body: the last key received, or "". Answer: `[[key, versions], ...]` of the next common
- * keys; empty: there are no more.
+ * Node to node, after a wiped disk. Body: the last key received, or "". Answer: `[[key, versions], ...]` of the next
+ * common keys; empty: there are no more.
  */
 export const copiesMessage = "quorum.copies";
 
-export type PutRequest = { readonly key: string; readonly items: readonly string[]; readonly vector: Vector; readonly by: string };
+export type PutRequest = {
+	readonly key: string;
+	readonly items: readonly string[];
+	readonly vector: Vector;
+	readonly by: string;
+};
 /** `by`: how the store reconciles versions; the client must do the same. */
-export type GetAnswer = { readonly isEnough: boolean; readonly versions: readonly Version[]; readonly by: Reconciliation };
+export type GetAnswer = {
+	readonly isEnough: boolean;
+	readonly versions: readonly Version[];
+	readonly by: Reconciliation;
+};
 
 export const quorumBodies: MessageShapes = {
 	[getMessage]: { body: "key" },
@@ -33,7 +42,10 @@ export const quorumBodies: MessageShapes = {
 	[fetchMessage]: { body: "key", answer: "versions" },
 	[storeMessage]: { body: { parts: ["key", "versions", "standsFor"] }, answer: "isKept" },
 	[copiesMessage]: { body: "after", answer: { name: "copies", each: { parts: ["key", "versions"] } } },
-	[compareMessage]: { body: { name: "keys", each: { parts: ["key", "fingerprint"] } }, answer: { name: "differ", each: { parts: ["key", "versions"] } } },
+	[compareMessage]: {
+		body: { name: "keys", each: { parts: ["key", "fingerprint"] } },
+		answer: { name: "differ", each: { parts: ["key", "versions"] } },
+	},
 };
 
 const keyCharsMax = 200;

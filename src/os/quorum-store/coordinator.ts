@@ -1,9 +1,9 @@
 /**
- * Reads and writes for a client, on the node that received the request. It asks all N nodes that store the key and waits for
- * R or W answers. With a sloppy quorum other nodes replace those that do not answer.
+ * Reads and writes for a client, on the node that received the request. It asks all N nodes that store the key and
+ * waits for R or W answers. With a sloppy quorum other nodes replace those that do not answer.
  *
- * @source Dynamo (SOSP 2007), section 4.5 (R, W and N), 4.6 (sloppy quorums and hinted handoff); Gifford, Weighted Voting
- * (SOSP 1979), for R + W > N
+ * @source Dynamo (SOSP 2007), section 4.5 (R, W and N), 4.6 (sloppy quorums and hinted handoff); Gifford, Weighted
+ * Voting (SOSP 1979), for R + W > N
  */
 import type { CallResult, NodeContext, PlainValue, Task } from "../../core/node-api.ts";
 import type { QuorumConfig } from "./config.ts";
@@ -37,7 +37,8 @@ export class Coordinator {
 		this.tally.writes++;
 		const version: Version = { vector, items, stampUs: this.#ctx.wallUs(), by };
 		const { write, timeoutUs } = this.#config;
-		const store: Question = (node, standsFor) => this.#ctx.call(node, storeMessage, [key, [version], standsFor], { timeoutUs });
+		const store: Question = (node, standsFor) =>
+			this.#ctx.call(node, storeMessage, [key, [version], standsFor], { timeoutUs });
 		const answers = yield* this.#askUntil(key, write, store, () => {});
 		return answers.length >= write;
 	}
@@ -55,7 +56,12 @@ export class Coordinator {
 	 * @returns the first answers: as many as are enough, or all. `finish` receives all answers after the last one or the
 	 * timeout
 	 */
-	*#askUntil(key: string, enough: number, question: Question, finish: (all: readonly Answer[]) => void): Task<readonly Answer[]> {
+	*#askUntil(
+		key: string,
+		enough: number,
+		question: Question,
+		finish: (all: readonly Answer[]) => void,
+	): Task<readonly Answer[]> {
 		const preference = this.#ring.preference(key);
 		const owners = preference.slice(0, this.#config.replicas);
 		const standIns = this.#config.sloppy ? preference.slice(this.#config.replicas) : [];

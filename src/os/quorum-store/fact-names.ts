@@ -19,18 +19,25 @@ export const versionsStored = factName<{ readonly key: string; readonly versions
 /** A node has started, with so many keys on its drive. It stores no other keys. */
 export const keysLoaded = factName<number>("quorum.loaded");
 
-/** A node stores items for another one, the owner, or no longer. `key` has the owner and the key of the items, which is `of`. */
+/**
+ * A node stores items for another one, the owner, or no longer. `key` has the owner and the key of the items, which is
+ * `of`.
+ */
 export const hintStored = factName<
-	{ readonly key: string; readonly owner: string; readonly of: string; readonly items: readonly string[] } | { readonly key: string; readonly gone: true }
+	| { readonly key: string; readonly owner: string; readonly of: string; readonly items: readonly string[] }
+	| { readonly key: string; readonly gone: true }
 >("quorum.hint");
 
 /**
- * Items of the key `of` were removed, and the writer of the remaining version, `winner`, had not seen them. `key` has the key and
- * the writer of the items.
+ * Items of the key `of` were removed, and the writer of the remaining version, `winner`, had not seen them. `key` has
+ * the key and the writer of the items.
  */
-export const itemsDropped = factName<{ readonly key: string; readonly of: string; readonly items: readonly string[]; readonly winner: string }>(
-	"quorum.dropped",
-);
+export const itemsDropped = factName<{
+	readonly key: string;
+	readonly of: string;
+	readonly items: readonly string[];
+	readonly winner: string;
+}>("quorum.dropped");
 
 /** A client's write was acknowledged: the item, which is the key, is in the cart `to`. */
 export const itemAdded = factName<{ readonly key: string; readonly to: string }>("quorum.added");

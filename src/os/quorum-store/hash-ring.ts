@@ -18,7 +18,9 @@ export class HashRing {
 
 	/** @param places number of positions of each node on the ring */
 	constructor(nodes: readonly string[], places: number) {
-		const all = nodes.flatMap((node) => Array.from({ length: places }, (_, index): RingPoint => ({ at: textHash(`${node}/${index}`), node })));
+		const all = nodes.flatMap((node) =>
+			Array.from({ length: places }, (_, index): RingPoint => ({ at: textHash(`${node}/${index}`), node })),
+		);
 		this.#places = all.sort((a, b) => a.at - b.at || (a.node < b.node ? -1 : 1));
 		this.#nodes = nodes.length;
 	}

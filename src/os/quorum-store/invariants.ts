@@ -1,13 +1,21 @@
 /**
- * The guarantees of a quorum store, checked with what nodes store and what clients receive. With some settings they do not
- * hold. Pure.
+ * The guarantees of a quorum store, checked with what nodes store and what clients receive. With some settings they do
+ * not hold. Pure.
  */
 import type { ClusterView, Fact, Invariant, InvariantFold, NodeEvent } from "../../core/node-api.ts";
 import { type FactValue, isFact } from "../../shared/fact.ts";
 import { formatCount } from "../../shared/units.ts";
 import { readQuorumConfig } from "./config.ts";
 import { quorumStoreService } from "./contract.ts";
-import { hintStored, itemAdded, itemsDropped, keysLoaded, readAnswered, readSent, versionsStored } from "./fact-names.ts";
+import {
+	hintStored,
+	itemAdded,
+	itemsDropped,
+	keysLoaded,
+	readAnswered,
+	readSent,
+	versionsStored,
+} from "./fact-names.ts";
 import { HashRing } from "./hash-ring.ts";
 import { nameOf } from "./versions.ts";
 
@@ -40,7 +48,9 @@ class ReadsSeeWrites implements InvariantFold {
 			.get(question.about)
 			?.slice(0, question.count)
 			.find((item) => !seen.has(item));
-		return missing === undefined ? null : `${node} read ${question.about} without ${missing}, which was acknowledged before the read began`;
+		return missing === undefined
+			? null
+			: `${node} read ${question.about} without ${missing}, which was acknowledged before the read began`;
 	}
 
 	undecided(): string | null {
@@ -165,7 +175,8 @@ class Converges implements InvariantFold {
 			const [holder] = byNode.keys();
 			const owners = ring.preference(key).slice(0, replicas);
 			const lacking = owners.find((node) => !byNode.has(node) && this.#cluster.bootOf(node) !== null);
-			if (holder !== undefined && lacking !== undefined) return `${lacking} has no copy of ${key} at the end, although ${holder} has one`;
+			if (holder !== undefined && lacking !== undefined)
+				return `${lacking} has no copy of ${key} at the end, although ${holder} has one`;
 		}
 		return null;
 	}

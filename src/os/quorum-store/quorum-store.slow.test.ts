@@ -26,15 +26,20 @@ describe("versions", () => {
 		);
 	});
 
-	test.each(["vector", "clock"] as const)("the order of versions and repeated versions do not matter (Dynamo 4.4): %s", (by) => {
-		fc.assert(
-			fc.property(versions, versions, (some, others) => {
-				const once = reconcile([...some, ...others], by);
-				expect(sameVersions(reconcile([...reconcile(others, by), ...reconcile(some, by), ...some], by), once)).toBe(true);
-			}),
-			{ seed: 2, numRuns: 500 },
-		);
-	});
+	test.each(["vector", "clock"] as const)(
+		"the order of versions and repeated versions do not matter (Dynamo 4.4): %s",
+		(by) => {
+			fc.assert(
+				fc.property(versions, versions, (some, others) => {
+					const once = reconcile([...some, ...others], by);
+					expect(sameVersions(reconcile([...reconcile(others, by), ...reconcile(some, by), ...some], by), once)).toBe(
+						true,
+					);
+				}),
+				{ seed: 2, numRuns: 500 },
+			);
+		},
+	);
 
 	const wrote = (by: string, seen: Vector, items: readonly string[], stampUs: number): Version => ({
 		vector: { ...seen, [by]: (seen[by] ?? 0) + 1 },
@@ -62,7 +67,8 @@ describe("versions", () => {
 		fc.assert(
 			fc.property(fc.anything(), (anything) => {
 				const read = readVersions([anything] as never);
-				if (read !== null) expect(Object.keys(read[0]!)).toEqual(expect.arrayContaining(["vector", "items", "stampUs", "by"]));
+				if (read !== null)
+					expect(Object.keys(read[0]!)).toEqual(expect.arrayContaining(["vector", "items", "stampUs", "by"]));
 			}),
 			{ seed: 3, numRuns: 300 },
 		);
@@ -88,7 +94,8 @@ describe("the ring", () => {
 
 	test("if a node is removed, only its keys move, each to the next preferred node (Dynamo 4.2)", () => {
 		const [before, after] = [new HashRing(names, 32), new HashRing(names.slice(1), 32)];
-		for (const key of keys.slice(0, 300)) expect(after.preference(key)).toEqual(before.preference(key).filter((name) => name !== names[0]));
+		for (const key of keys.slice(0, 300))
+			expect(after.preference(key)).toEqual(before.preference(key).filter((name) => name !== names[0]));
 	});
 });
 
@@ -158,7 +165,9 @@ describe("during a partition", () => {
 		for (const seed of seeds) {
 			const result = runQuorum({ seed, story: halves });
 			hold(result);
-			expect(Number(result.inspect("s1", "quorum-store").notEnough) + Number(result.inspect("s4", "quorum-store").notEnough)).toBeGreaterThan(0);
+			expect(
+				Number(result.inspect("s1", "quorum-store").notEnough) + Number(result.inspect("s4", "quorum-store").notEnough),
+			).toBeGreaterThan(0);
 		}
 	});
 
@@ -173,8 +182,15 @@ describe("during a partition", () => {
 	});
 
 	test("hints survive a crash of the node that stores them (Dynamo 4.6)", () => {
-		const story: [number, string][] = [...halves, [2_499_000, "crash s4"], [2_499_000, "crash s5"], [2_600_000, "restart s4"], [2_600_000, "restart s5"]];
-		for (const seed of seeds) hold(runQuorum({ seed, store: { sloppy: "on" }, story, disk: { tornRatio: 1 } }), ["quorum.readsSeeWrites"]);
+		const story: [number, string][] = [
+			...halves,
+			[2_499_000, "crash s4"],
+			[2_499_000, "crash s5"],
+			[2_600_000, "restart s4"],
+			[2_600_000, "restart s5"],
+		];
+		for (const seed of seeds)
+			hold(runQuorum({ seed, store: { sloppy: "on" }, story, disk: { tornRatio: 1 } }), ["quorum.readsSeeWrites"]);
 	});
 });
 
@@ -226,22 +242,31 @@ describe("how copies become equal", () => {
 	const off = { readRepair: "off", antiEntropy: "0us", handoff: "0us" };
 
 	test("not without one of these mechanisms", () => {
-		for (const seed of seeds) expect(runQuorum({ seed, story, store: off }).violations.join()).toContain("quorum.converges");
+		for (const seed of seeds)
+			expect(runQuorum({ seed, story, store: off }).violations.join()).toContain("quorum.converges");
 	});
 
 	test("by comparing copies (Dynamo 4.7)", () => {
-		for (const seed of seeds) hold(runQuorum({ seed, story, store: { ...off, antiEntropy: "100ms" } }), ["quorum.readsSeeWrites"]);
+		for (const seed of seeds)
+			hold(runQuorum({ seed, story, store: { ...off, antiEntropy: "100ms" } }), ["quorum.readsSeeWrites"]);
 	});
 
 	test("by delivering hints (Dynamo 4.6)", () => {
-		for (const seed of seeds) hold(runQuorum({ seed, story, store: { ...off, sloppy: "on", handoff: "100ms" } }), ["quorum.readsSeeWrites"]);
+		for (const seed of seeds)
+			hold(runQuorum({ seed, story, store: { ...off, sloppy: "on", handoff: "100ms" } }), ["quorum.readsSeeWrites"]);
 	});
 
 	test("by read repair (Dynamo 5)", () => {
 		// All items are added before the node restarts; then c2 only reads.
 		const client = { lasts: "3s", carts: 1, adds: 30, think: "50ms" };
 		const look = { lookRatio: 1, lasts: "6s" };
-		const lab = (readRepair: string): QuorumLab => ({ story, store: { ...off, readRepair }, client, secondClient: look, untilUs: 7_000_000 });
+		const lab = (readRepair: string): QuorumLab => ({
+			story,
+			store: { ...off, readRepair },
+			client,
+			secondClient: look,
+			untilUs: 7_000_000,
+		});
 		for (const seed of seeds) {
 			hold(runQuorum({ seed, ...lab("on") }));
 			expect(runQuorum({ seed, ...lab("off") }).violations.join()).toContain("quorum.converges");
@@ -257,7 +282,9 @@ test("without sync, a power failure can delete acknowledged writes", () => {
 	];
 	for (const seed of seeds) {
 		hold(runQuorum({ seed, story, disk: { tornRatio: 1 } }));
-		expect(runQuorum({ seed, story, store: { sync: "off" }, disk: { tornRatio: 1 } }).violations.join()).toContain("quorum.nothingLost");
+		expect(runQuorum({ seed, story, store: { sync: "off" }, disk: { tornRatio: 1 } }).violations.join()).toContain(
+			"quorum.nothingLost",
+		);
 	}
 });
 

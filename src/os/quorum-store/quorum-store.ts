@@ -2,7 +2,15 @@
  * A database without a leader. Each node accepts requests and asks the N nodes that store the key. It also works where
  * consensus would have no majority. The price: there can be several versions without an order.
  */
-import type { Inspection, Message, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
+import type {
+	Inspection,
+	Message,
+	NodeContext,
+	PlainValue,
+	Service,
+	ServiceDefinition,
+	Task,
+} from "../../core/node-api.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
 import { Forgotten } from "../common/journal/forgotten.ts";
 import { type QuorumConfig, quorumSettings, readQuorumConfig } from "./config.ts";
@@ -78,7 +86,8 @@ class QuorumNode {
 		// Wait for writes in progress: one can be acknowledged with a copy on the lost disk before its other copies are
 		// written.
 		yield* this.#ctx.sleep(2 * this.#config.timeoutUs, recoveryTimer);
-		for (const name of this.#group.names) if (name !== this.#ctx.self.name && !(yield* this.#copyFrom(name))) return null;
+		for (const name of this.#group.names)
+			if (name !== this.#ctx.self.name && !(yield* this.#copyFrom(name))) return null;
 		return 0;
 	}
 
@@ -109,7 +118,8 @@ class QuorumNode {
 			case putMessage:
 				return this.#put(message);
 			case fetchMessage:
-				if (isKey(message.body) && this.#forgotten.upTo === 0) this.#ctx.reply(message, this.#replica.allOf(message.body));
+				if (isKey(message.body) && this.#forgotten.upTo === 0)
+					this.#ctx.reply(message, this.#replica.allOf(message.body));
 				return undefined;
 			case copiesMessage:
 				this.#ctx.reply(message, this.#giveCopies(message));
@@ -146,7 +156,8 @@ class QuorumNode {
 		const read = readVersions(versions);
 		if (!isKey(key) || read === null || typeof standsFor !== "string") return;
 		if (standsFor !== "" && this.#group.indexOf(standsFor) < 0) return;
-		const isKept = standsFor === "" ? yield* this.#replica.store(key, read) : yield* this.#replica.storeHint(standsFor, key, read);
+		const isKept =
+			standsFor === "" ? yield* this.#replica.store(key, read) : yield* this.#replica.storeHint(standsFor, key, read);
 		if (isKept) this.#ctx.reply(message, true);
 	}
 
@@ -154,7 +165,9 @@ class QuorumNode {
 	*#handOver(): Task {
 		for (const hint of this.#replica.hints) {
 			const { owner, key, versions } = hint;
-			const answer = yield* this.#ctx.call(owner, storeMessage, [key, versions, ""], { timeoutUs: this.#config.timeoutUs });
+			const answer = yield* this.#ctx.call(owner, storeMessage, [key, versions, ""], {
+				timeoutUs: this.#config.timeoutUs,
+			});
 			if (!answer.ok) continue;
 			this.#handedOver++;
 			yield* this.#replica.removeHint(hint);
@@ -169,7 +182,9 @@ class QuorumNode {
 		const others = this.#group.names.filter((name) => name !== this.#ctx.self.name);
 		if (others.length === 0) return;
 		const other = this.#ctx.random.pick(others);
-		const shared = this.#replica.keys.filter((key) => this.#ring.preference(key).slice(0, this.#config.replicas).includes(other));
+		const shared = this.#replica.keys.filter((key) =>
+			this.#ring.preference(key).slice(0, this.#config.replicas).includes(other),
+		);
 		const chosen = shared.length <= comparedMax ? shared : this.#ctx.random.shuffle(shared).slice(0, comparedMax);
 		if (chosen.length === 0) return;
 		const list = chosen.map((key) => [key, this.#replica.fingerprint(key)]);
@@ -221,7 +236,8 @@ const messageNames = [getMessage, putMessage, fetchMessage, storeMessage, compar
 export const quorumStoreDefinition: ServiceDefinition = {
 	name: quorumStoreService,
 	version: 3,
-	summary: "A database without a leader. It has N copies, a read needs R answers and a write W. Versions are reconciled by vectors or clocks.",
+	summary:
+		"A database without a leader. It has N copies, a read needs R answers and a write W. Versions are reconciled by vectors or clocks.",
 	names: [
 		...messageNames,
 		handoffTimer,

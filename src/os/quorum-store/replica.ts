@@ -1,6 +1,6 @@
 /**
- * The data of one node: versions of its own keys, and hints, which are versions for nodes that did not answer. Everything is
- * on the drive before the node confirms it.
+ * The data of one node: versions of its own keys, and hints, which are versions for nodes that did not answer.
+ * Everything is on the drive before the node confirms it.
  */
 import type { NodeContext, PlainValue, Task } from "../../core/node-api.ts";
 import { textHash } from "../common/hash.ts";
@@ -102,7 +102,8 @@ export class Replica {
 	}
 
 	*#tidy(): Task {
-		// From memory, not only what is known to be on the drive: a write in progress may be in a file that will be removed.
+		// From memory, not only what is known to be on the drive: a write in progress may be in a file that will be
+		// removed.
 		const live: readonly PlainValue[] = [
 			...[...this.#own].map(([key, versions]): PlainValue => [key, versions, ""]),
 			...this.hints.map(({ key, versions, owner }): PlainValue => [key, versions, owner]),

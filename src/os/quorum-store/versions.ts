@@ -2,8 +2,8 @@
  * Versions of a value, and which of two versions replaces the other. Pure.
  *
  * With version vectors: a version replaces another one if its writer had seen it. If neither writer had seen the other
- * version, both are kept, and the next client that reads them must join them. With clocks: the version with the later time
- * replaces the other one, seen or not.
+ * version, both are kept, and the next client that reads them must join them. With clocks: the version with the later
+ * time replaces the other one, seen or not.
  *
  * @source Parker and others, Detection of Mutual Inconsistency (1983); Dynamo (SOSP 2007), section 4.4
  */
@@ -45,7 +45,8 @@ export function reconcile(versions: readonly Version[], by: Reconciliation): rea
 		if (known === undefined || isLater(version, known)) different.set(name, version);
 	}
 	const all = [...different.keys()].sort().map((name) => different.get(name) as Version);
-	if (by === "clock") return all.length === 0 ? [] : [all.reduce((latest, version) => (isLater(version, latest) ? version : latest))];
+	if (by === "clock")
+		return all.length === 0 ? [] : [all.reduce((latest, version) => (isLater(version, latest) ? version : latest))];
 	return all.filter((version) => !all.some((other) => other !== version && includes(other.vector, version.vector)));
 }
 
@@ -80,7 +81,9 @@ function isRecord(value: unknown): value is { readonly [key: string]: unknown } 
 }
 
 export function isVector(value: unknown): value is Vector {
-	return isRecord(value) && Object.values(value).every((count) => Number.isSafeInteger(count) && (count as number) >= 0);
+	return (
+		isRecord(value) && Object.values(value).every((count) => Number.isSafeInteger(count) && (count as number) >= 0)
+	);
 }
 
 export function isItems(value: unknown): value is readonly string[] {
@@ -91,6 +94,10 @@ export function isItems(value: unknown): value is readonly string[] {
 export function readVersions(value: PlainValue | undefined): readonly Version[] | null {
 	if (!Array.isArray(value) || value.length > versionsMax) return null;
 	const isVersion = (item: unknown): boolean =>
-		isRecord(item) && isVector(item.vector) && isItems(item.items) && Number.isSafeInteger(item.stampUs) && typeof item.by === "string";
+		isRecord(item) &&
+		isVector(item.vector) &&
+		isItems(item.items) &&
+		Number.isSafeInteger(item.stampUs) &&
+		typeof item.by === "string";
 	return value.every(isVersion) ? (value as unknown as readonly Version[]) : null;
 }

@@ -34,7 +34,13 @@ export const raftSettings = [
 		default: "50ms",
 		isBasic: true,
 	},
-	{ key: "voters", label: "Voters", help: "The first members.", type: { kind: "nodes" }, defaultText: "all nodes with the service" },
+	{
+		key: "voters",
+		label: "Voters",
+		help: "The first members.",
+		type: { kind: "nodes" },
+		defaultText: "all nodes with the service",
+	},
 	{
 		key: "compactEntries",
 		label: "Snapshot after",
@@ -56,7 +62,11 @@ export const raftSettings = [
 		type: {
 			kind: "choice",
 			choices: ["index", "lease", "unchecked"],
-			labels: { index: "a round of heartbeats", lease: "by its lease", unchecked: "an error: the leader answers at once" },
+			labels: {
+				index: "a round of heartbeats",
+				lease: "by its lease",
+				unchecked: "an error: the leader answers at once",
+			},
 		},
 		default: "index",
 		isBasic: true,
@@ -84,14 +94,22 @@ export const raftSettings = [
 		key: "stickiness",
 		label: "Leader stickiness",
 		help: "Whether a server that hears from a leader ignores requests for votes.",
-		type: { kind: "choice", choices: ["on", "off"], labels: { off: "a server that cannot reach the leader can depose it" } },
+		type: {
+			kind: "choice",
+			choices: ["on", "off"],
+			labels: { off: "a server that cannot reach the leader can depose it" },
+		},
 		default: "on",
 	},
 	{
 		key: "sync",
 		label: "Sync",
 		help: "Whether a server waits for its disk.",
-		type: { kind: "choice", choices: ["on", "off"], labels: { off: "an error: a server answers before its disk is synced" } },
+		type: {
+			kind: "choice",
+			choices: ["on", "off"],
+			labels: { off: "an error: a server answers before its disk is synced" },
+		},
 		default: "on",
 	},
 	{
@@ -138,7 +156,11 @@ export function readRaftConfig(values: SettingValues<typeof raftSettings>): Raft
  * @param service that has these settings
  * @param others the same service on the other nodes
  */
-export function checkRaftAgreement(service: string, own: RaftConfig, others: readonly { readonly node: string; readonly config: RaftConfig }[]): void {
+export function checkRaftAgreement(
+	service: string,
+	own: RaftConfig,
+	others: readonly { readonly node: string; readonly config: RaftConfig }[],
+): void {
 	const { electionUs, heartbeatUs, driftBoundRatio, quorum } = own.options;
 	const setting = (key: string, value: number | string) => ({ service, key, value });
 	if (heartbeatUs >= electionUs)
@@ -149,7 +171,11 @@ export function checkRaftAgreement(service: string, own: RaftConfig, others: rea
 		);
 	const voters = own.voters.length > 0 ? own.voters.length : others.length + 1;
 	if (quorum > voters)
-		refuseTogether(setting("quorum", String(quorum)), setting("voters", String(voters)), "no server could be elected; quorum must not be larger");
+		refuseTogether(
+			setting("quorum", String(quorum)),
+			setting("voters", String(voters)),
+			"no server could be elected; quorum must not be larger",
+		);
 	if (own.reads !== "lease") return;
 	for (const { node, config } of [{ node: undefined, config: own }, ...others])
 		if (!config.options.stickiness)

@@ -15,7 +15,10 @@ const vote = (term: number, own: { lastIndex?: number; lastTerm?: number; transf
 });
 
 /** Answers of a server, oldest first. */
-function answersOf(cluster: RaftCluster, from: string): readonly (readonly [to: string, granted: boolean, term: number])[] {
+function answersOf(
+	cluster: RaftCluster,
+	from: string,
+): readonly (readonly [to: string, granted: boolean, term: number])[] {
 	return cluster.inFlight.flatMap((letter) => {
 		const { message } = letter;
 		return letter.from === from && (message.kind === "voteReply" || message.kind === "preVoteReply")
@@ -26,7 +29,8 @@ function answersOf(cluster: RaftCluster, from: string): readonly (readonly [to: 
 
 describe("running for leader", () => {
 	test("election timeouts are random, between the minimum and twice the minimum (thesis 3.4)", () => {
-		for (const draw of [0, 37, 99]) expect(new RaftCluster(three, {}, () => draw).server("a").raft.wakeUs).toBe(100 + draw);
+		for (const draw of [0, 37, 99])
+			expect(new RaftCluster(three, {}, () => draw).server("a").raft.wakeUs).toBe(100 + draw);
 	});
 
 	test("a follower without messages for an election timeout starts an election: a new term, its own vote, a request to all (thesis 3.4)", () => {
@@ -42,7 +46,10 @@ describe("running for leader", () => {
 	});
 
 	test("a message from the leader and a granted vote restart the election timeout (thesis 3.4)", () => {
-		for (const heard of [vote(1), { kind: "append", term: 1, round: 1, previousIndex: 0, previousTerm: 0, entries: [], commit: 0 } as const]) {
+		for (const heard of [
+			vote(1),
+			{ kind: "append", term: 1, round: 1, previousIndex: 0, previousTerm: 0, entries: [], commit: 0 } as const,
+		]) {
 			const cluster = new RaftCluster(three, { preVote: false });
 			cluster.nowUs = 100;
 			cluster.deliver({ from: "b", to: "a", message: heard });
@@ -104,15 +111,20 @@ describe("winning", () => {
 		const cluster = new RaftCluster(["a", "b", "c", "d", "e"], { preVote: false });
 		cluster.timeOut("a");
 		cluster.inFlight = [];
-		const elects = (from: string) => cluster.deliver({ from, to: "a", message: { kind: "voteReply", term: 1, granted: true } });
+		const elects = (from: string) =>
+			cluster.deliver({ from, to: "a", message: { kind: "voteReply", term: 1, granted: true } });
 		elects("b");
 		elects("b");
 		expect(cluster.server("a").raft.role, "two votes of five, one of them received twice").toBe("candidate");
 		elects("c");
 		expect(cluster.server("a").raft.role).toBe("leader");
-		expect(cluster.inFlight.map(({ to, message }) => [to, message.kind, message.kind === "append" && message.entries.map(({ body }) => body.kind)])).toEqual(
-			["b", "c", "d", "e"].map((to) => [to, "append", ["noop"]]),
-		);
+		expect(
+			cluster.inFlight.map(({ to, message }) => [
+				to,
+				message.kind,
+				message.kind === "append" && message.entries.map(({ body }) => body.kind),
+			]),
+		).toEqual(["b", "c", "d", "e"].map((to) => [to, "append", ["noop"]]));
 	});
 
 	test("votes of another term are not counted (thesis 3.4)", () => {
@@ -126,7 +138,11 @@ describe("winning", () => {
 	test("a candidate that receives a message from the leader of its term follows it (thesis 3.4)", () => {
 		const cluster = new RaftCluster(three, { preVote: false });
 		cluster.timeOut("a");
-		cluster.deliver({ from: "b", to: "a", message: { kind: "append", term: 1, round: 1, previousIndex: 0, previousTerm: 0, entries: [], commit: 0 } });
+		cluster.deliver({
+			from: "b",
+			to: "a",
+			message: { kind: "append", term: 1, round: 1, previousIndex: 0, previousTerm: 0, entries: [], commit: 0 },
+		});
 		expect(cluster.server("a").raft).toMatchObject({ role: "follower", leader: "b", term: 1, vote: "a" });
 	});
 
@@ -186,7 +202,10 @@ describe("terms", () => {
 		},
 	);
 
-	const past: readonly RaftMessage[] = [vote(1), { kind: "append", term: 1, round: 1, previousIndex: 0, previousTerm: 0, entries: [], commit: 0 }];
+	const past: readonly RaftMessage[] = [
+		vote(1),
+		{ kind: "append", term: 1, round: 1, previousIndex: 0, previousTerm: 0, entries: [], commit: 0 },
+	];
 
 	test.each(past.map((message) => [message.kind, message] as const))(
 		"a message of an older term has no effect, and its sender gets the current term (thesis 3.3): %s",
@@ -209,7 +228,8 @@ describe("pre-vote", () => {
 		const { raft } = cluster.server("b");
 		cluster.nowUs = 100;
 		const { hardState, wakeUs } = raft;
-		for (const from of ["a", "c"]) cluster.deliver({ from, to: "b", message: { kind: "preVote", term: 1, lastIndex: 0, lastTerm: 0 } });
+		for (const from of ["a", "c"])
+			cluster.deliver({ from, to: "b", message: { kind: "preVote", term: 1, lastIndex: 0, lastTerm: 0 } });
 		expect(answersOf(cluster, "b")).toEqual([
 			["a", true, 1],
 			["c", true, 1],
@@ -220,7 +240,8 @@ describe("pre-vote", () => {
 	test("a new term starts only when a majority would vote (thesis 9.6)", () => {
 		const cluster = new RaftCluster(["a", "b", "c", "d", "e"]);
 		cluster.timeOut("a");
-		const would = (from: string, granted: boolean) => cluster.deliver({ from, to: "a", message: { kind: "preVoteReply", term: granted ? 1 : 0, granted } });
+		const would = (from: string, granted: boolean) =>
+			cluster.deliver({ from, to: "a", message: { kind: "preVoteReply", term: granted ? 1 : 0, granted } });
 		would("b", true);
 		would("c", false);
 		expect(cluster.server("a").raft).toMatchObject({ role: "preCandidate", term: 0 });

@@ -66,7 +66,8 @@ export function hasLeader({ role, nowUs, heardUs, options }: RaftState): boolean
 
 /** Answers whether it would vote. This is no vote, so nothing is stored (thesis 9.6). */
 export function onPreVote(state: RaftState, from: string, message: MessageOf<"preVote">): void {
-	const granted = message.term > state.term && !hasLeader(state) && !state.hasLostDisk && isUpToDate(message, state.log);
+	const granted =
+		message.term > state.term && !hasLeader(state) && !state.hasLostDisk && isUpToDate(message, state.log);
 	state.send(from, { kind: "preVoteReply", term: granted ? message.term : state.term, granted });
 }
 
@@ -96,7 +97,10 @@ function onAnswer(state: RaftState, from: string, granted: boolean): void {
 	countVotes(state);
 }
 
-/** A majority of votes makes this server the leader. If a majority is no longer possible, the election ends (thesis 3.4). */
+/**
+ * A majority of votes makes this server the leader. If a majority is no longer possible, the election ends (thesis
+ * 3.4).
+ */
 function countVotes(state: RaftState): void {
 	const { voters } = state.membership.members;
 	const granted = voters.filter((voter) => state.votes.get(voter) === true).length;
@@ -113,7 +117,11 @@ function becomeLeader(state: RaftState): void {
 	state.role = "leader";
 	state.leader = self;
 	state.heartbeatUs = nowUs + options.heartbeatUs;
-	state.leadership = new Leadership({ self, term, options, log, snapshot: () => state.snapshot }, membership.members, nowUs);
+	state.leadership = new Leadership(
+		{ self, term, options, log, snapshot: () => state.snapshot },
+		membership.members,
+		nowUs,
+	);
 	appendOwn(state, { kind: "noop" }, 0);
 }
 

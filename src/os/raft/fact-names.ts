@@ -8,16 +8,29 @@ export type Link = readonly [term: number, chain: number];
 export const leaderElected = factName<{ readonly term: number }>("raft.leader");
 
 /** The complete log, as found on the disk. */
-export const logRecovered = factName<{ readonly index: number; readonly chain: number; readonly links: readonly Link[] }>("raft.recovered");
+export const logRecovered = factName<{
+	readonly index: number;
+	readonly chain: number;
+	readonly links: readonly Link[];
+}>("raft.recovered");
 
-/** Entries after `after` were removed, then these were appended; all is synced. `tail`: terms of the last entries, for the window. */
-export const entriesAppended = factName<{ readonly after: number; readonly links: readonly Link[]; readonly tail: readonly number[] }>("raft.appended");
+/**
+ * Entries after `after` were removed, then these were appended; all is synced. `tail`: terms of the last entries, for
+ * the window.
+ */
+export const entriesAppended = factName<{
+	readonly after: number;
+	readonly links: readonly Link[];
+	readonly tail: readonly number[];
+}>("raft.appended");
 
 /** A snapshot, which ends with this entry, has replaced the log. */
 export const snapshotInstalled = factName<{ readonly index: number; readonly chain: number }>("raft.installed");
 
 /** All entries up to this one are committed. */
-export const entriesCommitted = factName<{ readonly index: number; readonly chain: number; readonly term: number }>("raft.committed");
+export const entriesCommitted = factName<{ readonly index: number; readonly chain: number; readonly term: number }>(
+	"raft.committed",
+);
 
 /** `votes`: servers that voted for it, if it is a candidate or leader. `quorum`: number of votes that is enough. */
 export const serverState = factName<{
@@ -30,10 +43,12 @@ export const serverState = factName<{
 }>("raft.server");
 
 /** What a leader knows of the logs of its followers. */
-export const followersProgress = factName<{ readonly followers: readonly (readonly [node: string, match: number, next: number])[] } | Gone>("raft.marks");
+export const followersProgress = factName<
+	{ readonly followers: readonly (readonly [node: string, match: number, next: number])[] } | Gone
+>("raft.marks");
 
 /**
- * No message from a leader for half an election timeout. Without one, the server starts an election in `inUs` on its own
- * clock.
+ * No message from a leader for half an election timeout. Without one, the server starts an election in `inUs` on its
+ * own clock.
  */
 export const leaderSilent = factName<{ readonly inUs: number } | Gone>("raft.waiting");

@@ -6,7 +6,14 @@
  */
 import type { Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
 import { type FactValue, isFact } from "../../shared/fact.ts";
-import { entriesAppended, entriesCommitted, type Link, leaderElected, logRecovered, snapshotInstalled } from "./fact-names.ts";
+import {
+	entriesAppended,
+	entriesCommitted,
+	type Link,
+	leaderElected,
+	logRecovered,
+	snapshotInstalled,
+} from "./fact-names.ts";
 
 /** A server's log as published: the chain value at an index stands for all entries up to there. */
 class PublishedLog {
@@ -73,8 +80,8 @@ function electionSafety(): InvariantFold {
 }
 
 /**
- * A follower may remove the end of its log for a leader of its own or a later term. If no server has led a later term than
- * this one, there was no other leader: it removed entries of its own log.
+ * A follower may remove the end of its log for a leader of its own or a later term. If no server has led a later term
+ * than this one, there was no other leader: it removed entries of its own log.
  */
 function leaderAppendOnly(): InvariantFold {
 	const logs = new PublishedLogs();
@@ -96,7 +103,9 @@ function leaderAppendOnly(): InvariantFold {
 			if (!isFact(fact, entriesAppended)) return null;
 			const { after } = fact.value;
 			const led = ledTerms.get(node);
-			return led === latestTerm && after < lastIndex ? `${node}, leader of term ${led}, changed its own log from entry ${after + 1} on` : null;
+			return led === latestTerm && after < lastIndex
+				? `${node}, leader of term ${led}, changed its own log from entry ${after + 1} on`
+				: null;
 		},
 	};
 }
@@ -176,7 +185,8 @@ function leaderCompleteness(): InvariantFold {
 				const { last } = committed;
 				if (last <= log.base) return null;
 				const holds = log.linkAt(last)?.[1] === committed.chainAt(last);
-				if (!holds) return `${fact.node} is the leader in term ${fact.value.term} without entry ${last}, which was committed before`;
+				if (!holds)
+					return `${fact.node} is the leader in term ${fact.value.term} without entry ${last}, which was committed before`;
 			}
 			return null;
 		},
@@ -184,7 +194,12 @@ function leaderCompleteness(): InvariantFold {
 }
 
 export const raftInvariants: readonly Invariant[] = [
-	{ name: "raft.electionSafety", shows: "A term has at most one leader (thesis 3.4).", facts: [leaderElected], start: electionSafety },
+	{
+		name: "raft.electionSafety",
+		shows: "A term has at most one leader (thesis 3.4).",
+		facts: [leaderElected],
+		start: electionSafety,
+	},
 	{
 		name: "raft.leaderAppendOnly",
 		shows: "A leader only appends to its own log and never changes or deletes entries (thesis 3.5).",

@@ -9,7 +9,12 @@ import type { DiskPlan } from "../../shared/plan/plan.ts";
 import { Journal } from "./journal.ts";
 import type { Entry, StoredState } from "./types.ts";
 
-const entry = (index: number, term: number): Entry => ({ index, term, body: { kind: "command", command: `c${index}` }, bytes: 10 });
+const entry = (index: number, term: number): Entry => ({
+	index,
+	term,
+	body: { kind: "command", command: `c${index}` },
+	bytes: 10,
+});
 const fresh: StoredState = {
 	hardState: { term: 0, vote: null, disk: 1 },
 	snapshot: { index: 0, term: 0, members: { voters: ["a"], learners: [] }, data: new Uint8Array(3) },
@@ -23,7 +28,12 @@ function told(state: StoredState | null): string {
 }
 
 /** Loads at every start and reports the result; then runs `live`. */
-function run(live: (journal: Journal, ctx: NodeContext) => Task, story: readonly (readonly [number, string])[], disk: Partial<DiskPlan> = {}, sync = true) {
+function run(
+	live: (journal: Journal, ctx: NodeContext) => Task,
+	story: readonly (readonly [number, string])[],
+	disk: Partial<DiskPlan> = {},
+	sync = true,
+) {
 	const program = service("program", ["program.wait"], (ctx) => ({
 		*boot() {
 			const journal = new Journal(ctx.drives[0] as Drive, sync);
@@ -34,16 +44,26 @@ function run(live: (journal: Journal, ctx: NodeContext) => Task, story: readonly
 		},
 	}));
 	const registry = registryOf(program);
-	const plan = tinyPlan({ nodes: { a: { services: ["program"], disk: { ...plainDisk, ...disk } } }, links: [], story }, registry);
+	const plan = tinyPlan(
+		{ nodes: { a: { services: ["program"], disk: { ...plainDisk, ...disk } } }, links: [], story },
+		registry,
+	);
 	const list = new EventList(plan);
 	const kernel = new Kernel({ plan, seed: 5, executor: new InlineExecutor(registry) });
 	kernel.log.observe(list);
 	kernel.advance({ untilUs: plan.untilUs });
-	return { said: list.of("logLine").map(({ body }) => body), crashes: list.of("nodeCrashed").map(({ body }) => body), kernel };
+	return {
+		said: list.of("logLine").map(({ body }) => body),
+		crashes: list.of("nodeCrashed").map(({ body }) => body),
+		kernel,
+	};
 }
 
 function* write(journal: Journal): Task {
-	yield* journal.save({ hardState: { term: 1, vote: "a", disk: 1 }, append: { after: 0, entries: [entry(1, 1), entry(2, 1)] } });
+	yield* journal.save({
+		hardState: { term: 1, vote: "a", disk: 1 },
+		append: { after: 0, entries: [entry(1, 1), entry(2, 1)] },
+	});
 	yield* journal.save({ hardState: null, append: { after: 1, entries: [entry(2, 2), entry(3, 2)] } });
 }
 
@@ -69,9 +89,15 @@ describe("a journal", () => {
 				function* (journal, ctx) {
 					if (ctx.incarnation > 2) return;
 					const term = ctx.incarnation;
-					yield* journal.save({ hardState: { term, vote: "a", disk: 1 }, append: { after: term - 1, entries: [entry(term, term)] } });
+					yield* journal.save({
+						hardState: { term, vote: "a", disk: 1 },
+						append: { after: term - 1, entries: [entry(term, term)] },
+					});
 					// Started before the crash, but never synced.
-					for (let i = 1; i <= 8; i++) ctx.spawn(journal.save({ hardState: null, append: { after: term + i - 1, entries: [entry(term + i, term)] } }));
+					for (let i = 1; i <= 8; i++)
+						ctx.spawn(
+							journal.save({ hardState: null, append: { after: term + i - 1, entries: [entry(term + i, term)] } }),
+						);
 				},
 				[
 					[7_000, "restart a"],
@@ -99,7 +125,10 @@ describe("a journal", () => {
 				{ tornRatio: 0.5 },
 			);
 			expect(["term 1 vote a snapshot 0 entries 1@1 2@2 3@2", "term 2 vote null snapshot 2 entries 3@2"]).toContain(
-				String(said[1]).replace(/^term 1 vote a snapshot 0 entries 1@1 2@1$/, "term 1 vote a snapshot 0 entries 1@1 2@2 3@2"),
+				String(said[1]).replace(
+					/^term 1 vote a snapshot 0 entries 1@1 2@1$/,
+					"term 1 vote a snapshot 0 entries 1@1 2@2 3@2",
+				),
 			);
 		}
 	});

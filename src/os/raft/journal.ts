@@ -1,11 +1,11 @@
 /**
  * Stores the state of a Raft server on a drive: checkpoints with the complete state, and a log of later changes. A
- * generation is a checkpoint (`raft/7`) and its log (`raft/7.log`). The next generation is written and synced before the
- * last one is removed, because a drive can lose, reorder or tear writes that are not synced.
+ * generation is a checkpoint (`raft/7`) and its log (`raft/7.log`). The next generation is written and synced before
+ * the last one is removed, because a drive can lose, reorder or tear writes that are not synced.
  *
- * Log records are numbered. After a crash, unsynced records can be missing or torn anywhere. So reading stops at the first
- * record that does not follow the last one, and each start begins a new generation. In this way no record is written after a
- * gap.
+ * Log records are numbered. After a crash, unsynced records can be missing or torn anywhere. So reading stops at the
+ * first record that does not follow the last one, and each start begins a new generation. In this way no record is
+ * written after a gap.
  *
  * @source thesis 3.8 (what is persisted, and when)
  */

@@ -1,6 +1,6 @@
 /**
- * State that a server has only while it is the leader: the progress of each follower, its broadcasts, waiting reads, and its
- * lease. Created after a won election, dropped at the end of the term. Pure.
+ * State that a server has only while it is the leader: the progress of each follower, its broadcasts, waiting reads,
+ * and its lease. Created after a won election, dropped at the end of the term. Pure.
  *
  * @source thesis 3.5, 3.6.2, 6.4, 10.2.1
  */
@@ -75,7 +75,9 @@ export class Leadership {
 		return this.#quorumOf((progress) => progress.match, this.#dependencies.log.lastIndex);
 	}
 
-	/** How long it can be leader without further answers: one election timeout after a quorum last answered (thesis 6.2). */
+	/**
+	 * How long it can be leader without further answers: one election timeout after a quorum last answered (thesis 6.2).
+	 */
 	quorumUntilUs(nowUs: number): number {
 		return this.#quorumOf((progress) => progress.heardUs, nowUs) + this.#dependencies.options.electionUs;
 	}
@@ -86,7 +88,11 @@ export class Leadership {
 	}
 
 	/** A follower has answered in this term. @returns its progress, or undefined if the answer does not count */
-	noteAnswer(name: string, { round, disk = 1 }: { readonly round: number; readonly disk?: number }, nowUs: number): Progress | undefined {
+	noteAnswer(
+		name: string,
+		{ round, disk = 1 }: { readonly round: number; readonly disk?: number },
+		nowUs: number,
+	): Progress | undefined {
 		let progress = this.#progress.get(name);
 		if (progress === undefined || disk < progress.disk) return undefined;
 		// Its disk is a new one, without the entries that it acknowledged before.
@@ -186,14 +192,32 @@ export class Leadership {
 		const previousIndex = progress.next - 1;
 		const entries = isEmpty ? [] : log.batch(progress.next, { entries: options.batchEntries, bytes: batchBytesMax });
 		progress.sent(previousIndex + entries.length, entries.length === 0);
-		return { kind: "append", term, round: this.#round, previousIndex, previousTerm: log.termAt(previousIndex) as number, entries, commit };
+		return {
+			kind: "append",
+			term,
+			round: this.#round,
+			previousIndex,
+			previousTerm: log.termAt(previousIndex) as number,
+			entries,
+			commit,
+		};
 	}
 
 	#piece({ snapshot, offset }: { readonly snapshot: Snapshot; readonly offset: number }): RaftMessage {
 		const data = snapshot.data.slice(offset, offset + snapshotPieceBytes);
 		const done = offset + data.length >= snapshot.data.length;
 		const { index, term: lastTerm, members } = snapshot;
-		return { kind: "snapshot", term: this.#dependencies.term, round: this.#round, index, lastTerm, members, offset, data, done };
+		return {
+			kind: "snapshot",
+			term: this.#dependencies.term,
+			round: this.#round,
+			index,
+			lastTerm,
+			members,
+			offset,
+			data,
+			done,
+		};
 	}
 
 	/**
@@ -208,7 +232,8 @@ export class Leadership {
 			return progress.disk === diskOf(this.#members, name) ? reached(progress) : 0;
 		});
 		values.sort((a, b) => b - a);
-		const quorum = this.#dependencies.options.quorum === 0 ? majorityOf(voters.length) : this.#dependencies.options.quorum;
+		const quorum =
+			this.#dependencies.options.quorum === 0 ? majorityOf(voters.length) : this.#dependencies.options.quorum;
 		return values[quorum - 1] ?? 0;
 	}
 }

@@ -1,12 +1,19 @@
 /**
- * Publishes the content of a server's log, so that Raft's invariants can be checked (invariants.ts). Each entry has a chain
- * value: a hash of the entry and of all entries before it. If two logs have the same chain value at an index, they are equal
- * up to there. Pure.
+ * Publishes the content of a server's log, so that Raft's invariants can be checked (invariants.ts). Each entry has a
+ * chain value: a hash of the entry and of all entries before it. If two logs have the same chain value at an index,
+ * they are equal up to there. Pure.
  */
 import type { NodeContext } from "../../core/node-api.ts";
 import { encode } from "../../shared/codec.ts";
 import type { FactValue } from "../../shared/fact.ts";
-import { entriesAppended, entriesCommitted, type Link, leaderElected, logRecovered, snapshotInstalled } from "./fact-names.ts";
+import {
+	entriesAppended,
+	entriesCommitted,
+	type Link,
+	leaderElected,
+	logRecovered,
+	snapshotInstalled,
+} from "./fact-names.ts";
 import type { Entry } from "./types.ts";
 
 /** @source FNV-1a, 32 bits */

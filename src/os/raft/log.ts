@@ -1,5 +1,6 @@
 /**
- * A server's log in memory: the end of a snapshot, then entries. It also knows which entries are not on the disk yet. Pure.
+ * A server's log in memory: the end of a snapshot, then entries. It also knows which entries are not on the disk yet.
+ * Pure.
  *
  * @source thesis 3.5 (log matching), 5.1 (compaction)
  */
@@ -52,7 +53,11 @@ export class RaftLog {
 	batch(from: number, limits: { readonly entries: number; readonly bytes: number }): readonly Entry[] {
 		let bytes = 0;
 		let to = from - 1;
-		for (let entry = this.entryAt(from); entry !== undefined && to - from + 1 < limits.entries; entry = this.entryAt(to + 1)) {
+		for (
+			let entry = this.entryAt(from);
+			entry !== undefined && to - from + 1 < limits.entries;
+			entry = this.entryAt(to + 1)
+		) {
 			bytes += entry.bytes;
 			if (to >= from && bytes > limits.bytes) break;
 			to = entry.index;
@@ -66,8 +71,8 @@ export class RaftLog {
 	}
 
 	/**
-	 * Adds a leader's entries. They follow an entry that both logs have. If an entry conflicts, it is removed with all later
-	 * ones.
+	 * Adds a leader's entries. They follow an entry that both logs have. If an entry conflicts, it is removed with all
+	 * later ones.
 	 * @returns the first index that was overwritten, or 0
 	 */
 	merge(entries: readonly Entry[]): number {

@@ -26,7 +26,9 @@ describe("one server at a time", () => {
 	test("a change is refused until the last one is committed (thesis 4.1)", () => {
 		const cluster = withStranger();
 		cluster.change("a", { kind: "learner", node: "d" });
-		expect(cluster.change("a", { kind: "remove", node: "c" })).toBe("another change of the members is not committed yet");
+		expect(cluster.change("a", { kind: "remove", node: "c" })).toBe(
+			"another change of the members is not committed yet",
+		);
 		cluster.deliverAll();
 		expect(cluster.change("a", { kind: "remove", node: "c" })).toBeNull();
 	});
@@ -34,7 +36,9 @@ describe("one server at a time", () => {
 	test("no change is possible before the leader has committed an entry of its own term (correction of 2015)", () => {
 		const cluster = withStranger();
 		cluster.elect("b", ["c"]);
-		expect(cluster.change("b", { kind: "voter", node: "d" })).toBe("the leader has not committed an entry of its own term yet");
+		expect(cluster.change("b", { kind: "voter", node: "d" })).toBe(
+			"the leader has not committed an entry of its own term yet",
+		);
 		cluster.deliverAmong(["b", "c"]);
 		expect(cluster.change("b", { kind: "voter", node: "d" })).toBeNull();
 	});

@@ -11,7 +11,10 @@ import type { RaftState } from "./state.ts";
 import type { Members } from "./types.ts";
 
 /** @returns the new members, for an entry of the log; or the reason why this change is not possible now */
-export function nextMembers({ role, membership, commit, hasCommittedInTerm }: RaftState, change: MemberChange): Members | string {
+export function nextMembers(
+	{ role, membership, commit, hasCommittedInTerm }: RaftState,
+	change: MemberChange,
+): Members | string {
 	if (role !== "leader") return "this server is not the leader";
 	const why = whyNoChange({ changeIndex: membership.index, commit, hasCommittedInTerm });
 	if (why !== null) return why;
@@ -21,7 +24,8 @@ export function nextMembers({ role, membership, commit, hasCommittedInTerm }: Ra
 }
 
 /**
- * Voters can; also a voter whose removal is not committed yet, because it may be the only one that can win (thesis 4.2.2).
+ * Voters can; also a voter whose removal is not committed yet, because it may be the only one that can win (thesis
+ * 4.2.2).
  */
 export function mayCampaign({ self, hasLostDisk, membership, commit }: RaftState): boolean {
 	if (hasLostDisk) return false;

@@ -1,6 +1,6 @@
 /**
- * The members according to the log. A change is valid as soon as it is in the log, even before it is committed. If its entry
- * is removed from the log, the change is undone. Pure.
+ * The members according to the log. A change is valid as soon as it is in the log, even before it is committed. If its
+ * entry is removed from the log, the change is undone. Pure.
  *
  * @source thesis chapter 4; Ongaro, "bug in single-server membership changes" (raft-dev, 2015)
  */
@@ -13,10 +13,16 @@ export type MemberChange =
 	| { readonly kind: "voter"; readonly node: string; readonly disk?: number }
 	| { readonly kind: "remove"; readonly node: string };
 
-/** One server at a time, so that any majority before the change shares a server with any majority after it (thesis 4.1). */
+/**
+ * One server at a time, so that any majority before the change shares a server with any majority after it (thesis 4.1).
+ */
 export function changed(members: Members, change: MemberChange): Members {
 	const { kind, node } = change;
-	const others = { ...members, voters: members.voters.filter((name) => name !== node), learners: members.learners.filter((name) => name !== node) };
+	const others = {
+		...members,
+		voters: members.voters.filter((name) => name !== node),
+		learners: members.learners.filter((name) => name !== node),
+	};
 	switch (kind) {
 		case "learner":
 			return { ...others, learners: [...others.learners, node].sort() };
@@ -25,7 +31,11 @@ export function changed(members: Members, change: MemberChange): Members {
 			// matter.
 			if (members.voters.includes(node)) return members;
 			const { disk = 1 } = change;
-			return { ...others, voters: [...others.voters, node].sort(), ...(disk > 1 && { disks: { ...members.disks, [node]: disk } }) };
+			return {
+				...others,
+				voters: [...others.voters, node].sort(),
+				...(disk > 1 && { disks: { ...members.disks, [node]: disk } }),
+			};
 		}
 		case "remove":
 			return others;

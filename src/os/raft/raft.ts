@@ -1,14 +1,23 @@
 /**
- * Raft as a pure state machine. Its input is messages, the time and proposals. `ready` returns what to persist, send and
- * apply, in this order. It does no input or output and has no clock or random source of its own, so tests can create any
- * situation. This file has the rules for all servers and messages; for the others see state.ts.
+ * Raft as a pure state machine. Its input is messages, the time and proposals. `ready` returns what to persist, send
+ * and apply, in this order. It does no input or output and has no clock or random source of its own, so tests can
+ * create any situation. This file has the rules for all servers and messages; for the others see state.ts.
  *
  * Must not know: disks, networks, the meaning of commands.
  *
  * @source Ongaro, Consensus: Bridging Theory and Practice (2014); the idea of `ready`: etcd's raft
  */
 import type { PlainValue } from "../../shared/codec.ts";
-import { acceptLeader, campaign, hasLeader, onPreVote, onPreVoteReply, onTimeoutNow, onVote, onVoteReply } from "./election.ts";
+import {
+	acceptLeader,
+	campaign,
+	hasLeader,
+	onPreVote,
+	onPreVoteReply,
+	onTimeoutNow,
+	onVote,
+	onVoteReply,
+} from "./election.ts";
 import type { RaftLog } from "./log.ts";
 import { mayCampaign, nextMembers } from "./member-change.ts";
 import type { MemberChange } from "./membership.ts";
@@ -165,7 +174,10 @@ export class Raft {
 		}
 	}
 
-	/** A server that receives a newer term becomes a follower in it (thesis 3.3). @returns whether to process the message */
+	/**
+	 * A server that receives a newer term becomes a follower in it (thesis 3.3).
+	 * @returns whether to process the message
+	 */
 	#checkTerm(message: RaftMessage): boolean {
 		// The term in a pre-vote has not started yet (thesis 9.6).
 		if (message.kind === "preVote" || (message.kind === "preVoteReply" && message.granted)) return true;
@@ -239,7 +251,13 @@ export class Raft {
 		const append = state.log.takeUnstable();
 		const committed = state.log.slice(state.handedOut + 1, Math.min(state.commit, state.handedOut + applyMax));
 		const { length } = state.outbox;
-		if (!state.hardStateChanged && state.installed === null && append === null && length + committed.length + reads.length === 0) return null;
+		if (
+			!state.hardStateChanged &&
+			state.installed === null &&
+			append === null &&
+			length + committed.length + reads.length === 0
+		)
+			return null;
 		const ready: Ready = {
 			hardState: state.hardStateChanged ? state.hardState : null,
 			snapshot: state.installed,

@@ -6,10 +6,28 @@ import type { Entry, MessageOf } from "./types.ts";
 const three = ["a", "b", "c"];
 
 const entries = (from: number, ...terms: readonly number[]): Entry[] =>
-	terms.map((term, i) => ({ index: from + i, term, body: { kind: "command", command: `${from + i}@${term}` }, bytes: 1 }));
+	terms.map((term, i) => ({
+		index: from + i,
+		term,
+		body: { kind: "command", command: `${from + i}@${term}` },
+		bytes: 1,
+	}));
 
-function append(term: number, previous: readonly [index: number, term: number], sent: readonly Entry[] = [], commit = 0): MessageOf<"append"> {
-	return { kind: "append", term, round: 1, previousIndex: previous[0], previousTerm: previous[1], entries: sent, commit };
+function append(
+	term: number,
+	previous: readonly [index: number, term: number],
+	sent: readonly Entry[] = [],
+	commit = 0,
+): MessageOf<"append"> {
+	return {
+		kind: "append",
+		term,
+		round: 1,
+		previousIndex: previous[0],
+		previousTerm: previous[1],
+		entries: sent,
+		commit,
+	};
 }
 
 const termsOf = (cluster: RaftCluster, name: string): readonly number[] => {
@@ -18,7 +36,10 @@ const termsOf = (cluster: RaftCluster, name: string): readonly number[] => {
 };
 
 /** Answers of a follower to given messages. */
-function follower(terms: readonly number[]): { cluster: RaftCluster; hear(message: MessageOf<"append">): MessageOf<"appendReply"> } {
+function follower(terms: readonly number[]): {
+	cluster: RaftCluster;
+	hear(message: MessageOf<"append">): MessageOf<"appendReply">;
+} {
 	const cluster = new RaftCluster(three, {}, () => 0, three, { b: terms });
 	return {
 		cluster,
@@ -37,9 +58,12 @@ describe("the leader", () => {
 		cluster.deliverAll();
 		expect(commits()).toEqual([1, 1, 1]);
 		cluster.propose("a", "x");
-		expect(cluster.inFlight.map(({ to, message }) => [to, message.kind === "append" && message.entries.map(({ index }) => index)])).toEqual(
-			["b", "c", "d", "e"].map((to) => [to, [2]]),
-		);
+		expect(
+			cluster.inFlight.map(({ to, message }) => [
+				to,
+				message.kind === "append" && message.entries.map(({ index }) => index),
+			]),
+		).toEqual(["b", "c", "d", "e"].map((to) => [to, [2]]));
 		cluster.deliverBetween("a", "b");
 		cluster.deliverBetween("b", "a");
 		expect(commits(), "two copies of five").toEqual([1, 1, 1]);
@@ -65,7 +89,8 @@ describe("the leader", () => {
 		const cluster = new RaftCluster(three, { preVote: false, batchEntries: 1 }, () => 0, three, { a: [1, 1] });
 		cluster.elect("a", ["b"]);
 		const { raft } = cluster.server("a");
-		const agrees = (index: number) => cluster.deliver({ from: "b", to: "a", message: { kind: "appendReply", term: 2, round: 0, ok: true, index } });
+		const agrees = (index: number) =>
+			cluster.deliver({ from: "b", to: "a", message: { kind: "appendReply", term: 2, round: 0, ok: true, index } });
 		agrees(2);
 		expect([raft.term, raft.commit, raft.log.lastIndex]).toEqual([2, 0, 3]);
 		agrees(3);
@@ -84,7 +109,11 @@ describe("the leader", () => {
 	});
 
 	test("the leader goes back by a whole term at a time (thesis 3.5)", () => {
-		const cluster = new RaftCluster(three, { preVote: false }, () => 0, three, { a: [1, 1, 1, 4, 4], b: [1, 1, 1, 2, 2, 2, 2, 3, 3, 3, 3, 3], c: [1] });
+		const cluster = new RaftCluster(three, { preVote: false }, () => 0, three, {
+			a: [1, 1, 1, 4, 4],
+			b: [1, 1, 1, 2, 2, 2, 2, 3, 3, 3, 3, 3],
+			c: [1],
+		});
 		cluster.elect("a", ["c"]);
 		const refusals: number[] = [];
 		cluster.deliverAll(({ from, message }) => {
@@ -108,7 +137,9 @@ describe("the leader", () => {
 		const cluster = RaftCluster.withLeader(three);
 		for (let i = 0; i < 600; i++) cluster.server("a").raft.propose("x", 1_000);
 		cluster.flush("a");
-		const appends = cluster.inFlight.filter(({ to }) => to === "b").map(({ message }) => (message.kind === "append" ? message.entries.length : -1));
+		const appends = cluster.inFlight
+			.filter(({ to }) => to === "b")
+			.map(({ message }) => (message.kind === "append" ? message.entries.length : -1));
 		expect(appends).toEqual([256, 256, 88]);
 		cluster.deliverAll();
 		expect(cluster.server("b").raft.log.lastIndex).toBe(601);
@@ -138,8 +169,18 @@ describe("the leader", () => {
 describe("a follower", () => {
 	test("refuses entries that do not follow a common entry (thesis 3.5)", () => {
 		const { cluster, hear } = follower([1, 1, 2]);
-		expect(hear(append(4, [4, 2], entries(5, 4))), "no entry").toMatchObject({ ok: false, refused: 4, hintIndex: 4, hintTerm: 0 });
-		expect(hear(append(4, [3, 3], entries(4, 4))), "another term").toMatchObject({ ok: false, refused: 3, hintIndex: 3, hintTerm: 2 });
+		expect(hear(append(4, [4, 2], entries(5, 4))), "no entry").toMatchObject({
+			ok: false,
+			refused: 4,
+			hintIndex: 4,
+			hintTerm: 0,
+		});
+		expect(hear(append(4, [3, 3], entries(4, 4))), "another term").toMatchObject({
+			ok: false,
+			refused: 3,
+			hintIndex: 3,
+			hintTerm: 2,
+		});
 		expect(termsOf(cluster, "b")).toEqual([1, 1, 2]);
 		expect(hear(append(4, [3, 2], entries(4, 4)))).toMatchObject({ ok: true, index: 4 });
 	});

@@ -1,6 +1,6 @@
 /**
- * Log replication: what a leader appends and commits, and what a follower accepts from it. For the progress of followers and
- * the time of messages see leadership.ts. Pure.
+ * Log replication: what a leader appends and commits, and what a follower accepts from it. For the progress of
+ * followers and the time of messages see leadership.ts. Pure.
  *
  * @source thesis 3.5 (replication, log matching), 3.6.2 (committing entries of earlier terms)
  */
@@ -20,9 +20,14 @@ const uncommittedMax = 4_096;
 /**
  * Appends a command to the log.
  * @param bytes its encoded size
- * @returns its index and term if it gets committed, or null: this server is not the leader, hands over, or is overloaded
+ * @returns its index and term if it gets committed, or null: this server is not the leader, hands over, or is
+ * overloaded
  */
-export function propose(state: RaftState, command: PlainValue, bytes: number): { readonly index: number; readonly term: number } | null {
+export function propose(
+	state: RaftState,
+	command: PlainValue,
+	bytes: number,
+): { readonly index: number; readonly term: number } | null {
 	const { role, transferee, log, commit } = state;
 	if (role !== "leader" || transferee !== null || log.lastIndex - commit >= uncommittedMax) return null;
 	const { index, term } = appendOwn(state, { kind: "command", command }, bytes);
@@ -54,16 +59,21 @@ export function onAppendReply(state: RaftState, from: string, message: MessageOf
 }
 
 /**
- * The next index to send after a refusal: after the last entry of the hinted term if the leader has that term (thesis 3.5).
+ * The next index to send after a refusal: after the last entry of the hinted term if the leader has that term (thesis
+ * 3.5).
  */
-function nextAfter({ log }: RaftState, { hintIndex, hintTerm, refused }: Extract<MessageOf<"appendReply">, { readonly ok: false }>): number {
+function nextAfter(
+	{ log }: RaftState,
+	{ hintIndex, hintTerm, refused }: Extract<MessageOf<"appendReply">, { readonly ok: false }>,
+): number {
 	if (hintTerm === 0) return hintIndex;
 	const last = log.lastUpToTerm(refused, hintTerm);
 	return log.termAt(last) === hintTerm ? last + 1 : hintIndex;
 }
 
 /**
- * Entries that a majority has stored are committed if they are of this term, and with them all earlier ones (thesis 3.6.2).
+ * Entries that a majority has stored are committed if they are of this term, and with them all earlier ones (thesis
+ * 3.6.2).
  */
 function advanceCommit(state: RaftState): void {
 	const { leadership, log, term, options } = state;
@@ -78,7 +88,11 @@ function advanceCommit(state: RaftState): void {
 // --- the follower
 
 /** AppendEntries (thesis figure 3.1). A repeated message has no further effect (thesis 3.7). */
-export function onAppend(state: RaftState, from: string, { term, round, previousIndex, previousTerm, entries, commit }: MessageOf<"append">): void {
+export function onAppend(
+	state: RaftState,
+	from: string,
+	{ term, round, previousIndex, previousTerm, entries, commit }: MessageOf<"append">,
+): void {
 	const { log } = state;
 	if (previousIndex < state.commit) {
 		// Committed entries are the same on all servers.
@@ -86,7 +100,14 @@ export function onAppend(state: RaftState, from: string, { term, round, previous
 		return;
 	}
 	if (!hasEntry(log, { index: previousIndex, term: previousTerm })) {
-		state.send(from, { kind: "appendReply", term, round, ok: false, refused: previousIndex, ...hintFor(state, previousIndex) });
+		state.send(from, {
+			kind: "appendReply",
+			term,
+			round,
+			ok: false,
+			refused: previousIndex,
+			...hintFor(state, previousIndex),
+		});
 		return;
 	}
 	takeOver(state, from, entries);
@@ -96,7 +117,11 @@ export function onAppend(state: RaftState, from: string, { term, round, previous
 }
 
 /** Removes entries that conflict with the leader's, and all later ones. Equal entries stay (thesis 3.5). */
-function takeOver({ log, membership, commit, options, self }: RaftState, from: string, entries: readonly Entry[]): void {
+function takeOver(
+	{ log, membership, commit, options, self }: RaftState,
+	from: string,
+	entries: readonly Entry[],
+): void {
 	const cutFrom = log.merge(entries);
 	if (cutFrom > 0) {
 		assert(options.unsafe || cutFrom > commit, `${from} overwrites the committed entry ${cutFrom} of ${self}`);

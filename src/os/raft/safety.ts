@@ -12,19 +12,29 @@ export function majorityOf(count: number): number {
 }
 
 /**
- * Election safety: one vote per term, for the first candidate; a server that knows the leader does not vote (thesis 3.4).
+ * Election safety: one vote per term, for the first candidate; a server that knows the leader does not vote (thesis
+ * 3.4).
  */
-export function isFreeToVoteFor(candidate: string, { vote, leader }: { readonly vote: string | null; readonly leader: string | null }): boolean {
+export function isFreeToVoteFor(
+	candidate: string,
+	{ vote, leader }: { readonly vote: string | null; readonly leader: string | null },
+): boolean {
 	return vote === candidate || (vote === null && leader === null);
 }
 
 /** Leader completeness: a server votes only for a log at least as complete as its own (thesis 3.6.1). */
-export function isUpToDate(theirs: { readonly lastIndex: number; readonly lastTerm: number }, own: Pick<RaftLog, "lastIndex" | "lastTerm">): boolean {
+export function isUpToDate(
+	theirs: { readonly lastIndex: number; readonly lastTerm: number },
+	own: Pick<RaftLog, "lastIndex" | "lastTerm">,
+): boolean {
 	return theirs.lastTerm > own.lastTerm || (theirs.lastTerm === own.lastTerm && theirs.lastIndex >= own.lastIndex);
 }
 
 /** Log matching: new entries must follow an entry that both logs have (thesis 3.5). */
-export function hasEntry(log: Pick<RaftLog, "termAt">, { index, term }: { readonly index: number; readonly term: number }): boolean {
+export function hasEntry(
+	log: Pick<RaftLog, "termAt">,
+	{ index, term }: { readonly index: number; readonly term: number },
+): boolean {
 	return log.termAt(index) === term;
 }
 
@@ -42,8 +52,8 @@ export function isCommittedByCount(entryTerm: number | undefined, ownTerm: numbe
 }
 
 /**
- * One change of members at a time, so that any two majorities share a server (thesis 4.1). A new leader must first commit an
- * entry of its own term. Otherwise two leaders could make changes without knowing of each other.
+ * One change of members at a time, so that any two majorities share a server (thesis 4.1). A new leader must first
+ * commit an entry of its own term. Otherwise two leaders could make changes without knowing of each other.
  *
  * @source Ongaro, "bug in single-server membership changes" (raft-dev, 2015)
  * @returns the reason why no change is possible, or null

@@ -13,7 +13,8 @@ function run(lab: StoreLab) {
 
 const second = 1_000_000;
 /** Asks all servers, because only the leader acts. */
-const askAll = (atUs: number, servers: number, line: string) => Array.from({ length: servers }, (_, i) => [atUs, `ask s${i + 1} "${line}"`] as const);
+const askAll = (atUs: number, servers: number, line: string) =>
+	Array.from({ length: servers }, (_, i) => [atUs, `ask s${i + 1} "${line}"`] as const);
 const load = { clients: 2, think: "30ms", lasts: "9s", patience: "3s", requests: 100_000 };
 
 describe("members", () => {
@@ -33,19 +34,31 @@ describe("members", () => {
 		});
 		expect(inspect("s3").members).toEqual({ voters: ["s2", "s3", "s4"], learners: [] });
 		expect(inspect("s4")).toMatchObject({ members: inspect("s3").members, version: inspect("s3").version });
-		const late = list.of("spanFinished", "c1").filter(({ fields, atUs }) => fields.name === "store-load.request" && atUs > 7 * second);
+		const late = list
+			.of("spanFinished", "c1")
+			.filter(({ fields, atUs }) => fields.name === "store-load.request" && atUs > 7 * second);
 		expect(late.length).toBeGreaterThan(20);
 		expect(late.every(({ fields }) => fields.status === "ok")).toBe(true);
 	});
 
 	test("leadership moves to the server that the command names", () => {
-		const { inspect, answers } = run({ load, untilUs: 10 * second, story: [...askAll(2 * second, 3, "transfer s2"), ...askAll(4 * second, 3, "transfer s3")] });
+		const { inspect, answers } = run({
+			load,
+			untilUs: 10 * second,
+			story: [...askAll(2 * second, 3, "transfer s2"), ...askAll(4 * second, 3, "transfer s3")],
+		});
 		expect(inspect("s3").role).toBe("leader");
-		expect(answers.filter((answer) => answer.endsWith("handed over to s3"))).toEqual(["s2: leadership is being handed over to s3"]);
+		expect(answers.filter((answer) => answer.endsWith("handed over to s3"))).toEqual([
+			"s2: leadership is being handed over to s3",
+		]);
 	});
 
 	test("a server answers unknown commands with a list of the known ones", () => {
-		const { answers } = run({ load, untilUs: 5 * second, story: [[2 * second, 'ask s1 "sing"'], ...askAll(3 * second, 3, "learner nobody")] });
+		const { answers } = run({
+			load,
+			untilUs: 5 * second,
+			story: [[2 * second, 'ask s1 "sing"'], ...askAll(3 * second, 3, "learner nobody")],
+		});
 		expect(answers[0]).toBe("s1: unknown command; use members, learner NODE, voter NODE, remove NODE or transfer NODE");
 		expect(answers[1]).toBe('s1: unknown node "nobody"');
 	});
@@ -59,16 +72,32 @@ describe("a wiped disk", () => {
 			[2 * second + 2, "restart s1"],
 		] as const;
 		const wiped = run({ load, untilUs: 5 * second, story });
-		expect(wiped.inspect("s1")).toMatchObject({ role: "follower", hasLostDisk: true, version: wiped.inspect("s2").version });
+		expect(wiped.inspect("s1")).toMatchObject({
+			role: "follower",
+			hasLostDisk: true,
+			version: wiped.inspect("s2").version,
+		});
 		// The wiped server does not count, so there is no majority.
-		const alone = run({ load, untilUs: 8 * second, story: [...story, [4 * second, "crash s2"], [4 * second, "crash s3"], [6 * second, "restart s3"]] });
+		const alone = run({
+			load,
+			untilUs: 8 * second,
+			story: [...story, [4 * second, "crash s2"], [4 * second, "crash s3"], [6 * second, "restart s3"]],
+		});
 		expect([alone.inspect("s1").role, alone.inspect("s3").role]).not.toContain("leader");
 		const anew = run({
 			load,
 			untilUs: 10 * second,
-			story: [...story, ...askAll(4 * second, 3, "remove s1"), ...askAll(5 * second, 3, "voter s1"), [7 * second, "crash s2"]],
+			story: [
+				...story,
+				...askAll(4 * second, 3, "remove s1"),
+				...askAll(5 * second, 3, "voter s1"),
+				[7 * second, "crash s2"],
+			],
 		});
-		expect(anew.inspect("s1")).toMatchObject({ hasLostDisk: false, members: { voters: ["s1", "s2", "s3"], learners: [] } });
+		expect(anew.inspect("s1")).toMatchObject({
+			hasLostDisk: false,
+			members: { voters: ["s1", "s2", "s3"], learners: [] },
+		});
 		expect([anew.inspect("s1").role, anew.inspect("s3").role]).toContain("leader");
 	});
 });
@@ -96,7 +125,8 @@ test("the log is compacted when it grows, and a server that was down for long re
 	const pieces = list.of("messageSent").filter(({ fields }) => fields.name === "raft.snapshot");
 	expect(pieces.length).toBeGreaterThan(1);
 	expect(inspect("s3")).toMatchObject({ version: inspect("s1").version, commit: inspect("s1").commit });
-	for (const name of ["s1", "s2", "s3"]) expect(Number(inspect(name).lastIndex) - Number(inspect(name).snapshotIndex)).toBeLessThanOrEqual(21);
+	for (const name of ["s1", "s2", "s3"])
+		expect(Number(inspect(name).lastIndex) - Number(inspect(name).snapshotIndex)).toBeLessThanOrEqual(21);
 });
 
 test("a vote or an entry is on the disk before any message depends on it (thesis 3.8)", () => {
@@ -113,13 +143,17 @@ test("a vote or an entry is on the disk before any message depends on it (thesis
 			else if (kind === "messageDelivered") {
 				const message = sent.get(`${fields.from} ${fields.sequence}`) as RaftMessage | null;
 				if (message?.kind === "vote") asked.term = Math.max(asked.term, message.term);
-				else if (message?.kind === "append") asked.index = Math.max(asked.index, ...message.entries.map(({ index }) => index));
+				else if (message?.kind === "append")
+					asked.index = Math.max(asked.index, ...message.entries.map(({ index }) => index));
 			} else if (kind === "messageSent") {
 				const message = body as RaftMessage | null;
 				const isVote = message?.kind === "voteReply" && message.granted;
 				const isCopy = message?.kind === "appendReply" && message.ok;
 				if (isVote) expect(message.term, `${node} votes before its disk has it`).toBeLessThanOrEqual(synced.term);
-				if (isCopy) expect(message.index, `${node} acknowledges entries before its disk has them`).toBeLessThanOrEqual(synced.index);
+				if (isCopy)
+					expect(message.index, `${node} acknowledges entries before its disk has them`).toBeLessThanOrEqual(
+						synced.index,
+					);
 				if (isVote || isCopy) promised++;
 			}
 		}

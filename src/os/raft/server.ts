@@ -4,7 +4,17 @@
  *
  * Must not know: what the state machine does, who its clients are.
  */
-import type { Alarm, Drive, Inspection, Message, NodeContext, PlainValue, Service, Signal, Task } from "../../core/node-api.ts";
+import type {
+	Alarm,
+	Drive,
+	Inspection,
+	Message,
+	NodeContext,
+	PlainValue,
+	Service,
+	Signal,
+	Task,
+} from "../../core/node-api.ts";
 import { decode, encode } from "../../shared/codec.ts";
 import type { RaftConfig } from "./config.ts";
 import {
@@ -22,7 +32,15 @@ import { LogFacts } from "./log-facts.ts";
 import type { MemberChange } from "./membership.ts";
 import { Raft } from "./raft.ts";
 import { type SessionAnswer, type SessionCommand, SessionMachine, type StateMachine } from "./sessions.ts";
-import { type Entry, type RaftMessage, type Ready, type Role, raftMessageKinds, type Snapshot, type StoredState } from "./types.ts";
+import {
+	type Entry,
+	type RaftMessage,
+	type Ready,
+	type Role,
+	raftMessageKinds,
+	type Snapshot,
+	type StoredState,
+} from "./types.ts";
 import { silenceTimer, ViewFacts } from "./view-facts.ts";
 
 const clockTimer = "raft.clock";
@@ -49,7 +67,8 @@ export const raftNames: readonly string[] = [
 ];
 
 /**
- * Result of a command or a read. `notLeader`: try `leader`, if it is known. `unknown`: the command may still take effect.
+ * Result of a command or a read. `notLeader`: try `leader`, if it is known. `unknown`: the command may still take
+ * effect.
  */
 export type Execution<Value> =
 	| { readonly kind: "done"; readonly value: Value }
@@ -120,8 +139,8 @@ export class RaftServer {
 	}
 
 	/**
-	 * Messages and timers wait for the processor like all other work, so an overloaded leader loses its role. If a core is
-	 * free they take no time, because their work is too short to matter.
+	 * Messages and timers wait for the processor like all other work, so an overloaded leader loses its role. If a core
+	 * is free they take no time, because their work is too short to matter.
 	 */
 	#inTurn(act: () => Task | undefined): Task | undefined {
 		const { busy, waiting, cores } = this.#ctx.cpu();
@@ -148,7 +167,11 @@ export class RaftServer {
 			random: (below) => random.below(below),
 			nowUs: this.#ctx.monoUs(),
 		});
-		if (this.#raft.hasLostDisk) this.#ctx.log("The disk was wiped. This server has no vote until it is removed and added as a voter again.", "warn");
+		if (this.#raft.hasLostDisk)
+			this.#ctx.log(
+				"The disk was wiped. This server has no vote until it is removed and added as a voter again.",
+				"warn",
+			);
 		yield* this.#flush();
 	}
 
@@ -190,13 +213,16 @@ export class RaftServer {
 	*changeMembers({ kind, node }: Pick<MemberChange, "kind" | "node">): Task<string | null> {
 		const disk = kind === "voter" ? yield* this.#diskOf(node) : 1;
 		if (disk === null) return `${node} does not answer; start it first`;
-		const refusal = this.#raft === null ? "this server is still starting" : this.#raft.changeMembers({ kind, node, disk });
+		const refusal =
+			this.#raft === null ? "this server is still starting" : this.#raft.changeMembers({ kind, node, disk });
 		yield* this.#flush();
 		return refusal;
 	}
 
 	*#diskOf(node: string): Task<number | null> {
-		const answer = yield* this.#ctx.call<number>(node, diskMessage, null, { timeoutUs: 2 * this.#config.options.electionUs });
+		const answer = yield* this.#ctx.call<number>(node, diskMessage, null, {
+			timeoutUs: 2 * this.#config.options.electionUs,
+		});
 		return answer.ok ? answer.body : null;
 	}
 
@@ -231,7 +257,8 @@ export class RaftServer {
 		if (raft === null) return;
 		const done = this.#ctx.signal<null>();
 		this.#flushing = done;
-		for (let ready = raft.ready(this.#ctx.monoUs()); ready !== null; ready = raft.ready(this.#ctx.monoUs())) yield* this.#do(raft, ready);
+		for (let ready = raft.ready(this.#ctx.monoUs()); ready !== null; ready = raft.ready(this.#ctx.monoUs()))
+			yield* this.#do(raft, ready);
 		this.#flushing = null;
 		done.fire(null);
 		this.#setClock(raft);
@@ -244,7 +271,11 @@ export class RaftServer {
 		this.#noteRole(raft);
 		this.#apply(raft, ready);
 		this.#grant(ready);
-		if (raft.log.lastIndex - raft.log.snapshotIndex >= this.#config.compactEntries && this.#applied > raft.log.snapshotIndex) yield* this.#compact(raft);
+		if (
+			raft.log.lastIndex - raft.log.snapshotIndex >= this.#config.compactEntries &&
+			this.#applied > raft.log.snapshotIndex
+		)
+			yield* this.#compact(raft);
 	}
 
 	/** This must happen before any message is sent (thesis 3.8). */
@@ -270,7 +301,9 @@ export class RaftServer {
 		if (waiter === undefined) return;
 		this.#waiters.delete(index);
 		// The index may have an entry of another leader.
-		waiter.outcome.fire(answer !== null && waiter.term === term ? { kind: "done", value: answer } : { kind: "unknown" });
+		waiter.outcome.fire(
+			answer !== null && waiter.term === term ? { kind: "done", value: answer } : { kind: "unknown" },
+		);
 	}
 
 	#grant({ reads }: Ready): void {
@@ -279,7 +312,8 @@ export class RaftServer {
 			else this.#granted.push({ id, index });
 		}
 		if (this.#granted.length === 0) return;
-		for (const { id, index } of this.#granted) if (index <= this.#applied) this.#answerRead(id, { kind: "done", value: null });
+		for (const { id, index } of this.#granted)
+			if (index <= this.#applied) this.#answerRead(id, { kind: "done", value: null });
 		this.#granted = this.#granted.filter(({ index }) => index > this.#applied);
 	}
 
@@ -292,10 +326,16 @@ export class RaftServer {
 		const data: SnapshotData = { state: this.#machine.save(), chain: this.#logFacts.chainAt(this.#applied) };
 		const snapshot = raft.compact(this.#applied, encode(data));
 		this.#logFacts.compacted(snapshot.index);
-		yield* this.#journal.checkpoint({ hardState: raft.hardState, snapshot, entries: raft.log.slice(snapshot.index + 1, raft.log.lastIndex) });
+		yield* this.#journal.checkpoint({
+			hardState: raft.hardState,
+			snapshot,
+			entries: raft.log.slice(snapshot.index + 1, raft.log.lastIndex),
+		});
 	}
 
-	/** Publishes a new role or term. A server that is no longer the leader tells its clients that the result is unknown. */
+	/**
+	 * Publishes a new role or term. A server that is no longer the leader tells its clients that the result is unknown.
+	 */
 	#noteRole(raft: Raft): void {
 		if (raft.term !== this.#term) this.#ctx.measure(termMeasure, raft.term);
 		const isNews = raft.role !== this.#role || raft.term !== this.#term;
@@ -304,7 +344,8 @@ export class RaftServer {
 		if (!isNews) return;
 		this.#ctx.log(`${raft.role} in term ${raft.term}`, raft.role === "leader" ? "info" : "debug");
 		if (raft.role === "leader") this.#logFacts.leads(raft.term);
-		for (const { term, outcome } of this.#waiters.values()) if (raft.role !== "leader" || term !== raft.term) outcome.fire({ kind: "unknown" });
+		for (const { term, outcome } of this.#waiters.values())
+			if (raft.role !== "leader" || term !== raft.term) outcome.fire({ kind: "unknown" });
 		if (raft.role !== "leader") this.#waiters.clear();
 	}
 
@@ -339,7 +380,9 @@ export class RaftServer {
 		const raft = this.#raft;
 		if (raft === null) return { role: "starting" };
 		const { log, commit, members, term, vote, leader, role } = raft;
-		const recent = log.slice(Math.max(log.snapshotIndex + 1, log.lastIndex - 30), log.lastIndex).map(({ index, term: entryTerm }) => [index, entryTerm]);
+		const recent = log
+			.slice(Math.max(log.snapshotIndex + 1, log.lastIndex - 30), log.lastIndex)
+			.map(({ index, term: entryTerm }) => [index, entryTerm]);
 		return {
 			role,
 			term,

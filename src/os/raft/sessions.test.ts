@@ -15,7 +15,8 @@ function counter() {
 	return { sessions: new SessionMachine(machine), count: () => count };
 }
 
-const run = (session: number, sequence: number, answered = 0) => ({ kind: "run", session, sequence, answered, command: null }) as const;
+const run = (session: number, sequence: number, answered = 0) =>
+	({ kind: "run", session, sequence, answered, command: null }) as const;
 
 describe("a session", () => {
 	test("runs a repeated command once and repeats its answer (thesis 6.3)", () => {

@@ -1,6 +1,7 @@
 /**
- * Makes each command take effect exactly once, even if it arrives twice or through two leaders. It stores the latest answers
- * to each client, before the state machine. This is part of the replicated state, so all servers decide the same. Pure.
+ * Makes each command take effect exactly once, even if it arrives twice or through two leaders. It stores the latest
+ * answers to each client, before the state machine. This is part of the replicated state, so all servers decide the
+ * same. Pure.
  *
  * @source thesis 6.3 (client sessions, with several commands of a client at a time)
  */
@@ -36,7 +37,9 @@ interface Session {
 	readonly answers: Map<number, PlainValue>;
 }
 
-/** Maximum number of sessions. The least recently used one is removed, the same on every server because the log decides. */
+/**
+ * Maximum number of sessions. The least recently used one is removed, the same on every server because the log decides.
+ */
 const sessionsMax = 1_000;
 
 export class SessionMachine {
@@ -73,12 +76,19 @@ export class SessionMachine {
 	}
 
 	save(): PlainValue {
-		const sessions = [...this.#sessions].map(([id, { answered, answers }]) => [id, answered, [...answers].map(([sequence, value]) => [sequence, value])]);
+		const sessions = [...this.#sessions].map(([id, { answered, answers }]) => [
+			id,
+			answered,
+			[...answers].map(([sequence, value]) => [sequence, value]),
+		]);
 		return { machine: this.#machine.save(), sessions };
 	}
 
 	restore(data: PlainValue): void {
-		const { machine, sessions } = data as { machine: PlainValue; sessions: readonly [number, number, readonly [number, PlainValue][]][] };
+		const { machine, sessions } = data as {
+			machine: PlainValue;
+			sessions: readonly [number, number, readonly [number, PlainValue][]][];
+		};
 		this.#machine.restore(machine);
 		this.#sessions = new Map(sessions.map(([id, answered, answers]) => [id, { answered, answers: new Map(answers) }]));
 	}

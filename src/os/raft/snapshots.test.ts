@@ -8,7 +8,18 @@ const bytes = (length: number): Uint8Array => Uint8Array.from({ length }, (_, i)
 
 function piece(own: Partial<MessageOf<"snapshot">> = {}): MessageOf<"snapshot"> {
 	const members = { voters: three, learners: [] };
-	return { kind: "snapshot", term: 3, round: 1, index: 4, lastTerm: 2, members, offset: 0, data: bytes(0), done: true, ...own };
+	return {
+		kind: "snapshot",
+		term: 3,
+		round: 1,
+		index: 4,
+		lastTerm: 2,
+		members,
+		offset: 0,
+		data: bytes(0),
+		done: true,
+		...own,
+	};
 }
 
 function hear(cluster: RaftCluster, message: MessageOf<"snapshot">): unknown {
@@ -68,15 +79,24 @@ describe("InstallSnapshot", () => {
 	test("pieces of different snapshots, or in the wrong order, are not joined (thesis figure 5.3)", () => {
 		const cluster = new RaftCluster(three);
 		expect(hear(cluster, piece({ data: bytes(10), done: false }))).toMatchObject({ kind: "snapshotReply", offset: 10 });
-		expect(hear(cluster, piece({ offset: 20, data: bytes(10), done: true })), "a piece between is missing").toMatchObject({ offset: 10 });
-		expect(hear(cluster, piece({ index: 5, offset: 10, data: bytes(10), done: true })), "of another").toMatchObject({ offset: 0 });
+		expect(
+			hear(cluster, piece({ offset: 20, data: bytes(10), done: true })),
+			"a piece between is missing",
+		).toMatchObject({ offset: 10 });
+		expect(hear(cluster, piece({ index: 5, offset: 10, data: bytes(10), done: true })), "of another").toMatchObject({
+			offset: 0,
+		});
 		expect(cluster.server("b").raft.commit).toBe(0);
 	});
 
 	test("the snapshot replaces a log with different entries (thesis figure 5.3)", () => {
 		const cluster = new RaftCluster(three, {}, () => 0, three, { b: [1, 1, 1, 1, 1, 1] });
 		expect(hear(cluster, piece())).toMatchObject({ kind: "appendReply", ok: true, index: 4 });
-		expect([cluster.formatLog("b"), cluster.server("b").raft.commit, cluster.server("b").stored.entries]).toEqual(["[..4]", 4, []]);
+		expect([cluster.formatLog("b"), cluster.server("b").raft.commit, cluster.server("b").stored.entries]).toEqual([
+			"[..4]",
+			4,
+			[],
+		]);
 	});
 
 	test("entries after the snapshot stay if the log contains its last entry (thesis figure 5.3)", () => {

@@ -1,6 +1,6 @@
 /**
- * Log compaction: a snapshot of the state machine replaces the entries before it. Followers that are too far behind receive
- * it in pieces. Pure.
+ * Log compaction: a snapshot of the state machine replaces the entries before it. Followers that are too far behind
+ * receive it in pieces. Pure.
  *
  * @source thesis 5.1 (each server for itself), figure 5.3 (InstallSnapshot)
  */

@@ -1,7 +1,7 @@
 /**
- * The state of a server (thesis figure 3.1) and its pending output. Only the rules change it. They are functions in separate
- * files, one for each section of the thesis: election.ts, replication.ts, member-change.ts, transfer.ts, reads.ts,
- * snapshots.ts. Pure.
+ * The state of a server (thesis figure 3.1) and its pending output. Only the rules change it. They are functions in
+ * separate files, one for each section of the thesis: election.ts, replication.ts, member-change.ts, transfer.ts,
+ * reads.ts, snapshots.ts. Pure.
  *
  * @source thesis figure 3.1
  */
@@ -9,7 +9,16 @@ import type { Leadership } from "./leadership.ts";
 import { RaftLog } from "./log.ts";
 import { diskOf, Membership } from "./membership.ts";
 import { majorityOf } from "./safety.ts";
-import type { Envelope, HardState, RaftMessage, RaftOptions, ReadPermit, Role, Snapshot, StoredState } from "./types.ts";
+import type {
+	Envelope,
+	HardState,
+	RaftMessage,
+	RaftOptions,
+	ReadPermit,
+	Role,
+	Snapshot,
+	StoredState,
+} from "./types.ts";
 
 export interface RaftDependencies {
 	readonly self: string;
@@ -50,8 +59,8 @@ export class RaftState {
 	/** When it starts an election, unless a message from a leader arrives first. */
 	electionUs = 0;
 	/**
-	 * Time of the last message from a leader. After a start it is the start time, because the server may have received one
-	 * before its crash.
+	 * Time of the last message from a leader. After a start it is the start time, because the server may have received
+	 * one before its crash.
 	 */
 	heardUs: number;
 	incoming: Incoming | null = null;

@@ -10,14 +10,18 @@ function elected(options: Partial<ServiceRunOptions>): readonly string[] {
 	return run.facts(leaderElected).map(({ node }) => node);
 }
 
-test.each(["on", "off"])("with preVote %s, a follower that is cut off from the leader deposes it only without stickiness", (preVote) => {
-	const [leader] = elected({ config: { preVote }, untilUs: 1_000_000 });
-	const story = [[1_000_000, `cut ${leader} ${leader === "n1" ? "n2" : "n1"}`]] as const;
-	expect(elected({ config: { preVote }, story })).toEqual([leader]);
-	expect(new Set(elected({ config: { preVote, stickiness: "off" }, story })).size).toBeGreaterThan(1);
-});
+test.each(["on", "off"])(
+	"with preVote %s, a follower that is cut off from the leader deposes it only without stickiness",
+	(preVote) => {
+		const [leader] = elected({ config: { preVote }, untilUs: 1_000_000 });
+		const story = [[1_000_000, `cut ${leader} ${leader === "n1" ? "n2" : "n1"}`]] as const;
+		expect(elected({ config: { preVote }, story })).toEqual([leader]);
+		expect(new Set(elected({ config: { preVote, stickiness: "off" }, story })).size).toBeGreaterThan(1);
+	},
+);
 
 test("lease reads without stickiness are refused", () => {
-	const text = "id: a\ntitle: A\nshows: A.\nduration: 1s\nnodes: [{ name: s, services: [{ service: store, config: { reads: lease, stickiness: off } }] }]";
+	const text =
+		"id: a\ntitle: A\nshows: A.\nduration: 1s\nnodes: [{ name: s, services: [{ service: store, config: { reads: lease, stickiness: off } }] }]";
 	expect(() => labPlan("a", {}, text)).toThrow("another leader could be elected during the lease");
 });

@@ -1,6 +1,6 @@
 /**
- * Transfer of leadership. The leader refuses new commands, sends its successor all missing entries, and tells it to start an
- * election at once. If the successor does not win within an election timeout, the leader continues. Pure.
+ * Transfer of leadership. The leader refuses new commands, sends its successor all missing entries, and tells it to
+ * start an election at once. If the successor does not win within an election timeout, the leader continues. Pure.
  *
  * @source thesis 3.10
  */
@@ -19,7 +19,8 @@ export function transfer(state: RaftState, to: string): boolean {
 
 /** Sent when the successor's log is complete (thesis 3.10, step 3). */
 export function handOver(state: RaftState, to: string): void {
-	if (state.leadership?.progressOf(to)?.match === state.log.lastIndex) state.send(to, { kind: "timeoutNow", term: state.term });
+	if (state.leadership?.progressOf(to)?.match === state.log.lastIndex)
+		state.send(to, { kind: "timeoutNow", term: state.term });
 }
 
 /** The successor did not win in time (thesis 3.10). */

@@ -1,6 +1,6 @@
 /**
- * Types of Raft: the content of a log, the messages between servers, and the output of the pure core. All are plain data,
- * because messages and log records are encoded. Pure.
+ * Types of Raft: the content of a log, the messages between servers, and the output of the pure core. All are plain
+ * data, because messages and log records are encoded. Pure.
  *
  * @source Ongaro, Consensus: Bridging Theory and Practice (2014), called "the thesis" in these files; figure 3.1
  */
@@ -19,7 +19,9 @@ export type Members = {
 
 export type EntryBody =
 	/** Appended by every new leader, so that it can commit earlier entries (thesis 6.4, step 1). */
-	{ readonly kind: "noop" } | { readonly kind: "command"; readonly command: PlainValue } | { readonly kind: "members"; readonly members: Members };
+	| { readonly kind: "noop" }
+	| { readonly kind: "command"; readonly command: PlainValue }
+	| { readonly kind: "members"; readonly members: Members };
 
 export type Entry = {
 	readonly index: number;
@@ -49,15 +51,17 @@ type VoteQuestion = { readonly term: number; readonly lastIndex: number; readonl
 type VoteAnswer = { readonly term: number; readonly granted: boolean };
 
 /** `disk`: from the sender's hard state; if missing: 1. */
-export type RaftMessage = { readonly disk?: number } /** Pre-vote: asks for a vote in a term that has not started (thesis 9.6). */ & (
+export type RaftMessage = {
+	readonly disk?: number;
+} /** Pre-vote: asks for a vote in a term that has not started (thesis 9.6). */ & (
 	| ({ readonly kind: "preVote" } & VoteQuestion)
 	| ({ readonly kind: "preVoteReply" } & VoteAnswer)
 	/** RequestVote. `transfer`: the present leader asked for this election (thesis 3.10). */
 	| ({ readonly kind: "vote"; readonly transfer: boolean } & VoteQuestion)
 	| ({ readonly kind: "voteReply" } & VoteAnswer)
 	/**
-	 * AppendEntries; without entries it is a heartbeat. `round` is the number of the leader's broadcast; the reply repeats
-	 * it.
+	 * AppendEntries; without entries it is a heartbeat. `round` is the number of the leader's broadcast; the reply
+	 * repeats it.
 	 */
 	| {
 			readonly kind: "append";
@@ -69,10 +73,16 @@ export type RaftMessage = { readonly disk?: number } /** Pre-vote: asks for a vo
 			readonly commit: number;
 	  }
 	/** The logs are equal up to `index`. */
-	| { readonly kind: "appendReply"; readonly term: number; readonly round: number; readonly ok: true; readonly index: number }
+	| {
+			readonly kind: "appendReply";
+			readonly term: number;
+			readonly round: number;
+			readonly ok: true;
+			readonly index: number;
+	  }
 	/**
-	 * There is no entry of the previous term at `refused`. `hintTerm`: the term there (0: no entry); `hintIndex`: the first
-	 * index of that term.
+	 * There is no entry of the previous term at `refused`. `hintTerm`: the term there (0: no entry); `hintIndex`: the
+	 * first index of that term.
 	 */
 	| {
 			readonly kind: "appendReply";
@@ -96,7 +106,13 @@ export type RaftMessage = { readonly disk?: number } /** Pre-vote: asks for a vo
 			readonly done: boolean;
 	  }
 	/** Continue with `offset`. */
-	| { readonly kind: "snapshotReply"; readonly term: number; readonly round: number; readonly index: number; readonly offset: number }
+	| {
+			readonly kind: "snapshotReply";
+			readonly term: number;
+			readonly round: number;
+			readonly index: number;
+			readonly offset: number;
+	  }
 	/** Start an election at once (thesis 3.10). */
 	| { readonly kind: "timeoutNow"; readonly term: number }
 );
@@ -123,7 +139,9 @@ export interface Envelope {
 
 export type Role = "follower" | "preCandidate" | "candidate" | "leader";
 
-/** Times are on the server's own clock. With `preVote`, `commitOldTerms` and `quorum` a lab can break rules on purpose. */
+/**
+ * Times are on the server's own clock. With `preVote`, `commitOldTerms` and `quorum` a lab can break rules on purpose.
+ */
 export interface RaftOptions {
 	/** Election timeouts are random, between this and twice this (thesis 3.4). */
 	readonly electionUs: number;

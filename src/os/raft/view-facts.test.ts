@@ -5,7 +5,16 @@ import type { RaftOptions } from "./types.ts";
 import { ViewFacts } from "./view-facts.ts";
 
 const options = { electionUs: 100_000, heartbeatUs: 20_000 } as RaftOptions;
-const follower = { role: "follower", term: 2, vote: "b", leader: "b", votes: [], quorum: 2, wakeUs: 150_000, progress: () => [] } as const;
+const follower = {
+	role: "follower",
+	term: 2,
+	vote: "b",
+	leader: "b",
+	votes: [],
+	quorum: 2,
+	wakeUs: 150_000,
+	progress: () => [],
+} as const;
 const leader = {
 	...follower,
 	role: "leader",

@@ -1,7 +1,7 @@
 /**
- * Publishes what the window shows about a server: role, term, vote, the progress of a leader's followers, and how long a
- * follower has received no message from a leader. A fact is published only if it changed, and progress at most once per
- * heartbeat. Checks do not use these facts: see log-facts.ts. Pure.
+ * Publishes what the window shows about a server: role, term, vote, the progress of a leader's followers, and how long
+ * a follower has received no message from a leader. A fact is published only if it changed, and progress at most once
+ * per heartbeat. Checks do not use these facts: see log-facts.ts. Pure.
  *
  * Must not know: disk, network, state machine.
  */

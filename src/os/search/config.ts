@@ -44,7 +44,13 @@ export const searchSettings = [
 		default: "100ms",
 		isBasic: true,
 	},
-	{ key: "queries", label: "Queries", help: "The number of queries.", type: { kind: "integer", from: 1, to: 1_000_000, unit: "queries" }, default: 1_000_000 },
+	{
+		key: "queries",
+		label: "Queries",
+		help: "The number of queries.",
+		type: { kind: "integer", from: 1, to: 1_000_000, unit: "queries" },
+		default: 1_000_000,
+	},
 	{
 		key: "repeatAfter",
 		label: "Repeat after",
@@ -53,8 +59,20 @@ export const searchSettings = [
 		default: "off",
 		isBasic: true,
 	},
-	{ key: "timeout", label: "Timeout", help: "How long a server can take to answer.", type: { kind: "duration", from: "1ms" }, default: "5s" },
-	{ key: "slowFrom", label: "Slow from", help: "A query that takes longer is counted as slow.", type: { kind: "duration", from: "1ms" }, default: "500ms" },
+	{
+		key: "timeout",
+		label: "Timeout",
+		help: "How long a server can take to answer.",
+		type: { kind: "duration", from: "1ms" },
+		default: "5s",
+	},
+	{
+		key: "slowFrom",
+		label: "Slow from",
+		help: "A query that takes longer is counted as slow.",
+		type: { kind: "duration", from: "1ms" },
+		default: "500ms",
+	},
 ] as const satisfies readonly Setting[];
 
 /** @throws QuorateError `lab-invalid`, with the key and what was expected */

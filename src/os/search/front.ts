@@ -1,9 +1,9 @@
 /**
- * Answers queries about an index that is spread over many servers. Each server has one part, so a query needs an answer from
- * all, and is as slow as the slowest.
+ * Answers queries about an index that is spread over many servers. Each server has one part, so a query needs an answer
+ * from all, and is as slow as the slowest.
  *
- * With `repeatAfter`, a request that takes longer than most is sent again, to the next server, which has a copy of this part.
- * The first answer counts ("hedged requests").
+ * With `repeatAfter`, a request that takes longer than most is sent again, to the next server, which has a copy of this
+ * part. The first answer counts ("hedged requests").
  * @source Dean and Barroso, The Tail at Scale (CACM 56:2, 2013)
  */
 import type { NodeContext, Service, Span, Task } from "../../core/node-api.ts";
@@ -67,11 +67,19 @@ export class SearchFront implements Service {
 		this.#ctx.spawn(this.#wait(query, request));
 	}
 
-	*#wait(query: OpenQuery, { part, server, span }: { readonly part: number; readonly server: number; readonly span: Span }): Task {
+	*#wait(
+		query: OpenQuery,
+		{ part, server, span }: { readonly part: number; readonly server: number; readonly span: Span },
+	): Task {
 		const ctx = this.#ctx;
 		const { timeoutUs, slowFromUs } = this.#config;
 		const sentUs = ctx.monoUs();
-		const answer = yield* ctx.call<number>(this.#servers[server] as string, partMessage, { query: query.number, part }, { timeoutUs });
+		const answer = yield* ctx.call<number>(
+			this.#servers[server] as string,
+			partMessage,
+			{ query: query.number, part },
+			{ timeoutUs },
+		);
 		const wasOver = query.isOver;
 		if (answer.ok && Number.isSafeInteger(answer.body)) {
 			this.#durations.add(ctx.monoUs() - sentUs);
@@ -94,7 +102,14 @@ export class SearchFront implements Service {
 		total.queries++;
 		if (isSlow) total.slow++;
 		const late = query.late.map((part) => servers[part] as string);
-		this.#ctx.fact(queryAnswered, { query: query.number, pages: query.pages, parts: servers.length, durationUs, isSlow, late });
+		this.#ctx.fact(queryAnswered, {
+			query: query.number,
+			pages: query.pages,
+			parts: servers.length,
+			durationUs,
+			isSlow,
+			late,
+		});
 		const { queries, slow, sent, repeated } = total;
 		this.#ctx.fact(queriesCounted, {
 			queries,

@@ -1,4 +1,6 @@
-/** What the node that receives queries and the servers of the index tell each other, and what a right answer is. Pure. */
+/**
+ * What the node that receives queries and the servers of the index tell each other, and what a right answer is. Pure.
+ */
 import { mixHash } from "../common/hash.ts";
 
 /** Answered with the number of pages that were found. */

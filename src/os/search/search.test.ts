@@ -1,4 +1,6 @@
-/** Compares runs of the search lab with the published figures: Dean and Barroso, The Tail at Scale (CACM 56:2, 2013). */
+/**
+ * Compares runs of the search lab with the published figures: Dean and Barroso, The Tail at Scale (CACM 56:2, 2013).
+ */
 import { describe, expect, test } from "vitest";
 import { labPlan, runPlan } from "../../../test/support/lab-run.ts";
 import { ValueFold } from "../../core/checks/value-fold.ts";
@@ -30,7 +32,9 @@ function runs(
 	};
 	const sums: Record<string, number> = {};
 	for (let seed = 1; seed <= seeds; seed++) {
-		const folds = Object.entries(expressions).map(([name, text]) => [name, new ValueFold(parseValueExpression(text, plan), plan, registry)] as const);
+		const folds = Object.entries(expressions).map(
+			([name, text]) => [name, new ValueFold(parseValueExpression(text, plan), plan, registry)] as const,
+		);
 		runPlan(plan, seed, { observers: folds.map(([, fold]) => fold) });
 		for (const [name, fold] of folds) sums[name] = (sums[name] ?? 0) + (fold.read(plan.untilUs).number ?? 0);
 	}

@@ -1,6 +1,13 @@
 /** The two services of a search engine: `search` receives queries, `search-server` has a part of the index. */
 import type { ServiceDefinition } from "../../core/node-api.ts";
-import { readSearchConfig, readSearchServerConfig, type SearchConfig, type SearchServerConfig, searchServerSettings, searchSettings } from "./config.ts";
+import {
+	readSearchConfig,
+	readSearchServerConfig,
+	type SearchConfig,
+	type SearchServerConfig,
+	searchServerSettings,
+	searchSettings,
+} from "./config.ts";
 import { queriesCounted, queryAnswered } from "./fact-names.ts";
 import { periodTimer, querySpan, repeatTimer, SearchFront } from "./front.ts";
 import { completeInvariant, searchInvariants } from "./invariants.ts";

@@ -1,6 +1,6 @@
 /**
- * Has one part of an index, and a copy of the part of the server before it. It answers a few requests much later than the
- * others, as a real server does while another program of its computer is busy.
+ * Has one part of an index, and a copy of the part of the server before it. It answers a few requests much later than
+ * the others, as a real server does while another program of its computer is busy.
  */
 import type { Message, NodeContext, Service, Task } from "../../core/node-api.ts";
 import type { SearchServerConfig } from "./config.ts";

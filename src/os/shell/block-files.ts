@@ -25,25 +25,40 @@ function resultOf<From, To>(name: string, result: FilesResult<From>, value: (fro
 		case "badName":
 			return { ok: false, error: "refused", detail };
 		case "lost":
-			return { ok: false, error: "refused", detail: [`${name} cannot be opened: ${detail}`, ...lostTexts(result.blocks ?? [])].join("\n") };
+			return {
+				ok: false,
+				error: "refused",
+				detail: [`${name} cannot be opened: ${detail}`, ...lostTexts(result.blocks ?? [])].join("\n"),
+			};
 	}
 }
 
 /** The lost parts of the file, with the reasons. */
 function lostTexts(blocks: readonly LostBlock[]): readonly string[] {
 	const more = blocks.length > lostShownMax ? [`  ... and ${blocks.length - lostShownMax} more`] : [];
-	return [...blocks.slice(0, lostShownMax).map(({ block, from, to, why }) => `  bytes ${from} to ${to - 1} (block ${block}): ${why}`), ...more];
+	return [
+		...blocks
+			.slice(0, lostShownMax)
+			.map(({ block, from, to, why }) => `  bytes ${from} to ${to - 1} (block ${block}): ${why}`),
+		...more,
+	];
 }
 
 function savedInfo(saved: SavedFile): SavedInfo {
 	const { standing, wanted, layout } = saved;
-	return { ...saved, kept: `${standing} of ${wanted} ${layout.kind === "code" ? "shards" : wanted === 1 ? "copy" : "copies"}` };
+	return {
+		...saved,
+		kept: `${standing} of ${wanted} ${layout.kind === "code" ? "shards" : wanted === 1 ? "copy" : "copies"}`,
+	};
 }
 
 /** The present location of a file's blocks. */
 function placesText({ blocks, layout }: Pick<Whereabouts, "blocks" | "layout">): readonly string[] {
 	if (blocks.length === 0) return ["in no block: the file is empty"];
-	const kind = layout.kind === "code" ? "9 shards of each; any 6 of them restore it" : `${layout.copies} ${layout.copies === 1 ? "copy" : "copies"} of each`;
+	const kind =
+		layout.kind === "code"
+			? "9 shards of each; any 6 of them restore it"
+			: `${layout.copies} ${layout.copies === 1 ? "copy" : "copies"} of each`;
 	let from = 0;
 	return [
 		`in ${blocks.length} ${blocks.length === 1 ? "block" : "blocks"}, ${kind}:`,
@@ -62,7 +77,8 @@ function blockTexts({ block, bytes, wanted, needed, places, gone }: PlacedBlock,
 		return state === "live" ? where : `${where}, which ${state === "silent" ? "does not answer" : "is being emptied"}`;
 	});
 	const missing = wanted - places.length;
-	const lack = missing <= 0 ? "" : `; ${missing} of ${wanted} missing${places.length >= needed ? "; repair follows" : ""}`;
+	const lack =
+		missing <= 0 ? "" : `; ${missing} of ${wanted} missing${places.length >= needed ? "; repair follows" : ""}`;
 	const text = `  bytes ${start} to ${start + bytes - 1} (block ${block}): ${at.join("; ") || "no copy left"}${lack}`;
 	return [text, ...gone.slice(-goneShownMax).map((what) => `    removed: ${what}`)];
 }
@@ -99,6 +115,9 @@ export class BlockFiles implements FileService {
 	}
 
 	*whereis(name: string): Task<FileResult<readonly string[]>> {
-		return resultOf(name, yield* this.#files.whereis(name), (found) => [...placesText(found), `its name: in the shared database, ${keepersText(this.#ctx)}`]);
+		return resultOf(name, yield* this.#files.whereis(name), (found) => [
+			...placesText(found),
+			`its name: in the shared database, ${keepersText(this.#ctx)}`,
+		]);
 	}
 }

@@ -36,7 +36,8 @@ describe("an option", () => {
 	};
 
 	test("can be at any position, with a space or an equals sign", () => {
-		for (const line of ["save --copies 3 a 4KB", "save a --copies=3 4KB", "save a 4KB --copies 3"]) expect(parsed(line)).toEqual(["a", "4KB", ["copies", "3"]]);
+		for (const line of ["save --copies 3 a 4KB", "save a --copies=3 4KB", "save a 4KB --copies 3"])
+			expect(parsed(line)).toEqual(["a", "4KB", ["copies", "3"]]);
 	});
 
 	test("is a name if it is in quotes", () => {

@@ -1,4 +1,7 @@
-/** Parses a line that a user typed: command, arguments, quotes, options. Returns a message if the line has a mistake. Pure. */
+/**
+ * Parses a line that a user typed: command, arguments, quotes, options. Returns a message if the line has a mistake.
+ * Pure.
+ */
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import { formatThousands } from "../../shared/units.ts";
 import type { Command, Option, Options } from "./command.ts";
@@ -25,7 +28,10 @@ function isFine(character: string): boolean {
 /** @returns the words of a line, `"two words"` being one; undefined when a closing quotation mark is missing */
 function split(line: string): Token[] | undefined {
 	if ((line.split('"').length - 1) % 2 === 1) return undefined;
-	return [...line.matchAll(/"([^"]*)"|([^\s"]+)/g)].map(([, quoted, plain]) => ({ text: quoted ?? plain ?? "", isQuoted: quoted !== undefined }));
+	return [...line.matchAll(/"([^"]*)"|([^\s"]+)/g)].map(([, quoted, plain]) => ({
+		text: quoted ?? plain ?? "",
+		isQuoted: quoted !== undefined,
+	}));
 }
 
 /** @returns what is wrong with a file's name, or null */
@@ -39,7 +45,8 @@ export function whyNotName(name: string, folders: boolean): string | null {
 /** @param words in the order of `help` */
 export function parseLine(line: string, words: readonly Command[]): Parsed {
 	const refuse = (why: string): Parsed => ({ ok: false, why });
-	if (line.length > lineLengthMax) return refuse(`the line is too long: the maximum is ${formatThousands(lineLengthMax)} characters`);
+	if (line.length > lineLengthMax)
+		return refuse(`the line is too long: the maximum is ${formatThousands(lineLengthMax)} characters`);
 	const tokens = split(line);
 	if (tokens === undefined) return refuse("a closing quotation mark is missing");
 	const [first, ...rest] = tokens;
@@ -52,12 +59,19 @@ export function parseLine(line: string, words: readonly Command[]): Parsed {
 	}
 	const taken = takeOptions(rest, word);
 	if (typeof taken === "string") return refuse(taken);
-	if (taken.given.length > word.argumentsMax) return refuse(`too many arguments for ${word.word}; put a name with spaces in quotes`);
+	if (taken.given.length > word.argumentsMax)
+		return refuse(`too many arguments for ${word.word}; put a name with spaces in quotes`);
 	return { ok: true, word, ...taken };
 }
 
-/** Separates options such as `--copies 3` and `--copies=3` from the arguments. @returns an error text if they are invalid */
-function takeOptions(tokens: readonly Token[], { word, options = [] }: Command): { readonly given: string[]; readonly options: Options } | string {
+/**
+ * Separates options such as `--copies 3` and `--copies=3` from the arguments.
+ * @returns an error text if they are invalid
+ */
+function takeOptions(
+	tokens: readonly Token[],
+	{ word, options = [] }: Command,
+): { readonly given: string[]; readonly options: Options } | string {
 	const given: string[] = [];
 	const found = new Map<string, string>();
 	for (let at = 0; at < tokens.length; at++) {
@@ -88,7 +102,9 @@ function whyNoOption(word: string, name: string, options: readonly Option[]): st
 
 /** `save FILE [SIZE] [--copies N] [--layout LAYOUT]` */
 function usageOf({ word, usage, options = [] }: Command): string {
-	return [word, usage, ...options.map(({ name, value }) => `[--${name} ${value}]`)].filter((part) => part !== "").join(" ");
+	return [word, usage, ...options.map(({ name, value }) => `[--${name} ${value}]`)]
+		.filter((part) => part !== "")
+		.join(" ");
 }
 
 export function helpText(words: readonly Command[]): string {
@@ -99,5 +115,8 @@ export function helpText(words: readonly Command[]): string {
 
 /** The help for one command, with all its options. */
 export function helpOf(word: Command): string {
-	return [`${usageOf(word)}: ${word.means}`, ...(word.options ?? []).map(({ name, value, means }) => `  --${name} ${value}: ${means}`)].join("\n");
+	return [
+		`${usageOf(word)}: ${word.means}`,
+		...(word.options ?? []).map(({ name, value, means }) => `  --${name} ${value}: ${means}`),
+	].join("\n");
 }

@@ -1,4 +1,7 @@
-/** A command of the shell, and the function that executes it. A shell has only the commands that its lab can execute. Pure. */
+/**
+ * A command of the shell, and the function that executes it. A shell has only the commands that its lab can execute.
+ * Pure.
+ */
 import type { Task } from "../../core/node-api.ts";
 
 export interface Answer {

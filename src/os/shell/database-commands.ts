@@ -25,7 +25,8 @@ export function databaseWords(store: StoreClient): readonly Command[] {
 			usage: "KEY VALUE",
 			means: "store a value in the database",
 			argumentsMax: 2,
-			run: ([key, value]) => (key === undefined || value === undefined ? bad("usage: put KEY VALUE") : put(store, key, value)),
+			run: ([key, value]) =>
+				key === undefined || value === undefined ? bad("usage: put KEY VALUE") : put(store, key, value),
 		},
 		{
 			word: "get",

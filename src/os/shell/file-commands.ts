@@ -34,8 +34,20 @@ export class FileCommands {
 				options: this.#files.layouts ? layoutOptions : [],
 				run: (given, options) => this.#save(given, options),
 			},
-			{ word: "open", usage: "FILE", means: "read a file", argumentsMax: 1, run: (given) => this.#named("open", given, (name) => this.#open(name)) },
-			{ word: "ls", usage: "[PREFIX]", means: "list the files", argumentsMax: 1, run: ([prefix = ""]) => this.#list(prefix.slice(0, nameLengthMax)) },
+			{
+				word: "open",
+				usage: "FILE",
+				means: "read a file",
+				argumentsMax: 1,
+				run: (given) => this.#named("open", given, (name) => this.#open(name)),
+			},
+			{
+				word: "ls",
+				usage: "[PREFIX]",
+				means: "list the files",
+				argumentsMax: 1,
+				run: ([prefix = ""]) => this.#list(prefix.slice(0, nameLengthMax)),
+			},
 			{
 				word: "rm",
 				usage: "FILE",
@@ -75,18 +87,24 @@ export class FileCommands {
 	}
 
 	*#keep(name: string, bytes: number, layout: SaveOptions): Task<Answer> {
-		if (bytes > this.#files.bytesMax) return bad(`${name} is too large: the maximum for one file is ${sizeText(this.#files.bytesMax)}`);
+		if (bytes > this.#files.bytesMax)
+			return bad(`${name} is too large: the maximum for one file is ${sizeText(this.#files.bytesMax)}`);
 		const result = yield* this.#files.save(name, contentFor(name, ++this.#saves, bytes), layout);
 		return told(
 			name,
 			result,
-			({ checksum, kept }) => `${name} is saved (${[sizeText(bytes), ...(kept === "" ? [] : [kept])].join(", ")}, checksum ${checksum.toString(16)})`,
+			({ checksum, kept }) =>
+				`${name} is saved (${[sizeText(bytes), ...(kept === "" ? [] : [kept])].join(", ")}, checksum ${checksum.toString(16)})`,
 		);
 	}
 
 	*#open(name: string): Task<Answer> {
 		const result = yield* this.#files.open(name);
-		return told(name, result, (file) => `${name}: ${sizeText(file.bytes)}, exactly as it was saved (checksum ${file.checksum.toString(16)})`);
+		return told(
+			name,
+			result,
+			(file) => `${name}: ${sizeText(file.bytes)}, exactly as it was saved (checksum ${file.checksum.toString(16)})`,
+		);
 	}
 
 	*#remove(name: string): Task<Answer> {
@@ -95,13 +113,17 @@ export class FileCommands {
 
 	*#whereis(name: string): Task<Answer> {
 		const result = yield* this.#files.whereis(name);
-		return told(name, result, (places) => [`${name} is stored:`, ...places.map((place) => `  ${place}`), whyNotKnown].join("\n"));
+		return told(name, result, (places) =>
+			[`${name} is stored:`, ...places.map((place) => `  ${place}`), whyNotKnown].join("\n"),
+		);
 	}
 
 	*#list(prefix: string): Task<Answer> {
 		const result = yield* this.#files.list(prefix);
 		return told("the list", result, ({ files, more }) => {
-			const lines = files.map(({ name, bytes, savedUs }: FileInfo) => `${name}  ${sizeText(bytes)}  ${clockText(savedUs)}`);
+			const lines = files.map(
+				({ name, bytes, savedUs }: FileInfo) => `${name}  ${sizeText(bytes)}  ${clockText(savedUs)}`,
+			);
 			if (lines.length === 0) return "no files";
 			return [...lines, ...(more ? ["... and more; use ls PREFIX to see fewer files"] : [])].join("\n");
 		});

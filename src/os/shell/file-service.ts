@@ -29,7 +29,11 @@ export type FileResult<Value> =
 	 * `unavailable`: no answer in time; a change may or may not have been made, unless `detail` says otherwise. After all
 	 * other errors nothing was changed. `damaged`: the content is corrupted. `refused`: see `detail`.
 	 */
-	| { readonly ok: false; readonly error: "unavailable" | "notFound" | "full" | "tooLarge" | "damaged" | "refused"; readonly detail?: string };
+	| {
+			readonly ok: false;
+			readonly error: "unavailable" | "notFound" | "full" | "tooLarge" | "damaged" | "refused";
+			readonly detail?: string;
+	  };
 
 export interface FileService {
 	/** Size of the largest possible file. */

@@ -43,7 +43,8 @@ export class JobCommands {
 
 	#run([name, argument]: readonly string[]): Answer | Task<Answer> {
 		if (name === undefined) return bad(`no program given; programs: ${usages}`);
-		if (argument !== undefined && !/^\d{1,15}$/.test(argument)) return bad(`${argument.slice(0, 40)} is no whole number`);
+		if (argument !== undefined && !/^\d{1,15}$/.test(argument))
+			return bad(`${argument.slice(0, 40)} is no whole number`);
 		return this.#done(name, Number(argument ?? "0"));
 	}
 
@@ -53,7 +54,8 @@ export class JobCommands {
 		const ended = yield* this.#jobs.wait(submitted.value, this.#patienceUs);
 		if (!ended.ok) return bad(`job ${submitted.value} continues; ${ended.why}`);
 		const { id, state, answer, done, steps } = ended.value;
-		if (!isOver(ended.value)) return good(`job ${id} is still running (${done} of ${steps} steps); ps shows its progress`);
+		if (!isOver(ended.value))
+			return good(`job ${id} is still running (${done} of ${steps} steps); ps shows its progress`);
 		return state === "done" ? good(answer ?? "") : bad(`job ${id}: ${answer ?? state}`);
 	}
 
@@ -64,7 +66,9 @@ export class JobCommands {
 	}
 
 	#kill(id: string | null): Answer | Task<Answer> {
-		return id === null ? bad("no job number given; usage: kill JOB; ps lists the jobs") : this.#told(this.#jobs.kill(id), () => `job ${id} was stopped`);
+		return id === null
+			? bad("no job number given; usage: kill JOB; ps lists the jobs")
+			: this.#told(this.#jobs.kill(id), () => `job ${id} was stopped`);
 	}
 
 	#move(id: string | null, machine: string | undefined): Answer | Task<Answer> {

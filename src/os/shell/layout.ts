@@ -15,7 +15,9 @@ export const layoutOptions: readonly Option[] = [
 	},
 ];
 
-export type ParsedLayout = { readonly ok: true; readonly layout: SaveOptions } | { readonly ok: false; readonly why: string };
+export type ParsedLayout =
+	| { readonly ok: true; readonly layout: SaveOptions }
+	| { readonly ok: false; readonly why: string };
 
 /** Without an option, the file system decides. */
 export function parseLayout(options: Options): ParsedLayout {
@@ -26,6 +28,7 @@ export function parseLayout(options: Options): ParsedLayout {
 	const count = copies ?? /^copies-(.*)$/.exec(layout ?? "")?.[1];
 	if (count === undefined && layout === undefined) return { ok: true, layout: {} };
 	if (/^[1-9]$/.test(count ?? "")) return { ok: true, layout: { replication: Number(count) } };
-	if (copies !== undefined) return { ok: false, why: `--copies must be a whole number from 1 to ${copiesMax}, such as --copies 3` };
+	if (copies !== undefined)
+		return { ok: false, why: `--copies must be a whole number from 1 to ${copiesMax}, such as --copies 3` };
 	return { ok: false, why: `--layout must be copies-1 to copies-${copiesMax}, or ${coded}` };
 }

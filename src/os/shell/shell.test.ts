@@ -10,12 +10,23 @@ import { shellDefinition } from "./shell.ts";
 const registry = registryOf(storeDefinition, shellDefinition);
 
 /** Three servers and a laptop; lines are typed at the given times. */
-function type(lines: readonly (readonly [atUs: number, line: string])[], story: readonly (readonly [number, string])[] = [], store = {}) {
+function type(
+	lines: readonly (readonly [atUs: number, line: string])[],
+	story: readonly (readonly [number, string])[] = [],
+	store = {},
+) {
 	const server = { services: [{ service: "store", config: store }] };
 	const plan = tinyPlan(
 		{
-			nodes: { s1: server, s2: server, s3: server, laptop: { services: [{ service: "shell", config: { patience: "2s" } }] } },
-			story: [...lines.map(([atUs, line]) => [atUs, `ask laptop ${JSON.stringify(line)}`] as const), ...story].sort(([a], [b]) => a - b),
+			nodes: {
+				s1: server,
+				s2: server,
+				s3: server,
+				laptop: { services: [{ service: "shell", config: { patience: "2s" } }] },
+			},
+			story: [...lines.map(([atUs, line]) => [atUs, `ask laptop ${JSON.stringify(line)}`] as const), ...story].sort(
+				([a], [b]) => a - b,
+			),
 			untilUs: 10_000_000,
 		},
 		registry,
@@ -147,7 +158,12 @@ describe("a laptop", () => {
 			[5 * second, "history"],
 			[6 * second, "help"],
 		]);
-		expect(answers.slice(0, 4)).toEqual(["stored", "one system", "there is no value for nothing", "00:00:04 on this node's clock"]);
+		expect(answers.slice(0, 4)).toEqual([
+			"stored",
+			"one system",
+			"there is no value for nothing",
+			"00:00:04 on this node's clock",
+		]);
 		expect(answers[4]).toContain("2  get motto");
 		expect(answers[5]).toContain("save FILE");
 	});
@@ -156,9 +172,15 @@ describe("a laptop", () => {
 test("a command is a single trace, from the laptop to the servers' disks", () => {
 	const { list } = type([[1 * second, "save budget.pdf"]]);
 	const root = list.of("spanStarted", "laptop").find(({ fields }) => fields.name === "shell.save");
-	const within = list.of("spanStarted").filter(({ fields }) => fields.traceNode === "laptop" && fields.traceSequence === root?.fields.traceSequence);
-	expect(new Set(within.map(({ fields }) => fields.name))).toEqual(new Set(["shell.save", "store.session", "store.write", "store.serve"]));
-	const messages = list.of("messageSent").filter(({ fields }) => fields.traceNode === "laptop" && fields.traceSequence === root?.fields.traceSequence);
+	const within = list
+		.of("spanStarted")
+		.filter(({ fields }) => fields.traceNode === "laptop" && fields.traceSequence === root?.fields.traceSequence);
+	expect(new Set(within.map(({ fields }) => fields.name))).toEqual(
+		new Set(["shell.save", "store.session", "store.write", "store.serve"]),
+	);
+	const messages = list
+		.of("messageSent")
+		.filter(({ fields }) => fields.traceNode === "laptop" && fields.traceSequence === root?.fields.traceSequence);
 	const names = new Set(messages.map(({ fields }) => fields.name));
 	for (const name of ["store.run", "raft.append", "raft.appendReply"]) expect(names).toContain(name);
 	const finished = list.of("spanFinished").filter(({ fields }) => fields.name === "shell.save");

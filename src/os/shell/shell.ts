@@ -1,7 +1,7 @@
 /**
- * The shell: a command line on a laptop of the cluster. A user types a line and gets an answer. Which nodes executed the
- * command, and which of them crashed, is not visible. Each command is a span, and everything that it caused is below this
- * span.
+ * The shell: a command line on a laptop of the cluster. A user types a line and gets an answer. Which nodes executed
+ * the command, and which of them crashed, is not visible. Each command is a span, and everything that it caused is
+ * below this span.
  *
  * Must not know: which nodes there are, and where files are stored.
  */
@@ -27,7 +27,25 @@ import { StoreFiles } from "./store-files.ts";
 import { clockText } from "./texts.ts";
 
 /** All commands; a shell has only those that its lab can execute. */
-const allWords = ["save", "open", "ls", "rm", "whereis", "put", "get", "run", "ps", "kill", "move", "cart", "play", "stop", "date", "history", "help"] as const;
+const allWords = [
+	"save",
+	"open",
+	"ls",
+	"rm",
+	"whereis",
+	"put",
+	"get",
+	"run",
+	"ps",
+	"kill",
+	"move",
+	"cart",
+	"play",
+	"stop",
+	"date",
+	"history",
+	"help",
+] as const;
 const spanOf = (word: string): string => `shell.${word}`;
 const autoTimer = "shell.typing";
 
@@ -62,7 +80,14 @@ const settings = [
 		type: { kind: "duration", from: "1ms", to: "100h" },
 		default: "10min",
 	},
-	{ key: "lines", label: "Lines", help: "Lines that the shell types itself.", type: { kind: "texts" }, defaultText: "none", isBasic: true },
+	{
+		key: "lines",
+		label: "Lines",
+		help: "Lines that the shell types itself.",
+		type: { kind: "texts" },
+		defaultText: "none",
+		isBasic: true,
+	},
 	{
 		key: "pause",
 		label: "Pause",
@@ -111,7 +136,12 @@ class Shell {
 		const has = (service: string): boolean => ctx.nodes.some(({ services }) => services.includes(service));
 		const { patienceUs, jobPatienceUs } = this.#config;
 		const store = has("store") ? new StoreClient(ctx, { patienceUs }) : null;
-		const files = store === null ? null : has(blocksServiceName) ? new BlockFiles(ctx, store, patienceUs) : new StoreFiles(ctx, store);
+		const files =
+			store === null
+				? null
+				: has(blocksServiceName)
+					? new BlockFiles(ctx, store, patienceUs)
+					: new StoreFiles(ctx, store);
 		const jobs = store === null ? null : new JobsClient(ctx, store);
 		const door = has("cart-server") ? shopDoor(ctx) : undefined;
 		return [
@@ -120,9 +150,27 @@ class Shell {
 			...(jobs?.available ? new JobCommands(jobs, jobPatienceUs).words() : []),
 			...(door === undefined ? [] : [cartWord(ctx, door)]),
 			...(ctx.self.services.includes("player") ? filmWords(ctx, patienceUs) : []),
-			{ word: "date", usage: "", means: "show the time of this node's clock", argumentsMax: 0, run: () => this.#date() },
-			{ word: "history", usage: "", means: "list the lines that were typed here", argumentsMax: 0, run: () => this.#past() },
-			{ word: "help", usage: "[COMMAND]", means: "list all commands, or explain one", argumentsMax: 1, run: ([word]) => this.#help(word) },
+			{
+				word: "date",
+				usage: "",
+				means: "show the time of this node's clock",
+				argumentsMax: 0,
+				run: () => this.#date(),
+			},
+			{
+				word: "history",
+				usage: "",
+				means: "list the lines that were typed here",
+				argumentsMax: 0,
+				run: () => this.#past(),
+			},
+			{
+				word: "help",
+				usage: "[COMMAND]",
+				means: "list all commands, or explain one",
+				argumentsMax: 1,
+				run: ([word]) => this.#help(word),
+			},
 		];
 	}
 
@@ -149,7 +197,14 @@ class Shell {
 		const acted = parsed.word.run(parsed.given, parsed.options);
 		const answer: Answer = "next" in acted ? yield* acted : acted;
 		const told = answer.text.slice(0, answerShownMax);
-		this.#ctx.fact(lineTyped, { key, line: shown, answer: told, ok: answer.ok, span: span.sequence, tookUs: this.#ctx.monoUs() - typedUs });
+		this.#ctx.fact(lineTyped, {
+			key,
+			line: shown,
+			answer: told,
+			ok: answer.ok,
+			span: span.sequence,
+			tookUs: this.#ctx.monoUs() - typedUs,
+		});
 		span.finish(answer.ok ? "ok" : "error", { line: shown });
 		return answer.text;
 	}

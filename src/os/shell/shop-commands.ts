@@ -18,14 +18,17 @@ export function cartWord(ctx: NodeContext, door: string): Command {
 		run: ([act, thing]) => {
 			if (act === undefined) return shop(cart, undefined, "");
 			if ((act !== "add" && act !== "remove") || thing === undefined) return bad(cartUsage);
-			return thing === "" || thing.length > textLengthMax ? bad(`the name of an item must have 1 to ${textLengthMax} characters`) : shop(cart, act, thing);
+			return thing === "" || thing.length > textLengthMax
+				? bad(`the name of an item must have 1 to ${textLengthMax} characters`)
+				: shop(cart, act, thing);
 		},
 	};
 }
 
 function* shop(cart: CartClient, act: "add" | "remove" | undefined, thing: string): Task<Answer> {
 	const result = yield* act === "add" ? cart.add(thing) : act === "remove" ? cart.remove(thing) : cart.show();
-	if (!result.ok) return bad(result.error === "refused" ? `the shop refused this; a cart can hold ${itemsMax} items` : unavailable);
+	if (!result.ok)
+		return bad(result.error === "refused" ? `the shop refused this; a cart can hold ${itemsMax} items` : unavailable);
 	const { items } = result.value;
 	return good(items.length === 0 ? "your cart is empty" : `in your cart: ${items.join(", ")}`);
 }
@@ -37,7 +40,8 @@ export function filmWords(ctx: NodeContext, patienceUs: number): readonly Comman
 			usage: "FILM",
 			means: "watch a film",
 			argumentsMax: 1,
-			run: ([film]) => (film === undefined ? bad("no film given; usage: play FILM") : playFilm(ctx, film, { patienceUs })),
+			run: ([film]) =>
+				film === undefined ? bad("no film given; usage: play FILM") : playFilm(ctx, film, { patienceUs }),
 		},
 		{ word: "stop", usage: "", means: "stop the film", argumentsMax: 0, run: () => stopFilm(ctx) },
 	];

@@ -10,7 +10,10 @@ const infoPrefix = "info/";
 const listMax = 200;
 
 function failed(result: Extract<StoreResult<unknown>, { ok: false }>): FileResult<never> {
-	return { ok: false, error: result.error === "full" ? "full" : result.error === "refused" ? "tooLarge" : "unavailable" };
+	return {
+		ok: false,
+		error: result.error === "full" ? "full" : result.error === "refused" ? "tooLarge" : "unavailable",
+	};
 }
 
 function infoOf(value: PlainValue): FileInfo {
@@ -59,7 +62,13 @@ export class StoreFiles implements FileService {
 		const from = infoPrefix + prefix;
 		const result = yield* this.#store.range(from, `${from}\uffff`, listMax + 1);
 		if (!result.ok) return failed(result);
-		return { ok: true, value: { files: result.value.slice(0, listMax).map(({ value }) => infoOf(value)), more: result.value.length > listMax } };
+		return {
+			ok: true,
+			value: {
+				files: result.value.slice(0, listMax).map(({ value }) => infoOf(value)),
+				more: result.value.length > listMax,
+			},
+		};
 	}
 
 	*remove(name: string): Task<FileResult<void>> {
@@ -72,7 +81,9 @@ export class StoreFiles implements FileService {
 			otherwise: [],
 		});
 		if (!result.ok) return failed(result);
-		return (result.value.results[0] ?? []).length > 0 ? { ok: true, value: undefined } : { ok: false, error: "notFound" };
+		return (result.value.results[0] ?? []).length > 0
+			? { ok: true, value: undefined }
+			: { ok: false, error: "notFound" };
 	}
 
 	*whereis(name: string): Task<FileResult<readonly string[]>> {

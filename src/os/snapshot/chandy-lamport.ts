@@ -1,10 +1,10 @@
 /**
  * A snapshot of a running system. Each member records its own state, and then the messages that arrive on each channel
- * before the marker of that channel. If channels keep their order, the recorded states are consistent. Pure: markers and
- * messages in, markers and the finished part out.
+ * before the marker of that channel. If channels keep their order, the recorded states are consistent. Pure: markers
+ * and messages in, markers and the finished part out.
  *
- * @source Chandy and Lamport, Distributed Snapshots: Determining Global States of Distributed Systems (TOCS 1985), section
- * 3: marker-sending and marker-receiving rules
+ * @source Chandy and Lamport, Distributed Snapshots: Determining Global States of Distributed Systems (TOCS 1985),
+ * section 3: marker-sending and marker-receiving rules
  */
 
 /** One member's part of a snapshot. */

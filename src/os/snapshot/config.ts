@@ -3,7 +3,9 @@ import type { PlainValue } from "../../shared/codec.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { readSettings } from "../common/config/read-settings.ts";
 
-/** - `no-markers`: each member records its balance at a request. - `forget-channels`: money in transit is not counted. */
+/**
+ * - `no-markers`: each member records its balance at a request. - `forget-channels`: money in transit is not counted.
+ */
 const snapshotMistakes = ["none", "no-markers", "forget-channels"] as const;
 export type SnapshotMistake = (typeof snapshotMistakes)[number];
 
@@ -66,7 +68,10 @@ export const snapshotSettings = [
 		type: {
 			kind: "choice",
 			choices: snapshotMistakes,
-			labels: { "no-markers": "each branch records its balance when it gets the request", "forget-channels": "money in transit is not counted" },
+			labels: {
+				"no-markers": "each branch records its balance when it gets the request",
+				"forget-channels": "money in transit is not counted",
+			},
 		},
 		default: "none",
 	},

@@ -65,9 +65,13 @@ class AllFinish implements InvariantFold {
 export const snapshotInvariants: readonly Invariant[] = [
 	{
 		name: "snapshot.totalConstant",
-		shows: "Every snapshot shows the correct total: it is a state that the system could have been in (Chandy and Lamport 1985, theorem 1).",
+		shows:
+			"Every snapshot shows the correct total: it is a state that the system could have been in (Chandy and Lamport 1985, theorem 1).",
 		facts: [partFinished],
-		start: () => new OnWhole(({ money }, { snapshot, total }) => (money === total ? null : `snapshot ${snapshot} shows ${money}, expected ${total}`)),
+		start: () =>
+			new OnWhole(({ money }, { snapshot, total }) =>
+				money === total ? null : `snapshot ${snapshot} shows ${money}, expected ${total}`,
+			),
 	},
 	{
 		name: "snapshot.allFinish",

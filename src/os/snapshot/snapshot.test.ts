@@ -59,7 +59,11 @@ describe("the marker rules", () => {
 
 	test("a single member finishes at once", () => {
 		const parts: SnapshotPart<number, string>[] = [];
-		new ChandyLamport<number, string>([], { state: () => 7, sendMarkers: () => {}, finished: (part) => parts.push(part) }).begin(1);
+		new ChandyLamport<number, string>([], {
+			state: () => 7,
+			sendMarkers: () => {},
+			finished: (part) => parts.push(part),
+		}).begin(1);
 		expect(parts).toEqual([{ snapshot: 1, state: 7, inChannels: [] }]);
 	});
 });
@@ -71,15 +75,19 @@ function run(options: Partial<ServiceRunOptions>): ServiceRun {
 	return runService({ definition: snapshotDefinition, count: 5, physics: slow, untilUs: 6_000_000, ...options });
 }
 
-test.each([1, 2, 5, 8])("a bank of %i branches always shows the same total, with N(N-1) markers per snapshot", (count) => {
-	for (const seed of seeds) {
-		const result = run({ count, seed });
-		expect(result.exceptions).toEqual([]);
-		expect(result.measured("snapshot.total")).toEqual(Array(5).fill(count * 1_000));
-		expect(result.sent("snapshot.marker")).toHaveLength(5 * count * (count - 1));
-		for (const name of ["totalConstant", "allFinish", "markersAsInTheBook"]) expect(result.violationOf(`snapshot.${name}`)).toBeNull();
-	}
-});
+test.each([1, 2, 5, 8])(
+	"a bank of %i branches always shows the same total, with N(N-1) markers per snapshot",
+	(count) => {
+		for (const seed of seeds) {
+			const result = run({ count, seed });
+			expect(result.exceptions).toEqual([]);
+			expect(result.measured("snapshot.total")).toEqual(Array(5).fill(count * 1_000));
+			expect(result.sent("snapshot.marker")).toHaveLength(5 * count * (count - 1));
+			for (const name of ["totalConstant", "allFinish", "markersAsInTheBook"])
+				expect(result.violationOf(`snapshot.${name}`)).toBeNull();
+		}
+	},
+);
 
 test("money was in transit in these snapshots", () => {
 	expect(
@@ -91,11 +99,13 @@ test("money was in transit in these snapshots", () => {
 
 describe("each rule is needed", () => {
 	test.each(["no-markers", "forget-channels"])("%s: the total is wrong", (mistake) => {
-		for (const seed of seeds) expect(run({ seed, config: { mistake } }).violationOf("snapshot.totalConstant")).not.toBeNull();
+		for (const seed of seeds)
+			expect(run({ seed, config: { mistake } }).violationOf("snapshot.totalConstant")).not.toBeNull();
 	});
 
 	test("channels that change the order of messages: the total is wrong", () => {
-		for (const seed of seeds) expect(run({ seed, physics: { ...slow, fifo: false } }).violationOf("snapshot.totalConstant")).not.toBeNull();
+		for (const seed of seeds)
+			expect(run({ seed, physics: { ...slow, fifo: false } }).violationOf("snapshot.totalConstant")).not.toBeNull();
 	});
 
 	test("a lost marker: the snapshot is never finished", () => {

@@ -5,7 +5,15 @@
  *
  * Requires channels that keep their order and lose no messages, and branches that do not crash.
  */
-import type { Inspection, Message, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
+import type {
+	Inspection,
+	Message,
+	NodeContext,
+	PlainValue,
+	Service,
+	ServiceDefinition,
+	Task,
+} from "../../core/node-api.ts";
 import type { MessageShapes } from "../../shared/plan/body-shape.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
 import { ChandyLamport, markersPerSnapshot, type SnapshotPart } from "./chandy-lamport.ts";
@@ -104,7 +112,12 @@ class Branch {
 	}
 
 	#stateAccount(): void {
-		this.#ctx.fact(accountChanged, { balance: this.#balance, sent: this.#sent, received: this.#received, opening: this.#config.balance });
+		this.#ctx.fact(accountChanged, {
+			balance: this.#balance,
+			sent: this.#sent,
+			received: this.#received,
+			opening: this.#config.balance,
+		});
 	}
 
 	receiveMarker({ from, body: snapshot }: Message<number>): void {
@@ -159,11 +172,17 @@ class Branch {
 			markersSent: this.#markersSent,
 			markersExpected: `N(N-1) = ${markersPerSnapshot(members)}`,
 		};
-		return this.#group.me === firstMember ? { ...own, totals: this.#totals, totalExpected: members * this.#config.balance } : own;
+		return this.#group.me === firstMember
+			? { ...own, totals: this.#totals, totalExpected: members * this.#config.balance }
+			: own;
 	}
 }
 
-const bodies: MessageShapes = { [transferMessage]: { body: "amount" }, [markerMessage]: { body: "snapshot" }, [reportMessage]: { body: "money" } };
+const bodies: MessageShapes = {
+	[transferMessage]: { body: "amount" },
+	[markerMessage]: { body: "snapshot" },
+	[reportMessage]: { body: "money" },
+};
 
 export const snapshotDefinition: ServiceDefinition = {
 	name: serviceName,

@@ -29,11 +29,16 @@ function run(
 		untilUs?: number;
 	} = {},
 ) {
-	const user = service("user", [...storeClientNames, "user.wait"], (ctx) => ({ boot: () => program(new StoreClient(ctx, options), ctx) }));
+	const user = service("user", [...storeClientNames, "user.wait"], (ctx) => ({
+		boot: () => program(new StoreClient(ctx, options), ctx),
+	}));
 	const registry = registryOf(storeDefinition, user);
 	const server = { services: [{ service: "store", config: store }] };
 	const physics = { floorUs, lossRatio, duplicateRatio: lossRatio, reorderRatio: lossRatio, reorderUs: 20_000 };
-	const plan = tinyPlan({ nodes: { s1: server, s2: server, s3: server, user: { services: ["user"] } }, physics, story, untilUs }, registry);
+	const plan = tinyPlan(
+		{ nodes: { s1: server, s2: server, s3: server, user: { services: ["user"] } }, physics, story, untilUs },
+		registry,
+	);
 	const kernel = new Kernel({ plan, seed: 11, executor: new InlineExecutor(registry) });
 	const list = new EventList(plan);
 	kernel.log.observe(list);
@@ -55,7 +60,11 @@ describe("a client", () => {
 				yield* store.delete("a"),
 				yield* store.delete("a"),
 				yield* store.get("a"),
-				yield* store.transact({ when: [{ key: "b", is: "version", version: 3 }], run: [{ do: "get", key: "b" }], otherwise: [] }),
+				yield* store.transact({
+					when: [{ key: "b", is: "version", version: 3 }],
+					run: [{ do: "get", key: "b" }],
+					otherwise: [],
+				}),
 			];
 			ctx.log(JSON.stringify(results.map((result) => (result as { readonly value: unknown }).value)));
 		});
@@ -86,10 +95,17 @@ describe("a client", () => {
 				for (let i = 1; i <= 10; i++) yield* store.put("again", i);
 				ctx.log(JSON.stringify([fromUs, ctx.monoUs()]));
 			},
-			{ floorUs: 200_000, store: { electionTimeout: "4s", heartbeat: "700ms" }, options: { patienceUs: 60_000_000 }, untilUs: 60_000_000 },
+			{
+				floorUs: 200_000,
+				store: { electionTimeout: "4s", heartbeat: "700ms" },
+				options: { patienceUs: 60_000_000 },
+				untilUs: 60_000_000,
+			},
 		);
 		const [[fromUs, toUs] = []] = said as [number, number][];
-		const asked = list.of("messageSent", "user").filter(({ atUs, fields }) => fields.name === "store.run" && atUs >= (fromUs ?? 0) && atUs < (toUs ?? 0));
+		const asked = list
+			.of("messageSent", "user")
+			.filter(({ atUs, fields }) => fields.name === "store.run" && atUs >= (fromUs ?? 0) && atUs < (toUs ?? 0));
 		expect(asked).toHaveLength(10);
 		expect((toUs ?? 0) - (fromUs ?? 0)).toBeLessThan(10_000_000);
 	});
@@ -101,7 +117,9 @@ describe("a client", () => {
 					const now = yield* store.get("count");
 					if (!now.ok) continue;
 					const condition =
-						now.value === null ? ({ key: "count", is: "absent" } as const) : ({ key: "count", is: "version", version: now.value.version } as const);
+						now.value === null
+							? ({ key: "count", is: "absent" } as const)
+							: ({ key: "count", is: "version", version: now.value.version } as const);
 					const before = now.value === null ? 0 : (now.value.value as number);
 					const swapped = yield* store.compareAndSet(condition, before + 1);
 					if (swapped.ok && swapped.value) i++;

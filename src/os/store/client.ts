@@ -1,9 +1,9 @@
 /**
- * The store's client library. It finds the leader and repeats requests, but no change takes effect twice: each one has a
- * number in a session that the store knows (thesis 6.3).
+ * The store's client library. It finds the leader and repeats requests, but no change takes effect twice: each one has
+ * a number in a session that the store knows (thesis 6.3).
  *
- * A change without an answer in time is `unavailable`: it may or may not have been made. It is not made after the client's
- * next command was answered. One client per service is enough.
+ * A change without an answer in time is `unavailable`: it may or may not have been made. It is not made after the
+ * client's next command was answered. One client per service is enough.
  */
 import type { NodeContext, PlainValue, Signal, Task } from "../../core/node-api.ts";
 import {
@@ -26,7 +26,15 @@ const writeSpan = "store.write";
 const readSpan = "store.query";
 
 /** To add to the `names` of every service with a client. */
-export const storeClientNames: readonly string[] = [openMessage, runMessage, readMessage, backoffTimer, openSpan, writeSpan, readSpan];
+export const storeClientNames: readonly string[] = [
+	openMessage,
+	runMessage,
+	readMessage,
+	backoffTimer,
+	openSpan,
+	writeSpan,
+	readSpan,
+];
 
 export type StoreResult<Value> =
 	| { readonly ok: true; readonly value: Value }
@@ -102,7 +110,11 @@ export class StoreClient {
 
 	/** Writes `value` if the condition is true. @returns whether it did */
 	*compareAndSet(condition: Condition, value: PlainValue): Task<StoreResult<boolean>> {
-		const result = yield* this.transact({ when: [condition], run: [{ do: "put", key: condition.key, value }], otherwise: [] });
+		const result = yield* this.transact({
+			when: [condition],
+			run: [{ do: "put", key: condition.key, value }],
+			otherwise: [],
+		});
 		return result.ok ? { ok: true, value: result.value.held } : result;
 	}
 
@@ -120,7 +132,9 @@ export class StoreClient {
 		const reply = yield* this.#ask(readMessage, { operations }, this.#deadlineUs());
 		span.finish(reply?.kind === "read" ? "ok" : "error");
 		if (reply?.kind === "read") return { ok: true, value: reply.results };
-		return reply?.kind === "refused" ? failed("refused", reply.why) : failed("unavailable", "no leader answered in time");
+		return reply?.kind === "refused"
+			? failed("refused", reply.why)
+			: failed("unavailable", "no leader answered in time");
 	}
 
 	#change(operations: readonly Operation[]): Task<StoreResult<Extract<TransactionResult, { kind: "ran" }>>> {
@@ -135,7 +149,11 @@ export class StoreClient {
 			const sequence = ++this.#sequence;
 			this.#open.add(sequence);
 			const answered = Math.min(...this.#open) - 1;
-			const { reply, tries } = yield* this.#tryAll(runMessage, { session, sequence, answered, transaction }, deadlineUs);
+			const { reply, tries } = yield* this.#tryAll(
+				runMessage,
+				{ session, sequence, answered, transaction },
+				deadlineUs,
+			);
 			this.#open.delete(sequence);
 			switch (reply?.kind) {
 				case "ran":
@@ -180,7 +198,11 @@ export class StoreClient {
 	}
 
 	/** Asks the servers one by one until one can answer. @returns its answer, or null after the deadline */
-	*#tryAll(name: string, body: Body, deadlineUs: number): Task<{ readonly reply: StoreReply | null; readonly tries: number }> {
+	*#tryAll(
+		name: string,
+		body: Body,
+		deadlineUs: number,
+	): Task<{ readonly reply: StoreReply | null; readonly tries: number }> {
 		const ctx = this.#ctx;
 		let silences = 0;
 		for (let tries = 1; ; tries++) {

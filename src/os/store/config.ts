@@ -18,7 +18,13 @@ export interface StoreConfig {
 
 export const storeSettings = [
 	...raftSettings,
-	{ key: "work", label: "CPU time", help: "The CPU time of one request.", type: { kind: "duration", from: "0us", to: "1h" }, default: "50us" },
+	{
+		key: "work",
+		label: "CPU time",
+		help: "The CPU time of one request.",
+		type: { kind: "duration", from: "0us", to: "1h" },
+		default: "50us",
+	},
 	{
 		key: "capacityBytes",
 		label: "Capacity",
@@ -26,7 +32,13 @@ export const storeSettings = [
 		type: { kind: "integer", from: 1, to: 1_000_000_000, unit: "bytes" },
 		default: 16_777_216,
 	},
-	{ key: "copies", label: "Show copies of", help: "Each server publishes which keys with this prefix it stores.", type: { kind: "text" }, defaultText: "none" },
+	{
+		key: "copies",
+		label: "Show copies of",
+		help: "Each server publishes which keys with this prefix it stores.",
+		type: { kind: "text" },
+		defaultText: "none",
+	},
 ] as const satisfies readonly Setting[];
 
 /** @throws QuorateError `lab-invalid` with the key and what was expected */

@@ -2,7 +2,12 @@ import { expect, test } from "vitest";
 import { historyCallsMax } from "../../shared/check/call-history.ts";
 import { type ClientCall, conflictHistory, conflictSentence } from "./conflict-report.ts";
 
-const call = (client: string, calledUs: number, answeredUs: number, operation: ClientCall["operation"]): ClientCall => ({
+const call = (
+	client: string,
+	calledUs: number,
+	answeredUs: number,
+	operation: ClientCall["operation"],
+): ClientCall => ({
 	client,
 	calledUs,
 	answeredUs,
@@ -26,7 +31,9 @@ test("the sentence names the conflicting calls", () => {
 	expect(conflictSentence("k", { kind: "unordered", calls: [0, 2] }, calls)).toContain(
 		"no order of the requests explains the write of x by a at 100us and the read by a at 140us (found x) together",
 	);
-	expect(conflictSentence("k", { kind: "unordered", calls: [5, 0, 1, 2, 6] }, calls)).toContain("(found y) and 2 more together");
+	expect(conflictSentence("k", { kind: "unordered", calls: [5, 0, 1, 2, 6] }, calls)).toContain(
+		"(found y) and 2 more together",
+	);
 });
 
 test("the history has the period of the conflict, and earlier changes that can still take effect", () => {

@@ -10,7 +10,8 @@ export interface ClientCall extends Call {
 	readonly server?: string;
 }
 
-const callerText = ({ client, server }: ClientCall): string => (server === undefined ? client : `${client} via ${server}`);
+const callerText = ({ client, server }: ClientCall): string =>
+	server === undefined ? client : `${client} via ${server}`;
 
 const valueText = (value: string | null): string => value ?? "nothing";
 
@@ -84,7 +85,10 @@ function barLabel(call: Call): string {
 	return operation.found === operation.expected ? swap : `${swap}${found}`;
 }
 
-/** The period of the conflict with its calls. If there are too many, those that began closest to a conflicting call are kept. */
+/**
+ * The period of the conflict with its calls. If there are too many, those that began closest to a conflicting call are
+ * kept.
+ */
 export function conflictHistory(key: string, conflict: Conflict, calls: readonly ClientCall[]): CallHistory {
 	const conflicting = conflictingIndices(conflict)
 		.slice(-historyCallsMax)
@@ -94,10 +98,14 @@ export function conflictHistory(key: string, conflict: Conflict, calls: readonly
 	const marginUs = Math.ceil((lastUs - firstUs + 1) / 12);
 	const [fromUs, toUs] = [Math.max(0, firstUs - marginUs), lastUs + marginUs];
 	// An earlier change without an answer can still take effect in the period; an earlier read cannot matter.
-	const endUs = (call: Call): number => (isAnswered(call) || call.operation.kind !== "read" ? call.answeredUs : call.calledUs);
+	const endUs = (call: Call): number =>
+		isAnswered(call) || call.operation.kind !== "read" ? call.answeredUs : call.calledUs;
 	const inPeriod = calls.filter((call) => call.calledUs < toUs && endUs(call) > fromUs && !conflicting.includes(call));
 	const nearest = inPeriod
-		.map((call) => ({ call, distanceUs: Math.min(...conflicting.map(({ calledUs }) => Math.abs(calledUs - call.calledUs))) }))
+		.map((call) => ({
+			call,
+			distanceUs: Math.min(...conflicting.map(({ calledUs }) => Math.abs(calledUs - call.calledUs))),
+		}))
 		.sort((a, b) => a.distanceUs - b.distanceUs)
 		.slice(0, historyCallsMax - conflicting.length)
 		.map(({ call }) => call);
@@ -110,5 +118,11 @@ export function conflictHistory(key: string, conflict: Conflict, calls: readonly
 			isConflicting: i < conflicting.length,
 		}),
 	);
-	return { key, fromUs, toUs, calls: shown.sort((a, b) => a.calledUs - b.calledUs), omittedCount: inPeriod.length - nearest.length };
+	return {
+		key,
+		fromUs,
+		toUs,
+		calls: shown.sort((a, b) => a.calledUs - b.calledUs),
+		omittedCount: inPeriod.length - nearest.length,
+	};
 }

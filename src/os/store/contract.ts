@@ -1,6 +1,6 @@
 /**
- * The interface between the store and its clients: keys and values, transactions, and the possible results. Plain data. The
- * server checks each body, because it can contain anything.
+ * The interface between the store and its clients: keys and values, transactions, and the possible results. Plain data.
+ * The server checks each body, because it can contain anything.
  */
 
 import type { PlainValue } from "../../shared/codec.ts";
@@ -31,18 +31,32 @@ export type Operation =
 	| { readonly do: "delete"; readonly key: string };
 
 /** Runs all of `run` if every condition is true, otherwise all of `otherwise`. No other transaction runs in between. */
-export type Transaction = { readonly when: readonly Condition[]; readonly run: readonly Operation[]; readonly otherwise: readonly Operation[] };
+export type Transaction = {
+	readonly when: readonly Condition[];
+	readonly run: readonly Operation[];
+	readonly otherwise: readonly Operation[];
+};
 
 /** Of a get and a range: the present values. Of a put and a delete: the previous value. */
 export type OperationResult = readonly Versioned[];
 export type TransactionResult =
-	| { readonly kind: "ran"; readonly held: boolean; readonly version: number; readonly results: readonly OperationResult[] }
+	| {
+			readonly kind: "ran";
+			readonly held: boolean;
+			readonly version: number;
+			readonly results: readonly OperationResult[];
+	  }
 	/** Nothing was changed: the store is full. */
 	| { readonly kind: "full" };
 
 /** `forward`: a server that is not the leader sends the request to the leader instead of returning its name. */
 type Forwardable = { readonly forward?: boolean };
-export type RunRequest = Forwardable & { readonly session: number; readonly sequence: number; readonly answered: number; readonly transaction: Transaction };
+export type RunRequest = Forwardable & {
+	readonly session: number;
+	readonly sequence: number;
+	readonly answered: number;
+	readonly transaction: Transaction;
+};
 export type ReadRequest = Forwardable & { readonly operations: readonly ReadOperation[] };
 
 export type StoreReply =

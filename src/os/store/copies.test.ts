@@ -15,7 +15,11 @@ const change = (...run: Transaction["run"]): Transaction => ({ when: [], run, ot
 
 function publishing() {
 	const told: PlainValue[] = [];
-	const copies = new CopyFacts({ fact: (name: string, value: PlainValue) => void (name === copyStored && told.push(value)) }, new KeyValue(10_000), "file/");
+	const copies = new CopyFacts(
+		{ fact: (name: string, value: PlainValue) => void (name === copyStored && told.push(value)) },
+		new KeyValue(10_000),
+		"file/",
+	);
 	return { copies, news: () => told.splice(0) };
 }
 

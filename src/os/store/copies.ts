@@ -1,6 +1,6 @@
 /**
- * Publishes which values a server stores, for drawings and checks: one fact for each key with a prefix that the lab names.
- * An entry is on the server's disk before it is applied, so each fact is about a stored copy. Pure.
+ * Publishes which values a server stores, for drawings and checks: one fact for each key with a prefix that the lab
+ * names. An entry is on the server's disk before it is applied, so each fact is about a stored copy. Pure.
  */
 import type { NodeContext, PlainValue } from "../../core/node-api.ts";
 import type { StateMachine } from "../raft/sessions.ts";
@@ -41,10 +41,16 @@ export class CopyFacts implements StateMachine {
 
 	/** What has changed. */
 	#publish(): void {
-		const found = this.#data.read({ do: "range", from: this.#prefix, to: this.#prefix + last, limit: Number.POSITIVE_INFINITY });
+		const found = this.#data.read({
+			do: "range",
+			from: this.#prefix,
+			to: this.#prefix + last,
+			limit: Number.POSITIVE_INFINITY,
+		});
 		const versions = new Map(found.map(({ key, version }) => [key, version]));
 		for (const key of this.#published.keys()) if (!versions.has(key)) this.#ctx.fact(copyStored, { key, gone: true });
-		for (const [key, version] of versions) if (this.#published.get(key) !== version) this.#ctx.fact(copyStored, { key, version });
+		for (const [key, version] of versions)
+			if (this.#published.get(key) !== version) this.#ctx.fact(copyStored, { key, version });
 		this.#published = versions;
 	}
 }

@@ -17,8 +17,10 @@ function judge(
 		expect(fold.onFact({ node: "a", name, value: value as PlainValue, atUs } satisfies Fact)).toBeNull();
 	};
 	const answerUs = (i: number): number => (areAtOnce ? 1_000 + i : 2 * i + 1);
-	for (const [i, [operation]] of calls.entries()) tell(requestSent, { id: String(i), key: "k", operation }, areAtOnce ? i : 2 * i);
-	for (const [i, [, answer]] of calls.entries()) if (answer !== null) tell(answerReceived, { id: String(i), ...answer }, answerUs(i));
+	for (const [i, [operation]] of calls.entries())
+		tell(requestSent, { id: String(i), key: "k", operation }, areAtOnce ? i : 2 * i);
+	for (const [i, [, answer]] of calls.entries())
+		if (answer !== null) tell(answerReceived, { id: String(i), ...answer }, answerUs(i));
 	return { breach: fold.end?.(untilUs) ?? null, undecided: fold.undecided?.() ?? null };
 }
 
@@ -47,16 +49,24 @@ describe("the guarantee of the store", () => {
 	});
 
 	test("is not decided when no client read the last acknowledged write", () => {
-		expect(judge([write("x", null), read("x"), write("y", "x")])).toEqual({ breach: null, undecided: "no client read k after the last acknowledged write" });
+		expect(judge([write("x", null), read("x"), write("y", "x")])).toEqual({
+			breach: null,
+			undecided: "no client read k after the last acknowledged write",
+		});
 	});
 
 	test("is violated by a value that no client wrote, however many writes are concurrent", () => {
 		const writes = Array.from({ length: 40 }, (_, i) => write(`v${i}`));
-		expect(judge([...writes, read("w")], { areAtOnce: true }).breach).toContain("the read by a at 40us found w, which no client had written");
+		expect(judge([...writes, read("w")], { areAtOnce: true }).breach).toContain(
+			"the read by a at 40us found w, which no client had written",
+		);
 	});
 
 	test("is not decided when no request was answered", () => {
-		expect(judge([[{ kind: "write", value: "x" }, null]])).toEqual({ breach: null, undecided: "the store answered no request" });
+		expect(judge([[{ kind: "write", value: "x" }, null]])).toEqual({
+			breach: null,
+			undecided: "the store answered no request",
+		});
 	});
 
 	test("is checked with reads only, if the clients of an older session published nothing else", () => {

@@ -1,6 +1,6 @@
 /**
- * The store's guarantee, checked with what clients publish about their requests and answers. For each key, the store behaves
- * like a single copy: no acknowledged write is lost, and no read returns old data (linearizability). Pure.
+ * The store's guarantee, checked with what clients publish about their requests and answers. For each key, the store
+ * behaves like a single copy: no acknowledged write is lost, and no read returns old data (linearizability). Pure.
  */
 import type { Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
 import type { CallHistory } from "../../shared/check/call-history.ts";
@@ -42,15 +42,22 @@ function callsByKey(recorded: Iterable<RecordedCall>): ReadonlyMap<string, reado
 const unreadUsMax = 1_000_000;
 
 /**
- * Whether a change was acknowledged that no client has read since: it may be lost. Clients of older sessions do not publish
- * what their changes replaced, so only their reads are checked.
+ * Whether a change was acknowledged that no client has read since: it may be lost. Clients of older sessions do not
+ * publish what their changes replaced, so only their reads are checked.
  */
 function hasUnread(calls: readonly Call[], untilUs: number): boolean {
 	const answered = calls.filter(isAnswered);
-	const seen = new Set(answered.map(({ operation }) => (operation.kind === "read" ? operation.value : operation.found)));
+	const seen = new Set(
+		answered.map(({ operation }) => (operation.kind === "read" ? operation.value : operation.found)),
+	);
 	const lastLookUs = answered.reduce((lastUs, { calledUs }) => Math.max(lastUs, calledUs), 0);
 	return answered.some(({ operation, answeredUs }) => {
-		if (operation.kind === "read" || operation.found === undefined || (operation.kind === "swap" && operation.succeeded !== true)) return false;
+		if (
+			operation.kind === "read" ||
+			operation.found === undefined ||
+			(operation.kind === "swap" && operation.succeeded !== true)
+		)
+			return false;
 		return answeredUs >= lastLookUs && answeredUs < untilUs - unreadUsMax && !seen.has(operation.value);
 	});
 }
@@ -74,7 +81,13 @@ function linearizable(): InvariantFold {
 			if (isFact(fact, requestSent)) {
 				const called = fact.value;
 				const id = `${fact.node} ${called.id}`;
-				told.set(id, { fact: called, client: fact.node, calledUs: fact.atUs, answeredUs: Number.POSITIVE_INFINITY, answer: null });
+				told.set(id, {
+					fact: called,
+					client: fact.node,
+					calledUs: fact.atUs,
+					answeredUs: Number.POSITIVE_INFINITY,
+					answer: null,
+				});
 			} else if (isFact(fact, answerReceived)) {
 				const answer = fact.value;
 				const call = told.get(`${fact.node} ${answer.id}`);
@@ -97,7 +110,9 @@ function linearizable(): InvariantFold {
 				else if (hasUnread(calls, untilUs)) unread.push(key);
 			}
 			const reasons = [
-				...(tooLong.length === 0 ? [] : [`the search for an order of the requests to ${namesOf(tooLong)} took too long`]),
+				...(tooLong.length === 0
+					? []
+					: [`the search for an order of the requests to ${namesOf(tooLong)} took too long`]),
 				...(unread.length === 0 ? [] : [`no client read ${namesOf(unread)} after the last acknowledged write`]),
 			];
 			if (![...told.values()].some(isAnswered)) reasons.push("the store answered no request");
@@ -110,7 +125,8 @@ function linearizable(): InvariantFold {
 export const storeInvariants: readonly Invariant[] = [
 	{
 		name: "store.linearizable",
-		shows: "The store behaves like a single copy: no acknowledged write is lost, and no read returns old data (Herlihy and Wing 1990).",
+		shows:
+			"The store behaves like a single copy: no acknowledged write is lost, and no read returns old data (Herlihy and Wing 1990).",
 		facts: [requestSent, answerReceived],
 		start: linearizable,
 	},

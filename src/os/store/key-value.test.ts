@@ -23,14 +23,24 @@ describe("a transaction", () => {
 			otherwise: [{ do: "get", key: "c" }],
 		};
 		expect(store.transact(move)).toMatchObject({ held: true, version: 2 });
-		expect(store.transact(move)).toMatchObject({ held: false, version: 2, results: [[{ key: "c", value: 1, version: 2 }]] });
+		expect(store.transact(move)).toMatchObject({
+			held: false,
+			version: 2,
+			results: [[{ key: "c", value: 1, version: 2 }]],
+		});
 	});
 
 	test("increases the version only if it changes something", () => {
 		const store = new KeyValue(1_000);
 		store.transact(change({ do: "put", key: "a", value: "x" }));
 		store.transact(change({ do: "get", key: "a" }));
-		expect(store.transact({ when: [{ key: "a", is: "version", version: 1 }], run: [{ do: "put", key: "a", value: "y" }], otherwise: [] })).toMatchObject({
+		expect(
+			store.transact({
+				when: [{ key: "a", is: "version", version: 1 }],
+				run: [{ do: "put", key: "a", value: "y" }],
+				otherwise: [],
+			}),
+		).toMatchObject({
 			held: true,
 			version: 2,
 		});
@@ -40,7 +50,9 @@ describe("a transaction", () => {
 		const store = new KeyValue(40);
 		expect(store.transact(change({ do: "put", key: "a", value: "x".repeat(20) }))).toMatchObject({ kind: "ran" });
 		expect(store.transact(change({ do: "put", key: "b", value: "x".repeat(20) }))).toEqual({ kind: "full" });
-		expect(store.transact(change({ do: "delete", key: "a" }, { do: "put", key: "b", value: "x".repeat(20) }))).toMatchObject({ kind: "ran" });
+		expect(
+			store.transact(change({ do: "delete", key: "a" }, { do: "put", key: "b", value: "x".repeat(20) })),
+		).toMatchObject({ kind: "ran" });
 		expect(store.size).toBe(1);
 	});
 });
@@ -48,7 +60,8 @@ describe("a transaction", () => {
 test("ranges are sorted, end before `to` and are limited", () => {
 	const store = new KeyValue(10_000);
 	for (const key of ["b", "d", "a", "c", "a1"]) store.transact(change({ do: "put", key, value: key }));
-	const keys = (from: string, to: string, limit: number) => store.read({ do: "range", from, to, limit }).map(({ key }) => key);
+	const keys = (from: string, to: string, limit: number) =>
+		store.read({ do: "range", from, to, limit }).map(({ key }) => key);
 	expect(keys("a", "c", 10)).toEqual(["a", "a1", "b"]);
 	expect(keys("", "\uffff", 2)).toEqual(["a", "a1"]);
 	expect(keys("x", "z", 10)).toEqual([]);
@@ -56,7 +69,10 @@ test("ranges are sorted, end before `to` and are limited", () => {
 
 test("behaves like a map, also after it was saved and restored", () => {
 	const key = fc.constantFrom("a", "b", "c", "d", "e");
-	const operation = fc.oneof(fc.record({ do: fc.constant("put" as const), key, value: fc.integer() }), fc.record({ do: fc.constant("delete" as const), key }));
+	const operation = fc.oneof(
+		fc.record({ do: fc.constant("put" as const), key, value: fc.integer() }),
+		fc.record({ do: fc.constant("delete" as const), key }),
+	);
 	fc.assert(
 		fc.property(fc.array(operation, { maxLength: 30 }), (operations) => {
 			const store = new KeyValue(1_000_000);
@@ -87,7 +103,10 @@ test.each([
 	[run({ when: [], run: [{ do: "put", key: "a" }], otherwise: [] }), "a value is missing"],
 	[run({ when: [], run: [{ do: "put", key: "a", value: new Uint8Array(600_000) }], otherwise: [] }), "larger than"],
 	[run({ when: [{ key: "a", is: "big" }], run: [], otherwise: [] }), "a condition must be"],
-	[run({ when: [], run: Array.from({ length: 200 }, () => ({ do: "get", key: "a" })), otherwise: [] }), "more than 128"],
+	[
+		run({ when: [], run: Array.from({ length: 200 }, () => ({ do: "get", key: "a" })), otherwise: [] }),
+		"more than 128",
+	],
 	[run({ when: [], run: [{ do: "range", from: "", to: "z", limit: 1e9 }], otherwise: [] }), "a range needs"],
 ])("the request %o is refused", (body, why) => {
 	expect(whyNotRun(body)).toContain(why);

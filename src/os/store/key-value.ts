@@ -1,12 +1,20 @@
 /**
- * The replicated state: sorted keys, values with versions, transactions. It depends only on the commands that were applied.
- * Pure.
+ * The replicated state: sorted keys, values with versions, transactions. It depends only on the commands that were
+ * applied. Pure.
  */
 
 import { encode, type PlainValue } from "../../shared/codec.ts";
 import { sameBytes } from "../../shared/encoding/bytes.ts";
 import type { StateMachine } from "../raft/sessions.ts";
-import type { Condition, Operation, OperationResult, ReadOperation, Transaction, TransactionResult, Versioned } from "./contract.ts";
+import type {
+	Condition,
+	Operation,
+	OperationResult,
+	ReadOperation,
+	Transaction,
+	TransactionResult,
+	Versioned,
+} from "./contract.ts";
 
 interface StoredValue {
 	readonly value: PlainValue;
@@ -63,7 +71,14 @@ export class KeyValue implements StateMachine {
 	}
 
 	save(): PlainValue {
-		return { version: this.#version, entries: this.#keys.map((key) => [key, this.#values.get(key)?.value ?? null, this.#values.get(key)?.version ?? 0]) };
+		return {
+			version: this.#version,
+			entries: this.#keys.map((key) => [
+				key,
+				this.#values.get(key)?.value ?? null,
+				this.#values.get(key)?.version ?? 0,
+			]),
+		};
 	}
 
 	restore(data: PlainValue): void {
@@ -109,7 +124,8 @@ export class KeyValue implements StateMachine {
 	#growth(operations: readonly Operation[]): number {
 		let bytes = 0;
 		for (const operation of operations) {
-			if (operation.do === "put") bytes += operation.key.length + encode(operation.value).length - (this.#values.get(operation.key)?.bytes ?? 0);
+			if (operation.do === "put")
+				bytes += operation.key.length + encode(operation.value).length - (this.#values.get(operation.key)?.bytes ?? 0);
 			else if (operation.do === "delete") bytes -= this.#values.get(operation.key)?.bytes ?? 0;
 		}
 		return bytes;

@@ -17,9 +17,9 @@ export interface Configuration {
 }
 
 /**
- * Limits the configurations that differ only in `used` to `width`, and those with one value to a multiple of it. Beyond that,
- * `drop` discards the costliest one, so the search may miss an order. `merge` replaces two by one that dominates both, so the
- * search may accept an impossible history.
+ * Limits the configurations that differ only in `used` to `width`, and those with one value to a multiple of it. Beyond
+ * that, `drop` discards the costliest one, so the search may miss an order. `merge` replaces two by one that dominates
+ * both, so the search may accept an impossible history.
  */
 export interface Approximation {
 	readonly mode: "drop" | "merge";
@@ -31,7 +31,10 @@ export interface Approximation {
 export interface FrontierContext {
 	readonly budget: Budget;
 	readonly approximation: Approximation;
-	/** For each group, the group of unconditional writes of the same value, which has a higher number unless it is the group itself. */
+	/**
+	 * For each group, the group of unconditional writes of the same value, which has a higher number unless it is the
+	 * group itself.
+	 */
 	readonly writeGroups: readonly number[];
 }
 
@@ -66,7 +69,12 @@ function intersection(a: readonly number[], b: readonly number[]): readonly numb
 }
 
 function merge(a: Configuration, b: Configuration): Configuration {
-	return { value: a.value, satisfied: a.satisfied | b.satisfied, applied: a.applied & b.applied, used: intersection(a.used, b.used) };
+	return {
+		value: a.value,
+		satisfied: a.satisfied | b.satisfied,
+		applied: a.applied & b.applied,
+		used: intersection(a.used, b.used),
+	};
 }
 
 function countBits(mask: bigint): number {
@@ -103,11 +111,15 @@ export class Frontier {
 		if (others.some((other) => this.#dominates(other, candidate))) return null;
 		const kept = others.filter((other) => !this.#dominates(candidate, other));
 		this.#byValue.set(candidate.value, kept);
-		const twins = kept.filter(({ satisfied, applied }) => satisfied === candidate.satisfied && applied === candidate.applied);
-		const rivals = twins.length >= approximation.width ? twins : kept.length >= perValueFactor * approximation.width ? kept : null;
+		const twins = kept.filter(
+			({ satisfied, applied }) => satisfied === candidate.satisfied && applied === candidate.applied,
+		);
+		const rivals =
+			twins.length >= approximation.width ? twins : kept.length >= perValueFactor * approximation.width ? kept : null;
 		if (rivals !== null) {
 			approximation.wasApplied = true;
-			if (approximation.mode === "merge") return this.add(this.#costliest(rivals.map((rival) => merge(rival, candidate))));
+			if (approximation.mode === "merge")
+				return this.add(this.#costliest(rivals.map((rival) => merge(rival, candidate))));
 			const costliest = this.#costliest([...rivals, candidate]);
 			if (costliest === candidate) return null;
 			kept.splice(kept.indexOf(costliest), 1);
@@ -132,7 +144,10 @@ export class Frontier {
 		return configurations[costs.lastIndexOf(costs.reduce((a, b) => Math.max(a, b)))] as Configuration;
 	}
 
-	/** Unanswered changes weigh most, because they stay useful to the end; a write more than a swap, because it fits any value. */
+	/**
+	 * Unanswered changes weigh most, because they stay useful to the end; a write more than a swap, because it fits any
+	 * value.
+	 */
 	#cost({ used, satisfied, applied }: Configuration): number {
 		const usedCost = used.reduce((sum, group) => sum + (this.#context.writeGroups[group] === group ? 12 : 8), 0);
 		return usedCost + countBits(applied) - countBits(satisfied);

@@ -10,7 +10,12 @@ export type RegisterOperation =
 	| { readonly kind: "read"; readonly value: string | null }
 	| ({ readonly kind: "write"; readonly value: string | null } & Found)
 	/** `succeeded` undefined: there was no answer. */
-	| ({ readonly kind: "swap"; readonly expected: string | null; readonly value: string; readonly succeeded: boolean | undefined } & Found);
+	| ({
+			readonly kind: "swap";
+			readonly expected: string | null;
+			readonly value: string;
+			readonly succeeded: boolean | undefined;
+	  } & Found);
 
 export interface Call {
 	readonly operation: RegisterOperation;
@@ -48,7 +53,11 @@ function guardedAssignment(operation: RegisterOperation): Pick<Effect, "requires
 			const { expected, found, succeeded, value } = operation;
 			if (succeeded === false) return { requires: found, excludes: expected, writes: undefined };
 			// A swap that succeeded on a value other than the expected one gets a condition that no value meets.
-			return { requires: expected, excludes: found === undefined || found === expected ? undefined : expected, writes: value };
+			return {
+				requires: expected,
+				excludes: found === undefined || found === expected ? undefined : expected,
+				writes: value,
+			};
 		}
 	}
 }
@@ -57,7 +66,8 @@ function guardedAssignment(operation: RegisterOperation): Pick<Effect, "requires
 export function effectsOf(calls: readonly Call[]): readonly Effect[] {
 	return calls
 		.map(({ operation, calledUs, answeredUs: endUs }, index): Effect => {
-			const answeredUs = operation.kind === "swap" && operation.succeeded === undefined ? Number.POSITIVE_INFINITY : endUs;
+			const answeredUs =
+				operation.kind === "swap" && operation.succeeded === undefined ? Number.POSITIVE_INFINITY : endUs;
 			const { requires, excludes, writes } = guardedAssignment(operation);
 			return { index, calledUs, answeredUs, requires, excludes, writes, isOptional: !isAnswered({ answeredUs }) };
 		})

@@ -1,9 +1,15 @@
-/** Prepares a history for the linearizability search: numbers its values, orders its calls and groups the unanswered ones. Pure. */
+/**
+ * Prepares a history for the linearizability search: numbers its values, orders its calls and groups the unanswered
+ * ones. Pure.
+ */
 import { type Effect, isAnswered } from "./linearizability-model.ts";
 
 export type Step = Effect<number>;
 
-/** Unanswered changes with the same condition and value. Once called they are interchangeable, so only their number matters. */
+/**
+ * Unanswered changes with the same condition and value. Once called they are interchangeable, so only their number
+ * matters.
+ */
 export interface Group {
 	readonly requires: number | undefined;
 	readonly writes: number;
@@ -26,11 +32,18 @@ const untested = 0;
 export function prepare(effects: readonly Effect[]): Problem {
 	const numbers = new Map<string | null, number>();
 	for (const { requires, excludes } of effects) {
-		for (const value of [requires, excludes]) if (value !== undefined && !numbers.has(value)) numbers.set(value, numbers.size + 1);
+		for (const value of [requires, excludes])
+			if (value !== undefined && !numbers.has(value)) numbers.set(value, numbers.size + 1);
 	}
-	const numberOf = (value: Effect["writes"]): number | undefined => (value === undefined ? undefined : (numbers.get(value) ?? untested));
+	const numberOf = (value: Effect["writes"]): number | undefined =>
+		value === undefined ? undefined : (numbers.get(value) ?? untested);
 	const steps = effects.map(
-		(effect): Step => ({ ...effect, requires: numberOf(effect.requires), excludes: numberOf(effect.excludes), writes: numberOf(effect.writes) }),
+		(effect): Step => ({
+			...effect,
+			requires: numberOf(effect.requires),
+			excludes: numberOf(effect.excludes),
+			writes: numberOf(effect.writes),
+		}),
 	);
 	const answered = steps.filter(isAnswered);
 	const edges = [
@@ -38,7 +51,12 @@ export function prepare(effects: readonly Effect[]): Problem {
 		...answered.map((step) => ({ step, isCall: false, atUs: step.answeredUs })),
 	].sort((a, b) => a.atUs - b.atUs);
 	const initialValue = numberOf(null) as number;
-	return { edges, initialValue, neededUntilUs: findNeededUntilUs(steps, initialValue), ...groupUnanswered(steps.filter((step) => !isAnswered(step))) };
+	return {
+		edges,
+		initialValue,
+		neededUntilUs: findNeededUntilUs(steps, initialValue),
+		...groupUnanswered(steps.filter((step) => !isAnswered(step))),
+	};
 }
 
 /** Numbers the groups by value, with each value's unconditional writes after its swaps, as `Frontier` expects. */
@@ -48,7 +66,9 @@ function groupUnanswered(steps: readonly Step[]): Pick<Problem, "groups" | "grou
 		const conditions = conditionsByValue.get(writes) ?? new Set();
 		conditionsByValue.set(writes, requires === undefined ? conditions : conditions.add(requires));
 	}
-	const groups = [...conditionsByValue].flatMap(([writes, conditions]) => [...conditions, undefined].map((requires): Group => ({ requires, writes })));
+	const groups = [...conditionsByValue].flatMap(([writes, conditions]) =>
+		[...conditions, undefined].map((requires): Group => ({ requires, writes })),
+	);
 	const numbers = new Map(groups.map(({ requires, writes }, group) => [`${requires} ${writes}`, group]));
 	return {
 		groups,
@@ -59,10 +79,12 @@ function groupUnanswered(steps: readonly Step[]): Pick<Problem, "groups" | "grou
 
 function findNeededUntilUs(steps: readonly Step[], initialValue: number): ReadonlyMap<number, number> {
 	const sourceCounts = new Map([[initialValue, 1]]);
-	for (const { writes } of steps) if (writes !== undefined) sourceCounts.set(writes, (sourceCounts.get(writes) ?? 0) + 1);
+	for (const { writes } of steps)
+		if (writes !== undefined) sourceCounts.set(writes, (sourceCounts.get(writes) ?? 0) + 1);
 	const untilUs = new Map<number, number>();
 	for (const { requires, isOptional, calledUs } of steps) {
-		if (requires !== undefined && !isOptional && sourceCounts.get(requires) === 1) untilUs.set(requires, Math.max(calledUs, untilUs.get(requires) ?? calledUs));
+		if (requires !== undefined && !isOptional && sourceCounts.get(requires) === 1)
+			untilUs.set(requires, Math.max(calledUs, untilUs.get(requires) ?? calledUs));
 	}
 	return untilUs;
 }

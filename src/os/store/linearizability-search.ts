@@ -1,10 +1,16 @@
 /**
- * Searches for an order of a history's calls. It passes over the history once and keeps every configuration that the single copy
- * can be in. A change is applied only when an answer forces it (just-in-time linearization). Pure.
+ * Searches for an order of a history's calls. It passes over the history once and keeps every configuration that the
+ * single copy can be in. A change is applied only when an answer forces it (just-in-time linearization). Pure.
  *
  * @source Lowe, Testing for Linearizability (2016)
  */
-import { type Approximation, type Budget, type Configuration, Frontier, type FrontierContext } from "./linearizability-frontier.ts";
+import {
+	type Approximation,
+	type Budget,
+	type Configuration,
+	Frontier,
+	type FrontierContext,
+} from "./linearizability-frontier.ts";
 import { type Effect, isAnswered } from "./linearizability-model.ts";
 import { type Group, type Problem, prepare, type Step } from "./linearizability-problem.ts";
 
@@ -70,14 +76,17 @@ class Pass {
 		});
 	}
 
-	/** Extends each configuration by the sequences of changes that end with the answered call. Any other change can wait. */
+	/**
+	 * Extends each configuration by the sequences of changes that end with the answered call. Any other change can wait.
+	 */
 	#answer(answered: Pending): void {
 		const { step, bit } = answered;
 		const [survivors, visited] = [new Frontier(this.#context), new Frontier(this.#context)];
 		const queue: Configuration[] = [];
 		const survive = ({ value, satisfied, applied, used }: Configuration): void =>
 			void survivors.add({ value, satisfied: satisfied & ~bit, applied: applied & ~bit, used });
-		const isFinished = ({ satisfied, applied }: Configuration): boolean => ((step.writes === undefined ? satisfied : applied) & bit) !== 0n;
+		const isFinished = ({ satisfied, applied }: Configuration): boolean =>
+			((step.writes === undefined ? satisfied : applied) & bit) !== 0n;
 		const visit = (configuration: Configuration): void => {
 			if (isFinished(configuration)) survive(configuration);
 			else {
@@ -107,15 +116,34 @@ class Pass {
 		for (const { step, bit } of this.#pending.values()) {
 			if (step.writes === undefined || (from.applied & bit) !== 0n || !accepts(step, from.value)) continue;
 			if (bit !== answered.bit && step.requires === undefined && !isWanted(step.writes)) continue;
-			visit({ value: step.writes, satisfied: from.satisfied | bit | this.#satisfiedBy(step, nowUs), applied: from.applied | bit, used: from.used });
+			visit({
+				value: step.writes,
+				satisfied: from.satisfied | bit | this.#satisfiedBy(step, nowUs),
+				applied: from.applied | bit,
+				used: from.used,
+			});
 		}
 		for (const [group, calledCount] of this.#calledCounts) {
 			const change = this.#problem.groups[group] as Group;
-			if ((change.requires !== undefined && change.requires !== from.value) || change.writes === from.value || !isWanted(change.writes)) continue;
+			if (
+				(change.requires !== undefined && change.requires !== from.value) ||
+				change.writes === from.value ||
+				!isWanted(change.writes)
+			)
+				continue;
 			const first = from.used.indexOf(group);
 			if (first >= 0 && from.used[first + calledCount - 1] === group) continue;
-			const used = [...from.used.filter((other) => other <= group), group, ...from.used.filter((other) => other > group)];
-			visit({ value: change.writes, satisfied: from.satisfied | this.#satisfiedBy(change, nowUs), applied: from.applied, used });
+			const used = [
+				...from.used.filter((other) => other <= group),
+				group,
+				...from.used.filter((other) => other > group),
+			];
+			visit({
+				value: change.writes,
+				satisfied: from.satisfied | this.#satisfiedBy(change, nowUs),
+				applied: from.applied,
+				used,
+			});
 		}
 	}
 
@@ -135,12 +163,14 @@ class Pass {
 			if (step.requires !== undefined) required.add(step.requires);
 			else if (step.excludes !== undefined) excluded.add(step.excludes);
 		}
-		return (value) => required.has(value) || this.#expectedValues.has(value) || excluded.size > (excluded.has(value) ? 1 : 0);
+		return (value) =>
+			required.has(value) || this.#expectedValues.has(value) || excluded.size > (excluded.has(value) ? 1 : 0);
 	}
 
 	/**
-	 * The pending calls that a change satisfies: those that only observe its value and, if it is unconditional, all unconditional
-	 * writes, which may have happened unseen just before it. Those writes can still be applied later instead.
+	 * The pending calls that a change satisfies: those that only observe its value and, if it is unconditional, all
+	 * unconditional writes, which may have happened unseen just before it. Those writes can still be applied later
+	 * instead.
 	 */
 	#satisfiedBy(change: Pick<Step, "requires" | "writes">, nowUs: number): bigint {
 		this.#context.budget.steps -= this.#pending.size >>> 2;
@@ -158,8 +188,8 @@ class Pass {
 }
 
 /**
- * Concurrent and unanswered changes can explain an answer in exponentially many ways, so the passes keep only a few of them, and
- * more in each round. An order found while dropping the rest is real, and so is a failure while merging them.
+ * Concurrent and unanswered changes can explain an answer in exponentially many ways, so the passes keep only a few of
+ * them, and more in each round. An order found while dropping the rest is real, and so is a failure while merging them.
  */
 export function search(effects: readonly Effect[], budget: Budget): SearchResult {
 	const problem = prepare(effects);
@@ -168,8 +198,11 @@ export function search(effects: readonly Effect[], budget: Budget): SearchResult
 		const dropping: Approximation = { mode: "drop", width, wasApplied: false };
 		const result = new Pass(problem, budget, dropping).run();
 		if (result.kind !== "impossible" || !dropping.wasApplied) return result;
-		// As plain writes, the unanswered swaps form fewer groups. That quickly shows when too few are left to explain the answers.
-		unconditional ??= prepare(effects.map((effect) => (isAnswered(effect) ? effect : { ...effect, requires: undefined })));
+		// As plain writes, the unanswered swaps form fewer groups. That quickly shows when too few are left to explain the
+		// answers.
+		unconditional ??= prepare(
+			effects.map((effect) => (isAnswered(effect) ? effect : { ...effect, requires: undefined })),
+		);
 		const counted = new Pass(unconditional, budget, { mode: "merge", width, wasApplied: false }).run();
 		if (counted.kind !== "explained") return counted;
 		const merging: Approximation = { mode: "merge", width, wasApplied: false };

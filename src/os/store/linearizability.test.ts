@@ -17,7 +17,10 @@ const swap = (from: number, to: number, expected: string, value: string, succeed
 	call(from, to, { kind: "swap", expected, value, succeeded });
 
 /** The same change, with the value that it replaced. */
-const found = (changed: Call, what: string | null): Call => ({ ...changed, operation: { ...changed.operation, found: what } as RegisterOperation });
+const found = (changed: Call, what: string | null): Call => ({
+	...changed,
+	operation: { ...changed.operation, found: what } as RegisterOperation,
+});
 
 describe("a history is explained", () => {
 	test.each<[string, Call[]]>([
@@ -27,8 +30,14 @@ describe("a history is explained", () => {
 		["two concurrent writes in either order", [write(0, 10, "x"), write(0, 10, "y"), read(11, 12, "x")]],
 		["a write without an answer that took effect", [write(0, never, "x"), read(5, 6, null), read(7, 8, "x")]],
 		["a write without an answer that had no effect", [write(0, never, "x"), read(5, 6, null), read(70, 80, null)]],
-		["a successful and a failed swap", [write(0, 1, "x"), swap(2, 9, "x", "y", true), swap(2, 9, "x", "z", false), read(10, 11, "y")]],
-		["two concurrent writes, one of which replaced the other", [found(write(0, 10, "x"), "y"), found(write(0, 10, "y"), null), read(11, 12, "x")]],
+		[
+			"a successful and a failed swap",
+			[write(0, 1, "x"), swap(2, 9, "x", "y", true), swap(2, 9, "x", "z", false), read(10, 11, "y")],
+		],
+		[
+			"two concurrent writes, one of which replaced the other",
+			[found(write(0, 10, "x"), "y"), found(write(0, 10, "y"), null), read(11, 12, "x")],
+		],
 		["intervals that end and start at the same time overlap", [write(0, 5, "x"), read(5, 6, null)]],
 	])("%s", (_what, calls) => {
 		expect(explain(calls)).toEqual({ kind: "explained" });
@@ -41,11 +50,20 @@ describe("a history is impossible", () => {
 		["a read of old data", [write(0, 1, "x"), write(2, 3, "y"), read(4, 5, "x")]],
 		["a read of an older value than an earlier read", [write(0, 10, "x"), read(1, 2, "x"), read(3, 4, null)]],
 		["a value that was never written", [read(0, 1, "x")]],
-		["two successful swaps of the same value", [write(0, 1, "x"), swap(2, 9, "x", "y", true), swap(2, 9, "x", "z", true)]],
+		[
+			"two successful swaps of the same value",
+			[write(0, 1, "x"), swap(2, 9, "x", "y", true), swap(2, 9, "x", "z", true)],
+		],
 		["a swap that failed without reason", [write(0, 1, "x"), swap(2, 3, "x", "y", false)]],
-		["a lost write without a read, which the next write does not find", [found(write(0, 1, "x"), null), found(write(2, 3, "y"), null)]],
+		[
+			"a lost write without a read, which the next write does not find",
+			[found(write(0, 1, "x"), null), found(write(2, 3, "y"), null)],
+		],
 		["a lost swap without a read", [write(0, 1, "x"), swap(2, 3, "x", "y", true), found(write(4, 5, "z"), "x")]],
-		["a swap that failed because of a value that was never written", [write(0, 1, "x"), found(swap(2, 3, "w", "y", false), "v")]],
+		[
+			"a swap that failed because of a value that was never written",
+			[write(0, 1, "x"), found(swap(2, 3, "w", "y", false), "v")],
+		],
 	])("%s", (_what, calls) => {
 		expect(explain(calls).kind).toBe("impossible");
 	});
@@ -54,10 +72,22 @@ describe("a history is impossible", () => {
 describe("the conflict", () => {
 	const noise = [read(0, 1, null), write(100, 101, "z"), read(102, 103, "z")];
 	test.each<[string, Call[], unknown]>([
-		["of a stale read", [write(2, 3, "x"), write(4, 5, "y"), read(6, 7, "x")], { kind: "stale", source: 0, overwriter: 1, observer: 2 }],
-		["of a lost key", [write(2, 3, "x"), write(4, 5, "y"), read(6, 7, null)], { kind: "stale", source: null, overwriter: 1, observer: 2 }],
+		[
+			"of a stale read",
+			[write(2, 3, "x"), write(4, 5, "y"), read(6, 7, "x")],
+			{ kind: "stale", source: 0, overwriter: 1, observer: 2 },
+		],
+		[
+			"of a lost key",
+			[write(2, 3, "x"), write(4, 5, "y"), read(6, 7, null)],
+			{ kind: "stale", source: null, overwriter: 1, observer: 2 },
+		],
 		["of a read before its write", [read(2, 3, "x"), write(4, 5, "x")], { kind: "unwritten", observer: 0 }],
-		["of two reads in the wrong order", [read(3, 4, "x"), read(5, 6, null), write(2, 10, "x")], { kind: "unordered", calls: [0, 1] }],
+		[
+			"of two reads in the wrong order",
+			[read(3, 4, "x"), read(5, 6, null), write(2, 10, "x")],
+			{ kind: "unordered", calls: [0, 1] },
+		],
 		[
 			"of an unanswered write that would have to take effect twice",
 			[read(3, 4, "x"), write(5, 6, "y"), read(7, 8, "x"), write(2, never, "x")],
@@ -80,7 +110,8 @@ describe.each<[string, Pick<HistoryOptions, "values" | "swapRatio"> & Partial<Hi
 	["repeated values", { values: 5, swapRatio: 0 }],
 	["repeated values and swaps", { values: 5, swapRatio: 0.5 }],
 ])("2,000 calls, 30 of them unanswered, with %s", (_what, options) => {
-	const history = (staleReads: number): Call[] => generateHistory({ seed: 1, calls: 2_000, unanswered: 30, clients: 5, staleReads, ...options });
+	const history = (staleReads: number): Call[] =>
+		generateHistory({ seed: 1, calls: 2_000, unanswered: 30, clients: 5, staleReads, ...options });
 
 	test("are explained within 500 steps per call", () => {
 		expect(explain(history(0), 1_000_000)).toEqual({ kind: "explained" });
@@ -116,16 +147,24 @@ function bruteForce(calls: readonly Call[], state: string | null = null): boolea
 	});
 }
 
-/** Compares the verdict with `bruteForce`, and checks that a conflict remains without the reads outside it. @returns the verdict */
+/**
+ * Compares the verdict with `bruteForce`, and checks that a conflict remains without the reads outside it.
+ * @returns the verdict
+ */
 function expectRightVerdict(calls: readonly Call[]): string {
 	const expected = bruteForce(calls) ? "explained" : "impossible";
 	const explanation = explain(calls);
 	const message = JSON.stringify(calls);
-	expect([explanation.kind, search(effectsOf(calls), { steps: 1_000_000 }).kind], message).toEqual([expected, expected]);
+	expect([explanation.kind, search(effectsOf(calls), { steps: 1_000_000 }).kind], message).toEqual([
+		expected,
+		expected,
+	]);
 	if (explanation.kind === "impossible") {
 		const { conflict } = explanation;
 		const kept = conflict.kind === "unordered" ? conflict.calls : [conflict.observer];
-		expect(bruteForce(calls.filter((other, i) => kept.includes(i) || other.operation.kind !== "read")), message).toBe(false);
+		expect(bruteForce(calls.filter((other, i) => kept.includes(i) || other.operation.kind !== "read")), message).toBe(
+			false,
+		);
 	}
 	return expected;
 }
@@ -133,7 +172,15 @@ function expectRightVerdict(calls: readonly Call[]): string {
 test("for nearly valid histories with many unanswered calls, the search and trying every order give the same result", () => {
 	const verdicts = Array.from({ length: 600 }, (_, seed) =>
 		expectRightVerdict(
-			generateHistory({ seed, calls: 11, clients: 1 + (seed % 4), unanswered: seed % 5, values: [0, 2, 3][seed % 3] as number, swapRatio: 0.5, staleReads: 2 }),
+			generateHistory({
+				seed,
+				calls: 11,
+				clients: 1 + (seed % 4),
+				unanswered: seed % 5,
+				values: [0, 2, 3][seed % 3] as number,
+				swapRatio: 0.5,
+				staleReads: 2,
+			}),
 		),
 	);
 	expect(new Set(verdicts)).toEqual(new Set(["explained", "impossible"]));
@@ -153,10 +200,16 @@ test("for arbitrary small histories, the search and trying every order give the 
 			found,
 		}),
 	);
-	const anyCall = fc.tuple(fc.integer({ min: 0, max: 12 }), fc.integer({ min: 0, max: 6 }), operation, fc.boolean()).map(([at, length, what, isLost]) => {
-		if (!isLost || what.kind === "read") return call(at, at + length, what);
-		return call(at, never, what.kind === "swap" ? { ...what, succeeded: undefined, found: undefined } : { ...what, found: undefined });
-	});
+	const anyCall = fc
+		.tuple(fc.integer({ min: 0, max: 12 }), fc.integer({ min: 0, max: 6 }), operation, fc.boolean())
+		.map(([at, length, what, isLost]) => {
+			if (!isLost || what.kind === "read") return call(at, at + length, what);
+			return call(
+				at,
+				never,
+				what.kind === "swap" ? { ...what, succeeded: undefined, found: undefined } : { ...what, found: undefined },
+			);
+		});
 	fc.assert(
 		fc.property(fc.array(anyCall, { maxLength: 6 }), (calls) => {
 			expectRightVerdict(calls);

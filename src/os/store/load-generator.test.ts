@@ -19,14 +19,21 @@ describe("the clients of the load", () => {
 
 	test("read everything that they wrote, so that the store's guarantee is decided", () => {
 		expect(calls.length).toBeGreaterThan(100);
-		expect(run.verdicts.find(({ name }) => name === "store.linearizable")).toMatchObject({ violation: null, undecided: "" });
-		for (const key of ["key-0", "key-1", "key-2"]) expect(calls.findLast((call) => call.key === key)?.operation.kind).toBe("read");
+		expect(run.verdicts.find(({ name }) => name === "store.linearizable")).toMatchObject({
+			violation: null,
+			undecided: "",
+		});
+		for (const key of ["key-0", "key-1", "key-2"])
+			expect(calls.findLast((call) => call.key === key)?.operation.kind).toBe("read");
 	});
 
 	test("swap the last value that they saw of a key, so that many swaps succeed", () => {
 		const swaps = calls.filter(({ operation }) => operation.kind === "swap");
-		const keyOf = new Map(calls.flatMap(({ key, operation }) => (operation.kind === "read" ? [] : [[operation.value, key] as const])));
-		for (const { key, operation } of swaps) expect(operation.kind === "swap" && keyOf.get(operation.expected)).toBe(key);
+		const keyOf = new Map(
+			calls.flatMap(({ key, operation }) => (operation.kind === "read" ? [] : [[operation.value, key] as const])),
+		);
+		for (const { key, operation } of swaps)
+			expect(operation.kind === "swap" && keyOf.get(operation.expected)).toBe(key);
 		expect(swaps.filter(({ answer }) => answer?.succeeded).length).toBeGreaterThan(swaps.length / 5);
 	});
 

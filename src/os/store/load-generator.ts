@@ -1,6 +1,6 @@
 /**
- * Clients that write, read and swap a few keys. They publish their requests and answers, which are used to check the store's
- * guarantee.
+ * Clients that write, read and swap a few keys. They publish their requests and answers, which are used to check the
+ * store's guarantee.
  */
 import type { NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
@@ -64,7 +64,13 @@ const settings = [
 		type: { kind: "number", from: 0, to: 1 },
 		default: 0.2,
 	},
-	{ key: "patience", label: "Patience", help: "The maximum duration of a request.", type: { kind: "duration", from: "1ms", to: "1h" }, default: "3s" },
+	{
+		key: "patience",
+		label: "Patience",
+		help: "The maximum duration of a request.",
+		type: { kind: "duration", from: "1ms", to: "1h" },
+		default: "3s",
+	},
 	{
 		key: "requests",
 		label: "Requests",
@@ -72,7 +78,13 @@ const settings = [
 		type: { kind: "integer", from: 0, to: 10_000_000, unit: "requests" },
 		default: 1_000,
 	},
-	{ key: "lasts", label: "Stop after", help: "The clients stop after this time.", type: { kind: "duration", from: "0us", to: "100000h" }, default: "100000h" },
+	{
+		key: "lasts",
+		label: "Stop after",
+		help: "The clients stop after this time.",
+		type: { kind: "duration", from: "0us", to: "100000h" },
+		default: "100000h",
+	},
 	{
 		key: "valueBytes",
 		label: "Value size",
@@ -111,7 +123,9 @@ interface Client {
 	latest: { readonly key: string; readonly expected: string } | null;
 }
 
-type Request = { readonly kind: "read" | "write"; readonly key: string } | { readonly kind: "swap"; readonly key: string; readonly expected: string };
+type Request =
+	| { readonly kind: "read" | "write"; readonly key: string }
+	| { readonly kind: "swap"; readonly key: string; readonly expected: string };
 
 class Load {
 	readonly #ctx: NodeContext;
@@ -132,7 +146,8 @@ class Load {
 	*#live(): Task {
 		const { patienceUs, requests } = this.#config;
 		const client: Client = { store: new StoreClient(this.#ctx, { patienceUs }), unread: new Set(), latest: null };
-		while ((yield* think(this.#ctx, this.#config, thinkTimer)) && this.#asked < requests) yield* this.#request(client, this.#choose(client));
+		while ((yield* think(this.#ctx, this.#config, thinkTimer)) && this.#asked < requests)
+			yield* this.#request(client, this.#choose(client));
 		for (const key of [...client.unread]) yield* this.#request(client, { kind: "read", key });
 	}
 
@@ -149,7 +164,9 @@ class Load {
 		const { key } = request;
 		const number = `${this.#ctx.incarnation}.${++this.#asked}`;
 		const span = this.#ctx.startSpan(requestSpan);
-		const value = yield* request.kind === "read" ? this.#read(client, key, number) : this.#change(client, request, number);
+		const value = yield* request.kind === "read"
+			? this.#read(client, key, number)
+			: this.#change(client, request, number);
 		span.finish(value === undefined ? "error" : "ok");
 		if (value === undefined) {
 			this.#tally.unavailable++;
@@ -175,10 +192,16 @@ class Load {
 		const { key } = request;
 		const name = `${this.#ctx.self.name}.${id}`;
 		const isSwap = request.kind === "swap";
-		const operation = isSwap ? ({ kind: "swap", expected: request.expected, value: name } as const) : ({ kind: "write", value: name } as const);
+		const operation = isSwap
+			? ({ kind: "swap", expected: request.expected, value: name } as const)
+			: ({ kind: "write", value: name } as const);
 		this.#ctx.fact(requestSent, { id, key, operation });
 		const when: Transaction["when"] = isSwap ? [{ key, is: "value", value: this.#valueFor(request.expected) }] : [];
-		const result = yield* store.transact({ when, run: [{ do: "put", key, value: this.#valueFor(name) }], otherwise: [{ do: "get", key }] });
+		const result = yield* store.transact({
+			when,
+			run: [{ do: "put", key, value: this.#valueFor(name) }],
+			otherwise: [{ do: "get", key }],
+		});
 		if (!result.ok) return undefined;
 		const { held: succeeded, results } = result.value;
 		const found = nameIn(results[0]?.[0] ?? null);

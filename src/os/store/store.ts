@@ -1,17 +1,34 @@
 /**
- * The shared database: a key-value store that behaves like a single copy on a server that never fails (linearizable; see
- * invariants.ts). It answers while a majority of its servers can communicate.
+ * The shared database: a key-value store that behaves like a single copy on a server that never fails (linearizable;
+ * see invariants.ts). It answers while a majority of its servers can communicate.
  *
  * Changes go through Raft's log. Reads do not; before a read, the server makes sure that it is still the leader (thesis
  * 6.4). Other servers answer with the name of the leader.
  */
-import type { Inspection, Message, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
+import type {
+	Inspection,
+	Message,
+	NodeContext,
+	PlainValue,
+	Service,
+	ServiceDefinition,
+	Task,
+} from "../../core/node-api.ts";
 import { raftInvariants } from "../raft/invariants.ts";
 import { RaftServer, raftNames } from "../raft/server.ts";
 import type { SessionCommand } from "../raft/sessions.ts";
 import { storeClientNames } from "./client.ts";
 import { readStoreConfig, type StoreConfig, storeSettings } from "./config.ts";
-import { openMessage, type ReadRequest, type RunRequest, readMessage, runMessage, type StoreReply, storeBodies, type TransactionResult } from "./contract.ts";
+import {
+	openMessage,
+	type ReadRequest,
+	type RunRequest,
+	readMessage,
+	runMessage,
+	type StoreReply,
+	storeBodies,
+	type TransactionResult,
+} from "./contract.ts";
 import { CopyFacts } from "./copies.ts";
 import { answerReceived, copyStored, requestSent } from "./fact-names.ts";
 import { storeInvariants } from "./invariants.ts";
@@ -32,7 +49,11 @@ class Store {
 		this.#config = config;
 		this.#data = new KeyValue(config.capacityBytes);
 		const { copies } = config;
-		this.#raft = new RaftServer(ctx, config.raft, copies === null ? this.#data : new CopyFacts(ctx, this.#data, copies));
+		this.#raft = new RaftServer(
+			ctx,
+			config.raft,
+			copies === null ? this.#data : new CopyFacts(ctx, this.#data, copies),
+		);
 	}
 
 	service(): Service {
@@ -60,7 +81,8 @@ class Store {
 		const span = this.#ctx.startSpan(serveSpan);
 		yield* this.#ctx.compute(this.#config.workUs);
 		let reply = yield* answer(message.body);
-		if (reply.kind === "notLeader" && reply.leader !== null && isForward(message.body)) reply = yield* this.#forward(message, reply.leader);
+		if (reply.kind === "notLeader" && reply.leader !== null && isForward(message.body))
+			reply = yield* this.#forward(message, reply.leader);
 		this.#ctx.reply(message, reply);
 		span.finish(reply.kind === "refused" || reply.kind === "expired" ? "error" : "ok", { kind: reply.kind });
 	}
@@ -106,8 +128,14 @@ class Store {
 			return "unknown command; use members, learner NODE, voter NODE, remove NODE or transfer NODE";
 		}
 		if (!this.#ctx.nodes.some(({ name }) => name === node)) return `unknown node ${JSON.stringify(node)}`;
-		if (this.#raft.role !== "leader") return this.#raft.leader === null ? "there is no leader at the moment" : `not the leader; ask ${this.#raft.leader}`;
-		if (word === "transfer") return (yield* this.#raft.transfer(node)) ? `leadership is being handed over to ${node}` : `${node} cannot become the leader now`;
+		if (this.#raft.role !== "leader")
+			return this.#raft.leader === null
+				? "there is no leader at the moment"
+				: `not the leader; ask ${this.#raft.leader}`;
+		if (word === "transfer")
+			return (yield* this.#raft.transfer(node))
+				? `leadership is being handed over to ${node}`
+				: `${node} cannot become the leader now`;
 		const refusal = yield* this.#raft.changeMembers({ kind: word, node });
 		return refusal === null ? "the change was started" : `not changed: ${refusal}`;
 	}
@@ -124,7 +152,8 @@ function isForward(body: PlainValue): boolean {
 export const storeDefinition: ServiceDefinition = {
 	name: storeServiceName,
 	version: 3,
-	summary: "A replicated key-value store that uses Raft. It behaves like a single copy and works while a majority of its servers is available.",
+	summary:
+		"A replicated key-value store that uses Raft. It behaves like a single copy and works while a majority of its servers is available.",
 	names: [
 		...raftNames,
 		...raftInvariants.map(({ name }) => name),

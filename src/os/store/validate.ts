@@ -1,6 +1,15 @@
 /** Checks requests from clients, which can contain anything. Only valid transactions reach the log. Pure. */
 import { encode, type PlainValue } from "../../shared/codec.ts";
-import { type Condition, keyLengthMax, type Operation, operationsMax, type ReadRequest, type RunRequest, rangeLimitMax, valueBytesMax } from "./contract.ts";
+import {
+	type Condition,
+	keyLengthMax,
+	type Operation,
+	operationsMax,
+	type ReadRequest,
+	type RunRequest,
+	rangeLimitMax,
+	valueBytesMax,
+} from "./contract.ts";
 
 type Fields = { readonly [field: string]: PlainValue | undefined };
 
@@ -45,7 +54,9 @@ function whyNotOperation(item: unknown, mayWrite: boolean): string | null {
 	const { do: what } = item as Partial<Operation>;
 	if (what === "range") {
 		const isBounded = isCount(item.limit) && (item.limit as number) <= rangeLimitMax;
-		return typeof item.from === "string" && typeof item.to === "string" && isBounded ? null : `a range needs from, to and a limit of at most ${rangeLimitMax}`;
+		return typeof item.from === "string" && typeof item.to === "string" && isBounded
+			? null
+			: `a range needs from, to and a limit of at most ${rangeLimitMax}`;
 	}
 	if (!isKey(item.key)) return `a key must be a text of 1 to ${keyLengthMax} characters`;
 	if (what === "get") return null;
@@ -58,7 +69,8 @@ function whyNotOperation(item: unknown, mayWrite: boolean): string | null {
 export function whyNotRun(body: unknown): string | null {
 	if (!isFields(body)) return "the request is empty";
 	const { session, sequence, answered, transaction } = body as Partial<RunRequest>;
-	if (!isCount(session) || !isCount(sequence) || !isCount(answered)) return "session, sequence and answered must be whole numbers";
+	if (!isCount(session) || !isCount(sequence) || !isCount(answered))
+		return "session, sequence and answered must be whole numbers";
 	if (!isFields(transaction)) return "the transaction is missing";
 	return (
 		whyNotAll(transaction.when, whyNotCondition) ??

@@ -33,9 +33,29 @@ export function readServerConfig(config: PlainValue): TicketServerConfig {
 }
 
 export const clientSettings = [
-	{ key: "server", label: "Server", help: "The node that gives the tickets.", type: { kind: "node" }, isRequired: true, isBasic: true },
-	{ key: "period", label: "Ticket every", help: "The time between two tickets.", type: { kind: "duration", from: "1ms" }, default: "1s", isBasic: true },
-	{ key: "timeout", label: "Timeout", help: "How long the client waits for an answer.", type: { kind: "duration", from: "1ms" }, default: "500ms" },
+	{
+		key: "server",
+		label: "Server",
+		help: "The node that gives the tickets.",
+		type: { kind: "node" },
+		isRequired: true,
+		isBasic: true,
+	},
+	{
+		key: "period",
+		label: "Ticket every",
+		help: "The time between two tickets.",
+		type: { kind: "duration", from: "1ms" },
+		default: "1s",
+		isBasic: true,
+	},
+	{
+		key: "timeout",
+		label: "Timeout",
+		help: "How long the client waits for an answer.",
+		type: { kind: "duration", from: "1ms" },
+		default: "500ms",
+	},
 ] as const satisfies readonly Setting[];
 
 /** @throws QuorateError `lab-invalid`, with the key and what was expected */

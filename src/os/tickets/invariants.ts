@@ -1,4 +1,7 @@
-/** What the ticket service promises. The check reads what clients received, so it also finds errors of the network. Pure. */
+/**
+ * What the ticket service promises. The check reads what clients received, so it also finds errors of the network.
+ * Pure.
+ */
 import type { Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
 import { isFact } from "../../shared/fact.ts";
 import { ticketReceived } from "./fact-names.ts";
@@ -14,7 +17,9 @@ class Unique implements InvariantFold {
 		const earlier = this.#clientOf.get(ticket);
 		this.#clientOf.set(ticket, fact.node);
 		if (earlier === undefined) return null;
-		return earlier === fact.node ? `${earlier} received ticket ${ticket} twice` : `${earlier} and ${fact.node} both received ticket ${ticket}`;
+		return earlier === fact.node
+			? `${earlier} received ticket ${ticket} twice`
+			: `${earlier} and ${fact.node} both received ticket ${ticket}`;
 	}
 }
 

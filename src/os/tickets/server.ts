@@ -1,8 +1,8 @@
 /**
  * Gives each client a ticket. No ticket is given twice, also after a crash of the server.
  *
- * The node sends an answer only when everything that the service wrote before is synced (core/node/output-gate.ts). So the
- * count on disk is never behind the tickets that clients have.
+ * The node sends an answer only when everything that the service wrote before is synced (core/node/output-gate.ts). So
+ * the count on disk is never behind the tickets that clients have.
  */
 import type { Drive, Message, NodeContext, Service, Task } from "../../core/node-api.ts";
 import { Journal } from "../common/journal/journal.ts";

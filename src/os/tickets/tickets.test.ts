@@ -9,7 +9,9 @@ import { ticketInvariants } from "./invariants.ts";
 
 /** The tickets that clients receive in one second, in this order. */
 function ticketsOf(storage: "disk" | "memory", story: readonly (readonly [number, string])[] = []): readonly string[] {
-	const client = { services: [{ service: "ticket-client", config: { server: "server", period: "100ms", timeout: "50ms" } }] };
+	const client = {
+		services: [{ service: "ticket-client", config: { server: "server", period: "100ms", timeout: "50ms" } }],
+	};
 	const server = { services: [{ service: "ticket-server", config: { storage } }] };
 	const plan = tinyPlan({ nodes: { a: client, b: client, server }, story }, registry);
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
@@ -50,7 +52,8 @@ test("tickets of a wiped disk begin with another number", () => {
 
 test("the invariant finds a ticket that was given twice", () => {
 	const unique = ticketInvariants[0]?.start();
-	const received = (node: string, ticket: string) => unique?.onFact({ node, name: ticketReceived, value: { key: "1", ticket }, atUs: 0 });
+	const received = (node: string, ticket: string) =>
+		unique?.onFact({ node, name: ticketReceived, value: { key: "1", ticket }, atUs: 0 });
 	expect(received("a", "1-1")).toBeNull();
 	expect(received("b", "1-2")).toBeNull();
 	expect(received("b", "1-1")).toBe("a and b both received ticket 1-1");

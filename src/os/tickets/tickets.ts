@@ -1,7 +1,16 @@
-/** The two services of the ticket example: `ticket-server` and `ticket-client`. docs/write-a-service.md explains them. */
+/**
+ * The two services of the ticket example: `ticket-server` and `ticket-client`. docs/write-a-service.md explains them.
+ */
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import { periodTimer, TicketClient, ticketSpan } from "./client.ts";
-import { clientSettings, readClientConfig, readServerConfig, serverSettings, type TicketClientConfig, type TicketServerConfig } from "./config.ts";
+import {
+	clientSettings,
+	readClientConfig,
+	readServerConfig,
+	serverSettings,
+	type TicketClientConfig,
+	type TicketServerConfig,
+} from "./config.ts";
 import { ticketGiven, ticketReceived } from "./fact-names.ts";
 import { ticketInvariants, uniqueInvariant } from "./invariants.ts";
 import { TicketServer, takeMessage } from "./server.ts";

@@ -10,7 +10,10 @@ export const timeSyncService = "time-sync";
 
 export type TimeAlgorithm = (typeof timeAlgorithms)[number];
 
-/** - `ignore-travel`: ignores the latency. - `no-filter`: uses every sample. - `no-tolerance`: includes very wrong clocks in the mean. */
+/**
+ * - `ignore-travel`: ignores the latency. - `no-filter`: uses every sample. - `no-tolerance`: includes very wrong
+ *   clocks in the mean.
+ */
 const timeMistakes = ["none", "ignore-travel", "no-filter", "no-tolerance"] as const;
 export type TimeMistake = (typeof timeMistakes)[number];
 
@@ -46,7 +49,13 @@ export const timeSettings = [
 		default: "1s",
 		isBasic: true,
 	},
-	{ key: "timeout", label: "Timeout", help: "The longest wait for an answer.", type: { kind: "duration", from: "1us", to: "1h" }, default: "500ms" },
+	{
+		key: "timeout",
+		label: "Timeout",
+		help: "The longest wait for an answer.",
+		type: { kind: "duration", from: "1us", to: "1h" },
+		default: "500ms",
+	},
 	{
 		key: "minDelay",
 		label: "Minimum latency",
@@ -85,7 +94,11 @@ export const timeSettings = [
 		type: {
 			kind: "choice",
 			choices: timeMistakes,
-			labels: { "ignore-travel": "ignores the latency", "no-filter": "uses every sample", "no-tolerance": "includes very wrong clocks in the mean" },
+			labels: {
+				"ignore-travel": "ignores the latency",
+				"no-filter": "uses every sample",
+				"no-tolerance": "includes very wrong clocks in the mean",
+			},
 		},
 		default: "none",
 	},

@@ -1,6 +1,6 @@
 /**
- * Estimates the time of another node's clock over a network. All three methods need only the four times of one exchange.
- * Pure arithmetic, in whole microseconds.
+ * Estimates the time of another node's clock over a network. All three methods need only the four times of one
+ * exchange. Pure arithmetic, in whole microseconds.
  */
 
 /** The four times of an exchange: request and answer on the client's clock, arrival and departure on the server's. */
@@ -18,8 +18,8 @@ export interface Estimate {
 }
 
 /**
- * The server's time plus half of the round trip. With a minimum latency of `minUs` one way, the error is at most half the
- * round trip minus this latency, however the rest is distributed.
+ * The server's time plus half of the round trip. With a minimum latency of `minUs` one way, the error is at most half
+ * the round trip minus this latency, however the rest is distributed.
  *
  * @source Cristian, Probabilistic Clock Synchronization (Distributed Computing 1989), section 3
  */
@@ -41,7 +41,11 @@ export interface Sample extends Estimate {
  */
 export function ntpSample({ askedUs, receivedUs, sentUs, answeredUs }: Exchange): Sample {
 	const delayUs = answeredUs - askedUs - (sentUs - receivedUs);
-	return { offsetUs: Math.round((receivedUs - askedUs + sentUs - answeredUs) / 2), delayUs, boundUs: Math.ceil(delayUs / 2) };
+	return {
+		offsetUs: Math.round((receivedUs - askedUs + sentUs - answeredUs) / 2),
+		delayUs,
+		boundUs: Math.ceil(delayUs / 2),
+	};
 }
 
 export interface TimedSample extends Sample {
@@ -55,8 +59,8 @@ export function boundAtUs({ boundUs, takenUs }: TimedSample, nowUs: number): num
 }
 
 /**
- * Stores the last eight samples and uses the one with the smallest delay, because it waited in the fewest queues. A sample that
- * contradicts the newest one is discarded: the server's clock has jumped since.
+ * Stores the last eight samples and uses the one with the smallest delay, because it waited in the fewest queues. A
+ * sample that contradicts the newest one is discarded: the server's clock has jumped since.
  *
  * @source RFC 5905, section 10, the clock filter algorithm
  */
@@ -70,15 +74,16 @@ export class ClockFilter {
 
 	/** @returns the sample to use */
 	add(sample: TimedSample): TimedSample {
-		const agrees = (older: TimedSample): boolean => Math.abs(older.offsetUs - sample.offsetUs) <= boundAtUs(older, sample.takenUs) + sample.boundUs;
+		const agrees = (older: TimedSample): boolean =>
+			Math.abs(older.offsetUs - sample.offsetUs) <= boundAtUs(older, sample.takenUs) + sample.boundUs;
 		this.#samples = [...this.#samples, sample].slice(-this.#size).filter(agrees);
 		return this.#samples.reduce((best, other) => (other.delayUs <= best.delayUs ? other : best));
 	}
 }
 
 /**
- * The mean of the clocks that differ from the master's by at most `toleranceUs`, including the master's with offset 0. The
- * correction of each clock is this mean minus its own offset.
+ * The mean of the clocks that differ from the master's by at most `toleranceUs`, including the master's with offset 0.
+ * The correction of each clock is this mean minus its own offset.
  *
  * @param offsetsUs of the others, relative to the master's clock
  * @source Gusella and Zatti, The Accuracy of the Clock Synchronization Achieved by TEMPO in Berkeley UNIX 4.3BSD (IEEE

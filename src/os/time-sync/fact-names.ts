@@ -1,4 +1,7 @@
-/** What members of clock synchronisation publish. Its invariants, the view of clocks and the drawing of a lesson read it. */
+/**
+ * What members of clock synchronisation publish. Its invariants, the view of clocks and the drawing of a lesson read
+ * it.
+ */
 import { factName } from "../../shared/fact.ts";
 
 /** A member has set its clock. */

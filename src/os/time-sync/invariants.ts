@@ -9,7 +9,8 @@ import { readTimeConfig, type TimeConfig, timeSyncService } from "./config.ts";
 import { clockSet, timeServed } from "./fact-names.ts";
 
 /**
- * What the bound leaves out: clocks count whole microseconds at either end of an exchange, and they drift while it lasts.
+ * What the bound leaves out: clocks count whole microseconds at either end of an exchange, and they drift while it
+ * lasts.
  *
  * @source Cristian 1989, section 3: the factor 1 + 2 rho; RFC 5905, section 7.2: clocks drift by 500 ppm at most
  */
@@ -52,7 +53,9 @@ class SkewLimited implements InvariantFold {
 
 	constructor(cluster: ClusterView) {
 		this.#cluster = cluster;
-		this.#members = cluster.nodesWith(timeSyncService).map(({ name, config }) => ({ name, config: readTimeConfig(config), correctionUs: 0 }));
+		this.#members = cluster
+			.nodesWith(timeSyncService)
+			.map(({ name, config }) => ({ name, config: readTimeConfig(config), correctionUs: 0 }));
 	}
 
 	onFact(fact: Fact): string | null {
@@ -84,8 +87,14 @@ class SkewLimited implements InvariantFold {
 
 	#compare(atUs: number): string | null {
 		const clocks = this.#members
-			.filter(({ name, config }) => atUs - (this.#cluster.bootOf(name)?.atUs ?? Number.POSITIVE_INFINITY) >= config.settleUs)
-			.map(({ name, config, correctionUs }) => ({ name, limitUs: config.limitUs, timeUs: this.#cluster.wallUs(name, atUs) + correctionUs }))
+			.filter(
+				({ name, config }) => atUs - (this.#cluster.bootOf(name)?.atUs ?? Number.POSITIVE_INFINITY) >= config.settleUs,
+			)
+			.map(({ name, config, correctionUs }) => ({
+				name,
+				limitUs: config.limitUs,
+				timeUs: this.#cluster.wallUs(name, atUs) + correctionUs,
+			}))
 			.sort((a, b) => a.timeUs - b.timeUs);
 		const [slowest, fastest] = [clocks[0], clocks.at(-1)];
 		if (slowest === undefined || fastest === undefined || slowest === fastest) return null;
@@ -99,7 +108,8 @@ class SkewLimited implements InvariantFold {
 export const timeInvariants: readonly Invariant[] = [
 	{
 		name: "time.boundKept",
-		shows: "When a clock is set, it differs from the server's by at most the bound that its node computes from the round trip (Cristian 1989).",
+		shows:
+			"When a clock is set, it differs from the server's by at most the bound that its node computes from the round trip (Cristian 1989).",
 		facts: [timeServed, clockSet],
 		start: () => new BoundKept(),
 	},

@@ -22,7 +22,10 @@ describe("estimates", () => {
 		fc.assert(
 			fc.property(exchanges, ({ there, back, offsetUs }) => {
 				const serverUs = 10_000_000 + there + offsetUs;
-				const estimate = cristian({ askedUs: 10_000_000, receivedUs: serverUs, sentUs: serverUs, answeredUs: 10_000_000 + there + back }, minUs);
+				const estimate = cristian(
+					{ askedUs: 10_000_000, receivedUs: serverUs, sentUs: serverUs, answeredUs: 10_000_000 + there + back },
+					minUs,
+				);
 				expect(Math.abs(estimate.offsetUs - offsetUs)).toBeLessThanOrEqual(estimate.boundUs);
 				expect(estimate.boundUs).toBe(Math.ceil((there + back) / 2) - minUs);
 			}),
@@ -32,7 +35,10 @@ describe("estimates", () => {
 
 	test("this error is reached if only one direction was delayed", () => {
 		const serverUs = 10_000 + minUs;
-		const estimate = cristian({ askedUs: 10_000, receivedUs: serverUs, sentUs: serverUs, answeredUs: 10_000 + minUs + 9_000 }, minUs);
+		const estimate = cristian(
+			{ askedUs: 10_000, receivedUs: serverUs, sentUs: serverUs, answeredUs: 10_000 + minUs + 9_000 },
+			minUs,
+		);
 		expect(Math.abs(estimate.offsetUs)).toBe(estimate.boundUs);
 	});
 
@@ -41,7 +47,12 @@ describe("estimates", () => {
 			fc.property(exchanges, fc.nat(500_000), ({ there, back, offsetUs }, atServerUs) => {
 				const receivedUs = 10_000_000 + there + offsetUs;
 				const sentUs = receivedUs + atServerUs;
-				const sample = ntpSample({ askedUs: 10_000_000, receivedUs, sentUs, answeredUs: 10_000_000 + there + atServerUs + back });
+				const sample = ntpSample({
+					askedUs: 10_000_000,
+					receivedUs,
+					sentUs,
+					answeredUs: 10_000_000 + there + atServerUs + back,
+				});
 				expect(sample.delayUs).toBe(there + back);
 				expect(Math.abs(sample.offsetUs - offsetUs)).toBeLessThanOrEqual(sample.boundUs);
 			}),
@@ -83,12 +94,21 @@ test("a bound allows for the drift of clocks during the round trip, and for no m
 });
 
 const seeds = [1, 2, 3, 4, 5];
-const offset = (offsetUs: number, driftPpm: number): { clock: ClockModel } => ({ clock: { kind: "linear", offsetUs, driftPpm } });
+const offset = (offsetUs: number, driftPpm: number): { clock: ClockModel } => ({
+	clock: { kind: "linear", offsetUs, driftPpm },
+});
 const nodes = { n2: offset(3_000_000, 50), n3: offset(-2_000_000, -100), n4: offset(250_000, 20) };
 const jittery = { floorUs: 5_000, jitter: { kind: "exponential", meanUs: 15_000 } } as const;
 
 function run(options: Partial<ServiceRunOptions>): ServiceRun {
-	return runService({ definition: timeSyncDefinition, count: 4, nodes, physics: jittery, untilUs: 30_000_000, ...options });
+	return runService({
+		definition: timeSyncDefinition,
+		count: 4,
+		nodes,
+		physics: jittery,
+		untilUs: 30_000_000,
+		...options,
+	});
 }
 
 /** How wrong a member's clock was when it was last set. */
@@ -134,11 +154,15 @@ describe("with varying latency", () => {
 
 describe("each rule is needed", () => {
 	test("ignoring the latency violates the bound", () => {
-		for (const seed of seeds) expect(run({ seed, config: { minDelay: "5ms", mistake: "ignore-travel" } }).violationOf("time.boundKept")).not.toBeNull();
+		for (const seed of seeds)
+			expect(
+				run({ seed, config: { minDelay: "5ms", mistake: "ignore-travel" } }).violationOf("time.boundKept"),
+			).not.toBeNull();
 	});
 
 	test("a wrong minimum latency violates the bound", () => {
-		for (const seed of seeds) expect(run({ seed, config: { minDelay: "14ms" } }).violationOf("time.boundKept")).not.toBeNull();
+		for (const seed of seeds)
+			expect(run({ seed, config: { minDelay: "14ms" } }).violationOf("time.boundKept")).not.toBeNull();
 	});
 
 	test("without the filter, clocks change more", () => {
@@ -157,7 +181,9 @@ describe("each rule is needed", () => {
 });
 
 test("an invalid configuration is refused with what was expected", () => {
-	expect(() => readTimeConfig({ algorithm: "ptp" })).toThrow("time-sync: algorithm must be one of cristian, berkeley, ntp");
+	expect(() => readTimeConfig({ algorithm: "ptp" })).toThrow(
+		"time-sync: algorithm must be one of cristian, berkeley, ntp",
+	);
 });
 
 describe("NTP uses the best of the last eight samples", () => {
@@ -177,7 +203,9 @@ describe("NTP uses the best of the last eight samples", () => {
 			const timesUs = ntp({ seed, untilUs: 60_000_000 })
 				.facts(clockSet, "n2")
 				.map(({ atUs }) => atUs);
-			expect(Math.max(...timesUs.slice(1).map((atUs, index) => atUs - (timesUs[index] as number)))).toBeLessThan(8_500_000);
+			expect(Math.max(...timesUs.slice(1).map((atUs, index) => atUs - (timesUs[index] as number)))).toBeLessThan(
+				8_500_000,
+			);
 		}
 	});
 });

@@ -4,11 +4,27 @@
  *
  * Must not know: simulation time. The invariants check how wrong a clock is.
  */
-import type { CallResult, Inspection, Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
+import type {
+	CallResult,
+	Inspection,
+	Message,
+	NodeContext,
+	Service,
+	ServiceDefinition,
+	Task,
+} from "../../core/node-api.ts";
 import type { MessageShapes, PartsOf } from "../../shared/plan/body-shape.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
 import { readTimeConfig, type TimeConfig, timeSettings, timeSyncService } from "./config.ts";
-import { berkeleyMeanUs, boundAtUs, ClockFilter, cristian, type Estimate, type Exchange, ntpSample } from "./estimates.ts";
+import {
+	berkeleyMeanUs,
+	boundAtUs,
+	ClockFilter,
+	cristian,
+	type Estimate,
+	type Exchange,
+	ntpSample,
+} from "./estimates.ts";
 import { clockSet, timeServed } from "./fact-names.ts";
 import { timeInvariants } from "./invariants.ts";
 
@@ -66,7 +82,9 @@ class Clockmaker {
 	*#exchange(name: string): Task<Exchange | undefined> {
 		const askedMonoUs = this.#ctx.monoUs();
 		this.#tally.asked++;
-		const result: CallResult<Answer> = yield* this.#ctx.call<Answer>(name, askMessage, null, { timeoutUs: this.#config.timeoutUs });
+		const result: CallResult<Answer> = yield* this.#ctx.call<Answer>(name, askMessage, null, {
+			timeoutUs: this.#config.timeoutUs,
+		});
 		if (!result.ok || !isAnswer(result.body)) return undefined;
 		const [receivedUs, sentUs] = result.body;
 		// Measured with the monotonic clock, because the corrected one can change during the exchange.
@@ -131,7 +149,15 @@ class Clockmaker {
 		const { limitUs, settleUs, minDelayUs } = this.#config;
 		const isSettled = this.#ctx.monoUs() >= settleUs;
 		const timeUs = this.#timeUs();
-		this.#ctx.fact(clockSet, { timeUs, boundUs, limitUs, isSettled, correctionUs: this.#correctionUs, roundTripUs, minDelayUs });
+		this.#ctx.fact(clockSet, {
+			timeUs,
+			boundUs,
+			limitUs,
+			isSettled,
+			correctionUs: this.#correctionUs,
+			roundTripUs,
+			minDelayUs,
+		});
 		this.#ctx.measure(correctionMeasure, this.#correctionUs);
 		if (boundUs >= 0) this.#ctx.measure(boundMeasure, boundUs);
 	}
@@ -145,7 +171,10 @@ class Clockmaker {
 			timeUs: this.#timeUs(),
 			boundUs: this.#boundUs === unknownUs ? "unknown" : this.#boundUs,
 			...this.#tally,
-			messagesExpected: this.#config.algorithm === "berkeley" ? `3(N-1) = ${3 * (this.#group.names.length - 1)} per round` : "2 per reading",
+			messagesExpected:
+				this.#config.algorithm === "berkeley"
+					? `3(N-1) = ${3 * (this.#group.names.length - 1)} per round`
+					: "2 per reading",
 		};
 	}
 }
@@ -155,12 +184,16 @@ function isAnswer(body: unknown): body is Answer {
 }
 
 const answerParts: PartsOf<Answer> = ["receivedUs", "sentUs"];
-const bodies: MessageShapes = { [askMessage]: { answer: { parts: answerParts } }, [adjustMessage]: { body: "deltaUs" } };
+const bodies: MessageShapes = {
+	[askMessage]: { answer: { parts: answerParts } },
+	[adjustMessage]: { body: "deltaUs" },
+};
 
 export const timeSyncDefinition: ServiceDefinition = {
 	name: timeSyncService,
 	version: 3,
-	summary: "Synchronises clocks with a server (Cristian's algorithm or NTP), or with the mean of all clocks (Berkeley algorithm).",
+	summary:
+		"Synchronises clocks with a server (Cristian's algorithm or NTP), or with the mean of all clocks (Berkeley algorithm).",
 	names: [
 		askMessage,
 		adjustMessage,

@@ -91,14 +91,21 @@ class WebServer {
 	}
 
 	inspect(): { readonly [field: string]: number } {
-		return { workers: this.#workers, working: this.#working, waiting: this.#waiting.size, queueLimit: this.#config.queueLimit, ...this.#tally };
+		return {
+			workers: this.#workers,
+			working: this.#working,
+			waiting: this.#waiting.size,
+			queueLimit: this.#config.queueLimit,
+			...this.#tally,
+		};
 	}
 }
 
 export const webServerDefinition: ServiceDefinition = {
 	name: "web-server",
 	version: 1,
-	summary: "Answers requests, a few at a time. Each one needs CPU time. Requests that do not fit in the queue are refused.",
+	summary:
+		"Answers requests, a few at a time. Each one needs CPU time. Requests that do not fit in the queue are refused.",
 	names: [requestMessage, healthMessage],
 	errorReplies: httpErrorReplies,
 	settings: webServerSettings,

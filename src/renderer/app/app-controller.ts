@@ -1,4 +1,7 @@
-/** Top-level controller of the window: selects the screen, dialog and run to show, and owns the other controllers. No rendering. */
+/**
+ * Top-level controller of the window: selects the screen, dialog and run to show, and owns the other controllers. No
+ * rendering.
+ */
 import type { CallRequest } from "../../shared/contract/calls.ts";
 import { LabClient } from "../../shared/contract/client.ts";
 import type { OwnLabView } from "../../shared/contract/own-lab-calls.ts";
@@ -87,7 +90,8 @@ export class AppController implements AppHost {
 				this.store.set({ connection: "open", hasOpenDialog, areAnswersOff });
 				this.#startNavigation(this.listings.refreshAll(this.learners.load()));
 			},
-			(error: unknown) => this.store.set({ connection: "lost", disconnectReason: error instanceof Error ? error.message : "" }),
+			(error: unknown) =>
+				this.store.set({ connection: "lost", disconnectReason: error instanceof Error ? error.message : "" }),
 		);
 	}
 
@@ -139,7 +143,12 @@ export class AppController implements AppHost {
 	leaveRun(): void {
 		this.beside.close();
 		this.state.current?.close();
-		this.store.set({ current: null, isExploring: false, dialog: null, notices: noticesForRun(this.state.notices, null) });
+		this.store.set({
+			current: null,
+			isExploring: false,
+			dialog: null,
+			notices: noticesForRun(this.state.notices, null),
+		});
 	}
 
 	openDialog(dialog: Dialog | null): void {
@@ -157,7 +166,9 @@ export class AppController implements AppHost {
 
 	async start(request: CallRequest<"runs.start">): Promise<RunView | undefined> {
 		this.store.set({ isOpening: true });
-		const started = await this.client.call("runs.start", request).catch((error: unknown) => this.fail(error, { isOfDialog: this.state.dialog !== null }));
+		const started = await this.client
+			.call("runs.start", request)
+			.catch((error: unknown) => this.fail(error, { isOfDialog: this.state.dialog !== null }));
 		this.store.set({ isOpening: false });
 		if (started !== undefined) await this.openRun(started.run);
 		return started?.run;
@@ -181,7 +192,8 @@ export class AppController implements AppHost {
 	/** Shows a user's lab file: opens the new-run dialog if it was just opened, or offers a new run if it changed. */
 	showOwnLab(view: OwnLabView, { isOpened }: { readonly isOpened: boolean }): void {
 		this.store.set({ ownLabs: [...this.state.ownLabs.filter(({ own }) => own !== view.own), view] });
-		if (isOpened && view.lab !== null && view.problem === "") this.openDialog({ kind: "newRun", lab: view.lab.id, like: view.own });
+		if (isOpened && view.lab !== null && view.problem === "")
+			this.openDialog({ kind: "newRun", lab: view.lab.id, like: view.own });
 	}
 
 	/** The banner returns when the file changes. */
@@ -230,7 +242,11 @@ export class AppController implements AppHost {
 	}
 
 	#startNavigation(loaded: Promise<unknown>): void {
-		const navigation = new Navigation({ screens: new AppScreens(this, loaded), history, fail: (error) => this.fail(error) });
+		const navigation = new Navigation({
+			screens: new AppScreens(this, loaded),
+			history,
+			fail: (error) => this.fail(error),
+		});
 		window.addEventListener("popstate", () => navigation.restore());
 		navigation.restore();
 	}
@@ -245,7 +261,8 @@ export class AppController implements AppHost {
 		client.on("paused", (paused) => findController(paused.run)?.onPaused(paused));
 		client.on("lines", ({ run, lines }) => findController(run)?.onLines(lines));
 		client.on("run", ({ run }) => {
-			if (run.isScratch !== true) this.store.set({ runs: [...this.state.runs.filter((other) => other.run !== run.run), run] });
+			if (run.isScratch !== true)
+				this.store.set({ runs: [...this.state.runs.filter((other) => other.run !== run.run), run] });
 			findController(run.run)?.onRun(run);
 		});
 		client.on("runClosed", ({ run }) => this.store.set({ runs: this.state.runs.filter((other) => other.run !== run) }));

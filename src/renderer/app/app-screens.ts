@@ -48,7 +48,8 @@ export class AppScreens implements Screens {
 	async show(route: Route): Promise<void> {
 		const app = this.#app;
 		const currentRoute = this.route();
-		const isLessonOpen = route.lesson !== null && route.lesson === currentRoute?.lesson && route.assignment === currentRoute.assignment;
+		const isLessonOpen =
+			route.lesson !== null && route.lesson === currentRoute?.lesson && route.assignment === currentRoute.assignment;
 		if (isLessonOpen) app.lessons.returnToLesson();
 		else {
 			if (!(await this.#showPage(route))) return;
@@ -88,7 +89,8 @@ export class AppScreens implements Screens {
 		const { marking } = this.#app;
 		if (marking.store.get().opened?.assignment === assignment) return;
 		// Not awaited: it continues interrupted marking, which can take minutes.
-		if ((await marking.listStarted()).some((started) => started.assignment === assignment)) void this.#app.attempt(marking.continue(assignment));
+		if ((await marking.listStarted()).some((started) => started.assignment === assignment))
+			void this.#app.attempt(marking.continue(assignment));
 	}
 
 	/** A lesson stays closed if its student has finished on this computer. */
@@ -97,7 +99,8 @@ export class AppScreens implements Screens {
 		if (learners.current === null) return;
 		if (state.page !== "assignment" || state.assignment === null) return lessons.open(id);
 		const work = learners.assignedWork(state.assignment.id);
-		const assigned = work === null ? undefined : assignCases(state.assignment, work.student).find(({ lesson }) => lesson.id === id);
+		const assigned =
+			work === null ? undefined : assignCases(state.assignment, work.student).find(({ lesson }) => lesson.id === id);
 		if (assigned !== undefined) return lessons.openAssigned(assigned);
 	}
 }

@@ -18,7 +18,8 @@ export interface ProgressHost {
 /** @returns false if the file was rejected; nothing has changed, and the user has been notified */
 export async function continueWithFile(app: ProgressHost, file: File): Promise<boolean> {
 	if (file.size === 0 || file.size > progressLimits.fileBytes) {
-		const problem = file.size === 0 ? labels.emptyFile(file.name) : labels.largeFile(file.name, progressLimits.fileBytes / 1e6);
+		const problem =
+			file.size === 0 ? labels.emptyFile(file.name) : labels.largeFile(file.name, progressLimits.fileBytes / 1e6);
 		app.notify("warning", problem, { advice: labels.noProgressAdvice });
 		return false;
 	}

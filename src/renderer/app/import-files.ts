@@ -25,9 +25,11 @@ export async function importFiles(
 	const lab = labExtensions.map(findByExtension).find((file) => file !== undefined);
 	const [first] = files;
 	if (first === undefined) app.notify("warning", labels.noFileDropped, { advice: labels.noSessionAdvice });
-	else if (session === undefined && lab !== undefined) await openOwnLab(app, lab, (await handles)[files.indexOf(lab)] ?? null);
+	else if (session === undefined && lab !== undefined)
+		await openOwnLab(app, lab, (await handles)[files.indexOf(lab)] ?? null);
 	else if (session === undefined && progress !== undefined) await importJson(app, progress);
-	else if (session === undefined) app.notify("warning", labels.noSessionFile(first.name), { advice: labels.noSessionAdvice });
+	else if (session === undefined)
+		app.notify("warning", labels.noSessionFile(first.name), { advice: labels.noSessionAdvice });
 	else {
 		if (files.length > 1) app.notify("note", labels.oneFileOnly(session.name));
 		await importSession(app, session);
@@ -46,7 +48,8 @@ export async function openFileDialog(app: AppController): Promise<void> {
 async function importJson(app: AppController, file: File): Promise<void> {
 	try {
 		const text = await readFileText(file, assignmentLimits.fileBytes);
-		if (/"format"\s*:\s*"quorate-(assignment|key)"/.test(text)) app.lessons.openAssignment(readAssignment(text, file.name));
+		if (/"format"\s*:\s*"quorate-(assignment|key)"/.test(text))
+			app.lessons.openAssignment(readAssignment(text, file.name));
 		else await continueWithFile(app, file);
 	} catch (error) {
 		app.fail(error);

@@ -8,7 +8,10 @@ import type { AppController } from "./app-controller.ts";
 const labels = strings.learner;
 
 /** @returns `download`: the browser saves it, with an unknown outcome; undefined: there is no complete file */
-export async function saveLearnerFile(app: AppController, learner: Learner): Promise<"saved" | "cancelled" | "download" | undefined> {
+export async function saveLearnerFile(
+	app: AppController,
+	learner: Learner,
+): Promise<"saved" | "cancelled" | "download" | undefined> {
 	const isComplete = await flushJournals();
 	const ticket = await app.attempt(app.learners.exportFile(learner, labels.fileName(learner.people.join(", "))));
 	if (ticket === undefined) return undefined;

@@ -13,7 +13,11 @@ export interface FileHandle {
 }
 
 /** @param own the lab that the file replaces, if any */
-export async function uploadOwnLab(app: AppController, file: File, own: string | null): Promise<OwnLabView | undefined> {
+export async function uploadOwnLab(
+	app: AppController,
+	file: File,
+	own: string | null,
+): Promise<OwnLabView | undefined> {
 	if (file.size > ownLabBytesMax) {
 		app.notify("warning", labels.tooLarge(file.name));
 		return undefined;

@@ -1,6 +1,6 @@
 /**
- * Byte transport to the lab service: Electron's preload bridge if present, otherwise a WebSocket to the page's origin. Does not
- * parse frames.
+ * Byte transport to the lab service: Electron's preload bridge if present, otherwise a WebSocket to the page's origin.
+ * Does not parse frames.
  */
 import type { ByteTransport } from "../../shared/contract/client.ts";
 import { strings } from "../strings.ts";
@@ -64,7 +64,11 @@ class SocketTransport implements ByteTransport {
 	}
 
 	onClose(listener: (reason: string) => void): void {
-		this.#socket.addEventListener("close", ({ reason }) => listener(reason === "" ? strings.app.connectionEnded : reason), { once: true });
+		this.#socket.addEventListener(
+			"close",
+			({ reason }) => listener(reason === "" ? strings.app.connectionEnded : reason),
+			{ once: true },
+		);
 	}
 
 	close(): void {

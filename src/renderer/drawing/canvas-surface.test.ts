@@ -10,7 +10,12 @@ import { layOutLanes } from "../../shared/drawing/timeline/lanes.ts";
 import { LocalClocks } from "../../shared/drawing/timeline/local-clocks.ts";
 import { drawTimeline } from "../../shared/drawing/timeline/timeline-drawing.ts";
 import { TimelineLayout } from "../../shared/drawing/timeline/timeline-layout.ts";
-import { axisPx, isLogicalTimeBase, nameColumnPx, type TimelineScene } from "../../shared/drawing/timeline/timeline-scene.ts";
+import {
+	axisPx,
+	isLogicalTimeBase,
+	nameColumnPx,
+	type TimelineScene,
+} from "../../shared/drawing/timeline/timeline-scene.ts";
 import type { DiagramArrow, DiagramEvent } from "../../shared/drawing/timeline/timeline-types.ts";
 import { type CanvasContext, CanvasSurface } from "./canvas-surface.ts";
 
@@ -18,8 +23,11 @@ import { type CanvasContext, CanvasSurface } from "./canvas-surface.ts";
 const measureWidth = (text: string, font: string): number => textWidth(text, parseFontSizePx(font));
 const parseFontSizePx = (font: string): number => Number(/([\d.]+)px/.exec(font)?.[1]);
 const round = (value: number): number => Math.round(value * 100) / 100 + 0;
-const describeShape = (kind: string, numbers: readonly number[], style: readonly (string | number | undefined)[]): string =>
-	[kind, ...numbers.map(round), ...style].join(" ");
+const describeShape = (
+	kind: string,
+	numbers: readonly number[],
+	style: readonly (string | number | undefined)[],
+): string => [kind, ...numbers.map(round), ...style].join(" ");
 
 /** A fake canvas context that records every shape. */
 class RecordingContext implements CanvasContext {
@@ -71,7 +79,14 @@ class RecordingContext implements CanvasContext {
 		this.shapes.push(describeShape(`${this.#kind} fill`, this.#path, [this.fillStyle, round(this.globalAlpha)]));
 	}
 	stroke(): void {
-		this.shapes.push(describeShape(`${this.#kind} stroke`, this.#path, [this.strokeStyle, round(this.globalAlpha), this.lineWidth, this.#dash]));
+		this.shapes.push(
+			describeShape(`${this.#kind} stroke`, this.#path, [
+				this.strokeStyle,
+				round(this.globalAlpha),
+				this.lineWidth,
+				this.#dash,
+			]),
+		);
 	}
 	fillText(text: string, x: number, y: number): void {
 		const anchor = { left: "start", center: "middle", right: "end", start: "", end: "" }[this.textAlign];
@@ -118,7 +133,12 @@ function parseSvgShapes(text: string): readonly string[] {
 					? numericAttributes("x", "y", "width", "height")
 					: parsePathNumbers(pathData);
 		if (attribute("fill") !== "none")
-			shapes.push(describeShape(`${kind} fill`, numbers, [attribute("fill") ?? "", round(Number(attribute("fill-opacity") ?? 1))]));
+			shapes.push(
+				describeShape(`${kind} fill`, numbers, [
+					attribute("fill") ?? "",
+					round(Number(attribute("fill-opacity") ?? 1)),
+				]),
+			);
 		const stroke = attribute("stroke");
 		if (stroke === null) continue;
 		shapes.push(
@@ -133,7 +153,13 @@ function parseSvgShapes(text: string): readonly string[] {
 	return shapes;
 }
 
-const event = (index: number, node: number, kind: DiagramEvent["kind"], lamport = index): DiagramEvent => ({ index, node, kind, lamport, atUs: index * 100 });
+const event = (index: number, node: number, kind: DiagramEvent["kind"], lamport = index): DiagramEvent => ({
+	index,
+	node,
+	kind,
+	lamport,
+	atUs: index * 100,
+});
 const events = [
 	event(1, 0, "messageSent"),
 	event(2, 1, "timerFired"),

@@ -1,4 +1,7 @@
-/** Canvas implementation of `Surface`. Unlike the SVG one, it measures text instead of estimating it. Only `path` needs the DOM. */
+/**
+ * Canvas implementation of `Surface`. Unlike the SVG one, it measures text instead of estimating it. Only `path` needs
+ * the DOM.
+ */
 import type { Area, PathPlacement, ShapeStyle, Stroke, Surface, TextStyle } from "../../shared/drawing/surface.ts";
 import { monoFont, sansFont } from "./fonts.ts";
 
@@ -93,7 +96,10 @@ export class CanvasSurface implements Surface {
 		context.scale(scale, scale);
 		context.lineJoin = "round";
 		context.lineCap = style.dash === undefined ? "round" : "butt";
-		this.#paintPath({ ...style, widthPx: (style.widthPx ?? 1) / scale, dash: style.dash?.map((length) => length / scale) ?? noDash }, path);
+		this.#paintPath(
+			{ ...style, widthPx: (style.widthPx ?? 1) / scale, dash: style.dash?.map((length) => length / scale) ?? noDash },
+			path,
+		);
 		context.restore();
 	}
 
@@ -132,7 +138,10 @@ export class CanvasSurface implements Surface {
 	}
 
 	/** Fills and strokes `path`, or else the current path. */
-	#paintPath({ fill, fillOpacity = 1, stroke, strokeOpacity = 1, widthPx = 1, dash = noDash }: ShapeStyle, ...path: [Path2D] | []): void {
+	#paintPath(
+		{ fill, fillOpacity = 1, stroke, strokeOpacity = 1, widthPx = 1, dash = noDash }: ShapeStyle,
+		...path: [Path2D] | []
+	): void {
 		const context = this.#context;
 		if (fill !== undefined) {
 			context.fillStyle = fill;

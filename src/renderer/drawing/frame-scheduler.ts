@@ -1,7 +1,7 @@
 /**
- * The animation loop shared by all drawings of a window. Every drawing gets a cheap update in each frame. Expensive repaints run
- * round-robin, one per frame, and skip a frame in which new run state arrived, because the page renders in that frame. Independent
- * of what is drawn.
+ * The animation loop shared by all drawings of a window. Every drawing gets a cheap update in each frame. Expensive
+ * repaints run round-robin, one per frame, and skip a frame in which new run state arrived, because the page renders in
+ * that frame. Independent of what is drawn.
  */
 
 export interface Drawing {

@@ -99,8 +99,18 @@ function plotOptions(current: () => LineChart, palette: Palette): Omit<uPlot.Opt
 		hooks: { draw: [drawLimit, drawMark] },
 		scales: { x: { time: false, range: xRange }, y: { range: yRange } },
 		axes: [
-			{ ...axis, size: 32, incrs: [...xSteps], values: (_chart, splits, _axis, _space, step) => splits.map((x) => current().xText(x, step)) },
-			{ ...axis, size: axisPx ?? 68, incrs: decimalSteps(-decimals), values: (_chart, splits) => splits.map(current().text) },
+			{
+				...axis,
+				size: 32,
+				incrs: [...xSteps],
+				values: (_chart, splits, _axis, _space, step) => splits.map((x) => current().xText(x, step)),
+			},
+			{
+				...axis,
+				size: axisPx ?? 68,
+				incrs: decimalSteps(-decimals),
+				values: (_chart, splits) => splits.map(current().text),
+			},
 		],
 		series: [{}, ...curves.map((curve) => toPlotSeries(curve, palette[curve.colour]))],
 	};
@@ -117,7 +127,10 @@ function toPlotSeries({ name, dash, isFilled, isStepped }: Curve, stroke: string
 
 const emptyChart: LineChart = { xs: [], curves: [], text: String, xText: String, heightPx: 0 };
 
-/** Draws a chart at its container's width. Reuses the plot for new data, and defers repaints while it is scrolled out of view. */
+/**
+ * Draws a chart at its container's width. Reuses the plot for new data, and defers repaints while it is scrolled out of
+ * view.
+ */
 export class LineChartPainter implements Drawing {
 	readonly #container: HTMLElement;
 	readonly #observers: readonly (ResizeObserver | IntersectionObserver)[];
@@ -126,7 +139,12 @@ export class LineChartPainter implements Drawing {
 	#contentKey: string | null = null;
 	#widthPx = 0;
 	#isVisible = true;
-	#painted: { readonly plot: uPlot; readonly palette: Palette; readonly styleKey: string; readonly contentKey: string } | null = null;
+	#painted: {
+		readonly plot: uPlot;
+		readonly palette: Palette;
+		readonly styleKey: string;
+		readonly contentKey: string;
+	} | null = null;
 
 	constructor(container: HTMLElement) {
 		this.#container = container;

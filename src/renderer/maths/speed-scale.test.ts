@@ -1,5 +1,13 @@
 import { expect, test } from "vitest";
-import { initialSpeed, nextSpeed, positionMax, positionToSpeed, speedText, speedToPosition, toLiveSpeed } from "./speed-scale.ts";
+import {
+	initialSpeed,
+	nextSpeed,
+	positionMax,
+	positionToSpeed,
+	speedText,
+	speedToPosition,
+	toLiveSpeed,
+} from "./speed-scale.ts";
 
 test("the slider runs from 0.01x through 1x in the middle to max", () => {
 	expect(positionToSpeed(0)).toBe(0.01);
@@ -9,7 +17,8 @@ test("the slider runs from 0.01x through 1x in the middle to max", () => {
 });
 
 test("positions survive a round trip through their speed", () => {
-	for (let position = 0; position <= 96; position++) expect(Math.abs(speedToPosition(positionToSpeed(position)) - position)).toBeLessThanOrEqual(1);
+	for (let position = 0; position <= 96; position++)
+		expect(Math.abs(speedToPosition(positionToSpeed(position)) - position)).toBeLessThanOrEqual(1);
 	expect(speedToPosition("max")).toBe(positionMax);
 });
 

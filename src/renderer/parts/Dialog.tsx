@@ -34,7 +34,12 @@ export function Dialog({
 		<Radix.Root open onOpenChange={(isOpen) => !isOpen && onClose()}>
 			<Radix.Portal>
 				<div className="backdrop">
-					<Radix.Content className={`dialog ${className}`} aria-describedby={undefined} onOpenAutoFocus={focusFirstField} onCloseAutoFocus={restoreFocus}>
+					<Radix.Content
+						className={`dialog ${className}`}
+						aria-describedby={undefined}
+						onOpenAutoFocus={focusFirstField}
+						onCloseAutoFocus={restoreFocus}
+					>
 						<div className="dialog-head">
 							<Radix.Title asChild>
 								<h2>{title}</h2>

@@ -13,7 +13,13 @@ export function HeaderButtons({ hasHelpLabel = false }: { readonly hasHelpLabel?
 	return (
 		<>
 			<TextSizeButton />
-			<button type="button" className="button quiet icon" aria-label={themeLabel} title={themeLabel} onClick={() => app.cycleTheme()}>
+			<button
+				type="button"
+				className="button quiet icon"
+				aria-label={themeLabel}
+				title={themeLabel}
+				onClick={() => app.cycleTheme()}
+			>
 				<Sun size={18} className="when-dark" aria-hidden="true" />
 				<Moon size={18} className="when-light" aria-hidden="true" />
 			</button>

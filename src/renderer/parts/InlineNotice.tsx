@@ -1,4 +1,7 @@
-/** Shows why an action was rejected, at the position where the user acted. Closes on a timeout, Escape or the next input. */
+/**
+ * Shows why an action was rejected, at the position where the user acted. Closes on a timeout, Escape or the next
+ * input.
+ */
 import { X } from "lucide-react";
 import { type ReactElement, useEffect, useLayoutEffect, useRef } from "react";
 import { useStore } from "../state/store.ts";
@@ -40,7 +43,12 @@ export function InlineNotice(): ReactElement {
 			{rejection !== null && (
 				<div ref={noticeRef} className="notice warning">
 					<p>{rejection.text}</p>
-					<button type="button" className="button quiet icon" aria-label={strings.app.dismiss} onClick={() => app.messages.clearRejection()}>
+					<button
+						type="button"
+						className="button quiet icon"
+						aria-label={strings.app.dismiss}
+						onClick={() => app.messages.clearRejection()}
+					>
 						<X size={15} aria-hidden="true" />
 					</button>
 				</div>

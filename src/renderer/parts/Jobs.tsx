@@ -13,7 +13,8 @@ function jobText({ kind, state, error, verdict, file }: JobView): string {
 		const firstMismatch = verdict.branches.find(({ same }) => !same);
 		return verdict.result === "same" ? strings.job.same : `${strings.job[verdict.result]} ${firstMismatch?.text ?? ""}`;
 	}
-	if (kind === "sweep" || kind === "search") return state === "running" ? strings[kind].running : strings[kind].finished;
+	if (kind === "sweep" || kind === "search")
+		return state === "running" ? strings[kind].running : strings[kind].finished;
 	return file?.name ?? (kind === "test" ? strings.workbench.test.button : strings.job[kind]);
 }
 
@@ -31,7 +32,9 @@ export function Jobs(): ReactElement {
 					<div key={job.job} className={hasFailed ? "notice fault" : `notice work ${state}`}>
 						<div>
 							<p>{jobText(job)}</p>
-							{state === "running" && <progress max={Math.max(1, total)} value={done} aria-label={strings.export.working(done, total)} />}
+							{state === "running" && (
+								<progress max={Math.max(1, total)} value={done} aria-label={strings.export.working(done, total)} />
+							)}
 							{file !== null && (
 								<button type="button" className="button" onClick={() => void app.save(file.ticket)}>
 									<Download size={16} aria-hidden="true" /> {strings.export.save}

@@ -1,4 +1,7 @@
-/** Renders Markdown tokens from `marked` as React elements. Safe for untrusted input: HTML, URLs and images become plain text. */
+/**
+ * Renders Markdown tokens from `marked` as React elements. Safe for untrusted input: HTML, URLs and images become plain
+ * text.
+ */
 import { lexer, type MarkedToken, type Token } from "marked";
 import { Fragment, type ReactElement, type ReactNode, useMemo } from "react";
 
@@ -57,7 +60,9 @@ function renderToken(token: MarkedToken, options: RenderOptions): ReactNode {
 		case "hr":
 			return <hr />;
 		case "text":
-			return token.tokens === undefined ? (options.plain?.(token.text) ?? token.text) : renderTokens(token.tokens, options);
+			return token.tokens === undefined
+				? (options.plain?.(token.text) ?? token.text)
+				: renderTokens(token.tokens, options);
 		case "escape":
 		case "image":
 			return token.text;
@@ -68,7 +73,10 @@ function renderToken(token: MarkedToken, options: RenderOptions): ReactNode {
 	}
 }
 
-function renderList({ ordered, start, items }: MarkedToken & { readonly type: "list" }, options: RenderOptions): ReactNode {
+function renderList(
+	{ ordered, start, items }: MarkedToken & { readonly type: "list" },
+	options: RenderOptions,
+): ReactNode {
 	// biome-ignore lint/suspicious/noArrayIndexKey: list items are never reordered
 	const entries = items.map((item, index) => <li key={index}>{renderTokens(item.tokens, options)}</li>);
 	return ordered ? <ol start={typeof start === "number" ? start : 1}>{entries}</ol> : <ul>{entries}</ul>;

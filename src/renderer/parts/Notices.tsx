@@ -1,6 +1,6 @@
 /**
- * Renders notices without covering content: the latest brief one in a toolbar, the others in rows of their own, and those raised
- * during a dialog inside it.
+ * Renders notices without covering content: the latest brief one in a toolbar, the others in rows of their own, and
+ * those raised during a dialog inside it.
  */
 import { X } from "lucide-react";
 import { type KeyboardEvent, type ReactElement, useRef } from "react";

@@ -12,7 +12,11 @@ export function OpenFileButton({ className = "button" }: { readonly className?: 
 	const picker = useRef<HTMLInputElement>(null);
 	return (
 		<>
-			<button type="button" className={className} onClick={() => (hasOpenDialog ? void openFileDialog(app) : picker.current?.click())}>
+			<button
+				type="button"
+				className={className}
+				onClick={() => (hasOpenDialog ? void openFileDialog(app) : picker.current?.click())}
+			>
 				<FolderOpen aria-hidden="true" /> {strings.start.openFile}
 			</button>
 			<input

@@ -20,19 +20,30 @@ export function OwnLabRows(): ReactElement {
 				return (
 					<div key={own} className={hasErrors ? "notice warning own-lab" : "notice work own-lab"}>
 						<div>
-							<p>{hasErrors ? labels.hasMistakes(file) : version > 1 ? labels.hasChanged(file) : labels.isOpen(file)}</p>
+							<p>
+								{hasErrors ? labels.hasMistakes(file) : version > 1 ? labels.hasChanged(file) : labels.isOpen(file)}
+							</p>
 							{hasErrors && <pre>{problem}</pre>}
 							{hasErrors && lab !== null && <p>{labels.lastVersion}</p>}
 						</div>
 						{lab !== null && (
-							<button type="button" className="button" onClick={() => app.openDialog({ kind: "newRun", lab: lab.id, like: own })}>
+							<button
+								type="button"
+								className="button"
+								onClick={() => app.openDialog({ kind: "newRun", lab: lab.id, like: own })}
+							>
 								<Play aria-hidden="true" /> {hasErrors ? labels.runLast : labels.run}
 							</button>
 						)}
 						<button type="button" className="button" onClick={() => void app.editors.open({ kind: "file", own })}>
 							<Pencil aria-hidden="true" /> {strings.building.edit}
 						</button>
-						<button type="button" className="button quiet icon" aria-label={strings.app.dismiss} onClick={() => app.dismissOwnLab(own)}>
+						<button
+							type="button"
+							className="button quiet icon"
+							aria-label={strings.app.dismiss}
+							onClick={() => app.dismissOwnLab(own)}
+						>
 							<X aria-hidden="true" />
 						</button>
 					</div>

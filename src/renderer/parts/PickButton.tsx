@@ -11,7 +11,14 @@ interface PickButtonProps {
 	onPick(files: readonly File[]): void;
 }
 
-export function PickButton({ label, accept, isFolder = false, isSingle = false, icon: Icon = FolderOpen, onPick }: PickButtonProps): ReactElement {
+export function PickButton({
+	label,
+	accept,
+	isFolder = false,
+	isSingle = false,
+	icon: Icon = FolderOpen,
+	onPick,
+}: PickButtonProps): ReactElement {
 	const picker = useRef<HTMLInputElement>(null);
 	return (
 		<>

@@ -1,6 +1,6 @@
 /**
- * Renders a lesson's Markdown outside the lesson page. "Plain" means non-interactive: formatting is kept, but links become text and
- * values are not interpolated.
+ * Renders a lesson's Markdown outside the lesson page. "Plain" means non-interactive: formatting is kept, but links
+ * become text and values are not interpolated.
  */
 import type { ReactElement } from "react";
 import { CodeText } from "./CodeText.tsx";
@@ -8,6 +8,11 @@ import { Markdown } from "./Markdown.tsx";
 
 export function PlainText({ text }: { readonly text: string }): ReactElement {
 	return (
-		<Markdown text={text} headingLevel={3} code={(code, isBlock) => (isBlock ? <CodeText code={code} /> : <code>{code}</code>)} link={(linkText) => linkText} />
+		<Markdown
+			text={text}
+			headingLevel={3}
+			code={(code, isBlock) => (isBlock ? <CodeText code={code} /> : <code>{code}</code>)}
+			link={(linkText) => linkText}
+		/>
 	);
 }

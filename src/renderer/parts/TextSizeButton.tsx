@@ -15,7 +15,11 @@ export function TextSizeButton(): ReactElement {
 	};
 	return (
 		<Menu.Root modal={false}>
-			<Menu.Trigger className="button quiet icon" aria-label={`${labels.button}: ${labels.names[size]}`} title={labels.button}>
+			<Menu.Trigger
+				className="button quiet icon"
+				aria-label={`${labels.button}: ${labels.names[size]}`}
+				title={labels.button}
+			>
 				<ALargeSmall className="icon-lead" aria-hidden="true" />
 			</Menu.Trigger>
 			<Menu.Portal>

@@ -13,7 +13,13 @@ const labelTexts = (marks: readonly ReturnType<typeof mark>[], widthUs: number):
 	labelMarks(marks, plan, fixedWidth(widthUs)).map(({ text }) => text);
 
 test("faults get labels; initial boots and commands do not", () => {
-	const marks = [mark(0, "nodeBooted"), mark(6, "commandApplied"), mark(6, "nodeCrashed", 1), mark(12, "nodeBooted", 1), mark(15, "linkCut")];
+	const marks = [
+		mark(0, "nodeBooted"),
+		mark(6, "commandApplied"),
+		mark(6, "nodeCrashed", 1),
+		mark(12, "nodeBooted", 1),
+		mark(15, "linkCut"),
+	];
 	expect(labelMarks(marks, plan, fixedWidth(1))).toEqual([
 		{ fromUs: 6, toUs: 7, text: "web-2 crashes", markers: [{ atUs: 6, isHealed: false }] },
 		{ fromUs: 12, toUs: 13, text: "web-2 is up", markers: [{ atUs: 12, isHealed: true }] },
@@ -39,7 +45,8 @@ test("labels never overlap, even if a merged label is longer", () => {
 		return { fromUs: (fromUs + toUs) / 2 - half, toUs: (fromUs + toUs) / 2 + half };
 	};
 	const labelled = labelMarks(marks, plan, centred);
-	for (const [index, { toUs }] of labelled.entries()) expect(labelled[index + 1]?.fromUs ?? Infinity).toBeGreaterThanOrEqual(toUs);
+	for (const [index, { toUs }] of labelled.entries())
+		expect(labelled[index + 1]?.fromUs ?? Infinity).toBeGreaterThanOrEqual(toUs);
 	expect(labelled.flatMap(({ markers }) => markers)).toHaveLength(4);
 });
 
@@ -53,7 +60,8 @@ test("a thousand faults get a few labels that stay on the bar, do not overlap an
 	);
 	expect(labelled.length).toBeGreaterThan(2);
 	expect(labelled[0]).toMatchObject({ text: expect.stringMatching(/^web-1 drive fails \+\d+$/) });
-	for (const [index, { fromUs }] of labelled.entries()) expect(fromUs).toBeGreaterThanOrEqual(labelled[index - 1]?.toUs ?? 0);
+	for (const [index, { fromUs }] of labelled.entries())
+		expect(fromUs).toBeGreaterThanOrEqual(labelled[index - 1]?.toUs ?? 0);
 	expect(labelled.at(-1)?.toUs).toBeLessThanOrEqual(1_000);
 	expect(labelled.flatMap(({ markers }) => markers)).toHaveLength(1_000);
 });

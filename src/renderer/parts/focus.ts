@@ -1,4 +1,7 @@
-/** Focus management: restores the focus after menus and dialogs, and moves it to the side panel or the stage. Uses only the DOM. */
+/**
+ * Focus management: restores the focus after menus and dialogs, and moves it to the side panel or the stage. Uses only
+ * the DOM.
+ */
 
 let lastFocused: HTMLElement | null = null;
 
@@ -24,14 +27,16 @@ const focusSelectors = [selectedRowSelector, ".row-name", "[role=listbox]", ".sc
 
 /**
  * Focuses the selected or first item of the active panel, without selecting it.
- * @param isRetry a virtualised table renders its rows a frame late; until then, the first match is in a later table, off screen
+ * @param isRetry a virtualised table renders its rows a frame late; until then, the first match is in a later table,
+ * off screen
  */
 export function focusPanel(isRetry = false): void {
 	const panel = document.querySelector(".side .panel[data-state=active]");
 	for (const selector of focusSelectors) {
 		const element = panel?.querySelector<HTMLElement>(selector);
 		if (!panel || !element) continue;
-		const isOffScreen = selector !== selectedRowSelector && element.getBoundingClientRect().top > panel.getBoundingClientRect().bottom;
+		const isOffScreen =
+			selector !== selectedRowSelector && element.getBoundingClientRect().top > panel.getBoundingClientRect().bottom;
 		if (isOffScreen && !isRetry) requestAnimationFrame(() => focusPanel(true));
 		else element.focus({ preventScroll: isOffScreen });
 		return;
@@ -51,10 +56,16 @@ export function focusStage(): void {
 const transientFocusRegions = ".lab-head, .stage, .rail, .lab > .told-rows, .transport";
 
 /**
- * After a mouse click on a button, moves the focus to the stage, so that Space toggles playback. Does nothing for keyboard
- * activation or if the button opens a menu or moved the focus itself.
+ * After a mouse click on a button, moves the focus to the stage, so that Space toggles playback. Does nothing for
+ * keyboard activation or if the button opens a menu or moved the focus itself.
  */
-export function refocusStageAfterClick({ target, detail }: { readonly target: EventTarget; readonly detail: number }): void {
+export function refocusStageAfterClick({
+	target,
+	detail,
+}: {
+	readonly target: EventTarget;
+	readonly detail: number;
+}): void {
 	const button = target instanceof Element ? target.closest("button") : null;
 	// `detail` is 0 for keyboard activation.
 	if (button === null || detail === 0 || document.activeElement !== button) return;

@@ -43,7 +43,11 @@ export class Listings {
 
 	/** @param prerequisite awaited before labs and lessons are shown */
 	async refreshAll(prerequisite: Promise<unknown>): Promise<void> {
-		this.#prerequisites = Promise.all([this.#messages.attempt(prerequisite), this.refreshRuns(), this.refreshSessions()]);
+		this.#prerequisites = Promise.all([
+			this.#messages.attempt(prerequisite),
+			this.refreshRuns(),
+			this.refreshSessions(),
+		]);
 		await this.#refreshCatalogue();
 	}
 
@@ -56,6 +60,11 @@ export class Listings {
 		]);
 		if (requestId < this.#shownCatalogueRequestId) return;
 		this.#shownCatalogueRequestId = requestId;
-		this.#store.set({ labs: labs?.labs ?? [], invalidLabs: labs?.invalid ?? [], lessons: lessons?.lessons ?? [], invalidLessons: lessons?.invalid ?? [] });
+		this.#store.set({
+			labs: labs?.labs ?? [],
+			invalidLabs: labs?.invalid ?? [],
+			lessons: lessons?.lessons ?? [],
+			invalidLessons: lessons?.invalid ?? [],
+		});
 	}
 }

@@ -64,14 +64,20 @@ export class Messages {
 		if (error instanceof QuorateError && !isUnloggedBug(error)) {
 			const { code, message, kept, advice } = error;
 			if (code !== "cancelled") this.notify("fault", message, { kept, advice, isOfDialog });
-		} else void this.report(error).then((advice) => this.notify("fault", strings.errors.unknown, { advice, isOfDialog }));
+		} else
+			void this.report(error).then((advice) => this.notify("fault", strings.errors.unknown, { advice, isOfDialog }));
 	}
 
-	/** Writes an unexpected error to the service's log. @returns advice that names the log; empty if the connection is lost */
+	/**
+	 * Writes an unexpected error to the service's log.
+	 * @returns advice that names the log; empty if the connection is lost
+	 */
 	async report(error: unknown): Promise<string> {
 		const { stack = "" } = error instanceof Error ? error : {};
 		const text = stack.includes(String(error)) ? stack : `${String(error)}\n${stack}`; // not every browser begins a stack with the message
-		const reply = await this.#client.call("errors.report", { stack: text.slice(0, errorStackCharsMax) }).catch(() => null);
+		const reply = await this.#client
+			.call("errors.report", { stack: text.slice(0, errorStackCharsMax) })
+			.catch(() => null);
 		return reply?.advice ?? "";
 	}
 

@@ -1,6 +1,7 @@
 /**
- * Keeps the browser's history in sync with the window, for Back, Forward and reload. Entries are derived from the window's
- * state, so code that changes screens does not call this module. The URL never changes: the desktop host accepts only one.
+ * Keeps the browser's history in sync with the window, for Back, Forward and reload. Entries are derived from the
+ * window's state, so code that changes screens does not call this module. The URL never changes: the desktop host
+ * accepts only one.
  */
 import { isSameRoute, isSameScreen, parseRoute, type Route } from "./route.ts";
 
@@ -14,7 +15,11 @@ export interface Screens {
 
 export interface NavigationDependencies {
 	readonly screens: Screens;
-	readonly history: { readonly state: unknown; pushState(route: Route, unused: ""): void; replaceState(route: Route, unused: ""): void };
+	readonly history: {
+		readonly state: unknown;
+		pushState(route: Route, unused: ""): void;
+		replaceState(route: Route, unused: ""): void;
+	};
 	fail(error: unknown): void;
 }
 

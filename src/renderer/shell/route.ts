@@ -16,18 +16,32 @@ export type Route = Infer<typeof routeSchema>;
 
 export const startRoute: Route = { page: "start", assignment: null, lesson: null, run: null };
 
-/** Falls back to the start route: a new tab has no state, and another version of Quorate may have written an incompatible one. */
+/**
+ * Falls back to the start route: a new tab has no state, and another version of Quorate may have written an
+ * incompatible one.
+ */
 export function parseRoute(state: unknown): Route {
 	return routeSchema.safeParse(state).data ?? startRoute;
 }
 
-/** Whether two routes share a history entry. Switching the branch, or the assignment on the marking page, adds no entry. */
+/**
+ * Whether two routes share a history entry. Switching the branch, or the assignment on the marking page, adds no entry.
+ */
 export function isSameScreen(a: Route, b: Route): boolean {
-	return a.page === b.page && a.lesson === b.lesson && a.run?.session === b.run?.session && (a.page === "marking" || a.assignment === b.assignment);
+	return (
+		a.page === b.page &&
+		a.lesson === b.lesson &&
+		a.run?.session === b.run?.session &&
+		(a.page === "marking" || a.assignment === b.assignment)
+	);
 }
 
 function isSameEditor({ editor: a }: Route, { editor: b }: Route): boolean {
-	return a?.draft === b?.draft && a?.showsProgram === b?.showsProgram && JSON.stringify(a?.source) === JSON.stringify(b?.source);
+	return (
+		a?.draft === b?.draft &&
+		a?.showsProgram === b?.showsProgram &&
+		JSON.stringify(a?.source) === JSON.stringify(b?.source)
+	);
 }
 
 export function isSameRoute(a: Route, b: Route): boolean {

@@ -6,11 +6,18 @@ import type { AppState } from "./app-state.ts";
 import { removeStaleNotices } from "./stale-notices.ts";
 
 const error = (id: number): Notice => ({ id, tone: "fault", text: `error ${id}`, kept: "", advice: "" });
-const job = (kind: JobView["kind"], state: JobView["state"]): JobView => ({ job: `${kind} ${state}`, kind, state }) as JobView;
+const job = (kind: JobView["kind"], state: JobView["state"]): JobView =>
+	({ job: `${kind} ${state}`, kind, state }) as JobView;
 
 test("leaving a screen removes the errors and finished jobs that it showed, but not those that the navigation caused", () => {
 	const jobs = [job("export", "done"), job("verify", "failed"), job("export", "running"), job("coupling", "done")];
-	const store = new Store({ page: "labs", lesson: null, current: null, notices: [error(1)], jobs } as unknown as AppState);
+	const store = new Store({
+		page: "labs",
+		lesson: null,
+		current: null,
+		notices: [error(1)],
+		jobs,
+	} as unknown as AppState);
 	const input = new EventTarget();
 	removeStaleNotices(store, input);
 	input.dispatchEvent(new Event("pointerdown"));

@@ -1,12 +1,13 @@
 /**
- * Removes notices and finished jobs when the user leaves the screen that showed them. Those that arrived after the user's last input
- * stay: they are about the navigation itself, such as a warning about the file being opened.
+ * Removes notices and finished jobs when the user leaves the screen that showed them. Those that arrived after the
+ * user's last input stay: they are about the navigation itself, such as a warning about the file being opened.
  */
 
 import type { Store } from "../state/store.ts";
 import type { AppState } from "./app-state.ts";
 
-const screenOf = ({ page, lesson, current }: AppState): string => JSON.stringify([page, lesson?.id, current?.state.run.session]);
+const screenOf = ({ page, lesson, current }: AppState): string =>
+	JSON.stringify([page, lesson?.id, current?.state.run.session]);
 
 /** Input that can lead to another screen. */
 const inputEvents = ["pointerdown", "keydown", "drop", "popstate"];
@@ -25,6 +26,10 @@ export function removeStaleNotices(store: Store<AppState>, input: Pick<EventTarg
 		const state = store.get();
 		if (screenOf(state) === screen) return;
 		screen = screenOf(state);
-		store.set({ notices: state.notices.filter((notice) => !seen.has(notice)), jobs: state.jobs.filter((job) => !seen.has(job)), areNotesOpen: false });
+		store.set({
+			notices: state.notices.filter((notice) => !seen.has(notice)),
+			jobs: state.jobs.filter((job) => !seen.has(job)),
+			areNotesOpen: false,
+		});
 	});
 }

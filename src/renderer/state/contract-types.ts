@@ -2,7 +2,16 @@
 import type { CallReply } from "../../shared/contract/calls.ts";
 import type { branchView, jobView, noteView, sessionView } from "../../shared/contract/library-views.ts";
 import type { Push } from "../../shared/contract/pushes.ts";
-import type { arrowView, checkResultView, flightView, lineView, runView, spanView, stateView, traceSummary } from "../../shared/contract/views.ts";
+import type {
+	arrowView,
+	checkResultView,
+	flightView,
+	lineView,
+	runView,
+	spanView,
+	stateView,
+	traceSummary,
+} from "../../shared/contract/views.ts";
 import type { Infer } from "../../shared/encoding/schema.ts";
 import type { EventKind } from "../../shared/events/event-schema.ts";
 
@@ -20,7 +29,9 @@ export type LineView = Infer<typeof lineView>;
 export type StateSnapshot = Infer<typeof stateView>;
 export type StatusPush = Push<"status">;
 export type PausedPush = Push<"paused">;
-export type WaitFor = { readonly kind: "checkFails" | "leader" } | { readonly kind: "event"; readonly event: EventKind; readonly node: string | null };
+export type WaitFor =
+	| { readonly kind: "checkFails" | "leader" }
+	| { readonly kind: "event"; readonly event: EventKind; readonly node: string | null };
 export type LabSummary = CallReply<"labs.list">["labs"][number];
 export type NodeInspection = CallReply<"nodes.inspect">;
 export type EventNeighbour = CallReply<"log.event">["neighbours"][number];

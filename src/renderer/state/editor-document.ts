@@ -1,6 +1,6 @@
 /**
- * The text of the lab being edited and its undo history. The text pane, the plan and the forms all change this one CodeMirror state,
- * so they share one undo stack, which outlives the text pane's view. No DOM.
+ * The text of the lab being edited and its undo history. The text pane, the plan and the forms all change this one
+ * CodeMirror state, so they share one undo stack, which outlives the text pane's view. No DOM.
  */
 import { history, isolateHistory, redo, redoDepth, undo, undoDepth } from "@codemirror/commands";
 import { Compartment, EditorState, type Extension, type Transaction, type TransactionSpec } from "@codemirror/state";
@@ -15,7 +15,8 @@ function changeBetween(before: string, after: string): TextChange {
 	let prefix = 0;
 	while (prefix < commonMax && before[prefix] === after[prefix]) prefix++;
 	let suffix = 0;
-	while (suffix < commonMax - prefix && before[before.length - 1 - suffix] === after[after.length - 1 - suffix]) suffix++;
+	while (suffix < commonMax - prefix && before[before.length - 1 - suffix] === after[after.length - 1 - suffix])
+		suffix++;
 	return { from: prefix, to: before.length - suffix, insert: after.slice(prefix, after.length - suffix) };
 }
 
@@ -30,7 +31,10 @@ export class EditorDocument {
 	constructor(fileText: string) {
 		this.#original = fileText;
 		this.#text = toEditorText(fileText);
-		this.#state = EditorState.create({ doc: this.#text, extensions: [history({ minDepth: undoStepsMin }), this.#viewExtensions.of([])] });
+		this.#state = EditorState.create({
+			doc: this.#text,
+			extensions: [history({ minDepth: undoStepsMin }), this.#viewExtensions.of([])],
+		});
 	}
 
 	get state(): EditorState {

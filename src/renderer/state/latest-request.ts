@@ -1,4 +1,7 @@
-/** Runs one request at a time. Of the requests made meanwhile, only the latest follows, so the last one is never dropped. */
+/**
+ * Runs one request at a time. Of the requests made meanwhile, only the latest follows, so the last one is never
+ * dropped.
+ */
 import { ignoreRejection } from "./ignore-rejection.ts";
 
 export interface LatestRequestOptions<Request> {

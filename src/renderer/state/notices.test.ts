@@ -18,14 +18,17 @@ test("long notes, notes with advice, warnings and errors are not brief", () => {
 describe("notice retention", () => {
 	const brief = (id: number): Notice => ({ ...note, id, text: `crash web-${id}` });
 	const warning = (id: number): Notice => ({ ...brief(id), tone: "warning" });
-	const retainedIds = (notices: readonly Notice[]): readonly number[] => notices.reduce(withNotice, [] as readonly Notice[]).map(({ id }) => id);
+	const retainedIds = (notices: readonly Notice[]): readonly number[] =>
+		notices.reduce(withNotice, [] as readonly Notice[]).map(({ id }) => id);
 
 	test("brief notices never evict an unread warning", () => {
 		expect(retainedIds([warning(1), brief(2), brief(3), brief(4), brief(5), brief(6)])).toEqual([1, 3, 4, 5, 6]);
 	});
 
 	test("keeps only the newest brief and persistent notices", () => {
-		expect(retainedIds(Array.from({ length: 50 }, (_, i) => (i % 2 === 0 ? warning(i) : brief(i))))).toEqual([42, 43, 44, 45, 46, 47, 48, 49]);
+		expect(retainedIds(Array.from({ length: 50 }, (_, i) => (i % 2 === 0 ? warning(i) : brief(i))))).toEqual([
+			42, 43, 44, 45, 46, 47, 48, 49,
+		]);
 	});
 
 	test("a duplicate replaces the older notice", () => {

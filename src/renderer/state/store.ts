@@ -1,4 +1,7 @@
-/** Observable holder of an immutable state object. React reads it through `useSyncExternalStore`; drawing loops read it directly. */
+/**
+ * Observable holder of an immutable state object. React reads it through `useSyncExternalStore`; drawing loops read it
+ * directly.
+ */
 import { useCallback, useRef, useSyncExternalStore } from "react";
 
 export class Store<State extends object> {
@@ -28,7 +31,10 @@ export class Store<State extends object> {
 }
 
 /** Re-renders when the selected value changes. `select` must return a stable reference or a primitive. */
-export function useStore<State extends object, Part>(store: Pick<Store<State>, "get" | "subscribe">, select: (state: State) => Part): Part {
+export function useStore<State extends object, Part>(
+	store: Pick<Store<State>, "get" | "subscribe">,
+	select: (state: State) => Part,
+): Part {
 	const selector = useRef(select);
 	selector.current = select;
 	const read = useCallback(() => selector.current(store.get()), [store]);

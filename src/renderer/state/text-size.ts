@@ -1,4 +1,7 @@
-/** The text size preference, saved in localStorage. Also provides the scale factor for canvases, which CSS does not reach. */
+/**
+ * The text size preference, saved in localStorage. Also provides the scale factor for canvases, which CSS does not
+ * reach.
+ */
 export const textSizes = ["compact", "normal", "large"] as const;
 export type TextSize = (typeof textSizes)[number];
 
@@ -26,4 +29,5 @@ export function applyTextSize(size: TextSize): void {
 }
 
 /** Ratio of the root font size, rounded to whole pixels, to its size in a 1280 by 720 window. */
-export const textScale = (): number => Math.round(Number.parseFloat(getComputedStyle(document.documentElement).fontSize)) / baseFontPx || 1;
+export const textScale = (): number =>
+	Math.round(Number.parseFloat(getComputedStyle(document.documentElement).fontSize)) / baseFontPx || 1;

@@ -1,6 +1,6 @@
 /**
- * The theme preference (light, dark or system), saved in localStorage. Also provides the active palette to canvases, which CSS does
- * not reach.
+ * The theme preference (light, dark or system), saved in localStorage. Also provides the active palette to canvases,
+ * which CSS does not reach.
  */
 import { type DrawingColour, type DrawingPalette, type DrawingTheme, palettes } from "../../shared/drawing/palette.ts";
 

@@ -56,7 +56,11 @@ test("an urgent trigger runs at once, replaces the trailing call and restarts th
 test("backs off while the action is slow and recovers when it is fast again", () => {
 	let count = 0;
 	let costMs = 80;
-	const throttle = new Throttle({ action: () => count++, intervalMs: 100, whenSettled: (callback) => setTimeout(callback, costMs) });
+	const throttle = new Throttle({
+		action: () => count++,
+		intervalMs: 100,
+		whenSettled: (callback) => setTimeout(callback, costMs),
+	});
 	const runsInOneSecond = (): number => {
 		const before = count;
 		for (let i = 0; i < 100; i++) {

@@ -6,7 +6,10 @@ const backoffFactor = 5;
 export interface ThrottleOptions {
 	action(): void;
 	readonly intervalMs: number;
-	/** Delays the trailing call, so that a further trigger can run the action first, together with the caller's other work. */
+	/**
+	 * Delays the trailing call, so that a further trigger can run the action first, together with the caller's other
+	 * work.
+	 */
 	readonly trailingDelayMs?: number;
 	/** Enables back-off. Calls back when the action's effects, including painting, are complete. */
 	whenSettled?(callback: () => void): void;
@@ -26,7 +29,8 @@ export class Throttle {
 	/** @param isUrgent run at once, in place of a pending trailing call */
 	trigger(isUrgent = false): void {
 		if (this.#isClosed) return;
-		const waitMs = this.#lastRunMs + Math.max(this.#options.intervalMs, this.#costMs * backoffFactor) - performance.now();
+		const waitMs =
+			this.#lastRunMs + Math.max(this.#options.intervalMs, this.#costMs * backoffFactor) - performance.now();
 		if (isUrgent || waitMs <= 0) this.#run();
 		else this.#timer ??= setTimeout(() => this.#run(), waitMs + (this.#options.trailingDelayMs ?? 0));
 	}

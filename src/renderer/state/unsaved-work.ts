@@ -1,4 +1,7 @@
-/** Collects the input that has not reached the lab service, so that the window can still offer it after the connection is lost. */
+/**
+ * Collects the input that has not reached the lab service, so that the window can still offer it after the connection
+ * is lost.
+ */
 
 export interface UnsavedItem {
 	/** The lesson, lab or assignment. */
@@ -18,4 +21,5 @@ export interface UnsavedInput {
 /** Writers that have unsaved input. They stay here after their screen is closed, until the input is stored. */
 export const unsavedWriters = new Set<UnsavedInput>();
 
-export const listUnsavedWrites = (): readonly UnsavedItem[] => [...unsavedWriters].flatMap((writer) => writer.listUnsaved());
+export const listUnsavedWrites = (): readonly UnsavedItem[] =>
+	[...unsavedWriters].flatMap((writer) => writer.listUnsaved());

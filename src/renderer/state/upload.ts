@@ -9,7 +9,11 @@ export async function uploadFile(client: LabClient, file: File): Promise<string>
 }
 
 /** @param finish the call that consumes the complete upload */
-export async function uploadParts<Reply>(client: LabClient, file: File, finish: (upload: string) => Promise<Reply>): Promise<Reply> {
+export async function uploadParts<Reply>(
+	client: LabClient,
+	file: File,
+	finish: (upload: string) => Promise<Reply>,
+): Promise<Reply> {
 	const { upload } = await client.call("uploads.begin", { name: file.name, bytes: file.size });
 	try {
 		for (let offset = 0; offset < file.size; offset += uploadPartBytesMax) {

@@ -1,7 +1,13 @@
 /** Tests the view models of deadlock and atomic commit. */
 import { describe, expect, test } from "vitest";
 import { factTableBuilder } from "../../../test/support/fact-table.ts";
-import { transactionBegun, transactionDecided, transactionDone, transactionPrecommitted, transactionVoted } from "../../os/commit/fact-names.ts";
+import {
+	transactionBegun,
+	transactionDecided,
+	transactionDone,
+	transactionPrecommitted,
+	transactionVoted,
+} from "../../os/commit/fact-names.ts";
 import { deadlockFound, resourceHeld, resourceWanted } from "../../os/deadlock/fact-names.ts";
 import { commitFacts, readCommit, summariseCommit } from "./commit/model.ts";
 import { deadlockFacts, findCycles, readDeadlockMembers, readDetectedCycles } from "./deadlock/model.ts";
@@ -20,7 +26,9 @@ describe("deadlock", () => {
 			["c", resourceWanted, { member: 2, resource: 0 }],
 			["d", resourceWanted, { member: 3, resource: 3 }],
 		]);
-		expect(readDeadlockMembers(props).map(({ waitsFor, heldResources, isInCycle }) => [waitsFor, heldResources, isInCycle])).toEqual([
+		expect(
+			readDeadlockMembers(props).map(({ waitsFor, heldResources, isInCycle }) => [waitsFor, heldResources, isInCycle]),
+		).toEqual([
 			[1, [1], true],
 			[0, [0], true],
 			[1, [2], false],
@@ -68,7 +76,11 @@ describe("deadlock", () => {
 
 describe("commit", () => {
 	const propsFor = factTableBuilder({ boss: ["commit"], a: ["commit"], b: ["commit"] });
-	const forTransaction = (transaction: number, rest: object = {}) => ({ key: String(transaction), transaction, ...rest });
+	const forTransaction = (transaction: number, rest: object = {}) => ({
+		key: String(transaction),
+		transaction,
+		...rest,
+	});
 	const facts = [
 		["boss", transactionBegun, forTransaction(1, { protocol: "two-phase" }), 0],
 		["a", transactionVoted, forTransaction(1, { yes: true }), 100],
@@ -99,7 +111,13 @@ describe("commit", () => {
 			[850, false],
 		]);
 		const down = readCommit({ ...propsFor(facts, { down: ["boss"] }), atUs: 1_000 });
-		expect(summariseCommit(down)).toEqual({ blockedCount: 2, blockedUs: 900, nonAtomic: [2], committed: 1, aborted: 1 });
+		expect(summariseCommit(down)).toEqual({
+			blockedCount: 2,
+			blockedUs: 900,
+			nonAtomic: [2],
+			committed: 1,
+			aborted: 1,
+		});
 	});
 });
 

@@ -37,18 +37,32 @@ test("sorts days chronologically and losses by size", () => {
 	expect(year?.losses.map(({ count }) => count)).toEqual([7, 1]);
 	expect(readDriveYear([], nameOf)).toBeNull();
 	expect(readDriveYear([entry(1, stateSampled, "nonsense", "x")], nameOf)?.days).toEqual([
-		{ day: 0, failedDrives: 0, replaced: 0, unresponsiveNodes: 0, incompleteStripes: 0, lostStripes: 0, repairGigabytes: 0, eventIndex: 1 },
+		{
+			day: 0,
+			failedDrives: 0,
+			replaced: 0,
+			unresponsiveNodes: 0,
+			incompleteStripes: 0,
+			lostStripes: 0,
+			repairGigabytes: 0,
+			eventIndex: 1,
+		},
 	]);
 });
 
 test("a restarted workload is working again, and an unexpected result is wrong", () => {
 	const begun = (index: number): FactEntry => entry(index, workBegun, { world: "box", work: "counter" });
-	const result = (index: number, got: number): FactEntry => entry(index, workDone, { world: "box", work: "counter", got, expected: 400, tookUs: 7 });
+	const result = (index: number, got: number): FactEntry =>
+		entry(index, workDone, { world: "box", work: "counter", got, expected: 400, tookUs: 7 });
 	const stateOf = (facts: readonly FactEntry[]): string | undefined => readWorkloadRuns(facts, nameOf, "box")[0]?.state;
 	expect(stateOf([])).toBe("notBegun");
 	expect(stateOf([begun(1)])).toBe("working");
 	expect(stateOf([begun(1), result(2, 400)])).toBe("right");
 	expect(stateOf([begun(1), result(2, 157)])).toBe("wrong");
 	expect(stateOf([result(2, 400), begun(3)])).toBe("working");
-	expect(readWorkloadRuns([begun(1)], nameOf, "many").map(({ state }) => state)).toEqual(["notBegun", "notBegun", "notBegun"]);
+	expect(readWorkloadRuns([begun(1)], nameOf, "many").map(({ state }) => state)).toEqual([
+		"notBegun",
+		"notBegun",
+		"notBegun",
+	]);
 });

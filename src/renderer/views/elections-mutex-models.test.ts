@@ -7,7 +7,15 @@ import { computeMessageCost, mutexFacts, readContenders, shortName, waitingQueue
 
 describe("elections", () => {
 	const propsFor = factTableBuilder({ a: ["elections"], b: ["elections"], c: ["elections"] });
-	const settled = (round: number, sent: number, leader: string) => ({ key: String(round), round, sent, leader, algorithm: "bully", expected: 5, most: 8 });
+	const settled = (round: number, sent: number, leader: string) => ({
+		key: String(round),
+		round,
+		sent,
+		leader,
+		algorithm: "bully",
+		expected: 5,
+		most: 8,
+	});
 	const facts = [
 		["a", leaderFollowed, { round: 1, isElecting: false, leader: "c" }],
 		["b", leaderFollowed, { round: 2, isElecting: true, leader: "" }],
@@ -19,7 +27,9 @@ describe("elections", () => {
 	] as const;
 
 	test("each member shows its latest leader, and a crashed member shows none", () => {
-		expect(readElectionMembers(propsFor(facts)).map(({ leader, isElecting, isLeader }) => [leader, isElecting, isLeader])).toEqual([
+		expect(
+			readElectionMembers(propsFor(facts)).map(({ leader, isElecting, isLeader }) => [leader, isElecting, isLeader]),
+		).toEqual([
 			["c", false, false],
 			["", true, false],
 			["c", false, true],
@@ -30,7 +40,9 @@ describe("elections", () => {
 	});
 
 	test("a round sums the messages of all members and can have two winners", () => {
-		expect(readRounds(propsFor(facts)).map(({ round, messageCount, winners }) => [round, messageCount, winners])).toEqual([
+		expect(
+			readRounds(propsFor(facts)).map(({ round, messageCount, winners }) => [round, messageCount, winners]),
+		).toEqual([
 			[2, 5, ["a", "b"]],
 			[1, 5, ["c"]],
 		]);
@@ -51,7 +63,14 @@ test("two members that claim victory both count, even if the others report only 
 describe("mutual exclusion", () => {
 	const propsFor = factTableBuilder({ a: ["mutual-exclusion"], b: ["mutual-exclusion"], c: ["mutual-exclusion"] });
 	const request = { algorithm: "ricart-agrawala", asks: ["x", "y"] };
-	const exit = (entries: number, messagesInAll: number) => ({ algorithm: "ricart-agrawala", messages: 4, entries, messagesInAll, least: 4, most: 4 });
+	const exit = (entries: number, messagesInAll: number) => ({
+		algorithm: "ricart-agrawala",
+		messages: 4,
+		entries,
+		messagesInAll,
+		least: 4,
+		most: 4,
+	});
 	const facts = [
 		["c", "mutex.wanted", request, 100],
 		["a", "mutex.wanted", request, 200],
@@ -65,7 +84,9 @@ describe("mutual exclusion", () => {
 	] as const;
 
 	test("a member's state follows its latest fact", () => {
-		expect(readContenders(propsFor(facts)).map(({ state, sinceUs, voters }) => [state, sinceUs, voters.length])).toEqual([
+		expect(
+			readContenders(propsFor(facts)).map(({ state, sinceUs, voters }) => [state, sinceUs, voters.length]),
+		).toEqual([
 			["waiting", 200, 2],
 			["inside", 430, 2],
 			["waiting", 410, 2],

@@ -7,7 +7,9 @@ import { isConflict, pairFacts, readPair } from "./pair/model.ts";
 import { quorumFacts, readQuorum } from "./quorum-store/model.ts";
 
 const names: readonly string[] = [...membershipFacts, ...pairFacts, ...quorumFacts];
-const nodes = Object.fromEntries(["a", "b", "c"].map((name) => [name, { services: ["membership", "pair", "quorum-store"] }]));
+const nodes = Object.fromEntries(
+	["a", "b", "c"].map((name) => [name, { services: ["membership", "pair", "quorum-store"] }]),
+);
 const services = new Map(["membership", "pair", "quorum-store"].map((name) => [name, {} as never]));
 const plan = { ...tinyPlan({ nodes, links: [] }, services), names };
 let index = 0;
@@ -24,21 +26,31 @@ const propsFor = (facts: readonly FactEntry[], down = -1) => ({
 });
 
 describe("membership", () => {
-	const stateFact = (node: number, key: string, state: string) => fact(node, "membership.state", { key, state, life: 1, incarnation: 0 });
-	const facts = [stateFact(0, "b", "suspected"), stateFact(0, "c", "dead"), stateFact(1, "c", "alive"), stateFact(2, "a", "dead")];
+	const stateFact = (node: number, key: string, state: string) =>
+		fact(node, "membership.state", { key, state, life: 1, incarnation: 0 });
+	const facts = [
+		stateFact(0, "b", "suspected"),
+		stateFact(0, "c", "dead"),
+		stateFact(1, "c", "alive"),
+		stateFact(2, "a", "dead"),
+	];
 
 	test("member states are indexed by observer and subject", () => {
 		const [a, b] = readMembers(propsFor(facts));
-		expect([a?.peerStates.get(1)?.state, a?.peerStates.get(2)?.state, b?.peerStates.get(2)?.state, b?.peerStates.get(0)]).toEqual([
-			"suspected",
-			"dead",
-			"alive",
-			undefined,
-		]);
+		expect([
+			a?.peerStates.get(1)?.state,
+			a?.peerStates.get(2)?.state,
+			b?.peerStates.get(2)?.state,
+			b?.peerStates.get(0),
+		]).toEqual(["suspected", "dead", "alive", undefined]);
 	});
 
 	test("ignores crashed observers and reports undetected crashes and false positives", () => {
-		expect(summariseMembership(readMembers(propsFor(facts, 2)))).toEqual({ suspicions: 1, falselyDead: [], undetected: [{ name: "c", observerCount: 1 }] });
+		expect(summariseMembership(readMembers(propsFor(facts, 2)))).toEqual({
+			suspicions: 1,
+			falselyDead: [],
+			undetected: [{ name: "c", observerCount: 1 }],
+		});
 		expect(summariseMembership(readMembers(propsFor(facts))).falselyDead).toEqual(["a", "c"]);
 	});
 });
@@ -48,7 +60,13 @@ describe("the pair", () => {
 		fact(0, "pair.role", { role: "active", token: 1, term: 0 }),
 		fact(1, "pair.role", { role: "active", token: 2, term: 0 }),
 		fact(2, "pair.record", { key: "record-1", order: "ann#1", by: "a", token: 1, was: null }),
-		fact(2, "pair.record", { key: "record-10", order: "bob#2", by: "b", token: 2, was: { order: "ann#9", by: "a", token: 1 } }),
+		fact(2, "pair.record", {
+			key: "record-10",
+			order: "bob#2",
+			by: "b",
+			token: 2,
+			was: { order: "ann#9", by: "a", token: 1 },
+		}),
 		fact(2, "pair.record", { key: "record-2", order: "bob#1", by: "b", token: 2, was: null }),
 		fact(2, "pair.acknowledged", { key: "ann#1", record: "record-1", by: "a" }),
 		fact(2, "pair.acknowledged", { key: "ann#7", record: "record-2", by: "a" }),
@@ -72,7 +90,12 @@ describe("the pair", () => {
 });
 
 describe("the quorum store", () => {
-	const version = (by: string, items: readonly string[], vector: { readonly [writer: string]: number }) => ({ by, items, vector, stampUs: 0 });
+	const version = (by: string, items: readonly string[], vector: { readonly [writer: string]: number }) => ({
+		by,
+		items,
+		vector,
+		stampUs: 0,
+	});
 	const [milk, bread] = [version("ann", ["milk"], { ann: 1 }), version("bob", ["bread"], { bob: 1 })];
 	const facts = [
 		fact(2, "quorum.holds", { key: "cart", versions: [milk] }),
@@ -100,7 +123,12 @@ describe("the quorum store", () => {
 });
 
 test("malformed fact values are ignored without throwing", () => {
-	const values: readonly FactEntry["value"][] = [null, "x", [1], { key: "a", state: 3, versions: [1, null], was: "?", items: 4 }];
+	const values: readonly FactEntry["value"][] = [
+		null,
+		"x",
+		[1],
+		{ key: "a", state: 3, versions: [1, null], was: "?", items: 4 },
+	];
 	const facts = names.flatMap((name) => values.map((value) => fact(0, name, value)));
 	expect(readMembers(propsFor(facts))).toHaveLength(3);
 	expect(readPair(propsFor(facts)).servers).toHaveLength(3);

@@ -1,14 +1,16 @@
 /**
- * The interface between the window and a service's view. Each `NAME.view.tsx` exports `view`; `registry.ts` discovers it, and the
- * window shows it if a node of the lab runs that service. A view renders the facts published (`ctx.fact`) up to the displayed time,
- * so it looks the same live, in a replay and in a reopened session.
+ * The interface between the window and a service's view. Each `NAME.view.tsx` exports `view`; `registry.ts` discovers
+ * it, and the window shows it if a node of the lab runs that service. A view renders the facts published (`ctx.fact`)
+ * up to the displayed time, so it looks the same live, in a replay and in a reopened session.
  *
  * Use `raft.view.tsx` as a template:
  * - A pure, tested `model.ts` derives the view model from the facts.
  * - Styles are in the adjacent `.css`, strings in strings/views, shared pieces in parts/ and style/views.css.
  * - Repeated rows use `memoRow` (parts/memo-row.ts) and receive only the props they display.
- * - `FactLink` and `useHighlight` (parts/FactLink.tsx) link a fact to its event and highlight causes and effects of the selection.
- * - The optional lesson drawing or captions are in the same folder, built from the pieces in drawing/. Nothing here imports lesson/.
+ * - `FactLink` and `useHighlight` (parts/FactLink.tsx) link a fact to its event and highlight causes and effects of the
+ *   selection.
+ * - The optional lesson drawing or captions are in the same folder, built from the pieces in drawing/. Nothing here
+ *   imports lesson/.
  */
 import type { ComponentType } from "react";
 import type { Plan } from "../../shared/plan/plan.ts";
@@ -24,7 +26,9 @@ export interface ViewProps {
 	/** Node status at `atUs`. */
 	statusOf(node: number): "down" | "booting" | "up" | "paused";
 	nameOf(entry: FactEntry): string;
-	/** Sends a command in palette syntax, e.g. `ask laptop "ls"`. Creates a branch if the displayed time is in the past. */
+	/**
+	 * Sends a command in palette syntax, e.g. `ask laptop "ls"`. Creates a branch if the displayed time is in the past.
+	 */
 	command(line: string): void;
 }
 

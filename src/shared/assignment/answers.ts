@@ -1,6 +1,6 @@
 /**
- * Derives a student's answers in an assigned lesson from the log of their actions. A "run point" is a simulation run and a time in
- * it. Shared by the hand-in page, the hand-in file and marking. Pure.
+ * Derives a student's answers in an assigned lesson from the log of their actions. A "run point" is a simulation run
+ * and a time in it. Shared by the hand-in page, the hand-in file and marking. Pure.
  */
 import type { ActionLog, AnswerInput } from "../lesson/action-log.ts";
 import { deriveProgress } from "../lesson/engine.ts";
@@ -26,11 +26,20 @@ export interface StudentAnswer extends Pick<BlockProgress, "verdict" | "warning"
 	readonly point: RunPoint | null;
 }
 
-function extractInput(lesson: Lesson, { block, answer, before, after, verdict, warning }: BlockProgress, work: BlockWork): AnswerInput | null {
-	if (block.kind === "program") return codeStatus(lesson, block, work) === "unchanged" ? null : { chosen: [], text: currentCode(lesson, block, work) };
+function extractInput(
+	lesson: Lesson,
+	{ block, answer, before, after, verdict, warning }: BlockProgress,
+	work: BlockWork,
+): AnswerInput | null {
+	if (block.kind === "program")
+		return codeStatus(lesson, block, work) === "unchanged"
+			? null
+			: { chosen: [], text: currentCode(lesson, block, work) };
 	if (block.kind === "task") {
 		const lines = after?.commands.slice(before?.commands.length).map(({ line }) => line) ?? [];
-		return verdict === null && warning === null ? null : { chosen: [], text: lines.join("; ").slice(0, lessonLimits.textChars) || "–" };
+		return verdict === null && warning === null
+			? null
+			: { chosen: [], text: lines.join("; ").slice(0, lessonLimits.textChars) || "–" };
 	}
 	const input = answer ?? work.draft;
 	return input === null || (input.chosen.length === 0 && input.text.trim() === "") ? null : input;
@@ -42,11 +51,19 @@ export function* deriveAnswers({ lesson, seed, log }: LoggedLesson): Simulated<r
 	const blocks = (yield* deriveProgress({ lesson, seed, isAssigned: true }, work)).flatMap((step) => step.blocks);
 	return questionsOf(lesson).map((question) => {
 		const progress = blocks.find(({ key }) => key === question.id);
-		if (progress === undefined) return { question, input: null, before: null, point: null, verdict: null, warning: null };
+		if (progress === undefined)
+			return { question, input: null, before: null, point: null, verdict: null, warning: null };
 		const { before, after, verdict, warning } = progress;
 		const input = extractInput(lesson, progress, work.blocks.get(question.id) ?? emptyBlockWork);
 		const point = question.kind === "task" || question.kind === "try" ? after : before;
-		return { question, input, before, point: warning === "runMissing" || question.kind === "program" ? null : point, verdict, warning };
+		return {
+			question,
+			input,
+			before,
+			point: warning === "runMissing" || question.kind === "program" ? null : point,
+			verdict,
+			warning,
+		};
 	});
 }
 
@@ -54,21 +71,26 @@ export function* deriveAnswers({ lesson, seed, log }: LoggedLesson): Simulated<r
 export function findCoveringRuns(answers: readonly StudentAnswer[]): readonly RunPoint[] {
 	let runs: readonly RunPoint[] = [];
 	for (const { point, input } of answers)
-		if (point !== null && input !== null && !runs.some((run) => canContinueTo(point, run))) runs = [...runs.filter((run) => !canContinueTo(run, point)), point];
+		if (point !== null && input !== null && !runs.some((run) => canContinueTo(point, run)))
+			runs = [...runs.filter((run) => !canContinueTo(run, point)), point];
 	return runs;
 }
 
 /** Formats an answer: Markdown for chosen options and ordered items, otherwise the student's own text. */
 export function answerText({ question, input }: Pick<StudentAnswer, "question" | "input">): string {
 	if (input === null) return "";
-	if (question.kind === "choice") return input.chosen.map((option) => question.options[option]?.text ?? "").join("\n\n");
-	if (question.kind === "order") return input.chosen.map((item, position) => `${position + 1}. ${question.items[item] ?? ""}`).join("\n");
+	if (question.kind === "choice")
+		return input.chosen.map((option) => question.options[option]?.text ?? "").join("\n\n");
+	if (question.kind === "order")
+		return input.chosen.map((item, position) => `${position + 1}. ${question.items[item] ?? ""}`).join("\n");
 	// Error messages refer to the lines of the code.
 	return question.kind === "program" ? input.text : input.text.trim();
 }
 
 /** The question and the answer with the values that the student saw. */
-export function* renderQuestionAndAnswer(answer: StudentAnswer): Simulated<{ readonly question: string; readonly answer: string }> {
+export function* renderQuestionAndAnswer(
+	answer: StudentAnswer,
+): Simulated<{ readonly question: string; readonly answer: string }> {
 	const { question, before } = answer;
 	const text = answerText(answer);
 	return {

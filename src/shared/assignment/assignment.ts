@@ -1,7 +1,7 @@
 /**
- * Schemas of an assignment's two JSON files: the students' file, without answers, and the teacher's answer key. An assignment has
- * one "part" per lesson. A part has one "case" per set of numbers that students can get; a case is the lesson with those numbers
- * filled in. See docs/assignments.md. Pure.
+ * Schemas of an assignment's two JSON files: the students' file, without answers, and the teacher's answer key. An
+ * assignment has one "part" per lesson. A part has one "case" per set of numbers that students can get; a case is the
+ * lesson with those numbers filled in. See docs/assignments.md. Pure.
  */
 
 import { exceededJsonLimit } from "../encoding/json-limits.ts";
@@ -10,11 +10,19 @@ import { QuorateError } from "../errors.ts";
 import { usesPrograms } from "../lesson/exercise.ts";
 import { type Lesson, lesson } from "../lesson/lesson.ts";
 
-export const assignmentLimits = { parts: 20, cases: 50, seeds: 1_000, fileBytes: 33_554_432, fileValues: 1_000_000, titleChars: 200, pointsMax: 100 } as const;
+export const assignmentLimits = {
+	parts: 20,
+	cases: 50,
+	seeds: 1_000,
+	fileBytes: 33_554_432,
+	fileValues: 1_000_000,
+	titleChars: 200,
+	pointsMax: 100,
+} as const;
 
 /**
- * Version 2 adds optional fields to lessons: `turnUs`, `recap` and `labs`. Version 3 adds `program` blocks, program files in `labs`,
- * and the key's `firstTestSeed`.
+ * Version 2 adds optional fields to lessons: `turnUs`, `recap` and `labs`. Version 3 adds `program` blocks, program
+ * files in `labs`, and the key's `firstTestSeed`.
  */
 const assignmentVersion = 3;
 
@@ -36,7 +44,9 @@ const assignmentSchema = z.strictObject({
 	title,
 	/** The version of Quorate that created the file. */
 	quorate: programVersion,
-	parts: list(z.strictObject({ cases: list(assignedCase, assignmentLimits.cases).min(1) }), assignmentLimits.parts).min(1),
+	parts: list(z.strictObject({ cases: list(assignedCase, assignmentLimits.cases).min(1) }), assignmentLimits.parts).min(
+		1,
+	),
 });
 export type Assignment = Infer<typeof assignmentSchema>;
 
@@ -72,7 +82,10 @@ interface ReadOptions<Schema extends z.ZodType> {
 	readonly fileName: string;
 }
 
-function parseFile<Schema extends z.ZodType>(json: string, { format, schema, fileName }: ReadOptions<Schema>): Infer<Schema> {
+function parseFile<Schema extends z.ZodType>(
+	json: string,
+	{ format, schema, fileName }: ReadOptions<Schema>,
+): Infer<Schema> {
 	const exceededLimit = exceededJsonLimit(json, assignmentLimits.fileValues);
 	if (exceededLimit !== null) throw new QuorateError("usage", `${fileName} ${exceededLimit}`);
 	const value = tryParseJson(json);
@@ -89,7 +102,9 @@ function parseFile<Schema extends z.ZodType>(json: string, { format, schema, fil
 		throw new QuorateError("usage", `${description}; expected ${formatDescriptions[format]}`);
 	}
 	if (typeof version === "number" && version > assignmentVersion)
-		throw new QuorateError("usage", `${fileName} was made with a newer version of Quorate`, { advice: "Open it with that version." });
+		throw new QuorateError("usage", `${fileName} was made with a newer version of Quorate`, {
+			advice: "Open it with that version.",
+		});
 	try {
 		const result = schema.safeParse(value);
 		if (result.success) return result.data as Infer<Schema>;
@@ -102,7 +117,9 @@ function parseFile<Schema extends z.ZodType>(json: string, { format, schema, fil
 }
 
 function damagedError(fileName: string, issue: string): QuorateError {
-	return new QuorateError("usage", `${fileName} is damaged: ${issue}`, { advice: "Use the file as Quorate has saved it." });
+	return new QuorateError("usage", `${fileName} is damaged: ${issue}`, {
+		advice: "Use the file as Quorate has saved it.",
+	});
 }
 
 function tryParseJson(json: string): unknown {
@@ -118,4 +135,5 @@ export const readAssignment = (json: string, fileName: string): Assignment =>
 	parseFile(json, { format: "quorate-assignment", schema: assignmentSchema, fileName });
 
 /** @throws QuorateError `usage` */
-export const readKey = (json: string, fileName: string): AssignmentKey => parseFile(json, { format: "quorate-key", schema: answerKeySchema, fileName });
+export const readKey = (json: string, fileName: string): AssignmentKey =>
+	parseFile(json, { format: "quorate-key", schema: answerKeySchema, fileName });

@@ -1,6 +1,6 @@
 /**
- * Marking rules for hand-ins (students' submitted files) in the legacy file format 1, so that a newer version of Quorate does not
- * lower their marks. Pure.
+ * Marking rules for hand-ins (students' submitted files) in the legacy file format 1, so that a newer version of
+ * Quorate does not lower their marks. Pure.
  */
 import { isExpression } from "../lesson/expressions.ts";
 import { type RunPoint, type Simulated, valuesAt } from "../lesson/simulation.ts";
@@ -11,7 +11,9 @@ import type { GradableBlock } from "./questions.ts";
 export function readFormat1Number(text: string): number | null {
 	const digits = /^[^\d+-]*([+-]?\d[\d.,\s]*)/.exec(text.trim())?.[1]?.replaceAll(/\s/g, "");
 	if (digits === undefined) return null;
-	const normalised = /^[+-]?\d{1,3}(,\d{3})+(\.\d+)?$/.test(digits) ? digits.replaceAll(",", "") : digits.replace(",", ".");
+	const normalised = /^[+-]?\d{1,3}(,\d{3})+(\.\d+)?$/.test(digits)
+		? digits.replaceAll(",", "")
+		: digits.replace(",", ".");
 	const value = Number(normalised.replace(/[.,]$/, ""));
 	return Number.isFinite(value) ? value : null;
 }
@@ -24,8 +26,12 @@ export interface Format1Answer {
 	readonly point: RunPoint | null;
 }
 
-export function* applyFormat1Rules(mark: QuestionMark, { question, typed, point }: Format1Answer): Simulated<QuestionMark> {
-	// No answer gives no points. Otherwise the lesson engine would credit a task whose goal was already met when it started.
+export function* applyFormat1Rules(
+	mark: QuestionMark,
+	{ question, typed, point }: Format1Answer,
+): Simulated<QuestionMark> {
+	// No answer gives no points. Otherwise the lesson engine would credit a task whose goal was already met when it
+	// started.
 	if (typed === undefined) return { ...mark, answer: "", state: "none", points: 0 };
 	if (question.kind === "try") return { ...mark, answer: typed };
 	if (question.kind !== "number") return mark;

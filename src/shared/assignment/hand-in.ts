@@ -1,6 +1,6 @@
 /**
- * Schema of the hand-in record, which turns a session file into a student's submission: the student's identity and, for each lesson,
- * the log of their actions. The legacy format 1 has a list of answers instead of logs. Pure.
+ * Schema of the hand-in record, which turns a session file into a student's submission: the student's identity and, for
+ * each lesson, the log of their actions. The legacy format 1 has a list of answers instead of logs. Pure.
  */
 import { type Infer, list, text, timeUs, z } from "../encoding/schema.ts";
 import { actionLog } from "../lesson/action-log.ts";
@@ -36,7 +36,10 @@ export const handInHeader = z.strictObject({
 	/** The version of Quorate that created the hand-in. */
 	quorate: text(64),
 	student: studentSchema,
-	/** Random id, generated when the student starts the assignment. Two hand-ins with the same id are copies of the same work. */
+	/**
+	 * Random id, generated when the student starts the assignment. Two hand-ins with the same id are copies of the same
+	 * work.
+	 */
 	work: z.string().regex(/^[0-9a-f]{16}$/),
 });
 export type HandInHeader = Infer<typeof handInHeader>;
@@ -45,7 +48,9 @@ const handInLesson = z.strictObject({
 	lesson: lessonId,
 	seed: z.int().min(0),
 	log: actionLog,
-	/** For each question, the index in the file of the run that shows the answer. Marks do not depend on these recordings. */
+	/**
+	 * For each question, the index in the file of the run that shows the answer. Marks do not depend on these recordings.
+	 */
 	runs: list(z.strictObject({ question: text(63), run: runIndex }), lessonLimits.steps * lessonLimits.blocks),
 });
 

@@ -7,8 +7,9 @@ import { markStates } from "./points.ts";
 import { markedKinds } from "./questions.ts";
 
 /**
- * A flag is a warning for the teacher. Its kind names what is wrong: edited `events` or `commands`, answers that fail their checksum
- * (`seal`), an `incomplete` file, another `student`'s run, another `assignment` or `version`, or marking `failed`.
+ * A flag is a warning for the teacher. Its kind names what is wrong: edited `events` or `commands`, answers that fail
+ * their checksum (`seal`), an `incomplete` file, another `student`'s run, another `assignment` or `version`, or marking
+ * `failed`.
  */
 const flagKinds = ["events", "seal", "commands", "incomplete", "student", "assignment", "version", "failed"] as const;
 
@@ -73,7 +74,8 @@ export interface Total {
 
 export function computeTotal({ isMarked, questions }: Pick<MarkedHandIn, "isMarked" | "questions">): Total {
 	// Rounded, because 0.1 + 0.2 is not 0.3 in binary.
-	const sum = (numbers: readonly number[]): number => Number(numbers.reduce((total, number) => total + number, 0).toFixed(6));
+	const sum = (numbers: readonly number[]): number =>
+		Number(numbers.reduce((total, number) => total + number, 0).toFixed(6));
 	return {
 		points: isMarked ? sum(questions.map(({ points }) => points ?? 0)) : null,
 		pointsMax: sum(questions.map(({ pointsMax }) => pointsMax)),

@@ -1,6 +1,7 @@
 /**
- * Marks one answer: computes its credit (the fraction that is correct) and converts that to points. Free-text (`write`) answers are
- * left to the teacher. A `RunPoint` is unrelated to points: it is the simulation run and time that an answer refers to. Pure.
+ * Marks one answer: computes its credit (the fraction that is correct) and converts that to points. Free-text (`write`)
+ * answers are left to the teacher. A `RunPoint` is unrelated to points: it is the simulation run and time that an
+ * answer refers to. Pure.
  */
 import type { AnswerInput } from "../lesson/action-log.ts";
 import { checkAnswer, expectedNumber, type Verdict } from "../lesson/marking.ts";
@@ -45,7 +46,8 @@ export interface ProgramTest {
 
 export const defaultPoints = 2;
 
-const verdictToCredit = (verdict: Verdict | null): number | undefined => (verdict === null || "problem" in verdict ? undefined : Number(verdict.isRight));
+const verdictToCredit = (verdict: Verdict | null): number | undefined =>
+	verdict === null || "problem" in verdict ? undefined : Number(verdict.isRight);
 
 /** Credit for an answer, from 0 to 1; undefined if the teacher has to decide. */
 function* computeCredit(
@@ -66,10 +68,14 @@ function* computeCredit(
 		case "select":
 			return verdictToCredit(yield* checkAnswer(question, answer, point));
 		case "order": {
-			const items = displayedQuestion.kind === "order" ? answer.chosen.map((item) => displayedQuestion.items[item]) : [];
+			const items =
+				displayedQuestion.kind === "order" ? answer.chosen.map((item) => displayedQuestion.items[item]) : [];
 			const { items: correctOrder } = question;
 			if (correctOrder.every((item, index) => items[index] === item)) return 1;
-			return correctOrder.slice(1).filter((item, index) => items.indexOf(item) === items.indexOf(correctOrder[index]) + 1).length / correctOrder.length;
+			return (
+				correctOrder.slice(1).filter((item, index) => items.indexOf(item) === items.indexOf(correctOrder[index]) + 1)
+					.length / correctOrder.length
+			);
 		}
 		case "write":
 			return undefined;
@@ -118,10 +124,20 @@ export function* markAnswer(
 ): Simulated<Omit<QuestionMark, "lesson" | "run" | "branch">> {
 	const { input, point, before } = studentAnswer;
 	const credit = input === null ? 0 : yield* computeCredit(question, studentAnswer, input);
-	const state: MarkState = input === null ? "none" : credit === undefined ? "toMark" : credit === 1 ? "right" : credit === 0 ? "wrong" : "partly";
+	const state: MarkState =
+		input === null
+			? "none"
+			: credit === undefined
+				? "toMark"
+				: credit === 1
+					? "right"
+					: credit === 0
+						? "wrong"
+						: "partly";
 	const rendered = yield* renderQuestionAndAnswer(studentAnswer);
 	const criteria: string[] = [];
-	for (const criterion of question.kind === "write" ? question.criteria : []) criteria.push(yield* fillPlaceholdersAt(criterion, before));
+	for (const criterion of question.kind === "write" ? question.criteria : [])
+		criteria.push(yield* fillPlaceholdersAt(criterion, before));
 	return {
 		question: question.id,
 		kind: question.kind,

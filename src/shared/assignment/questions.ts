@@ -1,20 +1,21 @@
 /**
- * Selects the blocks of a lesson (the elements of its steps) that give points, and strips a lesson of its answers for students.
- * Pure.
+ * Selects the blocks of a lesson (the elements of its steps) that give points, and strips a lesson of its answers for
+ * students. Pure.
  */
 import type { BlockOf, Lesson, LessonBlock, LessonStep } from "../lesson/lesson.ts";
 import { asksForHiddenFault } from "../lesson/selection.ts";
 import { shuffledItems } from "../lesson/shuffle.ts";
 
 /**
- * `write` is a free-text question, `select` asks for a node, link or event, and `try` asks for a parameter value to run the lab
- * with.
+ * `write` is a free-text question, `select` asks for a node, link or event, and `try` asks for a parameter value to run
+ * the lab with.
  */
 export const markedKinds = ["choice", "number", "order", "write", "select", "task", "try", "program"] as const;
 export type GradableBlock = BlockOf<(typeof markedKinds)[number]>;
 
 /** Whether the block gives points. */
-export const isGradable = (block: LessonBlock): block is GradableBlock => (markedKinds as readonly string[]).includes(block.kind);
+export const isGradable = (block: LessonBlock): block is GradableBlock =>
+	(markedKinds as readonly string[]).includes(block.kind);
 
 /** In the order of the lesson. */
 export function questionsOf({ steps }: Pick<Lesson, "steps">): readonly GradableBlock[] {
@@ -25,29 +26,34 @@ export function questionsOf({ steps }: Pick<Lesson, "steps">): readonly Gradable
 export const qualifiedQuestionId = (lesson: string, question: string): string => `${lesson}/${question}`;
 
 /**
- * Reduces a lesson to the given questions. Text and runs up to the last of them stay, and so do `task` and `try` blocks, because
- * later values depend on them.
+ * Reduces a lesson to the given questions. Text and runs up to the last of them stay, and so do `task` and `try`
+ * blocks, because later values depend on them.
  */
 export function withQuestions(lesson: Lesson, ids: ReadonlySet<string>): Lesson {
-	const isRetained = (block: LessonBlock): boolean => !isGradable(block) || block.kind === "task" || block.kind === "try" || ids.has(block.id);
+	const isRetained = (block: LessonBlock): boolean =>
+		!isGradable(block) || block.kind === "task" || block.kind === "try" || ids.has(block.id);
 	const steps = lesson.steps.map((step): LessonStep => ({ ...step, blocks: step.blocks.filter(isRetained) }));
-	const lastStepIndex = steps.findLastIndex(({ blocks }) => blocks.some((block) => isGradable(block) && ids.has(block.id)));
+	const lastStepIndex = steps.findLastIndex(({ blocks }) =>
+		blocks.some((block) => isGradable(block) && ids.has(block.id)),
+	);
 	const retainedSteps = steps.slice(0, lastStepIndex + 1).filter(({ blocks }) => blocks.length > 0);
 	return { ...lesson, steps: retainedSteps.map((step) => ({ ...step, isOptional: false })) };
 }
 
 /**
- * Blanks an answer expression unless it refers to a hidden fault: the lesson page needs such an expression to know that it must hide
- * the fault. This reveals nothing, because the seed determines the fault.
+ * Blanks an answer expression unless it refers to a hidden fault: the lesson page needs such an expression to know that
+ * it must hide the fault. This reveals nothing, because the seed determines the fault.
  */
-const redactExpression = (block: LessonBlock, condition: string): string => (asksForHiddenFault(block) ? condition : "");
+const redactExpression = (block: LessonBlock, condition: string): string =>
+	asksForHiddenFault(block) ? condition : "";
 
 /**
- * The lesson as students get it, without answers, feedback and solutions. @param salt seeds the shuffle of `order` items, so that
- * their positions reveal nothing
+ * The lesson as students get it, without answers, feedback and solutions. @param salt seeds the shuffle of `order`
+ * items, so that their positions reveal nothing
  */
 export function withoutAnswers({ recap: _, ...lesson }: Lesson, salt: string): Lesson {
-	const shuffle = (items: readonly string[]): readonly string[] => shuffledItems(items, salt).map((index) => items[index] ?? "");
+	const shuffle = (items: readonly string[]): readonly string[] =>
+		shuffledItems(items, salt).map((index) => items[index] ?? "");
 	const strip = (block: LessonBlock): LessonBlock => {
 		switch (block.kind) {
 			case "predict":

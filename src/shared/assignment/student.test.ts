@@ -13,7 +13,8 @@ const assignment = (id: string): Assignment => ({
 	quorate: "0",
 	parts: [{ cases: [{ lesson, seeds: Array.from({ length: 50 }, (_, index) => index + 1) }] }],
 });
-const seedOf = (name: string, number = "", id = "a"): number => assignCases(assignment(id), { name, number })[0]?.seed ?? 0;
+const seedOf = (name: string, number = "", id = "a"): number =>
+	assignCases(assignment(id), { name, number })[0]?.seed ?? 0;
 
 test("a student gets the same seed on every computer, however the name is typed", () => {
 	expect(seedOf("Ada Lovelace")).toBe(seedOf(" ada  LOVELACE "));

@@ -1,6 +1,7 @@
 /**
- * Assigns each student a random seed and a case (the version of a lesson for one set of numbers), by hashing the assignment id with
- * the student's number, or name if there is no number. Every computer gets the same result without a stored list. Pure.
+ * Assigns each student a random seed and a case (the version of a lesson for one set of numbers), by hashing the
+ * assignment id with the student's number, or name if there is no number. Every computer gets the same result without a
+ * stored list. Pure.
  */
 
 import type { Lesson } from "../lesson/lesson.ts";

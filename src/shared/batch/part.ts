@@ -25,7 +25,8 @@ export const isInPart = (index: number, { part, parts }: Part): boolean => index
 export const indexInBatch = (position: number, { part, parts }: Part): number => position * parts + part - 1;
 
 /** The number of jobs that the part gets out of `total`. */
-export const partSize = (total: number, { part, parts }: Part): number => Math.max(0, Math.ceil((total - part + 1) / parts));
+export const partSize = (total: number, { part, parts }: Part): number =>
+	Math.max(0, Math.ceil((total - part + 1) / parts));
 
 /** Abbreviates ascending part numbers as `2,5-7`, which Slurm's `--array` accepts. */
 export function formatPartList(numbers: readonly number[]): string {

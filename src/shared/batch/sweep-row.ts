@@ -9,7 +9,9 @@ export const sweepLayout = z.strictObject({
 	parameters: z.array(z.strictObject({ name: z.string(), value: z.string() })),
 	/** Check ids, including that of the built-in check for program errors. */
 	checks: z.array(z.string()),
-	measures: z.array(z.strictObject({ expression: z.string(), unit: z.enum(["count", "ratio", "us", "perSecond", "number"]) })),
+	measures: z.array(
+		z.strictObject({ expression: z.string(), unit: z.enum(["count", "ratio", "us", "perSecond", "number"]) }),
+	),
 });
 export type SweepLayout = Infer<typeof sweepLayout>;
 

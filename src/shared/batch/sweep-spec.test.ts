@@ -60,7 +60,9 @@ test("a parameter that is set twice is refused", () => {
 });
 
 test("an oversized sweep is refused with its exact run count, without being expanded", () => {
-	expect(() => gridOf(["servers=1..999999999999", "think=1us..1h:1us"], 200)).toThrow("This sweep has 719,999,999,999,280,000,000,000 runs");
+	expect(() => gridOf(["servers=1..999999999999", "think=1us..1h:1us"], 200)).toThrow(
+		"This sweep has 719,999,999,999,280,000,000,000 runs",
+	);
 	expect(() => gridOf(["mode=a,b"], 500_001)).toThrow("1,000,002 runs");
 	expect(() => gridOf(["servers=0..10000"])).toThrow("the limit is 10,000 combinations");
 	expect(runCount(gridOf(["mode=a,b"], 500_000))).toBe(1_000_000);
@@ -69,12 +71,16 @@ test("an oversized sweep is refused with its exact run count, without being expa
 test("runs are ordered by the first parameter, then the next, then the seed", () => {
 	const grid = gridOf(["servers=3,4", "mode=a,b"], 2);
 	const runs = Array.from({ length: runCount(grid) }, (_, index) => runAt(grid, index));
-	const labels = runs.map(({ combination, seed }) => `${Object.values(combinationAt(grid, combination)).join("")}${seed}`);
+	const labels = runs.map(
+		({ combination, seed }) => `${Object.values(combinationAt(grid, combination)).join("")}${seed}`,
+	);
 	expect(labels).toEqual(["3a5", "3a6", "3b5", "3b6", "4a5", "4a6", "4b5", "4b6"]);
 });
 
 test("any text is refused as a usage error, or gives values that mean the same when typed again", () => {
-	const text = fc.array(fc.constantFrom("0", "1", "25", ".", "..", ",", ":", "-", "%", "ms", "s", " ", "e"), { maxLength: 7 }).map((pieces) => pieces.join(""));
+	const text = fc
+		.array(fc.constantFrom("0", "1", "25", ".", "..", ",", ":", "-", "%", "ms", "s", " ", "e"), { maxLength: 7 })
+		.map((pieces) => pieces.join(""));
 	fc.assert(
 		fc.property(fc.constantFrom("servers", "loss", "think"), text, (name, values) => {
 			let grid: SweepGrid;

@@ -7,7 +7,10 @@ import { suggestionHint } from "../text/nearest.ts";
 import { formatThousands } from "../units.ts";
 import { parseValueList, type ValueList } from "./value-list.ts";
 
-/** Each combination is compiled before the first run and has a line in the summary, so their limit is lower than that of runs. */
+/**
+ * Each combination is compiled before the first run and has a line in the summary, so their limit is lower than that of
+ * runs.
+ */
 export const sweepLimits = { runs: 1_000_000, combinations: 10_000, measures: 32 } as const;
 
 export const sweepSpec = z.strictObject({
@@ -40,13 +43,19 @@ export type Combination = { readonly [name: string]: string };
 
 type GridInput = Pick<SweepSpec, "settings" | "firstSeed" | "seeds">;
 
-function parseSettings({ settings }: GridInput, parameters: readonly ParameterDescription[]): readonly (readonly [ParameterDescription, ValueList])[] {
+function parseSettings(
+	{ settings }: GridInput,
+	parameters: readonly ParameterDescription[],
+): readonly (readonly [ParameterDescription, ValueList])[] {
 	const names = parameters.map(({ name }) => name);
 	return settings.map(({ name, values }, position) => {
 		const parameter = parameters.find((candidate) => candidate.name === name);
-		if (parameter === undefined) throw new QuorateError("usage", `unknown parameter: ${name}${suggestionHint(name, names)}`);
+		if (parameter === undefined)
+			throw new QuorateError("usage", `unknown parameter: ${name}${suggestionHint(name, names)}`);
 		if (settings.findIndex((other) => other.name === name) < position)
-			throw new QuorateError("usage", `${name} is set twice`, { advice: "Give all its values at once, with commas between them." });
+			throw new QuorateError("usage", `${name} is set twice`, {
+				advice: "Give all its values at once, with commas between them.",
+			});
 		return [parameter, parseValueList(parameter, values)];
 	});
 }
@@ -56,10 +65,15 @@ function requireWithinLimits(combinations: bigint, { firstSeed, seeds }: GridInp
 	const runs = combinations * BigInt(seeds);
 	const size = `This sweep has ${format(runs)} runs (combinations: ${format(combinations)}, seeds: ${formatThousands(seeds)})`;
 	if (runs > sweepLimits.runs)
-		throw new QuorateError("usage", `${size}; the limit is ${formatThousands(sweepLimits.runs)} runs`, { advice: "Use fewer seeds or values." });
+		throw new QuorateError("usage", `${size}; the limit is ${formatThousands(sweepLimits.runs)} runs`, {
+			advice: "Use fewer seeds or values.",
+		});
 	if (combinations > sweepLimits.combinations)
-		throw new QuorateError("usage", `${size}; the limit is ${formatThousands(sweepLimits.combinations)} combinations`, { advice: "Use fewer values." });
-	if (firstSeed > Number.MAX_SAFE_INTEGER - (seeds - 1)) throw new QuorateError("usage", `The last seed is above ${Number.MAX_SAFE_INTEGER}`);
+		throw new QuorateError("usage", `${size}; the limit is ${formatThousands(sweepLimits.combinations)} combinations`, {
+			advice: "Use fewer values.",
+		});
+	if (firstSeed > Number.MAX_SAFE_INTEGER - (seeds - 1))
+		throw new QuorateError("usage", `The last seed is above ${Number.MAX_SAFE_INTEGER}`);
 }
 
 function canonicalValues(parameter: ParameterDescription, texts: readonly string[]): readonly string[] {
@@ -82,11 +96,15 @@ export function resolveGrid(spec: GridInput, parameters: readonly ParameterDescr
 	const settings = parseSettings(spec, parameters);
 	const combinations = settings.reduce((product, [, { count }]) => product * count, 1n);
 	requireWithinLimits(combinations, spec);
-	const axes = settings.map(([parameter, values]) => ({ name: parameter.name, values: canonicalValues(parameter, values.expand()) }));
+	const axes = settings.map(([parameter, values]) => ({
+		name: parameter.name,
+		values: canonicalValues(parameter, values.expand()),
+	}));
 	return { axes, firstSeed: spec.firstSeed, seeds: spec.seeds };
 }
 
-export const combinationCount = ({ axes }: SweepGrid): number => axes.reduce((product, { values }) => product * values.length, 1);
+export const combinationCount = ({ axes }: SweepGrid): number =>
+	axes.reduce((product, { values }) => product * values.length, 1);
 
 export const runCount = (grid: SweepGrid): number => combinationCount(grid) * grid.seeds;
 
@@ -101,7 +119,10 @@ export function combinationAt({ axes }: SweepGrid, combination: number): Combina
 }
 
 /** Runs are numbered by combination, then by seed. Every combination uses the same seeds. */
-export function runAt({ firstSeed, seeds }: SweepGrid, index: number): { readonly combination: number; readonly seed: number } {
+export function runAt(
+	{ firstSeed, seeds }: SweepGrid,
+	index: number,
+): { readonly combination: number; readonly seed: number } {
 	return { combination: Math.floor(index / seeds), seed: firstSeed + (index % seeds) };
 }
 

@@ -36,7 +36,12 @@ export class SweepSummary {
 			runs: 0,
 			results: { passed: 0, failed: 0, undecided: 0, overLimit: 0, error: 0 },
 			failuresByCheck: layout.checks.map(() => 0),
-			measures: layout.measures.map(() => ({ count: 0, sum: 0, min: Number.POSITIVE_INFINITY, max: Number.NEGATIVE_INFINITY })),
+			measures: layout.measures.map(() => ({
+				count: 0,
+				sum: 0,
+				min: Number.POSITIVE_INFINITY,
+				max: Number.NEGATIVE_INFINITY,
+			})),
 		}));
 	}
 
@@ -48,7 +53,8 @@ export class SweepSummary {
 		tally.results[result]++;
 		if (!this.firstRuns.has(result)) this.firstRuns.set(result, { index, row });
 		if (row.status !== "finished") return;
-		for (const [check, failures] of tally.failuresByCheck.entries()) tally.failuresByCheck[check] = failures + Number(row.checks[check] === "failed");
+		for (const [check, failures] of tally.failuresByCheck.entries())
+			tally.failuresByCheck[check] = failures + Number(row.checks[check] === "failed");
 		for (const [position, measure] of tally.measures.entries()) {
 			const value = row.measures[position];
 			if (typeof value !== "number") continue;

@@ -1,4 +1,7 @@
-/** Applies the `search` section of a lab to a search, and to a test: a search that a program must survive completely. Pure. */
+/**
+ * Applies the `search` section of a lab to a search, and to a test: a search that a program must survive completely.
+ * Pure.
+ */
 import { type SearchSpec, searchSpecDefault } from "../search/search-spec.ts";
 
 /** Far below the limit of a search, because a student waits while a program that floods the network reaches it. */

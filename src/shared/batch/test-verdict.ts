@@ -22,10 +22,21 @@ const withFullStop = (text: string): string => (/[.!?]$/.test(text) ? text : `${
 function failureVerdict({ seed, commands, check, shows, expression, observed, evidence }: SearchFailure): TestVerdict {
 	const when = `Seed ${seed} fails ${commands.length === 0 ? "without any added fault" : `with ${formatCount(commands.length, "fault")}`}`;
 	const failed = { status: "failed", seed, commands } as const;
-	if (check === programErrorsCheck.id) return { ...failed, summary: `${when}: the program has an error.`, explanation: withFullStop(evidence ?? observed) };
+	if (check === programErrorsCheck.id)
+		return {
+			...failed,
+			summary: `${when}: the program has an error.`,
+			explanation: withFullStop(evidence ?? observed),
+		};
 	// An invariant describes its own violation. Other checks observe only a value.
-	const details = /^\s*holds\b/i.test(expression) ? [observed] : [`Observed ${observed}, expected ${expression}`, evidence ?? []].flat();
-	return { ...failed, summary: `${when}. Failed check: ${withFullStop(shows || check)}`, explanation: details.map(withFullStop).join(" ") };
+	const details = /^\s*holds\b/i.test(expression)
+		? [observed]
+		: [`Observed ${observed}, expected ${expression}`, evidence ?? []].flat();
+	return {
+		...failed,
+		summary: `${when}. Failed check: ${withFullStop(shows || check)}`,
+		explanation: details.map(withFullStop).join(" "),
+	};
 }
 
 function unfinishedVerdict({ tried }: SearchResult, { firstSeed, testEventsMax = 0 }: SearchSpec): TestVerdict {
@@ -33,13 +44,20 @@ function unfinishedVerdict({ tried }: SearchResult, { firstSeed, testEventsMax =
 	const seed = firstSeed + tried.seeds - 1;
 	const reason = tried.firstProblem.replace(/^seed \d+: /, "");
 	const unfinished = { seed, commands: [], explanation: withFullStop(reason) };
-	if (tried.errors > 0) return { ...unfinished, status: "incomplete", summary: `Seed ${seed} could not be run. That is not the program's fault.` };
-	if (reason !== eventLimitReason(testEventsMax)) return { ...unfinished, status: "overLimit", summary: `Seed ${seed} did not finish.` };
+	if (tried.errors > 0)
+		return {
+			...unfinished,
+			status: "incomplete",
+			summary: `Seed ${seed} could not be run. That is not the program's fault.`,
+		};
+	if (reason !== eventLimitReason(testEventsMax))
+		return { ...unfinished, status: "overLimit", summary: `Seed ${seed} did not finish.` };
 	return {
 		...unfinished,
 		status: "overLimit",
 		summary: `Seed ${seed} was stopped after ${formatThousands(testEventsMax)} events.`,
-		explanation: "The program does too much. Look for messages that nodes pass around forever, retries without a pause, and very short timers.",
+		explanation:
+			"The program does too much. Look for messages that nodes pass around forever, retries without a pause, and very short timers.",
 	};
 }
 
@@ -50,11 +68,20 @@ export function testVerdict(result: SearchResult, spec: SearchSpec): TestVerdict
 	if (failure !== null) return failureVerdict(failure);
 	if (tried.overLimit + tried.errors > 0) return unfinishedVerdict(result, spec);
 	if (status !== "notFound" || tried.seeds < spec.seeds)
-		return { ...withoutSeed, status: "incomplete", summary: `The test stopped after ${formatThousands(tried.seeds)} of ${formatCount(spec.seeds, "seed")}.` };
+		return {
+			...withoutSeed,
+			status: "incomplete",
+			summary: `The test stopped after ${formatThousands(tried.seeds)} of ${formatCount(spec.seeds, "seed")}.`,
+		};
 	if (tried.undecidedRuns > 0) {
 		const summary = `A check was not decided in ${formatThousands(tried.undecidedRuns)} of ${formatCount(tried.runs, "run")}.`;
 		const names = tried.neverDecided.length === 0 ? "" : `Never decided: ${tried.neverDecided.join(", ")}. `;
-		return { ...withoutSeed, status: "undecided", summary, explanation: `${names}A check needs something to judge, such as an answered request.` };
+		return {
+			...withoutSeed,
+			status: "undecided",
+			summary,
+			explanation: `${names}A check needs something to judge, such as an answered request.`,
+		};
 	}
 	const faults = tried.faults.reduce((sum, { count }) => sum + count, 0);
 	const summary = `Passed ${formatCount(tried.seeds, "seed")}: ${formatCount(tried.runs, "run")} with ${formatCount(faults, "fault")}.`;

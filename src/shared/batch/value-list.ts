@@ -27,15 +27,25 @@ function toMicroseconds(text: string): bigint | undefined {
 	return us === undefined ? undefined : BigInt(us);
 }
 
-const numberScale = { read: toFixedPoint, write: (value: bigint): string => String(Number(`${value}e-${fractionDigits}`)), example: "3..9 or 10..50:10" };
-const durationScale = { read: toMicroseconds, write: (value: bigint): string => formatDurationUs(Number(value)), example: "1s..5s or 100ms..1s:300ms" };
+const numberScale = {
+	read: toFixedPoint,
+	write: (value: bigint): string => String(Number(`${value}e-${fractionDigits}`)),
+	example: "3..9 or 10..50:10",
+};
+const durationScale = {
+	read: toMicroseconds,
+	write: (value: bigint): string => formatDurationUs(Number(value)),
+	example: "1s..5s or 100ms..1s:300ms",
+};
 
 const unitOf = (text: string): string => /[a-z%]*$/.exec(text)?.[0] ?? "";
 
 function parseRange(parameter: ParameterDescription, text: string): ValueList {
 	const { read, write, example } = parameter.type === "duration" ? durationScale : numberScale;
 	const invalid = (problem: string): QuorateError =>
-		new QuorateError("usage", `The range ${text} of ${parameter.name} ${problem}`, { advice: `Write FIRST..LAST or FIRST..LAST:STEP, such as ${example}.` });
+		new QuorateError("usage", `The range ${text} of ${parameter.name} ${problem}`, {
+			advice: `Write FIRST..LAST or FIRST..LAST:STEP, such as ${example}.`,
+		});
 	const [bounds = "", ...steps] = text.split(/:|\bstep\b/);
 	const ends = bounds.split("..");
 	const [firstText = "", lastText = "", stepText] = [...ends, ...steps].map((word) => normaliseQuantity(word.trim()));
@@ -45,11 +55,15 @@ function parseRange(parameter: ParameterDescription, text: string): ValueList {
 	// `3...9` would otherwise read as 3 to .9.
 	const isMalformed = ends.length !== 2 || steps.length > 1 || text.includes("...") || (text.includes("%") && !isRatio);
 	if (isMalformed || first === undefined || last === undefined || step === undefined) throw invalid("is not valid");
-	if (stepText === undefined && (unitOf(firstText) !== unitOf(lastText) || `${firstText} ${lastText}`.includes("."))) throw invalid("needs a step");
+	if (stepText === undefined && (unitOf(firstText) !== unitOf(lastText) || `${firstText} ${lastText}`.includes(".")))
+		throw invalid("needs a step");
 	if (step <= 0n) throw invalid("needs a step above zero");
 	if (last < first) throw invalid("ends before it begins");
 	const count = (last - first) / step + 1n;
-	return { count, expand: () => Array.from({ length: Number(count) }, (_, index) => write(first + BigInt(index) * step)) };
+	return {
+		count,
+		expand: () => Array.from({ length: Number(count) }, (_, index) => write(first + BigInt(index) * step)),
+	};
 }
 
 const single = (text: string): ValueList => ({ count: 1n, expand: () => [text] });
@@ -60,7 +74,14 @@ export function parseValueList(parameter: ParameterDescription, input: string): 
 	if (parameter.type === "choice" && parameter.choices.includes(text)) return single(text);
 	const isNumeric = parameter.type !== "choice" && parameter.type !== "boolean";
 	if (isNumeric && /\d,0\d/.test(text))
-		throw new QuorateError("usage", `In ${parameter.name}=${text}, the comma separates two values`, { advice: "Write numbers without commas: 1000, 0.05." });
-	const items = text.split(",").map((item) => (isNumeric && item.includes("..") ? parseRange(parameter, item.trim()) : single(item.trim())));
-	return { count: items.reduce((sum, { count }) => sum + count, 0n), expand: () => items.flatMap((item) => item.expand()) };
+		throw new QuorateError("usage", `In ${parameter.name}=${text}, the comma separates two values`, {
+			advice: "Write numbers without commas: 1000, 0.05.",
+		});
+	const items = text
+		.split(",")
+		.map((item) => (isNumeric && item.includes("..") ? parseRange(parameter, item.trim()) : single(item.trim())));
+	return {
+		count: items.reduce((sum, { count }) => sum + count, 0n),
+		expand: () => items.flatMap((item) => item.expand()),
+	};
 }

@@ -1,4 +1,6 @@
-/** The size of a batch in the window, which keeps and draws every result. The command line's limits are higher. Pure. */
+/**
+ * The size of a batch in the window, which keeps and draws every result. The command line's limits are higher. Pure.
+ */
 import { QuorateError } from "../errors.ts";
 import { formatThousands } from "../units.ts";
 import { combinationCount, runCount, type SweepGrid } from "./sweep-spec.ts";
@@ -7,9 +9,13 @@ export const windowLimits = { runs: 20_000, combinations: 500, seeds: 20_000 } a
 
 function requireAtMost(batch: "sweep" | "search", count: number, unit: keyof typeof windowLimits): void {
 	if (count <= windowLimits[unit]) return;
-	throw new QuorateError("usage", `This ${batch} has ${formatThousands(count)} ${unit}; the limit in the window is ${formatThousands(windowLimits[unit])}`, {
-		advice: "Make it smaller, or use the command line.",
-	});
+	throw new QuorateError(
+		"usage",
+		`This ${batch} has ${formatThousands(count)} ${unit}; the limit in the window is ${formatThousands(windowLimits[unit])}`,
+		{
+			advice: "Make it smaller, or use the command line.",
+		},
+	);
 }
 
 /** @throws QuorateError `usage` */

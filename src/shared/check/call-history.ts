@@ -1,4 +1,7 @@
-/** An excerpt of clients' calls that shows why a check failed. Invariants produce it; the window and the report draw it. Pure. */
+/**
+ * An excerpt of clients' calls that shows why a check failed. Invariants produce it; the window and the report draw it.
+ * Pure.
+ */
 
 export interface HistoryCall {
 	/** The node that made the call. */

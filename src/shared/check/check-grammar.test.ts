@@ -37,16 +37,37 @@ describe("subjects", () => {
 		expect(subject).toEqual({ kind: "requests", name: 2, to: [2, 3, 4], from: [1] });
 		expect(parse("requests == 0").subject).toEqual({ kind: "requests", name: -1, to: null, from: null });
 		expect(parse("requestsTo web-3 == 0").subject).toEqual({ kind: "requests", name: -1, to: [4], from: null });
-		expect(parse("dropped to web-1 because nodeDown >= 1").subject).toEqual({ kind: "dropped", name: -1, to: [2], from: null, reason: "nodeDown" });
+		expect(parse("dropped to web-1 because nodeDown >= 1").subject).toEqual({
+			kind: "dropped",
+			name: -1,
+			to: [2],
+			from: null,
+			reason: "nodeDown",
+		});
 	});
 
 	test("spans: errors, percentiles, rates", () => {
-		expect(parse("noClientErrors")).toMatchObject({ subject: { kind: "errors", name: -1, nodes: [0] }, operator: "==", value: 0 });
+		expect(parse("noClientErrors")).toMatchObject({
+			subject: { kind: "errors", name: -1, nodes: [0] },
+			operator: "==",
+			value: 0,
+		});
 		expect(parse("errors of visit at client-1 == 0").subject).toEqual({ kind: "errors", name: 3, nodes: [0] });
-		expect(parse("p99.9 of visit <= 250ms")).toMatchObject({ subject: { kind: "percentile", rankMilli: 99_900, name: 3 }, value: 250_000, unit: "us" });
+		expect(parse("p99.9 of visit <= 250ms")).toMatchObject({
+			subject: { kind: "percentile", rankMilli: 99_900, name: 3 },
+			value: 250_000,
+			unit: "us",
+		});
 		expect(parse("throughput of visit >= 12.5")).toMatchObject({ subject: { kind: "throughput" }, value: 12.5 });
-		expect(parse("lowest visit of client-1 >= -5")).toMatchObject({ subject: { kind: "measured", extreme: "lowest", nodes: [0] }, value: -5 });
-		expect(parse("count nodeCrashed of web-* <= 1").subject).toEqual({ kind: "count", event: "nodeCrashed", nodes: [2, 3, 4, 5, 6] });
+		expect(parse("lowest visit of client-1 >= -5")).toMatchObject({
+			subject: { kind: "measured", extreme: "lowest", nodes: [0] },
+			value: -5,
+		});
+		expect(parse("count nodeCrashed of web-* <= 1").subject).toEqual({
+			kind: "count",
+			event: "nodeCrashed",
+			nodes: [2, 3, 4, 5, 6],
+		});
 	});
 });
 
@@ -61,15 +82,22 @@ describe("times", () => {
 			from: { kind: "event", word: "crash", nodes: [4], offsetUs: 600_000 },
 			to: { kind: "event", word: "restart", nodes: [4, 5], offsetUs: 0 },
 		});
-		expect(parseInterval("after heal +1s")).toEqual({ from: { kind: "event", word: "heal", nodes: null, offsetUs: 1_000_000 }, to: { kind: "end" } });
+		expect(parseInterval("after heal +1s")).toEqual({
+			from: { kind: "event", word: "heal", nodes: null, offsetUs: 1_000_000 },
+			to: { kind: "end" },
+		});
 	});
 
 	test("rejects negative offsets and reversed intervals", () => {
-		expect(parseError("crashes == 0 after crash web-3 -1s").message).toContain("a time before an event is not possible");
+		expect(parseError("crashes == 0 after crash web-3 -1s").message).toContain(
+			"a time before an event is not possible",
+		);
 		expect(parseError("crashes == 0 after crash web-3 + x").message).toContain("a duration such as + 600ms");
 		expect(parseError("crashes == 0 between 6s and 5s").message).toContain("later than the second");
 		expect(parseError("crashes == 0 between end and 5s").message).toContain("later than the second");
-		expect(parseError("crashes == 0 between boot web-1 + 2s and boot web-1 + 1s").message).toContain("later than the second");
+		expect(parseError("crashes == 0 between boot web-1 + 2s and boot web-1 + 1s").message).toContain(
+			"later than the second",
+		);
 	});
 });
 
@@ -77,7 +105,9 @@ test("errors give the position, the expected token and a suggestion", () => {
 	const error = parseError("requests http.reqest to web-3 == 0");
 	expect(error.code).toBe("check-invalid");
 	expect(error.position).toBe(9);
-	expect(error.complaint).toBe('expected the name of a message, to or from, but "http.reqest" is written; did you mean http.request?');
+	expect(error.complaint).toBe(
+		'expected the name of a message, to or from, but "http.reqest" is written; did you mean http.request?',
+	);
 	expect(parseError("maxUtilization <= 0.8").message).toContain("did you mean maxUtilisation?");
 	expect(parseError("maxUtilisation of wbe-3 <= 0.8").message).toContain("did you mean web-3?");
 	expect(parseError("maxUtilisation of role:wbe <= 0.8").message).toContain("did you mean role:web?");
@@ -92,7 +122,9 @@ test("errors give the position, the expected token and a suggestion", () => {
 	expect(parseError("crashes == 0 after crsh web-3").message).toContain("did you mean crash?");
 	expect(parseError("noClientErrors == 0").message).toContain("end of the line");
 	expect(parseError("__proto__ == 0").message).toContain("expected the value to check");
-	expect(() => parseCheck("noClientErrors", frontPlan({ nodes: plan.nodes.slice(1), links: [] }))).toThrow("this lab has none");
+	expect(() => parseCheck("noClientErrors", frontPlan({ nodes: plan.nodes.slice(1), links: [] }))).toThrow(
+		"this lab has none",
+	);
 });
 
 test("any input yields a check or an error positioned within the line", () => {

@@ -17,8 +17,8 @@
  *     programErrors of web-* == 0                nodes stopped by a program error
  *     holds raft.electionSafety                  an invariant that a service defines and evaluates
  *
- * Optionally followed by `after T`, `before T` or `between T and T`, where T is `6s`, `end`, or an event with an offset: `crash
- * web-3 + 600ms`. Pure.
+ * Optionally followed by `after T`, `before T` or `between T and T`, where T is `6s`, `end`, or an event with an
+ * offset: `crash web-3 + 600ms`. Pure.
  */
 
 import { dropReasons, type EventKind, eventKinds } from "../events/event-schema.ts";
@@ -68,8 +68,8 @@ function takeName(cursor: Cursor, plan: Plan, expected: string): NameFilter {
 }
 
 /**
- * Programs compute their message types, so in a lab with programs any word that is not one of the plan's names is a type. So is any
- * quoted text, for types such as "to".
+ * Programs compute their message types, so in a lab with programs any word that is not one of the plan's names is a
+ * type. So is any quoted text, for types such as "to".
  */
 function takeMessageName(cursor: Cursor, plan: Plan): Pick<MessageFilter, "name" | "type"> {
 	const token = cursor.peek();
@@ -117,14 +117,20 @@ function measuredRule(extreme: "highest" | "lowest"): SubjectRule {
 		usage: `${extreme} crowd.waiting of crowd <= 500`,
 		parse(cursor: Cursor, plan: Plan): ParsedSubject {
 			const name = takeName(cursor, plan, "the name of a measure");
-			return { subject: { kind: "measured", extreme, name, nodes: takeNodesAfter(cursor, plan, "of") }, unit: "number" };
+			return {
+				subject: { kind: "measured", extreme, name, nodes: takeNodesAfter(cursor, plan, "of") },
+				unit: "number",
+			};
 		},
 	};
 }
 
 const countRule = (event: EventKind, usage: string): SubjectRule => ({
 	usage,
-	parse: (cursor, plan) => ({ subject: { kind: "count", event, nodes: takeNodesAfter(cursor, plan, "of") }, unit: "count" }),
+	parse: (cursor, plan) => ({
+		subject: { kind: "count", event, nodes: takeNodesAfter(cursor, plan, "of") },
+		unit: "count",
+	}),
 });
 
 /** `[of NODES] [with FIELD] [with FIELD=VALUE]`, in any order. */
@@ -134,7 +140,9 @@ function takeFactFilter(cursor: Cursor, plan: Plan, name: NameFilter): FactFilte
 	for (;;) {
 		if (cursor.takeWord("with")) {
 			const field = takeField(cursor);
-			const value = cursor.takeWord("=") ? (cursor.take("text") ?? cursor.expectWord("a value such as active")).text : null;
+			const value = cursor.takeWord("=")
+				? (cursor.take("text") ?? cursor.expectWord("a value such as active")).text
+				: null;
 			fields.push({ field, value });
 		} else if (nodes === null && cursor.takeWord("of")) nodes = takeNodes(cursor, plan);
 		else return { name, nodes, fields };
@@ -152,7 +160,10 @@ const equalsZero = { operator: "==", value: 0 } as const;
 const subjects: { readonly [word: string]: SubjectRule } = {
 	maxUtilisation: {
 		usage: "maxUtilisation of web-* <= 0.8 over 1s",
-		parse: (cursor, plan) => ({ subject: { kind: "utilisation", nodes: takeNodesAfter(cursor, plan, "of"), overUs: windowUsDefault }, unit: "ratio" }),
+		parse: (cursor, plan) => ({
+			subject: { kind: "utilisation", nodes: takeNodesAfter(cursor, plan, "of"), overUs: windowUsDefault },
+			unit: "ratio",
+		}),
 	},
 	noClientErrors: {
 		usage: "noClientErrors after 2s",
@@ -169,7 +180,11 @@ const subjects: { readonly [word: string]: SubjectRule } = {
 	spanErrors: {
 		usage: "spanErrors visit == 0",
 		parse: (cursor, plan) => ({
-			subject: { kind: "errors", name: takeName(cursor, plan, "the name of a span"), nodes: takeNodesAfter(cursor, plan, "at") },
+			subject: {
+				kind: "errors",
+				name: takeName(cursor, plan, "the name of a span"),
+				nodes: takeNodesAfter(cursor, plan, "at"),
+			},
 			unit: "count",
 		}),
 	},
@@ -185,7 +200,10 @@ const subjects: { readonly [word: string]: SubjectRule } = {
 	},
 	requestsTo: {
 		usage: "requestsTo web-3 == 0",
-		parse: (cursor, plan) => ({ subject: { kind: "requests", name: -1, to: takeNodes(cursor, plan), from: null }, unit: "count" }),
+		parse: (cursor, plan) => ({
+			subject: { kind: "requests", name: -1, to: takeNodes(cursor, plan), from: null },
+			unit: "count",
+		}),
 	},
 	delivered: {
 		usage: "delivered http.request to web-3 >= 1",
@@ -212,15 +230,24 @@ const subjects: { readonly [word: string]: SubjectRule } = {
 	},
 	programErrors: {
 		usage: "programErrors of web-* == 0",
-		parse: (cursor, plan) => ({ subject: { kind: "programErrors", nodes: takeNodesAfter(cursor, plan, "of") }, unit: "count" }),
+		parse: (cursor, plan) => ({
+			subject: { kind: "programErrors", nodes: takeNodesAfter(cursor, plan, "of") },
+			unit: "count",
+		}),
 	},
 	facts: {
 		usage: "facts pair.record with was == 0",
-		parse: (cursor, plan) => ({ subject: { kind: "facts", ...takeFactFilter(cursor, plan, takeFactName(cursor, plan)) }, unit: "count" }),
+		parse: (cursor, plan) => ({
+			subject: { kind: "facts", ...takeFactFilter(cursor, plan, takeFactName(cursor, plan)) },
+			unit: "count",
+		}),
 	},
 	nodes: {
 		usage: "nodes pair.role with role=active <= 1",
-		parse: (cursor, plan) => ({ subject: { kind: "nodes", ...takeFactFilter(cursor, plan, takeFactName(cursor, plan)) }, unit: "count" }),
+		parse: (cursor, plan) => ({
+			subject: { kind: "nodes", ...takeFactFilter(cursor, plan, takeFactName(cursor, plan)) },
+			unit: "count",
+		}),
 	},
 	latest: {
 		usage: "latest jobs.checkpoint step of machine-1 >= 1",
@@ -267,18 +294,24 @@ function findSubjectRule(word: string): SubjectRule | undefined {
 	};
 }
 
-const valueParsers: { readonly [unit in Unit]: { readonly expected: string; readonly read: (text: string) => number | undefined } } = {
+const valueParsers: {
+	readonly [unit in Unit]: { readonly expected: string; readonly read: (text: string) => number | undefined };
+} = {
 	count: { expected: "a whole number", read: (text) => (/^\d{1,15}$/.test(text) ? Number(text) : undefined) },
 	ratio: { expected: "a ratio from 0 to 1, such as 0.8 or 80%", read: tryParseRatio },
 	us: { expected: "a duration such as 250ms", read: tryParseDurationUs },
-	perSecond: { expected: "a number per second", read: (text) => (/^\d{1,15}(\.\d{1,6})?$/.test(text) ? Number(text) : undefined) },
+	perSecond: {
+		expected: "a number per second",
+		read: (text) => (/^\d{1,15}(\.\d{1,6})?$/.test(text) ? Number(text) : undefined),
+	},
 	number: { expected: "a number", read: (text) => (/^[+-]?\d{1,15}$/.test(text) ? Number(text) : undefined) },
 };
 
 function takeComparison(cursor: Cursor, unit: Unit): { readonly operator: Operator; readonly value: number } {
 	const operatorToken = cursor.peek();
 	const operator = operators.find((candidate) => candidate === operatorToken.text);
-	if (operatorToken.kind !== "compare" || operator === undefined) cursor.fail(operatorToken, `a comparison (${operators.join(", ")})`);
+	if (operatorToken.kind !== "compare" || operator === undefined)
+		cursor.fail(operatorToken, `a comparison (${operators.join(", ")})`);
 	cursor.next();
 	const { expected, read } = valueParsers[unit];
 	const token = cursor.expectWord(expected);
@@ -291,12 +324,17 @@ function takeOverClause(cursor: Cursor, subject: Subject): Subject {
 	if (subject.kind !== "utilisation" || !cursor.takeWord("over")) return subject;
 	const token = cursor.expectWord("a duration such as 1s");
 	const overUs = tryParseDurationUs(token.text);
-	const isValid = overUs !== undefined && overUs >= windowStepUs && overUs <= windowUsMax && overUs % windowStepUs === 0;
+	const isValid =
+		overUs !== undefined && overUs >= windowStepUs && overUs <= windowUsMax && overUs % windowStepUs === 0;
 	if (!isValid) cursor.fail(token, "a duration from 100us to 1h, in whole steps of 100us");
 	return { ...subject, overUs };
 }
 
-function takeExpression(cursor: Cursor, plan: Plan, readComparison: (unit: Unit) => ValueExpression["comparison"]): ValueExpression {
+function takeExpression(
+	cursor: Cursor,
+	plan: Plan,
+	readComparison: (unit: Unit) => ValueExpression["comparison"],
+): ValueExpression {
 	const token = cursor.expectWord("the value to check", checkSubjects);
 	const rule = findSubjectRule(token.text);
 	if (rule === undefined) cursor.fail(token, "the value to check", checkSubjects);
@@ -308,12 +346,14 @@ function takeExpression(cursor: Cursor, plan: Plan, readComparison: (unit: Unit)
 	// An invariant depends on all earlier events, so it is always evaluated over the whole run.
 	const when = subject.kind === "invariant" ? wholeRun : takeInterval(cursor, plan);
 	const countsEvents = parsed.unit === "count" && subject.kind !== "nodes";
-	if (when.isLastOnly && !countsEvents) cursor.failAt(intervalOffset, "after last needs a count of events, such as errors or facts");
+	if (when.isLastOnly && !countsEvents)
+		cursor.failAt(intervalOffset, "after last needs a count of events, such as errors or facts");
 	cursor.expectEnd();
 	return { subject, unit: parsed.unit, when, comparison };
 }
 
-const usage = "maxUtilisation of web-* <= 0.8, errors of visit == 0, p99 of visit <= 250ms, requests to web-3 == 0 after 6s";
+const usage =
+	"maxUtilisation of web-* <= 0.8, errors of visit == 0, p99 of visit <= 250ms, requests to web-3 == 0 after 6s";
 
 /**
  * Parses a check, resolving its nodes and names in the plan.
@@ -333,5 +373,7 @@ export function parseCheck(expression: string, plan: Plan): Check {
 export function parseValue(expression: string, plan: Plan): ValueExpression {
 	const cursor: Cursor = new Cursor(expression, "check-invalid");
 	cursor.usage = usage.replaceAll(/ (<=|==) [^, ]+/g, "");
-	return takeExpression(cursor, plan, (unit) => (cursor.peek().kind === "compare" ? takeComparison(cursor, unit) : null));
+	return takeExpression(cursor, plan, (unit) =>
+		cursor.peek().kind === "compare" ? takeComparison(cursor, unit) : null,
+	);
 }

@@ -12,7 +12,10 @@ const stopWords: readonly string[] = [...timeWords, "over", "and", "to", "from",
 /** Whether the token continues a list of nodes. */
 function isTarget(plan: Plan, token: Token): boolean {
 	if (token.kind !== "word") return false;
-	return planIndexOf(plan).vertexOf(token.text) !== undefined || !(stopWords.includes(token.text) || /^[+-]/.test(token.text));
+	return (
+		planIndexOf(plan).vertexOf(token.text) !== undefined ||
+		!(stopWords.includes(token.text) || /^[+-]/.test(token.text))
+	);
 }
 
 export function selectNodes(plan: Plan, text: string): readonly number[] {

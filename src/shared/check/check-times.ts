@@ -52,15 +52,20 @@ export function takeInterval(cursor: Cursor, plan: Plan): CheckInterval {
 	if (cursor.takeWord("after")) return takeAfter(cursor, plan);
 	if (cursor.takeWord("before")) return { from: runStart, to: takeTimePoint(cursor, plan) };
 	if (!cursor.takeWord("between")) {
-		if (cursor.peek().kind !== "end") cursor.fail(cursor.peek(), "after, before, between or the end of the line", timeWords);
+		if (cursor.peek().kind !== "end")
+			cursor.fail(cursor.peek(), "after, before, between or the end of the line", timeWords);
 		return wholeRun;
 	}
 	const { at } = cursor.peek();
 	const from = takeTimePoint(cursor, plan);
 	if (!cursor.takeWord("and")) cursor.fail(cursor.peek(), "and, and the second time");
 	const to = takeTimePoint(cursor, plan);
-	const isSameEvent = from.kind === "event" && to.kind === "event" && from.word === to.word && String(from.nodes) === String(to.nodes);
-	const isBackwards = from.kind === "end" || (from.kind === "at" && to.kind === "at" && to.us < from.us) || (isSameEvent && to.offsetUs < from.offsetUs);
+	const isSameEvent =
+		from.kind === "event" && to.kind === "event" && from.word === to.word && String(from.nodes) === String(to.nodes);
+	const isBackwards =
+		from.kind === "end" ||
+		(from.kind === "at" && to.kind === "at" && to.us < from.us) ||
+		(isSameEvent && to.offsetUs < from.offsetUs);
 	if (isBackwards) cursor.failAt(at, "the first time is later than the second");
 	return { from, to };
 }

@@ -46,7 +46,12 @@ export type Subject =
 	/** Successful spans per second. */
 	| { readonly kind: "throughput"; readonly name: NameFilter; readonly nodes: NodeFilter }
 	/** The maximum or minimum of a named measurement. */
-	| { readonly kind: "measured"; readonly extreme: "highest" | "lowest"; readonly name: NameFilter; readonly nodes: NodeFilter }
+	| {
+			readonly kind: "measured";
+			readonly extreme: "highest" | "lowest";
+			readonly name: NameFilter;
+			readonly nodes: NodeFilter;
+	  }
 	/** Nodes that stopped because a program threw, hung or ran out of memory. */
 	| { readonly kind: "programErrors"; readonly nodes: NodeFilter }
 	/** Violations of an invariant, as evaluated by its service. */
@@ -106,7 +111,11 @@ export interface Check {
 }
 
 /** Implicit check of every run whose lab has no `programErrors` check. Its id is not valid in a lab file. */
-export const programErrorsCheck: CheckPlan = { id: "program errors", expression: "programErrors == 0", shows: "No program fails by itself." };
+export const programErrorsCheck: CheckPlan = {
+	id: "program errors",
+	expression: "programErrors == 0",
+	shows: "No program fails by itself.",
+};
 
 /** The user-facing description of a check. */
 export function checkDescription(id: string, checks: readonly CheckPlan[]): string {

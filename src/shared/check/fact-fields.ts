@@ -6,7 +6,13 @@ import type { FieldCondition } from "./check.ts";
 export function getFieldByPath(value: PlainValue, path: string): PlainValue | undefined {
 	let current: PlainValue | undefined = value;
 	for (const name of path.split(".")) {
-		if (typeof current !== "object" || current === null || current instanceof Uint8Array || !Object.hasOwn(current, name)) return undefined;
+		if (
+			typeof current !== "object" ||
+			current === null ||
+			current instanceof Uint8Array ||
+			!Object.hasOwn(current, name)
+		)
+			return undefined;
 		current = (current as { readonly [field: string]: PlainValue })[name];
 	}
 	return current;

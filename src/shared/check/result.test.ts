@@ -10,8 +10,13 @@ describe("check results", () => {
 	});
 
 	test("are final at the end of the run, or when they can no longer change", () => {
-		expect([false, true].map((hasRunEnded) => checkStatusOf({ result: "passed", final: false }, hasRunEnded))).toEqual(["soFar", "passed"]);
-		expect([false, true].map((hasRunEnded) => checkStatusOf({ result: "undecided", final: false }, hasRunEnded))).toEqual(["open", "undecided"]);
+		expect([false, true].map((hasRunEnded) => checkStatusOf({ result: "passed", final: false }, hasRunEnded))).toEqual([
+			"soFar",
+			"passed",
+		]);
+		expect(
+			[false, true].map((hasRunEnded) => checkStatusOf({ result: "undecided", final: false }, hasRunEnded)),
+		).toEqual(["open", "undecided"]);
 		expect(checkStatusOf({ result: "failed", final: true }, false)).toBe("failed");
 	});
 });
@@ -22,25 +27,44 @@ describe("differingResults", () => {
 		{ id: "b", result: "failed" },
 		{ id: "c", result: "undecided" },
 	] as const;
-	const result = (id: string, ok: boolean, storedResult?: string) => ({ id, ok, ...(storedResult === undefined ? {} : { result: storedResult }) });
+	const result = (id: string, ok: boolean, storedResult?: string) => ({
+		id,
+		ok,
+		...(storedResult === undefined ? {} : { result: storedResult }),
+	});
 
 	test("reports nothing if the results are equal", () => {
-		expect(differingResults([result("a", true, "passed"), result("b", false, "failed"), result("c", false, "undecided")], rerunResults)).toEqual([]);
+		expect(
+			differingResults(
+				[result("a", true, "passed"), result("b", false, "failed"), result("c", false, "undecided")],
+				rerunResults,
+			),
+		).toEqual([]);
 	});
 
 	test("tolerates older sessions without undecided results or the program errors check", () => {
-		expect(differingResults([result("a", true), result("b", false), result("c", true)], [...rerunResults, { id: "program errors", result: "failed" }])).toEqual(
-			[],
-		);
+		expect(
+			differingResults(
+				[result("a", true), result("b", false), result("c", true)],
+				[...rerunResults, { id: "program errors", result: "failed" }],
+			),
+		).toEqual([]);
 	});
 
 	test("tolerates a decision only where the stored search for an order was stopped", () => {
 		const undecided = (id: string, reason: string) => ({ ...result(id, false, "undecided"), reason });
 		const stopped = "the search for an order of the requests to key-1 took too long";
-		expect(differingResults([undecided("a", "no client read key-1"), undecided("b", stopped), undecided("c", stopped)], rerunResults)).toEqual(["a"]);
+		expect(
+			differingResults(
+				[undecided("a", "no client read key-1"), undecided("b", stopped), undecided("c", stopped)],
+				rerunResults,
+			),
+		).toEqual(["a"]);
 	});
 
 	test("lists checks that differ, are missing or are new", () => {
-		expect(differingResults([result("a", false), result("c", true, "passed"), result("d", true)], rerunResults)).toEqual(["a", "c", "d", "b"]);
+		expect(
+			differingResults([result("a", false), result("c", true, "passed"), result("d", true)], rerunResults),
+		).toEqual(["a", "c", "d", "b"]);
 	});
 });

@@ -5,10 +5,19 @@ export const checkResults = ["passed", "failed", "undecided"] as const;
 export type CheckResult = (typeof checkResults)[number];
 
 /** `soFar` and `open` are the provisional forms of `passed` and `undecided` while the run is in progress. */
-export const checkStatusLabels = { passed: "passed", failed: "failed", undecided: "not decided", soFar: "OK so far", open: "open" } as const;
+export const checkStatusLabels = {
+	passed: "passed",
+	failed: "failed",
+	undecided: "not decided",
+	soFar: "OK so far",
+	open: "open",
+} as const;
 export type CheckStatus = keyof typeof checkStatusLabels;
 
-export function checkStatusOf({ result, final }: { readonly result: CheckResult; readonly final: boolean }, hasRunEnded: boolean): CheckStatus {
+export function checkStatusOf(
+	{ result, final }: { readonly result: CheckResult; readonly final: boolean },
+	hasRunEnded: boolean,
+): CheckStatus {
 	if (result === "failed" || final || hasRunEnded) return result;
 	return result === "passed" ? "soFar" : "open";
 }
@@ -29,12 +38,15 @@ export function readStoredResult({ ok, result, final }: StoredResult, hasRunEnde
 	return hasRunEnded || final === true ? "failed" : "undecided";
 }
 
-/** The reason of a linearizability check whose search ran out of steps. Another version's search may decide the same history. */
+/**
+ * The reason of a linearizability check whose search ran out of steps. Another version's search may decide the same
+ * history.
+ */
 const searchStoppedReason = /^the search for an order of the requests to .* took too long/;
 
 /**
- * Returns the ids of the checks whose results differ between a session and a rerun. Tolerates that older sessions have neither
- * undecided results nor the program errors check, and that their search for an order may have stopped earlier.
+ * Returns the ids of the checks whose results differ between a session and a rerun. Tolerates that older sessions have
+ * neither undecided results nor the program errors check, and that their search for an order may have stopped earlier.
  */
 export function differingResults(
 	recorded: readonly (StoredResult & { readonly id: string })[],
@@ -45,7 +57,10 @@ export function differingResults(
 		const result = rerunById.get(stored.id);
 		const isLegacy = stored.result === undefined;
 		const wasStopped = stored.result === "undecided" && searchStoppedReason.test(String(stored.reason));
-		const isSame = result === readStoredResult(stored, true) || (wasStopped && result !== undefined) || (isLegacy && result === "undecided");
+		const isSame =
+			result === readStoredResult(stored, true) ||
+			(wasStopped && result !== undefined) ||
+			(isLegacy && result === "undecided");
 		return isSame ? [] : [stored.id];
 	});
 	const knownIds = new Set([...recorded.map(({ id }) => id), programErrorsCheck.id]);

@@ -1,4 +1,6 @@
-/** Formats values for lessons: `1,234`, `81%`, `250 ms`. Only the display is rounded; checks compare exact values. Pure. */
+/**
+ * Formats values for lessons: `1,234`, `81%`, `250 ms`. Only the display is rounded; checks compare exact values. Pure.
+ */
 import { formatThousands, usPerSecond } from "../units.ts";
 import type { Unit } from "./check.ts";
 

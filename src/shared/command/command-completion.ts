@@ -61,7 +61,8 @@ function completeLinkEnds(completeWords: readonly string[], plan: Plan): readonl
 		return [...names, ...prefixGlobs(names), ...standingCandidates(plan)];
 	};
 	const [first, ...rest] = completeWords;
-	if (first === undefined) return withPatterns([...index.vertexNames.keys()].filter((vertex) => index.neighboursOf(vertex).length > 0));
+	if (first === undefined)
+		return withPatterns([...index.vertexNames.keys()].filter((vertex) => index.neighboursOf(vertex).length > 0));
 	const named = index.vertexOf(first);
 	const from = named === undefined ? selectNodes(plan, first) : [named];
 	const neighbours = withPatterns([...new Set(from.flatMap((vertex) => index.neighboursOf(vertex)))]);
@@ -85,7 +86,9 @@ function completeSetLink(completeWords: readonly string[], plan: Plan): readonly
 	if (wordsAfterLink.length === 0) return linkProperties;
 	if (wordsAfterLink.length > 1) return [];
 	if (wordsAfterLink[0] === "bitsPerSecond") return ["10Mbit/s", "100Mbit/s", "unlimited"];
-	return wordsAfterLink[0] === "floorUs" || wordsAfterLink[0] === "jitterUs" ? ["1ms", "10ms", "100ms"] : ["0", "0.01", "0.1", "1"];
+	return wordsAfterLink[0] === "floorUs" || wordsAfterLink[0] === "jitterUs"
+		? ["1ms", "10ms", "100ms"]
+		: ["0", "0.01", "0.1", "1"];
 }
 
 /** Candidates for the next word, given the complete words after the verb. */
@@ -102,7 +105,9 @@ function completeArguments(verb: string, completeWords: readonly string[], plan:
 			return completeWords.length === 0 ? ["disk"] : unused;
 		case "fail":
 			if (completeWords.length === 0) return ["drive", "requests"];
-			return completeWords.length === 1 ? unused : [...(completeWords[0] === "requests" ? ["50%", "100%", "0%"] : ["0"]), ...unused];
+			return completeWords.length === 1
+				? unused
+				: [...(completeWords[0] === "requests" ? ["50%", "100%", "0%"] : ["0"]), ...unused];
 		case "clock":
 			return completeWords.length === 0 ? unused : ["+1s", "-1s", ...unused];
 		case "drift":
@@ -113,7 +118,10 @@ function completeArguments(verb: string, completeWords: readonly string[], plan:
 			return completeLinkEnds(completeWords, plan) ?? [];
 		case "heal":
 			if (completeWords[0] === "all" || completeWords[0] === "partition") return [];
-			return [...(completeWords.length === 0 ? ["all", "partition"] : []), ...(completeLinkEnds(completeWords, plan) ?? [])];
+			return [
+				...(completeWords.length === 0 ? ["all", "partition"] : []),
+				...(completeLinkEnds(completeWords, plan) ?? []),
+			];
 		case "partition":
 			return completePartition(completeWords, plan);
 		case "set":
@@ -143,7 +151,8 @@ function completeRepetition(words: readonly string[]): Clause {
 
 /** Candidates for the next word of `when CONDITION wait 1s then`, or the words after the complete clause. */
 function completeTrigger(words: readonly string[], plan: Plan): Clause {
-	const isCondition = (length: number): boolean => tryParseRule(`when ${words.slice(0, length).join(" ")} then heal all`, plan) !== null;
+	const isCondition = (length: number): boolean =>
+		tryParseRule(`when ${words.slice(0, length).join(" ")} then heal all`, plan) !== null;
 	const end = words.findIndex((word, index) => (word === "then" || commandVerbs.includes(word)) && isCondition(index));
 	if (end >= 0) return { commandWords: words.slice(words[end] === "then" ? end + 1 : end) };
 	const last = words.at(-1);
@@ -151,10 +160,14 @@ function completeTrigger(words: readonly string[], plan: Plan): Clause {
 	if (last === "wait") return { candidates: ["1us", ...durations] };
 	if (isCondition(words.length)) return { candidates: words.includes("wait") ? ["then"] : ["then", "wait"] };
 	if (["of", "to", "from", "at"].includes(last))
-		return { candidates: /^(errors|p\d)/.test(words.at(-2) ?? "") && last === "of" ? visibleNames(plan) : patternCandidates(plan) };
+		return {
+			candidates:
+				/^(errors|p\d)/.test(words.at(-2) ?? "") && last === "of" ? visibleNames(plan) : patternCandidates(plan),
+		};
 	if (operators.some((operator) => operator === last)) return { candidates: ["1"] };
 	if (words.length === 1 && last === "count") return { candidates: eventKinds };
-	if (words.length === 1 && !/^(crashes|errors|maxUtilisation|p\d)/.test(last)) return { candidates: visibleNames(plan) };
+	if (words.length === 1 && !/^(crashes|errors|maxUtilisation|p\d)/.test(last))
+		return { candidates: visibleNames(plan) };
 	return { candidates: [...operators, "of"] };
 }
 
@@ -185,11 +198,19 @@ function completeTemplate(words: readonly string[], plan: Plan): readonly string
 function completeRule(words: readonly string[], plan: Plan): readonly string[] {
 	const [first, ...rest] = words;
 	if (first === undefined) return [...commandVerbs, "every", "when"];
-	const clause = first === "every" ? completeRepetition(rest) : first === "when" ? completeTrigger(rest, plan) : { commandWords: words };
+	const clause =
+		first === "every"
+			? completeRepetition(rest)
+			: first === "when"
+				? completeTrigger(rest, plan)
+				: { commandWords: words };
 	return "candidates" in clause ? clause.candidates : completeTemplate(clause.commandWords, plan);
 }
 
-/** Returns up to 100 completed lines that start with `prefix`, in grammar and plan order. A leading time (`6s `) is preserved. */
+/**
+ * Returns up to 100 completed lines that start with `prefix`, in grammar and plan order. A leading time (`6s `) is
+ * preserved.
+ */
 export function completeCommand(prefix: string, plan: Plan): string[] {
 	const words = prefix.split(/\s+/);
 	const partial = words.at(-1) ?? "";

@@ -10,7 +10,9 @@ const page = readFileSync(new URL("../../../docs/faults.md", import.meta.url), "
 const plan = frontPlan({ names: ["raft.server", "visit"] });
 
 function codeLines(language: string): readonly string[] {
-	return [...page.matchAll(new RegExp(`^\`\`\`${language}\\n([\\s\\S]*?)^\`\`\``, "gm"))].flatMap(([, text = ""]) => text.trim().split("\n"));
+	return [...page.matchAll(new RegExp(`^\`\`\`${language}\\n([\\s\\S]*?)^\`\`\``, "gm"))].flatMap(([, text = ""]) =>
+		text.trim().split("\n"),
+	);
 }
 
 test.each(codeLines("command"))("command %s", (line) => {

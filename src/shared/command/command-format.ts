@@ -1,4 +1,7 @@
-/** Canonical text of commands: names in plan order, quantities in their largest exact unit. Digests cover this text. Pure. */
+/**
+ * Canonical text of commands: names in plan order, quantities in their largest exact unit. Digests cover this text.
+ * Pure.
+ */
 
 import { unreachable } from "../errors.ts";
 import type { Plan } from "../plan/plan.ts";

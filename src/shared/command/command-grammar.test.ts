@@ -4,7 +4,14 @@ import { frontPlan } from "../../../test/support/plans.ts";
 import { GrammarError } from "../text/scanner.ts";
 import { type Command, linkProperties } from "./command.ts";
 import { completeCommand } from "./command-completion.ts";
-import { canonicalLine, commandUsage, commandVerbs, formatCommand, parseCommand, parseScheduled } from "./command-grammar.ts";
+import {
+	canonicalLine,
+	commandUsage,
+	commandVerbs,
+	formatCommand,
+	parseCommand,
+	parseScheduled,
+} from "./command-grammar.ts";
 
 const plan = frontPlan();
 const parse = (line: string): Command => parseCommand(line, plan);
@@ -62,7 +69,9 @@ describe("links", () => {
 	});
 
 	test("unlinked names are rejected with a list of existing links", () => {
-		expect(parseError("cut client-1 web-3").message).toBe("there is no link between client-1 and web-3; client-1 has links to balancer (at character 14)");
+		expect(parseError("cut client-1 web-3").message).toBe(
+			"there is no link between client-1 and web-3; client-1 has links to balancer (at character 14)",
+		);
 		expect(parseError("cut balancr web-3").message).toContain("did you mean balancer?");
 		expect(parseError("cut client-1 web-*").message).toContain("there is no link between client-1 and web-*");
 	});
@@ -72,7 +81,11 @@ describe("links", () => {
 		expect(parse("set link balancer web-1 floorUs 5ms")).toEqual({ ...set, property: "floorUs", value: 5_000 });
 		expect(parse("set link balancer web-1 loss 10%")).toEqual({ ...set, property: "lossRatio", value: 0.1 });
 		expect(parse("set link balancer web-1 lossRatio 1")).toEqual({ ...set, property: "lossRatio", value: 1 });
-		expect(parse("set link balancer web-1 bandwidth 100Mbit/s")).toEqual({ ...set, property: "bitsPerSecond", value: 100_000_000 });
+		expect(parse("set link balancer web-1 bandwidth 100Mbit/s")).toEqual({
+			...set,
+			property: "bitsPerSecond",
+			value: 100_000_000,
+		});
 		expect(parseError("set link balancer web-1 floorUs 0ms").message).toContain("at least 1us");
 		expect(parseError("set link balancer web-1 floorUs 5").message).toContain("expected a duration such as 5ms");
 		expect(parseError("set link balancer web-1 lossRatio 1.5").message).toContain("expected a ratio from 0 to 1");
@@ -132,8 +145,12 @@ test("an unknown verb gets a suggestion, and trailing words are rejected", () =>
 test("a scheduled command starts with a time and is canonicalised", () => {
 	expect(parseScheduled("6s  crash web-3 ,web-2", plan)).toEqual({ atUs: 6_000_000, line: "crash web-2 web-3" });
 	expect(parseError("crash web-3", (line) => parseScheduled(line, plan)).message).toContain("a time such as 6s");
-	expect(parseError("-1s crash web-3", (line) => parseScheduled(line, plan)).message).toContain("a time of at least 0s");
-	expect(parseError("1s halt web-3 incarnation 1 step 2 hung", (line) => parseScheduled(line, plan)).message).toContain("expected a command");
+	expect(parseError("-1s crash web-3", (line) => parseScheduled(line, plan)).message).toContain(
+		"a time of at least 0s",
+	);
+	expect(parseError("1s halt web-3 incarnation 1 step 2 hung", (line) => parseScheduled(line, plan)).message).toContain(
+		"expected a command",
+	);
 });
 
 test("every verb has a usage line that mentions it", () => {
@@ -149,8 +166,18 @@ const sequence = fc.integer({ min: 1, max: 2_147_483_647 });
 const ratio = fc.double({ min: 0, max: 1, noNaN: true }).map((value) => value + 0);
 const setLink = fc.constantFrom(...linkProperties).chain((property) => {
 	const us = fc.integer({ min: 1, max: 86_400_000_000 });
-	const value = property.endsWith("Us") ? us : property === "bitsPerSecond" ? fc.integer({ min: 0, max: 1_000_000_000_000 }) : ratio;
-	return fc.record({ kind: fc.constant("setLink" as const), link, direction, property: fc.constant(property), value: fc.option(value) });
+	const value = property.endsWith("Us")
+		? us
+		: property === "bitsPerSecond"
+			? fc.integer({ min: 0, max: 1_000_000_000_000 })
+			: ratio;
+	return fc.record({
+		kind: fc.constant("setLink" as const),
+		link,
+		direction,
+		property: fc.constant(property),
+		value: fc.option(value),
+	});
 });
 const groups = fc
 	.uniqueArray(node, { minLength: 2 })
@@ -159,7 +186,10 @@ const groups = fc
 const fiftyYearsUs = 18_250 * 86_400_000_000;
 
 const anyCommand: fc.Arbitrary<Command> = fc.oneof(
-	fc.record({ kind: fc.constantFrom("crash" as const, "restart" as const, "pause" as const, "resume" as const, "wipe" as const), nodes }),
+	fc.record({
+		kind: fc.constantFrom("crash" as const, "restart" as const, "pause" as const, "resume" as const, "wipe" as const),
+		nodes,
+	}),
 	fc.record({ kind: fc.constant("failDrive" as const), nodes, drive: fc.constant(0) }),
 	fc.record({ kind: fc.constant("slow" as const), nodes, factorMilli: fc.integer({ min: 1, max: 1_000_000_000 }) }),
 	fc.record({ kind: fc.constantFrom("cut" as const, "clog" as const, "heal" as const), link, direction }),
@@ -169,11 +199,24 @@ const anyCommand: fc.Arbitrary<Command> = fc.oneof(
 	fc.record({ kind: fc.constant("failRequests" as const), nodes, errorPpm: fc.integer({ min: 0, max: 1_000_000 }) }),
 	groups.map((all) => ({ kind: "partition" as const, groups: all })),
 	setLink,
-	fc.record({ kind: fc.constant("clockStep" as const), nodes, deltaUs: fc.integer({ min: -fiftyYearsUs, max: fiftyYearsUs }).map((us) => us + 0) }),
-	fc.record({ kind: fc.constant("clockDrift" as const), nodes, driftPpm: fc.integer({ min: -999_999, max: 1_000_000 }) }),
+	fc.record({
+		kind: fc.constant("clockStep" as const),
+		nodes,
+		deltaUs: fc.integer({ min: -fiftyYearsUs, max: fiftyYearsUs }).map((us) => us + 0),
+	}),
+	fc.record({
+		kind: fc.constant("clockDrift" as const),
+		nodes,
+		driftPpm: fc.integer({ min: -999_999, max: 1_000_000 }),
+	}),
 	fc.record({ kind: fc.constant("ask" as const), node, line: fc.string({ unit: "binary" }) }),
 	fc.record({ kind: fc.constant("drop" as const), from: node, sequence }),
-	fc.record({ kind: fc.constant("delay" as const), from: node, sequence, byUs: fc.integer({ min: 1, max: 86_400_000_000 }) }),
+	fc.record({
+		kind: fc.constant("delay" as const),
+		from: node,
+		sequence,
+		byUs: fc.integer({ min: 1, max: 86_400_000_000 }),
+	}),
 	fc.record({
 		kind: fc.constant("halt" as const),
 		node,
@@ -196,9 +239,40 @@ test("every command round-trips through its canonical line", () => {
 });
 
 test("any input yields a command or an error positioned within the line", () => {
-	const ruleWords = ["every", "from", "to", "3", "times", "when", "crashes", ">=", "then", "wait", "for", "leader", "of", "role:web", "disk"];
+	const ruleWords = [
+		"every",
+		"from",
+		"to",
+		"3",
+		"times",
+		"when",
+		"crashes",
+		">=",
+		"then",
+		"wait",
+		"for",
+		"leader",
+		"of",
+		"role:web",
+		"disk",
+	];
 	const word = fc.oneof(
-		fc.constantFrom(...commandVerbs, ...ruleWords, "web-3", "web-*", "@east", "->", "{", "}", "link", '"a"', "4x", "2s", "all", "#"),
+		fc.constantFrom(
+			...commandVerbs,
+			...ruleWords,
+			"web-3",
+			"web-*",
+			"@east",
+			"->",
+			"{",
+			"}",
+			"link",
+			'"a"',
+			"4x",
+			"2s",
+			"all",
+			"#",
+		),
 		fc.string(),
 	);
 	fc.assert(
@@ -219,7 +293,14 @@ test("any input yields a command or an error positioned within the line", () => 
 describe("completion", () => {
 	test("suggests verbs, targets, neighbours and values by position", () => {
 		expect(completeCommand("cr", plan)).toEqual(["crash"]);
-		expect(completeCommand("crash w", plan)).toEqual(["crash web-*", "crash web-1", "crash web-2", "crash web-3", "crash web-4", "crash web-5"]);
+		expect(completeCommand("crash w", plan)).toEqual([
+			"crash web-*",
+			"crash web-1",
+			"crash web-2",
+			"crash web-3",
+			"crash web-4",
+			"crash web-5",
+		]);
 		expect(completeCommand("6s crash @", plan)).toEqual(["6s crash @east"]);
 		expect(completeCommand("cut client-1 ", plan)).toEqual(["cut client-1 balancer", "cut client-1 ->"]);
 		expect(completeCommand("cut client-1 -> ", plan)).toEqual(["cut client-1 -> balancer"]);

@@ -1,6 +1,6 @@
 /**
- * Entry points of the command grammar (docs/faults.md), which labs, lessons, the CLI and the window share. Only canonical lines are
- * recorded.
+ * Entry points of the command grammar (docs/faults.md), which labs, lessons, the CLI and the window share. Only
+ * canonical lines are recorded.
  *
  *     crash | restart | pause | resume | wipe TARGET...      slow [disk] TARGET... 4x
  *     cut | hold | heal A B        one way: A -> B           heal all | partition
@@ -9,8 +9,8 @@
  *     drop NODE#SEQUENCE           delay NODE#SEQUENCE 5ms   fail drive TARGET... 17
  *     fill | free disk TARGET...   fail requests TARGET... 50%
  *
- * A TARGET is a node name, a glob such as `web-*`, `@region` or `role:web`, optionally after `leader of` or `followers of`.
- * command-rule.ts adds `at`, `for`, `every` and `when`. Pure.
+ * A TARGET is a node name, a glob such as `web-*`, `@region` or `role:web`, optionally after `leader of` or
+ * `followers of`. command-rule.ts adds `at`, `for`, `every` and `when`. Pure.
  */
 
 import type { Plan, ScheduledCommand } from "../plan/plan.ts";
@@ -18,7 +18,15 @@ import { Cursor, GrammarError } from "../text/scanner.ts";
 import { normaliseLine } from "../text/typed-text.ts";
 import { formatDurationUs } from "../units.ts";
 import type { Command } from "./command.ts";
-import { formatRule, parseRule, plainCommand, type Rule, rejectHalt, repetitionUsage, takeRule } from "./command-rule.ts";
+import {
+	formatRule,
+	parseRule,
+	plainCommand,
+	type Rule,
+	rejectHalt,
+	repetitionUsage,
+	takeRule,
+} from "./command-rule.ts";
 import { takeDurationUs } from "./command-targets.ts";
 import { triggerUsage } from "./command-trigger.ts";
 import { verbUsage } from "./command-verbs.ts";
@@ -37,7 +45,13 @@ export function commandUsage(word: string): string | undefined {
  */
 export function parseCommand(line: string, plan: Plan): Command {
 	const command = plainCommand(parseRule(line, plan), plan);
-	if (command === null) throw new GrammarError("command-invalid", "expected one command for named nodes, without for, every or when", 0, "crash web-3");
+	if (command === null)
+		throw new GrammarError(
+			"command-invalid",
+			"expected one command for named nodes, without for, every or when",
+			0,
+			"crash web-3",
+		);
 	return command;
 }
 
@@ -52,8 +66,8 @@ export function stripListBullet(line: string): string {
 }
 
 /**
- * Parses a line for a run that is under way. A leading time, as in a scenario, means `at` this time. The line is then given at once,
- * so that the session records it, and takes effect later.
+ * Parses a line for a run that is under way. A leading time, as in a scenario, means `at` this time. The line is then
+ * given at once, so that the session records it, and takes effect later.
  * @throws GrammarError `command-invalid`
  */
 export function parseLiveLine(line: string, plan: Plan): Rule {
@@ -61,7 +75,8 @@ export function parseLiveLine(line: string, plan: Plan): Rule {
 	cursor.usage = "6s crash web-3";
 	const startUs = /^\d/.test(cursor.peek().text) ? takeDurationUs(cursor, "a time such as 6s or 250ms", 0) : null;
 	const next = cursor.peek();
-	if (startUs !== null && next.text === "to") cursor.failAt(next.at, "a hidden fault must be in the scenario before the run starts");
+	if (startUs !== null && next.text === "to")
+		cursor.failAt(next.at, "a hidden fault must be in the scenario before the run starts");
 	if (startUs !== null && next.text === "at") cursor.failAt(next.at, "a line can have only one time");
 	rejectHalt(cursor);
 	const rule = takeRule(cursor, plan);
@@ -74,15 +89,17 @@ export function scenarioLine({ atUs, line }: ScheduledCommand): string {
 }
 
 /**
- * Parses a time followed by a rule, such as `6s crash web-3`. A line with `every` or `when` needs no time: it is given at its
- * first repetition, but not before `startUs`.
+ * Parses a time followed by a rule, such as `6s crash web-3`. A line with `every` or `when` needs no time: it is given
+ * at its first repetition, but not before `startUs`.
  * @throws GrammarError `command-invalid`
  */
 export function parseScheduled(line: string, plan: Plan, startUs = 0): ScheduledCommand {
 	const cursor = new Cursor(stripListBullet(line), "command-invalid");
 	cursor.usage = "6s crash web-3";
 	cursor.takeWord("at");
-	const atUs = ["every", "when"].includes(cursor.peek().text) ? null : takeDurationUs(cursor, "a time such as 6s or 250ms", 0);
+	const atUs = ["every", "when"].includes(cursor.peek().text)
+		? null
+		: takeDurationUs(cursor, "a time such as 6s or 250ms", 0);
 	rejectHalt(cursor);
 	const rule = takeRule(cursor, plan);
 	const firstUs = rule.timing?.kind === "every" ? (rule.timing.fromUs ?? 0) : 0;

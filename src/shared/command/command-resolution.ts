@@ -16,7 +16,11 @@ export function targetsOf(template: CommandTemplate): readonly Target[] {
 }
 
 /** @returns at least one command, or the reason why there is none */
-export function resolveTemplate(template: CommandTemplate, plan: Plan, findLeader: LeaderLookup): readonly Command[] | string {
+export function resolveTemplate(
+	template: CommandTemplate,
+	plan: Plan,
+	findLeader: LeaderLookup,
+): readonly Command[] | string {
 	const narrowed = new Map<Target, Target>();
 	for (const target of targetsOf(template)) {
 		if (target.standing === null) continue;
@@ -31,13 +35,19 @@ export function resolveTemplate(template: CommandTemplate, plan: Plan, findLeade
 	if ("isOneWay" in template) {
 		const { from, to, isOneWay, ...command } = template;
 		const links = linksMatching({ from: narrow(from), to: narrow(to), isOneWay }, plan);
-		return links.length === 0 ? `there is no link between ${formatTarget(from)} and ${formatTarget(to)}` : links.map((link) => ({ ...command, ...link }));
+		return links.length === 0
+			? `there is no link between ${formatTarget(from)} and ${formatTarget(to)}`
+			: links.map((link) => ({ ...command, ...link }));
 	}
 	if (template.kind === "ask") return narrow(template.node).vertices.map((node) => ({ ...template, node }));
-	return template.kind === "partition" ? resolvePartition(template.groups.map((group) => group.map(narrow))) : [template];
+	return template.kind === "partition"
+		? resolvePartition(template.groups.map((group) => group.map(narrow)))
+		: [template];
 }
 
-/** A node selected by its standing leaves the group that only names it, so `{leader of a-*} {a-*}` isolates the leader. */
+/**
+ * A node selected by its standing leaves the group that only names it, so `{leader of a-*} {a-*}` isolates the leader.
+ */
 function resolvePartition(targetGroups: readonly (readonly Target[])[]): readonly Command[] | string {
 	const selected = new Set(verticesOf(targetGroups.flat().filter(({ standing }) => standing !== null)));
 	const members = ({ vertices, standing }: Target): Pick<Target, "vertices"> => ({

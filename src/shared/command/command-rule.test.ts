@@ -19,7 +19,10 @@ test.each([
 	["crash role:client", ["crash client-1"]],
 	["crash leader of web-*", ["crash web-2"]],
 	["clock followers of @east balancer +1s", ["clock balancer web-1 +1s"]],
-	["set link balancer @east loss 10%", ["set link balancer web-1 lossRatio 0.1", "set link balancer web-2 lossRatio 0.1"]],
+	[
+		"set link balancer @east loss 10%",
+		["set link balancer web-1 lossRatio 0.1", "set link balancer web-2 lossRatio 0.1"],
+	],
 	["cut * web-1", ["cut balancer web-1", "cut east web-1"]],
 	["hold leader of role:web -> balancer", ["clog web-2 -> balancer"]],
 	["heal *-1 -> bal*", ["heal client-1 -> balancer", "heal web-1 -> balancer"]],
@@ -44,7 +47,14 @@ test("a scenario line can be typed into a live run, and returns to a scenario un
 
 test("keywords remain usable as node names", () => {
 	const lab = { ...plan, links: [], nodes: ["leader", "for", "disk", "a"].map((name) => nodePlan(name)) };
-	for (const line of ["crash leader for", "crash leader for for 3s", "clock leader for +3s", "slow disk 4x", "slow disks disk 4x", "crash leader of * disk"])
+	for (const line of [
+		"crash leader for",
+		"crash leader for for 3s",
+		"clock leader for +3s",
+		"slow disk 4x",
+		"slow disks disk 4x",
+		"crash leader of * disk",
+	])
 		expect(canonicalLine(line, lab)).toBe(line);
 	expect(resolve("slow disk a 4x", null, lab)).toEqual(["slow disk a 4x"]);
 	expect(parseRule("slow disk a 4x", lab).template.kind).toBe("slow");
@@ -111,7 +121,9 @@ const target = fc.constantFrom("web-3", "web-*", "@east", "role:web", "leader of
 const targets = fc.array(target, { minLength: 1, maxLength: 3 }).map((list) => list.join(" "));
 const duration = fc.integer({ min: 1, max: 100_000_000 }).map((us) => `${us}us`);
 const line = (...parts: readonly (string | fc.Arbitrary<string>)[]): fc.Arbitrary<string> =>
-	fc.tuple(...parts.map((part) => (typeof part === "string" ? fc.constant(part) : part))).map((words) => words.join(" "));
+	fc
+		.tuple(...parts.map((part) => (typeof part === "string" ? fc.constant(part) : part)))
+		.map((words) => words.join(" "));
 const ends = fc.oneof(line("balancer", fc.constantFrom("", "->"), target), line(target, "-> bal*"));
 const fault = fc.oneof(
 	line(fc.constantFrom("crash", "pause", "fill disk"), targets),

@@ -1,5 +1,6 @@
 /**
- * A rule is a whole command line without its time: a command template with an optional repetition or trigger, and duration.
+ * A rule is a whole command line without its time: a command template with an optional repetition or trigger, and
+ * duration.
  *
  *     [at 5s] [every 2s from 10s to 40s | every 2s [from 10s] 5 times | when CONDITION [wait 50ms] [then]] COMMAND [for 3s]
  *
@@ -62,7 +63,8 @@ function takeRepetition(cursor: Cursor): Repetition {
 	if (fromUs !== null && cursor.takeWord("to")) {
 		const toUs = takeDurationUs(cursor, "the last time, such as 40s", fromUs);
 		const count = Math.floor((toUs - fromUs) / periodUs) + 1;
-		if (count > repetitionsMax) cursor.failAt(token.at, `these are ${count} repetitions; at most ${repetitionsMax} are possible`);
+		if (count > repetitionsMax)
+			cursor.failAt(token.at, `these are ${count} repetitions; at most ${repetitionsMax} are possible`);
 		return { kind: "every", periodUs, fromUs, toUs, count };
 	}
 	const expected = `${fromUs === null ? "from 10s " : ""}to 40s, or a count such as 5 times`;
@@ -75,11 +77,16 @@ function takeRepetition(cursor: Cursor): Repetition {
 function takeFaultDuration(cursor: Cursor, template: CommandTemplate, plan: Plan): number | null {
 	const { at } = cursor.peek();
 	if (!cursor.takeWord("for")) return null;
-	if (!revertibleKinds.has(template.kind)) cursor.failAt(at, "this command cannot be undone, so it cannot have a duration");
+	if (!revertibleKinds.has(template.kind))
+		cursor.failAt(at, "this command cannot be undone, so it cannot have a duration");
 	if (template.kind === "clockDrift") {
 		const nodes = verticesOf(template.nodes).map((node) => plan.nodes[node]);
 		const varying = nodes.find((node) => node?.clock.kind === "periodic" || node?.clock.kind === "randomWalk");
-		if (varying !== undefined) cursor.failAt(at, `the drift of ${varying.name} varies by itself, so it cannot be restored; use a second drift command`);
+		if (varying !== undefined)
+			cursor.failAt(
+				at,
+				`the drift of ${varying.name} varies by itself, so it cannot be restored; use a second drift command`,
+			);
 	}
 	cursor.usage = "crash web-3 for 3s";
 	return takeDurationUs(cursor, "a duration such as 3s", 1);
@@ -95,10 +102,15 @@ export function rejectHalt(cursor: Cursor): void {
 export function takeRule(cursor: Cursor, plan: Plan): Rule {
 	const startUs = cursor.takeWord("at") ? takeDurationUs(cursor, "a time such as 6s or 250ms", 0) : null;
 	if (startUs !== null) rejectHalt(cursor);
-	const timing = cursor.takeWord("every") ? takeRepetition(cursor) : cursor.takeWord("when") ? takeTrigger(cursor, plan) : null;
+	const timing = cursor.takeWord("every")
+		? takeRepetition(cursor)
+		: cursor.takeWord("when")
+			? takeTrigger(cursor, plan)
+			: null;
 	if (timing !== null) {
 		rejectHalt(cursor);
-		if (["every", "when"].includes(cursor.peek().text)) cursor.failAt(cursor.peek().at, "a line can have only one every or when");
+		if (["every", "when"].includes(cursor.peek().text))
+			cursor.failAt(cursor.peek().at, "a line can have only one every or when");
 	}
 	const template = takeTemplate(cursor, plan);
 	const durationUs = takeFaultDuration(cursor, template, plan);
@@ -119,7 +131,8 @@ function formatRepetition({ periodUs, fromUs, toUs, count }: Repetition): string
 /** The canonical line. */
 export function formatRule({ startUs, timing, template, durationUs }: Rule, plan: Plan): string {
 	const start = startUs === null ? "" : `at ${formatDurationUs(startUs)} `;
-	const prefix = timing === null ? "" : `${timing.kind === "every" ? formatRepetition(timing) : formatTrigger(timing)} `;
+	const prefix =
+		timing === null ? "" : `${timing.kind === "every" ? formatRepetition(timing) : formatTrigger(timing)} `;
 	return `${start}${prefix}${formatTemplate(template, plan)}${durationUs === null ? "" : ` for ${formatDurationUs(durationUs)}`}`;
 }
 
@@ -127,7 +140,9 @@ export function formatRule({ startUs, timing, template, durationUs }: Rule, plan
 export function describeLateness({ atUs: givenUs, line }: ScheduledCommand, untilUs: number): string | null {
 	const cursor = new Cursor(line, "command-invalid");
 	const atUs = cursor.takeWord("at") ? takeDurationUs(cursor, "a time", 0) : givenUs;
-	const { periodUs, fromUs, count } = cursor.takeWord("every") ? takeRepetition(cursor) : { periodUs: 0, fromUs: null, count: 1 };
+	const { periodUs, fromUs, count } = cursor.takeWord("every")
+		? takeRepetition(cursor)
+		: { periodUs: 0, fromUs: null, count: 1 };
 	const firstUs = fromUs ?? atUs;
 	const lastUs = firstUs + (count - 1) * periodUs;
 	if (Math.max(atUs, firstUs) >= untilUs) return noEffectText;
@@ -138,7 +153,13 @@ export function describeLateness({ atUs: givenUs, line }: ScheduledCommand, unti
 
 /** The command, if the rule is just one command that does not depend on the state of the run; otherwise null. */
 export function plainCommand({ startUs, timing, template, durationUs }: Rule, plan: Plan): Command | null {
-	if (startUs !== null || timing !== null || durationUs !== null || targetsOf(template).some(({ standing }) => standing !== null)) return null;
+	if (
+		startUs !== null ||
+		timing !== null ||
+		durationUs !== null ||
+		targetsOf(template).some(({ standing }) => standing !== null)
+	)
+		return null;
 	const commands = resolveTemplate(template, plan, () => null);
 	return typeof commands !== "string" && commands.length === 1 ? (commands[0] as Command) : null;
 }

@@ -1,6 +1,6 @@
 /**
- * Shared productions of the command grammar: targets, links and quantities. Each `take...` function consumes tokens from the cursor
- * or throws a GrammarError. Pure.
+ * Shared productions of the command grammar: targets, links and quantities. Each `take...` function consumes tokens
+ * from the cursor or throws a GrammarError. Pure.
  */
 import { selectNodes } from "../check/check-nodes.ts";
 import { hasLeaders } from "../plan/leader-facts.ts";
@@ -10,7 +10,14 @@ import { abbreviateList, closestMatch } from "../text/nearest.ts";
 import { formatBitsPerSecond, formatRatio, tryParseBitsPerSecond, tryParseRatio } from "../text/quantities.ts";
 import type { Cursor, Token } from "../text/scanner.ts";
 import { formatDurationUs, tryParseDurationUs, usMax } from "../units.ts";
-import { type LinkAddress, type LinkDirection, type LinkPattern, type LinkProperty, linkProperties, type Target } from "./command.ts";
+import {
+	type LinkAddress,
+	type LinkDirection,
+	type LinkPattern,
+	type LinkProperty,
+	linkProperties,
+	type Target,
+} from "./command.ts";
 
 const targetExpected = "a node, a pattern such as web-*, a @region or a role such as role:web";
 
@@ -31,9 +38,15 @@ function failTarget(cursor: Cursor, token: Token, plan: Plan): never {
 	}
 	if (text.includes("*")) cursor.failAt(at, `no node matches ${text}; nodes: ${abbreviateList(index.nodeNames)}`);
 	if (index.vertexOf(text) !== undefined)
-		cursor.failAt(at, `${text} is a switch or a region, not a node${plan.regions.includes(text) ? `; write @${text} for its nodes` : ""}`);
+		cursor.failAt(
+			at,
+			`${text} is a switch or a region, not a node${plan.regions.includes(text) ? `; write @${text} for its nodes` : ""}`,
+		);
 	const suggestion = closestMatch(text, index.nodeNames);
-	cursor.failAt(at, `node not found: "${text}"${suggestion === undefined ? `; nodes: ${abbreviateList(index.nodeNames)}` : `; did you mean ${suggestion}?`}`);
+	cursor.failAt(
+		at,
+		`node not found: "${text}"${suggestion === undefined ? `; nodes: ${abbreviateList(index.nodeNames)}` : `; did you mean ${suggestion}?`}`,
+	);
 }
 
 const standings = ["leader", "followers"] as const;
@@ -64,7 +77,11 @@ export function takeTarget(cursor: Cursor, plan: Plan): Target {
 }
 
 /** Parses one or more targets. Stops before a token for which `isTerminator` is true. */
-export function takeTargets(cursor: Cursor, plan: Plan, isTerminator: (token: Token) => boolean = () => false): readonly Target[] {
+export function takeTargets(
+	cursor: Cursor,
+	plan: Plan,
+	isTerminator: (token: Token) => boolean = () => false,
+): readonly Target[] {
 	const targets = [takeTarget(cursor, plan)];
 	while (cursor.peek().kind === "word" && !isTerminator(cursor.peek())) targets.push(takeTarget(cursor, plan));
 	return targets;
@@ -79,7 +96,8 @@ export function verticesOf(targets: readonly Pick<Target, "vertices">[]): readon
 export function takeNode(cursor: Cursor, plan: Plan): number {
 	const token = cursor.peek();
 	const { vertices } = takeTarget(cursor, plan);
-	if (vertices.length > 1) cursor.failAt(token.at, `expected one node, but ${token.text} stands for ${vertices.length}`);
+	if (vertices.length > 1)
+		cursor.failAt(token.at, `expected one node, but ${token.text} stands for ${vertices.length}`);
 	return vertices[0] as number;
 }
 
@@ -87,7 +105,8 @@ export function takeNode(cursor: Cursor, plan: Plan): number {
 function takeLinkEnd(cursor: Cursor, plan: Plan): Target {
 	const { kind, text } = cursor.peek();
 	const { vertexNames, vertexOf } = planIndexOf(plan);
-	const isStanding = standings.some((word) => word === text) && (cursor.peek(1).text === "of" || vertexOf(text) === undefined);
+	const isStanding =
+		standings.some((word) => word === text) && (cursor.peek(1).text === "of" || vertexOf(text) === undefined);
 	if (kind === "word" && (isStanding || /^(@|role:)/.test(text))) return takeTarget(cursor, plan);
 	const expected = "the name of a node, switch or region";
 	const token = cursor.expectWord(expected, vertexNames);
@@ -120,7 +139,10 @@ export function linksMatching({ from, to, isOneWay }: LinkPattern, plan: Plan): 
 		for (const b of ends.size === 1 ? to.vertices : index.neighboursOf(a)) {
 			const link = ends.has(b) ? index.linkBetween(a, b) : undefined;
 			if (link === undefined) continue;
-			directions.set(link, !isOneWay || directions.has(link) ? "both" : plan.links[link]?.a === a ? "forward" : "backward");
+			directions.set(
+				link,
+				!isOneWay || directions.has(link) ? "both" : plan.links[link]?.a === a ? "forward" : "backward",
+			);
 		}
 	}
 	return [...directions].map(([link, direction]) => ({ link, direction })).sort((a, b) => a.link - b.link);
@@ -142,7 +164,12 @@ export function takeQuantity(cursor: Cursor, parse: (text: string) => number | u
 }
 
 /** Fails if `value` is outside `[min, max]`. `rangeText` describes the range in the error message. */
-export function checkRange(cursor: Cursor, token: Token, value: number, { min, max, rangeText }: { min: number; max: number; rangeText: string }): void {
+export function checkRange(
+	cursor: Cursor,
+	token: Token,
+	value: number,
+	{ min, max, rangeText }: { min: number; max: number; rangeText: string },
+): void {
 	if (value < min || value > max) cursor.failAt(token.at, `${token.text} is out of range; expected ${rangeText}`);
 }
 
@@ -150,11 +177,18 @@ export function checkRange(cursor: Cursor, token: Token, value: number, { min, m
 export function takeDurationUs(cursor: Cursor, expected: string, minUs: number): number {
 	const token = cursor.peek();
 	const us = takeQuantity(cursor, tryParseDurationUs, expected);
-	checkRange(cursor, token, us, { min: minUs, max: usMax, rangeText: `a time of at least ${minUs === 0 ? "0s" : formatDurationUs(minUs)}` });
+	checkRange(cursor, token, us, {
+		min: minUs,
+		max: usMax,
+		rangeText: `a time of at least ${minUs === 0 ? "0s" : formatDurationUs(minUs)}`,
+	});
 	return us;
 }
 
-/** The word `disk` of `slow disk`. In a lab with a node of that name it is `disks`, so that `slow disk 4x` slows that node. */
+/**
+ * The word `disk` of `slow disk`. In a lab with a node of that name it is `disks`, so that `slow disk 4x` slows that
+ * node.
+ */
 export function diskKeyword(plan: Plan): string {
 	let word = "disk";
 	while (planIndexOf(plan).nodesMatching(word).length > 0) word += "s";
@@ -221,7 +255,9 @@ const propertyAliases: { readonly [alias: string]: LinkProperty } = {
 
 export function takeLinkProperty(cursor: Cursor): { readonly property: LinkProperty; readonly value: number | null } {
 	const token = cursor.expectWord("a property of the link", linkProperties);
-	const property = linkProperties.find((name) => name === token.text) ?? (Object.hasOwn(propertyAliases, token.text) ? propertyAliases[token.text] : undefined);
+	const property =
+		linkProperties.find((name) => name === token.text) ??
+		(Object.hasOwn(propertyAliases, token.text) ? propertyAliases[token.text] : undefined);
 	if (property === undefined) cursor.fail(token, "a property of the link", linkProperties);
 	if (cursor.takeWord("default")) return { property, value: null };
 	const rule = propertyRules[property];

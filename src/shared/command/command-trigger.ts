@@ -48,7 +48,8 @@ function endCandidates(cursor: Cursor): readonly Token[] {
 	for (let ahead = 1; candidates.length < endCandidatesMax; ahead++) {
 		const token = cursor.peek(ahead);
 		if (token.kind === "end") return [...candidates, token];
-		const isEndWord = token.kind === "word" && (token.text === "wait" || token.text === "then" || verbUsage(token.text) !== undefined);
+		const isEndWord =
+			token.kind === "word" && (token.text === "wait" || token.text === "then" || verbUsage(token.text) !== undefined);
 		if (isEndWord && !operandWords.includes(cursor.peek(ahead - 1).text)) candidates.push(token);
 	}
 	return candidates;
@@ -64,7 +65,9 @@ function takeCondition(cursor: Cursor, plan: Plan): Pick<Trigger, "conditionText
 			const condition = parseCheck(text, plan);
 			while (cursor.peek() !== end) cursor.next();
 			return {
-				conditionText: text.replace(/"(?:[^"\\]|\\.)*"|[“”„][^“”„"]*[“”]|(\s+)/gs, (part, spaces) => (spaces === undefined ? part : " ")).trim(),
+				conditionText: text
+					.replace(/"(?:[^"\\]|\\.)*"|[“”„][^“”„"]*[“”]|(\s+)/gs, (part, spaces) => (spaces === undefined ? part : " "))
+					.trim(),
 				condition,
 			};
 		} catch (error) {

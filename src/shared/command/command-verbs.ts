@@ -39,7 +39,11 @@ function takeFinalTargets(cursor: Cursor, plan: Plan): readonly Target[] {
 }
 
 /** The smallest number of drives among the targets; at least 1. */
-function requireDrives(cursor: Cursor, plan: Plan, { nodes, at }: { readonly nodes: readonly Target[]; readonly at: number }): number {
+function requireDrives(
+	cursor: Cursor,
+	plan: Plan,
+	{ nodes, at }: { readonly nodes: readonly Target[]; readonly at: number },
+): number {
 	const driveCount = Math.min(...verticesOf(nodes).map((node) => plan.nodes[node]?.disk.drives ?? 0));
 	if (driveCount === 0) cursor.failAt(at, "one of these nodes has no drives");
 	return driveCount;
@@ -61,12 +65,21 @@ function parseSlowDisk(cursor: Cursor, plan: Plan): CommandTemplate {
 	const { nodes, token, value } = takeTargetsAndQuantity(cursor, plan, tryParseFactorMilli, "a factor such as 100x");
 	requireDrives(cursor, plan, { nodes, at });
 	const factor = value / 1_000;
-	checkRange(cursor, token, Number.isInteger(factor) ? factor : 0, { min: 1, max: diskFactorMax, rangeText: `a whole factor from 1x to ${diskFactorMax}x` });
+	checkRange(cursor, token, Number.isInteger(factor) ? factor : 0, {
+		min: 1,
+		max: diskFactorMax,
+		rangeText: `a whole factor from 1x to ${diskFactorMax}x`,
+	});
 	return { kind: "slowDisk", nodes, factor };
 }
 
 function parseFailRequests(cursor: Cursor, plan: Plan): CommandTemplate {
-	const { nodes, token, value } = takeTargetsAndQuantity(cursor, plan, tryParseRatio, "a share of the requests, such as 50%");
+	const { nodes, token, value } = takeTargetsAndQuantity(
+		cursor,
+		plan,
+		tryParseRatio,
+		"a share of the requests, such as 50%",
+	);
 	if (value !== 0) checkRange(cursor, token, value, { min: 1 / million, max: 1, rangeText: "0%, or 0.0001% to 100%" });
 	return { kind: "failRequests", nodes, errorPpm: Math.round(value * million) };
 }
@@ -95,7 +108,8 @@ function parsePartition(cursor: Cursor, plan: Plan): CommandTemplate {
 		}
 		groups.push(nodes);
 	}
-	if (groups.length < 2) cursor.fail(cursor.peek(), "a second group in braces; nodes without a group can reach all nodes");
+	if (groups.length < 2)
+		cursor.fail(cursor.peek(), "a second group in braces; nodes without a group can reach all nodes");
 	return { kind: "partition", groups };
 }
 
@@ -108,7 +122,8 @@ function takeMessage(cursor: Cursor, plan: Plan): { readonly from: number; reado
 	const sequence = Number(match?.[2]);
 	if (name === undefined || !(sequence <= int32Max)) cursor.fail(token, expected);
 	const senders = planIndexOf(plan).nodesMatching(name);
-	if (senders.length !== 1) cursor.fail({ ...token, text: name }, "the sender's name before #", planIndexOf(plan).nodeNames);
+	if (senders.length !== 1)
+		cursor.fail({ ...token, text: name }, "the sender's name before #", planIndexOf(plan).nodeNames);
 	return { from: senders[0] as number, sequence };
 }
 
@@ -117,7 +132,11 @@ function tryParseInteger(text: string): number | undefined {
 }
 
 function takeInteger(cursor: Cursor, expected: string): number {
-	return takeQuantity(cursor, (text) => (/^\d{1,10}$/.test(text) && Number(text) <= int32Max ? Number(text) : undefined), expected);
+	return takeQuantity(
+		cursor,
+		(text) => (/^\d{1,10}$/.test(text) && Number(text) <= int32Max ? Number(text) : undefined),
+		expected,
+	);
 }
 
 function parseAsk(cursor: Cursor, plan: Plan): CommandTemplate {
@@ -133,10 +152,19 @@ function parseAsk(cursor: Cursor, plan: Plan): CommandTemplate {
 	return { kind: "ask", node, line: cursor.line.slice(token.at).trim() };
 }
 
-function takeTargetsAndQuantity(cursor: Cursor, plan: Plan, parse: (text: string) => number | undefined, expected: string) {
+function takeTargetsAndQuantity(
+	cursor: Cursor,
+	plan: Plan,
+	parse: (text: string) => number | undefined,
+	expected: string,
+) {
 	const isKeyword = ({ text }: Token): boolean => text === "for" && planIndexOf(plan).vertexOf(text) === undefined;
 	const isLastArgument = (): boolean => cursor.peek(1).kind === "end" || isKeyword(cursor.peek(1));
-	const nodes = takeTargets(cursor, plan, (token) => parse(token.text) !== undefined || isKeyword(token) || isLastArgument());
+	const nodes = takeTargets(
+		cursor,
+		plan,
+		(token) => parse(token.text) !== undefined || isKeyword(token) || isLastArgument(),
+	);
 	const token: Token = cursor.peek();
 	return { nodes, token, value: takeQuantity(cursor, parse, expected) };
 }
@@ -167,9 +195,18 @@ const verbs: { readonly [verb: string]: Verb } = {
 		parse(cursor: Cursor, plan: Plan): CommandTemplate {
 			if (cursor.takeWord("requests")) return parseFailRequests(cursor, plan);
 			if (!cursor.takeWord("drive")) cursor.fail(cursor.peek(), "drive or requests", ["drive", "requests"]);
-			const { nodes, token, value } = takeTargetsAndQuantity(cursor, plan, tryParseInteger, "the number of a drive, from 0");
+			const { nodes, token, value } = takeTargetsAndQuantity(
+				cursor,
+				plan,
+				tryParseInteger,
+				"the number of a drive, from 0",
+			);
 			const lastDrive = requireDrives(cursor, plan, { nodes, at: token.at }) - 1;
-			checkRange(cursor, token, value, { min: 0, max: lastDrive, rangeText: lastDrive === 0 ? "0, the only drive" : `0 to ${lastDrive}` });
+			checkRange(cursor, token, value, {
+				min: 0,
+				max: lastDrive,
+				rangeText: lastDrive === 0 ? "0, the only drive" : `0 to ${lastDrive}`,
+			});
 			return { kind: "failDrive", nodes, drive: value };
 		},
 	},
@@ -191,7 +228,8 @@ const verbs: { readonly [verb: string]: Verb } = {
 	heal: {
 		usage: "heal a b, heal a -> b, heal partition, or heal all",
 		parse(cursor: Cursor, plan: Plan): CommandTemplate {
-			const isVertexName = cursor.peek(1).kind !== "end" && planIndexOf(plan).vertexOf(cursor.peek().text) !== undefined;
+			const isVertexName =
+				cursor.peek(1).kind !== "end" && planIndexOf(plan).vertexOf(cursor.peek().text) !== undefined;
 			if (!isVertexName && cursor.takeWord("all")) return { kind: "healAll" };
 			if (!isVertexName && cursor.takeWord("partition")) return { kind: "healPartition" };
 			return { kind: "heal", ...takeLinks(cursor, plan) };
@@ -209,7 +247,12 @@ const verbs: { readonly [verb: string]: Verb } = {
 	clock: {
 		usage: "clock web-3 +2s",
 		parse(cursor: Cursor, plan: Plan): CommandTemplate {
-			const { nodes, token, value } = takeTargetsAndQuantity(cursor, plan, tryParseDurationUs, "a clock change such as +2s or -500ms");
+			const { nodes, token, value } = takeTargetsAndQuantity(
+				cursor,
+				plan,
+				tryParseDurationUs,
+				"a clock change such as +2s or -500ms",
+			);
 			checkRange(cursor, token, value, { min: -clockStepUsMax, max: clockStepUsMax, rangeText: "at most 50 years" });
 			return { kind: "clockStep", nodes, deltaUs: value };
 		},
@@ -217,7 +260,12 @@ const verbs: { readonly [verb: string]: Verb } = {
 	drift: {
 		usage: "drift web-3 200ppm",
 		parse(cursor: Cursor, plan: Plan): CommandTemplate {
-			const { nodes, token, value } = takeTargetsAndQuantity(cursor, plan, tryParsePpm, "a drift such as 200ppm or -50ppm");
+			const { nodes, token, value } = takeTargetsAndQuantity(
+				cursor,
+				plan,
+				tryParsePpm,
+				"a drift such as 200ppm or -50ppm",
+			);
 			checkRange(cursor, token, value, {
 				min: driftPpmMin,
 				max: driftPpmMax,

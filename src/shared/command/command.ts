@@ -1,13 +1,21 @@
 /**
- * Commands that a user or a scenario can apply to a running cluster. `parseCommand` and `formatCommand` (command-grammar.ts) convert
- * from and to text; only the canonical line is recorded.
+ * Commands that a user or a scenario can apply to a running cluster. `parseCommand` and `formatCommand`
+ * (command-grammar.ts) convert from and to text; only the canonical line is recorded.
  *
  * Targets are indices into the plan, so a command is meaningless without its plan.
  */
 export type LinkDirection = "both" | "forward" | "backward";
 
 /** Link properties that `set link` can change at run time; see `LinkModel` for the units. */
-export const linkProperties = ["floorUs", "jitterUs", "lossRatio", "duplicateRatio", "corruptRatio", "reorderRatio", "bitsPerSecond"] as const;
+export const linkProperties = [
+	"floorUs",
+	"jitterUs",
+	"lossRatio",
+	"duplicateRatio",
+	"corruptRatio",
+	"reorderRatio",
+	"bitsPerSecond",
+] as const;
 export type LinkProperty = (typeof linkProperties)[number];
 
 /** How a command names its nodes and links. */
@@ -74,4 +82,10 @@ export type CommandWith<A extends Addressing> =
 	/** Delays an in-flight message. */
 	| { readonly kind: "delay"; readonly from: number; readonly sequence: number; readonly byUs: number }
 	/** Internal: records a watchdog decision, so that a replay stops the node at the same handler. */
-	| { readonly kind: "halt"; readonly node: number; readonly incarnation: number; readonly step: number; readonly reason: "hung" | "outOfMemory" };
+	| {
+			readonly kind: "halt";
+			readonly node: number;
+			readonly incarnation: number;
+			readonly step: number;
+			readonly reason: "hung" | "outOfMemory";
+	  };

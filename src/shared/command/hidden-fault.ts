@@ -44,7 +44,8 @@ export function parseHiddenFault(input: string, plan: Plan): HiddenFault {
 		at,
 	);
 	const command = plainCommand({ ...rule, durationUs: null }, plan);
-	if (command === null) cursor.failAt(at, "a hidden fault is one command for named nodes, without leader of, every or when");
+	if (command === null)
+		cursor.failAt(at, "a hidden fault is one command for named nodes, without leader of, every or when");
 	if (!("nodes" in command)) cursor.failAt(at, "expected a command for nodes, such as crash");
 	return { fromUs, toUs, line: formatRule(rule, plan) };
 }
@@ -68,7 +69,10 @@ export function candidateNodes({ line }: HiddenFault, plan: Plan): readonly numb
 	return parseNodesCommand(line, plan).nodes;
 }
 
-/** Selects one candidate node and returns the command line for it. @param choose maps the number of candidates to an index */
+/**
+ * Selects one candidate node and returns the command line for it.
+ * @param choose maps the number of candidates to an index
+ */
 export function resolveHiddenFault({ line }: HiddenFault, plan: Plan, choose: (count: number) => number): string {
 	const command = parseNodesCommand(line, plan);
 	const { durationUs } = parseRule(line, plan);
@@ -81,7 +85,10 @@ function parseNodesCommand(line: string, plan: Plan): NodesCommand {
 }
 
 /** Whether a lab-issued command came from a hidden fault, that is, is not listed in the scenario. */
-export function isFromHiddenFault({ atUs, line }: ScheduledCommand, { story, hiddenFaults }: Pick<Plan, "story" | "hiddenFaults">): boolean {
+export function isFromHiddenFault(
+	{ atUs, line }: ScheduledCommand,
+	{ story, hiddenFaults }: Pick<Plan, "story" | "hiddenFaults">,
+): boolean {
 	return hiddenFaults !== undefined && !story.some((command) => command.atUs === atUs && command.line === line);
 }
 

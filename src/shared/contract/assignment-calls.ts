@@ -23,7 +23,10 @@ const openedMarking = z.strictObject({
 	/** False if `marking.run` has work: new files, a new key, or failures to retry. */
 	isComplete: z.boolean(),
 });
-/** Shipped or library lessons by id (`text` is null), or the teacher's own files with their lab and program files. Empty `questions` selects all. */
+/**
+ * Shipped or library lessons by id (`text` is null), or the teacher's own files with their lab and program files. Empty
+ * `questions` selects all.
+ */
 const lessonsToAssign = list(
 	z.strictObject({
 		lesson: text(63),
@@ -38,12 +41,15 @@ const handInPath = z
 	.string()
 	.min(1)
 	.max(1_024)
-	.refine((value) => value.split("/").every((part) => !/^\.*$/.test(part) && !/[\\\0]/.test(part)), "is no path within a folder");
+	.refine(
+		(value) => value.split("/").every((part) => !/^\.*$/.test(part) && !/[\\\0]/.test(part)),
+		"is no path within a folder",
+	);
 
 export const assignmentCalls = {
 	/**
-	 * Creates the file that a student hands in. `missingSessions` counts the sessions explored from these lessons that are not in this
-	 * library.
+	 * Creates the file that a student hands in. `missingSessions` counts the sessions explored from these lessons that
+	 * are not in this library.
 	 */
 	"assignments.handIn": {
 		request: z.strictObject({
@@ -57,7 +63,11 @@ export const assignmentCalls = {
 		request: z.strictObject({ lessons: lessonsToAssign }),
 		reply: z.strictObject({
 			lessons: list(
-				z.strictObject({ lesson: text(63), title: text(200), questions: list(z.strictObject({ question: text(63), text: text(20_000) }), 200) }),
+				z.strictObject({
+					lesson: text(63),
+					title: text(200),
+					questions: list(z.strictObject({ question: text(63), text: text(20_000) }), 200),
+				}),
 				assignmentLimits.parts,
 			),
 		}),
@@ -72,17 +82,24 @@ export const assignmentCalls = {
 		}),
 		reply: z.strictObject({ assignment: generatedFile, key: generatedFile }),
 	},
-	/** Opens an assignment for marking with the text of its key file, and restores the hand-ins that were added earlier. */
+	/**
+	 * Opens an assignment for marking with the text of its key file, and restores the hand-ins that were added earlier.
+	 */
 	"marking.open": { request: z.strictObject({ key: fileText }), reply: openedMarking },
 	/** Assignments whose keys were opened on this computer, most recent first. */
 	"marking.list": {
 		request: emptyObject,
-		reply: z.strictObject({ assignments: list(z.strictObject({ assignment: assignmentId, title: text(200) }), 10_000) }),
+		reply: z.strictObject({
+			assignments: list(z.strictObject({ assignment: assignmentId, title: text(200) }), 10_000),
+		}),
 	},
 	/** Reopens an assignment from `marking.list`. */
 	"marking.continue": { request: z.strictObject({ assignment: assignmentId }), reply: openedMarking },
 	/** Adds an uploaded file to the hand-ins. */
-	"marking.add": { request: z.strictObject({ assignment: assignmentId, upload: uploadId, path: handInPath }), reply: emptyObject },
+	"marking.add": {
+		request: z.strictObject({ assignment: assignmentId, upload: uploadId, path: handInPath }),
+		reply: emptyObject,
+	},
 	/** Marks new hand-ins; `making` pushes report progress. */
 	"marking.run": { request: z.strictObject({ assignment: assignmentId }), reply: openedMarking },
 	/** Stores the teacher's input in one transaction. The reply includes the input of other windows. */
@@ -93,8 +110,14 @@ export const assignmentCalls = {
 	/** Replaces the roster with the students of a CSV table. */
 	"marking.roster": { request: z.strictObject({ assignment: assignmentId, table: fileText }), reply: emptyObject },
 	/** Corrects the stored key; null undoes the last correction. */
-	"marking.correct": { request: z.strictObject({ assignment: assignmentId, correction: keyCorrection.nullable() }), reply: emptyObject },
-	/** Exports the table or gradebook. `fill` is a downloaded gradebook; if its grade column is ambiguous, the reply asks for `column`. */
+	"marking.correct": {
+		request: z.strictObject({ assignment: assignmentId, correction: keyCorrection.nullable() }),
+		reply: emptyObject,
+	},
+	/**
+	 * Exports the table or gradebook. `fill` is a downloaded gradebook; if its grade column is ambiguous, the reply asks
+	 * for `column`.
+	 */
 	"marking.table": {
 		request: z.strictObject({
 			assignment: assignmentId,
@@ -118,7 +141,9 @@ export const assignmentCalls = {
 		request: z.strictObject({ assignment: assignmentId, hash: text(64), run: z.int().min(0).max(1_023) }),
 		reply: z.strictObject({ session: sessionId }),
 	},
-	/** Repeats the run in which a hand-in's program failed, as a session in the library. `question` is `lesson/question`. */
+	/**
+	 * Repeats the run in which a hand-in's program failed, as a session in the library. `question` is `lesson/question`.
+	 */
 	"marking.failingRun": {
 		request: z.strictObject({ assignment: assignmentId, hash: text(64), question: text(200) }),
 		reply: z.strictObject({ session: sessionId }),

@@ -1,6 +1,6 @@
 /**
- * Calls for sweeps, searches and tests, together called batches. Each works on the lab of an open run, and runs as a job, which
- * `jobs.cancel` stops. Pure.
+ * Calls for sweeps, searches and tests, together called batches. Each works on the lab of an open run, and runs as a
+ * job, which `jobs.cancel` stops. Pure.
  */
 
 import { sweepLayout, sweepRow } from "../batch/sweep-row.ts";
@@ -25,7 +25,12 @@ const sweepView = z.strictObject({ ...batchFields, spec: sweepSpec, layout: swee
 export type SweepView = Infer<typeof sweepView>;
 
 /** `result` is null until the search has found a failure or tried all seeds. */
-const searchView = z.strictObject({ ...batchFields, spec: searchSpec, progress: searchProgress, result: searchResult.nullable() });
+const searchView = z.strictObject({
+	...batchFields,
+	spec: searchSpec,
+	progress: searchProgress,
+	result: searchResult.nullable(),
+});
 export type SearchView = Infer<typeof searchView>;
 
 const startReply = z.strictObject({ batch: batchId });
@@ -33,7 +38,10 @@ const startReply = z.strictObject({ batch: batchId });
 export const batchCalls = {
 	/** The same sweep again joins the running job, continues after the finished runs, or has its results at once. */
 	"sweeps.start": { request: z.strictObject({ run: runId, spec: sweepSpec }), reply: startReply },
-	/** The latest sweep of the run's lab, with one page of rows. The page follows the `known` rows if they are of this sweep. */
+	/**
+	 * The latest sweep of the run's lab, with one page of rows. The page follows the `known` rows if they are of this
+	 * sweep.
+	 */
 	"sweeps.read": {
 		request: z.strictObject({ run: runId, known: z.strictObject({ batch: batchId, rowCount: count }).nullable() }),
 		reply: z.strictObject({ sweep: sweepView.nullable(), rows: list(sweepRow, sweepPageRowsMax) }),
@@ -54,12 +62,21 @@ export const batchCalls = {
 	/** Repeated like `sweeps.start`. */
 	"searches.start": { request: z.strictObject({ run: runId, spec: searchSpec }), reply: startReply },
 	/** The latest search of the run's lab. */
-	"searches.read": { request: z.strictObject({ run: runId }), reply: z.strictObject({ search: searchView.nullable() }) },
+	"searches.read": {
+		request: z.strictObject({ run: runId }),
+		reply: z.strictObject({ search: searchView.nullable() }),
+	},
 	/** Repeats the failure in a new session, and pauses just after the violation. */
 	"searches.open": { request: z.strictObject({ batch: batchId, speed }), reply: z.strictObject({ run: runView }) },
 
-	/** The workbench's search. Its results are not saved, so the same test again joins the running job or starts from the first seed. */
-	"tests.start": { request: z.strictObject({ run: runId, spec: searchSpec }), reply: z.strictObject({ test: searchView }) },
+	/**
+	 * The workbench's search. Its results are not saved, so the same test again joins the running job or starts from the
+	 * first seed.
+	 */
+	"tests.start": {
+		request: z.strictObject({ run: runId, spec: searchSpec }),
+		reply: z.strictObject({ test: searchView }),
+	},
 	/** Works after the run has been replaced. */
 	"tests.read": { request: z.strictObject({ batch: batchId }), reply: z.strictObject({ test: searchView }) },
 } as const;

@@ -1,6 +1,6 @@
 /**
- * The calls from the window to the lab service. Each has a request and a reply schema, validated at both ends. Increment
- * `contractVersion` for a change that an older peer would misread. Pure.
+ * The calls from the window to the lab service. Each has a request and a reply schema, validated at both ends.
+ * Increment `contractVersion` for a change that an older peer would misread. Pure.
  */
 
 import {
@@ -60,7 +60,10 @@ const uploadBytesMax = 4_294_967_296;
 
 export const calls = {
 	// --- labs
-	/** `invalid` lists the lab files that cannot be used, with the reason. Those with `lab` are in the library, and can be edited. */
+	/**
+	 * `invalid` lists the lab files that cannot be used, with the reason. Those with `lab` are in the library, and can be
+	 * edited.
+	 */
 	"labs.list": {
 		request: emptyObject,
 		reply: z.strictObject({
@@ -69,12 +72,17 @@ export const calls = {
 		}),
 	},
 	/**
-	 * `guide` is Markdown, or empty; `text` is the lab file. `like` selects the lab of that source instead of the built-in one.
-	 * `guideFrom` is `program` if an old session has no guide and the identical built-in lab supplies it.
+	 * `guide` is Markdown, or empty; `text` is the lab file. `like` selects the lab of that source instead of the
+	 * built-in one. `guideFrom` is `program` if an old session has no guide and the identical built-in lab supplies it.
 	 */
 	"labs.describe": {
 		request: z.strictObject({ lab: labId, like: labSource.optional() }),
-		reply: z.strictObject({ lab: labDescription, guide: text(1_048_576), guideFrom: z.enum(["lab", "program"]), text: text(8_388_608) }),
+		reply: z.strictObject({
+			lab: labDescription,
+			guide: text(1_048_576),
+			guideFrom: z.enum(["lab", "program"]),
+			text: text(8_388_608),
+		}),
 	},
 	/** Warnings to show before a run starts, about settings and scenario commands (`story`) that would have no effect. */
 	"labs.remarks": {
@@ -129,12 +137,15 @@ export const calls = {
 	},
 	"runs.list": { request: emptyObject, reply: z.strictObject({ runs: list(runView, 256) }) },
 	/** Opens a recorded branch for viewing. `salvage` opens the provably intact part of a damaged file. */
-	"runs.open": { request: z.strictObject({ session: sessionId, branch: branchNumber, salvage: z.boolean() }), reply: runReply },
+	"runs.open": {
+		request: z.strictObject({ session: sessionId, branch: branchNumber, salvage: z.boolean() }),
+		reply: runReply,
+	},
 	/** The plan (topology, names, checks) and the shapes of message bodies. Both are constant for a run. */
 	"runs.describe": { request: runRequest, reply: z.strictObject({ run: runView, plan, bodies: messageShapes }) },
 	/**
-	 * A run's overrides of its lab, in the format of the new-run form. `story` is the scenario; `untilUs` is null if the run ends with
-	 * the lab.
+	 * A run's overrides of its lab, in the format of the new-run form. `story` is the scenario; `untilUs` is null if the
+	 * run ends with the lab.
 	 */
 	"runs.setup": {
 		request: runRequest,
@@ -149,13 +160,18 @@ export const calls = {
 	/** Runs the lab, seed and commands of a saved branch into a new session, and pauses where that branch stopped. */
 	"runs.again": { request: z.strictObject({ session: sessionId, branch: branchNumber }), reply: runReply },
 	/** Resumes an interrupted recording. */
-	"runs.continue": { request: z.strictObject({ session: sessionId, branch: branchNumber, speed, startPaused: z.boolean() }), reply: runReply },
+	"runs.continue": {
+		request: z.strictObject({ session: sessionId, branch: branchNumber, speed, startPaused: z.boolean() }),
+		reply: runReply,
+	},
 	/**
-	 * Starts a new branch at `atUs`, beginning with `commands`; the original is kept. The branch belongs to the same session, so
-	 * forking a live run ends its recording. With `separate`, the branch gets its own file and the original run continues.
+	 * Starts a new branch at `atUs`, beginning with `commands`; the original is kept. The branch belongs to the same
+	 * session, so forking a live run ends its recording. With `separate`, the branch gets its own file and the original
+	 * run continues.
 	 *
-	 * A scratch run can only be forked with `separate`. Its commands at `atUs` are included, and at its present time also the
-	 * scheduled ones. Without `untilUs` the fork ends with the lab, or one lab duration after `atUs` if that has passed.
+	 * A scratch run can only be forked with `separate`. Its commands at `atUs` are included, and at its present time also
+	 * the scheduled ones. Without `untilUs` the fork ends with the lab, or one lab duration after `atUs` if that has
+	 * passed.
 	 */
 	"runs.fork": {
 		request: z.strictObject({
@@ -173,7 +189,9 @@ export const calls = {
 	},
 	/** Ends a live run. It remains viewable, unless it is a scratch run. */
 	"runs.stop": { request: runRequest, reply: runReply },
-	/** Subscribes this window to the run's `status`, `lines` and `paused` pushes. Reference-counted with `runs.unwatch`. */
+	/**
+	 * Subscribes this window to the run's `status`, `lines` and `paused` pushes. Reference-counted with `runs.unwatch`.
+	 */
 	"runs.watch": { request: runRequest, reply: emptyObject },
 	"runs.unwatch": { request: runRequest, reply: emptyObject },
 
@@ -186,7 +204,10 @@ export const calls = {
 	"runs.stepMessage": { request: runRequest, reply: emptyObject },
 	"runs.setSpeed": { request: z.strictObject({ run: runId, speed }), reply: emptyObject },
 	/** Plays until `untilUs` or `waitFor`, whichever comes first, and pauses. */
-	"runs.runUntil": { request: z.strictObject({ run: runId, untilUs: timeUs.nullable(), waitFor: waitFor.nullable() }), reply: emptyObject },
+	"runs.runUntil": {
+		request: z.strictObject({ run: runId, untilUs: timeUs.nullable(), waitFor: waitFor.nullable() }),
+		reply: emptyObject,
+	},
 	"runs.toEnd": { request: runRequest, reply: emptyObject },
 	/**
 	 * Issues one command line. Replies once it has taken effect, or immediately if it is scheduled for later.
@@ -207,8 +228,8 @@ export const calls = {
 
 	// --- nodes
 	/**
-	 * The state of a node. For a recorded run or a past time, the run is re-executed up to `atUs`; null means the present of a live
-	 * run.
+	 * The state of a node. For a recorded run or a past time, the run is re-executed up to `atUs`; null means the present
+	 * of a live run.
 	 */
 	"nodes.inspect": {
 		request: z.strictObject({ run: runId, node: nodeIndex, atUs: timeUs.nullable() }),
@@ -220,20 +241,29 @@ export const calls = {
 			disks: z.unknown(),
 			wallUs: signedUs,
 			skewUs: signedUs,
-			/** Pending timers, earliest first. `dueUs` assumes the node's current clock rate. Null if the lab service does not report them. */
+			/**
+			 * Pending timers, earliest first. `dueUs` assumes the node's current clock rate. Null if the lab service does not
+			 * report them.
+			 */
 			timers: list(z.strictObject({ name: text(1_024), dueUs: timeUs }), 10_000).nullable(),
 			timersOmitted: count,
 			/**
-			 * Messages queued for the node because it is paused, or the run stopped between simultaneous events. `atUs` is the arrival
-			 * time.
+			 * Messages queued for the node because it is paused, or the run stopped between simultaneous events. `atUs` is
+			 * the arrival time.
 			 */
-			inbox: list(z.strictObject({ from: z.int(), sequence: z.int(), name: z.int(), type: messageType.optional(), atUs: timeUs }), 10_000).nullable(),
+			inbox: list(
+				z.strictObject({ from: z.int(), sequence: z.int(), name: z.int(), type: messageType.optional(), atUs: timeUs }),
+				10_000,
+			).nullable(),
 			inboxOmitted: count,
 		}),
 	},
 
 	// --- the library
-	"sessions.list": { request: emptyObject, reply: z.strictObject({ folder: text(4_096), sessions: list(sessionView, 10_000) }) },
+	"sessions.list": {
+		request: emptyObject,
+		reply: z.strictObject({ folder: text(4_096), sessions: list(sessionView, 10_000) }),
+	},
 	"sessions.describe": {
 		request: z.strictObject({ session: sessionId }),
 		reply: z.strictObject({
@@ -247,31 +277,62 @@ export const calls = {
 	/** A session that is being recorded continues under the new name. */
 	"sessions.rename": { request: z.strictObject({ session: sessionId, to: sessionId }), reply: emptyObject },
 	/** A session that is being recorded is copied up to its current position. */
-	"sessions.duplicate": { request: z.strictObject({ session: sessionId }), reply: z.strictObject({ session: sessionId }) },
+	"sessions.duplicate": {
+		request: z.strictObject({ session: sessionId }),
+		reply: z.strictObject({ session: sessionId }),
+	},
 	/** Moves the session to the trash. Its recording must have ended. */
 	"sessions.trash": { request: z.strictObject({ session: sessionId }), reply: emptyObject },
-	/** Disk usage. `markingBytes`: hand-ins that a teacher has added. The trash is the library's own, not the system's. */
-	"sessions.usage": { request: emptyObject, reply: z.strictObject({ sessionBytes: count, markingBytes: count, trashBytes: count, trashedSessions: count }) },
+	/**
+	 * Disk usage. `markingBytes`: hand-ins that a teacher has added. The trash is the library's own, not the system's.
+	 */
+	"sessions.usage": {
+		request: emptyObject,
+		reply: z.strictObject({ sessionBytes: count, markingBytes: count, trashBytes: count, trashedSessions: count }),
+	},
 	/** Permanently deletes the sessions in the library's own trash. */
 	"sessions.emptyTrash": { request: emptyObject, reply: emptyObject },
 	/** Window state saved next to a session: node positions, hidden lanes. Opaque to the lab service. */
-	"sessions.readLayout": { request: z.strictObject({ session: sessionId }), reply: z.strictObject({ text: text(1_048_576).nullable() }) },
-	"sessions.writeLayout": { request: z.strictObject({ session: sessionId, text: text(1_048_576) }), reply: emptyObject },
-	"notes.list": { request: z.strictObject({ session: sessionId }), reply: z.strictObject({ notes: list(noteView, 100_000) }) },
-	/** `eventIndex` is -1 for a general note. While the session is being recorded, the note gets a temporary negative id. */
+	"sessions.readLayout": {
+		request: z.strictObject({ session: sessionId }),
+		reply: z.strictObject({ text: text(1_048_576).nullable() }),
+	},
+	"sessions.writeLayout": {
+		request: z.strictObject({ session: sessionId, text: text(1_048_576) }),
+		reply: emptyObject,
+	},
+	"notes.list": {
+		request: z.strictObject({ session: sessionId }),
+		reply: z.strictObject({ notes: list(noteView, 100_000) }),
+	},
+	/**
+	 * `eventIndex` is -1 for a general note. While the session is being recorded, the note gets a temporary negative id.
+	 */
 	"notes.add": {
-		request: z.strictObject({ session: sessionId, branch: branchNumber, eventIndex: z.int().min(-1), text: z.string().min(1).max(16_384) }),
+		request: z.strictObject({
+			session: sessionId,
+			branch: branchNumber,
+			eventIndex: z.int().min(-1),
+			text: z.string().min(1).max(16_384),
+		}),
 		reply: z.strictObject({ note: noteView }),
 	},
 	/** Identifies the note by content, because a note added to a live run has no id yet. A null `newText` removes it. */
 	"notes.change": {
-		request: z.strictObject({ session: sessionId, note: noteView.omit({ id: true }), newText: z.string().min(1).max(16_384).nullable() }),
+		request: z.strictObject({
+			session: sessionId,
+			note: noteView.omit({ id: true }),
+			newText: z.string().min(1).max(16_384).nullable(),
+		}),
 		reply: emptyObject,
 	},
 
 	// --- long-running jobs; `job` pushes report their progress
 	/** A session that is being recorded is verified up to its current position. */
-	"jobs.verify": { request: z.strictObject({ session: sessionId, branch: branchNumber.nullable() }), reply: z.strictObject({ job: jobView }) },
+	"jobs.verify": {
+		request: z.strictObject({ session: sessionId, branch: branchNumber.nullable() }),
+		reply: z.strictObject({ job: jobView }),
+	},
 	/** Null filters match everything. */
 	"jobs.export": {
 		request: z.strictObject({
@@ -291,7 +352,10 @@ export const calls = {
 					/** Author of a report; if empty, taken from the notes. Stored only in the report. */
 					by: text(200),
 					/** Vertex positions in layout units. */
-					places: list(z.strictObject({ vertex: index, x: z.number().min(-1e6).max(1e6), y: z.number().min(-1e6).max(1e6) }), 8_192),
+					places: list(
+						z.strictObject({ vertex: index, x: z.number().min(-1e6).max(1e6), y: z.number().min(-1e6).max(1e6) }),
+						8_192,
+					),
 				})
 				.nullable(),
 		}),
@@ -302,7 +366,10 @@ export const calls = {
 	"jobs.cancel": { request: z.strictObject({ job: jobId }), reply: z.strictObject({ job: jobView }) },
 
 	/** Writes an unexpected window error to the log; `advice` names the log file. */
-	"errors.report": { request: z.strictObject({ stack: text(errorStackCharsMax) }), reply: z.strictObject({ advice: text(4_096) }) },
+	"errors.report": {
+		request: z.strictObject({ stack: text(errorStackCharsMax) }),
+		reply: z.strictObject({ advice: text(4_096) }),
+	},
 
 	// --- file transfers
 	/** Delivers a generated file: the desktop shows a save dialog, a browser gets a download URL. */
@@ -315,10 +382,17 @@ export const calls = {
 		]),
 	},
 	/** A ticket for a copy of the session file. A session that is being recorded is copied up to its current position. */
-	"files.session": { request: z.strictObject({ session: sessionId }), reply: z.strictObject({ ticket, name: text(255), bytes: count }) },
+	"files.session": {
+		request: z.strictObject({ session: sessionId }),
+		reply: z.strictObject({ ticket, name: text(255), bytes: count }),
+	},
 	/** Stores a file generated by the page (such as SVG or PNG), so that it can be saved like an export. */
 	"files.keep": {
-		request: z.strictObject({ name: text(255), mediaType: z.enum(["image/svg+xml", "image/png", "text/html", "text/plain"]), bytes: bytes(4_000_000) }),
+		request: z.strictObject({
+			name: text(255),
+			mediaType: z.enum(["image/svg+xml", "image/png", "text/html", "text/plain"]),
+			bytes: bytes(4_000_000),
+		}),
 		reply: z.strictObject({ ticket }),
 	},
 	/** Shows the native open dialog. The results are null if the user cancels. */
@@ -332,8 +406,14 @@ export const calls = {
 		}),
 	},
 	/** Starts a chunked upload of a session that was dropped on the window or selected in a browser. */
-	"uploads.begin": { request: z.strictObject({ name: text(255), bytes: z.int().min(1).max(uploadBytesMax) }), reply: z.strictObject({ upload: uploadId }) },
-	"uploads.part": { request: z.strictObject({ upload: uploadId, part: bytes(uploadPartBytesMax) }), reply: z.strictObject({ received: count }) },
+	"uploads.begin": {
+		request: z.strictObject({ name: text(255), bytes: z.int().min(1).max(uploadBytesMax) }),
+		reply: z.strictObject({ upload: uploadId }),
+	},
+	"uploads.part": {
+		request: z.strictObject({ upload: uploadId, part: bytes(uploadPartBytesMax) }),
+		reply: z.strictObject({ received: count }),
+	},
 	/** Validates the file and adds it to the library. */
 	"uploads.end": { request: z.strictObject({ upload: uploadId }), reply: z.strictObject({ session: sessionId }) },
 	"uploads.abort": { request: z.strictObject({ upload: uploadId }), reply: emptyObject },

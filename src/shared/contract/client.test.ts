@@ -86,7 +86,11 @@ describe("LabClient", () => {
 	test("a rejected call preserves the error's code and details", async () => {
 		const { transport, client } = connect();
 		const call = client.call("runs.play", { run: "r1" });
-		transport.receive({ kind: "refusal", id: 1, error: { code: "run-not-found", message: "no run", kept: "all", advice: "look" } });
+		transport.receive({
+			kind: "refusal",
+			id: 1,
+			error: { code: "run-not-found", message: "no run", kept: "all", advice: "look" },
+		});
 		expect(await expectRejection(call)).toMatchObject({ code: "run-not-found", kept: "all", advice: "look" });
 	});
 
@@ -103,13 +107,17 @@ describe("LabClient", () => {
 		expect(await other).toEqual({ runs: [] });
 		// Aborting a completed call sends nothing, nor does a call whose signal is already aborted.
 		second.abort();
-		expect(await expectRejection(client.call("runs.list", {}, { signal: first.signal }))).toMatchObject({ code: "cancelled" });
+		expect(await expectRejection(client.call("runs.list", {}, { signal: first.signal }))).toMatchObject({
+			code: "cancelled",
+		});
 		expect(transport.sent).toHaveLength(4);
 	});
 
 	test("an invalid request is not sent, and an invalid reply rejects the call", async () => {
 		const { transport, client } = connect();
-		expect(await expectRejection(client.call("runs.play", { run: "../r1" }))).toMatchObject({ code: "request-invalid" });
+		expect(await expectRejection(client.call("runs.play", { run: "../r1" }))).toMatchObject({
+			code: "request-invalid",
+		});
 		expect(transport.sent).toHaveLength(1);
 		const call = client.call("runs.list", {});
 		transport.receive({ kind: "reply", id: 1, reply: { runs: [{ run: "r1" }] } });
@@ -153,7 +161,8 @@ describe("frames", () => {
 	test("every call is named group.action, and its schemas reject non-objects", () => {
 		for (const name of callNames) {
 			expect(name).toMatch(/^[a-z][a-zA-Z]*\.[a-zA-Z]+$/);
-			for (const schema of Object.values(calls[name])) for (const value of [null, 1, "x", []]) expect(schema.safeParse(value).success, name).toBe(false);
+			for (const schema of Object.values(calls[name]))
+				for (const value of [null, 1, "x", []]) expect(schema.safeParse(value).success, name).toBe(false);
 		}
 	});
 });

@@ -1,6 +1,6 @@
 /**
- * The window's client for the lab service: calls are promises, pushes are callbacks, and every message is validated against its
- * schema. The transport is injected. Pure.
+ * The window's client for the lab service: calls are promises, pushes are callbacks, and every message is validated
+ * against its schema. The transport is injected. Pure.
  */
 import { deserialiseError, QuorateError } from "../errors.ts";
 import { type CallName, type CallReply, type CallRequest, calls, contractVersion } from "./calls.ts";
@@ -38,7 +38,10 @@ export class LabClient {
 	readonly #pending = new Map<number, PendingCall>();
 	readonly #listeners = new Map<PushName, Set<Listener>>();
 	readonly #closeListeners = new Set<(error: QuorateError) => void>();
-	#welcomeResolvers: { resolve(welcome: Welcome): void; reject(error: QuorateError): void } = { resolve: () => {}, reject: () => {} };
+	#welcomeResolvers: { resolve(welcome: Welcome): void; reject(error: QuorateError): void } = {
+		resolve: () => {},
+		reject: () => {},
+	};
 	#lastCallId = 0;
 	#closeError: QuorateError | null = null;
 
@@ -55,10 +58,14 @@ export class LabClient {
 
 	/**
 	 * @param signal aborting rejects the promise immediately and sends a cancel frame
-	 * @throws QuorateError from the lab service; `request-invalid` if the request fails validation; `cancelled` on abort or when the
-	 * connection closes
+	 * @throws QuorateError from the lab service; `request-invalid` if the request fails validation; `cancelled` on abort
+	 * or when the connection closes
 	 */
-	async call<Name extends CallName>(name: Name, request: CallRequest<Name>, { signal }: { readonly signal?: CallSignal } = {}): Promise<CallReply<Name>> {
+	async call<Name extends CallName>(
+		name: Name,
+		request: CallRequest<Name>,
+		{ signal }: { readonly signal?: CallSignal } = {},
+	): Promise<CallReply<Name>> {
 		if (this.#closeError !== null) throw this.#closeError;
 		if (signal?.aborted === true) throw cancelledError(name);
 		const parsed = calls[name].request.safeParse(request);
@@ -136,7 +143,10 @@ export class LabClient {
 		this.#pending.delete(id);
 		const parsed = calls[pending.call].reply.safeParse(reply);
 		if (parsed.success) pending.resolve(parsed.data as never);
-		else pending.reject(new QuorateError("internal", `Unreadable answer to ${pending.call}: ${describeZodError(parsed.error)}`));
+		else
+			pending.reject(
+				new QuorateError("internal", `Unreadable answer to ${pending.call}: ${describeZodError(parsed.error)}`),
+			);
 	}
 
 	#handleRejection(id: number, error: QuorateError): void {

@@ -1,6 +1,6 @@
 /**
- * Result of the benchmark that compares shared memory with message passing on this computer. All times are wall time; the benchmark
- * is not part of any run. Pure.
+ * Result of the benchmark that compares shared memory with message passing on this computer. All times are wall time;
+ * the benchmark is not part of any run. Pure.
  */
 import { count, type Infer, z } from "../encoding/schema.ts";
 
@@ -11,7 +11,10 @@ export const couplingReport = z.strictObject({
 	threads: count,
 	/** Available parallelism. */
 	cores: count,
-	/** All threads increment one shared counter concurrently. `counted` is the final value: plain (non-atomic) increments lose updates. */
+	/**
+	 * All threads increment one shared counter concurrently. `counted` is the final value: plain (non-atomic) increments
+	 * lose updates.
+	 */
 	counter: z.strictObject({
 		times: count,
 		atomic: z.strictObject({ counted: count, nanosecondsEach }),
@@ -20,8 +23,8 @@ export const couplingReport = z.strictObject({
 		roundTrip: z.strictObject({ times: count, nanosecondsEach }),
 	}),
 	/**
-	 * A parallel sum and a matrix product, timed with shared memory (`sharedMs`) and with messages (`sentMs`). `isRight`: the results
-	 * are correct.
+	 * A parallel sum and a matrix product, timed with shared memory (`sharedMs`) and with messages (`sentMs`). `isRight`:
+	 * the results are correct.
 	 */
 	sum: z.strictObject({ items: count, isRight: z.boolean(), sharedMs: milliseconds, sentMs: milliseconds }),
 	matrix: z.strictObject({ order: count, isRight: z.boolean(), sharedMs: milliseconds, sentMs: milliseconds }),

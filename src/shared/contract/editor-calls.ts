@@ -51,7 +51,9 @@ export const labDocument = z.strictObject({
 	guide: text(guideCharsMax),
 	encoding: z.enum(textEncodings),
 	hasBom: z.boolean(),
-	/** The file that Save replaces, and the version that the edits are based on. Null until the lab has a file of its own. */
+	/**
+	 * The file that Save replaces, and the version that the edits are based on. Null until the lab has a file of its own.
+	 */
 	base: z.strictObject({ place, version: fileVersion }).nullable(),
 	/** The program files that are not on disk beside the base in this form. Absent if there are none. */
 	files: programFiles.optional(),
@@ -64,7 +66,8 @@ export function newLabDocument(labText: string, guide = "", sources: SourceFiles
 	return withFiles({ text: labText, guide, encoding: "utf-8", hasBom: false, base: null }, toNewFiles(sources));
 }
 
-export const toNewFiles = (sources: SourceFiles): readonly ProgramFile[] => [...sources].map(([path, source]) => ({ path, text: source, version: null }));
+export const toNewFiles = (sources: SourceFiles): readonly ProgramFile[] =>
+	[...sources].map(([path, source]) => ({ path, text: source, version: null }));
 
 export function withFiles({ files: _, ...document }: LabDocument, files: readonly ProgramFile[]): LabDocument {
 	return files.length === 0 ? document : { ...document, files: [...files] };
@@ -100,7 +103,10 @@ const draftVersion = z.strictObject({ draft: draftId, version: fileVersion });
 
 export const editorCalls = {
 	"editor.services": { request: emptyObject, reply: z.strictObject({ services: list(serviceView, 1_000) }) },
-	/** Errors first, then warnings. Cancel a check whose text is outdated. Programs come from `files`, or else from the folder of `place`. */
+	/**
+	 * Errors first, then warnings. Cancel a check whose text is outdated. Programs come from `files`, or else from the
+	 * folder of `place`.
+	 */
 	"editor.check": {
 		request: z.strictObject({ text: text(labCharsMax), place: place.optional(), files: programFiles.optional() }),
 		reply: z.strictObject({
@@ -121,42 +127,69 @@ export const editorCalls = {
 	/** Reads the current text, valid or not. */
 	"editor.read": { request: z.strictObject({ origin: labOrigin }), reply: z.strictObject({ document: labDocument }) },
 	/**
-	 * Replaces the document's base file, unless that has changed: `current` is then the file on disk, or null if it is gone. To
-	 * overwrite it, save again with the base of `current`. Writes the document's `files` too, unless one of them has changed (`changedFiles`).
+	 * Replaces the document's base file, unless that has changed: `current` is then the file on disk, or null if it is
+	 * gone. To overwrite it, save again with the base of `current`. Writes the document's `files` too, unless one of them
+	 * has changed (`changedFiles`).
 	 *
-	 * With `newName` or without a base, adds a lab to the library instead. Its id derives from `newName`, which may be any text, and
-	 * differs from that of every other lab. A text that the encoding cannot hold is saved as UTF-8.
+	 * With `newName` or without a base, adds a lab to the library instead. Its id derives from `newName`, which may be
+	 * any text, and differs from that of every other lab. A text that the encoding cannot hold is saved as UTF-8.
 	 */
 	"editor.save": {
 		request: z.strictObject({ document: labDocument, newName: text(1_024).nullable() }),
 		reply: z.discriminatedUnion("kind", [
 			z.strictObject({ kind: z.literal("saved"), document: labDocument, written: programFiles.optional() }),
-			z.strictObject({ kind: z.literal("conflict"), current: labDocument.nullable(), changedFiles: list(programPath, 1_000).optional() }),
+			z.strictObject({
+				kind: z.literal("conflict"),
+				current: labDocument.nullable(),
+				changedFiles: list(programPath, 1_000).optional(),
+			}),
 		]),
 	},
 	/** Prepares the lab's folder for another editor. @returns the absolute path of the program file */
-	"editor.locateProgram": { request: z.strictObject({ place, path: programPath }), reply: z.strictObject({ path: text(32_768) }) },
+	"editor.locateProgram": {
+		request: z.strictObject({ place, path: programPath }),
+		reply: z.strictObject({ path: text(32_768) }),
+	},
 	/** A ticket for `files.save`: the lab file, or a ZIP archive if the document has `files`. */
-	"editor.export": { request: z.strictObject({ document: labDocument, name: text(1_024) }), reply: z.strictObject({ ticket }) },
+	"editor.export": {
+		request: z.strictObject({ document: labDocument, name: text(1_024) }),
+		reply: z.strictObject({ ticket }),
+	},
 	/** Moves a library lab to the library's trash. */
 	"editor.trash": { request: z.strictObject({ lab: labId }), reply: z.strictObject({ trashed: trashId }) },
 	/** Undoes `editor.trash`. The lab gets another id if its own was taken meanwhile. */
 	"editor.restore": { request: z.strictObject({ trashed: trashId }), reply: z.strictObject({ lab: labId }) },
 	/** The commands that users gave in a run and that took effect, as scenario lines such as `6.25s crash web-3`. */
-	"editor.scenario": { request: z.strictObject({ run: runId }), reply: z.strictObject({ lines: list(text(65_536), 100_000) }) },
+	"editor.scenario": {
+		request: z.strictObject({ run: runId }),
+		reply: z.strictObject({ lines: list(text(65_536), 100_000) }),
+	},
 
 	/** Newest first. */
 	"drafts.list": {
 		request: emptyObject,
-		reply: z.strictObject({ drafts: list(draftVersion.extend({ title: text(200), changedMs: z.number(), lab: labId.nullable() }), listedDraftsMax) }),
+		reply: z.strictObject({
+			drafts: list(
+				draftVersion.extend({ title: text(200), changedMs: z.number(), lab: labId.nullable() }),
+				listedDraftsMax,
+			),
+		}),
 	},
-	"drafts.read": { request: z.strictObject({ draft: draftId }), reply: z.strictObject({ found: draftVersion.extend({ document: labDocument }).nullable() }) },
+	"drafts.read": {
+		request: z.strictObject({ draft: draftId }),
+		reply: z.strictObject({ found: draftVersion.extend({ document: labDocument }).nullable() }),
+	},
 	/**
-	 * Replies when the draft is on disk. `version` is that of the last read or write, or null for a new draft. If another window has
-	 * written the draft since, both are kept, and the reply has a new id to continue with.
+	 * Replies when the draft is on disk. `version` is that of the last read or write, or null for a new draft. If another
+	 * window has written the draft since, both are kept, and the reply has a new id to continue with.
 	 */
 	"drafts.write": {
-		request: z.strictObject({ draft: draftId, version: fileVersion.nullable(), title: text(200), document: labDocument }),
+		request: z.strictObject({
+			draft: draftId,
+			version: fileVersion.nullable(),
+			title: text(200),
+			document: labDocument,
+		}),
 		reply: draftVersion,
 	},
 	/** Does nothing if another window has written the draft since that version. */

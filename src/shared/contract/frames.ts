@@ -1,6 +1,6 @@
 /**
- * The frames between window and lab service, encoded with the codec on every transport. The receiver validates their payload against
- * the schemas of calls and pushes. All input is untrusted. Pure.
+ * The frames between window and lab service, encoded with the codec on every transport. The receiver validates their
+ * payload against the schemas of calls and pushes. All input is untrusted. Pure.
  */
 
 import { decode, encode, type PlainValue } from "../codec.ts";
@@ -56,7 +56,8 @@ export function describeZodError(error: z.ZodError): string {
 }
 
 function readFrame<Schema extends z.ZodType>(bytes: Uint8Array, schema: Schema, bytesMax: number): z.output<Schema> {
-	if (bytes.length > bytesMax) throw new QuorateError("request-invalid", `a frame of ${bytes.length} bytes; at most ${bytesMax} are taken`);
+	if (bytes.length > bytesMax)
+		throw new QuorateError("request-invalid", `a frame of ${bytes.length} bytes; at most ${bytesMax} are taken`);
 	let value: PlainValue;
 	try {
 		value = decode(bytes);
@@ -65,7 +66,10 @@ function readFrame<Schema extends z.ZodType>(bytes: Uint8Array, schema: Schema, 
 	}
 	const parsed = schema.safeParse(value);
 	if (parsed.success) return parsed.data;
-	throw new QuorateError("request-invalid", `a frame that is no message of the contract: ${describeZodError(parsed.error)}`);
+	throw new QuorateError(
+		"request-invalid",
+		`a frame that is no message of the contract: ${describeZodError(parsed.error)}`,
+	);
 }
 
 /** @throws QuorateError `request-invalid` */

@@ -1,6 +1,19 @@
 /** Reply schemas for labs, sessions, notes and jobs. Pure. */
 import { checkResults } from "../check/result.ts";
-import { branchNumber, count, durationUs, index, jobId, labId, list, sessionId, text, ticket, timeUs, z } from "../encoding/schema.ts";
+import {
+	branchNumber,
+	count,
+	durationUs,
+	index,
+	jobId,
+	labId,
+	list,
+	sessionId,
+	text,
+	ticket,
+	timeUs,
+	z,
+} from "../encoding/schema.ts";
 import type { LabDescription } from "../lab/describe.ts";
 import { labTopics } from "../lab/topics.ts";
 import { couplingReport } from "./coupling.ts";
@@ -101,7 +114,13 @@ export const sessionView = z.strictObject({
 	problem: errorView.nullable(),
 });
 
-export const noteView = z.strictObject({ id: z.int(), branch: branchNumber, eventIndex: z.int().min(-1), wallMs: z.number(), text: text(65_536) });
+export const noteView = z.strictObject({
+	id: z.int(),
+	branch: branchNumber,
+	eventIndex: z.int().min(-1),
+	wallMs: z.number(),
+	text: text(65_536),
+});
 
 const jobStates = ["running", "done", "failed", "cancelled"] as const;
 export const jobView = z.strictObject({

@@ -1,6 +1,6 @@
 /**
- * Calls that query a run's log: event pages, causality, density, and the state at a given time. For a live run, a query sees all
- * events up to the time of the call. Pure.
+ * Calls that query a run's log: event pages, causality, density, and the state at a given time. For a live run, a query
+ * sees all events up to the time of the call. Pure.
  */
 
 import { bandKinds } from "../drawing/bands.ts";
@@ -40,8 +40,8 @@ const bandView = z.strictObject({
 
 export const logCalls = {
 	/**
-	 * A page of events, in reverse order if `backwards`. Bounds are inclusive; null is unbounded. `text` is a case-insensitive
-	 * substring of the event's description.
+	 * A page of events, in reverse order if `backwards`. Bounds are inclusive; null is unbounded. `text` is a
+	 * case-insensitive substring of the event's description.
 	 */
 	"log.events": {
 		request: z.strictObject({
@@ -91,7 +91,10 @@ export const logCalls = {
 			truncated: z.boolean(),
 		}),
 	},
-	/** Event counts per node and time bucket. `counts` is a matrix of 32-bit integers with one row per node, in the requested order. */
+	/**
+	 * Event counts per node and time bucket. `counts` is a matrix of 32-bit integers with one row per node, in the
+	 * requested order.
+	 */
 	"log.density": {
 		request: z.strictObject({ run: runId, ...range, buckets: z.int().min(1).max(bucketsMax), nodes: nodeFilter }),
 		reply: z.strictObject({
@@ -119,18 +122,22 @@ export const logCalls = {
 	/** The state after all events up to and including `atUs`. */
 	"log.view": { request: z.strictObject({ run: runId, atUs: timeUs }), reply: stateView },
 	/**
-	 * The fact table at `atUs`: the latest value per name, node and key, oldest first. Null means the end of the log, or the present
-	 * of a live run.
+	 * The fact table at `atUs`: the latest value per name, node and key, oldest first. Null means the end of the log, or
+	 * the present of a live run.
 	 */
 	"log.board": {
 		request: z.strictObject({ run: runId, atUs: timeUs.nullable(), names: list(index, 256) }),
 		reply: z.strictObject({ atUs: timeUs, entries: list(factEntryView, queryEntriesMax), omitted: count }),
 	},
 	/**
-	 * The latest step of a program at `atUs`, on `node` or on any node, and the states of all programs. If `index` names an event at
-	 * that time, later events at the same time are ignored. The first call for a time repeats the run up to it.
+	 * The latest step of a program at `atUs`, on `node` or on any node, and the states of all programs. If `index` names
+	 * an event at that time, later events at the same time are ignored. The first call for a time repeats the run up to
+	 * it.
 	 */
-	"log.step": { request: z.strictObject({ run: runId, atUs: timeUs, index: index.nullable(), node: nodeIndex.nullable() }), reply: stepReply },
+	"log.step": {
+		request: z.strictObject({ run: runId, atUs: timeUs, index: index.nullable(), node: nodeIndex.nullable() }),
+		reply: stepReply,
+	},
 	"log.traces": {
 		/** Selects requests that started in the range. `order` sorts them or restricts them to failed ones. */
 		request: z.strictObject({ run: runId, ...range, order: z.enum(traceOrders), limit: z.int().min(1).max(500) }),
@@ -191,7 +198,13 @@ export const logCalls = {
 	/** Each node's wall clock at the times `fromUs + i * stepUs`: 64-bit floats, one row per node. */
 	"log.clocks": {
 		request: z.strictObject({ run: runId, ...range, points: z.int().min(2).max(512), nodes: nodeFilter }),
-		reply: z.strictObject({ fromUs: timeUs, stepUs: z.number().min(0), points: count, nodes: list(nodeIndex, nodesMax), wallUs: bytes(8_388_608) }),
+		reply: z.strictObject({
+			fromUs: timeUs,
+			stepUs: z.number().min(0),
+			points: count,
+			nodes: list(nodeIndex, nodesMax),
+			wallUs: bytes(8_388_608),
+		}),
 	},
 	/** Finds the first event in which two runs differ. */
 	"log.compare": {

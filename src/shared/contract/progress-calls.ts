@@ -63,7 +63,10 @@ export const progressCalls = {
 	/** Most recently saved first. `unreadable`: format 1 files in the library that could not be migrated. */
 	"progress.list": {
 		request: emptyObject,
-		reply: z.strictObject({ learners: list(learnerView, progressLimits.learners), unreadable: list(unreadableFile, progressLimits.unreadableFiles) }),
+		reply: z.strictObject({
+			learners: list(learnerView, progressLimits.learners),
+			unreadable: list(unreadableFile, progressLimits.unreadableFiles),
+		}),
 	},
 	/** Changes nothing if the learner exists. */
 	"progress.create": { request: learnerRequest.extend({ people }), reply: learnerReply },
@@ -72,13 +75,22 @@ export const progressCalls = {
 	"progress.reset": { request: learnerRequest, reply: learnerReply },
 	"progress.remove": { request: learnerRequest, reply: emptyObject },
 	/** Activates this student's work, and creates it if necessary. Null leaves no work active. Never deletes a log. */
-	"progress.selectWork": { request: learnerRequest.extend({ assignment: assignmentId, student: studentSchema.nullable() }), reply: learnerReply },
+	"progress.selectWork": {
+		request: learnerRequest.extend({ assignment: assignmentId, student: studentSchema.nullable() }),
+		reply: learnerReply,
+	},
 	"progress.read": { request: logKey, reply: z.strictObject({ log: actionLog }) },
 	/** Replies once the transaction is synced, with the entries of all writers. */
-	"progress.append": { request: logKey.extend({ writer: hexId, actions: actionLog }), reply: learnerReply.extend({ log: actionLog }) },
+	"progress.append": {
+		request: logKey.extend({ writer: hexId, actions: actionLog }),
+		reply: learnerReply.extend({ log: actionLog }),
+	},
 	/** Synchronises the code of a `program` block with its copy for other editors. */
 	"progress.syncCode": { request: logKey.extend(codeSyncRequest.shape), reply: codeSyncResult },
 	"progress.export": { request: learnerRequest.extend({ name: text(255) }), reply: z.strictObject({ ticket }) },
 	/** Merges an uploaded progress file into the library. `current`: the learner who is working in this window. */
-	"progress.import": { request: z.strictObject({ upload: uploadId, current: learnerId.nullable() }), reply: learnerReply },
+	"progress.import": {
+		request: z.strictObject({ upload: uploadId, current: learnerId.nullable() }),
+		reply: learnerReply,
+	},
 } as const;

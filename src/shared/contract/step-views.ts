@@ -1,4 +1,7 @@
-/** Schemas that describe the steps of users' programs. A step is one cause and everything that the program did in response. Pure. */
+/**
+ * Schemas that describe the steps of users' programs. A step is one cause and everything that the program did in
+ * response. Pure.
+ */
 
 import { count, type Infer, index, list, nodeIndex, text, timeUs, z } from "../encoding/schema.ts";
 import { dropReasons } from "../events/event-schema.ts";
@@ -16,12 +19,19 @@ const eventPlace = z.strictObject({ index, atUs: timeUs });
 
 const stepCause = z.discriminatedUnion("kind", [
 	/** `sent` is null if the send event is not in the file. */
-	z.strictObject({ kind: z.literal("message"), from: z.int(), type: messageType, body: json, isDuplicate: z.boolean(), sent: eventPlace.nullable() }),
+	z.strictObject({
+		kind: z.literal("message"),
+		from: z.int(),
+		type: messageType,
+		body: json,
+		isDuplicate: z.boolean(),
+		sent: eventPlace.nullable(),
+	}),
 	z.strictObject({ kind: z.literal("boot"), isRestart: z.boolean() }),
 	z.strictObject({ kind: z.literal("disk"), text: text(1_024) }),
 	/**
-	 * `timeout`: of a call. `crash`: by a command. `other`: the cause is not in the file, or is a message that waited on an overloaded
-	 * node.
+	 * `timeout`: of a call. `crash`: by a command. `other`: the cause is not in the file, or is a message that waited on
+	 * an overloaded node.
 	 */
 	z.strictObject({ kind: z.enum(["timer", "timeout", "crash", "other"]) }),
 ]);
@@ -68,8 +78,8 @@ export const stepReply = z.strictObject({
 	/** Every program node; empty if states are unavailable. */
 	states: list(z.strictObject({ node: nodeIndex, state: json.nullable() }), nodesMax),
 	/**
-	 * Why states are unavailable. `process`: the programs ran as real processes. `mayHang`: a service of the lab needs a thread of its
-	 * own. `notRepeatable`: repeating the run gave other events.
+	 * Why states are unavailable. `process`: the programs ran as real processes. `mayHang`: a service of the lab needs a
+	 * thread of its own. `notRepeatable`: repeating the run gave other events.
 	 */
 	stateProblem: z.enum(["process", "mayHang", "notRepeatable"]).nullable(),
 });

@@ -2,7 +2,21 @@
 
 import { historyCallsMax } from "../check/call-history.ts";
 import { checkResults } from "../check/result.ts";
-import { branchNumber, bytes, count, durationUs, index, list, nodeIndex, runId, sessionId, signedUs, text, timeUs, z } from "../encoding/schema.ts";
+import {
+	branchNumber,
+	bytes,
+	count,
+	durationUs,
+	index,
+	list,
+	nodeIndex,
+	runId,
+	sessionId,
+	signedUs,
+	text,
+	timeUs,
+	z,
+} from "../encoding/schema.ts";
 import { errorCodes } from "../errors.ts";
 import { kind } from "../events/event-kind.ts";
 import { dropReasons } from "../events/event-schema.ts";
@@ -22,7 +36,12 @@ export const messageType = text(messageTypeCharsMax);
 export const detail = z.enum(sessionDetails);
 
 /** A serialised `QuorateError`. `kept` tells the user which data is safe; it is empty if none was at risk. */
-export const errorView = z.strictObject({ code: z.enum(errorCodes), message: text(65_536), kept: text(65_536), advice: text(65_536) });
+export const errorView = z.strictObject({
+	code: z.enum(errorCodes),
+	message: text(65_536),
+	kept: text(65_536),
+	advice: text(65_536),
+});
 
 const planVertex = z.looseObject({ name: z.string(), region: z.int().min(-1) });
 /** Validates only what the window relies on; the rest was checked when the lab was compiled or the file was opened. */
@@ -38,7 +57,10 @@ export const plan = z
 		checks: z.array(z.looseObject({ id: z.string(), expression: z.string() })),
 		names: z.array(z.string()),
 	})
-	.refine(({ nodes, switches, links }) => links.every(({ a, b }) => Math.max(a, b) < nodes.length + switches.length), "a link has an unknown end")
+	.refine(
+		({ nodes, switches, links }) => links.every(({ a, b }) => Math.max(a, b) < nodes.length + switches.length),
+		"a link has an unknown end",
+	)
 	.refine(
 		({ nodes, switches, regions }) => [...nodes, ...switches].every(({ region }) => region < regions.length),
 		"a node or switch has an unknown region",
@@ -59,7 +81,10 @@ function bodyShapeSchema(depth: number): z.ZodType {
 }
 const optionalBodyShape = bodyShapeSchema(shapeDepthMax).optional();
 /** Body shapes by message name; see body-shape.ts. */
-export const messageShapes = z.record(text(200), z.strictObject({ body: optionalBodyShape, answer: optionalBodyShape })) as unknown as z.ZodType<MessageShapes>;
+export const messageShapes = z.record(
+	text(200),
+	z.strictObject({ body: optionalBodyShape, answer: optionalBodyShape }),
+) as unknown as z.ZodType<MessageShapes>;
 
 /** A `live` run accepts commands. A `recorded` run can be viewed and forked. */
 const runKinds = ["live", "recorded"] as const;
@@ -120,7 +145,13 @@ const nodeView = z.looseObject({
 	lastErrorUs: signedUs,
 });
 const linkStatus = z.enum(["up", "cut", "clogged"]);
-const linkView = z.looseObject({ name: z.string(), forward: linkStatus, backward: linkStatus, dropped: count, changes: z.array(z.string()) });
+const linkView = z.looseObject({
+	name: z.string(),
+	forward: linkStatus,
+	backward: linkStatus,
+	dropped: count,
+	changes: z.array(z.string()),
+});
 
 /** The state derived from the log; see projection/snapshot.ts. */
 const snapshot = z.looseObject({
@@ -136,8 +167,8 @@ const snapshot = z.looseObject({
 }) as unknown as z.ZodType<ProjectionSnapshot>;
 
 /**
- * A message in flight. For the present of a live run it covers one link; reconstructed from the log it covers the whole route
- * (`link` is -1).
+ * A message in flight. For the present of a live run it covers one link; reconstructed from the log it covers the whole
+ * route (`link` is -1).
  */
 export const flightView = z.strictObject({
 	from: z.int(),
@@ -157,11 +188,14 @@ export const flightView = z.strictObject({
 	enteredUs: timeUs,
 	/** -1 if unknown, or held until a clogged link is healed. */
 	arrivesUs: z.int().min(-1),
-	/** The outcome. The log knows whether the message will arrive; in a live run it is `unknown`, or `lost` just after the loss. */
+	/**
+	 * The outcome. The log knows whether the message will arrive; in a live run it is `unknown`, or `lost` just after the
+	 * loss.
+	 */
 	fate: z.enum(["unknown", "delivered", "lost"]),
 	/**
-	 * For a live message that was just lost: the time of the loss, between `enteredUs` and `arrivesUs`. All three are equal if its
-	 * progress is unknown. Otherwise null.
+	 * For a live message that was just lost: the time of the loss, between `enteredUs` and `arrivesUs`. All three are
+	 * equal if its progress is unknown. Otherwise null.
 	 */
 	lostUs: timeUs.nullable(),
 });
@@ -179,7 +213,13 @@ export const callHistoryView = z.strictObject({
 	fromUs: timeUs,
 	toUs: timeUs,
 	calls: list(
-		z.strictObject({ client: text(1_024), label: text(65_536), calledUs: timeUs, answeredUs: timeUs.nullable(), isConflicting: z.boolean() }),
+		z.strictObject({
+			client: text(1_024),
+			label: text(65_536),
+			calledUs: timeUs,
+			answeredUs: timeUs.nullable(),
+			isConflicting: z.boolean(),
+		}),
 		historyCallsMax,
 	),
 	omittedCount: count,
@@ -225,7 +265,12 @@ export const factEntryView = z.strictObject({
 	value: z.unknown(),
 }) as unknown as z.ZodType<FactEntry>;
 
-export const lineView = z.strictObject({ index, atUs: timeUs, tone: z.enum(["fault", "warning", "note"]), text: text(4_096) });
+export const lineView = z.strictObject({
+	index,
+	atUs: timeUs,
+	tone: z.enum(["fault", "warning", "note"]),
+	text: text(4_096),
+});
 
 /** Consecutive raw records; decode them with `readEventPage`. */
 export const eventPage = z.strictObject({

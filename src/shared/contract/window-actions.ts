@@ -1,6 +1,6 @@
 /**
- * The table of window actions. It drives key bindings, the shortcut list, the command palette and the desktop menus. The handlers
- * are in src/renderer/features/explore/actions/window-actions.ts. Pure.
+ * The table of window actions. It drives key bindings, the shortcut list, the command palette and the desktop menus.
+ * The handlers are in src/renderer/features/explore/actions/window-actions.ts. Pure.
  */
 
 export const actionGroups = ["time", "selection", "views", "lists", "sessions"] as const;
@@ -21,7 +21,10 @@ export interface WindowActionEntry {
 	readonly group: ActionGroup;
 	/** As displayed in the shortcut list: `.`, `Space`, `Ctrl K`. */
 	readonly keys?: readonly string[];
-	/** Actions with the same value share one row in the shortcut list: `stage` for the main views, `side` for the side panels. */
+	/**
+	 * Actions with the same value share one row in the shortcut list: `stage` for the main views, `side` for the side
+	 * panels.
+	 */
 	readonly line?: "stage" | "side" | "message";
 	/** The action applies to the displayed run. */
 	readonly needsRun?: boolean;
@@ -49,8 +52,20 @@ export const windowActions = [
 	},
 	{ id: "endRun", text: "End run (the session is kept)", group: "time", keys: ["Q"], needsRun: true },
 
-	{ id: "firstAction", text: "Node: crash or restart; link: cut or heal; message: drop", group: "selection", keys: ["x"], needsRun: true },
-	{ id: "secondAction", text: "Node: pause or resume; link: hold messages; message: delay", group: "selection", keys: ["z"], needsRun: true },
+	{
+		id: "firstAction",
+		text: "Node: crash or restart; link: cut or heal; message: drop",
+		group: "selection",
+		keys: ["x"],
+		needsRun: true,
+	},
+	{
+		id: "secondAction",
+		text: "Node: pause or resume; link: hold messages; message: delay",
+		group: "selection",
+		keys: ["z"],
+		needsRun: true,
+	},
 	{ id: "thirdAction", text: "Node: slow down, or normal speed", group: "selection", keys: ["s"], needsRun: true },
 	{ id: "selectForPartition", text: "Select for partition", group: "selection", keys: ["p"], needsRun: true },
 	{ id: "partition", text: "Partition the selected nodes", group: "selection", keys: ["P"], needsRun: true },
@@ -62,7 +77,14 @@ export const windowActions = [
 		needsRun: true,
 		menu: { title: "Command Palette…", accelerator: "CmdOrCtrl+K" },
 	},
-	{ id: "previousMessage", text: "Previous message in transit", group: "lists", keys: ["["], line: "message", needsRun: true },
+	{
+		id: "previousMessage",
+		text: "Previous message in transit",
+		group: "lists",
+		keys: ["["],
+		line: "message",
+		needsRun: true,
+	},
 	{ id: "nextMessage", text: "Next message in transit", group: "lists", keys: ["]"], line: "message", needsRun: true },
 	{ id: "clearSelection", text: "Clear the selection, or close", group: "lists", keys: ["Esc"], needsRun: true },
 	{ id: "searchEvents", text: "Search events", group: "lists", keys: ["Ctrl F"], needsRun: true },

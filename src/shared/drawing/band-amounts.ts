@@ -25,7 +25,10 @@ export function parseLinkProperty(name: unknown): LinkProperty | undefined {
 export function isPlannedValue(model: LinkModel, property: LinkProperty, value: number): boolean {
 	if (property !== "jitterUs") return model[property] === value;
 	const { jitter } = model;
-	return (jitter.kind === "uniform" && jitter.maxUs === value) || (jitter.kind === "constant" && jitter.us === 0 && value === 0);
+	return (
+		(jitter.kind === "uniform" && jitter.maxUs === value) ||
+		(jitter.kind === "constant" && jitter.us === 0 && value === 0)
+	);
 }
 
 export function changeText(property: LinkProperty, value: number): string {

@@ -4,7 +4,12 @@ import type { EventKind } from "../events/event-schema.ts";
 import type { LinkModel, Plan } from "../plan/plan.ts";
 import { type Band, BandFold } from "./bands.ts";
 
-const linkModel = { floorUs: 500, jitter: { kind: "constant", us: 0 }, lossRatio: 0, bitsPerSecond: 0 } as unknown as LinkModel;
+const linkModel = {
+	floorUs: 500,
+	jitter: { kind: "constant", us: 0 },
+	lossRatio: 0,
+	bitsPerSecond: 0,
+} as unknown as LinkModel;
 const plan = {
 	nodes: ["a", "b", "c"].map((name) => ({ name, clock: { kind: "linear", driftPpm: 20 } })),
 	links: [
@@ -13,13 +18,23 @@ const plan = {
 	],
 } as unknown as Plan;
 
-type EventSpec = readonly [atUs: number, kind: EventKind, details?: { readonly node?: number; readonly body?: unknown; readonly [field: string]: unknown }];
+type EventSpec = readonly [
+	atUs: number,
+	kind: EventKind,
+	details?: { readonly node?: number; readonly body?: unknown; readonly [field: string]: unknown },
+];
 
 function foldEvents(...events: readonly EventSpec[]): BandFold {
 	const fold = new BandFold(plan);
 	events.forEach(([atUs, kind, { node = -1, body, ...fields } = {}], index) => {
 		fold.take(
-			{ kind, node, atUs, fields: fields as { [field: string]: number | string }, body: body === undefined ? new Uint8Array(0) : encode(body as never) },
+			{
+				kind,
+				node,
+				atUs,
+				fields: fields as { [field: string]: number | string },
+				body: body === undefined ? new Uint8Array(0) : encode(body as never),
+			},
 			index,
 		);
 	});
@@ -28,7 +43,8 @@ function foldEvents(...events: readonly EventSpec[]): BandFold {
 
 const summarise = ({ kind, node, link, direction, detail, fromUs, toUs }: Band): string =>
 	`${kind} ${node >= 0 ? `node ${node}` : link >= 0 ? `link ${link} ${direction}` : "all"}${detail === "" ? "" : ` ${detail}`} ${fromUs}..${toUs ?? ""}`;
-const summariseBands = (...events: readonly EventSpec[]): readonly string[] => foldEvents(...events).bands.map(summarise);
+const summariseBands = (...events: readonly EventSpec[]): readonly string[] =>
+	foldEvents(...events).bands.map(summarise);
 
 test("a node is down from its crash until it boots, or indefinitely", () => {
 	expect(
@@ -56,11 +72,18 @@ test("a crash ends a pause, and a slow band lasts until normal speed is restored
 
 test("a drift band lasts until the planned drift is restored", () => {
 	const drift = (atUs: number, driftPpm: number): EventSpec => [atUs, "clockDriftChanged", { node: 1, driftPpm }];
-	expect(summariseBands(drift(3, -500), drift(5, 300), drift(9, 20))).toEqual(["drift node 1 −500 ppm 3..5", "drift node 1 +300 ppm 5..9"]);
+	expect(summariseBands(drift(3, -500), drift(5, 300), drift(9, 20))).toEqual([
+		"drift node 1 −500 ppm 3..5",
+		"drift node 1 +300 ppm 5..9",
+	]);
 });
 
 test("a new partition ends the previous band and has its own groups", () => {
-	const fold = foldEvents([1, "networkPartitioned", { body: [[0], [1, 2]] }], [5, "networkPartitioned", { body: [[0, 1], [2]] }], [9, "networkHealed"]);
+	const fold = foldEvents(
+		[1, "networkPartitioned", { body: [[0], [1, 2]] }],
+		[5, "networkPartitioned", { body: [[0, 1], [2]] }],
+		[9, "networkHealed"],
+	);
 	expect(fold.bands.map(summarise)).toEqual(["partition all 1..5", "partition all 5..9"]);
 	expect(fold.bands.map(({ groups }) => groups)).toEqual([
 		[[0], [1, 2]],
@@ -70,15 +93,12 @@ test("a new partition ends the previous band and has its own groups", () => {
 
 test("a link cut in both directions is one band; healing one direction starts a new band for the other", () => {
 	const link = (atUs: number, kind: EventKind, direction: string): EventSpec => [atUs, kind, { link: 1, direction }];
-	expect(summariseBands(link(2, "linkCut", "both"), link(6, "linkHealed", "forward"), link(9, "linkHealed", "both"))).toEqual([
-		"cut link 1 both 2..6",
-		"cut link 1 backward 6..9",
-	]);
-	expect(summariseBands(link(2, "linkCut", "forward"), link(4, "linkClogged", "backward"), link(5, "linkClogged", "both"))).toEqual([
-		"cut link 1 forward 2..5",
-		"clogged link 1 backward 4..5",
-		"clogged link 1 both 5..",
-	]);
+	expect(
+		summariseBands(link(2, "linkCut", "both"), link(6, "linkHealed", "forward"), link(9, "linkHealed", "both")),
+	).toEqual(["cut link 1 both 2..6", "cut link 1 backward 6..9"]);
+	expect(
+		summariseBands(link(2, "linkCut", "forward"), link(4, "linkClogged", "backward"), link(5, "linkClogged", "both")),
+	).toEqual(["cut link 1 forward 2..5", "clogged link 1 backward 4..5", "clogged link 1 both 5.."]);
 });
 
 test("healing everything ends cuts, clogs and partitions, but not property changes", () => {
@@ -89,7 +109,12 @@ test("healing everything ends cuts, clogs and partitions, but not property chang
 		[4, "networkPartitioned", { body: [[0], [1]] }],
 		[8, "networkHealed"],
 	];
-	expect(summariseBands(...events)).toEqual(["cut link 0 both 1..8", "clogged link 1 forward 2..8", "changed link 0 both loss 5% 3..", "partition all 4..8"]);
+	expect(summariseBands(...events)).toEqual([
+		"cut link 0 both 1..8",
+		"clogged link 1 forward 2..8",
+		"changed link 0 both loss 5% 3..",
+		"partition all 4..8",
+	]);
 });
 
 test("each changed link property has its own band until the planned value is restored", () => {
@@ -98,10 +123,14 @@ test("each changed link property has its own band until the planned value is res
 		"linkChanged",
 		{ link: 0, direction, body: { property, value } },
 	];
-	expect(summariseBands(set(1, "floorUs", 80_000), set(2, "jitterUs", 5_000, "forward"), set(4, "floorUs", 500), set(6, "jitterUs", 0))).toEqual([
-		"changed link 0 both latency 80 ms 1..4",
-		"changed link 0 forward jitter up to 5 ms 2..6",
-	]);
+	expect(
+		summariseBands(
+			set(1, "floorUs", 80_000),
+			set(2, "jitterUs", 5_000, "forward"),
+			set(4, "floorUs", 500),
+			set(6, "jitterUs", 0),
+		),
+	).toEqual(["changed link 0 both latency 80 ms 1..4", "changed link 0 forward jitter up to 5 ms 2..6"]);
 	expect(summariseBands(set(1, "nonsense", 3))).toEqual([]);
 });
 
@@ -128,7 +157,11 @@ test("a range query returns overlapping bands, the longest if there are too many
 		[fromUs, "nodeCrashed", { node }],
 		[toUs, "nodeBooted", { node }],
 	];
-	const fold = foldEvents(...crash(0, 10, 100), ...crash(1, 110, 120), ...crash(2, 130, 190), [200, "nodePaused", { node: 0 }]);
+	const fold = foldEvents(...crash(0, 10, 100), ...crash(1, 110, 120), ...crash(2, 130, 190), [
+		200,
+		"nodePaused",
+		{ node: 0 },
+	]);
 	expect(fold.within(50, 125, 9)).toMatchObject({ bands: [{ node: 0 }, { node: 1 }], omitted: 0 });
 	expect(fold.within(0, 300, 2).bands.map(summarise)).toEqual(["down node 0 10..100", "paused node 0 200.."]);
 	expect(fold.within(0, 300, 2).omitted).toBe(2);

@@ -1,7 +1,7 @@
 /**
- * Bands are the time intervals during which a fault is active: a node that is down, paused, slow, drifting or otherwise changed; a partition; a link
- * that is cut, clogged (holding its messages) or changed in one or both directions. They are built from the whole log, so a band is
- * known however early it began. Pure.
+ * Bands are the time intervals during which a fault is active: a node that is down, paused, slow, drifting or otherwise
+ * changed; a partition; a link that is cut, clogged (holding its messages) or changed in one or both directions. They
+ * are built from the whole log, so a band is known however early it began. Pure.
  */
 import type { LinkDirection } from "../command/command.ts";
 import type { DecodedEvent } from "../events/event-record.ts";
@@ -62,7 +62,11 @@ function decodeGroups(body: Uint8Array, nodeCount: number): readonly (readonly n
 	const value = decodeOrNull(body);
 	const groups: readonly unknown[] = Array.isArray(value) ? value.slice(0, groupsMax) : [];
 	return groups.map((group) =>
-		Array.isArray(group) ? group.slice(0, nodeCount).filter((node): node is number => Number.isInteger(node) && node >= 0 && node < nodeCount) : [],
+		Array.isArray(group)
+			? group
+					.slice(0, nodeCount)
+					.filter((node): node is number => Number.isInteger(node) && node >= 0 && node < nodeCount)
+			: [],
 	);
 }
 
@@ -70,12 +74,15 @@ function decodeGroups(body: Uint8Array, nodeCount: number): readonly (readonly n
 export class BandFold {
 	readonly #plan: Plan;
 	/**
-	 * Active bands by key. A key is a slot (one kind of fault on one node or link, such as `down 2` or `lossRatio 0`) plus, for links,
-	 * the direction.
+	 * Active bands by key. A key is a slot (one kind of fault on one node or link, such as `down 2` or `lossRatio 0`)
+	 * plus, for links, the direction.
 	 */
 	readonly #open = new Map<string, OpenBand>();
 	#closed: Band[] = [];
-	/** Current state of both directions for each link slot; empty means as planned. `connectivity` slots track cuts and clogs. */
+	/**
+	 * Current state of both directions for each link slot; empty means as planned. `connectivity` slots track cuts and
+	 * clogs.
+	 */
 	readonly #linkStates = new Map<string, { forward: string; backward: string }>();
 	#sortedCache: readonly Band[] | null = [];
 
@@ -83,7 +90,10 @@ export class BandFold {
 		this.#plan = plan;
 	}
 
-	take({ kind, node, atUs, fields, body }: Pick<DecodedEvent, "kind" | "node" | "atUs" | "fields" | "body">, index: number): void {
+	take(
+		{ kind, node, atUs, fields, body }: Pick<DecodedEvent, "kind" | "node" | "atUs" | "fields" | "body">,
+		index: number,
+	): void {
 		const position = { atUs, index };
 		if (kind.startsWith("link")) this.#applyLinkEvent(kind, fields, body, position);
 		else if (kind.startsWith("network") || kind === "partitionHealed") this.#applyNetworkEvent(kind, body, position);
@@ -93,8 +103,15 @@ export class BandFold {
 	#applyNodeEvent(kind: EventKind, node: number, fields: DecodedEvent["fields"], position: LogPosition): void {
 		if (this.#plan.nodes[node] === undefined) return;
 		const change = faultChangeOf({ kind, fields });
-		if (change !== null) this.#setBand(`${Object.keys(change)[0]} ${node}`, describeFaults(change)[0] ?? null, { kind: "changed", node }, position);
-		const setBand = (band: BandKind, detail: string | null): void => this.#setBand(`${band} ${node}`, detail, { kind: band, node }, position);
+		if (change !== null)
+			this.#setBand(
+				`${Object.keys(change)[0]} ${node}`,
+				describeFaults(change)[0] ?? null,
+				{ kind: "changed", node },
+				position,
+			);
+		const setBand = (band: BandKind, detail: string | null): void =>
+			this.#setBand(`${band} ${node}`, detail, { kind: band, node }, position);
 		switch (kind) {
 			case "nodeCrashed":
 				setBand("paused", null);
@@ -144,7 +161,13 @@ export class BandFold {
 		const plannedLink = this.#plan.links[link];
 		if (plannedLink === undefined) return;
 		const change =
-			kind === "linkChanged" ? (decodeOrNull(body) as { readonly property?: unknown; readonly value?: unknown; readonly restored?: unknown } | null) : null;
+			kind === "linkChanged"
+				? (decodeOrNull(body) as {
+						readonly property?: unknown;
+						readonly value?: unknown;
+						readonly restored?: unknown;
+					} | null)
+				: null;
 		const property = parseLinkProperty(change?.property);
 		if (kind === "linkChanged" && property === undefined) return;
 		const slot = property === undefined ? `connectivity ${link}` : `${property} ${link}`;
@@ -152,7 +175,8 @@ export class BandFold {
 		this.#linkStates.set(slot, states);
 		for (const direction of ["forward", "backward"] as const) {
 			if (fields.direction !== "both" && fields.direction !== direction) continue;
-			if (property === undefined) states[direction] = kind === "linkCut" ? "cut" : kind === "linkClogged" ? "clogged" : "";
+			if (property === undefined)
+				states[direction] = kind === "linkCut" ? "cut" : kind === "linkClogged" ? "clogged" : "";
 			else
 				states[direction] =
 					change?.restored === true || isPlannedValue(plannedLink[direction], property, Number(change?.value))
@@ -184,7 +208,12 @@ export class BandFold {
 	}
 
 	/** Opens, replaces or closes the band with this key. @param detail null closes it */
-	#setBand(key: string, detail: string | null, fields: Partial<Band> & { readonly kind: BandKind }, { atUs, index }: LogPosition): void {
+	#setBand(
+		key: string,
+		detail: string | null,
+		fields: Partial<Band> & { readonly kind: BandKind },
+		{ atUs, index }: LogPosition,
+	): void {
 		const open = this.#open.get(key);
 		if (open?.detail === detail || (open === undefined && detail === null)) return;
 		this.#sortedCache = null;
@@ -194,21 +223,42 @@ export class BandFold {
 			if (atUs > open.fromUs) this.#closed.push({ ...open, toUs: atUs });
 			if (this.#closed.length >= closedBandsMax * 2) this.#closed = this.#closed.slice(-closedBandsMax);
 		}
-		if (detail !== null) this.#open.set(key, { node: -1, link: -1, direction: "both", groups: [], ...fields, detail, fromUs: atUs, index });
+		if (detail !== null)
+			this.#open.set(key, {
+				node: -1,
+				link: -1,
+				direction: "both",
+				groups: [],
+				...fields,
+				detail,
+				fromUs: atUs,
+				index,
+			});
 	}
 
 	/** All bands, sorted by start time. */
 	get bands(): readonly Band[] {
-		this.#sortedCache ??= sortByStart([...this.#closed, ...[...this.#open.values()].map((open): Band => ({ ...open, toUs: null }))]);
+		this.#sortedCache ??= sortByStart([
+			...this.#closed,
+			...[...this.#open.values()].map((open): Band => ({ ...open, toUs: null })),
+		]);
 		return this.#sortedCache;
 	}
 
 	/** The bands that overlap a time range; the longest ones if there are more than `countMax`. */
-	within(fromUs: number, toUs: number, countMax: number): { readonly bands: readonly Band[]; readonly omitted: number } {
-		const overlapping = this.bands.filter((band) => band.fromUs <= toUs && (band.toUs ?? Number.POSITIVE_INFINITY) >= fromUs);
+	within(
+		fromUs: number,
+		toUs: number,
+		countMax: number,
+	): { readonly bands: readonly Band[]; readonly omitted: number } {
+		const overlapping = this.bands.filter(
+			(band) => band.fromUs <= toUs && (band.toUs ?? Number.POSITIVE_INFINITY) >= fromUs,
+		);
 		if (overlapping.length <= countMax) return { bands: overlapping, omitted: 0 };
 		const overlapUs = (band: Band): number => Math.min(band.toUs ?? toUs, toUs) - Math.max(band.fromUs, fromUs);
-		const longest = [...overlapping].sort((a, b) => overlapUs(b) - overlapUs(a) || a.index - b.index).slice(0, countMax);
+		const longest = [...overlapping]
+			.sort((a, b) => overlapUs(b) - overlapUs(a) || a.index - b.index)
+			.slice(0, countMax);
 		return { bands: sortByStart(longest), omitted: overlapping.length - countMax };
 	}
 }

@@ -48,13 +48,23 @@ export function areaOf({ left, top, right, bottom }: Box, cornerRadiusPx: number
 	return { x: left, y: top, width: right - left, height: bottom - top, cornerRadiusPx };
 }
 
-export const centreOf = ({ left, top, right, bottom }: Box): Point => ({ x: (left + right) / 2, y: (top + bottom) / 2 });
+export const centreOf = ({ left, top, right, bottom }: Box): Point => ({
+	x: (left + right) / 2,
+	y: (top + bottom) / 2,
+});
 
-export const contains = ({ left, top, right, bottom }: Box, { x, y }: Point): boolean => x > left && x < right && y > top && y < bottom;
+export const contains = ({ left, top, right, bottom }: Box, { x, y }: Point): boolean =>
+	x > left && x < right && y > top && y < bottom;
 
 /** Whether a line segment passes through the box. */
 export function segmentCrosses(from: Point, to: Point, { left, top, right, bottom }: Box): boolean {
-	if (Math.max(from.x, to.x) <= left || Math.min(from.x, to.x) >= right || Math.max(from.y, to.y) <= top || Math.min(from.y, to.y) >= bottom) return false;
+	if (
+		Math.max(from.x, to.x) <= left ||
+		Math.min(from.x, to.x) >= right ||
+		Math.max(from.y, to.y) <= top ||
+		Math.min(from.y, to.y) >= bottom
+	)
+		return false;
 	// The remaining separating axis is the segment's normal.
 	const [dx, dy] = [to.x - from.x, to.y - from.y];
 	const offset = dx * (top + bottom - 2 * from.y) - dy * (left + right - 2 * from.x);
@@ -62,6 +72,7 @@ export function segmentCrosses(from: Point, to: Point, { left, top, right, botto
 }
 
 export function polylineCrosses(points: readonly Point[], box: Box): boolean {
-	for (let i = 1; i < points.length; i++) if (segmentCrosses(points[i - 1] as Point, points[i] as Point, box)) return true;
+	for (let i = 1; i < points.length; i++)
+		if (segmentCrosses(points[i - 1] as Point, points[i] as Point, box)) return true;
 	return false;
 }

@@ -4,7 +4,13 @@ import { layOutHistory, paintHistory } from "./call-history.ts";
 import { palettes } from "./palette.ts";
 import { SvgSurface } from "./svg-surface.ts";
 
-const call = (client: string, label: string, calledUs: number, answeredUs: number | null, isConflicting = false): HistoryCall => ({
+const call = (
+	client: string,
+	label: string,
+	calledUs: number,
+	answeredUs: number | null,
+	isConflicting = false,
+): HistoryCall => ({
 	client,
 	label,
 	calledUs,

@@ -1,6 +1,7 @@
 /**
- * Draws clients' calls as bars over time, for the window and the report. Each client node has a lane, in which overlapping calls
- * get separate rows. Conflicting calls are filled, numbered and labelled above the bar; unanswered calls end in an arrow. Pure.
+ * Draws clients' calls as bars over time, for the window and the report. Each client node has a lane, in which
+ * overlapping calls get separate rows. Conflicting calls are filled, numbered and labelled above the bar; unanswered
+ * calls end in an arrow. Pure.
  */
 import type { CallHistory, HistoryCall } from "../check/call-history.ts";
 import { formatTime } from "../projection/event-text.ts";
@@ -25,7 +26,12 @@ export interface HistoryBar {
 	readonly call: HistoryCall;
 	readonly area: Area;
 	/** Only conflicting calls have one. `number` counts them from 1 and is centred on `x`; the text is on its `side`. */
-	readonly caption: { readonly number: number; readonly text: string; readonly x: number; readonly side: 1 | -1 } | null;
+	readonly caption: {
+		readonly number: number;
+		readonly text: string;
+		readonly x: number;
+		readonly side: 1 | -1;
+	} | null;
 }
 
 export interface HistoryLayout {
@@ -56,14 +62,27 @@ function placeHorizontally(call: HistoryCall, number: number, scale: TimeScale):
 	const roomPx = { right: scale.widthPx + 2 * sidePx - badgeX - captionOffsetPx, left: badgeX - captionOffsetPx };
 	const side = roomPx.right >= Math.min(roomPx.left, textWidth(call.label, textPx)) ? 1 : -1;
 	const text = clipText(call.label, textPx, side === 1 ? roomPx.right : roomPx.left);
-	const edges = [x, x + area.width, badgeX - side * badgeRadiusPx, badgeX + side * (captionOffsetPx + textWidth(text, textPx))];
-	return { call, area, caption: { number, text, x: badgeX, side }, leftPx: Math.min(...edges), rightPx: Math.max(...edges) };
+	const edges = [
+		x,
+		x + area.width,
+		badgeX - side * badgeRadiusPx,
+		badgeX + side * (captionOffsetPx + textWidth(text, textPx)),
+	];
+	return {
+		call,
+		area,
+		caption: { number, text, x: badgeX, side },
+		leftPx: Math.min(...edges),
+		rightPx: Math.max(...edges),
+	};
 }
 
 function packRows(bars: readonly Placed[]): readonly (readonly Placed[])[] {
 	const rows: Placed[][] = [];
 	for (const bar of bars) {
-		const row = rows.find((others) => others.every(({ leftPx, rightPx }) => rightPx + 1 <= bar.leftPx || bar.rightPx + 1 <= leftPx));
+		const row = rows.find((others) =>
+			others.every(({ leftPx, rightPx }) => rightPx + 1 <= bar.leftPx || bar.rightPx + 1 <= leftPx),
+		);
 		if (row === undefined) rows.push([bar]);
 		else row.push(bar);
 	}
@@ -80,7 +99,10 @@ export function layOutHistory({ calls, fromUs, toUs }: CallHistory, widthPx: num
 		const lane = { client, y };
 		y += laneHeadPx;
 		const own = placed.filter(({ call }) => call.client === client);
-		for (const row of [...packRows(own.filter(({ caption }) => caption !== null)), ...packRows(own.filter(({ caption }) => caption === null))]) {
+		for (const row of [
+			...packRows(own.filter(({ caption }) => caption !== null)),
+			...packRows(own.filter(({ caption }) => caption === null)),
+		]) {
 			if (row[0]?.caption) y += captionPx;
 			for (const { call, area, caption } of row) bars.push({ call, caption, area: { ...area, y } });
 			y += barPx + gapPx;
@@ -93,11 +115,18 @@ export function layOutHistory({ calls, fromUs, toUs }: CallHistory, widthPx: num
 
 function paintBar(surface: Surface, { call, area, caption }: HistoryBar, palette: DrawingPalette): void {
 	const { x, y, width, height } = area;
-	const style = caption === null ? { fill: palette.paper, stroke: palette.faint, widthPx: 1 } : { fill: palette.bad, stroke: palette.ink, widthPx: 1.5 };
+	const style =
+		caption === null
+			? { fill: palette.paper, stroke: palette.faint, widthPx: 1 }
+			: { fill: palette.bad, stroke: palette.ink, widthPx: 1.5 };
 	if (call.answeredUs !== null) surface.rect({ ...area, cornerRadiusPx: 3 }, style);
 	else {
 		const [right, bottom] = [x + width, y + height];
-		surface.lines([[x, y, right, y, right + sidePx - 2, y + height / 2, right, bottom, x, bottom]], { ...style, dash: [4, 3] }, true);
+		surface.lines(
+			[[x, y, right, y, right + sidePx - 2, y + height / 2, right, bottom, x, bottom]],
+			{ ...style, dash: [4, 3] },
+			true,
+		);
 	}
 	const font = { sizePx: textPx, fill: palette.ink };
 	if (caption === null) {
@@ -107,26 +136,53 @@ function paintBar(surface: Surface, { call, area, caption }: HistoryBar, palette
 	}
 	const [badgeX, baseline] = [caption.x, y - 7];
 	surface.circle(badgeX, baseline - 5, badgeRadiusPx, { fill: palette.ink });
-	surface.text(String(caption.number), { ...font, fill: palette.surface, weight: 700, anchor: "middle", x: badgeX, y: baseline });
+	surface.text(String(caption.number), {
+		...font,
+		fill: palette.surface,
+		weight: 700,
+		anchor: "middle",
+		x: badgeX,
+		y: baseline,
+	});
 	const anchor = caption.side === 1 ? "start" : "end";
-	textWithBackground(surface, caption.text, { ...font, anchor, x: badgeX + caption.side * captionOffsetPx, y: baseline }, palette.surface);
+	textWithBackground(
+		surface,
+		caption.text,
+		{ ...font, anchor, x: badgeX + caption.side * captionOffsetPx, y: baseline },
+		palette.surface,
+	);
 }
 
 /** @param nowUs the displayed time of the run, which is marked if it is in the period */
-export function paintHistory(surface: Surface, layout: HistoryLayout, palette: DrawingPalette, nowUs: number | null = null): void {
+export function paintHistory(
+	surface: Surface,
+	layout: HistoryLayout,
+	palette: DrawingPalette,
+	nowUs: number | null = null,
+): void {
 	const { widthPx, heightPx, scale, lanes, bars } = layout;
 	const vertical = (x: number): readonly number[] => [sidePx + x, axisPx - gapPx, sidePx + x, heightPx];
 	const ticks = computeTicks(scale, 80);
-	surface.lines([...ticks.map(({ xPx }) => vertical(xPx)), ...lanes.map(({ y }) => [0, y, widthPx, y])], { stroke: palette.line, widthPx: 1 });
+	surface.lines([...ticks.map(({ xPx }) => vertical(xPx)), ...lanes.map(({ y }) => [0, y, widthPx, y])], {
+		stroke: palette.line,
+		widthPx: 1,
+	});
 	for (const { xPx, label } of ticks) {
 		const halfPx = surface.widthOf(label, { sizePx: textPx }) / 2;
 		const x = sidePx + xPx;
-		if (x >= halfPx && x + halfPx <= widthPx) surface.text(label, { x, y: textPx + 1, sizePx: textPx, fill: palette.soft, anchor: "middle" });
+		if (x >= halfPx && x + halfPx <= widthPx)
+			surface.text(label, { x, y: textPx + 1, sizePx: textPx, fill: palette.soft, anchor: "middle" });
 	}
-	if (nowUs !== null && nowUs >= scale.fromUs && nowUs <= scale.toUs) surface.lines([vertical(xOf(scale, nowUs))], { stroke: palette.select, widthPx: 3 });
+	if (nowUs !== null && nowUs >= scale.fromUs && nowUs <= scale.toUs)
+		surface.lines([vertical(xOf(scale, nowUs))], { stroke: palette.select, widthPx: 3 });
 	for (const { client, y } of lanes) {
 		const font = { sizePx: textPx, weight: 650, fill: palette.ink };
-		textWithBackground(surface, fitText(surface, client, font, widthPx - 2 * gapPx), { ...font, x: gapPx, y: y + 16 }, palette.surface);
+		textWithBackground(
+			surface,
+			fitText(surface, client, font, widthPx - 2 * gapPx),
+			{ ...font, x: gapPx, y: y + 16 },
+			palette.surface,
+		);
 	}
 	for (const bar of bars) surface.withTitle(historyCallText(bar.call), () => paintBar(surface, bar, palette));
 }

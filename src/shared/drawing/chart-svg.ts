@@ -1,4 +1,7 @@
-/** Renders a time series chart as inline SVG. Lines are distinguished by dash pattern and label as well as by colour. Pure. */
+/**
+ * Renders a time series chart as inline SVG. Lines are distinguished by dash pattern and label as well as by colour.
+ * Pure.
+ */
 import type { DrawingColour, DrawingPalette } from "./palette.ts";
 import { clipText, element, svgDocument, svgNumber, svgText } from "./svg.ts";
 import { computeTicks, xOf } from "./time-scale.ts";
@@ -38,22 +41,48 @@ function roundUp(value: number): number {
 	return unit * 10;
 }
 
-export function chartSvg({ id, title, description, fromUs, toUs, lines, valueMin, valueText, limit, palette }: ChartOptions): string {
+export function chartSvg({
+	id,
+	title,
+	description,
+	fromUs,
+	toUs,
+	lines,
+	valueMin,
+	valueText,
+	limit,
+	palette,
+}: ChartOptions): string {
 	const drawnLines = lines.slice(0, chartLinesMax);
 	let largestValue = valueMin;
-	for (const { values } of drawnLines) for (let i = 0; i < values.length; i++) if ((values[i] as number) > largestValue) largestValue = values[i] as number;
+	for (const { values } of drawnLines)
+		for (let i = 0; i < values.length; i++)
+			if ((values[i] as number) > largestValue) largestValue = values[i] as number;
 	const axisMax = roundUp(largestValue);
 	const scale = { fromUs, toUs: Math.max(toUs, fromUs + 1), widthPx: widthPx - marginLeft - marginRight };
-	const yOf = (value: number): number => heightPx - marginBottom - (value / axisMax) * (heightPx - marginTop - marginBottom);
+	const yOf = (value: number): number =>
+		heightPx - marginBottom - (value / axisMax) * (heightPx - marginTop - marginBottom);
 	const grid = [0, 0.25, 0.5, 0.75, 1].map((ratio) => {
 		const y = yOf(axisMax * ratio);
 		return (
 			element("path", { d: `M${marginLeft} ${svgNumber(y)}H${widthPx - marginRight}`, stroke: palette.line }) +
-			svgText(valueText(axisMax * ratio), { x: marginLeft - 8, y: y + 4, size: 11.5, anchor: "end", fill: palette.soft })
+			svgText(valueText(axisMax * ratio), {
+				x: marginLeft - 8,
+				y: y + 4,
+				size: 11.5,
+				anchor: "end",
+				fill: palette.soft,
+			})
 		);
 	});
 	const ticks = computeTicks(scale, 90).map(({ label, xPx }) =>
-		svgText(label, { x: marginLeft + xPx, y: heightPx - marginBottom + 18, size: 11.5, anchor: "middle", fill: palette.soft }),
+		svgText(label, {
+			x: marginLeft + xPx,
+			y: heightPx - marginBottom + 18,
+			size: 11.5,
+			anchor: "middle",
+			fill: palette.soft,
+		}),
 	);
 	const paths = drawnLines.map(({ values }, lineIndex) =>
 		element("path", {
@@ -73,7 +102,8 @@ export function chartSvg({ id, title, description, fromUs, toUs, lines, valueMin
 					stroke: palette.bad,
 					"stroke-width": 1.6,
 					"stroke-dasharray": "3 3",
-				}) + svgText(limit.name, { x: marginLeft + 6, y: yOf(limit.value) - 5, size: 11.5, weight: 600, fill: palette.bad });
+				}) +
+				svgText(limit.name, { x: marginLeft + 6, y: yOf(limit.value) - 5, size: 11.5, weight: 600, fill: palette.bad });
 	const legend = drawnLines.map(({ name }, lineIndex) => {
 		const y = marginTop + 12 + lineIndex * 19;
 		return (
@@ -82,7 +112,8 @@ export function chartSvg({ id, title, description, fromUs, toUs, lines, valueMin
 				stroke: palette[colours[lineIndex] ?? "ink"],
 				"stroke-width": 2.4,
 				"stroke-dasharray": dashes[lineIndex],
-			}) + svgText(clipText(name, 12, marginRight - 52), { x: widthPx - marginRight + 46, y, size: 12, fill: palette.ink })
+			}) +
+			svgText(clipText(name, 12, marginRight - 52), { x: widthPx - marginRight + 46, y, size: 12, fill: palette.ink })
 		);
 	});
 	const content = [...grid, ...ticks, ...paths, limitLine, ...legend].join("");

@@ -1,6 +1,6 @@
 /**
- * Geometry that marks a duplicated message: the corner of a second sheet shows behind the message's icon. The unit is half an
- * envelope's width, as for all message icons. Pure.
+ * Geometry that marks a duplicated message: the corner of a second sheet shows behind the message's icon. The unit is
+ * half an envelope's width, as for all message icons. Pure.
  */
 import type { Point } from "./message-path.ts";
 

@@ -14,7 +14,9 @@ test.each([-1, Number.POSITIVE_INFINITY])("a held message, with arrival time %d,
 
 test("the sample spreads over the whole link", () => {
 	const flights = Array.from({ length: 160 }, (_, index) => flightOf(index));
-	expect(sampleFastFlights(flights, 1).map(({ arrivesUs }) => arrivesUs)).toEqual(Array.from({ length: 16 }, (_, index) => index * 10));
+	expect(sampleFastFlights(flights, 1).map(({ arrivesUs }) => arrivesUs)).toEqual(
+		Array.from({ length: 16 }, (_, index) => index * 10),
+	);
 });
 
 test("sampling omits only fast originals on busy link directions, and keeps the order", () => {
@@ -28,10 +30,15 @@ test("sampling omits only fast originals on busy link directions, and keeps the 
 	fc.assert(
 		fc.property(fc.array(flight, { maxLength: 400, size: "max" }), (flights) => {
 			const sample = sampleFastFlights(flights, 1);
-			expect(sample).toEqual(flights.filter((candidate) => sample.includes(candidate) || candidate.copy > 0 || candidate.arrivesUs > 20_000));
+			expect(sample).toEqual(
+				flights.filter((candidate) => sample.includes(candidate) || candidate.copy > 0 || candidate.arrivesUs > 20_000),
+			);
 			for (const key of ["0 forward", "0 backward", "1 forward", "1 backward"]) {
 				const countIn = (list: typeof sample): number =>
-					list.filter(({ link, direction, copy, arrivesUs }) => `${link} ${direction}` === key && copy === 0 && arrivesUs <= 20_000).length;
+					list.filter(
+						({ link, direction, copy, arrivesUs }) =>
+							`${link} ${direction}` === key && copy === 0 && arrivesUs <= 20_000,
+					).length;
 				const [all, kept] = [countIn(flights), countIn(sample)];
 				expect(kept).toBeLessThanOrEqual(fastFlightsPerDirectionMax);
 				expect(kept).toBeGreaterThanOrEqual(all <= fastFlightsPerDirectionMax ? all : fastFlightsPerDirectionMax / 2);

@@ -1,4 +1,7 @@
-/** Messages that cross their link too fast for the eye during play. They are drawn as a sample of the traffic and are not animated. */
+/**
+ * Messages that cross their link too fast for the eye during play. They are drawn as a sample of the traffic and are
+ * not animated.
+ */
 
 interface Crossing {
 	readonly enteredUs: number;
@@ -22,8 +25,14 @@ export function isTooFastToFollow({ enteredUs, arrivesUs }: Crossing, paceRatio:
 	return arrivesUs >= 0 && arrivesUs - enteredUs < crossingMsMin * 1_000 * paceRatio;
 }
 
-/** Thins out the fast messages of each busy link direction evenly. Keeps the order, all slower messages and all duplicates. */
-export function sampleFastFlights<Flight extends LinkCrossing>(flights: readonly Flight[], paceRatio: number): readonly Flight[] {
+/**
+ * Thins out the fast messages of each busy link direction evenly. Keeps the order, all slower messages and all
+ * duplicates.
+ */
+export function sampleFastFlights<Flight extends LinkCrossing>(
+	flights: readonly Flight[],
+	paceRatio: number,
+): readonly Flight[] {
 	const byDirection = new Map<number, Flight[]>();
 	for (const flight of flights) {
 		if (flight.copy > 0 || !isTooFastToFollow(flight, paceRatio)) continue;

@@ -1,4 +1,7 @@
-/** Positions and icons of in-flight messages on the topology, shared by the window and SVG exports. Pure; routes are cached. */
+/**
+ * Positions and icons of in-flight messages on the topology, shared by the window and SVG exports. Pure; routes are
+ * cached.
+ */
 
 import { isReplyType, messageLabel } from "../events/program-messages.ts";
 import type { Plan } from "../plan/plan.ts";
@@ -43,8 +46,13 @@ export const isCopy = ({ copy }: { readonly copy?: number }): boolean => copy !=
 /** Recognises replies by name, because programs may also respond with plain messages. */
 const replyNamePattern = /respon|reply|ack|pong|answer|voted|result|granted/i;
 
-export function looksLikeReply(message: Pick<FlightInfo, "name" | "type" | "isReply">, plan: Pick<Plan, "names">): boolean {
-	return message.isReply === true || isReplyType(message.type) || replyNamePattern.test(messageLabel(message, plan) ?? "");
+export function looksLikeReply(
+	message: Pick<FlightInfo, "name" | "type" | "isReply">,
+	plan: Pick<Plan, "names">,
+): boolean {
+	return (
+		message.isReply === true || isReplyType(message.type) || replyNamePattern.test(messageLabel(message, plan) ?? "")
+	);
 }
 
 /** Keeps the messages of both directions apart. */
@@ -86,21 +94,30 @@ export class InFlightPositions {
 		const ratio = this.#progressRatio(flight, vertices, atUs);
 		if (ratio === undefined) return undefined;
 		const points = vertices.slice(1).flatMap((vertex, hop) => {
-			const link = flight.link >= 0 ? flight.link : (planIndexOf(this.#plan).linkBetween(vertices[hop] as number, vertex) ?? -1);
+			const link =
+				flight.link >= 0 ? flight.link : (planIndexOf(this.#plan).linkBetween(vertices[hop] as number, vertex) ?? -1);
 			return this.#plan.links[link]?.b === vertex ? pathOf(link) : pathOf(link).toReversed();
 		});
 		return points.length < 2 ? undefined : pointBeside(points, ratio);
 	}
 
 	/** Fraction of the route to show as covered. */
-	#progressRatio({ enteredUs, arrivesUs, lostUs, fate, link }: FlightInfo, vertices: readonly number[], atUs: number): number | undefined {
+	#progressRatio(
+		{ enteredUs, arrivesUs, lostUs, fate, link }: FlightInfo,
+		vertices: readonly number[],
+		atUs: number,
+	): number | undefined {
 		if (lostUs !== undefined && lostUs !== null) {
 			// Live: show where it was lost, or half-way if unknown.
 			const ratio = arrivesUs > enteredUs ? (lostUs - enteredUs) / (arrivesUs - enteredUs) : 0.5;
 			return Math.min(0.8, Math.max(0.15, ratio));
 		}
 		const expectedUs = link >= 0 ? (this.#expectedLinkUs[link] ?? 1) : this.#expectedRouteUs(vertices);
-		const ratio = progressOf({ sentUs: enteredUs, endUs: arrivesUs < 0 ? undefined : arrivesUs, outcome: "inFlight" }, atUs, expectedUs);
+		const ratio = progressOf(
+			{ sentUs: enteredUs, endUs: arrivesUs < 0 ? undefined : arrivesUs, outcome: "inFlight" },
+			atUs,
+			expectedUs,
+		);
 		// A lost message stops short of the receiver.
 		return ratio !== undefined && fate === "lost" ? ratio * 0.72 : ratio;
 	}
@@ -108,7 +125,12 @@ export class InFlightPositions {
 	/** Expected end-to-end latency. */
 	#expectedRouteUs(vertices: readonly number[]): number {
 		const { linkBetween } = planIndexOf(this.#plan);
-		return vertices.slice(1).reduce((sum, vertex, i) => sum + (this.#expectedLinkUs[linkBetween(vertices[i] as number, vertex) ?? -1] ?? 1_000), 1);
+		return vertices
+			.slice(1)
+			.reduce(
+				(sum, vertex, i) => sum + (this.#expectedLinkUs[linkBetween(vertices[i] as number, vertex) ?? -1] ?? 1_000),
+				1,
+			);
 	}
 
 	#routeOf({ link, backward, from, to }: FlightInfo): readonly number[] {

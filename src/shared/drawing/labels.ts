@@ -48,12 +48,14 @@ export const drawingLabels = {
 	network: "network",
 	moreBands: (count: number) => `${count} more`,
 	/** Explains why network faults are missing when the axis shows logical time. */
-	faultsNotShown: (count: number) => (count === 1 ? "1 network fault is not shown in this order" : `${count} network faults are not shown in this order`),
+	faultsNotShown: (count: number) =>
+		count === 1 ? "1 network fault is not shown in this order" : `${count} network faults are not shown in this order`,
 	faultsNotShownShort: (count: number) => `${count} not shown in this order`,
 	/** Label of the time axis. */
 	axes: { true: "simulation time", local: "node clocks", causal: "L  Lamport time", vector: "Σ  sum of vector clock" },
 	simulationTime: (time: string) => `simulation time ${time}`,
-	consistentCut: (time: string, lanes: string) => `Consistent cut at ${time}: ${lanes}. All causes of an event before the cut are before it, too.`,
+	consistentCut: (time: string, lanes: string) =>
+		`Consistent cut at ${time}: ${lanes}. All causes of an event before the cut are before it, too.`,
 	clockReadings: (time: string, lanes: string) => `Clocks at simulation time ${time}: ${lanes}.`,
 	cutAfter: (name: string, event: string) => `${name} after ${event}`,
 	cutBefore: (name: string) => `${name} before its first event here`,

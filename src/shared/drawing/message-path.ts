@@ -36,7 +36,8 @@ export function pointAlong(path: readonly Point[], ratio: number, segmentWeights
 	for (let i = 0; i < path.length - 1; i++) {
 		const weight = weights[i] ?? 0;
 		const [from, to] = [path[i] as Point, path[i + 1] as Point];
-		if (remaining <= weight || i === path.length - 2) return interpolate(from, to, weight > 0 ? Math.min(1, remaining / weight) : 0);
+		if (remaining <= weight || i === path.length - 2)
+			return interpolate(from, to, weight > 0 ? Math.min(1, remaining / weight) : 0);
 		remaining -= weight;
 	}
 	return path.at(-1) as Point;
@@ -63,8 +64,8 @@ export interface Edge {
 }
 
 /**
- * Lowest-latency routes between vertices (Dijkstra), computed on demand and cached. The network uses the same routes, so the drawing
- * shows the links that a message really crosses.
+ * Lowest-latency routes between vertices (Dijkstra), computed on demand and cached. The network uses the same routes,
+ * so the drawing shows the links that a message really crosses.
  */
 export class Routes {
 	readonly #adjacency: readonly (readonly { readonly to: number; readonly costUs: number }[])[];
@@ -97,7 +98,8 @@ export class Routes {
 		costs[from] = 0;
 		for (let round = 0; round < count; round++) {
 			let nearest = -1;
-			for (let v = 0; v < count; v++) if (!visited[v] && (nearest < 0 || (costs[v] as number) < (costs[nearest] as number))) nearest = v;
+			for (let v = 0; v < count; v++)
+				if (!visited[v] && (nearest < 0 || (costs[v] as number) < (costs[nearest] as number))) nearest = v;
 			if (nearest < 0 || costs[nearest] === Number.POSITIVE_INFINITY || nearest === to) break;
 			visited[nearest] = 1;
 			for (const { to: next, costUs } of this.#adjacency[nearest] ?? []) {

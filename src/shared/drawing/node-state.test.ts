@@ -11,7 +11,9 @@ test("the state with the highest priority is shown", () => {
 	expect(nodeStateOf(up, { ...noRoles, isLeader: true })).toBe("leader");
 	expect(nodeStateOf({ ...up, factorMilli: 4_000 }, { ...noRoles, isLeader: true })).toBe("slow");
 	expect(nodeStateOf({ ...up, factorMilli: 4_000 }, { isLeader: true, isSuspected: true })).toBe("suspected");
-	expect(nodeStateOf({ ...up, status: "down", factorMilli: 4_000 }, { isLeader: true, isSuspected: true })).toBe("down");
+	expect(nodeStateOf({ ...up, status: "down", factorMilli: 4_000 }, { isLeader: true, isSuspected: true })).toBe(
+		"down",
+	);
 	expect(nodeStateOf({ ...up, status: "paused" }, noRoles)).toBe("paused");
 });
 
@@ -28,5 +30,11 @@ test("load is red above 80 percent, but not at 80 percent", () => {
 });
 
 test("a node's role selects its shape", () => {
-	expect(["client", "balancer", "web", "storage", "whatever"].map(shapeForRole)).toEqual(["circle", "diamond", "square", "square", "square"]);
+	expect(["client", "balancer", "web", "storage", "whatever"].map(shapeForRole)).toEqual([
+		"circle",
+		"diamond",
+		"square",
+		"square",
+		"square",
+	]);
 });

@@ -1,6 +1,6 @@
 /**
- * Derives the display state of nodes and links from the projection. The state selects label, tone and icon together, so that nothing
- * is conveyed by colour alone. Pure.
+ * Derives the display state of nodes and links from the projection. The state selects label, tone and icon together, so
+ * that nothing is conveyed by colour alone. Pure.
  */
 import type { LinkView, NodeView } from "../projection/snapshot.ts";
 
@@ -44,7 +44,13 @@ export function nodeStateOf(node: NodeView, { isLeader, isSuspected }: Roles): N
 
 export type LinkState = "up" | "changed" | "oneWay" | "clogged" | "cut";
 
-export const linkTones: { readonly [state in LinkState]: Tone } = { up: "good", changed: "warning", oneWay: "bad", clogged: "warning", cut: "bad" };
+export const linkTones: { readonly [state in LinkState]: Tone } = {
+	up: "good",
+	changed: "warning",
+	oneWay: "bad",
+	clogged: "warning",
+	cut: "bad",
+};
 
 export function linkStateOf({ forward, backward, changes }: LinkView): LinkState {
 	if (forward === "cut" && backward === "cut") return "cut";

@@ -15,7 +15,8 @@ function toLinearRgb(colour: string): Rgb {
 
 /**
  * Simulation matrices for linear RGB.
- * @source Machado, Oliveira, Fernandes: A Physiologically-based Model for Simulation of Color Vision Deficiency (2009), severity 1.0
+ * @source Machado, Oliveira, Fernandes: A Physiologically-based Model for Simulation of Color Vision Deficiency (2009),
+ * severity 1.0
  */
 const visionMatrices: { readonly [vision: string]: readonly Rgb[] } = {
 	"normal vision": [
@@ -59,7 +60,10 @@ function toOklab([r, g, b]: Rgb): Rgb {
 
 /** Oklab distance times 100; below 2 it is imperceptible. */
 function colourDifference(a: string, b: string, vision: readonly Rgb[]): number {
-	const [first, second] = [toOklab(simulateVision(toLinearRgb(a), vision)), toOklab(simulateVision(toLinearRgb(b), vision))];
+	const [first, second] = [
+		toOklab(simulateVision(toLinearRgb(a), vision)),
+		toOklab(simulateVision(toLinearRgb(b), vision)),
+	];
 	return Math.hypot(first[0] - second[0], first[1] - second[1], first[2] - second[2]) * 100;
 }
 
@@ -94,7 +98,11 @@ describe.each(drawingThemes)("in the %s theme", (theme: DrawingTheme) => {
 
 	test.each(Object.keys(visionMatrices))("contrasting colours are distinguishable with %s", (vision) => {
 		const tooSimilar = pairs
-			.map(([a, b]) => ({ a, b, distance: colourDifference(palette[a], palette[b], visionMatrices[vision] as readonly Rgb[]) }))
+			.map(([a, b]) => ({
+				a,
+				b,
+				distance: colourDifference(palette[a], palette[b], visionMatrices[vision] as readonly Rgb[]),
+			}))
 			.filter(({ distance }) => distance < differenceMin)
 			.map(({ a, b, distance }) => `${a} ${b}: ${distance.toFixed(1)}`);
 		expect(tooSimilar).toEqual([]);
@@ -114,6 +122,10 @@ describe.each(drawingThemes)("in the %s theme", (theme: DrawingTheme) => {
 });
 
 test("withOpacity appends an alpha channel to hex colours only", () => {
-	expect([withOpacity("#102030", 0.5), withOpacity("#102030", 0), withOpacity("#102030", 7)]).toEqual(["#10203080", "#10203000", "#102030ff"]);
+	expect([withOpacity("#102030", 0.5), withOpacity("#102030", 0), withOpacity("#102030", 7)]).toEqual([
+		"#10203080",
+		"#10203000",
+		"#102030ff",
+	]);
 	expect(withOpacity("var(--ink)", 0.5)).toBe("var(--ink)");
 });

@@ -1,11 +1,11 @@
 /**
- * Drawing colours of both themes, for the window's canvases and for exports. The style sheet defines the same colours under the same
- * names; a test compares them. Pure.
+ * Drawing colours of both themes, for the window's canvases and for exports. The style sheet defines the same colours
+ * under the same names; a test compares them. Pure.
  */
 
 /**
- * `paper`, `surface` and `raised` are backgrounds; `ink`, `soft` and `faint` are foregrounds of decreasing contrast; `past` and
- * `future` highlight an event's causes and effects.
+ * `paper`, `surface` and `raised` are backgrounds; `ink`, `soft` and `faint` are foregrounds of decreasing contrast;
+ * `past` and `future` highlight an event's causes and effects.
  */
 export const colourNames = [
 	"paper",

@@ -1,6 +1,6 @@
 /**
- * The drawing interface of the timeline and the topology, implemented for the window's canvas and for SVG so that one renderer serves both. Also has
- * composite shapes. Pure.
+ * The drawing interface of the timeline and the topology, implemented for the window's canvas and for SVG so that one
+ * renderer serves both. Also has composite shapes. Pure.
  */
 
 export interface ShapeStyle {
@@ -92,15 +92,29 @@ export function arrowheadStroke(fromX: number, fromY: number, toX: number, toY: 
 }
 
 /** Draws text on a background rectangle, so that it stays legible over lines. */
-export function textWithBackground(surface: Surface, text: string, style: TextStyle, background: string, opacity = 1): void {
+export function textWithBackground(
+	surface: Surface,
+	text: string,
+	style: TextStyle,
+	background: string,
+	opacity = 1,
+): void {
 	const width = surface.widthOf(text, style);
 	const left = style.x - (style.anchor === "middle" ? width / 2 : style.anchor === "end" ? width : 0);
-	surface.rect({ x: left - 2, y: style.y - style.sizePx * 0.88, width: width + 4, height: style.sizePx * 1.14 }, { fill: background, fillOpacity: opacity });
+	surface.rect(
+		{ x: left - 2, y: style.y - style.sizePx * 0.88, width: width + 4, height: style.sizePx * 1.14 },
+		{ fill: background, fillOpacity: opacity },
+	);
 	surface.text(text, style);
 }
 
 /** Truncates the text with an ellipsis to fit `widthPx`. */
-export function fitText(surface: Surface, text: string, style: Pick<TextStyle, "sizePx" | "weight" | "isMono">, widthPx: number): string {
+export function fitText(
+	surface: Surface,
+	text: string,
+	style: Pick<TextStyle, "sizePx" | "weight" | "isMono">,
+	widthPx: number,
+): string {
 	const width = surface.widthOf(text, style);
 	if (width <= widthPx) return text;
 	const characters = [...text];
@@ -110,14 +124,21 @@ export function fitText(surface: Surface, text: string, style: Pick<TextStyle, "
 
 const hatchPx = 8;
 
-/** Diagonal hatching clipped to the area. The lines are aligned to the surface, so they stay fixed while the area moves. */
+/**
+ * Diagonal hatching clipped to the area. The lines are aligned to the surface, so they stay fixed while the area moves.
+ */
 export function hatchStrokes({ x, y, width, height }: Area): readonly Stroke[] {
 	const strokes: Stroke[] = [];
 	const right = x + width;
-	for (let startX = Math.floor(x / hatchPx) * hatchPx - Math.ceil(height / hatchPx) * hatchPx; startX < right; startX += hatchPx) {
+	for (
+		let startX = Math.floor(x / hatchPx) * hatchPx - Math.ceil(height / hatchPx) * hatchPx;
+		startX < right;
+		startX += hatchPx
+	) {
 		const startOffset = Math.max(0, x - startX);
 		const endOffset = Math.min(height, right - startX);
-		if (endOffset > startOffset) strokes.push([startX + startOffset, y + height - startOffset, startX + endOffset, y + height - endOffset]);
+		if (endOffset > startOffset)
+			strokes.push([startX + startOffset, y + height - startOffset, startX + endOffset, y + height - endOffset]);
 	}
 	return strokes;
 }

@@ -31,7 +31,8 @@ export class SvgSurface implements Surface {
 	}
 
 	rect({ x, y, width, height, cornerRadiusPx }: Area, style: ShapeStyle): void {
-		if (width > 0 && height > 0) this.#parts.push(element("rect", { x, y, width, height, rx: cornerRadiusPx, ...styleAttributes(style) }));
+		if (width > 0 && height > 0)
+			this.#parts.push(element("rect", { x, y, width, height, rx: cornerRadiusPx, ...styleAttributes(style) }));
 	}
 
 	bars(areas: Stroke, style: ShapeStyle): void {

@@ -1,13 +1,19 @@
 /**
- * Builds SVG markup, with escaped attributes and text, and numbers rounded to two decimals. For any node names, the result is a
- * well-formed document without scripts, styles or links. Pure.
+ * Builds SVG markup, with escaped attributes and text, and numbers rounded to two decimals. For any node names, the
+ * result is a well-formed document without scripts, styles or links. Pure.
  */
 
 export type Attributes = { readonly [name: string]: string | number | undefined };
 
 /** Characters that XML forbids even when escaped, including lone surrogates. */
 const forbiddenCharacters = /[^\t\n\r\P{Cc}]|[\p{Cs}\ufffe\uffff]/gu;
-const escapes: { readonly [character: string]: string } = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;", "'": "&#39;" };
+const escapes: { readonly [character: string]: string } = {
+	"&": "&amp;",
+	"<": "&lt;",
+	">": "&gt;",
+	'"': "&quot;",
+	"'": "&#39;",
+};
 
 /** Replaces characters that XML forbids. */
 export function sanitiseXmlText(text: string): string {
@@ -46,7 +52,11 @@ export interface SvgTextOptions {
 
 export function svgText(text: string, { x, y, size, fill, weight, anchor, isMono }: SvgTextOptions): string {
 	const family = isMono === true ? monoFontFamily : undefined;
-	return element("text", { x, y, "font-size": size, fill, "font-weight": weight, "text-anchor": anchor, "font-family": family }, escapeXml(text));
+	return element(
+		"text",
+		{ x, y, "font-size": size, fill, "font-weight": weight, "text-anchor": anchor, "font-family": family },
+		escapeXml(text),
+	);
 }
 
 /** An estimate, because font metrics are not available without a DOM. */
@@ -119,7 +129,11 @@ export interface Heading {
 
 export const headingPx = 58;
 
-export function headingSvg({ title, details }: Heading, colours: { readonly ink: string; readonly soft: string }, widthPx: number): string {
+export function headingSvg(
+	{ title, details }: Heading,
+	colours: { readonly ink: string; readonly soft: string },
+	widthPx: number,
+): string {
 	return (
 		svgText(clipText(title, 18, widthPx - 40), { x: 20, y: 28, size: 18, weight: 700, fill: colours.ink }) +
 		svgText(clipText(details.join("  ·  "), 12.5, widthPx - 40), { x: 20, y: 47, size: 12.5, fill: colours.soft })

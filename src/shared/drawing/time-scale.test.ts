@@ -1,6 +1,18 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { clampScale, clockText, computeTicks, panBy, reveal, shortDuration, type TimeScale, tickLabel, usAt, xOf, zoomAt } from "./time-scale.ts";
+import {
+	clampScale,
+	clockText,
+	computeTicks,
+	panBy,
+	reveal,
+	shortDuration,
+	type TimeScale,
+	tickLabel,
+	usAt,
+	xOf,
+	zoomAt,
+} from "./time-scale.ts";
 
 const bounds = { startUs: 0, endUs: 20_000_000 };
 const fullScale: TimeScale = { fromUs: 0, toUs: 20_000_000, widthPx: 1_000 };
@@ -13,24 +25,32 @@ describe("a time scale", () => {
 
 	test("zooming in keeps the time under the pointer fixed, away from the edges", () => {
 		fc.assert(
-			fc.property(fc.double({ min: 1, max: 100, noNaN: true }), fc.double({ min: 100, max: 900, noNaN: true }), (factor, anchorPx) => {
-				const before = usAt(fullScale, anchorPx);
-				const after = usAt(zoomAt(fullScale, { factor, anchorPx }, bounds), anchorPx);
-				expect(Math.abs(after - before)).toBeLessThan(1);
-			}),
+			fc.property(
+				fc.double({ min: 1, max: 100, noNaN: true }),
+				fc.double({ min: 100, max: 900, noNaN: true }),
+				(factor, anchorPx) => {
+					const before = usAt(fullScale, anchorPx);
+					const after = usAt(zoomAt(fullScale, { factor, anchorPx }, bounds), anchorPx);
+					expect(Math.abs(after - before)).toBeLessThan(1);
+				},
+			),
 			{ seed: 7 },
 		);
 	});
 
 	test("stays within the run after any sequence of pans and zooms", () => {
 		const gesture = fc.oneof(
-			fc.record({ factor: fc.double({ min: 0.001, max: 1_000, noNaN: true }), anchorPx: fc.double({ min: 0, max: 1_000, noNaN: true }) }),
+			fc.record({
+				factor: fc.double({ min: 0.001, max: 1_000, noNaN: true }),
+				anchorPx: fc.double({ min: 0, max: 1_000, noNaN: true }),
+			}),
 			fc.double({ min: -1e6, max: 1e6, noNaN: true }),
 		);
 		fc.assert(
 			fc.property(fc.array(gesture, { maxLength: 30 }), (gestures) => {
 				let scale = fullScale;
-				for (const step of gestures) scale = typeof step === "number" ? panBy(scale, step, bounds) : zoomAt(scale, step, bounds);
+				for (const step of gestures)
+					scale = typeof step === "number" ? panBy(scale, step, bounds) : zoomAt(scale, step, bounds);
 				expect(scale.toUs - scale.fromUs).toBeGreaterThanOrEqual(99.9);
 				expect(scale.fromUs).toBeGreaterThanOrEqual(-1_200_000);
 				expect(scale.toUs).toBeLessThanOrEqual(21_200_000);
@@ -57,18 +77,34 @@ describe("a time scale", () => {
 describe("ticks", () => {
 	test("fall on round times with a minimum spacing", () => {
 		const ticks = computeTicks(fullScale, 90);
-		expect(ticks.map(({ label }) => label)).toEqual(["0", "2 s", "4 s", "6 s", "8 s", "10 s", "12 s", "14 s", "16 s", "18 s", "20 s"]);
+		expect(ticks.map(({ label }) => label)).toEqual([
+			"0",
+			"2 s",
+			"4 s",
+			"6 s",
+			"8 s",
+			"10 s",
+			"12 s",
+			"14 s",
+			"16 s",
+			"18 s",
+			"20 s",
+		]);
 	});
 
 	test("keep their spacing and have distinct labels at every zoom level", () => {
 		fc.assert(
-			fc.property(fc.double({ min: 2, max: 10.5, noNaN: true }), fc.integer({ min: 0, max: 3_600_000_000 }), (exponent, fromUs) => {
-				const ticks = computeTicks({ fromUs, toUs: fromUs + 10 ** exponent, widthPx: 1_000 }, 90);
-				for (let i = 1; i < ticks.length; i++) {
-					expect(ticks[i]!.xPx - ticks[i - 1]!.xPx).toBeGreaterThanOrEqual(89.9);
-					expect(ticks[i]!.label).not.toBe(ticks[i - 1]!.label);
-				}
-			}),
+			fc.property(
+				fc.double({ min: 2, max: 10.5, noNaN: true }),
+				fc.integer({ min: 0, max: 3_600_000_000 }),
+				(exponent, fromUs) => {
+					const ticks = computeTicks({ fromUs, toUs: fromUs + 10 ** exponent, widthPx: 1_000 }, 90);
+					for (let i = 1; i < ticks.length; i++) {
+						expect(ticks[i]!.xPx - ticks[i - 1]!.xPx).toBeGreaterThanOrEqual(89.9);
+						expect(ticks[i]!.label).not.toBe(ticks[i - 1]!.label);
+					}
+				},
+			),
 			{ seed: 7 },
 		);
 	});

@@ -1,6 +1,6 @@
 /**
- * Time axis arithmetic from microseconds to days: conversion between time and pixels, zooming, panning and ticks. Independent of DOM
- * and rendering. Pure.
+ * Time axis arithmetic from microseconds to days: conversion between time and pixels, zooming, panning and ticks.
+ * Independent of DOM and rendering. Pure.
  */
 
 /** A time range mapped onto a width in pixels. */
@@ -38,7 +38,10 @@ const overscrollRatio = 0.05;
 /** Clamps the zoom level to its limits and the visible range to the bounds. */
 export function clampScale(scale: TimeScale, { startUs, endUs }: TimeBounds): TimeScale {
 	const boundsSpanUs = Math.max(spanUsMin, endUs - startUs);
-	const spanUs = Math.min(Math.max(scale.toUs - scale.fromUs, spanUsMin), Math.min(spanUsMax, boundsSpanUs * (1 + 2 * overscrollRatio)));
+	const spanUs = Math.min(
+		Math.max(scale.toUs - scale.fromUs, spanUsMin),
+		Math.min(spanUsMax, boundsSpanUs * (1 + 2 * overscrollRatio)),
+	);
 	const slackUs = spanUs * overscrollRatio;
 	const centreUs = (scale.fromUs + scale.toUs) / 2;
 	const latestUs = Math.max(startUs - slackUs, endUs + slackUs - spanUs);
@@ -47,7 +50,11 @@ export function clampScale(scale: TimeScale, { startUs, endUs }: TimeBounds): Ti
 }
 
 /** Zooms around `anchorPx`, whose time stays fixed. @param factor above 1 zooms in */
-export function zoomAt(scale: TimeScale, { factor, anchorPx }: { readonly factor: number; readonly anchorPx: number }, bounds: TimeBounds): TimeScale {
+export function zoomAt(
+	scale: TimeScale,
+	{ factor, anchorPx }: { readonly factor: number; readonly anchorPx: number },
+	bounds: TimeBounds,
+): TimeScale {
 	const anchorUs = usAt(scale, anchorPx);
 	const spanUs = Math.min(Math.max((scale.toUs - scale.fromUs) / factor, spanUsMin), spanUsMax);
 	const fromUs = anchorUs - (anchorPx / Math.max(1, scale.widthPx)) * spanUs;
@@ -116,7 +123,9 @@ export function tickLabel(atUs: number, stepUs: number): string {
 		const hours = Math.floor(us / hourUs);
 		const minutes = Math.floor((us - hours * hourUs) / minuteUs);
 		const seconds = ((us % minuteUs) / secondUs).toFixed(digits).padStart(digits > 0 ? digits + 3 : 2, "0");
-		return hours > 0 ? `${sign}${hours}:${String(minutes).padStart(2, "0")}:${seconds}` : `${sign}${minutes}:${seconds}`;
+		return hours > 0
+			? `${sign}${hours}:${String(minutes).padStart(2, "0")}:${seconds}`
+			: `${sign}${minutes}:${seconds}`;
 	}
 	if (us === 0) return "0";
 	if (us < 1_000 && stepUs < 1_000) return `${sign}${us} µs`;
@@ -137,8 +146,8 @@ function decimalsForStep(stepUs: number): number {
 const clockDaysMin = 2;
 
 /**
- * Text of the transport bar's clock. `main` is `01:23.456`, `1:00:00.000` or `104 d 00:12:08.000`; `fine` has the three microsecond
- * digits.
+ * Text of the transport bar's clock. `main` is `01:23.456`, `1:00:00.000` or `104 d 00:12:08.000`; `fine` has the three
+ * microsecond digits.
  */
 export function clockText(atUs: number): { readonly main: string; readonly fine: string } {
 	const us = Math.max(0, Math.round(atUs));
@@ -163,10 +172,17 @@ export function shortDuration(us: number): string {
 	if (large === undefined || small === undefined) return `${sign}${Math.round(magnitude / secondUs)} s`;
 	const largeCount = Math.floor(magnitude / large.us);
 	const smallCount = Math.round((magnitude % large.us) / small.us);
-	return smallCount === 0 ? `${sign}${largeCount} ${large.name}` : `${sign}${largeCount} ${large.name} ${smallCount} ${small.name}`;
+	return smallCount === 0
+		? `${sign}${largeCount} ${large.name}`
+		: `${sign}${largeCount} ${large.name} ${smallCount} ${small.name}`;
 }
 
-const units = { s: { us: secondUs, name: "s" }, min: { us: minuteUs, name: "min" }, h: { us: hourUs, name: "h" }, d: { us: dayUs, name: "d" } } as const;
+const units = {
+	s: { us: secondUs, name: "s" },
+	min: { us: minuteUs, name: "min" },
+	h: { us: hourUs, name: "h" },
+	d: { us: dayUs, name: "d" },
+} as const;
 /** Durations of a minute or more use two units. */
 const largeUnits = [
 	[units.d, units.h],

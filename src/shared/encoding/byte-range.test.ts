@@ -34,14 +34,20 @@ describe("ByteArena", () => {
 
 test("copyBytes copies exactly the requested range, short or long", () => {
 	fc.assert(
-		fc.property(fc.uint8Array({ minLength: 1, maxLength: 300 }), fc.nat(300), fc.nat(300), fc.nat(50), (source, a, b, to) => {
-			const [start, end] = [Math.min(a, b, source.length), Math.min(Math.max(a, b), source.length)];
-			const target = new Uint8Array(400).fill(7);
-			copyBytes(source, start, end, target, to);
-			const expected = [...new Uint8Array(400).fill(7)];
-			expected.splice(to, end - start, ...source.slice(start, end));
-			expect([...target]).toEqual(expected);
-		}),
+		fc.property(
+			fc.uint8Array({ minLength: 1, maxLength: 300 }),
+			fc.nat(300),
+			fc.nat(300),
+			fc.nat(50),
+			(source, a, b, to) => {
+				const [start, end] = [Math.min(a, b, source.length), Math.min(Math.max(a, b), source.length)];
+				const target = new Uint8Array(400).fill(7);
+				copyBytes(source, start, end, target, to);
+				const expected = [...new Uint8Array(400).fill(7)];
+				expected.splice(to, end - start, ...source.slice(start, end));
+				expect([...target]).toEqual(expected);
+			},
+		),
 		{ seed: 2, numRuns: 200 },
 	);
 });

@@ -1,6 +1,6 @@
 /**
- * Byte ranges that share a backing array. A typed array has over 200 bytes of overhead, which would dominate memory with a million
- * messages in flight. Pure.
+ * Byte ranges that share a backing array. A typed array has over 200 bytes of overhead, which would dominate memory
+ * with a million messages in flight. Pure.
  */
 
 /** The slice `bytes[start, end)`. */
@@ -24,12 +24,19 @@ export function lengthOf({ start, end }: ByteRange): number {
 const loopBytesMax = 64;
 
 /** Copies `source[start, end)` to `target`, starting at `targetStart`. */
-export function copyBytes(source: Uint8Array, start: number, end: number, target: Uint8Array, targetStart: number): void {
+export function copyBytes(
+	source: Uint8Array,
+	start: number,
+	end: number,
+	target: Uint8Array,
+	targetStart: number,
+): void {
 	if (end - start >= loopBytesMax) {
 		target.set(start === 0 && end === source.length ? source : source.subarray(start, end), targetStart);
 		return;
 	}
-	for (let sourceIndex = start, targetIndex = targetStart; sourceIndex < end; sourceIndex++, targetIndex++) target[targetIndex] = source[sourceIndex] as number;
+	for (let sourceIndex = start, targetIndex = targetStart; sourceIndex < end; sourceIndex++, targetIndex++)
+		target[targetIndex] = source[sourceIndex] as number;
 }
 
 const chunkBytes = 65_536;

@@ -13,14 +13,23 @@ describe("canonical JSON", () => {
 	});
 
 	it("is independent of key order and omits undefined properties", () => {
-		expect(canonicalJson({ b: [1, { d: "x", c: null }], a: -0, e: undefined })).toBe('{"a":0,"b":[1,{"c":null,"d":"x"}]}');
-		expect(canonicalJson({ a: 0, b: [1, { c: null, d: "x" }] })).toBe(canonicalJson({ b: [1, { d: "x", c: null }], a: 0 }));
+		expect(canonicalJson({ b: [1, { d: "x", c: null }], a: -0, e: undefined })).toBe(
+			'{"a":0,"b":[1,{"c":null,"d":"x"}]}',
+		);
+		expect(canonicalJson({ a: 0, b: [1, { c: null, d: "x" }] })).toBe(
+			canonicalJson({ b: [1, { d: "x", c: null }], a: 0 }),
+		);
 	});
 
-	it.each([[Number.NaN], [Number.POSITIVE_INFINITY], [new Uint8Array(2)], [new Date(0)], [1n], [() => 0], [[undefined]]])(
-		"rejects %s, which JSON cannot represent",
-		(value) => {
-			expect(() => canonicalJson({ value })).toThrow("canonical JSON");
-		},
-	);
+	it.each([
+		[Number.NaN],
+		[Number.POSITIVE_INFINITY],
+		[new Uint8Array(2)],
+		[new Date(0)],
+		[1n],
+		[() => 0],
+		[[undefined]],
+	])("rejects %s, which JSON cannot represent", (value) => {
+		expect(() => canonicalJson({ value })).toThrow("canonical JSON");
+	});
 });

@@ -1,8 +1,17 @@
-/** Deterministic JSON (sorted keys, no whitespace), so that plans, headers and check results can be compared and hashed as text. */
+/**
+ * Deterministic JSON (sorted keys, no whitespace), so that plans, headers and check results can be compared and hashed
+ * as text.
+ */
 import { assert } from "../errors.ts";
 
 /** Undefined properties are omitted on serialisation. */
-export type JsonValue = null | boolean | number | string | readonly JsonValue[] | { readonly [key: string]: JsonValue | undefined };
+export type JsonValue =
+	| null
+	| boolean
+	| number
+	| string
+	| readonly JsonValue[]
+	| { readonly [key: string]: JsonValue | undefined };
 
 /**
  * Keys are sorted by UTF-16 code units; numbers use ECMAScript formatting (-0 becomes 0).
@@ -15,7 +24,10 @@ export function canonicalJson(value: unknown): string {
 		return JSON.stringify(value);
 	}
 	if (Array.isArray(value)) return `[${value.map(canonicalJson).join(",")}]`;
-	assert(typeof value === "object" && Object.getPrototypeOf(value) === Object.prototype, "canonical JSON holds plain data only");
+	assert(
+		typeof value === "object" && Object.getPrototypeOf(value) === Object.prototype,
+		"canonical JSON holds plain data only",
+	);
 	const properties: string[] = [];
 	for (const key of Object.keys(value).sort()) {
 		const property = (value as { [key: string]: unknown })[key];

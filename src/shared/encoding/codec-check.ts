@@ -1,6 +1,6 @@
 /**
- * Scans untrusted MessagePack for anything but plain data: extensions (dates, sets, references, shared structures) and the reserved
- * marker 0xc1. Reads only the markers and allocates nothing. Pure.
+ * Scans untrusted MessagePack for anything but plain data: extensions (dates, sets, references, shared structures) and
+ * the reserved marker 0xc1. Reads only the markers and allocates nothing. Pure.
  */
 
 /** Payload size for the markers 0xc0 to 0xd3, indexed from 0xc0; -1 if reserved or length-prefixed. */
@@ -23,7 +23,10 @@ export function hasNonPlainData(bytes: Uint8Array): boolean {
 		else if (marker < 0xc0) offset += marker & 0x1f;
 		else if (marker < 0xd4) {
 			if (marker === 0xc1 || (marker >= 0xc7 && marker <= 0xc9)) return true;
-			offset += marker >= 0xc4 && marker <= 0xc6 ? prefixedSize(bytes, offset, marker - 0xc4) : (fixedBytes[marker - 0xc0] as number);
+			offset +=
+				marker >= 0xc4 && marker <= 0xc6
+					? prefixedSize(bytes, offset, marker - 0xc4)
+					: (fixedBytes[marker - 0xc0] as number);
 		} else if (marker <= 0xd8) {
 			// The encoder writes `undefined` as fixext 1 of type 0, which is allowed.
 			if (marker !== 0xd4 || bytes[offset] !== 0) return true;

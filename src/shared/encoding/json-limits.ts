@@ -1,4 +1,7 @@
-/** Bounds the shape of a JSON file before it is parsed, because parsing and validating can take far more memory than its text. Pure. */
+/**
+ * Bounds the shape of a JSON file before it is parsed, because parsing and validating can take far more memory than its
+ * text. Pure.
+ */
 import { formatThousands } from "../units.ts";
 
 export const nestingMax = 32;

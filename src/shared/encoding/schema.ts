@@ -1,6 +1,6 @@
 /**
- * The contract's only import of zod, and its basic schemas. JIT compilation is disabled because the page's Content Security Policy
- * forbids `eval`. Pure.
+ * The contract's only import of zod, and its basic schemas. JIT compilation is disabled because the page's Content
+ * Security Policy forbids `eval`. Pure.
  */
 import { config, z } from "zod";
 import { usMax } from "../units.ts";
@@ -30,7 +30,8 @@ export const index = z.int().min(0).max(usMax);
 export const count = z.int().min(0).max(usMax);
 export const text = (charsMax: number) => z.string().max(charsMax);
 export const list = <Item extends z.ZodType>(item: Item, lengthMax: number) => z.array(item).max(lengthMax);
-export const bytes = (lengthMax: number) => z.instanceof(Uint8Array).refine((value) => value.length <= lengthMax, `more than ${lengthMax} bytes`);
+export const bytes = (lengthMax: number) =>
+	z.instanceof(Uint8Array).refine((value) => value.length <= lengthMax, `more than ${lengthMax} bytes`);
 
 /** Opaque ids assigned by the lab service. */
 export const runId = z.string().regex(/^r[1-9]\d{0,9}$/);
@@ -38,13 +39,16 @@ export const jobId = z.string().regex(/^j[1-9]\d{0,9}$/);
 export const uploadId = z.string().regex(/^u[1-9]\d{0,9}$/);
 export const ticket = z.string().regex(/^[A-Za-z0-9_-]{16,64}$/);
 /**
- * A session's name in the library, without folder or extension. Rejects names that are special on some file system (`con`, `a.`,
- * `../a`).
+ * A session's name in the library, without folder or extension. Rejects names that are special on some file system
+ * (`con`, `a.`, `../a`).
  */
 export const sessionId = z
 	.string()
 	.regex(/^[\p{L}\p{N}_][\p{L}\p{N} _.,()+@=-]{0,99}$/u)
-	.refine((name) => !/[. ]$/.test(name) && !/^(con|prn|aux|nul|com\d|lpt\d)(\..*)?$/i.test(name), "is no name for a file");
+	.refine(
+		(name) => !/[. ]$/.test(name) && !/^(con|prn|aux|nul|com\d|lpt\d)(\..*)?$/i.test(name),
+		"is no name for a file",
+	);
 export const branchNumber = z.int().min(0).max(4_095);
 export const nodeIndex = z.int().min(0).max(1_023);
 /** Never a path: the page cannot name files, the host opens them. */

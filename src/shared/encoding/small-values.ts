@@ -1,6 +1,6 @@
 /**
- * Fast MessagePack path for small values: most messages hold only a few numbers and short strings. Produces the same bytes as the
- * general encoder (codec.ts), which handles everything else. Pure.
+ * Fast MessagePack path for small values: most messages hold only a few numbers and short strings. Produces the same
+ * bytes as the general encoder (codec.ts), which handles everything else. Pure.
  *
  * @source MessagePack specification
  */
@@ -15,7 +15,18 @@ const headroomBytes = 40;
 const stringLengthMax = 31;
 const itemsMax = 15;
 
-const markers = { map: 0x80, list: 0x90, text: 0xa0, nil: 0xc0, false: 0xc2, true: 0xc3, float: 0xcb, uint8: 0xcc, uint16: 0xcd, uint32: 0xce } as const;
+const markers = {
+	map: 0x80,
+	list: 0x90,
+	text: 0xa0,
+	nil: 0xc0,
+	false: 0xc2,
+	true: 0xc3,
+	float: 0xcb,
+	uint8: 0xcc,
+	uint16: 0xcd,
+	uint32: 0xce,
+} as const;
 
 /** @returns the encoding, which the next call overwrites, or null if the value needs the general encoder */
 export function encodeSmall(value: PlainValue): ByteRange | null {
@@ -182,7 +193,10 @@ function readString(length: number): string | undefined {
 function cacheSlot(length: number): number {
 	if (length < 2) return length === 0 ? 0 : (source[position] as number);
 	const last = position + length - 1;
-	return (length * 97 + (source[position] as number) * 31 + (source[last - 1] as number) * 13 + (source[last] as number)) & (cacheSize - 1);
+	return (
+		(length * 97 + (source[position] as number) * 31 + (source[last - 1] as number) * 13 + (source[last] as number)) &
+		(cacheSize - 1)
+	);
 }
 
 /** Consumes `text` if it is next in the input. */

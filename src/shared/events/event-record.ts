@@ -9,12 +9,19 @@
  *     then        the kind's fields in the order of event-schema.ts (`us` takes two words)
  *     then, if the kind has a body: its length in bytes, and the bytes zero-padded to a word
  *
- * Node threads write records, the cluster thread merges them, the digest covers every word, and the store saves them verbatim. There
- * is no conversion between program and file.
+ * Node threads write records, the cluster thread merges them, the digest covers every word, and the store saves them
+ * verbatim. There is no conversion between program and file.
  */
 import { type ByteRange, copyBytes, lengthOf } from "../encoding/byte-range.ts";
 import { assert } from "../errors.ts";
-import { type EventFields, type EventKind, eventKindById, eventKinds, eventSchema, type FieldType } from "./event-schema.ts";
+import {
+	type EventFields,
+	type EventKind,
+	eventKindById,
+	eventKinds,
+	eventSchema,
+	type FieldType,
+} from "./event-schema.ts";
 
 export const headerWords = 6;
 export const recordKindWord = 0;
@@ -26,8 +33,8 @@ export const recordLamportWord = 5;
 const twoTo32 = 4_294_967_296;
 
 /**
- * Writes a signed 53-bit integer as two words, low half first. Used for every field of type `us`: times, but also other large values
- * such as measurements.
+ * Writes a signed 53-bit integer as two words, low half first. Used for every field of type `us`: times, but also other
+ * large values such as measurements.
  */
 export function writeUs(words: Int32Array, offset: number, value: number): void {
 	words[offset] = value | 0;
@@ -64,10 +71,19 @@ function computeLayout(kind: EventKind): KindLayout {
 		offset += type === "us" ? 2 : 1;
 	}
 	const hasBody = schema.body !== "none";
-	return { kind, id: schema.id, fixedWords: hasBody ? offset + 1 : offset, bodyLengthWord: hasBody ? offset : -1, fields, offsetOf };
+	return {
+		kind,
+		id: schema.id,
+		fixedWords: hasBody ? offset + 1 : offset,
+		bodyLengthWord: hasBody ? offset : -1,
+		fields,
+		offsetOf,
+	};
 }
 
-const layouts = Object.fromEntries(eventKinds.map((kind) => [kind, computeLayout(kind)])) as { readonly [K in EventKind]: KindLayout };
+const layouts = Object.fromEntries(eventKinds.map((kind) => [kind, computeLayout(kind)])) as {
+	readonly [K in EventKind]: KindLayout;
+};
 
 export function layoutOf(kind: EventKind): KindLayout {
 	return layouts[kind];
@@ -166,7 +182,10 @@ export interface DecodedEvent {
 	readonly fields: { readonly [field: string]: number | string };
 	/** Encoded body; decode with the codec. */
 	readonly body: Uint8Array;
-	/** The type of the program message that the event sends, delivers or drops. Not in the record: see projection/message-types.ts. */
+	/**
+	 * The type of the program message that the event sends, delivers or drops. Not in the record: see
+	 * projection/message-types.ts.
+	 */
 	readonly messageType?: string | undefined;
 }
 
@@ -180,9 +199,11 @@ export function decodeRecord(words: Int32Array, start: number): DecodedEvent | s
 	if (kind === undefined) return `no event kind has the id ${words[start]}`;
 	const layout = layouts[kind];
 	const recordWords = words[start + recordLengthWord] as number;
-	if (recordWords < layout.fixedWords || start + recordWords > words.length) return `a ${kind} record has an impossible length of ${recordWords} words`;
+	if (recordWords < layout.fixedWords || start + recordWords > words.length)
+		return `a ${kind} record has an impossible length of ${recordWords} words`;
 	const bodyBytes = layout.bodyLengthWord < 0 ? 0 : (words[start + layout.bodyLengthWord] as number);
-	if (bodyBytes < 0 || layout.fixedWords + ((bodyBytes + 3) >>> 2) !== recordWords) return `a ${kind} record has an impossible body of ${bodyBytes} bytes`;
+	if (bodyBytes < 0 || layout.fixedWords + ((bodyBytes + 3) >>> 2) !== recordWords)
+		return `a ${kind} record has an impossible body of ${bodyBytes} bytes`;
 	const fields: { [field: string]: number | string } = {};
 	for (const { name, type, offset } of layout.fields) {
 		const word = words[start + offset] as number;

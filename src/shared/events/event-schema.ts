@@ -1,9 +1,10 @@
 /**
  * All event kinds, for the log, session files, views and exports.
  *
- * A kind has a stable id, a version and a fixed list of fields. Events are encoded as 32-bit words (see event-record.ts), and only
- * this table defines their meaning: decoders, docs/events.md and the checks derive from it. Ids are never reused. A change of
- * meaning needs a new version; docs/session-format.md describes how old versions are read.
+ * A kind has a stable id, a version and a fixed list of fields. Events are encoded as 32-bit words (see
+ * event-record.ts), and only this table defines their meaning: decoders, docs/events.md and the checks derive from it.
+ * Ids are never reused. A change of meaning needs a new version; docs/session-format.md describes how old versions are
+ * read.
  */
 
 /**
@@ -48,7 +49,10 @@ export type CrashReason = (typeof crashReasons)[number];
 export const directions = ["both", "forward", "backward"] as const;
 export type Direction = (typeof directions)[number];
 
-/** `rule`: derived from another command with a role, pattern, duration, repetition or trigger. A replay derives it again. */
+/**
+ * `rule`: derived from another command with a role, pattern, duration, repetition or trigger. A replay derives it
+ * again.
+ */
 export const commandOrigins = ["lab", "user", "watchdog", "rule"] as const;
 export type CommandOrigin = (typeof commandOrigins)[number];
 
@@ -109,7 +113,14 @@ export const eventSchema = {
 		fields: { readyUs: "us" },
 		body: "none",
 	},
-	nodePaused: { id: 6, version: 1, class: "control", summary: "A node was paused and kept its memory.", fields: {}, body: "none" },
+	nodePaused: {
+		id: 6,
+		version: 1,
+		class: "control",
+		summary: "A node was paused and kept its memory.",
+		fields: {},
+		body: "none",
+	},
 	nodeResumed: {
 		id: 7,
 		version: 1,
@@ -135,7 +146,14 @@ export const eventSchema = {
 		fields: { lost: "int", torn: "int" },
 		body: "none",
 	},
-	clockStepped: { id: 11, version: 1, class: "control", summary: "A node's clock was changed by deltaUs.", fields: { deltaUs: "us" }, body: "none" },
+	clockStepped: {
+		id: 11,
+		version: 1,
+		class: "control",
+		summary: "A node's clock was changed by deltaUs.",
+		fields: { deltaUs: "us" },
+		body: "none",
+	},
 	clockDriftChanged: {
 		id: 12,
 		version: 1,
@@ -186,7 +204,14 @@ export const eventSchema = {
 		body: "value",
 		bodySummary: "node indexes, one array per group",
 	},
-	networkHealed: { id: 18, version: 1, class: "control", summary: "All links work again, and partitions are removed.", fields: {}, body: "none" },
+	networkHealed: {
+		id: 18,
+		version: 1,
+		class: "control",
+		summary: "All links work again, and partitions are removed.",
+		fields: {},
+		body: "none",
+	},
 	asked: {
 		id: 19,
 		version: 1,
@@ -204,7 +229,14 @@ export const eventSchema = {
 		fields: { drive: "int", cause: driveFailureCauses },
 		body: "none",
 	},
-	partitionHealed: { id: 21, version: 1, class: "control", summary: "The partition ended. Faults of single links remain.", fields: {}, body: "none" },
+	partitionHealed: {
+		id: 21,
+		version: 1,
+		class: "control",
+		summary: "The partition ended. Faults of single links remain.",
+		fields: {},
+		body: "none",
+	},
 	diskSlowed: {
 		id: 22,
 		version: 1,
@@ -213,8 +245,22 @@ export const eventSchema = {
 		fields: { factor: "int" },
 		body: "none",
 	},
-	diskFilled: { id: 23, version: 1, class: "control", summary: "A node's drives have no free space.", fields: {}, body: "none" },
-	diskFreed: { id: 24, version: 1, class: "control", summary: "A node's drives have their free space again.", fields: {}, body: "none" },
+	diskFilled: {
+		id: 23,
+		version: 1,
+		class: "control",
+		summary: "A node's drives have no free space.",
+		fields: {},
+		body: "none",
+	},
+	diskFreed: {
+		id: 24,
+		version: 1,
+		class: "control",
+		summary: "A node's drives have their free space again.",
+		fields: {},
+		body: "none",
+	},
 	errorRateChanged: {
 		id: 25,
 		version: 1,
@@ -230,7 +276,14 @@ export const eventSchema = {
 		version: 1,
 		class: "network",
 		summary: "A program sent a message.",
-		fields: { sequence: "int", to: "node", name: "name", expects: messageExpectations, inReplyTo: "int", ...traceFields },
+		fields: {
+			sequence: "int",
+			to: "node",
+			name: "name",
+			expects: messageExpectations,
+			inReplyTo: "int",
+			...traceFields,
+		},
 		body: "value",
 		bodySummary: "the content of the message",
 	},
@@ -332,7 +385,14 @@ export const eventSchema = {
 		version: 1,
 		class: "node",
 		summary: "A span started: a part of the work for a request (W3C trace context, with node and sequence as ids).",
-		fields: { spanSequence: "int", name: "name", traceNode: "node", traceSequence: "int", parentNode: "node", parentSequence: "int" },
+		fields: {
+			spanSequence: "int",
+			name: "name",
+			traceNode: "node",
+			traceSequence: "int",
+			parentNode: "node",
+			parentSequence: "int",
+		},
 		body: "none",
 	},
 	spanFinished: {
@@ -344,8 +404,23 @@ export const eventSchema = {
 		body: "value",
 		bodySummary: "attributes",
 	},
-	logLine: { id: 56, version: 1, class: "node", summary: "A program logged a line.", fields: { level: logLevels }, body: "text", bodySummary: "the line" },
-	measured: { id: 57, version: 1, class: "node", summary: "A program reported a measured value.", fields: { name: "name", value: "us" }, body: "none" },
+	logLine: {
+		id: 56,
+		version: 1,
+		class: "node",
+		summary: "A program logged a line.",
+		fields: { level: logLevels },
+		body: "text",
+		bodySummary: "the line",
+	},
+	measured: {
+		id: 57,
+		version: 1,
+		class: "node",
+		summary: "A program reported a measured value.",
+		fields: { name: "name", value: "us" },
+		body: "none",
+	},
 	answered: {
 		id: 58,
 		version: 1,

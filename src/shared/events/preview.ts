@@ -24,7 +24,9 @@ function formatValue(value: PlainValue, depth: number, charsMax: number): string
 		return entriesText(entryTexts, value.length - entryTexts.length, "[", "]");
 	}
 	const keys = Object.keys(value);
-	const entryTexts = keys.slice(0, shownEntriesMax).map((key) => `${oneLine(key, 40)}: ${formatValue(value[key] as PlainValue, depth + 1, charsMax)}`);
+	const entryTexts = keys
+		.slice(0, shownEntriesMax)
+		.map((key) => `${oneLine(key, 40)}: ${formatValue(value[key] as PlainValue, depth + 1, charsMax)}`);
 	return entriesText(entryTexts, keys.length - entryTexts.length, "{ ", " }");
 }
 

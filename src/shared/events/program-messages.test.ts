@@ -1,7 +1,14 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { encode, type PlainValue } from "../codec.ts";
-import { messageLabel, messageTypeCharsMax, readCallIds, readMessageBody, readMessageFields, readMessageType } from "./program-messages.ts";
+import {
+	messageLabel,
+	messageTypeCharsMax,
+	readCallIds,
+	readMessageBody,
+	readMessageFields,
+	readMessageType,
+} from "./program-messages.ts";
 
 test("any type becomes a short, printable, non-empty label", () => {
 	fc.assert(
@@ -16,22 +23,26 @@ test("any type becomes a short, printable, non-empty label", () => {
 
 test("a body of any other shape is shown as it is", () => {
 	const bodies: readonly PlainValue[] = [null, 3, [], ["a"], [1, 2], { a: 1 }];
-	for (const body of bodies) expect([readMessageType(encode(body)), readMessageFields(encode(body))]).toEqual(["message", body]);
+	for (const body of bodies)
+		expect([readMessageType(encode(body)), readMessageFields(encode(body))]).toEqual(["message", body]);
 	expect(readMessageBody(encode(["a", "{broken"]))).toBe("{broken");
 	expect(readMessageType(new Uint8Array(0))).toBe("message");
 });
 
 test("integers beyond 53 bits keep their digits", () => {
-	const body = encode(["a", '{"type":"a","id":1234567890123456789,"msg_id":9007199254740993,"small":1000000000000000}']);
+	const body = encode([
+		"a",
+		'{"type":"a","id":1234567890123456789,"msg_id":9007199254740993,"small":1000000000000000}',
+	]);
 	expect(readMessageFields(body)).toEqual({ id: "1234567890123456789", msg_id: "9007199254740993", small: 1e15 });
 	expect(readCallIds(body)).toEqual({ id: "9007199254740993", inReplyTo: undefined });
 });
 
 test("a program message of unknown type is not labelled with the shared name", () => {
 	const plan = { names: ["ping", "program.message"] };
-	expect([messageLabel({ name: 0 }, plan), messageLabel({ name: 1 }, plan), messageLabel({ name: 1, type: "read" }, plan)]).toEqual([
-		"ping",
-		"message",
-		"read",
-	]);
+	expect([
+		messageLabel({ name: 0 }, plan),
+		messageLabel({ name: 1 }, plan),
+		messageLabel({ name: 1, type: "read" }, plan),
+	]).toEqual(["ping", "message", "read"]);
 });

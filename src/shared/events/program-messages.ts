@@ -1,6 +1,6 @@
 /**
- * Presents program messages by their type and JSON body, so that users never see the name that they share. Types and bodies come
- * from users' programs and from files: any shape is tolerated. Pure.
+ * Presents program messages by their type and JSON body, so that users never see the name that they share. Types and
+ * bodies come from users' programs and from files: any shape is tolerated. Pure.
  */
 import type { PlainValue } from "../codec.ts";
 import type { Plan } from "../plan/plan.ts";
@@ -18,7 +18,8 @@ export type JsonFields = { readonly [field: string]: PlainValue };
 export const programMessageIndex = ({ names }: Pick<Plan, "names">): number => names.indexOf(programMessageName);
 
 /** The plan's names that users may read and type. */
-export const visibleNames = ({ names }: Pick<Plan, "names">): readonly string[] => names.filter((name) => name !== programMessageName);
+export const visibleNames = ({ names }: Pick<Plan, "names">): readonly string[] =>
+	names.filter((name) => name !== programMessageName);
 
 /** Bounds a type, and removes characters that could break a line or reorder the text around it. */
 export function normaliseType(type: string): string {
@@ -28,7 +29,9 @@ export function normaliseType(type: string): string {
 
 function decodeParts(body: Uint8Array): readonly [type: string, json: string] | undefined {
 	const value = decodeOrNull(body);
-	return Array.isArray(value) && typeof value[0] === "string" && typeof value[1] === "string" ? [value[0], value[1]] : undefined;
+	return Array.isArray(value) && typeof value[0] === "string" && typeof value[1] === "string"
+		? [value[0], value[1]]
+		: undefined;
 }
 
 /** @param body the encoded body of a program message's send event */
@@ -36,7 +39,9 @@ export const readMessageType = (body: Uint8Array): string => normaliseType(decod
 
 /** Keeps the digits of an integer that a double would round, such as a 64-bit id. */
 function keepLargeIntegers(_key: string, value: unknown, context?: { readonly source?: string }): unknown {
-	return typeof value === "number" && !Number.isSafeInteger(value) && /^-?\d+$/.test(context?.source ?? "") ? context?.source : value;
+	return typeof value === "number" && !Number.isSafeInteger(value) && /^-?\d+$/.test(context?.source ?? "")
+		? context?.source
+		: value;
 }
 
 /** @returns the JSON body's fields, its text if it is not valid JSON, or the undecoded parts of anything else */
@@ -67,11 +72,15 @@ export interface CallIds {
 
 export function readCallIds(body: Uint8Array): CallIds {
 	const value = readMessageBody(body);
-	const toId = (id: unknown): string | undefined => (typeof id === "number" || typeof id === "string" ? String(id) : undefined);
-	return hasFields(value) ? { id: toId(value.msg_id), inReplyTo: toId(value.in_reply_to) } : { id: undefined, inReplyTo: undefined };
+	const toId = (id: unknown): string | undefined =>
+		typeof id === "number" || typeof id === "string" ? String(id) : undefined;
+	return hasFields(value)
+		? { id: toId(value.msg_id), inReplyTo: toId(value.in_reply_to) }
+		: { id: undefined, inReplyTo: undefined };
 }
 
-export const isReplyType = (type: string | undefined): boolean => type !== undefined && (type.endsWith("_ok") || type === "error");
+export const isReplyType = (type: string | undefined): boolean =>
+	type !== undefined && (type.endsWith("_ok") || type === "error");
 
 /** The identity of a message, as flights, arrows and events carry it. */
 export interface NamedMessage {

@@ -1,10 +1,20 @@
 import { describe, expect, test } from "vitest";
 import { tinyPlan } from "../../../test/support/tiny-plan.ts";
-import { completeSearch, isSearchError, matchesSearch, parseSearch, type SearchableEvent, type SearchQuery } from "./search-query.ts";
+import {
+	completeSearch,
+	isSearchError,
+	matchesSearch,
+	parseSearch,
+	type SearchableEvent,
+	type SearchQuery,
+} from "./search-query.ts";
 
 const emptyNode = { services: [] };
 const plan = tinyPlan(
-	{ nodes: { crowd: emptyNode, "web-1": emptyNode, "web-2": emptyNode, "web-3": emptyNode }, links: [{ a: "crowd", b: "web-1" }] },
+	{
+		nodes: { crowd: emptyNode, "web-1": emptyNode, "web-2": emptyNode, "web-3": emptyNode },
+		links: [{ a: "crowd", b: "web-1" }],
+	},
 	new Map(),
 );
 
@@ -14,7 +24,13 @@ function parse(line: string): SearchQuery {
 	return query;
 }
 
-const delivered: SearchableEvent = { kind: "messageDelivered", node: 3, peer: 0, atUs: 6_000_000, text: "crowd#4 reaches web-3: http.response 503" };
+const delivered: SearchableEvent = {
+	kind: "messageDelivered",
+	node: 3,
+	peer: 0,
+	atUs: 6_000_000,
+	text: "crowd#4 reaches web-3: http.response 503",
+};
 
 describe("search queries", () => {
 	test("terms are combined with AND", () => {
@@ -65,7 +81,11 @@ describe("search queries", () => {
 	});
 
 	test("completes the last term", () => {
-		expect(completeSearch("kind=drop node=web-", plan)).toEqual(["kind=drop node=web-1", "kind=drop node=web-2", "kind=drop node=web-3"]);
+		expect(completeSearch("kind=drop node=web-", plan)).toEqual([
+			"kind=drop node=web-1",
+			"kind=drop node=web-2",
+			"kind=drop node=web-3",
+		]);
 		expect(completeSearch("k", plan)).toEqual(["kind="]);
 	});
 });

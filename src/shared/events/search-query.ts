@@ -1,6 +1,6 @@
 /**
- * Parser and matcher for the search box of the timeline and the event list: `node=web-3 kind=message text~/503/`. Terms are combined
- * with AND; a bare word matches the event text. Pure.
+ * Parser and matcher for the search box of the timeline and the event list: `node=web-3 kind=message text~/503/`. Terms
+ * are combined with AND; a bare word matches the event text. Pure.
  */
 
 import type { Plan } from "../plan/plan.ts";
@@ -31,7 +31,9 @@ export interface SearchError {
 /** Aliases for groups of event kinds. */
 const kindGroups: { readonly [word: string]: readonly EventKind[] } = {
 	message: eventKinds.filter((kind) => kind.startsWith("message")),
-	fault: eventKinds.filter((kind) => eventSchema[kind].class === "control" && !kind.startsWith("command") && kind !== "asked"),
+	fault: eventKinds.filter(
+		(kind) => eventSchema[kind].class === "control" && !kind.startsWith("command") && kind !== "asked",
+	),
 	command: ["commandApplied", "commandRefused"],
 	disk: eventKinds.filter((kind) => kind.startsWith("disk")),
 	span: ["spanStarted", "spanFinished"],
@@ -44,7 +46,8 @@ const kindGroups: { readonly [word: string]: readonly EventKind[] } = {
 };
 
 const patternCharsMax = 200;
-const termPattern = /\s*(?:&&\s*)?(?:(\w+)(=|~|>=|<=|>|<)(?:\/((?:\\.|[^/\\])*)\/|"([^"]*)"|([^\s]+))|"([^"]*)"|([^\s]+))/y;
+const termPattern =
+	/\s*(?:&&\s*)?(?:(\w+)(=|~|>=|<=|>|<)(?:\/((?:\\.|[^/\\])*)\/|"([^"]*)"|([^\s]+))|"([^"]*)"|([^\s]+))/y;
 
 interface QueryDraft {
 	nodes: number[];
@@ -97,7 +100,8 @@ function addFieldTerm(
 		}
 		case "kind": {
 			const kinds = value.split(",").flatMap(resolveKinds);
-			if (kinds.length === 0) return `unknown kind of event: ${value}; try ${Object.keys(kindGroups).slice(0, 6).join(", ")}`;
+			if (kinds.length === 0)
+				return `unknown kind of event: ${value}; try ${Object.keys(kindGroups).slice(0, 6).join(", ")}`;
 			draft.kinds.push(...kinds);
 			return undefined;
 		}
@@ -128,7 +132,12 @@ export function parseSearch(input: string, plan: Plan): SearchQuery | SearchErro
 		const error =
 			field === undefined || operator === undefined
 				? addWordTerm(draft, quotedWord ?? word ?? "")
-				: addFieldTerm(draft, plan, { field, operator, value: pattern ?? quoted ?? plain ?? "", isPattern: pattern !== undefined });
+				: addFieldTerm(draft, plan, {
+						field,
+						operator,
+						value: pattern ?? quoted ?? plain ?? "",
+						isPattern: pattern !== undefined,
+					});
 		if (error !== undefined) return { at: at + (/^\s*/.exec(line.slice(at))?.[0].length ?? 0), message: error };
 		at = termPattern.lastIndex;
 	}

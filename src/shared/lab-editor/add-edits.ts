@@ -1,4 +1,7 @@
-/** Adds parts, services, parameters, checks and commands, with defaults that work. Each function returns the new entry's path. Pure. */
+/**
+ * Adds parts, services, parameters, checks and commands, with defaults that work. Each function returns the new entry's
+ * path. Pure.
+ */
 import type { PlainValue } from "../codec.ts";
 import { stripListBullet } from "../command/command-grammar.ts";
 import type { Path } from "../lab/problems.ts";
@@ -29,10 +32,14 @@ const numberedFromSecond = (stem: string) => (number: number) => (number === 1 ?
 /** Avoids the names that a group would get if it grew, and stems whose pattern would select other nodes. */
 function newName(vertices: readonly Vertex[], { kind, stem, isNumbered }: PalettePart): string {
 	const stems = (number: number): string => (number === 1 ? stem : number === 2 ? "pool" : `pool${number - 1}`);
-	if (isGroupPart(kind)) return `${firstFree(stems, (candidate) => matching(vertices, `${candidate}-*`).length > 0)}-{n}`;
+	if (isGroupPart(kind))
+		return `${firstFree(stems, (candidate) => matching(vertices, `${candidate}-*`).length > 0)}-{n}`;
 	const otherStems = (number: number): string => (number === 1 ? stem : `${kind}${number === 2 ? "" : number - 1}`);
 	const free = firstFree(otherStems, (candidate) => vertices.some(({ template }) => template === `${candidate}-{n}`));
-	return firstFree(isNumbered ? (number) => `${free}-${number}` : numberedFromSecond(free), (name) => matching(vertices, name).length > 0);
+	return firstFree(
+		isNumbered ? (number) => `${free}-${number}` : numberedFromSecond(free),
+		(name) => matching(vertices, name).length > 0,
+	);
 }
 
 export function addPart(draft: Draft, { part: kind, position, region }: EditOf<"addPart">): Path {
@@ -42,8 +49,20 @@ export function addPart(draft: Draft, { part: kind, position, region }: EditOf<"
 	const location = region === undefined ? {} : { region };
 	if (part.service === undefined) return draft.insert(["switches"], { name, ...location });
 	const isGroup = isGroupPart(kind);
-	const place = position === undefined ? {} : isGroup ? { positions: columnAround(position, groupSize) } : { position: roundPoint(position) };
-	const node = { name, ...(isGroup ? { count: groupSize } : {}), role: part.role, ...location, ...place, services: [{ service: part.service }] };
+	const place =
+		position === undefined
+			? {}
+			: isGroup
+				? { positions: columnAround(position, groupSize) }
+				: { position: roundPoint(position) };
+	const node = {
+		name,
+		...(isGroup ? { count: groupSize } : {}),
+		role: part.role,
+		...location,
+		...place,
+		services: [{ service: part.service }],
+	};
 	const path = draft.insert(["nodes"], node as PlainValue);
 	joinClusters(draft, path, [part.service]);
 	return path;
@@ -54,10 +73,15 @@ export function addService(draft: Draft, { path, service }: EditOf<"addService">
 	if (node.kind !== "node") refuse("unsupported", "Only nodes run services. Select a node.");
 	if (node.services.includes(service)) refuse("exists", `${node.template} already has the service ${service}.`);
 	const listPath = [...path, "services"];
-	const rivalIndex = webServices.includes(service) ? node.services.findIndex((other) => webServices.includes(other)) : -1;
+	const rivalIndex = webServices.includes(service)
+		? node.services.findIndex((other) => webServices.includes(other))
+		: -1;
 	// The palette's default gives way; a service that the user has chosen or configured does not.
 	if (rivalIndex >= 0 && !isSameValue(draft.get([...listPath, rivalIndex]), { service: "web-server" }))
-		refuse("in-use", `${node.template} already answers web requests with ${node.services[rivalIndex]}. Remove that service first.`);
+		refuse(
+			"in-use",
+			`${node.template} already answers web requests with ${node.services[rivalIndex]}. Remove that service first.`,
+		);
 	if (rivalIndex >= 0) draft.set([...listPath, rivalIndex, "service"], service);
 	const servicePath = rivalIndex >= 0 ? [...listPath, rivalIndex] : draft.insert(listPath, { service });
 	const hasDatabase = draft.graph.vertices.some(({ services }) => services.includes("store"));
@@ -67,12 +91,17 @@ export function addService(draft: Draft, { path, service }: EditOf<"addService">
 }
 
 function freeKey(draft: Draft, section: string, key: string, stem: string): string {
-	return firstFree(numberedFromSecond(stem), (name) => mapsAt(draft.data, [section]).some(({ value }) => value[key] === name));
+	return firstFree(numberedFromSecond(stem), (name) =>
+		mapsAt(draft.data, [section]).some(({ value }) => value[key] === name),
+	);
 }
 
 export function addParameter(draft: Draft, { parameter }: EditOf<"addParameter">): Path {
 	const name = freeKey(draft, "parameters", "name", "number");
-	const defaults: RawMap = parameter?.type === undefined ? { name, title: "Number", type: "integer", min: 1, max: 10, default: 3 } : { name, title: "Value" };
+	const defaults: RawMap =
+		parameter?.type === undefined
+			? { name, title: "Number", type: "integer", min: 1, max: 10, default: 3 }
+			: { name, title: "Value" };
 	return draft.insert(["parameters"], { ...defaults, ...parameter });
 }
 
@@ -81,7 +110,10 @@ export function addCheck(draft: Draft, { expression, shows }: EditOf<"addCheck">
 	const suggestion = hasVisitors
 		? { expression: "errors of visit == 0", shows: "Every visitor gets an answer." }
 		: { expression: "dropped == 0", shows: "Every message is delivered." };
-	const check = expression === undefined ? { ...suggestion, shows: shows ?? suggestion.shows } : { expression, shows: shows ?? expression };
+	const check =
+		expression === undefined
+			? { ...suggestion, shows: shows ?? suggestion.shows }
+			: { expression, shows: shows ?? expression };
 	return draft.insert(["checks"], { id: freeKey(draft, "checks", "id", "check"), ...check });
 }
 
@@ -89,7 +121,8 @@ export function addCheck(draft: Draft, { expression, shows }: EditOf<"addCheck">
 function scenarioPath(draft: Draft, variantId: string): Path {
 	if (variantId === "") return [scenarioKeyOf(asMap(draft.data))];
 	const { value, path } =
-		mapsAt(draft.data, ["variants"]).find((variant) => variant.value.id === variantId) ?? refuse("not-found", `The lab has no variant ${variantId}.`);
+		mapsAt(draft.data, ["variants"]).find((variant) => variant.value.id === variantId) ??
+		refuse("not-found", `The lab has no variant ${variantId}.`);
 	const [replacing, adding] = [scenarioKeyOf(value), scenarioKeyOf(value, ["addScenario", "addStory"])];
 	return [...path, value[replacing] !== undefined && value[adding] === undefined ? replacing : adding];
 }
@@ -98,7 +131,8 @@ function scenarioPath(draft: Draft, variantId: string): Path {
 export function addScenario(draft: Draft, { lines, variant = "" }: EditOf<"addScenario">): Path | undefined {
 	const path = scenarioPath(draft, variant);
 	const timeOf = (line: PlainValue): number =>
-		tryParseDurationUs(/^\s*([\d.,]+\s*[a-zµ]+)/i.exec(stripListBullet(draft.graph.resolve(line)))?.[1] ?? "") ?? Number.POSITIVE_INFINITY;
+		tryParseDurationUs(/^\s*([\d.,]+\s*[a-zµ]+)/i.exec(stripListBullet(draft.graph.resolve(line)))?.[1] ?? "") ??
+		Number.POSITIVE_INFINITY;
 	let added: Path | undefined;
 	for (const line of lines) {
 		const atUs = timeOf(line);

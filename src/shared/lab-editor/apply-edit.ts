@@ -16,7 +16,11 @@ import { completeSettings, joinClusters } from "./wiring.ts";
 /** Removes a value, and the maps such as `config` or `clock` that it leaves empty. */
 function clear(draft: Draft, path: Path, catalogue: Catalogue): void {
 	removeValue(draft, path, catalogue);
-	for (let parent = path.slice(0, -1); typeof parent.at(-1) === "string" && isSameValue(draft.get(parent), {}); parent = parent.slice(0, -1))
+	for (
+		let parent = path.slice(0, -1);
+		typeof parent.at(-1) === "string" && isSameValue(draft.get(parent), {});
+		parent = parent.slice(0, -1)
+	)
 		draft.remove(parent);
 }
 
@@ -27,14 +31,19 @@ function resize(draft: Draft, path: Path, count: number | string, catalogue: Cat
 	if (wasSingle && members.length > 1) joinClusters(draft, path, members[0]?.services ?? []);
 }
 
-function setField(draft: Draft, { path, input, type }: Extract<LabEdit, { readonly kind: "setField" }>, catalogue: Catalogue): void {
+function setField(
+	draft: Draft,
+	{ path, input, type }: Extract<LabEdit, { readonly kind: "setField" }>,
+	catalogue: Catalogue,
+): void {
 	const old = draft.get(path);
 	if (input === formatInput(old, type)) return;
 	const entryPath = path.slice(0, 2);
 	const key = path.length === 3 ? path[2] : undefined;
 	const value = input.trim() === "" ? undefined : parseInput(input, type, old);
 	if (key !== undefined && key === nameKeyOf(path[0])) renameEntry(draft, entryPath, input.trim(), catalogue);
-	else if (key === "count" && path[0] === "nodes") resize(draft, entryPath, typeof value === "number" ? value : input.trim() || 1, catalogue);
+	else if (key === "count" && path[0] === "nodes")
+		resize(draft, entryPath, typeof value === "number" ? value : input.trim() || 1, catalogue);
 	else if (value === undefined) clear(draft, path, catalogue);
 	else draft.set(path, value);
 }

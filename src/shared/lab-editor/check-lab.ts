@@ -1,4 +1,7 @@
-/** Compiles a lab and all of its variants, and reports errors and traps with their positions. Serves the editor and `quorate lab check`. Pure. */
+/**
+ * Compiles a lab and all of its variants, and reports errors and traps with their positions. Serves the editor and
+ * `quorate lab check`. Pure.
+ */
 import { compileLab } from "../lab/compile.ts";
 import { type LabProblem as CompilerProblem, LabProblemsError } from "../lab/problems.ts";
 import { entriesMax } from "../lab/schema.ts";
@@ -22,23 +25,46 @@ export interface LabCheck {
 
 type Finding = Omit<LabProblem, "variant">;
 
-function toFinding(severity: Finding["severity"], { message, offset, endOffset, line, column }: CompilerProblem): Finding {
+function toFinding(
+	severity: Finding["severity"],
+	{ message, offset, endOffset, line, column }: CompilerProblem,
+): Finding {
 	return { severity, message, from: offset, to: endOffset, line, column };
 }
 
 function locateTrap(text: string, outline: Outline, { path, message }: Trap): Finding {
 	const { from, to } = outline.rangeOf(path);
-	return { severity: "warning", message, from, to, line: text.slice(0, from).split(/\r\n?|\n/).length, column: columnOf(text, from) + 1 };
+	return {
+		severity: "warning",
+		message,
+		from,
+		to,
+		line: text.slice(0, from).split(/\r\n?|\n/).length,
+		column: columnOf(text, from) + 1,
+	};
 }
 
 function findTraps(context: TrapContext): readonly Trap[] {
 	// A variant that is meant to break a check may well do so by overload or delay.
 	const isMeantToFail = context.variant?.value.breaks !== undefined;
-	return [...findUnmetNeeds(context), ...findLateCommands(context), ...(isMeantToFail ? [] : [...findOverloads(context), ...findFifoJitter(context)])];
+	return [
+		...findUnmetNeeds(context),
+		...findLateCommands(context),
+		...(isMeantToFail ? [] : [...findOverloads(context), ...findFifoJitter(context)]),
+	];
 }
 
-/** Parameters have their default values, or those of the variant. @param input.text with the files of its programs attached */
-export function checkLab({ text: labText, services: catalogue }: { readonly text: string; readonly services: Iterable<ServiceInfo> }): LabCheck {
+/**
+ * Parameters have their default values, or those of the variant.
+ * @param input.text with the files of its programs attached
+ */
+export function checkLab({
+	text: labText,
+	services: catalogue,
+}: {
+	readonly text: string;
+	readonly services: Iterable<ServiceInfo>;
+}): LabCheck {
 	const services = [...catalogue];
 	const { text } = detachFiles(labText);
 	const outline = readOutline(text);
@@ -49,16 +75,26 @@ export function checkLab({ text: labText, services: catalogue }: { readonly text
 		const id = asText(variant?.value.id);
 		let findings: readonly Finding[];
 		try {
-			const { plan, locatedWarnings } = compileLab({ text: labText, fileName: "", services, isSaved: false, overrides: { variant: id } });
+			const { plan, locatedWarnings } = compileLab({
+				text: labText,
+				fileName: "",
+				services,
+				isSaved: false,
+				overrides: { variant: id },
+			});
 			if (variant === undefined) basePlan = plan;
-			const traps = outline === undefined ? [] : findTraps({ outline, plan, variant, services }).map((trap) => locateTrap(text, outline, trap));
+			const traps =
+				outline === undefined
+					? []
+					: findTraps({ outline, plan, variant, services }).map((trap) => locateTrap(text, outline, trap));
 			findings = [...locatedWarnings.map((warning) => toFinding("warning", warning)), ...traps];
 		} catch (error) {
 			if (!(error instanceof LabProblemsError)) throw error;
 			findings = error.problems.map((problem) => toFinding("error", problem));
 		}
 		// Variants inherit the problems of the base lab, sometimes with other numbers in the message.
-		const isNew = ({ from, severity }: Finding): boolean => !problems.some((known) => known.from === from && known.severity === severity);
+		const isNew = ({ from, severity }: Finding): boolean =>
+			!problems.some((known) => known.from === from && known.severity === severity);
 		problems.push(...findings.filter(isNew).map((finding) => ({ ...finding, variant: id })));
 	}
 	const rank = ({ severity }: LabProblem): number => (severity === "error" ? 0 : 1);

@@ -1,4 +1,7 @@
-/** CodeMirror turns every line break into LF. These functions convert a file's text for it and back, without changing other lines. Pure. */
+/**
+ * CodeMirror turns every line break into LF. These functions convert a file's text for it and back, without changing
+ * other lines. Pure.
+ */
 
 const lineBreaks = /\r\n?|\n/g;
 
@@ -9,7 +12,8 @@ export function toEditorText(fileText: string): string {
 /** Restores the line breaks of `original`. Changed lines get its most frequent one. */
 export function toFileText(editorText: string, original: string): string {
 	const oldBreaks = original.match(lineBreaks) ?? [];
-	const usual = [...Map.groupBy(oldBreaks, (text) => text).values()].sort((a, b) => b.length - a.length)[0]?.[0] ?? "\n";
+	const usual =
+		[...Map.groupBy(oldBreaks, (text) => text).values()].sort((a, b) => b.length - a.length)[0]?.[0] ?? "\n";
 	// Equal lines take their breaks in the original order.
 	const breaksByLine = new Map<string, string[]>();
 	const oldLines = original.split(lineBreaks);

@@ -1,4 +1,7 @@
-/** Suggests keys and values at a position in a lab's text, or in a form field. Only suggests; the compiler validates. Pure. */
+/**
+ * Suggests keys and values at a position in a lab's text, or in a form field. Only suggests; the compiler validates.
+ * Pure.
+ */
 
 import type { Path } from "../lab/problems.ts";
 import { settingHelp } from "../lab/settings.ts";
@@ -11,9 +14,14 @@ import { lastWordOf, settingsAt, valueOptions } from "./value-completion.ts";
 
 function keyOptions(outline: Outline, path: Path, catalogue: Catalogue): readonly CompletionOption[] {
 	const isVariantParameters = path.length === 3 && path[0] === "variants" && path[2] === "parameters";
-	const parameters = outline.entries.filter(({ kind }) => isVariantParameters && kind === "parameter").map(({ label }) => ({ key: label, help: "" }));
+	const parameters = outline.entries
+		.filter(({ kind }) => isVariantParameters && kind === "parameter")
+		.map(({ label }) => ({ key: label, help: "" }));
 	const present = asMap(rawAt(outline.data, path));
-	const settings = settingsAt(outline, path, catalogue).map((setting) => ({ key: setting.key, help: settingHelp(setting) }));
+	const settings = settingsAt(outline, path, catalogue).map((setting) => ({
+		key: setting.key,
+		help: settingHelp(setting),
+	}));
 	return [...settings, ...schemaKeysAt(outline.data, path), ...parameters]
 		.filter(({ key }) => !Object.hasOwn(present, key))
 		.map(({ key, help }) => ({ label: key, insert: `${key}: `, help, kind: "key" }));
@@ -23,7 +31,12 @@ function keyOptions(outline: Outline, path: Path, catalogue: Catalogue): readonl
  * @param lastOutline supplies the names while an error elsewhere makes the text unreadable
  * @returns undefined if nothing fits what has been typed
  */
-export function completeAt(text: string, offset: number, catalogue: Catalogue, lastOutline?: Outline): Completion | undefined {
+export function completeAt(
+	text: string,
+	offset: number,
+	catalogue: Catalogue,
+	lastOutline?: Outline,
+): Completion | undefined {
 	const context = findCursorContext(text, offset);
 	const outline = context && (readOutline(context.repairedText) ?? lastOutline);
 	if (context === undefined || outline === undefined) return undefined;
@@ -32,7 +45,8 @@ export function completeAt(text: string, offset: number, catalogue: Catalogue, l
 	const keys = mayBeKey && word === typed ? keyOptions(outline, path, catalogue) : [];
 	const values = mayBeValue ? valueOptions(outline, path, typed, catalogue) : [];
 	const isWhole = word === typed && needsQuotes !== "never";
-	const quoted = ({ insert }: CompletionOption): boolean => isWhole && (insert.startsWith("@") || (needsQuotes === "inFlow" && insert.includes("{")));
+	const quoted = ({ insert }: CompletionOption): boolean =>
+		isWhole && (insert.startsWith("@") || (needsQuotes === "inFlow" && insert.includes("{")));
 	const options = [
 		...keys.map((option) => (isBeforeColon ? { ...option, insert: option.label } : option)),
 		...values.map((option) => (quoted(option) ? { ...option, insert: `"${option.insert}"` } : option)),
@@ -41,7 +55,12 @@ export function completeAt(text: string, offset: number, catalogue: Catalogue, l
 }
 
 /** Whole inputs that continue `input`. */
-export function completeField(outline: Outline, { path }: Pick<Field, "path">, input: string, catalogue: Catalogue): readonly string[] {
+export function completeField(
+	outline: Outline,
+	{ path }: Pick<Field, "path">,
+	input: string,
+	catalogue: Catalogue,
+): readonly string[] {
 	const word = lastWordOf(input);
 	return valueOptions(outline, path, input, catalogue)
 		.filter(({ label }) => label.startsWith(word) && label !== word)

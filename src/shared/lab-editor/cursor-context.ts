@@ -1,6 +1,6 @@
 /**
- * Finds what is being typed at a cursor. Half-typed YAML is often invalid, so the unfinished key or value is replaced by a marker, whose
- * place the parser then reports. Pure.
+ * Finds what is being typed at a cursor. Half-typed YAML is often invalid, so the unfinished key or value is replaced
+ * by a marker, whose place the parser then reports. Pure.
  */
 import type { PlainValue } from "../codec.ts";
 import type { Path } from "../lab/problems.ts";
@@ -52,7 +52,8 @@ function scanLine(line: string): LineState | undefined {
 		else if (character === "#" && /^\s?$/.test(line[at - 1] ?? "")) return undefined;
 		else if (at === start && /\s/.test(character)) start++;
 		else if (at === start && /["']/.test(character)) quote = character;
-		else if (at === start && /[[{]/.test(character)) [start, closers, isAfterColon] = [at + 1, (character === "[" ? "]" : "}") + closers, false];
+		else if (at === start && /[[{]/.test(character))
+			[start, closers, isAfterColon] = [at + 1, (character === "[" ? "]" : "}") + closers, false];
 		else if (character === ":" && line[at + 1] === " ") [start, isAfterColon] = [at + 1, true];
 		else if (character === "," && closers !== "") [start, isAfterColon] = [at + 1, false];
 		else if (character === closers[0]) closers = closers.slice(1);

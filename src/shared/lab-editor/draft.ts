@@ -1,6 +1,6 @@
 /**
- * A lab's text during an edit. Every step patches the text, parses it again and compares the data with the intended result, so
- * unusual YAML can cause a refusal but never a wrong change. Pure.
+ * A lab's text during an edit. Every step patches the text, parses it again and compares the data with the intended
+ * result, so unusual YAML can cause a refusal but never a wrong change. Pure.
  */
 import { isMap, isSeq } from "yaml";
 import type { PlainValue } from "../codec.ts";
@@ -11,12 +11,23 @@ import type { TextChange } from "./model.ts";
 import { asList, isRawList, isRawMap, isSameValue, type Located, rawAt, withValue } from "./raw-data.ts";
 import { refuse, refuseMissing } from "./refusal.ts";
 import { insertSlot, moveSlot, removeSlot, replaceKey, replaceValue } from "./yaml-patch.ts";
-import { type Collection, isCollection, originalRange, readTree, type Slot, slotsAlong, slotsOf, type YamlTree } from "./yaml-tree.ts";
+import {
+	type Collection,
+	isCollection,
+	originalRange,
+	readTree,
+	type Slot,
+	slotsAlong,
+	slotsOf,
+	type YamlTree,
+} from "./yaml-tree.ts";
 
 /** The customary order of keys, where it matters to readers. */
 function keyOrder(mapPath: Path): readonly string[] {
 	if (mapPath.length === 0) return [...headKeys, ...sectionKeys];
-	return mapPath.length === 2 && mapPath[0] === "nodes" ? [...Object.keys(nodeSchema.shape).filter((key) => key !== "services"), "services"] : [];
+	return mapPath.length === 2 && mapPath[0] === "nodes"
+		? [...Object.keys(nodeSchema.shape).filter((key) => key !== "services"), "services"]
+		: [];
 }
 
 function refuseLayout(): never {
@@ -100,7 +111,10 @@ export class Draft {
 		const changed = values.filter(({ path, value }) => !isSameValue(this.get(path), value));
 		if (changed.length === 0) return;
 		const changes = changed.flatMap(({ path, value }) => replaceValue(this.#tree, this.#slot(path), value));
-		const expected = changed.reduce<PlainValue | undefined>((data, { path, value }) => withValue(data, path, value), this.data);
+		const expected = changed.reduce<PlainValue | undefined>(
+			(data, { path, value }) => withValue(data, path, value),
+			this.data,
+		);
 		this.#commit(
 			changes.sort((a, b) => a.from - b.from),
 			expected,
@@ -123,7 +137,8 @@ export class Draft {
 	remove(path: Path): void {
 		if (this.get(path) === undefined) return;
 		const slot = this.#slot(path);
-		if (slot.parent.items.length === 1) this.replaceAll([{ path: path.slice(0, -1), value: isSeq(slot.parent) ? [] : {} }]);
+		if (slot.parent.items.length === 1)
+			this.replaceAll([{ path: path.slice(0, -1), value: isSeq(slot.parent) ? [] : {} }]);
 		else this.#commit(removeSlot(this.#tree, slot), withValue(this.data, path, undefined));
 	}
 
@@ -155,10 +170,12 @@ export class Draft {
 			return;
 		}
 		if (key === "__proto__") refuse("invalid-value", "__proto__ cannot be a key. Use another name.");
-		if (parent !== null && !isRawMap(parent)) refuse("invalid-value", `"${parentPath.at(-1)}" cannot have settings. Correct it in the text first.`);
+		if (parent !== null && !isRawMap(parent))
+			refuse("invalid-value", `"${parentPath.at(-1)}" cannot have settings. Correct it in the text first.`);
 		// A missing list item is a stale selection, not a parent to create.
 		if (typeof parentPath.at(-1) === "number" && this.get(parentPath) === undefined) refuseMissing();
-		const node = parentPath.length === 0 ? this.#tree.root : slotsAlong(this.#tree, parentPath)[parentPath.length - 1]?.node;
+		const node =
+			parentPath.length === 0 ? this.#tree.root : slotsAlong(this.#tree, parentPath)[parentPath.length - 1]?.node;
 		if (!isCollection(node) || !isMap(node) || node.items.length === 0) {
 			this.set(parentPath, { [key]: value });
 			return;

@@ -1,4 +1,7 @@
-/** Converts between a value in a lab and the text of its form field. Input that does not fit the type stays text, for the compiler to report. Pure. */
+/**
+ * Converts between a value in a lab and the text of its form field. Input that does not fit the type stays text, for
+ * the compiler to report. Pure.
+ */
 import type { PlainValue } from "../codec.ts";
 import { isAmbiguousNumber, normaliseLine } from "../text/typed-text.ts";
 import type { FieldType } from "./model.ts";
@@ -12,7 +15,8 @@ export function formatInput(value: PlainValue | undefined, { kind }: FieldType):
 	if (value === undefined || value === null) return "";
 	if (typeof value !== "object") return String(value);
 	const isSimple = (item: PlainValue): boolean => typeof item === "string" && /^[^,[\s]([^,]*[^,\s])?$/.test(item);
-	if (listKinds.includes(kind) && isRawList(value) && value.length > 0 && value.every(isSimple)) return value.join(", ");
+	if (listKinds.includes(kind) && isRawList(value) && value.length > 0 && value.every(isSimple))
+		return value.join(", ");
 	const flow = formatInline(value, { isInFlow: false });
 	return isRawMap(value) && (kind === "weights" || kind === "serverWeights") ? flow.slice(1, -1).trim() : flow;
 }
@@ -21,7 +25,8 @@ function toNumber(text: string): number | undefined {
 	return /^[+-]?\d{1,15}(\.\d{1,15})?$/.test(text) && !isAmbiguousNumber(text) ? Number(text) : undefined;
 }
 
-const toBoolean = (text: string): boolean | undefined => (/^(true|false)$/i.test(text) ? text.toLowerCase() === "true" : undefined);
+const toBoolean = (text: string): boolean | undefined =>
+	/^(true|false)$/i.test(text) ? text.toLowerCase() === "true" : undefined;
 
 function toCollection(text: string): PlainValue | undefined {
 	return /^(\[.*\]|\{.*\})$/.test(text) ? (asMap(readTree(`value: ${text}`)?.data).value ?? undefined) : undefined;

@@ -1,4 +1,7 @@
-/** Describes the forms of the lab editor. Keys, types and help come from the lab's schema and the services' settings. Pure. */
+/**
+ * Describes the forms of the lab editor. Keys, types and help come from the lab's schema and the services' settings.
+ * Pure.
+ */
 import type { Path } from "../lab/problems.ts";
 import { isProgramReference } from "../lab/program-references.ts";
 import { headKeys, scenarioLine } from "../lab/schema.ts";
@@ -38,9 +41,30 @@ const labels: ReadonlyMap<string, string> = new Map(
 	}),
 );
 
-const basicKeys: readonly string[] = ["count", "cores", "region", "jitter", "loss", "offset", "drift", "drives", "capacity", "breaks"];
+const basicKeys: readonly string[] = [
+	"count",
+	"cores",
+	"region",
+	"jitter",
+	"loss",
+	"offset",
+	"drift",
+	"drives",
+	"capacity",
+	"breaks",
+];
 /** Keys that have a form of their own, are set in the drawing, or are best edited as text. */
-const hiddenKeys: readonly string[] = ["format", "services", "clock", "disk", "position", "positions", "links", "story", "addStory"];
+const hiddenKeys: readonly string[] = [
+	"format",
+	"services",
+	"clock",
+	"disk",
+	"position",
+	"positions",
+	"links",
+	"story",
+	"addStory",
+];
 
 const titles: { readonly [kind in EntryKind]: string } = {
 	node: "Node",
@@ -61,7 +85,10 @@ function toField({ data }: Outline, path: Path, description: Omit<Field, "path" 
 
 /** Narrows the type of a key whose valid values are defined elsewhere in the lab. */
 function typeIn({ entries }: Outline, { key, type }: SchemaKey): FieldType {
-	const choiceOf = (kind: EntryKind): FieldType => ({ kind: "choice", choices: entries.filter((entry) => entry.kind === kind).map(({ label }) => label) });
+	const choiceOf = (kind: EntryKind): FieldType => ({
+		kind: "choice",
+		choices: entries.filter((entry) => entry.kind === kind).map(({ label }) => label),
+	});
 	if (key === "region") return choiceOf("region");
 	if (key === "breaks") return choiceOf("check");
 	return key === "choices" ? { kind: "texts" } : type;
@@ -80,28 +107,73 @@ function schemaFields(outline: Outline, path: Path, parent?: Pick<Field, "key" |
 		const isBasic = isRequired || basicKeys.includes(key) || (key === "latency" && path[0] === "regions");
 		const defaultText = /[Dd]efault:? ([^.,]+)[.,]/.exec(help)?.[1];
 		const type = typeIn(outline, schemaKey);
-		return [toField(outline, [...path, ownKey], { key, label, help, type, isRequired, isBasic, ...(defaultText === undefined ? {} : { defaultText }) })];
+		return [
+			toField(outline, [...path, ownKey], {
+				key,
+				label,
+				help,
+				type,
+				isRequired,
+				isBasic,
+				...(defaultText === undefined ? {} : { defaultText }),
+			}),
+		];
 	});
 }
 
 /** Keys that the service does not declare get a field too, so that they can be corrected or cleared. */
-function serviceGroup(outline: Outline, { service, path }: OutlineEntry["services"][number], catalogue: Catalogue): FieldGroup {
+function serviceGroup(
+	outline: Outline,
+	{ service, path }: OutlineEntry["services"][number],
+	catalogue: Catalogue,
+): FieldGroup {
 	const declared: readonly Setting[] = catalogue.find(({ name }) => name === service)?.settings ?? [];
 	const settings = declared.map((setting) => ({ ...setting, help: settingHelp(setting) }));
-	const unknownKeys = Object.keys(asMap(rawAt(outline.data, [...path, "config"]))).filter((key) => !settings.some((setting) => setting.key === key));
-	const unknown = unknownKeys.map((key) => ({ key, label: key, help: "", type: { kind: "yaml" } as const, isBasic: true }));
-	const title = paletteServices.find((item) => item.service === service)?.label ?? (isProgramReference(service) ? service : labelOf(service));
-	return { kind: "service", title, path, fields: [...settings, ...unknown].map((setting) => toField(outline, [...path, "config", setting.key], setting)) };
+	const unknownKeys = Object.keys(asMap(rawAt(outline.data, [...path, "config"]))).filter(
+		(key) => !settings.some((setting) => setting.key === key),
+	);
+	const unknown = unknownKeys.map((key) => ({
+		key,
+		label: key,
+		help: "",
+		type: { kind: "yaml" } as const,
+		isBasic: true,
+	}));
+	const title =
+		paletteServices.find((item) => item.service === service)?.label ??
+		(isProgramReference(service) ? service : labelOf(service));
+	return {
+		kind: "service",
+		title,
+		path,
+		fields: [...settings, ...unknown].map((setting) => toField(outline, [...path, "config", setting.key], setting)),
+	};
 }
 
 /** The forms of an entry, or of the lab itself. A node has one for itself, each service, its clock and its disk. */
-export function fieldGroups(outline: Outline, entry: OutlineEntry | undefined, catalogue: Catalogue): readonly FieldGroup[] {
-	const group = (kind: FieldGroup["kind"], title: string, path: Path): FieldGroup => ({ kind, title, path, fields: schemaFields(outline, path) });
+export function fieldGroups(
+	outline: Outline,
+	entry: OutlineEntry | undefined,
+	catalogue: Catalogue,
+): readonly FieldGroup[] {
+	const group = (kind: FieldGroup["kind"], title: string, path: Path): FieldGroup => ({
+		kind,
+		title,
+		path,
+		fields: schemaFields(outline, path),
+	});
 	if (entry === undefined) return [group("lab", "Lab", [])];
 	const { kind, path, services } = entry;
 	if (kind === "scenario") {
 		const help = scenarioLine.description ?? "";
-		const field = toField(outline, path, { key: "line", label: "Time and command", help, type: { kind: "text" }, isRequired: true, isBasic: true });
+		const field = toField(outline, path, {
+			key: "line",
+			label: "Time and command",
+			help,
+			type: { kind: "text" },
+			isRequired: true,
+			isBasic: true,
+		});
 		return [{ kind, title: titles[kind], path, fields: [field] }];
 	}
 	const own = group(kind, titles[kind], path);

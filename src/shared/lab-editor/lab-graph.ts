@@ -1,6 +1,6 @@
 /**
- * Expands a lab's groups, regions and link patterns with every parameter at its default. Unlike the compiler it accepts any data, because
- * a lab under construction has unlinked nodes and invalid values. Pure.
+ * Expands a lab's groups, regions and link patterns with every parameter at its default. Unlike the compiler it accepts
+ * any data, because a lab under construction has unlinked nodes and invalid values. Pure.
  */
 import type { PlainValue } from "../codec.ts";
 import { referencePattern } from "../lab/parameters.ts";
@@ -43,7 +43,8 @@ const pairKey = (a: string, b: string): string => (a < b ? `${a} ${b}` : `${b} $
 
 /** The vertices that a name, a pattern or a `@region` selects. */
 export function matching(vertices: readonly Vertex[], target: string): readonly Vertex[] {
-	if (target.startsWith("@")) return vertices.filter(({ kind, region }) => kind === "node" && region === target.slice(1));
+	if (target.startsWith("@"))
+		return vertices.filter(({ kind, region }) => kind === "node" && region === target.slice(1));
 	return vertices.filter(({ name }) => globMatches(target, name));
 }
 
@@ -63,14 +64,25 @@ function readVertices(data: PlainValue, resolve: LabGraph["resolve"]): ReadonlyM
 	const vertices = new Map<string, Vertex>();
 	const add = (kind: Vertex["kind"], { value, path }: Located<RawMap>, limit: number): void => {
 		const template = resolve(value.name);
-		const count = isGroupName(template) ? Math.min(nodesMax, Math.max(1, Math.floor(Number(resolve(value.count))) || 1)) : 1;
+		const count = isGroupName(template)
+			? Math.min(nodesMax, Math.max(1, Math.floor(Number(resolve(value.count))) || 1))
+			: 1;
 		const region = kind === "region" ? template : resolve(value.region) || undefined;
 		const role = kind === "node" ? resolve(value.role) || "node" : kind;
 		const services = asList(value.services).map((entry) => resolve(asMap(entry).service));
 		for (let index = 0; index < count && vertices.size < limit; index++) {
 			const name = template.replace("{n}", String(index + 1));
 			if (name !== "" && !vertices.has(name))
-				vertices.set(name, { name, kind, role, region, position: memberPosition(value, index, count), path, template, services });
+				vertices.set(name, {
+					name,
+					kind,
+					role,
+					region,
+					position: memberPosition(value, index, count),
+					path,
+					template,
+					services,
+				});
 		}
 	};
 	const verticesMax = nodesMax + entriesMax.regions + entriesMax.switches;
@@ -80,13 +92,17 @@ function readVertices(data: PlainValue, resolve: LabGraph["resolve"]): ReadonlyM
 	return vertices;
 }
 
-function readEdges(data: PlainValue, { vertices, vertex, resolve, endAt }: Omit<LabGraph, "edges" | "edge">): ReadonlyMap<string, Edge> {
+function readEdges(
+	data: PlainValue,
+	{ vertices, vertex, resolve, endAt }: Omit<LabGraph, "edges" | "edge">,
+): ReadonlyMap<string, Edge> {
 	const edges = new Map<string, Edge>();
 	const entryOf = ({ path }: Vertex): RawMap => asMap(asList(asMap(data)[path[0] as string])[path[1] as number]);
 	for (const node of vertices) {
 		const region = node.kind === "node" ? vertex(node.region ?? "") : undefined;
 		const latency = region?.kind === "region" ? resolve(entryOf(node).latency ?? entryOf(region).latency) : "";
-		if (region !== undefined && latency !== "") edges.set(pairKey(node.name, region.name), { between: [node.name, region.name], latency, path: region.path });
+		if (region !== undefined && latency !== "")
+			edges.set(pairKey(node.name, region.name), { between: [node.name, region.name], latency, path: region.path });
 	}
 	let pairCount = 0;
 	for (const { value, path } of mapsAt(data, ["links"])) {
@@ -104,24 +120,35 @@ function readEdges(data: PlainValue, { vertices, vertex, resolve, endAt }: Omit<
 
 /** @param values replace the defaults of parameters */
 export function readGraph(data: PlainValue, values: RawMap = {}): LabGraph {
-	const defaults = new Map(mapsAt(data, ["parameters"]).map(({ value }) => [asText(value.name), asText(rawAt(values, [asText(value.name)]) ?? value.default)]));
-	const resolve = (value: PlainValue | undefined): string => asText(value).replace(referencePattern, (text, name: string) => defaults.get(name) ?? text);
+	const defaults = new Map(
+		mapsAt(data, ["parameters"]).map(({ value }) => [
+			asText(value.name),
+			asText(rawAt(values, [asText(value.name)]) ?? value.default),
+		]),
+	);
+	const resolve = (value: PlainValue | undefined): string =>
+		asText(value).replace(referencePattern, (text, name: string) => defaults.get(name) ?? text);
 	const byName = readVertices(data, resolve);
 	const vertices = [...byName.values()];
-	const endAt = (path: Path): readonly Vertex[] => [...new Set(stringsAt(data, path).flatMap(({ value }) => matching(vertices, resolve(value))))];
+	const endAt = (path: Path): readonly Vertex[] => [
+		...new Set(stringsAt(data, path).flatMap(({ value }) => matching(vertices, resolve(value)))),
+	];
 	const base = { vertices, resolve, endAt, vertex: (name: string) => byName.get(name) };
 	const edges = readEdges(data, base);
 	return { ...base, edges: [...edges.values()], edge: (a, b) => edges.get(pairKey(a, b)) };
 }
 
-export const isAt = (vertex: Vertex, path: Path): boolean => path.length === 2 && vertex.path[0] === path[0] && vertex.path[1] === path[1];
+export const isAt = (vertex: Vertex, path: Path): boolean =>
+	path.length === 2 && vertex.path[0] === path[0] && vertex.path[1] === path[1];
 
 /** The vertices of the entry at `path`. */
 export function membersAt({ vertices }: LabGraph, path: Path): readonly Vertex[] {
 	return vertices.filter((vertex) => isAt(vertex, path));
 }
 
-/** Targets that select exactly `wanted` among `vertices`: a pattern for each whole group if one fits, otherwise names. */
+/**
+ * Targets that select exactly `wanted` among `vertices`: a pattern for each whole group if one fits, otherwise names.
+ */
 export function targetsFor(vertices: readonly Vertex[], wanted: readonly Vertex[]): readonly string[] {
 	return [...Map.groupBy(wanted, ({ template }) => template)].flatMap(([template, members]) => {
 		const pattern = template.replace("{n}", "*");

@@ -21,7 +21,10 @@ function defaultLatency(a: Vertex, b: Vertex): string {
 	return a.role === "client" || b.role === "client" ? "20ms" : "1ms";
 }
 
-/** Links two vertices, and the other members of their groups unless some of these are linked already. @returns the link's entry */
+/**
+ * Links two vertices, and the other members of their groups unless some of these are linked already.
+ * @returns the link's entry
+ */
 export function connect(draft: Draft, between: readonly [string, string]): Path {
 	const { graph } = draft;
 	const [a, b] = verticesOf(draft, between);
@@ -30,7 +33,11 @@ export function connect(draft: Draft, between: readonly [string, string]): Path 
 	const groups: Ends = [membersAt(graph, a.path), membersAt(graph, b.path)];
 	const isPartlyLinked = groups[0].some((x) => groups[1].some((y) => graph.edge(x.name, y.name) !== undefined));
 	const [node, region] = a.kind === "region" ? [b, a] : [a, b];
-	const joinsRegion = node.kind === "node" && node.region === undefined && region.kind === "region" && draft.get([...region.path, "latency"]) !== undefined;
+	const joinsRegion =
+		node.kind === "node" &&
+		node.region === undefined &&
+		region.kind === "region" &&
+		draft.get([...region.path, "latency"]) !== undefined;
 	if (joinsRegion && !isPartlyLinked) {
 		draft.set([...node.path, "region"], region.name);
 		return region.path;
@@ -44,7 +51,9 @@ function withoutPair([first, second]: Ends, a: Vertex, b: Vertex): readonly Ends
 	const isSymmetric = first.includes(b) && second.includes(a);
 	const others = first.filter((vertex) => vertex !== a && !(isSymmetric && vertex === b));
 	const partnersOf = (vertex: Vertex): readonly Vertex[] =>
-		second.filter((partner) => partner !== a && partner !== b && !(others.includes(partner) && second.includes(vertex)));
+		second.filter(
+			(partner) => partner !== a && partner !== b && !(others.includes(partner) && second.includes(vertex)),
+		);
 	const parts: readonly Ends[] = [
 		[others, second],
 		[[a], partnersOf(a)],
@@ -54,7 +63,10 @@ function withoutPair([first, second]: Ends, a: Vertex, b: Vertex): readonly Ends
 }
 
 const hasPairs = ([first, second]: Ends): boolean => first.some((x) => second.some((y) => x !== y));
-const endsAt = (graph: LabGraph, link: Path): Ends => [graph.endAt([...link, "between", 0]), graph.endAt([...link, "between", 1])];
+const endsAt = (graph: LabGraph, link: Path): Ends => [
+	graph.endAt([...link, "between", 0]),
+	graph.endAt([...link, "between", 1]),
+];
 
 export function disconnect(draft: Draft, between: readonly [string, string]): void {
 	const { graph } = draft;
@@ -62,7 +74,8 @@ export function disconnect(draft: Draft, between: readonly [string, string]): vo
 	const [a, b] = verticesOf(draft, edge.between);
 	const { path } = edge;
 	if (path[0] === "regions") {
-		if (isGroupName(a.template)) refuse("unsupported", `All nodes of ${a.template} are in the region ${b.name}. Change the region of the group.`);
+		if (isGroupName(a.template))
+			refuse("unsupported", `All nodes of ${a.template} are in the region ${b.name}. Change the region of the group.`);
 		leaveRegion(draft, a.path);
 		return;
 	}
@@ -71,7 +84,11 @@ export function disconnect(draft: Draft, between: readonly [string, string]): vo
 	const link = asMap(draft.get(path));
 	if (parts.length > 0 && stringsWithin(link.between).some(({ value }) => value.includes("${")))
 		refuse("parameterised", "A parameter sets the ends of this link. Change the link in the text.");
-	if (parts.length > 0 && (link.forward ?? link.backward) !== undefined && ends[0].some((vertex) => ends[1].includes(vertex)))
+	if (
+		parts.length > 0 &&
+		(link.forward ?? link.backward) !== undefined &&
+		ends[0].some((vertex) => ends[1].includes(vertex))
+	)
 		refuse("unsupported", "This link joins several pairs, with other values in each direction. Change it in the text.");
 	const written = parts.map((part) =>
 		part.map((end, side) => {
@@ -101,7 +118,10 @@ export function expandRegionEnds(draft: Draft, region: string): void {
 		for (const side of [0, 1]) {
 			const targets = stringsAt(draft.data, [...path, "between", side]).map(({ value }) => value);
 			if (members.length > 0 && targets.includes(`@${region}`))
-				draft.set([...path, "between", side], toEnd(targets.flatMap((target) => (target === `@${region}` ? members : [target]))));
+				draft.set(
+					[...path, "between", side],
+					toEnd(targets.flatMap((target) => (target === `@${region}` ? members : [target]))),
+				);
 		}
 	}
 }
@@ -111,9 +131,13 @@ export function pruneLinks(draft: Draft, before: LabGraph): void {
 	for (const { path } of linkEntries(draft.data).toReversed()) {
 		const { graph } = draft;
 		const targets = [0, 1].map((side) => stringsAt(draft.data, [...path, "between", side]));
-		const selectedBefore = targets.map((end) => end.flatMap(({ value }) => matching(before.vertices, before.resolve(value))));
-		if (targets.flat().some(({ value }) => value.includes("${")) || !hasPairs(selectedBefore as unknown as Ends)) continue;
-		const isGone = (target: string): boolean => matching(before.vertices, target).length > 0 && matching(graph.vertices, target).length === 0;
+		const selectedBefore = targets.map((end) =>
+			end.flatMap(({ value }) => matching(before.vertices, before.resolve(value))),
+		);
+		if (targets.flat().some(({ value }) => value.includes("${")) || !hasPairs(selectedBefore as unknown as Ends))
+			continue;
+		const isGone = (target: string): boolean =>
+			matching(before.vertices, target).length > 0 && matching(graph.vertices, target).length === 0;
 		if (!hasPairs(endsAt(graph, path))) draft.remove(path);
 		else for (const target of targets.flat().toReversed()) if (isGone(target.value)) draft.remove(target.path);
 	}

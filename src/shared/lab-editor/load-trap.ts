@@ -1,4 +1,6 @@
-/** Compares the processor time that the visitors of a lab need with what its web servers have, using mean values. Pure. */
+/**
+ * Compares the processor time that the visitors of a lab need with what its web servers have, using mean values. Pure.
+ */
 import { selectNodes } from "../check/check-nodes.ts";
 import type { PlainValue } from "../codec.ts";
 import type { Path } from "../lab/problems.ts";
@@ -12,15 +14,19 @@ import type { Trap, TrapContext } from "./traps.ts";
 /** Queues absorb a short burst that leaves less work than this. */
 const backlogUsMax = 500_000;
 
-const formatRate = (perSecond: number): string => (perSecond < 10 ? String(Math.round(perSecond * 100) / 100) : formatThousands(Math.round(perSecond)));
+const formatRate = (perSecond: number): string =>
+	perSecond < 10 ? String(Math.round(perSecond * 100) / 100) : formatThousands(Math.round(perSecond));
 const runs = (node: NodePlan, service: string): boolean => node.services.some((entry) => entry.service === service);
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0);
-const toUs = (value: PlainValue | undefined): number | undefined => (typeof value === "number" ? value : tryParseDurationUs(asText(value)));
+const toUs = (value: PlainValue | undefined): number | undefined =>
+	typeof value === "number" ? value : tryParseDurationUs(asText(value));
 
 /** A node's setting, or the service's declared default. */
 function settingOf({ services }: TrapContext, node: NodePlan, service: string, key: string): PlainValue | undefined {
 	const written = asMap(node.services.find((entry) => entry.service === service)?.config)[key];
-	return written ?? services.find(({ name }) => name === service)?.settings?.find((setting) => setting.key === key)?.default;
+	return (
+		written ?? services.find(({ name }) => name === service)?.settings?.find((setting) => setting.key === key)?.default
+	);
 }
 
 interface Pool {
@@ -34,7 +40,9 @@ function poolOf(context: TrapContext, target: NodePlan): Pool | undefined {
 	if (runs(target, "web-server")) return { servers: [target], usableRatio: 1 };
 	if (!runs(target, "balancer")) return undefined;
 	const { plan } = context;
-	const selected = new Set(stringsWithin(settingOf(context, target, "balancer", "servers")).flatMap(({ value }) => selectNodes(plan, value)));
+	const selected = new Set(
+		stringsWithin(settingOf(context, target, "balancer", "servers")).flatMap(({ value }) => selectNodes(plan, value)),
+	);
 	const servers = plan.nodes.filter((node, index) => selected.has(index) && node !== target);
 	if (servers.length === 0 || !servers.every((server) => runs(server, "web-server"))) return undefined;
 	return { servers, usableRatio: tryParseRatio(asText(settingOf(context, target, "balancer", "maxUtilisation"))) ?? 1 };
@@ -43,7 +51,8 @@ function poolOf(context: TrapContext, target: NodePlan): Pool | undefined {
 /** Requests of this crowd that the pool can answer per second. */
 function capacityPerSecond(context: TrapContext, crowd: NodePlan, { servers, usableRatio }: Pool): number {
 	const rates = servers.map((server) => {
-		const workUs = toUs(settingOf(context, crowd, "crowd", "meanWork") ?? settingOf(context, server, "web-server", "meanWork")) ?? 1;
+		const workUs =
+			toUs(settingOf(context, crowd, "crowd", "meanWork") ?? settingOf(context, server, "web-server", "meanWork")) ?? 1;
 		const concurrency = Number(settingOf(context, server, "web-server", "concurrency")) || server.cores;
 		return (Math.min(server.cores, concurrency) * usPerSecond) / workUs;
 	});

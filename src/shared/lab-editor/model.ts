@@ -1,4 +1,7 @@
-/** The types of the lab editor's model. The lab's YAML text is the only state: edits map text to text, and the rest is derived. Pure. */
+/**
+ * The types of the lab editor's model. The lab's YAML text is the only state: edits map text to text, and the rest is
+ * derived. Pure.
+ */
 import type { PlainValue } from "../codec.ts";
 import type { Path } from "../lab/problems.ts";
 import type { Setting, SettingType } from "../lab/settings.ts";
@@ -29,12 +32,24 @@ export interface ServiceDescription {
 
 export type Catalogue = readonly ServiceDescription[];
 
-export type PartKind = "client" | "balancer" | "server" | "database" | "monitor" | "program" | "switch" | "group" | "region";
+export type PartKind =
+	| "client"
+	| "balancer"
+	| "server"
+	| "database"
+	| "monitor"
+	| "program"
+	| "switch"
+	| "group"
+	| "region";
 
 export type LabEdit =
 	/** Sets a value, and creates missing parents. */
 	| { readonly kind: "set"; readonly path: Path; readonly value: PlainValue }
-	/** Sets a value from the text of a form field. Empty input removes the key. Names, ids and counts update their references. */
+	/**
+	 * Sets a value from the text of a form field. Empty input removes the key. Names, ids and counts update their
+	 * references.
+	 */
 	| { readonly kind: "setField"; readonly path: Path; readonly input: string; readonly type: FieldType }
 	/** Removes a value or an entry. Removing a node, switch or region also removes its links. */
 	| { readonly kind: "remove"; readonly path: Path }
@@ -44,7 +59,12 @@ export type LabEdit =
 	| { readonly kind: "rename"; readonly path: Path; readonly name: string }
 	/** Turns the node at `path` into a group, or resizes a group. */
 	| { readonly kind: "setCount"; readonly path: Path; readonly count: number }
-	| { readonly kind: "addPart"; readonly part: PartKind; readonly position?: Point | undefined; readonly region?: string | undefined }
+	| {
+			readonly kind: "addPart";
+			readonly part: PartKind;
+			readonly position?: Point | undefined;
+			readonly region?: string | undefined;
+	  }
 	/** `path` is a node's entry. */
 	| { readonly kind: "addService"; readonly path: Path; readonly service: string }
 	/** Moves a node in the drawing. Moving a member of a group moves the group. */
@@ -56,7 +76,15 @@ export type LabEdit =
 	/** Inserts lines such as `6s crash web-3` in time order, into the scenario that the lab or `variant` runs. */
 	| { readonly kind: "addScenario"; readonly lines: readonly string[]; readonly variant?: string | undefined };
 
-export type RefusalCode = "unreadable" | "not-found" | "invalid-value" | "name-taken" | "in-use" | "exists" | "parameterised" | "unsupported";
+export type RefusalCode =
+	| "unreadable"
+	| "not-found"
+	| "invalid-value"
+	| "name-taken"
+	| "in-use"
+	| "exists"
+	| "parameterised"
+	| "unsupported";
 
 export type EditResult =
 	| {

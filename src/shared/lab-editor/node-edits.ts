@@ -11,12 +11,13 @@ import { refuse, refuseMissing } from "./refusal.ts";
 import { parameterUses, renameVertex, requireFreeNames } from "./rename-edits.ts";
 
 /**
- * Drops removed vertices from links, from lists of nodes and from variants' overrides. Commands, checks and single settings keep the
- * name, so that the compiler reports them: only the user knows what they should become.
+ * Drops removed vertices from links, from lists of nodes and from variants' overrides. Commands, checks and single
+ * settings keep the name, so that the compiler reports them: only the user knows what they should become.
  */
 function pruneReferences(draft: Draft, before: LabGraph, catalogue: Catalogue): void {
 	const after = draft.graph;
-	const isGone = (target: string): boolean => matching(before.vertices, target).length > 0 && matching(after.vertices, target).length === 0;
+	const isGone = (target: string): boolean =>
+		matching(before.vertices, target).length > 0 && matching(after.vertices, target).length === 0;
 	pruneLinks(draft, before);
 	for (const { path, target, place } of findReferences(draft.data, catalogue).toReversed()) {
 		if (!isGone(target)) continue;
@@ -31,7 +32,8 @@ export function removeValue(draft: Draft, path: Path, catalogue: Catalogue): voi
 	const section = path.length === 2 && draft.get(path) !== undefined ? path[0] : undefined;
 	const name = asText(draft.get([...path, "name"]));
 	if (section === "parameters") {
-		if (parameterUses(draft.data, name).length > 0) refuse("in-use", `The lab uses the parameter ${name}. Replace \${${name}} with a value first.`);
+		if (parameterUses(draft.data, name).length > 0)
+			refuse("in-use", `The lab uses the parameter ${name}. Replace \${${name}} with a value first.`);
 		for (const variant of mapsAt(draft.data, ["variants"])) draft.remove([...variant.path, "parameters", name]);
 	}
 	if (section === "regions") {
@@ -63,7 +65,8 @@ export function setCount(draft: Draft, path: Path, count: number | string, catal
 	if (path[0] !== "nodes" || path.length !== 2 || draft.get(path) === undefined) refuseMissing();
 	const before = draft.graph;
 	const size = Number(before.resolve(count));
-	if (!Number.isInteger(size) || size < 1 || size > nodesMax) refuse("invalid-value", "The number of nodes is a whole number from 1 to 1,024.");
+	if (!Number.isInteger(size) || size < 1 || size > nodesMax)
+		refuse("invalid-value", "The number of nodes is a whole number from 1 to 1,024.");
 	const name = asText(draft.get([...path, "name"]));
 	if (isGroupName(name)) {
 		requireFreeNames(before, path, name, size);
@@ -88,17 +91,23 @@ function placeGroup(draft: Draft, path: Path, line: { readonly from: Point; read
 export function moveVertex(draft: Draft, name: string, position: Point): void {
 	const vertex = draft.graph.vertex(name) ?? refuseMissing();
 	const { path } = vertex;
-	if (vertex.kind !== "node") refuse("unsupported", "Quorate places switches and regions between their nodes. Move the nodes instead.");
+	if (vertex.kind !== "node")
+		refuse("unsupported", "Quorate places switches and regions between their nodes. Move the nodes instead.");
 	if (vertex.position?.[0] === position[0] && vertex.position[1] === position[1]) return;
-	const [from, to] = [toPoint(draft.get([...path, "positions", "from"])), toPoint(draft.get([...path, "positions", "to"]))];
+	const [from, to] = [
+		toPoint(draft.get([...path, "positions", "from"])),
+		toPoint(draft.get([...path, "positions", "to"])),
+	];
 	if (from === undefined || to === undefined || vertex.position === undefined) {
-		if (isGroupName(vertex.template)) placeGroup(draft, path, columnAround(position, membersAt(draft.graph, path).length));
+		if (isGroupName(vertex.template))
+			placeGroup(draft, path, columnAround(position, membersAt(draft.graph, path).length));
 		else draft.set([...path, "position"], roundPoint(position));
 		return;
 	}
 	// The group keeps its shape, so it stops when one end reaches the border.
 	const old = vertex.position;
-	const shift = (axis: 0 | 1): number => Math.min(1 - Math.max(from[axis], to[axis]), Math.max(-Math.min(from[axis], to[axis]), position[axis] - old[axis]));
+	const shift = (axis: 0 | 1): number =>
+		Math.min(1 - Math.max(from[axis], to[axis]), Math.max(-Math.min(from[axis], to[axis]), position[axis] - old[axis]));
 	const shifted = ([x, y]: Point): Point => roundPoint([x + shift(0), y + shift(1)]);
 	placeGroup(draft, path, { from: shifted(from), to: shifted(to) });
 }

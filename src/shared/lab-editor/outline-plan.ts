@@ -1,4 +1,7 @@
-/** Builds a plan from an outline, for drawing and completion. It has default hardware and no configuration, so it cannot be run. Pure. */
+/**
+ * Builds a plan from an outline, for drawing and completion. It has default hardware and no configuration, so it cannot
+ * be run. Pure.
+ */
 import { toDiskPlan, toLinkModel } from "../lab/hardware-settings.ts";
 import { isProgramReference } from "../lab/program-references.ts";
 import type { LinkModel, NodePlan, Plan } from "../plan/plan.ts";
@@ -23,7 +26,10 @@ export function outlinePlan({ data, vertices, edges }: Outline, catalogue: Catal
 				clock: { kind: "perfect", offsetUs: 0 },
 				disk: toDiskPlan(undefined),
 				bootDelayUs: 0,
-				services: entry.services.map(({ service }) => ({ service: isProgramReference(service) ? programService : service, config: {} })),
+				services: entry.services.map(({ service }) => ({
+					service: isProgramReference(service) ? programService : service,
+					config: {},
+				})),
 				...(position === undefined ? {} : { position }),
 			}),
 		);
@@ -41,7 +47,13 @@ export function outlinePlan({ data, vertices, edges }: Outline, catalogue: Catal
 		switches: vertices.slice(nodes.length).map(({ name, region }) => ({ name, region: regions.indexOf(region ?? "") })),
 		links: edges.map(({ between: [a, b], latency }) => {
 			const model = toLinkModel({ latency: tryParseDurationUs(latency) ?? 1 }) as LinkModel;
-			return { name: `${a}--${b}`, a: indices.get(a) as number, b: indices.get(b) as number, forward: model, backward: model };
+			return {
+				name: `${a}--${b}`,
+				a: indices.get(a) as number,
+				b: indices.get(b) as number,
+				forward: model,
+				backward: model,
+			};
 		}),
 		story: [],
 		checks: [],

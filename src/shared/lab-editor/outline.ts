@@ -4,7 +4,18 @@ import type { Path } from "../lab/problems.ts";
 import { readGraph } from "./lab-graph.ts";
 import type { EntryKind, Outline, OutlineEntry, TextRange } from "./model.ts";
 import { asList, asMap, asText, mapsAt, rawAt, stringsWithin } from "./raw-data.ts";
-import { isBlock, lineEnd, lineStart, originalRange, readTree, type Slot, slotsAlong, slotsOf, startOf, type YamlTree } from "./yaml-tree.ts";
+import {
+	isBlock,
+	lineEnd,
+	lineStart,
+	originalRange,
+	readTree,
+	type Slot,
+	slotsAlong,
+	slotsOf,
+	startOf,
+	type YamlTree,
+} from "./yaml-tree.ts";
 
 const kindsBySection: ReadonlyMap<string | number, EntryKind> = new Map([
 	["parameters", "parameter"],
@@ -31,8 +42,17 @@ function readEntries(tree: YamlTree): readonly OutlineEntry[] {
 		if (kind === undefined) return [];
 		return slotsOf(tree.text, section.node).map((slot) => {
 			const path = [section.segment, slot.segment];
-			const services = mapsAt(tree.data, [...path, "services"]).map((entry) => ({ service: asText(entry.value.service), path: entry.path }));
-			return { kind, path, label: labelOf(kind, rawAt(tree.data, path)), services: kind === "node" ? services : [], ...originalRange(tree, slot) };
+			const services = mapsAt(tree.data, [...path, "services"]).map((entry) => ({
+				service: asText(entry.value.service),
+				path: entry.path,
+			}));
+			return {
+				kind,
+				path,
+				label: labelOf(kind, rawAt(tree.data, path)),
+				services: kind === "node" ? services : [],
+				...originalRange(tree, slot),
+			};
 		});
 	});
 }
@@ -47,11 +67,19 @@ function pathAt(tree: YamlTree, offset: number): Path {
 	const { text } = tree;
 	const contains = (slot: Slot): boolean => {
 		// A block slot includes its indentation and its trailing comment.
-		const { from, to } = originalRange(tree, isBlock(slot.parent) ? { from: lineStart(text, slot.from), to: lineEnd(text, slot.to) } : slot);
+		const { from, to } = originalRange(
+			tree,
+			isBlock(slot.parent) ? { from: lineStart(text, slot.from), to: lineEnd(text, slot.to) } : slot,
+		);
 		return offset >= from && offset <= to;
 	};
 	const path: (string | number)[] = [];
-	for (let slot = slotsOf(text, tree.root).find(contains); slot !== undefined; slot = slotsOf(text, slot.node).find(contains)) path.push(slot.segment);
+	for (
+		let slot = slotsOf(text, tree.root).find(contains);
+		slot !== undefined;
+		slot = slotsOf(text, slot.node).find(contains)
+	)
+		path.push(slot.segment);
 	return path;
 }
 
@@ -66,7 +94,14 @@ export function readOutline(text: string): Outline | undefined {
 	return {
 		data: tree.data,
 		entries,
-		vertices: vertices.map(({ name, kind, role, region, position, path }) => ({ name, kind, role, region, position, entry: entryOf(path) })),
+		vertices: vertices.map(({ name, kind, role, region, position, path }) => ({
+			name,
+			kind,
+			role,
+			region,
+			position,
+			entry: entryOf(path),
+		})),
 		edges: edges.map(({ between, latency, path }) => ({ between, latency, entry: entryOf(path) })),
 		rangeOf: (path) => rangeOf(tree, path),
 		pathAt: (offset) => pathAt(tree, offset),

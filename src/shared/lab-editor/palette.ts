@@ -24,7 +24,14 @@ export const paletteParts: readonly PalettePart[] = [
 	{ kind: "monitor", label: "Monitor", role: "monitor", stem: "monitor", isNumbered: false, service: "ping" },
 	{ kind: "switch", label: "Switch", role: "switch", stem: "switch", isNumbered: false },
 	{ kind: "group", label: "Server group", role: "web", stem: "web", isNumbered: false, service: "web-server" },
-	{ kind: "program", label: "Your own program", role: "node", stem: "node", isNumbered: false, service: starterService },
+	{
+		kind: "program",
+		label: "Your own program",
+		role: "node",
+		stem: "node",
+		isNumbered: false,
+		service: starterService,
+	},
 	{ kind: "region", label: "Region", role: "region", stem: "region", isNumbered: true },
 ];
 
@@ -39,14 +46,18 @@ export const paletteServices: readonly { readonly service: string; readonly labe
 /** Services that answer web requests. A node can run only one of them. */
 export const webServices: readonly string[] = ["balancer", "web-server", "cart-server"];
 
-/** For each client service, the setting that names its server, and the services that this server may run, the preferred one first. */
-export const serverSettings: ReadonlyMap<string, { readonly key: string; readonly services: readonly string[] }> = new Map([
-	["crowd", { key: "target", services: ["balancer", "web-server"] }],
-	["shoppers", { key: "target", services: ["balancer", "cart-server"] }],
-	["ticket-client", { key: "server", services: ["ticket-server"] }],
-	["drives", { key: "coordinator", services: ["drives-coordinator"] }],
-	["coupling-worker", { key: "lead", services: ["coupling-lead"] }],
-]);
+/**
+ * For each client service, the setting that names its server, and the services that this server may run, the preferred
+ * one first.
+ */
+export const serverSettings: ReadonlyMap<string, { readonly key: string; readonly services: readonly string[] }> =
+	new Map([
+		["crowd", { key: "target", services: ["balancer", "web-server"] }],
+		["shoppers", { key: "target", services: ["balancer", "cart-server"] }],
+		["ticket-client", { key: "server", services: ["ticket-server"] }],
+		["drives", { key: "coordinator", services: ["drives-coordinator"] }],
+		["coupling-worker", { key: "lead", services: ["coupling-lead"] }],
+	]);
 
 /** Services whose instances form one cluster and must all reach each other. */
 export const clusterServices: readonly string[] = [

@@ -14,7 +14,8 @@ export function isRawList(value: PlainValue | undefined): value is readonly Plai
 
 export const asMap = (value: PlainValue | undefined): RawMap => (isRawMap(value) ? value : {});
 export const asList = (value: PlainValue | undefined): readonly PlainValue[] => (isRawList(value) ? value : []);
-export const asText = (value: PlainValue | undefined): string => (value === undefined || typeof value === "object" ? "" : String(value));
+export const asText = (value: PlainValue | undefined): string =>
+	value === undefined || typeof value === "object" ? "" : String(value);
 
 export function rawAt(data: PlainValue | undefined, path: Path): PlainValue | undefined {
 	let value = data;
@@ -39,7 +40,9 @@ export function mapsAt(data: PlainValue, path: Path): readonly Located<RawMap>[]
 export function stringsAt(data: PlainValue, path: Path): readonly Located<string>[] {
 	const value = rawAt(data, path);
 	if (typeof value === "string") return [{ value, path }];
-	return asList(value).flatMap((item, index) => (typeof item === "string" ? [{ value: item, path: [...path, index] }] : []));
+	return asList(value).flatMap((item, index) =>
+		typeof item === "string" ? [{ value: item, path: [...path, index] }] : [],
+	);
 }
 
 /** All strings within a value, at any depth. */
@@ -51,17 +54,26 @@ export function stringsWithin(value: PlainValue | undefined, path: Path = []): r
 
 /** Deep equality that ignores the order of keys. */
 export function isSameValue(a: PlainValue | undefined, b: PlainValue | undefined): boolean {
-	if (isRawList(a) && isRawList(b)) return a.length === b.length && a.every((item, index) => isSameValue(item, b[index]));
+	if (isRawList(a) && isRawList(b))
+		return a.length === b.length && a.every((item, index) => isSameValue(item, b[index]));
 	if (!isRawMap(a) || !isRawMap(b)) return a === b;
-	return Object.keys(a).length === Object.keys(b).length && Object.keys(a).every((key) => Object.hasOwn(b, key) && isSameValue(a[key], b[key]));
+	return (
+		Object.keys(a).length === Object.keys(b).length &&
+		Object.keys(a).every((key) => Object.hasOwn(b, key) && isSameValue(a[key], b[key]))
+	);
 }
 
 /** A copy of `data` with `value` at `path`; undefined removes the key or list item. */
-export function withValue(data: PlainValue | undefined, path: Path, value: PlainValue | undefined): PlainValue | undefined {
+export function withValue(
+	data: PlainValue | undefined,
+	path: Path,
+	value: PlainValue | undefined,
+): PlainValue | undefined {
 	const [segment, ...rest] = path;
 	if (segment === undefined) return value;
 	const child = withValue(rawAt(data, [segment]), rest, value);
-	if (typeof segment === "number") return child === undefined ? asList(data).toSpliced(segment, 1) : asList(data).toSpliced(segment, 1, child);
+	if (typeof segment === "number")
+		return child === undefined ? asList(data).toSpliced(segment, 1) : asList(data).toSpliced(segment, 1, child);
 	const { [segment]: _replaced, ...others } = asMap(data);
 	return child === undefined ? others : { ...others, [segment]: child };
 }

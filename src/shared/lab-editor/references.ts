@@ -20,12 +20,19 @@ interface Word extends TextRange {
 	readonly isSingle?: boolean;
 }
 
-/** The tokens of the command and check grammars. The scanner cannot be used here, because it splits `${victim}` at the braces. */
+/**
+ * The tokens of the command and check grammars. The scanner cannot be used here, because it splits `${victim}` at the
+ * braces.
+ */
 const wordPattern = /"(?:[^"\\]|\\.)*"|[“”„][^“”„"]*[“”]|[<>=!≤≥≠]+|(?:\$\{[^{}]*\}|(?!->)[^\s,{}"<>=!#→≤≥≠])+/g;
 
 function wordsOf(line: string): readonly Word[] {
 	const spaced = line.replaceAll("->", "  ");
-	return [...spaced.matchAll(wordPattern)].map(({ 0: text, index }) => ({ text, from: index, to: index + text.length }));
+	return [...spaced.matchAll(wordPattern)].map(({ 0: text, index }) => ({
+		text,
+		from: index,
+		to: index + text.length,
+	}));
 }
 
 const listStartPattern = /^(of|at|to|from|requestsTo|crash|restart|boot|pause|resume|=)$/;
@@ -53,8 +60,11 @@ function questionTargets(question: Word | undefined): readonly Word[] {
 
 function argumentTargets(verb: string, words: readonly Word[]): readonly Word[] {
 	// Drop the second word of a verb such as `set link`, and `one of` or `leader of`.
-	const names = words.slice(/^(set|fail|fill|free)$/.test(verb) ? 1 : 0).filter(({ text }, index, all) => text !== "of" && all[index + 1]?.text !== "of");
-	const firstOnes = (count: number): readonly Word[] => names.slice(0, count).map((word) => ({ ...word, isSingle: true }));
+	const names = words
+		.slice(/^(set|fail|fill|free)$/.test(verb) ? 1 : 0)
+		.filter(({ text }, index, all) => text !== "of" && all[index + 1]?.text !== "of");
+	const firstOnes = (count: number): readonly Word[] =>
+		names.slice(0, count).map((word) => ({ ...word, isSingle: true }));
 	if (verb === "ask") return [...firstOnes(1), ...questionTargets(names[1])];
 	if (verb === "heal" && names.length === 1) return [];
 	return /^(set|cut|hold|clog|heal)$/.test(verb) ? firstOnes(2) : names;
@@ -75,15 +85,21 @@ function commandTargets(words: readonly Word[]): readonly Word[] {
 
 /** The link entries of the lab and of its variants. */
 export function linkEntries(data: PlainValue): readonly Located<RawMap>[] {
-	return [[], ...mapsAt(data, ["variants"]).map(({ path }) => path)].flatMap((owner) => mapsAt(data, [...owner, "links"]));
+	return [[], ...mapsAt(data, ["variants"]).map(({ path }) => path)].flatMap((owner) =>
+		mapsAt(data, [...owner, "links"]),
+	);
 }
 
 /** The settings of nodes and variants whose declared type is one of `kinds`, with the kind as value. */
 function settingsOfKind(data: PlainValue, catalogue: Catalogue, kinds: readonly string[]): readonly Located<string>[] {
-	const services = [...mapsAt(data, ["nodes"]), ...mapsAt(data, ["variants"])].flatMap(({ path }) => mapsAt(data, [...path, "services"]));
+	const services = [...mapsAt(data, ["nodes"]), ...mapsAt(data, ["variants"])].flatMap(({ path }) =>
+		mapsAt(data, [...path, "services"]),
+	);
 	return services.flatMap(({ value, path }) => {
 		const settings = catalogue.find(({ name }) => name === value.service)?.settings ?? [];
-		const present = settings.filter(({ key, type }) => kinds.includes(type.kind) && asMap(value.config)[key] !== undefined);
+		const present = settings.filter(
+			({ key, type }) => kinds.includes(type.kind) && asMap(value.config)[key] !== undefined,
+		);
 		return present.map(({ key, type }) => ({ value: type.kind, path: [...path, "config", key] }));
 	});
 }
@@ -97,19 +113,45 @@ export function weightKeys(data: PlainValue, catalogue: Catalogue): readonly Loc
 
 export function findReferences(data: PlainValue, catalogue: Catalogue): readonly Reference[] {
 	const whole = (at: Path, place: Reference["place"], allowsMany: boolean): readonly Reference[] =>
-		stringsAt(data, at).map(({ value, path }) => ({ path, target: value, from: 0, to: value.length, place, allowsMany }));
-	const within = (at: Path, place: Reference["place"], find: (words: readonly Word[]) => readonly Word[]): readonly Reference[] =>
+		stringsAt(data, at).map(({ value, path }) => ({
+			path,
+			target: value,
+			from: 0,
+			to: value.length,
+			place,
+			allowsMany,
+		}));
+	const within = (
+		at: Path,
+		place: Reference["place"],
+		find: (words: readonly Word[]) => readonly Word[],
+	): readonly Reference[] =>
 		stringsAt(data, at).flatMap(({ value, path }) =>
-			find(wordsOf(value)).map(({ text, from, to, isSingle = false }) => ({ path, target: text, from, to, place, allowsMany: !isSingle })),
+			find(wordsOf(value)).map(({ text, from, to, isSingle = false }) => ({
+				path,
+				target: text,
+				from,
+				to,
+				place,
+				allowsMany: !isSingle,
+			})),
 		);
 	const variants = mapsAt(data, ["variants"]).map(({ path }) => path);
 	return [
 		...linkEntries(data).flatMap(({ path }) => [0, 1].flatMap((end) => whole([...path, "between", end], "link", true))),
-		...[...mapsAt(data, ["nodes"]), ...mapsAt(data, ["switches"])].flatMap(({ path }) => whole([...path, "region"], "region", false)),
-		...settingsOfKind(data, catalogue, ["node", "nodes", "servers"]).flatMap(({ value: kind, path }) => whole(path, "setting", kind !== "node")),
-		...variants.flatMap((variant) => mapsAt(data, [...variant, "services"])).flatMap(({ path }) => whole([...path, "nodes"], "override", true)),
+		...[...mapsAt(data, ["nodes"]), ...mapsAt(data, ["switches"])].flatMap(({ path }) =>
+			whole([...path, "region"], "region", false),
+		),
+		...settingsOfKind(data, catalogue, ["node", "nodes", "servers"]).flatMap(({ value: kind, path }) =>
+			whole(path, "setting", kind !== "node"),
+		),
+		...variants
+			.flatMap((variant) => mapsAt(data, [...variant, "services"]))
+			.flatMap(({ path }) => whole([...path, "nodes"], "override", true)),
 		...[[], ...variants].flatMap((owner) =>
-			["scenario", "story", "addScenario", "addStory"].flatMap((key) => within([...owner, key], "command", commandTargets)),
+			["scenario", "story", "addScenario", "addStory"].flatMap((key) =>
+				within([...owner, key], "command", commandTargets),
+			),
 		),
 		...mapsAt(data, ["checks"]).flatMap(({ path }) => within([...path, "expression"], "check", checkTargets)),
 	];

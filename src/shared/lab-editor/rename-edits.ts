@@ -20,7 +20,10 @@ interface Renaming {
 	readonly after: LabGraph;
 }
 
-/** Also maps members beyond the default count, and `web-{n}` or `web-${number}`. A node that becomes a group is its first member. */
+/**
+ * Also maps members beyond the default count, and `web-{n}` or `web-${number}`. A node that becomes a group is its
+ * first member.
+ */
 function mapName({ from, to }: Renaming, name: string): string {
 	if (!isGroupName(from)) return name === from ? to.replace("{n}", "1") : name;
 	const [prefix = "", suffix = ""] = from.split("{n}");
@@ -34,12 +37,14 @@ function mapTarget(renaming: Renaming, { target, place }: Pick<Reference, "targe
 	const isRegion = path[0] === "regions";
 	if (place === "region") return [isRegion && target === from ? to : target];
 	if (target.startsWith("@")) return [isRegion && target === `@${from}` ? `@${to}` : target];
-	const scope = ({ vertices }: LabGraph): readonly Vertex[] => (place === "link" ? vertices : vertices.filter(({ kind }) => kind === "node"));
+	const scope = ({ vertices }: LabGraph): readonly Vertex[] =>
+		place === "link" ? vertices : vertices.filter(({ kind }) => kind === "node");
 	const selected = matching(scope(before), before.resolve(target));
 	// The links of a node that becomes a group apply to all members.
 	const becomesGroup = !isGroupName(from) && isGroupName(to) && selected.some((vertex) => isAt(vertex, path));
 	const isWidened = becomesGroup && ((place === "link" && !target.includes("${")) || target.includes("*"));
-	if (!target.includes("*") && !isWidened) return [selected.some((vertex) => !isAt(vertex, path)) ? target : mapName(renaming, target)];
+	if (!target.includes("*") && !isWidened)
+		return [selected.some((vertex) => !isAt(vertex, path)) ? target : mapName(renaming, target)];
 	const names = new Set(selected.map((vertex) => (isAt(vertex, path) ? mapName(renaming, vertex.name) : vertex.name)));
 	const wanted = scope(after).filter((vertex) => names.has(vertex.name) || (isWidened && isAt(vertex, path)));
 	const selectedNow = matching(scope(after), after.resolve(target));
@@ -52,20 +57,33 @@ export function requireFixedMembers(draft: Draft, targets: readonly string[]): v
 	for (const target of targets) {
 		const vertex = draft.graph.vertex(target);
 		if (vertex !== undefined && typeof draft.get([...vertex.path, "count"]) === "string")
-			refuse("parameterised", `A parameter sets the size of the group ${vertex.template}. Give it a fixed number of nodes first.`);
+			refuse(
+				"parameterised",
+				`A parameter sets the size of the group ${vertex.template}. Give it a fixed number of nodes first.`,
+			);
 	}
 }
 
 /** The values of the parameters that stand for a name, as in `crash ${victim}`. */
-function parameterValues(data: PlainValue, references: readonly Reference[], isRegion: boolean): readonly Located<string>[] {
+function parameterValues(
+	data: PlainValue,
+	references: readonly Reference[],
+	isRegion: boolean,
+): readonly Located<string>[] {
 	return mapsAt(data, ["parameters"]).flatMap(({ value, path }) => {
 		const name = asText(value.name);
-		const isUsed = references.some(({ target, place }) => (target === `\${${name}}` ? isRegion || place !== "region" : isRegion && target === `@\${${name}}`));
+		const isUsed = references.some(({ target, place }) =>
+			target === `\${${name}}` ? isRegion || place !== "region" : isRegion && target === `@\${${name}}`,
+		);
 		if (!isUsed) return [];
 		const overrides = mapsAt(data, ["variants"]).flatMap((variant) =>
 			stringsWithin(asMap(variant.value.parameters)[name], [...variant.path, "parameters", name]),
 		);
-		return [...stringsWithin(value.choices, [...path, "choices"]), ...stringsWithin(value.default, [...path, "default"]), ...overrides];
+		return [
+			...stringsWithin(value.choices, [...path, "choices"]),
+			...stringsWithin(value.default, [...path, "default"]),
+			...overrides,
+		];
 	});
 }
 
@@ -73,13 +91,16 @@ function refusePattern(pattern: string): never {
 	refuse("in-use", `The pattern ${pattern} would select other nodes. Change the pattern first.`);
 }
 
-/** Puts several targets in the place of a whole value. A variant's override has one target, so it is repeated for each. */
+/**
+ * Puts several targets in the place of a whole value. A variant's override has one target, so it is repeated for each.
+ */
 function spread(draft: Draft, { path, place }: Reference, targets: readonly string[]): void {
 	const parent = path.slice(0, -1);
 	const index = path.at(-1);
 	if (place === "override") {
 		const override = asMap(draft.get(parent));
-		for (const nodes of targets.slice(1).toReversed()) draft.insert(parent.slice(0, -1), { ...override, nodes }, (parent.at(-1) as number) + 1);
+		for (const nodes of targets.slice(1).toReversed())
+			draft.insert(parent.slice(0, -1), { ...override, nodes }, (parent.at(-1) as number) + 1);
 		draft.set(path, targets[0] as string);
 	} else if (typeof index !== "number" || parent.at(-1) === "between") draft.set(path, targets);
 	else draft.set(parent, asList(draft.get(parent)).toSpliced(index, 1, ...targets));
@@ -108,7 +129,10 @@ function updateReferences(draft: Draft, renaming: Renaming, catalogue: Catalogue
 		else strings.set(path.join(), { path, value: text.slice(0, from) + targets.join(" ") + text.slice(to) });
 	}
 	const parameters = parameterValues(draft.data, references, renaming.path[0] === "regions");
-	draft.replaceAll([...strings.values(), ...parameters.map(({ path, value }) => ({ path, value: mapParameterValue(renaming, value) }))]);
+	draft.replaceAll([
+		...strings.values(),
+		...parameters.map(({ path, value }) => ({ path, value: mapParameterValue(renaming, value) })),
+	]);
 	for (const [reference, targets] of lists) spread(draft, reference, targets);
 	for (const { path, value } of weightKeys(draft.data, catalogue)) draft.renameKey(path, mapName(renaming, value));
 }
@@ -117,7 +141,8 @@ function updateReferences(draft: Draft, renaming: Renaming, catalogue: Catalogue
 export function requireFreeNames(graph: LabGraph, path: Path, template: string, count: number): void {
 	for (let number = 1; number <= count; number++) {
 		const owner = graph.vertex(template.replace("{n}", String(number)));
-		if (owner !== undefined && !isAt(owner, path)) refuse("name-taken", `The name ${owner.name} is in use. Choose another name.`);
+		if (owner !== undefined && !isAt(owner, path))
+			refuse("name-taken", `The name ${owner.name} is in use. Choose another name.`);
 	}
 }
 
@@ -135,7 +160,8 @@ export function renameVertex(draft: Draft, path: Path, name: string, catalogue: 
 }
 
 function requireUnique(draft: Draft, section: string, key: string, name: string): void {
-	if (mapsAt(draft.data, [section]).some(({ value }) => value[key] === name)) refuse("name-taken", `The name ${name} is in use. Choose another name.`);
+	if (mapsAt(draft.data, [section]).some(({ value }) => value[key] === name))
+		refuse("name-taken", `The name ${name} is in use. Choose another name.`);
 }
 
 /** The strings that contain `${name}`. */
@@ -147,17 +173,25 @@ function renameParameter(draft: Draft, path: Path, from: string, name: string): 
 	if (!nameSchema.safeParse(name).success) refuse("invalid-value", nameRule);
 	requireUnique(draft, "parameters", "name", name);
 	draft.set([...path, "name"], name);
-	draft.replaceAll(parameterUses(draft.data, from).map((use) => ({ path: use.path, value: use.value.replaceAll(`\${${from}}`, () => `\${${name}}`) })));
+	draft.replaceAll(
+		parameterUses(draft.data, from).map((use) => ({
+			path: use.path,
+			value: use.value.replaceAll(`\${${from}}`, () => `\${${name}}`),
+		})),
+	);
 	for (const variant of mapsAt(draft.data, ["variants"]))
-		if (Object.hasOwn(asMap(variant.value.parameters), from)) draft.renameKey([...variant.path, "parameters", from], name);
+		if (Object.hasOwn(asMap(variant.value.parameters), from))
+			draft.renameKey([...variant.path, "parameters", from], name);
 }
 
 function renameId(draft: Draft, path: Path, from: string, id: string): void {
-	if (!idSchema.safeParse(id).success) refuse("invalid-value", "An id starts with a letter, and has only lower-case letters, digits and -.");
+	if (!idSchema.safeParse(id).success)
+		refuse("invalid-value", "An id starts with a letter, and has only lower-case letters, digits and -.");
 	requireUnique(draft, path[0] as string, "id", id);
 	draft.set([...path, "id"], id);
 	if (path[0] !== "checks") return;
-	for (const variant of mapsAt(draft.data, ["variants"])) if (variant.value.breaks === from) draft.set([...variant.path, "breaks"], id);
+	for (const variant of mapsAt(draft.data, ["variants"]))
+		if (variant.value.breaks === from) draft.set([...variant.path, "breaks"], id);
 }
 
 /** The key that names the entries of a section. */

@@ -15,7 +15,8 @@ export interface SchemaKey {
 	readonly form: "value" | "map" | "list";
 }
 
-const unwrap = (schema: z.ZodType): z.ZodType => (schema instanceof z.ZodOptional ? (schema.unwrap() as z.ZodType) : schema);
+const unwrap = (schema: z.ZodType): z.ZodType =>
+	schema instanceof z.ZodOptional ? (schema.unwrap() as z.ZodType) : schema;
 
 /** The keys of a map. A parameter's keys depend on its `type`. */
 function shapeOf(schema: z.ZodType | undefined, value: PlainValue | undefined): { readonly [key: string]: z.ZodType } {
@@ -33,9 +34,19 @@ function typeOf(schema: z.ZodType): FieldType {
 	if (schema instanceof z.ZodEnum) return { kind: "choice", choices: schema.options.map(String) };
 	if (schema instanceof z.ZodBoolean) return { kind: "boolean" };
 	if (schema instanceof z.ZodNumber)
-		return { kind: schema.isInt ? "integer" : "number", from: schema.minValue ?? -Number.MAX_SAFE_INTEGER, to: schema.maxValue ?? Number.MAX_SAFE_INTEGER };
-	if (accepts(0.5)) return { kind: "number", from: accepts(-1) ? -Number.MAX_SAFE_INTEGER : 0, to: accepts(2) ? Number.MAX_SAFE_INTEGER : 1 };
-	if (accepts("1s") && !accepts("word")) return { kind: "duration", from: ["-365d", "0us", "1us"].find(accepts) ?? "1ms" };
+		return {
+			kind: schema.isInt ? "integer" : "number",
+			from: schema.minValue ?? -Number.MAX_SAFE_INTEGER,
+			to: schema.maxValue ?? Number.MAX_SAFE_INTEGER,
+		};
+	if (accepts(0.5))
+		return {
+			kind: "number",
+			from: accepts(-1) ? -Number.MAX_SAFE_INTEGER : 0,
+			to: accepts(2) ? Number.MAX_SAFE_INTEGER : 1,
+		};
+	if (accepts("1s") && !accepts("word"))
+		return { kind: "duration", from: ["-365d", "0us", "1us"].find(accepts) ?? "1ms" };
 	return { kind: schema instanceof z.ZodString || schema instanceof z.ZodPipe ? "text" : "yaml" };
 }
 
@@ -43,7 +54,8 @@ function schemaAt(data: PlainValue, path: Path): z.ZodType | undefined {
 	let schema: z.ZodType | undefined = labSchema;
 	for (const [depth, segment] of path.entries()) {
 		const shape = shapeOf(schema, rawAt(data, path.slice(0, depth)));
-		const child: unknown = typeof segment === "number" ? schema instanceof z.ZodArray && schema.element : shape[segment];
+		const child: unknown =
+			typeof segment === "number" ? schema instanceof z.ZodArray && schema.element : shape[segment];
 		schema = child instanceof z.ZodType ? unwrap(child) : undefined;
 	}
 	return schema;
@@ -54,6 +66,12 @@ export function schemaKeysAt(data: PlainValue, path: Path): readonly SchemaKey[]
 	return Object.entries(shapeOf(schemaAt(data, path), rawAt(data, path))).map(([key, declared]) => {
 		const schema = unwrap(declared);
 		const form = schema instanceof z.ZodObject ? "map" : schema instanceof z.ZodArray ? "list" : "value";
-		return { key, help: declared.description ?? schema.description ?? "", isRequired: schema === declared, type: typeOf(schema), form };
+		return {
+			key,
+			help: declared.description ?? schema.description ?? "",
+			isRequired: schema === declared,
+			type: typeOf(schema),
+			form,
+		};
 	});
 }

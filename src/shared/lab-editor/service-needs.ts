@@ -19,7 +19,8 @@ function anyNode(service: string): Need {
 }
 
 function otherNode(service: string): Need {
-	return ({ node, running }) => (running(service).some((other) => other !== node) ? undefined : `another node with the service ${service}`);
+	return ({ node, running }) =>
+		running(service).some((other) => other !== node) ? undefined : `another node with the service ${service}`;
 }
 
 const store = anyNode("store");
@@ -27,13 +28,29 @@ const nameService = anyNode("name-service");
 
 const needs: ReadonlyMap<string, Need> = new Map<string, Need>([
 	["audience", nameService],
-	["bmc", ({ node, running }) => (running("bmc").indexOf(node) < running("power-supply").length ? undefined : "its own node with the service power-supply")],
-	["cart-server", (instance) => (asMap(instance.config).carts === "memory" ? undefined : store(instance)?.concat(", or the setting carts: memory"))],
+	[
+		"bmc",
+		({ node, running }) =>
+			running("bmc").indexOf(node) < running("power-supply").length
+				? undefined
+				: "its own node with the service power-supply",
+	],
+	[
+		"cart-server",
+		(instance) =>
+			asMap(instance.config).carts === "memory" ? undefined : store(instance)?.concat(", or the setting carts: memory"),
+	],
 	["edge", otherNode("origin")],
 	["files-steward", store],
 	["files-user", store],
 	["jobs", store],
-	["pair", (instance) => (instance.running("pair").length === 2 ? otherNode("pair-database")(instance) : "exactly two nodes with this service")],
+	[
+		"pair",
+		(instance) =>
+			instance.running("pair").length === 2
+				? otherNode("pair-database")(instance)
+				: "exactly two nodes with this service",
+	],
 	["player", nameService],
 	["store-load", store],
 ]);
@@ -41,12 +58,16 @@ const needs: ReadonlyMap<string, Need> = new Map<string, Need>([
 /** Reports each entry of the file once, also for a group. */
 export function findUnmetNeeds({ outline: { data }, plan }: TrapContext): readonly Trap[] {
 	const nodesByService = new Map<string, NodePlan[]>();
-	for (const node of plan.nodes) for (const { service } of node.services) nodesByService.set(service, [...(nodesByService.get(service) ?? []), node]);
+	for (const node of plan.nodes)
+		for (const { service } of node.services)
+			nodesByService.set(service, [...(nodesByService.get(service) ?? []), node]);
 	const running = (service: string): readonly NodePlan[] => nodesByService.get(service) ?? [];
 	const unmet = plan.nodes.flatMap((node) =>
 		node.services.flatMap(({ service, config }, index) => {
 			const missing = needs.get(service)?.({ node, config, running });
-			return missing === undefined ? [] : [{ node, index, message: `${service} needs ${missing}; otherwise it stops its node with a program error` }];
+			return missing === undefined
+				? []
+				: [{ node, index, message: `${service} needs ${missing}; otherwise it stops its node with a program error` }];
 		}),
 	);
 	if (unmet.length === 0) return [];

@@ -1,4 +1,7 @@
-/** The labs from which a new lab can start. They are source code, so that the window needs no call and the packages no extra folder. Pure. */
+/**
+ * The labs from which a new lab can start. They are source code, so that the window needs no call and the packages no
+ * extra folder. Pure.
+ */
 import type { SourceFiles } from "../program/attached-files.ts";
 import { applyEdit } from "./apply-edit.ts";
 import { judgeSource, programLab, starterPath, starterSource } from "./program-template.ts";
@@ -12,8 +15,20 @@ export interface LabTemplate {
 	readonly files: SourceFiles;
 }
 
-function template(id: string, title: string, shows: string, body: string, files: { readonly [path: string]: string } = {}): LabTemplate {
-	return { id, title, shows, text: `format: 1\nid: ${id}\ntitle: ${title}\nshows: ${shows}\n${body}`, files: new Map(Object.entries(files)) };
+function template(
+	id: string,
+	title: string,
+	shows: string,
+	body: string,
+	files: { readonly [path: string]: string } = {},
+): LabTemplate {
+	return {
+		id,
+		title,
+		shows,
+		text: `format: 1\nid: ${id}\ntitle: ${title}\nshows: ${shows}\n${body}`,
+		files: new Map(Object.entries(files)),
+	};
 }
 
 const empty = `duration: 10s
@@ -170,7 +185,12 @@ checks:
 export const labTemplates: readonly LabTemplate[] = [
 	template("empty", "Empty lab", "Say here what your lab shows.", empty),
 	template("web-service", "Web service", "A balancer hides the crash of a web server from its visitors.", webService),
-	template("replicated-store", "Replicated store", "Three servers keep every write, although one of them crashes.", replicatedStore),
+	template(
+		"replicated-store",
+		"Replicated store",
+		"Three servers keep every write, although one of them crashes.",
+		replicatedStore,
+	),
 	template("election", "Election", "Four nodes elect a new leader after a crash.", election),
 	template("program", "Your own program", "Three nodes run JavaScript that you can change.", programLab, {
 		[starterPath]: starterSource,
@@ -181,9 +201,18 @@ export const labTemplates: readonly LabTemplate[] = [
 /** The editor directive of a shipped lab, whose relative path is wrong anywhere else. */
 const relativeSchemaPattern = /^# yaml-language-server: \$schema=\.\.\/\.\.\/lab\.schema\.json\r?\n/;
 
-/** The text of a new lab that starts as a copy of a template or another lab. An id cannot start with a digit, so such an id gets a prefix. */
-export function newLabText(text: string, { id, title }: { readonly id: string; readonly title?: string | undefined }): string {
-	return Object.entries({ id: /^\d/.test(id) ? `lab-${id}`.slice(0, 63) : id, ...(title === undefined ? {} : { title }) }).reduce(
+/**
+ * The text of a new lab that starts as a copy of a template or another lab. An id cannot start with a digit, so such an
+ * id gets a prefix.
+ */
+export function newLabText(
+	text: string,
+	{ id, title }: { readonly id: string; readonly title?: string | undefined },
+): string {
+	return Object.entries({
+		id: /^\d/.test(id) ? `lab-${id}`.slice(0, 63) : id,
+		...(title === undefined ? {} : { title }),
+	}).reduce(
 		(current, [key, value]) => {
 			const result = applyEdit(current, { kind: "set", path: [key], value });
 			return result.isApplied ? result.text : current;

@@ -40,8 +40,13 @@ export function findLateCommands(context: TrapContext): readonly Trap[] {
 	return scenarioLines(context).flatMap(({ value, path }) => {
 		const line = value.replace(referencePattern, (_, name: string) => asText(plan.parameters[name]));
 		try {
-			const parsed = isHiddenFault(line) ? { story: [], hiddenFaults: [parseHiddenFault(line, plan)] } : { story: [parseScheduled(line, plan)] };
-			return lateCommandWarnings({ ...parsed, untilUs: plan.untilUs }).map((text) => ({ path, message: `${text}; use an earlier time or a longer duration` }));
+			const parsed = isHiddenFault(line)
+				? { story: [], hiddenFaults: [parseHiddenFault(line, plan)] }
+				: { story: [parseScheduled(line, plan)] };
+			return lateCommandWarnings({ ...parsed, untilUs: plan.untilUs }).map((text) => ({
+				path,
+				message: `${text}; use an earlier time or a longer duration`,
+			}));
 		} catch (error) {
 			// The compiler accepted the line only after repairing it.
 			if (error instanceof GrammarError) return [];
@@ -72,12 +77,25 @@ function spreadUs(jitter: JitterModel): number {
 }
 
 /** The `jitter` values that may apply to messages from one vertex to another, in order of precedence. */
-function jitterPaths({ outline: { data }, variant }: TrapContext, graph: LabGraph, from: string, to: string): readonly Path[] {
-	const has = (link: Path, side: number, name: string): boolean => graph.endAt([...link, "between", side]).some((vertex) => vertex.name === name);
-	const overrides = (variant === undefined ? [] : mapsAt(data, [...variant.path, "links"])).toReversed().flatMap(({ path }) => {
-		const direction = has(path, 0, from) && has(path, 1, to) ? "forward" : has(path, 0, to) && has(path, 1, from) ? "backward" : undefined;
-		return direction === undefined ? [] : [[...path, direction], path];
-	});
+function jitterPaths(
+	{ outline: { data }, variant }: TrapContext,
+	graph: LabGraph,
+	from: string,
+	to: string,
+): readonly Path[] {
+	const has = (link: Path, side: number, name: string): boolean =>
+		graph.endAt([...link, "between", side]).some((vertex) => vertex.name === name);
+	const overrides = (variant === undefined ? [] : mapsAt(data, [...variant.path, "links"]))
+		.toReversed()
+		.flatMap(({ path }) => {
+			const direction =
+				has(path, 0, from) && has(path, 1, to)
+					? "forward"
+					: has(path, 0, to) && has(path, 1, from)
+						? "backward"
+						: undefined;
+			return direction === undefined ? [] : [[...path, direction], path];
+		});
 	const edge = graph.edge(from, to);
 	const own = edge === undefined ? [] : [[...edge.path, edge.between[0] === from ? "forward" : "backward"], edge.path];
 	return [...overrides, ...own].map((path) => [...path, "jitter"]);
@@ -96,7 +114,10 @@ export function findFifoJitter(context: TrapContext): readonly Trap[] {
 	const graph = readGraph(outline.data, plan.parameters);
 	const traps = new Map<string, Trap>();
 	for (const { from, to, model } of blocking) {
-		const path = jitterPaths(context, graph, from, to).find((candidate) => rawAt(outline.data, candidate) !== undefined) ?? variant?.path ?? ["links"];
+		const path = jitterPaths(context, graph, from, to).find(
+			(candidate) => rawAt(outline.data, candidate) !== undefined,
+		) ??
+			variant?.path ?? ["links"];
 		if (traps.has(path.join())) continue;
 		const message =
 			`messages from ${from} to ${to} keep their order, and their delays differ by about ${formatDurationText(spreadUs(model.jitter))}. ` +

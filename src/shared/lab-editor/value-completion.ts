@@ -17,8 +17,10 @@ import { asText, rawAt } from "./raw-data.ts";
 import { schemaKeysAt } from "./schema-fields.ts";
 
 const option = (label: string, help = ""): CompletionOption => ({ label, insert: label, help, kind: "value" });
-const toOptions = (labels: Iterable<string>): readonly CompletionOption[] => [...new Set(labels)].map((label) => option(label));
-const labelsOf = ({ entries }: Outline, kind: EntryKind): readonly string[] => entries.filter((entry) => entry.kind === kind).map(({ label }) => label);
+const toOptions = (labels: Iterable<string>): readonly CompletionOption[] =>
+	[...new Set(labels)].map((label) => option(label));
+const labelsOf = ({ entries }: Outline, kind: EntryKind): readonly string[] =>
+	entries.filter((entry) => entry.kind === kind).map(({ label }) => label);
 
 export const lastWordOf = (typed: string): string => /[^\s,]*$/.exec(typed)?.[0] ?? "";
 
@@ -28,7 +30,9 @@ export function settingsAt({ data }: Outline, path: Path, catalogue: Catalogue):
 	return catalogue.find(({ name }) => name === service)?.settings ?? [];
 }
 
-function namesOf(outline: Outline): { readonly [kind in "nodes" | "patterns" | "regions" | "roles"]: readonly string[] } {
+function namesOf(outline: Outline): {
+	readonly [kind in "nodes" | "patterns" | "regions" | "roles"]: readonly string[];
+} {
 	const nodes = outline.vertices.filter(({ kind }) => kind === "node");
 	return {
 		nodes: nodes.map(({ name }) => name),
@@ -46,11 +50,15 @@ function nextCheckWords(outline: Outline, typed: string, catalogue: Catalogue): 
 	const targets = [...patterns, ...nodes, ...regions, ...roles];
 	const { names, nodes: planNodes } = outlinePlan(outline, catalogue);
 	const services = planNodes.flatMap((node) => node.services.map(({ service }) => service));
-	if (subject === "holds") return words.length > 1 ? [] : catalogue.flatMap(({ name, invariants = [] }) => (services.includes(name) ? invariants : []));
+	if (subject === "holds")
+		return words.length > 1
+			? []
+			: catalogue.flatMap(({ name, invariants = [] }) => (services.includes(name) ? invariants : []));
 	const isAboutSpans = /^(errors|throughput|p\d.*)$/.test(subject);
 	if (isAboutSpans && words.length < 3) return previous === "of" ? names : ["of", "at"];
 	if (/^(of|at|to|from|requestsTo|crash|restart|boot|pause|resume)$/.test(previous)) return targets;
-	if (/^(after|before|between|and)$/.test(previous)) return ["end", "crash", "restart", "pause", "resume", "cut", "heal", "partition"];
+	if (/^(after|before|between|and)$/.test(previous))
+		return ["end", "crash", "restart", "pause", "resume", "cut", "heal", "partition"];
 	if (previous === "because") return dropReasons;
 	if (previous === "count") return eventKinds;
 	const isAboutMessages = /^(requests|delivered|dropped)$/.test(subject);
@@ -59,14 +67,20 @@ function nextCheckWords(outline: Outline, typed: string, catalogue: Catalogue): 
 	if (words.length === 1 && isAboutMessages) return [...names, ...filters];
 	if (/^[<>=!]/.test(previous)) return [];
 	const isComplete = subject === "noClientErrors" || words.some((word) => /^[<>=!]/.test(word));
-	return isComplete ? (words.includes("between") ? ["and"] : timeWords) : [...operators, ...filters.filter((word) => !words.includes(word))];
+	return isComplete
+		? words.includes("between")
+			? ["and"]
+			: timeWords
+		: [...operators, ...filters.filter((word) => !words.includes(word))];
 }
 
 function commandOptions(outline: Outline, typed: string): readonly CompletionOption[] {
 	// A line of the scenario starts with its time.
 	if (!/\S\s/.test(typed)) return [];
 	const start = typed.length - lastWordOf(typed).length;
-	return completeCommand(typed, outlinePlan(outline)).map((line) => option(line.slice(start), commandUsage(line.slice(start))));
+	return completeCommand(typed, outlinePlan(outline)).map((line) =>
+		option(line.slice(start), commandUsage(line.slice(start))),
+	);
 }
 
 function optionsOfType(outline: Outline, type: FieldType | undefined): readonly CompletionOption[] {
@@ -81,7 +95,8 @@ function optionsOfType(outline: Outline, type: FieldType | undefined): readonly 
 function ownOptions(outline: Outline, path: Path, typed: string, catalogue: Catalogue): readonly CompletionOption[] {
 	const keyIndex = path.findLastIndex((segment) => typeof segment === "string");
 	const [mapPath, key] = [path.slice(0, keyIndex), path[keyIndex]];
-	if (mapPath.at(-1) === "config") return optionsOfType(outline, settingsAt(outline, mapPath, catalogue).find((setting) => setting.key === key)?.type);
+	if (mapPath.at(-1) === "config")
+		return optionsOfType(outline, settingsAt(outline, mapPath, catalogue).find((setting) => setting.key === key)?.type);
 	const { nodes, patterns, regions } = namesOf(outline);
 	switch (key) {
 		case "scenario":
@@ -106,12 +121,20 @@ function ownOptions(outline: Outline, path: Path, typed: string, catalogue: Cata
 		case "jitter":
 			return lastWordOf(typed) === typed ? toOptions(["none", "uniform 2ms", "exponential 2ms", "constant 1ms"]) : [];
 		default:
-			return optionsOfType(outline, schemaKeysAt(outline.data, mapPath).find((candidate) => candidate.key === key)?.type);
+			return optionsOfType(
+				outline,
+				schemaKeysAt(outline.data, mapPath).find((candidate) => candidate.key === key)?.type,
+			);
 	}
 }
 
 /** Candidates for the last word of `typed`, which is the start of the value at `path`. The caller filters them. */
-export function valueOptions(outline: Outline, path: Path, typed: string, catalogue: Catalogue): readonly CompletionOption[] {
+export function valueOptions(
+	outline: Outline,
+	path: Path,
+	typed: string,
+	catalogue: Catalogue,
+): readonly CompletionOption[] {
 	if (!lastWordOf(typed).startsWith("$")) return ownOptions(outline, path, typed, catalogue);
 	const parameters = outline.entries.filter(({ kind }) => kind === "parameter" && path[0] !== "parameters");
 	return parameters.map((entry) => option(`\${${entry.label}}`, asText(rawAt(outline.data, [...entry.path, "title"]))));

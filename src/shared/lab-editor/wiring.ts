@@ -1,6 +1,6 @@
 /**
- * Completes the settings that follow from the drawing, so that a lab built by mouse runs without typing. A setting that works is never
- * replaced. Pure.
+ * Completes the settings that follow from the drawing, so that a lab built by mouse runs without typing. A setting that
+ * works is never replaced. Pure.
  */
 import type { Path } from "../lab/problems.ts";
 import type { Draft } from "./draft.ts";
@@ -20,7 +20,11 @@ function instancesOf(draft: Draft): readonly Instance[] {
 	return mapsAt(draft.data, ["nodes"]).flatMap(({ path }) => {
 		const [node] = membersAt(draft.graph, path);
 		if (node === undefined) return [];
-		return mapsAt(draft.data, [...path, "services"]).map((entry) => ({ node, service: asText(entry.value.service), configPath: [...entry.path, "config"] }));
+		return mapsAt(draft.data, [...path, "services"]).map((entry) => ({
+			node,
+			service: asText(entry.value.service),
+			configPath: [...entry.path, "config"],
+		}));
 	});
 }
 
@@ -33,16 +37,25 @@ function chooseServer(draft: Draft, { node, service, configPath }: Instance): vo
 	const reachable = reachableNodes(draft.graph, node.name);
 	if (current.includes("{") || reachable.some(({ name }) => name === current)) return;
 	const bestOf = (nodes: readonly Vertex[]): Vertex | undefined =>
-		setting.services.flatMap((wanted) => nodes.filter((other) => other.template !== node.template && other.services.includes(wanted)))[0];
+		setting.services.flatMap((wanted) =>
+			nodes.filter((other) => other.template !== node.template && other.services.includes(wanted)),
+		)[0];
 	const server = bestOf(reachable) ?? (current === "" ? bestOf(draft.graph.vertices) : undefined);
 	if (server !== undefined) draft.set(path, server.name);
 }
 
-/** In a lab without web servers, the palette's unchanged client becomes a client of the carts, or of a database that it reaches. */
+/**
+ * In a lab without web servers, the palette's unchanged client becomes a client of the carts, or of a database that it
+ * reaches.
+ */
 function adaptClient(draft: Draft, { node, service, configPath }: Instance): void {
-	const isDefault = service === "crowd" && node.role === "client" && Object.keys(asMap(draft.get(configPath))).every((key) => key === "target");
+	const isDefault =
+		service === "crowd" &&
+		node.role === "client" &&
+		Object.keys(asMap(draft.get(configPath))).every((key) => key === "target");
 	const isChecked = mapsAt(draft.data, ["checks"]).some(({ value }) => /\bvisit\b/.test(asText(value.expression)));
-	const runs = (nodes: readonly Vertex[], wanted: string): boolean => nodes.some(({ services }) => services.includes(wanted));
+	const runs = (nodes: readonly Vertex[], wanted: string): boolean =>
+		nodes.some(({ services }) => services.includes(wanted));
 	const { vertices } = draft.graph;
 	if (!isDefault || isChecked || node.services.length > 1 || runs(vertices, "web-server")) return;
 	const servicePath = [...configPath.slice(0, -1), "service"];
@@ -58,7 +71,9 @@ function monitorNewNeighbours(draft: Draft, { node, configPath }: Instance, befo
 	if (node.role !== "monitor" || asMap(draft.get(configPath)).peer !== undefined) return;
 	const peers = stringsAt(draft.data, [...configPath, "peers"]).map(({ value }) => value);
 	const known = new Set([...peers, ...reachableNodes(before, node.name).map(({ name }) => name)]);
-	const added = reachableNodes(draft.graph, node.name).filter(({ name, template }) => !known.has(name) && template !== node.template);
+	const added = reachableNodes(draft.graph, node.name).filter(
+		({ name, template }) => !known.has(name) && template !== node.template,
+	);
 	if (added.length === 0) return;
 	draft.set([...configPath, "peers"], [...peers, ...added.map(({ name }) => name)]);
 	const silent = added.filter(({ services }) => !services.includes("echo") && !services.includes("ping"));
@@ -79,6 +94,10 @@ export function joinClusters(draft: Draft, path: Path, services: readonly string
 	const [node] = membersAt(draft.graph, path);
 	if (node === undefined) return;
 	const clusters = services.filter((service) => clusterServices.includes(service));
-	const members = draft.graph.vertices.filter((other) => other.name !== node.name && other.services.some((service) => clusters.includes(service)));
-	for (const member of members) if (!reachableNodes(draft.graph, node.name).some(({ name }) => name === member.name)) connect(draft, [node.name, member.name]);
+	const members = draft.graph.vertices.filter(
+		(other) => other.name !== node.name && other.services.some((service) => clusters.includes(service)),
+	);
+	for (const member of members)
+		if (!reachableNodes(draft.graph, node.name).some(({ name }) => name === member.name))
+			connect(draft, [node.name, member.name]);
 }

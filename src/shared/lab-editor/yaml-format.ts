@@ -1,4 +1,7 @@
-/** Writes values as YAML in the style of the shipped labs. Strings are quoted whenever they could be read as anything else. Pure. */
+/**
+ * Writes values as YAML in the style of the shipped labs. Strings are quoted whenever they could be read as anything
+ * else. Pure.
+ */
 import { parseDocument, type Scalar } from "yaml";
 import type { PlainValue } from "../codec.ts";
 import { normaliseText } from "../text/typed-text.ts";
@@ -19,11 +22,14 @@ export interface Indentation {
 }
 
 /** Characters that YAML cannot hold literally, or that the compiler would normalise. */
-const needsEscape = (text: string): boolean => /[\p{Cc}\p{Cs}\ufffe\uffff]/u.test(text) || normaliseText(text).text !== text;
+const needsEscape = (text: string): boolean =>
+	/[\p{Cc}\p{Cs}\ufffe\uffff]/u.test(text) || normaliseText(text).text !== text;
 
 function doubleQuoted(text: string): string {
 	const escaped = (character: string): string => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
-	return JSON.stringify(text).replace(/[^ -~]/gu, (character) => (needsEscape(character) ? escaped(character) : character));
+	return JSON.stringify(text).replace(/[^ -~]/gu, (character) =>
+		needsEscape(character) ? escaped(character) : character,
+	);
 }
 
 function canBePlain(text: string, isInFlow: boolean): boolean {
@@ -66,7 +72,9 @@ function blockLines(value: PlainValue, indentation: Indentation): readonly strin
 
 export function pairLines(key: string, value: PlainValue, indentation: Indentation): readonly string[] {
 	const head = `${formatInline(key, { isInFlow: true })}:`;
-	return prefersBlock(value) ? [head, ...nestedLines(value, indentation)] : [`${head} ${formatInline(value, { isInFlow: false })}`];
+	return prefersBlock(value)
+		? [head, ...nestedLines(value, indentation)]
+		: [`${head} ${formatInline(value, { isInFlow: false })}`];
 }
 
 export function itemLines(value: PlainValue, indentation: Indentation): readonly string[] {

@@ -1,12 +1,25 @@
 /**
- * Computes the smallest text changes that replace, insert, remove or move one slot of a YAML tree. Serialising the document again
- * would reformat lines that the user did not touch. Changes are ascending, and in the tree's normalised offsets. Pure.
+ * Computes the smallest text changes that replace, insert, remove or move one slot of a YAML tree. Serialising the
+ * document again would reformat lines that the user did not touch. Changes are ascending, and in the tree's normalised
+ * offsets. Pure.
  */
 import { isMap, isScalar, isSeq } from "yaml";
 import type { PlainValue } from "../codec.ts";
 import type { TextChange, TextRange } from "./model.ts";
 import { formatInline, type Indentation, itemLines, nestedLines, pairLines, prefersBlock } from "./yaml-format.ts";
-import { type Collection, columnOf, endOf, isBlock, isCollection, lineEnd, lineStart, type Slot, slotsOf, startOf, type YamlTree } from "./yaml-tree.ts";
+import {
+	type Collection,
+	columnOf,
+	endOf,
+	isBlock,
+	isCollection,
+	lineEnd,
+	lineStart,
+	type Slot,
+	slotsOf,
+	startOf,
+	type YamlTree,
+} from "./yaml-tree.ts";
 
 const insertion = (at: number, insert: string): TextChange => ({ from: at, to: at, insert });
 const deletion = (from: number, to: number): TextChange => ({ from, to, insert: "" });
@@ -17,7 +30,8 @@ const lineBreakOf = (text: string): string => /\r?\n/.exec(text)?.[0] ?? "\n";
 function indentationOf({ text, root }: YamlTree): Indentation {
 	const section = slotsOf(text, root).find(({ node }) => isSeq(node) && isBlock(node));
 	const first = slotsOf(text, section?.node)[0];
-	const list = section === undefined || first === undefined ? 2 : columnOf(text, first.from) - columnOf(text, section.from);
+	const list =
+		section === undefined || first === undefined ? 2 : columnOf(text, first.from) - columnOf(text, section.from);
 	return { list, map: Math.max(2, list) };
 }
 
@@ -40,17 +54,28 @@ export function replaceValue(tree: YamlTree, slot: Slot, value: PlainValue): rea
 	const inline = formatInline(value, { isInFlow: !isBlock(parent), quoting: isScalar(node) ? node.type : undefined });
 	const isEmpty = node === undefined || (isCollection(node) && /^[[{] *[\]}]$/.test(text.slice(startOf(node), to)));
 	if (isEmpty && isMap(parent) && isBlock(parent) && prefersBlock(value))
-		return [deletion(markerEnd, to), insertion(lineEnd(text, to), onNewLines(text, slot.from, nestedLines(value, indentationOf(tree))))];
-	if (node === undefined) return [insertion(markerEnd, isMap(parent) && text[markerEnd - 1] !== ":" ? `: ${inline}` : ` ${inline}`)];
+		return [
+			deletion(markerEnd, to),
+			insertion(lineEnd(text, to), onNewLines(text, slot.from, nestedLines(value, indentationOf(tree)))),
+		];
+	if (node === undefined)
+		return [insertion(markerEnd, isMap(parent) && text[markerEnd - 1] !== ":" ? `: ${inline}` : ` ${inline}`)];
 	const from = startOf(node);
-	if (isBlock(node) && startsLine(text, from)) return [insertion(markerEnd, ` ${inline}`), deleteLines(text, { from, to })];
+	if (isBlock(node) && startsLine(text, from))
+		return [insertion(markerEnd, ` ${inline}`), deleteLines(text, { from, to })];
 	const isBlockScalar = isScalar(node) && node.type?.startsWith("BLOCK") === true;
 	const headerComment = isBlockScalar ? (/\s+#.*/.exec(text.slice(from, lineEnd(text, from)))?.[0] ?? "") : "";
 	return [{ from, to, insert: inline + headerComment }];
 }
 
 export function replaceKey({ text }: YamlTree, { from, markerEnd }: Slot, key: string): readonly TextChange[] {
-	return [{ from, to: from + text.slice(from, markerEnd).replace(/\s*:$/, "").length, insert: formatInline(key, { isInFlow: true }) }];
+	return [
+		{
+			from,
+			to: from + text.slice(from, markerEnd).replace(/\s*:$/, "").length,
+			insert: formatInline(key, { isInFlow: true }),
+		},
+	];
 }
 
 export interface NewSlot {
@@ -66,12 +91,14 @@ export function insertSlot(tree: YamlTree, parent: Collection, { index, key, val
 	const slots = slotsOf(text, parent);
 	const neighbour = slots[Math.max(0, index - 1)] as Slot;
 	if (!isBlock(parent)) {
-		const item = (key === undefined ? "" : `${formatInline(key, { isInFlow: true })}: `) + formatInline(value, { isInFlow: true });
+		const item =
+			(key === undefined ? "" : `${formatInline(key, { isInFlow: true })}: `) + formatInline(value, { isInFlow: true });
 		return index === 0 ? [insertion(neighbour.from, `${item}, `)] : insertInFlow(text, neighbour, item);
 	}
 	const isBesideFlow = isCollection(neighbour.node) && !isBlock(neighbour.node);
 	const indentation = indentationOf(tree);
-	const item = (): readonly string[] => (isBesideFlow ? [`- ${formatInline(value, { isInFlow: false })}`] : itemLines(value, indentation));
+	const item = (): readonly string[] =>
+		isBesideFlow ? [`- ${formatInline(value, { isInFlow: false })}`] : itemLines(value, indentation);
 	const lines = key === undefined ? item() : pairLines(key, value, indentation);
 	if (index === 0)
 		return [
@@ -100,7 +127,10 @@ function insertInFlow(text: string, previous: Slot, item: string): readonly Text
 	return hasComma ? [line] : [insertion(previous.to, ","), line];
 }
 
-/** Comments within the slot and at the end of its last line go with it; those above it stay. The slot must have a sibling. */
+/**
+ * Comments within the slot and at the end of its last line go with it; those above it stay. The slot must have a
+ * sibling.
+ */
 export function removeSlot({ text }: YamlTree, slot: Slot): readonly TextChange[] {
 	const slots = slotsOf(text, slot.parent);
 	const [previous, next] = [slots[slot.index - 1], slots[slot.index + 1]];
@@ -114,7 +144,9 @@ export function removeSlot({ text }: YamlTree, slot: Slot): readonly TextChange[
 	if (restOfOwnLine(text, slot) !== undefined) return [deleteLines(text, slot)];
 	if (next !== undefined && hasNoComment(slot.to, next.from)) return [deletion(slot.from, next.from)];
 	if (previous !== undefined && hasNoComment(previous.to, slot.from)) return [deletion(previous.to, slot.to)];
-	return [deletion(slot.from, slot.to + (/^\s*,/.exec(text.slice(slot.to, endOf(text, slot.parent)))?.[0].length ?? 0))];
+	return [
+		deletion(slot.from, slot.to + (/^\s*,/.exec(text.slice(slot.to, endOf(text, slot.parent)))?.[0].length ?? 0)),
+	];
 }
 
 /** A block item with its trailing comment and the comment lines directly above it. */

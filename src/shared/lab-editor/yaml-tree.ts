@@ -1,4 +1,7 @@
-/** Parses YAML for editing, and finds the source ranges of its values. Offsets refer to the normalised text, as in the compiler. Pure. */
+/**
+ * Parses YAML for editing, and finds the source ranges of its values. Offsets refer to the normalised text, as in the
+ * compiler. Pure.
+ */
 import { isMap, isScalar, isSeq, type Node, parseDocument, type YAMLMap, type YAMLSeq } from "yaml";
 import type { PlainValue } from "../codec.ts";
 import { readLabSource } from "../lab/lab-source.ts";
@@ -30,7 +33,8 @@ export interface Slot extends TextRange {
 export const isCollection = (node: unknown): node is Collection => isMap(node) || isSeq(node);
 export const isBlock = (node: unknown): node is Collection => isCollection(node) && node.flow !== true;
 export const startOf = (node: Node): number => node.range?.[0] ?? 0;
-export const lineStart = (text: string, offset: number): number => (offset === 0 ? 0 : text.lastIndexOf("\n", offset - 1) + 1);
+export const lineStart = (text: string, offset: number): number =>
+	offset === 0 ? 0 : text.lastIndexOf("\n", offset - 1) + 1;
 export const columnOf = (text: string, offset: number): number => offset - lineStart(text, offset);
 
 /** The offset of the next line break, or the end of the text. */
@@ -40,7 +44,14 @@ export function lineEnd(text: string, offset: number): number {
 	return end > offset && text[end - 1] === "\r" ? end - 1 : end;
 }
 
-export const parserOptions = { prettyErrors: false, uniqueKeys: false, version: "1.2", schema: "core", merge: false, resolveKnownTags: false } as const;
+export const parserOptions = {
+	prettyErrors: false,
+	uniqueKeys: false,
+	version: "1.2",
+	schema: "core",
+	merge: false,
+	resolveKnownTags: false,
+} as const;
 
 function toData(node: unknown): PlainValue {
 	if (isSeq(node)) return node.items.map(toData);
@@ -96,13 +107,29 @@ function slotAt(text: string, parent: Collection, index: number): Slot {
 		const dash = dashOffset(parent, index);
 		const from = dash ?? startOf(parent.items[index] as Node);
 		const markerEnd = dash === undefined ? from : dash + 1;
-		return { parent, index, segment: index, node, from, markerEnd, to: node === undefined ? markerEnd : endOf(text, node) };
+		return {
+			parent,
+			index,
+			segment: index,
+			node,
+			from,
+			markerEnd,
+			to: node === undefined ? markerEnd : endOf(text, node),
+		};
 	}
 	const { key, value } = parent.items[index] as { readonly key: Node; readonly value: unknown };
 	const node = presentNode(value);
 	const keyEnd = key.range?.[1] ?? 0;
 	const markerEnd = value === null ? keyEnd : text.indexOf(":", keyEnd) + 1;
-	return { parent, index, segment: String(toData(key)), node, from: startOf(key), markerEnd, to: node === undefined ? markerEnd : endOf(text, node) };
+	return {
+		parent,
+		index,
+		segment: String(toData(key)),
+		node,
+		from: startOf(key),
+		markerEnd,
+		to: node === undefined ? markerEnd : endOf(text, node),
+	};
 }
 
 export function slotsOf(text: string, node: unknown): readonly Slot[] {

@@ -6,7 +6,9 @@ const variant = "variants:\n  - id: other\n    title: Other\n";
 
 test("hold compiles to the same plan as clog", () => {
 	const { story } = compile(`${basicLab}story: [1s hold crowd -> web-1]\n`, { story: ["2s hold crowd web-2"] });
-	expect(story).toEqual(compile(`${basicLab}story: [1s clog crowd -> web-1]\n`, { story: ["2s clog crowd web-2"] }).story);
+	expect(story).toEqual(
+		compile(`${basicLab}story: [1s clog crowd -> web-1]\n`, { story: ["2s clog crowd web-2"] }).story,
+	);
 	expect(story.map(({ line }) => line)).toEqual(["clog crowd -> web-1", "clog crowd web-2"]);
 });
 

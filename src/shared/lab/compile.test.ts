@@ -15,7 +15,16 @@ describe("a plan", () => {
 			region: -1,
 			cores: 1,
 			clock: { kind: "perfect", offsetUs: 0 },
-			disk: { drives: 1, capacityBytes: 67_108_864, writeUs: 20, readUs: 100, syncUs: 2_000, bytesPerSecond: 0, readErrorRatio: 0, tornRatio: 0 },
+			disk: {
+				drives: 1,
+				capacityBytes: 67_108_864,
+				writeUs: 20,
+				readUs: 100,
+				syncUs: 2_000,
+				bytesPerSecond: 0,
+				readErrorRatio: 0,
+				tornRatio: 0,
+			},
 			bootDelayUs: 100_000,
 			services: [{ service: "web-server", config: { port: 80, self: "web-2" } }],
 		});
@@ -63,7 +72,11 @@ describe("a plan", () => {
 			bitsPerSecond: 0,
 			queueBytes: 65_536,
 		});
-		expect(backward).toMatchObject({ floorUs: 7_000, jitter: { kind: "lognormal", medianUs: 2_000, sigma: 0.5 }, bitsPerSecond: 100_000_000 });
+		expect(backward).toMatchObject({
+			floorUs: 7_000,
+			jitter: { kind: "lognormal", medianUs: 2_000, sigma: 0.5 },
+			bitsPerSecond: 100_000_000,
+		});
 	});
 
 	test.each([
@@ -79,10 +92,19 @@ describe("a plan", () => {
 	test.each([
 		["{ offset: -3s }", { kind: "perfect", offsetUs: -3_000_000 }],
 		["{ drift: -999999ppm }", { kind: "linear", offsetUs: 0, driftPpm: -999_999 }],
-		["{ swing: { amplitude: 50ppm, period: 1min } }", { kind: "periodic", offsetUs: 0, amplitudePpm: 50, periodUs: 60_000_000 }],
+		[
+			"{ swing: { amplitude: 50ppm, period: 1min } }",
+			{ kind: "periodic", offsetUs: 0, amplitudePpm: 50, periodUs: 60_000_000 },
+		],
 		["{ jump: { by: -2s, at: 5s } }", { kind: "step", offsetUs: 0, stepUs: -2_000_000, atUs: 5_000_000 }],
-		["{ walk: { step: 5ppm, limit: 90ppm, every: 1s } }", { kind: "randomWalk", offsetUs: 0, stepPpm: 5, limitPpm: 90, periodUs: 1_000_000 }],
-		["{ offset: 1us, strobe: { amplitude: 20ms, every: 1s } }", { kind: "strobe", offsetUs: 1, amplitudeUs: 20_000, periodUs: 1_000_000 }],
+		[
+			"{ walk: { step: 5ppm, limit: 90ppm, every: 1s } }",
+			{ kind: "randomWalk", offsetUs: 0, stepPpm: 5, limitPpm: 90, periodUs: 1_000_000 },
+		],
+		[
+			"{ offset: 1us, strobe: { amplitude: 20ms, every: 1s } }",
+			{ kind: "strobe", offsetUs: 1, amplitudeUs: 20_000, periodUs: 1_000_000 },
+		],
 	])("clock %s", (yaml, clock) => {
 		expect(compile(basicLab.replace("role: client", `clock: ${yaml}`)).nodes[0]?.clock).toEqual(clock);
 	});
@@ -117,7 +139,9 @@ links:
 	});
 
 	test("links every pair of a mesh once", () => {
-		const plan = compile(`${labHeader}nodes:\n  - { name: "n-{n}", count: 4 }\nlinks:\n  - { between: [n-*, n-*], latency: 1ms }\n`);
+		const plan = compile(
+			`${labHeader}nodes:\n  - { name: "n-{n}", count: 4 }\nlinks:\n  - { between: [n-*, n-*], latency: 1ms }\n`,
+		);
 		expect(plan.links.map(({ a, b }) => [a, b])).toEqual([
 			[0, 1],
 			[0, 2],
@@ -129,7 +153,9 @@ links:
 	});
 
 	test("has a canonical scenario sorted by time, with extra commands after the lab's own", () => {
-		const plan = compile(`${basicLab}story:\n  - 6s restart  web-3\n  - 2s crash web-3, web-1\n`, { story: ["6s heal all"] });
+		const plan = compile(`${basicLab}story:\n  - 6s restart  web-3\n  - 2s crash web-3, web-1\n`, {
+			story: ["6s heal all"],
+		});
 		expect(plan.story).toEqual([
 			{ atUs: 2_000_000, line: "crash web-1 web-3" },
 			{ atUs: 6_000_000, line: "restart web-3" },
@@ -149,7 +175,10 @@ describe("parameters and variants", () => {
 	});
 
 	test("user values are parsed by parameter type and override the variant", () => {
-		const plan = compile(labWithParameters, { variant: "many", parameters: { servers: "5", latency: "0.5s", loud: "true", loss: "0.25" } });
+		const plan = compile(labWithParameters, {
+			variant: "many",
+			parameters: { servers: "5", latency: "0.5s", loud: "true", loss: "0.25" },
+		});
 		expect(plan.variant).toBe("many");
 		expect(plan.parameters).toEqual({ servers: 5, latency: "500ms", loss: 0.25, shape: "square", loud: true });
 	});
@@ -172,8 +201,12 @@ describe("parameters and variants", () => {
 			message: 'expected a whole number from 1 to 5 for servers (Servers); found "6"',
 		});
 		expect(compileError(labWithParameters, { parameters: { servers: "2.5" } }).code).toBe("usage");
-		expect(compileError(labWithParameters, { parameters: { latency: "5" } }).message).toContain("a duration from 1ms to 1s");
-		expect(compileError(labWithParameters, { parameters: { shape: "oval" } }).message).toContain("one of round, square");
+		expect(compileError(labWithParameters, { parameters: { latency: "5" } }).message).toContain(
+			"a duration from 1ms to 1s",
+		);
+		expect(compileError(labWithParameters, { parameters: { shape: "oval" } }).message).toContain(
+			"one of round, square",
+		);
 		expect(compileError(labWithParameters, { parameters: { loud: "maybe" } }).message).toContain("true or false");
 		expect(compileError(labWithParameters, { parameters: { server: "2" } }).message).toContain("did you mean servers?");
 		expect(compileError(labWithParameters, { variant: "brokn" })).toMatchObject({
@@ -185,14 +218,28 @@ describe("parameters and variants", () => {
 			code: "command-invalid",
 			message: 'in "6s crahs web-3": expected a command, but "crahs" is written; did you mean crash? (at character 4)',
 		});
-		expect(compileError(basicLab, { parameters: { __proto__: "1", constructor: "1" } }).message).toContain("unknown parameter: constructor");
+		expect(compileError(basicLab, { parameters: { __proto__: "1", constructor: "1" } }).message).toContain(
+			"unknown parameter: constructor",
+		);
 	});
 
 	test("describeLab needs no service catalogue", () => {
 		const description = describeLab(labWithParameters.replaceAll("service: web-server", "service: whatever"));
 		expect(description).toMatchObject({ id: "small", title: "Small", shows: "A little.", durationUs: 10_000_000 });
-		expect(description.parameters[0]).toEqual({ name: "servers", title: "Servers", type: "integer", min: 1, max: 5, default: 2 });
-		expect(description.variants[0]).toMatchObject({ id: "many", title: "Many", breaks: "quick", values: { servers: 4, shape: "square" } });
+		expect(description.parameters[0]).toEqual({
+			name: "servers",
+			title: "Servers",
+			type: "integer",
+			min: 1,
+			max: 5,
+			default: 2,
+		});
+		expect(description.variants[0]).toMatchObject({
+			id: "many",
+			title: "Many",
+			breaks: "quick",
+			values: { servers: 4, shape: "square" },
+		});
 		expect(() => describeLab("id: 5\n")).toThrow(QuorateError);
 	});
 });

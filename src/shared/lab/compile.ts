@@ -1,6 +1,7 @@
 /**
- * Compiles a lab file into a plan. All problems in the file are reported together, each with its line, column and the expected
- * input. The result is deterministic for the same text and overrides. The caller supplies the service catalogue. Pure.
+ * Compiles a lab file into a plan. All problems in the file are reported together, each with its line, column and the
+ * expected input. The result is deterministic for the same text and overrides. The caller supplies the service
+ * catalogue. Pure.
  */
 
 import { parseCheck } from "../check/check-grammar.ts";
@@ -18,11 +19,26 @@ import { formatDurationUs } from "../units.ts";
 import { describeSections, type LabDescription } from "./describe.ts";
 import { findInvariantProblem, invariantCheck } from "./invariant-names.ts";
 import { readLabSource } from "./lab-source.ts";
-import { overrideValues, type ParameterValue, type ParameterValues, referencePattern, resolveVariantValues, substitute } from "./parameters.ts";
+import {
+	overrideValues,
+	type ParameterValue,
+	type ParameterValues,
+	referencePattern,
+	resolveVariantValues,
+	substitute,
+} from "./parameters.ts";
 import type { LabProblem } from "./problems.ts";
 import { LabPrograms } from "./programs.ts";
 import { type LabSearch, validateSearch } from "./search-section.ts";
-import { isMapValue, type LabHead, type LabSections, readHead, readSections, resolveScenario, toEntries } from "./sections.ts";
+import {
+	isMapValue,
+	type LabHead,
+	type LabSections,
+	readHead,
+	readSections,
+	resolveScenario,
+	toEntries,
+} from "./sections.ts";
 import { ServiceBinder, type ServiceInfo, type ValueOrigin } from "./services.ts";
 import { type Entry, valueAt } from "./shape.ts";
 import type { FileSource, LabSource } from "./source.ts";
@@ -52,7 +68,10 @@ export interface LabInput {
 	readonly fileName: string;
 	readonly services: Iterable<ServiceInfo>;
 	readonly overrides?: LabOverrides | undefined;
-	/** True for the lab of a saved session. Mistakes that earlier releases accepted are then warnings, so that it still opens. */
+	/**
+	 * True for the lab of a saved session. Mistakes that earlier releases accepted are then warnings, so that it still
+	 * opens.
+	 */
 	readonly isSaved?: boolean | undefined;
 }
 
@@ -68,10 +87,16 @@ export interface CompiledLab {
 }
 
 /**
- * @throws LabProblemsError (the file), or QuorateError `usage` (an overriding variant or parameter) or `command-invalid` (an added
- * command)
+ * @throws LabProblemsError (the file), or QuorateError `usage` (an overriding variant or parameter) or
+ * `command-invalid` (an added command)
  */
-export function compileLab({ text, fileName, services: catalogue, overrides = {}, isSaved = false }: LabInput): CompiledLab {
+export function compileLab({
+	text,
+	fileName,
+	services: catalogue,
+	overrides = {},
+	isSaved = false,
+}: LabInput): CompiledLab {
 	const services = [...catalogue];
 	const source = readLabSource(text, fileName);
 	source.problems.throwIfAny();
@@ -80,7 +105,10 @@ export function compileLab({ text, fileName, services: catalogue, overrides = {}
 	const sections = readSections(source, substituteAll(source, values));
 	if (head.invalidParameters.length > 0) source.problems.throwIfAny();
 	const variant = sections.variants.entries.find(({ value }) => value.id === overrides.variant);
-	const topology = buildTopology(source, { ...sections, linkOverrides: toEntries(variant?.value.links, [...(variant?.path ?? []), "links"]) });
+	const topology = buildTopology(source, {
+		...sections,
+		linkOverrides: toEntries(variant?.value.links, [...(variant?.path ?? []), "links"]),
+	});
 	const serviceOverrides = toEntries(variant?.value.services, [...(variant?.path ?? []), "services"]);
 	const programs = new LabPrograms(source, source.files);
 	const binder = new ServiceBinder(source, services, {
@@ -90,24 +118,45 @@ export function compileLab({ text, fileName, services: catalogue, overrides = {}
 		originOf: (path) => originOf(valueAt(source.data, path), overrides),
 	});
 	const nodes = binder.bind(topology, overrides.untilUs ?? sections.head.duration);
-	const draft = buildDraftPlan({ sections, topology, nodes, names: binder.collectNames(nodes), programs: programs.list(), values, overrides });
+	const draft = buildDraftPlan({
+		sections,
+		topology,
+		nodes,
+		names: binder.collectNames(nodes),
+		programs: programs.list(),
+		values,
+		overrides,
+	});
 	const scenario = topology.isComplete ? parseScenario(source, resolveScenario(sections, variant), draft) : [];
 	const checks = topology.isComplete ? readChecks(source, sections, { plan: draft, services, isSaved }) : [];
 	if (sections.search !== undefined && topology.isComplete && sections.checks.isComplete) {
-		const invariants = services.flatMap((service) => (service.invariants ?? []).map(({ name }) => name)).filter((name) => draft.names.includes(name));
-		validateSearch(source, sections.search, { plan: draft, checkNames: [...checks.map(({ id }) => id), ...invariants] });
+		const invariants = services
+			.flatMap((service) => (service.invariants ?? []).map(({ name }) => name))
+			.filter((name) => draft.names.includes(name));
+		validateSearch(source, sections.search, {
+			plan: draft,
+			checkNames: [...checks.map(({ id }) => id), ...invariants],
+		});
 	}
 	source.problems.throwIfAny();
 	const addedCommands = (overrides.story ?? []).flatMap(contentLines).map((line) => parseAddedLine(line, draft));
 	const addedChecks = [...new Set(overrides.invariants)].map((name) => invariantCheck(name, draft, services));
-	const plan = { ...draft, ...splitScenario([...(overrides.withoutScenario === true ? [] : scenario), ...addedCommands]), checks: [...checks, ...addedChecks] };
+	const plan = {
+		...draft,
+		...splitScenario([...(overrides.withoutScenario === true ? [] : scenario), ...addedCommands]),
+		checks: [...checks, ...addedChecks],
+	};
 	const fileWarnings = source.warnings.list();
 	const description = buildDescription(source, sections, head);
 	return {
 		plan,
 		description,
 		search: description.search ?? {},
-		warnings: [...lateCommandWarnings(plan), ...binder.remarks, ...fileWarnings.map((warning) => source.warnings.format(warning))],
+		warnings: [
+			...lateCommandWarnings(plan),
+			...binder.remarks,
+			...fileWarnings.map((warning) => source.warnings.format(warning)),
+		],
 		locatedWarnings: [...binder.locatedRemarks.list(), ...fileWarnings],
 	};
 }
@@ -122,16 +171,26 @@ function originOf(raw: unknown, { parameters = {} }: LabOverrides): ValueOrigin 
 const lateWarningsMax = 5;
 
 /** Warnings about commands that the end of the run prevents or cuts short. */
-export function lateCommandWarnings({ story, hiddenFaults = [], untilUs }: Pick<Plan, "story" | "hiddenFaults" | "untilUs">): readonly string[] {
+export function lateCommandWarnings({
+	story,
+	hiddenFaults = [],
+	untilUs,
+}: Pick<Plan, "story" | "hiddenFaults" | "untilUs">): readonly string[] {
 	const lateCommands = [
 		...story.flatMap((command) => {
 			const lateness = describeLateness(command, untilUs);
 			return lateness === null ? [] : `"${formatDurationUs(command.atUs)} ${command.line}" ${lateness}`;
 		}),
-		...hiddenFaults.filter(({ toUs }) => toUs >= untilUs).map((fault) => `"${formatHiddenFault(fault)}" may have no effect`),
+		...hiddenFaults
+			.filter(({ toUs }) => toUs >= untilUs)
+			.map((fault) => `"${formatHiddenFault(fault)}" may have no effect`),
 	];
-	const lines = lateCommands.slice(0, lateWarningsMax).map((text) => `${text}: the run ends at ${formatDurationUs(untilUs)}`);
-	return lateCommands.length <= lateWarningsMax ? lines : [...lines, `and ${lateCommands.length - lateWarningsMax} more commands after the end`];
+	const lines = lateCommands
+		.slice(0, lateWarningsMax)
+		.map((text) => `${text}: the run ends at ${formatDurationUs(untilUs)}`);
+	return lateCommands.length <= lateWarningsMax
+		? lines
+		: [...lines, `and ${lateCommands.length - lateWarningsMax} more commands after the end`];
 }
 
 /**
@@ -156,7 +215,10 @@ function buildDescription(source: LabSource, sections: LabSections, { parameters
 	});
 }
 
-/** Resolves parameter values: defaults, then the variant's, then the user's. Validates the values of every variant, selected or not. */
+/**
+ * Resolves parameter values: defaults, then the variant's, then the user's. Validates the values of every variant,
+ * selected or not.
+ */
 function resolveParameters(
 	source: LabSource,
 	{ parameters, invalidParameters, variants }: LabHead,
@@ -166,14 +228,17 @@ function resolveParameters(
 	const selectedId = overrides.variant ?? "";
 	let isFound = selectedId === "";
 	for (const variant of variants) {
-		const validParameters = Object.fromEntries(Object.entries(variant.parameters as ParameterValues).filter(([name]) => !invalidParameters.includes(name)));
+		const validParameters = Object.fromEntries(
+			Object.entries(variant.parameters as ParameterValues).filter(([name]) => !invalidParameters.includes(name)),
+		);
 		const resolved = resolveVariantValues(source, parameters.entries, validParameters, [...variant.path, "parameters"]);
 		if (variant.id !== selectedId) continue;
 		values = resolved;
 		isFound = true;
 	}
 	// Report invalid overrides only if the file itself is valid.
-	if (source.problems.count > 0) return new Map([...invalidParameters.map((name) => [name, `\${${name}}`] as const), ...values]);
+	if (source.problems.count > 0)
+		return new Map([...invalidParameters.map((name) => [name, `\${${name}}`] as const), ...values]);
 	if (!isFound)
 		throw unknownVariant(
 			selectedId,
@@ -184,7 +249,10 @@ function resolveParameters(
 }
 
 function unknownVariant(requested: string, known: readonly string[]): QuorateError {
-	return new QuorateError("usage", `unknown variant: ${requested}${known.length === 0 ? "; this lab has no variants" : suggestionHint(requested, known)}`);
+	return new QuorateError(
+		"usage",
+		`unknown variant: ${requested}${known.length === 0 ? "; this lab has no variants" : suggestionHint(requested, known)}`,
+	);
 }
 
 /** The file's data with every `${name}` substituted, except in the `parameters` section. */
@@ -192,7 +260,9 @@ function substituteAll(source: LabSource, values: ReadonlyMap<string, ParameterV
 	const { data } = source;
 	if (!isMapValue(data)) return data;
 	const entries = Object.entries(data as { readonly [key: string]: PlainValue });
-	return Object.fromEntries(entries.map(([key, value]) => [key, key === "parameters" ? value : substitute(source, value, [key], values)]));
+	return Object.fromEntries(
+		entries.map(([key, value]) => [key, key === "parameters" ? value : substitute(source, value, [key], values)]),
+	);
 }
 
 interface DraftInput {
@@ -228,7 +298,11 @@ function buildDraftPlan({ sections: { head }, topology, nodes, names, programs, 
 }
 
 /** Runs `parse`, and reports a GrammarError as a problem at its position in the file. */
-function parseOrReport<Result>(source: LabSource, { value: text, path }: Entry<string>, parse: () => Result): Result | undefined {
+function parseOrReport<Result>(
+	source: LabSource,
+	{ value: text, path }: Entry<string>,
+	parse: () => Result,
+): Result | undefined {
 	try {
 		return parse();
 	} catch (error) {
@@ -240,7 +314,8 @@ function parseOrReport<Result>(source: LabSource, { value: text, path }: Entry<s
 
 type ScenarioLine = ScheduledCommand | HiddenFault;
 
-const parseScenarioLine = (line: string, plan: Plan): ScenarioLine => (isHiddenFault(line) ? parseHiddenFault(line, plan) : parseScheduled(line, plan));
+const parseScenarioLine = (line: string, plan: Plan): ScenarioLine =>
+	isHiddenFault(line) ? parseHiddenFault(line, plan) : parseScheduled(line, plan);
 
 /** Parses a user-supplied scenario line, quoting it in errors because there may be several. */
 function parseAddedLine(line: string, plan: Plan): ScenarioLine {
@@ -262,12 +337,17 @@ interface CheckContext {
 	readonly isSaved: boolean;
 }
 
-function readChecks(source: FileSource, { checks }: LabSections, { plan, services, isSaved }: CheckContext): readonly CheckPlan[] {
+function readChecks(
+	source: FileSource,
+	{ checks }: LabSections,
+	{ plan, services, isSaved }: CheckContext,
+): readonly CheckPlan[] {
 	for (const { value, path } of checks.entries) {
 		const entry = { value: value.expression, path: [...path, "expression"] };
 		const problem = findInvariantProblem(value.expression, plan, services);
 		// A name that the plan has is valid for the check grammar, and leaves the check undecided.
-		const canRun = problem === undefined || (plan.names.includes(problem.name) && (isSaved || problem.isOfUnusedService));
+		const canRun =
+			problem === undefined || (plan.names.includes(problem.name) && (isSaved || problem.isOfUnusedService));
 		if (canRun) parseOrReport(source, entry, () => parseCheck(value.expression, plan));
 		if (problem === undefined) continue;
 		const range = source.locateWithin(entry.path, value.expression, problem.position);

@@ -10,14 +10,21 @@ const root = new URL("../../../", import.meta.url);
 const page = readFileSync(new URL("docs/lab-format.md", root), "utf8");
 
 function codeBlocks(language: string): readonly string[] {
-	return [...page.matchAll(new RegExp(`^\`\`\`${language}\\n([\\s\\S]*?)^\`\`\``, "gm"))].map((match) => match[1] as string);
+	return [...page.matchAll(new RegExp(`^\`\`\`${language}\\n([\\s\\S]*?)^\`\`\``, "gm"))].map(
+		(match) => match[1] as string,
+	);
 }
 
-const codeLines = (language: string): readonly string[] => codeBlocks(language).flatMap((text) => text.trim().split("\n"));
+const codeLines = (language: string): readonly string[] =>
+	codeBlocks(language).flatMap((text) => text.trim().split("\n"));
 const plan = frontPlan({ names: ["http.request", "queue.length", "visit"] });
 
 test("the complete example lab compiles", () => {
-	const services = ["crowd", "balancer", "web-server"].map((name) => ({ name, names: ["visit"], configure: (config: unknown) => config }));
+	const services = ["crowd", "balancer", "web-server"].map((name) => ({
+		name,
+		names: ["visit"],
+		configure: (config: unknown) => config,
+	}));
 	const [text] = codeBlocks("yaml");
 	expect(compileLab({ text: text as string, fileName: "page", services }).plan.nodes).toHaveLength(5);
 });

@@ -1,7 +1,14 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: lab files use this syntax for parameters
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { basicLab, compile, compileError, labHeader, labWithParameters, problems } from "../../../test/support/lab-text.ts";
+import {
+	basicLab,
+	compile,
+	compileError,
+	labHeader,
+	labWithParameters,
+	problems,
+} from "../../../test/support/lab-text.ts";
 import { QuorateError } from "../errors.ts";
 
 describe("problems are reported with line and column", () => {
@@ -38,37 +45,76 @@ extra: 1
 	});
 
 	test.each([
-		["an unknown service", basicLab.replace("service: crowd", "service: crwod"), '8:27: unknown service: "crwod"; did you mean crowd?'],
+		[
+			"an unknown service",
+			basicLab.replace("service: crowd", "service: crwod"),
+			'8:27: unknown service: "crwod"; did you mean crowd?',
+		],
 		[
 			"invalid service options",
 			basicLab.replace("port: 80", "port: high"),
 			'11:47: invalid options for the service web-server: port must be a number; got "high"',
 		],
 		["a name used twice", `${basicLab}switches:\n  - name: web-2\n`, "16:11: duplicate name: web-2"],
-		["a link to an unknown name", basicLab.replace("[crowd, web-*]", "[crwod, web-*]"), '13:15: unknown name "crwod"; did you mean crowd?'],
+		[
+			"a link to an unknown name",
+			basicLab.replace("[crowd, web-*]", "[crwod, web-*]"),
+			'13:15: unknown name "crwod"; did you mean crowd?',
+		],
 		["a glob without matches", basicLab.replace("web-*", "db-*"), '13:22: unknown name "db-*"'],
-		["a link to itself", `${basicLab}  - { between: [crowd, crowd], latency: 1ms }\n`, "15:16: a link needs two different ends"],
-		["two links between a pair", `${basicLab}  - { between: [web-3, crowd], latency: 1ms }\n`, "15:5: duplicate link between web-3 and crowd"],
-		["a node without links", basicLab.replace("web-*]", "[web-1, web-2]]"), "9:11: web-3 has no links, so no node can reach it"],
+		[
+			"a link to itself",
+			`${basicLab}  - { between: [crowd, crowd], latency: 1ms }\n`,
+			"15:16: a link needs two different ends",
+		],
+		[
+			"two links between a pair",
+			`${basicLab}  - { between: [web-3, crowd], latency: 1ms }\n`,
+			"15:5: duplicate link between web-3 and crowd",
+		],
+		[
+			"a node without links",
+			basicLab.replace("web-*]", "[web-1, web-2]]"),
+			"9:11: web-3 has no links, so no node can reach it",
+		],
 		[
 			"a disconnected graph",
-			`${basicLab}  - { between: [x, y], latency: 1ms }\nswitches: [{ name: y }]\n`.replace("nodes:", "nodes:\n  - name: x"),
+			`${basicLab}  - { between: [x, y], latency: 1ms }\nswitches: [{ name: y }]\n`.replace(
+				"nodes:",
+				"nodes:\n  - name: x",
+			),
 			"7:11: crowd cannot be reached from x",
 		],
 		["zero latency", basicLab.replace("5ms", "0us"), "14:14: expected at least 1us"],
 		["no latency", basicLab.replace("    latency: 5ms\n", "    loss: 0\n"), '13:5: "latency" is missing'],
-		["an invalid scenario line", `${basicLab}story:\n  - 6s crash wbe-3\n`, '16:14: node not found: "wbe-3"; did you mean web-3?'],
+		[
+			"an invalid scenario line",
+			`${basicLab}story:\n  - 6s crash wbe-3\n`,
+			'16:14: node not found: "wbe-3"; did you mean web-3?',
+		],
 		["a bad line in quotes", `${basicLab}story: ["6s crash wbe-3"]\n`, '15:19: node not found: "wbe-3"'],
-		["a bad check", `${basicLab}checks:\n  - id: a\n    shows: A.\n    expression: maxUtilisation off web-* <= 1\n`, "18:32: expected a comparison"],
+		[
+			"a bad check",
+			`${basicLab}checks:\n  - id: a\n    shows: A.\n    expression: maxUtilisation off web-* <= 1\n`,
+			"18:32: expected a comparison",
+		],
 		[
 			"a duplicate check id",
 			`${basicLab}checks:\n  - { id: a, expression: crashes == 0, shows: A. }\n  - { id: a, expression: crashes == 0, shows: A. }\n`,
 			"17:11: duplicate check id: a",
 		],
 		["a group without count", basicLab.replace("    count: 3\n", ""), "9:11: {n} needs a count"],
-		["a count without group", basicLab.replace("web-{n}\n", "web\n"), '9:11: expected {n} in the name of a group, such as web-{n}; found "web"'],
+		[
+			"a count without group",
+			basicLab.replace("web-{n}\n", "web\n"),
+			'9:11: expected {n} in the name of a group, such as web-{n}; found "web"',
+		],
 		["too many nodes", basicLab.replace("count: 3", "count: 1024"), "9:5: a cluster has at most 1024 nodes"],
-		["a count above the limit", basicLab.replace("count: 3", "count: 5000"), "10:12: expected a whole number from 1 to 1024; found 5000"],
+		[
+			"a count above the limit",
+			basicLab.replace("count: 3", "count: 5000"),
+			"10:12: expected a whole number from 1 to 1024; found 5000",
+		],
 		["an unknown region", basicLab.replace("role: client", "region: east"), "7:13: unknown region: east"],
 		["latency without a region", basicLab.replace("role: client", "latency: 5ms"), "7:14: latency needs a region"],
 		[
@@ -76,8 +122,16 @@ extra: 1
 			basicLab.replace("role: client", "clock: { drift: 1ppm, jump: { by: 1s, at: 1s } }"),
 			"7:12: a clock can have only one kind of error; found drift and jump",
 		],
-		["fifo and reorder", `${basicLab}    fifo: true\n    reorder: { ratio: 1%, by: 1ms }\n`, "15:11: a link cannot have both fifo and reorder"],
-		["quantiles out of order", `${basicLab}    jitter: { empirical: [5ms, 1ms] }\n`, "15:13: expected the quantiles of an empirical jitter in ascending order"],
+		[
+			"fifo and reorder",
+			`${basicLab}    fifo: true\n    reorder: { ratio: 1%, by: 1ms }\n`,
+			"15:11: a link cannot have both fifo and reorder",
+		],
+		[
+			"quantiles out of order",
+			`${basicLab}    jitter: { empirical: [5ms, 1ms] }\n`,
+			"15:13: expected the quantiles of an empirical jitter in ascending order",
+		],
 		["an unknown jitter model", `${basicLab}    jitter: gamma 2ms\n`, "15:13: expected a jitter such as uniform 2ms"],
 		["an unknown parameter", basicLab.replace("5ms", "${latncy}"), '14:14: unknown parameter: "latncy"'],
 		[
@@ -85,13 +139,21 @@ extra: 1
 			`${basicLab}parameters:\n  - { name: a, title: A, type: integer, min: 1, max: 5, default: 9 }\n`,
 			"16:66: expected a whole number from 1 to 5; found 9",
 		],
-		["an unknown parameter type", `${basicLab}parameters:\n  - { name: a, title: A, type: int, default: 9 }\n`, "16:32: expected a parameter of type integer"],
+		[
+			"an unknown parameter type",
+			`${basicLab}parameters:\n  - { name: a, title: A, type: int, default: 9 }\n`,
+			"16:32: expected a parameter of type integer",
+		],
 		[
 			"a variant's value out of range",
 			labWithParameters.replace("servers: 4", "servers: 9"),
 			"28:68: expected a whole number from 1 to 5 for servers; found 9",
 		],
-		["a variant's unknown parameter", labWithParameters.replace("servers: 4", "severs: 4"), "28:59: unknown parameter: severs; did you mean servers?"],
+		[
+			"a variant's unknown parameter",
+			labWithParameters.replace("servers: 4", "severs: 4"),
+			"28:59: unknown parameter: severs; did you mean servers?",
+		],
 		["a newer format", `format: 2\n${basicLab}`, "1:9: expected the number 1, the only format; found 2"],
 		["no nodes", `${labHeader}nodes: []\n`, '"nodes" is missing; expected at least one node'],
 		["a list where a map belongs", `${labHeader}nodes: [5]\n`, "5:9: expected a map of keys and values; found 5"],
@@ -103,17 +165,32 @@ extra: 1
 	});
 
 	test("an invalid parameter is reported once, not at every use", () => {
-		const messages = problems(labWithParameters.replace("title: Servers, type: integer", "title: Servers, type: whole"));
-		expect(messages).toEqual([expect.stringContaining('expected a parameter of type integer, number, choice, duration or boolean; found "whole"')]);
+		const messages = problems(
+			labWithParameters.replace("title: Servers, type: integer", "title: Servers, type: whole"),
+		);
+		expect(messages).toEqual([
+			expect.stringContaining(
+				'expected a parameter of type integer, number, choice, duration or boolean; found "whole"',
+			),
+		]);
 	});
 
 	test("a variant's overrides that match nothing are reported when it is selected", () => {
-		const wrongService = labWithParameters.replace("nodes: web-2, service: web-server", "nodes: web-9, service: web-server");
-		expect(compileError(wrongService, { variant: "broken" }).message).toContain("no node that matches web-9 has the service web-server");
+		const wrongService = labWithParameters.replace(
+			"nodes: web-2, service: web-server",
+			"nodes: web-9, service: web-server",
+		);
+		expect(compileError(wrongService, { variant: "broken" }).message).toContain(
+			"no node that matches web-9 has the service web-server",
+		);
 		const wrongLink = labWithParameters.replace("between: [web-2, crowd]", "between: [web-2, web-1]");
-		expect(compileError(wrongLink, { variant: "broken" }).message).toContain("there is no link between web-2 and web-1");
+		expect(compileError(wrongLink, { variant: "broken" }).message).toContain(
+			"there is no link between web-2 and web-1",
+		);
 		const wrongOptions = labWithParameters.replace("port: null", "port: high");
-		expect(compileError(wrongOptions, { variant: "broken" }).message).toMatch(/32:61: invalid options for the service web-server/);
+		expect(compileError(wrongOptions, { variant: "broken" }).message).toMatch(
+			/32:61: invalid options for the service web-server/,
+		);
 	});
 
 	test("at most fifty problems are listed, and the rest are counted", () => {
@@ -133,9 +210,17 @@ describe("a hostile file", () => {
 		["flow nesting", "[".repeat(500_000), "1:33: values are nested deeper than 32 levels"],
 		["block nesting", "- ".repeat(400_000), "nested deeper than 32 levels"],
 		["key nesting", "? ".repeat(400_000), "nested deeper than 32 levels"],
-		["indentation nesting", Array.from({ length: 400 }, (_, i) => `${" ".repeat(i)}a:`).join("\n"), "nested deeper than 32 levels"],
+		[
+			"indentation nesting",
+			Array.from({ length: 400 }, (_, i) => `${" ".repeat(i)}a:`).join("\n"),
+			"nested deeper than 32 levels",
+		],
 		["an alias", "a: &x 1\nb: *x\n", "aliases (*) are not supported"],
-		["an alias bomb", `a: &a [x]\n${Array.from({ length: 30 }, (_, i) => `b${i}: &b${i} [*a, *a]`).join("\n")}`, "anchors (&) are not supported"],
+		[
+			"an alias bomb",
+			`a: &a [x]\n${Array.from({ length: 30 }, (_, i) => `b${i}: &b${i} [*a, *a]`).join("\n")}`,
+			"anchors (&) are not supported",
+		],
 		["a tag", "a: !!binary aGVsbG8=\n", "tags (tag:yaml.org,2002:binary) are not supported"],
 		["a custom tag", "a: !danger x\n", "tags (!danger) are not supported"],
 		["a prototype", `${labHeader}__proto__: { polluted: true }\n`, "5:1: __proto__ cannot be a key"],
@@ -145,7 +230,11 @@ describe("a hostile file", () => {
 		["NaN", `${labHeader}version: .nan\n`, "expected a text, a finite number, true or false"],
 		["infinity", `${labHeader}version: -.inf\n`, "expected a text, a finite number, true or false"],
 		["two documents", "a: 1\n---\nb: 2\n", "multiple documents"],
-		["unquoted braces in a flow map", "nodes:\n  - { name: web-{n} }\n", "put quotes around a text that has braces in it"],
+		[
+			"unquoted braces in a flow map",
+			"nodes:\n  - { name: web-{n} }\n",
+			"put quotes around a text that has braces in it",
+		],
 		["broken YAML", "a: [1, 2\nb: }", "the YAML cannot be read"],
 		["too many brackets", "[]".repeat(500_000), "more than 200000 tokens"],
 		["too many values", `a: [${"1,".repeat(50_100)}]`, "more than 50000 values"],
@@ -159,7 +248,10 @@ describe("a hostile file", () => {
 			fc.record({
 				at: fc.nat(labWithParameters.length - 1),
 				length: fc.nat(12),
-				text: fc.oneof(fc.string({ maxLength: 6 }), fc.constantFrom("\n", ": ", "- ", "{", "]", "${", "&a", "*", "null", "~", "1e999")),
+				text: fc.oneof(
+					fc.string({ maxLength: 6 }),
+					fc.constantFrom("\n", ": ", "- ", "{", "]", "${", "&a", "*", "null", "~", "1e999"),
+				),
 			}),
 			{ minLength: 1, maxLength: 4 },
 		);

@@ -1,4 +1,6 @@
-/** Converts the validated link, clock and disk settings of a lab file to their plan models, filling in defaults. Pure. */
+/**
+ * Converts the validated link, clock and disk settings of a lab file to their plan models, filling in defaults. Pure.
+ */
 import type { ClockModel, DiskPlan, JitterModel, LinkModel } from "../plan/plan.ts";
 import { parseDurationUs } from "../units.ts";
 import type { ClockFile, DiskFile, LinkSettingsFile } from "./schema.ts";
@@ -16,20 +18,26 @@ function toJitterModel(settings: JitterFile): JitterModel {
 	if ("constant" in settings) return { kind: "constant", us: settings.constant };
 	if ("uniform" in settings) return { kind: "uniform", maxUs: settings.uniform };
 	if ("exponential" in settings) return { kind: "exponential", meanUs: settings.exponential };
-	if ("normal" in settings) return { kind: "normal", meanUs: settings.normal.mean, deviationUs: settings.normal.deviation };
-	if ("lognormal" in settings) return { kind: "lognormal", medianUs: settings.lognormal.median, sigma: settings.lognormal.sigma };
+	if ("normal" in settings)
+		return { kind: "normal", meanUs: settings.normal.mean, deviationUs: settings.normal.deviation };
+	if ("lognormal" in settings)
+		return { kind: "lognormal", medianUs: settings.lognormal.median, sigma: settings.lognormal.sigma };
 	return { kind: "empirical", quantilesUs: settings.empirical };
 }
 
 const queueBytesDefault = 262_144;
 
 /** Finds a conflict between link properties that are individually valid. */
-export function findLinkSettingsConflict(settings: LinkSettingsFile): { readonly key: keyof LinkSettingsFile; readonly message: string } | undefined {
-	if (settings.fifo === true && settings.reorder !== undefined) return { key: "fifo", message: "a link cannot have both fifo and reorder" };
+export function findLinkSettingsConflict(
+	settings: LinkSettingsFile,
+): { readonly key: keyof LinkSettingsFile; readonly message: string } | undefined {
+	if (settings.fifo === true && settings.reorder !== undefined)
+		return { key: "fifo", message: "a link cannot have both fifo and reorder" };
 	if (settings.jitter !== undefined && typeof settings.jitter === "object" && "empirical" in settings.jitter) {
 		const { empirical } = settings.jitter;
 		const isAscending = empirical.every((us, index) => index === 0 || us >= (empirical[index - 1] as number));
-		if (!isAscending) return { key: "jitter", message: "expected the quantiles of an empirical jitter in ascending order" };
+		if (!isAscending)
+			return { key: "jitter", message: "expected the quantiles of an empirical jitter in ascending order" };
 	}
 	return undefined;
 }
@@ -74,13 +82,22 @@ export function toClockModel(settings: ClockFile | undefined): ClockModel | stri
 	const offsetUs = settings?.offset ?? 0;
 	if (settings === undefined) return { kind: "perfect", offsetUs };
 	const specifiedKinds = clockKinds.filter((kind) => settings[kind] !== undefined);
-	if (specifiedKinds.length > 1) return `a clock can have only one kind of error; found ${specifiedKinds.join(" and ")}`;
+	if (specifiedKinds.length > 1)
+		return `a clock can have only one kind of error; found ${specifiedKinds.join(" and ")}`;
 	if (settings.drift !== undefined) return { kind: "linear", offsetUs, driftPpm: settings.drift };
-	if (settings.swing !== undefined) return { kind: "periodic", offsetUs, amplitudePpm: settings.swing.amplitude, periodUs: settings.swing.period };
+	if (settings.swing !== undefined)
+		return { kind: "periodic", offsetUs, amplitudePpm: settings.swing.amplitude, periodUs: settings.swing.period };
 	if (settings.jump !== undefined) return { kind: "step", offsetUs, stepUs: settings.jump.by, atUs: settings.jump.at };
 	if (settings.walk !== undefined)
-		return { kind: "randomWalk", offsetUs, stepPpm: settings.walk.step, limitPpm: settings.walk.limit, periodUs: settings.walk.every };
-	if (settings.strobe !== undefined) return { kind: "strobe", offsetUs, amplitudeUs: settings.strobe.amplitude, periodUs: settings.strobe.every };
+		return {
+			kind: "randomWalk",
+			offsetUs,
+			stepPpm: settings.walk.step,
+			limitPpm: settings.walk.limit,
+			periodUs: settings.walk.every,
+		};
+	if (settings.strobe !== undefined)
+		return { kind: "strobe", offsetUs, amplitudeUs: settings.strobe.amplitude, periodUs: settings.strobe.every };
 	return { kind: "perfect", offsetUs };
 }
 

@@ -17,7 +17,11 @@ export interface InvariantProblem {
 const invariantNames = ({ invariants = [] }: ServiceInfo): readonly string[] => invariants.map(({ name }) => name);
 
 /** @returns undefined unless the expression is `holds NAME` and no service of the plan defines NAME */
-export function findInvariantProblem(expression: string, plan: Plan, services: readonly ServiceInfo[]): InvariantProblem | undefined {
+export function findInvariantProblem(
+	expression: string,
+	plan: Plan,
+	services: readonly ServiceInfo[],
+): InvariantProblem | undefined {
 	const [, before, written] = /^(\s*holds\s+)([^\s,]+)/i.exec(expression) ?? [];
 	if (before === undefined || written === undefined) return undefined;
 	const name = normaliseDashes(written);
@@ -27,14 +31,23 @@ export function findInvariantProblem(expression: string, plan: Plan, services: r
 	const owners = services.filter((service) => invariantNames(service).includes(name)).map((service) => service.name);
 	const position = before.length;
 	if (owners.length > 0)
-		return { name, position, message: `${name} is an invariant of the service ${owners.join(" or ")}, which no node runs`, isOfUnusedService: true };
+		return {
+			name,
+			position,
+			message: `${name} is an invariant of the service ${owners.join(" or ")}, which no node runs`,
+			isOfUnusedService: true,
+		};
 	const ofSameService = known.filter((candidate) => candidate.split(".")[0] === name.split(".")[0]);
 	const suggestion = closestMatch(name, known) ?? (ofSameService.length === 1 ? ofSameService[0] : undefined);
-	const hint = known.length === 0 ? "; the services of this lab have no invariants" : suggestionHint(suggestion ?? name, known);
+	const hint =
+		known.length === 0 ? "; the services of this lab have no invariants" : suggestionHint(suggestion ?? name, known);
 	return { name, position, message: `unknown invariant: "${written}"${hint}`, isOfUnusedService: false };
 }
 
-/** A check of an invariant that the lab file does not list. @throws QuorateError `usage` if no service of the plan has it */
+/**
+ * A check of an invariant that the lab file does not list.
+ * @throws QuorateError `usage` if no service of the plan has it
+ */
 export function invariantCheck(name: string, plan: Plan, services: readonly ServiceInfo[]): CheckPlan {
 	const used = new Set(plan.nodes.flatMap((node) => node.services.map(({ service }) => service)));
 	const known = services.flatMap((service) => (used.has(service.name) ? (service.invariants ?? []) : []));

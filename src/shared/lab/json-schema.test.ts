@@ -32,7 +32,11 @@ describe("the published schema", () => {
 	test.each([
 		["web-server", { meanWork: "4ms", shape: "heavy", queueLimit: 10 }, true],
 		["web-server", { meanWork: 4_000, shape: "${shape}", queueLimit: "{n}", concurrency: null }, true],
-		["balancer", { servers: ["web-1"], weights: { "web-1": "${weight}" }, maxUtilisation: "80%", loadFactor: "off" }, true],
+		[
+			"balancer",
+			{ servers: ["web-1"], weights: { "web-1": "${weight}" }, maxUtilisation: "80%", loadFactor: "off" },
+			true,
+		],
 		["a-service-of-my-own", { anything: 1 }, true],
 		["web-server", { meanWork: "soon" }, false],
 		["web-server", { shape: "round" }, false],
@@ -40,7 +44,10 @@ describe("the published schema", () => {
 		["web-server", { target: "balancer" }, false],
 	])("checks the settings of %s: %j", (service, config, isValid) => {
 		expect(schema.safeParse({ ...lab, nodes: [{ name: "a", services: [{ service, config }] }] }).success).toBe(isValid);
-		expect(schema.safeParse({ ...lab, variants: [{ id: "v", title: "V", services: [{ nodes: "a", service, config }] }] }).success).toBe(isValid);
+		expect(
+			schema.safeParse({ ...lab, variants: [{ id: "v", title: "V", services: [{ nodes: "a", service, config }] }] })
+				.success,
+		).toBe(isValid);
 	});
 
 	test("rejects structurally invalid labs", () => {

@@ -1,6 +1,6 @@
 /**
- * The lab format as JSON Schema for editors, generated from the compiler's zod schemas and the services' settings. Published
- * as resources/lab.schema.json by scripts/write-lab-schema.ts. Pure.
+ * The lab format as JSON Schema for editors, generated from the compiler's zod schemas and the services' settings.
+ * Published as resources/lab.schema.json by scripts/write-lab-schema.ts. Pure.
  */
 import { z } from "zod";
 import { labSchema } from "./schema.ts";
@@ -14,10 +14,18 @@ type JsonSchema = { [key: string]: unknown };
 
 function acceptsReference(schema: JsonSchema): boolean {
 	if (schema.const !== undefined) return false;
-	return schema.type === "number" || schema.type === "integer" || schema.type === "boolean" || (schema.type === "string" && schema.pattern !== undefined);
+	return (
+		schema.type === "number" ||
+		schema.type === "integer" ||
+		schema.type === "boolean" ||
+		(schema.type === "string" && schema.pattern !== undefined)
+	);
 }
 
-/** Also allows a parameter reference for a number, boolean or patterned string. The description stays on the outer schema. */
+/**
+ * Also allows a parameter reference for a number, boolean or patterned string. The description stays on the outer
+ * schema.
+ */
 function allowReference(schema: JsonSchema): void {
 	if (!acceptsReference(schema)) return;
 	const { description, ...inner } = schema;
@@ -45,12 +53,18 @@ function configAlternatives(names: readonly string[]): readonly JsonSchema[] {
  * @returns deterministic plain JSON
  */
 export function labJsonSchema(services: Iterable<Pick<ServiceInfo, "name" | "settings">> = []): JsonSchema {
-	const configs = [...services].flatMap(({ name, settings }) => (settings === undefined ? [] : [[name, configJsonSchema(settings)] as const]));
+	const configs = [...services].flatMap(({ name, settings }) =>
+		settings === undefined ? [] : [[name, configJsonSchema(settings)] as const],
+	);
 	const override = (inner: JsonSchema): void => {
 		allowReference(inner);
 		if (isServiceEntry(inner)) inner.allOf = [{ $ref: "#/definitions/service" }];
 	};
-	const schema: JsonSchema = z.toJSONSchema(labSchema, { io: "input", target: "draft-7", override: ({ jsonSchema }) => override(jsonSchema as JsonSchema) });
+	const schema: JsonSchema = z.toJSONSchema(labSchema, {
+		io: "input",
+		target: "draft-7",
+		override: ({ jsonSchema }) => override(jsonSchema as JsonSchema),
+	});
 	const definitions = {
 		...(schema.definitions as JsonSchema),
 		...settingDefinitions,

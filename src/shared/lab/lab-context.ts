@@ -1,6 +1,6 @@
 /**
- * The context against which a service validates its configuration: the lab's nodes, their roles and services, and the run's
- * duration. The compiler passes it to `configure`; running nodes do not get it. Pure.
+ * The context against which a service validates its configuration: the lab's nodes, their roles and services, and the
+ * run's duration. The compiler passes it to `configure`; running nodes do not get it. Pure.
  */
 import type { PlainValue } from "../codec.ts";
 import { QuorateError } from "../errors.ts";
@@ -48,6 +48,8 @@ export class SettingErrors extends SettingError {
 
 /** The configurations of a service on all nodes; undefined if no node runs it. */
 export function settingsOf(service: string, lab: LabContext): readonly PlainValue[] | undefined {
-	const configs = lab.nodes.flatMap(({ services }) => services.filter((entry) => entry.service === service).map(({ config }) => config));
+	const configs = lab.nodes.flatMap(({ services }) =>
+		services.filter((entry) => entry.service === service).map(({ config }) => config),
+	);
 	return configs.length === 0 ? undefined : configs;
 }

@@ -9,7 +9,8 @@ import { repairLabText } from "./text-repair.ts";
 import { repairKeys } from "./value-repair.ts";
 
 function collectKeys(schema: z.core.$ZodType): readonly string[] {
-	if (schema instanceof z.ZodObject) return Object.entries(schema.shape).flatMap(([key, inner]) => [key, ...collectKeys(inner)]);
+	if (schema instanceof z.ZodObject)
+		return Object.entries(schema.shape).flatMap(([key, inner]) => [key, ...collectKeys(inner)]);
 	if (schema instanceof z.ZodOptional || schema instanceof z.ZodArray) return collectKeys(schema.unwrap());
 	return schema instanceof z.ZodUnion ? schema.options.flatMap(collectKeys) : [];
 }
@@ -21,8 +22,14 @@ const labKeys: readonly string[] = [...new Set(collectKeys(labSchema))];
 function withLabKeys(value: PlainValue): PlainValue {
 	if (Array.isArray(value)) return value.map(withLabKeys);
 	if (!isConfigMap(value)) return value;
-	const hasOwnKeys = (key: string, item: PlainValue): boolean => key === "config" || (key === "parameters" && isConfigMap(item));
-	return Object.fromEntries(Object.entries(repairKeys(value, labKeys)).map(([key, item]) => [key, hasOwnKeys(key, item) ? item : withLabKeys(item)]));
+	const hasOwnKeys = (key: string, item: PlainValue): boolean =>
+		key === "config" || (key === "parameters" && isConfigMap(item));
+	return Object.fromEntries(
+		Object.entries(repairKeys(value, labKeys)).map(([key, item]) => [
+			key,
+			hasOwnKeys(key, item) ? item : withLabKeys(item),
+		]),
+	);
 }
 
 /**

@@ -1,6 +1,6 @@
 /**
- * Resolves lab parameters (default, then variant, then user) and substitutes them. A lone `${servers}` becomes the typed value;
- * inside a string it is interpolated. There is no expression language. Pure.
+ * Resolves lab parameters (default, then variant, then user) and substitutes them. A lone `${servers}` becomes the
+ * typed value; inside a string it is interpolated. There is no expression language. Pure.
  */
 import type { PlainValue } from "../codec.ts";
 import { QuorateError } from "../errors.ts";
@@ -21,20 +21,25 @@ export type ParameterValues = { readonly [name: string]: ParameterValue };
  * Validates a value against its parameter.
  * @returns the canonical value, or an error message
  */
-function validateValue(parameter: ParameterFile, input: PlainValue | undefined): { readonly value: ParameterValue } | string {
+function validateValue(
+	parameter: ParameterFile,
+	input: PlainValue | undefined,
+): { readonly value: ParameterValue } | string {
 	const value = typeof input === "string" ? fromText(parameter, input) : input;
 	switch (parameter.type) {
 		case "integer":
 		case "number": {
 			const kind = parameter.type === "integer" ? "a whole number" : "a number";
 			const hasRightType = typeof value === "number" && (parameter.type === "number" || Number.isSafeInteger(value));
-			if (!hasRightType || value < parameter.min || value > parameter.max) return `expected ${kind} from ${parameter.min} to ${parameter.max}`;
+			if (!hasRightType || value < parameter.min || value > parameter.max)
+				return `expected ${kind} from ${parameter.min} to ${parameter.max}`;
 			return { value };
 		}
 		case "duration": {
 			const us = typeof value === "string" ? tryParseDurationUs(value) : undefined;
 			const [min, max] = [tryParseDurationUs(parameter.min) ?? 0, tryParseDurationUs(parameter.max) ?? 0];
-			if (us === undefined || us < min || us > max) return `expected a duration from ${parameter.min} to ${parameter.max}`;
+			if (us === undefined || us < min || us > max)
+				return `expected a duration from ${parameter.min} to ${parameter.max}`;
 			return { value: formatDurationUs(us) };
 		}
 		case "choice": {
@@ -70,7 +75,8 @@ export function checkParameters(source: LabSource, parameters: readonly Entry<Pa
 		if (seen.has(parameter.name)) source.report([...path, "name"], `duplicate parameter: ${parameter.name}`);
 		seen.add(parameter.name);
 		const validated = validateValue(parameter, parameter.default);
-		if (typeof validated === "string") source.report([...path, "default"], `${validated}; found ${describeValue(parameter.default)}`);
+		if (typeof validated === "string")
+			source.report([...path, "default"], `${validated}; found ${describeValue(parameter.default)}`);
 	}
 }
 
@@ -93,7 +99,8 @@ export function resolveVariantValues(
 			continue;
 		}
 		const validated = validateValue(parameter, value);
-		if (typeof validated === "string") source.report([...path, name], `${validated} for ${name}; found ${describeValue(value)}`);
+		if (typeof validated === "string")
+			source.report([...path, name], `${validated} for ${name}; found ${describeValue(value)}`);
 		else values.set(parameter.name, validated.value);
 	}
 	return values;
@@ -114,11 +121,17 @@ export function overrideValues(
 			.trim()
 			.replace(/^[“”„‘’](.*)[“”‘’]$/, "$1");
 		const parameter = findParameter(parameters, name);
-		if (parameter === undefined) throw new QuorateError("usage", `unknown parameter: ${name}${suggestionHint(name, [...values.keys()])}`);
+		if (parameter === undefined)
+			throw new QuorateError("usage", `unknown parameter: ${name}${suggestionHint(name, [...values.keys()])}`);
 		const validated = validateValue(parameter, text);
 		if (typeof validated === "string") {
-			const advice = isAmbiguousNumber(text) ? `; type ${text.replaceAll(".", "")} or ${Number.parseInt(text, 10)}` : typoHint(text);
-			throw new QuorateError("usage", `${validated} for ${name} (${parameter.title}); found ${describeValue(text)}${advice}`);
+			const advice = isAmbiguousNumber(text)
+				? `; type ${text.replaceAll(".", "")} or ${Number.parseInt(text, 10)}`
+				: typoHint(text);
+			throw new QuorateError(
+				"usage",
+				`${validated} for ${name} (${parameter.title}); found ${describeValue(text)}${advice}`,
+			);
 		}
 		values.set(parameter.name, validated.value);
 	}
@@ -127,18 +140,30 @@ export function overrideValues(
 export const referencePattern = /\$\{([^{}]*)\}/g;
 
 /** Replaces every `${name}` in a value, and reports unknown names. */
-export function substitute(source: LabSource, value: PlainValue, path: Path, values: ReadonlyMap<string, ParameterValue>): PlainValue {
+export function substitute(
+	source: LabSource,
+	value: PlainValue,
+	path: Path,
+	values: ReadonlyMap<string, ParameterValue>,
+): PlainValue {
 	if (typeof value === "string") return substituteText(source, value, path, values);
 	if (typeof value !== "object" || value === null || value instanceof Uint8Array) return value;
 	if (isList(value)) return value.map((item, index) => substitute(source, item, [...path, index], values));
-	return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, substitute(source, item, [...path, key], values)]));
+	return Object.fromEntries(
+		Object.entries(value).map(([key, item]) => [key, substitute(source, item, [...path, key], values)]),
+	);
 }
 
 function isList(value: PlainValue): value is readonly PlainValue[] {
 	return Array.isArray(value);
 }
 
-function substituteText(source: LabSource, text: string, path: Path, values: ReadonlyMap<string, ParameterValue>): PlainValue {
+function substituteText(
+	source: LabSource,
+	text: string,
+	path: Path,
+	values: ReadonlyMap<string, ParameterValue>,
+): PlainValue {
 	const soleName = /^\$\{([^{}]*)\}$/.exec(text)?.[1];
 	if (soleName !== undefined && values.has(soleName)) return values.get(soleName) as ParameterValue;
 	return text.replace(referencePattern, (reference, name: string) => {

@@ -10,12 +10,18 @@ import { valueAt } from "./shape.ts";
 /** The names of built-in services have no dot or slash. */
 export const isProgramReference = (service: string): boolean => /[\\/]|\.[A-Za-z]/.test(service);
 
-export const missingProgramMessage = (entry: string): string => `program file not found: ${entry}; it belongs in the lab's folder`;
+export const missingProgramMessage = (entry: string): string =>
+	`program file not found: ${entry}; it belongs in the lab's folder`;
 
 export function parseProgramReference(written: string): { readonly entry: string } | { readonly problem: string } {
 	const entry = isAbsolutePath(written) ? undefined : joinPath("", written);
-	if (entry === undefined) return { problem: "a program must be inside the lab's folder; give its path from there, such as ./lock.ts" };
-	if (!isScriptPath(entry)) return { problem: "expected a JavaScript or TypeScript file such as ./lock.ts; other languages run with quorate test --bin" };
+	if (entry === undefined)
+		return { problem: "a program must be inside the lab's folder; give its path from there, such as ./lock.ts" };
+	if (!isScriptPath(entry))
+		return {
+			problem:
+				"expected a JavaScript or TypeScript file such as ./lock.ts; other languages run with quorate test --bin",
+		};
 	const problem = findPathProblem(entry);
 	return problem === undefined ? { entry } : { problem };
 }
@@ -24,8 +30,11 @@ export function parseProgramReference(written: string): { readonly entry: string
 function possibleValues(parameter: ParameterFile): readonly string[] {
 	if (parameter.type === "choice") return parameter.choices;
 	if (parameter.type === "boolean") return ["true", "false"];
-	if (parameter.type !== "integer" || parameter.max - parameter.min >= programLimits.files) return [String(parameter.default)];
-	return Array.from({ length: Math.max(0, parameter.max - parameter.min + 1) }, (_, index) => String(parameter.min + index));
+	if (parameter.type !== "integer" || parameter.max - parameter.min >= programLimits.files)
+		return [String(parameter.default)];
+	return Array.from({ length: Math.max(0, parameter.max - parameter.min + 1) }, (_, index) =>
+		String(parameter.min + index),
+	);
 }
 
 /** Bounds the lookups on disk. */
@@ -37,7 +46,11 @@ function expand(service: string, parameters: readonly ParameterFile[]): readonly
 		.filter(({ name }) => used.has(name))
 		.reduce<readonly string[]>(
 			(texts, parameter) =>
-				texts.flatMap((text) => possibleValues(parameter).map((value) => text.replaceAll(`\${${parameter.name}}`, () => value))).slice(0, referencesMax),
+				texts
+					.flatMap((text) =>
+						possibleValues(parameter).map((value) => text.replaceAll(`\${${parameter.name}}`, () => value)),
+					)
+					.slice(0, referencesMax),
 			[service],
 		);
 }
@@ -50,16 +63,22 @@ const listAt = (data: PlainValue, key: string): readonly PlainValue[] => {
 /** False for most labs, which saves parsing them. */
 export const mayHavePrograms = (labText: string): boolean => /\.[cm]?[jt]s\b|\.\$\{/.test(labText);
 
-/** The entries that the lab runs with any values of its parameters, in the order of the file. Ignores the lab's errors. */
+/**
+ * The entries that the lab runs with any values of its parameters, in the order of the file. Ignores the lab's errors.
+ */
 export function findProgramEntries(labText: string): readonly string[] {
 	if (!mayHavePrograms(labText)) return [];
 	const source = readLabSource(labText, "");
 	const parameters = readHead(source).parameters.entries.map(({ value }) => value);
-	const services = listAt(source.data, "nodes").flatMap((node) => listAt(node, "services").map((service) => valueAt(service, ["service"])));
+	const services = listAt(source.data, "nodes").flatMap((node) =>
+		listAt(node, "services").map((service) => valueAt(service, ["service"])),
+	);
 	const entries = new Set<string>();
 	for (const service of new Set(services)) {
-		if (typeof service !== "string" || service.length > 2 * programLimits.pathChars || entries.size >= referencesMax) continue;
-		for (const reference of expand(service, parameters).map(parseProgramReference)) if ("entry" in reference) entries.add(reference.entry);
+		if (typeof service !== "string" || service.length > 2 * programLimits.pathChars || entries.size >= referencesMax)
+			continue;
+		for (const reference of expand(service, parameters).map(parseProgramReference))
+			if ("entry" in reference) entries.add(reference.entry);
 	}
 	return [...entries];
 }

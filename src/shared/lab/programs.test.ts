@@ -32,7 +32,9 @@ variants:
     services:
       - { nodes: n-2, service: other.ts, config: { lease: null } }
 `;
-const files = new Map(Object.entries({ "lock.ts": "export default 1;", "other.ts": "export default 2;", "judge.js": "" }));
+const files = new Map(
+	Object.entries({ "lock.ts": "export default 1;", "other.ts": "export default 2;", "judge.js": "" }),
+);
 
 const compile = (text: string, overrides: LabOverrides = {}, sources = files): CompiledLab =>
 	compileLab({ text: attachFiles(text, sources), fileName: "my/lab.yaml", services: registry.values(), overrides });
@@ -55,7 +57,9 @@ describe("programs", () => {
 	});
 
 	test("a syntax error has the program's own position", () => {
-		expect(() => compile(lab, {}, new Map([...files, ["lock.ts", "\nlet a b;"]]))).toThrow(/^my\/lock\.ts:2:7: syntax error: unexpected "b", expected ";"$/);
+		expect(() => compile(lab, {}, new Map([...files, ["lock.ts", "\nlet a b;"]]))).toThrow(
+			/^my\/lock\.ts:2:7: syntax error: unexpected "b", expected ";"$/,
+		);
 	});
 
 	test.each([

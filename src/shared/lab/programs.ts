@@ -39,7 +39,9 @@ export class LabPrograms {
 
 	/** Sorted by entry. */
 	list(): readonly Program[] {
-		return [...this.#programs.values()].flatMap((program) => program ?? []).sort((a, b) => (a.entry < b.entry ? -1 : 1));
+		return [...this.#programs.values()]
+			.flatMap((program) => program ?? [])
+			.sort((a, b) => (a.entry < b.entry ? -1 : 1));
 	}
 
 	#compile(entry: string, path: Path): Program | undefined {
@@ -47,7 +49,8 @@ export class LabPrograms {
 		const source = find(entry, "");
 		const exceededLimit = findExceededLimit(this.#files);
 		if (typeof source !== "string" || exceededLimit !== undefined) {
-			const missing = typeof source === "object" ? `cannot use ${entry}: ${source.refusal}` : missingProgramMessage(entry);
+			const missing =
+				typeof source === "object" ? `cannot use ${entry}: ${source.refusal}` : missingProgramMessage(entry);
 			this.#source.report(path, exceededLimit ?? missing);
 			return undefined;
 		}
@@ -55,7 +58,8 @@ export class LabPrograms {
 		const range = this.#source.locate(path);
 		for (const problem of problems) this.#source.problems.addInProgram(range, formatProgramProblem(problem));
 		this.#codeChars += (program?.modules ?? []).reduce((sum, { code }) => sum + code.length, 0);
-		if (this.#codeChars > codeCharsMax) this.#source.report(path, "the lab has too many programs that import the same large files");
+		if (this.#codeChars > codeCharsMax)
+			this.#source.report(path, "the lab has too many programs that import the same large files");
 		return program;
 	}
 }

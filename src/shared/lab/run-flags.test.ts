@@ -17,12 +17,24 @@ describe("run flags", () => {
 		expect(readRunFlags("")).toEqual({ parameters: {}, story: [] });
 	});
 
-	test.each(["--json", "--speed 10 --variant x", "--variant", "--seed many", "--until soon", "--set servers", "servers=3 --set"])("%s is rejected", (flags) => {
+	test.each([
+		"--json",
+		"--speed 10 --variant x",
+		"--variant",
+		"--seed many",
+		"--until soon",
+		"--set servers",
+		"servers=3 --set",
+	])("%s is rejected", (flags) => {
 		expect(readRunFlags(flags)).toBeNull();
 	});
 
 	test("a command line is accepted only for the given lab", () => {
-		expect(readRunLine("npm run -s quorate -- run ping --seed 7", "ping")).toEqual({ seed: 7, parameters: {}, story: [] });
+		expect(readRunLine("npm run -s quorate -- run ping --seed 7", "ping")).toEqual({
+			seed: 7,
+			parameters: {},
+			story: [],
+		});
 		expect(readRunLine("  quorate run ping", "ping")).toEqual({ parameters: {}, story: [] });
 		expect(readRunLine("npm run -s quorate -- run ping", "front-door")).toBeNull();
 		expect(readRunLine("a run of ping", "ping")).toBeNull();

@@ -1,6 +1,6 @@
 /**
- * Parses the `quorate run` flags that appear in guides (`--variant no-sync --at "9s crash web-4"`), so that the window can set up
- * that run. Pure.
+ * Parses the `quorate run` flags that appear in guides (`--variant no-sync --at "9s crash web-4"`), so that the window
+ * can set up that run. Pure.
  */
 import { normaliseLine } from "../text/typed-text.ts";
 import { parseDurationUs } from "../units.ts";
@@ -54,7 +54,9 @@ function applyFlag(options: RunOptions, flag: string, value: string): RunOptions
 			return { ...options, story: [...options.story, value] };
 		case "--set": {
 			const [, name, text] = /^([^=]+)=(.*)$/.exec(value) ?? [];
-			return name === undefined || text === undefined ? null : { ...options, parameters: { ...options.parameters, [name]: text } };
+			return name === undefined || text === undefined
+				? null
+				: { ...options, parameters: { ...options.parameters, [name]: text } };
 		}
 		case "--executor":
 			// The executor does not affect the events.

@@ -1,6 +1,7 @@
 /**
- * The zod schemas of a lab file, by section. The published JSON Schema is generated from them, so editors and the compiler agree;
- * docs/lab-format.md documents them. Semantic checks (known names, reachable nodes) are in compile.ts. Pure.
+ * The zod schemas of a lab file, by section. The published JSON Schema is generated from them, so editors and the
+ * compiler agree; docs/lab-format.md documents them. Semantic checks (known names, reachable nodes) are in compile.ts.
+ * Pure.
  */
 import { z } from "zod";
 import { drivesMax, nodesMax } from "../plan/plan.ts";
@@ -27,14 +28,25 @@ import {
 } from "./values.ts";
 
 /** Maximum number of entries per section. */
-export const entriesMax = { parameters: 50, regions: 100, switches: 1_000, nodes: nodesMax, links: 5_000, checks: 100, variants: 50 } as const;
+export const entriesMax = {
+	parameters: 50,
+	regions: 100,
+	switches: 1_000,
+	nodes: nodesMax,
+	links: 5_000,
+	checks: 100,
+	variants: 50,
+} as const;
 export const scenarioLinesMax = 1_000;
 
 const yearUs = 365 * 86_400_000_000;
-const tooManyEntriesError = (count: number): { readonly error: string } => ({ error: `expected at most ${count} entries` });
+const tooManyEntriesError = (count: number): { readonly error: string } => ({
+	error: `expected at most ${count} entries`,
+});
 
 const jitterDuration = duration();
-const jitterExpected = "expected a jitter such as uniform 2ms, exponential 2ms, or a map such as { lognormal: { median: 2ms, sigma: 0.5 } }";
+const jitterExpected =
+	"expected a jitter such as uniform 2ms, exponential 2ms, or a map such as { lognormal: { median: 2ms, sigma: 0.5 } }";
 
 /** Normalises `Uniform 2 MS` to `uniform 2ms`. */
 function normaliseJitter(text: string): string {
@@ -65,8 +77,12 @@ const linkSettingsShape = {
 	jitter: jitterSchema.optional(),
 	loss: ratio.optional().describe("Share of messages that are lost."),
 	duplicate: ratio.optional().describe("Share of messages that arrive twice."),
-	corrupt: ratio.optional().describe("Share of messages that are corrupted. Their checksum is wrong, so they are lost."),
-	reorder: fields({ ratio, by: duration() }).optional().describe("Share of messages that are delayed by up to this time, so that later ones can arrive first."),
+	corrupt: ratio
+		.optional()
+		.describe("Share of messages that are corrupted. Their checksum is wrong, so they are lost."),
+	reorder: fields({ ratio, by: duration() })
+		.optional()
+		.describe("Share of messages that are delayed by up to this time, so that later ones can arrive first."),
 	fifo: z
 		.boolean({ error: "expected true or false" })
 		.optional()
@@ -89,7 +105,9 @@ const period = duration({ minUs: 1_000 });
 const clockSchema = fields({
 	offset,
 	drift: driftPpm.optional().describe("Constant drift; a negative value makes the clock slow."),
-	swing: fields({ amplitude: swingPpm, period }).optional().describe("The drift changes between plus and minus the amplitude."),
+	swing: fields({ amplitude: swingPpm, period })
+		.optional()
+		.describe("The drift changes between plus and minus the amplitude."),
 	jump: fields({ by: duration({ minUs: -yearUs, maxUs: yearUs }), at: duration({ maxUs: yearUs }) })
 		.optional()
 		.describe("The clock changes once by this time."),
@@ -117,7 +135,9 @@ const diskSchema = fields({
 		.max(1_000, { error: "expected a number from 0 to 1000" })
 		.optional()
 		.describe("Failures per drive and year; with 0.0365, one of 10,000 drives fails per day. Default: 0."),
-	startFailures: ratio.optional().describe("Share of drives that fail when their node restarts after a crash by a command."),
+	startFailures: ratio
+		.optional()
+		.describe("Share of drives that fail when their node restarts after a crash by a command."),
 });
 export type DiskFile = z.output<typeof diskSchema>;
 
@@ -127,11 +147,16 @@ const coordinate = z
 	.max(1, { error: "expected a number from 0 to 1" });
 const point = z.tuple([coordinate, coordinate], { error: "expected a point such as [0.5, 0.2]" });
 
-const serviceName = z.string({ error: "expected the name of a service" }).describe("A built-in service, or a program file such as ./lock.ts.");
+const serviceName = z
+	.string({ error: "expected the name of a service" })
+	.describe("A built-in service, or a program file such as ./lock.ts.");
 const serviceEntry = fields({
 	service: serviceName,
 	config: config.optional(),
-	judge: z.boolean({ error: "expected true or false" }).optional().describe("Only for a program: it may decide the invariant program.judge."),
+	judge: z
+		.boolean({ error: "expected true or false" })
+		.optional()
+		.describe("Only for a program: it may decide the invariant program.judge."),
 });
 
 export const nodeSchema = fields({
@@ -139,18 +164,26 @@ export const nodeSchema = fields({
 	count: wholeNumber(1, nodesMax).optional().describe("Number of nodes of this kind."),
 	role: name.optional().describe("Role of the node, for drawings: client, balancer, web, ..."),
 	region: name.optional(),
-	latency: duration({ minUs: 1 }).optional().describe("Latency of the node's link to the switch of its region, instead of the region's value."),
+	latency: duration({ minUs: 1 })
+		.optional()
+		.describe("Latency of the node's link to the switch of its region, instead of the region's value."),
 	cores: wholeNumber(1, 256).optional().describe("Default: 1."),
-	bootDelay: duration({ maxUs: 3_600_000_000 }).optional().describe("Time from a restart until its programs start. Default: 100ms."),
+	bootDelay: duration({ maxUs: 3_600_000_000 })
+		.optional()
+		.describe("Time from a restart until its programs start. Default: 100ms."),
 	clock: clockSchema.optional(),
 	disk: diskSchema.optional(),
 	services: z.array(serviceEntry, { error: "expected a list of services" }).max(16, tooManyEntriesError(16)).optional(),
 	position: point.optional().describe("Position in the drawing, from [0, 0] at the top left to [1, 1]."),
-	positions: fields({ from: point, to: point }).optional().describe("Positions of the nodes of a group: evenly along a line."),
+	positions: fields({ from: point, to: point })
+		.optional()
+		.describe("Positions of the nodes of a group: evenly along a line."),
 });
 export type NodeFile = z.output<typeof nodeSchema>;
 
-const linkEnd = z.union([target, z.array(target).min(1)], { error: "expected a name, a pattern such as web-*, a @region, or a list of these" });
+const linkEnd = z.union([target, z.array(target).min(1)], {
+	error: "expected a name, a pattern such as web-*, a @region, or a list of these",
+});
 const between = z.tuple([linkEnd, linkEnd], { error: "expected the two ends, such as [balancer, web-*]" });
 const linkShape = {
 	between: between.describe("The two ends. With a pattern, a @region or a list, every pair gets a link."),
@@ -203,7 +236,13 @@ export const parameterSchema = z.discriminatedUnion(
 	[
 		fields({ ...parameterShape, type: z.literal("integer"), min: anyInteger, max: anyInteger, default: anyInteger }),
 		fields({ ...parameterShape, type: z.literal("number"), min: anyNumber, max: anyNumber, default: anyNumber }),
-		fields({ ...parameterShape, type: z.literal("duration"), min: durationText, max: durationText, default: durationText }),
+		fields({
+			...parameterShape,
+			type: z.literal("duration"),
+			min: durationText,
+			max: durationText,
+			default: durationText,
+		}),
 		fields({
 			...parameterShape,
 			type: z.literal("choice"),
@@ -216,7 +255,9 @@ export const parameterSchema = z.discriminatedUnion(
 );
 export type ParameterFile = z.output<typeof parameterSchema>;
 
-const parameterValue = z.union([z.number(), z.string(), z.boolean()], { error: "expected a number, a text, true or false" });
+const parameterValue = z.union([z.number(), z.string(), z.boolean()], {
+	error: "expected a number, a text, true or false",
+});
 
 export const variantSchema = fields({
 	id,
@@ -243,7 +284,9 @@ function section<Schema extends z.ZodType>(schema: Schema, name: keyof typeof en
 const headShape = {
 	format: z.literal(1, { error: "expected the number 1, the only format" }).optional(),
 	id,
-	version: wholeNumber(1, 1_000_000).optional().describe("Version of the lab; increase it when the lab changes. Default: 1."),
+	version: wholeNumber(1, 1_000_000)
+		.optional()
+		.describe("Version of the lab; increase it when the lab changes. Default: 1."),
 	title,
 	shows: sentence.describe("What the lab shows, in one sentence."),
 	topic: z

@@ -12,12 +12,25 @@ import { duration, fields, wholeNumber } from "./values.ts";
 
 /** The lab's defaults for a search. Only the fields that the lab sets are present. */
 export type LabSearch = Partial<
-	Pick<SearchSpec, "seeds" | "kinds" | "nodes" | "spared" | "checks" | "faultsMax" | "faultDurationUsMax" | "faultsUntilUs" | "testEventsMax">
+	Pick<
+		SearchSpec,
+		| "seeds"
+		| "kinds"
+		| "nodes"
+		| "spared"
+		| "checks"
+		| "faultsMax"
+		| "faultDurationUsMax"
+		| "faultsUntilUs"
+		| "testEventsMax"
+	>
 >;
 
 const faultWords = [...faultKinds.map((kind) => faultKindInfo[kind].word), "all"];
 const faultWord = z.enum(faultWords, { error: `expected one of ${faultWords.join(", ")}` });
-const nodeTarget = z.string({ error: "expected a name, a pattern such as web-*, a @region or a role such as role:web" }).max(1_000);
+const nodeTarget = z
+	.string({ error: "expected a name, a pattern such as web-*, a @region or a role such as role:web" })
+	.max(1_000);
 const checkName = z.string({ error: "expected the id of a check or the name of an invariant" }).max(200);
 
 const listOf = <Item extends z.ZodType>(item: Item, lengthMax: number): z.ZodArray<Item> =>
@@ -26,20 +39,34 @@ const listOf = <Item extends z.ZodType>(item: Item, lengthMax: number): z.ZodArr
 		.min(1, { error: "expected at least one entry" })
 		.max(lengthMax, { error: `expected at most ${lengthMax} entries` });
 
-const listShape = { faults: listOf(faultWord, 100), nodes: listOf(nodeTarget, 1_024), spare: listOf(nodeTarget, 1_024), checks: listOf(checkName, 1_000) };
+const listShape = {
+	faults: listOf(faultWord, 100),
+	nodes: listOf(nodeTarget, 1_024),
+	spare: listOf(nodeTarget, 1_024),
+	checks: listOf(checkName, 1_000),
+};
 const valueShape = {
 	seeds: wholeNumber(1, searchLimits.seeds).optional().describe("Number of seeds to try."),
 	faultsMax: wholeNumber(1, searchLimits.faults).optional().describe("Most faults in one run."),
-	faultDuration: duration({ minUs: 1 }).optional().describe("Longest time that a fault lasts. Default: an eighth of the run."),
-	faultsUntil: duration({ minUs: 1 }).optional().describe("All faults have ended by this time. Default: two thirds of the run."),
-	eventsMax: wholeNumber(1, 1_000_000_000).optional().describe("Most events in one run of a test; a program that causes more fails."),
+	faultDuration: duration({ minUs: 1 })
+		.optional()
+		.describe("Longest time that a fault lasts. Default: an eighth of the run."),
+	faultsUntil: duration({ minUs: 1 })
+		.optional()
+		.describe("All faults have ended by this time. Default: two thirds of the run."),
+	eventsMax: wholeNumber(1, 1_000_000_000)
+		.optional()
+		.describe("Most events in one run of a test; a program that causes more fails."),
 };
 
 /** A list of one entry may be written without brackets. */
 export const searchSchema = fields({
 	...valueShape,
 	faults: z.union([faultWord, listShape.faults]).optional().describe("Kinds of faults, or all."),
-	nodes: z.union([nodeTarget, listShape.nodes]).optional().describe("Nodes that get faults. Default: all except clients."),
+	nodes: z
+		.union([nodeTarget, listShape.nodes])
+		.optional()
+		.describe("Nodes that get faults. Default: all except clients."),
 	spare: z.union([nodeTarget, listShape.spare]).optional().describe("Nodes whose links get no faults."),
 	checks: z.union([checkName, listShape.checks]).optional().describe("Checks and invariants to watch. Default: all."),
 }).describe("The defaults of a search or a test of this lab.");
@@ -69,7 +96,17 @@ export function readSearch(source: LabSource, section: unknown): LabSearch | und
 		faultsUntil: faultsUntilUs,
 		eventsMax: testEventsMax,
 	} = file;
-	const search = { seeds, kinds: faults && parseFaultKinds(faults.join()), nodes, spared, checks, faultsMax, faultDurationUsMax, faultsUntilUs, testEventsMax };
+	const search = {
+		seeds,
+		kinds: faults && parseFaultKinds(faults.join()),
+		nodes,
+		spared,
+		checks,
+		faultsMax,
+		faultDurationUsMax,
+		faultsUntilUs,
+		testEventsMax,
+	};
 	return Object.fromEntries(Object.entries(search).filter(([, value]) => value !== undefined));
 }
 
@@ -78,7 +115,9 @@ function findTargetProblem(text: string, plan: Plan): string | undefined {
 		const cursor = new Cursor(text, "command-invalid");
 		const targets = takeTargets(cursor, plan);
 		if (cursor.peek().kind !== "end") cursor.fail(cursor.peek(), "a node");
-		return targets.some(({ standing }) => standing !== null) ? `a search needs fixed nodes, and "${text}" changes during a run` : undefined;
+		return targets.some(({ standing }) => standing !== null)
+			? `a search needs fixed nodes, and "${text}" changes during a run`
+			: undefined;
 	} catch (error) {
 		if (!(error instanceof GrammarError)) throw error;
 		return error.complaint;
@@ -92,12 +131,16 @@ export function validateSearch(
 	{ plan, checkNames }: { readonly plan: Plan; readonly checkNames: readonly string[] },
 ): void {
 	const report = (key: string, index: number, message: string): void =>
-		source.report(Array.isArray(valueAt(source.data, ["search", key])) ? ["search", key, index] : ["search", key], message);
+		source.report(
+			Array.isArray(valueAt(source.data, ["search", key])) ? ["search", key, index] : ["search", key],
+			message,
+		);
 	for (const [key, targets = []] of Object.entries({ nodes: search.nodes, spare: search.spared }))
 		for (const [index, target] of targets.entries()) {
 			const problem = findTargetProblem(target, plan);
 			if (problem !== undefined) report(key, index, problem);
 		}
 	for (const [index, name] of (search.checks ?? []).entries())
-		if (!checkNames.includes(name)) report("checks", index, `unknown check or invariant: ${name}${suggestionHint(name, checkNames)}`);
+		if (!checkNames.includes(name))
+			report("checks", index, `unknown check or invariant: ${name}${suggestionHint(name, checkNames)}`);
 }

@@ -1,6 +1,6 @@
 /**
- * Reads the sections of a lab file entry by entry, so that one error does not hide others, and checks the ids that sections share.
- * Pure.
+ * Reads the sections of a lab file entry by entry, so that one error does not hide others, and checks the ids that
+ * sections share. Pure.
  */
 import type { z } from "zod";
 import type { PlainValue } from "../codec.ts";
@@ -38,7 +38,12 @@ export interface LabHead {
 	/** Names of the parameters whose declarations are invalid. */
 	readonly invalidParameters: readonly string[];
 	/** Unvalidated variants; their schema is checked after substitution. */
-	readonly variants: readonly { readonly id: PlainValue | undefined; readonly parameters: RawMap; readonly path: Path; readonly raw: PlainValue }[];
+	readonly variants: readonly {
+		readonly id: PlainValue | undefined;
+		readonly parameters: RawMap;
+		readonly path: Path;
+		readonly raw: PlainValue;
+	}[];
 }
 
 /** The validated sections after parameter substitution. */
@@ -67,11 +72,18 @@ export function readHead(source: LabSource): LabHead {
 	const list = Array.isArray(data.variants) ? (data.variants as readonly PlainValue[]) : [];
 	const variants = list.slice(0, entriesMax.variants).map((item, index): LabHead["variants"][number] => {
 		const fields: RawMap = isMapValue(item) ? item : {};
-		return { id: fields.id, parameters: isMapValue(fields.parameters) ? fields.parameters : {}, path: ["variants", index], raw: item };
+		return {
+			id: fields.id,
+			parameters: isMapValue(fields.parameters) ? fields.parameters : {},
+			path: ["variants", index],
+			raw: item,
+		};
 	});
 	const validIndices = new Set(parameters.entries.map(({ path }) => path.at(-1)));
 	const raw = Array.isArray(data.parameters) ? (data.parameters as readonly PlainValue[]) : [];
-	const invalidParameters = raw.flatMap((item, index) => (!validIndices.has(index) && isMapValue(item) && typeof item.name === "string" ? [item.name] : []));
+	const invalidParameters = raw.flatMap((item, index) =>
+		!validIndices.has(index) && isMapValue(item) && typeof item.name === "string" ? [item.name] : [],
+	);
 	return { parameters, invalidParameters, variants };
 }
 
@@ -84,7 +96,11 @@ function usedKey(fields: AliasedFields, key: AliasedKey): keyof AliasedFields {
 	return fields[key] === undefined ? keyAliases[key] : key;
 }
 
-function rejectDuplicateAliases(source: LabSource, { value, path }: Entry<AliasedFields>, keys: readonly AliasedKey[]): void {
+function rejectDuplicateAliases(
+	source: LabSource,
+	{ value, path }: Entry<AliasedFields>,
+	keys: readonly AliasedKey[],
+): void {
 	for (const key of keys) {
 		const alias = keyAliases[key];
 		if (value[key] !== undefined && value[alias] !== undefined)
@@ -145,7 +161,8 @@ function validateIds(source: LabSource, { checks, variants }: LabSections): void
 		variantIds.add(value.id);
 		const { breaks } = value;
 		const isKnown = breaks === undefined || checkIds.has(breaks) || !checks.isComplete;
-		if (!isKnown) source.report([...path, "breaks"], `unknown check id: ${breaks}${suggestionHint(breaks, [...checkIds])}`);
+		if (!isKnown)
+			source.report([...path, "breaks"], `unknown check id: ${breaks}${suggestionHint(breaks, [...checkIds])}`);
 	}
 }
 
@@ -155,7 +172,10 @@ export function toEntries<Value>(list: readonly Value[] | undefined, path: Path)
 }
 
 /** The effective scenario: the lab's or the variant's replacement, plus the variant's additions. */
-export function resolveScenario(sections: LabSections, variant: Entry<VariantFile> | undefined): readonly Entry<string>[] {
+export function resolveScenario(
+	sections: LabSections,
+	variant: Entry<VariantFile> | undefined,
+): readonly Entry<string>[] {
 	if (variant === undefined) return sections.story;
 	const { value, path } = variant;
 	const [replaceKey, addKey] = [usedKey(value, "scenario"), usedKey(value, "addScenario")];

@@ -1,6 +1,6 @@
 /**
- * Binds services to nodes: applies a variant's config overrides, and validates service names and configs against the catalogue that
- * the caller supplies. Pure.
+ * Binds services to nodes: applies a variant's config overrides, and validates service names and configs against the
+ * catalogue that the caller supplies. Pure.
  */
 import type { PlainValue } from "../codec.ts";
 import type { NodePlan, ServicePlan } from "../plan/plan.ts";
@@ -56,7 +56,10 @@ interface ServiceInstance {
 }
 
 /** Finds the last layer that sets `key`. */
-function findDefiningLayer(layers: ServiceInstance["layers"], key: string | number | undefined): ServiceInstance["layers"][number] | undefined {
+function findDefiningLayer(
+	layers: ServiceInstance["layers"],
+	key: string | number | undefined,
+): ServiceInstance["layers"][number] | undefined {
 	return key === undefined ? undefined : layers.findLast(({ config }) => Object.hasOwn(config, key));
 }
 
@@ -69,10 +72,15 @@ function isImplausibleDuration({ type, default: usual }: Setting, value: PlainVa
 
 /** Advice for a rejected duration that has no unit, or empty. */
 function unitAdvice(setting: Setting | undefined, value: PlainValue | undefined): string {
-	return setting?.type.kind === "duration" && /^\d+(\.\d+)?$/.test(String(value)) ? `; add a unit, for example ${value}ms` : "";
+	return setting?.type.kind === "duration" && /^\d+(\.\d+)?$/.test(String(value))
+		? `; add a unit, for example ${value}ms`
+		: "";
 }
 
-/** Where the value at a path comes from: the file itself, parameters with their defaults, or a parameter that the user has set. */
+/**
+ * Where the value at a path comes from: the file itself, parameters with their defaults, or a parameter that the user
+ * has set.
+ */
 export type ValueOrigin = "literal" | "parameterDefault" | "user";
 
 type ServiceEntry = Exclude<NodeFile["services"], undefined>[number];
@@ -103,7 +111,11 @@ export class ServiceBinder {
 	readonly #originOf: BinderOptions["originOf"];
 	readonly #programs: LabPrograms;
 
-	constructor(source: FileSource, services: Iterable<ServiceInfo>, { programs, overrides, allOverrides, originOf }: BinderOptions) {
+	constructor(
+		source: FileSource,
+		services: Iterable<ServiceInfo>,
+		{ programs, overrides, allOverrides, originOf }: BinderOptions,
+	) {
 		this.#source = source;
 		this.locatedRemarks = source.warnings.createEmpty();
 		this.#services = new Map([...services].map((service) => [service.name, service]));
@@ -137,22 +149,34 @@ export class ServiceBinder {
 			const service = this.#serviceName(declared.service);
 			const settings = this.#services.get(service)?.settings ?? [];
 			const readLayer = (config: unknown, configPath: Path): ServiceInstance["layers"][number] => ({
-				config: repairConfig(substituteNumber(config as ConfigMap, number) as ConfigMap, settings, valueAt(this.#source.data, configPath) as PlainValue),
+				config: repairConfig(
+					substituteNumber(config as ConfigMap, number) as ConfigMap,
+					settings,
+					valueAt(this.#source.data, configPath) as PlainValue,
+				),
 				path: configPath,
 			});
 			const layers = [readLayer(declared.config ?? {}, declared.config === undefined ? path : [...path, "config"])];
 			for (const override of this.#overrides) {
-				if (this.#serviceName(override.value.service) !== service || !matchesTarget(override.value.nodes, plan, regions)) continue;
+				if (
+					this.#serviceName(override.value.service) !== service ||
+					!matchesTarget(override.value.nodes, plan, regions)
+				)
+					continue;
 				this.#appliedOverrides.add(override);
 				layers.push(readLayer(override.value.config, [...override.path, "config"]));
 			}
-			const config = layers.slice(1).reduce((base, layer) => mergeConfigs(base, layer.config), (layers[0] as (typeof layers)[0]).config);
+			const config = layers
+				.slice(1)
+				.reduce((base, layer) => mergeConfigs(base, layer.config), (layers[0] as (typeof layers)[0]).config);
 			const bound = this.#toServicePlan({ value: declared, path }, config);
 			if (bound === undefined) continue;
 			if (services.some((other) => other.service === bound.service))
 				this.#source.report(
 					[...path, "service"],
-					bound.service === programService ? "a node can run only one program" : `the node has the service ${service} twice`,
+					bound.service === programService
+						? "a node can run only one program"
+						: `the node has the service ${service} twice`,
 				);
 			services.push(bound);
 			this.#instances.push({ node: plan.name, plan: bound, namePath: [...path, "service"], layers });
@@ -161,10 +185,15 @@ export class ServiceBinder {
 	}
 
 	/** @returns undefined for an invalid reference to a program */
-	#toServicePlan({ value: { service: written, judge }, path }: Entry<ServiceEntry>, config: ConfigMap): ServiceInstance["plan"] | undefined {
+	#toServicePlan(
+		{ value: { service: written, judge }, path }: Entry<ServiceEntry>,
+		config: ConfigMap,
+	): ServiceInstance["plan"] | undefined {
 		if (this.#isProgram(written)) {
 			const entry = this.#programs.add(written, [...path, "service"]);
-			return entry === undefined ? undefined : { service: programService, config: { entry, config, isJudge: judge === true } satisfies ProgramConfig };
+			return entry === undefined
+				? undefined
+				: { service: programService, config: { entry, config, isJudge: judge === true } satisfies ProgramConfig };
 		}
 		const service = this.#serviceName(written);
 		if (judge !== undefined) this.#source.reportKey(path, "judge", "only a program such as ./judge.js can be a judge");
@@ -177,7 +206,9 @@ export class ServiceBinder {
 		return !this.#services.has(written) && isProgramReference(written);
 	}
 
-	/** The registered name that `written` spells, possibly in another case or with a long dash. For a program, its entry. */
+	/**
+	 * The registered name that `written` spells, possibly in another case or with a long dash. For a program, its entry.
+	 */
 	#serviceName(written: string): string {
 		if (this.#services.has(written)) return written;
 		const reference = isProgramReference(written) ? parseProgramReference(written) : undefined;
@@ -189,32 +220,52 @@ export class ServiceBinder {
 		const { service: name, config } = instance.plan;
 		const service = this.#services.get(name);
 		if (service === undefined) {
-			this.#source.report(instance.namePath, `unknown service: "${name}"${suggestionHint(name, [...this.#services.keys()].filter(isOfferedService))}`);
+			this.#source.report(
+				instance.namePath,
+				`unknown service: "${name}"${suggestionHint(name, [...this.#services.keys()].filter(isOfferedService))}`,
+			);
 			return;
 		}
 		try {
 			service.configure(config, lab);
 			for (const setting of service.settings ?? []) this.#warnIfIgnored(instance, service, setting);
 		} catch (error) {
-			for (const each of error instanceof SettingErrors ? error.errors : [error as Error]) this.#reportError(instance, service, each);
+			for (const each of error instanceof SettingErrors ? error.errors : [error as Error])
+				this.#reportError(instance, service, each);
 		}
 		for (const setting of service.settings ?? []) {
 			const value = config[setting.key];
 			if (!isImplausibleDuration(setting, value)) continue;
-			const range = this.#source.locate([...(findDefiningLayer(instance.layers, setting.key)?.path ?? []), setting.key]);
-			this.#source.warnings.add(range.offset, `${setting.key}: ${value} means ${formatDurationUs(value)}${unitAdvice(setting, value)}`, range);
+			const range = this.#source.locate([
+				...(findDefiningLayer(instance.layers, setting.key)?.path ?? []),
+				setting.key,
+			]);
+			this.#source.warnings.add(
+				range.offset,
+				`${setting.key}: ${value} means ${formatDurationUs(value)}${unitAdvice(setting, value)}`,
+				range,
+			);
 		}
 	}
 
-	/** A lab that lets its user choose the algorithm has the settings of each. There, only a value from the user or the variant is reported. */
-	#warnIfIgnored({ plan: { config }, layers }: ServiceInstance, { name, settings }: ServiceInfo, { key, onlyWith }: Setting): void {
+	/**
+	 * A lab that lets its user choose the algorithm has the settings of each. There, only a value from the user or the
+	 * variant is reported.
+	 */
+	#warnIfIgnored(
+		{ plan: { config }, layers }: ServiceInstance,
+		{ name, settings }: ServiceInfo,
+		{ key, onlyWith }: Setting,
+	): void {
 		const layer = findDefiningLayer(layers, key);
 		if (onlyWith === undefined || layer === undefined || (config[key] ?? null) === null) return;
 		const choice = String(config[onlyWith.key] ?? settings?.find((setting) => setting.key === onlyWith.key)?.default);
 		if (onlyWith.choices.includes(choice)) return;
 		const isSelectable =
 			layers.some(({ path }) => this.#originOf([...path, onlyWith.key]) !== "literal") ||
-			this.#allOverrides.some((override) => this.#serviceName(override.service) === name && Object.hasOwn(override.config, onlyWith.key));
+			this.#allOverrides.some(
+				(override) => this.#serviceName(override.service) === name && Object.hasOwn(override.config, onlyWith.key),
+			);
 		const path = [...layer.path, key];
 		const isFromUser = this.#originOf(path) === "user";
 		if (isSelectable && layer === layers[0] && !isFromUser) return;
@@ -225,7 +276,11 @@ export class ServiceBinder {
 		this.#source.warnings.add(range.offset, message, range);
 	}
 
-	#reportError({ plan: { config }, namePath, layers }: ServiceInstance, { name, settings }: ServiceInfo, error: Error): void {
+	#reportError(
+		{ plan: { config }, namePath, layers }: ServiceInstance,
+		{ name, settings }: ServiceInfo,
+		error: Error,
+	): void {
 		const reason = error.message || "no reason given";
 		const [innerPath, isKey] = error instanceof SettingError ? [error.path, error.isKey] : [[], false];
 		const setting = settings?.find(({ key }) => key === innerPath[0]);

@@ -16,7 +16,10 @@ export const settingDefinitions: { readonly [name: string]: JsonSchema } = {
 	},
 	percentage: { type: "string", pattern: "^\\d+(\\.\\d+)? ?%$" },
 	texts: { anyOf: [{ type: "string" }, { type: "array", items: { type: "string" } }] },
-	weights: { type: "object", additionalProperties: { anyOf: [{ type: "number", exclusiveMinimum: 0 }, { $ref: "#/definitions/substituted" }] } },
+	weights: {
+		type: "object",
+		additionalProperties: { anyOf: [{ type: "number", exclusiveMinimum: 0 }, { $ref: "#/definitions/substituted" }] },
+	},
 };
 
 const refer = (name: string): JsonSchema => ({ $ref: `#/definitions/${name}` });
@@ -53,7 +56,10 @@ export function configJsonSchema(settings: readonly Setting[]): JsonSchema {
 	const properties = settings.map((setting) => {
 		const { key, label, type, default: usual } = setting;
 		const anyOf = [...alternativesOf(type), refer("substituted")];
-		return [key, { title: label, description: settingHelp(setting), ...(usual === undefined ? {} : { default: usual }), anyOf }];
+		return [
+			key,
+			{ title: label, description: settingHelp(setting), ...(usual === undefined ? {} : { default: usual }), anyOf },
+		];
 	});
 	return { type: "object", properties: Object.fromEntries(properties), additionalProperties: false };
 }

@@ -15,7 +15,9 @@ function describeValues(type: SettingType): string {
 			return type.kind === "number" && type.allowsOff === true ? `${range}, or ${code("off")}` : range;
 		}
 		case "choice":
-			return type.choices.map((choice) => code(choice) + (type.labels?.[choice] === undefined ? "" : ` (${type.labels[choice]})`)).join(", ");
+			return type.choices
+				.map((choice) => code(choice) + (type.labels?.[choice] === undefined ? "" : ` (${type.labels[choice]})`))
+				.join(", ");
 		case "text":
 			return "a text";
 		case "texts":
@@ -39,19 +41,33 @@ function describeDefault({ default: usual, defaultText, isRequired }: Setting): 
 }
 
 function formatTable(service: string, settings: readonly Setting[]): string {
-	const rows = settings.map((setting) => [code(setting.key), settingHelp(setting), describeValues(setting.type), describeDefault(setting)]);
+	const rows = settings.map((setting) => [
+		code(setting.key),
+		settingHelp(setting),
+		describeValues(setting.type),
+		describeDefault(setting),
+	]);
 	const header = [`key of ${code(service)}`, "meaning", "values", "default"];
-	return [header, header.map(() => "---"), ...rows].map((cells) => `| ${cells.map((cell) => cell.replace(/[|*]/g, "\\$&")).join(" | ")} |\n`).join("");
+	return [header, header.map(() => "---"), ...rows]
+		.map((cells) => `| ${cells.map((cell) => cell.replace(/[|*]/g, "\\$&")).join(" | ")} |\n`)
+		.join("");
 }
 
 /**
- * Rewrites the table between each `<!-- settings: SERVICE -->` and `<!-- /settings -->`, and keeps the rest of the page.
+ * Rewrites the table between each `<!-- settings: SERVICE -->` and `<!-- /settings -->`, and keeps the rest of the
+ * page.
  * @throws Error if a marker names a service that declares no settings
  */
-export function withSettingsTables(page: string, settingsOf: (service: string) => readonly Setting[] | undefined): string {
-	return page.replace(/^(<!-- settings: (\S+) -->\n)(?:\|.*\n)*(?=<!-- \/settings -->)/gm, (_, marker: string, service: string) => {
-		const settings = settingsOf(service);
-		if (settings === undefined) throw new Error(`no service ${service} declares settings`);
-		return marker + formatTable(service, settings);
-	});
+export function withSettingsTables(
+	page: string,
+	settingsOf: (service: string) => readonly Setting[] | undefined,
+): string {
+	return page.replace(
+		/^(<!-- settings: (\S+) -->\n)(?:\|.*\n)*(?=<!-- \/settings -->)/gm,
+		(_, marker: string, service: string) => {
+			const settings = settingsOf(service);
+			if (settings === undefined) throw new Error(`no service ${service} declares settings`);
+			return marker + formatTable(service, settings);
+		},
+	);
 }

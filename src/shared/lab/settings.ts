@@ -1,6 +1,6 @@
 /**
- * The declaration of a service's settings, as plain data. Validation, the lab's JSON schema, the editor's forms and the tables in
- * docs/os all derive from it. Pure.
+ * The declaration of a service's settings, as plain data. Validation, the lab's JSON schema, the editor's forms and the
+ * tables in docs/os all derive from it. Pure.
  */
 import type { PlainValue } from "../codec.ts";
 
@@ -9,12 +9,25 @@ export type SettingType =
 	/** `unit` is a plural noun for forms and tables, such as "bytes". */
 	| { readonly kind: "integer"; readonly from: number; readonly to: number; readonly unit?: string }
 	/** A number of at most 1 may be written as a percentage. With `allowsOff`, the word `off` is valid too. */
-	| { readonly kind: "number"; readonly from: number; readonly to: number; readonly unit?: string; readonly allowsOff?: boolean }
+	| {
+			readonly kind: "number";
+			readonly from: number;
+			readonly to: number;
+			readonly unit?: string;
+			readonly allowsOff?: boolean;
+	  }
 	/** `labels` describes choices in forms, by choice. */
-	| { readonly kind: "choice"; readonly choices: readonly string[]; readonly labels?: { readonly [choice: string]: string } }
+	| {
+			readonly kind: "choice";
+			readonly choices: readonly string[];
+			readonly labels?: { readonly [choice: string]: string };
+	  }
 	/** `texts` is one text or a list of them. */
 	| { readonly kind: "text" | "texts" }
-	/** `node` is another node's name, `nodes` a list of names, and `servers` a list of names, patterns (`web-*`) or roles (`role:web`). */
+	/**
+	 * `node` is another node's name, `nodes` a list of names, and `servers` a list of names, patterns (`web-*`) or roles
+	 * (`role:web`).
+	 */
 	| { readonly kind: "node" | "nodes" | "servers" }
 	/** A mapping of names to positive numbers. The names of `serverWeights` are nodes. */
 	| { readonly kind: "weights" | "serverWeights" };
@@ -33,7 +46,10 @@ export interface Setting {
 	readonly isRequired?: boolean;
 	/** Forms show the basic settings first, and the others on request. */
 	readonly isBasic?: boolean;
-	/** The setting has an effect only if another one, such as the algorithm, has one of these choices. Otherwise the compiler warns. */
+	/**
+	 * The setting has an effect only if another one, such as the algorithm, has one of these choices. Otherwise the
+	 * compiler warns.
+	 */
 	readonly onlyWith?: SettingCondition;
 }
 
@@ -75,8 +91,8 @@ type ValueOfType<Type extends SettingType> = Type extends { readonly choices: re
 					: readonly string[];
 
 /**
- * The values of a declaration (`[...] as const`) by key. Durations are in microseconds. `off`, and an optional setting that has
- * neither a value nor a default, are undefined.
+ * The values of a declaration (`[...] as const`) by key. Durations are in microseconds. `off`, and an optional setting
+ * that has neither a value nor a default, are undefined.
  */
 export type SettingValues<Settings extends readonly Setting[]> = {
 	readonly [Item in Settings[number] as Item["key"]]:

@@ -1,4 +1,7 @@
-/** Validates plain data against a zod schema and reports each issue with its location and the expected and actual value. Pure. */
+/**
+ * Validates plain data against a zod schema and reports each issue with its location and the expected and actual value.
+ * Pure.
+ */
 import type { z } from "zod";
 import { numberHint } from "../text/typed-text.ts";
 import type { Path } from "./problems.ts";
@@ -64,17 +67,22 @@ function hasKeyInOtherCase(parent: unknown, key: string | number | undefined): b
 function withValueAt(data: unknown, [segment, ...rest]: Path, value: unknown): unknown {
 	if (segment === undefined) return value;
 	const inner = withValueAt(valueAt(data, [segment]), rest, value);
-	return Array.isArray(data) ? data.map((item, index) => (index === segment ? inner : item)) : { ...(data as object), [segment]: inner };
+	return Array.isArray(data)
+		? data.map((item, index) => (index === segment ? inner : item))
+		: { ...(data as object), [segment]: inner };
 }
 
-const pathOf = (issue: z.core.$ZodIssue): Path => issue.path.map((segment) => (typeof segment === "symbol" ? String(segment) : segment));
+const pathOf = (issue: z.core.$ZodIssue): Path =>
+	issue.path.map((segment) => (typeof segment === "symbol" ? String(segment) : segment));
 
 /** Each tried value costs a validation of its whole entry. */
 const repairsMax = 24;
 /** A file with more problems is not a lab with a few slips, and is rejected without the cost of repairs. */
 const repairedProblemsMax = 100;
 
-/** Replaces each rejected value by the first other reading that the schema accepts in its place, such as 0.5 for "0,5". */
+/**
+ * Replaces each rejected value by the first other reading that the schema accepts in its place, such as 0.5 for "0,5".
+ */
 function repairRejected(schema: z.ZodType, data: unknown, written: unknown): unknown {
 	const findRejected = (value: unknown): readonly Path[] =>
 		(schema.safeParse(value).error?.issues ?? []).filter(({ code }) => code !== "unrecognized_keys").map(pathOf);
@@ -100,22 +108,35 @@ function repairRejected(schema: z.ZodType, data: unknown, written: unknown): unk
  * Validates `input`, which is located at `path` in the file.
  * @returns the parsed value, or undefined after reporting every problem
  */
-export function readShape<Schema extends z.ZodType>(source: LabSource, schema: Schema, input: unknown, path: Path): z.output<Schema> | undefined {
+export function readShape<Schema extends z.ZodType>(
+	source: LabSource,
+	schema: Schema,
+	input: unknown,
+	path: Path,
+): z.output<Schema> | undefined {
 	const asWritten = schema.safeParse(input);
 	if (asWritten.success) return asWritten.data;
-	const data = source.problems.count > repairedProblemsMax ? input : repairRejected(schema, input, valueAt(source.data, path));
+	const data =
+		source.problems.count > repairedProblemsMax ? input : repairRejected(schema, input, valueAt(source.data, path));
 	const result = schema.safeParse(data, { error: defaultErrorMessage });
 	if (result.success) return result.data;
 	for (const issue of result.error.issues) {
 		const innerPath = pathOf(issue);
 		const fullPath = [...path, ...innerPath];
 		const value = valueAt(data, innerPath);
-		if (issue.code === "unrecognized_keys") for (const key of issue.keys.slice(0, 1)) source.reportKey(fullPath, key, issue.message);
+		if (issue.code === "unrecognized_keys")
+			for (const key of issue.keys.slice(0, 1)) source.reportKey(fullPath, key, issue.message);
 		else if (source.problems.count > 0 && typeof value === "string" && /\$\{.*\}/.test(value))
 			continue; // the parameter's own problem is already reported
-		else if (value === undefined && hasKeyInOtherCase(valueAt(data, innerPath.slice(0, -1)), innerPath.at(-1))) continue;
-		else if (value === undefined && innerPath.length > 0) source.report(fullPath, `"${innerPath.at(-1)}" is missing; ${issue.message}`);
-		else source.report(fullPath, `${issue.message}; found ${describeValue(value)}${/number/.test(issue.message) ? numberHint(value) : ""}`);
+		else if (value === undefined && hasKeyInOtherCase(valueAt(data, innerPath.slice(0, -1)), innerPath.at(-1)))
+			continue;
+		else if (value === undefined && innerPath.length > 0)
+			source.report(fullPath, `"${innerPath.at(-1)}" is missing; ${issue.message}`);
+		else
+			source.report(
+				fullPath,
+				`${issue.message}; found ${describeValue(value)}${/number/.test(issue.message) ? numberHint(value) : ""}`,
+			);
 	}
 	return undefined;
 }
@@ -145,7 +166,8 @@ export function readEntries<Schema extends z.ZodType>(
 		source.report(path, `expected a list; found ${describeValue(list)}`);
 		return { entries: [], isComplete: false };
 	}
-	if (list.length > entriesMax) source.report([...path, entriesMax], `expected at most ${entriesMax} entries; found ${list.length}`);
+	if (list.length > entriesMax)
+		source.report([...path, entriesMax], `expected at most ${entriesMax} entries; found ${list.length}`);
 	const entries: Entry<z.output<Schema>>[] = [];
 	for (const [index, item] of list.slice(0, entriesMax).entries()) {
 		const value = readShape(source, schema, item, [...path, index]);

@@ -1,6 +1,7 @@
 /**
- * Parses YAML into plain data and reports problems at source locations. Lab files are untrusted: size, depth and value count are
- * bounded, and aliases, tags and `__proto__` are rejected, so the result is a plain tree. Independent of the lab format. Pure.
+ * Parses YAML into plain data and reports problems at source locations. Lab files are untrusted: size, depth and value
+ * count are bounded, and aliases, tags and `__proto__` are rejected, so the result is a plain tree. Independent of the
+ * lab format. Pure.
  */
 import { isAlias, isMap, isScalar, isSeq, Lexer, type Node, type Pair, parseDocument, type Scalar } from "yaml";
 import type { PlainValue } from "../codec.ts";
@@ -52,7 +53,8 @@ function findExceededLimit(text: string): { readonly at: number; readonly messag
 		else if (token === "-" || token === "?") blockDepth++;
 		else if (token === "\n" || token === "\r\n") blockDepth = 0;
 		else if (token === scalarMarker) scalarCount++;
-		if (flowDepth > depthMax || blockDepth > depthMax) return { at, message: `values are nested deeper than ${depthMax} levels` };
+		if (flowDepth > depthMax || blockDepth > depthMax)
+			return { at, message: `values are nested deeper than ${depthMax} levels` };
 		if (tokenCount > tokensMax) return { at, message: `the file has more than ${tokensMax} tokens` };
 		if (scalarCount > valuesMax) return { at, message: `the file has more than ${valuesMax} values` };
 		if (!controlTokens.includes(token)) at += token.length;
@@ -88,10 +90,15 @@ class Reader {
 		if (node === null) return null;
 		const offset = node.range?.[0] ?? fallbackOffset;
 		if (++this.#valueCount > valuesMax)
-			return this.#reject(offset, this.#valueCount === valuesMax + 1 ? `the file has more than ${valuesMax} values` : undefined);
+			return this.#reject(
+				offset,
+				this.#valueCount === valuesMax + 1 ? `the file has more than ${valuesMax} values` : undefined,
+			);
 		if (depth > depthMax) return this.#reject(offset, `values are nested deeper than ${depthMax} levels`);
-		if (isAlias(node)) return this.#reject(offset, "aliases (*) are not supported; repeat the value, or use a parameter");
-		if ("anchor" in node && node.anchor !== undefined) return this.#reject(offset, "anchors (&) are not supported; repeat the value, or use a parameter");
+		if (isAlias(node))
+			return this.#reject(offset, "aliases (*) are not supported; repeat the value, or use a parameter");
+		if ("anchor" in node && node.anchor !== undefined)
+			return this.#reject(offset, "anchors (&) are not supported; repeat the value, or use a parameter");
 		if (node.tag !== undefined) return this.#reject(offset, `tags (${node.tag}) are not supported`);
 		if (isScalar(node)) return this.#readScalar(node, offset);
 		if (isSeq(node)) return node.items.map((item) => this.read(item as Node | null, offset, depth + 1));
@@ -101,7 +108,10 @@ class Reader {
 
 	#readScalar({ value, source }: Scalar, offset: number): PlainValue {
 		if (typeof value === "number" && source !== undefined && isAmbiguousNumber(source))
-			return this.#reject(offset, `"${source}" can mean ${value} or ${source.replaceAll(".", "")}; write it without a point`);
+			return this.#reject(
+				offset,
+				`"${source}" can mean ${value} or ${source.replaceAll(".", "")}; write it without a point`,
+			);
 		if (typeof value === "string" || typeof value === "boolean" || value === null) return value;
 		if (typeof value === "number" && Number.isFinite(value)) return value;
 		return this.#reject(offset, "expected a text, a finite number, true or false");
@@ -132,7 +142,9 @@ function findPair(node: unknown, key: string): Pair<Node, Node | null> | undefin
 	if (!isMap(node)) return undefined;
 	const pairs = node.items as Pair<Node, Node | null>[];
 	const exact = pairs.find((pair) => isScalar(pair.key) && pair.key.value === key);
-	return exact ?? pairs.find((pair) => isScalar(pair.key) && String(pair.key.value).toLowerCase() === key.toLowerCase());
+	return (
+		exact ?? pairs.find((pair) => isScalar(pair.key) && String(pair.key.value).toLowerCase() === key.toLowerCase())
+	);
 }
 
 /** Start offset of the value at `path`, or of its nearest existing parent. */
@@ -142,7 +154,11 @@ function locatePath(root: Node | null, path: Path): { readonly offset: number; r
 	for (const segment of path) {
 		const pair = typeof segment === "string" ? findPair(node, segment) : undefined;
 		const child =
-			pair !== undefined ? pair.value : isSeq(node) && typeof segment === "number" ? ((node.items[segment] ?? undefined) as Node | undefined) : undefined;
+			pair !== undefined
+				? pair.value
+				: isSeq(node) && typeof segment === "number"
+					? ((node.items[segment] ?? undefined) as Node | undefined)
+					: undefined;
 		if (child === undefined && pair === undefined) return { offset, node: null };
 		offset = child?.range?.[0] ?? pair?.key.range?.[0] ?? offset;
 		node = child ?? null;
@@ -157,7 +173,10 @@ function locationOf(original: string, at: number): SourceLocation {
 	return { offset, line: before.split("\n").length, column: offset - before.lastIndexOf("\n") };
 }
 
-/** The end of a node that starts at `offset`. A map or list of several lines ends with its first line, so that editors mark little. */
+/**
+ * The end of a node that starts at `offset`. A map or list of several lines ends with its first line, so that editors
+ * mark little.
+ */
 function endOf(text: string, offset: number, node: Node | null): number {
 	const source = text.slice(offset, Math.min(node?.range?.[1] ?? text.length, offset + rangeCharsMax));
 	return offset + (isScalar(node) ? source : (source.split("\n", 1)[0] as string)).trimEnd().length;
@@ -208,10 +227,18 @@ export function readSource(original: string, fileName: string, repair = (text: s
 	return { data, ...lists, ...createReporter(text, root, problems) };
 }
 
-function createReporter(text: string, root: Node | null, problems: Problems): Omit<FileSource, "data" | "problems" | "warnings"> {
+function createReporter(
+	text: string,
+	root: Node | null,
+	problems: Problems,
+): Omit<FileSource, "data" | "problems" | "warnings"> {
 	const add = (range: SourceRange, message: string, typo: Typo | undefined): void => {
 		if (typo === undefined || message.includes(typo.message)) problems.add(typo?.at ?? range.offset, message, range);
-		else problems.add(typo.at, `${message} (${typo.message})`, { ...range, endOffset: Math.max(range.endOffset, typo.at + 1) });
+		else
+			problems.add(typo.at, `${message} (${typo.message})`, {
+				...range,
+				endOffset: Math.max(range.endOffset, typo.at + 1),
+			});
 	};
 	const locate = (path: Path): SourceRange => {
 		const { offset, node } = locatePath(root, path);
@@ -236,7 +263,11 @@ function createReporter(text: string, root: Node | null, problems: Problems): Om
 			const parent = locatePath(root, path);
 			const node = findPair(parent.node, key)?.key ?? null;
 			const offset = node?.range?.[0] ?? parent.offset;
-			add({ offset, endOffset: endOf(text, offset, node), path: [...path, key] }, message, findTypoInValue(text, node, false));
+			add(
+				{ offset, endOffset: endOf(text, offset, node), path: [...path, key] },
+				message,
+				findTypoInValue(text, node, false),
+			);
 		},
 		reportWithin(path, valueText, position, message) {
 			const range = locateWithin(path, valueText, position);

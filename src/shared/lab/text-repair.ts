@@ -1,6 +1,7 @@
 /**
- * Repairs YAML syntax that a word processor or a typist has unambiguously replaced: list markers, quotation marks, and decimal
- * commas within braces. Each repair swaps one character for another, so offsets stay valid. Prose is left alone. Pure.
+ * Repairs YAML syntax that a word processor or a typist has unambiguously replaced: list markers, quotation marks, and
+ * decimal commas within braces. Each repair swaps one character for another, so offsets stay valid. Prose is left
+ * alone. Pure.
  */
 import { Lexer } from "yaml";
 import { normaliseNumber } from "../text/typed-text.ts";
@@ -20,7 +21,10 @@ const repairedCharsMax = 2_000;
 const markerLine = /^( *)([-‒–—―•·◦▪‣●○*])[ \t]/;
 const keyLine = /^( *(?:-[ \t]+)*)([\w-]+):(?:[ \t]+(.*))?$/;
 
-/** Replaces a dash or a bullet where a list item can begin: after a key without a value, or in the column of an open list. */
+/**
+ * Replaces a dash or a bullet where a list item can begin: after a key without a value, or in the column of an open
+ * list.
+ */
 function repairListMarkers(text: string): string {
 	let listColumns: number[] = [];
 	let expectsItem = false;
@@ -28,9 +32,13 @@ function repairListMarkers(text: string): string {
 	let proseColumn = Number.POSITIVE_INFINITY;
 	const repairLine = (original: string): string => {
 		const column = original.search(/\S/);
-		if (column < 0 || column > proseColumn || original[column] === "#" || original.length > repairedCharsMax) return original;
-		const isItem = markerLine.test(original) && (expectsItem || original[column] === "-" || listColumns.includes(column));
-		const line = isItem ? original.replace(markerLine, (start, indent: string) => `${indent}-${start.at(-1)}`) : original;
+		if (column < 0 || column > proseColumn || original[column] === "#" || original.length > repairedCharsMax)
+			return original;
+		const isItem =
+			markerLine.test(original) && (expectsItem || original[column] === "-" || listColumns.includes(column));
+		const line = isItem
+			? original.replace(markerLine, (start, indent: string) => `${indent}-${start.at(-1)}`)
+			: original;
 		listColumns = [...listColumns.filter((open) => open < column), ...(isItem ? [column] : [])];
 		const [, prefix = "", key, value = ""] = keyLine.exec(line.trimEnd()) ?? [];
 		const isProse = key !== undefined && (proseKeys.includes(key.toLowerCase()) || /^[|>]/.test(value));
@@ -46,7 +54,10 @@ const blockValueEnd = /^(?:[ \t]*(?:\r?\n|$|:\s)|[ \t]+#)/;
 const flowValueEnd = /^[ \t]*(?:\r?\n|$|[,:\]}])/;
 
 /** @returns the length of the value in curly quotation marks at the start of `rest`, or 0 */
-function measureQuoted(rest: string, { isInFlow, isProse }: { readonly isInFlow: boolean; readonly isProse: boolean }): number {
+function measureQuoted(
+	rest: string,
+	{ isInFlow, isProse }: { readonly isInFlow: boolean; readonly isProse: boolean },
+): number {
 	const quoted = quotedValue.exec(rest)?.[0];
 	if (quoted === undefined || !(isInFlow ? flowValueEnd : blockValueEnd).test(rest.slice(quoted.length))) return 0;
 	// A title in quotation marks keeps them, unless YAML cannot read it without quoting.
@@ -54,7 +65,10 @@ function measureQuoted(rest: string, { isInFlow, isProse }: { readonly isInFlow:
 	return isProse && !needsQuoting ? 0 : quoted.length;
 }
 
-/** In `{ latency: 1,5ms }`, `5ms` would be a key without a value. In `[1,5]` the comma can separate two items, so it stays. */
+/**
+ * In `{ latency: 1,5ms }`, `5ms` would be a key without a value. In `[1,5]` the comma can separate two items, so it
+ * stays.
+ */
 function isDecimalComma(valueBefore: string, rest: string): boolean {
 	const whole = /(?:^|[\s=<>–—+-])(\d{1,20})$/.exec(valueBefore.slice(-22))?.[1];
 	const fraction = /^(,\d+)[^,:{}[\]\n]*(?:,(?!\d)|[}\n])/.exec(rest)?.[1];
@@ -84,7 +98,8 @@ function repairScalars(text: string): string {
 		else if (token === "}" || token === "]") openFlows.pop();
 		else if (token === ":") key = lastScalar;
 		else if (/^[|>]/.test(token)) isBlockScalar = true;
-		else if (token === "," && openFlows.at(-1) === "{" && previous === lastScalar && isDecimalComma(lastScalar, rest())) characters[at] = ".";
+		else if (token === "," && openFlows.at(-1) === "{" && previous === lastScalar && isDecimalComma(lastScalar, rest()))
+			characters[at] = ".";
 		if (!controlTokens.includes(token)) at += token.length;
 		previous = token;
 	}

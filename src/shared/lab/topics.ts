@@ -1,6 +1,14 @@
 /** The topics by which labs are grouped, in teaching order. Pure. */
 
-export const labTopics = ["one-system", "sharing-load", "keeping-copies", "who-decides", "time-and-order", "working-together", "the-lab-itself"] as const;
+export const labTopics = [
+	"one-system",
+	"sharing-load",
+	"keeping-copies",
+	"who-decides",
+	"time-and-order",
+	"working-together",
+	"the-lab-itself",
+] as const;
 export type LabTopic = (typeof labTopics)[number];
 
 interface SortableLab {
@@ -11,7 +19,9 @@ interface SortableLab {
 }
 
 /** Groups labs by topic. Labs without a topic come last, under null; empty topics are omitted. */
-export function groupByTopic<Lab extends SortableLab>(labs: readonly Lab[]): readonly { readonly topic: LabTopic | null; readonly labs: readonly Lab[] }[] {
+export function groupByTopic<Lab extends SortableLab>(
+	labs: readonly Lab[],
+): readonly { readonly topic: LabTopic | null; readonly labs: readonly Lab[] }[] {
 	return [...labTopics, null]
 		.map((topic) => ({ topic, labs: labs.filter((lab) => lab.topic === topic).sort(compareLabs) }))
 		.filter((group) => group.labs.length > 0);

@@ -1,14 +1,27 @@
 /**
- * Builds a plan's network graph from the sections of a lab file: expands node groups, creates a switch per region and expands link
- * ends to pairs. Reports unknown names and unreachable nodes. Pure.
+ * Builds a plan's network graph from the sections of a lab file: expands node groups, creates a switch per region and
+ * expands link ends to pairs. Reports unknown names and unreachable nodes. Pure.
  */
 
 import type { z } from "zod";
 import type { PlainValue } from "../codec.ts";
-import { type LinkModel, type LinkPlan, type NodePlan, nodesMax, type SwitchPlan, totalDrivesMax } from "../plan/plan.ts";
+import {
+	type LinkModel,
+	type LinkPlan,
+	type NodePlan,
+	nodesMax,
+	type SwitchPlan,
+	totalDrivesMax,
+} from "../plan/plan.ts";
 import { globMatches } from "../plan/plan-index.ts";
 import { suggestionHint } from "../text/nearest.ts";
-import { findLinkSettingsConflict, overrideLinkModel, toClockModel, toDiskPlan, toLinkModel } from "./hardware-settings.ts";
+import {
+	findLinkSettingsConflict,
+	overrideLinkModel,
+	toClockModel,
+	toDiskPlan,
+	toLinkModel,
+} from "./hardware-settings.ts";
 import type { Path } from "./problems.ts";
 import type { LinkFile, LinkSettingsFile, NodeFile, regionSchema, switchSchema } from "./schema.ts";
 import type { Entries, Entry } from "./shape.ts";
@@ -51,7 +64,9 @@ export function substituteNumber(value: PlainValue, number: number): PlainValue 
 	if (typeof value === "string") return value.replaceAll("{n}", String(number));
 	if (typeof value !== "object" || value === null || value instanceof Uint8Array) return value;
 	if (Array.isArray(value)) return value.map((item: PlainValue) => substituteNumber(item, number));
-	return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, substituteNumber(item as PlainValue, number)]));
+	return Object.fromEntries(
+		Object.entries(value).map(([key, item]) => [key, substituteNumber(item as PlainValue, number)]),
+	);
 }
 
 function computePosition(file: NodeFile, number: number): readonly [number, number] | undefined {
@@ -90,7 +105,13 @@ class TopologyBuilder {
 		for (const entry of this.#input.links.entries) this.#addLinks(entry);
 		for (const entry of this.#input.linkOverrides) this.#applyOverride(entry);
 		if (this.#isComplete && this.#input.links.isComplete) this.#checkConnectivity();
-		return { regions: this.#regions, nodes: this.#nodes, switches: this.#switches, links: this.#links, isComplete: this.#isComplete };
+		return {
+			regions: this.#regions,
+			nodes: this.#nodes,
+			switches: this.#switches,
+			links: this.#links,
+			isComplete: this.#isComplete,
+		};
 	}
 
 	#registerRegions(): void {
@@ -114,7 +135,8 @@ class TopologyBuilder {
 	#regionIndex(name: string | undefined, path: Path): number {
 		if (name === undefined) return -1;
 		const region = this.#regions.indexOf(name);
-		if (region < 0 && this.#input.regions.isComplete) this.#source.report([...path, "region"], `unknown region: ${name}${suggestionHint(name, this.#regions)}`);
+		if (region < 0 && this.#input.regions.isComplete)
+			this.#source.report([...path, "region"], `unknown region: ${name}${suggestionHint(name, this.#regions)}`);
 		return region;
 	}
 
@@ -122,8 +144,12 @@ class TopologyBuilder {
 		const { value: file, path } = entry;
 		const isGroup = file.name.includes("{n}");
 		if (file.count !== undefined && !isGroup)
-			this.#source.report([...path, "name"], `expected {n} in the name of a group, such as ${file.name}-{n}; found "${file.name}"`);
-		if (file.count === undefined && isGroup) this.#source.report([...path, "name"], `{n} needs a count; add the number of nodes for ${file.name}`);
+			this.#source.report(
+				[...path, "name"],
+				`expected {n} in the name of a group, such as ${file.name}-{n}; found "${file.name}"`,
+			);
+		if (file.count === undefined && isGroup)
+			this.#source.report([...path, "name"], `{n} needs a count; add the number of nodes for ${file.name}`);
 		const region = this.#regionIndex(file.region, path);
 		const clock = toClockModel(file.clock);
 		if (typeof clock === "string") this.#source.report([...path, "clock"], clock);
@@ -160,7 +186,10 @@ class TopologyBuilder {
 	#addSwitches(): void {
 		for (const { value, path } of this.#input.regions.entries) {
 			const region = this.#regions.indexOf(value.name);
-			if (!this.#switches.some((other) => other.name === value.name && other.region === region) && this.#claimName(value.name, path)) {
+			if (
+				!this.#switches.some((other) => other.name === value.name && other.region === region) &&
+				this.#claimName(value.name, path)
+			) {
 				this.#switches.push({ name: value.name, region });
 			}
 		}
@@ -175,11 +204,19 @@ class TopologyBuilder {
 			const { latency } = entry.value;
 			if (plan.region < 0) {
 				if (latency !== undefined && entry.value.region === undefined)
-					this.#source.report([...entry.path, "latency"], "latency needs a region: it is the latency of the link from the node to its region");
+					this.#source.report(
+						[...entry.path, "latency"],
+						"latency needs a region: it is the latency of the link from the node to its region",
+					);
 				continue;
 			}
-			const region = this.#input.regions.entries.find(({ value }) => value.name === this.#regions[plan.region]) as Entry<RegionFile>;
-			const model = this.#buildLinkModel({ ...region.value, ...(latency === undefined ? {} : { latency }) }, region.path);
+			const region = this.#input.regions.entries.find(
+				({ value }) => value.name === this.#regions[plan.region],
+			) as Entry<RegionFile>;
+			const model = this.#buildLinkModel(
+				{ ...region.value, ...(latency === undefined ? {} : { latency }) },
+				region.path,
+			);
 			const vertex = this.#vertexByName.get(region.value.name);
 			if (model !== undefined && vertex !== undefined) this.#addLink(node, vertex, model, model, region.path);
 		}
@@ -209,7 +246,10 @@ class TopologyBuilder {
 	/** Resolves one end of a link to vertices, and reports targets that match nothing. */
 	#resolveEnd(end: LinkFile["between"][0], path: Path): readonly number[] {
 		const matched = new Set<number>();
-		const list = typeof end === "string" ? [{ target: end, at: path }] : end.map((target, index) => ({ target, at: [...path, index] }));
+		const list =
+			typeof end === "string"
+				? [{ target: end, at: path }]
+				: end.map((target, index) => ({ target, at: [...path, index] }));
 		for (const { target, at } of list) {
 			const vertices = this.#verticesMatching(target);
 			for (const vertex of vertices) matched.add(vertex);
@@ -225,14 +265,18 @@ class TopologyBuilder {
 			const region = this.#regions.indexOf(target.slice(1));
 			return region < 0 ? [] : this.#nodes.flatMap(({ plan }, index) => (plan.region === region ? [index] : []));
 		}
-		if (target.includes("*")) return this.#vertexNames.flatMap((name, index) => (globMatches(target, name) ? [index] : []));
+		if (target.includes("*"))
+			return this.#vertexNames.flatMap((name, index) => (globMatches(target, name) ? [index] : []));
 		const vertex = this.#vertexByName.get(target);
 		return vertex === undefined ? [] : [vertex];
 	}
 
 	/** The distinct pairs of the two ends, without self-links. */
 	#expandPairs({ value: file, path }: Entry<LinkFile>): readonly (readonly [number, number])[] {
-		const ends = [this.#resolveEnd(file.between[0], [...path, "between", 0]), this.#resolveEnd(file.between[1], [...path, "between", 1])] as const;
+		const ends = [
+			this.#resolveEnd(file.between[0], [...path, "between", 0]),
+			this.#resolveEnd(file.between[1], [...path, "between", 1]),
+		] as const;
 		const seen = new Set<number>();
 		const pairs: (readonly [number, number])[] = [];
 		for (const a of ends[0]) {
@@ -273,11 +317,18 @@ class TopologyBuilder {
 			const index = this.#linkByPairKey.get(this.#pairKey(a, b));
 			const link = index === undefined ? undefined : this.#links[index];
 			if (index === undefined || link === undefined) {
-				this.#source.report([...entry.path, "between"], `there is no link between ${this.#vertexNames[a]} and ${this.#vertexNames[b]}`);
+				this.#source.report(
+					[...entry.path, "between"],
+					`there is no link between ${this.#vertexNames[a]} and ${this.#vertexNames[b]}`,
+				);
 				continue;
 			}
 			const [toB, toA] = link.a === a ? [forwardSettings, backwardSettings] : [backwardSettings, forwardSettings];
-			this.#links[index] = { ...link, forward: overrideLinkModel(link.forward, toB), backward: overrideLinkModel(link.backward, toA) };
+			this.#links[index] = {
+				...link,
+				forward: overrideLinkModel(link.forward, toB),
+				backward: overrideLinkModel(link.backward, toA),
+			};
 		}
 	}
 
@@ -294,9 +345,13 @@ class TopologyBuilder {
 		const first = this.#vertexNames[0];
 		for (const [node, { plan, entry }] of this.#nodes.entries()) {
 			const isIsolated = neighbours[node]?.length === 0;
-			if (isIsolated) this.#source.report([...entry.path, "name"], `${plan.name} has no links, so no node can reach it`);
+			if (isIsolated)
+				this.#source.report([...entry.path, "name"], `${plan.name} has no links, so no node can reach it`);
 			else if (!reached.has(node) && neighbours[0]?.length !== 0)
-				this.#source.report([...entry.path, "name"], `${plan.name} cannot be reached from ${first}: there is no path of links between them`);
+				this.#source.report(
+					[...entry.path, "name"],
+					`${plan.name} cannot be reached from ${first}: there is no path of links between them`,
+				);
 		}
 	}
 }

@@ -1,6 +1,7 @@
 /**
- * Gives values the type that their place in a lab declares: the `"2"` that `{n}` produces becomes a number, and unambiguous slips
- * such as `0,5s` or `MeanWork` are read as meant. Valid values are never changed, so the plan of a valid lab stays the same. Pure.
+ * Gives values the type that their place in a lab declares: the `"2"` that `{n}` produces becomes a number, and
+ * unambiguous slips such as `0,5s` or `MeanWork` are read as meant. Valid values are never changed, so the plan of a
+ * valid lab stays the same. Pure.
  */
 import type { PlainValue } from "../codec.ts";
 import { findIgnoringCase } from "../text/nearest.ts";
@@ -34,7 +35,8 @@ export function repairKeys(map: ConfigMap, known: readonly string[]): ConfigMap 
 	);
 }
 
-const repairNumber = (value: PlainValue): PlainValue => (typeof value === "string" ? (tryParseNumber(value) ?? normaliseNumber(value)) : value);
+const repairNumber = (value: PlainValue): PlainValue =>
+	typeof value === "string" ? (tryParseNumber(value) ?? normaliseNumber(value)) : value;
 const repairName = (value: PlainValue): PlainValue => (typeof value === "string" ? normaliseDashes(value) : value);
 
 function repairValue(value: PlainValue, type: SettingType, isSubstituted: boolean): PlainValue {
@@ -44,7 +46,9 @@ function repairValue(value: PlainValue, type: SettingType, isSubstituted: boolea
 		case "integer":
 			return repairNumber(value);
 		case "number":
-			return type.allowsOff === true && typeof value === "string" && tryParseBoolean(value) === false ? "off" : repairNumber(value);
+			return type.allowsOff === true && typeof value === "string" && tryParseBoolean(value) === false
+				? "off"
+				: repairNumber(value);
 		case "choice":
 			return findChoice(value, type.choices) ?? value;
 		case "text":
@@ -58,14 +62,19 @@ function repairValue(value: PlainValue, type: SettingType, isSubstituted: boolea
 		case "weights":
 		case "serverWeights": {
 			if (!isConfigMap(value)) return value;
-			const nameOf = (name: string): string => (type.kind === "weights" || Object.hasOwn(value, normaliseDashes(name)) ? name : normaliseDashes(name));
+			const nameOf = (name: string): string =>
+				type.kind === "weights" || Object.hasOwn(value, normaliseDashes(name)) ? name : normaliseDashes(name);
 			return Object.fromEntries(Object.entries(value).map(([name, weight]) => [nameOf(name), repairNumber(weight)]));
 		}
 	}
 }
 
 /** @param written the configuration before parameters were substituted */
-export function repairConfig(config: ConfigMap, settings: readonly Setting[], written: PlainValue | undefined): ConfigMap {
+export function repairConfig(
+	config: ConfigMap,
+	settings: readonly Setting[],
+	written: PlainValue | undefined,
+): ConfigMap {
 	const keys = settings.map(({ key }) => key);
 	const before = isConfigMap(written) ? repairKeys(written, keys) : {};
 	return Object.fromEntries(
@@ -82,17 +91,21 @@ export function repairConfig(config: ConfigMap, settings: readonly Setting[], wr
  * @param written the value before parameters were substituted
  */
 export function otherReadings(value: unknown, key: string | number | undefined, written: unknown): readonly unknown[] {
-	if (typeof value === "number" || typeof value === "boolean") return typeof written === "string" ? [String(value)] : [];
+	if (typeof value === "number" || typeof value === "boolean")
+		return typeof written === "string" ? [String(value)] : [];
 	if (typeof value === "object" && value !== null) return [repairNested(value as PlainValue)];
 	if (typeof value !== "string") return [];
 	const text = normaliseDashes(value.replace(/[+–—-]?\d.*/s, normaliseNumber));
 	const lowerCase = key === "id" || key === "breaks" ? undefined : text.toLowerCase();
-	return [tryParseNumber(value), text, tryParseBoolean(value), lowerCase].filter((reading) => reading !== undefined && reading !== value);
+	return [tryParseNumber(value), text, tryParseBoolean(value), lowerCase].filter(
+		(reading) => reading !== undefined && reading !== value,
+	);
 }
 
 /** A union reports its whole value, such as a jitter map or a list of link ends, instead of the invalid part. */
 function repairNested(value: PlainValue): PlainValue {
 	if (Array.isArray(value)) return value.map(repairNested);
-	if (isConfigMap(value)) return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, repairNested(item)]));
+	if (isConfigMap(value))
+		return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, repairNested(item)]));
 	return repairName(repairNumber(value));
 }

@@ -1,11 +1,20 @@
 /**
- * Zod schemas for the value types of a lab file. Quantities such as `5ms` or `10%` are parsed into the numbers that the plan stores;
- * names, ids and texts stay strings. An error message states what was expected, and the caller appends what was found. Pure.
+ * Zod schemas for the value types of a lab file. Quantities such as `5ms` or `10%` are parsed into the numbers that the
+ * plan stores; names, ids and texts stay strings. An error message states what was expected, and the caller appends
+ * what was found. Pure.
  */
 import { z } from "zod";
 import { namePattern } from "../plan/plan-index.ts";
 import { unknownKeyHint } from "../text/nearest.ts";
-import { driftPpmMax, driftPpmMin, tryParseBitsPerSecond, tryParseBytes, tryParseBytesPerSecond, tryParsePpm, tryParseRatio } from "../text/quantities.ts";
+import {
+	driftPpmMax,
+	driftPpmMin,
+	tryParseBitsPerSecond,
+	tryParseBytes,
+	tryParseBytesPerSecond,
+	tryParsePpm,
+	tryParseRatio,
+} from "../text/quantities.ts";
 import { normaliseQuantity } from "../text/typed-text.ts";
 import { formatDurationUs, tryParseDurationUs } from "../units.ts";
 
@@ -159,11 +168,12 @@ export const title = z
 	.max(200, { error: "expected at most 200 characters" });
 
 /** Id of a lab, check or variant; safe in file names, URLs and command lines. */
-export const id = z
-	.string({ error: "expected an id such as front-door" })
-	.regex(/^[a-z][a-z0-9-]{0,62}$/, { error: "expected an id of lower-case letters, digits and hyphens, such as front-door" });
+export const id = z.string({ error: "expected an id such as front-door" }).regex(/^[a-z][a-z0-9-]{0,62}$/, {
+	error: "expected an id of lower-case letters, digits and hyphens, such as front-door",
+});
 
-const nameErrorMessage = "expected a name of letters, digits, hyphens and underscores that starts with a letter, at most 63 characters";
+const nameErrorMessage =
+	"expected a name of letters, digits, hyphens and underscores that starts with a letter, at most 63 characters";
 
 /** Name of a switch or region. */
 export const name = z.string({ error: nameErrorMessage }).regex(namePattern, { error: nameErrorMessage });
@@ -171,7 +181,9 @@ export const name = z.string({ error: nameErrorMessage }).regex(namePattern, { e
 /** Name of a node or node group; `{n}` is the number within the group. */
 export const nodeName = z
 	.string({ error: nameErrorMessage })
-	.regex(/^[A-Za-z][A-Za-z0-9_-]{0,62}(\{n\}[A-Za-z0-9_-]{0,20})?$/, { error: `${nameErrorMessage}; {n} stands for the number in a group` });
+	.regex(/^[A-Za-z][A-Za-z0-9_-]{0,62}(\{n\}[A-Za-z0-9_-]{0,20})?$/, {
+		error: `${nameErrorMessage}; {n} stands for the number in a group`,
+	});
 
 /** Selects by an exact name, by a glob such as `web-*`, or by a region's name prefixed with an at sign. */
 export const target = z

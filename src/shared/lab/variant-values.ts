@@ -1,6 +1,6 @@
 /**
- * Finds the parameters that have no effect in a variant, because the variant replaces every value that refers to them. Used when
- * setting up a run. Pure.
+ * Finds the parameters that have no effect in a variant, because the variant replaces every value that refers to them.
+ * Used when setting up a run. Pure.
  */
 import type { PlainValue } from "../codec.ts";
 import { globMatches } from "../plan/plan-index.ts";
@@ -16,8 +16,11 @@ export interface VariantValues {
 type RawMap = { readonly [key: string]: PlainValue | undefined };
 
 const asMap = (value: PlainValue | undefined): RawMap =>
-	typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array) ? (value as RawMap) : {};
-const asList = (value: PlainValue | undefined): readonly PlainValue[] => (Array.isArray(value) ? (value as readonly PlainValue[]) : []);
+	typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array)
+		? (value as RawMap)
+		: {};
+const asList = (value: PlainValue | undefined): readonly PlainValue[] =>
+	Array.isArray(value) ? (value as readonly PlainValue[]) : [];
 
 function collectReferences(value: PlainValue | undefined, names: Set<string>): void {
 	if (typeof value === "string") for (const [, name] of value.matchAll(/\$\{([^{}]*)\}/g)) names.add(name as string);
@@ -37,11 +40,15 @@ function withoutOverriddenKeys(node: PlainValue, overrides: readonly RawMap[]): 
 	const fields = asMap(node);
 	const services = asList(fields.services).map((serviceEntry): PlainValue => {
 		const { service, config } = asMap(serviceEntry);
-		const applicableOverrides = overrides.filter((override) => override.service === service && matchesWholeGroup(String(override.nodes), fields));
+		const applicableOverrides = overrides.filter(
+			(override) => override.service === service && matchesWholeGroup(String(override.nodes), fields),
+		);
 		const overriddenKeys = applicableOverrides.flatMap((override) =>
 			Object.entries(asMap(override.config)).flatMap(([key, value]) => (isMap(value) ? [] : [key])),
 		);
-		return Object.fromEntries(Object.entries(asMap(config)).filter(([key]) => !overriddenKeys.includes(key))) as PlainValue;
+		return Object.fromEntries(
+			Object.entries(asMap(config)).filter(([key]) => !overriddenKeys.includes(key)),
+		) as PlainValue;
 	});
 	return { ...fields, services } as PlainValue;
 }
@@ -55,7 +62,11 @@ function isMap(value: PlainValue | undefined): boolean {
  * @param data the lab before parameter substitution
  * @param variant the raw variant; undefined for the base lab
  */
-export function findUnusedParameters(data: PlainValue, variant: PlainValue | undefined, names: readonly string[]): readonly string[] {
+export function findUnusedParameters(
+	data: PlainValue,
+	variant: PlainValue | undefined,
+	names: readonly string[],
+): readonly string[] {
 	const { parameters: _, variants: _others, nodes, scenario, story, ...rest } = asMap(data);
 	const { parameters: _values, id: _id, title: _title, ...changes } = asMap(variant);
 	const used = new Set<string>();

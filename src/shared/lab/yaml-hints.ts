@@ -31,7 +31,8 @@ export function yamlAdvice(text: string, offset: number): string {
 }
 
 /** Characters that are mistaken for YAML syntax: tabs, typographic dashes and quotes, full-width punctuation. */
-const lookAlikePattern = /^ *(?<tab>\t)|^\s*(?<dash>[‒–—―•·◦▪‣●○])\s|(?:^|[:,{[-])\s*(?<quote>[“”„«‘’‚])|(?<wide>[：，｛｝［］])/u;
+const lookAlikePattern =
+	/^ *(?<tab>\t)|^\s*(?<dash>[‒–—―•·◦▪‣●○])\s|(?:^|[:,{[-])\s*(?<quote>[“”„«‘’‚])|(?<wide>[：，｛｝［］])/u;
 
 /** Finds a look-alike character in the line of a parse error. */
 export function findTypoInLine(text: string, offset: number): Typo | undefined {
@@ -45,7 +46,10 @@ export function findTypoInLine(text: string, offset: number): Typo | undefined {
 	return typo && { at: start + line.indexOf(character, match.index), message: typo.message };
 }
 
-/** Detects a decimal comma in a flow map, where `rate: 0,5` parses as a rate of 0 and a key `5`. @param offset start of that key */
+/**
+ * Detects a decimal comma in a flow map, where `rate: 0,5` parses as a rate of 0 and a key `5`.
+ * @param offset start of that key
+ */
 export function findDecimalComma(text: string, offset: number): Typo | undefined {
 	const digitsBefore = /\d+,$/.exec(text.slice(Math.max(0, offset - 20), offset))?.[0];
 	const digitsAfter = /^\d[\d,]*/.exec(text.slice(offset, offset + 20))?.[0];
@@ -66,8 +70,12 @@ export function findCommaInList(text: string, list: Node | null, rejected: Node 
 	for (const [index, item] of list.items.slice(0, searchedItemsMax).entries()) {
 		if (!isScalar(item) || !item.range || ![list, item, list.items[index + 1]].includes(rejected)) continue;
 		const at = item.range[1];
-		const [whole, fraction] = [/\d+$/.exec(text.slice(Math.max(0, at - 20), at))?.[0], /^,(\d+)/.exec(text.slice(at, at + 20))?.[1]];
-		if (whole !== undefined && fraction !== undefined) return { at, message: `within [ ] a comma separates values; for one number type ${whole}.${fraction}` };
+		const [whole, fraction] = [
+			/\d+$/.exec(text.slice(Math.max(0, at - 20), at))?.[0],
+			/^,(\d+)/.exec(text.slice(at, at + 20))?.[1],
+		];
+		if (whole !== undefined && fraction !== undefined)
+			return { at, message: `within [ ] a comma separates values; for one number type ${whole}.${fraction}` };
 	}
 	return undefined;
 }

@@ -1,16 +1,26 @@
 /**
- * Schema of the action log: the ordered record of everything a student did in one lesson. It is the stored format of progress files
- * and hand-ins (submitted assignments). Every action names its target, so it keeps its meaning when another tab appends in between.
+ * Schema of the action log: the ordered record of everything a student did in one lesson. It is the stored format of
+ * progress files and hand-ins (submitted assignments). Every action names its target, so it keeps its meaning when
+ * another tab appends in between.
  *
- * A lesson consists of steps, and a step of blocks (texts, questions, tasks, run buttons). In a task, the student issues commands to
- * a simulation run until a goal is reached. "Format 1" is the legacy progress format, which stored a snapshot instead of a log.
- * Pure.
+ * A lesson consists of steps, and a step of blocks (texts, questions, tasks, run buttons). In a task, the student
+ * issues commands to a simulation run until a goal is reached. "Format 1" is the legacy progress format, which stored a
+ * snapshot instead of a log. Pure.
  */
 import { type Infer, list, sessionId, text, timeUs, z } from "../encoding/schema.ts";
 import { lessonLimits } from "./lesson.ts";
 
-/** `hands` is the largest vote count for one option. `codeVersions` is the number of `code` actions that are stored per block. */
-export const logLimits = { actions: 20_000, commands: 2_000, lineChars: 4_096, hands: 10_000, codeVersions: 10 } as const;
+/**
+ * `hands` is the largest vote count for one option. `codeVersions` is the number of `code` actions that are stored per
+ * block.
+ */
+export const logLimits = {
+	actions: 20_000,
+	commands: 2_000,
+	lineChars: 4_096,
+	hands: 10_000,
+	codeVersions: 10,
+} as const;
 
 /** Identifies a block: the id of a question, or for a block without an id its kind and ordinal: `run:2`, `wait:1`. */
 const blockKey = text(80);
@@ -19,7 +29,10 @@ const stepIndex = z.int().min(-1).max(lessonLimits.steps);
 const commandLine = text(logLimits.lineChars);
 
 const answerInput = z.strictObject({
-	/** Indices of the chosen options or the ordered items, as numbered in the lesson file rather than as shuffled for display. */
+	/**
+	 * Indices of the chosen options or the ordered items, as numbered in the lesson file rather than as shuffled for
+	 * display.
+	 */
 	chosen: list(z.int().min(0).max(lessonLimits.options), lessonLimits.options),
 	/** A text, a number as typed, or a selection: `node web-3`, `link web-3 balancer`, `event 812`. */
 	text: text(lessonLimits.textChars),
@@ -36,18 +49,31 @@ export const timedCommands = list(z.strictObject({ atUs: timeUs, line: commandLi
 const recoveredRun = z.strictObject({ seed: z.int().min(0), commands: timedCommands, atUs: timeUs });
 export type RecoveredRun = Infer<typeof recoveredRun>;
 
-/** An answer from a format 1 snapshot. `isGiven`: submitted, as opposed to a draft. `wasShown`: the solution was revealed. */
-const restoredAnswer = z.strictObject({ ...answerInput.shape, isGiven: z.boolean(), wasShown: z.boolean(), run: recoveredRun.nullable() });
+/**
+ * An answer from a format 1 snapshot. `isGiven`: submitted, as opposed to a draft. `wasShown`: the solution was
+ * revealed.
+ */
+const restoredAnswer = z.strictObject({
+	...answerInput.shape,
+	isGiven: z.boolean(),
+	wasShown: z.boolean(),
+	run: recoveredRun.nullable(),
+});
 
 export const lessonAction = z.discriminatedUnion("kind", [
 	/** Input that is not submitted yet. A later draft or answer for the same block supersedes it. */
 	z.strictObject({ kind: z.literal("draft"), block: blockKey, ...answerInput.shape }),
 	z.strictObject({ kind: z.literal("answer"), block: blockKey, ...answerInput.shape }),
 	/**
-	 * The whole text of a `program` block's file. The same writer's next `code` supersedes it unless it `isKept`; versions that remain
-	 * are offered to the student.
+	 * The whole text of a `program` block's file. The same writer's next `code` supersedes it unless it `isKept`;
+	 * versions that remain are offered to the student.
 	 */
-	z.strictObject({ kind: z.literal("code"), block: blockKey, text: text(lessonLimits.codeChars), isKept: z.literal(true).optional() }),
+	z.strictObject({
+		kind: z.literal("code"),
+		block: blockKey,
+		text: text(lessonLimits.codeChars),
+		isKept: z.literal(true).optional(),
+	}),
 	/** The result of the student's own test of the code with this `codeDigest`. Marking ignores it. */
 	z.strictObject({ kind: z.literal("tested"), block: blockKey, digest: text(64), isPassed: z.boolean() }),
 	/** Turns a submitted or skipped answer back into a draft. */
@@ -86,13 +112,19 @@ export type LessonAction = Infer<typeof lessonAction>;
 export type ActionOf<Kind extends LessonAction["kind"]> = Extract<LessonAction, { readonly kind: Kind }>;
 
 /** Whether the action belongs to a `program` block. Files with such actions have a higher format version. */
-export const isProgramAction = (action: LessonAction): action is ActionOf<"code" | "tested"> => action.kind === "code" || action.kind === "tested";
+export const isProgramAction = (action: LessonAction): action is ActionOf<"code" | "tested"> =>
+	action.kind === "code" || action.kind === "tested";
 
 export const actionLog = list(lessonAction, logLimits.actions);
 export type ActionLog = readonly LessonAction[];
 
 /** `create` writes the copy if it is missing. */
-export const codeSyncRequest = z.strictObject({ block: blockKey, file: text(200), starter: text(lessonLimits.codeChars), create: z.boolean() });
+export const codeSyncRequest = z.strictObject({
+	block: blockKey,
+	file: text(200),
+	starter: text(lessonLimits.codeChars),
+	create: z.boolean(),
+});
 export type CodeSyncRequest = Infer<typeof codeSyncRequest>;
 
 export const codeSyncResult = z.strictObject({
@@ -113,6 +145,9 @@ export interface LessonLogStore {
 	 * @throws QuorateError if nothing was appended; the caller may retry
 	 */
 	append(actions: ActionLog): Promise<ActionLog>;
-	/** Synchronises a `program` block's code with its copy for other editors. Absent if the store has no such copies. @throws QuorateError */
+	/**
+	 * Synchronises a `program` block's code with its copy for other editors. Absent if the store has no such copies.
+	 * @throws QuorateError
+	 */
 	syncCode?(request: CodeSyncRequest): Promise<CodeSyncResult>;
 }

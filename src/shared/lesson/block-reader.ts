@@ -1,8 +1,8 @@
 /**
- * Converts the directives of a lesson file into blocks, the elements of a lesson step (questions, tasks, run buttons, drawings). A
- * leaf directive is one line (`::run[Start]{until=5s}`); a container directive (`:::choice`) has a body. Validates node names,
- * commands and expressions against the simulated lab, and reports errors at their file offset (`at`). See docs/lesson-format.md.
- * Pure.
+ * Converts the directives of a lesson file into blocks, the elements of a lesson step (questions, tasks, run buttons,
+ * drawings). A leaf directive is one line (`::run[Start]{until=5s}`); a container directive (`:::choice`) has a body.
+ * Validates node names, commands and expressions against the simulated lab, and reports errors at their file offset
+ * (`at`). See docs/lesson-format.md. Pure.
  */
 import type { EventKind } from "../events/event-schema.ts";
 import { readShape } from "../lab/shape.ts";
@@ -34,7 +34,9 @@ export interface BlockReaderDependencies {
 	readonly head: LessonHead;
 	readonly validator: LabValidator;
 	readonly textReader: TextReader;
-	/** Records a claim: a condition that the run must satisfy at this offset of the file. `quorate lessons` verifies it. */
+	/**
+	 * Records a claim: a condition that the run must satisfy at this offset of the file. `quorate lessons` verifies it.
+	 */
 	addClaim(condition: string, at: number): void;
 }
 
@@ -77,20 +79,31 @@ export class BlockReader {
 		if ((wrongFormNames as readonly string[]).includes(name))
 			report(
 				at,
-				isContainer ? `type ::${name} with two colons; it has no text below it` : `type :::${name} with three colons, then its text, then a line with :::`,
+				isContainer
+					? `type ::${name} with two colons; it has no text below it`
+					: `type :::${name} with three colons, then its text, then a line with :::`,
 			);
 		else if (!(validNames as readonly string[]).includes(name))
 			report(at, `unknown directive "${name}"${suggestionHint(name, [...leafNames, ...containerNames])}`);
-		else if (isContainer && !/(^|\n)[ \t]*:::+[ \t]*$/.test(text.slice(at, directive.end))) report(at, "expected a line with ::: where this ends");
+		else if (isContainer && !/(^|\n)[ \t]*:::+[ \t]*$/.test(text.slice(at, directive.end)))
+			report(at, "expected a line with ::: where this ends");
 		else if (isContainer) return this.#readContainer(name as ContainerName, directive);
 		else return this.#readLeaf(name as LeafName, directive);
 		return undefined;
 	}
 
-	/** Validates a directive's attributes against its schema, and registers its question id. Undefined if they are invalid. */
-	#readAttributes<Name extends LeafName | ContainerName>(name: Name, directive: Directive): AttributesOf<Name> | undefined {
+	/**
+	 * Validates a directive's attributes against its schema, and registers its question id. Undefined if they are
+	 * invalid.
+	 */
+	#readAttributes<Name extends LeafName | ContainerName>(
+		name: Name,
+		directive: Directive,
+	): AttributesOf<Name> | undefined {
 		const schema = { ...leafSchemas, ...containerSchemas }[name];
-		const attributes = readShape(attributesSource(directive, this.#source), schema, directive.attributes, []) as AttributesOf<Name> | undefined;
+		const attributes = readShape(attributesSource(directive, this.#source), schema, directive.attributes, []) as
+			| AttributesOf<Name>
+			| undefined;
 		const id = (attributes as { readonly id?: string } | undefined)?.id;
 		if (id === undefined) return attributes;
 		if (this.#questionKindById.has(id)) this.#source.report(directive.at, `there is another question called ${id}`);
@@ -112,10 +125,14 @@ export class BlockReader {
 	}
 
 	/** The lab setup for a directive that starts a run: its attributes, with defaults from the front matter. */
-	#resolveSetup(directive: Directive, attributes: Omit<AttributesOf<"run">, "until">): RunSetup & { readonly seed: number | null } {
+	#resolveSetup(
+		directive: Directive,
+		attributes: Omit<AttributesOf<"run">, "until">,
+	): RunSetup & { readonly seed: number | null } {
 		const { lab, variant, parameters, seed } = this.#head;
 		const isOtherLab = attributes.lab !== undefined && attributes.lab !== lab;
-		if (attributes.lab === undefined && lab === undefined) this.#source.report(directive.at, "expected a lab, here or in the head, such as lab: front-door");
+		if (attributes.lab === undefined && lab === undefined)
+			this.#source.report(directive.at, "expected a lab, here or in the head, such as lab: front-door");
 		return {
 			lab: this.#validator.labId(attributes.lab ?? lab ?? ""),
 			variant: attributes.variant ?? (isOtherLab ? null : (variant ?? null)),
@@ -135,8 +152,19 @@ export class BlockReader {
 	}
 
 	/** When a run pauses: at time `until`, or earlier at the given event. */
-	#stopCondition({ until, event, node }: { readonly until: number; readonly event?: string | undefined; readonly node?: string | undefined }) {
-		return { untilUs: until, waitFor: event === undefined ? null : ({ kind: "event", event: event as EventKind, node: node ?? null } as const) };
+	#stopCondition({
+		until,
+		event,
+		node,
+	}: {
+		readonly until: number;
+		readonly event?: string | undefined;
+		readonly node?: string | undefined;
+	}) {
+		return {
+			untilUs: until,
+			waitFor: event === undefined ? null : ({ kind: "event", event: event as EventKind, node: node ?? null } as const),
+		};
 	}
 
 	#readLeaf(name: LeafName, directive: Directive): LessonBlock | undefined {
@@ -158,7 +186,8 @@ export class BlockReader {
 				if (attributes === undefined) return undefined;
 				this.#requireRun(directive);
 				const { commands = [], until } = attributes;
-				for (const commandLine of commands) this.#validator.validateCommand(commandLine, this.#attributeReporter(directive, "commands", commandLine));
+				for (const commandLine of commands)
+					this.#validator.validateCommand(commandLine, this.#attributeReporter(directive, "commands", commandLine));
 				this.#validator.advanceTo(until, this.#attributeReporter(directive, "until"));
 				return { kind: "continue", button, commands, ...this.#stopCondition(attributes) };
 			}
@@ -167,9 +196,15 @@ export class BlockReader {
 				const attributes = this.#readAttributes("show", directive);
 				if (attributes === undefined) return undefined;
 				const { view = "topology", highlight = [], hide = [] } = attributes;
-				if (!lessonViews.includes(view)) this.#attributeReporter(directive, "view")(0, `unknown view "${view}"${suggestionHint(view, lessonViews)}`);
-				for (const nodesOrLink of highlight) this.#validator.validateNodesOrLink(nodesOrLink, this.#attributeReporter(directive, "highlight", nodesOrLink));
-				for (const nodesOrLink of hide) this.#validator.validateNodesOrLink(nodesOrLink, this.#attributeReporter(directive, "hide", nodesOrLink));
+				if (!lessonViews.includes(view))
+					this.#attributeReporter(directive, "view")(0, `unknown view "${view}"${suggestionHint(view, lessonViews)}`);
+				for (const nodesOrLink of highlight)
+					this.#validator.validateNodesOrLink(
+						nodesOrLink,
+						this.#attributeReporter(directive, "highlight", nodesOrLink),
+					);
+				for (const nodesOrLink of hide)
+					this.#validator.validateNodesOrLink(nodesOrLink, this.#attributeReporter(directive, "hide", nodesOrLink));
 				return { kind: "show", view, heading, series: [], highlight, hide };
 			}
 			case "claim": {
@@ -187,7 +222,13 @@ export class BlockReader {
 				this.#requireRun(directive);
 				const setup = this.#resolveSetup(directive, attributes);
 				this.#validator.validateComparedRun(setup, this.#setupReporter(directive));
-				return { kind: "compare", button, heading: attributes.heading ?? "", ...setup, ...this.#stopCondition(attributes) };
+				return {
+					kind: "compare",
+					button,
+					heading: attributes.heading ?? "",
+					...setup,
+					...this.#stopCondition(attributes),
+				};
 			}
 		}
 	}
@@ -200,13 +241,20 @@ export class BlockReader {
 		const { at, label } = directive;
 		if (name === "note") {
 			this.#readAttributes(name, directive);
-			return { kind: "note", title: this.#readLabel(directive, "Textbook and reality"), text: this.#readBody(directive) };
+			return {
+				kind: "note",
+				title: this.#readLabel(directive, "Textbook and reality"),
+				text: this.#readBody(directive),
+			};
 		}
 		if (name === "result") {
 			const { of = "" } = this.#readAttributes(name, directive) ?? {};
 			const predictionIds = [...this.#questionKindById].flatMap(([id, kind]) => (kind === "predict" ? [id] : []));
 			if (of !== "" && !predictionIds.includes(of))
-				this.#attributeReporter(directive, "of")(0, `no prediction before this is called ${of}${suggestionHint(of, predictionIds)}`);
+				this.#attributeReporter(directive, "of")(
+					0,
+					`no prediction before this is called ${of}${suggestionHint(of, predictionIds)}`,
+				);
 			this.#predictionsWithResult.add(of);
 			const condition = this.#predictionChecks.get(of);
 			if (condition !== undefined) this.#addClaim(condition, at);
@@ -227,7 +275,12 @@ export class BlockReader {
 					this.#predictionChecks.set(attributes.id, attributes.check);
 				}
 				return (
-					attributes && { kind: "predict", id: attributes.id, text: parts.text, options: readOptions(this.#source, { at, items: parts.items, rightMax: 1 }) }
+					attributes && {
+						kind: "predict",
+						id: attributes.id,
+						text: parts.text,
+						options: readOptions(this.#source, { at, items: parts.items, rightMax: 1 }),
+					}
 				);
 			}
 			case "choice": {
@@ -244,7 +297,11 @@ export class BlockReader {
 				const attributes = this.#readAttributes(name, directive);
 				if (attributes === undefined) return undefined;
 				const answer = this.#textReader.expandNamedValue(attributes.answer);
-				if (!/^[+-]?\d+(\.\d+)?$/.test(answer)) this.#textReader.validateValue(attributes.answer, attributeValueOffset(directive, "answer", this.#source.text));
+				if (!/^[+-]?\d+(\.\d+)?$/.test(answer))
+					this.#textReader.validateValue(
+						attributes.answer,
+						attributeValueOffset(directive, "answer", this.#source.text),
+					);
 				return {
 					kind: "number",
 					id: attributes.id,
@@ -257,13 +314,25 @@ export class BlockReader {
 			}
 			case "order": {
 				const attributes = this.#readAttributes(name, directive);
-				if (parts.items.length < 2) this.#source.report(at, "expected a list in the right order, with at least two entries");
-				return attributes && { kind: "order", id: attributes.id, text: parts.text, items: itemTexts, feedback: parts.quote };
+				if (parts.items.length < 2)
+					this.#source.report(at, "expected a list in the right order, with at least two entries");
+				return (
+					attributes && { kind: "order", id: attributes.id, text: parts.text, items: itemTexts, feedback: parts.quote }
+				);
 			}
 			case "write": {
 				const attributes = this.#readAttributes(name, directive);
 				if (parts.quote === "") this.#source.report(at, "expected a model answer: lines that begin with >");
-				return attributes && { kind: "write", id: attributes.id, text: parts.text, start: attributes.start ?? "", model: parts.quote, criteria: itemTexts };
+				return (
+					attributes && {
+						kind: "write",
+						id: attributes.id,
+						text: parts.text,
+						start: attributes.start ?? "",
+						model: parts.quote,
+						criteria: itemTexts,
+					}
+				);
 			}
 			case "program": {
 				const attributes = this.#readAttributes(name, directive);
@@ -271,14 +340,29 @@ export class BlockReader {
 				const { commands, ...setup } = this.#resolveSetup(directive, attributes);
 				this.#validator.validateExercise({ ...setup, commands }, attributes, this.#setupReporter(directive));
 				if (attributes.solution !== undefined) this.solutionFiles.set(attributes.id, attributes.solution);
-				return { kind: "program", id: attributes.id, text: parts.text, ...setup, file: attributes.file, hints: itemTexts, feedback: parts.quote };
+				return {
+					kind: "program",
+					id: attributes.id,
+					text: parts.text,
+					...setup,
+					file: attributes.file,
+					hints: itemTexts,
+					feedback: parts.quote,
+				};
 			}
 			case "select": {
 				const attributes = this.#readAttributes(name, directive);
 				if (attributes === undefined) return undefined;
 				this.#requireRun(directive);
 				this.#validator.validateSelection(attributes.condition, this.#attributeReporter(directive, "condition"));
-				return { kind: "select", id: attributes.id, text: parts.text, condition: attributes.condition, hints: itemTexts, feedback: parts.quote };
+				return {
+					kind: "select",
+					id: attributes.id,
+					text: parts.text,
+					condition: attributes.condition,
+					hints: itemTexts,
+					feedback: parts.quote,
+				};
 			}
 			case "wait":
 			case "task": {
@@ -288,26 +372,44 @@ export class BlockReader {
 				const { solution, turn } = attributes;
 				const condition = this.#readGoalCondition(directive, attributes.condition);
 				if (solution.length === 0)
-					this.#attributeReporter(directive, "solution")(0, "expected the commands that reach the goal, such as crash web-1; crash web-2");
+					this.#attributeReporter(directive, "solution")(
+						0,
+						"expected the commands that reach the goal, such as crash web-1; crash web-2",
+					);
 				for (const line of solution)
-					this.#validator.validateCommand(parseDelayedCommand(line).command, this.#attributeReporter(directive, "solution", parseDelayedCommand(line).command));
+					this.#validator.validateCommand(
+						parseDelayedCommand(line).command,
+						this.#attributeReporter(directive, "solution", parseDelayedCommand(line).command),
+					);
 				this.#validator.markTimeUnknown();
-				const goal = { text: parts.text, condition, hints: itemTexts, solution, ...(turn === undefined ? {} : { turnUs: turn }) };
-				return "id" in attributes ? { kind: "task", id: attributes.id, ...goal, feedback: parts.quote } : { kind: "wait", ...goal };
+				const goal = {
+					text: parts.text,
+					condition,
+					hints: itemTexts,
+					solution,
+					...(turn === undefined ? {} : { turnUs: turn }),
+				};
+				return "id" in attributes
+					? { kind: "task", id: attributes.id, ...goal, feedback: parts.quote }
+					: { kind: "wait", ...goal };
 			}
 		}
 	}
 
-	/** Validates each semicolon-separated part of a task's goal, and expands the value names that the front matter defines. */
+	/**
+	 * Validates each semicolon-separated part of a task's goal, and expands the value names that the front matter
+	 * defines.
+	 */
 	#readGoalCondition(directive: Directive, rawText: string): string {
 		const parts = conditionParts(rawText);
-		for (const part of parts) this.#textReader.validateCondition(part, this.#attributeReporter(directive, "condition", part));
+		for (const part of parts)
+			this.#textReader.validateCondition(part, this.#attributeReporter(directive, "condition", part));
 		return parts.map((part) => this.#textReader.expandNamedValue(part)).join("; ");
 	}
 
 	/**
-	 * Reads a `try` block, in which the student tests values for a lab parameter. Later blocks are validated against the run that uses
-	 * the solution's value.
+	 * Reads a `try` block, in which the student tests values for a lab parameter. Later blocks are validated against the
+	 * run that uses the solution's value.
 	 */
 	#readTry(directive: Directive): LessonBlock | undefined {
 		const button = this.#readLabel(directive, "Test it");
@@ -361,13 +463,22 @@ export class BlockReader {
 	#readChart(directive: Directive, { items }: ContainerParts): LessonBlock | undefined {
 		this.#readAttributes("chart", directive);
 		this.#requireRun(directive);
-		if (items.length === 0 || items.length > 6) this.#source.report(directive.at, "expected a list of 1 to 6 lines such as - Errors: `errors of visit`");
+		if (items.length === 0 || items.length > 6)
+			this.#source.report(directive.at, "expected a list of 1 to 6 lines such as - Errors: `errors of visit`");
 		const series = items.flatMap((item) => {
 			const [, label = "", rawText = ""] = /^(.*?):?\s*`([^`]+)`$/s.exec(item.text) ?? [];
-			if (rawText === "") this.#source.report(item.at, "expected a name and an expression, such as Errors: `errors of visit`");
+			if (rawText === "")
+				this.#source.report(item.at, "expected a name and an expression, such as Errors: `errors of visit`");
 			else this.#textReader.validateValue(rawText, item.at + this.#source.text.slice(item.at).indexOf("`") + 1);
 			return rawText === "" ? [] : [{ label: label.trim(), expression: this.#textReader.expandNamedValue(rawText) }];
 		});
-		return { kind: "show", view: "chart", heading: this.#readLabel(directive, "Errors per second"), series, highlight: [], hide: [] };
+		return {
+			kind: "show",
+			view: "chart",
+			heading: this.#readLabel(directive, "Errors per second"),
+			series,
+			highlight: [],
+			hide: [],
+		};
 	}
 }

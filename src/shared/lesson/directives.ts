@@ -1,6 +1,7 @@
 /**
- * Schemas for a lesson file's YAML front matter (its "head") and for the attributes of each Markdown directive. A leaf directive
- * (`::run`) is one line; a container directive (`:::choice`) has a body. docs/lesson-format.md describes every key. Pure.
+ * Schemas for a lesson file's YAML front matter (its "head") and for the attributes of each Markdown directive. A leaf
+ * directive (`::run`) is one line; a container directive (`:::choice`) has a body. docs/lesson-format.md describes
+ * every key. Pure.
  */
 import { z } from "zod";
 import { eventKinds } from "../events/event-schema.ts";
@@ -15,7 +16,9 @@ const text = (expected: string, charsMax = 200) =>
 		.min(1, { error: `expected ${expected}` })
 		.max(charsMax, { error: `expected at most ${charsMax} characters` });
 const id = (expected: string) =>
-	z.string({ error: `expected ${expected}` }).regex(/^[a-z][a-z0-9-]{0,62}$/, { error: `expected ${expected}: small letters, digits and hyphens` });
+	z
+		.string({ error: `expected ${expected}` })
+		.regex(/^[a-z][a-z0-9-]{0,62}$/, { error: `expected ${expected}: small letters, digits and hyphens` });
 const integer = (min: number, max: number) => {
 	const error = `expected a whole number from ${min} to ${max}`;
 	return z.int({ error }).min(min, { error }).max(max, { error });
@@ -31,13 +34,18 @@ const numberString = (expected: string) =>
 		.regex(/^\d{1,15}(\.\d{1,6})?$/, { error: `expected ${expected}` })
 		.transform(Number);
 
-const labError = "expected the id of a lab, or a file beside the lesson such as my-lab.yaml: small letters, digits and hyphens";
-const labName = z.string({ error: labError }).regex(/^(?:[a-z][a-z0-9-]{0,62}|(?:\.\/)?[a-z][a-z0-9-]{0,57}\.ya?ml)$/, { error: labError });
+const labError =
+	"expected the id of a lab, or a file beside the lesson such as my-lab.yaml: small letters, digits and hyphens";
+const labName = z
+	.string({ error: labError })
+	.regex(/^(?:[a-z][a-z0-9-]{0,62}|(?:\.\/)?[a-z][a-z0-9-]{0,57}\.ya?ml)$/, { error: labError });
 
 /** The name of an exercise's solution file, as the source of a regular expression. */
 export const solutionNamePattern = String.raw`\w[\w.-]{0,99}\.[cm]?[jt]s`;
 
-const parameterValue = z.union([z.string(), z.number(), z.boolean()], { error: "expected a number, a text, true or false" }).transform(String);
+const parameterValue = z
+	.union([z.string(), z.number(), z.boolean()], { error: "expected a number, a text, true or false" })
+	.transform(String);
 
 export const headSchema = fields({
 	title: text("a title"),
@@ -49,27 +57,48 @@ export const headSchema = fields({
 	minutes: integer(1, 600).optional(),
 	number: integer(1, 1_000).optional(),
 	chapter: text("the name of a chapter").optional(),
-	goals: z.array(text("a sentence", 1_000), { error: "expected a list" }).max(10, { error: "expected at most 10 entries" }).optional(),
+	goals: z
+		.array(text("a sentence", 1_000), { error: "expected a list" })
+		.max(10, { error: "expected at most 10 entries" })
+		.optional(),
 	/** A review question from an earlier lesson, as `LESSON_ID QUESTION_ID`. */
 	repeats: z
 		.string()
-		.regex(/^[a-z][a-z0-9-]* [a-z][a-z0-9-]*$/, { error: "expected a lesson and one of its questions, such as split-brain back" })
+		.regex(/^[a-z][a-z0-9-]* [a-z][a-z0-9-]*$/, {
+			error: "expected a lesson and one of its questions, such as split-brain back",
+		})
 		.optional(),
 	/** Rows of constants. In an assignment, each student gets one row; see numbers.ts. */
 	numbers: z
-		.array(z.record(z.string().regex(/^[a-z][A-Za-z0-9 ]*$/, { error: "expected a name in letters" }), z.union([z.number(), z.string()])), {
-			error: "expected a list",
-		})
+		.array(
+			z.record(
+				z.string().regex(/^[a-z][A-Za-z0-9 ]*$/, { error: "expected a name in letters" }),
+				z.union([z.number(), z.string()]),
+			),
+			{
+				error: "expected a list",
+			},
+		)
 		.min(1)
 		.max(50, { error: "expected at most 50 entries" })
-		.refine((rows) => new Set(rows.map((row) => Object.keys(row).sort().join())).size === 1, { error: "expected the same names in each entry" })
+		.refine((rows) => new Set(rows.map((row) => Object.keys(row).sort().join())).size === 1, {
+			error: "expected the same names in each entry",
+		})
 		.optional(),
-	terms: z.record(z.string(), text("an explanation", 1_000), { error: "expected a map of terms and explanations" }).optional(),
+	terms: z
+		.record(z.string(), text("an explanation", 1_000), { error: "expected a map of terms and explanations" })
+		.optional(),
 	/** Short names for value expressions. */
-	values: z.record(z.string(), text("an expression such as errors of visit", 2_000), { error: "expected a map of names and expressions" }).optional(),
+	values: z
+		.record(z.string(), text("an expression such as errors of visit", 2_000), {
+			error: "expected a map of names and expressions",
+		})
+		.optional(),
 	/** Content of the end-of-lesson summary; `called` lists the technical terms. */
 	recap: fields({
-		learned: z.array(text("a sentence", 1_000), { error: "expected a list" }).max(10, { error: "expected at most 10 entries" }),
+		learned: z
+			.array(text("a sentence", 1_000), { error: "expected a list" })
+			.max(10, { error: "expected at most 10 entries" }),
 		called: z.array(text("a term"), { error: "expected a list" }).max(10, { error: "expected at most 10 entries" }),
 		realSystem: text("a sentence about a real system", 1_000),
 	}).optional(),
@@ -90,7 +119,9 @@ const commands = separatedList(/;/).optional();
 /** When a run pauses: at time `until`, or earlier at `event` (optionally only on `node`). */
 const stopAttributes = {
 	until: duration({ minUs: 1, maxUs: yearUs }),
-	event: z.enum(eventKinds as readonly [string, ...string[]], { error: "expected a kind of event, such as nodeCrashed" }).optional(),
+	event: z
+		.enum(eventKinds as readonly [string, ...string[]], { error: "expected a kind of event, such as nodeCrashed" })
+		.optional(),
 	node: text("a node", 63).optional(),
 };
 const setupAttributes = {
@@ -100,7 +131,9 @@ const setupAttributes = {
 	parameters: z
 		.string()
 		.regex(/^\s*([\w-]+=\S+\s*)*$/, { error: "expected parameters such as tokens=ignored think=50ms" })
-		.transform((raw) => Object.fromEntries([...raw.matchAll(/([\w-]+)=(\S+)/g)].map(([, name = "", value = ""]) => [name, value])))
+		.transform((raw) =>
+			Object.fromEntries([...raw.matchAll(/([\w-]+)=(\S+)/g)].map(([, name = "", value = ""]) => [name, value])),
+		)
 		.optional(),
 	seed: integerString("a whole number").optional(),
 	commands,
@@ -109,10 +142,14 @@ const setupAttributes = {
 const condition = text("a condition such as errors of visit >= 1", 2_000);
 const questionId = id("a name for the question, such as {#crash}");
 /**
- * For tasks. `condition` is the goal; `solution` lists commands that reach it, and is required so that a stuck student can always
- * continue; `turn` is the simulation time that passes after each of the student's commands.
+ * For tasks. `condition` is the goal; `solution` lists commands that reach it, and is required so that a stuck student
+ * can always continue; `turn` is the simulation time that passes after each of the student's commands.
  */
-const goalAttributes = { condition, solution: separatedList(/;/), turn: duration({ minUs: 0, maxUs: yearUs }).optional() };
+const goalAttributes = {
+	condition,
+	solution: separatedList(/;/),
+	turn: duration({ minUs: 0, maxUs: yearUs }).optional(),
+};
 /** The condition that justifies the right answer; verified by `quorate lessons`. */
 const check = text("a condition such as errors of visit >= 1", 2_000).optional();
 
@@ -150,17 +187,23 @@ export const containerSchemas = {
 		unit: text("a unit").optional(),
 		condition,
 		solution: numberString("a number with which the condition is true"),
-		/** If set, the student must find the limit: a value that meets the condition, while a value `step` away does not. */
+		/**
+		 * If set, the student must find the limit: a value that meets the condition, while a value `step` away does not.
+		 */
 		step: numberString("a number").optional(),
 		/** Template for the result displayed beside each tested value. */
 		shows: text("a text such as {errors of visit} errors", 1_000).optional(),
 	}),
 	program: fields({
 		id: questionId,
-		file: text("the program file that the student writes, such as broadcast.js").transform((path) => path.replace(/^\.\//, "")),
+		file: text("the program file that the student writes, such as broadcast.js").transform((path) =>
+			path.replace(/^\.\//, ""),
+		),
 		solution: z
 			.string()
-			.regex(new RegExp(`^(?:\\./)?${solutionNamePattern}$`), { error: "expected a file beside the lesson, such as solution.js" })
+			.regex(new RegExp(`^(?:\\./)?${solutionNamePattern}$`), {
+				error: "expected a file beside the lesson, such as solution.js",
+			})
 			.transform((path) => path.replace(/^\.\//, ""))
 			.optional(),
 		lab: setupAttributes.lab,

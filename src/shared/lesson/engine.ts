@@ -1,21 +1,29 @@
 /**
- * The lesson engine: derives a student's progress from a lesson, a seed and an action log. The UI, the command line and grading all
- * use it. Independent of UI, storage and wall clock. Pure.
+ * The lesson engine: derives a student's progress from a lesson, a seed and an action log. The UI, the command line and
+ * grading all use it. Independent of UI, storage and wall clock. Pure.
  *
  * - A block is one element of a lesson step: a text, question, task or run button. Each gets a status and a run point.
  * - A run point (`RunPoint`) is a simulation run's inputs plus a simulation time.
- * - A case (`LessonCase`) is the lesson with the student's seed and mode. An assigned lesson is graded later and has no answers in
- * it.
- * - Work (`LessonWork`, `BlockWork`) is the student's input, reduced from the action log. Moves are the commands and time advances
- * in a task.
- * - Restored work was imported from format 1, the legacy progress format, which stored a snapshot of the answers instead of a log.
+ * - A case (`LessonCase`) is the lesson with the student's seed and mode. An assigned lesson is graded later and has no
+ *   answers in it.
+ * - Work (`LessonWork`, `BlockWork`) is the student's input, reduced from the action log. Moves are the commands and
+ *   time advances in a task.
+ * - Restored work was imported from format 1, the legacy progress format, which stored a snapshot of the answers
+ *   instead of a log.
  */
 import type { AnswerInput, RecoveredRun } from "./action-log.ts";
 import { codeStatus } from "./exercise.ts";
 import type { BlockOf, Lesson, LessonBlock, LessonStep } from "./lesson.ts";
 import { type BlockWork, emptyBlockWork, type LessonWork } from "./lesson-work.ts";
 import { checkAnswer, isRight, type Verdict } from "./marking.ts";
-import { type BlockProgress, initialRunPoint, type LessonCase, type LessonProgress, type StepProgress, type Trial } from "./progress.ts";
+import {
+	type BlockProgress,
+	initialRunPoint,
+	type LessonCase,
+	type LessonProgress,
+	type StepProgress,
+	type Trial,
+} from "./progress.ts";
 import { format1Order } from "./shuffle.ts";
 import { type RunPoint, type Simulated, withCommand } from "./simulation.ts";
 import { replayTask, runUntil, scriptToMoves, tryInput, tryValue } from "./tasks.ts";
@@ -28,10 +36,21 @@ type Question = BlockOf<"predict" | "choice" | "number" | "order" | "write" | "s
 function indexSteps({ earlier, steps }: Lesson): readonly IndexedStep[] {
 	const ownSteps = steps.map((step, index) => ({ ...step, index }));
 	if (earlier === null) return ownSteps;
-	return [{ index: -1, heading: earlier.title, isOptional: false, blocks: [{ ...earlier.question, id: `earlier-${earlier.question.id}` }] }, ...ownSteps];
+	return [
+		{
+			index: -1,
+			heading: earlier.title,
+			isOptional: false,
+			blocks: [{ ...earlier.question, id: `earlier-${earlier.question.id}` }],
+		},
+		...ownSteps,
+	];
 }
 
-/** Evaluates every step up to the furthest one that the student has reached. Yields simulation queries; see simulation.ts. */
+/**
+ * Evaluates every step up to the furthest one that the student has reached. Yields simulation queries; see
+ * simulation.ts.
+ */
 export function* deriveProgress(lessonCase: LessonCase, work: LessonWork): Simulated<LessonProgress> {
 	const deriver = new ProgressDeriver(lessonCase, work);
 	const progress: StepProgress[] = [];
@@ -43,7 +62,8 @@ export function* deriveProgress(lessonCase: LessonCase, work: LessonWork): Simul
 }
 
 /** The status of a block that the student has not solved. */
-const unsolvedStatus = ({ closedBy }: BlockWork): BlockProgress["status"] => (closedBy === "skip" ? "skipped" : closedBy === "reveal" ? "revealed" : "open");
+const unsolvedStatus = ({ closedBy }: BlockWork): BlockProgress["status"] =>
+	closedBy === "skip" ? "skipped" : closedBy === "reveal" ? "revealed" : "open";
 
 /** Builds the run point of a restored answer from the seed, commands and time recovered for it. */
 function* rebuildRunPoint({ setup }: RunPoint, { seed, commands, atUs }: RecoveredRun): Simulated<RunPoint> {
@@ -59,7 +79,10 @@ class ProgressDeriver {
 	readonly #blockCountByKind = new Map<string, number>();
 	#stepIndex = 0;
 	#runPoint: RunPoint | null = null;
-	/** Position in the action log of the student's last change to the current run. Earlier answers about the run may be outdated. */
+	/**
+	 * Position in the action log of the student's last change to the current run. Earlier answers about the run may be
+	 * outdated.
+	 */
 	#runRevision = 0;
 	/** The current run depends on commands that format 1 stored only in session files. */
 	#hasUnloggedCommands = false;
@@ -82,7 +105,8 @@ class ProgressDeriver {
 			const key = this.#assignKey(block);
 			const blockWork = this.#work.blocks.get(key) ?? emptyBlockWork;
 			const before = this.#runPoint;
-			const isUnreached = !this.#isPastStep && blockWork === emptyBlockWork && blocks.some(({ status }) => status === "open");
+			const isUnreached =
+				!this.#isPastStep && blockWork === emptyBlockWork && blocks.some(({ status }) => status === "open");
 			const outcome = isUnreached ? {} : yield* this.#deriveBlock(block, key, blockWork);
 			blocks.push({
 				key,
@@ -134,7 +158,9 @@ class ProgressDeriver {
 			case "order":
 			case "write":
 			case "select":
-				return blockWork.restored === null ? yield* this.#deriveQuestion(block, blockWork) : yield* this.#deriveRestoredQuestion(block, blockWork);
+				return blockWork.restored === null
+					? yield* this.#deriveQuestion(block, blockWork)
+					: yield* this.#deriveRestoredQuestion(block, blockWork);
 		}
 	}
 
@@ -146,7 +172,10 @@ class ProgressDeriver {
 
 	*#deriveRunBlock(block: BlockOf<"run" | "continue" | "compare">): Simulated<BlockOutcome> {
 		if (block.kind === "compare") {
-			const start = initialRunPoint({ ...this.#lessonCase, seed: this.#runPoint?.seed ?? this.#lessonCase.seed }, block);
+			const start = initialRunPoint(
+				{ ...this.#lessonCase, seed: this.#runPoint?.seed ?? this.#lessonCase.seed },
+				block,
+			);
 			return { status: "done", compared: yield* runUntil(start, block) };
 		}
 		if (block.kind === "run") this.#startRun(yield* runUntil(initialRunPoint(this.#lessonCase, block), block), 0);
@@ -164,7 +193,8 @@ class ProgressDeriver {
 		if (start === null) return { status: "skipped" };
 		const isRestored =
 			blockWork.moves.length === 0 &&
-			(blockWork.restored !== null || (blockWork === emptyBlockWork && block.kind === "wait" && this.#stepIndex < this.#work.restoredSteps));
+			(blockWork.restored !== null ||
+				(blockWork === emptyBlockWork && block.kind === "wait" && this.#stepIndex < this.#work.restoredSteps));
 		if (isRestored && this.#lessonCase.isAssigned) {
 			this.#hasUnloggedCommands = true;
 			if (blockWork.restored === null) return { status: "done" };
@@ -177,12 +207,19 @@ class ProgressDeriver {
 		this.#runPoint = point;
 		if (!isRestored) this.#runRevision = Math.max(this.#runRevision, blockWork.revision);
 		if (isReached) return { status: "done", verdict: { isRight: true }, clock };
-		if (isRestored && this.#lessonCase.isAssigned) return { status: unsolvedStatus(blockWork), clock, warning: "runMissing" };
+		if (isRestored && this.#lessonCase.isAssigned)
+			return { status: unsolvedStatus(blockWork), clock, warning: "runMissing" };
 		const status = isRestored && blockWork.closedBy === null ? "done" : unsolvedStatus(blockWork);
-		// Later texts describe the solved task, so the run continues from the solution. Assigned lessons contain no solutions.
+		// Later texts describe the solved task, so the run continues from the solution. Assigned lessons contain no
+		// solutions.
 		if (block.solution.length > 0 && (status !== "open" || this.#isPastStep))
 			this.#runPoint = (yield* replayTask(block, start, scriptToMoves(blockKey, block.solution, clock))).point;
-		return { status, clock, after: status === "open" ? point : this.#runPoint, verdict: blockWork.moves.length > 0 ? { isRight: false } : null };
+		return {
+			status,
+			clock,
+			after: status === "open" ? point : this.#runPoint,
+			verdict: blockWork.moves.length > 0 ? { isRight: false } : null,
+		};
 	}
 
 	/** Runs each parameter value that the student tested in a `try` block (a trial), up to the first that solves it. */
@@ -214,11 +251,15 @@ class ProgressDeriver {
 		return { status, answer, verdict, trials, after: status === "open" ? (lastTrialPoint ?? before) : nextPoint };
 	}
 
-	/** In practice the code must pass the student's test. In an assignment, any change of the starter code is an answer. */
+	/**
+	 * In practice the code must pass the student's test. In an assignment, any change of the starter code is an answer.
+	 */
 	#deriveProgram(block: BlockOf<"program">, blockWork: BlockWork): BlockOutcome {
 		const { lesson, isAssigned } = this.#lessonCase;
 		const status = codeStatus(lesson, block, blockWork);
-		return { status: (isAssigned ? status !== "unchanged" : status === "passing") ? "done" : unsolvedStatus(blockWork) };
+		return {
+			status: (isAssigned ? status !== "unchanged" : status === "passing") ? "done" : unsolvedStatus(blockWork),
+		};
 	}
 
 	*#deriveQuestion(block: Question, blockWork: BlockWork): Simulated<BlockOutcome> {
@@ -241,7 +282,10 @@ class ProgressDeriver {
 	/** Format 1 let a wrong answer complete a question, and checked each answer at the simulation time stored with it. */
 	*#deriveRestoredQuestion(block: Question, { attempts, restored, revision }: BlockWork): Simulated<BlockOutcome> {
 		const storedAnswer = attempts[0] as AnswerInput;
-		const answer = block.kind === "order" && storedAnswer.chosen.length === 0 ? { ...storedAnswer, chosen: format1Order(block.items.length) } : storedAnswer;
+		const answer =
+			block.kind === "order" && storedAnswer.chosen.length === 0
+				? { ...storedAnswer, chosen: format1Order(block.items.length) }
+				: storedAnswer;
 		if (!this.#lessonCase.isAssigned) {
 			const hasVerdict = block.kind !== "predict" && block.kind !== "write" && block.kind !== "select";
 			return { status: "done", answer, verdict: hasVerdict ? yield* checkAnswer(block, answer, this.#runPoint) : null };
@@ -252,6 +296,10 @@ class ProgressDeriver {
 			return { status: "done", answer, before };
 		}
 		const needsRun = block.kind === "number" || block.kind === "select";
-		return { status: "done", answer, warning: needsRun && (this.#hasUnloggedCommands || this.#runRevision > revision) ? "runMissing" : null };
+		return {
+			status: "done",
+			answer,
+			warning: needsRun && (this.#hasUnloggedCommands || this.#runRevision > revision) ? "runMissing" : null,
+		};
 	}
 }

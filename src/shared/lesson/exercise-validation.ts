@@ -17,8 +17,15 @@ export interface ExerciseProblem {
 	readonly message: string;
 }
 
-export function findFileProblem({ file }: Pick<ProgramBlock, "file">, { labText, solution }: ExerciseFiles): ExerciseProblem | undefined {
-	if (labText === undefined) return { attribute: "lab", message: "an exercise needs a lab of your own that runs the program, such as lab: lab.yaml" };
+export function findFileProblem(
+	{ file }: Pick<ProgramBlock, "file">,
+	{ labText, solution }: ExerciseFiles,
+): ExerciseProblem | undefined {
+	if (labText === undefined)
+		return {
+			attribute: "lab",
+			message: "an exercise needs a lab of your own that runs the program, such as lab: lab.yaml",
+		};
 	const { files } = detachFiles(labText);
 	const starter = files.get(file);
 	const tooLong = `expected at most ${lessonLimits.codeChars} characters in this file`;
@@ -30,13 +37,27 @@ export function findFileProblem({ file }: Pick<ProgramBlock, "file">, { labText,
 	if (solution === undefined) return undefined;
 	// Case-insensitive, like the file systems of Windows and macOS.
 	if ([...files.keys()].some((path) => path.toLowerCase() === solution.name.toLowerCase()))
-		return { attribute: "solution", message: `the lab uses ${solution.name}, so students would get it; put the solution in a file of its own` };
-	if (solution.text === undefined) return { attribute: "solution", message: `expected the file ${solution.name} beside the lesson` };
+		return {
+			attribute: "solution",
+			message: `the lab uses ${solution.name}, so students would get it; put the solution in a file of its own`,
+		};
+	if (solution.text === undefined)
+		return { attribute: "solution", message: `expected the file ${solution.name} beside the lesson` };
 	return solution.text.length > lessonLimits.codeChars ? { attribute: "solution", message: tooLong } : undefined;
 }
 
 /** The editor takes the place of the lesson's drawing, which these blocks need. */
-const kindsWithDrawing: readonly LessonBlock["kind"][] = ["run", "continue", "compare", "show", "select", "wait", "task", "try", "program"];
+const kindsWithDrawing: readonly LessonBlock["kind"][] = [
+	"run",
+	"continue",
+	"compare",
+	"show",
+	"select",
+	"wait",
+	"task",
+	"try",
+	"program",
+];
 
 /** Whether adding the block puts a `program` block into one step with a block that needs the drawing. */
 export function conflictsWithProgram(blocks: readonly LessonBlock[], added: LessonBlock): boolean {

@@ -8,7 +8,10 @@ import type { BlockWork } from "./lesson-work.ts";
 
 export type ProgramBlock = BlockOf<"program">;
 
-/** `unchanged`: still the starter code. The last two are the result that the student's own test gave for the current code. */
+/**
+ * `unchanged`: still the starter code. The last two are the result that the student's own test gave for the current
+ * code.
+ */
 export type CodeStatus = "unchanged" | "untested" | "failing" | "passing";
 
 export const programBlocksOf = (steps: readonly Pick<LessonStep, "blocks">[]): readonly ProgramBlock[] =>
@@ -16,7 +19,8 @@ export const programBlocksOf = (steps: readonly Pick<LessonStep, "blocks">[]): r
 
 export const codeDigest = (code: string): string => bytesToHex(sha256(utf8ToBytes(code))).slice(0, 32);
 
-const labTextOf = ({ labs = {} }: Pick<Lesson, "labs">, { lab }: ProgramBlock): string => (Object.hasOwn(labs, lab) ? (labs[lab] as string) : "");
+const labTextOf = ({ labs = {} }: Pick<Lesson, "labs">, { lab }: ProgramBlock): string =>
+	Object.hasOwn(labs, lab) ? (labs[lab] as string) : "";
 
 export function starterCode(lesson: Pick<Lesson, "labs">, block: ProgramBlock): string {
 	return normaliseSource(detachFiles(labTextOf(lesson, block)).files.get(block.file) ?? "");
@@ -39,7 +43,10 @@ export function codeStatus(lesson: Pick<Lesson, "labs">, block: ProgramBlock, wo
 	return test === undefined ? "untested" : test.isPassed ? "passing" : "failing";
 }
 
-/** Whether releases without programs would misread the lesson. Files that embed such a lesson have a higher format version. */
+/**
+ * Whether releases without programs would misread the lesson. Files that embed such a lesson have a higher format
+ * version.
+ */
 export function usesPrograms({ steps, labs = {} }: Pick<Lesson, "steps" | "labs">): boolean {
 	return programBlocksOf(steps).length > 0 || Object.values(labs).some((text) => detachFiles(text).files.size > 0);
 }

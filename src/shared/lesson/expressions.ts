@@ -1,6 +1,6 @@
 /**
- * Collects the value expressions (such as `errors of visit`) that a lesson uses in its text placeholders, goals and answers. The
- * simulator must know them before a run starts, in order to measure them. Pure.
+ * Collects the value expressions (such as `errors of visit`) that a lesson uses in its text placeholders, goals and
+ * answers. The simulator must know them before a run starts, in order to measure them. Pure.
  */
 import type { Lesson, LessonBlock } from "./lesson.ts";
 import { findPlaceholders } from "./lesson-text.ts";
@@ -19,10 +19,13 @@ export const expressionsInTexts = (texts: readonly string[]): readonly string[] 
 ];
 
 /**
- * The Markdown texts of a block (one element of a lesson step), grouped by when their placeholders are evaluated: before the student
- * acts on the block, or after (as for a task's feedback).
+ * The Markdown texts of a block (one element of a lesson step), grouped by when their placeholders are evaluated:
+ * before the student acts on the block, or after (as for a task's feedback).
  */
-export function blockTexts(block: LessonBlock): { readonly before: readonly string[]; readonly after: readonly string[] } {
+export function blockTexts(block: LessonBlock): {
+	readonly before: readonly string[];
+	readonly after: readonly string[];
+} {
 	switch (block.kind) {
 		case "run":
 		case "continue":
@@ -58,10 +61,17 @@ export function blockTexts(block: LessonBlock): { readonly before: readonly stri
 function expressionsInBlock(block: LessonBlock): readonly string[] {
 	const { before, after } = blockTexts(block);
 	const placeholderExpressions = expressionsInTexts([...before, ...after]);
-	if (block.kind === "wait" || block.kind === "task" || block.kind === "try") return [...placeholderExpressions, ...conditionParts(block.condition)];
-	return block.kind === "number" && isExpression(block.answer) ? [...placeholderExpressions, block.answer] : placeholderExpressions;
+	if (block.kind === "wait" || block.kind === "task" || block.kind === "try")
+		return [...placeholderExpressions, ...conditionParts(block.condition)];
+	return block.kind === "number" && isExpression(block.answer)
+		? [...placeholderExpressions, block.answer]
+		: placeholderExpressions;
 }
 
 export function expressionsInLesson({ steps }: Pick<Lesson, "steps">): readonly string[] {
-	return [...new Set(steps.flatMap(({ heading, blocks }) => [...expressionsInTexts([heading]), ...blocks.flatMap(expressionsInBlock)]))];
+	return [
+		...new Set(
+			steps.flatMap(({ heading, blocks }) => [...expressionsInTexts([heading]), ...blocks.flatMap(expressionsInBlock)]),
+		),
+	];
 }

@@ -1,6 +1,7 @@
 /**
- * Validates a lesson's commands, node names and expressions while its file is parsed. Tracks the simulation run that the lesson has
- * started most recently, and checks against that run's plan (its compiled lab definition). Checks no names without a plan. Pure.
+ * Validates a lesson's commands, node names and expressions while its file is parsed. Tracks the simulation run that
+ * the lesson has started most recently, and checks against that run's plan (its compiled lab definition). Checks no
+ * names without a plan. Pure.
  */
 import { parseNodes } from "../check/check-nodes.ts";
 import { parseValueExpression } from "../check/value-expression.ts";
@@ -50,8 +51,8 @@ export class LabValidator {
 	}
 
 	/**
-	 * Registers a lab name and returns its id. `./my-lab.yaml` gets the id `my-lab-yaml`, so it cannot shadow the built-in lab that it
-	 * was copied from.
+	 * Registers a lab name and returns its id. `./my-lab.yaml` gets the id `my-lab-yaml`, so it cannot shadow the
+	 * built-in lab that it was copied from.
 	 */
 	labId(labName: string): string {
 		const fileName = labName.replace(/^\.\//, "");
@@ -71,7 +72,11 @@ export class LabValidator {
 	}
 
 	/** Starts tracking a new run. @param report receives the name of the invalid setup field, and the error message */
-	startRun(setup: RunSetup, untilUs: number, report: (field: "lab" | "variant" | "parameters" | "commands" | "until", message: string) => void): void {
+	startRun(
+		setup: RunSetup,
+		untilUs: number,
+		report: (field: "lab" | "variant" | "parameters" | "commands" | "until", message: string) => void,
+	): void {
 		this.startInvalidRun();
 		const plan = this.#compile(setup, report);
 		this.#plan = plan;
@@ -98,12 +103,21 @@ export class LabValidator {
 		if (problem !== undefined) report(problem.attribute, problem.message);
 	}
 
-	/** Validates the setup of a run that is displayed beside the current one for comparison, without replacing the current run. */
-	validateComparedRun(setup: RunSetup, report: (field: "lab" | "variant" | "parameters" | "commands", message: string) => void): void {
+	/**
+	 * Validates the setup of a run that is displayed beside the current one for comparison, without replacing the current
+	 * run.
+	 */
+	validateComparedRun(
+		setup: RunSetup,
+		report: (field: "lab" | "variant" | "parameters" | "commands", message: string) => void,
+	): void {
 		this.#compile(setup, report);
 	}
 
-	#compile(setup: RunSetup, report: (field: "lab" | "variant" | "parameters" | "commands", message: string) => void): Plan | undefined {
+	#compile(
+		setup: RunSetup,
+		report: (field: "lab" | "variant" | "parameters" | "commands", message: string) => void,
+	): Plan | undefined {
 		if (this.#compilePlan === undefined) return undefined;
 		try {
 			return this.#compilePlan({ ...setup, labText: this.#loadLabText(setup.lab) });
@@ -128,11 +142,12 @@ export class LabValidator {
 	}
 
 	/**
-	 * Records that the run continues until `untilUs`. Reports an error if that time is, or may be, in the past, or is after the run's
-	 * end.
+	 * Records that the run continues until `untilUs`. Reports an error if that time is, or may be, in the past, or is
+	 * after the run's end.
 	 */
 	advanceTo(untilUs: number, report: ErrorReporter): void {
-		if (this.#isTimeUnknown) report(0, "the run may be at a later time: the student let it go on; begin a new one with ::run");
+		if (this.#isTimeUnknown)
+			report(0, "the run may be at a later time: the student let it go on; begin a new one with ::run");
 		if (untilUs < this.#atUs) report(0, `the run is at ${formatDurationUs(this.#atUs)} already`);
 		const endUs = this.#plan?.untilUs ?? Number.POSITIVE_INFINITY;
 		if (untilUs > endUs) report(0, `the run ends at ${formatDurationUs(endUs)}`);
@@ -151,7 +166,13 @@ export class LabValidator {
 	validateCondition(expression: string, report: ErrorReporter): void {
 		this.#tryParse((plan) => {
 			const { comparison } = parseValueExpression(expression, plan);
-			if (comparison === null) throw new GrammarError("check-invalid", "expected a comparison at the end, such as >= 1", expression.length, "");
+			if (comparison === null)
+				throw new GrammarError(
+					"check-invalid",
+					"expected a comparison at the end, such as >= 1",
+					expression.length,
+					"",
+				);
 		}, report);
 	}
 
@@ -161,7 +182,10 @@ export class LabValidator {
 
 	/** Validates a node pattern (`web-*`) or a link (`server-1 server-2`). */
 	validateNodesOrLink(text: string, report: ErrorReporter): void {
-		this.#tryParse((plan) => (/\s/.test(text) ? parseSelectionCondition(`link ${text}`, plan) : parseNodes(text, plan)), report);
+		this.#tryParse(
+			(plan) => (/\s/.test(text) ? parseSelectionCondition(`link ${text}`, plan) : parseNodes(text, plan)),
+			report,
+		);
 	}
 
 	#tryParse(parse: (plan: Plan) => unknown, report: ErrorReporter): void {

@@ -1,6 +1,6 @@
 /**
- * Parses a lesson file into its YAML front matter (the "head") and a Markdown tree with directives, and collects errors with line
- * and column. Does not interpret the directives. Pure.
+ * Parses a lesson file into its YAML front matter (the "head") and a Markdown tree with directives, and collects errors
+ * with line and column. Does not interpret the directives. Pure.
  */
 
 import { directiveFromMarkdown } from "mdast-util-directive";
@@ -34,8 +34,8 @@ const nestingMax = 12;
 const headPattern = /^---[ \t]*\r?\n([\s\S]*?\r?\n)?(---[ \t]*)(?:\r?\n|$)/;
 
 /**
- * Parser extension for block-level Markdown only. Inline syntax is left to the renderer; parsing it here is unnecessary, and very
- * slow for hostile input.
+ * Parser extension for block-level Markdown only. Inline syntax is left to the renderer; parsing it here is
+ * unnecessary, and very slow for hostile input.
  */
 const blockSyntaxOnly = {
 	flow: directive().flow ?? {},
@@ -58,7 +58,10 @@ const blockSyntaxOnly = {
 };
 
 /** Finds lists or quotes nested too deeply, and nested container directives, before the parser runs. */
-function findNestingError(text: string, headLineCount: number): { readonly line: number; readonly message: string } | undefined {
+function findNestingError(
+	text: string,
+	headLineCount: number,
+): { readonly line: number; readonly message: string } | undefined {
 	const lines = text.split("\n");
 	let openContainerName = "";
 	for (let index = headLineCount; index < lines.length; index++) {
@@ -68,7 +71,8 @@ function findNestingError(text: string, headLineCount: number): { readonly line:
 			return { line: index + 1, message: `lists and quotations are nested deeper than ${nestingMax} levels` };
 		const [, colons, name = ""] = /^ {0,3}(:{3,})([a-z][\w-]*)?/i.exec(line) ?? [];
 		if (colons === undefined) continue;
-		if (name !== "" && openContainerName !== "") return { line: index + 1, message: `expected a line with ::: first, where ${openContainerName} ends` };
+		if (name !== "" && openContainerName !== "")
+			return { line: index + 1, message: `expected a line with ::: first, where ${openContainerName} ends` };
 		openContainerName = name === "" ? "" : `:::${name}`;
 	}
 	return undefined;
@@ -76,17 +80,24 @@ function findNestingError(text: string, headLineCount: number): { readonly line:
 
 /** Replaces visible characters with spaces, preserving offsets and line numbers. */
 function blankOut(text: string): string {
-	return text.replace(/[^\t\n\r ]/g, (character) => (normaliseLine(character) === "" || normaliseLineEnds(character) === "\n" ? character : " "));
+	return text.replace(/[^\t\n\r ]/g, (character) =>
+		normaliseLine(character) === "" || normaliseLineEnds(character) === "\n" ? character : " ",
+	);
 }
 
 /**
- * Trims line ends without changing line or column numbers. Keeps two trailing spaces within a paragraph, which are a Markdown line
- * break.
+ * Trims line ends without changing line or column numbers. Keeps two trailing spaces within a paragraph, which are a
+ * Markdown line break.
  */
 function withoutTrailingSpaces(text: string): string {
 	const lines = text.split("\n");
 	const isProse = (line = ""): boolean => /^\s*(?!::)\S/.test(line);
-	return lines.map((line, index) => line.trimEnd() + (/ {2}\r?$/.test(line) && isProse(line) && isProse(lines[index + 1]) ? "  " : "")).join("\n");
+	return lines
+		.map(
+			(line, index) =>
+				line.trimEnd() + (/ {2}\r?$/.test(line) && isProse(line) && isProse(lines[index + 1]) ? "  " : ""),
+		)
+		.join("\n");
 }
 
 /** Replaces the typographic quotes that word processors put into a directive's attributes. */
@@ -102,12 +113,17 @@ export function readLessonSource(rawText: string, fileName: string): LessonSourc
 	const fail = (message: string): never => {
 		throw new QuorateError("lab-invalid", `${fileName}:${message}`, { advice });
 	};
-	if (rawText.length > lessonLimits.fileChars) fail(`1:1: the file is longer than ${lessonLimits.fileChars} characters`);
+	if (rawText.length > lessonLimits.fileChars)
+		fail(`1:1: the file is longer than ${lessonLimits.fileChars} characters`);
 	const original = withoutTrailingSpaces(rawText);
 	const text = normaliseQuotes(normaliseText(original).text);
-	if (text.split("\n").length > lessonLimits.fileLines) fail(`1:1: the file has more than ${lessonLimits.fileLines} lines`);
+	if (text.split("\n").length > lessonLimits.fileLines)
+		fail(`1:1: the file has more than ${lessonLimits.fileLines} lines`);
 	const match = headPattern.exec(text);
-	if (match === null) fail(`1:1: expected the head of the lesson: a line with ---, then lines such as title: Split-brain, and another line with ---`);
+	if (match === null)
+		fail(
+			`1:1: expected the head of the lesson: a line with ---, then lines such as title: Split-brain, and another line with ---`,
+		);
 	const [frontMatter, , closingFence = "---"] = match as RegExpExecArray;
 	const closingFenceOffset = frontMatter.lastIndexOf(closingFence);
 	const nestingError = findNestingError(text, frontMatter.split("\n").length - 1);
@@ -115,7 +131,11 @@ export function readLessonSource(rawText: string, fileName: string): LessonSourc
 
 	// Blanks the body instead of cutting it off, so that the YAML source has the same offsets as the file.
 	const { originalOffset } = normaliseText(original);
-	const head = readSource(original.slice(0, originalOffset(closingFenceOffset)) + blankOut(original.slice(originalOffset(closingFenceOffset))), fileName);
+	const head = readSource(
+		original.slice(0, originalOffset(closingFenceOffset)) +
+			blankOut(original.slice(originalOffset(closingFenceOffset))),
+		fileName,
+	);
 	const body = " ".repeat(frontMatter.length - 1) + text.slice(frontMatter.length - 1);
 	const tree = fromMarkdown(body, { extensions: [blockSyntaxOnly], mdastExtensions: [directiveFromMarkdown()] });
 	return {
@@ -158,9 +178,15 @@ export function toDirective(node: MarkdownNode, text: string): Directive | undef
 	if (node.type !== "leafDirective" && node.type !== "containerDirective") return undefined;
 	const { at, end } = rangeOf(node);
 	const isContainer = node.type === "containerDirective";
-	const children = isContainer ? (node.children as MarkdownNode[]).filter((child) => !(child.type === "paragraph" && child.data?.directiveLabel === true)) : [];
+	const children = isContainer
+		? (node.children as MarkdownNode[]).filter(
+				(child) => !(child.type === "paragraph" && child.data?.directiveLabel === true),
+			)
+		: [];
 	const [line = ""] = text.slice(at, end).split(/\r?\n/, 1);
-	const attributes = Object.fromEntries(Object.entries(node.attributes ?? {}).map(([name, value]) => [name, value ?? ""]));
+	const attributes = Object.fromEntries(
+		Object.entries(node.attributes ?? {}).map(([name, value]) => [name, value ?? ""]),
+	);
 	return { name: node.name, isContainer, at, end, label: extractLabel(line), attributes, children };
 }
 
@@ -204,14 +230,24 @@ export function attributesSource(directive: Directive, { text, head }: LessonSou
 }
 
 /** Finds a malformed directive that the parser treated as plain text, and describes the error. */
-export function findMalformedDirective(rawText: string, names: readonly string[]): { readonly at: number; readonly message: string } | undefined {
+export function findMalformedDirective(
+	rawText: string,
+	names: readonly string[],
+): { readonly at: number; readonly message: string } | undefined {
 	const match = /^[ \t]*(:::*)([ \t]*)([\w-]*)([ \t]*)([[{]?)(.*)$/m.exec(rawText);
 	if (match === null) return undefined;
 	const [, colons = "", spaceBeforeName = "", name = "", spaceAfterName = "", bracket = "", rest = ""] = match;
 	const at = match.index;
-	if (name === "") return /^[ \t]*$/.test(spaceBeforeName + rest + bracket) ? { at, message: `"${colons}" closes nothing here` } : undefined;
+	if (name === "")
+		return /^[ \t]*$/.test(spaceBeforeName + rest + bracket)
+			? { at, message: `"${colons}" closes nothing here` }
+			: undefined;
 	if (spaceBeforeName !== "") return { at, message: `type ${colons}${name} without a space` };
-	if (spaceAfterName !== "" && bracket !== "") return { at, message: `type ${colons}${name}${bracket} without a space` };
+	if (spaceAfterName !== "" && bracket !== "")
+		return { at, message: `type ${colons}${name}${bracket} without a space` };
 	if (!names.includes(name)) return { at, message: `unknown directive "${name}"${suggestionHint(name, names)}` };
-	return { at, message: `expected a line such as ${colons}${name}[Text]{name=value other="two words"}; a bracket or quotation mark may be missing` };
+	return {
+		at,
+		message: `expected a line such as ${colons}${name}[Text]{name=value other="two words"}; a bracket or quotation mark may be missing`,
+	};
 }

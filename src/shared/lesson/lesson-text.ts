@@ -1,6 +1,7 @@
 /**
- * Helpers for lesson Markdown: value placeholders, plain-text conversion and time links. The placeholder `{errors of visit}` is
- * replaced by that expression's value in the simulation run, and `\{` is a literal brace. Inserted values are escaped. Pure.
+ * Helpers for lesson Markdown: value placeholders, plain-text conversion and time links. The placeholder
+ * `{errors of visit}` is replaced by that expression's value in the simulation run, and `\{` is a literal brace.
+ * Inserted values are escaped. Pure.
  */
 import { tryParseDurationUs } from "../units.ts";
 import type { Lesson } from "./lesson.ts";
@@ -36,7 +37,9 @@ export function createCodeTest(markdown: string): (offset: number) => boolean {
 /** Escapes the braces in code, so that they are not placeholders. `fillPlaceholders` restores them. */
 export function escapeBracesInCode(markdown: string): string {
 	const isInCode = createCodeTest(markdown);
-	return markdown.replace(placeholderPattern, (raw, backslash: string, _, offset: number) => (backslash === "" && isInCode(offset) ? `\\${raw}` : raw));
+	return markdown.replace(placeholderPattern, (raw, backslash: string, _, offset: number) =>
+		backslash === "" && isInCode(offset) ? `\\${raw}` : raw,
+	);
 }
 
 /**
@@ -44,14 +47,21 @@ export function escapeBracesInCode(markdown: string): string {
  * @param getValueText returns an expression's value as plain text
  * @param lesson its language decides whether a noun after a value is inflected
  */
-export function fillPlaceholders(markdown: string, getValueText: (expression: string) => string, lesson: Pick<Lesson, "language"> = { language: "" }): string {
+export function fillPlaceholders(
+	markdown: string,
+	getValueText: (expression: string) => string,
+	lesson: Pick<Lesson, "language"> = { language: "" },
+): string {
 	const isInCode = createCodeTest(markdown);
-	return markdown.replace(placeholderAndWordPattern, (raw, backslash: string, expression: string, space = "", word = "", offset = 0) => {
-		// Markdown removes the backslash everywhere but in code.
-		if (backslash !== "") return isInCode(offset) ? raw.slice(1) : raw;
-		const value = getValueText(expression.trim());
-		return value.replace(specialCharsPattern, "\\$&") + space + inflectNoun(value, word, lesson);
-	});
+	return markdown.replace(
+		placeholderAndWordPattern,
+		(raw, backslash: string, expression: string, space = "", word = "", offset = 0) => {
+			// Markdown removes the backslash everywhere but in code.
+			if (backslash !== "") return isInCode(offset) ? raw.slice(1) : raw;
+			const value = getValueText(expression.trim());
+			return value.replace(specialCharsPattern, "\\$&") + space + inflectNoun(value, word, lesson);
+		},
+	);
 }
 
 /** Strips the markup from a line of Markdown, for accessible labels. */
@@ -64,7 +74,9 @@ export function stripMarkdown(markdown: string): string {
 
 /** Rewrites the expression of each placeholder. */
 export function mapPlaceholders(markdown: string, rewrite: (raw: string) => string): string {
-	return markdown.replace(placeholderPattern, (raw, backslash: string, expression: string) => (backslash === "" ? `{${rewrite(expression.trim())}}` : raw));
+	return markdown.replace(placeholderPattern, (raw, backslash: string, expression: string) =>
+		backslash === "" ? `{${rewrite(expression.trim())}}` : raw,
+	);
 }
 
 /** The simulation time of a link such as `#6s`; undefined for any other link. */

@@ -1,10 +1,18 @@
 /**
- * Reduces a student's action log to their "work": their position in the lesson, and their input for each block (a question, task or
- * run button). Needs neither the lesson nor a simulation, so it is cheap enough for lists of learners; engine.ts evaluates the
- * input.
+ * Reduces a student's action log to their "work": their position in the lesson, and their input for each block (a
+ * question, task or run button). Needs neither the lesson nor a simulation, so it is cheap enough for lists of
+ * learners; engine.ts evaluates the input.
  * "Format 1" is the legacy progress format, which stored a snapshot instead of a log. Pure.
  */
-import { type ActionLog, type ActionOf, type AnswerInput, type LessonAction, logLimits, type RecoveredRun, type Votes } from "./action-log.ts";
+import {
+	type ActionLog,
+	type ActionOf,
+	type AnswerInput,
+	type LessonAction,
+	logLimits,
+	type RecoveredRun,
+	type Votes,
+} from "./action-log.ts";
 
 /** A student's action within a task: issuing a command to the simulation, or advancing simulation time. */
 export type Move = ActionOf<"command" | "advance">;
@@ -20,11 +28,14 @@ export interface BlockWork {
 	readonly codeVersions: readonly string[];
 	readonly tests: readonly ActionOf<"tested">[];
 	/**
-	 * The action that closed the block: executing its run, skipping it, or revealing its solution. Answers and solved tasks leave it
-	 * null.
+	 * The action that closed the block: executing its run, skipping it, or revealing its solution. Answers and solved
+	 * tasks leave it null.
 	 */
 	readonly closedBy: "run" | "skip" | "reveal" | null;
-	/** Set while the block's answer comes from a format 1 snapshot. `run` is the run that it referred to, if that could be recovered. */
+	/**
+	 * Set while the block's answer comes from a format 1 snapshot. `run` is the run that it referred to, if that could be
+	 * recovered.
+	 */
 	readonly restored: { readonly run: RecoveredRun | null } | null;
 	/** Position in the log of the block's last change, counted from 1; 0 if the block is untouched. */
 	readonly revision: number;
@@ -39,7 +50,9 @@ export interface LessonWork {
 	readonly restoredSteps: number;
 	/** All required steps are complete; optional ones may remain. */
 	readonly isDone: boolean;
-	/** The student has finished the required steps and has not navigated since, so a practice lesson displays its summary. */
+	/**
+	 * The student has finished the required steps and has not navigated since, so a practice lesson displays its summary.
+	 */
 	readonly isOnSummary: boolean;
 	/** By block key. */
 	readonly blocks: ReadonlyMap<string, BlockWork>;
@@ -49,7 +62,16 @@ export interface LessonWork {
 	readonly sessions: ReadonlySet<string>;
 }
 
-export const emptyBlockWork: BlockWork = { draft: null, attempts: [], moves: [], codeVersions: [], tests: [], closedBy: null, restored: null, revision: 0 };
+export const emptyBlockWork: BlockWork = {
+	draft: null,
+	attempts: [],
+	moves: [],
+	codeVersions: [],
+	tests: [],
+	closedBy: null,
+	restored: null,
+	revision: 0,
+};
 
 /** Applies the log's actions in order, and returns the resulting state. */
 export function foldLog(log: ActionLog): LessonWork {
@@ -59,8 +81,8 @@ export function foldLog(log: ActionLog): LessonWork {
 }
 
 /**
- * Compacts the log for submitting an assignment. The result yields the same answers, but omits replaced drafts, changed answers,
- * restarted attempts, earlier code and test results. Scans from newest to oldest.
+ * Compacts the log for submitting an assignment. The result yields the same answers, but omits replaced drafts, changed
+ * answers, restarted attempts, earlier code and test results. Scans from newest to oldest.
  */
 export function compactLog(log: ActionLog): ActionLog {
 	const blocksWithLaterInput = new Set<string>();
@@ -101,17 +123,24 @@ class WorkReducer implements LessonWork {
 
 	apply(action: LessonAction): void {
 		this.#revision++;
-		if (action.kind === "draft" || action.kind === "answer" || action.kind === "command") this.#editedBlocks.add(action.block);
+		if (action.kind === "draft" || action.kind === "answer" || action.kind === "command")
+			this.#editedBlocks.add(action.block);
 		switch (action.kind) {
 			case "draft":
 				this.#updateBlock(action.block, () => ({ draft: toAnswerInput(action) }));
 				break;
 			case "answer":
-				this.#updateBlock(action.block, ({ attempts }) => ({ draft: null, attempts: [...attempts, toAnswerInput(action)], restored: null }));
+				this.#updateBlock(action.block, ({ attempts }) => ({
+					draft: null,
+					attempts: [...attempts, toAnswerInput(action)],
+					restored: null,
+				}));
 				break;
 			case "code":
 				this.#updateBlock(action.block, ({ codeVersions }) => ({
-					codeVersions: [...codeVersions.filter((code) => code !== action.text), action.text].slice(-logLimits.codeVersions),
+					codeVersions: [...codeVersions.filter((code) => code !== action.text), action.text].slice(
+						-logLimits.codeVersions,
+					),
 				}));
 				break;
 			case "tested":
@@ -135,7 +164,8 @@ class WorkReducer implements LessonWork {
 				this.#updateBlock(action.block, () => ({ closedBy: action.kind }));
 				break;
 			case "restart":
-				for (const blockKey of action.blocks) this.#updateBlock(blockKey, ({ codeVersions, tests }) => ({ ...emptyBlockWork, codeVersions, tests }));
+				for (const blockKey of action.blocks)
+					this.#updateBlock(blockKey, ({ codeVersions, tests }) => ({ ...emptyBlockWork, codeVersions, tests }));
 				break;
 			case "next":
 			case "back":
@@ -174,7 +204,8 @@ class WorkReducer implements LessonWork {
 		this.reached = Math.max(this.reached, reached);
 		this.restoredSteps = Math.max(this.restoredSteps, reached);
 		this.isDone ||= isDone;
-		for (const [blockKey, voteCounts] of Object.entries(hands)) if (!this.votes.has(blockKey)) this.votes.set(blockKey, voteCounts);
+		for (const [blockKey, voteCounts] of Object.entries(hands))
+			if (!this.votes.has(blockKey)) this.votes.set(blockKey, voteCounts);
 		for (const [blockKey, answer] of Object.entries(answers)) {
 			if (this.#editedBlocks.has(blockKey)) continue;
 			const { restored } = this.blocks.get(blockKey) ?? emptyBlockWork;

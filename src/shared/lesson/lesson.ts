@@ -1,7 +1,7 @@
 /**
- * Schema of a parsed lesson. A lesson is a sequence of steps (pages), each a list of blocks: texts, questions, tasks, drawings, and
- * buttons that start or continue a simulation run of a lab. Assignment files and answer keys embed it, so it is a stored format. See
- * docs/lesson-format.md for the source file. Pure.
+ * Schema of a parsed lesson. A lesson is a sequence of steps (pages), each a list of blocks: texts, questions, tasks,
+ * drawings, and buttons that start or continue a simulation run of a lab. Assignment files and answer keys embed it, so
+ * it is a stored format. See docs/lesson-format.md for the source file. Pure.
  *
  * Texts are Markdown, with two extensions (see lesson-text.ts):
  * - `{errors of visit}` is a value of the run, evaluated at the time that the run has reached before the text;
@@ -42,7 +42,10 @@ export const labSetup = {
 	lab: id,
 	variant: id.nullable(),
 	parameters: z.record(label, label),
-	/** Timed commands, such as `6s crash web-3`, added to the lab's scenario. The variant `no-faults` has an empty scenario. */
+	/**
+	 * Timed commands, such as `6s crash web-3`, added to the lab's scenario. The variant `no-faults` has an empty
+	 * scenario.
+	 */
 	commands: list(line, 100),
 };
 
@@ -63,8 +66,8 @@ const goalFields = {
 	/** One more hint is shown every 30 seconds. */
 	hints: list(markdown, 5),
 	/**
-	 * Commands that solve the task. Revealing the solution issues them at the task's start time, then runs until the condition is
-	 * true. Each may have a delay: `3s resume server-1` (see delay.ts).
+	 * Commands that solve the task. Revealing the solution issues them at the task's start time, then runs until the
+	 * condition is true. Each may have a delay: `3s resume server-1` (see delay.ts).
 	 */
 	solution: list(line, 20),
 	/** Simulation time that passes after each command of the student. Default: a tenth of the lab's duration. */
@@ -74,16 +77,39 @@ const goalFields = {
 const questionFields = { id, text: markdown };
 
 /** Multiple choice. `severalRight`: more than one option is correct. */
-const choice = z.strictObject({ kind: z.literal("choice"), ...questionFields, severalRight: z.boolean(), options: list(option, lessonLimits.options) });
+const choice = z.strictObject({
+	kind: z.literal("choice"),
+	...questionFields,
+	severalRight: z.boolean(),
+	options: list(option, lessonLimits.options),
+});
 /** `answer` is a number or an expression. */
-const number = z.strictObject({ kind: z.literal("number"), ...questionFields, answer: line, tolerance: z.number().min(0), unit: label, feedback: markdown });
+const number = z.strictObject({
+	kind: z.literal("number"),
+	...questionFields,
+	answer: line,
+	tolerance: z.number().min(0),
+	unit: label,
+	feedback: markdown,
+});
 /** `items` are in the right order; the page shuffles them. */
-const order = z.strictObject({ kind: z.literal("order"), ...questionFields, items: list(markdown, lessonLimits.options), feedback: markdown });
+const order = z.strictObject({
+	kind: z.literal("order"),
+	...questionFields,
+	items: list(markdown, lessonLimits.options),
+	feedback: markdown,
+});
 /**
- * Free text, which the student compares with the `model` answer and the `criteria`. `start` suggests its first words. Not graded
- * automatically.
+ * Free text, which the student compares with the `model` answer and the `criteria`. `start` suggests its first words.
+ * Not graded automatically.
  */
-const write = z.strictObject({ kind: z.literal("write"), ...questionFields, start: markdown, model: markdown, criteria: list(markdown, 10) });
+const write = z.strictObject({
+	kind: z.literal("write"),
+	...questionFields,
+	start: markdown,
+	model: markdown,
+	criteria: list(markdown, 10),
+});
 
 /** Questions that need no run, so a later lesson can repeat them. */
 const earlierQuestion = z.discriminatedUnion("kind", [choice, number, order, write]);
@@ -94,7 +120,10 @@ const block = z.discriminatedUnion("kind", [
 	z.strictObject({ kind: z.literal("run"), button: label, ...runFields }),
 	/** Issues commands at the run's current time, then continues it. */
 	z.strictObject({ kind: z.literal("continue"), button: label, commands: list(line, 100), ...stopFields }),
-	/** Selects how the run is drawn, until a later `show` block. A step displays at most two drawings, one below the other. */
+	/**
+	 * Selects how the run is drawn, until a later `show` block. A step displays at most two drawings, one below the
+	 * other.
+	 */
 	z.strictObject({
 		kind: z.literal("show"),
 		/** `topology`, `timeline`, `chart` or the name of a service with a view, such as `pair`. */
@@ -110,24 +139,33 @@ const block = z.discriminatedUnion("kind", [
 	}),
 	/** A single-choice prediction, made before the result is visible. Not scored. */
 	z.strictObject({ kind: z.literal("predict"), ...questionFields, options: list(option, lessonLimits.options) }),
-	/** Shows the student's answer to the prediction with id `of`, and its feedback, next to the actual outcome (`happened`). */
+	/**
+	 * Shows the student's answer to the prediction with id `of`, and its feedback, next to the actual outcome
+	 * (`happened`).
+	 */
 	z.strictObject({ kind: z.literal("result"), of: id, happened: markdown }),
 	choice,
 	number,
 	order,
 	write,
 	/**
-	 * The student selects something in the drawing. `condition` defines the matches (see selection.ts): `node web-3`, `link server-1
-	 * server-2`, `event nodeCrashed`, `fact pair.record with was`. The solution is the first match.
+	 * The student selects something in the drawing. `condition` defines the matches (see selection.ts): `node web-3`,
+	 * `link server-1 server-2`, `event nodeCrashed`, `fact pair.record with was`. The solution is the first match.
 	 */
-	z.strictObject({ kind: z.literal("select"), ...questionFields, condition: line, hints: list(markdown, 5), feedback: markdown }),
+	z.strictObject({
+		kind: z.literal("select"),
+		...questionFields,
+		condition: line,
+		hints: list(markdown, 5),
+		feedback: markdown,
+	}),
 	/** An unnamed task: the student issues commands to the run, and the next step opens when the condition is true. */
 	z.strictObject({ kind: z.literal("wait"), text: markdown, ...goalFields }),
 	/** Like `wait`, but with an id and feedback: "Make two servers write." */
 	z.strictObject({ kind: z.literal("task"), ...questionFields, ...goalFields, feedback: markdown }),
 	/**
-	 * The student tries values for a parameter, each of which starts a run. The next block opens once the condition is true at the end
-	 * of a run; the lesson continues with that run.
+	 * The student tries values for a parameter, each of which starts a run. The next block opens once the condition is
+	 * true at the end of a run; the lesson continues with that run.
 	 */
 	z.strictObject({
 		kind: z.literal("try"),
@@ -135,7 +173,9 @@ const block = z.discriminatedUnion("kind", [
 		button: label,
 		...runFields,
 		parameter: label,
-		/** Shown after the input field. A time unit or percent sign is also appended to the value; see parameter-value.ts. */
+		/**
+		 * Shown after the input field. A time unit or percent sign is also appended to the value; see parameter-value.ts.
+		 */
 		unit: label,
 		condition: line,
 		/** A value for which the condition is true. It is run when the student reveals the solution. */
@@ -148,8 +188,8 @@ const block = z.discriminatedUnion("kind", [
 		feedback: markdown,
 	}),
 	/**
-	 * A programming exercise. The student's code replaces `file`, one of the lab's attached program files, whose own text is the
-	 * starter code. Its runs are independent of the lesson's run.
+	 * A programming exercise. The student's code replaces `file`, one of the lab's attached program files, whose own text
+	 * is the starter code. Its runs are independent of the lesson's run.
 	 */
 	z.strictObject({
 		kind: z.literal("program"),
@@ -201,8 +241,8 @@ export const lesson = z.strictObject({
 	terms: z.record(label, markdown),
 	steps: list(step, lessonLimits.steps).min(1),
 	/**
-	 * The summary displayed after the last required step; `called` lists the technical terms. Without a recap, `goals` and `terms` are
-	 * displayed.
+	 * The summary displayed after the last required step; `called` lists the technical terms. Without a recap, `goals`
+	 * and `terms` are displayed.
 	 */
 	recap: z.strictObject({ learned: list(markdown, 10), called: list(label, 10), realSystem: markdown }).optional(),
 	/** Texts of the lab files in the lesson's folder, with their program files attached, by the id that its runs use. */

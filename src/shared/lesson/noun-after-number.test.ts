@@ -26,7 +26,11 @@ test.each([
 
 test("a noun after a placeholder agrees with the inserted number", () => {
 	const fillWithCount = (count: string): string =>
-		fillPlaceholders("{errors} visitors got {errors} errors. Step {errors} is next. \\{errors} errors", () => count, english);
+		fillPlaceholders(
+			"{errors} visitors got {errors} errors. Step {errors} is next. \\{errors} errors",
+			() => count,
+			english,
+		);
 	expect(fillWithCount("1")).toBe("1 visitor got 1 error. Step 1 is next. \\{errors} errors");
 	expect(fillWithCount("12")).toBe("12 visitors got 12 errors. Step 12 is next. \\{errors} errors");
 });

@@ -29,11 +29,20 @@ test("numbers are substituted in texts, answers and parameters; the first row is
 		{ visitors: 400, spare: 2 },
 		{ visitors: 600, spare: 1 },
 	]);
-	const parseQuestion = (source: string) => parseLesson({ text: source, fileName: "a.md", id: "a", language: "en" }).lesson.steps[1]?.blocks[0];
-	expect(parseQuestion(text)).toMatchObject({ answer: "2", text: expect.stringMatching(/^400 visitors .* \{errors of visit\} got/) });
-	expect(parseQuestion(substituteNumbers(text, rows[1]))).toMatchObject({ answer: "1", text: expect.stringMatching(/^600 visitors/) });
+	const parseQuestion = (source: string) =>
+		parseLesson({ text: source, fileName: "a.md", id: "a", language: "en" }).lesson.steps[1]?.blocks[0];
+	expect(parseQuestion(text)).toMatchObject({
+		answer: "2",
+		text: expect.stringMatching(/^400 visitors .* \{errors of visit\} got/),
+	});
+	expect(parseQuestion(substituteNumbers(text, rows[1]))).toMatchObject({
+		answer: "1",
+		text: expect.stringMatching(/^600 visitors/),
+	});
 });
 
 test("all rows of numbers must have the same names", () => {
-	expect(() => parseLesson({ text: text.replace("spare: 1", "spear: 1"), fileName: "a.md", id: "a", language: "en" })).toThrow("the same names");
+	expect(() =>
+		parseLesson({ text: text.replace("spare: 1", "spear: 1"), fileName: "a.md", id: "a", language: "en" }),
+	).toThrow("the same names");
 });

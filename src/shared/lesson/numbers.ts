@@ -1,11 +1,12 @@
 /**
- * Per-student constants in a lesson, so that students get different versions of an assignment. The YAML front matter lists rows of
- * values under `numbers`, and each student gets one row:
+ * Per-student constants in a lesson, so that students get different versions of an assignment. The YAML front matter
+ * lists rows of values under `numbers`, and each student gets one row:
  *
  * - `{ visitors: 400, spare: 2 }`
  * - `{ visitors: 600, spare: 1 }`
  *
- * `{visitors}` is substituted throughout the file before it is parsed. Outside of assignments, the first row is used. Pure.
+ * `{visitors}` is substituted throughout the file before it is parsed. Outside of assignments, the first row is used.
+ * Pure.
  */
 import { parse } from "yaml";
 
@@ -18,7 +19,9 @@ export function readNumberRows(text: string): readonly LessonNumbers[] {
 	try {
 		const frontMatter = parse(frontMatterPattern.exec(text)?.[1] ?? "") as { readonly numbers?: unknown } | null;
 		const rows: unknown = frontMatter?.numbers;
-		return Array.isArray(rows) ? rows.filter((row): row is LessonNumbers => typeof row === "object" && row !== null) : [];
+		return Array.isArray(rows)
+			? rows.filter((row): row is LessonNumbers => typeof row === "object" && row !== null)
+			: [];
 	} catch {
 		return [];
 	}
@@ -28,5 +31,7 @@ export function readNumberRows(text: string): readonly LessonNumbers[] {
 export function substituteNumbers(text: string, numbers: LessonNumbers | undefined): string {
 	return numbers === undefined
 		? text
-		: text.replaceAll(/\{([a-z][A-Za-z0-9 ]*)\}/g, (placeholder, name: string) => (Object.hasOwn(numbers, name) ? String(numbers[name]) : placeholder));
+		: text.replaceAll(/\{([a-z][A-Za-z0-9 ]*)\}/g, (placeholder, name: string) =>
+				Object.hasOwn(numbers, name) ? String(numbers[name]) : placeholder,
+			);
 }

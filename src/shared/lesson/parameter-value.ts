@@ -1,6 +1,6 @@
 /**
- * Helpers for `try` blocks: lesson exercises in which the student types a number, and the simulation runs with it as the value of a
- * lab parameter. Pure.
+ * Helpers for `try` blocks: lesson exercises in which the student types a number, and the simulation runs with it as
+ * the value of a lab parameter. Pure.
  */
 import type { BlockOf } from "./lesson.ts";
 
@@ -10,7 +10,10 @@ type TryBlock = Pick<BlockOf<"try">, "parameters" | "parameter" | "unit">;
 const suffixUnits = ["us", "ms", "s", "min", "h", "d", "%"];
 
 /** Returns the block's lab parameters, with the one under test (`parameter`) set to `value`. */
-export function parametersWithValue({ parameters, parameter, unit }: TryBlock, value: number): { readonly [name: string]: string } {
+export function parametersWithValue(
+	{ parameters, parameter, unit }: TryBlock,
+	value: number,
+): { readonly [name: string]: string } {
 	return { ...parameters, [parameter]: `${value}${suffixUnits.includes(unit) ? unit : ""}` };
 }
 

@@ -11,7 +11,8 @@ const compilePlan: PlanCompiler = ({ lab, variant, parameters, commands }) => {
 	return labPlan(lab, { variant: variant ?? undefined, parameters, story: commands });
 };
 
-const parse = (text: string): ParsedLesson => parseLesson({ text, fileName: "lesson.md", id: "test", language: "en", compilePlan });
+const parse = (text: string): ParsedLesson =>
+	parseLesson({ text, fileName: "lesson.md", id: "test", language: "en", compilePlan });
 
 /** The error messages for a lesson, without the file name. */
 function parseErrors(text: string): readonly string[] {
@@ -173,7 +174,11 @@ describe("parseLesson", () => {
 		const kinds = ["result", "choice", "number", "order", "write", "select", "show", "wait", "note", "compare"];
 		expect(answersStep?.blocks.map(({ kind }) => kind)).toEqual(kinds);
 		expect(answersStep?.blocks[0]).toEqual({ kind: "result", of: "crash", happened: "{errors of visit} errors." });
-		expect(answersStep?.blocks[2]).toMatchObject({ answer: "errors of visit", tolerance: 0.5, feedback: "As many as you see." });
+		expect(answersStep?.blocks[2]).toMatchObject({
+			answer: "errors of visit",
+			tolerance: 0.5,
+			feedback: "As many as you see.",
+		});
 		expect(answersStep?.blocks[6]).toMatchObject({
 			series: [
 				{ label: "Errors", expression: "errors of visit" },
@@ -182,8 +187,11 @@ describe("parseLesson", () => {
 		});
 		expect(answersStep?.blocks[8]).toMatchObject({ text: "It is *different*.\n\n- in a list" });
 		expect(exploreStep).toMatchObject({ heading: "Explore", isOptional: true });
-		const findLineNumber = (prefix: string): number => allDirectives.split("\n").findIndex((line) => line.startsWith(prefix)) + 1;
-		expect(claims).toEqual([{ condition: "errors of visit >= 0", line: findLineNumber(":::result"), step: 2, block: 0 }]);
+		const findLineNumber = (prefix: string): number =>
+			allDirectives.split("\n").findIndex((line) => line.startsWith(prefix)) + 1;
+		expect(claims).toEqual([
+			{ condition: "errors of visit >= 0", line: findLineNumber(":::result"), step: 2, block: 0 },
+		]);
 		expect(lines[1]).toEqual([findLineNumber(":::predict"), findLineNumber("::continue")]);
 	});
 
@@ -223,7 +231,10 @@ ${suffix}`;
 
 test("a try block starts a run that later blocks can continue", () => {
 	const { lesson } = parse(
-		tryLesson(' unit=servers step=1 parameters="ratePerSecond=800"', '\n## B\n\n::continue[Crash it]{commands="crash web-50" until=5s}\n'),
+		tryLesson(
+			' unit=servers step=1 parameters="ratePerSecond=800"',
+			'\n## B\n\n::continue[Crash it]{commands="crash web-50" until=5s}\n',
+		),
 	);
 	expect(lessonSchema.parse(lesson)).toEqual(lesson);
 	expect(lesson.steps[0]?.blocks).toEqual([
@@ -256,7 +267,11 @@ const lessonWithBody = (text: string): string => `${frontMatter}\n## A\n\n::run[
 describe("errors are reported with line and column", () => {
 	test.each([
 		["no head", "## A\n", "1:1: expected the head of the lesson"],
-		["a key in the head", minimalLesson.replace("summary", "sumary"), '3:1: unknown key "sumary"; did you mean summary?'],
+		[
+			"a key in the head",
+			minimalLesson.replace("summary", "sumary"),
+			'3:1: unknown key "sumary"; did you mean summary?',
+		],
 		[
 			"a lab",
 			minimalLesson.replace("front-door", "frnt-door").replace("Some", "\n::run[Start]{until=5s}\n\n## B\n\nSome"),
@@ -266,11 +281,23 @@ describe("errors are reported with line and column", () => {
 		["a directive", lessonWithBody("::rnu[Start]{until=5s}"), '16:1: unknown directive "rnu"; did you mean run?'],
 		["a directive with a space", lessonWithBody(":: run[Start]{until=5s}"), "16:1: type ::run without a space"],
 		["a directive with too few colons", lessonWithBody("::predict{#a}"), "16:1: type :::predict with three colons"],
-		["a directive without its end", lessonWithBody(":::note[A]\nText"), "16:1: expected a line with ::: where this ends"],
-		["a nested directive", lessonWithBody(":::note[A]\nText\n\n:::note[B]\nText\n:::"), "19:1: expected a line with ::: first, where :::note ends"],
+		[
+			"a directive without its end",
+			lessonWithBody(":::note[A]\nText"),
+			"16:1: expected a line with ::: where this ends",
+		],
+		[
+			"a nested directive",
+			lessonWithBody(":::note[A]\nText\n\n:::note[B]\nText\n:::"),
+			"19:1: expected a line with ::: first, where :::note ends",
+		],
 		["an attribute", lessonWithBody("::continue[Go]{untill=6s}"), '16:16: unknown key "untill"; did you mean until?'],
 		["a duration", lessonWithBody("::continue[Go]{until=6}"), "16:22: expected a duration with its unit"],
-		["a lab given by a path", lessonWithBody('::run[Go]{lab="../my-lab/lab.yaml" until=6s}'), "16:16: expected the id of a lab"],
+		[
+			"a lab given by a path",
+			lessonWithBody('::run[Go]{lab="../my-lab/lab.yaml" until=6s}'),
+			"16:16: expected the id of a lab",
+		],
 		["a time in the past", lessonWithBody("::continue[Go]{until=4s}"), "16:22: the run is at 5s already"],
 		["a time after the end", lessonWithBody("::continue[Go]{until=30s}"), "16:22: the run ends at 20s"],
 		[
@@ -279,15 +306,51 @@ describe("errors are reported with line and column", () => {
 			'16:32: expected a command, but "crsh" is written; did you mean crash?',
 		],
 		["a node", lessonWithBody("::show[A]{highlight=wbe-1}"), "16:21: expected a node"],
-		["a value", lessonWithBody("Some {errors of vist}."), '16:17: expected the name of a span, but "vist" is written; did you mean visit?'],
-		["a condition without a comparison", lessonWithBody(':::wait{condition="errors of visit" solution="crash web-1"}\nA\n:::'), "16:35: expected a comparison"],
-		["a question without an answer", lessonWithBody(":::choice{#a}\nA?\n\n- [ ] B\n- [ ] C\n:::"), "16:1: expected a right answer, with [x]"],
-		["an answer without a box", lessonWithBody(":::choice{#a}\nA?\n\n- [x] B\n- C\n:::"), "20:1: expected [ ] before a wrong answer"],
-		["a prediction without a result", lessonWithBody(":::predict{#a}\nA?\n\n- [x] B\n- [ ] C\n:::"), "16:12: the result of this prediction is never shown"],
-		["a parameter to try", tryLesson().replace("=servers", "=severs"), "12:35: unknown parameter: severs; did you mean servers?"],
-		["a solution that the lab does not allow", tryLesson().replace("=50", "=51"), "12:35: expected a whole number from 3 to 50 for servers"],
-		["a value in shows", tryLesson().replace('{errors} errors"', '{erors} errors"'), "12:96: expected the value to check"],
-		["a text after a run", `${frontMatter}\n## A\n\n::run[Start]{until=5s}\n\nText\n`, "14:1: a step ends where its run goes on"],
+		[
+			"a value",
+			lessonWithBody("Some {errors of vist}."),
+			'16:17: expected the name of a span, but "vist" is written; did you mean visit?',
+		],
+		[
+			"a condition without a comparison",
+			lessonWithBody(':::wait{condition="errors of visit" solution="crash web-1"}\nA\n:::'),
+			"16:35: expected a comparison",
+		],
+		[
+			"a question without an answer",
+			lessonWithBody(":::choice{#a}\nA?\n\n- [ ] B\n- [ ] C\n:::"),
+			"16:1: expected a right answer, with [x]",
+		],
+		[
+			"an answer without a box",
+			lessonWithBody(":::choice{#a}\nA?\n\n- [x] B\n- C\n:::"),
+			"20:1: expected [ ] before a wrong answer",
+		],
+		[
+			"a prediction without a result",
+			lessonWithBody(":::predict{#a}\nA?\n\n- [x] B\n- [ ] C\n:::"),
+			"16:12: the result of this prediction is never shown",
+		],
+		[
+			"a parameter to try",
+			tryLesson().replace("=servers", "=severs"),
+			"12:35: unknown parameter: severs; did you mean servers?",
+		],
+		[
+			"a solution that the lab does not allow",
+			tryLesson().replace("=50", "=51"),
+			"12:35: expected a whole number from 3 to 50 for servers",
+		],
+		[
+			"a value in shows",
+			tryLesson().replace('{errors} errors"', '{erors} errors"'),
+			"12:96: expected the value to check",
+		],
+		[
+			"a text after a run",
+			`${frontMatter}\n## A\n\n::run[Start]{until=5s}\n\nText\n`,
+			"14:1: a step ends where its run goes on",
+		],
 		["a text before a heading", `${frontMatter}\nText\n`, "10:1: expected a heading"],
 	])("%s", (_, text, expected) => {
 		const errors = parseErrors(text);
@@ -298,8 +361,12 @@ describe("errors are reported with line and column", () => {
 	});
 
 	test("an error in a named value is reported once, in the front matter", () => {
-		const lessonText = lessonWithBody(':::wait{condition="errors >= 1" solution="crash web-1"}\nA\n:::\n\nSome {errors}.');
-		expect(parseErrors(lessonText.replace("errors of visit", "errors of vist"))).toEqual([expect.stringMatching(/^7:21: expected the name of a span/)]);
+		const lessonText = lessonWithBody(
+			':::wait{condition="errors >= 1" solution="crash web-1"}\nA\n:::\n\nSome {errors}.',
+		);
+		expect(parseErrors(lessonText.replace("errors of visit", "errors of vist"))).toEqual([
+			expect.stringMatching(/^7:21: expected the name of a span/),
+		]);
 		expect(parseErrors(lessonText.replace("summary: Two", "summary: 2 #"))).toHaveLength(1);
 	});
 
@@ -308,13 +375,19 @@ describe("errors are reported with line and column", () => {
 	});
 
 	test("all errors are reported together, in file order", () => {
-		expect(parseErrors(lessonWithBody("::rnu[A]\n\n::continue[Go]{until=6}")).map((line) => line.split(":", 1)[0])).toEqual(["16", "18"]);
+		expect(
+			parseErrors(lessonWithBody("::rnu[A]\n\n::continue[Go]{until=6}")).map((line) => line.split(":", 1)[0]),
+		).toEqual(["16", "18"]);
 	});
 });
 
 test.each([
 	["criteria", `:::write{#why start="I"}\nWhy?\n\n> Because.\n\n${"- says why\n".repeat(11)}:::`, "criteria"],
-	["hints", `:::wait{condition="errors of visit >= 0" solution="crash web-1"}\nDo it.\n\n${"- Look.\n".repeat(6)}:::`, "hints"],
+	[
+		"hints",
+		`:::wait{condition="errors of visit >= 0" solution="crash web-1"}\nDo it.\n\n${"- Look.\n".repeat(6)}:::`,
+		"hints",
+	],
 	["characters on a button", `::run[${"a".repeat(201)}]{until=5s}`, "button"],
 ])("the parser rejects too many %s, with a line number", (_, block, field) => {
 	expect(parseErrors(lessonWithBody(block))).toEqual([expect.stringMatching(new RegExp(`^16:1: ${field}: `))]);

@@ -1,7 +1,8 @@
 /**
- * Parses a lesson file (docs/lesson-format.md) into steps, each a list of blocks (texts, questions, tasks, run buttons). Reports all
- * errors together, with line and column. With `compilePlan`, it also validates labs, variants, nodes, facts, commands and
- * expressions against the lab that each block uses. Runs no simulation. "Head" is the file's YAML front matter. Pure.
+ * Parses a lesson file (docs/lesson-format.md) into steps, each a list of blocks (texts, questions, tasks, run
+ * buttons). Reports all errors together, with line and column. With `compilePlan`, it also validates labs, variants,
+ * nodes, facts, commands and expressions against the lab that each block uses. Runs no simulation. "Head" is the file's
+ * YAML front matter. Pure.
  */
 import { readShape } from "../lab/shape.ts";
 import { normaliseSource } from "../program/source-path.ts";
@@ -12,7 +13,14 @@ import { programBlocksOf } from "./exercise.ts";
 import { conflictsWithProgram } from "./exercise-validation.ts";
 import { type LabFiles, LabValidator, type PlanCompiler } from "./lab-validator.ts";
 import { type Lesson, type LessonBlock, type LessonStep, lessonLimits, lesson as lessonShape } from "./lesson.ts";
-import { findMalformedDirective, type LessonSource, type MarkdownNode, rangeOf, readLessonSource, toDirective } from "./lesson-source.ts";
+import {
+	findMalformedDirective,
+	type LessonSource,
+	type MarkdownNode,
+	rangeOf,
+	readLessonSource,
+	toDirective,
+} from "./lesson-source.ts";
 import { readNumberRows, substituteNumbers } from "./numbers.ts";
 import { countRequiredWords } from "./required-words.ts";
 import type { TeacherNotes } from "./teacher-notes.ts";
@@ -60,7 +68,15 @@ export interface ParsedLesson {
 }
 
 /** @throws QuorateError `lab-invalid` listing all errors */
-export function parseLesson({ text: rawText, fileName, id, language, labFiles, compilePlan, findEarlierQuestion }: LessonFile): ParsedLesson {
+export function parseLesson({
+	text: rawText,
+	fileName,
+	id,
+	language,
+	labFiles,
+	compilePlan,
+	findEarlierQuestion,
+}: LessonFile): ParsedLesson {
 	const text = substituteNumbers(rawText, readNumberRows(rawText)[0]);
 	const source = readLessonSource(text, fileName);
 	const head = source.head.data === null ? undefined : readShape(source.head, headSchema, source.head.data, []);
@@ -73,7 +89,17 @@ export function parseLesson({ text: rawText, fileName, id, language, labFiles, c
 	if (typeof earlier === "string") source.head.report(["repeats"], earlier);
 	checkDiscussionPrompts(source, head?.teacher, steps);
 	source.throwIfAny();
-	const { title, summary, lab = "", minutes = 10, number = null, chapter = defaultChapter(steps), goals = [], terms = {}, recap } = head as LessonHead;
+	const {
+		title,
+		summary,
+		lab = "",
+		minutes = 10,
+		number = null,
+		chapter = defaultChapter(steps),
+		goals = [],
+		terms = {},
+		recap,
+	} = head as LessonHead;
 	const lesson = {
 		id,
 		language,
@@ -90,31 +116,59 @@ export function parseLesson({ text: rawText, fileName, id, language, labFiles, c
 		...(validator.labs.size > 0 && { labs: Object.fromEntries(validator.labs) }),
 	};
 	checkLimits(source, lesson, lines);
-	const solutions = new Map([...solutionFiles].map(([block, name]) => [block, { fileName: name, code: normaliseSource(labFiles?.[name] ?? "") }]));
+	const solutions = new Map(
+		[...solutionFiles].map(([block, name]) => [
+			block,
+			{ fileName: name, code: normaliseSource(labFiles?.[name] ?? "") },
+		]),
+	);
 	const teacher = head?.teacher ?? null;
-	return { lesson, lab: validator.labId(lab), claims: reader.claims, lines, requiredWords: countRequiredWords(lesson), teacher, solutions };
+	return {
+		lesson,
+		lab: validator.labId(lab),
+		claims: reader.claims,
+		lines,
+		requiredWords: countRequiredWords(lesson),
+		teacher,
+		solutions,
+	};
 }
 
-const defaultChapter = (steps: readonly LessonStep[]): string => (programBlocksOf(steps).length > 0 ? "Exercises" : "More lessons");
+const defaultChapter = (steps: readonly LessonStep[]): string =>
+	programBlocksOf(steps).length > 0 ? "Exercises" : "More lessons";
 
-/** Validates against the `Lesson` schema, so that any lesson that parses can be displayed. @throws QuorateError `lab-invalid` */
+/**
+ * Validates against the `Lesson` schema, so that any lesson that parses can be displayed.
+ * @throws QuorateError `lab-invalid`
+ */
 function checkLimits(source: LessonSource, parsed: Lesson, lines: readonly (readonly number[])[]): void {
 	const { error } = lessonShape.safeParse(parsed);
-	const lineStartOffset = (line: number): number => source.text.split("\n", line - 1).reduce((sum, lineText) => sum + lineText.length + 1, 0);
+	const lineStartOffset = (line: number): number =>
+		source.text.split("\n", line - 1).reduce((sum, lineText) => sum + lineText.length + 1, 0);
 	for (const { path, message } of error?.issues ?? []) {
 		const [, stepIndex = 0, , blockIndex = 0] = path.map(Number);
 		const field = path.filter((part) => typeof part === "string").at(-1) ?? "lesson";
-		source.report(lineStartOffset(path[0] === "steps" ? (lines[stepIndex]?.[blockIndex] ?? 1) : 1), `${String(field)}: ${message}`);
+		source.report(
+			lineStartOffset(path[0] === "steps" ? (lines[stepIndex]?.[blockIndex] ?? 1) : 1),
+			`${String(field)}: ${message}`,
+		);
 	}
 	source.throwIfAny();
 }
 
 /** Each discussion prompt must name an existing question. */
-function checkDiscussionPrompts({ head }: LessonSource, teacher: TeacherNotes | undefined, steps: readonly LessonStep[]): void {
+function checkDiscussionPrompts(
+	{ head }: LessonSource,
+	teacher: TeacherNotes | undefined,
+	steps: readonly LessonStep[],
+): void {
 	const questionIds = steps.flatMap(({ blocks }) => blocks.flatMap((block) => ("id" in block ? [block.id] : [])));
 	for (const questionId of Object.keys(teacher?.discuss ?? {}))
 		if (!questionIds.includes(questionId))
-			head.report(["teacher", "discuss", questionId], `no question is called ${questionId}${suggestionHint(questionId, questionIds)}`);
+			head.report(
+				["teacher", "discuss", questionId],
+				`no question is called ${questionId}${suggestionHint(questionId, questionIds)}`,
+			);
 }
 
 type StepDraft = { heading: string; isOptional: boolean; blocks: LessonBlock[]; lines: number[] };
@@ -130,10 +184,20 @@ class LessonReader {
 	constructor(source: LessonSource, head: LessonHead, validator: LabValidator) {
 		this.#source = source;
 		this.#textReader = new TextReader(source, head, validator);
-		this.#blockReader = new BlockReader({ source, head, validator, textReader: this.#textReader, addClaim: (condition, at) => this.#addClaim(condition, at) });
+		this.#blockReader = new BlockReader({
+			source,
+			head,
+			validator,
+			textReader: this.#textReader,
+			addClaim: (condition, at) => this.#addClaim(condition, at),
+		});
 	}
 
-	read(): { readonly steps: readonly LessonStep[]; readonly lines: ParsedLesson["lines"]; readonly solutionFiles: ReadonlyMap<string, string> } {
+	read(): {
+		readonly steps: readonly LessonStep[];
+		readonly lines: ParsedLesson["lines"];
+		readonly solutionFiles: ReadonlyMap<string, string>;
+	} {
 		const { body, report } = this.#source;
 		let prose: MarkdownNode[] = [];
 		const flushProse = (): void => {
@@ -155,7 +219,10 @@ class LessonReader {
 		}
 		flushProse();
 		if (this.#steps.length === 0)
-			report(Math.max(0, this.#source.text.trimEnd().length - 1), "expected a step, which begins with a heading such as ## What will happen?");
+			report(
+				Math.max(0, this.#source.text.trimEnd().length - 1),
+				"expected a step, which begins with a heading such as ## What will happen?",
+			);
 		if (this.#steps.length > lessonLimits.steps) report(0, `expected at most ${lessonLimits.steps} steps`);
 		this.#blockReader.finish();
 		return {
@@ -171,9 +238,13 @@ class LessonReader {
 		const { at, end } = rangeOf(node);
 		const heading = this.#textReader.readMarkdown(at, end).replace(/^#+\s*/, "");
 		if (node.depth === 1 && this.#steps.length === 0)
-			this.#source.report(at, "the title stands in the head; type ## for a step (# begins the part for those who have time left)");
+			this.#source.report(
+				at,
+				"the title stands in the head; type ## for a step (# begins the part for those who have time left)",
+			);
 		if (node.depth === 1) this.#isInOptionalPart = true;
-		if (node.depth > 2) this.#source.report(at, "expected ## for a step, or # for the part for those who have time left");
+		if (node.depth > 2)
+			this.#source.report(at, "expected ## for a step, or # for the part for those who have time left");
 		this.#steps.push({ heading, isOptional: this.#isInOptionalPart, blocks: [], lines: [] });
 	}
 
@@ -193,10 +264,17 @@ class LessonReader {
 		}
 		const lastKind = step.blocks.at(-1)?.kind;
 		if (lastKind === "run" || lastKind === "continue" || lastKind === "compare")
-			this.#source.report(at, `a step ends where its run goes on; begin the next one with a heading such as ## What happened? before this`);
+			this.#source.report(
+				at,
+				`a step ends where its run goes on; begin the next one with a heading such as ## What happened? before this`,
+			);
 		if (conflictsWithProgram(step.blocks, block))
-			this.#source.report(at, "a step with :::program has no other program, run, drawing or task; begin a new step with a heading before this");
-		if (step.blocks.length === lessonLimits.blocks) this.#source.report(at, `expected at most ${lessonLimits.blocks} texts and directives in a step`);
+			this.#source.report(
+				at,
+				"a step with :::program has no other program, run, drawing or task; begin a new step with a heading before this",
+			);
+		if (step.blocks.length === lessonLimits.blocks)
+			this.#source.report(at, `expected at most ${lessonLimits.blocks} texts and directives in a step`);
 		step.blocks.push(block);
 		step.lines.push(this.#lineNumberAt(at));
 	}

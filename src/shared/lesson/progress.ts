@@ -1,8 +1,10 @@
 /**
- * Types and accessors for a student's progress, which the lesson engine derives from a lesson, a seed and an action log. Pure.
+ * Types and accessors for a student's progress, which the lesson engine derives from a lesson, a seed and an action
+ * log. Pure.
  *
- * A lesson consists of steps (pages), and a step of blocks (texts, questions, tasks, run buttons). In a task, the student issues
- * commands to a simulation run until a goal is reached. A run point (`RunPoint`) is a run's inputs plus a simulation time.
+ * A lesson consists of steps (pages), and a step of blocks (texts, questions, tasks, run buttons). In a task, the
+ * student issues commands to a simulation run until a goal is reached. A run point (`RunPoint`) is a run's inputs plus
+ * a simulation time.
  */
 import type { AnswerInput } from "./action-log.ts";
 import type { BlockOf, Lesson, LessonBlock, LessonStep } from "./lesson.ts";
@@ -14,7 +16,10 @@ export interface LessonCase {
 	readonly lesson: Lesson;
 	/** The seed for runs that do not specify one. */
 	readonly seed: number;
-	/** Part of a graded assignment, as opposed to practice. An assigned lesson contains no answers or solutions, and gives no feedback. */
+	/**
+	 * Part of a graded assignment, as opposed to practice. An assigned lesson contains no answers or solutions, and gives
+	 * no feedback.
+	 */
 	readonly isAssigned: boolean;
 }
 
@@ -45,7 +50,10 @@ export interface BlockProgress {
 	readonly block: LessonBlock;
 	/** `open`: still needs the student's input. `revealed`: the student gave up and was shown the solution. */
 	readonly status: "open" | "done" | "skipped" | "revealed";
-	/** The run points before and after the block; for an open task, `after` is the attempt's current state. Null if there is no run. */
+	/**
+	 * The run points before and after the block; for an open task, `after` is the attempt's current state. Null if there
+	 * is no run.
+	 */
 	readonly before: RunPoint | null;
 	readonly after: RunPoint | null;
 	/** The accepted answer; while the block is open, the last attempt. */
@@ -79,14 +87,20 @@ export type LessonProgress = readonly StepProgress[];
 export const isRunBlock = (block: LessonBlock | undefined): block is BlockOf<"run" | "continue" | "compare"> =>
 	block?.kind === "run" || block?.kind === "continue" || block?.kind === "compare";
 
-/** Whether the block is an interactive exercise on a run. These have hints, and are reset when their step is restarted. */
+/**
+ * Whether the block is an interactive exercise on a run. These have hints, and are reset when their step is restarted.
+ */
 export const isTaskBlock = (block: LessonBlock | undefined): block is BlockOf<"wait" | "task" | "try" | "select"> =>
 	block?.kind === "wait" || block?.kind === "task" || block?.kind === "try" || block?.kind === "select";
 
 /** The step's first block that still needs the student's input. */
-export const findOpenBlock = ({ blocks }: StepProgress): BlockProgress | undefined => blocks.find(({ status }) => status === "open");
+export const findOpenBlock = ({ blocks }: StepProgress): BlockProgress | undefined =>
+	blocks.find(({ status }) => status === "open");
 
-/** The reached step with this index, or else the nearest one: a log may come from a longer or shorter edition of the lesson. */
+/**
+ * The reached step with this index, or else the nearest one: a log may come from a longer or shorter edition of the
+ * lesson.
+ */
 export const stepAt = (progress: LessonProgress, index: number): StepProgress =>
 	(progress.find((step) => step.index >= index) ?? progress.at(-1)) as StepProgress;
 
@@ -94,5 +108,10 @@ export const stepAt = (progress: LessonProgress, index: number): StepProgress =>
 export function initialRunPoint({ lesson, seed }: LessonCase, block: BlockOf<"run" | "try" | "compare">): RunPoint {
 	const { lab, variant, parameters, commands } = block;
 	const labText = lesson.labs !== undefined && Object.hasOwn(lesson.labs, lab) ? lesson.labs[lab] : undefined;
-	return { setup: { lab, variant, parameters, commands, ...(labText === undefined ? {} : { labText }) }, seed: block.seed ?? seed, commands: [], atUs: 0 };
+	return {
+		setup: { lab, variant, parameters, commands, ...(labText === undefined ? {} : { labText }) },
+		seed: block.seed ?? seed,
+		commands: [],
+		atUs: 0,
+	};
 }

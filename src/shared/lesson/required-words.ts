@@ -5,19 +5,24 @@ import type { Lesson, LessonBlock } from "./lesson.ts";
 export function countRequiredWords({ steps, earlier }: Pick<Lesson, "steps" | "earlier">): number {
 	return countWords([
 		...(earlier === null ? [] : requiredTexts(earlier.question)),
-		...steps.flatMap(({ isOptional, heading, blocks }) => (isOptional ? [] : [heading, ...blocks.flatMap(requiredTexts)])),
+		...steps.flatMap(({ isOptional, heading, blocks }) =>
+			isOptional ? [] : [heading, ...blocks.flatMap(requiredTexts)],
+		),
 	]);
 }
 
 /**
- * The texts of one block (an element of a lesson step) that are shown to a student who needs no hint and answers correctly. Excludes
- * expressions, ids and commands.
+ * The texts of one block (an element of a lesson step) that are shown to a student who needs no hint and answers
+ * correctly. Excludes expressions, ids and commands.
  */
 function requiredTexts(block: LessonBlock): readonly string[] {
 	switch (block.kind) {
 		case "predict":
 		case "choice":
-			return [block.text, ...block.options.flatMap(({ text, feedback, isRight }) => (isRight ? [text, feedback] : [text]))];
+			return [
+				block.text,
+				...block.options.flatMap(({ text, feedback, isRight }) => (isRight ? [text, feedback] : [text])),
+			];
 		case "result":
 			return [block.happened];
 		case "order":
@@ -47,5 +52,8 @@ function requiredTexts(block: LessonBlock): readonly string[] {
 
 /** A placeholder counts as one word. */
 function countWords(texts: readonly string[]): number {
-	return texts.reduce((sum, text) => sum + (text.replace(/\{[^{}]*\}/g, "1").match(/[\p{L}\p{N}]\S*/gu)?.length ?? 0), 0);
+	return texts.reduce(
+		(sum, text) => sum + (text.replace(/\{[^{}]*\}/g, "1").match(/[\p{L}\p{N}]\S*/gu)?.length ?? 0),
+		0,
+	);
 }

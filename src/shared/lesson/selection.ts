@@ -1,6 +1,6 @@
 /**
- * Supports `select` questions, which a student answers by clicking a node, link or event of a simulation run. Parses the condition
- * that defines the correct answers, and serialises what the student selected. Pure.
+ * Supports `select` questions, which a student answers by clicking a node, link or event of a simulation run. Parses
+ * the condition that defines the correct answers, and serialises what the student selected. Pure.
  *
  * Conditions:
  * - `node web-3`: one of these nodes; also `web-*` or `role:web`
@@ -21,7 +21,10 @@ import { planIndexOf } from "../plan/plan-index.ts";
 import { GrammarError } from "../text/scanner.ts";
 import type { LessonBlock } from "./lesson.ts";
 
-/** An event filter from the check grammar: `count` matches events by kind, `facts` matches published facts by name and fields. */
+/**
+ * An event filter from the check grammar: `count` matches events by kind, `facts` matches published facts by name and
+ * fields.
+ */
 type EventSubject = Extract<Subject, { kind: "count" | "facts" }>;
 
 /** A parsed condition. Nodes and links are indices into the plan (the compiled lab). */
@@ -69,7 +72,8 @@ export function parseSelectionCondition(text: string, plan: Plan): SelectionCond
 function parseHiddenFaultCandidates(rest: string, plan: Plan): readonly number[] {
 	const { hiddenFaults = [] } = plan;
 	if (rest.trim() !== "") throw new GrammarError("check-invalid", "expected nothing after hiddenFault", 1, usage);
-	if (hiddenFaults.length === 0) throw new GrammarError("check-invalid", "this run has no hidden fault", -"hiddenFault".length, usage);
+	if (hiddenFaults.length === 0)
+		throw new GrammarError("check-invalid", "this run has no hidden fault", -"hiddenFault".length, usage);
 	return [...new Set(hiddenFaults.flatMap((fault) => candidateNodes(fault, plan)))];
 }
 
@@ -82,8 +86,10 @@ export function asksForHiddenFault(question: LessonBlock): boolean {
 function parseLink(text: string, plan: Plan): number {
 	const names = text.trim().split(/[\s,]+/);
 	const [a, b] = names.map((name) => planIndexOf(plan).vertexOf(name));
-	const link = names.length === 2 && a !== undefined && b !== undefined ? planIndexOf(plan).linkBetween(a, b) : undefined;
-	if (link === undefined) throw new GrammarError("check-invalid", "expected the two ends of a link, such as server-1 server-2", 1, usage);
+	const link =
+		names.length === 2 && a !== undefined && b !== undefined ? planIndexOf(plan).linkBetween(a, b) : undefined;
+	if (link === undefined)
+		throw new GrammarError("check-invalid", "expected the two ends of a link, such as server-1 server-2", 1, usage);
 	return link;
 }
 
@@ -97,7 +103,10 @@ function parseEventSubject(keyword: "count" | "facts", text: string, plan: Plan)
 	}
 }
 
-/** Serialises a selection in the form that action logs and answer sheets store: `node web-3`, `link web-3 balancer`, `event 812`. */
+/**
+ * Serialises a selection in the form that action logs and answer sheets store: `node web-3`, `link web-3 balancer`,
+ * `event 812`.
+ */
 export function formatSelected(selected: Selected, plan: Plan): string {
 	const { vertexNames } = planIndexOf(plan);
 	if (selected.kind === "event") return `event ${selected.index}`;
@@ -113,12 +122,20 @@ export function parseSelected(text: string, plan: Plan): Selected | null {
 	const [a, b] = names.map((name) => planIndexOf(plan).vertexOf(name));
 	if (a === undefined) return null;
 	if (kind === "node") return names.length === 1 ? { kind, node: a } : null;
-	const link = kind === "link" && names.length === 2 && b !== undefined ? planIndexOf(plan).linkBetween(a, b) : undefined;
+	const link =
+		kind === "link" && names.length === 2 && b !== undefined ? planIndexOf(plan).linkBetween(a, b) : undefined;
 	return link === undefined ? null : { kind: "link", link };
 }
 
-export function matchesEvent({ subject }: Extract<SelectionCondition, { kind: "event" }>, event: DecodedEvent): boolean {
+export function matchesEvent(
+	{ subject }: Extract<SelectionCondition, { kind: "event" }>,
+	event: DecodedEvent,
+): boolean {
 	if (subject.nodes !== null && !subject.nodes.includes(event.node)) return false;
 	if (subject.kind === "count") return event.kind === subject.event;
-	return event.kind === "factStated" && event.fields.name === subject.name && matchesFields(decodeOrNull(event.body), subject.fields);
+	return (
+		event.kind === "factStated" &&
+		event.fields.name === subject.name &&
+		matchesFields(decodeOrNull(event.body), subject.fields)
+	);
 }

@@ -1,6 +1,7 @@
 /**
- * Deterministically shuffles a multiple-choice question's options, or an ordering question's items, for display. Each function
- * returns indices into the original list. Answers store those indices, so they do not depend on the display order. Pure.
+ * Deterministically shuffles a multiple-choice question's options, or an ordering question's items, for display. Each
+ * function returns indices into the original list. Answers store those indices, so they do not depend on the display
+ * order. Pure.
  */
 import { sha256 } from "@noble/hashes/sha2.js";
 import { utf8ToBytes } from "@noble/hashes/utils.js";
@@ -19,7 +20,8 @@ function shuffledIndices(texts: readonly string[], salt: string): readonly numbe
 }
 
 /** Whether an option refers to the other options, as "None of these" does. Such an option must stay last. */
-export const refersToOtherOptions = ({ text }: { readonly text: string }): boolean => /^(all|none|both|neither) of (these|them|the above)\b/i.test(text);
+export const refersToOtherOptions = ({ text }: { readonly text: string }): boolean =>
+	/^(all|none|both|neither) of (these|them|the above)\b/i.test(text);
 
 export function shuffledOptions(options: readonly { readonly text: string }[], salt: string): readonly number[] {
 	const texts = options.map(({ text }) => text);
@@ -30,7 +32,9 @@ export function shuffledOptions(options: readonly { readonly text: string }[], s
 /** Returns a permutation of the indices that is never the correct order. */
 export function shuffledItems(items: readonly string[], salt: string): readonly number[] {
 	const order = shuffledIndices(items, salt);
-	return order.every((itemIndex, position) => items[itemIndex] === items[position]) ? [...order.slice(1), ...order.slice(0, 1)] : order;
+	return order.every((itemIndex, position) => items[itemIndex] === items[position])
+		? [...order.slice(1), ...order.slice(0, 1)]
+		: order;
 }
 
 /** The initial item order of the legacy progress format 1, which stored no order if the student left it unchanged. */

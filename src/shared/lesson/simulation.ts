@@ -1,7 +1,7 @@
 /**
- * The lesson engine's interface to a simulator. Runs are deterministic, so a query is plain data and its result can be cached.
- * Engine functions are generators that yield queries: the command line executes them synchronously, and the UI sends them to the lab
- * service (the simulation backend). Pure.
+ * The lesson engine's interface to a simulator. Runs are deterministic, so a query is plain data and its result can be
+ * cached. Engine functions are generators that yield queries: the command line executes them synchronously, and the UI
+ * sends them to the lab service (the simulation backend). Pure.
  */
 import { type Infer, list, text, timeUs, z } from "../encoding/schema.ts";
 import { timedCommands } from "./action-log.ts";
@@ -15,8 +15,8 @@ const expression = text(4_096);
 const expressions = list(expression, 2_000);
 
 /**
- * A run point identifies the state of a run: its inputs (lab setup, seed and commands) and a simulation time. Replaying the inputs
- * reproduces that state, in which every event strictly before `atUs` has happened.
+ * A run point identifies the state of a run: its inputs (lab setup, seed and commands) and a simulation time. Replaying
+ * the inputs reproduces that state, in which every event strictly before `atUs` has happened.
  */
 const runPoint = z.strictObject({
 	setup: z.strictObject({ ...labSetup, labText: text(lessonLimits.labChars).optional() }),
@@ -28,7 +28,10 @@ const runPoint = z.strictObject({
 export type RunPoint = Infer<typeof runPoint>;
 
 const simulationQuery = z.discriminatedUnion("kind", [
-	/** Compiles the lab and parses the command `line`, if any, without running. `atUs` of the result is the lab's duration. */
+	/**
+	 * Compiles the lab and parses the command `line`, if any, without running. `atUs` of the result is the lab's
+	 * duration.
+	 */
 	z.strictObject({ kind: z.literal("validate"), setup: runPoint.shape.setup, line: text(4_096).nullable() }),
 	/** Evaluates the expressions at the run point. */
 	z.strictObject({ kind: z.literal("values"), point: runPoint, expressions }),
@@ -36,18 +39,29 @@ const simulationQuery = z.discriminatedUnion("kind", [
 	z.strictObject({ kind: z.literal("goal"), point: runPoint, condition: expression, untilUs: timeUs }),
 	/** Runs until the `waitFor` event occurs, or until `untilUs`. */
 	z.strictObject({ kind: z.literal("event"), point: runPoint, waitFor: eventBreakpoint, untilUs: timeUs }),
-	/** Whether `selected` matches the condition; if it is null, finds the first match. `text` of the result names the match. */
-	z.strictObject({ kind: z.literal("selection"), point: runPoint, condition: expression, selected: text(lessonLimits.textChars).nullable() }),
+	/**
+	 * Whether `selected` matches the condition; if it is null, finds the first match. `text` of the result names the
+	 * match.
+	 */
+	z.strictObject({
+		kind: z.literal("selection"),
+		point: runPoint,
+		condition: expression,
+		selected: text(lessonLimits.textChars).nullable(),
+	}),
 ]);
 export type SimulationQuery = Infer<typeof simulationQuery>;
 
-/** `watch` lists the expressions that later queries will read, so that they can continue the same run instead of repeating it. */
+/**
+ * `watch` lists the expressions that later queries will read, so that they can continue the same run instead of
+ * repeating it.
+ */
 export const simulationRequest = z.strictObject({ query: simulationQuery, watch: expressions });
 export type SimulationRequest = Infer<typeof simulationRequest>;
 
 /**
- * The value of an expression. `text` is formatted with a unit ("81%", "250 ms"), and is empty if there is nothing to measure.
- * `number` is the raw value: microseconds for a duration, 0 to 1 for a ratio.
+ * The value of an expression. `text` is formatted with a unit ("81%", "250 ms"), and is empty if there is nothing to
+ * measure. `number` is the raw value: microseconds for a duration, 0 to 1 for a ratio.
  */
 const runValue = z.strictObject({ text: text(4_096), number: z.number().nullable() });
 export type RunValue = Infer<typeof runValue>;
@@ -82,15 +96,18 @@ export function* fillPlaceholdersAt(markdown: string, point: RunPoint | null): S
 }
 
 /**
- * Adds a command to a run point. Ignores a command that is not valid in this lab: logs come from files, and a `try` block can change
- * the set of nodes.
+ * Adds a command to a run point. Ignores a command that is not valid in this lab: logs come from files, and a `try`
+ * block can change the set of nodes.
  */
 export function* withCommand(point: RunPoint, line: string, atUs = point.atUs): Simulated<RunPoint> {
 	const { ok } = yield { kind: "validate", setup: point.setup, line };
 	return ok ? { ...point, commands: [...point.commands, { atUs: Math.max(atUs, point.atUs), line }] } : point;
 }
 
-/** Whether a run at `from` can reach `to` without a restart: same setup and seed, and `to` only adds time and future commands. */
+/**
+ * Whether a run at `from` can reach `to` without a restart: same setup and seed, and `to` only adds time and future
+ * commands.
+ */
 export function canContinueTo(from: RunPoint, to: RunPoint): boolean {
 	if (from.seed !== to.seed || from.atUs > to.atUs || from.commands.length > to.commands.length) return false;
 	const hasCompatibleCommands = to.commands.every(({ atUs, line }, index) => {

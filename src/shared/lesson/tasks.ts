@@ -1,8 +1,9 @@
 /**
- * The lesson engine's rules for the exercises that advance a simulation run. Simulation time passes only by logged actions, never by
- * the wall clock. Pure.
+ * The lesson engine's rules for the exercises that advance a simulation run. Simulation time passes only by logged
+ * actions, never by the wall clock. Pure.
  *
- * - In a `wait` or `task` block, the student makes moves (issues a command, or advances time) until a goal condition is true.
+ * - In a `wait` or `task` block, the student makes moves (issues a command, or advances time) until a goal condition is
+ *   true.
  * - In a `try` block, the student tests values for a lab parameter, each in a new run.
  * - A run point (`RunPoint`) is a run's inputs plus a simulation time.
  */
@@ -15,26 +16,43 @@ import { initialRunPoint, type LessonCase, type TaskClock, type Trial } from "./
 import { type RunPoint, type Simulated, withCommand } from "./simulation.ts";
 import { type NumberProblem, readTypedNumber } from "./typed-number.ts";
 
-/** Limits the simulation time of one task attempt to this multiple of `TaskClock.waitUs`, which bounds the size of its recording. */
+/**
+ * Limits the simulation time of one task attempt to this multiple of `TaskClock.waitUs`, which bounds the size of its
+ * recording.
+ */
 export const waitsMax = 60;
 /** Half of a run's command limit; the rest is left for the commands that the lesson itself issues. */
 const commandsMax = logLimits.commands / 2;
 
 /** Advances a run point to `untilUs`, or to the `waitFor` event if that comes first. */
-export function* runUntil(point: RunPoint, { untilUs, waitFor }: Pick<BlockOf<"run">, "untilUs" | "waitFor">): Simulated<RunPoint> {
+export function* runUntil(
+	point: RunPoint,
+	{ untilUs, waitFor }: Pick<BlockOf<"run">, "untilUs" | "waitFor">,
+): Simulated<RunPoint> {
 	if (untilUs <= point.atUs) return point;
 	return { ...point, atUs: waitFor === null ? untilUs : (yield { kind: "event", point, waitFor, untilUs }).atUs };
 }
 
 /**
- * Converts a script (commands with optional delays, such as `3s resume server-1`) to moves that issue the commands and then let the
- * run reach the goal. Solutions and answer sheets are scripts.
+ * Converts a script (commands with optional delays, such as `3s resume server-1`) to moves that issue the commands and
+ * then let the run reach the goal. Solutions and answer sheets are scripts.
  */
-export function scriptToMoves(blockKey: string, commandLines: readonly string[], { scriptUs }: TaskClock): readonly Move[] {
+export function scriptToMoves(
+	blockKey: string,
+	commandLines: readonly string[],
+	{ scriptUs }: TaskClock,
+): readonly Move[] {
 	const commands = commandLines
 		.map(parseDelayedCommand)
 		.map(({ delayUs, command }) => ({ kind: "command" as const, block: blockKey, line: command, offsetUs: delayUs }));
-	return [...commands, { kind: "advance", block: blockKey, durationUs: scriptUs + Math.max(0, ...commands.map(({ offsetUs }) => offsetUs)) }];
+	return [
+		...commands,
+		{
+			kind: "advance",
+			block: blockKey,
+			durationUs: scriptUs + Math.max(0, ...commands.map(({ offsetUs }) => offsetUs)),
+		},
+	];
 }
 
 export interface TaskAttempt {
@@ -46,10 +64,14 @@ export interface TaskAttempt {
 }
 
 /**
- * Replays moves until the goal is reached or the attempt's limit is used up. Later moves, such as those of a stale tab, have no
- * effect.
+ * Replays moves until the goal is reached or the attempt's limit is used up. Later moves, such as those of a stale tab,
+ * have no effect.
  */
-export function* replayTask({ condition, turnUs }: BlockOf<"wait" | "task">, start: RunPoint, moves: readonly Move[]): Simulated<TaskAttempt> {
+export function* replayTask(
+	{ condition, turnUs }: BlockOf<"wait" | "task">,
+	start: RunPoint,
+	moves: readonly Move[],
+): Simulated<TaskAttempt> {
 	const { setup } = start;
 	const { atUs: labDurationUs } = yield { kind: "validate", setup, line: null };
 	const defaultTurnUs = Math.ceil(labDurationUs / 10);
@@ -61,7 +83,12 @@ export function* replayTask({ condition, turnUs }: BlockOf<"wait" | "task">, sta
 	for (const move of moves) {
 		if (isReached || isExhausted()) break;
 		if (move.kind === "advance") {
-			const { ok, atUs } = yield { kind: "goal", point, condition, untilUs: Math.min(limitUs, point.atUs + move.durationUs) };
+			const { ok, atUs } = yield {
+				kind: "goal",
+				point,
+				condition,
+				untilUs: Math.min(limitUs, point.atUs + move.durationUs),
+			};
 			point = { ...point, atUs };
 			isReached = ok;
 		} else point = yield* withCommand(point, move.line, Math.min(limitUs, start.atUs + move.offsetUs));
@@ -78,14 +105,24 @@ export function* replayTask({ condition, turnUs }: BlockOf<"wait" | "task">, sta
 	return { point, isReached, clock };
 }
 
-/** Turns the lab's message for an invalid parameter, which is written for the command line, into a request to the student. */
+/**
+ * Turns the lab's message for an invalid parameter, which is written for the command line, into a request to the
+ * student.
+ */
 function toStudentMessage(message: string): NumberProblem {
 	const [, range] = /^expected (.+ from \S+ to \S+) for /.exec(message) ?? [];
 	return { problem: range === undefined ? message : `Type ${range}.` };
 }
 
-/** Runs the lab with the parameter set to `value`, and checks the goal at the end. Returns a problem if the lab rejects the value. */
-function* runWithValue(lessonCase: LessonCase, block: BlockOf<"try">, value: number): Simulated<Pick<TaskAttempt, "point" | "isReached"> | NumberProblem> {
+/**
+ * Runs the lab with the parameter set to `value`, and checks the goal at the end. Returns a problem if the lab rejects
+ * the value.
+ */
+function* runWithValue(
+	lessonCase: LessonCase,
+	block: BlockOf<"try">,
+	value: number,
+): Simulated<Pick<TaskAttempt, "point" | "isReached"> | NumberProblem> {
 	const start = initialRunPoint(lessonCase, { ...block, parameters: parametersWithValue(block, value) });
 	const { ok, text } = yield { kind: "validate", setup: start.setup, line: null };
 	if (!ok) return toStudentMessage(text);
@@ -94,10 +131,14 @@ function* runWithValue(lessonCase: LessonCase, block: BlockOf<"try">, value: num
 }
 
 /**
- * Evaluates one value for a `try` block. If `block.step` is set, the student must find the limit: the goal must be met with the
- * value, and missed with a value `block.step` above or below it.
+ * Evaluates one value for a `try` block. If `block.step` is set, the student must find the limit: the goal must be met
+ * with the value, and missed with a value `block.step` above or below it.
  */
-export function* tryValue(lessonCase: LessonCase, block: BlockOf<"try">, value: number): Simulated<Trial | NumberProblem> {
+export function* tryValue(
+	lessonCase: LessonCase,
+	block: BlockOf<"try">,
+	value: number,
+): Simulated<Trial | NumberProblem> {
 	const run = yield* runWithValue(lessonCase, block, value);
 	if ("problem" in run) return run;
 	const { point, isReached } = run;
@@ -110,7 +151,11 @@ export function* tryValue(lessonCase: LessonCase, block: BlockOf<"try">, value: 
 }
 
 /** Parses the number that the student typed, and evaluates it with `tryValue`. */
-export function* tryInput(lessonCase: LessonCase, block: BlockOf<"try">, { text }: AnswerInput): Simulated<Trial | NumberProblem> {
+export function* tryInput(
+	lessonCase: LessonCase,
+	block: BlockOf<"try">,
+	{ text }: AnswerInput,
+): Simulated<Trial | NumberProblem> {
 	const parsed = readTypedNumber(text, block.unit);
 	return "problem" in parsed ? parsed : yield* tryValue(lessonCase, block, parsed.value);
 }

@@ -18,7 +18,9 @@ export const teacherNotes = fields({
 	wrongIdea: noteText("a sentence with the usual wrong idea"),
 	/** Discussion prompts, by question id. */
 	discuss: z
-		.record(z.string(), noteText("what to discuss"), { error: "expected a map of questions and what to discuss, such as { crash: Who chose what? }" })
+		.record(z.string(), noteText("what to discuss"), {
+			error: "expected a map of questions and what to discuss, such as { crash: Who chose what? }",
+		})
 		.optional(),
 });
 export type TeacherNotes = z.output<typeof teacherNotes>;

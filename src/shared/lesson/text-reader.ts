@@ -1,7 +1,7 @@
 /**
- * Extracts the texts of a lesson file and validates their placeholders. A placeholder contains an expression to evaluate on the
- * simulation run (`{errors of visit}`), or a "named value": an alias that the front matter (`head`) defines under `values`. Errors
- * are reported at the file offset (`at`) where the expression is written. Pure.
+ * Extracts the texts of a lesson file and validates their placeholders. A placeholder contains an expression to
+ * evaluate on the simulation run (`{errors of visit}`), or a "named value": an alias that the front matter (`head`)
+ * defines under `values`. Errors are reported at the file offset (`at`) where the expression is written. Pure.
  */
 
 import { suggestionHint } from "../text/nearest.ts";
@@ -15,7 +15,9 @@ export class TextReader {
 	readonly #source: LessonSource;
 	readonly #head: LessonHead;
 	readonly #validator: LabValidator;
-	/** An exercise quotes JavaScript, so braces in its code are literal. In other lessons, code can contain placeholders. */
+	/**
+	 * An exercise quotes JavaScript, so braces in its code are literal. In other lessons, code can contain placeholders.
+	 */
 	readonly #isExercise: boolean;
 
 	constructor(source: LessonSource, head: LessonHead, validator: LabValidator) {
@@ -29,10 +31,14 @@ export class TextReader {
 	readMarkdown(at: number, end: number): string {
 		const rawText = this.#source.text.slice(at, end);
 		const isLiteral = this.#isExercise ? createCodeTest(rawText) : () => false;
-		for (const placeholder of findPlaceholders(rawText)) if (!isLiteral(placeholder.at)) this.validateValue(placeholder.expression, at + placeholder.at);
-		if (rawText.length > lessonLimits.textChars) this.#source.report(at, `expected at most ${lessonLimits.textChars} characters`);
+		for (const placeholder of findPlaceholders(rawText))
+			if (!isLiteral(placeholder.at)) this.validateValue(placeholder.expression, at + placeholder.at);
+		if (rawText.length > lessonLimits.textChars)
+			this.#source.report(at, `expected at most ${lessonLimits.textChars} characters`);
 		const markdown = stripBlockMarkers(rawText);
-		return mapPlaceholders(this.#isExercise ? escapeBracesInCode(markdown) : markdown, (name) => this.expandNamedValue(name));
+		return mapPlaceholders(this.#isExercise ? escapeBracesInCode(markdown) : markdown, (name) =>
+			this.expandNamedValue(name),
+		);
 	}
 
 	/** Replaces a named value with its expression, keeping any comparison that follows it, as in `lost orders >= 1`. */
@@ -55,7 +61,9 @@ export class TextReader {
 			this.#validator.validateValue(rawText, (position, message) =>
 				report(
 					at + position,
-					Object.keys(values).length === 0 ? message : `${message} (or one of the values in the head${suggestionHint(rawText, Object.keys(values))})`,
+					Object.keys(values).length === 0
+						? message
+						: `${message} (or one of the values in the head${suggestionHint(rawText, Object.keys(values))})`,
 				),
 			);
 	}
@@ -69,12 +77,13 @@ export class TextReader {
 	validateCondition(rawText: string, report: (position: number, message: string) => void): void {
 		const expression = this.expandNamedValue(rawText);
 		if (expression === rawText) this.#validator.validateCondition(expression, report);
-		else if (this.#validateNamedValue(rawText)) this.#validator.validateCondition(expression, (_, message) => report(0, message));
+		else if (this.#validateNamedValue(rawText))
+			this.#validator.validateCondition(expression, (_, message) => report(0, message));
 	}
 
 	/**
-	 * Returns whether a named value's expression is valid. Reports an error at its definition, so that the error appears once however
-	 * often the name is used.
+	 * Returns whether a named value's expression is valid. Reports an error at its definition, so that the error appears
+	 * once however often the name is used.
 	 */
 	#validateNamedValue(rawText: string): boolean {
 		const { values = {} } = this.#head;
@@ -106,5 +115,10 @@ function stripBlockMarkers(rawText: string): string {
 			.trim();
 	if (listMarker === undefined) return lines.join("\n").trim();
 	const indentPattern = new RegExp(`^ {0,${listMarker.length}}`);
-	return [(lines[0] as string).slice(listMarker.length), ...lines.slice(1).map((line) => line.replace(indentPattern, ""))].join("\n").trim();
+	return [
+		(lines[0] as string).slice(listMarker.length),
+		...lines.slice(1).map((line) => line.replace(indentPattern, "")),
+	]
+		.join("\n")
+		.trim();
 }

@@ -28,7 +28,9 @@ test.each([
 	["５０", "servers", 50],
 	["−3", "", -3],
 	["10 MB/s", "MB/s", 10],
-])("%j in a field with unit %j is read as %d", (typed, unit, value) => expect(readTypedNumber(typed, unit)).toMatchObject({ value }));
+])("%j in a field with unit %j is read as %d", (typed, unit, value) =>
+	expect(readTypedNumber(typed, unit)).toMatchObject({ value }),
+);
 
 test.each([
 	["", ""],
@@ -57,7 +59,9 @@ test.each([
 
 test("the message for an ambiguous number suggests two unambiguous spellings", () => {
 	expect(readTypedNumber("1,125", "s")).toEqual({ problem: "This can mean two numbers. Type 1125 or 1.1250." });
-	expect(["1125", "1.1250"].map((typed) => readTypedNumber(typed, "s"))).toEqual([1_125, 1.125].map((value) => ({ value, unit: "s", alternative: null })));
+	expect(["1125", "1.1250"].map((typed) => readTypedNumber(typed, "s"))).toEqual(
+		[1_125, 1.125].map((value) => ({ value, unit: "s", alternative: null })),
+	);
 });
 
 test("a value typed exactly as the UI formats it is read as that value", () => {

@@ -1,6 +1,6 @@
 /**
- * Parses numbers as students type them into an answer field, which may have a unit: `0,125`, `.125`, `1/8`, `two`, `10 000`, `0.5
- * s`. Rejects ambiguous input. Pure.
+ * Parses numbers as students type them into an answer field, which may have a unit: `0,125`, `.125`, `1/8`, `two`,
+ * `10 000`, `0.5 s`. Rejects ambiguous input. Pure.
  */
 import { normaliseLine } from "../text/typed-text.ts";
 
@@ -9,8 +9,8 @@ export interface TypedNumber {
 	/** The unit of `value`: the field's, or for a field without one the time unit or percent sign that was typed. */
 	readonly unit: string;
 	/**
-	 * `1,234` and `1.234` are read in English notation. This is their value in locales that swap comma and point; null for other
-	 * input.
+	 * `1,234` and `1.234` are read in English notation. This is their value in locales that swap comma and point; null
+	 * for other input.
 	 */
 	readonly alternative: number | null;
 }
@@ -31,7 +31,9 @@ const timeUnits: readonly (readonly [pattern: RegExp, us: number])[] = [
 	[/^weeks?$/, 604_800e6],
 ];
 const wordsBelowTwenty =
-	"zero one two three four five six seven eight nine ten eleven twelve thirteen fourteen fifteen sixteen seventeen eighteen nineteen".split(" ");
+	"zero one two three four five six seven eight nine ten eleven twelve thirteen fourteen fifteen sixteen seventeen eighteen nineteen".split(
+		" ",
+	);
 const tensWords = "twenty thirty forty fifty sixty seventy eighty ninety".split(" ");
 const multipliers = new Map(Object.entries({ hundred: 100, k: 1e3, thousand: 1e3, million: 1e6, billion: 1e9 }));
 /** Words after a number that change its value, so they must not be treated as the counted noun. */
@@ -52,7 +54,10 @@ const isPercent = (unit: string): boolean => /^(%|per ?cent)$/.test(unit);
 const isTimeOrPercent = (unit: string): boolean => isPercent(unit) || usPerUnit(unit) !== undefined;
 /** Whether the unit is a counted noun, such as `servers`. */
 const isNoun = (unit: string): boolean =>
-	/^\p{L}{3,}$/u.test(unit) && !isTimeOrPercent(unit) && !quantityWordPattern.test(unit) && readNumberWords(unit) === null;
+	/^\p{L}{3,}$/u.test(unit) &&
+	!isTimeOrPercent(unit) &&
+	!quantityWordPattern.test(unit) &&
+	readNumberWords(unit) === null;
 /** Removes binary rounding noise: 0.57 s is 570 ms, not 569.9999999999999. */
 const trimFloatError = (value: number): number => Number(value.toPrecision(15));
 
@@ -78,8 +83,11 @@ function readNumberWords(text: string): NumberPrefix | null {
 }
 
 function readFraction(text: string): NumberPrefix | null {
-	const [, whole = "0", numerator, denominator, rest = ""] = /^(?:(\d+) )?(0|[1-9]\d*) ?[/⁄] ?(\d+)(.*)$/.exec(text) ?? [];
-	return numerator === undefined ? null : { value: Number(whole) + Number(numerator) / Number(denominator), isFraction: true, rest };
+	const [, whole = "0", numerator, denominator, rest = ""] =
+		/^(?:(\d+) )?(0|[1-9]\d*) ?[/⁄] ?(\d+)(.*)$/.exec(text) ?? [];
+	return numerator === undefined
+		? null
+		: { value: Number(whole) + Number(numerator) / Number(denominator), isFraction: true, rest };
 }
 
 function readDigits(text: string): NumberPrefix | null {
@@ -87,11 +95,16 @@ function readDigits(text: string): NumberPrefix | null {
 	const decimal = Number(digits.replace(",", ".") + exponent);
 	if (exponent === "" && /^[1-9]\d{0,2}[.,]\d{3}$/.test(digits)) {
 		const thousands = Number(digits.replace(/[.,]/, ""));
-		return digits.includes(",") ? { value: thousands, alternative: decimal, rest } : { value: decimal, alternative: thousands, rest };
+		return digits.includes(",")
+			? { value: thousands, alternative: decimal, rest }
+			: { value: decimal, alternative: thousands, rest };
 	}
 	if (/^\d*[.,]?\d+$/.test(digits)) return { value: decimal, rest };
-	const [, grouped, , fraction = "0"] = /^([1-9]\d{0,2}([.,'’ ])\d{3}(?:\2\d{3})*)(?:(?!\2)[.,](\d+))?$/.exec(digits) ?? [];
-	return grouped === undefined ? null : { value: Number(`${grouped.replaceAll(/\D/g, "")}.${fraction}${exponent}`), rest };
+	const [, grouped, , fraction = "0"] =
+		/^([1-9]\d{0,2}([.,'’ ])\d{3}(?:\2\d{3})*)(?:(?!\2)[.,](\d+))?$/.exec(digits) ?? [];
+	return grouped === undefined
+		? null
+		: { value: Number(`${grouped.replaceAll(/\D/g, "")}.${fraction}${exponent}`), rest };
 }
 
 /** The factor from the typed unit to the field's; null if the units are incompatible. */
@@ -115,7 +128,9 @@ export function readTypedNumber(typed: string, unit: string): TypedNumber | Numb
 	// Normalisation would turn 10² into 102.
 	if (typed.length > 100 || /[²³¹⁰-₉]/u.test(typed)) return unreadableProblem;
 	const [, sign = "", text = ""] =
-		/^(?:(?:about|around|roughly|approx\.?|approximately|ca\.?|at|[~≈=]) ?)?([+−–-]|minus )? ?(.*?)\.?$/.exec(normalise(typed)) ?? [];
+		/^(?:(?:about|around|roughly|approx\.?|approximately|ca\.?|at|[~≈=]) ?)?([+−–-]|minus )? ?(.*?)\.?$/.exec(
+			normalise(typed),
+		) ?? [];
 	const prefix = readFraction(text) ?? readDigits(text) ?? readNumberWords(text);
 	if (prefix === null || !Number.isFinite(prefix.value)) return unreadableProblem;
 	const fieldUnit = normalise(unit);
@@ -125,10 +140,12 @@ export function readTypedNumber(typed: string, unit: string): TypedNumber | Numb
 	const typedUnit = multiplier === undefined ? rest : rest.slice(word.length).trim();
 	const factor = conversionFactor(typedUnit, fieldUnit);
 	if (factor === null || (prefix.isFraction === true && isPercent(fieldUnit) && typedUnit === ""))
-		return fieldUnit === "" || /\d/.test(typedUnit) ? unreadableProblem : { problem: `Type one number. Its unit is “${unit}”.` };
+		return fieldUnit === "" || /\d/.test(typedUnit)
+			? unreadableProblem
+			: { problem: `Type one number. Its unit is “${unit}”.` };
 	const { value, alternative } = prefix;
-	// The UI never displays a time with a thousands separator or a count with three decimals, so such input may be in another locale's
-	// notation.
+	// The UI never displays a time with a thousands separator or a count with three decimals, so such input may be in
+	// another locale's notation.
 	if (alternative !== undefined && (value > alternative ? isTimeOrPercent(typedUnit || fieldUnit) : isNoun(fieldUnit)))
 		return ambiguityProblem(value, alternative);
 	const scale = (sign === "" || sign === "+" ? 1 : -1) * (multiplier ?? 1) * factor;
@@ -144,7 +161,9 @@ export function readPrintedNumber(printed: string, unit: string): Omit<TypedNumb
 	const [, digits, printedUnit = ""] = /^([+-]?\d[\d,]*(?:\.\d+)?) ?(.*)$/.exec(printed) ?? [];
 	if (digits === undefined) return null;
 	return {
-		value: trimFloatError(Number(digits.replaceAll(",", "")) * (conversionFactor(normalise(printedUnit), normalise(unit)) ?? 1)),
+		value: trimFloatError(
+			Number(digits.replaceAll(",", "")) * (conversionFactor(normalise(printedUnit), normalise(unit)) ?? 1),
+		),
 		unit: unit || printedUnit,
 	};
 }

@@ -1,6 +1,6 @@
 /**
- * The names of the visualisations that a lesson can request with `::show{view=...}`. A renderer test checks that this list matches
- * the implemented views. Pure.
+ * The names of the visualisations that a lesson can request with `::show{view=...}`. A renderer test checks that this
+ * list matches the implemented views. Pure.
  */
 
 /** Views made specifically for lessons, separated by spaces. */
@@ -10,4 +10,9 @@ const lessonOnlyViews =
 const serviceViews =
 	"audience cart-server coupling-box coupling-lead drives-coordinator edge files-blocks jobs logical-clocks name-service player search search-server shoppers store ticket-client time-sync";
 
-export const lessonViews: readonly string[] = ["topology", "timeline", ...lessonOnlyViews.split(" "), ...serviceViews.split(" ")];
+export const lessonViews: readonly string[] = [
+	"topology",
+	"timeline",
+	...lessonOnlyViews.split(" "),
+	...serviceViews.split(" "),
+];

@@ -1,7 +1,7 @@
 /**
- * Turns uploads into attempts and applies the teacher's marks to them. An upload is one distinct file from one sender (a platform
- * account, or the name in the file). An attempt merges identical uploads of one group of students, and a submission is all attempts
- * of that group. Notes are warnings for the teacher. Pure.
+ * Turns uploads into attempts and applies the teacher's marks to them. An upload is one distinct file from one sender
+ * (a platform account, or the name in the file). An attempt merges identical uploads of one group of students, and a
+ * submission is all attempts of that group. Notes are warnings for the teacher. Pure.
  */
 import { computeTotal, type Total } from "../assignment/marked-hand-in.ts";
 import type { QuestionMark } from "../assignment/points.ts";
@@ -26,14 +26,21 @@ export interface Attempt extends AttributedUpload {
 	readonly total: Total;
 }
 
-export const toMarkTarget = ({ id }: Attempt, { name, answer }: Mark): MarkTarget => ({ attempt: id, question: name, answer: answerDigest(answer) });
+export const toMarkTarget = ({ id }: Attempt, { name, answer }: Mark): MarkTarget => ({
+	attempt: id,
+	question: name,
+	answer: answerDigest(answer),
+});
 
-const toSubmissionId = ({ id, group }: AttributedUpload): string => [...new Set(group.map(({ student }) => student.id))].sort().join(" ") || id;
+const toSubmissionId = ({ id, group }: AttributedUpload): string =>
+	[...new Set(group.map(({ student }) => student.id))].sort().join(" ") || id;
 
 /** Finds the teacher's mark for an answer, even after its file was moved, replaced or handed in again. */
 class MarkIndex {
 	readonly #byContent: ReadonlyMap<string, readonly TeacherMark[]>;
-	/** By submission id. A mark whose attempt was removed goes to its sender's submission, if the sender has exactly one. */
+	/**
+	 * By submission id. A mark whose attempt was removed goes to its sender's submission, if the sender has exactly one.
+	 */
 	readonly #bySubmission: ReadonlyMap<string | undefined, readonly TeacherMark[]>;
 	readonly #submissionByUploadId: ReadonlyMap<string, string>;
 
@@ -44,11 +51,16 @@ class MarkIndex {
 		const byContent = Map.groupBy(readable, ({ id }) => contentHashOf(id));
 		const findSuccessor = (attempt: string): string | undefined => {
 			const moved = byContent.get(contentHashOf(attempt))?.filter(({ id }) => isMoved(attempt, id)) ?? [];
-			const [successor, ...others] = new Set((moved.length > 0 ? moved : (bySender.get(senderKeyOf(attempt)) ?? [])).map(toSubmissionId));
+			const [successor, ...others] = new Set(
+				(moved.length > 0 ? moved : (bySender.get(senderKeyOf(attempt)) ?? [])).map(toSubmissionId),
+			);
 			return others.length === 0 ? successor : undefined;
 		};
 		this.#byContent = Map.groupBy(marks, ({ target }) => contentHashOf(target.attempt));
-		this.#bySubmission = Map.groupBy(marks, ({ target }) => this.#submissionByUploadId.get(target.attempt) ?? findSuccessor(target.attempt));
+		this.#bySubmission = Map.groupBy(
+			marks,
+			({ target }) => this.#submissionByUploadId.get(target.attempt) ?? findSuccessor(target.attempt),
+		);
 	}
 
 	find(uploadId: string, { name, answer, kind }: Pick<Mark, "name" | "answer" | "kind">): TeacherMark | undefined {
@@ -56,7 +68,9 @@ class MarkIndex {
 		const isRemoved = (attempt: string): boolean => !this.#submissionByUploadId.has(attempt);
 		const isSameAttempt = (attempt: string): boolean =>
 			isRemoved(attempt) ? isMoved(attempt, uploadId) : this.#submissionByUploadId.get(attempt) === submission;
-		const directMark = this.#byContent.get(contentHashOf(uploadId))?.findLast(({ target }) => target.question === name && isSameAttempt(target.attempt));
+		const directMark = this.#byContent
+			.get(contentHashOf(uploadId))
+			?.findLast(({ target }) => target.question === name && isSameAttempt(target.attempt));
 		if (directMark !== undefined) return directMark;
 		const submissionMarks = this.#bySubmission.get(submission)?.filter(({ target }) => target.question === name) ?? [];
 		const sameAnswerMark = submissionMarks.findLast(({ target }) => target.answer === answerDigest(answer));
@@ -78,7 +92,9 @@ function applyMark(automatic: QuestionMark, uploadId: string, teacherMarks: Mark
 
 function excessPointsNotes({ name, given, pointsMax }: Mark): readonly string[] {
 	const points = given?.value.points ?? 0;
-	return points > pointsMax ? [`You gave ${points} points for ${name}, but the maximum is ${pointsMax}. They do not count.`] : [];
+	return points > pointsMax
+		? [`You gave ${points} points for ${name}, but the maximum is ${pointsMax}. They do not count.`]
+		: [];
 }
 
 /** Warns if another group handed in a file with the same `work` id, the random id that copies of a file share. */
@@ -94,10 +110,15 @@ function duplicateNotes({ uploader, files: [first, ...others] }: AttributedUploa
 	// The window stores a repeated upload in a folder of its own, so only the end of a path is compared.
 	const pathTail = (file: string): string => file.split("/").slice(-2).join("/");
 	const copies = uploader === null ? others.filter((file) => pathTail(file) !== pathTail(first)) : [];
-	return copies.length === 0 ? [] : [`${copies.slice(0, 3).join(", ")}: identical to ${first}. Check that no other student handed it in.`];
+	return copies.length === 0
+		? []
+		: [`${copies.slice(0, 3).join(", ")}: identical to ${first}. Check that no other student handed it in.`];
 }
 
-export function buildAttempts(uploads: readonly AttributedUpload[], teacherMarks: readonly TeacherMark[]): readonly Attempt[] {
+export function buildAttempts(
+	uploads: readonly AttributedUpload[],
+	teacherMarks: readonly TeacherMark[],
+): readonly Attempt[] {
 	const index = new MarkIndex(teacherMarks, uploads);
 	const uploadsByWorkId = Map.groupBy(uploads, ({ id, result }) => result?.work || id);
 	const identicalUploads = Map.groupBy(uploads, (upload) => `${toSubmissionId(upload)} ${contentHashOf(upload.id)}`);
@@ -113,11 +134,21 @@ export function buildAttempts(uploads: readonly AttributedUpload[], teacherMarks
 			...duplicateNotes(upload),
 			...marks.flatMap(excessPointsNotes),
 		];
-		const members = [upload, ...copies].flatMap(({ group }) => group).toSorted((a, b) => Number(b.role === "partner") - Number(a.role === "partner"));
+		const members = [upload, ...copies]
+			.flatMap(({ group }) => group)
+			.toSorted((a, b) => Number(b.role === "partner") - Number(a.role === "partner"));
 		const group = [...new Map(members.map((member) => [member.student.id, member])).values()];
 		const files = [...upload.files, ...copies.flatMap((copy) => copy.files)] as const;
 		return [
-			{ ...upload, files, group, notes, marks, submission: toSubmissionId(upload), total: computeTotal({ isMarked: problem === null, questions: marks }) },
+			{
+				...upload,
+				files,
+				group,
+				notes,
+				marks,
+				submission: toSubmissionId(upload),
+				total: computeTotal({ isMarked: problem === null, questions: marks }),
+			},
 		];
 	});
 }

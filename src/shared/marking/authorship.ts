@@ -1,8 +1,8 @@
 /**
- * Attributes each upload (one distinct submitted file) to a group of students. It compares the uploader (the Moodle or Canvas
- * account in the file's path), the authors (the names typed into the file) and the roster (class list). The "sender" is the
- * uploader, or the typed name if there is none. An author who cannot be identified becomes a separate student, with the reason in
- * `doubt`. Pure.
+ * Attributes each upload (one distinct submitted file) to a group of students. It compares the uploader (the Moodle or
+ * Canvas account in the file's path), the authors (the names typed into the file) and the roster (class list). The
+ * "sender" is the uploader, or the typed name if there is none. An author who cannot be identified becomes a separate
+ * student, with the reason in `doubt`. Pure.
  */
 import { declaredAuthor, StudentDirectory } from "./directory.ts";
 import { type Author, isUploaderName, nameKey, namesAgree } from "./names.ts";
@@ -26,56 +26,99 @@ interface Authorship {
 
 export type AttributedUpload = Upload & Authorship & { readonly isGroupFolder: boolean };
 
-/** Creates a student who is not on the roster. @param discriminator distinguishes students with the same name and no number */
+/**
+ * Creates a student who is not on the roster.
+ * @param discriminator distinguishes students with the same name and no number
+ */
 function createUnlistedStudent({ name, number }: Author, discriminator: string): Student {
-	return { id: `student-${shortDigest(`${nameKey(name)}\n${number || discriminator}`).slice(0, 10)}`, name, number, account: null };
+	return {
+		id: `student-${shortDigest(`${nameKey(name)}\n${number || discriminator}`).slice(0, 10)}`,
+		name,
+		number,
+		account: null,
+	};
 }
 
-const withNumber = (student: Student, author: Author | undefined): Student => ({ ...student, number: student.number || (author?.number ?? "") });
+const withNumber = (student: Student, author: Author | undefined): Student => ({
+	...student,
+	number: student.number || (author?.number ?? ""),
+});
 
 function matchMemberByName(author: Author, upload: Upload, directory: StudentDirectory): Member {
 	const role = upload.uploader === null ? "author" : "partner";
 	const [match, ...others] = directory.candidates(author);
 	if (match !== undefined && others.length === 0) return { student: withNumber(match, author), role };
-	const student = createUnlistedStudent(author, upload.uploader !== null || upload.result?.student.number !== "" ? senderKeyOf(upload.id) : upload.result.work);
-	return match === undefined ? { student, role } : { student, role, doubt: `${others.length + 1} students have this name.` };
+	const student = createUnlistedStudent(
+		author,
+		upload.uploader !== null || upload.result?.student.number !== "" ? senderKeyOf(upload.id) : upload.result.work,
+	);
+	return match === undefined
+		? { student, role }
+		: { student, role, doubt: `${others.length + 1} students have this name.` };
 }
 
 /** @param isShared whether another account uploaded a copy of this file, recognised by its random `work` id */
 function determineAuthorship(upload: Upload, directory: StudentDirectory, isShared: boolean): Authorship {
 	const { uploader } = upload;
 	const authors = directory.authorsOf(upload);
-	if (uploader === null) return { group: authors.map((author) => matchMemberByName(author, upload, directory)), notes: [] };
+	if (uploader === null)
+		return { group: authors.map((author) => matchMemberByName(author, upload, directory)), notes: [] };
 	const mismatchNote = `Uploaded by ${uploader.name}, but the file names ${declaredAuthor(upload)?.name}.`;
 	const sender = directory.senderOf(uploader);
 	if (sender === undefined) {
 		const people = isShared && authors.length > 0 ? [{ name: uploader.name, number: "" }] : authors;
 		return {
-			group: people.map((person) => ({ student: createUnlistedStudent(person, accountKey(uploader)), role: "author", doubt: mismatchNote })),
+			group: people.map((person) => ({
+				student: createUnlistedStudent(person, accountKey(uploader)),
+				role: "author",
+				doubt: mismatchNote,
+			})),
 			notes: [],
 		};
 	}
 	const findAuthor = (student: Student): Author | undefined =>
 		authors.find(({ name }) => nameKey(name) === nameKey(student.name)) ??
 		authors.find(({ name }) => namesAgree(name, student.name) || (!sender.isGroup && isUploaderName(uploader, name)));
-	const group = sender.students.map((student): Member => ({ student: withNumber(student, findAuthor(student)), role: "author" }));
+	const group = sender.students.map(
+		(student): Member => ({ student: withNumber(student, findAuthor(student)), role: "author" }),
+	);
 	const matchedAuthors = sender.students.map(findAuthor);
 	const unmatchedAuthors = authors.filter((author) => !matchedAuthors.includes(author));
-	const isAnonymous = authors.length <= group.length && sender.students.every((student) => directory.isAnonymous(student));
+	const isAnonymous =
+		authors.length <= group.length && sender.students.every((student) => directory.isAnonymous(student));
 	if (unmatchedAuthors.length === 0 || isAnonymous) return { group, notes: [] };
 	if (sender.isGroup || unmatchedAuthors.length === authors.length) return { group, notes: [mismatchNote] };
-	return { group: [...group, ...unmatchedAuthors.map((author) => matchMemberByName(author, upload, directory))], notes: [] };
+	return {
+		group: [...group, ...unmatchedAuthors.map((author) => matchMemberByName(author, upload, directory))],
+		notes: [],
+	};
 }
 
 /** A file without readable names belongs to the authors of its sender's other files, or else to the sender. */
-function fallbackGroup({ uploader, files: [file], problem }: Upload, siblings: readonly AttributedUpload[]): readonly Member[] {
+function fallbackGroup(
+	{ uploader, files: [file], problem }: Upload,
+	siblings: readonly AttributedUpload[],
+): readonly Member[] {
 	if (uploader === null && problem?.kind === "skipped") return [];
-	if (uploader === null) return [{ student: createUnlistedStudent({ name: file.slice(-markingLimits.nameChars), number: "" }, file), role: "author" }];
+	if (uploader === null)
+		return [
+			{
+				student: createUnlistedStudent({ name: file.slice(-markingLimits.nameChars), number: "" }, file),
+				role: "author",
+			},
+		];
 	const sibling = siblings.find(({ group }) => group.length > 0);
-	return sibling?.group ?? [{ student: createUnlistedStudent({ name: uploader.name, number: "" }, accountKey(uploader)), role: "author" }];
+	return (
+		sibling?.group ?? [
+			{ student: createUnlistedStudent({ name: uploader.name, number: "" }, accountKey(uploader)), role: "author" },
+		]
+	);
 }
 
-/** Resolves a student saved in a teacher's decision. Ids change when a roster is added or files leave their platform folders. */
+/**
+ * Resolves a student saved in a teacher's decision. Ids change when a roster is added or files leave their platform
+ * folders.
+ */
 export function resolveStudent(saved: Student, students: ReadonlyMap<string, Student>): Student | undefined {
 	const exactMatch = students.get(saved.id);
 	if (exactMatch !== undefined) return exactMatch;
@@ -88,14 +131,23 @@ export function resolveStudent(saved: Student, students: ReadonlyMap<string, Stu
 }
 
 /** The authors that the teacher assigned to an upload; null if there is no such decision. */
-function findAssignedAuthors(uploadId: string, decisions: readonly Decision[], uploadIds: ReadonlySet<string>): readonly Student[] | null {
+function findAssignedAuthors(
+	uploadId: string,
+	decisions: readonly Decision[],
+	uploadIds: ReadonlySet<string>,
+): readonly Student[] | null {
 	const lastDecision = decisions.findLast(
-		(decision) => decision.kind === "authors" && (decision.attempt === uploadId || (!uploadIds.has(decision.attempt) && isMoved(decision.attempt, uploadId))),
+		(decision) =>
+			decision.kind === "authors" &&
+			(decision.attempt === uploadId || (!uploadIds.has(decision.attempt) && isMoved(decision.attempt, uploadId))),
 	);
 	return lastDecision?.kind === "authors" ? lastDecision.students : null;
 }
 
-export function attributeUploads(uploads: readonly Upload[], { roster, decisions }: Pick<MarkingRecords, "roster" | "decisions">): readonly AttributedUpload[] {
+export function attributeUploads(
+	uploads: readonly Upload[],
+	{ roster, decisions }: Pick<MarkingRecords, "roster" | "decisions">,
+): readonly AttributedUpload[] {
 	const directory = new StudentDirectory(roster ?? [], uploads);
 	const uploadsByWorkId = Map.groupBy(uploads, ({ id, result }) => result?.work || id);
 	const attributed = uploads.map((upload): AttributedUpload => {
@@ -106,13 +158,22 @@ export function attributeUploads(uploads: readonly Upload[], { roster, decisions
 		return { ...upload, isGroupFolder, ...determineAuthorship(upload, directory, isShared === true) };
 	});
 	const bySender = Map.groupBy(attributed, ({ id }) => senderKeyOf(id));
-	const students = new Map([...(roster ?? []), ...attributed.flatMap(({ group }) => group)].map(({ student }) => [student.id, student]));
+	const students = new Map(
+		[...(roster ?? []), ...attributed.flatMap(({ group }) => group)].map(({ student }) => [student.id, student]),
+	);
 	const uploadIds = new Set(uploads.map(({ id }) => id));
 	return attributed.map((upload): AttributedUpload => {
 		const assigned = findAssignedAuthors(upload.id, decisions, uploadIds);
-		if (assigned?.length === 0) return { ...upload, group: [], problem: { kind: "skipped", reason: "You excluded this file." } };
+		if (assigned?.length === 0)
+			return { ...upload, group: [], problem: { kind: "skipped", reason: "You excluded this file." } };
 		if (assigned !== null)
-			return { ...upload, notes: [], group: assigned.map((saved) => ({ student: resolveStudent(saved, students) ?? saved, role: "assigned" })) };
-		return upload.group.length > 0 ? upload : { ...upload, group: fallbackGroup(upload, bySender.get(senderKeyOf(upload.id)) ?? []) };
+			return {
+				...upload,
+				notes: [],
+				group: assigned.map((saved) => ({ student: resolveStudent(saved, students) ?? saved, role: "assigned" })),
+			};
+		return upload.group.length > 0
+			? upload
+			: { ...upload, group: fallbackGroup(upload, bySender.get(senderKeyOf(upload.id)) ?? []) };
 	});
 }

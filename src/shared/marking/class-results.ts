@@ -1,7 +1,7 @@
 /**
- * Derives one result for each student and one status for each submitted file. All tables, gradebooks, pages and screens display
- * these results. An upload is one distinct file from one sender; an attempt is an upload with its authors and marks; a submission is
- * all attempts of one group of students. The roster is the class list. Pure.
+ * Derives one result for each student and one status for each submitted file. All tables, gradebooks, pages and screens
+ * display these results. An upload is one distinct file from one sender; an attempt is an upload with its authors and
+ * marks; a submission is all attempts of one group of students. The roster is the class list. Pure.
  *
  *     files -> uploads -> groups of students (with the roster) -> attempts with marks -> results
  */
@@ -53,25 +53,33 @@ export interface ClassResults {
 	readonly warnings: readonly string[];
 }
 
-export const studentLabel = ({ student, distinction }: StudentResult): string => (distinction === "" ? student.name : `${student.name} (${distinction})`);
+export const studentLabel = ({ student, distinction }: StudentResult): string =>
+	distinction === "" ? student.name : `${student.name} (${distinction})`;
 
 /** One student's membership in the group of one attempt. */
 type Participation = Member & { readonly attempt: Attempt };
 
 /** Sort score: the points, or a negative value if the attempt has none. */
 const sortScore = ({ total, problem }: Attempt): number => total.points ?? (problem?.kind === "unreadable" ? -1 : -2);
-const potentialPoints = ({ marks }: Attempt): number => marks.reduce((sum, { points, pointsMax }) => sum + (points ?? pointsMax), 0);
+const potentialPoints = ({ marks }: Attempt): number =>
+	marks.reduce((sum, { points, pointsMax }) => sum + (points ?? pointsMax), 0);
 const bestFirst = (a: Attempt, b: Attempt): number =>
-	sortScore(b) - sortScore(a) || potentialPoints(b) - potentialPoints(a) || compareText(contentHashOf(a.id), contentHashOf(b.id));
+	sortScore(b) - sortScore(a) ||
+	potentialPoints(b) - potentialPoints(a) ||
+	compareText(contentHashOf(a.id), contentHashOf(b.id));
 
 /**
- * Whether an attempt can still beat the best one. An unmarked answer that both share gets the same points in both, so it is not
- * counted.
+ * Whether an attempt can still beat the best one. An unmarked answer that both share gets the same points in both, so
+ * it is not counted.
  */
 function canOvertake({ marks, submission }: Attempt, best: Attempt): boolean {
 	const isShared = ({ name, answer }: Mark): boolean =>
-		submission === best.submission && best.marks.some((mark) => mark.name === name && mark.answer === answer && mark.points === null);
-	return marks.reduce((sum, mark) => sum + (mark.points ?? (isShared(mark) ? 0 : mark.pointsMax)), 0) > Math.max(0, sortScore(best)) + 1e-6;
+		submission === best.submission &&
+		best.marks.some((mark) => mark.name === name && mark.answer === answer && mark.points === null);
+	return (
+		marks.reduce((sum, mark) => sum + (mark.points ?? (isShared(mark) ? 0 : mark.pointsMax)), 0) >
+		Math.max(0, sortScore(best)) + 1e-6
+	);
 }
 
 function selectContenders([best, ...others]: readonly Attempt[]): readonly Attempt[] {
@@ -85,9 +93,16 @@ function buildStudentResult(
 	identityDoubts: readonly string[],
 ): Omit<StudentResult, "distinction"> {
 	// Being named in another student's upload never replaces a student's own work.
-	const ownSubmissions = new Set(participations.flatMap(({ role, attempt }) => (role !== "partner" && attempt.problem === null ? attempt.submission : [])));
-	const isPartnerOnly = ({ role, attempt }: Participation): boolean => role === "partner" && ownSubmissions.size > 0 && !ownSubmissions.has(attempt.submission);
-	const attempts = participations.flatMap((participation) => (isPartnerOnly(participation) ? [] : participation.attempt)).sort(bestFirst);
+	const ownSubmissions = new Set(
+		participations.flatMap(({ role, attempt }) =>
+			role !== "partner" && attempt.problem === null ? attempt.submission : [],
+		),
+	);
+	const isPartnerOnly = ({ role, attempt }: Participation): boolean =>
+		role === "partner" && ownSubmissions.size > 0 && !ownSubmissions.has(attempt.submission);
+	const attempts = participations
+		.flatMap((participation) => (isPartnerOnly(participation) ? [] : participation.attempt))
+		.sort(bestFirst);
 	const [best, ...others] = attempts;
 	const points = override ?? best?.total.points ?? null;
 	const isIdentifiable = points !== null || (best?.result?.work ?? "") !== "";
@@ -95,20 +110,40 @@ function buildStudentResult(
 		...(isIdentifiable ? identityDoubts : []),
 		...(best?.notes ?? []),
 		...others.flatMap(({ problem, files, notes }) =>
-			problem?.kind === "skipped" ? [] : notes.flatMap((note) => (best?.notes.includes(note) ? [] : `${files[0]}: ${note}`)),
+			problem?.kind === "skipped"
+				? []
+				: notes.flatMap((note) => (best?.notes.includes(note) ? [] : `${files[0]}: ${note}`)),
 		),
-		...participations.filter(isPartnerOnly).map(({ attempt }) => `Also named in ${attempt.files[0]}, which does not count for this student.`),
-		...(selectContenders(attempts).length > 1 ? ["Another attempt has answers to mark, and may give more points."] : []),
+		...participations
+			.filter(isPartnerOnly)
+			.map(({ attempt }) => `Also named in ${attempt.files[0]}, which does not count for this student.`),
+		...(selectContenders(attempts).length > 1
+			? ["Another attempt has answers to mark, and may give more points."]
+			: []),
 	];
-	const status = points !== null ? (identityDoubts.length > 0 ? "unmatched" : "marked") : best === undefined ? "no submission" : "unreadable";
+	const status =
+		points !== null
+			? identityDoubts.length > 0
+				? "unmatched"
+				: "marked"
+			: best === undefined
+				? "no submission"
+				: "unreadable";
 	return { student, status, attempts, points, isOverridden: override !== null, notes: [...new Set(notes)] };
 }
 
-function collectStudents(participations: readonly Participation[], { roster }: MarkingRecords): ReadonlyMap<string, Student> {
+function collectStudents(
+	participations: readonly Participation[],
+	{ roster }: MarkingRecords,
+): ReadonlyMap<string, Student> {
 	const students = new Map<string, Student>();
 	for (const { student } of [...(roster ?? []), ...participations]) {
 		const existing = students.get(student.id) ?? student;
-		students.set(student.id, { ...existing, number: existing.number || student.number, account: existing.account ?? student.account });
+		students.set(student.id, {
+			...existing,
+			number: existing.number || student.number,
+			account: existing.account ?? student.account,
+		});
 	}
 	return students;
 }
@@ -158,7 +193,10 @@ function summariseQuestions(students: readonly StudentResult[]): readonly Questi
 			name,
 			kind,
 			pointsMax,
-			rightRatio: markedAnswers.length === 0 ? null : markedAnswers.filter(({ state }) => state === "right").length / markedAnswers.length,
+			rightRatio:
+				markedAnswers.length === 0
+					? null
+					: markedAnswers.filter(({ state }) => state === "right").length / markedAnswers.length,
 		};
 	});
 }
@@ -173,34 +211,64 @@ export function deriveClassResults(records: MarkingRecords): ClassResults {
 	const studentsByName = Map.groupBy(studentsById.values(), ({ name }) => nameKey(name));
 	const byNumber = Map.groupBy(studentsById.values(), ({ number }) => number);
 	const pointsMax = attempts.reduce((max, { total }) => Math.max(max, total.pointsMax), 0);
-	const findIdentityDoubts = ({ id, name, number, account }: Student, ownParticipations: readonly Participation[]): readonly string[] => {
+	const findIdentityDoubts = (
+		{ id, name, number, account }: Student,
+		ownParticipations: readonly Participation[],
+	): readonly string[] => {
 		if (enrolledIds.has(id) || ownParticipations.some(({ role }) => role === "assigned")) return [];
 		const identityDoubts = ownParticipations.flatMap(({ doubt }) => doubt ?? []);
 		if (identityDoubts.length > 0) return identityDoubts;
 		if (records.roster !== null) return ["Not on the class list."];
 		if (account !== null) return [];
 		if (number !== "") return byNumber.get(number)?.length === 1 ? [] : ["Another student has the same number."];
-		return studentsByName.get(nameKey(name))?.length === 1 ? [] : ["Another hand-in has the same name. It may be from the same student."];
+		return studentsByName.get(nameKey(name))?.length === 1
+			? []
+			: ["Another hand-in has the same name. It may be from the same student."];
 	};
 	const students = [...studentsById.values()]
 		.map((student) => ({ student, order: `${nameSortKey(student.name)}\n${student.number}\n${student.id}` }))
 		.sort((a, b) => compareText(a.order, b.order))
 		.map(({ student }): StudentResult => {
 			const ownParticipations = participationsByStudent.get(student.id) ?? [];
-			const result = buildStudentResult(student, ownParticipations, overrides.get(student.id)?.points ?? null, findIdentityDoubts(student, ownParticipations));
-			const excessNotes = pointsMax > 0 && (result.points ?? 0) > pointsMax ? [`Your total of ${result.points} is above the maximum of ${pointsMax}.`] : [];
-			return { ...result, notes: [...result.notes, ...excessNotes], distinction: disambiguator(student, studentsByName.get(nameKey(student.name)) ?? []) };
+			const result = buildStudentResult(
+				student,
+				ownParticipations,
+				overrides.get(student.id)?.points ?? null,
+				findIdentityDoubts(student, ownParticipations),
+			);
+			const excessNotes =
+				pointsMax > 0 && (result.points ?? 0) > pointsMax
+					? [`Your total of ${result.points} is above the maximum of ${pointsMax}.`]
+					: [];
+			return {
+				...result,
+				notes: [...result.notes, ...excessNotes],
+				distinction: disambiguator(student, studentsByName.get(nameKey(student.name)) ?? []),
+			};
 		});
 	const contenders = [...new Set(students.flatMap((result) => selectContenders(result.attempts)))];
 	const warnings = [...overrides].flatMap(([id, { student, points }]) =>
-		studentsById.has(id) || points === null ? [] : `Your total of ${points} for ${student.name} is kept, but fits no single student here.`,
+		studentsById.has(id) || points === null
+			? []
+			: `Your total of ${points} for ${student.name} is kept, but fits no single student here.`,
 	);
 	const toMark = contenders.reduce((sum, { total }) => sum + total.toMark, 0);
-	return { students, files: buildFileResults(attempts, students), contenders, questions: summariseQuestions(students), pointsMax, toMark, warnings };
+	return {
+		students,
+		files: buildFileResults(attempts, students),
+		contenders,
+		questions: summariseQuestions(students),
+		pointsMax,
+		toMark,
+		warnings,
+	};
 }
 
 /** Formats counts such as `3 marked, 1 skipped`, omitting zeros. */
-export function formatStatusCounts<Status extends string>(items: readonly { readonly status: Status }[], statuses: readonly Status[]): string {
+export function formatStatusCounts<Status extends string>(
+	items: readonly { readonly status: Status }[],
+	statuses: readonly Status[],
+): string {
 	const groups = Map.groupBy(items, ({ status }) => status);
 	return statuses.flatMap((status) => (groups.has(status) ? `${groups.get(status)?.length} ${status}` : [])).join(", ");
 }

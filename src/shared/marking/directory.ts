@@ -1,6 +1,7 @@
 /**
- * Index of the students whose identity is certain: those on the roster (class list), and uploaders who are also named as an author.
- * An uploader is the Moodle or Canvas account in a file's path; an author is a name typed into the file. Pure.
+ * Index of the students whose identity is certain: those on the roster (class list), and uploaders who are also named
+ * as an author. An uploader is the Moodle or Canvas account in a file's path; an author is a name typed into the file.
+ * Pure.
  */
 import { type Author, isUploaderName, nameKey, namesAgree, splitAuthors } from "./names.ts";
 import { sanitiseMoodleName } from "./platform-names.ts";
@@ -8,7 +9,8 @@ import { accountKey, type Roster, type RosterEntry, type Student, type Uploader 
 import type { Upload } from "./uploads.ts";
 
 /** The name and number entered in the hand-in; null if its header is unreadable. */
-export const declaredAuthor = ({ result }: Upload): Author | null => (result === null || result.work === "" ? null : result.student);
+export const declaredAuthor = ({ result }: Upload): Author | null =>
+	result === null || result.work === "" ? null : result.student;
 
 export class StudentDirectory {
 	readonly #rosterById = new Map<string, RosterEntry>();
@@ -30,9 +32,14 @@ export class StudentDirectory {
 			const key = accountKey(uploader);
 			const hasUniqueName = uploadersByName.get(uploader.name)?.length === 1;
 			const authors = (byAccount.get(key) ?? []).flatMap((upload) => this.authorsOf(upload));
-			const groupMembers = uploader.platform === "moodle" && hasUniqueName ? this.#byLabel.get(sanitiseMoodleName(uploader.name)) : undefined;
+			const groupMembers =
+				uploader.platform === "moodle" && hasUniqueName
+					? this.#byLabel.get(sanitiseMoodleName(uploader.name))
+					: undefined;
 			const student =
-				groupMembers === undefined ? (this.#findEnrolled(uploader, authors) ?? this.#registerUnlisted(uploader, authors, hasUniqueName)) : undefined;
+				groupMembers === undefined
+					? (this.#findEnrolled(uploader, authors) ?? this.#registerUnlisted(uploader, authors, hasUniqueName))
+					: undefined;
 			if (groupMembers !== undefined) this.#sendersByAccount.set(key, { students: groupMembers, isGroup: true });
 			else if (student !== undefined) this.#sendersByAccount.set(key, { students: [student], isGroup: false });
 		}
@@ -49,12 +56,19 @@ export class StudentDirectory {
 
 	authorsOf(upload: Upload): readonly Author[] {
 		const [declared, { uploader }] = [declaredAuthor(upload), upload];
-		return declared === null ? [] : splitAuthors(declared, (name) => this.#byName.has(nameKey(name)) || (uploader !== null && isUploaderName(uploader, name)));
+		return declared === null
+			? []
+			: splitAuthors(
+					declared,
+					(name) => this.#byName.has(nameKey(name)) || (uploader !== null && isUploaderName(uploader, name)),
+				);
 	}
 
 	/** All students who could be this author. The author is identified only if there is exactly one. */
 	candidates({ name, number }: Author): readonly Student[] {
-		const numberMatches = (this.#byLabel.get(sanitiseMoodleName(number)) ?? []).filter((student) => namesAgree(student.name, name));
+		const numberMatches = (this.#byLabel.get(sanitiseMoodleName(number)) ?? []).filter((student) =>
+			namesAgree(student.name, name),
+		);
 		if (numberMatches.length > 0) return numberMatches;
 		return (this.#byName.get(nameKey(name)) ?? []).filter((student) => number === "" || student.number === "");
 	}
@@ -70,14 +84,16 @@ export class StudentDirectory {
 	}
 
 	/**
-	 * Finds an uploader on the roster. The name must agree too, because the id may belong to a group or to another assignment's
-	 * worksheet.
+	 * Finds an uploader on the roster. The name must agree too, because the id may belong to a group or to another
+	 * assignment's worksheet.
 	 */
 	#findEnrolled(uploader: Uploader, authors: readonly Author[]): Student | undefined {
 		const entry = this.#rosterById.get(accountKey(uploader));
 		if (entry === undefined) return undefined;
 		const { student, alias } = entry;
-		const isNamed = isUploaderName(uploader, student.name) || [uploader, ...authors].some(({ name }) => namesAgree(name, student.name));
+		const isNamed =
+			isUploaderName(uploader, student.name) ||
+			[uploader, ...authors].some(({ name }) => namesAgree(name, student.name));
 		return isNamed || namesAgree(uploader.name, alias.replace(/\d+$/, "")) ? student : undefined;
 	}
 
@@ -86,8 +102,14 @@ export class StudentDirectory {
 		const author = authors.find(({ name }) => isUploaderName(uploader, name));
 		if (author === undefined || this.#rosterById.has(accountKey(uploader))) return undefined;
 		const account = { platform: uploader.platform, id: uploader.id };
-		const [listed, ...others] = this.candidates(author).filter((student) => student.account?.platform !== account.platform);
-		if (listed !== undefined && others.length === 0 && (hasUniqueName || (author.number !== "" && author.number === listed.number)))
+		const [listed, ...others] = this.candidates(author).filter(
+			(student) => student.account?.platform !== account.platform,
+		);
+		if (
+			listed !== undefined &&
+			others.length === 0 &&
+			(hasUniqueName || (author.number !== "" && author.number === listed.number))
+		)
 			return { ...listed, account: listed.account ?? account };
 		const student = { id: accountKey(account), ...author, account };
 		this.#addToIndexes(student, []);

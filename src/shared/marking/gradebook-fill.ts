@@ -1,6 +1,6 @@
 /**
- * Writes students' points into a gradebook (a CSV table) downloaded from Moodle or Canvas, preserving manually entered grades and
- * comments. Pure.
+ * Writes students' points into a gradebook (a CSV table) downloaded from Moodle or Canvas, preserving manually entered
+ * grades and comments. Pure.
  */
 import { QuorateError } from "../errors.ts";
 import { formatCount } from "../units.ts";
@@ -19,7 +19,10 @@ export interface FillOptions {
 }
 
 /** The grade columns whose heading matches. Ignores the assignment id that Canvas appends to the title. */
-export function matchingColumns({ platform, header, gradeColumns }: PlatformTable, { title, column }: Omit<FillOptions, "mayReplace">): readonly number[] {
+export function matchingColumns(
+	{ platform, header, gradeColumns }: PlatformTable,
+	{ title, column }: Omit<FillOptions, "mayReplace">,
+): readonly number[] {
 	if (platform === "moodle" && column === null) return gradeColumns;
 	const targetHeading = normaliseHeading(column ?? title);
 	return gradeColumns.filter((index) => {
@@ -33,13 +36,19 @@ function findGradeColumn(gradebook: PlatformTable, options: FillOptions): number
 	if (match !== undefined && others.length === 0) return match;
 	if (match === undefined && gradebook.platform === "canvas" && (options.column ?? options.title) === options.title)
 		return gradebook.rows.reduce((width, { cells }) => Math.max(width, cells.length), gradebook.header.length);
-	throw new QuorateError("usage", `${match === undefined ? "No column fits" : "Several columns fit"} "${options.column ?? options.title}"`, {
-		advice: `Name one with --column: ${gradebook.gradeColumns.map((column) => `"${gradebook.header[column]}"`).join(", ")}`,
-	});
+	throw new QuorateError(
+		"usage",
+		`${match === undefined ? "No column fits" : "Several columns fit"} "${options.column ?? options.title}"`,
+		{
+			advice: `Name one with --column: ${gradebook.gradeColumns.map((column) => `"${gradebook.header[column]}"`).join(", ")}`,
+		},
+	);
 }
 
 const withCell = (row: Row, column: number, cell: string): Row =>
-	Array.from({ length: Math.max(row.length, column + 1) }, (_, index) => (index === column ? cell : (row[index] ?? "")));
+	Array.from({ length: Math.max(row.length, column + 1) }, (_, index) =>
+		index === column ? cell : (row[index] ?? ""),
+	);
 
 const isPointsPossibleRow = (row: Row): boolean => row[0]?.includes(pointsPossibleLabel.trim()) === true;
 
@@ -47,8 +56,14 @@ function readMaximumCell({ platform, header, rows }: PlatformTable, column: numb
 	if (platform === "canvas") return rows.find(({ cells }) => isPointsPossibleRow(cells))?.cells[column] ?? "";
 	const headings = header.map(normaliseHeading);
 	if (headings.includes("scale"))
-		throw new QuorateError("usage", "This worksheet uses a scale, not points", { advice: "In Moodle, set the grade type to “Point”." });
-	return rows.find(({ entry }) => entry !== null)?.cells[headings.includes("maximum grade") ? headings.indexOf("maximum grade") : column + 1] ?? "";
+		throw new QuorateError("usage", "This worksheet uses a scale, not points", {
+			advice: "In Moodle, set the grade type to “Point”.",
+		});
+	return (
+		rows.find(({ entry }) => entry !== null)?.cells[
+			headings.includes("maximum grade") ? headings.indexOf("maximum grade") : column + 1
+		] ?? ""
+	);
 }
 
 /** Appends Quorate's summary of points to a feedback comment, or replaces an earlier summary. */
@@ -58,15 +73,19 @@ function withSummary(comment: string, summary: string): string {
 }
 
 /**
- * Warns about grades of students who have no points in Quorate. They may be left from an earlier export, before a file was excluded
- * or reassigned.
+ * Warns about grades of students who have no points in Quorate. They may be left from an earlier export, before a file
+ * was excluded or reassigned.
  */
 function orphanedGradeWarnings({ students }: ClassResults, { rows }: PlatformTable, column: number): readonly string[] {
-	const resultsWithoutPoints = new Map(students.filter(({ points }) => points === null).map((result) => [result.student.id, result]));
+	const resultsWithoutPoints = new Map(
+		students.filter(({ points }) => points === null).map((result) => [result.student.id, result]),
+	);
 	return rows.flatMap(({ cells, entry }) => {
 		const [result, cellText] = [resultsWithoutPoints.get(entry?.student.id ?? ""), (cells[column] ?? "").trim()];
 		const hasGrade = (parsePoints(cellText) ?? 0) > 0;
-		return result === undefined || !hasGrade ? [] : `${studentLabel(result)} keeps “${cellText}” from the file, but has no marked hand-in.`;
+		return result === undefined || !hasGrade
+			? []
+			: `${studentLabel(result)} keeps “${cellText}” from the file, but has no marked hand-in.`;
 	});
 }
 
@@ -78,17 +97,29 @@ export function fillGradebook(results: ClassResults, gradebook: PlatformTable, o
 	const column = findGradeColumn(gradebook, options);
 	const isNewColumn = column >= gradebook.header.length;
 	const maximumCell = readMaximumCell(gradebook, column);
-	const resultsWithPoints = new Map(results.students.flatMap((result) => (result.points === null ? [] : [[result.student.id, result] as const])));
+	const resultsWithPoints = new Map(
+		results.students.flatMap((result) => (result.points === null ? [] : [[result.student.id, result] as const])),
+	);
 	const exported: StudentResult[] = [];
-	const warnings = isNewColumn ? [`The file has no column “${options.title}”. It was added; Canvas asks which assignment it is.`] : [];
+	const warnings = isNewColumn
+		? [`The file has no column “${options.title}”. It was added; Canvas asks which assignment it is.`]
+		: [];
 	const rows = gradebook.rows.map(({ cells, entry }) => {
-		const row = isNewColumn ? withCell(cells, column, isPointsPossibleRow(cells) ? String(results.pointsMax) : "") : cells;
+		const row = isNewColumn
+			? withCell(cells, column, isPointsPossibleRow(cells) ? String(results.pointsMax) : "")
+			: cells;
 		const result = resultsWithPoints.get(entry?.student.id ?? "");
 		if (result === undefined) return row;
 		const cellText = (row[column] ?? "").trim();
 		const existingPoints = parsePoints(cellText);
-		if (cellText !== "" && existingPoints !== result.points && (existingPoints === undefined || !options.mayReplace(result.student.id, existingPoints))) {
-			warnings.push(`${studentLabel(result)} keeps “${cellText}” from the file. Quorate has ${formatCount(result.points ?? 0, "point")}.`);
+		if (
+			cellText !== "" &&
+			existingPoints !== result.points &&
+			(existingPoints === undefined || !options.mayReplace(result.student.id, existingPoints))
+		) {
+			warnings.push(
+				`${studentLabel(result)} keeps “${cellText}” from the file. Quorate has ${formatCount(result.points ?? 0, "point")}.`,
+			);
 			return row;
 		}
 		exported.push(result);
@@ -96,12 +127,17 @@ export function fillGradebook(results: ClassResults, gradebook: PlatformTable, o
 		const { commentColumn } = gradebook;
 		return commentColumn === null
 			? filled
-			: withCell(filled, commentColumn, withSummary(row[commentColumn] ?? "", formatFeedbackSummary(result, results.pointsMax)));
+			: withCell(
+					filled,
+					commentColumn,
+					withSummary(row[commentColumn] ?? "", formatFeedbackSummary(result, results.pointsMax)),
+				);
 	});
 	warnings.push(...orphanedGradeWarnings(results, gradebook, column));
 	const listedIds = new Set(gradebook.rows.map(({ entry }) => entry?.student.id));
 	for (const [id, result] of resultsWithPoints)
-		if (!listedIds.has(id)) warnings.push(`${studentLabel(result)} is left out: no row in the file is certainly this student's.`);
+		if (!listedIds.has(id))
+			warnings.push(`${studentLabel(result)} is left out: no row in the file is certainly this student's.`);
 	if (gradebook.platform === "moodle" && gradebook.commentColumn === null)
 		warnings.push("No feedback column was recognised, so only the grades are filled in.");
 	const gradebookPointsMax = parsePoints(maximumCell) ?? results.pointsMax;
@@ -109,5 +145,9 @@ export function fillGradebook(results: ClassResults, gradebook: PlatformTable, o
 		warnings.push(
 			`The file has a maximum of ${formatCount(gradebookPointsMax, "point")}, and this assignment has ${results.pointsMax}. Change it there before you upload.`,
 		);
-	return { table: [isNewColumn ? withCell(gradebook.header, column, options.title) : gradebook.header, ...rows], exported, warnings };
+	return {
+		table: [isNewColumn ? withCell(gradebook.header, column, options.title) : gradebook.header, ...rows],
+		exported,
+		warnings,
+	};
 }

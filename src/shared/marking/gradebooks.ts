@@ -1,6 +1,6 @@
 /**
- * Builds export files from the results of a class: Quorate's own tables, gradebooks to import into Moodle or Canvas, and Gradescope
- * autograder output. Each student's best attempt (submitted file) counts. Pure.
+ * Builds export files from the results of a class: Quorate's own tables, gradebooks to import into Moodle or Canvas,
+ * and Gradescope autograder output. Each student's best attempt (submitted file) counts. Pure.
  *
  * @source Moodle, mod/assign/feedback/offline/importgradeslib.php; Canvas, lib/gradebook_importer.rb; Gradescope,
  * https://gradescope-autograders.readthedocs.io/en/latest/specs/
@@ -24,7 +24,18 @@ const formatPoints = (points: number | null): string => String(points ?? "");
 
 /** One row per student, with the total and the points for each question. */
 export function marksTable({ students, questions, pointsMax }: ClassResults): Table {
-	const header = ["name", "number", "points", "of", "left to mark", "remarks", ...questions.map(({ name }) => name), "file", "status", "student"];
+	const header = [
+		"name",
+		"number",
+		"points",
+		"of",
+		"left to mark",
+		"remarks",
+		...questions.map(({ name }) => name),
+		"file",
+		"status",
+		"student",
+	];
 	const rows = students.map(({ student, points, isOverridden, notes, status, attempts: [best] }) => {
 		const marks = questions.map(({ name }) => {
 			const mark = best?.marks.find((candidate) => candidate.name === name);
@@ -43,15 +54,29 @@ export function marksTable({ students, questions, pointsMax }: ClassResults): Ta
 export function reconciliationTable({ files, students }: ClassResults): Table {
 	return [
 		["file", "status", "students", "reason"],
-		...files.map(({ file, status, attempt, reason }) => [file, status, attempt.group.map(({ student }) => student.name).join("; "), reason]),
-		...students.filter(({ attempts }) => attempts.length === 0).map((result) => ["", "no submission", studentLabel(result), ""]),
+		...files.map(({ file, status, attempt, reason }) => [
+			file,
+			status,
+			attempt.group.map(({ student }) => student.name).join("; "),
+			reason,
+		]),
+		...students
+			.filter(({ attempts }) => attempts.length === 0)
+			.map((result) => ["", "no submission", studentLabel(result), ""]),
 	];
 }
 
 /** HTML for Moodle's feedback column. Question ids need no escaping. */
-export function formatFeedbackSummary({ points, isOverridden, attempts: [best] }: StudentResult, pointsMax: number): string {
+export function formatFeedbackSummary(
+	{ points, isOverridden, attempts: [best] }: StudentResult,
+	pointsMax: number,
+): string {
 	const toMark = best?.total.toMark ?? 0;
-	const statusSuffix = isOverridden ? " (set by your teacher)" : toMark === 0 ? "" : ` (${formatCount(toMark, "answer")} not marked yet)`;
+	const statusSuffix = isOverridden
+		? " (set by your teacher)"
+		: toMark === 0
+			? ""
+			: ` (${formatCount(toMark, "answer")} not marked yet)`;
 	const questionLines = (best?.marks ?? []).map(
 		(mark) => `${mark.question}: ${mark.points === null ? "not marked yet" : `${mark.points} of ${mark.pointsMax}`}`,
 	);
@@ -65,7 +90,10 @@ export const summaryPattern = new RegExp(
 	String.raw`${scorePattern} points(?: \(set by your teacher\)(?:${questionLinePattern})*|(?: \(\d+ answers? not marked yet\))?(?:${questionLinePattern})+)`,
 );
 
-function selectExportable({ students }: ClassResults, exclusionReason: (result: StudentResult) => string | null): Omit<GradeTable, "table"> {
+function selectExportable(
+	{ students }: ClassResults,
+	exclusionReason: (result: StudentResult) => string | null,
+): Omit<GradeTable, "table"> {
 	const studentsWithPoints = students.filter(({ points }) => points !== null);
 	const warnings = studentsWithPoints
 		.filter((result) => exclusionReason(result) !== null)
@@ -77,7 +105,9 @@ export const pointsPossibleLabel = "    Points Possible";
 
 export function newPlatformTable(results: ClassResults, platform: Platform, title: string): GradeTable {
 	const { exported, warnings } = selectExportable(results, ({ student }) =>
-		student.account?.platform === platform ? null : "the student's id is not certain. Fill in a downloaded file instead.",
+		student.account?.platform === platform
+			? null
+			: "the student's id is not certain. Fill in a downloaded file instead.",
 	);
 	const maximum = formatPoints(results.pointsMax);
 	const rows = exported.map((result) => {
@@ -97,10 +127,17 @@ export function newPlatformTable(results: ClassResults, platform: Platform, titl
 	return { table: [...headerRows, ...rows], exported, warnings };
 }
 
-/** Warns about student numbers that come only from a hand-in, where a typo can turn them into another student's number. */
-function unverifiedNumberWarnings(studentsWithNumber: readonly StudentResult[], roster: Roster | null): readonly string[] {
+/**
+ * Warns about student numbers that come only from a hand-in, where a typo can turn them into another student's number.
+ */
+function unverifiedNumberWarnings(
+	studentsWithNumber: readonly StudentResult[],
+	roster: Roster | null,
+): readonly string[] {
 	const rosterNumbers = new Map(roster?.map(({ student, labels }) => [student.id, [student.number, ...labels]]));
-	const unverified = studentsWithNumber.filter(({ student }) => rosterNumbers.get(student.id)?.includes(student.number) !== true);
+	const unverified = studentsWithNumber.filter(
+		({ student }) => rosterNumbers.get(student.id)?.includes(student.number) !== true,
+	);
 	if (unverified.length === 0) return [];
 	if (roster === null) return ["The student numbers are as the students typed them. Check them, or give a class list."];
 	return [`Check the student numbers that are not on the class list: ${unverified.map(studentLabel).join("; ")}.`];
@@ -109,7 +146,8 @@ function unverifiedNumberWarnings(studentsWithNumber: readonly StudentResult[], 
 /** Moodle's gradebook import matches by number alone, so an uncertain number is left for the teacher to enter. */
 export function moodleGradebook(results: ClassResults, title: string, roster: Roster | null): GradeTable {
 	const byNumber = Map.groupBy(results.students, ({ student }) => student.number);
-	const verifiedNumber = ({ student: { number }, status }: StudentResult): string => (status === "marked" && byNumber.get(number)?.length === 1 ? number : "");
+	const verifiedNumber = ({ student: { number }, status }: StudentResult): string =>
+		status === "marked" && byNumber.get(number)?.length === 1 ? number : "";
 	const exported = results.students.filter(({ points }) => points !== null);
 	const rows = exported.map((result) => [
 		verifiedNumber(result),

@@ -6,17 +6,22 @@ import type { MarkEdit, MarkValue } from "./records.ts";
 
 const separator = " / ";
 
-/** On a conflict, joins both texts with the separator. A later edit by the same editor replaces only that editor's part. */
+/**
+ * On a conflict, joins both texts with the separator. A later edit by the same editor replaces only that editor's part.
+ */
 function mergeText(current: string, { before, after }: { readonly before: string; readonly after: string }): string {
 	if (current === before) return after;
 	if (after === before || current.endsWith(`${separator}${after}`)) return current;
 	if (after.includes(current)) return after;
-	const otherEditorsText = current.endsWith(`${separator}${before}`) ? current.slice(0, -separator.length - before.length) : current;
+	const otherEditorsText = current.endsWith(`${separator}${before}`)
+		? current.slice(0, -separator.length - before.length)
+		: current;
 	return after === "" ? otherEditorsText : `${otherEditorsText}${separator}${after}`;
 }
 
 /** The mark's cell in a column that the teacher added to the spreadsheet. */
-export const extraCell = ({ extra }: MarkValue, name: string): string => extra.find(({ column }) => column === name)?.cell ?? "";
+export const extraCell = ({ extra }: MarkValue, name: string): string =>
+	extra.find(({ column }) => column === name)?.cell ?? "";
 
 export function mergeEdit(
 	current: MarkValue,
@@ -25,11 +30,18 @@ export function mergeEdit(
 	const points = after.points === before.points ? current.points : after.points;
 	const comment = mergeText(current.comment, { before: before.comment, after: after.comment });
 	const extra = [...new Set([...current.extra, ...after.extra].map(({ column }) => column))]
-		.map((column) => ({ column, cell: mergeText(extraCell(current, column), { before: extraCell(before, column), after: extraCell(after, column) }) }))
+		.map((column) => ({
+			column,
+			cell: mergeText(extraCell(current, column), {
+				before: extraCell(before, column),
+				after: extraCell(after, column),
+			}),
+		}))
 		.filter(({ cell }) => cell !== "");
 	const conflicts: string[] = [];
 	if (![null, before.points, points].includes(current.points))
 		conflicts.push(`The points were set to ${current.points} elsewhere. Now they are ${points ?? "removed"}.`);
-	if (comment !== current.comment && comment !== after.comment) conflicts.push("The comment was also changed elsewhere. Both texts are kept.");
+	if (comment !== current.comment && comment !== after.comment)
+		conflicts.push("The comment was also changed elsewhere. Both texts are kept.");
 	return { value: { points, comment, extra }, conflicts };
 }

@@ -14,13 +14,21 @@ function normalisedWords(name: string): readonly string[] {
 /** Ignores case, accents, punctuation and word order: `Núñez, José` is `jose nunez`. */
 export const nameKey = (name: string): string => normalisedWords(name).toSorted().join(" ") || name;
 
-/** Whether the words of one name are a subset of the other's. Sufficient to confirm an id or a number, but not to look up a student. */
+/**
+ * Whether the words of one name are a subset of the other's. Sufficient to confirm an id or a number, but not to look
+ * up a student.
+ */
 export function namesAgree(first: string, second: string): boolean {
-	const [shorter = [], longer = []] = [normalisedWords(first), normalisedWords(second)].sort((a, b) => a.length - b.length);
+	const [shorter = [], longer = []] = [normalisedWords(first), normalisedWords(second)].sort(
+		(a, b) => a.length - b.length,
+	);
 	return shorter.length > 0 && shorter.every((word) => longer.includes(word));
 }
 
-/** Whether `person` is the uploader named in a platform's file name. Canvas joins surname and given names without spaces. */
+/**
+ * Whether `person` is the uploader named in a platform's file name. Canvas joins surname and given names without
+ * spaces.
+ */
 export function isUploaderName({ platform, name }: Uploader, person: string): boolean {
 	if (platform === "moodle") return nameKey(name) === nameKey(person);
 	const [joined, words] = [normalisedWords(name).join(""), normalisedWords(person)];
@@ -39,10 +47,16 @@ export function splitAuthors(typed: Author, isKnown: (name: string) => boolean):
 		.split(/[,;&]| and /)
 		.map((name) => name.trim())
 		.filter((name) => name !== "");
-	const isGroup = names.length > 1 && !isKnown(typed.name) && (names.some(isKnown) || names.every((name) => normalisedWords(name).length > 1));
+	const isGroup =
+		names.length > 1 &&
+		!isKnown(typed.name) &&
+		(names.some(isKnown) || names.every((name) => normalisedWords(name).length > 1));
 	if (!isGroup) return [{ name: typed.name, number: typed.number.trim() }];
 	const numbers = typed.number.split(/[,;&]/);
-	return names.map((name, index) => ({ name, number: numbers.length === names.length ? (numbers[index] ?? "").trim() : "" }));
+	return names.map((name, index) => ({
+		name,
+		number: numbers.length === names.length ? (numbers[index] ?? "").trim() : "",
+	}));
 }
 
 /** Independent of the computer's locale. */

@@ -11,9 +11,13 @@
  */
 import type { Uploader } from "./records.ts";
 
-/** The name group is non-greedy: without a folder, the rest is the student's own file name, which could imitate this pattern. */
+/**
+ * The name group is non-greedy: without a folder, the rest is the student's own file name, which could imitate this
+ * pattern.
+ */
 const moodlePathPattern = /^(.{0,200}?)_(\d{1,20})_assignsubmission_[a-z]+(?:_|$)/;
-const canvasFilePattern = /^(?!(?:LATE_)?anon_)([\p{L}\p{M}\p{N}_]{1,200}?)_(?:LATE_|late_)?(\d{1,20})_(?:\d+_|(?:text|link)\.html$)/u;
+const canvasFilePattern =
+	/^(?!(?:LATE_)?anon_)([\p{L}\p{M}\p{N}_]{1,200}?)_(?:LATE_|late_)?(\d{1,20})_(?:\d+_|(?:text|link)\.html$)/u;
 
 /** @param path with `/` between its parts */
 export function parseUploader(path: string): Uploader | null {
@@ -26,7 +30,9 @@ export function parseUploader(path: string): Uploader | null {
 	return name === undefined || id === undefined ? null : { platform: "canvas", id, name };
 }
 
-/** Normalises a name as Moodle does for folder names: removes the characters that Windows forbids, and collapses spaces. */
+/**
+ * Normalises a name as Moodle does for folder names: removes the characters that Windows forbids, and collapses spaces.
+ */
 export function sanitiseMoodleName(name: string): string {
 	return name
 		.normalize("NFC")

@@ -1,12 +1,20 @@
 /**
- * Finds the students and the grade column in a Moodle worksheet, a Canvas gradebook or a plain class list. Any of them can serve as
- * the roster, the list of enrolled students. Pure.
+ * Finds the students and the grade column in a Moodle worksheet, a Canvas gradebook or a plain class list. Any of them
+ * can serve as the roster, the list of enrolled students. Pure.
  *
  * @source Moodle, mod/assign/gradingtable.php; Canvas, lib/gradebook_exporter.rb
  */
 import { QuorateError } from "../errors.ts";
 import { nameKey, namesAgree } from "./names.ts";
-import { type Account, accountKey, markingLimits, type Platform, parsePoints, type Roster, type RosterEntry } from "./records.ts";
+import {
+	type Account,
+	accountKey,
+	markingLimits,
+	type Platform,
+	parsePoints,
+	type Roster,
+	type RosterEntry,
+} from "./records.ts";
 import { shortDigest } from "./uploads.ts";
 
 export type Row = readonly string[];
@@ -28,34 +36,54 @@ export const normaliseHeading = (heading: string): string =>
 		.trim()
 		.toLowerCase()
 		.replaceAll(/[\s_]+/g, " ");
-const findColumn = (header: Row, pattern: RegExp): number => header.findIndex((heading) => pattern.test(normaliseHeading(heading)));
+const findColumn = (header: Row, pattern: RegExp): number =>
+	header.findIndex((heading) => pattern.test(normaliseHeading(heading)));
 const cellAt = (row: Row, column: number): string => (row[column] ?? "").trim().slice(0, markingLimits.nameChars);
 export const isBlank = (row: Row): boolean => row.every((cell) => cell.trim() === "");
 
-function toRosterEntry(account: Account, { name, number, alias = "", labels }: { name: string; number: string; alias?: string; labels: Row }): RosterEntry {
-	return { student: { id: accountKey(account), name, number, account }, alias, labels: labels.slice(0, 50).map((_, column) => cellAt(labels, column)) };
+function toRosterEntry(
+	account: Account,
+	{ name, number, alias = "", labels }: { name: string; number: string; alias?: string; labels: Row },
+): RosterEntry {
+	return {
+		student: { id: accountKey(account), name, number, account },
+		alias,
+		labels: labels.slice(0, 50).map((_, column) => cellAt(labels, column)),
+	};
 }
 
 const parseParticipantId = (cell: string): string | undefined => /^\D+(\d{1,20})$/.exec(cell)?.[1];
 
-/** Headings are translated, but the order is fixed: the grade is followed by its maximum, which is equal in all rows. */
+/**
+ * Headings are translated, but the order is fixed: the grade is followed by its maximum, which is equal in all rows.
+ */
 function findMoodleGradeColumns(header: Row, rows: Table): readonly number[] {
 	const columnByHeading = findColumn(header, /^grade$/);
 	if (columnByHeading >= 0) return [columnByHeading];
 	const [first = []] = rows;
 	const isMaximum = (column: number): boolean =>
-		parsePoints(cellAt(first, column)) !== undefined && rows.every((row) => cellAt(row, column) === cellAt(first, column));
-	const isGrade = (column: number): boolean => rows.some((row) => cellAt(row, column) === "" || parsePoints(cellAt(row, column)) !== undefined);
-	return [...header.keys()].filter((column) => column > 0 && isGrade(column) && isMaximum(column + 1) && !isMaximum(column + 2));
+		parsePoints(cellAt(first, column)) !== undefined &&
+		rows.every((row) => cellAt(row, column) === cellAt(first, column));
+	const isGrade = (column: number): boolean =>
+		rows.some((row) => cellAt(row, column) === "" || parsePoints(cellAt(row, column)) !== undefined);
+	return [...header.keys()].filter(
+		(column) => column > 0 && isGrade(column) && isMaximum(column + 1) && !isMaximum(column + 2),
+	);
 }
 
-/** With translated headings, the feedback column is the one after the last date column. The student's online text precedes that date. */
+/**
+ * With translated headings, the feedback column is the one after the last date column. The student's online text
+ * precedes that date.
+ */
 function findMoodleCommentColumn(header: Row, rows: Table, gradeColumn: number): number | null {
 	const columnByHeading = findColumn(header, /^(feedback comments|feedback als kommentar)$/);
 	if (columnByHeading >= 0) return columnByHeading;
-	const isDate = (column: number): boolean => rows.every((row) => /^'?-$|\d{4}.*\d[:.h時时] ?\d\d/.test(cellAt(row, column)));
+	const isDate = (column: number): boolean =>
+		rows.every((row) => /^'?-$|\d{4}.*\d[:.h時时] ?\d\d/.test(cellAt(row, column)));
 	const dateColumn = header.findLastIndex((_, column) => column > gradeColumn && isDate(column));
-	return dateColumn >= 0 && dateColumn + 1 === header.findLastIndex((heading) => heading.trim() !== "") ? dateColumn + 1 : null;
+	return dateColumn >= 0 && dateColumn + 1 === header.findLastIndex((heading) => heading.trim() !== "")
+		? dateColumn + 1
+		: null;
 }
 
 function readMoodle(table: Table): PlatformTable | null {
@@ -73,14 +101,19 @@ function readMoodle(table: Table): PlatformTable | null {
 	const fullNameColumn = findColumn(header, /^full name$/);
 	const nameColumn = fullNameColumn < 0 ? idColumn + 1 : fullNameColumn;
 	// An anonymous worksheet has the status in place of the name.
-	const hasRepeatedNames = studentRows.length > 3 && new Set(studentRows.map((row) => row[nameColumn])).size <= studentRows.length / 2;
-	const isAnonymous = fullNameColumn < 0 && (hasRepeatedNames || findColumn(header, /^(status|statut|stato|estado)$/) === nameColumn);
+	const hasRepeatedNames =
+		studentRows.length > 3 && new Set(studentRows.map((row) => row[nameColumn])).size <= studentRows.length / 2;
+	const isAnonymous =
+		fullNameColumn < 0 && (hasRepeatedNames || findColumn(header, /^(status|statut|stato|estado)$/) === nameColumn);
 	const numberColumn = findColumn(header, /^id number$/);
 	const readEntry = (cells: Row): RosterEntry | null => {
 		const alias = cellAt(cells, idColumn);
 		const participant = parseParticipantId(alias);
 		if (participant === undefined) return null;
-		const labels = cells.filter((_, column) => column !== nameColumn && (column < gradeColumn || normaliseHeading(header[column] ?? "") === "group"));
+		const labels = cells.filter(
+			(_, column) =>
+				column !== nameColumn && (column < gradeColumn || normaliseHeading(header[column] ?? "") === "group"),
+		);
 		return toRosterEntry(
 			{ platform: "moodle", id: participant },
 			{ name: isAnonymous ? alias : cellAt(cells, nameColumn), number: cellAt(cells, numberColumn), alias, labels },
@@ -102,8 +135,14 @@ function readCanvas(table: Table): PlatformTable | null {
 	const headerIndex = table.findIndex((row) => findColumn(row, /^id$/) >= 0 && findColumn(row, /^section$/) >= 0);
 	if (headerIndex < 0) return null;
 	const [header = [], ...rows] = table.slice(headerIndex);
-	const [idColumn, sectionColumn, numberColumn] = [findColumn(header, /^id$/), findColumn(header, /^section$/), findColumn(header, /^sis user id$/)];
-	const nameColumns = [/^student$/, /^lastname$/, /^firstname$/].map((pattern) => findColumn(header, pattern)).filter((column) => column >= 0);
+	const [idColumn, sectionColumn, numberColumn] = [
+		findColumn(header, /^id$/),
+		findColumn(header, /^section$/),
+		findColumn(header, /^sis user id$/),
+	];
+	const nameColumns = [/^student$/, /^lastname$/, /^firstname$/]
+		.map((pattern) => findColumn(header, pattern))
+		.filter((column) => column >= 0);
 	if (nameColumns.length === 0) return null;
 	const readEntry = (cells: Row): RosterEntry | null => {
 		if (!/^\d{1,20}$/.test(cellAt(cells, idColumn))) return null;
@@ -117,8 +156,17 @@ function readCanvas(table: Table): PlatformTable | null {
 		);
 	};
 	const isComputed = (heading: string): boolean => /(Current|Final|Override) (Score|Points|Grade)/.test(heading);
-	const gradeColumns = header.flatMap((heading, column) => (column > sectionColumn && heading.trim() !== "" && !isComputed(heading) ? column : []));
-	return { platform: "canvas", header, rows: rows.map((cells) => ({ cells, entry: readEntry(cells) })), nameColumns, gradeColumns, commentColumn: null };
+	const gradeColumns = header.flatMap((heading, column) =>
+		column > sectionColumn && heading.trim() !== "" && !isComputed(heading) ? column : [],
+	);
+	return {
+		platform: "canvas",
+		header,
+		rows: rows.map((cells) => ({ cells, entry: readEntry(cells) })),
+		nameColumns,
+		gradeColumns,
+		commentColumn: null,
+	};
 }
 
 /** @throws QuorateError `usage` */
@@ -126,9 +174,12 @@ export function readPlatformTable(table: Table, platform: Platform): PlatformTab
 	const platformTable = platform === "moodle" ? readMoodle(table) : readCanvas(table);
 	if (platformTable !== null) return platformTable;
 	if (platform === "canvas")
-		throw new QuorateError("usage", "This is no gradebook of Canvas", { advice: "In the gradebook, choose “Export”, then use that file." });
+		throw new QuorateError("usage", "This is no gradebook of Canvas", {
+			advice: "In the gradebook, choose “Export”, then use that file.",
+		});
 	throw new QuorateError("usage", "This is no grading worksheet of Moodle with points", {
-		advice: "The grade column must be followed by the maximum, the same number in each row. Choose “Download grading worksheet”, and use that file unchanged.",
+		advice:
+			"The grade column must be followed by the maximum, the same number in each row. Choose “Download grading worksheet”, and use that file unchanged.",
 	});
 }
 
@@ -139,8 +190,12 @@ const plainListHeadings = {
 	group: /^(group|gruppe)$/,
 };
 
-/** Moodle's first column is its identifier. Without this test, `s123,Ada,1,2025` would be mistaken for a translated worksheet. */
-const isPlainList = ([[first = ""] = []]: Table): boolean => Object.values(plainListHeadings).some((pattern) => pattern.test(normaliseHeading(first)));
+/**
+ * Moodle's first column is its identifier. Without this test, `s123,Ada,1,2025` would be mistaken for a translated
+ * worksheet.
+ */
+const isPlainList = ([[first = ""] = []]: Table): boolean =>
+	Object.values(plainListHeadings).some((pattern) => pattern.test(normaliseHeading(first)));
 
 function readPlainList(table: Table): Roster {
 	const headerIndex = table.findIndex((row) => findColumn(row, plainListHeadings.name) >= 0);
@@ -150,7 +205,9 @@ function readPlainList(table: Table): Roster {
 	return rows.flatMap((row) => {
 		const [listedName = "", givenName = "", number = "", group = ""] = columns.map((column) => cellAt(row, column));
 		const includesGivenName = namesAgree(givenName, listedName) && nameKey(givenName) !== nameKey(listedName);
-		const name = (includesGivenName ? listedName : `${givenName} ${listedName}`).trim().slice(0, markingLimits.nameChars);
+		const name = (includesGivenName ? listedName : `${givenName} ${listedName}`)
+			.trim()
+			.slice(0, markingLimits.nameChars);
 		if (name === "") return [];
 		const key = `${nameKey(name)}\n${number}`;
 		occurrences.set(key, (occurrences.get(key) ?? 0) + 1);
@@ -162,9 +219,14 @@ function readPlainList(table: Table): Roster {
 /** @throws QuorateError `usage` */
 export function readRoster(table: Table): Roster {
 	const isWorksheet = !isPlainList(table) || findColumn(table[0] ?? [], /^identifier$/) >= 0;
-	const entries = (readCanvas(table) ?? (isWorksheet ? readMoodle(table) : null))?.rows.flatMap(({ entry }) => entry ?? []) ?? readPlainList(table);
+	const entries =
+		(readCanvas(table) ?? (isWorksheet ? readMoodle(table) : null))?.rows.flatMap(({ entry }) => entry ?? []) ??
+		readPlainList(table);
 	if (entries.length > markingLimits.students)
-		throw new QuorateError("usage", `The class list has ${entries.length} students; the limit is ${markingLimits.students}`);
+		throw new QuorateError(
+			"usage",
+			`The class list has ${entries.length} students; the limit is ${markingLimits.students}`,
+		);
 	if (entries.length > 0) return [...new Map(entries.map((entry) => [entry.student.id, entry])).values()];
 	throw new QuorateError("usage", "This file lists no students", {
 		advice: "Use a Moodle grading worksheet, a Canvas gradebook, or a table with the columns name and number.",

@@ -1,7 +1,7 @@
 /**
- * Schemas of the stored marking data: received files, automatic results, the roster (class list) and the teacher's marks and
- * decisions. Everything else is derived. A hand-in is a student's submitted file; an attempt is a hand-in together with its sender.
- * Pure.
+ * Schemas of the stored marking data: received files, automatic results, the roster (class list) and the teacher's
+ * marks and decisions. Everything else is derived. A hand-in is a student's submitted file; an attempt is a hand-in
+ * together with its sender. Pure.
  */
 import { markedHandIn } from "../assignment/marked-hand-in.ts";
 import { type Infer, list, text, z } from "../encoding/schema.ts";
@@ -30,8 +30,8 @@ export type Account = Infer<typeof account>;
 export const accountKey = ({ platform, id }: Account): string => `${platform}-${id}`;
 
 /**
- * The account that uploaded a file, parsed from the file's name. In Moodle it can be a group, whose id is unrelated to participant
- * ids.
+ * The account that uploaded a file, parsed from the file's name. In Moodle it can be a group, whose id is unrelated to
+ * participant ids.
  */
 const uploader = account.extend({ name });
 export type Uploader = Infer<typeof uploader>;
@@ -57,8 +57,8 @@ const rosterEntry = z.strictObject({
 	/** Moodle's name for the student in anonymous marking. */
 	alias: name,
 	/**
-	 * Other cells that can identify the student, such as group, ID number and email address. Unnamed, because their headings may be
-	 * translated.
+	 * Other cells that can identify the student, such as group, ID number and email address. Unnamed, because their
+	 * headings may be translated.
 	 */
 	labels: list(name, 50),
 });
@@ -67,14 +67,21 @@ export const roster = list(rosterEntry, markingLimits.students);
 export type Roster = Infer<typeof roster>;
 
 /**
- * The teacher's points and comment for one answer. `extra` has the cells of columns that the teacher added to the marking
- * spreadsheet, texts.csv.
+ * The teacher's points and comment for one answer. `extra` has the cells of columns that the teacher added to the
+ * marking spreadsheet, texts.csv.
  */
-export const markValue = z.strictObject({ points, comment: z.string(), extra: z.array(z.strictObject({ column: z.string(), cell: z.string() })) });
+export const markValue = z.strictObject({
+	points,
+	comment: z.string(),
+	extra: z.array(z.strictObject({ column: z.string(), cell: z.string() })),
+});
 export type MarkValue = Infer<typeof markValue>;
 export const emptyMark: MarkValue = { points: null, comment: "", extra: [] };
 
-/** The answer that a mark belongs to. `question` is `lesson/question`; `answer` is a digest of the answer that the teacher saw. */
+/**
+ * The answer that a mark belongs to. `question` is `lesson/question`; `answer` is a digest of the answer that the
+ * teacher saw.
+ */
 const markTarget = z.strictObject({ attempt: id, question: id, answer: id });
 export type MarkTarget = Infer<typeof markTarget>;
 
@@ -86,12 +93,16 @@ export const markEdit = z.strictObject({ target: markTarget, before: markValue, 
 export type MarkEdit = Infer<typeof markEdit>;
 
 /**
- * The teacher's override of a student's total, or of an attempt's authors. Null withdraws it. An empty list of students excludes the
- * attempt.
+ * The teacher's override of a student's total, or of an attempt's authors. Null withdraws it. An empty list of students
+ * excludes the attempt.
  */
 export const decision = z.discriminatedUnion("kind", [
 	z.strictObject({ kind: z.literal("total"), student, points }),
-	z.strictObject({ kind: z.literal("authors"), attempt: id, students: list(student, markingLimits.groupSize).nullable() }),
+	z.strictObject({
+		kind: z.literal("authors"),
+		attempt: id,
+		students: list(student, markingLimits.groupSize).nullable(),
+	}),
 ]);
 export type Decision = Infer<typeof decision>;
 

@@ -1,6 +1,6 @@
 /**
- * Groups the files that students handed in into uploads, and identifies uploads and answers by content, so that the teacher's marks
- * survive renamed and moved files. Pure.
+ * Groups the files that students handed in into uploads, and identifies uploads and answers by content, so that the
+ * teacher's marks survive renamed and moved files. Pure.
  */
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
@@ -14,11 +14,14 @@ export const shortDigest = (text: string): string => bytesToHex(sha256(utf8ToByt
 export const answerDigest = (answer: string): string => `text-${shortDigest(answer)}`;
 
 /**
- * One distinct file from one sender (a platform account, or the name in the hand-in). Identical files from one sender are one
- * upload.
+ * One distinct file from one sender (a platform account, or the name in the hand-in). Identical files from one sender
+ * are one upload.
  */
 export interface Upload {
-	/** `SENDER.CONTENT_HASH`. The sender is a platform account (`moodle-12`), or `name-` and a digest of the typed name and number. */
+	/**
+	 * `SENDER.CONTENT_HASH`. The sender is a platform account (`moodle-12`), or `name-` and a digest of the typed name
+	 * and number.
+	 */
 	readonly id: string;
 	readonly files: readonly [string, ...string[]];
 	/** The Moodle or Canvas account in the file's path, if any. */
@@ -30,7 +33,8 @@ export interface Upload {
 }
 
 export function uploadId(uploader: Uploader | null, { student, hash }: Pick<MarkedHandIn, "student" | "hash">): string {
-	const sender = uploader === null ? `name-${shortDigest(`${nameKey(student.name)}\n${student.number}`)}` : accountKey(uploader);
+	const sender =
+		uploader === null ? `name-${shortDigest(`${nameKey(student.name)}\n${student.number}`)}` : accountKey(uploader);
 	return `${sender}.${hash.slice(0, 16)}`;
 }
 
@@ -38,13 +42,15 @@ export const senderKeyOf = (id: string): string => id.slice(0, id.indexOf("."));
 export const contentHashOf = (id: string): string => id.slice(id.indexOf(".") + 1);
 
 /**
- * Whether two upload ids can denote one file that was moved into or out of the folder that names its uploader. The same content
- * under two different accounts is a copy instead.
+ * Whether two upload ids can denote one file that was moved into or out of the folder that names its uploader. The same
+ * content under two different accounts is a copy instead.
  */
-export const isMoved = (from: string, to: string): boolean => contentHashOf(from) === contentHashOf(to) && [from, to].some((id) => id.startsWith("name-"));
+export const isMoved = (from: string, to: string): boolean =>
+	contentHashOf(from) === contentHashOf(to) && [from, to].some((id) => id.startsWith("name-"));
 
 function markingProblem(result: MarkedHandIn | null): Upload["problem"] {
-	if (result === null) return { kind: "unreadable", reason: "Not marked yet: marking was stopped, or a part is missing." };
+	if (result === null)
+		return { kind: "unreadable", reason: "Not marked yet: marking was stopped, or a part is missing." };
 	return result.isMarked ? null : { kind: "unreadable", reason: result.flags.map(({ reason }) => reason).join(" ") };
 }
 
@@ -54,11 +60,21 @@ export function groupIntoUploads({ files, results }: Pick<MarkingRecords, "files
 	const uploads = new Map<string, Upload>();
 	for (const { file, uploader, content } of files) {
 		const result = content.kind === "handIn" ? (resultByHash.get(content.hash) ?? null) : null;
-		// Unreadable files (no `work` id) are identified by path: two empty files have the same content, but not the same author.
-		const id = uploadId(uploader, result !== null && result.work !== "" ? result : { student: { name: "", number: "" }, hash: shortDigest(file) });
+		// Unreadable files (no `work` id) are identified by path: two empty files have the same content, but not the same
+		// author.
+		const id = uploadId(
+			uploader,
+			result !== null && result.work !== "" ? result : { student: { name: "", number: "" }, hash: shortDigest(file) },
+		);
 		const existing = uploads.get(id);
 		const problem = content.kind === "handIn" ? markingProblem(result) : content;
-		uploads.set(id, { id, files: existing === undefined ? [file] : [...existing.files, file], uploader, result, problem });
+		uploads.set(id, {
+			id,
+			files: existing === undefined ? [file] : [...existing.files, file],
+			uploader,
+			result,
+			problem,
+		});
 	}
 	return [...uploads.values()].sort((a, b) => compareText(a.id, b.id));
 }

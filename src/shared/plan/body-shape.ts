@@ -1,7 +1,7 @@
 /**
- * Field names for message bodies. Many bodies are sent as compact positional tuples; a service declares their shape next to its
- * code, and viewers use it to label the values. Service-independent and pure. Bodies come from the network and may not match their
- * shape.
+ * Field names for message bodies. Many bodies are sent as compact positional tuples; a service declares their shape
+ * next to its code, and viewers use it to label the values. Service-independent and pure. Bodies come from the network
+ * and may not match their shape.
  */
 import type { PlainValue } from "../codec.ts";
 
@@ -45,12 +45,17 @@ function applyShape(value: PlainValue, shape: BodyShape): PlainValue {
 	if ("each" in shape) return isList(value) ? value.map((item) => applyShape(item, shape.each)) : value;
 	if ("parts" in shape) {
 		if (!isList(value) || value.length !== shape.parts.length) return value;
-		return Object.fromEntries(shape.parts.map((part, index) => [nameOf(part) ?? String(index), applyShape(value[index] as PlainValue, part)]));
+		return Object.fromEntries(
+			shape.parts.map((part, index) => [nameOf(part) ?? String(index), applyShape(value[index] as PlainValue, part)]),
+		);
 	}
 	if (typeof value !== "object" || value === null || isList(value) || value instanceof Uint8Array) return value;
 	const { within } = shape;
 	return Object.fromEntries(
-		Object.entries(value).map(([field, item]) => [field, Object.hasOwn(within, field) ? applyShape(item, within[field] as BodyShape) : item]),
+		Object.entries(value).map(([field, item]) => [
+			field,
+			Object.hasOwn(within, field) ? applyShape(item, within[field] as BodyShape) : item,
+		]),
 	);
 }
 

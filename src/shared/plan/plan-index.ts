@@ -1,4 +1,7 @@
-/** Name lookup in a plan: nodes, switches, regions, links and globs. The index is built once per plan and cached in a WeakMap. Pure. */
+/**
+ * Name lookup in a plan: nodes, switches, regions, links and globs. The index is built once per plan and cached in a
+ * WeakMap. Pure.
+ */
 import type { Plan } from "./plan.ts";
 
 /** Valid node, switch and region names. A name must be a single token in the command and check grammars. */

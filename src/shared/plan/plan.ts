@@ -1,10 +1,10 @@
 /**
- * A compiled lab: all inputs of a run except the seed, the commands and the service code. Plain data with integer indices, so that
- * it can be stored in the session, sent to threads and compared byte for byte. Produced by shared/lab, consumed by core. Property
- * names are part of the session format.
+ * A compiled lab: all inputs of a run except the seed, the commands and the service code. Plain data with integer
+ * indices, so that it can be stored in the session, sent to threads and compared byte for byte. Produced by shared/lab,
+ * consumed by core. Property names are part of the session format.
  *
- * Vertices of the network graph are numbered nodes first (`0 .. nodes.length - 1`), then switches (a region is a switch too): vertex
- * `nodes.length + i` is `switches[i]`.
+ * Vertices of the network graph are numbered nodes first (`0 .. nodes.length - 1`), then switches (a region is a switch
+ * too): vertex `nodes.length + i` is `switches[i]`.
  */
 import type { PlainValue } from "../codec.ts";
 import { type Program, type ProgramConfig, programService } from "../program/program.ts";
@@ -140,7 +140,9 @@ export interface Plan {
 	/** Effective parameter values; informational only. */
 	readonly parameters: { readonly [name: string]: PlainValue };
 	readonly untilUs: number;
-	/** The lab's own end time, if the user shortened the run. An event that is still missing might have happened by then. */
+	/**
+	 * The lab's own end time, if the user shortened the run. An event that is still missing might have happened by then.
+	 */
 	readonly labUntilUs?: number;
 	/** Simultaneous events are ordered by a seeded hash instead of by source. */
 	readonly exploreRaces: boolean;
@@ -153,7 +155,10 @@ export interface Plan {
 	/** Absent if there are none. */
 	readonly hiddenFaults?: readonly HiddenFault[];
 	readonly checks: readonly CheckPlan[];
-	/** String table of the message, timer, span, measurement and fact names that services may use. Sorted; events refer to it by index. */
+	/**
+	 * String table of the message, timer, span, measurement and fact names that services may use. Sorted; events refer to
+	 * it by index.
+	 */
 	readonly names: readonly string[];
 	/** The users' programs that nodes run, sorted by entry. Absent if there are none. */
 	readonly programs?: readonly Program[];
@@ -181,17 +186,30 @@ export interface ProgramPlan {
 
 /** The entry of the user's program that a node runs. A node runs at most one. */
 export function findProgramEntry({ services }: Pick<NodePlan, "services">): string | undefined {
-	return (services.find(({ service }) => service === programService)?.config as Partial<ProgramConfig> | undefined)?.entry;
+	return (services.find(({ service }) => service === programService)?.config as Partial<ProgramConfig> | undefined)
+		?.entry;
 }
 
 function toPeerPlan(node: NodePlan): PeerPlan {
 	const { name, role, region, services } = node;
 	const program = findProgramEntry(node);
-	return { name, role, region, services: services.map(({ service }) => ({ service })), ...(program === undefined ? {} : { program }) };
+	return {
+		name,
+		role,
+		region,
+		services: services.map(({ service }) => ({ service })),
+		...(program === undefined ? {} : { program }),
+	};
 }
 
 export function toProgramPlan({ exploreRaces, regions, names, nodes, programs }: Plan): ProgramPlan {
-	return { exploreRaces, regions, names, nodes: nodes.map(toPeerPlan), ...(programs === undefined ? {} : { programs }) };
+	return {
+		exploreRaces,
+		regions,
+		names,
+		nodes: nodes.map(toPeerPlan),
+		...(programs === undefined ? {} : { programs }),
+	};
 }
 
 export const messageBytesMax = 1_048_576;

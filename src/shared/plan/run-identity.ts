@@ -3,9 +3,27 @@ import { canonicalJson } from "../encoding/canonical-json.ts";
 import type { Plan } from "./plan.ts";
 
 /**
- * Equal for plans with the same cluster and scenario. Ignores titles, positions and checks, the parameters (already applied by the
- * compiler), and the `names` table, which depends on the service versions.
+ * Equal for plans with the same cluster and scenario. Ignores titles, positions and checks, the parameters (already
+ * applied by the compiler), and the `names` table, which depends on the service versions.
  */
-export function runIdentity({ untilUs, exploreRaces, regions, nodes, switches, links, story, hiddenFaults = [] }: Plan): string {
-	return canonicalJson({ untilUs, exploreRaces, regions, nodes: nodes.map(({ position: _, ...node }) => node), switches, links, story, hiddenFaults });
+export function runIdentity({
+	untilUs,
+	exploreRaces,
+	regions,
+	nodes,
+	switches,
+	links,
+	story,
+	hiddenFaults = [],
+}: Plan): string {
+	return canonicalJson({
+		untilUs,
+		exploreRaces,
+		regions,
+		nodes: nodes.map(({ position: _, ...node }) => node),
+		switches,
+		links,
+		story,
+		hiddenFaults,
+	});
 }

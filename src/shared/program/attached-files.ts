@@ -1,6 +1,7 @@
 /**
- * A lab's text carries the source files of its programs, so that sessions, batches, lessons and assignments need nothing but that text.
- * The files follow as a second YAML document, which leaves every position in the lab itself unchanged. Pure.
+ * A lab's text carries the source files of its programs, so that sessions, batches, lessons and assignments need
+ * nothing but that text. The files follow as a second YAML document, which leaves every position in the lab itself
+ * unchanged. Pure.
  */
 import { QuorateError } from "../errors.ts";
 import { findPathProblem } from "./source-path.ts";
@@ -8,7 +9,8 @@ import { findPathProblem } from "./source-path.ts";
 /** Source text by path. Paths are relative to the lab's folder, with forward slashes and no leading `./`. */
 export type SourceFiles = ReadonlyMap<string, string>;
 
-export const isSameFiles = (a: SourceFiles, b: SourceFiles): boolean => a.size === b.size && [...a].every(([path, text]) => b.get(path) === text);
+export const isSameFiles = (a: SourceFiles, b: SourceFiles): boolean =>
+	a.size === b.size && [...a].every(([path, text]) => b.get(path) === text);
 
 /** For a lab's text together with its files, in which JSON escapes take up room. */
 export const attachedLabCharsMax = 2_500_000;
@@ -19,7 +21,10 @@ function parseFiles(json: string): SourceFiles {
 	try {
 		const entries = Object.entries(JSON.parse(json) as { readonly [path: string]: unknown });
 		// `attachFiles` writes no empty trailer.
-		if (entries.length > 0 && entries.every(([path, source]) => typeof source === "string" && findPathProblem(path) === undefined))
+		if (
+			entries.length > 0 &&
+			entries.every(([path, source]) => typeof source === "string" && findPathProblem(path) === undefined)
+		)
 			return new Map(entries as [string, string][]);
 	} catch {
 		// Reported below, like a value of the wrong type.
@@ -32,7 +37,9 @@ export function detachFiles(text: string): { readonly text: string; readonly fil
 	const index = text.lastIndexOf(separator);
 	if (index >= 0 && text.length > attachedLabCharsMax)
 		throw new QuorateError("lab-invalid", `This lab and its programs have more than ${attachedLabCharsMax} characters`);
-	return index < 0 ? { text, files: new Map() } : { text: text.slice(0, index), files: parseFiles(text.slice(index + separator.length)) };
+	return index < 0
+		? { text, files: new Map() }
+		: { text: text.slice(0, index), files: parseFiles(text.slice(index + separator.length)) };
 }
 
 /** Adds files to a lab's text, replacing attached files with the same paths. */

@@ -22,7 +22,11 @@ function evaluate(sources: Sources): { readonly [name: string]: unknown } {
 	const load = (path: string | undefined): { readonly [name: string]: unknown } => {
 		const { code, imports } = modules.find((each) => each.path === path) as Program["modules"][number];
 		const module = { exports: {} };
-		new Function("exports", "require", "module", code)(module.exports, (specifier: string) => load(imports[specifier]), module);
+		new Function("exports", "require", "module", code)(
+			module.exports,
+			(specifier: string) => load(imports[specifier]),
+			module,
+		);
 		return module.exports;
 	};
 	return load(entry);
@@ -55,7 +59,10 @@ describe("compilation", () => {
 	});
 
 	test("import.meta and import() work", async () => {
-		const { url, loaded } = evaluate({ "a.mjs": 'export const url = import.meta.url, loaded = import("./b.cjs");', "b.cjs": "exports.b = 2;" });
+		const { url, loaded } = evaluate({
+			"a.mjs": 'export const url = import.meta.url, loaded = import("./b.cjs");',
+			"b.cjs": "exports.b = 2;",
+		});
 		expect(url).toBe("file:///a.mjs");
 		expect(await loaded).toMatchObject({ b: 2 });
 	});
@@ -69,7 +76,13 @@ describe("compilation", () => {
 	test("only the entry may await at the top level", () => {
 		const isAsync = (source: string): boolean => bundle({ "a.js": source }).program?.modules[0]?.isAsync === true;
 		expect(["await 1;", "for await (const x of y) {}", "if (a) { await b; }"].map(isAsync)).toEqual([true, true, true]);
-		const nested = ["async function f() { await 1; }", "async (x) => await x;", "class A { async m() { await 1; } }", "a.await; ({ await: 1 });", "`await`"];
+		const nested = [
+			"async function f() { await 1; }",
+			"async (x) => await x;",
+			"class A { async m() { await 1; } }",
+			"a.await; ({ await: 1 });",
+			"`await`",
+		];
 		expect(nested.filter(isAsync)).toEqual([]);
 		expect(problemsOf({ "a.js": 'import "./b.js"; start();', "b.js": "\nawait 1;" })).toEqual([
 			"b.js:2:1: await outside a function is only possible in the program's main file, a.js",
@@ -77,7 +90,9 @@ describe("compilation", () => {
 	});
 
 	test("a byte-order mark and CRLF do not change the program", () => {
-		expect(bundle({ "a.js": "\ufeff#!node\r\nx = `a\r\nb`;\r\n" }).program).toEqual(bundle({ "a.js": "#!node\nx = `a\nb`;\n" }).program);
+		expect(bundle({ "a.js": "\ufeff#!node\r\nx = `a\r\nb`;\r\n" }).program).toEqual(
+			bundle({ "a.js": "#!node\nx = `a\nb`;\n" }).program,
+		);
 	});
 });
 
@@ -95,10 +110,23 @@ describe("imports", () => {
 	});
 
 	test("an entry that consists of one import makes that file the main module", () => {
-		const sources = { "start.js": "import './a/main';\r\n", "a/main.js": 'import "../lib.js";\nawait 1;', "lib.js": "" };
+		const sources = {
+			"start.js": "import './a/main';\r\n",
+			"a/main.js": 'import "../lib.js";\nawait 1;',
+			"lib.js": "",
+		};
 		expect(bundle(sources).program).toMatchObject({ entry: "start.js", main: "a/main.js" });
-		expect(findProblems({ path: "a/main.js", source: sources["a/main.js"], files: new Map(Object.entries(sources)), entry: "start.js" })).toEqual([]);
-		expect(problemsOf({ ...sources, "start.js": "import './a/main';\nlet x;" })).toEqual([expect.stringContaining("await outside a function")]);
+		expect(
+			findProblems({
+				path: "a/main.js",
+				source: sources["a/main.js"],
+				files: new Map(Object.entries(sources)),
+				entry: "start.js",
+			}),
+		).toEqual([]);
+		expect(problemsOf({ ...sources, "start.js": "import './a/main';\nlet x;" })).toEqual([
+			expect.stringContaining("await outside a function"),
+		]);
 	});
 
 	test("TypeScript prefers x.ts to a compiled x.js, and JavaScript does not", () => {
@@ -120,7 +148,13 @@ describe("imports", () => {
 		["./notes.txt", "a program consists of"],
 		["./nul.js", "this file name is not possible on Windows"],
 	])("%s is refused", (specifier, reason) => {
-		const files = { "outside.js": "", "src/Clock.js": "", "src/.secret.json": "1", "src/week1.key.json": "1", "src/notes.txt": "" };
+		const files = {
+			"outside.js": "",
+			"src/Clock.js": "",
+			"src/.secret.json": "1",
+			"src/week1.key.json": "1",
+			"src/notes.txt": "",
+		};
 		const [problem] = problemsOf({ "src/a.js": `\nrequire("${specifier}");`, ...files });
 		expect(problem).toMatch(/^src\/a\.js:2:9: cannot import/);
 		expect(problem).toContain(reason);
@@ -137,7 +171,9 @@ describe("imports", () => {
 	});
 
 	test("a computed name is an error, unless `require` is the program's own function", () => {
-		expect(problemsOf({ "a.js": 'x = require("./" + name);' })).toEqual([expect.stringMatching(/^a\.js:1:5: the name of an imported file cannot be computed/)]);
+		expect(problemsOf({ "a.js": 'x = require("./" + name);' })).toEqual([
+			expect.stringMatching(/^a\.js:1:5: the name of an imported file cannot be computed/),
+		]);
 		expect(problemsOf({ "a.js": "function require(ok) {} require(1 < 2);" })).toEqual([]);
 	});
 });
@@ -151,29 +187,49 @@ describe("problems", () => {
 		["a.js", "}); leak(); (function () {", 'a.js:1:1: syntax error: unexpected "}"'],
 		["a.js", "[".repeat(100_000), "a.js:1:1: the code is nested too deeply"],
 		["a.js", `${"(a = ".repeat(60)}1${") => 1".repeat(60)}`, "a.js:1:1: the code is nested too deeply"],
-		["a.js", Array.from({ length: 201 }, (_, index) => `import "m${index}";`).join(""), "a.js:1:1: the file has more than 200 imports"],
+		[
+			"a.js",
+			Array.from({ length: 201 }, (_, index) => `import "m${index}";`).join(""),
+			"a.js:1:1: the file has more than 200 imports",
+		],
 	])("%s %#", (path, source, expected) => {
-		expect(findProblems({ path, source, files: new Map() }).map(formatProgramProblem)).toEqual([expect.stringContaining(expected)]);
+		expect(findProblems({ path, source, files: new Map() }).map(formatProgramProblem)).toEqual([
+			expect.stringContaining(expected),
+		]);
 	});
 
 	test("invalid JSON is not quoted", () => {
-		expect(problemsOf({ "a.js": 'require("./b.json")', "b.json": '{\n"password" 1}' })).toEqual(["b.json:2:12: the file is not valid JSON"]);
+		expect(problemsOf({ "a.js": 'require("./b.json")', "b.json": '{\n"password" 1}' })).toEqual([
+			"b.json:2:12: the file is not valid JSON",
+		]);
 	});
 
 	test("too many files or characters are refused", () => {
-		const chain = Array.from({ length: programLimits.files + 1 }, (_, index) => [`m${index}.js`, `require("./m${(index + 1) % (programLimits.files + 1)}")`]);
+		const chain = Array.from({ length: programLimits.files + 1 }, (_, index) => [
+			`m${index}.js`,
+			`require("./m${(index + 1) % (programLimits.files + 1)}")`,
+		]);
 		expect(problemsOf(Object.fromEntries(chain))).toEqual(["m0.js:1:1: the programs have more than 64 files"]);
-		expect(problemsOf({ "a.js": " ".repeat(programLimits.chars + 1) })).toEqual(["a.js:1:1: the programs have more than 500000 characters"]);
+		expect(problemsOf({ "a.js": " ".repeat(programLimits.chars + 1) })).toEqual([
+			"a.js:1:1: the programs have more than 500000 characters",
+		]);
 	});
 
 	test("any text gives a program or a problem inside the file", () => {
-		const piece = fc.constantFrom(...'import export default require await enum class async ( ) { } < > ` ${ " / \\ => . meta x * from "./a" : ; \n'.split(" "));
+		const piece = fc.constantFrom(
+			...'import export default require await enum class async ( ) { } < > ` ${ " / \\ => . meta x * from "./a" : ; \n'.split(
+				" ",
+			),
+		);
 		const isHandled = (pieces: readonly string[], path: string): void => {
 			const source = pieces.join(" ");
 			const { program, problems } = bundle({ [path]: source });
 			expect(program === undefined).toBe(problems.length > 0);
 			expect(problems.filter(({ from }) => !(from >= 0 && from <= source.length))).toEqual([]);
 		};
-		fc.assert(fc.property(fc.array(piece, { maxLength: 10 }), fc.constantFrom("a.js", "a.ts"), isHandled), { seed: 1, numRuns: 500 });
+		fc.assert(fc.property(fc.array(piece, { maxLength: 10 }), fc.constantFrom("a.js", "a.ts"), isHandled), {
+			seed: 1,
+			numRuns: 500,
+		});
 	});
 });

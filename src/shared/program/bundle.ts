@@ -1,4 +1,7 @@
-/** Follows the imports of a program's entry and compiles its modules. The caller supplies the sources, from disk or from a lab's text. Pure. */
+/**
+ * Follows the imports of a program's entry and compiles its modules. The caller supplies the sources, from disk or from
+ * a lab's text. Pure.
+ */
 import type { SourceFiles } from "./attached-files.ts";
 import type { Program, ProgramModule } from "./program.ts";
 import { type FindSource, findIn, isFileSpecifier, resolveImport } from "./resolve-import.ts";
@@ -31,11 +34,18 @@ export interface SourceFile {
 
 const problemsPerFileMax = 20;
 
-export const formatProgramProblem = ({ path, line, column, message }: ProgramProblem): string => `${path}:${line}:${column}: ${message}`;
+export const formatProgramProblem = ({ path, line, column, message }: ProgramProblem): string =>
+	`${path}:${line}:${column}: ${message}`;
 
 function locate({ path, source }: SourceFile, problem: SourceProblem): ProgramProblem {
 	const before = source.slice(0, problem.from);
-	return { ...problem, to: Math.min(problem.to, source.length), path, line: before.split("\n").length, column: before.length - before.lastIndexOf("\n") };
+	return {
+		...problem,
+		to: Math.min(problem.to, source.length),
+		path,
+		line: before.split("\n").length,
+		column: before.length - before.lastIndexOf("\n"),
+	};
 }
 
 interface LinkedModule {
@@ -57,19 +67,36 @@ function findMain(entry: SourceFile, find: FindSource): string {
 	return "path" in resolution && isScriptPath(resolution.path) ? resolution.path : entry.path;
 }
 
-function linkModule(file: SourceFile, { entry, main }: { readonly entry: string; readonly main: string }, find: FindSource): LinkedModule {
+function linkModule(
+	file: SourceFile,
+	{ entry, main }: { readonly entry: string; readonly main: string },
+	find: FindSource,
+): LinkedModule {
 	const { code, specifiers, topLevelAwait, problems: ownProblems } = transformModule(file.path, file.source);
 	const problems: (SourceProblem & Pick<ProgramProblem, "isRefusal" | "outsideImport">)[] = [...ownProblems];
 	if (topLevelAwait !== undefined && file.path !== main)
-		problems.push({ ...topLevelAwait, message: `await outside a function is only possible in the program's main file, ${main}` });
-	const distinct = [...new Map(specifiers.filter(({ value }) => isFileSpecifier(value)).map((specifier) => [specifier.value, specifier])).values()];
+		problems.push({
+			...topLevelAwait,
+			message: `await outside a function is only possible in the program's main file, ${main}`,
+		});
+	const distinct = [
+		...new Map(
+			specifiers.filter(({ value }) => isFileSpecifier(value)).map((specifier) => [specifier.value, specifier]),
+		).values(),
+	];
 	const imports: { [specifier: string]: string } = {};
 	const imported: SourceFile[] = [];
 	for (const { value, from, to } of distinct) {
 		const resolution = resolveImport(value, { importer: file.path, programFolder: folderOf(entry), find });
 		if ("problem" in resolution) {
 			const { problem, isRefusal, leavesFolder } = resolution;
-			problems.push({ from, to, message: problem, ...(isRefusal && { isRefusal }), ...(leavesFolder && { outsideImport: value }) });
+			problems.push({
+				from,
+				to,
+				message: problem,
+				...(isRefusal && { isRefusal }),
+				...(leavesFolder && { outsideImport: value }),
+			});
 		} else {
 			imports[value] = resolution.path;
 			imported.push(resolution);
@@ -97,21 +124,31 @@ export function bundleProgram(entry: SourceFile, find: FindSource): Bundle {
 	// The iteration also visits the files that it adds.
 	for (const [path, source] of files) {
 		const exceededLimit = findExceededLimit(files);
-		if (exceededLimit !== undefined) return { program: undefined, problems: [locate(entry, { from: 0, to: 1, message: exceededLimit })], files };
+		if (exceededLimit !== undefined)
+			return { program: undefined, problems: [locate(entry, { from: 0, to: 1, message: exceededLimit })], files };
 		const linked = linkModule({ path, source }, { entry: entry.path, main }, find);
 		modules.push(linked.module);
 		problems.push(...linked.problems);
 		for (const file of linked.imported) if (!files.has(file.path)) files.set(file.path, normaliseSource(file.source));
 	}
 	modules.sort((a, b) => (a.path < b.path ? -1 : 1));
-	return { program: problems.length > 0 ? undefined : { entry: entry.path, ...(main !== entry.path && { main }), modules }, problems, files };
+	return {
+		program: problems.length > 0 ? undefined : { entry: entry.path, ...(main !== entry.path && { main }), modules },
+		problems,
+		files,
+	};
 }
 
 /**
  * The problems of one file, for a code editor.
  * @param entry the program that the file belongs to; by default, the file is taken as an entry in the lab's folder
  */
-export function findProblems({ path, source, files, entry }: SourceFile & { readonly files: SourceFiles; readonly entry?: string }): readonly ProgramProblem[] {
+export function findProblems({
+	path,
+	source,
+	files,
+	entry,
+}: SourceFile & { readonly files: SourceFiles; readonly entry?: string }): readonly ProgramProblem[] {
 	const file = { path, source: normaliseSource(source) };
 	const exceededLimit = findExceededLimit(new Map([...files, [path, file.source]]));
 	if (exceededLimit !== undefined) return [locate(file, { from: 0, to: 1, message: exceededLimit })];

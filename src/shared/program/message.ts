@@ -1,6 +1,6 @@
 /**
- * The messages of programs and of the services that talk to them. A plan's message names are fixed, whereas programs compute theirs,
- * so all share one name and carry their type in the body.
+ * The messages of programs and of the services that talk to them. A plan's message names are fixed, whereas programs
+ * compute theirs, so all share one name and carry their type in the body.
  */
 
 export const programMessageName = "program.message";

@@ -39,7 +39,9 @@ const toOneLine = (text: string): string =>
 
 export function formatProgramError({ path, line, message, context, callers }: ProgramError): string {
 	const head = `${line === null ? path : `${path}:${line}`}: ${toOneLine(message)}`;
-	return [head, toOneLine(context), ...callers.map((caller) => `${callerPrefix}${caller.path}:${caller.line}`)].join("\n");
+	return [head, toOneLine(context), ...callers.map((caller) => `${callerPrefix}${caller.path}:${caller.line}`)].join(
+		"\n",
+	);
 }
 
 /** Returns null for the error of a built-in service. */

@@ -7,14 +7,20 @@ export interface ProgramModule {
 	readonly code: string;
 	/** The path of the module that each relative specifier resolves to. */
 	readonly imports: { readonly [specifier: string]: string };
-	/** Set if the code has a top-level `await`, so that it is the body of an async function. Only the main module can have one. */
+	/**
+	 * Set if the code has a top-level `await`, so that it is the body of an async function. Only the main module can have
+	 * one.
+	 */
 	readonly isAsync?: true;
 }
 
 export interface Program {
 	/** The path of the module that the lab names. */
 	readonly entry: string;
-	/** Set if the entry consists of one import. The imported module runs in its place, so it can import from the entry's whole folder. */
+	/**
+	 * Set if the entry consists of one import. The imported module runs in its place, so it can import from the entry's
+	 * whole folder.
+	 */
 	readonly main?: string;
 	/** The entry and its transitive imports, sorted by path. */
 	readonly modules: readonly ProgramModule[];
@@ -23,7 +29,9 @@ export interface Program {
 /** The built-in service that runs every program. */
 export const programService = "program";
 
-/** False for the services that Quorate itself puts into a plan: that of programs, and the playback of real processes. */
+/**
+ * False for the services that Quorate itself puts into a plan: that of programs, and the playback of real processes.
+ */
 export const isOfferedService = (name: string): boolean => name !== programService && name !== "process";
 
 /** The config of `programService` on one node. */

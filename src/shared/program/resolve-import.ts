@@ -1,6 +1,14 @@
 /** Resolves a relative import as Node and TypeScript do, but only inside the program's folder. Pure. */
 import type { SourceFiles } from "./attached-files.ts";
-import { findPathProblem, folderOf, isAbsolutePath, isJsonPath, isScriptPath, isTypeScriptPath, joinPath } from "./source-path.ts";
+import {
+	findPathProblem,
+	folderOf,
+	isAbsolutePath,
+	isJsonPath,
+	isScriptPath,
+	isTypeScriptPath,
+	joinPath,
+} from "./source-path.ts";
 
 /** The file exists, but a program may not use it. */
 export interface Refusal {
@@ -13,23 +21,32 @@ export interface Refusal {
  */
 export type FindSource = (path: string, programFolder: string) => string | Refusal | undefined;
 
-export const caseRefusal = (actual: string): Refusal => ({ refusal: `its name is ${actual}; upper and lower case must match` });
+export const caseRefusal = (actual: string): Refusal => ({
+	refusal: `its name is ${actual}; upper and lower case must match`,
+});
 
 export function findIn(files: SourceFiles): FindSource {
 	return (path) => {
-		const actual = files.has(path) ? path : [...files.keys()].find((other) => other.toLowerCase() === path.toLowerCase());
+		const actual = files.has(path)
+			? path
+			: [...files.keys()].find((other) => other.toLowerCase() === path.toLowerCase());
 		return actual === undefined || actual === path ? files.get(path) : caseRefusal(actual);
 	};
 }
 
 /** False for a bare specifier such as `node:readline`, which the runtime provides or refuses. */
-export const isFileSpecifier = (specifier: string): boolean => /^\.\.?([\\/]|$)/.test(specifier) || isAbsolutePath(specifier);
+export const isFileSpecifier = (specifier: string): boolean =>
+	/^\.\.?([\\/]|$)/.test(specifier) || isAbsolutePath(specifier);
 
-function candidatePaths(path: string, { isFolder, isFromTypeScript }: { readonly isFolder: boolean; readonly isFromTypeScript: boolean }): readonly string[] {
+function candidatePaths(
+	path: string,
+	{ isFolder, isFromTypeScript }: { readonly isFolder: boolean; readonly isFromTypeScript: boolean },
+): readonly string[] {
 	const extensions = [...(isFromTypeScript ? [".ts", ".js"] : [".js", ".ts"]), ".json", ".mjs", ".cjs"];
 	const indexFiles = extensions.map((extension) => `${path === "" ? "" : `${path}/`}index${extension}`);
 	if (isFolder) return indexFiles;
-	if (!isScriptPath(path) && !isJsonPath(path)) return [...extensions.map((extension) => path + extension), ...indexFiles];
+	if (!isScriptPath(path) && !isJsonPath(path))
+		return [...extensions.map((extension) => path + extension), ...indexFiles];
 	// In TypeScript, `./x.js` names x.ts, and an x.js beside it is probably the compiler's stale output.
 	const paths = [...new Set([path, path.replace(/\.([cm]?)js$/, ".$1ts")])];
 	return isFromTypeScript ? paths.toReversed() : paths;
@@ -52,7 +69,10 @@ export function resolveImport(specifier: string, { importer, programFolder, find
 	});
 	const path = isAbsolutePath(specifier) ? undefined : joinPath(folderOf(importer), specifier);
 	if (path === undefined || !`${path}/`.startsWith(programFolder))
-		return { ...reject("a program can import only files inside its own folder"), ...(!isAbsolutePath(specifier) && { leavesFolder: true }) };
+		return {
+			...reject("a program can import only files inside its own folder"),
+			...(!isAbsolutePath(specifier) && { leavesFolder: true }),
+		};
 	const isFolder = /(^|[\\/])\.{0,2}$/.test(specifier) || `${path}/` === programFolder;
 	const candidates = candidatePaths(path, { isFolder, isFromTypeScript: isTypeScriptPath(importer) });
 	let refusal: string | undefined;

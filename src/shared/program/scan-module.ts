@@ -16,7 +16,9 @@ export interface ModuleScan {
 	readonly hasModuleSyntax: boolean;
 	readonly hasDynamicImport: boolean;
 	readonly hasStrictDirective: boolean;
-	/** The literal arguments of calls of `require` and `import`, and the specifiers of `import` and `export` statements. */
+	/**
+	 * The literal arguments of calls of `require` and `import`, and the specifiers of `import` and `export` statements.
+	 */
 	readonly specifiers: readonly StringLiteral[];
 	readonly computedImports: readonly Span[];
 	readonly importMetas: readonly Span[];
@@ -26,8 +28,8 @@ export interface ModuleScan {
 }
 
 /**
- * The parser reads an arrow function's parameters again once it has seen the arrow, so nested ones take exponential time. It has no
- * limit of its own, and a hand-in must not be able to stall marking.
+ * The parser reads an arrow function's parameters again once it has seen the arrow, so nested ones take exponential
+ * time. It has no limit of its own, and a hand-in must not be able to stall marking.
  */
 function parseWithLimit(source: string, isTypeScript: boolean): ReturnType<ReturnType<typeof loadSucrase>["parse"]> {
 	const { parse, State } = loadSucrase();
@@ -62,12 +64,16 @@ function findParseError(source: string, isTypeScript: boolean): ParseError | und
 const arrowAttemptsMax = 10;
 
 /**
- * After an error in the body of `(...) => body`, sucrase backtracks and blames the arrow or the return type. Most of a program is in
- * such handlers, so this parses the body again without the code before it.
+ * After an error in the body of `(...) => body`, sucrase backtracks and blames the arrow or the return type. Most of a
+ * program is in such handlers, so this parses the body again without the code before it.
  */
 function locateInArrowBody(reported: ParseError, source: string, isTypeScript: boolean): ParseError {
 	let [error, rest, searchFrom] = [reported, source, reported.pos];
-	for (let attempt = 0; attempt < arrowAttemptsMax && /^(?:=>|:)/.test(rest.slice(error.pos, error.pos + 2)); attempt++) {
+	for (
+		let attempt = 0;
+		attempt < arrowAttemptsMax && /^(?:=>|:)/.test(rest.slice(error.pos, error.pos + 2));
+		attempt++
+	) {
 		const arrow = rest.indexOf("=>", searchFrom);
 		if (arrow < 0) break;
 		const bodyStart = arrow + 2;
@@ -97,7 +103,8 @@ type Tokens = ReturnType<typeof parseWithLimit>["tokens"];
 function rejectInvalidNames(source: string, tokens: Tokens): void {
 	const { TokenType } = loadSucrase();
 	for (const { type, start, end } of tokens) {
-		const index = type === TokenType.name ? source.slice(start, end).search(/[^\p{ASCII}\p{ID_Continue}\p{Join_Control}]/u) : -1;
+		const index =
+			type === TokenType.name ? source.slice(start, end).search(/[^\p{ASCII}\p{ID_Continue}\p{Join_Control}]/u) : -1;
 		if (index >= 0) throw Object.assign(new SyntaxError("Unexpected token"), { pos: start + index });
 	}
 }
@@ -153,7 +160,9 @@ export function scanModule(source: string, isTypeScript: boolean): ModuleScan {
 	};
 	// The last scope is the file itself.
 	const depthChanges = new Int32Array(tokens.length + 1);
-	for (const { startTokenIndex: start, endTokenIndex: end } of scopes.slice(0, -1).filter(({ isFunctionScope }) => isFunctionScope)) {
+	for (const { startTokenIndex: start, endTokenIndex: end } of scopes
+		.slice(0, -1)
+		.filter(({ isFunctionScope }) => isFunctionScope)) {
 		depthChanges[start] = (depthChanges[start] ?? 0) + 1;
 		depthChanges[end] = (depthChanges[end] ?? 0) - 1;
 	}
@@ -167,7 +176,10 @@ export function scanModule(source: string, isTypeScript: boolean): ModuleScan {
 	let topLevelAwait: Span | undefined;
 	for (const [index, { type, identifierRole }] of tokens.entries()) {
 		functionDepth += depthChanges[index] ?? 0;
-		const word = type === TokenType.name && typeAt(index - 1) !== TokenType.dot && identifierRole !== IdentifierRole.ObjectKey ? textAt(index) : "";
+		const word =
+			type === TokenType.name && typeAt(index - 1) !== TokenType.dot && identifierRole !== IdentifierRole.ObjectKey
+				? textAt(index)
+				: "";
 		const isCall = typeAt(index + 1) === TokenType.parenL;
 		const isDynamicImport = type === TokenType._import && isCall;
 		if (isDynamicImport || (word === "require" && isCall && identifierRole === IdentifierRole.Access)) {
@@ -176,8 +188,10 @@ export function scanModule(source: string, isTypeScript: boolean): ModuleScan {
 			else if (isDynamicImport || !hasOwnRequire) computedImports.push(span(index));
 			hasDynamicImport ||= isDynamicImport;
 		} else if (type === TokenType._import || type === TokenType._export) hasModuleSyntax = true;
-		else if (type === TokenType.string && (typeAt(index - 1) === TokenType._import || textAt(index - 1) === "from")) specifiers.push(literal(index));
-		else if (word === "import" && textAt(index + 1) === "." && textAt(index + 2) === "meta") importMetas.push(span(index, index + 2));
+		else if (type === TokenType.string && (typeAt(index - 1) === TokenType._import || textAt(index - 1) === "from"))
+			specifiers.push(literal(index));
+		else if (word === "import" && textAt(index + 1) === "." && textAt(index + 2) === "meta")
+			importMetas.push(span(index, index + 2));
 		else if (word === "await" && functionDepth === 0 && identifierRole === null) topLevelAwait ??= span(index);
 	}
 	const hasStrictDirective = /^["']use strict["']$/.test(textAt(0));

@@ -1,4 +1,7 @@
-/** The rules for the paths of program files, which are the same on every operating system, and the limits of programs. Pure. */
+/**
+ * The rules for the paths of program files, which are the same on every operating system, and the limits of programs.
+ * Pure.
+ */
 
 /** For all programs of a lab together. */
 export const programLimits = { files: 64, chars: 500_000, pathChars: 200 } as const;
@@ -36,7 +39,8 @@ export function findPathProblem(path: string): string | undefined {
 	if (segments.some((segment) => /^$|[\p{Cc}\\:*?"<>|]|[. ]$/u.test(segment) || windowsDevice.test(segment)))
 		return "this file name is not possible on Windows";
 	if (/(^|[/.])key\.json$/i.test(path)) return "a program cannot use a key file";
-	if (!isScriptPath(path) && !isJsonPath(path)) return "a program consists of .js, .mjs, .cjs, .ts, .mts, .cts and .json files";
+	if (!isScriptPath(path) && !isJsonPath(path))
+		return "a program consists of .js, .mjs, .cjs, .ts, .mts, .cts and .json files";
 	return undefined;
 }
 

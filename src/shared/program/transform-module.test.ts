@@ -16,8 +16,9 @@ describe.each(["a.js", "a.ts"])("the position of a syntax error in %s", (path) =
 		"const ok = () => 1;\nconst f = () => {\n\tfoo();\n§",
 	])("is inside the arrow function: %j", (marked) => expectErrorAtMark(path, marked));
 
-	it.each(["foo(handle(body) §=> { a b });", "foo((1 + 2) §=> { a b });"])("is at an arrow that is itself wrong: %j", (marked) =>
-		expectErrorAtMark(path, marked),
+	it.each(["foo(handle(body) §=> { a b });", "foo((1 + 2) §=> { a b });"])(
+		"is at an arrow that is itself wrong: %j",
+		(marked) => expectErrorAtMark(path, marked),
 	);
 });
 

@@ -21,7 +21,12 @@ export interface TransformedModule {
 const importsMax = 200;
 const strictDirective = '"use strict";';
 
-const failure = (problem: SourceProblem): TransformedModule => ({ code: "", specifiers: [], topLevelAwait: undefined, problems: [problem] });
+const failure = (problem: SourceProblem): TransformedModule => ({
+	code: "",
+	specifiers: [],
+	topLevelAwait: undefined,
+	problems: [problem],
+});
 
 function transformJson(source: string): TransformedModule {
 	try {
@@ -31,7 +36,12 @@ function transformJson(source: string): TransformedModule {
 		const from = Number(/at position (\d+)/.exec((error as Error).message)?.[1] ?? 0);
 		return failure({ from, to: from + 1, message: "the file is not valid JSON" });
 	}
-	return { code: `module.exports = JSON.parse(${JSON.stringify(source)});`, specifiers: [], topLevelAwait: undefined, problems: [] };
+	return {
+		code: `module.exports = JSON.parse(${JSON.stringify(source)});`,
+		specifiers: [],
+		topLevelAwait: undefined,
+		problems: [],
+	};
 }
 
 /** Text that was pasted from a document or a chat. */
@@ -41,9 +51,18 @@ function describeSyntaxError(error: unknown, source: string): SourceProblem {
 	if (error instanceof RangeError) return { from: 0, to: 1, message: "the code is nested too deeply" };
 	const { pos = 0, message } = error as Error & { readonly pos?: number };
 	const word = /^(?:[\w$]{1,40}|\S)/u.exec(source.slice(pos, pos + 40))?.[0] ?? "";
-	const unexpected = source.slice(pos).trim() === "" ? "unexpected end of the file" : word === "" ? "unexpected token" : `unexpected "${word}"`;
+	const unexpected =
+		source.slice(pos).trim() === ""
+			? "unexpected end of the file"
+			: word === ""
+				? "unexpected token"
+				: `unexpected "${word}"`;
 	const reason = message.replace(/ \(\d+:\d+\)$/, "").replace(/^Unexpected token/, () => unexpected);
-	return { from: pos, to: pos + word.length, message: `syntax error: ${reason.charAt(0).toLowerCase()}${reason.slice(1)}${typographicHint(word)}` };
+	return {
+		from: pos,
+		to: pos + word.length,
+		message: `syntax error: ${reason.charAt(0).toLowerCase()}${reason.slice(1)}${typographicHint(word)}`,
+	};
 }
 
 /** Sucrase leaves `import.meta` in place, and exports only the first variable of `export const a = 1, b = 2`. */
@@ -53,7 +72,10 @@ function rewriteUnsupported(path: string, source: string, { importMetas, exportC
 		...importMetas.map((span) => ({ ...span, insert: meta + source.slice(span.from, span.to).replace(/[^\n]/g, "") })),
 		...exportCommas.map((comma) => ({ ...comma, insert: `; export ${comma.value} ` })),
 	].sort((a, b) => a.from - b.from);
-	return edits.map(({ from, insert }, index) => source.slice(edits[index - 1]?.to ?? 0, from) + insert).join("") + source.slice(edits.at(-1)?.to ?? 0);
+	return (
+		edits.map(({ from, insert }, index) => source.slice(edits[index - 1]?.to ?? 0, from) + insert).join("") +
+		source.slice(edits.at(-1)?.to ?? 0)
+	);
 }
 
 function transformScript(path: string, original: string, isTypeScript: boolean): TransformedModule {
@@ -68,13 +90,19 @@ function transformScript(path: string, original: string, isTypeScript: boolean):
 		message: 'the name of an imported file cannot be computed; write it out, such as "./clock.js"',
 	}));
 	const isModule = scan.hasModuleSyntax || scan.importMetas.length > 0 || /\.m[jt]s$/.test(path);
-	if (!isModule && !isTypeScript && !scan.hasDynamicImport) return { code: source, specifiers: scan.specifiers, topLevelAwait, problems };
+	if (!isModule && !isTypeScript && !scan.hasDynamicImport)
+		return { code: source, specifiers: scan.specifiers, topLevelAwait, problems };
 
 	const transforms = isTypeScript ? (["typescript", "imports"] as const) : (["imports"] as const);
-	const strictCode = loadSucrase().transform(rewriteUnsupported(path, source, scan), { transforms: [...transforms], disableESTransforms: true }).code;
+	const strictCode = loadSucrase().transform(rewriteUnsupported(path, source, scan), {
+		transforms: [...transforms],
+		disableESTransforms: true,
+	}).code;
 	const code = isModule || scan.hasStrictDirective ? strictCode : strictCode.slice(strictDirective.length);
 	const spans = new Map(scan.specifiers.toReversed().map((specifier) => [specifier.value, specifier]));
-	const specifiers = scanModule(code, false).specifiers.map(({ value }) => spans.get(value) ?? { value, from: 0, to: 1 });
+	const specifiers = scanModule(code, false).specifiers.map(
+		({ value }) => spans.get(value) ?? { value, from: 0, to: 1 },
+	);
 	return { code, specifiers, topLevelAwait, problems };
 }
 
@@ -100,4 +128,5 @@ export function transformModule(path: string, source: string): TransformedModule
 }
 
 /** The JavaScript of a valid TypeScript file, with the same line numbers. */
-export const stripTypes = (source: string): string => loadSucrase().transform(source, { transforms: ["typescript"], disableESTransforms: true }).code;
+export const stripTypes = (source: string): string =>
+	loadSucrase().transform(source, { transforms: ["typescript"], disableESTransforms: true }).code;

@@ -1,6 +1,6 @@
 /**
- * The causal cone of an event: the nodes, links and messages in its causal past or future, for highlighting. Everything else is
- * concurrent. Pure; the caller walks the log and feeds a `ConeBuilder`.
+ * The causal cone of an event: the nodes, links and messages in its causal past or future, for highlighting. Everything
+ * else is concurrent. Pure; the caller walks the log and feeds a `ConeBuilder`.
  * @source Lamport: Time, Clocks, and the Ordering of Events in a Distributed System (CACM 1978)
  */
 import type { Plan } from "../plan/plan.ts";
@@ -48,7 +48,10 @@ export function deserialiseCone({ nodes, links, messages, nearest }: SerialisedC
 }
 
 /** Undefined if the message is concurrent. */
-export function coneSideOfMessage(cone: CausalCone, { from, sequence }: { readonly from: number; readonly sequence: number }): ConeMessageSide | undefined {
+export function coneSideOfMessage(
+	cone: CausalCone,
+	{ from, sequence }: { readonly from: number; readonly sequence: number },
+): ConeMessageSide | undefined {
 	return cone.messages.get(messageKey(from, sequence));
 }
 
@@ -93,7 +96,8 @@ export class ConeBuilder {
 	}
 
 	addMessage({ from, sequence, side }: SerialisedCone["messages"][number]): void {
-		if (this.#messages.size < this.#messagesMax) this.#messages.set(messageKey(from, sequence), { from, sequence, side });
+		if (this.#messages.size < this.#messagesMax)
+			this.#messages.set(messageKey(from, sequence), { from, sequence, side });
 	}
 
 	/** Adds the links that a delivered message crossed. */

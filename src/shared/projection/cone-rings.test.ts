@@ -3,10 +3,21 @@ import type { CausalCone, ConeSide } from "./causal-cone.ts";
 import { coneRings } from "./cone-rings.ts";
 
 /** A star with node 0 as the hub of six others. */
-const star = { nodes: Array(7).fill({}), links: [1, 2, 3, 4, 5, 6].map((b) => ({ a: 0, b })) } as unknown as Parameters<typeof coneRings>[1];
+const star = { nodes: Array(7).fill({}), links: [1, 2, 3, 4, 5, 6].map((b) => ({ a: 0, b })) } as unknown as Parameters<
+	typeof coneRings
+>[1];
 
-function cone(nodes: readonly (readonly [number, ConeSide])[], nearest: CausalCone["nearest"], linkSide: ConeSide = "both"): CausalCone {
-	return { nodes: new Map(nodes), links: new Map(star.links.map((_, index) => [index, linkSide])), messages: new Map(), nearest };
+function cone(
+	nodes: readonly (readonly [number, ConeSide])[],
+	nearest: CausalCone["nearest"],
+	linkSide: ConeSide = "both",
+): CausalCone {
+	return {
+		nodes: new Map(nodes),
+		links: new Map(star.links.map((_, index) => [index, linkSide])),
+		messages: new Map(),
+		nearest,
+	};
 }
 
 test("a small cone is highlighted completely", () => {
@@ -45,7 +56,12 @@ test("past and future are narrowed separately, and concurrent nodes stay dim", (
 });
 
 test("an empty cone dims nothing", () => {
-	const emptyCone: CausalCone = { nodes: new Map(), links: new Map(), messages: new Map(), nearest: { past: [], future: [] } };
+	const emptyCone: CausalCone = {
+		nodes: new Map(),
+		links: new Map(),
+		messages: new Map(),
+		nearest: { past: [], future: [] },
+	};
 	const rings = coneRings(emptyCone, star);
 	expect([rings.ofNode(0), rings.ofLink(0), rings.isNarrowed]).toEqual([null, null, false]);
 });

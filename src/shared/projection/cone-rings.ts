@@ -1,7 +1,7 @@
 /**
- * Selects the nodes and links to highlight (with rings) for the selected event, from its causal cone. In a busy cluster nearly
- * everything is in an event's causal past and future, which would make highlighting useless; the cone is then narrowed to the
- * nearest nodes. Pure.
+ * Selects the nodes and links to highlight (with rings) for the selected event, from its causal cone. In a busy cluster
+ * nearly everything is in an event's causal past and future, which would make highlighting useless; the cone is then
+ * narrowed to the nearest nodes. Pure.
  */
 import type { Plan } from "../plan/plan.ts";
 import type { CausalCone, ConeMessageSide, ConeSide } from "./causal-cone.ts";
@@ -26,11 +26,16 @@ export function coneRings(cone: CausalCone, { nodes, links }: Pick<Plan, "nodes"
 	const nearestCount = Math.max(nearestCountMin, Math.floor(nodes.length / nearestDivisor));
 	const narrowedNodes = (side: ConeMessageSide): ReadonlySet<number> | null => {
 		const memberCount = [...cone.nodes.values()].filter((nodeSide) => nodeSide === side || nodeSide === "both").length;
-		return memberCount < narrowingThreshold || memberCount * 2 <= nodes.length ? null : new Set(cone.nearest[side].slice(0, nearestCount));
+		return memberCount < narrowingThreshold || memberCount * 2 <= nodes.length
+			? null
+			: new Set(cone.nearest[side].slice(0, nearestCount));
 	};
 	const nearest = { past: narrowedNodes("past"), future: narrowedNodes("future") };
-	const ownNode = [...cone.nodes.keys()].find((node) => !cone.nearest.past.includes(node) && !cone.nearest.future.includes(node)) ?? -1;
-	const isNear = (side: ConeMessageSide, node: number): boolean => node === ownNode || (nearest[side]?.has(node) ?? true);
+	const ownNode =
+		[...cone.nodes.keys()].find((node) => !cone.nearest.past.includes(node) && !cone.nearest.future.includes(node)) ??
+		-1;
+	const isNear = (side: ConeMessageSide, node: number): boolean =>
+		node === ownNode || (nearest[side]?.has(node) ?? true);
 	/** The highlight of a node or link, given its side of the cone and its vertices. */
 	const ringSide = (side: ConeSide | undefined, vertices: readonly number[]): RingSide => {
 		// An event without a node, such as a partition, dims nothing.

@@ -17,7 +17,10 @@ interface EventSpec {
 	readonly body?: PlainValue;
 }
 
-function event(kind: EventKind, { atUs = 0, node: nodeIndex = -1, fields = {}, body = null }: EventSpec = {}): DecodedEvent {
+function event(
+	kind: EventKind,
+	{ atUs = 0, node: nodeIndex = -1, fields = {}, body = null }: EventSpec = {},
+): DecodedEvent {
 	const log = new LogBuilder();
 	log.add(kind, { atUs, node: nodeIndex }, fields as object, body);
 	const decoded = decodeRecord(log.buffer.words, 0);
@@ -35,22 +38,43 @@ describe("the text of an event", () => {
 		expect(textOf("nodeCrashed", { node: web3, fields: { reason: "exception" }, body: "Error: no such luck" })).toBe(
 			"web-3 crashed because of a program error: Error: no such luck",
 		);
-		expect(textOf("nodeRestarting", { node: web3, fields: { readyUs: 12_100_000 } })).toBe("web-3 is starting and will be up at 12.100000s");
-		expect(textOf("messageSent", { node: client, fields: { sequence: 7, to: balancer, name: request }, body: { path: "/" } })).toBe(
-			'client-1#7 sent to balancer: http.request, { path: "/" }',
+		expect(textOf("nodeRestarting", { node: web3, fields: { readyUs: 12_100_000 } })).toBe(
+			"web-3 is starting and will be up at 12.100000s",
 		);
-		expect(textOf("messageSent", { node: balancer, fields: { sequence: 9, to: client, name: request, inReplyTo: 7 }, body: 200 })).toBe(
-			"balancer#9 sent to client-1: http.request, reply to #7, 200",
-		);
-		expect(textOf("messageDelivered", { node: balancer, atUs: 1_500, fields: { from: client, sequence: 7, copy: 1, name: request, sentUs: 500 } })).toBe(
-			"client-1#7 (copy 1) delivered to balancer after 1 ms: http.request",
-		);
-		expect(textOf("messageDropped", { node: client, fields: { sequence: 7, to: balancer, name: request, reason: "nodeDown" } })).toBe(
-			"client-1#7 to balancer lost: receiver down (http.request)",
-		);
+		expect(
+			textOf("messageSent", {
+				node: client,
+				fields: { sequence: 7, to: balancer, name: request },
+				body: { path: "/" },
+			}),
+		).toBe('client-1#7 sent to balancer: http.request, { path: "/" }');
+		expect(
+			textOf("messageSent", {
+				node: balancer,
+				fields: { sequence: 9, to: client, name: request, inReplyTo: 7 },
+				body: 200,
+			}),
+		).toBe("balancer#9 sent to client-1: http.request, reply to #7, 200");
+		expect(
+			textOf("messageDelivered", {
+				node: balancer,
+				atUs: 1_500,
+				fields: { from: client, sequence: 7, copy: 1, name: request, sentUs: 500 },
+			}),
+		).toBe("client-1#7 (copy 1) delivered to balancer after 1 ms: http.request");
+		expect(
+			textOf("messageDropped", {
+				node: client,
+				fields: { sequence: 7, to: balancer, name: request, reason: "nodeDown" },
+			}),
+		).toBe("client-1#7 to balancer lost: receiver down (http.request)");
 		expect(textOf("linkCut", { fields: { link: 0 } })).toBe("link between client-1 and balancer cut");
-		expect(textOf("linkCut", { fields: { link: 0, direction: "backward" } })).toBe("link from balancer to client-1 cut");
-		expect(textOf("networkPartitioned", { body: [[0, 1], [2]] })).toBe("network partitioned: {client-1 balancer} {web-1}");
+		expect(textOf("linkCut", { fields: { link: 0, direction: "backward" } })).toBe(
+			"link from balancer to client-1 cut",
+		);
+		expect(textOf("networkPartitioned", { body: [[0, 1], [2]] })).toBe(
+			"network partitioned: {client-1 balancer} {web-1}",
+		);
 		expect(textOf("computeFinished", { node: web3, atUs: 9_000, fields: { askedUs: 1_000, startedUs: 5_000 } })).toBe(
 			"web-3 computed for 4 ms after a wait of 4 ms",
 		);
@@ -73,7 +97,11 @@ describe("the text of an event", () => {
 				const fields = Object.fromEntries(types.map(([name, type]) => [name, typeof type === "string" ? extreme : 0]));
 				for (const body of bodies) {
 					const text = textOf(kind, { node: extreme, fields, body });
-					expect({ kind, lines: text.split(/[\n\r]/).length, fits: text.length >= 5 && text.length <= 500 }).toEqual({ kind, lines: 1, fits: true });
+					expect({ kind, lines: text.split(/[\n\r]/).length, fits: text.length >= 5 && text.length <= 500 }).toEqual({
+						kind,
+						lines: 1,
+						fits: true,
+					});
 				}
 			}
 		}
@@ -87,7 +115,12 @@ describe("the text of an event", () => {
 
 describe("times", () => {
 	test("always have six decimals, so that columns line up", () => {
-		expect([0, 1, 6_000_000, 12_345_678].map(formatTime)).toEqual(["0.000000s", "0.000001s", "6.000000s", "12.345678s"]);
+		expect([0, 1, 6_000_000, 12_345_678].map(formatTime)).toEqual([
+			"0.000000s",
+			"0.000001s",
+			"6.000000s",
+			"12.345678s",
+		]);
 	});
 });
 

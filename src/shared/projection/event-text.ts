@@ -1,6 +1,6 @@
 /**
- * A one-line description of every event, shared by the window, the CLI and reports. Names come from the plan; an unknown index, as
- * in a damaged file, is shown as a number. The texts are not meant to be parsed. Pure.
+ * A one-line description of every event, shared by the window, the CLI and reports. Names come from the plan; an
+ * unknown index, as in a damaged file, is shown as a number. The texts are not meant to be parsed. Pure.
  */
 
 import type { PlainValue } from "../codec.ts";
@@ -111,13 +111,18 @@ class EventFieldTexts {
 		return typeof value === "string" ? oneLine(value, charsMax) : "";
 	}
 
-	/** The error of a crash. That of a user's program is kept whole, because it names the file, the line and the message being handled. */
+	/**
+	 * The error of a crash. That of a user's program is kept whole, because it names the file, the line and the message
+	 * being handled.
+	 */
 	error(): string {
 		const value = decodeOrNull(this.#event.body);
 		if (typeof value !== "string" || programMessageIndex(this.#plan) < 0) return this.line();
 		const lineBreakAt = (offset: number): string => (/[.?!]/.test(value.charAt(offset - 1)) ? " – " : "; ");
 		return oneLine(
-			value.slice(0, 2 * programErrorCharsMax).replace(/\s+/g, (gap, offset: number) => (gap.includes("\n") ? lineBreakAt(offset) : " ")),
+			value
+				.slice(0, 2 * programErrorCharsMax)
+				.replace(/\s+/g, (gap, offset: number) => (gap.includes("\n") ? lineBreakAt(offset) : " ")),
 			programErrorCharsMax,
 		);
 	}
@@ -126,13 +131,20 @@ class EventFieldTexts {
 		const value = decodeOrNull(this.#event.body);
 		const groups: readonly unknown[] = Array.isArray(value) ? value.slice(0, partitionItemsMax) : [];
 		const groupTexts = groups.map((group) =>
-			(Array.isArray(group) ? group.slice(0, partitionItemsMax).map((node) => this.#nodeName(Number(node))) : ["?"]).join(" "),
+			(Array.isArray(group)
+				? group.slice(0, partitionItemsMax).map((node) => this.#nodeName(Number(node)))
+				: ["?"]
+			).join(" "),
 		);
 		return oneLine(groupTexts.map((text) => `{${text}}`).join(" "), 200);
 	}
 
 	linkChange(): string {
-		const value = decodeOrNull(this.#event.body) as { readonly property?: unknown; readonly value?: unknown; readonly restored?: unknown } | null;
+		const value = decodeOrNull(this.#event.body) as {
+			readonly property?: unknown;
+			readonly value?: unknown;
+			readonly restored?: unknown;
+		} | null;
 		if (value?.restored === true) return `${oneLine(String(value.property ?? "?"), 40)} reset to the lab's value`;
 		return `${oneLine(String(value?.property ?? "?"), 40)} to ${oneLine(String(value?.value ?? "?"), 40)}`;
 	}
@@ -153,9 +165,11 @@ function crashText(reason: string, errorText: string): string {
 	const controller = reason === "exception" ? powerCutPattern.exec(errorText)?.[1] : undefined;
 	if (controller !== undefined) return `was switched off: power cut by ${controller}`;
 	const detail = textIf(errorText !== "", `: ${errorText}`);
-	if (reason === "exception" && playbackStopPattern.test(errorText)) return `stopped because its output cannot be played back${detail}`;
+	if (reason === "exception" && playbackStopPattern.test(errorText))
+		return `stopped because its output cannot be played back${detail}`;
 	const diskCause = reason === "exception" ? diskStopCause(errorText) : null;
-	if (diskCause !== null) return `${diskCause === "full" ? "stopped because its disk is full" : "stopped because of a disk error"}${detail}`;
+	if (diskCause !== null)
+		return `${diskCause === "full" ? "stopped because its disk is full" : "stopped because of a disk error"}${detail}`;
 	return `${crashTexts[reason] ?? "crashed"}${detail}`;
 }
 
@@ -176,9 +190,18 @@ export function dropText(reason: string): string {
 	return Object.hasOwn(dropTexts, reason) ? dropTexts[reason as DropReason] : reason;
 }
 
-const failureTexts: { readonly [cause: string]: string } = { wear: " from wear", start: " when its node restarted", command: "" };
+const failureTexts: { readonly [cause: string]: string } = {
+	wear: " from wear",
+	start: " when its node restarted",
+	command: "",
+};
 
-const originTexts: { readonly [origin: string]: string } = { lab: "scenario", user: "user", watchdog: "watchdog", rule: "rule" };
+const originTexts: { readonly [origin: string]: string } = {
+	lab: "scenario",
+	user: "user",
+	watchdog: "watchdog",
+	rule: "rule",
+};
 
 function textIf(condition: boolean, text: string): string {
 	return condition ? text : "";
@@ -224,15 +247,18 @@ const formatters: { readonly [kind in EventKind]: (fields: EventFieldTexts) => s
 		fields.number("errorPpm") === 0
 			? `${fields.self} answers requests normally again`
 			: `${fields.self} now answers ${fields.number("errorPpm") / 10_000}% of requests with an error`,
-	driveFailed: (fields) => `drive ${fields.number("drive")} of ${fields.self} failed${failureTexts[fields.text("cause")] ?? ""}`,
+	driveFailed: (fields) =>
+		`drive ${fields.number("drive")} of ${fields.self} failed${failureTexts[fields.text("cause")] ?? ""}`,
 	asked: (fields) => `${fields.self} was asked "${fields.line()}"`,
 
 	messageSent: (fields) => {
 		const requestSequence = fields.number("inReplyTo");
 		return `${fields.message(fields.self)} sent to ${fields.node("to")}: ${fields.name}${textIf(requestSequence !== 0, `, reply to #${requestSequence}`)}, ${fields.body()}`;
 	},
-	messageDelivered: (fields) => `${fields.message(fields.node("from"))} delivered to ${fields.self} after ${fields.since("sentUs")}: ${fields.name}`,
-	messageDropped: (fields) => `${fields.message(fields.self)} to ${fields.node("to")} lost: ${dropText(fields.text("reason"))} (${fields.name})`,
+	messageDelivered: (fields) =>
+		`${fields.message(fields.node("from"))} delivered to ${fields.self} after ${fields.since("sentUs")}: ${fields.name}`,
+	messageDropped: (fields) =>
+		`${fields.message(fields.self)} to ${fields.node("to")} lost: ${dropText(fields.text("reason"))} (${fields.name})`,
 	messageDuplicated: (fields) => `${fields.message(fields.self)} duplicated on the link ${fields.link()}`,
 	messageHeld: (fields) => `${fields.message(fields.self)} held by the link ${fields.link()}`,
 	messageForwarded: (fields) => `${fields.message(fields.self)} forwarded by ${fields.vertex("vertex")}`,
@@ -244,8 +270,10 @@ const formatters: { readonly [kind in EventKind]: (fields: EventFieldTexts) => s
 	},
 	diskWritten: (fields) =>
 		`${fields.self} wrote to drive ${fields.number("drive")} (${fields.text("operation")} #${fields.number("diskSequence")}): ${fields.body()}`,
-	diskSynced: (fields) => `drive ${fields.number("drive")} of ${fields.self} synced up to #${fields.number("diskSequence")}`,
-	diskRead: (fields) => `${fields.self} read ${fields.line()} from drive ${fields.number("drive")}, ${formatCount(fields.number("bytes"), "byte")}`,
+	diskSynced: (fields) =>
+		`drive ${fields.number("drive")} of ${fields.self} synced up to #${fields.number("diskSequence")}`,
+	diskRead: (fields) =>
+		`${fields.self} read ${fields.line()} from drive ${fields.number("drive")}, ${formatCount(fields.number("bytes"), "byte")}`,
 	diskFailed: (fields) =>
 		fields.isMissingProgramValue
 			? `${fields.self} read ${fields.line()} from drive ${fields.number("drive")}: no value`
@@ -253,7 +281,8 @@ const formatters: { readonly [kind in EventKind]: (fields: EventFieldTexts) => s
 	spanStarted: (fields) => `${fields.self} started ${fields.name} #${fields.number("spanSequence")}`,
 	spanFinished: (fields) =>
 		`${fields.self} finished ${fields.name} #${fields.number("spanSequence")}: ${fields.text("status")} after ${fields.since("startedUs")}, ${fields.body()}`,
-	logLine: (fields) => `${fields.self} logged${textIf(fields.text("level") !== "info", ` (${fields.text("level")})`)}: ${fields.line()}`,
+	logLine: (fields) =>
+		`${fields.self} logged${textIf(fields.text("level") !== "info", ` (${fields.text("level")})`)}: ${fields.line()}`,
 	measured: (fields) => `${fields.self} measured ${fields.name} = ${fields.number("value")}`,
 	answered: (fields) => `${fields.self} answered: ${fields.line()}`,
 	factStated: (fields) => `${fields.self} published ${fields.name}: ${fields.body()}`,
@@ -268,7 +297,11 @@ export function eventText(event: DecodedEvent, plan: Plan, bodies: MessageShapes
 }
 
 /** Decodes the body of an event. Message bodies are labelled with their service's field names. */
-export function decodeEventBody(event: DecodedEvent, { names }: Pick<Plan, "names">, bodies: MessageShapes): PlainValue {
+export function decodeEventBody(
+	event: DecodedEvent,
+	{ names }: Pick<Plan, "names">,
+	bodies: MessageShapes,
+): PlainValue {
 	const { kind, fields, body } = event;
 	if (isProgramSend(event, { names })) return readMessageFields(body);
 	const value = decodeOrNull(body);

@@ -12,13 +12,15 @@ interface PublishedFact {
 
 function buildTable(facts: readonly PublishedFact[]): LatestFacts {
 	const log = new LogBuilder();
-	for (const [i, { node, name, value }] of facts.entries()) log.add("factStated", { atUs: i * 10, node }, { name }, value);
+	for (const [i, { node, name, value }] of facts.entries())
+		log.add("factStated", { atUs: i * 10, node }, { name }, value);
 	const table = new LatestFacts();
 	log.feed(table);
 	return table;
 }
 
-const toRows = (entries: readonly FactEntry[]): unknown[] => entries.map(({ node, name, key, value }) => [node, name, key, value]);
+const toRows = (entries: readonly FactEntry[]): unknown[] =>
+	entries.map(({ node, name, key, value }) => [node, name, key, value]);
 const allNames = new Set([0, 1, 2, 3]);
 
 describe("the fact table", () => {
@@ -54,7 +56,9 @@ describe("the fact table", () => {
 	});
 
 	test("returns the newest matching entries and the number omitted", () => {
-		const table = buildTable(Array.from({ length: 20 }, (_, i) => ({ node: 0, name: i % 2, value: { key: `k${i}`, text: "x".repeat(100) } })));
+		const table = buildTable(
+			Array.from({ length: 20 }, (_, i) => ({ node: 0, name: i % 2, value: { key: `k${i}`, text: "x".repeat(100) } })),
+		);
 		const limitedByCount = table.query(new Set([1]), { entriesMax: 4 });
 		expect(limitedByCount.entries.map(({ key }) => key)).toEqual(["k13", "k15", "k17", "k19"]);
 		expect(limitedByCount.omitted).toBe(6);
@@ -65,12 +69,20 @@ describe("the fact table", () => {
 	});
 
 	test("evicts the oldest entries beyond the count or size limit", () => {
-		const many = buildTable(Array.from({ length: latestFactsMax + 2 }, (_, i) => ({ node: 0, name: 1, value: { key: String(i) } })));
+		const many = buildTable(
+			Array.from({ length: latestFactsMax + 2 }, (_, i) => ({ node: 0, name: 1, value: { key: String(i) } })),
+		);
 		const retained = many.entries(allNames, latestFactsMax + 2);
-		expect([retained.length, retained[0]?.key, retained.at(-1)?.key]).toEqual([latestFactsMax, "2", String(latestFactsMax + 1)]);
+		expect([retained.length, retained[0]?.key, retained.at(-1)?.key]).toEqual([
+			latestFactsMax,
+			"2",
+			String(latestFactsMax + 1),
+		]);
 		const largeValue = new Uint8Array(latestFactsBytesMax / 4);
 		const oversized = buildTable(Array.from({ length: 6 }, (_, i) => ({ node: i, name: 1, value: largeValue })));
-		expect(oversized.query(allNames, { bytesMax: latestFactsBytesMax }).entries.map(({ node }) => node)).toEqual([3, 4, 5]);
+		expect(oversized.query(allNames, { bytesMax: latestFactsBytesMax }).entries.map(({ node }) => node)).toEqual([
+			3, 4, 5,
+		]);
 	});
 
 	test("truncates long keys, ignores non-string keys and accepts any value", () => {
@@ -87,7 +99,10 @@ describe("the fact table", () => {
 		const fact = fc.record({
 			node: fc.nat(2),
 			name: fc.nat(2),
-			value: fc.oneof(fc.nat(9), fc.record({ key: fc.constantFrom("a", "b", "a b"), gone: fc.boolean(), n: fc.nat(9) })),
+			value: fc.oneof(
+				fc.nat(9),
+				fc.record({ key: fc.constantFrom("a", "b", "a b"), gone: fc.boolean(), n: fc.nat(9) }),
+			),
 		});
 		fc.assert(
 			fc.property(fc.array(fact, { maxLength: 60 }), fc.nat(60), (facts, cloneAt) => {

@@ -1,6 +1,7 @@
 /**
- * The fact table that service views show: the latest published value per node, fact name and key. The key is the string `key` field
- * of the value, if any; `gone: true` removes that entry. Bounded: the least recently published entries are evicted. Pure.
+ * The fact table that service views show: the latest published value per node, fact name and key. The key is the string
+ * `key` field of the value, if any; `gone: true` removes that entry. Bounded: the least recently published entries are
+ * evicted. Pure.
  */
 import type { PlainValue } from "../codec.ts";
 import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../events/event-record.ts";
@@ -58,9 +59,13 @@ export class LatestFacts {
 		const id = `${node} ${name} ${key}`;
 		this.#remove(id);
 		if (isGone) return;
-		this.#stored.set(id, { entry: { node, name, key, index, atUs: readUs(words, start + recordAtWord), value }, bytes: body.length });
+		this.#stored.set(id, {
+			entry: { node, name, key, index, atUs: readUs(words, start + recordAtWord), value },
+			bytes: body.length,
+		});
 		this.#bytes += body.length;
-		while (this.#stored.size > latestFactsMax || this.#bytes > latestFactsBytesMax) this.#remove(this.#stored.keys().next().value as string);
+		while (this.#stored.size > latestFactsMax || this.#bytes > latestFactsBytesMax)
+			this.#remove(this.#stored.keys().next().value as string);
 	}
 
 	/** The newest `entriesMax` entries with these names, oldest first. */
@@ -96,7 +101,8 @@ export class LatestFacts {
 }
 
 function readKeyAndTombstone(value: PlainValue): { readonly key: string; readonly isGone: boolean } {
-	if (typeof value !== "object" || value === null || Array.isArray(value) || value instanceof Uint8Array) return { key: "", isGone: false };
+	if (typeof value !== "object" || value === null || Array.isArray(value) || value instanceof Uint8Array)
+		return { key: "", isGone: false };
 	const { key, gone } = value as { readonly key?: PlainValue; readonly gone?: PlainValue };
 	return { key: typeof key === "string" ? key.slice(0, keyCharsMax) : "", isGone: gone === true };
 }

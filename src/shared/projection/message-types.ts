@@ -1,6 +1,6 @@
 /**
- * Remembers the type of each program message in a log, because only its send event has a body. Takes two bytes per message. Entries
- * never change, so readers at different positions of one log can share an index. Pure.
+ * Remembers the type of each program message in a log, because only its send event has a body. Takes two bytes per
+ * message. Entries never change, so readers at different positions of one log can share an index. Pure.
  */
 import { bodyOf, kindId, offsetOf, recordKindWord, recordNodeWord } from "../events/event-record.ts";
 import { programMessageIndex, readMessageType } from "../events/program-messages.ts";
@@ -11,7 +11,10 @@ const sentNameOffset = offsetOf("messageSent", "name");
 const deliveredFromOffset = offsetOf("messageDelivered", "from");
 /** By kind id. */
 const sequenceOffsets: ReadonlyMap<number, number> = new Map(
-	(["messageSent", "messageDelivered", "messageDropped"] as const).map((kind) => [kindId(kind), offsetOf(kind, "sequence")]),
+	(["messageSent", "messageDelivered", "messageDropped"] as const).map((kind) => [
+		kindId(kind),
+		offsetOf(kind, "sequence"),
+	]),
 );
 
 const pageLength = 256;
@@ -46,7 +49,8 @@ export class MessageTypes {
 		const key = pageKey(words[start + recordNodeWord] as number, sequence);
 		if (!this.#pages.has(key) && this.#pages.size < pagesMax) this.#pages.set(key, new Uint16Array(pageLength));
 		const page = this.#pages.get(key);
-		if (page?.[sequence % pageLength] === 0) page[sequence % pageLength] = this.#intern(readMessageType(bodyOf(words, start)));
+		if (page?.[sequence % pageLength] === 0)
+			page[sequence % pageLength] = this.#intern(readMessageType(bodyOf(words, start)));
 	}
 
 	/** Undefined unless this is a program message. */
@@ -59,11 +63,15 @@ export class MessageTypes {
 		const kind = words[start + recordKindWord] as number;
 		const sequenceOffset = sequenceOffsets.get(kind);
 		if (sequenceOffset === undefined) return undefined;
-		return this.typeOf(words[start + (kind === deliveredId ? deliveredFromOffset : recordNodeWord)] as number, words[start + sequenceOffset] as number);
+		return this.typeOf(
+			words[start + (kind === deliveredId ? deliveredFromOffset : recordNodeWord)] as number,
+			words[start + sequenceOffset] as number,
+		);
 	}
 
 	#intern(type: string): number {
-		if (!this.#idsByType.has(type) && this.#idsByType.size < typesMax) this.#idsByType.set(type, this.#types.push(type) - 1);
+		if (!this.#idsByType.has(type) && this.#idsByType.size < typesMax)
+			this.#idsByType.set(type, this.#types.push(type) - 1);
 		return this.#idsByType.get(type) ?? 0;
 	}
 }

@@ -14,7 +14,17 @@ test("indices resolve to plan names, unknown ones to #index, and -1 to null", ()
 	const event = {
 		kind: "messageSent",
 		node: 0,
-		fields: { sequence: 7, to: 1, name: 0, expects: "reply", inReplyTo: 0, traceNode: -1, traceSequence: 0, spanNode: 9, spanSequence: 0 },
+		fields: {
+			sequence: 7,
+			to: 1,
+			name: 0,
+			expects: "reply",
+			inReplyTo: 0,
+			traceNode: -1,
+			traceSequence: 0,
+			spanNode: 9,
+			spanSequence: 0,
+		},
 	};
 	expect(new NameResolver(plan).fields(event as unknown as DecodedEvent)).toMatchObject({
 		sequence: 7,

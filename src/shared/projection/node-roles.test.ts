@@ -7,7 +7,8 @@ import type { NodeView } from "./snapshot.ts";
 const idle = { services: [] };
 const names = ["raft.server", "election.won", "membership.state", "names.server"];
 const plan = { ...tinyPlan({ nodes: { a: idle, b: idle, c: idle }, links: [] }, new Map()), names };
-const nodesWithDown = (...down: number[]): NodeView[] => [0, 1, 2].map((node) => ({ status: down.includes(node) ? "down" : "up" }) as NodeView);
+const nodesWithDown = (...down: number[]): NodeView[] =>
+	[0, 1, 2].map((node) => ({ status: down.includes(node) ? "down" : "up" }) as NodeView);
 let index = 0;
 const fact = (node: number, name: string, value: FactEntry["value"], key = ""): FactEntry => ({
 	node,
@@ -25,10 +26,20 @@ test("only leader and membership facts are requested", () => {
 });
 
 test("a node leads until it publishes another role or goes down; two may lead at once", () => {
-	const entries = [fact(0, "raft.server", { role: "leader" }), fact(1, "raft.server", { role: "leader" }), fact(2, "raft.server", { role: "follower" })];
+	const entries = [
+		fact(0, "raft.server", { role: "leader" }),
+		fact(1, "raft.server", { role: "leader" }),
+		fact(2, "raft.server", { role: "follower" }),
+	];
 	expect([...serviceStanding.resolve(plan, entries, nodesWithDown()).leaders]).toEqual([0, 1]);
 	expect([...serviceStanding.resolve(plan, entries, nodesWithDown(0)).leaders]).toEqual([1]);
-	expect([...serviceStanding.resolve(plan, [...entries.slice(1), fact(0, "raft.server", { role: "follower" })], nodesWithDown()).leaders]).toEqual([1]);
+	expect([
+		...serviceStanding.resolve(
+			plan,
+			[...entries.slice(1), fact(0, "raft.server", { role: "follower" })],
+			nodesWithDown(),
+		).leaders,
+	]).toEqual([1]);
 });
 
 test("the latest election winner is the leader", () => {

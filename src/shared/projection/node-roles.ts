@@ -1,6 +1,6 @@
 /**
- * Derives node roles from the fact table: which nodes claim to be leader, and how many nodes suspect each node or consider it dead.
- * Pure.
+ * Derives node roles from the fact table: which nodes claim to be leader, and how many nodes suspect each node or
+ * consider it dead. Pure.
  */
 import type { FactName } from "../fact.ts";
 import type { Plan } from "../plan/plan.ts";
@@ -50,9 +50,13 @@ export class NodeRoleResolver {
 
 	resolve(plan: Plan, entries: readonly FactEntry[], nodes: ProjectionSnapshot["nodes"]): NodeRoles {
 		const isRunning: IsRunning = (node) => nodes[node]?.status === "up" || nodes[node]?.status === "paused";
-		const entriesNamed = (names: ReadonlySet<string>): readonly FactEntry[] => entries.filter(({ name }) => names.has(plan.names[name] ?? ""));
+		const entriesNamed = (names: ReadonlySet<string>): readonly FactEntry[] =>
+			entries.filter(({ name }) => names.has(plan.names[name] ?? ""));
 		return {
-			leaders: findLeaders({ roles: entriesNamed(this.#roleNames), elected: entriesNamed(this.#electedNames) }, isRunning),
+			leaders: findLeaders(
+				{ roles: entriesNamed(this.#roleNames), elected: entriesNamed(this.#electedNames) },
+				isRunning,
+			),
 			suspicionCounts: countSuspicions(plan, entriesNamed(this.#peerStateNames), isRunning),
 		};
 	}
@@ -77,13 +81,22 @@ function findLeaders(
 	{ roles, elected }: { readonly roles: readonly FactEntry[]; readonly elected: readonly FactEntry[] },
 	isRunning: IsRunning,
 ): ReadonlySet<number> {
-	if (roles.length > 0) return new Set(roles.filter(({ value, node }) => readField(value, "role") === "leader" && isRunning(node)).map(({ node }) => node));
+	if (roles.length > 0)
+		return new Set(
+			roles
+				.filter(({ value, node }) => readField(value, "role") === "leader" && isRunning(node))
+				.map(({ node }) => node),
+		);
 	const latest = elected.toSorted((a, b) => b.index - a.index)[0];
 	return new Set(latest !== undefined && isRunning(latest.node) ? [latest.node] : []);
 }
 
 /** Counts the running nodes that suspect each node or consider it dead. */
-function countSuspicions(plan: Plan, peerStates: readonly FactEntry[], isRunning: IsRunning): ReadonlyMap<number, number> {
+function countSuspicions(
+	plan: Plan,
+	peerStates: readonly FactEntry[],
+	isRunning: IsRunning,
+): ReadonlyMap<number, number> {
 	const nodeIndexByName = new Map(plan.nodes.map(({ name }, index) => [name, index]));
 	const counts = new Map<number, number>();
 	for (const entry of peerStates) {
@@ -97,5 +110,7 @@ function countSuspicions(plan: Plan, peerStates: readonly FactEntry[], isRunning
 }
 
 function readField(value: FactEntry["value"], name: string): unknown {
-	return typeof value === "object" && value !== null ? (value as { readonly [name: string]: unknown })[name] : undefined;
+	return typeof value === "object" && value !== null
+		? (value as { readonly [name: string]: unknown })[name]
+		: undefined;
 }

@@ -8,14 +8,21 @@ import { type ProgramConfig, programService } from "../program/program.ts";
 /** The stand-in for a program that runs as a real process. */
 const processService = "process";
 
-export const runsProcess = ({ services }: NodePlan): boolean => services.some(({ service }) => service === processService);
+export const runsProcess = ({ services }: NodePlan): boolean =>
+	services.some(({ service }) => service === processService);
 
 const runsProgram = ({ services }: NodePlan): boolean =>
-	services.some(({ service, config }) => service === programService && (config as Partial<ProgramConfig> | null)?.isJudge !== true);
+	services.some(
+		({ service, config }) => service === programService && (config as Partial<ProgramConfig> | null)?.isJudge !== true,
+	);
 
 /** Reading a key that has no value is routine for a program, although the drive logs it as a failure. */
 export function isMissingProgramValue({ kind, node, fields }: DecodedEvent, { nodes }: Pick<Plan, "nodes">): boolean {
-	return kind === "diskFailed" && fields.reason === "notFound" && nodes[node]?.services.some(({ service }) => service === programService) === true;
+	return (
+		kind === "diskFailed" &&
+		fields.reason === "notFound" &&
+		nodes[node]?.services.some(({ service }) => service === programService) === true
+	);
 }
 
 /** Ascending. Excludes judges, which belong to the lab. */

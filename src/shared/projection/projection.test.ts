@@ -42,7 +42,13 @@ describe("nodes in the projection", () => {
 			log.add("logLine", { atUs: 3, node: web3 }, { level: "info" }, "all is well");
 			log.add("nodeCrashed", { atUs: 4, node: web3 }, { incarnation: 2, reason: "exception" }, "Error: no such luck");
 		});
-		expect(nodes[web3]).toMatchObject({ incarnation: 2, factorMilli: 4_000, crashes: 1, lastError: "exception: Error: no such luck", lastErrorUs: 4 });
+		expect(nodes[web3]).toMatchObject({
+			incarnation: 2,
+			factorMilli: 4_000,
+			crashes: 1,
+			lastError: "exception: Error: no such luck",
+			lastErrorUs: 4,
+		});
 	});
 
 	test("report utilisation of the last whole second, splitting work at second boundaries", () => {
@@ -51,9 +57,10 @@ describe("nodes in the projection", () => {
 			log.add("computeFinished", { atUs: 1_100_000, node: web3 }, { askedUs: 700_000, startedUs: 900_000 });
 		};
 		// Nothing is reported during the first second. Then 300 + 100 ms fall in the first second and 100 ms in the second.
-		expect(project((log) => log.add("computeFinished", { atUs: 400_000, node: web3 }, { askedUs: 0, startedUs: 100_000 })).nodes[web3]?.utilisationRatio).toBe(
-			0,
-		);
+		expect(
+			project((log) => log.add("computeFinished", { atUs: 400_000, node: web3 }, { askedUs: 0, startedUs: 100_000 }))
+				.nodes[web3]?.utilisationRatio,
+		).toBe(0);
 		expect(project(addCompute).nodes[web3]?.utilisationRatio).toBeCloseTo(0.4, 12);
 		expect(project(addCompute, 2_000_000).nodes[web3]?.utilisationRatio).toBeCloseTo(0.1, 12);
 		expect(project(addCompute, 3_000_000).nodes[web3]?.utilisationRatio).toBe(0);
@@ -69,7 +76,12 @@ describe("nodes in the projection", () => {
 				log.add("messageDelivered", { atUs, node: web3 });
 			}
 		};
-		expect(project(addTraffic).nodes[web3]).toMatchObject({ messagesIn: 3, messagesOut: 3, messagesInPerSecond: 2, messagesOutPerSecond: 2 });
+		expect(project(addTraffic).nodes[web3]).toMatchObject({
+			messagesIn: 3,
+			messagesOut: 3,
+			messagesInPerSecond: 2,
+			messagesOutPerSecond: 2,
+		});
 		expect(project(addTraffic, 2_500_000).nodes[web3]).toMatchObject({ messagesIn: 3, messagesInPerSecond: 1 });
 	});
 });
@@ -82,7 +94,10 @@ describe("links in the projection", () => {
 		};
 		expect(states(() => {})).toEqual(["up", "up"]);
 		expect(states((log) => log.add("linkCut", { atUs: 1 }, { link: 1 }))).toEqual(["cut", "cut"]);
-		expect(states((log) => log.add("linkClogged", { atUs: 1 }, { link: 1, direction: "backward" }))).toEqual(["up", "clogged"]);
+		expect(states((log) => log.add("linkClogged", { atUs: 1 }, { link: 1, direction: "backward" }))).toEqual([
+			"up",
+			"clogged",
+		]);
 		expect(
 			states((log) => {
 				log.add("linkCut", { atUs: 1 }, { link: 1 });
@@ -202,7 +217,9 @@ describe("the projection of a real run", () => {
 		expect(messages.sent).toBe(list.of("messageSent").length);
 		expect(messages.delivered).toBe(list.of("messageDelivered").length);
 		expect(messages.duplicated).toBe(list.of("messageDuplicated").length);
-		expect(messages.dropped.loss).toBe(list.of("messageDropped").filter(({ fields }) => fields.reason === "loss").length);
+		expect(messages.dropped.loss).toBe(
+			list.of("messageDropped").filter(({ fields }) => fields.reason === "loss").length,
+		);
 		expect(messages.dropped.nodeDown).toBeGreaterThan(0);
 		expect(nodes[1]).toMatchObject({ status: "up", incarnation: 2, crashes: 1 });
 		const work = list.of("computeFinished", "b").filter(({ atUs }) => atUs > 2_000_000);
@@ -212,7 +229,8 @@ describe("the projection of a real run", () => {
 	test("is the same live and replayed, and is plain data", () => {
 		const { live, stored } = run();
 		const replayed = new Projection(twoNodePlan);
-		for (let start = 0; start < stored.length; start += stored.words[start + recordLengthWord] as number) replayed.apply(stored.words, start);
+		for (let start = 0; start < stored.length; start += stored.words[start + recordLengthWord] as number)
+			replayed.apply(stored.words, start);
 		replayed.advanceTo(twoNodePlan.untilUs);
 		expect(replayed.snapshot()).toEqual(live.snapshot());
 		expect(structuredClone(live.snapshot())).toEqual(live.snapshot());

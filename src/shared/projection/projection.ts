@@ -1,10 +1,17 @@
 /**
- * Folds the event log into the state that views draw; live, replayed and imported runs all use `apply`. Reads records in place, and
- * its memory depends on the plan, not on the length of the run. Independent of kernel and views. Pure.
+ * Folds the event log into the state that views draw; live, replayed and imported runs all use `apply`. Reads records
+ * in place, and its memory depends on the plan, not on the length of the run. Independent of kernel and views. Pure.
  */
 
 import { linkProperties } from "../command/command.ts";
-import { decodeRecord, offsetOf, readUs, recordAtWord, recordKindWord, recordNodeWord } from "../events/event-record.ts";
+import {
+	decodeRecord,
+	offsetOf,
+	readUs,
+	recordAtWord,
+	recordKindWord,
+	recordNodeWord,
+} from "../events/event-record.ts";
 import { directions, dropReasons, type EventKind, eventSchema, logLevels } from "../events/event-schema.ts";
 import { faultChangeOf, type NodeFaults, noNodeFaults } from "../events/node-faults.ts";
 import { decodeOrNull, oneLine } from "../events/preview.ts";
@@ -13,14 +20,26 @@ import { planIndexOf } from "../plan/plan-index.ts";
 import { usPerSecond } from "../units.ts";
 import { eventText } from "./event-text.ts";
 import { isMissingProgramValue } from "./program-nodes.ts";
-import { type FaultView, type LinkView, linkStatuses, type MessageCounts, type NodeView, nodeStatuses, type ProjectionSnapshot } from "./snapshot.ts";
+import {
+	type FaultView,
+	type LinkView,
+	linkStatuses,
+	type MessageCounts,
+	type NodeView,
+	nodeStatuses,
+	type ProjectionSnapshot,
+} from "./snapshot.ts";
 import { TumblingSeconds } from "./tumbling.ts";
 
 const faultsMax = 200;
 const errorCharsMax = 160;
 
-const kindIds = Object.fromEntries(Object.entries(eventSchema).map(([kind, { id }]) => [kind, id])) as { readonly [K in EventKind]: number };
-const controlIdMax = Math.max(...Object.values(eventSchema).map((schema) => (schema.class === "control" ? schema.id : 0)));
+const kindIds = Object.fromEntries(Object.entries(eventSchema).map(([kind, { id }]) => [kind, id])) as {
+	readonly [K in EventKind]: number;
+};
+const controlIdMax = Math.max(
+	...Object.values(eventSchema).map((schema) => (schema.class === "control" ? schema.id : 0)),
+);
 
 const offsets = {
 	crashIncarnation: offsetOf("nodeCrashed", "incarnation"),
@@ -50,8 +69,8 @@ interface NodeError {
 }
 
 /**
- * Removes the change of a property in one or both directions. If only one direction of a two-way change is restored, the other keeps
- * it.
+ * Removes the change of a property in one or both directions. If only one direction of a two-way change is restored,
+ * the other keeps it.
  */
 function restoreProperty(changes: Map<string, string>, property: string, direction: string): void {
 	const twoWayValue = changes.get(property);
@@ -280,7 +299,10 @@ export class Projection {
 		const reason = words[start + offsets.dropReason] as number;
 		const to = words[start + offsets.dropTo] as number;
 		// A message never enters a link that is already cut, so its event names no link.
-		const link = dropReasons[reason] === "noRoute" ? (planIndexOf(this.#plan).linkBetween(from, to) ?? -1) : (words[start + offsets.dropLink] as number);
+		const link =
+			dropReasons[reason] === "noRoute"
+				? (planIndexOf(this.#plan).linkBetween(from, to) ?? -1)
+				: (words[start + offsets.dropLink] as number);
 		this.#droppedByReason[reason] = (this.#droppedByReason[reason] as number) + 1;
 		if (link >= 0) this.#linkDropped[link] = (this.#linkDropped[link] as number) + 1;
 	}
@@ -344,7 +366,8 @@ export class Projection {
 				return;
 			case kindIds.networkPartitioned: {
 				const event = decodeRecord(words, start);
-				if (typeof event !== "string") this.#partition = decodeOrNull(event.body) as readonly (readonly number[])[] | null;
+				if (typeof event !== "string")
+					this.#partition = decodeOrNull(event.body) as readonly (readonly number[])[] | null;
 				return;
 			}
 			case kindIds.partitionHealed:
@@ -366,7 +389,11 @@ export class Projection {
 	#changeLink(words: Int32Array, start: number): void {
 		const event = decodeRecord(words, start);
 		if (typeof event === "string") return;
-		const change = decodeOrNull(event.body) as { readonly property?: unknown; readonly value?: unknown; readonly restored?: unknown } | null;
+		const change = decodeOrNull(event.body) as {
+			readonly property?: unknown;
+			readonly value?: unknown;
+			readonly restored?: unknown;
+		} | null;
 		const link = words[start + linkOffset] as number;
 		const property = linkProperties.find((name) => name === change?.property);
 		if (property === undefined || this.#plan.links[link] === undefined) return;
@@ -382,7 +409,13 @@ export class Projection {
 
 	#recordError(words: Int32Array, start: number, node: number, atUs: number): void {
 		const event = decodeRecord(words, start);
-		if (typeof event === "string" || node < 0 || node >= this.#errors.length || isMissingProgramValue(event, this.#plan)) return;
+		if (
+			typeof event === "string" ||
+			node < 0 ||
+			node >= this.#errors.length ||
+			isMissingProgramValue(event, this.#plan)
+		)
+			return;
 		const body = decodeOrNull(event.body);
 		const detail = typeof body === "string" ? body : "";
 		const reason = event.fields.reason === undefined ? "" : String(event.fields.reason);

@@ -1,6 +1,6 @@
 /**
- * The state of a run at one time, as plain data that can be posted to a window. Every value is derived from the log, never from
- * kernel state. Pure.
+ * The state of a run at one time, as plain data that can be posted to a window. Every value is derived from the log,
+ * never from kernel state. Pure.
  */
 
 import type { DropReason, EventKind } from "../events/event-schema.ts";

@@ -1,6 +1,6 @@
 /**
- * Per-node sums over tumbling one-second windows of simulation time. Windows start at whole seconds, so that live and replayed views
- * show the same numbers. Pure; stores two numbers per node.
+ * Per-node sums over tumbling one-second windows of simulation time. Windows start at whole seconds, so that live and
+ * replayed views show the same numbers. Pure; stores two numbers per node.
  */
 import { usPerSecond } from "../units.ts";
 
@@ -59,7 +59,8 @@ export class TumblingSeconds {
 			return;
 		}
 		this.add(node, toUs - this.#startUs);
-		this.#previous[node] = (this.#previous[node] as number) + this.#startUs - Math.max(fromUs, this.#startUs - usPerSecond);
+		this.#previous[node] =
+			(this.#previous[node] as number) + this.#startUs - Math.max(fromUs, this.#startUs - usPerSecond);
 	}
 
 	/** The sum of the last complete window. */

@@ -29,7 +29,8 @@ export const faultKindInfo = {
 export type FaultKind = keyof typeof faultKindInfo;
 export const faultKinds = Object.keys(faultKindInfo) as [FaultKind, ...FaultKind[]];
 
-export const faultKindWords = (kinds: readonly FaultKind[]): string => kinds.map((kind) => faultKindInfo[kind].word).join(", ");
+export const faultKindWords = (kinds: readonly FaultKind[]): string =>
+	kinds.map((kind) => faultKindInfo[kind].word).join(", ");
 
 /** Parses `crash,cut` or `all`. @throws QuorateError `usage` */
 export function parseFaultKinds(list: string): FaultKind[] {
@@ -37,7 +38,9 @@ export function parseFaultKinds(list: string): FaultKind[] {
 	const known: readonly string[] = [...faultKinds.map((kind) => faultKindInfo[kind].word), "all"];
 	const unknown = words.find((word) => !known.includes(word));
 	if (unknown !== undefined)
-		throw new QuorateError("usage", `unknown kind of fault: "${unknown}"${suggestionHint(unknown, known)}`, { advice: `Use ${known.join(", ")}.` });
+		throw new QuorateError("usage", `unknown kind of fault: "${unknown}"${suggestionHint(unknown, known)}`, {
+			advice: `Use ${known.join(", ")}.`,
+		});
 	return faultKinds.filter((kind) => words.includes("all") || words.includes(faultKindInfo[kind].word));
 }
 
@@ -54,7 +57,8 @@ export const fault = z.strictObject({
 export type Fault = Infer<typeof fault>;
 
 /** `cut a b for 2s` */
-export const faultLine = ({ line, durationUs }: Fault): string => (durationUs === 0 ? line : `${line} for ${formatDurationUs(durationUs)}`);
+export const faultLine = ({ line, durationUs }: Fault): string =>
+	durationUs === 0 ? line : `${line} for ${formatDurationUs(durationUs)}`;
 
 /** `5s cut a b for 2s`, as in a scenario or `--at`. */
 export const scheduledFaultLine = (drawn: Fault): string => `${formatDurationUs(drawn.atUs)} ${faultLine(drawn)}`;

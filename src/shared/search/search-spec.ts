@@ -31,7 +31,10 @@ export const searchSpec = z.strictObject({
 	spared: list(text(1_000), 1_024).optional(),
 	/** The time by which all faults have ended. Default: two thirds of the run. */
 	faultsUntilUs: timeUs.optional(),
-	/** Makes the search a test (`test-spec.ts`), which ends at the first seed that does not finish within this many events per run. */
+	/**
+	 * Makes the search a test (`test-spec.ts`), which ends at the first seed that does not finish within this many events
+	 * per run.
+	 */
 	testEventsMax: z.int().min(1).optional(),
 });
 export type SearchSpec = Infer<typeof searchSpec>;
@@ -68,14 +71,19 @@ export const seedResult = z.discriminatedUnion("status", [
 		failure: z.strictObject({ check: text(200), faults: list(fault, searchLimits.faults) }).nullable(),
 	}),
 	/** `error` is a bug in Quorate. `faults`: in a test, those of the run that had too many events. */
-	z.strictObject({ status: z.enum(["overLimit", "error"]), reason: z.string(), faults: list(fault, searchLimits.faults).optional() }),
+	z.strictObject({
+		status: z.enum(["overLimit", "error"]),
+		reason: z.string(),
+		faults: list(fault, searchLimits.faults).optional(),
+	}),
 ]);
 export type SeedResult = Infer<typeof seedResult>;
 
 export const hasFailure = (result: SeedResult): boolean => result.status === "finished" && result.failure !== null;
 
 /** A search skips a seed that does not finish, whereas a test has failed by then. */
-export const endsSearch = (spec: SearchSpec, result: SeedResult): boolean => hasFailure(result) || (isTest(spec) && result.status !== "finished");
+export const endsSearch = (spec: SearchSpec, result: SeedResult): boolean =>
+	hasFailure(result) || (isTest(spec) && result.status !== "finished");
 
 /** Counts the seeds up to the first failure, and neither the run without faults nor those of the shrinker. */
 const searchTried = z.strictObject({

@@ -1,6 +1,6 @@
 /**
- * Metadata embedded in every export: the source run and the filters applied. All formats use the same record, so omissions are
- * always declared and a renamed file can still be identified. Pure.
+ * Metadata embedded in every export: the source run and the filters applied. All formats use the same record, so
+ * omissions are always declared and a renamed file can still be identified. Pure.
  */
 
 import { oneLine } from "../events/preview.ts";
@@ -62,14 +62,27 @@ export interface ExportScope {
 
 export type ExportRunInfo = Omit<
 	ExportMetadata,
-	"program" | "formatVersion" | "fromUs" | "toUs" | "whole" | "holds" | "nodes" | "kinds" | "search" | "lab" | "title" | "variant"
+	| "program"
+	| "formatVersion"
+	| "fromUs"
+	| "toUs"
+	| "whole"
+	| "holds"
+	| "nodes"
+	| "kinds"
+	| "search"
+	| "lab"
+	| "title"
+	| "variant"
 >;
 
 /** One description per active filter; empty if the export covers the whole session. */
 export function describeFilters({ nodes }: Plan, untilUs: number, scope: ExportScope): readonly string[] {
 	const { fromUs = 0, toUs = Number.POSITIVE_INFINITY, kinds, search, atUs, otherOmissions = [] } = scope;
 	const isPartial = fromUs > 0 || toUs < untilUs;
-	const range = isPartial ? [`from ${formatTime(fromUs)} to ${formatTime(Math.max(fromUs, Math.min(toUs, untilUs)))}`] : [];
+	const range = isPartial
+		? [`from ${formatTime(fromUs)} to ${formatTime(Math.max(fromUs, Math.min(toUs, untilUs)))}`]
+		: [];
 	return [
 		...(atUs === undefined ? range : [`the cluster at ${formatTime(atUs)}`]),
 		...(scope.nodes === undefined ? [] : [`nodes ${formatNames(namesOf(nodes, scope.nodes))}`]),
@@ -113,10 +126,24 @@ export function buildExportMetadata(plan: Plan, run: ExportRunInfo, scope: Expor
 }
 
 /** One-line human-readable summary. */
-export function formatMetadataLine({ lab, variant, seed, session, branch, holds, sessionUntilUs, sessionFinished }: ExportMetadata): string {
+export function formatMetadataLine({
+	lab,
+	variant,
+	seed,
+	session,
+	branch,
+	holds,
+	sessionUntilUs,
+	sessionFinished,
+}: ExportMetadata): string {
 	const truncateName = (name: string): string => oneLine(name, nameCharsMax);
 	const variantParts = variant === undefined ? [] : [`variant ${truncateName(variant)}`];
-	const run = [truncateName(lab), ...variantParts, `seed ${seed}`, ...(session === undefined ? [] : [`session ${truncateName(session)}`])];
+	const run = [
+		truncateName(lab),
+		...variantParts,
+		`seed ${seed}`,
+		...(session === undefined ? [] : [`session ${truncateName(session)}`]),
+	];
 	const unfinishedSuffix = sessionFinished === false ? ", not finished" : "";
 	const length = `${formatTime(sessionUntilUs)} long${unfinishedSuffix}`;
 	const line = `${[...run, ...(branch === 0 ? [] : [`branch ${branch}`]), length].join(", ")}; content: ${holds}`;
@@ -125,7 +152,10 @@ export function formatMetadataLine({ lab, variant, seed, session, branch, holds,
 }
 
 function toAsciiJson(metadata: ExportMetadata): string {
-	return JSON.stringify({ quorate: metadata }).replace(/[^\x20-\x7e]/g, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, "0")}`);
+	return JSON.stringify({ quorate: metadata }).replace(
+		/[^\x20-\x7e]/g,
+		(char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, "0")}`,
+	);
 }
 
 /** Serialises to ASCII-only JSON. If that exceeds `charsMax`, drops the lists and truncates the strings. */
@@ -134,6 +164,9 @@ export function serialiseMetadataAscii(metadata: ExportMetadata, charsMax = Numb
 	if (full.length <= charsMax) return full;
 	const { nodes: _, kinds: __, search: ___, ...rest } = metadata;
 	const textCharsMax = Math.floor((charsMax - 1_000) / 5 / 6); // five strings, up to six characters per escape
-	const truncatedEntries = Object.entries(rest).map(([name, value]) => [name, typeof value === "string" ? oneLine(value, textCharsMax) : value]);
+	const truncatedEntries = Object.entries(rest).map(([name, value]) => [
+		name,
+		typeof value === "string" ? oneLine(value, textCharsMax) : value,
+	]);
 	return toAsciiJson(Object.fromEntries(truncatedEntries) as unknown as ExportMetadata);
 }

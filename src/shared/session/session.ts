@@ -1,6 +1,6 @@
 /**
- * Types and limits for the contents of a session: header, branches, commands and notes. The file layout belongs to the store
- * (docs/session-format.md); this module must not depend on SQLite, files or threads.
+ * Types and limits for the contents of a session: header, branches, commands and notes. The file layout belongs to the
+ * store (docs/session-format.md); this module must not depend on SQLite, files or threads.
  */
 
 import type { CheckResult } from "../check/result.ts";
@@ -20,7 +20,13 @@ export const sessionFormatVersion = 2;
 export const sessionDetails = ["full", "messages", "summary"] as const;
 export type SessionDetail = (typeof sessionDetails)[number];
 
-const omittedAtMessagesDetail: ReadonlySet<EventKind> = new Set<EventKind>(["timerFired", "computeFinished", "diskWritten", "diskSynced", "diskRead"]);
+const omittedAtMessagesDetail: ReadonlySet<EventKind> = new Set<EventKind>([
+	"timerFired",
+	"computeFinished",
+	"diskWritten",
+	"diskSynced",
+	"diskRead",
+]);
 
 function isStored(kind: EventKind, detail: SessionDetail): boolean {
 	switch (detail) {
@@ -73,7 +79,9 @@ export interface RecordedCommand {
 	readonly line: string;
 }
 
-/** The outcome of a check, with its evidence. Read it with `readStoredResult`, because older sessions have only `ok`. */
+/**
+ * The outcome of a check, with its evidence. Read it with `readStoredResult`, because older sessions have only `ok`.
+ */
 export interface RecordedCheckResult {
 	readonly id: string;
 	/** True only for `passed`. */
@@ -148,8 +156,8 @@ export const guideFile = "guide.md";
 export const lessonTitleFile = "lesson.txt";
 
 /**
- * Key of an extension field of the session or one of its parts. Later versions store new data in such fields, so that this version
- * can preserve the data and include it in the seal (the file's integrity hash) without interpreting it.
+ * Key of an extension field of the session or one of its parts. Later versions store new data in such fields, so that
+ * this version can preserve the data and include it in the seal (the file's integrity hash) without interpreting it.
  */
 export interface SessionFieldKey {
 	readonly subject: "session" | "run" | "branch" | "note" | "answer";
@@ -162,8 +170,8 @@ export interface SessionFieldKey {
 export const personField: SessionFieldKey = { subject: "session", of: 0, name: "person" };
 
 /**
- * `annotations`: headers, check results, notes, answers, fields and files, which are covered by the seal but not by the event
- * digest.
+ * `annotations`: headers, check results, notes, answers, fields and files, which are covered by the seal but not by the
+ * event digest.
  */
 export type DamagedPart = "end" | "pages" | "events" | "commands" | "annotations";
 

@@ -14,7 +14,11 @@ function editDistance(a: string, b: string): number {
 	for (let row = 1; row <= a.length; row++) {
 		for (let column = 1; column <= b.length; column++) {
 			const substitutionCost = a[row - 1] === b[column - 1] ? 0 : 1;
-			let minCost = Math.min(cell(row - 1, column) + 1, cell(row, column - 1) + 1, cell(row - 1, column - 1) + substitutionCost);
+			let minCost = Math.min(
+				cell(row - 1, column) + 1,
+				cell(row, column - 1) + 1,
+				cell(row - 1, column - 1) + substitutionCost,
+			);
 			const isTransposed = row > 1 && column > 1 && a[row - 1] === b[column - 2] && a[row - 2] === b[column - 1];
 			if (isTransposed) minCost = Math.min(minCost, cell(row - 2, column - 2) + 1);
 			table[row * width + column] = minCost;
@@ -46,7 +50,9 @@ export function closestMatch(word: string, candidates: readonly string[]): strin
 export function findIgnoringCase(word: string, candidates: readonly string[]): string | undefined {
 	if (candidates.includes(word)) return word;
 	const lowerWord = word.toLowerCase();
-	const matches = candidates.filter((candidate) => candidate.length === word.length && candidate.toLowerCase() === lowerWord);
+	const matches = candidates.filter(
+		(candidate) => candidate.length === word.length && candidate.toLowerCase() === lowerWord,
+	);
 	return matches.length === 1 ? matches[0] : undefined;
 }
 

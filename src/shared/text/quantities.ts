@@ -1,6 +1,6 @@
 /**
- * Parsing and formatting of ratios, parts per million, byte sizes and rates (for durations see units.ts). Parsers return undefined
- * for invalid text; formatted values parse back exactly. Pure.
+ * Parsing and formatting of ratios, parts per million, byte sizes and rates (for durations see units.ts). Parsers
+ * return undefined for invalid text; formatted values parse back exactly. Pure.
  */
 
 import { normaliseNumber, normaliseQuantity } from "./typed-text.ts";
@@ -31,7 +31,11 @@ const byteScales: readonly (readonly [unit: string, scale: number])[] = [
 
 const normalise = (text: string): string => normaliseQuantity(normaliseNumber(text));
 
-function applyUnit(digits: string | undefined, unit: string | undefined, scales: readonly (readonly [string, number])[]): number | undefined {
+function applyUnit(
+	digits: string | undefined,
+	unit: string | undefined,
+	scales: readonly (readonly [string, number])[],
+): number | undefined {
 	const scale = scales.find(([name]) => name === unit)?.[1];
 	if (scale === undefined) return undefined;
 	const value = Math.round(Number(digits) * scale);

@@ -1,6 +1,6 @@
 /**
- * Tokeniser for the command and check grammars, independent of both. Also builds syntax errors with the position, the expected and
- * actual token, and a suggestion. Pure.
+ * Tokeniser for the command and check grammars, independent of both. Also builds syntax errors with the position, the
+ * expected and actual token, and a suggestion. Pure.
  */
 import { type ErrorCode, QuorateError } from "../errors.ts";
 import { findIgnoringCase, suggestionHint } from "./nearest.ts";
@@ -27,7 +27,10 @@ export class GrammarError extends QuorateError {
 	readonly usage: string;
 
 	constructor(code: ErrorCode, complaint: string, position: number, usage: string) {
-		super(code, `${complaint} (at character ${position + 1})`, { position, advice: usage === "" ? "" : `Write: ${usage}` });
+		super(code, `${complaint} (at character ${position + 1})`, {
+			position,
+			advice: usage === "" ? "" : `Write: ${usage}`,
+		});
 		this.complaint = complaint;
 		this.usage = usage;
 	}
@@ -40,9 +43,11 @@ const asciiSymbols: ReadonlyMap<string, string> = new Map([
 	["≥", ">="],
 	["≠", "!="],
 ]);
-const spacedQuantityPattern = "[+–—-]?\\d+(?:[.,]\\d+)?\\s+(?:[uµμ]s|ms|s|min|h|d|%|ppm|x|[kmg]?bit\\/s)(?![^\\s,{}<>=!])";
+const spacedQuantityPattern =
+	"[+–—-]?\\d+(?:[.,]\\d+)?\\s+(?:[uµμ]s|ms|s|min|h|d|%|ppm|x|[kmg]?bit\\/s)(?![^\\s,{}<>=!])";
 // A word ends before an arrow, so that `a->b` is three tokens although names may hold hyphens.
-// A comma separates words, except within a number: `0,5s` is one word, and so is `1,000ms`, which is then rejected as ambiguous.
+// A comma separates words, except within a number: `0,5s` is one word, and so is `1,000ms`, which is then rejected as
+// ambiguous.
 const wordPattern = `(?:[+–—-]?\\d+(?:,\\d+)*,(?=\\d))?(?:(?![–—-]>)[^\\s,{}"“”„<>=!→≤≥≠])+|[=!]`;
 const tokenPattern = new RegExp(
 	`[\\s,]+|([–—-]>|→)|(<=|>=|==|!=|<|>|[≤≥≠])|(\\{)|(\\})|("(?:[^"\\\\]|\\\\.)*"|[“”„][^“”„"]*[“”])|(${spacedQuantityPattern}|${wordPattern})`,

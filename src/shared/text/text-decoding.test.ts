@@ -34,7 +34,9 @@ test.each([
 	["a stray byte after a UTF-8 mark", "\xef\xbb\xbfK\xe4se", "1:2"],
 	["Windows-1251", "a: \xcf\xf0\xe8\xe2\xe5\xf2", "1:4"],
 ])("a file with %s is rejected at the first invalid byte", (_what, bytes, position) => {
-	expect(() => decodeText(Buffer.from(bytes, "latin1"), "lab.yaml")).toThrow(`lab.yaml:${position}: the file is not UTF-8`);
+	expect(() => decodeText(Buffer.from(bytes, "latin1"), "lab.yaml")).toThrow(
+		`lab.yaml:${position}: the file is not UTF-8`,
+	);
 });
 
 test.each([

@@ -10,7 +10,8 @@ declare const TextDecoder: new (
 	options?: { readonly fatal: boolean },
 ) => { decode(bytes: Uint8Array, options?: { readonly stream: boolean }): string };
 
-const advice = "Save the file again as UTF-8 text: in Notepad under Save As, Encoding; in TextEdit under Format, Make Plain Text.";
+const advice =
+	"Save the file again as UTF-8 text: in Notepad under Save As, Encoding; in TextEdit under Format, Make Plain Text.";
 
 /** Formats that users mistake for plain text. */
 const signatures: readonly (readonly [start: string, format: string])[] = [
@@ -36,8 +37,8 @@ function decodeStrictly(bytes: Uint8Array, encoding: TextEncoding): string | nul
 }
 
 /**
- * Matches text that is almost certainly real UTF-8. Windows-1252 bytes that are valid UTF-8 by chance (`ß“`) decode to a single
- * non-Western character, which does not match.
+ * Matches text that is almost certainly real UTF-8. Windows-1252 bytes that are valid UTF-8 by chance (`ß“`) decode to
+ * a single non-Western character, which does not match.
  */
 const genuineUtf8Pattern = /[\u00a0-\u00ff\u2010-\u20ac]|[\u0100-\ufffc]{2}/;
 /** Bytes that Windows-1252 leaves undefined, or a word in a code page of another script. */
@@ -52,7 +53,11 @@ function decodeWindows1252(bytes: Uint8Array, fileName: string): string {
 	if (!isMixed && !otherCodePagePattern.test(text)) return text;
 	const lines = asUtf8.slice(0, asUtf8.indexOf("\ufffd")).split("\n");
 	const position = `${lines.length}:${(lines.at(-1) as string).length + 1}`;
-	throw new QuorateError("lab-invalid", `${fileName}:${position}: the file is not UTF-8, UTF-16 or Windows-1252 text, or it mixes them`, { advice });
+	throw new QuorateError(
+		"lab-invalid",
+		`${fileName}:${position}: the file is not UTF-8, UTF-16 or Windows-1252 text, or it mixes them`,
+		{ advice },
+	);
 }
 
 export interface DecodedText {
@@ -70,13 +75,22 @@ export function decodeText(bytes: Uint8Array, fileName: string): string {
 export function decodeTextFile(bytes: Uint8Array, fileName: string): DecodedText {
 	const start = String.fromCharCode(...bytes.subarray(0, 5));
 	const signature = signatures.find(([prefix]) => start.startsWith(prefix));
-	if (signature !== undefined) throw new QuorateError("lab-invalid", `${fileName} is ${signature[1]}, not a text file`, { advice });
+	if (signature !== undefined)
+		throw new QuorateError("lab-invalid", `${fileName} is ${signature[1]}, not a text file`, { advice });
 	const encoding = detectUnicodeEncoding(bytes);
 	const unicodeText = decodeStrictly(bytes, encoding);
 	const text = unicodeText ?? (encoding === "utf-8" && !bytes.includes(0) ? decodeWindows1252(bytes, fileName) : null);
 	if (text === null || text.includes("\0"))
-		throw new QuorateError("lab-invalid", `${fileName} is not a text file: it contains zero bytes or invalid characters`, { advice });
-	return { text, encoding: unicodeText === null ? "windows-1252" : encoding, hasBom: /^(\u00ef\u00bb\u00bf|\u00ff\u00fe|\u00fe\u00ff)/.test(start) };
+		throw new QuorateError(
+			"lab-invalid",
+			`${fileName} is not a text file: it contains zero bytes or invalid characters`,
+			{ advice },
+		);
+	return {
+		text,
+		encoding: unicodeText === null ? "windows-1252" : encoding,
+		hasBom: /^(\u00ef\u00bb\u00bf|\u00ff\u00fe|\u00fe\u00ff)/.test(start),
+	};
 }
 
 export interface TextFileOptions {
@@ -87,5 +101,6 @@ export interface TextFileOptions {
 
 /** Call this before reading the file. @throws QuorateError `lab-invalid` */
 export function checkFileSize(size: number, { fileName, bytesMax }: TextFileOptions): void {
-	if (size > bytesMax) throw new QuorateError("lab-invalid", `${fileName} is too large: ${size} bytes, at most ${bytesMax} are possible`);
+	if (size > bytesMax)
+		throw new QuorateError("lab-invalid", `${fileName} is too large: ${size} bytes, at most ${bytesMax} are possible`);
 }

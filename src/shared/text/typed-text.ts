@@ -1,6 +1,7 @@
 /**
- * Tolerant handling of text that users type or paste: normalises Unicode spaces, hyphens, line endings and unit spellings, splits
- * text into content lines, and builds error hints for look-alike characters and misformatted numbers. Pure.
+ * Tolerant handling of text that users type or paste: normalises Unicode spaces, hyphens, line endings and unit
+ * spellings, splits text into content lines, and builds error hints for look-alike characters and misformatted numbers.
+ * Pure.
  */
 
 /** Line endings other than LF and CR LF. */
@@ -84,7 +85,8 @@ function explainLookAlike(character: string): string | undefined {
 	if (ascii !== undefined) return `"${character}" is a full-width character; type ${ascii} instead`;
 	for (const { characters, name, replacement } of lookAlikes) {
 		const index = characters.indexOf(character);
-		if (index >= 0) return `"${character}" is ${name}; type ${typeof replacement === "string" ? replacement : replacement[index]} instead`;
+		if (index >= 0)
+			return `"${character}" is ${name}; type ${typeof replacement === "string" ? replacement : replacement[index]} instead`;
 	}
 	return undefined;
 }
@@ -97,7 +99,8 @@ export function findTypo(text: string): Typo | undefined {
 			const message = explainLookAlike(character);
 			if (message !== undefined) return { at, message };
 		}
-		if (character === "," && /^\d,\d/.test(text.slice(Math.max(0, at - 1), at + 2))) return { at, message: commaMessage(text, at) };
+		if (character === "," && /^\d,\d/.test(text.slice(Math.max(0, at - 1), at + 2)))
+			return { at, message: commaMessage(text, at) };
 	}
 	return undefined;
 }
@@ -154,8 +157,8 @@ const groupedDigits = /^[1-9]\d{0,2}(?:([ _'’])\d{3}(?:\1\d{3})*|([.,])\d{3}(?
 const decimalComma = /^(?![1-9]\d{0,2},\d{3}(?!\d))(\d+),(\d+)(?![\d.,])/;
 
 /**
- * Rewrites the number at the start of a text where its meaning is certain: `–2s` as `-2s`, `0,5s` as `0.5s`, `.5` as `0.5`, `10 000`
- * as `10000` and `4×` as `4x`. Returns other text, including the ambiguous `1,000`, unchanged.
+ * Rewrites the number at the start of a text where its meaning is certain: `–2s` as `-2s`, `0,5s` as `0.5s`, `.5` as
+ * `0.5`, `10 000` as `10000` and `4×` as `4x`. Returns other text, including the ambiguous `1,000`, unchanged.
  */
 export function normaliseNumber(text: string): string {
 	const [, sign, rest] = /^([+‒–—―-]?)(\.?\d.*)$/s.exec(text) ?? [];
@@ -164,15 +167,39 @@ export function normaliseNumber(text: string): string {
 	return normaliseDashes(sign) + number.replace(/^\./, "0.").replace(/×$/, "x");
 }
 
-/** Parses a number as `normaliseNumber` reads it; undefined for other text and for the ambiguous `1,000` and `1.000`. */
+/**
+ * Parses a number as `normaliseNumber` reads it; undefined for other text and for the ambiguous `1,000` and `1.000`.
+ */
 export function tryParseNumber(text: string): number | undefined {
 	const number = normaliseNumber(text.trim());
-	const isNumber = /^[+-]?\d+(\.\d+)?(e[+-]?\d+)?$/.test(number) && !isAmbiguousNumber(number) && Number.isFinite(Number(number));
+	const isNumber =
+		/^[+-]?\d+(\.\d+)?(e[+-]?\d+)?$/.test(number) && !isAmbiguousNumber(number) && Number.isFinite(Number(number));
 	return isNumber ? Number(number) : undefined;
 }
 
 /** Canonical unit spellings in labs, commands and settings. */
-const units = ["us", "ms", "s", "min", "h", "d", "%", "ppm", "x", "bit/s", "kbit/s", "Mbit/s", "Gbit/s", "B", "kB", "MB", "GB", "KiB", "MiB", "GiB"];
+const units = [
+	"us",
+	"ms",
+	"s",
+	"min",
+	"h",
+	"d",
+	"%",
+	"ppm",
+	"x",
+	"bit/s",
+	"kbit/s",
+	"Mbit/s",
+	"Gbit/s",
+	"B",
+	"kB",
+	"MB",
+	"GB",
+	"KiB",
+	"MiB",
+	"GiB",
+];
 const rates = ["B/s", "kB/s", "MB/s", "GB/s", "KiB/s", "MiB/s", "GiB/s"];
 const unitsByLowerCase = new Map([...units, ...rates].map((unit) => [unit.toLowerCase(), unit]));
 
@@ -185,7 +212,8 @@ function canonicalUnit(unitText: string): string | undefined {
 
 /** Normalises `10 S` and `10 s` to `10s`; returns other text unchanged. */
 export function normaliseQuantity(text: string): string {
-	const [, number, unitText] = /^\s*([+-]?(?:\d+(?:\.\d+)?|\.\d+)(?:e[+-]?\d+)?)\s*([a-zµμ%]+(?:\/s)?)\s*$/i.exec(text) ?? [];
+	const [, number, unitText] =
+		/^\s*([+-]?(?:\d+(?:\.\d+)?|\.\d+)(?:e[+-]?\d+)?)\s*([a-zµμ%]+(?:\/s)?)\s*$/i.exec(text) ?? [];
 	const unit = unitText === undefined ? undefined : canonicalUnit(unitText);
 	return unit === undefined ? text : `${number}${unit}`;
 }

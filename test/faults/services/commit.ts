@@ -19,7 +19,15 @@ export function commitUnderFaults(seed: number, overrides: Config = {}): Cluster
 	const isWide = seed % 6 === 0;
 	const names = Array.from({ length: isWide ? 6 : 4 }, (_, index) => `n${index + 1}`);
 	const [transactions, period] = seed % 2 === 0 ? [12, "80ms"] : [5, "250ms"];
-	const config = { protocol, faults: isWide ? 2 : 1, transactions, period, timeout: "40ms", yesRatio: 0.95, ...overrides };
+	const config = {
+		protocol,
+		faults: isWide ? 2 : 1,
+		transactions,
+		period,
+		timeout: "40ms",
+		yesRatio: 0.95,
+		...overrides,
+	};
 	const disk = { ...plainDisk, syncUs: 2_000, tornRatio: (seed % 3) / 2 };
 	const nodes = Object.fromEntries(names.map((name) => [name, { services: [{ service: "commit", config }], disk }]));
 	// In two-phase commit, participants may block forever if the coordinator loses its disk. They must still agree.

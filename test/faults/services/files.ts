@@ -1,6 +1,6 @@
 /**
- * The file system. Its drives also fail permanently, fill up, are replaced, and lose or corrupt blocks. At the end every block must
- * be fully replicated, no replica orphaned, and every file readable.
+ * The file system. Its drives also fail permanently, fill up, are replaced, and lose or corrupt blocks. At the end
+ * every block must be fully replicated, no replica orphaned, and every file readable.
  */
 
 import type { Config } from "../../support/cluster-run.ts";
@@ -10,7 +10,9 @@ import { parseProbeAnswer } from "../../support/probe.ts";
 import { type ClusterUnderTest, type EndedRun, faultKinds, type ServiceUnderTest } from "../cluster.ts";
 
 const healUs = 1_500_000;
-/** Allows for lease expiry, the election of a new steward (the metadata server), re-replication and garbage collection. */
+/**
+ * Allows for lease expiry, the election of a new steward (the metadata server), re-replication and garbage collection.
+ */
 const untilUs = healUs + 3_200_000;
 const metadataNodes = ["k1", "k2", "k3"];
 
@@ -20,15 +22,21 @@ function machineNames(count: number): readonly string[] {
 
 /** Reports missing and orphaned replicas. */
 function replicaProblems({ inspect }: EndedRun, machines: readonly string[]): readonly string[] {
-	const stewards = metadataNodes.map((node) => inspect(node, "files-steward")).filter(({ term }) => (term as number) > 0);
+	const stewards = metadataNodes
+		.map((node) => inspect(node, "files-steward"))
+		.filter(({ term }) => (term as number) > 0);
 	const activeSteward = stewards.sort((a, b) => (b.term as number) - (a.term as number))[0];
 	if (activeSteward === undefined) return ["no active steward at the end"];
 	const status = activeSteward.standing as { readonly missing: number; readonly listed: number };
-	const replicaCounts = machines.map((machine) => (inspect(machine, "files-blocks").copies as readonly unknown[] | undefined)?.length ?? 0);
+	const replicaCounts = machines.map(
+		(machine) => (inspect(machine, "files-blocks").copies as readonly unknown[] | undefined)?.length ?? 0,
+	);
 	const storedCount = replicaCounts.reduce((sum, count) => sum + count, 0);
 	return [
 		...(status.missing > 0 ? [`replicas missing at the end: ${status.missing}`] : []),
-		...(storedCount === status.listed ? [] : [`replica count differs from the metadata: ${storedCount} stored, ${status.listed} listed`]),
+		...(storedCount === status.listed
+			? []
+			: [`replica count differs from the metadata: ${storedCount} stored, ${status.listed} listed`]),
 	];
 }
 
@@ -61,7 +69,15 @@ export function filesUnderFaults(seed: number, blocksConfig: Config = {}): Clust
 		lossRatio: (seed % 4) * 0.01,
 		tornRatio: (seed % 3) * 0.3,
 		readErrorRatio: (seed % 4) * 0.02,
-		user: { workers: 2, files: 3, bytes: 6_000, think: "90ms", codeRatio: isCoded ? 0.5 : 0, patience: "700ms", lasts: `${healUs}us` },
+		user: {
+			workers: 2,
+			files: 3,
+			bytes: 6_000,
+			think: "90ms",
+			codeRatio: isCoded ? 0.5 : 0,
+			patience: "700ms",
+			lasts: `${healUs}us`,
+		},
 		blocks: blocksConfig,
 		steward: { copies: 2 + (seed % 2), writeLease: "900ms" },
 		story: [
@@ -78,7 +94,10 @@ export function filesUnderFaults(seed: number, blocksConfig: Config = {}): Clust
 		kinds: faultKinds,
 		wipeable: machines,
 		wipesMax: machines.length,
-		adminCommands: [...damageCommands(machines.length), (node) => (machines.includes(node) ? [[0, `fail drive ${node} 0`]] : [])],
+		adminCommands: [
+			...damageCommands(machines.length),
+			(node) => (machines.includes(node) ? [[0, `fail drive ${node} 0`]] : []),
+		],
 		fromUs: 500_000,
 		healUs,
 		faultDurationUsMax: 900_000,

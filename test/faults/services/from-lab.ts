@@ -22,7 +22,12 @@ function cachedPlan(lab: string, parameters: LabCluster["parameters"]): Plan {
 	return plan;
 }
 
-export function fromLab({ lab, parameters, untilUs, story = [] }: LabCluster): Pick<ClusterUnderTest, "plan" | "registry"> {
+export function fromLab({
+	lab,
+	parameters,
+	untilUs,
+	story = [],
+}: LabCluster): Pick<ClusterUnderTest, "plan" | "registry"> {
 	const plan: Plan = { ...cachedPlan(lab, parameters), story, checks: [], untilUs };
 	return { plan, registry };
 }

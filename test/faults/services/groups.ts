@@ -20,22 +20,42 @@ const restartDuringElection =
 	];
 
 /**
- * A restart is dangerous only between the arrival of two messages of one round, while all higher members are down. Random faults
- * rarely hit this window, so latencies vary over nearly the whole timeout, and some restarts are aimed at the election.
+ * A restart is dangerous only between the arrival of two messages of one round, while all higher members are down.
+ * Random faults rarely hit this window, so latencies vary over nearly the whole timeout, and some restarts are aimed at
+ * the election.
  */
 export const electionsService: ServiceUnderTest = {
 	name: "elections",
-	excludedFaults: "faults that delay a reply beyond its timeout: link cuts, message loss, pauses and slow processors (docs/os/elections.md)",
+	excludedFaults:
+		"faults that delay a reply beyond its timeout: link cuts, message loss, pauses and slow processors (docs/os/elections.md)",
 	runsMax: 1,
 	cluster(seed) {
-		const config = { algorithm: pickBySeed(seed, ["bully", "ring"]), checkPeriod: "20ms", answerTimeout: "100ms", coordinatorTimeout: "600ms" };
+		const config = {
+			algorithm: pickBySeed(seed, ["bully", "ring"]),
+			checkPeriod: "20ms",
+			answerTimeout: "100ms",
+			coordinatorTimeout: "600ms",
+		};
 		const nodes = Array.from({ length: 3 + (seed % 3) }, (_, index) => `node-${index + 1}`);
 		const member = { services: [{ service: "elections", config }], disk: plainDisk };
 		const physics = { floorUs: 1_000, jitter: { kind: "uniform", maxUs: 40_000 }, fifo: true } as const;
-		const plan = tinyPlan({ nodes: Object.fromEntries(nodes.map((name) => [name, member])), physics, untilUs: 3_500_000 }, registry);
+		const plan = tinyPlan(
+			{ nodes: Object.fromEntries(nodes.map((name) => [name, member])), physics, untilUs: 3_500_000 },
+			registry,
+		);
 		const kinds: readonly FaultKind[] = ["crash", "crash", "crash", "crash", "wipe", "powerCut", "clock"];
 		const adminCommands = restartDelaysUs.map((delayUs) => restartDuringElection(nodes.at(-1) as string, delayUs));
-		return { plan, registry, nodes, kinds, adminCommands, wipesMax: 3, fromUs: 20_000, healUs: 2_000_000, faultDurationUsMax: 800_000 };
+		return {
+			plan,
+			registry,
+			nodes,
+			kinds,
+			adminCommands,
+			wipesMax: 3,
+			fromUs: 20_000,
+			healUs: 2_000_000,
+			faultDurationUsMax: 800_000,
+		};
 	},
 };
 
@@ -48,7 +68,16 @@ export const mutexService: ServiceUnderTest = {
 		const parameters = { members: String(3 + (seed % 5)), algorithm, think: "20ms", entries: "20" };
 		const { plan } = fromLab({ lab: "mutual-exclusion", parameters, untilUs: 2_000_000 });
 		const waivedInvariants = ["mutex.everyoneEnters", "mutex.messagesAsInTheBook"];
-		return { plan, registry, nodes: nodesWithRole(plan, "member"), kinds: faultKinds, wipesMax: 3, waivedInvariants, fromUs: 20_000, healUs: 1_500_000 };
+		return {
+			plan,
+			registry,
+			nodes: nodesWithRole(plan, "member"),
+			kinds: faultKinds,
+			wipesMax: 3,
+			waivedInvariants,
+			fromUs: 20_000,
+			healUs: 1_500_000,
+		};
 	},
 };
 
@@ -56,8 +85,19 @@ export const snapshotService: ServiceUnderTest = {
 	name: "snapshot",
 	excludedFaults: "crashes, message loss and link cuts (docs/os/snapshot.md)",
 	cluster(seed) {
-		const { plan } = fromLab({ lab: "bank-snapshot", parameters: { branches: String(3 + (seed % 3)), latency: "5ms" }, untilUs: 8_000_000 });
-		return { plan, registry, nodes: nodesWithRole(plan, "branch"), kinds: delayFaults, fromUs: 20_000, healUs: 4_000_000 };
+		const { plan } = fromLab({
+			lab: "bank-snapshot",
+			parameters: { branches: String(3 + (seed % 3)), latency: "5ms" },
+			untilUs: 8_000_000,
+		});
+		return {
+			plan,
+			registry,
+			nodes: nodesWithRole(plan, "branch"),
+			kinds: delayFaults,
+			fromUs: 20_000,
+			healUs: 4_000_000,
+		};
 	},
 };
 
@@ -66,10 +106,23 @@ export const broadcastService: ServiceUnderTest = {
 	excludedFaults: "none for causal order; reliable delivery excludes message loss and crashes (docs/os/broadcast.md)",
 	cluster(seed) {
 		const isLossless = seed % 3 === 0;
-		const { plan } = fromLab({ lab: "causal-broadcast", parameters: { members: String(3 + (seed % 4)) }, untilUs: 12_000_000 });
+		const { plan } = fromLab({
+			lab: "causal-broadcast",
+			parameters: { members: String(3 + (seed % 4)) },
+			untilUs: 12_000_000,
+		});
 		const kinds: readonly FaultKind[] = isLossless ? delayFaults : faultKinds;
 		const waivedInvariants = isLossless ? [] : ["broadcast.everyoneIsTold"];
-		return { plan, registry, nodes: nodesWithRole(plan, "member"), kinds, waivedInvariants, fromUs: 20_000, healUs: 4_000_000, faultDurationUsMax: 1_000_000 };
+		return {
+			plan,
+			registry,
+			nodes: nodesWithRole(plan, "member"),
+			kinds,
+			waivedInvariants,
+			fromUs: 20_000,
+			healUs: 4_000_000,
+			faultDurationUsMax: 1_000_000,
+		};
 	},
 };
 
@@ -77,7 +130,11 @@ export const gossipService: ServiceUnderTest = {
 	name: "gossip",
 	excludedFaults: "a crash of the member that starts the rumour (docs/os/gossip.md)",
 	cluster(seed) {
-		const parameters = { members: String(5 + (seed % 20)), mode: pickBySeed(seed, ["push-pull", "push", "pull"]), interest: "0" };
+		const parameters = {
+			members: String(5 + (seed % 20)),
+			mode: pickBySeed(seed, ["push-pull", "push", "pull"]),
+			interest: "0",
+		};
 		const { plan } = fromLab({ lab: "gossip", parameters, untilUs: 5_000_000 });
 		const [, ...nodes] = nodesWithRole(plan, "member");
 		return { plan, registry, nodes, linkOnlyTargets: ["hub"], kinds: faultKinds, fromUs: 20_000, healUs: 2_000_000 };
@@ -90,7 +147,14 @@ export const deadlockService: ServiceUnderTest = {
 	cluster(seed) {
 		const parameters = { members: String(3 + (seed % 3)), patience: pickBySeed(seed, ["50ms", "100ms"]) };
 		const { plan } = fromLab({ lab: "deadlock", parameters, untilUs: 20_000_000 });
-		return { plan, registry, nodes: nodesWithRole(plan, "member"), kinds: delayFaults, fromUs: 20_000, healUs: 3_000_000 };
+		return {
+			plan,
+			registry,
+			nodes: nodesWithRole(plan, "member"),
+			kinds: delayFaults,
+			fromUs: 20_000,
+			healUs: 3_000_000,
+		};
 	},
 };
 
@@ -100,13 +164,22 @@ export const clocksService: ServiceUnderTest = {
 	cluster(seed) {
 		const parameters = { stamp: pickBySeed(seed, ["hybrid", "lamport"]), writes: "20" };
 		const { plan } = fromLab({ lab: "which-came-first", parameters, untilUs: 10_000_000 });
-		return { plan, registry, nodes: nodesWithRole(plan, "member"), kinds: faultKinds, fromUs: 100_000, healUs: 8_000_000, faultDurationUsMax: 1_500_000 };
+		return {
+			plan,
+			registry,
+			nodes: nodesWithRole(plan, "member"),
+			kinds: faultKinds,
+			fromUs: 100_000,
+			healUs: 8_000_000,
+			faultDurationUsMax: 1_500_000,
+		};
 	},
 };
 
 export const timeService: ServiceUnderTest = {
 	name: "time-sync",
-	excludedFaults: "injected clock steps and drift, because the error bound covers only message delays (docs/os/time-sync.md)",
+	excludedFaults:
+		"injected clock steps and drift, because the error bound covers only message delays (docs/os/time-sync.md)",
 	cluster(seed) {
 		const parameters = { algorithm: pickBySeed(seed, ["cristian", "ntp", "berkeley"]), period: "200ms" };
 		const { plan } = fromLab({ lab: "clock-sync", parameters, untilUs: 12_000_000 });

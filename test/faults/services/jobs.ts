@@ -1,9 +1,16 @@
 /**
- * Jobs that resume from checkpoints. Nodes k1 to k3 hold the database and the file metadata; three others run jobs and store
- * checkpoints on two drives each, or in the database. A user starts jobs from a shell. At the end every job must have finished with
- * the right result, no step may have taken effect twice, and no checkpoint may remain.
+ * Jobs that resume from checkpoints. Nodes k1 to k3 hold the database and the file metadata; three others run jobs and
+ * store checkpoints on two drives each, or in the database. A user starts jobs from a shell. At the end every job must
+ * have finished with the right result, no step may have taken effect twice, and no checkpoint may remain.
  */
-import { checkFinalState, jobsPlan, jobsRecoveryUsMax, jobsRegistry, workerNodes, wrongAnswers } from "../../support/jobs-faults.ts";
+import {
+	checkFinalState,
+	jobsPlan,
+	jobsRecoveryUsMax,
+	jobsRegistry,
+	workerNodes,
+	wrongAnswers,
+} from "../../support/jobs-faults.ts";
 import { type ClusterUnderTest, faultKinds, type ServiceUnderTest } from "../cluster.ts";
 
 const healUs = 1_900_000;
@@ -49,7 +56,10 @@ function cluster(seed: number): ClusterUnderTest {
 		fromUs: 350_000,
 		healUs,
 		faultDurationUsMax: 900_000,
-		checkEndState: ({ facts }) => [...checkFinalState(facts.exchangesWith("probe")[0]?.answer ?? ""), ...wrongAnswers(facts.exchangesWith("user"))],
+		checkEndState: ({ facts }) => [
+			...checkFinalState(facts.exchangesWith("probe")[0]?.answer ?? ""),
+			...wrongAnswers(facts.exchangesWith("user")),
+		],
 	};
 }
 

@@ -10,11 +10,22 @@ export const maelstromService: ServiceUnderTest = {
 	name: "maelstrom",
 	excludedFaults: "duplicates and lost disks (docs/os/maelstrom.md)",
 	cluster(seed) {
-		const config = { workload: "lin-kv", servers: "store", rate: 200, startAfter: "0us", timeLimit: "1s", recovery: "300ms", timeout: "100ms" };
+		const config = {
+			workload: "lin-kv",
+			servers: "store",
+			rate: 200,
+			startAfter: "0us",
+			timeLimit: "1s",
+			recovery: "300ms",
+			timeout: "100ms",
+		};
 		const client = { services: [{ service: "maelstrom-client", config }] };
 		const store = { services: ["lin-kv"], disk: { ...plainDisk, tornRatio: (seed % 3) / 2 } };
 		return {
-			plan: tinyPlan({ nodes: { store, ...Object.fromEntries(clients.map((name) => [name, client])) }, untilUs: healUs + 800_000 }, registry),
+			plan: tinyPlan(
+				{ nodes: { store, ...Object.fromEntries(clients.map((name) => [name, client])) }, untilUs: healUs + 800_000 },
+				registry,
+			),
 			registry,
 			nodes: ["store"],
 			linkOnlyTargets: clients,

@@ -22,7 +22,15 @@ function findFalseSuspicions({ facts }: EndedRun): readonly string[] {
 function cluster(seed: number): ClusterUnderTest {
 	const names = Array.from({ length: 4 + (seed % 4) }, (_, index) => `n${index + 1}`);
 	const detector = ["swim", "swim", "phi", "fixed"][seed % 4] as string;
-	const config = { detector, period: "50ms", pingTimeout: "15ms", timeout: "250ms", suspicion: "300ms", suspicionFactor: 2, threshold: 8 };
+	const config = {
+		detector,
+		period: "50ms",
+		pingTimeout: "15ms",
+		timeout: "250ms",
+		suspicion: "300ms",
+		suspicionFactor: 2,
+		threshold: 8,
+	};
 	const nodes = Object.fromEntries(names.map((name) => [name, { services: [{ service: "membership", config }] }]));
 	return {
 		plan: tinyPlan({ nodes, physics: { ...disturbedLinks(seed), lossRatio: 0 }, untilUs: 5_000_000 }, registry),
@@ -39,6 +47,7 @@ function cluster(seed: number): ClusterUnderTest {
 
 export const membershipService: ServiceUnderTest = {
 	name: "membership",
-	excludedFaults: "none; a live node may be considered dead while messages are delayed beyond the timeouts (docs/os/membership.md)",
+	excludedFaults:
+		"none; a live node may be considered dead while messages are delayed beyond the timeouts (docs/os/membership.md)",
 	cluster,
 };

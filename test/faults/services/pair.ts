@@ -17,7 +17,10 @@ export function pairUnderFaults(seed: number, guard: string): ClusterUnderTest {
 		untilUs: 3_000_000,
 	});
 	return {
-		plan: tinyPlan({ ...cluster, nodes: withSlowDisk(cluster.nodes, ["w", "s1", "w", "s2"][seed % 4] as string, 30_000) }, pairRegistry),
+		plan: tinyPlan(
+			{ ...cluster, nodes: withSlowDisk(cluster.nodes, ["w", "s1", "w", "s2"][seed % 4] as string, 30_000) },
+			pairRegistry,
+		),
 		registry: pairRegistry,
 		nodes: voters,
 		linkOnlyTargets: guard === "quorum" ? [] : ["db", "pw", "b1", "b2"],
@@ -37,5 +40,6 @@ export function pairUnderFaults(seed: number, guard: string): ClusterUnderTest {
 export const pairService: ServiceUnderTest = {
 	name: "pair",
 	excludedFaults: "a wiped disk on the database, which is not replicated, or on more than one voter (docs/os/pair.md)",
-	cluster: (seed) => pairUnderFaults(seed, ["quorum", "none", "quorum", "lease", "quorum", "stonith"][seed % 6] as string),
+	cluster: (seed) =>
+		pairUnderFaults(seed, ["quorum", "none", "quorum", "lease", "quorum", "stonith"][seed % 6] as string),
 };

@@ -32,12 +32,14 @@ export function quorumUnderFaults(seed: number, overrides: Config = {}): Cluster
 		waivedInvariants: isSloppy ? ["quorum.readsSeeWrites"] : [],
 		fromUs: 100_000,
 		healUs: 1_500_000,
-		checkEndState: ({ facts }) => (isQuietAtEnd || facts.count(itemAdded, 1_550_000) > 0 ? [] : ["no write is acknowledged after healing"]),
+		checkEndState: ({ facts }) =>
+			isQuietAtEnd || facts.count(itemAdded, 1_550_000) > 0 ? [] : ["no write is acknowledged after healing"],
 	};
 }
 
 export const quorumService: ServiceUnderTest = {
 	name: "quorum-store",
-	excludedFaults: "wiped disks on more than one node, or on any node with a sloppy quorum or a write quorum of one (docs/os/quorum-store.md)",
+	excludedFaults:
+		"wiped disks on more than one node, or on any node with a sloppy quorum or a write quorum of one (docs/os/quorum-store.md)",
 	cluster: (seed) => quorumUnderFaults(seed),
 };

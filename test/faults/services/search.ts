@@ -12,9 +12,14 @@ export const searchService: ServiceUnderTest = {
 	name: "search",
 	excludedFaults: "none",
 	cluster(seed) {
-		const server = { services: [{ service: "search-server", config: { usual: "5ms", slow: "100ms", slowRatio: 0.05 } }] };
+		const server = {
+			services: [{ service: "search-server", config: { usual: "5ms", slow: "100ms", slowRatio: 0.05 } }],
+		};
 		const config = { servers, period: "20ms", timeout: "200ms", repeatAfter: seed % 2 === 0 ? "p90" : "off" };
-		const nodes = { search: { services: [{ service: "search", config }] }, ...Object.fromEntries(servers.map((name) => [name, server])) };
+		const nodes = {
+			search: { services: [{ service: "search", config }] },
+			...Object.fromEntries(servers.map((name) => [name, server])),
+		};
 		return {
 			plan: tinyPlan({ nodes, physics: disturbedLinks(seed), untilUs: healUs + 500_000 }, registry),
 			registry,
@@ -23,7 +28,8 @@ export const searchService: ServiceUnderTest = {
 			wipesMax: 1,
 			fromUs: 50_000,
 			healUs,
-			checkEndState: ({ facts }) => (facts.count(queryAnswered, healUs + 250_000) > 0 ? [] : ["no query is answered after healing"]),
+			checkEndState: ({ facts }) =>
+				facts.count(queryAnswered, healUs + 250_000) > 0 ? [] : ["no query is answered after healing"],
 		};
 	},
 };

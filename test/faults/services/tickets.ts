@@ -13,8 +13,13 @@ export const ticketsService: ServiceUnderTest = {
 	excludedFaults: "none",
 	cluster(seed) {
 		const tornRatio = (seed % 3) / 2;
-		const client = { services: [{ service: "ticket-client", config: { server: "server", period: "20ms", timeout: "50ms" } }] };
-		const server = { services: ["ticket-server"], disk: { ...plainDisk, tornRatio, syncUs: seed % 2 === 0 ? 2_000 : 10_000 } };
+		const client = {
+			services: [{ service: "ticket-client", config: { server: "server", period: "20ms", timeout: "50ms" } }],
+		};
+		const server = {
+			services: ["ticket-server"],
+			disk: { ...plainDisk, tornRatio, syncUs: seed % 2 === 0 ? 2_000 : 10_000 },
+		};
 		const nodes = { server, ...Object.fromEntries(clients.map((name) => [name, client])) };
 		return {
 			plan: tinyPlan({ nodes, physics: disturbedLinks(seed), untilUs: healUs + 500_000 }, registry),
@@ -24,7 +29,8 @@ export const ticketsService: ServiceUnderTest = {
 			wipesMax: 1,
 			fromUs: 50_000,
 			healUs,
-			checkEndState: ({ facts }) => (facts.count(ticketReceived, healUs + 100_000) > 0 ? [] : ["no client receives a ticket in the end"]),
+			checkEndState: ({ facts }) =>
+				facts.count(ticketReceived, healUs + 100_000) > 0 ? [] : ["no client receives a ticket in the end"],
 		};
 	},
 };

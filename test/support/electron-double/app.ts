@@ -12,8 +12,8 @@ class App extends EventEmitter {
 	readonly #ready = Promise.withResolvers<void>();
 
 	/**
-	 * The test decides which instance is first, and forwards a second instance's arguments to it. Chromium adds its own switches to
-	 * those arguments.
+	 * The test decides which instance is first, and forwards a second instance's arguments to it. Chromium adds its own
+	 * switches to those arguments.
 	 */
 	requestSingleInstanceLock(): boolean {
 		if (process.env.QUORATE_STAND_IN_SECOND === undefined) return true;
@@ -40,8 +40,8 @@ class App extends EventEmitter {
 	}
 
 	/**
-	 * Mimics Chromium, which installs signal handlers before `ready`. Earlier handlers never run again. Chromium's own handle one
-	 * signal, so a second one kills the process. Handlers installed later replace them.
+	 * Mimics Chromium, which installs signal handlers before `ready`. Earlier handlers never run again. Chromium's own
+	 * handle one signal, so a second one kills the process. Handlers installed later replace them.
 	 */
 	#replaceSignals(): void {
 		for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
@@ -85,7 +85,10 @@ class App extends EventEmitter {
 		this.recent.splice(0);
 	}
 
-	/** As in Electron: emits `before-quit`, closes the windows, emits `will-quit`, and exits unless either event was prevented. */
+	/**
+	 * As in Electron: emits `before-quit`, closes the windows, emits `will-quit`, and exits unless either event was
+	 * prevented.
+	 */
 	quit(): void {
 		if (this.#isQuitting) return;
 		const beforeQuit = preventable();
@@ -106,7 +109,10 @@ class App extends EventEmitter {
 		process.exit(code);
 	}
 
-	/** Throws unless a listener calls `preventDefault`, because the OS would also open an unhandled file in another program. */
+	/**
+	 * Throws unless a listener calls `preventDefault`, because the OS would also open an unhandled file in another
+	 * program.
+	 */
 	openFile(path: string): void {
 		const { event, isPrevented } = preventable();
 		this.emit("open-file", event, path);

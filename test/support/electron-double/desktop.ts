@@ -1,13 +1,22 @@
 /**
- * Runs the unmodified desktop build in a child process with the Electron stand-in, a test double for the `electron` module; its
- * windows are pages of a real Chromium. This class plays the OS: it shows windows, answers dialogs, opens files and starts second
- * instances.
+ * Runs the unmodified desktop build in a child process with the Electron stand-in, a test double for the `electron`
+ * module; its windows are pages of a real Chromium. This class plays the OS: it shows windows, answers dialogs, opens
+ * files and starts second instances.
  */
 import { type ChildProcess, fork } from "node:child_process";
 import { join } from "node:path";
 import type { Browser, BrowserContext, Page } from "playwright-core";
 import { rootDirectory } from "../../architecture/files.ts";
-import type { AppRequests, AppState, FrameInfo, FromApp, PermissionResults, ProtocolResponse, ToApp, WindowEvent } from "./messages.ts";
+import type {
+	AppRequests,
+	AppState,
+	FrameInfo,
+	FromApp,
+	PermissionResults,
+	ProtocolResponse,
+	ToApp,
+	WindowEvent,
+} from "./messages.ts";
 import { type PageOwner, WindowPage } from "./pages.ts";
 
 const register = join(import.meta.dirname, "register.mjs");
@@ -71,7 +80,11 @@ export class DesktopStandIn {
 
 	static async open(options: DesktopOptions): Promise<DesktopStandIn> {
 		const { browser, colours = "light" } = options;
-		const context = await browser.newContext({ viewport: { width: 1280, height: 720 }, colorScheme: colours, reducedMotion: "reduce" });
+		const context = await browser.newContext({
+			viewport: { width: 1280, height: 720 },
+			colorScheme: colours,
+			reducedMotion: "reduce",
+		});
 		const desktop = new DesktopStandIn(context, DesktopStandIn.#start(options, {}), options);
 		if (options.launchFile !== undefined) desktop.#send({ kind: "openFile", path: options.launchFile });
 		desktop.#send({ kind: "ready" });
@@ -168,7 +181,8 @@ export class DesktopStandIn {
 	async startSecondInstance(args: readonly string[], folder: string): Promise<number | null> {
 		const second = DesktopStandIn.#start({ ...this.#options, args }, { QUORATE_STAND_IN_SECOND: "1" }, folder);
 		second.on("message", (message: FromApp) => {
-			if (message.kind === "secondInstance") this.#send({ kind: "secondInstance", args: message.args, folder: message.folder });
+			if (message.kind === "secondInstance")
+				this.#send({ kind: "secondInstance", args: message.args, folder: message.folder });
 		});
 		return new Promise((resolve) => second.once("exit", resolve));
 	}
@@ -210,7 +224,11 @@ export class DesktopStandIn {
 		this.#child.kill(signal);
 	}
 
-	static #start({ folder, libraryFolder, args = [], root = rootDirectory }: DesktopOptions, env: NodeJS.ProcessEnv, cwd = root): ChildProcess {
+	static #start(
+		{ folder, libraryFolder, args = [], root = rootDirectory }: DesktopOptions,
+		env: NodeJS.ProcessEnv,
+		cwd = root,
+	): ChildProcess {
 		const { NODE_OPTIONS: _, VITEST: __, ...parentEnv } = process.env;
 		return fork(join(root, "out", "main", "electron.js"), [...args], {
 			execArgv: ["--disable-warning=ExperimentalWarning", "--import", register, "--import", throwOnSignal],
@@ -234,7 +252,10 @@ export class DesktopStandIn {
 		if (this.#child.connected) this.#child.send(message, () => {});
 	}
 
-	#request<Name extends keyof AppRequests>(method: Name, params: AppRequests[Name]["params"]): Promise<AppRequests[Name]["reply"]> {
+	#request<Name extends keyof AppRequests>(
+		method: Name,
+		params: AppRequests[Name]["params"],
+	): Promise<AppRequests[Name]["reply"]> {
 		const requestId = ++this.#lastRequestId;
 		return new Promise((resolve, reject) => {
 			this.#pending.set(requestId, { resolve: resolve as (value: unknown) => void, reject });
@@ -286,7 +307,11 @@ export class DesktopStandIn {
 				await this.#windows.get(message.window)?.send(message.channel, message.values);
 				return;
 			case "dialog":
-				this.#send({ kind: "answer", requestId: message.requestId, value: this.#answerDialog(message.dialog, message.options) });
+				this.#send({
+					kind: "answer",
+					requestId: message.requestId,
+					value: this.#answerDialog(message.dialog, message.options),
+				});
 				return;
 			case "secondInstance":
 				throw new Error("the first instance did not get the single-instance lock");
@@ -339,7 +364,8 @@ export class DesktopStandIn {
 		this.dialogs.push(options);
 		const index = this.#dialogAnswers.findIndex((queued) => queued.dialog === dialog);
 		const [answer] = index < 0 ? [] : this.#dialogAnswers.splice(index, 1);
-		if (dialog === "open") return answer === undefined ? { canceled: true, filePaths: [] } : { canceled: false, filePaths: [answer.path] };
+		if (dialog === "open")
+			return answer === undefined ? { canceled: true, filePaths: [] } : { canceled: false, filePaths: [answer.path] };
 		return answer === undefined ? { canceled: true, filePath: "" } : { canceled: false, filePath: answer.path };
 	}
 

@@ -1,6 +1,7 @@
 /**
- * Stand-in for the `electron` module, loaded in the built application's process. Windows are pages of a real Chromium, driven by the
- * test at the other end of the IPC channel. Only the APIs that the application uses exist; using any other fails.
+ * Stand-in for the `electron` module, loaded in the built application's process. Windows are pages of a real Chromium,
+ * driven by the test at the other end of the IPC channel. Only the APIs that the application uses exist; using any
+ * other fails.
  */
 import { app, powerMonitor } from "./app.ts";
 import { lifecycle, preventable, resolveRequest, sendToTest } from "./channel.ts";
@@ -18,7 +19,9 @@ function contentsOf(window: number): WebContents {
 }
 
 const handlers: {
-	readonly [Name in keyof AppRequests]: (params: AppRequests[Name]["params"]) => AppRequests[Name]["reply"] | Promise<AppRequests[Name]["reply"]>;
+	readonly [Name in keyof AppRequests]: (
+		params: AppRequests[Name]["params"],
+	) => AppRequests[Name]["reply"] | Promise<AppRequests[Name]["reply"]>;
 } = {
 	request: serve,
 	permission: ({ window, name, url, details }) => queryPermission(contentsOf(window), name, url, details),

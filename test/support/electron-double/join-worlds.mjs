@@ -1,7 +1,8 @@
 /**
- * Emulates Electron's contextBridge. Runs before the page's scripts, once in the main world and once in an isolated world, followed
- * there by the preload script. The worlds share only the DOM, so values cross as copies and functions as proxies. Not a module: its
- * text is injected into the page. In the isolated world it returns the `electron` module of a sandboxed preload script.
+ * Emulates Electron's contextBridge. Runs before the page's scripts, once in the main world and once in an isolated
+ * world, followed there by the preload script. The worlds share only the DOM, so values cross as copies and functions
+ * as proxies. Not a module: its text is injected into the page. In the isolated world it returns the `electron` module
+ * of a sandboxed preload script.
  */
 (world, bridgeKey, send) => {
 	if (window !== window.top) return undefined;
@@ -54,7 +55,12 @@
 	document.addEventListener(incomingEvent, ({ detail }) => {
 		if (detail.answer !== undefined) answer = detail.answer;
 		else if (detail.name !== undefined)
-			Object.defineProperty(window, detail.name, { value: unpack(detail.api), writable: false, configurable: false, enumerable: true });
+			Object.defineProperty(window, detail.name, {
+				value: unpack(detail.api),
+				writable: false,
+				configurable: false,
+				enumerable: true,
+			});
 		else dispatch({ answer: invoke(detail) });
 	});
 	if (isPage) return undefined;
@@ -64,12 +70,19 @@
 		JSON.stringify(structuredClone(content), (_, value) => {
 			if (value instanceof Uint8Array) return { $bytes: value.toBase64() };
 			const isPlain =
-				["string", "boolean", "number"].includes(typeof value) || value === null || [Object.prototype, Array.prototype].includes(Object.getPrototypeOf(value));
-			if (!isPlain) throw new TypeError(`the stand-in transfers only plain data and bytes, not ${Object.prototype.toString.call(value)}`);
+				["string", "boolean", "number"].includes(typeof value) ||
+				value === null ||
+				[Object.prototype, Array.prototype].includes(Object.getPrototypeOf(value));
+			if (!isPlain)
+				throw new TypeError(
+					`the stand-in transfers only plain data and bytes, not ${Object.prototype.toString.call(value)}`,
+				);
 			return value;
 		});
 	const fromText = (text) =>
-		JSON.parse(text, (_, value) => (typeof value === "object" && value !== null && "$bytes" in value ? Uint8Array.fromBase64(value.$bytes) : value));
+		JSON.parse(text, (_, value) =>
+			typeof value === "object" && value !== null && "$bytes" in value ? Uint8Array.fromBase64(value.$bytes) : value,
+		);
 
 	const listeners = new Map();
 	globalThis[bridgeKey] = (text) => {

@@ -21,8 +21,10 @@ const acceleratorPattern =
 /** As in Electron, rejects an item without a label, role or type, or with an invalid accelerator. */
 function validateItems(items: readonly MenuItem[]): void {
 	for (const { label, role, type, accelerator, submenu } of items) {
-		if (label === undefined && role === undefined && type === undefined) throw new TypeError("a menu item needs a label, a role or a type");
-		if (accelerator !== undefined && !acceleratorPattern.test(accelerator)) throw new TypeError(`invalid accelerator ${accelerator}`);
+		if (label === undefined && role === undefined && type === undefined)
+			throw new TypeError("a menu item needs a label, a role or a type");
+		if (accelerator !== undefined && !acceleratorPattern.test(accelerator))
+			throw new TypeError(`invalid accelerator ${accelerator}`);
 		validateItems(submenu ?? []);
 	}
 }
@@ -43,7 +45,10 @@ export function menuLines(items: readonly MenuItem[] = menu, prefix = ""): reado
 	return items.flatMap(({ label, role, type, accelerator, submenu }) => {
 		if (type === "separator") return [];
 		const line = `${prefix}${label ?? role ?? ""}`;
-		return [[line, accelerator].filter((part) => part !== undefined).join("\t"), ...menuLines(submenu ?? [], `${line} > `)];
+		return [
+			[line, accelerator].filter((part) => part !== undefined).join("\t"),
+			...menuLines(submenu ?? [], `${line} > `),
+		];
 	});
 }
 
@@ -64,9 +69,11 @@ interface DialogOptions {
 function showDialog(dialog: "open" | "save", args: readonly unknown[]): Promise<unknown> {
 	assertReady("a dialog");
 	const options = args.at(-1) as DialogOptions;
-	if (args.length > 1 && !(args[0] instanceof BrowserWindow && !args[0].isDestroyed())) throw new TypeError("the dialog's parent is not a live window");
+	if (args.length > 1 && !(args[0] instanceof BrowserWindow && !args[0].isDestroyed()))
+		throw new TypeError("the dialog's parent is not a live window");
 	for (const { extensions } of options.filters ?? [])
-		if (!extensions.every((extension) => /^(\w+|\*)$/.test(extension))) throw new TypeError(`extensions must not contain dots or patterns: ${extensions}`);
+		if (!extensions.every((extension) => /^(\w+|\*)$/.test(extension)))
+			throw new TypeError(`extensions must not contain dots or patterns: ${extensions}`);
 	return requestFromTest((requestId) => ({ kind: "dialog", requestId, dialog, options }));
 }
 

@@ -28,9 +28,15 @@ export type WindowEvent = "navigating" | "shown" | "minimized" | "gone" | "crash
 /** Requests from the test to the application, by method. */
 export interface AppRequests {
 	/** Fetches a URL from the application's protocol handler, without normalising it. */
-	readonly request: { readonly params: { readonly url: string; readonly method: string }; readonly reply: ProtocolResponse };
+	readonly request: {
+		readonly params: { readonly url: string; readonly method: string };
+		readonly reply: ProtocolResponse;
+	};
 	/** Emits a cancellable `webContents` event. Replies whether the application prevented it. */
-	readonly isPrevented: { readonly params: { readonly window: number; readonly event: string; readonly url: string }; readonly reply: boolean };
+	readonly isPrevented: {
+		readonly params: { readonly window: number; readonly event: string; readonly url: string };
+		readonly reply: boolean;
+	};
 	/** Replies whether the page may open a new window. */
 	readonly mayOpen: { readonly params: { readonly window: number; readonly url: string }; readonly reply: boolean };
 	readonly permission: {
@@ -69,7 +75,13 @@ export interface AppState {
 export type ToApp =
 	| { readonly kind: "ready" }
 	| { readonly kind: "window"; readonly window: number; readonly event: WindowEvent; readonly url: string }
-	| { readonly kind: "message"; readonly window: number; readonly channel: string; readonly values: readonly unknown[]; readonly frame: FrameInfo | null }
+	| {
+			readonly kind: "message";
+			readonly window: number;
+			readonly channel: string;
+			readonly values: readonly unknown[];
+			readonly frame: FrameInfo | null;
+	  }
 	| { readonly kind: "secondInstance"; readonly args: readonly string[]; readonly folder: string }
 	| { readonly kind: "openFile"; readonly path: string }
 	| { readonly kind: "activate" }
@@ -91,7 +103,10 @@ function assertPlain(value: unknown): void {
 		["string", "boolean", "number"].includes(typeof value) ||
 		(typeof value === "object" && [Object.prototype, null].includes(Object.getPrototypeOf(value))) ||
 		Array.isArray(value);
-	if (!isPlain) throw new TypeError(`the stand-in transfers only plain data and bytes, not ${Object.prototype.toString.call(value)}`);
+	if (!isPlain)
+		throw new TypeError(
+			`the stand-in transfers only plain data and bytes, not ${Object.prototype.toString.call(value)}`,
+		);
 }
 
 /** Encodes values as JSON, with bytes in base64, to pass between a page and the test process. */

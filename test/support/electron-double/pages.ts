@@ -1,9 +1,9 @@
 /**
- * The Chromium pages behind the stand-in's windows. Each runs its preload script in an isolated world, and the application answers
- * its requests.
+ * The Chromium pages behind the stand-in's windows. Each runs its preload script in an isolated world, and the
+ * application answers its requests.
  *
- * Chromium has no custom schemes, so `app://quorate/` is mapped to `https://quorate.app.invalid/`. Only this file knows the mapping;
- * the application sees its own URLs.
+ * Chromium has no custom schemes, so `app://quorate/` is mapped to `https://quorate.app.invalid/`. Only this file knows
+ * the mapping; the application sees its own URLs.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -26,7 +26,14 @@ function toAppUrl(url: string): string {
 
 /** A page's callbacks into the application. */
 export interface PageOwner {
-	serve(url: string, method: string): Promise<{ readonly status: number; readonly headers: { readonly [name: string]: string }; readonly body: Uint8Array }>;
+	serve(
+		url: string,
+		method: string,
+	): Promise<{
+		readonly status: number;
+		readonly headers: { readonly [name: string]: string };
+		readonly body: Uint8Array;
+	}>;
 	isPrevented(event: string, url: string): Promise<boolean>;
 	onNavigating(url: string): void;
 	onMessage(channel: string, values: readonly unknown[], frame: FrameInfo): void;
@@ -36,7 +43,12 @@ export interface PageOwner {
 }
 
 /** The `webPreferences` that Electron needs to isolate a page. */
-const requiredPreferences = { contextIsolation: true, sandbox: true, nodeIntegration: false, webviewTag: false } as const;
+const requiredPreferences = {
+	contextIsolation: true,
+	sandbox: true,
+	nodeIntegration: false,
+	webviewTag: false,
+} as const;
 
 export class WindowPage {
 	readonly page: Page;
@@ -61,7 +73,8 @@ export class WindowPage {
 
 	static async open(context: BrowserContext, preferences: WindowPreferences, owner: PageOwner): Promise<WindowPage> {
 		for (const [name, required] of Object.entries(requiredPreferences))
-			if (preferences[name] !== required) throw new Error(`the stand-in requires isolated, sandboxed pages, but ${name} is ${preferences[name]}`);
+			if (preferences[name] !== required)
+				throw new Error(`the stand-in requires isolated, sandboxed pages, but ${name} is ${preferences[name]}`);
 		const page = await context.newPage();
 		const windowPage = new WindowPage(page, await context.newCDPSession(page), preferences, owner);
 		await windowPage.#prepare();
@@ -106,8 +119,13 @@ export class WindowPage {
 		await cdp.send("Page.enable");
 		await cdp.send("Runtime.enable");
 		await cdp.send("Runtime.addBinding", { name: `${bridgeKey}_send`, executionContextName: worldName });
-		await cdp.send("Page.addScriptToEvaluateOnNewDocument", { source: `(${asExpression(joinWorlds)})("page", ${JSON.stringify(bridgeKey)});` });
-		await cdp.send("Page.addScriptToEvaluateOnNewDocument", { source: preloadScript(this.preferences.preload), worldName });
+		await cdp.send("Page.addScriptToEvaluateOnNewDocument", {
+			source: `(${asExpression(joinWorlds)})("page", ${JSON.stringify(bridgeKey)});`,
+		});
+		await cdp.send("Page.addScriptToEvaluateOnNewDocument", {
+			source: preloadScript(this.preferences.preload),
+			worldName,
+		});
 	}
 
 	#listen(): void {
@@ -119,7 +137,8 @@ export class WindowPage {
 		cdp.on("Runtime.executionContextCreated", ({ context }) => {
 			const { frameId = "" } = (context.auxData ?? {}) as { readonly frameId?: string };
 			this.#frameOfWorld.set(context.id, frameId);
-			if (context.name === worldName && (this.#mainFrameId === "" || frameId === this.#mainFrameId)) this.#preloadWorld = context.id;
+			if (context.name === worldName && (this.#mainFrameId === "" || frameId === this.#mainFrameId))
+				this.#preloadWorld = context.id;
 		});
 		cdp.on("Runtime.executionContextDestroyed", ({ executionContextId }) => {
 			this.#frameOfWorld.delete(executionContextId);
@@ -129,7 +148,10 @@ export class WindowPage {
 			if (name !== `${bridgeKey}_send`) return;
 			const { channel, values } = decode(payload) as { readonly channel: string; readonly values: readonly unknown[] };
 			const frameId = this.#frameOfWorld.get(executionContextId) ?? "";
-			this.#owner.onMessage(channel, values, { url: this.#frameUrls.get(frameId) ?? "", isMain: frameId === this.#mainFrameId });
+			this.#owner.onMessage(channel, values, {
+				url: this.#frameUrls.get(frameId) ?? "",
+				isMain: frameId === this.#mainFrameId,
+			});
 		});
 	}
 

@@ -4,5 +4,6 @@ import { registerHooks } from "node:module";
 const standInUrl = new URL("electron.ts", import.meta.url).href;
 
 registerHooks({
-	resolve: (specifier, context, next) => (specifier === "electron" ? { url: standInUrl, shortCircuit: true } : next(specifier, context)),
+	resolve: (specifier, context, next) =>
+		specifier === "electron" ? { url: standInUrl, shortCircuit: true } : next(specifier, context),
 });

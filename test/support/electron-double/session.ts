@@ -16,7 +16,12 @@ interface Contents {
 }
 
 type Handler = (request: Request) => Response | Promise<Response>;
-type PermissionRequest = (contents: Contents, permission: string, answer: (isGranted: boolean) => void, details: object) => void;
+type PermissionRequest = (
+	contents: Contents,
+	permission: string,
+	answer: (isGranted: boolean) => void,
+	details: object,
+) => void;
 type PermissionCheck = (contents: Contents | null, permission: string, origin: string, details: object) => boolean;
 
 class Session {
@@ -53,12 +58,22 @@ export const session = {
 	},
 };
 
-export async function serve({ url, method }: { readonly url: string; readonly method: string }): Promise<ProtocolResponse> {
+export async function serve({
+	url,
+	method,
+}: {
+	readonly url: string;
+	readonly method: string;
+}): Promise<ProtocolResponse> {
 	const handler = sharedSession.handlers.get(url.split(":")[0] ?? "");
 	if (handler === undefined) return { status: -1, headers: {}, body: new Uint8Array() };
 	// A real `Request` would normalise the URL before the handler sees it.
 	const response = await handler({ url, method } as Request);
-	return { status: response.status, headers: Object.fromEntries(response.headers), body: new Uint8Array(await response.arrayBuffer()) };
+	return {
+		status: response.status,
+		headers: Object.fromEntries(response.headers),
+		body: new Uint8Array(await response.arrayBuffer()),
+	};
 }
 
 /** Chromium writes the origin of a standard scheme with a trailing slash. */
@@ -66,10 +81,17 @@ function originOf(url: string): string {
 	return /^\w+:\/\/[^/]*/.exec(url)?.[0].concat("/") ?? url;
 }
 
-export async function queryPermission(contents: Contents, name: string, url: string, extraDetails: object): Promise<PermissionResults> {
+export async function queryPermission(
+	contents: Contents,
+	name: string,
+	url: string,
+	extraDetails: object,
+): Promise<PermissionResults> {
 	const details = { requestingUrl: url, isMainFrame: true, ...extraDetails };
 	return {
-		requested: await new Promise<boolean>((resolve) => sharedSession.permissionRequest(contents, name, resolve, details)),
+		requested: await new Promise<boolean>((resolve) =>
+			sharedSession.permissionRequest(contents, name, resolve, details),
+		),
 		checked: sharedSession.permissionCheck(contents, name, originOf(url), details),
 		device: sharedSession.devicePermission(),
 	};

@@ -1,4 +1,7 @@
-/** Stand-ins for `BrowserWindow`, `WebContents` and `ipcMain`. Each window is backed by a Chromium page in the test process. */
+/**
+ * Stand-ins for `BrowserWindow`, `WebContents` and `ipcMain`. Each window is backed by a Chromium page in the test
+ * process.
+ */
 import { EventEmitter } from "node:events";
 import { assertReady, requestFromTest, sendToTest } from "./channel.ts";
 import type { FrameInfo, ToApp, WindowPreferences } from "./messages.ts";
@@ -49,7 +52,8 @@ export class WebContents extends EventEmitter {
 
 	receive(channel: string, values: readonly unknown[], frame: FrameInfo | null): void {
 		if (frame?.isMain === true) this.mainFrame.url = frame.url;
-		const senderFrame = frame === null ? null : frame.isMain ? this.mainFrame : { url: frame.url, parent: this.mainFrame };
+		const senderFrame =
+			frame === null ? null : frame.isMain ? this.mainFrame : { url: frame.url, parent: this.mainFrame };
 		ipcMain.emit(channel, { sender: this, senderFrame }, ...values);
 	}
 

@@ -1,4 +1,7 @@
-/** Handles the window's calls for sweeps, searches and tests. Labs are compiled on a reader thread, and run on a batch pool. */
+/**
+ * Handles the window's calls for sweeps, searches and tests. Labs are compiled on a reader thread, and run on a batch
+ * pool.
+ */
 import { combinationAt, runAt, runCount } from "../../../shared/batch/sweep-spec.ts";
 import { requireSearchFitsWindow, requireSweepFitsWindow } from "../../../shared/batch/window-limits.ts";
 import { type batchCalls, type SearchView, sweepPageRowsMax } from "../../../shared/contract/batch-calls.ts";
@@ -38,7 +41,13 @@ const sweepWork = (fileReader: ReaderClient): BatchWork<SweepSetup, SweepState> 
 	async run(setup, state, { pool, signal, onProgress }) {
 		const { rows } = state;
 		state.warnings = await validateSweep(setup, { pool, signal });
-		await runSweep(setup, { pool, signal, resumeAt: rows.length, onRow: (row) => rows.push(row), onProgress: (_, total) => onProgress(rows.length, total) });
+		await runSweep(setup, {
+			pool,
+			signal,
+			resumeAt: rows.length,
+			onRow: (row) => rows.push(row),
+			onProgress: (_, total) => onProgress(rows.length, total),
+		});
 	},
 });
 
@@ -48,7 +57,11 @@ const searchWork = (fileReader: ReaderClient): BatchWork<SearchSetup, SearchStat
 		requireSearchFitsWindow(spec.seeds);
 		return fileReader.query("prepareSearch", { lab, spec });
 	},
-	initialState: ({ spec }) => ({ seeds: [], progress: { phase: "searching", done: 0, total: spec.seeds }, result: null }),
+	initialState: ({ spec }) => ({
+		seeds: [],
+		progress: { phase: "searching", done: 0, total: spec.seeds },
+		result: null,
+	}),
 	async run(setup, state, { pool, signal, onProgress }) {
 		const result = await findFailure(setup, {
 			pool,
@@ -67,7 +80,12 @@ function toSearchView({ id, job, setup, state }: Batch<SearchSetup, SearchState>
 	return { batch: id, job, spec: setup.spec, warnings: setup.warnings, progress: state.progress, result: state.result };
 }
 
-function sweepHandlers({ runs, files, fileReader, ...dependencies }: BatchDependencies): CallHandlers<BatchCall & `sweeps.${string}`> {
+function sweepHandlers({
+	runs,
+	files,
+	fileReader,
+	...dependencies
+}: BatchDependencies): CallHandlers<BatchCall & `sweeps.${string}`> {
 	const sweeps = new BatchList(dependencies, sweepWork(fileReader));
 	return {
 		"sweeps.start": async ({ run, spec }) => ({ batch: (await sweeps.start(runs.get(run), spec)).id }),
@@ -77,7 +95,14 @@ function sweepHandlers({ runs, files, fileReader, ...dependencies }: BatchDepend
 			const { id, job, setup, state } = latest;
 			const from = known?.batch === id ? known.rowCount : 0;
 			return {
-				sweep: { batch: id, job, spec: setup.spec, layout: setup.layout, warnings: state.warnings, rowCount: state.rows.length },
+				sweep: {
+					batch: id,
+					job,
+					spec: setup.spec,
+					layout: setup.layout,
+					warnings: state.warnings,
+					rowCount: state.rows.length,
+				},
 				rows: state.rows.slice(from, from + sweepPageRowsMax),
 			};
 		},
@@ -96,15 +121,22 @@ function sweepHandlers({ runs, files, fileReader, ...dependencies }: BatchDepend
 		},
 		"sweeps.export": async ({ batch }) => {
 			const { setup, state } = sweeps.get(batch);
-			if (state.rows.length < runCount(setup.layout.grid)) throw new QuorateError("usage", "This sweep has not finished", { advice: "Continue it first." });
+			if (state.rows.length < runCount(setup.layout.grid))
+				throw new QuorateError("usage", "This sweep has not finished", { advice: "Continue it first." });
 			const path = files.newPath();
 			await writeSweepCsv(path, setup.layout, state.rows);
-			return { ticket: files.addDownload({ path, name: `${setup.lab.fileName} sweep.csv`, mediaType: "text/csv" }).ticket };
+			return {
+				ticket: files.addDownload({ path, name: `${setup.lab.fileName} sweep.csv`, mediaType: "text/csv" }).ticket,
+			};
 		},
 	};
 }
 
-function searchHandlers({ runs, fileReader, ...dependencies }: BatchDependencies): CallHandlers<BatchCall & `searches.${string}`> {
+function searchHandlers({
+	runs,
+	fileReader,
+	...dependencies
+}: BatchDependencies): CallHandlers<BatchCall & `searches.${string}`> {
 	const searches = new BatchList(dependencies, searchWork(fileReader));
 	return {
 		"searches.preview": async ({ run, spec }) => {
@@ -123,14 +155,26 @@ function searchHandlers({ runs, fileReader, ...dependencies }: BatchDependencies
 			// A run that is paused at a time has not yet executed the events of that time.
 			const pauseAtUs = failure.atUs + 1;
 			return {
-				run: toRunView(await runs.reproduce({ lab: setup.lab, overrides: failureOverrides(setup.spec, failure), seed: failure.seed, speed, pauseAtUs })),
+				run: toRunView(
+					await runs.reproduce({
+						lab: setup.lab,
+						overrides: failureOverrides(setup.spec, failure),
+						seed: failure.seed,
+						speed,
+						pauseAtUs,
+					}),
+				),
 			};
 		},
 	};
 }
 
 /** Every edit makes a new lab text, so saved tests would displace the user's saved sweeps and searches. */
-function testHandlers({ runs, fileReader, ...dependencies }: BatchDependencies): CallHandlers<BatchCall & `tests.${string}`> {
+function testHandlers({
+	runs,
+	fileReader,
+	...dependencies
+}: BatchDependencies): CallHandlers<BatchCall & `tests.${string}`> {
 	const tests = new BatchList({ ...dependencies, saved: null }, { ...searchWork(fileReader), kind: "test" });
 	return {
 		"tests.start": async ({ run, spec }) => ({ test: toSearchView(await tests.start(runs.get(run), spec)) }),
@@ -138,7 +182,10 @@ function testHandlers({ runs, fileReader, ...dependencies }: BatchDependencies):
 	};
 }
 
-export function batchHandlers({ libraryFolder, ...others }: Omit<BatchDependencies, "saved"> & { readonly libraryFolder: string }): CallHandlers<BatchCall> {
+export function batchHandlers({
+	libraryFolder,
+	...others
+}: Omit<BatchDependencies, "saved"> & { readonly libraryFolder: string }): CallHandlers<BatchCall> {
 	const dependencies = { ...others, saved: new BatchFiles(libraryFolder, others.fileReader) };
 	return { ...sweepHandlers(dependencies), ...searchHandlers(dependencies), ...testHandlers(dependencies) };
 }

@@ -26,13 +26,22 @@ export class BatchFiles {
 	/** Also deletes the oldest files beyond the limit. */
 	async write(
 		labText: string,
-		batch: Pick<SavedBatch, "id" | "isDone"> & { readonly kind: BatchKind; readonly spec: unknown; readonly state: unknown },
+		batch: Pick<SavedBatch, "id" | "isDone"> & {
+			readonly kind: BatchKind;
+			readonly spec: unknown;
+			readonly state: unknown;
+		},
 	): Promise<void> {
 		await makeFolder(this.#folder);
 		await replaceFile(this.#pathOf(batch.kind, labText), Buffer.from(JSON.stringify(batch)));
-		const paths = (await readdir(this.#folder)).filter((name) => namePattern.test(name)).map((name) => join(this.#folder, name));
-		const files = await Promise.all(paths.map(async (path) => ({ path, changedMs: (await stat(path).catch(nullIfMissing))?.mtimeMs ?? 0 })));
-		for (const { path } of files.sort((a, b) => b.changedMs - a.changedMs).slice(filesMax)) await rm(path, { force: true });
+		const paths = (await readdir(this.#folder))
+			.filter((name) => namePattern.test(name))
+			.map((name) => join(this.#folder, name));
+		const files = await Promise.all(
+			paths.map(async (path) => ({ path, changedMs: (await stat(path).catch(nullIfMissing))?.mtimeMs ?? 0 })),
+		);
+		for (const { path } of files.sort((a, b) => b.changedMs - a.changedMs).slice(filesMax))
+			await rm(path, { force: true });
 	}
 
 	#pathOf(kind: BatchKind, labText: string): string {

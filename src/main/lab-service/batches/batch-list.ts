@@ -1,6 +1,6 @@
 /**
- * The recent batches of one kind, and their jobs. A batch belongs to a lab text, not to a window or a run, so every window that shows
- * a run of that lab finds it.
+ * The recent batches of one kind, and their jobs. A batch belongs to a lab text, not to a window or a run, so every
+ * window that shows a run of that lab finds it.
  */
 
 import { isHiddenFault } from "../../../shared/command/hidden-fault.ts";
@@ -52,7 +52,9 @@ const retainedBatchesMax = 8;
  */
 export function labOf({ plan, labText, guide, scratch }: RunEntry): LabText & { readonly isSaved: true } {
 	if (scratch?.isWorkbench === false)
-		throw new QuorateError("usage", "The run of a lesson cannot be swept or searched", { advice: "Use “Explore with all tools” first." });
+		throw new QuorateError("usage", "The run of a lesson cannot be swept or searched", {
+			advice: "Use “Explore with all tools” first.",
+		});
 	return { text: labText, guide, fileName: plan.labId, isSaved: true };
 }
 
@@ -70,15 +72,23 @@ export class BatchList<Setup extends SetupBase, State> {
 	/** @throws QuorateError `job-not-found` */
 	get(id: string): Batch<Setup, State> {
 		const batch = this.#batches.get(id);
-		if (batch === undefined) throw new QuorateError("job-not-found", `This ${this.#work.kind} is no longer available`, { advice: "Start it again." });
+		if (batch === undefined)
+			throw new QuorateError("job-not-found", `This ${this.#work.kind} is no longer available`, {
+				advice: "Start it again.",
+			});
 		return batch;
 	}
 
-	/** A batch that adds a hidden fault is found only from a run with one, which the window opens only if no lesson still asks for it. */
+	/**
+	 * A batch that adds a hidden fault is found only from a run with one, which the window opens only if no lesson still
+	 * asks for it.
+	 */
 	async latestOf(run: RunEntry): Promise<Batch<Setup, State> | undefined> {
 		const lab = labOf(run);
 		await this.#restore(lab);
-		return this.#batchesOf(lab).findLast(({ setup }) => run.plan.hiddenFaults !== undefined || !setup.spec.story.flatMap(contentLines).some(isHiddenFault));
+		return this.#batchesOf(lab).findLast(
+			({ setup }) => run.plan.hiddenFaults !== undefined || !setup.spec.story.flatMap(contentLines).some(isHiddenFault),
+		);
 	}
 
 	/** Joins, continues or starts the batch, and makes it the latest. @throws QuorateError `too-busy`, or as `prepare` */
@@ -90,7 +100,9 @@ export class BatchList<Setup extends SetupBase, State> {
 		const listed = this.#batches.get(id);
 		const known = this.#dependencies.saved !== null || listed?.job.state === "running" ? listed : undefined;
 		const isUsable = known?.job.state === "running" || known?.job.state === "done";
-		return this.#retain(isUsable ? known : this.#startJob({ id, setup, state: known?.state ?? this.#work.initialState(setup) }));
+		return this.#retain(
+			isUsable ? known : this.#startJob({ id, setup, state: known?.state ?? this.#work.initialState(setup) }),
+		);
 	}
 
 	#idOf(lab: LabText, spec: unknown): string {
@@ -126,7 +138,9 @@ export class BatchList<Setup extends SetupBase, State> {
 			const pool = new BatchPool();
 			context.signal.addEventListener("abort", () => void pool.close());
 			await this.#work.run(setup, state, { ...context, pool }).finally(() => pool.close());
-			await saved?.write(setup.lab.text, { kind, id, isDone: !context.signal.aborted, spec: setup.spec, state }).catch(onSaveError);
+			await saved
+				?.write(setup.lab.text, { kind, id, isDone: !context.signal.aborted, spec: setup.spec, state })
+				.catch(onSaveError);
 		};
 		const summarise = (view: JobView): BatchJobView => ({ job: view.job, state: view.state, error: view.error });
 		const onChange = (view: JobView): void => {

@@ -3,7 +3,11 @@ import type { CallName, CallReply, CallRequest } from "../../../shared/contract/
 import type { Connection } from "./connection.ts";
 
 export type CallHandlers<Names extends CallName = CallName> = {
-	readonly [Name in Names]: (request: CallRequest<Name>, connection: Connection, signal: AbortSignal) => CallReply<Name> | Promise<CallReply<Name>>;
+	readonly [Name in Names]: (
+		request: CallRequest<Name>,
+		connection: Connection,
+		signal: AbortSignal,
+	) => CallReply<Name> | Promise<CallReply<Name>>;
 };
 
 /** Turns a void result into the empty reply. */

@@ -16,7 +16,14 @@ async function lastFrameFor(reply: unknown): Promise<LabFrame | undefined> {
 	const sentFrames: LabFrame[] = [];
 	const connection = new Connection({
 		port: { send: (bytes) => void sentFrames.push(readLabFrame(bytes)), backlogBytes: () => 0, close: () => {} },
-		welcome: () => ({ appVersion: "0.0.0", engineVersion: 1, host: "web", platform: "test", hasOpenDialog: false, windows: 1 }),
+		welcome: () => ({
+			appVersion: "0.0.0",
+			engineVersion: 1,
+			host: "web",
+			platform: "test",
+			hasOpenDialog: false,
+			windows: 1,
+		}),
 		handle: async () => reply,
 		onGreeted: () => {},
 		errorView: serialiseError,
@@ -35,17 +42,27 @@ describe("cancelling a call", () => {
 		const signals: AbortSignal[] = [];
 		const connection = new Connection({
 			port: { send: (bytes) => void sentFrames.push(readLabFrame(bytes)), backlogBytes: () => 0, close: () => {} },
-			welcome: () => ({ appVersion: "0.0.0", engineVersion: 1, host: "web", platform: "test", hasOpenDialog: false, windows: 1 }),
+			welcome: () => ({
+				appVersion: "0.0.0",
+				engineVersion: 1,
+				host: "web",
+				platform: "test",
+				hasOpenDialog: false,
+				windows: 1,
+			}),
 			handle: (_call, _request, _connection, signal) => {
 				signals.push(signal);
-				return new Promise((_, reject) => signal.addEventListener("abort", () => reject(new QuorateError("cancelled", "it was called off"))));
+				return new Promise((_, reject) =>
+					signal.addEventListener("abort", () => reject(new QuorateError("cancelled", "it was called off"))),
+				);
 			},
 			onGreeted: () => {},
 			errorView: serialiseError,
 			nowMs: () => 0,
 		});
 		connection.receive(writeFrame({ kind: "hello", contractVersion }));
-		const call = (id: number): void => connection.receive(writeFrame({ kind: "call", id, call: "runs.list", request: {} }));
+		const call = (id: number): void =>
+			connection.receive(writeFrame({ kind: "call", id, call: "runs.list", request: {} }));
 		const cancel = (id: number): void => connection.receive(writeFrame({ kind: "cancel", id }));
 		return { connection, sentFrames, signals, call, cancel };
 	}
@@ -83,8 +100,16 @@ describe("cancelling a call", () => {
 describe("a reply that cannot be sent", () => {
 	test("becomes an error for the caller if it is too deep or too large", async () => {
 		expect(await lastFrameFor({ runs: [] })).toMatchObject({ kind: "reply", id: 7 });
-		expect(await lastFrameFor({ runs: nestedArray(200_000) })).toMatchObject({ kind: "refusal", id: 7, error: { code: "internal" } });
-		expect(await lastFrameFor({ bytes: new Uint8Array(labFrameBytesMax) })).toMatchObject({ kind: "refusal", id: 7, error: { code: "usage" } });
+		expect(await lastFrameFor({ runs: nestedArray(200_000) })).toMatchObject({
+			kind: "refusal",
+			id: 7,
+			error: { code: "internal" },
+		});
+		expect(await lastFrameFor({ bytes: new Uint8Array(labFrameBytesMax) })).toMatchObject({
+			kind: "refusal",
+			id: 7,
+			error: { code: "usage" },
+		});
 	});
 
 	test("becomes a disk-full error if the handler failed with ENOSPC", async () => {

@@ -1,10 +1,16 @@
 /**
- * The service's end of one window's connection: validates frames, applies rate limits and backpressure, and dispatches calls
- * generically. All input is untrusted.
+ * The service's end of one window's connection: validates frames, applies rate limits and backpressure, and dispatches
+ * calls generically. All input is untrusted.
  */
 
 import { type CallName, callNames, calls, contractVersion } from "../../../shared/contract/calls.ts";
-import { describeZodError, type LabFrame, readWindowFrame, type Welcome, writeFrame } from "../../../shared/contract/frames.ts";
+import {
+	describeZodError,
+	type LabFrame,
+	readWindowFrame,
+	type Welcome,
+	writeFrame,
+} from "../../../shared/contract/frames.ts";
 import { labFrameBytesMax } from "../../../shared/contract/limits.ts";
 import type { Push, PushName } from "../../../shared/contract/pushes.ts";
 import { QuorateError, type SerialisedError } from "../../../shared/errors.ts";
@@ -114,7 +120,8 @@ export class Connection {
 				return;
 			}
 			id = frame.id;
-			if (!this.#isGreeted) throw new QuorateError("request-invalid", "The window sent a request before it was connected");
+			if (!this.#isGreeted)
+				throw new QuorateError("request-invalid", "The window sent a request before it was connected");
 			this.#takeToken();
 			this.#call(id, frame.call, frame.request);
 		} catch (error) {
@@ -135,9 +142,13 @@ export class Connection {
 
 	#greet(version: number): void {
 		if (version !== contractVersion) {
-			throw new QuorateError("version-differs", `The window has protocol version ${version}, but Quorate has version ${contractVersion}`, {
-				advice: "Reload the window.",
-			});
+			throw new QuorateError(
+				"version-differs",
+				`The window has protocol version ${version}, but Quorate has version ${contractVersion}`,
+				{
+					advice: "Reload the window.",
+				},
+			);
 		}
 		this.#isGreeted = true;
 		this.#send({ kind: "welcome", contractVersion, ...this.#dependencies.welcome() });
@@ -178,7 +189,8 @@ export class Connection {
 		const view = this.#dependencies.errorView(error);
 		this.#send({ kind: "refusal", id, error: view });
 		this.#invalidRequestCount = view.code === "request-invalid" ? this.#invalidRequestCount + 1 : 0;
-		if (this.#invalidRequestCount > invalidRequestsMax) this.#dependencies.port.close("nothing of this is the contract");
+		if (this.#invalidRequestCount > invalidRequestsMax)
+			this.#dependencies.port.close("nothing of this is the contract");
 	}
 
 	#send(frame: LabFrame): void {
@@ -191,7 +203,9 @@ export class Connection {
 		try {
 			const bytes = writeFrame(frame);
 			if (bytes.length <= labFrameBytesMax) return bytes;
-			const error = new QuorateError("usage", "The result is too large to show", { advice: "Select a shorter period or fewer nodes." });
+			const error = new QuorateError("usage", "The result is too large to show", {
+				advice: "Select a shorter period or fewer nodes.",
+			});
 			return writeFrame({ kind: "refusal", id, error: this.#dependencies.errorView(error) });
 		} catch (error) {
 			return writeFrame({ kind: "refusal", id, error: this.#dependencies.errorView(error) });

@@ -1,11 +1,27 @@
-/** The editor's unsaved labs, one JSON file each in the library's `.drafts` folder. The format is in docs/library.md. */
+/**
+ * The editor's unsaved labs, one JSON file each in the library's `.drafts` folder. The format is in docs/library.md.
+ */
 import { readdir, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import type { CallReply, CallRequest } from "../../../shared/contract/calls.ts";
-import { draftId, type LabDocument, labDocument, listedDraftsMax, withFiles } from "../../../shared/contract/editor-calls.ts";
+import {
+	draftId,
+	type LabDocument,
+	labDocument,
+	listedDraftsMax,
+	withFiles,
+} from "../../../shared/contract/editor-calls.ts";
 import { type Infer, labId, text, z } from "../../../shared/encoding/schema.ts";
 import { QuorateError } from "../../../shared/errors.ts";
-import { makeFolder, nullIfMissing, randomSuffix, readBytes, replaceFile, syncFolder, type WriteLock } from "../library/durable-files.ts";
+import {
+	makeFolder,
+	nullIfMissing,
+	randomSuffix,
+	readBytes,
+	replaceFile,
+	syncFolder,
+	type WriteLock,
+} from "../library/durable-files.ts";
 import { isLabFile } from "../library/session-files.ts";
 import { versionOf } from "./lab-bytes.ts";
 import type { OwnLabs } from "./own-labs.ts";
@@ -20,7 +36,9 @@ const storedDraft = labDocument.extend({
 	version: z.literal(1),
 	title: text(200),
 	/** A file outside the library is stored by path, because the id of an opened file is valid in one process only. */
-	base: z.union([z.strictObject({ lab: labId, sha256 }), z.strictObject({ path: text(32_768).refine(isLabFile), sha256 })]).nullable(),
+	base: z
+		.union([z.strictObject({ lab: labId, sha256 }), z.strictObject({ path: text(32_768).refine(isLabFile), sha256 })])
+		.nullable(),
 });
 type StoredDraft = Infer<typeof storedDraft>;
 type DraftVersion = CallReply<"drafts.write">;
@@ -64,7 +82,12 @@ export class Drafts {
 			const bytes = await this.#readBytes(file.draft).catch(() => null);
 			const stored = bytes === null ? null : parseDraft(bytes);
 			if (bytes === null || stored === null) continue;
-			drafts.push({ ...file, version: versionOf(bytes), title: stored.title, lab: stored.base !== null && "lab" in stored.base ? stored.base.lab : null });
+			drafts.push({
+				...file,
+				version: versionOf(bytes),
+				title: stored.title,
+				lab: stored.base !== null && "lab" in stored.base ? stored.base.lab : null,
+			});
 		}
 		return drafts;
 	}
@@ -77,19 +100,32 @@ export class Drafts {
 		if (bytes === null) return null;
 		const stored = parseDraft(bytes);
 		if (stored === null)
-			throw new QuorateError("lab-invalid", "This draft is damaged, or from a newer version of Quorate", { kept: `Its file is ${this.#pathOf(draft)}.` });
+			throw new QuorateError("lab-invalid", "This draft is damaged, or from a newer version of Quorate", {
+				kept: `Its file is ${this.#pathOf(draft)}.`,
+			});
 		const { text, guide, encoding, hasBom, base, files = [] } = stored;
-		return { draft, version: versionOf(bytes), document: withFiles({ text, guide, encoding, hasBom, base: await this.#restoreBase(base) }, files) };
+		return {
+			draft,
+			version: versionOf(bytes),
+			document: withFiles({ text, guide, encoding, hasBom, base: await this.#restoreBase(base) }, files),
+		};
 	}
 
 	/** See `drafts.write` in the contract. */
 	write({ draft, version, title, document }: CallRequest<"drafts.write">): Promise<DraftVersion> {
-		const stored: StoredDraft = { format: "quorate-draft", version: 1, title, ...document, base: this.#storeBase(document.base) };
+		const stored: StoredDraft = {
+			format: "quorate-draft",
+			version: 1,
+			title,
+			...document,
+			base: this.#storeBase(document.base),
+		};
 		const bytes = Buffer.from(`${JSON.stringify(stored)}\n`);
 		const newVersion = versionOf(bytes);
 		return this.#lock.run(async () => {
 			const current = await this.#readVersion(draft);
-			const target = current === null || current === version || current === newVersion ? draft : randomSuffix() + randomSuffix();
+			const target =
+				current === null || current === version || current === newVersion ? draft : randomSuffix() + randomSuffix();
 			await makeFolder(this.#folder);
 			await replaceFile(this.#pathOf(target), bytes);
 			return { draft: target, version: newVersion };

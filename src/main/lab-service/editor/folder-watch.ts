@@ -1,4 +1,7 @@
-/** Detects changes in the library's labs and lessons. Polls, because change notifications are unreliable on network drives. */
+/**
+ * Detects changes in the library's labs and lessons. Polls, because change notifications are unreliable on network
+ * drives.
+ */
 import type { Dirent } from "node:fs";
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";

@@ -29,25 +29,41 @@ test("every character of Windows-1252 keeps its byte", () => {
 
 test("any text reads back as typed, in UTF-8 if its encoding cannot hold it", () => {
 	fc.assert(
-		fc.property(fc.array(characters), fc.constantFrom("utf-8", "utf-16le", "utf-16be", "windows-1252"), fc.boolean(), (parts, encoding, hasBom) => {
-			const text = parts.join("");
-			return decodeLab(encodeLab({ text, encoding, hasBom }).bytes, "lab.yaml").text === text;
-		}),
+		fc.property(
+			fc.array(characters),
+			fc.constantFrom("utf-8", "utf-16le", "utf-16be", "windows-1252"),
+			fc.boolean(),
+			(parts, encoding, hasBom) => {
+				const text = parts.join("");
+				return decodeLab(encodeLab({ text, encoding, hasBom }).bytes, "lab.yaml").text === text;
+			},
+		),
 		{ seed, numRuns: 500 },
 	);
 	expect(encodeLab({ text: "title: Ж", encoding: "windows-1252", hasBom: false }).encoding).toBe("utf-8");
 });
 
 test("a text that no file can hold is refused with its line", () => {
-	for (const character of ["\0", "\ud800"]) expect(() => encodeLab({ text: `a: b\nc: ${character}`, encoding: "utf-8", hasBom: false })).toThrow("Line 2 has");
+	for (const character of ["\0", "\ud800"])
+		expect(() => encodeLab({ text: `a: b\nc: ${character}`, encoding: "utf-8", hasBom: false })).toThrow("Line 2 has");
 });
 
 test("any name becomes a lab id that is a safe folder name", () => {
 	const names = ["Größe 2!", "../../etc/passwd", "C:\\x", "CON", "..", "", "лаб", "mine.yaml"];
-	expect(names.map(labIdFor)).toEqual(["grosse-2", "etc-passwd", "c-x", "con-lab", "my-lab", "my-lab", "my-lab", "mine"]);
+	expect(names.map(labIdFor)).toEqual([
+		"grosse-2",
+		"etc-passwd",
+		"c-x",
+		"con-lab",
+		"my-lab",
+		"my-lab",
+		"my-lab",
+		"mine",
+	]);
 	fc.assert(
-		fc.property(fc.string({ unit: fc.oneof(characters, fc.constantFrom(..."./\\\0İßZ9")), maxLength: 300, size: "max" }), (name) =>
-			/^[a-z0-9][a-z0-9-]{0,57}$/.test(labIdFor(name)),
+		fc.property(
+			fc.string({ unit: fc.oneof(characters, fc.constantFrom(..."./\\\0İßZ9")), maxLength: 300, size: "max" }),
+			(name) => /^[a-z0-9][a-z0-9-]{0,57}$/.test(labIdFor(name)),
 		),
 		{ seed },
 	);

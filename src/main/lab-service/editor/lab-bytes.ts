@@ -8,7 +8,8 @@ export const versionOf = (bytes: Uint8Array): string => createHash("sha256").upd
 
 /** @throws QuorateError `lab-invalid` if the text is too long to edit */
 export function requireEditable(text: string, fileName: string): string {
-	if (text.length > labCharsMax) throw new QuorateError("lab-invalid", `${fileName} is longer than ${labCharsMax} characters`);
+	if (text.length > labCharsMax)
+		throw new QuorateError("lab-invalid", `${fileName} is longer than ${labCharsMax} characters`);
 	return text;
 }
 
@@ -30,7 +31,8 @@ const encoders: { readonly [Encoding in TextEncoding]: (text: string) => Uint8Ar
 	"utf-8": (text) => Buffer.from(text, "utf8"),
 	"utf-16le": (text) => Buffer.from(text, "utf16le"),
 	"utf-16be": (text) => Buffer.from(text, "utf16le").swap16(),
-	"windows-1252": (text) => new Uint8Array(text.length).map((_, index) => windows1252Bytes.get(text.charCodeAt(index)) ?? 0),
+	"windows-1252": (text) =>
+		new Uint8Array(text.length).map((_, index) => windows1252Bytes.get(text.charCodeAt(index)) ?? 0),
 };
 
 function readsBackAs(bytes: Uint8Array, text: string): DecodedText | null {
@@ -47,8 +49,16 @@ function readsBackAs(bytes: Uint8Array, text: string): DecodedText | null {
  * Uses the document's encoding if the text reads back from it unchanged, and otherwise UTF-8.
  * @throws QuorateError `lab-invalid` if no text file can hold the text
  */
-export function encodeLab({ text, encoding, hasBom }: Pick<LabDocument, "text" | "encoding" | "hasBom">): DecodedText & { readonly bytes: Uint8Array } {
-	const attempts = [() => encoders[encoding](hasBom ? `\ufeff${text}` : text), () => encoders["utf-8"](text), () => encoders["utf-8"](`\ufeff${text}`)];
+export function encodeLab({
+	text,
+	encoding,
+	hasBom,
+}: Pick<LabDocument, "text" | "encoding" | "hasBom">): DecodedText & { readonly bytes: Uint8Array } {
+	const attempts = [
+		() => encoders[encoding](hasBom ? `\ufeff${text}` : text),
+		() => encoders["utf-8"](text),
+		() => encoders["utf-8"](`\ufeff${text}`),
+	];
 	for (const attempt of attempts) {
 		const bytes = attempt();
 		const decoded = readsBackAs(bytes, text);

@@ -1,6 +1,6 @@
 /**
- * Checks the editor's texts on a thread of their own, so that a slow check delays neither runs nor lists. A check cannot be
- * interrupted, so the thread is replaced if it stays busy with a cancelled one.
+ * Checks the editor's texts on a thread of their own, so that a slow check delays neither runs nor lists. A check
+ * cannot be interrupted, so the thread is replaced if it stays busy with a cancelled one.
  */
 import type { CallReply } from "../../../shared/contract/calls.ts";
 import { ReaderClient } from "../../log-queries/reader-client.ts";

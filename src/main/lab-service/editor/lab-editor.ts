@@ -1,8 +1,16 @@
-/** Handles the lab editor's calls. Reads and writes files asynchronously, and leaves all parsing of labs to reader threads. */
+/**
+ * Handles the lab editor's calls. Reads and writes files asynchronously, and leaves all parsing of labs to reader
+ * threads.
+ */
 import { zipSync } from "fflate/browser";
 import { registry } from "../../../os/registry.ts";
 import type { CallName, CallReply } from "../../../shared/contract/calls.ts";
-import { guideCharsMax, type LabDocument, type LabOrigin, newLabDocument } from "../../../shared/contract/editor-calls.ts";
+import {
+	guideCharsMax,
+	type LabDocument,
+	type LabOrigin,
+	newLabDocument,
+} from "../../../shared/contract/editor-calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { detachFiles } from "../../../shared/program/attached-files.ts";
 import { programMessageName } from "../../../shared/program/message.ts";
@@ -47,11 +55,18 @@ function describeServices(): CallReply<"editor.services">["services"] {
 }
 
 /** A lab with programs is a folder, so it becomes an archive. */
-function packLab(document: LabDocument, id: string): { readonly bytes: Uint8Array; readonly name: string; readonly mediaType: string } {
+function packLab(
+	document: LabDocument,
+	id: string,
+): { readonly bytes: Uint8Array; readonly name: string; readonly mediaType: string } {
 	const { bytes } = encodeLab(document);
 	if (document.files === undefined) return { bytes, name: `${id}.yaml`, mediaType: "application/yaml" };
 	const programs = document.files.map(({ path, text }) => [`${id}/${path}`, Buffer.from(text)]);
-	return { bytes: zipSync({ [`${id}/${labFile}`]: bytes, ...Object.fromEntries(programs) }), name: `${id}.zip`, mediaType: "application/zip" };
+	return {
+		bytes: zipSync({ [`${id}/${labFile}`]: bytes, ...Object.fromEntries(programs) }),
+		name: `${id}.zip`,
+		mediaType: "application/zip",
+	};
 }
 
 const rejectAsUserError = (error: unknown): Promise<never> => Promise.reject(translateFileSystemError(error) ?? error);
@@ -83,7 +98,8 @@ export class LabEditor {
 		const { files, runs, reader, onChange } = this.#dependencies;
 		return {
 			"editor.services": () => ({ services: describeServices() }),
-			"editor.check": ({ place, ...request }, _, signal) => this.#checker.check({ ...request, folder: place && this.#labs.folderOf(place) }, signal),
+			"editor.check": ({ place, ...request }, _, signal) =>
+				this.#checker.check({ ...request, folder: place && this.#labs.folderOf(place) }, signal),
 			"editor.read": async ({ origin }) => ({ document: await this.#read(origin).catch(rejectAsUserError) }),
 			"editor.save": ({ document, newName }) => this.#labs.save(document, newName).finally(onChange),
 			"editor.export": ({ document, name }) => {
@@ -109,7 +125,10 @@ export class LabEditor {
 		if (origin.kind !== "run") return this.#labs.read(origin);
 		const { scratch, labText, guide } = this.#dependencies.runs.get(origin.run);
 		// The lesson decides when its run may be explored.
-		if (scratch !== undefined) throw new QuorateError("usage", "The lab of a lesson cannot be edited", { advice: "Use “Explore with all tools” first." });
+		if (scratch !== undefined)
+			throw new QuorateError("usage", "The lab of a lesson cannot be edited", {
+				advice: "Use “Explore with all tools” first.",
+			});
 		const { text, files } = detachFiles(labText);
 		return newLabDocument(requireEditable(text, "The lab"), guide.length > guideCharsMax ? "" : guide, files);
 	}

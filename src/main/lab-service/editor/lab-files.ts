@@ -3,7 +3,13 @@ import { constants } from "node:fs";
 import { access, lstat, mkdir, realpath, rename, rm } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import type { CallReply } from "../../../shared/contract/calls.ts";
-import { guideCharsMax, type LabDocument, type ProgramFile, toNewFiles, withFiles } from "../../../shared/contract/editor-calls.ts";
+import {
+	guideCharsMax,
+	type LabDocument,
+	type ProgramFile,
+	toNewFiles,
+	withFiles,
+} from "../../../shared/contract/editor-calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { detachFiles } from "../../../shared/program/attached-files.ts";
 import { guideFile } from "../../../shared/session/session.ts";
@@ -11,7 +17,16 @@ import { decodeText } from "../../../shared/text/text-decoding.ts";
 import { sourceVersion } from "../../run/editor-check.ts";
 import { writeEditorSupport } from "../../run/editor-support.ts";
 import { labBytesMax, labFile, labIds, labsFolder, libraryLabsFolder, readLab } from "../../run/lab-catalog.ts";
-import { makeFolder, nullIfMissing, randomSuffix, readBytes, replaceFile, syncFolder, type WriteLock, writeNewFile } from "../library/durable-files.ts";
+import {
+	makeFolder,
+	nullIfMissing,
+	randomSuffix,
+	readBytes,
+	replaceFile,
+	syncFolder,
+	type WriteLock,
+	writeNewFile,
+} from "../library/durable-files.ts";
 import type { Library } from "../library/library.ts";
 import { decodeLab, encodeLab, versionOf } from "./lab-bytes.ts";
 import type { OwnLabs } from "./own-labs.ts";
@@ -40,7 +55,9 @@ export function labIdFor(name: string): string {
 }
 
 const labNotFound = (name: string): QuorateError =>
-	new QuorateError("lab-not-found", `Lab not found: "${name}"`, { advice: "It may have been moved, renamed or deleted." });
+	new QuorateError("lab-not-found", `Lab not found: "${name}"`, {
+		advice: "It may have been moved, renamed or deleted.",
+	});
 
 /** Empty if the guide is missing or is not text; the lab works without it. */
 async function readGuide(labPath: string): Promise<string> {
@@ -53,13 +70,18 @@ async function readGuide(labPath: string): Promise<string> {
 	}
 }
 
-const readLabBytes = (path: string): Promise<Uint8Array | null> => readBytes(path, { fileName: basename(path), bytesMax: labBytesMax });
+const readLabBytes = (path: string): Promise<Uint8Array | null> =>
+	readBytes(path, { fileName: basename(path), bytesMax: labBytesMax });
 
 /** Null if the file is missing. @param place null for a file that must not be replaced */
 async function readDocument(path: string, place: Place | null): Promise<LabDocument | null> {
 	const bytes = await readLabBytes(path);
 	if (bytes === null) return null;
-	return { ...decodeLab(bytes, basename(path)), guide: await readGuide(path), base: place === null ? null : { place, version: versionOf(bytes) } };
+	return {
+		...decodeLab(bytes, basename(path)),
+		guide: await readGuide(path),
+		base: place === null ? null : { place, version: versionOf(bytes) },
+	};
 }
 
 export interface LabFilesDependencies {
@@ -90,7 +112,10 @@ export class LabFiles {
 		}
 		const { kind, lab } = origin;
 		const isShipped = kind === "listed" && labIds().includes(lab);
-		const document = await readDocument(join(isShipped ? labsFolder() : this.#folder, lab, labFile), isShipped ? null : { kind: "library", lab });
+		const document = await readDocument(
+			join(isShipped ? labsFolder() : this.#folder, lab, labFile),
+			isShipped ? null : { kind: "library", lab },
+		);
 		if (document === null) throw labNotFound(lab);
 		return isShipped ? withFiles(document, toNewFiles(detachFiles(readLab(lab).text).files)) : document;
 	}
@@ -114,10 +139,16 @@ export class LabFiles {
 	save(document: LabDocument, newName: string | null): Promise<SaveResult> {
 		const { bytes, ...encoded } = encodeLab(document);
 		const { base, guide, files = [] } = document;
-		const written = files.length === 0 ? {} : { written: files.map((file) => ({ ...file, version: sourceVersion(file.text) })) };
-		const savedAt = (place: Place): SaveResult => ({ kind: "saved", document: { ...encoded, guide, base: { place, version: versionOf(bytes) } }, ...written });
+		const written =
+			files.length === 0 ? {} : { written: files.map((file) => ({ ...file, version: sourceVersion(file.text) })) };
+		const savedAt = (place: Place): SaveResult => ({
+			kind: "saved",
+			document: { ...encoded, guide, base: { place, version: versionOf(bytes) } },
+			...written,
+		});
 		return this.#lock.run(async () => {
-			if (base === null || newName !== null) return savedAt({ kind: "library", lab: await this.#create(newName ?? "", { bytes, guide, files }) });
+			if (base === null || newName !== null)
+				return savedAt({ kind: "library", lab: await this.#create(newName ?? "", { bytes, guide, files }) });
 			const path = this.#pathOf(base.place);
 			const conflict = async (changedFiles: readonly string[] = []): Promise<SaveResult> => ({
 				kind: "conflict",
@@ -159,7 +190,10 @@ export class LabFiles {
 	#pathOf(place: Place): string {
 		if (place.kind === "library") return join(this.#folder, place.lab, labFile);
 		const file = this.#ownLabs.fileOf(place.own);
-		if ("bytes" in file) throw new QuorateError("not-here", `The browser cannot write to ${file.name}`, { advice: "Save a copy in your library." });
+		if ("bytes" in file)
+			throw new QuorateError("not-here", `The browser cannot write to ${file.name}`, {
+				advice: "Save a copy in your library.",
+			});
 		return file.path;
 	}
 
@@ -172,7 +206,8 @@ export class LabFiles {
 			await writeNewFile(join(staged, labFile), bytes);
 			if (guide !== "") await writeNewFile(join(staged, guideFile), Buffer.from(guide));
 			for (const file of files) {
-				if (!(await writeProgramFile(staged, file))) throw new QuorateError("lab-invalid", `The lab has two files with the name ${file.path}`);
+				if (!(await writeProgramFile(staged, file)))
+					throw new QuorateError("lab-invalid", `The lab has two files with the name ${file.path}`);
 			}
 			if (files.length > 0) writeEditorSupport(staged);
 			await syncFolder(staged);
@@ -192,7 +227,9 @@ export class LabFiles {
 			await syncFolder(this.#folder);
 			return id;
 		}
-		throw new QuorateError("usage", `There are already ${idAttemptsMax} labs with the name "${preferredId}"`, { advice: "Use another name." });
+		throw new QuorateError("usage", `There are already ${idAttemptsMax} labs with the name "${preferredId}"`, {
+			advice: "Use another name.",
+		});
 	}
 }
 
@@ -202,7 +239,8 @@ async function exists(path: string): Promise<boolean> {
 
 /** @returns false if the file has neither that version nor already these bytes */
 async function replaceVersion(path: string, version: string, bytes: Uint8Array): Promise<boolean> {
-	const readVersion = (): Promise<string | null> => readLabBytes(path).then((current) => (current === null ? null : versionOf(current)));
+	const readVersion = (): Promise<string | null> =>
+		readLabBytes(path).then((current) => (current === null ? null : versionOf(current)));
 	const currentVersion = await readVersion();
 	if (currentVersion === versionOf(bytes)) return true;
 	if (currentVersion !== version) return false;

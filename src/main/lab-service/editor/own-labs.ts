@@ -1,6 +1,6 @@
 /**
- * The open user-written labs, keyed by lab id (`own`, such as `o1`). Watches local files and their programs for changes and retains the last valid
- * version of each, so that a lab can run while it is being edited.
+ * The open user-written labs, keyed by lab id (`own`, such as `o1`). Watches local files and their programs for changes
+ * and retains the last valid version of each, so that a lab can run while it is being edited.
  */
 
 import { basename } from "node:path";
@@ -23,7 +23,8 @@ interface OwnLab {
 	readonly programStamps: ReadonlyMap<string, string>;
 }
 
-const notOpenError = (): QuorateError => new QuorateError("lab-not-found", "This lab is no longer open.", { advice: "Open its file again." });
+const notOpenError = (): QuorateError =>
+	new QuorateError("lab-not-found", "This lab is no longer open.", { advice: "Open its file again." });
 
 export interface OwnLabsDependencies {
 	/** Reads and validates the file on a reader thread. */
@@ -64,7 +65,9 @@ export class OwnLabs {
 	async #reloadIfChanged({ own, file }: OwnLabView, path: string): Promise<void> {
 		const stamp = await fileStamp(path);
 		const programs = [...(this.#labs.get(own)?.programStamps ?? [])];
-		const hasProgramChanged = (await Promise.all(programs.map(async ([program, known]) => (await fileStamp(program)) !== known))).includes(true);
+		const hasProgramChanged = (
+			await Promise.all(programs.map(async ([program, known]) => (await fileStamp(program)) !== known))
+		).includes(true);
 		if (!this.#labs.has(own) || stamp === "" || (stamp === this.#stamps.get(path) && !hasProgramChanged)) return;
 		this.#stamps.set(path, stamp);
 		this.#dependencies.onChange(await this.#read(path, own, { name: file, path }));
@@ -103,7 +106,13 @@ export class OwnLabs {
 		const { stored, lab, problem, programStamps = new Map() } = await this.#dependencies.read(sourcePath, file.name);
 		const previous = own === null ? undefined : this.#labs.get(own);
 		const id = previous?.view.own ?? `o${++this.#lastId}`;
-		const view = { own: id, file: file.name, lab: lab ?? previous?.view.lab ?? null, version: (previous?.view.version ?? 0) + 1, problem };
+		const view = {
+			own: id,
+			file: file.name,
+			lab: lab ?? previous?.view.lab ?? null,
+			version: (previous?.view.version ?? 0) + 1,
+			problem,
+		};
 		this.#labs.set(id, { view, source: stored ?? previous?.source ?? null, file, programStamps });
 		for (const oldest of this.#labs.keys()) {
 			if (this.#labs.size <= ownLabsMax) break;

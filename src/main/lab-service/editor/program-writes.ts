@@ -49,8 +49,13 @@ export async function writeProgramFile(folder: string, file: ProgramFile): Promi
 	if (currentVersion(folder, file.path) === sourceVersion(file.text)) return true;
 	const target = await prepareTarget(folder, file.path);
 	const oldBytes = await readBytes(target, { fileName: file.path, bytesMax: sourceBytesMax });
-	const old = oldBytes === null ? ({ text: "", encoding: "utf-8", hasBom: false } as const) : decodeTextFile(oldBytes, file.path);
+	const old =
+		oldBytes === null ? ({ text: "", encoding: "utf-8", hasBom: false } as const) : decodeTextFile(oldBytes, file.path);
 	// A rename would ignore that the file is read-only.
 	await access(oldBytes === null ? dirname(target) : target, constants.W_OK);
-	return replaceFile(target, encodeLab({ ...old, text: toFileText(file.text, old.text) }).bytes, async () => !isChanged(folder, file));
+	return replaceFile(
+		target,
+		encodeLab({ ...old, text: toFileText(file.text, old.text) }).bytes,
+		async () => !isChanged(folder, file),
+	);
 }

@@ -1,6 +1,6 @@
 /**
- * Long-running jobs: exports, verifications, the coupling benchmark, sweeps, searches and tests. Each has its own threads, which
- * cancellation terminates.
+ * Long-running jobs: exports, verifications, the coupling benchmark, sweeps, searches and tests. Each has its own
+ * threads, which cancellation terminates.
  */
 
 import { rmSync } from "node:fs";
@@ -65,25 +65,37 @@ export class Jobs {
 		files,
 		onChange,
 		errorView,
-	}: { readonly files: FileTransfers; readonly onChange: (view: JobView) => void; readonly errorView: (error: unknown) => SerialisedError }) {
+	}: {
+		readonly files: FileTransfers;
+		readonly onChange: (view: JobView) => void;
+		readonly errorView: (error: unknown) => SerialisedError;
+	}) {
 		this.#files = files;
 		this.#onChange = onChange;
 		this.#errorView = errorView;
 	}
 
 	get resourceCounts(): { readonly running: number; readonly known: number } {
-		return { running: [...this.#jobs.values()].filter(({ view }) => view.state === "running").length, known: this.#jobs.size };
+		return {
+			running: [...this.#jobs.values()].filter(({ view }) => view.state === "running").length,
+			known: this.#jobs.size,
+		};
 	}
 
 	verify(request: QueryParams<"verify">): JobView {
-		return this.#startOnReader("verify", null, async (reader, onProgress) => ({ verdict: await reader.query("verify", request, { onProgress }) }));
+		return this.#startOnReader("verify", null, async (reader, onProgress) => ({
+			verdict: await reader.query("verify", request, { onProgress }),
+		}));
 	}
 
 	/** Returns the running benchmark if there is one, because two would disturb each other. */
 	coupling(): JobView {
 		const running = [...this.#jobs.values()].find(({ view }) => view.kind === "coupling" && view.state === "running");
 		return (
-			running?.view ?? this.#startOnReader("coupling", null, async (reader, onProgress) => ({ coupling: await reader.query("coupling", null, { onProgress }) }))
+			running?.view ??
+			this.#startOnReader("coupling", null, async (reader, onProgress) => ({
+				coupling: await reader.query("coupling", null, { onProgress }),
+			}))
 		);
 	}
 
@@ -98,9 +110,13 @@ export class Jobs {
 
 	/** @throws QuorateError `too-busy` while another batch is running, because each uses all cores */
 	batch(kind: BatchKind, { work, onChange }: BatchJob): JobView {
-		const running = [...this.#jobs.values()].find(({ view }) => batchKinds.some((batchKind) => batchKind === view.kind) && view.state === "running");
+		const running = [...this.#jobs.values()].find(
+			({ view }) => batchKinds.some((batchKind) => batchKind === view.kind) && view.state === "running",
+		);
 		if (running !== undefined)
-			throw new QuorateError("too-busy", `A ${running.view.kind} is already running`, { advice: "Wait until it has finished, or cancel it." });
+			throw new QuorateError("too-busy", `A ${running.view.kind} is already running`, {
+				advice: "Wait until it has finished, or cancel it.",
+			});
 		const throttledWork = async ({ signal, onProgress }: JobContext): Promise<JobResult> => {
 			let latest: readonly [done: number, total: number] | null = null;
 			const flush = (): void => {
@@ -160,13 +176,29 @@ export class Jobs {
 		});
 	}
 
-	#start(kind: JobView["kind"], work: (context: JobContext) => Promise<JobResult>, onChange?: (view: JobView) => void): JobView {
+	#start(
+		kind: JobView["kind"],
+		work: (context: JobContext) => Promise<JobResult>,
+		onChange?: (view: JobView) => void,
+	): JobView {
 		if (this.#isClosed) throw new QuorateError("cancelled", "Cancelled");
 		if (this.resourceCounts.running >= runningMax)
-			throw new QuorateError("too-busy", "Too many exports and verifications at once", { advice: "Wait until one of them has finished." });
+			throw new QuorateError("too-busy", "Too many exports and verifications at once", {
+				advice: "Wait until one of them has finished.",
+			});
 		const id = `j${++this.#lastId}`;
 		const controller = new AbortController();
-		const view: JobView = { job: id, kind, state: "running", done: 0, total: 0, error: null, verdict: null, file: null, coupling: null };
+		const view: JobView = {
+			job: id,
+			kind,
+			state: "running",
+			done: 0,
+			total: 0,
+			error: null,
+			verdict: null,
+			file: null,
+			coupling: null,
+		};
 		const update = (changes: Partial<JobView>): void => {
 			const job = this.#jobs.get(id);
 			if (job === undefined) return;
@@ -177,7 +209,11 @@ export class Jobs {
 		const settled = work({ signal: controller.signal, onProgress: (done, total) => update({ done, total }) }).then(
 			(result) => update({ state: "done", ...result }),
 			(error: unknown) =>
-				update(error instanceof QuorateError && error.code === "cancelled" ? { state: "cancelled" } : { state: "failed", error: this.#errorView(error) }),
+				update(
+					error instanceof QuorateError && error.code === "cancelled"
+						? { state: "cancelled" }
+						: { state: "failed", error: this.#errorView(error) },
+				),
 		);
 		this.#jobs.set(id, { view, controller, settled });
 		this.#evictFinished();

@@ -1,4 +1,7 @@
-/** File operations for the editor's labs and drafts: atomic, synced to disk, and serialised between windows and processes. */
+/**
+ * File operations for the editor's labs and drafts: atomic, synced to disk, and serialised between windows and
+ * processes.
+ */
 import { randomBytes } from "node:crypto";
 import { chmod, mkdir, open, readFile, rename, rm, stat } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
@@ -26,7 +29,9 @@ export async function readBytes(path: string, options: TextFileOptions): Promise
 	return readFile(path).catch(nullIfMissing);
 }
 
-/** Makes the folder's entries durable. Windows and some network drives cannot sync a folder, so failures are ignored. */
+/**
+ * Makes the folder's entries durable. Windows and some network drives cannot sync a folder, so failures are ignored.
+ */
 export async function syncFolder(path: string): Promise<void> {
 	const folder = await open(path, "r").catch(() => null);
 	await folder?.sync().catch(() => {});
@@ -52,12 +57,17 @@ export async function writeNewFile(path: string, bytes: Uint8Array): Promise<voi
  * @param mayReplace asked directly before the rename, because other editors take no lock
  * @returns false if it declined
  */
-export async function replaceFile(path: string, bytes: Uint8Array, mayReplace: () => Promise<boolean> = async () => true): Promise<boolean> {
+export async function replaceFile(
+	path: string,
+	bytes: Uint8Array,
+	mayReplace: () => Promise<boolean> = async () => true,
+): Promise<boolean> {
 	const stagedPath = join(dirname(path), `.${basename(path).slice(0, 100)}.${randomSuffix()}.partial`);
 	try {
 		await writeNewFile(stagedPath, bytes);
 		const previous = await stat(path).catch(nullIfMissing);
-		if (previous !== null) await chmod(stagedPath, previous.mode).catch(() => {}); // some file systems have no permissions
+		// some file systems have no permissions
+		if (previous !== null) await chmod(stagedPath, previous.mode).catch(() => {});
 		if (!(await mayReplace())) return false;
 		await rename(stagedPath, path);
 		await syncFolder(dirname(path));
@@ -115,6 +125,9 @@ export class WriteLock {
 				await delay(lockRetryMs);
 			}
 		}
-		throw new QuorateError("too-busy", "Another Quorate is saving in this library", { kept: "Nothing was changed.", advice: "Try again in a moment." });
+		throw new QuorateError("too-busy", "Another Quorate is saving in this library", {
+			kept: "Nothing was changed.",
+			advice: "Try again in a moment.",
+		});
 	}
 }

@@ -1,4 +1,7 @@
-/** Measures the library's disk usage and empties its trash. The library may be a folder with other files; those are ignored. */
+/**
+ * Measures the library's disk usage and empties its trash. The library may be a folder with other files; those are
+ * ignored.
+ */
 import { lstat, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { CallReply } from "../../../shared/contract/calls.ts";
@@ -35,10 +38,16 @@ export async function measureLibraryUsage({ folder, trashFolder }: Library): Pro
 
 /** Deletes as many files as possible. @throws QuorateError `not-here` if any is left */
 export async function emptyTrash({ trashFolder }: Library): Promise<void> {
-	const results = await Promise.allSettled((await listSessionFiles(trashFolder)).map((path) => rm(path, { force: true })));
+	const results = await Promise.allSettled(
+		(await listSessionFiles(trashFolder)).map((path) => rm(path, { force: true })),
+	);
 	const failure = results.find((result) => result.status === "rejected");
 	if (failure === undefined) return;
-	throw new QuorateError("not-here", `Some files in the trash could not be deleted (${(failure.reason as NodeJS.ErrnoException).code})`, {
-		advice: "Close programs that use them, and check your permissions for the session folder.",
-	});
+	throw new QuorateError(
+		"not-here",
+		`Some files in the trash could not be deleted (${(failure.reason as NodeJS.ErrnoException).code})`,
+		{
+			advice: "Close programs that use them, and check your permissions for the session folder.",
+		},
+	);
 }

@@ -1,4 +1,13 @@
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from "node:fs";
+import {
+	existsSync,
+	mkdirSync,
+	mkdtempSync,
+	readdirSync,
+	readFileSync,
+	rmSync,
+	utimesSync,
+	writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
@@ -35,7 +44,9 @@ describe("Library", () => {
 		writeFile("a.quorate", "main");
 		writeFile("a.quorate-wal", "journal");
 		library.writeLayout("a", "{}");
-		expect(await Promise.all([library.duplicate("a"), library.duplicate("a")])).toEqual(expect.arrayContaining(["a copy", "a copy 2"]));
+		expect(await Promise.all([library.duplicate("a"), library.duplicate("a")])).toEqual(
+			expect.arrayContaining(["a copy", "a copy 2"]),
+		);
 		expect(readFileSync(join(folder, "a copy 2.quorate"), "utf8")).toBe("main");
 		expect(readFileSync(join(folder, "a copy 2.quorate-wal"), "utf8")).toBe("journal");
 		expect(library.readLayout("a copy")).toBe("{}");

@@ -1,6 +1,6 @@
 /**
- * The session folder: maps session names to paths, and moves, copies and deletes their files without reading them. Names are
- * validated again here, although the contract has checked them, because they become paths.
+ * The session folder: maps session names to paths, and moves, copies and deletes their files without reading them.
+ * Names are validated again here, although the contract has checked them, because they become paths.
  */
 
 import { randomBytes } from "node:crypto";
@@ -48,7 +48,8 @@ function toUserError(error: unknown, operation: string, kept: string): QuorateEr
 function truncateName(name: string): string {
 	let truncated = "";
 	for (const character of name) {
-		if (truncated.length + character.length > nameLengthMax || Buffer.byteLength(truncated + character) > nameBytesMax) break;
+		if (truncated.length + character.length > nameLengthMax || Buffer.byteLength(truncated + character) > nameBytesMax)
+			break;
 		truncated += character;
 	}
 	return truncated;
@@ -101,15 +102,20 @@ export class Library {
 			mkdirSync(this.folder, { recursive: true });
 		} catch (error) {
 			const { code = "" } = error as NodeJS.ErrnoException;
-			throw new QuorateError(code === "ENOSPC" ? "disk-full" : "not-here", `The session folder could not be created (${code})`, {
-				kept: "Quorate was not started.",
-				advice: "Set another folder with --library or QUORATE_LIBRARY.",
-			});
+			throw new QuorateError(
+				code === "ENOSPC" ? "disk-full" : "not-here",
+				`The session folder could not be created (${code})`,
+				{
+					kept: "Quorate was not started.",
+					advice: "Set another folder with --library or QUORATE_LIBRARY.",
+				},
+			);
 		}
 	}
 
 	pathOf(session: string): string {
-		if (!sessionId.safeParse(session).success) throw new QuorateError("request-invalid", "This is not a valid session name");
+		if (!sessionId.safeParse(session).success)
+			throw new QuorateError("request-invalid", "This is not a valid session name");
 		return join(this.scratch.has(session) ? this.scratch.folder : this.folder, `${session}${extension}`);
 	}
 
@@ -135,7 +141,9 @@ export class Library {
 	async listUnclosed(): Promise<readonly string[]> {
 		const names = await readdir(this.folder).catch(() => []); // `list` reports this error
 		const sessions = names.flatMap((name) =>
-			sidecarSuffixes.flatMap((suffix) => (name.endsWith(extension + suffix) ? [name.slice(0, -(extension + suffix).length)] : [])),
+			sidecarSuffixes.flatMap((suffix) =>
+				name.endsWith(extension + suffix) ? [name.slice(0, -(extension + suffix).length)] : [],
+			),
 		);
 		return [...new Set(sessions)].filter((session) => sessionId.safeParse(session).success && this.has(session));
 	}
@@ -144,7 +152,9 @@ export class Library {
 	async list(): Promise<readonly LibraryEntry[]> {
 		const dirents = await readdir(this.folder, { withFileTypes: true }).catch((error: NodeJS.ErrnoException) => {
 			if (error.code === "ENOENT") return []; // not created yet
-			throw new QuorateError("not-here", `The session folder could not be read (${error.code ?? "unknown"})`, { kept: "Nothing was changed." });
+			throw new QuorateError("not-here", `The session folder could not be read (${error.code ?? "unknown"})`, {
+				kept: "Nothing was changed.",
+			});
 		});
 		const sessions = dirents.flatMap((entry) => {
 			const session = entry.name.slice(0, -extension.length);
@@ -152,10 +162,14 @@ export class Library {
 		});
 		const entries: LibraryEntry[] = [];
 		for (let offset = 0; offset < sessions.length; offset += statBatchSize) {
-			const batch = await Promise.all(sessions.slice(offset, offset + statBatchSize).map((session) => this.entry(session)));
+			const batch = await Promise.all(
+				sessions.slice(offset, offset + statBatchSize).map((session) => this.entry(session)),
+			);
 			for (const entry of batch) if (entry !== null) entries.push(entry);
 		}
-		return entries.sort((a, b) => b.changedMs - a.changedMs || (a.session < b.session ? -1 : 1)).slice(0, listedSessionsMax);
+		return entries
+			.sort((a, b) => b.changedMs - a.changedMs || (a.session < b.session ? -1 : 1))
+			.slice(0, listedSessionsMax);
 	}
 
 	/** Null if the file does not exist. */
@@ -190,7 +204,9 @@ export class Library {
 			const name = suffix === 1 ? stem : `${stem} ${suffix}`;
 			if (!this.has(name) && fileSizeOf(`${this.pathOf(name)}-wal`) === 0) return name;
 		}
-		throw new QuorateError("session-exists", `There are already ${nameAttemptsMax} sessions with the name "${stem}"`, { advice: "Rename some of them." });
+		throw new QuorateError("session-exists", `There are already ${nameAttemptsMax} sessions with the name "${stem}"`, {
+			advice: "Rename some of them.",
+		});
 	}
 
 	/** Whether the names differ only in case and refer to one file, as on the default disks of Windows and macOS. */
@@ -292,7 +308,8 @@ export class Library {
 			stagedPath = join(this.incomingFolder(), `${process.pid}-copy-${randomBytes(6).toString("hex")}`);
 			await this.#copy(path, stagedPath);
 			const name = this.uniqueName(preferredName.replace(/\.quorate$/i, ""));
-			for (const suffix of suffixes) if (existsSync(stagedPath + suffix)) renameSync(stagedPath + suffix, this.pathOf(name) + suffix);
+			for (const suffix of suffixes)
+				if (existsSync(stagedPath + suffix)) renameSync(stagedPath + suffix, this.pathOf(name) + suffix);
 			return name;
 		} catch (error) {
 			if (stagedPath !== "") for (const suffix of suffixes) rmSync(stagedPath + suffix, { force: true });
@@ -313,7 +330,9 @@ export class Library {
 		for (const name of await readdir(folder).catch(() => [])) {
 			const path = join(folder, name);
 			const stats = await stat(path).catch(() => null);
-			if (stats?.isFile() === true && nowMs - stats.mtimeMs > incomingAgeMsMax) await rm(path, { force: true }).catch(() => {}); // retried at the next start
+			// retried at the next start
+			if (stats?.isFile() === true && nowMs - stats.mtimeMs > incomingAgeMsMax)
+				await rm(path, { force: true }).catch(() => {});
 		}
 	}
 

@@ -1,6 +1,6 @@
 /**
- * Temporary session files of scratch runs, which lessons start. Several processes may share the folder: a scratch run holds its
- * session's write lock until it is deleted, so a file that can be locked is a leftover.
+ * Temporary session files of scratch runs, which lessons start. Several processes may share the folder: a scratch run
+ * holds its session's write lock until it is deleted, so a file that can be locked is a leftover.
  */
 import { randomBytes } from "node:crypto";
 import { mkdirSync, rmSync } from "node:fs";

@@ -1,6 +1,6 @@
 /**
- * Coordinates exclusive access to session files. Readers must release a file before it is written, renamed or deleted, although
- * windows keep querying it.
+ * Coordinates exclusive access to session files. Readers must release a file before it is written, renamed or deleted,
+ * although windows keep querying it.
  */
 import { QuorateError } from "../../../shared/errors.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
@@ -30,8 +30,8 @@ export class SessionFileAccess {
 	async #recoverUnclosed(): Promise<void> {
 		const { library, fileReader, errors } = this.#dependencies;
 		for (const session of await library.listUnclosed()) {
-			// Fails if another process is writing or the disk is full. The session is then read with its journal, and retried at the next
-			// start.
+			// Fails if another process is writing or the disk is full. The session is then read with its journal, and retried
+			// at the next start.
 			await fileReader.query("settle", { path: library.pathOf(session) }).catch(errors.logUnexpected);
 		}
 	}
@@ -43,24 +43,32 @@ export class SessionFileAccess {
 	}
 
 	/**
-	 * Makes the reader release a session that no run is recording. By default also merges a leftover journal into the file.
+	 * Makes the reader release a session that no run is recording. By default also merges a leftover journal into the
+	 * file.
 	 * @throws QuorateError `session-locked` while a run of this service is recording it
 	 */
 	async release(session: string, journal: "merge" | "leave" = "merge"): Promise<void> {
 		const { library, reader, fileReader, isRecording } = this.#dependencies;
 		if (isRecording(session))
-			throw new QuorateError("session-locked", "This session is in use", { kept: "Its run continues.", advice: "End the run first. It stays saved." });
+			throw new QuorateError("session-locked", "This session is in use", {
+				kept: "Its run continues.",
+				advice: "End the run first. It stays saved.",
+			});
 		const path = library.requirePath(session);
 		await this.#recoveryDone;
 		await reader.query("forget", { path });
 		if (journal === "merge" && library.isUnclosed(session)) await fileReader.query("settle", { path });
 	}
 
-	/** Moves a session to the system trash, as a single restorable file if its journal can be merged, otherwise with its journals. */
+	/**
+	 * Moves a session to the system trash, as a single restorable file if its journal can be merged, otherwise with its
+	 * journals.
+	 */
 	async moveToSystemTrash(session: string, trashFile: (path: string) => Promise<void>): Promise<void> {
 		const { library, fileReader, errors } = this.#dependencies;
 		await this.#recoveryDone;
-		if (library.isUnclosed(session)) await fileReader.query("settle", { path: library.requirePath(session) }).catch(errors.logUnexpected);
+		if (library.isUnclosed(session))
+			await fileReader.query("settle", { path: library.requirePath(session) }).catch(errors.logUnexpected);
 		await library.whileLocked(session, async () => {
 			for (const file of library.filesOf(session)) await trashFile(file);
 			library.deleteLayout(session);

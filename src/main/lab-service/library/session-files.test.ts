@@ -4,7 +4,15 @@ import { findSessionAndLabFiles } from "./session-files.ts";
 
 test("finds session files among the arguments, as paths or file URLs with special characters", () => {
 	const path = "/home/ada/My Größe #1 100%.quorate";
-	const args = [".", "--a-switch=x.quorate", "monday.quorate", pathToFileURL(path).href, "file://localhost/b.QUORATE", "file:///notes.txt", "notes.txt"];
+	const args = [
+		".",
+		"--a-switch=x.quorate",
+		"monday.quorate",
+		pathToFileURL(path).href,
+		"file://localhost/b.QUORATE",
+		"file:///notes.txt",
+		"notes.txt",
+	];
 	expect(findSessionAndLabFiles(args, "/work")).toEqual(["/work/monday.quorate", path, "/b.QUORATE"]);
 });
 

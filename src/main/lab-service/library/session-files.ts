@@ -17,7 +17,10 @@ function toPath(arg: string): string {
 
 export const isLabFile = (path: string): boolean => /\.ya?ml$/i.test(path);
 
-/** Selects session and lab files by extension and makes their paths absolute. @param args may include unrelated flags */
+/**
+ * Selects session and lab files by extension and makes their paths absolute.
+ * @param args may include unrelated flags
+ */
 export function findSessionAndLabFiles(args: readonly string[], cwd: string): readonly string[] {
 	return args
 		.filter((arg) => !arg.startsWith("-"))
@@ -27,16 +30,17 @@ export function findSessionAndLabFiles(args: readonly string[], cwd: string): re
 }
 
 /**
- * Validates explicitly named files before start-up, whatever their extension. A damaged session is accepted if part of it is intact,
- * because the window can show that part.
+ * Validates explicitly named files before start-up, whatever their extension. A damaged session is accepted if part of
+ * it is intact, because the window can show that part.
  * @returns absolute paths
- * @throws QuorateError `session-not-found` for a missing file, `session-unsupported` if it is not a session of a supported format,
- * `session-damaged` if it is too damaged to open
+ * @throws QuorateError `session-not-found` for a missing file, `session-unsupported` if it is not a session of a
+ * supported format, `session-damaged` if it is too damaged to open
  */
 export function validateFileArgs(args: readonly string[], cwd: string): readonly string[] {
 	return args.map((arg) => {
 		const path = resolve(cwd, toPath(arg));
-		if (!existsSync(path)) throw new QuorateError("session-not-found", `File not found: ${arg}`, { kept: "Quorate was not started." });
+		if (!existsSync(path))
+			throw new QuorateError("session-not-found", `File not found: ${arg}`, { kept: "Quorate was not started." });
 		if (isLabFile(path)) return path; // the window reports a lab's errors
 		openSession(path, { damaged: "prefix", depth: "structure" }).close();
 		return path;

@@ -8,7 +8,14 @@ import type { LibraryEntry } from "./library.ts";
 type SessionView = CallReply<"sessions.list">["sessions"][number];
 type Summary = Pick<SessionView, "content" | "problem">;
 
-const noThumbnail: NonNullable<SessionView["content"]>["thumbnail"] = { nodes: [], links: [], untilUs: 0, counts: [], marks: [], marksOmitted: 0 };
+const noThumbnail: NonNullable<SessionView["content"]>["thumbnail"] = {
+	nodes: [],
+	links: [],
+	untilUs: 0,
+	counts: [],
+	marks: [],
+	marksOmitted: 0,
+};
 const cacheSizeMax = 10_000;
 const permanentErrors: ReadonlySet<ErrorCode> = new Set(["session-damaged", "session-unsupported"]);
 /** Limits concurrent reads, so that a large library cannot fill the reader's queue. */
@@ -31,9 +38,18 @@ export class SummaryCache {
 		return this.#activeReads + this.#queue.length;
 	}
 
-	async get(entry: LibraryEntry, path: string, { isLive, hasThumbnail }: { readonly isLive: boolean; readonly hasThumbnail: boolean }): Promise<SessionView> {
+	async get(
+		entry: LibraryEntry,
+		path: string,
+		{ isLive, hasThumbnail }: { readonly isLive: boolean; readonly hasThumbnail: boolean },
+	): Promise<SessionView> {
 		const { content, problem } = await this.#cachedSummary(entry, path, isLive);
-		return { ...entry, isLive, content: content === null || hasThumbnail ? content : { ...content, thumbnail: noThumbnail }, problem };
+		return {
+			...entry,
+			isLive,
+			content: content === null || hasThumbnail ? content : { ...content, thumbnail: noThumbnail },
+			problem,
+		};
 	}
 
 	async #cachedSummary({ bytes, changedMs }: LibraryEntry, path: string, isLive: boolean): Promise<Summary> {
@@ -43,7 +59,8 @@ export class SummaryCache {
 		const summary = await this.#read(path);
 		this.#cache.delete(path);
 		// Cache only errors caused by the file's content; I/O and lock errors may be transient.
-		if (summary.problem === null || permanentErrors.has(summary.problem.code)) this.#cache.set(path, { stamp, summary });
+		if (summary.problem === null || permanentErrors.has(summary.problem.code))
+			this.#cache.set(path, { stamp, summary });
 		for (const oldest of this.#cache.keys()) {
 			if (this.#cache.size <= cacheSizeMax) break;
 			this.#cache.delete(oldest);

@@ -25,7 +25,8 @@ export function assignmentCalls(dependencies: AssignmentCallsDependencies): Call
 				lessons: loadAssignedLessons(lessons, library.folder),
 			})) as CallReply<"assignments.questions">["lessons"],
 		}),
-		"assignments.make": (request, connection) => assignments.make(request, (done, total) => connection.push("making", { done, total })),
+		"assignments.make": (request, connection) =>
+			assignments.make(request, (done, total) => connection.push("making", { done, total })),
 		...markingCalls(dependencies),
 	};
 }
@@ -47,6 +48,9 @@ async function createHandIn(
 		}
 	}
 	const target = files.newPath();
-	await lessonWorker.run("saveHandIn", { target, parts: { header: { ...header, quorate: appVersion }, lessons, attachments, nowMs: Date.now() } });
+	await lessonWorker.run("saveHandIn", {
+		target,
+		parts: { header: { ...header, quorate: appVersion }, lessons, attachments, nowMs: Date.now() },
+	});
 	return { file: assignments.offerHandIn(target, header), missingSessions };
 }

@@ -1,6 +1,6 @@
 /**
- * Creates and marks assignments for the window, and offers hand-ins for download. Marking data persists in the library folder, in
- * one subfolder per assignment.
+ * Creates and marks assignments for the window, and offers hand-ins for download. Marking data persists in the library
+ * folder, in one subfolder per assignment.
  */
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
@@ -21,11 +21,18 @@ type FileView = CallReply<"marking.download">["file"];
 const toFileView = ({ ticket, name, bytes }: Download): FileView => ({ ticket, name, bytes });
 
 /** @throws QuorateError `lab-not-found` */
-export function loadAssignedLessons(lessons: CallRequest<"assignments.make">["lessons"], library: string): readonly AssignedLesson[] {
+export function loadAssignedLessons(
+	lessons: CallRequest<"assignments.make">["lessons"],
+	library: string,
+): readonly AssignedLesson[] {
 	return lessons.map(({ lesson, text, labFiles = {}, questions }) => {
-		if (text === null) return { text: readListedLessonText(lesson, "en", { library }), isOpen: lessonIds().includes(lesson), questions };
+		if (text === null)
+			return { text: readListedLessonText(lesson, "en", { library }), isOpen: lessonIds().includes(lesson), questions };
 		return {
-			text: withLibraryLabs({ text, fileName: `${lesson}.md`, id: lesson, language: "en", labFiles: attachPickedPrograms(labFiles) }, library),
+			text: withLibraryLabs(
+				{ text, fileName: `${lesson}.md`, id: lesson, language: "en", labFiles: attachPickedPrograms(labFiles) },
+				library,
+			),
 			isOpen: false,
 			questions,
 		};
@@ -58,7 +65,10 @@ export class Assignments {
 	}
 
 	async #withPool<Result>(task: (pool: WorkPool) => Promise<Result>): Promise<Result> {
-		if (this.#pools.size > 0) throw new QuorateError("too-busy", "Quorate is making or marking an assignment", { advice: "Wait until that is done." });
+		if (this.#pools.size > 0)
+			throw new QuorateError("too-busy", "Quorate is making or marking an assignment", {
+				advice: "Wait until that is done.",
+			});
 		const pool = new WorkPool();
 		this.#pools.add(pool);
 		try {
@@ -70,9 +80,14 @@ export class Assignments {
 	}
 
 	/** @throws QuorateError `usage`, `lab-invalid`, `too-busy` */
-	async make({ title, lessons, seeds, points }: CallRequest<"assignments.make">, onProgress: ProgressListener): Promise<CallReply<"assignments.make">> {
+	async make(
+		{ title, lessons, seeds, points }: CallRequest<"assignments.make">,
+		onProgress: ProgressListener,
+	): Promise<CallReply<"assignments.make">> {
 		const assigned = loadAssignedLessons(lessons, this.#libraryFolder);
-		const key = await this.#withPool((pool) => makeAssignment({ title, lessons: assigned, seeds, points }, createSeedTester(pool, onProgress)));
+		const key = await this.#withPool((pool) =>
+			makeAssignment({ title, lessons: assigned, seeds, points }, createSeedTester(pool, onProgress)),
+		);
 		const offerJson = (content: object, suffix: string): FileView =>
 			toFileView(
 				this.#files.addDownloadFromBytes(new TextEncoder().encode(`${JSON.stringify(content)}\n`), {
@@ -85,7 +100,9 @@ export class Assignments {
 
 	/** Offers the hand-in file at `path` as a download. */
 	offerHandIn(path: string, handIn: Parameters<typeof handInFileName>[0]): FileView {
-		return toFileView(this.#files.addDownload({ path, name: handInFileName(handIn), mediaType: "application/vnd.quorate.session" }));
+		return toFileView(
+			this.#files.addDownload({ path, name: handInFileName(handIn), mediaType: "application/vnd.quorate.session" }),
+		);
 	}
 
 	// --- marking

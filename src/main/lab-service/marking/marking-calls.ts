@@ -32,26 +32,50 @@ type Download = CallReply<"marking.download">["file"];
 
 const mediaTypes = { csv: "text/csv", json: "application/json", zip: "application/zip" } as const;
 
-function offerDownload(files: FileTransfers, content: Uint8Array, stem: string, extension: keyof typeof mediaTypes): Download {
-	const { ticket, name, bytes } = files.addDownloadFromBytes(content, { name: `${stem}.${extension}`, mediaType: mediaTypes[extension] });
+function offerDownload(
+	files: FileTransfers,
+	content: Uint8Array,
+	stem: string,
+	extension: keyof typeof mediaTypes,
+): Download {
+	const { ticket, name, bytes } = files.addDownloadFromBytes(content, {
+		name: `${stem}.${extension}`,
+		mediaType: mediaTypes[extension],
+	});
 	return { ticket, name, bytes };
 }
 
-function createDownload(files: FileTransfers, marking: ClassMarking, kind: CallRequest<"marking.download">["kind"]): Download {
+function createDownload(
+	files: FileTransfers,
+	marking: ClassMarking,
+	kind: CallRequest<"marking.download">["kind"],
+): Download {
 	const { title } = marking.key.assignment;
 	switch (kind) {
 		case "key":
 			return offerDownload(files, Buffer.from(`${JSON.stringify(marking.key)}\n`), `${title}.key`, "json");
 		case "reconciliation":
-			return offerDownload(files, Buffer.from(spreadsheetText(reconciliationTable(marking.results()))), `${title} - files`, "csv");
+			return offerDownload(
+				files,
+				Buffer.from(spreadsheetText(reconciliationTable(marking.results()))),
+				`${title} - files`,
+				"csv",
+			);
 		case "feedback": {
-			const pages = Array.from(generateFeedbackFiles(marking.results(), title), ({ path, page }) => [path, Buffer.from(page)]);
+			const pages = Array.from(generateFeedbackFiles(marking.results(), title), ({ path, page }) => [
+				path,
+				Buffer.from(page),
+			]);
 			return offerDownload(files, zipSync(Object.fromEntries(pages)), `${title} - feedback`, "zip");
 		}
 	}
 }
 
-function exportMarksTable(files: FileTransfers, marking: ClassMarking, request: CallRequest<"marking.table">): CallReply<"marking.table"> {
+function exportMarksTable(
+	files: FileTransfers,
+	marking: ClassMarking,
+	request: CallRequest<"marking.table">,
+): CallReply<"marking.table"> {
 	const { title } = marking.key.assignment;
 	const { gradebook, column } = request;
 	const fill = request.fill === null ? null : parseTable(request.fill, "This file");
@@ -59,14 +83,28 @@ function exportMarksTable(files: FileTransfers, marking: ClassMarking, request: 
 		const sheet = readPlatformTable(fill.table, gradebook);
 		const matches = matchingColumns(sheet, { title, column });
 		const columns = sheet.gradeColumns.map((index) => sheet.header[index] ?? "");
-		if (matches.length !== 1) return { kind: "askColumn", columns: matches.length === 0 ? [...columns, title] : columns };
+		if (matches.length !== 1)
+			return { kind: "askColumn", columns: matches.length === 0 ? [...columns, title] : columns };
 	}
 	const { text, filled, warnings } = exportGradebook(marking, { ...request, fill });
-	return { kind: "exported", file: offerDownload(files, Buffer.from(text), `${title} - marks`, "csv"), filled, warnings };
+	return {
+		kind: "exported",
+		file: offerDownload(files, Buffer.from(text), `${title} - marks`, "csv"),
+		filled,
+		warnings,
+	};
 }
 
-export function markingCalls({ assignments, library, files, fileReader, onChange }: MarkingCallsDependencies): CallHandlers<CallName & `marking.${string}`> {
-	/** Library sessions imported from hand-ins, keyed by file hash and run, so that opening a run twice makes one copy. */
+export function markingCalls({
+	assignments,
+	library,
+	files,
+	fileReader,
+	onChange,
+}: MarkingCallsDependencies): CallHandlers<CallName & `marking.${string}`> {
+	/**
+	 * Library sessions imported from hand-ins, keyed by file hash and run, so that opening a run twice makes one copy.
+	 */
 	const sessionsByHandInRun = new Map<string, string>();
 	const importOnce = async (id: string, importRun: () => Promise<string>): Promise<{ readonly session: string }> => {
 		const cachedSession = sessionsByHandInRun.get(id);
@@ -95,7 +133,8 @@ export function markingCalls({ assignments, library, files, fileReader, onChange
 					.finally(() => files.discard(uploaded.path)),
 			);
 		},
-		"marking.run": ({ assignment }, connection, signal) => assignments.mark(assignment, (done, total) => connection.push("making", { done, total }), signal),
+		"marking.run": ({ assignment }, connection, signal) =>
+			assignments.mark(assignment, (done, total) => connection.push("making", { done, total }), signal),
 		"marking.save": ({ assignment, changes }) =>
 			assignments.folderOf(assignment).store.write((tables) => {
 				const conflicts = changes.flatMap((change) => tables.apply(change));
@@ -110,7 +149,9 @@ export function markingCalls({ assignments, library, files, fileReader, onChange
 			),
 		"marking.correct": ({ assignment, correction }) => emptyReply(assignments.folderOf(assignment).correct(correction)),
 		"marking.table": (request) => exportMarksTable(files, assignments.folderOf(request.assignment).load(), request),
-		"marking.download": ({ assignment, kind }) => ({ file: createDownload(files, assignments.folderOf(assignment).load(), kind) }),
+		"marking.download": ({ assignment, kind }) => ({
+			file: createDownload(files, assignments.folderOf(assignment).load(), kind),
+		}),
 		"marking.look": ({ assignment, hash, run }) =>
 			importOnce(`${hash} ${run}`, () =>
 				assignments.folderOf(assignment).withHandIn(hash, async (path, name) => {
@@ -128,7 +169,10 @@ export function markingCalls({ assignments, library, files, fileReader, onChange
 				const result = marking.records().results.find((candidate) => candidate.hash === hash);
 				const target = join(library.incomingFolder(), randomUUID());
 				await saveFailingRun(target, marking.key, { result, question });
-				return library.adopt(target, handInFileName({ title: "Failing run", student: result?.student ?? { name: "", number: "" } }));
+				return library.adopt(
+					target,
+					handInFileName({ title: "Failing run", student: result?.student ?? { name: "", number: "" } }),
+				);
 			}),
 		"marking.remove": ({ assignment }) => emptyReply(assignments.folderOf(assignment).remove()),
 	};

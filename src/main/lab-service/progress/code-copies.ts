@@ -1,6 +1,7 @@
 /**
- * Copies of students' code in the library, for other editors. The action log stays the source of truth: a three-way comparison with
- * the text of the last synchronisation decides whether the file or the log has changed, also while Quorate was closed.
+ * Copies of students' code in the library, for other editors. The action log stays the source of truth: a three-way
+ * comparison with the text of the last synchronisation decides whether the file or the log has changed, also while
+ * Quorate was closed.
  */
 import { randomBytes } from "node:crypto";
 import { readdir, readFile, rm } from "node:fs/promises";
@@ -26,8 +27,15 @@ export interface CodeLogs {
 	append(request: CallRequest<"progress.append">): Promise<unknown>;
 }
 
-/** `digest` is that of the text which file and log last had in common. `writer` logs the file's changes. `request` repeats the synchronisation. */
-const syncState = z.object({ digest: z.string(), writer: hexId, request: progressCalls["progress.syncCode"].request.optional() });
+/**
+ * `digest` is that of the text which file and log last had in common. `writer` logs the file's changes. `request`
+ * repeats the synchronisation.
+ */
+const syncState = z.object({
+	digest: z.string(),
+	writer: hexId,
+	request: progressCalls["progress.syncCode"].request.optional(),
+});
 type SyncState = Infer<typeof syncState>;
 
 interface Snapshot {
@@ -42,7 +50,8 @@ const stateFile = ".quorate-sync.json";
 const statePathOf = (path: string): string => join(dirname(path), stateFile);
 const newWriter = (): string => randomBytes(8).toString("hex");
 /** Names come from lessons and assignments, which may be a stranger's. */
-const safeName = (name: string): string => name.replaceAll(/[^\w.-]/g, "_").replace(/^\.|^(?=(con|prn|aux|nul|com\d|lpt\d)(\.|$))/i, "_");
+const safeName = (name: string): string =>
+	name.replaceAll(/[^\w.-]/g, "_").replace(/^\.|^(?=(con|prn|aux|nul|com\d|lpt\d)(\.|$))/i, "_");
 
 async function readState(path: string): Promise<SyncState | null> {
 	const json = await readFile(statePathOf(path), "utf8").catch(nullIfMissing);
@@ -61,7 +70,10 @@ async function readCode(path: string): Promise<string | null> {
 	if (bytes === null || bytes.length === 0) return null;
 	const code = normaliseSource(decodeText(bytes, path));
 	if (code.length > lessonLimits.codeChars)
-		throw new QuorateError("lab-invalid", `${path} is longer than ${lessonLimits.codeChars.toLocaleString("en")} characters`);
+		throw new QuorateError(
+			"lab-invalid",
+			`${path} is longer than ${lessonLimits.codeChars.toLocaleString("en")} characters`,
+		);
 	return code;
 }
 
@@ -89,7 +101,8 @@ export class CodeCopies {
 			if ((await readState(path)) === null) return { path: null, digest: "", isConflict: false };
 			const { state, fileCode, logCode } = await this.#read(path, request);
 			const digest = codeDigest(logCode);
-			if (fileCode === null || (fileCode === logCode && state?.digest === digest)) return { path, digest, isConflict: false };
+			if (fileCode === null || (fileCode === logCode && state?.digest === digest))
+				return { path, digest, isConflict: false };
 		}
 		return this.#lock.run(async () => {
 			if (request.create) {
@@ -118,7 +131,13 @@ export class CodeCopies {
 	#pathOf({ learner, work, lesson, block, file }: SyncRequest): string {
 		const name = safeName(file.split("/").at(-1) ?? "");
 		const fileName = /(?<!\.d)\.[cm]?[jt]s$/i.test(name) ? name : `${name}.js`;
-		return join(this.#folder, learner, safeName(work === null ? lesson : `${lesson}.${work}`), safeName(block), fileName);
+		return join(
+			this.#folder,
+			learner,
+			safeName(work === null ? lesson : `${lesson}.${work}`),
+			safeName(block),
+			fileName,
+		);
 	}
 
 	async #read(path: string, { learner, work, lesson, block, starter }: SyncRequest): Promise<Snapshot> {

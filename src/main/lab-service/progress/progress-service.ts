@@ -1,4 +1,6 @@
-/** Answers the progress calls. Appends have a thread of their own, so they never queue behind an import or a log query. */
+/**
+ * Answers the progress calls. Appends have a thread of their own, so they never queue behind an import or a log query.
+ */
 import { access } from "node:fs/promises";
 import { join } from "node:path";
 import type { progressCalls, UnreadableFile } from "../../../shared/contract/progress-calls.ts";
@@ -29,7 +31,10 @@ export class ProgressService {
 
 	handlers(): CallHandlers<keyof typeof progressCalls> {
 		return {
-			"progress.list": async () => ({ unreadable: await this.#migrateOnce(), learners: await this.#store.call("list") }),
+			"progress.list": async () => ({
+				unreadable: await this.#migrateOnce(),
+				learners: await this.#store.call("list"),
+			}),
 			"progress.create": (request) => this.#store.call("create", request),
 			"progress.rename": (request) => this.#store.call("rename", request),
 			"progress.reset": (request) => this.#store.call("reset", request),

@@ -1,6 +1,6 @@
 /**
- * Detects that a run's session file was moved, deleted or replaced externally, in which case recording continues into a file that
- * the user cannot find. Polls the inode asynchronously.
+ * Detects that a run's session file was moved, deleted or replaced externally, in which case recording continues into a
+ * file that the user cannot find. Polls the inode asynchronously.
  */
 import { stat } from "node:fs/promises";
 

@@ -1,6 +1,6 @@
 /**
- * Renames a session file while a live run records into it. During the move, readers release the file, queries wait, and the file
- * watch is suspended.
+ * Renames a session file while a live run records into it. During the move, readers release the file, queries wait, and
+ * the file watch is suspended.
  */
 import { QuorateError } from "../../../shared/errors.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
@@ -32,9 +32,16 @@ export class LiveRenames {
 		return this.#pendingMoves.has(session);
 	}
 
-	/** Waits until the session is not being moved. @param getSession called again after each wait, because the name has changed */
+	/**
+	 * Waits until the session is not being moved.
+	 * @param getSession called again after each wait, because the name has changed
+	 */
 	async settled(getSession: () => string): Promise<void> {
-		for (let pendingMove = this.#pendingMoves.get(getSession()); pendingMove !== undefined; pendingMove = this.#pendingMoves.get(getSession()))
+		for (
+			let pendingMove = this.#pendingMoves.get(getSession());
+			pendingMove !== undefined;
+			pendingMove = this.#pendingMoves.get(getSession())
+		)
 			await pendingMove;
 	}
 
@@ -67,6 +74,9 @@ export class LiveRenames {
 
 	/** Runs `work` while no reader has the file open. */
 	#withoutReaders(path: string, work: () => Promise<void>): Promise<void> {
-		return this.#dependencies.readers.reduceRight((inner, reader) => () => reader.withExclusiveAccess(path, inner), work)();
+		return this.#dependencies.readers.reduceRight(
+			(inner, reader) => () => reader.withExclusiveAccess(path, inner),
+			work,
+		)();
 	}
 }

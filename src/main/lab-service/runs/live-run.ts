@@ -1,6 +1,6 @@
 /**
- * The lab service's handle on an executing run: caches its latest status and matches replies of the cluster thread to requests.
- * Never blocks.
+ * The lab service's handle on an executing run: caches its latest status and matches replies of the cluster thread to
+ * requests. Never blocks.
  */
 
 import type { RecordedCommand } from "../../../core/kernel.ts";
@@ -12,7 +12,15 @@ import type { NamedMessage } from "../../../shared/events/program-messages.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { NoteChange } from "../../../shared/session/session.ts";
 import { LabRun } from "../../run/lab-run.ts";
-import type { EventLine, ExecutorOptions, FromCluster, RenderState, RunOutcome, RunStatus, RunTask } from "../../simulation/cluster-protocol.ts";
+import type {
+	EventLine,
+	ExecutorOptions,
+	FromCluster,
+	RenderState,
+	RunOutcome,
+	RunStatus,
+	RunTask,
+} from "../../simulation/cluster-protocol.ts";
 import { PendingReplies, type Resolvers } from "../../threads/pending-replies.ts";
 import { RunControl } from "./run-control.ts";
 
@@ -56,7 +64,10 @@ export class LiveRun {
 	readonly #readable = Promise.withResolvers<void>();
 	readonly #inspectReplies = new PendingReplies<InspectReply>();
 	readonly #factsReplies = new PendingReplies<FactsReply>();
-	/** No timeout: a slow move would still complete and leave the service with the old name. The recorder has its own stall timeout. */
+	/**
+	 * No timeout: a slow move would still complete and leave the service with the old name. The recorder has its own
+	 * stall timeout.
+	 */
 	readonly #moveReplies = new PendingReplies<void>(null);
 	readonly #flushReplies = new PendingReplies<number>(flushTimeoutMs);
 	/** Committed event count as of the latest flush. */
@@ -72,7 +83,10 @@ export class LiveRun {
 		this.#pausedAtUs = task.fork?.atUs ?? task.catchUpUs;
 		this.#activeMode = task.startPaused ? "paused" : "running";
 		this.commands = [...task.commands];
-		let recordingStart: Resolvers<{ readonly path: string; readonly branch: number }> = { resolve: () => {}, reject: () => {} };
+		let recordingStart: Resolvers<{ readonly path: string; readonly branch: number }> = {
+			resolve: () => {},
+			reject: () => {},
+		};
 		this.recorded = new Promise((resolve, reject) => {
 			recordingStart = { resolve, reject };
 		});
@@ -96,7 +110,11 @@ export class LiveRun {
 				else this.#handleMessage(message);
 			},
 		});
-		this.control = new RunControl({ send: (request) => this.#run.send(request), virtualUs: () => this.virtualUs, speed: task.speed });
+		this.control = new RunControl({
+			send: (request) => this.#run.send(request),
+			virtualUs: () => this.virtualUs,
+			speed: task.speed,
+		});
 		this.ended = this.#run.outcome.then(
 			(outcome) => this.#end(outcome, null, recordingStart),
 			(error: QuorateError) => this.#end(null, error, recordingStart),
@@ -114,7 +132,13 @@ export class LiveRun {
 	}
 
 	get pendingRequestCount(): number {
-		return this.#commandReplies.count + this.#inspectReplies.count + this.#factsReplies.count + this.#moveReplies.count + this.#flushReplies.count;
+		return (
+			this.#commandReplies.count +
+			this.#inspectReplies.count +
+			this.#factsReplies.count +
+			this.#moveReplies.count +
+			this.#flushReplies.count
+		);
 	}
 
 	get plan(): Plan {
@@ -155,7 +179,10 @@ export class LiveRun {
 		const shownFlights = flights.slice(0, flightsMax - lost.length);
 		return {
 			view,
-			flights: [...lost.map((flight) => toFlightView(flight, flight.lostUs)), ...shownFlights.map((flight) => toFlightView(flight, null))],
+			flights: [
+				...lost.map((flight) => toFlightView(flight, flight.lostUs)),
+				...shownFlights.map((flight) => toFlightView(flight, null)),
+			],
 			flightsOmitted: omitted + flights.length - shownFlights.length,
 			clocks: wallClocksUs.map((wallUs) => ({ wallUs, skewUs: wallUs - virtualUs })),
 			checks,
@@ -280,9 +307,37 @@ export class LiveRun {
 const emptyRenderState: RenderState = { wallClocksUs: [], flights: [], omitted: 0, lost: [] };
 
 function toFlightView(
-	{ from, to, sequence, copy, name, type, isReply, link, direction, enteredUs, arrivesUs }: InFlightSummary & NamedMessage,
+	{
+		from,
+		to,
+		sequence,
+		copy,
+		name,
+		type,
+		isReply,
+		link,
+		direction,
+		enteredUs,
+		arrivesUs,
+	}: InFlightSummary & NamedMessage,
 	lostUs: number | null,
 ): CurrentView["flights"][number] {
-	const common = { from, to, sequence, copy, name, ...(type !== undefined && { type }), isReply, link, backward: direction === "backward", enteredUs };
-	return { ...common, arrivesUs: Number.isFinite(arrivesUs) ? arrivesUs : -1, fate: lostUs === null ? "unknown" : "lost", lostUs };
+	const common = {
+		from,
+		to,
+		sequence,
+		copy,
+		name,
+		...(type !== undefined && { type }),
+		isReply,
+		link,
+		backward: direction === "backward",
+		enteredUs,
+	};
+	return {
+		...common,
+		arrivesUs: Number.isFinite(arrivesUs) ? arrivesUs : -1,
+		fate: lostUs === null ? "unknown" : "lost",
+		lostUs,
+	};
 }

@@ -7,7 +7,11 @@ import type { Runs } from "./runs.ts";
 
 export function logCalls(runs: Runs, reader: ReaderClient): CallHandlers<CallName & `log.${string}`> {
 	/** Runs a log query. A live run is flushed first, so the result covers every event so far. */
-	async function queryLog<Name extends LogCall>(call: Name, { run, ...request }: CallRequest<Name>, options: RequestOptions): Promise<CallReply<Name>> {
+	async function queryLog<Name extends LogCall>(
+		call: Name,
+		{ run, ...request }: CallRequest<Name>,
+		options: RequestOptions,
+	): Promise<CallReply<Name>> {
 		const query = { location: await runs.locateLog(run), request };
 		return (await reader.query(call, query as unknown as QueryParams<Name>, options)) as CallReply<Name>;
 	}
@@ -17,7 +21,10 @@ export function logCalls(runs: Runs, reader: ReaderClient): CallHandlers<CallNam
 		"log.event": (request, _, signal) => queryLog("log.event", request, { signal }),
 		"log.causality": (request, _, signal) => queryLog("log.causality", request, { signal }),
 		"log.density": (request, connection, signal) =>
-			queryLog("log.density", request, { signal, onProgress: (done, total) => connection.push("reading", { run: request.run, done, total }) }),
+			queryLog("log.density", request, {
+				signal,
+				onProgress: (done, total) => connection.push("reading", { run: request.run, done, total }),
+			}),
 		"log.messages": (request, _, signal) => queryLog("log.messages", request, { signal }),
 		"log.view": (request, _, signal) => queryLog("log.view", request, { signal }),
 		"log.board": (request, _, signal) => runs.facts(request, signal),

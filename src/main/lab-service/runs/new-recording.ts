@@ -11,7 +11,9 @@ export function newFileRecording(path: string, sessionOptions: Parameters<typeof
 
 /** Fingerprint of the session file that the task creates. @param fallback returned if it creates none */
 export function fingerprintOfTask({ recording }: RunTask, fallback: string): string {
-	return recording?.kind === "at-once" && recording.target.kind === "create" ? fingerprintOf(recording.target.session.header) : fallback;
+	return recording?.kind === "at-once" && recording.target.kind === "create"
+		? fingerprintOf(recording.target.session.header)
+		: fallback;
 }
 
 /** Local date and time for session names, in sortable form. */

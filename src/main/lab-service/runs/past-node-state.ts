@@ -14,7 +14,13 @@ import { type RunEntry, requireLive } from "./run-entry.ts";
 /** Concurrent replays; each is a full run. */
 const replaysMax = 2;
 
-const noopListener: LiveRunListener = { onStatus: () => {}, onLines: () => {}, onPaused: () => {}, onWatchdogHalt: () => {}, onEnd: () => {} };
+const noopListener: LiveRunListener = {
+	onStatus: () => {},
+	onLines: () => {},
+	onPaused: () => {},
+	onWatchdogHalt: () => {},
+	onEnd: () => {},
+};
 
 export interface PastNodeStateDependencies {
 	readonly library: Library;
@@ -35,17 +41,24 @@ export class PastNodeState {
 	}
 
 	/** @param atUs null for the current state of a live run */
-	async inspect(entry: RunEntry, { node, atUs }: Pick<CallRequest<"nodes.inspect">, "node" | "atUs">): Promise<CallReply<"nodes.inspect">> {
+	async inspect(
+		entry: RunEntry,
+		{ node, atUs }: Pick<CallRequest<"nodes.inspect">, "node" | "atUs">,
+	): Promise<CallReply<"nodes.inspect">> {
 		const { plan } = entry;
 		if (node >= plan.nodes.length) throw new QuorateError("usage", `Node not found: ${node}`);
 		if (atUs === null) {
 			return toInspectReply(await requireLive(entry).inspect(node), plan);
 		}
-		if (this.#replayCount >= replaysMax) throw new QuorateError("too-busy", "Too many past node states are loading", { advice: "Try again in a moment." });
+		if (this.#replayCount >= replaysMax)
+			throw new QuorateError("too-busy", "Too many past node states are loading", { advice: "Try again in a moment." });
 		this.#replayCount++;
 		try {
 			const task = await this.#replayTask(entry, atUs);
-			const replay = new LiveRun({ ...task, recording: null, startPaused: true, statusEveryMs: 0, reportsLines: false }, noopListener);
+			const replay = new LiveRun(
+				{ ...task, recording: null, startPaused: true, statusEveryMs: 0, reportsLines: false },
+				noopListener,
+			);
 			try {
 				return toInspectReply({ ...(await replay.inspect(node)), atUs }, plan);
 			} finally {
@@ -59,7 +72,8 @@ export class PastNodeState {
 	async #replayTask({ plan, seed, live, session, branch }: RunEntry, atUs: number): Promise<RunTask> {
 		const executor = { name: "inline" } as const;
 		if (live !== null) {
-			if (atUs > live.virtualUs) throw new QuorateError("usage", `The run has only reached ${formatDurationUs(live.virtualUs)}`);
+			if (atUs > live.virtualUs)
+				throw new QuorateError("usage", `The run has only reached ${formatDurationUs(live.virtualUs)}`);
 			const commands = live.commands.filter((command) => command.atUs < atUs);
 			return { ...defaultTask({ plan, seed, executor }), commands, untilUs: atUs + 1, fork: { atUs, expected: null } };
 		}

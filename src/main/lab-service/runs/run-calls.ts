@@ -23,7 +23,14 @@ export interface RunCallsDependencies {
 	resolveLabSource(sourceId: string | undefined): StoredLab | undefined;
 }
 
-export function runCalls({ library, runs, access, connections, fileReader, resolveLabSource }: RunCallsDependencies): CallHandlers<RunCall> {
+export function runCalls({
+	library,
+	runs,
+	access,
+	connections,
+	fileReader,
+	resolveLabSource,
+}: RunCallsDependencies): CallHandlers<RunCall> {
 	return {
 		"runs.start": async (request, connection, signal) => {
 			const entry = await runs.start(request, resolveLabSource(request.like));
@@ -34,7 +41,9 @@ export function runCalls({ library, runs, access, connections, fileReader, resol
 			}
 			return runReply(entry);
 		},
-		"runs.list": () => ({ runs: runs.all.filter(({ scratch }) => scratch === undefined).map((entry) => toRunView(entry)) }),
+		"runs.list": () => ({
+			runs: runs.all.filter(({ scratch }) => scratch === undefined).map((entry) => toRunView(entry)),
+		}),
 		"runs.open": async (request) => runReply(await runs.open(request)),
 		"runs.describe": ({ run }) => {
 			const entry = runs.get(run);
@@ -45,7 +54,10 @@ export function runCalls({ library, runs, access, connections, fileReader, resol
 			return fileReader.query("setup", { plan, labText });
 		},
 		"runs.again": async (request) => runReply(await runs.rerun(request)),
-		"runs.continue": (request) => access.withExclusiveAccess(library.requirePath(request.session), async () => runReply(await runs.continue(request))),
+		"runs.continue": (request) =>
+			access.withExclusiveAccess(library.requirePath(request.session), async () =>
+				runReply(await runs.continue(request)),
+			),
 		"runs.fork": async (request) => {
 			const fork = (): Promise<RunEntry> => runs.fork(request);
 			const { session } = runs.get(request.run);
@@ -75,14 +87,17 @@ export function runCalls({ library, runs, access, connections, fileReader, resol
 		"runs.runUntil": ({ run, untilUs, waitFor }) => {
 			const live = runs.live(run);
 			const nodeName = waitFor?.kind === "event" ? waitFor.node : null;
-			if (nodeName !== null && !live.plan.nodes.some(({ name }) => name === nodeName)) throw new QuorateError("usage", `Node not found: "${nodeName}"`);
+			if (nodeName !== null && !live.plan.nodes.some(({ name }) => name === nodeName))
+				throw new QuorateError("usage", `Node not found: "${nodeName}"`);
 			return emptyReply(live.control.runUntil({ untilUs, waitFor }));
 		},
 		"runs.toEnd": ({ run }) => {
 			const { scratch, plan } = runs.get(run);
 			const { control } = runs.live(run);
 			// A scratch run has no end, and would fill the disk.
-			return emptyReply(scratch === undefined ? control.toEnd() : control.runUntil({ untilUs: plan.untilUs, waitFor: null }));
+			return emptyReply(
+				scratch === undefined ? control.toEnd() : control.runUntil({ untilUs: plan.untilUs, waitFor: null }),
+			);
 		},
 		"runs.command": ({ run, line, atUs }) => runs.live(run).command(line, atUs),
 	};

@@ -11,7 +11,8 @@ beforeEach(() => {
 });
 
 /** Sequence number of the latest control request. */
-const latestSequence = (): number => Math.max(...requests.flatMap((request) => ("sequence" in request ? [request.sequence ?? 0] : [])));
+const latestSequence = (): number =>
+	Math.max(...requests.flatMap((request) => ("sequence" in request ? [request.sequence ?? 0] : [])));
 const lastBreakpoint = (): unknown => requests.findLast(({ kind }) => kind === "pauseWhen");
 const lastSpeedRequest = (): unknown => requests.findLast(({ kind }) => kind === "speed");
 

@@ -1,12 +1,15 @@
 /**
- * Playback control of a live run. Composes actions such as "step to the next message" from the cluster thread's primitive requests,
- * and tolerates late pause notifications.
+ * Playback control of a live run. Composes actions such as "step to the next message" from the cluster thread's
+ * primitive requests, and tolerates late pause notifications.
  */
 import type { CallRequest } from "../../../shared/contract/calls.ts";
 import type { EventKind } from "../../../shared/events/event-schema.ts";
 import type { Breakpoint, Speed, ToCluster } from "../../simulation/cluster-protocol.ts";
 
-type Request = Extract<ToCluster, { readonly kind: "pause" | "resume" | "step" | "speed" | "share" | "runUntil" | "pauseWhen" }>;
+type Request = Extract<
+	ToCluster,
+	{ readonly kind: "pause" | "resume" | "step" | "speed" | "share" | "runUntil" | "pauseWhen" }
+>;
 
 export interface RunControlDependencies {
 	send(request: Request): void;
@@ -68,7 +71,13 @@ export class RunControl {
 		this.#dependencies.send({ kind: "share", ratio });
 	}
 
-	runUntil({ untilUs, waitFor }: { readonly untilUs: number | null; readonly waitFor: CallRequest<"runs.runUntil">["waitFor"] }): void {
+	runUntil({
+		untilUs,
+		waitFor,
+	}: {
+		readonly untilUs: number | null;
+		readonly waitFor: CallRequest<"runs.runUntil">["waitFor"];
+	}): void {
 		this.#clearOverrides();
 		if (waitFor !== null) this.#setBreakpoint(toBreakpoint(waitFor, this.#dependencies.virtualUs()));
 		if (untilUs === null) this.#sendControl("resume");
@@ -113,5 +122,10 @@ export class RunControl {
 function toBreakpoint(waitFor: NonNullable<CallRequest<"runs.runUntil">["waitFor"]>, nowUs: number): Breakpoint {
 	if (waitFor.kind === "checkFails") return { kind: "checkFails" };
 	if (waitFor.kind === "leader") return { kind: "leader", afterUs: nowUs - 1 };
-	return { kind: "event", event: waitFor.event as EventKind, ...(waitFor.node === null ? {} : { node: waitFor.node }), afterUs: nowUs - 1 };
+	return {
+		kind: "event",
+		event: waitFor.event as EventKind,
+		...(waitFor.node === null ? {} : { node: waitFor.node }),
+		afterUs: nowUs - 1,
+	};
 }

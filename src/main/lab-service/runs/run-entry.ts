@@ -25,7 +25,10 @@ export interface RunEntry {
 	readonly salvage: boolean;
 	/** Distinguishes the session file from another that had the same path. */
 	readonly fingerprint: string;
-	/** Set for a scratch run (a temporary run of a lesson or the workbench). `title` names the sessions that are branched from it. */
+	/**
+	 * Set for a scratch run (a temporary run of a lesson or the workbench). `title` names the sessions that are branched
+	 * from it.
+	 */
 	readonly scratch?: { readonly title: string; readonly isWorkbench: boolean };
 	/** Null for a run that was opened from a file; `opened` is set instead. */
 	readonly live: LiveRun | null;
@@ -46,9 +49,31 @@ export function isActive({ live }: RunEntry): boolean {
 	return live !== null && !live.isOver;
 }
 
-export function toRunView({ run, session, branch, parent, plan, seed, detail, live, opened, scratch }: RunEntry): RunView {
+export function toRunView({
+	run,
+	session,
+	branch,
+	parent,
+	plan,
+	seed,
+	detail,
+	live,
+	opened,
+	scratch,
+}: RunEntry): RunView {
 	const { labId, title, variant, hiddenFaults } = plan;
-	const common = { run, session, branch, parent, labId, title, variant, seed, hasHiddenFault: hiddenFaults !== undefined, detail };
+	const common = {
+		run,
+		session,
+		branch,
+		parent,
+		labId,
+		title,
+		variant,
+		seed,
+		hasHiddenFault: hiddenFaults !== undefined,
+		detail,
+	};
 	if (live !== null) {
 		return {
 			...common,
@@ -58,7 +83,9 @@ export function toRunView({ run, session, branch, parent, plan, seed, detail, li
 			executor: live.executor.name,
 			...(live.executor.isFallback === true ? { isExecutorFallback: true } : {}),
 			virtualUs: live.virtualUs,
-			...(scratch === undefined ? { untilUs: live.task.untilUs } : { untilUs: Math.max(plan.untilUs, live.virtualUs), isScratch: true }),
+			...(scratch === undefined
+				? { untilUs: live.task.untilUs }
+				: { untilUs: Math.max(plan.untilUs, live.virtualUs), isScratch: true }),
 			events: live.events,
 			committedEvents: live.committedEvents,
 			finished: live.outcome?.finished === true,

@@ -32,7 +32,9 @@ export async function forkRun(context: RunContext, request: CallRequest<"runs.fo
 			fork: { atUs, expected: null },
 			initialCommands: commands.map((line) => ({ atUs, line })),
 		};
-		return launcher.reserveNameAndRecord(launcher.withNewSessionFile(task, { session, parent: run, plan, seed, detail, labText, guide }));
+		return launcher.reserveNameAndRecord(
+			launcher.withNewSessionFile(task, { session, parent: run, plan, seed, detail, labText, guide }),
+		);
 	}
 	const task = await fileReader.query("prepareFork", {
 		options: {
@@ -67,13 +69,19 @@ async function forkScratch(
 	{ atUs, commands, untilUs, separate, speed, startPaused }: CallRequest<"runs.fork">,
 ): Promise<RunEntry> {
 	const { registry, launcher, executor, nowMs } = context;
-	if (!separate) throw new QuorateError("usage", "The run of a lesson cannot have branches", { advice: "Use “Explore with all tools” first." });
+	if (!separate)
+		throw new QuorateError("usage", "The run of a lesson cannot have branches", {
+			advice: "Use “Explore with all tools” first.",
+		});
 	const { plan, seed, detail, labText, guide } = parent;
 	// The workbench's run has usually ended, but its commands are still known.
 	const live = parent.live ?? requireLive(parent);
 	requireReached(live, atUs);
 	if (untilUs !== null && untilUs < atUs)
-		throw new QuorateError("usage", `A branch from ${formatDurationUs(atUs)} is not possible: the run ends at ${formatDurationUs(untilUs)}`);
+		throw new QuorateError(
+			"usage",
+			`A branch from ${formatDurationUs(atUs)} is not possible: the run ends at ${formatDurationUs(untilUs)}`,
+		);
 	const task: RunTask = {
 		...defaultTask({ plan, seed, executor, speed }),
 		startPaused,
@@ -83,7 +91,9 @@ async function forkScratch(
 		initialCommands: commands.map((line) => ({ atUs, line })),
 	};
 	const session = registry.uniqueSessionName(`${title} ${localTimestamp(nowMs())}`);
-	return launcher.reserveNameAndRecord(launcher.withNewSessionFile(task, { session, parent: null, plan, seed, detail, labText, guide }, title));
+	return launcher.reserveNameAndRecord(
+		launcher.withNewSessionFile(task, { session, parent: null, plan, seed, detail, labText, guide }, title),
+	);
 }
 
 /** A session file has one writer, so stop the current one before recording another branch. */
@@ -95,5 +105,8 @@ async function stopWriters(registry: RunRegistry, session: string): Promise<void
 
 function requireReached({ virtualUs }: LiveRun, atUs: number): void {
 	if (atUs > virtualUs)
-		throw new QuorateError("usage", `The run has only reached ${formatDurationUs(virtualUs)}, so no branch can begin at ${formatDurationUs(atUs)}`);
+		throw new QuorateError(
+			"usage",
+			`The run has only reached ${formatDurationUs(virtualUs)}, so no branch can begin at ${formatDurationUs(atUs)}`,
+		);
 }

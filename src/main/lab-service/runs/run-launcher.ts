@@ -1,4 +1,6 @@
-/** Starts the threads and the recording of a prepared task, registers the run, and forwards its events to the listener. */
+/**
+ * Starts the threads and the recording of a prepared task, registers the run, and forwards its events to the listener.
+ */
 import { availableParallelism } from "node:os";
 import { statusIntervalMs } from "../../../shared/contract/pushes.ts";
 import type { RunTask } from "../../simulation/cluster-protocol.ts";
@@ -25,9 +27,18 @@ export class RunLauncher {
 	}
 
 	/** Adds a recording into a new session file to the task. */
-	withNewSessionFile(baseTask: RunTask, setup: Omit<RunSetup, "fingerprint">, lessonTitle?: string): RunSetup & { readonly task: RunTask } {
+	withNewSessionFile(
+		baseTask: RunTask,
+		setup: Omit<RunSetup, "fingerprint">,
+		lessonTitle?: string,
+	): RunSetup & { readonly task: RunTask } {
 		const { library, nowMs } = this.#dependencies;
-		const recording = newFileRecording(library.pathOf(setup.session), { ...setup, lessonTitle, executor: baseTask.executor.name, createdMs: nowMs() });
+		const recording = newFileRecording(library.pathOf(setup.session), {
+			...setup,
+			lessonTitle,
+			executor: baseTask.executor.name,
+			createdMs: nowMs(),
+		});
 		const task = { ...baseTask, recording };
 		return { ...setup, fingerprint: fingerprintOfTask(task, ""), task };
 	}
@@ -80,7 +91,9 @@ export class RunLauncher {
 
 	#cpuShare({ run }: RunEntry): number {
 		const { isWatched } = this.#dependencies;
-		const unwatched = this.#registry.all.filter((entry) => entry.live?.mode === "running" && !isWatched(entry.run)).length;
+		const unwatched = this.#registry.all.filter(
+			(entry) => entry.live?.mode === "running" && !isWatched(entry.run),
+		).length;
 		return cpuShareOf({
 			isWatched: isWatched(run),
 			isAnyWatched: this.#registry.all.some((entry) => isWatched(entry.run)),

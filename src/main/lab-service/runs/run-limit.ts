@@ -1,6 +1,6 @@
 /**
- * Limits the number of live and registered runs. When full, evicts the least recently used run that is neither executing nor
- * watched; its session file remains.
+ * Limits the number of live and registered runs. When full, evicts the least recently used run that is neither
+ * executing nor watched; its session file remains.
  */
 import { QuorateError } from "../../../shared/errors.ts";
 import { isActive, type RunEntry } from "./run-entry.ts";
@@ -56,7 +56,10 @@ export class RunLimit {
 	} = {}): Promise<void> {
 		this.ensureEntrySlot();
 		while (this.#liveCount(replacedSession) - (isStarting ? 1 : 0) >= liveRunsMax) {
-			const entry = this.#leastRecentlyUsed((candidate) => isActive(candidate) && candidate.session !== replacedSession && candidate.live?.mode === "paused");
+			const entry = this.#leastRecentlyUsed(
+				(candidate) =>
+					isActive(candidate) && candidate.session !== replacedSession && candidate.live?.mode === "paused",
+			);
 			if (entry === undefined) throw tooManyError("live runs", "End one of them. The start screen lists them.");
 			await this.#dependencies.end(entry);
 			this.#dependencies.onEvicted(entry);
@@ -74,11 +77,16 @@ export class RunLimit {
 	}
 
 	#liveCount(replacedSession: string | null): number {
-		return this.#dependencies.all().filter((entry) => isActive(entry) && entry.session !== replacedSession).length + this.#dependencies.starting();
+		return (
+			this.#dependencies.all().filter((entry) => isActive(entry) && entry.session !== replacedSession).length +
+			this.#dependencies.starting()
+		);
 	}
 
 	#leastRecentlyUsed(isEvictable: (entry: RunEntry) => boolean): RunEntry | undefined {
-		const entries = this.#dependencies.all().filter((entry) => isEvictable(entry) && !this.#dependencies.isWatched(entry.run));
+		const entries = this.#dependencies
+			.all()
+			.filter((entry) => isEvictable(entry) && !this.#dependencies.isWatched(entry.run));
 		const order = [...this.#lru];
 		return entries.sort((a, b) => order.indexOf(a.run) - order.indexOf(b.run))[0];
 	}

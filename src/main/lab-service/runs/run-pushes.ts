@@ -12,7 +12,8 @@ export function pushRunChanges(connections: Connections): RunsListener {
 			for (const connection of connections.all) {
 				if (run.isScratch === true && connections.scratchOwners.get(run.run) !== connection) continue;
 				connection.push("run", { run });
-				if (run.error !== null) connection.push("notice", { run: run.run, tone: "fault", text: run.error.message, error: run.error });
+				if (run.error !== null)
+					connection.push("notice", { run: run.run, tone: "fault", text: run.error.message, error: run.error });
 			}
 			if (run.isScratch !== true) connections.broadcast("library", {});
 		},
@@ -26,7 +27,8 @@ export function pushRunChanges(connections: Connections): RunsListener {
 		},
 		onLines: ({ run }, lines, omitted) => connections.pushToWatchers(run, "lines", { run, lines, omitted }),
 		onPaused: ({ run }, { virtualUs, reason }) => connections.pushToWatchers(run, "paused", { run, virtualUs, reason }),
-		onEvicted: ({ run, session }) => connections.broadcast("notice", { run, tone: "warning", text: evictionMessage(session), error: null }),
+		onEvicted: ({ run, session }) =>
+			connections.broadcast("notice", { run, tone: "warning", text: evictionMessage(session), error: null }),
 		onFileGone: ({ run, session }) => {
 			const error = fileGoneError(session);
 			connections.broadcast("notice", { run, tone: "fault", text: error.message, error });

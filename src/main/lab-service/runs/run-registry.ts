@@ -1,6 +1,6 @@
 /**
- * Registry of the runs that windows can refer to: assigns ids, enforces the run limit and reserves session names. Starts no run and
- * reads no file.
+ * Registry of the runs that windows can refer to: assigns ids, enforces the run limit and reserves session names.
+ * Starts no run and reads no file.
  */
 import { QuorateError } from "../../../shared/errors.ts";
 import type { Library } from "../library/library.ts";
@@ -55,7 +55,10 @@ export class RunRegistry {
 	/** @throws QuorateError `run-not-found` */
 	get(run: string): RunEntry {
 		const entry = this.#entries.get(run);
-		if (entry === undefined) throw new QuorateError("run-not-found", `Run not found: ${run}`, { advice: "It may have been closed in another window." });
+		if (entry === undefined)
+			throw new QuorateError("run-not-found", `Run not found: ${run}`, {
+				advice: "It may have been closed in another window.",
+			});
 		return entry;
 	}
 
@@ -116,5 +119,7 @@ export class RunRegistry {
 }
 
 export function sessionStartingError(): QuorateError {
-	return new QuorateError("session-locked", "Another run of this session is starting", { advice: "Try again in a moment." });
+	return new QuorateError("session-locked", "Another run of this session is starting", {
+		advice: "Try again in a moment.",
+	});
 }

@@ -1,4 +1,6 @@
-/** CPU share of a live run. Watched runs and their queries have priority: unwatched runs share all cores but one. Pure. */
+/**
+ * CPU share of a live run. Watched runs and their queries have priority: unwatched runs share all cores but one. Pure.
+ */
 
 export interface RunShareOptions {
 	readonly isWatched: boolean;

@@ -28,12 +28,18 @@ export interface Reproduction {
 	readonly overrides: LabOverrides;
 	readonly seed: number;
 	readonly speed: Speed;
-	/** The run is repeated unpaced up to this time. Null: to its end, which may be far, so the user can pause or stop it. */
+	/**
+	 * The run is repeated unpaced up to this time. Null: to its end, which may be far, so the user can pause or stop it.
+	 */
 	readonly pauseAtUs: number | null;
 }
 
 /** @param savedLab source from a run or from the user's own lab, used instead of the installed lab */
-export async function startRun(context: RunContext, options: CallRequest<"runs.start">, savedLab?: StoredLab): Promise<RunEntry> {
+export async function startRun(
+	context: RunContext,
+	options: CallRequest<"runs.start">,
+	savedLab?: StoredLab,
+): Promise<RunEntry> {
 	const { registry, launcher, library, fileReader, executor, nowMs } = context;
 	if (options.scratch !== true) await registry.limit.ensureLiveSlot();
 	const { lab, variant, parameters, untilUs, story: scenario, exploreRaces, speed, startPaused, detail } = options;
@@ -56,7 +62,10 @@ export async function startRun(context: RunContext, options: CallRequest<"runs.s
 	const setup = { parent: null, plan, seed, detail, labText, guide };
 	if (options.scratch === true) {
 		const scratch = { title: options.lessonTitle || plan.labId, isWorkbench: options.workbench === true };
-		return context.scratchRuns.start(scratch.isWorkbench ? baseTask : { ...baseTask, untilUs: usMax }, { ...setup, scratch });
+		return context.scratchRuns.start(scratch.isWorkbench ? baseTask : { ...baseTask, untilUs: usMax }, {
+			...setup,
+			scratch,
+		});
 	}
 	if (options.session !== null && (library.has(options.session) || registry.isStarting(options.session)))
 		throw new QuorateError("session-exists", `A session with the name "${options.session}" already exists`, {
@@ -64,26 +73,47 @@ export async function startRun(context: RunContext, options: CallRequest<"runs.s
 			advice: "Use another name.",
 		});
 	const session =
-		options.session ?? registry.uniqueSessionName(`${options.lessonTitle ?? plan.labId}${variant === null ? "" : `-${variant}`} ${localTimestamp(nowMs())}`);
+		options.session ??
+		registry.uniqueSessionName(
+			`${options.lessonTitle ?? plan.labId}${variant === null ? "" : `-${variant}`} ${localTimestamp(nowMs())}`,
+		);
 	return launcher.reserveNameAndRecord(launcher.withNewSessionFile(baseTask, { ...setup, session }));
 }
 
-export async function reproduceRun(context: RunContext, { lab, overrides, seed, speed, pauseAtUs }: Reproduction): Promise<RunEntry> {
+export async function reproduceRun(
+	context: RunContext,
+	{ lab, overrides, seed, speed, pauseAtUs }: Reproduction,
+): Promise<RunEntry> {
 	const { registry, launcher, library, fileReader, executor, nowMs } = context;
 	await registry.limit.ensureLiveSlot();
-	const { plan, labText, guide } = await fileReader.query("compile", { ...overrides, library: library.folder, lab: lab.fileName, stored: lab });
+	const { plan, labText, guide } = await fileReader.query("compile", {
+		...overrides,
+		library: library.folder,
+		lab: lab.fileName,
+		stored: lab,
+	});
 	library.makeFolder();
 	// The executor is that of a run at full speed, because this run begins as one.
-	const task = { ...defaultTask({ plan, seed, executor, speed: "max" }), speed, catchUpUs: pauseAtUs ?? 0, startPaused: true };
+	const task = {
+		...defaultTask({ plan, seed, executor, speed: "max" }),
+		speed,
+		catchUpUs: pauseAtUs ?? 0,
+		startPaused: true,
+	};
 	const session = registry.uniqueSessionName(`${plan.labId} seed ${seed} ${localTimestamp(nowMs())}`);
-	const entry = await launcher.reserveNameAndRecord(launcher.withNewSessionFile(task, { session, parent: null, plan, seed, detail: "full", labText, guide }));
+	const entry = await launcher.reserveNameAndRecord(
+		launcher.withNewSessionFile(task, { session, parent: null, plan, seed, detail: "full", labText, guide }),
+	);
 	// A check that is decided at the end fails only once the run has ended.
 	if ((pauseAtUs === null || pauseAtUs >= plan.untilUs) && isActive(entry)) entry.live?.control.toEnd();
 	return entry;
 }
 
 /** Resumes an interrupted recording. */
-export async function continueRun(context: RunContext, { session, branch, speed, startPaused }: CallRequest<"runs.continue">): Promise<RunEntry> {
+export async function continueRun(
+	context: RunContext,
+	{ session, branch, speed, startPaused }: CallRequest<"runs.continue">,
+): Promise<RunEntry> {
 	const { registry, launcher, library, fileReader, executor } = context;
 	await registry.limit.ensureLiveSlot();
 	const path = library.requirePath(session);
@@ -110,12 +140,28 @@ export async function continueRun(context: RunContext, { session, branch, speed,
 	});
 }
 
-export async function rerunSession(context: RunContext, { session: savedSession, branch }: CallRequest<"runs.again">): Promise<RunEntry> {
+export async function rerunSession(
+	context: RunContext,
+	{ session: savedSession, branch }: CallRequest<"runs.again">,
+): Promise<RunEntry> {
 	const { registry, launcher, library, fileReader, executor } = context;
-	const { commands, reachedUs, untilUs, ...setup } = await fileReader.query("prepareRerun", { path: library.requirePath(savedSession), branch });
+	const { commands, reachedUs, untilUs, ...setup } = await fileReader.query("prepareRerun", {
+		path: library.requirePath(savedSession),
+		branch,
+	});
 	await registry.limit.ensureLiveSlot();
-	const task: RunTask = { ...defaultTask({ ...setup, executor, speed: 1 }), commands, untilUs, catchUpUs: reachedUs, startPaused: true };
+	const task: RunTask = {
+		...defaultTask({ ...setup, executor, speed: 1 }),
+		commands,
+		untilUs,
+		catchUpUs: reachedUs,
+		startPaused: true,
+	};
 	return launcher.reserveNameAndRecord(
-		launcher.withNewSessionFile(task, { ...setup, parent: null, session: registry.uniqueSessionName(`${savedSession} again`) }),
+		launcher.withNewSessionFile(task, {
+			...setup,
+			parent: null,
+			session: registry.uniqueSessionName(`${savedSession} again`),
+		}),
 	);
 }

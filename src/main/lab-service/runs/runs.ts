@@ -1,6 +1,6 @@
 /**
- * The runs that windows can view: looks them up, opens, renames and stops them. `run-starts.ts` and `run-forks.ts` start them. Runs on
- * the service's thread and never blocks it.
+ * The runs that windows can view: looks them up, opens, renames and stops them. `run-starts.ts` and `run-forks.ts`
+ * start them. Runs on the service's thread and never blocks it.
  */
 
 import type { CallReply, CallRequest } from "../../../shared/contract/calls.ts";
@@ -42,7 +42,12 @@ export class Runs {
 			onEvicted: (entry) => listener.onEvicted(entry),
 		});
 		const launcher = new RunLauncher(dependencies, this.#registry);
-		this.#context = { ...dependencies, registry: this.#registry, launcher, scratchRuns: new ScratchRuns(dependencies, this.#registry, launcher) };
+		this.#context = {
+			...dependencies,
+			registry: this.#registry,
+			launcher,
+			scratchRuns: new ScratchRuns(dependencies, this.#registry, launcher),
+		};
 	}
 
 	get all(): readonly RunEntry[] {
@@ -50,7 +55,12 @@ export class Runs {
 	}
 
 	/** Counts of pending requests and tracked runs. */
-	get resourceCounts(): { readonly pending: number; readonly live: number; readonly known: number; readonly lruSize: number } {
+	get resourceCounts(): {
+		readonly pending: number;
+		readonly live: number;
+		readonly known: number;
+		readonly lruSize: number;
+	} {
 		const pendingRequests = this.all.reduce((sum, { live }) => sum + (live?.pendingRequestCount ?? 0), 0);
 		return {
 			pending: pendingRequests + this.#registry.starting + this.#nodeStates.count,
@@ -121,10 +131,15 @@ export class Runs {
 
 	/** Opens a recorded branch for viewing. */
 	async open({ session, branch, salvage }: CallRequest<"runs.open">): Promise<RunEntry> {
-		const existing = this.all.find((entry) => entry.session === session && entry.branch === branch && (entry.live !== null || entry.salvage === salvage));
+		const existing = this.all.find(
+			(entry) =>
+				entry.session === session && entry.branch === branch && (entry.live !== null || entry.salvage === salvage),
+		);
 		if (existing?.live != null && !existing.live.isOver) return existing;
 		const path = this.#dependencies.library.requirePath(session);
-		const opened = await this.#dependencies.reader.query("open", { location: { path, branch, salvage, committedEvents: 0 } });
+		const opened = await this.#dependencies.reader.query("open", {
+			location: { path, branch, salvage, committedEvents: 0 },
+		});
 		// An entry with this session name may refer to a file that has since been replaced.
 		if (existing !== undefined && existing.fingerprint === fingerprintOf(opened.header)) return existing;
 		this.#registry.limit.ensureEntrySlot();
@@ -160,10 +175,19 @@ export class Runs {
 	async renameLive(session: string, newName: string): Promise<boolean> {
 		const writer = this.#registry.writerOf(session);
 		if (writer === undefined) return false;
-		if (this.#renames.isMoving(session) || this.#registry.isStarting(session) || this.#registry.isStarting(newName)) throw sessionStartingError();
+		if (this.#renames.isMoving(session) || this.#registry.isStarting(session) || this.#registry.isStarting(newName))
+			throw sessionStartingError();
 		const [path, target] = [this.#dependencies.library.pathOf(session), this.#dependencies.library.pathOf(newName)];
-		const move = { session, path, target, live: requireLive(writer), watch: this.#context.launcher.fileWatches.get(writer.run) };
-		await this.#registry.withReservedName(newName, () => this.#renames.move(move, () => this.onSessionRenamed(session, newName)));
+		const move = {
+			session,
+			path,
+			target,
+			live: requireLive(writer),
+			watch: this.#context.launcher.fileWatches.get(writer.run),
+		};
+		await this.#registry.withReservedName(newName, () =>
+			this.#renames.move(move, () => this.onSessionRenamed(session, newName)),
+		);
 		return true;
 	}
 

@@ -26,7 +26,10 @@ export class ScratchRuns {
 		const scratchCount = this.#registry.all.filter(({ scratch }) => scratch !== undefined).length + this.starting.size;
 		if (scratchCount >= scratchRunsMax) throw tooManyError("runs of lessons", "Close a window that shows a lesson.");
 		const scratchFiles = this.#dependencies.library.scratch;
-		const { task, ...runSetup } = this.#launcher.withNewSessionFile(baseTask, { ...setup, session: scratchFiles.reserve() });
+		const { task, ...runSetup } = this.#launcher.withNewSessionFile(baseTask, {
+			...setup,
+			session: scratchFiles.reserve(),
+		});
 		const startPromise = this.#launcher.startRecording(task, runSetup);
 		this.starting.add(startPromise);
 		try {

@@ -27,7 +27,16 @@ export interface FileCallsDependencies {
 	onChange(): void;
 }
 
-export function fileCalls({ host, library, files, runs, fileReader, openLab, importSession, onChange }: FileCallsDependencies): CallHandlers<FileCall> {
+export function fileCalls({
+	host,
+	library,
+	files,
+	runs,
+	fileReader,
+	openLab,
+	importSession,
+	onChange,
+}: FileCallsDependencies): CallHandlers<FileCall> {
 	return {
 		"files.save": ({ ticket }) => host.saveFile(files.get(ticket)),
 		"files.session": async ({ session }) => {
@@ -35,21 +44,42 @@ export function fileCalls({ host, library, files, runs, fileReader, openLab, imp
 			const path = files.newPath();
 			await runs.flush(session);
 			await fileReader.query("copy", { path: library.requirePath(session), target: path });
-			const { ticket, name, bytes } = files.addDownload({ path, name: `${session}.quorate`, mediaType: "application/vnd.quorate.session" });
+			const { ticket, name, bytes } = files.addDownload({
+				path,
+				name: `${session}.quorate`,
+				mediaType: "application/vnd.quorate.session",
+			});
 			return { ticket, name, bytes };
 		},
-		"files.keep": ({ name, mediaType, bytes }) => ({ ticket: files.addDownloadFromBytes(bytes, { name, mediaType }).ticket }),
+		"files.keep": ({ name, mediaType, bytes }) => ({
+			ticket: files.addDownloadFromBytes(bytes, { name, mediaType }).ticket,
+		}),
 		"files.open": async () => {
 			if (host.showOpenDialog === undefined)
-				throw new QuorateError("not-here", "The browser cannot open this dialog", { advice: "Use “Open a file…” on the start screen." });
+				throw new QuorateError("not-here", "The browser cannot open this dialog", {
+					advice: "Use “Open a file…” on the start screen.",
+				});
 			const path = await host.showOpenDialog();
 			if (path === null) return { session: null, lab: null };
 			if (/\.json$/i.test(path))
-				return { session: null, lab: null, text: { name: basename(path), content: readTextFile(path, { fileName: basename(path), bytesMax: 33_554_432 }) } };
-			return isLabFile(path) ? { session: null, lab: await openLab(path) } : { session: await importSession(path), lab: null };
+				return {
+					session: null,
+					lab: null,
+					text: {
+						name: basename(path),
+						content: readTextFile(path, { fileName: basename(path), bytesMax: 33_554_432 }),
+					},
+				};
+			return isLabFile(path)
+				? { session: null, lab: await openLab(path) }
+				: { session: await importSession(path), lab: null };
 		},
-		"uploads.begin": async (request, connection, signal) => ({ upload: await files.begin(connection, request, signal) }),
-		"uploads.part": async ({ upload, part }, connection) => ({ received: await files.appendChunk(connection, upload, part) }),
+		"uploads.begin": async (request, connection, signal) => ({
+			upload: await files.begin(connection, request, signal),
+		}),
+		"uploads.part": async ({ upload, part }, connection) => ({
+			received: await files.appendChunk(connection, upload, part),
+		}),
 		"uploads.end": async ({ upload }, connection) => {
 			const { path, name } = await files.end(connection, upload);
 			try {

@@ -26,7 +26,15 @@ export interface SessionCallsDependencies {
 	onChange(): void;
 }
 
-export function sessionCalls({ library, runs, access, summaries, fileReader, trashFile, onChange }: SessionCallsDependencies): CallHandlers<SessionCall> {
+export function sessionCalls({
+	library,
+	runs,
+	access,
+	summaries,
+	fileReader,
+	trashFile,
+	onChange,
+}: SessionCallsDependencies): CallHandlers<SessionCall> {
 	/** Notes added to a live run get negative ids until the file assigns real ones. */
 	let provisionalNoteId = 0;
 	const rename = async (session: string, newName: string): Promise<void> => {
@@ -48,7 +56,10 @@ export function sessionCalls({ library, runs, access, summaries, fileReader, tra
 			folder: library.folder,
 			sessions: await Promise.all(
 				(await library.list()).map((entry, index) =>
-					summaries.get(entry, library.pathOf(entry.session), { isLive: runs.isRecording(entry.session), hasThumbnail: index < thumbnailsMax }),
+					summaries.get(entry, library.pathOf(entry.session), {
+						isLive: runs.isRecording(entry.session),
+						hasThumbnail: index < thumbnailsMax,
+					}),
 				),
 			),
 		}),
@@ -56,7 +67,10 @@ export function sessionCalls({ library, runs, access, summaries, fileReader, tra
 			const path = library.requirePath(session);
 			const entry = (await library.entry(session)) ?? { session, bytes: 0, changedMs: 0 };
 			const description = await fileReader.query("describe", { path });
-			return { session: await summaries.get(entry, path, { isLive: runs.isRecording(session), hasThumbnail: true }), ...description };
+			return {
+				session: await summaries.get(entry, path, { isLive: runs.isRecording(session), hasThumbnail: true }),
+				...description,
+			};
 		},
 		"sessions.rename": async ({ session, to }) => {
 			if (library.isCaseAlias(session, to)) {

@@ -63,14 +63,21 @@ describe("an upload", () => {
 
 	test("releases its slot if the file cannot be created", async () => {
 		const missingFolder = new FileTransfers(() => join(folder, "gone"));
-		for (let i = 0; i < 5; i++) await expect(missingFolder.begin(owner, fileInfo)).rejects.toMatchObject({ code: "ENOENT" });
+		for (let i = 0; i < 5; i++)
+			await expect(missingFolder.begin(owner, fileInfo)).rejects.toMatchObject({ code: "ENOENT" });
 	});
 });
 
 describe("downloads", () => {
 	test("the oldest are evicted beyond 64, and the reported size matches the rest", () => {
-		const downloads = Array.from({ length: 70 }, (_, i) => files.addDownloadFromBytes(new Uint8Array(i + 1), { name: `${i}.png`, mediaType: "image/png" }));
-		expect(files.resourceCounts).toEqual({ uploads: 0, files: 64, bytes: downloads.slice(6).reduce((sum, { bytes }) => sum + bytes, 0) });
+		const downloads = Array.from({ length: 70 }, (_, i) =>
+			files.addDownloadFromBytes(new Uint8Array(i + 1), { name: `${i}.png`, mediaType: "image/png" }),
+		);
+		expect(files.resourceCounts).toEqual({
+			uploads: 0,
+			files: 64,
+			bytes: downloads.slice(6).reduce((sum, { bytes }) => sum + bytes, 0),
+		});
 		expect(() => files.get(downloads[5]?.ticket ?? "")).toThrow(/no longer available/);
 		expect(files.get(downloads[6]?.ticket ?? "").bytes).toBe(7);
 	});

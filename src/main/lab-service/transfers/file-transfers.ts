@@ -1,6 +1,6 @@
 /**
- * Temporary files in transfer between user and service: downloads, held under a ticket until fetched, and chunked uploads. Bounded
- * in number and size; independent of the files' content.
+ * Temporary files in transfer between user and service: downloads, held under a ticket until fetched, and chunked
+ * uploads. Bounded in number and size; independent of the files' content.
  */
 
 import { randomBytes } from "node:crypto";
@@ -54,7 +54,10 @@ export class FileTransfers {
 	#folder: string | null = null;
 	#lastId = 0;
 
-	/** @param incomingFolder returns the upload folder, which is on the library's file system so that uploads can be renamed into it */
+	/**
+	 * @param incomingFolder returns the upload folder, which is on the library's file system so that uploads can be
+	 * renamed into it
+	 */
 	constructor(incomingFolder: () => string) {
 		this.#incomingFolder = incomingFolder;
 	}
@@ -71,9 +74,17 @@ export class FileTransfers {
 		return join(this.#folder, `${++this.#lastId}`);
 	}
 
-	/** Registers a download, evicting the oldest over the limits. @param file its path must come from `newPath`; eviction deletes it */
+	/**
+	 * Registers a download, evicting the oldest over the limits.
+	 * @param file its path must come from `newPath`; eviction deletes it
+	 */
 	addDownload(file: Omit<Download, "ticket" | "bytes">): Download {
-		const download: Download = { ...file, name: safeFileName(file.name), ticket: randomBytes(24).toString("base64url"), bytes: statSync(file.path).size };
+		const download: Download = {
+			...file,
+			name: safeFileName(file.name),
+			ticket: randomBytes(24).toString("base64url"),
+			bytes: statSync(file.path).size,
+		};
 		this.#downloads.set(download.ticket, download);
 		let { bytes } = this.resourceCounts;
 		for (const oldest of this.#downloads.values()) {
@@ -84,7 +95,10 @@ export class FileTransfers {
 		return download;
 	}
 
-	addDownloadFromBytes(bytes: Uint8Array, { name, mediaType }: { readonly name: string; readonly mediaType: string }): Download {
+	addDownloadFromBytes(
+		bytes: Uint8Array,
+		{ name, mediaType }: { readonly name: string; readonly mediaType: string },
+	): Download {
 		const path = this.newPath();
 		writeFileSync(path, bytes, { mode: 0o600 });
 		return this.addDownload({ path, name, mediaType });
@@ -93,7 +107,8 @@ export class FileTransfers {
 	/** @throws QuorateError `session-not-found` */
 	get(ticket: string): Download {
 		const download = this.#downloads.get(ticket);
-		if (download === undefined) throw new QuorateError("session-not-found", "This file is no longer available", { advice: "Export it again." });
+		if (download === undefined)
+			throw new QuorateError("session-not-found", "This file is no longer available", { advice: "Export it again." });
 		return download;
 	}
 
@@ -104,9 +119,15 @@ export class FileTransfers {
 	 * @param owner the only caller that may continue the upload
 	 * @param signal aborted when the owner disconnects
 	 */
-	async begin(owner: object, { name, bytes }: { readonly name: string; readonly bytes: number }, signal?: AbortSignal): Promise<string> {
+	async begin(
+		owner: object,
+		{ name, bytes }: { readonly name: string; readonly bytes: number },
+		signal?: AbortSignal,
+	): Promise<string> {
 		if (this.#uploads.size + this.#creatingCount >= uploadsMax)
-			throw new QuorateError("too-busy", "Too many files are being opened", { advice: "Wait until one of them has finished." });
+			throw new QuorateError("too-busy", "Too many files are being opened", {
+				advice: "Wait until one of them has finished.",
+			});
 		const upload = `u${++this.#lastId}`;
 		const path = join(this.#incomingFolder(), `${process.pid}-${upload}-${randomBytes(6).toString("hex")}`);
 		this.#creatingCount++;
@@ -126,7 +147,9 @@ export class FileTransfers {
 		const state = this.#getUpload(owner, upload);
 		if (state.received + bytes.length > state.bytes) {
 			await this.abort(owner, upload);
-			throw new QuorateError("request-invalid", "The file is longer than expected", { kept: "The received part was deleted." });
+			throw new QuorateError("request-invalid", "The file is longer than expected", {
+				kept: "The received part was deleted.",
+			});
 		}
 		state.received += bytes.length;
 		const position = state.received - bytes.length;
@@ -138,7 +161,8 @@ export class FileTransfers {
 	/** Completes an upload. The caller owns the returned file. */
 	async end(owner: object, upload: string): Promise<{ readonly path: string; readonly name: string }> {
 		const { received, bytes, lastWrite, file, path, name } = this.#getUpload(owner, upload);
-		if (received !== bytes) throw new QuorateError("request-invalid", `Only ${received} of ${bytes} bytes were received`);
+		if (received !== bytes)
+			throw new QuorateError("request-invalid", `Only ${received} of ${bytes} bytes were received`);
 		this.#uploads.delete(upload);
 		try {
 			await lastWrite;
@@ -178,7 +202,8 @@ export class FileTransfers {
 
 	#getUpload(owner: object, upload: string): Upload {
 		const state = this.#uploads.get(upload);
-		if (state === undefined || state.owner !== owner) throw new QuorateError("request-invalid", `Upload not found: ${upload}`);
+		if (state === undefined || state.owner !== owner)
+			throw new QuorateError("request-invalid", `Upload not found: ${upload}`);
 		return state;
 	}
 

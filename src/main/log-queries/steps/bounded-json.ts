@@ -28,7 +28,11 @@ export function toBoundedJson(value: PlainValue): string {
 	const whole = tryStringify(value);
 	if (whole !== undefined && whole.length <= stepJsonCharsMax) return whole;
 	for (const charsMax of hasFields(value) ? fieldCharsLimits : []) {
-		const json = JSON.stringify(Object.fromEntries(Object.entries(value as object).map(([field, item]) => [field, abbreviate(item as PlainValue, charsMax)])));
+		const json = JSON.stringify(
+			Object.fromEntries(
+				Object.entries(value as object).map(([field, item]) => [field, abbreviate(item as PlainValue, charsMax)]),
+			),
+		);
 		if (json.length <= stepJsonCharsMax) return json;
 	}
 	return JSON.stringify(abbreviate(value, 0));

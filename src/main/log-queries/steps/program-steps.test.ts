@@ -1,6 +1,11 @@
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { TempFolder } from "../../../../test/support/command-line.ts";
-import { ProgramRecording, programError, programPlan, programRegistry } from "../../../../test/support/program-session.ts";
+import {
+	ProgramRecording,
+	programError,
+	programPlan,
+	programRegistry,
+} from "../../../../test/support/program-session.ts";
 import { registryOf, service, tinyPlan } from "../../../../test/support/tiny-plan.ts";
 import type { ServiceRegistry } from "../../../core/node-api.ts";
 import { type StepReply, stepJsonCharsMax, stepReply } from "../../../shared/contract/step-views.ts";
@@ -50,17 +55,22 @@ class Stepper {
 	/** Every step, from the last to the first. */
 	async walkBack(node: number | null = null): Promise<StepReply[]> {
 		const replies = [await this.at({ atUs: 1_000_000, node })];
-		for (let reply = replies[0]; reply?.previous != null; reply = replies.at(-1)) replies.push(await this.at({ ...reply.previous, node }));
+		for (let reply = replies[0]; reply?.previous != null; reply = replies.at(-1))
+			replies.push(await this.at({ ...reply.previous, node }));
 		return replies;
 	}
 }
 
 const record = (plan: Plan = programPlan(), detail: SessionDetail = "full"): LogLocation =>
 	new ProgramRecording(folder.file("run.quorate"), plan, detail).finish();
-const sums = ({ states }: StepReply): readonly (number | null)[] => states.map(({ state }) => (state === null ? null : JSON.parse(state).sum));
+const sums = ({ states }: StepReply): readonly (number | null)[] =>
+	states.map(({ state }) => (state === null ? null : JSON.parse(state).sum));
 
 test("a step has the message in, the state before and after, the messages out and the log", async () => {
-	const reply = await new Stepper(record(programPlan({ story: [[150_000, "partition {n2} {n0 n1 c1}"]] }))).at({ atUs: 240_000, node: 0 });
+	const reply = await new Stepper(record(programPlan({ story: [[150_000, "partition {n2} {n0 n1 c1}"]] }))).at({
+		atUs: 240_000,
+		node: 0,
+	});
 	expect(reply).toMatchObject({ position: 3, count: 13, stateProblem: null });
 	expect(reply.step).toMatchObject({
 		node: 0,
@@ -90,7 +100,12 @@ test("simultaneous steps are visited one by one, with the states between them", 
 	const stepper = new Stepper(record());
 	const last = await stepper.at({ atUs: 250_000 });
 	const middle = await stepper.at({ ...last.previous });
-	expect([last.step?.node, middle.step?.node, middle.step?.atUs, middle.step?.cause.kind]).toEqual([2, 1, 250_000, "timer"]);
+	expect([last.step?.node, middle.step?.node, middle.step?.atUs, middle.step?.cause.kind]).toEqual([
+		2,
+		1,
+		250_000,
+		"timer",
+	]);
 	expect(middle.states.map(({ state }) => JSON.parse(state ?? "").ticks)).toEqual([1, 1, 0]);
 });
 
@@ -105,11 +120,18 @@ test("a crash tells how many unsynced writes it lost", async () => {
 		service("client", [], () => ({})),
 	);
 	const plan = tinyPlan({ nodes: { n0: { services: ["program"] } }, story: [[100_000, "crash n0"]] }, registry);
-	const stepper = new Stepper(new ProgramRecording(folder.file("run.quorate"), plan, "full", registry).finish(), {}, registry);
+	const stepper = new Stepper(
+		new ProgramRecording(folder.file("run.quorate"), plan, "full", registry).finish(),
+		{},
+		registry,
+	);
 	const { step, previous } = await stepper.at({ atUs: 100_000 });
 	expect(step).toMatchObject({ cause: { kind: "crash" }, after: null });
 	expect(step?.lostWrites).toBeGreaterThan(0);
-	expect((await stepper.at({ ...previous })).step).toMatchObject({ cause: { kind: "disk", text: expect.stringContaining('put("19")') }, lostWrites: 0 });
+	expect((await stepper.at({ ...previous })).step).toMatchObject({
+		cause: { kind: "disk", text: expect.stringContaining('put("19")') },
+		lostWrites: 0,
+	});
 });
 
 test("starts, crashes and errors are steps, and each step begins with the state that the previous one left", async () => {
@@ -155,7 +177,11 @@ test("if inspections are slow, few are made, in short slices, and the states are
 		};
 		return { ...started, inspect };
 	};
-	const slow = new Stepper(location, { nowMs: () => elapsedMs }, new Map(programRegistry()).set("program", { ...program, start }));
+	const slow = new Stepper(
+		location,
+		{ nowMs: () => elapsedMs },
+		new Map(programRegistry()).set("program", { ...program, start }),
+	);
 	const sliceEndsMs = [0];
 	slow.yieldControl = async () => void sliceEndsMs.push(elapsedMs);
 	const fast = new Stepper(location);
@@ -194,22 +220,35 @@ test("a cancelled query leaves a replay that the next query continues", async ()
 test("a run that cannot be repeated has its steps, and states only until it diverges", async () => {
 	const location = record();
 	const stepper = new Stepper(location, {}, programRegistry("added"));
-	expect(await stepper.at({ atUs: 140_000, node: 0 })).toMatchObject({ stateProblem: "notRepeatable", states: [], step: { after: null, lines: ["adding 1"] } });
+	expect(await stepper.at({ atUs: 140_000, node: 0 })).toMatchObject({
+		stateProblem: "notRepeatable",
+		states: [],
+		step: { after: null, lines: ["adding 1"] },
+	});
 	expect(sums(await stepper.at({ atUs: 50_000 }))).toEqual([0, 0, 0]);
 	const withoutService = new Map([...programRegistry()].filter(([name]) => name !== "program"));
 	expect((await new Stepper(location, {}, withoutService).at({ atUs: 140_000 })).stateProblem).toBe("notRepeatable");
 });
 
 test("a lab with a service that may hang is never repeated", async () => {
-	const registry = new Map([...programRegistry()].map(([name, service]) => [name, { ...service, needsOwnThread: name === "client" }]));
+	const registry = new Map(
+		[...programRegistry()].map(([name, service]) => [name, { ...service, needsOwnThread: name === "client" }]),
+	);
 	const stepper = new Stepper(record(), {}, registry);
-	expect(await stepper.at({ atUs: 140_000, node: 0 })).toMatchObject({ stateProblem: "mayHang", step: { cause: { type: "add" } } });
+	expect(await stepper.at({ atUs: 140_000, node: 0 })).toMatchObject({
+		stateProblem: "mayHang",
+		step: { cause: { type: "add" } },
+	});
 	expect(stepper.replayCount).toBe(0);
 });
 
 test("a session of real processes has steps without states, and is never repeated", async () => {
 	const stepper = new Stepper(record(programPlan({}, "process")));
-	expect(await stepper.at({ atUs: 140_000, node: 0 })).toMatchObject({ stateProblem: "process", count: 10, step: { cause: { type: "add" }, after: null } });
+	expect(await stepper.at({ atUs: 140_000, node: 0 })).toMatchObject({
+		stateProblem: "process",
+		count: 10,
+		step: { cause: { type: "add" }, after: null },
+	});
 	expect(stepper.replayCount).toBe(0);
 });
 

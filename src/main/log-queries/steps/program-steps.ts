@@ -17,13 +17,18 @@ import { countUpTo, type LogPoint, StepIndex, type StepSpan } from "./step-index
 export type StepRequest = Omit<CallRequest<"log.step">, "run">;
 
 export interface ProgramStepsOptions {
-	/** States are recorded for this many steps before a requested one, so that stepping back rarely needs another replay. A step takes five times as long with inspection. */
+	/**
+	 * States are recorded for this many steps before a requested one, so that stepping back rarely needs another replay.
+	 * A step takes five times as long with inspection.
+	 */
 	readonly lookBackSteps?: number;
 	readonly historyCharsMax?: number;
 	readonly nowMs?: () => number;
 }
 
-/** Fewer states are recorded before a step if inspecting them would take longer, as with an endless loop in `node.show`. */
+/**
+ * Fewer states are recorded before a step if inspecting them would take longer, as with an endless loop in `node.show`.
+ */
 const lookBackMsMax = 500;
 
 interface States extends Pick<StepReply, "states" | "stateProblem"> {
@@ -31,8 +36,14 @@ interface States extends Pick<StepReply, "states" | "stateProblem"> {
 	readonly after: NodeState;
 }
 
-const withoutStates = (stateProblem: StepReply["stateProblem"]): States => ({ before: null, after: null, states: [], stateProblem });
-const placeOf = (step: StepSpan | undefined): EventPlace | null => (step === undefined ? null : { index: step.index, atUs: step.atUs });
+const withoutStates = (stateProblem: StepReply["stateProblem"]): States => ({
+	before: null,
+	after: null,
+	states: [],
+	stateProblem,
+});
+const placeOf = (step: StepSpan | undefined): EventPlace | null =>
+	step === undefined ? null : { index: step.index, atUs: step.atUs };
 
 export class ProgramSteps {
 	readonly #plan: Plan;
@@ -48,7 +59,12 @@ export class ProgramSteps {
 	constructor(plan: Plan, registry: ServiceRegistry, options: ProgramStepsOptions = {}) {
 		this.#plan = plan;
 		this.#registry = registry;
-		this.#options = { lookBackSteps: 500, historyCharsMax: historyCharsMaxDefault, nowMs: () => performance.now(), ...options };
+		this.#options = {
+			lookBackSteps: 500,
+			historyCharsMax: historyCharsMaxDefault,
+			nowMs: () => performance.now(),
+			...options,
+		};
 		this.#index = new StepIndex(plan);
 	}
 
@@ -59,7 +75,12 @@ export class ProgramSteps {
 		const steps = this.#index.stepsOf(request.node);
 		const position = countUpTo(steps, point);
 		const span = steps[position - 1];
-		const surroundings = { position, count: steps.length, previous: placeOf(steps[position - 2]), next: placeOf(steps[position]) };
+		const surroundings = {
+			position,
+			count: steps.length,
+			previous: placeOf(steps[position - 2]),
+			next: placeOf(steps[position]),
+		};
 		const details = span === undefined ? null : await readStep(context, span);
 		const { before, after, ...states } = await this.#readStates(context, span, point);
 		return { step: details === null ? null : { ...details, before, after }, ...surroundings, ...states };
@@ -75,7 +96,8 @@ export class ProgramSteps {
 	/** An event inside a step stands for the whole step. */
 	#resolve(log: OpenLog, { atUs, index }: StepRequest): LogPoint {
 		const event = index === null ? undefined : eventAt(log, index);
-		if (event === undefined || atUsOf(event) !== atUs) return { atUs: Math.min(atUs, this.#index.lastUs), index: Number.POSITIVE_INFINITY };
+		if (event === undefined || atUsOf(event) !== atUs)
+			return { atUs: Math.min(atUs, this.#index.lastUs), index: Number.POSITIVE_INFINITY };
 		const nodeSteps = this.#index.stepsOf(nodeOf(event));
 		const step = nodeSteps[countUpTo(nodeSteps, { atUs, index: event.index }) - 1];
 		return { atUs, index: step !== undefined && event.index <= step.lastIndex ? step.index : event.index };
@@ -84,7 +106,9 @@ export class ProgramSteps {
 	async #readStates(context: ScanContext, step: StepSpan | undefined, point: LogPoint): Promise<States> {
 		if (this.#plan.nodes.some(runsProcess)) return withoutStates("process");
 		// No watchdog guards a replay on this thread.
-		const mayHang = this.#plan.nodes.some(({ services }) => services.some(({ service }) => this.#registry.get(service)?.needsOwnThread === true));
+		const mayHang = this.#plan.nodes.some(({ services }) =>
+			services.some(({ service }) => this.#registry.get(service)?.needsOwnThread === true),
+		);
 		if (mayHang) return withoutStates("mayHang");
 		if (step === undefined && this.#index.stepsOf(null).length === 0) return withoutStates(null);
 		let replay: StateReplay | undefined;
@@ -94,12 +118,19 @@ export class ProgramSteps {
 			if (step !== undefined) {
 				await this.#advance(context, replay, step.atUs);
 				const { node, atUs, index, lastIndex } = step;
-				change = { before: replay.history.stateAt(node, { atUs, index: index - 1 }), after: replay.history.stateAt(node, { atUs, index: lastIndex }) };
+				change = {
+					before: replay.history.stateAt(node, { atUs, index: index - 1 }),
+					after: replay.history.stateAt(node, { atUs, index: lastIndex }),
+				};
 			}
 			await this.#advance(context, replay, point.atUs);
 			if (replay.hasDivergedBy(point.atUs)) return withoutStates("notRepeatable");
 			const { history } = replay;
-			return { ...change, states: this.#index.nodes.map((node) => ({ node, state: history.stateAt(node, this.#endOfStep(node, point)) })), stateProblem: null };
+			return {
+				...change,
+				states: this.#index.nodes.map((node) => ({ node, state: history.stateAt(node, this.#endOfStep(node, point)) })),
+				stateProblem: null,
+			};
 		} catch (error) {
 			if (error instanceof QuorateError && error.code === "cancelled") throw error;
 			replay?.close();
@@ -121,7 +152,12 @@ export class ProgramSteps {
 	#takeReplay(log: OpenLog, timesUs: readonly number[]): StateReplay {
 		const idle = this.#idleReplay;
 		this.#idleReplay = null;
-		if (idle !== null && timesUs.every((atUs) => idle.canServe(atUs)) && idle.adoptCommands(externalCommands(log.session, log.branch))) return idle;
+		if (
+			idle !== null &&
+			timesUs.every((atUs) => idle.canServe(atUs)) &&
+			idle.adoptCommands(externalCommands(log.session, log.branch))
+		)
+			return idle;
 		idle?.close();
 		const { historyCharsMax, nowMs } = this.#options;
 		return new StateReplay(log, { registry: this.#registry, nodes: this.#index.nodes, historyCharsMax, nowMs });

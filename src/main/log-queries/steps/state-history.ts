@@ -64,7 +64,10 @@ export class StateHistory {
 	/** Null also if the time is not covered. */
 	stateAt(node: number, { atUs, index }: LogPoint): NodeState {
 		const changes = this.#periodAt(atUs)?.changesByNode.get(node);
-		return changes?.findLast((change) => change.atUs < atUs || (change.atUs === atUs && change.index <= index))?.state ?? null;
+		return (
+			changes?.findLast((change) => change.atUs < atUs || (change.atUs === atUs && change.index <= index))?.state ??
+			null
+		);
 	}
 
 	#periodAt(atUs: number): Period | undefined {

@@ -1,12 +1,19 @@
 /**
- * Repeats a recorded branch inline and inspects its programs after each handler, because their states are not in the log. Every
- * repeated event is compared with the recorded one, so a state is never shown for a run that has diverged.
+ * Repeats a recorded branch inline and inspects its programs after each handler, because their states are not in the
+ * log. Every repeated event is compared with the recorded one, so a state is never shown for a run that has diverged.
  */
 import { InlineExecutor } from "../../../core/inline-executor.ts";
 import { Kernel, type RecordedCommand } from "../../../core/kernel.ts";
 import type { ServiceRegistry } from "../../../core/node-api.ts";
 import type { PlainValue } from "../../../shared/codec.ts";
-import { RecordBuffer, readUs, recordAtWord, recordKindWord, recordLengthWord, recordNodeWord } from "../../../shared/events/event-record.ts";
+import {
+	RecordBuffer,
+	readUs,
+	recordAtWord,
+	recordKindWord,
+	recordLengthWord,
+	recordNodeWord,
+} from "../../../shared/events/event-record.ts";
 import { programService } from "../../../shared/program/program.ts";
 import { externalCommands } from "../../run/external-commands.ts";
 import { atUsOf, idOf, type OpenLog } from "../../session-store/log-location.ts";
@@ -31,7 +38,10 @@ export interface ReplayOptions {
 	readonly nowMs: () => number;
 }
 
-/** The states to record: those from `fromUs` up to and including `toUs`. Earlier events run without inspection, which is faster. */
+/**
+ * The states to record: those from `fromUs` up to and including `toUs`. Earlier events run without inspection, which is
+ * faster.
+ */
 export interface ReplayTarget {
 	readonly fromUs: number;
 	readonly toUs: number;
@@ -84,7 +94,8 @@ export class StateReplay {
 	/** Takes the commands that a live run has received since. @returns false if the replay is already past one of them */
 	adoptCommands(commands: readonly RecordedCommand[]): boolean {
 		const added = commands.slice(this.#commandCount);
-		if (added.some(({ origin, atUs }) => origin !== "user" || atUs < Math.max(this.#reachedUs, this.#kernel.commandUs))) return false;
+		if (added.some(({ origin, atUs }) => origin !== "user" || atUs < Math.max(this.#reachedUs, this.#kernel.commandUs)))
+			return false;
 		for (const { line, atUs } of added) this.#kernel.command(line, atUs);
 		this.#commandCount += added.length;
 		return true;
@@ -111,10 +122,17 @@ export class StateReplay {
 		this.#reachedUs = Math.max(this.#reachedUs, this.#kernel.nowUs);
 	}
 
-	/** Periods begin and end only between two times, so `#isRecording` stays set if a slice ends among simultaneous events. */
+	/**
+	 * Periods begin and end only between two times, so `#isRecording` stays set if a slice ends among simultaneous
+	 * events.
+	 */
 	#recordTowards(untilUs: number): void {
 		const kernel = this.#kernel;
-		for (let count = 0; count < handlersPerSlice && this.#sliceInspections.durationMs < inspectionMsPerSlice && this.#reachedUs < untilUs; count++) {
+		for (
+			let count = 0;
+			count < handlersPerSlice && this.#sliceInspections.durationMs < inspectionMsPerSlice && this.#reachedUs < untilUs;
+			count++
+		) {
 			if (!this.#isRecording && !this.history.canExtendAt(this.#reachedUs))
 				this.history.beginPeriod(this.#reachedUs, new Map([...this.#nodes].map((node) => [node, this.#inspect(node)])));
 			this.#isRecording = true;
@@ -164,7 +182,10 @@ export class StateReplay {
 		for (const recorded of session.events({ branch, fromIndex, toIndex: eventCount - 1 })) {
 			const start = this.#repeatedStarts[recorded.index - fromIndex];
 			if (start !== undefined && isSameRecord(recorded, this.#repeated.words, start)) continue;
-			const atUs = Math.min(atUsOf(recorded), start === undefined ? Number.POSITIVE_INFINITY : readUs(this.#repeated.words, start + recordAtWord));
+			const atUs = Math.min(
+				atUsOf(recorded),
+				start === undefined ? Number.POSITIVE_INFINITY : readUs(this.#repeated.words, start + recordAtWord),
+			);
 			if (start !== undefined || atUs < this.#reachedUs) this.#divergedUs = Math.min(this.#divergedUs, atUs);
 			break;
 		}

@@ -1,5 +1,12 @@
 /** Reads one step from the log: its cause, its output, and the outcome of each message that it sent. */
-import { type StepCause, type StepMessage, type StepView, stepLinesMax, stepMessagesMax, stepTextCharsMax } from "../../../shared/contract/step-views.ts";
+import {
+	type StepCause,
+	type StepMessage,
+	type StepView,
+	stepLinesMax,
+	stepMessagesMax,
+	stepTextCharsMax,
+} from "../../../shared/contract/step-views.ts";
 import { bodyOf } from "../../../shared/events/event-record.ts";
 import { decodeOrNull } from "../../../shared/events/preview.ts";
 import { eventName, normaliseType, readMessageFields } from "../../../shared/events/program-messages.ts";
@@ -83,7 +90,12 @@ class StepOutput {
 		} else if (kind === idOf.messageSent && this.sent.size >= stepMessagesMax) this.sentOmitted++;
 		else if (kind === idOf.messageSent) {
 			const event = decodeEvent(stored);
-			const message = { index: event.index, to: Number(event.fields.to), type: normaliseType(eventName(event, plan) ?? ""), body: bodyJson(stored) };
+			const message = {
+				index: event.index,
+				to: Number(event.fields.to),
+				type: normaliseType(eventName(event, plan) ?? ""),
+				body: bodyJson(stored),
+			};
 			this.sent.set(event.index, { ...message, fate: "underWay", reason: null, end: null });
 			this.#tracker.apply(stored);
 		}
@@ -96,11 +108,15 @@ class StepOutput {
 
 	#setOutcome({ sentIndex, fate, reason, endIndex, endUs }: Arrow): void {
 		const message = this.sent.get(sentIndex);
-		if (message !== undefined && message.fate !== "delivered") this.sent.set(sentIndex, { ...message, fate, reason, end: { index: endIndex, atUs: endUs } });
+		if (message !== undefined && message.fate !== "delivered")
+			this.sent.set(sentIndex, { ...message, fate, reason, end: { index: endIndex, atUs: endUs } });
 	}
 }
 
-export async function readStep(context: ScanContext, { node, index, lastIndex, atUs }: StepSpan): Promise<Omit<StepView, "before" | "after">> {
+export async function readStep(
+	context: ScanContext,
+	{ node, index, lastIndex, atUs }: StepSpan,
+): Promise<Omit<StepView, "before" | "after">> {
 	const output = new StepOutput();
 	let cause: StepCause = { kind: "other" };
 	await scanInSlices(context, { fromIndex: index, toIndex: lastIndex + lookAheadEvents }, (event, log) => {

@@ -1,4 +1,6 @@
-/** Divides the events of program nodes into steps. It reads only the log, so it works for runs that cannot be repeated. */
+/**
+ * Divides the events of program nodes into steps. It reads only the log, so it works for runs that cannot be repeated.
+ */
 import { kindId, offsetOf } from "../../../shared/events/event-record.ts";
 import { crashReasons, type EventKind } from "../../../shared/events/event-schema.ts";
 import type { NodePlan, Plan } from "../../../shared/plan/plan.ts";
@@ -23,7 +25,15 @@ export interface LogPoint {
 }
 
 const idsOf = (...kinds: readonly EventKind[]): ReadonlySet<number> => new Set(kinds.map(kindId));
-const causeIds = idsOf("nodeBooted", "messageDelivered", "timerFired", "diskWritten", "diskSynced", "diskRead", "diskFailed");
+const causeIds = idsOf(
+	"nodeBooted",
+	"messageDelivered",
+	"timerFired",
+	"diskWritten",
+	"diskSynced",
+	"diskRead",
+	"diskFailed",
+);
 const effectIds = idsOf("messageSent", "logLine", "nodeCrashed", "diskLost");
 export const stepKindIds: ReadonlySet<number> = new Set([...causeIds, ...effectIds]);
 

@@ -17,6 +17,9 @@ export function defaultThreadCount(): number {
 	return Math.max(2, Math.min(8, availableParallelism()));
 }
 
-export function runCouplingBenchmark({ threads = defaultThreadCount(), ...overrides }: Partial<CouplingOptions> = {}): Promise<CouplingReport> {
+export function runCouplingBenchmark({
+	threads = defaultThreadCount(),
+	...overrides
+}: Partial<CouplingOptions> = {}): Promise<CouplingReport> {
 	return measureCoupling({ entry: threadEntry("coupling-thread"), threads, ...workload, ...overrides });
 }

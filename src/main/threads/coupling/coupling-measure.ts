@@ -1,6 +1,7 @@
 /**
- * Benchmarks the same work on real threads with shared memory and with message passing. Also demonstrates lost updates without
- * atomics, and the effect of a thread's death on the others. Results depend on hardware and load, and are not part of any run.
+ * Benchmarks the same work on real threads with shared memory and with message passing. Also demonstrates lost updates
+ * without atomics, and the effect of a thread's death on the others. Results depend on hardware and load, and are not
+ * part of any run.
  *
  * Blocks the calling thread.
  */
@@ -48,7 +49,10 @@ class WorkerGroup {
 	}
 
 	/** Runs a task on all workers at once over shared memory. Returns the elapsed time and the final shared counter. */
-	runShared(createTask: (index: number, memory: SharedArrayBuffer) => CouplingTask): { readonly ms: number; readonly number: number } {
+	runShared(createTask: (index: number, memory: SharedArrayBuffer) => CouplingTask): {
+		readonly ms: number;
+		readonly number: number;
+	} {
 		const memory = new SharedArrayBuffer(wordOffsets.length * 4);
 		const shared = new Int32Array(memory);
 		for (const [index, worker] of this.workers.entries()) worker.postMessage(createTask(index, memory));
@@ -61,7 +65,9 @@ class WorkerGroup {
 	}
 
 	/** Sends each worker a task and collects the replies. Returns them with the elapsed time. */
-	async send<Reply>(createTask: (index: number) => CouplingTask): Promise<{ readonly ms: number; readonly answers: readonly Reply[] }> {
+	async send<Reply>(
+		createTask: (index: number) => CouplingTask,
+	): Promise<{ readonly ms: number; readonly answers: readonly Reply[] }> {
 		const startedMs = performance.now();
 		const answers = await Promise.all(this.workers.map((worker, index) => request<Reply>(worker, createTask(index))));
 		return { ms: performance.now() - startedMs, answers };
@@ -78,7 +84,11 @@ async function request<Reply>(worker: Worker, task: CouplingTask): Promise<Reply
 	return ((await reply) as [Reply])[0];
 }
 
-async function measureCounter(group: WorkerGroup, { times, roundTrips }: CouplingOptions, reportProgress: ReportProgress): Promise<CouplingReport["counter"]> {
+async function measureCounter(
+	group: WorkerGroup,
+	{ times, roundTrips }: CouplingOptions,
+	reportProgress: ReportProgress,
+): Promise<CouplingReport["counter"]> {
 	const totalIncrements = times * group.workers.length * rounds;
 	// Use several rounds: on a busy computer, the threads of one round may run sequentially and lose no update.
 	const runRounds = (atomic: boolean, roundCount: number) => {
@@ -86,7 +96,10 @@ async function measureCounter(group: WorkerGroup, { times, roundTrips }: Couplin
 			reportProgress();
 			return group.runShared((_, memory) => ({ kind: "count", memory, times, atomic }));
 		});
-		return { ms: results.reduce((sum, { ms }) => sum + ms, 0), number: results.reduce((sum, { number }) => sum + number, 0) };
+		return {
+			ms: results.reduce((sum, { ms }) => sum + ms, 0),
+			number: results.reduce((sum, { number }) => sum + number, 0),
+		};
 	};
 	runRounds(true, 1);
 	runRounds(false, 1);
@@ -102,7 +115,11 @@ async function measureCounter(group: WorkerGroup, { times, roundTrips }: Couplin
 	return {
 		times: totalIncrements,
 		atomic: { counted: atomic.number, nanosecondsEach: nanosecondsPer(atomic.ms, totalIncrements) },
-		plain: { counted: plain.number, lostRatio: 1 - plain.number / totalIncrements, nanosecondsEach: nanosecondsPer(plain.ms, totalIncrements) },
+		plain: {
+			counted: plain.number,
+			lostRatio: 1 - plain.number / totalIncrements,
+			nanosecondsEach: nanosecondsPer(plain.ms, totalIncrements),
+		},
 		roundTrip: { times: roundTrips, nanosecondsEach: nanosecondsPer(roundTripsMs, roundTrips) },
 	};
 }
@@ -115,14 +132,19 @@ async function measureSum(group: WorkerGroup, { items }: CouplingOptions): Promi
 	const values = new Int32Array(numbers);
 	for (let i = 0; i < items; i++) values[i] = (i * 31 + 7) % 1_009;
 	const expected = values.reduce((sum, number) => (sum + number) | 0, 0);
-	const range = (index: number) => ({ from: splitPoint(items, threads, index), to: splitPoint(items, threads, index + 1) });
+	const range = (index: number) => ({
+		from: splitPoint(items, threads, index),
+		to: splitPoint(items, threads, index + 1),
+	});
 	const runShared = () => group.runShared((index, memory) => ({ kind: "sumShared", memory, numbers, ...range(index) }));
-	const runWithMessages = () => group.send<number>((index) => ({ kind: "sumSent", numbers: values.slice(range(index).from, range(index).to) }));
+	const runWithMessages = () =>
+		group.send<number>((index) => ({ kind: "sumSent", numbers: values.slice(range(index).from, range(index).to) }));
 	runShared();
 	await runWithMessages();
 	const shared = runShared();
 	const sent = await runWithMessages();
-	const isRight = shared.number === expected && sent.answers.reduce((sum, partialSum) => (sum + partialSum) | 0, 0) === expected;
+	const isRight =
+		shared.number === expected && sent.answers.reduce((sum, partialSum) => (sum + partialSum) | 0, 0) === expected;
 	return { items, isRight, sharedMs: shared.ms, sentMs: sent.ms };
 }
 
@@ -130,14 +152,27 @@ async function measureMatrix(group: WorkerGroup, { order }: CouplingOptions): Pr
 	const threads = group.workers.length;
 	const cells = order * order;
 	const matrices = new SharedArrayBuffer(3 * cells * 8);
-	const [a, b, c] = [0, 1, 2].map((index) => new Float64Array(matrices, index * cells * 8, cells)) as [Float64Array, Float64Array, Float64Array];
+	const [a, b, c] = [0, 1, 2].map((index) => new Float64Array(matrices, index * cells * 8, cells)) as [
+		Float64Array,
+		Float64Array,
+		Float64Array,
+	];
 	for (let i = 0; i < cells; i++) [a[i], b[i]] = [(i * 17) % 23, (i * 5) % 19];
 	const expected = new Float64Array(cells);
 	multiplyRows(a, b, order, expected);
-	const range = (index: number) => ({ from: splitPoint(order, threads, index), to: splitPoint(order, threads, index + 1) });
-	const runShared = () => group.runShared((index, memory) => ({ kind: "rowsShared", memory, matrices, order, ...range(index) }));
+	const range = (index: number) => ({
+		from: splitPoint(order, threads, index),
+		to: splitPoint(order, threads, index + 1),
+	});
+	const runShared = () =>
+		group.runShared((index, memory) => ({ kind: "rowsShared", memory, matrices, order, ...range(index) }));
 	const runWithMessages = () =>
-		group.send<Float64Array>((index) => ({ kind: "rowsSent", rows: a.slice(range(index).from * order, range(index).to * order), by: b.slice(), order }));
+		group.send<Float64Array>((index) => ({
+			kind: "rowsSent",
+			rows: a.slice(range(index).from * order, range(index).to * order),
+			by: b.slice(),
+			order,
+		}));
 	runShared();
 	await runWithMessages();
 	const shared = runShared();
@@ -147,7 +182,9 @@ async function measureMatrix(group: WorkerGroup, { order }: CouplingOptions): Pr
 	return { order, isRight, sharedMs: shared.ms, sentMs: sent.ms };
 }
 
-/** Kills one worker that holds a shared lock and one that shares nothing, then tests whether the survivors can proceed. */
+/**
+ * Kills one worker that holds a shared lock and one that shares nothing, then tests whether the survivors can proceed.
+ */
 async function measureDeath({ entry, lockMs }: CouplingOptions): Promise<CouplingReport["death"]> {
 	const memory = new SharedArrayBuffer(wordOffsets.length * 4);
 	const [holder, isolated, survivor] = [new Worker(entry), new Worker(entry), new Worker(entry)];
@@ -174,7 +211,14 @@ export async function measureCoupling(options: CouplingOptions): Promise<Couplin
 		reportProgress();
 		const matrix = await measureMatrix(group, options);
 		reportProgress();
-		return { threads: options.threads, cores: availableParallelism(), counter, sum, matrix, death: await measureDeath(options) };
+		return {
+			threads: options.threads,
+			cores: availableParallelism(),
+			counter,
+			sum,
+			matrix,
+			death: await measureDeath(options),
+		};
 	} finally {
 		await group.close();
 	}

@@ -5,7 +5,13 @@ export type CouplingTask =
 	/** Increments a shared counter, atomically or as a separate read and write. */
 	| { readonly kind: "count"; readonly memory: SharedArrayBuffer; readonly times: number; readonly atomic: boolean }
 	/** Sums a range of a shared array. */
-	| { readonly kind: "sumShared"; readonly memory: SharedArrayBuffer; readonly numbers: SharedArrayBuffer; readonly from: number; readonly to: number }
+	| {
+			readonly kind: "sumShared";
+			readonly memory: SharedArrayBuffer;
+			readonly numbers: SharedArrayBuffer;
+			readonly from: number;
+			readonly to: number;
+	  }
 	/** Computes rows of a matrix product in shared memory. */
 	| {
 			readonly kind: "rowsShared";
@@ -24,8 +30,8 @@ export type CouplingTask =
 	| { readonly kind: "die" };
 
 /**
- * Word offsets in shared memory, one cache line each: the shared counter, the ready count, the start flag, the done count, a lock
- * and the awake count.
+ * Word offsets in shared memory, one cache line each: the shared counter, the ready count, the start flag, the done
+ * count, a lock and the awake count.
  */
 export const wordOffsets = { number: 0, ready: 16, start: 32, done: 48, lock: 64, awake: 80, length: 96 } as const;
 
@@ -37,7 +43,8 @@ export function multiplyRows(rows: Float64Array, matrix: Float64Array, order: nu
 	for (let row = 0; row < rowCount; row++) {
 		for (let column = 0; column < order; column++) {
 			let cell = 0;
-			for (let k = 0; k < order; k++) cell += (rows[row * order + k] as number) * (matrix[k * order + column] as number);
+			for (let k = 0; k < order; k++)
+				cell += (rows[row * order + k] as number) * (matrix[k * order + column] as number);
 			out[row * order + column] = cell;
 		}
 	}
@@ -80,12 +87,20 @@ function handleTask(task: CouplingTask): void {
 			runSynchronised(task.memory, (shared) => incrementCounter(shared, task.times, task.atomic));
 			return;
 		case "sumShared":
-			runSynchronised(task.memory, (shared) => void Atomics.add(shared, wordOffsets.number, sumRange(new Int32Array(task.numbers), task.from, task.to)));
+			runSynchronised(
+				task.memory,
+				(shared) =>
+					void Atomics.add(shared, wordOffsets.number, sumRange(new Int32Array(task.numbers), task.from, task.to)),
+			);
 			return;
 		case "rowsShared":
 			runSynchronised(task.memory, () => {
 				const cells = task.order * task.order;
-				const [a, b, c] = [0, 1, 2].map((index) => new Float64Array(task.matrices, index * cells * 8, cells)) as [Float64Array, Float64Array, Float64Array];
+				const [a, b, c] = [0, 1, 2].map((index) => new Float64Array(task.matrices, index * cells * 8, cells)) as [
+					Float64Array,
+					Float64Array,
+					Float64Array,
+				];
 				const [from, to] = [task.from * task.order, task.to * task.order];
 				multiplyRows(a.subarray(from, to), b, task.order, c.subarray(from, to));
 			});

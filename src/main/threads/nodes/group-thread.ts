@@ -1,6 +1,6 @@
 /**
- * Entry of a thread that runs a group of nodes: executes the kernel's messages in order and returns records and results. Its nodes
- * share a heap, and hangs are handled as for inline nodes (main/simulation/inline-watchdog.ts).
+ * Entry of a thread that runs a group of nodes: executes the kernel's messages in order and returns records and
+ * results. Its nodes share a heap, and hangs are handled as for inline nodes (main/simulation/inline-watchdog.ts).
  */
 import { workerData } from "node:worker_threads";
 import type { Executor } from "../../../core/executor.ts";

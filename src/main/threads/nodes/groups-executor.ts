@@ -1,10 +1,17 @@
 /**
- * Runs the nodes in groups, at most one per core: one on the kernel's thread and the others on worker threads. A window then costs
- * one wake-up per thread instead of one per node. Nodes in a group share a heap; threads-executor.ts isolates them. Heap exhaustion
- * on a worker is detected by timeout, like a hang.
+ * Runs the nodes in groups, at most one per core: one on the kernel's thread and the others on worker threads. A window
+ * then costs one wake-up per thread instead of one per node. Nodes in a group share a heap; threads-executor.ts
+ * isolates them. Heap exhaustion on a worker is detected by timeout, like a hang.
  */
 import { Worker } from "node:worker_threads";
-import type { BootInput, Delivery, Executor, NodeControl, NodeInspection, WindowResult } from "../../../core/executor.ts";
+import type {
+	BootInput,
+	Delivery,
+	Executor,
+	NodeControl,
+	NodeInspection,
+	WindowResult,
+} from "../../../core/executor.ts";
 import { type RingRegion, ringFootprintBytes } from "../../../core/ring-buffer.ts";
 import { RingReceiver, RingSender } from "../../../core/ring-channel.ts";
 import { QuorateError } from "../../../shared/errors.ts";
@@ -79,12 +86,21 @@ class RemoteGroup {
 	#inspection: NodeInspection | null = null;
 
 	constructor(
-		{ thread, heapMb, ringBytes = ringBytesDefault, responseTimeoutMs = responseTimeoutMsDefault }: GroupsExecutorOptions,
+		{
+			thread,
+			heapMb,
+			ringBytes = ringBytesDefault,
+			responseTimeoutMs = responseTimeoutMsDefault,
+		}: GroupsExecutorOptions,
 		data: Omit<GroupThreadData, "inbox" | "outbox">,
 	) {
 		this.#progress = new HandlerProgress(data.progressMemory, data.slot);
 		this.#responseTimeoutMs = responseTimeoutMs;
-		const createRegion = (): RingRegion => ({ memory: new SharedArrayBuffer(ringFootprintBytes(ringBytes)), offsetBytes: 0, dataBytes: ringBytes });
+		const createRegion = (): RingRegion => ({
+			memory: new SharedArrayBuffer(ringFootprintBytes(ringBytes)),
+			offsetBytes: 0,
+			dataBytes: ringBytes,
+		});
 		const rings = { inbox: createRegion(), outbox: createRegion() };
 		this.#inbox = new RingSender(rings.inbox);
 		this.#outbox = new RingReceiver(rings.outbox);
@@ -133,7 +149,9 @@ class RemoteGroup {
 				this.#inbox.flush();
 				if (this.#inbox.hasBacklog) outbox.waitForFrame(spinCount, backlogPollMs);
 				else if (!outbox.waitForFrame(spinCount, this.#responseTimeoutMs) && this.#progress.read() === null)
-					throw new QuorateError("internal", "A thread of the simulation has ended", { advice: "Run with --executor inline." });
+					throw new QuorateError("internal", "A thread of the simulation has ended", {
+						advice: "Run with --executor inline.",
+					});
 				continue;
 			}
 			const tag = outbox.words[outbox.start];
@@ -159,7 +177,10 @@ class RemoteGroup {
 
 	#readInspection(): void {
 		const response = readInspection(this.#outbox);
-		this.#inspection = "thrown" in response ? { services: { error: { thrown: response.thrown } }, timers: [], timersOmitted: 0 } : response;
+		this.#inspection =
+			"thrown" in response
+				? { services: { error: { thrown: response.thrown } }, timers: [], timersOmitted: 0 }
+				: response;
 	}
 }
 
@@ -176,7 +197,10 @@ export class GroupsExecutor implements Executor {
 	open(plan: Plan, seed: number): void {
 		const { localExecutor, groupsMax, progressMemory } = this.#options;
 		const groupCount = Math.min(groupsMax, plan.nodes.length);
-		this.#groups = Array.from({ length: groupCount - 1 }, (_, index) => new RemoteGroup(this.#options, { plan, seed, progressMemory, slot: index + 1 }));
+		this.#groups = Array.from(
+			{ length: groupCount - 1 },
+			(_, index) => new RemoteGroup(this.#options, { plan, seed, progressMemory, slot: index + 1 }),
+		);
 		localExecutor.open(plan, seed);
 	}
 

@@ -1,9 +1,9 @@
 /**
- * Main loop of a node thread: sleep until woken, read the inbox, run the window, and write records and result to the outbox. A
- * thread serves one incarnation of one node.
+ * Main loop of a node thread: sleep until woken, read the inbox, run the window, and write records and result to the
+ * outbox. A thread serves one incarnation of one node.
  *
- * Each handler's records reach shared memory before the next handler starts, so a hang or heap exhaustion loses only that handler.
- * If the outbox is full, the loop blocks between handlers, never inside one.
+ * Each handler's records reach shared memory before the next handler starts, so a hang or heap exhaustion loses only
+ * that handler. If the outbox is full, the loop blocks between handlers, never inside one.
  */
 
 import type { ServiceSource } from "../../../core/node-api.ts";
@@ -12,7 +12,16 @@ import { RingReceiver, RingSender } from "../../../core/ring-channel.ts";
 import { ByteArena } from "../../../shared/encoding/byte-range.ts";
 import { assert } from "../../../shared/errors.ts";
 import type { ProgramPlan } from "../../../shared/plan/plan.ts";
-import { encodeInspection, encodeRecords, encodeResult, messageTags, readBoot, readControl, readDeliver, readRun } from "./node-protocol.ts";
+import {
+	encodeInspection,
+	encodeRecords,
+	encodeResult,
+	messageTags,
+	readBoot,
+	readControl,
+	readDeliver,
+	readRun,
+} from "./node-protocol.ts";
 import { idle, inspecting, reporting, type ThreadMemory, threadStates } from "./thread-memory.ts";
 import type { WindowBarrier } from "./window-barrier.ts";
 

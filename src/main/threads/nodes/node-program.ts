@@ -1,7 +1,8 @@
 /**
- * Compiles the code of node threads once. Each thread is a separate V8 isolate and would otherwise parse and compile everything
- * again, so the supervisor builds a code cache and shares it. The build emits one part per service (scripts/node-program.ts), and
- * the parts that a lab needs are joined into one script. When running from source, threads load an ordinary module instead.
+ * Compiles the code of node threads once. Each thread is a separate V8 isolate and would otherwise parse and compile
+ * everything again, so the supervisor builds a code cache and shares it. The build emits one part per service
+ * (scripts/node-program.ts), and the parts that a lab needs are joined into one script. When running from source,
+ * threads load an ordinary module instead.
  */
 import { Worker, type WorkerOptions } from "node:worker_threads";
 import { assert } from "../../../shared/errors.ts";
@@ -35,7 +36,10 @@ const bootstrapSource = `
 	main.enterThread(services);
 `;
 
-/** A minimal CommonJS loader around the parts. Each part is evaluated on first use; for a service, that is when a node boots it. */
+/**
+ * A minimal CommonJS loader around the parts. Each part is evaluated on first use; for a service, that is when a node
+ * boots it.
+ */
 const loader = {
 	head: "(function (hostRequire) { const parts = {",
 	tail: `};
@@ -62,7 +66,11 @@ export class NodeProgram {
 
 	start(options: WorkerOptions): Worker {
 		if (this.#compiled === null) return new Worker(this.#location, options);
-		return new Worker(bootstrapSource, { ...options, eval: true, workerData: { ...options.workerData, program: this.#compiled } });
+		return new Worker(bootstrapSource, {
+			...options,
+			eval: true,
+			workerData: { ...options.workerData, program: this.#compiled },
+		});
 	}
 }
 
@@ -79,7 +87,10 @@ export function programText(location: URL, services: readonly string[]): string 
 	const files = dependencyClosure([mainPart, ...hostParts, ...usedServices.map(({ part }) => part)], manifest.needs);
 	return [
 		loader.head,
-		...files.map((file) => `${JSON.stringify(`./${file}`)}: function (require, exports) {${readFileSync(new URL(file, location), "utf8")}\n},`),
+		...files.map(
+			(file) =>
+				`${JSON.stringify(`./${file}`)}: function (require, exports) {${readFileSync(new URL(file, location), "utf8")}\n},`,
+		),
 		loader.tail,
 		...hostParts.map((part) => `load("./${part}");`),
 		`const services = { ${usedServices.map(({ service, part, name }) => `${JSON.stringify(service)}: () => load(${JSON.stringify(`./${part}`)}).${name}`).join(", ")} };`,
@@ -102,7 +113,9 @@ function compile(location: URL, services: readonly string[]): CompiledProgram {
 	const source = programText(location, services);
 	const script = new Script(source, { filename });
 	// Load every part without entering the loop, so that the code cache includes the functions compiled during loading.
-	const program = script.runInThisContext()(createRequire(filename)) as { readonly services: ReadonlyMap<string, unknown> };
+	const program = script.runInThisContext()(createRequire(filename)) as {
+		readonly services: ReadonlyMap<string, unknown>;
+	};
 	for (const service of services) program.services.get(service);
 	const code = script.createCachedData();
 	const memory = new SharedArrayBuffer(code.length);

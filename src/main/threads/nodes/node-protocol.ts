@@ -1,8 +1,17 @@
 /**
- * Wire format of the two rings between the kernel and a node thread. The kernel sends deliver, control, boot, run and inspect; the
- * node sends records, result and inspection. Frequent messages have a fixed word layout, and rare ones use the generic codec.
+ * Wire format of the two rings between the kernel and a node thread. The kernel sends deliver, control, boot, run and
+ * inspect; the node sends records, result and inspection. Frequent messages have a fixed word layout, and rare ones use
+ * the generic codec.
  */
-import type { BootInput, Delivery, NodeControl, NodeFailure, NodeInspection, NodeSequences, WindowResult } from "../../../core/executor.ts";
+import type {
+	BootInput,
+	Delivery,
+	NodeControl,
+	NodeFailure,
+	NodeInspection,
+	NodeSequences,
+	WindowResult,
+} from "../../../core/executor.ts";
 import { copyWords } from "../../../core/ring-buffer.ts";
 import type { RingReceiver, RingSender } from "../../../core/ring-channel.ts";
 import { decodeRange, encode, type PlainValue } from "../../../shared/codec.ts";
@@ -20,7 +29,9 @@ export const messageTags = {
 	records: 6,
 	result: 7,
 	inspection: 8,
-	/** Group threads only: `node` selects the node for the following messages, `stop` stops it, and `end` ends a batch. */
+	/**
+	 * Group threads only: `node` selects the node for the following messages, `stop` stops it, and `end` ends a batch.
+	 */
 	node: 9,
 	stop: 10,
 	end: 11,
@@ -157,7 +168,10 @@ export function encodeRun(sender: RingSender, endUs: number, handlersMax: number
 
 export function readRun({ words, start }: RingReceiver): { readonly endUs: number; readonly handlersMax: number } {
 	const handlersMax = words[start + runOffsets.handlersMax] as number;
-	return { endUs: readUs(words, start + runOffsets.endUs), handlersMax: handlersMax === unlimited ? Number.POSITIVE_INFINITY : handlersMax };
+	return {
+		endUs: readUs(words, start + runOffsets.endUs),
+		handlersMax: handlersMax === unlimited ? Number.POSITIVE_INFINITY : handlersMax,
+	};
 }
 
 export function encodeInspect(sender: RingSender): void {
@@ -226,7 +240,11 @@ export function encodeResult(sender: RingSender, result: WindowResult): void {
 	words[start + resultOffsets.pending] = hasNextEvent ? 1 : 0;
 	writeUs(words, start + resultOffsets.nextUs, hasNextEvent ? result.nextUs : 0);
 	for (let index = 0; index < sequenceNames.length; index++) {
-		writeUs(words, start + resultOffsets.sequences + index * 2, result.sequences[sequenceNames[index] as keyof NodeSequences]);
+		writeUs(
+			words,
+			start + resultOffsets.sequences + index * 2,
+			result.sequences[sequenceNames[index] as keyof NodeSequences],
+		);
 	}
 	words[start + resultOffsets.failure] = failure === null ? 0 : failure.length;
 	if (failure !== null) sender.bytes.set(failure, (start + resultOffsets.failure + 1) * 4);
@@ -236,17 +254,25 @@ export function encodeResult(sender: RingSender, result: WindowResult): void {
 export function readResult({ words, bytes, start }: RingReceiver, result: ReusableResult): void {
 	result.handlerCount = words[start + resultOffsets.handlers] as number;
 	result.lamport = words[start + resultOffsets.lamport] as number;
-	result.nextUs = words[start + resultOffsets.pending] === 1 ? readUs(words, start + resultOffsets.nextUs) : Number.POSITIVE_INFINITY;
+	result.nextUs =
+		words[start + resultOffsets.pending] === 1 ? readUs(words, start + resultOffsets.nextUs) : Number.POSITIVE_INFINITY;
 	for (let index = 0; index < sequenceNames.length; index++) {
-		result.sequences[sequenceNames[index] as keyof NodeSequences] = readUs(words, start + resultOffsets.sequences + index * 2);
+		result.sequences[sequenceNames[index] as keyof NodeSequences] = readUs(
+			words,
+			start + resultOffsets.sequences + index * 2,
+		);
 	}
 	const failureBytes = words[start + resultOffsets.failure] as number;
 	const failureFrom = (start + resultOffsets.failure + 1) * 4;
-	result.failure = failureBytes === 0 ? null : readFailure({ bytes, start: failureFrom, end: failureFrom + failureBytes });
+	result.failure =
+		failureBytes === 0 ? null : readFailure({ bytes, start: failureFrom, end: failureFrom + failureBytes });
 }
 
 function readFailure(encoded: ByteRange): NodeFailure {
 	const failure = decodeRange(encoded) as unknown as NodeFailure;
-	assert(failure.reason === "exception" || failure.reason === "hung" || failure.reason === "outOfMemory", "a node fails for a known reason");
+	assert(
+		failure.reason === "exception" || failure.reason === "hung" || failure.reason === "outOfMemory",
+		"a node fails for a known reason",
+	);
 	return failure;
 }

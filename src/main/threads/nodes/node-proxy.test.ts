@@ -54,7 +54,13 @@ function setUpMidWindow() {
 			outbox.flush();
 		},
 		sendResult(): void {
-			encodeResult(outbox, { nextUs: 900, handlerCount: 1, failure: null, sequences: { ...sequences, step: 11 }, lamport: 77 });
+			encodeResult(outbox, {
+				nextUs: 900,
+				handlerCount: 1,
+				failure: null,
+				sequences: { ...sequences, step: 11 },
+				lamport: 77,
+			});
 			outbox.flush();
 		},
 	};

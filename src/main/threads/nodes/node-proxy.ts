@@ -1,11 +1,18 @@
 /**
- * The kernel-side proxy of a threaded node: holds its thread, the output of its last window, and the state needed to construct a
- * failure if the thread stops responding.
+ * The kernel-side proxy of a threaded node: holds its thread, the output of its last window, and the state needed to
+ * construct a failure if the thread stops responding.
  */
 import type { BootInput, NodeFailure, NodeInspection } from "../../../core/executor.ts";
 import { assert } from "../../../shared/errors.ts";
 import { RecordBuffer, recordLamportWord, recordLengthWord } from "../../../shared/events/event-record.ts";
-import { appendRecords, messageTags, type ReusableResult, readInspection, readRecordsStep, readResult } from "./node-protocol.ts";
+import {
+	appendRecords,
+	messageTags,
+	type ReusableResult,
+	readInspection,
+	readRecordsStep,
+	readResult,
+} from "./node-protocol.ts";
 import { reportedStep, sealed } from "./thread-memory.ts";
 import type { NodeThread } from "./thread-pool.ts";
 
@@ -140,7 +147,12 @@ export class NodeProxy {
 		const step = result.sequences.step + 1;
 		result.sequences = { ...result.sequences, step };
 		result.handlerCount = 1;
-		result.failure = { reason, atUs: Math.max(this.#resumedAtUs, Math.min(this.#stagedUs, result.nextUs)), step, detail: "" };
+		result.failure = {
+			reason,
+			atUs: Math.max(this.#resumedAtUs, Math.min(this.#stagedUs, result.nextUs)),
+			step,
+			detail: "",
+		};
 		result.nextUs = Number.POSITIVE_INFINITY;
 	}
 
@@ -170,7 +182,10 @@ export class NodeProxy {
 				return;
 			case messageTags.inspection: {
 				const response = readInspection(outbox);
-				this.#inspection = "thrown" in response ? { services: { error: { thrown: response.thrown } }, timers: [], timersOmitted: 0 } : response;
+				this.#inspection =
+					"thrown" in response
+						? { services: { error: { thrown: response.thrown } }, timers: [], timersOmitted: 0 }
+						: response;
 				this.isAnswered = true;
 				return;
 			}
@@ -183,6 +198,7 @@ export class NodeProxy {
 /** The Lamport timestamp of the last record, or `fallback` if there is none. */
 function lastLamport({ words, length }: RecordBuffer, fallback: number): number {
 	let lamport = fallback;
-	for (let start = 0; start < length; start += words[start + recordLengthWord] as number) lamport = words[start + recordLamportWord] as number;
+	for (let start = 0; start < length; start += words[start + recordLengthWord] as number)
+		lamport = words[start + recordLamportWord] as number;
 	return lamport;
 }

@@ -13,7 +13,9 @@ test.each([
 	"$messages messages of up to $lengthMax words reach another thread in order through a ring of $dataBytes bytes",
 	async ({ dataBytes, messages, lengthMax }) => {
 		const memory = new SharedArrayBuffer(ringFootprintBytes(dataBytes));
-		const consumer = new Worker(new URL("../../../../test/support/ring-consumer.ts", import.meta.url), { workerData: { memory, dataBytes, messages } });
+		const consumer = new Worker(new URL("../../../../test/support/ring-consumer.ts", import.meta.url), {
+			workerData: { memory, dataBytes, messages },
+		});
 		const consumerHash = once(consumer, "message");
 		const sender = new RingSender({ memory, offsetBytes: 0, dataBytes });
 		let hash = 0;

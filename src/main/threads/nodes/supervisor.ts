@@ -1,6 +1,7 @@
 /**
- * The supervisor thread starts node threads and observes their exit. The kernel's thread blocks during windows and cannot receive
- * worker events; a dedicated thread notices a death immediately and takes thread startup off the kernel's path.
+ * The supervisor thread starts node threads and observes their exit. The kernel's thread blocks during windows and
+ * cannot receive worker events; a dedicated thread notices a death immediately and takes thread startup off the
+ * kernel's path.
  *
  * Threads are asked to exit first, and terminated only if they hang or time out.
  */
@@ -51,8 +52,8 @@ export interface ThreadErrorReport {
 /** Grace period for a thread that has been asked to exit. */
 const exitTimeoutMs = 1_000;
 /**
- * Young generation per node; V8 rounds it up to its minimum. Threads take turns on a core, so all young generations together should
- * fit in the processor's cache: with 6 MB, 50 nodes were a tenth slower and used 100 MB more.
+ * Young generation per node; V8 rounds it up to its minimum. Threads take turns on a core, so all young generations
+ * together should fit in the processor's cache: with 6 MB, 50 nodes were a tenth slower and used 100 MB more.
  */
 const youngHeapMb = 1;
 
@@ -96,7 +97,16 @@ export class ThreadSupervisor {
 
 	#start({ id, slot, memory }: SupervisorCommand & { readonly order: "start" }): void {
 		const { barrierMemory, slotCount, sizes, plan, seed, heapMbMax } = this.#data;
-		const workerData: NodeThreadData = { barrierMemory, slotCount, slot, memory, sizes, plan, seed, programUrl: this.#data.program };
+		const workerData: NodeThreadData = {
+			barrierMemory,
+			slotCount,
+			slot,
+			memory,
+			sizes,
+			plan,
+			seed,
+			programUrl: this.#data.program,
+		};
 		const worker = this.#program.start({
 			workerData,
 			name: `node-${slot}`,
@@ -110,7 +120,8 @@ export class ThreadSupervisor {
 		let exitState: number = threadStates.exited;
 		worker.on("error", (error: Error & { readonly code?: string }) => {
 			exitState = error.code === "ERR_WORKER_OUT_OF_MEMORY" ? threadStates.outOfMemory : threadStates.failed;
-			if (exitState === threadStates.failed) this.#data.reports.postMessage({ id, text: error.stack ?? error.message } satisfies ThreadErrorReport);
+			if (exitState === threadStates.failed)
+				this.#data.reports.postMessage({ id, text: error.stack ?? error.message } satisfies ThreadErrorReport);
 		});
 		worker.on("exit", () => {
 			this.#threads.delete(id);

@@ -1,9 +1,9 @@
 /**
- * Memory shared between one node thread and the kernel's thread: two ring buffers and a header of status words. It is never reused,
- * so an abandoned thread cannot do harm even if it continues later.
+ * Memory shared between one node thread and the kernel's thread: two ring buffers and a header of status words. It is
+ * never reused, so an abandoned thread cannot do harm even if it continues later.
  *
- * The progress word is the only word that both sides write, by compare-and-exchange. Either the node advances past a handler, or the
- * kernel seals the word at that step and ignores everything that follows.
+ * The progress word is the only word that both sides write, by compare-and-exchange. Either the node advances past a
+ * handler, or the kernel seals the word at that step and ignores everything that follows.
  */
 
 import type { NodeSequences } from "../../../core/executor.ts";
@@ -64,13 +64,20 @@ export class ThreadMemory {
 		this.memory = memory;
 		this.sizes = sizes;
 		this.inbox = { memory, offsetBytes: headerBytes, dataBytes: sizes.inboxBytes };
-		this.outbox = { memory, offsetBytes: headerBytes + ringFootprintBytes(sizes.inboxBytes), dataBytes: sizes.outboxBytes };
+		this.outbox = {
+			memory,
+			offsetBytes: headerBytes + ringFootprintBytes(sizes.inboxBytes),
+			dataBytes: sizes.outboxBytes,
+		};
 		this.#words = new Int32Array(memory, 0, headerBytes / 4);
 	}
 
 	/** Allocates zeroed memory. The OS commits pages only when they are touched. */
 	static create(sizes: RingSizes): ThreadMemory {
-		return new ThreadMemory(new SharedArrayBuffer(headerBytes + ringFootprintBytes(sizes.inboxBytes) + ringFootprintBytes(sizes.outboxBytes)), sizes);
+		return new ThreadMemory(
+			new SharedArrayBuffer(headerBytes + ringFootprintBytes(sizes.inboxBytes) + ringFootprintBytes(sizes.outboxBytes)),
+			sizes,
+		);
 	}
 
 	get progress(): number {
@@ -114,7 +121,9 @@ export class ThreadMemory {
 		Atomics.store(this.#words, exitRequestWord, 1);
 	}
 
-	/** Node side: saves what the kernel needs if the handler never returns. Call before setting the progress to `step`. */
+	/**
+	 * Node side: saves what the kernel needs if the handler never returns. Call before setting the progress to `step`.
+	 */
 	saveCheckpoint(step: number, atUs: number, sequences: NodeSequences): void {
 		const words = this.#words;
 		const offset = checkpointsWord + (step & 1) * checkpointWords;

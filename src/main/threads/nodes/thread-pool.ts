@@ -1,6 +1,6 @@
 /**
- * The kernel's pool of node threads, which the supervisor starts and stops. Threads are never reused: the pool holds only spares
- * that have loaded their code and run nothing.
+ * The kernel's pool of node threads, which the supervisor starts and stops. Threads are never reused: the pool holds
+ * only spares that have loaded their code and run nothing.
  */
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from "node:worker_threads";
 import { RingReceiver, RingSender } from "../../../core/ring-channel.ts";
@@ -76,7 +76,11 @@ export class ThreadPool {
 			reports: reports.port2,
 		};
 		this.#freeSlots = Array.from({ length: barrier.slotCount }, (_, index) => barrier.slotCount - 1 - index);
-		this.#supervisor = new Worker(files.supervisor, { workerData: data, transferList: [reports.port2], name: "supervisor" });
+		this.#supervisor = new Worker(files.supervisor, {
+			workerData: data,
+			transferList: [reports.port2],
+			name: "supervisor",
+		});
 		this.closed = new Promise((resolve, reject) => {
 			this.#supervisor.on("error", reject);
 			this.#supervisor.on("exit", () => resolve());
@@ -108,8 +112,8 @@ export class ThreadPool {
 	}
 
 	/**
-	 * Gracefully stops an idle thread; the supervisor terminates it after a grace period. Also safe for a thread that has already
-	 * exited.
+	 * Gracefully stops an idle thread; the supervisor terminates it after a grace period. Also safe for a thread that has
+	 * already exited.
 	 */
 	dismiss(thread: NodeThread): void {
 		this.#release(thread);

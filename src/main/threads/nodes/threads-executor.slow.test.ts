@@ -36,7 +36,11 @@ function threadsExecutor(options: Partial<ThreadsExecutorOptions> = {}): Threads
 	return executor;
 }
 
-function startRun(planSpec: TinyPlan, executor: ThreadsExecutor | InlineExecutor, commands: readonly RecordedCommand[] = []) {
+function startRun(
+	planSpec: TinyPlan,
+	executor: ThreadsExecutor | InlineExecutor,
+	commands: readonly RecordedCommand[] = [],
+) {
 	const plan = tinyPlan(planSpec, faultyRegistry);
 	const kernel = new Kernel({ plan, seed: 5, executor, commands });
 	const list = new EventList(plan);
@@ -60,7 +64,10 @@ const node = (service: string, config: number | string = 0) => ({ services: [{ s
 
 describe("one thread per node", () => {
 	test("produces the same log as the inline executor, even with minimal rings", () => {
-		const planSpec: TinyPlan = { nodes: { a: node("twoMemories"), b: node("ticker", -1), c: node("shouter", 5_000) }, physics: { lossRatio: 0.1 } };
+		const planSpec: TinyPlan = {
+			nodes: { a: node("twoMemories"), b: node("ticker", -1), c: node("shouter", 5_000) },
+			physics: { lossRatio: 0.1 },
+		};
 		const expected = startRun(planSpec, inlineExecutor()).until(60_000);
 		expect(startRun(planSpec, threadsExecutor()).until(60_000)).toBe(expected);
 		expect(startRun(planSpec, threadsExecutor({ inboxBytes: 128, outboxBytes: 128 })).until(60_000)).toBe(expected);
@@ -70,7 +77,9 @@ describe("one thread per node", () => {
 		const planSpec: TinyPlan = { nodes: { a: node("shouter", 1_048_000), b: node("shouter", 1_000_000) } };
 		const threaded = startRun(planSpec, threadsExecutor({ inboxBytes: 4_096, outboxBytes: 4_096 }));
 		expect(threaded.until(35_000)).toBe(startRun(planSpec, inlineExecutor()).until(35_000));
-		expect(logLines(threaded.list, "b")).toEqual(Array.from({ length: 3 }, () => expect.stringMatching(/^1048000 bytes/)));
+		expect(logLines(threaded.list, "b")).toEqual(
+			Array.from({ length: 3 }, () => expect.stringMatching(/^1048000 bytes/)),
+		);
 	});
 
 	test("loses a node's memory in a crash but keeps its disk", () => {
@@ -86,18 +95,30 @@ describe("one thread per node", () => {
 		expect(threaded.until(50_000)).toBe(inlineRun.until(50_000));
 		expect(threaded.kernel.inspectNode(0)).toEqual(inlineRun.kernel.inspectNode(0));
 		expect(threaded.kernel.inspectNode(0)?.timers).toHaveLength(1);
-		expect(logLines(threaded.list, "a")).toEqual(["ram 1, disk 1", "ram 2, disk 2", "ram 3, disk 3", "ram 4, disk 4", "ram 1, disk 5", "ram 2, disk 6"]);
+		expect(logLines(threaded.list, "a")).toEqual([
+			"ram 1, disk 1",
+			"ram 2, disk 2",
+			"ram 3, disk 3",
+			"ram 4, disk 4",
+			"ram 1, disk 5",
+			"ram 2, disk 6",
+		]);
 		expect(threaded.kernel.inspect(0)).toEqual({ twoMemories: { inRam: 3 } });
 	});
 
 	test("matches the inline executor over forty restarts", () => {
 		const story = Array.from({ length: 40 }, (_, index) => [index * 20_000 + 15_000, "restart a"] as const);
 		const planSpec: TinyPlan = { nodes: { a: node("ticker", -1), b: node("ticker", -1) }, story };
-		expect(startRun(planSpec, threadsExecutor()).until(800_000)).toBe(startRun(planSpec, inlineExecutor()).until(800_000));
+		expect(startRun(planSpec, threadsExecutor()).until(800_000)).toBe(
+			startRun(planSpec, inlineExecutor()).until(800_000),
+		);
 	});
 
 	test("returns no inspection for a crashed node", () => {
-		const { kernel, until } = startRun({ nodes: { a: node("ticker") }, story: [[5_000, "crash a"]] }, threadsExecutor());
+		const { kernel, until } = startRun(
+			{ nodes: { a: node("ticker") }, story: [[5_000, "crash a"]] },
+			threadsExecutor(),
+		);
 		until(4_000);
 		expect(kernel.inspect(0)).toEqual({ ticker: { tick: 3 } });
 		until(6_000);
@@ -121,17 +142,25 @@ describe("a handler that never returns", () => {
 	/** Filling a heap takes time, so the hang timeout must not fire first. */
 	const optionsByService = { looper: shortTimeout, hoarder: { ...longTimeout, heapMbMax: 24 } } as const;
 
-	test.each(faults)("($service) crashes only its node, keeps earlier records, and replays identically inline and on threads", ({ service, reason }) => {
-		const planSpec: TinyPlan = { nodes: { a: node(service, 7), b: node("ticker", -1) }, story: [[12_000, "restart a"]] };
-		const live = startRun(planSpec, threadsExecutor(optionsByService[service]));
-		const digest = live.until(40_000);
-		expect(logLines(live.list, "a").slice(0, 7)).toEqual([1, 2, 3, 4, 5, 6, 1].map((tick) => `tick ${tick}`));
-		expect(logLines(live.list, "b")).toHaveLength(39);
-		expect(live.list.of("nodeCrashed").map(({ atUs, node, fields }) => [atUs, node, fields.reason])).toEqual([[7_000, "a", reason]]);
-		expect(live.kernel.commands.map(({ origin }) => origin)).toEqual(["watchdog"]);
-		expect(startRun(planSpec, inlineExecutor(), live.kernel.commands).until(40_000)).toBe(digest);
-		expect(startRun(planSpec, threadsExecutor(), live.kernel.commands).until(40_000)).toBe(digest);
-	});
+	test.each(faults)(
+		"($service) crashes only its node, keeps earlier records, and replays identically inline and on threads",
+		({ service, reason }) => {
+			const planSpec: TinyPlan = {
+				nodes: { a: node(service, 7), b: node("ticker", -1) },
+				story: [[12_000, "restart a"]],
+			};
+			const live = startRun(planSpec, threadsExecutor(optionsByService[service]));
+			const digest = live.until(40_000);
+			expect(logLines(live.list, "a").slice(0, 7)).toEqual([1, 2, 3, 4, 5, 6, 1].map((tick) => `tick ${tick}`));
+			expect(logLines(live.list, "b")).toHaveLength(39);
+			expect(live.list.of("nodeCrashed").map(({ atUs, node, fields }) => [atUs, node, fields.reason])).toEqual([
+				[7_000, "a", reason],
+			]);
+			expect(live.kernel.commands.map(({ origin }) => origin)).toEqual(["watchdog"]);
+			expect(startRun(planSpec, inlineExecutor(), live.kernel.commands).until(40_000)).toBe(digest);
+			expect(startRun(planSpec, threadsExecutor(), live.kernel.commands).until(40_000)).toBe(digest);
+		},
+	);
 
 	test.each(faults)("($service) is also detected in the first handler", ({ service }) => {
 		const planSpec: TinyPlan = { nodes: { a: node(service, 0), b: node("ticker", -1) } };
@@ -171,7 +200,9 @@ describe("a handler that never returns", () => {
 		live.until(3_500);
 		expect(live.kernel.inspect(0)).toBeNull();
 		const digest = live.until(9_000);
-		expect(live.list.of("nodeCrashed").map(({ atUs, node, fields }) => [atUs, node, fields.reason])).toEqual([[4_000, "a", "hung"]]);
+		expect(live.list.of("nodeCrashed").map(({ atUs, node, fields }) => [atUs, node, fields.reason])).toEqual([
+			[4_000, "a", "hung"],
+		]);
 		expect(startRun(planSpec, inlineExecutor(), live.kernel.commands).until(9_000)).toBe(digest);
 	});
 });
@@ -179,7 +210,10 @@ describe("a handler that never returns", () => {
 describe("the executor", () => {
 	test("leaves no thread running after close, so the process exits", () => {
 		const script = fileURLToPath(new URL("../../../../test/support/run-and-close.ts", import.meta.url));
-		const { status, stdout, stderr } = spawnSync(process.execPath, [script, bundle.entry.href], { encoding: "utf8", timeout: 60_000 });
+		const { status, stdout, stderr } = spawnSync(process.execPath, [script, bundle.entry.href], {
+			encoding: "utf8",
+			timeout: 60_000,
+		});
 		expect({ status, stdout, stderr }).toEqual({ status: 0, stdout: "closed\n", stderr: "" });
 	});
 

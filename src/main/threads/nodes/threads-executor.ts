@@ -1,13 +1,20 @@
 /**
- * Runs each node on its own thread. The kernel's thread writes inputs directly to the nodes' inboxes, wakes the active nodes, sleeps
- * until all have finished, and reads their outboxes.
+ * Runs each node on its own thread. The kernel's thread writes inputs directly to the nodes' inboxes, wakes the active
+ * nodes, sleeps until all have finished, and reads their outboxes.
  *
- * A shared counter ends the window, so the kernel is woken once regardless of the number of nodes. It is woken earlier only when a
- * ring is full.
+ * A shared counter ends the window, so the kernel is woken once regardless of the number of nodes. It is woken earlier
+ * only when a ring is full.
  */
 import { existsSync } from "node:fs";
 import { availableParallelism } from "node:os";
-import type { BootInput, Delivery, Executor, NodeControl, NodeInspection, WindowResult } from "../../../core/executor.ts";
+import type {
+	BootInput,
+	Delivery,
+	Executor,
+	NodeControl,
+	NodeInspection,
+	WindowResult,
+} from "../../../core/executor.ts";
 import { assert, QuorateError } from "../../../shared/errors.ts";
 import type { RecordBuffer } from "../../../shared/events/event-record.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
@@ -46,7 +53,14 @@ export class ThreadsExecutor implements Executor {
 	#pool: ThreadPool | null = null;
 
 	constructor(options: ThreadsExecutorOptions) {
-		this.#options = { inboxBytes: 65_536, outboxBytes: 262_144, handlerMsMax: 5_000, startMsMax: 60_000, heapMbMax: 64, ...options };
+		this.#options = {
+			inboxBytes: 65_536,
+			outboxBytes: 262_144,
+			handlerMsMax: 5_000,
+			startMsMax: 60_000,
+			heapMbMax: 64,
+			...options,
+		};
 		this.#watchdog = new Watchdog(this.#options);
 	}
 
@@ -55,7 +69,8 @@ export class ThreadsExecutor implements Executor {
 		const { files, inboxBytes, outboxBytes, heapMbMax } = this.#options;
 		// Check up front: a thread that fails to load would exit unnoticed while the kernel waits.
 		for (const file of [files.supervisor, files.program]) {
-			if (!existsSync(file)) throw new QuorateError("internal", `a program of the threads, ${file.pathname}, does not exist`);
+			if (!existsSync(file))
+				throw new QuorateError("internal", `a program of the threads, ${file.pathname}, does not exist`);
 		}
 		const sizes: RingSizes = { inboxBytes, outboxBytes };
 		this.#barrier = WindowBarrier.create(plan.nodes.length + spareThreadCount);
@@ -185,7 +200,8 @@ export class ThreadsExecutor implements Executor {
 	}
 
 	#abandonHung(waiting: readonly NodeProxy[]): void {
-		for (const proxy of waiting) if (isInServiceCode(proxy.thread.memory) && proxy.abandon("hung")) this.#terminateAbandoned(proxy, waiting);
+		for (const proxy of waiting)
+			if (isInServiceCode(proxy.thread.memory) && proxy.abandon("hung")) this.#terminateAbandoned(proxy, waiting);
 	}
 
 	/** Handles threads that have exited; only heap exhaustion is expected. */
@@ -193,7 +209,10 @@ export class ThreadsExecutor implements Executor {
 		for (const proxy of waiting) {
 			if (proxy.failureReason !== null || !proxy.thread.hasExited) continue;
 			const { memory } = proxy.thread;
-			assert(memory.state === threadStates.outOfMemory, `the thread of node ${proxy.node} failed: ${this.#requireOpen().pool.errorReport(proxy.thread)}`);
+			assert(
+				memory.state === threadStates.outOfMemory,
+				`the thread of node ${proxy.node} failed: ${this.#requireOpen().pool.errorReport(proxy.thread)}`,
+			);
 			if (proxy.abandon("outOfMemory")) this.#terminateAbandoned(proxy, waiting);
 		}
 	}

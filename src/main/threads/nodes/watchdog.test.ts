@@ -14,7 +14,11 @@ function memoryAt(progress: number, state: number = threadStates.ready): ThreadM
 }
 
 /** Number of slices until the watchdog reports a hang; 0 if it does not within 20. */
-function slicesUntilHang(watchdog: Watchdog, waiting: readonly ThreadMemory[], beforeEach: (slice: number) => void = () => undefined): number {
+function slicesUntilHang(
+	watchdog: Watchdog,
+	waiting: readonly ThreadMemory[],
+	beforeEach: (slice: number) => void = () => undefined,
+): number {
 	for (let slice = 1; slice <= 20; slice++) {
 		beforeEach(slice);
 		if (watchdog.poll(waiting)) return slice;
@@ -50,7 +54,9 @@ describe("the watchdog", () => {
 
 	test("throws if threads never start", () => {
 		const watchdog = new Watchdog({ handlerMsMax: 100, startMsMax: 200 });
-		expect(() => slicesUntilHang(watchdog, [memoryAt(idle, threadStates.starting), memoryAt(idle)])).toThrow(QuorateError);
+		expect(() => slicesUntilHang(watchdog, [memoryAt(idle, threadStates.starting), memoryAt(idle)])).toThrow(
+			QuorateError,
+		);
 	});
 
 	test("reports a hang even while other threads are still starting", () => {

@@ -1,8 +1,9 @@
 /**
- * Detects hung handlers on node threads by polling shared memory, each time the kernel has slept for a whole slice of real time.
+ * Detects hung handlers on node threads by polling shared memory, each time the kernel has slept for a whole slice of
+ * real time.
  *
- * The timeout runs only while no node in the window makes progress; otherwise the computer is merely slow, and load must not change
- * a run. Each slice counts with its nominal length, so a system suspend causes no false positive.
+ * The timeout runs only while no node in the window makes progress; otherwise the computer is merely slow, and load
+ * must not change a run. Each slice counts with its nominal length, so a system suspend causes no false positive.
  */
 import { QuorateError } from "../../../shared/errors.ts";
 import { inspecting, type ThreadMemory, threadStates } from "./thread-memory.ts";
@@ -40,7 +41,9 @@ export class Watchdog {
 	 * @throws QuorateError `internal` if no service code is running and nothing has progressed for `startMsMax`
 	 */
 	poll(waiting: readonly ThreadMemory[]): boolean {
-		const snapshot = waiting.map(({ progress, state, pendingRequests }) => `${progress}/${state}/${pendingRequests}`).join();
+		const snapshot = waiting
+			.map(({ progress, state, pendingRequests }) => `${progress}/${state}/${pendingRequests}`)
+			.join();
 		if (snapshot !== this.#snapshot) {
 			this.#snapshot = snapshot;
 			this.#stalledMs = 0;
@@ -50,7 +53,10 @@ export class Watchdog {
 		if (waiting.some(isInServiceCode)) return this.#stalledMs >= this.#timeouts.handlerMsMax;
 		if (this.#stalledMs < this.#timeouts.startMsMax) return false;
 		const startingCount = waiting.filter(({ state }) => state === threadStates.starting).length;
-		throw new QuorateError("internal", `${waiting.length} node threads do not answer, ${startingCount} of them have never started`);
+		throw new QuorateError(
+			"internal",
+			`${waiting.length} node threads do not answer, ${startingCount} of them have never started`,
+		);
 	}
 }
 

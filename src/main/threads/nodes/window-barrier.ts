@@ -1,10 +1,10 @@
 /**
- * Shared-memory barrier between the kernel's thread, the node threads and the supervisor. Tracks the slots in a window, the next one
- * to wake, sleepers, and completion.
+ * Shared-memory barrier between the kernel's thread, the node threads and the supervisor. Tracks the slots in a window,
+ * the next one to wake, sleepers, and completion.
  *
- * A wake-up costs a system call and tens of microseconds, so the kernel wakes only about one node per core. Each node that finishes
- * wakes the next in the list, and the last one signals the kernel. Spurious wake-ups are harmless, because every sleeper rechecks
- * its condition.
+ * A wake-up costs a system call and tens of microseconds, so the kernel wakes only about one node per core. Each node
+ * that finishes wakes the next in the list, and the last one signals the kernel. Spurious wake-ups are harmless,
+ * because every sleeper rechecks its condition.
  */
 const cacheLineWords = 16;
 
@@ -39,7 +39,10 @@ export class WindowBarrier {
 	}
 
 	static create(slotCount: number): WindowBarrier {
-		return new WindowBarrier(new SharedArrayBuffer((WindowBarrier.#slotsOffset(slotCount) + slotCount * cacheLineWords) * 4), slotCount);
+		return new WindowBarrier(
+			new SharedArrayBuffer((WindowBarrier.#slotsOffset(slotCount) + slotCount * cacheLineWords) * 4),
+			slotCount,
+		);
 	}
 
 	static #slotsOffset(slotCount: number): number {
@@ -61,8 +64,8 @@ export class WindowBarrier {
 	}
 
 	/**
-	 * Starts the window; call after publishing all requests. A node that was still awake may already have finished and woken a slot
-	 * whose request was not yet published, so those wake-ups are repeated.
+	 * Starts the window; call after publishing all requests. A node that was still awake may already have finished and
+	 * woken a slot whose request was not yet published, so those wake-ups are repeated.
 	 */
 	wakeFirst(): void {
 		const words = this.#words;
@@ -109,8 +112,9 @@ export class WindowBarrier {
 	}
 
 	/**
-	 * Sleeps until the slot's wake count differs from `seen`. Sleepers are counted instead of flagged, so that an exiting thread
-	 * cannot hide its successor. A thread terminated while asleep stays counted, which only costs a `notify` per wake-up.
+	 * Sleeps until the slot's wake count differs from `seen`. Sleepers are counted instead of flagged, so that an exiting
+	 * thread cannot hide its successor. A thread terminated while asleep stays counted, which only costs a `notify` per
+	 * wake-up.
 	 */
 	sleep(slot: number, seen: number): void {
 		const word = this.#slotsWord + slot * cacheLineWords + wakeOffset;
@@ -120,8 +124,8 @@ export class WindowBarrier {
 	}
 
 	/**
-	 * Wakes the next node in the list. Call before completing the request: afterwards the kernel may write a new list, and claiming an
-	 * index of that list would lose a wake-up.
+	 * Wakes the next node in the list. Call before completing the request: afterwards the kernel may write a new list,
+	 * and claiming an index of that list would lose a wake-up.
 	 */
 	wakeNext(): void {
 		const words = this.#words;
@@ -129,7 +133,10 @@ export class WindowBarrier {
 		if (listIndex < (words[countWord] as number)) this.wake(words[listWord + listIndex] as number);
 	}
 
-	/** Counts a node as finished, and signals the kernel if it was the last. Safe to call late, because the counter is cumulative. */
+	/**
+	 * Counts a node as finished, and signals the kernel if it was the last. Safe to call late, because the counter is
+	 * cumulative.
+	 */
 	finish(): void {
 		const finished = Atomics.add(this.#words, finishedWord, 1) + 1;
 		if (((finished - Atomics.load(this.#words, targetWord)) | 0) >= 0) this.signalKernel();

@@ -1,10 +1,10 @@
 /**
- * Consistent hashing with bounded loads. Servers and keys are points on a ring, and a key belongs to the next server point
- * clockwise. Each server has many points, so the shares are similar. If a server leaves, its keys go to all the others,
- * and no other key moves.
+ * Consistent hashing with bounded loads. Servers and keys are points on a ring, and a key belongs to the next server
+ * point clockwise. Each server has many points, so the shares are similar. If a server leaves, its keys go to all the
+ * others, and no other key moves.
  *
- * So that a popular key does not overload its server, no server can have more than `loadFactor` times the mean number of
- * unanswered requests. A request for a full server goes to the next point.
+ * So that a popular key does not overload its server, no server can have more than `loadFactor` times the mean number
+ * of unanswered requests. A request for a full server goes to the next point.
  *
  * @source Karger et al., Consistent Hashing and Random Trees (STOC 1997)
  * @source Mirrokni, Thorup, Zadimoghaddam, Consistent Hashing with Bounded Loads (SODA 2018)
@@ -44,7 +44,8 @@ export function ringIndex(ring: readonly RingPoint[], key: number): number {
 }
 
 /**
- * @param loadFactor 1 + epsilon in the paper: a smaller one is more even, a larger one moves fewer keys; undefined: no limit
+ * @param loadFactor 1 + epsilon in the paper: a smaller one is more even, a larger one moves fewer keys; undefined: no
+ * limit
  */
 export function consistentHash(servers: readonly Candidate[], loadFactor: number | undefined): Strategy {
 	const ring = buildRing(servers);

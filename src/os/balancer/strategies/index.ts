@@ -17,7 +17,11 @@ export interface StrategyOptions {
 	readonly loadFactor: number | undefined;
 }
 
-export function strategyOf(algorithm: Algorithm, servers: readonly Candidate[], { random, loadFactor }: StrategyOptions): Strategy {
+export function strategyOf(
+	algorithm: Algorithm,
+	servers: readonly Candidate[],
+	{ random, loadFactor }: StrategyOptions,
+): Strategy {
 	const hasEqualWeights = servers.every(({ weight }) => weight === servers[0]?.weight);
 	switch (algorithm) {
 		case "round-robin":
@@ -25,7 +29,10 @@ export function strategyOf(algorithm: Algorithm, servers: readonly Candidate[], 
 		case "weighted":
 			return weighted(servers);
 		case "least-connections":
-			return withSlowStartByShare(hasEqualWeights ? leastConnections(servers) : weightedLeastConnections(servers), servers);
+			return withSlowStartByShare(
+				hasEqualWeights ? leastConnections(servers) : weightedLeastConnections(servers),
+				servers,
+			);
 		case "power-of-two":
 			return withSlowStartByShare(powerOfTwo(servers, random), servers);
 		case "consistent-hash":

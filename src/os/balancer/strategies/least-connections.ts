@@ -1,7 +1,7 @@
 /**
  * Least connections: the server with the fewest unanswered requests for its weight. Slow servers have more unanswered
- * requests and so get fewer new ones. Equal servers take turns; otherwise the first one would get all requests of an idle
- * cluster.
+ * requests and so get fewer new ones. Equal servers take turns; otherwise the first one would get all requests of an
+ * idle cluster.
  */
 import type { Candidate, Gate, Strategy } from "./strategy.ts";
 import { weighted } from "./weighted.ts";
@@ -33,14 +33,18 @@ export function leastConnections(servers: readonly Candidate[]): Strategy {
 	};
 }
 
-/** Idle servers are equal whatever their weights, and equal servers take turns by weight, as in nginx's `least_conn`. */
+/**
+ * Idle servers are equal whatever their weights, and equal servers take turns by weight, as in nginx's `least_conn`.
+ */
 export function weightedLeastConnections(servers: readonly Candidate[]): Strategy {
 	const turns = weighted(servers.map(({ name, weight }) => ({ name, weight, warmRatio: 1, outstanding: 0 })));
 	return {
 		choose(gate: Gate, key: number): number {
 			const admitted = servers.filter((server) => gate.admits(server));
 			const least = Math.min(...admitted.map(({ outstanding, weight }) => outstanding / weight));
-			const tied = new Set(admitted.filter(({ outstanding, weight }) => outstanding / weight === least).map(({ name }) => name));
+			const tied = new Set(
+				admitted.filter(({ outstanding, weight }) => outstanding / weight === least).map(({ name }) => name),
+			);
 			return turns.choose({ admits: ({ name }) => tied.has(name) }, key);
 		},
 		inspect: () => turns.inspect(),

@@ -1,7 +1,7 @@
 /**
- * The power of two choices: draw two servers at random and take the one with less load. With one random choice the longest
- * of n queues grows as log n / log log n; with two, only as log log n. This is nearly as good as comparing all servers,
- * and requests do not all go to the server that was idle a moment ago.
+ * The power of two choices: draw two servers at random and take the one with less load. With one random choice the
+ * longest of n queues grows as log n / log log n; with two, only as log log n. This is nearly as good as comparing all
+ * servers, and requests do not all go to the server that was idle a moment ago.
  *
  * @source Mitzenmacher, The Power of Two Choices in Randomized Load Balancing (IEEE TPDS 12:10, 2001)
  */

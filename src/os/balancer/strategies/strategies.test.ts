@@ -15,7 +15,12 @@ interface TestServer extends Candidate {
 }
 
 function serversOf(count: number, weights: readonly number[] = []): TestServer[] {
-	return Array.from({ length: count }, (_, index) => ({ name: `web-${index + 1}`, weight: weights[index] ?? 1, warmRatio: 1, outstanding: 0 }));
+	return Array.from({ length: count }, (_, index) => ({
+		name: `web-${index + 1}`,
+		weight: weights[index] ?? 1,
+		warmRatio: 1,
+		outstanding: 0,
+	}));
 }
 
 /** Seeded, over the project's own generator. */
@@ -29,7 +34,15 @@ function testRandom(seed: number): Pick<Random, "below"> & Random {
 	const unused = (): never => {
 		throw new Error("not needed by strategies");
 	};
-	return { ratio, below: (below) => Math.floor(ratio() * below), chance: unused, exponential: unused, normal: unused, shuffle: unused, pick: unused };
+	return {
+		ratio,
+		below: (below) => Math.floor(ratio() * below),
+		chance: unused,
+		exponential: unused,
+		normal: unused,
+		shuffle: unused,
+		pick: unused,
+	};
 }
 
 const everybody: Gate = { admits: () => true };
@@ -53,20 +66,25 @@ function countsOf(chosen: readonly number[], servers: number): number[] {
 describe.each(algorithms)("%s", (algorithm) => {
 	test("never chooses a server that the gate does not admit", () => {
 		fc.assert(
-			fc.property(fc.integer({ min: 1, max: 12 }), fc.array(fc.boolean(), { minLength: 12, maxLength: 12 }), fc.array(fc.nat(50)), (count, open, loads) => {
-				const servers = serversOf(count);
-				servers.forEach((server, index) => {
-					server.outstanding = loads[index] ?? 0;
-				});
-				const strategy = strategyOf(algorithm, servers, { random: testRandom(1), loadFactor });
-				const gate: Gate = { admits: (server) => open[servers.indexOf(server as TestServer)] === true };
-				const anyOpen = open.slice(0, count).includes(true);
-				for (let key = 0; key < 20; key++) {
-					const chosen = strategy.choose(gate, mixHash(key));
-					if (anyOpen) expect(open[chosen]).toBe(true);
-					else expect(chosen).toBe(-1);
-				}
-			}),
+			fc.property(
+				fc.integer({ min: 1, max: 12 }),
+				fc.array(fc.boolean(), { minLength: 12, maxLength: 12 }),
+				fc.array(fc.nat(50)),
+				(count, open, loads) => {
+					const servers = serversOf(count);
+					servers.forEach((server, index) => {
+						server.outstanding = loads[index] ?? 0;
+					});
+					const strategy = strategyOf(algorithm, servers, { random: testRandom(1), loadFactor });
+					const gate: Gate = { admits: (server) => open[servers.indexOf(server as TestServer)] === true };
+					const anyOpen = open.slice(0, count).includes(true);
+					for (let key = 0; key < 20; key++) {
+						const chosen = strategy.choose(gate, mixHash(key));
+						if (anyOpen) expect(open[chosen]).toBe(true);
+						else expect(chosen).toBe(-1);
+					}
+				},
+			),
 			{ seed: 11, numRuns: 200 },
 		);
 	});
@@ -98,9 +116,9 @@ test("weighted round robin gives exact shares over every full round", () => {
 	fc.assert(
 		fc.property(fc.array(fc.integer({ min: 1, max: 20 }), { minLength: 1, maxLength: 10 }), (weights) => {
 			const round = weights.reduce((sum, weight) => sum + weight, 0);
-			expect(countsOf(choices("weighted", serversOf(weights.length, weights), everybody, 2 * round), weights.length)).toEqual(
-				weights.map((weight) => 2 * weight),
-			);
+			expect(
+				countsOf(choices("weighted", serversOf(weights.length, weights), everybody, 2 * round), weights.length),
+			).toEqual(weights.map((weight) => 2 * weight));
 		}),
 		{ seed: 12, numRuns: 100 },
 	);
@@ -108,12 +126,19 @@ test("weighted round robin gives exact shares over every full round", () => {
 
 test("least connections chooses a server with the fewest outstanding requests for its weight", () => {
 	fc.assert(
-		fc.property(fc.array(fc.record({ load: fc.nat(30), weight: fc.integer({ min: 1, max: 4 }) }), { minLength: 1, maxLength: 20 }), (loads) => {
-			const servers = loads.map(({ load, weight }, index) => ({ name: `web-${index}`, weight, outstanding: load }));
-			const chosen = servers[strategyOf("least-connections", servers, { random: testRandom(1), loadFactor }).choose(everybody, 0)];
-			const least = Math.min(...servers.map(({ outstanding, weight }) => (outstanding + 1) / weight));
-			expect(((chosen?.outstanding ?? 0) + 1) / (chosen?.weight ?? 1)).toBe(least);
-		}),
+		fc.property(
+			fc.array(fc.record({ load: fc.nat(30), weight: fc.integer({ min: 1, max: 4 }) }), {
+				minLength: 1,
+				maxLength: 20,
+			}),
+			(loads) => {
+				const servers = loads.map(({ load, weight }, index) => ({ name: `web-${index}`, weight, outstanding: load }));
+				const chosen =
+					servers[strategyOf("least-connections", servers, { random: testRandom(1), loadFactor }).choose(everybody, 0)];
+				const least = Math.min(...servers.map(({ outstanding, weight }) => (outstanding + 1) / weight));
+				expect(((chosen?.outstanding ?? 0) + 1) / (chosen?.weight ?? 1)).toBe(least);
+			},
+		),
 		{ seed: 13, numRuns: 200 },
 	);
 });
@@ -169,7 +194,9 @@ describe("consistent hashing", () => {
 
 	test("distributes the keys of a removed server among all others", () => {
 		const strategy = consistentHash(serversOf(10), loadFactor);
-		const moved = keys.filter((key) => strategy.choose(everybody, key) === 2).map((key) => strategy.choose(gateWithout("web-3"), key));
+		const moved = keys
+			.filter((key) => strategy.choose(everybody, key) === 2)
+			.map((key) => strategy.choose(gateWithout("web-3"), key));
 		expect(new Set(moved).size).toBe(9);
 	});
 
@@ -190,15 +217,19 @@ describe("consistent hashing", () => {
 
 	test("limits the load of a server to the load factor times the mean, even for a popular key", () => {
 		fc.assert(
-			fc.property(fc.integer({ min: 1, max: 20 }), fc.array(fc.nat(5), { minLength: 1, maxLength: 400 }), (count, visitors) => {
-				const servers = serversOf(count);
-				const strategy = consistentHash(servers, loadFactor);
-				visitors.forEach((visitor, sent) => {
-					const server = servers[strategy.choose(everybody, mixHash(visitor))] as TestServer;
-					server.outstanding++;
-					expect(server.outstanding).toBeLessThanOrEqual(Math.ceil((loadFactor * (sent + 1)) / count));
-				});
-			}),
+			fc.property(
+				fc.integer({ min: 1, max: 20 }),
+				fc.array(fc.nat(5), { minLength: 1, maxLength: 400 }),
+				(count, visitors) => {
+					const servers = serversOf(count);
+					const strategy = consistentHash(servers, loadFactor);
+					visitors.forEach((visitor, sent) => {
+						const server = servers[strategy.choose(everybody, mixHash(visitor))] as TestServer;
+						server.outstanding++;
+						expect(server.outstanding).toBeLessThanOrEqual(Math.ceil((loadFactor * (sent + 1)) / count));
+					});
+				},
+			),
 			{ seed: 14, numRuns: 100 },
 		);
 	});

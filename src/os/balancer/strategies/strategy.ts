@@ -1,6 +1,6 @@
 /**
- * The interface of all algorithms that choose a server. An algorithm gets the servers as candidates, asks the gate which
- * of them can take a request now, and chooses one. It stores only its own data (a position, a ring).
+ * The interface of all algorithms that choose a server. An algorithm gets the servers as candidates, asks the gate
+ * which of them can take a request now, and chooses one. It stores only its own data (a position, a ring).
  */
 
 export interface Candidate {

@@ -1,7 +1,7 @@
 /**
- * Smooth weighted round robin. In each turn every server adds its weight to its credit. The one with the highest credit is
- * chosen and pays the sum of all weights. So each server gets its exact share, without bursts: weights 5, 1, 1 give a a b a
- * c a a, not a a a a a b c.
+ * Smooth weighted round robin. In each turn every server adds its weight to its credit. The one with the highest credit
+ * is chosen and pays the sum of all weights. So each server gets its exact share, without bursts: weights 5, 1, 1 give
+ * a a b a c a a, not a a a a a b c.
  *
  * @source nginx, "Upstream: smooth weighted round-robin balancing" (2012)
  */

@@ -1,6 +1,6 @@
 /**
- * Finds settings that are valid by themselves but contradict each other, mostly on different nodes. Checked when a lab is
- * read. A run of an older session keeps its settings, even if they are refused here. Pure.
+ * Finds settings that are valid by themselves but contradict each other, mostly on different nodes. Checked when a lab
+ * is read. A run of an older session keeps its settings, even if they are refused here. Pure.
  */
 import type { PlainValue } from "../../../shared/codec.ts";
 import { type LabContext, SettingError } from "../../../shared/lab/lab-context.ts";

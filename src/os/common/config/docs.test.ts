@@ -12,13 +12,16 @@ test("the tables of settings in docs/os are up to date (else run: node scripts/w
 });
 
 test("every service with settings has one table", () => {
-	const documented = pages.flatMap((page) => [...page.matchAll(/^<!-- settings: (\S+) -->\n\| key of/gm)].map(([, service]) => service));
+	const documented = pages.flatMap((page) =>
+		[...page.matchAll(/^<!-- settings: (\S+) -->\n\| key of/gm)].map(([, service]) => service),
+	);
 	const declaring = [...registry.values()].filter(({ settings = [] }) => settings.length > 0).map(({ name }) => name);
 	expect(documented.sort()).toEqual(declaring.sort());
 });
 
 test("a table has the help, values and default of each setting, and hand-written text around it stays", () => {
-	const page = (table: string) => `# Tickets\n\n| mine |\n\n<!-- settings: ticket-client -->\n${table}<!-- /settings -->\n\nA $& limit.\n`;
+	const page = (table: string) =>
+		`# Tickets\n\n| mine |\n\n<!-- settings: ticket-client -->\n${table}<!-- /settings -->\n\nA $& limit.\n`;
 	const table = [
 		"| key of `ticket-client` | meaning | values | default |",
 		"| --- | --- | --- | --- |",

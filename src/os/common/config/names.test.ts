@@ -13,13 +13,17 @@ const namedElsewhere = ["movies", "movie", "cartoon"];
 /** The configuration with a wrong letter in one name, once for each key that contains a name. */
 function* misspelt(config: Config, plan: Plan): Generator<readonly [key: string, config: Config]> {
 	const isName = (value: unknown): value is string =>
-		typeof value === "string" && (/^role:|\*/.test(value) || namedElsewhere.includes(value) || plan.nodes.some(({ name }) => name === value));
+		typeof value === "string" &&
+		(/^role:|\*/.test(value) || namedElsewhere.includes(value) || plan.nodes.some(({ name }) => name === value));
 	for (const [key, value] of Object.entries(config)) {
 		if (isName(value)) yield [key, { ...config, [key]: `${value}q` }];
 		if (Array.isArray(value) && value.some(isName)) yield [key, { ...config, [key]: value.map((item) => `${item}q`) }];
 		const inner = typeof value === "object" && value !== null && !Array.isArray(value) ? Object.entries(value) : [];
 		if (inner.some(([name]) => isName(name)))
-			yield [key, { ...config, [key]: Object.fromEntries(inner.map(([name, item]) => [`${name}q`, item as PlainValue])) }];
+			yield [
+				key,
+				{ ...config, [key]: Object.fromEntries(inner.map(([name, item]) => [`${name}q`, item as PlainValue])) },
+			];
 	}
 }
 
@@ -52,5 +56,7 @@ test("every service refuses names that are not in the lab", () => {
 	}
 	// These two settings define the names.
 	expect([...accepted].sort()).toEqual(["name-service.name", "origin.films"]);
-	expect([...refused]).toEqual(expect.arrayContaining(["crowd.target", "balancer.servers", "audience.films", "name-service.servers"]));
+	expect([...refused]).toEqual(
+		expect.arrayContaining(["crowd.target", "balancer.servers", "audience.films", "name-service.servers"]),
+	);
 });

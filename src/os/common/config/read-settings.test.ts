@@ -16,8 +16,18 @@ const settings = [
 
 test("values have the declared type, or their default", () => {
 	const read = (config: PlainValue) => readSettings("demo", settings, config).values;
-	expect(read({ target: "a" })).toEqual({ target: "a", wait: 2_000_000, share: 0.8, servers: ["web-*"], rack: undefined });
-	expect(read({ target: "a", wait: 1_500, share: "10%", rack: "r" })).toMatchObject({ wait: 1_500, share: 0.1, rack: "r" });
+	expect(read({ target: "a" })).toEqual({
+		target: "a",
+		wait: 2_000_000,
+		share: 0.8,
+		servers: ["web-*"],
+		rack: undefined,
+	});
+	expect(read({ target: "a", wait: 1_500, share: "10%", rack: "r" })).toMatchObject({
+		wait: 1_500,
+		share: 0.1,
+		rack: "r",
+	});
 	expect(read({ target: "a", wait: null, share: "off" })).toMatchObject({ wait: 2_000_000, share: undefined });
 });
 
@@ -41,7 +51,8 @@ describe("the registered services", () => {
 		for (const { name, settings = [] } of declarations) {
 			expect(registry.get(name)?.settings, name).toBeDefined();
 			expect(new Set(settings.map(({ key }) => key.toLowerCase())).size, name).toBe(settings.length);
-			for (const { key, label, help } of settings) expect(`${label}: ${help}`, `${name}.${key}`).toMatch(/^[A-Z].*: [A-Z].*\.$/);
+			for (const { key, label, help } of settings)
+				expect(`${label}: ${help}`, `${name}.${key}`).toMatch(/^[A-Z].*: [A-Z].*\.$/);
 			const basicCount = settings.filter(({ isBasic }) => isBasic).length;
 			expect(basicCount, name).toBeGreaterThanOrEqual(Math.min(2, settings.length));
 			expect(basicCount, name).toBeLessThanOrEqual(4);
@@ -50,9 +61,12 @@ describe("the registered services", () => {
 
 	test("work with their defaults, and reject an invalid value of each declared setting", () => {
 		for (const { name, settings = [], configure } of declarations) {
-			const required = Object.fromEntries(settings.filter(({ isRequired }) => isRequired).map(({ key }) => [key, "other"]));
+			const required = Object.fromEntries(
+				settings.filter(({ isRequired }) => isRequired).map(({ key }) => [key, "other"]),
+			);
 			expect(() => configure(required), name).not.toThrow();
-			for (const { key } of settings) expect(() => configure({ ...required, [key]: [[]] })).toThrow(`${name}: ${key} must be`);
+			for (const { key } of settings)
+				expect(() => configure({ ...required, [key]: [[]] })).toThrow(`${name}: ${key} must be`);
 		}
 	});
 });

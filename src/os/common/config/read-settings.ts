@@ -1,6 +1,7 @@
 /**
- * Reads a service's configuration according to the declaration of its settings (src/shared/lab/settings.ts). Rules that involve
- * several keys are the service's own code, written with the functions that `readSettings` returns. Pure; any thread.
+ * Reads a service's configuration according to the declaration of its settings (src/shared/lab/settings.ts). Rules that
+ * involve several keys are the service's own code, written with the functions that `readSettings` returns. Pure; any
+ * thread.
  */
 import type { PlainValue } from "../../../shared/codec.ts";
 import { type LabContext, SettingError, SettingErrors } from "../../../shared/lab/lab-context.ts";
@@ -32,7 +33,11 @@ export interface ReadSettings<Settings extends readonly Setting[]> extends Setti
 /** @throws SettingError unless the configuration is missing (null) or a mapping */
 export function toConfigMap(service: string, config: PlainValue): ConfigMap {
 	if (config === null || config === undefined) return {};
-	if (!isConfigMap(config)) throw new SettingError(`${service}: the configuration must be a mapping of keys to values; got ${shown(config)}`, []);
+	if (!isConfigMap(config))
+		throw new SettingError(
+			`${service}: the configuration must be a mapping of keys to values; got ${shown(config)}`,
+			[],
+		);
 	return config;
 }
 
@@ -52,7 +57,12 @@ function unknownKeyError(service: string, key: string, known: readonly string[])
 }
 
 /** @throws SettingErrors with every invalid value, unknown node and unknown key */
-export function parseConfig(service: string, rules: readonly SettingRule[], given: ConfigMap, lab?: LabContext): { readonly [key: string]: SettingValue } {
+export function parseConfig(
+	service: string,
+	rules: readonly SettingRule[],
+	given: ConfigMap,
+	lab?: LabContext,
+): { readonly [key: string]: SettingValue } {
 	const errors: SettingError[] = [];
 	const values: { [key: string]: SettingValue } = {};
 	for (const rule of rules) {
@@ -71,19 +81,26 @@ export function parseConfig(service: string, rules: readonly SettingRule[], give
 	return values;
 }
 
-export function createChecks(service: string, rules: readonly SettingRule[], given: ConfigMap, lab?: LabContext): SettingChecks<string> {
+export function createChecks(
+	service: string,
+	rules: readonly SettingRule[],
+	given: ConfigMap,
+	lab?: LabContext,
+): SettingChecks<string> {
 	const effectiveValue = (key: string) => givenValue(given, key) ?? rules.find((rule) => rule.key === key)?.default;
 	return {
 		has: (key) => givenValue(given, key) !== undefined,
 		refuse(key, expected) {
 			const value = effectiveValue(key);
-			throw new SettingError(`${service}: ${key} ${value === undefined ? `is missing; expected ${expected}` : `must be ${expected}; got ${shown(value)}`}`, [
-				key,
-			]);
+			throw new SettingError(
+				`${service}: ${key} ${value === undefined ? `is missing; expected ${expected}` : `must be ${expected}; got ${shown(value)}`}`,
+				[key],
+			);
 		},
 		refuseUnknown(key, expected, known) {
 			const value = effectiveValue(key);
-			if (lab !== undefined && known !== undefined && value !== undefined) throwIfAny(findUnknownNames(service, { key, expected, known }, value));
+			if (lab !== undefined && known !== undefined && value !== undefined)
+				throwIfAny(findUnknownNames(service, { key, expected, known }, value));
 		},
 		remarkUnless(key, fits, text) {
 			if (lab !== undefined && !fits(lab.untilUs)) lab.remark(key, text(formatDurationUs(lab.untilUs), lab.untilUs));
@@ -102,5 +119,8 @@ export function readSettings<const Settings extends readonly Setting[]>(
 	lab?: LabContext,
 ): ReadSettings<Settings> {
 	const given = toConfigMap(service, config);
-	return { values: parseConfig(service, settings, given, lab) as SettingValues<Settings>, ...createChecks(service, settings, given, lab) };
+	return {
+		values: parseConfig(service, settings, given, lab) as SettingValues<Settings>,
+		...createChecks(service, settings, given, lab),
+	};
 }

@@ -1,6 +1,7 @@
 /**
- * Reads a configuration key by key, for services that do not declare `settings`. It keeps services working that were written for
- * a release without declarations; they get no form in the editor. Use `readSettings` instead. Pure; any thread.
+ * Reads a configuration key by key, for services that do not declare `settings`. It keeps services working that were
+ * written for a release without declarations; they get no form in the editor. Use `readSettings` instead. Pure; any
+ * thread.
  */
 import type { PlainValue } from "../../../shared/codec.ts";
 import type { LabContext } from "../../../shared/lab/lab-context.ts";
@@ -17,7 +18,12 @@ export class ConfigReader {
 	readonly has: SettingChecks<string>["has"];
 	readonly refuse: SettingChecks<string>["refuse"];
 	readonly remarkUnless: SettingChecks<string>["remarkUnless"];
-	readonly known: (key: string, names: readonly string[], expected: string, known: readonly string[] | undefined) => void;
+	readonly known: (
+		key: string,
+		names: readonly string[],
+		expected: string,
+		known: readonly string[] | undefined,
+	) => void;
 	readonly #service: string;
 	readonly #given: ConfigMap;
 	readonly #rules: SettingRule[] = [];
@@ -88,8 +94,14 @@ export class ConfigReader {
 	}
 
 	#read<Value>(key: string, type: SettingType, fallback: PlainValue | undefined): Value {
-		const rule: SettingRule = fallback === undefined ? { key, type, isRequired: true } : { key, type, default: fallback };
+		const rule: SettingRule =
+			fallback === undefined ? { key, type, isRequired: true } : { key, type, default: fallback };
 		this.#rules.push(rule);
-		return parseConfig(this.#service, [rule], this.has(key) ? { [key]: this.#given[key] as PlainValue } : {}, this.#lab)[key] as Value;
+		return parseConfig(
+			this.#service,
+			[rule],
+			this.has(key) ? { [key]: this.#given[key] as PlainValue } : {},
+			this.#lab,
+		)[key] as Value;
 	}
 }

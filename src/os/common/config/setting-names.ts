@@ -1,4 +1,7 @@
-/** Checks the names in a setting against the lab. Only the compiler has a lab; a node that starts relies on its result. Pure. */
+/**
+ * Checks the names in a setting against the lab. Only the compiler has a lab; a node that starts relies on its result.
+ * Pure.
+ */
 import type { PlainValue } from "../../../shared/codec.ts";
 import { type LabContext, SettingError } from "../../../shared/lab/lab-context.ts";
 import type { Path } from "../../../shared/lab/problems.ts";
@@ -20,28 +23,54 @@ function listNames(key: string, value: PlainValue): readonly (readonly [name: st
 	return Array.isArray(value) ? value.map((name, index) => [String(name), [key, index]]) : [[String(value), [key]]];
 }
 
-export function findUnknownNames(service: string, { key, expected, known }: NameRule, value: PlainValue): SettingError[] {
+export function findUnknownNames(
+	service: string,
+	{ key, expected, known }: NameRule,
+	value: PlainValue,
+): SettingError[] {
 	return listNames(key, value)
 		.filter(([name]) => !known.includes(name))
 		.map(
-			([name, path]) => new SettingError(`${service}: ${key} must be ${expected}; got ${shown(name)}${suggestionHint(name, known)}`, path, isConfigMap(value)),
+			([name, path]) =>
+				new SettingError(
+					`${service}: ${key} must be ${expected}; got ${shown(name)}${suggestionHint(name, known)}`,
+					path,
+					isConfigMap(value),
+				),
 		);
 }
 
-function findUnmatchedPatterns(service: string, key: string, value: PlainValue, others: LabContext["nodes"]): SettingError[] {
+function findUnmatchedPatterns(
+	service: string,
+	key: string,
+	value: PlainValue,
+	others: LabContext["nodes"],
+): SettingError[] {
 	return listNames(key, value).flatMap(([pattern, path]) => {
 		const role = /^role:(.*)$/.exec(pattern)?.[1];
 		if (others.some((node) => (role === undefined ? globMatches(pattern, node.name) : node.role === role))) return [];
-		const known = role === undefined ? others.map(({ name }) => name) : [...new Set(others.map((node) => `role:${node.role}`))];
+		const known =
+			role === undefined ? others.map(({ name }) => name) : [...new Set(others.map((node) => `role:${node.role}`))];
 		const expected = "another node's name, a pattern such as web-* or a role such as role:web";
-		return [new SettingError(`${service}: ${key} must be ${expected}; no other node fits ${shown(pattern)}${suggestionHint(pattern, known)}`, path)];
+		return [
+			new SettingError(
+				`${service}: ${key} must be ${expected}; no other node fits ${shown(pattern)}${suggestionHint(pattern, known)}`,
+				path,
+			),
+		];
 	});
 }
 
 /** @param value has the setting's type */
-export function findUnknownNodes(service: string, { key, type }: SettingRule, value: PlainValue, lab: LabContext): SettingError[] {
+export function findUnknownNodes(
+	service: string,
+	{ key, type }: SettingRule,
+	value: PlainValue,
+	lab: LabContext,
+): SettingError[] {
 	const others = () => lab.nodes.filter(({ name }) => name !== lab.self);
-	const among = (nodes: LabContext["nodes"], expected: string) => findUnknownNames(service, { key, expected, known: nodes.map(({ name }) => name) }, value);
+	const among = (nodes: LabContext["nodes"], expected: string) =>
+		findUnknownNames(service, { key, expected, known: nodes.map(({ name }) => name) }, value);
 	if (type.kind === "node") return among(others(), "the name of another node");
 	if (type.kind === "nodes") return among(lab.nodes, "the name of a node");
 	if (type.kind === "serverWeights") return among(others(), "a mapping of names of other nodes to numbers");

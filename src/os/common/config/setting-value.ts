@@ -1,4 +1,6 @@
-/** Converts one value of a service's configuration to its declared type, or says what was expected. Pure; any thread. */
+/**
+ * Converts one value of a service's configuration to its declared type, or says what was expected. Pure; any thread.
+ */
 import type { PlainValue } from "../../../shared/codec.ts";
 import { SettingError } from "../../../shared/lab/lab-context.ts";
 import type { Path } from "../../../shared/lab/problems.ts";
@@ -44,7 +46,10 @@ function describeExpected({ type, default: usual }: SettingRule): string {
 	}
 }
 
-function isWithin(value: PlainValue | undefined, { from, to }: { readonly from: number; readonly to: number }): value is number {
+function isWithin(
+	value: PlainValue | undefined,
+	{ from, to }: { readonly from: number; readonly to: number },
+): value is number {
 	return typeof value === "number" && value >= from && value <= to;
 }
 
@@ -61,17 +66,22 @@ export function parseSettingValue(service: string, rule: SettingRule, given: Pla
 	const { key, type } = rule;
 	const value = given ?? rule.default;
 	if (value === undefined) {
-		if (rule.isRequired === true) throw new SettingError(`${service}: ${key} is missing; expected ${describeExpected(rule)}`, [key]);
+		if (rule.isRequired === true)
+			throw new SettingError(`${service}: ${key} is missing; expected ${describeExpected(rule)}`, [key]);
 		return undefined;
 	}
 	const refuse = (got: string, path: Path = [key]): never => {
 		throw new SettingError(`${service}: ${path.join(".")} must be ${describeExpected(rule)}; got ${got}`, path);
 	};
-	const refuseNumber = (got: PlainValue, path?: Path): never => refuse(`${shown(got)}${numberHint(got)}${typeof got === "string" ? typoHint(got) : ""}`, path);
+	const refuseNumber = (got: PlainValue, path?: Path): never =>
+		refuse(`${shown(got)}${numberHint(got)}${typeof got === "string" ? typoHint(got) : ""}`, path);
 	switch (type.kind) {
 		case "duration": {
 			const us = typeof value === "string" ? tryParseDurationUs(value) : value;
-			const range = { from: tryParseDurationUs(type.from) as number, to: type.to === undefined ? usMax : (tryParseDurationUs(type.to) as number) };
+			const range = {
+				from: tryParseDurationUs(type.from) as number,
+				to: type.to === undefined ? usMax : (tryParseDurationUs(type.to) as number),
+			};
 			if (isWithin(us, range) && Number.isSafeInteger(us)) return us;
 			if (typeof value === "string") return refuse(`${shown(value)}${typoHint(value)}`);
 			return refuse(Number.isSafeInteger(value) ? formatDurationUs(value as number) : shown(value));
@@ -105,6 +115,9 @@ export function parseSettingValue(service: string, rule: SettingRule, given: Pla
 			// A saved plan does not keep the order of the lab, and random choices must not depend on it.
 			return Object.entries(value)
 				.sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0))
-				.map(([name, weight]) => [name, isWithin(weight, weightRange) ? weight : refuseNumber(weight, [key, name])] as const);
+				.map(
+					([name, weight]) =>
+						[name, isWithin(weight, weightRange) ? weight : refuseNumber(weight, [key, name])] as const,
+				);
 	}
 }

@@ -1,6 +1,6 @@
 /**
- * The nodes that run one service together, numbered in the order of the lab. Algorithms use the number as the identity of
- * a member, for example in "the highest number wins". Pure; any thread.
+ * The nodes that run one service together, numbered in the order of the lab. Algorithms use the number as the identity
+ * of a member, for example in "the highest number wins". Pure; any thread.
  */
 import type { NodeContext } from "../../../core/node-api.ts";
 

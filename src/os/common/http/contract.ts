@@ -1,6 +1,6 @@
 /**
- * The messages between visitors, balancers and servers: a small HTTP with plain data. Names are those of RFC 9110. Bodies
- * contain only what a decision needs.
+ * The messages between visitors, balancers and servers: a small HTTP with plain data. Names are those of RFC 9110.
+ * Bodies contain only what a decision needs.
  */
 import type { PlainValue } from "../../../shared/codec.ts";
 

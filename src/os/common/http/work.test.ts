@@ -35,14 +35,16 @@ describe.each(workShapes)("%s work", (shape) => {
 });
 
 test("only the idempotent methods of RFC 9110 are repeated", () => {
-	expect([undefined, "GET", "HEAD", "PUT", "DELETE"].map((method) => isIdempotent({ visitor: 1, path: "/", ...(method && { method }) }))).toEqual([
-		true,
-		true,
-		true,
-		true,
-		true,
+	expect(
+		[undefined, "GET", "HEAD", "PUT", "DELETE"].map((method) =>
+			isIdempotent({ visitor: 1, path: "/", ...(method && { method }) }),
+		),
+	).toEqual([true, true, true, true, true]);
+	expect(["POST", "PATCH", "get"].map((method) => isIdempotent({ visitor: 1, path: "/", method }))).toEqual([
+		false,
+		false,
+		false,
 	]);
-	expect(["POST", "PATCH", "get"].map((method) => isIdempotent({ visitor: 1, path: "/", method }))).toEqual([false, false, false]);
 });
 
 test.each([

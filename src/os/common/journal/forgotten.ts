@@ -1,10 +1,10 @@
 /**
  * What a node may have promised on a disk that was wiped. It takes no part in votes and quorums until the others have
- * reported up to which number (term, ballot, transaction) this can reach. For higher numbers it is a normal member; for this
- * one and lower ones it never takes part again.
+ * reported up to which number (term, ballot, transaction) this can reach. For higher numbers it is a normal member; for
+ * this one and lower ones it never takes part again.
  *
- * @source Liskov and Cowling, Viewstamped Replication Revisited (2012), section 4.3: a replica that has lost its state takes
- * no part until it knows a state at least as recent as the one it had when it failed
+ * @source Liskov and Cowling, Viewstamped Replication Revisited (2012), section 4.3: a replica that has lost its state
+ * takes no part until it knows a state at least as recent as the one it had when it failed
  */
 import type { Drive, NodeContext, Task } from "../../../core/node-api.ts";
 

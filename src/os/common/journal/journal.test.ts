@@ -33,10 +33,16 @@ test("synced records survive any number of crashes and compactions", () => {
 		]);
 		const disk = { ...plainDisk, writeUs: 50, syncUs: 300, tornRatio: 0.7 };
 		const definition = service("counter", names, (ctx) => counter(ctx, states));
-		const result = runCluster([definition], { nodes: { n1: { services: ["counter"], disk } }, story, untilUs: 4_000_000 }, seed);
+		const result = runCluster(
+			[definition],
+			{ nodes: { n1: { services: ["counter"], disk } }, story, untilUs: 4_000_000 },
+			seed,
+		);
 		expect(result.exceptions).toEqual([]);
 		let counted = 0;
-		for (const { body } of [...result.facts("counter.counted"), ...result.facts("counter.loaded")].sort((a, b) => a.atUs - b.atUs)) {
+		for (const { body } of [...result.facts("counter.counted"), ...result.facts("counter.loaded")].sort(
+			(a, b) => a.atUs - b.atUs,
+		)) {
 			expect(body as number).toBeGreaterThanOrEqual(counted);
 			counted = body as number;
 		}

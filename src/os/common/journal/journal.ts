@@ -1,7 +1,7 @@
 /**
- * Records that a node must not lose, on its first drive. After a crash, nothing can be read behind an incomplete record,
- * so each incarnation writes a new file, and so does each compaction. If the drive is full, the caller gets an error.
- * After any other drive error the node stops (fail-stop). Pure; knows nothing about the content of records.
+ * Records that a node must not lose, on its first drive. After a crash, nothing can be read behind an incomplete
+ * record, so each incarnation writes a new file, and so does each compaction. If the drive is full, the caller gets an
+ * error. After any other drive error the node stops (fail-stop). Pure; knows nothing about the content of records.
  */
 import type { DiskResult, Drive, NodeContext, PlainValue, Signal, Task } from "../../../core/node-api.ts";
 

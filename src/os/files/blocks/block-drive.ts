@@ -1,8 +1,8 @@
 /**
  * One drive of a block server. Each part is stored in two files: `data/PART@COPY` (packets with the checksums of their
- * chunks) and `meta/PART@COPY` (description of the whole part). The description is written only after the data is synced. So
- * if a description survives a crash, the data does too. The copy number is in the name, so that a late removal of one copy
- * does not affect another one. The file `identity` distinguishes a known drive from an empty one.
+ * chunks) and `meta/PART@COPY` (description of the whole part). The description is written only after the data is
+ * synced. So if a description survives a crash, the data does too. The copy number is in the name, so that a late
+ * removal of one copy does not affect another one. The file `identity` distinguishes a known drive from an empty one.
  *
  * Must not know: which parts are needed, who sends requests.
  */
@@ -17,7 +17,13 @@ const dataFolder = "files/data/";
 const readsMax = 8;
 const metaReadsMax = 64;
 
-export type Meta = { readonly copy: number; readonly bytes: number; readonly sum: number; readonly packets: number; readonly chunkBytes: number };
+export type Meta = {
+	readonly copy: number;
+	readonly bytes: number;
+	readonly sum: number;
+	readonly packets: number;
+	readonly chunkBytes: number;
+};
 type PacketRecord = { readonly bytes: Uint8Array; readonly sums: readonly number[] };
 
 export interface StoredCopy extends Meta {
@@ -25,11 +31,15 @@ export interface StoredCopy extends Meta {
 	readonly drive: number;
 }
 
-export type PartRead = { readonly ok: true; readonly bytes: Uint8Array } | { readonly ok: false; readonly why: "missing" | "corrupt" | "unreadable" };
+export type PartRead =
+	| { readonly ok: true; readonly bytes: Uint8Array }
+	| { readonly ok: false; readonly why: "missing" | "corrupt" | "unreadable" };
 
 /** The checksums of a packet's chunks. */
 export function chunkSums(bytes: Uint8Array, chunkBytes: number): number[] {
-	return Array.from({ length: Math.ceil(bytes.length / chunkBytes) }, (_, index) => crc32c(bytes.subarray(index * chunkBytes, (index + 1) * chunkBytes)));
+	return Array.from({ length: Math.ceil(bytes.length / chunkBytes) }, (_, index) =>
+		crc32c(bytes.subarray(index * chunkBytes, (index + 1) * chunkBytes)),
+	);
 }
 
 export function sumsMatch({ bytes, sums }: PacketRecord, chunkBytes: number): boolean {
@@ -97,8 +107,8 @@ export class BlockDrive {
 
 	/**
 	 * All parts with a description. Torn descriptions, and data without a description, are removed: they were never
-	 * acknowledged. A description that cannot be read now may belong to a good copy, so it stays, with its data, until the
-	 * next start.
+	 * acknowledged. A description that cannot be read now may belong to a good copy, so it stays, with its data, until
+	 * the next start.
 	 */
 	*load(): Task<StoredCopy[]> {
 		const found: StoredCopy[] = [];
@@ -106,7 +116,8 @@ export class BlockDrive {
 		for (const path of this.#drive.list(metaFolder)) {
 			const meta = yield* this.#read(() => this.#drive.get(path), metaReadsMax);
 			const name = path.slice(metaFolder.length);
-			if (meta.ok) found.push({ ...(meta.value as Meta), part: name.slice(0, name.lastIndexOf("@")), drive: this.index });
+			if (meta.ok)
+				found.push({ ...(meta.value as Meta), part: name.slice(0, name.lastIndexOf("@")), drive: this.index });
 			if (meta.ok || meta.error === "readError") kept.add(dataFolder + name);
 			else yield* this.#drive.remove(path);
 		}
@@ -135,7 +146,11 @@ export class BlockDrive {
 	/** @param checksums false: returns the data without checking it */
 	*read({ part, copy, bytes, chunkBytes }: StoredCopy, checksums: boolean): Task<PartRead> {
 		const result = yield* this.#read(() => this.#drive.records(dataPath(part, copy)));
-		if (!result.ok) return { ok: false, why: result.error === "notFound" ? "missing" : result.error === "corrupt" ? "corrupt" : "unreadable" };
+		if (!result.ok)
+			return {
+				ok: false,
+				why: result.error === "notFound" ? "missing" : result.error === "corrupt" ? "corrupt" : "unreadable",
+			};
 		const packets = result.value as unknown as readonly PacketRecord[];
 		if (checksums && !packets.every((packet) => sumsMatch(packet, chunkBytes))) return { ok: false, why: "corrupt" };
 		const whole = new Uint8Array(bytes);
@@ -173,7 +188,10 @@ export class BlockDrive {
 		yield* this.#drive.sync();
 	}
 
-	*#read<Value extends PlainValue | readonly PlainValue[]>(read: () => Task<DiskResult<Value>>, triesMax = readsMax): Task<DiskResult<Value>> {
+	*#read<Value extends PlainValue | readonly PlainValue[]>(
+		read: () => Task<DiskResult<Value>>,
+		triesMax = readsMax,
+	): Task<DiskResult<Value>> {
 		for (let tries = 1; ; tries++) {
 			const result = yield* read();
 			if (result.ok || result.error !== "readError" || tries === triesMax) return result;

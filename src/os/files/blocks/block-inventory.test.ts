@@ -11,12 +11,17 @@ const registry = registryOf(blocksDefinition);
 
 /** Whether the node reports an empty drive at each start. */
 function emptyAtStarts(story: readonly (readonly [number, string])[]): readonly boolean[] {
-	const plan = tinyPlan({ nodes: { m1: { services: ["files-blocks"] }, m2: { services: ["files-blocks"] } }, story, untilUs: 300_000 }, registry);
+	const plan = tinyPlan(
+		{ nodes: { m1: { services: ["files-blocks"] }, m2: { services: ["files-blocks"] } }, story, untilUs: 300_000 },
+		registry,
+	);
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
 	const events = new EventList(plan);
 	kernel.log.observe(events);
 	kernel.advance({ untilUs: plan.untilUs });
-	const inventories = events.of("factStated").filter(({ node, fields }) => node === "m1" && fields.name === copiesFound);
+	const inventories = events
+		.of("factStated")
+		.filter(({ node, fields }) => node === "m1" && fields.name === copiesFound);
 	return inventories.map(({ body }) => (body as FactValue<typeof copiesFound>).wiped[0] === true);
 }
 

@@ -1,6 +1,6 @@
 /**
- * The drives of a block server and the copies on them. It finds copies after a restart, detects corrupted ones, publishes a
- * fact for each change, and stores why copies were removed.
+ * The drives of a block server and the copies on them. It finds copies after a restart, detects corrupted ones,
+ * publishes a fact for each change, and stores why copies were removed.
  *
  * Must not know: the network, who sends requests, which copies are needed.
  */
@@ -58,13 +58,16 @@ export class BlockInventory {
 	}
 
 	/**
-	 * Reads the drives when the node starts. Empty drives are taken into use after the fact that they are empty: a crash in between
-	 * would hide it.
+	 * Reads the drives when the node starts. Empty drives are taken into use after the fact that they are empty: a crash
+	 * in between would hide it.
 	 */
 	*load(): Task {
 		const wiped = this.drives.map(({ isKnown }) => !isKnown);
 		for (const drive of this.drives) for (const copy of yield* drive.load()) yield* this.#found(copy);
-		this.#ctx.fact(copiesFound, { wiped, copies: this.copies.map(({ part, copy, drive }) => [part, copy, drive] as const) });
+		this.#ctx.fact(copiesFound, {
+			wiped,
+			copies: this.copies.map(({ part, copy, drive }) => [part, copy, drive] as const),
+		});
 		for (const drive of this.drives) if (!drive.isKnown && !drive.isDead) yield* drive.claim();
 		this.isChanged = true;
 	}
@@ -94,7 +97,13 @@ export class BlockInventory {
 	add(copy: StoredCopy): void {
 		this.#copies.set(copy.part, copy);
 		this.isChanged = true;
-		this.#ctx.fact(copyHeld, { key: copy.part, copy: copy.copy, drive: copy.drive, bytes: copy.bytes, isSynced: this.#options.sync });
+		this.#ctx.fact(copyHeld, {
+			key: copy.part,
+			copy: copy.copy,
+			drive: copy.drive,
+			bytes: copy.bytes,
+			isSynced: this.#options.sync,
+		});
 	}
 
 	/** Reads a copy. A corrupted one is removed; one that cannot be read now is kept. */

@@ -1,6 +1,6 @@
 /**
- * A block server stores parts of files on the drives of its node. It forwards written packets to the next server, answers
- * reads, checks its copies for corruption, and reports them to the stewards. It makes no decisions.
+ * A block server stores parts of files on the drives of its node. It forwards written packets to the next server,
+ * answers reads, checks its copies for corruption, and reports them to the stewards. It makes no decisions.
  *
  * Must not know: names of files, other copies, which steward is active (orders contain its term).
  */
@@ -103,7 +103,8 @@ class BlockServer {
 				[readMessage]: (message: Message) => this.#serve(message, () => this.#read(message)),
 				[doubtMessage]: (message: Message) => this.#doubt(message),
 				[tellMessage]: () => this.#reportSoon(),
-				[makeMessage]: (message: Message<MakeRequest>) => this.#serve(message as unknown as Message, () => this.#make(message)),
+				[makeMessage]: (message: Message<MakeRequest>) =>
+					this.#serve(message as unknown as Message, () => this.#make(message)),
 				[keepMessage]: (message: Message<KeepRequest>) => this.#keep(message),
 				[dropMessage]: (message: Message<DropRequest>) => this.#drop(message),
 			},
@@ -146,11 +147,17 @@ class BlockServer {
 		const [next, ...rest] = request.rest;
 		const timeoutUs = request.hopUs * request.rest.length;
 		// Forward the packet first, so that all servers of the pipeline work at the same time.
-		const onward = next === undefined ? null : this.#ctx.call<WriteReply>(next, writeMessage, plain({ ...request, rest }), { timeoutUs });
+		const onward =
+			next === undefined
+				? null
+				: this.#ctx.call<WriteReply>(next, writeMessage, plain({ ...request, rest }), { timeoutUs });
 		const own = yield* this.#takeIn(request);
 		if (onward === null) return { fates: [own] };
 		const reply = yield* onward;
-		const behind: readonly Fate[] = reply.ok && Array.isArray(reply.body.fates) ? reply.body.fates : request.rest.map(() => ({ kind: "silent" }) as const);
+		const behind: readonly Fate[] =
+			reply.ok && Array.isArray(reply.body.fates)
+				? reply.body.fates
+				: request.rest.map(() => ({ kind: "silent" }) as const);
 		return { fates: [own, ...behind] };
 	}
 
@@ -202,20 +209,34 @@ class BlockServer {
 		if (!this.#obeys(request)) return { kind: "failed", why: "the order is outdated" };
 		const held = this.#inventory.copyOf(request.part);
 		if (held !== undefined) return { kind: "held", drive: held.drive, copy: held.copy };
-		this.#ctx.fact(copyMoving, { key: request.part, from: request.sources.flatMap(({ machines }) => machines.slice(0, 1)), bytes: request.bytes });
+		this.#ctx.fact(copyMoving, {
+			key: request.part,
+			from: request.sources.flatMap(({ machines }) => machines.slice(0, 1)),
+			bytes: request.bytes,
+		});
 		const made = yield* makePart(this.#ctx, request);
 		const fate = made === null ? null : yield* this.#takeWhole(request, made);
 		this.#ctx.fact(copyMoving, { key: request.part, gone: true });
 		if (fate === null) return { kind: "failed", why: "the part was not available from other nodes" };
 		if (fate.kind !== "held") return { kind: "failed", why: fate.kind };
-		if (request.bytesPerSecond > 0) yield* this.#ctx.sleep(Math.ceil((request.bytes * 1_000_000) / request.bytesPerSecond), timers.pace);
+		if (request.bytesPerSecond > 0)
+			yield* this.#ctx.sleep(Math.ceil((request.bytes * 1_000_000) / request.bytesPerSecond), timers.pace);
 		return { kind: "held", drive: fate.drive, copy: fate.copy };
 	}
 
 	*#takeWhole({ part, sum, chunkBytes }: MakeRequest, bytes: Uint8Array): Task<Fate> {
 		const sums = chunkSums(bytes, chunkBytes);
 		this.#intake.abandon(part);
-		return yield* this.#takeIn({ part, packet: 0, bytes, chunkBytes, sums, last: { packets: 1, bytes: bytes.length, sum }, rest: [], hopUs: 0 });
+		return yield* this.#takeIn({
+			part,
+			packet: 0,
+			bytes,
+			chunkBytes,
+			sums,
+			last: { packets: 1, bytes: bytes.length, sum },
+			rest: [],
+			hopUs: 0,
+		});
 	}
 
 	#keep(message: Message<KeepRequest>): void {
@@ -250,7 +271,9 @@ class BlockServer {
 			number: ++this.#beats,
 			rack: this.#config.rack,
 			// A failed drive has no space.
-			drives: inventory.drives.map(({ isDead, used, capacity }) => (isDead ? { used: 0, capacity: 0 } : { used, capacity })),
+			drives: inventory.drives.map(({ isDead, used, capacity }) =>
+				isDead ? { used: 0, capacity: 0 } : { used, capacity },
+			),
 			report: isDue ? this.#report() : null,
 		};
 		if (isDue) {
@@ -263,7 +286,9 @@ class BlockServer {
 
 	#report(): Report {
 		const whole = this.#inventory.copies.map(({ part, copy, drive }) => [part, copy, drive, 0] as const);
-		const partial = [...this.#intake.arrivals.values()].map(({ part, copy, drive: shelf }) => [part, copy, shelf.index, 1] as const);
+		const partial = [...this.#intake.arrivals.values()].map(
+			({ part, copy, drive: shelf }) => [part, copy, shelf.index, 1] as const,
+		);
 		return { next: this.#nextCopy, copies: [...whole, ...partial], losses: this.#inventory.losses };
 	}
 
@@ -288,7 +313,8 @@ class BlockServer {
 			}
 			case "scrap": {
 				const drive = Number(rest || "0");
-				if (!(yield* this.#faults.scrap(drive))) return `unknown drive; there are ${this.#inventory.drives.length}, numbered from 0`;
+				if (!(yield* this.#faults.scrap(drive)))
+					return `unknown drive; there are ${this.#inventory.drives.length}, numbered from 0`;
 				return `drive ${drive} was replaced by an empty one`;
 			}
 			case "held": {
@@ -315,19 +341,36 @@ function driveFact({ isDead, used, capacity }: BlockDrive): FactValue<typeof dri
 }
 
 const bodies: MessageShapes = {
-	[beatMessage]: { body: { within: { report: { within: { copies: { each: { parts: reportedCopyParts } }, losses: { each: { parts: lossParts } } } } } } },
+	[beatMessage]: {
+		body: {
+			within: {
+				report: { within: { copies: { each: { parts: reportedCopyParts } }, losses: { each: { parts: lossParts } } } },
+			},
+		},
+	},
 	[dropMessage]: { body: { within: { copies: { each: { parts: droppedCopyParts } } } } },
 };
 
 export const blocksDefinition: ServiceDefinition = {
 	name: blocksServiceName,
 	version: 2,
-	summary: "Stores blocks of files on the drives of its node, with checksums, and forwards written data to the next node.",
+	summary:
+		"Stores blocks of files on the drives of its node, with checksums, and forwards written data to the next node.",
 	names: [
 		...Object.values(timers),
 		serveSpan,
 		usedMeasure,
-		...[writeMessage, haveMessage, readMessage, doubtMessage, beatMessage, tellMessage, makeMessage, keepMessage, dropMessage],
+		...[
+			writeMessage,
+			haveMessage,
+			readMessage,
+			doubtMessage,
+			beatMessage,
+			tellMessage,
+			makeMessage,
+			keepMessage,
+			dropMessage,
+		],
 		...allFilesFacts,
 	],
 	bodies,

@@ -1,6 +1,6 @@
 /**
- * Simulated faults of drives, besides failures: bits change, and a drive is replaced by an empty one. They are published as
- * facts for the invariants; the programs must detect them by themselves.
+ * Simulated faults of drives, besides failures: bits change, and a drive is replaced by an empty one. They are
+ * published as facts for the invariants; the programs must detect them by themselves.
  */
 import type { NodeContext, Task } from "../../../core/node-api.ts";
 import { copyHarmed } from "../fact-names.ts";
@@ -28,7 +28,9 @@ export class DriveFaults {
 
 	/** @param only prefix of the affected parts. @returns the number of copies with a changed bit */
 	*rot(count: number, only = ""): Task<number> {
-		const candidates = this.#inventory.copies.filter(({ part }) => part.startsWith(only)).sort((a, b) => (a.part < b.part ? -1 : 1));
+		const candidates = this.#inventory.copies
+			.filter(({ part }) => part.startsWith(only))
+			.sort((a, b) => (a.part < b.part ? -1 : 1));
 		const victims = only === "" ? this.#ctx.random.shuffle(candidates).slice(0, count) : candidates;
 		let harmed = 0;
 		for (const copy of victims) {

@@ -1,6 +1,6 @@
 /**
- * Gets a part from other nodes. A copy is requested from a node that has one. A shard of a coded block can also be computed
- * from six other shards. The result is accepted only if its checksum equals the one in the block's record.
+ * Gets a part from other nodes. A copy is requested from a node that has one. A shard of a coded block can also be
+ * computed from six other shards. The result is accepted only if its checksum equals the one in the block's record.
  */
 import type { NodeContext, Task } from "../../../core/node-api.ts";
 import { crc32c } from "../checksum.ts";
@@ -20,7 +20,11 @@ export interface PullOptions {
 }
 
 /** One shard, from the first node that sends it correctly. */
-function* pullShard(ctx: NodeContext, { shard, sum, bytes, machines }: Source, options: PullOptions): Task<Uint8Array | null> {
+function* pullShard(
+	ctx: NodeContext,
+	{ shard, sum, bytes, machines }: Source,
+	options: PullOptions,
+): Task<Uint8Array | null> {
 	const part = partName(options.block, shard);
 	for (const machine of machines) {
 		const startedUs = ctx.monoUs();
@@ -38,7 +42,12 @@ function* pullShard(ctx: NodeContext, { shard, sum, bytes, machines }: Source, o
  * Six different shards, requested at the same time; if one fails, another one is tried. @returns null if there are not
  * enough
  */
-export function* pullShards(ctx: NodeContext, sources: readonly Source[], needed: number, options: PullOptions): Task<readonly NumberedShard[] | null> {
+export function* pullShards(
+	ctx: NodeContext,
+	sources: readonly Source[],
+	needed: number,
+	options: PullOptions,
+): Task<readonly NumberedShard[] | null> {
 	const found: NumberedShard[] = [];
 	const waiting = [...sources];
 	while (found.length < needed) {

@@ -18,7 +18,10 @@ const packetBytes = 1_000;
 const chunkBytes = 256;
 
 /** The packet with this number; the last one describes the whole part. */
-function packet(number: number, own: Uint8Array = content.slice(number * packetBytes, (number + 1) * packetBytes)): WriteRequest {
+function packet(
+	number: number,
+	own: Uint8Array = content.slice(number * packetBytes, (number + 1) * packetBytes),
+): WriteRequest {
 	const last = number === 2 ? { packets: 3, bytes: content.length, sum: crc32c(content) } : null;
 	return { part, packet: number, bytes: own, chunkBytes, sums: chunkSums(own, chunkBytes), last, rest: [], hopUs: 0 };
 }
@@ -37,11 +40,19 @@ interface Desk {
 /** What a program with drives logs before its restart, and which parts it has afterwards. */
 function run(
 	program: (desk: Desk) => Task,
-	{ drives = 1, crashUs = 500_000, seed = 1 }: { readonly drives?: number; readonly crashUs?: number; readonly seed?: number } = {},
+	{
+		drives = 1,
+		crashUs = 500_000,
+		seed = 1,
+	}: { readonly drives?: number; readonly crashUs?: number; readonly seed?: number } = {},
 ) {
 	const desk = service("desk", ["desk.wait", ...allFilesFacts], (ctx) => {
 		let next = ctx.incarnation * 1_000;
-		const holdings: BlockInventory = new BlockInventory(ctx, { sync: true, checksums: true, onLost: (shelf) => intake.cancelDrive(shelf) });
+		const holdings: BlockInventory = new BlockInventory(ctx, {
+			sync: true,
+			checksums: true,
+			onLost: (shelf) => intake.cancelDrive(shelf),
+		});
 		const intake: WriteReceiver = new WriteReceiver({
 			ctx,
 			sync: true,
@@ -61,7 +72,16 @@ function run(
 			},
 		};
 	});
-	const disk = { drives, capacityBytes: 100_000, writeUs: 100, readUs: 50, syncUs: 1_000, bytesPerSecond: 0, readErrorRatio: 0, tornRatio: 0.5 };
+	const disk = {
+		drives,
+		capacityBytes: 100_000,
+		writeUs: 100,
+		readUs: 50,
+		syncUs: 1_000,
+		bytesPerSecond: 0,
+		readErrorRatio: 0,
+		tornRatio: 0.5,
+	};
 	const story = [
 		[crashUs, "crash a"],
 		[crashUs + 100_000, "restart a"],
@@ -73,7 +93,9 @@ function run(
 	kernel.log.observe(list);
 	kernel.advance({ untilUs: plan.untilUs });
 	const lines = list.of("logLine", "a").map(({ body }) => String(body));
-	return lines.filter((line) => line.startsWith("{")).map((line) => JSON.parse(line) as { readonly [field: string]: unknown });
+	return lines
+		.filter((line) => line.startsWith("{"))
+		.map((line) => JSON.parse(line) as { readonly [field: string]: unknown });
 }
 
 function* take({ ctx, intake }: Desk, request: WriteRequest): Task<Fate> {
@@ -88,7 +110,13 @@ describe("a part", () => {
 			for (const number of [1, 1, 0]) yield* take(desk, packet(number));
 			yield* take(desk, packet(2));
 		});
-		expect(said).toEqual([{ kind: "taken" }, { kind: "taken" }, { kind: "taken" }, { kind: "held", drive: 0, copy: 1_000 }, { found: 1_000, isRight: true }]);
+		expect(said).toEqual([
+			{ kind: "taken" },
+			{ kind: "taken" },
+			{ kind: "taken" },
+			{ kind: "held", drive: 0, copy: 1_000 },
+			{ found: 1_000, isRight: true },
+		]);
 	});
 
 	test("is refused if a chunk or the whole part does not have its checksum", () => {

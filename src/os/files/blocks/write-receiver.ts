@@ -1,6 +1,6 @@
 /**
- * Receives parts. Packets can arrive in any order and more than once, and are written in the right order. After the last one
- * the data is synced, then the description is written and synced. Only then is the part acknowledged.
+ * Receives parts. Packets can arrive in any order and more than once, and are written in the right order. After the
+ * last one the data is synced, then the description is written and synced. Only then is the part acknowledged.
  *
  * Must not know: the network, who sends.
  */
@@ -66,7 +66,8 @@ export class WriteReceiver {
 		const arrival = this.#arrivals.get(request.part) ?? this.#begin(request);
 		if (arrival === null) return { kind: "full" };
 		arrival.touchedUs = ctx.monoUs();
-		if (request.packet >= arrival.contiguous) arrival.packets.set(request.packet, { bytes: request.bytes, sums: request.sums });
+		if (request.packet >= arrival.contiguous)
+			arrival.packets.set(request.packet, { bytes: request.bytes, sums: request.sums });
 		while (arrival.packets.has(arrival.contiguous)) arrival.contiguous++;
 		if (request.last !== null) arrival.last = request.last;
 		if (!arrival.isAppending) ctx.spawn(this.#append(arrival));
@@ -75,7 +76,8 @@ export class WriteReceiver {
 
 	/** Cancels parts that have received no packets for some time. */
 	sweep(olderThanUs: number): void {
-		for (const arrival of [...this.#arrivals.values()]) if (arrival.touchedUs < olderThanUs && !arrival.isAppending) this.#fail(arrival, { kind: "broken" });
+		for (const arrival of [...this.#arrivals.values()])
+			if (arrival.touchedUs < olderThanUs && !arrival.isAppending) this.#fail(arrival, { kind: "broken" });
 	}
 
 	/** The part is complete on another drive, so an unfinished copy is not needed. */
@@ -86,7 +88,8 @@ export class WriteReceiver {
 
 	/** The drive has failed or was emptied. */
 	cancelDrive(drive: BlockDrive): void {
-		for (const arrival of [...this.#arrivals.values()]) if (arrival.drive === drive) this.#fail(arrival, { kind: "broken" });
+		for (const arrival of [...this.#arrivals.values()])
+			if (arrival.drive === drive) this.#fail(arrival, { kind: "broken" });
 	}
 
 	#begin({ part, bytes, last, chunkBytes }: WriteRequest): Arrival | null {
@@ -116,14 +119,19 @@ export class WriteReceiver {
 	/** One call at a time for each part; it also writes packets that arrive in the meantime. */
 	*#append(arrival: Arrival): Task {
 		arrival.isAppending = true;
-		for (let packet = arrival.packets.get(arrival.appended); packet !== undefined; packet = arrival.packets.get(arrival.appended)) {
+		for (
+			let packet = arrival.packets.get(arrival.appended);
+			packet !== undefined;
+			packet = arrival.packets.get(arrival.appended)
+		) {
 			const result = yield* arrival.drive.append(arrival.part, arrival.copy, packet);
 			if (!result.ok) return this.#fail(arrival, { kind: result.error === "full" ? "full" : "broken" });
 			arrival.appended++;
 			// Cancelled in the meantime: remove what was just written.
 			if (arrival.end.fired) return yield* arrival.drive.remove(arrival.part, arrival.copy);
 		}
-		if (arrival.last !== null && arrival.appended === arrival.last.packets) return yield* this.#finish(arrival, arrival.last);
+		if (arrival.last !== null && arrival.appended === arrival.last.packets)
+			return yield* this.#finish(arrival, arrival.last);
 		arrival.isAppending = false;
 	}
 

@@ -1,6 +1,6 @@
 /**
- * A client's knowledge of the cluster: the settings and nodes, which the steward writes to the store, and the distance of
- * each node, measured with earlier requests.
+ * A client's knowledge of the cluster: the settings and nodes, which the steward writes to the store, and the distance
+ * of each node, measured with earlier requests.
  */
 import type { CallResult, NodeContext, Task } from "../../../core/node-api.ts";
 import type { StoreClient, StoreResult } from "../../store/client.ts";
@@ -49,7 +49,10 @@ export class ClusterView {
 		if (settings[0] === undefined) return { ok: true, value: null };
 		this.#cluster = {
 			settings: settings[0].value as Settings,
-			machines: machines.map(({ key, value }) => ({ name: key.slice(keys.machines.length), ...(value as MachineRecord) })),
+			machines: machines.map(({ key, value }) => ({
+				name: key.slice(keys.machines.length),
+				...(value as MachineRecord),
+			})),
 		};
 		this.#readUs = nowUs;
 		return { ok: true, value: this.#cluster };
@@ -63,11 +66,15 @@ export class ClusterView {
 		const startedUs = this.#ctx.monoUs();
 		for (const { name, region, state } of machines) {
 			if (state !== "live" || calls.has(region) || region === this.#ctx.self.region) continue;
-			calls.set(region, { machine: name, call: this.#ctx.call(name, haveMessage, { part: noPart }, { timeoutUs: settings.hopUs }) });
+			calls.set(region, {
+				machine: name,
+				call: this.#ctx.call(name, haveMessage, { part: noPart }, { timeoutUs: settings.hopUs }),
+			});
 		}
 		const done = this.#ctx.signal<null>();
 		let open = calls.size;
-		for (const { machine, call } of calls.values()) this.#ctx.spawn(this.#time(machine, call, startedUs, () => --open === 0 && done.fire(null)));
+		for (const { machine, call } of calls.values())
+			this.#ctx.spawn(this.#time(machine, call, startedUs, () => --open === 0 && done.fire(null)));
 		if (open > 0) yield* done.wait();
 	}
 
@@ -96,7 +103,9 @@ export class ClusterView {
 	}
 
 	#regionUs(region: string): number | undefined {
-		const near = (this.#cluster?.machines ?? []).flatMap((machine) => (machine.region === region ? [this.#tookUs.get(machine.name)] : []));
+		const near = (this.#cluster?.machines ?? []).flatMap((machine) =>
+			machine.region === region ? [this.#tookUs.get(machine.name)] : [],
+		);
 		const known = near.filter((us) => us !== undefined);
 		return known.length === 0 ? undefined : Math.min(...known);
 	}

@@ -1,6 +1,7 @@
 /**
- * Opens a file. Each block is read from the nearest node that sends it correctly, then from others. If all fail, the record
- * is read again, because copies can move. The result says whether missing blocks are unavailable for now or lost.
+ * Opens a file. Each block is read from the nearest node that sends it correctly, then from others. If all fail, the
+ * record is read again, because copies can move. The result says whether missing blocks are unavailable for now or
+ * lost.
  */
 import type { NodeContext, Task } from "../../../core/node-api.ts";
 import { formatCount } from "../../../shared/units.ts";
@@ -8,7 +9,15 @@ import type { StoreClient } from "../../store/client.ts";
 import { pullShards } from "../blocks/rebuild-part.ts";
 import type { FilesResult, LostBlock } from "../contract.ts";
 import type { NumberedShard } from "../erasure/reed-solomon.ts";
-import { afterPrefix, type BlockRecord, blockPrefix, blocksMax, type FileRecord, keys, type Settings } from "../records.ts";
+import {
+	afterPrefix,
+	type BlockRecord,
+	blockPrefix,
+	blocksMax,
+	type FileRecord,
+	keys,
+	type Settings,
+} from "../records.ts";
 import { joinShards } from "./blocks.ts";
 import type { ClusterView } from "./cluster-view.ts";
 import { noAnswer, refuse } from "./refusal.ts";
@@ -22,7 +31,9 @@ interface NamedBlock {
 	readonly record: BlockRecord;
 }
 
-export type BlocksRead = { readonly ok: true; readonly blocks: readonly NamedBlock[] } | { readonly ok: false; readonly isGone: boolean };
+export type BlocksRead =
+	| { readonly ok: true; readonly blocks: readonly NamedBlock[] }
+	| { readonly ok: false; readonly isGone: boolean };
 
 /** The records of a file's blocks, in order. If some are missing, the file was removed. */
 export function* readBlocks(store: StoreClient, file: FileRecord): Task<BlocksRead> {
@@ -30,7 +41,13 @@ export function* readBlocks(store: StoreClient, file: FileRecord): Task<BlocksRe
 	const read = yield* store.range(prefix, afterPrefix(prefix), blocksMax);
 	if (!read.ok) return { ok: false, isGone: false };
 	if (read.value.length !== file.blocks) return { ok: false, isGone: true };
-	return { ok: true, blocks: read.value.map(({ key, value }) => ({ block: key.slice(keys.blocks.length), record: value as unknown as BlockRecord })) };
+	return {
+		ok: true,
+		blocks: read.value.map(({ key, value }) => ({
+			block: key.slice(keys.blocks.length),
+			record: value as unknown as BlockRecord,
+		})),
+	};
 }
 
 /** Number of different shards in the record. */
@@ -74,13 +91,17 @@ export class FileReader {
 			const read = yield* readBlocks(this.#store, file);
 			if (!read.ok) return read.isGone ? { ok: true, value: null } : refuse("unavailable", noAnswer);
 			const lost = lostBlocks(read.blocks);
-			if (lost.length > 0) return { ...refuse("lost", `${lost.length} of ${read.blocks.length} blocks are lost`), blocks: lost };
+			if (lost.length > 0)
+				return { ...refuse("lost", `${lost.length} of ${read.blocks.length} blocks are lost`), blocks: lost };
 			silentCount = yield* this.#readMissing(read.blocks, content, done);
 			if (done.size === read.blocks.length) return { ok: true, value: content };
 			if (this.#ctx.monoUs() >= this.#deadlineUs) break;
 			yield* this.#ctx.sleep(pauseUs + this.#ctx.random.below(pauseUs), pauseTimer);
 		}
-		return refuse("unavailable", `nothing is lost, but ${silentCount > 0 ? formatCount(silentCount, "node does", "nodes do") : "some nodes do"} not answer`);
+		return refuse(
+			"unavailable",
+			`nothing is lost, but ${silentCount > 0 ? formatCount(silentCount, "node does", "nodes do") : "some nodes do"} not answer`,
+		);
 	}
 
 	/** @returns the number of nodes that did not answer */

@@ -1,7 +1,7 @@
 /**
- * Saves a file. First the client reserves the path with an open record, for one writer at a time. Then it writes the blocks.
- * Finally one transaction makes them the file. After any earlier error, the old file is unchanged. If a writer crashes, the
- * steward removes its open record and its blocks.
+ * Saves a file. First the client reserves the path with an open record, for one writer at a time. Then it writes the
+ * blocks. Finally one transaction makes them the file. After any earlier error, the old file is unchanged. If a writer
+ * crashes, the steward removes its open record and its blocks.
  */
 import type { NodeContext, Signal, Task } from "../../../core/node-api.ts";
 import type { FactValue } from "../../../shared/fact.ts";
@@ -34,10 +34,16 @@ export const leaseTimer = "files.writeLease";
 /** Maximum number of tries if other clients change the folder at the same time. */
 const commitsMax = 30;
 
-export type SaveOutcome = { readonly result: FilesResult<SavedFile>; readonly fact: Pick<FactValue<typeof changeEnded>, "outcome" | "blocks" | "spare"> };
+export type SaveOutcome = {
+	readonly result: FilesResult<SavedFile>;
+	readonly fact: Pick<FactValue<typeof changeEnded>, "outcome" | "blocks" | "spare">;
+};
 
 function notDone(refusal: Refusal): SaveOutcome {
-	return { result: refusal, fact: { outcome: refusal.error === "unavailable" ? "unknown" : "not", blocks: [], spare: 0 } };
+	return {
+		result: refusal,
+		fact: { outcome: refusal.error === "unavailable" ? "unknown" : "not", blocks: [], spare: 0 },
+	};
 }
 
 interface Current {
@@ -103,7 +109,10 @@ export class FileSaver {
 	#reads(): readonly Operation[] {
 		const { path } = this.#request;
 		const folder = folderOf(path);
-		return [this.#openKey, keys.names + path, keys.usages + folder, keys.quotas + folder].map((key) => ({ do: "get", key }));
+		return [this.#openKey, keys.names + path, keys.usages + folder, keys.quotas + folder].map((key) => ({
+			do: "get",
+			key,
+		}));
 	}
 
 	#current(results: readonly (readonly Versioned[])[]): Current {
@@ -121,7 +130,10 @@ export class FileSaver {
 		if (!result.ok) return refuse("unavailable", noAnswer);
 		const current = this.#current(result.value.results);
 		if (!result.value.held)
-			return refuse("busy", `${path} is being written by ${(current.open?.value as OpenRecord | undefined)?.writer ?? "another client"}; nothing was changed`);
+			return refuse(
+				"busy",
+				`${path} is being written by ${(current.open?.value as OpenRecord | undefined)?.writer ?? "another client"}; nothing was changed`,
+			);
 		this.#openVersion = result.value.version;
 		const refusal = this.#whyOverQuota(current);
 		if (refusal !== null) yield* this.#abandon();
@@ -176,9 +188,14 @@ export class FileSaver {
 			const refusal = this.#whyNotCommit(current);
 			if (refusal !== null) return yield* this.#giveUp(refusal);
 			const file = this.#fileRecord(blocks);
-			const result = yield* this.#store.transact({ when: this.#conditions(current), run: this.#changes(current, file, blocks), otherwise: this.#reads() });
+			const result = yield* this.#store.transact({
+				when: this.#conditions(current),
+				run: this.#changes(current, file, blocks),
+				otherwise: this.#reads(),
+			});
 			if (!result.ok) {
-				if (result.error !== "unavailable") return yield* this.#giveUp(refuse("full", "the database has no space for another name; nothing was changed"));
+				if (result.error !== "unavailable")
+					return yield* this.#giveUp(refuse("full", "the database has no space for another name; nothing was changed"));
 				break;
 			}
 			if (result.value.held) return this.#saved(file, blocks);
@@ -196,24 +213,38 @@ export class FileSaver {
 	*#readCurrent(): Task<Current | null> {
 		const { path } = this.#request;
 		const folder = folderOf(path);
-		const read = yield* this.#store.read([this.#openKey, keys.names + path, keys.usages + folder, keys.quotas + folder].map((key) => ({ do: "get", key })));
+		const read = yield* this.#store.read(
+			[this.#openKey, keys.names + path, keys.usages + folder, keys.quotas + folder].map((key) => ({ do: "get", key })),
+		);
 		return read.ok ? this.#current(read.value) : null;
 	}
 
 	#whyNotCommit(current: Current): Refusal | null {
 		if (current.open?.version === this.#openVersion) return this.#whyOverQuota(current);
-		return refuse("busy", `the reservation of ${this.#request.path} expired, because it was not renewed in time; nothing was changed`);
+		return refuse(
+			"busy",
+			`the reservation of ${this.#request.path} expired, because it was not renewed in time; nothing was changed`,
+		);
 	}
 
 	#fileRecord(blocks: readonly BlockRecord[]): FileRecord {
 		const { id, content, copies } = this.#request;
-		return { id, bytes: content.length, savedUs: this.#ctx.wallUs(), checksum: this.#checksum, copies, blocks: blocks.length };
+		return {
+			id,
+			bytes: content.length,
+			savedUs: this.#ctx.wallUs(),
+			checksum: this.#checksum,
+			copies,
+			blocks: blocks.length,
+		};
 	}
 
 	#conditions({ name, usage }: Current): Parameters<StoreClient["transact"]>[0]["when"] {
 		const { path } = this.#request;
 		const unchanged = (key: string, found: Versioned | undefined) =>
-			found === undefined ? ({ key, is: "absent" } as const) : ({ key, is: "version", version: found.version } as const);
+			found === undefined
+				? ({ key, is: "absent" } as const)
+				: ({ key, is: "version", version: found.version } as const);
 		return [
 			{ key: this.#openKey, is: "version", version: this.#openVersion },
 			unchanged(keys.names + path, name),
@@ -227,9 +258,13 @@ export class FileSaver {
 		const before = current.name?.value as FileRecord | undefined;
 		return [
 			{ do: "put", key: keys.names + path, value: plain(file) },
-			...blocks.map((block, index): Operation => ({ do: "put", key: keys.blocks + blockName(file.id, index), value: plain(block) })),
+			...blocks.map(
+				(block, index): Operation => ({ do: "put", key: keys.blocks + blockName(file.id, index), value: plain(block) }),
+			),
 			{ do: "put", key: keys.usages + folderOf(path), value: { bytes: used + this.#growth(current) } },
-			...(before === undefined ? [] : [{ do: "put", key: keys.trash + before.id, value: { path, blocks: before.blocks } } as const]),
+			...(before === undefined
+				? []
+				: [{ do: "put", key: keys.trash + before.id, value: { path, blocks: before.blocks } } as const]),
 			{ do: "delete", key: this.#openKey },
 		];
 	}
@@ -239,12 +274,25 @@ export class FileSaver {
 		const wantedOf = ({ wanted, shards }: BlockRecord): number => wanted * shards.length;
 		const fact = blocks.map((block, index) => {
 			const name = blockName(file.id, index);
-			const copies = block.shards.flatMap(({ at }, shard) => at.map(([machine, , copy]) => [machine, partName(name, shard), copy] as const));
+			const copies = block.shards.flatMap(({ at }, shard) =>
+				at.map(([machine, , copy]) => [machine, partName(name, shard), copy] as const),
+			);
 			return { block: name, needed: block.needed, wanted: wantedOf(block), copies };
 		});
-		const info = { name: this.#request.path, id: file.id, bytes: file.bytes, savedUs: file.savedUs, checksum: file.checksum, layout: layoutOf(file) };
+		const info = {
+			name: this.#request.path,
+			id: file.id,
+			bytes: file.bytes,
+			savedUs: file.savedUs,
+			checksum: file.checksum,
+			layout: layoutOf(file),
+		};
 		const layoutWanted = this.#request.copies === 0 ? 9 : this.#request.copies;
-		const saved: SavedFile = { ...info, standing: Math.min(layoutWanted, ...blocks.map(copiesOf)), wanted: layoutWanted };
+		const saved: SavedFile = {
+			...info,
+			standing: Math.min(layoutWanted, ...blocks.map(copiesOf)),
+			wanted: layoutWanted,
+		};
 		return { result: { ok: true, value: saved }, fact: { outcome: "done", blocks: fact, spare: this.#settings.spare } };
 	}
 }

@@ -1,6 +1,6 @@
 /**
- * Writes the blocks of a file, a few at a time, each as copies or as shards. The file system chooses the nodes. Returns the
- * location of each block, or an error.
+ * Writes the blocks of a file, a few at a time, each as copies or as shards. The file system chooses the nodes. Returns
+ * the location of each block, or an error.
  *
  * Must not know: names, the open record, whether the file will be completed.
  */
@@ -47,7 +47,11 @@ export class BlockWriter {
 			const batch = blocks.slice(first, first + blocksAtOnce);
 			const outcomes: (BlockRecord | Refusal)[] = [];
 			const writing = batch.map((block, index) =>
-				this.#into(outcomes, index, this.#request.copies === 0 ? this.#writeCoded(block) : this.#writeCopied(block, this.#request.copies)),
+				this.#into(
+					outcomes,
+					index,
+					this.#request.copies === 0 ? this.#writeCoded(block) : this.#writeCopied(block, this.#request.copies),
+				),
 			);
 			yield* this.#together(writing);
 			for (const outcome of outcomes) {
@@ -78,7 +82,15 @@ export class BlockWriter {
 	}
 
 	#recordOf(block: CutBlock, wanted: number, needed: number, shards: readonly ShardRecord[]): BlockRecord {
-		return { path: this.#request.path, bytes: block.bytes, needed, wanted, chunkBytes: this.#settings.chunkBytes, shards, gone: [] };
+		return {
+			path: this.#request.path,
+			bytes: block.bytes,
+			needed,
+			wanted,
+			chunkBytes: this.#settings.chunkBytes,
+			shards,
+			gone: [],
+		};
 	}
 
 	*#writeCopied(block: CutBlock, copies: number): Task<BlockRecord | Refusal> {
@@ -93,18 +105,36 @@ export class BlockWriter {
 	*#writeCoded(block: CutBlock): Task<BlockRecord | Refusal> {
 		const least = Math.min(block.shards.length, dataShards + this.#settings.spare);
 		const taken = new Map<string, Taken>();
-		const written: { places: ShardRecord["at"]; error: "full" | "unavailable" | null }[] = block.shards.map(() => ({ places: [], error: null }));
+		const written: { places: ShardRecord["at"]; error: "full" | "unavailable" | null }[] = block.shards.map(() => ({
+			places: [],
+			error: null,
+		}));
 		const standing = (): number => written.filter(({ places }) => places.length > 0).length;
 		for (let round = 0; ; round++) {
 			// Nodes that could store the rest may be available again soon.
 			if (round > 0) yield* this.#ctx.sleep(pauseUs + this.#ctx.random.below(pauseUs), pauseTimer);
 			const missing = block.shards.flatMap((_, index) => (written[index]?.places.length === 0 ? [index] : []));
-			yield* this.#together(missing.map((index) => this.#into(written, index, this.#writePart(block, index, { wanted: 1, least: 0, taken }))));
-			const isHopeless = written.some(({ error }) => error === "full") || this.#ctx.monoUs() >= this.#request.deadlineUs;
+			yield* this.#together(
+				missing.map((index) =>
+					this.#into(written, index, this.#writePart(block, index, { wanted: 1, least: 0, taken })),
+				),
+			);
+			const isHopeless =
+				written.some(({ error }) => error === "full") || this.#ctx.monoUs() >= this.#request.deadlineUs;
 			if (standing() >= least || isHopeless) break;
 		}
-		if (standing() < least) return this.#whyNotWritten(written.some(({ error }) => error === "full") ? "full" : "unavailable", block, least, standing());
-		const shards = block.shards.map(({ bytes, sum }, index) => ({ bytes: bytes.length, sum, at: written[index]?.places ?? [] }));
+		if (standing() < least)
+			return this.#whyNotWritten(
+				written.some(({ error }) => error === "full") ? "full" : "unavailable",
+				block,
+				least,
+				standing(),
+			);
+		const shards = block.shards.map(({ bytes, sum }, index) => ({
+			bytes: bytes.length,
+			sum,
+			at: written[index]?.places ?? [],
+		}));
 		return this.#recordOf(block, 1, dataShards, shards);
 	}
 
@@ -115,13 +145,22 @@ export class BlockWriter {
 	): Task<{ places: ShardRecord["at"]; error: "full" | "unavailable" | null }> {
 		const shard = block.shards[index] as CutBlock["shards"][number];
 		const part = partName(blockName(this.#request.id, block.index), index);
-		const writer = new PartWriter(this.#ctx, this.#view, this.#settings, { part, ...shard, ...how, deadlineUs: this.#request.deadlineUs });
+		const writer = new PartWriter(this.#ctx, this.#view, this.#settings, {
+			part,
+			...shard,
+			...how,
+			deadlineUs: this.#request.deadlineUs,
+		});
 		const written = yield* writer.write();
 		return { places: written.places, error: written.ok ? null : written.error };
 	}
 
 	#whyNotWritten(error: "full" | "unavailable" | null, block: CutBlock, least: number, standing: number): Refusal {
-		if (error === "full") return refuse("full", `the drives have no space for block ${block.index + 1} of ${this.#request.path}; nothing was changed`);
+		if (error === "full")
+			return refuse(
+				"full",
+				`the drives have no space for block ${block.index + 1} of ${this.#request.path}; nothing was changed`,
+			);
 		const took = `only ${formatCount(standing, "node")} stored block ${block.index + 1} in time; at least ${least} must do so`;
 		return refuse("unavailable", `${took}; nothing was changed`);
 	}

@@ -76,7 +76,10 @@ export class PartWriter {
 		const { wanted, least, deadlineUs } = this.#request;
 		let survivors: readonly string[] = [];
 		for (let round = 0; this.#ctx.monoUs() < deadlineUs; round++) {
-			const pipeline = [...survivors, ...(yield* this.#choose(wanted - this.#stored.size - survivors.length, round > 0))];
+			const pipeline = [
+				...survivors,
+				...(yield* this.#choose(wanted - this.#stored.size - survivors.length, round > 0)),
+			];
 			if (pipeline.length === 0) {
 				if (this.#stored.size >= least) break;
 				// A node with free space may be available again soon.
@@ -114,15 +117,22 @@ export class PartWriter {
 			below: (below) => this.#ctx.random.below(below),
 		});
 		for (const { name, region, rack } of chosen) taken.set(name, { name, region, rack });
-		if (chosen.length < count && machines.some(({ name, state }) => state === "live" && !taken.has(name) && !this.#excluded.has(name)))
+		if (
+			chosen.length < count &&
+			machines.some(({ name, state }) => state === "live" && !taken.has(name) && !this.#excluded.has(name))
+		)
 			this.#noteFull(machines, taken);
 		const distance = new Map(chosen.map((machine) => [machine.name, this.#view.nearness(machine)]));
 		return chosen.map(({ name }) => name).sort((a, b) => (distance.get(a) as number) - (distance.get(b) as number));
 	}
 
 	/** Available nodes that were not chosen have no free space. */
-	#noteFull(machines: readonly { readonly name: string; readonly state: string }[], taken: ReadonlyMap<string, Taken>): void {
-		for (const { name, state } of machines) if (state === "live" && !taken.has(name) && !this.#excluded.has(name)) this.#excluded.set(name, "full");
+	#noteFull(
+		machines: readonly { readonly name: string; readonly state: string }[],
+		taken: ReadonlyMap<string, Taken>,
+	): void {
+		for (const { name, state } of machines)
+			if (state === "live" && !taken.has(name) && !this.#excluded.has(name)) this.#excluded.set(name, "full");
 	}
 
 	/** Sends the missing packets. @returns the nodes that can continue */
@@ -142,14 +152,21 @@ export class PartWriter {
 	}
 
 	/**
-	 * Number of packets on each node; nodes without an answer are left out. The first time all have none, and no request is
-	 * sent.
+	 * Number of packets on each node; nodes without an answer are left out. The first time all have none, and no request
+	 * is sent.
 	 */
 	*#progressOf(pipeline: readonly string[]): Task<ReadonlyMap<string, number>> {
 		const progress = new Map<string, number>();
 		const isFirst = this.#excluded.size === 0 && this.#stored.size === 0;
 		if (isFirst) return new Map(pipeline.map((machine) => [machine, 0]));
-		const calls = pipeline.map((machine) => this.#ctx.call<HaveReply>(machine, haveMessage, { part: this.#request.part }, { timeoutUs: this.#settings.hopUs }));
+		const calls = pipeline.map((machine) =>
+			this.#ctx.call<HaveReply>(
+				machine,
+				haveMessage,
+				{ part: this.#request.part },
+				{ timeoutUs: this.#settings.hopUs },
+			),
+		);
 		for (const [index, call] of calls.entries()) {
 			const reply = yield* call;
 			if (!reply.ok) continue;
@@ -187,7 +204,9 @@ export class PartWriter {
 		const body = plain({ part: this.#request.part, packet: number, bytes, chunkBytes, sums, last, rest, hopUs });
 		for (let sends = 1; sends <= sendsMax; sends++) {
 			const startedUs = this.#ctx.monoUs();
-			const reply = yield* this.#ctx.call<WriteReply>(first, writeMessage, body, { timeoutUs: hopUs * pipeline.length });
+			const reply = yield* this.#ctx.call<WriteReply>(first, writeMessage, body, {
+				timeoutUs: hopUs * pipeline.length,
+			});
 			if (reply.ok && pipeline.length === 1) this.#view.noteAnswer(first, this.#ctx.monoUs() - startedUs, true);
 			const fates: readonly Fate[] = reply.ok ? reply.body.fates : [{ kind: "silent" }];
 			const isGood = this.#note(pipeline, fates, sends === sendsMax, failed);

@@ -1,6 +1,6 @@
 /**
- * Arithmetic in the field with 256 elements. Bytes are added by exclusive or, and multiplied as polynomials modulo x^8 + x^4
- * + x^3 + x^2 + 1, with 2 as a generator. It is exact on every computer. Pure.
+ * Arithmetic in the field with 256 elements. Bytes are added by exclusive or, and multiplied as polynomials modulo x^8
+ * + x^4 + x^3 + x^2 + 1, with 2 as a generator. It is exact on every computer. Pure.
  *
  * @source Plank, A Tutorial on Reed-Solomon Coding for Fault-Tolerance in RAID-like Systems (1997)
  */

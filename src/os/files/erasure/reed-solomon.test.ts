@@ -49,13 +49,18 @@ describe("Reed-Solomon (6,3)", () => {
 		const all = choices();
 		expect(all).toHaveLength(84);
 		fc.assert(
-			fc.property(fc.uint8Array({ maxLength: 100 }), fc.constantFrom(...all), fc.integer({ min: 0, max: 8 }), (content, chosen, missing) => {
-				const shards = encodeShards(content);
-				expect(shards.every(({ length }) => length === shardBytesOf(content.length))).toBe(true);
-				const given = chosen.map((index) => ({ index, bytes: shards[index] as Uint8Array }));
-				expect(restoreContent(given, content.length)).toEqual(content);
-				expect(restoreShard(given, missing)).toEqual(shards[missing]);
-			}),
+			fc.property(
+				fc.uint8Array({ maxLength: 100 }),
+				fc.constantFrom(...all),
+				fc.integer({ min: 0, max: 8 }),
+				(content, chosen, missing) => {
+					const shards = encodeShards(content);
+					expect(shards.every(({ length }) => length === shardBytesOf(content.length))).toBe(true);
+					const given = chosen.map((index) => ({ index, bytes: shards[index] as Uint8Array }));
+					expect(restoreContent(given, content.length)).toEqual(content);
+					expect(restoreShard(given, missing)).toEqual(shards[missing]);
+				},
+			),
 			{ seed: 9, numRuns: 300 },
 		);
 	});

@@ -1,7 +1,7 @@
 /**
- * Reed-Solomon (6,3): six data shards and three parity shards; any six of the nine restore the data. The code is systematic:
- * the first six shards are the unchanged data. The parity rows are a Cauchy matrix, of which every square submatrix can be
- * inverted. Pure.
+ * Reed-Solomon (6,3): six data shards and three parity shards; any six of the nine restore the data. The code is
+ * systematic: the first six shards are the unchanged data. The parity rows are a Cauchy matrix, of which every square
+ * submatrix can be inverted. Pure.
  *
  * @source Blomer et al., An XOR-Based Erasure-Resilient Coding Scheme (1995), for the Cauchy matrix
  */
@@ -25,7 +25,10 @@ const rows: Matrix = Array.from({ length: allShards }, (_, row) =>
 /** Gauss-Jordan elimination in the field. */
 function invert(matrix: Matrix): Matrix {
 	const size = matrix.length;
-	const work = matrix.map((row, index) => [...row, ...Array.from({ length: size }, (_, column) => (column === index ? 1 : 0))]);
+	const work = matrix.map((row, index) => [
+		...row,
+		...Array.from({ length: size }, (_, column) => (column === index ? 1 : 0)),
+	]);
 	for (let column = 0; column < size; column++) {
 		const pivot = work.findIndex((row, index) => index >= column && row[column] !== 0);
 		assert(pivot >= 0, "any six rows of the code's matrix are independent");
@@ -35,7 +38,8 @@ function invert(matrix: Matrix): Matrix {
 		work[column] = from.map((value) => multiply(value, scale));
 		for (let row = 0; row < size; row++) {
 			const factor = work[row]?.[column] as number;
-			if (row !== column && factor !== 0) work[row] = (work[row] as number[]).map((value, at) => value ^ multiply(factor, work[column]?.[at] as number));
+			if (row !== column && factor !== 0)
+				work[row] = (work[row] as number[]).map((value, at) => value ^ multiply(factor, work[column]?.[at] as number));
 		}
 	}
 	return work.map((row) => row.slice(size));
@@ -75,7 +79,9 @@ function restoreData(shards: readonly NumberedShard[]): Uint8Array[] {
 	const bytes = shards[0]?.bytes.length ?? 0;
 	const inverted = invert(shards.map(({ index }) => rows[index] as readonly number[]));
 	const given = shards.map((shard) => shard.bytes);
-	return inverted.map((row, index) => shards.find((shard) => shard.index === index)?.bytes ?? combine(row, given, bytes));
+	return inverted.map(
+		(row, index) => shards.find((shard) => shard.index === index)?.bytes ?? combine(row, given, bytes),
+	);
 }
 
 /** The content with `bytes` bytes, from any six different shards. */

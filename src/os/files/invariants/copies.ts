@@ -50,7 +50,8 @@ export class Copies {
 		}
 		if (!isFact(fact, copyHeld)) return [];
 		const told: FactValue<typeof copyHeld> = fact.value;
-		if (!("gone" in told)) return this.#enter(node, { part: told.key, copy: told.copy, drive: told.drive }, told.isSynced);
+		if (!("gone" in told))
+			return this.#enter(node, { part: told.key, copy: told.copy, drive: told.drive }, told.isSynced);
 		const kind = told.wasHarmed ? "destroyed" : "dropped";
 		return this.#leave(node, told.key, told.copy, kind, `${told.key} at ${node}: ${told.why}`);
 	}
@@ -76,8 +77,8 @@ export class Copies {
 	}
 
 	/**
-	 * Copies that a node does not find after its start are lost; this counts as destroyed only if the drive was emptied. A copy
-	 * that it finds and never reported was on disk just before the crash.
+	 * Copies that a node does not find after its start are lost; this counts as destroyed only if the drive was emptied.
+	 * A copy that it finds and never reported was on disk just before the crash.
 	 */
 	#onInventory(node: string, { wiped, copies }: FactValue<typeof copiesFound>): readonly CopyEvent[] {
 		const found = new Set(copies.map(([part, copy]) => copyKey(node, part, copy)));
@@ -87,7 +88,9 @@ export class Copies {
 			const what = `${part} at ${node}: ${isWiped ? "the drive was emptied or replaced" : "it was missing after a restart"}`;
 			return this.#leave(node, part, copy, isWiped ? "destroyed" : "dropped", what);
 		});
-		const unreported = copies.filter(([part, copy]) => !this.#at(node).has(copyKey(node, part, copy)) && !this.everStood(node, part, copy));
+		const unreported = copies.filter(
+			([part, copy]) => !this.#at(node).has(copyKey(node, part, copy)) && !this.everStood(node, part, copy),
+		);
 		return [...unreported.flatMap(([part, copy, drive]) => this.#enter(node, { part, copy, drive }, true)), ...lost];
 	}
 

@@ -1,6 +1,6 @@
 /**
- * The requests and answers of clients for each path, in the order of the log. They show which contents a path can have at a
- * time, and whether a file is still the current one. Pure.
+ * The requests and answers of clients for each path, in the order of the log. They show which contents a path can have
+ * at a time, and whether a file is still the current one. Pure.
  */
 import type { Fact } from "../../../core/node-api.ts";
 import { type FactValue, isFact } from "../../../shared/fact.ts";
@@ -65,12 +65,15 @@ export class History {
 	/** Whether no later request can have replaced it. */
 	counts(change: Change): boolean {
 		if (change.outcome !== "done") return false;
-		return this.#on(change.path).every((other) => other === change || other.outcome === "not" || other.ended < change.called);
+		return this.#on(change.path).every(
+			(other) => other === change || other.outcome === "not" || other.ended < change.called,
+		);
 	}
 
 	/** Whether a client that sent its request at `called` can see this content (null: no file). */
 	mayBeSeen(path: string, id: string | null, called: number): boolean {
-		const isOver = (since: number): boolean => this.#on(path).some((later) => later.outcome === "done" && since < later.called && later.ended < called);
+		const isOver = (since: number): boolean =>
+			this.#on(path).some((later) => later.outcome === "done" && since < later.called && later.ended < called);
 		const candidates = this.#on(path).filter((change) => change.id === id && change.outcome !== "not");
 		return candidates.some(({ ended }) => !isOver(ended)) || (id === null && !isOver(0));
 	}
@@ -80,7 +83,14 @@ export class History {
 	}
 
 	#begin(node: string, { call, path, id, checksum }: FactValue<typeof changeBegun>): null {
-		const change: Change = { path, id, checksum, called: this.#count, ended: Number.POSITIVE_INFINITY, outcome: "pending" };
+		const change: Change = {
+			path,
+			id,
+			checksum,
+			called: this.#count,
+			ended: Number.POSITIVE_INFINITY,
+			outcome: "pending",
+		};
 		this.#changes.set(`${node} ${call}`, change);
 		this.#byPath.set(path, [...this.#on(path), change]);
 		if (id !== null) this.#byId.set(id, change);

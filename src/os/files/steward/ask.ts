@@ -24,7 +24,8 @@ function told(result: StoreResult<unknown>, sentence: string): string {
 }
 
 function* drains({ store, repairs }: AskHost): Task<string> {
-	const range = (prefix: string, limit = 1_000) => ({ do: "range", from: prefix, to: afterPrefix(prefix), limit }) as const;
+	const range = (prefix: string, limit = 1_000) =>
+		({ do: "range", from: prefix, to: afterPrefix(prefix), limit }) as const;
 	const read = yield* store.read([range(keys.drains), range(keys.machines), range(keys.blocks, pageMax)]);
 	if (!read.ok) return unavailable;
 	const [asked = [], published = [], firstPage = []] = read.value;
@@ -32,7 +33,9 @@ function* drains({ store, repairs }: AskHost): Task<string> {
 	const blocks = yield* readRemainingBlocks(store, firstPage);
 	if (blocks === null) return unavailable;
 	const draining = asked.map(({ key }) => key.slice(keys.drains.length));
-	const machines = new Map(published.map(({ key, value }) => [key.slice(keys.machines.length), value as MachineRecord]));
+	const machines = new Map(
+		published.map(({ key, value }) => [key.slice(keys.machines.length), value as MachineRecord]),
+	);
 	const shards = blocks.flatMap(({ record }) => record.shards.map((shard) => ({ ...shard, wanted: record.wanted })));
 	return draining.map((node) => describeDrain(node, { shards, machines, draining, repairs })).join("\n");
 }
@@ -40,7 +43,10 @@ function* drains({ store, repairs }: AskHost): Task<string> {
 function* quotas({ store }: AskHost): Task<string> {
 	const found = yield* store.range(keys.quotas, afterPrefix(keys.quotas));
 	if (!found.ok) return unavailable;
-	const lines = found.value.map(({ key, value }) => `${key.slice(keys.quotas.length) || "/"} can use ${sizeText((value as { readonly bytes: number }).bytes)}`);
+	const lines = found.value.map(
+		({ key, value }) =>
+			`${key.slice(keys.quotas.length) || "/"} can use ${sizeText((value as { readonly bytes: number }).bytes)}`,
+	);
 	return lines.join("\n") || "no folder has a quota";
 }
 
@@ -48,7 +54,9 @@ function* otherChair({ store }: AskHost): Task<string> {
 	const read = yield* store.read([{ do: "get", key: keys.chair }]);
 	if (!read.ok) return unavailable;
 	const chair = read.value[0]?.[0]?.value as LeaderRecord | undefined;
-	return chair === undefined ? "no steward is active yet" : `${chair.holder} was the last to become active, in term ${chair.term}`;
+	return chair === undefined
+		? "no steward is active yet"
+		: `${chair.holder} was the last to become active, in term ${chair.term}`;
 }
 
 function* quota({ store }: AskHost, folder: string, size: string): Task<string> {
@@ -57,7 +65,9 @@ function* quota({ store }: AskHost, folder: string, size: string): Task<string> 
 		return "usage: quota FOLDER SIZE, such as quota photos 10MB; use / for files without a folder";
 	if (size === "off") return told(yield* store.delete(key), `${folder} has no limit now`);
 	const bytes = parseSize(size);
-	return bytes === undefined ? `${notASize}, or off` : told(yield* store.put(key, { bytes }), `${folder} can use ${sizeText(bytes)}`);
+	return bytes === undefined
+		? `${notASize}, or off`
+		: told(yield* store.put(key, { bytes }), `${folder} can use ${sizeText(bytes)}`);
 }
 
 export function* askSteward(line: string, host: AskHost): Task<string> {
@@ -69,13 +79,19 @@ export function* askSteward(line: string, host: AskHost): Task<string> {
 			if (!machines.has(first))
 				return `no node with blocks has the name ${JSON.stringify(first.slice(0, 40))}${suggestionHint(first.slice(0, 40), [...machines])}`;
 			if (word === "undrain") return told(yield* store.delete(keys.drains + first), `${first} can get copies again`);
-			return told(yield* store.put(keys.drains + first, { asked: true }), `${first} is being emptied; use drains to see the progress`);
+			return told(
+				yield* store.put(keys.drains + first, { asked: true }),
+				`${first} is being emptied; use drains to see the progress`,
+			);
 		}
 		case "drains":
 			return yield* drains(host);
 		case "rebalance":
 			if (!host.repairs) return "no copies are moved, because repairs are switched off";
-			return told(yield* store.put(keys.rebalance, { asked: true }), "copies are being moved from the fullest nodes to the emptiest");
+			return told(
+				yield* store.put(keys.rebalance, { asked: true }),
+				"copies are being moved from the fullest nodes to the emptiest",
+			);
 		case "quota":
 			return yield* quota(host, first, second);
 		case "quotas":

@@ -9,7 +9,10 @@ import type { ScannedBlock } from "./repair-planner.ts";
 export const pageMax = 300;
 
 /** @returns all blocks including the first page, or null if the store did not answer */
-export function* readRemainingBlocks(store: StoreClient, firstPage: readonly Versioned[]): Task<readonly ScannedBlock[] | null> {
+export function* readRemainingBlocks(
+	store: StoreClient,
+	firstPage: readonly Versioned[],
+): Task<readonly ScannedBlock[] | null> {
 	const blocks = [...firstPage];
 	for (let page = firstPage; page.length === pageMax; ) {
 		const next = yield* store.range(`${(page.at(-1) as Versioned).key}\u0000`, afterPrefix(keys.blocks), pageMax);
@@ -17,5 +20,9 @@ export function* readRemainingBlocks(store: StoreClient, firstPage: readonly Ver
 		page = next.value;
 		blocks.push(...page);
 	}
-	return blocks.map(({ key, version, value }) => ({ block: key.slice(keys.blocks.length), version, record: value as unknown as BlockRecord }));
+	return blocks.map(({ key, version, value }) => ({
+		block: key.slice(keys.blocks.length),
+		version,
+		record: value as unknown as BlockRecord,
+	}));
 }

@@ -11,13 +11,18 @@ export interface DrainInput {
 	readonly repairs: boolean;
 }
 
-function whyStuck({ at, bytes, wanted }: DrainInput["shards"][number], { machines, draining, repairs }: DrainInput): string | null {
+function whyStuck(
+	{ at, bytes, wanted }: DrainInput["shards"][number],
+	{ machines, draining, repairs }: DrainInput,
+): string | null {
 	const open = [...machines].filter(([name, { state }]) => state === "live" && !draining.includes(name));
 	const others = open.filter(([name]) => !at.some(([holder]) => holder === name));
 	if (open.length - others.length >= wanted) return null;
 	if (!repairs) return "repairs are switched off";
 	if (others.length === 0) return "every other available node already has a copy; add or restart a node";
-	return others.some(([, { drives }]) => drives.some(({ free }) => free >= bytes)) ? null : "no other node has enough free space";
+	return others.some(([, { drives }]) => drives.some(({ free }) => free >= bytes))
+		? null
+		: "no other node has enough free space";
 }
 
 export function describeDrain(node: string, input: DrainInput): string {
@@ -25,5 +30,7 @@ export function describeDrain(node: string, input: DrainInput): string {
 	if (left.length === 0) return `${node}: finished; it can be switched off`;
 	const reasons = left.flatMap((shard) => whyStuck(shard, input) ?? []);
 	const count = `${formatCount(left.length, "copy", "copies")} left`;
-	return reasons.length < left.length ? `${node}: being emptied, ${count}` : `${node}: stuck with ${count}: ${reasons[0]}`;
+	return reasons.length < left.length
+		? `${node}: being emptied, ${count}`
+		: `${node}: stuck with ${count}: ${reasons[0]}`;
 }

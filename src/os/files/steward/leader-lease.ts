@@ -1,7 +1,7 @@
 /**
- * Decides which steward is active: the one in the store's record. It renews the record each round. If it does not, another
- * steward takes over after some time on its own clock. Clocks can be wrong, and the old steward may not notice. So every
- * write of the active steward requires that the record has not changed, and its orders contain its term.
+ * Decides which steward is active: the one in the store's record. It renews the record each round. If it does not,
+ * another steward takes over after some time on its own clock. Clocks can be wrong, and the old steward may not notice.
+ * So every write of the active steward requires that the record has not changed, and its orders contain its term.
  *
  * @source Gray and Cheriton, Leases (1989), for the idea; Kleppmann (2016) for the condition that makes wrong clocks
  * harmless
@@ -84,7 +84,11 @@ export class LeaderLease {
 		const term = leader === undefined ? 1 : (leader.value as LeaderRecord).term + 1;
 		const record: LeaderRecord = { holder: this.#name, term };
 		const taken = yield* this.#store.transact({
-			when: [leader === undefined ? { key: keys.chair, is: "absent" } : { key: keys.chair, is: "version", version: leader.version }],
+			when: [
+				leader === undefined
+					? { key: keys.chair, is: "absent" }
+					: { key: keys.chair, is: "version", version: leader.version },
+			],
 			run: [{ do: "put", key: keys.chair, value: plain(record) }, this.#sign()],
 			otherwise: [],
 		});

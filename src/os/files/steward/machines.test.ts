@@ -26,22 +26,42 @@ function bookAt(): { readonly book: BlockServerDirectory; at(nowUs: number): Kno
 
 function beat(number: number, copies: readonly number[] | null, incarnation = 1): Beat {
 	const report =
-		copies === null ? null : { next: 50, copies: copies.map((copy) => ["1-1/00/0", copy, 0, 0] as const), losses: [["1-1/01/0", 3, "rot"] as const] };
+		copies === null
+			? null
+			: {
+					next: 50,
+					copies: copies.map((copy) => ["1-1/00/0", copy, 0, 0] as const),
+					losses: [["1-1/01/0", 3, "rot"] as const],
+				};
 	return { incarnation, number, rack: "r", drives: [{ used: 25, capacity: 100 }], report };
 }
 
 describe("a machine", () => {
 	test("is unknown, then dead, without any heartbeat; live, then silent, then dead when it stops", () => {
 		const { book, at } = bookAt();
-		expect([at(0), at(99), at(100), at(300)].map(({ liveness }) => liveness)).toEqual(["unknown", "unknown", "silent", "dead"]);
+		expect([at(0), at(99), at(100), at(300)].map(({ liveness }) => liveness)).toEqual([
+			"unknown",
+			"unknown",
+			"silent",
+			"dead",
+		]);
 		book.receive("x", beat(1, []));
-		expect([at(300), at(399), at(400), at(600)].map(({ liveness }) => liveness)).toEqual(["live", "live", "silent", "dead"]);
+		expect([at(300), at(399), at(400), at(600)].map(({ liveness }) => liveness)).toEqual([
+			"live",
+			"live",
+			"silent",
+			"dead",
+		]);
 		expect(book.names).toEqual(new Set(["x"]));
 	});
 
 	test("is asked for a report until it has sent one, and again after a restart", () => {
 		const { book, at } = bookAt();
-		expect([book.receive("x", beat(1, null)), book.receive("x", beat(2, [7])), book.receive("x", beat(3, null))]).toEqual([true, false, false]);
+		expect([
+			book.receive("x", beat(1, null)),
+			book.receive("x", beat(2, [7])),
+			book.receive("x", beat(3, null)),
+		]).toEqual([true, false, false]);
 		expect(at(0).report?.copies.get("1-1/00/0")?.copy).toBe(7);
 		expect(at(0).report?.losses.get("1-1/01/0@3")).toBe("rot");
 		expect(book.receive("x", beat(1, null, 2))).toBe(true);
@@ -65,7 +85,13 @@ describe("a machine", () => {
 				{ used: 0, capacity: 0 },
 			],
 		});
-		expect(candidateOf(at(0))).toMatchObject({ name: "x", region: "texas", rack: "r", state: "live", drives: [{ free: 75 }, { free: 0 }] });
+		expect(candidateOf(at(0))).toMatchObject({
+			name: "x",
+			region: "texas",
+			rack: "r",
+			state: "live",
+			drives: [{ free: 75 }, { free: 0 }],
+		});
 		expect(fullness(at(0))).toBe(0.25);
 		expect(stateOf({ ...at(0), isDraining: true })).toBe("draining");
 	});

@@ -38,7 +38,9 @@ export function lossKey(part: string, copy: number): string {
 function read({ next, copies, losses }: Report): KnownReport {
 	return {
 		next,
-		copies: new Map(copies.map(([part, copy, drive, isPartial]) => [part, { copy, drive, isPartial: isPartial === 1 }])),
+		copies: new Map(
+			copies.map(([part, copy, drive, isPartial]) => [part, { copy, drive, isPartial: isPartial === 1 }]),
+		),
 		losses: new Map(losses.map(([part, copy, why]) => [lossKey(part, copy), why])),
 	};
 }
@@ -64,7 +66,8 @@ export class BlockServerDirectory {
 		const before = this.#heartbeats.get(machine);
 		const isOld =
 			before !== undefined &&
-			(beat.incarnation < before.beat.incarnation || (beat.incarnation === before.beat.incarnation && beat.number <= before.beat.number));
+			(beat.incarnation < before.beat.incarnation ||
+				(beat.incarnation === before.beat.incarnation && beat.number <= before.beat.number));
 		if (isOld) return false;
 		const known = before?.beat.incarnation === beat.incarnation ? before.report : null;
 		const report = beat.report === null ? known : read(beat.report);
@@ -73,13 +76,17 @@ export class BlockServerDirectory {
 	}
 
 	/** The state of all nodes now. */
-	all(drains: ReadonlySet<string>, { silentUs, deadUs }: { readonly silentUs: number; readonly deadUs: number }): ReadonlyMap<string, KnownMachine> {
+	all(
+		drains: ReadonlySet<string>,
+		{ silentUs, deadUs }: { readonly silentUs: number; readonly deadUs: number },
+	): ReadonlyMap<string, KnownMachine> {
 		const nowUs = this.#ctx.monoUs();
 		return new Map(
 			this.#servers.map(({ name, region }) => {
 				const known = this.#heartbeats.get(name);
 				const silenceUs = nowUs - (known?.heardUs ?? this.#startedUs);
-				const liveness = silenceUs >= deadUs ? "dead" : silenceUs >= silentUs ? "silent" : known === undefined ? "unknown" : "live";
+				const liveness =
+					silenceUs >= deadUs ? "dead" : silenceUs >= silentUs ? "silent" : known === undefined ? "unknown" : "live";
 				const machine: KnownMachine = {
 					name,
 					region,
@@ -104,7 +111,13 @@ export function stateOf({ liveness, isDraining }: KnownMachine): MachineState {
 /** For placement: nodes that can get copies. */
 export function candidateOf(machine: KnownMachine): Candidate {
 	const { name, region, rack, drives } = machine;
-	return { name, region, rack, state: stateOf(machine), drives: drives.map(({ used, capacity }) => ({ free: Math.max(0, capacity - used), capacity })) };
+	return {
+		name,
+		region,
+		rack,
+		state: stateOf(machine),
+		drives: drives.map(({ used, capacity }) => ({ free: Math.max(0, capacity - used), capacity })),
+	};
 }
 
 /** Used share of all its drives, 0 to 1. */

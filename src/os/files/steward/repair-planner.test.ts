@@ -14,7 +14,10 @@ interface Reported {
 	readonly hasReported?: boolean;
 }
 
-function machine(name: string, { holds = {}, lost = {}, liveness = "live", isDraining = false, region = name, hasReported = true }: Reported): KnownMachine {
+function machine(
+	name: string,
+	{ holds = {}, lost = {}, liveness = "live", isDraining = false, region = name, hasReported = true }: Reported,
+): KnownMachine {
 	const copies = new Map(Object.entries(holds).map(([part, copy]) => [part, { copy, drive: 0, isPartial: false }]));
 	const report = hasReported ? { next: 100, copies, losses: new Map(Object.entries(lost)) } : null;
 	return { name, region, rack: "", incarnation: 1, liveness, isDraining, drives: [{ used: 0, capacity: 100 }], report };
@@ -23,17 +26,38 @@ function machine(name: string, { holds = {}, lost = {}, liveness = "live", isDra
 /** A copied block, in the record on these nodes with copy number 7. */
 function copied(block: string, at: readonly string[], wanted = 3): ScannedBlock {
 	const places = at.map((name): Place => [name, 0, 7]);
-	const record: BlockRecord = { path: "a", bytes: 9, needed: 1, wanted, chunkBytes: 9, shards: [{ bytes: 9, sum: 0, at: places }], gone: [] };
+	const record: BlockRecord = {
+		path: "a",
+		bytes: 9,
+		needed: 1,
+		wanted,
+		chunkBytes: 9,
+		shards: [{ bytes: 9, sum: 0, at: places }],
+		gone: [],
+	};
 	return { block, version: 1, record };
 }
 
-function look(blocks: readonly ScannedBlock[], machines: { readonly [name: string]: Reported }, more: Partial<SurveyInput> = {}): Survey {
+function look(
+	blocks: readonly ScannedBlock[],
+	machines: { readonly [name: string]: Reported },
+	more: Partial<SurveyInput> = {},
+): Survey {
 	const known = new Map(Object.entries(machines).map(([name, reported]) => [name, machine(name, reported)]));
-	return planRepairs({ blocks, opens: new Set(), isComplete: true, machines: known, underWay: new Map(), isSpread: true, ...more });
+	return planRepairs({
+		blocks,
+		opens: new Set(),
+		isComplete: true,
+		machines: known,
+		underWay: new Map(),
+		isSpread: true,
+		...more,
+	});
 }
 
 const has = (block: string, copy = 7): Reported => ({ holds: { [`${block}/0`]: copy } });
-const partsOf = (found: Survey): readonly string[] => found.needs.map(({ scanned, slack }) => `${scanned.block} ${slack}`);
+const partsOf = (found: Survey): readonly string[] =>
+	found.needs.map(({ scanned, slack }) => `${scanned.block} ${slack}`);
 
 describe("a block", () => {
 	test("with all copies needs no repair", () => {
@@ -44,11 +68,14 @@ describe("a block", () => {
 
 	test("with the fewest remaining copies comes first", () => {
 		const dead = { liveness: "dead" } as const;
-		const found = look([copied("1-1/00", ["x", "y", "z"]), copied("1-2/00", ["x", "y"], 2), copied("1-3/00", ["x", "y", "z"])], {
-			x: dead,
-			y: { holds: { "1-1/00/0": 7, "1-2/00/0": 7, "1-3/00/0": 7 } },
-			z: { holds: { "1-1/00/0": 7 }, lost: { "1-3/00/0@7": "rot" } },
-		});
+		const found = look(
+			[copied("1-1/00", ["x", "y", "z"]), copied("1-2/00", ["x", "y"], 2), copied("1-3/00", ["x", "y", "z"])],
+			{
+				x: dead,
+				y: { holds: { "1-1/00/0": 7, "1-2/00/0": 7, "1-3/00/0": 7 } },
+				z: { holds: { "1-1/00/0": 7 }, lost: { "1-3/00/0@7": "rot" } },
+			},
+		);
 		expect(partsOf(found)).toEqual(["1-2/00 0", "1-3/00 0", "1-3/00 0", "1-1/00 1"]);
 	});
 
@@ -62,17 +89,30 @@ describe("a block", () => {
 	});
 
 	test("is not considered incomplete because a node has not reported since its restart, or because its report is older than the copy", () => {
-		const found = look([copied("1-1/00", ["x", "y", "z"])], { x: { hasReported: false }, y: has("1-1/00"), z: { hasReported: false } });
+		const found = look([copied("1-1/00", ["x", "y", "z"])], {
+			x: { hasReported: false },
+			y: has("1-1/00"),
+			z: { hasReported: false },
+		});
 		expect([found.needs, found.relists]).toEqual([[], []]);
 		const young = look(
-			[{ ...copied("1-1/00", []), record: { ...copied("1-1/00", []).record, wanted: 1, shards: [{ bytes: 9, sum: 0, at: [["x", 0, 100]] }] } }],
+			[
+				{
+					...copied("1-1/00", []),
+					record: { ...copied("1-1/00", []).record, wanted: 1, shards: [{ bytes: 9, sum: 0, at: [["x", 0, 100]] }] },
+				},
+			],
 			{ x: {} },
 		);
 		expect([young.needs, young.relists]).toEqual([[], []]);
 	});
 
 	test("has the reason in its record that the node of a lost copy has reported", () => {
-		const found = look([copied("1-1/00", ["x", "y", "z"])], { x: { lost: { "1-1/00/0@7": "the drive failed" } }, y: has("1-1/00"), z: {} });
+		const found = look([copied("1-1/00", ["x", "y", "z"])], {
+			x: { lost: { "1-1/00/0@7": "the drive failed" } },
+			y: has("1-1/00"),
+			z: {},
+		});
 		expect(found.relists[0]?.record.gone).toEqual([
 			"a copy at x, drive 0: the drive failed",
 			"a copy at z, drive 0: it was missing after a restart of its node",
@@ -102,7 +142,9 @@ describe("a copy", () => {
 		expect(kept.keeps.map((keep) => [keep.machine, keep.copy])).toEqual([["z", 9]]);
 		expect([...kept.drops]).toEqual([]);
 		const full = { ...block, record: { ...block.record, wanted: 2 } };
-		expect([...look([full], { x: has("1-1/00"), y: has("1-1/00"), z: has("1-1/00", 9) }).drops]).toEqual([["z", [["1-1/00/0", 9]]]]);
+		expect([...look([full], { x: has("1-1/00"), y: has("1-1/00"), z: has("1-1/00", 9) }).drops]).toEqual([
+			["z", [["1-1/00/0", 9]]],
+		]);
 		expect([...look([full], { x: has("1-1/00"), y: { liveness: "silent" }, z: has("1-1/00", 9) }).drops]).toEqual([]);
 	});
 
@@ -134,9 +176,16 @@ describe("a copy", () => {
 
 test("a coded block without three shards needs three repairs, and tolerates no further loss", () => {
 	const shards = Array.from({ length: 9 }, (_, shard) => ({ bytes: 9, sum: 0, at: [[`m${shard}`, 0, 7] as const] }));
-	const block: ScannedBlock = { block: "1-1/00", version: 1, record: { path: "a", bytes: 50, needed: 6, wanted: 1, chunkBytes: 9, shards, gone: [] } };
+	const block: ScannedBlock = {
+		block: "1-1/00",
+		version: 1,
+		record: { path: "a", bytes: 50, needed: 6, wanted: 1, chunkBytes: 9, shards, gone: [] },
+	};
 	const machines = Object.fromEntries(
-		shards.map((_, shard) => [`m${shard}`, shard < 3 ? ({ liveness: "dead" } as const) : { holds: { [`1-1/00/${shard}`]: 7 } }]),
+		shards.map((_, shard) => [
+			`m${shard}`,
+			shard < 3 ? ({ liveness: "dead" } as const) : { holds: { [`1-1/00/${shard}`]: 7 } },
+		]),
 	);
 	const found = look([block], machines);
 	expect(found.needs.map(({ shard, slack }) => [shard, slack])).toEqual([

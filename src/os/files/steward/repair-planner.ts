@@ -1,8 +1,9 @@
 /**
- * Compares the records of all blocks with the reports of nodes, and decides what to repair. Depends only on its input. Pure.
+ * Compares the records of all blocks with the reports of nodes, and decides what to repair. Depends only on its input.
+ * Pure.
  *
- * A copy counts as existing if it is in the record and no report contradicts this. It counts as confirmed if its node is
- * available and has reported it. Copies are made if too few exist, and removed only if enough are confirmed.
+ * A copy counts as existing if it is in the record and no report contradicts this. It counts as confirmed if its node
+ * is available and has reported it. Copies are made if too few exist, and removed only if enough are confirmed.
  */
 import { regionShare } from "../placement.ts";
 import { type BlockRecord, goneMax, type Place, parsePart, partName, type ShardRecord } from "../records.ts";
@@ -47,7 +48,12 @@ export interface Survey {
 	/** Outdated records, each with its new content. */
 	readonly relists: readonly ScannedBlock[];
 	/** Good copies that are needed but not in a record. */
-	readonly keeps: readonly { readonly scanned: ScannedBlock; readonly shard: number; readonly machine: string; readonly copy: number }[];
+	readonly keeps: readonly {
+		readonly scanned: ScannedBlock;
+		readonly shard: number;
+		readonly machine: string;
+		readonly copy: number;
+	}[];
 	readonly needs: readonly Need[];
 	readonly drops: ReadonlyMap<string, readonly (readonly [part: string, copy: number])[]>;
 	readonly healths: readonly Health[];
@@ -66,18 +72,27 @@ interface ShardView {
 	readonly elsewhere: readonly Place[];
 }
 
-function reported(machine: KnownMachine | undefined, part: string): { readonly copy: number; readonly drive: number; readonly isPartial: boolean } | undefined {
+function reported(
+	machine: KnownMachine | undefined,
+	part: string,
+): { readonly copy: number; readonly drive: number; readonly isPartial: boolean } | undefined {
 	return machine?.report?.copies.get(part);
 }
 
 function whyVanished(machine: KnownMachine | undefined, part: string, copy: number): string | null {
 	if (machine === undefined) return "the node does not exist";
 	const { report, liveness } = machine;
-	if (report === null || liveness === "dead" || copy >= report.next || reported(machine, part)?.copy === copy) return null;
+	if (report === null || liveness === "dead" || copy >= report.next || reported(machine, part)?.copy === copy)
+		return null;
 	return report.losses.get(lossKey(part, copy)) ?? "it was missing after a restart of its node";
 }
 
-function viewShard(shard: ShardRecord, part: string, machines: ReadonlyMap<string, KnownMachine>, holders: readonly string[]): ShardView {
+function viewShard(
+	shard: ShardRecord,
+	part: string,
+	machines: ReadonlyMap<string, KnownMachine>,
+	holders: readonly string[],
+): ShardView {
 	const view = {
 		listed: shard.at,
 		vanished: [] as { place: Place; why: string }[],
@@ -101,7 +116,8 @@ function viewShard(shard: ShardRecord, part: string, machines: ReadonlyMap<strin
 	for (const name of holders) {
 		const machine = machines.get(name);
 		const found = reported(machine, part);
-		if (found === undefined || found.isPartial || shard.at.some(([at, , copy]) => at === name && copy === found.copy)) continue;
+		if (found === undefined || found.isPartial || shard.at.some(([at, , copy]) => at === name && copy === found.copy))
+			continue;
 		view.elsewhere.push([name, found.drive, found.copy]);
 		if (machine?.liveness === "live") view.unlisted.push([name, found.copy]);
 	}
@@ -121,10 +137,14 @@ function without(places: readonly Place[], gone: readonly Place[]): readonly Pla
 }
 
 /**
- * Copies to remove from the record: those that no longer exist; and if enough are confirmed, also unavailable and surplus
- * ones.
+ * Copies to remove from the record: those that no longer exist; and if enough are confirmed, also unavailable and
+ * surplus ones.
  */
-function delisted(view: ShardView, wanted: number, machines: ReadonlyMap<string, KnownMachine>): readonly { readonly place: Place; readonly why: string }[] {
+function delisted(
+	view: ShardView,
+	wanted: number,
+	machines: ReadonlyMap<string, KnownMachine>,
+): readonly { readonly place: Place; readonly why: string }[] {
 	if (view.confirmed.length < wanted) return view.vanished;
 	let kept = view.confirmed;
 	const surplus: { place: Place; why: string }[] = [];
@@ -141,10 +161,17 @@ function delisted(view: ShardView, wanted: number, machines: ReadonlyMap<string,
 	];
 }
 
-function surveyBlock(scanned: ScannedBlock, input: SurveyInput, holdersOf: ReadonlyMap<string, readonly string[]>, into: Mutable): void {
+function surveyBlock(
+	scanned: ScannedBlock,
+	input: SurveyInput,
+	holdersOf: ReadonlyMap<string, readonly string[]>,
+	into: Mutable,
+): void {
 	const { block, record } = scanned;
 	const { machines, underWay } = input;
-	const views = record.shards.map((shard, index) => viewShard(shard, partName(block, index), machines, holdersOf.get(partName(block, index)) ?? []));
+	const views = record.shards.map((shard, index) =>
+		viewShard(shard, partName(block, index), machines, holdersOf.get(partName(block, index)) ?? []),
+	);
 	const standingOf = (view: ShardView): number => view.confirmed.length + view.presumed.length;
 	const different = views.filter((view) => standingOf(view) + view.leaving.length > 0).length;
 	const gone: string[] = [];
@@ -155,13 +182,20 @@ function surveyBlock(scanned: ScannedBlock, input: SurveyInput, holdersOf: Reado
 		const part = partName(block, index);
 		const adopted = view.unlisted.slice(0, Math.max(0, record.wanted - standingOf(view)));
 		for (const [machine, copy] of adopted) into.keeps.push({ scanned, shard: index, machine, copy });
-		if (view.confirmed.length >= record.wanted) for (const [machine, copy] of view.unlisted) drop(into, machine, part, copy);
+		if (view.confirmed.length >= record.wanted)
+			for (const [machine, copy] of view.unlisted) drop(into, machine, part, copy);
 		const lacking = record.wanted - standingOf(view);
 		missing += Math.max(0, lacking);
 		const slack = record.needed === 1 ? standingOf(view) + view.leaving.length - 1 : different - record.needed;
-		for (let more = lacking - adopted.length - (underWay.get(part) ?? 0); more > 0; more--) into.needs.push({ scanned, shard: index, slack, instead: null });
+		for (let more = lacking - adopted.length - (underWay.get(part) ?? 0); more > 0; more--)
+			into.needs.push({ scanned, shard: index, slack, instead: null });
 		const off = delisted(view, record.wanted, machines);
-		gone.push(...off.map(({ place: [machine, drive], why }) => `${record.needed > 1 ? `shard ${index}` : "a copy"} at ${machine}, drive ${drive}: ${why}`));
+		gone.push(
+			...off.map(
+				({ place: [machine, drive], why }) =>
+					`${record.needed > 1 ? `shard ${index}` : "a copy"} at ${machine}, drive ${drive}: ${why}`,
+			),
+		);
 		const left = without(
 			shard.at,
 			off.map(({ place }) => place),
@@ -171,7 +205,8 @@ function surveyBlock(scanned: ScannedBlock, input: SurveyInput, holdersOf: Reado
 		isChanged ||= off.length > 0 || at !== left;
 		return { ...shard, at };
 	});
-	if (isChanged) into.relists.push({ ...scanned, record: { ...record, shards, gone: [...record.gone, ...gone].slice(-goneMax) } });
+	if (isChanged)
+		into.relists.push({ ...scanned, record: { ...record, shards, gone: [...record.gone, ...gone].slice(-goneMax) } });
 	const listed = shards.filter(({ at }) => at.length > 0).length;
 	const standing = views.reduce((sum, view) => sum + standingOf(view) + view.leaving.length, 0);
 	into.healths.push({ block, record, standing, missing, isLost: listed < record.needed });
@@ -179,11 +214,21 @@ function surveyBlock(scanned: ScannedBlock, input: SurveyInput, holdersOf: Reado
 }
 
 /** A block with too many copies in one region and too few in another. One move at a time. */
-function misplaced(scanned: ScannedBlock, views: readonly ShardView[], { machines, underWay }: SurveyInput): readonly Need[] {
+function misplaced(
+	scanned: ScannedBlock,
+	views: readonly ShardView[],
+	{ machines, underWay }: SurveyInput,
+): readonly Need[] {
 	const { block, record } = scanned;
 	if (record.shards.some((_, index) => (underWay.get(partName(block, index)) ?? 0) > 0)) return [];
-	const open = new Set([...machines.values()].filter(({ liveness, isDraining }) => liveness === "live" && !isDraining).map(({ region }) => region));
-	const places = views.flatMap((view, shard) => view.confirmed.map((place) => ({ place, shard, region: machines.get(place[0])?.region ?? "" })));
+	const open = new Set(
+		[...machines.values()]
+			.filter(({ liveness, isDraining }) => liveness === "live" && !isDraining)
+			.map(({ region }) => region),
+	);
+	const places = views.flatMap((view, shard) =>
+		view.confirmed.map((place) => ({ place, shard, region: machines.get(place[0])?.region ?? "" })),
+	);
 	if (places.length < record.wanted * record.shards.length) return [];
 	const share = regionShare(places.length, open.size);
 	const countIn = (region: string): number => places.filter((place) => place.region === region).length;
@@ -213,7 +258,8 @@ function dropOrphans({ blocks, opens, machines }: SurveyInput, into: Mutable): v
 		if (liveness !== "live" || report === null) continue;
 		for (const [part, { copy, isPartial }] of report.copies) {
 			const address = parsePart(part);
-			if (address === null || (!known.has(address.block) && !opens.has(address.fileId) && !isPartial)) drop(into, name, part, copy);
+			if (address === null || (!known.has(address.block) && !opens.has(address.fileId) && !isPartial))
+				drop(into, name, part, copy);
 		}
 	}
 }

@@ -1,12 +1,20 @@
 /**
- * Executes the plan of a round. A few copies are made at a time, the most urgent first, with a limit for each node. Each
- * finished copy is added to the record of its block.
+ * Executes the plan of a round. A few copies are made at a time, the most urgent first, with a limit for each node.
+ * Each finished copy is added to the record of its block.
  */
 import type { NodeContext, Task } from "../../../core/node-api.ts";
 import type { StoreClient } from "../../store/client.ts";
 import type { StewardConfig } from "../config.ts";
 import { choosePlaces, hasRoom, type Taken } from "../placement.ts";
-import { type KeepReply, type KeepRequest, keepMessage, type MakeReply, type MakeRequest, makeMessage, type Order } from "../protocol.ts";
+import {
+	type KeepReply,
+	type KeepRequest,
+	keepMessage,
+	type MakeReply,
+	type MakeRequest,
+	makeMessage,
+	type Order,
+} from "../protocol.ts";
 import { type BlockRecord, goneMax, keys, type Place, partName, plain } from "../records.ts";
 import type { LeaderLease } from "./leader-lease.ts";
 import { candidateOf, fullness, type KnownMachine } from "./machines.ts";
@@ -54,7 +62,8 @@ export class Repairs {
 		for (const { scanned, shard, machine, copy } of keeps) {
 			const known = machines.get(machine);
 			const part = partName(scanned.block, shard);
-			if (known !== undefined && !this.underWay.has(part)) this.#job({ part, machines: [machine] }, this.#keep(known, scanned, shard, copy));
+			if (known !== undefined && !this.underWay.has(part))
+				this.#job({ part, machines: [machine] }, this.#keep(known, scanned, shard, copy));
 		}
 		for (const need of needs) {
 			if (this.#jobs.size >= this.#config.repairsMax) return;
@@ -74,7 +83,10 @@ export class Repairs {
 				if (instead === undefined || this.underWay.has(partName(scanned.block, shard))) continue;
 				const holders = new Set(scanned.record.shards.flatMap((other) => other.at.map(([name]) => name)));
 				const target = byFullness.findLast(
-					(machine) => machine.region === fullest.region && !holders.has(machine.name) && fullness(fullest) - fullness(machine) > difference,
+					(machine) =>
+						machine.region === fullest.region &&
+						!holders.has(machine.name) &&
+						fullness(fullest) - fullness(machine) > difference,
 				);
 				if (target === undefined || !hasRoom(candidateOf(target), bytes)) continue;
 				if (this.#beginMake({ scanned, shard, slack: 0, instead }, machines, target)) return true;
@@ -122,15 +134,31 @@ export class Repairs {
 			bytesPerSecond: this.#config.bytesPerSecond,
 			waitUs: 2 * this.#config.settings.hopUs,
 		};
-		this.#job({ part, machines: [target.name, first] }, this.#make(target.name, request, scanned.block, shard, instead));
+		this.#job(
+			{ part, machines: [target.name, first] },
+			this.#make(target.name, request, scanned.block, shard, instead),
+		);
 		return true;
 	}
 
-	#targetFor({ block, record }: ScannedBlock, shard: number, instead: Place | null, machines: Machines): KnownMachine | null {
+	#targetFor(
+		{ block, record }: ScannedBlock,
+		shard: number,
+		instead: Place | null,
+		machines: Machines,
+	): KnownMachine | null {
 		const holders = record.shards.flatMap(({ at }) => at).filter((place) => place !== instead);
-		const placeOf = (name: string): Taken => ({ name, region: machines.get(name)?.region ?? "", rack: machines.get(name)?.rack ?? "" });
-		const standing = holders.filter(([name]) => machines.get(name)?.liveness !== "dead" && !machines.get(name)?.isDraining);
-		const coming = [...this.#jobs].filter(({ part }) => part.startsWith(`${block}/`)).map((job) => placeOf(job.machines[0] as string));
+		const placeOf = (name: string): Taken => ({
+			name,
+			region: machines.get(name)?.region ?? "",
+			rack: machines.get(name)?.rack ?? "",
+		});
+		const standing = holders.filter(
+			([name]) => machines.get(name)?.liveness !== "dead" && !machines.get(name)?.isDraining,
+		);
+		const coming = [...this.#jobs]
+			.filter(({ part }) => part.startsWith(`${block}/`))
+			.map((job) => placeOf(job.machines[0] as string));
 		// A node that has a copy, or had one that can return, does not get another one.
 		const excluded = new Set([...holders.map(([name]) => name), ...(instead === null ? [] : [instead[0]])]);
 		const [target] = choosePlaces({
@@ -148,12 +176,17 @@ export class Repairs {
 		return target === undefined ? null : (machines.get(target.name) ?? null);
 	}
 
-	/** For each needed shard, the nodes that have it: first those in the target's region, then those with the least work. */
+	/**
+	 * For each needed shard, the nodes that have it: first those in the target's region, then those with the least work.
+	 */
 	#sourcesOf(record: BlockRecord, shard: number, target: KnownMachine, machines: Machines): MakeRequest["sources"] {
-		const rank = (name: string): number => (machines.get(name)?.region === target.region ? 0 : 1_000) + this.#loadOf(name);
+		const rank = (name: string): number =>
+			(machines.get(name)?.region === target.region ? 0 : 1_000) + this.#loadOf(name);
 		return record.shards
 			.map(({ bytes, sum, at }, index) => {
-				const living = at.map(([name]) => name).filter((name) => machines.get(name)?.liveness === "live" && name !== target.name);
+				const living = at
+					.map(([name]) => name)
+					.filter((name) => machines.get(name)?.liveness === "live" && name !== target.name);
 				return { shard: index, bytes, sum, machines: living.sort((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1)) };
 			})
 			.filter((source) => source.machines.length > 0 && (record.needed > 1 || source.shard === shard))
@@ -171,7 +204,9 @@ export class Repairs {
 
 	*#keep(machine: KnownMachine, { block }: ScannedBlock, shard: number, copy: number): Task {
 		const request: KeepRequest = { ...this.order(machine), part: partName(block, shard), copy };
-		const reply = yield* this.#ctx.call<KeepReply>(machine.name, keepMessage, request, { timeoutUs: 2 * this.#config.settings.hopUs });
+		const reply = yield* this.#ctx.call<KeepReply>(machine.name, keepMessage, request, {
+			timeoutUs: 2 * this.#config.settings.hopUs,
+		});
 		if (reply.ok && reply.body.kept) yield* this.#list(block, shard, [machine.name, reply.body.drive, copy], null);
 	}
 
@@ -195,10 +230,16 @@ export class Repairs {
 }
 
 function withPlace(record: BlockRecord, shard: number, place: Place, instead: Place | null): BlockRecord {
-	const isLeft = ([machine, , copy]: Place): boolean => instead !== null && machine === instead[0] && copy === instead[2];
+	const isLeft = ([machine, , copy]: Place): boolean =>
+		instead !== null && machine === instead[0] && copy === instead[2];
 	const shards = record.shards.map((own, index) =>
-		index === shard ? { ...own, at: [...own.at.filter((other) => other[0] !== place[0] && !isLeft(other)), place] } : own,
+		index === shard
+			? { ...own, at: [...own.at.filter((other) => other[0] !== place[0] && !isLeft(other)), place] }
+			: own,
 	);
-	const gone = instead === null ? record.gone : [...record.gone, `moved from ${instead[0]}, drive ${instead[1]}, to ${place[0]}`].slice(-goneMax);
+	const gone =
+		instead === null
+			? record.gone
+			: [...record.gone, `moved from ${instead[0]}, drive ${instead[1]}, to ${place[0]}`].slice(-goneMax);
 	return { ...record, shards, gone };
 }

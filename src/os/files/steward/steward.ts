@@ -1,7 +1,7 @@
 /**
- * The steward makes sure that all blocks have their copies. Several stewards run, one is active (leader-lease.ts). In each
- * round it reads all records and reports, has copies made, moved and removed, removes what crashed writers left, and removes
- * deleted files. It has no state of its own: a new active steward reads everything again.
+ * The steward makes sure that all blocks have their copies. Several stewards run, one is active (leader-lease.ts). In
+ * each round it reads all records and reports, has copies made, moved and removed, removes what crashed writers left,
+ * and removes deleted files. It has no state of its own: a new active steward reads everything again.
  *
  * Must not know: contents. Clients do not wait for it.
  */
@@ -13,7 +13,15 @@ import { readStewardConfig, type StewardConfig, stewardSettings } from "../confi
 import { allFilesFacts, type BlockHealth, blockStated } from "../fact-names.ts";
 import { filesInvariants } from "../invariants.ts";
 import { type Beat, beatMessage, dropMessage, keepMessage, makeMessage, tellMessage } from "../protocol.ts";
-import { afterPrefix, blockName, keys, type MachineRecord, type OpenRecord, plain, type TrashRecord } from "../records.ts";
+import {
+	afterPrefix,
+	blockName,
+	keys,
+	type MachineRecord,
+	type OpenRecord,
+	plain,
+	type TrashRecord,
+} from "../records.ts";
 import { askSteward, stewardCommands } from "./ask.ts";
 import { pageMax, readRemainingBlocks } from "./block-scan.ts";
 import { LeaderLease } from "./leader-lease.ts";
@@ -67,7 +75,13 @@ class Steward {
 			boot: () => void this.#ctx.every(this.#config.roundUs, roundTimer, () => this.#round()),
 			on: { [beatMessage]: (message: Message<Beat>) => this.#receive(message) },
 			commands: stewardCommands,
-			ask: (line) => askSteward(line, { store: this.#store, machines: this.#directory.names, term: this.#lease.term, repairs: this.#config.repairs }),
+			ask: (line) =>
+				askSteward(line, {
+					store: this.#store,
+					machines: this.#directory.names,
+					term: this.#lease.term,
+					repairs: this.#config.repairs,
+				}),
 			inspect: () => this.#inspect(),
 		};
 	}
@@ -102,12 +116,21 @@ class Steward {
 		const before = this.#repairs.underWay;
 		const scan = yield* this.#scan();
 		if (scan === null) return;
-		const machines = new Map([...heard].map(([name, machine]) => [name, { ...machine, isDraining: scan.drains.has(name) }]));
+		const machines = new Map(
+			[...heard].map(([name, machine]) => [name, { ...machine, isDraining: scan.drains.has(name) }]),
+		);
 		yield* this.#publish(scan, machines);
 		const underWay = new Map([...before, ...this.#repairs.underWay]);
 		const { blocks, isComplete } = scan;
 		const opens = new Set(scan.opens.map(({ value }) => (value as OpenRecord).id));
-		const found = planRepairs({ blocks, opens, isComplete, machines, underWay, isSpread: this.#config.settings.spread === "regions" });
+		const found = planRepairs({
+			blocks,
+			opens,
+			isComplete,
+			machines,
+			underWay,
+			isSpread: this.#config.settings.spread === "regions",
+		});
 		this.#publishHealth(found.healths);
 		yield* this.#relist(found);
 		this.#drop(found, machines, underWay);
@@ -118,7 +141,12 @@ class Steward {
 	}
 
 	*#scan(): Task<Scan | null> {
-		const range = (prefix: string, limit = 1_000): Extract<Operation, { do: "range" }> => ({ do: "range", from: prefix, to: afterPrefix(prefix), limit });
+		const range = (prefix: string, limit = 1_000): Extract<Operation, { do: "range" }> => ({
+			do: "range",
+			from: prefix,
+			to: afterPrefix(prefix),
+			limit,
+		});
 		const read = yield* this.#store.read([
 			range(keys.opens),
 			range(keys.trash),
@@ -156,7 +184,9 @@ class Steward {
 			when: [this.#lease.fence],
 			run: [
 				{ do: "put", key: keys.settings, value: plain(this.#config.settings) },
-				...news.slice(0, 100).map(([name, record]): Operation => ({ do: "put", key: keys.machines + name, value: plain(record) })),
+				...news
+					.slice(0, 100)
+					.map(([name, record]): Operation => ({ do: "put", key: keys.machines + name, value: plain(record) })),
 			],
 			otherwise: [],
 		});
@@ -167,7 +197,10 @@ class Steward {
 		for (let first = 0; first < relists.length; first += relistsAtOnce) {
 			const batch = relists.slice(first, first + relistsAtOnce);
 			yield* this.#store.transact({
-				when: [this.#lease.fence, ...batch.map(({ block, version }) => ({ key: keys.blocks + block, is: "version", version }) as const)],
+				when: [
+					this.#lease.fence,
+					...batch.map(({ block, version }) => ({ key: keys.blocks + block, is: "version", version }) as const),
+				],
 				run: batch.map(({ block, record }) => ({ do: "put", key: keys.blocks + block, value: plain(record) })),
 				otherwise: [],
 			});
@@ -179,12 +212,15 @@ class Steward {
 			const machine = machines.get(name);
 			// A copy that is being added to a record must not be removed for being in none.
 			const copies = all.filter(([part]) => !underWay.has(part) && !this.#repairs.underWay.has(part));
-			if (machine !== undefined && copies.length > 0) this.#ctx.send(name, dropMessage, plain({ ...this.#repairs.order(machine), copies }));
+			if (machine !== undefined && copies.length > 0)
+				this.#ctx.send(name, dropMessage, plain({ ...this.#repairs.order(machine), copies }));
 		}
 	}
 
 	*#level({ blocks, isLevelling }: Scan, machines: ReadonlyMap<string, KnownMachine>): Task {
-		const fullnesses = [...machines.values()].filter(({ liveness, isDraining }) => liveness === "live" && !isDraining).map(fullness);
+		const fullnesses = [...machines.values()]
+			.filter(({ liveness, isDraining }) => liveness === "live" && !isDraining)
+			.map(fullness);
 		const difference = Math.max(0, ...fullnesses) - Math.min(1, ...fullnesses);
 		if (!isLevelling && difference <= this.#config.rebalanceAbove) return;
 		const isUnderWay = this.#repairs.level(blocks, machines, levelDifference) || this.#repairs.underWay.size > 0;
@@ -223,7 +259,10 @@ class Steward {
 				when: [this.#lease.fence, { key: record.key, is: "version", version: record.version }],
 				run: [
 					{ do: "delete", key: record.key },
-					...Array.from({ length: blocks }, (_, index): Operation => ({ do: "delete", key: keys.blocks + blockName(id, index) })),
+					...Array.from(
+						{ length: blocks },
+						(_, index): Operation => ({ do: "delete", key: keys.blocks + blockName(id, index) }),
+					),
 				],
 				otherwise: [],
 			});
@@ -252,7 +291,11 @@ class Steward {
 			if (this.#publishedHealth.get(health.block) === text) continue;
 			this.#publishedHealth.set(health.block, text);
 			this.#ctx.fact(blockStated, fact);
-			if (health.isLost) this.#ctx.log(`${health.record.path}: block ${health.block} is lost: ${health.record.gone.join("; ")}`, "error");
+			if (health.isLost)
+				this.#ctx.log(
+					`${health.record.path}: block ${health.block} is lost: ${health.record.gone.join("; ")}`,
+					"error",
+				);
 		}
 		for (const block of [...this.#publishedHealth.keys()]) {
 			if (present.has(block)) continue;
@@ -279,8 +322,16 @@ class Steward {
 }
 
 function isNews(before: MachineRecord | undefined, now: MachineRecord): boolean {
-	if (before === undefined || before.state !== now.state || before.rack !== now.rack || before.drives.length !== now.drives.length) return true;
-	return now.drives.some(({ free, capacity }, index) => Math.abs(free - (before.drives[index]?.free ?? 0)) > capacity * roomStepRatio);
+	if (
+		before === undefined ||
+		before.state !== now.state ||
+		before.rack !== now.rack ||
+		before.drives.length !== now.drives.length
+	)
+		return true;
+	return now.drives.some(
+		({ free, capacity }, index) => Math.abs(free - (before.drives[index]?.free ?? 0)) > capacity * roomStepRatio,
+	);
 }
 
 function healthFact({ block, record, standing, missing, isLost }: Health): BlockHealth {

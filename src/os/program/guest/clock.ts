@@ -17,7 +17,8 @@ export function installDate(): void {
 	Date.now = dateNow;
 	const NodeDate = new Proxy(Date, {
 		apply: (NativeDate) => new NativeDate(dateNow()).toString(),
-		construct: (NativeDate, values, subclass) => Reflect.construct(NativeDate, values.length === 0 ? [dateNow()] : values, subclass),
+		construct: (NativeDate, values, subclass) =>
+			Reflect.construct(NativeDate, values.length === 0 ? [dateNow()] : values, subclass),
 	});
 	Date.prototype.constructor = NodeDate;
 	globalThis.Date = NodeDate;

@@ -4,11 +4,16 @@ import { emit } from "./host.ts";
 
 export type Callback = (...values: never[]) => unknown;
 
-/** A mistake in the use of the API, or a request that the sandbox refuses. Its message is shown without an error name. */
+/**
+ * A mistake in the use of the API, or a request that the sandbox refuses. Its message is shown without an error name.
+ */
 export class UsageError extends Error {}
 
 /** Each returns true if the program has a listener that took the error. */
-export const errorHooks = { onException: (_error: unknown): boolean => false, onRejection: (_reason: unknown): boolean => false };
+export const errorHooks = {
+	onException: (_error: unknown): boolean => false,
+	onRejection: (_reason: unknown): boolean => false,
+};
 
 export const currentStack = (): string => new Error("stack").stack ?? "";
 
@@ -24,10 +29,20 @@ function describe(error: unknown): string {
 }
 
 /** @param callback the program's function that failed; it locates errors whose stack has no line of the program */
-export function reportError(error: unknown, callback?: Callback, message?: { readonly from: string; readonly type: string }): void {
+export function reportError(
+	error: unknown,
+	callback?: Callback,
+	message?: { readonly from: string; readonly type: string },
+): void {
 	const stack = error instanceof Error ? String(error.stack) : "";
 	const hasOwnFrame = /\.[cm]?[jt]s:\d/.test(stack);
-	emit(["failed", describe(error), hasOwnFrame || callback === undefined ? stack : frameOf(callback), message?.from ?? "", message?.type ?? ""]);
+	emit([
+		"failed",
+		describe(error),
+		hasOwnFrame || callback === undefined ? stack : frameOf(callback),
+		message?.from ?? "",
+		message?.type ?? "",
+	]);
 }
 
 /** Calls a function of the program from the event loop. */

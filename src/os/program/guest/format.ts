@@ -24,10 +24,12 @@ function formatObject(value: object, parents: readonly object[]): string {
 		if (value instanceof Date) return value.toJSON() ?? "Invalid Date";
 		if (value instanceof RegExp) return String(value);
 		if (value instanceof Set) return `Set(${value.size}) {${formatList(value, value.size, formatChild)}}`;
-		if (value instanceof Map) return `Map(${value.size}) {${formatList(value, value.size, ([key, item]) => `${formatChild(key)} => ${formatChild(item)}`)}}`;
+		if (value instanceof Map)
+			return `Map(${value.size}) {${formatList(value, value.size, ([key, item]) => `${formatChild(key)} => ${formatChild(item)}`)}}`;
 	}
 	const keys = Object.keys(value);
-	const formatField = (key: string): string => `${identifierPattern.test(key) ? key : `'${key}'`}: ${formatChild(Reflect.get(value, key))}`;
+	const formatField = (key: string): string =>
+		`${identifierPattern.test(key) ? key : `'${key}'`}: ${formatChild(Reflect.get(value, key))}`;
 	const className = isPlain ? undefined : value.constructor?.name;
 	return `${className ? `${className} ` : ""}{${formatList(keys, keys.length, formatField)}}`;
 }

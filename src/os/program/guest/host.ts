@@ -4,7 +4,13 @@
  */
 import type { Effect } from "../protocol.ts";
 
-export type ModuleFactory = (exports: unknown, require: unknown, module: unknown, filename: string, dirname: string) => (this: unknown) => unknown;
+export type ModuleFactory = (
+	exports: unknown,
+	require: unknown,
+	module: unknown,
+	filename: string,
+	dirname: string,
+) => (this: unknown) => unknown;
 
 /** See core/sandbox/sandbox-api.ts. `define` is called by the scripts of scripts.ts. */
 interface Host {
@@ -27,5 +33,6 @@ export function emit(effect: Effect): void {
 
 /** Defines writable, non-enumerable properties, like those of built-in objects. */
 export function defineHidden(target: object, properties: { readonly [name: string]: unknown }): void {
-	for (const [name, value] of Object.entries(properties)) Object.defineProperty(target, name, { value, writable: true, configurable: true });
+	for (const [name, value] of Object.entries(properties))
+		Object.defineProperty(target, name, { value, writable: true, configurable: true });
 }

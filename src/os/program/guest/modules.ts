@@ -19,17 +19,26 @@ export type BuiltinLoader = (specifier: string) => unknown;
 const definitions = new Map<string, Definition>();
 const modules = new Map<string, Module>();
 
-export function defineModule(factory: ModuleFactory, path: string, imports: { readonly [specifier: string]: string }): void {
+export function defineModule(
+	factory: ModuleFactory,
+	path: string,
+	imports: { readonly [specifier: string]: string },
+): void {
 	definitions.set(path, { factory, imports: new Map(Object.entries(imports)) });
 }
 
 export function refuseImport(specifier: string): never {
-	const reason = specifier.startsWith(".") ? "import the program's own files by a fixed name, such as ./clock.js" : "packages are not available in the sandbox";
+	const reason = specifier.startsWith(".")
+		? "import the program's own files by a fixed name, such as ./clock.js"
+		: "packages are not available in the sandbox";
 	throw new UsageError(`cannot import "${specifier}": ${reason}`);
 }
 
 /** `completion` is a promise if the entry's wrapper is async, for top-level await. */
-export function runEntry(entry: string, loadBuiltin: BuiltinLoader): { readonly module: Module; readonly completion: unknown } {
+export function runEntry(
+	entry: string,
+	loadBuiltin: BuiltinLoader,
+): { readonly module: Module; readonly completion: unknown } {
 	const create = (path: string): Module => ({ id: path, filename: `/${path}`, exports: {} });
 	const main = create(entry);
 

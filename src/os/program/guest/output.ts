@@ -1,4 +1,7 @@
-/** The log, stdout and stderr, and `console`. Only a Maelstrom program's stdout carries messages; everything else is logged. */
+/**
+ * The log, stdout and stderr, and `console`. Only a Maelstrom program's stdout carries messages; everything else is
+ * logged.
+ */
 import { type LogLevel, logLineLengthMax, logLinesMax } from "../protocol.ts";
 import { currentStack } from "./errors.ts";
 import { format, inspect } from "./format.ts";

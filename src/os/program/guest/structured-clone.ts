@@ -13,13 +13,15 @@ function createEmptyCopy(value: object): object {
 }
 
 function clone(value: unknown, copies: Map<object, object>): unknown {
-	if (typeof value === "function" || typeof value === "symbol" || value instanceof Promise) throw new TypeError(`${inspect(value)} could not be cloned`);
+	if (typeof value === "function" || typeof value === "symbol" || value instanceof Promise)
+		throw new TypeError(`${inspect(value)} could not be cloned`);
 	if (typeof value !== "object" || value === null) return value;
 	const known = copies.get(value);
 	if (known !== undefined) return known;
 	const copy = createEmptyCopy(value);
 	copies.set(value, copy);
-	if (value instanceof Map) for (const [key, item] of value) (copy as Map<unknown, unknown>).set(clone(key, copies), clone(item, copies));
+	if (value instanceof Map)
+		for (const [key, item] of value) (copy as Map<unknown, unknown>).set(clone(key, copies), clone(item, copies));
 	else if (value instanceof Set) for (const item of value) (copy as Set<unknown>).add(clone(item, copies));
 	else for (const [key, item] of Object.entries(value)) Reflect.set(copy, key, clone(item, copies));
 	return copy;

@@ -99,7 +99,11 @@ function AssignmentWork({ assignment, work }: AssignmentWorkProps): ReactElement
 }
 
 /** Previews the hand-in file and saves it. */
-function HandInPreview({ assignment, work, content }: AssignmentWorkProps & { readonly content: HandInContent }): ReactElement {
+function HandInPreview({
+	assignment,
+	work,
+	content,
+}: AssignmentWorkProps & { readonly content: HandInContent }): ReactElement {
 	const app = useApp();
 	const [isSaving, setSaving] = useState(false);
 	const { lines, isComplete } = content;
@@ -109,7 +113,9 @@ function HandInPreview({ assignment, work, content }: AssignmentWorkProps & { re
 		if (isSaving) return;
 		setSaving(true);
 		// Read again: another tab may have added answers.
-		const handIn = await app.attempt(loadHandIn(app, assignment, work).then(({ request }) => app.client.call("assignments.handIn", request)));
+		const handIn = await app.attempt(
+			loadHandIn(app, assignment, work).then(({ request }) => app.client.call("assignments.handIn", request)),
+		);
 		if (handIn !== undefined && handIn.missingSessions > 0) app.notify("warning", labels.notesMissing);
 		if (handIn !== undefined) await app.save(handIn.file.ticket);
 		setSaving(false);
@@ -132,7 +138,15 @@ function HandInPreview({ assignment, work, content }: AssignmentWorkProps & { re
 							<PlainText text={question} />
 						</dt>
 						{form !== "code" && (
-							<dd>{answer === "" ? <span className="soft">{labels.none}</span> : form === "markdown" ? <PlainText text={answer} /> : answer}</dd>
+							<dd>
+								{answer === "" ? (
+									<span className="soft">{labels.none}</span>
+								) : form === "markdown" ? (
+									<PlainText text={answer} />
+								) : (
+									answer
+								)}
+							</dd>
 						)}
 						{warning !== null && (
 							<dd>
@@ -151,7 +165,8 @@ function HandInPreview({ assignment, work, content }: AssignmentWorkProps & { re
 				))}
 			</dl>
 			<button type="button" className="button primary" aria-busy={isSaving} onClick={() => void save()}>
-				{isSaving ? <LoaderCircle className="turning" aria-hidden="true" /> : <Download aria-hidden="true" />} {isSaving ? labels.creatingFile : labels.handIn}
+				{isSaving ? <LoaderCircle className="turning" aria-hidden="true" /> : <Download aria-hidden="true" />}{" "}
+				{isSaving ? labels.creatingFile : labels.handIn}
 			</button>
 			<p className="soft">{labels.handInHint}</p>
 		</section>

@@ -26,7 +26,8 @@ export function CreateAssignmentDialog(): ReactElement {
 
 function MadeFiles({ unsaved }: { readonly unsaved: readonly string[] }): ReactElement {
 	const maker = useApp().assignmentMaker;
-	const iconOf = (file: string): ReactElement => (unsaved.includes(file) ? <Download aria-hidden="true" /> : <Check aria-hidden="true" />);
+	const iconOf = (file: string): ReactElement =>
+		unsaved.includes(file) ? <Download aria-hidden="true" /> : <Check aria-hidden="true" />;
 	return (
 		<div className="learner-form">
 			<p>
@@ -62,15 +63,22 @@ function Form(): ReactElement {
 	const assignedLessons = assignedLessonsOf(form);
 	const addFiles = async (files: readonly File[]): Promise<void> => {
 		// Read all files first: a lesson is not valid without its lab and program files.
-		const contents = await Promise.all(files.map(async (file) => ({ fileName: file.name, text: await readFileText(file, 4 * lessonLimits.fileChars) })));
+		const contents = await Promise.all(
+			files.map(async (file) => ({ fileName: file.name, text: await readFileText(file, 4 * lessonLimits.fileChars) })),
+		);
 		const tooLong = contents.filter(({ text }) => text.length > lessonLimits.fileChars);
-		for (const { fileName } of tooLong) app.notify("fault", labels.tooLong(fileName, lessonLimits.fileChars), { isOfDialog: true });
+		for (const { fileName } of tooLong)
+			app.notify("fault", labels.tooLong(fileName, lessonLimits.fileChars), { isOfDialog: true });
 		const accepted = contents.filter((file) => !tooLong.includes(file));
 		const before = maker.state.form;
 		const updated = addPickedFiles(before.picked, accepted, before.selectedIds);
 		// A revised lesson may have other questions.
-		const revised = updated.lessons.filter(({ id, text }) => !before.picked.lessons.some((other) => other.id === id && other.text === text));
-		const keptPoints = Object.entries(before.points).filter(([name]) => !revised.some(({ id }) => name.startsWith(`${id}/`)));
+		const revised = updated.lessons.filter(
+			({ id, text }) => !before.picked.lessons.some((other) => other.id === id && other.text === text),
+		);
+		const keptPoints = Object.entries(before.points).filter(
+			([name]) => !revised.some(({ id }) => name.startsWith(`${id}/`)),
+		);
 		maker.edit({ picked: updated, points: Object.fromEntries(keptPoints) });
 	};
 	return (
@@ -83,14 +91,20 @@ function Form(): ReactElement {
 		>
 			<label className="field">
 				<span>{labels.name}</span>
-				<input className="input" maxLength={200} readOnly={isMaking} value={title} onChange={(event) => maker.edit({ title: event.target.value })} />
+				<input
+					className="input"
+					maxLength={200}
+					readOnly={isMaking}
+					value={title}
+					onChange={(event) => maker.edit({ title: event.target.value })}
+				/>
 			</label>
 			<fieldset className="making-lessons" disabled={isMaking}>
 				<legend>{labels.select}</legend>
 				{picked.lessons.map(({ id, title: name, fileName, labFiles }) => (
 					<label key={id}>
-						<input type="checkbox" checked onChange={() => maker.edit({ picked: removePickedLesson(picked, id) })} /> {name || id}{" "}
-						<small className="soft">{[fileName, ...Object.keys(labFiles)].join(", ")}</small>
+						<input type="checkbox" checked onChange={() => maker.edit({ picked: removePickedLesson(picked, id) })} />{" "}
+						{name || id} <small className="soft">{[fileName, ...Object.keys(labFiles)].join(", ")}</small>
 					</label>
 				))}
 				{lessons.map(({ id, title: name, isOwn, isExercise }) => (
@@ -98,14 +112,29 @@ function Form(): ReactElement {
 						<input
 							type="checkbox"
 							checked={selectedIds.includes(id)}
-							onChange={() => maker.edit({ selectedIds: selectedIds.includes(id) ? selectedIds.filter((other) => other !== id) : [...selectedIds, id] })}
+							onChange={() =>
+								maker.edit({
+									selectedIds: selectedIds.includes(id)
+										? selectedIds.filter((other) => other !== id)
+										: [...selectedIds, id],
+								})
+							}
 						/>{" "}
-						{name} {isExercise && <span className="chip">{labels.exercise}</span>} {isOwn && <span className="chip">{strings.building.inLibrary}</span>}
+						{name} {isExercise && <span className="chip">{labels.exercise}</span>}{" "}
+						{isOwn && <span className="chip">{strings.building.inLibrary}</span>}
 					</label>
 				))}
 			</fieldset>
-			{lessons.some(({ id, isOwn, isExercise }) => !isOwn && !isExercise && selectedIds.includes(id)) && <p className="soft">{labels.practiceOnly}</p>}
-			<button type="button" className="button" title={labels.ownFilesHint} disabled={isMaking} onClick={() => fileInputRef.current?.click()}>
+			{lessons.some(({ id, isOwn, isExercise }) => !isOwn && !isExercise && selectedIds.includes(id)) && (
+				<p className="soft">{labels.practiceOnly}</p>
+			)}
+			<button
+				type="button"
+				className="button"
+				title={labels.ownFilesHint}
+				disabled={isMaking}
+				onClick={() => fileInputRef.current?.click()}
+			>
 				<FilePlus2 aria-hidden="true" /> {labels.addCustomLesson}
 			</button>
 			{picked.lessons.length > 0 && <small className="soft">{labels.ownFilesHint}</small>}
@@ -120,7 +149,13 @@ function Form(): ReactElement {
 					event.target.value = "";
 				}}
 			/>
-			{assignedLessons.length > 0 && <QuestionPoints lessons={assignedLessons} points={points} change={(changed) => maker.edit({ points: changed })} />}
+			{assignedLessons.length > 0 && (
+				<QuestionPoints
+					lessons={assignedLessons}
+					points={points}
+					change={(changed) => maker.edit({ points: changed })}
+				/>
+			)}
 			<label className="field">
 				<span>{labels.seeds}</span>
 				<input

@@ -39,7 +39,9 @@ export function QuestionPoints({ lessons, points, change }: QuestionPointsProps)
 			isCurrent = false;
 		};
 	}, [app, isOpen, lessonsJson]);
-	const questionNames = loadedLessons.flatMap(({ lesson, questions }) => questions.map(({ question }) => qualifiedQuestionId(lesson, question)));
+	const questionNames = loadedLessons.flatMap(({ lesson, questions }) =>
+		questions.map(({ question }) => qualifiedQuestionId(lesson, question)),
+	);
 	const totalPoints = questionNames.reduce((total, name) => total + (points[name] ?? defaultPoints), 0);
 	return (
 		<details className="making-points" onToggle={(event) => setOpen(event.currentTarget.open)}>
@@ -62,7 +64,9 @@ export function QuestionPoints({ lessons, points, change }: QuestionPointsProps)
 											max={assignmentLimits.pointsMax}
 											step={0.5}
 											defaultValue={points[name] ?? defaultPoints}
-											onChange={({ target }) => target.validity.valid && change({ ...points, [name]: target.valueAsNumber })}
+											onChange={({ target }) =>
+												target.validity.valid && change({ ...points, [name]: target.valueAsNumber })
+											}
 										/>
 									</label>
 								);

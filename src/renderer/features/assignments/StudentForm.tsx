@@ -16,10 +16,15 @@ export function StudentForm({ assignment }: { readonly assignment: Assignment })
 	const { learners } = app;
 	const currentLearner = useStore(learners.store, (state) => state.current);
 	// After "Correct the name…", the learner's work is inactive.
-	const previousStudent = currentLearner?.works.findLast((work) => work.assignment === assignment.id && work.lessons.length > 0)?.student;
+	const previousStudent = currentLearner?.works.findLast(
+		(work) => work.assignment === assignment.id && work.lessons.length > 0,
+	)?.student;
 	const [edits, setEdits] = useState<{ readonly name?: string; readonly number?: string }>({});
 	const [resumeChoices, setResumeChoices] = useState<readonly LearnerChoice[]>([]);
-	const { name = previousStudent?.name ?? currentLearner?.people.join(", ") ?? "", number = previousStudent?.number ?? "" } = edits;
+	const {
+		name = previousStudent?.name ?? currentLearner?.people.join(", ") ?? "",
+		number = previousStudent?.number ?? "",
+	} = edits;
 	const student = { name: name.trim(), number: number.trim() };
 	const edit = (change: typeof edits): void => {
 		setEdits({ ...edits, ...change });
@@ -37,7 +42,9 @@ export function StudentForm({ assignment }: { readonly assignment: Assignment })
 	const submit = async (): Promise<void> => {
 		await app.attempt(learners.load());
 		if (hasWork(learners.current, assignment.id, student)) return learners.beginAssignedWork(assignment.id, student);
-		const matches = findKnownStudents(learners.store.get().all, assignment.id, student).filter(({ work }) => work !== undefined || !isCurrentName());
+		const matches = findKnownStudents(learners.store.get().all, assignment.id, student).filter(
+			({ work }) => work !== undefined || !isCurrentName(),
+		);
 		if (matches.length > 0) setResumeChoices(matches);
 		else begin();
 	};
@@ -51,7 +58,14 @@ export function StudentForm({ assignment }: { readonly assignment: Assignment })
 		>
 			<label className="field">
 				<span>{labels.name}</span>
-				<input className="input" autoComplete="off" spellCheck={false} maxLength={180} value={name} onChange={(event) => edit({ name: event.target.value })} />
+				<input
+					className="input"
+					autoComplete="off"
+					spellCheck={false}
+					maxLength={180}
+					value={name}
+					onChange={(event) => edit({ name: event.target.value })}
+				/>
 				<small className="soft">{labels.nameHint}</small>
 			</label>
 			<label className="field">
@@ -66,7 +80,9 @@ export function StudentForm({ assignment }: { readonly assignment: Assignment })
 				/>
 				<small className="soft">{labels.numberHint}</small>
 			</label>
-			{previousStudent !== undefined && <p>{previousStudent.number === "" ? labels.answersFollowName : labels.answersFollowNumber}</p>}
+			{previousStudent !== undefined && (
+				<p>{previousStudent.number === "" ? labels.answersFollowName : labels.answersFollowNumber}</p>
+			)}
 			{resumeChoices.length > 0 ? (
 				<ContinueOffer choices={resumeChoices} onChoose={resume} onSeparate={begin} />
 			) : (

@@ -14,12 +14,15 @@ export const assignmentStrings = {
 			unchanged: "This is still the starter code. It gets no points.",
 			untested: "You have not tested this version of your program. Open the lesson and select “Test”.",
 			failing: "This program does not pass the test.",
-			copyConflict: "You changed this program here and in your other editor. This is the text of the other editor; the lesson has both.",
-			copyUnreadable: "The file in your other editor cannot be read, so its changes are missing. Open the lesson to see why.",
+			copyConflict:
+				"You changed this program here and in your other editor. This is the text of the other editor; the lesson has both.",
+			copyUnreadable:
+				"The file in your other editor cannot be read, so its changes are missing. Open the lesson to see why.",
 		},
 		loading: "Your answers are being collected…",
 		unsaved: "Your latest work could not be saved, so it is missing here.",
-		notesMissing: "Some runs that you explored are not on this computer, so their notes are missing. All your answers are in the file.",
+		notesMissing:
+			"Some runs that you explored are not on this computer, so their notes are missing. All your answers are in the file.",
 		selected: (name: string) => `Selected: ${name}`,
 		back: "Assignment",
 		toAssignment: "Go back to the assignment",
@@ -29,8 +32,10 @@ export const assignmentStrings = {
 		nameHint: "With commas between the names of a group.",
 		number: "Student number",
 		numberHint: "If your school gives numbers. It decides your run, so type it correctly.",
-		answersFollowName: "Another name or a number gives you another run, without your answers. They stay saved under your old name.",
-		answersFollowNumber: "You keep your answers if you change only the name. Another number gives you another run, without them.",
+		answersFollowName:
+			"Another name or a number gives you another run, without your answers. They stay saved under your old name.",
+		answersFollowNumber:
+			"You keep your answers if you change only the name. Another number gives you another run, without them.",
 		otherComputer: "Did you begin on another computer? Open the progress file that you saved there.",
 		lessons: "Lessons",
 		content: "What you hand in",
@@ -40,7 +45,8 @@ export const assignmentStrings = {
 		none: "No answer yet",
 		program: (lines: number) => `Your program, ${formatCount(lines, "line")}`,
 		handIn: "Save the file to hand in…",
-		handInHint: "The file also has your predictions, commands and notes. Send it to your teacher, or put it on a USB stick.",
+		handInHint:
+			"The file also has your predictions, commands and notes. Send it to your teacher, or put it on a USB stick.",
 		creatingFile: "The file is being made…",
 	},
 	making: {
@@ -48,7 +54,8 @@ export const assignmentStrings = {
 		select: "Select lessons. Students get them without answers.",
 		exercise: "Programming exercise",
 		addCustomLesson: "Add your own lesson…",
-		tooLong: (file: string, charsMax: number) => `“${file}” is too long: the limit is ${formatCount(charsMax, "character")}.`,
+		tooLong: (file: string, charsMax: number) =>
+			`“${file}” is too long: the limit is ${formatCount(charsMax, "character")}.`,
 		ownFilesHint: "Add the lesson with its lab and program files, also those in subfolders.",
 		practiceOnly: "Its answers are in Quorate: for practice only",
 		name: "Title",
@@ -56,7 +63,8 @@ export const assignmentStrings = {
 		seedsHint: "Each student gets one of them.",
 		points: "Points for single questions",
 		questionLabel: (question: number, text: string) => `Question ${question}: ${text}`,
-		pointsSum: (questions: number, points: number) => `${formatCount(questions, "question")}, ${formatCount(points, "point")} in total`,
+		pointsSum: (questions: number, points: number) =>
+			`${formatCount(questions, "question")}, ${formatCount(points, "point")} in total`,
 		make: "Make the assignment",
 		progress: (done: number, total: number) => `${done} of ${total} runs tested`,
 		done: "Save both files. Give the first one to your students. Keep the key: you need it to mark.",
@@ -66,7 +74,8 @@ export const assignmentStrings = {
 		inBackground: (title: string) => `Quorate is making the assignment “${title}”.`,
 		showProgress: "Show progress",
 		files: { assignment: "the students' file", key: "the key" },
-		notSaved: (title: string, files: readonly string[]) => `The assignment “${title}” is ready. You have not saved ${files.join(" and ")}.`,
+		notSaved: (title: string, files: readonly string[]) =>
+			`The assignment “${title}” is ready. You have not saved ${files.join(" and ")}.`,
 		saveFiles: "Save the files…",
 	},
 } as const;

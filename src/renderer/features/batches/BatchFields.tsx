@@ -21,7 +21,12 @@ export function SeedFields({ form, onChange }: Omit<FieldsProps, "lab">): ReactE
 			{(["seeds", "firstSeed"] as const).map((name) => (
 				<label key={name} className="field">
 					<span>{labels[name]}</span>
-					<input className="input mono" inputMode="numeric" value={form[name]} onChange={(event) => onChange({ [name]: event.target.value })} />
+					<input
+						className="input mono"
+						inputMode="numeric"
+						value={form[name]}
+						onChange={(event) => onChange({ [name]: event.target.value })}
+					/>
 				</label>
 			))}
 		</div>
@@ -34,7 +39,12 @@ export function VariantField({ lab, form, onChange }: FieldsProps): ReactElement
 	return (
 		<div className="field">
 			<label htmlFor="batch-variant">{strings.newRun.variant}</label>
-			<select id="batch-variant" className="select" value={form.variant} onChange={(event) => onChange({ variant: event.target.value })}>
+			<select
+				id="batch-variant"
+				className="select"
+				value={form.variant}
+				onChange={(event) => onChange({ variant: event.target.value })}
+			>
 				<option value="">{strings.newRun.noVariant}</option>
 				{/* The lab may have been edited since the variant was selected. */}
 				{form.variant !== "" && !variants.some(({ id }) => id === form.variant) && <option>{form.variant}</option>}
@@ -57,7 +67,11 @@ export function ValueFields({ lab, form, onChange }: FieldsProps): ReactElement 
 	return (
 		<>
 			{resolveParameters(lab.description, form.variant, form.values).map((field) => (
-				<ParameterField key={field.parameter.name} field={field} onChange={(text) => change(field.parameter.name, text)} />
+				<ParameterField
+					key={field.parameter.name}
+					field={field}
+					onChange={(text) => change(field.parameter.name, text)}
+				/>
 			))}
 		</>
 	);
@@ -70,7 +84,12 @@ export function ValueListFields({ lab, form, onChange }: FieldsProps): ReactElem
 			{resolveParameters(lab.description, form.variant, {}).map((field) => {
 				const { name } = field.parameter;
 				return (
-					<ValueListField key={name} field={field} text={typedValue(form, name)} onChange={(text) => onChange({ values: { ...form.values, [name]: text } })} />
+					<ValueListField
+						key={name}
+						field={field}
+						text={typedValue(form, name)}
+						onChange={(text) => onChange({ values: { ...form.values, [name]: text } })}
+					/>
 				);
 			})}
 		</>
@@ -81,7 +100,15 @@ function choicesOf(parameter: ResolvedParameter["parameter"]): readonly string[]
 	return parameter.type === "choice" ? parameter.choices : parameter.type === "boolean" ? ["true", "false"] : null;
 }
 
-function ValueListField({ field, text, onChange }: { readonly field: ResolvedParameter; readonly text: string; onChange(text: string): void }): ReactElement {
+function ValueListField({
+	field,
+	text,
+	onChange,
+}: {
+	readonly field: ResolvedParameter;
+	readonly text: string;
+	onChange(text: string): void;
+}): ReactElement {
 	const { parameter } = field;
 	const id = `values-${parameter.name}`;
 	const isUnused = field.source === "unused";
@@ -102,13 +129,19 @@ function ValueListField({ field, text, onChange }: { readonly field: ResolvedPar
 					onChange={(event) => onChange(event.target.value)}
 				/>
 				{choices !== null && !isUnused && (
-					<button type="button" className="button" aria-label={strings.sweep.allValuesOf(parameter.title)} onClick={() => onChange(choices.join(","))}>
+					<button
+						type="button"
+						className="button"
+						aria-label={strings.sweep.allValuesOf(parameter.title)}
+						onClick={() => onChange(choices.join(","))}
+					>
 						{strings.sweep.all}
 					</button>
 				)}
 			</span>
 			<small id={`${id}-note`} className="soft">
-				{parameter.name}: {"min" in parameter ? strings.parameters.range(parameter.min, parameter.max) : choices?.join(", ")}
+				{parameter.name}:{" "}
+				{"min" in parameter ? strings.parameters.range(parameter.min, parameter.max) : choices?.join(", ")}
 			</small>
 		</div>
 	);
@@ -141,7 +174,11 @@ export function MoreFields({ lab, form, onChange, onUseRun }: FieldsProps & { on
 					/>
 				</label>
 				<label className="batch-choice">
-					<input type="checkbox" checked={form.exploreRaces} onChange={(event) => onChange({ exploreRaces: event.target.checked })} />
+					<input
+						type="checkbox"
+						checked={form.exploreRaces}
+						onChange={(event) => onChange({ exploreRaces: event.target.checked })}
+					/>
 					{labels.exploreRaces}
 				</label>
 			</details>

@@ -1,4 +1,7 @@
-/** The layout of both dialogs: the form with its start and cancel button at the side of the results and the equivalent command. */
+/**
+ * The layout of both dialogs: the form with its start and cancel button at the side of the results and the equivalent
+ * command.
+ */
 import { Copy, Play, Square } from "lucide-react";
 import { Fragment, type ReactElement, type ReactNode, useEffect, useRef, useState } from "react";
 import type { SweepView } from "../../../shared/contract/batch-calls.ts";
@@ -29,7 +32,16 @@ interface FrameProps<Spec> {
 	onRestore(spec: Spec): void;
 }
 
-export function BatchFrame<Spec>({ kind, lab, reading, batch, fields, children, onStart, onRestore }: FrameProps<Spec>): ReactElement {
+export function BatchFrame<Spec>({
+	kind,
+	lab,
+	reading,
+	batch,
+	fields,
+	children,
+	onStart,
+	onRestore,
+}: FrameProps<Spec>): ReactElement {
 	const app = useApp();
 	const specKey = canonicalJson(reading.spec);
 	const [refusal, setRefusal] = useState({ specKey: "", text: "" });
@@ -71,7 +83,8 @@ export function BatchFrame<Spec>({ kind, lab, reading, batch, fields, children, 
 				<div className="batch-row">
 					{/* Not `disabled`, which would drop the focus. Cancel is a second button, so that a double click cannot cancel. */}
 					<button type="submit" className="button primary" aria-disabled={!canStart || isRunning}>
-						<Play aria-hidden="true" /> {isSame && batch.job.state === "cancelled" ? strings[kind].continue : strings[kind].start}
+						<Play aria-hidden="true" />{" "}
+						{isSame && batch.job.state === "cancelled" ? strings[kind].continue : strings[kind].start}
 					</button>
 					<button type="button" className="button" aria-disabled={!isRunning} onClick={cancel}>
 						<Square aria-hidden="true" /> {strings.app.cancel}
@@ -138,14 +151,28 @@ function CommandLine({
 				</code>
 				{!lab.isInstalled && <small className="soft"> {labels.ownFile(name)}</small>}
 			</Scroll>
-			<button type="button" className="button quiet icon" aria-label={labels.copyCommand} title={labels.copyCommand} onClick={copy}>
+			<button
+				type="button"
+				className="button quiet icon"
+				aria-label={labels.copyCommand}
+				title={labels.copyCommand}
+				onClick={copy}
+			>
 				<Copy aria-hidden="true" />
 			</button>
 		</div>
 	);
 }
 
-export function BatchProgress({ text, done, total }: { readonly text: string; readonly done: number; readonly total: number }): ReactElement {
+export function BatchProgress({
+	text,
+	done,
+	total,
+}: {
+	readonly text: string;
+	readonly done: number;
+	readonly total: number;
+}): ReactElement {
 	return (
 		<label className="batch-progress number">
 			{text}

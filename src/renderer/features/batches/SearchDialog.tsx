@@ -37,7 +37,8 @@ function usePreview(spec: SearchSpec): CallReply<"searches.preview"> {
 	const [preview, setPreview] = useState<CallReply<"searches.preview">>({ checks: plan.checks, kinds: [] });
 	const requests = useMemo(() => {
 		// Invalid options keep the last preview; starting the search reports them.
-		const call = (options: SearchSpec) => client.call("searches.preview", { run, spec: options }).catch(ignoreRejection);
+		const call = (options: SearchSpec) =>
+			client.call("searches.preview", { run, spec: options }).catch(ignoreRejection);
 		return new LatestRequest<SearchSpec>({
 			async run(options) {
 				const [all, selected] = await Promise.all([call({ ...options, checks: [], kinds: faultKinds }), call(options)]);
@@ -59,13 +60,23 @@ function Search({ lab }: { readonly lab: BatchLab }): ReactElement {
 	);
 	const reading = useMemo(() => readSearchForm(form, lab.description), [form, lab]);
 	const settings = readSettings(form, lab.description).map(([name, value]) => ({ name, value }));
-	const preview = usePreview({ ...labSearchSpec(lab.description.search), variant: form.variant, settings, checks: form.check === "" ? [] : [form.check] });
+	const preview = usePreview({
+		...labSearchSpec(lab.description.search),
+		variant: form.variant,
+		settings,
+		checks: form.check === "" ? [] : [form.check],
+	});
 	const fieldProps = { lab, form, onChange };
 	const fields = (
 		<>
 			<div className="field">
 				<label htmlFor="search-check">{labels.check}</label>
-				<select id="search-check" className="select" value={form.check} onChange={(event) => onChange({ check: event.target.value })}>
+				<select
+					id="search-check"
+					className="select"
+					value={form.check}
+					onChange={(event) => onChange({ check: event.target.value })}
+				>
 					<option value="">{labels.anyCheck}</option>
 					{form.check !== "" && !preview.checks.some(({ id }) => id === form.check) && <option>{form.check}</option>}
 					{preview.checks.map(({ id, shows }) => (
@@ -78,12 +89,19 @@ function Search({ lab }: { readonly lab: BatchLab }): ReactElement {
 			<SeedFields {...fieldProps} />
 			<KindFields kinds={form.kinds ?? preview.kinds} onChange={(kinds) => onChange({ kinds })} />
 			<label className="batch-choice">
-				<input type="checkbox" checked={form.withoutScenario} onChange={(event) => onChange({ withoutScenario: event.target.checked })} />
+				<input
+					type="checkbox"
+					checked={form.withoutScenario}
+					onChange={(event) => onChange({ withoutScenario: event.target.checked })}
+				/>
 				{labels.withoutScenario}
 			</label>
 			<VariantField {...fieldProps} />
 			<ValueFields {...fieldProps} />
-			<MoreFields {...fieldProps} onUseRun={() => onChange({ ...runFields(lab.setup), withoutScenario: lab.setup.withoutScenario === true })} />
+			<MoreFields
+				{...fieldProps}
+				onUseRun={() => onChange({ ...runFields(lab.setup), withoutScenario: lab.setup.withoutScenario === true })}
+			/>
 		</>
 	);
 	return (
@@ -101,14 +119,26 @@ function Search({ lab }: { readonly lab: BatchLab }): ReactElement {
 	);
 }
 
-function KindFields({ kinds, onChange }: { readonly kinds: readonly FaultKind[]; onChange(kinds: readonly FaultKind[]): void }): ReactElement {
-	const toggle = (toggled: FaultKind): void => onChange(faultKinds.filter((kind) => kinds.includes(kind) !== (kind === toggled)));
+function KindFields({
+	kinds,
+	onChange,
+}: {
+	readonly kinds: readonly FaultKind[];
+	onChange(kinds: readonly FaultKind[]): void;
+}): ReactElement {
+	const toggle = (toggled: FaultKind): void =>
+		onChange(faultKinds.filter((kind) => kinds.includes(kind) !== (kind === toggled)));
 	return (
 		<fieldset className="batch-kinds">
 			<legend>{labels.kinds}</legend>
 			{faultKinds.map((kind) => (
 				<label key={kind} className="batch-choice" title={faultKindInfo[kind].summary}>
-					<input type="checkbox" checked={kinds.includes(kind)} aria-description={faultKindInfo[kind].summary} onChange={() => toggle(kind)} />
+					<input
+						type="checkbox"
+						checked={kinds.includes(kind)}
+						aria-description={faultKindInfo[kind].summary}
+						onChange={() => toggle(kind)}
+					/>
 					{faultKindInfo[kind].word}
 				</label>
 			))}

@@ -14,13 +14,24 @@ const labels = strings.search;
 
 export function SearchOutcome({ search: { job, progress, result } }: { readonly search: SearchView }): ReactElement {
 	const { phase, done, total } = progress;
-	const heading = result === null ? (job.state === "cancelled" ? labels.cancelled : "") : result.failure === null ? labels.notFound : labels.found;
+	const heading =
+		result === null
+			? job.state === "cancelled"
+				? labels.cancelled
+				: ""
+			: result.failure === null
+				? labels.notFound
+				: labels.found;
 	return (
 		<Scroll className="scroll search-outcome" label={labels.outcome}>
 			<div role="status">{heading !== "" && <h3>{heading}</h3>}</div>
-			{result === null && job.state !== "failed" && <BatchProgress text={labels[phase](done, total)} done={done} total={total} />}
+			{result === null && job.state !== "failed" && (
+				<BatchProgress text={labels[phase](done, total)} done={done} total={total} />
+			)}
 			{result !== null && (result.failure === null ? <Tried result={result} /> : <Failure failure={result.failure} />)}
-			{result !== null && result.alreadyViolated.length > 0 && <p className="tone-warning">{labels.alreadyViolated(result.alreadyViolated.join(", "))}</p>}
+			{result !== null && result.alreadyViolated.length > 0 && (
+				<p className="tone-warning">{labels.alreadyViolated(result.alreadyViolated.join(", "))}</p>
+			)}
 		</Scroll>
 	);
 }
@@ -35,7 +46,11 @@ function Failure({ failure }: { readonly failure: SearchFailure }): ReactElement
 			</p>
 			<p>{labels.failedAt(seed, formatTime(atUs))}</p>
 			<p>{observed}</p>
-			<p>{commands.length === 0 ? `${labels.noFaults} ${labels.noFaultsAdvice}` : labels.faults(commands.length, drawnFaults)}</p>
+			<p>
+				{commands.length === 0
+					? `${labels.noFaults} ${labels.noFaultsAdvice}`
+					: labels.faults(commands.length, drawnFaults)}
+			</p>
 			{commands.length > 0 && <pre className="mono">{commands.join("\n")}</pre>}
 			{outsideModel.length > 0 && <p className="tone-warning">{labels.outsideModel(faultKindWords(outsideModel))}</p>}
 			<button type="button" className="button" onClick={() => void batches.openFailure()}>
@@ -62,7 +77,9 @@ function Tried({ result: { tried, checks, nodes } }: { readonly result: SearchRe
 				<dd>{nodes.join(", ")}</dd>
 			</dl>
 			{tried.undecidedRuns > 0 && <p>{labels.undecided(tried.undecidedRuns)}</p>}
-			{tried.neverDecided.length > 0 && <p className="tone-warning">{labels.neverDecided(tried.neverDecided.join(", "))}</p>}
+			{tried.neverDecided.length > 0 && (
+				<p className="tone-warning">{labels.neverDecided(tried.neverDecided.join(", "))}</p>
+			)}
 			{unfinished > 0 && <p className="tone-warning">{labels.givenUp(unfinished, tried.firstProblem)}</p>}
 		</>
 	);

@@ -66,7 +66,8 @@ function MeasureFields({ text, onChange }: { readonly text: string; onChange(tex
 	const { plan } = useRun();
 	const suggestions = useMemo(() => suggestMeasures(plan), [plan]);
 	const measures = contentLines(text);
-	const add = (measure: string): void => void (measures.includes(measure) || onChange(text.trim() === "" ? measure : `${text.trimEnd()}\n${measure}`));
+	const add = (measure: string): void =>
+		void (measures.includes(measure) || onChange(text.trim() === "" ? measure : `${text.trimEnd()}\n${measure}`));
 	return (
 		<div className="field">
 			<label htmlFor="sweep-measures">{labels.measures}</label>

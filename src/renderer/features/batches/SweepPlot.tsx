@@ -16,12 +16,21 @@ const digestCharsShown = 16;
 function runText({ layout, values, unit }: Distribution, row: SweepRow, index: number): string {
 	const { combination, seed } = runAt(layout.grid, index);
 	const value = values[index] ?? null;
-	const details = row.status === "finished" ? layout.checks.filter((_, check) => row.checks[check] === "failed").join(", ") : row.reason;
+	const details =
+		row.status === "finished"
+			? layout.checks.filter((_, check) => row.checks[check] === "failed").join(", ")
+			: row.reason;
 	const name = [combinationLabel(layout.grid, combination), labels.seed(seed)].filter((part) => part !== "").join(", ");
 	return `${name}: ${value === null ? labels.noValue : measureText(value, unit)}, ${rowResultLabels[rowResult(row)]}${details === "" ? "" : ` (${details})`}`;
 }
 
-export function SweepPlot({ distribution, rows }: { readonly distribution: Distribution; readonly rows: readonly SweepRow[] }): ReactElement {
+export function SweepPlot({
+	distribution,
+	rows,
+}: {
+	readonly distribution: Distribution;
+	readonly rows: readonly SweepRow[];
+}): ReactElement {
 	const { batches } = useApp();
 	const theme = useActiveTheme();
 	const selected = useStore(batches.store, (state) => state.selected);
@@ -98,7 +107,12 @@ export function SweepPlot({ distribution, rows }: { readonly distribution: Distr
 				<button type="button" className="button" disabled={nextFailed < 0} onClick={() => select(nextFailed)}>
 					{labels.nextFailed}
 				</button>
-				<button type="button" className="button" disabled={row === undefined} onClick={() => void batches.openSweepRun(selected)}>
+				<button
+					type="button"
+					className="button"
+					disabled={row === undefined}
+					onClick={() => void batches.openSweepRun(selected)}
+				>
 					{labels.open}
 				</button>
 			</div>

@@ -25,7 +25,11 @@ function summaryText({ results }: Distribution, total: number): string {
 	].join(" ");
 }
 
-export function SweepResults({ sweep: { batch, job, layout, rowCount } }: { readonly sweep: SweepView }): ReactElement | null {
+export function SweepResults({
+	sweep: { batch, job, layout, rowCount },
+}: {
+	readonly sweep: SweepView;
+}): ReactElement | null {
 	const app = useApp();
 	const { store } = app.batches;
 	const rows = useStore(store, (state) => state.rows);
@@ -35,7 +39,8 @@ export function SweepResults({ sweep: { batch, job, layout, rowCount } }: { read
 	const total = runCount(layout.grid);
 	const isBusy = job.state === "running" || rows.length < rowCount;
 	const names = [...layout.measures.map(({ expression }) => expression), labels.events];
-	const save = (): void => void app.attempt(app.client.call("sweeps.export", { batch })).then((file) => file && app.save(file.ticket));
+	const save = (): void =>
+		void app.attempt(app.client.call("sweeps.export", { batch })).then((file) => file && app.save(file.ticket));
 	if (job.state === "failed" && rowCount === 0) return null;
 	return (
 		<>
@@ -52,7 +57,12 @@ export function SweepResults({ sweep: { batch, job, layout, rowCount } }: { read
 						{labels[name]}
 					</button>
 				))}
-				<select className="select" aria-label={labels.value} value={measure} onChange={(event) => store.set({ measure: Number(event.target.value) })}>
+				<select
+					className="select"
+					aria-label={labels.value}
+					value={measure}
+					onChange={(event) => store.set({ measure: Number(event.target.value) })}
+				>
 					{[...names.entries()].map(([position, name]) => (
 						<option key={position} value={position}>
 							{name}
@@ -60,7 +70,11 @@ export function SweepResults({ sweep: { batch, job, layout, rowCount } }: { read
 					))}
 				</select>
 			</div>
-			{view === "plot" ? <SweepPlot distribution={distribution} rows={rows} /> : <SweepTable distribution={distribution} rows={rows} />}
+			{view === "plot" ? (
+				<SweepPlot distribution={distribution} rows={rows} />
+			) : (
+				<SweepTable distribution={distribution} rows={rows} />
+			)}
 		</>
 	);
 }

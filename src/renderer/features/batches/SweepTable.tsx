@@ -16,7 +16,8 @@ interface TableProps {
 	readonly rows: readonly SweepRow[];
 }
 
-const rateText = (failed: number, runs: number): string => (runs === 0 ? "–" : `${formatThousands(failed)} (${formatShare(failed, runs)})`);
+const rateText = (failed: number, runs: number): string =>
+	runs === 0 ? "–" : `${formatThousands(failed)} (${formatShare(failed, runs)})`;
 
 export function SweepTable({ distribution, rows }: TableProps): ReactElement {
 	const { batches } = useApp();
@@ -43,7 +44,8 @@ export function SweepTable({ distribution, rows }: TableProps): ReactElement {
 				<tbody>
 					{columns.map(({ runs, failed, spread }, combination) => {
 						const name = combinationLabel(layout.grid, combination) || labels.allRuns;
-						const openFailed = (): void => void batches.openSweepRun(nextFailedRun(distribution, combination * layout.grid.seeds - 1));
+						const openFailed = (): void =>
+							void batches.openSweepRun(nextFailedRun(distribution, combination * layout.grid.seeds - 1));
 						return (
 							<tr key={name}>
 								<th scope="row">{name}</th>
@@ -52,7 +54,12 @@ export function SweepTable({ distribution, rows }: TableProps): ReactElement {
 									{failed === 0 ? (
 										rateText(failed, runs)
 									) : (
-										<button type="button" className="row-name tone-bad" title={labels.openFailed(name)} onClick={openFailed}>
+										<button
+											type="button"
+											className="row-name tone-bad"
+											title={labels.openFailed(name)}
+											onClick={openFailed}
+										>
 											{rateText(failed, runs)}
 										</button>
 									)}
@@ -63,7 +70,13 @@ export function SweepTable({ distribution, rows }: TableProps): ReactElement {
 									</td>
 								))}
 								<td className="right">
-									{spread === null ? "–" : labels.range(measureText(spread.median, unit), measureText(spread.min, unit), measureText(spread.max, unit))}
+									{spread === null
+										? "–"
+										: labels.range(
+												measureText(spread.median, unit),
+												measureText(spread.min, unit),
+												measureText(spread.max, unit),
+											)}
 								</td>
 							</tr>
 						);

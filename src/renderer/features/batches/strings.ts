@@ -37,7 +37,8 @@ export const batchStrings = {
 		measuresHint: "One on each line. Select a suggestion to add it.",
 		addMeasure: (measure: string) => `Add ${measure}`,
 		tooManyMeasures: (max: number) => `A sweep can have at most ${max} measures.`,
-		size: (runs: number, combinations: number, seeds: number) => `${plural(runs, "run")}: ${plural(combinations, "combination")} with ${plural(seeds, "seed")}`,
+		size: (runs: number, combinations: number, seeds: number) =>
+			`${plural(runs, "run")}: ${plural(combinations, "combination")} with ${plural(seeds, "seed")}`,
 		progress: (done: number, total: number) => `${number(done)} of ${plural(total, "run")} done`,
 		cancelled: (done: number, total: number) => `Cancelled after ${number(done)} of ${plural(total, "run")}.`,
 		failures: (failed: number, runs: number) => `${number(failed)} of ${plural(runs, "run")} failed.`,
@@ -81,12 +82,14 @@ export const batchStrings = {
 		scenarioLeftOut: "The lab’s scenario is left out.",
 		size: (seeds: number) => `Up to ${plural(seeds, "seed")}`,
 		searching: (done: number, total: number) => `${number(done)} of ${plural(total, "seed")} tried`,
-		shrinking: (done: number, total: number) => `Failure found. Shrinking: ${number(done)} of ${plural(total, "fault")} removed`,
+		shrinking: (done: number, total: number) =>
+			`Failure found. Shrinking: ${number(done)} of ${plural(total, "fault")} removed`,
 		cancelled: "Cancelled",
 		outcome: "Outcome of the search",
 		found: "Failure found",
 		failedAt: (seed: number, time: string) => `Seed ${seed}, at ${time}`,
-		faults: (count: number, drawn: number) => `${plural(count, "fault")}, shrunk from ${number(drawn)}. No fault can be removed.`,
+		faults: (count: number, drawn: number) =>
+			`${plural(count, "fault")}, shrunk from ${number(drawn)}. No fault can be removed.`,
 		noFaults: "It fails without any added fault.",
 		noFaultsAdvice: "To search for other failures, select another check, or leave out the lab’s scenario.",
 		outsideModel: (kinds: string) => `The service does not promise this under these faults: ${kinds}.`,

@@ -1,6 +1,6 @@
 /**
- * Draws a distribution as a strip plot: a column for each combination, a point for each run in the order of its seeds, and a box for
- * the median and the quartiles. uPlot provides the canvas, scales and axes.
+ * Draws a distribution as a strip plot: a column for each combination, a point for each run in the order of its seeds,
+ * and a box for the median and the quartiles. uPlot provides the canvas, scales and axes.
  */
 import "../../drawing/language.ts";
 import uPlot from "uplot";
@@ -28,7 +28,8 @@ const shareCharsMax = 6;
 
 const markOf = (result: RowResult): Mark => (result === "passed" || result === "failed" ? result : "other");
 
-const variedNames = ({ layout }: Distribution): readonly string[] => layout.grid.axes.flatMap(({ name, values }) => (values.length > 1 ? name : []));
+const variedNames = ({ layout }: Distribution): readonly string[] =>
+	layout.grid.axes.flatMap(({ name, values }) => (values.length > 1 ? name : []));
 
 /** The column's parameter values, and its share of failed runs. */
 function columnLines(distribution: Distribution, combination: number): readonly string[] {
@@ -36,13 +37,21 @@ function columnLines(distribution: Distribution, combination: number): readonly 
 	if (column === undefined) return [];
 	const values = combinationAt(distribution.layout.grid, combination);
 	const names = variedNames(distribution).map((name) => values[name] ?? "");
-	const shown = names.length === 0 ? [strings.sweep.allRuns] : names.length > axisLinesMax ? [...names.slice(0, axisLinesMax - 1), "…"] : names;
+	const shown =
+		names.length === 0
+			? [strings.sweep.allRuns]
+			: names.length > axisLinesMax
+				? [...names.slice(0, axisLinesMax - 1), "…"]
+				: names;
 	return [...shown, column.runs === 0 ? "" : formatShare(column.failed, column.runs)];
 }
 
 function valueRange({ columns, values }: Distribution): uPlot.Range.MinMax {
 	const spreads = columns.flatMap(({ spread }) => spread ?? []);
-	const [min, max] = spreads.length === 0 ? [0, 1] : [Math.min(...spreads.map((spread) => spread.min)), Math.max(...spreads.map((spread) => spread.max))];
+	const [min, max] =
+		spreads.length === 0
+			? [0, 1]
+			: [Math.min(...spreads.map((spread) => spread.min)), Math.max(...spreads.map((spread) => spread.max))];
 	const span = max - min || Math.abs(max) || 1;
 	return [min - span * (values.includes(null) ? 0.25 : 0.06), max + span * 0.06];
 }
@@ -57,8 +66,15 @@ export class StripPlot {
 	/** @param onDraw called whenever the points may have moved */
 	constructor(container: HTMLElement, distribution: Distribution, onDraw: () => void) {
 		this.#distribution = distribution;
-		const size = (): { width: number; height: number } => ({ width: container.clientWidth, height: container.clientHeight });
-		this.#plot = new uPlot({ ...size(), ...this.#options(), hooks: { draw: [(plot) => this.#draw(plot), onDraw] } }, this.#data(), container);
+		const size = (): { width: number; height: number } => ({
+			width: container.clientWidth,
+			height: container.clientHeight,
+		});
+		this.#plot = new uPlot(
+			{ ...size(), ...this.#options(), hooks: { draw: [(plot) => this.#draw(plot), onDraw] } },
+			this.#data(),
+			container,
+		);
 		this.#resizeObserver = new ResizeObserver(() => this.#plot.setSize(size()));
 		this.#resizeObserver.observe(container);
 	}
@@ -87,7 +103,10 @@ export class StripPlot {
 		const { pxRatio } = uPlot;
 		let nearest = { index: -1, distance: hitRadiusPx * pxRatio };
 		for (let index = 0; index < this.#positions.length / 2; index++) {
-			const distance = Math.hypot((this.#positions[2 * index] as number) - x * pxRatio, (this.#positions[2 * index + 1] as number) - y * pxRatio);
+			const distance = Math.hypot(
+				(this.#positions[2 * index] as number) - x * pxRatio,
+				(this.#positions[2 * index + 1] as number) - y * pxRatio,
+			);
 			if (distance < nearest.distance) nearest = { index, distance };
 		}
 		return nearest.index;
@@ -103,8 +122,13 @@ export class StripPlot {
 		const { columns } = this.#distribution;
 		const lines = columns.map((_, combination) => columnLines(this.#distribution, combination));
 		const labelPx = charPx * Math.max(shareCharsMax, ...lines.flat().map(({ length }) => length));
-		const axis = { stroke: palette.soft, ticks: { stroke: palette.line, width: 1 }, font: `${fontPx}px system-ui, sans-serif` };
-		const lowest = (): number => Math.min(...this.#distribution.columns.map(({ spread }) => spread?.min ?? Number.POSITIVE_INFINITY));
+		const axis = {
+			stroke: palette.soft,
+			ticks: { stroke: palette.line, width: 1 },
+			font: `${fontPx}px system-ui, sans-serif`,
+		};
+		const lowest = (): number =>
+			Math.min(...this.#distribution.columns.map(({ spread }) => spread?.min ?? Number.POSITIVE_INFINITY));
 		// The padding below the points must not suggest negative counts.
 		const isTick = (value: number): boolean => value >= Math.min(0, lowest());
 		return {
@@ -124,7 +148,9 @@ export class StripPlot {
 					splits: ({ bbox }) => {
 						const labelColumns = labelPx / Math.max(1e-3, bbox.width / uPlot.pxRatio / columns.length);
 						// The first label may reach under the vertical axis, but the last one must end inside the canvas.
-						const fitting = [...columns.keys()].filter((column) => column % Math.ceil(labelColumns) === 0 && column + 0.5 + labelColumns / 2 <= columns.length);
+						const fitting = [...columns.keys()].filter(
+							(column) => column % Math.ceil(labelColumns) === 0 && column + 0.5 + labelColumns / 2 <= columns.length,
+						);
 						return fitting.length > 0 ? fitting : [Math.floor(columns.length / 2)];
 					},
 					values: (_, splits) => splits.map((combination) => columnLines(this.#distribution, combination).join("\n")),
@@ -135,7 +161,9 @@ export class StripPlot {
 					size: 76,
 					incrs: () => measureTickSteps(this.#distribution.unit),
 					values: (_, splits, _axis, _space, step) =>
-						splits.map((value) => (isTick(value) ? measureTickText(value, { step, unit: this.#distribution.unit }) : "")),
+						splits.map((value) =>
+							isTick(value) ? measureTickText(value, { step, unit: this.#distribution.unit }) : "",
+						),
 				},
 			],
 		};
@@ -148,7 +176,11 @@ export class StripPlot {
 		const noValueY = bbox.top + bbox.height - (noValueBandPx / 2) * uPlot.pxRatio;
 		this.#positions = new Float32Array(2 * values.length);
 		for (const [index, value] of values.entries()) {
-			this.#positions[2 * index] = plot.valToPos(Math.floor(index / seeds) + (((index % seeds) + 0.5) / seeds - 0.5) * stripRatio, "x", true);
+			this.#positions[2 * index] = plot.valToPos(
+				Math.floor(index / seeds) + (((index % seeds) + 0.5) / seeds - 0.5) * stripRatio,
+				"x",
+				true,
+			);
 			this.#positions[2 * index + 1] = value === null ? noValueY : plot.valToPos(value, "y", true);
 		}
 		ctx.save();
@@ -170,7 +202,10 @@ export class StripPlot {
 		ctx.fillText(strings.sweep.noValue, bbox.left - 8 * uPlot.pxRatio, y);
 	}
 
-	/** A dot, a cross or a hollow square. Each is drawn once and then copied, which is much faster than thousands of paths. */
+	/**
+	 * A dot, a cross or a hollow square. Each is drawn once and then copied, which is much faster than thousands of
+	 * paths.
+	 */
 	#drawMarks(ctx: CanvasRenderingContext2D, mark: Mark): void {
 		const { results } = this.#distribution;
 		const radius = (results.length > 2_000 ? 2 : 3.5) * uPlot.pxRatio;
@@ -178,7 +213,11 @@ export class StripPlot {
 		const offset = sprite.width / 2;
 		for (const [index, result] of results.entries())
 			if (markOf(result) === mark)
-				ctx.drawImage(sprite, Math.round((this.#positions[2 * index] as number) - offset), Math.round((this.#positions[2 * index + 1] as number) - offset));
+				ctx.drawImage(
+					sprite,
+					Math.round((this.#positions[2 * index] as number) - offset),
+					Math.round((this.#positions[2 * index + 1] as number) - offset),
+				);
 	}
 
 	#drawBoxes(plot: uPlot): void {
@@ -186,10 +225,18 @@ export class StripPlot {
 		ctx.strokeStyle = readPalette().ink;
 		for (const [combination, { spread }] of this.#distribution.columns.entries()) {
 			if (spread === null) continue;
-			const [left, right] = [plot.valToPos(combination - 0.42, "x", true), plot.valToPos(combination + 0.42, "x", true)];
+			const [left, right] = [
+				plot.valToPos(combination - 0.42, "x", true),
+				plot.valToPos(combination + 0.42, "x", true),
+			];
 			const yOf = (value: number): number => plot.valToPos(value, "y", true);
 			ctx.lineWidth = uPlot.pxRatio;
-			ctx.strokeRect(left, yOf(spread.upperQuartile), right - left, yOf(spread.lowerQuartile) - yOf(spread.upperQuartile));
+			ctx.strokeRect(
+				left,
+				yOf(spread.upperQuartile),
+				right - left,
+				yOf(spread.lowerQuartile) - yOf(spread.upperQuartile),
+			);
 			ctx.lineWidth = 2 * uPlot.pxRatio;
 			ctx.beginPath();
 			ctx.moveTo(left, yOf(spread.median));

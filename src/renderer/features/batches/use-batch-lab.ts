@@ -21,7 +21,9 @@ async function loadLab({ client, state }: AppController, { id, plan }: RunContro
 	const [described, setup, installed] = await Promise.all([
 		client.call("labs.describe", { lab, like: id }),
 		client.call("runs.setup", { run: id }),
-		state.labs.some((listed) => listed.id === lab) ? client.call("labs.describe", { lab }).catch(ignoreRejection) : undefined,
+		state.labs.some((listed) => listed.id === lab)
+			? client.call("labs.describe", { lab }).catch(ignoreRejection)
+			: undefined,
 	]);
 	// The contract makes the reply deeply readonly, which the lab's own types are not.
 	return {
@@ -45,7 +47,11 @@ export function useBatchLab(kind: BatchKind): BatchLab | null {
 }
 
 /** Form state that is also kept in `drafts`, so that closing the dialog loses nothing. */
-export function useDraftForm<Form>(drafts: Map<string, Form>, key: string, initial: () => Form): readonly [Form, (changes: Partial<Form>) => void] {
+export function useDraftForm<Form>(
+	drafts: Map<string, Form>,
+	key: string,
+	initial: () => Form,
+): readonly [Form, (changes: Partial<Form>) => void] {
 	const [form, setForm] = useState(() => drafts.get(key) ?? initial());
 	const change = (changes: Partial<Form>): void => {
 		const next = { ...form, ...changes };

@@ -1,4 +1,7 @@
-/** Says what is saved after the lab service has gone, and offers the rest. Must need neither the service nor a file loaded on demand. */
+/**
+ * Says what is saved after the lab service has gone, and offers the rest. Must need neither the service nor a file
+ * loaded on demand.
+ */
 import { Copy, Download } from "lucide-react";
 import { type ReactElement, useId, useRef, useState } from "react";
 import type { AppController } from "../../app/app-controller.ts";
@@ -68,7 +71,14 @@ function Item({ place, name, text, fileName = labels.textFile }: UnsavedItem): R
 			<h3 id={titleId}>{labels.item(place, name)}</h3>
 			{text !== null && (
 				<>
-					<textarea ref={field} className="input mono" aria-labelledby={titleId} readOnly rows={Math.min(10, text.split("\n").length + 1)} value={text} />
+					<textarea
+						ref={field}
+						className="input mono"
+						aria-labelledby={titleId}
+						readOnly
+						rows={Math.min(10, text.split("\n").length + 1)}
+						value={text}
+					/>
 					<div>
 						<button type="button" className="button" onClick={() => void copy(text)}>
 							<Copy aria-hidden="true" /> {labels.copy}

@@ -3,7 +3,8 @@ export const unsavedWorkStrings = {
 	unsavedWork: {
 		none: "Your runs are saved. So are your code, answers, notes, marks and lab drafts. Restart Quorate to continue.",
 		some: "These last changes are not saved",
-		advice: "Your runs and earlier changes are saved. Keep this page open, restart Quorate, and enter these changes again.",
+		advice:
+			"Your runs and earlier changes are saved. Keep this page open, restart Quorate, and enter these changes again.",
 		item: (place: string, name: string) => `${place}: ${name}`,
 		answer: (step: string) => `your answer in “${step}”`,
 		otherActions: "your last selections or steps",

@@ -1,4 +1,7 @@
-/** The way into the lab editor: templates, shipped labs, sessions and files to start from, and the user's labs and drafts. */
+/**
+ * The way into the lab editor: templates, shipped labs, sessions and files to start from, and the user's labs and
+ * drafts.
+ */
 import { ArrowRight, FolderOpen } from "lucide-react";
 import { type ReactElement, useId, useState } from "react";
 import { labTemplates } from "../../../shared/lab-editor/templates.ts";
@@ -45,7 +48,11 @@ function Templates(): ReactElement {
 			<ul className="cards">
 				{labTemplates.map(({ id, title, shows }) => (
 					<li key={id}>
-						<button type="button" className="card" onClick={() => void editors.open({ kind: "template", template: id })}>
+						<button
+							type="button"
+							className="card"
+							onClick={() => void editors.open({ kind: "template", template: id })}
+						>
 							<h3>{title}</h3>
 							<p>{id === "empty" ? labels.aboutEmpty : shows}</p>
 							<span className="card-foot">
@@ -132,7 +139,8 @@ function OpenLabFileButton(): ReactElement {
 		else if (opened?.session) await app.editors.openSession(opened.session);
 		else if (opened?.text !== undefined) app.notify("warning", labels.notALab(opened.text.name));
 	};
-	if (!hasOpenDialog) return <PickButton label={labels.openFile} accept=".yaml,.yml" isSingle onPick={(files) => void upload(files)} />;
+	if (!hasOpenDialog)
+		return <PickButton label={labels.openFile} accept=".yaml,.yml" isSingle onPick={(files) => void upload(files)} />;
 	return (
 		<button type="button" className="button" onClick={() => void openWithDialog()}>
 			<FolderOpen aria-hidden="true" /> {labels.openFile}

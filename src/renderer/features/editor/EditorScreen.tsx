@@ -25,10 +25,15 @@ interface EditorProps {
 }
 
 /** The editor's shortcuts work in fields too, because the fields share the text's undo stack. */
-function shortcutAction(app: AppController, editor: EditorController, event: KeyboardEvent): (() => unknown) | undefined {
+function shortcutAction(
+	app: AppController,
+	editor: EditorController,
+	event: KeyboardEvent,
+): (() => unknown) | undefined {
 	if (event.defaultPrevented || event.altKey || app.state.dialog !== null) return undefined;
 	const { document } = editor.editing;
-	if (!event.ctrlKey && !event.metaKey) return event.key === "Escape" ? () => editor.editing.setTool("select") : undefined;
+	if (!event.ctrlKey && !event.metaKey)
+		return event.key === "Escape" ? () => editor.editing.setTool("select") : undefined;
 	switch (event.key.toLowerCase()) {
 		case "z":
 			return () => (event.shiftKey ? document.redo() : document.undo());
@@ -62,7 +67,9 @@ export function EditorScreen({ editor }: EditorProps): ReactElement {
 
 function LabScreen({ editor }: EditorProps): ReactElement {
 	const app = useApp();
-	const status = useStore(editor.store, ({ hasFile, hasUnsavedChanges }) => (hasUnsavedChanges ? "unsaved" : hasFile ? "saved" : "fresh"));
+	const status = useStore(editor.store, ({ hasFile, hasUnsavedChanges }) =>
+		hasUnsavedChanges ? "unsaved" : hasFile ? "saved" : "fresh",
+	);
 	useEffect(() => {
 		const onKey = (event: KeyboardEvent): void => {
 			const action = shortcutAction(app, editor, event);
@@ -104,7 +111,13 @@ function Header({ editor }: EditorProps): ReactElement {
 	const errorCount = useEditingState(({ problems }) => problems.filter(isError).length);
 	return (
 		<TopBar back={{ label: labels.back, onClick: () => app.goHome("build") }} title={title}>
-			<button type="button" className="button quiet" aria-disabled={!canUndo} title={labels.withKey(labels.undo, "Z")} onClick={() => document.undo()}>
+			<button
+				type="button"
+				className="button quiet"
+				aria-disabled={!canUndo}
+				title={labels.withKey(labels.undo, "Z")}
+				onClick={() => document.undo()}
+			>
 				<Undo2 aria-hidden="true" /> <span className="word">{labels.undo}</span>
 			</button>
 			<button
@@ -150,7 +163,12 @@ function SaveButtons({ editor }: EditorProps): ReactElement {
 	};
 	return (
 		<span className="editor-save">
-			<button type="button" className="button quiet" title={labels.withKey(labels.save, "S")} onClick={() => void editor.save()}>
+			<button
+				type="button"
+				className="button quiet"
+				title={labels.withKey(labels.save, "S")}
+				onClick={() => void editor.save()}
+			>
 				<Save aria-hidden="true" /> {labels.save}
 			</button>
 			<Menu.Root modal={false}>

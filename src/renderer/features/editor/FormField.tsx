@@ -1,4 +1,7 @@
-/** One field of a form. What is typed goes into the lab's text at once, valid or not, and the check's problem appears below it. */
+/**
+ * One field of a form. What is typed goes into the lab's text at once, valid or not, and the check's problem appears
+ * below it.
+ */
 import { CircleAlert, TriangleAlert } from "lucide-react";
 import { type KeyboardEvent, type ReactElement, useEffect, useId, useRef, useState } from "react";
 import { completeField } from "../../../shared/lab-editor/completion.ts";
@@ -13,14 +16,22 @@ const keysAppliedOnLeaving: readonly (string | number | undefined)[] = ["name", 
 
 function choicesOf({ type }: Field): readonly (readonly [value: string, label: string])[] | undefined {
 	if (type.kind === "boolean") return Object.entries(labels.booleans);
-	return type.kind === "choice" ? type.choices.map((choice) => [choice, labels.choice(choice, type.labels?.[choice])]) : undefined;
+	return type.kind === "choice"
+		? type.choices.map((choice) => [choice, labels.choice(choice, type.labels?.[choice])])
+		: undefined;
 }
 
 function defaultText({ default: value, defaultText: text }: Field): string {
 	return text ?? (value === undefined ? "" : typeof value === "object" ? JSON.stringify(value) : String(value));
 }
 
-export function ProblemLine({ problem, id }: { readonly problem: Pick<LabProblem, "severity" | "message">; readonly id?: string }): ReactElement {
+export function ProblemLine({
+	problem,
+	id,
+}: {
+	readonly problem: Pick<LabProblem, "severity" | "message">;
+	readonly id?: string;
+}): ReactElement {
 	const Icon = problem.severity === "error" ? CircleAlert : TriangleAlert;
 	return (
 		<p id={id} className={problem.severity === "error" ? "editor-problem tone-bad" : "editor-problem tone-warning"}>
@@ -29,7 +40,13 @@ export function ProblemLine({ problem, id }: { readonly problem: Pick<LabProblem
 	);
 }
 
-export function FormField({ field, isLabelHidden = false }: { readonly field: Field; readonly isLabelHidden?: boolean }): ReactElement {
+export function FormField({
+	field,
+	isLabelHidden = false,
+}: {
+	readonly field: Field;
+	readonly isLabelHidden?: boolean;
+}): ReactElement {
 	const editing = useEditing();
 	const id = useId();
 	const checked = useEditingState(({ problems }) => problems.find(({ path }) => isWithin(path, field.path)));
@@ -41,7 +58,10 @@ export function FormField({ field, isLabelHidden = false }: { readonly field: Fi
 	const typedInput = typed?.outsideEdits === outsideEdits ? typed.input : undefined;
 	const refused = editing.refusedInput(field);
 	const input = typedInput ?? refused?.input ?? field.input;
-	const problem = refused !== undefined && typedInput === undefined ? ({ severity: "error", message: refused.message } as const) : checked;
+	const problem =
+		refused !== undefined && typedInput === undefined
+			? ({ severity: "error", message: refused.message } as const)
+			: checked;
 	const isDeferred = (text: string): boolean => text.trim() === "" || keysAppliedOnLeaving.includes(field.path.at(-1));
 
 	const container = useRef<HTMLDivElement>(null);
@@ -81,7 +101,9 @@ export function FormField({ field, isLabelHidden = false }: { readonly field: Fi
 				<select
 					{...common}
 					className="select"
-					onChange={(event) => editing.apply({ kind: "setField", path: field.path, type: field.type, input: event.target.value })}
+					onChange={(event) =>
+						editing.apply({ kind: "setField", path: field.path, type: field.type, input: event.target.value })
+					}
 				>
 					<option value="">{labels.defaultChoice(defaultText(field))}</option>
 					{choices.map(([value, label]) => (
@@ -108,9 +130,18 @@ export function FormField({ field, isLabelHidden = false }: { readonly field: Fi
 				/>
 			)}
 			<datalist id={`${id}-options`}>
-				{hasFocus && outline !== null && completeField(outline, field, input, editing.catalogue).map((option) => <option key={option} value={option} />)}
+				{hasFocus &&
+					outline !== null &&
+					completeField(outline, field, input, editing.catalogue).map((option) => (
+						<option key={option} value={option} />
+					))}
 			</datalist>
-			{problem !== undefined && <ProblemLine id={`${id}-problem`} problem={{ ...problem, message: labels.fieldProblem(problem.message, field.key) }} />}
+			{problem !== undefined && (
+				<ProblemLine
+					id={`${id}-problem`}
+					problem={{ ...problem, message: labels.fieldProblem(problem.message, field.key) }}
+				/>
+			)}
 			<small id={`${id}-help`} className="editor-help">
 				{field.help}
 			</small>

@@ -1,6 +1,18 @@
 /** The palette of nodes and services. An item is dragged to the plan, clicked, or activated with the keyboard. */
 import * as Menu from "@radix-ui/react-dropdown-menu";
-import { Code, Ellipsis, Globe, HardDrive, Layers, type LucideIcon, Puzzle, ShoppingCart, SquareDashed, Users, Vote } from "lucide-react";
+import {
+	Code,
+	Ellipsis,
+	Globe,
+	HardDrive,
+	Layers,
+	type LucideIcon,
+	Puzzle,
+	ShoppingCart,
+	SquareDashed,
+	Users,
+	Vote,
+} from "lucide-react";
 import type { ReactElement, ReactNode } from "react";
 import { palettes } from "../../../shared/drawing/palette.ts";
 import { nodeSymbolUrl } from "../../../shared/drawing/topology/node-symbol.ts";
@@ -33,7 +45,12 @@ export function Palette(): ReactElement {
 				const Icon = partIcons[kind];
 				return (
 					<Piece key={kind} item={{ part: kind }}>
-						{Icon === undefined ? <img src={nodeSymbolUrl({ role }, colours)} alt="" draggable={false} /> : <Icon aria-hidden="true" />} {label}
+						{Icon === undefined ? (
+							<img src={nodeSymbolUrl({ role }, colours)} alt="" draggable={false} />
+						) : (
+							<Icon aria-hidden="true" />
+						)}{" "}
+						{label}
 					</Piece>
 				);
 			})}

@@ -1,4 +1,7 @@
-/** Draws the plan with the shared node symbols: regions, links, nodes, the selection and the errors. It handles no input. */
+/**
+ * Draws the plan with the shared node symbols: regions, links, nodes, the selection and the errors. It handles no
+ * input.
+ */
 import type { ReactElement } from "react";
 import type { Point } from "../../../shared/drawing/message-path.ts";
 import { shapeForRole } from "../../../shared/drawing/node-state.ts";
@@ -27,9 +30,12 @@ interface PlanDrawingProps {
 export function PlanDrawing({ scene, viewport, gesture }: PlanDrawingProps): ReactElement {
 	const selected = useEditingState(selectedEntry);
 	const isConnecting = useEditingState((state) => state.tool === "connect");
-	const offsetOf = (node: SceneNode): Point => (gesture?.kind === "move" && gesture.node.entry === node.entry ? gesture.offset : noOffset);
+	const offsetOf = (node: SceneNode): Point =>
+		gesture?.kind === "move" && gesture.node.entry === node.entry ? gesture.offset : noOffset;
 	const routeOf = ({ ends, points }: SceneLink): readonly Point[] =>
-		ends.every((end) => offsetOf(end) === noOffset) ? points : ends.map((end) => ({ x: end.x + offsetOf(end).x, y: end.y + offsetOf(end).y }));
+		ends.every((end) => offsetOf(end) === noOffset)
+			? points
+			: ends.map((end) => ({ x: end.x + offsetOf(end).x, y: end.y + offsetOf(end).y }));
 	return (
 		<svg className="plan-drawing" aria-hidden="true">
 			<g transform={`translate(${viewport.x} ${viewport.y}) scale(${viewport.zoom})`} fontSize={notePx(scene.style)}>
@@ -91,7 +97,9 @@ function Link({ link, points }: { readonly link: SceneLink; readonly points: rea
 function Node({ node, style }: { readonly node: SceneNode; readonly style: PlanScene["style"] }): ReactElement {
 	const { x, y, radius, label, vertex, entry, count } = node;
 	const colours = palettes[useActiveTheme()];
-	const isMarked = useEditingState((state) => (state.linkStart === null ? selectedEntry(state) === entry : state.linkStart === node.name));
+	const isMarked = useEditingState((state) =>
+		state.linkStart === null ? selectedEntry(state) === entry : state.linkStart === node.name,
+	);
 	const errorCount = useEditingState((state) => errorCountOf(state, entry));
 	const isNode = vertex.kind === "node";
 	const role = isNode ? vertex.role : "switch";
@@ -106,11 +114,27 @@ function Node({ node, style }: { readonly node: SceneNode; readonly style: PlanS
 	return (
 		<>
 			{isMarked && (
-				<path className="plan-ring" d={nodeOutlines[shapeForRole(role)]} transform={`translate(${x} ${y}) scale(${ringScale})`} strokeWidth={4.5 / ringScale} />
+				<path
+					className="plan-ring"
+					d={nodeOutlines[shapeForRole(role)]}
+					transform={`translate(${x} ${y}) scale(${ringScale})`}
+					strokeWidth={4.5 / ringScale}
+				/>
 			)}
-			<image href={nodeSymbolUrl({ role }, colours)} x={x - imagePx / 2} y={y - imagePx / 2} width={imagePx} height={imagePx} />
+			<image
+				href={nodeSymbolUrl({ role }, colours)}
+				x={x - imagePx / 2}
+				y={y - imagePx / 2}
+				width={imagePx}
+				height={imagePx}
+			/>
 			<g textAnchor={side.x > 0 ? "start" : side.x < 0 ? "end" : "middle"}>
-				<text className={isNode ? "plan-name" : "plan-note"} x={textX} y={nameY} fontSize={isNode ? style.fontPx : undefined}>
+				<text
+					className={isNode ? "plan-name" : "plan-note"}
+					x={textX}
+					y={nameY}
+					fontSize={isNode ? style.fontPx : undefined}
+				>
 					{displayName(count > 1 ? entry.label : node.name)}
 				</text>
 				<text className={errorCount > 0 ? "plan-note is-error" : "plan-note"} x={textX} y={nameY + lineHeight(style)}>

@@ -24,7 +24,13 @@ function nameOf(part: Part): string {
 	return part.vertex.kind === "region" ? labels.region(part.name) : part.count > 1 ? part.entry.label : part.name;
 }
 
-export function PlanHandles({ scene, viewport }: { readonly scene: PlanScene; readonly viewport: Viewport }): ReactElement | null {
+export function PlanHandles({
+	scene,
+	viewport,
+}: {
+	readonly scene: PlanScene;
+	readonly viewport: Viewport;
+}): ReactElement | null {
 	const editing = useEditing();
 	const state = useEditingState((all) => all);
 	const list = useRef<HTMLDivElement>(null);
@@ -34,10 +40,16 @@ export function PlanHandles({ scene, viewport }: { readonly scene: PlanScene; re
 	const parts: readonly Part[] = [...scene.nodes, ...scene.links];
 	const selected = selectedEntry(state);
 	const last = parts.find(({ id }) => id === lastId);
-	const tabStop = (last?.entry === selected || state.tool !== "select" ? last : undefined) ?? parts.find(({ entry }) => entry === selected) ?? last ?? parts[0];
-	const focusAt = (index: number): void => (list.current?.children[index] as HTMLElement | undefined)?.focus({ preventScroll: true });
+	const tabStop =
+		(last?.entry === selected || state.tool !== "select" ? last : undefined) ??
+		parts.find(({ entry }) => entry === selected) ??
+		last ??
+		parts[0];
+	const focusAt = (index: number): void =>
+		(list.current?.children[index] as HTMLElement | undefined)?.focus({ preventScroll: true });
 	useEffect(() => {
-		if (fallbackIndex.current !== null && document.activeElement === document.body) focusAt(Math.min(fallbackIndex.current, parts.length - 1));
+		if (fallbackIndex.current !== null && document.activeElement === document.body)
+			focusAt(Math.min(fallbackIndex.current, parts.length - 1));
 		fallbackIndex.current = null;
 	});
 
@@ -64,7 +76,13 @@ export function PlanHandles({ scene, viewport }: { readonly scene: PlanScene; re
 
 	if (parts.length === 0) return null;
 	return (
-		<div ref={list} role="listbox" aria-labelledby="plan-title" aria-describedby="plan-keys" aria-multiselectable="true">
+		<div
+			ref={list}
+			role="listbox"
+			aria-labelledby="plan-title"
+			aria-describedby="plan-keys"
+			aria-multiselectable="true"
+		>
 			{parts.map((part, index) => {
 				const { x, y } = "ends" in part ? part.middle : part;
 				const sizePx = ("ends" in part ? linkHandlePx : part.radius * 2.3) * viewport.zoom;
@@ -78,10 +96,16 @@ export function PlanHandles({ scene, viewport }: { readonly scene: PlanScene; re
 						aria-description={errorCount > 0 ? labels.errors(errorCount) : undefined}
 						aria-selected={part.entry === selected}
 						tabIndex={part === tabStop ? 0 : -1}
-						style={{ left: viewport.x + x * viewport.zoom, top: viewport.y + y * viewport.zoom, width: sizePx, height: sizePx }}
+						style={{
+							left: viewport.x + x * viewport.zoom,
+							top: viewport.y + y * viewport.zoom,
+							width: sizePx,
+							height: sizePx,
+						}}
 						onFocus={() => setLastId(part.id)}
 						onKeyDown={(event) => {
-							if (!event.ctrlKey && !event.metaKey && !event.altKey && handleKey(event, part, index)) event.preventDefault();
+							if (!event.ctrlKey && !event.metaKey && !event.altKey && handleKey(event, part, index))
+								event.preventDefault();
 						}}
 					/>
 				);

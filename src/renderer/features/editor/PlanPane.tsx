@@ -34,7 +34,13 @@ export function PlanPane(): ReactElement {
 				{tools.map((tool) => {
 					const Icon = toolIcons[tool];
 					return (
-						<button key={tool} type="button" className="button" aria-pressed={tool === current} onClick={() => editing.setTool(tool)}>
+						<button
+							key={tool}
+							type="button"
+							className="button"
+							aria-pressed={tool === current}
+							onClick={() => editing.setTool(tool)}
+						>
 							<Icon aria-hidden="true" /> {labels.tools[tool]}
 						</button>
 					);
@@ -90,8 +96,12 @@ function PlanCanvas(): ReactElement {
 		if (item === undefined) return;
 		event.preventDefault();
 		const { left, top } = event.currentTarget.getBoundingClientRect();
-		const point = { x: (event.clientX - left - viewport.x) / viewport.zoom, y: (event.clientY - top - viewport.y) / viewport.zoom };
-		if ("part" in item) editing.addPart(item.part, { position: positionAt(shown, point), region: regionAt(shown, point)?.name });
+		const point = {
+			x: (event.clientX - left - viewport.x) / viewport.zoom,
+			y: (event.clientY - top - viewport.y) / viewport.zoom,
+		};
+		if ("part" in item)
+			editing.addPart(item.part, { position: positionAt(shown, point), region: regionAt(shown, point)?.name });
 		else editing.addService(item.service, nodeAt(shown, point)?.entry ?? null);
 	};
 	return (

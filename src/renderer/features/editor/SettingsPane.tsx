@@ -1,4 +1,6 @@
-/** The forms below the plan: for the selected part, or for the lab with its scenario, checks, parameters and variants. */
+/**
+ * The forms below the plan: for the selected part, or for the lab with its scenario, checks, parameters and variants.
+ */
 import * as Tabs from "@radix-ui/react-tabs";
 import { CircleAlert, Plus, Trash2 } from "lucide-react";
 import { type ReactElement, type ReactNode, useEffect, useMemo, useRef, useState } from "react";
@@ -8,7 +10,15 @@ import type { Field, FieldGroup, LabEdit, Outline, OutlineEntry } from "../../..
 import { strings } from "../../strings.ts";
 import { useEditing, useEditingState } from "./context.ts";
 import { FormField, ProblemLine } from "./FormField.tsx";
-import { isError, isWithin, type LabSection, labSections, pathKey, sectionOf, selectedEntry } from "./state/editing-state.ts";
+import {
+	isError,
+	isWithin,
+	type LabSection,
+	labSections,
+	pathKey,
+	sectionOf,
+	selectedEntry,
+} from "./state/editing-state.ts";
 
 const labels = strings.editor;
 
@@ -18,11 +28,20 @@ export function SettingsPane(): ReactElement {
 	const [showsAll, setShowsAll] = useState(false);
 	const part = sectionOf(entry) === undefined ? entry : undefined;
 	return (
-		<section className={showsAll && part !== undefined ? "editor-settings is-tall" : "editor-settings"} aria-label={labels.settings}>
+		<section
+			className={showsAll && part !== undefined ? "editor-settings is-tall" : "editor-settings"}
+			aria-label={labels.settings}
+		>
 			{outline === null ? null : part === undefined ? (
 				<LabForms outline={outline} />
 			) : (
-				<PartForm key={pathKey(part.path)} outline={outline} entry={part} showsAll={showsAll} setShowsAll={setShowsAll} />
+				<PartForm
+					key={pathKey(part.path)}
+					outline={outline}
+					entry={part}
+					showsAll={showsAll}
+					setShowsAll={setShowsAll}
+				/>
 			)}
 		</section>
 	);
@@ -44,10 +63,18 @@ function Fields({ children }: { readonly children: ReactNode }): ReactElement {
 }
 
 /** The problems within `path` that belong to none of its fields, such as a missing link. */
-function OtherProblems({ path, groups }: { readonly path: Path; readonly groups: readonly FieldGroup[] }): ReactElement {
+function OtherProblems({
+	path,
+	groups,
+}: {
+	readonly path: Path;
+	readonly groups: readonly FieldGroup[];
+}): ReactElement {
 	const problems = useEditingState((state) => state.problems);
 	const fields = groups.flatMap((group) => group.fields);
-	const others = problems.filter((problem) => isWithin(problem.path, path) && !fields.some((field) => isWithin(problem.path, field.path)));
+	const others = problems.filter(
+		(problem) => isWithin(problem.path, path) && !fields.some((field) => isWithin(problem.path, field.path)),
+	);
 	return (
 		<>
 			{others.map((problem) => (
@@ -65,7 +92,13 @@ function RemoveButton({ path, label }: { readonly path: Path; readonly label: st
 		editing.remove(path);
 	};
 	return (
-		<button type="button" className="button quiet icon" aria-label={label} title={label} onClick={(event) => remove(event.currentTarget)}>
+		<button
+			type="button"
+			className="button quiet icon"
+			aria-label={label}
+			title={label}
+			onClick={(event) => remove(event.currentTarget)}
+		>
 			<Trash2 aria-hidden="true" />
 		</button>
 	);
@@ -107,7 +140,12 @@ function PartForm({ outline, entry, showsAll, setShowsAll }: PartFormProps): Rea
 						if (shown.length === 0 && group.kind !== "service") return null;
 						return (
 							// biome-ignore lint/a11y/useSemanticElements: a fieldset's legend cannot take part in a grid
-							<div key={`${group.kind} ${pathKey(group.path)}`} className="editor-group" role="group" aria-label={group.title}>
+							<div
+								key={`${group.kind} ${pathKey(group.path)}`}
+								className="editor-group"
+								role="group"
+								aria-label={group.title}
+							>
 								{groups.length > 1 && (
 									<div className="editor-group-head">
 										<h3>{group.title}</h3>
@@ -130,16 +168,22 @@ function LabForms({ outline }: { readonly outline: Outline }): ReactElement {
 	const editing = useEditing();
 	const section = useEditingState((state) => state.section);
 	const problems = useEditingState((state) => state.problems);
-	const entriesOf = (kind: LabSection): readonly OutlineEntry[] => outline.entries.filter((entry) => entry.kind === kind);
+	const entriesOf = (kind: LabSection): readonly OutlineEntry[] =>
+		outline.entries.filter((entry) => entry.kind === kind);
 	const hasError = (kind: LabSection): boolean =>
 		problems.some((problem) => isError(problem) && entriesOf(kind).some(({ path }) => isWithin(problem.path, path)));
 	const sections = labSections.filter((kind) => kind !== "variant" || kind === section || entriesOf(kind).length > 0);
 	return (
-		<Tabs.Root className="editor-sections" value={section} onValueChange={(value) => editing.showSection(value as LabSection)}>
+		<Tabs.Root
+			className="editor-sections"
+			value={section}
+			onValueChange={(value) => editing.showSection(value as LabSection)}
+		>
 			<Tabs.List className="pane-head tabs" aria-label={labels.labSettings}>
 				{sections.map((kind) => (
 					<Tabs.Trigger key={kind} value={kind} className="tab">
-						{labels.sections[kind]} {hasError(kind) && <CircleAlert className="tone-bad" role="img" aria-label={labels.hasErrors} />}
+						{labels.sections[kind]}{" "}
+						{hasError(kind) && <CircleAlert className="tone-bad" role="img" aria-label={labels.hasErrors} />}
 					</Tabs.Trigger>
 				))}
 			</Tabs.List>
@@ -156,7 +200,13 @@ function LabForms({ outline }: { readonly outline: Outline }): ReactElement {
 	);
 }
 
-function EntryFields({ outline, entry }: { readonly outline: Outline; readonly entry: OutlineEntry | undefined }): ReactElement {
+function EntryFields({
+	outline,
+	entry,
+}: {
+	readonly outline: Outline;
+	readonly entry: OutlineEntry | undefined;
+}): ReactElement {
 	const groups = useFieldGroups(outline, entry);
 	return (
 		<div className="editor-group">
@@ -217,7 +267,11 @@ function EntryList({ outline, kind, entries }: EntryListProps): ReactElement {
 				))}
 			</ul>
 			{addition !== undefined && kind !== "variant" && (
-				<button type="button" className="button" onClick={(event) => add(addition, event.currentTarget.closest(".editor-form"))}>
+				<button
+					type="button"
+					className="button"
+					onClick={(event) => add(addition, event.currentTarget.closest(".editor-form"))}
+				>
 					<Plus aria-hidden="true" /> {labels.addTo[kind]}
 				</button>
 			)}

@@ -59,7 +59,8 @@ function ProblemFooter({ focusText }: { readonly focusText: () => void }): React
 							title={labels.nextProblem}
 							onClick={() => setPage({ index: (index + 1) % problems.length, count: problems.length })}
 						>
-							<span className="hidden-visually">{labels.nextProblem}</span> {labels.problemNumber(index + 1, problems.length)}
+							<span className="hidden-visually">{labels.nextProblem}</span>{" "}
+							{labels.problemNumber(index + 1, problems.length)}
 							<ChevronRight aria-hidden="true" />
 						</button>
 					)}

@@ -14,7 +14,8 @@ export function writeDraggedItem(transfer: DataTransfer, item: PaletteItem): voi
 }
 
 /** The content of a drag is readable only when it is dropped, but its types are known before. */
-export const hasDraggedItem = ({ types }: DataTransfer): boolean => types.includes(partType) || types.includes(serviceType);
+export const hasDraggedItem = ({ types }: DataTransfer): boolean =>
+	types.includes(partType) || types.includes(serviceType);
 
 export function readDraggedItem(transfer: DataTransfer): PaletteItem | undefined {
 	const part = paletteParts.find(({ kind }) => kind === transfer.getData(partType))?.kind;

@@ -1,4 +1,6 @@
-/** The invisible Cytoscape graph under the plan's drawing. It provides hit testing, dragging and zoom, as in Explore. */
+/**
+ * The invisible Cytoscape graph under the plan's drawing. It provides hit testing, dragging and zoom, as in Explore.
+ */
 import type { Core, ElementDefinition, EventObject, StylesheetJson } from "cytoscape";
 import type { Point } from "../../../shared/drawing/message-path.ts";
 import { createCytoscape } from "../../drawing/cytoscape.ts";
@@ -25,7 +27,10 @@ export interface PlanGraphListener {
 const hitTestStyles = [
 	{ selector: "core", style: { "active-bg-opacity": 0 } },
 	{ selector: "*", style: { "overlay-opacity": 0, "z-index-compare": "manual", "z-index": "data(layer)" } },
-	{ selector: "node", style: { width: "data(width)", height: "data(height)", shape: "rectangle", "background-opacity": 0 } },
+	{
+		selector: "node",
+		style: { width: "data(width)", height: "data(height)", shape: "rectangle", "background-opacity": 0 },
+	},
 	{ selector: "edge", style: { width: 16, "line-opacity": 0, "curve-style": "straight" } },
 ] as unknown as StylesheetJson;
 
@@ -40,11 +45,20 @@ function buildElements({ nodes, links, regions }: PlanScene): ElementDefinition[
 			data: { id, part: id, layer: layers.region, width: right - left, height: bottom - top },
 			position: { x: (left + right) / 2, y: (top + bottom) / 2 },
 		})),
-		...nodes.map(({ id, x, y, radius }) => ({ data: { id, part: id, layer: layers.node, width: radius * 2, height: radius * 2 }, position: { x, y } })),
+		...nodes.map(({ id, x, y, radius }) => ({
+			data: { id, part: id, layer: layers.node, width: radius * 2, height: radius * 2 },
+			position: { x, y },
+		})),
 		...links.flatMap(({ id, points }) =>
 			points.flatMap(({ x, y }, index): ElementDefinition[] => [
-				{ ...fixed, data: { id: `${id}.${index}`, part: id, layer: layers.link, width: 1, height: 1 }, position: { x, y } },
-				...(index === 0 ? [] : [{ data: { part: id, layer: layers.link, source: `${id}.${index - 1}`, target: `${id}.${index}` } }]),
+				{
+					...fixed,
+					data: { id: `${id}.${index}`, part: id, layer: layers.link, width: 1, height: 1 },
+					position: { x, y },
+				},
+				...(index === 0
+					? []
+					: [{ data: { part: id, layer: layers.link, source: `${id}.${index - 1}`, target: `${id}.${index}` } }]),
 			]),
 		),
 	];
@@ -61,7 +75,13 @@ export class PlanGraph {
 	constructor(container: HTMLElement, editing: LabEditing, listener: PlanGraphListener) {
 		this.#editing = editing;
 		this.#listener = listener;
-		const graph = createCytoscape({ container, style: hitTestStyles, boxSelectionEnabled: false, autounselectify: true, layout: { name: "preset" } });
+		const graph = createCytoscape({
+			container,
+			style: hitTestStyles,
+			boxSelectionEnabled: false,
+			autounselectify: true,
+			layout: { name: "preset" },
+		});
 		this.#graph = graph;
 		graph.on("tap", (event) => this.#onTap(event));
 		graph.on("tapstart tapdrag tapend", (event) => this.#drawLink(event));
@@ -97,7 +117,9 @@ export class PlanGraph {
 
 	#partOf({ target }: EventObject): PlanTarget | undefined {
 		const { nodes = [], links = [], regions = [] } = this.#scene ?? {};
-		return target === this.#graph ? undefined : [...nodes, ...links, ...regions].find(({ id }) => id === target.data("part"));
+		return target === this.#graph
+			? undefined
+			: [...nodes, ...links, ...regions].find(({ id }) => id === target.data("part"));
 	}
 
 	#onTap(event: EventObject): void {
@@ -114,11 +136,14 @@ export class PlanGraph {
 		const node = nodeAt(this.#scene, position);
 		if (type === "tapstart") this.#pressed = node;
 		if (type === "tapend") {
-			if (this.#pressed !== undefined && node !== undefined && node !== this.#pressed) this.#editing.connect([this.#pressed.name, node.name]);
+			if (this.#pressed !== undefined && node !== undefined && node !== this.#pressed)
+				this.#editing.connect([this.#pressed.name, node.name]);
 			this.#pressed = undefined;
 		}
 		const start = this.#scene.nodes.find(({ name }) => name === linkStart) ?? this.#pressed;
-		this.#listener.onGesture(start === undefined || type === "tapend" ? null : { kind: "link", node: start, to: { ...position } });
+		this.#listener.onGesture(
+			start === undefined || type === "tapend" ? null : { kind: "link", node: start, to: { ...position } },
+		);
 	}
 
 	#moveNode({ type, target }: EventObject): void {

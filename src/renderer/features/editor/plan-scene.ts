@@ -1,4 +1,7 @@
-/** Places the parts of a lab's outline with the shared topology layout, and turns places on the plan back into positions. Pure. */
+/**
+ * Places the parts of a lab's outline with the shared topology layout, and turns places on the plan back into
+ * positions. Pure.
+ */
 import { type Box, centreOf, overlapArea, type Size } from "../../../shared/drawing/boxes.ts";
 import { distance, type Point, pointAlong } from "../../../shared/drawing/message-path.ts";
 import { placeLinkLabels } from "../../../shared/drawing/topology/link-painter.ts";
@@ -11,7 +14,14 @@ import {
 	toUnit,
 } from "../../../shared/drawing/topology/topology-layout.ts";
 import { centroid, namedNodesMax } from "../../../shared/drawing/topology/topology-model.ts";
-import type { LabEdit, Outline, OutlineEdge, OutlineEntry, OutlineVertex, Point as Position } from "../../../shared/lab-editor/model.ts";
+import type {
+	LabEdit,
+	Outline,
+	OutlineEdge,
+	OutlineEntry,
+	OutlineVertex,
+	Point as Position,
+} from "../../../shared/lab-editor/model.ts";
 import type { PlanTarget } from "./state/editing-state.ts";
 
 /** Members of a group that are closer than this are left to the layout. */
@@ -68,14 +78,23 @@ function symbolsOf({ vertices }: Outline): readonly Members[] {
 }
 
 /** Groups whose line of positions would hide members or the links between them. */
-function crowdedGroups(symbols: readonly Members[], { edges, vertices }: Outline, size: Size): ReadonlySet<OutlineEntry> {
+function crowdedGroups(
+	symbols: readonly Members[],
+	{ edges, vertices }: Outline,
+	size: Size,
+): ReadonlySet<OutlineEntry> {
 	const entryOf = new Map(vertices.map(({ name, entry }) => [name, entry]));
-	const meshed = new Set(edges.flatMap(({ between: [a, b] }) => (entryOf.get(a) === entryOf.get(b) ? [entryOf.get(a)] : [])));
+	const meshed = new Set(
+		edges.flatMap(({ between: [a, b] }) => (entryOf.get(a) === entryOf.get(b) ? [entryOf.get(a)] : [])),
+	);
 	const groups = [...Map.groupBy(symbols, ([{ entry }]) => entry)];
 	const isCrowded = ([entry, group]: (typeof groups)[number]): boolean => {
 		const [first, second] = group.slice(0, 2).map(positionOf);
 		if (first === undefined || second === undefined) return false;
-		return (group.length > 2 && meshed.has(entry)) || distance(toCanvas(toPin(first), size), toCanvas(toPin(second), size)) < memberDistancePxMin;
+		return (
+			(group.length > 2 && meshed.has(entry)) ||
+			distance(toCanvas(toPin(first), size), toCanvas(toPin(second), size)) < memberDistancePxMin
+		);
 	};
 	return new Set(groups.filter(isCrowded).map(([entry]) => entry));
 }
@@ -84,12 +103,17 @@ function crowdedGroups(symbols: readonly Members[], { edges, vertices }: Outline
 let lastLayout: { readonly key: string; readonly layout: TopologyLayout } | undefined;
 
 /** Positions that would make regions overlap are used only as hints. */
-function layOut({ plan, size }: Pick<LayoutRequest, "plan" | "size">, pins: readonly (readonly [number, Point])[]): TopologyLayout {
+function layOut(
+	{ plan, size }: Pick<LayoutRequest, "plan" | "size">,
+	pins: readonly (readonly [number, Point])[],
+): TopologyLayout {
 	const key = JSON.stringify([plan, size, pins]);
 	if (key === lastLayout?.key) return lastLayout.layout;
 	const request = { plan, size, collapses: false, radiusMax: nodeRadiusMax };
 	const pinned = layOutTopology({ ...request, pinned: new Map(pins) });
-	const hasOverlap = pinned.regions.some((box, index) => pinned.regions.slice(index + 1).some((other) => overlapArea(box, other) > 0));
+	const hasOverlap = pinned.regions.some((box, index) =>
+		pinned.regions.slice(index + 1).some((other) => overlapArea(box, other) > 0),
+	);
 	lastLayout = { key, layout: hasOverlap ? layOutTopology(request) : pinned };
 	return lastLayout.layout;
 }
@@ -141,7 +165,18 @@ export function buildScene(outline: Outline, size: Size): PlanScene {
 	const layout = layOut({ plan, size }, pins);
 	const nodes = symbols.map(([vertex, ...others], index): SceneNode => {
 		const { x, y, radius, side, label } = layout.vertices[index] as PlacedVertex;
-		return { id: `n${index}`, name: vertex.name, entry: vertex.entry, vertex, count: others.length + 1, x, y, radius, side, label };
+		return {
+			id: `n${index}`,
+			name: vertex.name,
+			entry: vertex.entry,
+			vertex,
+			count: others.length + 1,
+			x,
+			y,
+			radius,
+			side,
+			label,
+		};
 	});
 	return {
 		size: layout.size,
@@ -157,7 +192,12 @@ export function buildScene(outline: Outline, size: Size): PlanScene {
 			layout,
 			links.map(({ edge }) => edge),
 		),
-		regions: layout.regions.map((box) => ({ id: `r${box.region}`, name: box.name, entry: (regionVertices[box.region] as OutlineVertex).entry, box })),
+		regions: layout.regions.map((box) => ({
+			id: `r${box.region}`,
+			name: box.name,
+			entry: (regionVertices[box.region] as OutlineVertex).entry,
+			box,
+		})),
 	};
 }
 
@@ -173,7 +213,8 @@ export function moveEdit(scene: PlanScene, node: SceneNode, offset: Point): LabE
 	return { kind: "move", name: node.name, position: positionAt(scene, { x: from.x + offset.x, y: from.y + offset.y }) };
 }
 
-export const nodeAt = ({ nodes }: PlanScene, point: Point): SceneNode | undefined => nodes.findLast((node) => distance(node, point) <= node.radius * 1.3);
+export const nodeAt = ({ nodes }: PlanScene, point: Point): SceneNode | undefined =>
+	nodes.findLast((node) => distance(node, point) <= node.radius * 1.3);
 
 export const regionAt = ({ regions }: PlanScene, { x, y }: Point): SceneRegion | undefined =>
 	regions.findLast(({ box }) => x >= box.left && x <= box.right && y >= box.top && y <= box.bottom);

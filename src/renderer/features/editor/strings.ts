@@ -149,8 +149,15 @@ export const editorStrings = {
 		fileName: "lab.yaml",
 		labFile: "Lab file",
 		noProblems: "No errors.",
-		problem: ({ line, message, variant }: { readonly line: number; readonly message: string; readonly variant: string }) =>
-			`Line ${line}${variant === "" ? "" : `, variant ${variant}`}: ${withoutService(message)}`,
+		problem: ({
+			line,
+			message,
+			variant,
+		}: {
+			readonly line: number;
+			readonly message: string;
+			readonly variant: string;
+		}) => `Line ${line}${variant === "" ? "" : `, variant ${variant}`}: ${withoutService(message)}`,
 		/** Beside the field of `key`, the message need not name it. */
 		fieldProblem: (message: string, key: string) => {
 			const text = withoutService(message);

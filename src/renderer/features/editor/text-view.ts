@@ -1,4 +1,7 @@
-/** Creates the CodeMirror view of a lab's text, with completion, the problems of the last check and the lines of the selection. */
+/**
+ * Creates the CodeMirror view of a lab's text, with completion, the problems of the last check and the lines of the
+ * selection.
+ */
 import { autocompletion, type CompletionContext, type CompletionResult } from "@codemirror/autocomplete";
 import { defaultKeymap, historyKeymap } from "@codemirror/commands";
 import { yaml } from "@codemirror/lang-yaml";
@@ -19,7 +22,11 @@ function complete({ document, catalogue, state }: LabEditing, context: Completio
 	if (!context.explicit && context.matchBefore(/[\w$@{*.-]*[\w$@{]/) === null) return null;
 	const completion = completeAt(document.text, context.pos, catalogue, state.outline ?? undefined);
 	if (completion === undefined) return null;
-	const options = completion.options.map(({ label, insert, help }) => ({ label, apply: insert, ...(help === "" ? {} : { info: help }) }));
+	const options = completion.options.map(({ label, insert, help }) => ({
+		label,
+		apply: insert,
+		...(help === "" ? {} : { info: help }),
+	}));
 	return { from: completion.from, to: completion.to, options };
 }
 
@@ -39,13 +46,24 @@ function viewExtensions(editing: LabEditing): Extension {
 	];
 }
 
-function showMarks(view: EditorView, state: EditingState, { scrollsToSelection }: { readonly scrollsToSelection: boolean }): void {
+function showMarks(
+	view: EditorView,
+	state: EditingState,
+	{ scrollsToSelection }: { readonly scrollsToSelection: boolean },
+): void {
 	const clamp = (offset: number): number => Math.min(offset, view.state.doc.length);
 	const selected = (state.isReadable ? selectedEntry(state) : undefined) ?? null;
-	const diagnostics = state.problems.map(({ from, to, severity, message }) => ({ from: clamp(from), to: clamp(to), severity, message }));
+	const diagnostics = state.problems.map(({ from, to, severity, message }) => ({
+		from: clamp(from),
+		to: clamp(to),
+		severity,
+		message,
+	}));
 	const effects = [
 		setLineMarks.of({ selected, errorOffsets: state.problems.filter(isError).map(({ from }) => from) }),
-		...(scrollsToSelection && selected !== null ? [EditorView.scrollIntoView(clamp(selected.from), { y: "start", yMargin: 100 })] : []),
+		...(scrollsToSelection && selected !== null
+			? [EditorView.scrollIntoView(clamp(selected.from), { y: "start", yMargin: 100 })]
+			: []),
 	];
 	view.dispatch(setDiagnostics(view.state, diagnostics), { effects });
 }

@@ -57,14 +57,22 @@ export function CommandPalette({ line: initial }: { readonly line: string }): Re
 	const timeProblem = parsed instanceof QuorateError ? null : findTimeProblem(parsed, run.plan, { nowUs, untilUs });
 	const disabledReason = findDisabledReason(line);
 	const warning = timeProblem?.text ?? (disabledReason === "" ? "" : sentence(disabledReason));
-	const hint = app.state.current === null ? strings.workbench.commandHint : isViewingPast ? labels.hintPast : labels.hint;
+	const hint =
+		app.state.current === null ? strings.workbench.commandHint : isViewingPast ? labels.hintPast : labels.hint;
 	const options: readonly PaletteOption[] = [
 		...completeCommand(line.trimStart(), run.plan)
 			.slice(0, completionsMax)
-			.map((text) => ({ text, detail: <small>{line.trimStart().includes(" ") ? findDisabledReason(text) : commandUsage(text)}</small> })),
+			.map((text) => ({
+				text,
+				detail: <small>{line.trimStart().includes(" ") ? findDisabledReason(text) : commandUsage(text)}</small>,
+			})),
 		...findWindowActions(line)
 			.filter(({ id }) => isWindowActionAvailable(app, id))
-			.map(({ id, text, ...action }) => ({ text, action: id, detail: "keys" in action && <kbd>{action.keys[0]}</kbd> })),
+			.map(({ id, text, ...action }) => ({
+				text,
+				action: id,
+				detail: "keys" in action && <kbd>{action.keys[0]}</kbd>,
+			})),
 	];
 	const complete = ({ text, action }: PaletteOption): void => {
 		setLine(action !== undefined || /[#/]$/.test(text) ? text : `${text} `);
@@ -83,7 +91,9 @@ export function CommandPalette({ line: initial }: { readonly line: string }): Re
 			setErrorText(parsed instanceof QuorateError ? parsed.message : warning);
 			return;
 		}
-		const { rejection } = await run.commands.submit(parsed.startUs === null ? stripListBullet(line).trim() : formatRule(parsed, run.plan));
+		const { rejection } = await run.commands.submit(
+			parsed.startUs === null ? stripListBullet(line).trim() : formatRule(parsed, run.plan),
+		);
 		// Show the rejection in the palette, unless the command switched to a new branch.
 		const isSameScreen = app.state.current === run || app.state.workbenchRun !== null;
 		if (rejection !== "" && isSameScreen) {

@@ -88,7 +88,14 @@ function Header(): ReactElement {
 		const setup = await app.attempt(app.client.call("runs.setup", { run: run.id }));
 		if (setup === undefined) return;
 		const { untilUs, ...others } = setup;
-		app.openDialog({ kind: "newRun", lab: run.plan.labId, like: run.id, seed: seed + 1, ...others, ...(untilUs === null ? {} : { untilUs }) });
+		app.openDialog({
+			kind: "newRun",
+			lab: run.plan.labId,
+			like: run.id,
+			seed: seed + 1,
+			...others,
+			...(untilUs === null ? {} : { untilUs }),
+		});
 	};
 	return (
 		<header className="lab-head">
@@ -105,7 +112,13 @@ function Header(): ReactElement {
 					<ArrowLeft aria-hidden="true" /> {strings.marking.title}
 				</button>
 			) : (
-				<button type="button" className="button quiet home" aria-label={strings.app.home} title={strings.app.home} onClick={() => app.goHome("labs")}>
+				<button
+					type="button"
+					className="button quiet home"
+					aria-label={strings.app.home}
+					title={strings.app.home}
+					onClick={() => app.goHome("labs")}
+				>
 					<ArrowLeft aria-hidden="true" /> {strings.explore.toLabs}
 				</button>
 			)}
@@ -114,17 +127,34 @@ function Header(): ReactElement {
 			<span className="chip">{strings.run.branch(branch)}</span>
 			<span className="chip">
 				{strings.run.seed} <span className="seed">{seed}</span>
-				<button type="button" className="row-more" aria-label={strings.run.copySeed} title={strings.run.copySeed} onClick={copySeed}>
+				<button
+					type="button"
+					className="row-more"
+					aria-label={strings.run.copySeed}
+					title={strings.run.copySeed}
+					onClick={copySeed}
+				>
 					<Copy size={13} aria-hidden="true" />
 				</button>
-				<button type="button" className="row-more" aria-label={strings.run.changeSeed} title={strings.run.changeSeed} onClick={() => void runAgain()}>
+				<button
+					type="button"
+					className="row-more"
+					aria-label={strings.run.changeSeed}
+					title={strings.run.changeSeed}
+					onClick={() => void runAgain()}
+				>
 					<Dices size={14} aria-hidden="true" />
 				</button>
 			</span>
 			<ModeChip />
 			<span className="spread" />
 			<CheckPill />
-			<button type="button" className="button quiet" title={strings.run.undoHint} onClick={() => void run.commands.undo()}>
+			<button
+				type="button"
+				className="button quiet"
+				title={strings.run.undoHint}
+				onClick={() => void run.commands.undo()}
+			>
 				<Undo2 size={17} aria-hidden="true" /> <span className="word">{strings.run.undo}</span> <kbd>u</kbd>
 			</button>
 			<button type="button" className="button" onClick={() => app.openDialog({ kind: "palette", line: "" })}>
@@ -161,10 +191,17 @@ function ModeChip(): ReactElement {
 				{strings.run.incomplete}
 			</span>
 		);
-	if (isViewingPast) return <span className="chip accent">{isLive && mode !== "ended" ? strings.run.past : strings.run.recorded}</span>;
+	if (isViewingPast)
+		return <span className="chip accent">{isLive && mode !== "ended" ? strings.run.past : strings.run.recorded}</span>;
 	return (
 		<span className={playing ? "chip good" : "chip"} title={isLive ? strings.run.threads[executor] : undefined}>
-			{mode === "ended" ? (hasEndedEarly ? strings.run.endedEarly : strings.run.endedShort) : playing ? strings.run.playing : strings.run.paused}
+			{mode === "ended"
+				? hasEndedEarly
+					? strings.run.endedEarly
+					: strings.run.endedShort
+				: playing
+					? strings.run.playing
+					: strings.run.paused}
 		</span>
 	);
 }
@@ -173,7 +210,8 @@ function BusyChip({ operation }: { readonly operation: "forking" | "reading" }):
 	const percent = useRunState(({ readRatio }) => (readRatio === null ? null : Math.floor(readRatio * 100)));
 	return (
 		<span className="chip warning">
-			<LoaderCircle size={14} className="turning" aria-hidden="true" /> <span role="status">{strings.run[operation]}</span>
+			<LoaderCircle size={14} className="turning" aria-hidden="true" />{" "}
+			<span role="status">{strings.run[operation]}</span>
 			{operation === "reading" && percent !== null && <span className="number">{`${percent} %`}</span>}
 		</span>
 	);
@@ -185,7 +223,11 @@ function CheckPill(): ReactElement | null {
 	const summary = summariseChecks(checks ?? [], useRunState(isAtEnd));
 	if (summary === null) return null;
 	return (
-		<button type="button" className={`button quiet check-pill tone-${summary.tone}`} onClick={() => run.setSide("checks")}>
+		<button
+			type="button"
+			className={`button quiet check-pill tone-${summary.tone}`}
+			onClick={() => run.setSide("checks")}
+		>
 			<summary.Icon size={18} aria-hidden="true" /> {summary.text}
 		</button>
 	);
@@ -198,7 +240,12 @@ function KeepScenarioButton(): ReactElement | null {
 	const isHidden = useStore(app.store, ({ lesson, page }) => lesson !== null || page === "marking");
 	if (isHidden) return null;
 	return (
-		<button type="button" className="button quiet" title={strings.editor.keepScenarioHint} onClick={() => void app.editors.keepScenario(run.state.run)}>
+		<button
+			type="button"
+			className="button quiet"
+			title={strings.editor.keepScenarioHint}
+			onClick={() => void app.editors.keepScenario(run.state.run)}
+		>
 			<ListPlus aria-hidden="true" /> {strings.editor.keepScenario}
 		</button>
 	);
@@ -209,7 +256,10 @@ function Stage(): ReactElement {
 	const stage = useRunState((state) => state.stage);
 	const below = useRunState((state) => state.below);
 	const beside = useStore(app.store, (state) => state.beside);
-	const visibleViews = stage === "split" ? (["topology", "timeline"] as const) : [stage, ...(below === null || beside !== null ? [] : [below])];
+	const visibleViews =
+		stage === "split"
+			? (["topology", "timeline"] as const)
+			: [stage, ...(below === null || beside !== null ? [] : [below])];
 	return (
 		<main className="stage" tabIndex={-1}>
 			<div className="stage-bar">

@@ -1,6 +1,18 @@
 /** Playback controls: scrubber, buttons, clock, speed and the "run until" menu. */
 import * as Menu from "@radix-ui/react-dropdown-menu";
-import { ChevronFirst, ChevronLast, Flag, GitFork, MailCheck, Pause, Play, SkipForward, Square, StepBack, StepForward } from "lucide-react";
+import {
+	ChevronFirst,
+	ChevronLast,
+	Flag,
+	GitFork,
+	MailCheck,
+	Pause,
+	Play,
+	SkipForward,
+	Square,
+	StepBack,
+	StepForward,
+} from "lucide-react";
 import { type ReactElement, useMemo } from "react";
 import { serviceStanding } from "../../../os/standing.ts";
 import { clockText } from "../../../shared/drawing/time-scale.ts";
@@ -22,7 +34,13 @@ export function PlaybackControls(): ReactElement {
 	const isLive = useRunState(({ run: { kind, mode } }) => kind === "live" && (mode === "running" || mode === "paused"));
 	const hasEndedEarly = useRunState((state) => canBeResumed(state.run));
 	const toEndLabel = isViewingPast ? labels.toPresent : labels.toEnd;
-	const renderButton = (label: string, key: string, icon: ReactElement, onClick: () => void, className = "button icon quiet"): ReactElement => (
+	const renderButton = (
+		label: string,
+		key: string,
+		icon: ReactElement,
+		onClick: () => void,
+		className = "button icon quiet",
+	): ReactElement => (
 		<button type="button" className={className} aria-label={label} title={`${label} (${key})`} onClick={onClick}>
 			{icon}
 		</button>
@@ -36,14 +54,29 @@ export function PlaybackControls(): ReactElement {
 				{renderButton(
 					playing ? labels.pause : labels.play,
 					"Space",
-					playing ? <Pause size={21} fill="currentColor" aria-hidden="true" /> : <Play size={21} fill="currentColor" aria-hidden="true" />,
+					playing ? (
+						<Pause size={21} fill="currentColor" aria-hidden="true" />
+					) : (
+						<Play size={21} fill="currentColor" aria-hidden="true" />
+					),
 					() => void run.togglePlay(),
 					"button icon play",
 				)}
 				{renderButton(labels.stepEvent, ".", <StepForward size={19} aria-hidden="true" />, () => void run.stepEvent())}
-				{renderButton(labels.stepMessage, "m", <MailCheck size={19} aria-hidden="true" />, () => void run.stepMessage())}
+				{renderButton(
+					labels.stepMessage,
+					"m",
+					<MailCheck size={19} aria-hidden="true" />,
+					() => void run.stepMessage(),
+				)}
 				{renderButton(toEndLabel, "End", <ChevronLast size={21} aria-hidden="true" />, () => void run.toEnd())}
-				{isLive && renderButton(strings.run.end, "Q", <Square size={16} fill="currentColor" aria-hidden="true" />, () => void run.commands.end())}
+				{isLive &&
+					renderButton(
+						strings.run.end,
+						"Q",
+						<Square size={16} fill="currentColor" aria-hidden="true" />,
+						() => void run.commands.end(),
+					)}
 				<Clock />
 				<SpeedSlider />
 				<span style={{ marginInlineStart: "auto" }} />
@@ -51,7 +84,12 @@ export function PlaybackControls(): ReactElement {
 					<GitFork size={17} aria-hidden="true" /> {labels.forkHere} <kbd>f</kbd>
 				</button>
 				{hasEndedEarly && (
-					<button type="button" className="button" title={strings.run.continueHint} onClick={() => void run.commands.resume()}>
+					<button
+						type="button"
+						className="button"
+						title={strings.run.continueHint}
+						onClick={() => void run.commands.resume()}
+					>
 						<SkipForward size={17} aria-hidden="true" /> {strings.run.continue}
 					</button>
 				)}
@@ -79,7 +117,9 @@ function Clock(): ReactElement {
 function SpeedSlider(): ReactElement {
 	const run = useRun();
 	const speed = useRunState((state) => state.speed);
-	const actualSpeed = useRunState((state) => (isPlaying(state) && state.paceRatio > 0 ? Number(state.paceRatio.toPrecision(2)) : 0));
+	const actualSpeed = useRunState((state) =>
+		isPlaying(state) && state.paceRatio > 0 ? Number(state.paceRatio.toPrecision(2)) : 0,
+	);
 	const showsPace = actualSpeed > 0 && (speed === "max" || actualSpeed < speed * 0.8);
 	const isExecutorFallback = useRunState(({ run }) => run.kind === "live" && run.isExecutorFallback === true);
 	return (
@@ -107,7 +147,9 @@ function SpeedSlider(): ReactElement {
 	);
 }
 
-const leaderConditions: readonly (readonly [label: string, waitFor: WaitFor])[] = [[labels.until.leader, { kind: "leader" }]];
+const leaderConditions: readonly (readonly [label: string, waitFor: WaitFor])[] = [
+	[labels.until.leader, { kind: "leader" }],
+];
 const eventConditions: readonly (readonly [label: string, waitFor: WaitFor])[] = [
 	[labels.until.checkFails, { kind: "checkFails" }],
 	[labels.until.crash, { kind: "event", event: "nodeCrashed", node: null }],
@@ -129,7 +171,11 @@ function RunUntilMenu(): ReactElement {
 						{labels.until.time}
 					</Menu.Item>
 					{[...eventConditions, ...(hasLeaders ? leaderConditions : [])].map(([label, waitFor]) => (
-						<Menu.Item key={label} className="menu-item" onSelect={() => void run.runUntil({ untilUs: null, waitFor }, label)}>
+						<Menu.Item
+							key={label}
+							className="menu-item"
+							onSelect={() => void run.runUntil({ untilUs: null, waitFor }, label)}
+						>
 							{label}
 						</Menu.Item>
 					))}

@@ -19,7 +19,16 @@ interface PromptProps {
 	readonly onSubmit: (text: string) => void;
 }
 
-function PromptDialog({ title, submitLabel, label, initial, hint, isValid, isUnchanged, onSubmit }: PromptProps): ReactElement {
+function PromptDialog({
+	title,
+	submitLabel,
+	label,
+	initial,
+	hint,
+	isValid,
+	isUnchanged,
+	onSubmit,
+}: PromptProps): ReactElement {
 	const app = useApp();
 	const [text, setText] = useState(initial);
 	const canSubmit = isValid(text) && isUnchanged?.(text) !== true;
@@ -87,7 +96,9 @@ export function RenameSessionDialog({ session }: { readonly session: string }): 
 			isUnchanged={(text) => text.trim() === session}
 			onSubmit={(text) => {
 				app.openDialog(null);
-				void app.attempt(app.client.call("sessions.rename", { session, to: text.trim() })).then(() => app.listings.refreshSessions());
+				void app
+					.attempt(app.client.call("sessions.rename", { session, to: text.trim() }))
+					.then(() => app.listings.refreshSessions());
 			}}
 		/>
 	);

@@ -11,7 +11,13 @@ import { listedUs } from "./state/run-state.ts";
 
 const labels = strings.beside;
 
-export function SideBySide({ comparison, children }: { readonly comparison: RunComparison; readonly children: ReactNode }): ReactElement {
+export function SideBySide({
+	comparison,
+	children,
+}: {
+	readonly comparison: RunComparison;
+	readonly children: ReactNode;
+}): ReactElement {
 	const app = useApp();
 	return (
 		<div className="side-by-side">
@@ -42,7 +48,13 @@ function DivergenceSummary({ comparison }: { readonly comparison: RunComparison 
 	const isSame = result !== null && result.here === null && result.there === null;
 	return (
 		<p className="beside-verdict" role="status">
-			<span>{result === null ? labels.comparing : isSame ? strings.branches.same : strings.branches.sameUntil(result.sameEvents)}</span>
+			<span>
+				{result === null
+					? labels.comparing
+					: isSame
+						? strings.branches.same
+						: strings.branches.sameUntil(result.sameEvents)}
+			</span>
 			{result !== null && !isSame && (
 				<button type="button" className="button" onClick={() => comparison.goToDivergence()}>
 					<Locate size={16} aria-hidden="true" /> {labels.goToDifference}
@@ -60,7 +72,9 @@ function BehindWarning({ comparison }: { readonly comparison: RunComparison }): 
 	const isBehind = currentUs > run.virtualUs;
 	return (
 		<span className="beside-behind" role="status">
-			{isBehind && <span className="chip warning">{canAdvance(run) ? labels.recordedUntil(main) : labels.ended(main)}</span>}
+			{isBehind && (
+				<span className="chip warning">{canAdvance(run) ? labels.recordedUntil(main) : labels.ended(main)}</span>
+			)}
 		</span>
 	);
 }
@@ -77,9 +91,16 @@ function Pane({
 	const run = useRunState((state) => state.run);
 	const result = useStore(comparison.store, (state) => state.result);
 	const divergent = isCurrent ? result?.here : result?.there;
-	const name = [strings.run.branch(run.branch), ...(run.variant === "" ? [] : [run.variant]), strings.start.seed(run.seed)].join(" · ");
+	const name = [
+		strings.run.branch(run.branch),
+		...(run.variant === "" ? [] : [run.variant]),
+		strings.start.seed(run.seed),
+	].join(" · ");
 	return (
-		<section className={`beside-pane ${isCurrent ? "is-here" : ""}`} aria-label={`${isCurrent ? strings.branches.this : strings.branches.other}: ${name}`}>
+		<section
+			className={`beside-pane ${isCurrent ? "is-here" : ""}`}
+			aria-label={`${isCurrent ? strings.branches.this : strings.branches.other}: ${name}`}
+		>
 			<header>
 				<Eye size={15} aria-hidden="true" />
 				<strong>{isCurrent ? strings.branches.this : strings.branches.other}</strong>

@@ -1,4 +1,7 @@
-/** Tool rail of the run screen: selects one or two main views and the side panel, shows their shortcuts, and opens sweeps and searches. */
+/**
+ * Tool rail of the run screen: selects one or two main views and the side panel, shows their shortcuts, and opens
+ * sweeps and searches.
+ */
 import * as Tabs from "@radix-ui/react-tabs";
 import {
 	BookOpen,
@@ -62,7 +65,8 @@ export function ToolList(): ReactElement {
 	const run = useRun();
 	const beside = useStore(useApp().store, (state) => state.beside);
 	const hasServices = useMemo(() => viewsForPlan(run.plan).length > 0, [run]);
-	const isOffered = (view: StageView): boolean => (view === "services" ? hasServices : view !== "steps" || run.programNodes.length > 0);
+	const isOffered = (view: StageView): boolean =>
+		view === "services" ? hasServices : view !== "steps" || run.programNodes.length > 0;
 	const views = stageViews.filter((view) => (beside === null || comparisonStages.includes(view)) && isOffered(view));
 	return (
 		<nav className="rail" aria-label={labels.tools}>
@@ -114,7 +118,13 @@ function ViewButton({ view, isComparing }: { readonly view: StageView; readonly 
 				</span>
 			</button>
 			{!isComparing && view !== "split" && !isAbove && (
-				<button type="button" className="tool-below" aria-label={belowLabel} title={belowLabel} onClick={() => run.showBelow(isBelow ? null : view)}>
+				<button
+					type="button"
+					className="tool-below"
+					aria-label={belowLabel}
+					title={belowLabel}
+					onClick={() => run.showBelow(isBelow ? null : view)}
+				>
 					{isBelow ? <X aria-hidden="true" /> : <Plus aria-hidden="true" />}
 				</button>
 			)}
@@ -151,7 +161,12 @@ function CheckCount(): ReactElement | null {
 	const checks = useRunState((state) => state.listed?.checks);
 	const summary = summariseChecks(checks ?? [], useRunState(isAtEnd));
 	return summary === null ? null : (
-		<span className={`tool-count number tone-${summary.tone}`} role="img" aria-label={summary.text} title={summary.text}>
+		<span
+			className={`tool-count number tone-${summary.tone}`}
+			role="img"
+			aria-label={summary.text}
+			title={summary.text}
+		>
 			<summary.Icon aria-hidden="true" />
 			{summary.count}
 		</span>

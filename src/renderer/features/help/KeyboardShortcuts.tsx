@@ -1,6 +1,15 @@
-/** The keyboard shortcuts dialog, generated from the table of window actions. In the lab editor it lists the editor's keys. */
+/**
+ * The keyboard shortcuts dialog, generated from the table of window actions. In the lab editor it lists the editor's
+ * keys.
+ */
 import type { ReactElement } from "react";
-import { type ActionGroup, actionGroups, listKeys, type WindowActionEntry, windowActions } from "../../../shared/contract/window-actions.ts";
+import {
+	type ActionGroup,
+	actionGroups,
+	listKeys,
+	type WindowActionEntry,
+	windowActions,
+} from "../../../shared/contract/window-actions.ts";
 import { useApp } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
 import { Scroll } from "../../parts/Scroll.tsx";
@@ -33,7 +42,10 @@ function abbreviateKeys(keys: readonly string[]): readonly string[] {
 }
 
 function groupOf(id: ActionGroup): ShortcutGroup {
-	return { title: strings.keys.groups[id], rows: buildRows([...windowActions, ...listKeys].filter(({ group }) => group === id)) };
+	return {
+		title: strings.keys.groups[id],
+		rows: buildRows([...windowActions, ...listKeys].filter(({ group }) => group === id)),
+	};
 }
 
 /** Chosen so that the columns have similar heights. */

@@ -27,7 +27,9 @@ export function LearnerDialog({ lesson, isChange = false }: LearnerDialogProps):
 	const app = useApp();
 	const { learners } = app;
 	const [sameNameLearners, setSameNameLearners] = useState<readonly LearnerChoice[]>([]);
-	const [names, setNames] = useState(() => Array.from({ length: lessonLimits.people }, (_, i) => (isChange ? (learners.current?.people[i] ?? "") : "")));
+	const [names, setNames] = useState(() =>
+		Array.from({ length: lessonLimits.people }, (_, i) => (isChange ? (learners.current?.people[i] ?? "") : "")),
+	);
 	const isNamed = names.some((name) => name.trim() !== "");
 	const closeAndContinue = (): void => {
 		app.openDialog(null);
@@ -45,7 +47,9 @@ export function LearnerDialog({ lesson, isChange = false }: LearnerDialogProps):
 	const submit = async (): Promise<void> => {
 		await app.attempt(learners.load());
 		if (app.state.dialog?.kind !== "learner") return; // closed, or submitted twice
-		const matches = isChange ? [] : learners.store.get().all.filter(({ people }) => isSameName(people, normaliseNames(names)));
+		const matches = isChange
+			? []
+			: learners.store.get().all.filter(({ people }) => isSameName(people, normaliseNames(names)));
 		if (matches.length > 0) setSameNameLearners(matches.map((learner) => ({ learner })));
 		else begin(names);
 	};
@@ -132,7 +136,11 @@ function AllLearners({ onChoose }: { onChoose(choice: LearnerChoice): void }): R
 					/>
 				)}
 			</div>
-			{matches.length > 0 ? <LearnerList choices={matches} onChoose={onChoose} /> : <p role="status">{labels.noMatch}</p>}
+			{matches.length > 0 ? (
+				<LearnerList choices={matches} onChoose={onChoose} />
+			) : (
+				<p role="status">{labels.noMatch}</p>
+			)}
 		</section>
 	);
 }

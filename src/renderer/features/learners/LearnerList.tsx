@@ -16,7 +16,11 @@ function displayName({ learner, work }: LearnerChoice): string {
 	return learner.people.length === 0 ? labels.nameless : labels.names(learner.people);
 }
 
-export function LearnerList({ choices, onChoose, label = (names) => names }: LearnerListProps & { label?(names: string): string }): ReactElement {
+export function LearnerList({
+	choices,
+	onChoose,
+	label = (names) => names,
+}: LearnerListProps & { label?(names: string): string }): ReactElement {
 	const dateFormat = new Intl.DateTimeFormat("en", { dateStyle: "medium", timeStyle: "short", hourCycle: "h23" });
 	return (
 		<ul className="rows learner-others">
@@ -29,7 +33,13 @@ export function LearnerList({ choices, onChoose, label = (names) => names }: Lea
 							<Users aria-hidden="true" />
 							<span>
 								<strong>{label(displayName(choice))}</strong>
-								<small>{labels.summary(lessons.length, lessons.filter(({ isDone }) => isDone).length, dateFormat.format(learner.savedMs))}</small>
+								<small>
+									{labels.summary(
+										lessons.length,
+										lessons.filter(({ isDone }) => isDone).length,
+										dateFormat.format(learner.savedMs),
+									)}
+								</small>
 							</span>
 						</button>
 					</li>
@@ -39,8 +49,15 @@ export function LearnerList({ choices, onChoose, label = (names) => names }: Lea
 	);
 }
 
-/** Offers to continue as a known learner with the entered name. Takes the focus, so that Enter continues the latest work. */
-export function ContinueOffer({ choices, onChoose, onSeparate }: LearnerListProps & { onSeparate(): void }): ReactElement {
+/**
+ * Offers to continue as a known learner with the entered name. Takes the focus, so that Enter continues the latest
+ * work.
+ */
+export function ContinueOffer({
+	choices,
+	onChoose,
+	onSeparate,
+}: LearnerListProps & { onSeparate(): void }): ReactElement {
 	const section = useRef<HTMLElement>(null);
 	useEffect(() => section.current?.querySelector("button")?.focus(), []);
 	return (

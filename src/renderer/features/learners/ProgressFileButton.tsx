@@ -4,7 +4,13 @@ import { continueWithFile } from "../../app/continue-with-file.ts";
 import { useApp } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";
 
-export function ProgressFileButton({ className, onImported }: { readonly className: string; onImported?(): void }): ReactElement {
+export function ProgressFileButton({
+	className,
+	onImported,
+}: {
+	readonly className: string;
+	onImported?(): void;
+}): ReactElement {
 	const app = useApp();
 	const picker = useRef<HTMLInputElement>(null);
 	return (

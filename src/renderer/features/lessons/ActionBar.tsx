@@ -18,7 +18,8 @@ export function ActionBar({ run }: { readonly run: RunController }): ReactElemen
 	const selection = useStore(run.store, (state) => state.selection);
 	useStore(run.store, (state) => state.listed);
 	const target = selection?.kind === "node" || selection?.kind === "link" ? selection : null;
-	const actions: readonly Action[] = target === null ? [] : availableActions(run, target).filter(({ id }) => offeredActionIds.includes(id));
+	const actions: readonly Action[] =
+		target === null ? [] : availableActions(run, target).filter(({ id }) => offeredActionIds.includes(id));
 	return (
 		<p className="lesson-acts" role="status">
 			{target === null ? (

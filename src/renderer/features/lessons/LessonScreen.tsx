@@ -59,7 +59,9 @@ function Page(): ReactElement {
 	const isOnSummary = useLessonState((state) => state.isOnSummary);
 	const isAssigned = useLessonState((state) => state.isAssigned);
 	const classPage = useLessonState((state) => state.classPage);
-	const canExplore = useLessonState((state) => state.work.isDone && state.run !== null && state.activity !== "running" && !wouldRevealAnswer(state));
+	const canExplore = useLessonState(
+		(state) => state.work.isDone && state.run !== null && state.activity !== "running" && !wouldRevealAnswer(state),
+	);
 	const program = useLessonState((state) => visibleProgram(state.step));
 	const isTextOnly = useLessonState((state) => displayedRunPoint(state, state.step) === null);
 	const layoutClass = classPage !== null ? `is-class shows-${classPage}` : isTextOnly ? "is-alone" : "";
@@ -68,7 +70,10 @@ function Page(): ReactElement {
 	const title = lessonNumber === 0 ? lesson.title : `${lessonNumber}. ${lesson.title}`;
 	return (
 		<div className="lesson-screen">
-			<TopBar back={{ label: isAssigned ? strings.assignment.back : labels.all, onClick: () => app.lessons.leave() }} title={title}>
+			<TopBar
+				back={{ label: isAssigned ? strings.assignment.back : labels.all, onClick: () => app.lessons.leave() }}
+				title={title}
+			>
 				{classPage !== null && !isOnSummary && program === undefined && <ClassPageButton />}
 				{canExplore && (
 					<button type="button" className="button" onClick={() => void app.lessons.explore()}>
@@ -103,7 +108,8 @@ function SaveWarning(): ReactElement | null {
 	if (error === null) return null;
 	return (
 		<p className="lesson-unsaved" role="alert">
-			<strong>{labels.unsaved}</strong> {error instanceof QuorateError ? errorSentences(error).join(" ") : error.message}
+			<strong>{labels.unsaved}</strong>{" "}
+			{error instanceof QuorateError ? errorSentences(error).join(" ") : error.message}
 		</p>
 	);
 }
@@ -135,7 +141,11 @@ function MoreMenu(): ReactElement {
 			</Menu.Trigger>
 			<Menu.Portal>
 				<Menu.Content className="menu" align="end" collisionPadding={8}>
-					<Menu.Item className="menu-item" aria-disabled={!canExplore} onSelect={(event) => (canExplore ? void app.lessons.explore() : event.preventDefault())}>
+					<Menu.Item
+						className="menu-item"
+						aria-disabled={!canExplore}
+						onSelect={(event) => (canExplore ? void app.lessons.explore() : event.preventDefault())}
+					>
 						<Wrench size={16} aria-hidden="true" />
 						<span>
 							{labels.explore}

@@ -28,7 +28,9 @@ interface LessonTextProps {
 }
 
 export function LessonText({ text, blockIndex, isInline = false }: LessonTextProps): ReactElement {
-	const interpolated = useLessonState((state) => interpolateValues(text, state.values.byBlockIndex[Math.max(0, blockIndex)], state.lesson));
+	const interpolated = useLessonState((state) =>
+		interpolateValues(text, state.values.byBlockIndex[Math.max(0, blockIndex)], state.lesson),
+	);
 	const explainer = useContext(TermExplainerContext);
 	const lesson = useLesson();
 	const precedingText = useLessonState((state) => textBefore(state.step, blockIndex));
@@ -36,18 +38,35 @@ export function LessonText({ text, blockIndex, isInline = false }: LessonTextPro
 		const atUs = parseTimeLink(href);
 		if (atUs === undefined) return label;
 		return (
-			<button type="button" className="lesson-time-link number" aria-label={strings.lesson.goTo(label)} onClick={() => lesson.player.seek(atUs)}>
+			<button
+				type="button"
+				className="lesson-time-link number"
+				aria-label={strings.lesson.goTo(label)}
+				onClick={() => lesson.player.seek(atUs)}
+			>
 				{label}
 			</button>
 		);
 	};
 	// Inline text has no term buttons: in an answer option, a click must select the option.
 	const renderPlain = (part: string): ReactNode =>
-		isInline || explainer === null ? part : <WithTerms text={part} fullText={interpolated} precedingText={precedingText} explainer={explainer} />;
+		isInline || explainer === null ? (
+			part
+		) : (
+			<WithTerms text={part} fullText={interpolated} precedingText={precedingText} explainer={explainer} />
+		);
 	const isExercise = programBlocksOf(lesson.state.lesson.steps).length > 0;
 	const renderCode = (code: string, isBlock: boolean): ReactNode =>
-		isBlock ? <CodeText code={code} /> : isExercise ? <code className="lesson-code">{code}</code> : <strong className="lesson-name">{code}</strong>;
-	const markdown = <Markdown text={interpolated} headingLevel={3} code={renderCode} plain={renderPlain} link={renderLink} />;
+		isBlock ? (
+			<CodeText code={code} />
+		) : isExercise ? (
+			<code className="lesson-code">{code}</code>
+		) : (
+			<strong className="lesson-name">{code}</strong>
+		);
+	const markdown = (
+		<Markdown text={interpolated} headingLevel={3} code={renderCode} plain={renderPlain} link={renderLink} />
+	);
 	return isInline ? <span className="lesson-line">{markdown}</span> : <div className="lesson-text">{markdown}</div>;
 }
 
@@ -64,7 +83,12 @@ interface WithTermsProps {
 	readonly explainer: TermExplainer;
 }
 
-function WithTerms({ text, fullText, precedingText, explainer: { terms, openTerm, setOpenTerm } }: WithTermsProps): ReactNode {
+function WithTerms({
+	text,
+	fullText,
+	precedingText,
+	explainer: { terms, openTerm, setOpenTerm },
+}: WithTermsProps): ReactNode {
 	return terms.split(text, fullText, precedingText).map((part) =>
 		typeof part === "string" ? (
 			part

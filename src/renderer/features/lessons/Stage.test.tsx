@@ -13,5 +13,7 @@ test("the parser accepts exactly the views that the page can draw", () => {
 });
 
 test("no view has both a lesson drawing and captions", () => {
-	expect([...viewsByName].filter(([, view]) => view.LessonDrawing && view.lessonCaptions).map(([name]) => name)).toEqual([]);
+	expect(
+		[...viewsByName].filter(([, view]) => view.LessonDrawing && view.lessonCaptions).map(([name]) => name),
+	).toEqual([]);
 });

@@ -27,12 +27,22 @@ import { displayedRunPoint, openBlockIndex, runPointBefore } from "./state/step-
 import { useDrawnRun } from "./use-drawn-run.ts";
 
 const labels = strings.lesson;
-const ServiceViewHost = lazy(async () => ({ default: (await import("../explore/panels/ServicesStage.tsx")).ServiceViewHost }));
+const ServiceViewHost = lazy(async () => ({
+	default: (await import("../explore/panels/ServicesStage.tsx")).ServiceViewHost,
+}));
 
 /** Used if the lesson has no `::show` block. */
-const defaultBlock: BlockOf<"show"> = { kind: "show", view: "topology", heading: labels.cluster, series: [], highlight: [], hide: [] };
+const defaultBlock: BlockOf<"show"> = {
+	kind: "show",
+	view: "topology",
+	heading: labels.cluster,
+	series: [],
+	highlight: [],
+	hide: [],
+};
 /** Whether the view draws the nodes and links of the lab. */
-const drawsCluster = (view: string): boolean => view === "topology" || viewsByName.get(view)?.lessonCaptions !== undefined;
+const drawsCluster = (view: string): boolean =>
+	view === "topology" || viewsByName.get(view)?.lessonCaptions !== undefined;
 const hasOwnDrawing = (view: string): boolean => viewsByName.get(view)?.LessonDrawing !== undefined;
 const defaultShown: ShownBlock = { block: defaultBlock, index: -1, isStale: false };
 
@@ -56,16 +66,24 @@ export function Stage(): ReactElement {
 
 function Drawings({ run }: { readonly run: RunController }): ReactElement {
 	const isRunning = useLessonState((state) => state.activity === "running");
-	const needsSelection = useLessonState((state) => canIssueCommands(state) || findOpenBlock(state.step)?.block.kind === "select");
+	const needsSelection = useLessonState(
+		(state) => canIssueCommands(state) || findOpenBlock(state.step)?.block.kind === "select",
+	);
 	const acceptsCommands = useLessonState(canIssueCommands);
 	const step = useLessonState((state) => state.step.index);
 	const steps = useLessonState((state) => state.lesson.steps);
 	const openIndex = useLessonState((state) => openBlockIndex(state.step));
 	const views = useMemo(() => {
 		const showBlocks = shownBlocks(steps, step, openIndex);
-		const hasSelectableNodes = showBlocks.some(({ block }) => hasOwnDrawing(block.view) || drawsCluster(block.view) || needsRowChart(block));
+		const hasSelectableNodes = showBlocks.some(
+			({ block }) => hasOwnDrawing(block.view) || drawsCluster(block.view) || needsRowChart(block),
+		);
 		// A student who must act needs nodes to select.
-		return showBlocks.length === 0 ? [defaultShown] : needsSelection && !hasSelectableNodes ? [defaultShown, ...showBlocks.slice(-1)] : showBlocks;
+		return showBlocks.length === 0
+			? [defaultShown]
+			: needsSelection && !hasSelectableNodes
+				? [defaultShown, ...showBlocks.slice(-1)]
+				: showBlocks;
 	}, [steps, step, openIndex, needsSelection]);
 	return (
 		<>
@@ -85,7 +103,13 @@ function Drawings({ run }: { readonly run: RunController }): ReactElement {
 }
 
 /** The lesson's run next to the run that it is compared with, each under its own heading. */
-function Comparison({ run, compared }: { readonly run: RunController; readonly compared: RunController }): ReactElement {
+function Comparison({
+	run,
+	compared,
+}: {
+	readonly run: RunController;
+	readonly compared: RunController;
+}): ReactElement {
 	const steps = useLessonState((state) => state.lesson.steps);
 	const step = useLessonState((state) => state.step.index);
 	const [ownBlock, comparedBlock] = useMemo(() => {
@@ -104,7 +128,13 @@ function Comparison({ run, compared }: { readonly run: RunController; readonly c
 					{ id: "other", controller: compared, shown: comparedBlock },
 				].map(({ id, controller, shown }) => (
 					<div key={id} className="lesson-half">
-						<Figure run={controller} shown={{ ...shown, index: -1, isStale: false }} isFirst={false} isRunning={false} isSelectable={false} />
+						<Figure
+							run={controller}
+							shown={{ ...shown, index: -1, isStale: false }}
+							isFirst={false}
+							isRunning={false}
+							isSelectable={false}
+						/>
 					</div>
 				))}
 			</ChartScale>
@@ -123,10 +153,18 @@ interface FigureProps {
 	readonly isSelectable: boolean;
 }
 
-function Figure({ run, shown: { block, index, isStale }, isFirst, isRunning, isSelectable }: FigureProps): ReactElement {
+function Figure({
+	run,
+	shown: { block, index, isStale },
+	isFirst,
+	isRunning,
+	isSelectable,
+}: FigureProps): ReactElement {
 	const headingUs = useLessonState(({ step }) => runPointBefore(step, index)?.atUs ?? null);
 	const atUs = useStore(run.store, roundedShownUs);
-	const isRunChanged = useLessonState((state) => runPointBefore(state.step, index) !== displayedRunPoint(state, state.step));
+	const isRunChanged = useLessonState(
+		(state) => runPointBefore(state.step, index) !== displayedRunPoint(state, state.step),
+	);
 	const isAwayFromHeading = isRunChanged || headingUs === null || Math.abs(atUs - headingUs) > 100_000;
 	const isAtStart = useStore(run.store, (state) => state.run.virtualUs === 0);
 	return (
@@ -144,7 +182,9 @@ function Figure({ run, shown: { block, index, isStale }, isFirst, isRunning, isS
 					)}
 				</h3>
 				{isFirst && !isAtStart && <StateChip run={run} />}
-				{block.view === "chart" && block.series.length > 1 && !needsRowChart(block) && <SeriesLegend series={block.series} />}
+				{block.view === "chart" && block.series.length > 1 && !needsRowChart(block) && (
+					<SeriesLegend series={block.series} />
+				)}
 			</header>
 			<figure className={`stage-view is-${block.view}`}>
 				<View run={run} block={block} isSelectable={isSelectable} />
@@ -215,7 +255,10 @@ function SeriesLegend({ series }: { readonly series: BlockOf<"show">["series"] }
 }
 
 function DrawingLegend({ run }: { readonly run: RunController }): ReactElement {
-	const hasLoad = useStore(run.store, ({ listed }) => listed?.view.nodes.some(({ utilisationRatio }) => utilisationRatio >= 0.1) ?? false);
+	const hasLoad = useStore(
+		run.store,
+		({ listed }) => listed?.view.nodes.some(({ utilisationRatio }) => utilisationRatio >= 0.1) ?? false,
+	);
 	const isPartitioned = useStore(run.store, ({ shown }) => (shown?.view.partition ?? null) !== null);
 	const legendLabels = { request: labels.drawing.request, answer: labels.drawing.answer } as const;
 	return (

@@ -63,7 +63,8 @@ function StepText(): ReactElement {
 	const previousIndex = useRef(stepIndex);
 	// Move focus to the heading when the step changes, for screen readers.
 	useEffect(() => {
-		if (previousIndex.current !== stepIndex || (stepIndex > 0 && hasProgram && isFocusLost())) headingRef.current?.focus();
+		if (previousIndex.current !== stepIndex || (stepIndex > 0 && hasProgram && isFocusLost()))
+			headingRef.current?.focus();
 		previousIndex.current = stepIndex;
 	}, [stepIndex, hasProgram]);
 	return (
@@ -96,7 +97,10 @@ function BackButton(): ReactElement | null {
 	);
 }
 
-/** Back button, step number and one dot per required step. The review question (index -1) has a label instead of a number. */
+/**
+ * Back button, step number and one dot per required step. The review question (index -1) has a label instead of a
+ * number.
+ */
 function StepIndicator(): ReactElement {
 	const {
 		lesson: { steps },
@@ -107,10 +111,19 @@ function StepIndicator(): ReactElement {
 	return (
 		<div className="lesson-steps">
 			<BackButton />
-			<span>{step.index < 0 ? labels.stepEarlier : step.isOptional ? labels.stepExtra : labels.step(step.index + 1, requiredCount)}</span>
+			<span>
+				{step.index < 0
+					? labels.stepEarlier
+					: step.isOptional
+						? labels.stepExtra
+						: labels.step(step.index + 1, requiredCount)}
+			</span>
 			<ol aria-hidden="true">
 				{[...steps.keys()].slice(0, requiredCount).map((index) => (
-					<li key={index} className={`lesson-dot ${index === step.index ? "is-here" : index < work.reached ? "is-done" : ""}`} />
+					<li
+						key={index}
+						className={`lesson-dot ${index === step.index ? "is-here" : index < work.reached ? "is-done" : ""}`}
+					/>
 				))}
 			</ol>
 		</div>
@@ -167,7 +180,12 @@ function TermDefinition(): ReactElement {
 					<p>
 						<strong>{openTerm.term}</strong>: {openTerm.text}
 					</p>
-					<button type="button" className="button quiet icon" aria-label={labels.closeTerm} onClick={() => explainer?.setOpenTerm(null)}>
+					<button
+						type="button"
+						className="button quiet icon"
+						aria-label={labels.closeTerm}
+						onClick={() => explainer?.setOpenTerm(null)}
+					>
 						<X aria-hidden="true" />
 					</button>
 				</div>

@@ -14,23 +14,40 @@ const labels = strings.lesson;
 const { go } = labels;
 
 type LabelsByKind = { readonly [kind in LessonBlock["kind"]]?: string };
-const incompleteLabels: LabelsByKind = { number: go.number, try: go.number, write: go.write, select: go.select, wait: go.act, task: go.act };
+const incompleteLabels: LabelsByKind = {
+	number: go.number,
+	try: go.number,
+	write: go.write,
+	select: go.select,
+	wait: go.act,
+	task: go.act,
+};
 const submitLabels: LabelsByKind = { choice: go.check, number: go.check, order: go.checkOrder, write: go.compareText };
 
-function describeMainButton(state: LessonState): { readonly text: string; readonly icon: LucideIcon; readonly isDisabled?: boolean } {
+function describeMainButton(state: LessonState): {
+	readonly text: string;
+	readonly icon: LucideIcon;
+	readonly isDisabled?: boolean;
+} {
 	const { activity, isAssigned, lesson, step } = state;
-	if (activity === "starting" || activity === "running") return { text: go[activity], icon: LoaderCircle, isDisabled: true };
+	if (activity === "starting" || activity === "running")
+		return { text: go[activity], icon: LoaderCircle, isDisabled: true };
 	const action = chooseMainAction(state);
 	if (action.kind === "next") {
 		if (step.index < lesson.steps.length - 1) return { text: go.next, icon: ArrowRight };
-		return isAssigned && isAtEnd(state) ? { text: strings.assignment.toAssignment, icon: ArrowRight } : { text: go.finish, icon: Check };
+		return isAssigned && isAtEnd(state)
+			? { text: strings.assignment.toAssignment, icon: ArrowRight }
+			: { text: go.finish, icon: Check };
 	}
 	const { block } = action.target;
-	if (action.kind === "rejected") return { text: block.kind === "try" ? go.otherValue : go.otherAnswer, icon: Hand, isDisabled: true };
-	if (block.kind === "program") return { text: isAssigned ? go.writeProgram : go.passTest, icon: Hand, isDisabled: true };
+	if (action.kind === "rejected")
+		return { text: block.kind === "try" ? go.otherValue : go.otherAnswer, icon: Hand, isDisabled: true };
+	if (block.kind === "program")
+		return { text: isAssigned ? go.writeProgram : go.passTest, icon: Hand, isDisabled: true };
 	if (action.kind === "incomplete")
 		return {
-			text: incompleteLabels[block.kind] ?? (block.kind === "choice" && block.severalRight ? go.chooseSeveral : go.choose),
+			text:
+				incompleteLabels[block.kind] ?? (block.kind === "choice" && block.severalRight ? go.chooseSeveral : go.choose),
 			icon: Hand,
 			isDisabled: true,
 		};
@@ -86,7 +103,9 @@ export function StepFooter(): ReactElement {
 					{labels.showAnswer}
 				</button>
 			)}
-			{!isDisabled && action.kind === "run" && action.prediction !== null && <p className="soft">{labels.changeUntilRun}</p>}
+			{!isDisabled && action.kind === "run" && action.prediction !== null && (
+				<p className="soft">{labels.changeUntilRun}</p>
+			)}
 		</footer>
 	);
 }

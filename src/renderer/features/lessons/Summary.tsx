@@ -1,4 +1,7 @@
-/** The page after the required part of a lesson: what was learned, its textbook terms, a real system, and where to go next. */
+/**
+ * The page after the required part of a lesson: what was learned, its textbook terms, a real system, and where to go
+ * next.
+ */
 import { ArrowLeft, ArrowRight, Check } from "lucide-react";
 import { type ReactElement, useContext, useEffect, useRef } from "react";
 import { programBlocksOf } from "../../../shared/lesson/exercise.ts";
@@ -18,10 +21,14 @@ export function Summary(): ReactElement {
 	const controller = useLesson();
 	const { id, recap, goals, terms, steps } = useLessonState((state) => state.lesson);
 	const isAfterOptional = useLessonState(({ step }) => step.isOptional);
-	const skippedCount = useLessonState(({ progress }) => progress.flatMap(({ blocks }) => blocks).filter(({ status }) => status === "skipped").length);
+	const skippedCount = useLessonState(
+		({ progress }) => progress.flatMap(({ blocks }) => blocks).filter(({ status }) => status === "skipped").length,
+	);
 	const glossary = useContext(TermExplainerContext)?.terms;
 	const isExercise = programBlocksOf(steps).length > 0;
-	const path = lessonPath(useStore(app.store, (state) => state.lessons)).filter((listed) => (listed.isExercise ?? false) === isExercise);
+	const path = lessonPath(useStore(app.store, (state) => state.lessons)).filter(
+		(listed) => (listed.isExercise ?? false) === isExercise,
+	);
 	const nextLesson = path[path.findIndex((listed) => listed.id === id) + 1];
 	const learned = recap?.learned ?? goals;
 	const textbookTerms = recap?.called ?? Object.keys(terms);
@@ -43,7 +50,8 @@ export function Summary(): ReactElement {
 							<ul>
 								{learned.map((line) => (
 									<li key={line} className="lesson-goal-line">
-										<Check className="lesson-goal-sign" aria-hidden="true" /> <LessonText text={line} blockIndex={0} isInline />
+										<Check className="lesson-goal-sign" aria-hidden="true" />{" "}
+										<LessonText text={line} blockIndex={0} isInline />
 									</li>
 								))}
 							</ul>
@@ -82,9 +90,12 @@ export function Summary(): ReactElement {
 				<button
 					type="button"
 					className="button primary"
-					onClick={singleClick(() => (nextLesson === undefined ? app.lessons.leave() : app.lessons.open(nextLesson.id)))}
+					onClick={singleClick(() =>
+						nextLesson === undefined ? app.lessons.leave() : app.lessons.open(nextLesson.id),
+					)}
 				>
-					{nextLesson === undefined ? labels.allLessons : labels.next(nextLesson.title)} <ArrowRight aria-hidden="true" />
+					{nextLesson === undefined ? labels.allLessons : labels.next(nextLesson.title)}{" "}
+					<ArrowRight aria-hidden="true" />
 				</button>
 			</footer>
 		</main>

@@ -1,6 +1,15 @@
 /** A lesson's time bar: play button, slider with labelled faults, and speed selector. */
 import { Gauge, Pause, Play, RotateCcw } from "lucide-react";
-import { type CSSProperties, Fragment, type ReactElement, type RefObject, useEffect, useMemo, useRef, useState } from "react";
+import {
+	type CSSProperties,
+	Fragment,
+	type ReactElement,
+	type RefObject,
+	useEffect,
+	useMemo,
+	useRef,
+	useState,
+} from "react";
 import { measureTextWidth, sansFont } from "../../drawing/canvas.ts";
 import { centredLayout, labelMarks, tickTimes } from "../../parts/fault-marks.ts";
 import { clockText, timeText } from "../../parts/time-text.ts";
@@ -16,7 +25,8 @@ const labels = strings.lesson.time;
 /** Minimum gap between two fault labels. */
 const gapPx = 10;
 
-const percentStyle = (property: string, ratio: number): CSSProperties => ({ [property]: `${Math.min(1, Math.max(0, ratio)) * 100}%` }) as CSSProperties;
+const percentStyle = (property: string, ratio: number): CSSProperties =>
+	({ [property]: `${Math.min(1, Math.max(0, ratio)) * 100}%` }) as CSSProperties;
 
 export function TimeBar(): ReactElement | null {
 	const run = useDrawnRun();
@@ -40,7 +50,10 @@ function Bar({ run }: { readonly run: RunController }): ReactElement {
 			labelMarks(
 				marks,
 				run.plan,
-				centredLayout(lengthUs, (text) => ((measureTextWidth(text, metrics.font) + gapPx) / metrics.widthPx) * lengthUs),
+				centredLayout(
+					lengthUs,
+					(text) => ((measureTextWidth(text, metrics.font) + gapPx) / metrics.widthPx) * lengthUs,
+				),
 			),
 		[marks, run, lengthUs, metrics],
 	);
@@ -69,14 +82,20 @@ function Bar({ run }: { readonly run: RunController }): ReactElement {
 				{labelled.map(({ text, fromUs, toUs, markers }) => (
 					<Fragment key={fromUs}>
 						<span
-							className={markers.every(({ isHealed }) => isHealed) ? "lesson-mark-words is-healed" : "lesson-mark-words"}
+							className={
+								markers.every(({ isHealed }) => isHealed) ? "lesson-mark-words is-healed" : "lesson-mark-words"
+							}
 							style={percentStyle("--at", (fromUs + toUs) / 2 / lengthUs)}
 						>
 							{text}
 						</span>
 						{markers.map(({ atUs: markUs, isHealed }, index) => (
 							// biome-ignore lint/suspicious/noArrayIndexKey: marks are never reordered
-							<i key={index} className={isHealed ? "lesson-mark is-healed" : "lesson-mark"} style={percentStyle("--at", markUs / lengthUs)} />
+							<i
+								key={index}
+								className={isHealed ? "lesson-mark is-healed" : "lesson-mark"}
+								style={percentStyle("--at", markUs / lengthUs)}
+							/>
 						))}
 					</Fragment>
 				))}
@@ -112,7 +131,10 @@ function useBarMetrics(elementRef: RefObject<Element | null>): BarMetrics {
 		const element = elementRef.current;
 		if (element === null) return;
 		const observer = new ResizeObserver(() =>
-			setMetrics({ font: `650 ${getComputedStyle(element).fontSize} ${sansFont}`, widthPx: Math.max(1, element.clientWidth) }),
+			setMetrics({
+				font: `650 ${getComputedStyle(element).fontSize} ${sansFont}`,
+				widthPx: Math.max(1, element.clientWidth),
+			}),
 		);
 		observer.observe(element);
 		return () => observer.disconnect();
@@ -120,12 +142,24 @@ function useBarMetrics(elementRef: RefObject<Element | null>): BarMetrics {
 	return metrics;
 }
 
-function PlayButton({ run, locked, lockedReason }: { readonly run: RunController; readonly locked: boolean; readonly lockedReason: string }): ReactElement {
+function PlayButton({
+	run,
+	locked,
+	lockedReason,
+}: {
+	readonly run: RunController;
+	readonly locked: boolean;
+	readonly lockedReason: string;
+}): ReactElement {
 	const lesson = useLesson();
 	const playing = useStore(run.store, isPlaying);
 	const isPast = useStore(run.store, ({ cursorUs }) => cursorUs !== null);
 	const isLive = useLessonState((state) => state.activity === "running");
-	const [Icon, text] = playing ? [Pause, labels.pause] : isPast || isLive || locked ? [Play, labels.play] : [RotateCcw, labels.again];
+	const [Icon, text] = playing
+		? [Pause, labels.pause]
+		: isPast || isLive || locked
+			? [Play, labels.play]
+			: [RotateCcw, labels.again];
 	return (
 		<button
 			type="button"

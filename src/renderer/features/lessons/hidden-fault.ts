@@ -1,6 +1,6 @@
 /**
- * Masks a fault that the student has to find: the run is drawn without fault marks, and with healthy nodes and links. Symptoms, such
- * as unanswered messages, stay visible.
+ * Masks a fault that the student has to find: the run is drawn without fault marks, and with healthy nodes and links.
+ * Symptoms, such as unanswered messages, stay visible.
  */
 
 import { noNodeFaults } from "../../../shared/events/node-faults.ts";
@@ -11,16 +11,27 @@ import type { RunState } from "../explore/state/run-state.ts";
 import { isPredictionOpen, type LessonState } from "./state/lesson-state.ts";
 
 /**
- * Whether a question about the run's hidden fault is still open. Always true for such a lesson in an assignment, where answers can
- * be changed.
+ * Whether a question about the run's hidden fault is still open. Always true for such a lesson in an assignment, where
+ * answers can be changed.
  */
-export function isFaultHidden({ lesson, progress, run, isAssigned }: Pick<LessonState, "isAssigned" | "lesson" | "progress" | "run">): boolean {
+export function isFaultHidden({
+	lesson,
+	progress,
+	run,
+	isAssigned,
+}: Pick<LessonState, "isAssigned" | "lesson" | "progress" | "run">): boolean {
 	if (run?.controller.plan.hiddenFaults === undefined) return false;
-	const closedKeys = new Set(progress.flatMap(({ blocks }) => blocks.filter(({ status }) => status !== "open").map(({ key }) => key)));
-	return lesson.steps.some(({ blocks }) => blocks.some((block) => "id" in block && asksForHiddenFault(block) && (isAssigned || !closedKeys.has(block.id))));
+	const closedKeys = new Set(
+		progress.flatMap(({ blocks }) => blocks.filter(({ status }) => status !== "open").map(({ key }) => key)),
+	);
+	return lesson.steps.some(({ blocks }) =>
+		blocks.some((block) => "id" in block && asksForHiddenFault(block) && (isAssigned || !closedKeys.has(block.id))),
+	);
 }
 
-/** Whether opening the run in the full workspace ("Explore with all tools") would reveal the answer to an open question. */
+/**
+ * Whether opening the run in the full workspace ("Explore with all tools") would reveal the answer to an open question.
+ */
 export const wouldRevealAnswer = (state: LessonState): boolean => isPredictionOpen(state) || isFaultHidden(state);
 
 type RunSnapshot = NonNullable<RunState["shown"]>;
@@ -29,7 +40,16 @@ function withoutFaults(snapshot: RunSnapshot | null): RunSnapshot | null {
 	if (snapshot === null) return null;
 	const { view } = snapshot;
 	const nodes = view.nodes.map(
-		(node) => ({ ...node, status: "up", factorMilli: 1_000, faults: noNodeFaults, crashes: 0, lastError: "", lastErrorUs: -1 }) as const,
+		(node) =>
+			({
+				...node,
+				status: "up",
+				factorMilli: 1_000,
+				faults: noNodeFaults,
+				crashes: 0,
+				lastError: "",
+				lastErrorUs: -1,
+			}) as const,
 	);
 	const links = view.links.map((link) => ({ ...link, forward: "up", backward: "up", changes: [] }) as const);
 	return { ...snapshot, view: { ...view, nodes, links, partition: null, faults: [] }, checks: [] };
@@ -50,7 +70,11 @@ const maskedControllers = new WeakMap<RunController, RunController>();
 export function withoutHiddenFault(controller: RunController): RunController {
 	const cached = maskedControllers.get(controller);
 	if (cached !== undefined) return cached;
-	const [maskPresent, maskShown, maskListed] = [memoiseLast(withoutFaults), memoiseLast(withoutFaults), memoiseLast(withoutFaults)];
+	const [maskPresent, maskShown, maskListed] = [
+		memoiseLast(withoutFaults),
+		memoiseLast(withoutFaults),
+		memoiseLast(withoutFaults),
+	];
 	const maskState = memoiseLast(
 		(state: RunState): RunState => ({
 			...state,
@@ -63,7 +87,10 @@ export function withoutHiddenFault(controller: RunController): RunController {
 			lines: [],
 		}),
 	);
-	const store: Pick<Store<RunState>, "get" | "subscribe"> = { get: () => maskState(controller.store.get()), subscribe: controller.store.subscribe };
+	const store: Pick<Store<RunState>, "get" | "subscribe"> = {
+		get: () => maskState(controller.store.get()),
+		subscribe: controller.store.subscribe,
+	};
 	const masked = new Proxy(controller, {
 		get(target, key) {
 			if (key === "store") return store;

@@ -2,10 +2,22 @@ import { expect, test } from "vitest";
 import type { LessonBlock, LessonStep } from "../../../shared/lesson/lesson.ts";
 import { shownBlocks } from "./shown-blocks.ts";
 
-const show = (heading: string): LessonBlock => ({ kind: "show", view: "topology", heading, series: [], highlight: [], hide: [] });
+const show = (heading: string): LessonBlock => ({
+	kind: "show",
+	view: "topology",
+	heading,
+	series: [],
+	highlight: [],
+	hide: [],
+});
 const continueBlock: LessonBlock = { kind: "continue", button: "Continue", commands: [], untilUs: 1, waitFor: null };
 const text: LessonBlock = { kind: "text", text: "" };
-const steps: readonly LessonStep[] = [[show("One"), continueBlock], [text, continueBlock], [text], [text, show("Two"), show("Three")]].map((blocks) => ({
+const steps: readonly LessonStep[] = [
+	[show("One"), continueBlock],
+	[text, continueBlock],
+	[text],
+	[text, show("Two"), show("Three")],
+].map((blocks) => ({
 	heading: "",
 	isOptional: false,
 	blocks,

@@ -46,7 +46,8 @@ export const lessonStrings = {
 			goals: "You can now",
 			termsHeading: "What it is called",
 			realSystem: "In a real system",
-			skipped: (count: number) => `You skipped ${formatCount(count, "task")}. To try one again, go back and restart its step.`,
+			skipped: (count: number) =>
+				`You skipped ${formatCount(count, "task")}. To try one again, go back and restart its step.`,
 			back: "Go back",
 			optional: "Try the extra part",
 			next: (title: string) => `Next lesson: ${title}`,
@@ -169,13 +170,16 @@ export const lessonStrings = {
 		/** The drawing of a cluster with many servers. */
 		fleet: {
 			label: "The cluster, with many servers",
-			working: (up: number, all: number) => (up === all ? formatCount(all, "server") : `${up} of ${formatCount(all, "server")}`),
+			working: (up: number, all: number) =>
+				up === all ? formatCount(all, "server") : `${up} of ${formatCount(all, "server")}`,
 			load: (load: string) => `busy for ${load} of the time, on average`,
 		},
 		/** The drawing of an active and a standby server that share a database. */
 		pair: {
 			label: "Two servers and their database",
-			role: (role: string) => ({ active: "active: writes orders", standby: "standby: waits", "taking-over": "takes over" })[role] ?? "not started",
+			role: (role: string) =>
+				({ active: "active: writes orders", standby: "standby: waits", "taking-over": "takes over" })[role] ??
+				"not started",
 			recordOwner: (record: number) => `Record ${record} belongs to`,
 			wroteNothing: "writes nothing now",
 			otherWrote: (record: number) => `did not write record ${record}`,
@@ -187,7 +191,8 @@ export const lessonStrings = {
 			after: (time: string) => `then, at ${time}`,
 			writes: "writes",
 			wrote: (time: string) => `wrote at ${time}`,
-			lostCount: (count: number, all: number) => `${formatCount(count, "order")} overwritten in ${formatCount(all, "record")}`,
+			lostCount: (count: number, all: number) =>
+				`${formatCount(count, "order")} overwritten in ${formatCount(all, "record")}`,
 			empty: "No orders yet",
 			recordLabel: (record: number, customer: string, lost: string) =>
 				`Record ${record}: ${customer}${lost === "" ? "" : `; the order of ${lost} was overwritten`}`,

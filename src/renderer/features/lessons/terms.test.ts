@@ -13,8 +13,14 @@ test("finds lesson and glossary terms, including plurals", () => {
 test("marks only the first whole-word occurrence of a lesson term", () => {
 	const fullText = "The load balancer asks. An overload balancer or the load balancer does not.";
 	const balancer = { term: "load balancer", text: "Shares the work." };
-	expect(terms.split(fullText, fullText)).toEqual(["The ", balancer, " asks. An overload balancer or the load balancer does not."]);
-	expect(terms.split("An overload balancer or the load balancer does not.", fullText)).toEqual(["An overload balancer or the load balancer does not."]);
+	expect(terms.split(fullText, fullText)).toEqual([
+		"The ",
+		balancer,
+		" asks. An overload balancer or the load balancer does not.",
+	]);
+	expect(terms.split("An overload balancer or the load balancer does not.", fullText)).toEqual([
+		"An overload balancer or the load balancer does not.",
+	]);
 	expect(terms.split("The load balancer", "The load balancer", fullText)).toEqual(["The load balancer"]);
 });
 

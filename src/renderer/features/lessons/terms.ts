@@ -21,9 +21,14 @@ export class Terms {
 
 	constructor(lessonTerms: { readonly [term: string]: string }, glossary: string) {
 		const lessonEntries = Object.entries(lessonTerms).map(([term, text]) => ({ term, text }));
-		this.#byKey = new Map([...parseGlossary(glossary), ...lessonEntries].map((entry) => [normaliseTerm(entry.term), entry]));
-		const words = lessonEntries.map(({ term }) => term.replaceAll(/[^\p{L}\p{N} -]/gu, ".")).sort((a, b) => b.length - a.length);
-		this.#lessonTermPattern = words.length === 0 ? null : new RegExp(`(?<![\\p{L}\\p{N}-])(?:${words.join("|")})s?(?![\\p{L}\\p{N}-])`, "giu");
+		this.#byKey = new Map(
+			[...parseGlossary(glossary), ...lessonEntries].map((entry) => [normaliseTerm(entry.term), entry]),
+		);
+		const words = lessonEntries
+			.map(({ term }) => term.replaceAll(/[^\p{L}\p{N} -]/gu, "."))
+			.sort((a, b) => b.length - a.length);
+		this.#lessonTermPattern =
+			words.length === 0 ? null : new RegExp(`(?<![\\p{L}\\p{N}-])(?:${words.join("|")})s?(?![\\p{L}\\p{N}-])`, "giu");
 	}
 
 	find(text: string): Term | undefined {
@@ -41,9 +46,14 @@ export class Terms {
 		if (exact !== undefined) return [{ ...exact, term: fragment }];
 		const pieces: (string | Term)[] = [];
 		let end = 0;
-		for (const { 0: matched, index } of this.#lessonTermPattern === null ? [] : fragment.matchAll(this.#lessonTermPattern)) {
+		for (const { 0: matched, index } of this.#lessonTermPattern === null
+			? []
+			: fragment.matchAll(this.#lessonTermPattern)) {
 			const term = this.find(matched);
-			const start = term === undefined || this.#findFirstOccurrence(precedingText, term) >= 0 ? -1 : this.#findFirstOccurrence(fullText, term) - index;
+			const start =
+				term === undefined || this.#findFirstOccurrence(precedingText, term) >= 0
+					? -1
+					: this.#findFirstOccurrence(fullText, term) - index;
 			if (term === undefined || start < 0 || !fullText.startsWith(fragment, start)) continue;
 			pieces.push(fragment.slice(end, index), { ...term, term: matched });
 			end = index + matched.length;

@@ -6,12 +6,19 @@ import { strings } from "../../strings.ts";
 
 const labels = strings.library;
 
-export function EmptyTrashDialog({ sessions, bytes }: { readonly sessions: number; readonly bytes: number }): ReactElement {
+export function EmptyTrashDialog({
+	sessions,
+	bytes,
+}: {
+	readonly sessions: number;
+	readonly bytes: number;
+}): ReactElement {
 	const app = useApp();
 	const close = (): void => app.openDialog(null);
 	const emptyTrash = async (): Promise<void> => {
 		close();
-		if ((await app.attempt(app.client.call("sessions.emptyTrash", {}))) !== undefined) app.notify("note", labels.emptied);
+		if ((await app.attempt(app.client.call("sessions.emptyTrash", {}))) !== undefined)
+			app.notify("note", labels.emptied);
 	};
 	return (
 		<Dialog title={labels.confirmTitle} onClose={close}>

@@ -39,7 +39,8 @@ export function Labs(): ReactElement {
 			{invalid.length > 0 && (
 				<details className="invalid-labs">
 					<summary>
-						<TriangleAlert size={18} aria-hidden="true" /> {strings.ownLabs.invalid(invalid.map(({ file }) => file.replace(labsFolder, "")))}
+						<TriangleAlert size={18} aria-hidden="true" />{" "}
+						{strings.ownLabs.invalid(invalid.map(({ file }) => file.replace(labsFolder, "")))}
 					</summary>
 					<dl>
 						{invalid.map(({ file, problem }) => (
@@ -86,7 +87,8 @@ function LabCard({ lab: { id, title, shows, durationUs, cluster } }: { readonly 
 			<p>{shows}</p>
 			<span className="card-foot">
 				<span className="mono">
-					{id} · {shortDuration(durationUs)} · {labels.nodes(cluster.nodes.filter(({ role }) => role !== "switch").length)}
+					{id} · {shortDuration(durationUs)} ·{" "}
+					{labels.nodes(cluster.nodes.filter(({ role }) => role !== "switch").length)}
 				</span>
 				<span className="card-go">
 					{labels.open} <ArrowRight size={16} aria-hidden="true" />

@@ -14,7 +14,10 @@ export function LabsScreen(): ReactElement {
 	const app = useApp();
 	return (
 		<div className="screen">
-			<TopBar back={{ label: strings.startPage.toStart, onClick: () => app.goHome() }} title={strings.startPage.labsAndSessions}>
+			<TopBar
+				back={{ label: strings.startPage.toStart, onClick: () => app.goHome() }}
+				title={strings.startPage.labsAndSessions}
+			>
 				<button type="button" className="button" onClick={() => app.goHome("build")}>
 					<PencilRuler aria-hidden="true" /> {strings.building.title}
 				</button>

@@ -1,4 +1,7 @@
-/** The lesson path on the start screen: completed lessons, the current one, and a button to continue. The exercises follow it. */
+/**
+ * The lesson path on the start screen: completed lessons, the current one, and a button to continue. The exercises
+ * follow it.
+ */
 import { ArrowRight, Check, Code, TriangleAlert } from "lucide-react";
 import type { ReactElement } from "react";
 import { useApp } from "../../parts/context.ts";
@@ -25,9 +28,18 @@ export function Lessons(): ReactElement {
 	const isDone = ({ id }: ListedLesson): boolean => app.learners.progressOf(id)?.isDone === true;
 	const doneCount = lessons.filter(isDone).length;
 	const lastOpenedLesson = lessons.find(({ id }) => id === learner?.lesson);
-	const currentLesson = lastOpenedLesson !== undefined && !isDone(lastOpenedLesson) ? lastOpenedLesson : lessons.find((lesson) => !isDone(lesson));
+	const currentLesson =
+		lastOpenedLesson !== undefined && !isDone(lastOpenedLesson)
+			? lastOpenedLesson
+			: lessons.find((lesson) => !isDone(lesson));
 	const renderItem = (lesson: ListedLesson): ReactElement => (
-		<PathItem key={lesson.id} lesson={lesson} position={lessons.indexOf(lesson) + 1} isDone={isDone(lesson)} isCurrent={lesson === currentLesson} />
+		<PathItem
+			key={lesson.id}
+			lesson={lesson}
+			position={lessons.indexOf(lesson) + 1}
+			isDone={isDone(lesson)}
+			isCurrent={lesson === currentLesson}
+		/>
 	);
 	return (
 		<section className="chapter" aria-labelledby="chapter-title">
@@ -45,18 +57,25 @@ export function Lessons(): ReactElement {
 				)}
 			</div>
 			<FileProblems summary={strings.learner.unreadable(unreadable.length)} files={unreadable} />
-			{lessons.length > 0 && <NextLessonCard lesson={currentLesson} position={currentLesson === undefined ? 0 : lessons.indexOf(currentLesson) + 1} />}
+			{lessons.length > 0 && (
+				<NextLessonCard
+					lesson={currentLesson}
+					position={currentLesson === undefined ? 0 : lessons.indexOf(currentLesson) + 1}
+				/>
+			)}
 			<nav aria-label={labels.lessons}>
 				{lessons.length <= singleRowLessonsMax ? (
 					<ol className="path-row">{lessons.map(renderItem)}</ol>
 				) : (
 					<div className="path">
-						{[...Map.groupBy(lessons, ({ chapter, isOwn }) => (isOwn ? strings.building.ownLessons : chapter))].map(([chapter, group]) => (
-							<section key={chapter} className="path-part">
-								<h2>{chapter}</h2>
-								<ol>{group.map(renderItem)}</ol>
-							</section>
-						))}
+						{[...Map.groupBy(lessons, ({ chapter, isOwn }) => (isOwn ? strings.building.ownLessons : chapter))].map(
+							([chapter, group]) => (
+								<section key={chapter} className="path-part">
+									<h2>{chapter}</h2>
+									<ol>{group.map(renderItem)}</ol>
+								</section>
+							),
+						)}
 					</div>
 				)}
 			</nav>
@@ -67,7 +86,13 @@ export function Lessons(): ReactElement {
 }
 
 /** Exercises have no order, so they are a list rather than a path. */
-function Exercises({ exercises, isDone }: { readonly exercises: readonly ListedLesson[]; isDone(lesson: ListedLesson): boolean }): ReactElement {
+function Exercises({
+	exercises,
+	isDone,
+}: {
+	readonly exercises: readonly ListedLesson[];
+	isDone(lesson: ListedLesson): boolean;
+}): ReactElement {
 	const app = useApp();
 	return (
 		<nav className="exercises" aria-labelledby="exercises-title">
@@ -78,7 +103,12 @@ function Exercises({ exercises, isDone }: { readonly exercises: readonly ListedL
 			<ul>
 				{exercises.map((exercise) => (
 					<li key={exercise.id}>
-						<button type="button" className="shelf-row" title={exercise.summary} onClick={() => app.lessons.choose(exercise.id)}>
+						<button
+							type="button"
+							className="shelf-row"
+							title={exercise.summary}
+							onClick={() => app.lessons.choose(exercise.id)}
+						>
 							{isDone(exercise) ? <Check className="tone-good" aria-hidden="true" /> : <Code aria-hidden="true" />}
 							<span>
 								<strong>{exercise.title}</strong>
@@ -95,7 +125,13 @@ function Exercises({ exercises, isDone }: { readonly exercises: readonly ListedL
 	);
 }
 
-function FileProblems({ summary, files }: { readonly summary: string; readonly files: AppState["invalidLessons"] }): ReactElement | null {
+function FileProblems({
+	summary,
+	files,
+}: {
+	readonly summary: string;
+	readonly files: AppState["invalidLessons"];
+}): ReactElement | null {
 	if (files.length === 0) return null;
 	return (
 		<details className="invalid-labs">
@@ -115,10 +151,17 @@ function FileProblems({ summary, files }: { readonly summary: string; readonly f
 }
 
 /** The card for the next lesson, with the screen's main button. */
-function NextLessonCard({ lesson, position }: { readonly lesson: ListedLesson | undefined; readonly position: number }): ReactElement {
+function NextLessonCard({
+	lesson,
+	position,
+}: {
+	readonly lesson: ListedLesson | undefined;
+	readonly position: number;
+}): ReactElement {
 	const app = useApp();
 	const lab = useStore(app.store, ({ labs }) => labs.find(({ id }) => id === lesson?.lab));
-	const step = lesson === undefined ? 0 : Math.min(Math.max(0, app.learners.progressOf(lesson.id)?.step ?? 0), lesson.steps - 1);
+	const step =
+		lesson === undefined ? 0 : Math.min(Math.max(0, app.learners.progressOf(lesson.id)?.step ?? 0), lesson.steps - 1);
 	if (lesson === undefined)
 		return (
 			<div className="card next">
@@ -135,7 +178,9 @@ function NextLessonCard({ lesson, position }: { readonly lesson: ListedLesson | 
 	return (
 		<div className="card next">
 			<div>
-				<p className="soft">{step === 0 ? labels.lesson(position) : labels.lessonAndStep(position, step + 1, lesson.steps)}</p>
+				<p className="soft">
+					{step === 0 ? labels.lesson(position) : labels.lessonAndStep(position, step + 1, lesson.steps)}
+				</p>
 				<h2>{lesson.title}</h2>
 				<p>{lesson.summary}</p>
 				<button type="button" className="button primary go" onClick={() => app.lessons.choose(lesson.id)}>
@@ -159,11 +204,17 @@ function PathItem({ lesson, position, isDone, isCurrent }: PathItemProps): React
 	const app = useApp();
 	return (
 		<li className={isDone ? "done" : isCurrent ? "here" : ""}>
-			<button type="button" className="stop" aria-current={isCurrent ? "step" : undefined} onClick={() => app.lessons.choose(lesson.id)}>
+			<button
+				type="button"
+				className="stop"
+				aria-current={isCurrent ? "step" : undefined}
+				onClick={() => app.lessons.choose(lesson.id)}
+			>
 				<b>{position}</b>
 				<span className="stop-title">{lesson.title}</span>
 				<small>
-					{isDone && <Check aria-hidden="true" />} {isDone ? labels.isDone : isCurrent ? labels.currentLesson : labels.minutes(lesson.minutes)}
+					{isDone && <Check aria-hidden="true" />}{" "}
+					{isDone ? labels.isDone : isCurrent ? labels.currentLesson : labels.minutes(lesson.minutes)}
 				</small>
 				<span className="stop-summary">{lesson.summary}</span>
 			</button>

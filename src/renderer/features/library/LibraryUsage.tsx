@@ -28,7 +28,11 @@ export function LibraryUsage(): ReactElement {
 			{trashedSessions > 0 && (
 				<>
 					<span>{labels.trashSize(trashBytes)}</span>
-					<button type="button" className="button" onClick={() => app.openDialog({ kind: "emptyTrash", sessions: trashedSessions, bytes: trashBytes })}>
+					<button
+						type="button"
+						className="button"
+						onClick={() => app.openDialog({ kind: "emptyTrash", sessions: trashedSessions, bytes: trashBytes })}
+					>
 						{labels.emptyTrash}
 					</button>
 				</>

@@ -53,7 +53,12 @@ function RunRow({ run }: { readonly run: RunView }): ReactElement {
 					{run.branch > 0 && <span>{strings.run.branch(run.branch)}</span>}
 				</span>
 			</span>
-			<button type="button" className="button" aria-label={labels.showRun(run.session)} onClick={() => void app.openSession(run.session, run.branch)}>
+			<button
+				type="button"
+				className="button"
+				aria-label={labels.showRun(run.session)}
+				onClick={() => void app.openSession(run.session, run.branch)}
+			>
 				<Eye size={16} aria-hidden="true" /> {labels.show}
 			</button>
 			<button

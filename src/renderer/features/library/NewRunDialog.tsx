@@ -22,16 +22,25 @@ const seedDigitsMax = 15;
  * The `RunOptions` props are the initial field values.
  * @param like ID of a run or user lab file whose lab to use instead of the bundled lab of that name
  */
-export function NewRunDialog({ lab, like, ...initial }: { readonly lab: string; readonly like?: string } & Partial<RunOptions>): ReactElement {
+export function NewRunDialog({
+	lab,
+	like,
+	...initial
+}: { readonly lab: string; readonly like?: string } & Partial<RunOptions>): ReactElement {
 	const app = useApp();
 	const [describeReply, setDescribeReply] = useState<CallReply<"labs.describe"> | null>(null);
 	const [variant, setVariant] = useState(initial.variant ?? "");
 	const [seed, setSeed] = useState(String(initial.seed ?? defaultSeed));
 	const [parameterChanges, setParameterChanges] = useState<ParameterChanges>(initial.parameters ?? {});
 	const [scenario, setScenario] = useState((initial.story ?? []).join("\n"));
-	const [validation, setValidation] = useState<{ readonly optionsKey: string; readonly remarks: readonly string[] } | null>(null);
+	const [validation, setValidation] = useState<{
+		readonly optionsKey: string;
+		readonly remarks: readonly string[];
+	} | null>(null);
 	useEffect(() => {
-		void app.attempt(app.client.call("labs.describe", { lab, ...(like === undefined ? {} : { like }) })).then((reply) => reply && setDescribeReply(reply));
+		void app
+			.attempt(app.client.call("labs.describe", { lab, ...(like === undefined ? {} : { like }) }))
+			.then((reply) => reply && setDescribeReply(reply));
 	}, [app, lab, like]);
 	const description = describeReply?.lab;
 	const failingCheck = description?.variants.find(({ id }) => id === variant)?.breaks;
@@ -55,7 +64,8 @@ export function NewRunDialog({ lab, like, ...initial }: { readonly lab: string; 
 	const warnings = validation?.optionsKey === optionsKey ? validation.remarks : [];
 	const start = async (startPaused: boolean): Promise<void> => {
 		if (validation?.optionsKey !== optionsKey) {
-			const reply = await app.client.call("labs.remarks", options).catch(ignoreRejection); // `app.start` reports invalid options
+			// `app.start` reports invalid options
+			const reply = await app.client.call("labs.remarks", options).catch(ignoreRejection);
 			setValidation({ optionsKey, remarks: reply?.remarks ?? [] });
 			if (reply !== undefined && reply.remarks.length > 0) return;
 		}
@@ -82,7 +92,13 @@ export function NewRunDialog({ lab, like, ...initial }: { readonly lab: string; 
 				<p className="wide prose">{description?.shows}</p>
 				<div className="field wide">
 					<label htmlFor="variant">{labels.variant}</label>
-					<select id="variant" className="select" value={variant} aria-describedby="variant-breaks" onChange={(event) => setVariant(event.target.value)}>
+					<select
+						id="variant"
+						className="select"
+						value={variant}
+						aria-describedby="variant-breaks"
+						onChange={(event) => setVariant(event.target.value)}
+					>
 						<option value="">{labels.noVariant}</option>
 						{description?.variants.map(({ id, title }) => (
 							<option key={id} value={id}>
@@ -108,7 +124,11 @@ export function NewRunDialog({ lab, like, ...initial }: { readonly lab: string; 
 							placeholder={strings.parameters.randomSeed}
 							aria-describedby="seed-hint"
 						/>
-						<button type="button" className="button" onClick={() => setSeed(String(Math.floor(Math.random() * seedMax)))}>
+						<button
+							type="button"
+							className="button"
+							onClick={() => setSeed(String(Math.floor(Math.random() * seedMax)))}
+						>
 							<Dices size={17} aria-hidden="true" /> {labels.random}
 						</button>
 					</span>
@@ -117,7 +137,11 @@ export function NewRunDialog({ lab, like, ...initial }: { readonly lab: string; 
 					</small>
 				</div>
 				{fields.map((field) => (
-					<ParameterField key={field.parameter.name} field={field} onChange={(text) => changeParameter(field.parameter.name, text)} />
+					<ParameterField
+						key={field.parameter.name}
+						field={field}
+						onChange={(text) => changeParameter(field.parameter.name, text)}
+					/>
 				))}
 				<details className="wide" open={(initial.story ?? []).length > 0}>
 					<summary>{labels.extraCommands}</summary>
@@ -161,7 +185,12 @@ export function NewRunDialog({ lab, like, ...initial }: { readonly lab: string; 
 							</ul>
 						</div>
 					)}
-					<button type="button" className="button" disabled={description === undefined} onClick={() => void start(true)}>
+					<button
+						type="button"
+						className="button"
+						disabled={description === undefined}
+						onClick={() => void start(true)}
+					>
 						<SlidersHorizontal size={17} aria-hidden="true" /> {labels.startPaused}
 					</button>
 					<button type="submit" className="button primary" disabled={description === undefined}>

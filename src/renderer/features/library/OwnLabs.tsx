@@ -25,7 +25,12 @@ export function OwnLabs({ isHiddenIfEmpty = false }: { readonly isHiddenIfEmpty?
 				<ul className="rows">
 					{labs.map((lab) => (
 						<li key={lab.id}>
-							<button type="button" className="shelf-row" title={labels.runLab(lab.title)} onClick={() => app.openDialog({ kind: "newRun", lab: lab.id })}>
+							<button
+								type="button"
+								className="shelf-row"
+								title={labels.runLab(lab.title)}
+								onClick={() => app.openDialog({ kind: "newRun", lab: lab.id })}
+							>
 								<ClusterThumbnail cluster={lab.cluster} />
 								<span>
 									<strong>{lab.title}</strong>
@@ -37,7 +42,11 @@ export function OwnLabs({ isHiddenIfEmpty = false }: { readonly isHiddenIfEmpty?
 					))}
 					{invalid.map((id) => (
 						<li key={id}>
-							<button type="button" className="shelf-row" onClick={() => void app.editors.open({ kind: "library", lab: id })}>
+							<button
+								type="button"
+								className="shelf-row"
+								onClick={() => void app.editors.open({ kind: "library", lab: id })}
+							>
 								<TriangleAlert className="tone-warning" aria-hidden="true" />
 								<span>
 									<strong>{id}</strong>
@@ -57,7 +66,12 @@ function LabButtons({ id, title }: { readonly id: string; readonly title: string
 	const { editors } = useApp();
 	return (
 		<>
-			<button type="button" className="button" aria-label={labels.editLab(title)} onClick={() => void editors.open({ kind: "library", lab: id })}>
+			<button
+				type="button"
+				className="button"
+				aria-label={labels.editLab(title)}
+				onClick={() => void editors.open({ kind: "library", lab: id })}
+			>
 				<Pencil aria-hidden="true" /> {labels.edit}
 			</button>
 			<TrashButton label={labels.deleteLab(title)} onClick={() => void editors.trashLab({ id, title })} />
@@ -88,7 +102,12 @@ export function Drafts(): ReactElement | null {
 							type="button"
 							className="shelf-row"
 							title={labels.continueDraft(listed.title)}
-							onClick={() => void editors.restore({ draft: listed.draft, source: listed.lab === null ? null : { kind: "library", lab: listed.lab } })}
+							onClick={() =>
+								void editors.restore({
+									draft: listed.draft,
+									source: listed.lab === null ? null : { kind: "library", lab: listed.lab },
+								})
+							}
 						>
 							<FilePen aria-hidden="true" />
 							<span>

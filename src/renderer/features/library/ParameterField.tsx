@@ -6,16 +6,28 @@ import type { ResolvedParameter } from "./parameter-values.ts";
 
 const labels = strings.parameters;
 
-export function ParameterField({ field, onChange }: { readonly field: ResolvedParameter; readonly onChange: (text: string | null) => void }): ReactElement {
+export function ParameterField({
+	field,
+	onChange,
+}: {
+	readonly field: ResolvedParameter;
+	readonly onChange: (text: string | null) => void;
+}): ReactElement {
 	const { parameter, text, defaultText, source } = field;
 	const id = `parameter-${parameter.name}`;
-	const choices = parameter.type === "choice" ? parameter.choices : parameter.type === "boolean" ? ["true", "false"] : null;
+	const choices =
+		parameter.type === "choice" ? parameter.choices : parameter.type === "boolean" ? ["true", "false"] : null;
 	const common = { id, value: text, disabled: source === "unused", "aria-describedby": `${id}-note` };
 	return (
 		<div className={`field parameter by-${source}`}>
 			<label htmlFor={id}>{parameter.title}</label>
 			{choices === null || source === "unused" ? (
-				<input {...common} className="input mono" placeholder={source === "unused" ? labels.unused : ""} onChange={(event) => onChange(event.target.value)} />
+				<input
+					{...common}
+					className="input mono"
+					placeholder={source === "unused" ? labels.unused : ""}
+					onChange={(event) => onChange(event.target.value)}
+				/>
 			) : (
 				<select {...common} className="select" onChange={(event) => onChange(event.target.value)}>
 					{/* Include a value preset by a guide, even if the lab will reject it. */}

@@ -22,29 +22,55 @@ interface SessionAction {
 function sessionActions(app: AppController, { session, content, problem }: SessionView): readonly SessionAction[] {
 	const run = app.state.runs.find((candidate) => candidate.session === session && canAdvance(candidate));
 	const canContinue = content !== null && problem === null && !content.finished && run === undefined;
-	const refreshAfter = (operation: Promise<unknown>): void => void app.attempt(operation).then(() => app.listings.refreshSessions());
+	const refreshAfter = (operation: Promise<unknown>): void =>
+		void app.attempt(operation).then(() => app.listings.refreshSessions());
 	return [
 		...(canContinue ? [{ label: labels.continue, perform: () => void app.continueSession(session) }] : []),
-		...(run === undefined ? [] : [{ label: labels.endRunAction, perform: () => void app.endRun(run).then(() => app.listings.refreshRuns()) }]),
+		...(run === undefined
+			? []
+			: [{ label: labels.endRunAction, perform: () => void app.endRun(run).then(() => app.listings.refreshRuns()) }]),
 		{ label: labels.verify, perform: () => void app.jobs.verify(session) },
-		{ label: labels.download, perform: () => void app.attempt(app.client.call("files.session", { session })).then((file) => file && app.save(file.ticket)) },
+		{
+			label: labels.download,
+			perform: () =>
+				void app.attempt(app.client.call("files.session", { session })).then((file) => file && app.save(file.ticket)),
+		},
 		{ label: labels.rename, key: "F2", perform: () => app.openDialog({ kind: "rename", session }) },
-		{ label: labels.duplicate, key: "Ctrl D", perform: () => refreshAfter(app.client.call("sessions.duplicate", { session })) },
+		{
+			label: labels.duplicate,
+			key: "Ctrl D",
+			perform: () => refreshAfter(app.client.call("sessions.duplicate", { session })),
+		},
 		{
 			label: labels.trash,
 			key: "Delete",
-			perform: () => refreshAfter(app.client.call("sessions.trash", { session }).then(() => app.notify("note", labels.trashed(session)))),
+			perform: () =>
+				refreshAfter(
+					app.client.call("sessions.trash", { session }).then(() => app.notify("note", labels.trashed(session))),
+				),
 		},
 	];
 }
 
 /** Formats a wall-clock time in the local time zone. */
 export function formatDate(ms: number): string {
-	return new Date(ms).toLocaleString("en", { month: "short", day: "numeric", hour: "2-digit", minute: "2-digit", hour12: false });
+	return new Date(ms).toLocaleString("en", {
+		month: "short",
+		day: "numeric",
+		hour: "2-digit",
+		minute: "2-digit",
+		hour12: false,
+	});
 }
 
 /** @param isShort show only the date and how far the run got */
-export function SessionRow({ view, isShort = false }: { readonly view: SessionView; readonly isShort?: boolean }): ReactElement {
+export function SessionRow({
+	view,
+	isShort = false,
+}: {
+	readonly view: SessionView;
+	readonly isShort?: boolean;
+}): ReactElement {
 	const app = useApp();
 	const { session, content, problem } = view;
 	const mode = useStore(app.store, ({ runs }) => runs.find((run) => run.session === session && canAdvance(run))?.mode);
@@ -62,7 +88,13 @@ export function SessionRow({ view, isShort = false }: { readonly view: SessionVi
 	const tone = failed > 0 ? "tone-bad" : undecided > 0 ? "tone-warning" : "tone-good";
 	return (
 		<li className="session">
-			<button type="button" className="session-open" onClick={() => void app.openSession(session)} onKeyDown={onKey} aria-keyshortcuts="F2 Delete Control+D">
+			<button
+				type="button"
+				className="session-open"
+				onClick={() => void app.openSession(session)}
+				onKeyDown={onKey}
+				aria-keyshortcuts="F2 Delete Control+D"
+			>
 				<Thumbnail content={content} />
 				<span className="session-text">
 					<span className="session-name">{session}</span>
@@ -70,7 +102,10 @@ export function SessionRow({ view, isShort = false }: { readonly view: SessionVi
 						<span className="session-facts tone-bad">{problem?.message}</span>
 					) : isShort && mode === undefined ? (
 						<span className="session-facts">
-							{formatDate(view.changedMs)}, {content.finished ? strings.startPage.complete : strings.startPage.stoppedAt(shortDuration(content.untilUs))}
+							{formatDate(view.changedMs)},{" "}
+							{content.finished
+								? strings.startPage.complete
+								: strings.startPage.stoppedAt(shortDuration(content.untilUs))}
 						</span>
 					) : (
 						<span className="session-facts">
@@ -111,7 +146,13 @@ function LiveChip({ isPaused }: { readonly isPaused: boolean }): ReactElement {
 	);
 }
 
-function SessionMenu({ session, actions }: { readonly session: string; readonly actions: readonly SessionAction[] }): ReactElement {
+function SessionMenu({
+	session,
+	actions,
+}: {
+	readonly session: string;
+	readonly actions: readonly SessionAction[];
+}): ReactElement {
 	return (
 		<Menu.Root modal={false}>
 			<Menu.Trigger className="button quiet icon" aria-label={labels.actions(session)}>

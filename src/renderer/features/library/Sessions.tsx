@@ -27,7 +27,9 @@ export function Sessions(): ReactElement {
 	const [search, setSearch] = useState("");
 	const [visibleCount, setVisibleCount] = useState(pageSize);
 	const query = search.trim().toLowerCase();
-	const matches = sessions.filter(({ session, content }) => `${session} ${content?.title ?? ""}`.toLowerCase().includes(query));
+	const matches = sessions.filter(({ session, content }) =>
+		`${session} ${content?.title ?? ""}`.toLowerCase().includes(query),
+	);
 	return (
 		<section aria-labelledby="sessions-title">
 			<div className="section-head">

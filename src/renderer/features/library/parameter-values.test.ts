@@ -7,22 +7,30 @@ const leaderless = describeLab(labText("leaderless"));
 const threeCopies = describeLab(labText("three-copies"));
 
 const resolveField = (name: string, ...args: Parameters<typeof resolveParameters>) => {
-	const { text, defaultText, source } = resolveParameters(...args).find(({ parameter }) => parameter.name === name) as ReturnType<
-		typeof resolveParameters
-	>[number];
+	const { text, defaultText, source } = resolveParameters(...args).find(
+		({ parameter }) => parameter.name === name,
+	) as ReturnType<typeof resolveParameters>[number];
 	return { text, defaultText, source };
 };
 
 test("a parameter shows the variant's value and the lab's default", () => {
 	const [variant] = leaderless.variants.filter(({ values }) => values.read === 1);
 	expect(resolveField("read", leaderless, "", {})).toMatchObject({ source: "lab" });
-	expect(resolveField("read", leaderless, variant?.id ?? "", {})).toEqual({ text: "1", defaultText: "2", source: "variant" });
+	expect(resolveField("read", leaderless, variant?.id ?? "", {})).toEqual({
+		text: "1",
+		defaultText: "2",
+		source: "variant",
+	});
 });
 
 test("a user's change overrides the variant and is sent only if it differs", () => {
 	const [variant] = leaderless.variants.filter(({ values }) => values.read === 1);
 	const fields = resolveParameters(leaderless, variant?.id ?? "", { read: "3" });
-	expect(resolveField("read", leaderless, variant?.id ?? "", { read: "3" })).toEqual({ text: "3", defaultText: "1", source: "user" });
+	expect(resolveField("read", leaderless, variant?.id ?? "", { read: "3" })).toEqual({
+		text: "3",
+		defaultText: "1",
+		source: "user",
+	});
 	expect(changesToSend(fields)).toEqual({ read: "3" });
 	expect(changesToSend(resolveParameters(leaderless, variant?.id ?? "", { read: "1" }))).toEqual({});
 });

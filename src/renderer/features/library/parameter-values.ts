@@ -19,7 +19,11 @@ export type ParameterChanges = { readonly [name: string]: string };
  * @param variant variant ID; empty for none
  * @param changes the user's input by parameter name
  */
-export function resolveParameters(lab: LabDescription, variant: string, changes: ParameterChanges): readonly ResolvedParameter[] {
+export function resolveParameters(
+	lab: LabDescription,
+	variant: string,
+	changes: ParameterChanges,
+): readonly ResolvedParameter[] {
 	const selectedVariant = lab.variants.find(({ id }) => id === variant);
 	return lab.parameters.map((parameter): ResolvedParameter => {
 		const { name } = parameter;
@@ -27,12 +31,20 @@ export function resolveParameters(lab: LabDescription, variant: string, changes:
 		const variantValue = String(selectedVariant?.values[name] ?? parameter.default);
 		const userValue = changes[name];
 		if (selectedVariant?.unused.includes(name)) return { parameter, text: "", defaultText: labValue, source: "unused" };
-		if (userValue !== undefined && userValue !== variantValue) return { parameter, text: userValue, defaultText: variantValue, source: "user" };
-		return { parameter, text: variantValue, defaultText: labValue, source: variantValue === labValue ? "lab" : "variant" };
+		if (userValue !== undefined && userValue !== variantValue)
+			return { parameter, text: userValue, defaultText: variantValue, source: "user" };
+		return {
+			parameter,
+			text: variantValue,
+			defaultText: labValue,
+			source: variantValue === labValue ? "lab" : "variant",
+		};
 	});
 }
 
 /** Only the values that the user overrode. */
 export function changesToSend(resolved: readonly ResolvedParameter[]): ParameterChanges {
-	return Object.fromEntries(resolved.flatMap(({ parameter, text, source }) => (source === "user" ? [[parameter.name, text]] : [])));
+	return Object.fromEntries(
+		resolved.flatMap(({ parameter, text, source }) => (source === "user" ? [[parameter.name, text]] : [])),
+	);
 }

@@ -1,4 +1,7 @@
-/** Dialog that corrects one question of the answer key, marks the submissions again, and lists the students whose points changed. */
+/**
+ * Dialog that corrects one question of the answer key, marks the submissions again, and lists the students whose points
+ * changed.
+ */
 import { type ReactElement, useState } from "react";
 import type { CorrectableQuestion, KeyCorrection } from "../../../shared/marking/key-correction.ts";
 import { useApp } from "../../parts/context.ts";
@@ -87,7 +90,11 @@ interface CorrectionFormProps {
 function CorrectionForm({ question: { name, points, cases }, index, submit }: CorrectionFormProps): ReactElement {
 	const [edits, setEdits] = useState<Omit<KeyCorrection, "question">>({});
 	const { text = "", options = [], answer = null, tolerance = null } = cases[index] ?? {};
-	const renderField = (id: "answer" | "tolerance" | "points", label: string, value: string | null): ReactElement | null => {
+	const renderField = (
+		id: "answer" | "tolerance" | "points",
+		label: string,
+		value: string | null,
+	): ReactElement | null => {
 		const Input = value?.includes("\n") ? "textarea" : "input";
 		return value === null ? null : (
 			<label className="field" htmlFor={`correction-${id}`}>
@@ -125,7 +132,8 @@ function CorrectionForm({ question: { name, points, cases }, index, submit }: Co
 					{labels.apply}
 				</button>
 				<label>
-					<input type="checkbox" onChange={({ target }) => setEdits({ ...edits, drop: target.checked })} /> {labels.drop}
+					<input type="checkbox" onChange={({ target }) => setEdits({ ...edits, drop: target.checked })} />{" "}
+					{labels.drop}
 				</label>
 			</div>
 		</form>

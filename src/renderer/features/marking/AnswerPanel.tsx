@@ -42,8 +42,11 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 	const { student, attempts, notes } = result;
 	const attempt = attempts.find(({ id }) => id === open.attempt);
 	const mark = attempt?.marks[open.question];
-	const isReadable = attempt?.result != null && (attempt.result.isMarked || !attempt.result.flags.some(({ kind }) => kind === "incomplete"));
-	const partners = attempt?.group.flatMap((member) => (member.student.id === student.id ? [] : member.student.name)) ?? [];
+	const isReadable =
+		attempt?.result != null &&
+		(attempt.result.isMarked || !attempt.result.flags.some(({ kind }) => kind === "incomplete"));
+	const partners =
+		attempt?.group.flatMap((member) => (member.student.id === student.id ? [] : member.student.name)) ?? [];
 	// Not by the open question, so that the table does not move under the pointer.
 	const hasPrograms = results.questions.some(({ kind }) => kind === "program");
 	const hasFailingRun = mark?.test?.failure != null;
@@ -102,7 +105,9 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 					</p>
 				))}
 				{partners.length > 0 && <p className="soft">{labels.partners(partners)}</p>}
-				{mark !== undefined && <Answer mark={mark} number={open.question + 1} questionCount={results.questions.length} answerId={answerId} />}
+				{mark !== undefined && (
+					<Answer mark={mark} number={open.question + 1} questionCount={results.questions.length} answerId={answerId} />
+				)}
 				<p className="soft">{attempt?.files[0] ?? labels.noSubmission}</p>
 			</Scroll>
 			{attempt !== undefined && mark !== undefined && (
@@ -113,7 +118,12 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 						marking.next();
 					}}
 				>
-					<MarkFields key={selectionKey} mark={mark} describedBy={`${studentElementId} ${answerId}`} change={(fields) => marking.edit(attempt, mark, fields)} />
+					<MarkFields
+						key={selectionKey}
+						mark={mark}
+						describedBy={`${studentElementId} ${answerId}`}
+						change={(fields) => marking.edit(attempt, mark, fields)}
+					/>
 					{nextUnmarked(results, open) === null ? (
 						<p className="soft">{mark.points === null ? labels.lastAnswer : isSaved ? labels.saved : labels.unsaved}</p>
 					) : (
@@ -141,7 +151,11 @@ function Answer({ mark, number, questionCount, answerId }: AnswerProps): ReactEl
 			<div className="marking-asked">
 				<PlainText text={mark.asked} />
 			</div>
-			{mark.kind === "program" ? <ProgramAnswer mark={mark} answerId={answerId} /> : <WrittenAnswer mark={mark} answerId={answerId} />}
+			{mark.kind === "program" ? (
+				<ProgramAnswer mark={mark} answerId={answerId} />
+			) : (
+				<WrittenAnswer mark={mark} answerId={answerId} />
+			)}
 		</>
 	);
 }
@@ -169,7 +183,10 @@ function ProgramAnswer({ mark: { answer, test }, answerId }: Pick<AnswerProps, "
 	);
 }
 
-function WrittenAnswer({ mark: { kind, answer, expected, criteria }, answerId }: Pick<AnswerProps, "mark" | "answerId">): ReactElement {
+function WrittenAnswer({
+	mark: { kind, answer, expected, criteria },
+	answerId,
+}: Pick<AnswerProps, "mark" | "answerId">): ReactElement {
 	const hasOptions = kind === "choice" || kind === "order";
 	return (
 		<>

@@ -12,7 +12,10 @@ const labels = strings.marking.fill;
 
 export function FillGradebookDialog({ gradebook }: { readonly gradebook: Platform }): ReactElement {
 	const app = useApp();
-	const [lastAttempt, setLastAttempt] = useState<{ readonly file: File | null; readonly reply: CallReply<"marking.table"> } | null>(null);
+	const [lastAttempt, setLastAttempt] = useState<{
+		readonly file: File | null;
+		readonly reply: CallReply<"marking.table">;
+	} | null>(null);
 	const [overwrite, setOverwrite] = useState(false);
 	const { title, download, upload } = labels[gradebook];
 	/** @param file the gradebook to fill; null creates a new one */
@@ -40,12 +43,20 @@ export function FillGradebookDialog({ gradebook }: { readonly gradebook: Platfor
 					<p>{labels.openHint}</p>
 					<p>
 						<label>
-							<input type="checkbox" checked={overwrite} onChange={({ target }) => setOverwrite(target.checked)} /> {labels.overwrite}
+							<input type="checkbox" checked={overwrite} onChange={({ target }) => setOverwrite(target.checked)} />{" "}
+							{labels.overwrite}
 						</label>
 					</p>
-					<PickButton label={labels.open} accept=".csv" isSingle onPick={([file]) => file !== undefined && void save(file)} />
+					<PickButton
+						label={labels.open}
+						accept=".csv"
+						isSingle
+						onPick={([file]) => file !== undefined && void save(file)}
+					/>
 					<div role="status">
-						{lastAttempt !== null && <FillResult reply={lastAttempt.reply} selectColumn={(column) => void save(lastAttempt.file, column)} />}
+						{lastAttempt !== null && (
+							<FillResult reply={lastAttempt.reply} selectColumn={(column) => void save(lastAttempt.file, column)} />
+						)}
 					</div>
 				</li>
 				<li>{upload}</li>
@@ -59,7 +70,13 @@ export function FillGradebookDialog({ gradebook }: { readonly gradebook: Platfor
 	);
 }
 
-function FillResult({ reply, selectColumn }: { readonly reply: CallReply<"marking.table">; selectColumn(column: string): void }): ReactElement {
+function FillResult({
+	reply,
+	selectColumn,
+}: {
+	readonly reply: CallReply<"marking.table">;
+	selectColumn(column: string): void;
+}): ReactElement {
 	if (reply.kind === "askColumn")
 		return (
 			<div className="marking-actions">

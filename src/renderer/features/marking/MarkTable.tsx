@@ -44,10 +44,14 @@ export function MarkTable({ marking, state }: MarkTableProps): ReactElement {
 				<div>
 					<h2 id="marking-title">{title}</h2>
 					<p className="soft" role="status">
-						{labels.counts(students.length, results.toMark)} {labels.reconciliation.files(formatStatusCounts(files, fileStatuses))}{" "}
+						{labels.counts(students.length, results.toMark)}{" "}
+						{labels.reconciliation.files(formatStatusCounts(files, fileStatuses))}{" "}
 						{changes.length > 0 && labels.correction.changed(changes.length)}
 					</p>
-					{[...results.warnings, ...(suspiciousQuestionNumbers.length === 0 ? [] : [labels.checkQuestions(suspiciousQuestionNumbers)])].map((warning) => (
+					{[
+						...results.warnings,
+						...(suspiciousQuestionNumbers.length === 0 ? [] : [labels.checkQuestions(suspiciousQuestionNumbers)]),
+					].map((warning) => (
 						<p key={warning} className="marking-flag">
 							{warning}
 						</p>
@@ -106,7 +110,9 @@ function Summary({ results: { students, questions } }: { readonly results: Class
 				<td />
 				{questions.map(({ name, kind, rightRatio }) => (
 					<td key={name}>
-						{isSuspicious({ kind, rightRatio }) && <TriangleAlert className="tone-warning" role="img" aria-label={labels.checkKey} />}{" "}
+						{isSuspicious({ kind, rightRatio }) && (
+							<TriangleAlert className="tone-warning" role="img" aria-label={labels.checkKey} />
+						)}{" "}
 						{rightRatio === null ? "–" : `${Math.round(rightRatio * 100)}%`}
 					</td>
 				))}
@@ -166,11 +172,15 @@ function StudentRow({ result, questionCount, pointsMax, openQuestion, marking }:
 		isOverridden,
 		attempts: [best],
 	} = result;
-	const select = (question: number): void => marking.select({ student: student.id, attempt: best?.id ?? null, question });
+	const select = (question: number): void =>
+		marking.select({ student: student.id, attempt: best?.id ?? null, question });
 	const row = useRef<HTMLTableRowElement>(null);
 	useEffect(() => {
 		if (openQuestion !== null)
-			(row.current?.querySelectorAll(".marking-cell")[openQuestion] ?? row.current)?.scrollIntoView({ block: "nearest", inline: "nearest" });
+			(row.current?.querySelectorAll(".marking-cell")[openQuestion] ?? row.current)?.scrollIntoView({
+				block: "nearest",
+				inline: "nearest",
+			});
 	}, [openQuestion]);
 	const emptyColumns = questionCount - (best?.marks.length ?? 0);
 	return (
@@ -224,7 +234,12 @@ const MemoisedStudentRow = memo(StudentRow, (before, after) => serialiseRow(befo
 function Points({ mark: { state, points } }: { readonly mark: QuestionMark }): ReactElement {
 	if (state === "toMark") return <span className="marking-wait">{labels.toMark}</span>;
 	if (state === "none") return <span className="soft">{labels.none}</span>;
-	const [Icon, tone] = state === "right" ? ([Check, "tone-good"] as const) : state === "wrong" ? ([X, "tone-bad"] as const) : ([CircleDot, ""] as const);
+	const [Icon, tone] =
+		state === "right"
+			? ([Check, "tone-good"] as const)
+			: state === "wrong"
+				? ([X, "tone-bad"] as const)
+				: ([CircleDot, ""] as const);
 	return (
 		<span className={tone}>
 			<Icon aria-hidden="true" /> {points}

@@ -39,7 +39,8 @@ export function MarkingScreen(): ReactElement {
 	const openKey = async ([file]: readonly File[]): Promise<void> => {
 		// Dismiss errors about a previously opened file.
 		for (const { id, tone } of app.state.notices) if (tone === "fault") app.messages.dismiss(id);
-		if (file !== undefined) await app.attempt(readFileText(file, assignmentLimits.fileBytes).then((key) => marking.openKey(key)));
+		if (file !== undefined)
+			await app.attempt(readFileText(file, assignmentLimits.fileBytes).then((key) => marking.openKey(key)));
 	};
 	const addFiles = (files: readonly File[]): void => void app.attempt(marking.add(files));
 	const leave = (): void => {
@@ -56,21 +57,33 @@ export function MarkingScreen(): ReactElement {
 					</>
 				)}
 			</TopBar>
-			<main className={state === null || state.records.files.length === 0 ? "marking is-empty" : "marking"} tabIndex={-1}>
+			<main
+				className={state === null || state.records.files.length === 0 ? "marking is-empty" : "marking"}
+				tabIndex={-1}
+			>
 				<div>
 					<NoticeRows />
 					{state !== null && <Warnings warnings={state.warnings} dismiss={() => marking.setWarnings([])} />}
 					{state?.progress != null && (
 						<p className="marking-progress" role="status">
 							<LoaderCircle className="turning" aria-hidden="true" />{" "}
-							{labels[state.progress.kind === "reading" ? "reading" : "progress"](state.progress.done, state.progress.total)}
+							{labels[state.progress.kind === "reading" ? "reading" : "progress"](
+								state.progress.done,
+								state.progress.total,
+							)}
 						</p>
 					)}
 				</div>
 				{state === null ? (
 					<div className="marking-begin">
 						<p>{labels.openKeyHint}</p>
-						<PickButton label={labels.openKey} accept=".json" isSingle icon={KeyRound} onPick={(files) => void openKey(files)} />
+						<PickButton
+							label={labels.openKey}
+							accept=".json"
+							isSingle
+							icon={KeyRound}
+							onPick={(files) => void openKey(files)}
+						/>
 						<StartedAssignments />
 					</div>
 				) : state.records.files.length === 0 ? (
@@ -93,7 +106,13 @@ export function MarkingScreen(): ReactElement {
 	);
 }
 
-function Warnings({ warnings, dismiss }: { readonly warnings: readonly string[]; dismiss(): void }): ReactElement | null {
+function Warnings({
+	warnings,
+	dismiss,
+}: {
+	readonly warnings: readonly string[];
+	dismiss(): void;
+}): ReactElement | null {
 	if (warnings.length === 0) return null;
 	return (
 		<div className="marking-warnings" role="alert">
@@ -125,7 +144,11 @@ function StartedAssignments(): ReactElement | null {
 			<ul className="rows">
 				{assignments.map(({ assignment, title }) => (
 					<li key={assignment}>
-						<button type="button" className="shelf-row" onClick={() => void app.attempt(app.marking.continue(assignment))}>
+						<button
+							type="button"
+							className="shelf-row"
+							onClick={() => void app.attempt(app.marking.continue(assignment))}
+						>
 							{title}
 						</button>
 					</li>

@@ -17,7 +17,11 @@ interface PointsInputProps {
 /** A text field, because a number field drops the decimal comma in some locales and reads 1,5 as 15. */
 export function PointsInput({ label, given, pointsMax, change }: PointsInputProps): ReactElement {
 	/** `start` is restored while the text is invalid: typing 15 passes through 1. */
-	const [draft, setDraft] = useState<{ readonly text: string; readonly start: number | null; readonly points: number | null } | null>(null);
+	const [draft, setDraft] = useState<{
+		readonly text: string;
+		readonly start: number | null;
+		readonly points: number | null;
+	} | null>(null);
 	const activeDraft = draft?.points === given ? draft : null;
 	const isValid = (text: string): boolean => text.trim() === "" || (parsePoints(text) ?? Infinity) <= pointsMax;
 	const isInvalid = activeDraft !== null && !isValid(activeDraft.text);
@@ -52,7 +56,10 @@ interface PointsFieldProps extends Omit<PointsInputProps, "label"> {
 export function PointsField({ points, describedBy, ...input }: PointsFieldProps): ReactElement {
 	const name = useId();
 	const { pointsMax, change } = input;
-	const values = pointsMax > buttonsMax ? [] : Array.from({ length: Math.ceil(pointsMax) + 1 }, (_, value) => Math.min(value, pointsMax));
+	const values =
+		pointsMax > buttonsMax
+			? []
+			: Array.from({ length: Math.ceil(pointsMax) + 1 }, (_, value) => Math.min(value, pointsMax));
 	return (
 		<fieldset className="marking-points" aria-describedby={describedBy}>
 			<legend>{labels.pointsLegend(pointsMax)}</legend>

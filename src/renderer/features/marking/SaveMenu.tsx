@@ -11,7 +11,13 @@ const labels = strings.marking;
 const gradebooks = ["table", "moodle", "moodle-gradebook", "canvas"] as const satisfies readonly Gradebook[];
 const downloads = ["feedback", "reconciliation", "key"] as const;
 
-export function SaveMenu({ marking, assignment }: { readonly marking: Marking; readonly assignment: string }): ReactElement {
+export function SaveMenu({
+	marking,
+	assignment,
+}: {
+	readonly marking: Marking;
+	readonly assignment: string;
+}): ReactElement {
 	const app = useApp();
 	/** Removing needs a second click. */
 	const [isRemoving, setRemoving] = useState(false);
@@ -21,12 +27,19 @@ export function SaveMenu({ marking, assignment }: { readonly marking: Marking; r
 		setRemoving(!isRemoving);
 	};
 	const download = async (kind: (typeof downloads)[number]): Promise<void> => {
-		if (await marking.save()) await app.save((await app.client.call("marking.download", { assignment, kind })).file.ticket);
+		if (await marking.save())
+			await app.save((await app.client.call("marking.download", { assignment, kind })).file.ticket);
 	};
 	const saveTable = async (gradebook: Gradebook): Promise<void> => {
 		if (gradebook === "moodle" || gradebook === "canvas") return app.openDialog({ kind: "fillGradebook", gradebook });
 		if (!(await marking.save())) return;
-		const reply = await app.client.call("marking.table", { assignment, gradebook, fill: null, column: null, overwrite: false });
+		const reply = await app.client.call("marking.table", {
+			assignment,
+			gradebook,
+			fill: null,
+			column: null,
+			overwrite: false,
+		});
 		if (reply.kind !== "exported") return;
 		if (reply.warnings.length > 0) marking.setWarnings(reply.warnings);
 		await app.save(reply.file.ticket);

@@ -1,6 +1,16 @@
-/** Dialog that matches submitted files to students: lists the status of each, and lets the teacher assign a file to its authors. */
+/**
+ * Dialog that matches submitted files to students: lists the status of each, and lets the teacher assign a file to its
+ * authors.
+ */
 import { type ReactElement, useState } from "react";
-import { type ClassResults, type FileResult, fileStatuses, formatStatusCounts, studentLabel, studentStatuses } from "../../../shared/marking/class-results.ts";
+import {
+	type ClassResults,
+	type FileResult,
+	fileStatuses,
+	formatStatusCounts,
+	studentLabel,
+	studentStatuses,
+} from "../../../shared/marking/class-results.ts";
 import { markingLimits, type Student } from "../../../shared/marking/records.ts";
 import { useApp } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
@@ -10,7 +20,13 @@ import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 
 const labels = strings.marking.reconciliation;
-const statusesByUrgency: readonly FileResult["status"][] = ["unmatched", "unreadable", "superseded", "marked", "skipped"];
+const statusesByUrgency: readonly FileResult["status"][] = [
+	"unmatched",
+	"unreadable",
+	"superseded",
+	"marked",
+	"skipped",
+];
 const rowsMax = 2_000;
 
 export function SubmissionMatchingDialog(): ReactElement | null {
@@ -31,21 +47,27 @@ export function SubmissionMatchingDialog(): ReactElement | null {
 				<div role="status">
 					<p>{labels.students(formatStatusCounts(students, studentStatuses))}</p>
 					<p>{labels.files(formatStatusCounts(files, fileStatuses))}</p>
-					{missingStudents.length > 0 && <p className="tone-warning">{labels.absent(missingStudents.map(studentLabel))}</p>}
+					{missingStudents.length > 0 && (
+						<p className="tone-warning">{labels.absent(missingStudents.map(studentLabel))}</p>
+					)}
 				</div>
 				<div className="marking-actions">
 					<PickButton
 						label={labels.openRoster}
 						accept=".csv"
 						isSingle
-						onPick={(picked) => void openRoster(picked).catch((error: unknown) => app.fail(error, { isOfDialog: true }))}
+						onPick={(picked) =>
+							void openRoster(picked).catch((error: unknown) => app.fail(error, { isOfDialog: true }))
+						}
 					/>
 					<span className="soft">{labels.rosterHint}</span>
 				</div>
 				<ul className="marking-files">
 					{sortedFiles.slice(0, rowsMax).map(({ file, status, reason, attempt }) => (
 						<li key={file}>
-							<strong className={status === "unmatched" || status === "unreadable" ? "tone-warning" : undefined}>{status}</strong>
+							<strong className={status === "unmatched" || status === "unreadable" ? "tone-warning" : undefined}>
+								{status}
+							</strong>
 							<div>
 								<p>{file}</p>
 								<p className="soft">{reason || attempt.group.map(({ student }) => student.name).join("; ")}</p>
@@ -86,20 +108,29 @@ interface AuthorPickerProps {
 
 function AuthorPicker({ results: { students }, initialIds, onConfirm }: AuthorPickerProps): ReactElement {
 	const [ids, setIds] = useState(initialIds);
-	const toggle = (id: string): void => setIds(ids.includes(id) ? ids.filter((other) => other !== id) : [...ids, id].slice(0, markingLimits.groupSize));
+	const toggle = (id: string): void =>
+		setIds(ids.includes(id) ? ids.filter((other) => other !== id) : [...ids, id].slice(0, markingLimits.groupSize));
 	return (
 		<div className="marking-form">
 			<fieldset className="making-lessons">
 				<legend>{labels.authors}</legend>
 				{students.map((result) => (
 					<label key={result.student.id}>
-						<input type="checkbox" checked={ids.includes(result.student.id)} onChange={() => toggle(result.student.id)} /> {studentLabel(result)}{" "}
-						<span className="soft">{result.status}</span>
+						<input
+							type="checkbox"
+							checked={ids.includes(result.student.id)}
+							onChange={() => toggle(result.student.id)}
+						/>{" "}
+						{studentLabel(result)} <span className="soft">{result.status}</span>
 					</label>
 				))}
 			</fieldset>
 			<div className="marking-actions">
-				<button type="button" className="button go" onClick={() => onConfirm(students.map(({ student }) => student).filter(({ id }) => ids.includes(id)))}>
+				<button
+					type="button"
+					className="button go"
+					onClick={() => onConfirm(students.map(({ student }) => student).filter(({ id }) => ids.includes(id)))}
+				>
 					{ids.length === 0 ? labels.exclude : labels.confirm}
 				</button>
 				<button type="button" className="button quiet" onClick={() => onConfirm(null)}>

@@ -12,7 +12,8 @@ export const markingStrings = {
 		openKeyHint: "Open the key of your assignment. It was saved when the assignment was made.",
 		resumeHint: "Or continue with an assignment that you have marked before:",
 		openHandInsHint: "Open the folder with the hand-ins, or the archive of your learning platform.",
-		progress: (done: number, total: number) => (total === 0 ? "Preparing the hand-ins…" : `${done} of ${total} hand-ins marked`),
+		progress: (done: number, total: number) =>
+			total === 0 ? "Preparing the hand-ins…" : `${done} of ${total} hand-ins marked`,
 		reading: (done: number, total: number) => `${done} of ${total} files read`,
 		counts: (students: number, remaining: number) =>
 			`${formatCount(students, "student")}. ${remaining === 0 ? "All answers are marked." : `${formatCount(remaining, "answer")} left to mark.`}`,
@@ -64,14 +65,16 @@ export const markingStrings = {
 			open: "Correct the key…",
 			title: "Correct the key",
 			question: "Question",
-			option: (number: number, name: string, caseNumber: number | null) => `${number}. ${name}${caseNumber === null ? "" : `, case ${caseNumber}`}`,
+			option: (number: number, name: string, caseNumber: number | null) =>
+				`${number}. ${name}${caseNumber === null ? "" : `, case ${caseNumber}`}`,
 			expectedOptionNumbers: "Expected answer (numbers from the list, with commas)",
 			tolerance: "Tolerance",
 			drop: "Drop this question",
 			apply: "Correct and mark again",
 			undo: "Undo the last correction",
 			changed: (students: number) => `The last change of the key affected ${formatCount(students, "student")}.`,
-			change: (student: string, before: number | null, after: number | null) => `${student}: from ${before ?? "–"} to ${formatCount(after ?? 0, "point")}`,
+			change: (student: string, before: number | null, after: number | null) =>
+				`${student}: from ${before ?? "–"} to ${formatCount(after ?? 0, "point")}`,
 		},
 		warnings: "Warnings",
 		notAdded: (file: string, reason: string) => `${file} was not added: ${reason}`,
@@ -79,7 +82,8 @@ export const markingStrings = {
 		noSubmission: "no submission",
 		correctAnswerRatio: "Right answers",
 		checkKey: "Few right answers. Check the key.",
-		checkQuestions: (numbers: readonly number[]) => `Few right answers for question${numbers.length === 1 ? "" : "s"} ${numbers.join(", ")}. Check the key.`,
+		checkQuestions: (numbers: readonly number[]) =>
+			`Few right answers for question${numbers.length === 1 ? "" : "s"} ${numbers.join(", ")}. Check the key.`,
 		overridden: "set by you",
 		overrideTotal: "Override total",
 		overridePoints: "Your points",
@@ -91,7 +95,16 @@ export const markingStrings = {
 		unsaved: "Your last change is not saved yet.",
 		cell: (name: string, question: number, state: string, points: number | null) =>
 			`${name}, question ${question}: ${state}${points === null ? "" : `, ${points}`}`,
-		kinds: { choice: "Choose", number: "Number", order: "Order", write: "Explain", select: "Find", task: "Do", try: "Try", program: "Program" },
+		kinds: {
+			choice: "Choose",
+			number: "Number",
+			order: "Order",
+			write: "Explain",
+			select: "Find",
+			task: "Do",
+			try: "Try",
+			program: "Program",
+		},
 		file: "File",
 		points: "Points",
 		pointsOutOf: (points: string, all: string) => `${points} of ${all}`,

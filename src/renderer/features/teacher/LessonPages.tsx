@@ -27,7 +27,8 @@ export function LessonPages(): ReactElement {
 	const [preview, setPreview] = useState<Preview | null>(null);
 	/** Id of the most recently selected lesson; replies for earlier selections are ignored. */
 	const selectedIdRef = useRef("");
-	const exportLesson = (lesson: string, format: LessonFormat) => app.attempt(app.client.call("lessons.export", { lesson, language: userLanguage(), format }));
+	const exportLesson = (lesson: string, format: LessonFormat) =>
+		app.attempt(app.client.call("lessons.export", { lesson, language: userLanguage(), format }));
 	const showPreview = async (lesson: LessonSummary): Promise<void> => {
 		selectedIdRef.current = lesson.id;
 		setPreview({ lesson, exported: null });
@@ -57,14 +58,22 @@ export function LessonPages(): ReactElement {
 			{preview === null ? (
 				<p className="teacher-hint">{labels.select}</p>
 			) : (
-				<section key={preview.lesson.id} ref={scrollIntoView} className="teacher-sheet" aria-label={labels.page(preview.lesson.title)}>
+				<section
+					key={preview.lesson.id}
+					ref={scrollIntoView}
+					className="teacher-sheet"
+					aria-label={labels.page(preview.lesson.title)}
+				>
 					{preview.exported === null ? (
 						<p className="teacher-hint" role="status">
 							<LoaderCircle className="turning" aria-hidden="true" /> {labels.preparing}
 						</p>
 					) : (
 						<>
-							<PageBar ticket={preview.exported.ticket} exportAs={(format) => exportLesson(preview.lesson.id, format)} />
+							<PageBar
+								ticket={preview.exported.ticket}
+								exportAs={(format) => exportLesson(preview.lesson.id, format)}
+							/>
 							<PrintPreview html={preview.exported.page} />
 						</>
 					)}
@@ -91,8 +100,19 @@ function PageBar({ ticket, exportAs }: PageBarProps): ReactElement {
 		setSavingFormat(null);
 	};
 	const saveButton = (format: LessonFormat, label: string, title?: string): ReactElement => (
-		<button type="button" className="button" title={title} aria-busy={savingFormat === format} onClick={() => void save(format)}>
-			{savingFormat === format ? <LoaderCircle className="turning" aria-hidden="true" /> : <Download aria-hidden="true" />} {label}
+		<button
+			type="button"
+			className="button"
+			title={title}
+			aria-busy={savingFormat === format}
+			onClick={() => void save(format)}
+		>
+			{savingFormat === format ? (
+				<LoaderCircle className="turning" aria-hidden="true" />
+			) : (
+				<Download aria-hidden="true" />
+			)}{" "}
+			{label}
 		</button>
 	);
 	return (

@@ -1,6 +1,6 @@
 /**
- * Print preview of an HTML document from the lab service. A shadow root isolates its styles from the window's. Its scripts do not
- * run.
+ * Print preview of an HTML document from the lab service. A shadow root isolates its styles from the window's. Its
+ * scripts do not run.
  */
 import { type ReactElement, useEffect, useRef } from "react";
 

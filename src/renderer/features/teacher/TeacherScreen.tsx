@@ -1,4 +1,7 @@
-/** The teachers' screen: an answer page and question exports for each lesson, and links to creating and marking assignments. */
+/**
+ * The teachers' screen: an answer page and question exports for each lesson, and links to creating and marking
+ * assignments.
+ */
 import { ClipboardCheck, FilePlus2 } from "lucide-react";
 import type { ReactElement } from "react";
 import { useApp } from "../../parts/context.ts";

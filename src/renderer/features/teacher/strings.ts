@@ -4,7 +4,8 @@ export const teacherStrings = {
 		title: "For teachers",
 		about: "Answers to print, questions for other programs",
 		lessons: "Lessons",
-		select: "Select a lesson. You get one page to print: its idea, the usual wrong idea, what to discuss, and all answers.",
+		select:
+			"Select a lesson. You get one page to print: its idea, the usual wrong idea, what to discuss, and all answers.",
 		preparing: "The lesson is running…",
 		print: "Print…",
 		savePage: "Save page…",

@@ -1,4 +1,6 @@
-/** The rows above the editor: conflicts, a failed save, the question before a reset, and the path for another editor. */
+/**
+ * The rows above the editor: conflicts, a failed save, the question before a reset, and the path for another editor.
+ */
 import type { ReactElement, ReactNode } from "react";
 import { useApp } from "../../parts/context.ts";
 import { useStore } from "../../state/store.ts";
@@ -28,12 +30,19 @@ function Row({ tone, buttons, children }: RowProps): ReactElement {
 	);
 }
 
-export function CodeNotices({ prompt, onClose }: { readonly prompt: Prompt | null; readonly onClose: () => void }): ReactElement {
+export function CodeNotices({
+	prompt,
+	onClose,
+}: {
+	readonly prompt: Prompt | null;
+	readonly onClose: () => void;
+}): ReactElement {
 	const app = useApp();
 	const workbench = useWorkbench();
 	const conflicts = useStore(workbench.files.store, (state) => state.conflicts);
 	const saveError = useStore(workbench.source.store, (state) => state.saveError);
-	const resolve = (path: string, choice: "mine" | "other") => () => app.attempt(workbench.resolveConflict(path, choice));
+	const resolve = (path: string, choice: "mine" | "other") => () =>
+		app.attempt(workbench.resolveConflict(path, choice));
 	const reset = (): void => {
 		onClose();
 		void app.attempt(workbench.resetToStarter());
@@ -43,7 +52,11 @@ export function CodeNotices({ prompt, onClose }: { readonly prompt: Prompt | nul
 	return (
 		<div className="workbench-notices" role="alert">
 			{[...conflicts.keys()].map((path) => (
-				<Row key={path} tone="warning" buttons={{ [labels.keepMine]: resolve(path, "mine"), [labels.takeOther]: resolve(path, "other") }}>
+				<Row
+					key={path}
+					tone="warning"
+					buttons={{ [labels.keepMine]: resolve(path, "mine"), [labels.takeOther]: resolve(path, "other") }}
+				>
 					<p>{labels.conflict(path)}</p>
 					<p>{labels.conflictAdvice}</p>
 				</Row>

@@ -26,13 +26,23 @@ export function CodePane({ actions }: { readonly actions: ReactNode }): ReactEle
 				<div className="workbench-head">
 					<Tabs.List className="tabs" aria-label={labels.files}>
 						{paths.map((tab, index) => (
-							<Tabs.Trigger key={tab} value={tab} className="tab mono" id={`workbench-file-${index}`} aria-controls="workbench-editor">
+							<Tabs.Trigger
+								key={tab}
+								value={tab}
+								className="tab mono"
+								id={`workbench-file-${index}`}
+								aria-controls="workbench-editor"
+							>
 								{tab}
-								{problems.some((problem) => problem.path === tab) && <CircleAlert size={15} className="tone-bad" role="img" aria-label={labels.hasProblem} />}
+								{problems.some((problem) => problem.path === tab) && (
+									<CircleAlert size={15} className="tone-bad" role="img" aria-label={labels.hasProblem} />
+								)}
 							</Tabs.Trigger>
 						))}
 					</Tabs.List>
-					<span className={saveState === "failed" ? "workbench-saved tone-bad" : "workbench-saved soft"}>{labels.saveStates[saveState]}</span>
+					<span className={saveState === "failed" ? "workbench-saved tone-bad" : "workbench-saved soft"}>
+						{labels.saveStates[saveState]}
+					</span>
 					<MoreMenu onPrompt={setPrompt} />
 				</div>
 				<CodeNotices prompt={prompt} onClose={() => setPrompt(null)} />
@@ -50,7 +60,10 @@ export function CodePane({ actions }: { readonly actions: ReactNode }): ReactEle
 function Editor({ path, tabId }: { readonly path: string; readonly tabId: string }): ReactElement {
 	const workbench = useWorkbench();
 	const host = useRef<HTMLDivElement>(null);
-	useEffect(() => (host.current === null ? undefined : mountCodeView(host.current, workbench, path)), [workbench, path]);
+	useEffect(
+		() => (host.current === null ? undefined : mountCodeView(host.current, workbench, path)),
+		[workbench, path],
+	);
 	return <div id="workbench-editor" className="workbench-editor" role="tabpanel" aria-labelledby={tabId} ref={host} />;
 }
 
@@ -60,7 +73,12 @@ function MainButtons(): ReactElement {
 	const isTesting = useStore(workbench.test.store, ({ test }) => test.kind === "running");
 	return (
 		<>
-			<button type="button" className="button" title={labels.saveHint} onClick={() => void app.attempt(workbench.save())}>
+			<button
+				type="button"
+				className="button"
+				title={labels.saveHint}
+				onClick={() => void app.attempt(workbench.save())}
+			>
 				<Save aria-hidden="true" /> {labels.save}
 			</button>
 			<button
@@ -68,9 +86,12 @@ function MainButtons(): ReactElement {
 				className={isTesting ? "button" : "button primary"}
 				title={isTesting ? undefined : labels.test.hint}
 				// The second click of a double click would cancel the test.
-				onClick={({ detail }) => (isTesting ? detail < 2 && workbench.test.cancel() : void app.attempt(workbench.runTest()))}
+				onClick={({ detail }) =>
+					isTesting ? detail < 2 && workbench.test.cancel() : void app.attempt(workbench.runTest())
+				}
 			>
-				{isTesting ? <Square aria-hidden="true" /> : <FlaskConical aria-hidden="true" />} {isTesting ? labels.test.cancel : labels.test.button}
+				{isTesting ? <Square aria-hidden="true" /> : <FlaskConical aria-hidden="true" />}{" "}
+				{isTesting ? labels.test.cancel : labels.test.button}
 			</button>
 		</>
 	);

@@ -1,4 +1,6 @@
-/** The line below the editor: one problem at a time, or why the code did not start, or the last note about the files. */
+/**
+ * The line below the editor: one problem at a time, or why the code did not start, or the last note about the files.
+ */
 import { ChevronRight, CircleAlert, CircleCheck, Info } from "lucide-react";
 import { type ReactElement, useState } from "react";
 import { useStore } from "../../state/store.ts";
@@ -49,7 +51,8 @@ export function ProblemLine(): ReactElement {
 					title={labels.nextProblem}
 					onClick={() => setPage({ index: (index + 1) % problems.length, count: problems.length })}
 				>
-					<span className="hidden-visually">{labels.nextProblem}</span> {labels.problemNumber(index + 1, problems.length)}
+					<span className="hidden-visually">{labels.nextProblem}</span>{" "}
+					{labels.problemNumber(index + 1, problems.length)}
 					<ChevronRight aria-hidden="true" />
 				</button>
 			)}

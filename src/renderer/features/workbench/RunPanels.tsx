@@ -32,7 +32,11 @@ export function RunPanels(): ReactElement {
 		});
 	}, [workbench, run, panel]);
 	return (
-		<Tabs.Root className="workbench-panels" value={panel} onValueChange={(value) => workbench.store.set({ panel: value as WorkbenchPanel })}>
+		<Tabs.Root
+			className="workbench-panels"
+			value={panel}
+			onValueChange={(value) => workbench.store.set({ panel: value as WorkbenchPanel })}
+		>
 			<Tabs.List className="tabs" aria-label={labels.panelList}>
 				{workbenchPanels.map((tab) => (
 					<Tabs.Trigger key={tab} value={tab} className="tab">

@@ -38,7 +38,12 @@ export function ScenarioRow(): ReactElement {
 					<Menu.Content className="menu workbench-faults" align="start" collisionPadding={8}>
 						{faults.map((line, index) => (
 							// biome-ignore lint/suspicious/noArrayIndexKey: a line can occur twice
-							<Menu.Item key={index} className="menu-item" aria-label={labels.faults.remove(faultText(line, plan))} onSelect={keep(faults.toSpliced(index, 1))}>
+							<Menu.Item
+								key={index}
+								className="menu-item"
+								aria-label={labels.faults.remove(faultText(line, plan))}
+								onSelect={keep(faults.toSpliced(index, 1))}
+							>
 								<X size={16} aria-hidden="true" />{" "}
 								<span>
 									<NoWrapUnits text={faultText(line, plan)} />
@@ -46,7 +51,11 @@ export function ScenarioRow(): ReactElement {
 							</Menu.Item>
 						))}
 						{faults.length > 0 && <Menu.Separator className="menu-line" />}
-						<Menu.Item className="menu-item" aria-disabled={faults.length === 0} onSelect={faults.length === 0 ? () => {} : keep([])}>
+						<Menu.Item
+							className="menu-item"
+							aria-disabled={faults.length === 0}
+							onSelect={faults.length === 0 ? () => {} : keep([])}
+						>
 							{faults.length === 0 ? labels.faults.none : labels.faults.removeAll}
 						</Menu.Item>
 					</Menu.Content>

@@ -23,7 +23,11 @@ export function SidePane({ description }: { readonly description: ReactNode }): 
 	const run = useStore(workbench.runs.store, (state) => state.run?.controller ?? null);
 	const isStarting = useStore(workbench.runs.store, (state) => state.isStarting);
 	return (
-		<Tabs.Root className="workbench-side" value={side} onValueChange={(value) => workbench.store.set({ side: value as WorkbenchState["side"] })}>
+		<Tabs.Root
+			className="workbench-side"
+			value={side}
+			onValueChange={(value) => workbench.store.set({ side: value as WorkbenchState["side"] })}
+		>
 			<div className="workbench-head">
 				<Tabs.List className="tabs" aria-label={labels.sides}>
 					{description !== undefined && (
@@ -122,7 +126,13 @@ function ExploreButton(): ReactElement | null {
 		app.store.set({ isOpening: false });
 	};
 	return (
-		<button type="button" className="button quiet" aria-label={labels.explore} title={labels.explore} onClick={() => void explore()}>
+		<button
+			type="button"
+			className="button quiet"
+			aria-label={labels.explore}
+			title={labels.explore}
+			onClick={() => void explore()}
+		>
 			<Wrench aria-hidden="true" /> <span className="workbench-wide">{labels.explore}</span>
 			<span className="workbench-narrow">{labels.exploreShort}</span>
 		</button>

@@ -42,7 +42,11 @@ function Progress({ progress }: { readonly progress: SearchProgress | null }): R
 function Refusal({ reason, isBusy }: { readonly reason: string; readonly isBusy: boolean }): ReactElement {
 	const app = useApp();
 	const workbench = useWorkbench();
-	const otherJob = useStore(app.store, ({ jobs }) => jobs.find(({ kind, state }) => state === "running" && ["sweep", "search", "test"].includes(kind))?.job);
+	const otherJob = useStore(
+		app.store,
+		({ jobs }) =>
+			jobs.find(({ kind, state }) => state === "running" && ["sweep", "search", "test"].includes(kind))?.job,
+	);
 	const replace = async (job: string): Promise<void> => {
 		await app.client.call("jobs.cancel", { job });
 		await workbench.runTest();
@@ -66,7 +70,11 @@ function Result({ test }: { readonly test: FinishedTest }): ReactElement {
 	const isOutdated = useIsOutdated(inputs);
 	const { status, summary, explanation } = verdict;
 	const [Icon, tone] =
-		status === "passed" ? [CircleCheck, "good"] : status === "failed" || status === "overLimit" ? [CircleX, "bad"] : [CircleQuestionMark, "warning"];
+		status === "passed"
+			? [CircleCheck, "good"]
+			: status === "failed" || status === "overLimit"
+				? [CircleX, "bad"]
+				: [CircleQuestionMark, "warning"];
 	return (
 		<>
 			<div className="workbench-verdict">
@@ -92,10 +100,14 @@ function Result({ test }: { readonly test: FinishedTest }): ReactElement {
 					))}
 				</ul>
 			)}
-			{failure !== null && failure.drawnFaults > failure.commands.length && <p className="soft">{labels.shrunk(failure.drawnFaults)}</p>}
+			{failure !== null && failure.drawnFaults > failure.commands.length && (
+				<p className="soft">{labels.shrunk(failure.drawnFaults)}</p>
+			)}
 			{status === "passed" && (
 				<>
-					<p className="soft">{labels.tried(faultKindWords(result.tried.faults.map(({ kind }) => kind)), result.nodes)}</p>
+					<p className="soft">
+						{labels.tried(faultKindWords(result.tried.faults.map(({ kind }) => kind)), result.nodes)}
+					</p>
 					<p>{plan.checks.length === 0 ? labels.noChecks : strings.search.noProof}</p>
 				</>
 			)}

@@ -23,14 +23,26 @@ export function TimeRow(): ReactElement {
 	const slower = speeds.findLast((candidate) => speed === "max" || candidate < speed) ?? Math.max(...speeds);
 	return (
 		<section className="workbench-time" aria-label={labels.label}>
-			<button type="button" className="button icon" aria-label={playLabel} title={`${playLabel} (Space)`} onClick={() => void run.togglePlay()}>
+			<button
+				type="button"
+				className="button icon"
+				aria-label={playLabel}
+				title={`${playLabel} (Space)`}
+				onClick={() => void run.togglePlay()}
+			>
 				<Icon size={18} fill="currentColor" aria-hidden="true" />
 			</button>
 			<Scrubber />
 			<span className="number" role="timer" aria-live="off">
 				{clock}
 			</span>
-			<button type="button" className="button quiet number" aria-label={speedLabel} title={speedLabel} onClick={() => void run.setSpeed(slower)}>
+			<button
+				type="button"
+				className="button quiet number"
+				aria-label={speedLabel}
+				title={speedLabel}
+				onClick={() => void run.setSpeed(slower)}
+			>
 				{speedText(speed)}
 			</button>
 		</section>

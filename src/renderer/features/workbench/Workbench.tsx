@@ -1,4 +1,7 @@
-/** The workbench for other screens. CodeMirror, the JavaScript parser and the compiler are loaded when it is first shown. */
+/**
+ * The workbench for other screens. CodeMirror, the JavaScript parser and the compiler are loaded when it is first
+ * shown.
+ */
 import { lazy, type ReactElement, Suspense } from "react";
 import type { WorkbenchProps } from "./workbench-props.ts";
 

@@ -20,7 +20,14 @@ export function WorkbenchPanes({ source, description, actions }: WorkbenchProps)
 	useEffect(() => {
 		const onKey = (event: KeyboardEvent): void => {
 			const key = event.key.toLowerCase();
-			if (!(event.ctrlKey || event.metaKey) || event.altKey || event.shiftKey || app.state.dialog !== null || (key !== "s" && key !== "enter")) return;
+			if (
+				!(event.ctrlKey || event.metaKey) ||
+				event.altKey ||
+				event.shiftKey ||
+				app.state.dialog !== null ||
+				(key !== "s" && key !== "enter")
+			)
+				return;
 			event.preventDefault();
 			void app.attempt<unknown>(key === "s" ? workbench.save() : workbench.runTest());
 		};

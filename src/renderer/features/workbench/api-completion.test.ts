@@ -22,7 +22,10 @@ test("every member of the type definitions is read, and those of Node and Disk h
 	expect([...api.keys()].flatMap(namesOf)).toEqual(expect.arrayContaining(declared));
 	expect([...(api.get("Node") ?? []), ...(api.get("Disk") ?? [])].filter(({ doc }) => doc === "")).toEqual([]);
 	expect(api.get("Node")).toContainEqual(
-		expect.objectContaining({ signature: "sleep(duration: Duration): Promise<void>", doc: "Waits, on this node's clock." }),
+		expect.objectContaining({
+			signature: "sleep(duration: Duration): Promise<void>",
+			doc: "Waits, on this node's clock.",
+		}),
 	);
 	expect(namesOf("CallResult")).toEqual(["ok", "body", "error", "code", "text"]);
 });
@@ -56,5 +59,11 @@ test.each([
 
 test("a method shows the names of its parameters", () => {
 	const details = Object.fromEntries(complete("node.§").map(({ label, detail }) => [label, detail]));
-	expect(details).toMatchObject({ on: "(type, handler)", call: "(to, type, body?, timeout?)", log: "(...values)", now: "()", id: "string" });
+	expect(details).toMatchObject({
+		on: "(type, handler)",
+		call: "(to, type, body?, timeout?)",
+		log: "(...values)",
+		now: "()",
+		id: "string",
+	});
 });

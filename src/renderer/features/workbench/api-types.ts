@@ -1,4 +1,7 @@
-/** Infers which API type an expression has, from the editor's syntax tree. It follows declarations, members, calls and `await`. Pure. */
+/**
+ * Infers which API type an expression has, from the editor's syntax tree. It follows declarations, members, calls and
+ * `await`. Pure.
+ */
 import type { Text } from "@codemirror/state";
 import type { ApiMember, ProgramApi, SyntaxNode } from "./program-api.ts";
 
@@ -72,7 +75,8 @@ export class ApiTypes {
 	#typeOfDefinition(definition: SyntaxNode, list: SyntaxNode, depth: number): string {
 		const next = definition.nextSibling;
 		if (next?.name === "TypeAnnotation") return /^:\s*(\w+)/.exec(this.#textOf(next))?.[1] ?? "";
-		if (list.name === "VariableDeclaration") return next?.name === "Equals" ? this.#typeOf(next.nextSibling, depth + 1) : "";
+		if (list.name === "VariableDeclaration")
+			return next?.name === "Equals" ? this.#typeOf(next.nextSibling, depth + 1) : "";
 		const position = childrenOf(list).filter(({ name, to }) => name === "," && to <= definition.from).length;
 		const owner = list.parent?.parent ?? null;
 		const isEntry = position === 0 && owner?.name === "ExportDeclaration" && owner.getChild("default") !== null;

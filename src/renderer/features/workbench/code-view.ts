@@ -15,7 +15,13 @@ import type { CodeProblem } from "./state/code-problems.ts";
 import type { WorkbenchController } from "./state/workbench-controller.ts";
 
 const codeTheme = EditorView.theme({
-	".cm-api-help": { display: "grid", gap: "0.3rem", padding: "0.3rem 0.4rem", fontFamily: "var(--sans)", whiteSpace: "normal" },
+	".cm-api-help": {
+		display: "grid",
+		gap: "0.3rem",
+		padding: "0.3rem 0.4rem",
+		fontFamily: "var(--sans)",
+		whiteSpace: "normal",
+	},
 	".cm-api-help p": { margin: "0" },
 	".cm-api-help code": { fontFamily: "var(--mono)" },
 	".cm-diagnostic": { whiteSpace: "pre-wrap", overflowWrap: "anywhere" },
@@ -71,8 +77,15 @@ function viewExtensions(workbench: WorkbenchController, path: string): Extension
 
 function showProblems(view: EditorView, problems: readonly CodeProblem[]): void {
 	const clamp = (offset: number): number => Math.min(offset, view.state.doc.length);
-	const diagnostics = problems.map(({ from, to, message }) => ({ from: clamp(from), to: clamp(to), severity: "error" as const, message }));
-	view.dispatch(setDiagnostics(view.state, diagnostics), { effects: setLineMarks.of({ selected: null, errorOffsets: problems.map(({ from }) => from) }) });
+	const diagnostics = problems.map(({ from, to, message }) => ({
+		from: clamp(from),
+		to: clamp(to),
+		severity: "error" as const,
+		message,
+	}));
+	view.dispatch(setDiagnostics(view.state, diagnostics), {
+		effects: setLineMarks.of({ selected: null, errorOffsets: problems.map(({ from }) => from) }),
+	});
 }
 
 function moveCursor(view: EditorView, lineNumber: number): void {

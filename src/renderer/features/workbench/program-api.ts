@@ -1,4 +1,6 @@
-/** Reads the members of the programs' API from its type definitions, so that completion needs no list of its own. Pure. */
+/**
+ * Reads the members of the programs' API from its type definitions, so that completion needs no list of its own. Pure.
+ */
 import { typescriptLanguage } from "@codemirror/lang-javascript";
 
 export type SyntaxNode = ReturnType<typeof typescriptLanguage.parser.parse>["topNode"];
@@ -45,7 +47,8 @@ function readMembers(source: string, declaration: SyntaxNode): readonly ApiMembe
 	// The variants of a union repeat names.
 	return [...Map.groupBy(members, ({ name }) => name)].flatMap(([name, [first, ...others]]) => {
 		if (first === undefined || others.length === 0) return first ?? [];
-		const distinct = (key: "type" | "doc"): string[] => [...new Set([first, ...others].map((member) => member[key]))].filter((text) => text !== "");
+		const distinct = (key: "type" | "doc"): string[] =>
+			[...new Set([first, ...others].map((member) => member[key]))].filter((text) => text !== "");
 		const type = distinct("type").join(" | ");
 		return { ...first, type, signature: `${name}: ${type}`, doc: distinct("doc").join(" ") };
 	});

@@ -2,7 +2,8 @@
 import { formatDurationText, formatThousands } from "../../../shared/units.ts";
 import { plural } from "../../strings/words.ts";
 
-const list = (names: readonly string[]): string => (names.length < 2 ? names.join("") : `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`);
+const list = (names: readonly string[]): string =>
+	names.length < 2 ? names.join("") : `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
 const percent = (ratio: number): string => `${Number((ratio * 100).toFixed(2))}%`;
 const verb =
 	(singular: string, pluralForm: string) =>
@@ -10,7 +11,11 @@ const verb =
 		`${nodes} ${areSeveral ? pluralForm : singular}`;
 /** Three decimals tell a fault from the messages around it. */
 const time = (us: number): string =>
-	us < 1_000_000 ? `${Number((us / 1_000).toFixed(1))} ms` : us < 180_000_000 ? `${Number((us / 1_000_000).toFixed(3))} s` : formatDurationText(us);
+	us < 1_000_000
+		? `${Number((us / 1_000).toFixed(1))} ms`
+		: us < 180_000_000
+			? `${Number((us / 1_000_000).toFixed(3))} s`
+			: formatDurationText(us);
 
 export const workbenchStrings = {
 	workbench: {
@@ -29,17 +34,29 @@ export const workbenchStrings = {
 		resetQuestion: "Replace your code with the starter code?",
 		resetConfirm: "Replace my code",
 		wasReset: "The starter code is back. Undo in the editor (Ctrl+Z) restores your code.",
-		tooLong: (charsMax: number) => `That does not fit: a file can have at most ${formatThousands(charsMax)} characters.`,
+		tooLong: (charsMax: number) =>
+			`That does not fit: a file can have at most ${formatThousands(charsMax)} characters.`,
 		loadedOther: (paths: string) => `Loaded the other version of ${paths}. Undo in the editor (Ctrl+Z) restores yours.`,
 		conflict: (path: string) => `${path} was also changed in another editor or tab.`,
 		conflictAdvice: "Your version is shown. Choose one before you save.",
 		keepMine: "Keep my version",
 		takeOther: "Load the other version",
 		noProblems: "No problems found.",
-		problem: ({ path, line, message }: { readonly path: string; readonly line: number | null; readonly message: string }) =>
-			`${path}${line === null ? "" : `, line ${line}`}: ${message}`,
-		nodeError: (error: { readonly message: string; readonly context: string; readonly node: string; readonly atUs: number }) =>
-			`${error.message}\n${error.node} stopped at ${time(error.atUs)} ${error.context}`,
+		problem: ({
+			path,
+			line,
+			message,
+		}: {
+			readonly path: string;
+			readonly line: number | null;
+			readonly message: string;
+		}) => `${path}${line === null ? "" : `, line ${line}`}: ${message}`,
+		nodeError: (error: {
+			readonly message: string;
+			readonly context: string;
+			readonly node: string;
+			readonly atUs: number;
+		}) => `${error.message}\n${error.node} stopped at ${time(error.atUs)} ${error.context}`,
 		goToLine: "Go to line",
 		nextProblem: "Next problem",
 		problemNumber: (number: number, count: number) => `${number} of ${count}`,
@@ -74,9 +91,11 @@ export const workbenchStrings = {
 			none: "To add a fault, move the time slider back, then select a node or link.",
 			remove: (fault: string) => `Remove: ${fault}`,
 			removeAll: "Remove all faults",
-			sentence: (atUs: number, text: string, durationUs: number | null) => `At ${time(atUs)}, ${text}${durationUs === null ? "" : ` for ${time(durationUs)}`}.`,
+			sentence: (atUs: number, text: string, durationUs: number | null) =>
+				`At ${time(atUs)}, ${text}${durationUs === null ? "" : ` for ${time(durationUs)}`}.`,
 			list,
-			link: (from: string, to: string, isOneWay: boolean) => (isOneWay ? `the link from ${from} to ${to}` : `the link between ${from} and ${to}`),
+			link: (from: string, to: string, isOneWay: boolean) =>
+				isOneWay ? `the link from ${from} to ${to}` : `the link between ${from} and ${to}`,
 			crash: verb("crashes and stays down", "crash and stay down"),
 			// The node is up only after its boot time.
 			crashWithRestart: (atUs: number, nodes: string, areSeveral: boolean, durationUs: number) =>
@@ -92,12 +111,15 @@ export const workbenchStrings = {
 			heal: (link: string) => `${link} is healed`,
 			lossRatio: (link: string, ratio: number) => `${link} loses ${percent(ratio)} of its messages`,
 			duplicateRatio: (link: string, ratio: number) => `${link} duplicates ${percent(ratio)} of its messages`,
-			clockStep: (nodes: string, deltaUs: number) => `the clock of ${nodes} jumps ${time(Math.abs(deltaUs))} ${deltaUs < 0 ? "back" : "ahead"}`,
-			clockDrift: (nodes: string, ppm: number) => `the clock of ${nodes} runs ${percent(Math.abs(ppm) / 1_000_000)} too ${ppm < 0 ? "slow" : "fast"}`,
+			clockStep: (nodes: string, deltaUs: number) =>
+				`the clock of ${nodes} jumps ${time(Math.abs(deltaUs))} ${deltaUs < 0 ? "back" : "ahead"}`,
+			clockDrift: (nodes: string, ppm: number) =>
+				`the clock of ${nodes} runs ${percent(Math.abs(ppm) / 1_000_000)} too ${ppm < 0 ? "slow" : "fast"}`,
 			slow: (nodes: string, factor: number) => `work on ${nodes} takes ${factor} times as long`,
 			slowDisk: (nodes: string, factor: number) => `the disk of ${nodes} takes ${factor} times as long`,
 			drop: (sender: string, number: number) => `message #${number} from ${sender} is lost`,
-			delay: (sender: string, number: number, byUs: number) => `message #${number} from ${sender} is delayed by ${time(byUs)}`,
+			delay: (sender: string, number: number, byUs: number) =>
+				`message #${number} from ${sender} is delayed by ${time(byUs)}`,
 		},
 		test: {
 			button: "Test",
@@ -110,9 +132,16 @@ export const workbenchStrings = {
 			refused: "Not tested",
 			notStarted: "Correct the problem in the code first.",
 			cancelOther: "Cancel it and test",
-			headings: { passed: "Test passed", failed: "Test failed", overLimit: "Test failed", undecided: "Test not decided", incomplete: "Test not completed" },
+			headings: {
+				passed: "Test passed",
+				failed: "Test failed",
+				overLimit: "Test failed",
+				undecided: "Test not decided",
+				incomplete: "Test not completed",
+			},
 			earlierCode: "This result is for earlier code. Test again.",
-			shrunk: (drawn: number) => `The test began with ${plural(drawn, "fault")} and removed all that the failure does not need.`,
+			shrunk: (drawn: number) =>
+				`The test began with ${plural(drawn, "fault")} and removed all that the failure does not need.`,
 			noChecks: "This lab has no checks, so the test cannot tell whether your program gives the right results.",
 			open: "Show the failure",
 			retry: "Run with these faults",

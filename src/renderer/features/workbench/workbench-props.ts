@@ -4,7 +4,10 @@ import type { CodeSource } from "./state/code-source.ts";
 
 export interface WorkbenchProps {
 	readonly source: CodeSource;
-	/** The content of the "Task" tab beside the editor, which is shown first. Its headings start at `h2`. Without it, there is no such tab. */
+	/**
+	 * The content of the "Task" tab beside the editor, which is shown first. Its headings start at `h2`. Without it,
+	 * there is no such tab.
+	 */
 	readonly description?: ReactNode;
 	/** Shown at the right end of the bottom bar, such as a lesson's Back and Next buttons. */
 	readonly actions?: ReactNode;

@@ -1,4 +1,6 @@
-/** Marks whole lines of a CodeMirror view, with their line numbers: those of the selected part and those with an error. */
+/**
+ * Marks whole lines of a CodeMirror view, with their line numbers: those of the selected part and those with an error.
+ */
 import { type Extension, RangeSet, StateEffect, StateField, type Text } from "@codemirror/state";
 import { Decoration, type DecorationSet, EditorView, GutterMarker, gutterLineClass } from "@codemirror/view";
 
@@ -24,13 +26,17 @@ function lineClasses(doc: Text, { selected, errorOffsets }: LineMarks): readonly
 	const classes = new Map<number, string>();
 	if (selected !== null) {
 		const last = lineAt(Math.max(selected.from, selected.to - 1)).number;
-		for (let line = lineAt(selected.from).number; line <= last; line++) classes.set(doc.line(line).from, "cm-selected-part");
+		for (let line = lineAt(selected.from).number; line <= last; line++)
+			classes.set(doc.line(line).from, "cm-selected-part");
 	}
 	for (const offset of errorOffsets) classes.set(lineAt(offset).from, "cm-error-line");
 	return [...classes].sort(([a], [b]) => a - b);
 }
 
-export const lineMarks: Extension = StateField.define<{ readonly lines: DecorationSet; readonly numbers: RangeSet<GutterMarker> }>({
+export const lineMarks: Extension = StateField.define<{
+	readonly lines: DecorationSet;
+	readonly numbers: RangeSet<GutterMarker>;
+}>({
 	create: () => ({ lines: Decoration.none, numbers: RangeSet.empty }),
 	update({ lines, numbers }, { effects, changes, newDoc }) {
 		const marks = effects.findLast((effect) => effect.is(setLineMarks))?.value;
@@ -41,5 +47,8 @@ export const lineMarks: Extension = StateField.define<{ readonly lines: Decorati
 			numbers: RangeSet.of(classes.map(([offset, name]) => new LineClass(name).range(offset))),
 		};
 	},
-	provide: (field) => [EditorView.decorations.from(field, ({ lines }) => lines), gutterLineClass.from(field, ({ numbers }) => numbers)],
+	provide: (field) => [
+		EditorView.decorations.from(field, ({ lines }) => lines),
+		gutterLineClass.from(field, ({ numbers }) => numbers),
+	],
 });

@@ -8,26 +8,35 @@ export interface MountedDocument {
 	unmount(): void;
 }
 
-/** When Chromium replaces highlighted text itself, it tries to keep the colour with an inline style, which the content security policy reports. */
+/**
+ * When Chromium replaces highlighted text itself, it tries to keep the colour with an inline style, which the content
+ * security policy reports.
+ */
 const replaceSelection = EditorView.domEventHandlers({
 	beforeinput({ inputType, isComposing, data }, view) {
 		const { state } = view;
 		const { from, to, empty } = state.selection.main;
 		if (inputType !== "insertText" || isComposing || data === null || empty) return false;
 		const insert = () => state.update(state.replaceSelection(data), { userEvent: "input.type", scrollIntoView: true });
-		if (!state.facet(EditorView.inputHandler).some((handle) => handle(view, from, to, data, insert))) view.dispatch(insert());
+		if (!state.facet(EditorView.inputHandler).some((handle) => handle(view, from, to, data, insert)))
+			view.dispatch(insert());
 		return true;
 	},
 });
 
 /**
- * The view is mounted in a shadow root. There, CodeMirror adopts its style sheet instead of adding a style element, which the
- * content security policy forbids.
+ * The view is mounted in a shadow root. There, CodeMirror adopts its style sheet instead of adding a style element,
+ * which the content security policy forbids.
  */
 export function mountDocument(host: HTMLElement, document: EditorDocument, extensions: Extension): MountedDocument {
 	const root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
 	document.configureView([extensions, replaceSelection]);
-	const view = new EditorView({ state: document.state, parent: root, root, dispatchTransactions: (all) => all.forEach(document.dispatch) });
+	const view = new EditorView({
+		state: document.state,
+		parent: root,
+		root,
+		dispatchTransactions: (all) => all.forEach(document.dispatch),
+	});
 	const unsubscribe = document.subscribe((transaction) => view.update([transaction]));
 	// A long message below the text makes the view shorter, which would hide the line that is being typed.
 	const resizes = new ResizeObserver(() => {

@@ -1,10 +1,18 @@
-/** The look of the lab editor's text and the workbench's code. It is a theme, because the page's style sheets do not reach into a shadow root. */
+/**
+ * The look of the lab editor's text and the workbench's code. It is a theme, because the page's style sheets do not
+ * reach into a shadow root.
+ */
 import { HighlightStyle, syntaxHighlighting } from "@codemirror/language";
 import type { Extension } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 
-const wavy = (colour: string) => ({ backgroundImage: "none", paddingBottom: "0", textDecoration: `underline wavy ${colour}`, textUnderlineOffset: "0.2em" });
+const wavy = (colour: string) => ({
+	backgroundImage: "none",
+	paddingBottom: "0",
+	textDecoration: `underline wavy ${colour}`,
+	textUnderlineOffset: "0.2em",
+});
 
 const theme = EditorView.theme({
 	"&": { height: "100%", color: "var(--ink)", fontSize: "var(--t-small)" },

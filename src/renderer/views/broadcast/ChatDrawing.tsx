@@ -1,4 +1,7 @@
-/** Lesson drawing of broadcast as a group chat: each node's messages in delivery order, with causal-order violations marked. */
+/**
+ * Lesson drawing of broadcast as a group chat: each node's messages in delivery order, with causal-order violations
+ * marked.
+ */
 import { type ReactElement, useMemo } from "react";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";

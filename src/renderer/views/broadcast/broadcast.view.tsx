@@ -43,7 +43,11 @@ function BroadcastView(props: ViewProps): ReactElement {
 	);
 }
 
-function StatusSummary({ model: { receivers, deliveryCount, expectedDeliveries } }: { readonly model: BroadcastModel }): ReactElement {
+function StatusSummary({
+	model: { receivers, deliveryCount, expectedDeliveries },
+}: {
+	readonly model: BroadcastModel;
+}): ReactElement {
 	const violationCount = receivers.reduce((sum, receiver) => sum + receiver.violationCount, 0);
 	return (
 		<StatusLine>
@@ -57,7 +61,11 @@ function StatusSummary({ model: { receivers, deliveryCount, expectedDeliveries }
 	);
 }
 
-const Column = memoRow(function Column({ receiver: { name, status, deliveries } }: { readonly receiver: Receiver }): ReactElement {
+const Column = memoRow(function Column({
+	receiver: { name, status, deliveries },
+}: {
+	readonly receiver: Receiver;
+}): ReactElement {
 	const visible = deliveries.slice(-deliveriesMax);
 	const hiddenCount = deliveries.length - visible.length;
 	return (
@@ -65,7 +73,9 @@ const Column = memoRow(function Column({ receiver: { name, status, deliveries } 
 			<h4>
 				{name} {status !== "up" && <StatusBadge status={status} />}
 			</h4>
-			<p className="soft">{deliveries.length === 0 ? labels.noMessages : hiddenCount > 0 ? labels.earlier(hiddenCount) : " "}</p>
+			<p className="soft">
+				{deliveries.length === 0 ? labels.noMessages : hiddenCount > 0 ? labels.earlier(hiddenCount) : " "}
+			</p>
 			<ol>
 				{visible.map((delivery) => (
 					<li key={delivery.id}>
@@ -87,7 +97,9 @@ function Message({ delivery }: { readonly delivery: Delivery }): ReactElement {
 			<span>{shortText(delivery)}</span>
 			{isAnswer && <span className="broadcast-by">{labels.sentBy(sender)}</span>}
 			{isOwn && <span className="hidden-visually">{labels.ownSuffix}</span>}
-			{missingCause !== null && <span className="broadcast-early">⚠ {labels.deliveredBefore(shortText(missingCause))}</span>}
+			{missingCause !== null && (
+				<span className="broadcast-early">⚠ {labels.deliveredBefore(shortText(missingCause))}</span>
+			)}
 		</FactLink>
 	);
 }

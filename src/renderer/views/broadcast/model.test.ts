@@ -5,7 +5,14 @@ import { messageDelivered, messagePosted } from "../../../os/broadcast/fact-name
 import { broadcastFacts, readBroadcast } from "./model.ts";
 
 const propsFor = factTableBuilder({ a: ["broadcast"], b: ["broadcast"], c: ["broadcast"] });
-const posted = (sender: number, number: number, text: string) => ({ key: `${sender} ${number}`, sender, number, text, members: 3, vector: [0, 0, 0] });
+const posted = (sender: number, number: number, text: string) => ({
+	key: `${sender} ${number}`,
+	sender,
+	number,
+	text,
+	members: 3,
+	vector: [0, 0, 0],
+});
 const delivered = (sender: number, number: number) => ({ key: `${sender} ${number}`, sender, number });
 const facts = [
 	["a", messagePosted, posted(0, 1, "why")],
@@ -17,7 +24,9 @@ const facts = [
 ] as const;
 
 test("lists each member's delivered and own messages in local order", () => {
-	expect(readBroadcast(propsFor(facts)).receivers.map((receiver) => receiver.deliveries.map(({ text }) => text))).toEqual([
+	expect(
+		readBroadcast(propsFor(facts)).receivers.map((receiver) => receiver.deliveries.map(({ text }) => text)),
+	).toEqual([
 		["why", "re: why"],
 		["why", "re: why"],
 		["re: why", "why"],
@@ -59,5 +68,7 @@ test("expects one delivery per member except the sender", () => {
 
 test("malformed fact values are ignored without throwing", () => {
 	for (const value of [null, "x", [1], { vector: "?", text: 3 }])
-		expect(readBroadcast(propsFor(broadcastFacts.map((name) => ["a", name, value] as const))).receivers).toHaveLength(3);
+		expect(readBroadcast(propsFor(broadcastFacts.map((name) => ["a", name, value] as const))).receivers).toHaveLength(
+			3,
+		);
 });

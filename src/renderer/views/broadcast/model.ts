@@ -63,9 +63,18 @@ export function readBroadcast(props: ModelInput): BroadcastModel {
 				eventIndex: entry.index,
 			}),
 		);
-		return { ...member, deliveries, violationCount: deliveries.filter(({ missingCause }) => missingCause !== null).length };
+		return {
+			...member,
+			deliveries,
+			violationCount: deliveries.filter(({ missingCause }) => missingCause !== null).length,
+		};
 	});
-	return { receivers, postCount: posted.length, deliveryCount: delivered.length, expectedDeliveries: posted.length * Math.max(0, members.length - 1) };
+	return {
+		receivers,
+		postCount: posted.length,
+		deliveryCount: delivered.length,
+		expectedDeliveries: posted.length * Math.max(0, members.length - 1),
+	};
 }
 
 interface CheckedDelivery {
@@ -75,8 +84,8 @@ interface CheckedDelivery {
 }
 
 /**
- * Replays posts and deliveries in event order. A message depends on everything its sender had received before posting it. Only the
- * latest facts are retained, so messages whose post was evicted are not treated as dependencies.
+ * Replays posts and deliveries in event order. A message depends on everything its sender had received before posting
+ * it. Only the latest facts are retained, so messages whose post was evicted are not treated as dependencies.
  */
 function checkCausalOrder(posted: readonly FactEntry[], delivered: readonly FactEntry[]): readonly CheckedDelivery[] {
 	const receivedByNode = new Map<number, Set<string>>();

@@ -15,7 +15,10 @@ export function CartsDrawing({ run, isInteractive }: DrawingProps): ReactElement
 	const facts = useRunFacts(run, cartFacts);
 	const view = useStore(run.store, ({ shown }) => shown?.view);
 	const { plan } = run;
-	const { servers, database, lostItems, affectedCustomers } = useMemo(() => buildShopModel({ plan, facts, view }), [plan, facts, view]);
+	const { servers, database, lostItems, affectedCustomers } = useMemo(
+		() => buildShopModel({ plan, facts, view }),
+		[plan, facts, view],
+	);
 	// Shown only after a fault, because it would give away the lesson's answer.
 	const hasSummary = affectedCustomers > 0 || servers.some(({ status }) => status !== "up");
 	return (
@@ -24,7 +27,11 @@ export function CartsDrawing({ run, isInteractive }: DrawingProps): ReactElement
 				{servers.map(({ carts, ...server }) => (
 					<article key={server.name} className={server.status === "up" ? "shop-box" : "shop-box is-down"}>
 						<NodeButton model={server} run={run} isInteractive={isInteractive} />
-						{carts.length === 0 ? <p className="soft">{labels.noCarts}</p> : <Carts carts={carts} run={run} isInteractive={isInteractive} />}
+						{carts.length === 0 ? (
+							<p className="soft">{labels.noCarts}</p>
+						) : (
+							<Carts carts={carts} run={run} isInteractive={isInteractive} />
+						)}
 					</article>
 				))}
 			</div>

@@ -1,6 +1,6 @@
 /**
- * Carts view: where carts are stored (in each server's memory or in the database) and each shopper's items. Confirmed items that
- * later disappeared are crossed out.
+ * Carts view: where carts are stored (in each server's memory or in the database) and each shopper's items. Confirmed
+ * items that later disappeared are crossed out.
  */
 
 import type { ReactElement } from "react";
@@ -71,7 +71,9 @@ const ServerCarts = memoRow(function ServerCarts({
 					<strong>{name}</strong>
 				</FactLink>
 				<StatusBadge status={status} />
-				<span className="soft">{location === "memory" ? (isEmpty ? labels.noCartsOnServer : labels.inMemory) : labels.stateless}</span>
+				<span className="soft">
+					{location === "memory" ? (isEmpty ? labels.noCartsOnServer : labels.inMemory) : labels.stateless}
+				</span>
 			</p>
 			<Chips carts={carts} />
 			{lostCarts.length > 0 && (
@@ -84,7 +86,11 @@ const ServerCarts = memoRow(function ServerCarts({
 	);
 });
 
-const DatabaseCarts = memoRow(function DatabaseCarts({ carts }: { readonly carts: readonly StoredCart[] }): ReactElement {
+const DatabaseCarts = memoRow(function DatabaseCarts({
+	carts,
+}: {
+	readonly carts: readonly StoredCart[];
+}): ReactElement {
 	return (
 		<li className="carts-shelf is-database">
 			<p className="carts-shelf-head">
@@ -96,7 +102,13 @@ const DatabaseCarts = memoRow(function DatabaseCarts({ carts }: { readonly carts
 	);
 });
 
-function Chips({ carts, modifier = "" }: { readonly carts: readonly StoredCart[]; readonly modifier?: string }): ReactElement | null {
+function Chips({
+	carts,
+	modifier = "",
+}: {
+	readonly carts: readonly StoredCart[];
+	readonly modifier?: string;
+}): ReactElement | null {
 	if (carts.length === 0) return null;
 	return (
 		<ul className={`carts-chips ${modifier}`}>

@@ -7,7 +7,13 @@ import { buildShopModel } from "./drawing-model.ts";
 import { cartFacts } from "./model.ts";
 
 let index = 0;
-const entry = (names: readonly string[], node: number, name: string, value: FactEntry["value"], key = ""): FactEntry => ({
+const entry = (
+	names: readonly string[],
+	node: number,
+	name: string,
+	value: FactEntry["value"],
+	key = "",
+): FactEntry => ({
 	node,
 	name: names.indexOf(name),
 	key,
@@ -23,25 +29,43 @@ describe("shop model", () => {
 	const plan = {
 		...tinyPlan(
 			{
-				nodes: { "web-1": { services: ["cart-server"] }, "web-2": { services: ["cart-server"] }, db: { services: ["store"] }, shoppers: { services: [] } },
+				nodes: {
+					"web-1": { services: ["cart-server"] },
+					"web-2": { services: ["cart-server"] },
+					db: { services: ["store"] },
+					shoppers: { services: [] },
+				},
 				links: [],
 			},
 			services("cart-server", "store"),
 		),
 		names: [...cartFacts],
 	};
-	const fact = (node: number, name: (typeof cartFacts)[number], value: FactEntry["value"], key = ""): FactEntry => entry(plan.names, node, name, value, key);
+	const fact = (node: number, name: (typeof cartFacts)[number], value: FactEntry["value"], key = ""): FactEntry =>
+		entry(plan.names, node, name, value, key);
 
 	test("shows a cart on its current server with its losses, and as lost on the crashed one", () => {
 		const storageFacts = [fact(0, cartShelf, { where: "memory" }), fact(1, cartShelf, { where: "memory" })];
 		const before = fact(1, cartKept, { items: ["lamp", "kite"] }, "shoppers-4");
 		const after = fact(0, cartKept, { items: ["globe"] }, "shoppers-4");
 		const answer = fact(3, cartAnswered, { items: ["globe"], lost: ["lamp", "kite"], by: "web-1" }, "shoppers-4");
-		const model = buildShopModel({ plan, facts: [...storageFacts, before, after, answer], view: viewOf(["up", "down", "up", "up"]) });
+		const model = buildShopModel({
+			plan,
+			facts: [...storageFacts, before, after, answer],
+			view: viewOf(["up", "down", "up", "up"]),
+		});
 		expect(model).toMatchObject({ database: null, affectedCustomers: 1, lostItems: 2 });
 		expect(model.servers.map(({ name, status, carts }) => ({ name, status, carts }))).toEqual([
-			{ name: "web-1", status: "up", carts: [{ number: "4", itemCount: 1, lostCount: 2, isLost: false, eventIndex: answer.index }] },
-			{ name: "web-2", status: "down", carts: [{ number: "4", itemCount: 2, lostCount: 0, isLost: true, eventIndex: answer.index }] },
+			{
+				name: "web-1",
+				status: "up",
+				carts: [{ number: "4", itemCount: 1, lostCount: 2, isLost: false, eventIndex: answer.index }],
+			},
+			{
+				name: "web-2",
+				status: "down",
+				carts: [{ number: "4", itemCount: 2, lostCount: 0, isLost: true, eventIndex: answer.index }],
+			},
 		]);
 	});
 
@@ -49,6 +73,9 @@ describe("shop model", () => {
 		const facts = [fact(0, cartShelf, { where: "database" }), fact(1, cartKept, { items: ["lamp"] }, "shoppers-1")];
 		const { servers, database } = buildShopModel({ plan, facts, view: undefined });
 		expect(servers.flatMap(({ carts }) => carts)).toEqual([]);
-		expect(database).toMatchObject({ nodes: [{ name: "db", status: "up" }], carts: [{ number: "1", itemCount: 1, lostCount: 0 }] });
+		expect(database).toMatchObject({
+			nodes: [{ name: "db", status: "up" }],
+			carts: [{ number: "1", itemCount: 1, lostCount: 0 }],
+		});
 	});
 });

@@ -60,10 +60,18 @@ export function buildShopModel({ plan, facts, view }: ShopInput): ShopModel {
 	return {
 		servers: webServers.map((server) => {
 			const storage = servers.find(({ node }) => node === server.node);
-			const lostCarts = (storage?.lostCarts ?? []).map((cart): CartModel => ({ ...toCartModel(cart, server.name), lostCount: 0, isLost: true }));
-			return { ...server, carts: [...(storage?.carts ?? []).map((cart) => toCartModel(cart, server.name)), ...lostCarts] };
+			const lostCarts = (storage?.lostCarts ?? []).map(
+				(cart): CartModel => ({ ...toCartModel(cart, server.name), lostCount: 0, isLost: true }),
+			);
+			return {
+				...server,
+				carts: [...(storage?.carts ?? []).map((cart) => toCartModel(cart, server.name)), ...lostCarts],
+			};
 		}),
-		database: database === null ? null : { nodes: nodesRunning("store", plan, view), carts: database.map((cart) => toCartModel(cart, null)) },
+		database:
+			database === null
+				? null
+				: { nodes: nodesRunning("store", plan, view), carts: database.map((cart) => toCartModel(cart, null)) },
 		lostItems: rowsWithLoss.reduce((sum, { lost }) => sum + lost.length, 0),
 		affectedCustomers: rowsWithLoss.length,
 	};

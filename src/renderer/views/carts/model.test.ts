@@ -7,7 +7,10 @@ import { cartFacts, readCarts } from "./model.ts";
 
 const cartServer = { services: ["cart-server"] };
 const plan = {
-	...tinyPlan({ nodes: { "web-1": cartServer, "web-2": cartServer, shoppers: cartServer }, links: [] }, new Map([["cart-server", {} as never]])),
+	...tinyPlan(
+		{ nodes: { "web-1": cartServer, "web-2": cartServer, shoppers: cartServer }, links: [] },
+		new Map([["cart-server", {} as never]]),
+	),
 	names: [...cartFacts],
 };
 let index = 0;
@@ -20,7 +23,12 @@ const fact = (node: number, name: (typeof cartFacts)[number], value: FactEntry["
 	value,
 });
 const read = (facts: readonly FactEntry[], down = -1) =>
-	readCarts({ plan, facts, statusOf: (node) => (node === down ? "down" : "up"), nameOf: ({ name }) => plan.names[name] ?? "" });
+	readCarts({
+		plan,
+		facts,
+		statusOf: (node) => (node === down ? "down" : "up"),
+		nameOf: ({ name }) => plan.names[name] ?? "",
+	});
 
 test("a server's memory holds the carts stored since its last start, and none while it is down", () => {
 	const early = fact(0, cartKept, { items: ["lamp"] }, "s-1");
@@ -29,7 +37,9 @@ test("a server's memory holds the carts stored since its last start, and none wh
 	expect(read([early, started, late]).servers).toMatchObject([
 		{ name: "web-1", carts: [{ cart: "s-2", itemCount: 2 }], lostCarts: [{ cart: "s-1", itemCount: 1 }] },
 	]);
-	expect(read([early, started, late], 0).servers).toMatchObject([{ carts: [], lostCarts: [{ cart: "s-1" }, { cart: "s-2" }] }]);
+	expect(read([early, started, late], 0).servers).toMatchObject([
+		{ carts: [], lostCarts: [{ cart: "s-1" }, { cart: "s-2" }] },
+	]);
 	expect(read([started]).database).toBeNull();
 });
 
@@ -49,7 +59,10 @@ test("in database mode the last write wins and servers hold no carts", () => {
 });
 
 test("reads a shopper's items and losses, skipping malformed values", () => {
-	const rows = read([fact(2, cartAnswered, { items: ["kite", 7], lost: ["lamp"], by: "web-2" }, "s-1"), fact(2, cartAnswered, "nonsense", "s-2")]).rows;
+	const rows = read([
+		fact(2, cartAnswered, { items: ["kite", 7], lost: ["lamp"], by: "web-2" }, "s-1"),
+		fact(2, cartAnswered, "nonsense", "s-2"),
+	]).rows;
 	expect(rows).toMatchObject([
 		{ cart: "s-1", items: ["kite"], lost: ["lamp"], servedBy: "web-2" },
 		{ cart: "s-2", items: [], lost: [], servedBy: "" },

@@ -1,4 +1,6 @@
-/** View model for shopping carts: what shoppers see and what servers store. In-memory carts are lost on restart. Pure. */
+/**
+ * View model for shopping carts: what shoppers see and what servers store. In-memory carts are lost on restart. Pure.
+ */
 import { cartAnswered, cartKept, cartShelf } from "../../../os/carts/fact-names.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { selectFacts } from "../parts/members.ts";
@@ -52,7 +54,12 @@ export function readCarts(props: ModelInput): CartsModel {
 	const storageFacts = selectFacts(props, cartShelf);
 	const stored = selectFacts(props, cartKept);
 	const servers = storageFacts
-		.map((storageFact) => readServerStorage(storageFact, stored, { name: plan.nodes[storageFact.node]?.name ?? "", status: statusOf(storageFact.node) }))
+		.map((storageFact) =>
+			readServerStorage(storageFact, stored, {
+				name: plan.nodes[storageFact.node]?.name ?? "",
+				status: statusOf(storageFact.node),
+			}),
+		)
 		.sort((a, b) => a.node - b.node);
 	return {
 		rows: readCartRows(selectFacts(props, cartAnswered)),
@@ -68,7 +75,8 @@ function readServerStorage(
 ): ServerStorage {
 	const location = readString(storageFact.value, "where") === "memory" ? "memory" : "database";
 	const storedHere = location === "memory" ? stored.filter(({ node }) => node === storageFact.node) : [];
-	const isInMemory = ({ index }: FactEntry): boolean => index > storageFact.index && (status === "up" || status === "paused");
+	const isInMemory = ({ index }: FactEntry): boolean =>
+		index > storageFact.index && (status === "up" || status === "paused");
 	return {
 		node: storageFact.node,
 		name,

@@ -18,7 +18,9 @@ const tickUs = 100_000;
 
 export function ClocksDrawing(props: DrawingProps): ReactElement {
 	// Clock synchronisation is drawn as a cluster, because the links to the time server matter.
-	const hasTimeSync = props.run.plan.nodes.some(({ services }) => services.some(({ service }) => service === "time-sync"));
+	const hasTimeSync = props.run.plan.nodes.some(({ services }) =>
+		services.some(({ service }) => service === "time-sync"),
+	);
 	return hasTimeSync ? <CaptionedDrawing {...props} source={clockCaptions} /> : <ClocksWithWrites {...props} />;
 }
 
@@ -26,7 +28,9 @@ function ClocksWithWrites({ run, hide }: DrawingProps): ReactElement {
 	const facts = useRunFacts(run, clocksModelFacts);
 	const { clocks, writes } = useMemo(() => {
 		const { plan } = run;
-		const hidden = new Set(hide.flatMap((pattern) => planIndexOf(plan).nodesMatching(pattern)).map((node) => plan.nodes[node]?.name ?? ""));
+		const hidden = new Set(
+			hide.flatMap((pattern) => planIndexOf(plan).nodesMatching(pattern)).map((node) => plan.nodes[node]?.name ?? ""),
+		);
 		return buildClocksModel({ plan, facts, isHidden: (name) => hidden.has(name) });
 	}, [run, facts, hide]);
 	return (
@@ -49,7 +53,10 @@ function ClocksWithWrites({ run, hide }: DrawingProps): ReactElement {
 /** Keeps millisecond precision, which can decide the winner. */
 const errorText = (us: number): string => (us < 1_000_000 ? `${Math.round(us / 1_000)} ms` : timeText(us, 2));
 
-function NodeClock({ clock: { name, errorUs }, run }: { readonly clock: ClockModel } & Pick<DrawingProps, "run">): ReactElement {
+function NodeClock({
+	clock: { name, errorUs },
+	run,
+}: { readonly clock: ClockModel } & Pick<DrawingProps, "run">): ReactElement {
 	const atUs = useStore(run.store, (state) => Math.floor(shownUs(state) / tickUs) * tickUs);
 	const error = errorText(Math.abs(errorUs));
 	return (
@@ -72,7 +79,9 @@ function WriteRow({ text, writer, timestamp, isKept }: WriteModel): ReactElement
 			<span>
 				<strong className="clocks-words">{text}</strong> <span className="soft">{labels.writtenBy(writer)}</span>
 			</span>
-			<strong className="clocks-stamp number">{"time" in timestamp ? labels.wallTimestamp(timestamp.time) : labels.lamportTimestamp(timestamp.number)}</strong>
+			<strong className="clocks-stamp number">
+				{"time" in timestamp ? labels.wallTimestamp(timestamp.time) : labels.lamportTimestamp(timestamp.number)}
+			</strong>
 			<strong className={isKept ? "tone-good" : "tone-bad"}>
 				<Icon strokeWidth={3} aria-hidden="true" /> {isKept ? labels.kept : labels.discarded}
 			</strong>

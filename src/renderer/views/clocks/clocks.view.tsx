@@ -1,6 +1,6 @@
 /**
- * Clocks view: a face per node with simulation, wall and logical time; each synchronised clock's error against its claimed bound;
- * and the writes to a shared note, marking those that last-writer-wins wrongly discarded.
+ * Clocks view: a face per node with simulation, wall and logical time; each synchronised clock's error against its
+ * claimed bound; and the writes to a shared note, marking those that last-writer-wins wrongly discarded.
  */
 
 import type { ReactElement, ReactNode } from "react";
@@ -63,13 +63,23 @@ function SyncedClocks({ clocks, atUs }: SyncedClocksProps): ReactElement {
 			<StatusLine>
 				{!isAnySynced && <Badge tone="quiet" icon="wait" text={labels.notSynchronised} />}
 				{isAnySynced && outOfBound.length === 0 && <Badge tone="good" icon="check" text={labels.allWithinBound} />}
-				{outOfBound.length > 0 && <Badge tone="bad" icon="cross" text={labels.outOfBoundNodes(outOfBound.map(({ name }) => name))} />}
+				{outOfBound.length > 0 && (
+					<Badge tone="bad" icon="cross" text={labels.outOfBoundNodes(outOfBound.map(({ name }) => name))} />
+				)}
 			</StatusLine>
-			<Section title={labels.clockFacesTitle} aside={<span className="soft">{labels.dialPeriod(shortDuration(periodUs))}</span>}>
+			<Section
+				title={labels.clockFacesTitle}
+				aside={<span className="soft">{labels.dialPeriod(shortDuration(periodUs))}</span>}
+			>
 				<ul className="clocks-faces">
 					{clocks.slice(0, facesMax).map((clock) => (
 						<LabelledClock key={clock.node} name={clock.name} sourceEvents={clock.eventIndex}>
-							<ClockFace atUs={atUs} periodUs={periodUs} wallErrorUs={clock.wallErrorUs} secondaryErrorUs={clock.isServer ? null : clock.errorUs} />
+							<ClockFace
+								atUs={atUs}
+								periodUs={periodUs}
+								wallErrorUs={clock.wallErrorUs}
+								secondaryErrorUs={clock.isServer ? null : clock.errorUs}
+							/>
 							{clock.isAlive ? <Reading clock={clock} atUs={atUs} /> : <StatusBadge status={clock.status} />}
 						</LabelledClock>
 					))}
@@ -125,7 +135,13 @@ function errorText(errorUs: number): string {
 	return errorUs > 0 ? labels.ahead(shortDuration(errorUs)) : labels.behind(shortDuration(-errorUs));
 }
 
-function Reading({ clock: { errorUs, isServer }, atUs }: { readonly clock: SyncedClock; readonly atUs: number }): ReactElement {
+function Reading({
+	clock: { errorUs, isServer },
+	atUs,
+}: {
+	readonly clock: SyncedClock;
+	readonly atUs: number;
+}): ReactElement {
 	if (errorUs === null) return <span className="soft">{labels.noData}</span>;
 	return (
 		<>
@@ -146,11 +162,15 @@ interface LogicalClocksProps {
 function LogicalClocks({ clocks, notes, atUs }: LogicalClocksProps): ReactElement {
 	const lostWrites = notes.filter(({ lostTo }) => lostTo.length > 0);
 	const periodUs = chooseDialPeriodUs(
-		clocks.flatMap(({ lastWrite }) => (lastWrite === null ? [] : [lastWrite.wallUs - lastWrite.atUs, lastWrite.hybridUs - lastWrite.atUs])),
+		clocks.flatMap(({ lastWrite }) =>
+			lastWrite === null ? [] : [lastWrite.wallUs - lastWrite.atUs, lastWrite.hybridUs - lastWrite.atUs],
+		),
 	);
 	// The latest lost writes stay visible regardless of later writes.
 	const visibleWrites =
-		notes.length <= writesMax ? notes : notes.filter((note, position) => position >= notes.length - writesMax || lostWrites.slice(-3).includes(note));
+		notes.length <= writesMax
+			? notes
+			: notes.filter((note, position) => position >= notes.length - writesMax || lostWrites.slice(-3).includes(note));
 	return (
 		<>
 			<StatusLine>
@@ -160,7 +180,10 @@ function LogicalClocks({ clocks, notes, atUs }: LogicalClocksProps): ReactElemen
 					<Badge tone="good" icon="check" text={labels.nothingLost} />
 				)}
 			</StatusLine>
-			<Section title={labels.clockFacesTitle} aside={<span className="soft">{labels.dialPeriod(shortDuration(periodUs))}</span>}>
+			<Section
+				title={labels.clockFacesTitle}
+				aside={<span className="soft">{labels.dialPeriod(shortDuration(periodUs))}</span>}
+			>
 				<ul className="clocks-faces">
 					{clocks.slice(0, facesMax).map(({ node, name, status, isAlive, lastWrite }) => (
 						<LabelledClock key={node} name={name} sourceEvents={lastWrite?.eventIndex ?? -1}>
@@ -182,11 +205,20 @@ function LogicalClocks({ clocks, notes, atUs }: LogicalClocksProps): ReactElemen
 						</LabelledClock>
 					))}
 				</ul>
-				<Legend items={[...buildLegend(labels.legend.hybrid), { id: "count", symbol: counterIcon, text: labels.legend.lamport }]} />
+				<Legend
+					items={[
+						...buildLegend(labels.legend.hybrid),
+						{ id: "count", symbol: counterIcon, text: labels.legend.lamport },
+					]}
+				/>
 			</Section>
 			<Section
 				title={labels.writes}
-				aside={<span className="soft">{notes.length > visibleWrites.length ? labels.earlier(notes.length - visibleWrites.length) : ""}</span>}
+				aside={
+					<span className="soft">
+						{notes.length > visibleWrites.length ? labels.earlier(notes.length - visibleWrites.length) : ""}
+					</span>
+				}
 			>
 				<div className="clocks-writes">
 					<Grid
@@ -219,14 +251,21 @@ function LogicalClocks({ clocks, notes, atUs }: LogicalClocksProps): ReactElemen
 /** Omits the hour, which never changes, and the minutes while they are zero. */
 const shortTime = (timeUs: number): string => timeOfDay(timeUs).slice(3).replace(/^00:/, "");
 
-function writeCells({ atUs, wallUs, lamport, hybridUs, hybridCount, vector, lostTo }: NoteWrite): { readonly [column: string]: ReactElement | string } {
+function writeCells({ atUs, wallUs, lamport, hybridUs, hybridCount, vector, lostTo }: NoteWrite): {
+	readonly [column: string]: ReactElement | string;
+} {
 	return {
 		true: shortTime(atUs),
 		wall: shortTime(wallUs),
 		lamport: String(lamport),
 		hybrid: labels.hybridTime(shortTime(hybridUs), hybridCount),
 		vector: vector.join(" "),
-		result: lostTo.length === 0 ? <Badge tone="good" icon="check" text={labels.ok} /> : <Badge tone="bad" icon="cross" text={labels.lost(lostTo)} />,
+		result:
+			lostTo.length === 0 ? (
+				<Badge tone="good" icon="check" text={labels.ok} />
+			) : (
+				<Badge tone="bad" icon="cross" text={labels.lost(lostTo)} />
+			),
 	};
 }
 
@@ -275,7 +314,9 @@ function ClockFace({ atUs, periodUs, wallErrorUs, secondaryErrorUs, lamportCount
 			))}
 			<path className="clocks-true" d="M60 60V6" transform={rotation(0)} />
 			{wallErrorUs !== null && <path className="clocks-wall" d="M60 60V20" transform={rotation(wallErrorUs)} />}
-			{secondaryErrorUs !== null && <path className="clocks-other" d="M60 60V14l-5 9h10l-5-9" transform={rotation(secondaryErrorUs)} />}
+			{secondaryErrorUs !== null && (
+				<path className="clocks-other" d="M60 60V14l-5 9h10l-5-9" transform={rotation(secondaryErrorUs)} />
+			)}
 			{lamportCount === undefined ? (
 				<circle className="clocks-hub" cx="60" cy="60" r="5" />
 			) : (

@@ -1,4 +1,7 @@
-/** View model for the clocks lesson drawing: each clock's error, and the writes with the timestamps that decide which one wins. Pure. */
+/**
+ * View model for the clocks lesson drawing: each clock's error, and the writes with the timestamps that decide which
+ * one wins. Pure.
+ */
 import { noteKept, noteWritten } from "../../../os/logical-clocks/fact-names.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
@@ -40,8 +43,13 @@ interface ClocksInput {
 }
 
 export function buildClocksModel({ plan, facts, isHidden }: ClocksInput): ClocksModel {
-	const members = plan.nodes.flatMap(({ name, services }, node) => (services.some((used) => used.service === service) && !isHidden(name) ? [node] : []));
-	const props = { facts: facts.filter(({ node }) => members.includes(node)), nameOf: ({ name }: FactEntry) => plan.names[name] ?? "" };
+	const members = plan.nodes.flatMap(({ name, services }, node) =>
+		services.some((used) => used.service === service) && !isHidden(name) ? [node] : [],
+	);
+	const props = {
+		facts: facts.filter(({ node }) => members.includes(node)),
+		nameOf: ({ name }: FactEntry) => plan.names[name] ?? "",
+	};
 	const writes = selectFacts(props, noteWritten);
 	const discardedIds = new Set(selectFacts(props, noteKept).map(({ value }) => String(readList(value, "loser"))));
 	const config = plan.nodes.flatMap(({ services }) => services).find((used) => used.service === service)?.config;
@@ -50,7 +58,10 @@ export function buildClocksModel({ plan, facts, isHidden }: ClocksInput): Clocks
 		clocks: members.map((node) => {
 			// Prefer the last write, which reflects clock changes since the start.
 			const lastWrite = writes.findLast((write) => write.node === node);
-			const errorUs = lastWrite === undefined ? (plan.nodes[node]?.clock.offsetUs ?? 0) : readNumber(lastWrite.value, "wallUs") - lastWrite.atUs;
+			const errorUs =
+				lastWrite === undefined
+					? (plan.nodes[node]?.clock.offsetUs ?? 0)
+					: readNumber(lastWrite.value, "wallUs") - lastWrite.atUs;
 			return { node, name: plan.nodes[node]?.name ?? "", errorUs };
 		}),
 		writes: [...writes]
@@ -61,7 +72,9 @@ export function buildClocksModel({ plan, facts, isHidden }: ClocksInput): Clocks
 					eventIndex,
 					text: readString(value, "text"),
 					writer: plan.nodes[node]?.name ?? "",
-					timestamp: isLamport ? { number: readNumber(value, "lamport") } : { time: timeOfDay(readNumber(value, "wallUs")) },
+					timestamp: isLamport
+						? { number: readNumber(value, "lamport") }
+						: { time: timeOfDay(readNumber(value, "wallUs")) },
 					isKept: !discardedIds.has(String(readList(value, "id"))),
 				}),
 			),

@@ -2,7 +2,16 @@
 import { expect, test } from "vitest";
 import { factTableBuilder } from "../../../../test/support/fact-table.ts";
 import { noteKept, noteWritten } from "../../../os/logical-clocks/fact-names.ts";
-import { chooseDialPeriodUs, clockFacts, handDegrees, isWithinBound, readLogicalClocks, readNoteWrites, readSyncedClocks, timeOfDay } from "./model.ts";
+import {
+	chooseDialPeriodUs,
+	clockFacts,
+	handDegrees,
+	isWithinBound,
+	readLogicalClocks,
+	readNoteWrites,
+	readSyncedClocks,
+	timeOfDay,
+} from "./model.ts";
 
 const syncProps = factTableBuilder({ a: ["time-sync"], b: ["time-sync"], c: ["time-sync"] });
 const logicalProps = factTableBuilder({ a: ["logical-clocks"], b: ["logical-clocks"] });
@@ -10,17 +19,32 @@ const logicalProps = factTableBuilder({ a: ["logical-clocks"], b: ["logical-cloc
 test("clock errors are relative to simulation time; offsets are relative to the time server", () => {
 	const props = syncProps([
 		["a", "time.served", 1_000_300, 1_000_000],
-		["b", "time.set", { timeUs: 2_000_700, boundUs: 500, correctionUs: -400_000, roundTripUs: 11_000, minDelayUs: 5_000 }, 2_000_000],
+		[
+			"b",
+			"time.set",
+			{ timeUs: 2_000_700, boundUs: 500, correctionUs: -400_000, roundTripUs: 11_000, minDelayUs: 5_000 },
+			2_000_000,
+		],
 	]);
 	const [a, b, c] = readSyncedClocks(props);
 	expect(a).toMatchObject({ isServer: true, errorUs: 300, serverOffsetUs: null });
-	expect(b).toMatchObject({ errorUs: 700, wallErrorUs: 400_700, serverOffsetUs: 400, boundUs: 500, roundTripUs: 11_000 });
+	expect(b).toMatchObject({
+		errorUs: 700,
+		wallErrorUs: 400_700,
+		serverOffsetUs: 400,
+		boundUs: 500,
+		roundTripUs: 11_000,
+	});
 	expect(c).toMatchObject({ errorUs: null, boundUs: null, eventIndex: -1 });
 });
 
 test("a bound tolerates rounding and drift, and a missing bound is never violated", () => {
-	expect([502, -502, 503, -503].map((serverOffsetUs) => isWithinBound({ serverOffsetUs, boundUs: 500, roundTripUs: 0 }))).toEqual([true, true, false, false]);
-	expect([532, 533].map((serverOffsetUs) => isWithinBound({ serverOffsetUs, boundUs: 500, roundTripUs: 60_000 }))).toEqual([true, false]);
+	expect(
+		[502, -502, 503, -503].map((serverOffsetUs) => isWithinBound({ serverOffsetUs, boundUs: 500, roundTripUs: 0 })),
+	).toEqual([true, true, false, false]);
+	expect(
+		[532, 533].map((serverOffsetUs) => isWithinBound({ serverOffsetUs, boundUs: 500, roundTripUs: 60_000 })),
+	).toEqual([true, false]);
 	expect(isWithinBound({ serverOffsetUs: 9_999, boundUs: null, roundTripUs: 0 })).toBe(true);
 });
 
@@ -55,12 +79,18 @@ test("a write is lost if discarded for a causally earlier write, but not for a c
 });
 
 test("the dial period keeps the largest error below a third of a turn", () => {
-	expect([chooseDialPeriodUs([]), chooseDialPeriodUs([400_000, -3]), chooseDialPeriodUs([-2_000_000])]).toEqual([10_000, 10_000_000, 10_000_000]);
+	expect([chooseDialPeriodUs([]), chooseDialPeriodUs([400_000, -3]), chooseDialPeriodUs([-2_000_000])]).toEqual([
+		10_000, 10_000_000, 10_000_000,
+	]);
 	expect([handDegrees(2_500_000, 10_000_000), handDegrees(-2_500_000, 10_000_000)]).toEqual([90, 270]);
 });
 
 test("the time of day starts at noon", () => {
-	expect([timeOfDay(0), timeOfDay(61_002_000), timeOfDay(-1_000)]).toEqual(["12:00:00.000", "12:01:01.002", "11:59:59.999"]);
+	expect([timeOfDay(0), timeOfDay(61_002_000), timeOfDay(-1_000)]).toEqual([
+		"12:00:00.000",
+		"12:01:01.002",
+		"11:59:59.999",
+	]);
 });
 
 test("malformed fact values are ignored without throwing", () => {

@@ -1,6 +1,6 @@
 /**
- * View model for clocks: each clock's actual error against simulation time (which nodes cannot read), its claimed error bound, and
- * the timestamps of each write. Pure.
+ * View model for clocks: each clock's actual error against simulation time (which nodes cannot read), its claimed error
+ * bound, and the timestamps of each write. Pure.
  */
 import { noteKept, noteWritten, type WriteId } from "../../../os/logical-clocks/fact-names.ts";
 import { clockSet, timeServed } from "../../../os/time-sync/fact-names.ts";
@@ -59,9 +59,20 @@ function clockErrorUs({ value, atUs }: TypedEntry<typeof clockSet> | TypedEntry<
 	return (typeof value === "number" ? value : readNumber(value, "timeUs", atUs)) - atUs;
 }
 
-/** Mirrors the invariant `time.boundKept`: allows for rounding to microseconds and 500 ppm of drift during the round trip. */
-export function isWithinBound({ serverOffsetUs, boundUs, roundTripUs }: Pick<SyncedClock, "serverOffsetUs" | "boundUs" | "roundTripUs">): boolean {
-	return serverOffsetUs === null || boundUs === null || Math.abs(serverOffsetUs) <= boundUs + 2 + Math.ceil(roundTripUs / 2_000);
+/**
+ * Mirrors the invariant `time.boundKept`: allows for rounding to microseconds and 500 ppm of drift during the round
+ * trip.
+ */
+export function isWithinBound({
+	serverOffsetUs,
+	boundUs,
+	roundTripUs,
+}: Pick<SyncedClock, "serverOffsetUs" | "boundUs" | "roundTripUs">): boolean {
+	return (
+		serverOffsetUs === null ||
+		boundUs === null ||
+		Math.abs(serverOffsetUs) <= boundUs + 2 + Math.ceil(roundTripUs / 2_000)
+	);
 }
 
 /** A write to the shared note. */
@@ -85,7 +96,9 @@ export interface NoteWrite {
 /** Oldest first, by simulation time. */
 export function readNoteWrites(props: ModelInput): readonly NoteWrite[] {
 	const entries = selectFacts(props, noteWritten);
-	const writes = new Map(entries.flatMap((entry) => (readWriteId(entry) === null ? [] : [[String(readWriteId(entry)), entry] as const])));
+	const writes = new Map(
+		entries.flatMap((entry) => (readWriteId(entry) === null ? [] : [[String(readWriteId(entry)), entry] as const])),
+	);
 	const winnersByLoser = new Map<string, Map<string, number>>();
 	for (const resolution of selectFacts(props, noteKept)) {
 		const [winner, loser] = [
@@ -94,7 +107,10 @@ export function readNoteWrites(props: ModelInput): readonly NoteWrite[] {
 		];
 		if (winner === undefined || loser === undefined || !happenedBefore(winner, loser)) continue;
 		const id = String(readWriteId(loser));
-		winnersByLoser.set(id, (winnersByLoser.get(id) ?? new Map()).set(readString(winner.value, "text"), resolution.index));
+		winnersByLoser.set(
+			id,
+			(winnersByLoser.get(id) ?? new Map()).set(readString(winner.value, "text"), resolution.index),
+		);
 	}
 	return [...writes].map(([id, { node, value, atUs, index: eventIndex }]): NoteWrite => {
 		const [hybridUs = 0, hybridCount = 0] = readNumbers(value, "hybrid");
@@ -139,7 +155,10 @@ export interface LogicalClock extends Member {
 
 export function readLogicalClocks(props: ModelInput, notes: readonly NoteWrite[]): readonly LogicalClock[] {
 	return listMembers(props, "logical-clocks").map(
-		(member): LogicalClock => ({ ...member, lastWrite: notes.findLast(({ writer }) => writer === member.name) ?? null }),
+		(member): LogicalClock => ({
+			...member,
+			lastWrite: notes.findLast(({ writer }) => writer === member.name) ?? null,
+		}),
 	);
 }
 

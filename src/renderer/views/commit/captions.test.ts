@@ -4,7 +4,8 @@ import { transactionBegun, transactionDecided, transactionVoted } from "../../..
 import type { Captions } from "../view.ts";
 import { commitCaptions } from "./captions.ts";
 
-const textsOf = ({ byNode }: Captions): readonly string[] => [...byNode.values()].map(({ text, tone }) => `${text} ${tone}`);
+const textsOf = ({ byNode }: Captions): readonly string[] =>
+	[...byNode.values()].map(({ text, tone }) => `${text} ${tone}`);
 
 test("shows each participant's vote or outcome, and how long it has waited for the decision", () => {
 	const propsFor = factTableBuilder({ coordinator: ["commit"], a: ["commit"], b: ["commit"], c: ["commit"] });
@@ -12,8 +13,25 @@ test("shows each participant's vote or outcome, and how long it has waited for t
 	const begun = ["coordinator", transactionBegun, { ...transaction, protocol: "two-phase" }] as const;
 	const yes = (node: string) => [node, transactionVoted, { ...transaction, yes: true }] as const;
 	const waiting = { ...propsFor([begun, yes("a"), yes("b")]), atUs: 2_500_000 };
-	expect(textsOf(commitCaptions.read(waiting))).toEqual(["“Can you book?” plain", "flight: yes, waits 2.5 s bad", "hotel: yes, waits 2.5 s bad", "car plain"]);
+	expect(textsOf(commitCaptions.read(waiting))).toEqual([
+		"“Can you book?” plain",
+		"flight: yes, waits 2.5 s bad",
+		"hotel: yes, waits 2.5 s bad",
+		"car plain",
+	]);
 	const decided = (node: string, outcome: string) => [node, transactionDecided, { ...transaction, outcome }] as const;
-	const finished = propsFor([begun, yes("a"), yes("b"), decided("coordinator", "commit"), decided("a", "commit"), decided("b", "abort")]);
-	expect(textsOf(commitCaptions.read(finished))).toEqual(["decided: book good", "flight: booked good", "hotel: cancelled bad", "car plain"]);
+	const finished = propsFor([
+		begun,
+		yes("a"),
+		yes("b"),
+		decided("coordinator", "commit"),
+		decided("a", "commit"),
+		decided("b", "abort"),
+	]);
+	expect(textsOf(commitCaptions.read(finished))).toEqual([
+		"decided: book good",
+		"flight: booked good",
+		"hotel: cancelled bad",
+		"car plain",
+	]);
 });

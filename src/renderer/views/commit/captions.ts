@@ -14,7 +14,10 @@ export const commitCaptions: CaptionSource = {
 		const { members, transactions } = readCommit(props);
 		const cells = transactions[0]?.cells ?? [];
 		const lines = members.flatMap(({ node }, memberIndex): readonly [number, Caption][] => {
-			const caption = memberIndex === 0 ? coordinatorCaption(cells[0]) : participantCaption(cells[memberIndex], labels.bookingItem(memberIndex - 1));
+			const caption =
+				memberIndex === 0
+					? coordinatorCaption(cells[0])
+					: participantCaption(cells[memberIndex], labels.bookingItem(memberIndex - 1));
 			return caption === null ? [] : [[node, caption]];
 		});
 		return { byNode: new Map(lines) };
@@ -22,7 +25,8 @@ export const commitCaptions: CaptionSource = {
 };
 
 function coordinatorCaption(cell: CommitCell | undefined): Caption | null {
-	if (cell?.state === "commit" || cell?.state === "abort") return { text: labels.decided[cell.state], tone: cell.state === "commit" ? "good" : "bad" };
+	if (cell?.state === "commit" || cell?.state === "abort")
+		return { text: labels.decided[cell.state], tone: cell.state === "commit" ? "good" : "bad" };
 	return cell === undefined || cell.state === "none" ? null : { text: labels.voteRequest, tone: "plain" };
 }
 
@@ -36,7 +40,8 @@ function participantCaption(cell: CommitCell | undefined, item: string): Caption
 			return { text: labels.votedNo(item), tone: "plain" };
 		case "votedYes":
 		case "precommitted":
-			if (cell.inDoubtUs !== null && cell.inDoubtUs >= longWaitUs) return { text: labels.inDoubt(item, timeText(cell.inDoubtUs)), tone: "bad" };
+			if (cell.inDoubtUs !== null && cell.inDoubtUs >= longWaitUs)
+				return { text: labels.inDoubt(item, timeText(cell.inDoubtUs)), tone: "bad" };
 			return { text: labels.votedYes(item), tone: "plain" };
 		default:
 			return { text: item, tone: "plain" };

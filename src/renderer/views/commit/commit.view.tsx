@@ -13,7 +13,14 @@ import { memoRow } from "../parts/memo-row.ts";
 import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
-import { type CommitCell, type CommitModel, type CommitState, commitFacts, readCommit, summariseCommit } from "./model.ts";
+import {
+	type CommitCell,
+	type CommitModel,
+	type CommitState,
+	commitFacts,
+	readCommit,
+	summariseCommit,
+} from "./model.ts";
 
 const transactionsMax = 9;
 const membersMax = 12;
@@ -25,7 +32,10 @@ function CommitView(props: ViewProps): ReactElement {
 	return (
 		<div className="view">
 			<StatusSummary model={model} />
-			<Section title={labels.transactions} aside={<span className="soft">{labels.protocols[model.protocol] ?? ""}</span>}>
+			<Section
+				title={labels.transactions}
+				aside={<span className="soft">{labels.protocols[model.protocol] ?? ""}</span>}
+			>
 				<div className="commit-scroll">
 					<Table model={model} />
 				</div>
@@ -48,7 +58,13 @@ function StatusSummary({ model }: { readonly model: CommitModel }): ReactElement
 	return (
 		<StatusLine>
 			{nonAtomic.length > 0 && <Badge tone="bad" icon="warning" text={labels.notAtomic(nonAtomic)} />}
-			{blockedCount > 0 && <Badge tone="warning" icon="lock" text={labels.blocked(blockedCount, model.members[0]?.name ?? "", shortDuration(blockedUs))} />}
+			{blockedCount > 0 && (
+				<Badge
+					tone="warning"
+					icon="lock"
+					text={labels.blocked(blockedCount, model.members[0]?.name ?? "", shortDuration(blockedUs))}
+				/>
+			)}
 			{nonAtomic.length === 0 && blockedCount === 0 && <Badge tone="good" icon="check" text={labels.allAtomic} />}
 			<span className="soft">{labels.outcomeCounts(committed, aborted)}</span>
 		</StatusLine>
@@ -115,7 +131,11 @@ const Cell = memoRow(function Cell({ state, isBlocked, eventIndex, inDoubtText }
 	const badge = isBlocked ? { tone: "warning" as const, icon: "lock" as const } : stateBadges[state];
 	const hint = inDoubtText === null ? labels.states[state] : labels.inDoubt(labels.states[state], inDoubtText);
 	return (
-		<FactLink sourceEvents={eventIndex} className={`commit-cell is-${state} ${isBlocked ? "is-blocked" : ""}`} title={hint}>
+		<FactLink
+			sourceEvents={eventIndex}
+			className={`commit-cell is-${state} ${isBlocked ? "is-blocked" : ""}`}
+			title={hint}
+		>
 			<Badge {...badge} text={text} />
 		</FactLink>
 	);

@@ -1,4 +1,7 @@
-/** UI strings for the atomic commit captions in lessons. A transaction is presented as a trip; each participant books one item. */
+/**
+ * UI strings for the atomic commit captions in lessons. A transaction is presented as a trip; each participant books
+ * one item.
+ */
 
 export const lessonCommitStrings = {
 	bookingItem: (index: number) => ["flight", "hotel", "car"][index] ?? `part ${index + 1}`,

@@ -1,10 +1,22 @@
 /** View model for atomic commit: each member's state in each transaction. Pure. */
-import { transactionBegun, transactionDecided, transactionDone, transactionPrecommitted, transactionVoted } from "../../../os/commit/fact-names.ts";
+import {
+	transactionBegun,
+	transactionDecided,
+	transactionDone,
+	transactionPrecommitted,
+	transactionVoted,
+} from "../../../os/commit/fact-names.ts";
 import { listMembers, type Member, selectFacts } from "../parts/members.ts";
 import { readBoolean, readNumber, readString, type TypedEntry } from "../parts/values.ts";
 import type { ViewProps } from "../view.ts";
 
-export const commitFacts = [transactionBegun, transactionVoted, transactionPrecommitted, transactionDecided, transactionDone];
+export const commitFacts = [
+	transactionBegun,
+	transactionVoted,
+	transactionPrecommitted,
+	transactionDecided,
+	transactionDone,
+];
 
 type ModelInput = Pick<ViewProps, "plan" | "atUs" | "facts" | "statusOf" | "nameOf">;
 
@@ -59,7 +71,9 @@ interface Transition {
 	readonly eventIndex: number;
 }
 
-type TransitionEntry = TypedEntry<typeof transactionBegun | typeof transactionVoted | typeof transactionPrecommitted | typeof transactionDecided>;
+type TransitionEntry = TypedEntry<
+	typeof transactionBegun | typeof transactionVoted | typeof transactionPrecommitted | typeof transactionDecided
+>;
 
 const emptyCell: CommitCell = { state: "none", inDoubtUs: null, isBlocked: false, eventIndex: -1 };
 const decidedStates: ReadonlySet<CommitState> = new Set(["commit", "abort"]);
@@ -86,7 +100,8 @@ export function readCommit(props: ModelInput): CommitModel {
 		const { cells, votedAtUs } = getOrCreateRow(transaction);
 		if (state === "votedYes" || state === "votedNo") votedAtUs.set(memberIndex, atUs);
 		// A decision is final.
-		if (!decidedStates.has(cells[memberIndex]?.state ?? "none")) cells[memberIndex] = { state, inDoubtUs: null, isBlocked: false, eventIndex };
+		if (!decidedStates.has(cells[memberIndex]?.state ?? "none"))
+			cells[memberIndex] = { state, inDoubtUs: null, isBlocked: false, eventIndex };
 	}
 	for (const { node, value, index } of selectFacts(props, transactionDone)) {
 		const transaction = readNumber(value, "transaction", -1);
@@ -101,12 +116,18 @@ export function readCommit(props: ModelInput): CommitModel {
 		([number, { cells, votedAtUs, ...row }]): Transaction => ({
 			...row,
 			number,
-			cells: cells.map((cell, memberIndex) => markInDoubt(cell, { sinceUs: votedAtUs.get(memberIndex), atUs: props.atUs, isCoordinatorDown })),
+			cells: cells.map((cell, memberIndex) =>
+				markInDoubt(cell, { sinceUs: votedAtUs.get(memberIndex), atUs: props.atUs, isCoordinatorDown }),
+			),
 			violatesAtomicity: cells.some(({ state }) => state === "commit") && cells.some(({ state }) => state === "abort"),
 		}),
 	);
 	const begun = selectFacts(props, transactionBegun).at(-1);
-	return { members, protocol: readString(begun?.value, "protocol"), transactions: transactions.sort((a, b) => b.number - a.number) };
+	return {
+		members,
+		protocol: readString(begun?.value, "protocol"),
+		transactions: transactions.sort((a, b) => b.number - a.number),
+	};
 }
 
 /** State transitions of all members, oldest first. */
@@ -120,15 +141,23 @@ function readTransitions(props: ModelInput): readonly Transition[] {
 	});
 	return [
 		...selectFacts(props, transactionBegun).map((entry) => toTransition("asking", entry)),
-		...selectFacts(props, transactionVoted).map((entry) => toTransition(readBoolean(entry.value, "yes") ? "votedYes" : "votedNo", entry)),
+		...selectFacts(props, transactionVoted).map((entry) =>
+			toTransition(readBoolean(entry.value, "yes") ? "votedYes" : "votedNo", entry),
+		),
 		...selectFacts(props, transactionPrecommitted).map((entry) => toTransition("precommitted", entry)),
-		...selectFacts(props, transactionDecided).map((entry) => toTransition(readString(entry.value, "outcome") === "commit" ? "commit" : "abort", entry)),
+		...selectFacts(props, transactionDecided).map((entry) =>
+			toTransition(readString(entry.value, "outcome") === "commit" ? "commit" : "abort", entry),
+		),
 	].sort((a, b) => a.eventIndex - b.eventIndex);
 }
 
 function markInDoubt(
 	cell: CommitCell,
-	{ sinceUs, atUs, isCoordinatorDown }: { readonly sinceUs: number | undefined; readonly atUs: number; readonly isCoordinatorDown: boolean },
+	{
+		sinceUs,
+		atUs,
+		isCoordinatorDown,
+	}: { readonly sinceUs: number | undefined; readonly atUs: number; readonly isCoordinatorDown: boolean },
 ): CommitCell {
 	if (!inDoubtStates.has(cell.state)) return cell;
 	return { ...cell, inDoubtUs: Math.max(0, atUs - (sinceUs ?? atUs)), isBlocked: isCoordinatorDown };
@@ -145,7 +174,8 @@ export function summariseCommit({ transactions }: CommitModel): {
 	readonly aborted: number;
 } {
 	const cells = transactions.flatMap((transaction) => transaction.cells);
-	const countWithState = (state: CommitState): number => transactions.filter((transaction) => transaction.cells.some((cell) => cell.state === state)).length;
+	const countWithState = (state: CommitState): number =>
+		transactions.filter((transaction) => transaction.cells.some((cell) => cell.state === state)).length;
 	return {
 		blockedCount: cells.filter(({ isBlocked }) => isBlocked).length,
 		blockedUs: Math.max(0, ...cells.map(({ isBlocked, inDoubtUs }) => (isBlocked ? (inDoubtUs ?? 0) : 0))),

@@ -4,9 +4,13 @@ import { plural } from "../../strings/words.ts";
 export const commitStrings = {
 	title: "Commit",
 	description: "Each row is a transaction. All nodes must commit it, or all must abort it.",
-	protocols: { "two-phase": "two-phase commit", "three-phase": "three-phase commit", paxos: "Paxos Commit" } as { readonly [protocol: string]: string },
-	blocked: (count: number, coordinator: string, duration: string) => `${plural(count, "vote")} blocked for ${duration}: ${coordinator} is down`,
-	notAtomic: (numbers: readonly number[]) => `Not atomic: some nodes committed ${numbers.map((number) => `T${number}`).join(", ")}, others aborted`,
+	protocols: { "two-phase": "two-phase commit", "three-phase": "three-phase commit", paxos: "Paxos Commit" } as {
+		readonly [protocol: string]: string;
+	},
+	blocked: (count: number, coordinator: string, duration: string) =>
+		`${plural(count, "vote")} blocked for ${duration}: ${coordinator} is down`,
+	notAtomic: (numbers: readonly number[]) =>
+		`Not atomic: some nodes committed ${numbers.map((number) => `T${number}`).join(", ")}, others aborted`,
 	allAtomic: "All transactions are atomic so far",
 	outcomeCounts: (committed: number, aborted: number) => `${committed} committed, ${aborted} aborted`,
 	transactions: "Transactions, latest first",
@@ -24,5 +28,7 @@ export const commitStrings = {
 	inDoubt: (state: string, duration: string) => `${state}, no decision for ${duration}`,
 	blockedState: "blocked",
 	messages: (number: number) => `Messages of T${number}`,
-	formulas: { "two-phase": "4 (N − 1)", "three-phase": "6 (N − 1)", paxos: "N (F+3) − 2 + N − 1" } as { readonly [protocol: string]: string },
+	formulas: { "two-phase": "4 (N − 1)", "three-phase": "6 (N − 1)", paxos: "N (F+3) − 2 + N − 1" } as {
+		readonly [protocol: string]: string;
+	},
 } as const;

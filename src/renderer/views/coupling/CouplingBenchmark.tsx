@@ -1,6 +1,6 @@
 /**
- * Runs the coupling benchmark on real threads as a cancellable lab service job and shows its results. It measures wall time, so it
- * is independent of the run.
+ * Runs the coupling benchmark on real threads as a cancellable lab service job and shows its results. It measures wall
+ * time, so it is independent of the run.
  */
 import type { ReactElement } from "react";
 import { useApp } from "../../parts/context.ts";
@@ -41,7 +41,13 @@ export function CouplingBenchmark(): ReactElement {
 	);
 }
 
-function Progress({ job: { done, total }, onCancel }: { readonly job: JobView; readonly onCancel: () => void }): ReactElement {
+function Progress({
+	job: { done, total },
+	onCancel,
+}: {
+	readonly job: JobView;
+	readonly onCancel: () => void;
+}): ReactElement {
 	return (
 		<div className="coupling-going">
 			<progress max={Math.max(1, total)} value={done} aria-label={labels.progress(done, total)} />
@@ -52,7 +58,12 @@ function Progress({ job: { done, total }, onCancel }: { readonly job: JobView; r
 	);
 }
 
-function buildGroup(id: string, head: string, ns: readonly [shared: number, sent: number], isCorrect: boolean): LogGroup {
+function buildGroup(
+	id: string,
+	head: string,
+	ns: readonly [shared: number, sent: number],
+	isCorrect: boolean,
+): LogGroup {
 	const { box = "", many = "" } = couplingStrings.architectureNames;
 	return {
 		id,
@@ -69,7 +80,11 @@ function buildGroup(id: string, head: string, ns: readonly [shared: number, sent
 	};
 }
 
-function Results({ report: { threads, cores, counter, sum, matrix, death } }: { readonly report: Report }): ReactElement {
+function Results({
+	report: { threads, cores, counter, sum, matrix, death },
+}: {
+	readonly report: Report;
+}): ReactElement {
 	const { atomic, plain, roundTrip, times } = counter;
 	const countedRatio = (counted: number): number => counted / Math.max(1, times);
 	return (
@@ -81,13 +96,22 @@ function Results({ report: { threads, cores, counter, sum, matrix, death } }: { 
 				groups={[
 					buildGroup("touch", labels.access, [atomic.nanosecondsEach, roundTrip.nanosecondsEach], true),
 					buildGroup("sum", labels.sum(sum.items), [sum.sharedMs * 1e6, sum.sentMs * 1e6], sum.isRight),
-					buildGroup("matrix", labels.matrix(matrix.order), [matrix.sharedMs * 1e6, matrix.sentMs * 1e6], matrix.isRight),
+					buildGroup(
+						"matrix",
+						labels.matrix(matrix.order),
+						[matrix.sharedMs * 1e6, matrix.sentMs * 1e6],
+						matrix.isRight,
+					),
 				]}
 			/>
 			<Section title={labels.raceTitle} aside={<span className="soft number">{labels.hardware(threads, cores)}</span>}>
 				<div className="coupling-race">
 					<span>{labels.withAtomics}</span>
-					<Bar label={labels.withAtomics} ratio={countedRatio(atomic.counted)} text={labels.lostUpdates(1 - countedRatio(atomic.counted))} />
+					<Bar
+						label={labels.withAtomics}
+						ratio={countedRatio(atomic.counted)}
+						text={labels.lostUpdates(1 - countedRatio(atomic.counted))}
+					/>
 					<span>{labels.withoutAtomics}</span>
 					<Bar
 						label={labels.withoutAtomics}

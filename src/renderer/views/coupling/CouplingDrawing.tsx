@@ -18,7 +18,11 @@ export function CouplingDrawing({ run }: Pick<DrawingProps, "run">): ReactElemen
 				{(["box", "many"] as const).map((architecture) => (
 					<li key={architecture} className={`team-${architecture}`}>
 						<strong>{labels.team[architecture](workers[architecture])}</strong>
-						{architecture === "box" ? <SharedMemory workers={workers.box} /> : <SeparateMemories workers={workers.many} />}
+						{architecture === "box" ? (
+							<SharedMemory workers={workers.box} />
+						) : (
+							<SeparateMemories workers={workers.many} />
+						)}
 					</li>
 				))}
 			</ul>
@@ -35,14 +39,23 @@ function Workload({ workload, rows, slowdown }: WorkloadTimes): ReactElement {
 	return (
 		<div className="coupling-work">
 			<dt>
-				{labels.workloadNames[workload]} {slowdown !== null && <span className="tone-bad">{labels.slowdown(slowdown)}</span>}
+				{labels.workloadNames[workload]}{" "}
+				{slowdown !== null && <span className="tone-bad">{labels.slowdown(slowdown)}</span>}
 			</dt>
 			{rows.map(({ architecture, state, durationUs, ratio, accessCount }) => (
 				<dd key={architecture} className={`team-${architecture}`}>
 					<span>{labels.row[architecture]}</span>
 					<span className="coupling-bar" style={{ "--ratio": ratio } as CSSProperties} aria-hidden="true" />
-					<strong className="number">{state === "notBegun" ? labels.notStarted : state === "working" ? labels.running : shortTime(durationUs)}</strong>
-					<span className="soft">{state === "wrong" ? labels.wrong : architecture === "many" && state === "right" ? labels.messages(accessCount) : ""}</span>
+					<strong className="number">
+						{state === "notBegun" ? labels.notStarted : state === "working" ? labels.running : shortTime(durationUs)}
+					</strong>
+					<span className="soft">
+						{state === "wrong"
+							? labels.wrong
+							: architecture === "many" && state === "right"
+								? labels.messages(accessCount)
+								: ""}
+					</span>
 				</dd>
 			))}
 		</div>
@@ -91,10 +104,24 @@ function SeparateMemories({ workers }: { readonly workers: number }): ReactEleme
 			<path className="coupling-wire" d={`M${slotWidth / 2} 50H${width - slotWidth / 2}`} />
 			{xs.map((x, index) => (
 				<g key={x}>
-					<rect className="coupling-computer" x={x - computerWidth / 2} y={2} width={computerWidth} height={height - 4} rx={10} />
+					<rect
+						className="coupling-computer"
+						x={x - computerWidth / 2}
+						y={2}
+						width={computerWidth}
+						height={height - 4}
+						rx={10}
+					/>
 					<circle className="coupling-worker" cx={x} cy={28} r={Math.min(14, computerWidth / 3)} />
 					<path className="coupling-wire" d={`M${x} 42V70`} />
-					<rect className="coupling-memory" x={x - computerWidth * 0.36} y={64} width={computerWidth * 0.72} height={28} rx={5} />
+					<rect
+						className="coupling-memory"
+						x={x - computerWidth * 0.36}
+						y={64}
+						width={computerWidth * 0.72}
+						height={28}
+						rx={5}
+					/>
 					{index > 0 && (
 						<g transform={`translate(${x - slotWidth / 2} 50) scale(${Math.min(1, slotWidth / 56)})`}>
 							<MessageIcon kind="request" />

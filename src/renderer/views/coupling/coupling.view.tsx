@@ -1,6 +1,6 @@
 /**
- * Coupling view: durations of the same workloads with shared memory ("box") and message passing ("many") on one log scale, followed
- * by measurements on the user's computer.
+ * Coupling view: durations of the same workloads with shared memory ("box") and message passing ("many") on one log
+ * scale, followed by measurements on the user's computer.
  */
 
 import type { ReactElement } from "react";
@@ -32,7 +32,12 @@ function CouplingView({ facts, nameOf }: ViewProps): ReactElement {
 				<>
 					<StatusSummary cells={cells.map(([, cell]) => cell)} />
 					<Section title={labels.simulatedTitle}>
-						<LogBars label={labels.simulatedTitle} scale={scale} axisLabel={labels.axis} groups={workloads.map((workload) => buildGroup(workload, cells))} />
+						<LogBars
+							label={labels.simulatedTitle}
+							scale={scale}
+							axisLabel={labels.axis}
+							groups={workloads.map((workload) => buildGroup(workload, cells))}
+						/>
 					</Section>
 				</>
 			)}
@@ -47,7 +52,9 @@ function StatusSummary({ cells }: { readonly cells: readonly WorkloadRun[] }): R
 	return (
 		<StatusLine>
 			{wrongCount > 0 && <Badge tone="bad" icon="cross" text={labels.someWrong(wrongCount)} />}
-			{wrongCount === 0 && correctCount > 0 && <Badge tone="good" icon="check" text={labels.allCorrect(correctCount, cells.length)} />}
+			{wrongCount === 0 && correctCount > 0 && (
+				<Badge tone="good" icon="check" text={labels.allCorrect(correctCount, cells.length)} />
+			)}
 			{wrongCount + correctCount === 0 && <Badge tone="quiet" icon="wait" text={labels.noneYet} />}
 		</StatusLine>
 	);
@@ -63,11 +70,16 @@ function buildGroup(workload: string, cells: Cells): LogGroup {
 		heading: (
 			<>
 				{labels.workloadNames[workload] ?? workload}
-				{sharedMemoryUs !== undefined && messagePassingUs !== undefined && sharedMemoryUs > 0 && messagePassingUs > 0 && (
-					<span className="soft">
-						{messagePassingUs >= sharedMemoryUs ? labels.slower(messagePassingUs / sharedMemoryUs) : labels.faster(sharedMemoryUs / messagePassingUs)}
-					</span>
-				)}
+				{sharedMemoryUs !== undefined &&
+					messagePassingUs !== undefined &&
+					sharedMemoryUs > 0 &&
+					messagePassingUs > 0 && (
+						<span className="soft">
+							{messagePassingUs >= sharedMemoryUs
+								? labels.slower(messagePassingUs / sharedMemoryUs)
+								: labels.faster(sharedMemoryUs / messagePassingUs)}
+						</span>
+					)}
 			</>
 		),
 		rows: workloadCells.map(([world, cell]) => buildRow(world, cell)),

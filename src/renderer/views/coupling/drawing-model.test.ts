@@ -6,11 +6,21 @@ import { buildCouplingModel } from "./drawing-model.ts";
 
 const names: readonly string[] = [workBegun, workDone];
 const node = (service: string, cores = 1) => ({ cores, services: [{ service }] });
-const plan = { names, nodes: [node("coupling-box", 4), node("coupling-lead"), node("coupling-worker"), node("coupling-worker")] } as unknown as Plan;
+const plan = {
+	names,
+	nodes: [node("coupling-box", 4), node("coupling-lead"), node("coupling-worker"), node("coupling-worker")],
+} as unknown as Plan;
 let index = 0;
 const entry = (name: string, world: string, work: string, more: object = {}): FactEntry => {
 	const key = `${world} ${work}`;
-	return { node: world === "box" ? 0 : 1, name: names.indexOf(name), key, index: ++index, atUs: index, value: { key, world, work, ...more } };
+	return {
+		node: world === "box" ? 0 : 1,
+		name: names.indexOf(name),
+		key,
+		index: ++index,
+		atUs: index,
+		value: { key, world, work, ...more },
+	};
 };
 const result = (world: string, work: string, tookUs: number, got = 400): FactEntry =>
 	entry(workDone, world, work, { tookUs, got, expected: 400, touches: 400 });
@@ -18,7 +28,9 @@ const result = (world: string, work: string, tookUs: number, got = 400): FactEnt
 test("shows the worker counts and the first workload before any has started", () => {
 	const { workers, workloads } = buildCouplingModel({ plan, facts: [] });
 	expect(workers).toEqual({ box: 4, many: 2 });
-	expect(workloads.map(({ workload, rows }) => [workload, rows.map(({ state }) => state)])).toEqual([["counter", ["notBegun", "notBegun"]]]);
+	expect(workloads.map(({ workload, rows }) => [workload, rows.map(({ state }) => state)])).toEqual([
+		["counter", ["notBegun", "notBegun"]],
+	]);
 });
 
 test("durations share one scale, which grows only for a longer workload", () => {
@@ -29,6 +41,9 @@ test("durations share one scale, which grows only for a longer workload", () => 
 		["sum", null],
 	]);
 	expect(workloads[0]?.rows[1]?.ratio).toBeCloseTo(0.05);
-	const slow = buildCouplingModel({ plan, facts: [...facts, result("box", "sum", 2_000_000), result("many", "sum", 2_400_000)] });
+	const slow = buildCouplingModel({
+		plan,
+		facts: [...facts, result("box", "sum", 2_000_000), result("many", "sum", 2_400_000)],
+	});
 	expect(slow.workloads[1]).toMatchObject({ slowdown: null, rows: [{ ratio: 2 / 2.4 }, { ratio: 1 }] });
 });

@@ -1,6 +1,6 @@
 /**
- * View model for the coupling lesson drawing: workload durations with shared memory ("box") and message passing ("many") on one
- * scale. Pure.
+ * View model for the coupling lesson drawing: workload durations with shared memory ("box") and message passing
+ * ("many") on one scale. Pure.
  */
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
@@ -30,16 +30,30 @@ const slowdownMin = 1.5;
 
 const isDone = ({ state }: WorkloadRun): boolean => state === "right" || state === "wrong";
 
-export function buildCouplingModel({ plan, facts }: { readonly plan: Plan; readonly facts: readonly FactEntry[] }): CouplingModel {
+export function buildCouplingModel({
+	plan,
+	facts,
+}: {
+	readonly plan: Plan;
+	readonly facts: readonly FactEntry[];
+}): CouplingModel {
 	const nameOf = ({ name }: FactEntry): string => plan.names[name] ?? "";
-	const nodesRunning = (service: string) => plan.nodes.filter(({ services }) => services.some((used) => used.service === service));
-	const cells = (["box", "many"] as const).flatMap((architecture) => readWorkloadRuns(facts, nameOf, architecture).map((cell) => ({ ...cell, architecture })));
+	const nodesRunning = (service: string) =>
+		plan.nodes.filter(({ services }) => services.some((used) => used.service === service));
+	const cells = (["box", "many"] as const).flatMap((architecture) =>
+		readWorkloadRuns(facts, nameOf, architecture).map((cell) => ({ ...cell, architecture })),
+	);
 	const visibleCells = cells.filter(({ workload }) => shownWorkloads.includes(workload));
 	const scaleUs = Math.max(scaleUsMin, ...visibleCells.filter(isDone).map(({ durationUs }) => durationUs));
 	const workloads = shownWorkloads.map((workload): WorkloadTimes => {
-		const rows = visibleCells.filter((cell) => cell.workload === workload).map((cell) => ({ ...cell, ratio: isDone(cell) ? cell.durationUs / scaleUs : 0 }));
+		const rows = visibleCells
+			.filter((cell) => cell.workload === workload)
+			.map((cell) => ({ ...cell, ratio: isDone(cell) ? cell.durationUs / scaleUs : 0 }));
 		const [box, many] = rows;
-		const slowdown = box !== undefined && many !== undefined && isDone(box) && isDone(many) && box.durationUs > 0 ? many.durationUs / box.durationUs : 0;
+		const slowdown =
+			box !== undefined && many !== undefined && isDone(box) && isDone(many) && box.durationUs > 0
+				? many.durationUs / box.durationUs
+				: 0;
 		return { workload, rows, slowdown: slowdown >= slowdownMin ? slowdown : null };
 	});
 	return {

@@ -6,7 +6,10 @@ const formatRatio = (ratio: number): string => formatThousands(Number(ratio.toPr
 
 export const lessonCouplingStrings = {
 	teams: "Two teams do the same work",
-	team: { box: (workers: number) => `${plural(workers, "thread")}, one memory`, many: (workers: number) => `${plural(workers, "node")}, messages` },
+	team: {
+		box: (workers: number) => `${plural(workers, "thread")}, one memory`,
+		many: (workers: number) => `${plural(workers, "node")}, messages`,
+	},
 	memory: "memory",
 	durationsTitle: "How long the work takes",
 	workloadNames: { counter: "Counter", sum: "Sum" } as { readonly [work: string]: string },

@@ -1,4 +1,7 @@
-/** View model for coupling: the state of each workload with shared memory (world "box") and message passing ("many"). Pure. */
+/**
+ * View model for coupling: the state of each workload with shared memory (world "box") and message passing ("many").
+ * Pure.
+ */
 import { workBegun, workDone } from "../../../os/coupling/fact-names.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { selectFacts } from "../parts/members.ts";
@@ -22,7 +25,11 @@ export interface WorkloadRun {
 }
 
 /** A workload restarted after its result counts as working again. */
-export function readWorkloadRuns(facts: readonly FactEntry[], nameOf: (entry: FactEntry) => string, world: string): readonly WorkloadRun[] {
+export function readWorkloadRuns(
+	facts: readonly FactEntry[],
+	nameOf: (entry: FactEntry) => string,
+	world: string,
+): readonly WorkloadRun[] {
 	return workloads.map((workload): WorkloadRun => {
 		const begun = selectFacts({ facts, nameOf }, workBegun).findLast(
 			({ value }) => readString(value, "world") === world && readString(value, "work") === workload,

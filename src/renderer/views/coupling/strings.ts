@@ -15,12 +15,16 @@ export const couplingStrings = {
 	running: "running",
 	correct: "correct",
 	wrong: (actual: number, expected: number) => `${actual}, expected ${expected}`,
-	allCorrect: (done: number, total: number) => (done === total ? "All results are correct" : `${done} of ${plural(total, "task")} finished, all correct`),
+	allCorrect: (done: number, total: number) =>
+		done === total ? "All results are correct" : `${done} of ${plural(total, "task")} finished, all correct`,
 	noneYet: "No results yet",
 	someWrong: (count: number) => plural(count, "wrong result"),
 	slower: (ratio: number) => `messages take ${formatRatio(ratio)} times as long`,
 	faster: (ratio: number) => `messages are ${formatRatio(ratio)} times as fast`,
-	accessCounts: { box: (count: number) => plural(count, "access", "accesses"), many: (count: number) => plural(count, "message") } as {
+	accessCounts: {
+		box: (count: number) => plural(count, "access", "accesses"),
+		many: (count: number) => plural(count, "message"),
+	} as {
 		readonly [world: string]: (count: number) => string;
 	},
 	measured: {
@@ -38,14 +42,16 @@ export const couplingStrings = {
 		raceTitle: "Threads that count together",
 		withAtomics: "atomic operations",
 		withoutAtomics: "normal operations",
-		lostUpdates: (lostRatio: number) => (lostRatio === 0 ? "no updates lost" : `${Number((lostRatio * 100).toPrecision(2))}% of updates lost`),
+		lostUpdates: (lostRatio: number) =>
+			lostRatio === 0 ? "no updates lost" : `${Number((lostRatio * 100).toPrecision(2))}% of updates lost`,
 		noneLost: "By chance, no updates were lost this time. Measure again.",
 		crashTitle: "When one thread crashes",
 		sharedMemoryCrash: (isLockFree: boolean, waitedMs: number) =>
 			isLockFree
 				? "memory: the other threads continue"
 				: `memory: the crashed thread keeps the lock, so the others wait (ended after ${Math.round(waitedMs)} ms)`,
-		messagePassingCrash: (isAnswered: boolean) => (isAnswered ? "messages: the other threads still answer" : "messages: no answer"),
+		messagePassingCrash: (isAnswered: boolean) =>
+			isAnswered ? "messages: the other threads still answer" : "messages: no answer",
 		wrong: "wrong result",
 	},
 } as const;

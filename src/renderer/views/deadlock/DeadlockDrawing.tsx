@@ -22,29 +22,67 @@ export function DeadlockDrawing({ run }: DrawingProps): ReactElement {
 	const facts = useRunFacts(run, deadlockFacts);
 	const nodes = useStore(run.store, ({ shown }) => shown?.view.nodes);
 	const members = useMemo(
-		() => readDeadlockMembers({ plan, facts, statusOf: (node) => nodes?.[node]?.status ?? "down", nameOf: ({ name }) => plan.names[name] ?? "" }),
+		() =>
+			readDeadlockMembers({
+				plan,
+				facts,
+				statusOf: (node) => nodes?.[node]?.status ?? "down",
+				nameOf: ({ name }) => plan.names[name] ?? "",
+			}),
 		[plan, facts, nodes],
 	);
 	const layout = useMemo(() => {
-		const noteWidthEm = Math.max(...[labels.notWaiting, ...plan.nodes.map(({ name }) => labels.waitsFor(name))].map((text) => estimateWidth(text, 1)));
+		const noteWidthEm = Math.max(
+			...[labels.notWaiting, ...plan.nodes.map(({ name }) => labels.waitsFor(name))].map((text) =>
+				estimateWidth(text, 1),
+			),
+		);
 		return size === null ? null : layOutLesson(plan, size, { noteWidthEm });
 	}, [plan, size]);
-	const placementOf = (memberIndex: number): PlacedVertex | undefined => layout?.vertices[members[memberIndex]?.node ?? -1];
+	const placementOf = (memberIndex: number): PlacedVertex | undefined =>
+		layout?.vertices[members[memberIndex]?.node ?? -1];
 	const isAtStart = facts.length === 0;
 	return (
 		<div ref={containerRef} className="lesson-figure">
 			{layout !== null && (
-				<svg viewBox={`0 0 ${layout.size.width} ${layout.size.height}`} className="lesson-drawing" role="img" aria-label={labels.label}>
+				<svg
+					viewBox={`0 0 ${layout.size.width} ${layout.size.height}`}
+					className="lesson-drawing"
+					role="img"
+					aria-label={labels.label}
+				>
 					{members.map(({ name, waitsFor, isInCycle }, memberIndex) => {
 						const [from, to] = [placementOf(memberIndex), waitsFor === null ? undefined : placementOf(waitsFor)];
-						return from === undefined || to === undefined ? null : <Arrow key={name} from={from} to={to} isInCycle={isInCycle} />;
+						return from === undefined || to === undefined ? null : (
+							<Arrow key={name} from={from} to={to} isInCycle={isInCycle} />
+						);
 					})}
 					{members.map(({ name, waitsFor, isInCycle }, memberIndex) => {
 						const placement = placementOf(memberIndex);
-						const text = isAtStart ? "" : waitsFor === null ? labels.notWaiting : labels.waitsFor(members[waitsFor]?.name ?? "");
+						const text = isAtStart
+							? ""
+							: waitsFor === null
+								? labels.notWaiting
+								: labels.waitsFor(members[waitsFor]?.name ?? "");
 						const caption = { text, tone: isInCycle ? "bad" : "soft" } as const;
-						const look = { name, role: "member", state: "up", loadRatio: null, queueLength: 0, suspicionCount: 0, skew: "", caption } as const;
-						return placement && <Painted key={name} paint={(surface) => paintNode({ surface, palette: pagePalette, layout }, placement, look)} />;
+						const look = {
+							name,
+							role: "member",
+							state: "up",
+							loadRatio: null,
+							queueLength: 0,
+							suspicionCount: 0,
+							skew: "",
+							caption,
+						} as const;
+						return (
+							placement && (
+								<Painted
+									key={name}
+									paint={(surface) => paintNode({ surface, palette: pagePalette, layout }, placement, look)}
+								/>
+							)
+						);
 					})}
 				</svg>
 			)}
@@ -52,10 +90,21 @@ export function DeadlockDrawing({ run }: DrawingProps): ReactElement {
 	);
 }
 
-function Arrow({ from, to, isInCycle }: { readonly from: PlacedVertex; readonly to: PlacedVertex; readonly isInCycle: boolean }): ReactElement {
+function Arrow({
+	from,
+	to,
+	isInCycle,
+}: {
+	readonly from: PlacedVertex;
+	readonly to: PlacedVertex;
+	readonly isInCycle: boolean;
+}): ReactElement {
 	const markerId = useId();
 	const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
-	const pointAt = (distance: number): Point => ({ x: from.x + ((to.x - from.x) * distance) / length, y: from.y + ((to.y - from.y) * distance) / length });
+	const pointAt = (distance: number): Point => ({
+		x: from.x + ((to.x - from.x) * distance) / length,
+		y: from.y + ((to.y - from.y) * distance) / length,
+	});
 	// Sideways offset, so that opposite arrows do not overlap.
 	const offset = { x: (-(to.y - from.y) * offsetPx) / length, y: ((to.x - from.x) * offsetPx) / length };
 	const [start, end] = [pointAt(from.radius * 1.2), pointAt(length - to.radius * 1.35 - 8)];
@@ -64,7 +113,11 @@ function Arrow({ from, to, isInCycle }: { readonly from: PlacedVertex; readonly 
 			<marker id={markerId} viewBox="0 0 10 10" refX={5} refY={5} markerWidth={4} markerHeight={4} orient="auto">
 				<path className="wait-head" d="M0 0L10 5L0 10z" />
 			</marker>
-			<path className="wait-line" d={`M${start.x + offset.x} ${start.y + offset.y}L${end.x + offset.x} ${end.y + offset.y}`} markerEnd={`url(#${markerId})`} />
+			<path
+				className="wait-line"
+				d={`M${start.x + offset.x} ${start.y + offset.y}L${end.x + offset.x} ${end.y + offset.y}`}
+				markerEnd={`url(#${markerId})`}
+			/>
 		</g>
 	);
 }

@@ -12,7 +12,14 @@ import { Grid } from "../parts/Grid.tsx";
 import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
-import { type DeadlockMember, type DetectedCycle, deadlockFacts, findCycles, readDeadlockMembers, readDetectedCycles } from "./model.ts";
+import {
+	type DeadlockMember,
+	type DetectedCycle,
+	deadlockFacts,
+	findCycles,
+	readDeadlockMembers,
+	readDetectedCycles,
+} from "./model.ts";
 
 const detectionsMax = 4;
 /** With more nodes, names would overlap. */
@@ -31,7 +38,9 @@ function DeadlockView(props: ViewProps): ReactElement {
 				{cycles.map((cycle) => (
 					<Badge key={cycle[0]} tone="bad" icon="lock" text={labels.cycle(cycle.map(nameOf))} />
 				))}
-				<span className="soft">{labels.waitingCount(members.filter(({ requestedResource }) => requestedResource !== null).length)}</span>
+				<span className="soft">
+					{labels.waitingCount(members.filter(({ requestedResource }) => requestedResource !== null).length)}
+				</span>
 			</StatusLine>
 			{members.length <= graphNodesMax && (
 				<Section title={labels.graph}>
@@ -41,8 +50,15 @@ function DeadlockView(props: ViewProps): ReactElement {
 			<Section title={labels.locksTitle}>
 				<Members members={members} atUs={props.atUs} />
 			</Section>
-			<Section title={labels.detectionsTitle} aside={<span className="soft">{labels.detectionCount(detections.count)}</span>}>
-				{detections.cycles.length === 0 ? <p className="soft">{labels.noDetections}</p> : <Detections cycles={detections.cycles.slice(0, detectionsMax)} />}
+			<Section
+				title={labels.detectionsTitle}
+				aside={<span className="soft">{labels.detectionCount(detections.count)}</span>}
+			>
+				{detections.cycles.length === 0 ? (
+					<p className="soft">{labels.noDetections}</p>
+				) : (
+					<Detections cycles={detections.cycles.slice(0, detectionsMax)} />
+				)}
 			</Section>
 		</div>
 	);
@@ -64,13 +80,20 @@ function nodePosition(memberIndex: number, count: number): Point {
 
 function Graph({ members }: { readonly members: readonly DeadlockMember[] }): ReactElement {
 	const positions = members.map((_, memberIndex) => nodePosition(memberIndex, members.length));
-	const edges = members.flatMap(({ name, waitsFor, isInCycle }, memberIndex) => (waitsFor === null ? [] : [{ name, memberIndex, waitsFor, isInCycle }]));
+	const edges = members.flatMap(({ name, waitsFor, isInCycle }, memberIndex) =>
+		waitsFor === null ? [] : [{ name, memberIndex, waitsFor, isInCycle }],
+	);
 	const text = labels.graphText(edges.map(({ name, waitsFor }) => labels.edge(name, members[waitsFor]?.name ?? "")));
 	return (
 		// biome-ignore lint/a11y/useSemanticElements: fieldset is not available in SVG
 		<svg className="deadlock-graph" viewBox="0 0 440 216" role="group" aria-label={text}>
 			{edges.map(({ memberIndex, waitsFor, isInCycle }) => (
-				<Arrow key={memberIndex} from={positions[memberIndex] ?? centre} to={positions[waitsFor] ?? centre} isInCycle={isInCycle} />
+				<Arrow
+					key={memberIndex}
+					from={positions[memberIndex] ?? centre}
+					to={positions[waitsFor] ?? centre}
+					isInCycle={isInCycle}
+				/>
 			))}
 			{members.map(({ node, name, isInCycle, isAlive, eventIndexes }, memberIndex) => (
 				<SvgFactLink
@@ -92,12 +115,23 @@ function Graph({ members }: { readonly members: readonly DeadlockMember[] }): Re
 }
 
 /** An arrow between the borders of two boxes. */
-function Arrow({ from, to, isInCycle }: { readonly from: Point; readonly to: Point; readonly isInCycle: boolean }): ReactElement {
+function Arrow({
+	from,
+	to,
+	isInCycle,
+}: {
+	readonly from: Point;
+	readonly to: Point;
+	readonly isInCycle: boolean;
+}): ReactElement {
 	const [dx, dy] = [to.x - from.x, to.y - from.y];
 	const length = Math.max(1, Math.hypot(dx, dy));
 	const [ux, uy] = [dx / length, dy / length];
 	// Distance from a box's centre to its border along the arrow.
-	const inset = Math.min((box.widthPx / 2 + 2) / Math.max(0.001, Math.abs(ux)), (box.heightPx / 2 + 2) / Math.max(0.001, Math.abs(uy)));
+	const inset = Math.min(
+		(box.widthPx / 2 + 2) / Math.max(0.001, Math.abs(ux)),
+		(box.heightPx / 2 + 2) / Math.max(0.001, Math.abs(uy)),
+	);
 	// Sideways offset, so that opposite arrows do not overlap.
 	const offset = 5;
 	const start = { x: from.x + ux * inset - uy * offset, y: from.y + uy * inset + ux * offset };
@@ -138,8 +172,15 @@ function Detections({ cycles }: { readonly cycles: readonly DetectedCycle[] }): 
 	);
 }
 
-function Members({ members, atUs }: { readonly members: readonly DeadlockMember[]; readonly atUs: number }): ReactElement {
-	const nameOf = (memberIndex: number | null): string => (memberIndex === null ? "" : (members[memberIndex]?.name ?? ""));
+function Members({
+	members,
+	atUs,
+}: {
+	readonly members: readonly DeadlockMember[];
+	readonly atUs: number;
+}): ReactElement {
+	const nameOf = (memberIndex: number | null): string =>
+		memberIndex === null ? "" : (members[memberIndex]?.name ?? "");
 	return (
 		<Grid
 			label={labels.locksTitle}
@@ -156,8 +197,18 @@ function Members({ members, atUs }: { readonly members: readonly DeadlockMember[
 				cells: {
 					holds: member.heldResources.map(nameOf).join(", "),
 					wants: nameOf(member.requestedResource),
-					held: member.requestedResource === null ? "" : member.waitsFor === null ? labels.grantInFlight : nameOf(member.waitsFor),
-					state: <StateBadge member={member} waitText={member.requestedResource === null ? "" : shortDuration(Math.max(0, atUs - member.sinceUs))} />,
+					held:
+						member.requestedResource === null
+							? ""
+							: member.waitsFor === null
+								? labels.grantInFlight
+								: nameOf(member.waitsFor),
+					state: (
+						<StateBadge
+							member={member}
+							waitText={member.requestedResource === null ? "" : shortDuration(Math.max(0, atUs - member.sinceUs))}
+						/>
+					),
 				},
 				...(member.isInCycle ? { variant: "bad" as const } : member.isAlive ? {} : { variant: "dim" as const }),
 				sourceEvents: member.eventIndexes,

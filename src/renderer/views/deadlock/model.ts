@@ -1,4 +1,6 @@
-/** View model for deadlock: resource holders, the wait-for graph and its cycles. Each member owns one resource. Pure. */
+/**
+ * View model for deadlock: resource holders, the wait-for graph and its cycles. Each member owns one resource. Pure.
+ */
 import { deadlockFound, resourceHeld, resourceWanted } from "../../../os/deadlock/fact-names.ts";
 import { latestByNode, listMembers, type Member, selectFacts } from "../parts/members.ts";
 import { readNumber } from "../parts/values.ts";
@@ -44,14 +46,16 @@ export function readDeadlockMembers(props: ModelInput): readonly DeadlockMember[
 			waitsFor: edges[memberIndex]?.waitsFor ?? null,
 			isInCycle: inCycle.has(memberIndex),
 			sinceUs: requestFacts.get(member.node)?.atUs ?? 0,
-			eventIndexes: [requestFacts.get(member.node), holderFacts.get(member.node)].flatMap((entry) => entry?.index ?? []),
+			eventIndexes: [requestFacts.get(member.node), holderFacts.get(member.node)].flatMap(
+				(entry) => entry?.index ?? [],
+			),
 		}),
 	);
 }
 
 /**
- * Finds the cycles of a wait-for graph. Each node has at most one outgoing edge, so cycles are disjoint. Members are listed in edge
- * order.
+ * Finds the cycles of a wait-for graph. Each node has at most one outgoing edge, so cycles are disjoint. Members are
+ * listed in edge order.
  */
 export function findCycles(waitsFor: readonly (number | null)[]): readonly (readonly number[])[] {
 	const cycles: (readonly number[])[] = [];
@@ -83,7 +87,10 @@ export interface DetectedCycle {
 }
 
 /** Each member's last detection, latest first, and the total number of detections. */
-export function readDetectedCycles(props: ModelInput): { readonly cycles: readonly DetectedCycle[]; readonly count: number } {
+export function readDetectedCycles(props: ModelInput): {
+	readonly cycles: readonly DetectedCycle[];
+	readonly count: number;
+} {
 	const entries = selectFacts(props, deadlockFound);
 	const cycles = entries.map(
 		({ node, value, atUs, index: eventIndex }): DetectedCycle => ({
@@ -95,5 +102,8 @@ export function readDetectedCycles(props: ModelInput): { readonly cycles: readon
 			eventIndex,
 		}),
 	);
-	return { cycles: cycles.toReversed(), count: entries.reduce((sum, { value }) => sum + readNumber(value, "count"), 0) };
+	return {
+		cycles: cycles.toReversed(),
+		count: entries.reduce((sum, { value }) => sum + readNumber(value, "count"), 0),
+	};
 }

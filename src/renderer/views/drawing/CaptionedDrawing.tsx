@@ -9,7 +9,10 @@ import { useRunFacts } from "./use-run-facts.ts";
 /** Update step for captions that show a duration. */
 const timeStepUs = 100_000;
 
-export function CaptionedDrawing({ source, ...props }: DrawingProps & { readonly source: CaptionSource }): ReactElement {
+export function CaptionedDrawing({
+	source,
+	...props
+}: DrawingProps & { readonly source: CaptionSource }): ReactElement {
 	const { run } = props;
 	const facts = useRunFacts(run, source.factNames);
 	const nodes = useStore(run.store, ({ shown }) => shown?.view.nodes);

@@ -1,6 +1,6 @@
 /**
- * The default lesson drawing: the shared topology with captions and the traffic on its links, and an invisible element over each
- * node and link for pointer, keyboard and screen reader. Falls back to a grid for many web servers.
+ * The default lesson drawing: the shared topology with captions and the traffic on its links, and an invisible element
+ * over each node and link for pointer, keyboard and screen reader. Falls back to a grid for many web servers.
  */
 import { type KeyboardEvent, type ReactElement, useMemo, useRef, useState } from "react";
 import { type Box, boundingBox, inflate } from "../../../shared/drawing/boxes.ts";
@@ -37,7 +37,8 @@ const captionWidthEm = 9;
 /** Room for a clock offset with its icon. */
 const skewWidthEm = 6;
 
-const noteWidthEmOf = ({ caption, skew }: NodeLook): number => Math.ceil(estimateWidth(caption?.text ?? "", 1)) + (skew === "" ? 0 : skewWidthEm);
+const noteWidthEmOf = ({ caption, skew }: NodeLook): number =>
+	Math.ceil(estimateWidth(caption?.text ?? "", 1)) + (skew === "" ? 0 : skewWidthEm);
 
 interface ClusterDrawingProps extends DrawingProps {
 	/** Text to show under the node names. */
@@ -61,8 +62,11 @@ function NodesAndLinks(props: ClusterDrawingProps): ReactElement {
 	const [expanded, setExpanded] = useState<ReadonlySet<number>>(new Set());
 	// The room for load bars and captions only grows, so that nodes do not move back and forth.
 	const reserved = useRef({ hasLoad: false, noteWidthEm: captions === undefined ? 0 : captionWidthEm });
-	const hasLoad = reserved.current.hasLoad || (shown?.view.nodes.some(({ utilisationRatio }) => utilisationRatio >= busyRatio) ?? false);
-	const scene = shown === null ? null : describeLessonScene({ plan, shown, nodeRoles, selection, highlight, captions, hasLoad });
+	const hasLoad =
+		reserved.current.hasLoad ||
+		(shown?.view.nodes.some(({ utilisationRatio }) => utilisationRatio >= busyRatio) ?? false);
+	const scene =
+		shown === null ? null : describeLessonScene({ plan, shown, nodeRoles, selection, highlight, captions, hasLoad });
 	const noteWidthEm = Math.max(reserved.current.noteWidthEm, ...(scene?.nodes ?? []).map(noteWidthEmOf));
 	reserved.current = { hasLoad, noteWidthEm };
 	const layout = useMemo(
@@ -75,10 +79,20 @@ function NodesAndLinks(props: ClusterDrawingProps): ReactElement {
 		<div ref={containerRef} className="lesson-figure">
 			{layout !== null && scene !== null && (
 				// biome-ignore lint/a11y/useSemanticElements: SVG has no semantic group element
-				<svg viewBox={`0 0 ${layout.size.width} ${layout.size.height}`} className="lesson-drawing" role="group" aria-label={labels.label}>
+				<svg
+					viewBox={`0 0 ${layout.size.width} ${layout.size.height}`}
+					className="lesson-drawing"
+					role="group"
+					aria-label={labels.label}
+				>
 					<Painted paint={(surface) => paintTopology({ surface, palette: pagePalette, layout }, scene)} />
 					{(layout.edges.length <= animatedLinksMax ? layout.edges : []).map(({ links: [link = -1] }) => (
-						<LinkMessages key={link} route={layout.routeOf(link)} traffic={traffic.filter((entry) => entry.link === link)} isAnimated={isAnimated} />
+						<LinkMessages
+							key={link}
+							route={layout.routeOf(link)}
+							traffic={traffic.filter((entry) => entry.link === link)}
+							isAnimated={isAnimated}
+						/>
 					))}
 					<Targets {...props} layout={layout} scene={scene} onToggleGroup={toggleGroup} />
 				</svg>
@@ -97,7 +111,13 @@ function buttonProps(label: string, onPress: () => void): object {
 	return { role: "button", tabIndex: 0, "aria-label": label, onClick: onPress, onKeyDown };
 }
 
-const rectProps = ({ left, top, right, bottom }: Box): object => ({ x: left, y: top, width: right - left, height: bottom - top, rx: 10 });
+const rectProps = ({ left, top, right, bottom }: Box): object => ({
+	x: left,
+	y: top,
+	width: right - left,
+	height: bottom - top,
+	rx: 10,
+});
 
 interface TargetsProps extends DrawingProps {
 	readonly layout: TopologyLayout;
@@ -107,29 +127,58 @@ interface TargetsProps extends DrawingProps {
 
 function Targets({ run, isInteractive, layout, scene, onToggleGroup }: TargetsProps): ReactElement {
 	const names = planIndexOf(run.plan).vertexNames;
-	const targetProps = (className: string, label: string, isSelected: boolean | undefined, select: () => unknown): object =>
-		isInteractive ? { className, "aria-pressed": isSelected === true, ...buttonProps(label, select) } : { fill: "none", role: "img", "aria-label": label };
+	const targetProps = (
+		className: string,
+		label: string,
+		isSelected: boolean | undefined,
+		select: () => unknown,
+	): object =>
+		isInteractive
+			? { className, "aria-pressed": isSelected === true, ...buttonProps(label, select) }
+			: { fill: "none", role: "img", "aria-label": label };
 	const links = layout.edges.map(({ links: [link = -1, ...others], points }) => {
 		const [ends, look] = [run.plan.links[link], scene.links[link]];
 		if (ends === undefined || look === undefined || others.length > 0) return null;
 		const label = labels.link(names[ends.a] ?? "", names[ends.b] ?? "", strings.linkStates[look.state]);
-		return <path key={link} d={polylinePath(points)} {...targetProps("link-hit", label, look.isSelected, () => run.select({ kind: "link", link }))} />;
+		return (
+			<path
+				key={link}
+				d={polylinePath(points)}
+				{...targetProps("link-hit", label, look.isSelected, () => run.select({ kind: "link", link }))}
+			/>
+		);
 	});
 	const groups = layout.items.map((item) => {
 		if (item.vertices.length === 1) return null;
 		const label = [item.name, ...summariseGroup(item, scene).map(({ texts }) => texts[0])].join(", ");
-		const toggle = { ...buttonProps(label, () => onToggleGroup(item.vertices[0])), "aria-expanded": item.kind === "grid" };
+		const toggle = {
+			...buttonProps(label, () => onToggleGroup(item.vertices[0])),
+			"aria-expanded": item.kind === "grid",
+		};
 		return <rect key={item.vertices[0]} className="spot-hit" {...rectProps(item.body)} {...toggle} />;
 	});
 	const nodes = scene.nodes.map(({ name, state, loadRatio, caption, skew, isSelected }, node) => {
 		const vertex = layout.vertices[node];
 		if (vertex === undefined || vertex.item.kind === "summary") return null;
-		const box = boundingBox([inflate({ left: vertex.x, right: vertex.x, top: vertex.y, bottom: vertex.y }, vertex.radius * 1.15 + 4), vertex.label]) as Box;
-		const notes = [state === "up" || state === "leader" ? (caption?.text ?? "") : "", skew === "" ? "" : strings.workspace.skew(skew)].filter(
-			(note) => note !== "",
+		const box = boundingBox([
+			inflate({ left: vertex.x, right: vertex.x, top: vertex.y, bottom: vertex.y }, vertex.radius * 1.15 + 4),
+			vertex.label,
+		]) as Box;
+		const notes = [
+			state === "up" || state === "leader" ? (caption?.text ?? "") : "",
+			skew === "" ? "" : strings.workspace.skew(skew),
+		].filter((note) => note !== "");
+		const label = [
+			labels.node(name, strings.nodeStates[state], loadRatio === null ? "" : `${Math.round(loadRatio * 100)}%`),
+			...notes,
+		].join(", ");
+		return (
+			<rect
+				key={name}
+				{...rectProps(box)}
+				{...targetProps("spot-hit", label, isSelected, () => run.select({ kind: "node", node }))}
+			/>
 		);
-		const label = [labels.node(name, strings.nodeStates[state], loadRatio === null ? "" : `${Math.round(loadRatio * 100)}%`), ...notes].join(", ");
-		return <rect key={name} {...rectProps(box)} {...targetProps("spot-hit", label, isSelected, () => run.select({ kind: "node", node }))} />;
 	});
 	return (
 		<>

@@ -1,4 +1,6 @@
-/** Message icons on a link of a lesson drawing. They show the kind and direction of recent traffic, not single messages. */
+/**
+ * Message icons on a link of a lesson drawing. They show the kind and direction of recent traffic, not single messages.
+ */
 import type { ReactElement } from "react";
 import { distance, type Point, pointAlong } from "../../../shared/drawing/message-path.ts";
 import { polylinePath } from "../../../shared/drawing/svg.ts";
@@ -29,14 +31,22 @@ export function LinkMessages({ route, traffic, isAnimated }: LinkMessagesProps):
 	const marginRatio = Math.min(0.4, endMargin / length);
 	const pointAt = (ratio: number): Point => pointAlong(route, marginRatio + ratio * (1 - 2 * marginRatio));
 	const icons = traffic.flatMap(({ kind, isBackward, count }) => {
-		const iconCount = count > heavyTrafficCount ? Math.min(3, Math.max(1, Math.floor((length - 2 * endMargin) / iconSpacing))) : 1;
-		const points = Array.from({ length: pathSteps + 1 }, (_, step) => pointAt(isBackward ? 1 - step / pathSteps : step / pathSteps));
+		const iconCount =
+			count > heavyTrafficCount ? Math.min(3, Math.max(1, Math.floor((length - 2 * endMargin) / iconSpacing))) : 1;
+		const points = Array.from({ length: pathSteps + 1 }, (_, step) =>
+			pointAt(isBackward ? 1 - step / pathSteps : step / pathSteps),
+		);
 		return Array.from({ length: iconCount }, (_, index) => {
 			const [key, ratio] = [`${kind} ${isBackward} ${index}`, (index + staggers[kind]) / iconCount];
 			const { x, y } = pointAt(kind === "answer" || !isBackward ? ratio : 1 - ratio);
 			return isAnimated && kind !== "lost" ? (
 				<g key={key}>
-					<animateMotion dur={`${crossingSeconds}s`} begin={`${-crossingSeconds * ratio}s`} repeatCount="indefinite" path={polylinePath(points)} />
+					<animateMotion
+						dur={`${crossingSeconds}s`}
+						begin={`${-crossingSeconds * ratio}s`}
+						repeatCount="indefinite"
+						path={polylinePath(points)}
+					/>
 					<MessageIcon kind={kind} />
 				</g>
 			) : (

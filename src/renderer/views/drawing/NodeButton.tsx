@@ -14,7 +14,12 @@ interface NodeButtonProps {
 	readonly isInteractive: boolean;
 }
 
-export function NodeButton({ model: { node, name, status }, run, nodeRole = "server", isInteractive }: NodeButtonProps): ReactElement {
+export function NodeButton({
+	model: { node, name, status },
+	run,
+	nodeRole = "server",
+	isInteractive,
+}: NodeButtonProps): ReactElement {
 	const isSelected = useStore(run.store, ({ selection }) => selection?.kind === "node" && selection.node === node);
 	const content = (
 		<>
@@ -29,7 +34,12 @@ export function NodeButton({ model: { node, name, status }, run, nodeRole = "ser
 	);
 	if (!isInteractive) return <p className="node-button">{content}</p>;
 	return (
-		<button type="button" className="node-button" aria-pressed={isSelected} onClick={() => void run.select({ kind: "node", node })}>
+		<button
+			type="button"
+			className="node-button"
+			aria-pressed={isSelected}
+			onClick={() => void run.select({ kind: "node", node })}
+		>
 			{content}
 		</button>
 	);

@@ -22,5 +22,11 @@ const messageForms = { request: "message", answer: "reply", lost: "lost" } as co
 
 /** Centred on the origin. */
 export function MessageIcon({ kind }: { readonly kind: LinkTraffic["kind"] }): ReactElement {
-	return <Painted paint={(surface) => paintMessage(surface, { form: messageForms[kind], isCopy: false }, { x: 0, y: 0, sizePx: 9.5 }, pagePalette)} />;
+	return (
+		<Painted
+			paint={(surface) =>
+				paintMessage(surface, { form: messageForms[kind], isCopy: false }, { x: 0, y: 0, sizePx: 9.5 }, pagePalette)
+			}
+		/>
+	);
 }

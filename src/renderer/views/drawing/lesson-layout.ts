@@ -1,4 +1,7 @@
-/** The shared topology layout with a lesson's options: larger nodes, and nothing that does not help to follow the lesson. Pure. */
+/**
+ * The shared topology layout with a lesson's options: larger nodes, and nothing that does not help to follow the
+ * lesson. Pure.
+ */
 import type { Size } from "../../../shared/drawing/boxes.ts";
 import { layOutTopology, type TopologyLayout } from "../../../shared/drawing/topology/topology-layout.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
@@ -21,8 +24,19 @@ export function layOutLesson(plan: Plan, size: Size, { hide = [], ...options }: 
 	const hidden = new Set(hide.flatMap((pattern) => nodesMatching(pattern)));
 	const firstSwitch = plan.nodes.length;
 	// A switch that has all the links tells nothing about the cluster.
-	const hasOnlyHub = plan.switches.length === 1 && firstSwitch - hidden.size > 2 && neighboursOf(firstSwitch).length === plan.links.length;
+	const hasOnlyHub =
+		plan.switches.length === 1 &&
+		firstSwitch - hidden.size > 2 &&
+		neighboursOf(firstSwitch).length === plan.links.length;
 	for (const index of plan.switches.keys())
-		if (hasOnlyHub || neighboursOf(firstSwitch + index).every((other) => hidden.has(other))) hidden.add(firstSwitch + index);
-	return layOutTopology({ ...options, plan, size, hidden, radiusMax: 44, collapses: !hasOnlyHub || firstSwitch > unlinkedNodesMax });
+		if (hasOnlyHub || neighboursOf(firstSwitch + index).every((other) => hidden.has(other)))
+			hidden.add(firstSwitch + index);
+	return layOutTopology({
+		...options,
+		plan,
+		size,
+		hidden,
+		radiusMax: 44,
+		collapses: !hasOnlyHub || firstSwitch > unlinkedNodesMax,
+	});
 }

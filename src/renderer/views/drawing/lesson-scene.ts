@@ -1,6 +1,11 @@
 /** The topology's scene as a lesson shows it: with captions and highlights, and without latencies and queues. Pure. */
 import { type LinkState, shapeForRole } from "../../../shared/drawing/node-state.ts";
-import { describeScene, isBlocked, type NodeLook, type TopologyScene } from "../../../shared/drawing/topology/topology-scene.ts";
+import {
+	describeScene,
+	isBlocked,
+	type NodeLook,
+	type TopologyScene,
+} from "../../../shared/drawing/topology/topology-scene.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import { formatThousands } from "../../../shared/units.ts";
@@ -9,7 +14,11 @@ import { strings } from "../../strings.ts";
 import type { Captions } from "../view.ts";
 
 const labels = strings.lesson.drawing;
-const linkStateLabels: { readonly [state in LinkState]?: string } = { cut: labels.cut, clogged: labels.held, oneWay: labels.oneWay };
+const linkStateLabels: { readonly [state in LinkState]?: string } = {
+	cut: labels.cut,
+	clogged: labels.held,
+	oneWay: labels.oneWay,
+};
 /** A client's message rate is shown from this many per second. */
 const shownRateMin = 10;
 
@@ -22,16 +31,31 @@ export interface LessonSceneSource extends Pick<RunState, "nodeRoles" | "selecti
 	readonly hasLoad: boolean;
 }
 
-export function describeLessonScene({ plan, shown, nodeRoles, selection, highlight, captions, hasLoad }: LessonSceneSource): TopologyScene {
+export function describeLessonScene({
+	plan,
+	shown,
+	nodeRoles,
+	selection,
+	highlight,
+	captions,
+	hasLoad,
+}: LessonSceneSource): TopologyScene {
 	const { view, clocks } = shown;
 	const { vertexNames, nodesMatching } = planIndexOf(plan);
 	const leaders = captions?.leaders ?? nodeRoles.leaders;
-	const scene = describeScene({ plan, view, nodeRoles: { ...nodeRoles, leaders }, skewsUs: clocks.map(({ skewUs }) => skewUs) });
+	const scene = describeScene({
+		plan,
+		view,
+		nodeRoles: { ...nodeRoles, leaders },
+		skewsUs: clocks.map(({ skewUs }) => skewUs),
+	});
 	const highlighted = new Set(highlight.flatMap((pattern) => nodesMatching(pattern)));
 	const captionOf = (node: number, role: string): NodeLook["caption"] => {
 		const [caption, rate] = [captions?.byNode.get(node), view.nodes[node]?.messagesOutPerSecond ?? 0];
 		if (caption !== undefined) return { text: caption.text, tone: caption.tone === "plain" ? "soft" : caption.tone };
-		return shapeForRole(role) === "circle" && rate >= shownRateMin ? { text: labels.perSecond(formatThousands(rate)), tone: "soft" } : undefined;
+		return shapeForRole(role) === "circle" && rate >= shownRateMin
+			? { text: labels.perSecond(formatThousands(rate)), tone: "soft" }
+			: undefined;
 	};
 	const nodes = scene.nodes.map((look, node) => ({
 		...look,

@@ -8,7 +8,8 @@ export const lessonElectionStrings = {
 } as const;
 
 export const lessonMembershipStrings = {
-	consideredCrashed: (observerCount: number) => `“crashed”, ${observerCount === 1 ? "says 1 node" : `say ${observerCount} nodes`}`,
+	consideredCrashed: (observerCount: number) =>
+		`“crashed”, ${observerCount === 1 ? "says 1 node" : `say ${observerCount} nodes`}`,
 } as const;
 
 export const lessonGossipStrings = { informed: "knows it" } as const;
@@ -19,7 +20,9 @@ export const lessonClockStrings = {
 	behind: (ms: number) => `${ms} ms behind`,
 } as const;
 
-export const lessonBankStrings = { balance: (coins: number) => `${formatThousands(coins)} ${coins === 1 ? "coin" : "coins"}` } as const;
+export const lessonBankStrings = {
+	balance: (coins: number) => `${formatThousands(coins)} ${coins === 1 ? "coin" : "coins"}`,
+} as const;
 
 export const lessonChatStrings = {
 	label: "What each node has read, in its order",

@@ -12,6 +12,8 @@ export function nodesRunning(service: string, plan: Plan, view: ProjectionSnapsh
 	// At time 0 no node has booted yet, which must not look like a crash.
 	const isAtStart = view === undefined || view.virtualUs === 0;
 	return plan.nodes.flatMap(({ name, services }, node) =>
-		services.some((used) => used.service === service) ? [{ node, name, status: isAtStart ? "up" : (view.nodes[node]?.status ?? "up") }] : [],
+		services.some((used) => used.service === service)
+			? [{ node, name, status: isAtStart ? "up" : (view.nodes[node]?.status ?? "up") }]
+			: [],
 	);
 }

@@ -20,9 +20,9 @@ test("shows each web server's load and excludes crashed ones from the mean", () 
 });
 
 test("only many servers need a grid", () => {
-	expect([labPlan("fifty-servers"), labPlan("fifty-servers", { parameters: { servers: "1" } }), labPlan("front-door")].map(hasManyServers)).toEqual([
-		true,
-		false,
-		false,
-	]);
+	expect(
+		[labPlan("fifty-servers"), labPlan("fifty-servers", { parameters: { servers: "1" } }), labPlan("front-door")].map(
+			hasManyServers,
+		),
+	).toEqual([true, false, false]);
 });

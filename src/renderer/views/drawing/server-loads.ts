@@ -9,7 +9,8 @@ import type { ServerCell } from "../parts/server-cell.ts";
 /** Smaller clusters are drawn as individual nodes. */
 const gridServersMin = 12;
 
-const isWebServer = ({ services }: Plan["nodes"][number]): boolean => services.some(({ service }) => service === "web-server");
+const isWebServer = ({ services }: Plan["nodes"][number]): boolean =>
+	services.some(({ service }) => service === "web-server");
 
 export const hasManyServers = ({ nodes }: Plan): boolean => nodes.filter(isWebServer).length >= gridServersMin;
 
@@ -20,19 +21,32 @@ export interface ServerLoads {
 	readonly loadPercent: number;
 }
 
-export function computeServerLoads(plan: Plan, nodes: readonly Pick<NodeView, "status" | "utilisationRatio">[]): ServerLoads {
+export function computeServerLoads(
+	plan: Plan,
+	nodes: readonly Pick<NodeView, "status" | "utilisationRatio">[],
+): ServerLoads {
 	const servers = plan.nodes.flatMap((plannedNode, node) => {
 		const view = nodes[node];
-		return view !== undefined && isWebServer(plannedNode) ? [{ name: plannedNode.name, status: view.status, utilisationRatio: view.utilisationRatio }] : [];
+		return view !== undefined && isWebServer(plannedNode)
+			? [{ name: plannedNode.name, status: view.status, utilisationRatio: view.utilisationRatio }]
+			: [];
 	});
 	const liveServers = servers.filter(({ status }) => status === "up" || status === "paused");
-	const meanLoad = liveServers.reduce((sum, { utilisationRatio }) => sum + utilisationRatio, 0) / Math.max(1, liveServers.length);
+	const meanLoad =
+		liveServers.reduce((sum, { utilisationRatio }) => sum + utilisationRatio, 0) / Math.max(1, liveServers.length);
 	return {
 		upCount: liveServers.length,
 		loadPercent: Math.round(meanLoad * 100),
 		cells: servers.map(({ name, status, utilisationRatio: ratio }): ServerCell => {
-			if (status === "down" || status === "booting") return { name, tone: "bad", fillRatio: 0, icon: "down", text: strings.nodeStates[status] };
-			return { name, tone: loadTone(ratio), fillRatio: ratio, icon: null, text: labels.serverLoad(Math.round(ratio * 100)) };
+			if (status === "down" || status === "booting")
+				return { name, tone: "bad", fillRatio: 0, icon: "down", text: strings.nodeStates[status] };
+			return {
+				name,
+				tone: loadTone(ratio),
+				fillRatio: ratio,
+				icon: null,
+				text: labels.serverLoad(Math.round(ratio * 100)),
+			};
 		}),
 	};
 }

@@ -16,7 +16,12 @@ const plan = {
 
 test("counts requests, replies and losses per link and direction along the route", () => {
 	const message = { from: 0, to: 1, name: 0, isReply: false, fate: "delivered" };
-	const traffic = aggregateTraffic(plan, [message, message, { ...message, from: 1, to: 0, name: 1 }, { ...message, fate: "lost" }]);
+	const traffic = aggregateTraffic(plan, [
+		message,
+		message,
+		{ ...message, from: 1, to: 0, name: 1 },
+		{ ...message, fate: "lost" },
+	]);
 	expect(traffic).toContainEqual({ link: 0, isBackward: false, kind: "request", count: 2 });
 	expect(traffic).toContainEqual({ link: 1, isBackward: true, kind: "request", count: 2 });
 	expect(traffic).toContainEqual({ link: 1, isBackward: false, kind: "answer", count: 1 });

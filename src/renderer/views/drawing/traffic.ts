@@ -1,4 +1,6 @@
-/** Aggregates recent messages into counts per link, direction and kind. Individual messages are too fast to see. Pure. */
+/**
+ * Aggregates recent messages into counts per link, direction and kind. Individual messages are too fast to see. Pure.
+ */
 import { looksLikeReply } from "../../../shared/drawing/flights.ts";
 import { Routes } from "../../../shared/drawing/message-path.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";

@@ -14,8 +14,12 @@ export function useDrawingSize(containerRef: RefObject<Element | null>): Size | 
 		const measure = (): void => {
 			const { width, height } = element.getBoundingClientRect();
 			const pxPerUnit = Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16;
-			const zoom = Math.min(zoomMax, Math.max(1, Math.min(width / pxPerUnit / baseSize.width, height / pxPerUnit / baseSize.height)));
-			if (width > 0 && height > 0) setSize({ width: Math.round(width / pxPerUnit / zoom), height: Math.round(height / pxPerUnit / zoom) });
+			const zoom = Math.min(
+				zoomMax,
+				Math.max(1, Math.min(width / pxPerUnit / baseSize.width, height / pxPerUnit / baseSize.height)),
+			);
+			if (width > 0 && height > 0)
+				setSize({ width: Math.round(width / pxPerUnit / zoom), height: Math.round(height / pxPerUnit / zoom) });
 		};
 		const observer = new ResizeObserver(measure);
 		observer.observe(element);

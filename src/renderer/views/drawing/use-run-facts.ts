@@ -10,7 +10,12 @@ export function useRunFacts(run: RunController, factNames: readonly string[]): r
 	const [entries, setEntries] = useState(noFacts);
 	useEffect(() => {
 		const nameIndexes = factNames.map((name) => run.plan.names.indexOf(name)).filter((name) => name >= 0);
-		const feed = new LatestFactsFeed({ client: run.client, run: run.id, names: nameIndexes, onFacts: (latest) => setEntries(latest) });
+		const feed = new LatestFactsFeed({
+			client: run.client,
+			run: run.id,
+			names: nameIndexes,
+			onFacts: (latest) => setEntries(latest),
+		});
 		const refresh = (): void => {
 			const { cursorUs, run: view } = run.state;
 			feed.request({ atUs: cursorUs, version: cursorUs === null ? view.events + view.committedEvents : 0 });

@@ -1,4 +1,7 @@
-/** Lesson drawing of thousands of drives: racks by region, and counts of degraded and lost blocks. The student can destroy a rack. */
+/**
+ * Lesson drawing of thousands of drives: racks by region, and counts of degraded and lost blocks. The student can
+ * destroy a rack.
+ */
 import { HardDrive } from "lucide-react";
 import { type ReactElement, useMemo } from "react";
 import { stateSampled } from "../../../os/drives/fact-names.ts";
@@ -35,7 +38,8 @@ export function DrivesDrawing({ run, isInteractive, acceptsCommands, command }: 
 					<div>
 						<dt>{labels.degradedBlocks}</dt>
 						<dd>
-							<strong>{health.missing.toLocaleString("en")}</strong> <span className="soft">{labels.ofTotal(health.blocks)}</span>
+							<strong>{health.missing.toLocaleString("en")}</strong>{" "}
+							<span className="soft">{labels.ofTotal(health.blocks)}</span>
 						</dd>
 					</div>
 					<div>
@@ -66,7 +70,12 @@ function Rack({ rack: { region, name, nodes, driveCount, liveNodes }, canAct, co
 				<span className={isDown ? "tone-bad" : "soft"}>{isDown ? labels.destroyed : labels.drives(driveCount)}</span>
 			</span>
 			{canAct && !isDown && (
-				<button type="button" className="button" aria-label={labels.destroyLabel(`${labels.region(region)}, ${labels.rack(name)}`)} onClick={destroy}>
+				<button
+					type="button"
+					className="button"
+					aria-label={labels.destroyLabel(`${labels.region(region)}, ${labels.rack(name)}`)}
+					onClick={destroy}
+				>
 					{labels.destroyButton}
 				</button>
 			)}

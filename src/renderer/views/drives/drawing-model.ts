@@ -20,8 +20,8 @@ export interface RackModel {
 export interface DriveRacks {
 	readonly regions: readonly { readonly name: string; readonly racks: readonly RackModel[] }[];
 	/**
-	 * Stripe counts from the coordinator's latest sample; null before the first. `blocks`: all stripes; `missing`: those that lack a
-	 * replica or fragment; `lost`: those with too few left to be read.
+	 * Stripe counts from the coordinator's latest sample; null before the first. `blocks`: all stripes; `missing`: those
+	 * that lack a replica or fragment; `lost`: those with too few left to be read.
 	 */
 	readonly health: { readonly blocks: number; readonly missing: number; readonly lost: number } | null;
 }
@@ -49,7 +49,17 @@ export function buildDriveRacks({ plan, facts, view }: DriveRacksInput): DriveRa
 	}
 	const sample = selectFacts({ facts, nameOf: ({ name }) => plan.names[name] ?? "" }, stateSampled).at(-1)?.value;
 	return {
-		regions: [...Map.groupBy(racks.values(), ({ region }) => region)].map(([name, regionRacks]) => ({ name, racks: regionRacks })),
-		health: sample === undefined ? null : { blocks: readNumber(sample, "stripes"), missing: readNumber(sample, "missing"), lost: readNumber(sample, "lost") },
+		regions: [...Map.groupBy(racks.values(), ({ region }) => region)].map(([name, regionRacks]) => ({
+			name,
+			racks: regionRacks,
+		})),
+		health:
+			sample === undefined
+				? null
+				: {
+						blocks: readNumber(sample, "stripes"),
+						missing: readNumber(sample, "missing"),
+						lost: readNumber(sample, "lost"),
+					},
 	};
 }

@@ -1,4 +1,7 @@
-/** Drives view: progress through the simulated year, with charts of failed drives, degraded stripes, lost stripes and repair traffic. */
+/**
+ * Drives view: progress through the simulated year, with charts of failed drives, degraded stripes, lost stripes and
+ * repair traffic.
+ */
 
 import type { ReactElement } from "react";
 import { useRun, useRunState } from "../../parts/context.ts";
@@ -41,7 +44,12 @@ function DrivesView({ plan, atUs, facts, nameOf }: ViewProps): ReactElement {
 				)}
 			</StatusLine>
 			<div className="drives-year">
-				<Bar label={labels.progress} ratio={atUs / plan.untilUs} text={labels.day(Math.floor(atUs / dayUs), days)} tone="accent" />
+				<Bar
+					label={labels.progress}
+					ratio={atUs / plan.untilUs}
+					text={labels.day(Math.floor(atUs / dayUs), days)}
+					tone="accent"
+				/>
 				<YearControl />
 			</div>
 			<KeyValue
@@ -87,9 +95,19 @@ function Curves({ year, days }: { readonly year: DriveYear; readonly days: numbe
 	const formatRounded = (value: number): string => `${Math.round(value)}`;
 	const charts = [
 		{ label: labels.failedChart, getValue: (day: DriveDay) => day.failedDrives, colour: "soft", dash: undefined },
-		{ label: labels.incompleteChart, getValue: (day: DriveDay) => day.incompleteStripes, colour: "warning", dash: [6, 3] },
+		{
+			label: labels.incompleteChart,
+			getValue: (day: DriveDay) => day.incompleteStripes,
+			colour: "warning",
+			dash: [6, 3],
+		},
 		{ label: labels.lostChart, getValue: (day: DriveDay) => day.lostStripes, colour: "bad", dash: [2, 2] },
-		{ label: labels.repairChart, getValue: (day: DriveDay) => day.repairGigabytes / 1_000, colour: "accent", dash: undefined },
+		{
+			label: labels.repairChart,
+			getValue: (day: DriveDay) => day.repairGigabytes / 1_000,
+			colour: "accent",
+			dash: undefined,
+		},
 	] as const;
 	return (
 		<div className="drives-curves">
@@ -101,7 +119,9 @@ function Curves({ year, days }: { readonly year: DriveYear; readonly days: numbe
 						label={label}
 						summary={labels.currentValue(formatRounded(values.at(-1) ?? 0))}
 						xs={xs}
-						curves={[{ name: label, values, colour, isFilled: true, isStepped: true, ...(dash === undefined ? {} : { dash }) }]}
+						curves={[
+							{ name: label, values, colour, isFilled: true, isStepped: true, ...(dash === undefined ? {} : { dash }) },
+						]}
 						text={formatRounded}
 						xText={labels.dayTick}
 						{...(selectedUs === undefined ? {} : { markX: selectedUs / dayUs })}

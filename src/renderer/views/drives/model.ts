@@ -49,7 +49,11 @@ export function readDriveYear(facts: readonly FactEntry[], nameOf: (entry: FactE
 	const layout = selectFacts(props, stripesPlaced).at(-1);
 	const recovery = selectFacts(props, stripesFound).at(-1);
 	const losses = selectFacts(props, stripesLost).map(
-		({ index: eventIndex, value }): DriveLoss => ({ eventIndex, reason: readString(value, "why"), count: readNumber(value, "count") }),
+		({ index: eventIndex, value }): DriveLoss => ({
+			eventIndex,
+			reason: readString(value, "why"),
+			count: readNumber(value, "count"),
+		}),
 	);
 	return {
 		drives: readNumber(latest, "drives"),
@@ -70,7 +74,8 @@ export function readDriveYear(facts: readonly FactEntry[], nameOf: (entry: FactE
 				eventIndex,
 			}),
 		),
-		recovered: recovery === undefined ? null : { count: readNumber(recovery.value, "count"), eventIndex: recovery.index },
+		recovered:
+			recovery === undefined ? null : { count: readNumber(recovery.value, "count"), eventIndex: recovery.index },
 		losses: losses.sort((a, b) => b.count - a.count),
 	};
 }

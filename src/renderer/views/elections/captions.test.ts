@@ -4,7 +4,8 @@ import { leaderFollowed } from "../../../os/elections/fact-names.ts";
 import type { Captions } from "../view.ts";
 import { electionCaptions } from "./captions.ts";
 
-const textsOf = ({ byNode }: Captions): readonly string[] => [...byNode.values()].map(({ text, tone }) => `${text} ${tone}`);
+const textsOf = ({ byNode }: Captions): readonly string[] =>
+	[...byNode.values()].map(({ text, tone }) => `${text} ${tone}`);
 
 test("each node names its leader, and two leaders are marked as wrong", () => {
 	const propsFor = factTableBuilder({ "node-1": ["elections"], "node-2": ["elections"], "node-3": ["elections"] });

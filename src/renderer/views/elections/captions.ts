@@ -13,7 +13,12 @@ export const electionCaptions: CaptionSource = {
 			byNode: new Map(
 				members.map(({ node, leader, isLeader, isElecting }): [number, Caption] => {
 					if (isElecting || leader === "") return [node, { text: labels.electing, tone: "plain" }];
-					return [node, isLeader ? { text: labels.leader, tone: leaders.size > 1 ? "bad" : "good" } : { text: labels.follows(leader), tone: "plain" }];
+					return [
+						node,
+						isLeader
+							? { text: labels.leader, tone: leaders.size > 1 ? "bad" : "good" }
+							: { text: labels.follows(leader), tone: "plain" },
+					];
 				}),
 			),
 		};

@@ -9,7 +9,14 @@ import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
 import { electionCaptions } from "./captions.ts";
-import { countFollowers, type ElectionMember, electionFacts, type Round, readElectionMembers, readRounds } from "./model.ts";
+import {
+	countFollowers,
+	type ElectionMember,
+	electionFacts,
+	type Round,
+	readElectionMembers,
+	readRounds,
+} from "./model.ts";
 import { electionStrings as labels } from "./strings.ts";
 
 const roundsMax = 5;
@@ -42,18 +49,31 @@ function ElectionsView(props: ViewProps): ReactElement {
 	);
 }
 
-function StatusSummary({ members, latest }: { readonly members: readonly ElectionMember[]; readonly latest: Round | undefined }): ReactElement {
+function StatusSummary({
+	members,
+	latest,
+}: {
+	readonly members: readonly ElectionMember[];
+	readonly latest: Round | undefined;
+}): ReactElement {
 	const liveMembers = members.filter(({ isAlive }) => isAlive);
 	const electingCount = liveMembers.filter(({ isElecting }) => isElecting).length;
 	const leaderNames = liveMembers.filter(({ isLeader }) => isLeader).map(({ name }) => name);
 	const [topLeader] = countFollowers(members);
-	const isLeaderDown = topLeader !== undefined && members.some(({ name, status }) => name === topLeader.name && status === "down");
+	const isLeaderDown =
+		topLeader !== undefined && members.some(({ name, status }) => name === topLeader.name && status === "down");
 	return (
 		<StatusLine>
-			{latest !== undefined && latest.winners.length > 1 && <Badge tone="bad" icon="warning" text={labels.bothWon(latest.winners, latest.round)} />}
+			{latest !== undefined && latest.winners.length > 1 && (
+				<Badge tone="bad" icon="warning" text={labels.bothWon(latest.winners, latest.round)} />
+			)}
 			{leaderNames.length > 1 && <Badge tone="bad" icon="warning" text={labels.multipleLeaders(leaderNames)} />}
 			{leaderNames.length <= 1 && topLeader !== undefined && !isLeaderDown && (
-				<Badge tone="accent" icon="crown" text={labels.leaderSummary(topLeader.name, topLeader.followers, liveMembers.length)} />
+				<Badge
+					tone="accent"
+					icon="crown"
+					text={labels.leaderSummary(topLeader.name, topLeader.followers, liveMembers.length)}
+				/>
 			)}
 			{isLeaderDown && <Badge tone="warning" icon="warning" text={labels.leaderDown(topLeader.name)} />}
 			{topLeader === undefined && <Badge tone="warning" icon="question" text={labels.noLeader} />}
@@ -87,7 +107,11 @@ function MemberTable({ members }: { readonly members: readonly ElectionMember[] 
 	);
 }
 
-function StateBadge({ member: { status, isElecting, isLeader, leader } }: { readonly member: ElectionMember }): ReactElement {
+function StateBadge({
+	member: { status, isElecting, isLeader, leader },
+}: {
+	readonly member: ElectionMember;
+}): ReactElement {
 	if (status !== "up") return <StatusBadge status={status} />;
 	if (isElecting) return <Badge tone="warning" icon="vote" text={labels.states.electing} />;
 	if (isLeader) return <Badge tone="accent" icon="crown" text={labels.states.leader} />;
@@ -110,7 +134,12 @@ function Rounds({ rounds }: { readonly rounds: readonly Round[] }): ReactElement
 				id: String(round),
 				title: round,
 				cells: {
-					winner: winners.length > 1 ? <Badge tone="bad" icon="warning" text={labels.twoWinners(winners)} /> : (winners[0] ?? labels.noWinner),
+					winner:
+						winners.length > 1 ? (
+							<Badge tone="bad" icon="warning" text={labels.twoWinners(winners)} />
+						) : (
+							(winners[0] ?? labels.noWinner)
+						),
 					messages: messageCount,
 					expected: Math.round(expectedMessages * 10) / 10,
 					most: worstCaseMessages,

@@ -37,7 +37,9 @@ export function readElectionMembers(props: ModelInput): readonly ElectionMember[
 }
 
 /** Leaders with at least one live follower, most followers first. */
-export function countFollowers(members: readonly ElectionMember[]): readonly { readonly name: string; readonly followers: number }[] {
+export function countFollowers(
+	members: readonly ElectionMember[],
+): readonly { readonly name: string; readonly followers: number }[] {
 	const followers = new Map<string, number>();
 	for (const { leader } of members) if (leader !== "") followers.set(leader, (followers.get(leader) ?? 0) + 1);
 	return [...followers].map(([name, count]) => ({ name, followers: count })).sort((a, b) => b.followers - a.followers);
@@ -60,7 +62,11 @@ export interface Round {
 export function readRounds(props: ModelInput): readonly Round[] {
 	const rounds = new Map<number, Round>();
 	// A member's own claim of victory counts, even if the others report a different leader.
-	const wins = selectFacts(props, electionWon).map(({ node, value, index }) => ({ round: value, index, name: props.plan.nodes[node]?.name ?? "" }));
+	const wins = selectFacts(props, electionWon).map(({ node, value, index }) => ({
+		round: value,
+		index,
+		name: props.plan.nodes[node]?.name ?? "",
+	}));
 	for (const { value, index } of selectFacts(props, electionSettled)) {
 		const round = readNumber(value, "round");
 		const leader = readString(value, "leader");

@@ -4,7 +4,8 @@ import { plural } from "../../strings/words.ts";
 export const electionStrings = {
 	title: "Election",
 	description: "Shows the leader that each node follows, and the messages of each election.",
-	leaderSummary: (name: string, followers: number, total: number) => `${name} is the leader for ${followers} of ${plural(total, "running node")}`,
+	leaderSummary: (name: string, followers: number, total: number) =>
+		`${name} is the leader for ${followers} of ${plural(total, "running node")}`,
 	multipleLeaders: (names: readonly string[]) => `${names.join(" and ")} are leaders at the same time`,
 	bothWon: (names: readonly string[], round: number) => `${names.join(" and ")} both won round ${round}`,
 	noLeader: "No leader",

@@ -1,6 +1,6 @@
 /**
- * Lesson drawing of a file replicated across regions: which servers hold it and whether the user can open it. The student can
- * destroy a region.
+ * Lesson drawing of a file replicated across regions: which servers hold it and whether the user can open it. The
+ * student can destroy a region.
  */
 import { Flame, FolderOpen, Image, Laptop, Save } from "lucide-react";
 import { type ReactElement, useMemo } from "react";
@@ -33,7 +33,8 @@ export function FilesDrawing({ run, isInteractive, acceptsCommands, command }: D
 					return (
 						<article key={region.name} className={replicaCount === 0 ? "place is-empty" : "place"}>
 							<p className="place-head">
-								<strong className="place-name">{labels.region(region.name)}</strong> <span className="soft">{labels.replicaCount(replicaCount)}</span>
+								<strong className="place-name">{labels.region(region.name)}</strong>{" "}
+								<span className="soft">{labels.replicaCount(replicaCount)}</span>
 							</p>
 							<ul className="place-servers">
 								{region.servers.map(({ hasReplica, ...server }) => (

@@ -6,7 +6,13 @@ import type { ProjectionSnapshot } from "../../../shared/projection/snapshot.ts"
 import { buildFileLocations, fileLocationFacts } from "./drawing-model.ts";
 
 let index = 0;
-const entry = (names: readonly string[], node: number, name: string, value: FactEntry["value"], key = ""): FactEntry => ({
+const entry = (
+	names: readonly string[],
+	node: number,
+	name: string,
+	value: FactEntry["value"],
+	key = "",
+): FactEntry => ({
 	node,
 	name: names.indexOf(name),
 	key,
@@ -22,7 +28,11 @@ describe("file locations", () => {
 	const plan = {
 		...tinyPlan(
 			{
-				nodes: { "texas-1": { region: 0, services: ["files-blocks"] }, "tokyo-1": { region: 1, services: ["files-blocks"] }, laptop: { services: ["shell"] } },
+				nodes: {
+					"texas-1": { region: 0, services: ["files-blocks"] },
+					"tokyo-1": { region: 1, services: ["files-blocks"] },
+					laptop: { services: ["shell"] },
+				},
 				regions: ["texas", "tokyo"],
 				links: [],
 			},
@@ -30,15 +40,22 @@ describe("file locations", () => {
 		),
 		names: [...fileLocationFacts],
 	};
-	const fact = (node: number, name: (typeof fileLocationFacts)[number], value: { readonly [field: string]: FactEntry["value"] }): FactEntry =>
-		entry(plan.names, node, name, value, String(value.key ?? ""));
-	const replicaFact = (node: number): FactEntry => fact(node, copyHeld, { key: "1-1/00/0", copy: 3, drive: 0, bytes: 9 });
-	const line = (key: string, text: string, answer: string | null, ok = true): FactEntry => fact(2, "shell.line", { key, line: text, answer, ok, span: 1 });
+	const fact = (
+		node: number,
+		name: (typeof fileLocationFacts)[number],
+		value: { readonly [field: string]: FactEntry["value"] },
+	): FactEntry => entry(plan.names, node, name, value, String(value.key ?? ""));
+	const replicaFact = (node: number): FactEntry =>
+		fact(node, copyHeld, { key: "1-1/00/0", copy: 3, drive: 0, bytes: 9 });
+	const line = (key: string, text: string, answer: string | null, ok = true): FactEntry =>
+		fact(2, "shell.line", { key, line: text, answer, ok, span: 1 });
 	const up = viewOf(["up", "up", "up"]);
 
 	test("counts replicas only on running servers that still hold them", () => {
 		const replicaFlags = (facts: readonly FactEntry[], view = up): readonly boolean[] =>
-			buildFileLocations({ plan, facts, view }).regions.flatMap(({ servers }) => servers.map(({ hasReplica }) => hasReplica));
+			buildFileLocations({ plan, facts, view }).regions.flatMap(({ servers }) =>
+				servers.map(({ hasReplica }) => hasReplica),
+			);
 		const both = [replicaFact(0), replicaFact(1)];
 		expect(replicaFlags(both)).toEqual([true, true]);
 		expect(replicaFlags(both, viewOf(["down", "up", "up"]))).toEqual([false, true]);
@@ -50,8 +67,20 @@ describe("file locations", () => {
 		["a pending save", [line("1", "save a.jpg 1KB", null)], "saving"],
 		["a save", [line("1", "save a.jpg 1KB", "saved")], "saved"],
 		["an open", [line("1", "save a.jpg 1KB", "saved"), line("2", "open a.jpg", "1 KB")], "opened"],
-		["a lost file", [line("1", "save a.jpg 1KB", "saved"), line("2", "open a.jpg", "no", false), fact(2, openingEnded, { outcome: "lost" })], "lost"],
-		["an unanswered open", [line("2", "open a.jpg", "no", false), fact(2, openingEnded, { outcome: "unavailable" })], "unavailable"],
+		[
+			"a lost file",
+			[
+				line("1", "save a.jpg 1KB", "saved"),
+				line("2", "open a.jpg", "no", false),
+				fact(2, openingEnded, { outcome: "lost" }),
+			],
+			"lost",
+		],
+		[
+			"an unanswered open",
+			[line("2", "open a.jpg", "no", false), fact(2, openingEnded, { outcome: "unavailable" })],
+			"unavailable",
+		],
 	] as const)("reports the user's state after %s", (_, facts, state) => {
 		expect(buildFileLocations({ plan, facts, view: up }).user).toMatchObject({ laptop: "laptop", state });
 	});

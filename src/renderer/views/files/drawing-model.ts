@@ -1,4 +1,6 @@
-/** View model for the files lesson drawing: which servers in which regions hold a replica, and what the user sees. Pure. */
+/**
+ * View model for the files lesson drawing: which servers in which regions hold a replica, and what the user sees. Pure.
+ */
 import { openingEnded } from "../../../os/files/fact-names.ts";
 import { lineTyped } from "../../../os/shell/fact-names.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
@@ -41,7 +43,8 @@ interface FileLocationsInput {
 export function buildFileLocations({ plan, facts, view }: FileLocationsInput): FileLocations {
 	const servers = nodesRunning("files-blocks", plan, view);
 	const nameOf = ({ name }: FactEntry): string => plan.names[name] ?? "";
-	const statusOf = (node: number): NodeModel["status"] => servers.find((server) => server.node === node)?.status ?? "up";
+	const statusOf = (node: number): NodeModel["status"] =>
+		servers.find((server) => server.node === node)?.status ?? "up";
 	const regions = readFilesMap({ plan, facts, statusOf, nameOf }).regions.map(({ name, machines }) => ({
 		name,
 		servers: machines.map(({ node, name: server, status, drives }): RegionModel["servers"][number] => ({
@@ -51,7 +54,10 @@ export function buildFileLocations({ plan, facts, view }: FileLocationsInput): F
 			hasReplica: status === "up" && drives.some(({ replicas }) => replicas.length > 0),
 		})),
 	}));
-	const replicaCount = regions.reduce((sum, region) => sum + region.servers.filter(({ hasReplica }) => hasReplica).length, 0);
+	const replicaCount = regions.reduce(
+		(sum, region) => sum + region.servers.filter(({ hasReplica }) => hasReplica).length,
+		0,
+	);
 	return { regions, replicaCount, user: readUser({ plan, facts, nameOf }) };
 }
 

@@ -1,6 +1,6 @@
 /**
- * File system view: regions, machines and drives with their replicas, transfers in flight, and the replica count of each file's
- * blocks.
+ * File system view: regions, machines and drives with their replicas, transfers in flight, and the replica count of
+ * each file's blocks.
  */
 
 import { HardDrive } from "lucide-react";
@@ -77,12 +77,16 @@ function StatusSummary({ map }: { readonly map: FilesMap }): ReactElement {
 		<StatusLine>
 			{lost > 0 && <Badge tone="bad" icon="cross" text={labels.lost(lost)} />}
 			{underReplicated > 0 && <Badge tone="warning" icon="warning" text={labels.underReplicated(underReplicated)} />}
-			{map.undetectedLosses > 0 && <Badge tone="warning" icon="clock" text={labels.undetectedLosses(map.undetectedLosses)} />}
+			{map.undetectedLosses > 0 && (
+				<Badge tone="warning" icon="clock" text={labels.undetectedLosses(map.undetectedLosses)} />
+			)}
 			{lost + underReplicated + map.undetectedLosses === 0 && blocks.length > 0 && (
 				<Badge tone="good" icon="check" text={labels.allReplicated(blocks.length)} />
 			)}
 			{blocks.length === 0 && <Badge tone="quiet" icon="empty" text={labels.noFiles} />}
-			{map.transfers.length > 0 && <Badge tone="accent" icon="copy" text={labels.transferCount(map.transfers.length)} />}
+			{map.transfers.length > 0 && (
+				<Badge tone="accent" icon="copy" text={labels.transferCount(map.transfers.length)} />
+			)}
 		</StatusLine>
 	);
 }
@@ -102,7 +106,9 @@ function Region({ region }: { readonly region: RegionBox }): ReactElement {
 
 const Machine = memoRow(function Machine({ machine }: { readonly machine: MachineBox }): ReactElement {
 	return (
-		<div className={`files-machine ${machine.status === "down" ? "is-down" : ""} ${highlightClass(useHighlight(machine.eventIndexes))}`}>
+		<div
+			className={`files-machine ${machine.status === "down" ? "is-down" : ""} ${highlightClass(useHighlight(machine.eventIndexes))}`}
+		>
 			<div className="files-machine-head">
 				<FactLink sourceEvents={machine.eventIndexes} className="view-link of-box">
 					{machine.name}
@@ -197,7 +203,12 @@ function Block({ block, number, isOnlyBlock }: BlockProps): ReactElement {
 	const isLost = block.state === "lost";
 	const text = isLost ? labels.blockLost(number) : labels.block(number, block.available, block.replicaTarget);
 	return (
-		<FactLink sourceEvents={block.eventIndex} className={`files-block is-${block.state}`} title={[text, ...block.reasons].join("\n")} label={text}>
+		<FactLink
+			sourceEvents={block.eventIndex}
+			className={`files-block is-${block.state}`}
+			title={[text, ...block.reasons].join("\n")}
+			label={text}
+		>
 			{isOnlyBlock ? "" : `${number}: `}
 			{labels.availability(block.available, block.replicaTarget)}
 		</FactLink>

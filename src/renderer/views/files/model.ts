@@ -1,5 +1,15 @@
-/** View model for the file system: regions, machines, drives and their replicas, transfers in flight, and block health. Pure. */
-import { blockStated, copiesFound, copyHarmed, copyHeld, copyMoving, drivesStated } from "../../../os/files/fact-names.ts";
+/**
+ * View model for the file system: regions, machines, drives and their replicas, transfers in flight, and block health.
+ * Pure.
+ */
+import {
+	blockStated,
+	copiesFound,
+	copyHarmed,
+	copyHeld,
+	copyMoving,
+	drivesStated,
+} from "../../../os/files/fact-names.ts";
 import type { PlainValue } from "../../../shared/codec.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { selectFacts } from "../parts/members.ts";
@@ -94,7 +104,11 @@ type HealthEntry = TypedEntry<typeof blockStated>;
 export function readFilesMap(props: ModelInput): FilesMap {
 	const healthEntries = selectFacts(props, blockStated);
 	const files = readFiles(healthEntries);
-	const fileByBlock = new Map(files.flatMap(({ hue, path, letter, blocks }) => blocks.map(({ block }) => [block, { hue, path, letter }] as const)));
+	const fileByBlock = new Map(
+		files.flatMap(({ hue, path, letter, blocks }) =>
+			blocks.map(({ block }) => [block, { hue, path, letter }] as const),
+		),
+	);
 	const machines = readMachines(props, healthEntries, fileByBlock);
 	const regions = new Map<string, MachineBox[]>();
 	for (const machine of machines) {
@@ -109,13 +123,21 @@ export function readFilesMap(props: ModelInput): FilesMap {
 	};
 }
 
-/** Over all blocks reported as fully replicated, sums the target replica count minus the replicas on machines that are not down. */
+/**
+ * Over all blocks reported as fully replicated, sums the target replica count minus the replicas on machines that are
+ * not down.
+ */
 function countUndetectedLosses(machines: readonly MachineBox[], files: readonly FileRow[]): number {
 	const available = new Map<string, number>();
-	for (const { part } of machines.filter(({ status }) => status !== "down").flatMap(({ drives }) => drives.flatMap(({ replicas }) => replicas)))
+	for (const { part } of machines
+		.filter(({ status }) => status !== "down")
+		.flatMap(({ drives }) => drives.flatMap(({ replicas }) => replicas)))
 		available.set(blockIdOf(part), (available.get(blockIdOf(part)) ?? 0) + 1);
 	const fullyReplicated = files.flatMap(({ blocks }) => blocks.filter(({ state }) => state === "whole"));
-	return fullyReplicated.reduce((sum, { block, replicaTarget }) => sum + Math.max(0, replicaTarget - (available.get(block) ?? 0)), 0);
+	return fullyReplicated.reduce(
+		(sum, { block, replicaTarget }) => sum + Math.max(0, replicaTarget - (available.get(block) ?? 0)),
+		0,
+	);
 }
 
 function fileLetter(fileIndex: number): string {
@@ -165,7 +187,11 @@ function blockLabel(part: string, isCoded: boolean): string {
 
 type FileByBlock = ReadonlyMap<string, { readonly hue: number; readonly path: string; readonly letter: string }>;
 
-function readMachines(props: ModelInput, healthEntries: readonly HealthEntry[], fileByBlock: FileByBlock): readonly MachineBox[] {
+function readMachines(
+	props: ModelInput,
+	healthEntries: readonly HealthEntry[],
+	fileByBlock: FileByBlock,
+): readonly MachineBox[] {
 	const { plan, statusOf } = props;
 	const published = {
 		found: selectFacts(props, copiesFound),
@@ -174,37 +200,56 @@ function readMachines(props: ModelInput, healthEntries: readonly HealthEntry[], 
 		drives: selectFacts(props, drivesStated),
 		moving: selectFacts(props, copyMoving),
 	};
-	const erasureCodedBlocks = new Set(healthEntries.flatMap(({ key, value }) => (readNumber(value, "needed") > 1 ? [key] : [])));
+	const erasureCodedBlocks = new Set(
+		healthEntries.flatMap(({ key, value }) => (readNumber(value, "needed") > 1 ? [key] : [])),
+	);
 	const appearanceOf = (part: string): { label: string; path: string; hue: number } => {
 		const { hue = -1, path = "", letter = "" } = fileByBlock.get(blockIdOf(part)) ?? {};
 		return { label: `${letter}${blockLabel(part, erasureCodedBlocks.has(blockIdOf(part)))}`, path, hue };
 	};
 	return plan.nodes.flatMap(({ name, services, disk }, node): MachineBox[] => {
 		if (!services.some(({ service }) => service === "files-blocks")) return [];
-		const ofNode = <Entry extends FactEntry>(entries: readonly Entry[]): readonly Entry[] => entries.filter((entry) => entry.node === node);
+		const ofNode = <Entry extends FactEntry>(entries: readonly Entry[]): readonly Entry[] =>
+			entries.filter((entry) => entry.node === node);
 		const [inventory] = ofNode(published.found);
 		const held = readStoredReplicas(ofNode(published.held), inventory);
-		const corrupted = new Map(ofNode(published.harmed).map(({ key, value, index }) => [key, { copy: readNumber(value, "copy"), index }]));
+		const corrupted = new Map(
+			ofNode(published.harmed).map(({ key, value, index }) => [key, { copy: readNumber(value, "copy"), index }]),
+		);
 		const [drivesFact] = ofNode(published.drives);
 		const driveStates = readList(drivesFact?.value, "drives");
 		const drives = Array.from({ length: disk.drives }, (_, drive): DriveBox => {
 			const copies = [...held].filter(([, copy]) => copy.drive === drive);
 			return {
 				hasFailed: readBoolean(driveStates[drive], "isDead"),
-				usedRatio: readNumber(driveStates[drive], "used") / Math.max(1, readNumber(driveStates[drive], "capacity", disk.capacityBytes)),
+				usedRatio:
+					readNumber(driveStates[drive], "used") /
+					Math.max(1, readNumber(driveStates[drive], "capacity", disk.capacityBytes)),
 				replicas: copies
 					.map(([part, { copy, eventIndex }]): ReplicaChip => {
 						const corruption = corrupted.get(part);
 						const isCorrupted = corruption?.copy === copy;
-						return { part, ...appearanceOf(part), isCorrupted, eventIndexes: isCorrupted ? [eventIndex, corruption.index] : [eventIndex] };
+						return {
+							part,
+							...appearanceOf(part),
+							isCorrupted,
+							eventIndexes: isCorrupted ? [eventIndex, corruption.index] : [eventIndex],
+						};
 					})
 					.sort((a, b) => a.hue - b.hue || (a.part < b.part ? -1 : 1)),
 			};
 		});
 		const status = statusOf(node);
-		const transferFacts = status === "down" ? [] : ofNode(published.moving).filter(({ index }) => index > (inventory?.index ?? -1));
+		const transferFacts =
+			status === "down" ? [] : ofNode(published.moving).filter(({ index }) => index > (inventory?.index ?? -1));
 		const transfers = transferFacts.map(
-			({ key, value, index: eventIndex }): Transfer => ({ part: key, ...appearanceOf(key), from: readStrings(value, "from"), to: name, eventIndex }),
+			({ key, value, index: eventIndex }): Transfer => ({
+				part: key,
+				...appearanceOf(key),
+				from: readStrings(value, "from"),
+				to: name,
+				eventIndex,
+			}),
 		);
 		const eventIndexes = [inventory, drivesFact].flatMap((entry) => entry?.index ?? []);
 		return [{ node, name, status, eventIndexes, drives, transfers }];
@@ -220,7 +265,8 @@ function readStoredReplicas(
 	const sinceIndex = inventory?.index ?? -1;
 	for (const item of readList(inventory?.value, "copies")) {
 		const [part, copy, drive] = Array.isArray(item) ? (item as readonly PlainValue[]) : [];
-		if (typeof part === "string" && typeof copy === "number" && typeof drive === "number") copies.set(part, { copy, drive, eventIndex: sinceIndex });
+		if (typeof part === "string" && typeof copy === "number" && typeof drive === "number")
+			copies.set(part, { copy, drive, eventIndex: sinceIndex });
 	}
 	const storedSinceBoot = held.filter(({ index }) => index > sinceIndex);
 	for (const { key, value, index: eventIndex } of storedSinceBoot)

@@ -18,11 +18,13 @@ export const filesStrings = {
 	underReplicated: (count: number) => `${plural(count, "block")} with missing replicas`,
 	lost: (count: number) => `${plural(count, "block")} lost`,
 	transferCount: (count: number) => `${plural(count, "replica")} being copied`,
-	transfer: (path: string, label: string, from: string, to: string) => `${path || "unknown file"}, block ${label}: ${from} to ${to}`,
+	transfer: (path: string, label: string, from: string, to: string) =>
+		`${path || "unknown file"}, block ${label}: ${from} to ${to}`,
 	incoming: (label: string, from: string) => `→ ${label} from ${from}`,
 	replicaLabel: (path: string, label: string, isCorrupted: boolean) =>
 		`${path || "unknown file"}, block ${label}${isCorrupted ? ", corrupted, not detected yet" : ""}`,
 	availability: (available: number, target: number) => `${available} of ${target}`,
-	block: (number: number, available: number, target: number) => `Block ${number}: ${available} of ${plural(target, "replica")} available`,
+	block: (number: number, available: number, target: number) =>
+		`Block ${number}: ${available} of ${plural(target, "replica")} available`,
 	blockLost: (number: number) => `Block ${number} is lost`,
 } as const;

@@ -67,11 +67,25 @@ function Curve({ rumour: { informedCounts, expectedCounts, members } }: { readon
 	return (
 		<MiniChart
 			label={labels.chart}
-			summary={labels.summary(informedCounts[lastRound] ?? 0, Math.round(expectedCounts[Math.min(lastRound, expectedCounts.length - 1)] ?? 0), lastRound)}
+			summary={labels.summary(
+				informedCounts[lastRound] ?? 0,
+				Math.round(expectedCounts[Math.min(lastRound, expectedCounts.length - 1)] ?? 0),
+				lastRound,
+			)}
 			xs={xs}
 			curves={[
-				{ name: labels.measured, values: xs.map((round) => informedCounts[round] ?? null), colour: "accent", isFilled: true },
-				{ name: labels.expected, values: xs.map((round) => expectedCounts[round] ?? members.length), colour: "soft", dash: [6, 4] },
+				{
+					name: labels.measured,
+					values: xs.map((round) => informedCounts[round] ?? null),
+					colour: "accent",
+					isFilled: true,
+				},
+				{
+					name: labels.expected,
+					values: xs.map((round) => expectedCounts[round] ?? members.length),
+					colour: "soft",
+					dash: [6, 4],
+				},
 			]}
 			text={(value) => String(value)}
 			xText={(x) => String(x)}
@@ -81,7 +95,11 @@ function Curve({ rumour: { informedCounts, expectedCounts, members } }: { readon
 	);
 }
 
-const Cell = memoRow(function Cell({ member: { name, status, round, eventIndex } }: { readonly member: GossipMember }): ReactElement {
+const Cell = memoRow(function Cell({
+	member: { name, status, round, eventIndex },
+}: {
+	readonly member: GossipMember;
+}): ReactElement {
 	const isDown = status === "down";
 	const text = `${round === null ? labels.uninformed(name) : labels.informed(name, round)}${isDown ? `; ${labels.down(name)}` : ""}`;
 	const modifiers = `${isDown ? "is-down" : ""} ${round === null ? "is-none" : `hue-${round % hueCount}`}`;

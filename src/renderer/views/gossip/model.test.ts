@@ -5,7 +5,12 @@ import { rumourLearned, spreadExpected } from "../../../os/gossip/fact-names.ts"
 import { gossipFacts, readRumour } from "./model.ts";
 
 const propsFor = factTableBuilder({ a: ["gossip"], b: ["gossip"], c: ["gossip"] });
-const begun = ["a", spreadExpected, { mode: "push", roundUs: 100, members: 3, knowing: [1, 2, 2.8], pushRounds: 2.7 }, 50] as const;
+const begun = [
+	"a",
+	spreadExpected,
+	{ mode: "push", roundUs: 100, members: 3, knowing: [1, 2, 2.8], pushRounds: 2.7 },
+	50,
+] as const;
 
 test("counts each member's round from the start of the rumour", () => {
 	const facts = [begun, ["a", rumourLearned, 0, 50], ["c", rumourLearned, 2, 270]] as const;
@@ -15,7 +20,12 @@ test("counts each member's round from the start of the rumour", () => {
 });
 
 test("a member that relearns the rumour after a crash counts from the rumour's start, not its own", () => {
-	const facts = [begun, ["a", rumourLearned, 0, 50], ["c", rumourLearned, 1, 160], ["b", rumourLearned, 0, 870]] as const;
+	const facts = [
+		begun,
+		["a", rumourLearned, 0, 50],
+		["c", rumourLearned, 1, 160],
+		["b", rumourLearned, 0, 870],
+	] as const;
 	const rumour = readRumour({ ...propsFor(facts), atUs: 5_000 });
 	expect(rumour).toMatchObject({ allInformedRound: 8, round: 49 });
 	expect(rumour?.informedCounts).toEqual([1, 2, 2, 2, 2, 2, 2, 2, 3]);

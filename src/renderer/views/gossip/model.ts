@@ -56,7 +56,10 @@ export function readRumour(props: ModelInput): Rumour | null {
 		mode: readString(prediction.value, "mode"),
 		members,
 		round,
-		informedCounts: Array.from({ length: lastShownRound + 1 }, (_, upTo) => rounds.filter((learnedRound) => learnedRound <= upTo).length),
+		informedCounts: Array.from(
+			{ length: lastShownRound + 1 },
+			(_, upTo) => rounds.filter((learnedRound) => learnedRound <= upTo).length,
+		),
 		expectedCounts,
 		pushRounds: readNumber(prediction.value, "pushRounds"),
 		allInformedRound: isAllInformed ? lastInformedRound : null,

@@ -5,7 +5,8 @@ export const gossipStrings = {
 	title: "Gossip",
 	description: "Each square is a node, with the round in which it received the news.",
 	modes: { push: "push", pull: "pull", "push-pull": "push and pull" } as { readonly [mode: string]: string },
-	allInformed: (count: number, round: number) => `${count === 1 ? "1 node" : `All ${count} nodes`} received the news by round ${round}`,
+	allInformed: (count: number, round: number) =>
+		`${count === 1 ? "1 node" : `All ${count} nodes`} received the news by round ${round}`,
 	someInformed: (count: number, total: number) => `${count} of ${plural(total, "node")} have the news`,
 	round: (round: number) => `round ${round}`,
 	membersTitle: "Nodes that have the news",
@@ -14,7 +15,8 @@ export const gossipStrings = {
 	down: (name: string) => `${name} is down`,
 	legend: { informed: "received in this round", uninformed: "not received", down: "down" },
 	chart: "Nodes that have the news, by round",
-	summary: (measured: number, expected: number, round: number) => `${measured} after round ${round}, expected without losses: ${expected}`,
+	summary: (measured: number, expected: number, round: number) =>
+		`${measured} after round ${round}, expected without losses: ${expected}`,
 	measured: "measured",
 	expected: "expected without losses",
 	rounds: "Rounds until all nodes have the news",

@@ -1,6 +1,6 @@
 /**
- * Jobs view: a progress track per job with each machine's steps, the last checkpoint and a flame at each takeover, followed by the
- * list of takeovers.
+ * Jobs view: a progress track per job with each machine's steps, the last checkpoint and a flame at each takeover,
+ * followed by the list of takeovers.
  */
 import { Flame } from "lucide-react";
 import type { CSSProperties, ReactElement } from "react";
@@ -37,7 +37,10 @@ function JobsView(props: ViewProps): ReactElement {
 	return (
 		<div className="view jobs-view">
 			<StatusSummary jobs={jobs} takeovers={takeovers.length} />
-			<Section title={labels.table} aside={jobs.length > jobsMax && <span className="soft">{labels.older(jobs.length - jobsMax)}</span>}>
+			<Section
+				title={labels.table}
+				aside={jobs.length > jobsMax && <span className="soft">{labels.older(jobs.length - jobsMax)}</span>}
+			>
 				<ul className="jobs-rows">
 					{jobs.slice(0, jobsMax).map((job) => (
 						<Job key={job.id} job={job} plan={props.plan} ownerStatus={statusOfOwner(job, props)} />
@@ -59,7 +62,13 @@ function JobsView(props: ViewProps): ReactElement {
 	);
 }
 
-function StatusSummary({ jobs, takeovers }: { readonly jobs: readonly JobRow[]; readonly takeovers: number }): ReactElement {
+function StatusSummary({
+	jobs,
+	takeovers,
+}: {
+	readonly jobs: readonly JobRow[];
+	readonly takeovers: number;
+}): ReactElement {
 	const count = (state: string): number => jobs.filter((job) => job.state === state).length;
 	const [running, done, failed] = [count("running"), count("done"), count("failed")];
 	return (
@@ -117,7 +126,9 @@ const progressRatio = (job: JobRow, step: number): number => Math.min(1, Math.ma
 /** One segment per machine, a flame at each takeover and a line at the last checkpoint. */
 function Track({ job, plan }: Pick<JobProps, "job" | "plan">): ReactElement {
 	const { segments, takeovers, checkpointStep } = job;
-	const text = labels.trackSummary(segments.map(({ machine, fromStep, toStep }) => labels.segment(machine, fromStep, toStep)));
+	const text = labels.trackSummary(
+		segments.map(({ machine, fromStep, toStep }) => labels.segment(machine, fromStep, toStep)),
+	);
 	const styleAt = (ratio: number): CSSProperties => ({ "--at": ratio }) as CSSProperties;
 	return (
 		<div className="jobs-track" role="img" aria-label={text}>
@@ -144,7 +155,13 @@ function Track({ job, plan }: Pick<JobProps, "job" | "plan">): ReactElement {
 }
 
 /** Highlighted like its entry in the takeover list, which holds the link to the event. */
-function TakeoverMarker({ eventIndex, style }: { readonly eventIndex: number; readonly style: CSSProperties }): ReactElement {
+function TakeoverMarker({
+	eventIndex,
+	style,
+}: {
+	readonly eventIndex: number;
+	readonly style: CSSProperties;
+}): ReactElement {
 	return (
 		<span className={`jobs-flame ${highlightClass(useHighlight(eventIndex))}`} style={style}>
 			<Flame size={17} strokeWidth={2.6} aria-hidden="true" />
@@ -178,7 +195,11 @@ function Placement({
 	);
 }
 
-function TakeoverItem({ takeover: { job, from, to, step, reason, atUs, eventIndex } }: { readonly takeover: Takeover }): ReactElement {
+function TakeoverItem({
+	takeover: { job, from, to, step, reason, atUs, eventIndex },
+}: {
+	readonly takeover: Takeover;
+}): ReactElement {
 	return (
 		<>
 			<Badge tone="bad" icon="fire" text={clockText(atUs).main} hint={reason} />
@@ -189,4 +210,10 @@ function TakeoverItem({ takeover: { job, from, to, step, reason, atUs, eventInde
 	);
 }
 
-export const view: ServiceView = { services: ["jobs"], title: labels.title, description: labels.description, factNames: jobFacts, Component: JobsView };
+export const view: ServiceView = {
+	services: ["jobs"],
+	title: labels.title,
+	description: labels.description,
+	factNames: jobFacts,
+	Component: JobsView,
+};

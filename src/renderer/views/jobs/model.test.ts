@@ -4,8 +4,20 @@ import { answerReceived, jobRecorded, jobTakenOver } from "../../../os/jobs/fact
 import { readJobs } from "./model.ts";
 
 const propsFor = factTableBuilder({ a: ["jobs"], b: ["jobs"], c: ["jobs"] });
-const job = { key: "1", program: "primes", argument: 60, state: "running", steps: 120, done: 70, owner: "c", helper: "", wanted: "", saved: { done: 65 } };
-const takeover = (key: string, from: string, to: string, step: number) => ["a", jobTakenOver, { key, from, to, step, why: "silent" }] as const;
+const job = {
+	key: "1",
+	program: "primes",
+	argument: 60,
+	state: "running",
+	steps: 120,
+	done: 70,
+	owner: "c",
+	helper: "",
+	wanted: "",
+	saved: { done: 65 },
+};
+const takeover = (key: string, from: string, to: string, step: number) =>
+	["a", jobTakenOver, { key, from, to, step, why: "silent" }] as const;
 
 test("a job shows its latest fact, regardless of the publisher", () => {
 	const jobs = readJobs(
@@ -14,12 +26,21 @@ test("a job shows its latest fact, regardless of the publisher", () => {
 			["a", jobRecorded, { ...job, done: 80 }],
 		]),
 	);
-	expect(jobs).toMatchObject([{ id: "1", completedSteps: 80, steps: 120, checkpointStep: 65, owner: "c", answer: null }]);
+	expect(jobs).toMatchObject([
+		{ id: "1", completedSteps: 80, steps: 120, checkpointStep: 65, owner: "c", answer: null },
+	]);
 });
 
 test("each machine's segment ends at the checkpoint from which the next one resumed", () => {
 	const answer = { key: "1", program: "primes", argument: 60, answer: "17" };
-	const [row] = readJobs(propsFor([["a", jobRecorded, job], takeover("1.1", "a", "b", 20), takeover("1.2", "b", "c", 50), ["b", answerReceived, answer]]));
+	const [row] = readJobs(
+		propsFor([
+			["a", jobRecorded, job],
+			takeover("1.1", "a", "b", 20),
+			takeover("1.2", "b", "c", 50),
+			["b", answerReceived, answer],
+		]),
+	);
 	expect(row?.segments).toEqual([
 		{ machine: "a", fromStep: 0, toStep: 20 },
 		{ machine: "b", fromStep: 20, toStep: 50 },
@@ -30,10 +51,14 @@ test("each machine's segment ends at the checkpoint from which the next one resu
 });
 
 test("a machine that crashed before its first checkpoint has no segment", () => {
-	const [row] = readJobs(propsFor([["b", jobRecorded, { ...job, done: 10, owner: "b" }], takeover("1.1", "a", "b", 0)]));
+	const [row] = readJobs(
+		propsFor([["b", jobRecorded, { ...job, done: 10, owner: "b" }], takeover("1.1", "a", "b", 0)]),
+	);
 	expect(row?.segments).toEqual([{ machine: "b", fromStep: 0, toStep: 10 }]);
 });
 
 test("malformed facts produce no segment", () => {
-	expect(readJobs(propsFor([["a", jobRecorded, { key: "x", done: -5, steps: 0, owner: 7 }]]))).toMatchObject([{ id: "x", steps: 1, owner: "", segments: [] }]);
+	expect(readJobs(propsFor([["a", jobRecorded, { key: "x", done: -5, steps: 0, owner: 7 }]]))).toMatchObject([
+		{ id: "x", steps: 1, owner: "", segments: [] },
+	]);
 });

@@ -66,7 +66,11 @@ export function readJobs(props: ModelInput): readonly JobRow[] {
 	return latestByKey(selectFacts(props, jobRecorded)).map(({ key, value, index: eventIndex }): JobRow => {
 		const jobTakeovers = takeovers.filter(({ job }) => job === key);
 		const answer = answers.get(key);
-		const [completedSteps, owner, saved] = [readNumber(value, "done"), readString(value, "owner"), readField(value, "saved")];
+		const [completedSteps, owner, saved] = [
+			readNumber(value, "done"),
+			readString(value, "owner"),
+			readField(value, "saved"),
+		];
 		return {
 			id: key,
 			program: readString(value, "program"),
@@ -113,5 +117,7 @@ function buildSegments(takeovers: readonly Takeover[], owner: string, done: numb
 		return segment;
 	});
 	const lastOwner = owner === "" ? (takeovers.at(-1)?.to ?? "") : owner;
-	return [...earlier, { machine: lastOwner, fromStep, toStep: Math.max(fromStep, done) }].filter((segment) => segment.toStep > segment.fromStep);
+	return [...earlier, { machine: lastOwner, fromStep, toStep: Math.max(fromStep, done) }].filter(
+		(segment) => segment.toStep > segment.fromStep,
+	);
 }

@@ -12,7 +12,9 @@ export const jobsStrings = {
 	failed: (count: number) => `${count} failed`,
 	waiting: (count: number) => `${plural(count, "job")} waiting`,
 	takeoverCount: (count: number) => plural(count, "takeover"),
-	states: { queued: "waiting", running: "running", done: "done", failed: "failed", killed: "killed" } as { readonly [state: string]: string },
+	states: { queued: "waiting", running: "running", done: "done", failed: "failed", killed: "killed" } as {
+		readonly [state: string]: string;
+	},
 	steps: (done: number, steps: number) => `${done} of ${plural(steps, "step")}`,
 	trackSummary: (segments: readonly string[]) => (segments.length === 0 ? "no steps done yet" : segments.join("; ")),
 	segment: (node: string, from: number, to: number) => `steps ${from + 1} to ${to} by ${node}`,
@@ -23,7 +25,8 @@ export const jobsStrings = {
 	backupNode: (name: string) => `also runs on ${name}`,
 	migratingTo: (name: string) => `moves to ${name}`,
 	takeovers: "Takeovers",
-	takeover: (job: string, from: string, to: string, step: number) => `job ${job}: ${to} took over from ${from} at step ${step}`,
+	takeover: (job: string, from: string, to: string, step: number) =>
+		`job ${job}: ${to} took over from ${from} at step ${step}`,
 	noTakeovers: "No takeovers",
 	answer: (answer: string) => `answer to the user: ${answer}`,
 } as const;

@@ -11,6 +11,10 @@ test("a caption counts the live nodes that consider the node crashed", () => {
 		["node-1", "membership.state", dead("node-3")],
 		["node-2", "membership.state", dead("node-3")],
 	] as const;
-	expect([...membershipCaptions.read(propsFor(facts)).byNode]).toEqual([[2, { text: "“crashed”, say 2 nodes", tone: "bad" }]]);
-	expect([...membershipCaptions.read(propsFor(facts, { down: ["node-2"] })).byNode]).toEqual([[2, { text: "“crashed”, says 1 node", tone: "bad" }]]);
+	expect([...membershipCaptions.read(propsFor(facts)).byNode]).toEqual([
+		[2, { text: "“crashed”, say 2 nodes", tone: "bad" }],
+	]);
+	expect([...membershipCaptions.read(propsFor(facts, { down: ["node-2"] })).byNode]).toEqual([
+		[2, { text: "“crashed”, says 1 node", tone: "bad" }],
+	]);
 });

@@ -8,7 +8,9 @@ export const membershipCaptions: CaptionSource = {
 	read(props) {
 		const members = readMembers(props);
 		const lines = members.flatMap(({ node }): readonly [number, Caption][] => {
-			const count = members.filter(({ status, peerStates }) => status === "up" && peerStates.get(node)?.state === "dead").length;
+			const count = members.filter(
+				({ status, peerStates }) => status === "up" && peerStates.get(node)?.state === "dead",
+			).length;
 			return count === 0 ? [] : [[node, { text: labels.consideredCrashed(count), tone: "bad" }]];
 		});
 		return { byNode: new Map(lines) };

@@ -1,6 +1,6 @@
 /**
- * Membership view: a matrix of the state that each member records for the others, below a row of actual statuses. Suspected members
- * are dashed, dead ones boxed, and false positives filled.
+ * Membership view: a matrix of the state that each member records for the others, below a row of actual statuses.
+ * Suspected members are dashed, dead ones boxed, and false positives filled.
  */
 
 import type { ReactElement } from "react";
@@ -77,7 +77,11 @@ function MembershipView(props: ViewProps): ReactElement {
 	);
 }
 
-function StatusSummary({ summary: { suspicions, falselyDead, undetected } }: { readonly summary: Summary }): ReactElement {
+function StatusSummary({
+	summary: { suspicions, falselyDead, undetected },
+}: {
+	readonly summary: Summary;
+}): ReactElement {
 	const isAccurate = suspicions === 0 && falselyDead.length === 0 && undetected.length === 0;
 	return (
 		<StatusLine>
@@ -108,13 +112,26 @@ const Cell = memoRow(function Cell({ observer, subject, isUp, isSelf, peerState 
 	const text = labels.cellLabel(observer, subject, labels.states[state] ?? state, startCount, incarnation);
 	const label = isFalsePositive ? labels.falsePositive(text) : text;
 	return (
-		<FactLink sourceEvents={eventIndex} className={`members-cell is-${state} ${isFalsePositive ? "is-wrong" : ""}`} label={label} title={label}>
+		<FactLink
+			sourceEvents={eventIndex}
+			className={`members-cell is-${state} ${isFalsePositive ? "is-wrong" : ""}`}
+			label={label}
+			title={label}
+		>
 			{stateSymbols[state] ?? "?"}
 		</FactLink>
 	);
 });
 
-function Blank({ className, text, sign }: { readonly className: string; readonly text: string; readonly sign: string }): ReactElement {
+function Blank({
+	className,
+	text,
+	sign,
+}: {
+	readonly className: string;
+	readonly text: string;
+	readonly sign: string;
+}): ReactElement {
 	return (
 		<span className={`members-cell ${className}`}>
 			<span aria-hidden="true">{sign}</span>
@@ -124,10 +141,22 @@ function Blank({ className, text, sign }: { readonly className: string; readonly
 }
 
 const legend: readonly LegendItem[] = [
-	{ id: "alive", symbol: <span className="members-cell is-alive">{stateSymbols.alive}</span>, text: labels.legend.alive },
-	{ id: "suspected", symbol: <span className="members-cell is-suspected">{stateSymbols.suspected}</span>, text: labels.legend.suspected },
+	{
+		id: "alive",
+		symbol: <span className="members-cell is-alive">{stateSymbols.alive}</span>,
+		text: labels.legend.alive,
+	},
+	{
+		id: "suspected",
+		symbol: <span className="members-cell is-suspected">{stateSymbols.suspected}</span>,
+		text: labels.legend.suspected,
+	},
 	{ id: "dead", symbol: <span className="members-cell is-dead">{stateSymbols.dead}</span>, text: labels.legend.dead },
-	{ id: "wrong", symbol: <span className="members-cell is-dead is-wrong">{stateSymbols.dead}</span>, text: labels.legend.falsePositive },
+	{
+		id: "wrong",
+		symbol: <span className="members-cell is-dead is-wrong">{stateSymbols.dead}</span>,
+		text: labels.legend.falsePositive,
+	},
 ];
 
 export const view: ServiceView = {

@@ -29,7 +29,9 @@ type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">;
 /** In plan order. */
 export function readMembers(props: ModelInput): readonly Member[] {
 	const { plan, statusOf } = props;
-	const nodes = plan.nodes.flatMap(({ name, services }, node) => (services.some((used) => used.service === service) ? [{ name, node }] : []));
+	const nodes = plan.nodes.flatMap(({ name, services }, node) =>
+		services.some((used) => used.service === service) ? [{ name, node }] : [],
+	);
 	const nodeByName = new Map(nodes.map(({ name, node }) => [name, node]));
 	const statesByObserver = new Map<number, Map<number, PeerState>>();
 	for (const { node, key, value, index: eventIndex } of selectFacts(props, opinionChanged)) {
@@ -62,10 +64,14 @@ export interface Summary {
 
 export function summariseMembership(members: readonly Member[]): Summary {
 	const observers = members.filter(({ status }) => status === "up");
-	const countObservers = ({ node }: Member, state: string): number => observers.filter(({ peerStates }) => peerStates.get(node)?.state === state).length;
+	const countObservers = ({ node }: Member, state: string): number =>
+		observers.filter(({ peerStates }) => peerStates.get(node)?.state === state).length;
 	const down = members
 		.filter(({ status }) => status === "down")
-		.map((member): Summary["undetected"][number] => ({ name: member.name, observerCount: countObservers(member, "alive") }));
+		.map((member): Summary["undetected"][number] => ({
+			name: member.name,
+			observerCount: countObservers(member, "alive"),
+		}));
 	return {
 		suspicions: members.reduce((sum, member) => sum + countObservers(member, "suspected"), 0),
 		falselyDead: observers.filter((member) => countObservers(member, "dead") > 0).map(({ name }) => name),

@@ -9,7 +9,9 @@ export const mutexCaptions: CaptionSource = {
 		const contending = readContenders(props).filter(({ isAlive, state }) => isAlive && state !== "outside");
 		const inside = contending.filter(({ state }) => state === "inside").length;
 		const captionFor = (state: string): Caption =>
-			state === "inside" ? { text: labels.inside, tone: inside > 1 ? "bad" : "good" } : { text: labels.waiting, tone: "plain" };
+			state === "inside"
+				? { text: labels.inside, tone: inside > 1 ? "bad" : "good" }
+				: { text: labels.waiting, tone: "plain" };
 		return { byNode: new Map(contending.map(({ node, state }): [number, Caption] => [node, captionFor(state)])) };
 	},
 };

@@ -1,5 +1,14 @@
-/** View model for mutual exclusion: who is in the critical section, who waits for whose consent, and messages per entry. Pure. */
-import { consentChanged, entryWanted, type Consent as StatedConsent, sectionEntered, sectionLeft } from "../../../os/mutual-exclusion/fact-names.ts";
+/**
+ * View model for mutual exclusion: who is in the critical section, who waits for whose consent, and messages per entry.
+ * Pure.
+ */
+import {
+	consentChanged,
+	entryWanted,
+	type Consent as StatedConsent,
+	sectionEntered,
+	sectionLeft,
+} from "../../../os/mutual-exclusion/fact-names.ts";
 import { latestByNode, listMembers, type Member, selectFacts } from "../parts/members.ts";
 import { groupByNode, readField, readNumber, readString, readStrings, type TypedEntry } from "../parts/values.ts";
 import type { ViewProps } from "../view.ts";
@@ -59,13 +68,22 @@ export function readContenders(props: ModelInput): readonly Contender[] {
 }
 
 /** The members asked by the latest request, with their replies. Replies to earlier requests are ignored. */
-function readVoters(requestFact: TypedEntry<typeof entryWanted> | undefined, replies: readonly TypedEntry<typeof consentChanged>[]): readonly Voter[] {
+function readVoters(
+	requestFact: TypedEntry<typeof entryWanted> | undefined,
+	replies: readonly TypedEntry<typeof consentChanged>[],
+): readonly Voter[] {
 	const request = readNumber(requestFact?.value, "request");
-	const replyByName = new Map(replies.filter(({ value }) => readNumber(value, "request") === request).map((entry) => [entry.key, entry]));
+	const replyByName = new Map(
+		replies.filter(({ value }) => readNumber(value, "request") === request).map((entry) => [entry.key, entry]),
+	);
 	return readStrings(requestFact?.value, "asks").map((name): Voter => {
 		const entry = replyByName.get(name);
 		const text = readString(entry?.value, "consent");
-		return { name, consent: knownConsents.find((consent) => consent === text) ?? "none", eventIndex: entry?.index ?? -1 };
+		return {
+			name,
+			consent: knownConsents.find((consent) => consent === text) ?? "none",
+			eventIndex: entry?.index ?? -1,
+		};
 	});
 }
 
@@ -91,7 +109,8 @@ export function computeMessageCost(props: ModelInput, contenders: readonly Conte
 	const most = readField(lastExit, "most");
 	const entryCount = contenders.reduce((sum, contender) => sum + contender.entryCount, 0);
 	const messages = contenders.reduce((sum, contender) => sum + contender.totalMessages, 0);
-	const algorithm = readString(lastExit, "algorithm") || readString(selectFacts(props, entryWanted).at(-1)?.value, "algorithm");
+	const algorithm =
+		readString(lastExit, "algorithm") || readString(selectFacts(props, entryWanted).at(-1)?.value, "algorithm");
 	return {
 		algorithm,
 		entryCount,
@@ -103,5 +122,7 @@ export function computeMessageCost(props: ModelInput, contenders: readonly Conte
 
 /** Waiting members, longest wait first. */
 export function waitingQueue(contenders: readonly Contender[]): readonly Contender[] {
-	return contenders.filter(({ state, isAlive }) => state === "waiting" && isAlive).sort((a, b) => a.sinceUs - b.sinceUs || a.node - b.node);
+	return contenders
+		.filter(({ state, isAlive }) => state === "waiting" && isAlive)
+		.sort((a, b) => a.sinceUs - b.sinceUs || a.node - b.node);
 }

@@ -1,4 +1,6 @@
-/** Mutual exclusion view: the critical section, its queue, and messages per entry compared with the textbook formula. */
+/**
+ * Mutual exclusion view: the critical section, its queue, and messages per entry compared with the textbook formula.
+ */
 
 import type { ReactElement } from "react";
 import { shortDuration } from "../../../shared/drawing/time-scale.ts";
@@ -25,7 +27,10 @@ function MutexView(props: ViewProps): ReactElement {
 	const cost = computeMessageCost(props, contenders);
 	return (
 		<div className="view mutex">
-			<Section title={labels.criticalSection} aside={<span className="soft">{labels.algorithms[cost.algorithm] ?? ""}</span>}>
+			<Section
+				title={labels.criticalSection}
+				aside={<span className="soft">{labels.algorithms[cost.algorithm] ?? ""}</span>}
+			>
 				<CriticalSection contenders={contenders} />
 			</Section>
 			<FormulaComparison
@@ -109,11 +114,20 @@ function Members({ contenders, algorithm, atUs }: MembersProps): ReactElement {
 								waitText={contender.state === "waiting" ? shortDuration(Math.max(0, atUs - contender.sinceUs)) : ""}
 							/>
 						),
-						for: contender.state === "outside" ? "" : <Consents contender={contender} algorithm={algorithm} down={down} names={names} />,
+						for:
+							contender.state === "outside" ? (
+								""
+							) : (
+								<Consents contender={contender} algorithm={algorithm} down={down} names={names} />
+							),
 						entries: contender.entryCount,
 						last: contender.entryCount === 0 ? "" : contender.lastMessages,
 					},
-					...(contender.isAlive ? (contender.state === "inside" ? { variant: "lit" as const } : {}) : { variant: "dim" as const }),
+					...(contender.isAlive
+						? contender.state === "inside"
+							? { variant: "lit" as const }
+							: {}
+						: { variant: "dim" as const }),
 					sourceEvents: contender.eventIndexes,
 				}),
 			)}
@@ -136,11 +150,15 @@ function Consents({ contender: { voters, state }, algorithm, down, names }: Cons
 	// A recalled vote counts until it is returned.
 	const grantedCount = voters.filter(({ consent }) => consent === "given" || consent === "asked-back").length;
 	const visibleVoters =
-		voters.length <= chipsMax ? voters : voters.filter(({ name, consent }) => consent !== "given" || down.has(name)).slice(0, truncatedChipsMax);
+		voters.length <= chipsMax
+			? voters
+			: voters.filter(({ name, consent }) => consent !== "given" || down.has(name)).slice(0, truncatedChipsMax);
 	return (
 		<div className="mutex-asks">
 			{/* Visually redundant when all chips are shown. */}
-			<span className={visibleVoters.length === voters.length ? "hidden-visually" : "mutex-given"}>{labels.grantCount(grantedCount, voters.length)}</span>
+			<span className={visibleVoters.length === voters.length ? "hidden-visually" : "mutex-given"}>
+				{labels.grantCount(grantedCount, voters.length)}
+			</span>
 			<ul className="mutex-chips">
 				{visibleVoters.map(({ name, consent, eventIndex }) => (
 					<Chip
@@ -156,7 +174,14 @@ function Consents({ contender: { voters, state }, algorithm, down, names }: Cons
 	);
 }
 
-const consentSymbols = { given: "✓", refused: "✗", "asked-back": "?", "given-back": "↩", none: "…", down: "†" } as const;
+const consentSymbols = {
+	given: "✓",
+	refused: "✗",
+	"asked-back": "?",
+	"given-back": "↩",
+	none: "…",
+	down: "†",
+} as const;
 
 interface ChipProps {
 	readonly name: string;
@@ -168,7 +193,12 @@ interface ChipProps {
 function Chip({ name, shortLabel, consent, eventIndex }: ChipProps): ReactElement {
 	return (
 		<li>
-			<FactLink sourceEvents={eventIndex} className={`mutex-chip is-${consent}`} title={labels.consents[consent](name)} label={labels.consents[consent](name)}>
+			<FactLink
+				sourceEvents={eventIndex}
+				className={`mutex-chip is-${consent}`}
+				title={labels.consents[consent](name)}
+				label={labels.consents[consent](name)}
+			>
 				{consentSymbols[consent]}
 				{shortLabel}
 			</FactLink>
@@ -177,7 +207,11 @@ function Chip({ name, shortLabel, consent, eventIndex }: ChipProps): ReactElemen
 }
 
 /** @param waitText preformatted, so that the row re-renders only when the text changes */
-function StateBadge({ status, state, waitText }: Pick<Contender, "status" | "state"> & { readonly waitText: string }): ReactElement {
+function StateBadge({
+	status,
+	state,
+	waitText,
+}: Pick<Contender, "status" | "state"> & { readonly waitText: string }): ReactElement {
 	if (status !== "up") return <StatusBadge status={status} />;
 	if (state === "inside") return <Badge tone="accent" icon="lock" text={labels.states.inside} />;
 	if (state === "waiting") return <Badge tone="warning" icon="wait" text={labels.states.waiting(waitText)} />;

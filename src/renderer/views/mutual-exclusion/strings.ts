@@ -33,6 +33,8 @@ export const mutexStrings = {
 		down: (name: string) => `${name} is down and will not answer`,
 	},
 	messages: "Messages per entry, on average",
-	formulas: { central: "3", "token-ring": "1 to ∞", "ricart-agrawala": "2(N − 1)", maekawa: "3√N to 5√N" } as { readonly [algorithm: string]: string },
+	formulas: { central: "3", "token-ring": "1 to ∞", "ricart-agrawala": "2(N − 1)", maekawa: "3√N to 5√N" } as {
+		readonly [algorithm: string]: string;
+	},
 	entries: (count: number) => `${plural(count, "entry", "entries")} so far`,
 } as const;

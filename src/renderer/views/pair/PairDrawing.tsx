@@ -1,4 +1,6 @@
-/** Lesson drawing of two servers that share a database: which one writes, and what happens to a record that both write. */
+/**
+ * Lesson drawing of two servers that share a database: which one writes, and what happens to a record that both write.
+ */
 import { Check, X } from "lucide-react";
 import { type ReactElement, useMemo } from "react";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
@@ -9,7 +11,13 @@ import { strings } from "../../strings.ts";
 import { NodeIcon } from "../drawing/NodeIcon.tsx";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../view.ts";
-import { buildPairModel, type PairDrawingModel, type PairRecordModel, type PairServerModel, type RecordWrite } from "./drawing-model.ts";
+import {
+	buildPairModel,
+	type PairDrawingModel,
+	type PairRecordModel,
+	type PairServerModel,
+	type RecordWrite,
+} from "./drawing-model.ts";
 import { pairFacts } from "./model.ts";
 import "./pair-drawing.css";
 
@@ -23,14 +31,23 @@ export function PairDrawing({ run, hide, isInteractive }: DrawingProps): ReactEl
 	const selectedEvent = useStore(run.store, ({ selection }) => (selection?.kind === "event" ? selection.index : null));
 	const { plan } = run;
 	const model = useMemo(() => {
-		const hidden = new Set(hide.flatMap((pattern) => planIndexOf(plan).nodesMatching(pattern)).map((node) => plan.nodes[node]?.name));
+		const hidden = new Set(
+			hide.flatMap((pattern) => planIndexOf(plan).nodesMatching(pattern)).map((node) => plan.nodes[node]?.name),
+		);
 		return buildPairModel({ plan, facts, view, selectedEvent, isHidden: (name) => hidden.has(name) });
 	}, [plan, facts, view, selectedEvent, hide]);
 	const { servers, record } = model;
 	return (
 		<section className="pair-drawing" aria-label={labels.label}>
 			{servers.map((server, index) => (
-				<ServerCard key={server.name} server={server} side={sides[index] ?? "two"} model={model} run={run} isInteractive={isInteractive} />
+				<ServerCard
+					key={server.name}
+					server={server}
+					side={sides[index] ?? "two"}
+					model={model}
+					run={run}
+					isInteractive={isInteractive}
+				/>
 			))}
 			<LinkAndWitness model={model} run={run} isInteractive={isInteractive} />
 			{servers.map(({ name, status, role }, index) => (
@@ -61,7 +78,13 @@ interface CardProps {
 	readonly isInteractive: boolean;
 }
 
-function ServerCard({ server: { node, name, status, role, votes }, side, model: { record, voterCount }, run, isInteractive }: CardProps): ReactElement {
+function ServerCard({
+	server: { node, name, status, role, votes },
+	side,
+	model: { record, voterCount },
+	run,
+	isInteractive,
+}: CardProps): ReactElement {
 	const isSelected = useStore(run.store, ({ selection }) => selection?.kind === "node" && selection.node === node);
 	const write = findWrite(record, name);
 	const state = status === "up" ? (role === "active" ? "leader" : "up") : status;
@@ -72,14 +95,21 @@ function ServerCard({ server: { node, name, status, role, votes }, side, model: 
 			</svg>
 			<span>
 				<strong className="pair-name">{name}</strong>
-				<span className={status === "up" ? "pair-role soft" : "pair-role tone-bad"}>{status === "up" ? labels.role(role) : strings.nodeStates[status]}</span>
+				<span className={status === "up" ? "pair-role soft" : "pair-role tone-bad"}>
+					{status === "up" ? labels.role(role) : strings.nodeStates[status]}
+				</span>
 			</span>
 		</>
 	);
 	return (
 		<article className={`pair-card side-${side} ${status === "up" ? "" : "is-down"}`}>
 			{isInteractive ? (
-				<button type="button" className="pair-head" aria-pressed={isSelected} onClick={() => void run.select({ kind: "node", node })}>
+				<button
+					type="button"
+					className="pair-head"
+					aria-pressed={isSelected}
+					onClick={() => void run.select({ kind: "node", node })}
+				>
 					{head}
 				</button>
 			) : (
@@ -97,7 +127,9 @@ function ServerCard({ server: { node, name, status, role, votes }, side, model: 
 				</p>
 			)}
 			{write === null || record === null ? (
-				record !== null && <p className="soft">{role === "active" ? labels.otherWrote(record.number) : labels.wroteNothing}</p>
+				record !== null && (
+					<p className="soft">{role === "active" ? labels.otherWrote(record.number) : labels.wroteNothing}</p>
+				)
 			) : (
 				<>
 					<p className="soft">{labels.recordOwner(record.number)}</p>
@@ -119,12 +151,22 @@ function Letter({ customer, side }: { readonly customer: string; readonly side: 
 	);
 }
 
-function LinkAndWitness({ model: { link, linkStatus, witness }, run, isInteractive }: Omit<CardProps, "server" | "side">): ReactElement {
+function LinkAndWitness({
+	model: { link, linkStatus, witness },
+	run,
+	isInteractive,
+}: Omit<CardProps, "server" | "side">): ReactElement {
 	const isSelected = useStore(run.store, ({ selection }) => selection?.kind === "link" && selection.link === link);
-	const isWitnessSelected = useStore(run.store, ({ selection }) => selection?.kind === "node" && selection.node === witness);
-	const witnessStatus = useStore(run.store, ({ shown }) => (witness === null ? "up" : (shown?.view.nodes[witness]?.status ?? "up")));
+	const isWitnessSelected = useStore(
+		run.store,
+		({ selection }) => selection?.kind === "node" && selection.node === witness,
+	);
+	const witnessStatus = useStore(run.store, ({ shown }) =>
+		witness === null ? "up" : (shown?.view.nodes[witness]?.status ?? "up"),
+	);
 	const isCut = linkStatus !== "up";
-	const faultText = linkStatus === "cut" ? strings.lesson.drawing.cut : linkStatus === "clogged" ? strings.lesson.drawing.held : "";
+	const faultText =
+		linkStatus === "cut" ? strings.lesson.drawing.cut : linkStatus === "clogged" ? strings.lesson.drawing.held : "";
 	const linkContent = (
 		<>
 			<svg viewBox="0 0 100 32" preserveAspectRatio="none" className="pair-line" aria-hidden="true">
@@ -161,7 +203,12 @@ function LinkAndWitness({ model: { link, linkStatus, witness }, run, isInteracti
 			)}
 			{witness !== null &&
 				(isInteractive ? (
-					<button type="button" className="pair-witness" aria-pressed={isWitnessSelected} onClick={() => void run.select({ kind: "node", node: witness })}>
+					<button
+						type="button"
+						className="pair-witness"
+						aria-pressed={isWitnessSelected}
+						onClick={() => void run.select({ kind: "node", node: witness })}
+					>
 						{witnessContent}
 					</button>
 				) : (
@@ -210,7 +257,11 @@ function Arrow({ side, write, wasOverwritten, hasConflict, isActiveServer }: Arr
 	);
 }
 
-function DatabaseBox({ model: { record, records, servers, lostCount }, run, isInteractive }: Omit<CardProps, "server" | "side">): ReactElement {
+function DatabaseBox({
+	model: { record, records, servers, lostCount },
+	run,
+	isInteractive,
+}: Omit<CardProps, "server" | "side">): ReactElement {
 	const serverSide = (server: string): Side => (servers[0]?.name === server ? "one" : "two");
 	return (
 		<article className="pair-database">
@@ -226,7 +277,8 @@ function DatabaseBox({ model: { record, records, servers, lostCount }, run, isIn
 						</span>
 					)}
 					<span className="pair-customer">
-						<Letter customer={record.current.customer} side={serverSide(record.current.server)} /> {record.current.customer}
+						<Letter customer={record.current.customer} side={serverSide(record.current.server)} />{" "}
+						{record.current.customer}
 					</span>
 				</p>
 			)}
@@ -234,12 +286,19 @@ function DatabaseBox({ model: { record, records, servers, lostCount }, run, isIn
 				<ul className="pair-records" aria-label={labels.recent}>
 					{records.map((recent) => (
 						<li key={recent.number}>
-							<RecordChip record={recent} run={run} isInteractive={isInteractive} isFeatured={recent.eventIndex === record?.eventIndex} />
+							<RecordChip
+								record={recent}
+								run={run}
+								isInteractive={isInteractive}
+								isFeatured={recent.eventIndex === record?.eventIndex}
+							/>
 						</li>
 					))}
 				</ul>
 			)}
-			{lostCount > 0 && <p className="pair-count tone-bad">{labels.lostCount(lostCount, records.at(-1)?.number ?? 0)}</p>}
+			{lostCount > 0 && (
+				<p className="pair-count tone-bad">{labels.lostCount(lostCount, records.at(-1)?.number ?? 0)}</p>
+			)}
 		</article>
 	);
 }
@@ -251,7 +310,12 @@ interface ChipProps {
 	readonly isFeatured: boolean;
 }
 
-function RecordChip({ record: { number, eventIndex, current, lost }, run, isInteractive, isFeatured }: ChipProps): ReactElement {
+function RecordChip({
+	record: { number, eventIndex, current, lost },
+	run,
+	isInteractive,
+	isFeatured,
+}: ChipProps): ReactElement {
 	const Icon = lost === null ? Check : X;
 	const className = `pair-chip ${lost === null ? "" : "is-lost"} ${isFeatured ? "is-shown" : ""}`;
 	const content = (

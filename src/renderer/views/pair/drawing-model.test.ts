@@ -13,6 +13,7 @@ test("the link between servers in different partition groups is shown as cut", (
 	} as unknown as ProjectionSnapshot;
 	const first = plan.nodes.findIndex(({ name }) => name === "server-1");
 	const partition = [[first], plan.nodes.flatMap((_, node) => (node === first ? [] : [node]))];
-	const statusIn = (view: ProjectionSnapshot): string => buildPairModel({ plan, facts: [], view, selectedEvent: null, isHidden: () => false }).linkStatus;
+	const statusIn = (view: ProjectionSnapshot): string =>
+		buildPairModel({ plan, facts: [], view, selectedEvent: null, isHidden: () => false }).linkStatus;
 	expect([statusIn(connected), statusIn({ ...connected, partition })]).toEqual(["up", "cut"]);
 });

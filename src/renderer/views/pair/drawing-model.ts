@@ -61,16 +61,25 @@ const customerOf = (order: string): string => order.split("#")[0] ?? order;
 
 export function buildPairModel({ plan, facts, view, selectedEvent, isHidden }: PairInput): PairDrawingModel {
 	// At time 0 no node has booted yet, which must not look like a crash.
-	const statusOf = (node: number): PairServerModel["status"] => (view === undefined || view.virtualUs === 0 ? "up" : (view.nodes[node]?.status ?? "up"));
+	const statusOf = (node: number): PairServerModel["status"] =>
+		view === undefined || view.virtualUs === 0 ? "up" : (view.nodes[node]?.status ?? "up");
 	const pair = readPair({ plan, facts, statusOf, nameOf: ({ name }) => plan.names[name] ?? "" });
 	const timeByEvent = new Map(facts.map(({ index, atUs }) => [index, atUs]));
-	const ackTimeByOrder = new Map(facts.flatMap(({ name, key, atUs }) => (plan.names[name] === orderAcknowledged ? [[key, atUs]] : [])));
+	const ackTimeByOrder = new Map(
+		facts.flatMap(({ name, key, atUs }) => (plan.names[name] === orderAcknowledged ? [[key, atUs]] : [])),
+	);
 	const toRecordModel = ({ number, eventIndex, order, by: server, overwritten }: PairRecord): PairRecordModel => ({
 		number,
 		eventIndex,
 		current: { customer: customerOf(order), server, atUs: timeByEvent.get(eventIndex) ?? null },
 		lost:
-			overwritten === null ? null : { customer: customerOf(overwritten.order), server: overwritten.by, atUs: ackTimeByOrder.get(overwritten.order) ?? null },
+			overwritten === null
+				? null
+				: {
+						customer: customerOf(overwritten.order),
+						server: overwritten.by,
+						atUs: ackTimeByOrder.get(overwritten.order) ?? null,
+					},
 	});
 	const records = pair.records.map(toRecordModel);
 	const lost = records.filter((record) => record.lost !== null);
@@ -78,11 +87,16 @@ export function buildPairModel({ plan, facts, view, selectedEvent, isHidden }: P
 	const newest = records.filter((record) => !visibleLost.includes(record)).slice(visibleLost.length - recordsMax);
 	const visibleRecords = [...visibleLost, ...newest].sort((a, b) => a.number - b.number);
 	const { linkBetween } = planIndexOf(plan);
-	const isPartitioned = (from: number, to: number): boolean => view?.partition?.some((group) => group.includes(from) !== group.includes(to)) ?? false;
+	const isPartitioned = (from: number, to: number): boolean =>
+		view?.partition?.some((group) => group.includes(from) !== group.includes(to)) ?? false;
 	const canReach = (from: number, to: number): boolean => {
 		const link = linkBetween(from, to);
 		const state = link === undefined ? undefined : view?.links[link];
-		return link !== undefined && !isPartitioned(from, to) && (state === undefined || (state.forward === "up" && state.backward === "up"));
+		return (
+			link !== undefined &&
+			!isPartitioned(from, to) &&
+			(state === undefined || (state.forward === "up" && state.backward === "up"))
+		);
 	};
 	const witness = plan.nodes.findIndex(({ name, role }) => role === "witness" && !isHidden(name));
 	const voters = witness < 0 ? [] : [...pair.servers.map(({ node }) => node), witness];
@@ -96,7 +110,10 @@ export function buildPairModel({ plan, facts, view, selectedEvent, isHidden }: P
 			name,
 			status,
 			role,
-			votes: status === "up" ? voters.filter((voter) => voter === node || (statusOf(voter) === "up" && canReach(node, voter))).length : 0,
+			votes:
+				status === "up"
+					? voters.filter((voter) => voter === node || (statusOf(voter) === "up" && canReach(node, voter))).length
+					: 0,
 		})),
 		link: link ?? null,
 		linkStatus: first !== undefined && second !== undefined && isPartitioned(first, second) ? "cut" : linkStatus,

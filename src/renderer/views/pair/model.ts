@@ -1,5 +1,11 @@
 /** View model for the failover pair: server roles, database records and fenced writes. Pure. */
-import { type Content, orderAcknowledged, recordWritten, roleChanged, writeRefused } from "../../../os/pair/fact-names.ts";
+import {
+	type Content,
+	orderAcknowledged,
+	recordWritten,
+	roleChanged,
+	writeRefused,
+} from "../../../os/pair/fact-names.ts";
 import { selectFacts } from "../parts/members.ts";
 import { readField, readNumber, readString, type Unchecked } from "../parts/values.ts";
 import type { ViewProps } from "../view.ts";
@@ -34,7 +40,12 @@ export interface PairModel {
 	/** Newest last. */
 	readonly records: readonly PairRecord[];
 	/** The last write that the database rejected. */
-	readonly fenced: { readonly by: string; readonly token: number; readonly newestToken: number; readonly eventIndex: number } | null;
+	readonly fenced: {
+		readonly by: string;
+		readonly token: number;
+		readonly newestToken: number;
+		readonly eventIndex: number;
+	} | null;
 }
 
 type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">;
@@ -49,15 +60,37 @@ export function readPair(props: ModelInput): PairModel {
 		selectFacts(props, roleChanged).map(({ node, value, index: eventIndex }): [number, PairServer] => {
 			const status = statusOf(node);
 			const role = status === "up" || status === "paused" ? readString(value, "role") : "";
-			return [node, { node, name: plan.nodes[node]?.name ?? "", status, role, token: readNumber(value, "token"), term: readNumber(value, "term"), eventIndex }];
+			return [
+				node,
+				{
+					node,
+					name: plan.nodes[node]?.name ?? "",
+					status,
+					role,
+					token: readNumber(value, "token"),
+					term: readNumber(value, "term"),
+					eventIndex,
+				},
+			];
 		}),
 	);
 	const records = new Map(
-		selectFacts(props, recordWritten).map(({ key, value, index: eventIndex }): [string, Omit<PairRecord, "lostOrders" | "ackEventIndexes">] => {
-			const before = readField(value, "was");
-			const overwritten = typeof before === "object" && before !== null ? readContent(before) : null;
-			return [key, { name: key, number: Number(key.slice(key.lastIndexOf("-") + 1)) || 0, ...readContent(value), overwritten, eventIndex }];
-		}),
+		selectFacts(props, recordWritten).map(
+			({ key, value, index: eventIndex }): [string, Omit<PairRecord, "lostOrders" | "ackEventIndexes">] => {
+				const before = readField(value, "was");
+				const overwritten = typeof before === "object" && before !== null ? readContent(before) : null;
+				return [
+					key,
+					{
+						name: key,
+						number: Number(key.slice(key.lastIndexOf("-") + 1)) || 0,
+						...readContent(value),
+						overwritten,
+						eventIndex,
+					},
+				];
+			},
+		),
 	);
 	const acksByRecord = new Map<string, { readonly order: string; readonly eventIndex: number }[]>();
 	for (const { key, value, index: eventIndex } of selectFacts(props, orderAcknowledged)) {
@@ -67,7 +100,9 @@ export function readPair(props: ModelInput): PairModel {
 	const rejected = selectFacts(props, writeRefused).at(-1);
 	const servers = plan.nodes.flatMap(({ name, services }, node): PairServer[] => {
 		if (!services.some(({ service }) => service === "pair")) return [];
-		return [serverByNode.get(node) ?? { node, name, status: statusOf(node), role: "", token: 0, term: 0, eventIndex: -1 }];
+		return [
+			serverByNode.get(node) ?? { node, name, status: statusOf(node), role: "", token: 0, term: 0, eventIndex: -1 },
+		];
 	});
 	const recordsWithAcks = [...records.values()].map((record): PairRecord => {
 		const acks = acksByRecord.get(record.name) ?? [];

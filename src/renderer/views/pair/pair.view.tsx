@@ -1,6 +1,6 @@
 /**
- * Failover pair view: the active server and its fencing token, and the database records, with conflicts and overwritten content
- * marked.
+ * Failover pair view: the active server and its fencing token, and the database records, with conflicts and overwritten
+ * content marked.
  */
 
 import type { ReactElement } from "react";
@@ -61,7 +61,9 @@ function StatusSummary({ model: { servers, records, fenced } }: { readonly model
 const Server = memoRow(function Server({ server }: { readonly server: PairServer }): ReactElement {
 	const { name, status, role, token, term, eventIndex } = server;
 	return (
-		<li className={`pair-server ${role === "active" ? "is-active" : ""} ${status === "down" ? "is-down" : ""} ${highlightClass(useHighlight(eventIndex))}`}>
+		<li
+			className={`pair-server ${role === "active" ? "is-active" : ""} ${status === "down" ? "is-down" : ""} ${highlightClass(useHighlight(eventIndex))}`}
+		>
 			<p>
 				<FactLink sourceEvents={eventIndex} className="view-link pair-name of-box">
 					{name}
@@ -144,7 +146,9 @@ function RecordGrid({ label, records, servers }: RecordGridProps): ReactElement 
 					...(isConflict(record) ? { variant: "bad" as const } : {}),
 					sourceEvents: [record.eventIndex, ...record.ackEventIndexes],
 					cells: {
-						...Object.fromEntries(servers.map(({ name }) => [name, <ServerWrite key={name} record={record} server={name} />])),
+						...Object.fromEntries(
+							servers.map(({ name }) => [name, <ServerWrite key={name} record={record} server={name} />]),
+						),
 						outcome: <Outcome record={record} />,
 					},
 				}),
@@ -183,7 +187,9 @@ function Outcome({ record }: { readonly record: PairRecord }): ReactElement {
 	const wasAcknowledged = overwritten !== null && lostOrders.includes(overwritten.order);
 	return (
 		<>
-			{overwritten !== null && <Badge tone="bad" icon="cross" text={wasAcknowledged ? labels.lostAcknowledged : labels.overwritten} />}
+			{overwritten !== null && (
+				<Badge tone="bad" icon="cross" text={wasAcknowledged ? labels.lostAcknowledged : labels.overwritten} />
+			)}
 			{lostOrders
 				.filter((order) => order !== overwritten?.order)
 				.map((order) => (

@@ -15,7 +15,8 @@ export const pairStrings = {
 	noneActive: "No server is active",
 	intact: (count: number) => `${plural(count, "record")}, none overwritten`,
 	overwrittenCount: (count: number) => `${plural(count, "record")} ${count === 1 ? "was" : "were"} overwritten`,
-	fenced: (server: string, token: number, newestToken: number) => `write of ${server} refused: token ${token} is older than ${newestToken}`,
+	fenced: (server: string, token: number, newestToken: number) =>
+		`write of ${server} refused: token ${token} is older than ${newestToken}`,
 	conflicts: "Overwritten records",
 	records: "Newest records in the database",
 	columns: { record: "Record", writtenBy: (server: string) => `by ${server}`, outcome: "State" },

@@ -21,7 +21,11 @@ export function Bar({ label, ratio, text, tone = "good", limitRatio }: BarProps)
 	const style = { "--share": clamped, "--limit": limitRatio ?? 0 } as CSSProperties;
 	return (
 		<span className="view-bar">
-			<span className={`view-bar-box tone-${tone} ${limitRatio === undefined ? "" : "has-limit"}`} style={style} aria-hidden="true" />
+			<span
+				className={`view-bar-box tone-${tone} ${limitRatio === undefined ? "" : "has-limit"}`}
+				style={style}
+				aria-hidden="true"
+			/>
 			<span className="number">
 				<span className="hidden-visually">{label} </span>
 				{text ?? `${Math.round(clamped * 100)}%`}

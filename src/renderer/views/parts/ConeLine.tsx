@@ -1,4 +1,7 @@
-/** Footer of a view while an event is selected: counts the facts in the event's causal past and future, and explains their markers. */
+/**
+ * Footer of a view while an event is selected: counts the facts in the event's causal past and future, and explains
+ * their markers.
+ */
 import type { ReactElement } from "react";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { type Causality, coneSideOfEvent } from "../../features/explore/state/run-state.ts";
@@ -7,7 +10,13 @@ import { viewStrings } from "./strings.ts";
 
 const labels = viewStrings.cone;
 
-export function ConeLine({ facts, causality }: { readonly facts: readonly FactEntry[]; readonly causality: Causality }): ReactElement {
+export function ConeLine({
+	facts,
+	causality,
+}: {
+	readonly facts: readonly FactEntry[];
+	readonly causality: Causality;
+}): ReactElement {
 	const counts = { self: 0, past: 0, future: 0 };
 	for (const { index } of facts) {
 		const side = coneSideOfEvent(causality, index);

@@ -2,7 +2,13 @@
 import type { ReactElement } from "react";
 import { viewStrings } from "./strings.ts";
 
-export function EmptyView({ title = viewStrings.noData, hint = viewStrings.noDataHint }: { readonly title?: string; readonly hint?: string }): ReactElement {
+export function EmptyView({
+	title = viewStrings.noData,
+	hint = viewStrings.noDataHint,
+}: {
+	readonly title?: string;
+	readonly hint?: string;
+}): ReactElement {
 	return (
 		<div className="empty">
 			<p className="empty-title">{title}</p>

@@ -1,7 +1,7 @@
 /**
- * Links from a rendered fact to the event that published it, highlighted if that event is a cause or effect of the selected one.
- * Highlights use an outline, a marker and text, so they do not depend on colour. Each view provides the selection once, through
- * context.
+ * Links from a rendered fact to the event that published it, highlighted if that event is a cause or effect of the
+ * selected one. Highlights use an outline, a marker and text, so they do not depend on colour. Each view provides the
+ * selection once, through context.
  */
 import { createContext, type KeyboardEvent, type ReactElement, type ReactNode, useContext } from "react";
 import type { Causality } from "../../features/explore/state/run-state.ts";
@@ -24,15 +24,20 @@ function useSelection(): EventSelection {
 	return selection;
 }
 
-/** Highlight for a container such as a row or card. Style it with `highlightClass`; a `FactLink` inside provides the accessible text. */
+/**
+ * Highlight for a container such as a row or card. Style it with `highlightClass`; a `FactLink` inside provides the
+ * accessible text.
+ */
 export function useHighlight(sourceEvents: SourceEvents): Highlight | undefined {
 	return computeHighlight(useSelection().causality, sourceEvents);
 }
 
-export const highlightClass = (highlight: Highlight | undefined): string => (highlight === undefined ? "" : `cone-${highlight}`);
+export const highlightClass = (highlight: Highlight | undefined): string =>
+	highlight === undefined ? "" : `cone-${highlight}`;
 
 /** Suffix for an accessible name. */
-const highlightSuffix = (highlight: Highlight | undefined): string => (highlight === undefined ? "" : `, ${strings.workspace.causal[highlight]}`);
+const highlightSuffix = (highlight: Highlight | undefined): string =>
+	highlight === undefined ? "" : `, ${strings.workspace.causal[highlight]}`;
 
 export interface FactLinkProps {
 	/** A click selects the latest of these events. */
@@ -49,7 +54,15 @@ export interface FactLinkProps {
 }
 
 /** A button that selects the source event, or plain text if there is none. */
-export function FactLink({ sourceEvents, className = "", label, title, onPress, isPressed, children }: FactLinkProps): ReactElement {
+export function FactLink({
+	sourceEvents,
+	className = "",
+	label,
+	title,
+	onPress,
+	isPressed,
+	children,
+}: FactLinkProps): ReactElement {
 	const { select, causality } = useSelection();
 	const events = toEventIndexes(sourceEvents);
 	const highlight = computeHighlight(causality, events);
@@ -99,7 +112,14 @@ export interface SvgFactLinkProps {
 }
 
 /** SVG counterpart of `FactLink`. */
-export function SvgFactLink({ sourceEvents, className = "", label, transform, markerAt, children }: SvgFactLinkProps): ReactElement {
+export function SvgFactLink({
+	sourceEvents,
+	className = "",
+	label,
+	transform,
+	markerAt,
+	children,
+}: SvgFactLinkProps): ReactElement {
 	const { select, causality } = useSelection();
 	const events = toEventIndexes(sourceEvents);
 	const highlight = computeHighlight(causality, events);

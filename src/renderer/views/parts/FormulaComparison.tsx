@@ -41,14 +41,17 @@ export function FormulaComparison({
 	const scale = Math.max(measured ?? 0, high, worstCase ?? 0, 1) * 1.05;
 	const limit = worstCase ?? high;
 	const isWithin = !isUpperBound || measured === null || expected === null || measured <= limit + tolerance;
-	const expectedText = expected === null ? labels.noPrediction : low === high ? rounded(high) : labels.range(rounded(low), rounded(high));
+	const expectedText =
+		expected === null ? labels.noPrediction : low === high ? rounded(high) : labels.range(rounded(low), rounded(high));
 	return (
 		<div className="book">
 			<p className="book-title">
 				<FactLink sourceEvents={sourceEvents} className="view-link">
 					{title}
 				</FactLink>
-				{isUpperBound && measured !== null && expected !== null && <ResultBadge isWithin={isWithin} isBelow={measured < low - tolerance} />}
+				{isUpperBound && measured !== null && expected !== null && (
+					<ResultBadge isWithin={isWithin} isBelow={measured < low - tolerance} />
+				)}
 			</p>
 			<dl>
 				<dt>{labels.measured}</dt>
@@ -81,5 +84,9 @@ export function FormulaComparison({
 /** A count below the range is not an error: a member was not asked or did not reply. */
 function ResultBadge({ isWithin, isBelow }: { readonly isWithin: boolean; readonly isBelow: boolean }): ReactElement {
 	if (!isWithin) return <Badge tone="bad" icon="cross" text={labels.above} />;
-	return isBelow ? <Badge tone="quiet" icon="empty" text={labels.below} /> : <Badge tone="good" icon="check" text={labels.within} />;
+	return isBelow ? (
+		<Badge tone="quiet" icon="empty" text={labels.below} />
+	) : (
+		<Badge tone="good" icon="check" text={labels.within} />
+	);
 }

@@ -1,6 +1,6 @@
 /**
- * A table with row headers. Rows can be emphasised, dimmed or marked bad. A row with source events links to them and is highlighted
- * by the selection.
+ * A table with row headers. Rows can be emphasised, dimmed or marked bad. A row with source events links to them and is
+ * highlighted by the selection.
  */
 import type { ReactElement, ReactNode } from "react";
 import { FactLink, highlightClass, useHighlight } from "./FactLink.tsx";
@@ -35,7 +35,8 @@ export interface GridProps {
 	readonly rows: readonly GridRow[];
 }
 
-const columnClass = ({ isNumber, isWide }: GridColumn): string => `${isNumber ? "right number" : ""} ${isWide ? "wide" : ""}`.trim();
+const columnClass = ({ isNumber, isWide }: GridColumn): string =>
+	`${isNumber ? "right number" : ""} ${isWide ? "wide" : ""}`.trim();
 
 export function Grid({ label, rowHeaderTitle, columns, rows }: GridProps): ReactElement {
 	return (

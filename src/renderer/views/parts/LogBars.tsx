@@ -72,7 +72,10 @@ const Row = memoRow(function Row({
 			<span className="log-name">{name}</span>
 			<span className={`log-track tone-${tone}`} aria-hidden="true">
 				{durationNs !== null && (
-					<span className={`log-fill ${isHatched ? "is-hatched" : ""}`} style={cssVariable("--share", positionOnScale(scale, durationNs))} />
+					<span
+						className={`log-fill ${isHatched ? "is-hatched" : ""}`}
+						style={cssVariable("--share", positionOnScale(scale, durationNs))}
+					/>
 				)}
 			</span>
 			<span className="log-text number">

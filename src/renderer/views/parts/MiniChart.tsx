@@ -16,7 +16,14 @@ export interface MiniChartProps extends Omit<LineChart, "heightPx" | "xText"> {
 
 const seconds = (x: number): string => `${x} s`;
 
-export function MiniChart({ label, summary, heightPx = 150, hasLegend = true, xText = seconds, ...chart }: MiniChartProps): ReactElement {
+export function MiniChart({
+	label,
+	summary,
+	heightPx = 150,
+	hasLegend = true,
+	xText = seconds,
+	...chart
+}: MiniChartProps): ReactElement {
 	return (
 		<figure className="view-chart" aria-label={`${label}: ${summary}`}>
 			<figcaption>

@@ -6,7 +6,12 @@ const scale = { fromNs: 1, toNs: 1e9 };
 test("a factor of 1000 moves a third along the scale, and outliers are clamped", () => {
 	expect(positionOnScale(scale, 1e3)).toBeCloseTo(1 / 3, 9);
 	expect(positionOnScale(scale, 1e6)).toBeCloseTo(2 / 3, 9);
-	expect([positionOnScale(scale, 0), positionOnScale(scale, -5), positionOnScale(scale, Number.NaN), positionOnScale(scale, 1e12)]).toEqual([0, 0, 0, 1]);
+	expect([
+		positionOnScale(scale, 0),
+		positionOnScale(scale, -5),
+		positionOnScale(scale, Number.NaN),
+		positionOnScale(scale, 1e12),
+	]).toEqual([0, 0, 0, 1]);
 });
 
 test("places ticks at the ns, µs, ms and s within the scale", () => {
@@ -15,5 +20,13 @@ test("places ticks at the ns, µs, ms and s within the scale", () => {
 });
 
 test("formats a duration in the best-fitting unit", () => {
-	expect([1.8, 12, 999, 20_900, 350_000, 19_300_000, 1.6e9].map(formatNanos)).toEqual(["1.8 ns", "12 ns", "999 ns", "21 µs", "350 µs", "19 ms", "1.6 s"]);
+	expect([1.8, 12, 999, 20_900, 350_000, 19_300_000, 1.6e9].map(formatNanos)).toEqual([
+		"1.8 ns",
+		"12 ns",
+		"999 ns",
+		"21 µs",
+		"350 µs",
+		"19 ms",
+		"1.6 s",
+	]);
 });

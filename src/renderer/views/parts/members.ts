@@ -12,7 +12,10 @@ export interface Member {
 }
 
 /** In plan order, which also defines the member indexes that algorithms use. */
-export function listMembers({ plan, statusOf }: Pick<ViewProps, "plan" | "statusOf">, service: string): readonly Member[] {
+export function listMembers(
+	{ plan, statusOf }: Pick<ViewProps, "plan" | "statusOf">,
+	service: string,
+): readonly Member[] {
 	return plan.nodes.flatMap(({ name, services }, node) => {
 		if (!services.some((used) => used.service === service)) return [];
 		const status = statusOf(node);
@@ -21,7 +24,10 @@ export function listMembers({ plan, statusOf }: Pick<ViewProps, "plan" | "status
 }
 
 /** The latest facts with this name, oldest first. The name gives the type that `values.ts` checks fields against. */
-export function selectFacts<Name extends string>({ facts, nameOf }: Pick<ViewProps, "facts" | "nameOf">, fact: Name): readonly TypedEntry<Name>[] {
+export function selectFacts<Name extends string>(
+	{ facts, nameOf }: Pick<ViewProps, "facts" | "nameOf">,
+	fact: Name,
+): readonly TypedEntry<Name>[] {
 	return facts.filter((entry): entry is TypedEntry<Name> => nameOf(entry) === fact);
 }
 

@@ -9,7 +9,8 @@ const Other = (): null => null;
 describe("isDeepEqual", () => {
 	const row = createElement(Row);
 	const other = createElement(Other);
-	const chip = (label: string) => createElement(Row as never, { key: "a", by: [1, 2], label } as never, createElement("b", null, "x"));
+	const chip = (label: string) =>
+		createElement(Row as never, { key: "a", by: [1, 2], label } as never, createElement("b", null, "x"));
 	test.each([
 		["NaN", Number.NaN, Number.NaN, true],
 		["zeros of either sign", 0, -0, false],

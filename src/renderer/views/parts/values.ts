@@ -1,7 +1,7 @@
 /**
- * Type-safe readers for the fields of facts (values that services publish). A session file is untrusted, so the readers for numbers,
- * strings, booleans and lists check the type at run time and fall back to a default; `readField` and the items of `readList` stay
- * unchecked. If the fact has a declared type, the compiler accepts only its field names. Pure.
+ * Type-safe readers for the fields of facts (values that services publish). A session file is untrusted, so the readers
+ * for numbers, strings, booleans and lists check the type at run time and fall back to a default; `readField` and the
+ * items of `readList` stay unchecked. If the fact has a declared type, the compiler accepts only its field names. Pure.
  */
 import type { PlainValue } from "../../../shared/codec.ts";
 import type { FactName } from "../../../shared/fact.ts";
@@ -12,24 +12,32 @@ declare const declaredType: unique symbol;
 /** A value whose declared type has not been validated. */
 export type Unchecked<Value> = PlainValue & { readonly [declaredType]: Value };
 
-export type TypedEntry<Name extends string> = Name extends FactName<infer Value> ? FactEntry & { readonly value: Unchecked<Value> } : FactEntry;
+export type TypedEntry<Name extends string> =
+	Name extends FactName<infer Value> ? FactEntry & { readonly value: Unchecked<Value> } : FactEntry;
 
 type KeysWith<Value, Field> = Value extends unknown
 	? { [Key in keyof Value]-?: Extract<Value[Key], Field> extends never ? never : Key }[keyof Value] & string
 	: never;
 
 /** Names of the fields that can hold a `Field`; any string if the fact has no declared type. */
-type FieldName<Value, Field> = NonNullable<Value> extends Unchecked<infer Declared> ? KeysWith<Declared, Field> : string;
+type FieldName<Value, Field> =
+	NonNullable<Value> extends Unchecked<infer Declared> ? KeysWith<Declared, Field> : string;
 
 /** The type of a field, or of the items of a list. */
 type FieldType<Value, Name> =
 	NonNullable<Value> extends Unchecked<infer Declared>
-		? Unchecked<Declared extends { readonly [Key in Name & string]?: infer FieldValue } ? NonNullable<FieldValue> : never>
+		? Unchecked<
+				Declared extends { readonly [Key in Name & string]?: infer FieldValue } ? NonNullable<FieldValue> : never
+			>
 		: PlainValue;
-type ItemType<List> = List extends Unchecked<infer Declared> ? Unchecked<Declared extends readonly (infer Item)[] ? Item : never> : PlainValue;
+type ItemType<List> =
+	List extends Unchecked<infer Declared>
+		? Unchecked<Declared extends readonly (infer Item)[] ? Item : never>
+		: PlainValue;
 
 function rawField(value: PlainValue | undefined, name: string): PlainValue | undefined {
-	if (typeof value !== "object" || value === null || Array.isArray(value) || value instanceof Uint8Array) return undefined;
+	if (typeof value !== "object" || value === null || Array.isArray(value) || value instanceof Uint8Array)
+		return undefined;
 	return Object.hasOwn(value, name) ? (value as { readonly [name: string]: PlainValue })[name] : undefined;
 }
 
@@ -40,17 +48,28 @@ export function readField<Value extends PlainValue | undefined, Name extends Fie
 	return rawField(value, name) as FieldType<Value, Name> | undefined;
 }
 
-export function readNumber<Value extends PlainValue | undefined>(value: Value, name: FieldName<Value, number>, fallback = 0): number {
+export function readNumber<Value extends PlainValue | undefined>(
+	value: Value,
+	name: FieldName<Value, number>,
+	fallback = 0,
+): number {
 	const field = rawField(value, name);
 	return typeof field === "number" && Number.isFinite(field) ? field : fallback;
 }
 
-export function readString<Value extends PlainValue | undefined>(value: Value, name: FieldName<Value, string>, fallback = ""): string {
+export function readString<Value extends PlainValue | undefined>(
+	value: Value,
+	name: FieldName<Value, string>,
+	fallback = "",
+): string {
 	const field = rawField(value, name);
 	return typeof field === "string" ? field : fallback;
 }
 
-export function readBoolean<Value extends PlainValue | undefined>(value: Value, name: FieldName<Value, boolean>): boolean {
+export function readBoolean<Value extends PlainValue | undefined>(
+	value: Value,
+	name: FieldName<Value, boolean>,
+): boolean {
 	return rawField(value, name) === true;
 }
 
@@ -66,11 +85,17 @@ export function readList<Value extends PlainValue | undefined, Name extends Fiel
 	return rawList(value, name) as readonly ItemType<FieldType<Value, Name>>[];
 }
 
-export function readStrings<Value extends PlainValue | undefined>(value: Value, name: FieldName<Value, readonly PlainValue[]>): readonly string[] {
+export function readStrings<Value extends PlainValue | undefined>(
+	value: Value,
+	name: FieldName<Value, readonly PlainValue[]>,
+): readonly string[] {
 	return rawList(value, name).filter((item) => typeof item === "string");
 }
 
-export function readNumbers<Value extends PlainValue | undefined>(value: Value, name: FieldName<Value, readonly PlainValue[]>): readonly number[] {
+export function readNumbers<Value extends PlainValue | undefined>(
+	value: Value,
+	name: FieldName<Value, readonly PlainValue[]>,
+): readonly number[] {
 	return rawList(value, name).filter((item) => typeof item === "number");
 }
 

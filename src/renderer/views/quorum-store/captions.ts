@@ -10,7 +10,12 @@ export const quorumStoreCaptions: CaptionSource = {
 		const copies = readQuorum(props).keys[0]?.replicas ?? [];
 		const lines = copies.map(({ node, versions, missingCount }): readonly [number, Caption] => {
 			const count = new Set(versions.flatMap(({ items }) => items)).size;
-			return [node, missingCount === 0 ? { text: labels.items(count), tone: "good" } : { text: labels.missing(count, missingCount), tone: "bad" }];
+			return [
+				node,
+				missingCount === 0
+					? { text: labels.items(count), tone: "good" }
+					: { text: labels.missing(count, missingCount), tone: "bad" },
+			];
 		});
 		return { byNode: new Map(lines) };
 	},

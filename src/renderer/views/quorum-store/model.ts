@@ -1,5 +1,11 @@
 /** View model for the quorum store: replicas per key, hinted handoffs and lost items. Pure. */
-import { hintStored, itemAdded, itemsDropped, type Version, versionsStored } from "../../../os/quorum-store/fact-names.ts";
+import {
+	hintStored,
+	itemAdded,
+	itemsDropped,
+	type Version,
+	versionsStored,
+} from "../../../os/quorum-store/fact-names.ts";
 import { selectFacts } from "../parts/members.ts";
 import { readField, readList, readString, readStrings, type Unchecked } from "../parts/values.ts";
 import type { ViewProps } from "../view.ts";
@@ -62,7 +68,10 @@ type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">;
 
 function readVersion(value: Unchecked<Version>): VersionView {
 	const vector = readField(value, "vector");
-	const counts = typeof vector === "object" && vector !== null && !Array.isArray(vector) && !(vector instanceof Uint8Array) ? Object.entries(vector) : [];
+	const counts =
+		typeof vector === "object" && vector !== null && !Array.isArray(vector) && !(vector instanceof Uint8Array)
+			? Object.entries(vector)
+			: [];
 	const text = counts
 		.map(([writer, count]) => `${writer}: ${String(count)}`)
 		.sort()
@@ -77,7 +86,13 @@ export function readQuorum(props: ModelInput): QuorumModel {
 	const nodeName = (node: number): string => plan.nodes[node]?.name ?? "";
 	const byKey = new Map<string, StoredReplica[]>();
 	for (const { node, key, value, index: eventIndex } of selectFacts(props, versionsStored)) {
-		const replica: StoredReplica = { node, name: nodeName(node), status: statusOf(node), versions: readList(value, "versions").map(readVersion), eventIndex };
+		const replica: StoredReplica = {
+			node,
+			name: nodeName(node),
+			status: statusOf(node),
+			versions: readList(value, "versions").map(readVersion),
+			eventIndex,
+		};
 		byKey.set(key, [...(byKey.get(key) ?? []), replica]);
 	}
 	const hints = selectFacts(props, hintStored).map(
@@ -90,10 +105,14 @@ export function readQuorum(props: ModelInput): QuorumModel {
 		}),
 	);
 	const dropped = selectFacts(props, itemsDropped).flatMap(({ value, index: eventIndex }) =>
-		readStrings(value, "items").map((item): Dropped => ({ item, key: readString(value, "of"), winner: readString(value, "winner"), eventIndex })),
+		readStrings(value, "items").map(
+			(item): Dropped => ({ item, key: readString(value, "of"), winner: readString(value, "winner"), eventIndex }),
+		),
 	);
 	const added = new Map(selectFacts(props, itemAdded).map(({ key, index }) => [key, index]));
-	const keys = [...byKey.keys()].sort().map((key): KeyReplicas => ({ key, replicas: compareReplicas(byKey.get(key) ?? []) }));
+	const keys = [...byKey.keys()]
+		.sort()
+		.map((key): KeyReplicas => ({ key, replicas: compareReplicas(byKey.get(key) ?? []) }));
 	return { keys, hints, losses: findLosses(keys, dropped, added) };
 }
 
@@ -107,17 +126,33 @@ function compareReplicas(replicas: readonly StoredReplica[]): readonly Replica[]
 		.sort((a, b) => a.node - b.node)
 		.map((replica): Replica => {
 			const ownItems = new Set(replica.versions.flatMap(({ items }) => items));
-			return { ...replica, missingCount: allItems.size - ownItems.size, isInSync: fingerprint(replica.versions) === mostCommon };
+			return {
+				...replica,
+				missingCount: allItems.size - ownItems.size,
+				isInSync: fingerprint(replica.versions) === mostCommon,
+			};
 		});
 }
 
-function findLosses(keys: readonly KeyReplicas[], dropped: readonly Dropped[], added: ReadonlyMap<string, number>): readonly Loss[] {
+function findLosses(
+	keys: readonly KeyReplicas[],
+	dropped: readonly Dropped[],
+	added: ReadonlyMap<string, number>,
+): readonly Loss[] {
 	const stored = new Set(
-		keys.flatMap(({ key, replicas }) => replicas.flatMap(({ versions }) => versions.flatMap(({ items }) => items.map((item) => `${key} ${item}`)))),
+		keys.flatMap(({ key, replicas }) =>
+			replicas.flatMap(({ versions }) => versions.flatMap(({ items }) => items.map((item) => `${key} ${item}`))),
+		),
 	);
-	const lost = new Map(dropped.filter(({ key, item }) => !stored.has(`${key} ${item}`)).map((loss) => [`${loss.key} ${loss.item}`, loss]));
+	const lost = new Map(
+		dropped.filter(({ key, item }) => !stored.has(`${key} ${item}`)).map((loss) => [`${loss.key} ${loss.item}`, loss]),
+	);
 	return [...lost.values()].map(({ eventIndex, ...loss }): Loss => {
 		const ackIndex = added.get(loss.item);
-		return { ...loss, wasAcknowledged: ackIndex !== undefined, eventIndexes: ackIndex === undefined ? [eventIndex] : [eventIndex, ackIndex] };
+		return {
+			...loss,
+			wasAcknowledged: ackIndex !== undefined,
+			eventIndexes: ackIndex === undefined ? [eventIndex] : [eventIndex, ackIndex],
+		};
 	});
 }

@@ -1,6 +1,6 @@
 /**
- * Quorum store view: the replicas of each key with one chip per version, so that concurrent writes appear side by side; stale
- * replicas; hinted handoffs; and items lost to last-writer-wins.
+ * Quorum store view: the replicas of each key with one chip per version, so that concurrent writes appear side by side;
+ * stale replicas; hinted handoffs; and items lost to last-writer-wins.
  */
 
 import type { ReactElement } from "react";
@@ -14,7 +14,15 @@ import { quorumStrings as labels } from "./strings.ts";
 import "./quorum-store.css";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
-import { type Hint, type KeyReplicas, type Loss, type QuorumModel, quorumFacts, type Replica, readQuorum } from "./model.ts";
+import {
+	type Hint,
+	type KeyReplicas,
+	type Loss,
+	type QuorumModel,
+	quorumFacts,
+	type Replica,
+	readQuorum,
+} from "./model.ts";
 
 /** Display limits; a store can hold thousands of keys. */
 const keysMax = 12;
@@ -82,7 +90,11 @@ function Versions({ replica: { versions } }: { readonly replica: Replica }): Rea
 	return (
 		<span className={`quorum-versions ${versions.length > 1 ? "are-many" : ""}`}>
 			{versions.map(({ writer, items, vector }) => (
-				<span key={`${writer} ${vector}`} className="quorum-version number" title={labels.versionHint(writer, items.length, vector)}>
+				<span
+					key={`${writer} ${vector}`}
+					className="quorum-version number"
+					title={labels.versionHint(writer, items.length, vector)}
+				>
 					{labels.version(writer, items.length)}
 				</span>
 			))}
@@ -93,7 +105,8 @@ function Versions({ replica: { versions } }: { readonly replica: Replica }): Rea
 function StateBadge({ replica }: { readonly replica: Replica }): ReactElement {
 	if (replica.status !== "up") return <StatusBadge status={replica.status} />;
 	if (!replica.isInSync) return <Badge tone="warning" icon="clock" text={labels.behind(replica.missingCount)} />;
-	if (replica.versions.length > 1) return <Badge tone="accent" icon="copy" text={labels.siblings(replica.versions.length)} />;
+	if (replica.versions.length > 1)
+		return <Badge tone="accent" icon="copy" text={labels.siblings(replica.versions.length)} />;
 	return <Badge tone="good" icon="check" text={labels.inSync} />;
 }
 

@@ -7,7 +7,8 @@ export const quorumStrings = {
 	replicasTitle: (key: string) => `Replicas of ${key}`,
 	columns: { node: "Node", versions: "Versions", items: "Items", state: "State" },
 	version: (writer: string, items: number) => `${writer} · ${items}`,
-	versionHint: (writer: string, items: number, vector: string) => `written by ${writer}; ${plural(items, "item")}; vector clock ${vector}`,
+	versionHint: (writer: string, items: number, vector: string) =>
+		`written by ${writer}; ${plural(items, "item")}; vector clock ${vector}`,
 	inSync: "same as others",
 	behind: (missing: number) => (missing === 0 ? "other versions" : `${plural(missing, "item")} missing`),
 	siblings: (count: number) => `${count} concurrent`,

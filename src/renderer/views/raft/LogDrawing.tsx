@@ -55,10 +55,17 @@ interface ServerProps {
 	readonly isInteractive: boolean;
 }
 
-function Server({ row: { node, name, status, isLeader, entries, missingCount }, logIndexes, run, isInteractive }: ServerProps): ReactElement {
+function Server({
+	row: { node, name, status, isLeader, entries, missingCount },
+	logIndexes,
+	run,
+	isInteractive,
+}: ServerProps): ReactElement {
 	const isSelected = useStore(run.store, ({ selection }) => selection?.kind === "node" && selection.node === node);
 	const state = status === "up" && isLeader ? "leader" : status;
-	const role = [isLeader ? labels.leader : "", status === "up" ? "" : strings.nodeStates[status]].filter((part) => part !== "").join(", ");
+	const role = [isLeader ? labels.leader : "", status === "up" ? "" : strings.nodeStates[status]]
+		.filter((part) => part !== "")
+		.join(", ");
 	const head = (
 		<>
 			<svg viewBox="0 0 64 64" className="lesson-drawing log-face" aria-hidden="true">
@@ -73,7 +80,12 @@ function Server({ row: { node, name, status, isLeader, entries, missingCount }, 
 	return (
 		<li className={status === "up" ? "log-row" : "log-row is-down"}>
 			{isInteractive ? (
-				<button type="button" className="log-head" aria-pressed={isSelected} onClick={() => void run.select({ kind: "node", node })}>
+				<button
+					type="button"
+					className="log-head"
+					aria-pressed={isSelected}
+					onClick={() => void run.select({ kind: "node", node })}
+				>
 					{head}
 				</button>
 			) : (

@@ -7,7 +7,10 @@ import { raftFacts, readServerRows } from "./model.ts";
 
 export const logFacts = raftFacts;
 
-/** `confirmed`: committed. `open`: stored but not committed. `missing`: only other servers have it. `none`: no server has it. */
+/**
+ * `confirmed`: committed. `open`: stored but not committed. `missing`: only other servers have it. `none`: no server
+ * has it.
+ */
 export type EntryState = "confirmed" | "open" | "missing" | "none";
 
 export interface LogRow {

@@ -17,7 +17,13 @@ const fact = (node: number, name: string, value: FactEntry["value"], atUs = 0): 
 	value,
 });
 const readRows = (facts: readonly FactEntry[], { atUs = 0, down = -1 } = {}) =>
-	readServerRows({ plan, atUs, facts, statusOf: (node) => (node === down ? "down" : "up"), nameOf: ({ name }) => plan.names[name] ?? "" });
+	readServerRows({
+		plan,
+		atUs,
+		facts,
+		statusOf: (node) => (node === down ? "down" : "up"),
+		nameOf: ({ name }) => plan.names[name] ?? "",
+	});
 
 const facts = [
 	fact(0, "raft.recovered", { index: 0, chain: 0, links: [] }),
@@ -45,7 +51,10 @@ test("shows the recovered log tail until entries are appended", () => {
 
 test("measures lag against the longest log, not the visible range", () => {
 	expect(readRows(facts).map(({ entriesBehind }) => entriesBehind)).toEqual([0, 1]);
-	const shortLogs = [fact(0, "raft.recovered", { index: 0, chain: 0, links: [[1, 1]] }), fact(1, "raft.recovered", { index: 0, chain: 0, links: [] })];
+	const shortLogs = [
+		fact(0, "raft.recovered", { index: 0, chain: 0, links: [[1, 1]] }),
+		fact(1, "raft.recovered", { index: 0, chain: 0, links: [] }),
+	];
 	expect(readRows(shortLogs).map(({ lastIndex, entriesBehind }) => [lastIndex, entriesBehind])).toEqual([
 		[1, 0],
 		[0, 1],
@@ -65,6 +74,8 @@ test("a crashed server keeps its log but loses its role and commit index", () =>
 });
 
 test("malformed fact values are ignored without throwing", () => {
-	const malformed = raftFacts.map((name) => fact(0, name, name === "raft.appended" ? { links: "x", tail: 3 } : ["?", { followers: [1] }]));
+	const malformed = raftFacts.map((name) =>
+		fact(0, name, name === "raft.appended" ? { links: "x", tail: 3 } : ["?", { followers: [1] }]),
+	);
 	expect(readRows(malformed)).toHaveLength(1);
 });

@@ -13,7 +13,15 @@ import { latestByNode, selectFacts } from "../parts/members.ts";
 import { readList, readNumber, readNumbers, readString, readStrings, type TypedEntry } from "../parts/values.ts";
 import type { ViewProps } from "../view.ts";
 
-export const raftFacts = [serverState, followersProgress, leaderSilent, logRecovered, entriesAppended, snapshotInstalled, entriesCommitted] as const;
+export const raftFacts = [
+	serverState,
+	followersProgress,
+	leaderSilent,
+	logRecovered,
+	entriesAppended,
+	snapshotInstalled,
+	entriesCommitted,
+] as const;
 
 /** The leader's matchIndex and nextIndex for a follower. */
 export interface FollowerProgress {
@@ -49,7 +57,12 @@ export interface ServerRow {
 	/** The leader's progress for this server; null if no leader tracks it. */
 	readonly progress: FollowerProgress | null;
 	/** Indexes of the source events, or -1. `silence` is the event that reported missing heartbeats. */
-	readonly eventIndexes: { readonly role: number; readonly log: number; readonly commit: number; readonly silence: number };
+	readonly eventIndexes: {
+		readonly role: number;
+		readonly log: number;
+		readonly commit: number;
+		readonly silence: number;
+	};
 }
 
 /** One server's latest fact of each kind. */
@@ -72,7 +85,9 @@ export function readServerRows(props: ModelInput): readonly ServerRow[] {
 	const rows = [...serverFacts].map(([node, facts]) => buildRow(plan, node, facts, { atUs, status: statusOf(node) }));
 	const progress = progressByFollower(rows, serverFacts);
 	const longest = Math.max(0, ...rows.map(({ lastIndex }) => lastIndex));
-	return rows.map((row): ServerRow => ({ ...row, entriesBehind: longest - row.lastIndex, progress: progress.get(row.name) ?? null }));
+	return rows.map(
+		(row): ServerRow => ({ ...row, entriesBehind: longest - row.lastIndex, progress: progress.get(row.name) ?? null }),
+	);
 }
 
 function factsByNode(props: ModelInput): ReadonlyMap<number, ServerFacts> {
@@ -100,12 +115,18 @@ function factsByNode(props: ModelInput): ReadonlyMap<number, ServerFacts> {
 	);
 }
 
-function buildRow(plan: Plan, node: number, facts: ServerFacts, { atUs, status }: { readonly atUs: number; readonly status: ServerRow["status"] }): ServerRow {
+function buildRow(
+	plan: Plan,
+	node: number,
+	facts: ServerFacts,
+	{ atUs, status }: { readonly atUs: number; readonly status: ServerRow["status"] },
+): ServerRow {
 	const { state, silence, committed, installed } = facts;
 	const { lastIndex, terms, eventIndex } = readLogTail(facts);
 	const recoveredIndex = facts.recovered?.index ?? -1;
 	const isUp = status === "up" || status === "paused";
-	const committedIndex = committed !== undefined && committed.index > recoveredIndex ? readNumber(committed.value, "index") : 0;
+	const committedIndex =
+		committed !== undefined && committed.index > recoveredIndex ? readNumber(committed.value, "index") : 0;
 	return {
 		node,
 		name: plan.nodes[node]?.name ?? "",
@@ -119,7 +140,9 @@ function buildRow(plan: Plan, node: number, facts: ServerFacts, { atUs, status }
 		lastIndex,
 		entriesBehind: 0,
 		terms,
-		commitIndex: isUp ? Math.max(committedIndex, installed === undefined ? 0 : readNumber(installed.value, "index")) : 0,
+		commitIndex: isUp
+			? Math.max(committedIndex, installed === undefined ? 0 : readNumber(installed.value, "index"))
+			: 0,
 		electionInUs: status === "up" ? timeUntilElectionUs(silence, recoveredIndex, atUs) : null,
 		electionTimeoutUs: readNumber(silence?.value, "inUs"),
 		progress: null,
@@ -143,16 +166,31 @@ function readLogTail({ recovered, appended, installed }: ServerFacts): {
 	readonly terms: readonly number[];
 	readonly eventIndex: number;
 } {
-	const [latest] = [recovered, appended, installed].filter((entry) => entry !== undefined).sort((a, b) => b.index - a.index);
+	const [latest] = [recovered, appended, installed]
+		.filter((entry) => entry !== undefined)
+		.sort((a, b) => b.index - a.index);
 	if (latest === undefined) return { lastIndex: 0, terms: [], eventIndex: -1 };
-	const entryTerms = readList(latest.value, "links").map((link) => (Array.isArray(link) && typeof link[0] === "number" ? link[0] : 0));
+	const entryTerms = readList(latest.value, "links").map((link) =>
+		Array.isArray(link) && typeof link[0] === "number" ? link[0] : 0,
+	);
 	if (latest === appended)
-		return { lastIndex: readNumber(appended.value, "after") + entryTerms.length, terms: readNumbers(appended.value, "tail"), eventIndex: appended.index };
-	return { lastIndex: readNumber(latest.value, "index") + entryTerms.length, terms: entryTerms, eventIndex: latest.index };
+		return {
+			lastIndex: readNumber(appended.value, "after") + entryTerms.length,
+			terms: readNumbers(appended.value, "tail"),
+			eventIndex: appended.index,
+		};
+	return {
+		lastIndex: readNumber(latest.value, "index") + entryTerms.length,
+		terms: entryTerms,
+		eventIndex: latest.index,
+	};
 }
 
 /** The current leader's progress per follower name. */
-function progressByFollower(rows: readonly ServerRow[], serverFacts: ReadonlyMap<number, ServerFacts>): ReadonlyMap<string, FollowerProgress> {
+function progressByFollower(
+	rows: readonly ServerRow[],
+	serverFacts: ReadonlyMap<number, ServerFacts>,
+): ReadonlyMap<string, FollowerProgress> {
 	const leader = findLeader(rows);
 	const progress = leader === undefined ? undefined : serverFacts.get(leader.node)?.progress;
 	const followers = readList(progress?.value, "followers");

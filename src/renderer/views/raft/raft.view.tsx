@@ -1,6 +1,6 @@
 /**
- * Raft view: one row per server with its log tail (cells labelled by term), commit index, replication progress, votes and election
- * countdown.
+ * Raft view: one row per server with its log tail (cells labelled by term), commit index, replication progress, votes
+ * and election countdown.
  */
 
 import type { CSSProperties, ReactElement } from "react";
@@ -49,7 +49,13 @@ function RaftView(props: ViewProps): ReactElement {
 	);
 }
 
-const Server = memoRow(function Server({ row, logIndexes }: { readonly row: ServerRow; readonly logIndexes: readonly number[] }): ReactElement {
+const Server = memoRow(function Server({
+	row,
+	logIndexes,
+}: {
+	readonly row: ServerRow;
+	readonly logIndexes: readonly number[];
+}): ReactElement {
 	return (
 		<li
 			className={`raft-server ${row.role === "leader" ? "leads" : ""} ${row.status === "down" ? "is-down" : ""} ${highlightClass(useHighlight(row.eventIndexes.role))}`}
@@ -90,7 +96,8 @@ function Activity({ row }: { readonly row: ServerRow }): ReactElement | string {
 	if (row.role === "") return "";
 	if (row.role === "candidate" || row.role === "preCandidate") return <Votes row={row} />;
 	if (row.electionInUs !== null) return <ElectionCountdown row={row} remainingUs={row.electionInUs} />;
-	const vote = row.votedFor === "" ? labels.noVote : row.votedFor === row.name ? labels.votedSelf : labels.votedFor(row.votedFor);
+	const vote =
+		row.votedFor === "" ? labels.noVote : row.votedFor === row.name ? labels.votedSelf : labels.votedFor(row.votedFor);
 	if (row.role === "leader") return vote;
 	return `${row.leader === "" ? labels.noKnownLeader : labels.follows(row.leader)} · ${vote}`;
 }
@@ -108,15 +115,27 @@ function Votes({ row: { voteCount, quorum } }: { readonly row: ServerRow }): Rea
 }
 
 /** Time until the election timeout, as a shrinking bar. */
-function ElectionCountdown({ row: { electionTimeoutUs, eventIndexes }, remainingUs }: { readonly row: ServerRow; readonly remainingUs: number }): ReactElement {
+function ElectionCountdown({
+	row: { electionTimeoutUs, eventIndexes },
+	remainingUs,
+}: {
+	readonly row: ServerRow;
+	readonly remainingUs: number;
+}): ReactElement {
 	return (
 		<span className="raft-silence">
 			<FactLink sourceEvents={eventIndexes.silence} className="view-link">
-				<Badge tone="warning" icon="clock" text={remainingUs > 0 ? labels.electionIn(shortDuration(remainingUs)) : labels.electionDue} />
+				<Badge
+					tone="warning"
+					icon="clock"
+					text={remainingUs > 0 ? labels.electionIn(shortDuration(remainingUs)) : labels.electionDue}
+				/>
 			</FactLink>
 			<span
 				className="raft-left"
-				style={{ "--share": electionTimeoutUs === 0 ? 0 : Math.min(1, remainingUs / electionTimeoutUs) } as CSSProperties}
+				style={
+					{ "--share": electionTimeoutUs === 0 ? 0 : Math.min(1, remainingUs / electionTimeoutUs) } as CSSProperties
+				}
 				aria-hidden="true"
 			/>
 		</span>
@@ -149,9 +168,20 @@ function Log({ row, logIndexes }: { readonly row: ServerRow; readonly logIndexes
 	);
 }
 
-function Cell({ logIndex, term, row }: { readonly logIndex: number; readonly term: number | undefined; readonly row: ServerRow }): ReactElement {
+function Cell({
+	logIndex,
+	term,
+	row,
+}: {
+	readonly logIndex: number;
+	readonly term: number | undefined;
+	readonly row: ServerRow;
+}): ReactElement {
 	const isCommitted = logIndex <= row.commitIndex;
-	const marks = [...(row.progress?.match === logIndex ? [labels.match] : []), ...(row.progress?.next === logIndex ? [labels.next] : [])];
+	const marks = [
+		...(row.progress?.match === logIndex ? [labels.match] : []),
+		...(row.progress?.next === logIndex ? [labels.next] : []),
+	];
 	const modifiers = term === undefined ? "is-empty" : `hue-${term % hueCount} ${isCommitted ? "is-committed" : ""}`;
 	return (
 		<li
@@ -165,9 +195,19 @@ function Cell({ logIndex, term, row }: { readonly logIndex: number; readonly ter
 }
 
 /** Marker for the leader's matchIndex or nextIndex. */
-function ProgressMarker({ row: { name, progress }, mark }: { readonly row: ServerRow; readonly mark: string }): ReactElement {
+function ProgressMarker({
+	row: { name, progress },
+	mark,
+}: {
+	readonly row: ServerRow;
+	readonly mark: string;
+}): ReactElement {
 	return (
-		<FactLink sourceEvents={progress?.eventIndex ?? -1} className={`raft-mark ${mark}`} label={labels.markerLabel(name, mark === labels.match)}>
+		<FactLink
+			sourceEvents={progress?.eventIndex ?? -1}
+			className={`raft-mark ${mark}`}
+			label={labels.markerLabel(name, mark === labels.match)}
+		>
 			{mark === labels.match ? "▲" : "△"}
 		</FactLink>
 	);

@@ -4,7 +4,13 @@ import { plural } from "../../strings/words.ts";
 export const raftStrings = {
 	title: "Raft",
 	description: "Each row is a server's log. Entries on the disks of a majority are committed.",
-	roles: { leader: "leader", follower: "follower", candidate: "candidate", preCandidate: "pre-vote", starting: "starting" } as {
+	roles: {
+		leader: "leader",
+		follower: "follower",
+		candidate: "candidate",
+		preCandidate: "pre-vote",
+		starting: "starting",
+	} as {
 		readonly [role: string]: string;
 	},
 	term: (term: number) => `term ${term}`,
@@ -20,7 +26,9 @@ export const raftStrings = {
 	lastIndex: (index: number) => `last ${index}`,
 	match: "match",
 	markerLabel: (name: string, isMatch: boolean) =>
-		isMatch ? `match index of ${name}: last entry known to be there` : `next index of ${name}: next entry that the leader sends`,
+		isMatch
+			? `match index of ${name}: last entry known to be there`
+			: `next index of ${name}: next entry that the leader sends`,
 	next: "next",
 	legend: {
 		committed: "committed",
@@ -30,7 +38,8 @@ export const raftStrings = {
 	},
 	behind: (entries: number) => `${plural(entries, "entry", "entries")} behind the longest log`,
 	noLog: "empty log",
-	entry: (index: number, term: number, isCommitted: boolean) => `entry ${index}, term ${term}${isCommitted ? ", committed" : ""}`,
+	entry: (index: number, term: number, isCommitted: boolean) =>
+		`entry ${index}, term ${term}${isCommitted ? ", committed" : ""}`,
 	logLabel: (name: string) => `Log of ${name}`,
 	noLeader: "No leader",
 	leaderSummary: (name: string, term: number) => `${name} is the leader in term ${term}`,

@@ -8,7 +8,11 @@ const propsFor = factTableBuilder({ search: ["search"], "server-1": ["search-ser
 test("servers that delayed the latest query are marked", () => {
 	const search = readSearch(
 		propsFor([
-			["search", queryAnswered, { query: 3, pages: 12, parts: 2, durationUs: 1_000_500, isSlow: true, late: ["server-2"] }],
+			[
+				"search",
+				queryAnswered,
+				{ query: 3, pages: 12, parts: 2, durationUs: 1_000_500, isSlow: true, late: ["server-2"] },
+			],
 			["search", queriesCounted, { queries: 3, slow: 1, slowPercent: 33, repeated: 0, repeatedPercent: 0 }],
 		]),
 	);
@@ -21,5 +25,6 @@ test("servers that delayed the latest query are marked", () => {
 
 test("returns null before the first answer and tolerates malformed values", () => {
 	expect(readSearch(propsFor([]))).toBeNull();
-	for (const value of [null, "x", [1], { late: 3 }]) expect(readSearch(propsFor([["search", queryAnswered, value]]))?.durationUs).toBe(0);
+	for (const value of [null, "x", [1], { late: 3 }])
+		expect(readSearch(propsFor([["search", queryAnswered, value]]))?.durationUs).toBe(0);
 });

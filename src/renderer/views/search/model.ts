@@ -37,7 +37,13 @@ export function readSearch(props: Pick<ViewProps, "plan" | "facts" | "statusOf" 
 		cells: listMembers(props, "search-server").map(({ name, isAlive }): ServerCell => {
 			if (!isAlive) return { name, tone: "bad", fillRatio: 0, icon: "down", text: labels.down };
 			const isLate = late.has(name);
-			return { name, tone: isLate ? "bad" : "good", fillRatio: isLate ? 0 : 1, icon: isLate ? "late" : null, text: isLate ? labels.late : labels.answered };
+			return {
+				name,
+				tone: isLate ? "bad" : "good",
+				fillRatio: isLate ? 0 : 1,
+				icon: isLate ? "late" : null,
+				text: isLate ? labels.late : labels.answered,
+			};
 		}),
 	};
 }

@@ -19,7 +19,11 @@ function SearchView(props: ViewProps): ReactElement {
 		<div className="view">
 			<StatusLine>
 				<FactLink sourceEvents={eventIndex}>
-					<Badge tone={isSlow ? "bad" : "good"} icon={isSlow ? "wait" : "check"} text={labels.latestDuration(timeText(durationUs, 2))} />
+					<Badge
+						tone={isSlow ? "bad" : "good"}
+						icon={isSlow ? "wait" : "check"}
+						text={labels.latestDuration(timeText(durationUs, 2))}
+					/>
 				</FactLink>
 				{totalsEventIndex !== null && (
 					<FactLink sourceEvents={totalsEventIndex}>

@@ -1,4 +1,7 @@
-/** Lesson drawing of a cluster with a laptop's terminal below it. The student can type while the lesson step awaits an action. */
+/**
+ * Lesson drawing of a cluster with a laptop's terminal below it. The student can type while the lesson step awaits an
+ * action.
+ */
 import { type ReactElement, useEffect, useMemo, useRef } from "react";
 import { shownUs } from "../../features/explore/state/run-state.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
@@ -47,7 +50,13 @@ export function ShellDrawing(props: DrawingProps): ReactElement {
 	);
 }
 
-function Lines({ run, lines }: { readonly run: DrawingProps["run"]; readonly lines: readonly HistoryEntry[] }): ReactElement {
+function Lines({
+	run,
+	lines,
+}: {
+	readonly run: DrawingProps["run"];
+	readonly lines: readonly HistoryEntry[];
+}): ReactElement {
 	const endRef = useRef<HTMLLIElement>(null);
 	const newest = lines.at(-1);
 	const scrollKey = `${newest?.key} ${newest?.output?.length}`;
@@ -81,6 +90,8 @@ function Lines({ run, lines }: { readonly run: DrawingProps["run"]; readonly lin
 }
 
 function Waiting({ run, sinceUs }: { readonly run: DrawingProps["run"]; readonly sinceUs: number }): ReactElement {
-	const waitedUs = useStore(run.store, (state) => Math.max(0, Math.floor((shownUs(state) - sinceUs) / waitStepUs) * waitStepUs));
+	const waitedUs = useStore(run.store, (state) =>
+		Math.max(0, Math.floor((shownUs(state) - sinceUs) / waitStepUs) * waitStepUs),
+	);
 	return <span className="shell-took is-waiting">{labels.waiting(clockText(waitedUs))}</span>;
 }

@@ -28,7 +28,8 @@ export function Xray({ plan, traceNode, line, atUs }: XrayProps): ReactElement {
 	const run = useRun();
 	const [trace, setTrace] = useState<XrayReply | null>(null);
 	const { span, output } = line;
-	const toUs = output === null ? Math.floor(atUs / refreshIntervalUs) * refreshIntervalUs : Math.min(line.atUs, Math.ceil(atUs));
+	const toUs =
+		output === null ? Math.floor(atUs / refreshIntervalUs) * refreshIntervalUs : Math.min(line.atUs, Math.ceil(atUs));
 	const fromUs = Math.max(0, line.atUs - lookBackUs);
 	useEffect(() => {
 		let isCancelled = false;
@@ -43,7 +44,8 @@ export function Xray({ plan, traceNode, line, atUs }: XrayProps): ReactElement {
 	if (trace.machines.length === 0) return <p className="soft">{labels.emptyTrace}</p>;
 	const firstUs = Math.min(...trace.machines.map((machine) => machine.firstUs));
 	const durationUs = Math.max(1, ...trace.machines.map((machine) => machine.lastUs - firstUs));
-	const sum = (field: "sent" | "diskWrites"): number => trace.machines.reduce((total, machine) => total + machine[field], 0);
+	const sum = (field: "sent" | "diskWrites"): number =>
+		trace.machines.reduce((total, machine) => total + machine[field], 0);
 	return (
 		<>
 			<p role="status" className="xray-sum">
@@ -64,7 +66,12 @@ export function Xray({ plan, traceNode, line, atUs }: XrayProps): ReactElement {
 					title: plan.nodes[machine.node]?.name ?? "",
 					...(machine.node === traceNode ? { variant: "lit" as const } : {}),
 					cells: {
-						activity: <ActivityBar fromRatio={(machine.firstUs - firstUs) / durationUs} toRatio={(machine.lastUs - firstUs) / durationUs} />,
+						activity: (
+							<ActivityBar
+								fromRatio={(machine.firstUs - firstUs) / durationUs}
+								toRatio={(machine.lastUs - firstUs) / durationUs}
+							/>
+						),
 						messages: labels.messageCounts(machine.received, machine.sent),
 						cpu: machine.computeUs === 0 ? "" : shortDuration(machine.computeUs),
 						disk: labels.diskActivity(machine),

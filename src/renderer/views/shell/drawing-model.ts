@@ -1,4 +1,6 @@
-/** View model for the shell lesson drawing: the laptop's commands, and captions for the nodes that hold a file. Pure. */
+/**
+ * View model for the shell lesson drawing: the laptop's commands, and captions for the nodes that hold a file. Pure.
+ */
 import { copyStored } from "../../../os/store/fact-names.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
@@ -25,8 +27,15 @@ interface ShellInput {
 export function buildShellModel({ plan, facts, isUp }: ShellInput): ShellModel {
 	const nameOf = ({ name }: FactEntry): string => plan.names[name] ?? "";
 	const [laptop] = readLaptops({ plan, facts, nameOf });
-	const lastWhereis = laptop?.history.filter(({ line, output, ok }) => ok && output !== null && /^\s*whereis\s/.test(line)).at(-1);
+	const lastWhereis = laptop?.history
+		.filter(({ line, output, ok }) => ok && output !== null && /^\s*whereis\s/.test(line))
+		.at(-1);
 	const file = lastWhereis?.line.trim().split(/\s+/)[1] ?? "";
-	const copies = selectFacts({ facts, nameOf }, copyStored).filter((entry) => readString(entry.value, "key") === `file/${file}` && isUp(entry.node));
-	return { laptop, captions: new Map(copies.map(({ node }) => [node, { text: labels.storesFile(file), tone: "good" }])) };
+	const copies = selectFacts({ facts, nameOf }, copyStored).filter(
+		(entry) => readString(entry.value, "key") === `file/${file}` && isUp(entry.node),
+	);
+	return {
+		laptop,
+		captions: new Map(copies.map(({ node }) => [node, { text: labels.storesFile(file), tone: "good" }])),
+	};
 }

@@ -25,7 +25,12 @@ test("lists a laptop's commands in input order with their output, and ignores ot
 	const [laptop, ...others] = shell([
 		entry("shell.line", "10", { key: "10", line: "ls", answer: null, ok: true, span: 4, tookUs: 0 }, 9),
 		entry("shell.line", "2", { key: "2", line: "opne", answer: "no command", ok: false, span: 0 }, 5),
-		entry("shell.words", "", { words: [{ word: "ls" }, { word: "open", options: [{ name: "from", values: ["a", 3] }] }] }, 1),
+		entry(
+			"shell.words",
+			"",
+			{ words: [{ word: "ls" }, { word: "open", options: [{ name: "from", values: ["a", 3] }] }] },
+			1,
+		),
 	]);
 	expect(others).toEqual([]);
 	expect(laptop?.name).toBe("laptop");
@@ -57,7 +62,8 @@ describe("completion", () => {
 		},
 		{ word: "stop", options: [] },
 	];
-	const complete = (typed: string) => completions({ commands, history: ["save a.pdf 3MB", "ls", "save b.jpg", "open a.pdf"] }, typed);
+	const complete = (typed: string) =>
+		completions({ commands, history: ["save a.pdf 3MB", "ls", "save b.jpg", "open a.pdf"] }, typed);
 
 	test("completes commands, then known file names and options, then option values", () => {
 		expect(complete("s")).toEqual(["save", "stop"]);

@@ -84,10 +84,17 @@ function extractFileNames(history: readonly string[]): readonly string[] {
 }
 
 /** Candidates for a command's last argument. */
-function argumentCandidates({ options }: ShellCommand, args: readonly string[], history: readonly string[]): readonly string[] {
+function argumentCandidates(
+	{ options }: ShellCommand,
+	args: readonly string[],
+	history: readonly string[],
+): readonly string[] {
 	const option = options.find(({ name }) => args.at(-2) === `--${name}`);
 	if (option !== undefined) return option.values;
-	return [...extractFileNames(history), ...options.map(({ name }) => `--${name}`).filter((name) => !args.slice(0, -1).includes(name))];
+	return [
+		...extractFileNames(history),
+		...options.map(({ name }) => `--${name}`).filter((name) => !args.slice(0, -1).includes(name)),
+	];
 }
 
 /** Full-line completions of `typed`: command names, then options, option values and file names from the history. */

@@ -1,6 +1,6 @@
 /**
- * Shell view: each laptop's terminal, where the cluster looks like a single system, next to a trace summary (`Xray`) of the machines
- * that served the selected command.
+ * Shell view: each laptop's terminal, where the cluster looks like a single system, next to a trace summary (`Xray`) of
+ * the machines that served the selected command.
  */
 
 import { type ReactElement, useEffect, useRef, useState } from "react";
@@ -108,13 +108,23 @@ const Line = memoRow(function Line({
 }): ReactElement {
 	return (
 		<li className={`${isSelected ? "is-picked" : ""} ${highlightClass(useHighlight(eventIndex))}`.trim()}>
-			<FactLink sourceEvents={eventIndex} className="shell-line of-box" isPressed={isSelected} title={clockText(atUs).main} onPress={() => onSelect(key)}>
+			<FactLink
+				sourceEvents={eventIndex}
+				className="shell-line of-box"
+				isPressed={isSelected}
+				title={clockText(atUs).main}
+				onPress={() => onSelect(key)}
+			>
 				<span className="shell-prompt" aria-hidden="true">
 					{labels.prompt}
 				</span>{" "}
 				{line}
 			</FactLink>
-			{output === null ? <Badge tone="quiet" icon="wait" text={labels.waiting} /> : <pre className={ok ? "" : "is-refused"}>{output}</pre>}
+			{output === null ? (
+				<Badge tone="quiet" icon="wait" text={labels.waiting} />
+			) : (
+				<pre className={ok ? "" : "is-refused"}>{output}</pre>
+			)}
 		</li>
 	);
 });

@@ -21,13 +21,22 @@ export const shellStrings = {
 	messageCounts: (received: number, sent: number) => `${received} in, ${sent} out`,
 	cpu: "CPU",
 	disk: "Disk",
-	diskActivity: ({ diskWrites, diskSyncs, diskReads }: { readonly diskWrites: number; readonly diskSyncs: number; readonly diskReads: number }) =>
+	diskActivity: ({
+		diskWrites,
+		diskSyncs,
+		diskReads,
+	}: {
+		readonly diskWrites: number;
+		readonly diskSyncs: number;
+		readonly diskReads: number;
+	}) =>
 		[[diskWrites, "write"] as const, [diskSyncs, "sync"] as const, [diskReads, "read"] as const]
 			.filter(([count]) => count !== 0)
 			.map(([count, noun]) => plural(count, noun))
 			.join(", ") || "–",
 	activeTime: "Time",
-	summary: (nodes: number, messages: number, writes: number) => `${plural(nodes, "node")}, ${plural(messages, "message")}, ${plural(writes, "disk write")}`,
+	summary: (nodes: number, messages: number, writes: number) =>
+		`${plural(nodes, "node")}, ${plural(messages, "message")}, ${plural(writes, "disk write")}`,
 	truncated: "Some events are not included, because there are too many.",
 	suggestions: "Suggestions",
 	laptops: "Laptops",

@@ -7,6 +7,13 @@ export const snapshotCaptions: CaptionSource = {
 	factNames: snapshotFacts,
 	read(props) {
 		const liveAccounts = readBank(props).accounts.filter(({ isAlive, eventIndex }) => isAlive && eventIndex >= 0);
-		return { byNode: new Map(liveAccounts.map(({ node, balance }): [number, Caption] => [node, { text: labels.balance(balance), tone: "plain" }])) };
+		return {
+			byNode: new Map(
+				liveAccounts.map(({ node, balance }): [number, Caption] => [
+					node,
+					{ text: labels.balance(balance), tone: "plain" },
+				]),
+			),
+		};
 	},
 };

@@ -60,7 +60,9 @@ export interface SnapshotRow {
 /** Latest first. */
 export function readSnapshots(props: ModelInput): readonly SnapshotRow[] {
 	const rows = new Map<number, SnapshotRow>();
-	const begun = new Map(selectFacts(props, snapshotBegun).map(({ value, index }) => [readNumber(value, "snapshot"), [index]]));
+	const begun = new Map(
+		selectFacts(props, snapshotBegun).map(({ value, index }) => [readNumber(value, "snapshot"), [index]]),
+	);
 	for (const { value, index } of selectFacts(props, partFinished)) {
 		const snapshot = readNumber(value, "snapshot");
 		const previous = rows.get(snapshot);
@@ -80,7 +82,13 @@ export function readSnapshots(props: ModelInput): readonly SnapshotRow[] {
 }
 
 /** "open" until every member has reported its part. */
-export function checkSnapshot({ reportCount, memberCount, balances, inFlight, expectedTotal }: SnapshotRow): "open" | "right" | "wrong" {
+export function checkSnapshot({
+	reportCount,
+	memberCount,
+	balances,
+	inFlight,
+	expectedTotal,
+}: SnapshotRow): "open" | "right" | "wrong" {
 	if (reportCount < memberCount) return "open";
 	return balances + inFlight === expectedTotal ? "right" : "wrong";
 }

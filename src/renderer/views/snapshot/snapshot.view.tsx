@@ -49,13 +49,21 @@ function SnapshotView(props: ViewProps): ReactElement {
 	);
 }
 
-function StatusSummary({ bank, snapshots }: { readonly bank: Bank; readonly snapshots: readonly SnapshotRow[] }): ReactElement {
+function StatusSummary({
+	bank,
+	snapshots,
+}: {
+	readonly bank: Bank;
+	readonly snapshots: readonly SnapshotRow[];
+}): ReactElement {
 	const completed = snapshots.filter((snapshot) => checkSnapshot(snapshot) !== "open");
 	const wrong = completed.filter((snapshot) => checkSnapshot(snapshot) === "wrong").map(({ snapshot }) => snapshot);
 	return (
 		<StatusLine>
 			{wrong.length > 0 && <Badge tone="bad" icon="cross" text={labels.someWrong(wrong)} />}
-			{wrong.length === 0 && completed.length > 0 && <Badge tone="good" icon="check" text={labels.allCorrect(completed.length)} />}
+			{wrong.length === 0 && completed.length > 0 && (
+				<Badge tone="good" icon="check" text={labels.allCorrect(completed.length)} />
+			)}
 			{completed.length === 0 && <Badge tone="quiet" icon="wait" text={labels.noSnapshots} />}
 			<span className="soft">{labels.totalMoney(formatMoney(bank.openingTotal))}</span>
 		</StatusLine>
@@ -64,12 +72,18 @@ function StatusSummary({ bank, snapshots }: { readonly bank: Bank; readonly snap
 
 /** A stacked bar with one segment per account and a hatched one for money in flight, followed by the amounts. */
 function Accounts({ bank: { accounts, inFlight, totalBalance, openingTotal } }: { readonly bank: Bank }): ReactElement {
-	const styleFor = (amount: number): CSSProperties => ({ "--share": Math.max(0, amount) / Math.max(1, openingTotal) }) as CSSProperties;
+	const styleFor = (amount: number): CSSProperties =>
+		({ "--share": Math.max(0, amount) / Math.max(1, openingTotal) }) as CSSProperties;
 	return (
 		<>
 			<div className="bank-bar" aria-hidden="true">
 				{accounts.map(({ node, balance, eventIndex }, position) => (
-					<Segment key={node} eventIndex={eventIndex} className={`hue-${position % hueCount}`} style={styleFor(balance)}>
+					<Segment
+						key={node}
+						eventIndex={eventIndex}
+						className={`hue-${position % hueCount}`}
+						style={styleFor(balance)}
+					>
 						{balance / openingTotal > 0.06 ? formatMoney(balance) : ""}
 					</Segment>
 				))}
@@ -92,7 +106,8 @@ function Accounts({ bank: { accounts, inFlight, totalBalance, openingTotal } }: 
 				</li>
 			</ul>
 			<p className="bank-sum number">
-				{formatMoney(totalBalance)} {labels.inAccounts} + {formatMoney(inFlight)} {labels.inFlight} = <strong>{formatMoney(totalBalance + inFlight)}</strong>
+				{formatMoney(totalBalance)} {labels.inAccounts} + {formatMoney(inFlight)} {labels.inFlight} ={" "}
+				<strong>{formatMoney(totalBalance + inFlight)}</strong>
 			</p>
 		</>
 	);
@@ -143,10 +158,17 @@ function Snapshots({ snapshots }: { readonly snapshots: readonly SnapshotRow[] }
 
 function ResultBadge({ row }: { readonly row: SnapshotRow }): ReactElement {
 	const result = checkSnapshot(row);
-	if (result === "open") return <Badge tone="quiet" icon="wait" text={labels.incomplete(row.reportCount, row.memberCount)} />;
+	if (result === "open")
+		return <Badge tone="quiet" icon="wait" text={labels.incomplete(row.reportCount, row.memberCount)} />;
 	if (result === "right") return <Badge tone="good" icon="check" text={labels.correct} />;
 	const surplus = row.balances + row.inFlight - row.expectedTotal;
-	return <Badge tone="bad" icon="cross" text={surplus > 0 ? labels.surplus(formatMoney(surplus)) : labels.missing(formatMoney(-surplus))} />;
+	return (
+		<Badge
+			tone="bad"
+			icon="cross"
+			text={surplus > 0 ? labels.surplus(formatMoney(surplus)) : labels.missing(formatMoney(-surplus))}
+		/>
+	);
 }
 
 export const view: ServiceView = {

@@ -3,7 +3,8 @@ export const snapshotStrings = {
 	title: "Bank",
 	description: "Bank branches send each other money. Each snapshot must find the correct total.",
 	totalMoney: (total: string) => `${total} in total`,
-	allCorrect: (count: number) => (count === 1 ? "The snapshot has the correct total" : `All ${count} snapshots have the correct total`),
+	allCorrect: (count: number) =>
+		count === 1 ? "The snapshot has the correct total" : `All ${count} snapshots have the correct total`,
 	someWrong: (numbers: readonly number[]) => `Wrong total: snapshot ${numbers.join(", ")}`,
 	noSnapshots: "No finished snapshots yet",
 	accounts: "Accounts and money in transit",

@@ -45,15 +45,25 @@ export function FilmDrawing({ run }: DrawingProps): ReactElement {
 /** Cities differ by name and pattern as well as colour. */
 const cityClass = (position: number): string => `film-look-${position % 2}`;
 
-function City({ city: { name, isDown, isSource }, position }: { readonly city: FilmCity; readonly position: number }): ReactElement {
+function City({
+	city: { name, isDown, isSource },
+	position,
+}: {
+	readonly city: FilmCity;
+	readonly position: number;
+}): ReactElement {
 	return (
-		<li className={`film-city ${cityClass(position)} ${isDown ? "is-down" : ""} ${isSource && !isDown ? "is-source" : ""}`}>
+		<li
+			className={`film-city ${cityClass(position)} ${isDown ? "is-down" : ""} ${isSource && !isDown ? "is-source" : ""}`}
+		>
 			<svg viewBox="0 0 64 64" className="lesson-drawing film-face" aria-hidden="true">
 				<NodeIcon x={29} y={35} radius={25} nodeRole="edge" state={isDown ? "down" : "up"} />
 			</svg>
 			<span>
 				<strong className="film-name">{name}</strong>
-				<span className={isDown ? "tone-bad" : "soft"}>{isDown ? labels.down : isSource ? labels.serving : labels.ready}</span>
+				<span className={isDown ? "tone-bad" : "soft"}>
+					{isDown ? labels.down : isSource ? labels.serving : labels.ready}
+				</span>
 			</span>
 			<i className="film-arrow" aria-hidden="true" />
 		</li>

@@ -19,7 +19,13 @@ export function Hops({ player: { name, segments } }: { readonly player: PlayerSt
 		<Section
 			title={labels.hops}
 			aside={
-				<Legend items={latencyParts.map((id) => ({ id, symbol: <span className={`streaming-part is-${id} is-key`} />, text: labels.latencyParts[id] }))} />
+				<Legend
+					items={latencyParts.map((id) => ({
+						id,
+						symbol: <span className={`streaming-part is-${id} is-key`} />,
+						text: labels.latencyParts[id],
+					}))}
+				/>
 			}
 		>
 			{newest !== undefined && <Route loaded={newest} hops={buildRoute(newest, name)} />}
@@ -33,7 +39,13 @@ export function Hops({ player: { name, segments } }: { readonly player: PlayerSt
 }
 
 /** Source and latency of one segment. */
-const SegmentRow = memoRow(function SegmentRow({ loaded, longestUs }: { readonly loaded: LoadedSegment; readonly longestUs: number }): ReactElement {
+const SegmentRow = memoRow(function SegmentRow({
+	loaded,
+	longestUs,
+}: {
+	readonly loaded: LoadedSegment;
+	readonly longestUs: number;
+}): ReactElement {
 	const { segment, from, edge, cacheResult, attempts, attemptUs, kilobitsPerSecond, rendition, eventIndex } = loaded;
 	return (
 		<li className={highlightClass(useHighlight(eventIndex))}>
@@ -42,7 +54,9 @@ const SegmentRow = memoRow(function SegmentRow({ loaded, longestUs }: { readonly
 			</FactLink>
 			<span>
 				{edge === "" ? from : edge} {labels.cacheResults[cacheResult] ?? cacheResult}
-				{kilobitsPerSecond > 0 && <span className="soft number">{`, ${labels.bitRate(kilobitsPerSecond, rendition)}`}</span>}
+				{kilobitsPerSecond > 0 && (
+					<span className="soft number">{`, ${labels.bitRate(kilobitsPerSecond, rendition)}`}</span>
+				)}
 				{attempts > 1 && <strong>{`, ${labels.attempts(attempts)}`}</strong>}
 			</span>
 			<LatencyBar loaded={loaded} longestUs={longestUs} />
@@ -77,7 +91,13 @@ function Route({ loaded, hops }: { readonly loaded: LoadedSegment; readonly hops
 }
 
 /** A stacked bar of a segment's network, edge and origin time. */
-function LatencyBar({ loaded: { attemptUs, edgeUs, originUs }, longestUs }: { readonly loaded: LoadedSegment; readonly longestUs: number }): ReactElement {
+function LatencyBar({
+	loaded: { attemptUs, edgeUs, originUs },
+	longestUs,
+}: {
+	readonly loaded: LoadedSegment;
+	readonly longestUs: number;
+}): ReactElement {
 	const allParts = [
 		["road", Math.max(0, attemptUs - edgeUs)],
 		["here", Math.max(0, edgeUs - originUs)],

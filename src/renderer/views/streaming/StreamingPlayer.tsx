@@ -25,10 +25,24 @@ const phaseBadges: { readonly [phase: string]: Pick<BadgeProps, "tone" | "icon">
 };
 
 export function Player({ player }: { readonly player: PlayerState }): ReactElement {
-	const { name, film, phase, positionUs, lengthUs, bufferedUs, bufferMaxUs, stalls, stalledUs, server, eventIndex, segments } = player;
+	const {
+		name,
+		film,
+		phase,
+		positionUs,
+		lengthUs,
+		bufferedUs,
+		bufferMaxUs,
+		stalls,
+		stalledUs,
+		server,
+		eventIndex,
+		segments,
+	} = player;
 	const lowQualityCount = segments.filter(({ rendition }) => rendition > 0).length;
 	const badge = phaseBadges[phase] ?? { tone: "quiet", icon: "pause" };
-	const isBufferLow = phase === "stalled" || (phase === "playing" && bufferedUs < bufferMaxUs / 3 && positionUs + bufferedUs < lengthUs);
+	const isBufferLow =
+		phase === "stalled" || (phase === "playing" && bufferedUs < bufferMaxUs / 3 && positionUs + bufferedUs < lengthUs);
 	return (
 		<>
 			<StatusLine>
@@ -45,7 +59,10 @@ export function Player({ player }: { readonly player: PlayerState }): ReactEleme
 				</FactLink>
 				{lowQualityCount > 0 && <Badge tone="warning" icon="copy" text={labels.lowQualityCount(lowQualityCount)} />}
 			</StatusLine>
-			<Section title={labels.filmTitle(name, film)} aside={server !== "" && <span className="soft">{labels.from(server)}</span>}>
+			<Section
+				title={labels.filmTitle(name, film)}
+				aside={server !== "" && <span className="soft">{labels.from(server)}</span>}
+			>
 				<div className="streaming-buffer">
 					<span>{labels.buffer}</span>
 					<Bar
@@ -106,7 +123,13 @@ function Strip({ player }: { readonly player: PlayerState }): ReactElement {
 					})),
 					{ id: "waiting", symbol: <span className="streaming-cell look-0" />, text: labels.buffered },
 					...(segments.some(({ rendition }) => rendition > 0)
-						? [{ id: "poorer", symbol: <span className="streaming-cell is-seen is-poorer look-0" />, text: labels.lowQuality }]
+						? [
+								{
+									id: "poorer",
+									symbol: <span className="streaming-cell is-seen is-poorer look-0" />,
+									text: labels.lowQuality,
+								},
+							]
 						: []),
 					{ id: "missing", symbol: <span className="streaming-cell is-missing" />, text: labels.notLoaded },
 				]}
@@ -125,10 +148,13 @@ const FilmCell = memoRow(function FilmCell({
 	readonly cell: Cell;
 	readonly servers: readonly string[];
 }): ReactElement {
-	const highlight = useHighlight(loaded === undefined ? noEvents : stall === undefined ? loaded.eventIndex : [loaded.eventIndex, stall.eventIndex]);
+	const highlight = useHighlight(
+		loaded === undefined ? noEvents : stall === undefined ? loaded.eventIndex : [loaded.eventIndex, stall.eventIndex],
+	);
 	const serverClass = loaded === undefined ? "is-missing" : serverStyleClass(servers, loaded.from);
 	const qualityClass = (loaded?.rendition ?? 0) > 0 ? "is-poorer" : "";
-	const text = loaded === undefined ? labels.notLoaded : labels.source(loaded.from, loaded.kilobitsPerSecond, loaded.rendition);
+	const text =
+		loaded === undefined ? labels.notLoaded : labels.source(loaded.from, loaded.kilobitsPerSecond, loaded.rendition);
 	return (
 		<li
 			className={`streaming-cell ${serverClass} ${qualityClass} ${isPlayed ? "is-seen" : ""} ${stall === undefined ? "" : "has-stall"} ${highlightClass(highlight)}`}

@@ -31,7 +31,9 @@ const player: PlayerState = {
 	stalledUs: 0,
 	server: "ohio-door",
 	eventIndex: 9,
-	segments: [0, 1, 2, 3].map((segment) => loaded(segment, "chicago-door")).concat([4, 5].map((segment) => loaded(segment, "ohio-door"))),
+	segments: [0, 1, 2, 3]
+		.map((segment) => loaded(segment, "chicago-door"))
+		.concat([4, 5].map((segment) => loaded(segment, "ohio-door"))),
 	stallHistory: [],
 	servers: [],
 };
@@ -39,7 +41,13 @@ const second = 1_000_000;
 
 test("labels played and buffered parts with their source city", () => {
 	const model = buildFilmModel({ plan, view: undefined, player, sinceUs: 300_000 });
-	expect(model).toMatchObject({ screen: "playing", positionUs: 3.5 * second, bufferedUs: 2.5 * second, playheadUs: 3.5 * second, stalledUs: 0 });
+	expect(model).toMatchObject({
+		screen: "playing",
+		positionUs: 3.5 * second,
+		bufferedUs: 2.5 * second,
+		playheadUs: 3.5 * second,
+		stalledUs: 0,
+	});
 	expect(model.parts).toEqual([
 		{ fromUs: 0, toUs: 3.5 * second, city: "Chicago", isPlayed: true },
 		{ fromUs: 3.5 * second, toUs: 4 * second, city: "Chicago", isPlayed: false },
@@ -52,7 +60,14 @@ test("labels played and buffered parts with their source city", () => {
 });
 
 test("a stall shifts later parts and grows while playback is stopped", () => {
-	const stalled = { ...player, phase: "stalled", positionUs: 4 * second, bufferedUs: 0, segments: player.segments.slice(0, 4), stalledUs: 400_000 };
+	const stalled = {
+		...player,
+		phase: "stalled",
+		positionUs: 4 * second,
+		bufferedUs: 0,
+		segments: player.segments.slice(0, 4),
+		stalledUs: 400_000,
+	};
 	const stopped = buildFilmModel({ plan, view: undefined, player: stalled, sinceUs: 100_000 });
 	expect(stopped).toMatchObject({ screen: "stopped", stalledUs: 500_000, playheadUs: 4.5 * second });
 	expect(stopped.parts.at(-1)).toEqual({ fromUs: 4 * second, toUs: 4.5 * second, city: null, isPlayed: true });
@@ -74,5 +89,9 @@ test("a stall shifts later parts and grows while playback is stopped", () => {
 });
 
 test("lists the cities before playback starts", () => {
-	expect(buildFilmModel({ plan, view: undefined, player: undefined, sinceUs: 0 })).toMatchObject({ screen: "starting", parts: [], cities: [{}, {}] });
+	expect(buildFilmModel({ plan, view: undefined, player: undefined, sinceUs: 0 })).toMatchObject({
+		screen: "starting",
+		parts: [],
+		cities: [{}, {}],
+	});
 });

@@ -1,6 +1,6 @@
 /**
- * View model for the streaming lesson drawing: a timeline of played parts, stalls and buffered parts, each with its source city.
- * Pure.
+ * View model for the streaming lesson drawing: a timeline of played parts, stalls and buffered parts, each with its
+ * source city. Pure.
  */
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { ProjectionSnapshot } from "../../../shared/projection/snapshot.ts";
@@ -44,12 +44,17 @@ interface FilmInput {
 	readonly sinceUs: number;
 }
 
-const screens: { readonly [phase: string]: FilmModel["screen"] } = { playing: "playing", stalled: "stopped", finished: "finished" };
+const screens: { readonly [phase: string]: FilmModel["screen"] } = {
+	playing: "playing",
+	stalled: "stopped",
+	finished: "finished",
+};
 
 export function buildFilmModel({ plan, view, player, sinceUs }: FilmInput): FilmModel {
 	const source = player?.segments.at(-1)?.from ?? "";
 	const cities = listCities(plan, view, source);
-	if (player === undefined) return { screen: "starting", positionUs: 0, bufferedUs: 0, stalledUs: 0, playheadUs: 0, parts: [], cities };
+	if (player === undefined)
+		return { screen: "starting", positionUs: 0, bufferedUs: 0, stalledUs: 0, playheadUs: 0, parts: [], cities };
 	const screen = screens[player.phase] ?? "starting";
 	// The player publishes twice a second, so extrapolate playback or the stall.
 	const playedUs = screen === "playing" ? Math.min(sinceUs, player.bufferedUs) : 0;
@@ -74,9 +79,12 @@ export function buildFilmModel({ plan, view, player, sinceUs }: FilmInput): Film
 
 /** The cities that have edge servers. */
 function listCities(plan: Plan, view: ProjectionSnapshot | undefined, source: string): readonly FilmCity[] {
-	const edges = plan.nodes.flatMap(({ services }, node) => (services.some(({ service }) => service === "edge") ? [node] : []));
+	const edges = plan.nodes.flatMap(({ services }, node) =>
+		services.some(({ service }) => service === "edge") ? [node] : [],
+	);
 	const names = [...new Set(edges.map((node) => cityName(plan, plan.nodes[node]?.name ?? "")))];
-	const isDown = (node: number): boolean => view !== undefined && view.virtualUs > 0 && view.nodes[node]?.status === "down";
+	const isDown = (node: number): boolean =>
+		view !== undefined && view.virtualUs > 0 && view.nodes[node]?.status === "down";
 	return names.map((name) => ({
 		name,
 		isDown: edges.filter((node) => cityName(plan, plan.nodes[node]?.name ?? "") === name).every(isDown),
@@ -87,7 +95,9 @@ function listCities(plan: Plan, view: ProjectionSnapshot | undefined, source: st
 /** The server's region in title case, or its name if it has no region. */
 function cityName({ nodes, regions }: Plan, server: string): string {
 	const region = regions[nodes.find(({ name }) => name === server)?.region ?? -1];
-	return region === undefined ? server : region.replace(/(^|-)[a-z]/g, (start) => start.replace("-", " ").toUpperCase());
+	return region === undefined
+		? server
+		: region.replace(/(^|-)[a-z]/g, (start) => start.replace("-", " ").toUpperCase());
 }
 
 interface TimelineInput {
@@ -97,18 +107,29 @@ interface TimelineInput {
 }
 
 /** Stops at the first missing segment, because later ones cannot be played yet. */
-function buildTimelineParts({ segments, lengthUs }: PlayerState, { plan, positionUs, stalls }: TimelineInput): readonly FilmPart[] {
+function buildTimelineParts(
+	{ segments, lengthUs }: PlayerState,
+	{ plan, positionUs, stalls }: TimelineInput,
+): readonly FilmPart[] {
 	const loadedCount = Math.max(1, ...segments.map(({ segment }) => segment + 1));
 	const segmentUs = lengthUs === 0 ? 1_000_000 : lengthUs / Math.max(loadedCount, Math.round(lengthUs / 1_000_000));
-	const stallsBeforeUs = (filmUs: number): number => stalls.reduce((sum, stall) => sum + (stall.positionUs <= filmUs ? stall.durationUs : 0), 0);
+	const stallsBeforeUs = (filmUs: number): number =>
+		stalls.reduce((sum, stall) => sum + (stall.positionUs <= filmUs ? stall.durationUs : 0), 0);
 	const parts: FilmPart[] = [];
 	for (const [index, { segment, from }] of segments.entries()) {
 		if (segment !== index) break;
 		const [fromUs, toUs] = [segment * segmentUs, (segment + 1) * segmentUs];
 		const city = cityName(plan, from);
 		const cutUs = Math.min(toUs, Math.max(fromUs, positionUs));
-		if (cutUs > fromUs) parts.push({ fromUs: fromUs + stallsBeforeUs(fromUs), toUs: cutUs + stallsBeforeUs(fromUs), city, isPlayed: true });
-		if (toUs > cutUs) parts.push({ fromUs: cutUs + stallsBeforeUs(cutUs), toUs: toUs + stallsBeforeUs(cutUs), city, isPlayed: false });
+		if (cutUs > fromUs)
+			parts.push({
+				fromUs: fromUs + stallsBeforeUs(fromUs),
+				toUs: cutUs + stallsBeforeUs(fromUs),
+				city,
+				isPlayed: true,
+			});
+		if (toUs > cutUs)
+			parts.push({ fromUs: cutUs + stallsBeforeUs(cutUs), toUs: toUs + stallsBeforeUs(cutUs), city, isPlayed: false });
 	}
 	for (const stall of stalls) {
 		const toUs = stall.positionUs + stallsBeforeUs(stall.positionUs);
@@ -122,7 +143,11 @@ function mergeAdjacent(parts: readonly FilmPart[]): readonly FilmPart[] {
 	const result: FilmPart[] = [];
 	for (const part of parts) {
 		const last = result.at(-1);
-		const canMerge = last !== undefined && last.city === part.city && last.isPlayed === part.isPlayed && part.fromUs - last.toUs < 1_000;
+		const canMerge =
+			last !== undefined &&
+			last.city === part.city &&
+			last.isPlayed === part.isPlayed &&
+			part.fromUs - last.toUs < 1_000;
 		if (canMerge) result[result.length - 1] = { ...last, toUs: part.toUs };
 		else result.push(part);
 	}

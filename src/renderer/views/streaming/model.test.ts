@@ -1,13 +1,31 @@
 /** Tests the streaming view model. */
 import { expect, test } from "vitest";
 import { tinyPlan } from "../../../../test/support/tiny-plan.ts";
-import { audienceStated, cacheStated, filmStalled, playerStated, segmentLoaded, serverChecked } from "../../../os/edge/fact-names.ts";
+import {
+	audienceStated,
+	cacheStated,
+	filmStalled,
+	playerStated,
+	segmentLoaded,
+	serverChecked,
+} from "../../../os/edge/fact-names.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
-import { buildRoute, type LoadedSegment, readAudiences, readCaches, readPlayers, readServerHealth, streamingFacts } from "./model.ts";
+import {
+	buildRoute,
+	type LoadedSegment,
+	readAudiences,
+	readCaches,
+	readPlayers,
+	readServerHealth,
+	streamingFacts,
+} from "./model.ts";
 
 const idle = { services: ["player"] };
 const plan = {
-	...tinyPlan({ nodes: { laptop: idle, edge: idle, "names-1": idle, "names-2": idle }, links: [] }, new Map([["player", {} as never]])),
+	...tinyPlan(
+		{ nodes: { laptop: idle, edge: idle, "names-1": idle, "names-2": idle }, links: [] },
+		new Map([["player", {} as never]]),
+	),
 	names: [...streamingFacts],
 };
 let index = 0;
@@ -29,15 +47,34 @@ const loaded = (segment: number, play: string, from: string, hops: FactEntry["va
 	fact(0, segmentLoaded, { segment, play, from, tries: 1, tryUs: 30_000, hops }, String(segment));
 
 test("a player shows only the current film's segments and stalls, in playback order", () => {
-	const state = fact(0, playerStated, { film: "movie", play: "1.2", phase: "playing", positionUs: 2_000_000, lengthUs: 60_000_000, stalls: 1 });
-	const stalls = [fact(0, filmStalled, { play: "1.1", positionUs: 1, us: 5 }, "1"), fact(0, filmStalled, { play: "1.2", positionUs: 9, us: 7 }, "2")];
+	const state = fact(0, playerStated, {
+		film: "movie",
+		play: "1.2",
+		phase: "playing",
+		positionUs: 2_000_000,
+		lengthUs: 60_000_000,
+		stalls: 1,
+	});
+	const stalls = [
+		fact(0, filmStalled, { play: "1.1", positionUs: 1, us: 5 }, "1"),
+		fact(0, filmStalled, { play: "1.2", positionUs: 9, us: 7 }, "2"),
+	];
 	const hops = [
 		{ at: "edge", did: "miss", us: 20_000 },
 		{ at: "origin", did: "read", us: 12_000 },
 	];
-	const segments = [loaded(1, "1.2", "b", [{ at: "edge", did: "hit", us: 500 }]), loaded(0, "1.2", "a", hops), loaded(7, "1.1", "z", [])];
+	const segments = [
+		loaded(1, "1.2", "b", [{ at: "edge", did: "hit", us: 500 }]),
+		loaded(0, "1.2", "a", hops),
+		loaded(7, "1.1", "z", []),
+	];
 	const [player] = readPlayers(propsFor([...stalls, ...segments, state]));
-	expect(player).toMatchObject({ name: "laptop", film: "movie", servers: ["a", "b"], stallHistory: [{ positionUs: 9, durationUs: 7 }] });
+	expect(player).toMatchObject({
+		name: "laptop",
+		film: "movie",
+		servers: ["a", "b"],
+		stallHistory: [{ positionUs: 9, durationUs: 7 }],
+	});
 	expect(player?.segments).toMatchObject([
 		{ segment: 0, edge: "edge", cacheResult: "miss", edgeUs: 20_000, originUs: 12_000 },
 		{ segment: 1, edge: "edge", cacheResult: "hit", edgeUs: 500, originUs: 0 },
@@ -57,8 +94,14 @@ test("a segment's route lists the front door, edge and origin, each with its sel
 	};
 	const routes = [
 		buildRoute({ ...common, edge: "edge", edgeUs: 28_000, originUs: 12_000, origin: "origin" }, "laptop"),
-		buildRoute({ ...common, from: "edge", edge: "edge", cacheResult: "hit", edgeUs: 500, originUs: 0, origin: "" }, "laptop"),
-		buildRoute({ ...common, from: "origin", edge: "", cacheResult: "", edgeUs: 0, originUs: 12_000, origin: "origin" }, "laptop"),
+		buildRoute(
+			{ ...common, from: "edge", edge: "edge", cacheResult: "hit", edgeUs: 500, originUs: 0, origin: "" },
+			"laptop",
+		),
+		buildRoute(
+			{ ...common, from: "origin", edge: "", cacheResult: "", edgeUs: 0, originUs: 12_000, origin: "origin" },
+			"laptop",
+		),
 	];
 	expect(routes.map((hops) => hops.map(({ nodeName, selfUs }) => `${nodeName} ${selfUs}`))).toEqual([
 		["laptop 145000", "door null", "edge 16000", "origin 12000"],
@@ -68,13 +111,20 @@ test("a segment's route lists the front door, edge and origin, each with its sel
 });
 
 test("the hit ratio counts coalesced requests as hits and is null before the first request", () => {
-	expect(readCaches(propsFor([fact(1, cacheStated, { policy: "lru", hits: 5, joined: 1, misses: 2 })]))).toMatchObject([{ name: "edge", hitRatio: 0.75 }]);
+	expect(readCaches(propsFor([fact(1, cacheStated, { policy: "lru", hits: 5, joined: 1, misses: 2 })]))).toMatchObject([
+		{ name: "edge", hitRatio: 0.75 },
+	]);
 	expect(readCaches(propsFor([fact(1, cacheStated, { hits: 0 })]))).toMatchObject([{ hitRatio: null }]);
 });
 
 test("a segment has its rendition and bit rate if they were published", () => {
 	const state = fact(0, playerStated, { film: "movie", play: "1" });
-	const lowQuality = fact(0, segmentLoaded, { segment: 0, play: "1", from: "a", rendition: 2, kilobitsPerSecond: 64 }, "0");
+	const lowQuality = fact(
+		0,
+		segmentLoaded,
+		{ segment: 0, play: "1", from: "a", rendition: 2, kilobitsPerSecond: 64 },
+		"0",
+	);
 	expect(readPlayers(propsFor([lowQuality, loaded(1, "1", "a", []), state]))[0]?.segments).toMatchObject([
 		{ rendition: 2, kilobitsPerSecond: 64 },
 		{ rendition: 0, kilobitsPerSecond: 0 },
@@ -84,13 +134,24 @@ test("a segment has its rendition and bit rate if they were published", () => {
 test("name servers may disagree, and crashed ones are ignored", () => {
 	const facts = [fact(2, serverChecked, { state: "up" }, "door"), fact(3, serverChecked, { state: "down" }, "door")];
 	expect(readServerHealth(propsFor(facts))).toMatchObject([
-		{ server: "door", healthy: ["names-1"], healthyEventIndexes: [facts[0]?.index], unhealthy: ["names-2"], unhealthyEventIndexes: [facts[1]?.index] },
+		{
+			server: "door",
+			healthy: ["names-1"],
+			healthyEventIndexes: [facts[0]?.index],
+			unhealthy: ["names-2"],
+			unhealthyEventIndexes: [facts[1]?.index],
+		},
 	]);
 	expect(readServerHealth(propsFor(facts, 2))).toMatchObject([{ server: "door", healthy: [], unhealthy: ["names-2"] }]);
 });
 
 test("malformed fact values yield defaults", () => {
-	const facts = [fact(0, playerStated, 7), loaded(0, "", "", { not: "a list" }), fact(1, cacheStated, null), fact(0, audienceStated, [])];
+	const facts = [
+		fact(0, playerStated, 7),
+		loaded(0, "", "", { not: "a list" }),
+		fact(1, cacheStated, null),
+		fact(0, audienceStated, []),
+	];
 	expect(readPlayers(propsFor(facts))[0]).toMatchObject({ film: "", segments: [{ edge: "", cacheResult: "" }] });
 	expect(readCaches(propsFor(facts))[0]).toMatchObject({ hits: 0, hitRatio: null });
 	expect(readAudiences(propsFor(facts))[0]).toMatchObject({ viewers: 0 });

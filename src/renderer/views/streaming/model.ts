@@ -1,5 +1,15 @@
-/** View model for streaming: players, edge caches, name servers and audiences. Covers only each player's current film. Pure. */
-import { audienceStated, cacheStated, filmStalled, playerStated, segmentLoaded, serverChecked } from "../../../os/edge/fact-names.ts";
+/**
+ * View model for streaming: players, edge caches, name servers and audiences. Covers only each player's current film.
+ * Pure.
+ */
+import {
+	audienceStated,
+	cacheStated,
+	filmStalled,
+	playerStated,
+	segmentLoaded,
+	serverChecked,
+} from "../../../os/edge/fact-names.ts";
 import type { PlainValue } from "../../../shared/codec.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { selectFacts } from "../parts/members.ts";
@@ -106,7 +116,10 @@ interface PlayerFacts {
 	readonly name: string;
 }
 
-function readPlayer({ node, value, index: eventIndex }: TypedEntry<typeof playerStated>, facts: PlayerFacts): PlayerState {
+function readPlayer(
+	{ node, value, index: eventIndex }: TypedEntry<typeof playerStated>,
+	facts: PlayerFacts,
+): PlayerState {
 	const playbackId = readString(value, "play");
 	const isOfCurrentPlay = (entry: TypedEntry<typeof segmentLoaded | typeof filmStalled>): boolean =>
 		entry.node === node && readString(entry.value, "play") === playbackId;
@@ -128,9 +141,13 @@ function readPlayer({ node, value, index: eventIndex }: TypedEntry<typeof player
 		server: readString(value, "server"),
 		eventIndex,
 		segments,
-		stallHistory: facts.stalls
-			.filter(isOfCurrentPlay)
-			.map((stall): Stall => ({ eventIndex: stall.index, positionUs: readNumber(stall.value, "positionUs"), durationUs: readNumber(stall.value, "us") })),
+		stallHistory: facts.stalls.filter(isOfCurrentPlay).map(
+			(stall): Stall => ({
+				eventIndex: stall.index,
+				positionUs: readNumber(stall.value, "positionUs"),
+				durationUs: readNumber(stall.value, "us"),
+			}),
+		),
 		servers: [...new Set(segments.map(({ from }) => from))],
 	};
 }
@@ -155,8 +172,12 @@ function toSegment({ value, index: eventIndex }: TypedEntry<typeof segmentLoaded
 }
 
 /** The published route from the player to the node that had the segment. */
-export function buildRoute({ from, edge, cacheResult, attemptUs, edgeUs, originUs, origin }: LoadedSegment, player: string): readonly Hop[] {
-	const frontDoor: readonly Hop[] = from === edge || from === origin ? [] : [{ nodeName: from, action: "passed", selfUs: null }];
+export function buildRoute(
+	{ from, edge, cacheResult, attemptUs, edgeUs, originUs, origin }: LoadedSegment,
+	player: string,
+): readonly Hop[] {
+	const frontDoor: readonly Hop[] =
+		from === edge || from === origin ? [] : [{ nodeName: from, action: "passed", selfUs: null }];
 	return [
 		{ nodeName: player, action: "road", selfUs: Math.max(0, attemptUs - Math.max(edgeUs, originUs)) },
 		...frontDoor,
@@ -168,11 +189,28 @@ export function buildRoute({ from, edge, cacheResult, attemptUs, edgeUs, originU
 export function readCaches(props: ModelInput): readonly CacheState[] {
 	return selectFacts(props, cacheStated)
 		.map(({ node, value, index: eventIndex }): CacheState => {
-			const [hits, coalesced, misses] = [readNumber(value, "hits"), readNumber(value, "joined"), readNumber(value, "misses")];
+			const [hits, coalesced, misses] = [
+				readNumber(value, "hits"),
+				readNumber(value, "joined"),
+				readNumber(value, "misses"),
+			];
 			const requests = hits + coalesced + misses;
-			const common = { node, name: props.plan.nodes[node]?.name ?? "", status: props.statusOf(node), policy: readString(value, "policy") };
+			const common = {
+				node,
+				name: props.plan.nodes[node]?.name ?? "",
+				status: props.statusOf(node),
+				policy: readString(value, "policy"),
+			};
 			const usage = { bytes: readNumber(value, "bytes"), capacityBytes: readNumber(value, "capacityBytes") };
-			return { ...common, ...usage, eventIndex, hits, coalesced, misses, hitRatio: requests === 0 ? null : (hits + coalesced) / requests };
+			return {
+				...common,
+				...usage,
+				eventIndex,
+				hits,
+				coalesced,
+				misses,
+				hitRatio: requests === 0 ? null : (hits + coalesced) / requests,
+			};
 		})
 		.sort((a, b) => a.node - b.node);
 }
@@ -182,7 +220,8 @@ export function readServerHealth(props: ModelInput): readonly ServerHealth[] {
 	const servers = [...new Set(reports.map(({ key }) => key))].sort();
 	const reportsFor = (server: string, isHealthy: boolean): readonly FactEntry[] =>
 		reports.filter(({ key, value }) => key === server && (readString(value, "state") === "up") === isHealthy);
-	const namesOf = (entries: readonly FactEntry[]): readonly string[] => entries.map(({ node }) => props.plan.nodes[node]?.name ?? "");
+	const namesOf = (entries: readonly FactEntry[]): readonly string[] =>
+		entries.map(({ node }) => props.plan.nodes[node]?.name ?? "");
 	const indexesOf = (entries: readonly FactEntry[]): readonly number[] => entries.map(({ index }) => index);
 	return servers.map((server): ServerHealth => {
 		const [healthyReports, unhealthyReports] = [reportsFor(server, true), reportsFor(server, false)];

@@ -1,4 +1,7 @@
-/** Streaming view: each player's buffer and segments, the routes of the latest segments, the caches, server health and other viewers. */
+/**
+ * Streaming view: each player's buffer and segments, the routes of the latest segments, the caches, server health and
+ * other viewers.
+ */
 
 import type { ReactElement } from "react";
 import { EmptyView } from "../parts/EmptyView.tsx";

@@ -28,7 +28,14 @@ export const streamingStrings = {
 	},
 	title: "Streaming",
 	description: "Shows which server sent each segment of the film, and the route it took.",
-	phases: { starting: "starting", playing: "playing", stalled: "stalled", finished: "finished", failed: "failed", stopped: "stopped" } as {
+	phases: {
+		starting: "starting",
+		playing: "playing",
+		stalled: "stalled",
+		finished: "finished",
+		failed: "failed",
+		stopped: "stopped",
+	} as {
 		readonly [phase: string]: string;
 	},
 	noPlayer: "No player has started",
@@ -41,7 +48,8 @@ export const streamingStrings = {
 	buffer: "Buffer",
 	bufferText: (us: number) => `${formatSeconds(us)} ahead`,
 	strip: "Segments of the film and their servers",
-	stripSummary: (servers: readonly string[]) => (servers.length === 0 ? "no segments yet" : `segments from ${servers.join(", ")}`),
+	stripSummary: (servers: readonly string[]) =>
+		servers.length === 0 ? "no segments yet" : `segments from ${servers.join(", ")}`,
 	servedBy: (server: string, segments: number) => `${server}: ${plural(segments, "segment")}`,
 	notLoaded: "not loaded",
 	buffered: "loaded, not played yet",
@@ -55,7 +63,14 @@ export const streamingStrings = {
 	segment: (number: number) => `segment ${number}`,
 	route: (segment: number) => `Nodes on the route of segment ${segment}`,
 	/** By the hop's action. `road` is network time; `joined` is a request coalesced with a pending fetch. */
-	hop: { road: "network", passed: "forwarded", hit: "cache hit", miss: "cache miss", joined: "waited", read: "disk read" } as {
+	hop: {
+		road: "network",
+		passed: "forwarded",
+		hit: "cache hit",
+		miss: "cache miss",
+		joined: "waited",
+		read: "disk read",
+	} as {
 		readonly [action: string]: string;
 	},
 	latencyParts: { road: "network", here: "edge", origin: "origin" },
@@ -66,7 +81,15 @@ export const streamingStrings = {
 	cacheColumns: { edge: "Edge", hits: "Hits", counts: "Hit · waited · miss", usage: "Full" },
 	cacheLegend: { hit: "hit", joined: "waited for the same segment", miss: "miss" },
 	unused: "unused",
-	counts: ({ hits, coalesced, misses }: { readonly hits: number; readonly coalesced: number; readonly misses: number }) => `${hits} · ${coalesced} · ${misses}`,
+	counts: ({
+		hits,
+		coalesced,
+		misses,
+	}: {
+		readonly hits: number;
+		readonly coalesced: number;
+		readonly misses: number;
+	}) => `${hits} · ${coalesced} · ${misses}`,
 	ratioText: (ratio: number) => `${Math.round(ratio * 100)}%`,
 	health: "Health of the servers",
 	healthy: (server: string) => `${server} is healthy`,

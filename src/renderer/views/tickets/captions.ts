@@ -11,7 +11,15 @@ export const ticketCaptions: CaptionSource = {
 		const lines = readClients(props).flatMap(({ node, tickets }): readonly [number, Caption][] => {
 			const latest = tickets.slice(-ticketsMax);
 			if (latest.length === 0) return [];
-			return [[node, { text: latest.map(({ text }) => text).join(", "), tone: latest.some(({ isDuplicate }) => isDuplicate) ? "bad" : "plain" }]];
+			return [
+				[
+					node,
+					{
+						text: latest.map(({ text }) => text).join(", "),
+						tone: latest.some(({ isDuplicate }) => isDuplicate) ? "bad" : "plain",
+					},
+				],
+			];
 		});
 		return { byNode: new Map(lines) };
 	},

@@ -13,12 +13,18 @@ test("lists each client's tickets and marks duplicates", () => {
 			["b", ticketReceived, { key: "2", ticket: "1-1" }],
 		]),
 	);
-	expect(clients.map(({ name, tickets }) => [name, ...tickets.map(({ text, isDuplicate }) => (isDuplicate ? `${text}!` : text))])).toEqual([
+	expect(
+		clients.map(({ name, tickets }) => [
+			name,
+			...tickets.map(({ text, isDuplicate }) => (isDuplicate ? `${text}!` : text)),
+		]),
+	).toEqual([
 		["a", "1-1!"],
 		["b", "1-2", "1-1!"],
 	]);
 });
 
 test("malformed fact values are ignored without throwing", () => {
-	for (const value of [null, "x", [1], { ticket: 3 }]) expect(readClients(propsFor([["a", ticketReceived, value]]))[0]?.tickets[0]?.text).toBe("");
+	for (const value of [null, "x", [1], { ticket: 3 }])
+		expect(readClients(propsFor([["a", ticketReceived, value]]))[0]?.tickets[0]?.text).toBe("");
 });

@@ -18,7 +18,11 @@ export interface Client extends Member {
 }
 
 export function readClients(props: Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">): readonly Client[] {
-	const received = selectFacts(props, ticketReceived).map(({ node, index, value }) => ({ node, index, text: readString(value, "ticket") }));
+	const received = selectFacts(props, ticketReceived).map(({ node, index, value }) => ({
+		node,
+		index,
+		text: readString(value, "ticket"),
+	}));
 	const counts = new Map<string, number>();
 	for (const { text } of received) counts.set(text, (counts.get(text) ?? 0) + 1);
 	return listMembers(props, "ticket-client").map((member) => ({

@@ -34,7 +34,9 @@ function bandSubject({ kind, node, link, direction, groups }: Band, plan: Plan):
 /** State and subject, such as `cut server-1 – server-2`. */
 export function bandTitle(band: Band, plan: Plan): string {
 	const subject = bandSubject(band, plan);
-	return band.kind === "partition" || (band.link >= 0 && band.kind !== "changed") ? `${bandState(band)} ${subject}` : `${subject} ${bandState(band)}`;
+	return band.kind === "partition" || (band.link >= 0 && band.kind !== "changed")
+		? `${bandState(band)} ${subject}`
+		: `${subject} ${bandState(band)}`;
 }
 
 function bandDurationText({ fromUs, toUs }: Pick<Band, "fromUs" | "toUs">, headUs: number): string {

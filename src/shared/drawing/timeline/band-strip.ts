@@ -1,6 +1,6 @@
 /**
- * Lays out the strip above the timeline's lanes, which shows the bands (fault intervals) of links and of the network. Bands in a row
- * do not overlap, and a band keeps its row when the timeline is panned. Pure.
+ * Lays out the strip above the timeline's lanes, which shows the bands (fault intervals) of links and of the network.
+ * Bands in a row do not overlap, and a band keeps its row when the timeline is panned. Pure.
  */
 import { type Band, isNodeBand } from "../bands.ts";
 
@@ -31,7 +31,11 @@ export function layOutStrip(bands: readonly Band[], rowsMax: number): BandStrip 
 	const unlimited = packIntoRows(networkBands, networkBands.length);
 	if (unlimited.rowCount <= rowsMax) return { ...unlimited, overflow: [] };
 	const limited = packIntoRows(networkBands, Math.max(0, rowsMax - 1));
-	return { ...limited, rowCount: limited.rowCount + 1, overflow: networkBands.filter((band) => !limited.rows.has(band)) };
+	return {
+		...limited,
+		rowCount: limited.rowCount + 1,
+		overflow: networkBands.filter((band) => !limited.rows.has(band)),
+	};
 }
 
 /** Network faults have no position in logical time, so a single row shows their count. */
@@ -40,7 +44,10 @@ export function logicalTimeStrip(bands: readonly Band[]): BandStrip {
 	return overflow.length === 0 ? emptyStrip : { rows: new Map(), rowCount: 1, overflow };
 }
 
-function packIntoRows(bands: readonly Band[], rowsMax: number): { readonly rows: ReadonlyMap<Band, number>; readonly rowCount: number } {
+function packIntoRows(
+	bands: readonly Band[],
+	rowsMax: number,
+): { readonly rows: ReadonlyMap<Band, number>; readonly rowCount: number } {
 	const rows = new Map<Band, number>();
 	const rowEndsUs: number[] = [];
 	for (const band of bands) {
@@ -54,7 +61,9 @@ function packIntoRows(bands: readonly Band[], rowsMax: number): { readonly rows:
 }
 
 /** Merges overlapping bands into intervals and counts the bands in each. */
-export function mergeBands(bands: readonly Band[]): readonly { readonly fromUs: number; readonly toUs: number | null; readonly count: number }[] {
+export function mergeBands(
+	bands: readonly Band[],
+): readonly { readonly fromUs: number; readonly toUs: number | null; readonly count: number }[] {
 	const merged: { fromUs: number; toUs: number | null; count: number }[] = [];
 	for (const { fromUs, toUs } of bands) {
 		const last = merged.at(-1);

@@ -9,7 +9,9 @@ const message = (from: number, to: number, sentIndex: number, endIndex: number):
 	fate: endIndex < 0 ? "underWay" : "delivered",
 });
 const linksWithHiddenLanes = (hidden: readonly number[], messages: readonly PathMessage[]): readonly string[] =>
-	findIndirectLinks(messages, (node) => !hidden.includes(node)).map(({ first, last }) => `${first.from}@${first.sentIndex} ${last.to}@${last.endIndex}`);
+	findIndirectLinks(messages, (node) => !hidden.includes(node)).map(
+		({ first, last }) => `${first.from}@${first.sentIndex} ${last.to}@${last.endIndex}`,
+	);
 
 describe("with a lane hidden", () => {
 	const relayed = [message(0, 1, 0, 3), message(1, 2, 5, 8)];
@@ -24,7 +26,9 @@ describe("with a lane hidden", () => {
 	});
 
 	test("a path through several hidden lanes is one link", () => {
-		expect(linksWithHiddenLanes([1, 2], [message(0, 1, 0, 1), message(1, 2, 2, 3), message(2, 3, 4, 5)])).toEqual(["0@0 3@5"]);
+		expect(linksWithHiddenLanes([1, 2], [message(0, 1, 0, 1), message(1, 2, 2, 3), message(2, 3, 4, 5)])).toEqual([
+			"0@0 3@5",
+		]);
 	});
 
 	test("only the latest message per origin is linked, once per receiver", () => {

@@ -1,6 +1,6 @@
 /**
- * Finds causal paths that lead from a visible lane through hidden lanes to another visible lane. They are drawn dashed, so that
- * hiding a lane does not hide causality. Pure.
+ * Finds causal paths that lead from a visible lane through hidden lanes to another visible lane. They are drawn dashed,
+ * so that hiding a lane does not hide causality. Pure.
  */
 
 /** Only delivered messages form paths. */
@@ -19,7 +19,10 @@ export interface IndirectLink<Message> {
 	readonly last: Message;
 }
 
-/** An origin is a visible node with a message in a hidden node's causal past. At most this many are tracked per hidden node. */
+/**
+ * An origin is a visible node with a message in a hidden node's causal past. At most this many are tracked per hidden
+ * node.
+ */
 const originsMax = 16;
 const linksMax = 2_000;
 
@@ -34,7 +37,10 @@ export function findIndirectLinks<Message extends PathMessage>(
 	const steps: { readonly index: number; readonly message: Message; readonly isDelivery: boolean }[] = [];
 	for (const message of messages) {
 		if (message.fate !== "delivered" || (isVisible(message.from) && isVisible(message.to))) continue;
-		steps.push({ index: message.sentIndex, message, isDelivery: false }, { index: message.endIndex, message, isDelivery: true });
+		steps.push(
+			{ index: message.sentIndex, message, isDelivery: false },
+			{ index: message.endIndex, message, isDelivery: true },
+		);
 	}
 	steps.sort((a, b) => a.index - b.index);
 	/** For each hidden node, the latest message in its causal past from each visible node. */
@@ -48,16 +54,20 @@ export function findIndirectLinks<Message extends PathMessage>(
 			if (!isVisible(from)) originsByMessage.set(message, new Map(originsByNode.get(from)));
 			continue;
 		}
-		const origins = isVisible(from) ? new Map([[from, message]]) : (originsByMessage.get(message) ?? new Map<number, Message>());
+		const origins = isVisible(from)
+			? new Map([[from, message]])
+			: (originsByMessage.get(message) ?? new Map<number, Message>());
 		originsByMessage.delete(message);
 		if (isVisible(to)) {
-			for (const first of origins.values()) if (first.from !== to && links.length < linksMax) links.push({ first, last: message });
+			for (const first of origins.values())
+				if (first.from !== to && links.length < linksMax) links.push({ first, last: message });
 			continue;
 		}
 		const receiverOrigins = originsByNode.get(to) ?? new Map<number, Message>();
 		for (const [origin, first] of origins) {
 			const previous = receiverOrigins.get(origin);
-			if (previous === undefined ? receiverOrigins.size < originsMax : previous.sentIndex < first.sentIndex) receiverOrigins.set(origin, first);
+			if (previous === undefined ? receiverOrigins.size < originsMax : previous.sentIndex < first.sentIndex)
+				receiverOrigins.set(origin, first);
 		}
 		originsByNode.set(to, receiverOrigins);
 	}
@@ -65,7 +75,9 @@ export function findIndirectLinks<Message extends PathMessage>(
 }
 
 /** Keeps only the first link from each originating message to each lane. */
-function deduplicate<Message extends PathMessage>(links: readonly IndirectLink<Message>[]): readonly IndirectLink<Message>[] {
+function deduplicate<Message extends PathMessage>(
+	links: readonly IndirectLink<Message>[],
+): readonly IndirectLink<Message>[] {
 	const seen = new Set<string>();
 	return links.filter(({ first, last }) => {
 		const key = `${first.sentIndex} ${last.to}`;

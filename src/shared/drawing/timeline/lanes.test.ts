@@ -1,5 +1,14 @@
 import { expect, test } from "vitest";
-import { countOffscreenLanes, initialOrder, laneHeightPxMax, laneHeightPxMin, layOutLanes, moveLane, placeLane, toggleLane } from "./lanes.ts";
+import {
+	countOffscreenLanes,
+	initialOrder,
+	laneHeightPxMax,
+	laneHeightPxMin,
+	layOutLanes,
+	moveLane,
+	placeLane,
+	toggleLane,
+} from "./lanes.ts";
 
 const viewport = { heightPx: 240, topPx: 40 };
 

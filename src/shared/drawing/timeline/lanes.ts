@@ -19,8 +19,13 @@ export interface LaneLayout {
 export const laneHeightPxMin = 18;
 export const laneHeightPxMax = 104;
 
-/** Divides the height among the visible lanes. If they do not fit at the minimum height, the diagram grows and scrolls. */
-export function layOutLanes({ order, hidden }: LaneOrder, { heightPx, topPx }: { readonly heightPx: number; readonly topPx: number }): LaneLayout {
+/**
+ * Divides the height among the visible lanes. If they do not fit at the minimum height, the diagram grows and scrolls.
+ */
+export function layOutLanes(
+	{ order, hidden }: LaneOrder,
+	{ heightPx, topPx }: { readonly heightPx: number; readonly topPx: number },
+): LaneLayout {
 	const nodes = order.filter((node) => !hidden.has(node));
 	const equalSharePx = (heightPx - topPx) / Math.max(1, nodes.length);
 	const laneHeightPx = Math.min(Math.max(equalSharePx, laneHeightPxMin), laneHeightPxMax);

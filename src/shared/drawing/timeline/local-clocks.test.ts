@@ -3,7 +3,13 @@ import { expect, test } from "vitest";
 import { clampScale, panBy, xOf } from "../time-scale.ts";
 import { LocalClocks } from "./local-clocks.ts";
 
-const clocks = new LocalClocks({ fromUs: 1_000, stepUs: 1_000, points: 3, nodes: [4, 7], wallUs: Float64Array.of(1_000, 2_000, 3_000, 1_500, 3_500, 5_500) });
+const clocks = new LocalClocks({
+	fromUs: 1_000,
+	stepUs: 1_000,
+	points: 3,
+	nodes: [4, 7],
+	wallUs: Float64Array.of(1_000, 2_000, 3_000, 1_500, 3_500, 5_500),
+});
 
 test("an accurate clock shows simulation time", () => {
 	expect([1_000, 1_250, 3_000].map((atUs) => clocks.localUs(4, atUs))).toEqual([1_000, 1_250, 3_000]);
@@ -38,13 +44,24 @@ test("the bounds extend before the start of the run for a clock that is behind",
 });
 
 test("simulationUs inverts medianUs", () => {
-	const threeClocks = new LocalClocks({ fromUs: 0, stepUs: 1_000, points: 2, nodes: [0, 1, 2], wallUs: Float64Array.of(-700, 300, 50, 1_050, 9_000, 10_000) });
+	const threeClocks = new LocalClocks({
+		fromUs: 0,
+		stepUs: 1_000,
+		points: 2,
+		nodes: [0, 1, 2],
+		wallUs: Float64Array.of(-700, 300, 50, 1_050, 9_000, 10_000),
+	});
 	expect(threeClocks.medianUs(200)).toBe(250);
 	expect(threeClocks.simulationUs(250)).toBe(200);
 });
 
 test("with accurate clocks the bounds equal those of the run", () => {
-	expect(new LocalClocks({ fromUs: 0, stepUs: 5, points: 3, nodes: [0], wallUs: Float64Array.of(0, 5, 10) }).boundsOf({ startUs: 0, endUs: 40 })).toEqual({
+	expect(
+		new LocalClocks({ fromUs: 0, stepUs: 5, points: 3, nodes: [0], wallUs: Float64Array.of(0, 5, 10) }).boundsOf({
+			startUs: 0,
+			endUs: 40,
+		}),
+	).toEqual({
 		startUs: 0,
 		endUs: 40,
 	});
@@ -67,7 +84,13 @@ test("the simulation range covers every time whose reading is in the local range
 			fc.integer({ min: 0, max: 4_000 }),
 			fc.integer({ min: 0, max: 2_000 }),
 			(wallUs, fromUs, spanUs, atUs) => {
-				const clocks = new LocalClocks({ fromUs: 0, stepUs: 1_000, points: 3, nodes: [0, 1], wallUs: Float64Array.from(wallUs) });
+				const clocks = new LocalClocks({
+					fromUs: 0,
+					stepUs: 1_000,
+					points: 3,
+					nodes: [0, 1],
+					wallUs: Float64Array.from(wallUs),
+				});
 				const range = clocks.simulationRange(fromUs, fromUs + spanUs);
 				for (const node of [0, 1]) {
 					const us = clocks.localUs(node, atUs);

@@ -41,7 +41,10 @@ export class LocalClocks {
 	/** The range from the earliest to the latest reading at `atUs`, including `atUs` itself. */
 	spreadUs(atUs: number): { readonly fromUs: number; readonly toUs: number } {
 		const readings = this.#readings.nodes.map((node) => this.localUs(node, atUs));
-		return { fromUs: readings.reduce((min, us) => Math.min(min, us), atUs), toUs: readings.reduce((max, us) => Math.max(max, us), atUs) };
+		return {
+			fromUs: readings.reduce((min, us) => Math.min(min, us), atUs),
+			toUs: readings.reduce((max, us) => Math.max(max, us), atUs),
+		};
 	}
 
 	/** Approximate inverse of `medianUs`. There is no exact one, because stepped clocks repeat or skip readings. */
@@ -62,7 +65,8 @@ export class LocalClocks {
 	}
 
 	/**
-	 * The simulation time range in which any clock read between `fromUs` and `toUs`. Clocks are extrapolated past their last reading.
+	 * The simulation time range in which any clock read between `fromUs` and `toUs`. Clocks are extrapolated past their
+	 * last reading.
 	 * @returns the given range if no clock did
 	 */
 	simulationRange(fromUs: number, toUs: number): { readonly fromUs: number; readonly toUs: number } {
@@ -87,10 +91,16 @@ export class LocalClocks {
 }
 
 /**
- * The range of interpolation ratios between readings `a` and `b` for which the value is in `[from, to]`. With `canExtrapolate`, they
- * may exceed 1.
+ * The range of interpolation ratios between readings `a` and `b` for which the value is in `[from, to]`. With
+ * `canExtrapolate`, they may exceed 1.
  */
-function ratiosWithin(a: number, b: number, from: number, to: number, canExtrapolate: boolean): readonly [number, number] | undefined {
+function ratiosWithin(
+	a: number,
+	b: number,
+	from: number,
+	to: number,
+	canExtrapolate: boolean,
+): readonly [number, number] | undefined {
 	if (a === b) return a >= from && a <= to ? [0, 1] : undefined;
 	const [fromRatio, toRatio] = [(from - a) / (b - a), (to - a) / (b - a)];
 	const startRatio = Math.max(0, Math.min(fromRatio, toRatio));

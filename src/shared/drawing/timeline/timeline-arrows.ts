@@ -2,7 +2,14 @@
 import { messageLabel, programMessageIndex } from "../../events/program-messages.ts";
 import { doubleLineOffsetPx } from "../duplicate-icon.ts";
 import { isCopy } from "../flights.ts";
-import { arrowheadStroke, crossStrokes, type ShapeStyle, type Stroke, type Surface, textWithBackground } from "../surface.ts";
+import {
+	arrowheadStroke,
+	crossStrokes,
+	type ShapeStyle,
+	type Stroke,
+	type Surface,
+	textWithBackground,
+} from "../surface.ts";
 import { findIndirectLinks } from "./indirect-links.ts";
 import { arrowHighlight, type Highlight, pastDash } from "./timeline-highlight.ts";
 import type { TimelineLayout } from "./timeline-layout.ts";
@@ -46,7 +53,8 @@ export function drawArrows(surface: Surface, scene: TimelineScene, layout: Timel
 		// Highlighted arrows are drawn last, on top.
 		if (drawing.highlight === "past" || drawing.highlight === "future") highlighted.push(drawing);
 		else drawArrow(surface, scene, drawing);
-		if (arrows.length <= labelledArrowsMax && drawing.highlight !== "dim" && arrow.fate !== "underWay") toLabel.push(drawing);
+		if (arrows.length <= labelledArrowsMax && drawing.highlight !== "dim" && arrow.fate !== "underWay")
+			toLabel.push(drawing);
 	}
 	for (const drawing of highlighted) drawArrow(surface, scene, { ...drawing, hasHeads: true });
 	drawNames(surface, scene, toLabel);
@@ -57,11 +65,17 @@ function isVisible({ widthPx }: TimelineScene, { fromX, toX }: ArrowEnds): boole
 	return Math.max(fromX, toX) >= nameColumnPx - overdrawPx && Math.min(fromX, toX) <= widthPx + overdrawPx;
 }
 
-function computeEnds({ lanes, headUs, events }: TimelineScene, layout: TimelineLayout, arrow: DiagramArrow): ArrowEnds | undefined {
+function computeEnds(
+	{ lanes, headUs, events }: TimelineScene,
+	layout: TimelineLayout,
+	arrow: DiagramArrow,
+): ArrowEnds | undefined {
 	const { from, to, fate, sentIndex, sentUs, endIndex, endUs } = arrow;
 	const [fromY, toY] = [lanes.yOf(from), lanes.yOf(to)];
 	if (fromY === undefined || toY === undefined || !layout.hasPosition({ index: sentIndex })) return undefined;
-	const fromX = layout.isLogicalTime ? layout.xOfEvent({ index: sentIndex, node: from, atUs: sentUs }) : layout.xAt(from, sentUs);
+	const fromX = layout.isLogicalTime
+		? layout.xOfEvent({ index: sentIndex, node: from, atUs: sentUs })
+		: layout.xAt(from, sentUs);
 	if (fate === "delivered") {
 		if (!layout.hasPosition({ index: endIndex })) return undefined;
 		const toX = layout.xOfEvent({ index: endIndex, node: to, atUs: endUs });
@@ -69,14 +83,23 @@ function computeEnds({ lanes, headUs, events }: TimelineScene, layout: TimelineL
 	}
 	if (fate === "lost") {
 		// A loss is a network event without a logical timestamp, so it is drawn just after the send.
-		const toX = layout.isLogicalTime ? layout.xOfRank((layout.rankOf(sentIndex) ?? 0) + 1) : layout.xAt(from, Math.max(sentUs, endUs));
+		const toX = layout.isLogicalTime
+			? layout.xOfRank((layout.rankOf(sentIndex) ?? 0) + 1)
+			: layout.xAt(from, Math.max(sentUs, endUs));
 		return { fromX, fromY, toX, toY: fromY + (toY - fromY) * lostArrowRatio };
 	}
-	// The progress of an in-flight message is unknown, so draw a stub. It ends at the last loaded event, because the file lags behind
-	// a live run.
-	const nowX = layout.isLogicalTime ? Number.POSITIVE_INFINITY : layout.xAt(from, Math.max(sentUs, Math.min(headUs, events.at(-1)?.atUs ?? headUs)));
+	// The progress of an in-flight message is unknown, so draw a stub. It ends at the last loaded event, because the file
+	// lags behind a live run.
+	const nowX = layout.isLogicalTime
+		? Number.POSITIVE_INFINITY
+		: layout.xAt(from, Math.max(sentUs, Math.min(headUs, events.at(-1)?.atUs ?? headUs)));
 	const risePx = Math.min(Math.abs(toY - fromY) / 2, stubLengthPx);
-	return { fromX, fromY, toX: Math.max(fromX, Math.min(fromX + stubLengthPx, nowX)), toY: fromY + (toY < fromY ? -risePx : risePx) };
+	return {
+		fromX,
+		fromY,
+		toX: Math.max(fromX, Math.min(fromX + stubLengthPx, nowX)),
+		toY: fromY + (toY < fromY ? -risePx : risePx),
+	};
 }
 
 /** Shortens the arrow so that its tip touches the edge of the delivery mark. */
@@ -125,7 +148,10 @@ function drawArrow(surface: Surface, scene: TimelineScene, drawing: ArrowDrawing
 	else surface.lines([...lines, head], style);
 	if (head !== undefined && dash !== undefined) surface.lines([head], solid);
 	if (fate === "lost")
-		surface.lines(crossStrokes(toX, toY, drawing.highlight === "dim" ? 2.5 : 5), { ...solid, widthPx: drawing.highlight === "dim" ? 1.4 : 2.3 });
+		surface.lines(crossStrokes(toX, toY, drawing.highlight === "dim" ? 2.5 : 5), {
+			...solid,
+			widthPx: drawing.highlight === "dim" ? 1.4 : 2.3,
+		});
 }
 
 /** Two parallel lines, which mark a duplicate. */
@@ -133,7 +159,12 @@ function doubleLine({ fromX, fromY, toX, toY }: ArrowEnds): readonly Stroke[] {
 	const [dx, dy] = [toX - fromX, toY - fromY];
 	const length = Math.max(1, Math.sqrt(dx * dx + dy * dy));
 	const [offsetX, offsetY] = [(-dy / length) * doubleLineOffsetPx, (dx / length) * doubleLineOffsetPx];
-	return [1, -1].map((side) => [fromX + side * offsetX, fromY + side * offsetY, toX + side * offsetX, toY + side * offsetY]);
+	return [1, -1].map((side) => [
+		fromX + side * offsetX,
+		fromY + side * offsetY,
+		toX + side * offsetX,
+		toY + side * offsetY,
+	]);
 }
 
 /** The position of the name along the arrow (0..1): near the middle, but not on a lane. */
@@ -143,7 +174,11 @@ function namePositionRatio({ fromY, toY }: ArrowEnds, laneHeightPx: number): num
 }
 
 /** Labels arrows with their message names, skipping labels that would overlap. */
-function drawNames(surface: Surface, { plan, palette, widthPx, lanes: { laneHeightPx } }: TimelineScene, drawings: readonly ArrowDrawing[]): void {
+function drawNames(
+	surface: Surface,
+	{ plan, palette, widthPx, lanes: { laneHeightPx } }: TimelineScene,
+	drawings: readonly ArrowDrawing[],
+): void {
 	// There is no room for names between narrow lanes.
 	if (laneHeightPx < (programMessageIndex(plan) < 0 ? 2 : 1.5) * nameHeightPx) return;
 	const placedLabels: { readonly x: number; readonly y: number; readonly halfWidth: number }[] = [];
@@ -156,14 +191,23 @@ function drawNames(surface: Surface, { plan, palette, widthPx, lanes: { laneHeig
 		// Students need the types of their own messages, even on steep arrows.
 		const isTooSteep = arrow.type === undefined && Math.abs(ends.toX - ends.fromX) < namedArrowWidthPxMin;
 		if (isTooSteep || x - halfWidth < nameColumnPx || x + halfWidth > widthPx) continue;
-		if (placedLabels.some((other) => Math.abs(other.x - x) < other.halfWidth + halfWidth && Math.abs(other.y - y) < nameHeightPx)) continue;
+		if (
+			placedLabels.some(
+				(other) => Math.abs(other.x - x) < other.halfWidth + halfWidth && Math.abs(other.y - y) < nameHeightPx,
+			)
+		)
+			continue;
 		placedLabels.push({ x, y, halfWidth });
 		textWithBackground(surface, text, style, palette.surface, 0.88);
 	}
 }
 
 /** Draws causal paths through hidden lanes as dashed arrows. */
-export function drawIndirectLinks(surface: Surface, { arrows, lanes, plan, palette }: TimelineScene, layout: TimelineLayout): void {
+export function drawIndirectLinks(
+	surface: Surface,
+	{ arrows, lanes, plan, palette }: TimelineScene,
+	layout: TimelineLayout,
+): void {
 	if (lanes.nodes.length === plan.nodes.length) return;
 	const style: ShapeStyle = { stroke: palette.quiet, strokeOpacity: 0.85, widthPx: 1.4 };
 	for (const { first, last } of findIndirectLinks(arrows, (node) => lanes.yOf(node) !== undefined)) {

@@ -1,6 +1,6 @@
 /**
- * Draws faults on the timeline: node bands on their lanes, network bands in the strip above, partitions behind all lanes, and flags
- * for momentary faults. Pure.
+ * Draws faults on the timeline: node bands on their lanes, network bands in the strip above, partitions behind all
+ * lanes, and flags for momentary faults. Pure.
  */
 
 import { type Band, isMomentaryFault, isNodeBand, isOutage } from "../bands.ts";
@@ -57,7 +57,10 @@ export function drawStrip(surface: Surface, scene: TimelineScene, layout: Timeli
 	const { strip, plan, widthPx, headUs, topPx, palette } = scene;
 	if (strip.rowCount === 0) return;
 	const top = topPx + axisPx;
-	surface.rect({ x: nameColumnPx, y: top, width: widthPx - nameColumnPx, height: stripHeightPx(strip) }, { fill: palette.surface });
+	surface.rect(
+		{ x: nameColumnPx, y: top, width: widthPx - nameColumnPx, height: stripHeightPx(strip) },
+		{ fill: palette.surface },
+	);
 	if (layout.isLogicalTime) {
 		const style = { x: nameColumnPx + 6, y: top + 13, sizePx: labelSizePx, weight: 600, fill: palette.soft };
 		const count = strip.overflow.length;
@@ -65,16 +68,29 @@ export function drawStrip(surface: Surface, scene: TimelineScene, layout: Timeli
 		surface.text(hasRoom ? drawingLabels.faultsNotShown(count) : drawingLabels.faultsNotShownShort(count), style);
 		return;
 	}
-	const drawStripBand = (span: Span | undefined, row: number, [text, shortText]: readonly [string, string], colour: string, isHatched: boolean): void => {
+	const drawStripBand = (
+		span: Span | undefined,
+		row: number,
+		[text, shortText]: readonly [string, string],
+		colour: string,
+		isHatched: boolean,
+	): void => {
 		const area = clipSpan(scene, span, top + 2 + row * stripRowPx, stripRowPx - 3, 3);
 		if (span === undefined || area === undefined) return;
 		surface.withTitle(text, () => {
 			drawBandRect(surface, area, colour, isHatched);
-			if (drawBandLabel(surface, scene, text, span, area.y + 11, colour) === null) drawBandLabel(surface, scene, shortText, span, area.y + 11, colour);
+			if (drawBandLabel(surface, scene, text, span, area.y + 11, colour) === null)
+				drawBandLabel(surface, scene, shortText, span, area.y + 11, colour);
 		});
 	};
 	for (const [band, row] of strip.rows)
-		drawStripBand(layout.spanOn(-1, band, headUs), row, [bandTitle(band, plan), bandState(band)], colourOf(scene, band), isOutage(band));
+		drawStripBand(
+			layout.spanOn(-1, band, headUs),
+			row,
+			[bandTitle(band, plan), bandState(band)],
+			colourOf(scene, band),
+			isOutage(band),
+		);
 	for (const group of mergeBands(strip.overflow))
 		drawStripBand(
 			layout.spanOn(-1, { ...group, index: -1 }, headUs),
@@ -96,12 +112,19 @@ export function drawFlags(surface: Surface, scene: TimelineScene, layout: Timeli
 		const nextFlagX = xs[i + 1] ?? Number.POSITIVE_INFINITY;
 		if (x < nameColumnPx - 4 || x > scene.widthPx + 4) return;
 		surface.bars([x - 1, top, 2, bottomPx - top, x - 4, top, 8, 6], { fill: palette.warning });
-		if (text !== "" && nextFlagX - x > flagLabelWidthPx) drawBandLabel(surface, scene, text, { from: x, to: nextFlagX }, top + 14, palette.warning);
+		if (text !== "" && nextFlagX - x > flagLabelWidthPx)
+			drawBandLabel(surface, scene, text, { from: x, to: nextFlagX }, top + 14, palette.warning);
 	});
 }
 
 /** The rectangle of a span, clipped horizontally; undefined if nothing is visible. */
-function clipSpan({ widthPx }: TimelineScene, span: Span | undefined, y: number, height: number, widthMin = 0): Area | undefined {
+function clipSpan(
+	{ widthPx }: TimelineScene,
+	span: Span | undefined,
+	y: number,
+	height: number,
+	widthMin = 0,
+): Area | undefined {
 	if (span === undefined) return undefined;
 	const from = Math.max(span.from, nameColumnPx - overdrawPx);
 	const to = Math.min(Math.max(span.to, span.from + widthMin), widthPx + overdrawPx);
@@ -115,7 +138,14 @@ function drawBandRect(surface: Surface, area: Area, colour: string, isHatched: b
 }
 
 /** @returns the right edge of the label in pixels, or null if it does not fit */
-function drawBandLabel(surface: Surface, { palette, widthPx }: TimelineScene, text: string, { from, to }: Span, y: number, fill: string): number | null {
+function drawBandLabel(
+	surface: Surface,
+	{ palette, widthPx }: TimelineScene,
+	text: string,
+	{ from, to }: Span,
+	y: number,
+	fill: string,
+): number | null {
 	// Leave room for the fault's marker at the start of the band.
 	const style = { x: from < nameColumnPx ? nameColumnPx + 6 : from + 11, y, sizePx: labelSizePx, weight: 650, fill };
 	const endPx = style.x + surface.widthOf(text, style);

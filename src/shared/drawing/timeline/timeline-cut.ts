@@ -1,6 +1,6 @@
 /**
- * Draws and describes the cut, where the selected time crosses the timeline's lanes: a vertical line in simulation time, a mark per
- * lane in local time, and a consistent cut in logical time. Pure.
+ * Draws and describes the cut, where the selected time crosses the timeline's lanes: a vertical line in simulation
+ * time, a mark per lane in local time, and a consistent cut in logical time. Pure.
  */
 
 import { drawingLabels } from "../labels.ts";
@@ -40,12 +40,27 @@ export function cutLabel(surface: Surface, scene: TimelineScene, layout: Timelin
 	return { text, x, from, to: from + width };
 }
 
-export function drawCutLabel(surface: Surface, { palette, topPx }: TimelineScene, { text, x, from, to }: CutLabel): void {
+export function drawCutLabel(
+	surface: Surface,
+	{ palette, topPx }: TimelineScene,
+	{ text, x, from, to }: CutLabel,
+): void {
 	const axisBottom = topPx + axisPx;
-	surface.rect({ x: from, y: topPx + 2, width: to - from, height: axisPx - 7, cornerRadiusPx: 5 }, { fill: palette.select });
+	surface.rect(
+		{ x: from, y: topPx + 2, width: to - from, height: axisPx - 7, cornerRadiusPx: 5 },
+		{ fill: palette.select },
+	);
 	surface.lines([[x - 5, axisBottom - 5, x + 5, axisBottom - 5, x, axisBottom + 1]], { fill: palette.select }, true);
 	// The label is yellow in both themes, so its text is always dark.
-	surface.text(text, { x: (from + to) / 2, y: topPx + 15.5, sizePx: 11.5, weight: 700, anchor: "middle", isMono: true, fill: palettes.light.ink });
+	surface.text(text, {
+		x: (from + to) / 2,
+		y: topPx + 15.5,
+		sizePx: 11.5,
+		weight: 700,
+		anchor: "middle",
+		isMono: true,
+		fill: palettes.light.ink,
+	});
 }
 
 export function drawCut(surface: Surface, scene: TimelineScene, layout: TimelineLayout): void {
@@ -60,7 +75,12 @@ export function drawCut(surface: Surface, scene: TimelineScene, layout: Timeline
 	const cuts = laneCuts(scene, layout);
 	if (cuts.length === 0) return;
 	const halfHeight = lanes.laneHeightPx * 0.36;
-	const ticks = cuts.map(({ node, x }) => [x, (lanes.yOf(node) ?? 0) - halfHeight, x, (lanes.yOf(node) ?? 0) + halfHeight]);
+	const ticks = cuts.map(({ node, x }) => [
+		x,
+		(lanes.yOf(node) ?? 0) - halfHeight,
+		x,
+		(lanes.yOf(node) ?? 0) + halfHeight,
+	]);
 	const connector = [[ticks[0]?.[0] ?? 0, topPx + axisPx - 4, ...ticks.flat()]];
 	surface.withTitle(cutSentence(scene, layout), () => {
 		surface.lines(connector, { stroke: palette.surface, strokeOpacity: 0.8, widthPx: 5 });
@@ -70,7 +90,10 @@ export function drawCut(surface: Surface, scene: TimelineScene, layout: Timeline
 	});
 }
 
-/** Accessible description of the cut. Empty if it is out of view, or in simulation time, where the clock already shows it. */
+/**
+ * Accessible description of the cut. Empty if it is out of view, or in simulation time, where the clock already shows
+ * it.
+ */
 export function cutSentence(scene: TimelineScene, layout: TimelineLayout): string {
 	const { shownUs, timeBase, plan, clocks } = scene;
 	if (shownUs === null || timeBase === "true") return "";
@@ -78,10 +101,15 @@ export function cutSentence(scene: TimelineScene, layout: TimelineLayout): strin
 	if (cuts.length === 0) return "";
 	const parts = cuts.slice(0, describedLanesMax).map(({ node, lastRank }) => {
 		const name = plan.nodes[node]?.name ?? `#${node}`;
-		if (timeBase === "local") return drawingLabels.cutReading(name, shortDuration(clocks?.localUs(node, shownUs) ?? shownUs));
-		return lastRank === undefined ? drawingLabels.cutBefore(name) : drawingLabels.cutAfter(name, rankText(scene, lastRank));
+		if (timeBase === "local")
+			return drawingLabels.cutReading(name, shortDuration(clocks?.localUs(node, shownUs) ?? shownUs));
+		return lastRank === undefined
+			? drawingLabels.cutBefore(name)
+			: drawingLabels.cutAfter(name, rankText(scene, lastRank));
 	});
 	if (cuts.length > describedLanesMax) parts.push(drawingLabels.cutMore(cuts.length - describedLanesMax));
 	const { main } = clockText(shownUs);
-	return timeBase === "local" ? drawingLabels.clockReadings(main, parts.join(", ")) : drawingLabels.consistentCut(main, parts.join(", "));
+	return timeBase === "local"
+		? drawingLabels.clockReadings(main, parts.join(", "))
+		: drawingLabels.consistentCut(main, parts.join(", "));
 }

@@ -1,4 +1,7 @@
-/** Draws the whole timeline (space-time diagram) on any `Surface`, so that the window and SVG exports look the same. Pure. */
+/**
+ * Draws the whole timeline (space-time diagram) on any `Surface`, so that the window and SVG exports look the same.
+ * Pure.
+ */
 import type { Surface } from "../surface.ts";
 import { drawArrows, drawIndirectLinks } from "./timeline-arrows.ts";
 import { drawFlags, drawLaneBands, drawStrip } from "./timeline-bands.ts";

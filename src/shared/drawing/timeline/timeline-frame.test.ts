@@ -38,7 +38,11 @@ function createScene(atUs: number, width = widthPx): TimelineScene {
 }
 
 /** Horizontal extent of the divergence label, and the number of lines drawn. */
-function measureDivergence(scene: TimelineScene): { readonly from: number; readonly to: number; readonly lines: number } {
+function measureDivergence(scene: TimelineScene): {
+	readonly from: number;
+	readonly to: number;
+	readonly lines: number;
+} {
 	let [from, to, lines] = [Number.NaN, Number.NaN, 0];
 	const surface: Partial<Surface> = {
 		rect: () => {},
@@ -54,20 +58,24 @@ function measureDivergence(scene: TimelineScene): { readonly from: number; reado
 	return { from, to, lines };
 }
 
-test.each([0, 1, 300, 800, 830, 860, 900, 999, 1_000])("the label of a divergence at %i of 1,000 stays inside the diagram", (atUs) => {
-	const { from, to, lines } = measureDivergence(createScene(atUs));
-	expect(lines).toBe(1);
-	expect(from).toBeGreaterThanOrEqual(nameColumnPx);
-	expect(to).toBeLessThanOrEqual(widthPx);
-	// Beside the line, not over it.
-	const x = nameColumnPx + atUs;
-	expect(to < x || from > x).toBe(true);
-});
+test.each([0, 1, 300, 800, 830, 860, 900, 999, 1_000])(
+	"the label of a divergence at %i of 1,000 stays inside the diagram",
+	(atUs) => {
+		const { from, to, lines } = measureDivergence(createScene(atUs));
+		expect(lines).toBe(1);
+		expect(from).toBeGreaterThanOrEqual(nameColumnPx);
+		expect(to).toBeLessThanOrEqual(widthPx);
+		// Beside the line, not over it.
+		const x = nameColumnPx + atUs;
+		expect(to < x || from > x).toBe(true);
+	},
+);
 
 test("the label starts inside the diagram even if it fits on neither side", () => {
 	expect(measureDivergence(createScene(500, nameColumnPx + 100)).from).toBeGreaterThanOrEqual(nameColumnPx);
 });
 
 test("a divergence that is out of view is not drawn", () => {
-	for (const atUs of [-1, 1_001]) expect(measureDivergence(createScene(atUs))).toMatchObject({ lines: 0, from: Number.NaN });
+	for (const atUs of [-1, 1_001])
+		expect(measureDivergence(createScene(atUs))).toMatchObject({ lines: 0, from: Number.NaN });
 });

@@ -1,4 +1,7 @@
-/** Draws the frame of the timeline: lanes, lane names, the time axis, the divergence from a compared run, and note pins. Pure. */
+/**
+ * Draws the frame of the timeline: lanes, lane names, the time axis, the divergence from a compared run, and note pins.
+ * Pure.
+ */
 
 import { drawingLabels } from "../labels.ts";
 import { diamond, fitText, type Surface, textWithBackground } from "../surface.ts";
@@ -35,9 +38,24 @@ export function drawAxis(
 	surface.rect({ x: 0, y: topPx, width: widthPx, height: axisPx }, { fill: palette.surface });
 	const axisBottom = topPx + axisPx - 0.5;
 	surface.lines([[0, axisBottom, widthPx, axisBottom]], { stroke: palette.line, widthPx: 1 });
-	surface.text(drawingLabels.axes[timeBase], { x: nameColumnPx - 12, y: topPx + 15.5, sizePx: 11, weight: 600, anchor: "end", fill: palette.soft });
+	surface.text(drawingLabels.axes[timeBase], {
+		x: nameColumnPx - 12,
+		y: topPx + 15.5,
+		sizePx: 11,
+		weight: 600,
+		anchor: "end",
+		fill: palette.soft,
+	});
 	const drawTickLabel = (text: string, x: number): void => {
-		const style = { x, y: topPx + 15.5, sizePx: 11.5, weight: 500, anchor: "middle" as const, isMono: true, fill: palette.soft };
+		const style = {
+			x,
+			y: topPx + 15.5,
+			sizePx: 11.5,
+			weight: 500,
+			anchor: "middle" as const,
+			isMono: true,
+			fill: palette.soft,
+		};
 		const halfWidth = surface.widthOf(text, style) / 2;
 		const isFree =
 			x - halfWidth >= nameColumnPx - 4 &&
@@ -70,7 +88,10 @@ export function rankText({ timeBase }: Pick<TimelineScene, "timeBase">, rank: nu
 export function drawLaneNames(surface: Surface, scene: TimelineScene): void {
 	const { lanes, plan, palette, selectedNode, strip, topPx, bottomPx } = scene;
 	const top = topPx + axisPx + stripHeightPx(strip);
-	surface.rect({ x: 0, y: topPx + axisPx, width: nameColumnPx - 2, height: bottomPx - topPx - axisPx }, { fill: palette.surface });
+	surface.rect(
+		{ x: 0, y: topPx + axisPx, width: nameColumnPx - 2, height: bottomPx - topPx - axisPx },
+		{ fill: palette.surface },
+	);
 	const sizePx = Math.min(14, Math.max(11, lanes.laneHeightPx * 0.6));
 	surface.clipped({ x: 0, y: top, width: nameColumnPx - 2, height: bottomPx - top }, () => {
 		for (const node of lanes.nodes) {
@@ -88,7 +109,14 @@ export function drawLaneNames(surface: Surface, scene: TimelineScene): void {
 		}
 	});
 	if (strip.rowCount === 0) return;
-	surface.text(drawingLabels.network, { x: nameColumnPx - 12, y: topPx + axisPx + 13, sizePx: 11.5, weight: 600, anchor: "end", fill: palette.soft });
+	surface.text(drawingLabels.network, {
+		x: nameColumnPx - 12,
+		y: topPx + axisPx + 13,
+		sizePx: 11.5,
+		weight: 600,
+		anchor: "end",
+		fill: palette.soft,
+	});
 }
 
 /** Marks the first event that differs from the compared run. */

@@ -1,6 +1,7 @@
 /**
- * Highlighting on the timeline: the selected event, its causal cone (the events in its causal past and future), and search matches.
- * As on the topology, the past is dashed and the future solid, so that they differ by more than colour. Pure.
+ * Highlighting on the timeline: the selected event, its causal cone (the events in its causal past and future), and
+ * search matches. As on the topology, the past is dashed and the future solid, so that they differ by more than colour.
+ * Pure.
  */
 import type { DrawingPalette } from "../palette.ts";
 import type { ShapeStyle, Surface } from "../surface.ts";
@@ -25,8 +26,8 @@ export function eventHighlight({ cone, selected, matched }: HighlightScene, inde
 }
 
 /**
- * A message is in the causal past if its delivery is, and in the future if its send is. `endIndex` is the index of the delivery or
- * loss event, or -1 while the message is in flight.
+ * A message is in the causal past if its delivery is, and in the future if its send is. `endIndex` is the index of the
+ * delivery or loss event, or -1 while the message is in flight.
  */
 export function arrowHighlight(
 	{ cone, selected, matched }: HighlightScene,
@@ -35,16 +36,26 @@ export function arrowHighlight(
 	if (cone === null) return matched !== null && !matched.has(sentIndex) && !matched.has(endIndex) ? "dim" : "plain";
 	const selectedIndex = selected ?? cone.index;
 	if (cone.past.has(sentIndex) && (cone.past.has(endIndex) || endIndex === selectedIndex)) return "past";
-	return (cone.future.has(sentIndex) || sentIndex === selectedIndex) && (endIndex < 0 || cone.future.has(endIndex)) ? "future" : "dim";
+	return (cone.future.has(sentIndex) || sentIndex === selectedIndex) && (endIndex < 0 || cone.future.has(endIndex))
+		? "future"
+		: "dim";
 }
 
 /** The strongest highlight among the events of a grouped mark. */
 export function groupHighlight(scene: HighlightScene, indices: readonly number[]): Highlight {
 	const highlights = indices.map((index) => eventHighlight(scene, index));
-	return (["self", "past", "future", "plain"] as const).find((highlight) => highlights.includes(highlight)) ?? highlights[0] ?? "plain";
+	return (
+		(["self", "past", "future", "plain"] as const).find((highlight) => highlights.includes(highlight)) ??
+		highlights[0] ??
+		"plain"
+	);
 }
 
-export function highlightColour(highlight: Highlight, baseColour: string, palette: DrawingPalette): { readonly colour: string; readonly opacity: number } {
+export function highlightColour(
+	highlight: Highlight,
+	baseColour: string,
+	palette: DrawingPalette,
+): { readonly colour: string; readonly opacity: number } {
 	switch (highlight) {
 		case "past":
 			return { colour: palette.past, opacity: 1 };
@@ -60,12 +71,20 @@ export function highlightColour(highlight: Highlight, baseColour: string, palett
 }
 
 /** Draws the ring around a highlighted mark: dashed for the past, solid for the future, thick for the selection. */
-export function drawHighlightRing(surface: Surface, x: number, y: number, highlight: Highlight, palette: DrawingPalette, markRadiusPx = 0): void {
+export function drawHighlightRing(
+	surface: Surface,
+	x: number,
+	y: number,
+	highlight: Highlight,
+	palette: DrawingPalette,
+	markRadiusPx = 0,
+): void {
 	const ringStyles: { readonly [kind in Highlight]?: ShapeStyle } = {
 		past: { stroke: palette.past, widthPx: 1.8, dash: pastRingDash },
 		future: { stroke: palette.future, widthPx: 1.8 },
 		self: { stroke: palette.select, widthPx: 3 },
 	};
 	const style = ringStyles[highlight];
-	if (style !== undefined) surface.circle(x, y, Math.max(markRadiusPx + 3, highlight === "self" ? selectedRingRadiusPx : ringRadiusPx), style);
+	if (style !== undefined)
+		surface.circle(x, y, Math.max(markRadiusPx + 3, highlight === "self" ? selectedRingRadiusPx : ringRadiusPx), style);
 }

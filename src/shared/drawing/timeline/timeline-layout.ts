@@ -1,7 +1,7 @@
 /**
- * Horizontal layout of the timeline for each time base (simulation time, local clocks, Lamport time, vector clocks): the positions
- * of events, the spans of bands, and the cut at the selected time. In logical time, events are ordered by rank: their Lamport
- * timestamp or the sum of their vector clock. Pure.
+ * Horizontal layout of the timeline for each time base (simulation time, local clocks, Lamport time, vector clocks):
+ * the positions of events, the spans of bands, and the cut at the selected time. In logical time, events are ordered by
+ * rank: their Lamport timestamp or the sum of their vector clock. Pure.
  */
 import type { Band } from "../bands.ts";
 import { xOf } from "../time-scale.ts";
@@ -26,7 +26,9 @@ export interface Span {
 export interface LaneCut {
 	readonly node: number;
 	readonly x: number;
-	/** Rank of the lane's last event at or before the cut. Undefined if none is visible or the time base is not logical. */
+	/**
+	 * Rank of the lane's last event at or before the cut. Undefined if none is visible or the time base is not logical.
+	 */
 	readonly lastRank: number | undefined;
 }
 
@@ -56,7 +58,9 @@ export class TimelineLayout {
 		this.#input = input;
 		const { timeBase, events, arrows, scale, plan } = input;
 		const isLogical = isLogicalTimeBase(timeBase);
-		const visible = isLogical ? events.filter(({ atUs, node }) => node >= 0 && atUs >= scale.fromUs && atUs <= scale.toUs) : [];
+		const visible = isLogical
+			? events.filter(({ atUs, node }) => node >= 0 && atUs >= scale.fromUs && atUs <= scale.toUs)
+			: [];
 		const stamped = visible.filter(({ lamport }) => lamport > 0);
 		this.vectors = timeBase === "vector" ? vectorClocks(stamped, arrows, plan.nodes.length) : new Map();
 		for (const { index, lamport } of stamped) {
@@ -117,7 +121,9 @@ export class TimelineLayout {
 	}
 
 	xOfRank(rank: number): number {
-		return nameColumnPx + logicalAxisMarginPx + this.#ratioOf(rank) * (this.#input.scale.widthPx - 2 * logicalAxisMarginPx);
+		return (
+			nameColumnPx + logicalAxisMarginPx + this.#ratioOf(rank) * (this.#input.scale.widthPx - 2 * logicalAxisMarginPx)
+		);
 	}
 
 	/** The x of a simulation time on a node's lane (-1: no lane). Not meaningful in logical time. */
@@ -137,10 +143,14 @@ export class TimelineLayout {
 	}
 
 	/**
-	 * The horizontal span of a band on a lane. In logical time only events have positions, so the span runs from the band's start
-	 * event to its end event, or else between the neighbouring events of the lane.
+	 * The horizontal span of a band on a lane. In logical time only events have positions, so the span runs from the
+	 * band's start event to its end event, or else between the neighbouring events of the lane.
 	 */
-	spanOn(node: number, { fromUs, toUs, index }: Pick<Band, "fromUs" | "toUs" | "index">, headUs: number): Span | undefined {
+	spanOn(
+		node: number,
+		{ fromUs, toUs, index }: Pick<Band, "fromUs" | "toUs" | "index">,
+		headUs: number,
+	): Span | undefined {
 		const endUs = Math.min(toUs ?? Number.POSITIVE_INFINITY, headUs);
 		if (this.stamps === null) return { from: this.xAt(node, fromUs), to: this.xAt(node, endUs) };
 		const { scale } = this.#input;
@@ -148,13 +158,20 @@ export class TimelineLayout {
 		const lane = this.#lanes.get(node) ?? [];
 		const from = this.#xByEventIndex.get(index) ?? spanStartX(lane, countBefore(lane, fromUs));
 		const endEvent = toUs === null ? undefined : lane.find((position) => !position.isStamped && position.atUs === toUs);
-		const to = endEvent?.x ?? spanEndX(lane, countBefore(lane, endUs), endUs < Math.min(scale.toUs, headUs) ? undefined : nameColumnPx + scale.widthPx);
+		const to =
+			endEvent?.x ??
+			spanEndX(
+				lane,
+				countBefore(lane, endUs),
+				endUs < Math.min(scale.toUs, headUs) ? undefined : nameColumnPx + scale.widthPx,
+			);
 		return to > from ? { from, to } : undefined;
 	}
 
 	/**
-	 * Where a simulation time crosses each lane: at the clock's reading or, in logical time, after the lane's last event at or before
-	 * it. The cut is consistent, because no message arrives before it is sent, and is as straight as the order allows.
+	 * Where a simulation time crosses each lane: at the clock's reading or, in logical time, after the lane's last event
+	 * at or before it. The cut is consistent, because no message arrives before it is sent, and is as straight as the
+	 * order allows.
 	 * @returns an empty list if the time is outside the visible range
 	 * @source Chandy and Lamport, Distributed Snapshots (1985); Mattern, Virtual Time and Global States (1989)
 	 */
@@ -166,9 +183,17 @@ export class TimelineLayout {
 			const lane = this.#lanes.get(node) ?? [];
 			const precedingCount = countBefore(lane, atUs + 1);
 			const last = lane.slice(0, precedingCount).findLast(({ isStamped }) => isStamped);
-			return { node, before: lane[precedingCount - 1], after: lane[precedingCount], lastRank: last === undefined ? undefined : this.rankOf(last.index) };
+			return {
+				node,
+				before: lane[precedingCount - 1],
+				after: lane[precedingCount],
+				lastRank: last === undefined ? undefined : this.rankOf(last.index),
+			};
 		});
-		const preferredX = lanes.reduce((max, { before }) => Math.max(max, (before?.x ?? nameColumnPx) + cutGapPx), nameColumnPx + cutGapPx);
+		const preferredX = lanes.reduce(
+			(max, { before }) => Math.max(max, (before?.x ?? nameColumnPx) + cutGapPx),
+			nameColumnPx + cutGapPx,
+		);
 		return lanes.map(({ node, before, after, lastRank }) => {
 			const [minX, maxX] = [(before?.x ?? nameColumnPx) + cutGapPx, (after?.x ?? Number.POSITIVE_INFINITY) - cutGapPx];
 			return { node, x: minX <= maxX ? Math.min(Math.max(preferredX, minX), maxX) : (minX + maxX) / 2, lastRank };

@@ -14,9 +14,15 @@ test("density bars grow with the count, and a single event stays visible", () =>
 	expect(densityBarRatio(1_000, 1_000)).toBe(1);
 });
 
-const localEvents = [0, 1, 2, 3, 4, 5].map((i): DiagramEvent => ({ index: i, atUs: i * 10, node: 0, kind: "timerFired", lamport: i + 1 }));
+const localEvents = [0, 1, 2, 3, 4, 5].map(
+	(i): DiagramEvent => ({ index: i, atUs: i * 10, node: 0, kind: "timerFired", lamport: i + 1 }),
+);
 
-function createScene(timeBase: TimelineScene["timeBase"], events: readonly DiagramEvent[], widthPx: number): TimelineScene {
+function createScene(
+	timeBase: TimelineScene["timeBase"],
+	events: readonly DiagramEvent[],
+	widthPx: number,
+): TimelineScene {
 	return {
 		plan: { nodes: [{ name: "a" }], links: [], names: [] } as unknown as TimelineScene["plan"],
 		palette: palettes.light,

@@ -1,6 +1,6 @@
 /**
- * Draws the timeline's events: one mark each, groups of local events as a circle with a count, and vector clocks in vector time.
- * With too many events, draws a density histogram instead. Pure.
+ * Draws the timeline's events: one mark each, groups of local events as a circle with a count, and vector clocks in
+ * vector time. With too many events, draws a density histogram instead. Pure.
  */
 import { eventSchema } from "../../events/event-schema.ts";
 import { withOpacity } from "../palette.ts";
@@ -47,14 +47,19 @@ export function drawEvents(surface: Surface, scene: TimelineScene, layout: Timel
 			takenXs.push(x);
 			drawEvent(surface, scene, event, { x, y }, marks);
 		}
-		for (const group of splitAtCut(scene, layout, localEvents)) drawLocalEvents(surface, scene, layout, { events: group, y, takenXs }, marks);
+		for (const group of splitAtCut(scene, layout, localEvents))
+			drawLocalEvents(surface, scene, layout, { events: group, y, takenXs }, marks);
 	}
 	if (layout.vectors.size > 0) drawVectorClocks(surface, scene, layout, marks);
 	return marks;
 }
 
 /** In logical time, splits events at the selected time, so that no group spans the cut. */
-function splitAtCut({ shownUs }: TimelineScene, layout: TimelineLayout, events: readonly DiagramEvent[]): readonly (readonly DiagramEvent[])[] {
+function splitAtCut(
+	{ shownUs }: TimelineScene,
+	layout: TimelineLayout,
+	events: readonly DiagramEvent[],
+): readonly (readonly DiagramEvent[])[] {
 	if (shownUs === null || !layout.isLogicalTime) return [events];
 	return [events.filter(({ atUs }) => atUs <= shownUs), events.filter(({ atUs }) => atUs > shownUs)];
 }
@@ -75,7 +80,13 @@ interface Position {
 	readonly y: number;
 }
 
-function drawEvent(surface: Surface, scene: TimelineScene, { kind, index }: DiagramEvent, { x, y }: Position, marks: EventMark[]): void {
+function drawEvent(
+	surface: Surface,
+	scene: TimelineScene,
+	{ kind, index }: DiagramEvent,
+	{ x, y }: Position,
+	marks: EventMark[],
+): void {
 	const { palette, divergence } = scene;
 	const highlight = eventHighlight(scene, index);
 	marks.push({ x, y, index, count: 1 });
@@ -87,7 +98,9 @@ function drawEvent(surface: Surface, scene: TimelineScene, { kind, index }: Diag
 	} else if (kind !== "messageDropped") {
 		const { colour, opacity } = highlightColour(highlight, palette.message, palette);
 		const isArrival = kind === "messageDelivered";
-		const style = isArrival ? { fill: palette.surface, stroke: colour, strokeOpacity: opacity, widthPx: 2 } : { fill: colour, fillOpacity: opacity };
+		const style = isArrival
+			? { fill: palette.surface, stroke: colour, strokeOpacity: opacity, widthPx: 2 }
+			: { fill: colour, fillOpacity: opacity };
 		const radiusPx = highlight === "self" ? 5 : 4;
 		// Events from the divergence onwards are diamonds.
 		if (divergence !== null && index >= divergence.index) diamond(surface, x, y, radiusPx * 1.45, style);
@@ -121,8 +134,10 @@ function drawLocalEvents(
 		const { colour, opacity } = highlightColour(highlight, palette.soft, palette);
 		const radiusPx = count === 1 ? 3 : count < 10 ? 6.5 : count < 100 ? 8 : 10;
 		// Raise local events that would hide a message mark.
-		while (nextMarkIndex < takenXs.length && (takenXs[nextMarkIndex] as number) < xPx - radiusPx - markRadiusPx) nextMarkIndex++;
-		const y = (takenXs[nextMarkIndex] ?? Number.POSITIVE_INFINITY) < xPx + radiusPx + markRadiusPx ? laneY - raisePx : laneY;
+		while (nextMarkIndex < takenXs.length && (takenXs[nextMarkIndex] as number) < xPx - radiusPx - markRadiusPx)
+			nextMarkIndex++;
+		const y =
+			(takenXs[nextMarkIndex] ?? Number.POSITIVE_INFINITY) < xPx + radiusPx + markRadiusPx ? laneY - raisePx : laneY;
 		surface.circle(xPx, y, radiusPx, {
 			fill: count === 1 ? colour : palette.surface,
 			...(count === 1 ? { fillOpacity: opacity } : {}),
@@ -147,7 +162,12 @@ function drawLocalEvents(
 }
 
 /** Labels the selected event with its vector clock, and other events where there is room. */
-function drawVectorClocks(surface: Surface, { lanes, palette, selected }: TimelineScene, { vectors }: TimelineLayout, marks: readonly EventMark[]): void {
+function drawVectorClocks(
+	surface: Surface,
+	{ lanes, palette, selected }: TimelineScene,
+	{ vectors }: TimelineLayout,
+	marks: readonly EventMark[],
+): void {
 	const isCrowded = marks.length > labelledMarksMax;
 	const isAbbreviated = lanes.nodes.length > fullClockLanesMax;
 	const nextFreeXByY = new Map<number, number>();
@@ -156,7 +176,14 @@ function drawVectorClocks(surface: Surface, { lanes, palette, selected }: Timeli
 		const isSelected = index === selected;
 		if (clock === undefined || (!isSelected && (isCrowded || x < (nextFreeXByY.get(y) ?? 0)))) continue;
 		const text = isAbbreviated ? `Σ${vectorSum(clock)}` : vectorClockText(clock, lanes.nodes);
-		const style = { x: x + 2, y: y + 18, sizePx: 10.5, weight: isSelected ? 700 : 550, isMono: true, fill: isSelected ? palette.ink : palette.soft };
+		const style = {
+			x: x + 2,
+			y: y + 18,
+			sizePx: 10.5,
+			weight: isSelected ? 700 : 550,
+			isMono: true,
+			fill: isSelected ? palette.ink : palette.soft,
+		};
 		nextFreeXByY.set(y, x + surface.widthOf(text, style) + clockGapPx);
 		textWithBackground(surface, text, style, palette.surface, 0.85);
 	}
@@ -191,7 +218,8 @@ export function drawDensity(surface: Surface, scene: TimelineScene, layout: Time
 	const crosses = [];
 	const y = topPx + axisPx + stripHeightPx(strip) + 5;
 	for (let bucket = 0; bucket < buckets; bucket++) {
-		if ((lost[bucket] as number) > 0) crosses.push(...crossStrokes(layout.xAt(-1, fromUs + (bucket + 0.5) * bucketUs), y, 3));
+		if ((lost[bucket] as number) > 0)
+			crosses.push(...crossStrokes(layout.xAt(-1, fromUs + (bucket + 0.5) * bucketUs), y, 3));
 	}
 	surface.lines(crosses, { stroke: palette.bad, widthPx: 1.6 });
 	drawFaults(surface, scene, layout);
@@ -209,6 +237,12 @@ function drawFaults(surface: Surface, scene: TimelineScene, layout: TimelineLayo
 		const row = node * 2 + (isRepair ? 1 : 0);
 		if (x - (lastXByRow.get(row) ?? Number.NEGATIVE_INFINITY) < faultGapPx) continue;
 		lastXByRow.set(row, x);
-		triangle(surface, x, y, { fill: isRepair ? palette.good : palette.bad, stroke: palette.surface, widthPx: 1 }, isRepair ? -1 : 1);
+		triangle(
+			surface,
+			x,
+			y,
+			{ fill: isRepair ? palette.good : palette.bad, stroke: palette.surface, widthPx: 1 },
+			isRepair ? -1 : 1,
+		);
 	}
 }

@@ -6,7 +6,15 @@ import type { TimeScale } from "../time-scale.ts";
 import type { BandStrip } from "./band-strip.ts";
 import type { LaneLayout } from "./lanes.ts";
 import type { LocalClocks } from "./local-clocks.ts";
-import type { DiagramArrow, DiagramCausality, DiagramDensity, DiagramEvent, DiagramFault, DiagramPin, TimelineTimeBase } from "./timeline-types.ts";
+import type {
+	DiagramArrow,
+	DiagramCausality,
+	DiagramDensity,
+	DiagramEvent,
+	DiagramFault,
+	DiagramPin,
+	TimelineTimeBase,
+} from "./timeline-types.ts";
 
 /** In logical time, positions show causal order instead of time. */
 export function isLogicalTimeBase(timeBase: TimelineTimeBase): boolean {
@@ -66,6 +74,9 @@ export interface EventMark {
 }
 
 /** Whether the lane at `y` is at least partly in view. */
-export function isLaneVisible({ bottomPx, topPx, lanes }: Pick<TimelineScene, "bottomPx" | "topPx" | "lanes">, y: number): boolean {
+export function isLaneVisible(
+	{ bottomPx, topPx, lanes }: Pick<TimelineScene, "bottomPx" | "topPx" | "lanes">,
+	y: number,
+): boolean {
 	return y > topPx - lanes.laneHeightPx && y < bottomPx + lanes.laneHeightPx;
 }

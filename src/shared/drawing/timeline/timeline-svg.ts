@@ -1,6 +1,6 @@
 /**
- * Renders the timeline as SVG with a title, an accessible description and a legend. The diagram itself is drawn by the same code as
- * in the window (`timeline/timeline-drawing.ts`). Pure.
+ * Renders the timeline as SVG with a title, an accessible description and a legend. The diagram itself is drawn by the
+ * same code as in the window (`timeline/timeline-drawing.ts`). Pure.
  */
 
 import { drawingLabels } from "../labels.ts";
@@ -31,7 +31,10 @@ function buildScene(input: TimelineSvgInput): TimelineScene {
 	const widthPx = Math.max(widthPxMin, input.widthPx ?? 1_280);
 	const strip = buildStrip(input);
 	const topPx = headingPx + axisPx + stripHeightPx(strip);
-	const lanes = layOutLanes({ order: nodes, hidden: new Set() }, { heightPx: topPx + Math.max(lanesHeightPxMin, nodes.length * laneHeightPx), topPx });
+	const lanes = layOutLanes(
+		{ order: nodes, hidden: new Set() },
+		{ heightPx: topPx + Math.max(lanesHeightPxMin, nodes.length * laneHeightPx), topPx },
+	);
 	return {
 		...input,
 		scale: { fromUs, toUs: Math.max(toUs, fromUs + 1), widthPx: widthPx - nameColumnPx - rightMarginPx },
@@ -49,9 +52,15 @@ function buildScene(input: TimelineSvgInput): TimelineScene {
 	};
 }
 
-function describeTimeline({ heading, events, arrows, density, plan, nodes }: TimelineSvgInput, cutDescription: string): string {
+function describeTimeline(
+	{ heading, events, arrows, density, plan, nodes }: TimelineSvgInput,
+	cutDescription: string,
+): string {
 	const lostCount = arrows.filter(({ fate }) => fate === "lost").length;
-	const contents = density === null ? `${events.length} events, ${arrows.length} messages, ${lostCount} ${drawingLabels.lost}` : drawingLabels.density;
+	const contents =
+		density === null
+			? `${events.length} events, ${arrows.length} messages, ${lostCount} ${drawingLabels.lost}`
+			: drawingLabels.density;
 	const summary = `${heading.details.join(", ")}. ${nodes.map((node) => plan.nodes[node]?.name ?? `#${node}`).join(", ")}. ${contents}.`;
 	return cutDescription === "" ? summary : `${summary} ${cutDescription}`;
 }

@@ -1,7 +1,7 @@
 /**
- * Computes vector clocks for the visible events. One event happened before another exactly if its clock is less or equal in every
- * entry; if neither did, they are concurrent. Events outside the visible range are ignored, so the clocks start at one within it.
- * Pure.
+ * Computes vector clocks for the visible events. One event happened before another exactly if its clock is less or
+ * equal in every entry; if neither did, they are concurrent. Events outside the visible range are ignored, so the
+ * clocks start at one within it. Pure.
  * @source Fidge (1988), Mattern (1989)
  */
 
@@ -20,15 +20,22 @@ export interface MessageEdge {
  * @param events in log order
  * @returns the clock of each event by event index, with one entry per node
  */
-export function vectorClocks(events: readonly OrderedEvent[], edges: readonly MessageEdge[], nodeCount: number): ReadonlyMap<number, Uint32Array> {
-	const sendIndexByDelivery = new Map(edges.flatMap(({ sentIndex, endIndex }) => (endIndex < 0 ? [] : [[endIndex, sentIndex] as const])));
+export function vectorClocks(
+	events: readonly OrderedEvent[],
+	edges: readonly MessageEdge[],
+	nodeCount: number,
+): ReadonlyMap<number, Uint32Array> {
+	const sendIndexByDelivery = new Map(
+		edges.flatMap(({ sentIndex, endIndex }) => (endIndex < 0 ? [] : [[endIndex, sentIndex] as const])),
+	);
 	const clocks = new Map<number, Uint32Array>();
 	const latestClockByNode: (Uint32Array | undefined)[] = [];
 	for (const { index, node } of events) {
 		if (node < 0 || node >= nodeCount) continue;
 		const clock = latestClockByNode[node]?.slice() ?? new Uint32Array(nodeCount);
 		const senderClock = clocks.get(sendIndexByDelivery.get(index) ?? -1);
-		if (senderClock !== undefined) for (let i = 0; i < nodeCount; i++) clock[i] = Math.max(clock[i] as number, senderClock[i] as number);
+		if (senderClock !== undefined)
+			for (let i = 0; i < nodeCount; i++) clock[i] = Math.max(clock[i] as number, senderClock[i] as number);
 		clock[node] = (clock[node] as number) + 1;
 		latestClockByNode[node] = clock;
 		clocks.set(index, clock);

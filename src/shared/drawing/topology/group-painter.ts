@@ -1,4 +1,7 @@
-/** Paints a large group: collapsed as a summary with one cell per node, or expanded as a grid of nodes. Both name the failures. Pure. */
+/**
+ * Paints a large group: collapsed as a summary with one cell per node, or expanded as a grid of nodes. Both name the
+ * failures. Pure.
+ */
 import { areaOf, boxAround, inflate } from "../boxes.ts";
 import { drawingLabels } from "../labels.ts";
 import { nodeIcons } from "../node-icons.ts";
@@ -11,7 +14,10 @@ import type { PlacedVertex } from "./topology-layout.ts";
 import { mean } from "./topology-model.ts";
 import { isBlocked, type NodeLook, type TopologyScene } from "./topology-scene.ts";
 
-const icons = { expand: "M14 4h6v6M20 4l-6 6M10 20H4v-6M4 20l6-6", collapse: "M20 10h-6V4M14 10l6-6M4 14h6v6M10 14l-6 6" };
+const icons = {
+	expand: "M14 4h6v6M20 4l-6 6M10 20H4v-6M4 20l6-6",
+	collapse: "M20 10h-6V4M14 10l6-6M4 14h6v6M10 14l-6 6",
+};
 const numberedCellRadiusMin = 11;
 /** The worst first. */
 const notableStates: readonly NodeState[] = ["down", "paused", "suspected", "booting", "slow", "leader"];
@@ -23,12 +29,17 @@ export interface GroupNote {
 }
 
 /** A group's failures, the worst first, and then the number of nodes that are up. */
-export function summariseGroup({ vertices, links }: Pick<PlacedItem, "vertices" | "links">, scene: TopologyScene): readonly GroupNote[] {
+export function summariseGroup(
+	{ vertices, links }: Pick<PlacedItem, "vertices" | "links">,
+	scene: TopologyScene,
+): readonly GroupNote[] {
 	const members = vertices.flatMap((node) => scene.nodes[node] ?? []);
 	const [down = [], ...others] = [...notableStates, "up" as const].map((state): GroupNote[] => {
 		const names = members.flatMap((member) => (member.state === state ? [member.name] : []));
 		const subjects = names.length === 1 && state !== "up" ? [names[0], 1] : [names.length];
-		return names.length === 0 ? [] : [{ texts: subjects.map((subject) => `${subject} ${drawingLabels.nodeStates[state]}`), tone: nodeTones[state] }];
+		return names.length === 0
+			? []
+			: [{ texts: subjects.map((subject) => `${subject} ${drawingLabels.nodeStates[state]}`), tone: nodeTones[state] }];
 	});
 	const blockedCount = links.filter((link) => isBlocked(scene.links[link]?.state ?? "up")).length;
 	const skewedCount = members.filter(({ skew }) => skew !== "").length;
@@ -46,18 +57,28 @@ function paintHeader(painter: Painter, item: PlacedItem, scene: TopologyScene): 
 	const y = box.top + linePx / 2 - 1;
 	paintNodeSymbol(surface, { x: box.left + linePx / 2, y, radius: linePx / 2, role: item.role }, palette);
 	textRun(painter, displayName(item.name), layout.style.fontPx, "ink").paint({ x: box.left + linePx + 5, y });
-	paintIcon(surface, item.kind === "grid" ? icons.collapse : icons.expand, { x: box.right - sizePx / 2, y, sizePx }, { stroke: palette.soft, widthPx: 1.6 });
+	paintIcon(
+		surface,
+		item.kind === "grid" ? icons.collapse : icons.expand,
+		{ x: box.right - sizePx / 2, y, sizePx },
+		{ stroke: palette.soft, widthPx: 1.6 },
+	);
 	const line = new Line(box.right - box.left, layout.style);
 	const notes = summariseGroup(item, scene);
 	// A name must not take the room of another failure.
-	for (const { texts, tone } of notes) line.add(...texts.slice(notes.length > 2 ? -1 : 0).map((text) => textRun(painter, text, sizePx, tone)));
+	for (const { texts, tone } of notes)
+		line.add(...texts.slice(notes.length > 2 ? -1 : 0).map((text) => textRun(painter, text, sizePx, tone)));
 	const loads = item.vertices.flatMap((node) => scene.nodes[node]?.loadRatio ?? []);
 	if (loads.length > 0) line.add(loadRun(painter, mean(loads), sizePx, line.roomPx));
 	line.paint(box, y + linePx + 1, "right");
 }
 
 /** Filled from below by its load; solid, with the state's icon, if the node is not simply up. */
-function paintCell(painter: Painter, vertex: PlacedVertex, { name, state, loadRatio, isSelected, isMarked, isDimmed, cone }: NodeLook): void {
+function paintCell(
+	painter: Painter,
+	vertex: PlacedVertex,
+	{ name, state, loadRatio, isSelected, isMarked, isDimmed, cone }: NodeLook,
+): void {
 	const { surface, palette } = painter;
 	const { x, y, radius, item } = vertex;
 	const box = boxAround(vertex, { width: radius * 2, height: radius * 2 });
@@ -66,16 +87,36 @@ function paintCell(painter: Painter, vertex: PlacedVertex, { name, state, loadRa
 	surface.faded(isDimmed && state === "up" ? dimOpacity : 1, () => {
 		surface.rect(area, { fill: colour, fillOpacity: state === "up" ? 0.14 : 1, stroke: colour, widthPx: 1 });
 		const loadPx = area.height * Math.min(1, loadRatio ?? 0);
-		if (state === "up") surface.rect({ ...area, y: box.bottom - loadPx, height: loadPx }, { fill: palette[loadTone(loadRatio ?? 0)], fillOpacity: 0.4 });
-		else paintIcon(surface, nodeIcons[state], { x, y, sizePx: radius * 1.8 }, { stroke: palette.surface, widthPx: Math.max(1, radius * 0.25) });
+		if (state === "up")
+			surface.rect(
+				{ ...area, y: box.bottom - loadPx, height: loadPx },
+				{ fill: palette[loadTone(loadRatio ?? 0)], fillOpacity: 0.4 },
+			);
+		else
+			paintIcon(
+				surface,
+				nodeIcons[state],
+				{ x, y, sizePx: radius * 1.8 },
+				{ stroke: palette.surface, widthPx: Math.max(1, radius * 0.25) },
+			);
 	});
 	const number = textRun(painter, memberName(item, name), Math.max(11, radius * 0.85), "ink");
-	if (state === "up" && radius >= numberedCellRadiusMin && number.widthPx < radius * 2) number.paint({ x: x - number.widthPx / 2, y }, "middle");
-	const ring = isSelected || isMarked ? palette.select : cone === undefined ? undefined : palette[cone === "past" ? "past" : "future"];
+	if (state === "up" && radius >= numberedCellRadiusMin && number.widthPx < radius * 2)
+		number.paint({ x: x - number.widthPx / 2, y }, "middle");
+	const ring =
+		isSelected || isMarked
+			? palette.select
+			: cone === undefined
+				? undefined
+				: palette[cone === "past" ? "past" : "future"];
 	if (ring !== undefined) surface.rect(areaOf(inflate(box, 1), radius * 0.4), { stroke: ring, widthPx: 3 });
 }
 
-function paintMemberLabel(painter: Painter, { label, item, y }: PlacedVertex, { name, state, skew, loadRatio }: NodeLook): boolean {
+function paintMemberLabel(
+	painter: Painter,
+	{ label, item, y }: PlacedVertex,
+	{ name, state, skew, loadRatio }: NodeLook,
+): boolean {
 	const sizePx = notePx(painter.layout.style);
 	const load = loadRatio === null ? undefined : loadRun(painter, loadRatio, sizePx, label.right - label.left);
 	const note = skew === "" ? load : textRun(painter, skew, sizePx * 0.85, "warning");
@@ -88,7 +129,11 @@ function paintMemberLabel(painter: Painter, { label, item, y }: PlacedVertex, { 
 }
 
 /** Painted below the links, which continue inside an expanded group. */
-export function paintGroupFrame({ surface, palette }: Painter, { body, vertices }: PlacedItem, { nodes }: TopologyScene): void {
+export function paintGroupFrame(
+	{ surface, palette }: Painter,
+	{ body, vertices }: PlacedItem,
+	{ nodes }: TopologyScene,
+): void {
 	const hasFailure = vertices.some((node) => nodes[node]?.state === "down");
 	surface.rect(areaOf(body, 8), { fill: palette.raised, stroke: hasFailure ? palette.bad : palette.faint, widthPx: 2 });
 }

@@ -1,4 +1,7 @@
-/** Sizes of symbols, labels and groups. They depend on names but not on a run's state, so nothing moves while a lab runs. Pure. */
+/**
+ * Sizes of symbols, labels and groups. They depend on names but not on a run's state, so nothing moves while a lab
+ * runs. Pure.
+ */
 import { type Box, boxAround, type Size } from "../boxes.ts";
 import type { Point } from "../message-path.ts";
 import { symbolExtent } from "./node-symbol.ts";
@@ -44,7 +47,8 @@ export function estimateWidth(text: string, sizePx: number): number {
 const nameLengthMax = 24;
 
 /** Shortens a long name in the middle, because the names of a group differ at the end. */
-export const displayName = (name: string): string => (name.length <= nameLengthMax ? name : `${name.slice(0, nameLengthMax - 9)}…${name.slice(-8)}`);
+export const displayName = (name: string): string =>
+	name.length <= nameLengthMax ? name : `${name.slice(0, nameLengthMax - 9)}…${name.slice(-8)}`;
 
 /** Width of a load bar with its percentage, in multiples of `notePx`. */
 export const loadWidthEm = 6.8;
@@ -87,13 +91,23 @@ export const memberName = ({ name }: Item, fullName: string): string => displayN
 export function groupGrid(item: Item, { plan, style, canvas }: SizeContext): GroupGrid {
 	const count = item.vertices.length;
 	const headerPx = groupPaddingPx + lineHeight(style) * 2 + 3;
-	const widthMin = Math.max(estimateWidth(displayName(item.name), style.fontPx) + notePx(style) * 6, notePx(style) * 11);
+	const widthMin = Math.max(
+		estimateWidth(displayName(item.name), style.fontPx) + notePx(style) * 6,
+		notePx(style) * 11,
+	);
 	const withCells = (cell: Size, radius: number, idealColumns: number): GroupGrid => {
 		const columnsMin = Math.floor(widthMin / cell.width);
 		const rows = Math.ceil(count / Math.max(1, columnsMin, Math.round(idealColumns)));
 		const columns = Math.max(Math.ceil(count / rows), Math.min(count, columnsMin, 10));
 		const width = Math.max(widthMin, columns * cell.width) + groupPaddingPx * 2;
-		return { headerPx, columns, cell, radius, width, height: headerPx + Math.ceil(count / columns) * cell.height + groupPaddingPx };
+		return {
+			headerPx,
+			columns,
+			cell,
+			radius,
+			width,
+			height: headerPx + Math.ceil(count / columns) * cell.height + groupPaddingPx,
+		};
 	};
 	if (item.kind === "summary") {
 		// Cells grow to use a fifth of the canvas, unless regions need the room.
@@ -102,7 +116,9 @@ export function groupGrid(item: Item, { plan, style, canvas }: SizeContext): Gro
 		return withCells({ width: side, height: side }, side * 0.42, Math.sqrt(count * 1.4));
 	}
 	const radius = Math.max(11, style.radius * 0.7);
-	const nameWidth = Math.max(...item.vertices.map((node) => estimateWidth(memberName(item, plan.nodes[node]?.name ?? ""), notePx(style))));
+	const nameWidth = Math.max(
+		...item.vertices.map((node) => estimateWidth(memberName(item, plan.nodes[node]?.name ?? ""), notePx(style))),
+	);
 	const cell = { width: radius * 2 + Math.max(nameWidth, notePx(style) * 2) + 10, height: radius * 2 + 16 };
 	return withCells(cell, radius, Math.sqrt((count * cell.height * canvas.width * 0.75) / canvas.height / cell.width));
 }
@@ -113,13 +129,18 @@ export function itemSize(item: Item, context: SizeContext): ItemSize {
 	const name = displayName(item.name);
 	switch (item.kind) {
 		case "node": {
-			const stateWidthEm = style.fontPx >= 14 && context.programNodes?.includes(item.vertices[0]) ? programStateWidthEm : 0;
-			const noteWidth = notePx(style) * Math.max(noteWidthEm, stateWidthEm, style.fontPx >= 15 ? loadWidthEm : noteWidthEmMin);
+			const stateWidthEm =
+				style.fontPx >= 14 && context.programNodes?.includes(item.vertices[0]) ? programStateWidthEm : 0;
+			const noteWidth =
+				notePx(style) * Math.max(noteWidthEm, stateWidthEm, style.fontPx >= 15 ? loadWidthEm : noteWidthEmMin);
 			const label = { width: Math.max(estimateWidth(name, style.fontPx), noteWidth), height: lineHeight(style) * 2 };
 			return { body: square(symbolExtent(item.role, style.radius)), label };
 		}
 		case "switch":
-			return { body: square(Math.max(9, style.radius * 0.6)), label: { width: estimateWidth(name, notePx(style)), height: lineHeight(style) } };
+			return {
+				body: square(Math.max(9, style.radius * 0.6)),
+				label: { width: estimateWidth(name, notePx(style)), height: lineHeight(style) },
+			};
 		case "summary":
 		case "grid":
 			return { body: groupGrid(item, context), label: { width: 0, height: 0 } };
@@ -151,5 +172,8 @@ export function labelBox({ x, y, side }: Place, { body, label }: ItemSize): Box 
 	const gapPx = 3 + body.width * 0.07;
 	const isDiagonal = direction.x !== 0 && direction.y !== 0;
 	const reach = { x: isDiagonal ? body.width * 0.15 : body.width / 2 + gapPx + 2, y: body.height / 2 + gapPx - 2 };
-	return boxAround({ x: x + direction.x * (reach.x + label.width / 2), y: y + direction.y * (reach.y + label.height / 2) }, label);
+	return boxAround(
+		{ x: x + direction.x * (reach.x + label.width / 2), y: y + direction.y * (reach.y + label.height / 2) },
+		label,
+	);
 }

@@ -13,7 +13,9 @@ test("a link label shows latency and loss", () => {
 });
 
 test("labels show the values that commands have set", () => {
-	expect(linkTexts({ links: createLinks(1) }, [viewWithChanges("floorUs 30000", "lossRatio forward 0.5")])).toEqual(["30 ms · loss 50%"]);
+	expect(linkTexts({ links: createLinks(1) }, [viewWithChanges("floorUs 30000", "lossRatio forward 0.5")])).toEqual([
+		"30 ms · loss 50%",
+	]);
 });
 
 test("the most common latency is omitted from the labels", () => {
@@ -27,5 +29,7 @@ test("the most common latency is omitted from the labels", () => {
 test("with many links, only changed ones are labelled", () => {
 	const links = createLinks(200, 1_000);
 	const views = links.map((_, i) => (i === 7 ? viewWithChanges("lossRatio 0.1") : viewWithChanges()));
-	expect(linkTexts({ links }, views).flatMap((text, i) => (text === "" ? [] : [`${i} ${text}`]))).toEqual(["7 1 ms · loss 10%"]);
+	expect(linkTexts({ links }, views).flatMap((text, i) => (text === "" ? [] : [`${i} ${text}`]))).toEqual([
+		"7 1 ms · loss 10%",
+	]);
 });

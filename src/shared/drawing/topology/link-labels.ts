@@ -20,7 +20,9 @@ function changedValue(view: LinkView | undefined, property: string): number | un
 function linkLabel({ forward }: Link, view?: LinkView): string {
 	const latencyUs = changedValue(view, "floorUs") ?? forward.floorUs;
 	const lossRatio = changedValue(view, "lossRatio") ?? forward.lossRatio;
-	return lossRatio > 0 ? `${shortDuration(latencyUs)} · loss ${Math.round(lossRatio * 1_000) / 10}%` : shortDuration(latencyUs);
+	return lossRatio > 0
+		? `${shortDuration(latencyUs)} · loss ${Math.round(lossRatio * 1_000) / 10}%`
+		: shortDuration(latencyUs);
 }
 
 /** The label that most links share, if there are too many links to repeat it; otherwise empty. */

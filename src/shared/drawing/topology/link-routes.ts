@@ -1,4 +1,7 @@
-/** Routes an edge around symbols and labels: straight if possible, else as the flattest free curve, else as the shortest detour. Pure. */
+/**
+ * Routes an edge around symbols and labels: straight if possible, else as the flattest free curve, else as the shortest
+ * detour. Pure.
+ */
 import { type Box, contains, inflate, polylineCrosses, type Size, segmentCrosses } from "../boxes.ts";
 import { distance, interpolate, offsetFromLine, type Point } from "../message-path.ts";
 import type { PlacedItem } from "./placement.ts";
@@ -29,7 +32,8 @@ function findCurve(from: Point, to: Point, obstacles: readonly Box[], bounds: Bo
 		for (const ratio of bendRatios)
 			for (const direction of [1, -1]) {
 				const points = curve(from, offsetFromLine(from, to, interpolate(from, to, ratio), bendPx * direction), to);
-				if (points.every((point) => contains(bounds, point)) && !obstacles.some((box) => polylineCrosses(points, box))) return points;
+				if (points.every((point) => contains(bounds, point)) && !obstacles.some((box) => polylineCrosses(points, box)))
+					return points;
 			}
 	return undefined;
 }
@@ -40,14 +44,20 @@ function findDetour(from: Point, to: Point, obstacles: readonly Box[], bounds: B
 		.map((box) => inflate(box, 1))
 		.flatMap(({ left, top, right, bottom }) => [left, right].flatMap((x) => [top, bottom].map((y) => ({ x, y }))))
 		.filter((corner) => contains(bounds, corner) && !obstacles.some((box) => contains(box, corner)));
-	const open = new Set([to, ...corners].map((point) => ({ point, length: Number.POSITIVE_INFINITY, path: [] as readonly Point[] })));
+	const open = new Set(
+		[to, ...corners].map((point) => ({ point, length: Number.POSITIVE_INFINITY, path: [] as readonly Point[] })),
+	);
 	for (let current = { point: from, length: 0, path: [from] as readonly Point[] }; current.point !== to; ) {
 		let next: typeof current | undefined;
 		for (const step of open) {
 			const length = current.length + distance(current.point, step.point);
 			if (length < step.length && !obstacles.some((box) => segmentCrosses(current.point, step.point, box)))
 				[step.length, step.path] = [length, [...current.path, step.point]];
-			if (step.length + distance(step.point, to) < (next === undefined ? Number.POSITIVE_INFINITY : next.length + distance(next.point, to))) next = step;
+			if (
+				step.length + distance(step.point, to) <
+				(next === undefined ? Number.POSITIVE_INFINITY : next.length + distance(next.point, to))
+			)
+				next = step;
 		}
 		if (next === undefined || next.point === to) return next?.path;
 		open.delete(next);
@@ -60,10 +70,16 @@ function findDetour(from: Point, to: Point, obstacles: readonly Box[], bounds: B
 export function createRouter(items: readonly PlacedItem[], canvas: Size, clearancePx: number): (edge: Edge) => Route {
 	const bounds = inflate({ left: 0, top: 0, right: canvas.width, bottom: canvas.height }, 4);
 	const labels = items.flatMap(({ label }) => (label.right > label.left ? [inflate(label, 1)] : []));
-	const [nearBodies, farBodies] = [1.5, clearancePx].map((px) => items.map(({ body }) => inflate(body, px))) as [Box[], Box[]];
+	const [nearBodies, farBodies] = [1.5, clearancePx].map((px) => items.map(({ body }) => inflate(body, px))) as [
+		Box[],
+		Box[],
+	];
 	return ({ a, b }) => {
 		const [from, to] = [a, b].map((item) => ({ x: items[item]?.x ?? 0, y: items[item]?.y ?? 0 })) as [Point, Point];
-		const [near, far] = [nearBodies, farBodies].map((bodies) => [...bodies.filter((_, item) => item !== a && item !== b), ...labels]) as [Box[], Box[]];
+		const [near, far] = [nearBodies, farBodies].map((bodies) => [
+			...bodies.filter((_, item) => item !== a && item !== b),
+			...labels,
+		]) as [Box[], Box[]];
 		if (!near.some((box) => segmentCrosses(from, to, box))) return { kind: "straight", points: [from, to] };
 		const bent = findCurve(from, to, far, bounds) ?? findCurve(from, to, near, bounds);
 		if (bent !== undefined) return { kind: "curve", points: bent };
@@ -85,7 +101,9 @@ function trimStart(points: readonly Point[], isInside: (point: Point) => boolean
 	return [inside, ...points.slice(first)];
 }
 
-/** The visible part of a route. It ends a little inside a symbol, which is painted over it, and on the frame of a group. */
+/**
+ * The visible part of a route. It ends a little inside a symbol, which is painted over it, and on the frame of a group.
+ */
 export function trimRoute(points: readonly Point[], from: PlacedItem, to: PlacedItem): readonly Point[] {
 	const insideOf =
 		(item: PlacedItem) =>

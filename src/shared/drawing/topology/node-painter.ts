@@ -1,11 +1,23 @@
-/** Paints a node with its rings and its label: the name, then as much of state, clock skew, caption, load and queue as fits. Pure. */
+/**
+ * Paints a node with its rings and its label: the name, then as much of state, clock skew, caption, load and queue as
+ * fits. Pure.
+ */
 import type { Box } from "../boxes.ts";
 import { drawingLabels } from "../labels.ts";
 import type { Point } from "../message-path.ts";
 import { loadLimitRatio, nodeTones, type Tone } from "../node-state.ts";
 import type { DrawingPalette } from "../palette.ts";
 import type { Surface } from "../surface.ts";
-import { displayName, estimateWidth, type LabelSide, labelSides, lineHeight, loadWidthEm, notePx, type TopologyStyle } from "./item-sizes.ts";
+import {
+	displayName,
+	estimateWidth,
+	type LabelSide,
+	labelSides,
+	lineHeight,
+	loadWidthEm,
+	notePx,
+	type TopologyStyle,
+} from "./item-sizes.ts";
 import { type NodeSymbol, paintBadge, paintNodeSymbol, paintOutline } from "./node-symbol.ts";
 import { paintClock, paintLoadBar, paintQueueBadge } from "./small-symbols.ts";
 import type { PlacedVertex, TopologyLayout } from "./topology-layout.ts";
@@ -38,7 +50,8 @@ export function textRun({ surface, palette }: Painter, text: string, sizePx: num
 	const widthPx = estimateWidth(text, sizePx);
 	return {
 		widthPx,
-		paint: ({ x, y }, anchor = "start") => surface.text(text, { ...style, anchor, x: x + widthPx * anchorRatios[anchor], y: y + sizePx * 0.35 }),
+		paint: ({ x, y }, anchor = "start") =>
+			surface.text(text, { ...style, anchor, x: x + widthPx * anchorRatios[anchor], y: y + sizePx * 0.35 }),
 	};
 }
 
@@ -83,7 +96,9 @@ export class Line {
 
 	/** Adds the first alternative that fits. @returns false if none does */
 	add(...alternatives: readonly (Run | undefined)[]): boolean {
-		const run = alternatives.find((alternative) => alternative !== undefined && alternative.widthPx <= this.roomPx + 0.01);
+		const run = alternatives.find(
+			(alternative) => alternative !== undefined && alternative.widthPx <= this.roomPx + 0.01,
+		);
 		if (run !== undefined) this.runs.push(run);
 		return run !== undefined;
 	}
@@ -116,18 +131,25 @@ function paintLabel(painter: Painter, { label, side, item }: PlacedVertex, look:
 	const name = textRun(painter, displayName(look.name), style.fontPx, "ink");
 	const loadOffsetPx = side === "right" ? item.loadOffsetPx : undefined;
 	first.add(loadOffsetPx === undefined ? name : { ...name, widthPx: loadOffsetPx });
-	const suspicion = suspicionCount === 0 ? undefined : textRun(painter, drawingLabels.suspectedBy(suspicionCount), sizePx, "warning");
+	const suspicion =
+		suspicionCount === 0 ? undefined : textRun(painter, drawingLabels.suspectedBy(suspicionCount), sizePx, "warning");
 	const stateWord = textRun(painter, drawingLabels.nodeStates[state], sizePx, nodeTones[state]);
 	// The skew comes first, because the badge also shows the state.
 	if (skew !== "") second.add(skewRun(painter, skew, sizePx), textRun(painter, skew, sizePx, "warning"));
 	const hasCaption = caption !== undefined && (state === "up" || state === "leader");
 	if (hasCaption) second.add(textRun(painter, caption.text, sizePx, caption.tone));
-	else if (state !== "up") (loadOffsetPx !== undefined && loadRatio === null ? first : second).add(state === "suspected" ? suspicion : undefined, stateWord);
+	else if (state !== "up")
+		(loadOffsetPx !== undefined && loadRatio === null ? first : second).add(
+			state === "suspected" ? suspicion : undefined,
+			stateWord,
+		);
 	const loadLine = loadOffsetPx === undefined ? second : first;
 	if (loadRatio !== null) loadLine.add(loadRun(painter, loadRatio, sizePx, loadLine.roomPx));
-	const showsQueue = queueLength > 0 && second.add(textRun(painter, drawingLabels.queue(queueLength), sizePx, "warning"));
+	const showsQueue =
+		queueLength > 0 && second.add(textRun(painter, drawingLabels.queue(queueLength), sizePx, "warning"));
 	if (state !== "suspected") second.add(suspicion);
-	if (look.programState) second.add(...abbreviations(look.programState).map((text) => textRun(painter, text, sizePx, "soft")));
+	if (look.programState)
+		second.add(...abbreviations(look.programState).map((text) => textRun(painter, text, sizePx, "soft")));
 	// A single line stays next to the symbol.
 	const top = label.top + (second.runs.length > 0 ? 0 : (lineHeight(style) * (1 - labelSides[side].y)) / 2);
 	first.paint(label, top + lineHeight(style) * 0.5, side);
@@ -135,7 +157,10 @@ function paintLabel(painter: Painter, { label, side, item }: PlacedVertex, look:
 	return showsQueue;
 }
 
-/** A solid ring for the selection and a dashed one for a mark; outside them, a dotted ring for causes and a solid one for effects. */
+/**
+ * A solid ring for the selection and a dashed one for a mark; outside them, a dotted ring for causes and a solid one
+ * for effects.
+ */
 function paintRings({ surface, palette }: Painter, symbol: NodeSymbol, { isSelected, isMarked, cone }: Emphasis): void {
 	const widthPx = Math.min(4.5, 1.5 + symbol.radius * 0.11);
 	let { radius } = symbol;
@@ -158,7 +183,8 @@ export function paintNode(painter: Painter, vertex: PlacedVertex, look: NodeLook
 	if (isDimmed) paintOutline(surface, symbol, { fill: palette.paper });
 	surface.faded(isDimmed ? dimOpacity : 1, () => paintNodeSymbol(surface, symbol, palette));
 	// A node that is paused or down may be suspected as well.
-	if (look.suspicionCount > 0 && look.state !== "suspected") paintBadge(surface, { ...symbol, state: "suspected" }, "left", palette);
+	if (look.suspicionCount > 0 && look.state !== "suspected")
+		paintBadge(surface, { ...symbol, state: "suspected" }, "left", palette);
 	if (!paintText(painter, vertex, look) && look.queueLength > 0)
 		paintQueueBadge(
 			surface,

@@ -20,7 +20,8 @@ const outlineRadius = 10;
 
 /** SVG path data, stroked on a 24 by 24 grid. */
 const shapeIcons: { readonly [shape in NodeShape]: string } = {
-	circle: "M5.5 8a3.5 3.5 0 1 0 7 0a3.5 3.5 0 1 0-7 0M2.5 20.5c0-7.5 13-7.5 13 0M16 4.7c3.7 1 3.7 5.6 0 6.6M18.5 15.2q3 1.5 3 5.3",
+	circle:
+		"M5.5 8a3.5 3.5 0 1 0 7 0a3.5 3.5 0 1 0-7 0M2.5 20.5c0-7.5 13-7.5 13 0M16 4.7c3.7 1 3.7 5.6 0 6.6M18.5 15.2q3 1.5 3 5.3",
 	diamond: "M12 21v-8L4.5 5M12 13l7.5-8M4 10V4.5h5.5M20 10V4.5h-5.5",
 	square: "M3 3.5h18v7H3ZM3 13.5h18v7H3ZM6.5 7h1M6.5 17h1",
 	hexagon: "M2 12q10-13 20 0q-10 13-20 0ZM9.5 12a2.5 2.5 0 1 0 5 0a2.5 2.5 0 1 0-5 0",
@@ -45,7 +46,8 @@ export interface NodeSymbol extends Point {
 }
 
 /** Half the width of a symbol. A diamond's corners extend beyond the radius. */
-export const symbolExtent = (role: string, radius: number): number => (shapeForRole(role) === "diamond" ? radius * 1.15 : radius);
+export const symbolExtent = (role: string, radius: number): number =>
+	shapeForRole(role) === "diamond" ? radius * 1.15 : radius;
 
 /** Paints only the outline, e.g. as a selection ring. */
 export function paintOutline(surface: Surface, { x, y, radius, role }: NodeSymbol, style: ShapeStyle): void {
@@ -53,7 +55,12 @@ export function paintOutline(surface: Surface, { x, y, radius, role }: NodeSymbo
 }
 
 /** Paints path data from a 24 by 24 grid, centred. */
-export function paintIcon(surface: Surface, data: string, { x, y, sizePx }: Point & { readonly sizePx: number }, style: ShapeStyle): void {
+export function paintIcon(
+	surface: Surface,
+	data: string,
+	{ x, y, sizePx }: Point & { readonly sizePx: number },
+	style: ShapeStyle,
+): void {
 	surface.path(data, { x: x - sizePx / 2, y: y - sizePx / 2, scale: sizePx / 24 }, style);
 }
 
@@ -63,7 +70,13 @@ export function paintNodeSymbol(surface: Surface, symbol: NodeSymbol, palette: D
 	const colour = state === undefined && role === "switch" ? palette.quiet : palette[nodeTones[state ?? "up"]];
 	const dash = state === "down" || state === "booting" ? { dash: [radius * 0.34, radius * 0.2] } : {};
 	paintOutline(surface, symbol, { fill: palette.raised });
-	paintOutline(surface, symbol, { fill: colour, fillOpacity: 0.14, stroke: colour, widthPx: Math.min(3, 1.2 + radius * 0.06), ...dash });
+	paintOutline(surface, symbol, {
+		fill: colour,
+		fillOpacity: 0.14,
+		stroke: colour,
+		widthPx: Math.min(3, 1.2 + radius * 0.06),
+		...dash,
+	});
 	const icon = roleIcons.find(([pattern]) => pattern.test(role))?.[1] ?? shapeIcons[shape];
 	const sizePx = radius * (shape === "diamond" ? 1 : 1.14);
 	paintIcon(surface, icon, { x, y, sizePx }, { stroke: palette.ink, widthPx: Math.max(1.1, radius * 0.075) });
@@ -71,12 +84,21 @@ export function paintNodeSymbol(surface: Surface, symbol: NodeSymbol, palette: D
 }
 
 /** Paints a state's badge at one of the symbol's upper corners. */
-export function paintBadge(surface: Surface, symbol: NodeSymbol & { readonly state: NodeState }, corner: "left" | "right", palette: DrawingPalette): void {
+export function paintBadge(
+	surface: Surface,
+	symbol: NodeSymbol & { readonly state: NodeState },
+	corner: "left" | "right",
+	palette: DrawingPalette,
+): void {
 	const { x, y, radius, role, state } = symbol;
 	const badgeRadius = Math.max(state === "up" ? 4.5 : 6, Math.min(radius * 0.36, 5 + radius * 0.17));
 	const offset = radius * (shapeForRole(role) === "diamond" ? 0.66 : 0.78);
 	const badge = { x: corner === "left" ? x - offset : x + offset, y: y - offset, sizePx: badgeRadius * 1.45 };
-	surface.circle(badge.x, badge.y, badgeRadius, { fill: palette[nodeTones[state]], stroke: palette.surface, widthPx: 1.5 });
+	surface.circle(badge.x, badge.y, badgeRadius, {
+		fill: palette[nodeTones[state]],
+		stroke: palette.surface,
+		widthPx: 1.5,
+	});
 	paintIcon(surface, nodeIcons[state], badge, { stroke: palette.surface, widthPx: Math.max(1.3, badgeRadius * 0.2) });
 }
 
@@ -90,6 +112,10 @@ export function nodeSymbolUrl(symbol: Pick<NodeSymbol, "role" | "state">, palett
 	const surface = new SvgSurface("symbol");
 	paintNodeSymbol(surface, { ...symbol, x: side / 2, y: side / 2, radius }, palette);
 	// Larger than its view box, so that it stays sharp if it is rasterised before zooming.
-	const svg = element("svg", { xmlns: "http://www.w3.org/2000/svg", viewBox: `0 0 ${side} ${side}`, width: side * 4, height: side * 4 }, surface.take());
+	const svg = element(
+		"svg",
+		{ xmlns: "http://www.w3.org/2000/svg", viewBox: `0 0 ${side} ${side}`, width: side * 4, height: side * 4 },
+		surface.take(),
+	);
 	return `data:image/svg+xml,${encodeURIComponent(svg)}`;
 }

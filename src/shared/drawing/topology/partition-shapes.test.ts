@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import { groupOutlines } from "./partition-shapes.ts";
 
-const circle = (x: number, y: number, label = { left: x, right: x, top: y, bottom: y }) => ({ x, y, radius: 20, label, item: { kind: "node" } }) as const;
+const circle = (x: number, y: number, label = { left: x, right: x, top: y, bottom: y }) =>
+	({ x, y, radius: 20, label, item: { kind: "node" } }) as const;
 const row = [circle(0, 0), circle(100, 0), circle(200, 0), circle(300, 0)];
 
 test("a group has one outline around its nodes and their labels", () => {
@@ -37,7 +38,9 @@ test("a group's outline does not cover a node that is in no group, but may cover
 	const groups = [[0, 2], [3]];
 	expect(groupOutlines(groups, row)).toHaveLength(3);
 	expect(groupOutlines(groups, row.with(1, circle(100, 30)))).toHaveLength(3);
-	expect(groupOutlines(groups, [circle(0, 0), { ...circle(100, 0), item: { kind: "switch" } }, ...row.slice(2)])).toHaveLength(2);
+	expect(
+		groupOutlines(groups, [circle(0, 0), { ...circle(100, 0), item: { kind: "switch" } }, ...row.slice(2)]),
+	).toHaveLength(2);
 });
 
 test("a group without drawn nodes has no outline", () => {

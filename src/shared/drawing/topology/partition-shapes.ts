@@ -1,19 +1,24 @@
 /**
- * Outlines of the groups of a network partition: one convex hull around a group's nodes and labels or, if that would cover a node
- * outside the group, one hull per node. Pure.
+ * Outlines of the groups of a network partition: one convex hull around a group's nodes and labels or, if that would
+ * cover a node outside the group, one hull per node. Pure.
  */
 import { inflate } from "../boxes.ts";
 import { convexHull } from "../hull.ts";
 import { distance, type Point } from "../message-path.ts";
 import type { PlacedVertex } from "./topology-layout.ts";
 
-type Vertex = Pick<PlacedVertex, "x" | "y" | "radius" | "label"> & { readonly item: Pick<PlacedVertex["item"], "kind"> };
+type Vertex = Pick<PlacedVertex, "x" | "y" | "radius" | "label"> & {
+	readonly item: Pick<PlacedVertex["item"], "kind">;
+};
 
 export interface GroupOutline {
 	/** Index of the group; selects its letter and dash pattern. */
 	readonly groupIndex: number;
 	readonly corners: readonly Point[];
-	/** Position of the letter: the corner farthest from other groups. Undefined around one cell of a group, which it would hide. */
+	/**
+	 * Position of the letter: the corner farthest from other groups. Undefined around one cell of a group, which it would
+	 * hide.
+	 */
 	readonly letterPosition: Point | undefined;
 }
 
@@ -62,11 +67,16 @@ export function isInPolygon(corners: readonly Point[], { x, y }: Point): boolean
 
 /** Whether the polygon contains the node's centre or reaches well into its symbol. */
 function covers(corners: readonly Point[], { x, y, radius }: Vertex): boolean {
-	return [{ x: 0, y: 0 }, ...octagon].some((offset) => isInPolygon(corners, { x: x + (offset.x * radius) / 2, y: y + (offset.y * radius) / 2 }));
+	return [{ x: 0, y: 0 }, ...octagon].some((offset) =>
+		isInPolygon(corners, { x: x + (offset.x * radius) / 2, y: y + (offset.y * radius) / 2 }),
+	);
 }
 
 /** @param vertices undefined for hidden ones */
-export function groupOutlines(groups: readonly (readonly number[])[], vertices: readonly (Vertex | undefined)[]): readonly GroupOutline[] {
+export function groupOutlines(
+	groups: readonly (readonly number[])[],
+	vertices: readonly (Vertex | undefined)[],
+): readonly GroupOutline[] {
 	const placedGroups = groups.map((nodes) => nodes.flatMap((node) => vertices[node] ?? []));
 	return placedGroups.flatMap((members, groupIndex): GroupOutline[] => {
 		if (members.length === 0) return [];
@@ -78,14 +88,19 @@ export function groupOutlines(groups: readonly (readonly number[])[], vertices: 
 		};
 		const whole = outlineOf(members);
 		// Nodes in no group reach all others, so they must not look like members either.
-		const outsiders = vertices.flatMap((vertex) => (vertex === undefined || vertex.item.kind === "switch" || members.includes(vertex) ? [] : [vertex]));
-		return outsiders.some((outsider) => covers(whole.corners, outsider)) ? members.map((member) => outlineOf([member])) : [whole];
+		const outsiders = vertices.flatMap((vertex) =>
+			vertex === undefined || vertex.item.kind === "switch" || members.includes(vertex) ? [] : [vertex],
+		);
+		return outsiders.some((outsider) => covers(whole.corners, outsider))
+			? members.map((member) => outlineOf([member]))
+			: [whole];
 	});
 }
 
 /** The corner farthest from `others`; ties go to the higher one. */
 function farthestCorner(corners: readonly Point[], others: readonly Point[]): Point {
-	const clearance = (corner: Point): number => others.reduce((min, other) => Math.min(min, distance(other, corner)), Number.MAX_SAFE_INTEGER);
+	const clearance = (corner: Point): number =>
+		others.reduce((min, other) => Math.min(min, distance(other, corner)), Number.MAX_SAFE_INTEGER);
 	return corners.reduce((best, corner) => {
 		const gain = clearance(corner) - clearance(best);
 		return gain > tieTolerancePx || (gain > -tieTolerancePx && corner.y < best.y) ? corner : best;

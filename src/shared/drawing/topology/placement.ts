@@ -41,16 +41,33 @@ export function fillCanvas(board: Board, places: readonly Place[]): readonly Pla
 	const extents = placeItems(board, atOrigin).map(({ body, label, region }) =>
 		inflate(boundingBox([body, label]) as Box, region < 0 ? 1 : regionPaddingPx + 1),
 	);
-	const stretch = (axis: "x" | "y", start: "left" | "top", end: "right" | "bottom", lengthPx: number): readonly number[] => {
-		const spans = places.map((place, item) => ({ at: place[axis], start: (extents[item] as Box)[start], end: (extents[item] as Box)[end] }));
+	const stretch = (
+		axis: "x" | "y",
+		start: "left" | "top",
+		end: "right" | "bottom",
+		lengthPx: number,
+	): readonly number[] => {
+		const spans = places.map((place, item) => ({
+			at: place[axis],
+			start: (extents[item] as Box)[start],
+			end: (extents[item] as Box)[end],
+		}));
 		let scale = Number.POSITIVE_INFINITY;
-		for (const a of spans) for (const b of spans) if (b.at - a.at > 1e-6) scale = Math.min(scale, (lengthPx + a.start - b.end) / (b.at - a.at));
+		for (const a of spans)
+			for (const b of spans)
+				if (b.at - a.at > 1e-6) scale = Math.min(scale, (lengthPx + a.start - b.end) / (b.at - a.at));
 		scale = Number.isFinite(scale) ? Math.max(0, scale) : 0;
 		const shift =
-			(lengthPx - Math.min(...spans.map((span) => span.at * scale + span.start)) - Math.max(...spans.map((span) => span.at * scale + span.end))) / 2;
+			(lengthPx -
+				Math.min(...spans.map((span) => span.at * scale + span.start)) -
+				Math.max(...spans.map((span) => span.at * scale + span.end))) /
+			2;
 		return spans.map(({ at }) => at * scale + shift);
 	};
-	const [xs, ys] = [stretch("x", "left", "right", board.canvas.width), stretch("y", "top", "bottom", board.canvas.height)];
+	const [xs, ys] = [
+		stretch("x", "left", "right", board.canvas.width),
+		stretch("y", "top", "bottom", board.canvas.height),
+	];
 	return places.map(({ side }, item) => ({ x: xs[item] as number, y: ys[item] as number, side }));
 }
 
@@ -71,12 +88,16 @@ export function chooseSides(board: Board, initial: readonly Place[], canMove: bo
 	const labels = placed.map(({ label }) => label);
 	const costOf = (item: number, side: LabelSide, box: Box): number => {
 		let overlap = canMove ? 0 : areaOutside(box, board.canvas);
-		for (const [other, body] of bodies.entries()) if (other !== item) overlap += overlapArea(box, body) + overlapArea(box, labels[other] as Box);
+		for (const [other, body] of bodies.entries())
+			if (other !== item) overlap += overlapArea(box, body) + overlapArea(box, labels[other] as Box);
 		let cost = overlap > 0.01 ? costs.overlap * board.model.items.length + overlap * costs.overlapPerPx2 : 0;
 		const padded = inflate(box, 2);
-		for (const { a, b } of board.model.edges) if (segmentCrosses(places[a] as Place, places[b] as Place, padded)) cost += costs.link;
+		for (const { a, b } of board.model.edges)
+			if (segmentCrosses(places[a] as Place, places[b] as Place, padded)) cost += costs.link;
 		const rank = sideNames.indexOf(side);
-		return side === initial[item]?.side ? cost : cost + costs.otherSide + rank * costs.perSideRank + (rank > 3 ? costs.diagonal : 0);
+		return side === initial[item]?.side
+			? cost
+			: cost + costs.otherSide + rank * costs.perSideRank + (rank > 3 ? costs.diagonal : 0);
 	};
 	for (let round = 0, hasChanged = true; round < 3 && hasChanged; round++) {
 		hasChanged = false;
@@ -107,7 +128,9 @@ export function isClear(items: readonly PlacedItem[], canvas: Size, gapPx: numbe
 		({ body, label }, item) =>
 			areaOutside(body, canvas) + areaOutside(label, canvas) < 0.01 &&
 			items.every(
-				(other, index) => index === item || !(overlaps(inflate(body, gapPx), other.body) || overlaps(label, other.body) || overlaps(label, other.label)),
+				(other, index) =>
+					index === item ||
+					!(overlaps(inflate(body, gapPx), other.body) || overlaps(label, other.body) || overlaps(label, other.label)),
 			),
 	);
 }
@@ -118,6 +141,8 @@ export function areRegionsClear(items: readonly PlacedItem[]): boolean {
 	return regions.every(
 		(frame) =>
 			regions.every((other) => other === frame || overlapArea(frame, other) === 0) &&
-			items.every(({ region, body, label }) => region >= 0 || overlapArea(frame, body) + overlapArea(frame, label) === 0),
+			items.every(
+				({ region, body, label }) => region >= 0 || overlapArea(frame, body) + overlapArea(frame, label) === 0,
+			),
 	);
 }

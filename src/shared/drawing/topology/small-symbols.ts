@@ -1,4 +1,7 @@
-/** The symbols of messages, load, queues and clock skew, for drawings and their legends. Shape as well as colour carries meaning. Pure. */
+/**
+ * The symbols of messages, load, queues and clock skew, for drawings and their legends. Shape as well as colour carries
+ * meaning. Pure.
+ */
 import { duplicateSheetOutline, duplicateSheetStroke } from "../duplicate-icon.ts";
 import type { MessageStyle } from "../flights.ts";
 import type { Point } from "../message-path.ts";
@@ -22,7 +25,12 @@ export const messagePaths = {
 export const messageSizePx = ({ radius }: TopologyStyle): number => Math.min(10, Math.round(3.5 + radius * 0.2));
 
 /** @param at its `sizePx` is half an envelope's width */
-export function paintMessage(surface: Surface, { form, isCopy }: MessageStyle, { x, y, sizePx }: SizedPoint, palette: DrawingPalette): void {
+export function paintMessage(
+	surface: Surface,
+	{ form, isCopy }: MessageStyle,
+	{ x, y, sizePx }: SizedPoint,
+	palette: DrawingPalette,
+): void {
 	const placement = { x, y, scale: sizePx };
 	if (isCopy) {
 		const widthPx = Math.max(duplicateSheetStroke.px, sizePx * duplicateSheetStroke.ratio);
@@ -35,7 +43,12 @@ export function paintMessage(surface: Surface, { form, isCopy }: MessageStyle, {
 	if (form === "message") {
 		surface.path(messagePaths.envelope, placement, { fill: palette.message, stroke: palette.paper, widthPx: 1 });
 		surface.path(messagePaths.flap, placement, { stroke: palette.raised, widthPx: Math.max(1.3, sizePx * 0.2) });
-	} else if (form === "reply") surface.path(messagePaths.ring, placement, { fill: palette.raised, stroke: palette.reply, widthPx: Math.max(2, sizePx * 0.32) });
+	} else if (form === "reply")
+		surface.path(messagePaths.ring, placement, {
+			fill: palette.raised,
+			stroke: palette.reply,
+			widthPx: Math.max(2, sizePx * 0.32),
+		});
 	else {
 		const [path, stroke] = form === "lost" ? [messagePaths.cross, palette.bad] : [messagePaths.bars, palette.warning];
 		surface.path(path, placement, { stroke: palette.paper, widthPx: sizePx * 0.45 + 3.5 });
@@ -55,7 +68,12 @@ export function paintLoadBar(surface: Surface, area: Area, ratio: number, palett
 	surface.lines([[limitX, y - height * 0.25, limitX, y + height * 1.25]], { stroke: palette.ink, widthPx: 2 });
 }
 
-export function paintQueueBadge(surface: Surface, text: string, { x, y, sizePx }: SizedPoint, palette: DrawingPalette): void {
+export function paintQueueBadge(
+	surface: Surface,
+	text: string,
+	{ x, y, sizePx }: SizedPoint,
+	palette: DrawingPalette,
+): void {
 	const [width, height] = [estimateWidth(text, sizePx) + sizePx * 0.7, sizePx * 1.15];
 	surface.rect(
 		{ x: x - width / 2, y: y - height / 2, width, height, cornerRadiusPx: height / 2 },
@@ -65,5 +83,8 @@ export function paintQueueBadge(surface: Surface, text: string, { x, y, sizePx }
 }
 
 export function paintClock(surface: Surface, at: SizedPoint, palette: DrawingPalette): void {
-	paintIcon(surface, "M2 12a10 10 0 1 0 20 0a10 10 0 1 0-20 0M12 6.500V12l4 2.5", at, { stroke: palette.warning, widthPx: Math.max(1.3, at.sizePx * 0.11) });
+	paintIcon(surface, "M2 12a10 10 0 1 0 20 0a10 10 0 1 0-20 0M12 6.500V12l4 2.5", at, {
+		stroke: palette.warning,
+		widthPx: Math.max(1.3, at.sizePx * 0.11),
+	});
 }

@@ -3,7 +3,14 @@ import { describe, expect, test } from "vitest";
 import { layoutProblems, runsThrough } from "../../../../test/support/topology-geometry.ts";
 import { boxAround } from "../boxes.ts";
 import { distance, type Point } from "../message-path.ts";
-import { fromSavedPositions, layOutTopology, type TopologyPlan, toCanvas, toSavedPosition, toUnit } from "./topology-layout.ts";
+import {
+	fromSavedPositions,
+	layOutTopology,
+	type TopologyPlan,
+	toCanvas,
+	toSavedPosition,
+	toUnit,
+} from "./topology-layout.ts";
 
 /** The canvas above the timeline at 1024x768. */
 const size = { width: 576, height: 302 };
@@ -19,20 +26,30 @@ function createStar(serverCount: number): TopologyPlan {
 	return { ...plan, nodes: plan.nodes.with(0, { name: "door", role: "balancer", region: -1 }) };
 }
 
-test.each([0, 1, 2, 7, 20])("%i unlinked nodes, and a full mesh of them, fit without overlaps or crossed nodes", (count) => {
-	for (const isLinked of [false, true]) {
-		const layout = layOutTopology({ plan: createPlan(count, () => isLinked), size });
-		expect([layoutProblems(layout), layout.size, layout.items.length]).toEqual([[], size, count]);
-	}
-});
+test.each([0, 1, 2, 7, 20])(
+	"%i unlinked nodes, and a full mesh of them, fit without overlaps or crossed nodes",
+	(count) => {
+		for (const isLinked of [false, true]) {
+			const layout = layOutTopology({ plan: createPlan(count, () => isLinked), size });
+			expect([layoutProblems(layout), layout.size, layout.items.length]).toEqual([[], size, count]);
+		}
+	},
+);
 
 test("any links and positions of up to 20 nodes give a clear drawing at full size", () => {
 	const ratio = fc.integer({ min: 0, max: 10 }).map((tenths) => tenths / 10);
-	const positions = fc.array(fc.option(fc.tuple(ratio, ratio), { nil: undefined }), { minLength: 2, maxLength: 20, size: "max" });
+	const positions = fc.array(fc.option(fc.tuple(ratio, ratio), { nil: undefined }), {
+		minLength: 2,
+		maxLength: 20,
+		size: "max",
+	});
 	fc.assert(
 		fc.property(positions, fc.integer({ min: 2, max: 9 }), (hints, modulus) => {
 			const plan = createPlan(hints.length, (a, b) => (a * 7 + b * b) % modulus === 0);
-			const layout = layOutTopology({ plan: { ...plan, nodes: plan.nodes.map((node, index) => ({ ...node, position: hints[index] })) }, size });
+			const layout = layOutTopology({
+				plan: { ...plan, nodes: plan.nodes.map((node, index) => ({ ...node, position: hints[index] })) },
+				size,
+			});
 			expect([layoutProblems(layout), layout.size]).toEqual([[], size]);
 		}),
 		{ seed: 22, numRuns: 25 },
@@ -45,7 +62,8 @@ describe("pinned nodes", () => {
 	test("stay exactly where they are, and links bend around them", () => {
 		const pinned = new Map([0, 1, 2, 3].map((node) => [node, { x: node / 3, y: 0.5 }]));
 		const layout = layOutTopology({ plan, size, pinned });
-		for (const [node, position] of pinned) expect(distance(toUnit(layout.vertices[node] as Point, size), position)).toBeCloseTo(0);
+		for (const [node, position] of pinned)
+			expect(distance(toUnit(layout.vertices[node] as Point, size), position)).toBeCloseTo(0);
 		expect(layoutProblems(layout)).toEqual([]);
 	});
 
@@ -54,7 +72,9 @@ describe("pinned nodes", () => {
 		const pin = toUnit(before.vertices[1] as Point, size);
 		const after = before.withPinned(new Map([[0, pin]]));
 		expect(distance(after.vertices[0] as Point, toCanvas(pin, size))).toBeCloseTo(0);
-		expect([1, 2, 3].map((node) => distance(before.vertices[node] as Point, after.vertices[node] as Point) > 0)).toEqual([true, false, false]);
+		expect(
+			[1, 2, 3].map((node) => distance(before.vertices[node] as Point, after.vertices[node] as Point) > 0),
+		).toEqual([true, false, false]);
 		expect(after.withPinned(new Map()).vertices).toEqual(before.vertices);
 	});
 
@@ -81,7 +101,9 @@ describe("a group", () => {
 		for (const [link, { b }] of plan.links.entries()) {
 			const crossed = layout.vertices.flatMap((vertex, node) => {
 				const body = vertex && boxAround(vertex, { width: vertex.radius * 2, height: vertex.radius * 2 });
-				return vertex && body && [body, vertex.label].some((box) => runsThrough(layout.routeOf(link), box)) ? [node] : [];
+				return vertex && body && [body, vertex.label].some((box) => runsThrough(layout.routeOf(link), box))
+					? [node]
+					: [];
 			});
 			expect(crossed).toEqual([0, b]);
 		}

@@ -1,6 +1,6 @@
 /**
- * The layout of a cluster on a canvas, shared by Explore, lessons, the editor and exports. It fills the canvas, labels overlap
- * nothing, and links avoid unrelated nodes and all labels. It does not depend on a run's state. Pure.
+ * The layout of a cluster on a canvas, shared by Explore, lessons, the editor and exports. It fills the canvas, labels
+ * overlap nothing, and links avoid unrelated nodes and all labels. It does not depend on a run's state. Pure.
  */
 import { type Box, boxAround, inflate, overlapArea, type Size } from "../boxes.ts";
 import { distance, type Point } from "../message-path.ts";
@@ -76,21 +76,42 @@ export function toUnit({ x, y }: Point, { width, height }: Size): Point {
 /** A session's saved positions and export requests give the range 0..1 in these units. */
 const savedRange = { x: 900, y: 480 };
 
-export const toSavedPosition = ({ x, y }: Point): Point => ({ x: Math.round(x * savedRange.x), y: Math.round(y * savedRange.y) });
+export const toSavedPosition = ({ x, y }: Point): Point => ({
+	x: Math.round(x * savedRange.x),
+	y: Math.round(y * savedRange.y),
+});
 
 export function fromSavedPositions(positions: ReadonlyMap<number, Point>): ReadonlyMap<number, Point> {
-	return new Map([...positions].map(([vertex, { x, y }]) => [vertex, { x: clampRatio(x / savedRange.x), y: clampRatio(y / savedRange.y) }]));
+	return new Map(
+		[...positions].map(([vertex, { x, y }]) => [
+			vertex,
+			{ x: clampRatio(x / savedRange.x), y: clampRatio(y / savedRange.y) },
+		]),
+	);
 }
 
-const shift = <Value extends Point>(point: Value, px: number): Value => ({ ...point, x: point.x + px, y: point.y + px });
+const shift = <Value extends Point>(point: Value, px: number): Value => ({
+	...point,
+	x: point.x + px,
+	y: point.y + px,
+});
 
 export function layOutTopology(request: LayoutRequest): TopologyLayout {
 	const { plan, size, pinned = new Map<number, Point>(), noteWidthEm = 0, hasLoad = false, radiusMax = 37 } = request;
 	const model = buildModel(plan, request);
 	const canvas = { width: Math.max(40, size.width - marginPx * 2), height: Math.max(40, size.height - marginPx * 2) };
 	const pins = model.items.flatMap(({ vertices }) => pinned.get(vertices[0]) ?? []);
-	const fixed = pins.length === model.items.length ? pins.map((pin) => shift(toCanvas(pin, size), -marginPx)) : undefined;
-	const arrangement = arrange(model, { plan, canvas, noteWidthEm, programNodes: request.programNodes, hasLoad, radiusMax, fixed });
+	const fixed =
+		pins.length === model.items.length ? pins.map((pin) => shift(toCanvas(pin, size), -marginPx)) : undefined;
+	const arrangement = arrange(model, {
+		plan,
+		canvas,
+		noteWidthEm,
+		programNodes: request.programNodes,
+		hasLoad,
+		radiusMax,
+		fixed,
+	});
 	const layout = describe(arrangement);
 	return fixed === undefined ? layout.withPinned(pinned) : layout;
 }
@@ -107,10 +128,15 @@ function pin(arrangement: Arrangement, pinned: ReadonlyMap<number, Point>): Arra
 		return position === undefined ? place : { ...place, ...shift(toCanvas(position, outerSize(canvas)), -marginPx) };
 	});
 	if (model.items.length > searchedItemsMax)
-		return { ...arrangement, places: moved, routes: model.edges.map(({ a, b }) => ({ kind: "straight", points: [moved[a] as Place, moved[b] as Place] })) };
+		return {
+			...arrangement,
+			places: moved,
+			routes: model.edges.map(({ a, b }) => ({ kind: "straight", points: [moved[a] as Place, moved[b] as Place] })),
+		};
 	const bodyAt = (point: Point, item: number): Box => inflate(boxAround(point, sizes[item]?.body ?? canvas), 1);
 	for (const [item, place] of moved.entries()) {
-		const isFree = (point: Point): boolean => moved.every((other, index) => index === item || overlapArea(bodyAt(point, item), bodyAt(other, index)) === 0);
+		const isFree = (point: Point): boolean =>
+			moved.every((other, index) => index === item || overlapArea(bodyAt(point, item), bodyAt(other, index)) === 0);
 		if (pins[item] !== undefined || isFree(place)) continue;
 		const spots = Array.from({ length: 144 }, (_, spot) => ({
 			x: (((spot % 12) + 1) * canvas.width) / 13,
@@ -119,7 +145,11 @@ function pin(arrangement: Arrangement, pinned: ReadonlyMap<number, Point>): Arra
 		moved[item] = { ...place, ...spots.filter(isFree).sort((a, b) => distance(a, place) - distance(b, place))[0] };
 	}
 	const places = chooseSides(arrangement, moved, false);
-	return { ...arrangement, places, routes: model.edges.map(createRouter(placeItems(arrangement, places), canvas, clearancePx(context.style))) };
+	return {
+		...arrangement,
+		places,
+		routes: model.edges.map(createRouter(placeItems(arrangement, places), canvas, clearancePx(context.style))),
+	};
 }
 
 /** Distance from a member of an expanded group to the line above it, which carries its links. */
@@ -130,13 +160,30 @@ function placeMembers(item: PlacedItem, context: SizeContext): readonly PlacedVe
 	return item.vertices.map((_, index) => {
 		const left = item.body.left + groupPaddingPx + (index % columns) * cell.width;
 		const top = item.body.top + headerPx + Math.floor(index / columns) * cell.height;
-		const centre = item.kind === "summary" ? { x: left + cell.width / 2, y: top + cell.height / 2 } : { x: left + radius, y: top + 2 + busGapPx + radius };
-		const gridLabel = { left: centre.x + radius + 4, right: left + cell.width - 4, top: centre.y - radius, bottom: centre.y + radius };
-		return { ...centre, side: "right", radius, item, label: item.kind === "summary" ? boxAround(centre, { width: 0, height: 0 }) : gridLabel };
+		const centre =
+			item.kind === "summary"
+				? { x: left + cell.width / 2, y: top + cell.height / 2 }
+				: { x: left + radius, y: top + 2 + busGapPx + radius };
+		const gridLabel = {
+			left: centre.x + radius + 4,
+			right: left + cell.width - 4,
+			top: centre.y - radius,
+			bottom: centre.y + radius,
+		};
+		return {
+			...centre,
+			side: "right",
+			radius,
+			item,
+			label: item.kind === "summary" ? boxAround(centre, { width: 0, height: 0 }) : gridLabel,
+		};
 	});
 }
 
-/** The path from a point on an expanded group's frame to a member: along the frame, then along the line above the member's row. */
+/**
+ * The path from a point on an expanded group's frame to a member: along the frame, then along the line above the
+ * member's row.
+ */
 function pathToMember(entry: Point, { x, y, radius, item }: PlacedVertex): readonly Point[] {
 	if (item.kind !== "grid") return [];
 	const [frameX, busY] = [entry.x < item.x ? item.body.left : item.body.right, y - radius - busGapPx];
@@ -154,11 +201,15 @@ function describe(arrangement: Arrangement, base = arrangement): TopologyLayout 
 	const { plan, style } = context;
 	const places = arrangement.places.map((place) => shift(place, marginPx));
 	const items = placeItems(arrangement, places);
-	const vertices = Array.from({ length: plan.nodes.length + plan.switches.length }, (): PlacedVertex | undefined => undefined);
+	const vertices = Array.from(
+		{ length: plan.nodes.length + plan.switches.length },
+		(): PlacedVertex | undefined => undefined,
+	);
 	for (const item of items) {
 		const { x, y, side, label, kind, body } = item;
 		const single = { x, y, side, label, item, radius: kind === "node" ? style.radius : body.right - x };
-		for (const [index, vertex] of (item.vertices.length > 1 ? placeMembers(item, context) : [single]).entries()) vertices[item.vertices[index] ?? -1] = vertex;
+		for (const [index, vertex] of (item.vertices.length > 1 ? placeMembers(item, context) : [single]).entries())
+			vertices[item.vertices[index] ?? -1] = vertex;
 	}
 	const edges = model.edges.map((edge, index): PlacedEdge => {
 		const points = arrangement.routes[index]?.points.map((point) => shift(point, marginPx)) ?? [];
@@ -166,7 +217,11 @@ function describe(arrangement: Arrangement, base = arrangement): TopologyLayout 
 	});
 	const edgeOfLink = new Map(edges.flatMap((edge) => edge.links.map((link) => [link, edge] as const)));
 	const routeOf = (link: number): readonly Point[] => {
-		const [from, to, edge] = [vertices[plan.links[link]?.a ?? -1], vertices[plan.links[link]?.b ?? -1], edgeOfLink.get(link)];
+		const [from, to, edge] = [
+			vertices[plan.links[link]?.a ?? -1],
+			vertices[plan.links[link]?.b ?? -1],
+			edgeOfLink.get(link),
+		];
 		if (from === undefined || to === undefined) return [];
 		if (edge === undefined) {
 			const entry = { x: from.item.body.left, y: from.y - from.radius - busGapPx };
@@ -174,7 +229,11 @@ function describe(arrangement: Arrangement, base = arrangement): TopologyLayout 
 		}
 		const points = items[edge.a] === from.item ? edge.points : edge.points.toReversed();
 		if (from.item.kind !== "grid" && to.item.kind !== "grid") return points;
-		return [...pathToMember(points[0] as Point, from).toReversed(), ...points, ...pathToMember(points.at(-1) as Point, to)];
+		return [
+			...pathToMember(points[0] as Point, from).toReversed(),
+			...points,
+			...pathToMember(points.at(-1) as Point, to),
+		];
 	};
 	const regions = regionBoxes(items).map((box) => ({ ...box, name: plan.regions[box.region] ?? "" }));
 	const linksOf = (vertex: number): readonly number[] => model.linksOfVertex[vertex] ?? [];

@@ -1,4 +1,7 @@
-/** Reduces a plan to the items and edges that a topology draws: omits hidden nodes, and merges the nodes of large groups. Pure. */
+/**
+ * Reduces a plan to the items and edges that a topology draws: omits hidden nodes, and merges the nodes of large
+ * groups. Pure.
+ */
 import type { Point } from "../message-path.ts";
 
 /** The part of a `Plan` that a layout needs. Vertices are numbered nodes first, then switches. */
@@ -78,8 +81,12 @@ export function groupBy<Value, Key>(values: readonly Value[], keyOf: (value: Val
 	return [...groups.values()];
 }
 
-export const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / Math.max(1, values.length);
-export const centroid = (points: readonly Point[]): Point => ({ x: mean(points.map(({ x }) => x)), y: mean(points.map(({ y }) => y)) });
+export const mean = (values: readonly number[]): number =>
+	values.reduce((sum, value) => sum + value, 0) / Math.max(1, values.length);
+export const centroid = (points: readonly Point[]): Point => ({
+	x: mean(points.map(({ x }) => x)),
+	y: mean(points.map(({ y }) => y)),
+});
 
 /** Collapses the largest groups first, and groups of the same size alike. */
 function findGroups({ nodes }: TopologyPlan, visible: readonly number[]): readonly (readonly number[])[] {
@@ -87,8 +94,11 @@ function findGroups({ nodes }: TopologyPlan, visible: readonly number[]): readon
 	for (const keyOf of groupKeys) {
 		let itemCount = visible.length;
 		collapsed = [];
-		for (const group of groupBy(visible, (node) => keyOf(nodes[node] as PlanNode)).sort((a, b) => b.length - a.length)) {
-			if (group.length < groupSizeMin || (itemCount <= namedNodesMax && group.length !== collapsed.at(-1)?.length)) break;
+		for (const group of groupBy(visible, (node) => keyOf(nodes[node] as PlanNode)).sort(
+			(a, b) => b.length - a.length,
+		)) {
+			if (group.length < groupSizeMin || (itemCount <= namedNodesMax && group.length !== collapsed.at(-1)?.length))
+				break;
 			collapsed.push(group);
 			itemCount -= group.length - 1;
 		}
@@ -100,11 +110,16 @@ function findGroups({ nodes }: TopologyPlan, visible: readonly number[]): readon
 /** The glob that commands accept for the names, such as `web-*`. */
 function globOf(names: readonly string[]): string {
 	let prefix = (names[0] ?? "").replace(/\d+$/, "");
-	while (!names.every((name) => name.startsWith(prefix) && name !== prefix) && prefix !== "") prefix = prefix.slice(0, -1);
+	while (!names.every((name) => name.startsWith(prefix) && name !== prefix) && prefix !== "")
+		prefix = prefix.slice(0, -1);
 	return `${prefix}*`;
 }
 
-function createItem({ nodes, switches }: TopologyPlan, vertices: Item["vertices"], expanded: ReadonlySet<number> | undefined): Omit<Item, "links"> {
+function createItem(
+	{ nodes, switches }: TopologyPlan,
+	vertices: Item["vertices"],
+	expanded: ReadonlySet<number> | undefined,
+): Omit<Item, "links"> {
 	const [first] = vertices;
 	const node = nodes[first];
 	if (node === undefined) {
@@ -113,15 +128,24 @@ function createItem({ nodes, switches }: TopologyPlan, vertices: Item["vertices"
 	}
 	const members = vertices.map((vertex) => nodes[vertex] as PlanNode);
 	const hints = members.flatMap(({ position }) => (position === undefined ? [] : [{ x: position[0], y: position[1] }]));
-	const item = { vertices, role: node.role, region: node.region, hint: hints.length === 0 ? undefined : centroid(hints) };
+	const item = {
+		vertices,
+		role: node.role,
+		region: node.region,
+		hint: hints.length === 0 ? undefined : centroid(hints),
+	};
 	if (vertices.length === 1) return { ...item, kind: "node", name: node.name };
 	return { ...item, kind: expanded?.has(first) ? "grid" : "summary", name: globOf(members.map(({ name }) => name)) };
 }
 
 export function buildModel(plan: TopologyPlan, { hidden, expanded, collapses = true }: ModelOptions): TopologyModel {
-	const vertices = Array.from({ length: plan.nodes.length + plan.switches.length }, (_, vertex) => vertex).filter((vertex) => !hidden?.has(vertex));
+	const vertices = Array.from({ length: plan.nodes.length + plan.switches.length }, (_, vertex) => vertex).filter(
+		(vertex) => !hidden?.has(vertex),
+	);
 	const nodes = vertices.filter((vertex) => vertex < plan.nodes.length);
-	const leaderOf = new Map((collapses ? findGroups(plan, nodes) : []).flatMap((group) => group.map((node) => [node, group[0]] as const)));
+	const leaderOf = new Map(
+		(collapses ? findGroups(plan, nodes) : []).flatMap((group) => group.map((node) => [node, group[0]] as const)),
+	);
 	const linksOfVertex = Array.from({ length: plan.nodes.length + plan.switches.length }, (): number[] => []);
 	for (const [link, { a, b }] of plan.links.entries()) for (const end of [a, b]) linksOfVertex[end]?.push(link);
 	const items = groupBy(vertices, (vertex) => leaderOf.get(vertex) ?? vertex).map((group) => ({
@@ -145,11 +169,18 @@ export function buildModel(plan: TopologyPlan, { hidden, expanded, collapses = t
 	return { items, edges, neighbours, linksOfVertex };
 }
 
-/** The centre of a star: an item outside all regions that is linked to most of the others, in a graph with few other edges. */
+/**
+ * The centre of a star: an item outside all regions that is linked to most of the others, in a graph with few other
+ * edges.
+ */
 export function findHub({ items, edges, neighbours }: TopologyModel): number | undefined {
 	const degreeOf = (item: number): number => neighbours[item]?.length ?? 0;
-	const [hub] = items.flatMap(({ region }, item) => (region < 0 ? [item] : [])).sort((a, b) => degreeOf(b) - degreeOf(a));
-	const otherCount = groupBy([...items.keys()], (item) => ((items[item]?.region ?? -1) < 0 ? item : `region ${items[item]?.region}`)).length - 1;
+	const [hub] = items
+		.flatMap(({ region }, item) => (region < 0 ? [item] : []))
+		.sort((a, b) => degreeOf(b) - degreeOf(a));
+	const otherCount =
+		groupBy([...items.keys()], (item) => ((items[item]?.region ?? -1) < 0 ? item : `region ${items[item]?.region}`))
+			.length - 1;
 	if (hub === undefined || degreeOf(hub) < Math.max(3, otherCount * 0.6)) return undefined;
 	return items.some(({ region }) => region >= 0) || edges.length < degreeOf(hub) * 1.5 ? hub : undefined;
 }

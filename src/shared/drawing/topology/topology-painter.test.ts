@@ -17,7 +17,11 @@ interface Cluster {
 
 /** Paints a balancer with its servers. @returns the texts, as markup */
 function paintedTexts({ serverCount, look, cutLinks = [], radiusMax = 44, name = "door" }: Cluster): readonly string[] {
-	const servers = Array.from({ length: serverCount }, (_, index) => ({ name: `web-${index + 1}`, role: "web", region: -1 }));
+	const servers = Array.from({ length: serverCount }, (_, index) => ({
+		name: `web-${index + 1}`,
+		role: "web",
+		region: -1,
+	}));
 	const plan = {
 		nodes: [{ name, role: "balancer", region: -1 }, ...servers],
 		links: servers.map((_, index) => ({ a: 0, b: index + 1 })),
@@ -26,8 +30,13 @@ function paintedTexts({ serverCount, look, cutLinks = [], radiusMax = 44, name =
 	};
 	const idle = { state: "up", loadRatio: null, queueLength: 0, suspicionCount: 0, skew: "" } as const;
 	const nodes = plan.nodes.map((node, index) => ({ ...node, ...idle, ...(index === 1 ? look : {}) }));
-	const links = plan.links.map((_, link) => ({ state: cutLinks.includes(link) ? "cut" : "up", isForwardCut: false, text: "" }) as const);
-	const [surface, layout] = [new SvgSurface("test"), layOutTopology({ plan, size: { width: 576, height: 302 }, hasLoad: true, radiusMax })];
+	const links = plan.links.map(
+		(_, link) => ({ state: cutLinks.includes(link) ? "cut" : "up", isForwardCut: false, text: "" }) as const,
+	);
+	const [surface, layout] = [
+		new SvgSurface("test"),
+		layOutTopology({ plan, size: { width: 576, height: 302 }, hasLoad: true, radiusMax }),
+	];
 	paintTopology({ surface, layout, palette: palettes.light }, { nodes, links, partition: null });
 	return [...surface.take().matchAll(/<text[^>]*>(.*?)<\/text>/g)].map(([, text = ""]) => text);
 }
@@ -37,17 +46,35 @@ test("the load and the queue stand beside the name", () => {
 	expect(texts).toEqual(["door", "web-1", "97%", "slow", "queue 12", "web-2"]);
 });
 
-test.each(topologyStyles)("a skewed clock shows its offset at radius $radius, whatever else the label has", ({ radius }) => {
-	const look = { skew: skewText(-1_250_000), state: "suspected", suspicionCount: 3, loadRatio: 0.5, queueLength: 4 } as const;
-	for (const serverCount of [2, 19]) expect(paintedTexts({ serverCount, look, radiusMax: radius })).toContain("−1.25 s");
-});
+test.each(topologyStyles)(
+	"a skewed clock shows its offset at radius $radius, whatever else the label has",
+	({ radius }) => {
+		const look = {
+			skew: skewText(-1_250_000),
+			state: "suspected",
+			suspicionCount: 3,
+			loadRatio: 0.5,
+			queueLength: 4,
+		} as const;
+		for (const serverCount of [2, 19])
+			expect(paintedTexts({ serverCount, look, radiusMax: radius })).toContain("−1.25 s");
+	},
+);
 
-test("a skew below half a millisecond is not shown", () => expect([skewText(499), skewText(2_000_000)]).toEqual(["", "+2 s"]));
+test("a skew below half a millisecond is not shown", () =>
+	expect([skewText(499), skewText(2_000_000)]).toEqual(["", "+2 s"]));
 
 test("a summary names a single failed node, and counts failures and blocked links", () => {
 	expect(paintedTexts({ serverCount: 50, look: {} }).slice(0, 3)).toEqual(["door", "web-*", "50 up"]);
-	expect(paintedTexts({ serverCount: 50, look: { state: "down" } }).slice(0, 4)).toEqual(["door", "web-*", "web-1 down", "49 up"]);
-	expect(paintedTexts({ serverCount: 50, look: { state: "down" }, cutLinks: [4, 5] })).toEqual(expect.arrayContaining(["1 down", "2 links blocked"]));
+	expect(paintedTexts({ serverCount: 50, look: { state: "down" } }).slice(0, 4)).toEqual([
+		"door",
+		"web-*",
+		"web-1 down",
+		"49 up",
+	]);
+	expect(paintedTexts({ serverCount: 50, look: { state: "down" }, cutLinks: [4, 5] })).toEqual(
+		expect.arrayContaining(["1 down", "2 links blocked"]),
+	);
 });
 
 test("names are escaped, and long ones keep their end", () => {
@@ -56,5 +83,7 @@ test("names are escaped, and long ones keep their end", () => {
 });
 
 test("a suspected node says by how many", () => {
-	expect(paintedTexts({ serverCount: 2, look: { state: "suspected", suspicionCount: 3, loadRatio: 0.1 } })).toContain("suspected by 3");
+	expect(paintedTexts({ serverCount: 2, look: { state: "suspected", suspicionCount: 3, loadRatio: 0.1 } })).toContain(
+		"suspected by 3",
+	);
 });

@@ -1,4 +1,7 @@
-/** Paints a scene in a layout, on any surface: regions, partition, links, nodes and groups. Messages are the caller's. Pure. */
+/**
+ * Paints a scene in a layout, on any surface: regions, partition, links, nodes and groups. Messages are the caller's.
+ * Pure.
+ */
 import { areaOf, centreOf } from "../boxes.ts";
 import { paintGroup, paintGroupFrame } from "./group-painter.ts";
 import { displayName, notePx } from "./item-sizes.ts";
@@ -23,12 +26,20 @@ function paintPartition({ surface, palette, layout }: Painter, groups: NonNullab
 		};
 		surface.lines([corners.flatMap(({ x, y }) => [x, y])], style, true);
 	}
-	const clamp = (px: number, lengthPx: number): number => Math.min(lengthPx - letterRadiusPx, Math.max(letterRadiusPx, px));
+	const clamp = (px: number, lengthPx: number): number =>
+		Math.min(lengthPx - letterRadiusPx, Math.max(letterRadiusPx, px));
 	for (const { groupIndex, letterPosition } of outlines) {
 		if (letterPosition === undefined) continue;
 		const [x, y] = [clamp(letterPosition.x, layout.size.width), clamp(letterPosition.y, layout.size.height)];
 		surface.circle(x, y, letterRadiusPx, { fill: palette.bad });
-		surface.text(groupLetter(groupIndex), { x, y: y + 4.5, sizePx: 13, weight: 700, anchor: "middle", fill: palette.raised });
+		surface.text(groupLetter(groupIndex), {
+			x,
+			y: y + 4.5,
+			sizePx: 13,
+			weight: 700,
+			anchor: "middle",
+			fill: palette.raised,
+		});
 	}
 }
 
@@ -36,12 +47,20 @@ function paintPartition({ surface, palette, layout }: Painter, groups: NonNullab
 function paintSwitch({ surface, palette, layout }: Painter, { x, y, body, label, name, role }: PlacedItem): void {
 	paintNodeSymbol(surface, { x, y, radius: body.right - x, role }, palette);
 	const [centre, sizePx] = [centreOf(label), notePx(layout.style)];
-	surface.text(displayName(name), { x: centre.x, y: centre.y + sizePx * 0.35, sizePx, weight: 600, anchor: "middle", fill: palette.soft });
+	surface.text(displayName(name), {
+		x: centre.x,
+		y: centre.y + sizePx * 0.35,
+		sizePx,
+		weight: 600,
+		anchor: "middle",
+		fill: palette.soft,
+	});
 }
 
 export function paintTopology(painter: Painter, scene: TopologyScene): void {
 	const { surface, palette, layout } = painter;
-	for (const region of layout.regions) surface.rect(areaOf(region, 9), { fill: palette.surface, stroke: palette.line, widthPx: 1.5 });
+	for (const region of layout.regions)
+		surface.rect(areaOf(region, 9), { fill: palette.surface, stroke: palette.line, widthPx: 1.5 });
 	for (const item of layout.items) if (item.vertices.length > 1) paintGroupFrame(painter, item, scene);
 	if (scene.partition !== null) paintPartition(painter, scene.partition);
 	paintLinks(painter, scene);

@@ -6,7 +6,15 @@ import type { NodeRoles } from "../../projection/node-roles.ts";
 import { programNodesOf } from "../../projection/program-nodes.ts";
 import type { ProjectionSnapshot } from "../../projection/snapshot.ts";
 import { drawingLabels } from "../labels.ts";
-import { estimateQueueLength, type LinkState, linkStateOf, type NodeState, nodeStateOf, shapeForRole, type Tone } from "../node-state.ts";
+import {
+	estimateQueueLength,
+	type LinkState,
+	linkStateOf,
+	type NodeState,
+	nodeStateOf,
+	shapeForRole,
+	type Tone,
+} from "../node-state.ts";
 import { shortDuration } from "../time-scale.ts";
 import { linkTexts } from "./link-labels.ts";
 import { busyRole } from "./topology-model.ts";
@@ -74,11 +82,20 @@ export function skewText(skewUs: number): string {
 export const isBlocked = (state: LinkState): boolean => state !== "up" && state !== "changed";
 
 export function describeScene({ plan, view, nodeRoles, skewsUs }: SceneSource): TopologyScene {
-	const busyRoles = new Set([busyRole, ...view.nodes.flatMap(({ role, utilisationRatio }) => (utilisationRatio >= shownLoadRatioMin ? [role] : []))]);
+	const busyRoles = new Set([
+		busyRole,
+		...view.nodes.flatMap(({ role, utilisationRatio }) => (utilisationRatio >= shownLoadRatioMin ? [role] : [])),
+	]);
 	const nodes = view.nodes.map((nodeView, node): NodeLook => {
 		const { name, role, utilisationRatio } = nodeView;
-		const state = nodeStateOf(nodeView, { isLeader: nodeRoles.leaders.has(node), isSuspected: nodeRoles.suspicionCounts.has(node) });
-		const hasLoad = state !== "down" && state !== "booting" && (shapeForRole(role) === "circle" ? utilisationRatio >= shownLoadRatioMin : busyRoles.has(role));
+		const state = nodeStateOf(nodeView, {
+			isLeader: nodeRoles.leaders.has(node),
+			isSuspected: nodeRoles.suspicionCounts.has(node),
+		});
+		const hasLoad =
+			state !== "down" &&
+			state !== "booting" &&
+			(shapeForRole(role) === "circle" ? utilisationRatio >= shownLoadRatioMin : busyRoles.has(role));
 		return {
 			name,
 			role,
@@ -93,12 +110,15 @@ export function describeScene({ plan, view, nodeRoles, skewsUs }: SceneSource): 
 	const namesFaults = view.links.filter((link) => isBlocked(linkStateOf(link))).length <= namedFaultsMax;
 	// In a dense lab, the links between programs matter more than those to clients and stores.
 	const programNodes = new Set(plan.links.length >= denseLinksMin ? programNodesOf(plan) : []);
-	const isBackground = ({ a, b }: Plan["links"][number]): boolean => programNodes.size > 1 && !(programNodes.has(a) && programNodes.has(b));
+	const isBackground = ({ a, b }: Plan["links"][number]): boolean =>
+		programNodes.size > 1 && !(programNodes.has(a) && programNodes.has(b));
 	const links = view.links.map((linkView, link): LinkLook => {
 		const state = linkStateOf(linkView);
 		const text = isBlocked(state) ? (namesFaults ? drawingLabels.linkStates[state] : "") : (texts[link] ?? "");
 		const look = { state, isForwardCut: linkView.forward === "cut", text };
-		return state === "up" && isBackground(plan.links[link] as Plan["links"][number]) ? { ...look, text: "", isBackground: true } : look;
+		return state === "up" && isBackground(plan.links[link] as Plan["links"][number])
+			? { ...look, text: "", isBackground: true }
+			: look;
 	});
 	return { nodes, links, partition: view.partition };
 }

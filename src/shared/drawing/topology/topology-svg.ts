@@ -1,4 +1,7 @@
-/** Renders the cluster at one point in time as an SVG document, with a heading, the messages in flight and a legend. Pure. */
+/**
+ * Renders the cluster at one point in time as an SVG document, with a heading, the messages in flight and a legend.
+ * Pure.
+ */
 import type { Plan } from "../../plan/plan.ts";
 import { type FlightInfo, InFlightPositions, isCopy, type MessageForm } from "../flights.ts";
 import { drawingLabels } from "../labels.ts";
@@ -32,16 +35,27 @@ const marginPx = 14;
 const legendHeightPx = 44;
 const flightsDrawnMax = 400;
 
-/** The layout for a file. All groups are expanded, because nobody can click them there. @param positions as saved with a session */
+/**
+ * The layout for a file. All groups are expanded, because nobody can click them there.
+ * @param positions as saved with a session
+ */
 export function layOutForExport(plan: Plan, positions: ReadonlyMap<number, Point> = new Map()): TopologyLayout {
-	return layOutTopology({ plan, size: exportSize, hasLoad: true, expanded: new Set(plan.nodes.keys()), pinned: fromSavedPositions(positions) });
+	return layOutTopology({
+		plan,
+		size: exportSize,
+		hasLoad: true,
+		expanded: new Set(plan.nodes.keys()),
+		pinned: fromSavedPositions(positions),
+	});
 }
 
 /** Accessible description of the drawing. */
 function describe({ plan, heading }: TopologySvgInput, scene: TopologyScene): string {
 	const nodes = scene.nodes.map(({ name, state }) => `${name} ${drawingLabels.nodeStates[state]}`);
 	const links = scene.links.flatMap(({ state }, link) =>
-		state === "up" ? [] : [drawingLabels.linkChange(plan.links[link]?.name ?? `#${link}`, drawingLabels.linkStates[state])],
+		state === "up"
+			? []
+			: [drawingLabels.linkChange(plan.links[link]?.name ?? `#${link}`, drawingLabels.linkStates[state])],
 	);
 	return [heading.details.join(", "), nodes.join(", "), links.join(", ")].filter((part) => part !== "").join(". ");
 }
@@ -73,15 +87,23 @@ export function topologySvg(input: TopologySvgInput): string {
 	paintTopology({ surface, palette, layout }, scene);
 	for (const flight of flights.slice(0, flightsDrawnMax)) {
 		const at = positions.at(flight, layout.routeOf, view.virtualUs);
-		if (at !== undefined) paintMessage(surface, positions.styleOf(flight), { ...at, sizePx: messageSizePx(layout.style) }, palette);
+		if (at !== undefined)
+			paintMessage(surface, positions.styleOf(flight), { ...at, sizePx: messageSizePx(layout.style) }, palette);
 	}
 	const drawing = element(
 		"g",
-		{ transform: `translate(${Math.round((widthPx - layout.size.width) / 2)} ${headingPx + marginPx})`, "font-family": drawingFonts },
+		{
+			transform: `translate(${Math.round((widthPx - layout.size.width) / 2)} ${headingPx + marginPx})`,
+			"font-family": drawingFonts,
+		},
 		surface.take(),
 	);
 	surface.lines([[20, heightPx - 40, widthPx - 20, heightPx - 40]], { stroke: palette.line });
 	paintLegend(surface, input, heightPx - 20);
 	const content = [headingSvg(heading, palette, widthPx), drawing, surface.take()].join("\n");
-	return svgDocument({ widthPx, heightPx, title: heading.title, description: describe(input, scene), background: palette.paper, id }, content, isInline);
+	return svgDocument(
+		{ widthPx, heightPx, title: heading.title, description: describe(input, scene), background: palette.paper, id },
+		content,
+		isInline,
+	);
 }

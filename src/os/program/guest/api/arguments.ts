@@ -5,7 +5,13 @@ import { inspect } from "../format.ts";
 import { state } from "../state.ts";
 import { delayUsMin } from "../timers.ts";
 
-const usByUnit: { readonly [unit: string]: number } = { us: 1, ms: 1_000, s: 1_000_000, min: 60_000_000, h: 3_600_000_000 };
+const usByUnit: { readonly [unit: string]: number } = {
+	us: 1,
+	ms: 1_000,
+	s: 1_000_000,
+	min: 60_000_000,
+	h: 3_600_000_000,
+};
 const durationPattern = /^(\d+(?:\.\d+)?) ?(us|ms|s|min|h)$/;
 /** Most programs use the same few texts again and again, and regular expressions are slow here. */
 const parsedDurations = new Map<unknown, number>();
@@ -19,7 +25,8 @@ function parseDurationUs(duration: unknown): number {
 }
 
 export function toDurationUs(duration: unknown): number {
-	const us = typeof duration === "number" ? duration * 1_000 : (parsedDurations.get(duration) ?? parseDurationUs(duration));
+	const us =
+		typeof duration === "number" ? duration * 1_000 : (parsedDurations.get(duration) ?? parseDurationUs(duration));
 	if (us >= 0 && us <= delayUsMax) return Math.max(delayUsMin, Math.round(us));
 	throw new UsageError(
 		`${inspect(duration)} is not a duration. Use milliseconds from 0 up to a year, such as 500, or a text with a unit, such as "500ms" or "2s"`,
@@ -51,12 +58,14 @@ function describeClassProblem(value: object): string | null {
 	if (value instanceof Set) return "is a Set, which JSON cannot hold. Use an array: [...set]";
 	if (value instanceof Map) return "is a Map, which JSON cannot hold. Use Object.fromEntries(map) or [...map]";
 	if (value instanceof Promise) return "is a promise. Did you forget await?";
-	if (value instanceof Error) return "is an Error, which JSON cannot hold. Use its message, or throw node.error(code, text)";
+	if (value instanceof Error)
+		return "is an Error, which JSON cannot hold. Use its message, or throw node.error(code, text)";
 	return Symbol.iterator in value ? "is an iterable that JSON cannot hold. Use an array: [...values]" : null;
 }
 
 function findProblem(value: unknown, depth: number): Problem | null {
-	if (typeof value === "number") return Number.isFinite(value) ? null : { path: "", text: `is ${value}, which JSON cannot hold` };
+	if (typeof value === "number")
+		return Number.isFinite(value) ? null : { path: "", text: `is ${value}, which JSON cannot hold` };
 	if (typeof value === "string" || typeof value === "boolean" || value === undefined || value === null) return null;
 	if (typeof value !== "object") return { path: "", text: `is a ${typeof value}, which JSON cannot hold` };
 	if (depth === jsonDepthMax) return tooDeep;
@@ -82,15 +91,21 @@ function findProblem(value: unknown, depth: number): Problem | null {
 /** @param role names the value in an error, such as `body` */
 export function requireJson(value: unknown, role: string): void {
 	const problem = findProblem(value, 0);
-	if (problem !== null) throw new UsageError(`${role}${problem.text === tooDeep.text ? "" : problem.path} ${problem.text}`);
+	if (problem !== null)
+		throw new UsageError(`${role}${problem.text === tooDeep.text ? "" : problem.path} ${problem.text}`);
 }
 
 export function toBody(body: unknown, role: "body" | "reply"): JsonObject {
 	if (body === undefined) return {};
 	requireJson(body, role);
 	if (typeof body !== "object" || body === null || Array.isArray(body) || "toJSON" in body)
-		throw new UsageError(`a ${role} must be an object with named fields, such as { value: 1 }, but it is ${inspect(body)}`);
+		throw new UsageError(
+			`a ${role} must be an object with named fields, such as { value: 1 }, but it is ${inspect(body)}`,
+		);
 	for (const field of reservedFields)
-		if (field in body) throw new UsageError(`a ${role} cannot have a field called "${field}", because Quorate sets it. Leave it out or rename it`);
+		if (field in body)
+			throw new UsageError(
+				`a ${role} cannot have a field called "${field}", because Quorate sets it. Leave it out or rename it`,
+			);
 	return body as JsonObject;
 }

@@ -14,7 +14,9 @@ function toJson(value: unknown): string {
 
 export const disk = {
 	get: (key: unknown): Promise<unknown> =>
-		waitFor<string | undefined>((id) => emit(["get", id, toKey(key)])).then((json) => (json === undefined ? undefined : parse(json))),
+		waitFor<string | undefined>((id) => emit(["get", id, toKey(key)])).then((json) =>
+			json === undefined ? undefined : parse(json),
+		),
 	put: (key: unknown, value: unknown): Promise<void> => waitFor((id) => emit(["put", id, toKey(key), toJson(value)])),
 	remove: (key: unknown): Promise<void> => waitFor((id) => emit(["remove", id, toKey(key)])),
 	keys: (): Promise<string[]> => waitFor((id) => emit(["keys", id])),

@@ -21,7 +21,10 @@ export class Refusal extends Error {
 
 	constructor(code: unknown, text: unknown) {
 		super(String(text ?? ""));
-		if (!Number.isSafeInteger(code)) throw new UsageError(`node.error takes a whole number and a text, such as (20, "no such key"), but got ${inspect(code)}`);
+		if (!Number.isSafeInteger(code))
+			throw new UsageError(
+				`node.error takes a whole number and a text, such as (20, "no such key"), but got ${inspect(code)}`,
+			);
 		this.code = code as number;
 	}
 }
@@ -50,13 +53,15 @@ function redeliver(next: typeof waiting): void {
 
 function refuse(error: unknown, handler: Callback, message: Message): void {
 	if (!(error instanceof Refusal)) reportError(error, handler, message);
-	else if (message.id === undefined) log("warn", [`refused ${message.type} from ${message.from}, which expects no reply: ${error.message}`]);
+	else if (message.id === undefined)
+		log("warn", [`refused ${message.type} from ${message.from}, which expects no reply: ${error.message}`]);
 	else emit(["reply", message.from, "error", { code: error.code, text: error.message }, message.id]);
 }
 
 function reply(result: unknown, handler: Callback, message: Message): void {
 	try {
-		if (message.id !== undefined) emit(["reply", message.from, `${message.type}_ok`, toBody(result, "reply"), message.id]);
+		if (message.id !== undefined)
+			emit(["reply", message.from, `${message.type}_ok`, toBody(result, "reply"), message.id]);
 	} catch (error) {
 		reportError(error, handler, message);
 	}
@@ -64,8 +69,15 @@ function reply(result: unknown, handler: Callback, message: Message): void {
 
 function reportMissingHandler(message: Message): void {
 	const type = stringify(message.type);
-	const known = handlers.size === 0 ? "" : `. There are handlers for ${[...handlers.keys()].map((name) => stringify(name)).join(", ")}`;
-	reportError(new UsageError(`there is no handler for ${type}. Add one with node.on(${type}, (body) => { ... })${known}`), undefined, message);
+	const known =
+		handlers.size === 0
+			? ""
+			: `. There are handlers for ${[...handlers.keys()].map((name) => stringify(name)).join(", ")}`;
+	reportError(
+		new UsageError(`there is no handler for ${type}. Add one with node.on(${type}, (body) => { ... })${known}`),
+		undefined,
+		message,
+	);
 }
 
 export function receiveMessage(body: JsonObject, message: Message): void {

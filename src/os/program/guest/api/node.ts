@@ -1,4 +1,6 @@
-/** The `Node` of resources/programs/quorate.d.ts. Arguments are `unknown` here, because programs are not type-checked. */
+/**
+ * The `Node` of resources/programs/quorate.d.ts. Arguments are `unknown` here, because programs are not type-checked.
+ */
 import { uptimeMs, wallMs } from "../clock.ts";
 import { type Callback, reportError, requireFunction, UsageError } from "../errors.ts";
 import { format, inspect } from "../format.ts";
@@ -17,7 +19,11 @@ const defaultTimeoutMs = 1_000;
 const toType = (type: unknown): string => toText(type, "the type of a message");
 
 function startTimer(kind: "after" | "every", duration: unknown, action: unknown): { cancel(): void } {
-	const timer = new Timeout(kind, toDurationUs(duration), requireFunction(action, `the second argument of node.${kind}`));
+	const timer = new Timeout(
+		kind,
+		toDurationUs(duration),
+		requireFunction(action, `the second argument of node.${kind}`),
+	);
 	return { cancel: () => void timer.close() };
 }
 
@@ -44,7 +50,8 @@ function sleep(duration: unknown): Promise<void> {
 }
 
 function requireJudge(): void {
-	if (!state.info.isJudge) throw new UsageError("node.judge works only in a program that the lab marks with judge: true");
+	if (!state.info.isJudge)
+		throw new UsageError("node.judge works only in a program that the lab marks with judge: true");
 }
 
 const judge = {
@@ -61,7 +68,8 @@ const judge = {
 /** None uses `this`, so programs may destructure them. */
 const methods = {
 	on: addHandler,
-	send: (to: unknown, type: unknown, body?: unknown): void => emit(["send", toAddress(to), toType(type), toBody(body, "body")]),
+	send: (to: unknown, type: unknown, body?: unknown): void =>
+		emit(["send", toAddress(to), toType(type), toBody(body, "body")]),
 	call: (to: unknown, type: unknown, body?: unknown, timeout: unknown = defaultTimeoutMs): Promise<unknown> =>
 		waitFor((id) => emit(["call", toAddress(to), toType(type), toBody(body, "body"), id, toDurationUs(timeout)])),
 	error: (code: unknown, text: unknown): Error => new Refusal(code, text),
@@ -81,9 +89,18 @@ function trapForgottenAwait(): void {
 		throw new UsageError(`${use}. Did you forget await?`);
 	};
 	for (const field of ["ok", "body", "error"])
-		Object.defineProperty(Promise.prototype, field, { get: refuse(`a promise has no field "${field}"`), configurable: true });
-	Object.defineProperty(Promise.prototype, Symbol.toPrimitive, { value: refuse("a promise is used as a number or a text"), configurable: true });
-	Object.defineProperty(Promise.prototype, Symbol.iterator, { value: refuse("a promise is used as a list"), configurable: true });
+		Object.defineProperty(Promise.prototype, field, {
+			get: refuse(`a promise has no field "${field}"`),
+			configurable: true,
+		});
+	Object.defineProperty(Promise.prototype, Symbol.toPrimitive, {
+		value: refuse("a promise is used as a number or a text"),
+		configurable: true,
+	});
+	Object.defineProperty(Promise.prototype, Symbol.iterator, {
+		value: refuse("a promise is used as a list"),
+		configurable: true,
+	});
 }
 
 export function startWithNode(main: Callback): void {

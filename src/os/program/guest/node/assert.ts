@@ -17,7 +17,8 @@ function ok(value: unknown, message?: unknown): void {
 
 function expectComparison(isEqual: (a: unknown, b: unknown) => boolean, relation: "equal" | "differ from") {
 	return (actual: unknown, expected: unknown, message?: unknown): void => {
-		if (isEqual(actual, expected) !== (relation === "equal")) fail(message ?? `expected ${inspect(actual)} to ${relation} ${inspect(expected)}`);
+		if (isEqual(actual, expected) !== (relation === "equal"))
+			fail(message ?? `expected ${inspect(actual)} to ${relation} ${inspect(expected)}`);
 	};
 }
 

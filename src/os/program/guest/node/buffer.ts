@@ -12,9 +12,14 @@ interface Encoding {
 }
 
 /** Regroups digits of `fromBits` bits each into digits of `toBits` bits, and pads the last one with zeros. */
-function regroup(digits: readonly number[], { fromBits, toBits }: { readonly fromBits: number; readonly toBits: number }): number[] {
+function regroup(
+	digits: readonly number[],
+	{ fromBits, toBits }: { readonly fromBits: number; readonly toBits: number },
+): number[] {
 	const bits = digits.map((digit) => digit.toString(2).padStart(fromBits, "0")).join("");
-	return Array.from({ length: Math.ceil(bits.length / toBits) }, (_, index) => Number.parseInt(bits.substr(index * toBits, toBits).padEnd(toBits, "0"), 2));
+	return Array.from({ length: Math.ceil(bits.length / toBits) }, (_, index) =>
+		Number.parseInt(bits.substr(index * toBits, toBits).padEnd(toBits, "0"), 2),
+	);
 }
 
 function toBytes(binary: string): number[] {
@@ -25,7 +30,8 @@ function toBytes(binary: string): number[] {
 
 function fromBytes(bytes: Uint8Array | readonly number[]): string {
 	let binary = "";
-	for (let start = 0; start < bytes.length; start += sliceBytes) binary += Reflect.apply(String.fromCharCode, null, bytes.slice(start, start + sliceBytes));
+	for (let start = 0; start < bytes.length; start += sliceBytes)
+		binary += Reflect.apply(String.fromCharCode, null, bytes.slice(start, start + sliceBytes));
 	return binary;
 }
 
@@ -39,7 +45,9 @@ function decodeUtf8(binary: string): string {
 }
 
 function decodeBase64(text: string): string {
-	const digits = [...text.replaceAll("-", "+").replaceAll("_", "/")].map((digit) => base64Digits.indexOf(digit)).filter((digit) => digit >= 0);
+	const digits = [...text.replaceAll("-", "+").replaceAll("_", "/")]
+		.map((digit) => base64Digits.indexOf(digit))
+		.filter((digit) => digit >= 0);
 	return fromBytes(regroup(digits, { fromBits: 6, toBits: 8 }).slice(0, Math.floor((digits.length * 6) / 8)));
 }
 
@@ -48,7 +56,10 @@ const encodeBase64 = (binary: string): string =>
 		.map((digit) => base64Digits[digit])
 		.join("");
 
-const utf8: Encoding = { toBinary: (text) => unescape(encodeURIComponent(text.toWellFormed())), fromBinary: decodeUtf8 };
+const utf8: Encoding = {
+	toBinary: (text) => unescape(encodeURIComponent(text.toWellFormed())),
+	fromBinary: decodeUtf8,
+};
 const latin1: Encoding = { toBinary: (text) => text, fromBinary: (binary) => binary };
 const encodings: { readonly [name: string]: Encoding } = {
 	utf8,
@@ -60,8 +71,14 @@ const encodings: { readonly [name: string]: Encoding } = {
 		toBinary: (text) => text.replace(/../g, (digits) => String.fromCharCode(Number.parseInt(digits, 16))),
 		fromBinary: (binary) => toBytes(binary).reduce((text, byte) => text + byte.toString(16).padStart(2, "0"), ""),
 	},
-	base64: { toBinary: decodeBase64, fromBinary: (binary) => encodeBase64(binary).padEnd(Math.ceil(binary.length / 3) * 4, "=") },
-	base64url: { toBinary: decodeBase64, fromBinary: (binary) => encodeBase64(binary).replaceAll("+", "-").replaceAll("/", "_") },
+	base64: {
+		toBinary: decodeBase64,
+		fromBinary: (binary) => encodeBase64(binary).padEnd(Math.ceil(binary.length / 3) * 4, "="),
+	},
+	base64url: {
+		toBinary: decodeBase64,
+		fromBinary: (binary) => encodeBase64(binary).replaceAll("+", "-").replaceAll("/", "_"),
+	},
 };
 
 function findEncoding(name = "utf8"): Encoding {
@@ -76,7 +93,9 @@ export class Bytes extends Uint8Array {
 	}
 
 	override indexOf(value: number | string, start?: number): number {
-		return typeof value === "string" ? fromBytes(this).indexOf(utf8.toBinary(value), start) : super.indexOf(value, start);
+		return typeof value === "string"
+			? fromBytes(this).indexOf(utf8.toBinary(value), start)
+			: super.indexOf(value, start);
 	}
 
 	toJSON(): { readonly type: "Buffer"; readonly data: readonly number[] } {
@@ -87,7 +106,8 @@ export class Bytes extends Uint8Array {
 export const toBuffer = (value: string | ArrayLike<number>, encoding?: string): Bytes =>
 	new Bytes(typeof value === "string" ? toBytes(findEncoding(encoding).toBinary(value)) : value);
 
-export const chunkToText = (chunk: unknown): string => (chunk instanceof Uint8Array ? decodeUtf8(fromBytes(chunk)) : String(chunk));
+export const chunkToText = (chunk: unknown): string =>
+	chunk instanceof Uint8Array ? decodeUtf8(fromBytes(chunk)) : String(chunk);
 
 export const bufferGlobals = {
 	Buffer: Object.assign(Bytes, {

@@ -24,7 +24,9 @@ const forbiddenModules: readonly (readonly [names: readonly string[], reason: st
 	[["vm", "v8", "module", "inspector", "wasi"], "a program in the sandbox cannot reach the engine that runs it"],
 ];
 
-/** Calling a function that `members` lacks throws. Importing it does not, because programs import more than they use. */
+/**
+ * Calling a function that `members` lacks throws. Importing it does not, because programs import more than they use.
+ */
 function withRefusals(name: string, members: object, reason = "the sandbox has only a part of Node"): object {
 	const module: object = new Proxy(members, {
 		get(target, key) {
@@ -42,14 +44,17 @@ function withRefusals(name: string, members: object, reason = "the sandbox has o
 
 function writeSync(fd: unknown, data: unknown): number {
 	const stream = fd === 1 || fd === "/dev/stdout" ? stdout : fd === 2 || fd === "/dev/stderr" ? stderr : null;
-	if (stream === null) throw new UsageError(`cannot write to ${inspect(fd)}: ${noFiles}. It can write to stdout and stderr`);
+	if (stream === null)
+		throw new UsageError(`cannot write to ${inspect(fd)}: ${noFiles}. It can write to stdout and stderr`);
 	stream.write(data);
 	return bufferGlobals.Buffer.byteLength(chunkToText(data));
 }
 
 const timerPromises = {
-	setTimeout: (delayMs?: unknown, value?: unknown): Promise<unknown> => new Promise((resolve) => timerFunctions.setTimeout(resolve, delayMs, value)),
-	setImmediate: (value?: unknown): Promise<unknown> => new Promise((resolve) => timerFunctions.setImmediate(resolve, value)),
+	setTimeout: (delayMs?: unknown, value?: unknown): Promise<unknown> =>
+		new Promise((resolve) => timerFunctions.setTimeout(resolve, delayMs, value)),
+	setImmediate: (value?: unknown): Promise<unknown> =>
+		new Promise((resolve) => timerFunctions.setImmediate(resolve, value)),
 	async *setInterval(delayMs?: unknown, value?: unknown): AsyncGenerator<unknown> {
 		for (;;) yield await timerPromises.setTimeout(delayMs, value);
 	},
@@ -59,7 +64,9 @@ function promisify(action: (...values: unknown[]) => unknown): unknown {
 	if (action === timerFunctions.setTimeout) return timerPromises.setTimeout;
 	if (action === timerFunctions.setImmediate) return timerPromises.setImmediate;
 	return function (this: unknown, ...values: unknown[]): Promise<unknown> {
-		return new Promise((resolve, reject) => action.call(this, ...values, (error: unknown, value: unknown) => (error ? reject(error) : resolve(value))));
+		return new Promise((resolve, reject) =>
+			action.call(this, ...values, (error: unknown, value: unknown) => (error ? reject(error) : resolve(value))),
+		);
 	};
 }
 
@@ -68,14 +75,26 @@ interface Writable {
 }
 
 /** Programs use it to send `log` to stderr. */
-function Console(first: Writable | { readonly stdout: Writable; readonly stderr?: Writable }, second?: Writable): object {
+function Console(
+	first: Writable | { readonly stdout: Writable; readonly stderr?: Writable },
+	second?: Writable,
+): object {
 	const [output, errors = output] = "stdout" in first ? [first.stdout, first.stderr] : [first, second];
 	const printTo =
 		(stream: Writable) =>
 		(...values: unknown[]): unknown =>
 			stream.write(`${format(...values)}\n`);
 	const [print, printError] = [printTo(output), printTo(errors)];
-	return { ...guestConsole, log: print, info: print, debug: print, dir: print, table: print, warn: printError, error: printError };
+	return {
+		...guestConsole,
+		log: print,
+		info: print,
+		debug: print,
+		dir: print,
+		table: print,
+		warn: printError,
+		error: printError,
+	};
 }
 
 const { Buffer, ...textCoders } = bufferGlobals;
@@ -89,9 +108,17 @@ const modules = new Map<string, unknown>(
 		console: Object.assign(guestConsole, { Console }),
 		crypto: withRefusals("crypto", cryptoModule),
 		events: eventsModule,
-		fs: withRefusals("fs", { writeSync, writeFileSync: writeSync, appendFileSync: writeSync, promises: filePromises }, noFiles),
+		fs: withRefusals(
+			"fs",
+			{ writeSync, writeFileSync: writeSync, appendFileSync: writeSync, promises: filePromises },
+			noFiles,
+		),
 		"fs/promises": filePromises,
-		os: withRefusals("os", { EOL: "\n", hostname: (): string => state.info.id }, "a program in the sandbox cannot see the computer"),
+		os: withRefusals(
+			"os",
+			{ EOL: "\n", hostname: (): string => state.info.id },
+			"a program in the sandbox cannot see the computer",
+		),
 		path: withRefusals("path", { ...pathModule, posix: pathModule }),
 		perf_hooks: { performance: guestPerformance },
 		process: guestProcess,

@@ -15,7 +15,8 @@ function fillRandomly<View extends ArrayBufferView>(view: View): View {
 }
 
 /** Version 4 (RFC 9562). */
-const randomUUID = (): string => `${hexDigits(8)}-${hexDigits(4)}-4${hexDigits(3)}-${"89ab"[below(4)]}${hexDigits(3)}-${hexDigits(12)}`;
+const randomUUID = (): string =>
+	`${hexDigits(8)}-${hexDigits(4)}-4${hexDigits(3)}-${"89ab"[below(4)]}${hexDigits(3)}-${hexDigits(12)}`;
 
 export const webcrypto = { randomUUID, getRandomValues: fillRandomly };
 
@@ -24,5 +25,6 @@ export const cryptoModule = {
 	webcrypto,
 	randomFillSync: fillRandomly,
 	randomBytes: (length: number): Bytes => fillRandomly(new Bytes(length)),
-	randomInt: (first: number, second?: number): number => (second === undefined ? below(first) : first + below(second - first)),
+	randomInt: (first: number, second?: number): number =>
+		second === undefined ? below(first) : first + below(second - first),
 };

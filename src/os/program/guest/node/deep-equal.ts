@@ -25,7 +25,10 @@ function createComparison(isSameValue: Compare): Compare {
 		if (a instanceof Date) return Number(a) === Number(b);
 		if ((a instanceof RegExp || a instanceof Error) && String(a) !== String(b)) return false;
 		const keys = Object.keys(a);
-		return keys.length === Object.keys(b).length && keys.every((key) => Object.hasOwn(b, key) && isEqual(Reflect.get(a, key), Reflect.get(b, key)));
+		return (
+			keys.length === Object.keys(b).length &&
+			keys.every((key) => Object.hasOwn(b, key) && isEqual(Reflect.get(a, key), Reflect.get(b, key)))
+		);
 	};
 }
 

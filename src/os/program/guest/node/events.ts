@@ -65,7 +65,8 @@ export class EventEmitter {
 	emit(name: EventName, ...values: unknown[]): boolean {
 		const registrations = this.#registrations.get(name);
 		if (registrations === undefined) {
-			if (name === "error") throw values[0] instanceof Error ? values[0] : new Error(`Unhandled error: ${inspect(values[0])}`);
+			if (name === "error")
+				throw values[0] instanceof Error ? values[0] : new Error(`Unhandled error: ${inspect(values[0])}`);
 			return false;
 		}
 		for (const registration of registrations) {
@@ -93,7 +94,11 @@ export class EventEmitter {
 }
 
 /** Buffers the events from now on for `for await`, until the emitter emits `close`. */
-export function iterateEvents<Item>(emitter: EventEmitter, name: EventName, toItem: (values: unknown[]) => Item): AsyncIterableIterator<Item> {
+export function iterateEvents<Item>(
+	emitter: EventEmitter,
+	name: EventName,
+	toItem: (values: unknown[]) => Item,
+): AsyncIterableIterator<Item> {
 	const items: Item[] = [];
 	const readers: ((result: IteratorResult<Item>) => void)[] = [];
 	const done = { done: true, value: undefined } as const;
@@ -126,6 +131,8 @@ export function iterateEvents<Item>(emitter: EventEmitter, name: EventName, toIt
 
 export const eventsModule = Object.assign(EventEmitter, {
 	EventEmitter,
-	once: (emitter: EventEmitter, name: EventName): Promise<unknown[]> => new Promise((resolve) => emitter.once(name, (...values: unknown[]) => resolve(values))),
-	on: (emitter: EventEmitter, name: EventName): AsyncIterableIterator<unknown[]> => iterateEvents(emitter, name, (values) => values),
+	once: (emitter: EventEmitter, name: EventName): Promise<unknown[]> =>
+		new Promise((resolve) => emitter.once(name, (...values: unknown[]) => resolve(values))),
+	on: (emitter: EventEmitter, name: EventName): AsyncIterableIterator<unknown[]> =>
+		iterateEvents(emitter, name, (values) => values),
 });

@@ -1,4 +1,7 @@
-/** `process.nextTick`. As in Node, ticks run after the current callback, or after all promise jobs if one of those queued them. */
+/**
+ * `process.nextTick`. As in Node, ticks run after the current callback, or after all promise jobs if one of those
+ * queued them.
+ */
 import { type Callback, requireFunction, runCallback } from "../errors.ts";
 
 let queue: (readonly [Callback, unknown[]])[] = [];

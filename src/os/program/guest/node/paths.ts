@@ -1,4 +1,7 @@
-/** The parts of `node:path` and `node:url` with which a module finds out whether it is the main one. The program's folder is `/`. */
+/**
+ * The parts of `node:path` and `node:url` with which a module finds out whether it is the main one. The program's
+ * folder is `/`.
+ */
 
 function normalize(path: string): string {
 	const parts: string[] = [];
@@ -11,14 +14,22 @@ function normalize(path: string): string {
 }
 
 const join = (...paths: string[]): string => normalize(paths.filter((path) => path !== "").join("/"));
-const resolve = (...paths: string[]): string => paths.reduce((base, path) => (path.startsWith("/") ? normalize(path) : join(base, path)), "/");
+const resolve = (...paths: string[]): string =>
+	paths.reduce((base, path) => (path.startsWith("/") ? normalize(path) : join(base, path)), "/");
 
 function basename(path: string, suffix = ""): string {
 	const name = path.split("/").findLast((part) => part !== "") ?? "";
 	return name.endsWith(suffix) ? name.slice(0, name.length - suffix.length) : name;
 }
 
-export const pathModule = { sep: "/", normalize, join, resolve, basename, dirname: (path: string): string => join(path, "..") };
+export const pathModule = {
+	sep: "/",
+	normalize,
+	join,
+	resolve,
+	basename,
+	dirname: (path: string): string => join(path, ".."),
+};
 
 const fileScheme = "file://";
 

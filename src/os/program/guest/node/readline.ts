@@ -53,7 +53,8 @@ class Interface extends EventEmitter {
 }
 
 function createInterface(options?: { readonly input?: unknown }): Interface {
-	if (options !== stdin && options?.input !== stdin) throw new UsageError("readline can read only process.stdin in the sandbox");
+	if (options !== stdin && options?.input !== stdin)
+		throw new UsageError("readline can read only process.stdin in the sandbox");
 	return new Interface();
 }
 

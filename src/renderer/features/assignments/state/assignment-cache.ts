@@ -1,4 +1,6 @@
-/** The assignments that were opened in this tab, for Back, Forward and reload. They are too large for history entries. */
+/**
+ * The assignments that were opened in this tab, for Back, Forward and reload. They are too large for history entries.
+ */
 import { type Assignment, readAssignment } from "../../../../shared/assignment/assignment.ts";
 
 const storageKey = (id: string): string => `quorate.assignment.${id}`;

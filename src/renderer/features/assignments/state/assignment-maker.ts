@@ -1,4 +1,7 @@
-/** Creates an assignment. Outlives its dialog, so that closing that loses neither the form nor the two files. No rendering. */
+/**
+ * Creates an assignment. Outlives its dialog, so that closing that loses neither the form nor the two files. No
+ * rendering.
+ */
 import type { CallReply, CallRequest } from "../../../../shared/contract/calls.ts";
 import type { LabClient } from "../../../../shared/contract/client.ts";
 import { Store } from "../../../state/store.ts";
@@ -37,17 +40,25 @@ export interface AssignmentMakerDependencies {
 	save(ticket: string): Promise<CallReply<"files.save">["kind"] | undefined>;
 }
 
-const initialState: MakerState = { form: { title: "", selectedIds: [], picked: noPickedLessons, seeds: 30, points: {} }, phase: { kind: "editing" } };
+const initialState: MakerState = {
+	form: { title: "", selectedIds: [], picked: noPickedLessons, seeds: 30, points: {} },
+	phase: { kind: "editing" },
+};
 
-export const assignedLessonsOf = ({ picked, selectedIds }: AssignmentForm): CallRequest<"assignments.make">["lessons"] => [
+export const assignedLessonsOf = ({
+	picked,
+	selectedIds,
+}: AssignmentForm): CallRequest<"assignments.make">["lessons"] => [
 	...picked.lessons.map(({ id, text, labFiles }) => ({ lesson: id, text, labFiles, questions: [] })),
 	...selectedIds.map((lesson) => ({ lesson, text: null, questions: [] })),
 ];
 
-export const canMake = ({ form, phase }: MakerState): boolean => phase.kind === "editing" && form.title.trim() !== "" && assignedLessonsOf(form).length > 0;
+export const canMake = ({ form, phase }: MakerState): boolean =>
+	phase.kind === "editing" && form.title.trim() !== "" && assignedLessonsOf(form).length > 0;
 
 /** An assignment is being made, or one of its files is not saved. */
-export const isUnfinished = ({ phase }: MakerState): boolean => phase.kind === "making" || (phase.kind === "made" && phase.unsaved.length > 0);
+export const isUnfinished = ({ phase }: MakerState): boolean =>
+	phase.kind === "making" || (phase.kind === "made" && phase.unsaved.length > 0);
 
 export class AssignmentMaker {
 	readonly store = new Store(initialState);
@@ -71,11 +82,18 @@ export class AssignmentMaker {
 		const { client, fail } = this.#dependencies;
 		const { form } = this.state;
 		const lessons = assignedLessonsOf(form);
-		const points = Object.fromEntries(Object.entries(form.points).filter(([name]) => lessons.some(({ lesson }) => name.startsWith(`${lesson}/`))));
+		const points = Object.fromEntries(
+			Object.entries(form.points).filter(([name]) => lessons.some(({ lesson }) => name.startsWith(`${lesson}/`))),
+		);
 		this.store.set({ phase: { kind: "making", done: 0, total: form.seeds } });
 		const unsubscribe = client.on("making", (progress) => this.store.set({ phase: { kind: "making", ...progress } }));
 		try {
-			const files = await client.call("assignments.make", { title: form.title.trim(), lessons, seeds: form.seeds, points });
+			const files = await client.call("assignments.make", {
+				title: form.title.trim(),
+				lessons,
+				seeds: form.seeds,
+				points,
+			});
 			this.store.set({ phase: { kind: "made", files, unsaved: ["assignment", "key"] } });
 		} catch (error) {
 			this.store.set({ phase: { kind: "editing" } });
@@ -106,6 +124,8 @@ export class AssignmentMaker {
 
 	listUnsaved(): readonly UnsavedItem[] {
 		const { form, phase } = this.state;
-		return phase.kind === "made" ? phase.unsaved.map((file) => ({ place: form.title, name: strings.making.files[file], text: null })) : [];
+		return phase.kind === "made"
+			? phase.unsaved.map((file) => ({ place: form.title, name: strings.making.files[file], text: null }))
+			: [];
 	}
 }

@@ -1,5 +1,10 @@
 /** Builds a student's submission (hand-in) for an assignment from the stored action logs. */
-import { deriveAnswers, type LoggedLesson, renderQuestionAndAnswer, type StudentAnswer } from "../../../../shared/assignment/answers.ts";
+import {
+	deriveAnswers,
+	type LoggedLesson,
+	renderQuestionAndAnswer,
+	type StudentAnswer,
+} from "../../../../shared/assignment/answers.ts";
 import type { Assignment } from "../../../../shared/assignment/assignment.ts";
 import { qualifiedQuestionId } from "../../../../shared/assignment/questions.ts";
 import { assignCases } from "../../../../shared/assignment/student.ts";
@@ -41,7 +46,12 @@ async function syncCopies(lesson: Lesson, store: LessonLogStore): Promise<Readon
 	const warnings = new Map<string, CopyWarning>();
 	for (const block of programBlocksOf(lesson.steps)) {
 		try {
-			const result = await store.syncCode?.({ block: block.id, file: block.file, starter: starterCode(lesson, block), create: false });
+			const result = await store.syncCode?.({
+				block: block.id,
+				file: block.file,
+				starter: starterCode(lesson, block),
+				create: false,
+			});
 			if (result?.isConflict === true) warnings.set(block.id, "copyConflict");
 		} catch (error) {
 			if (!(error instanceof QuorateError) || error.code === "internal") throw error;
@@ -51,7 +61,10 @@ async function syncCopies(lesson: Lesson, store: LessonLogStore): Promise<Readon
 	return warnings;
 }
 
-function answerWarning({ question, input, verdict, warning }: StudentAnswer, { lesson, log }: LoggedLesson): HandInLine["warning"] {
+function answerWarning(
+	{ question, input, verdict, warning }: StudentAnswer,
+	{ lesson, log }: LoggedLesson,
+): HandInLine["warning"] {
 	if (question.kind === "program") {
 		const status = codeStatus(lesson, question, foldLog(log).blocks.get(question.id));
 		return status === "passing" ? null : status;

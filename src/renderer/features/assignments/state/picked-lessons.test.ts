@@ -1,10 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { addPickedFiles, noPickedLessons, type PickedLessons, removePickedLesson } from "./picked-lessons.ts";
 
-const lesson = (title: string, body = ""): Record<string, string> => ({ "lesson.md": `---\r\ntitle: ${title}\r\n---\r\n${body}` });
+const lesson = (title: string, body = ""): Record<string, string> => ({
+	"lesson.md": `---\r\ntitle: ${title}\r\n---\r\n${body}`,
+});
 
 function pick(selections: readonly Record<string, string>[], start = noPickedLessons): PickedLessons {
-	const toFiles = (selection: Record<string, string>) => Object.entries(selection).map(([fileName, text]) => ({ fileName, text }));
+	const toFiles = (selection: Record<string, string>) =>
+		Object.entries(selection).map(([fileName, text]) => ({ fileName, text }));
 	return selections.reduce((picked, selection) => addPickedFiles(picked, toFiles(selection), []), start);
 }
 
@@ -27,7 +30,9 @@ describe("picked lessons", () => {
 
 	it("keeps the files of a revised lesson, and forgets those of a removed one", () => {
 		const revised = pick([{ ...lesson("Lock"), "lab.yaml": "lab" }, lesson("Lock", "revised")]);
-		expect(revised.lessons).toMatchObject([{ id: "lesson", text: expect.stringContaining("revised"), labFiles: { "lab.yaml": "lab" } }]);
+		expect(revised.lessons).toMatchObject([
+			{ id: "lesson", text: expect.stringContaining("revised"), labFiles: { "lab.yaml": "lab" } },
+		]);
 		const { lessons } = pick([{ "judge.js": "judge" }, lesson("Queue")], removePickedLesson(revised, "lesson"));
 		expect(lessons.map(({ labFiles }) => labFiles)).toEqual([{ "judge.js": "judge" }]);
 	});

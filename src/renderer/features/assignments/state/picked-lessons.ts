@@ -1,4 +1,7 @@
-/** Groups the files that a teacher picks for an assignment by lesson. Lessons often use the same names, such as lab.yaml, so each has its own. Pure. */
+/**
+ * Groups the files that a teacher picks for an assignment by lesson. Lessons often use the same names, such as
+ * lab.yaml, so each has its own. Pure.
+ */
 import type { LabFiles } from "../../../../shared/lesson/lab-validator.ts";
 import { lessonIdFor } from "../../../../shared/lesson/lesson-id.ts";
 
@@ -24,11 +27,19 @@ export interface PickedLessons {
 export const noPickedLessons: PickedLessons = { lessons: [], latestIds: [], pendingFiles: {} };
 
 const isLabFile = ({ fileName }: PickedFile): boolean => /\.(ya?ml|[cm]?[jt]s|json)$/i.test(fileName);
-const parseTitle = (text: string): string | undefined => /^title:\s*(["']?)(.*)\1$/.exec(/^title:.*$/m.exec(text)?.[0].trim() ?? "")?.[2];
+const parseTitle = (text: string): string | undefined =>
+	/^title:\s*(["']?)(.*)\1$/.exec(/^title:.*$/m.exec(text)?.[0].trim() ?? "")?.[2];
 
 /** @param takenIds the ids of the other lessons in the assignment */
-export function addPickedFiles(picked: PickedLessons, files: readonly PickedFile[], takenIds: readonly string[]): PickedLessons {
-	const added: LabFiles = { ...picked.pendingFiles, ...Object.fromEntries(files.filter(isLabFile).map(({ fileName, text }) => [fileName, text])) };
+export function addPickedFiles(
+	picked: PickedLessons,
+	files: readonly PickedFile[],
+	takenIds: readonly string[],
+): PickedLessons {
+	const added: LabFiles = {
+		...picked.pendingFiles,
+		...Object.fromEntries(files.filter(isLabFile).map(({ fileName, text }) => [fileName, text])),
+	};
 	let { lessons } = picked;
 	const pickedIds: string[] = [];
 	for (const { fileName, text } of files.filter((file) => !isLabFile(file))) {
@@ -36,17 +47,26 @@ export function addPickedFiles(picked: PickedLessons, files: readonly PickedFile
 		const title = parseTitle(text);
 		const replaced = lessons.find((other) => other.fileName === fileName && other.title === title);
 		const id = replaced?.id ?? lessonIdFor(fileName, [...takenIds, ...lessons.map((other) => other.id)]);
-		lessons = [...lessons.filter((other) => other !== replaced), { id, title, fileName, text, labFiles: replaced?.labFiles ?? {} }];
+		lessons = [
+			...lessons.filter((other) => other !== replaced),
+			{ id, title, fileName, text, labFiles: replaced?.labFiles ?? {} },
+		];
 		pickedIds.push(id);
 	}
 	const latestIds = pickedIds.length > 0 ? pickedIds : picked.latestIds;
 	return {
-		lessons: lessons.map((lesson) => (latestIds.includes(lesson.id) ? { ...lesson, labFiles: { ...lesson.labFiles, ...added } } : lesson)),
+		lessons: lessons.map((lesson) =>
+			latestIds.includes(lesson.id) ? { ...lesson, labFiles: { ...lesson.labFiles, ...added } } : lesson,
+		),
 		latestIds,
 		pendingFiles: latestIds.length > 0 ? {} : added,
 	};
 }
 
 export function removePickedLesson(picked: PickedLessons, id: string): PickedLessons {
-	return { ...picked, lessons: picked.lessons.filter((lesson) => lesson.id !== id), latestIds: picked.latestIds.filter((other) => other !== id) };
+	return {
+		...picked,
+		lessons: picked.lessons.filter((lesson) => lesson.id !== id),
+		latestIds: picked.latestIds.filter((other) => other !== id),
+	};
 }

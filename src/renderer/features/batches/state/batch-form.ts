@@ -1,4 +1,7 @@
-/** The fields that the sweep and search forms share, as typed, and their conversion to a specification and a command. Pure. */
+/**
+ * The fields that the sweep and search forms share, as typed, and their conversion to a specification and a command.
+ * Pure.
+ */
 import type { SweepSpec } from "../../../../shared/batch/sweep-spec.ts";
 import type { CallReply } from "../../../../shared/contract/calls.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
@@ -25,12 +28,28 @@ export type RunSetup = CallReply<"runs.setup"> & { readonly exploreRaces: boolea
 export type CommonSpec = Omit<SweepSpec, "settings" | "measures">;
 export type Setting = readonly [name: string, text: string];
 
-export function runFields({ variant, parameters, story, untilUs, exploreRaces }: RunSetup): Omit<BatchForm, "seeds" | "firstSeed"> {
-	return { variant, values: parameters, commands: story.join("\n"), until: untilUs === null ? "" : formatDurationUs(untilUs), exploreRaces };
+export function runFields({
+	variant,
+	parameters,
+	story,
+	untilUs,
+	exploreRaces,
+}: RunSetup): Omit<BatchForm, "seeds" | "firstSeed"> {
+	return {
+		variant,
+		values: parameters,
+		commands: story.join("\n"),
+		until: untilUs === null ? "" : formatDurationUs(untilUs),
+		exploreRaces,
+	};
 }
 
 export function formOfSpec(spec: CommonSpec, settings: readonly Setting[]): BatchForm {
-	return { ...runFields({ ...spec, parameters: Object.fromEntries(settings) }), seeds: String(spec.seeds), firstSeed: String(spec.firstSeed) };
+	return {
+		...runFields({ ...spec, parameters: Object.fromEntries(settings) }),
+		seeds: String(spec.seeds),
+		firstSeed: String(spec.firstSeed),
+	};
 }
 
 function parseWholeNumber(text: string, field: string, min: number): number {
@@ -54,15 +73,21 @@ export function readCommonSpec({ variant, seeds, firstSeed, commands, until, exp
 	};
 }
 
-export const typedValue = ({ values }: BatchForm, name: string): string => (Object.hasOwn(values, name) ? (values[name] ?? "") : "");
+export const typedValue = ({ values }: BatchForm, name: string): string =>
+	Object.hasOwn(values, name) ? (values[name] ?? "") : "";
 
 /** The parameters that have a value, in the lab's order, without those that the variant does not use. */
 export function readSettings(form: BatchForm, { parameters, variants }: LabDescription): readonly Setting[] {
 	const unused = variants.find(({ id }) => id === form.variant)?.unused ?? [];
-	return parameters.map(({ name }): Setting => [name, typedValue(form, name).trim()]).filter(([name, text]) => text !== "" && !unused.includes(name));
+	return parameters
+		.map(({ name }): Setting => [name, typedValue(form, name).trim()])
+		.filter(([name, text]) => text !== "" && !unused.includes(name));
 }
 
-export function commonArguments({ seeds, firstSeed, variant, untilUs, story, exploreRaces }: CommonSpec, settings: readonly Setting[]): readonly string[] {
+export function commonArguments(
+	{ seeds, firstSeed, variant, untilUs, story, exploreRaces }: CommonSpec,
+	settings: readonly Setting[],
+): readonly string[] {
 	return [
 		...["--seeds", String(seeds)],
 		...(firstSeed === 1 ? [] : ["--seed", String(firstSeed)]),
@@ -74,7 +99,9 @@ export function commonArguments({ seeds, firstSeed, variant, untilUs, story, exp
 	];
 }
 
-/** The outcome of reading a form. A batch that is only too large for the window has both a specification and a problem. */
+/**
+ * The outcome of reading a form. A batch that is only too large for the window has both a specification and a problem.
+ */
 export interface FormReading<Spec> {
 	readonly spec: Spec | null;
 	/** The arguments of the equivalent command, after the lab. */

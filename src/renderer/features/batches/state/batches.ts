@@ -1,6 +1,6 @@
 /**
- * Follows the latest sweep and search of a run's lab, and opens the runs behind their results. The lab service owns both, so they
- * outlive the dialog and the page. No rendering.
+ * Follows the latest sweep and search of a run's lab, and opens the runs behind their results. The lab service owns
+ * both, so they outlive the dialog and the page. No rendering.
  */
 
 import { rowResult, type SweepRow } from "../../../../shared/batch/sweep-row.ts";
@@ -41,7 +41,14 @@ export interface BatchState {
 export const draftKey = ({ labId, hasHiddenFault }: RunView): string => `${labId} ${hasHiddenFault}`;
 
 export class Batches {
-	readonly store = new Store<BatchState>({ loaded: null, sweep: null, rows: [], selected: -1, measure: 0, search: null });
+	readonly store = new Store<BatchState>({
+		loaded: null,
+		sweep: null,
+		rows: [],
+		selected: -1,
+		measure: 0,
+		search: null,
+	});
 	/** The forms as last typed, by `draftKey`. */
 	readonly drafts = { sweep: new Map<string, SweepForm>(), search: new Map<string, SearchForm>() };
 	readonly #app: AppHost;
@@ -84,7 +91,9 @@ export class Batches {
 		const row = rows[index];
 		if (sweep === null || row === undefined) return;
 		this.store.set({ selected: index });
-		const opened = await this.#open((speed) => this.#app.client.call("sweeps.open", { batch: sweep.batch, index, speed }));
+		const opened = await this.#open((speed) =>
+			this.#app.client.call("sweeps.open", { batch: sweep.batch, index, speed }),
+		);
 		if (opened === null) return;
 		if (rowResult(row) !== "passed") opened.setSide("checks");
 		this.#app.notify("note", strings.sweep.opened(runAt(sweep.layout.grid, index).seed), { run: opened.id });
@@ -97,12 +106,15 @@ export class Batches {
 		const opened = await this.#open((speed) => this.#app.client.call("searches.open", { batch: search.batch, speed }));
 		if (opened === null) return;
 		opened.inspect({ kind: "check", id: failure.check });
-		const advice = failure.commands.length === 0 ? strings.search.noFaults : strings.search.openedFaults(failure.commands);
+		const advice =
+			failure.commands.length === 0 ? strings.search.noFaults : strings.search.openedFaults(failure.commands);
 		this.#app.notify("warning", strings.search.opened(failure.shows || failure.check), { run: opened.id, advice });
 	}
 
 	/** @returns null if the run was not opened; the user has been notified */
-	async #open(call: (speed: ReturnType<typeof initialSpeed>) => Promise<{ readonly run: RunView }>): Promise<RunController | null> {
+	async #open(
+		call: (speed: ReturnType<typeof initialSpeed>) => Promise<{ readonly run: RunView }>,
+	): Promise<RunController | null> {
 		const app = this.#app;
 		if (app.state.isOpening) return null;
 		app.store.set({ isOpening: true });
@@ -122,7 +134,8 @@ export class Batches {
 		// The dialog shows the outcome, so its row among the notices has served its purpose.
 		const { job } = this.store.get()[watch.kind] ?? {};
 		const { jobs } = this.#app.state;
-		if (job !== undefined && job.state !== "running") this.#app.store.set({ jobs: jobs.filter((other) => other.job !== job.job) });
+		if (job !== undefined && job.state !== "running")
+			this.#app.store.set({ jobs: jobs.filter((other) => other.job !== job.job) });
 	}
 
 	async #readSweep(watch: Watch): Promise<void> {
@@ -131,7 +144,8 @@ export class Batches {
 		const reply = await this.#app.attempt(this.#app.client.call("sweeps.read", { run: watch.run.run, known }));
 		if (reply === undefined || watch !== this.#watch) return;
 		const { sweep } = reply;
-		if (sweep === null || sweep.batch !== before.sweep?.batch) this.store.set({ loaded: watch, sweep, rows: reply.rows, selected: -1, measure: 0 });
+		if (sweep === null || sweep.batch !== before.sweep?.batch)
+			this.store.set({ loaded: watch, sweep, rows: reply.rows, selected: -1, measure: 0 });
 		else {
 			// The layout keeps its identity, so that the plot is not rebuilt.
 			const rows = reply.rows.length === 0 ? before.rows : [...before.rows, ...reply.rows];

@@ -28,7 +28,11 @@ export interface SearchForm extends BatchForm {
 }
 
 export function initialSearchForm(setup: RunSetup, defaults?: LabDescription["search"]): SearchForm {
-	return { ...searchFormOf(labSearchSpec(defaults)), ...runFields(setup), withoutScenario: setup.withoutScenario === true };
+	return {
+		...searchFormOf(labSearchSpec(defaults)),
+		...runFields(setup),
+		withoutScenario: setup.withoutScenario === true,
+	};
 }
 
 export function searchFormOf(spec: SearchSpec): SearchForm {

@@ -1,6 +1,13 @@
 import { expect, test } from "vitest";
 import type { SweepLayout, SweepRow } from "../../../../shared/batch/sweep-row.ts";
-import { distributionOf, measureText, measureTickSteps, measureTickText, nextFailedRun, runAfterKey } from "./sweep-distribution.ts";
+import {
+	distributionOf,
+	measureText,
+	measureTickSteps,
+	measureTickText,
+	nextFailedRun,
+	runAfterKey,
+} from "./sweep-distribution.ts";
 
 const layout: SweepLayout = {
 	grid: { axes: [{ name: "servers", values: ["1", "2", "3"] }], firstSeed: 1, seeds: 4 },
@@ -15,7 +22,15 @@ const row = (value: number | null, check: "passed" | "failed" = "passed"): Sweep
 	checks: [check],
 	measures: [value],
 });
-const rows = [row(100), row(9, "failed"), row(20), row(30), row(null, "failed"), { status: "overLimit", reason: "" } as const, row(5)];
+const rows = [
+	row(100),
+	row(9, "failed"),
+	row(20),
+	row(30),
+	row(null, "failed"),
+	{ status: "overLimit", reason: "" } as const,
+	row(5),
+];
 const distribution = distributionOf(layout, rows, 0);
 
 test("each combination has the quartiles of the runs with a value, and counts all its runs so far", () => {
@@ -29,7 +44,15 @@ test("each combination has the quartiles of the runs with a value, and counts al
 
 test("keys move between runs by order, by value and by combination, and stop at the ends", () => {
 	const from = (index: number, ...keys: readonly string[]) => keys.map((key) => runAfterKey(distribution, index, key));
-	expect(from(0, "ArrowLeft", "ArrowRight", "ArrowUp", "ArrowDown", "PageDown", "End", "Tab")).toEqual([0, 1, 0, 3, 4, 6, undefined]);
+	expect(from(0, "ArrowLeft", "ArrowRight", "ArrowUp", "ArrowDown", "PageDown", "End", "Tab")).toEqual([
+		0,
+		1,
+		0,
+		3,
+		4,
+		6,
+		undefined,
+	]);
 	expect(from(6, "ArrowRight", "ArrowDown", "PageUp", "PageDown", "Home")).toEqual([6, 5, 2, 6, 0]);
 	expect([-1, 1, 4].map((index) => nextFailedRun(distribution, index))).toEqual([1, 4, 1]);
 });
@@ -38,9 +61,12 @@ test("a median keeps its fraction", () => {
 	expect([measureText(1_234.5, "count"), measureText(0.125, "ratio")]).toEqual(["1,234.5", "12.5%"]);
 });
 
-test.each(["us", "count", "ratio", "number"] as const)("neighbouring ticks of a measure in %s have different labels", (unit) => {
-	for (const step of measureTickSteps(unit).filter((candidate) => candidate < 1e12)) {
-		const labels = [549, 550, 551, 552].map((multiple) => measureTickText(multiple * step, { step, unit }));
-		expect(new Set(labels).size, labels.join(", ")).toBe(labels.length);
-	}
-});
+test.each(["us", "count", "ratio", "number"] as const)(
+	"neighbouring ticks of a measure in %s have different labels",
+	(unit) => {
+		for (const step of measureTickSteps(unit).filter((candidate) => candidate < 1e12)) {
+			const labels = [549, 550, 551, 552].map((multiple) => measureTickText(multiple * step, { step, unit }));
+			expect(new Set(labels).size, labels.join(", ")).toBe(labels.length);
+		}
+	},
+);

@@ -51,7 +51,11 @@ export function distributionOf(layout: SweepLayout, rows: readonly SweepRow[], m
 	const columns = Array.from({ length: combinationCount(layout.grid) }, (_, combination) => {
 		const [from, to] = [combination * seeds, (combination + 1) * seeds];
 		const own = results.slice(from, to);
-		return { runs: own.length, failed: own.filter((result) => result === "failed").length, spread: spreadOf(values.slice(from, to)) };
+		return {
+			runs: own.length,
+			failed: own.filter((result) => result === "failed").length,
+			spread: spreadOf(values.slice(from, to)),
+		};
 	});
 	return { layout, unit: unit ?? "count", values, results, columns };
 }
@@ -65,22 +69,31 @@ export function measureText(value: number, unit: Unit): string {
 const tickDecimalsMax = 6;
 
 /** The allowed distances between the ticks of a measure's axis. */
-export const measureTickSteps = (unit: Unit): number[] => (unit === "us" ? [...tickStepsUs] : decimalSteps(unit === "count" ? 0 : -tickDecimalsMax));
+export const measureTickSteps = (unit: Unit): number[] =>
+	unit === "us" ? [...tickStepsUs] : decimalSteps(unit === "count" ? 0 : -tickDecimalsMax);
 
 /** Has enough digits to distinguish ticks that are `step` apart. */
 export function measureTickText(value: number, { step, unit }: { readonly step: number; readonly unit: Unit }): string {
 	if (unit === "us") return tickLabel(value, step);
-	return value.toLocaleString("en", { maximumFractionDigits: tickDecimalsMax, style: unit === "ratio" ? "percent" : "decimal" });
+	return value.toLocaleString("en", {
+		maximumFractionDigits: tickDecimalsMax,
+		style: unit === "ratio" ? "percent" : "decimal",
+	});
 }
 
-/** The run that an arrow or page key leads to. Up and down follow the values within a combination. Undefined for another key. */
+/**
+ * The run that an arrow or page key leads to. Up and down follow the values within a combination. Undefined for another
+ * key.
+ */
 export function runAfterKey({ layout, values }: Distribution, index: number, key: string): number | undefined {
 	const { seeds } = layout.grid;
 	const last = values.length - 1;
 	if (key === "ArrowUp" || key === "ArrowDown") {
 		const from = index - (index % seeds);
 		const height = (run: number): number => values[run] ?? -Number.MAX_VALUE;
-		const ranked = Array.from({ length: Math.min(seeds, values.length - from) }, (_, offset) => from + offset).sort((a, b) => height(a) - height(b));
+		const ranked = Array.from({ length: Math.min(seeds, values.length - from) }, (_, offset) => from + offset).sort(
+			(a, b) => height(a) - height(b),
+		);
 		return ranked[ranked.indexOf(index) + (key === "ArrowUp" ? 1 : -1)] ?? index;
 	}
 	const targets: { readonly [name: string]: number } = {

@@ -1,5 +1,11 @@
 /** The sweep form: its initial values, the measures that it suggests, and the sweep that it describes. Pure. */
-import { combinationCount, resolveGrid, runCount, type SweepSpec, sweepLimits } from "../../../../shared/batch/sweep-spec.ts";
+import {
+	combinationCount,
+	resolveGrid,
+	runCount,
+	type SweepSpec,
+	sweepLimits,
+} from "../../../../shared/batch/sweep-spec.ts";
 import { requireSweepFitsWindow } from "../../../../shared/batch/window-limits.ts";
 import { parseValueExpression } from "../../../../shared/check/value-expression.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
@@ -62,13 +68,19 @@ export function readSweepForm(form: SweepForm, lab: LabDescription): FormReading
 	return readForm((fill) => {
 		const settings = readSettings(form, lab);
 		const measures = contentLines(form.measures);
-		if (measures.length > sweepLimits.measures) throw new QuorateError("usage", strings.sweep.tooManyMeasures(sweepLimits.measures));
+		if (measures.length > sweepLimits.measures)
+			throw new QuorateError("usage", strings.sweep.tooManyMeasures(sweepLimits.measures));
 		const spec = { ...readCommonSpec(form), settings: settings.map(([name, values]) => ({ name, values })), measures };
 		const grid = resolveGrid(spec, lab.parameters);
 		fill({
 			spec,
 			size: strings.sweep.size(runCount(grid), combinationCount(grid), grid.seeds),
-			commandArguments: [...commonArguments(spec, settings), ...measures.flatMap((measure) => ["--measure", measure]), "--out", "runs.csv"],
+			commandArguments: [
+				...commonArguments(spec, settings),
+				...measures.flatMap((measure) => ["--measure", measure]),
+				"--out",
+				"runs.csv",
+			],
 		});
 		requireSweepFitsWindow(grid);
 	});

@@ -44,7 +44,8 @@ export class DraftKeeper {
 		this.#storedDocument = opened.draft.version === null ? null : opened.document;
 		const store = async (content: DraftContent | null): Promise<Draft> => {
 			const { draft, version } = this.#stored;
-			if (content !== null) return client.call("drafts.write", { draft, version, title: content.title, document: content.document });
+			if (content !== null)
+				return client.call("drafts.write", { draft, version, title: content.title, document: content.document });
 			this.#storedDocument = null;
 			if (version !== null) await client.call("drafts.discard", { draft, version });
 			return { draft, version: null };
@@ -79,7 +80,9 @@ export class DraftKeeper {
 		const { title, document, isLabEdited } = this.#latest;
 		const stored = this.#storedDocument;
 		const isLabUnsaved = stored === null ? isLabEdited : stored.text !== document.text;
-		const programs = (document.files ?? []).filter(({ path, text }) => !stored?.files?.some((file) => file.path === path && file.text === text));
+		const programs = (document.files ?? []).filter(
+			({ path, text }) => !stored?.files?.some((file) => file.path === path && file.text === text),
+		);
 		const files = [...(isLabUnsaved ? [{ path: labFileName, text: document.text }] : []), ...programs];
 		return files.map(({ path, text }) => ({ place: title, name: path, fileName: path, text }));
 	}

@@ -56,12 +56,16 @@ export const isError = ({ severity }: LabProblem): boolean => severity === "erro
 export const errorCountOf = ({ problems }: Pick<EditingState, "problems">, { path }: OutlineEntry): number =>
 	problems.filter((problem) => isError(problem) && isWithin(problem.path, path)).length;
 
-export function selectedEntry({ outline, selection }: Pick<EditingState, "outline" | "selection">): OutlineEntry | undefined {
+export function selectedEntry({
+	outline,
+	selection,
+}: Pick<EditingState, "outline" | "selection">): OutlineEntry | undefined {
 	return selection === null ? undefined : outline?.entries.find(({ path }) => isWithin(selection, path));
 }
 
 /** The section whose form shows this entry; undefined for the parts of the plan, which have forms of their own. */
-export const sectionOf = (entry: OutlineEntry | undefined): LabSection | undefined => labSections.find((section) => section === entry?.kind);
+export const sectionOf = (entry: OutlineEntry | undefined): LabSection | undefined =>
+	labSections.find((section) => section === entry?.kind);
 
 /** Empty if the lab has no title. */
 export function labTitle({ outline }: Pick<EditingState, "outline">): string {

@@ -1,4 +1,7 @@
-/** Connects the lab that is being edited to the lab service: checks, the draft, saving and changes by other programs. No rendering. */
+/**
+ * Connects the lab that is being edited to the lab service: checks, the draft, saving and changes by other programs. No
+ * rendering.
+ */
 import type { CallRequest } from "../../../../shared/contract/calls.ts";
 import { type LabDocument, labCharsMax, withFiles } from "../../../../shared/contract/editor-calls.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
@@ -52,8 +55,13 @@ export class EditorController {
 	readonly #host: EditorHost;
 	readonly #drafts: DraftKeeper;
 	readonly #programs: ProgramFiles;
-	readonly #checks = new LatestRequest({ run: (_: undefined, signal) => this.#check(signal), cooldownMs: () => checkCooldownMs });
-	/** Saves and looks at the file run in turn, so that a look never mistakes our own save for another program's change. */
+	readonly #checks = new LatestRequest({
+		run: (_: undefined, signal) => this.#check(signal),
+		cooldownMs: () => checkCooldownMs,
+	});
+	/**
+	 * Saves and looks at the file run in turn, so that a look never mistakes our own save for another program's change.
+	 */
 	#fileQueue: Promise<unknown> = Promise.resolve();
 	readonly #unsubscribes: readonly (() => void)[];
 	#document: LabDocument;
@@ -80,7 +88,11 @@ export class EditorController {
 			hasPrograms: document.files !== undefined,
 			code: null,
 		});
-		this.#drafts = new DraftKeeper({ client: host.client, fail: (error) => host.fail(error) }, { draft, document }, (id) => this.store.set({ draft: id }));
+		this.#drafts = new DraftKeeper(
+			{ client: host.client, fail: (error) => host.fail(error) },
+			{ draft, document },
+			(id) => this.store.set({ draft: id }),
+		);
 		const lookAtFile = (): void => void this.#inTurn(() => this.#lookAtFile());
 		this.#unsubscribes = [
 			this.editing.document.subscribe(({ docChanged }) => {
@@ -109,7 +121,13 @@ export class EditorController {
 	 * @param options.asCopy adds a lab to the library, and continues with that
 	 * @param options.isQuiet leaves out the notice, unless the lab is new to the library
 	 */
-	save({ asCopy = false, isQuiet = false }: { readonly asCopy?: boolean; readonly isQuiet?: boolean } = {}): Promise<void> {
+	save({
+		asCopy = false,
+		isQuiet = false,
+	}: {
+		readonly asCopy?: boolean;
+		readonly isQuiet?: boolean;
+	} = {}): Promise<void> {
 		return this.#inTurn(async () => {
 			const { document } = this.editing;
 			const isNew = asCopy || this.#document.base === null;
@@ -118,7 +136,10 @@ export class EditorController {
 			const id = asText(asMap(this.editing.state.outline?.data).id);
 			const newName = isNew ? libraryName({ id, title: this.#title }) : null;
 			const reply = await this.#host.client.call("editor.save", { document: sent, newName });
-			if (reply.kind === "conflict") return reply.changedFiles === undefined ? this.store.set({ conflict: { current: reply.current } }) : this.#check();
+			if (reply.kind === "conflict")
+				return reply.changedFiles === undefined
+					? this.store.set({ conflict: { current: reply.current } })
+					: this.#check();
 			const isUntouched = document.matches(sent.text);
 			this.#saveCount++;
 			this.#programs.markSaved(reply.written ?? []);
@@ -157,7 +178,9 @@ export class EditorController {
 		await this.#inTurn(async () => {
 			await this.#check();
 			// Files that only another value of a parameter would select are no errors.
-			const needed = this.#programs.missing.filter((path) => this.editing.state.problems.some(({ message }) => message === missingProgramMessage(path)));
+			const needed = this.#programs.missing.filter((path) =>
+				this.editing.state.problems.some(({ message }) => message === missingProgramMessage(path)),
+			);
 			if (needed.length === 0) return;
 			for (const path of needed) this.#programs.edit(path, starterFor(path));
 			this.#updateDraft();
@@ -196,14 +219,22 @@ export class EditorController {
 
 	/** @returns undefined if the lab has errors; the first one is selected then */
 	async runRequest(): Promise<CallRequest<"runs.start"> | undefined> {
-		if (this.#checkedText !== this.editing.state.text || this.store.get().hasPrograms) await this.#host.attempt(this.#check());
+		if (this.#checkedText !== this.editing.state.text || this.store.get().hasPrograms)
+			await this.#host.attempt(this.#check());
 		const { problems, outline, text } = this.editing.state;
 		const error = problems.find(isError);
 		if (error !== undefined) this.editing.goTo(error);
 		if (error !== undefined || outline === null) return undefined;
 		const source = { lab: "my-lab", labText: attachFiles(text, this.#programs.sources), guide: this.#document.guide };
 		const options = { variant: null, seed: null, parameters: {}, untilUs: null, story: [], exploreRaces: false };
-		return { ...source, ...options, detail: "full", speed: initialSpeed(outlinePlan(outline).untilUs), startPaused: false, session: null };
+		return {
+			...source,
+			...options,
+			detail: "full",
+			speed: initialSpeed(outlinePlan(outline).untilUs),
+			startPaused: false,
+			session: null,
+		};
 	}
 
 	get #current(): LabDocument {
@@ -224,7 +255,11 @@ export class EditorController {
 	#adopt(document: LabDocument): void {
 		this.#document = document;
 		this.#savedText = document.text;
-		this.store.set({ source: document.base?.place ?? this.store.get().source, hasFile: document.base !== null, conflict: null });
+		this.store.set({
+			source: document.base?.place ?? this.store.get().source,
+			hasFile: document.base !== null,
+			conflict: null,
+		});
 	}
 
 	#updateDraft(): void {
@@ -267,7 +302,8 @@ export class EditorController {
 			(error: unknown) => (error instanceof QuorateError && error.code === "lab-not-found" ? null : undefined),
 		);
 		if (current === undefined) return;
-		if (current !== null && (current.base?.version === base.version || this.editing.document.matches(current.text))) this.#adopt(current);
+		if (current !== null && (current.base?.version === base.version || this.editing.document.matches(current.text)))
+			this.#adopt(current);
 		else {
 			// The editor holds the only copy of a deleted lab.
 			if (current === null) {
@@ -282,13 +318,23 @@ export class EditorController {
 
 	async #check(signal?: AbortSignal): Promise<void> {
 		const { text } = this.editing.state;
-		const tooLong = { severity: "error", message: labels.tooLong(labCharsMax), from: 0, to: 0, line: 1, column: 1, variant: "" } as const;
+		const tooLong = {
+			severity: "error",
+			message: labels.tooLong(labCharsMax),
+			from: 0,
+			to: 0,
+			line: 1,
+			column: 1,
+			variant: "",
+		} as const;
 		const { place } = this.#document.base ?? {};
 		const { unsaved: files } = this.#programs;
 		const saveCount = this.#saveCount;
 		const request = { text, ...(place && { place }), ...(files.length > 0 && { files: [...files] }) };
 		const { problems, programs } =
-			text.length > labCharsMax ? { problems: [tooLong], programs: undefined } : await this.#host.client.call("editor.check", request, signal && { signal });
+			text.length > labCharsMax
+				? { problems: [tooLong], programs: undefined }
+				: await this.#host.client.call("editor.check", request, signal && { signal });
 		if (text !== this.editing.state.text) return;
 		if (saveCount !== this.#saveCount) return this.#check(signal);
 		const hasAddedStarter = this.#programs.applyCheck(programs);

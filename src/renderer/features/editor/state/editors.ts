@@ -1,4 +1,7 @@
-/** Opens and closes the lab editor, moves between it and its runs, and manages the library's labs and drafts. No rendering. */
+/**
+ * Opens and closes the lab editor, moves between it and its runs, and manages the library's labs and drafts. No
+ * rendering.
+ */
 import type { CallReply, CallRequest } from "../../../../shared/contract/calls.ts";
 import type { AppHost } from "../../../shell/app-host.ts";
 import type { EditorRoute, LabSource } from "../../../shell/editor-route.ts";
@@ -20,7 +23,11 @@ export interface EditorsHost extends EditorHost, Pick<AppHost, "goHome" | "store
 }
 
 export class Editors {
-	readonly store = new Store<{ readonly current: EditorController | null; readonly route: EditorRoute | null; readonly drafts: readonly ListedDraft[] }>({
+	readonly store = new Store<{
+		readonly current: EditorController | null;
+		readonly route: EditorRoute | null;
+		readonly drafts: readonly ListedDraft[];
+	}>({
 		current: null,
 		route: null,
 		drafts: [],
@@ -43,8 +50,10 @@ export class Editors {
 	/** A library lab continues with its unsaved changes, if it has any. */
 	async open(source: LabSource): Promise<void> {
 		await this.refreshDrafts();
-		const draft = source.kind === "library" ? this.store.get().drafts.find(({ lab }) => lab === source.lab)?.draft : undefined;
-		if ((await this.restore({ draft: draft ?? null, source })) && draft !== undefined) this.#host.notify("note", labels.draftRestored);
+		const draft =
+			source.kind === "library" ? this.store.get().drafts.find(({ lab }) => lab === source.lab)?.draft : undefined;
+		if ((await this.restore({ draft: draft ?? null, source })) && draft !== undefined)
+			this.#host.notify("note", labels.draftRestored);
 	}
 
 	async openSession(session: string): Promise<void> {
@@ -53,11 +62,15 @@ export class Editors {
 	}
 
 	/** Shows the editor of a draft or, if that is gone, of the source. @returns false if it could not be opened */
-	async restore(route: { readonly draft: string | null; readonly source: LabSource | null } & Pick<EditorRoute, "showsProgram">): Promise<boolean> {
+	async restore(
+		route: { readonly draft: string | null; readonly source: LabSource | null } & Pick<EditorRoute, "showsProgram">,
+	): Promise<boolean> {
 		if (route.draft === null || route.draft !== this.store.get().route?.draft) {
 			const openingId = ++this.#lastOpeningId;
 			await this.#closed;
-			const editor = await this.#host.attempt(import("./open-editor.ts").then(({ openEditor }) => openEditor(this.#host, route)));
+			const editor = await this.#host.attempt(
+				import("./open-editor.ts").then(({ openEditor }) => openEditor(this.#host, route)),
+			);
 			if (editor === undefined) return false;
 			if (openingId !== this.#lastOpeningId) return editor.close().then(() => false);
 			this.#replace(editor);
@@ -94,14 +107,19 @@ export class Editors {
 	async keepScenario({ run, labId, variant }: RunView): Promise<void> {
 		const { client } = this.#host;
 		const replies = await this.#host.attempt(
-			Promise.all([client.call("editor.scenario", { run }), client.call("editor.read", { origin: { kind: "run", run } })]),
+			Promise.all([
+				client.call("editor.scenario", { run }),
+				client.call("editor.read", { origin: { kind: "run", run } }),
+			]),
 		);
 		if (replies === undefined) return;
 		const [{ lines }, { document }] = replies;
 		if (lines.length === 0) return this.#host.notify("note", labels.noCommands);
 		if (this.current?.editing.document.matches(document.text)) this.show();
 		else {
-			const source: LabSource = (await this.#isInLibrary(labId, document.text)) ? { kind: "library", lab: labId } : { kind: "run", run };
+			const source: LabSource = (await this.#isInLibrary(labId, document.text))
+				? { kind: "library", lab: labId }
+				: { kind: "run", run };
 			if (!(await this.restore({ draft: null, source }))) return;
 		}
 		const editing = this.current?.editing;
@@ -119,11 +137,13 @@ export class Editors {
 	/** Offers to undo it. */
 	async discardDraft({ draft, title }: ListedDraft): Promise<void> {
 		const { client } = this.#host;
-		const change = (request: Promise<unknown>): Promise<unknown> => this.#host.attempt(request).finally(() => this.refreshDrafts());
+		const change = (request: Promise<unknown>): Promise<unknown> =>
+			this.#host.attempt(request).finally(() => this.refreshDrafts());
 		const found = (await this.#host.attempt(client.call("drafts.read", { draft })))?.found;
 		if (found == null) return this.refreshDrafts();
 		if ((await change(client.call("drafts.discard", { draft, version: found.version }))) === undefined) return;
-		const perform = (): void => void change(client.call("drafts.write", { draft, version: null, title, document: found.document }));
+		const perform = (): void =>
+			void change(client.call("drafts.write", { draft, version: null, title, document: found.document }));
 		this.#host.notify("note", labels.draftDiscarded(title), { action: { label: labels.undo, perform } });
 	}
 
@@ -138,7 +158,9 @@ export class Editors {
 
 	async #isInLibrary(lab: string, text: string): Promise<boolean> {
 		if (!this.#host.state.labs.some(({ id, isOwn }) => id === lab && isOwn)) return false;
-		const reply = await this.#host.client.call("editor.read", { origin: { kind: "library", lab } }).catch(ignoreRejection);
+		const reply = await this.#host.client
+			.call("editor.read", { origin: { kind: "library", lab } })
+			.catch(ignoreRejection);
 		return reply?.document.text.replaceAll("\r", "") === text.replaceAll("\r", "");
 	}
 
@@ -146,7 +168,10 @@ export class Editors {
 		if (this.current !== null) this.#closed = this.current.close();
 		const publish = (): void => {
 			const state = editor?.store.get();
-			const route = state === undefined ? null : { draft: state.draft, source: state.source, ...(state.code !== null && { showsProgram: true as const }) };
+			const route =
+				state === undefined
+					? null
+					: { draft: state.draft, source: state.source, ...(state.code !== null && { showsProgram: true as const }) };
 			if (this.current === editor) this.store.set({ route });
 		};
 		this.store.set({ current: editor });
@@ -157,7 +182,9 @@ export class Editors {
 	/** Otherwise each try would occupy one of the few live runs. The session stays. */
 	#endTrialRun(): void {
 		const { client, state } = this.#host;
-		for (const run of state.runs) if (run.session === this.#trialSession && canAdvance(run)) client.call("runs.stop", { run: run.run }).catch(ignoreRejection);
+		for (const run of state.runs)
+			if (run.session === this.#trialSession && canAdvance(run))
+				client.call("runs.stop", { run: run.run }).catch(ignoreRejection);
 		this.#trialSession = null;
 	}
 }

@@ -44,9 +44,13 @@ export class LabCodeSource implements CodeSource {
 	/** A new `labText` starts a new run, so typing leaves it alone. */
 	publish({ text, files }: LabCode): void {
 		const previous = this.store.get().files;
-		const isOtherLab = text !== this.#text || files.size !== previous.size || [...files.keys()].some((path) => !previous.has(path));
+		const isOtherLab =
+			text !== this.#text || files.size !== previous.size || [...files.keys()].some((path) => !previous.has(path));
 		this.#text = text;
-		this.store.set({ files: isSameFiles(files, previous) ? previous : files, ...(isOtherLab && { labText: attachFiles(text, files) }) });
+		this.store.set({
+			files: isSameFiles(files, previous) ? previous : files,
+			...(isOtherLab && { labText: attachFiles(text, files) }),
+		});
 	}
 
 	/** @param write resolves to the reason of its failure, or null */
@@ -55,7 +59,8 @@ export class LabCodeSource implements CodeSource {
 		this.store.set({ saveState: "saving", saveError: "" });
 		const storedState = hasUnsavedChanges ? "draft" : "saved";
 		void write.then((failure) => {
-			if (write === this.#lastWrite) this.store.set({ saveState: failure === null ? storedState : "failed", saveError: failure ?? "" });
+			if (write === this.#lastWrite)
+				this.store.set({ saveState: failure === null ? storedState : "failed", saveError: failure ?? "" });
 		});
 	}
 

@@ -1,13 +1,33 @@
-/** Edits one lab: applies the actions of the plan, the palette and the forms to its text, and tracks the selection. No I/O, no rendering. */
+/**
+ * Edits one lab: applies the actions of the plan, the palette and the forms to its text, and tracks the selection. No
+ * I/O, no rendering.
+ */
 import type { Transaction } from "@codemirror/state";
 import type { Path } from "../../../../shared/lab/problems.ts";
 import { applyEdit } from "../../../../shared/lab-editor/apply-edit.ts";
-import type { Catalogue, Field, LabEdit, LabProblem, OutlineEntry, PartKind, Point } from "../../../../shared/lab-editor/model.ts";
+import type {
+	Catalogue,
+	Field,
+	LabEdit,
+	LabProblem,
+	OutlineEntry,
+	PartKind,
+	Point,
+} from "../../../../shared/lab-editor/model.ts";
 import { entryAt, readOutline } from "../../../../shared/lab-editor/outline.ts";
 import { EditorDocument } from "../../../state/editor-document.ts";
 import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
-import { type EditingState, isError, type LabSection, type PlanTarget, pathKey, sectionOf, selectedEntry, type Tool } from "./editing-state.ts";
+import {
+	type EditingState,
+	isError,
+	type LabSection,
+	type PlanTarget,
+	pathKey,
+	sectionOf,
+	selectedEntry,
+	type Tool,
+} from "./editing-state.ts";
 
 const labels = strings.editor;
 
@@ -85,7 +105,10 @@ export class LabEditing {
 		if (between[0] !== between[1]) this.apply({ kind: "connect", between });
 	}
 
-	addPart(part: PartKind, { position, region }: { readonly position?: Point; readonly region?: string | undefined } = {}): void {
+	addPart(
+		part: PartKind,
+		{ position, region }: { readonly position?: Point; readonly region?: string | undefined } = {},
+	): void {
 		const selected = selectedEntry(this.state);
 		const selectedRegion = position === undefined && selected?.kind === "region" ? selected.label : undefined;
 		if (part === "program") this.#onProgramAdded();
@@ -117,7 +140,8 @@ export class LabEditing {
 			return false;
 		}
 		this.document.change(result.changes);
-		if (result.added !== undefined) this.select(selectedEntry({ outline: this.state.outline, selection: result.added }));
+		if (result.added !== undefined)
+			this.select(selectedEntry({ outline: this.state.outline, selection: result.added }));
 		return true;
 	}
 
@@ -151,18 +175,27 @@ export class LabEditing {
 	/** @param problems of the current text */
 	setProblems(problems: readonly LabProblem[]): void {
 		const { outline, isReadable } = this.state;
-		const placed = problems.map((problem) => ({ ...problem, path: (isReadable ? outline?.pathAt(problem.from) : undefined) ?? [] }));
+		const placed = problems.map((problem) => ({
+			...problem,
+			path: (isReadable ? outline?.pathAt(problem.from) : undefined) ?? [],
+		}));
 		this.store.set({ problems: placed.toSorted((a, b) => Number(isError(b)) - Number(isError(a))) });
 	}
 
 	/** Puts the text cursor on a problem, which also selects the part that has it. */
 	goTo({ from }: LabProblem): void {
-		this.document.update({ selection: { anchor: Math.min(from, this.document.text.length) }, scrollIntoView: true, userEvent: "select" });
+		this.document.update({
+			selection: { anchor: Math.min(from, this.document.text.length) },
+			scrollIntoView: true,
+			userEvent: "select",
+		});
 	}
 
 	#onTransaction(transaction: Transaction): void {
 		if (transaction.docChanged) this.#onTextChange(transaction);
-		const isCursorMoved = transaction.selection !== undefined && ["select", "input", "delete"].some((event) => transaction.isUserEvent(event));
+		const isCursorMoved =
+			transaction.selection !== undefined &&
+			["select", "input", "delete"].some((event) => transaction.isUserEvent(event));
 		const { outline, isReadable } = this.state;
 		if (!isCursorMoved || !isReadable || outline === null) return;
 		const entry = entryAt(outline, transaction.newSelection.main.head);

@@ -1,4 +1,7 @@
-/** Loads a lab or a draft and creates its editor. Loaded on demand, because it brings CodeMirror and the YAML parser. No rendering. */
+/**
+ * Loads a lab or a draft and creates its editor. Loaded on demand, because it brings CodeMirror and the YAML parser. No
+ * rendering.
+ */
 import { type LabDocument, newLabDocument } from "../../../../shared/contract/editor-calls.ts";
 import { labTemplates, newLabText } from "../../../../shared/lab-editor/templates.ts";
 import type { LabSource } from "../../../shell/editor-route.ts";
@@ -11,7 +14,10 @@ async function readSource({ client }: EditorHost, source: LabSource): Promise<La
 	if (source.kind !== "template") return (await client.call("editor.read", { origin: source })).document;
 	const template = labTemplates.find(({ id }) => id === source.template);
 	if (template === undefined) return undefined;
-	const text = template.id === "empty" ? newLabText(template.text, { id: newLabId, title: strings.editor.newTitle }) : template.text;
+	const text =
+		template.id === "empty"
+			? newLabText(template.text, { id: newLabId, title: strings.editor.newTitle })
+			: template.text;
 	return newLabDocument(text, "", template.files);
 }
 
@@ -25,7 +31,12 @@ export async function openEditor(
 		draft === null ? null : host.client.call("drafts.read", { draft }).then(({ found }) => found),
 	]);
 	if (stored !== null)
-		return new EditorController(host, { catalogue, source: stored.document.base?.place ?? source, document: stored.document, draft: stored });
+		return new EditorController(host, {
+			catalogue,
+			source: stored.document.base?.place ?? source,
+			document: stored.document,
+			draft: stored,
+		});
 	const document = source === null ? undefined : await readSource(host, source);
 	if (document === undefined) return undefined;
 	return new EditorController(host, { catalogue, document, source: document.base?.place ?? source, draft: newDraft() });

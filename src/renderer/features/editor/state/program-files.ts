@@ -1,4 +1,7 @@
-/** The program files of the lab that is being edited: their versions on disk, and the unsaved edits of them. No I/O, no rendering. */
+/**
+ * The program files of the lab that is being edited: their versions on disk, and the unsaved edits of them. No I/O, no
+ * rendering.
+ */
 import type { CallReply } from "../../../../shared/contract/calls.ts";
 import { type ProgramFile, toNewFiles } from "../../../../shared/contract/editor-calls.ts";
 import { starterPath, starterSource } from "../../../../shared/lab-editor/program-template.ts";
@@ -6,7 +9,8 @@ import type { SourceFiles } from "../../../../shared/program/attached-files.ts";
 
 type CheckedPrograms = CallReply<"editor.check">["programs"];
 
-const byPath = (files: readonly ProgramFile[]): Map<string, ProgramFile> => new Map(files.map((file) => [file.path, file]));
+const byPath = (files: readonly ProgramFile[]): Map<string, ProgramFile> =>
+	new Map(files.map((file) => [file.path, file]));
 
 export class ProgramFiles {
 	#edits: Map<string, ProgramFile>;
@@ -36,7 +40,9 @@ export class ProgramFiles {
 
 	/** The current text of the files that the lab uses; each program's entry comes before its imports. */
 	get sources(): SourceFiles {
-		return new Map(this.#used.filter((path) => this.#textOf(path) !== undefined).map((path) => [path, this.#textOf(path) as string]));
+		return new Map(
+			this.#used.filter((path) => this.#textOf(path) !== undefined).map((path) => [path, this.#textOf(path) as string]),
+		);
 	}
 
 	/** The programs that the lab names and that have no file. */
@@ -51,7 +57,9 @@ export class ProgramFiles {
 
 	/** The edited files that another program has changed meanwhile. */
 	get conflicts(): readonly string[] {
-		return this.unsaved.filter(({ path, version }) => (this.#onDisk.get(path)?.version ?? version) !== version).map(({ path }) => path);
+		return this.unsaved
+			.filter(({ path, version }) => (this.#onDisk.get(path)?.version ?? version) !== version)
+			.map(({ path }) => path);
 	}
 
 	/** @returns false if the file has that text already */
@@ -75,7 +83,8 @@ export class ProgramFiles {
 		this.#missing = missing;
 		this.#onDisk = byPath(saved);
 		for (const { path, text } of this.unsaved) {
-			const isUnusedStarter = this.#offersStarter && path === starterPath && text === starterSource && !used.includes(path);
+			const isUnusedStarter =
+				this.#offersStarter && path === starterPath && text === starterSource && !used.includes(path);
 			if (isUnusedStarter || text === this.#onDisk.get(path)?.text) this.#edits.delete(path);
 		}
 		const needsStarter = this.#offersStarter && missing.includes(starterPath);
@@ -100,7 +109,11 @@ export class ProgramFiles {
 	}
 
 	keepMine(): void {
-		for (const path of this.conflicts) this.#edits.set(path, { ...(this.#edits.get(path) as ProgramFile), version: this.#onDisk.get(path)?.version ?? null });
+		for (const path of this.conflicts)
+			this.#edits.set(path, {
+				...(this.#edits.get(path) as ProgramFile),
+				version: this.#onDisk.get(path)?.version ?? null,
+			});
 	}
 
 	loadTheirs(): void {

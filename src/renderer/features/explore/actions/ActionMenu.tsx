@@ -1,4 +1,7 @@
-/** Context menu of a node, link, message or group. Performs the chosen action and shows a rejection where the menu was opened. */
+/**
+ * Context menu of a node, link, message or group. Performs the chosen action and shows a rejection where the menu was
+ * opened.
+ */
 
 import * as Menu from "@radix-ui/react-dropdown-menu";
 import { ChevronRight } from "lucide-react";
@@ -86,7 +89,13 @@ function searchQueryFor(run: RunController, target: ActionTarget): string {
 }
 
 /** Sends the action's command, or performs its UI effect. @param at screen position for a rejection */
-export function performAction(app: AppController, run: RunController, target: ActionTarget, action: Action, at?: Point): void {
+export function performAction(
+	app: AppController,
+	run: RunController,
+	target: ActionTarget,
+	action: Action,
+	at?: Point,
+): void {
 	if (action.disabledReason !== undefined) {
 		app.showRejection(sentence(action.disabledReason), at);
 		return;
@@ -134,7 +143,10 @@ export function ActionMenu({ app, run, menu, onClose }: ActionMenuProps): ReactE
 		<Menu.Root open={menu !== null} modal={false} onOpenChange={(isOpen) => !isOpen && onClose()}>
 			{createPortal(
 				<Menu.Trigger asChild>
-					<span aria-hidden="true" style={{ position: "fixed", left: menu?.x ?? 0, top: menu?.y ?? 0, width: 1, height: 1 }} />
+					<span
+						aria-hidden="true"
+						style={{ position: "fixed", left: menu?.x ?? 0, top: menu?.y ?? 0, width: 1, height: 1 }}
+					/>
 				</Menu.Trigger>,
 				document.body, // a panel may be a containing block for fixed elements
 			)}
@@ -149,7 +161,10 @@ export function ActionMenu({ app, run, menu, onClose }: ActionMenuProps): ReactE
 						onCloseAutoFocus={restoreFocus}
 					>
 						<Menu.Label className="menu-label label">{targetName(run, menu.target)}</Menu.Label>
-						<Items actions={availableActions(run, menu.target)} onChoose={(action) => performAction(app, run, menu.target, action, menu)} />
+						<Items
+							actions={availableActions(run, menu.target)}
+							onChoose={(action) => performAction(app, run, menu.target, action, menu)}
+						/>
 					</Menu.Content>
 				</Menu.Portal>
 			)}
@@ -158,7 +173,13 @@ export function ActionMenu({ app, run, menu, onClose }: ActionMenuProps): ReactE
 }
 
 /** A disabled action stays focusable and shows its reason; selecting it does nothing. */
-function Item({ action, onChoose }: { readonly action: Action; readonly onChoose: (action: Action) => void }): ReactElement {
+function Item({
+	action,
+	onChoose,
+}: {
+	readonly action: Action;
+	readonly onChoose: (action: Action) => void;
+}): ReactElement {
 	const { icon, label, key, disabledReason } = action;
 	const onSelect = (event: Event): void => {
 		if (disabledReason === undefined) onChoose(action);
@@ -176,7 +197,13 @@ function Item({ action, onChoose }: { readonly action: Action; readonly onChoose
 	);
 }
 
-function Items({ actions, onChoose }: { readonly actions: readonly Action[]; readonly onChoose: (action: Action) => void }): ReactElement {
+function Items({
+	actions,
+	onChoose,
+}: {
+	readonly actions: readonly Action[];
+	readonly onChoose: (action: Action) => void;
+}): ReactElement {
 	return (
 		<>
 			{actions.map((action) => (

@@ -20,10 +20,16 @@ const changed: LinkView = { ...healthy, changes: ["lossRatio 0.1", "floorUs 5"] 
 /** The menus of every kind of target in each of its states. */
 const menus: readonly (readonly Action[])[] = [
 	nodeActions({ ...plan, names: ["http.request"] }, 0, up, false),
-	...[up, down, degraded, { ...up, status: "paused" } as NodeView, { ...up, factorMilli: 4_000 } as NodeView].map((view) => nodeActions(plan, 0, view, false)),
-	...[undefined, healthy, changed, { ...healthy, forward: "cut" } as LinkView, { ...healthy, forward: "clogged", backward: "clogged" } as LinkView].map(
-		(view) => linkActions(plan, 0, view),
+	...[up, down, degraded, { ...up, status: "paused" } as NodeView, { ...up, factorMilli: 4_000 } as NodeView].map(
+		(view) => nodeActions(plan, 0, view, false),
 	),
+	...[
+		undefined,
+		healthy,
+		changed,
+		{ ...healthy, forward: "cut" } as LinkView,
+		{ ...healthy, forward: "clogged", backward: "clogged" } as LinkView,
+	].map((view) => linkActions(plan, 0, view)),
 	messageActions(plan, { from: 0, sequence: 42, fate: "unknown" }),
 	groupActions(plan, [0, 1], {}),
 	groupActions(plan, [0, 1, 2], [up, down, up]),
@@ -50,15 +56,31 @@ test("every action is a valid command or a prefix of one", () => {
 });
 
 test("the menus cover every command verb and link property", () => {
-	expect(new Set(commands.map((line) => line.split(" ")[0]))).toEqual(new Set(commandVerbs.filter((verb) => verb !== "hold")));
+	expect(new Set(commands.map((line) => line.split(" ")[0]))).toEqual(
+		new Set(commandVerbs.filter((verb) => verb !== "hold")),
+	);
 	for (const property of linkProperties) expect(commands.some((line) => line.includes(` ${property} `))).toBe(true);
-	for (const line of ["fail drive a 0", "cut a -> b", "cut b -> a", "heal a -> b", "clog b -> a", "heal all", "drift a 0ppm"]) expect(commands).toContain(line);
+	for (const line of [
+		"fail drive a 0",
+		"cut a -> b",
+		"cut b -> a",
+		"heal a -> b",
+		"clog b -> a",
+		"heal all",
+		"drift a 0ppm",
+	])
+		expect(commands).toContain(line);
 });
 
 test("the node menu offers each degradation, and the recovery while it is active", () => {
-	const linesOf = (menu: readonly Action[] | undefined): readonly string[] => flattenActions(menu ?? []).flatMap(({ line }) => line ?? []);
-	expect(linesOf(menus[0])).toEqual(expect.arrayContaining(["fill disk a", "slow disk a 100x", "fail requests a 100%", "slow a 10000x"]));
-	expect(linesOf(nodeActions(plan, 0, degraded, false))).toEqual(expect.arrayContaining(["free disk a", "slow disk a 1x", "fail requests a 0%"]));
+	const linesOf = (menu: readonly Action[] | undefined): readonly string[] =>
+		flattenActions(menu ?? []).flatMap(({ line }) => line ?? []);
+	expect(linesOf(menus[0])).toEqual(
+		expect.arrayContaining(["fill disk a", "slow disk a 100x", "fail requests a 100%", "slow a 10000x"]),
+	);
+	expect(linesOf(nodeActions(plan, 0, degraded, false))).toEqual(
+		expect.arrayContaining(["free disk a", "slow disk a 1x", "fail requests a 0%"]),
+	);
 	expect(linesOf(nodeActions(plan, 0, up, false))).not.toContain("fail requests a 100%");
 });
 
@@ -89,13 +111,19 @@ describe("default actions", () => {
 
 	test("a changed link offers a reset to the lab's value", () => {
 		const { floorUs } = plan.links[0]?.forward ?? { floorUs: 0 };
-		expect(flattenActions(linkActions(plan, 0, changed)).map(({ line }) => line)).toContain(`set link a b floorUs ${floorUs / 1_000}ms`);
+		expect(flattenActions(linkActions(plan, 0, changed)).map(({ line }) => line)).toContain(
+			`set link a b floorUs ${floorUs / 1_000}ms`,
+		);
 		expect(flattenActions(linkActions(plan, 0, healthy)).map(({ id }) => id)).not.toContain("floorUsAsMade");
 	});
 });
 
 test("a lost message offers no commands", () => {
-	expect(messageActions(plan, { from: 0, sequence: 42, fate: "lost" }).flatMap(({ line, commandPrefix }) => line ?? commandPrefix ?? [])).toEqual([]);
+	expect(
+		messageActions(plan, { from: 0, sequence: 42, fate: "lost" }).flatMap(
+			({ line, commandPrefix }) => line ?? commandPrefix ?? [],
+		),
+	).toEqual([]);
 });
 
 test("a partition separates the selected nodes, unless all or none are selected", () => {
@@ -115,7 +143,10 @@ describe("disabled actions give a reason", () => {
 		expect(reasons(nodeActions(plan, 0, up, false))).toEqual([]);
 		expect(reasons(nodeActions(plan, 0, undefined, false))).toEqual([]);
 		expect(reasons(nodeActions(plan, 0, paused, false))).toEqual([]);
-		expect(reasons(nodeActions(plan, 0, down, false))).toEqual(["pause: a is down. Only a running node can be paused", "ask: a is down and cannot answer"]);
+		expect(reasons(nodeActions(plan, 0, down, false))).toEqual([
+			"pause: a is down. Only a running node can be paused",
+			"ask: a is down and cannot answer",
+		]);
 		expect(reasons(nodeActions(plan, 0, starting, false))).toEqual([
 			"pause: a is starting. Only a running node can be paused",
 			"ask: a is starting and cannot answer",
@@ -124,12 +155,18 @@ describe("disabled actions give a reason", () => {
 
 	test("for a group, only if no member can perform the action", () => {
 		expect(reasons(groupActions(plan, [0, 1], [up, down]))).toEqual(["resume: none is paused"]);
-		expect(reasons(groupActions(plan, [0, 1], [down, down]))).toEqual(["crash: all are already down", "pause: none is running", "resume: none is paused"]);
+		expect(reasons(groupActions(plan, [0, 1], [down, down]))).toEqual([
+			"crash: all are already down",
+			"pause: none is running",
+			"resume: none is paused",
+		]);
 		expect(reasons(groupActions(plan, [0, 1], [starting, starting]))).toContain("restart: all are already starting");
 	});
 
 	test("for a link", () => {
-		expect(reasons(linkActions(plan, 0, { ...healthy, forward: "clogged", backward: "clogged" }))).toEqual(["clog: it already holds messages"]);
+		expect(reasons(linkActions(plan, 0, { ...healthy, forward: "clogged", backward: "clogged" }))).toEqual([
+			"clog: it already holds messages",
+		]);
 		expect(reasons(linkActions(plan, 0, { ...healthy, forward: "clogged" }))).toEqual([]);
 	});
 });

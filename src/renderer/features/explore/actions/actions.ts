@@ -1,6 +1,6 @@
 /**
- * The `Action` model behind the menus, buttons and shortcuts of nodes, links, messages and groups. An action is a command, a command
- * prefix, a submenu or a pure UI action such as inspect. Pure.
+ * The `Action` model behind the menus, buttons and shortcuts of nodes, links, messages and groups. An action is a
+ * command, a command prefix, a submenu or a pure UI action such as inspect. Pure.
  */
 import { formatCommand } from "../../../../shared/command/command-grammar.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";

@@ -21,7 +21,10 @@ export function clockActions(plan: Plan, nodes: readonly number[], targets: stri
 	];
 }
 
-/** CPU slowdown actions; `factorMilli` is the factor in thousandths. The default factor comes first and has the shortcut. */
+/**
+ * CPU slowdown actions; `factorMilli` is the factor in thousandths. The default factor comes first and has the
+ * shortcut.
+ */
 export function slowActions(plan: Plan, nodes: readonly number[], targets: string): readonly Action[] {
 	const slowCommand = (factorMilli: number): string => formatCommand({ kind: "slow", nodes, factorMilli }, plan);
 	return [

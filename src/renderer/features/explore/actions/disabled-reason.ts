@@ -1,6 +1,6 @@
 /**
- * Explains why a command is not possible in the nodes' current state, for menus, shortcuts and the palette. Only advisory: the
- * displayed state may be stale, and the simulation decides. Pure.
+ * Explains why a command is not possible in the nodes' current state, for menus, shortcuts and the palette. Only
+ * advisory: the displayed state may be stale, and the simulation decides. Pure.
  */
 import type { Command } from "../../../../shared/command/command.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
@@ -26,7 +26,11 @@ export interface NodeStates {
 	readonly nodes: { readonly [node: number]: NodeView | undefined };
 }
 
-export function lifecycleDisabledReason(verb: LifecycleVerb, targets: readonly number[], { plan, nodes }: NodeStates): string | undefined {
+export function lifecycleDisabledReason(
+	verb: LifecycleVerb,
+	targets: readonly number[],
+	{ plan, nodes }: NodeStates,
+): string | undefined {
 	const [first] = targets;
 	if (first === undefined) return undefined;
 	const rejects = (node: number): boolean => {

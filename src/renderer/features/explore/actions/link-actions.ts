@@ -14,21 +14,47 @@ export function linkActions(plan: Plan, link: number, view: LinkView | undefined
 	const names = planIndexOf(plan).vertexNames;
 	const { a, b, forward } = plan.links[link] as Plan["links"][number];
 	const [nameA, nameB] = [names[a] ?? "", names[b] ?? ""];
-	const commandFor = (kind: "cut" | "clog" | "heal", direction: LinkDirection = "both"): string => formatCommand({ kind, link, direction }, plan);
-	const setCommand = (property: LinkProperty, value: number): string => formatCommand({ kind: "setLink", link, direction: "both", property, value }, plan);
+	const commandFor = (kind: "cut" | "clog" | "heal", direction: LinkDirection = "both"): string =>
+		formatCommand({ kind, link, direction }, plan);
+	const setCommand = (property: LinkProperty, value: number): string =>
+		formatCommand({ kind: "setLink", link, direction: "both", property, value }, plan);
 	const prefixFor = (property: LinkProperty): string => `set link ${nameA} ${nameB} ${property} `;
 	const isUp = view === undefined || linkStateOf(view) === "up" || linkStateOf(view) === "changed";
 	const isClogged = view?.forward === "clogged" && view.backward === "clogged";
-	const isChanged = (property: LinkProperty): boolean => view?.changes.some((change) => change.startsWith(`${property} `)) ?? false;
+	const isChanged = (property: LinkProperty): boolean =>
+		view?.changes.some((change) => change.startsWith(`${property} `)) ?? false;
 	const resetActions = (property: "floorUs" | "lossRatio"): readonly Action[] =>
-		isChanged(property) ? [{ id: `${property}AsMade`, label: labels.resetToLab, icon: "heal", line: setCommand(property, forward[property]) }] : [];
+		isChanged(property)
+			? [
+					{
+						id: `${property}AsMade`,
+						label: labels.resetToLab,
+						icon: "heal",
+						line: setCommand(property, forward[property]),
+					},
+				]
+			: [];
 	return [
 		isUp
 			? { id: "cut", label: labels.cut, icon: "cut", key: "x", line: commandFor("cut") }
 			: { id: "heal", label: labels.heal, icon: "heal", key: "x", line: commandFor("heal") },
-		...(isUp && (view?.changes.length ?? 0) > 0 ? [{ id: "heal", label: labels.heal, icon: "heal" as const, line: commandFor("heal") }] : []),
-		{ id: "clog", label: labels.clog, icon: "clog", key: "z", line: commandFor("clog"), disabledReason: isClogged ? labels.disabledReasons.clog : undefined },
-		{ id: "oneWayMenu", label: labels.oneWay, icon: "oneWay", items: oneWayActions({ from: nameA, to: nameB, view, commandFor }) },
+		...(isUp && (view?.changes.length ?? 0) > 0
+			? [{ id: "heal", label: labels.heal, icon: "heal" as const, line: commandFor("heal") }]
+			: []),
+		{
+			id: "clog",
+			label: labels.clog,
+			icon: "clog",
+			key: "z",
+			line: commandFor("clog"),
+			disabledReason: isClogged ? labels.disabledReasons.clog : undefined,
+		},
+		{
+			id: "oneWayMenu",
+			label: labels.oneWay,
+			icon: "oneWay",
+			items: oneWayActions({ from: nameA, to: nameB, view, commandFor }),
+		},
 		{
 			id: "lossMenu",
 			label: labels.losses,
@@ -86,9 +112,23 @@ function oneWayActions({ from, to, view, commandFor }: LinkContext): readonly Ac
 	return directions.flatMap(([direction, a, b], index): readonly Action[] => {
 		const hasSeparator = index > 0;
 		if ((view?.[direction] ?? "up") !== "up")
-			return [{ id: `heal ${direction}`, label: labels.healOneWay(a, b), icon: "heal", line: commandFor("heal", direction), hasSeparator }];
+			return [
+				{
+					id: `heal ${direction}`,
+					label: labels.healOneWay(a, b),
+					icon: "heal",
+					line: commandFor("heal", direction),
+					hasSeparator,
+				},
+			];
 		return [
-			{ id: `cut ${direction}`, label: labels.cutOneWay(a, b), icon: "cut", line: commandFor("cut", direction), hasSeparator },
+			{
+				id: `cut ${direction}`,
+				label: labels.cutOneWay(a, b),
+				icon: "cut",
+				line: commandFor("cut", direction),
+				hasSeparator,
+			},
 			{ id: `clog ${direction}`, label: labels.clogOneWay(a, b), icon: "clog", line: commandFor("clog", direction) },
 		];
 	});

@@ -15,7 +15,12 @@ const labels = strings.actions;
 const drivesShownMax = 6;
 
 /** The default action comes first: restart for a down node, otherwise crash. */
-export function nodeActions(plan: Plan, node: number, view: NodeView | undefined, isPicked: boolean): readonly Action[] {
+export function nodeActions(
+	plan: Plan,
+	node: number,
+	view: NodeView | undefined,
+	isPicked: boolean,
+): readonly Action[] {
 	const format = (command: Command): string => formatCommand(command, plan);
 	const nodes = [node];
 	const name = plan.nodes[node]?.name ?? "";
@@ -26,20 +31,44 @@ export function nodeActions(plan: Plan, node: number, view: NodeView | undefined
 	const reasonFor = (verb: LifecycleVerb): string | undefined =>
 		view === undefined ? undefined : lifecycleDisabledReason(verb, nodes, { plan, nodes: { [node]: view } });
 	const others = plan.nodes.map((_, other) => other).filter((other) => other !== node);
-	const isolate: Action = { id: "isolate", label: labels.isolate, icon: "isolate", line: format({ kind: "partition", groups: [nodes, others] }) };
+	const isolate: Action = {
+		id: "isolate",
+		label: labels.isolate,
+		icon: "isolate",
+		line: format({ kind: "partition", groups: [nodes, others] }),
+	};
 	return [
 		isDown
 			? { id: "restart", label: labels.restart, icon: "power", key: "x", line: format({ kind: "restart", nodes }) }
 			: { id: "crash", label: labels.crash, icon: "powerOff", key: "x", line: format({ kind: "crash", nodes }) },
 		isPaused
 			? { id: "resume", label: labels.resume, icon: "play", key: "z", line: format({ kind: "resume", nodes }) }
-			: { id: "pause", label: labels.pause, icon: "pause", key: "z", line: format({ kind: "pause", nodes }), disabledReason: reasonFor("pause") },
+			: {
+					id: "pause",
+					label: labels.pause,
+					icon: "pause",
+					key: "z",
+					line: format({ kind: "pause", nodes }),
+					disabledReason: reasonFor("pause"),
+				},
 		isSlow
-			? { id: "fast", label: labels.fast, icon: "turtle", key: "s", line: format({ kind: "slow", nodes, factorMilli: 1_000 }) }
+			? {
+					id: "fast",
+					label: labels.fast,
+					icon: "turtle",
+					key: "s",
+					line: format({ kind: "slow", nodes, factorMilli: 1_000 }),
+				}
 			: { id: "slowMenu", label: labels.slow, icon: "turtle", items: slowActions(plan, nodes, name) },
 		...(others.length === 0 ? [] : [isolate]),
 		...requestActions(plan, node, faults),
-		{ id: "diskMenu", label: labels.disk, icon: "drive", items: [...driveActions(plan, node), ...diskFaultActions(plan, node, faults)], hasSeparator: true },
+		{
+			id: "diskMenu",
+			label: labels.disk,
+			icon: "drive",
+			items: [...driveActions(plan, node), ...diskFaultActions(plan, node, faults)],
+			hasSeparator: true,
+		},
 		{ id: "clockMenu", label: labels.clocks, icon: "clock", items: clockActions(plan, nodes, name) },
 		{ id: "ask", label: labels.ask, icon: "ask", commandPrefix: `ask ${name} `, disabledReason: reasonFor("ask") },
 		{ id: "inspect", label: labels.inspect, icon: "inspect", key: "Enter", hasSeparator: true },
@@ -57,7 +86,12 @@ function requestActions(plan: Plan, node: number, { errorPpm }: NodeFaults): rea
 	const items: readonly Action[] = [
 		{ id: "failAllRequests", label: labels.failAllRequests, icon: "loss", line: line(1_000_000) },
 		{ id: "failHalfOfRequests", label: labels.failHalfOfRequests, icon: "loss", line: line(500_000) },
-		{ id: "failRequestsBy", label: labels.failRequestsBy, icon: "command", commandPrefix: `fail requests ${plan.nodes[node]?.name} ` },
+		{
+			id: "failRequestsBy",
+			label: labels.failRequestsBy,
+			icon: "command",
+			commandPrefix: `fail requests ${plan.nodes[node]?.name} `,
+		},
 	];
 	return [{ id: "requestMenu", label: labels.failRequests, icon: "loss", items }];
 }
@@ -68,11 +102,22 @@ function diskFaultActions(plan: Plan, node: number, { diskFactor, isDiskFull }: 
 	const speedLine = (factor: number): string => formatCommand({ kind: "slowDisk", nodes, factor }, plan);
 	const space = isDiskFull ? "freeDisk" : "fillDisk";
 	return [
-		{ id: space, label: labels[space], icon: "drive", line: formatCommand({ kind: space, nodes }, plan), hasSeparator: true },
+		{
+			id: space,
+			label: labels[space],
+			icon: "drive",
+			line: formatCommand({ kind: space, nodes }, plan),
+			hasSeparator: true,
+		},
 		diskFactor === 1
 			? { id: "slowDisk", label: labels.slowDisk, icon: "turtle", line: speedLine(100) }
 			: { id: "fastDisk", label: labels.fastDisk, icon: "turtle", line: speedLine(1) },
-		{ id: "slowDiskBy", label: labels.slowDiskBy, icon: "command", commandPrefix: `slow ${diskKeyword(plan)} ${plan.nodes[node]?.name} ` },
+		{
+			id: "slowDiskBy",
+			label: labels.slowDiskBy,
+			icon: "command",
+			commandPrefix: `slow ${diskKeyword(plan)} ${plan.nodes[node]?.name} `,
+		},
 	];
 }
 
@@ -89,7 +134,14 @@ function driveActions(plan: Plan, node: number): readonly Action[] {
 		{ id: "wipe", label: labels.wipe, icon: "wipe", line: formatCommand({ kind: "wipe", nodes: [node] }, plan) },
 		...Array.from({ length: Math.min(driveCount, drivesShownMax) }, (_, drive) => failDriveAction(drive)),
 		...(driveCount > drivesShownMax
-			? [{ id: "failDriveBy", label: labels.failDriveBy(driveCount), icon: "command" as const, commandPrefix: `fail drive ${name} ` }]
+			? [
+					{
+						id: "failDriveBy",
+						label: labels.failDriveBy(driveCount),
+						icon: "command" as const,
+						commandPrefix: `fail drive ${name} `,
+					},
+				]
 			: []),
 	];
 }

@@ -1,5 +1,9 @@
 /** Handlers of the window actions. Their labels, shortcuts and menus are in src/shared/contract/window-actions.ts. */
-import { type WindowActionEntry, type WindowActionId, windowActions } from "../../../../shared/contract/window-actions.ts";
+import {
+	type WindowActionEntry,
+	type WindowActionId,
+	windowActions,
+} from "../../../../shared/contract/window-actions.ts";
 import type { AppController } from "../../../app/app-controller.ts";
 import { openFileDialog } from "../../../app/import-files.ts";
 import { nextSpeed } from "../../../maths/speed-scale.ts";
@@ -23,7 +27,9 @@ function focusedPosition(): Point | undefined {
 	return { x, y: bottom };
 }
 
-/** Creates a handler that runs the selected item's action with this shortcut, or explains why the action is unavailable. */
+/**
+ * Creates a handler that runs the selected item's action with this shortcut, or explains why the action is unavailable.
+ */
 const selectionShortcut =
 	(key: string): RunHandler =>
 	(run, app) => {
@@ -35,7 +41,13 @@ const selectionShortcut =
 		const action = flattenActions(availableActions(run, selection)).find((candidate) => candidate.key === key);
 		if (action?.disabledReason !== undefined) app.showRejection(sentence(action.disabledReason), focusedPosition());
 		else if (action?.line !== undefined) void run.command(action.line, focusedPosition());
-		else app.notify("note", selection.kind === "message" && selection.flight.fate === "lost" ? strings.keys.messageAlreadyLost : strings.keys.noAction);
+		else
+			app.notify(
+				"note",
+				selection.kind === "message" && selection.flight.fate === "lost"
+					? strings.keys.messageAlreadyLost
+					: strings.keys.noAction,
+			);
 	};
 
 const showStage =
@@ -58,7 +70,8 @@ const selectMessage =
 	(step: 1 | -1): RunHandler =>
 	(run) => {
 		run.selectNextMessage(step);
-		if (run.state.selection?.kind === "message") document.querySelector<HTMLElement>(".topology-graph")?.focus({ preventScroll: true });
+		if (run.state.selection?.kind === "message")
+			document.querySelector<HTMLElement>(".topology-graph")?.focus({ preventScroll: true });
 	};
 
 function partitionSelectedNodes(run: RunController): void {
@@ -157,7 +170,8 @@ function runFor({ state }: AppController, id: WindowActionId): RunController | n
 	return state.current ?? (workbenchActions.has(id) ? state.workbenchRun : null);
 }
 
-export const isWindowActionAvailable = (app: AppController, id: WindowActionId): boolean => Object.hasOwn(appHandlers, id) || runFor(app, id) !== null;
+export const isWindowActionAvailable = (app: AppController, id: WindowActionId): boolean =>
+	Object.hasOwn(appHandlers, id) || runFor(app, id) !== null;
 
 /** @returns false if the action needs a run and none is open */
 export function runWindowAction(app: AppController, id: WindowActionId): boolean {

@@ -55,7 +55,10 @@ async function savePng(app: AppController, run: RunController, choice: PngFormat
 }
 
 function scopeText(scope: Scope, run: RunController): string {
-	const time = scope.fromUs === null || scope.toUs === null ? labels.fullTimeRange : labels.range(shortDuration(scope.fromUs), shortDuration(scope.toUs));
+	const time =
+		scope.fromUs === null || scope.toUs === null
+			? labels.fullTimeRange
+			: labels.range(shortDuration(scope.fromUs), shortDuration(scope.toUs));
 	const nodes = scope.nodes === null ? labels.allNodes : labels.someNodes(scope.nodes.length, run.plan.nodes.length);
 	return [time, nodes, ...(scope.search === null ? [] : [labels.searchFilter(scope.search)])].join(", ");
 }
@@ -80,7 +83,10 @@ export function ExportDialog(): ReactElement {
 					event.preventDefault();
 					app.openDialog(null);
 					if (isPngFormat(choice)) void savePng(app, run, choice);
-					else void app.jobs.export(buildExportRequest(run, choice, { scope: isVisibleOnly ? visiblePart : fullScope, author }));
+					else
+						void app.jobs.export(
+							buildExportRequest(run, choice, { scope: isVisibleOnly ? visiblePart : fullScope, author }),
+						);
 				}}
 			>
 				{groups.map((group) => (
@@ -109,11 +115,23 @@ export function ExportDialog(): ReactElement {
 				<fieldset className="choices" disabled={isPngFormat(choice)}>
 					<legend className="label">{labels.scope}</legend>
 					<label className="choice">
-						<input type="radio" name="scope" value="all" checked={!isVisibleOnly} onChange={() => setVisibleOnly(false)} />
+						<input
+							type="radio"
+							name="scope"
+							value="all"
+							checked={!isVisibleOnly}
+							onChange={() => setVisibleOnly(false)}
+						/>
 						<span>{labels.all}</span>
 					</label>
 					<label className="choice">
-						<input type="radio" name="scope" value="shown" checked={isVisibleOnly} onChange={() => setVisibleOnly(true)} />
+						<input
+							type="radio"
+							name="scope"
+							value="shown"
+							checked={isVisibleOnly}
+							onChange={() => setVisibleOnly(true)}
+						/>
 						<span>
 							{labels.visiblePart} <small>{scopeText(visiblePart, run)}</small>
 						</span>
@@ -123,7 +141,11 @@ export function ExportDialog(): ReactElement {
 					<button
 						type="button"
 						className="button"
-						onClick={() => void app.attempt(app.client.call("files.session", { session: run.state.run.session })).then((file) => file && app.save(file.ticket))}
+						onClick={() =>
+							void app
+								.attempt(app.client.call("files.session", { session: run.state.run.session }))
+								.then((file) => file && app.save(file.ticket))
+						}
 					>
 						{labels.session}
 					</button>

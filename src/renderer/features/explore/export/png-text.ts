@@ -40,7 +40,10 @@ function encodeChunk(type: "tEXt" | "iTXt", content: Uint8Array): Uint8Array {
 function encodeTextChunk({ keyword, text }: PngText): Uint8Array {
 	const sanitised = text.replaceAll("\0", " ");
 	const isAscii = /^[\x20-\x7e\n]*$/.test(sanitised);
-	return encodeChunk(isAscii ? "tEXt" : "iTXt", new TextEncoder().encode(isAscii ? `${keyword}\0${sanitised}` : `${keyword}\0\0\0\0\0${sanitised}`));
+	return encodeChunk(
+		isAscii ? "tEXt" : "iTXt",
+		new TextEncoder().encode(isAscii ? `${keyword}\0${sanitised}` : `${keyword}\0\0\0\0\0${sanitised}`),
+	);
 }
 
 /** @param png a complete PNG file */

@@ -14,7 +14,10 @@ export async function svgToPng(svg: string): Promise<Uint8Array | null> {
 	image.src = `data:image/svg+xml,${encodeURIComponent(svg)}`;
 	await image.decode();
 	for (let scale = scaleMax; scale >= 0.5; scale /= 2) {
-		const bytes = await rasterise(image, Math.min(scale, sidePxMax / Math.max(image.naturalWidth, image.naturalHeight)));
+		const bytes = await rasterise(
+			image,
+			Math.min(scale, sidePxMax / Math.max(image.naturalWidth, image.naturalHeight)),
+		);
 		if (bytes === null) continue;
 		const png = insertTextChunks(bytes, extractMetadata(svg));
 		if (png.length <= pngBytesMax) return png;

@@ -12,11 +12,19 @@ function stubRun(state: { readonly search: string; readonly hidden: readonly num
 }
 
 test("the visible scope is unbounded without filters or a mounted timeline", () => {
-	expect(visibleScope(stubRun({ search: "  ", hidden: [] }))).toEqual({ fromUs: null, toUs: null, nodes: null, search: null });
+	expect(visibleScope(stubRun({ search: "  ", hidden: [] }))).toEqual({
+		fromUs: null,
+		toUs: null,
+		nodes: null,
+		search: null,
+	});
 });
 
 test("the visible scope is the timeline's range in whole microseconds, without hidden lanes", () => {
-	const unregister = timelineRegistry.register("r1", () => ({ scale: { fromUs: -20.5, toUs: 99.2, widthPx: 100 }, visible: null }));
+	const unregister = timelineRegistry.register("r1", () => ({
+		scale: { fromUs: -20.5, toUs: 99.2, widthPx: 100 },
+		visible: null,
+	}));
 	expect(visibleScope(stubRun({ search: "kind=message", hidden: [0] }))).toEqual({
 		fromUs: 0,
 		toUs: 100,

@@ -1,4 +1,7 @@
-/** Renders the on-screen topology and timeline as SVG for PNG export, with the same drawing functions as the CLI and the report. */
+/**
+ * Renders the on-screen topology and timeline as SVG for PNG export, with the same drawing functions as the CLI and the
+ * report.
+ */
 
 import { drawingLabels } from "../../../../shared/drawing/labels.ts";
 import { palettes } from "../../../../shared/drawing/palette.ts";
@@ -7,7 +10,11 @@ import { isLogicalTimeBase } from "../../../../shared/drawing/timeline/timeline-
 import { timelineSvg } from "../../../../shared/drawing/timeline/timeline-svg.ts";
 import { topologySvg } from "../../../../shared/drawing/topology/topology-svg.ts";
 import { formatTime } from "../../../../shared/projection/event-text.ts";
-import { buildExportMetadata, type ExportScope, serialiseMetadataAscii } from "../../../../shared/session/export-metadata.ts";
+import {
+	buildExportMetadata,
+	type ExportScope,
+	serialiseMetadataAscii,
+} from "../../../../shared/session/export-metadata.ts";
 import { currentTheme } from "../../../state/theme.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { shownUs } from "../state/run-state.ts";
@@ -25,9 +32,22 @@ function formatClockReading(us: number): string {
 }
 
 /** Embeds the export metadata that the window has available. */
-function withExportMetadata(svg: string, { plan, state: { run } }: RunController, format: string, scope: ExportScope): string {
+function withExportMetadata(
+	svg: string,
+	{ plan, state: { run } }: RunController,
+	format: string,
+	scope: ExportScope,
+): string {
 	const { seed, session, branch, events, virtualUs, finished } = run;
-	const facts = { format, seed, session, branch, sessionEvents: events, sessionUntilUs: virtualUs, sessionFinished: finished };
+	const facts = {
+		format,
+		seed,
+		session,
+		branch,
+		sessionEvents: events,
+		sessionUntilUs: virtualUs,
+		sessionFinished: finished,
+	};
 	return withMetadata(svg, serialiseMetadataAscii(buildExportMetadata(plan, facts, scope)));
 }
 

@@ -23,7 +23,10 @@ export function Branches(): ReactElement {
 	const session = useRunState((state) => state.run.session);
 	const currentBranch = useRunState((state) => state.run.branch);
 	const mode = useRunState((state) => state.run.mode);
-	const savedBranchCount = useStore(app.store, (state) => state.sessions.find((other) => other.session === session)?.content?.branches ?? 0);
+	const savedBranchCount = useStore(
+		app.store,
+		(state) => state.sessions.find((other) => other.session === session)?.content?.branches ?? 0,
+	);
 	// biome-ignore lint/correctness/useExhaustiveDependencies: a change of mode or branch count means that the session file changed
 	useEffect(() => {
 		void run.refreshBranches();
@@ -33,7 +36,12 @@ export function Branches(): ReactElement {
 			<div className="section-head" style={{ marginBlockEnd: 0 }}>
 				<h2>{labels.label}</h2>
 				<p>{labels.hint}</p>
-				<button type="button" className="button" style={{ marginInlineStart: "auto" }} onClick={() => void app.jobs.verify(session)}>
+				<button
+					type="button"
+					className="button"
+					style={{ marginInlineStart: "auto" }}
+					onClick={() => void app.jobs.verify(session)}
+				>
 					{labels.verify}
 				</button>
 			</div>
@@ -90,24 +98,51 @@ function BranchTree({ branches, currentBranch, onShow, onCompare }: BranchTreePr
 					const failedCount = view.checks.filter(({ result }) => result === "failed").length;
 					const undecidedCount = view.checks.filter(({ result }) => result === "undecided").length;
 					const isUnfinished = failedCount === 0 && !view.finished;
-					const Icon = failedCount > 0 ? CircleX : isUnfinished ? CircleDashed : undecidedCount > 0 ? CircleQuestionMark : CircleCheck;
-					const tone = failedCount > 0 ? "tone-bad" : isUnfinished ? "tone-quiet" : undecidedCount > 0 ? "tone-warning" : "tone-good";
+					const Icon =
+						failedCount > 0
+							? CircleX
+							: isUnfinished
+								? CircleDashed
+								: undecidedCount > 0
+									? CircleQuestionMark
+									: CircleCheck;
+					const tone =
+						failedCount > 0
+							? "tone-bad"
+							: isUnfinished
+								? "tone-quiet"
+								: undecidedCount > 0
+									? "tone-warning"
+									: "tone-good";
 					return (
-						<li key={branch} className="branch-row" style={{ insetBlockStart: row * rowPx, blockSize: rowPx, insetInlineStart: widthPx + 14 }}>
+						<li
+							key={branch}
+							className="branch-row"
+							style={{ insetBlockStart: row * rowPx, blockSize: rowPx, insetInlineStart: widthPx + 14 }}
+						>
 							<div className="branch-words">
 								<p>
 									<strong>{name}</strong>
 									<span className={`state ${tone}`}>
-										<Icon size={16} aria-hidden="true" /> {isUnfinished ? labels.notFinished : strings.start.checkResults(failedCount, undecidedCount)}
+										<Icon size={16} aria-hidden="true" />{" "}
+										{isUnfinished ? labels.notFinished : strings.start.checkResults(failedCount, undecidedCount)}
 									</span>
 								</p>
-								{branch > 0 && <p className="soft number">{labels.forkedFrom(view.parent, shortDuration(view.forkUs))}</p>}
+								{branch > 0 && (
+									<p className="soft number">{labels.forkedFrom(view.parent, shortDuration(view.forkUs))}</p>
+								)}
 							</div>
 							{branch === currentBranch ? (
 								<span className="chip warning">{labels.currentBranch}</span>
 							) : (
 								<>
-									<button type="button" className="button" aria-label={labels.openBranch(name)} title={labels.openBranch(name)} onClick={() => onShow(branch)}>
+									<button
+										type="button"
+										className="button"
+										aria-label={labels.openBranch(name)}
+										title={labels.openBranch(name)}
+										onClick={() => onShow(branch)}
+									>
 										<Eye size={16} aria-hidden="true" /> <span className="branch-word">{labels.open}</span>
 									</button>
 									<button

@@ -1,4 +1,6 @@
-/** Charts of request duration, load and message rate over the run. Each is drawn by uPlot and has a table alternative. */
+/**
+ * Charts of request duration, load and message rate over the run. Each is drawn by uPlot and has a table alternative.
+ */
 import { type ReactElement, useEffect, useRef, useState } from "react";
 import { clockText, shortDuration, tickLabel, tickStepsUs } from "../../../../shared/drawing/time-scale.ts";
 import { formatTime } from "../../../../shared/projection/event-text.ts";
@@ -21,13 +23,17 @@ const tableRowsMax = 40;
 
 function decodeFloats(bytes: Uint8Array): readonly (number | null)[] {
 	const copy = bytes.slice();
-	return Array.from(new Float32Array(copy.buffer, 0, copy.length >>> 2), (value) => (Number.isNaN(value) ? null : value));
+	return Array.from(new Float32Array(copy.buffer, 0, copy.length >>> 2), (value) =>
+		Number.isNaN(value) ? null : value,
+	);
 }
 
 /** Highest utilisation of any node at each point, for comparison with the 80% line. */
 function peakUtilisation({ utilisation, points, nodes }: SeriesView): readonly number[] {
 	const all = decodeFloats(utilisation);
-	return Array.from({ length: points }, (_, i) => nodes.reduce((max, _node, row) => Math.max(max, all[row * points + i] ?? 0), 0));
+	return Array.from({ length: points }, (_, i) =>
+		nodes.reduce((max, _node, row) => Math.max(max, all[row * points + i] ?? 0), 0),
+	);
 }
 
 /** Drops the trailing zeros of a live run: work is logged on completion, so the latest load is not known yet. */
@@ -49,7 +55,11 @@ function useSeries(): LoadedSeries | null {
 	useEffect(() => {
 		const loader = new LatestRequest<SeriesRequest>({
 			async run(request, signal) {
-				const series = await run.queryLog("log.series", { fromUs: 0, toUs: request.toUs, points: pointCount, nodes: null }, signal);
+				const series = await run.queryLog(
+					"log.series",
+					{ fromUs: 0, toUs: request.toUs, points: pointCount, nodes: null },
+					signal,
+				);
 				if (series !== undefined) setLoaded({ series, ...request });
 			},
 			cooldownMs: () => seriesCooldownMs,
@@ -83,7 +93,8 @@ export function Charts(): ReactElement {
 	const points = countCompletePoints(series, isCommitted ? Math.max(toUs, series.reachUs) : series.reachUs);
 	if (points === 0) return <p className="empty">{labels.empty}</p>;
 	const timesUs = Array.from({ length: points }, (_, i) => fromUs + (i + 0.5) * stepUs);
-	const alignToPoints = (values: readonly (number | null)[]): readonly (number | null)[] => timesUs.map((_, i) => values[i] ?? null);
+	const alignToPoints = (values: readonly (number | null)[]): readonly (number | null)[] =>
+		timesUs.map((_, i) => values[i] ?? null);
 	const perSecond = (counts: Uint8Array): readonly (number | null)[] =>
 		alignToPoints(decodeFloats(counts)).map((count) => (count === null ? null : (count * usPerSecond) / stepUs));
 	const commonProps = {
@@ -117,7 +128,12 @@ export function Charts(): ReactElement {
 				limit={0.8}
 				decimals={2}
 				curves={[
-					{ name: labels.busiest, values: alignToPoints(trimUnknownLoad(peakUtilisation(series).slice(0, points), hasEnded)), colour: "good", isFilled: true },
+					{
+						name: labels.busiest,
+						values: alignToPoints(trimUnknownLoad(peakUtilisation(series).slice(0, points), hasEnded)),
+						colour: "good",
+						isFilled: true,
+					},
 				]}
 			/>
 			<Chart

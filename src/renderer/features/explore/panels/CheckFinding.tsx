@@ -6,7 +6,13 @@ import { strings } from "../../../strings.ts";
 
 const labels = strings.checks;
 
-export function CheckFinding({ check, status }: { readonly check: CheckResultView; readonly status: CheckStatus }): ReactElement | null {
+export function CheckFinding({
+	check,
+	status,
+}: {
+	readonly check: CheckResultView;
+	readonly status: CheckStatus;
+}): ReactElement | null {
 	const { observed, reason, evidence } = check;
 	if (status === "undecided") return <p>{`${labels.undecidedBecause}: ${reason}`}</p>;
 	// Do not repeat the evidence.

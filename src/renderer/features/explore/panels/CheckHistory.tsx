@@ -18,13 +18,17 @@ const labels = strings.callHistory;
 /** Widths in drawing units, which are about one pixel at the usual text size. */
 const [panelWidth, dialogWidth] = [270, 900];
 
-/** A check has its history only at the end of the run. It is remembered, so that it stays when a click moves the time back. */
+/**
+ * A check has its history only at the end of the run. It is remembered, so that it stays when a click moves the time
+ * back.
+ */
 const knownHistories = new WeakMap<RunController, Map<string, CallHistory>>();
 
 function useHistory({ id, history }: CheckResultView): CallHistory | undefined {
 	const run = useRun();
 	useEffect(() => {
-		if (history !== undefined) knownHistories.set(run, (knownHistories.get(run) ?? new Map<string, CallHistory>()).set(id, history));
+		if (history !== undefined)
+			knownHistories.set(run, (knownHistories.get(run) ?? new Map<string, CallHistory>()).set(id, history));
 	}, [run, id, history]);
 	return history ?? knownHistories.get(run)?.get(id);
 }
@@ -32,11 +36,24 @@ function useHistory({ id, history }: CheckResultView): CallHistory | undefined {
 type Select = (call: HistoryCall) => void;
 
 /** The lists next to it offer the same actions to the keyboard and to screen readers. */
-function Bars({ history, width, onSelect }: { readonly history: CallHistory; readonly width: number; readonly onSelect: Select }): ReactElement {
+function Bars({
+	history,
+	width,
+	onSelect,
+}: {
+	readonly history: CallHistory;
+	readonly width: number;
+	readonly onSelect: Select;
+}): ReactElement {
 	const nowUs = useRunState(listedUs);
 	const layout = layOutHistory(history, width);
 	return (
-		<svg className="history-bars" viewBox={`0 0 ${width} ${layout.heightPx}`} role="img" aria-label={labels.drawing(history.key)}>
+		<svg
+			className="history-bars"
+			viewBox={`0 0 ${width} ${layout.heightPx}`}
+			role="img"
+			aria-label={labels.drawing(history.key)}
+		>
 			<Painted paint={(surface) => paintHistory(surface, layout, pagePalette, nowUs)} />
 			{layout.bars.map(({ call, area }) => (
 				// biome-ignore lint/a11y/noStaticElementInteractions: the lists have a button for each bar
@@ -48,7 +65,13 @@ function Bars({ history, width, onSelect }: { readonly history: CallHistory; rea
 	);
 }
 
-function CallButtons({ calls, onSelect }: { readonly calls: readonly HistoryCall[]; readonly onSelect: Select }): readonly ReactElement[] {
+function CallButtons({
+	calls,
+	onSelect,
+}: {
+	readonly calls: readonly HistoryCall[];
+	readonly onSelect: Select;
+}): readonly ReactElement[] {
 	return calls.map((call, i) => (
 		// biome-ignore lint/suspicious/noArrayIndexKey: two calls can be equal, and the list never changes its order
 		<li key={i}>
@@ -84,7 +107,11 @@ export function CheckHistory({ check }: { readonly check: CheckResultView }): Re
 				<Maximize2 size={16} aria-hidden="true" /> {labels.showAll}
 			</button>
 			{isEnlarged && (
-				<Dialog title={labels.title(history.key)} className="check-history history-dialog" onClose={() => setEnlarged(false)}>
+				<Dialog
+					title={labels.title(history.key)}
+					className="check-history history-dialog"
+					onClose={() => setEnlarged(false)}
+				>
 					<p className="soft">{labels.legend}</p>
 					<Bars history={history} width={dialogWidth} onSelect={select} />
 					{history.omittedCount > 0 && <p className="soft">{labels.omitted(history.omittedCount)}</p>}

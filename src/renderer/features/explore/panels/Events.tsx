@@ -1,7 +1,16 @@
 /** The events panel: a virtualised, searchable list that highlights the causes and effects of the selected event. */
 
 import { useVirtualizer } from "@tanstack/react-virtual";
-import { type KeyboardEvent, type ReactElement, useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
+import {
+	type KeyboardEvent,
+	type ReactElement,
+	useCallback,
+	useEffect,
+	useLayoutEffect,
+	useMemo,
+	useRef,
+	useState,
+} from "react";
 import { eventSchema } from "../../../../shared/events/event-schema.ts";
 import { completeSearch, isSearchError, parseSearch } from "../../../../shared/events/search-query.ts";
 import { formatTime } from "../../../../shared/projection/event-text.ts";
@@ -99,7 +108,13 @@ function Rows({ feed }: { readonly feed: EventFeed }): ReactElement {
 	});
 	const currentRow = lastAtOrBefore(rows, atUs);
 	const selectedIndex = selection?.kind === "event" ? selection.index : -1;
-	const stopFollowing = useAutoScroll({ feed, rows, listRef, selectedIndex, scrollToRow: (row, align) => virtualizer.scrollToIndex(row, { align }) });
+	const stopFollowing = useAutoScroll({
+		feed,
+		rows,
+		listRef,
+		selectedIndex,
+		scrollToRow: (row, align) => virtualizer.scrollToIndex(row, { align }),
+	});
 	const selectedRow = selectedIndex < 0 ? -1 : rows.findIndex(({ event }) => event.index === selectedIndex);
 	// A row is too short for a program's error.
 	const selectedEvent = rows[selectedRow]?.event;
@@ -112,7 +127,8 @@ function Rows({ feed }: { readonly feed: EventFeed }): ReactElement {
 	const onKeyDown = (event: KeyboardEvent): void => {
 		const rowDeltaByKey: { readonly [key: string]: number } = { ArrowDown: 1, ArrowUp: -1, PageDown: 15, PageUp: -15 };
 		const step = rowDeltaByKey[event.key];
-		if (step !== undefined) select(Math.min(rows.length - 1, Math.max(0, (selectedRow < 0 ? currentRow : selectedRow) + step)));
+		if (step !== undefined)
+			select(Math.min(rows.length - 1, Math.max(0, (selectedRow < 0 ? currentRow : selectedRow) + step)));
 		else if (event.key === "Enter" && selection !== null) run.inspect(selection);
 		else return;
 		event.preventDefault();
@@ -151,7 +167,10 @@ function Rows({ feed }: { readonly feed: EventFeed }): ReactElement {
 						const row = rows[index];
 						if (row === undefined) return null;
 						const { event, text } = row;
-						const highlight = { past: causality?.past.has(event.index) ?? false, future: causality?.future.has(event.index) ?? false };
+						const highlight = {
+							past: causality?.past.has(event.index) ?? false,
+							future: causality?.future.has(event.index) ?? false,
+						};
 						return (
 							// biome-ignore lint/a11y/useKeyWithClickEvents: the listbox handles the keyboard
 							<div
@@ -198,8 +217,8 @@ interface AutoScrollOptions {
 }
 
 /**
- * Scrolls the list to follow the time cursor or a newly selected event. After a manual scroll, the list stays put until the user
- * moves the cursor.
+ * Scrolls the list to follow the time cursor or a newly selected event. After a manual scroll, the list stays put until
+ * the user moves the cursor.
  * @returns a callback to call when the user scrolls
  */
 function useAutoScroll({ feed, rows, listRef, selectedIndex, scrollToRow }: AutoScrollOptions): () => void {

@@ -16,7 +16,9 @@ const editKey = ({ id }: NoteView): string => `note ${id}`;
 
 /** The note that is being written, and the edits of others. */
 export function listUnsavedNotes(run: RunController): readonly UnsavedItem[] {
-	const edits = run.state.notes.map((note) => draftOf(run, editKey(note))).filter((draft, index) => draft !== run.state.notes[index]?.text);
+	const edits = run.state.notes
+		.map((note) => draftOf(run, editKey(note)))
+		.filter((draft, index) => draft !== run.state.notes[index]?.text);
 	const texts = [draftOf(run, newNoteKey), ...edits].filter((text) => text !== null && text.trim() !== "");
 	return texts.map((text) => ({ place: run.state.run.session, name: strings.unsavedWork.note, text }));
 }
@@ -38,12 +40,20 @@ export function Notes(): ReactElement {
 					className="field"
 					onSubmit={(event) => {
 						event.preventDefault();
-						if (text.trim() !== "") void run.notes.add(eventIndex, text.trim()).then((isAdded) => isAdded && setText(""));
+						if (text.trim() !== "")
+							void run.notes.add(eventIndex, text.trim()).then((isAdded) => isAdded && setText(""));
 					}}
 				>
-					<textarea className="input" aria-label={labels.add} placeholder={labels.placeholder} value={text} onChange={(event) => setText(event.target.value)} />
+					<textarea
+						className="input"
+						aria-label={labels.add}
+						placeholder={labels.placeholder}
+						value={text}
+						onChange={(event) => setText(event.target.value)}
+					/>
 					<button type="submit" className="button" disabled={text.trim() === ""}>
-						<StickyNote size={16} aria-hidden="true" /> {labels.add} · {eventIndex < 0 ? labels.pinnedToSession : labels.pinnedTo(eventIndex)}
+						<StickyNote size={16} aria-hidden="true" /> {labels.add} ·{" "}
+						{eventIndex < 0 ? labels.pinnedToSession : labels.pinnedTo(eventIndex)}
 					</button>
 				</form>
 				{notes.length === 0 && <p className="soft">{labels.none}</p>}
@@ -75,7 +85,12 @@ function Note({ note }: { readonly note: NoteView }): ReactElement {
 						void save();
 					}}
 				>
-					<textarea className="input" aria-label={editLabels.text} value={draft} onChange={(event) => setDraft(event.target.value)} />
+					<textarea
+						className="input"
+						aria-label={editLabels.text}
+						value={draft}
+						onChange={(event) => setDraft(event.target.value)}
+					/>
 					<div className="note-buttons">
 						<button type="submit" className="button" aria-disabled={draft.trim() === ""}>
 							{editLabels.save}
@@ -98,7 +113,13 @@ function Note({ note }: { readonly note: NoteView }): ReactElement {
 				)}
 				{draft === null && (
 					<>
-						<button type="button" className="button quiet icon" aria-label={editLabels.editNote(text)} title={editLabels.edit} onClick={() => setDraft(text)}>
+						<button
+							type="button"
+							className="button quiet icon"
+							aria-label={editLabels.editNote(text)}
+							title={editLabels.edit}
+							onClick={() => setDraft(text)}
+						>
 							<Pencil aria-hidden="true" />
 						</button>
 						<button

@@ -37,7 +37,9 @@ export function Requests(): ReactElement {
 	const app = useApp();
 	const run = useRun();
 	// During play, round to half a second of simulation time, so that not every snapshot triggers a query.
-	const endUs = useRunState((state) => (isPlaying(state) ? Math.ceil(shownUs(state) / refreshStepUs) * refreshStepUs : Math.floor(shownUs(state))));
+	const endUs = useRunState((state) =>
+		isPlaying(state) ? Math.ceil(shownUs(state) / refreshStepUs) * refreshStepUs : Math.floor(shownUs(state)),
+	);
 	const [order, setOrder] = useState<TraceOrder>("latest");
 	const [list, setList] = useState<TraceList>({ order, traces: [], count: 0 });
 	const { traces } = list;
@@ -46,13 +48,19 @@ export function Requests(): ReactElement {
 	useEffect(() => {
 		const abortController = new AbortController();
 		void run
-			.queryLog("log.traces", { fromUs: Math.max(0, endUs - windowUs), toUs: endUs, order, limit: tracesMax }, abortController.signal)
+			.queryLog(
+				"log.traces",
+				{ fromUs: Math.max(0, endUs - windowUs), toUs: endUs, order, limit: tracesMax },
+				abortController.signal,
+			)
 			.then((reply) => reply !== undefined && !abortController.signal.aborted && setList({ order, ...reply }));
 		return () => abortController.abort();
 	}, [run, endUs, order]);
 	const select = async (trace: TraceSummary): Promise<void> => {
 		setSelected(trace);
-		const reply = await app.attempt(run.client.call("log.spans", { run: run.id, traceNode: trace.traceNode, traceSequence: trace.traceSequence }));
+		const reply = await app.attempt(
+			run.client.call("log.spans", { run: run.id, traceNode: trace.traceNode, traceSequence: trace.traceSequence }),
+		);
 		if (reply !== undefined) setDetail(reply);
 	};
 	return (
@@ -71,19 +79,24 @@ export function Requests(): ReactElement {
 				<ul className="request-list scroll" aria-label={labels.list}>
 					{traces.map((trace) => {
 						const Icon = trace.status === "ok" ? CircleCheck : trace.status === "error" ? CircleX : CircleDashed;
-						const isSelected = selected?.traceNode === trace.traceNode && selected.traceSequence === trace.traceSequence;
+						const isSelected =
+							selected?.traceNode === trace.traceNode && selected.traceSequence === trace.traceSequence;
 						return (
 							<li key={`${trace.traceNode} ${trace.traceSequence}`}>
 								<button type="button" className="request" aria-pressed={isSelected} onClick={() => void select(trace)}>
 									<Icon
 										size={16}
-										className={trace.status === "ok" ? "tone-good" : trace.status === "error" ? "tone-bad" : "tone-quiet"}
+										className={
+											trace.status === "ok" ? "tone-good" : trace.status === "error" ? "tone-bad" : "tone-quiet"
+										}
 										aria-label={trace.status}
 									/>
 									<span>
 										{run.plan.names[trace.name]} #{trace.traceSequence}
 									</span>
-									<span className="number soft">{trace.finishedUs < 0 ? labels.open : shortDuration(trace.finishedUs - trace.startedUs)}</span>
+									<span className="number soft">
+										{trace.finishedUs < 0 ? labels.open : shortDuration(trace.finishedUs - trace.startedUs)}
+									</span>
 								</button>
 							</li>
 						);
@@ -140,7 +153,10 @@ function Waterfall({ spans, messages }: TraceDetail): ReactElement {
 							durationText={durationText}
 							variant="stay"
 							hasSelectedEvent={causality !== null}
-							side={coneSideOfWork(causality, { startIndex: step.received.endIndex, finishIndex: step.received.endIndex })}
+							side={coneSideOfWork(causality, {
+								startIndex: step.received.endIndex,
+								finishIndex: step.received.endIndex,
+							})}
 							onPress={() => inspect(step.received.endIndex)}
 						/>
 					);
@@ -172,7 +188,9 @@ interface BarProps extends Extent {
 	readonly nodeLabel: string;
 	readonly name: string;
 	readonly durationText: string;
-	/** Selects the bar's style. A `stay` is the time that a node spends between receiving a message and sending the next. */
+	/**
+	 * Selects the bar's style. A `stay` is the time that a node spends between receiving a message and sending the next.
+	 */
 	readonly variant: SpanView["status"] | ArrowView["fate"] | "stay";
 	readonly depth?: number;
 	/** Whether an event is selected. If so, bars outside its causal cone (its causes and effects) are dimmed. */
@@ -182,7 +200,18 @@ interface BarProps extends Extent {
 	onPress(): void;
 }
 
-function WaterfallBar({ nodeLabel, name, durationText, variant, depth = 0, hasSelectedEvent, side, leftRatio, widthRatio, onPress }: BarProps): ReactElement {
+function WaterfallBar({
+	nodeLabel,
+	name,
+	durationText,
+	variant,
+	depth = 0,
+	hasSelectedEvent,
+	side,
+	leftRatio,
+	widthRatio,
+	onPress,
+}: BarProps): ReactElement {
 	const isLabelOnLeft = leftRatio + widthRatio > 0.75;
 	return (
 		<div className={hasSelectedEvent && side === undefined ? "span dim" : "span"}>
@@ -198,7 +227,12 @@ function WaterfallBar({ nodeLabel, name, durationText, variant, depth = 0, hasSe
 					aria-label={`${nodeLabel} ${name}, ${labels.statusNames[variant]}, ${durationText}`}
 					onClick={onPress}
 				/>
-				<span className="span-time" style={isLabelOnLeft ? { right: `${(1 - leftRatio) * 100}%` } : { left: `${(leftRatio + widthRatio) * 100}%` }}>
+				<span
+					className="span-time"
+					style={
+						isLabelOnLeft ? { right: `${(1 - leftRatio) * 100}%` } : { left: `${(leftRatio + widthRatio) * 100}%` }
+					}
+				>
 					{durationText}
 				</span>
 			</span>

@@ -1,6 +1,6 @@
 /**
- * The services stage: the topology next to (or above) one tab per service view. Supplies each view with the facts at the displayed
- * time.
+ * The services stage: the topology next to (or above) one tab per service view. Supplies each view with the facts at
+ * the displayed time.
  */
 import * as Tabs from "@radix-ui/react-tabs";
 import { Columns2, Maximize2 } from "lucide-react";
@@ -93,13 +93,18 @@ export function ServiceViewHost({ view }: { readonly view: ServiceView }): React
 	const run = useRun();
 	const { plan } = run;
 	const { state, facts, answeredRequest } = useViewData(run, view);
-	const isStale = useRunState((runState) => answeredRequest === null || !isSameRequest(buildFactsRequest(runState), answeredRequest));
+	const isStale = useRunState(
+		(runState) => answeredRequest === null || !isSameRequest(buildFactsRequest(runState), answeredRequest),
+	);
 	const isAtRest = useRunState((runState) => !isPlaying(runState) && runState.run.mode !== "failed");
 	useBusyIndicator(run, isStale && isAtRest && answeredRequest !== null);
 	const nodes = state.shown?.view.nodes;
 	const causality = useRunState(({ causality: value }) => value);
 	const { Component } = view;
-	const selection = useMemo<EventSelection>(() => ({ causality, select: (index) => run.inspect({ kind: "event", index }) }), [run, causality]);
+	const selection = useMemo<EventSelection>(
+		() => ({ causality, select: (index) => run.inspect({ kind: "event", index }) }),
+		[run, causality],
+	);
 	const callbacks = useMemo<Pick<ViewProps, "nameOf" | "command">>(
 		() => ({ nameOf: ({ name }) => plan.names[name] ?? "", command: (line) => void run.command(line) }),
 		[run, plan],
@@ -107,14 +112,23 @@ export function ServiceViewHost({ view }: { readonly view: ServiceView }): React
 	return (
 		<SelectionContext value={selection}>
 			<div className="view-body" aria-busy={isStale}>
-				<Component plan={plan} atUs={Math.floor(shownUs(state))} facts={facts} statusOf={(node) => nodes?.[node]?.status ?? "down"} {...callbacks} />
+				<Component
+					plan={plan}
+					atUs={Math.floor(shownUs(state))}
+					facts={facts}
+					statusOf={(node) => nodes?.[node]?.status ?? "down"}
+					{...callbacks}
+				/>
 				{causality !== null && <ConeLine facts={facts} causality={causality} />}
 			</div>
 		</SelectionContext>
 	);
 }
 
-/** Shows the run's busy indicator once `isWaiting` has lasted a moment, so that outdated figures are not taken for final ones. */
+/**
+ * Shows the run's busy indicator once `isWaiting` has lasted a moment, so that outdated figures are not taken for final
+ * ones.
+ */
 function useBusyIndicator({ store }: RunController, isWaiting: boolean): void {
 	useEffect(() => {
 		if (!isWaiting) return;
@@ -128,7 +142,10 @@ function useBusyIndicator({ store }: RunController, isWaiting: boolean): void {
 
 /** The request for the facts at the time that a run state displays. */
 function buildFactsRequest({ cursorUs, run }: RunState): LatestFactsRequest {
-	return { atUs: cursorUs, version: cursorUs === null ? run.events + run.committedEvents + (run.mode === "ended" ? 0.5 : 0) : 0 };
+	return {
+		atUs: cursorUs,
+		version: cursorUs === null ? run.events + run.committedEvents + (run.mode === "ended" ? 0.5 : 0) : 0,
+	};
 }
 
 interface ViewData {

@@ -1,6 +1,6 @@
 /**
- * Lays out branches as stacked timelines. Children go below their parent, earlier branch points further down, so that no connector
- * crosses a line. Pure.
+ * Lays out branches as stacked timelines. Children go below their parent, earlier branch points further down, so that
+ * no connector crosses a line. Pure.
  */
 
 export interface BranchSpan {
@@ -28,7 +28,13 @@ export function layOutBranches(branches: readonly BranchSpan[]): readonly Branch
 		if (seen.has(span.branch)) return;
 		seen.add(span.branch);
 		const row = rows.length;
-		rows.push({ branch: span.branch, row, parentRow, fromUs: parentRow < 0 ? 0 : span.forkUs, toUs: Math.max(span.untilUs, span.forkUs) });
+		rows.push({
+			branch: span.branch,
+			row,
+			parentRow,
+			fromUs: parentRow < 0 ? 0 : span.forkUs,
+			toUs: Math.max(span.untilUs, span.forkUs),
+		});
 		const children = branches.filter(({ parent, branch }) => parent === span.branch && branch !== span.branch);
 		for (const child of [...children].sort((a, b) => b.forkUs - a.forkUs || a.branch - b.branch)) visit(child, row);
 	};

@@ -1,4 +1,7 @@
-/** Decides where charts end. Incomplete intervals are left out, because a half-elapsed interval would look like half the load. Pure. */
+/**
+ * Decides where charts end. Incomplete intervals are left out, because a half-elapsed interval would look like half the
+ * load. Pure.
+ */
 
 /** The end of a live chart advances in steps of at most 1/100 of the run, too small to notice. */
 const stepsPerRun = 100;

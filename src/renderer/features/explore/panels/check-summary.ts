@@ -13,8 +13,12 @@ export interface CheckSummary extends CheckBadge {
 const statusesByUrgency = ["failed", "undecided", "open", "soFar", "passed"] as const;
 
 /** @returns null if there are no checks */
-export function summariseChecks(checks: readonly Pick<CheckResultView, "result" | "final">[], isAtEnd: boolean): CheckSummary | null {
-	const countOf = (status: CheckStatus): number => checks.filter((check) => checkStatusOf(check, isAtEnd) === status).length;
+export function summariseChecks(
+	checks: readonly Pick<CheckResultView, "result" | "final">[],
+	isAtEnd: boolean,
+): CheckSummary | null {
+	const countOf = (status: CheckStatus): number =>
+		checks.filter((check) => checkStatusOf(check, isAtEnd) === status).length;
 	const status = statusesByUrgency.find((candidate) => countOf(candidate) > 0);
 	if (status === undefined) return null;
 	const okCount = countOf("passed") + countOf("soFar");

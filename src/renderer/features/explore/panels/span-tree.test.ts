@@ -27,7 +27,9 @@ test("lists messages in order, with each node's time between receiving and sendi
 	const back = { from: 2, to: 1, sentUs: 160, endUs: -1, fate: "underWay" } as const;
 	const { steps, toUs } = layOutRequest([root], [back, lost, onward, request]);
 	expect(toUs).toBe(200);
-	expect(steps.map((step) => [step.kind === "message" ? step.message : `at ${step.node}`, step.fromUs, step.toUs])).toEqual([
+	expect(
+		steps.map((step) => [step.kind === "message" ? step.message : `at ${step.node}`, step.fromUs, step.toUs]),
+	).toEqual([
 		[request, 100, 120],
 		["at 1", 120, 130],
 		[onward, 130, 140],

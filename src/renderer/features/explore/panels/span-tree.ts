@@ -1,4 +1,7 @@
-/** Lays out a request as a waterfall: its span tree, then its messages in order with the time spent at each node between them. Pure. */
+/**
+ * Lays out a request as a waterfall: its span tree, then its messages in order with the time spent at each node between
+ * them. Pure.
+ */
 
 export interface SpanLike {
 	readonly node: number;
@@ -31,7 +34,10 @@ export interface SpanRow<Span extends SpanLike> extends Extent {
 	readonly depth: number;
 }
 
-/** A message in flight, or a stay: a node's time between receiving a message and sending the next (queueing, working or waiting). */
+/**
+ * A message in flight, or a stay: a node's time between receiving a message and sending the next (queueing, working or
+ * waiting).
+ */
 export type StepRow<Message extends MessageLike> = Extent & { readonly fromUs: number; readonly toUs: number } & (
 		| { readonly kind: "message"; readonly message: Message }
 		| { readonly kind: "stay"; readonly node: number; readonly received: Message }
@@ -54,13 +60,22 @@ export function layOutRequest<Span extends SpanLike, Message extends MessageLike
 	const fromUs = startsUs.reduce((min, us) => Math.min(min, us), Number.POSITIVE_INFINITY);
 	const toUs = endsUs.reduce((max, us) => Math.max(max, us), 0);
 	const totalUs = Math.max(1, toUs - fromUs);
-	const extent = (startUs: number, endUs: number): Extent => ({ leftRatio: (startUs - fromUs) / totalUs, widthRatio: (endUs - startUs) / totalUs });
-	const rows = flattenSpanTree(spans).map(({ span, depth }) => ({ span, depth, ...extent(span.startedUs, span.finishedUs < 0 ? toUs : span.finishedUs) }));
+	const extent = (startUs: number, endUs: number): Extent => ({
+		leftRatio: (startUs - fromUs) / totalUs,
+		widthRatio: (endUs - startUs) / totalUs,
+	});
+	const rows = flattenSpanTree(spans).map(({ span, depth }) => ({
+		span,
+		depth,
+		...extent(span.startedUs, span.finishedUs < 0 ? toUs : span.finishedUs),
+	}));
 	const steps = buildSteps(messages, toUs).map((step) => ({ ...step, ...extent(step.fromUs, step.toUs) }));
 	return { rows, steps, fromUs, toUs };
 }
 
-function flattenSpanTree<Span extends SpanLike>(spans: readonly Span[]): readonly { readonly span: Span; readonly depth: number }[] {
+function flattenSpanTree<Span extends SpanLike>(
+	spans: readonly Span[],
+): readonly { readonly span: Span; readonly depth: number }[] {
 	const keyOf = (node: number, sequence: number): string => `${node}#${sequence}`;
 	const keys = new Set(spans.map(({ node, sequence }) => keyOf(node, sequence)));
 	const ordered = [...spans].sort((a, b) => a.startedUs - b.startedUs);
@@ -70,7 +85,9 @@ function flattenSpanTree<Span extends SpanLike>(spans: readonly Span[]): readonl
 		if (seen.has(span)) return;
 		seen.add(span);
 		tree.push({ span, depth });
-		for (const child of ordered.filter(({ parentNode, parentSequence }) => parentNode === span.node && parentSequence === span.sequence))
+		for (const child of ordered.filter(
+			({ parentNode, parentSequence }) => parentNode === span.node && parentSequence === span.sequence,
+		))
 			visit(child, depth + 1);
 	};
 	for (const span of ordered) if (!keys.has(keyOf(span.parentNode, span.parentSequence))) visit(span, 0);
@@ -82,11 +99,20 @@ function buildSteps<Message extends MessageLike>(messages: readonly Message[], t
 	const matchedSends = new Set<Message>();
 	const stays = ordered.flatMap((received) => {
 		const next =
-			received.fate === "delivered" ? ordered.find((sent) => sent.from === received.to && sent.sentUs >= received.endUs && !matchedSends.has(sent)) : undefined;
+			received.fate === "delivered"
+				? ordered.find((sent) => sent.from === received.to && sent.sentUs >= received.endUs && !matchedSends.has(sent))
+				: undefined;
 		if (next === undefined) return [];
 		matchedSends.add(next);
-		return next.sentUs === received.endUs ? [] : [{ kind: "stay" as const, node: received.to, received, fromUs: received.endUs, toUs: next.sentUs }];
+		return next.sentUs === received.endUs
+			? []
+			: [{ kind: "stay" as const, node: received.to, received, fromUs: received.endUs, toUs: next.sentUs }];
 	});
-	const transits = ordered.map((message) => ({ kind: "message" as const, message, fromUs: message.sentUs, toUs: message.endUs < 0 ? toUs : message.endUs }));
+	const transits = ordered.map((message) => ({
+		kind: "message" as const,
+		message,
+		fromUs: message.sentUs,
+		toUs: message.endUs < 0 ? toUs : message.endUs,
+	}));
 	return [...transits, ...stays].sort((a, b) => a.fromUs - b.fromUs || a.toUs - b.toUs);
 }

@@ -1,4 +1,7 @@
-/** State for text typed into a side panel. It outlives the panel, which a click in the topology replaces with the inspector. */
+/**
+ * State for text typed into a side panel. It outlives the panel, which a click in the topology replaces with the
+ * inspector.
+ */
 import { useState } from "react";
 import { useRun } from "../../../parts/context.ts";
 import type { RunController } from "../state/run-controller.ts";

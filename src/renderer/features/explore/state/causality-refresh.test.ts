@@ -6,7 +6,8 @@ import type { RunState } from "./run-state.ts";
 
 const createCausality = (index: number, future: readonly number[]) =>
 	({ index, past: new Set<number>(), future: new Set(future) }) as unknown as RunState["causality"];
-const createDetail = (neighbourCount: number) => ({ neighbours: Array.from({ length: neighbourCount }) }) as unknown as RunState["detail"];
+const createDetail = (neighbourCount: number) =>
+	({ neighbours: Array.from({ length: neighbourCount }) }) as unknown as RunState["detail"];
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

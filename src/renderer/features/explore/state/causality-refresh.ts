@@ -1,6 +1,7 @@
 /**
- * Keeps the causal highlight current while a run advances: the selected event's future grows, its past does not. Reloads after new
- * events are committed, one request at a time and throttled during play. Stops once the future reaches `causalEventsMax`.
+ * Keeps the causal highlight current while a run advances: the selected event's future grows, its past does not.
+ * Reloads after new events are committed, one request at a time and throttled during play. Stops once the future
+ * reaches `causalEventsMax`.
  */
 
 import { LatestRequest } from "../../../state/latest-request.ts";

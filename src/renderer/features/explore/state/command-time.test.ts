@@ -4,7 +4,8 @@ import { parseLiveLine } from "../../../../shared/command/command-grammar.ts";
 import { findTimeProblem } from "./command-time.ts";
 
 const plan = frontPlan();
-const problemOf = (line: string, nowUs = 2_000_000) => findTimeProblem(parseLiveLine(line, plan), plan, { nowUs, untilUs: 10_000_000 });
+const problemOf = (line: string, nowUs = 2_000_000) =>
+	findTimeProblem(parseLiveLine(line, plan), plan, { nowUs, untilUs: 10_000_000 });
 
 test.each([
 	["1s crash web-1", "1s has passed", true],
@@ -17,5 +18,9 @@ test.each([
 });
 
 test("commands within the run, or for a branch from its end, have no problem", () => {
-	expect([problemOf("2s crash web-1"), problemOf("crash web-1 for 1s"), problemOf("12s crash web-1", 10_000_000)]).toEqual([null, null, null]);
+	expect([
+		problemOf("2s crash web-1"),
+		problemOf("crash web-1 for 1s"),
+		problemOf("12s crash web-1", 10_000_000),
+	]).toEqual([null, null, null]);
 });

@@ -10,9 +10,16 @@ export interface TimeProblem {
 	readonly isRefused: boolean;
 }
 
-export function findTimeProblem(rule: Rule, plan: Plan, { nowUs, untilUs }: { readonly nowUs: number; readonly untilUs: number }): TimeProblem | null {
-	if (rule.startUs !== null && rule.startUs < nowUs) return { text: strings.palette.timePassed(formatDurationUs(rule.startUs)), isRefused: true };
+export function findTimeProblem(
+	rule: Rule,
+	plan: Plan,
+	{ nowUs, untilUs }: { readonly nowUs: number; readonly untilUs: number },
+): TimeProblem | null {
+	if (rule.startUs !== null && rule.startUs < nowUs)
+		return { text: strings.palette.timePassed(formatDurationUs(rule.startUs)), isRefused: true };
 	// A branch from the end of a run gets a later end.
 	const lateness = nowUs < untilUs ? describeLateness({ atUs: nowUs, line: formatRule(rule, plan) }, untilUs) : null;
-	return lateness === null ? null : { text: strings.palette.late(lateness, formatDurationUs(untilUs)), isRefused: lateness === noEffectText };
+	return lateness === null
+		? null
+		: { text: strings.palette.late(lateness, formatDurationUs(untilUs)), isRefused: lateness === noEffectText };
 }

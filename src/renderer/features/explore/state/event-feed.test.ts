@@ -28,11 +28,16 @@ class FakeLog {
 
 	grow(eventCount: number): void {
 		const from = this.#log.starts.length;
-		for (let event = from; event < from + eventCount; event++) this.#log.add("timerFired", { atUs: event * intervalUs, node: 0 });
+		for (let event = from; event < from + eventCount; event++)
+			this.#log.add("timerFired", { atUs: event * intervalUs, node: 0 });
 	}
 
 	get run(): FeedRun {
-		return { plan, queryLog: (async (_name: string, request: PageRequest) => this.#respond(request)) as unknown as FeedRun["queryLog"] };
+		return {
+			plan,
+			queryLog: (async (_name: string, request: PageRequest) =>
+				this.#respond(request)) as unknown as FeedRun["queryLog"],
+		};
 	}
 
 	#respond({ fromIndex, toIndex, fromUs, limit, backwards }: PageRequest) {
@@ -40,7 +45,10 @@ class FakeLog {
 		const { starts, buffer } = this.#log;
 		const matching = starts
 			.map((_, index) => index)
-			.filter((index) => index >= (fromIndex ?? 0) && index <= (toIndex ?? starts.length) && index * intervalUs >= (fromUs ?? 0));
+			.filter(
+				(index) =>
+					index >= (fromIndex ?? 0) && index <= (toIndex ?? starts.length) && index * intervalUs >= (fromUs ?? 0),
+			);
 		const page = backwards ? matching.slice(-limit) : matching.slice(0, limit);
 		const words = page.flatMap((index) => {
 			const start = starts[index] as number;
@@ -54,7 +62,8 @@ class FakeLog {
 
 const createFeed = (log: FakeLog) => new EventFeed(log.run, parseSearch("", plan) as SearchQuery);
 const indexes = (feed: EventFeed) => feed.store.get().rows.map(({ event }) => event.index);
-const hasNoGap = (feed: EventFeed) => indexes(feed).every((index, row, all) => row === 0 || index === (all[row - 1] as number) + 1);
+const hasNoGap = (feed: EventFeed) =>
+	indexes(feed).every((index, row, all) => row === 0 || index === (all[row - 1] as number) + 1);
 
 test("seeking to a time loads the last event before it and its neighbours", async () => {
 	const feed = createFeed(new FakeLog(20_000));

@@ -1,6 +1,6 @@
 /**
- * Data source of the event list for one search: a contiguous, bounded window of the log around a target. Extends by a page in either
- * direction on request, and reloads when the target is outside it. No rendering.
+ * Data source of the event list for one search: a contiguous, bounded window of the log around a target. Extends by a
+ * page in either direction on request, and reloads when the target is outside it. No rendering.
  */
 import type { CallRequest } from "../../../../shared/contract/calls.ts";
 import { type EventPage, type PagedEvent, readEventPage } from "../../../../shared/contract/event-page.ts";
@@ -147,7 +147,8 @@ export class EventFeed {
 		const { rows, isFirst, isLast } = this.store.get();
 		const [first, last] = [rows[0], rows.at(-1)];
 		if (first === undefined || last === undefined) return isFirst && isLast;
-		if ("index" in target) return (isFirst || first.event.index <= target.index) && (isLast || target.index <= last.event.index);
+		if ("index" in target)
+			return (isFirst || first.event.index <= target.index) && (isLast || target.index <= last.event.index);
 		return (isFirst || first.event.atUs <= target.atUs) && (isLast || target.atUs < last.event.atUs);
 	}
 
@@ -166,13 +167,23 @@ export class EventFeed {
 		if (after === undefined || this.#isClosed) return;
 		this.#earlierIndex = before.next;
 		this.#laterIndex = after.next ?? Math.max(from, after.lastIndex + 1);
-		this.store.set({ rows: [...before.rows, ...after.rows], isFirst: before.next === null, isLast: after.next === null, total: after.total });
+		this.store.set({
+			rows: [...before.rows, ...after.rows],
+			isFirst: before.next === null,
+			isLast: after.next === null,
+			total: after.total,
+		});
 	}
 
 	/** Index of the last event at or before `atUs`; null if no event is later. */
 	async #lastIndexAt(atUs: number): Promise<number | null> {
 		const noFilter = { fromIndex: null, toIndex: null, toUs: null, kinds: null, nodes: null, text: null };
-		const page = await this.#run.queryLog("log.events", { ...noFilter, fromUs: Math.max(0, Math.floor(atUs)) + 1, limit: 1, backwards: false });
+		const page = await this.#run.queryLog("log.events", {
+			...noFilter,
+			fromUs: Math.max(0, Math.floor(atUs)) + 1,
+			limit: 1,
+			backwards: false,
+		});
 		const next = page?.indexes[0];
 		return next === undefined ? null : Math.max(0, next - 1);
 	}

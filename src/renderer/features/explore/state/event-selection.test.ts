@@ -12,7 +12,9 @@ interface Controller {
 /** Imported dynamically, because the module needs DOM types that the tests are compiled without. */
 let RunController: new (host: object, run: object, plan: object) => Controller;
 beforeAll(async () => {
-	const loaded: { readonly RunController: typeof RunController } = await import(/* @vite-ignore */ new URL("./run-controller.ts", import.meta.url).href);
+	const loaded: { readonly RunController: typeof RunController } = await import(
+		/* @vite-ignore */ new URL("./run-controller.ts", import.meta.url).href
+	);
 	({ RunController } = loaded);
 });
 
@@ -26,7 +28,11 @@ interface PendingRequest {
 function setUp() {
 	const requests: PendingRequest[] = [];
 	const failures: unknown[] = [];
-	const call = (name: string, { index }: { readonly index: number }, { signal }: { readonly signal: AbortSignal }): Promise<never> =>
+	const call = (
+		name: string,
+		{ index }: { readonly index: number },
+		{ signal }: { readonly signal: AbortSignal },
+	): Promise<never> =>
 		new Promise((_, reject) => {
 			requests.push({ name, index, signal, reject });
 			signal.addEventListener("abort", () => reject(new Error("cancelled")));

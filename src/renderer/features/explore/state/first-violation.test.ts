@@ -10,7 +10,11 @@ it.each([
 	["its end if no check failed", [check("passed", 100)], 5_000],
 ])("a finished run is shown at %s", async (_, checks, expectedUs) => {
 	const times: number[] = [];
-	const controller = { state: { run: { virtualUs: 5_000 } }, queryLog: async () => ({ checks }), seek: (atUs: number) => times.push(atUs) };
+	const controller = {
+		state: { run: { virtualUs: 5_000 } },
+		queryLog: async () => ({ checks }),
+		seek: (atUs: number) => times.push(atUs),
+	};
 	await seekFirstViolation(controller as unknown as RunController);
 	expect(times).toEqual([expectedUs]);
 });

@@ -10,7 +10,12 @@ afterEach(() => void vi.useRealTimers());
 function setUp(entryCount: number) {
 	const call = vi.fn(() => Promise.resolve({ entries: Array.from({ length: entryCount }) }));
 	const answeredTimes: (number | null)[] = [];
-	const feed = new LatestFactsFeed({ client: { call } as unknown as LabClient, run: "r1", names: [0], onFacts: (_, { atUs }) => answeredTimes.push(atUs) });
+	const feed = new LatestFactsFeed({
+		client: { call } as unknown as LabClient,
+		run: "r1",
+		names: [0],
+		onFacts: (_, { atUs }) => answeredTimes.push(atUs),
+	});
 	return { call, answeredTimes, request: (atUs: number) => feed.request({ atUs, version: 0 }) };
 }
 

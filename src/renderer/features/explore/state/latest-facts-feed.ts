@@ -1,6 +1,6 @@
 /**
- * Fetches the latest published facts at the displayed time, for service views. Keeps one request in flight and is throttled below
- * the rate of status pushes. No rendering.
+ * Fetches the latest published facts at the displayed time, for service views. Keeps one request in flight and is
+ * throttled below the rate of status pushes. No rendering.
  */
 import type { LabClient } from "../../../../shared/contract/client.ts";
 import { statusIntervalMs } from "../../../../shared/contract/pushes.ts";
@@ -43,7 +43,8 @@ export class LatestFactsFeed {
 	}
 
 	request(request: LatestFactsRequest): void {
-		if (this.#dependencies.names.length === 0 || (this.#latest !== null && isSameRequest(request, this.#latest))) return;
+		if (this.#dependencies.names.length === 0 || (this.#latest !== null && isSameRequest(request, this.#latest)))
+			return;
 		this.#latest = request;
 		this.#requests.request(request);
 	}

@@ -10,7 +10,9 @@ afterEach(() => void vi.useRealTimers());
 /** Creates a feed with a fake client that responds when `respond` is called. */
 function setUp() {
 	const pending: ((faults: readonly string[]) => void)[] = [];
-	const client = { call: () => new Promise((resolve) => pending.push((faults) => resolve({ faults }))) } as unknown as LabClient;
+	const client = {
+		call: () => new Promise((resolve) => pending.push((faults) => resolve({ faults }))),
+	} as unknown as LabClient;
 	const store = new Store({ run: { run: "r1", untilUs: 10 }, marks: [] } as unknown as RunState);
 	const lifetime = new AbortController();
 	const respond = async (...faults: readonly string[]): Promise<void> => {

@@ -1,4 +1,6 @@
-/** Fetches the scrubber's fault markers as a run advances: at most twice a second, one request at a time. No rendering. */
+/**
+ * Fetches the scrubber's fault markers as a run advances: at most twice a second, one request at a time. No rendering.
+ */
 import type { LabClient } from "../../../../shared/contract/client.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 import type { Store } from "../../../state/store.ts";
@@ -12,7 +14,11 @@ export function createMarksFeed(client: LabClient, store: Store<RunState>, close
 	const requests = new LatestRequest({
 		async run() {
 			const { run, untilUs } = store.get().run;
-			const density = await client.call("log.density", { run, fromUs: 0, toUs: untilUs, buckets: 1, nodes: [0] }, { signal: closeSignal });
+			const density = await client.call(
+				"log.density",
+				{ run, fromUs: 0, toUs: untilUs, buckets: 1, nodes: [0] },
+				{ signal: closeSignal },
+			);
 			store.set({ marks: density.faults, marksOmitted: density.faultsOmitted });
 		},
 	});

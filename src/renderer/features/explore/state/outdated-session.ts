@@ -18,7 +18,10 @@ export async function attemptToContinue<Reply>(
 		return await reply;
 	} catch (error) {
 		if (error instanceof QuorateError && error.code === "session-outdated")
-			host.notify("warning", error.message, { kept: error.kept, action: { label: strings.run.runAgain, perform: () => void runAgain() } });
+			host.notify("warning", error.message, {
+				kept: error.kept,
+				action: { label: strings.run.runAgain, perform: () => void runAgain() },
+			});
 		else host.fail(error);
 		return undefined;
 	}

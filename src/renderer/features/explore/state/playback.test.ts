@@ -48,7 +48,10 @@ function startPlayback(speed: PlaybackState["speed"], cursorUs = 0) {
 	const store = new modules.Store({ cursorUs, isReplaying: false, speed, run: { virtualUs: 20_000_000 } });
 	const requestedTimes: number[] = [];
 	let endCount = 0;
-	const playback = new modules.Playback(store, { requestSnapshot: (atUs: number) => void requestedTimes.push(atUs), onEnd: () => void endCount++ });
+	const playback = new modules.Playback(store, {
+		requestSnapshot: (atUs: number) => void requestedTimes.push(atUs),
+		onEnd: () => void endCount++,
+	});
 	playback.start();
 	return { store, requestedTimes, playback, ends: () => endCount };
 }

@@ -5,7 +5,12 @@ const compare = (before: object | null, after: object) =>
 	compareStates({ before: before === null ? null : JSON.stringify(before), after: JSON.stringify(after) });
 
 test("changed fields come first, and a changed object is listed by its changed fields", () => {
-	expect(compare({ term: 1, role: "follower", votes: { n1: true }, old: 1 }, { term: 1, role: "leader", votes: { n1: true, n2: true } })).toEqual([
+	expect(
+		compare(
+			{ term: 1, role: "follower", votes: { n1: true }, old: 1 },
+			{ term: 1, role: "leader", votes: { n1: true, n2: true } },
+		),
+	).toEqual([
 		{ name: "role", kind: "changed", before: '"follower"', text: '"leader"' },
 		{ name: "votes.n2", kind: "added", text: "true" },
 		{ name: "old", kind: "removed", text: "1" },
@@ -15,7 +20,9 @@ test("changed fields come first, and a changed object is listed by its changed f
 
 test("a long list shows the items that were added and removed", () => {
 	const seen = Array.from({ length: 100 }, (_, i) => i);
-	expect(compare({ seen }, { seen: [...seen.slice(1), 99, 500] })).toEqual([{ name: "seen", kind: "items", added: "99, 500", removed: "0", length: 101 }]);
+	expect(compare({ seen }, { seen: [...seen.slice(1), 99, 500] })).toEqual([
+		{ name: "seen", kind: "items", added: "99, 500", removed: "0", length: 101 },
+	]);
 });
 
 test("after a start, every field is new", () => {

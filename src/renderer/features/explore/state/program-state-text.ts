@@ -35,7 +35,9 @@ export function fieldTexts(json: string | null): readonly FieldText[] {
 /** A state in a few characters per field, for the topology: lists and objects are counted, as in `3 votes`. */
 export function stateCaption(json: string | null): string {
 	const brief = (name: string, value: PlainValue): string =>
-		typeof value === "object" && value !== null ? `${Object.keys(value).length} ${name}` : `${name} ${oneLine(String(value), 24)}`;
+		typeof value === "object" && value !== null
+			? `${Object.keys(value).length} ${name}`
+			: `${name} ${oneLine(String(value), 24)}`;
 	const fields = Object.entries(parseFields(json)).slice(0, 4);
 	return fields.map(([name, value]) => brief(oneLine(name, 24), value).trim()).join(" · ");
 }
@@ -53,21 +55,35 @@ function subtract(list: readonly PlainValue[], other: readonly PlainValue[]): re
 
 const shortListCharsMax = 10;
 
-function compareValue(name: string, { before, after }: { readonly before: PlainValue; readonly after: PlainValue }, depth: number): readonly FieldChange[] {
+function compareValue(
+	name: string,
+	{ before, after }: { readonly before: PlainValue; readonly after: PlainValue },
+	depth: number,
+): readonly FieldChange[] {
 	const [beforeJson, afterJson] = [JSON.stringify(before), JSON.stringify(after)];
 	if (beforeJson === afterJson) return [{ name, kind: "same", text: valueText(after) }];
 	if (hasFields(before) && hasFields(after) && depth < depthMax) {
 		const changes = compareFields({ before, after }, `${name}.`, depth + 1).filter(({ kind }) => kind !== "same");
 		return changes.length > 0 ? changes : [{ name, kind: "same", text: valueText(after) }];
 	}
-	if (Array.isArray(before) && Array.isArray(after) && Math.max(beforeJson.length, afterJson.length) > shortListCharsMax) {
-		const [added, removed] = [subtract(after, before), subtract(before, after)].map((items) => valueText(items).slice(1).replace(/]$/, "")) as [string, string];
+	if (
+		Array.isArray(before) &&
+		Array.isArray(after) &&
+		Math.max(beforeJson.length, afterJson.length) > shortListCharsMax
+	) {
+		const [added, removed] = [subtract(after, before), subtract(before, after)].map((items) =>
+			valueText(items).slice(1).replace(/]$/, ""),
+		) as [string, string];
 		if (added !== "" || removed !== "") return [{ name, kind: "items", added, removed, length: after.length }];
 	}
 	return [{ name, kind: "changed", before: valueText(before), text: valueText(after) }];
 }
 
-function compareFields({ before, after }: { readonly before: JsonFields; readonly after: JsonFields }, prefix: string, depth: number): readonly FieldChange[] {
+function compareFields(
+	{ before, after }: { readonly before: JsonFields; readonly after: JsonFields },
+	prefix: string,
+	depth: number,
+): readonly FieldChange[] {
 	return [...new Set([...Object.keys(after), ...Object.keys(before)])].flatMap((field): readonly FieldChange[] => {
 		const name = prefix + nameText(field);
 		if (!Object.hasOwn(before, field)) return [{ name, kind: "added", text: valueText(after[field]) }];
@@ -77,7 +93,13 @@ function compareFields({ before, after }: { readonly before: JsonFields; readonl
 }
 
 /** The changed fields first. A changed object is listed by its changed fields, as `votes.n1`. */
-export function compareStates({ before, after }: { readonly before: string | null; readonly after: string | null }): readonly FieldChange[] {
+export function compareStates({
+	before,
+	after,
+}: {
+	readonly before: string | null;
+	readonly after: string | null;
+}): readonly FieldChange[] {
 	const changes = compareFields({ before: parseFields(before), after: parseFields(after) }, "", 0);
 	return [...changes.filter(({ kind }) => kind !== "same"), ...changes.filter(({ kind }) => kind === "same")];
 }

@@ -1,6 +1,7 @@
 /**
- * Fetches the program step and the programs' states at a run's displayed time, and moves between steps. The displayed time and the
- * selection are the only position, so every view follows a move, and the steps follow every view. No rendering.
+ * Fetches the program step and the programs' states at a run's displayed time, and moves between steps. The displayed
+ * time and the selection are the only position, so every view follows a move, and the steps follow every view. No
+ * rendering.
  */
 import type { LabClient } from "../../../../shared/contract/client.ts";
 import { statusIntervalMs } from "../../../../shared/contract/pushes.ts";
@@ -47,11 +48,18 @@ interface StepQuery {
 }
 
 export class ProgramStepFeed {
-	readonly store = new Store<ProgramStepState>({ reply: null, node: null, isLoading: false, isStale: false, failure: "" });
+	readonly store = new Store<ProgramStepState>({
+		reply: null,
+		node: null,
+		isLoading: false,
+		isStale: false,
+		failure: "",
+	});
 	readonly #run: SteppedRun;
 	readonly #requests = new LatestRequest<StepQuery>({
 		run: (query, signal) => this.#fetch(query, signal),
-		cooldownMs: (durationMs) => (this.#failureCount > 0 ? retryMs : isPlaying(this.#run.store.get()) ? playingIntervalMs - durationMs : 0),
+		cooldownMs: (durationMs) =>
+			this.#failureCount > 0 ? retryMs : isPlaying(this.#run.store.get()) ? playingIntervalMs - durationMs : 0,
 	});
 	#latest: StepQuery | null = null;
 	/** Identifies the latest query and the length of the log at that time. */
@@ -98,7 +106,10 @@ export class ProgramStepFeed {
 		return this.#moves;
 	}
 
-	/** Goes to an event, and so to the step that contains it. @param node the event's node, which replaces a chosen node */
+	/**
+	 * Goes to an event, and so to the step that contains it.
+	 * @param node the event's node, which replaces a chosen node
+	 */
 	goTo({ index, atUs }: EventPlace, node?: number): void {
 		this.#isMoving = true;
 		if (node !== undefined && this.store.get().node !== null) this.store.set({ node });
@@ -149,7 +160,11 @@ export class ProgramStepFeed {
 	#refresh(): void {
 		if (this.#isMoving || this.#watcherCount === 0) return;
 		const state = this.#run.store.get();
-		const query = { atUs: Math.floor(shownUs(state)), index: state.selection?.kind === "event" ? state.selection.index : null, node: this.store.get().node };
+		const query = {
+			atUs: Math.floor(shownUs(state)),
+			index: state.selection?.kind === "event" ? state.selection.index : null,
+			node: this.store.get().node,
+		};
 		const key = `${query.atUs} ${query.index} ${query.node} ${state.run.events} ${state.run.mode}`;
 		if (key === this.#latestKey) return;
 		[this.#latest, this.#latestKey, this.#failureCount] = [query, key, 0];
@@ -167,7 +182,11 @@ export class ProgramStepFeed {
 
 	async #fetch(query: StepQuery, signal: AbortSignal): Promise<void> {
 		try {
-			const reply = await this.#run.client.call("log.step", { run: this.#run.store.get().run.run, ...query }, { signal });
+			const reply = await this.#run.client.call(
+				"log.step",
+				{ run: this.#run.store.get().run.run, ...query },
+				{ signal },
+			);
 			this.#failureCount = 0;
 			this.#clearStaleTimer();
 			this.store.set({ reply, isLoading: query !== this.#latest, isStale: false, failure: "" });

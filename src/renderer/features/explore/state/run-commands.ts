@@ -1,6 +1,6 @@
 /**
- * User operations on a run: send a command, branch, undo, end and continue. Rejections are shown where the user acted, or else as a
- * notice. No rendering.
+ * User operations on a run: send a command, branch, undo, end and continue. Rejections are shown where the user acted,
+ * or else as a notice. No rendering.
  */
 import { readEventPage } from "../../../../shared/contract/event-page.ts";
 import type { EventKind } from "../../../../shared/events/event-schema.ts";
@@ -53,8 +53,10 @@ export class RunCommands {
 	async submit(line: string): Promise<CommandResult> {
 		const { cursorUs, run } = this.#state;
 		const { host } = this.#dependencies;
-		if (host.repeatWith !== undefined) return { isAccepted: true, rejection: await host.repeatWith({ atUs: Math.round(shownUs(this.#state)), line }) };
-		if (cursorUs !== null || !this.#dependencies.canAdvance()) return this.#forkWith(cursorUs ?? run.virtualUs, [line], labels.forkedWith(line));
+		if (host.repeatWith !== undefined)
+			return { isAccepted: true, rejection: await host.repeatWith({ atUs: Math.round(shownUs(this.#state)), line }) };
+		if (cursorUs !== null || !this.#dependencies.canAdvance())
+			return this.#forkWith(cursorUs ?? run.virtualUs, [line], labels.forkedWith(line));
 		const request = host.attempt(host.client.call("runs.command", { run: this.#id, line, atUs: null }));
 		this.#lastRequest = request;
 		const reply = await request;
@@ -82,7 +84,15 @@ export class RunCommands {
 		// Ignore a second click while a branch is being created.
 		if (this.#state.busy === "forking") return { isAccepted: false, rejection: "" };
 		this.#dependencies.stopReplay();
-		const request = { run: this.#id, atUs: Math.round(atUs), commands, untilUs: null, separate: false, speed: this.#state.speed, startPaused: true };
+		const request = {
+			run: this.#id,
+			atUs: Math.round(atUs),
+			commands,
+			untilUs: null,
+			separate: false,
+			speed: this.#state.speed,
+			startPaused: true,
+		};
 		const { store } = this.#dependencies;
 		store.set({ busy: "forking" });
 		const forked = await attemptToContinue(host, this.#state.run, host.client.call("runs.fork", request));
@@ -100,8 +110,18 @@ export class RunCommands {
 		const { host } = this.#dependencies;
 		const kinds: EventKind[] = ["commandApplied"];
 		// The text excludes the commands derived from rules, which could fill the page.
-		const filter = { fromIndex: null, toIndex: null, fromUs: null, toUs: Math.round(shownUs(this.#state)), kinds, nodes: null, text: "user: " };
-		const page = await host.attempt(host.client.call("log.events", { run: this.#id, ...filter, limit: undoHistoryMax, backwards: true }));
+		const filter = {
+			fromIndex: null,
+			toIndex: null,
+			fromUs: null,
+			toUs: Math.round(shownUs(this.#state)),
+			kinds,
+			nodes: null,
+			text: "user: ",
+		};
+		const page = await host.attempt(
+			host.client.call("log.events", { run: this.#id, ...filter, limit: undoHistoryMax, backwards: true }),
+		);
 		if (page === undefined) return;
 		const logged = readEventPage(page)
 			.filter(({ fields }) => fields.origin === "user")
@@ -149,10 +169,9 @@ export function commandsBeforeLast(
 ): { readonly atUs: number; readonly lines: readonly string[] } | null {
 	const atUs = Math.max(logged.at(-1)?.atUs ?? -1, sent.at(-1)?.atUs ?? -1);
 	if (atUs < 0) return null;
-	const [loggedLines, sentLines] = [logged, sent].map((list) => list.filter((command) => command.atUs === atUs).map(({ line }) => line)) as [
-		string[],
-		string[],
-	];
+	const [loggedLines, sentLines] = [logged, sent].map((list) =>
+		list.filter((command) => command.atUs === atUs).map(({ line }) => line),
+	) as [string[], string[]];
 	return { atUs, lines: (sentLines.length > loggedLines.length ? sentLines : loggedLines).slice(0, -1) };
 }
 

@@ -1,6 +1,6 @@
 /**
- * Compares two runs side by side: keeps the second at the time of the current one and finds the first differing event. The second
- * run is read-only. No rendering.
+ * Compares two runs side by side: keeps the second at the time of the current one and finds the first differing event.
+ * The second run is read-only. No rendering.
  */
 import type { CompareView } from "../../../state/contract-types.ts";
 import { Store } from "../../../state/store.ts";
@@ -10,7 +10,10 @@ import { shownUs } from "./run-state.ts";
 const compareIntervalMs = 1_500;
 
 export interface ComparisonState {
-	/** Null until the first comparison. `here` and `there` are the first differing events of the current and the other run. */
+	/**
+	 * Null until the first comparison. `here` and `there` are the first differing events of the current and the other
+	 * run.
+	 */
 	readonly result: CompareView | null;
 }
 
@@ -71,7 +74,8 @@ export class RunComparison {
 	async #compare(): Promise<void> {
 		const version = `${this.current.state.run.committedEvents} ${this.other.state.run.committedEvents}`;
 		const previous = this.store.get().result;
-		if (version === this.#comparedVersion || (previous !== null && previous.here !== null && previous.there !== null)) return;
+		if (version === this.#comparedVersion || (previous !== null && previous.here !== null && previous.there !== null))
+			return;
 		this.#comparedVersion = version;
 		this.#isComparing = true;
 		const result = await this.current.queryLog("log.compare", { other: this.other.id });

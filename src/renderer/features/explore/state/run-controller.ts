@@ -1,6 +1,6 @@
 /**
- * Controls one run in the window: playback, seeking, commands, branches and selection. Turns the lab service's pushes and replies
- * into `RunState`, which views read. No rendering.
+ * Controls one run in the window: playback, seeking, commands, branches and selection. Turns the lab service's pushes
+ * and replies into `RunState`, which views read. No rendering.
  */
 
 import type { CallName, CallReply, CallRequest } from "../../../../shared/contract/calls.ts";
@@ -91,7 +91,12 @@ export class RunController {
 			onEnd: () => (this.canAdvance ? this.#toPresent() : this.seek(this.state.run.virtualUs)),
 		});
 		this.notes = new RunNotes({ client: host.client, store: this.store, attempt: (reply) => this.#attempt(reply) });
-		this.commands = new RunCommands({ host, store: this.store, canAdvance: () => this.canAdvance, stopReplay: () => this.#playback.stop() });
+		this.commands = new RunCommands({
+			host,
+			store: this.store,
+			canAdvance: () => this.canAdvance,
+			stopReplay: () => this.#playback.stop(),
+		});
 	}
 
 	static async open(host: RunHost, run: RunView): Promise<RunController> {
@@ -142,7 +147,8 @@ export class RunController {
 		const previous = this.state.run;
 		this.#notifyIfEnded(run);
 		this.store.set({ run });
-		if (previous.mode !== run.mode || previous.committedEvents !== run.committedEvents) this.#marksThrottle.trigger(true);
+		if (previous.mode !== run.mode || previous.committedEvents !== run.committedEvents)
+			this.#marksThrottle.trigger(true);
 		this.#causalityRefresh.onRun();
 	}
 
@@ -154,7 +160,8 @@ export class RunController {
 
 	/** Reports that the "run until" condition was met, which can happen too fast to see. */
 	onPaused({ reason, virtualUs }: PausedPush): void {
-		if (this.#waitLabel !== "" && reason === "predicate") this.#host.notify("note", strings.run.conditionMet(this.#waitLabel, virtualUs), { run: this.id });
+		if (this.#waitLabel !== "" && reason === "predicate")
+			this.#host.notify("note", strings.run.conditionMet(this.#waitLabel, virtualUs), { run: this.id });
 		this.#waitLabel = "";
 	}
 
@@ -166,7 +173,8 @@ export class RunController {
 	onReading(done: number, total: number): void {
 		clearTimeout(this.#readProgressTimer);
 		this.store.set({ readRatio: done < total ? done / total : null });
-		if (done < total) this.#readProgressTimer = setTimeout(() => this.store.set({ readRatio: null }), readProgressTimeoutMs);
+		if (done < total)
+			this.#readProgressTimer = setTimeout(() => this.store.set({ readRatio: null }), readProgressTimeoutMs);
 	}
 
 	// --- time
@@ -202,14 +210,16 @@ export class RunController {
 
 	async setSpeed(speed: Speed): Promise<void> {
 		this.store.set({ speed });
-		if (this.canAdvance) await this.#attempt(this.client.call("runs.setSpeed", { run: this.id, speed: toLiveSpeed(speed) }));
+		if (this.canAdvance)
+			await this.#attempt(this.client.call("runs.setSpeed", { run: this.id, speed: toLiveSpeed(speed) }));
 	}
 
 	/** Moves the cursor to `atUs` and pauses a live run, so that the user misses nothing. */
 	seek(atUs: number): void {
 		const { run, cursorUs } = this.state;
 		const clampedUs = Math.min(Math.max(0, Math.round(atUs)), run.virtualUs);
-		if (cursorUs === null && run.mode === "running") void this.#attempt(this.client.call("runs.pause", { run: this.id }));
+		if (cursorUs === null && run.mode === "running")
+			void this.#attempt(this.client.call("runs.pause", { run: this.id }));
 		this.store.set({ cursorUs: clampedUs });
 		this.#snapshots.request(clampedUs);
 	}
@@ -255,7 +265,10 @@ export class RunController {
 	}
 
 	/** @param label describes the condition in the notice shown when it is met */
-	async runUntil(until: { readonly untilUs: number | null; readonly waitFor: WaitFor | null }, label = ""): Promise<void> {
+	async runUntil(
+		until: { readonly untilUs: number | null; readonly waitFor: WaitFor | null },
+		label = "",
+	): Promise<void> {
 		if (!this.canAdvance) {
 			if (until.untilUs !== null) this.seek(until.untilUs);
 			else this.#host.notify("warning", strings.run.notLive);
@@ -267,11 +280,27 @@ export class RunController {
 	}
 
 	/** Seeks to the next or previous event time and selects that event, unless a node is being inspected. */
-	async #stepRecorded({ kinds, backwards }: { readonly kinds: readonly EventKind[] | null; readonly backwards: boolean }): Promise<void> {
+	async #stepRecorded({
+		kinds,
+		backwards,
+	}: {
+		readonly kinds: readonly EventKind[] | null;
+		readonly backwards: boolean;
+	}): Promise<void> {
 		const atUs = shownUs(this.state);
 		const bounds = backwards ? { fromUs: null, toUs: Math.max(0, atUs - 1) } : { fromUs: atUs + 1, toUs: null };
 		const page = await this.#attempt(
-			this.client.call("log.events", { run: this.id, fromIndex: null, toIndex: null, ...bounds, kinds, nodes: null, text: null, limit: 1, backwards }),
+			this.client.call("log.events", {
+				run: this.id,
+				fromIndex: null,
+				toIndex: null,
+				...bounds,
+				kinds,
+				nodes: null,
+				text: null,
+				limit: 1,
+				backwards,
+			}),
 		);
 		const event = page === undefined ? undefined : readEventPage(page)[0];
 		if (event !== undefined) {
@@ -306,7 +335,10 @@ export class RunController {
 		if (selection?.kind !== "event") return;
 		const { index } = selection;
 		this.#causalityRefresh.onSelected();
-		const loaded = await this.#attempt(loadEventDetail(this.client, { run: this.id, plan: this.plan }, index, signal), signal);
+		const loaded = await this.#attempt(
+			loadEventDetail(this.client, { run: this.id, plan: this.plan }, index, signal),
+			signal,
+		);
 		if (!signal.aborted) this.store.set(loaded ?? { detail: null, causality: null });
 	}
 
@@ -320,8 +352,10 @@ export class RunController {
 	selectNextMessage(step: 1 | -1): void {
 		const { selection, shown } = this.state;
 		const flights = shown?.flights ?? [];
-		const position = selection?.kind === "message" ? flights.findIndex((flight) => isSameFlight(flight, selection.flight)) : -1;
-		const flight = flights[position < 0 ? (step > 0 ? 0 : flights.length - 1) : (position + step + flights.length) % flights.length];
+		const position =
+			selection?.kind === "message" ? flights.findIndex((flight) => isSameFlight(flight, selection.flight)) : -1;
+		const flight =
+			flights[position < 0 ? (step > 0 ? 0 : flights.length - 1) : (position + step + flights.length) % flights.length];
 		if (flight !== undefined) void this.select({ kind: "message", flight });
 	}
 
@@ -398,8 +432,13 @@ export class RunController {
 	 * @param cancelSignal cancels the query, as does closing the run
 	 * @returns undefined if cancelled or if every attempt failed
 	 */
-	async queryLog<Name extends LogCall>(name: Name, request: Omit<CallRequest<Name>, "run">, cancelSignal?: AbortSignal): Promise<CallReply<Name> | undefined> {
-		const signal = cancelSignal === undefined ? this.#lifetime.signal : AbortSignal.any([this.#lifetime.signal, cancelSignal]);
+	async queryLog<Name extends LogCall>(
+		name: Name,
+		request: Omit<CallRequest<Name>, "run">,
+		cancelSignal?: AbortSignal,
+	): Promise<CallReply<Name> | undefined> {
+		const signal =
+			cancelSignal === undefined ? this.#lifetime.signal : AbortSignal.any([this.#lifetime.signal, cancelSignal]);
 		for (let attempt = 0; attempt < queryAttemptsMax && !signal.aborted; attempt++) {
 			try {
 				return await this.client.call(name, { ...request, run: this.id } as unknown as CallRequest<Name>, { signal });

@@ -9,7 +9,11 @@ export interface RunHost {
 	/** Switches to another run, such as a new branch, and shows `message` as a notice. */
 	show(run: RunView, message: string): void;
 	/** Shows a notice. With `details.run`, it is removed when that run is no longer shown. */
-	notify(tone: "note" | "warning" | "fault", text: string, details?: Partial<Pick<Notice, "run" | "kept" | "advice" | "action">>): void;
+	notify(
+		tone: "note" | "warning" | "fault",
+		text: string,
+		details?: Partial<Pick<Notice, "run" | "kept" | "advice" | "action">>,
+	): void;
 	/** Shows why an action was rejected: at screen position `at`, or else as a notice. */
 	showRejection(text: string, at?: Point): void;
 	fail(error: unknown): void;

@@ -39,7 +39,11 @@ export class RunNotes {
 		const { id, ...note } = changed;
 		const reply = await attempt(client.call("notes.change", { session: store.get().run.session, note, newText }));
 		if (reply === undefined) return false;
-		store.set({ notes: store.get().notes.flatMap((other) => (other.id !== id ? [other] : newText === null ? [] : [{ ...other, text: newText }])) });
+		store.set({
+			notes: store
+				.get()
+				.notes.flatMap((other) => (other.id !== id ? [other] : newText === null ? [] : [{ ...other, text: newText }])),
+		});
 		return true;
 	}
 }

@@ -6,7 +6,15 @@ import type { CausalCone, ConeMessageSide, ConeSide } from "../../../../shared/p
 import type { ConeRings } from "../../../../shared/projection/cone-rings.ts";
 import { type NodeRoles, noNodeRoles } from "../../../../shared/projection/node-roles.ts";
 import type { Speed } from "../../../maths/speed-scale.ts";
-import type { BranchView, EventNeighbour, FlightView, LineView, NoteView, RunView, StateSnapshot } from "../../../state/contract-types.ts";
+import type {
+	BranchView,
+	EventNeighbour,
+	FlightView,
+	LineView,
+	NoteView,
+	RunView,
+	StateSnapshot,
+} from "../../../state/contract-types.ts";
 
 /** An item that commands can target. */
 export type Target =
@@ -15,9 +23,22 @@ export type Target =
 	/** A message in flight, as it was when selected. */
 	| { readonly kind: "message"; readonly flight: FlightView };
 
-export type Selection = Target | { readonly kind: "event"; readonly index: number } | { readonly kind: "check"; readonly id: string } | null;
+export type Selection =
+	| Target
+	| { readonly kind: "event"; readonly index: number }
+	| { readonly kind: "check"; readonly id: string }
+	| null;
 
-export const stageViews = ["split", "topology", "timeline", "services", "branches", "charts", "requests", "steps"] as const;
+export const stageViews = [
+	"split",
+	"topology",
+	"timeline",
+	"services",
+	"branches",
+	"charts",
+	"requests",
+	"steps",
+] as const;
 export type StageView = (typeof stageViews)[number];
 
 export const sideTabs = ["nodes", "events", "inspect", "checks", "notes", "guide"] as const;
@@ -184,8 +205,14 @@ export function coneSideOfEvent(causality: Causality | null, index: number): Con
 }
 
 /** Causal relation of a work span to the selected event; "both" if it starts in its past and ends in its future. */
-export function coneSideOfWork(causality: Causality | null, work: { readonly startIndex: number; readonly finishIndex: number }): ConeSide | undefined {
-	const [startSide, endSide] = [coneSideOfEvent(causality, work.startIndex), coneSideOfEvent(causality, work.finishIndex)];
+export function coneSideOfWork(
+	causality: Causality | null,
+	work: { readonly startIndex: number; readonly finishIndex: number },
+): ConeSide | undefined {
+	const [startSide, endSide] = [
+		coneSideOfEvent(causality, work.startIndex),
+		coneSideOfEvent(causality, work.finishIndex),
+	];
 	const isPast = startSide === "past" || endSide === "past" || endSide === "self";
 	const isFuture = startSide === "future" || startSide === "self" || endSide === "future";
 	if (isPast && isFuture) return "both";

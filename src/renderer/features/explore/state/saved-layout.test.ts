@@ -21,7 +21,10 @@ describe("a saved layout", () => {
 	});
 
 	test("matches nodes by name after the lab is edited", () => {
-		const { positions, lanes } = readLayout(writeLayout(savedLayout, plan), editedPlan) ?? { positions: new Map(), lanes: { order: [], hidden: new Set() } };
+		const { positions, lanes } = readLayout(writeLayout(savedLayout, plan), editedPlan) ?? {
+			positions: new Map(),
+			lanes: { order: [], hidden: new Set() },
+		};
 		expect([...positions]).toEqual([
 			[1, { x: 10, y: -20 }],
 			[2, { x: 300, y: 4 }],
@@ -49,13 +52,20 @@ describe("an invalid layout text", () => {
 		["a malformed lane order", { order: "abc", hidden: 5 }],
 		["hiding every lane", { hidden: ["a", "b", "c"] }],
 	])("%s is ignored and the defaults apply", (_, fields) => {
-		expect(readLayout(layoutText(fields), plan)).toEqual({ positions: new Map(), lanes: { order: [0, 1, 2], hidden: new Set() } });
+		expect(readLayout(layoutText(fields), plan)).toEqual({
+			positions: new Map(),
+			lanes: { order: [0, 1, 2], hidden: new Set() },
+		});
 	});
 
 	test("always yields each lane once, a visible lane and finite positions", () => {
 		const names = fc.array(fc.oneof(fc.constantFrom("a", "b", "c", "a", "nobody"), fc.jsonValue()), { maxLength: 6 });
 		const fields = fc.record(
-			{ places: fc.oneof(fc.dictionary(fc.constantFrom("a", "b", "x"), fc.jsonValue()), fc.jsonValue()), order: names, hidden: names },
+			{
+				places: fc.oneof(fc.dictionary(fc.constantFrom("a", "b", "x"), fc.jsonValue()), fc.jsonValue()),
+				order: names,
+				hidden: names,
+			},
 			{ requiredKeys: [] },
 		);
 		fc.assert(
@@ -64,7 +74,8 @@ describe("an invalid layout text", () => {
 				if (layout === undefined) throw new Error("a layout of the current version must parse");
 				expect([...layout.lanes.order].sort()).toEqual([0, 1, 2]);
 				expect(layout.lanes.hidden.size).toBeLessThan(3);
-				for (const { x, y } of layout.positions.values()) expect([Number.isFinite(x), Number.isFinite(y)]).toEqual([true, true]);
+				for (const { x, y } of layout.positions.values())
+					expect([Number.isFinite(x), Number.isFinite(y)]).toEqual([true, true]);
 			}),
 			{ seed: 20_26 },
 		);

@@ -1,6 +1,6 @@
 /**
- * Serialises a session's layout (node positions and lane order) to JSON. Nodes are keyed by name, so the layout survives edits of
- * the lab. Invalid entries are ignored.
+ * Serialises a session's layout (node positions and lane order) to JSON. Nodes are keyed by name, so the layout
+ * survives edits of the lab. Invalid entries are ignored.
  */
 
 import { initialOrder, type LaneOrder } from "../../../../shared/drawing/timeline/lanes.ts";
@@ -21,20 +21,28 @@ export function writeLayout({ positions, lanes }: SavedLayout, plan: Plan): stri
 	const nameOf = (vertex: number): string => names[vertex] ?? "";
 	return JSON.stringify({
 		version: layoutVersion,
-		places: Object.fromEntries([...positions].map(([vertex, { x, y }]) => [nameOf(vertex), [Math.round(x), Math.round(y)]])),
+		places: Object.fromEntries(
+			[...positions].map(([vertex, { x, y }]) => [nameOf(vertex), [Math.round(x), Math.round(y)]]),
+		),
 		order: lanes.order.map(nameOf),
 		hidden: [...lanes.hidden].map(nameOf),
 	});
 }
 
 function isPosition(value: unknown): value is readonly [number, number] {
-	return Array.isArray(value) && value.length === 2 && value.every((part) => typeof part === "number" && Math.abs(part) <= coordinateMax);
+	return (
+		Array.isArray(value) &&
+		value.length === 2 &&
+		value.every((part) => typeof part === "number" && Math.abs(part) <= coordinateMax)
+	);
 }
 
 function parseObject(text: string): { readonly [key: string]: unknown } | undefined {
 	try {
 		const value: unknown = JSON.parse(text);
-		return typeof value === "object" && value !== null && !Array.isArray(value) ? (value as { readonly [key: string]: unknown }) : undefined;
+		return typeof value === "object" && value !== null && !Array.isArray(value)
+			? (value as { readonly [key: string]: unknown })
+			: undefined;
 	} catch {
 		return undefined; // not JSON: use the default layout
 	}
@@ -45,7 +53,9 @@ export function readLayout(text: string, plan: Plan): SavedLayout | undefined {
 	if (value?.version !== layoutVersion) return undefined;
 	const { vertexOf } = planIndexOf(plan);
 	const resolveNodes = (names: unknown): number[] =>
-		(Array.isArray(names) ? names : []).flatMap((name) => (typeof name === "string" ? (vertexOf(name) ?? []) : [])).filter((node) => node < plan.nodes.length);
+		(Array.isArray(names) ? names : [])
+			.flatMap((name) => (typeof name === "string" ? (vertexOf(name) ?? []) : []))
+			.filter((node) => node < plan.nodes.length);
 	const positions = new Map<number, Point>();
 	for (const [name, position] of Object.entries((value.places ?? {}) as object)) {
 		const vertex = vertexOf(name);

@@ -21,11 +21,21 @@ describe("fetching past states", () => {
 		vi.useFakeTimers();
 		requests = [];
 		errors.length = 0;
-		store = new Store({ run: { run: "r1", mode: "paused" }, plan: { names: [], nodes: [] }, cursorUs: 0, busy: null, shown: null } as unknown as RunState);
+		store = new Store({
+			run: { run: "r1", mode: "paused" },
+			plan: { names: [], nodes: [] },
+			cursorUs: 0,
+			busy: null,
+			shown: null,
+		} as unknown as RunState);
 		const client = {
 			call: (_: string, { atUs }: { readonly atUs: number }, { signal }: { readonly signal: AbortSignal }) =>
 				new Promise((resolve, reject) => {
-					requests.push({ atUs, signal, respond: () => resolve({ view: { virtualUs: atUs, nodes: [] } } as unknown as StateSnapshot) });
+					requests.push({
+						atUs,
+						signal,
+						respond: () => resolve({ view: { virtualUs: atUs, nodes: [] } } as unknown as StateSnapshot),
+					});
 					signal.addEventListener("abort", () => reject(new QuorateError("cancelled", "cancelled")));
 				}),
 		} as unknown as LabClient;

@@ -1,6 +1,7 @@
 /**
- * Publishes the snapshot at the displayed time, whether pushed by a live run or fetched from the log, along with the throttled list
- * snapshot and the node roles. Keeps one request in flight; the latest seek wins and cancels a slow request. No rendering.
+ * Publishes the snapshot at the displayed time, whether pushed by a live run or fetched from the log, along with the
+ * throttled list snapshot and the node roles. Keeps one request in flight; the latest seek wins and cancels a slow
+ * request. No rendering.
  */
 import { serviceStanding } from "../../../../os/standing.ts";
 import type { LabClient } from "../../../../shared/contract/client.ts";
@@ -13,7 +14,10 @@ import { isPlaying, type RunState } from "./run-state.ts";
 
 /** A request that takes longer shows the busy indicator. */
 export const busyDelayMs = 350;
-/** Nobody reads numbers faster, and rendering rows is the page's largest cost. Canvases are not throttled. Lists change together with a snapshot where possible, which saves a layout. */
+/**
+ * Nobody reads numbers faster, and rendering rows is the page's largest cost. Canvases are not throttled. Lists change
+ * together with a snapshot where possible, which saves a layout.
+ */
 const listIntervalMs = 125;
 
 export interface SnapshotFeedDependencies {
@@ -34,12 +38,17 @@ export class SnapshotFeed {
 		const { client, store } = dependencies;
 		const { plan, run } = store.get();
 		this.#dependencies = dependencies;
-		this.#listThrottle = new Throttle({ action: () => store.set({ listed: store.get().shown }), intervalMs: listIntervalMs, trailingDelayMs: listIntervalMs });
+		this.#listThrottle = new Throttle({
+			action: () => store.set({ listed: store.get().shown }),
+			intervalMs: listIntervalMs,
+			trailingDelayMs: listIntervalMs,
+		});
 		this.#roleFacts = new LatestFactsFeed({
 			client,
 			run: run.run,
 			names: serviceStanding.factNameIndexes(plan),
-			onFacts: (entries) => store.set({ nodeRoles: serviceStanding.resolve(plan, entries, store.get().shown?.view.nodes ?? []) }),
+			onFacts: (entries) =>
+				store.set({ nodeRoles: serviceStanding.resolve(plan, entries, store.get().shown?.view.nodes ?? []) }),
 		});
 	}
 
@@ -55,7 +64,9 @@ export class SnapshotFeed {
 		store.set({ ...changes, shown, shownMs: performance.now() });
 		this.#listThrottle.trigger(!isPlaying(store.get()));
 		const { cursorUs } = store.get();
-		this.#roleFacts.request(cursorUs === null ? { atUs: null, version: shown.view.events } : { atUs: shown.view.virtualUs, version: 0 });
+		this.#roleFacts.request(
+			cursorUs === null ? { atUs: null, version: shown.view.events } : { atUs: shown.view.virtualUs, version: 0 },
+		);
 	}
 
 	/** Fetches and shows the snapshot at `atUs`. */
@@ -71,9 +82,11 @@ export class SnapshotFeed {
 			this.#isSlow = true;
 			store.set({ busy: store.get().busy ?? "reading" });
 		}, busyDelayMs);
-		const view = await client.call("log.view", { run: store.get().run.run, atUs }, { signal }).catch((error: unknown) => {
-			if (!signal.aborted) fail(error);
-		});
+		const view = await client
+			.call("log.view", { run: store.get().run.run, atUs }, { signal })
+			.catch((error: unknown) => {
+				if (!signal.aborted) fail(error);
+			});
 		clearTimeout(busyTimer);
 		this.#isSlow = false;
 		if (store.get().busy === "reading") store.set({ busy: null });

@@ -9,7 +9,8 @@ export const callHistoryStrings = {
 		others: (count: number) => plural(count, "other request"),
 		failsAtEnd: "This check fails at the end of the run, because of these requests.",
 		showAll: "Show all requests",
-		legend: "A bar lasts from a request to its answer. Numbered bars conflict. A dashed arrow has no answer. Select a bar to go to its time.",
+		legend:
+			"A bar lasts from a request to its answer. Numbered bars conflict. A dashed arrow has no answer. Select a bar to go to its time.",
 		omitted: (count: number) => `Not shown: ${plural(count, "more request")} in this period.`,
 	},
 } as const;

@@ -25,7 +25,8 @@ export const clusterStrings = {
 		held: "held",
 		copy: drawingLabels.copy,
 		inTransit: "in transit",
-		messageNumber: (name: string, sequence: number, copy: number) => `${name} #${sequence}${copy > 0 ? ` (copy ${copy})` : ""}`,
+		messageNumber: (name: string, sequence: number, copy: number) =>
+			`${name} #${sequence}${copy > 0 ? ` (copy ${copy})` : ""}`,
 		messageName: (number: string, from: string, to: string) => `${number}, ${from} → ${to}`,
 		suspectedBy: (count: number) => `suspected by ${count}`,
 		omitted: (count: number) => `${plural(count, "more message")} in transit`,

@@ -13,9 +13,21 @@ export const inspectionStrings = {
 		search: "Search events",
 		placeholder: "node=web-3 kind=message text~/503/",
 		/** @param isAll all matching events are listed */
-		count: ({ listed, total, isAll, isSearch }: { readonly listed: number; readonly total: number; readonly isAll: boolean; readonly isSearch: boolean }) => {
+		count: ({
+			listed,
+			total,
+			isAll,
+			isSearch,
+		}: {
+			readonly listed: number;
+			readonly total: number;
+			readonly isAll: boolean;
+			readonly isSearch: boolean;
+		}) => {
 			if (!isSearch) return `${isAll ? "" : `${listed.toLocaleString("en")} of `}${plural(total, "event")}`;
-			return isAll ? `${listed.toLocaleString("en")} of ${plural(total, "event")} match` : `first ${plural(listed, "match", "matches")}`;
+			return isAll
+				? `${listed.toLocaleString("en")} of ${plural(total, "event")} match`
+				: `first ${plural(listed, "match", "matches")}`;
 		},
 		empty: "No matching events",
 		loading: "Loading…",
@@ -136,7 +148,8 @@ export const inspectionStrings = {
 		summaries: {
 			failed: (count: number) => `${plural(count, "check")} failed`,
 			undecided: (count: number) => `${plural(count, "check")} not decided`,
-			open: (count: number, ok: number) => (ok === 0 ? `${plural(count, "check")} open` : `${plural(ok, "check")} OK, ${count} open`),
+			open: (count: number, ok: number) =>
+				ok === 0 ? `${plural(count, "check")} open` : `${plural(ok, "check")} OK, ${count} open`,
 			soFar: (count: number) => `${plural(count, "check")} OK so far`,
 			passed: (count: number) => `${plural(count, "check")} passed`,
 		},
@@ -186,7 +199,11 @@ export const inspectionStrings = {
 			local: "local events",
 			fault: "fault",
 			repair: "repair",
-			instant: { local: "selected time on each clock", causal: "selected time: a consistent cut", vector: "selected time: a consistent cut" },
+			instant: {
+				local: "selected time on each clock",
+				causal: "selected time: a consistent cut",
+				vector: "selected time: a consistent cut",
+			},
 			indirect: "through hidden lanes",
 			differs: "different in the other run",
 		},
@@ -253,7 +270,15 @@ export const inspectionStrings = {
 		steps: "Steps",
 		stay: "processing time",
 		fates: { lost: "lost", underWay: "in transit" },
-		statusNames: { ok: "succeeded", error: "failed", open: "open", delivered: "delivered", lost: "lost", underWay: "in transit", stay: "at the node" },
+		statusNames: {
+			ok: "succeeded",
+			error: "failed",
+			open: "open",
+			delivered: "delivered",
+			lost: "lost",
+			underWay: "in transit",
+			stay: "at the node",
+		},
 	},
 	notes: {
 		label: "Notes",

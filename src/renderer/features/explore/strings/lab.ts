@@ -1,6 +1,6 @@
 /**
- * UI strings for the run screen: header, main views, side panels, playback controls (`transport`), command palette and keyboard
- * shortcuts.
+ * UI strings for the run screen: header, main views, side panels, playback controls (`transport`), command palette and
+ * keyboard shortcuts.
  */
 
 import { shortDuration } from "../../../../shared/drawing/time-scale.ts";
@@ -10,7 +10,8 @@ import { plural } from "../../../strings/words.ts";
 export const labStrings = {
 	run: {
 		ended: "Run finished. Step back, or create a branch.",
-		endedByUser: (session: string) => `Run ended. It is saved in “${session}”. Step back, create a branch, or continue the run.`,
+		endedByUser: (session: string) =>
+			`Run ended. It is saved in “${session}”. Step back, create a branch, or continue the run.`,
 		rejected: (line: string, reason: string) => `“${line}” had no effect: ${reason}.`,
 		runAgain: "Run again with this version",
 		ranAgain: "This is a new session with the same lab, seed and commands.",
@@ -46,7 +47,8 @@ export const labStrings = {
 			groups: "The nodes run in groups, one for each core.",
 		},
 		oneThread: "one thread",
-		oneThreadReason: "A thread for each node is too slow on this computer, so all nodes share one. The events are the same.",
+		oneThreadReason:
+			"A thread for each node is too slow on this computer, so all nodes share one. The events are the same.",
 		endedShort: "Ended",
 		endedEarly: "Ended early",
 		failed: "Failed",
@@ -80,7 +82,15 @@ export const labStrings = {
 		noneHint: "Use the topology or the timeline.",
 		hideTopology: "Hide drawing",
 	},
-	side: { label: "Panels", nodes: "Nodes", events: "Events", inspect: "Inspect", checks: "Checks", notes: "Notes", guide: "Guide" },
+	side: {
+		label: "Panels",
+		nodes: "Nodes",
+		events: "Events",
+		inspect: "Inspect",
+		checks: "Checks",
+		notes: "Notes",
+		guide: "Guide",
+	},
 	guide: {
 		label: "Guide",
 		none: "This lab has no guide.",
@@ -104,7 +114,8 @@ export const labStrings = {
 		speedValue: (text: string) => `Speed: ${text}`,
 		pace: (text: string) => `actual ${text}`,
 		scrubber: "Time in the run",
-		marksOmitted: (count: number) => `${plural(count, "older fault or command", "older faults and commands")} not marked here`,
+		marksOmitted: (count: number) =>
+			`${plural(count, "older fault or command", "older faults and commands")} not marked here`,
 		runUntil: "Run until…",
 		run: "Run",
 		forkHere: "New branch here",
@@ -146,6 +157,7 @@ export const labStrings = {
 			side: "Panels: nodes, events, inspect, checks, notes, guide",
 			message: "Select a message in transit",
 		},
-		accessibilityNote: "You can use this window without a mouse. Each drawing has a table with the same content for screen readers.",
+		accessibilityNote:
+			"You can use this window without a mouse. Each drawing has a table with the same content for screen readers.",
 	},
 } as const;

@@ -1,6 +1,14 @@
 /** The timeline's canvas and its pointer and keyboard handling. */
 import { ChevronDown, ChevronUp } from "lucide-react";
-import { type CSSProperties, type KeyboardEvent, type MouseEvent, type PointerEvent, type ReactElement, useRef, useState } from "react";
+import {
+	type CSSProperties,
+	type KeyboardEvent,
+	type MouseEvent,
+	type PointerEvent,
+	type ReactElement,
+	useRef,
+	useState,
+} from "react";
 import { bandSentence } from "../../../../shared/drawing/timeline/band-labels.ts";
 import { axisPx, nameColumnPx } from "../../../../shared/drawing/timeline/timeline-scene.ts";
 import { useRun } from "../../../parts/context.ts";
@@ -32,7 +40,13 @@ function pointerPosition(event: MouseEvent): Point {
 	return { x: (event.clientX - box.x) / scale, y: (event.clientY - box.y) / scale };
 }
 
-export function DiagramCanvas({ canvas, diagram }: { readonly canvas: { current: HTMLCanvasElement | null }; readonly diagram: Diagram | null }): ReactElement {
+export function DiagramCanvas({
+	canvas,
+	diagram,
+}: {
+	readonly canvas: { current: HTMLCanvasElement | null };
+	readonly diagram: Diagram | null;
+}): ReactElement {
 	const run = useRun();
 	const [hint, setHint] = useState("");
 	const [announcement, announce] = useState("");
@@ -50,7 +64,8 @@ export function DiagramCanvas({ canvas, diagram }: { readonly canvas: { current:
 		const hasMoved = dragStart.hasMoved || Math.abs(pointer.x - dragStart.x) + Math.abs(pointer.y - dragStart.y) > 3;
 		drag.current = { ...dragStart, hasMoved };
 		if (!hasMoved) return;
-		if (dragStart.lane !== undefined) dragLane(dragStart.lane, pointer, diagram, run, (canvas.current?.clientHeight ?? 0) / textScale());
+		if (dragStart.lane !== undefined)
+			dragLane(dragStart.lane, pointer, diagram, run, (canvas.current?.clientHeight ?? 0) / textScale());
 		else if (dragStart.y < axisPx) seekAt(pointer.x, diagram, run);
 		else {
 			diagram.lanes.scrollBy(dragStart.y - pointer.y);
@@ -89,7 +104,11 @@ export function DiagramCanvas({ canvas, diagram }: { readonly canvas: { current:
 				aria-label={`${labels.label}. ${labels.keys}`}
 				onPointerDown={(event) => {
 					const pointer = pointerPosition(event);
-					drag.current = { ...pointer, hasMoved: false, lane: pointer.x < nameColumnPx ? diagram?.lanes.nodeAtY(pointer.y) : undefined };
+					drag.current = {
+						...pointer,
+						hasMoved: false,
+						lane: pointer.x < nameColumnPx ? diagram?.lanes.nodeAtY(pointer.y) : undefined,
+					};
 					event.currentTarget.setPointerCapture(event.pointerId);
 				}}
 				onPointerMove={onPointerMove}
@@ -146,9 +165,14 @@ function describeLaneMove(run: RunController, node: number): string {
 	return labels.laneMoved(run.plan.nodes[node]?.name ?? "", visibleLanes.indexOf(node) + 1, visibleLanes.length);
 }
 
-function hoverInfoAt({ x, y }: Point, diagram: Diagram, run: RunController): { readonly cursor: string; readonly hint: string } {
+function hoverInfoAt(
+	{ x, y }: Point,
+	diagram: Diagram,
+	run: RunController,
+): { readonly cursor: string; readonly hint: string } {
 	const { timeBase } = run.state;
-	if (y < axisPx) return { cursor: "ew-resize", hint: timeBase === "causal" || timeBase === "vector" ? labels.rank[timeBase] : "" };
+	if (y < axisPx)
+		return { cursor: "ew-resize", hint: timeBase === "causal" || timeBase === "vector" ? labels.rank[timeBase] : "" };
 	const lane = x < nameColumnPx ? diagram.lanes.nodeAtY(y) : undefined;
 	if (lane !== undefined) return { cursor: "grab", hint: run.plan.nodes[lane]?.name ?? "" };
 	const band = diagram.bandAt(x, y);
@@ -178,12 +202,18 @@ function clickAt({ x, y }: Point, diagram: Diagram, run: RunController): void {
 	const band = diagram.bandAt(x, y);
 	const mark = diagram.eventMarkAt(x, y);
 	const node = x < nameColumnPx ? diagram.lanes.nodeAtY(y) : undefined;
-	if (band !== undefined) void run.select(band.link >= 0 ? { kind: "link", link: band.link } : { kind: "event", index: band.index });
+	if (band !== undefined)
+		void run.select(band.link >= 0 ? { kind: "link", link: band.link } : { kind: "event", index: band.index });
 	else if (x < nameColumnPx) void run.select(node === undefined ? null : { kind: "node", node });
 	else void run.select(mark === undefined ? null : { kind: "event", index: mark.index });
 }
 
-function onDiagramKey(event: KeyboardEvent, diagram: Diagram, run: RunController, announce: (text: string) => void): void {
+function onDiagramKey(
+	event: KeyboardEvent,
+	diagram: Diagram,
+	run: RunController,
+	announce: (text: string) => void,
+): void {
 	const { selection, detail } = run.state;
 	const stepPx = event.shiftKey ? 300 : 60;
 	switch (event.key) {
@@ -191,7 +221,10 @@ function onDiagramKey(event: KeyboardEvent, diagram: Diagram, run: RunController
 		case "ArrowRight": {
 			const direction = event.key === "ArrowRight" ? 1 : -1;
 			const laneEvents = diagram.model.visible?.events.filter(({ node }) => node === detail?.event.node) ?? [];
-			const next = selection?.kind === "event" ? laneEvents[laneEvents.findIndex(({ index }) => index === selection.index) + direction] : undefined;
+			const next =
+				selection?.kind === "event"
+					? laneEvents[laneEvents.findIndex(({ index }) => index === selection.index) + direction]
+					: undefined;
 			if (next !== undefined && !event.shiftKey) void run.select({ kind: "event", index: next.index });
 			else diagram.pan(direction * stepPx);
 			break;

@@ -33,7 +33,8 @@ function Lanes(): ReactElement {
 	/** The move button that was pressed, to refocus after its row is reordered. */
 	const pressedButton = useRef("");
 	useEffect(() => {
-		if (order.length > 0 && pressedButton.current !== "") list.current?.querySelector<HTMLElement>(`[data-move="${pressedButton.current}"]`)?.focus();
+		if (order.length > 0 && pressedButton.current !== "")
+			list.current?.querySelector<HTMLElement>(`[data-move="${pressedButton.current}"]`)?.focus();
 		pressedButton.current = "";
 	}, [order]);
 	const move = (lane: number, direction: 1 | -1): void => {
@@ -65,7 +66,8 @@ function Lanes(): ReactElement {
 				{order.map((lane) => (
 					<li key={lane}>
 						<label>
-							<input type="checkbox" checked={!hidden.has(lane)} onChange={() => run.arrangement.toggleLane(lane)} /> {names[lane]}
+							<input type="checkbox" checked={!hidden.has(lane)} onChange={() => run.arrangement.toggleLane(lane)} />{" "}
+							{names[lane]}
 						</label>
 						{renderMoveButton(lane, -1)}
 						{renderMoveButton(lane, 1)}
@@ -74,7 +76,12 @@ function Lanes(): ReactElement {
 			</ul>
 			<div className="lane-list-foot">
 				<span className="soft">{labels.lanesHint}</span>
-				<button type="button" className="button quiet" aria-disabled={hidden.size === 0} onClick={() => run.arrangement.showAllLanes()}>
+				<button
+					type="button"
+					className="button quiet"
+					aria-disabled={hidden.size === 0}
+					onClick={() => run.arrangement.showAllLanes()}
+				>
 					{labels.showAll}
 				</button>
 			</div>

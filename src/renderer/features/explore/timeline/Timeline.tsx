@@ -1,6 +1,6 @@
 /**
- * The timeline view: a space-time diagram on a canvas with zoom, pan, four time bases, and lanes that can be hidden and reordered.
- * Fully keyboard-operable.
+ * The timeline view: a space-time diagram on a canvas with zoom, pan, four time bases, and lanes that can be hidden and
+ * reordered. Fully keyboard-operable.
  */
 import { Maximize, ZoomIn, ZoomOut } from "lucide-react";
 import { type ReactElement, useEffect, useRef, useState } from "react";
@@ -45,7 +45,8 @@ export function Timeline(): ReactElement {
 			event.preventDefault();
 			const x = (event.clientX - element.getBoundingClientRect().x) / textScale();
 			if (x < nameColumnPx) newDiagram.lanes.scrollBy(event.deltaY);
-			else if (event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY)) newDiagram.pan(event.deltaX + event.deltaY);
+			else if (event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY))
+				newDiagram.pan(event.deltaX + event.deltaY);
 			else newDiagram.zoom(Math.exp(-event.deltaY / 300), x - nameColumnPx);
 		};
 		element.addEventListener("wheel", onWheel, { passive: false });
@@ -73,7 +74,12 @@ export function Timeline(): ReactElement {
 	return (
 		<section className="timeline-box" aria-label={strings.stage.names.timeline}>
 			<div className="timeline-bar">
-				<select className="select time-base" aria-label={labels.base} value={timeBase} onChange={(event) => run.setTimeBase(event.target.value as TimeBase)}>
+				<select
+					className="select time-base"
+					aria-label={labels.base}
+					value={timeBase}
+					onChange={(event) => run.setTimeBase(event.target.value as TimeBase)}
+				>
 					{timeBases.map((base) => (
 						<option key={base} value={base}>
 							{labels.bases[base]}
@@ -90,13 +96,31 @@ export function Timeline(): ReactElement {
 				)}
 				<span style={{ marginInlineStart: "auto" }} />
 				<LaneList />
-				<button type="button" className="button icon quiet" aria-label={labels.zoomOut} title={labels.zoomOut} onClick={() => zoom(0.5)}>
+				<button
+					type="button"
+					className="button icon quiet"
+					aria-label={labels.zoomOut}
+					title={labels.zoomOut}
+					onClick={() => zoom(0.5)}
+				>
 					<ZoomOut size={17} aria-hidden="true" />
 				</button>
-				<button type="button" className="button icon quiet" aria-label={labels.zoomIn} title={labels.zoomIn} onClick={() => zoom(2)}>
+				<button
+					type="button"
+					className="button icon quiet"
+					aria-label={labels.zoomIn}
+					title={labels.zoomIn}
+					onClick={() => zoom(2)}
+				>
 					<ZoomIn size={17} aria-hidden="true" />
 				</button>
-				<button type="button" className="button icon quiet" aria-label={labels.fit} title={labels.fit} onClick={() => diagram?.showAll()}>
+				<button
+					type="button"
+					className="button icon quiet"
+					aria-label={labels.fit}
+					title={labels.fit}
+					onClick={() => diagram?.showAll()}
+				>
 					<Maximize size={17} aria-hidden="true" />
 				</button>
 			</div>
@@ -110,12 +134,24 @@ export function Timeline(): ReactElement {
 
 /** Status text: how many events are in range and how they are drawn. */
 function formatEventCount({ level, eventCount }: VisibleData, part: EventSubset | null, playing: boolean): string {
-	if (part !== null) return labels.part({ side: part.side, count: part.eventCount, total: Math.max(part.eventCount, eventCount), isPlaying: playing });
+	if (part !== null)
+		return labels.part({
+			side: part.side,
+			count: part.eventCount,
+			total: Math.max(part.eventCount, eventCount),
+			isPlaying: playing,
+		});
 	return level === "density" ? labels.density(eventCount) : labels.exact(eventCount);
 }
 
 /** The fault bands as text for screen readers. */
-function FaultList({ bands, omitted }: { readonly bands: readonly Band[]; readonly omitted: number }): ReactElement | null {
+function FaultList({
+	bands,
+	omitted,
+}: {
+	readonly bands: readonly Band[];
+	readonly omitted: number;
+}): ReactElement | null {
 	const run = useRun();
 	const headUs = useRunState((state) => state.listed?.view.virtualUs ?? state.run.virtualUs);
 	if (bands.length === 0) return null;

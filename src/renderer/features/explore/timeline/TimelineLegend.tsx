@@ -5,7 +5,15 @@ import { strings } from "../../../strings.ts";
 
 const labels = strings.timeline.legend;
 
-function LegendItem({ text, width = 16, children }: { readonly text: string; readonly width?: number; readonly children: ReactNode }): ReactElement {
+function LegendItem({
+	text,
+	width = 16,
+	children,
+}: {
+	readonly text: string;
+	readonly width?: number;
+	readonly children: ReactNode;
+}): ReactElement {
 	return (
 		<span>
 			<svg width={width} height="14" aria-hidden="true">
@@ -53,7 +61,12 @@ export function TimelineLegend({ hasCopies }: { readonly hasCopies: boolean }): 
 			</LegendItem>
 			{timeBase !== "true" && (
 				<LegendItem text={labels.instant[timeBase]} width={20}>
-					<path d={timeBase === "local" ? "M5 0v8M15 6v8" : "M5 0v5l10 4v5"} fill="none" stroke="var(--select)" strokeWidth="2.800" />
+					<path
+						d={timeBase === "local" ? "M5 0v8M15 6v8" : "M5 0v5l10 4v5"}
+						fill="none"
+						stroke="var(--select)"
+						strokeWidth="2.800"
+					/>
 				</LegendItem>
 			)}
 			{hasHiddenLanes && (

@@ -1,4 +1,7 @@
-/** Chooses the timeline's span from the run's traffic, and decides whether the view scrolls during play. No canvas access. */
+/**
+ * Chooses the timeline's span from the run's traffic, and decides whether the view scrolls during play. No canvas
+ * access.
+ */
 import { isLogicalTimeBase } from "../../../../shared/drawing/timeline/timeline-scene.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 import type { RunController } from "../state/run-controller.ts";
@@ -9,8 +12,8 @@ import { sampleTraffic } from "./traffic-sample.ts";
 /** Widest automatic span during play, in wall-clock time. */
 const playSpanMs = 4_000;
 /**
- * A narrower span, in wall-clock time, does not scroll: it would pass too fast to read, and before its events are in the session
- * file, which lags half a second behind the run. The view jumps to the latest messages instead.
+ * A narrower span, in wall-clock time, does not scroll: it would pass too fast to read, and before its events are in
+ * the session file, which lags half a second behind the run. The view jumps to the latest messages instead.
  */
 const scrollSpanMsMin = 1_500;
 const playingIntervalMs = 1_000;
@@ -61,7 +64,10 @@ export class AutoZoom {
 		return steadySpanUs({ currentUs, wantedUs: this.isJumping(scrollingUs) ? spanUs : scrollingUs });
 	}
 
-	/** Whether a view of this span jumps from sample to sample instead of scrolling. A logical time axis selects its own subset. */
+	/**
+	 * Whether a view of this span jumps from sample to sample instead of scrolling. A logical time axis selects its own
+	 * subset.
+	 */
 	isJumping(spanUs: number): boolean {
 		const { state } = this.#run;
 		return isPlaying(state) && !isLogicalTimeBase(state.timeBase) && spanUs < this.#simulatedUs(scrollSpanMsMin);

@@ -1,6 +1,13 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { pannedUs, windowAround, windowCentreUs, windowPosition, windowSizeFor, zoomedRange } from "./causal-order-window.ts";
+import {
+	pannedUs,
+	windowAround,
+	windowCentreUs,
+	windowPosition,
+	windowSizeFor,
+	zoomedRange,
+} from "./causal-order-window.ts";
 
 describe("causal order window", () => {
 	test("takes as many events as allowed, and no more than each side has", () => {
@@ -26,8 +33,14 @@ describe("causal order window", () => {
 	});
 
 	test("extends to the other side at either end of the log", () => {
-		expect(windowAround({ before: 9_000, after: 0 }, { countMax: 1_000, isPlaying: true })).toEqual({ before: 1_000, after: 0 });
-		expect(windowAround({ before: 10, after: 9_000 }, { countMax: 1_000, isPlaying: false })).toEqual({ before: 10, after: 990 });
+		expect(windowAround({ before: 9_000, after: 0 }, { countMax: 1_000, isPlaying: true })).toEqual({
+			before: 1_000,
+			after: 0,
+		});
+		expect(windowAround({ before: 10, after: 9_000 }, { countMax: 1_000, isPlaying: false })).toEqual({
+			before: 10,
+			after: 990,
+		});
 	});
 
 	test("reports its position in the visible range", () => {

@@ -1,6 +1,6 @@
 /**
- * Chooses the window of events to draw when the timeline's axis is causal order. Ordering tens of thousands of events takes longer
- * than a frame and gives a solid bar, so only those near the cursor are drawn. Pure.
+ * Chooses the window of events to draw when the timeline's axis is causal order. Ordering tens of thousands of events
+ * takes longer than a frame and gives a solid bar, so only those near the cursor are drawn. Pure.
  */
 
 /** Bounds for the number of events in the window. */
@@ -22,7 +22,10 @@ export interface EventCounts {
 }
 
 /** How many events to take on each side of the cursor. */
-export function windowAround(available: EventCounts, { countMax, isPlaying }: { readonly countMax: number; readonly isPlaying: boolean }): EventCounts {
+export function windowAround(
+	available: EventCounts,
+	{ countMax, isPlaying }: { readonly countMax: number; readonly isPlaying: boolean },
+): EventCounts {
 	const preferredAfter = Math.floor(countMax * (isPlaying ? aheadRatio.playing : aheadRatio.paused));
 	// If one side has too few events, the other fills the window.
 	const after = Math.min(available.after, Math.max(preferredAfter, countMax - available.before));
@@ -30,7 +33,10 @@ export function windowAround(available: EventCounts, { countMax, isPlaying }: { 
 }
 
 /** The window's centre: `atUs` if visible, else the middle of the visible range. */
-export function windowCentreUs(atUs: number, { fromUs, toUs }: { readonly fromUs: number; readonly toUs: number }): number {
+export function windowCentreUs(
+	atUs: number,
+	{ fromUs, toUs }: { readonly fromUs: number; readonly toUs: number },
+): number {
 	return atUs >= fromUs && atUs <= toUs ? atUs : Math.floor((fromUs + toUs) / 2);
 }
 
@@ -43,7 +49,12 @@ export function windowPosition(taken: EventCounts, available: EventCounts): Wind
 }
 
 /** The centre after panning. The axis has no time scale, so a full width corresponds to the window's duration. */
-export function pannedUs(atUs: number, deltaPx: number, range: { readonly firstUs: number; readonly lastUs: number }, widthPx: number): number {
+export function pannedUs(
+	atUs: number,
+	deltaPx: number,
+	range: { readonly firstUs: number; readonly lastUs: number },
+	widthPx: number,
+): number {
 	return atUs + (deltaPx / Math.max(1, widthPx)) * (range.lastUs - range.firstUs);
 }
 

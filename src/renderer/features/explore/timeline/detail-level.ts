@@ -1,6 +1,6 @@
 /**
- * Level of detail for the timeline: individual events if few are visible, otherwise a density map. The limits affect only drawing,
- * not the log. Pure.
+ * Level of detail for the timeline: individual events if few are visible, otherwise a density map. The limits affect
+ * only drawing, not the log. Pure.
  */
 
 export type DetailLevel = "events" | "density";

@@ -1,13 +1,38 @@
-/** Viewport and paint loop of the timeline: zoom, pan, following the time cursor, data requests and hit testing. No React. */
+/**
+ * Viewport and paint loop of the timeline: zoom, pan, following the time cursor, data requests and hit testing. No
+ * React.
+ */
 import type { PagedEvent } from "../../../../shared/contract/event-page.ts";
 import type { Band } from "../../../../shared/drawing/bands.ts";
-import { clampScale, panBy, reveal, type TimeBounds, type TimeScale, usAt, xOf, zoomAt } from "../../../../shared/drawing/time-scale.ts";
-import { type BandStrip, emptyStrip, layOutStrip, logicalTimeStrip, stripHeightPx, stripRowPx } from "../../../../shared/drawing/timeline/band-strip.ts";
+import {
+	clampScale,
+	panBy,
+	reveal,
+	type TimeBounds,
+	type TimeScale,
+	usAt,
+	xOf,
+	zoomAt,
+} from "../../../../shared/drawing/time-scale.ts";
+import {
+	type BandStrip,
+	emptyStrip,
+	layOutStrip,
+	logicalTimeStrip,
+	stripHeightPx,
+	stripRowPx,
+} from "../../../../shared/drawing/timeline/band-strip.ts";
 import type { LocalClocks } from "../../../../shared/drawing/timeline/local-clocks.ts";
 import { cutSentence } from "../../../../shared/drawing/timeline/timeline-cut.ts";
 import { drawTimeline } from "../../../../shared/drawing/timeline/timeline-drawing.ts";
 import { TimelineLayout } from "../../../../shared/drawing/timeline/timeline-layout.ts";
-import { axisPx, type EventMark, isLogicalTimeBase, nameColumnPx, type TimelineScene } from "../../../../shared/drawing/timeline/timeline-scene.ts";
+import {
+	axisPx,
+	type EventMark,
+	isLogicalTimeBase,
+	nameColumnPx,
+	type TimelineScene,
+} from "../../../../shared/drawing/timeline/timeline-scene.ts";
 import { measureTextWidth, prepareCanvas, scaledCanvasSize } from "../../../drawing/canvas.ts";
 import { CanvasSurface } from "../../../drawing/canvas-surface.ts";
 import type { Drawing } from "../../../drawing/frame-scheduler.ts";
@@ -55,7 +80,12 @@ export class Diagram implements Drawing {
 	readonly #searchMatches: SearchMatches;
 	#strip: BandStrip = emptyStrip;
 	#stripInputs: { readonly bands: readonly Band[] | undefined; readonly ordered: boolean } | undefined;
-	#layoutCache: { readonly events: unknown; readonly scale: unknown; readonly timeBase: TimeBase; readonly layout: TimelineLayout } | null = null;
+	#layoutCache: {
+		readonly events: unknown;
+		readonly scale: unknown;
+		readonly timeBase: TimeBase;
+		readonly layout: TimelineLayout;
+	} | null = null;
 	/** Screen reader text for the cursor's position on each lane; empty if the run's clock already gives it. */
 	cutDescription = "";
 	onChange: () => void = () => {};
@@ -86,7 +116,10 @@ export class Diagram implements Drawing {
 			this.onChange();
 		});
 		this.#unregisterDrawing = frameScheduler.register(this);
-		this.#unregisterViewport = timelineRegistry.register(run.id, () => ({ scale: this.scale, visible: this.model.visible }));
+		this.#unregisterViewport = timelineRegistry.register(run.id, () => ({
+			scale: this.scale,
+			visible: this.model.visible,
+		}));
 		this.requestData();
 	}
 
@@ -145,7 +178,11 @@ export class Diagram implements Drawing {
 		const clocks = this.#localClocks;
 		if (clocks === null || !this.#autoZoom.isOn || this.#lastCursor.isPlaying) return;
 		const { fromUs, toUs } = clocks.spreadUs(shownUs(this.#run.state));
-		if ((fromUs >= this.scale.fromUs && toUs <= this.scale.toUs) || toUs - fromUs > Math.max(this.#spanUs, defaultSpanUs) * spreadRatioMax) return;
+		if (
+			(fromUs >= this.scale.fromUs && toUs <= this.scale.toUs) ||
+			toUs - fromUs > Math.max(this.#spanUs, defaultSpanUs) * spreadRatioMax
+		)
+			return;
 		const spanUs = Math.max(this.#spanUs, (toUs - fromUs) * 1.4);
 		this.setScale({ ...this.scale, fromUs: (fromUs + toUs - spanUs) / 2, toUs: (fromUs + toUs + spanUs) / 2 });
 	}
@@ -223,7 +260,10 @@ export class Diagram implements Drawing {
 	/** Simulation time at `x`. On a logical time axis, the time of the latest event drawn there. */
 	timeAt(x: number): number | undefined {
 		if (isLogicalTimeBase(this.#run.state.timeBase)) {
-			const latestIndex = this.eventMarks.reduce((maxIndex, mark) => (Math.abs(mark.x - x) <= hitRadiusPx ? Math.max(maxIndex, mark.index) : maxIndex), -1);
+			const latestIndex = this.eventMarks.reduce(
+				(maxIndex, mark) => (Math.abs(mark.x - x) <= hitRadiusPx ? Math.max(maxIndex, mark.index) : maxIndex),
+				-1,
+			);
 			return this.model.visible?.events.find(({ index }) => index === latestIndex)?.atUs;
 		}
 		const us = usAt(this.scale, x - nameColumnPx);
@@ -258,7 +298,14 @@ export class Diagram implements Drawing {
 		const { lanes, timeBase, run } = state;
 		const nodes = lanes.order.filter((node) => !lanes.hidden.has(node));
 		const aroundUs = this.#pannedToUs ?? shownUs(state);
-		this.model.request({ scale: this.scale, nodes, timeBase, headUs: run.virtualUs, aroundUs, isPlaying: isPlaying(state) });
+		this.model.request({
+			scale: this.scale,
+			nodes,
+			timeBase,
+			headUs: run.virtualUs,
+			aroundUs,
+			isPlaying: isPlaying(state),
+		});
 	}
 
 	/** During play, the cursor keeps its position and the diagram scrolls under it. */
@@ -277,7 +324,12 @@ export class Diagram implements Drawing {
 		const atUs = shownUs(state);
 		const headUs = state.run.virtualUs;
 		const playing = isPlaying(state);
-		if (atUs === this.#lastCursor.shownUs && headUs === this.#lastCursor.headUs && playing === this.#lastCursor.isPlaying) return;
+		if (
+			atUs === this.#lastCursor.shownUs &&
+			headUs === this.#lastCursor.headUs &&
+			playing === this.#lastCursor.isPlaying
+		)
+			return;
 		const wasPlaying = this.#lastCursor.isPlaying;
 		this.#pannedToUs = null;
 		this.#lastCursor = { shownUs: atUs, headUs, isPlaying: playing };
@@ -295,7 +347,8 @@ export class Diagram implements Drawing {
 		const ordered = isLogicalTimeBase(this.#run.state.timeBase);
 		if (bands === this.#stripInputs?.bands && ordered === this.#stripInputs?.ordered) return this.#strip;
 		this.#stripInputs = { bands, ordered };
-		this.#strip = bands === undefined ? emptyStrip : ordered ? logicalTimeStrip(bands) : layOutStrip(bands, stripRowsMax);
+		this.#strip =
+			bands === undefined ? emptyStrip : ordered ? logicalTimeStrip(bands) : layOutStrip(bands, stripRowsMax);
 		return this.#strip;
 	}
 
@@ -306,7 +359,12 @@ export class Diagram implements Drawing {
 		const atUs = usAt(this.scale, x - nameColumnPx);
 		const toleranceUs = (this.scale.toUs - this.scale.fromUs) * (3 / this.scale.widthPx);
 		for (const [band, bandRow] of this.strip.rows)
-			if (bandRow === row && atUs >= band.fromUs - toleranceUs && atUs <= (band.toUs ?? Number.POSITIVE_INFINITY) + toleranceUs) return band;
+			if (
+				bandRow === row &&
+				atUs >= band.fromUs - toleranceUs &&
+				atUs <= (band.toUs ?? Number.POSITIVE_INFINITY) + toleranceUs
+			)
+				return band;
 		return undefined;
 	}
 
@@ -337,7 +395,9 @@ export class Diagram implements Drawing {
 	/** Empty while the data is left over from a clock axis and too large to order; the next response has a subset. */
 	get #drawnEvents(): readonly PagedEvent[] {
 		const events = this.model.visible?.events ?? noEvents;
-		return this.part === null && isLogicalTimeBase(this.#run.state.timeBase) && events.length > 2 * orderedEventsMax ? noEvents : events;
+		return this.part === null && isLogicalTimeBase(this.#run.state.timeBase) && events.length > 2 * orderedEventsMax
+			? noEvents
+			: events;
 	}
 
 	#buildScene(): TimelineScene {

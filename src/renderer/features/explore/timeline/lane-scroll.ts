@@ -77,12 +77,15 @@ export class LaneScroll {
 	/** Scrolls the lane of a new selection into view. */
 	revealSelected(): void {
 		const { selection, detail } = this.#run.state;
-		const node = selection?.kind === "node" ? selection.node : selection?.kind === "event" ? detail?.event.node : undefined;
+		const node =
+			selection?.kind === "node" ? selection.node : selection?.kind === "event" ? detail?.event.node : undefined;
 		if (node === this.#revealedNode) return;
 		this.#revealedNode = node;
 		const { yOf, laneHeightPx } = this.layout;
 		const y = node === undefined ? undefined : yOf(node);
 		if (y === undefined) return;
-		this.scrollBy(Math.min(0, y - laneHeightPx / 2 - this.topPx) + Math.max(0, y + laneHeightPx / 2 - this.#viewport().heightPx));
+		this.scrollBy(
+			Math.min(0, y - laneHeightPx / 2 - this.topPx) + Math.max(0, y + laneHeightPx / 2 - this.#viewport().heightPx),
+		);
 	}
 }

@@ -4,14 +4,23 @@ import { cursorRatio, defaultSpanUs, messagesMaxFor, readableSpan, steadySpanUs 
 const widthPx = 600;
 const anchorUs = 100_000_000;
 const steadyTraffic = ({ gapUs, latencyUs }: { readonly gapUs: number; readonly latencyUs: number }) =>
-	readableSpan({ anchorUs, timesUs: Array.from({ length: 100 }, (_, index) => anchorUs - index * gapUs), latenciesUs: [latencyUs] }, widthPx);
+	readableSpan(
+		{
+			anchorUs,
+			timesUs: Array.from({ length: 100 }, (_, index) => anchorUs - index * gapUs),
+			latenciesUs: [latencyUs],
+		},
+		widthPx,
+	);
 
 test("moderate traffic gets the span at which an arrow is 24 px long", () => {
 	expect(steadyTraffic({ gapUs: 10_000, latencyUs: 10_000 }).spanUs).toBe(250_000);
 });
 
 test("dense traffic is narrowed to the messages that fit, but not below two travel times", () => {
-	expect((steadyTraffic({ gapUs: 100, latencyUs: 1_000 }).spanUs * cursorRatio) / 100).toBeCloseTo(messagesMaxFor(widthPx) - 1);
+	expect((steadyTraffic({ gapUs: 100, latencyUs: 1_000 }).spanUs * cursorRatio) / 100).toBeCloseTo(
+		messagesMaxFor(widthPx) - 1,
+	);
 	expect(steadyTraffic({ gapUs: 1, latencyUs: 1_000 }).spanUs).toBe(2_000);
 });
 
@@ -20,11 +29,16 @@ test("sparse traffic is widened to four messages", () => {
 });
 
 test("at the start of a saved run, the span reaches the first messages", () => {
-	expect(readableSpan({ anchorUs: 0, timesUs: [1_000_000], latenciesUs: [1_000] }, widthPx).spanUs).toBeCloseTo(1_100_000);
+	expect(readableSpan({ anchorUs: 0, timesUs: [1_000_000], latenciesUs: [1_000] }, widthPx).spanUs).toBeCloseTo(
+		1_100_000,
+	);
 });
 
 test("a run without events gets the default span and may scroll", () => {
-	expect(readableSpan({ anchorUs: 0, timesUs: [], latenciesUs: [] }, widthPx)).toEqual({ spanUs: defaultSpanUs, spanUsMax: Number.POSITIVE_INFINITY });
+	expect(readableSpan({ anchorUs: 0, timesUs: [], latenciesUs: [] }, widthPx)).toEqual({
+		spanUs: defaultSpanUs,
+		spanUsMax: Number.POSITIVE_INFINITY,
+	});
 });
 
 test("a small change of the traffic keeps the zoom", () => {

@@ -33,7 +33,9 @@ export function messagesMaxFor(widthPx: number): number {
 	return Math.max(2 * messagesMin, Math.round(widthPx / arrowGapPx));
 }
 
-/** The narrowest span that includes `atUs`. Near the start of the run, the view begins at 0 and reaches further ahead. */
+/**
+ * The narrowest span that includes `atUs`. Near the start of the run, the view begins at 0 and reaches further ahead.
+ */
 function spanToInclude(atUs: number, anchorUs: number): number {
 	return atUs <= anchorUs ? (anchorUs - atUs) / cursorRatio : Math.min((atUs - anchorUs) / (1 - cursorRatio), atUs);
 }
@@ -56,6 +58,12 @@ export function readableSpan({ anchorUs, timesUs, latenciesUs }: TrafficSample, 
 }
 
 /** Keeps the current span while it is close to the wanted one, so that stepping does not change the zoom each time. */
-export function steadySpanUs({ currentUs, wantedUs }: { readonly currentUs: number; readonly wantedUs: number }): number {
+export function steadySpanUs({
+	currentUs,
+	wantedUs,
+}: {
+	readonly currentUs: number;
+	readonly wantedUs: number;
+}): number {
 	return currentUs >= wantedUs / marginFactor && currentUs <= wantedUs * 1.5 ? currentUs : wantedUs;
 }

@@ -1,6 +1,6 @@
 /**
- * Paints the scrubber: elapsed and recorded ranges, labelled fault markers and the time cursor. Checks the run every frame and repaints once
- * something has moved by half a pixel.
+ * Paints the scrubber: elapsed and recorded ranges, labelled fault markers and the time cursor. Checks the run every
+ * frame and repaints once something has moved by half a pixel.
  */
 
 import { computeTicks, xOf } from "../../../../shared/drawing/time-scale.ts";
@@ -45,7 +45,15 @@ export class ScrubberPainter implements Drawing {
 	repaintUrgency(): "now" | false {
 		const state = this.#store.get();
 		const halfPx = ([shownUs(state), state.run.virtualUs] as const).map((us) => Math.round(this.#xAt(us) * 2));
-		const inputs = [...halfPx, state.run.untilUs, state.run.forkUs, state.marks, state.divergence, this.#size, readPalette()];
+		const inputs = [
+			...halfPx,
+			state.run.untilUs,
+			state.run.forkUs,
+			state.marks,
+			state.divergence,
+			this.#size,
+			readPalette(),
+		];
 		if (inputs.every((part, i) => Object.is(part, this.#paintedInputs[i]))) return false;
 		this.#paintedInputs = inputs;
 		return "now";
@@ -65,7 +73,10 @@ export class ScrubberPainter implements Drawing {
 		const { toUs, widthPx } = this.#scale;
 		const key = [marks.length, marks.at(-1)?.index, toUs, widthPx].join();
 		if (this.#labelCache?.key !== key) {
-			const layout = centredLayout(toUs, (text) => ((measureTextWidth(text, labelFont) + labelGapPx) / Math.max(1, widthPx)) * toUs);
+			const layout = centredLayout(
+				toUs,
+				(text) => ((measureTextWidth(text, labelFont) + labelGapPx) / Math.max(1, widthPx)) * toUs,
+			);
 			const drawn = marks.filter(({ kind }) => runMarkOf(kind) !== null);
 			this.#labelCache = { key, labels: labelAllMarks(drawn, plan, layout) };
 		}
@@ -100,7 +111,8 @@ export class ScrubberPainter implements Drawing {
 		drawTrack(shownUs(state), palette.ink);
 		context.font = tickFont;
 		context.fillStyle = palette.soft;
-		for (const tick of computeTicks(this.#scale, 110)) context.fillText(tick.label, Math.min(width - 16, Math.max(12, marginPx + tick.xPx)), height - 1);
+		for (const tick of computeTicks(this.#scale, 110))
+			context.fillText(tick.label, Math.min(width - 16, Math.max(12, marginPx + tick.xPx)), height - 1);
 		if (forkUs > 0) paintFork(context, this.#xAt(forkUs), palette.accent);
 		if (state.divergence !== null) paintDivergence(context, this.#xAt(state.divergence.atUs), palette.bad);
 		for (const { atUs, kind } of state.marks) {
@@ -139,7 +151,13 @@ function paintDivergence(context: CanvasRenderingContext2D, x: number, colour: s
 }
 
 /** A fault points down and is filled, a repair points up and is hollow. */
-function paintMark(context: CanvasRenderingContext2D, x: number, mark: RunMark, faultColour: string, repairColour: string): void {
+function paintMark(
+	context: CanvasRenderingContext2D,
+	x: number,
+	mark: RunMark,
+	faultColour: string,
+	repairColour: string,
+): void {
 	const isRepair = mark === "repair";
 	context.fillStyle = faultColour;
 	context.strokeStyle = repairColour;

@@ -7,7 +7,8 @@ import { peerOf } from "../state/event-feed.ts";
 
 export class SearchMatches {
 	readonly #plan: Plan;
-	#cache: { readonly events: unknown; readonly search: string; readonly indexes: ReadonlySet<number> | null } | null = null;
+	#cache: { readonly events: unknown; readonly search: string; readonly indexes: ReadonlySet<number> | null } | null =
+		null;
 
 	constructor(plan: Plan) {
 		this.#plan = plan;
@@ -21,7 +22,11 @@ export class SearchMatches {
 			isSearchError(query) || query.isEmpty || events === undefined
 				? null
 				: new Set(
-						events.flatMap((event) => (matchesSearch(query, { ...event, peer: peerOf(event), text: eventText(event, this.#plan) }) ? [event.index] : [])),
+						events.flatMap((event) =>
+							matchesSearch(query, { ...event, peer: peerOf(event), text: eventText(event, this.#plan) })
+								? [event.index]
+								: [],
+						),
 					);
 		this.#cache = { events, search, indexes };
 		return indexes;

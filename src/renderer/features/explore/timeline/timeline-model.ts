@@ -1,6 +1,6 @@
 /**
- * Fetches the data for the timeline's visible range: individual events and messages if there are few, density buckets otherwise. No
- * canvas access.
+ * Fetches the data for the timeline's visible range: individual events and messages if there are few, density buckets
+ * otherwise. No canvas access.
  */
 import type { LabClient } from "../../../../shared/contract/client.ts";
 import { type EventPage, type PagedEvent, readEventPage } from "../../../../shared/contract/event-page.ts";
@@ -12,7 +12,13 @@ import type { Plan } from "../../../../shared/plan/plan.ts";
 import type { ArrowView } from "../../../state/contract-types.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 import type { FaultMark, TimeBase } from "../state/run-state.ts";
-import { type WindowPosition, windowAround, windowCentreUs, windowPosition, windowSizeFor } from "./causal-order-window.ts";
+import {
+	type WindowPosition,
+	windowAround,
+	windowCentreUs,
+	windowPosition,
+	windowSizeFor,
+} from "./causal-order-window.ts";
 import { bucketCount, type DetailLevel, detailLevel, eventsDrawnMax } from "./detail-level.ts";
 
 /** Event counts per node and time bucket, drawn when the range has too many events to show individually. */
@@ -131,15 +137,35 @@ export class TimelineModel {
 		const marginUs = (scale.toUs - scale.fromUs) * marginRatio;
 		const axisRange = { fromUs: scale.fromUs - marginUs, toUs: scale.toUs + marginUs };
 		// A range of node clock readings maps to a different range of simulation time.
-		const simulationRange = timeBase === "local" ? (await this.#loadRunClocks(headUs)).simulationRange(axisRange.fromUs, axisRange.toUs) : axisRange;
+		const simulationRange =
+			timeBase === "local"
+				? (await this.#loadRunClocks(headUs)).simulationRange(axisRange.fromUs, axisRange.toUs)
+				: axisRange;
 		const fromUs = Math.min(Math.max(0, Math.floor(simulationRange.fromUs)), Math.max(0, headUs - 1));
 		const toUs = Math.max(fromUs + 1, Math.min(Math.ceil(simulationRange.toUs), headUs));
 		const range = { run: this.#run, fromUs, toUs };
-		const reply = await this.#client.call("log.density", { ...range, buckets: bucketCount(scale.widthPx), nodes }, this.#callOptions);
+		const reply = await this.#client.call(
+			"log.density",
+			{ ...range, buckets: bucketCount(scale.widthPx), nodes },
+			this.#callOptions,
+		);
 		const counts = toUint32Array(reply.counts);
 		const eventCount = counts.reduce((sum, count) => sum + count, 0);
-		const density: Density = { ...reply, counts, lost: toUint32Array(reply.lost), countMax: counts.reduce((max, count) => Math.max(max, count), 1) };
-		const common = { fromUs, toUs, eventCount, density, faults: reply.faults, bands: reply.bands, bandsOmitted: reply.bandsOmitted };
+		const density: Density = {
+			...reply,
+			counts,
+			lost: toUint32Array(reply.lost),
+			countMax: counts.reduce((max, count) => Math.max(max, count), 1),
+		};
+		const common = {
+			fromUs,
+			toUs,
+			eventCount,
+			density,
+			faults: reply.faults,
+			bands: reply.bands,
+			bandsOmitted: reply.bandsOmitted,
+		};
 		if (isLogicalTimeBase(timeBase) && eventCount > windowSizeFor(scale.widthPx))
 			return { ...common, ...(await this.#fetchSubset(range, request)), level: "events", clocks: null };
 		const level = isLogicalTimeBase(timeBase) ? "events" : detailLevel(eventCount, this.visible?.level);
@@ -153,17 +179,25 @@ export class TimelineModel {
 	}
 
 	/** Fetches the events nearest to `aroundUs`, for a logical time axis. */
-	async #fetchSubset(range: Range, { scale, nodes, aroundUs, isPlaying }: TimelineRequest): Promise<Pick<VisibleData, "part" | "events" | "arrows">> {
+	async #fetchSubset(
+		range: Range,
+		{ scale, nodes, aroundUs, isPlaying }: TimelineRequest,
+	): Promise<Pick<VisibleData, "part" | "events" | "arrows">> {
 		const atUs = windowCentreUs(Math.floor(aroundUs), range);
 		const countMax = windowSizeFor(scale.widthPx);
 		const [before, after] = await Promise.all([
 			this.#fetchNearest({ ...range, toUs: atUs }, nodes, { limit: countMax, backwards: true }),
-			atUs < range.toUs ? this.#fetchNearest({ ...range, fromUs: atUs + 1 }, nodes, { limit: countMax, backwards: false }) : { events: [], omitted: 0 },
+			atUs < range.toUs
+				? this.#fetchNearest({ ...range, fromUs: atUs + 1 }, nodes, { limit: countMax, backwards: false })
+				: { events: [], omitted: 0 },
 		]);
 		const available = { before: before.events.length, after: after.events.length };
 		const taken = windowAround(available, { countMax, isPlaying });
 		const events = [...before.events.slice(available.before - taken.before), ...after.events.slice(0, taken.after)];
-		const side = windowPosition(taken, { before: available.before + before.omitted, after: available.after + after.omitted });
+		const side = windowPosition(taken, {
+			before: available.before + before.omitted,
+			after: available.after + after.omitted,
+		});
 		const [firstUs, lastUs] = [events[0]?.atUs ?? range.fromUs, events.at(-1)?.atUs ?? range.fromUs];
 		const part: EventSubset = {
 			side,
@@ -183,7 +217,14 @@ export class TimelineModel {
 		nodes: readonly number[],
 		page: { readonly limit: number; readonly backwards: boolean },
 	): Promise<{ readonly events: readonly PagedEvent[]; readonly omitted: number }> {
-		const bounds = { ...range, fromIndex: null, toIndex: null, kinds: null, nodes: this.#nodeFilter(nodes), text: null };
+		const bounds = {
+			...range,
+			fromIndex: null,
+			toIndex: null,
+			kinds: null,
+			nodes: this.#nodeFilter(nodes),
+			text: null,
+		};
 		const reply = await this.#client.call("log.events", { ...bounds, ...page }, this.#callOptions);
 		return { events: readEventPage(reply), omitted: reply.nextIndex === null ? 0 : 1 };
 	}
@@ -194,7 +235,8 @@ export class TimelineModel {
 	}
 
 	async #fetchArrows(range: Range): Promise<readonly ArrowView[]> {
-		return (await this.#client.call("log.messages", { ...range, nodes: null, limit: arrowsMax }, this.#callOptions)).messages;
+		return (await this.#client.call("log.messages", { ...range, nodes: null, limit: arrowsMax }, this.#callOptions))
+			.messages;
 	}
 
 	async #fetchEvents(range: Range, nodes: readonly number[]): Promise<readonly PagedEvent[]> {
@@ -203,7 +245,11 @@ export class TimelineModel {
 		const nodeFilter = this.#nodeFilter(nodes);
 		do {
 			const bounds = { ...range, fromIndex, toIndex: null, kinds: null, nodes: nodeFilter, text: null };
-			const page: EventPage = await this.#client.call("log.events", { ...bounds, limit: eventsPerPage, backwards: false }, this.#callOptions);
+			const page: EventPage = await this.#client.call(
+				"log.events",
+				{ ...bounds, limit: eventsPerPage, backwards: false },
+				this.#callOptions,
+			);
 			events.push(...readEventPage(page));
 			fromIndex = page.nextIndex;
 		} while (fromIndex !== null && events.length < eventsDrawnMax * 1.3 && !this.#lifetime.signal.aborted);
@@ -211,14 +257,19 @@ export class TimelineModel {
 	}
 
 	async #loadRunClocks(headUs: number): Promise<LocalClocks> {
-		if (this.clocks !== null && headUs <= this.#clocksUntilUs * clocksReloadRatio && headUs >= this.#clocksUntilUs) return this.clocks;
+		if (this.clocks !== null && headUs <= this.#clocksUntilUs * clocksReloadRatio && headUs >= this.#clocksUntilUs)
+			return this.clocks;
 		this.clocks = await this.#fetchClocks({ run: this.#run, fromUs: 0, toUs: Math.max(1, headUs) });
 		this.#clocksUntilUs = headUs;
 		return this.clocks;
 	}
 
 	async #fetchClocks(range: Range): Promise<LocalClocks> {
-		const reply = await this.#client.call("log.clocks", { ...range, points: clockSampleCount, nodes: null }, this.#callOptions);
+		const reply = await this.#client.call(
+			"log.clocks",
+			{ ...range, points: clockSampleCount, nodes: null },
+			this.#callOptions,
+		);
 		const copy = reply.wallUs.slice();
 		return new LocalClocks({ ...reply, wallUs: new Float64Array(copy.buffer, 0, copy.length >>> 3) });
 	}

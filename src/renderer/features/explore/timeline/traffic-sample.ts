@@ -12,12 +12,20 @@ export interface SampleRequest {
 	readonly isPlaying: boolean;
 }
 
-export async function sampleTraffic(client: LabClient, { run, atUs, widthPx, isPlaying }: SampleRequest, signal: AbortSignal): Promise<TrafficSample> {
+export async function sampleTraffic(
+	client: LabClient,
+	{ run, atUs, widthPx, isPlaying }: SampleRequest,
+	signal: AbortSignal,
+): Promise<TrafficSample> {
 	const cursorUs = Math.floor(atUs);
 	const readTimes = async (kinds: readonly EventKind[] | null, backwards: boolean): Promise<readonly number[]> => {
 		const range = backwards ? { fromUs: null, toUs: cursorUs } : { fromUs: cursorUs + 1, toUs: null };
 		const filter = { fromIndex: null, toIndex: null, kinds, nodes: null, text: null };
-		const page = await client.call("log.events", { run, ...range, ...filter, limit: messagesMaxFor(widthPx), backwards }, { signal });
+		const page = await client.call(
+			"log.events",
+			{ run, ...range, ...filter, limit: messagesMaxFor(widthPx), backwards },
+			{ signal },
+		);
 		return readEventPage(page).map((event) => event.atUs);
 	};
 	const readNearest = async (kinds: readonly EventKind[] | null): Promise<readonly number[]> =>
@@ -29,6 +37,8 @@ export async function sampleTraffic(client: LabClient, { run, atUs, widthPx, isP
 	const range = { fromUs: Math.min(...sentUs), toUs: Math.max(...sentUs) + 1 };
 	const { messages } = await client.call("log.messages", { run, ...range, nodes: null, limit: 5_000 }, { signal });
 	// Slow messages that only pass through the range would outnumber the fast ones.
-	const delivered = messages.filter((message) => message.fate === "delivered" && (message.sentUs >= range.fromUs || message.endUs <= range.toUs));
+	const delivered = messages.filter(
+		(message) => message.fate === "delivered" && (message.sentUs >= range.fromUs || message.endUs <= range.toUs),
+	);
 	return { anchorUs, timesUs, latenciesUs: delivered.map((message) => message.endUs - message.sentUs) };
 }

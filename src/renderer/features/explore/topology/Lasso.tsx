@@ -1,6 +1,6 @@
 /**
- * Overlay for selecting nodes for a partition by drawing around them. Started by the lasso button or Shift+drag. A click without
- * movement toggles one node.
+ * Overlay for selecting nodes for a partition by drawing around them. Started by the lasso button or Shift+drag. A
+ * click without movement toggles one node.
  */
 import { type PointerEvent, type ReactElement, useEffect, useRef, useState } from "react";
 import type { Point } from "../../../../shared/drawing/message-path.ts";

@@ -5,7 +5,12 @@ import { estimateQueueLength } from "../../../../shared/drawing/node-state.ts";
 import { pagePalette } from "../../../../shared/drawing/palette.ts";
 import type { Surface } from "../../../../shared/drawing/surface.ts";
 import { commonLinkLabel } from "../../../../shared/drawing/topology/link-labels.ts";
-import { paintClock, paintLoadBar, paintMessage, paintQueueBadge } from "../../../../shared/drawing/topology/small-symbols.ts";
+import {
+	paintClock,
+	paintLoadBar,
+	paintMessage,
+	paintQueueBadge,
+} from "../../../../shared/drawing/topology/small-symbols.ts";
 import { skewText } from "../../../../shared/drawing/topology/topology-scene.ts";
 import { Painted } from "../../../drawing/Painted.tsx";
 import { useRun, useRunState } from "../../../parts/context.ts";
@@ -21,11 +26,14 @@ const message =
 	(form: MessageForm, isDuplicate = false): PaintSymbol =>
 	(surface) =>
 		paintMessage(surface, { form, isCopy: isDuplicate }, { ...centre, sizePx: 7 }, pagePalette);
-const loadBar: PaintSymbol = (surface) => paintLoadBar(surface, { x: -8, y: -4, width: 16, height: 8 }, 0.5, pagePalette);
+const loadBar: PaintSymbol = (surface) =>
+	paintLoadBar(surface, { x: -8, y: -4, width: 16, height: 8 }, 0.5, pagePalette);
 const queue: PaintSymbol = (surface) => paintQueueBadge(surface, "3", { ...centre, sizePx: 11 }, pagePalette);
 const clock: PaintSymbol = (surface) => paintClock(surface, { ...centre, sizePx: 14 }, pagePalette);
-const boundary: PaintSymbol = (surface) => surface.lines([[-9, 0, 9, 0]], { stroke: pagePalette.bad, widthPx: 3, dash: [7, 4] });
-const cause: PaintSymbol = (surface) => surface.circle(0, 0, 6, { stroke: pagePalette.past, widthPx: 2.8, dash: [3.2, 2.6] });
+const boundary: PaintSymbol = (surface) =>
+	surface.lines([[-9, 0, 9, 0]], { stroke: pagePalette.bad, widthPx: 3, dash: [7, 4] });
+const cause: PaintSymbol = (surface) =>
+	surface.circle(0, 0, 6, { stroke: pagePalette.past, widthPx: 2.8, dash: [3.2, 2.6] });
 const effect: PaintSymbol = (surface) => surface.circle(0, 0, 6, { stroke: pagePalette.future, widthPx: 2.8 });
 
 function Entry({ symbol, text }: { readonly symbol: PaintSymbol; readonly text: string }): ReactElement {
@@ -45,8 +53,14 @@ export function Legend(): ReactElement {
 	const hasHighlight = useRunState((state) => state.causality !== null);
 	const isNarrowed = useRunState((state) => state.causality?.rings.isNarrowed ?? false);
 	const isPartitioned = useRunState((state) => (state.listed?.view.partition ?? null) !== null);
-	const hasQueues = useRunState((state) => state.listed?.view.nodes.some((node) => estimateQueueLength(node) > 0) ?? false);
-	const isClogged = useRunState((state) => state.listed?.view.links.some(({ forward, backward }) => forward === "clogged" || backward === "clogged") ?? false);
+	const hasQueues = useRunState(
+		(state) => state.listed?.view.nodes.some((node) => estimateQueueLength(node) > 0) ?? false,
+	);
+	const isClogged = useRunState(
+		(state) =>
+			state.listed?.view.links.some(({ forward, backward }) => forward === "clogged" || backward === "clogged") ??
+			false,
+	);
 	const hasCopies = useRunState((state) => state.listed?.flights.some(isCopy) ?? false);
 	const hasSkew = useRunState((state) => state.listed?.clocks.some(({ skewUs }) => skewText(skewUs) !== "") ?? false);
 	const omitted = useRunState((state) => state.listed?.flightsOmitted ?? 0);

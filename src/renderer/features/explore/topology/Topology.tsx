@@ -1,9 +1,28 @@
 /**
- * The topology view: nodes, links and messages in flight, with context menus, lasso and keyboard navigation. The nodes panel offers
- * the same actions.
+ * The topology view: nodes, links and messages in flight, with context menus, lasso and keyboard navigation. The nodes
+ * panel offers the same actions.
  */
-import { ChevronsDownUp, ChevronsUpDown, Lasso, type LucideIcon, Maximize, Network, Unplug, X, ZoomIn, ZoomOut } from "lucide-react";
-import { type KeyboardEvent, type ReactElement, type MouseEvent as ReactMouseEvent, useCallback, useEffect, useRef, useState } from "react";
+import {
+	ChevronsDownUp,
+	ChevronsUpDown,
+	Lasso,
+	type LucideIcon,
+	Maximize,
+	Network,
+	Unplug,
+	X,
+	ZoomIn,
+	ZoomOut,
+} from "lucide-react";
+import {
+	type KeyboardEvent,
+	type ReactElement,
+	type MouseEvent as ReactMouseEvent,
+	useCallback,
+	useEffect,
+	useRef,
+	useState,
+} from "react";
 import { type Point, pointAlong } from "../../../../shared/drawing/message-path.ts";
 import { frameScheduler } from "../../../drawing/page-frames.ts";
 import { useApp, useRun, useRunState } from "../../../parts/context.ts";
@@ -70,7 +89,10 @@ export function Topology(): ReactElement {
 		const view = savedView(run.state.run.session);
 		const onMoved = (positions: ReadonlyMap<number, Point>): void => run.arrangement.setPositions(positions);
 		const topology = new TopologyGraph({ container, plan: run.plan, view, positions: run.state.positions, onMoved });
-		const painter = new Scene(run, topology, { staticLayer: staticCanvas.current, messageLayer: messageCanvas.current });
+		const painter = new Scene(run, topology, {
+			staticLayer: staticCanvas.current,
+			messageLayer: messageCanvas.current,
+		});
 		[graph.current, scene.current] = [topology, painter];
 		setGroups(topology.layout.items.flatMap(({ vertices }) => (vertices.length > 1 ? [vertices[0]] : [])));
 		setExpanded(view.expanded.size > 0);
@@ -105,7 +127,11 @@ export function Topology(): ReactElement {
 			if (node !== undefined) void run.select({ kind: "node", node });
 		} else if (event.key === "Enter" && selectedItem?.kind === "summary") toggleGroup(selectedItem.vertices[0]);
 		else if (event.key === "Enter" && selection !== null) run.inspect(selection);
-		else if ((event.key === "ContextMenu" || (event.key === "F10" && event.shiftKey)) && selection !== null && isTarget(selection)) {
+		else if (
+			(event.key === "ContextMenu" || (event.key === "F10" && event.shiftKey)) &&
+			selection !== null &&
+			isTarget(selection)
+		) {
 			const box = containerRef.current?.getBoundingClientRect();
 			const at = positionOf(selection);
 			setMenu({ target: selection, x: (box?.x ?? 0) + at.x, y: (box?.y ?? 0) + at.y });
@@ -115,9 +141,13 @@ export function Topology(): ReactElement {
 	};
 
 	const positionOf = (target: Target): Point => {
-		if (target.kind === "message") return scene.current?.messages.find(({ flight }) => isSameFlight(flight, target.flight))?.at ?? fallbackMenuPosition;
+		if (target.kind === "message")
+			return (
+				scene.current?.messages.find(({ flight }) => isSameFlight(flight, target.flight))?.at ?? fallbackMenuPosition
+			);
 		const layout = graph.current?.layout;
-		const at = target.kind === "node" ? layout?.vertices[target.node] : layout && pointAlong(layout.routeOf(target.link), 0.5);
+		const at =
+			target.kind === "node" ? layout?.vertices[target.node] : layout && pointAlong(layout.routeOf(target.link), 0.5);
 		return (at && graph.current?.toStage(at)) ?? fallbackMenuPosition;
 	};
 	/** Shift+press starts a lasso. Runs in the capture phase, so the graph never sees the event. */
@@ -177,7 +207,15 @@ export function Topology(): ReactElement {
 	);
 }
 
-function IconButton({ Icon, label, onClick }: { readonly Icon: LucideIcon; readonly label: string; readonly onClick: () => void }): ReactElement {
+function IconButton({
+	Icon,
+	label,
+	onClick,
+}: {
+	readonly Icon: LucideIcon;
+	readonly label: string;
+	readonly onClick: () => void;
+}): ReactElement {
 	return (
 		<button type="button" className="button quiet icon" aria-label={label} title={label} onClick={onClick}>
 			<Icon size={18} aria-hidden="true" />

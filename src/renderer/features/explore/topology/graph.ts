@@ -1,12 +1,19 @@
 /**
- * The invisible Cytoscape graph under the topology's canvases. It provides panning, zooming, dragging and pointer events for the
- * shared layout, which it recomputes for each size of the stage. Depends on the plan, not on the run's state.
+ * The invisible Cytoscape graph under the topology's canvases. It provides panning, zooming, dragging and pointer
+ * events for the shared layout, which it recomputes for each size of the stage. Depends on the plan, not on the run's
+ * state.
  */
 
 import type { Core, ElementDefinition, NodeSingular, StylesheetJson } from "cytoscape";
 import { type Box, centreOf } from "../../../../shared/drawing/boxes.ts";
 import type { Point } from "../../../../shared/drawing/message-path.ts";
-import { fromSavedPositions, layOutTopology, type TopologyLayout, toSavedPosition, toUnit } from "../../../../shared/drawing/topology/topology-layout.ts";
+import {
+	fromSavedPositions,
+	layOutTopology,
+	type TopologyLayout,
+	toSavedPosition,
+	toUnit,
+} from "../../../../shared/drawing/topology/topology-layout.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { programNodesOf } from "../../../../shared/projection/program-nodes.ts";
 import { createCytoscape } from "../../../drawing/cytoscape.ts";
@@ -17,7 +24,14 @@ import { fittedViewport, type SavedView, type Viewport } from "./view-cache.ts";
 const handleStyles = [
 	{
 		selector: "node",
-		style: { width: "data(width)", height: "data(height)", shape: "rectangle", "background-opacity": 0, "overlay-opacity": 0, "z-index": 1 },
+		style: {
+			width: "data(width)",
+			height: "data(height)",
+			shape: "rectangle",
+			"background-opacity": 0,
+			"overlay-opacity": 0,
+			"z-index": 1,
+		},
 	},
 	{ selector: ".region", style: { "z-index": 0 } },
 ] as unknown as StylesheetJson;
@@ -26,11 +40,15 @@ const defaultSize = { width: 760, height: 400 };
 
 /** @param vertices identify the items that move with the element */
 function handle(id: string, box: Box, vertices: readonly number[]): ElementDefinition {
-	return { data: { id, width: box.right - box.left, height: box.bottom - box.top, vertices }, position: { ...centreOf(box) } };
+	return {
+		data: { id, width: box.right - box.left, height: box.bottom - box.top, vertices },
+		position: { ...centreOf(box) },
+	};
 }
 
 function handlesOf({ items, regions }: TopologyLayout): ElementDefinition[] {
-	const verticesIn = (region: number): readonly number[] => items.flatMap((item) => (item.region === region ? [item.vertices[0]] : []));
+	const verticesIn = (region: number): readonly number[] =>
+		items.flatMap((item) => (item.region === region ? [item.vertices[0]] : []));
 	return [
 		...regions.map((box) => ({ ...handle(`r${box.region}`, box, verticesIn(box.region)), classes: "region" })),
 		...items.map(({ body, vertices: [first] }) => handle(`n${first}`, body, [first])),
@@ -60,7 +78,14 @@ export class TopologyGraph {
 	constructor(options: GraphOptions) {
 		const { container, view, positions, onMoved } = options;
 		[this.#options, this.#expanded, this.#positions] = [options, view.expanded, positions];
-		this.core = createCytoscape({ container, style: handleStyles, minZoom: 0.03, maxZoom: 5, boxSelectionEnabled: false, autounselectify: true });
+		this.core = createCytoscape({
+			container,
+			style: handleStyles,
+			minZoom: 0.03,
+			maxZoom: 5,
+			boxSelectionEnabled: false,
+			autounselectify: true,
+		});
 		this.#layout = this.#layOut();
 		this.#show(view.viewport);
 		this.core.on("viewport", () => void this.version++);
@@ -81,7 +106,10 @@ export class TopologyGraph {
 
 	get view(): SavedView {
 		const [zoom, pan, { size }] = [this.core.zoom(), this.core.pan(), this.#layout];
-		const centre = { x: (this.#stage.width / 2 - pan.x) / zoom / size.width, y: (this.#stage.height / 2 - pan.y) / zoom / size.height };
+		const centre = {
+			x: (this.#stage.width / 2 - pan.x) / zoom / size.width,
+			y: (this.#stage.height / 2 - pan.y) / zoom / size.height,
+		};
 		return { viewport: { zoomRatio: zoom / this.#fittedZoom, centre }, expanded: this.#expanded };
 	}
 
@@ -104,7 +132,10 @@ export class TopologyGraph {
 	}
 
 	zoomBy(factor: number): void {
-		this.core.zoom({ level: this.core.zoom() * factor, renderedPosition: { x: this.#stage.width / 2, y: this.#stage.height / 2 } });
+		this.core.zoom({
+			level: this.core.zoom() * factor,
+			renderedPosition: { x: this.#stage.width / 2, y: this.#stage.height / 2 },
+		});
 	}
 
 	/** @param expanded the first node of each group to expand */
@@ -127,19 +158,30 @@ export class TopologyGraph {
 
 	#layOut(): TopologyLayout {
 		const { container, plan } = this.#options;
-		if (container.clientWidth > 0 && container.clientHeight > 0) this.#stage = { width: container.clientWidth, height: container.clientHeight };
+		if (container.clientWidth > 0 && container.clientHeight > 0)
+			this.#stage = { width: container.clientWidth, height: container.clientHeight };
 		// The smallest style is already at the limit of legibility.
 		const scale = Math.max(1, textScale());
 		const size = { width: this.#stage.width / scale, height: this.#stage.height / scale };
-		return layOutTopology({ plan, size, expanded: this.#expanded, hasLoad: true, programNodes: programNodesOf(plan) }).withPinned(
-			fromSavedPositions(this.#positions),
-		);
+		return layOutTopology({
+			plan,
+			size,
+			expanded: this.#expanded,
+			hasLoad: true,
+			programNodes: programNodesOf(plan),
+		}).withPinned(fromSavedPositions(this.#positions));
 	}
 
 	#show({ zoomRatio, centre }: Viewport): void {
 		this.#syncHandles();
 		const [zoom, { size }] = [this.#fittedZoom * zoomRatio, this.#layout];
-		this.core.viewport({ zoom, pan: { x: this.#stage.width / 2 - centre.x * size.width * zoom, y: this.#stage.height / 2 - centre.y * size.height * zoom } });
+		this.core.viewport({
+			zoom,
+			pan: {
+				x: this.#stage.width / 2 - centre.x * size.width * zoom,
+				y: this.#stage.height / 2 - centre.y * size.height * zoom,
+			},
+		});
 		this.version++;
 	}
 

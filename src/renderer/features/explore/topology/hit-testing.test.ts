@@ -41,7 +41,11 @@ test("a group's boundary is its convex hull", () => {
 });
 
 function layOutStar(serverCount: number, expanded: readonly number[] = []) {
-	const servers = Array.from({ length: serverCount }, (_, index) => ({ name: `web-${index + 1}`, role: "web", region: -1 }));
+	const servers = Array.from({ length: serverCount }, (_, index) => ({
+		name: `web-${index + 1}`,
+		role: "web",
+		region: -1,
+	}));
 	const plan = {
 		nodes: [{ name: "door", role: "balancer", region: -1 }, ...servers],
 		links: servers.map((_, index) => ({ a: 0, b: index + 1 })),
@@ -49,7 +53,11 @@ function layOutStar(serverCount: number, expanded: readonly number[] = []) {
 		regions: [],
 	};
 	const layout = layOutTopology({ plan, size: { width: 700, height: 400 }, expanded: new Set(expanded) });
-	return { layout, server: layout.vertices[2] as PlacedVertex, hitAt: ({ x, y }: Point, belowPx = 0) => hitTest(layout, { x, y: y + belowPx }, 14) };
+	return {
+		layout,
+		server: layout.vertices[2] as PlacedVertex,
+		hitAt: ({ x, y }: Point, belowPx = 0) => hitTest(layout, { x, y: y + belowPx }, 14),
+	};
 }
 
 test("a click hits a node on its symbol or label, and a link from some distance", () => {
@@ -61,7 +69,8 @@ test("a click hits a node on its symbol or label, and a link from some distance"
 
 test("a click hits a collapsed group as a whole, and the members of an expanded one with their links", () => {
 	const collapsed = layOutStar(30);
-	for (const point of [collapsed.server, pointAlong(collapsed.layout.routeOf(1), 0.5)]) expect(collapsed.hitAt(point)).toEqual({ kind: "group", first: 1 });
+	for (const point of [collapsed.server, pointAlong(collapsed.layout.routeOf(1), 0.5)])
+		expect(collapsed.hitAt(point)).toEqual({ kind: "group", first: 1 });
 	const { server, hitAt } = layOutStar(30, [1]);
 	expect(hitAt(server)).toEqual({ kind: "node", node: 2 });
 	expect(hitAt(server, -server.radius - 8)).toEqual({ kind: "link", link: 1 });

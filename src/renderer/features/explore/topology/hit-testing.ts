@@ -1,7 +1,11 @@
 /** Geometry for clicks and arrow key navigation. Pure. */
 import { boxAround, contains, inflate } from "../../../../shared/drawing/boxes.ts";
 import { distance, interpolate, type Point } from "../../../../shared/drawing/message-path.ts";
-import { busGapPx, type PlacedVertex, type TopologyLayout } from "../../../../shared/drawing/topology/topology-layout.ts";
+import {
+	busGapPx,
+	type PlacedVertex,
+	type TopologyLayout,
+} from "../../../../shared/drawing/topology/topology-layout.ts";
 
 export type Hit =
 	| { readonly kind: "node"; readonly node: number }
@@ -19,15 +23,24 @@ function distanceToPolyline(point: Point, points: readonly Point[]): number {
 	}, Number.POSITIVE_INFINITY);
 }
 
-const isNamedNode = (vertex: PlacedVertex | undefined): vertex is PlacedVertex => vertex?.item.kind === "node" || vertex?.item.kind === "grid";
+const isNamedNode = (vertex: PlacedVertex | undefined): vertex is PlacedVertex =>
+	vertex?.item.kind === "node" || vertex?.item.kind === "grid";
 
 /** Inside a group: the link that a member hangs from, the header, or nothing. */
-function hitInGroup({ vertices, linksOf }: TopologyLayout, members: readonly [number, ...number[]], point: Point): Hit | undefined {
+function hitInGroup(
+	{ vertices, linksOf }: TopologyLayout,
+	members: readonly [number, ...number[]],
+	point: Point,
+): Hit | undefined {
 	const first = vertices[members[0]];
-	if (first?.item.kind !== "grid" || point.y < first.y - first.radius - busGapPx * 1.5) return { kind: "group", first: members[0] };
+	if (first?.item.kind !== "grid" || point.y < first.y - first.radius - busGapPx * 1.5)
+		return { kind: "group", first: members[0] };
 	const node = members.find((member) => {
 		const { x, y, radius } = vertices[member] as PlacedVertex;
-		return contains(boxAround({ x, y: y - radius - busGapPx / 2 }, { width: radius * 2, height: busGapPx * 1.5 }), point);
+		return contains(
+			boxAround({ x, y: y - radius - busGapPx / 2 }, { width: radius * 2, height: busGapPx * 1.5 }),
+			point,
+		);
 	});
 	const [link, other] = linksOf(node ?? -1);
 	return link === undefined || other !== undefined ? undefined : { kind: "link", link };
@@ -36,8 +49,12 @@ function hitInGroup({ vertices, linksOf }: TopologyLayout, members: readonly [nu
 /** Finds what a click means: a symbol or a label before a link, and the nearest link before a region. */
 export function hitTest(layout: TopologyLayout, point: Point, linkTolerance: number): Hit | undefined {
 	const { vertices, items, edges, regions } = layout;
-	const symbol = vertices.findIndex((vertex) => isNamedNode(vertex) && distance(vertex, point) <= vertex.radius * 1.2 + (vertex.item.kind === "node" ? 3 : 0));
-	const node = symbol >= 0 ? symbol : vertices.findIndex((vertex) => isNamedNode(vertex) && contains(vertex.label, point));
+	const symbol = vertices.findIndex(
+		(vertex) =>
+			isNamedNode(vertex) && distance(vertex, point) <= vertex.radius * 1.2 + (vertex.item.kind === "node" ? 3 : 0),
+	);
+	const node =
+		symbol >= 0 ? symbol : vertices.findIndex((vertex) => isNamedNode(vertex) && contains(vertex.label, point));
 	if (node >= 0) return { kind: "node", node };
 	const group = items.find((item) => item.vertices.length > 1 && contains(inflate(item.body, 2), point));
 	if (group !== undefined) return hitInGroup(layout, group.vertices, point);
@@ -51,7 +68,11 @@ export function hitTest(layout: TopologyLayout, point: Point, linkTolerance: num
 }
 
 /** The nearest node in `direction`, with sideways distance weighted double. Without `from`, the first node. */
-export function nearestInDirection(positions: readonly (Point | undefined)[], from: number | undefined, direction: Point): number | undefined {
+export function nearestInDirection(
+	positions: readonly (Point | undefined)[],
+	from: number | undefined,
+	direction: Point,
+): number | undefined {
 	const start = from === undefined ? undefined : positions[from];
 	if (start === undefined) return positions.length > 0 ? 0 : undefined;
 	let best: number | undefined;

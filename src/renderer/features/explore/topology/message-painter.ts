@@ -11,12 +11,29 @@ export class MessageSprites {
 	readonly #sprites = new Map<string, HTMLCanvasElement>();
 	#cacheInputs: readonly unknown[] = [];
 
-	paint(context: CanvasRenderingContext2D, { x, y }: Point, style: MessageStyle, sizePx: number, palette: Palette): void {
+	paint(
+		context: CanvasRenderingContext2D,
+		{ x, y }: Point,
+		style: MessageStyle,
+		sizePx: number,
+		palette: Palette,
+	): void {
 		const halfSidePx = sizePx * 1.6 + 2;
-		context.drawImage(this.#getOrCreateSprite(style, sizePx, halfSidePx, palette), x - halfSidePx, y - halfSidePx, halfSidePx * 2, halfSidePx * 2);
+		context.drawImage(
+			this.#getOrCreateSprite(style, sizePx, halfSidePx, palette),
+			x - halfSidePx,
+			y - halfSidePx,
+			halfSidePx * 2,
+			halfSidePx * 2,
+		);
 	}
 
-	#getOrCreateSprite({ form, isCopy }: MessageStyle, sizePx: number, halfSidePx: number, palette: Palette): HTMLCanvasElement {
+	#getOrCreateSprite(
+		{ form, isCopy }: MessageStyle,
+		sizePx: number,
+		halfSidePx: number,
+		palette: Palette,
+	): HTMLCanvasElement {
 		const pixelRatio = window.devicePixelRatio;
 		if (this.#cacheInputs[0] !== sizePx || this.#cacheInputs[1] !== palette || this.#cacheInputs[2] !== pixelRatio) {
 			this.#sprites.clear();

@@ -24,7 +24,10 @@ export function listenToPointer({ run, graph, scene, openMenu, toggleGroup }: Po
 	const hitOf = ({ position, renderedPosition }: EventObject): Hit | Target | undefined => {
 		const hit = hitTest(graph.layout, position, linkHitPx / core.zoom());
 		// Moving messages would take the clicks that are meant for a busy link.
-		const message = hit?.kind === "node" || (hit?.kind === "link" && isPlaying(run.state)) ? undefined : scene.messageAt(renderedPosition);
+		const message =
+			hit?.kind === "node" || (hit?.kind === "link" && isPlaying(run.state))
+				? undefined
+				: scene.messageAt(renderedPosition);
 		return message === undefined ? hit : { kind: "message", flight: message.flight };
 	};
 	core.on("tap", (event) => {
@@ -36,7 +39,8 @@ export function listenToPointer({ run, graph, scene, openMenu, toggleGroup }: Po
 	core.on("cxttap", (event) => {
 		const hit = hitOf(event);
 		const { clientX: x, clientY: y } = event.originalEvent as MouseEvent;
-		const region = hit?.kind === "region" ? hit.region : hit?.kind === "group" ? (run.plan.nodes[hit.first]?.region ?? -1) : -1;
+		const region =
+			hit?.kind === "region" ? hit.region : hit?.kind === "group" ? (run.plan.nodes[hit.first]?.region ?? -1) : -1;
 		if (region >= 0) openMenu({ target: regionTarget(run, region), x, y });
 		if (hit === undefined || hit.kind === "region" || hit.kind === "group") return;
 		void run.select(hit);

@@ -19,7 +19,8 @@ beforeAll(async () => {
 		document: { documentElement: { dataset: {} }, createElement: () => ({ getContext: () => null }) },
 		window: { devicePixelRatio: 1 },
 		getComputedStyle: () => ({ getPropertyValue: () => "" }),
-		matchMedia: (query: string): object => (query.includes("reduced-motion") ? reducedMotion : { matches: false, addEventListener: () => {} }),
+		matchMedia: (query: string): object =>
+			query.includes("reduced-motion") ? reducedMotion : { matches: false, addEventListener: () => {} },
 		devicePixelRatio: 1,
 	}))
 		vi.stubGlobal(name, value);
@@ -29,7 +30,8 @@ afterAll(() => vi.unstubAllGlobals());
 
 const plan = { nodes: [], links: [], switches: [], regions: [], names: [] };
 const canvas = { clientWidth: 100, clientHeight: 100 };
-const createScene = () => new module.Scene({ plan, state: {} }, { on: () => {} }, { staticLayer: canvas, messageLayer: canvas });
+const createScene = () =>
+	new module.Scene({ plan, state: {} }, { on: () => {} }, { staticLayer: canvas, messageLayer: canvas });
 const runningState = {
 	cursorUs: null,
 	isReplaying: false,
@@ -53,15 +55,27 @@ test("does not extrapolate when the user prefers reduced motion", () => {
 });
 
 /** Plays three frames between two snapshots, with one message that is half-way along its link in the first. */
-function playMessage(crossingUs: number): { readonly positions: readonly (number | undefined)[]; readonly paintCount: number } {
+function playMessage(crossingUs: number): {
+	readonly positions: readonly (number | undefined)[];
+	readonly paintCount: number;
+} {
 	reducedMotion.matches = false;
 	const times = { enteredUs: 5_000_000 - crossingUs / 2, arrivesUs: 5_000_000 + crossingUs / 2, lostUs: null };
 	const flight = { from: 0, to: 1, name: 0, link: 0, backward: false, fate: "unknown", ...times };
-	const state = { ...runningState, selection: null, causality: null, shown: { ...runningState.shown, flights: [flight] } };
+	const state = {
+		...runningState,
+		selection: null,
+		causality: null,
+		shown: { ...runningState.shown, flights: [flight] },
+	};
 	const context = { setTransform: vi.fn(), clearRect: vi.fn(), drawImage: vi.fn() };
 	const layer = { getContext: () => context };
 	const route = [0, 1_000].map((x) => ({ x, y: 0 }));
-	const graph = { layout: { routeOf: () => route, style: { radius: 20 } }, core: { zoom: () => 1 }, toStage: (point: unknown) => point };
+	const graph = {
+		layout: { routeOf: () => route, style: { radius: 20 } },
+		core: { zoom: () => 1 },
+		toStage: (point: unknown) => point,
+	};
 	const linkedPlan = { ...plan, nodes: [{}, {}], links: [{ a: 0, b: 1, forward: { floorUs: crossingUs } }] };
 	const scene = new module.Scene({ plan: linkedPlan, state }, graph, { staticLayer: layer, messageLayer: layer });
 	const positions = [1_000, 1_016, 1_033].map((nowMs) => {

@@ -1,6 +1,6 @@
 /**
- * Paints the cluster at the displayed time on two canvases over the graph. The static layer is repainted when its appearance
- * changes, the message layer on every frame with movement. Driven by the shared frame loop.
+ * Paints the cluster at the displayed time on two canvases over the graph. The static layer is repainted when its
+ * appearance changes, the message layer on every frame with movement. Driven by the shared frame loop.
  */
 
 import { isTooFastToFollow } from "../../../../shared/drawing/fast-flights.ts";
@@ -8,7 +8,11 @@ import { InFlightPositions, isCopy } from "../../../../shared/drawing/flights.ts
 import type { Point } from "../../../../shared/drawing/message-path.ts";
 import { messageSizePx } from "../../../../shared/drawing/topology/small-symbols.ts";
 import { paintTopology } from "../../../../shared/drawing/topology/topology-painter.ts";
-import { describeScene, type Emphasis, type TopologyScene } from "../../../../shared/drawing/topology/topology-scene.ts";
+import {
+	describeScene,
+	type Emphasis,
+	type TopologyScene,
+} from "../../../../shared/drawing/topology/topology-scene.ts";
 import { type ConeSide, coneSideOfMessage } from "../../../../shared/projection/causal-cone.ts";
 import { measureTextWidth, prepareCanvas } from "../../../drawing/canvas.ts";
 import { CanvasSurface } from "../../../drawing/canvas-surface.ts";
@@ -38,13 +42,18 @@ export interface SceneCanvases {
 	readonly messageLayer: HTMLCanvasElement;
 }
 
-const isShallowEqual = (a: readonly unknown[], b: readonly unknown[]): boolean => a.length === b.length && a.every((value, i) => value === b[i]);
-const coneEmphasis = (side: ConeSide | "dim" | null | undefined): Emphasis => (side === "dim" ? { isDimmed: true } : { cone: side ?? undefined });
+const isShallowEqual = (a: readonly unknown[], b: readonly unknown[]): boolean =>
+	a.length === b.length && a.every((value, i) => value === b[i]);
+const coneEmphasis = (side: ConeSide | "dim" | null | undefined): Emphasis =>
+	side === "dim" ? { isDimmed: true } : { cone: side ?? undefined };
 
 /** Equal keys need no repaint. */
 const appearanceKey = (scene: TopologyScene | null): string => JSON.stringify(scene) + readPalette().paper;
 
-/** Other messages stay where the snapshot has them. A fast one would otherwise flicker, because it arrives before the next snapshot. */
+/**
+ * Other messages stay where the snapshot has them. A fast one would otherwise flicker, because it arrives before the
+ * next snapshot.
+ */
 function isAnimated(flight: FlightView, state: RunState): boolean {
 	return flight.lostUs === null && !(isPlaying(state) && isTooFastToFollow(flight, state.paceRatio));
 }
@@ -94,7 +103,14 @@ export class Scene implements Drawing {
 		const atUs = this.drawnUs(state, nowMs);
 		const flights = state.shown?.flights;
 		const isMoving = flights?.some((flight) => isAnimated(flight, state)) === true;
-		const inputs = [flights, state.selection, state.causality, isMoving ? Math.round(atUs) : null, this.#graph.version, readPalette()];
+		const inputs = [
+			flights,
+			state.selection,
+			state.causality,
+			isMoving ? Math.round(atUs) : null,
+			this.#graph.version,
+			readPalette(),
+		];
 		// Nothing moved: keep the last frame.
 		if (isShallowEqual(inputs, this.#messageInputs)) return hasNewSnapshot;
 		this.#messageInputs = inputs;
@@ -107,7 +123,8 @@ export class Scene implements Drawing {
 		if (this.#graph.version !== this.#paintedVersion) return "now";
 		const { shown, selection, picked, causality, nodeRoles } = this.#run.state;
 		const inputs = [shown, selection, picked, causality, nodeRoles, this.#run.programSteps.store.get(), readPalette()];
-		if (!this.#isRepaintDue && !isShallowEqual(inputs, this.#staticInputs)) this.#isRepaintDue = appearanceKey(this.#describe()) !== this.#staticKey;
+		if (!this.#isRepaintDue && !isShallowEqual(inputs, this.#staticInputs))
+			this.#isRepaintDue = appearanceKey(this.#describe()) !== this.#staticKey;
 		this.#staticInputs = inputs;
 		return this.#isRepaintDue ? "soon" : false;
 	}
@@ -126,19 +143,27 @@ export class Scene implements Drawing {
 	#describe(): TopologyScene | null {
 		const { shown, selection, picked, causality, detail, nodeRoles } = this.#run.state;
 		if (shown === null) return null;
-		const scene = describeScene({ plan: this.#run.plan, view: shown.view, nodeRoles, skewsUs: shown.clocks.map(({ skewUs }) => skewUs) });
+		const scene = describeScene({
+			plan: this.#run.plan,
+			view: shown.view,
+			nodeRoles,
+			skewsUs: shown.clocks.map(({ skewUs }) => skewUs),
+		});
 		const { reply, isStale } = this.#run.programSteps.store.get();
 		const captions = new Map(isStale ? [] : reply?.states.map(({ node, state }) => [node, stateCaption(state)]));
 		// Stepping always selects an event, and a second ring would cover the states. The links still show the whole cone.
 		const nodeCone = (node: number): Emphasis => {
 			const side = causality?.rings.ofNode(node);
-			return this.#run.programNodes.length > 0 && (side === "both" || node === detail?.event.node) ? {} : coneEmphasis(side);
+			return this.#run.programNodes.length > 0 && (side === "both" || node === detail?.event.node)
+				? {}
+				: coneEmphasis(side);
 		};
 		const nodes = scene.nodes.map((look, node) => ({
 			...look,
 			programState: captions.get(node),
 			...nodeCone(node),
-			isSelected: (selection?.kind === "node" && selection.node === node) || (causality !== null && detail?.event.node === node),
+			isSelected:
+				(selection?.kind === "node" && selection.node === node) || (causality !== null && detail?.event.node === node),
 			isMarked: picked.has(node),
 		}));
 		const links = scene.links.map((look, link) => ({
@@ -150,7 +175,10 @@ export class Scene implements Drawing {
 	}
 
 	get #messageSizePx(): number {
-		return Math.max(4, Math.min(messageSizePxMax, Math.round(messageSizePx(this.#graph.layout.style) * this.#graph.core.zoom())));
+		return Math.max(
+			4,
+			Math.min(messageSizePxMax, Math.round(messageSizePx(this.#graph.layout.style) * this.#graph.core.zoom())),
+		);
 	}
 
 	#paintMessages(context: CanvasRenderingContext2D, state: RunState, atUs: number): void {
@@ -163,22 +191,34 @@ export class Scene implements Drawing {
 			// On a busy link, one symbol stands for the ordinary messages that it would cover.
 			const at = this.#graph.toStage(point);
 			const cell = `${this.#flights.formOf(flight)} ${Math.round(at.x / sizePx / 2)} ${Math.round(at.y / sizePx / 2)}`;
-			const isSpecial = isCopy(flight) || state.causality !== null || (state.selection?.kind === "message" && isSameFlight(state.selection.flight, flight));
+			const isSpecial =
+				isCopy(flight) ||
+				state.causality !== null ||
+				(state.selection?.kind === "message" && isSameFlight(state.selection.flight, flight));
 			if (occupied.has(cell) && !isSpecial) return [];
 			occupied.add(cell);
 			return [{ flight, at }];
 		});
 		// Lost messages are painted last, so that no other covers them.
 		for (const isLost of [false, true])
-			for (const drawn of this.messages) if ((drawn.flight.fate === "lost") === isLost) this.#paintMessage(context, drawn, state, sizePx, palette);
+			for (const drawn of this.messages)
+				if ((drawn.flight.fate === "lost") === isLost) this.#paintMessage(context, drawn, state, sizePx, palette);
 	}
 
-	#paintMessage(context: CanvasRenderingContext2D, { flight, at }: DrawnMessage, { selection, causality }: RunState, sizePx: number, palette: Palette): void {
+	#paintMessage(
+		context: CanvasRenderingContext2D,
+		{ flight, at }: DrawnMessage,
+		{ selection, causality }: RunState,
+		sizePx: number,
+		palette: Palette,
+	): void {
 		const side = causality === null ? undefined : coneSideOfMessage(causality.cone, flight);
-		context.globalAlpha = causality !== null && causality.cone.nodes.size > 0 && side === undefined ? dimMessageAlpha : 1;
+		context.globalAlpha =
+			causality !== null && causality.cone.nodes.size > 0 && side === undefined ? dimMessageAlpha : 1;
 		if (selection?.kind === "message" && isSameFlight(selection.flight, flight))
 			paintMessageHalo(context, at, sizePx, { colour: palette.select, isDashed: false });
-		else if (side !== undefined) paintMessageHalo(context, at, sizePx, { colour: palette[side], isDashed: side === "past" });
+		else if (side !== undefined)
+			paintMessageHalo(context, at, sizePx, { colour: palette[side], isDashed: side === "past" });
 		this.#sprites.paint(context, at, this.#flights.styleOf(flight), sizePx, palette);
 		context.globalAlpha = 1;
 	}

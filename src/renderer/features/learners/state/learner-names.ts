@@ -5,7 +5,9 @@ import { lessonLimits } from "../../../../shared/lesson/lesson.ts";
 
 /** Trims names, and drops empty and repeated ones. */
 export function normaliseNames(names: readonly string[]): readonly string[] {
-	const trimmed = names.map((name) => name.trim().replaceAll(/\s+/g, " ").slice(0, progressLimits.nameChars)).filter((name) => name !== "");
+	const trimmed = names
+		.map((name) => name.trim().replaceAll(/\s+/g, " ").slice(0, progressLimits.nameChars))
+		.filter((name) => name !== "");
 	return [...new Set(trimmed)].slice(0, lessonLimits.people);
 }
 
@@ -41,16 +43,28 @@ export interface LearnerChoice {
 
 /** Whether the learner has begun the assignment as this student. With a student number, the name may differ. */
 export function hasWork(learner: LearnerView | null, assignment: string, student: Student): boolean {
-	return learner?.works.some((work) => work.assignment === assignment && identityOf(work.student) === identityOf(student)) === true;
+	return (
+		learner?.works.some(
+			(work) => work.assignment === assignment && identityOf(work.student) === identityOf(student),
+		) === true
+	);
 }
 
 /** Work on this assignment under the student's name or number. If there is none, the learners with that name. */
-export function findKnownStudents(learners: readonly LearnerView[], assignment: string, student: Student): readonly LearnerChoice[] {
+export function findKnownStudents(
+	learners: readonly LearnerView[],
+	assignment: string,
+	student: Student,
+): readonly LearnerChoice[] {
 	const started = learners.flatMap((learner) =>
 		learner.works
 			.filter((work) => work.assignment === assignment && (work.isActive || work.lessons.length > 0))
-			.filter((work) => identityOf(work.student) === identityOf(student) || isSameName([work.student.name], [student.name]))
+			.filter(
+				(work) => identityOf(work.student) === identityOf(student) || isSameName([work.student.name], [student.name]),
+			)
 			.map((work) => ({ learner, work })),
 	);
-	return started.length > 0 ? started : learners.filter(({ people }) => isSameName(people, [student.name])).map((learner) => ({ learner }));
+	return started.length > 0
+		? started
+		: learners.filter(({ people }) => isSameName(people, [student.name])).map((learner) => ({ learner }));
 }

@@ -1,7 +1,15 @@
-/** The current learner of this window, and a cached list of all learners. The library's progress database is the source of truth. */
+/**
+ * The current learner of this window, and a cached list of all learners. The library's progress database is the source
+ * of truth.
+ */
 import type { Student } from "../../../../shared/assignment/student.ts";
 import type { LabClient } from "../../../../shared/contract/client.ts";
-import type { LearnerView, LessonProgress, LogKey, UnreadableFile } from "../../../../shared/contract/progress-calls.ts";
+import type {
+	LearnerView,
+	LessonProgress,
+	LogKey,
+	UnreadableFile,
+} from "../../../../shared/contract/progress-calls.ts";
 import { assert } from "../../../../shared/errors.ts";
 import type { ActionLog, LessonLogStore } from "../../../../shared/lesson/action-log.ts";
 import { Store } from "../../../state/store.ts";
@@ -19,7 +27,8 @@ export interface LearnerState {
 }
 
 /** `randomUUID` is unavailable in insecure contexts (plain HTTP from another computer). */
-const randomHex = (bytes: number): string => [...crypto.getRandomValues(new Uint8Array(bytes))].map((byte) => byte.toString(16).padStart(2, "0")).join("");
+const randomHex = (bytes: number): string =>
+	[...crypto.getRandomValues(new Uint8Array(bytes))].map((byte) => byte.toString(16).padStart(2, "0")).join("");
 
 const storageKey = "quorate.learner";
 
@@ -79,7 +88,9 @@ export class Learners {
 		});
 	}
 
-	/** Creates a learner, even if the names are known. The learner becomes current at once and is saved in the background. */
+	/**
+	 * Creates a learner, even if the names are known. The learner becomes current at once and is saved in the background.
+	 */
 	begin(people: readonly string[]): Learner {
 		const learner = this.#add(people);
 		this.#enqueue(() => this.#ensureSaved(learner.id)).catch(this.#fail);
@@ -93,7 +104,9 @@ export class Learners {
 
 	async rename(people: readonly string[]): Promise<void> {
 		const { id } = this.current ?? this.#add(people);
-		await this.#write(id, () => this.#client.call("progress.rename", { learner: id, people: normaliseNames(people) })).catch(this.#fail);
+		await this.#write(id, () =>
+			this.#client.call("progress.rename", { learner: id, people: normaliseNames(people) }),
+		).catch(this.#fail);
 	}
 
 	/** @returns null if the current learner has not begun this practice lesson */
@@ -101,7 +114,9 @@ export class Learners {
 		return this.current?.lessons.find((progress) => progress.lesson === lesson) ?? null;
 	}
 
-	/** A new writer, bound to the current learner (an anonymous one if there is none) and to the assignment's active work. */
+	/**
+	 * A new writer, bound to the current learner (an anonymous one if there is none) and to the assignment's active work.
+	 */
 	logStore({ lesson, assignment }: { readonly lesson: string; readonly assignment: string | null }): LessonLogStore {
 		const work = assignment === null ? null : this.assignedWork(assignment)?.work;
 		assert(work !== undefined, "an assignment must be started before its lessons are opened");
@@ -110,7 +125,8 @@ export class Learners {
 		return {
 			append: async (actions) => {
 				if (actions.length === 0) return this.readLog(key);
-				return (await this.#write(key.learner, () => this.#client.call("progress.append", { ...key, writer, actions }))).log;
+				return (await this.#write(key.learner, () => this.#client.call("progress.append", { ...key, writer, actions })))
+					.log;
 			},
 			syncCode: (request) => this.#enqueue(() => this.#client.call("progress.syncCode", { ...key, ...request })),
 		};
@@ -129,19 +145,25 @@ export class Learners {
 	/** Begins the assignment for the current learner, or continues their work under this name or number. */
 	async beginAssignedWork(assignment: string, student: Student): Promise<void> {
 		const { id } = this.current ?? this.#add(student.name.split(","));
-		await this.#write(id, () => this.#client.call("progress.selectWork", { learner: id, assignment, student })).catch(this.#fail);
+		await this.#write(id, () => this.#client.call("progress.selectWork", { learner: id, assignment, student })).catch(
+			this.#fail,
+		);
 	}
 
 	/** Makes the assignment ask for a name again. The logs stay, because another tab may be writing them. */
 	async dropAssignedWork(assignment: string): Promise<void> {
 		const id = this.current?.id;
-		if (id !== undefined) await this.#write(id, () => this.#client.call("progress.selectWork", { learner: id, assignment, student: null })).catch(this.#fail);
+		if (id !== undefined)
+			await this.#write(id, () =>
+				this.#client.call("progress.selectWork", { learner: id, assignment, student: null }),
+			).catch(this.#fail);
 	}
 
 	/** Deletes the current learner's practice logs. Names and assignments stay. */
 	async reset(): Promise<void> {
 		const id = this.current?.id;
-		if (id !== undefined) await this.#write(id, () => this.#client.call("progress.reset", { learner: id })).catch(this.#fail);
+		if (id !== undefined)
+			await this.#write(id, () => this.#client.call("progress.reset", { learner: id })).catch(this.#fail);
 	}
 
 	/** @throws QuorateError */
@@ -163,14 +185,23 @@ export class Learners {
 	async importFile(file: File): Promise<Learner> {
 		await this.#queue;
 		const current = this.current?.id ?? null;
-		const { learner } = await uploadParts(this.#client, file, (upload) => this.#client.call("progress.import", { upload, current }));
+		const { learner } = await uploadParts(this.#client, file, (upload) =>
+			this.#client.call("progress.import", { upload, current }),
+		);
 		await this.load();
 		this.choose(learner.id);
 		return learner;
 	}
 
 	#add(people: readonly string[]): Learner {
-		const learner: Learner = { id: randomHex(16), people: normaliseNames(people), lesson: null, savedMs: Date.now(), lessons: [], works: [] };
+		const learner: Learner = {
+			id: randomHex(16),
+			people: normaliseNames(people),
+			lesson: null,
+			savedMs: Date.now(),
+			lessons: [],
+			works: [],
+		};
 		this.#unsaved.set(learner.id, learner);
 		this.#cache(learner);
 		this.choose(learner.id);
@@ -195,7 +226,10 @@ export class Learners {
 
 	#cache(learner: Learner): void {
 		const { all, current } = this.store.get();
-		this.store.set({ all: [learner, ...all.filter(({ id }) => id !== learner.id)], current: current?.id === learner.id ? learner : current });
+		this.store.set({
+			all: [learner, ...all.filter(({ id }) => id !== learner.id)],
+			current: current?.id === learner.id ? learner : current,
+		});
 	}
 
 	#enqueue<Reply>(call: () => Promise<Reply>): Promise<Reply> {

@@ -20,7 +20,8 @@ const selectionName = (text: string): string => text.replace(/^node /, "");
 function taskFeedback({ block, verdict, clock, answer, warning }: BlockProps<"task">["progress"]): string {
 	if (warning !== null) return strings.assignment.warnings[warning];
 	if (verdict === null) return "";
-	if (block.kind === "select") return labels.wrongSelection(answer?.text.startsWith("node ") === true ? selectionName(answer.text) : null);
+	if (block.kind === "select")
+		return labels.wrongSelection(answer?.text.startsWith("node ") === true ? selectionName(answer.text) : null);
 	return clock?.isExhausted === true ? labels.exhausted : labels.notReached;
 }
 

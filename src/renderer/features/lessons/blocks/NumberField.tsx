@@ -14,7 +14,10 @@ export function NumberField({ block, progress, index }: BlockProps<"number" | "t
 	const [inputId, descriptionId] = [useId(), useId()];
 	const { text } = currentInput(state, progress);
 	const { status, verdict } = progress;
-	const parsed = isRejected(state, progress) && verdict !== null && "problem" in verdict ? verdict : readTypedNumber(text, block.unit);
+	const parsed =
+		isRejected(state, progress) && verdict !== null && "problem" in verdict
+			? verdict
+			: readTypedNumber(text, block.unit);
 	const hasText = text.trim() !== "";
 	return (
 		<>
@@ -33,7 +36,9 @@ export function NumberField({ block, progress, index }: BlockProps<"number" | "t
 					aria-describedby={descriptionId}
 					aria-invalid={hasText && "problem" in parsed}
 					onChange={({ currentTarget }) => void lesson.edit(progress, { text: currentTarget.value })}
-					onKeyDown={({ key, repeat }) => key === "Enter" && !repeat && status === "open" && void lesson.performMainAction()}
+					onKeyDown={({ key, repeat }) =>
+						key === "Enter" && !repeat && status === "open" && void lesson.performMainAction()
+					}
 				/>
 				{inflectNoun(text, block.unit, state.lesson)}
 			</span>
@@ -41,7 +46,9 @@ export function NumberField({ block, progress, index }: BlockProps<"number" | "t
 				{hasText &&
 					("problem" in parsed
 						? parsed.problem
-						: strings.lesson.question.readAs(formatNumberWithUnit({ ...parsed, unit: inflectNoun(String(parsed.value), parsed.unit, state.lesson) })))}
+						: strings.lesson.question.readAs(
+								formatNumberWithUnit({ ...parsed, unit: inflectNoun(String(parsed.value), parsed.unit, state.lesson) }),
+							))}
 			</p>
 		</>
 	);

@@ -38,9 +38,14 @@ function NumberFeedback({ block, progress, index }: BlockProps<"number">): React
 			</Feedback>
 		);
 	}
-	const solution = labels.number(formatNumberWithUnit({ ...expected, unit: inflectNoun(String(expected.value), expected.unit, state.lesson) }));
+	const solution = labels.number(
+		formatNumberWithUnit({ ...expected, unit: inflectNoun(String(expected.value), expected.unit, state.lesson) }),
+	);
 	return (
-		<Feedback tone={isRight(verdict) ? "right" : "neutral"} title={isRight(verdict) ? `${labels.right}. ${solution}` : solution}>
+		<Feedback
+			tone={isRight(verdict) ? "right" : "neutral"}
+			title={isRight(verdict) ? `${labels.right}. ${solution}` : solution}
+		>
 			<LessonText text={block.feedback} blockIndex={index} />
 		</Feedback>
 	);

@@ -22,14 +22,20 @@ export function Options({ block: question, progress, index }: BlockProps<"predic
 	const answer = currentInput(state, progress);
 	const isClassView = state.classPage !== null;
 	// A prediction is final as soon as its run plays.
-	const isClosed = progress.status !== "open" || (question.kind === "predict" && state.work.blocks.get(progress.key)?.attempts[0] !== undefined);
+	const isClosed =
+		progress.status !== "open" ||
+		(question.kind === "predict" && state.work.blocks.get(progress.key)?.attempts[0] !== undefined);
 	const mistakes = question.options.filter(({ isRight }, option) => !isRight && answer.chosen.includes(option));
 	const groupName = useId();
 	const isMultiSelect = question.kind === "choice" && question.severalRight;
 	const isShort = question.options.length === 2 && question.options.every(({ text }) => text.length < 12);
 	const choose = (option: number): void => {
 		const { chosen } = answer;
-		const next = !isMultiSelect ? [option] : chosen.includes(option) ? chosen.filter((other) => other !== option) : [...chosen, option];
+		const next = !isMultiSelect
+			? [option]
+			: chosen.includes(option)
+				? chosen.filter((other) => other !== option)
+				: [...chosen, option];
 		void lesson.edit(progress, { chosen: next });
 	};
 	return (
@@ -45,12 +51,28 @@ export function Options({ block: question, progress, index }: BlockProps<"predic
 					// The result of a prediction is shown by the run, not by the question.
 					const isMarked = question.kind === "choice" && !isAssigned && (isChosen || isRight);
 					return (
-						<div key={option} className={`choice is-given ${isChosen ? "is-chosen" : ""} ${isMarked ? (isRight ? "is-right" : "is-wrong") : ""}`}>
-							{isMarked && (isRight ? <CircleCheck className="choice-sign" aria-hidden="true" /> : <CircleX className="choice-sign" aria-hidden="true" />)}
+						<div
+							key={option}
+							className={`choice is-given ${isChosen ? "is-chosen" : ""} ${isMarked ? (isRight ? "is-right" : "is-wrong") : ""}`}
+						>
+							{isMarked &&
+								(isRight ? (
+									<CircleCheck className="choice-sign" aria-hidden="true" />
+								) : (
+									<CircleX className="choice-sign" aria-hidden="true" />
+								))}
 							<div className="choice-body">
 								<LessonText text={text} blockIndex={index} isInline />
 								{(isMarked || isChosen) && (
-									<small className="choice-word">{isMarked ? (isRight ? (isChosen ? labels.right : labels.rightAnswer) : labels.wrong) : labels.chosen}</small>
+									<small className="choice-word">
+										{isMarked
+											? isRight
+												? isChosen
+													? labels.right
+													: labels.rightAnswer
+												: labels.wrong
+											: labels.chosen}
+									</small>
 								)}
 								{isMarked && feedback !== "" && <LessonText text={feedback} blockIndex={index} />}
 							</div>
@@ -61,7 +83,12 @@ export function Options({ block: question, progress, index }: BlockProps<"predic
 				return (
 					<div key={option} className="choice-row">
 						<label className="choice">
-							<input type={isMultiSelect ? "checkbox" : "radio"} name={groupName} checked={isChosen} onChange={() => choose(option)} />
+							<input
+								type={isMultiSelect ? "checkbox" : "radio"}
+								name={groupName}
+								checked={isChosen}
+								onChange={() => choose(option)}
+							/>
 							<LessonText text={text} blockIndex={index} isInline />
 						</label>
 						{isClassView && <HandCounts question={question} option={option} />}
@@ -72,7 +99,9 @@ export function Options({ block: question, progress, index }: BlockProps<"predic
 			{question.kind === "choice" && <SavedAnswer progress={progress} />}
 			{isRejected(state, progress) && (
 				<Feedback tone="wrong" title={labels.tryAgain}>
-					{mistakes.length === 0 ? labels.incomplete : mistakes.map(({ text, feedback }) => <LessonText key={text} text={feedback} blockIndex={index} />)}
+					{mistakes.length === 0
+						? labels.incomplete
+						: mistakes.map(({ text, feedback }) => <LessonText key={text} text={feedback} blockIndex={index} />)}
 				</Feedback>
 			)}
 		</fieldset>
@@ -97,7 +126,8 @@ function HandCounts({ question: { id, options }, option }: VoteProps): ReactElem
 			{rounds.map((vote) => {
 				const count = countsByRound?.[vote]?.[option] ?? 0;
 				const isOpen = vote === rounds.length - 1;
-				const setCount = (next: number): void => lesson.classView.recordVotes(id, { vote, option, options: options.length, hands: next });
+				const setCount = (next: number): void =>
+					lesson.classView.recordVotes(id, { vote, option, options: options.length, hands: next });
 				const label = classLabels.voteCount(text, vote === 0 ? classLabels.first : classLabels.second);
 				if (!isOpen)
 					return (
@@ -107,7 +137,12 @@ function HandCounts({ question: { id, options }, option }: VoteProps): ReactElem
 					);
 				return (
 					<span key={vote} className="hands-count">
-						<button type="button" className="button icon" aria-label={classLabels.less(text)} onClick={() => setCount(count - 1)}>
+						<button
+							type="button"
+							className="button icon"
+							aria-label={classLabels.less(text)}
+							onClick={() => setCount(count - 1)}
+						>
 							<Minus aria-hidden="true" />
 						</button>
 						<input
@@ -117,7 +152,12 @@ function HandCounts({ question: { id, options }, option }: VoteProps): ReactElem
 							value={count}
 							onChange={({ currentTarget }) => setCount(Number.parseInt(currentTarget.value, 10) || 0)}
 						/>
-						<button type="button" className="button icon" aria-label={classLabels.more(text)} onClick={() => setCount(count + 1)}>
+						<button
+							type="button"
+							className="button icon"
+							aria-label={classLabels.more(text)}
+							onClick={() => setCount(count + 1)}
+						>
 							<Plus aria-hidden="true" />
 						</button>
 					</span>
@@ -167,7 +207,12 @@ function Discussion({ question: { id } }: Pick<VoteProps, "question">): ReactEle
 	return (
 		<p className="discussion">
 			<span className="soft number">{classLabels.total(total)}</span>
-			<button type="button" className="button" aria-disabled={total === 0} onClick={() => total > 0 && lesson.classView.discuss(id)}>
+			<button
+				type="button"
+				className="button"
+				aria-disabled={total === 0}
+				onClick={() => total > 0 && lesson.classView.discuss(id)}
+			>
 				<MessagesSquare aria-hidden="true" /> {classLabels.discuss}
 			</button>
 		</p>

@@ -1,4 +1,6 @@
-/** The text of a `program` block beside the editor: the task, its hints, and the earlier versions of the student's code. */
+/**
+ * The text of a `program` block beside the editor: the task, its hints, and the earlier versions of the student's code.
+ */
 import { CircleCheck } from "lucide-react";
 import type { ReactElement } from "react";
 import { CodeText } from "../../../parts/CodeText.tsx";

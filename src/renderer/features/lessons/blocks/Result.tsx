@@ -10,7 +10,9 @@ import { VoteResults } from "./Options.tsx";
 const labels = strings.lesson.result;
 
 export function Result({ block, index }: { readonly block: BlockOf<"result">; readonly index: number }): ReactElement {
-	const prediction = useLessonState(({ progress }) => progress.flatMap(({ blocks }) => blocks).find(({ key }) => key === block.of));
+	const prediction = useLessonState(({ progress }) =>
+		progress.flatMap(({ blocks }) => blocks).find(({ key }) => key === block.of),
+	);
 	const hasClassVotes = useLessonState(({ classPage, work }) => classPage !== null && work.votes.has(block.of));
 	const question = prediction?.block.kind === "predict" ? prediction.block : undefined;
 	const option = question?.options[prediction?.answer?.chosen[0] ?? -1];

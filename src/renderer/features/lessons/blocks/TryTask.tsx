@@ -1,4 +1,7 @@
-/** A task for which the student tries values of a parameter. Each value starts a run, and is listed with what the run showed. */
+/**
+ * A task for which the student tries values of a parameter. Each value starts a run, and is listed with what the run
+ * showed.
+ */
 import { CircleCheck, CircleDashed, CircleX } from "lucide-react";
 import type { ReactElement } from "react";
 import { inflectNoun } from "../../../../shared/lesson/noun-after-number.ts";
@@ -30,13 +33,19 @@ export function TryTask(props: BlockProps<"try">): ReactElement {
 								<strong>
 									{value} {inflectNoun(String(value), block.unit, lesson)}
 								</strong>
-								<LessonText text={values.trials.get(key)?.[position] || labels.trial[outcome]} blockIndex={index} isInline />
+								<LessonText
+									text={values.trials.get(key)?.[position] || labels.trial[outcome]}
+									blockIndex={index}
+									isInline
+								/>
 							</li>
 						);
 					})}
 				</ul>
 			)}
-			{status === "open" && trials.at(-1)?.outcome === "notLimit" && <Feedback tone="neutral" title={labels.findLimit} />}
+			{status === "open" && trials.at(-1)?.outcome === "notLimit" && (
+				<Feedback tone="neutral" title={labels.findLimit} />
+			)}
 			{status === "open" ? (
 				<Hints hints={block.hints} index={index + 1} />
 			) : (

@@ -51,7 +51,11 @@ export function WriteQuestion({ block, progress, index }: BlockProps<"write">): 
 							<legend>{labels.criteria}</legend>
 							{criteria.map((criterion, criterionIndex) => (
 								<label key={criterion}>
-									<input type="checkbox" checked={answer.chosen.includes(criterionIndex)} onChange={() => toggleCriterion(criterionIndex)} />
+									<input
+										type="checkbox"
+										checked={answer.chosen.includes(criterionIndex)}
+										onChange={() => toggleCriterion(criterionIndex)}
+									/>
 									<LessonText text={criterion} blockIndex={index} isInline />
 								</label>
 							))}

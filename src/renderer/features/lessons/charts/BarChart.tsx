@@ -50,9 +50,15 @@ export function useChartData(run: RunController, series: Series): ChartData | nu
 		const requests = new LatestRequest<number>({
 			async run(virtualUs, signal) {
 				const span = chooseChartSpan(virtualUs);
-				const query = { fromUs: 0, toUs: span.toUs, points: span.points, expressions: series.map(({ expression }) => expression) };
+				const query = {
+					fromUs: 0,
+					toUs: span.toUs,
+					points: span.points,
+					expressions: series.map(({ expression }) => expression),
+				};
 				const reply = await run.queryLog("log.chart", query, signal);
-				if (reply !== undefined) setData({ span, reply: { ...reply, series: [...withCommonUnit(reply.series, reply.stepUs)] } });
+				if (reply !== undefined)
+					setData({ span, reply: { ...reply, series: [...withCommonUnit(reply.series, reply.stepUs)] } });
 			},
 			cooldownMs: () => (isPlaying(run.state) ? refreshIntervalMs : 0),
 		});
@@ -73,7 +79,15 @@ export function useChartData(run: RunController, series: Series): ChartData | nu
 	return data;
 }
 
-export function BarChart({ run, series, heading }: { readonly run: RunController; readonly series: Series; readonly heading: string }): ReactElement {
+export function BarChart({
+	run,
+	series,
+	heading,
+}: {
+	readonly run: RunController;
+	readonly series: Series;
+	readonly heading: string;
+}): ReactElement {
 	const containerRef = useRef<HTMLDivElement>(null);
 	const size = useDrawingSize(containerRef);
 	const data = useChartData(run, series);
@@ -88,7 +102,13 @@ export function BarChart({ run, series, heading }: { readonly run: RunController
 					role="img"
 					aria-label={labels.label(stripMarkdown(heading), seriesNames.join(", "))}
 				>
-					<Bars run={run} data={data} width={size.width} height={size.height} unitName={seriesNames.length === 1 ? (seriesNames[0] ?? "") : ""} />
+					<Bars
+						run={run}
+						data={data}
+						width={size.width}
+						height={size.height}
+						unitName={seriesNames.length === 1 ? (seriesNames[0] ?? "") : ""}
+					/>
 				</svg>
 			)}
 			{data !== null && <ChartTable data={data} seriesNames={seriesNames} />}
@@ -110,7 +130,9 @@ function Bars({ run, data: { span, reply }, width, height, unitName }: BarsProps
 	const isStacked = unit === "count" || unit === "perSecond";
 	const numbers = reply.series.map((item) => item.numbers);
 	const bars = isStacked ? stack(numbers) : numbers.map((row) => row.map((number) => ({ from: 0, to: number ?? 0 })));
-	const yMax = useSharedAxisMax(axisMax(Math.max(unit === "ratio" ? 0.1 : 1, ...bars.flatMap((row) => row.map(({ to }) => to)))));
+	const yMax = useSharedAxisMax(
+		axisMax(Math.max(unit === "ratio" ? 0.1 : 1, ...bars.flatMap((row) => row.map(({ to }) => to)))),
+	);
 	const plotWidth = width - margin.left - margin.right;
 	const timeToX = (atUs: number): number => margin.left + (atUs / span.toUs) * plotWidth;
 	const faultLabels = useMemo(() => {
@@ -136,7 +158,16 @@ function Bars({ run, data: { span, reply }, width, height, unitName }: BarsProps
 			const barHeight = valueToY(from) - valueToY(to);
 			return barHeight <= 0
 				? []
-				: [{ key: `${series} ${point}`, className: `lesson-bar series-${series % 3}`, x, y: valueToY(to), width: barWidth, height: barHeight }];
+				: [
+						{
+							key: `${series} ${point}`,
+							className: `lesson-bar series-${series % 3}`,
+							x,
+							y: valueToY(to),
+							width: barWidth,
+							height: barHeight,
+						},
+					];
 		}),
 	);
 	const tickEvery = Math.max(1, Math.ceil(span.points / Math.floor(plotWidth / tickLabelWidth)));
@@ -156,7 +187,12 @@ function Bars({ run, data: { span, reply }, width, height, unitName }: BarsProps
 					</text>
 				</g>
 			))}
-			<text className="fact" x={isUnitLeft ? margin.left : width - margin.right} y={18} textAnchor={isUnitLeft ? "start" : "end"}>
+			<text
+				className="fact"
+				x={isUnitLeft ? margin.left : width - margin.right}
+				y={18}
+				textAnchor={isUnitLeft ? "start" : "end"}
+			>
 				{unitName}
 			</text>
 			{rects.map(({ key, ...rect }) => (
@@ -184,8 +220,16 @@ function Bars({ run, data: { span, reply }, width, height, unitName }: BarsProps
 				const gap = isNearEnd(atUs, span) ? -markGap : markGap;
 				return (
 					<g key={atUs}>
-						<path className={isHealed ? "chart-mark is-healed" : "chart-mark"} d={`M${timeToX(atUs)} ${marksTop + 6}V${valueToY(0)}`} />
-						<text className={isHealed ? "fact is-good" : "fact is-bad"} x={timeToX(atUs) + gap} y={marksTop + 18} textAnchor={gap < 0 ? "end" : "start"}>
+						<path
+							className={isHealed ? "chart-mark is-healed" : "chart-mark"}
+							d={`M${timeToX(atUs)} ${marksTop + 6}V${valueToY(0)}`}
+						/>
+						<text
+							className={isHealed ? "fact is-good" : "fact is-bad"}
+							x={timeToX(atUs) + gap}
+							y={marksTop + 18}
+							textAnchor={gap < 0 ? "end" : "start"}
+						>
 							{text}
 						</text>
 					</g>
@@ -196,7 +240,13 @@ function Bars({ run, data: { span, reply }, width, height, unitName }: BarsProps
 }
 
 /** The chart's data as a table for screen readers. */
-export function ChartTable({ data: { span, reply }, seriesNames }: { readonly data: ChartData; readonly seriesNames: readonly string[] }): ReactElement {
+export function ChartTable({
+	data: { span, reply },
+	seriesNames,
+}: {
+	readonly data: ChartData;
+	readonly seriesNames: readonly string[];
+}): ReactElement {
 	return (
 		<table className="hidden-visually">
 			<caption>{labels.table}</caption>
@@ -217,7 +267,11 @@ export function ChartTable({ data: { span, reply }, seriesNames }: { readonly da
 						<th scope="row">{timeText(point * span.stepUs, 2)}</th>
 						{reply.series.map(({ numbers, unit }, index) => {
 							const value = numbers[point];
-							return <td key={seriesNames[index]}>{value === null || value === undefined ? "" : formatValue(value, unit)}</td>;
+							return (
+								<td key={seriesNames[index]}>
+									{value === null || value === undefined ? "" : formatValue(value, unit)}
+								</td>
+							);
 						})}
 					</tr>
 				))}

@@ -1,5 +1,15 @@
 /** Shares one y-axis maximum between charts that are compared. */
-import { createContext, type ReactElement, type ReactNode, useCallback, useContext, useEffect, useId, useMemo, useState } from "react";
+import {
+	createContext,
+	type ReactElement,
+	type ReactNode,
+	useCallback,
+	useContext,
+	useEffect,
+	useId,
+	useMemo,
+	useState,
+} from "react";
 
 interface Scale {
 	/** The largest maximum that any chart has reported. */
@@ -12,7 +22,8 @@ const ScaleContext = createContext<Scale | null>(null);
 export function ChartScale({ children }: { readonly children: ReactNode }): ReactElement {
 	const [maxByChart, setMaxByChart] = useState<ReadonlyMap<string, number>>(new Map());
 	const report = useCallback(
-		(chartId: string, max: number) => setMaxByChart((previous) => (previous.get(chartId) === max ? previous : new Map([...previous, [chartId, max]]))),
+		(chartId: string, max: number) =>
+			setMaxByChart((previous) => (previous.get(chartId) === max ? previous : new Map([...previous, [chartId, max]]))),
 		[],
 	);
 	const max = Math.max(0, ...maxByChart.values());

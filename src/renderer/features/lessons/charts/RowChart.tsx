@@ -1,6 +1,6 @@
 /**
- * A chart with one row of bars per series, for more series than a bar chart can distinguish. A row named after a node selects that
- * node.
+ * A chart with one row of bars per series, for more series than a bar chart can distinguish. A row named after a node
+ * selects that node.
  */
 import type { CSSProperties, ReactElement } from "react";
 import type { BlockOf } from "../../../../shared/lesson/lesson.ts";
@@ -16,7 +16,8 @@ type Series = BlockOf<"show">["series"];
 
 const barSeriesMax = 3;
 
-export const needsRowChart = ({ view, series }: Pick<BlockOf<"show">, "view" | "series">): boolean => view === "chart" && series.length > barSeriesMax;
+export const needsRowChart = ({ view, series }: Pick<BlockOf<"show">, "view" | "series">): boolean =>
+	view === "chart" && series.length > barSeriesMax;
 
 interface RowChartProps {
 	readonly run: RunController;
@@ -39,7 +40,10 @@ export function RowChart({ run, series, isSelectable }: RowChartProps): ReactEle
 					<div className="row-chart-bars" aria-hidden="true">
 						{numbers[row]?.map((number, point) => (
 							// biome-ignore lint/suspicious/noArrayIndexKey: intervals are never reordered
-							<i key={point} style={{ "--height": number === 0 ? 0 : Math.max(0.15, Math.sqrt(number / yMax)) } as CSSProperties} />
+							<i
+								key={point}
+								style={{ "--height": number === 0 ? 0 : Math.max(0.15, Math.sqrt(number / yMax)) } as CSSProperties}
+							/>
 						))}
 					</div>
 				</div>
@@ -58,12 +62,25 @@ export function RowChart({ run, series, isSelectable }: RowChartProps): ReactEle
 	);
 }
 
-function RowName({ run, label, isSelectable }: { readonly run: RunController; readonly label: string; readonly isSelectable: boolean }): ReactElement {
+function RowName({
+	run,
+	label,
+	isSelectable,
+}: {
+	readonly run: RunController;
+	readonly label: string;
+	readonly isSelectable: boolean;
+}): ReactElement {
 	const node = planIndexOf(run.plan).nodeNames.indexOf(label);
 	const isSelected = useStore(run.store, ({ selection }) => selection?.kind === "node" && selection.node === node);
 	if (!isSelectable || node < 0) return <strong className="row-chart-name">{label}</strong>;
 	return (
-		<button type="button" className="button row-chart-name" aria-pressed={isSelected} onClick={() => void run.select({ kind: "node", node })}>
+		<button
+			type="button"
+			className="button row-chart-name"
+			aria-pressed={isSelected}
+			onClick={() => void run.select({ kind: "node", node })}
+		>
 			{label}
 		</button>
 	);

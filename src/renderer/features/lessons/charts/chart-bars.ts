@@ -1,6 +1,8 @@
 /** Bar intervals, stacking and axis range for lesson charts. Pure. */
 
-const stepsUs = [0.25, 0.5, 1, 2, 5, 10, 20, 30, 60, 300, 600, 3_600, 21_600, 86_400, 864_000, 2_592_000].map((seconds) => seconds * 1_000_000);
+const stepsUs = [0.25, 0.5, 1, 2, 5, 10, 20, 30, 60, 300, 600, 3_600, 21_600, 86_400, 864_000, 2_592_000].map(
+	(seconds) => seconds * 1_000_000,
+);
 const barsMax = 16;
 
 export interface ChartSpan {
@@ -27,7 +29,13 @@ export function withCommonUnit<Item extends Series>(series: readonly Item[], ste
 	if (!series.some(({ unit }) => unit === "perSecond")) return series;
 	const perSecond = 1_000_000 / stepUs;
 	return series.map((item) =>
-		item.unit === "count" ? { ...item, unit: "perSecond", numbers: item.numbers.map((number) => (number === null ? null : number * perSecond)) } : item,
+		item.unit === "count"
+			? {
+					...item,
+					unit: "perSecond",
+					numbers: item.numbers.map((number) => (number === null ? null : number * perSecond)),
+				}
+			: item,
 	);
 }
 
@@ -38,7 +46,9 @@ export function axisMax(value: number): number {
 }
 
 /** The lower and upper end of each bar when the series are stacked. */
-export function stack(series: readonly (readonly (number | null)[])[]): readonly (readonly { readonly from: number; readonly to: number }[])[] {
+export function stack(
+	series: readonly (readonly (number | null)[])[],
+): readonly (readonly { readonly from: number; readonly to: number }[])[] {
 	const totals: number[] = [];
 	return series.map((numbers) =>
 		numbers.map((number, index) => {

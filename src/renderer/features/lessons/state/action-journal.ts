@@ -1,6 +1,6 @@
 /**
- * Write-behind buffer for a student's action log (the append-only record of their input in one lesson). Exposes the stored actions
- * followed by those not written yet, and retries failed writes.
+ * Write-behind buffer for a student's action log (the append-only record of their input in one lesson). Exposes the
+ * stored actions followed by those not written yet, and retries failed writes.
  */
 import { QuorateError } from "../../../../shared/errors.ts";
 import type { ActionLog, ActionOf, LessonAction, LessonLogStore } from "../../../../shared/lesson/action-log.ts";
@@ -10,7 +10,10 @@ import { describeUnsavedActions } from "./unsaved-actions.ts";
 
 const retryDelayMs = 3_000;
 
-/** Journals with unsaved actions. They keep retrying after their lesson is closed, so that leaving a lesson loses nothing. */
+/**
+ * Journals with unsaved actions. They keep retrying after their lesson is closed, so that leaving a lesson loses
+ * nothing.
+ */
 const unsavedJournals = new Set<ActionJournal>();
 
 /** Writes the pending actions of all journals. Call before reading a log. @returns whether everything is stored */
@@ -66,12 +69,16 @@ export class ActionJournal {
 	}
 
 	/**
-	 * Adds the actions to `log` immediately; a draft or code replaces a directly preceding unsent one for the same lesson block. Resolves
-	 * when the actions are stored, or `error` is set.
+	 * Adds the actions to `log` immediately; a draft or code replaces a directly preceding unsent one for the same lesson
+	 * block. Resolves when the actions are stored, or `error` is set.
 	 */
 	append(actions: ActionLog): Promise<void> {
 		const [lastPending, firstNew] = [this.#pending.at(-1), actions[0]];
-		const replacesLast = isTyping(lastPending) && isTyping(firstNew) && lastPending.kind === firstNew.kind && lastPending.block === firstNew.block;
+		const replacesLast =
+			isTyping(lastPending) &&
+			isTyping(firstNew) &&
+			lastPending.kind === firstNew.kind &&
+			lastPending.block === firstNew.block;
 		this.#pending = [...(replacesLast ? this.#pending.slice(0, -1) : this.#pending), ...actions];
 		unsavedJournals.add(this);
 		unsavedWriters.add(this);

@@ -1,6 +1,7 @@
 /**
- * Controls the class view, a mode in which a teacher presents a lesson on a projector. It displays either the step's text or its
- * drawing, and lets the teacher record show-of-hands votes on a question, before and after a class discussion.
+ * Controls the class view, a mode in which a teacher presents a lesson on a projector. It displays either the step's
+ * text or its drawing, and lets the teacher record show-of-hands votes on a question, before and after a class
+ * discussion.
  */
 import type { ActionLog } from "../../../../shared/lesson/action-log.ts";
 import type { Store } from "../../../state/store.ts";

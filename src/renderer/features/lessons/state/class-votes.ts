@@ -1,6 +1,6 @@
 /**
- * Tallies a class's show-of-hands votes on a multiple-choice question. There are two rounds, before and after a discussion; `Votes`
- * is indexed by round, then by option. Pure.
+ * Tallies a class's show-of-hands votes on a multiple-choice question. There are two rounds, before and after a
+ * discussion; `Votes` is indexed by round, then by option. Pure.
  */
 import { logLimits, type Votes } from "../../../../shared/lesson/action-log.ts";
 
@@ -20,7 +20,9 @@ export interface VoteCount {
 export function withVoteCount(votes: Votes | undefined, { vote, option, options, hands }: VoteCount): Votes {
 	const clampedCount = Math.min(logLimits.hands, Math.max(0, hands));
 	return [0, 1].map((round) =>
-		Array.from({ length: options }, (_, index) => (round === vote && index === option ? clampedCount : (votes?.[round]?.[index] ?? 0))),
+		Array.from({ length: options }, (_, index) =>
+			round === vote && index === option ? clampedCount : (votes?.[round]?.[index] ?? 0),
+		),
 	);
 }
 

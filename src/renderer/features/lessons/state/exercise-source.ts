@@ -1,6 +1,14 @@
-/** Stores the workbench's code for a `program` block in the student's action log, and polls its copy for other editors. */
+/**
+ * Stores the workbench's code for a `program` block in the student's action log, and polls its copy for other editors.
+ */
 import type { ActionLog, LessonLogStore } from "../../../../shared/lesson/action-log.ts";
-import { codeDigest, currentCode, labTextWithCode, type ProgramBlock, starterCode } from "../../../../shared/lesson/exercise.ts";
+import {
+	codeDigest,
+	currentCode,
+	labTextWithCode,
+	type ProgramBlock,
+	starterCode,
+} from "../../../../shared/lesson/exercise.ts";
 import { lessonLimits } from "../../../../shared/lesson/lesson.ts";
 import { foldLog } from "../../../../shared/lesson/lesson-work.ts";
 import type { LessonCase } from "../../../../shared/lesson/progress.ts";
@@ -51,7 +59,13 @@ export class ExerciseSource implements CodeSource {
 		this.closed = dependencies.closed;
 		this.starter = new Map([[block.file, this.#starterCode]]);
 		const labText = labTextWithCode(lesson, block, this.#starterCode);
-		this.store = new Store<ExerciseState>({ labText, files: this.starter, saveState: "saved", saveError: "", earlierVersions: [] });
+		this.store = new Store<ExerciseState>({
+			labText,
+			files: this.starter,
+			saveState: "saved",
+			saveError: "",
+			earlierVersions: [],
+		});
 		this.update();
 		this.closed.addEventListener("abort", () => clearTimeout(this.#pollTimer));
 		void this.pollCopy();
@@ -72,14 +86,16 @@ export class ExerciseSource implements CodeSource {
 		const before = this.store.get().earlierVersions;
 		this.store.set({
 			...(code !== this.#code && { files: new Map([[file, code]]) }),
-			...((before.length !== earlierVersions.length || before.some((version, index) => version !== earlierVersions[index])) && { earlierVersions }),
+			...((before.length !== earlierVersions.length ||
+				before.some((version, index) => version !== earlierVersions[index])) && { earlierVersions }),
 			saveState: error !== null ? "failed" : isSaved ? "saved" : "saving",
 			saveError: error?.message ?? "",
 		});
 	}
 
 	change(_path: string, text: string): void {
-		const isDiscarding = text === this.#starterCode || this.#code.length - text.length > Math.max(deletedCharsMin, text.length);
+		const isDiscarding =
+			text === this.#starterCode || this.#code.length - text.length > Math.max(deletedCharsMin, text.length);
 		void this.#replaceCode(text, { keepsCurrent: isDiscarding });
 	}
 
@@ -97,7 +113,9 @@ export class ExerciseSource implements CodeSource {
 
 	onTested({ files, isPassed }: CodeTestResult): void {
 		const { id, file } = this.#block;
-		void this.#dependencies.journal.append([{ kind: "tested", block: id, digest: codeDigest(files.get(file) ?? ""), isPassed }]);
+		void this.#dependencies.journal.append([
+			{ kind: "tested", block: id, digest: codeDigest(files.get(file) ?? ""), isPassed },
+		]);
 	}
 
 	async editElsewhere(): Promise<string> {
@@ -138,7 +156,8 @@ export class ExerciseSource implements CodeSource {
 	async #replaceCode(text: string, { keepsCurrent }: { readonly keepsCurrent: boolean }): Promise<void> {
 		if (text === this.#code) return;
 		const block = this.#block.id;
-		const kept: ActionLog = keepsCurrent && this.#code !== this.#starterCode ? [{ kind: "code", block, text: this.#code, isKept: true }] : [];
+		const kept: ActionLog =
+			keepsCurrent && this.#code !== this.#starterCode ? [{ kind: "code", block, text: this.#code, isKept: true }] : [];
 		await this.#dependencies.journal.append([...kept, { kind: "code", block, text }]);
 	}
 }

@@ -6,7 +6,10 @@ afterEach(() => void vi.useRealTimers());
 
 test("offers a hint every 30 seconds, then the solution", () => {
 	const offered: (number | string)[] = [];
-	const timer = new HintTimer({ onHint: (shownCount) => offered.push(shownCount), onSolutionAvailable: () => offered.push("show me") });
+	const timer = new HintTimer({
+		onHint: (shownCount) => offered.push(shownCount),
+		onSolutionAvailable: () => offered.push("show me"),
+	});
 	timer.start(2);
 	vi.advanceTimersByTime(29_999);
 	expect(offered).toEqual([]);
@@ -18,7 +21,10 @@ test("offers a hint every 30 seconds, then the solution", () => {
 
 test("offers nothing after it is stopped", () => {
 	const offered: number[] = [];
-	const timer = new HintTimer({ onHint: (shownCount) => offered.push(shownCount), onSolutionAvailable: () => offered.push(0) });
+	const timer = new HintTimer({
+		onHint: (shownCount) => offered.push(shownCount),
+		onSolutionAvailable: () => offered.push(0),
+	});
 	timer.start(1);
 	timer.stop();
 	vi.advanceTimersByTime(120_000);

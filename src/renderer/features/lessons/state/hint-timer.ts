@@ -1,4 +1,7 @@
-/** Helps a student who is stuck on a task: reveals one more hint every 30 seconds, and offers the solution after the last hint. */
+/**
+ * Helps a student who is stuck on a task: reveals one more hint every 30 seconds, and offers the solution after the
+ * last hint.
+ */
 
 const hintIntervalMs = 30_000;
 

@@ -1,20 +1,38 @@
 /**
- * Connects the lesson UI to the lesson engine. Each user input is appended to the student's action log; the controller then derives
- * the progress from the log, advances the displayed simulation run to match, and updates the store. Inputs are handled one at a
- * time.
+ * Connects the lesson UI to the lesson engine. Each user input is appended to the student's action log; the controller
+ * then derives the progress from the log, advances the displayed simulation run to match, and updates the store. Inputs
+ * are handled one at a time.
  *
- * A lesson consists of steps (pages), and a step of blocks (texts, questions, tasks, run buttons). The open block is the first one
- * that still needs input. A run point (`RunPoint`) is a run's inputs plus a simulation time. An assigned lesson is graded later and
- * gives no feedback; any other is a practice lesson.
+ * A lesson consists of steps (pages), and a step of blocks (texts, questions, tasks, run buttons). The open block is
+ * the first one that still needs input. A run point (`RunPoint`) is a run's inputs plus a simulation time. An assigned
+ * lesson is graded later and gives no feedback; any other is a practice lesson.
  */
-import { type ActionLog, type AnswerInput, isProgramAction, type LessonAction, type LessonLogStore } from "../../../../shared/lesson/action-log.ts";
+import {
+	type ActionLog,
+	type AnswerInput,
+	isProgramAction,
+	type LessonAction,
+	type LessonLogStore,
+} from "../../../../shared/lesson/action-log.ts";
 import { deriveProgress } from "../../../../shared/lesson/engine.ts";
 import { codeStatus, type ProgramBlock, programBlocksOf } from "../../../../shared/lesson/exercise.ts";
 import { foldLog } from "../../../../shared/lesson/lesson-work.ts";
 import { findCorrectSelection } from "../../../../shared/lesson/marking.ts";
-import { type BlockProgress, findOpenBlock, isTaskBlock, type LessonCase, type LessonProgress, stepAt } from "../../../../shared/lesson/progress.ts";
+import {
+	type BlockProgress,
+	findOpenBlock,
+	isTaskBlock,
+	type LessonCase,
+	type LessonProgress,
+	stepAt,
+} from "../../../../shared/lesson/progress.ts";
 import { formatSelected, parseSelected } from "../../../../shared/lesson/selection.ts";
-import { buildCommandActions, buildNextStepActions, buildPassedExerciseActions, buildRestartActions } from "../../../../shared/lesson/student-actions.ts";
+import {
+	buildCommandActions,
+	buildNextStepActions,
+	buildPassedExerciseActions,
+	buildRestartActions,
+} from "../../../../shared/lesson/student-actions.ts";
 import type { RunView } from "../../../state/contract-types.ts";
 import { ignoreRejection } from "../../../state/ignore-rejection.ts";
 import { Store } from "../../../state/store.ts";
@@ -32,14 +50,25 @@ import { displayedRunPoint, queryStepValues } from "./step-view.ts";
 /** How long an operation may take before the busy indicator appears. */
 const busyIndicatorDelayMs = 200;
 
-/** Counts the actions that can change the progress; drafts and votes cannot. Those of programs replace each other, and are not counted. */
+/**
+ * Counts the actions that can change the progress; drafts and votes cannot. Those of programs replace each other, and
+ * are not counted.
+ */
 const countProgressActions = (log: ActionLog): number =>
 	log.filter((action) => action.kind !== "draft" && action.kind !== "vote" && !isProgramAction(action)).length;
 
-/** Chooses the part of a run to animate when a block changes from `previous` to its state in `progress`. Null if there is none. */
+/**
+ * Chooses the part of a run to animate when a block changes from `previous` to its state in `progress`. Null if there
+ * is none.
+ */
 function chooseAnimation(previous: BlockProgress, progress: LessonProgress): Animation | null {
 	const current = progress.flatMap(({ blocks }) => blocks).find(({ key }) => key === previous.key);
-	if (current === undefined || current.after === null || (current.verdict !== null && "problem" in current.verdict && current.status === "open")) return null;
+	if (
+		current === undefined ||
+		current.after === null ||
+		(current.verdict !== null && "problem" in current.verdict && current.status === "open")
+	)
+		return null;
 	const { block, before, after: to, compared, status, clock } = current;
 	if (compared !== null) return { slot: "compared", kind: "segment", from: null, to: compared };
 	if (clock !== null && status !== "revealed") return { slot: "run", kind: "turn", from: previous.after, to };
@@ -146,7 +175,12 @@ export class LessonController {
 
 	/** The same object for as long as the lesson is open, so that the workbench keeps its undo history and its run. */
 	codeSourceOf(block: ProgramBlock): ExerciseSource {
-		const dependencies = { host: this.#host, journal: this.#journal, logStore: this.#logStore, closed: this.#closing.signal };
+		const dependencies = {
+			host: this.#host,
+			journal: this.#journal,
+			logStore: this.#logStore,
+			closed: this.#closing.signal,
+		};
 		const source = this.#codeSources.get(block.id) ?? new ExerciseSource(this.state, block, dependencies);
 		this.#codeSources.set(block.id, source);
 		return source;
@@ -157,29 +191,43 @@ export class LessonController {
 		this.#hintTimer.stop();
 		this.#unwatchSelection();
 		this.player.close();
-		for (const { run } of this.#exploredRuns.values()) this.#host.client.call("runs.stop", { run }).catch(ignoreRejection);
+		for (const { run } of this.#exploredRuns.values())
+			this.#host.client.call("runs.stop", { run }).catch(ignoreRejection);
 	}
 
 	/** Applies actions logged by other tabs, without changing the displayed step. */
 	async refresh(): Promise<void> {
 		await this.#journal.sync();
-		if (this.#queuedInputCount === 0 && countProgressActions(this.#journal.log) !== this.#derivedActionCount) await this.#enqueue(() => this.#apply([]));
+		if (this.#queuedInputCount === 0 && countProgressActions(this.#journal.log) !== this.#derivedActionCount)
+			await this.#enqueue(() => this.#apply([]));
 	}
 
-	/** Performs the step's primary action: submits the open question, executes the step's run block, or goes to the next step. */
+	/**
+	 * Performs the step's primary action: submits the open question, executes the step's run block, or goes to the next
+	 * step.
+	 */
 	async performMainAction(): Promise<void> {
 		const { state } = this;
 		if (state.activity !== "idle") return;
 		const action = chooseMainAction(state);
-		const toAnswerAction = (target: BlockProgress): LessonAction => ({ kind: "answer", block: target.key, ...currentInput(state, target) });
+		const toAnswerAction = (target: BlockProgress): LessonAction => ({
+			kind: "answer",
+			block: target.key,
+			...currentInput(state, target),
+		});
 		if (action.kind === "next") await this.#enqueueActions(buildNextStepActions(state, state.step));
 		if (action.kind === "submit") await this.#enqueueActions([toAnswerAction(action.target)], action.target);
 		if (action.kind !== "run") return;
 		const { target, prediction } = action;
 		// The next step explains the run, so advance to it automatically.
-		const navigationActions = state.step.index < state.lesson.steps.length - 1 ? buildNextStepActions(state, state.step) : [];
+		const navigationActions =
+			state.step.index < state.lesson.steps.length - 1 ? buildNextStepActions(state, state.step) : [];
 		await this.#enqueueActions(
-			[...(prediction === null ? [] : [toAnswerAction(prediction)]), { kind: "run", block: target.key }, ...navigationActions],
+			[
+				...(prediction === null ? [] : [toAnswerAction(prediction)]),
+				{ kind: "run", block: target.key },
+				...navigationActions,
+			],
 			target,
 		);
 	}
@@ -193,12 +241,16 @@ export class LessonController {
 
 	/** Leaves the summary, which follows the last required step, for the first optional step. */
 	openOptional(): Promise<void> {
-		return this.#enqueueActions([{ kind: "next", to: this.state.lesson.steps.findIndex(({ isOptional }) => isOptional) }]);
+		return this.#enqueueActions([
+			{ kind: "next", to: this.state.lesson.steps.findIndex(({ isOptional }) => isOptional) },
+		]);
 	}
 
 	/** Saves unsubmitted input as a draft. */
 	edit(target: BlockProgress, changes: Partial<AnswerInput>): Promise<void> {
-		return this.#journal.append([{ kind: "draft", block: target.key, ...currentInput(this.state, target), ...changes }]);
+		return this.#journal.append([
+			{ kind: "draft", block: target.key, ...currentInput(this.state, target), ...changes },
+		]);
 	}
 
 	submit({ key }: BlockProgress, input: AnswerInput): Promise<void> {
@@ -226,13 +278,16 @@ export class LessonController {
 			await this.#apply([{ kind: "reveal", block: target.key }], target);
 			const controller = this.state.run?.controller;
 			if (target.block.kind === "select" && controller !== undefined)
-				await controller.select(parseSelected(await this.#simulation.run(findCorrectSelection(target.block, target.before)), controller.plan));
+				await controller.select(
+					parseSelected(await this.#simulation.run(findCorrectSelection(target.block, target.before)), controller.plan),
+				);
 		});
 	}
 
 	/**
-	 * Issues the commands to the open task's run, all at the same simulation time, then advances the run by the task's `turnUs`. With
-	 * no commands, advances by its `waitUs`. Commands issued while the run is advancing are queued until it stops.
+	 * Issues the commands to the open task's run, all at the same simulation time, then advances the run by the task's
+	 * `turnUs`. With no commands, advances by its `waitUs`. Commands issued while the run is advancing are queued until
+	 * it stops.
 	 */
 	command(...commandLines: readonly string[]): Promise<void> {
 		return this.#enqueueForOpenBlock(async (target) => {
@@ -249,8 +304,8 @@ export class LessonController {
 	}
 
 	/**
-	 * Forks the displayed run into a separate session, so that experiments with it cannot affect the lesson. Reuses an earlier fork of
-	 * the same run point. Null if there is no run.
+	 * Forks the displayed run into a separate session, so that experiments with it cannot affect the lesson. Reuses an
+	 * earlier fork of the same run point. Null if there is no run.
 	 */
 	async explore(): Promise<RunView | null> {
 		await this.settled;
@@ -259,7 +314,9 @@ export class LessonController {
 		if (run === null || point === null) return null;
 		const { client } = this.#host;
 		const key = JSON.stringify(point);
-		const existing = (await client.call("runs.list", {})).runs.find((view) => view.run === this.#exploredRuns.get(key)?.run);
+		const existing = (await client.call("runs.list", {})).runs.find(
+			(view) => view.run === this.#exploredRuns.get(key)?.run,
+		);
 		if (existing !== undefined) return existing;
 		const fork = await client.call("runs.fork", {
 			run: run.controller.id,
@@ -276,8 +333,8 @@ export class LessonController {
 	}
 
 	/**
-	 * Queues `handle` for the currently open block. It is dropped if that block closes first, so that the input cannot reach the next
-	 * block.
+	 * Queues `handle` for the currently open block. It is dropped if that block closes first, so that the input cannot
+	 * reach the next block.
 	 */
 	#enqueueForOpenBlock(operation: (target: BlockProgress) => Promise<void>): Promise<void> {
 		const key = findOpenBlock(this.state.step)?.key;
@@ -294,7 +351,10 @@ export class LessonController {
 	#enqueue(operation: () => Promise<void>): Promise<void> {
 		if (this.#queuedInputCount++ > 0) this.player.skip();
 		if (this.state.activity === "idle") this.store.set({ activity: "saving" });
-		const busyTimer = setTimeout(() => this.state.activity === "saving" && this.store.set({ activity: "starting" }), busyIndicatorDelayMs);
+		const busyTimer = setTimeout(
+			() => this.state.activity === "saving" && this.store.set({ activity: "starting" }),
+			busyIndicatorDelayMs,
+		);
 		this.#queue = this.#queue
 			.then(operation)
 			.catch((error: unknown) => this.#reportError(error))
@@ -331,13 +391,20 @@ export class LessonController {
 		if (finishing.length > 0) await this.#journal.append(finishing);
 		const navigation = actions.findLast((action) => action.kind === "next" || action.kind === "back");
 		const step = stepAt(progress, navigation?.to ?? previousState.step.index);
-		const isOnSummary = navigation === undefined && !previousState.isAssigned && (previousState.isOnSummary || actions.at(-1)?.kind === "finish");
+		const isOnSummary =
+			navigation === undefined &&
+			!previousState.isAssigned &&
+			(previousState.isOnSummary || actions.at(-1)?.kind === "finish");
 		const animation = animatedBlock === undefined ? null : chooseAnimation(animatedBlock, progress);
 		if (animation !== null) this.classView.showPage("drawing");
 		const [values] = await Promise.all([
 			this.#simulation.run(queryStepValues(previousState.lesson, step)),
 			// A failed animation must not block the student's progress.
-			animation === null ? undefined : this.player.play(animation, () => this.#queuedInputCount > 1).catch((error: unknown) => this.#reportError(error)),
+			animation === null
+				? undefined
+				: this.player
+						.play(animation, () => this.#queuedInputCount > 1)
+						.catch((error: unknown) => this.#reportError(error)),
 		]);
 		this.store.set({ progress, step, isOnSummary, values });
 		if (navigation !== undefined || animatedBlock?.block.kind === "try") this.classView.showPage("text");
@@ -350,10 +417,16 @@ export class LessonController {
 		this.#offerHints(openBlock);
 		this.#unwatchSelection();
 		// The second run of a `compare` block remains visible during the following step, unless a task is open there.
-		const candidateSteps = [progress[progress.indexOf(step) - 1], step.index === lesson.steps.length - 1 ? step : undefined];
-		const compared = candidateSteps.map((candidate) => candidate?.blocks.at(-1)?.compared).findLast((point) => point != null) ?? null;
+		const candidateSteps = [
+			progress[progress.indexOf(step) - 1],
+			step.index === lesson.steps.length - 1 ? step : undefined,
+		];
+		const compared =
+			candidateSteps.map((candidate) => candidate?.blocks.at(-1)?.compared).findLast((point) => point != null) ?? null;
 		await this.player.show("compared", isTaskBlock(openBlock?.block) ? null : compared);
-		await this.player.show("run", displayedRunPoint(this.state, step), { maySeek: openBlock === undefined && step !== progress.at(-1) });
+		await this.player.show("run", displayedRunPoint(this.state, step), {
+			maySeek: openBlock === undefined && step !== progress.at(-1),
+		});
 		if (openBlock?.block.kind === "select") this.#watchSelection(openBlock);
 	}
 
@@ -366,7 +439,10 @@ export class LessonController {
 		if (isTaskBlock(openBlock?.block)) this.#hintTimer.start(openBlock.block.hints.length);
 	}
 
-	/** Records what the student selects in the drawing: as answer attempts in a practice lesson, or as a draft in an assigned one. */
+	/**
+	 * Records what the student selects in the drawing: as answer attempts in a practice lesson, or as a draft in an
+	 * assigned one.
+	 */
 	#watchSelection(target: BlockProgress): void {
 		const controller = this.state.run?.controller;
 		if (controller === undefined) return;

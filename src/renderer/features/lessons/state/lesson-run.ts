@@ -1,6 +1,7 @@
 /**
- * A temporary simulation run that the lesson UI displays. It is driven to run points (`RunPoint`: a lab setup, seed, commands and
- * simulation time) that the lesson engine computed. It does not affect the student's progress, and is rebuilt after a reload.
+ * A temporary simulation run that the lesson UI displays. It is driven to run points (`RunPoint`: a lab setup, seed,
+ * commands and simulation time) that the lesson engine computed. It does not affect the student's progress, and is
+ * rebuilt after a reload.
  */
 import { canContinueTo, type RunPoint } from "../../../../shared/lesson/simulation.ts";
 import type { Speed } from "../../../maths/speed-scale.ts";
@@ -100,7 +101,10 @@ export class LessonRun {
 	async resume(speed: Speed): Promise<void> {
 		const { controller } = this;
 		if (controller.state.run.virtualUs >= this.#target.atUs) return;
-		await Promise.all([controller.setSpeed(speed), this.#host.client.call("runs.runUntil", { run: controller.id, untilUs: this.#target.atUs, waitFor: null })]);
+		await Promise.all([
+			controller.setSpeed(speed),
+			this.#host.client.call("runs.runUntil", { run: controller.id, untilUs: this.#target.atUs, waitFor: null }),
+		]);
 	}
 
 	/** If the user has rewound the view, moves it back to the run's latest time. */

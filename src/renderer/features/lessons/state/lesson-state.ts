@@ -1,12 +1,20 @@
 /**
  * The state of the lesson UI, and selectors on it. The rules of a lesson are in shared/lesson/engine.ts. Pure.
  *
- * A lesson consists of steps (pages), and a step of blocks (texts, questions, tasks, run buttons). The open block is the first one
- * that still needs input. A prediction is a question about a simulation run that the student answers before seeing the run.
+ * A lesson consists of steps (pages), and a step of blocks (texts, questions, tasks, run buttons). The open block is
+ * the first one that still needs input. A prediction is a question about a simulation run that the student answers
+ * before seeing the run.
  */
 import type { AnswerInput } from "../../../../shared/lesson/action-log.ts";
 import type { LessonWork } from "../../../../shared/lesson/lesson-work.ts";
-import { type BlockProgress, findOpenBlock, isRunBlock, type LessonCase, type LessonProgress, type StepProgress } from "../../../../shared/lesson/progress.ts";
+import {
+	type BlockProgress,
+	findOpenBlock,
+	isRunBlock,
+	type LessonCase,
+	type LessonProgress,
+	type StepProgress,
+} from "../../../../shared/lesson/progress.ts";
 import { shuffledItems } from "../../../../shared/lesson/shuffle.ts";
 import { readTypedNumber } from "../../../../shared/lesson/typed-number.ts";
 import type { LessonRun } from "./lesson-run.ts";
@@ -16,11 +24,17 @@ import { openBlockIndex, type StepValues } from "./step-view.ts";
 export const paces = ["slow", "normal", "fast"] as const;
 export type Pace = (typeof paces)[number];
 
-/** Extends the lesson's fixed inputs (`LessonCase`): the lesson, the student's seed, and whether it is part of an assignment. */
+/**
+ * Extends the lesson's fixed inputs (`LessonCase`): the lesson, the student's seed, and whether it is part of an
+ * assignment.
+ */
 export interface LessonState extends LessonCase {
 	/** The student's input per block, including drafts. Updated as soon as the action log changes. */
 	readonly work: LessonWork;
-	/** The engine's evaluation of `work`. Updated only after an animation ends, so that the text does not reveal a result early. */
+	/**
+	 * The engine's evaluation of `work`. Updated only after an animation ends, so that the text does not reveal a result
+	 * early.
+	 */
 	readonly progress: LessonProgress;
 	/** The displayed step, which is local to this tab. */
 	readonly step: StepProgress;
@@ -39,7 +53,10 @@ export interface LessonState extends LessonCase {
 	/** The student may reveal the open task's solution, because all hints have been shown. */
 	readonly canShowSolution: boolean;
 	readonly pace: Pace;
-	/** In the class view (projector mode), whether the step's text or its drawing is displayed. Null while that mode is off. */
+	/**
+	 * In the class view (projector mode), whether the step's text or its drawing is displayed. Null while that mode is
+	 * off.
+	 */
 	readonly classPage: "text" | "drawing" | null;
 	/** Ids of the questions that the class has discussed, and that are therefore in their second round of voting. */
 	readonly discussed: ReadonlySet<string>;
@@ -48,18 +65,22 @@ export interface LessonState extends LessonCase {
 const emptyInput: AnswerInput = { chosen: [], text: "" };
 
 /** Makes the shuffled order of a question's options stable per student and question. */
-export const shuffleSalt = ({ lesson, seed }: LessonCase, blockKey: string): string => `${seed} ${lesson.id} ${blockKey}`;
+export const shuffleSalt = ({ lesson, seed }: LessonCase, blockKey: string): string =>
+	`${seed} ${lesson.id} ${blockKey}`;
 
 /** The input to display for a question: the submitted answer, the draft or the last attempt. */
 export function currentInput(state: LessonState, { key, block, status, answer }: BlockProgress): AnswerInput {
 	const blockWork = state.work.blocks.get(key);
-	// In a free-text (`write`) question, ticking a self-assessment criterion logs a new attempt, which must be displayed without
-	// waiting for the engine.
+	// In a free-text (`write`) question, ticking a self-assessment criterion logs a new attempt, which must be displayed
+	// without waiting for the engine.
 	const submitted = block.kind === "write" ? (blockWork?.attempts.at(-1) ?? answer) : answer;
 	const input = (status === "done" ? submitted : (blockWork?.draft ?? blockWork?.attempts.at(-1))) ?? emptyInput;
 	if (block.kind !== "order" || input.chosen.length === block.items.length) return input;
 	// An assignment file has its items shuffled already, and a second shuffle could restore the correct order.
-	return { text: "", chosen: state.isAssigned ? [...block.items.keys()] : shuffledItems(block.items, shuffleSalt(state, key)) };
+	return {
+		text: "",
+		chosen: state.isAssigned ? [...block.items.keys()] : shuffledItems(block.items, shuffleSalt(state, key)),
+	};
 }
 
 /** Whether the last attempt was wrong or unreadable, and the input has not been edited since. */
@@ -76,28 +97,38 @@ function canSubmit(state: LessonState, blockProgress: BlockProgress): boolean {
 	return block.kind === "write" || block.kind === "select" ? text.trim() !== "" : chosen.length > 0;
 }
 
-/** `target` is the block to act on. With `incomplete` (no submittable input) and `rejected` (see `isRejected`), nothing can be submitted. */
+/**
+ * `target` is the block to act on. With `incomplete` (no submittable input) and `rejected` (see `isRejected`), nothing
+ * can be submitted.
+ */
 export type MainAction =
 	/** Executes a run block. If `prediction` is set, that question is submitted first. */
 	| { readonly kind: "run"; readonly target: BlockProgress; readonly prediction: BlockProgress | null }
 	| { readonly kind: "submit" | "incomplete" | "rejected"; readonly target: BlockProgress }
 	| { readonly kind: "next" };
 
-/** Determines the step's primary action from its open block: run, submit, or go to the next step if no block is open. */
+/**
+ * Determines the step's primary action from its open block: run, submit, or go to the next step if no block is open.
+ */
 export function chooseMainAction(state: LessonState): MainAction {
 	const [target, nextBlock] = state.step.blocks.slice(openBlockIndex(state.step));
 	if (target === undefined) return { kind: "next" };
 	const { block } = target;
 	if (isRunBlock(block)) return { kind: "run", target, prediction: null };
-	if (!canSubmit(state, target) || (block.kind === "select" && !state.isAssigned)) return { kind: "incomplete", target };
+	if (!canSubmit(state, target) || (block.kind === "select" && !state.isAssigned))
+		return { kind: "incomplete", target };
 	if (isRejected(state, target)) return { kind: "rejected", target };
 	return block.kind === "predict" && nextBlock !== undefined && isRunBlock(nextBlock.block)
 		? { kind: "run", target: nextBlock, prediction: target }
 		: { kind: "submit", target };
 }
 
-/** Whether the furthest step reached has an unanswered prediction, whose result free exploration of the run would give away. */
-export const isPredictionOpen = ({ progress }: LessonState): boolean => findOpenBlock(progress.at(-1) as StepProgress)?.block.kind === "predict";
+/**
+ * Whether the furthest step reached has an unanswered prediction, whose result free exploration of the run would give
+ * away.
+ */
+export const isPredictionOpen = ({ progress }: LessonState): boolean =>
+	findOpenBlock(progress.at(-1) as StepProgress)?.block.kind === "predict";
 
 /** Playback controls are disabled while the displayed step asks for a prediction. */
 export const isPlaybackLocked = ({ step }: LessonState): boolean => findOpenBlock(step)?.block.kind === "predict";

@@ -1,6 +1,6 @@
 /**
- * Moves the simulation runs that a lesson displays to a run point (`RunPoint`: a lab setup, seed, commands and simulation time),
- * instantly or animated, and implements play, seek and speed. Never affects the student's progress.
+ * Moves the simulation runs that a lesson displays to a run point (`RunPoint`: a lab setup, seed, commands and
+ * simulation time), instantly or animated, and implements play, seek and speed. Never affects the student's progress.
  */
 import { canContinueTo, type RunPoint } from "../../../../shared/lesson/simulation.ts";
 import type { Speed } from "../../../maths/speed-scale.ts";
@@ -13,8 +13,8 @@ import { LessonRun } from "./lesson-run.ts";
 import { isPlaybackLocked, type LessonState, type Pace } from "./lesson-state.ts";
 
 /**
- * Target wall-clock duration of an animation; longer ones are sped up to fit. A `segment` is a stretch of the run that the lesson
- * scripts; a `turn` is the stretch that follows a student's command in a task.
+ * Target wall-clock duration of an animation; longer ones are sped up to fit. A `segment` is a stretch of the run that
+ * the lesson scripts; a `turn` is the stretch that follows a student's command in a task.
  */
 const targetDurationMs = { segment: 6_000, turn: 2_500 } as const;
 /** Speed multiplier for each playback speed that the user can choose. */
@@ -48,10 +48,16 @@ export class RunPlayer {
 	}
 
 	/**
-	 * Brings a slot's run to `point` without animation, restarting the run if it cannot continue there. A null point clears the slot.
-	 * @param maySeek allows showing an earlier point by rewinding the view, which leaves the later events visible on the time bar
+	 * Brings a slot's run to `point` without animation, restarting the run if it cannot continue there. A null point
+	 * clears the slot.
+	 * @param maySeek allows showing an earlier point by rewinding the view, which leaves the later events visible on the
+	 * time bar
 	 */
-	async show(slot: RunSlot, point: RunPoint | null, { maySeek = false }: { readonly maySeek?: boolean } = {}): Promise<void> {
+	async show(
+		slot: RunSlot,
+		point: RunPoint | null,
+		{ maySeek = false }: { readonly maySeek?: boolean } = {},
+	): Promise<void> {
 		if (this.#isClosed) return;
 		let run = this.#store.get()[slot];
 		if (maySeek && point !== null && run !== null && point.atUs < run.point.atUs && canContinueTo(point, run.point)) {
@@ -83,14 +89,18 @@ export class RunPlayer {
 		const run = this.#store.get()[slot];
 		if (run === null || this.#isClosed) return;
 		const [rejected] = await run.schedule(to);
-		if (kind === "turn" && rejected !== undefined) this.#host.showRejection(strings.run.rejected(rejected.line, rejected.refusal));
+		if (kind === "turn" && rejected !== undefined)
+			this.#host.showRejection(strings.run.rejected(rejected.line, rejected.refusal));
 		this.#fitSpeed(to.atUs - start.atUs, kind);
 		const finished = run.advance(to.atUs, hasQueuedInput() ? "max" : this.#speed);
 		this.#store.set({ activity: "running" });
 		await finished;
 	}
 
-	/** Sets the speed so that `durationUs` of simulation time plays within the target duration, but never slower than real time. */
+	/**
+	 * Sets the speed so that `durationUs` of simulation time plays within the target duration, but never slower than real
+	 * time.
+	 */
 	#fitSpeed(durationUs: number, kind: Animation["kind"]): void {
 		this.#baseSpeed = Math.max(1, Math.round(durationUs / 1_000 / targetDurationMs[kind]));
 	}
@@ -101,7 +111,8 @@ export class RunPlayer {
 		const run = state.activity === "running" ? (state.compared ?? state.run) : state.run;
 		if (run === null) return;
 		const { controller } = run;
-		if (state.activity === "running") await this.#host.attempt(isPlaying(controller.state) ? controller.pause() : run.resume(this.#speed));
+		if (state.activity === "running")
+			await this.#host.attempt(isPlaying(controller.state) ? controller.pause() : run.resume(this.#speed));
 		if (state.activity !== "idle" || isPlaybackLocked(state)) return;
 		if (controller.state.cursorUs === null) controller.seek(run.segmentFromUs);
 		this.#fitSpeed(run.point.atUs - run.segmentFromUs, "segment");
@@ -118,7 +129,8 @@ export class RunPlayer {
 
 	setPace(pace: Pace): void {
 		this.#store.set({ pace });
-		if (this.#store.get().activity !== "starting") for (const run of this.#runs) void run.controller.setSpeed(this.#speed);
+		if (this.#store.get().activity !== "starting")
+			for (const run of this.#runs) void run.controller.setSpeed(this.#speed);
 	}
 
 	/** Ends the animation as fast as possible. */

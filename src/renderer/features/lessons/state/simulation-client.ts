@@ -1,6 +1,6 @@
 /**
- * Executes the lesson engine's computations in the renderer. Each is a generator that yields simulation queries; this class sends
- * them to the lab service (the simulation backend) and caches the results.
+ * Executes the lesson engine's computations in the renderer. Each is a generator that yields simulation queries; this
+ * class sends them to the lab service (the simulation backend) and caches the results.
  */
 import { LRUCache } from "lru-cache";
 import type { LabClient } from "../../../../shared/contract/client.ts";
@@ -10,7 +10,10 @@ import type { Simulated, SimulationResult } from "../../../../shared/lesson/simu
 
 export class SimulationClient {
 	readonly #client: LabClient;
-	/** Every value expression that the lesson may query. Sent with each query, so that the service can track them all in one run. */
+	/**
+	 * Every value expression that the lesson may query. Sent with each query, so that the service can track them all in
+	 * one run.
+	 */
 	readonly #watchedExpressions: readonly string[];
 	readonly #cache = new LRUCache<string, SimulationResult>({ max: 2_000 });
 
@@ -19,12 +22,17 @@ export class SimulationClient {
 		this.#watchedExpressions = expressionsInLesson(lesson);
 	}
 
-	/** Drives the generator to completion and returns its result. @throws QuorateError if the lab service rejects a query */
+	/**
+	 * Drives the generator to completion and returns its result.
+	 * @throws QuorateError if the lab service rejects a query
+	 */
 	async run<Result>(computation: Simulated<Result>): Promise<Result> {
 		let iteration = computation.next();
 		while (iteration.done !== true) {
 			const cacheKey = JSON.stringify(iteration.value);
-			const result = this.#cache.get(cacheKey) ?? (await this.#client.call("lessons.simulate", { query: iteration.value, watch: this.#watchedExpressions }));
+			const result =
+				this.#cache.get(cacheKey) ??
+				(await this.#client.call("lessons.simulate", { query: iteration.value, watch: this.#watchedExpressions }));
 			this.#cache.set(cacheKey, result);
 			iteration = computation.next(result);
 		}

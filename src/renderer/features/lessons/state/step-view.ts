@@ -1,27 +1,38 @@
 /**
- * Derives the display data for one lesson step: which simulation state to draw, and the values to insert into its texts. A step is a
- * list of blocks (texts, questions, tasks, run buttons). A run point (`RunPoint`) identifies a simulation state by lab setup, seed,
- * commands and time. Pure.
+ * Derives the display data for one lesson step: which simulation state to draw, and the values to insert into its
+ * texts. A step is a list of blocks (texts, questions, tasks, run buttons). A run point (`RunPoint`) identifies a
+ * simulation state by lab setup, seed, commands and time. Pure.
  */
 import type { ProgramBlock } from "../../../../shared/lesson/exercise.ts";
 import { expressionsInLesson } from "../../../../shared/lesson/expressions.ts";
 import type { Lesson } from "../../../../shared/lesson/lesson.ts";
 import { fillPlaceholders } from "../../../../shared/lesson/lesson-text.ts";
 import { expectedNumber } from "../../../../shared/lesson/marking.ts";
-import { findOpenBlock, initialRunPoint, isRunBlock, type LessonCase, type StepProgress } from "../../../../shared/lesson/progress.ts";
+import {
+	findOpenBlock,
+	initialRunPoint,
+	isRunBlock,
+	type LessonCase,
+	type StepProgress,
+} from "../../../../shared/lesson/progress.ts";
 import { type RunPoint, type RunValues, type Simulated, valuesAt } from "../../../../shared/lesson/simulation.ts";
 import type { TypedNumber } from "../../../../shared/lesson/typed-number.ts";
 
 export interface StepValues {
 	/** The values of the lesson's expressions before each visible block, and after the last. */
 	readonly byBlockIndex: readonly RunValues[];
-	/** For `try` blocks, in which the student tests parameter values: the result text for each tested value, by block key. */
+	/**
+	 * For `try` blocks, in which the student tests parameter values: the result text for each tested value, by block key.
+	 */
 	readonly trials: ReadonlyMap<string, readonly string[]>;
 	/** The correct answers to number questions, by block key. */
 	readonly expected: ReadonlyMap<string, Pick<TypedNumber, "value" | "unit"> | null>;
 }
 
-/** Index of the first block that still needs the student's input, or the number of blocks if none does. Later blocks are hidden. */
+/**
+ * Index of the first block that still needs the student's input, or the number of blocks if none does. Later blocks are
+ * hidden.
+ */
 export function openBlockIndex({ blocks }: StepProgress): number {
 	const index = blocks.findIndex(({ status }) => status === "open");
 	return index < 0 ? blocks.length : index;
@@ -35,14 +46,17 @@ export function visibleProgram(step: StepProgress): ProgramBlock | undefined {
 		.find((block) => block.kind === "program");
 }
 
-/** The run point just before a block, which its text refers to. For the index past the last block, the point after that block. */
+/**
+ * The run point just before a block, which its text refers to. For the index past the last block, the point after that
+ * block.
+ */
 export function runPointBefore({ before, blocks }: StepProgress, blockIndex: number): RunPoint | null {
 	return blocks[blockIndex]?.before ?? blocks[blockIndex - 1]?.after ?? before;
 }
 
 /**
- * The run point to draw. A completed step that ends by advancing the run is drawn as it was before that, which is the state that its
- * texts describe. The lesson's last step is drawn after it.
+ * The run point to draw. A completed step that ends by advancing the run is drawn as it was before that, which is the
+ * state that its texts describe. The lesson's last step is drawn after it.
  */
 export function displayedRunPoint(lessonCase: LessonCase, step: StepProgress): RunPoint | null {
 	// The workbench has runs of its own.
@@ -50,10 +64,13 @@ export function displayedRunPoint(lessonCase: LessonCase, step: StepProgress): R
 	const lastBlock = step.blocks.at(-1);
 	const endsWithRun = isRunBlock(lastBlock?.block) && step.index < lessonCase.lesson.steps.length - 1;
 	const openBlock = findOpenBlock(step);
-	const point = openBlock !== undefined ? openBlock.after : runPointBefore(step, step.blocks.length - Number(endsWithRun));
+	const point =
+		openBlock !== undefined ? openBlock.after : runPointBefore(step, step.blocks.length - Number(endsWithRun));
 	if (point !== null) return point;
 	// No run has started yet, so draw the step's upcoming run at time 0.
-	const upcomingRunBlock = step.blocks.map(({ block }) => block).find((block) => block.kind === "run" || block.kind === "try");
+	const upcomingRunBlock = step.blocks
+		.map(({ block }) => block)
+		.find((block) => block.kind === "run" || block.kind === "try");
 	return upcomingRunBlock === undefined ? null : initialRunPoint(lessonCase, upcomingRunBlock);
 }
 
@@ -62,7 +79,8 @@ export function* queryStepValues(lesson: Lesson, step: StepProgress): Simulated<
 	const expressions = expressionsInLesson(lesson);
 	const visibleBlocks = step.blocks.slice(0, openBlockIndex(step) + 1).filter(({ block }) => !isRunBlock(block));
 	const byBlockIndex: RunValues[] = [];
-	for (let blockIndex = 0; blockIndex <= visibleBlocks.length; blockIndex++) byBlockIndex.push(yield* valuesAt(runPointBefore(step, blockIndex), expressions));
+	for (let blockIndex = 0; blockIndex <= visibleBlocks.length; blockIndex++)
+		byBlockIndex.push(yield* valuesAt(runPointBefore(step, blockIndex), expressions));
 	const trialTexts = new Map<string, readonly string[]>();
 	const expected = new Map<string, Pick<TypedNumber, "value" | "unit"> | null>();
 	for (const { key, block, before, trials } of visibleBlocks) {
@@ -70,7 +88,8 @@ export function* queryStepValues(lesson: Lesson, step: StepProgress): Simulated<
 		if (block.kind !== "try") continue;
 		const texts: string[] = [];
 		// `shows` is the author's template for a trial's result, such as `{errors} errors`.
-		for (const { point } of trials) texts.push(interpolateValues(block.shows, yield* valuesAt(point, expressions), lesson));
+		for (const { point } of trials)
+			texts.push(interpolateValues(block.shows, yield* valuesAt(point, expressions), lesson));
 		trialTexts.set(key, texts);
 	}
 	return { byBlockIndex, trials: trialTexts, expected };

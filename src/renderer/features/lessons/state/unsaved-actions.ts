@@ -7,15 +7,23 @@ import { strings } from "../../../strings.ts";
 const labels = strings.unsavedWork;
 
 /** One item with the latest text of each block, and one for all other actions. */
-export function describeUnsavedActions({ title: place, steps }: Pick<Lesson, "title" | "steps">, actions: ActionLog): readonly UnsavedItem[] {
+export function describeUnsavedActions(
+	{ title: place, steps }: Pick<Lesson, "title" | "steps">,
+	actions: ActionLog,
+): readonly UnsavedItem[] {
 	const texts = new Map<string, UnsavedItem>();
 	let hasOtherActions = false;
 	for (const action of actions) {
 		const isTyped = action.kind === "code" || action.kind === "draft" || action.kind === "answer";
-		const step = isTyped ? steps.find(({ blocks }) => blocks.some((block) => "id" in block && block.id === action.block)) : undefined;
-		const block = isTyped ? step?.blocks.find((candidate) => "id" in candidate && candidate.id === action.block) : undefined;
+		const step = isTyped
+			? steps.find(({ blocks }) => blocks.some((block) => "id" in block && block.id === action.block))
+			: undefined;
+		const block = isTyped
+			? step?.blocks.find((candidate) => "id" in candidate && candidate.id === action.block)
+			: undefined;
 		if (!isTyped || step === undefined || block === undefined) hasOtherActions = true;
-		else if (block.kind === "program") texts.set(block.id, { place, name: block.file, fileName: block.file, text: action.text });
+		else if (block.kind === "program")
+			texts.set(block.id, { place, name: block.file, fileName: block.file, text: action.text });
 		else if (action.text === "" || block.kind === "select") {
 			texts.delete(action.block);
 			hasOtherActions = true;

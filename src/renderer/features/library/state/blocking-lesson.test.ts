@@ -5,8 +5,8 @@ import { foldLog } from "../../../../shared/lesson/lesson-work.ts";
 import { findBlockingLesson } from "./blocking-lesson.ts";
 
 /**
- * A lesson that asks about a run's hidden fault. Until it is answered, the lesson "blocks" the run: the run cannot be opened outside
- * the lesson.
+ * A lesson that asks about a run's hidden fault. Until it is answered, the lesson "blocks" the run: the run cannot be
+ * opened outside the lesson.
  */
 const reviewLesson = {
 	title: "Review",
@@ -26,10 +26,19 @@ const run = { hasHiddenFault: true, labId: "shopping-cart" };
 
 type Logs = { readonly [lesson: string]: ActionLog };
 const answer = (block: string) => ({ kind: "answer", block, chosen: [], text: "1" }) as const;
-const summariseProgress = (logs: Logs) => Object.entries(logs).map(([lesson, log]) => ({ lesson, step: 0, isDone: foldLog(log).isDone }));
+const summariseProgress = (logs: Logs) =>
+	Object.entries(logs).map(([lesson, log]) => ({ lesson, step: 0, isDone: foldLog(log).isDone }));
 
 function findBlocking(runView: typeof run, practice: Logs, assigned: Logs = {}) {
-	const works = [{ assignment: "one", work: "0", student: { name: "Ada", number: "" }, isActive: true, lessons: summariseProgress(assigned) }];
+	const works = [
+		{
+			assignment: "one",
+			work: "0",
+			student: { name: "Ada", number: "" },
+			isActive: true,
+			lessons: summariseProgress(assigned),
+		},
+	];
 	return findBlockingLesson(runView, [{ id: "ada", lessons: summariseProgress(practice), works }], {
 		readLesson,
 		readLog: async ({ work, lesson }) => (work === null ? practice : assigned)[lesson] ?? [],
@@ -38,10 +47,14 @@ function findBlocking(runView: typeof run, practice: Logs, assigned: Logs = {}) 
 
 test("a started lesson blocks its run until every fault question is answered or skipped", async () => {
 	expect(await findBlocking(run, { review: [] })).toMatchObject({ title: "Review" });
-	expect(await findBlocking(run, { review: [answer("node"), { ...answer("time"), kind: "draft" }] })).toMatchObject({ title: "Review" });
+	expect(await findBlocking(run, { review: [answer("node"), { ...answer("time"), kind: "draft" }] })).toMatchObject({
+		title: "Review",
+	});
 	expect(await findBlocking(run, { review: [answer("node"), answer("time")] })).toBeNull();
 	expect(await findBlocking(run, { review: [answer("node"), { kind: "skip", block: "time" }] })).toBeNull();
-	expect(await findBlocking(run, { review: [answer("node"), answer("time")] }, { review: [] })).toMatchObject({ title: "Review" });
+	expect(await findBlocking(run, { review: [answer("node"), answer("time")] }, { review: [] })).toMatchObject({
+		title: "Review",
+	});
 });
 
 test("a run is not blocked if the lesson is not started, uses another lab, or no fault is hidden", async () => {

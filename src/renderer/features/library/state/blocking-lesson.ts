@@ -1,6 +1,6 @@
 /**
- * Finds the lesson with an unanswered question about a run's hidden fault. Until it is answered, the run cannot be opened outside of
- * the lesson.
+ * Finds the lesson with an unanswered question about a run's hidden fault. Until it is answered, the run cannot be
+ * opened outside of the lesson.
  */
 import type { LearnerView, LogKey } from "../../../../shared/contract/progress-calls.ts";
 import type { ActionLog } from "../../../../shared/lesson/action-log.ts";
@@ -39,7 +39,9 @@ export async function findBlockingLesson(
 		const lesson = await readLesson(id);
 		if (lesson === undefined) {
 			if (logs.some(({ key, isDone }) => key.work !== null && !isDone)) return { title: null };
-		} else if (lesson.steps.some(({ blocks }) => blocks.some((block) => "lab" in block && isSameLab(lesson, block.lab, labId)))) {
+		} else if (
+			lesson.steps.some(({ blocks }) => blocks.some((block) => "lab" in block && isSameLab(lesson, block.lab, labId)))
+		) {
 			for (const { key } of logs) if (hasOpenFaultQuestion(lesson, await readLog(key))) return lesson;
 		}
 	}
@@ -48,7 +50,10 @@ export async function findBlockingLesson(
 
 /** A lesson names a lab of its own after the file or folder, and a run after the id in the lab's text. */
 function isSameLab({ labs = {} }: Lesson, lab: string, labId: string): boolean {
-	return lab === labId || (Object.hasOwn(labs, lab) && [...(labs[lab] ?? "").matchAll(idPattern)].some(([, id]) => id === labId));
+	return (
+		lab === labId ||
+		(Object.hasOwn(labs, lab) && [...(labs[lab] ?? "").matchAll(idPattern)].some(([, id]) => id === labId))
+	);
 }
 
 function hasOpenFaultQuestion({ steps }: Lesson, log: ActionLog): boolean {
@@ -57,5 +62,7 @@ function hasOpenFaultQuestion({ steps }: Lesson, log: ActionLog): boolean {
 		const { attempts, closedBy } = work.blocks.get(id) ?? emptyBlockWork;
 		return attempts.length === 0 && closedBy === null;
 	};
-	return steps.some(({ blocks }) => blocks.some((block) => "id" in block && asksForHiddenFault(block) && isOpen(block.id)));
+	return steps.some(({ blocks }) =>
+		blocks.some((block) => "id" in block && asksForHiddenFault(block) && isOpen(block.id)),
+	);
 }

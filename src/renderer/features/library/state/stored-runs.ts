@@ -1,6 +1,6 @@
 /**
- * Opens runs from saved sessions. A run with a hidden fault stays closed while a lesson still asks the student to find that fault;
- * only the lesson page shows it. Teachers can open any run. No rendering.
+ * Opens runs from saved sessions. A run with a hidden fault stays closed while a lesson still asks the student to find
+ * that fault; only the lesson page shows it. Teachers can open any run. No rendering.
  */
 
 import type { RunView } from "../../../state/contract-types.ts";
@@ -48,7 +48,8 @@ export class StoredRuns {
 				),
 			readLog: async (key) => (await host.attempt(learners.readLog(key))) ?? [],
 		});
-		if (blockingLesson !== null) host.notify("warning", strings.lesson.runLockedByTask(blockingLesson.title), { run: run.run });
+		if (blockingLesson !== null)
+			host.notify("warning", strings.lesson.runLockedByTask(blockingLesson.title), { run: run.run });
 		return blockingLesson !== null;
 	}
 }

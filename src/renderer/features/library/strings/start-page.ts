@@ -23,7 +23,8 @@ export const startPageStrings = {
 		again: "Open again",
 		allDone: "You have done all lessons",
 		allDoneNext: "Now explore the labs: run them, break them, and look into every node.",
-		invalidLessons: (files: readonly string[]) => `${plural(files.length, "lesson file")} cannot be used: ${files.slice(0, 3).join(", ")}`,
+		invalidLessons: (files: readonly string[]) =>
+			`${plural(files.length, "lesson file")} cannot be used: ${files.slice(0, 3).join(", ")}`,
 		recent: "Recent sessions",
 		allSessions: (count: number) => `Show all ${count} sessions`,
 		complete: "complete",
@@ -43,7 +44,8 @@ export const startPageStrings = {
 		otherLearners: "Continue as",
 		search: "Find your name",
 		noMatch: "No name matches. Check the spelling, or begin with a new name.",
-		summary: (begun: number, done: number, saved: string) => `${plural(begun, "lesson")} begun, ${done} done · ${saved}`,
+		summary: (begun: number, done: number, saved: string) =>
+			`${plural(begun, "lesson")} begun, ${done} done · ${saved}`,
 		student: (name: string, number: string) => (number === "" ? name : `${name}, number ${number}`),
 		sameNamePrompt: "You may have worked here before. Is this you?",
 		continueAs: (names: string) => `Continue as ${names}`,
@@ -60,17 +62,21 @@ export const startPageStrings = {
 		finish: "Finish on this computer…",
 		fileName: (people: string) => `Quorate progress${people === "" ? "" : ` ${people}`}.json`,
 		continued: (people: string) =>
-			people === "" ? "You continue with the progress of the file." : `Welcome, ${people}. You continue with the progress of the file.`,
+			people === ""
+				? "You continue with the progress of the file."
+				: `Welcome, ${people}. You continue with the progress of the file.`,
 		incompleteFile: "Your latest answers could not be saved, so they are missing from the file.",
 		emptyFile: (name: string) => `“${name}” is empty.`,
-		largeFile: (name: string, megabytes: number) => `“${name}” is too large. A progress file has at most ${megabytes} MB.`,
+		largeFile: (name: string, megabytes: number) =>
+			`“${name}” is too large. A progress file has at most ${megabytes} MB.`,
 		unreadable: (files: number) => `${plural(files, "file")} with earlier progress cannot be loaded`,
 		noProgressAdvice: "To get a progress file, select “Save progress as a file…” on the start page.",
 		resetTitle: "Begin all lessons again?",
 		resetText: "Answers and progress of all lessons are deleted. The names stay.",
 		resetNow: "Delete answers and progress",
 		finishTitle: "Finish on this computer",
-		finishText: "Save your progress as a file. You can continue with it on another computer. Then your names, answers and progress are removed from this one.",
+		finishText:
+			"Save your progress as a file. You can continue with it on another computer. Then your names, answers and progress are removed from this one.",
 		finishDownload: "Is the file in your downloads? Then remove your names, answers and progress from this computer.",
 		finishSave: "Save and finish",
 		finishRemove: "Remove from this computer",

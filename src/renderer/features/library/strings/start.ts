@@ -14,7 +14,8 @@ export const startStrings = {
 		trashSize: (bytes: number) => `Trash: ${formatSize(bytes)}`,
 		emptyTrash: "Empty trash…",
 		confirmTitle: "Empty the trash?",
-		confirmText: (sessions: number, bytes: number) => `This deletes ${plural(sessions, "session")} (${formatSize(bytes)}). You cannot undo it.`,
+		confirmText: (sessions: number, bytes: number) =>
+			`This deletes ${plural(sessions, "session")} (${formatSize(bytes)}). You cannot undo it.`,
 		confirm: "Empty trash",
 		emptied: "The trash is empty.",
 	},
@@ -49,16 +50,26 @@ export const startStrings = {
 		noLab: "No matching labs",
 		topics: {
 			"one-system": { title: "Transparency", question: "Where is my file, and which computer ran my program?" },
-			"sharing-load": { title: "Load sharing", question: "What happens when a million users come and a server crashes?" },
-			"keeping-copies": { title: "Replication", question: "What happens when drives, computers and whole regions fail?" },
+			"sharing-load": {
+				title: "Load sharing",
+				question: "What happens when a million users come and a server crashes?",
+			},
+			"keeping-copies": {
+				title: "Replication",
+				question: "What happens when drives, computers and whole regions fail?",
+			},
 			"who-decides": { title: "Failures and consensus", question: "Which node has crashed, and which node leads?" },
 			"time-and-order": { title: "Time and order", question: "Which event came first when no two clocks agree?" },
 			"working-together": { title: "Coordination", question: "How do equal nodes take turns and share news?" },
-			"the-lab-itself": { title: "Simulator basics", question: "What does Quorate simulate, and what if a program misbehaves?" },
+			"the-lab-itself": {
+				title: "Simulator basics",
+				question: "What does Quorate simulate, and what if a program misbehaves?",
+			},
 			others: { title: "Other labs", question: "" },
 		} satisfies { readonly [topic in LabTopic | "others"]: { readonly title: string; readonly question: string } },
 		moreSessions: (count: number) => `${count.toLocaleString("en")} more`,
-		sessionKeys: "For a selected session: Enter opens it, F2 renames it, Ctrl+D duplicates it, Delete moves it to the trash.",
+		sessionKeys:
+			"For a selected session: Enter opens it, F2 renames it, Ctrl+D duplicates it, Delete moves it to the trash.",
 		trashed: (name: string) => `${name} was moved to the trash`,
 		open: "Open",
 		openFile: "Open a file…",
@@ -82,11 +93,16 @@ export const startStrings = {
 		incomplete: "incomplete file",
 		events: (count: number) => plural(count, "event"),
 		/** The count is capped at 1,000. */
-		marksOmitted: (count: number) => `${plural(count, "later command")}${count < 1_000 ? "" : " or more"} not marked here`,
+		marksOmitted: (count: number) =>
+			`${plural(count, "later command")}${count < 1_000 ? "" : " or more"} not marked here`,
 		nodes: (count: number) => plural(count, "node"),
 		branches: (count: number) => plural(count, "branch", "branches"),
 		checkResults: (failed: number, undecided: number) =>
-			failed > 0 ? `${plural(failed, "check")} failed` : undecided > 0 ? `${plural(undecided, "check")} not decided` : "no check failed",
+			failed > 0
+				? `${plural(failed, "check")} failed`
+				: undecided > 0
+					? `${plural(undecided, "check")} not decided`
+					: "no check failed",
 		rename: "Rename…",
 		renameTitle: "Rename",
 		renameTo: "New name",

@@ -9,7 +9,10 @@ export interface OpenAnswer {
 	readonly question: number;
 }
 
-/** The next unmarked answer. Goes question by question, so that all students are judged alike. Skipped answers come last. */
+/**
+ * The next unmarked answer. Goes question by question, so that all students are judged alike. Skipped answers come
+ * last.
+ */
 export function nextUnmarked({ contenders, students }: ClassResults, openAnswer: OpenAnswer | null): OpenAnswer | null {
 	const positionOf = (question: number, row: number): number => question * contenders.length + row;
 	const currentPosition =
@@ -21,20 +24,26 @@ export function nextUnmarked({ contenders, students }: ClassResults, openAnswer:
 				);
 	const unmarked = contenders
 		.flatMap((attempt, row) =>
-			attempt.marks.flatMap(({ points }, question) => (points === null ? { attempt, question, position: positionOf(question, row) } : [])),
+			attempt.marks.flatMap(({ points }, question) =>
+				points === null ? { attempt, question, position: positionOf(question, row) } : [],
+			),
 		)
 		.sort((a, b) => a.position - b.position);
 	const next =
 		unmarked.find(({ position }) => position > currentPosition) ??
 		unmarked.find(({ attempt, question }) => attempt.id !== openAnswer?.attempt || question !== openAnswer.question);
 	const owner = next && students.find(({ attempts }) => attempts.includes(next.attempt));
-	return next === undefined || owner === undefined ? null : { student: owner.student.id, attempt: next.attempt.id, question: next.question };
+	return next === undefined || owner === undefined
+		? null
+		: { student: owner.student.id, attempt: next.attempt.id, question: next.question };
 }
 
 /** Keeps the open attempt when results change, also if it now belongs to another student. */
 export function preserveSelection(results: ClassResults, openAnswer: OpenAnswer | null): OpenAnswer | null {
 	const owners = results.students.filter(({ attempts }) => attempts.some(({ id }) => id === openAnswer?.attempt));
-	const selected = (owners.length > 0 ? owners : results.students).find(({ student }) => student.id === openAnswer?.student) ?? owners[0];
+	const selected =
+		(owners.length > 0 ? owners : results.students).find(({ student }) => student.id === openAnswer?.student) ??
+		owners[0];
 	const unmarked = selected === undefined ? nextUnmarked(results, null) : null;
 	const result = selected ?? results.students[0];
 	if (unmarked !== null || result === undefined) return unmarked;

@@ -35,7 +35,11 @@ function createHandIn(name: string, unmarked: readonly boolean[]): MarkedHandIn 
 	};
 }
 
-const handIns = [createHandIn("Ada", [true, true]), createHandIn("Bob", [false, true]), createHandIn("Cleo", [true, true])];
+const handIns = [
+	createHandIn("Ada", [true, true]),
+	createHandIn("Bob", [false, true]),
+	createHandIn("Cleo", [true, true]),
+];
 
 /** Opens a marking on a fake lab service whose saves fail while `disk.isFull`. */
 async function openMarking() {
@@ -50,7 +54,10 @@ async function openMarking() {
 		saved.push(...changes.map(({ target, after }) => ({ target, value: after, revision: "r" })));
 		return { marks: [...saved], decisions: [], conflicts: [] };
 	};
-	const marking = new Marking({ client: { call, on: () => () => {} } as unknown as MarkingDependencies["client"], fail: (error) => failures.push(error) });
+	const marking = new Marking({
+		client: { call, on: () => () => {} } as unknown as MarkingDependencies["client"],
+		fail: (error) => failures.push(error),
+	});
 	await marking.openKey("");
 	/** Edits the open answer. @returns its student and question */
 	const edit = (fields: Partial<MarkValue>): string => {

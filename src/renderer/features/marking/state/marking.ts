@@ -1,6 +1,6 @@
 /**
- * Controls the marking of a class's submissions (hand-ins): the records, the open answer and unsaved input. Outlives the marking
- * screen.
+ * Controls the marking of a class's submissions (hand-ins): the records, the open answer and unsaved input. Outlives
+ * the marking screen.
  */
 import { type CallReply, uploadPartBytesMax } from "../../../../shared/contract/calls.ts";
 import type { LabClient } from "../../../../shared/contract/client.ts";
@@ -31,7 +31,10 @@ interface UnsavedChange {
 }
 
 /** The file's path without the selected folder, unless that folder names a Moodle participant. */
-function submissionPath({ webkitRelativePath: path = "", name }: File & { readonly webkitRelativePath?: string }): string {
+function submissionPath({
+	webkitRelativePath: path = "",
+	name,
+}: File & { readonly webkitRelativePath?: string }): string {
 	const parts = path.split("/");
 	return (parts.slice(parts[0]?.includes("_assignsubmission_") ? 0 : 1).join("/") || name).replaceAll("\\", "/");
 }
@@ -58,7 +61,8 @@ export class Marking {
 		this.#client = client;
 		this.#fail = fail;
 		client.on("making", ({ done, total }) => {
-			if (this.#state?.progress?.kind === "marking") this.#set(this.#assignment, { progress: { kind: "marking", done, total } });
+			if (this.#state?.progress?.kind === "marking")
+				this.#set(this.#assignment, { progress: { kind: "marking", done, total } });
 		});
 	}
 
@@ -77,8 +81,17 @@ export class Marking {
 
 	#derive(view: MarkingView, open: OpenAnswer | null): Omit<MarkingState, "progress"> {
 		const changes = this.#unsaved.flatMap(({ assignment, change }) => (assignment === view.assignment ? change : []));
-		const marks = [...view.records.marks, ...changes.filter((entry) => "target" in entry).map(({ target, after }) => ({ target, value: after, revision: "" }))];
-		const results = deriveClassResults({ ...view.records, marks, decisions: [...view.records.decisions, ...changes.filter((entry) => "kind" in entry)] });
+		const marks = [
+			...view.records.marks,
+			...changes
+				.filter((entry) => "target" in entry)
+				.map(({ target, after }) => ({ target, value: after, revision: "" })),
+		];
+		const results = deriveClassResults({
+			...view.records,
+			marks,
+			decisions: [...view.records.decisions, ...changes.filter((entry) => "kind" in entry)],
+		});
 		return { ...view, results, isSaved: changes.length === 0, open: preserveSelection(results, open) };
 	}
 
@@ -119,9 +132,18 @@ export class Marking {
 			for (const [done, file] of files.entries()) {
 				this.#set(assignment, { progress: { kind: "reading", done, total: files.length } });
 				try {
-					await this.#client.call("marking.add", { assignment, upload: await this.#upload(file), path: submissionPath(file) });
+					await this.#client.call("marking.add", {
+						assignment,
+						upload: await this.#upload(file),
+						path: submissionPath(file),
+					});
 				} catch (error) {
-					this.#set(assignment, { warnings: [...(this.#state?.warnings ?? []), strings.marking.notAdded(submissionPath(file), (error as Error).message)] });
+					this.#set(assignment, {
+						warnings: [
+							...(this.#state?.warnings ?? []),
+							strings.marking.notAdded(submissionPath(file), (error as Error).message),
+						],
+					});
 				}
 			}
 		});
@@ -159,7 +181,8 @@ export class Marking {
 	/** Uploads cannot be empty, so an empty file becomes a space. It is unreadable either way. */
 	async #upload(file: File): Promise<string> {
 		const content = file.size === 0 ? new Blob([" "]) : file;
-		const readPart = async (offset: number): Promise<Uint8Array> => new Uint8Array(await content.slice(offset, offset + uploadPartBytesMax).arrayBuffer());
+		const readPart = async (offset: number): Promise<Uint8Array> =>
+			new Uint8Array(await content.slice(offset, offset + uploadPartBytesMax).arrayBuffer());
 		// Read first, so that a locked file does not occupy one of the few upload slots.
 		const firstPart = await readPart(0);
 		const { upload } = await this.#client.call("uploads.begin", { name: file.name, bytes: content.size });
@@ -202,7 +225,11 @@ export class Marking {
 		const queued = last?.isSent === false && "target" in last.change ? last.change : null;
 		const isSameTarget = queued?.target.attempt === target.attempt && queued.target.question === target.question;
 		if (isSameTarget) this.#unsaved.pop();
-		this.#enqueue({ target, before: isSameTarget ? queued.before : currentValue, after: { ...currentValue, ...fields } });
+		this.#enqueue({
+			target,
+			before: isSameTarget ? queued.before : currentValue,
+			after: { ...currentValue, ...fields },
+		});
 	}
 
 	decide(decision: Decision): void {
@@ -219,8 +246,8 @@ export class Marking {
 	}
 
 	/**
-	 * Sends unsaved input at once, also while the page unloads. Failed input is retried on the next save. @returns whether all input
-	 * is saved
+	 * Sends unsaved input at once, also while the page unloads. Failed input is retried on the next save. @returns
+	 * whether all input is saved
 	 */
 	async save(): Promise<boolean> {
 		clearTimeout(this.#saveTimer);
@@ -228,7 +255,10 @@ export class Marking {
 			this.#unsaved.filter(({ isSent }) => !isSent),
 			({ assignment }) => assignment,
 		);
-		this.#saving = Promise.all([this.#saving, ...Array.from(batches, ([assignment, batch]) => this.#send(assignment, batch))]).then(() => {});
+		this.#saving = Promise.all([
+			this.#saving,
+			...Array.from(batches, ([assignment, batch]) => this.#send(assignment, batch)),
+		]).then(() => {});
 		await this.#saving;
 		return this.#state?.isSaved !== false;
 	}
@@ -243,11 +273,16 @@ export class Marking {
 	async #send(assignment: string, batch: readonly UnsavedChange[]): Promise<void> {
 		for (const unsaved of batch) unsaved.isSent = true;
 		try {
-			const { conflicts, ...saved } = await this.#client.call("marking.save", { assignment, changes: batch.map(({ change }) => change) });
-			// If an earlier batch failed, keep this one queued behind it, so that the retry of the older input cannot overwrite it.
+			const { conflicts, ...saved } = await this.#client.call("marking.save", {
+				assignment,
+				changes: batch.map(({ change }) => change),
+			});
+			// If an earlier batch failed, keep this one queued behind it, so that the retry of the older input cannot
+			// overwrite it.
 			const isInOrder = this.#unsaved.find((entry) => entry.assignment === assignment) === batch[0];
 			if (isInOrder) this.#unsaved = this.#unsaved.filter((entry) => !batch.includes(entry));
-			if (this.#state?.assignment === assignment) this.#update({ ...this.#state, records: { ...this.#state.records, ...saved }, warnings: conflicts });
+			if (this.#state?.assignment === assignment)
+				this.#update({ ...this.#state, records: { ...this.#state.records, ...saved }, warnings: conflicts });
 		} catch (error) {
 			this.#fail(error);
 		} finally {
@@ -256,15 +291,29 @@ export class Marking {
 	}
 
 	/** Copies a hand-in into the library, with the run that an answer is about. */
-	async importRun({ result }: Attempt, mark: Mark | undefined): Promise<CallReply<"marking.look"> & { readonly branch: number; readonly atUs: number | null }> {
-		const [run, branch, atUs] = mark === undefined || mark.run === null ? [0, 0, null] : [mark.run, mark.branch, mark.atUs];
+	async importRun(
+		{ result }: Attempt,
+		mark: Mark | undefined,
+	): Promise<CallReply<"marking.look"> & { readonly branch: number; readonly atUs: number | null }> {
+		const [run, branch, atUs] =
+			mark === undefined || mark.run === null ? [0, 0, null] : [mark.run, mark.branch, mark.atUs];
 		await this.save();
-		return { ...(await this.#client.call("marking.look", { assignment: this.#assignment, hash: result?.hash ?? "", run })), branch, atUs };
+		return {
+			...(await this.#client.call("marking.look", { assignment: this.#assignment, hash: result?.hash ?? "", run })),
+			branch,
+			atUs,
+		};
 	}
 
 	/** Repeats the run in which the student's program failed. @returns its session */
 	async importFailingRun({ result }: Attempt, { name }: Mark): Promise<string> {
 		await this.save();
-		return (await this.#client.call("marking.failingRun", { assignment: this.#assignment, hash: result?.hash ?? "", question: name })).session;
+		return (
+			await this.#client.call("marking.failingRun", {
+				assignment: this.#assignment,
+				hash: result?.hash ?? "",
+				question: name,
+			})
+		).session;
 	}
 }

@@ -7,7 +7,10 @@ import { strings } from "../../../strings.ts";
 const labels = strings.unsavedWork;
 
 /** @param students of the open assignment; the marks of another one name their attempt instead */
-export function describeUnsavedMarks(changes: readonly (MarkEdit | Decision)[], students: ClassResults["students"]): readonly UnsavedItem[] {
+export function describeUnsavedMarks(
+	changes: readonly (MarkEdit | Decision)[],
+	students: ClassResults["students"],
+): readonly UnsavedItem[] {
 	const lines = new Map<string, string>();
 	for (const change of changes) {
 		if ("target" in change) {
@@ -15,7 +18,12 @@ export function describeUnsavedMarks(changes: readonly (MarkEdit | Decision)[], 
 			const author = students.find(({ attempts }) => attempts.some(({ id }) => id === attempt));
 			lines.set(
 				`${attempt} ${question}`,
-				labels.mark(author === undefined ? attempt : studentLabel(author), question, change.after.points, change.after.comment),
+				labels.mark(
+					author === undefined ? attempt : studentLabel(author),
+					question,
+					change.after.points,
+					change.after.comment,
+				),
 			);
 		} else if (change.kind === "total") lines.set(change.student.id, labels.total(change.student.name, change.points));
 	}

@@ -40,12 +40,12 @@ test.each([
 	expect([document.text, source.store.get().files.get("a.js")]).toEqual(["mine", "other 2"]);
 	files.resolve("a.js", choice);
 	await files.save();
-	expect([document.text, source.drafts.get("a.js"), source.store.get().files.get("a.js"), files.state.conflicts.size]).toEqual([
-		expected,
-		expected,
-		expected,
-		0,
-	]);
+	expect([
+		document.text,
+		source.drafts.get("a.js"),
+		source.store.get().files.get("a.js"),
+		files.state.conflicts.size,
+	]).toEqual([expected, expected, expected, 0]);
 });
 
 test("a change from outside that the save itself finds is a conflict", async () => {

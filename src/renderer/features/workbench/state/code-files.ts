@@ -1,6 +1,6 @@
 /**
- * The workbench's editable files: passes every edit to the code source, and takes changes from outside without losing typed text.
- * No DOM.
+ * The workbench's editable files: passes every edit to the code source, and takes changes from outside without losing
+ * typed text. No DOM.
  */
 import { isSameFiles, type SourceFiles } from "../../../../shared/program/attached-files.ts";
 import { EditorDocument } from "../../../state/editor-document.ts";
@@ -67,7 +67,13 @@ export class CodeFiles {
 		for (const [path, file] of this.#files) {
 			const text = texts.get(path);
 			// The save itself may have found a change from outside.
-			if (text === undefined || saveState === "failed" || this.state.conflicts.has(path) || file.savedText !== savedBefore.get(path)) continue;
+			if (
+				text === undefined ||
+				saveState === "failed" ||
+				this.state.conflicts.has(path) ||
+				file.savedText !== savedBefore.get(path)
+			)
+				continue;
 			file.savedText = text;
 			if (file.sourceText === text && file.document.matches(text)) file.passedTexts = [];
 		}

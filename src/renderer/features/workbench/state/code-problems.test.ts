@@ -3,7 +3,15 @@ import { compileProblems, runProblems } from "./code-problems.ts";
 
 const file = (text: string) => new Map([["a.js", text]]);
 const code = "const a = 1;\r\n  a.b.c();\r\nend();\r\n";
-const error = { path: "a.js", line: 2, message: "TypeError: no c", context: "while handling read from c1: {}", callers: [], node: "n1", atUs: 1_500_000 };
+const error = {
+	path: "a.js",
+	line: 2,
+	message: "TypeError: no c",
+	context: "while handling read from c1: {}",
+	callers: [],
+	node: "n1",
+	atUs: 1_500_000,
+};
 const problemsAfter = (edited: string) => runProblems([error], { run: file(code), current: file(edited) });
 
 test("a syntax error has its line, also in a file with CRLF", () => {

@@ -3,17 +3,24 @@ import type { SourceFiles } from "../../../../shared/program/attached-files.ts";
 import type { Store } from "../../../state/store.ts";
 
 export interface CodeState {
-	/** The lab with all its program files attached. The workbench replaces the editable ones. A change starts a new run. */
+	/**
+	 * The lab with all its program files attached. The workbench replaces the editable ones. A change starts a new run.
+	 */
 	readonly labText: string;
 	/**
-	 * The editable files, in the order of their tabs. After `change` or `save`, a file may keep its text or take the one passed.
-	 * Any other text is a change from outside, such as another editor or tab. The workbench loads it, or asks the user if that
-	 * would replace edits that were typed since the last `save`.
+	 * The editable files, in the order of their tabs. After `change` or `save`, a file may keep its text or take the one
+	 * passed. Any other text is a change from outside, such as another editor or tab. The workbench loads it, or asks the
+	 * user if that would replace edits that were typed since the last `save`.
 	 */
 	readonly files: SourceFiles;
-	/** A text that the user has chosen in this window, such as an earlier version. A file that changes to it is loaded without asking. */
+	/**
+	 * A text that the user has chosen in this window, such as an earlier version. A file that changes to it is loaded
+	 * without asking.
+	 */
 	readonly chosenText?: string;
-	/** `saved`: everything passed to `change` and `save` survives a crash. `draft`: it does, but is not yet in the files. */
+	/**
+	 * `saved`: everything passed to `change` and `save` survives a crash. `draft`: it does, but is not yet in the files.
+	 */
 	readonly saveState: "saved" | "draft" | "saving" | "failed";
 	/** Why `saveState` is `failed`; otherwise empty. */
 	readonly saveError: string;
@@ -41,7 +48,10 @@ export interface CodeSource {
 		readonly story: readonly string[];
 		readonly seed: number | null;
 	};
-	/** Abort it when the user leaves the lesson or lab, but not for "Explore with all tools". The workbench then ends its run and test. */
+	/**
+	 * Abort it when the user leaves the lesson or lab, but not for "Explore with all tools". The workbench then ends its
+	 * run and test.
+	 */
 	readonly closed: AbortSignal;
 	/** The files to which "Reset to starter code" returns. Without them, the action is not offered. */
 	readonly starter?: SourceFiles;
@@ -52,7 +62,10 @@ export interface CodeSource {
 
 	/** Called after every edit, with the file's whole text. The source must keep it, and may delay the write briefly. */
 	change(path: string, text: string): void;
-	/** Stores all editable files. Called for Save and before a test. Reports a failure through `saveState`, and never rejects. */
+	/**
+	 * Stores all editable files. Called for Save and before a test. Reports a failure through `saveState`, and never
+	 * rejects.
+	 */
 	save(files: SourceFiles): Promise<void>;
 	/** Makes the saved file available to other programs. The workbench shows the returned path. @throws QuorateError */
 	editElsewhere?(path: string): Promise<string>;

@@ -22,7 +22,11 @@ export interface FinishedTest {
 }
 
 /** The seed and faults of the run that failed or was stopped at a limit; null if there is none. */
-export function failingScenario({ verdict: { status, seed, commands }, failure, result }: FinishedTest): Scenario | null {
+export function failingScenario({
+	verdict: { status, seed, commands },
+	failure,
+	result,
+}: FinishedTest): Scenario | null {
 	if (status === "overLimit") return { seed, faults: result.tried.overLimitCommands ?? [], invariants: [] };
 	if (status !== "failed") return null;
 	return { seed, faults: commands, invariants: failure?.isAddedInvariant === true ? [failure.check] : [] };
@@ -62,7 +66,10 @@ export class CodeTest {
 		let test: TestState = { kind: "none" };
 		try {
 			const run = await prepare();
-			test = typeof run === "string" ? { kind: "refused", reason: run, isBusy: false } : await this.#test(run, this.#cancellation.signal);
+			test =
+				typeof run === "string"
+					? { kind: "refused", reason: run, isBusy: false }
+					: await this.#test(run, this.#cancellation.signal);
 		} catch (error) {
 			if (!(error instanceof QuorateError) || isUnloggedBug(error)) throw error;
 			test = { kind: "refused", reason: errorSentences(error).join(" "), isBusy: error.code === "too-busy" };
@@ -83,15 +90,19 @@ export class CodeTest {
 		const settings = Object.entries(parameters).map(([name, value]) => ({ name, value }));
 		const spec = testSpec(lab.search, { variant: variant ?? "", settings, story });
 		const { job, result } = await this.#follow((await this.#client.call("tests.start", { run, spec })).test, signal);
-		if (job.state === "failed" && job.error !== null) return { kind: "refused", reason: errorSentences(job.error).join(" "), isBusy: false };
-		return result === null ? { kind: "cancelled" } : { kind: "finished", inputs, plan, verdict: testVerdict(result, spec), result, failure: result.failure };
+		if (job.state === "failed" && job.error !== null)
+			return { kind: "refused", reason: errorSentences(job.error).join(" "), isBusy: false };
+		return result === null
+			? { kind: "cancelled" }
+			: { kind: "finished", inputs, plan, verdict: testVerdict(result, spec), result, failure: result.failure };
 	}
 
 	/** Reads the test after each change of its job, until that has ended. */
 	async #follow({ batch, job: { job } }: SearchView, signal: AbortSignal): Promise<SearchView> {
 		let changed = Promise.withResolvers<void>();
 		const unsubscribe = this.#client.on("job", (push) => push.job.job === job && changed.resolve());
-		const cancelJob = (): void => void (job !== null && this.#client.call("jobs.cancel", { job }).catch(ignoreRejection));
+		const cancelJob = (): void =>
+			void (job !== null && this.#client.call("jobs.cancel", { job }).catch(ignoreRejection));
 		if (signal.aborted) cancelJob();
 		signal.addEventListener("abort", cancelJob);
 		try {

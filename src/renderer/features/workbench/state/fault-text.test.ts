@@ -19,5 +19,9 @@ test.each([
 
 test("an explanation begins with a capital, unless it begins with a name", () => {
 	const texts = ["the bank charged twice.", "b never got 0.", "main.js:3: wrong"];
-	expect(texts.map((text) => asSentence(text, plan))).toEqual(["The bank charged twice.", "b never got 0.", "main.js:3: wrong"]);
+	expect(texts.map((text) => asSentence(text, plan))).toEqual([
+		"The bank charged twice.",
+		"b never got 0.",
+		"main.js:3: wrong",
+	]);
 });

@@ -14,7 +14,10 @@ const names = (targets: readonly Target[]): string => labels.list(targets.map(fo
 /** @returns null for a command that reads well enough as it is */
 function describeTemplate(template: CommandTemplate, plan: Plan): string | null {
 	const sender = (node: number): string => plan.nodes[node]?.name ?? "";
-	const link = "isOneWay" in template ? labels.link(formatTarget(template.from), formatTarget(template.to), template.isOneWay) : "";
+	const link =
+		"isOneWay" in template
+			? labels.link(formatTarget(template.from), formatTarget(template.to), template.isOneWay)
+			: "";
 	switch (template.kind) {
 		case "crash":
 		case "restart":
@@ -68,5 +71,7 @@ export function faultText(scenarioLine: string, plan: Plan): string {
 /** Capitalises the first word, unless it is the name of a node or a file. */
 export function asSentence(text: string, plan: Plan): string {
 	const word = /^[a-z]+(?= )/.exec(text)?.[0];
-	return word === undefined || plan.nodes.some(({ name }) => name === word) ? text : text.charAt(0).toUpperCase() + text.slice(1);
+	return word === undefined || plan.nodes.some(({ name }) => name === word)
+		? text
+		: text.charAt(0).toUpperCase() + text.slice(1);
 }

@@ -1,4 +1,7 @@
-/** The run that the workbench shows. Replaces it when the code or the scenario changes, and decides which time it opens at. No rendering. */
+/**
+ * The run that the workbench shows. Replaces it when the code or the scenario changes, and decides which time it opens
+ * at. No rendering.
+ */
 import { errorSentences, isUnloggedBug, QuorateError } from "../../../../shared/errors.ts";
 import { initialSpeed, type Speed } from "../../../maths/speed-scale.ts";
 import { Store } from "../../../state/store.ts";
@@ -19,16 +22,26 @@ export interface RunSlotState {
 	readonly runError: string;
 }
 
-/** `violation`: at the first violation, or else as `same`. `same`: at the time of the previous run, or else at the end. */
+/**
+ * `violation`: at the first violation, or else as `same`. `same`: at the time of the previous run, or else at the end.
+ */
 export type OpeningTime = "violation" | "same";
 
-/** A run that ends within this time replaces the previous one only then, so that the drawing does not flash through it. */
+/**
+ * A run that ends within this time replaces the previous one only then, so that the drawing does not flash through it.
+ */
 const hiddenRunMs = 600;
 
 const keyOf = ({ labText, scenario }: RunInputs): string => JSON.stringify([labText, scenario]);
 
 export class RunSlot {
-	readonly store = new Store<RunSlotState>({ run: null, outcome: null, isStarting: false, startError: "", runError: "" });
+	readonly store = new Store<RunSlotState>({
+		run: null,
+		outcome: null,
+		isStarting: false,
+		startError: "",
+		runError: "",
+	});
 	readonly #host: RunHost;
 	readonly #source: CodeSource;
 	/** Starts are sequential, so that at most two runs exist. */
@@ -46,7 +59,10 @@ export class RunSlot {
 		return this.store.get();
 	}
 
-	/** Resolves when this run, or one requested meanwhile, is shown, which may be before its end. @returns null if it did not start */
+	/**
+	 * Resolves when this run, or one requested meanwhile, is shown, which may be before its end.
+	 * @returns null if it did not start
+	 */
 	show(inputs: RunInputs, opening: OpeningTime): Promise<WorkbenchRun | null> {
 		const id = ++this.#latestId;
 		this.store.set({ isStarting: true });
@@ -67,7 +83,8 @@ export class RunSlot {
 		if (run.controller.state.isReplaying) void run.controller.pause();
 		run.controller.seek(atUs);
 		// The selection leads Steps to the step that threw. For other failures, its causes would only clutter the drawing.
-		if (eventIndex !== null && outcome.errors.some((error) => error.atUs === atUs)) void run.controller.select({ kind: "event", index: eventIndex });
+		if (eventIndex !== null && outcome.errors.some((error) => error.atUs === atUs))
+			void run.controller.select({ kind: "event", index: eventIndex });
 	}
 
 	close(): void {
@@ -84,7 +101,9 @@ export class RunSlot {
 			if (opening === "violation") this.showViolation();
 			return previous;
 		}
-		const run = await WorkbenchRun.start(this.#host, this.#source, inputs).catch((error: unknown) => this.#failStart(error));
+		const run = await WorkbenchRun.start(this.#host, this.#source, inputs).catch((error: unknown) =>
+			this.#failStart(error),
+		);
 		if (run === undefined) return null;
 		const timeout = Promise.withResolvers<undefined>();
 		const timer = setTimeout(() => timeout.resolve(undefined), hiddenRunMs);
@@ -98,7 +117,8 @@ export class RunSlot {
 		if (before !== undefined && this.state.outcome !== null) this.#speed = before.speed;
 		this.store.set({ run, outcome: null, startError: "", runError: "" });
 		previous?.close();
-		const open = (ended: RunOutcome | null): void => (this.state.run === run ? this.#open(run, ended, { opening, before }) : undefined);
+		const open = (ended: RunOutcome | null): void =>
+			this.state.run === run ? this.#open(run, ended, { opening, before }) : undefined;
 		if (outcome === undefined) void run.outcome.then(open);
 		else open(outcome);
 		return run;
@@ -120,11 +140,13 @@ export class RunSlot {
 		}
 		controller.seek(before?.cursorUs ?? virtualUs);
 		if (opening === "same" && before?.isReplaying === true) void controller.play();
-		if (before?.selection?.kind === "node" || before?.selection?.kind === "link") void controller.select(before.selection);
+		if (before?.selection?.kind === "node" || before?.selection?.kind === "link")
+			void controller.select(before.selection);
 	}
 
 	#failStart(error: unknown): undefined {
-		if (error instanceof QuorateError && !isUnloggedBug(error)) this.store.set({ startError: errorSentences(error).join(" ") });
+		if (error instanceof QuorateError && !isUnloggedBug(error))
+			this.store.set({ startError: errorSentences(error).join(" ") });
 		else this.#host.fail(error);
 	}
 }

@@ -1,6 +1,6 @@
 /**
- * Keeps the workbench's seed, faults and test result across a reload of the tab. Without them, code that has just failed would seem to
- * pass.
+ * Keeps the workbench's seed, faults and test result across a reload of the tab. Without them, code that has just
+ * failed would seem to pass.
  */
 
 import { detachFiles } from "../../../../shared/program/attached-files.ts";
@@ -15,12 +15,16 @@ type Kind = keyof typeof storageKeys;
 type StoredTest = FinishedTest & { readonly files: readonly (readonly [path: string, text: string])[] };
 
 /** Faults name nodes and times, so they fit only the lab that they were added to. */
-const labKey = (labText: string, setup: CodeSource["setup"]): string => JSON.stringify([detachFiles(labText).text, setup]);
+const labKey = (labText: string, setup: CodeSource["setup"]): string =>
+	JSON.stringify([detachFiles(labText).text, setup]);
 
 /** @returns null if nothing is stored for this lab, or if storage is disabled */
 function read<Value>(kind: Kind, lab: string): Value | null {
 	try {
-		const stored = JSON.parse(sessionStorage.getItem(storageKeys[kind]) ?? "null") as { readonly lab: string; readonly value?: Value } | null;
+		const stored = JSON.parse(sessionStorage.getItem(storageKeys[kind]) ?? "null") as {
+			readonly lab: string;
+			readonly value?: Value;
+		} | null;
 		return stored?.lab === lab ? (stored.value ?? null) : null;
 	} catch {
 		return null;
@@ -44,9 +48,11 @@ export function forgetStored(kind: Kind): void {
 	}
 }
 
-export const readScenario = (labText: string, setup: CodeSource["setup"]): Scenario | null => read("scenario", labKey(labText, setup));
+export const readScenario = (labText: string, setup: CodeSource["setup"]): Scenario | null =>
+	read("scenario", labKey(labText, setup));
 
-export const storeScenario = (labText: string, setup: CodeSource["setup"], scenario: Scenario): void => write("scenario", labKey(labText, setup), scenario);
+export const storeScenario = (labText: string, setup: CodeSource["setup"], scenario: Scenario): void =>
+	write("scenario", labKey(labText, setup), scenario);
 
 export function readTest(labText: string, setup: CodeSource["setup"]): FinishedTest | null {
 	const stored = read<StoredTest>("test", labKey(labText, setup));

@@ -1,4 +1,7 @@
-/** Connects the workbench's files, run and test: Save repeats the run, and a failed test replaces its scenario. No rendering. */
+/**
+ * Connects the workbench's files, run and test: Save repeats the run, and a failed test replaces its scenario. No
+ * rendering.
+ */
 import { scenarioLine } from "../../../../shared/command/command-grammar.ts";
 import { attachFiles, detachFiles, isSameFiles } from "../../../../shared/program/attached-files.ts";
 import { initialSpeed } from "../../../maths/speed-scale.ts";
@@ -56,11 +59,22 @@ export class WorkbenchController {
 		this.test = new CodeTest(host.client, source.setup);
 		this.runs = new RunSlot(this.#createRunHost(), source);
 		this.#labText = source.store.get().labText;
-		this.#scenario = readScenario(this.#labText, source.setup) ?? { seed: source.setup.seed, faults: [], invariants: [] };
+		this.#scenario = readScenario(this.#labText, source.setup) ?? {
+			seed: source.setup.seed,
+			faults: [],
+			invariants: [],
+		};
 		const [path = ""] = this.files.state.texts.keys();
 		const test = readTest(this.#labText, source.setup);
 		if (test !== null) this.test.store.set({ test });
-		this.store = new Store<WorkbenchState>({ path, problems: [], cursorRequest: null, side: "task", panel: test === null ? "checks" : "test", note: "" });
+		this.store = new Store<WorkbenchState>({
+			path,
+			problems: [],
+			cursorRequest: null,
+			side: "task",
+			panel: test === null ? "checks" : "test",
+			note: "",
+		});
 		if (source.closed.aborted) return;
 		this.files.store.subscribe(() => this.#onEdit());
 		this.runs.store.subscribe(() => this.#findProblems());
@@ -97,13 +111,20 @@ export class WorkbenchController {
 	async runTest(): Promise<void> {
 		this.store.set({ side: "run", panel: "test" });
 		forgetStored("test");
-		const test = await this.test.run(async () => (await this.save()) ?? `${labels.test.notStarted} ${this.runs.state.startError}`);
+		const test = await this.test.run(
+			async () => (await this.save()) ?? `${labels.test.notStarted} ${this.runs.state.startError}`,
+		);
 		if (test === null || this.source.closed.aborted) return;
 		storeTest(this.source.setup, test);
 		const { status, summary, explanation } = test.verdict;
 		if (status !== "incomplete") {
 			const reason = status === "passed" ? "" : `${summary} ${explanation}`.trim();
-			this.source.onTested?.({ files: test.inputs.files, isPassed: status === "passed", seeds: test.result.tried.seeds, explanation: reason });
+			this.source.onTested?.({
+				files: test.inputs.files,
+				isPassed: status === "passed",
+				seeds: test.result.tried.seeds,
+				explanation: reason,
+			});
 		}
 		if (!this.isCurrent(test.inputs)) return;
 		this.store.set({ side: "run", panel: "test" });
@@ -152,7 +173,15 @@ export class WorkbenchController {
 		const existing = (await client.call("runs.list", {})).runs.find((view) => view.run === earlier?.run);
 		if (existing !== undefined && earlier?.of === run && earlier.atUs === atUs) return existing;
 		if (existing !== undefined) await client.call("runs.stop", { run: existing.run }).catch(ignoreRejection);
-		const request = { run: id, atUs, commands: [], untilUs: plan.untilUs, separate: true, speed: initialSpeed(plan.untilUs), startPaused: true };
+		const request = {
+			run: id,
+			atUs,
+			commands: [],
+			untilUs: plan.untilUs,
+			separate: true,
+			speed: initialSpeed(plan.untilUs),
+			startPaused: true,
+		};
 		const copy = (await client.call("runs.fork", request)).run;
 		this.#explored = { of: run, atUs, run: copy.run };
 		// A check that is decided at the end fails only once the run has ended.
@@ -194,7 +223,8 @@ export class WorkbenchController {
 		const { texts } = this.files.state;
 		const { labText, files } = code ?? { labText: attachFiles(this.#labText, texts), files: texts };
 		const run = await this.runs.show({ labText, files, scenario: this.#scenario }, opening);
-		if (run !== null && !this.source.closed.aborted) storeScenario(run.inputs.labText, this.source.setup, run.inputs.scenario);
+		if (run !== null && !this.source.closed.aborted)
+			storeScenario(run.inputs.labText, this.source.setup, run.inputs.scenario);
 		return run;
 	}
 
@@ -224,7 +254,9 @@ export class WorkbenchController {
 		const files = new Map([...detachFiles(this.#labText).files, ...texts]);
 		const problems = [
 			...compileProblems(texts, { files, programs: run?.controller.plan.programs ?? [] }),
-			...(run === null || outcome === null ? [] : runProblems(outcome.errors, { run: run.inputs.files, current: texts })),
+			...(run === null || outcome === null
+				? []
+				: runProblems(outcome.errors, { run: run.inputs.files, current: texts })),
 		];
 		this.store.set({ problems });
 		return problems;

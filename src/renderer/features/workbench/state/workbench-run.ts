@@ -1,4 +1,7 @@
-/** One scratch run of the workbench. It runs to the lab's end at full speed, and the user then moves through its recording. No rendering. */
+/**
+ * One scratch run of the workbench. It runs to the lab's end at full speed, and the user then moves through its
+ * recording. No rendering.
+ */
 
 import { readEventPage } from "../../../../shared/contract/event-page.ts";
 import { decodeOrNull } from "../../../../shared/events/preview.ts";
@@ -67,7 +70,11 @@ export class WorkbenchRun {
 	}
 
 	/** @throws QuorateError if the lab or a program does not compile, or a fault is invalid */
-	static async start(host: RunHost, { title, setup }: Pick<CodeSource, "title" | "setup">, inputs: RunInputs): Promise<WorkbenchRun> {
+	static async start(
+		host: RunHost,
+		{ title, setup }: Pick<CodeSource, "title" | "setup">,
+		inputs: RunInputs,
+	): Promise<WorkbenchRun> {
 		const { seed, faults, invariants } = inputs.scenario;
 		const { run } = await host.client.call("runs.start", {
 			lab: "lab",
@@ -130,11 +137,18 @@ export class WorkbenchRun {
 	async #readErrors(): Promise<readonly NodeError[]> {
 		const { controller } = this;
 		const bounds = { fromIndex: null, toIndex: null, fromUs: null, toUs: null, nodes: null, text: null };
-		const page = await controller.queryLog("log.events", { ...bounds, kinds: ["nodeCrashed"], limit: crashesReadMax, backwards: false });
+		const page = await controller.queryLog("log.events", {
+			...bounds,
+			kinds: ["nodeCrashed"],
+			limit: crashesReadMax,
+			backwards: false,
+		});
 		const errors = (page === undefined ? [] : readEventPage(page)).flatMap(({ node, atUs, body }): NodeError[] => {
 			const error = parseProgramError(String(decodeOrNull(body) ?? ""));
 			return error === null ? [] : [{ ...error, node: controller.plan.nodes[node]?.name ?? "", atUs }];
 		});
-		return errors.filter(({ path, line }, index) => errors.findIndex((other) => other.path === path && other.line === line) === index);
+		return errors.filter(
+			({ path, line }, index) => errors.findIndex((other) => other.path === path && other.line === line) === index,
+		);
 	}
 }

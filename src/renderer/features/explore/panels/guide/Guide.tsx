@@ -1,6 +1,6 @@
 /**
- * The guide panel: the lab's guide or, without one, its lessons and variants. Code in a guide becomes a button if it names a run, a
- * check or a node.
+ * The guide panel: the lab's guide or, without one, its lessons and variants. Code in a guide becomes a button if it
+ * names a run, a check or a node.
  */
 import { Play } from "lucide-react";
 import { type ReactElement, type ReactNode, useEffect, useState } from "react";
@@ -21,7 +21,9 @@ export function Guide(): ReactElement | null {
 	/** `none`: the session's lab is not installed. */
 	const [describeReply, setDescribeReply] = useState<CallReply<"labs.describe"> | "none" | null>(null);
 	useEffect(() => {
-		app.client.call("labs.describe", { lab: plan.labId, like: id }).then(setDescribeReply, () => setDescribeReply("none"));
+		app.client
+			.call("labs.describe", { lab: plan.labId, like: id })
+			.then(setDescribeReply, () => setDescribeReply("none"));
 	}, [app, plan, id]);
 	if (describeReply === null) return null;
 	if (describeReply === "none") return <p className="panel-body soft">{labels.none}</p>;
@@ -33,7 +35,11 @@ export function Guide(): ReactElement | null {
 		<Scroll label={labels.label}>
 			<div className="panel-body guide">
 				{describeReply.guideFrom === "program" && <p className="soft">{strings.ownLabs.fallbackGuide}</p>}
-				{describeReply.guide === "" ? <LabIntro lab={describeReply.lab} /> : <Markdown text={describeReply.guide} code={renderCode} headingLevel={2} />}
+				{describeReply.guide === "" ? (
+					<LabIntro lab={describeReply.lab} />
+				) : (
+					<Markdown text={describeReply.guide} code={renderCode} headingLevel={2} />
+				)}
 			</div>
 		</Scroll>
 	);
@@ -51,7 +57,8 @@ function GuideCode({ text, isBlock, mention }: GuideCodeProps): ReactElement {
 	const codeElement = <code>{text}</code>;
 	if (mention === null) return isBlock ? <pre>{codeElement}</pre> : codeElement;
 	const onClick = (): void => {
-		if (mention.kind === "run") app.openDialog({ kind: "newRun", lab: run.plan.labId, like: run.id, ...mention.options });
+		if (mention.kind === "run")
+			app.openDialog({ kind: "newRun", lab: run.plan.labId, like: run.id, ...mention.options });
 		else if (mention.kind === "check") run.setSide("checks");
 		else run.inspect({ kind: "node", node: mention.node });
 	};
@@ -61,7 +68,13 @@ function GuideCode({ text, isBlock, mention }: GuideCodeProps): ReactElement {
 			<Play size={16} aria-hidden="true" /> {labels.setUp}
 		</button>
 	) : (
-		<button type="button" className={`mention does-${mention.kind}`} aria-label={`${text}: ${hint}`} title={hint} onClick={onClick}>
+		<button
+			type="button"
+			className={`mention does-${mention.kind}`}
+			aria-label={`${text}: ${hint}`}
+			title={hint}
+			onClick={onClick}
+		>
 			<code>{text}</code>
 		</button>
 	);

@@ -30,10 +30,18 @@ export function LabIntro({ lab: { variants, checks } }: Pick<CallReply<"labs.des
 				<ul>
 					{variants.map(({ id, title, breaks }) => (
 						<li key={id}>
-							<button type="button" className="button" onClick={() => app.openDialog({ kind: "newRun", lab: plan.labId, like, variant: id })}>
+							<button
+								type="button"
+								className="button"
+								onClick={() => app.openDialog({ kind: "newRun", lab: plan.labId, like, variant: id })}
+							>
 								<Play aria-hidden="true" /> {title}
 							</button>
-							{breaks !== "" && <small className="soft">{strings.newRun.failsCheck(checks.find(({ id }) => id === breaks)?.shows ?? breaks)}</small>}
+							{breaks !== "" && (
+								<small className="soft">
+									{strings.newRun.failsCheck(checks.find(({ id }) => id === breaks)?.shows ?? breaks)}
+								</small>
+							)}
 						</li>
 					))}
 				</ul>

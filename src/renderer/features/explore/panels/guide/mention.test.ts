@@ -2,13 +2,20 @@ import { expect, test } from "vitest";
 import type { Plan } from "../../../../../shared/plan/plan.ts";
 import { resolveMention } from "./mention.ts";
 
-const plan = { labId: "front-door", nodes: [{ name: "crowd" }, { name: "web-3" }], checks: [{ id: "eased-in" }] } as unknown as Plan;
+const plan = {
+	labId: "front-door",
+	nodes: [{ name: "crowd" }, { name: "web-3" }],
+	checks: [{ id: "eased-in" }],
+} as unknown as Plan;
 const resolve = (code: string) => resolveMention(code, { plan, variants: ["no-retries", "crowd"] });
 const defaults = { parameters: {}, story: [] };
 
 test("flags, command lines and variant IDs refer to a new run", () => {
 	expect(resolve("--set servers=3")).toEqual({ kind: "run", options: { parameters: { servers: "3" }, story: [] } });
-	expect(resolve("npm run -s quorate -- run front-door --seed 3\n")).toEqual({ kind: "run", options: { ...defaults, seed: 3 } });
+	expect(resolve("npm run -s quorate -- run front-door --seed 3\n")).toEqual({
+		kind: "run",
+		options: { ...defaults, seed: 3 },
+	});
 	expect(resolve("no-retries")).toEqual({ kind: "run", options: { ...defaults, variant: "no-retries" } });
 });
 
@@ -18,5 +25,6 @@ test("check IDs and node names refer to the check or node", () => {
 });
 
 test("other code refers to nothing", () => {
-	for (const code of ["--json", "--save run.quorate", "npm run -s quorate -- run ping", "WEB-3", "2(N-1)", ""]) expect(resolve(code), code).toBeNull();
+	for (const code of ["--json", "--save run.quorate", "npm run -s quorate -- run ping", "WEB-3", "2(N-1)", ""])
+		expect(resolve(code), code).toBeNull();
 });

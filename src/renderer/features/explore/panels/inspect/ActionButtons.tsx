@@ -20,10 +20,16 @@ export function ActionButtons({ target }: { readonly target: Target }): ReactEle
 	const [menu, setMenu] = useState<MenuAnchor | null>(null);
 	// Re-render when the target's state, and thus its actions, change.
 	useRunState((state) =>
-		target.kind === "node" ? state.listed?.view.nodes[target.node]?.status : target.kind === "link" ? state.listed?.view.links[target.link] : null,
+		target.kind === "node"
+			? state.listed?.view.nodes[target.node]?.status
+			: target.kind === "link"
+				? state.listed?.view.links[target.link]
+				: null,
 	);
 	useRunState((state) => (target.kind === "node" ? state.listed?.view.nodes[target.node]?.factorMilli : null));
-	useRunState((state) => (target.kind === "node" ? (state.listed?.view.nodes[target.node]?.faults?.errorPpm ?? 0) : null));
+	useRunState((state) =>
+		target.kind === "node" ? (state.listed?.view.nodes[target.node]?.faults?.errorPpm ?? 0) : null,
+	);
 	const menuLabel = strings.actions.menu(targetName(run, target));
 	return (
 		<div className="inspect-actions">

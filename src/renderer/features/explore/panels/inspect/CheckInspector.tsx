@@ -53,7 +53,9 @@ export function CheckInspector({ id }: { readonly id: string }): ReactElement | 
 				)}
 				{first === undefined && hasFailed && check.history === undefined && <p className="soft">{labels.noEvent}</p>}
 				{first !== undefined && hasFailed && <RelatedEvents title={labels.failureCause} items={[first]} />}
-				{check.evidence.length > (hasFailed ? 1 : 0) && <RelatedEvents title={labels.evidence} items={hasFailed ? check.evidence.slice(1) : check.evidence} />}
+				{check.evidence.length > (hasFailed ? 1 : 0) && (
+					<RelatedEvents title={labels.evidence} items={hasFailed ? check.evidence.slice(1) : check.evidence} />
+				)}
 			</div>
 		</Scroll>
 	);

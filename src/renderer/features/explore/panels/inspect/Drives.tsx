@@ -35,7 +35,15 @@ export function Drives({ disks, before }: DrivesProps): ReactElement {
 }
 
 /** @param previous the drive at the previous inspection; null for no diff */
-function Drive({ drive, index, previous }: { readonly drive: PlainValue; readonly index: number; readonly previous: PlainValue | null }): ReactElement {
+function Drive({
+	drive,
+	index,
+	previous,
+}: {
+	readonly drive: PlainValue;
+	readonly index: number;
+	readonly previous: PlainValue | null;
+}): ReactElement {
 	const files = readList(drive, "files");
 	const unsynced = readStrings(drive, "unsynced");
 	const hasFailed = readBoolean(drive, "dead");
@@ -52,8 +60,16 @@ function Drive({ drive, index, previous }: { readonly drive: PlainValue; readonl
 			</p>
 			{files.slice(0, filesMax).map((file) => {
 				const path = readString(file, "path");
-				const before = previous === null ? null : readList(previous, "files").find((other) => readString(other, "path") === path);
-				return <DriveFile key={path} path={path} records={readList(file, "records")} before={before === null ? null : readList(before, "records")} />;
+				const before =
+					previous === null ? null : readList(previous, "files").find((other) => readString(other, "path") === path);
+				return (
+					<DriveFile
+						key={path}
+						path={path}
+						records={readList(file, "records")}
+						before={before === null ? null : readList(before, "records")}
+					/>
+				);
 			})}
 			{files.length > filesMax && <p className="soft">{labels.more(files.length - filesMax)}</p>}
 			{unsynced.length > 0 && (
@@ -80,7 +96,9 @@ interface DriveFileProps {
 function DriveFile({ path, records, before }: DriveFileProps): ReactElement {
 	const firstShownIndex = Math.max(0, records.length - recordsMax);
 	const keyByRecordNumber = (list: readonly PlainValue[]): object =>
-		Object.fromEntries(list.slice(firstShownIndex).map((record, position) => [String(firstShownIndex + position + 1), record]));
+		Object.fromEntries(
+			list.slice(firstShownIndex).map((record, position) => [String(firstShownIndex + position + 1), record]),
+		);
 	const isChanged = before !== null && JSON.stringify(before) !== JSON.stringify(records);
 	return (
 		<details open={records.length <= recordsMax || isChanged}>
@@ -89,7 +107,10 @@ function DriveFile({ path, records, before }: DriveFileProps): ReactElement {
 				{isChanged && <span className="tree-mark">{labels.changed}</span>}
 			</summary>
 			{firstShownIndex > 0 && <p className="soft">{labels.earlierRecords(firstShownIndex)}</p>}
-			<DataTree value={keyByRecordNumber(records)} {...(before === null ? {} : { before: keyByRecordNumber(before) })} />
+			<DataTree
+				value={keyByRecordNumber(records)}
+				{...(before === null ? {} : { before: keyByRecordNumber(before) })}
+			/>
 		</details>
 	);
 }

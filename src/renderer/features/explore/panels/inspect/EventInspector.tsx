@@ -53,8 +53,12 @@ export function EventInspector(): ReactElement | null {
 				</div>
 				{causality !== null && (
 					<div className="inspect-cone">
-						<span className="chip accent">◀ {labels.past(causality.past.size, causality.past.size >= causalEventsMax)}</span>
-						<span className="chip warning">{labels.future(causality.future.size, causality.future.size >= causalEventsMax)} ▶</span>
+						<span className="chip accent">
+							◀ {labels.past(causality.past.size, causality.past.size >= causalEventsMax)}
+						</span>
+						<span className="chip warning">
+							{labels.future(causality.future.size, causality.future.size >= causalEventsMax)} ▶
+						</span>
 					</div>
 				)}
 				{card === null ? (
@@ -72,7 +76,13 @@ export function EventInspector(): ReactElement | null {
 }
 
 /** The event's fields and body. */
-function EventContents({ event, showsBody }: { readonly event: PagedEvent; readonly showsBody: boolean }): ReactElement {
+function EventContents({
+	event,
+	showsBody,
+}: {
+	readonly event: PagedEvent;
+	readonly showsBody: boolean;
+}): ReactElement {
 	const run = useRun();
 	const fields = Object.entries(new NameResolver(run.plan).fields(event)).filter(([, value]) => value !== null);
 	const body = decodeEventBody(event, run.plan, run.bodies);

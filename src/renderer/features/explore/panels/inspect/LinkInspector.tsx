@@ -32,7 +32,16 @@ function formatJitter(jitter: JitterModel): string {
 	}
 }
 
-function linkModelItems({ floorUs, jitter, lossRatio, duplicateRatio, corruptRatio, reorderRatio, bitsPerSecond, fifo }: LinkModel): readonly KeyValueItem[] {
+function linkModelItems({
+	floorUs,
+	jitter,
+	lossRatio,
+	duplicateRatio,
+	corruptRatio,
+	reorderRatio,
+	bitsPerSecond,
+	fifo,
+}: LinkModel): readonly KeyValueItem[] {
 	const ratios: readonly (readonly [key: string, ratio: number])[] = [
 		[labels.facts.loss, lossRatio],
 		[labels.facts.duplicate, duplicateRatio],

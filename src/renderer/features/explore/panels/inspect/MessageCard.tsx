@@ -1,6 +1,6 @@
 /**
- * Card for a message's send or delivery event: its body, how the receiver handled it and what it sent next. Empty sections are
- * omitted.
+ * Card for a message's send or delivery event: its body, how the receiver handled it and what it sent next. Empty
+ * sections are omitted.
  */
 import { type ReactElement, useEffect, useState } from "react";
 import { type PagedEvent, readEventPage } from "../../../../../shared/contract/event-page.ts";
@@ -18,7 +18,14 @@ const labels = strings.inspect;
 /** Maximum number of the receiver's events to read after a delivery. */
 const eventsMax = 60;
 /** Event kinds that end the handling of the message. */
-const handlerBoundaryKinds: ReadonlySet<EventKind> = new Set(["messageDelivered", "timerFired", "nodeCrashed", "nodeBooted", "nodePaused", "answered"]);
+const handlerBoundaryKinds: ReadonlySet<EventKind> = new Set([
+	"messageDelivered",
+	"timerFired",
+	"nodeCrashed",
+	"nodeBooted",
+	"nodePaused",
+	"answered",
+]);
 
 export interface MessageCardData {
 	readonly sent: PagedEvent | null;
@@ -50,7 +57,12 @@ async function loadCard(run: RunController, { event, neighbours }: EventDetail):
 	const [sent, delivered] = event.kind === "messageSent" ? [event, counterpart] : [counterpart, event];
 	if (delivered === null) return { sent, delivered, after: [] };
 	const filter = { toIndex: null, fromUs: null, toUs: null, kinds: null, text: null, backwards: false };
-	const following = await run.queryLog("log.events", { ...filter, fromIndex: delivered.index + 1, nodes: [delivered.node], limit: eventsMax });
+	const following = await run.queryLog("log.events", {
+		...filter,
+		fromIndex: delivered.index + 1,
+		nodes: [delivered.node],
+		limit: eventsMax,
+	});
 	const events = following === undefined ? [] : readEventPage(following);
 	const end = events.findIndex(({ kind }) => handlerBoundaryKinds.has(kind));
 	return { sent, delivered, after: end < 0 ? events : events.slice(0, end) };
@@ -67,12 +79,18 @@ export function MessageCard({
 }): ReactElement {
 	const run = useRun();
 	const { plan, bodies } = run;
-	const toItem = (other: PagedEvent): RelatedEvent => ({ index: other.index, atUs: other.atUs, text: eventText(other, plan, bodies) });
+	const toItem = (other: PagedEvent): RelatedEvent => ({
+		index: other.index,
+		atUs: other.atUs,
+		text: eventText(other, plan, bodies),
+	});
 	const body = sent === null ? null : decodeEventBody(sent, plan, bodies);
 	const replies = neighbours.filter(({ relation }) => relation === "reply" || relation === "loss");
 	const outgoing = after.filter(({ kind }) => kind === "messageSent");
 	const localEvents = after.filter(({ kind }) => kind !== "messageSent");
-	const counterparts = [sent, delivered].filter((other): other is PagedEvent => other !== null && other.index !== event.index);
+	const counterparts = [sent, delivered].filter(
+		(other): other is PagedEvent => other !== null && other.index !== event.index,
+	);
 	return (
 		<>
 			<section className="block">

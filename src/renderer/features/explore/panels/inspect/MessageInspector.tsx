@@ -19,8 +19,19 @@ const labels = strings.inspect;
 const searchedEventsMax = 2_000;
 
 /** Searches backwards for the send event, from the time the message entered its current link. */
-async function findSendEvent(run: RunController, { from, sequence, enteredUs }: FlightView): Promise<PagedEvent | undefined> {
-	const filter = { fromIndex: null, toIndex: null, fromUs: null, toUs: enteredUs, text: null, limit: searchedEventsMax, backwards: true };
+async function findSendEvent(
+	run: RunController,
+	{ from, sequence, enteredUs }: FlightView,
+): Promise<PagedEvent | undefined> {
+	const filter = {
+		fromIndex: null,
+		toIndex: null,
+		fromUs: null,
+		toUs: enteredUs,
+		text: null,
+		limit: searchedEventsMax,
+		backwards: true,
+	};
 	const page = await run.queryLog("log.events", { ...filter, kinds: ["messageSent"], nodes: [from] });
 	return page === undefined ? undefined : readEventPage(page).find(({ fields }) => fields.sequence === sequence);
 }
@@ -30,15 +41,25 @@ function timeItems({ enteredUs, arrivesUs, fate, lostUs }: FlightView, nowUs: nu
 	const formatPastTime = (atUs: number): string =>
 		nowUs === null || nowUs < atUs ? formatTime(atUs) : labels.pastTime(formatTime(atUs), shortDuration(nowUs - atUs));
 	const formatFutureTime = (atUs: number): string =>
-		nowUs === null || nowUs > atUs ? formatTime(atUs) : labels.futureTime(formatTime(atUs), shortDuration(atUs - nowUs));
+		nowUs === null || nowUs > atUs
+			? formatTime(atUs)
+			: labels.futureTime(formatTime(atUs), shortDuration(atUs - nowUs));
 	const entered = { key: labels.entered, value: formatPastTime(enteredUs) };
 	if (lostUs !== null) return [entered, { key: labels.lostAt, value: formatPastTime(lostUs) }];
-	return [entered, { key: fate === "lost" ? labels.lostAt : labels.arrives, value: arrivesUs < 0 ? labels.unknown : formatFutureTime(arrivesUs) }];
+	return [
+		entered,
+		{
+			key: fate === "lost" ? labels.lostAt : labels.arrives,
+			value: arrivesUs < 0 ? labels.unknown : formatFutureTime(arrivesUs),
+		},
+	];
 }
 
 export function MessageInspector({ picked }: { readonly picked: FlightView }): ReactElement {
 	const run = useRun();
-	const liveFlight = useRunState((stateLabel) => stateLabel.listed?.flights.find((flight) => isSameFlight(flight, picked)));
+	const liveFlight = useRunState((stateLabel) =>
+		stateLabel.listed?.flights.find((flight) => isSameFlight(flight, picked)),
+	);
 	const [sendEvent, setSendEvent] = useState<PagedEvent | null>(null);
 	useEffect(() => {
 		let isCancelled = false;
@@ -51,7 +72,12 @@ export function MessageInspector({ picked }: { readonly picked: FlightView }): R
 	const nowUs = useRunState(({ listed }) => listed?.view.virtualUs ?? 0);
 	const nameOfNode = (node: number): string => run.plan.nodes[node]?.name ?? "?";
 	const body = sendEvent === null ? null : decodeEventBody(sendEvent, run.plan, run.bodies);
-	const stateLabel = liveFlight === undefined ? labels.notInTransit : liveFlight.fate === "lost" ? strings.topology.lost : strings.topology.inTransit;
+	const stateLabel =
+		liveFlight === undefined
+			? labels.notInTransit
+			: liveFlight.fate === "lost"
+				? strings.topology.lost
+				: strings.topology.inTransit;
 	return (
 		<Scroll label={strings.side.inspect}>
 			<div className="panel-body">
@@ -80,7 +106,11 @@ export function MessageInspector({ picked }: { readonly picked: FlightView }): R
 				)}
 				{sendEvent !== null && (
 					<div className="inspect-actions">
-						<button type="button" className="button" onClick={() => run.inspect({ kind: "event", index: sendEvent.index })}>
+						<button
+							type="button"
+							className="button"
+							onClick={() => run.inspect({ kind: "event", index: sendEvent.index })}
+						>
 							{labels.showAllEvents}
 						</button>
 					</div>

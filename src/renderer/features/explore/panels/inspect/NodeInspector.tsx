@@ -47,7 +47,9 @@ function useInspection(node: number): { readonly inspections: InspectionPair | n
 	const [inspections, setInspections] = useState<InspectionPair | null>(null);
 	const [isFailed, setFailed] = useState(false);
 	const atUs = useRunState((state) => Math.floor(shownUs(state)));
-	const isPresent = useRunState(({ cursorUs, run: { mode } }) => cursorUs === null && (mode === "running" || mode === "paused"));
+	const isPresent = useRunState(
+		({ cursorUs, run: { mode } }) => cursorUs === null && (mode === "running" || mode === "paused"),
+	);
 	const eventCount = useRunState(({ cursorUs, shown }) => (cursorUs === null ? (shown?.view.events ?? 0) : 0));
 	const lastRequestAtMs = useRef(Number.NEGATIVE_INFINITY);
 	// biome-ignore lint/correctness/useExhaustiveDependencies: an event can change a node without advancing the time
@@ -87,10 +89,19 @@ export function NodeInspector({ node }: { readonly node: number }): ReactElement
 	if (view === undefined) return null;
 	const localTime = clock === undefined ? "" : clockText(clock.wallUs).main;
 	const lastCrashText = `${formatDurationText(view.lastErrorUs)}, ${view.lastError === "command" ? labels.byCommand : view.lastError}`;
-	const faultTexts = [...(view.factorMilli === 1_000 ? [] : [labels.cpuFactor(factorText(view.factorMilli))]), ...describeFaults(view.faults ?? {})];
+	const faultTexts = [
+		...(view.factorMilli === 1_000 ? [] : [labels.cpuFactor(factorText(view.factorMilli))]),
+		...describeFaults(view.faults ?? {}),
+	];
 	const summaryItems: readonly KeyValueItem[] = [
 		...(faultTexts.length === 0 ? [] : [{ key: labels.faults, value: faultTexts.join(", ") }]),
-		{ key: labels.nodeClock, value: clock === undefined || clock.skewUs === 0 ? localTime : `${localTime} (${labels.skew(shortDuration(clock.skewUs))})` },
+		{
+			key: labels.nodeClock,
+			value:
+				clock === undefined || clock.skewUs === 0
+					? localTime
+					: `${localTime} (${labels.skew(shortDuration(clock.skewUs))})`,
+		},
 		{ key: labels.load, value: `${Math.round(view.utilisationRatio * 100)}%` },
 		{ key: labels.wait, value: shortDuration(view.cpuWaitUs) },
 		{ key: labels.messages, value: `${view.messagesIn} / ${view.messagesOut}` },
@@ -100,7 +111,8 @@ export function NodeInspector({ node }: { readonly node: number }): ReactElement
 	const services = inspections?.current.services;
 	// No diff during play, when nearly everything changes.
 	const before = playing ? undefined : inspections?.before;
-	const changeCount = before === undefined || services == null ? 0 : countChanges(buildDataRows(services, before.services ?? {}).rows);
+	const changeCount =
+		before === undefined || services == null ? 0 : countChanges(buildDataRows(services, before.services ?? {}).rows);
 	return (
 		<Scroll label={strings.side.inspect}>
 			<div className="panel-body">
@@ -129,7 +141,10 @@ export function NodeInspector({ node }: { readonly node: number }): ReactElement
 							Object.entries(services ?? {}).map(([service, value]) => (
 								<div key={service}>
 									<p className="label">{service}</p>
-									<DataTree value={value} before={before === undefined ? undefined : (before.services?.[service] ?? {})} />
+									<DataTree
+										value={value}
+										before={before === undefined ? undefined : (before.services?.[service] ?? {})}
+									/>
 								</div>
 							))
 						)}
@@ -158,7 +173,9 @@ function TimersAndInbox({ inspection }: { readonly inspection: NodeInspection })
 				<TitledList
 					title={labels.timers}
 					omitted={timersOmitted + Math.max(0, timers.length - rowsMax)}
-					rows={timers.slice(0, rowsMax).map(({ name, dueUs }) => [name, labels.dueIn(shortDuration(Math.max(0, dueUs - atUs)))] as const)}
+					rows={timers
+						.slice(0, rowsMax)
+						.map(({ name, dueUs }) => [name, labels.dueIn(shortDuration(Math.max(0, dueUs - atUs)))] as const)}
 				/>
 			)}
 			{inbox !== null && (
@@ -167,7 +184,10 @@ function TimersAndInbox({ inspection }: { readonly inspection: NodeInspection })
 					omitted={inboxOmitted + Math.max(0, inbox.length - rowsMax)}
 					rows={inbox
 						.slice(0, rowsMax)
-						.map(({ from, sequence, ...message }) => [`${messageLabel(message, plan) ?? "?"} #${sequence}`, plan.nodes[from]?.name ?? "?"] as const)}
+						.map(
+							({ from, sequence, ...message }) =>
+								[`${messageLabel(message, plan) ?? "?"} #${sequence}`, plan.nodes[from]?.name ?? "?"] as const,
+						)}
 				/>
 			)}
 		</>

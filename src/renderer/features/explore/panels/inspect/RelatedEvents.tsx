@@ -12,7 +12,13 @@ export interface RelatedEvent {
 	readonly relation?: keyof typeof strings.inspect.relations;
 }
 
-export function RelatedEvents({ title, items }: { readonly title: string; readonly items: readonly RelatedEvent[] }): ReactElement {
+export function RelatedEvents({
+	title,
+	items,
+}: {
+	readonly title: string;
+	readonly items: readonly RelatedEvent[];
+}): ReactElement {
 	const run = useRun();
 	return (
 		<section className="block">
@@ -21,7 +27,12 @@ export function RelatedEvents({ title, items }: { readonly title: string; readon
 			</header>
 			<div className="neighbours">
 				{items.map(({ index, atUs, relation, text }) => (
-					<button key={index} type="button" className="neighbour" onClick={() => void run.select({ kind: "event", index })}>
+					<button
+						key={index}
+						type="button"
+						className="neighbour"
+						onClick={() => void run.select({ kind: "event", index })}
+					>
 						<small className="mono">
 							{formatTime(atUs)}
 							{relation !== undefined && ` · ${strings.inspect.relations[relation]}`}

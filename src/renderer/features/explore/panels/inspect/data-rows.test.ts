@@ -8,7 +8,14 @@ const render = (rows: readonly DataRow[]): readonly string[] =>
 	]);
 
 test("short values fit on one row and long ones get child rows", () => {
-	const value = { term: 3, voters: ["a", "b"], log: [{ index: 7, term: 3 }], empty: [], long: ["x".repeat(30), ["y".repeat(30)]], data: new Uint8Array(4096) };
+	const value = {
+		term: 3,
+		voters: ["a", "b"],
+		log: [{ index: 7, term: 3 }],
+		empty: [],
+		long: ["x".repeat(30), ["y".repeat(30)]],
+		data: new Uint8Array(4096),
+	};
 	expect(render(buildDataRows(value).rows)).toEqual([
 		"term=3",
 		"voters=a, b",

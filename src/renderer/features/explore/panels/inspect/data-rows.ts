@@ -1,6 +1,6 @@
 /**
- * Formats plain data as compact tree rows, with a diff against an earlier value. Pure. The input comes from simulated programs and
- * can have any shape.
+ * Formats plain data as compact tree rows, with a diff against an earlier value. Pure. The input comes from simulated
+ * programs and can have any shape.
  */
 
 export interface DataRow {
@@ -63,12 +63,24 @@ export function buildDataRows(value: object, before?: unknown, depth = 0): DataR
 	const isDiffed = before !== undefined;
 	const previousByName = isContainer(before) ? (before as { readonly [name: string]: unknown }) : {};
 	const entries = Object.entries(value);
-	const rows = entries
-		.slice(0, rowsMax)
-		.map(([name, item]) => buildRow(name, item, { previous: previousByName[name], isCompared: isDiffed, isIndex: Array.isArray(value), depth }));
+	const rows = entries.slice(0, rowsMax).map(([name, item]) =>
+		buildRow(name, item, {
+			previous: previousByName[name],
+			isCompared: isDiffed,
+			isIndex: Array.isArray(value),
+			depth,
+		}),
+	);
 	const removedNames = isDiffed ? Object.keys(previousByName).filter((name) => !Object.hasOwn(value, name)) : [];
 	const removedRows = removedNames.map(
-		(name): DataRow => ({ name, text: formatInline(previousByName[name]) ?? "…", rows: [], hidden: 0, change: "gone", isIndex: Array.isArray(value) }),
+		(name): DataRow => ({
+			name,
+			text: formatInline(previousByName[name]) ?? "…",
+			rows: [],
+			hidden: 0,
+			change: "gone",
+			isIndex: Array.isArray(value),
+		}),
 	);
 	return { rows: [...rows, ...removedRows.slice(0, rowsMax)], hidden: Math.max(0, entries.length - rowsMax) };
 }
@@ -80,7 +92,11 @@ interface RowContext {
 	readonly depth: number;
 }
 
-function buildRow(name: string, item: unknown, { previous, isCompared: isDiffed, isIndex, depth }: RowContext): DataRow {
+function buildRow(
+	name: string,
+	item: unknown,
+	{ previous, isCompared: isDiffed, isIndex, depth }: RowContext,
+): DataRow {
 	const line = formatInline(item);
 	const change = isDiffed && !isSame(item, previous) ? "changed" : null;
 	if (line !== null || !isContainer(item)) return { name, text: line, rows: [], hidden: 0, change, isIndex };

@@ -4,7 +4,10 @@ import { encode } from "../../../../../shared/codec.ts";
 import type { DecodedEvent } from "../../../../../shared/events/event-record.ts";
 import { eventTitle } from "./event-title.ts";
 
-const plan = { ...tinyPlan({ nodes: { a: { services: [] }, b: { services: [] } }, links: [] }, new Map()), names: ["what.was"] };
+const plan = {
+	...tinyPlan({ nodes: { a: { services: [] }, b: { services: [] } }, links: [] }, new Map()),
+	names: ["what.was"],
+};
 const makeEvent = (kind: string, fields: object, body: unknown): DecodedEvent =>
 	({
 		kind,
@@ -18,6 +21,8 @@ const makeEvent = (kind: string, fields: object, body: unknown): DecodedEvent =>
 
 test("the title omits only the event's body", () => {
 	expect(eventTitle(makeEvent("factStated", {}, { key: "k" }), plan)).toBe("a published what.was");
-	expect(eventTitle(makeEvent("messageSent", { to: 1, sequence: 7, inReplyTo: 0 }, ["x", "y"]), plan)).toBe("a#7 sent to b: what.was");
+	expect(eventTitle(makeEvent("messageSent", { to: 1, sequence: 7, inReplyTo: 0 }, ["x", "y"]), plan)).toBe(
+		"a#7 sent to b: what.was",
+	);
 	expect(eventTitle(makeEvent("measured", { value: 3 }, undefined), plan)).toBe("a measured what.was = 3");
 });

@@ -14,6 +14,7 @@ function titleBody(body: Uint8Array): Uint8Array {
 export function eventTitle(event: DecodedEvent, plan: Plan): string {
 	const text = eventText(event.kind === "nodeCrashed" ? { ...event, body: titleBody(event.body) } : event, plan);
 	const bodyPreview = preview(decodeEventBody(event, plan, {}));
-	for (const separator of [": ", ", "]) if (text.endsWith(separator + bodyPreview)) return text.slice(0, -(separator + bodyPreview).length);
+	for (const separator of [": ", ", "])
+		if (text.endsWith(separator + bodyPreview)) return text.slice(0, -(separator + bodyPreview).length);
 	return text;
 }

@@ -1,4 +1,6 @@
-/** The whole error that stopped a node. For a user's program it has the file, the line and the message being handled. */
+/**
+ * The whole error that stopped a node. For a user's program it has the file, the line and the message being handled.
+ */
 import type { ReactElement } from "react";
 import type { DecodedEvent } from "../../../../../shared/events/event-record.ts";
 import { decodeOrNull } from "../../../../../shared/events/preview.ts";
@@ -17,7 +19,13 @@ export function crashErrorOf({ kind, body }: DecodedEvent): string {
 	return typeof error === "string" ? error.slice(0, errorCharsMax) : "";
 }
 
-export function CrashError({ error, onOpenSource }: { readonly error: string; readonly onOpenSource?: OpenSource | undefined }): ReactElement | null {
+export function CrashError({
+	error,
+	onOpenSource,
+}: {
+	readonly error: string;
+	readonly onOpenSource?: OpenSource | undefined;
+}): ReactElement | null {
 	if (error === "") return null;
 	const { path, line } = parseProgramError(error) ?? { path: "", line: null };
 	return (

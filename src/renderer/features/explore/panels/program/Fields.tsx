@@ -9,7 +9,9 @@ const callFields: readonly string[] = ["msg_id", "in_reply_to"];
 
 export function Fields({ json }: { readonly json: string | null }): ReactElement | null {
 	const all = fieldTexts(json);
-	const fields = all.toSorted((a, b) => Number(callFields.includes(a.name)) - Number(callFields.includes(b.name))).slice(0, fieldsMax);
+	const fields = all
+		.toSorted((a, b) => Number(callFields.includes(a.name)) - Number(callFields.includes(b.name)))
+		.slice(0, fieldsMax);
 	if (fields.length === 0) return null;
 	return (
 		<span className="program-fields">
@@ -19,7 +21,9 @@ export function Fields({ json }: { readonly json: string | null }): ReactElement
 					<span className="soft">{name}</span> {text}{" "}
 				</span>
 			))}
-			{all.length > fields.length && <span className="soft">{strings.programSteps.moreFields(all.length - fields.length)}</span>}
+			{all.length > fields.length && (
+				<span className="soft">{strings.programSteps.moreFields(all.length - fields.length)}</span>
+			)}
 		</span>
 	);
 }

@@ -1,4 +1,7 @@
-/** The programs' latest log lines, crashes and lost writes up to the displayed time of the run in `RunContext`. Fills its parent. */
+/**
+ * The programs' latest log lines, crashes and lost writes up to the displayed time of the run in `RunContext`. Fills
+ * its parent.
+ */
 import { type ReactElement, useEffect, useMemo, useRef, useState } from "react";
 import { type PagedEvent, readEventPage } from "../../../../../shared/contract/event-page.ts";
 import { decodeOrNull } from "../../../../../shared/events/preview.ts";
@@ -31,8 +34,16 @@ function useProgramLog(): LogPage | null {
 			new LatestRequest<number>({
 				async run(toIndex, signal) {
 					const unbounded = { fromIndex: null, fromUs: null, toUs: null, text: null };
-					const filter = { toIndex, kinds: ["logLine" as const, "nodeCrashed" as const, "diskLost" as const], nodes: [...run.programNodes] };
-					const reply = await run.queryLog("log.events", { ...unbounded, ...filter, limit: linesMax, backwards: true }, signal);
+					const filter = {
+						toIndex,
+						kinds: ["logLine" as const, "nodeCrashed" as const, "diskLost" as const],
+						nodes: [...run.programNodes],
+					};
+					const reply = await run.queryLog(
+						"log.events",
+						{ ...unbounded, ...filter, limit: linesMax, backwards: true },
+						signal,
+					);
 					if (reply === undefined) return;
 					const events = readEventPage(reply);
 					setPage({ events, hasEarlier: reply.nextIndex !== null && events.length > 0 });
@@ -60,7 +71,12 @@ export function ProgramLog({ onOpenSource }: { readonly onOpenSource?: OpenSourc
 			<ol ref={listRef}>
 				{page?.events.map((event) => (
 					<li key={event.index}>
-						<button type="button" className="step-link number" title={labels.goToStep} onClick={() => programSteps.goTo(event, event.node)}>
+						<button
+							type="button"
+							className="step-link number"
+							title={labels.goToStep}
+							onClick={() => programSteps.goTo(event, event.node)}
+						>
 							{formatTime(event.atUs)}
 						</button>
 						{hasOwnText(event) && <b>{plan.nodes[event.node]?.name}</b>}

@@ -14,9 +14,14 @@ const labels = strings.programSteps;
 export function ProgramStates(): ReactElement {
 	const { reply, isStale, failure } = useProgramSteps();
 	const states = reply?.states ?? [];
-	const showsNothing = states.some(({ state }) => state !== null) && states.every(({ state }) => state === null || state === "{}");
-	const problem = failure || (isStale ? labels.repeating : reply?.stateProblem == null ? "" : labels.stateProblems[reply.stateProblem]);
-	const notice = problem || (reply === null ? labels.loading : showsNothing ? labels.noState : states.length === 0 ? labels.notStarted : "");
+	const showsNothing =
+		states.some(({ state }) => state !== null) && states.every(({ state }) => state === null || state === "{}");
+	const problem =
+		failure ||
+		(isStale ? labels.repeating : reply?.stateProblem == null ? "" : labels.stateProblems[reply.stateProblem]);
+	const notice =
+		problem ||
+		(reply === null ? labels.loading : showsNothing ? labels.noState : states.length === 0 ? labels.notStarted : "");
 	return (
 		<Scroll label={labels.states} className="scroll program-states">
 			{notice !== "" && <p className="soft step-notice">{notice}</p>}
@@ -34,7 +39,15 @@ export function ProgramStates(): ReactElement {
 }
 
 /** @param isCurrent the node made the displayed step */
-function StateRow({ node, state, isCurrent }: { readonly node: number; readonly state: string | null; readonly isCurrent: boolean }): ReactElement {
+function StateRow({
+	node,
+	state,
+	isCurrent,
+}: {
+	readonly node: number;
+	readonly state: string | null;
+	readonly isCurrent: boolean;
+}): ReactElement {
 	const { plan } = useRun();
 	const status = useRunState(({ listed }) => {
 		const view = listed?.view.nodes[node];

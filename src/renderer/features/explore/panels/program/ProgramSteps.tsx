@@ -27,7 +27,14 @@ export function ProgramSteps({ onOpenSource }: ProgramStepsProps): ReactElement 
 	const sectionRef = useRef<HTMLElement>(null);
 	const onKeyDown = (event: KeyboardEvent): void => {
 		const direction = directionByKey[event.key];
-		if (direction === undefined || event.target instanceof HTMLSelectElement || event.altKey || event.ctrlKey || event.metaKey) return;
+		if (
+			direction === undefined ||
+			event.target instanceof HTMLSelectElement ||
+			event.altKey ||
+			event.ctrlKey ||
+			event.metaKey
+		)
+			return;
 		event.preventDefault();
 		// A held key must not queue moves faster than they finish.
 		if (!event.repeat || !isLoading) void run.programSteps.move(direction);
@@ -35,11 +42,26 @@ export function ProgramSteps({ onOpenSource }: ProgramStepsProps): ReactElement 
 	};
 	/** A message's button disappears with its step. */
 	const keepFocus = (target: EventTarget): void => {
-		if (target instanceof Element && target.closest(".step-link") !== null) sectionRef.current?.querySelector<HTMLElement>(".step-body")?.focus();
+		if (target instanceof Element && target.closest(".step-link") !== null)
+			sectionRef.current?.querySelector<HTMLElement>(".step-body")?.focus();
 	};
-	const notice = hasNoMessages ? labels.notSaved : failure !== "" ? failure : isStale ? labels.repeating : reply === null ? labels.loading : labels.beforeFirst;
+	const notice = hasNoMessages
+		? labels.notSaved
+		: failure !== ""
+			? failure
+			: isStale
+				? labels.repeating
+				: reply === null
+					? labels.loading
+					: labels.beforeFirst;
 	return (
-		<section ref={sectionRef} className="program-steps" aria-label={labels.label} onKeyDown={onKeyDown} onClick={({ target }) => keepFocus(target)}>
+		<section
+			ref={sectionRef}
+			className="program-steps"
+			aria-label={labels.label}
+			onKeyDown={onKeyDown}
+			onClick={({ target }) => keepFocus(target)}
+		>
 			<StepBar reply={isStale ? null : reply} node={node} isBusy={isStale && isLoading} />
 			<Scroll label={labels.current} className="scroll step-body">
 				{reply?.step == null || hasNoMessages || isStale || failure !== "" ? (
@@ -65,7 +87,15 @@ export function ProgramSteps({ onOpenSource }: ProgramStepsProps): ReactElement 
 	);
 }
 
-function StepBar({ reply, node, isBusy }: { readonly reply: StepReply | null; readonly node: number | null; readonly isBusy: boolean }): ReactElement {
+function StepBar({
+	reply,
+	node,
+	isBusy,
+}: {
+	readonly reply: StepReply | null;
+	readonly node: number | null;
+	readonly isBusy: boolean;
+}): ReactElement {
 	const { plan, programNodes, programSteps } = useRun();
 	const isLive = useRunState((state) => canAdvance(state.run));
 	const step = reply?.step ?? null;
@@ -79,7 +109,9 @@ function StepBar({ reply, node, isBusy }: { readonly reply: StepReply | null; re
 						<b>{plan.nodes[step.node]?.name}</b> <span className="number">{formatTime(step.atUs)}</span>{" "}
 					</>
 				)}
-				{reply !== null && step !== null && <span className="soft number">{labels.position(reply.position, reply.count)}</span>}
+				{reply !== null && step !== null && (
+					<span className="soft number">{labels.position(reply.position, reply.count)}</span>
+				)}
 			</p>
 			{isBusy && <LoaderCircle className="turning step-busy" aria-hidden="true" />}
 			<select
@@ -100,9 +132,16 @@ function StepBar({ reply, node, isBusy }: { readonly reply: StepReply | null; re
 }
 
 /** Keeps the focus at the first and last step, which a disabled button would lose. */
-function MoveButton({ direction, isPossible }: { readonly direction: "previous" | "next"; readonly isPossible: boolean }): ReactElement {
+function MoveButton({
+	direction,
+	isPossible,
+}: {
+	readonly direction: "previous" | "next";
+	readonly isPossible: boolean;
+}): ReactElement {
 	const { programSteps } = useRun();
-	const [Icon, key, sign] = direction === "previous" ? [ChevronLeft, "ArrowLeft", "←"] : [ChevronRight, "ArrowRight", "→"];
+	const [Icon, key, sign] =
+		direction === "previous" ? [ChevronLeft, "ArrowLeft", "←"] : [ChevronRight, "ArrowRight", "→"];
 	return (
 		<button
 			type="button"

@@ -29,7 +29,12 @@ export function StepIn({ cause }: { readonly cause: StepCause }): ReactElement {
 	return (
 		<p className="step-message">
 			{sent !== null && run.programNodes.includes(from) ? (
-				<button type="button" className="step-link" title={labels.goToSender} onClick={() => run.programSteps.goTo(sent, from)}>
+				<button
+					type="button"
+					className="step-link"
+					title={labels.goToSender}
+					onClick={() => run.programSteps.goTo(sent, from)}
+				>
 					{title} <CornerLeftUp aria-hidden="true" />
 				</button>
 			) : (
@@ -40,12 +45,19 @@ export function StepIn({ cause }: { readonly cause: StepCause }): ReactElement {
 	);
 }
 
-export function StepState({ step, problem }: { readonly step: StepView; readonly problem: StepReply["stateProblem"] }): ReactElement {
+export function StepState({
+	step,
+	problem,
+}: {
+	readonly step: StepView;
+	readonly problem: StepReply["stateProblem"];
+}): ReactElement {
 	if (problem !== null) return <p className="soft">{labels.stateProblems[problem]}</p>;
 	if (step.after === null)
 		return (
 			<p>
-				{labels.memoryLost} {step.lostWrites > 0 && <span className="tone-warning">{labels.lostWrites(step.lostWrites)}</span>}
+				{labels.memoryLost}{" "}
+				{step.lostWrites > 0 && <span className="tone-warning">{labels.lostWrites(step.lostWrites)}</span>}
 			</p>
 		);
 	const changes = compareStates(step);
@@ -92,7 +104,11 @@ function ChangeText({ change }: { readonly change: FieldChange }): ReactElement 
 	}
 }
 
-export function StepOut({ step: { sent, sentOmitted, lines, linesOmitted } }: { readonly step: StepView }): ReactElement {
+export function StepOut({
+	step: { sent, sentOmitted, lines, linesOmitted },
+}: {
+	readonly step: StepView;
+}): ReactElement {
 	return (
 		<>
 			{sent.length === 0 && <p className="soft">{labels.noMessages}</p>}
@@ -111,7 +127,11 @@ export function StepOut({ step: { sent, sentOmitted, lines, linesOmitted } }: { 
 	);
 }
 
-function SentMessage({ message: { to, type, body, fate, reason, end } }: { readonly message: StepMessage }): ReactElement {
+function SentMessage({
+	message: { to, type, body, fate, reason, end },
+}: {
+	readonly message: StepMessage;
+}): ReactElement {
 	const run = useRun();
 	const title = (
 		<>
@@ -121,7 +141,12 @@ function SentMessage({ message: { to, type, body, fate, reason, end } }: { reado
 	return (
 		<p className="step-message">
 			{fate === "delivered" && end !== null && run.programNodes.includes(to) ? (
-				<button type="button" className="step-link" title={labels.goToReceiver} onClick={() => run.programSteps.goTo(end, to)}>
+				<button
+					type="button"
+					className="step-link"
+					title={labels.goToReceiver}
+					onClick={() => run.programSteps.goTo(end, to)}
+				>
 					{title} <CornerDownRight aria-hidden="true" />
 				</button>
 			) : (

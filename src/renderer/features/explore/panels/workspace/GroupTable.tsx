@@ -38,7 +38,13 @@ function Row({ group, onMenu }: { readonly group: GroupTarget } & Pick<TableProp
 	return (
 		<tr onContextMenu={menu.onContextMenu}>
 			<td className="name-cell">
-				<button type="button" className="row-name" onClick={() => run.pick(group.nodes)} onKeyDown={menu.onKeyDown} title={strings.actions.pickAll}>
+				<button
+					type="button"
+					className="row-name"
+					onClick={() => run.pick(group.nodes)}
+					onKeyDown={menu.onKeyDown}
+					title={strings.actions.pickAll}
+				>
 					{group.name}
 				</button>
 			</td>

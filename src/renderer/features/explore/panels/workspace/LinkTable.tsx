@@ -64,7 +64,15 @@ interface LinkRowProps extends Pick<TableProps, "onMenu"> {
 }
 
 /** Memoised, because most snapshots change no link. */
-const LinkRow = memo(function LinkRow({ rowIndex, link, name, state, delay, isSelected, onMenu }: LinkRowProps): ReactElement {
+const LinkRow = memo(function LinkRow({
+	rowIndex,
+	link,
+	name,
+	state,
+	delay,
+	isSelected,
+	onMenu,
+}: LinkRowProps): ReactElement {
 	return (
 		<TargetRow rowIndex={rowIndex} target={{ kind: "link", link }} name={name} isSelected={isSelected} onMenu={onMenu}>
 			<td>

@@ -28,7 +28,9 @@ function Rows({ filter, onMenu }: TableProps): ReactElement {
 	const flights = useRunState((state) => state.listed?.flights);
 	const selection = useRunState((state) => state.selection);
 	const nameOfNode = (node: number): string => plan.nodes[node]?.name ?? "?";
-	const matches = (flights ?? []).filter(({ from, to }) => nameOfNode(from).includes(filter) || nameOfNode(to).includes(filter));
+	const matches = (flights ?? []).filter(
+		({ from, to }) => nameOfNode(from).includes(filter) || nameOfNode(to).includes(filter),
+	);
 	return (
 		<>
 			<TargetTable
@@ -55,7 +57,9 @@ function Rows({ filter, onMenu }: TableProps): ReactElement {
 					);
 				}}
 			/>
-			{matches.length > rowsMax && <p className="soft more-messages">{labels.moreMessages(matches.length - rowsMax)}</p>}
+			{matches.length > rowsMax && (
+				<p className="soft more-messages">{labels.moreMessages(matches.length - rowsMax)}</p>
+			)}
 		</>
 	);
 }

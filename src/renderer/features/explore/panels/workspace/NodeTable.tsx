@@ -61,19 +61,42 @@ interface NodeRowProps extends Pick<TableProps, "onMenu"> {
 }
 
 const NodeRow = memo(
-	function NodeRow({ rowIndex, node, index, isSelected, isPicked, isLeader, suspectedBy, onMenu }: NodeRowProps): ReactElement {
+	function NodeRow({
+		rowIndex,
+		node,
+		index,
+		isSelected,
+		isPicked,
+		isLeader,
+		suspectedBy,
+		onMenu,
+	}: NodeRowProps): ReactElement {
 		const run = useRun();
 		const percent = Math.round(node.utilisationRatio * 100);
 		const checkboxCell = (
 			<td>
-				<input type="checkbox" aria-label={labels.pick(node.name)} checked={isPicked} onChange={() => run.togglePicked(index)} />
+				<input
+					type="checkbox"
+					aria-label={labels.pick(node.name)}
+					checked={isPicked}
+					onChange={() => run.togglePicked(index)}
+				/>
 			</td>
 		);
 		return (
-			<TargetRow rowIndex={rowIndex} target={{ kind: "node", node: index }} name={node.name} isSelected={isSelected} leadingCell={checkboxCell} onMenu={onMenu}>
+			<TargetRow
+				rowIndex={rowIndex}
+				target={{ kind: "node", node: index }}
+				name={node.name}
+				isSelected={isSelected}
+				leadingCell={checkboxCell}
+				onMenu={onMenu}
+			>
 				<td>
 					<NodeStateText state={nodeStateOf(node, { isLeader, isSuspected: suspectedBy > 0 })} />
-					{suspectedBy > 0 && <small className="tone-warning suspicion">{strings.topology.suspectedBy(suspectedBy)}</small>}
+					{suspectedBy > 0 && (
+						<small className="tone-warning suspicion">{strings.topology.suspectedBy(suspectedBy)}</small>
+					)}
 				</td>
 				<td>
 					<span className="bar" role="img" aria-label={`${percent}%`} title={`${percent}%`}>

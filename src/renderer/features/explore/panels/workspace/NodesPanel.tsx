@@ -1,6 +1,6 @@
 /**
- * The nodes panel, an accessible equivalent of the topology: all nodes, links and messages, and their actions, for keyboard and
- * screen reader.
+ * The nodes panel, an accessible equivalent of the topology: all nodes, links and messages, and their actions, for
+ * keyboard and screen reader.
  */
 import { type KeyboardEvent, type ReactElement, useCallback, useState } from "react";
 import { useApp, useRun } from "../../../../parts/context.ts";

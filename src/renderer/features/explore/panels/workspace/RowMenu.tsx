@@ -31,7 +31,13 @@ export function rowMenu(target: ActionTarget, name: string, onMenu: OpenMenu): R
 			event.preventDefault();
 		},
 		button: (
-			<button type="button" className="row-more" aria-haspopup="menu" aria-label={strings.workspace.actions(name)} onClick={openUnder}>
+			<button
+				type="button"
+				className="row-more"
+				aria-haspopup="menu"
+				aria-label={strings.workspace.actions(name)}
+				onClick={openUnder}
+			>
 				<MoreHorizontal size={17} aria-hidden="true" />
 			</button>
 		),

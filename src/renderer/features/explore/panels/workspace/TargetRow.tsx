@@ -24,7 +24,9 @@ export interface TargetRowProps {
 	readonly onMenu: OpenMenu;
 }
 
-/** Whether the target is among the causes or the effects of the selected event (its causal cone); undefined if neither. */
+/**
+ * Whether the target is among the causes or the effects of the selected event (its causal cone); undefined if neither.
+ */
 function findConeSide(cone: CausalCone | undefined, target: Target): ConeSide | undefined {
 	if (cone === undefined) return undefined;
 	switch (target.kind) {
@@ -37,7 +39,15 @@ function findConeSide(cone: CausalCone | undefined, target: Target): ConeSide | 
 	}
 }
 
-export function TargetRow({ rowIndex, target, name, isSelected, leadingCell, children, onMenu }: TargetRowProps): ReactElement {
+export function TargetRow({
+	rowIndex,
+	target,
+	name,
+	isSelected,
+	leadingCell,
+	children,
+	onMenu,
+}: TargetRowProps): ReactElement {
 	const run = useRun();
 	const select = (): void => void run.select(target);
 	// Moving the focus within the list selects; entering the list keeps the current selection.
@@ -45,13 +55,26 @@ export function TargetRow({ rowIndex, target, name, isSelected, leadingCell, chi
 		if (relatedTarget instanceof Element && relatedTarget.closest(".workspace") !== null) select();
 	};
 	const menu = rowMenu(target, target.kind === "link" ? name : targetName(run, target), onMenu);
-	const onKey = (event: KeyboardEvent<HTMLElement>): void => (event.key === "Enter" ? run.inspect(target) : menu.onKeyDown(event));
+	const onKey = (event: KeyboardEvent<HTMLElement>): void =>
+		event.key === "Enter" ? run.inspect(target) : menu.onKeyDown(event);
 	const side = useRunState(({ causality }) => findConeSide(causality?.cone, target));
 	return (
-		<tr aria-rowindex={rowIndex + 2} aria-selected={isSelected} className={side === undefined ? undefined : `cone-${side}`} onContextMenu={menu.onContextMenu}>
+		<tr
+			aria-rowindex={rowIndex + 2}
+			aria-selected={isSelected}
+			className={side === undefined ? undefined : `cone-${side}`}
+			onContextMenu={menu.onContextMenu}
+		>
 			{leadingCell}
 			<td className="name-cell">
-				<button type="button" className="row-name" onClick={select} onFocus={onFocus} onDoubleClick={() => run.inspect(target)} onKeyDown={onKey}>
+				<button
+					type="button"
+					className="row-name"
+					onClick={select}
+					onFocus={onFocus}
+					onDoubleClick={() => run.inspect(target)}
+					onKeyDown={onKey}
+				>
 					{name}
 				</button>
 				{side !== undefined && <ConeSign side={side} />}

@@ -1,4 +1,6 @@
-/** A table in the nodes panel. Long tables are virtualised, because every row updates many times a second during a run. */
+/**
+ * A table in the nodes panel. Long tables are virtualised, because every row updates many times a second during a run.
+ */
 import { useVirtualizer } from "@tanstack/react-virtual";
 import { type ReactElement, useLayoutEffect, useRef, useState } from "react";
 import { strings } from "../../../../strings.ts";
@@ -29,14 +31,20 @@ export function TargetTable({ title, columns, count, row }: TargetTableProps): R
 			<caption className="hidden-visually">{title}</caption>
 			<thead>
 				<tr>
-					{[...columns, { title: strings.workspace.openActions, isHidden: true }].map(({ title: head, isRightAligned, isHidden }: Column) => (
-						<th key={head} scope="col" className={isRightAligned ? "label right" : "label"}>
-							{isHidden ? <span className="hidden-visually">{head}</span> : head}
-						</th>
-					))}
+					{[...columns, { title: strings.workspace.openActions, isHidden: true }].map(
+						({ title: head, isRightAligned, isHidden }: Column) => (
+							<th key={head} scope="col" className={isRightAligned ? "label right" : "label"}>
+								{isHidden ? <span className="hidden-visually">{head}</span> : head}
+							</th>
+						),
+					)}
 				</tr>
 			</thead>
-			{count > unvirtualisedRowsMax ? <VirtualBody count={count} row={row} /> : <tbody>{Array.from({ length: count }, (_, rowIndex) => row(rowIndex))}</tbody>}
+			{count > unvirtualisedRowsMax ? (
+				<VirtualBody count={count} row={row} />
+			) : (
+				<tbody>{Array.from({ length: count }, (_, rowIndex) => row(rowIndex))}</tbody>
+			)}
 		</table>
 	);
 }
@@ -49,9 +57,21 @@ function VirtualBody({ count, row }: Pick<TargetTableProps, "count" | "row">): R
 	useLayoutEffect(() => {
 		const scrollElement = bodyRef.current?.closest(".scroll");
 		if (!scrollElement || bodyRef.current === null) return;
-		setOffset(Math.round(bodyRef.current.getBoundingClientRect().top - scrollElement.getBoundingClientRect().top + scrollElement.scrollTop));
+		setOffset(
+			Math.round(
+				bodyRef.current.getBoundingClientRect().top -
+					scrollElement.getBoundingClientRect().top +
+					scrollElement.scrollTop,
+			),
+		);
 	});
-	const virtualizer = useVirtualizer({ count, getScrollElement: findScrollElement, estimateSize: () => rowPx, overscan: overscanRows, scrollMargin: offsetPx });
+	const virtualizer = useVirtualizer({
+		count,
+		getScrollElement: findScrollElement,
+		estimateSize: () => rowPx,
+		overscan: overscanRows,
+		scrollMargin: offsetPx,
+	});
 	const items = virtualizer.getVirtualItems();
 	const [first, last] = [items[0], items.at(-1)];
 	return (
