@@ -90,8 +90,8 @@ function Bar({ run }: { readonly run: RunController }): ReactElement {
 							{text}
 						</span>
 						{markers.map(({ atUs: markUs, isHealed }, index) => (
-							// biome-ignore lint/suspicious/noArrayIndexKey: marks are never reordered
 							<i
+								// biome-ignore lint/suspicious/noArrayIndexKey: marks are never reordered
 								key={index}
 								className={isHealed ? "lesson-mark is-healed" : "lesson-mark"}
 								style={percentStyle("--at", markUs / lengthUs)}

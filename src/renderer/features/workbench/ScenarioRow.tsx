@@ -37,8 +37,8 @@ export function ScenarioRow(): ReactElement {
 				<Menu.Portal>
 					<Menu.Content className="menu workbench-faults" align="start" collisionPadding={8}>
 						{faults.map((line, index) => (
-							// biome-ignore lint/suspicious/noArrayIndexKey: a line can occur twice
 							<Menu.Item
+								// biome-ignore lint/suspicious/noArrayIndexKey: a line can occur twice
 								key={index}
 								className="menu-item"
 								aria-label={labels.faults.remove(faultText(line, plan))}

@@ -39,8 +39,8 @@ export function RowChart({ run, series, isSelectable }: RowChartProps): ReactEle
 					<RowName run={run} label={label} isSelectable={isSelectable} />
 					<div className="row-chart-bars" aria-hidden="true">
 						{numbers[row]?.map((number, point) => (
-							// biome-ignore lint/suspicious/noArrayIndexKey: intervals are never reordered
 							<i
+								// biome-ignore lint/suspicious/noArrayIndexKey: intervals are never reordered
 								key={point}
 								style={{ "--height": number === 0 ? 0 : Math.max(0.15, Math.sqrt(number / yMax)) } as CSSProperties}
 							/>
