@@ -15,6 +15,8 @@ import "./style/tokens.css";
 import "./style/base.css";
 import "./style/start.css";
 import "./features/library/labs.css";
+import "./features/assignments/assignments.css";
+import "./style/code-text.css";
 import "./features/marking/marking.css";
 import "./features/teacher/teacher.css";
 import "./features/explore/explore.css";
