@@ -1,5 +1,5 @@
 /**
- * All UI strings of the window, merged from the tables in strings/. Service views have theirs in strings/views/; event
+ * All UI strings of the window, merged from the tables of the features. Service views import their own tables. Event
  * descriptions come from src/shared, which the CLI also uses.
  */
 

@@ -5,6 +5,7 @@ import { readTree, rootDirectory } from "./files.ts";
 import { buildImportGraph } from "./import-graph.ts";
 import { checkImportRules, describeViolation, entryPoints, type Manifest } from "./import-rules.ts";
 import { parseImports } from "./imports.ts";
+import { findMisplacedFiles } from "./levels.ts";
 
 const manifest: Manifest = {
 	dependencies: { zod: "1", "better-sqlite3": "1", react: "1", "@noble/hashes": "1" },
@@ -26,6 +27,10 @@ describe("the project's import graph", () => {
 	test("obeys every import rule", () => {
 		const projectManifest = JSON.parse(readFileSync(join(rootDirectory, "package.json"), "utf8")) as Manifest;
 		expect(checkImportRules(graph, projectManifest).map(describeViolation)).toEqual([]);
+	});
+
+	test("has every module in its place", () => {
+		expect(findMisplacedFiles(graph)).toEqual([]);
 	});
 
 	test("contains imports from every layer", () => {
@@ -55,7 +60,7 @@ describe("the import rules", () => {
 				"src/core/node-api.ts": `import type { unit } from "../shared/units.ts";`,
 				"src/core/kernel.ts": `import "./node-api.ts"; import { sha256 } from "@noble/hashes/sha2.js";`,
 				"src/os/echo/echo.ts": `import type { Api } from "../../core/node-api.ts"; import "../../shared/units.ts";`,
-				"src/main/cli.ts": `import "../core/kernel.ts"; import "../os/echo/echo.ts"; import "node:fs"; import "./threads/host.ts"; import "./session-store/database.ts";`,
+				"src/main/cli.ts": `import "../core/kernel.ts"; import "../os/echo/echo.ts"; import "node:fs"; import "./threads/host.ts"; import "./database/database.ts";`,
 				"src/main/threads/host.ts": `import { Worker } from "node:worker_threads";`,
 				"src/main/database/database.ts": `import Database from "better-sqlite3";`,
 				"src/main/electron.ts": `import { app } from "electron";`,
@@ -113,16 +118,23 @@ describe("the import rules", () => {
 		["main may not import the renderer", "src/main/a.ts", `import "../renderer/main.tsx";`, /other processes/],
 		[
 			"a folder may not import its own level",
-			"src/renderer/screens/a.ts",
-			`import "../lesson/Stage.tsx";`,
-			/lesson is on the same level as/,
+			"src/renderer/features/marking/a.ts",
+			`import "../lessons/Stage.tsx";`,
+			/lessons is on the same level as/,
 		],
 		[
 			"a view may not import the lesson page",
 			"src/renderer/views/raft/a.ts",
-			`import "../../lesson/Stage.tsx";`,
-			/lesson is above src\/renderer\/views/,
+			`import "../../features/lessons/Stage.tsx";`,
+			/lessons is above src\/renderer\/views/,
 		],
+		[
+			"a feature's state may not import its components",
+			"src/renderer/features/lessons/state/a.ts",
+			`import "../Stage.tsx";`,
+			/lessons is above src\/renderer\/features\/lessons\/state/,
+		],
+		["shared has levels too", "src/shared/text/a.ts", `import "../units.ts";`, /units\.ts is above src\/shared\/text/],
 		[
 			"a folder may not import an entry point",
 			"src/main/cli/a.ts",
@@ -190,6 +202,7 @@ describe("the import rules", () => {
 	];
 	test.each(forbidden)("%s", (_claim, path, text, expectedMessage) => {
 		const otherFiles = {
+			"src/shared/units.ts": "",
 			"src/core/kernel.ts": "",
 			"src/os/echo.ts": "",
 			"src/main/cli.ts": "",
@@ -250,19 +263,33 @@ describe("the import rules", () => {
 		).toEqual([]);
 	});
 
-	test("report a folder without a level once", () => {
-		const files = {
-			"src/main/other/a.ts": `import "./b.ts";`,
-			"src/main/other/b.ts": "",
-			"src/main/cli.ts": `import "./other/a.ts";`,
-		};
-		expect(findViolations(files)).toEqual([expect.stringMatching(/^src\/main\/other has no level/)]);
+	test.each([
+		"src/main/other/a.ts",
+		"src/main/lab-service/a.ts",
+		"src/shared/a.ts",
+		"src/renderer/features/other/a.ts",
+	])("report that %s has no level", (path) => {
+		expect(findMisplacedFiles(buildImportGraph(new Map([[path, ""]])))).toEqual([
+			expect.stringContaining(`${path} has no level`),
+		]);
+	});
+
+	test("report a general module until a second feature uses it", () => {
+		const files = new Map([
+			["src/renderer/state/votes.ts", ""],
+			["src/renderer/features/lessons/a.ts", `import "../../state/votes.ts";`],
+		]);
+		expect(findMisplacedFiles(buildImportGraph(files))).toEqual([
+			expect.stringContaining("used only by src/renderer/features/lessons"),
+		]);
+		files.set("src/renderer/features/marking/a.ts", `import "../../state/votes.ts";`);
+		expect(findMisplacedFiles(buildImportGraph(files))).toEqual([]);
 	});
 
 	test("detect forbidden transitive loads, ignoring type-only imports", () => {
 		const files = {
 			"src/main/simulation/cluster-thread.ts": `import "./wire.ts";`,
-			"src/main/simulation/wire.ts": `import { open } from "../session-store/database.ts";`,
+			"src/main/simulation/wire.ts": `import { open } from "../database/database.ts";`,
 			"src/main/database/database.ts": `import Database from "better-sqlite3";`,
 		};
 		expect(findViolations(files)).toEqual([
@@ -273,7 +300,7 @@ describe("the import rules", () => {
 		expect(
 			findViolations({
 				...files,
-				"src/main/simulation/wire.ts": `import type { open } from "../session-store/database.ts";`,
+				"src/main/simulation/wire.ts": `import type { open } from "../database/database.ts";`,
 			}),
 		).toEqual([]);
 	});

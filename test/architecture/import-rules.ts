@@ -1,6 +1,7 @@
 /** The layering rules of docs/architecture.md as data, each with its reason, and the code that checks them. */
 import { isTestFile } from "./files.ts";
 import { type Edge, findChain, findCycles, type ImportGraph } from "./import-graph.ts";
+import { explainLevelViolation, isUnder } from "./levels.ts";
 
 interface Layer {
 	readonly name: string;
@@ -11,41 +12,7 @@ interface Layer {
 	readonly forbidsNodeBuiltins: boolean;
 	/** Allowed npm packages. If undefined, any declared package is allowed. */
 	readonly packages?: readonly string[];
-	/**
-	 * The layer's own folders, lowest level first. A folder may import only from lower levels. Files directly in the
-	 * layer, such as entry points, are above all levels unless listed.
-	 */
-	readonly levels?: readonly (readonly string[])[];
 }
-
-const mainLevels = [
-	["sandbox"],
-	["threads", "processes"],
-	["session-store"],
-	["simulation"],
-	["run"],
-	["export", "progress"],
-	["batch"],
-	["assignment", "lesson-export", "maelstrom"],
-	["log-queries", "marking"],
-	["lab-service"],
-	["web"],
-	["cli", "window"],
-];
-
-const rendererLevels = [
-	["maths", "strings", "style"],
-	["strings.ts"],
-	["connection"],
-	["state"],
-	["drawing", "parts"],
-	["views"],
-	["actions"],
-	["timeline", "topology"],
-	["export", "panels"],
-	["workbench"],
-	["dialogs", "editor", "lesson", "screens"],
-];
 
 /** Packages that do pure computation: no clock, no I/O, no runtime code generation. */
 const purePackages = [
@@ -101,7 +68,6 @@ const layers: readonly Layer[] = [
 		mayImport: ["src/os", "src/core", "src/shared"],
 		reason: "the renderer and the preload script run in other processes",
 		forbidsNodeBuiltins: false,
-		levels: mainLevels,
 	},
 	{
 		name: "src/preload",
@@ -121,7 +87,6 @@ const layers: readonly Layer[] = [
 		],
 		reason: "the UI is derived from the event log and must not depend on the kernel or the host",
 		forbidsNodeBuiltins: true,
-		levels: rendererLevels,
 	},
 ];
 
@@ -136,7 +101,7 @@ const restrictedImports: readonly RestrictedImport[] = [
 	{
 		name: "better-sqlite3",
 		kind: "package",
-		allowedIn: /^src\/main\/session-store\/database(-[a-z-]+)?\.ts$/,
+		allowedIn: /^src\/main\/database\/database\.ts$/,
 		reason: "database.ts wraps all SQLite access and its errors",
 	},
 	{
@@ -257,12 +222,6 @@ function layerOf(path: string): Layer | undefined {
 	return layers.find(({ name }) => isUnder(path, name));
 }
 
-function isUnder(path: string, layerOrFile: string): boolean {
-	const expected = layerOrFile.split("/");
-	const actual = path.split("/");
-	return expected.every((part, index) => part === "*" || part === actual[index]);
-}
-
 function describeTarget({ to }: Edge): string {
 	switch (to.kind) {
 		case "builtin":
@@ -277,51 +236,6 @@ function describeTarget({ to }: Edge): string {
 }
 
 type Finding = Pick<Violation, "problem" | "reason">;
-
-/**
- * The folder or file directly in `layer` that contains `path`, and its level. The level is undefined for an unlisted
- * folder.
- */
-function locate(
-	path: string,
-	{ name, levels = [] }: Layer,
-): { readonly part: string; readonly level: number | undefined } {
-	const [child = "", ...rest] = path.slice(name.length + 1).split("/");
-	const part = `${name}/${child}`;
-	const level = levels.findIndex((names) => names.includes(child));
-	if (level >= 0) return { part, level };
-	return { part, level: rest.length === 0 ? levels.length : undefined };
-}
-
-function checkLevels(fromPath: string, toPath: string, layer: Layer): Finding | undefined {
-	if (!layer.levels) return undefined;
-	const from = locate(fromPath, layer);
-	const to = locate(toPath, layer);
-	// `findUnlistedFolders` reports a folder without a level once, instead of at each import.
-	if (from.level === undefined || to.level === undefined) return undefined;
-	if (from.part === to.part || to.level < from.level || from.level === layer.levels.length) return undefined;
-	const relation = to.level === from.level ? "on the same level as" : "above";
-	return {
-		problem: `imports ${toPath}`,
-		reason: `${to.part} is ${relation} ${from.part}; a folder may import only from lower levels, so that folders cannot form a cycle`,
-	};
-}
-
-function findUnlistedFolders(graph: ImportGraph): Violation[] {
-	const folders = graph.files.flatMap((file) => {
-		const layer = layerOf(file);
-		if (!layer?.levels || isTestFile(file)) return [];
-		const { part, level } = locate(file, layer);
-		return level === undefined ? [part] : [];
-	});
-	return [...new Set(folders)].map((folder) => ({
-		chain: [folder],
-		location: folder,
-		problem: "has no level",
-		reason:
-			"a folder's level determines what it may import; add it to test/architecture/import-rules.ts and docs/architecture.md",
-	}));
-}
 
 function checkFileImport(
 	edge: Edge & { to: { kind: "file" | "missing" } },
@@ -339,7 +253,10 @@ function checkFileImport(
 	if (isTestFile(to.path) && !isHelperImport)
 		return { problem: `imports the test ${to.path}`, reason: "production code must not depend on tests" };
 	if (!layer) return undefined;
-	if (isUnder(to.path, layer.name)) return checkLevels(from, to.path, layer);
+	if (isUnder(to.path, layer.name)) {
+		const reason = explainLevelViolation({ from, to: to.path });
+		return reason === undefined ? undefined : { problem: `imports ${to.path}`, reason };
+	}
 	if (layer.mayImport.some((allowed) => isUnder(to.path, allowed))) return undefined;
 	const allowed = layer.mayImport.length > 0 ? `only ${layer.mayImport.join(" and ")}` : "nothing outside itself";
 	return { problem: `imports ${to.path}`, reason: `${layer.name} may import ${allowed}: ${layer.reason}` };
@@ -402,7 +319,7 @@ function findForbiddenLoads(graph: ImportGraph): Violation[] {
 }
 
 /**
- * Returns all rule violations: direct ones in file order, then unlisted folders, forbidden transitive loads and cycles.
+ * Returns all rule violations: direct ones in file order, then forbidden transitive loads and cycles.
  */
 export function checkImportRules(graph: ImportGraph, manifest: Manifest): readonly Violation[] {
 	const starts = entryPoints.filter((entry) => graph.edgesOf.has(entry));
@@ -420,7 +337,7 @@ export function checkImportRules(graph: ImportGraph, manifest: Manifest): readon
 		problem: "is part of an import cycle",
 		reason: "modules in a cycle can only be understood, tested and loaded together",
 	}));
-	return [...directViolations, ...findUnlistedFolders(graph), ...findForbiddenLoads(graph), ...cycles];
+	return [...directViolations, ...findForbiddenLoads(graph), ...cycles];
 }
 
 export function describeViolation({ chain, location, problem, reason }: Violation): string {

@@ -1,11 +1,11 @@
-/** Checks that all UI text is in src/renderer/strings: components hard-code none, and no string is unused. */
+/** Checks that all UI text is in string tables: components hard-code none, and no string is unused. */
 import { describe, expect, test } from "vitest";
 import { strings } from "../../src/renderer/strings.ts";
 import { isTestFile, readTree, rootDirectory } from "./files.ts";
 
-const stringsFolder = "src/renderer/strings";
+const isStringTable = (path: string): boolean => /\/strings\/|\/(lesson-)?strings\.ts$/.test(path);
 const sources = [...readTree(rootDirectory, ["src/renderer"], [".ts", ".tsx"])].filter(
-	([path]) => !isTestFile(path) && !path.startsWith(stringsFolder),
+	([path]) => !isTestFile(path) && !isStringTable(path),
 );
 
 const withoutComments = (text: string): string =>
@@ -37,7 +37,7 @@ function findHardCodedText(text: string): readonly string[] {
 }
 
 describe("UI strings", () => {
-	test("are not hard-coded outside strings/", () => {
+	test("are not hard-coded outside the string tables", () => {
 		expect(sources.length).toBeGreaterThan(100);
 		expect(sources.flatMap(([path, text]) => findHardCodedText(text).map((match) => `${path} has ${match}`))).toEqual(
 			[],

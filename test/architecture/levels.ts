@@ -1,0 +1,148 @@
+/**
+ * The order of the folders within a layer, as in docs/development/architecture.md. A part is a folder or a single file,
+ * and may import only parts on lower levels. A file belongs to the longest listed path that contains it.
+ */
+import { isTestFile } from "./files.ts";
+import type { ImportGraph } from "./import-graph.ts";
+
+/** Paths relative to the layer, lowest level first. */
+type Levels = readonly (readonly string[])[];
+
+const sharedLevels: Levels = [
+	["errors.ts"],
+	["program", "text"],
+	["units.ts"],
+	["encoding"],
+	["codec.ts", "search"],
+	["fact.ts", "plan"],
+	["events"],
+	["check"],
+	["command"],
+	["lab", "projection"],
+	["batch", "drawing", "lab-editor", "lesson", "session"],
+	["assignment"],
+	["marking"],
+	["contract"],
+];
+
+const mainLevels: Levels = [
+	["files", "sandbox"],
+	["database", "processes", "threads"],
+	["session-store"],
+	["simulation"],
+	["run"],
+	["export", "progress"],
+	["batch"],
+	["assignment", "lesson-export", "maelstrom"],
+	["log-queries", "marking"],
+	["lab-service/connection", "lab-service/transfers"],
+	["lab-service/jobs", "lab-service/library"],
+	["lab-service/progress", "lab-service/runs"],
+	["lab-service/batches", "lab-service/editor", "lab-service/marking", "lab-service/sessions"],
+	["lab-service/resource-usage.ts"],
+	["lab-service/lab-service.ts"],
+	["web"],
+	["cli", "window"],
+	["cli.ts", "electron.ts", "web.ts"],
+];
+
+/** A feature has up to three parts: its strings, its `state`, which renders nothing, and its components. */
+const rendererLevels: Levels = [
+	["maths", "strings", "style"],
+	["features/*/strings", "features/*/strings.ts"],
+	["strings.ts"],
+	["connection"],
+	["state"],
+	["features/explore/state", "features/learners/state", "features/marking/state"],
+	["features/library/state", "features/workbench/state"],
+	["features/lessons/state"],
+	["features/assignments/state", "shell"],
+	["features/batches/state", "features/editor/state"],
+	["app"],
+	["drawing", "parts"],
+	["features/learners", "views"],
+	["features/explore/actions"],
+	["features/explore/timeline", "features/explore/topology", "keys.ts"],
+	["features/explore/export", "features/explore/panels"],
+	["features/library", "features/workbench"],
+	[
+		"features/assignments",
+		"features/batches",
+		"features/connection-lost",
+		"features/editor",
+		"features/explore",
+		"features/help",
+		"features/lessons",
+		"features/marking",
+		"features/teacher",
+	],
+	["App.tsx"],
+	["main.tsx"],
+];
+
+const levelsByLayer: Readonly<Record<string, Levels>> = {
+	"src/shared": sharedLevels,
+	"src/main": mainLevels,
+	"src/renderer": rendererLevels,
+};
+
+interface Part {
+	readonly path: string;
+	readonly level: number;
+}
+
+/** Whether `path` is `pattern` or inside it. `*` matches one folder name. */
+export function isUnder(path: string, pattern: string): boolean {
+	const segments = path.split("/");
+	return pattern.split("/").every((expected, index) => expected === "*" || expected === segments[index]);
+}
+
+const depthOf = (path: string): number => path.split("/").length;
+const truncate = (path: string, depth: number): string => path.split("/").slice(0, depth).join("/");
+const layerOf = (path: string): string => truncate(path, 2);
+
+function findPart(path: string): Part | undefined {
+	const layer = layerOf(path);
+	const parts = (levelsByLayer[layer] ?? []).flatMap((patterns, level) =>
+		patterns
+			.map((pattern) => `${layer}/${pattern}`)
+			.filter((pattern) => isUnder(path, pattern))
+			.map((pattern) => ({ path: truncate(path, depthOf(pattern)), level })),
+	);
+	return parts.sort((a, b) => depthOf(b.path) - depthOf(a.path))[0];
+}
+
+/** Says why an import within a layer is forbidden. Files without a level are left to `findMisplacedFiles`. */
+export function explainLevelViolation({ from, to }: { from: string; to: string }): string | undefined {
+	const importer = findPart(from);
+	const imported = findPart(to);
+	if (importer === undefined || imported === undefined) return undefined;
+	if (importer.path === imported.path || imported.level < importer.level) return undefined;
+	const relation = imported.level === importer.level ? "on the same level as" : "above";
+	const rule = "a folder may import only from lower levels, so that folders cannot form a cycle";
+	return `${imported.path} is ${relation} ${importer.path}; ${rule}`;
+}
+
+/** Renderer folders for code that several features use. */
+const generalFolders = ["maths", "parts", "state"].map((name) => `src/renderer/${name}`);
+
+/** The feature that contains all importers of `file`, if there is one. */
+function findOnlyFeature(graph: ImportGraph, file: string): string | undefined {
+	const importers = graph.files.filter(
+		(path) => !isTestFile(path) && graph.edgesOf.get(path)?.some(({ to }) => to.kind === "file" && to.path === file),
+	);
+	const [folder, ...otherFolders] = new Set(importers.map((path) => truncate(path, 4)));
+	return folder?.startsWith("src/renderer/features/") && otherFolders.length === 0 ? folder : undefined;
+}
+
+/** Reports modules that have no level, and modules in a general folder that belong to one feature. */
+export function findMisplacedFiles(graph: ImportGraph): string[] {
+	const files = graph.files.filter((file) => layerOf(file) in levelsByLayer && !isTestFile(file));
+	return files.flatMap((file) => {
+		if (findPart(file) === undefined) {
+			return [`${file} has no level; move it into a listed folder, or list its folder in test/architecture/levels.ts`];
+		}
+		const feature = generalFolders.some((folder) => isUnder(file, folder)) ? findOnlyFeature(graph, file) : undefined;
+		return feature === undefined ? [] : [`${file} is used only by ${feature}; move it there`];
+	});
+}
