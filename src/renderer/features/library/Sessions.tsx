@@ -1,10 +1,10 @@
 /** The session library: newest first, searchable and operable by keyboard. */
 import { type KeyboardEvent, type ReactElement, useState } from "react";
 import { useApp } from "../../parts/context.ts";
-import { OpenFileButton } from "../../parts/OpenFileButton.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { LibraryUsage } from "./LibraryUsage.tsx";
+import { OpenFileButton } from "./OpenFileButton.tsx";
 import { SessionRow } from "./SessionRow.tsx";
 
 const labels = strings.start;

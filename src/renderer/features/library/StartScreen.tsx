@@ -3,12 +3,12 @@ import { ChevronRight, Code, FlaskConical, GraduationCap, PencilRuler } from "lu
 import type { ReactElement } from "react";
 import { useApp } from "../../parts/context.ts";
 import { NoticeRows } from "../../parts/Notices.tsx";
-import { OpenFileButton } from "../../parts/OpenFileButton.tsx";
 import { TopBar } from "../../parts/TopBar.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { LearnerButton } from "../learners/LearnerButton.tsx";
 import { Lessons, showExercises } from "./Lessons.tsx";
+import { OpenFileButton } from "./OpenFileButton.tsx";
 import { Drafts } from "./OwnLabs.tsx";
 import { SessionRow } from "./SessionRow.tsx";
 

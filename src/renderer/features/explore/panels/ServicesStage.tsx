@@ -8,7 +8,6 @@ import { type ReactElement, useEffect, useMemo, useState } from "react";
 import type { FactEntry } from "../../../../shared/projection/latest-facts.ts";
 import { useApp, useRun, useRunState } from "../../../parts/context.ts";
 import { useStore } from "../../../state/store.ts";
-import { Throttle } from "../../../state/throttle.ts";
 import { strings } from "../../../strings.ts";
 import { ConeLine } from "../../../views/parts/ConeLine.tsx";
 import { EmptyView } from "../../../views/parts/EmptyView.tsx";
@@ -19,6 +18,7 @@ import { isSameRequest, LatestFactsFeed, type LatestFactsRequest } from "../stat
 import type { RunController } from "../state/run-controller.ts";
 import { isPlaying, type RunState, shownUs } from "../state/run-state.ts";
 import { busyDelayMs } from "../state/snapshot-feed.ts";
+import { Throttle } from "../state/throttle.ts";
 import { Topology } from "../topology/Topology.tsx";
 
 const labels = strings.services;

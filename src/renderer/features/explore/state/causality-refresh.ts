@@ -6,9 +6,9 @@
 
 import { LatestRequest } from "../../../state/latest-request.ts";
 import type { Store } from "../../../state/store.ts";
-import { Throttle } from "../../../state/throttle.ts";
 import { causalEventsMax } from "./event-detail.ts";
 import type { RunState } from "./run-state.ts";
+import { Throttle } from "./throttle.ts";
 
 export type LoadedEvent = Pick<RunState, "detail" | "causality">;
 

@@ -4,8 +4,8 @@
 import type { LabClient } from "../../../../shared/contract/client.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 import type { Store } from "../../../state/store.ts";
-import { Throttle } from "../../../state/throttle.ts";
 import type { RunState } from "./run-state.ts";
+import { Throttle } from "./throttle.ts";
 
 const intervalMs = 500;
 

@@ -15,7 +15,6 @@ import { type Speed, toLiveSpeed } from "../../../maths/speed-scale.ts";
 import type { LineView, PausedPush, RunView, StatusPush, WaitFor } from "../../../state/contract-types.ts";
 import { ignoreRejection } from "../../../state/ignore-rejection.ts";
 import { Store } from "../../../state/store.ts";
-import type { Throttle } from "../../../state/throttle.ts";
 import { strings } from "../../../strings.ts";
 import { CausalityRefresh } from "./causality-refresh.ts";
 import { loadEventDetail } from "./event-detail.ts";
@@ -39,6 +38,7 @@ import {
 	type TimeBase,
 } from "./run-state.ts";
 import { SnapshotFeed } from "./snapshot-feed.ts";
+import type { Throttle } from "./throttle.ts";
 
 const linesMax = 500;
 /** The read progress is hidden after this long without an update. */

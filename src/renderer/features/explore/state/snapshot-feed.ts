@@ -8,9 +8,9 @@ import type { LabClient } from "../../../../shared/contract/client.ts";
 import type { StateSnapshot } from "../../../state/contract-types.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 import type { Store } from "../../../state/store.ts";
-import { Throttle } from "../../../state/throttle.ts";
 import { LatestFactsFeed } from "./latest-facts-feed.ts";
 import { isPlaying, type RunState } from "./run-state.ts";
+import { Throttle } from "./throttle.ts";
 
 /** A request that takes longer shows the busy indicator. */
 export const busyDelayMs = 350;

@@ -1,10 +1,10 @@
 /** Opens a file through the native dialog in Electron, or a file input in the browser. */
 import { FolderOpen } from "lucide-react";
 import { type ReactElement, useRef } from "react";
-import { fileExtensions, importFiles, openFileDialog } from "../app/import-files.ts";
-import { useStore } from "../state/store.ts";
-import { strings } from "../strings.ts";
-import { useApp } from "./context.ts";
+import { fileExtensions, importFiles, openFileDialog } from "../../app/import-files.ts";
+import { useApp } from "../../parts/context.ts";
+import { useStore } from "../../state/store.ts";
+import { strings } from "../../strings.ts";
 
 export function OpenFileButton({ className = "button" }: { readonly className?: string }): ReactElement {
 	const app = useApp();
