@@ -49,7 +49,8 @@ async function setScene(
 
 async function setLessonScene(driver: WindowDriver, { lesson, step, answer }: LessonScene): Promise<void> {
 	const { page } = driver;
-	const [nextButton, heading] = [page.locator(".lesson-foot .go"), page.locator(".lesson-words h2")];
+	const nextButton = page.locator(".lesson-foot .go");
+	const heading = page.locator(".lesson-words h2");
 	const skip = driver.button("Skip to the result");
 	await driver.openLesson(lesson);
 	await page.locator(".lesson-foot").waitFor();

@@ -8,7 +8,9 @@ const groupsRatioMax = 1.3;
 const runWith = (executor: string): Promise<LabCost> => runLab(["fifty-servers", "--executor", executor]);
 
 export async function benchExecutors(): Promise<BenchResult> {
-	const [inline, groups, threads] = [await runWith("inline"), await runWith("groups"), await runWith("threads")];
+	const inline = await runWith("inline");
+	const groups = await runWith("groups");
+	const threads = await runWith("threads");
 	if (groups.digest !== inline.digest || threads.digest !== inline.digest)
 		throw new Error("the executor changed the run");
 	const metrics = {

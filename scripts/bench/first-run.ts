@@ -38,10 +38,8 @@ export async function benchFirstRun(): Promise<BenchResult> {
 			const shownMs = performance.now();
 			await startLab(page, {});
 			await page.locator(".clock", { hasText: /00:0[1-9]/ }).waitFor();
-			const [startSeconds, runSeconds] = [
-				rounded((shownMs - startedMs) / 1_000),
-				rounded((performance.now() - shownMs) / 1_000),
-			];
+			const startSeconds = rounded((shownMs - startedMs) / 1_000);
+			const runSeconds = rounded((performance.now() - shownMs) / 1_000);
 			const memoryMb = process.platform === "linux" ? peakMb() : 0;
 			return {
 				name: "first-run",

@@ -16,7 +16,8 @@ import { runProgram } from "./lab-child.ts";
 import { type BenchResult, rounded } from "./result.ts";
 
 const cli = join(import.meta.dirname, "..", "..", "out", "main", "cli.js");
-const [smallCount, largeCount] = [50, 200];
+const smallCount = 50;
+const largeCount = 200;
 const runCount = 25;
 const growthMax = 1.15;
 

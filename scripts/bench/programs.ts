@@ -68,7 +68,8 @@ async function measureNodeMb(folder: string, kind: Kind): Promise<number> {
 
 export function benchPrograms(): Promise<BenchResult> {
 	return withTempFolder(async (folder) => {
-		const [serviceUs, programUs] = [await measureStepUs(folder, "service"), await measureStepUs(folder, "program")];
+		const serviceUs = await measureStepUs(folder, "service");
+		const programUs = await measureStepUs(folder, "program");
 		return {
 			name: "programs",
 			metrics: {

@@ -43,8 +43,10 @@ function measureCommits(servers: number): Measurement {
 	const commitIndex = (): number =>
 		Math.max(...plan.nodes.slice(0, servers).map((_, node) => kernel.inspect(node)?.store?.commit as number));
 	kernel.advance({ untilUs: warmUpSeconds * 1_000_000 });
-	const [commitsBefore, eventsBefore] = [commitIndex(), kernel.log.eventCount];
-	const [startedCpu, startedMs] = [process.cpuUsage(), performance.now()];
+	const commitsBefore = commitIndex();
+	const eventsBefore = kernel.log.eventCount;
+	const startedCpu = process.cpuUsage();
+	const startedMs = performance.now();
 	kernel.advance({ untilUs: plan.untilUs });
 	const { user, system } = process.cpuUsage(startedCpu);
 	const wallSeconds = (performance.now() - startedMs) / 1_000;

@@ -57,7 +57,8 @@ export function benchTracing(): Promise<BenchResult> {
 			on: measureRun(plan, realStartSpan),
 			off: measureRun(plan, noopStartSpan),
 		}));
-		const [on, off] = [cheapest(pairs.map((pair) => pair.on)), cheapest(pairs.map((pair) => pair.off))];
+		const on = cheapest(pairs.map((pair) => pair.on));
+		const off = cheapest(pairs.map((pair) => pair.off));
 		metrics[`${lab}: spans on over off`] = rounded(on.cpuMs / off.cpuMs);
 		notes.push(`${lab} ${on.events} events with spans, ${off.events} without`);
 	}

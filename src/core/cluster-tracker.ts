@@ -8,8 +8,10 @@ import { NodeClock } from "./clock.ts";
 import type { ClusterView, NodeEvent } from "./node-api.ts";
 import { Philox } from "./random.ts";
 
-const [bootedId, crashedId] = [kindId("nodeBooted"), kindId("nodeCrashed")];
-const [steppedId, driftChangedId] = [kindId("clockStepped"), kindId("clockDriftChanged")];
+const bootedId = kindId("nodeBooted");
+const crashedId = kindId("nodeCrashed");
+const steppedId = kindId("clockStepped");
+const driftChangedId = kindId("clockDriftChanged");
 const eventKinds = new Map<number, NodeEvent["kind"]>([
 	[bootedId, "booted"],
 	[crashedId, "crashed"],

@@ -35,10 +35,8 @@ describe("the digest", () => {
 	});
 
 	test("depends on the order and number of events and on the header", () => {
-		const [a, b] = [
-			[1, 6, 0, 0, 0, 0],
-			[2, 6, 0, 0, 0, 0],
-		];
+		const a = [1, 6, 0, 0, 0, 0];
+		const b = [2, 6, 0, 0, 0, 0];
 		const digests = [
 			computeDigest([a, b]),
 			computeDigest([b, a]),

@@ -13,7 +13,10 @@ function referencePhilox(counter: Words, key: readonly [number, number]): number
 	for (let round = 0; round < 10; round++) {
 		const product0 = 0xd2511f53n * x0;
 		const product1 = 0xcd9e8d57n * x2;
-		[x0, x1, x2, x3] = [(product1 >> 32n) ^ x1 ^ k0, product1 & mask, (product0 >> 32n) ^ x3 ^ k1, product0 & mask];
+		x0 = (product1 >> 32n) ^ x1 ^ k0;
+		x1 = product1 & mask;
+		x2 = (product0 >> 32n) ^ x3 ^ k1;
+		x3 = product0 & mask;
 		k0 = (k0 + 0x9e3779b9n) & mask;
 		k1 = (k1 + 0xbb67ae85n) & mask;
 	}

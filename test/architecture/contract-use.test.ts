@@ -13,7 +13,8 @@ const readLayerSource = (layer: string): string =>
 		.map(([, text]) => text)
 		.join("\n");
 
-const [rendererSource, mainSource] = [readLayerSource("src/renderer"), readLayerSource("src/main")];
+const rendererSource = readLayerSource("src/renderer");
+const mainSource = readLayerSource("src/main");
 
 /** Whether the quoted name follows one of the prefixes (regex sources). A mention in a type does not count as a use. */
 const isUsedIn = (text: string, prefixes: readonly string[], name: string): boolean =>

@@ -144,7 +144,8 @@ describe("thirty hand-ins, seven of them defective,", () => {
 			goodAnswers.why,
 			"Because the answer takes time.",
 		]);
-		const [pointsColumn, commentColumn] = [header.indexOf("points"), header.indexOf("comment")];
+		const pointsColumn = header.indexOf("points");
+		const commentColumn = header.indexOf("comment");
 		// Spreadsheets in some locales write semicolons and decimal commas.
 		const filled = [
 			header,

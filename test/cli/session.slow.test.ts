@@ -387,7 +387,8 @@ describe("verify", () => {
 			await quorate(["run", "ping", "--executor", "inline", "--seed", seed, "--save", path]);
 			return (await quorate(["replay", path])).out.split("\n");
 		}) as [Promise<string[]>, Promise<string[]>];
-		const [first, second] = [await firstReplay, await secondReplay];
+		const first = await firstReplay;
+		const second = await secondReplay;
 		const index = first.findIndex((line, at) => line !== second[at]);
 		expect(difference).toMatchObject({ index, exact: true });
 		expect(first[index]).toContain(difference?.recorded.split("  ")[1]);

@@ -16,7 +16,8 @@ test("the class view records two rounds of votes and shows the counts next to th
 
 	// The drawing and the result stay hidden until the class has decided.
 	expect(await page.locator(".stage-view").count()).toBe(0);
-	const [errorOption, opensOption] = ["“I get an error.”", "“The file opens after a few seconds.”"];
+	const errorOption = "“I get an error.”";
+	const opensOption = "“The file opens after a few seconds.”";
 	await page.getByLabel(`Hands for ${errorOption}, First vote`).fill("12");
 	await page.getByLabel(`Hands for ${opensOption}, First vote`).fill("4");
 	await driver.button(`One more hand for ${opensOption}`).click();

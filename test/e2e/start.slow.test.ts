@@ -133,7 +133,8 @@ function spawnInGroup(command: readonly string[], env: NodeJS.ProcessEnv = {}): 
 			...env,
 		},
 	});
-	let [out, errors] = ["", ""];
+	let out = "";
+	let errors = "";
 	const stderrListeners = new Set<() => void>();
 	child.stdout.setEncoding("utf8").on("data", (text: string) => {
 		out += text;

@@ -285,14 +285,10 @@ export class WindowDriver {
 	async lasso(...nodes: readonly string[]): Promise<void> {
 		const positions = await Promise.all(nodes.map((node) => this.positionOf(node)));
 		const marginPx = 34;
-		const [left, right] = [
-			Math.min(...positions.map(({ x }) => x)) - marginPx,
-			Math.max(...positions.map(({ x }) => x)) + marginPx,
-		];
-		const [top, bottom] = [
-			Math.min(...positions.map(({ y }) => y)) - marginPx,
-			Math.max(...positions.map(({ y }) => y)) + marginPx,
-		];
+		const left = Math.min(...positions.map(({ x }) => x)) - marginPx;
+		const right = Math.max(...positions.map(({ x }) => x)) + marginPx;
+		const top = Math.min(...positions.map(({ y }) => y)) - marginPx;
+		const bottom = Math.max(...positions.map(({ y }) => y)) + marginPx;
 		await this.page.getByRole("button", { name: "Lasso" }).click();
 		const { mouse } = this.page;
 		await mouse.move(left, top);

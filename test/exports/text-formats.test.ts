@@ -86,7 +86,8 @@ describe("shiviz", () => {
 
 	test("also parses with ShiViz's default expression, as when pasted", async () => {
 		const log = await exportAs("shiviz");
-		const [opened, pasted] = [checkShivizLog(log), checkShivizLog(asPasted(log))];
+		const opened = checkShivizLog(log);
+		const pasted = checkShivizLog(asPasted(log));
 		expect(pasted.map(({ host, clock, text: description }) => [host, clock, description])).toEqual(
 			opened.map(({ host, clock, kind, text: description }, i) => [
 				host,
@@ -106,7 +107,8 @@ describe("shiviz", () => {
 		let deliveryCount = 0;
 		jsonlEvents.forEach(({ kind, fields }, i) => {
 			const sendIndex = kind === "messageDelivered" ? sent.get(`${fields.from}#${fields.sequence}`) : undefined;
-			const [send, delivery] = [events[sendIndex ?? -1], events[i]];
+			const send = events[sendIndex ?? -1];
+			const delivery = events[i];
 			if (send === undefined || delivery === undefined) return;
 			deliveryCount++;
 			expect(happenedBefore(send, delivery)).toBe(true);

@@ -88,7 +88,8 @@ test("an export can be limited to the visible range", async () => {
 		.split("\n")
 		.slice(1)
 		.map((line) => JSON.parse(line) as { readonly atUs: number });
-	const [first, last] = [lines[0]?.atUs ?? 0, lines.at(-1)?.atUs ?? 0];
+	const first = lines[0]?.atUs ?? 0;
+	const last = lines.at(-1)?.atUs ?? 0;
 	expect(last - first).toBeLessThan(20_000_000);
 	expect(lines.length).toBeLessThan(20_000);
 	await job.getByRole("button", { name: "Dismiss" }).click();

@@ -20,7 +20,9 @@ function setUpConnection({
 	readonly answer?: () => Promise<unknown>;
 	readonly backlogBytes?: () => number;
 } = {}) {
-	const [received, handled, closed]: [LabFrame[], HandledCall[], string[]] = [[], [], []];
+	const received: LabFrame[] = [];
+	const handled: HandledCall[] = [];
+	const closed: string[] = [];
 	const clock = { nowMs: 0 };
 	const connection = new Connection({
 		port: {

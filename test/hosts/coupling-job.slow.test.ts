@@ -12,7 +12,8 @@ beforeEach(() => {
 afterEach(() => lab.close());
 
 test("the benchmark runs in the background, and every window receives its result", async () => {
-	const [client, other] = [lab.connectClient(), lab.connectClient()];
+	const client = lab.connectClient();
+	const other = lab.connectClient();
 	await Promise.all([client.welcome, other.welcome]);
 	const firstProgress = nextPush(
 		other,

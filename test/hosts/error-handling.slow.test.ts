@@ -27,7 +27,8 @@ const queryView = (run: string) => client.call("log.view", { run, atUs: 500_000 
 
 describe("external changes to session files", () => {
 	test("queries on a removed session fail, and other sessions are unaffected", async () => {
-		const [removedRun, intactRun] = [await recordRun("gone"), await recordRun("kept")];
+		const removedRun = await recordRun("gone");
+		const intactRun = await recordRun("kept");
 		rmSync(lab.service.library.pathOf("gone"));
 		await expect(queryView(removedRun)).rejects.toMatchObject({ code: "session-not-found" });
 		expect((await queryView(intactRun)).view.events).toBeGreaterThan(0);
@@ -119,7 +120,8 @@ describe("external changes to session files", () => {
 
 	test("a different session at the same path is not mistaken for the original", async () => {
 		const library = lab.service.library;
-		const [first, second] = [await recordRun("first"), await recordRun("second")];
+		const first = await recordRun("first");
+		const second = await recordRun("second");
 		await queryView(first);
 		const { run: live } = await client.call("runs.start", startRequest("ping", { startPaused: true, session: "live" }));
 		for (const name of ["first", "live"]) rmSync(library.pathOf(name));

@@ -93,11 +93,13 @@ async function sendAll(
 	frames: readonly HostileFrame[],
 	openWindow: OpenRawWindow,
 ): Promise<{ readonly replies: number; readonly refusals: number }> {
-	let [replies, refusals] = [0, 0];
+	let replies = 0;
+	let refusals = 0;
 	for (let batchStart = 0; batchStart < frames.length; batchStart += framesPerWindow) {
 		const batch = frames.slice(batchStart, batchStart + framesPerWindow);
 		const callNamesById = new Map(batch.flatMap(({ call }) => (call === null ? [] : [[call.id, call.name] as const])));
-		let [responseCount, wake] = [0, (): void => {}];
+		let responseCount = 0;
+		let wake = (): void => {};
 		const defects: string[] = [];
 		const window = await openWindow((frame) => {
 			if (frame.kind === "push") return;

@@ -16,7 +16,8 @@ let otherClient: LabClient;
 beforeAll(async () => {
 	lab = testLab();
 	otherLab = testLab(lab.folder);
-	[client, otherClient] = [lab.connectClient(), otherLab.connectClient()];
+	client = lab.connectClient();
+	otherClient = otherLab.connectClient();
 	await Promise.all([client.welcome, otherClient.welcome]);
 });
 
@@ -118,7 +119,8 @@ describe("lab files", () => {
 	test.skipIf(process.platform === "win32")(
 		"a file opened by path is saved in place, also from a draft in another process",
 		async () => {
-			const [target, link] = [join(lab.folder, "target.yaml"), join(lab.folder, "link.yaml")];
+			const target = join(lab.folder, "target.yaml");
+			const link = join(lab.folder, "link.yaml");
 			writeFileSync(target, ping, { mode: 0o600 });
 			symlinkSync(target, link);
 			const document = await read({ kind: "file", own: (await lab.service.openLab(link)).own });

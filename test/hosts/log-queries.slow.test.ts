@@ -214,7 +214,8 @@ describe("log queries", () => {
 		expect(events).toBeGreaterThan(33_000); // more than one scan slice
 		const other = lab.connectClient();
 		await other.welcome;
-		const [progress, otherProgress]: [Push<"reading">[], unknown[]] = [[], []];
+		const progress: Push<"reading">[] = [];
+		const otherProgress: unknown[] = [];
 		client.on("reading", (reading) => void progress.push(reading));
 		other.on("reading", (reading) => void otherProgress.push(reading));
 		const densityQuery = { run, fromUs: 0, toUs: 8_000_000, buckets: 100, nodes: null };

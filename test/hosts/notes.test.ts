@@ -65,7 +65,9 @@ test("notes can be changed and deleted during and after a run", async () => {
 	const { run } = await client.call("runs.start", startRequest("ping", { session: "noted", startPaused: true }));
 	const add = async (text: string) =>
 		(await client.call("notes.add", { session: "noted", branch: 0, eventIndex: -1, text })).note;
-	const [first, second, third] = [await add("the frist ping"), await add("wrong"), await add("right")];
+	const first = await add("the frist ping");
+	const second = await add("wrong");
+	const third = await add("right");
 	const change = ({ id: _, ...note }: typeof first, newText: string | null) =>
 		client.call("notes.change", { session: "noted", note, newText });
 	await change(first, "the first ping");

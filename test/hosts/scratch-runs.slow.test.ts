@@ -132,7 +132,8 @@ test.each([0, 0.5, 1, 2])(
 		const atUs = ratio * labDurationUs;
 		await advance(run, atUs);
 		await crashFirstNode(run, null);
-		const [stopped, finished] = [await fork(run, atUs), await fork(run, atUs)];
+		const stopped = await fork(run, atUs);
+		const finished = await fork(run, atUs);
 		expect(stopped.session).toMatch(/^Who leads \d{4}-/);
 		expect(stopped.untilUs).toBeGreaterThan(atUs);
 		expect(await client.call("log.view", { run: stopped.run, atUs })).toEqual(

@@ -243,7 +243,8 @@ describe("the socket", () => {
 	});
 
 	test("closes only the connection that sent an oversized frame", async () => {
-		const [good, bad] = [await openSocket(), await openSocket()];
+		const good = await openSocket();
+		const bad = await openSocket();
 		const ended = waitForClose(bad);
 		bad.send(new Uint8Array(windowFrameBytesMax + 1));
 		expect(await ended).toBe(1009);

@@ -141,7 +141,8 @@ test("the faults are visible in the node's state and as bands", () => {
 		story: ["1s slow disk server-1 5x for 2s", "2s fill disk server-1", "2s fail requests server-1 50% for 3s"],
 	});
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
-	const [projection, bands] = [new Projection(plan), new BandFold(plan)];
+	const projection = new Projection(plan);
+	const bands = new BandFold(plan);
 	kernel.log.observe({
 		onEvent(words, start, index) {
 			projection.apply(words, start, index);

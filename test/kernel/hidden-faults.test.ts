@@ -61,11 +61,9 @@ test("an expression gives the node and the time only after the fault", () => {
 		kernel.log.observe(fold);
 		return () => fold.read(kernel.nowUs).number;
 	};
-	const [time, isNode, isOther] = [
-		observe("hiddenFault"),
-		observe(`hiddenFault of ${node} >= 0s`),
-		observe(`hiddenFault of ${other} >= 0s`),
-	];
+	const time = observe("hiddenFault");
+	const isNode = observe(`hiddenFault of ${node} >= 0s`);
+	const isOther = observe(`hiddenFault of ${other} >= 0s`);
 	kernel.advance({ untilUs: atUs });
 	expect([time(), isNode(), isOther()]).toEqual([null, 0, 0]);
 	kernel.advance({ untilUs: atUs + 1 });

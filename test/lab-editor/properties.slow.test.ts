@@ -128,7 +128,8 @@ describe.each(labIds.map((lab, seed) => ({ lab, seed })))("$lab", ({ lab, seed }
 				const parent = path
 					.slice(0, -1)
 					.reduce<unknown>((value, key) => (value as Record<string, unknown>)[key], expected) as never[];
-				const [key, value] = [path.at(-1) as number, choose([...values, undefined, undefined, undefined])];
+				const key = path.at(-1) as number;
+				const value = choose([...values, undefined, undefined, undefined]);
 				if (value !== undefined) parent[key] = value as never;
 				else if (Array.isArray(parent)) parent.splice(key, 1);
 				else delete parent[key];

@@ -136,7 +136,8 @@ describe("movie-night", () => {
 		const locationOf = (index: number): Place | undefined =>
 			placeOf(plan.switches[index - plan.nodes.length]?.name ?? "");
 		const latencyPairs = plan.links.flatMap(({ a, b, forward }) => {
-			const [from, to] = [locationOf(a), locationOf(b)];
+			const from = locationOf(a);
+			const to = locationOf(b);
 			return from === undefined || to === undefined ? [] : [[forward.floorUs, propagationUs(distanceKm(from, to))]];
 		});
 		expect(latencyPairs).toHaveLength(3);

@@ -8,6 +8,7 @@ import { walkLesson } from "../../src/main/run/lesson-walk.ts";
 import { longLessons } from "./long-lessons.ts";
 
 test.each(lessonIds().filter((id) => !longLessons.includes(id)))("the claims of %s hold with other seeds", (id) => {
-	const [parsed, planOf] = [readLesson(id), createPlanCache()];
+	const parsed = readLesson(id);
+	const planOf = createPlanCache();
 	for (const seed of [1, 2]) expect(walkLesson(parsed, { seed, planOf }), `seed ${seed}`).toEqual([]);
 });

@@ -3,7 +3,8 @@ import { expect, test } from "vitest";
 import { readCanvasGradebook, readMoodleWorksheet } from "../support/gradebook-readers.ts";
 import { buildHandIn, Course, moodlePath, worksheetHeader } from "./course.ts";
 
-const [soloHandIn, pairHandIn] = [buildHandIn("Student 1"), buildHandIn("Student 1, Student 2")];
+const soloHandIn = buildHandIn("Student 1");
+const pairHandIn = buildHandIn("Student 1, Student 2");
 const worksheet = `${worksheetHeader}
 Participant 1,Student 1,Team B,,10.00,-,See me
 Participant 2,Student 2,Team B,,10.00,-,

@@ -167,10 +167,8 @@ describe("correcting the answer key", () => {
 
 test("two windows on one marking folder see each other's marks, key corrections and uploads, even uploads with the same file name", async () => {
 	const course = new Course();
-	const [firstWindow, secondWindow] = [
-		new MarkingFolder(course.file("window")),
-		new MarkingFolder(course.file("window")),
-	];
+	const firstWindow = new MarkingFolder(course.file("window"));
+	const secondWindow = new MarkingFolder(course.file("window"));
 	firstWindow.open(key);
 	for (const [folder, id] of [
 		[firstWindow, 1],

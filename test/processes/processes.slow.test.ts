@@ -112,7 +112,8 @@ describe.skipIf(process.platform === "win32")("real processes", () => {
 	};
 
 	test("Ctrl-C saves the run so far as unfinished, and leaves no process", async () => {
-		const [pidFile, session] = [newPidFile(), folder.file("interrupted.quorate")];
+		const pidFile = newPidFile();
+		const session = folder.file("interrupted.quorate");
 		const cli = startTest("marker", pidFile, session);
 		await expect.poll(() => existsSync(`${pidFile}.second-request`), { timeout: 30_000 }).toBe(true);
 		cli.child.kill("SIGINT");
@@ -137,7 +138,8 @@ describe.skipIf(process.platform === "win32")("real processes", () => {
 	test.each(["SIGINT", "SIGTERM", "SIGHUP"] as const)(
 		"%s before init_ok ends all processes, and says that nothing was saved",
 		async (signal) => {
-			const [pidFile, session] = [newPidFile(), folder.file(`${signal}.quorate`)];
+			const pidFile = newPidFile();
+			const session = folder.file(`${signal}.quorate`);
 			const cli = startTest("noInit", pidFile, session);
 			await expect.poll(() => readPids(pidFile), { timeout: 30_000 }).toHaveLength(2);
 			cli.child.kill(signal);

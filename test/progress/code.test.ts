@@ -9,7 +9,8 @@ const code = (text: string): LessonAction => ({ kind: "code", block: "counter", 
 const writerId = (index: number): string => index.toString(16).padStart(16, "0");
 
 test("a progress file has version 3 only if it has code, and carries the code to another computer", () => {
-	const [home, school] = [computerWithAda(), new Computer()];
+	const home = computerWithAda();
+	const school = new Computer();
 	const exportedVersion = (): unknown => JSON.parse(new TextDecoder().decode(home.transfer.exportFile("ada"))).version;
 	expect(exportedVersion()).toBe(2);
 	home.append("ada", [code("typed at home")]);

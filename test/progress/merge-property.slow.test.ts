@@ -22,7 +22,9 @@ test("computers that exchange progress files in any order converge, and neither 
 		const readAnswers = (computer: Computer): string[] =>
 			computer.log("ada").flatMap((action) => (action.kind === "answer" ? action.text : []));
 		for (const [index, { kind, on, pick, clockChangeMs }] of steps.entries()) {
-			const [computer, writer, text] = [computers[on] as Computer, writers[on] as string, String(index)];
+			const computer = computers[on] as Computer;
+			const writer = writers[on] as string;
+			const text = String(index);
 			computer.nowMs += clockChangeMs;
 			const answersBefore = readAnswers(computer);
 			if (kind === "reload") writers[on] = newWriter();

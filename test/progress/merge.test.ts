@@ -5,7 +5,8 @@ const assignment = "0123456789abcdef";
 const exportFile = (computer: Computer): Uint8Array => computer.transfer.exportFile("ada");
 
 test("a name corrected on another computer is imported, and an older file does not revert it", () => {
-	const [school, home] = [computerWithAda(), new Computer()];
+	const school = computerWithAda();
+	const home = new Computer();
 	const olderFile = exportFile(school);
 	home.import(olderFile);
 	home.store.rename({ learner: "ada", people: ["Ada L."] });
@@ -15,7 +16,8 @@ test("a name corrected on another computer is imported, and an older file does n
 });
 
 test("two copies of a learner stay separate on import if both their names and their answers differ", () => {
-	const [school, home] = [computerWithAda(), new Computer()];
+	const school = computerWithAda();
+	const home = new Computer();
 	home.import(exportFile(school));
 	home.store.rename({ learner: "ada", people: ["Bo"] });
 	home.append("ada", [answer("by Bo")]);
@@ -35,7 +37,8 @@ test("an imported file is not merged into a learner with the same name who alrea
 });
 
 test("a learner who enters their name before importing their progress file is not duplicated on either computer", () => {
-	const [school, home] = [computerWithAda(), new Computer()];
+	const school = computerWithAda();
+	const home = new Computer();
 	home.store.create({ learner: "typed", people: ["ada"] });
 	expect(home.import(exportFile(school), "typed").id).toBe("typed");
 	home.append("typed", [answer("second")]);
@@ -47,7 +50,8 @@ test.each([
 	["the same number merges", "1", [[answer("school"), answer("home")]]],
 	["another number, and so another seed, stays apart", "2", [[answer("school")], [answer("home")]]],
 ])("an assignment begun on a second computer with %s", (_, homeNumber, logs) => {
-	const [school, home] = [computerWithAda(), new Computer()];
+	const school = computerWithAda();
+	const home = new Computer();
 	home.import(exportFile(school));
 	home.nowMs += 60_000;
 	for (const [computer, number, text] of [

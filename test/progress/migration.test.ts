@@ -4,11 +4,9 @@ import { expect, test } from "vitest";
 import { foldLog } from "../../src/shared/lesson/lesson-work.ts";
 import { answer, Computer, copySampleLibrary, samplePath } from "./fixtures.ts";
 
-const [pairId, adaId, work] = [
-	"9c0f376a69fe80f151022f31775b93fa",
-	"c36ad92f0c871ae2ab9a5a2d6146a7d9",
-	"0c1a29e9b8e066d3",
-] as const;
+const pairId = "9c0f376a69fe80f151022f31775b93fa";
+const adaId = "c36ad92f0c871ae2ab9a5a2d6146a7d9";
+const work = "0c1a29e9b8e066d3";
 const practiceFile = readFileSync(samplePath("practice.progress.json"), "utf8");
 const assignmentFile = readFileSync(samplePath("assignment.progress.json"), "utf8");
 const legacyFilePath = ({ folder }: Computer, learner: string): string => join(folder, ".learners", `${learner}.json`);
@@ -96,7 +94,8 @@ test("migration reports an unreadable progress file, and continues despite that 
 });
 
 test("progress that was imported without its session files regains its runs when it returns to the original computer", () => {
-	const [school, home] = [createMigratedComputer(), new Computer()];
+	const school = createMigratedComputer();
+	const home = new Computer();
 	const { id } = home.import(assignmentFile);
 	expect(home.import(assignmentFile).id).toBe(id);
 	expect(home.log(id, work)).toMatchObject([{ kind: "restore", answers: { majority: { isGiven: true, run: null } } }]);

@@ -41,7 +41,8 @@ test("another check result fails verification, unless the rule of that check has
 		recordPing(folder.file(`${name}.quorate`), { lab: "tickets", ...options });
 		return verify(folder.file(`${name}.quorate`));
 	};
-	const [invariant, count] = ["no-ticket-twice", "goes-on"];
+	const invariant = "no-ticket-twice";
+	const count = "goes-on";
 	const olderEngine = { engineVersion: 2 };
 	const otherService = { serviceVersions: { "ticket-client": 1, "ticket-server": 99 } };
 	expect(await verifyWith("current", { invertedCheck: invariant })).toMatchObject({

@@ -50,10 +50,8 @@ async function query<Name extends QueryName & `log.${string}`>(
 	name: Name,
 	request: object,
 ): Promise<QueryResult<Name>> {
-	const [reader, hooks] = [
-		new LogReader({ registry: programRegistry() }),
-		{ onProgress: () => {}, yieldControl: async () => {} },
-	];
+	const reader = new LogReader({ registry: programRegistry() });
+	const hooks = { onProgress: () => {}, yieldControl: async () => {} };
 	const result = await reader.handle(name, { location, request } as QueryParams<Name>, hooks);
 	await reader.handle("forget", location, hooks);
 	return result;

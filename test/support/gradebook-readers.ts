@@ -26,12 +26,10 @@ export function readMoodleWorksheet(text: string): ReadonlyMap<string, ImportedG
 		if (index < 0) throw new Error(`the import finds no column "${column}"`);
 		return index;
 	};
-	const [id, grade, comments, name] = [
-		requireColumn("Identifier"),
-		requireColumn("Grade"),
-		requireColumn("Feedback comments"),
-		requireColumn("Full name"),
-	];
+	const id = requireColumn("Identifier");
+	const grade = requireColumn("Grade");
+	const comments = requireColumn("Feedback comments");
+	const name = requireColumn("Full name");
 	requireColumn("Last modified (grade)");
 	return new Map(
 		rows.map((row) => {

@@ -17,7 +17,8 @@ export interface ObservedRun {
 export function observeRun(labPlan: Plan, commands: Scenario = [], seed = 1): ObservedRun {
 	const story = [...labPlan.story, ...commands.map(([atUs, line]) => ({ atUs, line }))].sort((a, b) => a.atUs - b.atUs);
 	const plan = { ...labPlan, story };
-	const [list, checks] = [new EventList(plan), new CheckSet(plan, registry)];
+	const list = new EventList(plan);
+	const checks = new CheckSet(plan, registry);
 	runPlan({ ...plan, checks: [] }, seed, { observers: [list, checks] });
 	return {
 		list,

@@ -33,7 +33,8 @@ const commentCode = 1;
 function parseOptions(bytes: Buffer, comments: string[] = []): ReadonlyMap<number, Buffer> {
 	const options = new Map<number, Buffer>();
 	for (let offset = 0; offset < bytes.length; ) {
-		const [code, length] = [bytes.readUInt16LE(offset), bytes.readUInt16LE(offset + 2)];
+		const code = bytes.readUInt16LE(offset);
+		const length = bytes.readUInt16LE(offset + 2);
 		if (code === 0) {
 			if (length !== 0 || offset + 4 !== bytes.length) throw new Error("malformed end-of-options marker");
 			return options;
@@ -49,7 +50,8 @@ function parseOptions(bytes: Buffer, comments: string[] = []): ReadonlyMap<numbe
 function parseNameRecords(body: Buffer): readonly (readonly [string, string])[] {
 	const names: (readonly [string, string])[] = [];
 	for (let offset = 0; ; ) {
-		const [type, length] = [body.readUInt16LE(offset), body.readUInt16LE(offset + 2)];
+		const type = body.readUInt16LE(offset);
+		const length = body.readUInt16LE(offset + 2);
 		if (type === 0) return names;
 		const value = body.subarray(offset + 4, offset + 4 + length);
 		if (type !== 1 || value.at(-1) !== 0) throw new Error("invalid name resolution record");
@@ -79,7 +81,8 @@ export function parsePcapng(file: Buffer): PcapFile {
 	const names = new Map<string, string>();
 	const packets: PcapPacket[] = [];
 	for (let offset = 0; offset < file.length; ) {
-		const [type, length] = [file.readUInt32LE(offset), file.readUInt32LE(offset + 4)];
+		const type = file.readUInt32LE(offset);
+		const length = file.readUInt32LE(offset + 4);
 		if (length % 4 !== 0 || offset + length > file.length || file.readUInt32LE(offset + length - 4) !== length)
 			throw new Error(`the block at ${offset} has an invalid length`);
 		const body = file.subarray(offset + 8, offset + length - 4);

@@ -205,7 +205,8 @@ export class RaftCluster {
 
 	/** Whether two servers have different committed entries at an index. */
 	hasConflictingCommits(a: string, b: string): boolean {
-		const [raftA, raftB] = [this.server(a).raft, this.server(b).raft];
+		const raftA = this.server(a).raft;
+		const raftB = this.server(b).raft;
 		for (let index = Math.min(raftA.commit, raftB.commit); index > 0; index--)
 			if (raftA.log.termAt(index) !== raftB.log.termAt(index)) return true;
 		return false;

@@ -243,7 +243,8 @@ test("lanes are reordered and zoomed by keyboard, and every view highlights the 
 	await expect.poll(visibleEventCount, eventually).toBeLessThan(totalCount / 2);
 
 	const readHighlights = async () => {
-		const [topologyLines, timelineLines] = [(await staticLayer()).lines, (await timeline()).lines];
+		const topologyLines = (await staticLayer()).lines;
+		const timelineLines = (await timeline()).lines;
 		const hasLine = (lines: readonly string[], colour: string, isDashed: boolean): boolean =>
 			lines.some((line) => line.startsWith(colour) && line.includes(" ") === isDashed);
 		return {

@@ -33,7 +33,8 @@ test("a node's context menu pauses, slows, crashes and restarts it, and sets its
 	await driver.keyboard.press("m");
 	await driver.keyboard.press("2");
 	await driver.waitForRowState("web-1", "up");
-	const [position, otherPosition] = [await driver.positionOf("web-1"), await driver.positionOf("web-2")];
+	const position = await driver.positionOf("web-1");
+	const otherPosition = await driver.positionOf("web-2");
 	const expectStateAfter = async (state: string | RegExp, itemName: string, subitemName?: string): Promise<void> => {
 		await clickMenuItem(position, itemName, subitemName);
 		await driver.row("web-1").getByText(state).first().waitFor();
@@ -74,7 +75,8 @@ test("a link's context menu holds its messages, cuts and heals it, and sets its 
 	await driver.keyboard.press("2");
 	const linkName = "balancer – web-1";
 	await driver.waitForRowState(linkName, "up");
-	const [from, to] = [await driver.positionOf("balancer"), await driver.positionOf("web-1")];
+	const from = await driver.positionOf("balancer");
+	const to = await driver.positionOf("web-1");
 	const linkMidpoint = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
 	const expectStateAfter = async (state: string, itemName: string, subitemName?: string): Promise<void> => {
 		await clickMenuItem(linkMidpoint, itemName, subitemName);
@@ -107,7 +109,8 @@ test("the inspector shows that a crash clears memory but not the disk, and a wip
 	await driver.runUntil("1s");
 	await driver.keyboard.press("2");
 	await driver.row("server-1").getByRole("button", { name: "server-1", exact: true }).press("Enter");
-	const [memorySection, diskSection] = [driver.page.locator(".block.ram"), driver.page.locator(".block.disk")];
+	const memorySection = driver.page.locator(".block.ram");
+	const diskSection = driver.page.locator(".block.disk");
 	await memorySection.locator(".tree-row").first().waitFor();
 	await diskSection.locator("summary").first().waitFor();
 	const files = await diskSection.locator("summary .mono").allTextContents();

@@ -45,7 +45,8 @@ function findLayoutProblems(): Promise<readonly string[]> {
 						({ 0: word, index }) => (countLines(textNode, index, index + word.length) > 1 ? [word] : []),
 					),
 				);
-				const [fieldBox, listBox] = [field.getBoundingClientRect(), list.getBoundingClientRect()];
+				const fieldBox = field.getBoundingClientRect();
+				const listBox = list.getBoundingClientRect();
 				return fieldBox.left < listBox.left - 1 || fieldBox.right > listBox.right + 1
 					? [...splitWords, `out of its list: ${field.textContent}`]
 					: splitWords;

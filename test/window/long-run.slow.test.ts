@@ -9,10 +9,8 @@ test("the speed control ends before the branch button at 1024x768", async () => 
 	await driver.page.setViewportSize({ width: 1024, height: 768 });
 	await driver.start("ten-thousand-drives", "Start paused");
 	await driver.runUntil("12d");
-	const [speed, button] = [
-		await driver.page.locator(".speed-value").boundingBox(),
-		await driver.button(/^New branch here/).boundingBox(),
-	];
+	const speed = await driver.page.locator(".speed-value").boundingBox();
+	const button = await driver.button(/^New branch here/).boundingBox();
 	expect((speed?.x ?? Number.NaN) + (speed?.width ?? Number.NaN)).toBeLessThanOrEqual(button?.x ?? Number.NaN);
 });
 

@@ -33,7 +33,8 @@ function readViewport(): Promise<Viewport> {
 		}
 		const { clientWidth: width, clientHeight: height, _cyreg } = element as unknown as GraphContainer;
 		const { cy } = _cyreg;
-		const [zoom, pan] = [cy.zoom(), cy.pan()];
+		const zoom = cy.zoom();
+		const pan = cy.pan();
 		const isWhole = cy
 			.nodes()
 			.toArray()

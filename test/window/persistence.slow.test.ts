@@ -34,7 +34,8 @@ test("a dragged node and a hidden lane are restored when the session is reopened
 	await driver.keyboard.press("m");
 	await driver.keyboard.press("2");
 	const nodeIndex = (await driver.nodeNames()).indexOf("web-3");
-	const [initialPosition, dragStart] = [await readModelPosition(nodeIndex), await driver.positionOf("web-3")];
+	const initialPosition = await readModelPosition(nodeIndex);
+	const dragStart = await driver.positionOf("web-3");
 	await driver.page.mouse.move(dragStart.x, dragStart.y);
 	await driver.page.mouse.down();
 	await driver.page.mouse.move(dragStart.x + 30, dragStart.y - 60, { steps: 5 });
@@ -146,10 +147,8 @@ function cancelOnFirstProgress(): Promise<string> {
 		const { document, MutationObserver } = globalThis as unknown as BrowserGlobals;
 		return new Promise<string>((resolve) => {
 			const observer = new MutationObserver(() => {
-				const [progress, button] = [
-					document.querySelector(".jobs progress"),
-					document.querySelector(".jobs button[aria-label=Cancel]"),
-				];
+				const progress = document.querySelector(".jobs progress");
+				const button = document.querySelector(".jobs button[aria-label=Cancel]");
 				if (progress === null || button === null) return;
 				observer.disconnect();
 				resolve(progress.ariaLabel);

@@ -95,10 +95,8 @@ test("comparing sessions finds the first differing event, and finds no differenc
 	await compareWith("second");
 	const comparisonResult = driver.page.locator(".beside-verdict");
 	await comparisonResult.getByText(/^The first [1-9][\d,]* events? are the same\. Then:$/).waitFor();
-	const [thisBranch, otherBranch] = [
-		driver.page.getByRole("region", { name: "This branch: main branch · seed 1" }),
-		driver.page.getByRole("region", { name: "Other branch: main branch · seed 2" }),
-	];
+	const thisBranch = driver.page.getByRole("region", { name: "This branch: main branch · seed 1" });
+	const otherBranch = driver.page.getByRole("region", { name: "Other branch: main branch · seed 2" });
 	const texts = [
 		await thisBranch.locator(".beside-event").textContent(),
 		await otherBranch.locator(".beside-event").textContent(),

@@ -68,7 +68,8 @@ test("a rejected command is reported where it was issued: at the menu or in the 
 	await failDrive();
 	const notice = driver.page.locator(".said-here .notice");
 	await notice.getByText(/^“fail drive web-1 0” had no effect: /).waitFor();
-	const [noticeBox, rowBox] = [await notice.boundingBox(), await driver.row("web-1").boundingBox()];
+	const noticeBox = await notice.boundingBox();
+	const rowBox = await driver.row("web-1").boundingBox();
 	expect(Math.abs((noticeBox?.y ?? 0) - ((rowBox?.y ?? 0) + (rowBox?.height ?? 0)))).toBeLessThan(60);
 });
 

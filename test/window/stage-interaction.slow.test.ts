@@ -12,14 +12,14 @@ beforeEach(async () => {
 });
 
 test("Shift-drag selects the enclosed nodes, and Shift-click adds another node to the selection", async () => {
-	const [web4, web5, web3] = [
-		await driver.positionOf("web-4"),
-		await driver.positionOf("web-5"),
-		await driver.positionOf("web-3"),
-	];
+	const web4 = await driver.positionOf("web-4");
+	const web5 = await driver.positionOf("web-5");
+	const web3 = await driver.positionOf("web-3");
 	const { mouse } = driver.page;
-	const [left, right] = [Math.min(web4.x, web5.x) - 34, Math.max(web4.x, web5.x) + 34];
-	const [top, bottom] = [Math.min(web4.y, web5.y) - 24, Math.max(web4.y, web5.y) + 34];
+	const left = Math.min(web4.x, web5.x) - 34;
+	const right = Math.max(web4.x, web5.x) + 34;
+	const top = Math.min(web4.y, web5.y) - 24;
+	const bottom = Math.max(web4.y, web5.y) + 34;
 	await driver.keyboard.down("Shift");
 	await mouse.move(left, top);
 	await mouse.down();
@@ -35,7 +35,8 @@ test("Shift-drag selects the enclosed nodes, and Shift-click adds another node t
 });
 
 test("a left click on a node or a link shows its actions as buttons, and keeps a note that was being typed", async () => {
-	const [balancer, web1] = [await driver.positionOf("balancer"), await driver.positionOf("web-1")];
+	const balancer = await driver.positionOf("balancer");
+	const web1 = await driver.positionOf("web-1");
 	const action = (name: string) => driver.page.locator(".inspect-actions").getByRole("button", { name, exact: true });
 	const openNotes = () => driver.page.getByRole("tab", { name: "Notes" }).click();
 	await openNotes();

@@ -35,7 +35,8 @@ async function dragTimeline(deltaPx: number): Promise<void> {
 	const box = await driver.page.locator(".timeline-canvas").boundingBox();
 	if (box === null) throw new Error("the timeline is not visible");
 	const { mouse } = driver.page;
-	const [x, y] = [box.x + box.width / 2, box.y + box.height - 6];
+	const x = box.x + box.width / 2;
+	const y = box.y + box.height - 6;
 	await mouse.move(x, y);
 	await mouse.down();
 	await mouse.move(x + deltaPx / 2, y, { steps: 3 });

@@ -188,7 +188,8 @@ export class ActiveIntervals {
 		const { from, to } = this.#clause;
 		if (from.kind !== "event") return `the run did not reach ${describeBound(from, this.#plan)}`;
 		if (!this.#hasOpeningEventOccurred) return `no ${describeEvent(from, this.#plan)} happened`;
-		const [fromText, toText] = [describeBound(from, this.#plan), describeBound(to, this.#plan)];
+		const fromText = describeBound(from, this.#plan);
+		const toText = describeBound(to, this.#plan);
 		return this.#intervals.some(({ fromUs, toUs }) => fromUs <= toUs)
 			? `${fromText} has not happened yet`
 			: `${toText} happened before ${fromText}`;

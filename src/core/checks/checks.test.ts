@@ -8,7 +8,10 @@ import { CheckSet, createCheckFold } from "./check-set.ts";
 
 const plan = frontPlan();
 const names = plan.names;
-const [client, balancer, web1, web3] = [0, 1, 2, 4];
+const client = 0;
+const balancer = 1;
+const web1 = 2;
+const web3 = 4;
 const second = 1_000_000;
 
 function evaluate(expression: string, log: LogBuilder, endUs = 20 * second): CheckVerdict {
@@ -550,7 +553,8 @@ test("CheckSet returns the verdict of each check in plan order", () => {
 
 test("reading a verdict has no side effects", () => {
 	const fold = createCheckFold({ id: "x", expression: "maxUtilisation <= 0.5", shows: "" }, plan);
-	const [firstPart, secondPart] = [new LogBuilder(), new LogBuilder()];
+	const firstPart = new LogBuilder();
+	const secondPart = new LogBuilder();
 	addComputation(firstPart, 0, 800_000);
 	addComputation(secondPart, 900_000, 1_700_000);
 	firstPart.feed(fold);

@@ -10,7 +10,8 @@ import { ValueFold, type ValueReading } from "./value-fold.ts";
 
 const plan = frontPlan({ names: ["http.request", "role", "record", "visit"] });
 const second = 1_000_000;
-const [web1, web2] = [2, 3];
+const web1 = 2;
+const web2 = 3;
 
 const publish = (log: LogBuilder, atUs: number, node: number, name: string, value: PlainValue): number =>
 	log.add("factStated", { atUs, node }, { name: plan.names.indexOf(name) }, value);

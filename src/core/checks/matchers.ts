@@ -34,7 +34,8 @@ type NamedSubject = Pick<Extract<Subject, { kind: "measured" | "percentile" }>, 
 
 /** Matches measurements or finished spans by name and node. */
 export function namedMatcher(kind: "measured" | "spanFinished", { name, nodes }: NamedSubject, plan: Plan): Matcher {
-	const [mask, nameOffset] = [new NodeMask(nodes, plan.nodes.length), offsetOf(kind, "name")];
+	const mask = new NodeMask(nodes, plan.nodes.length);
+	const nameOffset = offsetOf(kind, "name");
 	return {
 		kindId: kindId(kind),
 		matches: (words, start) => words[start + nameOffset] === name && mask.has(words[start + recordNodeWord] as number),
@@ -58,11 +59,9 @@ function isProgramRequest(words: Int32Array, start: number): boolean {
 
 /** Matches sent messages by name, sender and receiver. */
 export function sentMatcher(route: MessageFilter, plan: Plan, types: MessageTypes | null): Matcher {
-	const [to, from, nameIndex] = [
-		new NodeMask(route.to, plan.nodes.length),
-		new NodeMask(route.from, plan.nodes.length),
-		route.name,
-	];
+	const to = new NodeMask(route.to, plan.nodes.length);
+	const from = new NodeMask(route.from, plan.nodes.length);
+	const nameIndex = route.name;
 	const matcher: Matcher = {
 		kindId: kindId("messageSent"),
 		matches: (words, start) =>
@@ -75,11 +74,9 @@ export function sentMatcher(route: MessageFilter, plan: Plan, types: MessageType
 
 /** Matches span starts or finishes of any status, by node and optionally by name. */
 export function spanMatcher(kind: "spanStarted" | "spanFinished", subject: NamedSubject, plan: Plan): Matcher {
-	const [nodes, nameIndex, nameOffset] = [
-		new NodeMask(subject.nodes, plan.nodes.length),
-		subject.name,
-		offsetOf(kind, "name"),
-	];
+	const nodes = new NodeMask(subject.nodes, plan.nodes.length);
+	const nameIndex = subject.name;
+	const nameOffset = offsetOf(kind, "name");
 	return {
 		kindId: kindId(kind),
 		matches: (words, start) =>
@@ -113,11 +110,9 @@ export function createMatcher(
 			return { kindId: sentId, matches: (words, start) => matches(words, start) && isRequest(words, start) };
 		}
 		case "delivered": {
-			const [to, from, nameIndex] = [
-				new NodeMask(subject.to, nodeCount),
-				new NodeMask(subject.from, nodeCount),
-				subject.name,
-			];
+			const to = new NodeMask(subject.to, nodeCount);
+			const from = new NodeMask(subject.from, nodeCount);
+			const nameIndex = subject.name;
 			const matcher: Matcher = {
 				kindId: kindId("messageDelivered"),
 				matches: (words, start) =>
@@ -128,11 +123,9 @@ export function createMatcher(
 			return withType(matcher, subject.type, types);
 		}
 		case "dropped": {
-			const [to, from, nameIndex] = [
-				new NodeMask(subject.to, nodeCount),
-				new NodeMask(subject.from, nodeCount),
-				subject.name,
-			];
+			const to = new NodeMask(subject.to, nodeCount);
+			const from = new NodeMask(subject.from, nodeCount);
+			const nameIndex = subject.name;
 			const reason = subject.reason === null ? -1 : dropReasons.indexOf(subject.reason);
 			const matcher: Matcher = {
 				kindId: kindId("messageDropped"),

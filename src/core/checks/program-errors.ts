@@ -14,7 +14,8 @@ import type { Matcher } from "./matcher.ts";
 import { NodeMask } from "./node-mask.ts";
 
 const reasonOffset = offsetOf("nodeCrashed", "reason");
-const [commandReason, exceptionReason] = [crashReasons.indexOf("command"), crashReasons.indexOf("exception")];
+const commandReason = crashReasons.indexOf("command");
+const exceptionReason = crashReasons.indexOf("exception");
 
 export function programErrorMatcher(nodes: NodeFilter, plan: Plan, services: ServiceRegistry): Matcher {
 	const mask = new NodeMask(nodes, plan.nodes.length);
@@ -24,7 +25,8 @@ export function programErrorMatcher(nodes: NodeFilter, plan: Plan, services: Ser
 	return {
 		kindId: kindId("nodeCrashed"),
 		matches(words, start) {
-			const [node, reason] = [words[start + recordNodeWord] as number, words[start + reasonOffset]];
+			const node = words[start + recordNodeWord] as number;
+			const reason = words[start + reasonOffset];
 			if (reason === commandReason || !mask.has(node)) return false;
 			return reason !== exceptionReason || !isIntentional(node, String(decode(bodyOf(words, start))));
 		},

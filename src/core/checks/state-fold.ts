@@ -25,7 +25,8 @@ import { NodeMask } from "./node-mask.ts";
 type StateSubject = Extract<Subject, { kind: "nodes" | "latest" }>;
 type State = number | string | null;
 
-const [factKindId, crashKindId] = [kindId("factStated"), kindId("nodeCrashed")];
+const factKindId = kindId("factStated");
+const crashKindId = kindId("nodeCrashed");
 const nameOffset = offsetOf("factStated", "name");
 
 /** A time at which the check did not hold. */

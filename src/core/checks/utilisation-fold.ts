@@ -94,7 +94,8 @@ class NodeTracker implements WindowSink {
 
 	/** Evaluates the non-final windows into `peak`, leaving this tracker unchanged. */
 	peek(endUs: number, peak: Peak): void {
-		const [savedPeak, evidenceEndUs] = [this.peak, this.#evidenceEndUs];
+		const savedPeak = this.peak;
+		const evidenceEndUs = this.#evidenceEndUs;
 		this.peak = peak;
 		this.busyWindow.peek(endUs, this);
 		this.peak = savedPeak;

@@ -152,7 +152,8 @@ test("every sampler is monotonic and returns non-negative integers", () => {
 	fc.assert(
 		fc.property(model, word, word, (anyModel, first, second) => {
 			const sampler = createJitterSampler(anyModel);
-			const [low, high] = [sampler(Math.min(first, second)), sampler(Math.max(first, second))];
+			const low = sampler(Math.min(first, second));
+			const high = sampler(Math.max(first, second));
 			for (const us of [low, high]) expect(Number.isSafeInteger(us) && us >= 0 && !Object.is(us, -0)).toBe(true);
 			expect(low).toBeLessThanOrEqual(high);
 		}),

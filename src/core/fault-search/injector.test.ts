@@ -45,7 +45,8 @@ test("the faults of a seed do not depend on how the caller slices the run", () =
 });
 
 test("delays and drops hit messages in transit, and their commands repeat the run", () => {
-	const [kernel, replay] = [newKernel(1), newKernel(1)];
+	const kernel = newKernel(1);
+	const replay = newKernel(1);
 	let refusedCount = 0;
 	kernel.log.observe({ kindIds: new Set([kindId("commandRefused")]), onEvent: () => refusedCount++ });
 	const faults = inject(spaceOf(["delay", "drop"]), kernel);

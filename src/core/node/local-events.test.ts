@@ -71,7 +71,8 @@ describe("LocalEvents", () => {
 
 	test("cancelling a fired event has no effect", () => {
 		const queue = new LocalEvents();
-		const [first, second] = [createEvent(1, 0, 1), createEvent(2, 0, 2)];
+		const first = createEvent(1, 0, 1);
+		const second = createEvent(2, 0, 2);
 		queue.push(first);
 		queue.push(second);
 		queue.pop();

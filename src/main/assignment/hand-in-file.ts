@@ -19,7 +19,11 @@ export interface OpenedHandIn {
 }
 
 /** Byte offsets of SQLite header fields: https://www.sqlite.org/fileformat2.html#the_database_header */
-const [pageSizeOffset, pageCountOffset, versionOffset, applicationIdOffset, headerBytes] = [16, 28, 60, 68, 100];
+const pageSizeOffset = 16;
+const pageCountOffset = 28;
+const versionOffset = 60;
+const applicationIdOffset = 68;
+const headerBytes = 100;
 
 interface FileHeader {
 	/** Session format version. */

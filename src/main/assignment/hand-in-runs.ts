@@ -57,7 +57,8 @@ function findUnmatchedCommand(session: Session, branch: number): string | null {
 		const sequence = words[
 			start + (kind === idOf.commandApplied ? sequenceOffsets.applied : sequenceOffsets.refused)
 		] as number;
-		const [line, atUs] = [String(decode(bodyOf(words, start))), atUsOf(event)];
+		const line = String(decode(bodyOf(words, start)));
+		const atUs = atUsOf(event);
 		const command = listedCommands.get(sequence);
 		if (command === undefined || command.atUs !== atUs || !line.startsWith(command.line)) return describe(line, atUs);
 		listedCommands.delete(sequence);

@@ -137,7 +137,8 @@ async function findValidSeeds(
 	{ testSeed, threads, onProgress }: SeedTester,
 ): Promise<readonly number[]> {
 	const validSeeds: number[] = [];
-	let [nextSeed, firstFailure] = [firstSeed, ""];
+	let nextSeed = firstSeed;
+	let firstFailure = "";
 	const seedLimit = firstSeed + requiredCount * triesPerSeed;
 	const testNextSeeds = async (): Promise<void> => {
 		while (validSeeds.length < requiredCount && nextSeed < seedLimit) {

@@ -28,7 +28,8 @@ export interface MergeRules<Result> {
 
 /** @throws QuorateError `usage` if there is no part, or if the parts belong to different batches */
 export function findParts(out: string, kind: string): FoundParts {
-	const [folder, prefix] = [dirname(out), basename(out)];
+	const folder = dirname(out);
+	const prefix = basename(out);
 	const names = (existsSync(folder) ? readdirSync(folder) : []).filter(
 		(name) => name.startsWith(prefix) && /^\.part-\d+-of-\d+\.jsonl$/.test(name.slice(prefix.length)),
 	);

@@ -9,7 +9,8 @@ import { printRunError } from "./crash-report.ts";
 import { Terminal } from "./terminal.ts";
 
 function createTerminal(): { readonly terminal: Terminal; stderr(): string } {
-	const [out, err] = [new PassThrough(), new PassThrough()];
+	const out = new PassThrough();
+	const err = new PassThrough();
 	return {
 		terminal: new Terminal(out as unknown as WriteStream, err as unknown as WriteStream, {}),
 		stderr: () => String(err.read() ?? ""),

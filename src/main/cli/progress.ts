@@ -26,7 +26,8 @@ export class Progress {
 		if (!this.#terminal.isInteractive || (done < total && nowMs - this.#drawnMs < redrawMs)) return;
 		this.#drawnMs = nowMs;
 		this.#start ??= { atMs: nowMs, done };
-		const [elapsedMs, doneSince] = [nowMs - this.#start.atMs, done - this.#start.done];
+		const elapsedMs = nowMs - this.#start.atMs;
+		const doneSince = done - this.#start.done;
 		const secondsLeft =
 			elapsedMs < estimateAfterMs || doneSince <= 0 ? 0 : Math.ceil(((total - done) * elapsedMs) / doneSince / 1_000);
 		const estimate = secondsLeft > 0 ? `, about ${formatWallTime(secondsLeft * 1_000).replace(".0", "")} left` : "";

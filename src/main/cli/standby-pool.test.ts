@@ -20,7 +20,8 @@ test.each([
 
 test("a command with other limits gets its own pool, and a taken pool outlives the standby", async () => {
 	const standby = new StandbyPool({ threads: 1 });
-	const [other, taken] = [standby.take({ threads: 2 }), standby.take({ threads: 1 })];
+	const other = standby.take({ threads: 2 });
+	const taken = standby.take({ threads: 1 });
 	onTestFinished(async () => void (await Promise.all([other.close(), taken.close()])));
 	await standby.close();
 	expect([other.threads, taken.threads]).toEqual([2, 1]);

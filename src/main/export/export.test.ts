@@ -181,7 +181,8 @@ describe("jsonl", () => {
 	it("exports exactly the events that match a filter", async () => {
 		const source = syntheticSource(2_000);
 		const all = await jsonLines(source);
-		const [fromUs, toUs] = [20_000, 60_000];
+		const fromUs = 20_000;
+		const toUs = 60_000;
 		const expected = all.filter(
 			({ atUs, node, kind }) => atUs >= fromUs && atUs <= toUs && node === "web-2" && kind !== "timerFired",
 		);

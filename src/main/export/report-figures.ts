@@ -130,7 +130,8 @@ export function chartsSection({ source, filter, branch, overview }: ReportData):
 		.sort((a, b) => b.sum - a.sum);
 	const perSecond = 1_000_000 / Math.max(1, series.stepUs);
 	const rate = (bytes: Uint8Array): Float32Array => toFloats(bytes).map((value) => value * perSecond);
-	const [p50, p99] = [toFloats(series.p50Us), toFloats(series.p99Us)];
+	const p50 = toFloats(series.p50Us);
+	const p99 = toFloats(series.p99Us);
 	const common = { fromUs, toUs, palette: pagePalette };
 	const figures = [
 		lines.length === 0

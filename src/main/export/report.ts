@@ -36,7 +36,8 @@ function checkSummaryLine(verdicts: readonly RecordedCheckResult[], isFinished: 
 	if (verdicts.length === 0) return htmlElement("p", "This lab has no checks.", "verdict open");
 	const countResults = (result: CheckResult): number =>
 		verdicts.filter((checkResult) => readStoredResult(checkResult, true) === result).length;
-	const [failedCount, undecidedCount] = [countResults("failed"), countResults("undecided")];
+	const failedCount = countResults("failed");
+	const undecidedCount = countResults("undecided");
 	if (failedCount > 0)
 		return htmlElement("p", `${resultMarks.failed} ${failedCount} of ${verdicts.length} checks failed`, "verdict bad");
 	if (undecidedCount > 0)

@@ -12,7 +12,8 @@ const loneSurrogate = /(?<!\\)(?:\\\\)*\\ud[89a-f]/;
 /** Returns `source` itself if its plan is well-formed, as every compiled plan is. */
 export function wellFormedSource(source: ExportSource): ExportSource {
 	if (!loneSurrogate.test(JSON.stringify([source.plan, source.header]))) return source;
-	const [plan, header] = [deepToWellFormed(source.plan), deepToWellFormed(source.header)];
+	const plan = deepToWellFormed(source.plan);
+	const header = deepToWellFormed(source.header);
 	return {
 		plan,
 		header,

@@ -257,10 +257,8 @@ class ItemWriter {
 
 	/** Adds a feedback identifier to the FEEDBACK outcome, which displays it. */
 	#showFeedback(feedback: string): Element {
-		const [currentFeedback, addedFeedback] = [
-			this.#element("variable", { identifier: "FEEDBACK" }),
-			this.#element("baseValue", { baseType: "identifier" }, [feedback]),
-		];
+		const currentFeedback = this.#element("variable", { identifier: "FEEDBACK" });
+		const addedFeedback = this.#element("baseValue", { baseType: "identifier" }, [feedback]);
 		return this.#element("setOutcomeValue", { identifier: "FEEDBACK" }, [
 			this.#element("multiple", {}, [currentFeedback, addedFeedback]),
 		]);

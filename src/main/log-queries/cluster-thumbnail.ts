@@ -16,7 +16,8 @@ export function buildClusterThumbnail({ nodes, switches, links }: Plan): Cluster
 	}
 	const pairs: [number, number][] = [];
 	for (const { a, b } of links) {
-		const [from, to] = [indexByVertex.get(a), indexByVertex.get(b)];
+		const from = indexByVertex.get(a);
+		const to = indexByVertex.get(b);
 		if (from !== undefined && to !== undefined && pairs.length < thumbnailLinksMax) pairs.push([from, to]);
 	}
 	return { nodes: included, links: pairs };

@@ -40,7 +40,8 @@ const copyKey = (from: number, sequence: number, copy: number): string => `${fro
 
 /** The name and type of the message that an event sends, and whether it is a reply. */
 export function identifySend(event: StoredEvent): Pick<Arrow, "name" | "type" | "isReply"> {
-	const [name, type] = [readWord(event, sentOffsets.name), event.messageType];
+	const name = readWord(event, sentOffsets.name);
+	const type = event.messageType;
 	return type === undefined
 		? { name, isReply: readWord(event, sentOffsets.inReplyTo) !== 0 }
 		: { name, type, isReply: isReplyType(type) };

@@ -25,7 +25,8 @@ const isProgramSendBetween = (
 	readWord(event, toOffset) === to;
 
 export function findSend({ session, branch }: OpenLog, delivery: StoredEvent): StoredEvent | undefined {
-	const [key, sentUs] = [deliveredMessageKey(delivery), readUs(delivery.words, delivery.start + sentUsOffset)];
+	const key = deliveredMessageKey(delivery);
+	const sentUs = readUs(delivery.words, delivery.start + sentUsOffset);
 	for (const event of session.events({ branch, fromUs: sentUs, toUs: sentUs, toIndex: delivery.index }))
 		if (kindOf(event) === idOf.messageSent && sentMessageKey(event) === key) return event;
 	return undefined;

@@ -26,7 +26,8 @@ describe("traces in a time range", () => {
 			const root = roots.get(readField("spanFinished", "spanSequence"));
 			const startedUs = readUs(words, start + offsetOf("spanFinished", "startedUs"));
 			if (root === undefined || root.startedUs !== startedUs || root.finishedUs >= 0) continue;
-			[root.finishedUs, root.status] = [log.atUs(index), spanStatuses[readField("spanFinished", "status")] ?? ""];
+			root.finishedUs = log.atUs(index);
+			root.status = spanStatuses[readField("spanFinished", "status")] ?? "";
 		}
 	}
 	const rootsInRange = [...roots.values()].filter(

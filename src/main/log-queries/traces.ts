@@ -98,10 +98,8 @@ export class TraceFold {
 	}
 
 	#onSpanStarted(event: StoredEvent): void {
-		const [traceNode, traceSequence] = [
-			readWord(event, startedOffsets.traceNode),
-			readWord(event, startedOffsets.traceSequence),
-		];
+		const traceNode = readWord(event, startedOffsets.traceNode);
+		const traceSequence = readWord(event, startedOffsets.traceSequence);
 		const key = keyOf(traceNode, traceSequence);
 		const existing = this.#traces.get(key);
 		if (existing !== undefined) {

@@ -28,12 +28,10 @@ export interface NodeError {
 }
 
 const logLinesMax = 10;
-const [sentKind, factKind, logKind, crashKind] = [
-	kindId("messageSent"),
-	kindId("factStated"),
-	kindId("logLine"),
-	kindId("nodeCrashed"),
-];
+const sentKind = kindId("messageSent");
+const factKind = kindId("factStated");
+const logKind = kindId("logLine");
+const crashKind = kindId("nodeCrashed");
 const receiverOffset = offsetOf("messageSent", "to");
 const factNameOffset = offsetOf("factStated", "name");
 const crashReasonOffset = offsetOf("nodeCrashed", "reason");

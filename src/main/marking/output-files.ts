@@ -87,7 +87,8 @@ export function writeOutputs(
 	const textsPath = join(folder, "texts.csv");
 	const toRelativePath = (path: string): string => relative(folder, path).replaceAll("\\", "/").normalize("NFC");
 	const backUp = (path: string, oldContent: Buffer): void => {
-		const [hash, recordedHash] = [hashContent(oldContent), manifest?.hashes[toRelativePath(path)]];
+		const hash = hashContent(oldContent);
+		const recordedHash = manifest?.hashes[toRelativePath(path)];
 		if (hash === recordedHash) return;
 		const { name, ext } = parse(path);
 		const backup = join(folder, "backups", `${name}-${hash.slice(0, 8)}${ext}`);

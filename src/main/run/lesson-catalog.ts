@@ -46,7 +46,9 @@ const filePattern = /^lesson(?:\.([a-z]{2,3}(?:-[A-Za-z0-9]{2,8})*))?\.md$/;
 const idPattern = /^[a-z][a-z0-9-]{0,62}$/;
 const defaultLanguage = "en";
 const lessonFile = "lesson.md";
-const [listedLessonsMax, invalidLessonsMax, problemCharsMax] = [1_000, 100, 4_000];
+const listedLessonsMax = 1_000;
+const invalidLessonsMax = 100;
+const problemCharsMax = 4_000;
 
 export function lessonsFolder(): string {
 	return join(dirname(labsFolder()), "lessons");
@@ -203,7 +205,8 @@ export interface ListOptions extends CatalogFolders {
 /** Lessons of the library that cannot be found by their name. */
 function misnamedLessons({ folder, library }: CatalogFolders): readonly InvalidFile[] {
 	if (library === undefined) return [];
-	const [ownFolder, shippedIds] = [libraryLessonsFolder(library), lessonIds(folder)];
+	const ownFolder = libraryLessonsFolder(library);
+	const shippedIds = lessonIds(folder);
 	const folderNames = foldersWith(ownFolder, lessonFile);
 	return listEntries(ownFolder).flatMap(({ name }) => {
 		const file = join(ownFolder, name);

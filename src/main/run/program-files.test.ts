@@ -143,7 +143,8 @@ describe("readProgram", () => {
 			"repo/a/far.js": 'require("../../x");',
 			"x.js": "",
 		});
-		const [repo, main] = [join(root, "repo"), join(root, "repo/a/b/main.js")];
+		const repo = join(root, "repo");
+		const main = join(root, "repo/a/b/main.js");
 		expect(() => readProgram(main)).toThrow(
 			expect.objectContaining({ advice: expect.stringMatching(/--root \S+repo'?$/) }),
 		);

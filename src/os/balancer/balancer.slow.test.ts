@@ -189,7 +189,8 @@ describe("a server that crashes", () => {
 		expect(upUs).toBeGreaterThan(3 * second);
 		expect(upUs).toBeLessThan(4 * second);
 		const shares = [0, 1, 2, 3, 4].map((after) => {
-			const [fromUs, toUs] = [upUs + after * second, upUs + (after + 1) * second];
+			const fromUs = upUs + after * second;
+			const toUs = upUs + (after + 1) * second;
 			return run.requestsTo("web-3", fromUs, toUs).length / run.requestsTo("web-1", fromUs, toUs).length;
 		});
 		expect(shares[0]).toBeLessThan(0.4);

@@ -168,7 +168,8 @@ describe("a visitor with a cookie", () => {
 			visitors,
 			balancer: { queueTimeout: "5s", tryTimeout: "5s", healthPeriod: "1s", healthTimeout: "900ms" },
 		});
-		const [bound, free] = [heard.filter(({ visitor }) => visitor <= 16), heard.filter(({ visitor }) => visitor > 16)];
+		const bound = heard.filter(({ visitor }) => visitor <= 16);
+		const free = heard.filter(({ visitor }) => visitor > 16);
 		// 16 visitors share one server, 8 the others. With a single queue, all would get the same number of answers.
 		expect(free.length / 8).toBeGreaterThan((2 * bound.length) / 16);
 	});

@@ -283,7 +283,8 @@ class DriveNode {
 	}
 
 	#report(): void {
-		const [dead, fitted] = [this.#failedDrives(), this.#spares.fitted()];
+		const dead = this.#failedDrives();
+		const fitted = this.#spares.fitted();
 		let piece: [number, readonly number[]][] = [];
 		let numbers = 0;
 		let isFirst = true;

@@ -106,7 +106,8 @@ export class UnitMap {
 
 	#move(unit: number, drive: number, by: 1 | -1): void {
 		const stripe = this.stripeOf(unit);
-		const [wasWhole, wasLost] = [this.isWhole(stripe), this.isLost(stripe)];
+		const wasWhole = this.isWhole(stripe);
+		const wasLost = this.isLost(stripe);
 		this.#holder[unit] = drive;
 		(this.#present[stripe] as number) += by;
 		this.#missingStripes += Number(wasWhole) - Number(this.isWhole(stripe));

@@ -34,10 +34,12 @@ export function nextRendition(
 	bufferedUs: number,
 	{ reservoirUs, fullUs }: BufferMap,
 ): number {
-	const [best, poorest] = [0, rates.length - 1];
+	const best = 0;
+	const poorest = rates.length - 1;
 	if (bufferedUs <= reservoirUs) return poorest;
 	if (bufferedUs >= fullUs) return best;
-	const [rateMin, rateMax] = [rates[poorest] as number, rates[best] as number];
+	const rateMin = rates[poorest] as number;
+	const rateMax = rates[best] as number;
 	const allowed = rateMin + ((rateMax - rateMin) * (bufferedUs - reservoirUs)) / (fullUs - reservoirUs);
 	const now = previous < 0 ? poorest : previous;
 	const better = Math.max(best, now - 1);

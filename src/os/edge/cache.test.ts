@@ -178,7 +178,8 @@ function hitRatio(
  */
 function cheRatio(ratios: readonly number[], room: number): number {
 	const held = (time: number): number => ratios.reduce((sum, ratio) => sum + 1 - Math.exp(-ratio * time), 0);
-	let [low, high] = [0, 1e9];
+	let low = 0;
+	let high = 1e9;
 	for (let step = 0; step < 200; step++) {
 		const middle = (low + high) / 2;
 		if (held(middle) < room) low = middle;

@@ -157,7 +157,8 @@ class Origin {
 		const { films, shape, renditions } = this.#config;
 		for (const film of films) {
 			for (let piece = 0; piece < shape.segments * renditions; piece++) {
-				const [segment, rendition] = [Math.floor(piece / renditions), piece % renditions];
+				const segment = Math.floor(piece / renditions);
+				const rendition = piece % renditions;
 				const path = fileOf(film, segment, rendition);
 				if (known.has(path)) continue;
 				const written = yield* drive.put(path, contentFor(film, segment, renditionBytes(shape, rendition)));

@@ -75,7 +75,8 @@ function nextPlace(request: PlacementRequest, taken: readonly Taken[]): Candidat
 	const equals = ranked.filter(({ rank }) => compare(rank, first.rank) === 0).map(({ machine }) => machine);
 	// Of two random nodes, the one with more free space. This is balanced in the long run, without sending everything to
 	// the emptiest node.
-	const [one, other] = [equals[below(equals.length)] as Candidate, equals[below(equals.length)] as Candidate];
+	const one = equals[below(equals.length)] as Candidate;
+	const other = equals[below(equals.length)] as Candidate;
 	return roomOn(other) > roomOn(one) ? other : one;
 }
 

@@ -155,7 +155,8 @@ describe("rounds until all members know the rumour", () => {
 	 * @source Karp, Schindelhauer, Shenker, Vocking: Randomized Rumor Spreading (FOCS 2000): log3 n, plus a few rounds
 	 */
 	test.each([64, 256, 1_024])("push-pull, %i members: from log3 n to log3 n + log2 log2 n + 2", (members) => {
-		const [log3, loglog] = [Math.log(members) / Math.log(3), Math.log2(Math.log2(members))];
+		const log3 = Math.log(members) / Math.log(3);
+		const loglog = Math.log2(Math.log2(members));
 		const mean = meanRounds(members, "push-pull", 30);
 		expect(mean).toBeGreaterThan(log3);
 		expect(mean).toBeLessThan(log3 + loglog + 2);

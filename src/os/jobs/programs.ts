@@ -70,7 +70,10 @@ function longestChain(
 	for (let number = Math.max(1, from); number < to; number++) {
 		let length = 1;
 		for (let value = number; value !== 1; value = value % 2 === 0 ? value / 2 : 3 * value + 1) length++;
-		if (length > longest) [start, longest] = [number, length];
+		if (length > longest) {
+			start = number;
+			longest = length;
+		}
 	}
 	return [start, longest];
 }

@@ -99,7 +99,8 @@ function observeOrder(store: string): { readonly staleCount: number; readonly re
 
 test("lin-kv is never stale, seq-kv is stale but keeps the order, and lww-kv does neither", () => {
 	expect(observeOrder("lin-kv")).toEqual({ staleCount: 0, reorderedCount: 0 });
-	const [sequential, eventual] = [observeOrder("seq-kv"), observeOrder("lww-kv")];
+	const sequential = observeOrder("seq-kv");
+	const eventual = observeOrder("lww-kv");
 	expect(sequential.staleCount).toBeGreaterThan(3);
 	expect(sequential.reorderedCount).toBe(0);
 	expect(eventual.reorderedCount).toBeGreaterThan(0);

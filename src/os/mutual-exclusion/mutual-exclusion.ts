@@ -116,7 +116,9 @@ class MutexMember {
 		const { algorithm } = this.#config;
 		const members = this.#group.names.length;
 		const { least, most } = entryCost(algorithm, members);
-		const [messages, entries, messagesInAll] = [this.#messages, this.#entries, this.#messagesInAll];
+		const messages = this.#messages;
+		const entries = this.#entries;
+		const messagesInAll = this.#messagesInAll;
 		this.#ctx.fact(sectionLeft, { algorithm, members, messages, entries, messagesInAll, least, most });
 		this.#ctx.measure(messagesMeasure, messages);
 	}

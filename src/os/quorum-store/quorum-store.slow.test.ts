@@ -93,7 +93,8 @@ describe("the ring", () => {
 	});
 
 	test("if a node is removed, only its keys move, each to the next preferred node (Dynamo 4.2)", () => {
-		const [before, after] = [new HashRing(names, 32), new HashRing(names.slice(1), 32)];
+		const before = new HashRing(names, 32);
+		const after = new HashRing(names.slice(1), 32);
 		for (const key of keys.slice(0, 300))
 			expect(after.preference(key)).toEqual(before.preference(key).filter((name) => name !== names[0]));
 	});

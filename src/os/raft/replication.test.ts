@@ -205,7 +205,8 @@ describe("a follower", () => {
 	test("ignores a message that arrives twice (thesis 3.7)", () => {
 		const { cluster, hear } = follower([1]);
 		const word = append(2, [1, 1], entries(2, 2), 2);
-		const [first, second] = [hear(word), hear(word)];
+		const first = hear(word);
+		const second = hear(word);
 		expect(second).toEqual(first);
 		expect([termsOf(cluster, "b"), cluster.server("b").applied]).toEqual([
 			[1, 2],

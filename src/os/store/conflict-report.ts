@@ -96,7 +96,8 @@ export function conflictHistory(key: string, conflict: Conflict, calls: readonly
 	const firstUs = Math.min(...conflicting.map(({ calledUs }) => calledUs));
 	const lastUs = Math.max(...conflicting.map((call) => (isAnswered(call) ? call.answeredUs : call.calledUs)));
 	const marginUs = Math.ceil((lastUs - firstUs + 1) / 12);
-	const [fromUs, toUs] = [Math.max(0, firstUs - marginUs), lastUs + marginUs];
+	const fromUs = Math.max(0, firstUs - marginUs);
+	const toUs = lastUs + marginUs;
 	// An earlier change without an answer can still take effect in the period; an earlier read cannot matter.
 	const endUs = (call: Call): number =>
 		isAnswered(call) || call.operation.kind !== "read" ? call.answeredUs : call.calledUs;

@@ -99,7 +99,8 @@ function linearizable(): InvariantFold {
 			return null;
 		},
 		end(untilUs): string | null {
-			const [tooLong, unread]: [string[], string[]] = [[], []];
+			const tooLong: string[] = [];
+			const unread: string[] = [];
 			for (const [key, calls] of callsByKey(told.values())) {
 				const explanation = explain(calls);
 				if (explanation.kind === "impossible") {

@@ -81,7 +81,8 @@ class Pass {
 	 */
 	#answer(answered: Pending): void {
 		const { step, bit } = answered;
-		const [survivors, visited] = [new Frontier(this.#context), new Frontier(this.#context)];
+		const survivors = new Frontier(this.#context);
+		const visited = new Frontier(this.#context);
 		const queue: Configuration[] = [];
 		const survive = ({ value, satisfied, applied, used }: Configuration): void =>
 			void survivors.add({ value, satisfied: satisfied & ~bit, applied: applied & ~bit, used });

@@ -25,7 +25,8 @@ function indexFirstAnswered(changes: readonly Effect[]): (afterUs: number) => Ef
 		if (later.answeredUs < (firstFrom[i] as Effect).answeredUs) firstFrom[i] = later;
 	}
 	return (afterUs) => {
-		let [low, high] = [0, changes.length];
+		let low = 0;
+		let high = changes.length;
 		while (low < high) {
 			const middle = (low + high) >>> 1;
 			if ((changes[middle] as Effect).calledUs > afterUs) high = middle;

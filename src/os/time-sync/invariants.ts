@@ -96,10 +96,12 @@ class SkewLimited implements InvariantFold {
 				timeUs: this.#cluster.wallUs(name, atUs) + correctionUs,
 			}))
 			.sort((a, b) => a.timeUs - b.timeUs);
-		const [slowest, fastest] = [clocks[0], clocks.at(-1)];
+		const slowest = clocks[0];
+		const fastest = clocks.at(-1);
 		if (slowest === undefined || fastest === undefined || slowest === fastest) return null;
 		this.#hasCompared = true;
-		const [apartUs, limitUs] = [fastest.timeUs - slowest.timeUs, Math.max(slowest.limitUs, fastest.limitUs)];
+		const apartUs = fastest.timeUs - slowest.timeUs;
+		const limitUs = Math.max(slowest.limitUs, fastest.limitUs);
 		if (apartUs <= limitUs) return null;
 		return `the clock of ${fastest.name} is ${formatDurationUs(apartUs)} ahead of that of ${slowest.name}, expected ${formatDurationUs(limitUs)} at most`;
 	}

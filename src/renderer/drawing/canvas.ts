@@ -17,7 +17,8 @@ export function scaledCanvasSize({ clientWidth, clientHeight }: HTMLCanvasElemen
 /** Resizes and clears the canvas. @returns its context, scaled to drawing units; null if unavailable */
 export function prepareCanvas(canvas: HTMLCanvasElement, size: CanvasSize): CanvasRenderingContext2D | null {
 	const ratio = window.devicePixelRatio * (size.scale ?? 1);
-	const [width, height] = [Math.round(size.width * ratio), Math.round(size.height * ratio)];
+	const width = Math.round(size.width * ratio);
+	const height = Math.round(size.height * ratio);
 	if (canvas.width !== width || canvas.height !== height) {
 		canvas.width = width;
 		canvas.height = height;

@@ -37,7 +37,8 @@ class FakeDrawing implements Drawing {
 describe("FrameScheduler", () => {
 	test("updates all drawings every frame and paints one per frame, round-robin", () => {
 		const { scheduler, runFrame } = manualScheduler();
-		const [a, b] = [new FakeDrawing(), new FakeDrawing()];
+		const a = new FakeDrawing();
+		const b = new FakeDrawing();
 		scheduler.register(a);
 		scheduler.register(b);
 		for (let frame = 0; frame < 4; frame++) {
@@ -63,7 +64,8 @@ describe("FrameScheduler", () => {
 
 	test("paints urgent drawings immediately", () => {
 		const { scheduler, runFrame } = manualScheduler();
-		const [a, b] = [new FakeDrawing(), new FakeDrawing()];
+		const a = new FakeDrawing();
+		const b = new FakeDrawing();
 		scheduler.register(a);
 		scheduler.register(b);
 		a.hasNewState = true;

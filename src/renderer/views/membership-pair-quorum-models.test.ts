@@ -96,7 +96,8 @@ describe("the quorum store", () => {
 		vector,
 		stampUs: 0,
 	});
-	const [milk, bread] = [version("ann", ["milk"], { ann: 1 }), version("bob", ["bread"], { bob: 1 })];
+	const milk = version("ann", ["milk"], { ann: 1 });
+	const bread = version("bob", ["bread"], { bob: 1 });
 	const facts = [
 		fact(2, "quorum.holds", { key: "cart", versions: [milk] }),
 		fact(0, "quorum.holds", { key: "cart", versions: [milk, bread] }),

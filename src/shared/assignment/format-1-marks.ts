@@ -37,7 +37,8 @@ export function* applyFormat1Rules(
 	if (question.kind !== "number") return mark;
 	const { answer, tolerance } = question;
 	const expectedText = isExpression(answer) ? (yield* valuesAt(point, [answer])).get(answer)?.text : answer;
-	const [expected, actual] = [readFormat1Number(expectedText ?? ""), readFormat1Number(typed)];
+	const expected = readFormat1Number(expectedText ?? "");
+	const actual = readFormat1Number(typed);
 	const isCorrectInFormat1 = expected !== null && actual !== null && Math.abs(actual - expected) <= tolerance + 1e-9;
 	return isCorrectInFormat1 ? { ...mark, state: "right", points: mark.pointsMax } : mark;
 }

@@ -49,7 +49,8 @@ function parseRange(parameter: ParameterDescription, text: string): ValueList {
 	const [bounds = "", ...steps] = text.split(/:|\bstep\b/);
 	const ends = bounds.split("..");
 	const [firstText = "", lastText = "", stepText] = [...ends, ...steps].map((word) => normaliseQuantity(word.trim()));
-	const [first, last] = [read(firstText), read(lastText)];
+	const first = read(firstText);
+	const last = read(lastText);
 	const step = read(stepText ?? `1${unitOf(lastText)}`);
 	const isRatio = parameter.type === "number" && parameter.max <= 1;
 	// `3...9` would otherwise read as 3 to .9.

@@ -151,7 +151,8 @@ test("every rule keeps its meaning in its canonical line", () => {
 	fc.assert(
 		fc.property(line(timing, command), (text) => {
 			const canonical = canonicalLine(text, plan);
-			const [before, after] = [parseRule(text, plan), parseRule(canonical, plan)];
+			const before = parseRule(text, plan);
+			const after = parseRule(canonical, plan);
 			expect({ ...after, template: resolve(canonical) }).toEqual({ ...before, template: resolve(text) });
 			expect(canonicalLine(canonical, plan)).toBe(canonical);
 		}),

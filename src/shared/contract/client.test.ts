@@ -96,7 +96,8 @@ describe("LabClient", () => {
 
 	test("an aborted call rejects immediately, sends cancel and ignores a late response", async () => {
 		const { transport, client } = connect();
-		const [first, second] = [new AbortController(), new AbortController()];
+		const first = new AbortController();
+		const second = new AbortController();
 		const aborted = client.call("runs.list", {}, { signal: first.signal });
 		const other = client.call("runs.list", {}, { signal: second.signal });
 		first.abort();

@@ -66,7 +66,8 @@ export function segmentCrosses(from: Point, to: Point, { left, top, right, botto
 	)
 		return false;
 	// The remaining separating axis is the segment's normal.
-	const [dx, dy] = [to.x - from.x, to.y - from.y];
+	const dx = to.x - from.x;
+	const dy = to.y - from.y;
 	const offset = dx * (top + bottom - 2 * from.y) - dy * (left + right - 2 * from.x);
 	return Math.abs(offset) <= Math.abs(dx) * (bottom - top) + Math.abs(dy) * (right - left);
 }

@@ -121,7 +121,8 @@ function paintBar(surface: Surface, { call, area, caption }: HistoryBar, palette
 			: { fill: palette.bad, stroke: palette.ink, widthPx: 1.5 };
 	if (call.answeredUs !== null) surface.rect({ ...area, cornerRadiusPx: 3 }, style);
 	else {
-		const [right, bottom] = [x + width, y + height];
+		const right = x + width;
+		const bottom = y + height;
 		surface.lines(
 			[[x, y, right, y, right + sidePx - 2, y + height / 2, right, bottom, x, bottom]],
 			{ ...style, dash: [4, 3] },
@@ -134,7 +135,8 @@ function paintBar(surface: Surface, { call, area, caption }: HistoryBar, palette
 		if (width >= textPx + gapPx) surface.text(label, { ...font, fill: palette.soft, x: x + gapPx, y: y + 15 });
 		return;
 	}
-	const [badgeX, baseline] = [caption.x, y - 7];
+	const badgeX = caption.x;
+	const baseline = y - 7;
 	surface.circle(badgeX, baseline - 5, badgeRadiusPx, { fill: palette.ink });
 	surface.text(String(caption.number), {
 		...font,

@@ -29,7 +29,12 @@ export interface ChartOptions {
 
 const colours: readonly DrawingColour[] = ["message", "bad", "accent", "good", "warning", "quiet", "soft", "ink"];
 const dashes = [undefined, "7 4", "2 3", "10 3 2 3", "4 2", "1 3", "12 4", "6 2 2 2"];
-const [widthPx, heightPx, marginLeft, marginRight, marginTop, marginBottom] = [880, 250, 64, 150, 16, 34];
+const widthPx = 880;
+const heightPx = 250;
+const marginLeft = 64;
+const marginRight = 150;
+const marginTop = 16;
+const marginBottom = 34;
 export const chartLinesMax = colours.length;
 
 /** Rounds up to 1, 2, 2.5 or 5 times a power of ten. */

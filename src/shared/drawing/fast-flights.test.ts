@@ -39,7 +39,8 @@ test("sampling omits only fast originals on busy link directions, and keeps the 
 						({ link, direction, copy, arrivesUs }) =>
 							`${link} ${direction}` === key && copy === 0 && arrivesUs <= 20_000,
 					).length;
-				const [all, kept] = [countIn(flights), countIn(sample)];
+				const all = countIn(flights);
+				const kept = countIn(sample);
 				expect(kept).toBeLessThanOrEqual(fastFlightsPerDirectionMax);
 				expect(kept).toBeGreaterThanOrEqual(all <= fastFlightsPerDirectionMax ? all : fastFlightsPerDirectionMax / 2);
 			}

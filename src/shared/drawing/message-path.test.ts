@@ -40,7 +40,8 @@ describe("an in-flight message", () => {
 	});
 
 	test("is offset from the link, on opposite sides for opposite directions", () => {
-		const [a, b] = [line[0]!, line[1]!];
+		const a = line[0]!;
+		const b = line[1]!;
 		expect(offsetFromLine(a, b, { x: 50, y: 0 }, 5)).toEqual({ x: 50, y: 5 });
 		expect(offsetFromLine(b, a, { x: 50, y: 0 }, 5)).toEqual({ x: 50, y: -5 });
 	});

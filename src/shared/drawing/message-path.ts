@@ -35,7 +35,8 @@ export function pointAlong(path: readonly Point[], ratio: number, segmentWeights
 	let remaining = Math.min(Math.max(ratio, 0), 1) * totalWeight;
 	for (let i = 0; i < path.length - 1; i++) {
 		const weight = weights[i] ?? 0;
-		const [from, to] = [path[i] as Point, path[i + 1] as Point];
+		const from = path[i] as Point;
+		const to = path[i + 1] as Point;
 		if (remaining <= weight || i === path.length - 2)
 			return interpolate(from, to, weight > 0 ? Math.min(1, remaining / weight) : 0);
 		remaining -= weight;

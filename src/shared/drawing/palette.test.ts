@@ -60,10 +60,8 @@ function toOklab([r, g, b]: Rgb): Rgb {
 
 /** Oklab distance times 100; below 2 it is imperceptible. */
 function colourDifference(a: string, b: string, vision: readonly Rgb[]): number {
-	const [first, second] = [
-		toOklab(simulateVision(toLinearRgb(a), vision)),
-		toOklab(simulateVision(toLinearRgb(b), vision)),
-	];
+	const first = toOklab(simulateVision(toLinearRgb(a), vision));
+	const second = toOklab(simulateVision(toLinearRgb(b), vision));
 	return Math.hypot(first[0] - second[0], first[1] - second[1], first[2] - second[2]) * 100;
 }
 

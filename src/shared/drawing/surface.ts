@@ -80,7 +80,8 @@ const arrowheadSpread = 0.45;
 export function arrowheadStroke(fromX: number, fromY: number, toX: number, toY: number): Stroke | undefined {
 	const length = Math.sqrt((toX - fromX) * (toX - fromX) + (toY - fromY) * (toY - fromY));
 	if (length < 6) return undefined;
-	const [alongX, alongY] = [((toX - fromX) / length) * arrowheadPx, ((toY - fromY) / length) * arrowheadPx];
+	const alongX = ((toX - fromX) / length) * arrowheadPx;
+	const alongY = ((toY - fromY) / length) * arrowheadPx;
 	return [
 		toX - alongX - alongY * arrowheadSpread,
 		toY - alongY + alongX * arrowheadSpread,

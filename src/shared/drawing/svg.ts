@@ -93,7 +93,8 @@ export function svgDocument(
 	content: string,
 	isInline = false,
 ): string {
-	const [titleId, descriptionId] = [`${id}-title`, `${id}-text`];
+	const titleId = `${id}-title`;
+	const descriptionId = `${id}-text`;
 	const svg = element(
 		"svg",
 		{

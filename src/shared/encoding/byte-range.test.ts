@@ -40,7 +40,8 @@ test("copyBytes copies exactly the requested range, short or long", () => {
 			fc.nat(300),
 			fc.nat(50),
 			(source, a, b, to) => {
-				const [start, end] = [Math.min(a, b, source.length), Math.min(Math.max(a, b), source.length)];
+				const start = Math.min(a, b, source.length);
+				const end = Math.min(Math.max(a, b), source.length);
 				const target = new Uint8Array(400).fill(7);
 				copyBytes(source, start, end, target, to);
 				const expected = [...new Uint8Array(400).fill(7)];

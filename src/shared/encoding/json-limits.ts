@@ -8,7 +8,9 @@ export const nestingMax = 32;
 
 /** @returns the exceeded limit, as the rest of a sentence that begins with the file's name; null if there is none */
 export function exceededJsonLimit(json: string, valuesMax = Number.POSITIVE_INFINITY): string | null {
-	let [depth, valueCount, isInString] = [0, 1, false];
+	let depth = 0;
+	let valueCount = 1;
+	let isInString = false;
 	for (let index = 0; index < json.length; index++) {
 		const character = json[index];
 		if (character === "\\") index++;

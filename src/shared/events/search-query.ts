@@ -112,7 +112,10 @@ function addFieldTerm(
 			if (us === undefined) return `${value} is not a time; add a unit, such as 6s`;
 			if (operator.startsWith(">")) draft.fromUs = us;
 			else if (operator.startsWith("<")) draft.toUs = us;
-			else [draft.fromUs, draft.toUs] = [us, us];
+			else {
+				draft.fromUs = us;
+				draft.toUs = us;
+			}
 			return undefined;
 		}
 		default:

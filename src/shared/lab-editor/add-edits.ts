@@ -123,7 +123,8 @@ function scenarioPath(draft: Draft, variantId: string): Path {
 	const { value, path } =
 		mapsAt(draft.data, ["variants"]).find((variant) => variant.value.id === variantId) ??
 		refuse("not-found", `The lab has no variant ${variantId}.`);
-	const [replacing, adding] = [scenarioKeyOf(value), scenarioKeyOf(value, ["addScenario", "addStory"])];
+	const replacing = scenarioKeyOf(value);
+	const adding = scenarioKeyOf(value, ["addScenario", "addStory"]);
 	return [...path, value[replacing] !== undefined && value[adding] === undefined ? replacing : adding];
 }
 

@@ -45,18 +45,26 @@ interface LineState {
 /** @returns undefined within a comment */
 function scanLine(line: string): LineState | undefined {
 	let start = /^\s*(?:-\s+)*/.exec(line)?.[0].length ?? 0;
-	let [closers, quote, isAfterColon] = ["", "", false];
+	let closers = "";
+	let quote = "";
+	let isAfterColon = false;
 	for (let at = start; at < line.length; at++) {
 		const character = line[at] as string;
 		if (quote !== "") quote = character === quote && line[at - 1] !== "\\" ? "" : quote;
 		else if (character === "#" && /^\s?$/.test(line[at - 1] ?? "")) return undefined;
 		else if (at === start && /\s/.test(character)) start++;
 		else if (at === start && /["']/.test(character)) quote = character;
-		else if (at === start && /[[{]/.test(character))
-			[start, closers, isAfterColon] = [at + 1, (character === "[" ? "]" : "}") + closers, false];
-		else if (character === ":" && line[at + 1] === " ") [start, isAfterColon] = [at + 1, true];
-		else if (character === "," && closers !== "") [start, isAfterColon] = [at + 1, false];
-		else if (character === closers[0]) closers = closers.slice(1);
+		else if (at === start && /[[{]/.test(character)) {
+			start = at + 1;
+			closers = (character === "[" ? "]" : "}") + closers;
+			isAfterColon = false;
+		} else if (character === ":" && line[at + 1] === " ") {
+			start = at + 1;
+			isAfterColon = true;
+		} else if (character === "," && closers !== "") {
+			start = at + 1;
+			isAfterColon = false;
+		} else if (character === closers[0]) closers = closers.slice(1);
 	}
 	return { start, closers, quote, isAfterColon };
 }

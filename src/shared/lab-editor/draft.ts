@@ -39,7 +39,9 @@ function compose(changes: readonly TextChange[], current: string, change: TextCh
 	const before: TextChange[] = [];
 	const after: TextChange[] = [];
 	let { from, to } = change;
-	let [shift, shiftBefore, shiftAfter] = [0, 0, 0];
+	let shift = 0;
+	let shiftBefore = 0;
+	let shiftAfter = 0;
 	for (const earlier of changes) {
 		const start = earlier.from + shift;
 		const end = start + earlier.insert.length;
@@ -52,7 +54,10 @@ function compose(changes: readonly TextChange[], current: string, change: TextCh
 		if (end < change.from) {
 			before.push(earlier);
 			shiftBefore = shift;
-		} else [from, to] = [Math.min(from, start), Math.max(to, end)];
+		} else {
+			from = Math.min(from, start);
+			to = Math.max(to, end);
+		}
 	}
 	const insert = current.slice(from, change.from) + change.insert + current.slice(change.to, to);
 	return [...before, { from: from - shiftBefore, to: to - shiftAfter, insert }, ...after];

@@ -54,7 +54,8 @@ export function toPoint(value: PlainValue | undefined): Point | undefined {
 }
 
 function memberPosition(entry: RawMap, index: number, count: number): Point | undefined {
-	const [from, to] = [toPoint(asMap(entry.positions).from), toPoint(asMap(entry.positions).to)];
+	const from = toPoint(asMap(entry.positions).from);
+	const to = toPoint(asMap(entry.positions).to);
 	if (from === undefined || to === undefined) return toPoint(entry.position);
 	const fraction = count === 1 ? 0.5 : index / (count - 1);
 	return [from[0] + (to[0] - from[0]) * fraction, from[1] + (to[1] - from[1]) * fraction];

@@ -70,7 +70,8 @@ function findOverload(context: TrapContext, target: NodePlan, crowds: readonly N
 	if (pool === undefined) return undefined;
 	const loads = crowds.map((crowd) => {
 		const setting = (key: string): PlainValue | undefined => settingOf(context, crowd, "crowd", key);
-		const [rate, startUs] = [Number(setting("ratePerSecond")), toUs(setting("start")) ?? 0];
+		const rate = Number(setting("ratePerSecond"));
+		const startUs = toUs(setting("start")) ?? 0;
 		const endUs = Math.min(context.plan.untilUs, startUs + (Number(setting("visitors")) / rate) * usPerSecond);
 		return { crowd, rate, startUs, endUs, utilisation: rate / capacityPerSecond(context, crowd, pool) };
 	});

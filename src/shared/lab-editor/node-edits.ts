@@ -94,10 +94,8 @@ export function moveVertex(draft: Draft, name: string, position: Point): void {
 	if (vertex.kind !== "node")
 		refuse("unsupported", "Quorate places switches and regions between their nodes. Move the nodes instead.");
 	if (vertex.position?.[0] === position[0] && vertex.position[1] === position[1]) return;
-	const [from, to] = [
-		toPoint(draft.get([...path, "positions", "from"])),
-		toPoint(draft.get([...path, "positions", "to"])),
-	];
+	const from = toPoint(draft.get([...path, "positions", "from"]));
+	const to = toPoint(draft.get([...path, "positions", "to"]));
 	if (from === undefined || to === undefined || vertex.position === undefined) {
 		if (isGroupName(vertex.template))
 			placeGroup(draft, path, columnAround(position, membersAt(draft.graph, path).length));

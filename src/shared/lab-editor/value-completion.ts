@@ -44,7 +44,8 @@ function namesOf(outline: Outline): {
 
 function nextCheckWords(outline: Outline, typed: string, catalogue: Catalogue): readonly string[] {
 	const words = typed.trimStart().split(/\s+/).slice(0, -1);
-	const [subject, previous] = [words[0], words.at(-1) ?? ""];
+	const subject = words[0];
+	const previous = words.at(-1) ?? "";
 	if (subject === undefined) return checkSubjects;
 	const { nodes, patterns, regions, roles } = namesOf(outline);
 	const targets = [...patterns, ...nodes, ...regions, ...roles];
@@ -94,7 +95,8 @@ function optionsOfType(outline: Outline, type: FieldType | undefined): readonly 
 
 function ownOptions(outline: Outline, path: Path, typed: string, catalogue: Catalogue): readonly CompletionOption[] {
 	const keyIndex = path.findLastIndex((segment) => typeof segment === "string");
-	const [mapPath, key] = [path.slice(0, keyIndex), path[keyIndex]];
+	const mapPath = path.slice(0, keyIndex);
+	const key = path[keyIndex];
 	if (mapPath.at(-1) === "config")
 		return optionsOfType(outline, settingsAt(outline, mapPath, catalogue).find((setting) => setting.key === key)?.type);
 	const { nodes, patterns, regions } = namesOf(outline);

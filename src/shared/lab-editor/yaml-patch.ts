@@ -133,7 +133,8 @@ function insertInFlow(text: string, previous: Slot, item: string): readonly Text
  */
 export function removeSlot({ text }: YamlTree, slot: Slot): readonly TextChange[] {
 	const slots = slotsOf(text, slot.parent);
-	const [previous, next] = [slots[slot.index - 1], slots[slot.index + 1]];
+	const previous = slots[slot.index - 1];
+	const next = slots[slot.index + 1];
 	const hasNoComment = (from: number, to: number): boolean => !text.slice(from, to).includes("#");
 	if (isBlock(slot.parent)) {
 		if (startsLine(text, slot.from)) return [deleteLines(text, slot)];

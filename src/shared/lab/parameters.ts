@@ -37,7 +37,8 @@ function validateValue(
 		}
 		case "duration": {
 			const us = typeof value === "string" ? tryParseDurationUs(value) : undefined;
-			const [min, max] = [tryParseDurationUs(parameter.min) ?? 0, tryParseDurationUs(parameter.max) ?? 0];
+			const min = tryParseDurationUs(parameter.min) ?? 0;
+			const max = tryParseDurationUs(parameter.max) ?? 0;
 			if (us === undefined || us < min || us > max)
 				return `expected a duration from ${parameter.min} to ${parameter.max}`;
 			return { value: formatDurationUs(us) };

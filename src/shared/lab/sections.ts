@@ -178,7 +178,8 @@ export function resolveScenario(
 ): readonly Entry<string>[] {
 	if (variant === undefined) return sections.story;
 	const { value, path } = variant;
-	const [replaceKey, addKey] = [usedKey(value, "scenario"), usedKey(value, "addScenario")];
+	const replaceKey = usedKey(value, "scenario");
+	const addKey = usedKey(value, "addScenario");
 	const base = value[replaceKey] === undefined ? sections.story : toEntries(value[replaceKey], [...path, replaceKey]);
 	return [...base, ...toEntries(value[addKey], [...path, addKey])];
 }

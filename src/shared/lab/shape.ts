@@ -97,7 +97,8 @@ function repairRejected(schema: z.ZodType, data: unknown, written: unknown): unk
 			const candidate = withValueAt(repaired, path, reading);
 			const remaining = findRejected(candidate);
 			if (remaining.some((other) => path.every((segment, index) => other[index] === segment))) continue;
-			[repaired, rejected] = [candidate, remaining];
+			repaired = candidate;
+			rejected = remaining;
 			break;
 		}
 	}

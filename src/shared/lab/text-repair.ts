@@ -93,7 +93,10 @@ function repairScalars(text: string): string {
 			const context = { isInFlow: openFlows.length > 0, isProse: proseKeys.includes(key.toLowerCase()) };
 			const length: number = isBlockScalar || token < "«" ? 0 : measureQuoted(rest(), context);
 			if (length > 0) characters[at] = characters[at + length - 1] = /^[‘’‚]/.test(token) ? "'" : '"';
-			[repairedUntil, lastScalar, key, isBlockScalar] = [at + length, token, "", false];
+			repairedUntil = at + length;
+			lastScalar = token;
+			key = "";
+			isBlockScalar = false;
 		} else if (token === "{" || token === "[") openFlows.push(token);
 		else if (token === "}" || token === "]") openFlows.pop();
 		else if (token === ":") key = lastScalar;

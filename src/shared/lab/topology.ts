@@ -307,10 +307,8 @@ class TopologyBuilder {
 
 	#applyOverride(entry: Entry<LinkFile>): void {
 		const { between: _between, forward, backward, ...common } = entry.value;
-		const [forwardSettings, backwardSettings] = [
-			{ ...common, ...forward },
-			{ ...common, ...backward },
-		];
+		const forwardSettings = { ...common, ...forward };
+		const backwardSettings = { ...common, ...backward };
 		this.#buildLinkModel(forwardSettings, entry.path);
 		this.#buildLinkModel(backwardSettings, entry.path);
 		for (const [a, b] of this.#expandPairs(entry)) {

@@ -70,10 +70,8 @@ export function findCommaInList(text: string, list: Node | null, rejected: Node 
 	for (const [index, item] of list.items.slice(0, searchedItemsMax).entries()) {
 		if (!isScalar(item) || !item.range || ![list, item, list.items[index + 1]].includes(rejected)) continue;
 		const at = item.range[1];
-		const [whole, fraction] = [
-			/\d+$/.exec(text.slice(Math.max(0, at - 20), at))?.[0],
-			/^,(\d+)/.exec(text.slice(at, at + 20))?.[1],
-		];
+		const whole = /\d+$/.exec(text.slice(Math.max(0, at - 20), at))?.[0];
+		const fraction = /^,(\d+)/.exec(text.slice(at, at + 20))?.[1];
 		if (whole !== undefined && fraction !== undefined)
 			return { at, message: `within [ ] a comma separates values; for one number type ${whole}.${fraction}` };
 	}

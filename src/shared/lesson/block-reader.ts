@@ -451,7 +451,8 @@ export class BlockReader {
 
 	/** The Markdown body of a container. */
 	#readBody({ children, at }: Directive): string {
-		const [first, last] = [children[0], children.at(-1)];
+		const first = children[0];
+		const last = children.at(-1);
 		if (first === undefined || last === undefined) {
 			this.#source.report(at, "expected a text below this");
 			return "";

@@ -226,7 +226,8 @@ class ProgressDeriver {
 	*#deriveTry(block: BlockOf<"try">, blockWork: BlockWork): Simulated<BlockOutcome> {
 		const lessonCase = { ...this.#lessonCase, seed: blockWork.restored?.run?.seed ?? this.#lessonCase.seed };
 		let trials: readonly Trial[] = [];
-		let [answer, verdict]: [AnswerInput | null, Verdict | null] = [null, null];
+		let answer: AnswerInput | null = null;
+		let verdict: Verdict | null = null;
 		const addTrial = (trial: Trial): void => {
 			trials = [...trials.filter(({ value }) => value !== trial.value), trial];
 		};

@@ -249,7 +249,8 @@ class LessonReader {
 	}
 
 	#addProse(nodes: readonly MarkdownNode[]): void {
-		const [first, last] = [rangeOf(nodes[0] as MarkdownNode), rangeOf(nodes.at(-1) as MarkdownNode)];
+		const first = rangeOf(nodes[0] as MarkdownNode);
+		const last = rangeOf(nodes.at(-1) as MarkdownNode);
 		const rawText = this.#source.text.slice(first.at, last.end);
 		const malformed = findMalformedDirective(rawText, [...leafNames, ...containerNames]);
 		if (malformed !== undefined) this.#source.report(first.at + malformed.at, malformed.message);

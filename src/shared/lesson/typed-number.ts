@@ -78,7 +78,8 @@ function readNumberWords(text: string): NumberPrefix | null {
 	if (first === "a" && multipliers.has(second)) return { value: 1, rest };
 	if (wordsBelowTwenty.includes(first)) return { value: wordsBelowTwenty.indexOf(first), rest };
 	if (!tensWords.includes(first)) return null;
-	const [tens, ones] = [20 + 10 * tensWords.indexOf(first), wordsBelowTwenty.indexOf(second)];
+	const tens = 20 + 10 * tensWords.indexOf(first);
+	const ones = wordsBelowTwenty.indexOf(second);
 	return ones >= 1 && ones <= 9 ? { value: tens + ones, rest: rest.slice(second.length + 1) } : { value: tens, rest };
 }
 
@@ -110,7 +111,8 @@ function readDigits(text: string): NumberPrefix | null {
 /** The factor from the typed unit to the field's; null if the units are incompatible. */
 function conversionFactor(typedUnit: string, fieldUnit: string): number | null {
 	if (typedUnit === "" || typedUnit === fieldUnit || (isPercent(typedUnit) && isPercent(fieldUnit))) return 1;
-	const [typedUnitUs, fieldUnitUs] = [usPerUnit(typedUnit), usPerUnit(fieldUnit)];
+	const typedUnitUs = usPerUnit(typedUnit);
+	const fieldUnitUs = usPerUnit(fieldUnit);
 	if (typedUnitUs !== undefined && fieldUnitUs !== undefined) return typedUnitUs / fieldUnitUs;
 	if (fieldUnit === "") return isTimeOrPercent(typedUnit) || isNoun(typedUnit) ? 1 : null;
 	return isNoun(typedUnit) && isNoun(fieldUnit) ? 1 : null;

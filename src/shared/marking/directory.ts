@@ -55,7 +55,8 @@ export class StudentDirectory {
 	}
 
 	authorsOf(upload: Upload): readonly Author[] {
-		const [declared, { uploader }] = [declaredAuthor(upload), upload];
+		const declared = declaredAuthor(upload);
+		const { uploader } = upload;
 		return declared === null
 			? []
 			: splitAuthors(

@@ -81,7 +81,8 @@ function orphanedGradeWarnings({ students }: ClassResults, { rows }: PlatformTab
 		students.filter(({ points }) => points === null).map((result) => [result.student.id, result]),
 	);
 	return rows.flatMap(({ cells, entry }) => {
-		const [result, cellText] = [resultsWithoutPoints.get(entry?.student.id ?? ""), (cells[column] ?? "").trim()];
+		const result = resultsWithoutPoints.get(entry?.student.id ?? "");
+		const cellText = (cells[column] ?? "").trim();
 		const hasGrade = (parsePoints(cellText) ?? 0) > 0;
 		return result === undefined || !hasGrade
 			? []

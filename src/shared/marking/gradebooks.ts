@@ -111,7 +111,8 @@ export function newPlatformTable(results: ClassResults, platform: Platform, titl
 	);
 	const maximum = formatPoints(results.pointsMax);
 	const rows = exported.map((result) => {
-		const [{ name, account }, points] = [result.student, formatPoints(result.points)];
+		const { name, account } = result.student;
+		const points = formatPoints(result.points);
 		const id = account?.id ?? "";
 		return platform === "moodle"
 			? [`Participant ${id}`, name, points, maximum, "-", formatFeedbackSummary(result, results.pointsMax)]

@@ -31,7 +31,8 @@ export function namesAgree(first: string, second: string): boolean {
  */
 export function isUploaderName({ platform, name }: Uploader, person: string): boolean {
 	if (platform === "moodle") return nameKey(name) === nameKey(person);
-	const [joined, words] = [normalisedWords(name).join(""), normalisedWords(person)];
+	const joined = normalisedWords(name).join("");
+	const words = normalisedWords(person);
 	return words.length > 0 && words.every((word) => joined.includes(word));
 }
 

@@ -135,11 +135,9 @@ function readCanvas(table: Table): PlatformTable | null {
 	const headerIndex = table.findIndex((row) => findColumn(row, /^id$/) >= 0 && findColumn(row, /^section$/) >= 0);
 	if (headerIndex < 0) return null;
 	const [header = [], ...rows] = table.slice(headerIndex);
-	const [idColumn, sectionColumn, numberColumn] = [
-		findColumn(header, /^id$/),
-		findColumn(header, /^section$/),
-		findColumn(header, /^sis user id$/),
-	];
+	const idColumn = findColumn(header, /^id$/);
+	const sectionColumn = findColumn(header, /^section$/);
+	const numberColumn = findColumn(header, /^sis user id$/);
 	const nameColumns = [/^student$/, /^lastname$/, /^firstname$/]
 		.map((pattern) => findColumn(header, pattern))
 		.filter((column) => column >= 0);

@@ -68,7 +68,9 @@ const arrowAttemptsMax = 10;
  * program is in such handlers, so this parses the body again without the code before it.
  */
 function locateInArrowBody(reported: ParseError, source: string, isTypeScript: boolean): ParseError {
-	let [error, rest, searchFrom] = [reported, source, reported.pos];
+	let error = reported;
+	let rest = source;
+	let searchFrom = reported.pos;
 	for (
 		let attempt = 0;
 		attempt < arrowAttemptsMax && /^(?:=>|:)/.test(rest.slice(error.pos, error.pos + 2));
@@ -84,7 +86,8 @@ function locateInArrowBody(reported: ParseError, source: string, isTypeScript: b
 		rest = " ".repeat(bodyStart) + rest.slice(bodyStart);
 		const inner = findParseError(rest, isTypeScript);
 		if (inner === undefined) break;
-		[error, searchFrom] = [inner, inner.pos];
+		error = inner;
+		searchFrom = inner.pos;
 	}
 	return error;
 }
@@ -114,7 +117,8 @@ function skipBinding(tokens: Tokens, start: number): number {
 	const { TokenType } = loadSucrase();
 	const opening: readonly unknown[] = [TokenType.braceL, TokenType.bracketL, TokenType.dollarBraceL];
 	const closing: readonly unknown[] = [TokenType.braceR, TokenType.bracketR];
-	let [index, depth] = [start, 0];
+	let index = start;
+	let depth = 0;
 	do {
 		const type = tokens[index++]?.type;
 		depth += Number(opening.includes(type)) - Number(closing.includes(type));
@@ -172,7 +176,9 @@ export function scanModule(source: string, isTypeScript: boolean): ModuleScan {
 	const specifiers: StringLiteral[] = [];
 	const computedImports: Span[] = [];
 	const importMetas: Span[] = [];
-	let [hasModuleSyntax, hasDynamicImport, functionDepth] = [false, false, 0];
+	let hasModuleSyntax = false;
+	let hasDynamicImport = false;
+	let functionDepth = 0;
 	let topLevelAwait: Span | undefined;
 	for (const [index, { type, identifierRole }] of tokens.entries()) {
 		functionDepth += depthChanges[index] ?? 0;

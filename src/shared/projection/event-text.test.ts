@@ -32,7 +32,9 @@ const textOf = (kind: EventKind, spec?: EventSpec): string => eventText(event(ki
 
 describe("the text of an event", () => {
 	test("uses the names of nodes, messages and links", () => {
-		const [client, balancer, web3] = [nodeIndexOf("client-1"), nodeIndexOf("balancer"), nodeIndexOf("web-3")];
+		const client = nodeIndexOf("client-1");
+		const balancer = nodeIndexOf("balancer");
+		const web3 = nodeIndexOf("web-3");
 		const request = plan.names.indexOf("http.request");
 		expect(textOf("nodeCrashed", { node: web3 })).toBe("web-3 crashed");
 		expect(textOf("nodeCrashed", { node: web3, fields: { reason: "exception" }, body: "Error: no such luck" })).toBe(

@@ -84,7 +84,8 @@ class EventFieldTexts {
 		const link = this.#plan.links[this.number("link")];
 		if (link === undefined) return `link ${this.number("link")}`;
 		const vertices = planIndexOf(this.#plan).vertexNames;
-		const [a, b] = [vertices[link.a] ?? "?", vertices[link.b] ?? "?"];
+		const a = vertices[link.a] ?? "?";
+		const b = vertices[link.b] ?? "?";
 		switch (this.text("direction")) {
 			case "forward":
 				return `from ${a} to ${b}`;

@@ -6,7 +6,8 @@ import { bodyOf, kindId, offsetOf, recordKindWord, recordNodeWord } from "../eve
 import { programMessageIndex, readMessageType } from "../events/program-messages.ts";
 import type { Plan } from "../plan/plan.ts";
 
-const [sentId, deliveredId] = [kindId("messageSent"), kindId("messageDelivered")];
+const sentId = kindId("messageSent");
+const deliveredId = kindId("messageDelivered");
 const sentNameOffset = offsetOf("messageSent", "name");
 const deliveredFromOffset = offsetOf("messageDelivered", "from");
 /** By kind id. */

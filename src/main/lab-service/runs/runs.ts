@@ -177,7 +177,8 @@ export class Runs {
 		if (writer === undefined) return false;
 		if (this.#renames.isMoving(session) || this.#registry.isStarting(session) || this.#registry.isStarting(newName))
 			throw sessionStartingError();
-		const [path, target] = [this.#dependencies.library.pathOf(session), this.#dependencies.library.pathOf(newName)];
+		const path = this.#dependencies.library.pathOf(session);
+		const target = this.#dependencies.library.pathOf(newName);
 		const move = {
 			session,
 			path,

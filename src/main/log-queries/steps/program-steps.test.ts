@@ -21,7 +21,8 @@ import { ProgramSteps, type ProgramStepsOptions, type StepRequest } from "./prog
 let folder: TempFolder;
 let logs: OpenLogs;
 beforeEach(() => {
-	[folder, logs] = [new TempFolder(), new OpenLogs(programRegistry())];
+	folder = new TempFolder();
+	logs = new OpenLogs(programRegistry());
 });
 afterEach(() => {
 	logs.forget(folder.file("run.quorate"));

@@ -169,7 +169,8 @@ export class StateReplay {
 
 	#onEvent(words: Int32Array, start: number, index: number): void {
 		this.#repeatedStarts.push(this.#repeated.append(words, start, words[start + recordLengthWord] as number));
-		const [node, kind] = [words[start + recordNodeWord] as number, words[start + recordKindWord] as number];
+		const node = words[start + recordNodeWord] as number;
+		const kind = words[start + recordKindWord] as number;
 		if (!this.#isRecording || !this.#nodes.has(node) || !stepKindIds.has(kind)) return;
 		const point = { atUs: readUs(words, start + recordAtWord), index };
 		this.#latestEvents.set(node, point);

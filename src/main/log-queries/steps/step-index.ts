@@ -44,7 +44,8 @@ export const isCommandedCrash = (event: StoredEvent): boolean =>
 
 /** The number of steps that start at or before a point. */
 export function countUpTo(steps: readonly StepSpan[], { atUs, index }: LogPoint): number {
-	let [low, high] = [0, steps.length];
+	let low = 0;
+	let high = steps.length;
 	while (low < high) {
 		const middle = (low + high) >>> 1;
 		const step = steps[middle] as StepSpan;
@@ -88,7 +89,9 @@ export class StepIndex {
 	}
 
 	#add(event: StoredEvent): void {
-		const [node, atUs, kind] = [nodeOf(event), atUsOf(event), kindOf(event)];
+		const node = nodeOf(event);
+		const atUs = atUsOf(event);
+		const kind = kindOf(event);
 		this.#lastUs = atUs;
 		const nodeSteps = this.#stepsByNode.get(node);
 		if (nodeSteps === undefined || !stepKindIds.has(kind)) return;

@@ -157,7 +157,10 @@ async function measureMatrix(group: WorkerGroup, { order }: CouplingOptions): Pr
 		Float64Array,
 		Float64Array,
 	];
-	for (let i = 0; i < cells; i++) [a[i], b[i]] = [(i * 17) % 23, (i * 5) % 19];
+	for (let i = 0; i < cells; i++) {
+		a[i] = (i * 17) % 23;
+		b[i] = (i * 5) % 19;
+	}
 	const expected = new Float64Array(cells);
 	multiplyRows(a, b, order, expected);
 	const range = (index: number) => ({
@@ -187,7 +190,9 @@ async function measureMatrix(group: WorkerGroup, { order }: CouplingOptions): Pr
  */
 async function measureDeath({ entry, lockMs }: CouplingOptions): Promise<CouplingReport["death"]> {
 	const memory = new SharedArrayBuffer(wordOffsets.length * 4);
-	const [holder, isolated, survivor] = [new Worker(entry), new Worker(entry), new Worker(entry)];
+	const holder = new Worker(entry);
+	const isolated = new Worker(entry);
+	const survivor = new Worker(entry);
 	const deaths = [once(holder, "error"), once(isolated, "error")];
 	holder.postMessage({ kind: "dieWithLock", memory } satisfies CouplingTask);
 	isolated.postMessage({ kind: "die" } satisfies CouplingTask);

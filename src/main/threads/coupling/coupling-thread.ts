@@ -101,7 +101,8 @@ function handleTask(task: CouplingTask): void {
 					Float64Array,
 					Float64Array,
 				];
-				const [from, to] = [task.from * task.order, task.to * task.order];
+				const from = task.from * task.order;
+				const to = task.to * task.order;
 				multiplyRows(a.subarray(from, to), b, task.order, c.subarray(from, to));
 			});
 			return;

@@ -32,7 +32,8 @@ function invert(matrix: Matrix): Matrix {
 	for (let column = 0; column < size; column++) {
 		const pivot = work.findIndex((row, index) => index >= column && row[column] !== 0);
 		assert(pivot >= 0, "any six rows of the code's matrix are independent");
-		const [from, to] = [work[pivot] as number[], work[column] as number[]];
+		const from = work[pivot] as number[];
+		const to = work[column] as number[];
 		work[pivot] = to;
 		const scale = inverse(from[column] as number);
 		work[column] = from.map((value) => multiply(value, scale));

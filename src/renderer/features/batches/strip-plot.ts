@@ -94,7 +94,8 @@ export class StripPlot {
 
 	/** In CSS pixels from the container's corner; null if the run is not drawn. */
 	positionOf(index: number): Point | null {
-		const [x, y] = [this.#positions[2 * index], this.#positions[2 * index + 1]];
+		const x = this.#positions[2 * index];
+		const y = this.#positions[2 * index + 1];
 		return x === undefined || y === undefined ? null : { x: x / uPlot.pxRatio, y: y / uPlot.pxRatio };
 	}
 
@@ -225,10 +226,8 @@ export class StripPlot {
 		ctx.strokeStyle = readPalette().ink;
 		for (const [combination, { spread }] of this.#distribution.columns.entries()) {
 			if (spread === null) continue;
-			const [left, right] = [
-				plot.valToPos(combination - 0.42, "x", true),
-				plot.valToPos(combination + 0.42, "x", true),
-			];
+			const left = plot.valToPos(combination - 0.42, "x", true);
+			const right = plot.valToPos(combination + 0.42, "x", true);
 			const yOf = (value: number): number => plot.valToPos(value, "y", true);
 			ctx.lineWidth = uPlot.pxRatio;
 			ctx.strokeRect(

@@ -161,7 +161,9 @@ export class PlanGraph {
 	#keepInView(): void {
 		const graph = this.#graph;
 		if (this.#scene === null) return;
-		const [zoom, pan, { width, height }] = [graph.zoom(), graph.pan(), this.#scene.size];
+		const zoom = graph.zoom();
+		const pan = graph.pan();
+		const { width, height } = this.#scene.size;
 		const clamp = (offset: number, overhang: number): number => Math.min(0, Math.max(-overhang, offset));
 		const clamped = { x: clamp(pan.x, width * zoom - graph.width()), y: clamp(pan.y, height * zoom - graph.height()) };
 		if (clamped.x !== pan.x || clamped.y !== pan.y) graph.pan(clamped);

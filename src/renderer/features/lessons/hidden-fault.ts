@@ -70,11 +70,9 @@ const maskedControllers = new WeakMap<RunController, RunController>();
 export function withoutHiddenFault(controller: RunController): RunController {
 	const cached = maskedControllers.get(controller);
 	if (cached !== undefined) return cached;
-	const [maskPresent, maskShown, maskListed] = [
-		memoiseLast(withoutFaults),
-		memoiseLast(withoutFaults),
-		memoiseLast(withoutFaults),
-	];
+	const maskPresent = memoiseLast(withoutFaults);
+	const maskShown = memoiseLast(withoutFaults);
+	const maskListed = memoiseLast(withoutFaults);
 	const maskState = memoiseLast(
 		(state: RunState): RunState => ({
 			...state,

@@ -25,7 +25,8 @@ interface AnswerPanelProps {
 export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement | null {
 	const app = useApp();
 	const { results, open, isSaved } = state;
-	const [studentElementId, answerId] = [useId(), useId()];
+	const studentElementId = useId();
+	const answerId = useId();
 	const form = useRef<HTMLFormElement>(null);
 	const selectionKey = `${open?.student} ${open?.attempt} ${open?.question}`;
 	const previousKey = useRef<string | null>(null);

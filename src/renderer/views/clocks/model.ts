@@ -101,10 +101,8 @@ export function readNoteWrites(props: ModelInput): readonly NoteWrite[] {
 	);
 	const winnersByLoser = new Map<string, Map<string, number>>();
 	for (const resolution of selectFacts(props, noteKept)) {
-		const [winner, loser] = [
-			writes.get(String(toWriteId(readList(resolution.value, "winner")))),
-			writes.get(String(toWriteId(readList(resolution.value, "loser")))),
-		];
+		const winner = writes.get(String(toWriteId(readList(resolution.value, "winner"))));
+		const loser = writes.get(String(toWriteId(readList(resolution.value, "loser"))));
 		if (winner === undefined || loser === undefined || !happenedBefore(winner, loser)) continue;
 		const id = String(readWriteId(loser));
 		winnersByLoser.set(

@@ -68,7 +68,8 @@ function shortTime(us: number): string {
 }
 
 const drawnWorkersMax = 10;
-const [width, height] = [300, 104];
+const width = 300;
+const height = 104;
 
 const workerXs = (workers: number): readonly number[] => {
 	const count = Math.min(drawnWorkersMax, Math.max(1, workers));

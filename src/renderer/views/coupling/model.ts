@@ -38,7 +38,8 @@ export function readWorkloadRuns(
 			({ value }) => readString(value, "world") === world && readString(value, "work") === workload,
 		);
 		const isDone = result !== undefined && (begun === undefined || result.index > begun.index);
-		const [actual, expected] = [readNumber(result?.value, "got"), readNumber(result?.value, "expected")];
+		const actual = readNumber(result?.value, "got");
+		const expected = readNumber(result?.value, "expected");
 		const state = isDone ? (actual === expected ? "right" : "wrong") : begun === undefined ? "notBegun" : "working";
 		const eventIndex = (isDone ? result : begun)?.index ?? -1;
 		return {

@@ -52,7 +52,8 @@ export function DeadlockDrawing({ run }: DrawingProps): ReactElement {
 					aria-label={labels.label}
 				>
 					{members.map(({ name, waitsFor, isInCycle }, memberIndex) => {
-						const [from, to] = [placementOf(memberIndex), waitsFor === null ? undefined : placementOf(waitsFor)];
+						const from = placementOf(memberIndex);
+						const to = waitsFor === null ? undefined : placementOf(waitsFor);
 						return from === undefined || to === undefined ? null : (
 							<Arrow key={name} from={from} to={to} isInCycle={isInCycle} />
 						);
@@ -107,7 +108,8 @@ function Arrow({
 	});
 	// Sideways offset, so that opposite arrows do not overlap.
 	const offset = { x: (-(to.y - from.y) * offsetPx) / length, y: ((to.x - from.x) * offsetPx) / length };
-	const [start, end] = [pointAt(from.radius * 1.2), pointAt(length - to.radius * 1.35 - 8)];
+	const start = pointAt(from.radius * 1.2);
+	const end = pointAt(length - to.radius * 1.35 - 8);
 	return (
 		<g className={isInCycle ? "wait is-ring" : "wait"}>
 			<marker id={markerId} viewBox="0 0 10 10" refX={5} refY={5} markerWidth={4} markerHeight={4} orient="auto">

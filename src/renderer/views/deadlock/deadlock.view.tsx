@@ -124,9 +124,11 @@ function Arrow({
 	readonly to: Point;
 	readonly isInCycle: boolean;
 }): ReactElement {
-	const [dx, dy] = [to.x - from.x, to.y - from.y];
+	const dx = to.x - from.x;
+	const dy = to.y - from.y;
 	const length = Math.max(1, Math.hypot(dx, dy));
-	const [ux, uy] = [dx / length, dy / length];
+	const ux = dx / length;
+	const uy = dy / length;
 	// Distance from a box's centre to its border along the arrow.
 	const inset = Math.min(
 		(box.widthPx / 2 + 2) / Math.max(0.001, Math.abs(ux)),

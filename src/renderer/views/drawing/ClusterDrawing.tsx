@@ -137,7 +137,8 @@ function Targets({ run, isInteractive, layout, scene, onToggleGroup }: TargetsPr
 			? { className, "aria-pressed": isSelected === true, ...buttonProps(label, select) }
 			: { fill: "none", role: "img", "aria-label": label };
 	const links = layout.edges.map(({ links: [link = -1, ...others], points }) => {
-		const [ends, look] = [run.plan.links[link], scene.links[link]];
+		const ends = run.plan.links[link];
+		const look = scene.links[link];
 		if (ends === undefined || look === undefined || others.length > 0) return null;
 		const label = labels.link(names[ends.a] ?? "", names[ends.b] ?? "", strings.linkStates[look.state]);
 		return (

@@ -37,7 +37,8 @@ export function LinkMessages({ route, traffic, isAnimated }: LinkMessagesProps):
 			pointAt(isBackward ? 1 - step / pathSteps : step / pathSteps),
 		);
 		return Array.from({ length: iconCount }, (_, index) => {
-			const [key, ratio] = [`${kind} ${isBackward} ${index}`, (index + staggers[kind]) / iconCount];
+			const key = `${kind} ${isBackward} ${index}`;
+			const ratio = (index + staggers[kind]) / iconCount;
 			const { x, y } = pointAt(kind === "answer" || !isBackward ? ratio : 1 - ratio);
 			return isAnimated && kind !== "lost" ? (
 				<g key={key}>

@@ -51,7 +51,8 @@ export function describeLessonScene({
 	});
 	const highlighted = new Set(highlight.flatMap((pattern) => nodesMatching(pattern)));
 	const captionOf = (node: number, role: string): NodeLook["caption"] => {
-		const [caption, rate] = [captions?.byNode.get(node), view.nodes[node]?.messagesOutPerSecond ?? 0];
+		const caption = captions?.byNode.get(node);
+		const rate = view.nodes[node]?.messagesOutPerSecond ?? 0;
 		if (caption !== undefined) return { text: caption.text, tone: caption.tone === "plain" ? "soft" : caption.tone };
 		return shapeForRole(role) === "circle" && rate >= shownRateMin
 			? { text: labels.perSecond(formatThousands(rate)), tone: "soft" }

@@ -104,7 +104,8 @@ test("distinguishes a failed drive from an empty one", () => {
 });
 
 test("a replica links to the event that stored it and, while corrupted, to the corrupting event", () => {
-	const [stored, corruption] = [replicaFact(0, "1-1/00/0"), fact(0, copyHarmed, { key: "1-1/00/0", copy: 3 })];
+	const stored = replicaFact(0, "1-1/00/0");
+	const corruption = fact(0, copyHarmed, { key: "1-1/00/0", copy: 3 });
 	const readEventIndexes = (facts: readonly FactEntry[]) =>
 		readMap(facts).regions[0]?.machines[0]?.drives[0]?.replicas.map(({ eventIndexes }) => eventIndexes);
 	expect(readEventIndexes([stored, corruption])).toEqual([[stored.index, corruption.index]]);

@@ -70,7 +70,9 @@ function StatusSummary({
 	readonly takeovers: number;
 }): ReactElement {
 	const count = (state: string): number => jobs.filter((job) => job.state === state).length;
-	const [running, done, failed] = [count("running"), count("done"), count("failed")];
+	const running = count("running");
+	const done = count("done");
+	const failed = count("failed");
 	return (
 		<StatusLine>
 			{running > 0 && <Badge tone="accent" icon="play" text={labels.running(running)} />}

@@ -66,11 +66,9 @@ export function readJobs(props: ModelInput): readonly JobRow[] {
 	return latestByKey(selectFacts(props, jobRecorded)).map(({ key, value, index: eventIndex }): JobRow => {
 		const jobTakeovers = takeovers.filter(({ job }) => job === key);
 		const answer = answers.get(key);
-		const [completedSteps, owner, saved] = [
-			readNumber(value, "done"),
-			readString(value, "owner"),
-			readField(value, "saved"),
-		];
+		const completedSteps = readNumber(value, "done");
+		const owner = readString(value, "owner");
+		const saved = readField(value, "saved");
 		return {
 			id: key,
 			program: readString(value, "program"),

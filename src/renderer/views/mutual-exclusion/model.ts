@@ -51,7 +51,9 @@ export function readContenders(props: ModelInput): readonly Contender[] {
 	const left = latestByNode(selectFacts(props, sectionLeft));
 	const repliesByNode = groupByNode(selectFacts(props, consentChanged));
 	return listMembers(props, "mutual-exclusion").map((member): Contender => {
-		const [request, lastEntry, lastExit] = [requests.get(member.node), entered.get(member.node), left.get(member.node)];
+		const request = requests.get(member.node);
+		const lastEntry = entered.get(member.node);
+		const lastExit = left.get(member.node);
 		const latest = [request, lastEntry, lastExit].flatMap((entry) => entry ?? []).sort((a, b) => b.index - a.index)[0];
 		return {
 			...member,

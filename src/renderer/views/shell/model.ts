@@ -34,7 +34,8 @@ const linesMax = 200;
 export const shellFacts: readonly string[] = [lineTyped, commandsKnown];
 
 export function readLaptops(props: Pick<ViewProps, "plan" | "facts" | "nameOf">): readonly Laptop[] {
-	const [typed, commandFacts] = [selectFacts(props, lineTyped), selectFacts(props, commandsKnown)];
+	const typed = selectFacts(props, lineTyped);
+	const commandFacts = selectFacts(props, commandsKnown);
 	return props.plan.nodes.flatMap(({ name, services }, node): Laptop[] => {
 		if (!services.some(({ service }) => service === "shell")) return [];
 		const lines = typed

@@ -13,7 +13,8 @@ import "./film-drawing.css";
 
 const labels = streamingStrings.lesson;
 /** Visible range before and after the playhead. */
-const [beforeUs, afterUs] = [16_000_000, 8_000_000];
+const beforeUs = 16_000_000;
+const afterUs = 8_000_000;
 /** Shortest part that fits a label. */
 const labelledPartUsMin = 2_600_000;
 

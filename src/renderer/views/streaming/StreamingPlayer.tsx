@@ -94,7 +94,8 @@ function buildCells({ segments, positionUs, lengthUs, stallHistory }: PlayerStat
 	const segmentUs = lengthUs / count;
 	return Array.from({ length: Math.ceil(count / segmentsPerCell) }, (_, cell): Cell => {
 		const segment = cell * segmentsPerCell;
-		const [fromUs, toUs] = [segment * segmentUs, (segment + segmentsPerCell) * segmentUs];
+		const fromUs = segment * segmentUs;
+		const toUs = (segment + segmentsPerCell) * segmentUs;
 		return {
 			segment,
 			loaded: segments.find((loaded) => loaded.segment >= segment && loaded.segment < segment + segmentsPerCell),

@@ -118,7 +118,8 @@ function buildTimelineParts(
 	const parts: FilmPart[] = [];
 	for (const [index, { segment, from }] of segments.entries()) {
 		if (segment !== index) break;
-		const [fromUs, toUs] = [segment * segmentUs, (segment + 1) * segmentUs];
+		const fromUs = segment * segmentUs;
+		const toUs = (segment + 1) * segmentUs;
 		const city = cityName(plan, from);
 		const cutUs = Math.min(toUs, Math.max(fromUs, positionUs));
 		if (cutUs > fromUs)

@@ -189,11 +189,9 @@ export function buildRoute(
 export function readCaches(props: ModelInput): readonly CacheState[] {
 	return selectFacts(props, cacheStated)
 		.map(({ node, value, index: eventIndex }): CacheState => {
-			const [hits, coalesced, misses] = [
-				readNumber(value, "hits"),
-				readNumber(value, "joined"),
-				readNumber(value, "misses"),
-			];
+			const hits = readNumber(value, "hits");
+			const coalesced = readNumber(value, "joined");
+			const misses = readNumber(value, "misses");
 			const requests = hits + coalesced + misses;
 			const common = {
 				node,
@@ -224,7 +222,8 @@ export function readServerHealth(props: ModelInput): readonly ServerHealth[] {
 		entries.map(({ node }) => props.plan.nodes[node]?.name ?? "");
 	const indexesOf = (entries: readonly FactEntry[]): readonly number[] => entries.map(({ index }) => index);
 	return servers.map((server): ServerHealth => {
-		const [healthyReports, unhealthyReports] = [reportsFor(server, true), reportsFor(server, false)];
+		const healthyReports = reportsFor(server, true);
+		const unhealthyReports = reportsFor(server, false);
 		return {
 			server,
 			healthy: namesOf(healthyReports),

@@ -27,7 +27,8 @@ function bandSubject({ kind, node, link, direction, groups }: Band, plan: Plan):
 	const ends = plan.links[link];
 	if (ends === undefined) return `#${link}`;
 	const { vertexNames } = planIndexOf(plan);
-	const [a, b] = [vertexNames[ends.a] ?? "?", vertexNames[ends.b] ?? "?"];
+	const a = vertexNames[ends.a] ?? "?";
+	const b = vertexNames[ends.b] ?? "?";
 	return direction === "both" ? `${a} – ${b}` : direction === "forward" ? `${a} → ${b}` : `${b} → ${a}`;
 }
 

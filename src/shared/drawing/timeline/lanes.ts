@@ -60,7 +60,8 @@ export function moveLane({ order, hidden }: LaneOrder, node: number, direction: 
 
 /** Moves `node` to the position of `target`, shifting the lanes in between. */
 export function placeLane({ order, hidden }: LaneOrder, node: number, target: number): LaneOrder {
-	const [from, to] = [order.indexOf(node), order.indexOf(target)];
+	const from = order.indexOf(node);
+	const to = order.indexOf(target);
 	if (from < 0 || to < 0 || from === to) return { order, hidden };
 	const moved = [...order];
 	moved.splice(from, 1);

@@ -55,7 +55,8 @@ export class LocalClocks {
 	/** Widens the bounds of a run to include all clock readings. */
 	boundsOf({ startUs, endUs }: TimeBounds): TimeBounds {
 		const { nodes, points, wallUs } = this.#readings;
-		let [earliestUs, aheadUs] = [startUs, 0];
+		let earliestUs = startUs;
+		let aheadUs = 0;
 		for (let i = 0; i < nodes.length * points; i++) {
 			const us = wallUs[i] as number;
 			earliestUs = Math.min(earliestUs, us);
@@ -71,10 +72,12 @@ export class LocalClocks {
 	 */
 	simulationRange(fromUs: number, toUs: number): { readonly fromUs: number; readonly toUs: number } {
 		const { nodes, points, wallUs, stepUs } = this.#readings;
-		let [firstUs, lastUs] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
+		let firstUs = Number.POSITIVE_INFINITY;
+		let lastUs = Number.NEGATIVE_INFINITY;
 		for (let row = 0; row < nodes.length && points >= 2 && stepUs > 0; row++) {
 			for (let sampleIndex = 0; sampleIndex + 1 < points; sampleIndex++) {
-				const [a, b] = [wallUs[row * points + sampleIndex] as number, wallUs[row * points + sampleIndex + 1] as number];
+				const a = wallUs[row * points + sampleIndex] as number;
+				const b = wallUs[row * points + sampleIndex + 1] as number;
 				const ratios = ratiosWithin(a, b, fromUs, toUs, sampleIndex + 2 === points);
 				if (ratios === undefined) continue;
 				const sampleUs = this.#sampleTimeUs(sampleIndex);
@@ -102,7 +105,8 @@ function ratiosWithin(
 	canExtrapolate: boolean,
 ): readonly [number, number] | undefined {
 	if (a === b) return a >= from && a <= to ? [0, 1] : undefined;
-	const [fromRatio, toRatio] = [(from - a) / (b - a), (to - a) / (b - a)];
+	const fromRatio = (from - a) / (b - a);
+	const toRatio = (to - a) / (b - a);
 	const startRatio = Math.max(0, Math.min(fromRatio, toRatio));
 	const endRatio = Math.min(canExtrapolate ? Number.POSITIVE_INFINITY : 1, Math.max(fromRatio, toRatio));
 	return startRatio <= endRatio ? [startRatio, endRatio] : undefined;

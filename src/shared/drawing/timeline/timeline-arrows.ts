@@ -71,7 +71,8 @@ function computeEnds(
 	arrow: DiagramArrow,
 ): ArrowEnds | undefined {
 	const { from, to, fate, sentIndex, sentUs, endIndex, endUs } = arrow;
-	const [fromY, toY] = [lanes.yOf(from), lanes.yOf(to)];
+	const fromY = lanes.yOf(from);
+	const toY = lanes.yOf(to);
 	if (fromY === undefined || toY === undefined || !layout.hasPosition({ index: sentIndex })) return undefined;
 	const fromX = layout.isLogicalTime
 		? layout.xOfEvent({ index: sentIndex, node: from, atUs: sentUs })
@@ -104,7 +105,8 @@ function computeEnds(
 
 /** Shortens the arrow so that its tip touches the edge of the delivery mark. */
 function shortenTip({ fromX, fromY, toX, toY }: ArrowEnds): Pick<ArrowEnds, "toX" | "toY"> {
-	const [dx, dy] = [toX - fromX, toY - fromY];
+	const dx = toX - fromX;
+	const dy = toY - fromY;
 	const length = Math.sqrt(dx * dx + dy * dy);
 	const ratio = length < 4 * markRadiusPx ? 1 : 1 - markRadiusPx / length;
 	return { toX: fromX + dx * ratio, toY: fromY + dy * ratio };
@@ -156,9 +158,11 @@ function drawArrow(surface: Surface, scene: TimelineScene, drawing: ArrowDrawing
 
 /** Two parallel lines, which mark a duplicate. */
 function doubleLine({ fromX, fromY, toX, toY }: ArrowEnds): readonly Stroke[] {
-	const [dx, dy] = [toX - fromX, toY - fromY];
+	const dx = toX - fromX;
+	const dy = toY - fromY;
 	const length = Math.max(1, Math.sqrt(dx * dx + dy * dy));
-	const [offsetX, offsetY] = [(-dy / length) * doubleLineOffsetPx, (dx / length) * doubleLineOffsetPx];
+	const offsetX = (-dy / length) * doubleLineOffsetPx;
+	const offsetY = (dx / length) * doubleLineOffsetPx;
 	return [1, -1].map((side) => [
 		fromX + side * offsetX,
 		fromY + side * offsetY,
@@ -184,7 +188,8 @@ function drawNames(
 	const placedLabels: { readonly x: number; readonly y: number; readonly halfWidth: number }[] = [];
 	for (const { arrow, ends } of drawings) {
 		const ratio = namePositionRatio(ends, laneHeightPx);
-		const [x, y] = [ends.fromX + (ends.toX - ends.fromX) * ratio, ends.fromY + (ends.toY - ends.fromY) * ratio];
+		const x = ends.fromX + (ends.toX - ends.fromX) * ratio;
+		const y = ends.fromY + (ends.toY - ends.fromY) * ratio;
 		const style = { x, y: y + 3, sizePx: 11, weight: 550, anchor: "middle" as const, fill: palette.soft };
 		const text = messageLabel(arrow, plan) ?? "";
 		const halfWidth = surface.widthOf(text, style) / 2 + 4;
@@ -211,7 +216,8 @@ export function drawIndirectLinks(
 	if (lanes.nodes.length === plan.nodes.length) return;
 	const style: ShapeStyle = { stroke: palette.quiet, strokeOpacity: 0.85, widthPx: 1.4 };
 	for (const { first, last } of findIndirectLinks(arrows, (node) => lanes.yOf(node) !== undefined)) {
-		const [fromY, toY] = [lanes.yOf(first.from), lanes.yOf(last.to)];
+		const fromY = lanes.yOf(first.from);
+		const toY = lanes.yOf(last.to);
 		const isPlaced = layout.hasPosition({ index: first.sentIndex }) && layout.hasPosition({ index: last.endIndex });
 		if (fromY === undefined || toY === undefined || !isPlaced) continue;
 		const fromX = layout.xOfEvent({ node: first.from, atUs: first.sentUs, index: first.sentIndex });

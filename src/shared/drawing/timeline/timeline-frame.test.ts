@@ -43,7 +43,9 @@ function measureDivergence(scene: TimelineScene): {
 	readonly to: number;
 	readonly lines: number;
 } {
-	let [from, to, lines] = [Number.NaN, Number.NaN, 0];
+	let from = Number.NaN;
+	let to = Number.NaN;
+	let lines = 0;
 	const surface: Partial<Surface> = {
 		rect: () => {},
 		lines: () => void lines++,

@@ -195,7 +195,8 @@ export class TimelineLayout {
 			nameColumnPx + cutGapPx,
 		);
 		return lanes.map(({ node, before, after, lastRank }) => {
-			const [minX, maxX] = [(before?.x ?? nameColumnPx) + cutGapPx, (after?.x ?? Number.POSITIVE_INFINITY) - cutGapPx];
+			const minX = (before?.x ?? nameColumnPx) + cutGapPx;
+			const maxX = (after?.x ?? Number.POSITIVE_INFINITY) - cutGapPx;
 			return { node, x: minX <= maxX ? Math.min(Math.max(preferredX, minX), maxX) : (minX + maxX) / 2, lastRank };
 		});
 	}
@@ -203,20 +204,23 @@ export class TimelineLayout {
 
 /** The x at which a span starts, given the number of lane events before it. */
 function spanStartX(lane: readonly LanePosition[], precedingCount: number): number {
-	const [before, after] = [lane[precedingCount - 1]?.x, lane[precedingCount]?.x];
+	const before = lane[precedingCount - 1]?.x;
+	const after = lane[precedingCount]?.x;
 	if (before === undefined) return nameColumnPx;
 	return after === undefined ? before + cutGapPx : (before + after) / 2;
 }
 
 /** Like `spanStartX`, for the end. @param edgePx the right edge, if the span extends beyond the visible range */
 function spanEndX(lane: readonly LanePosition[], precedingCount: number, edgePx: number | undefined): number {
-	const [before, after] = [lane[precedingCount - 1]?.x ?? nameColumnPx, lane[precedingCount]?.x];
+	const before = lane[precedingCount - 1]?.x ?? nameColumnPx;
+	const after = lane[precedingCount]?.x;
 	return after === undefined ? (edgePx ?? before + 2 * cutGapPx) : (before + after) / 2;
 }
 
 /** Number of lane events before `atUs`. */
 function countBefore(lane: readonly LanePosition[], atUs: number): number {
-	let [low, high] = [0, lane.length];
+	let low = 0;
+	let high = lane.length;
 	while (low < high) {
 		const middle = (low + high) >>> 1;
 		if ((lane[middle] as LanePosition).atUs < atUs) low = middle + 1;

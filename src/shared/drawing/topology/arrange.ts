@@ -245,7 +245,8 @@ export function arrange(model: TopologyModel, options: ArrangeOptions): Arrangem
 	for (let step = 0; step < stepCount; step++) {
 		const arrangement = search(model, options, canvas, styles);
 		if (arrangement !== undefined) return arrangement;
-		[canvas, styles] = [{ width: canvas.width * growthRatio, height: canvas.height * growthRatio }, [smallestStyle]];
+		canvas = { width: canvas.width * growthRatio, height: canvas.height * growthRatio };
+		styles = [smallestStyle];
 	}
 	return arrangeUnchecked(model, options);
 }

@@ -53,7 +53,9 @@ export function summariseGroup(
 
 function paintHeader(painter: Painter, item: PlacedItem, scene: TopologyScene): void {
 	const { surface, palette, layout } = painter;
-	const [box, sizePx, linePx] = [inflate(item.body, -groupPaddingPx), notePx(layout.style), lineHeight(layout.style)];
+	const box = inflate(item.body, -groupPaddingPx);
+	const sizePx = notePx(layout.style);
+	const linePx = lineHeight(layout.style);
 	const y = box.top + linePx / 2 - 1;
 	paintNodeSymbol(surface, { x: box.left + linePx / 2, y, radius: linePx / 2, role: item.role }, palette);
 	textRun(painter, displayName(item.name), layout.style.fontPx, "ink").paint({ x: box.left + linePx + 5, y });
@@ -141,7 +143,8 @@ export function paintGroupFrame(
 export function paintGroup(painter: Painter, item: PlacedItem, scene: TopologyScene): void {
 	paintHeader(painter, item, scene);
 	for (const node of item.vertices) {
-		const [vertex, look] = [painter.layout.vertices[node], scene.nodes[node]];
+		const vertex = painter.layout.vertices[node];
+		const look = scene.nodes[node];
 		if (vertex === undefined || look === undefined) continue;
 		if (item.kind === "grid") paintNode(painter, vertex, look, paintMemberLabel);
 		else paintCell(painter, vertex, look);

@@ -103,7 +103,8 @@ function* labelSpots({ points, look }: LinkLine, sizePx: number, gapPx: number |
 			Point,
 			Point,
 		];
-		const [dx, dy] = [after.x - before.x, after.y - before.y];
+		const dx = after.x - before.x;
+		const dy = after.y - before.y;
 		const length = Math.sqrt(dx * dx + dy * dy) || 1;
 		const normal = { x: (dy / length) * Math.sign(dx || 1), y: -Math.abs(dx) / length };
 		const reachPx = (Math.abs(normal.x) * size.width + Math.abs(normal.y) * size.height) / 2 + (gapPx ?? 0);
@@ -129,7 +130,8 @@ export function placeLinkLabels(layout: TopologyLayout, lines: readonly LinkLine
 	const findSpot = (own: LinkLine, gapPx: number | undefined, sizePx = notePx(layout.style)): Box | undefined => {
 		for (const spot of labelSpots(own, sizePx, gapPx)) {
 			// A wide margin to other links keeps it clear which link the label belongs to.
-			const [near, far] = [inflate(spot, 1), inflate(spot, gapPx ?? 1)];
+			const near = inflate(spot, 1);
+			const far = inflate(spot, gapPx ?? 1);
 			const isOnCanvas =
 				Math.min(spot.left, spot.top, layout.size.width - spot.right, layout.size.height - spot.bottom) >= 0;
 			const isCrossed = (line: LinkLine): boolean =>

@@ -51,8 +51,10 @@ function findDetour(from: Point, to: Point, obstacles: readonly Box[], bounds: B
 		let next: typeof current | undefined;
 		for (const step of open) {
 			const length = current.length + distance(current.point, step.point);
-			if (length < step.length && !obstacles.some((box) => segmentCrosses(current.point, step.point, box)))
-				[step.length, step.path] = [length, [...current.path, step.point]];
+			if (length < step.length && !obstacles.some((box) => segmentCrosses(current.point, step.point, box))) {
+				step.length = length;
+				step.path = [...current.path, step.point];
+			}
 			if (
 				step.length + distance(step.point, to) <
 				(next === undefined ? Number.POSITIVE_INFINITY : next.length + distance(next.point, to))
@@ -92,7 +94,8 @@ export function createRouter(items: readonly PlacedItem[], canvas: Size, clearan
 function trimStart(points: readonly Point[], isInside: (point: Point) => boolean): readonly Point[] {
 	const first = points.findIndex((point) => !isInside(point));
 	if (first < 1) return points;
-	let [inside, outside] = [points[first - 1] as Point, points[first] as Point];
+	let inside = points[first - 1] as Point;
+	let outside = points[first] as Point;
 	while (distance(inside, outside) > 0.25) {
 		const middle = interpolate(inside, outside, 0.5);
 		if (isInside(middle)) inside = middle;

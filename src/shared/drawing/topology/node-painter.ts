@@ -69,7 +69,8 @@ export function loadRun(painter: Painter, ratio: number, sizePx: number, roomPx:
 	const widthPx = Math.min(roomPx, sizePx * loadWidthEm);
 	if (widthPx < sizePx * 1.7) return undefined;
 	const hasText = widthPx >= sizePx * 5;
-	const [width, height] = [hasText ? widthPx - sizePx * 3 : Math.min(widthPx, sizePx * 3.5), sizePx * 0.62];
+	const width = hasText ? widthPx - sizePx * 3 : Math.min(widthPx, sizePx * 3.5);
+	const height = sizePx * 0.62;
 	const text = textRun(painter, `${Math.round(ratio * 100)}%`, sizePx, ratio > loadLimitRatio ? "bad" : "soft");
 	const paint = ({ x, y }: Point): void => {
 		paintLoadBar(painter.surface, { x, y: y - height / 2, width, height }, ratio, painter.palette);
@@ -126,8 +127,10 @@ function abbreviations(programState: string): readonly string[] {
 function paintLabel(painter: Painter, { label, side, item }: PlacedVertex, look: NodeLook): boolean {
 	const { style } = painter.layout;
 	const { state, skew, caption, loadRatio, queueLength, suspicionCount } = look;
-	const [sizePx, widthPx] = [notePx(style), label.right - label.left];
-	const [first, second] = [new Line(widthPx, style), new Line(widthPx, style)];
+	const sizePx = notePx(style);
+	const widthPx = label.right - label.left;
+	const first = new Line(widthPx, style);
+	const second = new Line(widthPx, style);
 	const name = textRun(painter, displayName(look.name), style.fontPx, "ink");
 	const loadOffsetPx = side === "right" ? item.loadOffsetPx : undefined;
 	first.add(loadOffsetPx === undefined ? name : { ...name, widthPx: loadOffsetPx });

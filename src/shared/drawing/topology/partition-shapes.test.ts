@@ -29,7 +29,8 @@ test("if a group's outline would enclose a foreign node, each of its nodes gets 
 	);
 	expect(shapes.map(({ groupIndex }) => groupIndex)).toEqual([0, 0, 1, 1]);
 	for (const { groupIndex, corners } of shapes) {
-		const [left, right] = [Math.min(...corners.map(({ x }) => x)), Math.max(...corners.map(({ x }) => x))];
+		const left = Math.min(...corners.map(({ x }) => x));
+		const right = Math.max(...corners.map(({ x }) => x));
 		expect(row.filter(({ x }) => x > left && x < right).length, `group ${groupIndex}`).toBe(1);
 	}
 });

@@ -59,7 +59,8 @@ function cornersAround({ x, y, radius, label, item }: Vertex): readonly Point[] 
 export function isInPolygon(corners: readonly Point[], { x, y }: Point): boolean {
 	let isInside = false;
 	for (let i = 0, j = corners.length - 1; i < corners.length; j = i++) {
-		const [a, b] = [corners[i] as Point, corners[j] as Point];
+		const a = corners[i] as Point;
+		const b = corners[j] as Point;
 		if (a.y > y !== b.y > y && x < ((b.x - a.x) * (y - a.y)) / (b.y - a.y) + a.x) isInside = !isInside;
 	}
 	return isInside;

@@ -22,7 +22,8 @@ export interface Board {
 
 export function placeItems({ model, sizes }: Board, places: readonly Place[]): readonly PlacedItem[] {
 	return model.items.map((item, index) => {
-		const [place, size] = [places[index] as Place, sizes[index] as ItemSize];
+		const place = places[index] as Place;
+		const size = sizes[index] as ItemSize;
 		return {
 			...item,
 			x: place.x,
@@ -64,10 +65,8 @@ export function fillCanvas(board: Board, places: readonly Place[]): readonly Pla
 			2;
 		return spans.map(({ at }) => at * scale + shift);
 	};
-	const [xs, ys] = [
-		stretch("x", "left", "right", board.canvas.width),
-		stretch("y", "top", "bottom", board.canvas.height),
-	];
+	const xs = stretch("x", "left", "right", board.canvas.width);
+	const ys = stretch("y", "top", "bottom", board.canvas.height);
 	return places.map(({ side }, item) => ({ x: xs[item] as number, y: ys[item] as number, side }));
 }
 
@@ -106,7 +105,12 @@ export function chooseSides(board: Board, initial: readonly Place[], canMove: bo
 			for (const side of bestCost === 0 ? [] : sideNames) {
 				const box = labelBox({ ...place, side }, board.sizes[item] as ItemSize);
 				const cost = costOf(item, side, box);
-				if (cost < bestCost) [bestCost, places[item], labels[item], hasChanged] = [cost, { ...place, side }, box, true];
+				if (cost < bestCost) {
+					bestCost = cost;
+					places[item] = { ...place, side };
+					labels[item] = box;
+					hasChanged = true;
+				}
 			}
 		}
 	}

@@ -74,7 +74,8 @@ export function paintQueueBadge(
 	{ x, y, sizePx }: SizedPoint,
 	palette: DrawingPalette,
 ): void {
-	const [width, height] = [estimateWidth(text, sizePx) + sizePx * 0.7, sizePx * 1.15];
+	const width = estimateWidth(text, sizePx) + sizePx * 0.7;
+	const height = sizePx * 1.15;
 	surface.rect(
 		{ x: x - width / 2, y: y - height / 2, width, height, cornerRadiusPx: height / 2 },
 		{ fill: palette.warning, stroke: palette.paper, widthPx: 1 },

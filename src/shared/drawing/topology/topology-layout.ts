@@ -186,7 +186,8 @@ function placeMembers(item: PlacedItem, context: SizeContext): readonly PlacedVe
  */
 function pathToMember(entry: Point, { x, y, radius, item }: PlacedVertex): readonly Point[] {
 	if (item.kind !== "grid") return [];
-	const [frameX, busY] = [entry.x < item.x ? item.body.left : item.body.right, y - radius - busGapPx];
+	const frameX = entry.x < item.x ? item.body.left : item.body.right;
+	const busY = y - radius - busGapPx;
 	return [
 		{ x: frameX, y: entry.y },
 		{ x: frameX, y: busY },
@@ -217,11 +218,9 @@ function describe(arrangement: Arrangement, base = arrangement): TopologyLayout 
 	});
 	const edgeOfLink = new Map(edges.flatMap((edge) => edge.links.map((link) => [link, edge] as const)));
 	const routeOf = (link: number): readonly Point[] => {
-		const [from, to, edge] = [
-			vertices[plan.links[link]?.a ?? -1],
-			vertices[plan.links[link]?.b ?? -1],
-			edgeOfLink.get(link),
-		];
+		const from = vertices[plan.links[link]?.a ?? -1];
+		const to = vertices[plan.links[link]?.b ?? -1];
+		const edge = edgeOfLink.get(link);
 		if (from === undefined || to === undefined) return [];
 		if (edge === undefined) {
 			const entry = { x: from.item.body.left, y: from.y - from.radius - busGapPx };

@@ -154,7 +154,8 @@ export function buildModel(plan: TopologyPlan, { hidden, expanded, collapses = t
 	}));
 	const itemOfVertex = new Map(items.flatMap((item, index) => item.vertices.map((vertex) => [vertex, index] as const)));
 	const ends = plan.links.flatMap((planLink, link) => {
-		const [a, b] = [itemOfVertex.get(planLink.a), itemOfVertex.get(planLink.b)];
+		const a = itemOfVertex.get(planLink.a);
+		const b = itemOfVertex.get(planLink.b);
 		return a === undefined || b === undefined || a === b ? [] : [{ a, b, link }];
 	});
 	const edges = groupBy(ends, ({ a, b }) => Math.min(a, b) * items.length + Math.max(a, b)).map((bundle): Edge => {

@@ -33,10 +33,8 @@ function paintedTexts({ serverCount, look, cutLinks = [], radiusMax = 44, name =
 	const links = plan.links.map(
 		(_, link) => ({ state: cutLinks.includes(link) ? "cut" : "up", isForwardCut: false, text: "" }) as const,
 	);
-	const [surface, layout] = [
-		new SvgSurface("test"),
-		layOutTopology({ plan, size: { width: 576, height: 302 }, hasLoad: true, radiusMax }),
-	];
+	const surface = new SvgSurface("test");
+	const layout = layOutTopology({ plan, size: { width: 576, height: 302 }, hasLoad: true, radiusMax });
 	paintTopology({ surface, layout, palette: palettes.light }, { nodes, links, partition: null });
 	return [...surface.take().matchAll(/<text[^>]*>(.*?)<\/text>/g)].map(([, text = ""]) => text);
 }

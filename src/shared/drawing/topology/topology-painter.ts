@@ -30,7 +30,8 @@ function paintPartition({ surface, palette, layout }: Painter, groups: NonNullab
 		Math.min(lengthPx - letterRadiusPx, Math.max(letterRadiusPx, px));
 	for (const { groupIndex, letterPosition } of outlines) {
 		if (letterPosition === undefined) continue;
-		const [x, y] = [clamp(letterPosition.x, layout.size.width), clamp(letterPosition.y, layout.size.height)];
+		const x = clamp(letterPosition.x, layout.size.width);
+		const y = clamp(letterPosition.y, layout.size.height);
 		surface.circle(x, y, letterRadiusPx, { fill: palette.bad });
 		surface.text(groupLetter(groupIndex), {
 			x,
@@ -46,7 +47,8 @@ function paintPartition({ surface, palette, layout }: Painter, groups: NonNullab
 /** A region's switch bears the region's name. */
 function paintSwitch({ surface, palette, layout }: Painter, { x, y, body, label, name, role }: PlacedItem): void {
 	paintNodeSymbol(surface, { x, y, radius: body.right - x, role }, palette);
-	const [centre, sizePx] = [centreOf(label), notePx(layout.style)];
+	const centre = centreOf(label);
+	const sizePx = notePx(layout.style);
 	surface.text(displayName(name), {
 		x: centre.x,
 		y: centre.y + sizePx * 0.35,
@@ -65,7 +67,8 @@ export function paintTopology(painter: Painter, scene: TopologyScene): void {
 	if (scene.partition !== null) paintPartition(painter, scene.partition);
 	paintLinks(painter, scene);
 	for (const item of layout.items) {
-		const [vertex, look] = [layout.vertices[item.vertices[0]], scene.nodes[item.vertices[0]]];
+		const vertex = layout.vertices[item.vertices[0]];
+		const look = scene.nodes[item.vertices[0]];
 		if (item.kind === "switch") paintSwitch(painter, item);
 		else if (item.kind !== "node") paintGroup(painter, item, scene);
 		else if (vertex !== undefined && look !== undefined) paintNode(painter, vertex, look);

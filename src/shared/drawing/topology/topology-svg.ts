@@ -83,7 +83,9 @@ export function topologySvg(input: TopologySvgInput): string {
 	const { plan, view, layout, flights, heading, palette, isInline, id = "topology" } = input;
 	const widthPx = Math.max(widthPxMin, layout.size.width) + marginPx * 2;
 	const heightPx = headingPx + layout.size.height + marginPx * 2 + legendHeightPx;
-	const [surface, scene, positions] = [new SvgSurface(id), describeScene(input), new InFlightPositions(plan)];
+	const surface = new SvgSurface(id);
+	const scene = describeScene(input);
+	const positions = new InFlightPositions(plan);
 	paintTopology({ surface, palette, layout }, scene);
 	for (const flight of flights.slice(0, flightsDrawnMax)) {
 		const at = positions.at(flight, layout.routeOf, view.virtualUs);

@@ -26,7 +26,8 @@ export function ringPlaces(model: TopologyModel, isFlat: boolean): readonly Plac
 	return model.items.map((_, item): Place => {
 		if (item === hub) return { x: 0, y: 0, side: "below" };
 		const turn = firstTurn + (item - (hub !== undefined && item > hub ? 1 : 0)) / count;
-		const [x, y] = [sine(turn), -sine(turn + 0.25)];
+		const x = sine(turn);
+		const y = -sine(turn + 0.25);
 		return {
 			x,
 			y,
@@ -165,14 +166,16 @@ export function spaceEvenly(positions: readonly Place[]): readonly Place[] {
 		const starts = sorted.filter((value, index) => value - (sorted[index - 1] ?? -1) > 0.045);
 		return (position) => starts.findLastIndex((start) => start <= position[axis]);
 	};
-	const [column, row] = [rankOn("x"), rankOn("y")];
+	const column = rankOn("x");
+	const row = rankOn("y");
 	return positions.map((position) => ({ ...position, x: column(position), y: row(position) }));
 }
 
 /** Labels of an outer column go outside, clear of its links; the others go below. */
 export function withOuterLabels(positions: readonly Point[]): readonly Place[] {
 	const xs = positions.map(({ x }) => x);
-	const [left, right] = [Math.min(...xs), Math.max(...xs)];
+	const left = Math.min(...xs);
+	const right = Math.max(...xs);
 	const isInColumn = (position: Point, edge: number): boolean => {
 		const isNear = ({ x }: Point): boolean => Math.abs(x - edge) <= (right - left) * 0.06;
 		return isNear(position) && positions.filter(isNear).length > 1;

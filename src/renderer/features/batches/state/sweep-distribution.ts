@@ -28,7 +28,8 @@ export interface Distribution {
 /** Interpolates linearly between ranks, as spreadsheets do. */
 function quantile(sorted: Float64Array, ratio: number): number {
 	const rank = (sorted.length - 1) * ratio;
-	const [below, above] = [sorted[Math.floor(rank)] as number, sorted[Math.ceil(rank)] as number];
+	const below = sorted[Math.floor(rank)] as number;
+	const above = sorted[Math.ceil(rank)] as number;
 	return below + (above - below) * (rank - Math.floor(rank));
 }
 
@@ -49,7 +50,8 @@ export function distributionOf(layout: SweepLayout, rows: readonly SweepRow[], m
 	const results = rows.map(rowResult);
 	const { seeds } = layout.grid;
 	const columns = Array.from({ length: combinationCount(layout.grid) }, (_, combination) => {
-		const [from, to] = [combination * seeds, (combination + 1) * seeds];
+		const from = combination * seeds;
+		const to = (combination + 1) * seeds;
 		const own = results.slice(from, to);
 		return {
 			runs: own.length,

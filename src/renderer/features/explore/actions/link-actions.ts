@@ -13,7 +13,8 @@ const labels = strings.actions;
 export function linkActions(plan: Plan, link: number, view: LinkView | undefined): readonly Action[] {
 	const names = planIndexOf(plan).vertexNames;
 	const { a, b, forward } = plan.links[link] as Plan["links"][number];
-	const [nameA, nameB] = [names[a] ?? "", names[b] ?? ""];
+	const nameA = names[a] ?? "";
+	const nameB = names[b] ?? "";
 	const commandFor = (kind: "cut" | "clog" | "heal", direction: LinkDirection = "both"): string =>
 		formatCommand({ kind, link, direction }, plan);
 	const setCommand = (property: LinkProperty, value: number): string =>

@@ -16,7 +16,8 @@ import "./check-history.css";
 const labels = strings.callHistory;
 
 /** Widths in drawing units, which are about one pixel at the usual text size. */
-const [panelWidth, dialogWidth] = [270, 900];
+const panelWidth = 270;
+const dialogWidth = 900;
 
 /**
  * A check has its history only at the end of the run. It is remembered, so that it stays when a click moves the time

@@ -160,7 +160,8 @@ function useViewData(run: RunController, view: ServiceView): ViewData {
 	const { plan } = run;
 	const [data, setData] = useState<ViewData>(() => ({ state: run.state, facts: noFacts, answeredRequest: null }));
 	useEffect(() => {
-		let [facts, answeredRequest]: [readonly FactEntry[], LatestFactsRequest | null] = [noFacts, null];
+		let facts: readonly FactEntry[] = noFacts;
+		let answeredRequest: LatestFactsRequest | null = null;
 		const throttle = new Throttle({
 			action: () => setData({ state: run.state, facts, answeredRequest }),
 			intervalMs: renderIntervalMs,
@@ -172,7 +173,8 @@ function useViewData(run: RunController, view: ServiceView): ViewData {
 			run: run.id,
 			names: nameIndexes,
 			onFacts: (entries, request) => {
-				[facts, answeredRequest] = [entries, request];
+				facts = entries;
+				answeredRequest = request;
 				throttle.trigger();
 			},
 		});

@@ -145,7 +145,8 @@ export class EventFeed {
 
 	#isLoaded(target: FeedTarget): boolean {
 		const { rows, isFirst, isLast } = this.store.get();
-		const [first, last] = [rows[0], rows.at(-1)];
+		const first = rows[0];
+		const last = rows.at(-1);
 		if (first === undefined || last === undefined) return isFirst && isLast;
 		if ("index" in target)
 			return (isFirst || first.event.index <= target.index) && (isLast || target.index <= last.event.index);

@@ -60,7 +60,8 @@ function compareValue(
 	{ before, after }: { readonly before: PlainValue; readonly after: PlainValue },
 	depth: number,
 ): readonly FieldChange[] {
-	const [beforeJson, afterJson] = [JSON.stringify(before), JSON.stringify(after)];
+	const beforeJson = JSON.stringify(before);
+	const afterJson = JSON.stringify(after);
 	if (beforeJson === afterJson) return [{ name, kind: "same", text: valueText(after) }];
 	if (hasFields(before) && hasFields(after) && depth < depthMax) {
 		const changes = compareFields({ before, after }, `${name}.`, depth + 1).filter(({ kind }) => kind !== "same");

@@ -167,7 +167,9 @@ export class ProgramStepFeed {
 		};
 		const key = `${query.atUs} ${query.index} ${query.node} ${state.run.events} ${state.run.mode}`;
 		if (key === this.#latestKey) return;
-		[this.#latest, this.#latestKey, this.#failureCount] = [query, key, 0];
+		this.#latest = query;
+		this.#latestKey = key;
+		this.#failureCount = 0;
 		this.store.set({ isLoading: true });
 		this.#staleTimer ??= setTimeout(() => this.store.set({ isStale: true }), staleAfterMs);
 		// A replay towards a position that the user has left is wasted. During play, each reply is worth showing.

@@ -209,10 +209,8 @@ export function coneSideOfWork(
 	causality: Causality | null,
 	work: { readonly startIndex: number; readonly finishIndex: number },
 ): ConeSide | undefined {
-	const [startSide, endSide] = [
-		coneSideOfEvent(causality, work.startIndex),
-		coneSideOfEvent(causality, work.finishIndex),
-	];
+	const startSide = coneSideOfEvent(causality, work.startIndex);
+	const endSide = coneSideOfEvent(causality, work.finishIndex);
 	const isPast = startSide === "past" || endSide === "past" || endSide === "self";
 	const isFuture = startSide === "future" || startSide === "self" || endSide === "future";
 	if (isPast && isFuture) return "both";

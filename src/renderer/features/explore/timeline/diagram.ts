@@ -373,7 +373,8 @@ export class Diagram implements Drawing {
 		if (context === null) return;
 		this.lanes.revealSelected();
 		this.lanes.scrollBy(0);
-		[this.#isDirty, this.#isUserDriven] = [false, false];
+		this.#isDirty = false;
+		this.#isUserDriven = false;
 		const scene = this.#buildScene();
 		const layout = this.#computeLayout(scene);
 		this.eventMarks = drawTimeline(new CanvasSurface(context, measureTextWidth), scene, layout);
@@ -444,7 +445,10 @@ export class Diagram implements Drawing {
 		let bestPx = hitRadiusPx;
 		for (const mark of this.eventMarks) {
 			const px = Math.hypot(mark.x - x, mark.y - y);
-			if (px < bestPx) [best, bestPx] = [mark, px];
+			if (px < bestPx) {
+				best = mark;
+				bestPx = px;
+			}
 		}
 		return best;
 	}

@@ -45,7 +45,8 @@ export function readableSpan({ anchorUs, timesUs, latenciesUs }: TrafficSample, 
 	const crowdedUs = spansUs[messagesMaxFor(widthPx) - 1] ?? Number.POSITIVE_INFINITY;
 	const populatedUs = (spansUs[Math.min(messagesMin, spansUs.length) - 1] ?? 0) * marginFactor;
 	const sortedUs = latenciesUs.filter((us) => us > 0).sort((a, b) => a - b);
-	const [shortUs, medianUs] = [sortedUs[sortedUs.length >> 2], sortedUs[sortedUs.length >> 1]];
+	const shortUs = sortedUs[sortedUs.length >> 2];
+	const medianUs = sortedUs[sortedUs.length >> 1];
 	if (shortUs === undefined || medianUs === undefined) {
 		const isFull = crowdedUs > 0 && Number.isFinite(crowdedUs);
 		const spanUs = isFull ? crowdedUs * marginFactor : Math.max(defaultSpanUs, (spansUs.at(-1) ?? 0) * marginFactor);

@@ -88,7 +88,8 @@ export class ScrubberPainter implements Drawing {
 		if (context === null) return;
 		const state = this.#store.get();
 		const { untilUs, virtualUs, forkUs } = state.run;
-		const [width, height] = [this.#size.width, this.#size.height - labelRowPx];
+		const width = this.#size.width;
+		const height = this.#size.height - labelRowPx;
 		const palette = readPalette();
 		context.font = labelFont;
 		context.textAlign = "center";

@@ -198,7 +198,8 @@ export class TimelineModel {
 			before: available.before + before.omitted,
 			after: available.after + after.omitted,
 		});
-		const [firstUs, lastUs] = [events[0]?.atUs ?? range.fromUs, events.at(-1)?.atUs ?? range.fromUs];
+		const firstUs = events[0]?.atUs ?? range.fromUs;
+		const lastUs = events.at(-1)?.atUs ?? range.fromUs;
 		const part: EventSubset = {
 			side,
 			eventCount: events.filter(({ node }) => node >= 0).length,

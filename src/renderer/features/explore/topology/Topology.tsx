@@ -93,7 +93,8 @@ export function Topology(): ReactElement {
 			staticLayer: staticCanvas.current,
 			messageLayer: messageCanvas.current,
 		});
-		[graph.current, scene.current] = [topology, painter];
+		graph.current = topology;
+		scene.current = painter;
 		setGroups(topology.layout.items.flatMap(({ vertices }) => (vertices.length > 1 ? [vertices[0]] : [])));
 		setExpanded(view.expanded.size > 0);
 		listenToPointer({ run, graph: topology, scene: painter, openMenu: setMenu, toggleGroup });

@@ -77,7 +77,9 @@ export class TopologyGraph {
 
 	constructor(options: GraphOptions) {
 		const { container, view, positions, onMoved } = options;
-		[this.#options, this.#expanded, this.#positions] = [options, view.expanded, positions];
+		this.#options = options;
+		this.#expanded = view.expanded;
+		this.#positions = positions;
 		this.core = createCytoscape({
 			container,
 			style: handleStyles,
@@ -105,7 +107,9 @@ export class TopologyGraph {
 	}
 
 	get view(): SavedView {
-		const [zoom, pan, { size }] = [this.core.zoom(), this.core.pan(), this.#layout];
+		const zoom = this.core.zoom();
+		const pan = this.core.pan();
+		const { size } = this.#layout;
 		const centre = {
 			x: (this.#stage.width / 2 - pan.x) / zoom / size.width,
 			y: (this.#stage.height / 2 - pan.y) / zoom / size.height,
@@ -115,7 +119,8 @@ export class TopologyGraph {
 
 	/** Converts from layout coordinates to the stage's pixels. */
 	toStage({ x, y }: Point): Point {
-		const [zoom, pan] = [this.core.zoom(), this.core.pan()];
+		const zoom = this.core.zoom();
+		const pan = this.core.pan();
 		return { x: x * zoom + pan.x, y: y * zoom + pan.y };
 	}
 
@@ -174,7 +179,8 @@ export class TopologyGraph {
 
 	#show({ zoomRatio, centre }: Viewport): void {
 		this.#syncHandles();
-		const [zoom, { size }] = [this.#fittedZoom * zoomRatio, this.#layout];
+		const zoom = this.#fittedZoom * zoomRatio;
+		const { size } = this.#layout;
 		this.core.viewport({
 			zoom,
 			pan: {

@@ -17,7 +17,8 @@ export type Hit =
 function distanceToPolyline(point: Point, points: readonly Point[]): number {
 	return points.slice(1).reduce((min, to, index) => {
 		const from = points[index] as Point;
-		const [dx, dy] = [to.x - from.x, to.y - from.y];
+		const dx = to.x - from.x;
+		const dy = to.y - from.y;
 		const ratio = ((point.x - from.x) * dx + (point.y - from.y) * dy) / (dx * dx + dy * dy || 1);
 		return Math.min(min, distance(point, interpolate(from, to, Math.min(1, Math.max(0, ratio)))));
 	}, Number.POSITIVE_INFINITY);
@@ -78,12 +79,16 @@ export function nearestInDirection(
 	let best: number | undefined;
 	let bestCost = Number.POSITIVE_INFINITY;
 	for (const [node, position = start] of positions.entries()) {
-		const [dx, dy] = [position.x - start.x, position.y - start.y];
+		const dx = position.x - start.x;
+		const dy = position.y - start.y;
 		const ahead = dx * direction.x + dy * direction.y;
 		const sideways = Math.abs(dx * direction.y) + Math.abs(dy * direction.x);
 		if (ahead <= 0) continue;
 		const cost = ahead + sideways * 2;
-		if (cost < bestCost) [best, bestCost] = [node, cost];
+		if (cost < bestCost) {
+			best = node;
+			bestCost = cost;
+		}
 	}
 	return best;
 }

@@ -131,7 +131,9 @@ export class Scene implements Drawing {
 
 	paint(): void {
 		const scene = this.#describe();
-		[this.#isRepaintDue, this.#paintedVersion, this.#staticKey] = [false, this.#graph.version, appearanceKey(scene)];
+		this.#isRepaintDue = false;
+		this.#paintedVersion = this.#graph.version;
+		this.#staticKey = appearanceKey(scene);
 		const context = prepareCanvas(this.#canvases.staticLayer, this.#size);
 		if (context === null || scene === null) return;
 		const { core, layout } = this.#graph;
@@ -182,7 +184,8 @@ export class Scene implements Drawing {
 	}
 
 	#paintMessages(context: CanvasRenderingContext2D, state: RunState, atUs: number): void {
-		const [sizePx, palette] = [this.#messageSizePx, readPalette()];
+		const sizePx = this.#messageSizePx;
+		const palette = readPalette();
 		const occupied = new Set<string>();
 		const snapshotUs = state.shown?.view.virtualUs ?? atUs;
 		this.messages = (state.shown?.flights ?? []).flatMap((flight) => {
@@ -228,7 +231,10 @@ export class Scene implements Drawing {
 		let bestPx = this.#messageSizePx + 2;
 		for (const message of this.messages) {
 			const px = Math.hypot(message.at.x - at.x, message.at.y - at.y);
-			if (px <= bestPx) [best, bestPx] = [message, px];
+			if (px <= bestPx) {
+				best = message;
+				bestPx = px;
+			}
 		}
 		return best;
 	}

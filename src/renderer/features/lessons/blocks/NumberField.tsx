@@ -11,7 +11,8 @@ import type { BlockProps } from "./block-props.ts";
 export function NumberField({ block, progress, index }: BlockProps<"number" | "try">): ReactElement {
 	const lesson = useLesson();
 	const state = useLessonState((lessonState) => lessonState);
-	const [inputId, descriptionId] = [useId(), useId()];
+	const inputId = useId();
+	const descriptionId = useId();
 	const { text } = currentInput(state, progress);
 	const { status, verdict } = progress;
 	const parsed =

@@ -2,10 +2,8 @@ import { expect, test } from "vitest";
 import { axisMax, chooseChartSpan, stack, withCommonUnit } from "./chart-bars.ts";
 
 test("converts counts to rates when mixed with rates", () => {
-	const [rate, count] = [
-		{ unit: "perSecond", numbers: [250, null] },
-		{ unit: "count", numbers: [10, null] },
-	];
+	const rate = { unit: "perSecond", numbers: [250, null] };
+	const count = { unit: "count", numbers: [10, null] };
 	expect(withCommonUnit([rate, count], 500_000)).toEqual([rate, { unit: "perSecond", numbers: [20, null] }]);
 	expect(withCommonUnit([count], 500_000)).toEqual([count]);
 });

@@ -73,7 +73,8 @@ export class ActionJournal {
 	 * block. Resolves when the actions are stored, or `error` is set.
 	 */
 	append(actions: ActionLog): Promise<void> {
-		const [lastPending, firstNew] = [this.#pending.at(-1), actions[0]];
+		const lastPending = this.#pending.at(-1);
+		const firstNew = actions[0];
 		const replacesLast =
 			isTyping(lastPending) &&
 			isTyping(firstNew) &&
@@ -96,7 +97,8 @@ export class ActionJournal {
 	async #write(): Promise<void> {
 		clearTimeout(this.#retryTimer);
 		this.#isWriteQueued = false;
-		[this.#inFlight, this.#pending] = [this.#pending, []];
+		this.#inFlight = this.#pending;
+		this.#pending = [];
 		try {
 			this.#stored = await this.#store.append(this.#inFlight);
 			this.error = null;

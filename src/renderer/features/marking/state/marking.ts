@@ -220,7 +220,8 @@ export class Marking {
 
 	/** Edits a mark. The change is shown at once, and saved when the teacher stops typing. */
 	edit(attempt: Attempt, mark: Mark, fields: Partial<MarkValue>): void {
-		const [target, currentValue] = [toMarkTarget(attempt, mark), mark.given?.value ?? emptyMark];
+		const target = toMarkTarget(attempt, mark);
+		const currentValue = mark.given?.value ?? emptyMark;
 		const last = this.#unsaved.at(-1);
 		const queued = last?.isSent === false && "target" in last.change ? last.change : null;
 		const isSameTarget = queued?.target.attempt === target.attempt && queued.target.question === target.question;

@@ -81,7 +81,8 @@ export class CodeFiles {
 
 	/** Ends a conflict. Taking the other version can be undone. */
 	resolve(path: string, choice: "mine" | "other"): void {
-		const [file, other] = [this.#files.get(path), this.state.conflicts.get(path)];
+		const file = this.#files.get(path);
+		const other = this.state.conflicts.get(path);
 		if (file === undefined || other === undefined) return;
 		this.#setConflict(path, null);
 		if (choice === "other") file.document.load(other);

@@ -239,7 +239,8 @@ export class WorkbenchController {
 
 	#onSourceChange(): void {
 		const loaded = this.files.takeSourceChanges();
-		const [before, { texts }] = [this.#labText, this.files.state];
+		const before = this.#labText;
+		const { texts } = this.files.state;
 		this.#labText = this.source.store.get().labText;
 		if (loaded.length > 0) this.store.set({ note: labels.loadedOther(loaded.join(", ")) });
 		// The source may attach the edited files to its own text, which changes nothing here.

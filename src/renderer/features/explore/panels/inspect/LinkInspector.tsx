@@ -66,7 +66,8 @@ export function LinkInspector({ link }: { readonly link: number }): ReactElement
 	if (view === undefined || linkPlan === undefined) return null;
 	const { forward, backward } = linkPlan;
 	const names = planIndexOf(run.plan).vertexNames;
-	const [a, b] = [names[linkPlan.a] ?? "?", names[linkPlan.b] ?? "?"];
+	const a = names[linkPlan.a] ?? "?";
+	const b = names[linkPlan.b] ?? "?";
 	const isSymmetric = JSON.stringify(forward) === JSON.stringify(backward);
 	return (
 		<Scroll label={strings.side.inspect}>

@@ -73,7 +73,8 @@ function VirtualBody({ count, row }: Pick<TargetTableProps, "count" | "row">): R
 		scrollMargin: offsetPx,
 	});
 	const items = virtualizer.getVirtualItems();
-	const [first, last] = [items[0], items.at(-1)];
+	const first = items[0];
+	const last = items.at(-1);
 	return (
 		<tbody ref={bodyRef}>
 			<Spacer heightPx={(first?.start ?? offsetPx) - offsetPx} />
