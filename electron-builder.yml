@@ -1,4 +1,4 @@
-# Packs the desktop application: see docs/packaging.md.
+# Packs the desktop application: see docs/development/packaging.md.
 appId: org.quorate.Quorate
 productName: Quorate
 copyright: MIT licence

@@ -1,4 +1,4 @@
-/** Generates docs/events.md from the event schema. A test compares the file with `eventDocs`. */
+/** Generates docs/reference/events.md from the event schema. A test compares the file with `eventDocs`. */
 import { writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { headerWords, layoutOf } from "../src/shared/events/event-record.ts";
@@ -13,7 +13,7 @@ import {
 } from "../src/shared/events/event-schema.ts";
 import { type SessionDetail, sessionDetails, storedKinds } from "../src/shared/session/session.ts";
 
-export const eventDocsPath = fileURLToPath(new URL("../docs/events.md", import.meta.url));
+export const eventDocsPath = fileURLToPath(new URL("../docs/reference/events.md", import.meta.url));
 
 const classTitles: { readonly [C in EventClass]: readonly [title: string, text: string] } = {
 	control: [
@@ -100,7 +100,7 @@ boundary. A body is one MessagePack value, or a MessagePack string where the tab
 "Stored at" lists the levels of detail at which a session stores the kind. The digest always includes every event.
 `;
 
-/** The Markdown text of docs/events.md. */
+/** The Markdown text of docs/reference/events.md. */
 export function eventDocs(): string {
 	return `${[introduction, classText("control"), classText("network"), classText("node")].join("\n").trimEnd()}\n`;
 }

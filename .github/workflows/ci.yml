@@ -1,4 +1,4 @@
-# Tests, the lesson in real Electron, and the installers. Not run yet: see docs/packaging.md.
+# Tests, the lesson in real Electron, and the installers. Not run yet: see docs/development/packaging.md.
 name: CI
 
 on:

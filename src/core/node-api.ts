@@ -371,8 +371,8 @@ export interface ServiceDefinition {
 	/** Set if the service may deliberately hang or exhaust memory. Every node of the lab then runs on its own thread. */
 	readonly needsOwnThread?: boolean;
 	/**
-	 * The keys of the service's `config`. The editor's forms, the lab's JSON schema and the table in docs/os derive from
-	 * them. Without a declaration, only `configure` knows the keys.
+	 * The keys of the service's `config`. The editor's forms, the lab's JSON schema and the table in docs/reference/os
+	 * derive from them. Without a declaration, only `configure` knows the keys.
 	 */
 	readonly settings?: readonly Setting[];
 	/**

@@ -1,6 +1,6 @@
 /**
- * The faults under which an invariant is not promised, from "Guarantees" in docs/os. A search draws them only on
- * request.
+ * The faults under which an invariant is not promised, from "Guarantees" in docs/reference/os. A search draws them only
+ * on request.
  */
 import type { FaultKind } from "../shared/search/fault-kinds.ts";
 

@@ -2,7 +2,7 @@
  * The binary encoding of plain data: message bodies, event bodies, disk files and ring frames. MessagePack without the
  * extensions that could carry code, object identity or shared structures.
  *
- * Deliberately pure JavaScript, to get the same bytes on every machine (see docs/adr/0003-codec.md).
+ * Deliberately pure JavaScript, to get the same bytes on every machine (see docs/development/adr/0003-codec.md).
  */
 import { Packr, RESET_BUFFER_MODE, REUSE_BUFFER_MODE } from "msgpackr/pack";
 import { Unpackr } from "msgpackr/unpack";

@@ -46,8 +46,8 @@ test("repository paths in inline code exist", () => {
 	expect(mentions.filter(({ path }) => !exists(path))).toEqual([]);
 });
 
-test("docs/command-line.md has every command, every exit code, and only options that exist", () => {
-	const page = documents.get("docs/command-line.md") ?? "";
+test("docs/reference/command-line.md has every command, every exit code, and only options that exist", () => {
+	const page = documents.get("docs/reference/command-line.md") ?? "";
 	const program = [...readTree(rootDirectory, ["src/main/cli"], [".ts"]).values()]
 		.filter((text) => text.includes('from "commander"'))
 		.join("\n");
@@ -62,9 +62,9 @@ test("docs/command-line.md has every command, every exit code, and only options 
 	).toEqual([]);
 });
 
-test("docs/write-a-service.md quotes the example files verbatim", () => {
+test("docs/development/write-a-service.md quotes the example files verbatim", () => {
 	const blocks = [
-		...(documents.get("docs/write-a-service.md") ?? "").matchAll(/^`([^`\n]+)`\n\n```\w+\n(.*?)\n```$/gms),
+		...(documents.get("docs/development/write-a-service.md") ?? "").matchAll(/^`([^`\n]+)`\n\n```\w+\n(.*?)\n```$/gms),
 	];
 	expect(blocks.length).toBeGreaterThan(10);
 	for (const [, path = "", text] of blocks)

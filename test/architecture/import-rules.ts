@@ -1,4 +1,6 @@
-/** The layering rules of docs/architecture.md as data, each with its reason, and the code that checks them. */
+/**
+ * The layering rules of docs/development/architecture.md as data, each with its reason, and the code that checks them.
+ */
 import { isTestFile } from "./files.ts";
 import { type Edge, findChain, findCycles, type ImportGraph } from "./import-graph.ts";
 import { explainLevelViolation, isUnder } from "./levels.ts";
@@ -82,7 +84,7 @@ const layers: readonly Layer[] = [
 			"src/shared",
 			"src/os/*/fact-names.ts",
 			"src/os/standing.ts",
-			"docs/glossary.md",
+			"docs/reference/glossary.md",
 			"resources/programs/quorate.d.ts",
 		],
 		reason: "the UI is derived from the event log and must not depend on the kernel or the host",

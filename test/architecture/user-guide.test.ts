@@ -1,6 +1,6 @@
 /**
- * Checks docs/user-guide.md against the UI: its key table must match the `?` shortcut list, and its bold text must
- * match the labels of views, panels, buttons and menus.
+ * Checks docs/students/user-guide.md against the UI: its key table must match the `?` shortcut list, and its bold text
+ * must match the labels of views, panels, buttons and menus.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -14,7 +14,7 @@ import type { LinkView, NodeView } from "../../src/shared/projection/snapshot.ts
 import { tinyPlan } from "../support/tiny-plan.ts";
 import { isTestFile, readTree, rootDirectory } from "./files.ts";
 
-const guide = readFileSync(join(rootDirectory, "docs/user-guide.md"), "utf8");
+const guide = readFileSync(join(rootDirectory, "docs/students/user-guide.md"), "utf8");
 
 /**
  * Maps a key in the shortcut list to its spelling in the guide. Standard navigation keys need no entry in the guide.

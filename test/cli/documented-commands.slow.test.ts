@@ -51,10 +51,13 @@ function prepareInputPath(name: string): string {
 }
 
 beforeAll(async () => {
-	writeFileSync(prepareInputPath("my-lesson/lesson.md"), readFirstCodeBlock("docs/assignments.md", "markdown"));
-	writeFileSync(prepareInputPath("ada.yaml"), readFirstCodeBlock("docs/assignments.md", "yaml"));
-	writeFileSync(prepareInputPath("my-lab/lab.yaml"), readFirstCodeBlock("docs/lab-format.md", "yaml"));
-	writeFileSync(prepareInputPath("broadcast.js"), readFirstCodeBlock("docs/maelstrom.md", "js"));
+	writeFileSync(
+		prepareInputPath("my-lesson/lesson.md"),
+		readFirstCodeBlock("docs/teachers/assignments.md", "markdown"),
+	);
+	writeFileSync(prepareInputPath("ada.yaml"), readFirstCodeBlock("docs/teachers/assignments.md", "yaml"));
+	writeFileSync(prepareInputPath("my-lab/lab.yaml"), readFirstCodeBlock("docs/reference/lab-format.md", "yaml"));
+	writeFileSync(prepareInputPath("broadcast.js"), readFirstCodeBlock("docs/reference/maelstrom.md", "js"));
 	for (const name of ["homework.quorate", "class-3b/ada.quorate"]) recordPing(prepareInputPath(name));
 	await execute('assignment new my-lesson/lesson.md --title "Week 3" --seeds 1', inputsFolder);
 	await execute("assignment work week-3.assignment.json --name Ada --answers ada.yaml --out hand-ins", inputsFolder);
@@ -64,7 +67,11 @@ const pages = globSync(["README.md", "docs/**/*.md"], { cwd: root }).filter((pag
 
 test("the scan finds examples in fenced blocks, indented blocks and sentences", () => {
 	expect(pages).toEqual(
-		expect.arrayContaining(["README.md", join("docs", "assignments.md"), join("docs", "lab-format.md")]),
+		expect.arrayContaining([
+			"README.md",
+			join("docs", "teachers", "assignments.md"),
+			join("docs", "reference", "lab-format.md"),
+		]),
 	);
 });
 

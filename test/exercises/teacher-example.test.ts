@@ -1,4 +1,4 @@
-/** Runs the example of docs/exercises.md, as a teacher would save it. */
+/** Runs the example of docs/teachers/exercises.md, as a teacher would save it. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
 import { testInline } from "../../src/main/batch/inline-test.ts";
@@ -7,7 +7,10 @@ import { readExercise } from "../../src/main/run/lesson-exercise.ts";
 import type { TestVerdict } from "../../src/shared/batch/test-verdict.ts";
 import { TempFolder } from "../support/command-line.ts";
 
-const page = readFileSync(new URL("../../docs/exercises.md", import.meta.url), "utf8").replaceAll("\r\n", "\n");
+const page = readFileSync(new URL("../../docs/teachers/exercises.md", import.meta.url), "utf8").replaceAll(
+	"\r\n",
+	"\n",
+);
 const [lesson = "", starter = "", judge = "", lab = "", solution = ""] = [
 	...page.matchAll(/^```\w+\n(.*?)^```$/gms),
 ].map(([, block]) => block);

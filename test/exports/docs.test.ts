@@ -6,9 +6,9 @@ import { exportFormatInfo, exportFormats } from "../../src/shared/session/export
 import { rootDirectory } from "../architecture/files.ts";
 import { quorate } from "../support/command-line.ts";
 
-const page = readFileSync(join(rootDirectory, "docs/exports.md"), "utf8");
+const page = readFileSync(join(rootDirectory, "docs/reference/exports.md"), "utf8");
 
-test("docs/exports.md lists every format in its table and in a section", () => {
+test("docs/reference/exports.md lists every format in its table and in a section", () => {
 	for (const format of exportFormats) {
 		expect(page).toContain(`| \`${format}\` |`);
 		expect(page).toContain(`| \`.${exportFormatInfo[format].extension}\` |`);
@@ -17,7 +17,7 @@ test("docs/exports.md lists every format in its table and in a section", () => {
 	expect(page).toContain(`udp.port==${messagePort},json`);
 });
 
-test("docs/exports.md documents exactly the flags of quorate export", async () => {
+test("docs/reference/exports.md documents exactly the flags of quorate export", async () => {
 	const { out } = await quorate(["export", "--help"]);
 	const flags = new Set([...out.matchAll(/^ +(?:-\w, )?(--[a-z]+)/gm)].map(([, flag]) => flag));
 	const documented = new Set([...page.matchAll(/--[a-z]+/g)].map(([flag]) => flag));

@@ -17,7 +17,7 @@ let server: ChildProcess;
 let browser: Browser;
 
 beforeAll(async () => {
-	for (const path of globSync(["src", "scripts", "resources", "docs/glossary.md", "LICENSE", "*.{json,ts}"], {
+	for (const path of globSync(["src", "scripts", "resources", "docs/reference/glossary.md", "LICENSE", "*.{json,ts}"], {
 		cwd: rootDirectory,
 	}))
 		cpSync(join(rootDirectory, path), checkout.file(path), { recursive: true });

@@ -88,7 +88,7 @@ function createRepository(): string {
 		"src",
 		"scripts",
 		"resources",
-		"docs/glossary.md",
+		"docs/reference/glossary.md",
 		"package.json",
 		"package-lock.json",
 		".npmrc",

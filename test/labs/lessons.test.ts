@@ -100,8 +100,8 @@ describe("a false claim", () => {
 	});
 });
 
-describe("docs/lesson-format.md", () => {
-	const page = readFileSync(new URL("../../docs/lesson-format.md", import.meta.url), "utf8");
+describe("docs/reference/lesson-format.md", () => {
+	const page = readFileSync(new URL("../../docs/reference/lesson-format.md", import.meta.url), "utf8");
 
 	test("has a valid example", () => {
 		const [, text = ""] = /^```markdown\n(.*?)^```$/ms.exec(page) ?? [];

@@ -1,6 +1,6 @@
 /**
- * The experiments suggested in docs/os: every command line compiles, and selected ones give the expected check results.
- * all-labs.test.ts covers variants.
+ * The experiments suggested in docs/reference/os: every command line compiles, and selected ones give the expected
+ * check results. all-labs.test.ts covers variants.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
@@ -10,7 +10,7 @@ import { compileLab, type LabOverrides } from "../../src/shared/lab/compile.ts";
 import { readRunFlags } from "../../src/shared/lab/run-flags.ts";
 import { labIds, labPlan, labText, runPlan } from "../support/lab-run.ts";
 
-const docs = new URL("../../docs/os/", import.meta.url);
+const docs = new URL("../../docs/reference/os/", import.meta.url);
 
 /** Flags in the page's "Try" tables, each with the lab last named above its table. */
 function readExperiments(page: string): readonly (readonly [lab: string, flags: string])[] {
@@ -40,7 +40,7 @@ test("every lab has a lesson", () => {
 	expect(labIds.filter((lab) => !labsWithLessons.includes(lab))).toEqual([]);
 });
 
-test("every command line in docs/os compiles", () => {
+test("every command line in docs/reference/os compiles", () => {
 	const experiments = readdirSync(docs).flatMap(readExperiments);
 	expect(experiments.length).toBeGreaterThan(100);
 	for (const [lab, flags] of experiments)

@@ -32,7 +32,7 @@ test("the counter's nodes agree after a cut link heals", () => {
 
 test("the manual's first program runs in the manual's lab", () => {
 	const [program, lab] = ["js", "yaml"].map(
-		(language) => new RegExp(`\`\`\`${language}\n([^]*?)\`\`\``).exec(read("docs/programs.md"))![1]!,
+		(language) => new RegExp(`\`\`\`${language}\n([^]*?)\`\`\``).exec(read("docs/reference/programs.md"))![1]!,
 	);
 	const outcome = runPlan(labPlan("hello", {}, attachFiles(lab!, new Map([["hello.js", program!]]))), 1);
 	expect(outcome.failures).toEqual([]);

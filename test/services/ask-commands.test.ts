@@ -1,4 +1,4 @@
-/** Every `ask` command in docs/os reaches its service, also on a node where another service comes first. */
+/** Every `ask` command in docs/reference/os reaches its service, also on a node where another service comes first. */
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
@@ -10,7 +10,7 @@ import { EventList } from "../support/event-list.ts";
 import { fixedPlans } from "../support/fixed-plans.ts";
 import { labPlan, runPlan } from "../support/lab-run.ts";
 
-const folder = new URL("../../docs/os/", import.meta.url);
+const folder = new URL("../../docs/reference/os/", import.meta.url);
 
 /**
  * Usage lines such as `drain NODE`: from paragraphs that say "Commands (`ask`):", and from the first column of the

@@ -1,4 +1,4 @@
-/** Exit codes of the CLI. Documented in docs/command-line.md; never renumber them. */
+/** Exit codes of the CLI. Documented in docs/reference/command-line.md; never renumber them. */
 import type { CheckVerdict } from "../../core/checks/check-fold.ts";
 import { programErrorsCheck } from "../../shared/check/check.ts";
 import type { ErrorCode } from "../../shared/errors.ts";

@@ -270,7 +270,7 @@ describe("csv", () => {
 	});
 });
 
-/** Unescapes a cell as described in docs/exports.md. */
+/** Unescapes a cell as described in docs/reference/exports.md. */
 function unescapeCell(cell = ""): string {
 	return cell.replace(/^'/, "").replace(/([;\t\r\n]"*)'(?='*[=+\-@＝＋－＠])/gu, "$1");
 }

@@ -51,7 +51,7 @@ function formatGradescopeJson({ students }: ClassResults): string {
 	const result = studentsWithPoints[0] ?? submitters[0];
 	if (result === undefined || handInCount > 1)
 		throw new QuorateError("usage", `Gradescope has a file for each student, and there are ${handInCount} hand-ins`, {
-			advice: "Let Gradescope mark each hand-in by itself: see docs/marking.md.",
+			advice: "Let Gradescope mark each hand-in by itself: see docs/teachers/marking.md.",
 		});
 	return `${JSON.stringify(gradescopeResults(result), null, "\t")}\n`;
 }

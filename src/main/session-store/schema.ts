@@ -1,6 +1,6 @@
 /**
  * The tables of a session file. A file whose schema does not match its format is rejected before any table is queried.
- * Later versions may add plain data columns and tables. docs/session-format.md describes the columns.
+ * Later versions may add plain data columns and tables. docs/reference/session-format.md describes the columns.
  */
 
 /** "Quor" in ASCII. Identifies a session among SQLite files. */

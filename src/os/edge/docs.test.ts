@@ -14,7 +14,7 @@ const services = [
 ] as const;
 
 describe.each(services)("the page on %s", (page, service) => {
-	const text = readFileSync(new URL(`../../../docs/os/${page}.md`, import.meta.url), "utf8");
+	const text = readFileSync(new URL(`../../../docs/reference/os/${page}.md`, import.meta.url), "utf8");
 
 	test(`explains every name that belongs to ${service}`, () => {
 		const own = (registry.get(service)?.names ?? []).filter((name) => !/^(store|raft|http)\./.test(name));

@@ -1,6 +1,6 @@
 /**
  * The client of Maelstrom's workloads, and the four services that Maelstrom offers to programs. See
- * docs/os/maelstrom.md.
+ * docs/reference/os/maelstrom.md.
  */
 import type { NodeContext, ServiceDefinition } from "../../core/node-api.ts";
 import { programMessageName } from "../../shared/program/message.ts";

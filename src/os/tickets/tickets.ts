@@ -1,5 +1,6 @@
 /**
- * The two services of the ticket example: `ticket-server` and `ticket-client`. docs/write-a-service.md explains them.
+ * The two services of the ticket example: `ticket-server` and `ticket-client`. docs/development/write-a-service.md
+ * explains them.
  */
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import { periodTimer, TicketClient, ticketSpan } from "./client.ts";

@@ -1,7 +1,7 @@
 /**
  * Schemas of an assignment's two JSON files: the students' file, without answers, and the teacher's answer key. An
  * assignment has one "part" per lesson. A part has one "case" per set of numbers that students can get; a case is the
- * lesson with those numbers filled in. See docs/assignments.md. Pure.
+ * lesson with those numbers filled in. See docs/teachers/assignments.md. Pure.
  */
 
 import { exceededJsonLimit } from "../encoding/json-limits.ts";

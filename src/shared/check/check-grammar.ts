@@ -56,7 +56,7 @@ interface SubjectRule {
 }
 
 const windowUsDefault = 1_000_000;
-/** The window slides in steps of 1/100 of its length; see docs/lab-format.md. */
+/** The window slides in steps of 1/100 of its length; see docs/reference/lab-format.md. */
 const windowStepUs = 100;
 const windowUsMax = 3_600_000_000;
 

@@ -1,4 +1,4 @@
-/** Users copy the examples in docs/faults.md, so they must work. */
+/** Users copy the examples in docs/reference/faults.md, so they must work. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { frontPlan } from "../../../test/support/plans.ts";
@@ -6,7 +6,7 @@ import { linkProperties } from "./command.ts";
 import { commandVerbs, parseScheduled } from "./command-grammar.ts";
 import { parseRule } from "./command-rule.ts";
 
-const page = readFileSync(new URL("../../../docs/faults.md", import.meta.url), "utf8");
+const page = readFileSync(new URL("../../../docs/reference/faults.md", import.meta.url), "utf8");
 const plan = frontPlan({ names: ["raft.server", "visit"] });
 
 function codeLines(language: string): readonly string[] {

@@ -1,6 +1,6 @@
 /**
- * Entry points of the command grammar (docs/faults.md), which labs, lessons, the CLI and the window share. Only
- * canonical lines are recorded.
+ * Entry points of the command grammar (docs/reference/faults.md), which labs, lessons, the CLI and the window share.
+ * Only canonical lines are recorded.
  *
  *     crash | restart | pause | resume | wipe TARGET...      slow [disk] TARGET... 4x
  *     cut | hold | heal A B        one way: A -> B           heal all | partition

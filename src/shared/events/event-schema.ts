@@ -2,9 +2,9 @@
  * All event kinds, for the log, session files, views and exports.
  *
  * A kind has a stable id, a version and a fixed list of fields. Events are encoded as 32-bit words (see
- * event-record.ts), and only this table defines their meaning: decoders, docs/events.md and the checks derive from it.
- * Ids are never reused. A change of meaning needs a new version; docs/session-format.md describes how old versions are
- * read.
+ * event-record.ts), and only this table defines their meaning: decoders, docs/reference/events.md and the checks derive
+ * from it. Ids are never reused. A change of meaning needs a new version; docs/reference/session-format.md describes
+ * how old versions are read.
  */
 
 /**

@@ -1,4 +1,4 @@
-/** Users copy the examples in docs/lab-format.md, so they must work. */
+/** Users copy the examples in docs/reference/lab-format.md, so they must work. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { frontPlan } from "../../../test/support/plans.ts";
@@ -7,7 +7,7 @@ import { compileLab } from "./compile.ts";
 import { labJsonSchema } from "./json-schema.ts";
 
 const root = new URL("../../../", import.meta.url);
-const page = readFileSync(new URL("docs/lab-format.md", root), "utf8");
+const page = readFileSync(new URL("docs/reference/lab-format.md", root), "utf8");
 
 function codeBlocks(language: string): readonly string[] {
 	return [...page.matchAll(new RegExp(`^\`\`\`${language}\\n([\\s\\S]*?)^\`\`\``, "gm"))].map(

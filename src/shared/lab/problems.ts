@@ -90,7 +90,7 @@ export class Problems {
 		const problems = this.list();
 		const lines = problems.map((problem) => this.format(problem));
 		if (this.count > problems.length) lines.push(`and ${this.count - problems.length} more`);
-		const advice = `Correct ${this.count === 1 ? "it" : "them"}, then try again. The format is described in docs/lab-format.md.`;
+		const advice = `Correct ${this.count === 1 ? "it" : "them"}, then try again. The format is described in docs/reference/lab-format.md.`;
 		throw new LabProblemsError(lines.join("\n"), advice, problems);
 	}
 }

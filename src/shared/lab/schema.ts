@@ -1,7 +1,7 @@
 /**
  * The zod schemas of a lab file, by section. The published JSON Schema is generated from them, so editors and the
- * compiler agree; docs/lab-format.md documents them. Semantic checks (known names, reachable nodes) are in compile.ts.
- * Pure.
+ * compiler agree; docs/reference/lab-format.md documents them. Semantic checks (known names, reachable nodes) are in
+ * compile.ts. Pure.
  */
 import { z } from "zod";
 import { drivesMax, nodesMax } from "../plan/plan.ts";

@@ -1,4 +1,4 @@
-/** The Markdown tables of settings on the services' reference pages in docs/os. Pure. */
+/** The Markdown tables of settings on the services' reference pages in docs/reference/os. Pure. */
 import { formatThousands } from "../units.ts";
 import { type Setting, type SettingType, settingHelp } from "./settings.ts";
 

@@ -1,6 +1,6 @@
 /**
  * The declaration of a service's settings, as plain data. Validation, the lab's JSON schema, the editor's forms and the
- * tables in docs/os all derive from it. Pure.
+ * tables in docs/reference/os all derive from it. Pure.
  */
 import type { PlainValue } from "../codec.ts";
 

@@ -2,7 +2,7 @@
  * Converts the directives of a lesson file into blocks, the elements of a lesson step (questions, tasks, run buttons,
  * drawings). A leaf directive is one line (`::run[Start]{until=5s}`); a container directive (`:::choice`) has a body.
  * Validates node names, commands and expressions against the simulated lab, and reports errors at their file offset
- * (`at`). See docs/lesson-format.md. Pure.
+ * (`at`). See docs/reference/lesson-format.md. Pure.
  */
 import type { EventKind } from "../events/event-schema.ts";
 import { readShape } from "../lab/shape.ts";

@@ -1,7 +1,7 @@
 /**
  * Schemas for a lesson file's YAML front matter (its "head") and for the attributes of each Markdown directive. A leaf
- * directive (`::run`) is one line; a container directive (`:::choice`) has a body. docs/lesson-format.md describes
- * every key. Pure.
+ * directive (`::run`) is one line; a container directive (`:::choice`) has a body. docs/reference/lesson-format.md
+ * describes every key. Pure.
  */
 import { z } from "zod";
 import { eventKinds } from "../events/event-schema.ts";

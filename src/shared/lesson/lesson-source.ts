@@ -28,7 +28,7 @@ export interface LessonSource {
 	throwIfAny(): void;
 }
 
-const advice = "Correct the file and try again; docs/lesson-format.md describes it.";
+const advice = "Correct the file and try again; docs/reference/lesson-format.md describes it.";
 /** Limits the nesting of lists and block quotes, which is expensive to parse. */
 const nestingMax = 12;
 const headPattern = /^---[ \t]*\r?\n([\s\S]*?\r?\n)?(---[ \t]*)(?:\r?\n|$)/;

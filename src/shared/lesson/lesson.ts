@@ -1,7 +1,7 @@
 /**
  * Schema of a parsed lesson. A lesson is a sequence of steps (pages), each a list of blocks: texts, questions, tasks,
  * drawings, and buttons that start or continue a simulation run of a lab. Assignment files and answer keys embed it, so
- * it is a stored format. See docs/lesson-format.md for the source file. Pure.
+ * it is a stored format. See docs/reference/lesson-format.md for the source file. Pure.
  *
  * Texts are Markdown, with two extensions (see lesson-text.ts):
  * - `{errors of visit}` is a value of the run, evaluated at the time that the run has reached before the text;
@@ -29,7 +29,7 @@ export const lessonLimits = {
 
 const id = z.string().regex(/^[a-z][a-z0-9-]{0,62}$/);
 const markdown = text(lessonLimits.textChars);
-/** A command or a value expression; see checks in docs/lab-format.md. */
+/** A command or a value expression; see checks in docs/reference/lab-format.md. */
 const line = text(4_096);
 const label = text(200);
 

@@ -21,7 +21,7 @@ function parseErrors(text: string): readonly string[] {
 	} catch (error) {
 		if (!(error instanceof QuorateError)) throw error;
 		expect(error.code).toBe("lab-invalid");
-		expect(error.advice).toContain("docs/lesson-format.md");
+		expect(error.advice).toContain("docs/reference/lesson-format.md");
 		return error.message.split("\n").map((line) => line.replace(/^lesson\.md:/, ""));
 	}
 	return [];
@@ -43,7 +43,7 @@ const minimalLesson = `${frontMatter}
 Some *text* with {errors} errors: <b>no HTML</b>.
 `;
 
-/** Every directive, as docs/lesson-format.md describes it. */
+/** Every directive, as docs/reference/lesson-format.md describes it. */
 const allDirectives = `${frontMatter}
 ## Start
 

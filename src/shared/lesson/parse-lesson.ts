@@ -1,8 +1,8 @@
 /**
- * Parses a lesson file (docs/lesson-format.md) into steps, each a list of blocks (texts, questions, tasks, run
- * buttons). Reports all errors together, with line and column. With `compilePlan`, it also validates labs, variants,
- * nodes, facts, commands and expressions against the lab that each block uses. Runs no simulation. "Head" is the file's
- * YAML front matter. Pure.
+ * Parses a lesson file (docs/reference/lesson-format.md) into steps, each a list of blocks (texts, questions, tasks,
+ * run buttons). Reports all errors together, with line and column. With `compilePlan`, it also validates labs,
+ * variants, nodes, facts, commands and expressions against the lab that each block uses. Runs no simulation. "Head" is
+ * the file's YAML front matter. Pure.
  */
 import { readShape } from "../lab/shape.ts";
 import { normaliseSource } from "../program/source-path.ts";

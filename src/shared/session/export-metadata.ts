@@ -7,14 +7,16 @@ import { oneLine } from "../events/preview.ts";
 import type { Plan } from "../plan/plan.ts";
 import { formatTime } from "../projection/event-text.ts";
 
-/** Version of the layouts in docs/exports.md. Increment it when an existing reader would misread a new file. */
+/**
+ * Version of the layouts in docs/reference/exports.md. Increment it when an existing reader would misread a new file.
+ */
 const exportFormatVersion = 1;
 
 const namesMax = 40;
 const nameCharsMax = 200;
 const textCharsLimit = 2_000;
 
-/** The keys are public; docs/exports.md describes them. */
+/** The keys are public; docs/reference/exports.md describes them. */
 export interface ExportMetadata {
 	readonly program: "Quorate";
 	readonly format: string;

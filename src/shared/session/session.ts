@@ -1,6 +1,6 @@
 /**
  * Types and limits for the contents of a session: header, branches, commands and notes. The file layout belongs to the
- * store (docs/session-format.md); this module must not depend on SQLite, files or threads.
+ * store (docs/reference/session-format.md); this module must not depend on SQLite, files or threads.
  */
 
 import type { CheckResult } from "../check/result.ts";

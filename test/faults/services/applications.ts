@@ -5,7 +5,7 @@ import { fromLab, nodesWithRole } from "./from-lab.ts";
 export const cartsService: ServiceUnderTest = {
 	name: "carts",
 	excludedFaults:
-		"wiped disks on more than one of three databases; carts stored in a web server's memory have no guarantees (docs/os/carts.md)",
+		"wiped disks on more than one of three databases; carts stored in a web server's memory have no guarantees (docs/reference/os/carts.md)",
 	runsMax: 1,
 	cluster(seed) {
 		const { plan, registry } = fromLab({
@@ -29,7 +29,7 @@ export const cartsService: ServiceUnderTest = {
 
 export const couplingService: ServiceUnderTest = {
 	name: "coupling",
-	excludedFaults: "a crash of the lead node, which is not replicated (docs/os/coupling.md)",
+	excludedFaults: "a crash of the lead node, which is not replicated (docs/reference/os/coupling.md)",
 	cluster() {
 		const { plan, registry } = fromLab({
 			lab: "one-box-or-many",
@@ -57,7 +57,7 @@ const stallUsMax = 1_000_000;
 export const filmsService: ServiceUnderTest = {
 	name: "films",
 	excludedFaults:
-		"a crash of the player; stall-free playback is guaranteed only while one region and the origin are healthy (docs/os/edge.md)",
+		"a crash of the player; stall-free playback is guaranteed only while one region and the origin are healthy (docs/reference/os/edge.md)",
 	cluster(seed) {
 		const region = [null, "chicago", "ohio"][seed % 3] ?? null;
 		const parameters = {

@@ -49,6 +49,6 @@ export function commitUnderFaults(seed: number, overrides: Config = {}): Cluster
 export const commitService: ServiceUnderTest = {
 	name: "commit",
 	excludedFaults:
-		"wiped disks on more than one node; two-phase commit may block if the coordinator's disk is wiped; three-phase commit also excludes link cuts, message loss and delays beyond the timeout (docs/os/commit.md)",
+		"wiped disks on more than one node; two-phase commit may block if the coordinator's disk is wiped; three-phase commit also excludes link cuts, message loss and delays beyond the timeout (docs/reference/os/commit.md)",
 	cluster: (seed) => commitUnderFaults(seed),
 };

@@ -107,6 +107,6 @@ export function filesUnderFaults(seed: number, blocksConfig: Config = {}): Clust
 
 export const filesService: ServiceUnderTest = {
 	name: "files",
-	excludedFaults: "wiped disks on the three metadata nodes (docs/os/raft.md)",
+	excludedFaults: "wiped disks on the three metadata nodes (docs/reference/os/raft.md)",
 	cluster: (seed) => filesUnderFaults(seed),
 };

@@ -27,7 +27,7 @@ const restartDuringElection =
 export const electionsService: ServiceUnderTest = {
 	name: "elections",
 	excludedFaults:
-		"faults that delay a reply beyond its timeout: link cuts, message loss, pauses and slow processors (docs/os/elections.md)",
+		"faults that delay a reply beyond its timeout: link cuts, message loss, pauses and slow processors (docs/reference/os/elections.md)",
 	runsMax: 1,
 	cluster(seed) {
 		const config = {
@@ -62,7 +62,7 @@ export const electionsService: ServiceUnderTest = {
 export const mutexService: ServiceUnderTest = {
 	name: "mutual-exclusion",
 	excludedFaults:
-		"none for safety (one lock holder at a time); liveness (every member gets the lock) excludes message loss and crashes (docs/os/mutual-exclusion.md)",
+		"none for safety (one lock holder at a time); liveness (every member gets the lock) excludes message loss and crashes (docs/reference/os/mutual-exclusion.md)",
 	cluster(seed) {
 		const algorithm = pickBySeed(seed, ["ricart-agrawala", "central", "token-ring", "maekawa"]);
 		const parameters = { members: String(3 + (seed % 5)), algorithm, think: "20ms", entries: "20" };
@@ -83,7 +83,7 @@ export const mutexService: ServiceUnderTest = {
 
 export const snapshotService: ServiceUnderTest = {
 	name: "snapshot",
-	excludedFaults: "crashes, message loss and link cuts (docs/os/snapshot.md)",
+	excludedFaults: "crashes, message loss and link cuts (docs/reference/os/snapshot.md)",
 	cluster(seed) {
 		const { plan } = fromLab({
 			lab: "bank-snapshot",
@@ -103,7 +103,8 @@ export const snapshotService: ServiceUnderTest = {
 
 export const broadcastService: ServiceUnderTest = {
 	name: "broadcast",
-	excludedFaults: "none for causal order; reliable delivery excludes message loss and crashes (docs/os/broadcast.md)",
+	excludedFaults:
+		"none for causal order; reliable delivery excludes message loss and crashes (docs/reference/os/broadcast.md)",
 	cluster(seed) {
 		const isLossless = seed % 3 === 0;
 		const { plan } = fromLab({
@@ -128,7 +129,7 @@ export const broadcastService: ServiceUnderTest = {
 
 export const gossipService: ServiceUnderTest = {
 	name: "gossip",
-	excludedFaults: "a crash of the member that starts the rumour (docs/os/gossip.md)",
+	excludedFaults: "a crash of the member that starts the rumour (docs/reference/os/gossip.md)",
 	cluster(seed) {
 		const parameters = {
 			members: String(5 + (seed % 20)),
@@ -143,7 +144,7 @@ export const gossipService: ServiceUnderTest = {
 
 export const deadlockService: ServiceUnderTest = {
 	name: "deadlock",
-	excludedFaults: "crashes, message loss and link cuts (docs/os/deadlock.md)",
+	excludedFaults: "crashes, message loss and link cuts (docs/reference/os/deadlock.md)",
 	cluster(seed) {
 		const parameters = { members: String(3 + (seed % 3)), patience: pickBySeed(seed, ["50ms", "100ms"]) };
 		const { plan } = fromLab({ lab: "deadlock", parameters, untilUs: 20_000_000 });
@@ -160,7 +161,7 @@ export const deadlockService: ServiceUnderTest = {
 
 export const clocksService: ServiceUnderTest = {
 	name: "logical-clocks",
-	excludedFaults: "none (docs/os/logical-clocks.md)",
+	excludedFaults: "none (docs/reference/os/logical-clocks.md)",
 	cluster(seed) {
 		const parameters = { stamp: pickBySeed(seed, ["hybrid", "lamport"]), writes: "20" };
 		const { plan } = fromLab({ lab: "which-came-first", parameters, untilUs: 10_000_000 });
@@ -179,7 +180,7 @@ export const clocksService: ServiceUnderTest = {
 export const timeService: ServiceUnderTest = {
 	name: "time-sync",
 	excludedFaults:
-		"injected clock steps and drift, because the error bound covers only message delays (docs/os/time-sync.md)",
+		"injected clock steps and drift, because the error bound covers only message delays (docs/reference/os/time-sync.md)",
 	cluster(seed) {
 		const parameters = { algorithm: pickBySeed(seed, ["cristian", "ntp", "berkeley"]), period: "200ms" };
 		const { plan } = fromLab({ lab: "clock-sync", parameters, untilUs: 12_000_000 });

@@ -65,7 +65,7 @@ function cluster(seed: number): ClusterUnderTest {
 
 export const jobsService: ServiceUnderTest = {
 	name: "jobs",
-	excludedFaults: "wiped disks on the three database nodes (docs/os/raft.md)",
+	excludedFaults: "wiped disks on the three database nodes (docs/reference/os/raft.md)",
 	runsMax: 1,
 	cluster,
 };

@@ -8,7 +8,7 @@ const healUs = 1_000_000;
 
 export const maelstromService: ServiceUnderTest = {
 	name: "maelstrom",
-	excludedFaults: "duplicates and lost disks (docs/os/maelstrom.md)",
+	excludedFaults: "duplicates and lost disks (docs/reference/os/maelstrom.md)",
 	cluster(seed) {
 		const config = {
 			workload: "lin-kv",

@@ -48,6 +48,6 @@ function cluster(seed: number): ClusterUnderTest {
 export const membershipService: ServiceUnderTest = {
 	name: "membership",
 	excludedFaults:
-		"none; a live node may be considered dead while messages are delayed beyond the timeouts (docs/os/membership.md)",
+		"none; a live node may be considered dead while messages are delayed beyond the timeouts (docs/reference/os/membership.md)",
 	cluster,
 };

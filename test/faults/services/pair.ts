@@ -39,7 +39,8 @@ export function pairUnderFaults(seed: number, guard: string): ClusterUnderTest {
 
 export const pairService: ServiceUnderTest = {
 	name: "pair",
-	excludedFaults: "a wiped disk on the database, which is not replicated, or on more than one voter (docs/os/pair.md)",
+	excludedFaults:
+		"a wiped disk on the database, which is not replicated, or on more than one voter (docs/reference/os/pair.md)",
 	cluster: (seed) =>
 		pairUnderFaults(seed, ["quorum", "none", "quorum", "lease", "quorum", "stonith"][seed % 6] as string),
 };

@@ -40,6 +40,6 @@ export function quorumUnderFaults(seed: number, overrides: Config = {}): Cluster
 export const quorumService: ServiceUnderTest = {
 	name: "quorum-store",
 	excludedFaults:
-		"wiped disks on more than one node, or on any node with a sloppy quorum or a write quorum of one (docs/os/quorum-store.md)",
+		"wiped disks on more than one node, or on any node with a sloppy quorum or a write quorum of one (docs/reference/os/quorum-store.md)",
 	cluster: (seed) => quorumUnderFaults(seed),
 };

@@ -95,6 +95,6 @@ export function changingMembership(seed: number): ClusterUnderTest {
 
 export const raftService: ServiceUnderTest = {
 	name: "raft",
-	excludedFaults: "wiped disks on more than a minority, and Byzantine servers (docs/os/raft.md)",
+	excludedFaults: "wiped disks on more than a minority, and Byzantine servers (docs/reference/os/raft.md)",
 	cluster: (seed) => (seed % 2 === 0 ? changingMembership(seed) : fixedMembership(seed)),
 };

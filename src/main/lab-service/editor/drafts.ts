@@ -1,5 +1,6 @@
 /**
- * The editor's unsaved labs, one JSON file each in the library's `.drafts` folder. The format is in docs/library.md.
+ * The editor's unsaved labs, one JSON file each in the library's `.drafts` folder. The format is in
+ * docs/reference/library.md.
  */
 import { readdir, rm, stat } from "node:fs/promises";
 import { join } from "node:path";

@@ -3,11 +3,11 @@ import { expect, test } from "vitest";
 import { withSettingsTables } from "../../../shared/lab/settings-table.ts";
 import { registry } from "../../registry.ts";
 
-const folder = new URL("../../../../docs/os/", import.meta.url);
+const folder = new URL("../../../../docs/reference/os/", import.meta.url);
 const pages = readdirSync(folder).map((name) => readFileSync(new URL(name, folder), "utf8"));
 const regenerate = (page: string): string => withSettingsTables(page, (service) => registry.get(service)?.settings);
 
-test("the tables of settings in docs/os are up to date (else run: node scripts/write-settings-docs.ts)", () => {
+test("the tables of settings in docs/reference/os are up to date (else run: node scripts/write-settings-docs.ts)", () => {
 	for (const page of pages) expect(page).toBe(regenerate(page));
 });
 

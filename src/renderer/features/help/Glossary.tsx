@@ -1,6 +1,6 @@
 /** The glossary dialog, rendered from the same Markdown file as the docs. */
 import type { ReactElement } from "react";
-import glossary from "../../../../docs/glossary.md?raw";
+import glossary from "../../../../docs/reference/glossary.md?raw";
 import { useApp } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
 import { Markdown } from "../../parts/Markdown.tsx";

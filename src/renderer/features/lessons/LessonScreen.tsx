@@ -2,7 +2,7 @@
 import * as Menu from "@radix-ui/react-dropdown-menu";
 import { Ellipsis, Presentation, Wrench } from "lucide-react";
 import { type ReactElement, useEffect, useMemo, useState } from "react";
-import glossary from "../../../../docs/glossary.md?raw";
+import glossary from "../../../../docs/reference/glossary.md?raw";
 import { errorSentences, QuorateError } from "../../../shared/errors.ts";
 import { useApp } from "../../parts/context.ts";
 import { NoticeRows } from "../../parts/Notices.tsx";

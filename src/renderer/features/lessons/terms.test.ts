@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { Terms } from "./terms.ts";
 
-const terms = new Terms({ "load balancer": "Shares the work." }, readFileSync("docs/glossary.md", "utf8"));
+const terms = new Terms({ "load balancer": "Shares the work." }, readFileSync("docs/reference/glossary.md", "utf8"));
 
 test("finds lesson and glossary terms, including plurals", () => {
 	expect(terms.find("Load balancers")?.text).toBe("Shares the work.");
