@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { deserialiseError, errorCodes, QuorateError, serialiseError } from "./errors.ts";
+import { deserialiseError, errorCodes, QuorateError, required, serialiseError } from "./errors.ts";
 
 const secret = "/home/teacher/Quorate/key.yaml";
 
@@ -52,4 +52,12 @@ test("another thread gets the full texts, the position and the stack; a user get
 
 test("every code is listed once", () => {
 	expect(new Set(errorCodes).size).toBe(errorCodes.length);
+});
+
+test.each([0, "", false])("required returns the falsy value %j", (value) => {
+	expect(required(value, "the value")).toBe(value);
+});
+
+test.each([null, undefined])("required reports %s as a broken invariant", (value) => {
+	expect(() => required(value, "the leader")).toThrow("invariant broken: the leader is missing");
 });

@@ -144,6 +144,11 @@ export function assert(condition: unknown, message: string): asserts condition {
 	if (!condition) fail(message);
 }
 
+/** Returns a value that only a bug can make absent. Use it instead of a default that would hide the bug. */
+export function required<Value>(value: Value | null | undefined, description: string): Value {
+	return value ?? fail(`${description} is missing`);
+}
+
 /** Throws like `assert`, for hot paths where building the message eagerly is too costly. */
 export function fail(message: string): never {
 	throw new QuorateError("internal", `invariant broken: ${message}`);
