@@ -53,7 +53,7 @@ export class CommitLog {
 
 	write(transaction: number, state: ParticipantState): void {
 		this.#note(transaction, state);
-		this.#journal.keep([transaction, state]);
+		this.#journal.append([transaction, state]);
 	}
 
 	/** Waits until everything is synced. Usually not needed, because messages wait for the sync anyway. */

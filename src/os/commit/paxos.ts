@@ -114,7 +114,7 @@ export class PaxosCommit {
 
 	/** Stores the state. All later messages wait until it is synced. */
 	#store(transaction: number, accepted: readonly Accepted[]): void {
-		this.#journal.keep([transaction, this.#stateOf(transaction).promised, encodeAccepted(accepted)]);
+		this.#journal.append([transaction, this.#stateOf(transaction).promised, encodeAccepted(accepted)]);
 	}
 
 	#takesPart(transaction: PlainValue | undefined): transaction is number {

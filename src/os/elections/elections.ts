@@ -237,7 +237,7 @@ class ElectionMember {
 		const { round } = this.#core;
 		if (round <= this.#savedRound) return;
 		this.#savedRound = round;
-		this.#journal?.keep(round);
+		this.#journal?.append(round);
 	}
 
 	#send(to: number | null, message: ElectionMessage): void {

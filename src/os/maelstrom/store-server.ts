@@ -41,11 +41,11 @@ export class StoreServer implements Service {
 		const { type, fields, written } = isTooDeep(request)
 			? errorResponse(errorCodes.malformedRequest, `the request has more than ${depthMax} levels`)
 			: this.#store.handle(from, request);
-		if (written !== undefined) this.#journal.keep(written);
+		if (written !== undefined) this.#journal.append(written);
 		const inReplyTo = request.msg_id === undefined ? "" : `,"in_reply_to":${jsonText(request.msg_id)}`;
 		const reply: ProgramMessage = [type, `{"type":"${type}"${fields}${inReplyTo}}`];
 		this.#ctx.send(from, programMessageName, reply);
-		if (this.#journal.isUntidy(this.#store.values.size)) yield* this.#journal.tidy([...this.#store.values]);
+		if (this.#journal.needsCompaction(this.#store.values.size)) yield* this.#journal.compact([...this.#store.values]);
 	}
 
 	inspect(): Inspection {

@@ -91,7 +91,7 @@ class Database {
 		}
 		this.#newestToken = Math.max(this.#newestToken, token);
 		const next = 1 + [...this.#records.keys()].reduce((last, number) => Math.max(last, number), 0);
-		this.#journal.keep([token]);
+		this.#journal.append([token]);
 		const answer: OpenAnswer = { kind: "opened", token, next };
 		this.#ctx.reply(message, answer);
 	}
@@ -108,7 +108,7 @@ class Database {
 		const before = this.#records.get(number);
 		const content: Content = { order, by: message.from, token };
 		this.#records.set(number, content);
-		this.#journal.keep([token, number, order, message.from]);
+		this.#journal.append([token, number, order, message.from]);
 		const was = before === undefined || before.order === order ? null : before;
 		this.#ctx.fact(recordWritten, { key: recordName(number), ...content, was });
 		const answer: WriteAnswer = { kind: "written" };

@@ -119,7 +119,7 @@ export class Voter {
 		this.#votedTerm = term;
 		this.#votedFor = candidate;
 		this.#term = term;
-		if (this.#options.remembers) this.#journal.keep([term, candidate]);
+		if (this.#options.remembers) this.#journal.append([term, candidate]);
 		return true;
 	}
 

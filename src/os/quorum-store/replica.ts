@@ -64,7 +64,7 @@ export class Replica {
 		if (isKept) this.#publish(key, after);
 		// Otherwise anti-entropy would find no difference, and the drive would never get these versions.
 		else if (this.#own.get(key) === after) this.#forgetUnstored(key);
-		yield* this.#tidy();
+		yield* this.#compact();
 		return isKept;
 	}
 
@@ -101,14 +101,14 @@ export class Replica {
 		this.#ctx.fact(hintStored, { key: place, gone: true });
 	}
 
-	*#tidy(): Task {
+	*#compact(): Task {
 		// From memory, not only what is known to be on the drive: a write in progress may be in a file that will be
 		// removed.
 		const live: readonly PlainValue[] = [
 			...[...this.#own].map(([key, versions]): PlainValue => [key, versions, ""]),
 			...this.hints.map(({ key, versions, owner }): PlainValue => [key, versions, owner]),
 		];
-		if (this.#config.sync && this.#journal.isUntidy(live.length)) yield* this.#journal.tidy(live);
+		if (this.#config.sync && this.#journal.needsCompaction(live.length)) yield* this.#journal.compact(live);
 	}
 
 	get hints(): readonly Hint[] {

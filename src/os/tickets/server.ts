@@ -44,8 +44,8 @@ export class TicketServer implements Service {
 	}
 
 	#save(count: number): void {
-		this.#journal.keep(count);
-		if (this.#journal.isUntidy(1)) this.#ctx.spawn(this.#journal.tidy([count]));
+		this.#journal.append(count);
+		if (this.#journal.needsCompaction(1)) this.#ctx.spawn(this.#journal.compact([count]));
 	}
 
 	inspect(): { readonly count: number | null } {

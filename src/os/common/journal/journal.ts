@@ -9,7 +9,7 @@ import type { DiskResult, Drive, NodeContext, PlainValue, Signal, Task } from ".
 const digits = 8;
 const padded = (count: number): string => String(count).padStart(digits, "0");
 /** Minimum number of records for a compaction. */
-const tidyFrom = 64;
+const compactionRecordsMin = 64;
 /** An unreadable sector is read at most this many times before the node stops. */
 const readsMax = 20;
 
@@ -17,12 +17,12 @@ export class Journal {
 	readonly #ctx: NodeContext;
 	readonly #drive: Drive;
 	readonly #folder: string;
-	readonly #life: string;
+	readonly #incarnation: string;
 	#file = 1;
 	/** Number of records on the drive, including those that later ones have replaced. */
 	#length = 0;
-	/** Number of records kept in this incarnation, and how many of them are certainly synced. */
-	#kept = 0;
+	/** Number of records appended in this incarnation, and how many of them are certainly synced. */
+	#appended = 0;
 	#synced = 0;
 	#syncing: Signal<null> | null = null;
 
@@ -32,11 +32,11 @@ export class Journal {
 		this.#ctx = ctx;
 		this.#drive = drive;
 		this.#folder = `${folder}/`;
-		this.#life = padded(ctx.incarnation);
+		this.#incarnation = padded(ctx.incarnation);
 	}
 
 	get #path(): string {
-		return `${this.#folder}${this.#life}-${padded(this.#file)}`;
+		return `${this.#folder}${this.#incarnation}-${padded(this.#file)}`;
 	}
 
 	/** All records of earlier incarnations, oldest first. */
@@ -61,15 +61,15 @@ export class Journal {
 	 * For services with output commit. Call it together with the change in memory: messages that depend on the change are
 	 * sent after the sync. If the drive does not accept the record, the node stops.
 	 */
-	keep(record: PlainValue): void {
+	append(record: PlainValue): void {
 		this.#length++;
-		this.#kept++;
-		this.#ctx.spawn(this.#append(record));
+		this.#appended++;
+		this.#ctx.spawn(this.#appendOrStop(record));
 	}
 
 	/** Waits until all records so far are synced; concurrent callers share a sync. */
 	*synced(): Task {
-		const last = this.#kept;
+		const last = this.#appended;
 		while (this.#synced < last) {
 			const syncing: Signal<null> = this.#syncing ?? this.#startSync();
 			yield* syncing.wait();
@@ -79,18 +79,18 @@ export class Journal {
 	#startSync(): Signal<null> {
 		const done = this.#ctx.signal<null>();
 		this.#syncing = done;
-		this.#ctx.spawn(this.#sync(this.#kept, done));
+		this.#ctx.spawn(this.#sync(this.#appended, done));
 		return done;
 	}
 
 	*#sync(covered: number, done: Signal<null>): Task {
-		this.#isDone(yield* this.#drive.sync());
+		this.#succeeded(yield* this.#drive.sync());
 		this.#synced = covered;
 		this.#syncing = null;
 		done.fire(null);
 	}
 
-	*#append(record: PlainValue): Task {
+	*#appendOrStop(record: PlainValue): Task {
 		const written = yield* this.#drive.append(this.#path, record);
 		if (!written.ok) throw new Error(`${this.#path}: ${written.error}`);
 	}
@@ -103,32 +103,42 @@ export class Journal {
 		this.#length++;
 		const written = this.#drive.append(this.#path, record);
 		const synced = sync ? this.#drive.sync() : written;
-		const isWritten = this.#isDone(yield* written);
-		return this.#isDone(yield* synced) && isWritten;
+		const isWritten = this.#succeeded(yield* written);
+		return this.#succeeded(yield* synced) && isWritten;
 	}
 
-	#isDone(result: DiskResult): boolean {
+	#succeeded(result: DiskResult): boolean {
 		if (!result.ok && result.error !== "full") throw new Error(`${this.#path}: ${result.error}`);
 		return result.ok;
 	}
 
 	/** Whether most records have been replaced by later ones. @param live number of records that are still needed */
-	isUntidy(live: number): boolean {
-		return this.#length >= tidyFrom && this.#length > 4 * live;
+	needsCompaction(live: number): boolean {
+		return this.#length >= compactionRecordsMin && this.#length > 4 * live;
 	}
 
-	/** Writes the needed records to a new file, and removes the old files after it is synced. */
-	*tidy(live: readonly PlainValue[]): Task {
+	/**
+	 * Writes the needed records to a new file. The old files are removed only after it is synced, so that a crash in
+	 * between loses nothing.
+	 */
+	*compact(live: readonly PlainValue[]): Task {
 		const old = this.#drive.list(this.#folder);
 		this.#file++;
 		this.#length = live.length;
 		const writes = live.map((record) => this.#drive.append(this.#path, record));
 		const synced = this.#drive.sync();
 		let isWritten = true;
-		for (const write of [...writes, synced]) isWritten = this.#isDone(yield* write) && isWritten;
+		for (const write of [...writes, synced]) isWritten = this.#succeeded(yield* write) && isWritten;
 		// If the drive is full, only the old files have the data.
 		if (!isWritten) return;
 		for (const path of old) yield* this.#drive.remove(path);
 		yield* this.#drive.sync();
 	}
+
+	/** @deprecated Use `append`. */
+	readonly keep: Journal["append"] = this.append;
+	/** @deprecated Use `needsCompaction`. */
+	readonly isUntidy: Journal["needsCompaction"] = this.needsCompaction;
+	/** @deprecated Use `compact`. */
+	readonly tidy: Journal["compact"] = this.compact;
 }
