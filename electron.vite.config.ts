@@ -37,7 +37,6 @@ const mainEntries = {
 	"recorder-thread": resolve(root, "src/main/session-store/recorder-thread.ts"),
 	"reader-thread": resolve(root, "src/main/log-queries/reader-thread.ts"),
 	"progress-thread": resolve(root, "src/main/progress/progress-thread.ts"),
-	"group-thread": resolve(root, "src/main/threads/nodes/group-thread.ts"),
 	"coupling-thread": resolve(root, "src/main/threads/coupling/coupling-thread.ts"),
 	"batch-thread": resolve(root, "src/main/batch/batch-thread.ts"),
 	"work-thread": resolve(root, "src/main/assignment/work-thread.ts"),

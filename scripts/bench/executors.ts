@@ -3,27 +3,23 @@ import { type LabCost, runLab } from "./lab-child.ts";
 import { type BenchResult, rounded } from "./result.ts";
 
 const threadsRatioMax = 4;
-const groupsRatioMax = 1.3;
 
 const runWith = (executor: string): Promise<LabCost> => runLab(["fifty-servers", "--executor", executor]);
 
 export async function benchExecutors(): Promise<BenchResult> {
 	const inline = await runWith("inline");
-	const groups = await runWith("groups");
 	const threads = await runWith("threads");
-	if (groups.digest !== inline.digest || threads.digest !== inline.digest)
-		throw new Error("the executor changed the run");
+	if (threads.digest !== inline.digest) throw new Error("the executor changed the run");
 	const metrics = {
 		threadsOverInline: rounded(threads.wallMs / inline.wallMs),
-		groupsOverInline: rounded(groups.wallMs / inline.wallMs),
 		inlineSeconds: rounded(inline.wallMs / 1_000),
 		threadsPeakMb: Math.round(threads.peakBytes / 1e6),
 	};
 	return {
 		name: "executors",
 		metrics,
-		target: `threads take at most ${threadsRatioMax} times the inline time, groups ${groupsRatioMax} times`,
-		isTargetMet: metrics.threadsOverInline <= threadsRatioMax && metrics.groupsOverInline <= groupsRatioMax,
+		target: `threads take at most ${threadsRatioMax} times the inline time`,
+		isTargetMet: metrics.threadsOverInline <= threadsRatioMax,
 		note: `${inline.events} events`,
 	};
 }

@@ -132,7 +132,7 @@ export interface NodeInspection {
 }
 
 export interface Executor {
-	readonly name: "inline" | "threads" | "groups";
+	readonly name: "inline" | "threads";
 	/** Called once. Threads may start here or at the first boot. */
 	open(plan: Plan, seed: number): void;
 	boot(input: BootInput): void;

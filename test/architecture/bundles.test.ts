@@ -24,7 +24,6 @@ describe("the build output", () => {
 		"recorder-thread",
 		"reader-thread",
 		"coupling-thread",
-		"group-thread",
 		"work-thread",
 		"batch-thread",
 	])("has the entry point %s", (name) => {

@@ -125,7 +125,7 @@ const restrictedImports: readonly RestrictedImport[] = [
 const forbiddenPackages: readonly { readonly entry: string; readonly name: string; readonly reason: string }[] = [
 	{ entry: "src/main/cli.ts", name: "electron", reason: "the CLI must run without Electron installed" },
 	{
-		entry: "src/main/threads/nodes/group-thread.ts",
+		entry: "src/main/threads/enter-thread.ts",
 		name: "better-sqlite3",
 		reason: "hundreds of node threads start at once, and none opens a database",
 	},
@@ -150,7 +150,6 @@ export const entryPoints = [
 	"src/main/simulation/cluster-thread.ts",
 	"src/main/threads/nodes/supervisor-thread.ts",
 	"src/main/threads/enter-thread.ts",
-	"src/main/threads/nodes/group-thread.ts",
 	"src/main/session-store/recorder-thread.ts",
 	"src/main/log-queries/reader-thread.ts",
 	"src/main/progress/progress-thread.ts",

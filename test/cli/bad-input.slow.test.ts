@@ -47,7 +47,7 @@ describe("invalid arguments exit with code 2", () => {
 		[["run", "ping", "--seed", "1.5"], /"1.5" is not a seed/],
 		[["run", "ping", "--until", "10"], /"10" is not a duration/],
 		[["run", "ping", "--until", "0s"], /--until must be a duration above zero/],
-		[["run", "ping", "--executor", "fast"], /--executor must be one of threads, inline, groups; found "fast"/],
+		[["run", "ping", "--executor", "fast"], /--executor must be one of threads, inline; found "fast"/],
 		[["run", "ping", "--speed", "0x"], /"0x" is not a speed/],
 		[["run", "ping", "--speed", "1000x"], /"1000x" is not a speed/],
 		[["run", "ping", "--detail", "some", "--save", "x.quorate"], /--detail must be one of full, messages, summary/],

@@ -47,6 +47,11 @@ describe("quorate run", () => {
 		expect(runs.map(({ executor }) => executor)).toEqual(["inline", "threads", "threads", "inline"]);
 	});
 
+	test("--executor groups runs inline, also when paced and with the options of threads", async () => {
+		const options = ["--speed", "100x", "--ring-bytes", "1024", "--heap-mb", "256", "--watchdog", "60s"];
+		expect(await run("ping", "--executor", "groups", ...options)).toMatchObject({ code: 0, executor: "inline" });
+	});
+
 	test("gives the same digest for every executor, speed, detail level and ring size", async () => {
 		const baseArgs = ["ping", "--until", "2s"];
 		const digests = await Promise.all([
@@ -55,7 +60,6 @@ describe("quorate run", () => {
 			run(...baseArgs, "--executor", "inline", "--speed", "20x"),
 			run(...baseArgs, "--executor", "threads", "--ring-bytes", "1024"),
 			run(...baseArgs, "--executor", "inline", "--detail", "summary"),
-			run(...baseArgs, "--executor", "groups", "--ring-bytes", "1024"),
 		]).then((runs) => runs.map(({ digest }) => digest));
 		expect(new Set(digests).size).toBe(1);
 	});
@@ -177,7 +181,7 @@ checks:${checks}
 });
 
 describe("a misbehaving node", () => {
-	test.each(["inline", "threads", "groups"])(
+	test.each(["inline", "threads"])(
 		"is halted in an infinite loop without affecting other nodes (%s)",
 		async (executor) => {
 			const { code, nodes, checks } = await run(

@@ -1,5 +1,5 @@
 /**
- * The threaded executors produce the same log as the inline one, byte for byte. Uses random labs, faults, seeds and
+ * The threads executor produces the same log as the inline one, byte for byte. Uses random labs, faults, seeds and
  * ring sizes, including large messages, crashes and restarts. Set `QUORATE_CASES=2000` for a long search.
  */
 import fc from "fast-check";
@@ -7,11 +7,9 @@ import { expect, test } from "vitest";
 import type { Executor } from "../../src/core/executor.ts";
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel } from "../../src/core/kernel.ts";
-import { HandlerProgress } from "../../src/main/threads/handler-progress.ts";
-import { GroupsExecutor } from "../../src/main/threads/nodes/groups-executor.ts";
 import { ThreadsExecutor } from "../../src/main/threads/nodes/threads-executor.ts";
 import { registry } from "../../src/os/registry.ts";
-import { builtGroupThread, builtThreads } from "../support/built-threads.ts";
+import { builtThreads } from "../support/built-threads.ts";
 import { labPlan } from "../support/lab-run.ts";
 import type { RandomLab } from "../support/random-lab.ts";
 import { randomLabWithRules } from "../support/random-rules.ts";
@@ -47,36 +45,6 @@ test(
 				},
 			),
 			{ numRuns: caseCount, seed: 20_263 },
-		);
-	},
-	timeoutMs,
-);
-
-test(
-	"groups and inline give the same digest for any group count, ring size and slice length",
-	async () => {
-		await fc.assert(
-			fc.asyncProperty(
-				randomLabWithRules(4),
-				ringBytes,
-				fc.integer({ min: 1, max: 5 }),
-				fc.integer({ min: 5_000, max: 250_000 }),
-				async (lab, bytes, groupsMax, sliceUs) => {
-					const options = {
-						localExecutor: new InlineExecutor(registry),
-						thread: builtGroupThread,
-						progressMemory: HandlerProgress.memoryFor(groupsMax),
-						heapMb: 64,
-					};
-					const grouped = runToFingerprint(
-						lab,
-						new GroupsExecutor({ ...options, groupsMax, ringBytes: bytes }),
-						sliceUs,
-					);
-					expect(grouped).toBe(runToFingerprint(lab, new InlineExecutor(registry)));
-				},
-			),
-			{ numRuns: Math.ceil(caseCount / 4), seed: 20_264 },
 		);
 	},
 	timeoutMs,

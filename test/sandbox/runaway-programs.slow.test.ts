@@ -53,7 +53,7 @@ const healthy = `node.on("hello", () => {}); node.every(50, () => node.log(node.
 const run = async (...args: readonly string[]): Promise<RunJson> =>
 	parseLastJson<RunJson>(await quorate(["run", ...args, "--json"]));
 
-test("programs that loop, allocate, recurse, flood or ask for the host stop alike inline, with threads and in groups", async () => {
+test("programs that loop, allocate, recurse, flood or ask for the host stop alike inline and with threads", async () => {
 	const lab = writeLab("runaways", {
 		healthy,
 		...Object.fromEntries(Object.entries(runaways).map(([name, [body]]) => [name, body])),
@@ -65,8 +65,7 @@ test("programs that loop, allocate, recurse, flood or ask for the host stop alik
 		healthy: "",
 		...Object.fromEntries(Object.entries(runaways).map(([name, [, error]]) => [name, expect.stringMatching(error)])),
 	});
-	for (const executor of ["threads", "groups"])
-		expect(await run(...args, "--executor", executor)).toMatchObject({ executor, digest: inline.digest });
+	expect(await run(...args, "--executor", "threads")).toMatchObject({ executor: "threads", digest: inline.digest });
 	expect((await quorate(["replay", folder.file("runaways.quorate"), "--node", "loop"])).out).toContain("last words");
 });
 
@@ -103,8 +102,7 @@ test("programs that make the host retain or parse much stop alike under every ex
 		expect.stringContaining("too many keys"),
 		expect.stringContaining("a message on stdout must be an object"),
 	]);
-	for (const executor of ["threads", "groups"])
-		expect((await run(...args, "--executor", executor)).digest).toBe(inline.digest);
+	expect((await run(...args, "--executor", "threads")).digest).toBe(inline.digest);
 	expect(await quorate(["verify", session, "--executor", "threads"])).toMatchObject({ code: 0 });
 });
 

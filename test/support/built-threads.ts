@@ -6,8 +6,6 @@ export const builtThreads: ThreadFiles = {
 	program: new URL("../../out/main/node-program/parts.json", import.meta.url),
 };
 
-export const builtGroupThread = new URL("../../out/main/group-thread.js", import.meta.url);
-
 /** @param program a module that calls `enterThread` */
 export function threadFilesFor(program: URL): ThreadFiles {
 	return { supervisor: new URL("../../src/main/threads/nodes/supervisor-thread.ts", import.meta.url), program };

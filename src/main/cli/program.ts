@@ -116,10 +116,7 @@ function buildProgram(terminal: Terminal, standbyPool: StandbyPool, finish: (cod
 		.option("--variant <name>", "variant of the lab, with a change that makes one check fail")
 		.option("--seed <n>", "whole number or random (default: 1)")
 		.option("--until <duration>", "simulation time at which the run ends, such as 30s")
-		.option(
-			"--executor <name>",
-			"inline (one thread for all nodes), threads (one for each node) or groups (one for each core); same result",
-		)
+		.option("--executor <name>", "inline (one thread for all nodes) or threads (one for each node); same result")
 		.option("--speed <factor>", "0.01x to 100x of real time, or max", "max")
 		.option("--set <name=value>", "set a parameter of the lab; can be repeated", collect, [])
 		.option("--at <line>", 'add a command with its time, such as "6s crash web-3"; can be repeated', collect, [])
@@ -164,7 +161,7 @@ function buildProgram(terminal: Terminal, standbyPool: StandbyPool, finish: (cod
 		.command("verify")
 		.argument("<files...>", "session files, or folders with session files")
 		.description("run saved runs again and compare all events")
-		.option("--executor <name>", "threads, inline or groups; same result", "inline")
+		.option("--executor <name>", "threads or inline; same result", "inline")
 		.option("--json", "print JSON")
 		.action(async (files: readonly string[], flags: VerifyFlags) =>
 			finish(await verifyCommand(files, flags, terminal)),
@@ -216,7 +213,7 @@ function buildProgram(terminal: Terminal, standbyPool: StandbyPool, finish: (cod
 		.option("--library <folder>", "folder with your sessions, labs and lessons (default: Quorate in your home folder)")
 		.option(
 			"--executor <name>",
-			"for all runs: inline (one thread for all nodes, for slow computers), threads (one for each node) or groups; same result",
+			"for all runs: inline (one thread for all nodes, for slow computers) or threads (one for each node); same result",
 		)
 		.option("--no-open", "do not open a browser")
 		.action(async (files: readonly string[], flags: ServeFlags) => finish(await serveCommand(files, flags, terminal)));

@@ -46,7 +46,6 @@ interface PreparedRun {
 const executorText: { readonly [name in ExecutorName]: string } = {
 	inline: "all nodes on one thread (fastest)",
 	threads: "a thread for each node (isolated)",
-	groups: "nodes in groups, one for each core",
 };
 const fallbackNote =
 	"Note: a thread for each node is too slow for this speed, so all nodes run on one thread. The result is the same.";

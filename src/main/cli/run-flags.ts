@@ -29,8 +29,6 @@ export interface RunFlags {
 	readonly heapMb?: string;
 }
 
-export const executorNames = ["threads", "inline", "groups"] as const satisfies readonly ExecutorName[];
-
 export function parseChoice<const Choice extends string>(
 	name: string,
 	text: string,
@@ -40,6 +38,11 @@ export function parseChoice<const Choice extends string>(
 	if (match === undefined)
 		throw new QuorateError("usage", `--${name} must be one of ${choices.join(", ")}; found "${text}"`);
 	return match;
+}
+
+/** `groups` is an alias of `inline`, so that existing scripts keep working. */
+export function parseExecutorName(text: string): ExecutorName {
+	return text === "groups" ? "inline" : parseChoice("executor", text, ["threads", "inline"]);
 }
 
 export function parsePositiveDuration(name: string, text: string): number {
@@ -79,7 +82,7 @@ export const heapMbRange = { min: 16, max: 65_536 };
 /** The executor options given explicitly; the lab and the speed determine the rest. */
 export function parseExecutorOptions({ executor, ringBytes, watchdog, heapMb }: RunFlags): ExecutorOverrides {
 	return {
-		...(executor === undefined ? {} : { name: parseChoice("executor", executor, executorNames) }),
+		...(executor === undefined ? {} : { name: parseExecutorName(executor) }),
 		...(watchdog === undefined
 			? {}
 			: { watchdogMs: Math.max(1, Math.round(parsePositiveDuration("--watchdog", watchdog) / 1_000)) }),

@@ -1,6 +1,6 @@
 /** `quorate serve`: runs the web host until Ctrl-C. Thread: main. */
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
-import { executorNames, parseChoice, parseWholeNumber } from "./run-flags.ts";
+import { parseExecutorName, parseWholeNumber } from "./run-flags.ts";
 import type { Terminal } from "./terminal.ts";
 
 export interface ServeFlags {
@@ -32,7 +32,7 @@ export async function serveCommand(
 		...(port === undefined ? {} : { port: parseWholeNumber("--port", port, { min: 0, max: portMax }) }),
 		...(address === undefined ? {} : { address }),
 		...(library === undefined ? {} : { libraryFolder: library }),
-		...(executor === undefined ? {} : { executor: parseChoice("executor", executor, executorNames) }),
+		...(executor === undefined ? {} : { executor: parseExecutorName(executor) }),
 	});
 	return exitCodes.ok;
 }

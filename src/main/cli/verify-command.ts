@@ -13,7 +13,7 @@ import {
 import type { Session } from "../session-store/reader.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
 import { formatCount, pluralise, printable } from "./format.ts";
-import { executorNames, parseChoice } from "./run-flags.ts";
+import { parseExecutorName } from "./run-flags.ts";
 import { forEachSession } from "./session-batch.ts";
 import type { Terminal } from "./terminal.ts";
 
@@ -34,7 +34,7 @@ export async function verifyCommand(
 	flags: VerifyFlags,
 	terminal: Terminal,
 ): Promise<ExitCode> {
-	const executorName = parseChoice("executor", flags.executor, executorNames);
+	const executorName = parseExecutorName(flags.executor);
 	return forEachSession(paths, { json: flags.json === true }, terminal, async (session, batchItem) => {
 		const executor = executorOptionsFor(executorName, executorDefaultsFor(Object.keys(session.header.serviceVersions)));
 		const verdicts: BranchVerification[] = [];

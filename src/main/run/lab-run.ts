@@ -9,17 +9,16 @@ import type { RecordedCommand } from "../../core/kernel.ts";
 import { formatCommand } from "../../shared/command/command-grammar.ts";
 import { deserialiseError, QuorateError } from "../../shared/errors.ts";
 import { ClusterClient, type ClusterDeath } from "../simulation/cluster-client.ts";
-import {
-	type EventLine,
-	type ExecutorOptions,
-	type FromCluster,
-	type RunOutcome,
-	type RunStatus,
-	type RunTask,
-	sharesThreads,
-	type ToCluster,
+import type {
+	EventLine,
+	ExecutorOptions,
+	FromCluster,
+	RunOutcome,
+	RunStatus,
+	RunTask,
+	ToCluster,
 } from "../simulation/cluster-protocol.ts";
-import { type HandlerFailure, watchInlineHandlers, watchLimits } from "../simulation/inline-watchdog.ts";
+import { type HandlerFailure, watchInlineHandlers } from "../simulation/inline-watchdog.ts";
 import type { RunningHandler } from "../threads/handler-progress.ts";
 
 /** More restarts than this indicate a problem common to all nodes. */
@@ -229,10 +228,10 @@ export class LabRun {
 	// --- watchdog for nodes that share the cluster thread
 
 	#startWatchdog(client: ClusterClient): void {
-		if (!sharesThreads(this.#executor)) return;
+		if (this.#executor.name !== "inline") return;
 		this.#stopWatchdog = watchInlineHandlers(
 			client,
-			watchLimits(this.#executor),
+			this.#executor,
 			(handler, failure) => void this.#restartWithHalt(handler, failure),
 		);
 	}

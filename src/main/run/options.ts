@@ -38,7 +38,7 @@ export const seedDefault = 1;
 /** Random seeds are short enough to read out in class. */
 const randomSeedLimit = 1_000_000_000;
 const watchdogMsDefault = 5_000;
-const heapMbDefault: { readonly [name in ExecutorName]: number } = { threads: 64, inline: 512, groups: 512 };
+const heapMbDefault: { readonly [name in ExecutorName]: number } = { threads: 64, inline: 512 };
 /** A thread takes 30 to 50 ms of processor time to start, so more would delay a run by over a second. */
 const nodeThreadsPerCoreMax = 20;
 /** A node thread needs about 12 MB, so more would not fit beside the window in 4 GB. */
@@ -53,8 +53,8 @@ export function executorOptionsFor(name: ExecutorName, overrides: ExecutorOverri
 
 /**
  * Users' programs must stop at their counted limits, never at the heap limit of one executor. Parsing their JSON, and
- * the messages of one time window, can briefly take more than a node thread's usual heap, so it gets that of a shared
- * thread. This reserves no memory.
+ * the messages of one time window, can briefly take more than a node thread's usual heap, so it gets that of the inline
+ * executor. This reserves no memory.
  */
 export function executorDefaultsFor(services: readonly string[]): ExecutorOverrides {
 	return services.includes(programService) || services.includes(processService) ? { heapMb: heapMbDefault.inline } : {};
@@ -202,7 +202,7 @@ export function newSession({
 		labVersion,
 		seed,
 		detail,
-		executor: executor === "inline" ? executor : "threads",
+		executor,
 		digestHeader: digestHeader({ labId, labVersion, seed }),
 		createdMs,
 	};

@@ -13,8 +13,8 @@ import type { Plan } from "../../shared/plan/plan.ts";
 import { eventText, formatTime } from "../../shared/projection/event-text.ts";
 import type { Session } from "../session-store/reader.ts";
 import { ClusterClient } from "../simulation/cluster-client.ts";
-import { type ExecutorOptions, sharesThreads } from "../simulation/cluster-protocol.ts";
-import { watchInlineHandlers, watchLimits } from "../simulation/inline-watchdog.ts";
+import type { ExecutorOptions } from "../simulation/cluster-protocol.ts";
+import { watchInlineHandlers } from "../simulation/inline-watchdog.ts";
 import { externalCommands } from "./external-commands.ts";
 import { changedParts, hasCheckRuleChanged, kernelPart } from "./parts.ts";
 
@@ -274,8 +274,8 @@ function reexecute(recorded: RecordedRun, { executor, onProgress }: VerifyOption
 				},
 			},
 		);
-		if (!sharesThreads(executor)) return;
-		stopWatchdog = watchInlineHandlers(client, watchLimits(executor), ({ node, step, atUs }, failure) => {
+		if (executor.name !== "inline") return;
+		stopWatchdog = watchInlineHandlers(client, executor, ({ node, step, atUs }, failure) => {
 			const name = recorded.plan.nodes[node]?.name ?? `node ${node}`;
 			const symptom = failure === "hung" ? "does not respond" : "uses too much memory";
 			const error = new QuorateError(

@@ -2,18 +2,11 @@
  * The main thread's handle for a cluster thread: starts it with a job, exchanges messages, and reports an unexpected
  * exit. Never blocks.
  */
-import { availableParallelism } from "node:os";
 import { Worker, type WorkerOptions } from "node:worker_threads";
-import { HandlerProgress, type RunningHandler } from "../threads/handler-progress.ts";
+import { HandlerProgress } from "../threads/handler-progress.ts";
 import { StandbyWorker } from "../threads/standby-worker.ts";
 import { threadEntry } from "../threads/thread-entry.ts";
-import {
-	type ClusterJob,
-	type ExecutorName,
-	type FromCluster,
-	sharesThreads,
-	type ToCluster,
-} from "./cluster-protocol.ts";
+import type { ClusterJob, FromCluster, ToCluster } from "./cluster-protocol.ts";
 import type { ClusterThreadData } from "./cluster-thread.ts";
 
 /** Why a cluster thread exited without sending a final message. */
@@ -25,7 +18,7 @@ export interface ClusterListener {
 	onDeath(death: ClusterDeath): void;
 }
 
-/** Young generation of a thread shared by nodes. A larger one exceeds the CPU cache and is slower. */
+/** Young generation of the thread that runs all nodes inline. A larger one exceeds the CPU cache and is slower. */
 const youngHeapMb = 32;
 const shutdownTimeoutMs = 10_000;
 
@@ -36,21 +29,17 @@ const startThread = (options: WorkerOptions = {}): Worker =>
 export const standbyClusterThread = new StandbyWorker(startThread);
 
 export class ClusterClient {
-	/** Identifies the running handler when nodes share threads. */
-	readonly progress: { read(): RunningHandler | null };
-	readonly #executor: ExecutorName;
+	/** Identifies the running handler of the inline executor. */
+	readonly progress = new HandlerProgress();
 	readonly #worker: Worker;
 	readonly #exited: Promise<void>;
 	#isFinished = false;
 
 	constructor(job: ClusterJob, listener: ClusterListener) {
 		const { name, heapMb } = job.kind === "run" ? job.task.executor : job.executor;
-		const progressMemory = HandlerProgress.memoryFor(name === "groups" ? availableParallelism() : 1);
-		const data: ClusterThreadData = { job, progressMemory };
-		this.progress = { read: () => HandlerProgress.readAny(progressMemory) };
-		this.#executor = name;
+		const data: ClusterThreadData = { job, progressMemory: this.progress.memory };
 		const resourceLimits = { maxOldGenerationSizeMb: heapMb, maxYoungGenerationSizeMb: youngHeapMb };
-		this.#worker = sharesThreads({ name }) ? startThread({ resourceLimits }) : standbyClusterThread.take();
+		this.#worker = name === "inline" ? startThread({ resourceLimits }) : standbyClusterThread.take();
 		this.#worker.postMessage(data);
 		const reportDeath = (death: ClusterDeath): void => {
 			if (this.#isFinished) return;
@@ -82,11 +71,8 @@ export class ClusterClient {
 		this.#worker.postMessage(message);
 	}
 
-	/**
-	 * Heap plus external memory. With `groups`, the workers are not visible from here, so this is the RSS of the process.
-	 */
+	/** Heap plus external memory. */
 	async memoryBytes(): Promise<number> {
-		if (this.#executor === "groups") return process.memoryUsage.rss();
 		const { used_heap_size: heap, external_memory: external } = await this.#worker.getHeapStatistics();
 		return heap + external;
 	}

@@ -24,12 +24,7 @@ export type Speed = number | "max";
 export const speedMin = 0.01;
 export const speedMax = 100;
 
-export type ExecutorName = "threads" | "inline" | "groups";
-
-/** If nodes share threads, a hung handler is detected from outside and the run is replayed with that node halted. */
-export function sharesThreads({ name }: Pick<ExecutorOptions, "name">): boolean {
-	return name !== "threads";
-}
+export type ExecutorName = "threads" | "inline";
 
 /** A condition that pauses a run. Evaluated after every simulation window (the kernel's time step). */
 export type Breakpoint =
@@ -45,7 +40,7 @@ export interface ExecutorOptions {
 	readonly ringBytes?: number;
 	/** A handler that runs longer than this is stopped. */
 	readonly watchdogMs: number;
-	/** Heap limit of each node thread, or of each shared thread with `inline` and `groups`. */
+	/** Heap limit of each node thread, or of the cluster thread with `inline`. */
 	readonly heapMb: number;
 	/** The executor to switch to if this one cannot keep up with the run's speed. */
 	readonly fallback?: ExecutorOptions;

@@ -2,7 +2,6 @@
  * Entry of the cluster thread, which executes one run or verification. Hosts the kernel and its executor, and reports
  * to the main thread by messages.
  */
-import { availableParallelism } from "node:os";
 import { type MessagePort, parentPort, receiveMessageOnPort } from "node:worker_threads";
 import type { Executor } from "../../core/executor.ts";
 import { Verifier } from "../../core/verify.ts";
@@ -13,9 +12,8 @@ import { RecorderClient, standbyRecorderThread } from "../session-store/recorder
 import { sha256 } from "../session-store/seal.ts";
 import { HandlerProgress } from "../threads/handler-progress.ts";
 import { installSandbox } from "../threads/install-sandbox.ts";
-import { GroupsExecutor } from "../threads/nodes/groups-executor.ts";
 import { ThreadsExecutor } from "../threads/nodes/threads-executor.ts";
-import { nodeThreadFiles, threadEntry } from "../threads/thread-entry.ts";
+import { nodeThreadFiles } from "../threads/thread-entry.ts";
 import { WatchedExecutor } from "../threads/watched-executor.ts";
 import type { ClusterJob, ExecutorOptions, FromCluster, RunTask, ToCluster } from "./cluster-protocol.ts";
 import { FallbackExecutor } from "./fallback-executor.ts";
@@ -32,17 +30,7 @@ function makeExecutor({ fallback, ...options }: ExecutorOptions, progressMemory:
 	if (fallback !== undefined)
 		return new FallbackExecutor(makeExecutor(options, progressMemory), () => makeExecutor(fallback, progressMemory));
 	const { name, ringBytes, watchdogMs, heapMb } = options;
-	const localExecutor = new WatchedExecutor(registry, new HandlerProgress(progressMemory));
-	if (name === "inline") return localExecutor;
-	if (name === "groups")
-		return new GroupsExecutor({
-			localExecutor,
-			groupsMax: availableParallelism(),
-			thread: threadEntry("group-thread"),
-			progressMemory,
-			heapMb,
-			ringBytes,
-		});
+	if (name === "inline") return new WatchedExecutor(registry, new HandlerProgress(progressMemory));
 	const rings = ringBytes === undefined ? {} : { inboxBytes: ringBytes, outboxBytes: ringBytes };
 	return new ThreadsExecutor({ files: nodeThreadFiles(), handlerMsMax: watchdogMs, heapMbMax: heapMb, ...rings });
 }

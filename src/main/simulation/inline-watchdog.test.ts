@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { HandlerProgress, type RunningHandler } from "../threads/handler-progress.ts";
 import { type HandlerFailure, type WatchLimits, watchInlineHandlers } from "./inline-watchdog.ts";
 
-const limits: WatchLimits = { handlerMs: 5_000, memoryBytes: 500_000_000 };
+const limits: WatchLimits = { watchdogMs: 5_000, heapMb: 477 };
 
 describe("the inline watchdog", () => {
 	beforeEach(() => void vi.useFakeTimers());

@@ -8,8 +8,9 @@ import type { ExecutorOptions } from "./cluster-protocol.ts";
 
 const pollsMin = 8;
 const periodMsMax = 250;
+const bytesPerMb = 1_048_576;
 /** A hung handler whose memory grew by this much is reported as out of memory. */
-const runawayGrowthBytes = 67_108_864;
+const runawayGrowthBytes = 64 * bytesPerMb;
 
 export type HandlerFailure = "hung" | "outOfMemory";
 
@@ -19,10 +20,7 @@ export interface WatchedThread {
 	memoryBytes(): Promise<number>;
 }
 
-export interface WatchLimits {
-	readonly handlerMs: number;
-	readonly memoryBytes: number;
-}
+export type WatchLimits = Pick<ExecutorOptions, "watchdogMs" | "heapMb">;
 
 class Watchdog {
 	readonly #thread: WatchedThread;
@@ -44,8 +42,8 @@ class Watchdog {
 		this.#thread = thread;
 		this.#limits = limits;
 		this.#onFailure = onFailure;
-		const periodMs = Math.max(1, Math.min(periodMsMax, Math.floor(limits.handlerMs / pollsMin)));
-		this.#stalledPollsMax = Math.ceil(limits.handlerMs / periodMs);
+		const periodMs = Math.max(1, Math.min(periodMsMax, Math.floor(limits.watchdogMs / pollsMin)));
+		this.#stalledPollsMax = Math.ceil(limits.watchdogMs / periodMs);
 		this.#timer = setInterval(() => this.#poll(), periodMs);
 		this.#timer.unref();
 	}
@@ -75,7 +73,7 @@ class Watchdog {
 				if (this.#isStopped || this.#lastHandlerCount !== handler.count) return;
 				if (this.#baselineBytes === 0) this.#baselineBytes = bytes;
 				this.#latestBytes = bytes;
-				if (bytes > this.#limits.memoryBytes && this.#thread.progress.read()?.count === handler.count)
+				if (bytes > this.#limits.heapMb * bytesPerMb && this.#thread.progress.read()?.count === handler.count)
 					this.#report(handler, "outOfMemory");
 			},
 			() => {}, // the thread has exited, which is reported elsewhere
@@ -96,12 +94,4 @@ export function watchInlineHandlers(
 ): () => void {
 	const watchdog = new Watchdog(thread, limits, onFailure);
 	return () => watchdog.stop();
-}
-
-/**
- * Limits for an executor with shared threads. With `groups`, per-thread memory is unknown, so only each heap's own
- * limit applies.
- */
-export function watchLimits({ name, watchdogMs, heapMb }: ExecutorOptions): WatchLimits {
-	return { handlerMs: watchdogMs, memoryBytes: name === "groups" ? Number.POSITIVE_INFINITY : heapMb * 1_048_576 };
 }

@@ -11,8 +11,7 @@ const nodeWord = 2;
 const stepWord = 3;
 const atWord = 4;
 const incarnationWord = 6;
-/** One cache line per thread. */
-const slotWords = 16;
+const wordCount = 7;
 
 export interface RunningHandler {
 	readonly node: number;
@@ -27,14 +26,9 @@ export class HandlerProgress {
 	readonly memory: SharedArrayBuffer;
 	readonly #words: Int32Array;
 
-	/** @param slot the thread's index */
-	constructor(memory: SharedArrayBuffer = HandlerProgress.memoryFor(1), slot = 0) {
+	constructor(memory: SharedArrayBuffer = new SharedArrayBuffer(wordCount * Int32Array.BYTES_PER_ELEMENT)) {
 		this.memory = memory;
-		this.#words = new Int32Array(memory, slot * slotWords * 4, slotWords);
-	}
-
-	static memoryFor(threadCount: number): SharedArrayBuffer {
-		return new SharedArrayBuffer(threadCount * slotWords * 4);
+		this.#words = new Int32Array(memory);
 	}
 
 	enter(node: number, incarnation: number, step: number, atUs: number): void {
@@ -50,15 +44,6 @@ export class HandlerProgress {
 
 	leave(): void {
 		Atomics.store(this.#words, insideWord, 0);
-	}
-
-	/** A handler that is running on any thread that shares this memory, or null. */
-	static readAny(memory: SharedArrayBuffer): RunningHandler | null {
-		for (let slot = 0; slot * slotWords * 4 < memory.byteLength; slot++) {
-			const handler = new HandlerProgress(memory, slot).read();
-			if (handler !== null) return handler;
-		}
-		return null;
 	}
 
 	/** The running handler, or null. */

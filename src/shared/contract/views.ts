@@ -110,7 +110,7 @@ export const runView = z.strictObject({
 	/** The run has a hidden fault, which a lesson may ask about. */
 	hasHiddenFault: z.boolean(),
 	detail,
-	executor: z.enum(["threads", "inline", "groups"]),
+	executor: z.enum(["threads", "inline"]),
 	/** Quorate chose the executor because one thread per node is too slow. */
 	isExecutorFallback: z.literal(true).optional(),
 	/** The simulation time reached so far. */

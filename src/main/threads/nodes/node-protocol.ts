@@ -29,12 +29,6 @@ export const messageTags = {
 	records: 6,
 	result: 7,
 	inspection: 8,
-	/**
-	 * Group threads only: `node` selects the node for the following messages, `stop` stops it, and `end` ends a batch.
-	 */
-	node: 9,
-	stop: 10,
-	end: 11,
 } as const;
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
@@ -176,25 +170,6 @@ export function readRun({ words, start }: RingReceiver): { readonly endUs: numbe
 
 export function encodeInspect(sender: RingSender): void {
 	sender.words[sender.open(1)] = messageTags.inspect;
-	sender.close();
-}
-
-// --- groups of nodes
-
-export function encodeNode(sender: RingSender, node: number): void {
-	const start = sender.open(2);
-	sender.words[start] = messageTags.node;
-	sender.words[start + 1] = node;
-	sender.close();
-}
-
-export function readNode({ words, start }: RingReceiver): number {
-	return words[start + 1] as number;
-}
-
-/** Sends a message that consists of its tag only. */
-export function encodeTag(sender: RingSender, tag: typeof messageTags.stop | typeof messageTags.end): void {
-	sender.words[sender.open(1)] = tag;
 	sender.close();
 }
 

@@ -44,7 +44,6 @@ export const labStrings = {
 		threads: {
 			inline: "All nodes run on one thread, which takes the least time.",
 			threads: "Each node runs on its own thread.",
-			groups: "The nodes run in groups, one for each core.",
 		},
 		oneThread: "one thread",
 		oneThreadReason:

@@ -1,0 +1,7 @@
+import { expect, test } from "vitest";
+import { parseExecutorName } from "./run-flags.ts";
+
+test("--executor accepts groups as an alias of inline, and rejects unknown names", () => {
+	expect(["threads", "inline", "groups"].map(parseExecutorName)).toEqual(["threads", "inline", "inline"]);
+	expect(() => parseExecutorName("fast")).toThrow('--executor must be one of threads, inline; found "fast"');
+});
