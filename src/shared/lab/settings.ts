@@ -90,12 +90,14 @@ type ValueOfType<Type extends SettingType> = Type extends { readonly choices: re
 					? Weights
 					: readonly string[];
 
-/**
- * The values of a declaration (`[...] as const`) by key. Durations are in microseconds. `off`, and an optional setting
- * that has neither a value nor a default, are undefined.
- */
+/** Durations are in microseconds. `off`, and an optional setting with neither a value nor a default, are undefined. */
+export type ValueOfSetting<Item extends Setting> = Item extends
+	| { readonly default: unknown }
+	| { readonly isRequired: true }
+	? ValueOfType<Item["type"]>
+	: ValueOfType<Item["type"]> | undefined;
+
+/** The values of a declaration (`[...] as const`) by key. */
 export type SettingValues<Settings extends readonly Setting[]> = {
-	readonly [Item in Settings[number] as Item["key"]]:
-		| ValueOfType<Item["type"]>
-		| (Item extends { readonly default: unknown } | { readonly isRequired: true } ? never : undefined);
+	readonly [Item in Settings[number] as Item["key"]]: ValueOfSetting<Item>;
 };

@@ -31,6 +31,18 @@ test("values have the declared type, or their default", () => {
 	expect(read({ target: "a", wait: null, share: "off" })).toMatchObject({ wait: 2_000_000, share: undefined });
 });
 
+test("the config names a duration with its unit, and has a boolean for a choice of on and off", () => {
+	const declaration = [
+		{ key: "wait", ...texts, type: { kind: "duration", from: "1ms" }, default: "2s" },
+		{ key: "sync", ...texts, type: { kind: "choice", choices: ["on", "off"] }, default: "on" },
+		{ key: "sticky", ...texts, type: { kind: "choice", choices: ["off", "cookie"] }, default: "off" },
+	] as const satisfies readonly Setting[];
+	const read = (given: PlainValue) => readSettings("demo", declaration, given);
+	expect(read(null).config).toEqual({ waitUs: 2_000_000, sync: true, sticky: "off" });
+	expect(read({ sync: "off" }).config.sync).toBe(false);
+	expect(read({ sync: "off" }).values).toEqual({ wait: 2_000_000, sync: "off", sticky: "off" });
+});
+
 test("every invalid value, unknown node and unknown key is reported with its path", () => {
 	const nodes = ["self", "web-1"].map((name) => ({ name, role: "node", services: [] }));
 	const config = { wait: "soon", share: 2, servers: ["web-1", "db-*"], colour: "red" };

@@ -5,7 +5,13 @@
  */
 import type { PlainValue } from "../../../shared/codec.ts";
 import { type LabContext, SettingError, SettingErrors } from "../../../shared/lab/lab-context.ts";
-import { type ConfigMap, isConfigMap, type Setting, type SettingValues } from "../../../shared/lab/settings.ts";
+import {
+	type ConfigMap,
+	isConfigMap,
+	type Setting,
+	type SettingValues,
+	type ValueOfSetting,
+} from "../../../shared/lab/settings.ts";
 import { closestMatch } from "../../../shared/text/nearest.ts";
 import { formatDurationUs } from "../../../shared/units.ts";
 import { findUnknownNames, findUnknownNodes } from "./setting-names.ts";
@@ -26,7 +32,24 @@ export interface SettingChecks<Key extends string> {
 	remarkUnless(key: Key, fits: (untilUs: number) => boolean, text: (until: string, untilUs: number) => string): void;
 }
 
+interface Switch {
+	readonly type: { readonly choices: readonly ["on", "off"] };
+	readonly default: "on" | "off";
+}
+
+type FieldName<Item extends Setting> = Item["type"]["kind"] extends "duration" ? `${Item["key"]}Us` : Item["key"];
+
+/**
+ * The configuration that a declaration (`[...] as const`) describes, with a field for each setting. A duration's field
+ * is its key plus the unit (`period` becomes `periodUs`), and a choice of `on` and `off` is a boolean.
+ */
+export type ConfigOf<Settings extends readonly Setting[]> = {
+	readonly [Item in Settings[number] as FieldName<Item>]: Item extends Switch ? boolean : ValueOfSetting<Item>;
+};
+
 export interface ReadSettings<Settings extends readonly Setting[]> extends SettingChecks<Settings[number]["key"]> {
+	readonly config: ConfigOf<Settings>;
+	/** The values under their keys, without the conversions of `config`. For services that define their own type. */
 	readonly values: SettingValues<Settings>;
 }
 
@@ -108,6 +131,16 @@ export function createChecks(
 	};
 }
 
+/** The run-time counterpart of `ConfigOf`. */
+function toField(
+	{ key, type, default: usual }: Setting,
+	value: SettingValue,
+): readonly [string, SettingValue | boolean] {
+	if (type.kind === "duration") return [`${key}Us`, value];
+	const isSwitch = type.kind === "choice" && type.choices.join() === "on,off" && usual !== undefined;
+	return [key, isSwitch ? value === "on" : value];
+}
+
 /**
  * @param lab what settings can name; missing when a node starts, because the compiler has checked the names
  * @throws SettingErrors with every invalid value, unknown node and unknown key
@@ -119,8 +152,11 @@ export function readSettings<const Settings extends readonly Setting[]>(
 	lab?: LabContext,
 ): ReadSettings<Settings> {
 	const given = toConfigMap(service, config);
+	const values = parseConfig(service, settings, given, lab);
+	const fields = settings.map((setting) => toField(setting, values[setting.key]));
 	return {
-		values: parseConfig(service, settings, given, lab) as SettingValues<Settings>,
+		config: Object.fromEntries(fields) as ConfigOf<Settings>,
+		values: values as SettingValues<Settings>,
 		...createChecks(service, settings, given, lab),
 	};
 }
