@@ -26,7 +26,7 @@ export class Backend implements Candidate {
 	constructor(name: string, config: BalancerConfig) {
 		this.name = name;
 		this.weight = config.weights.find(([server]) => server === name)?.[1] ?? 1;
-		this.#slowStart = new SlowStart({ durationUs: config.slowStartUs, fromRatio: config.slowStartFromRatio });
+		this.#slowStart = new SlowStart({ durationUs: config.slowStartUs, fromRatio: config.slowStartFrom });
 		this.budget = new CpuBudget(config.budget, this.#slowStart);
 		this.health = new Health(config.healthRule);
 	}

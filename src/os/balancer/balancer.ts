@@ -167,7 +167,7 @@ class Balancer {
 	#healthChanged(backend: Backend, before: HealthState): void {
 		const wasPanicking = backend.ignoresHealth;
 		const notDown = this.#backends.filter(({ health }) => health.state !== "down").length;
-		const isPanicking = notDown / this.#backends.length < this.#config.panicRatio;
+		const isPanicking = notDown / this.#backends.length < this.#config.panicThreshold;
 		for (const each of this.#backends) each.ignoresHealth = isPanicking;
 		if (backend.isUp) this.#takeBack(backend, before);
 		else this.#drain(backend);

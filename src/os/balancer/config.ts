@@ -1,44 +1,11 @@
 /** Settings of `balancer`. */
 import type { PlainValue } from "../../shared/codec.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
-import type { Setting, SettingValues } from "../../shared/lab/settings.ts";
-import { readSettings } from "../common/config/read-settings.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import type { CpuBudgetOptions } from "./cpu-budget.ts";
 import type { HealthRule } from "./health.ts";
-import { type Algorithm, algorithms } from "./strategies/index.ts";
-
-export interface BalancerConfig {
-	/** Node names, patterns such as `web-*`, or roles as `role:web`. */
-	readonly servers: readonly string[];
-	readonly algorithm: Algorithm;
-	/** By server name; 1 if not given. */
-	readonly weights: readonly (readonly [server: string, weight: number])[];
-	/** `cookie`: a visitor keeps the server that the balancer's cookie names. */
-	readonly sticky: "off" | "cookie";
-	/** What consistent hashing assigns to one server. */
-	readonly hashBy: "visitor" | "path";
-	/** Highest load of a server with consistent hashing, as a multiple of the mean; undefined: no limit. */
-	readonly loadFactor: number | undefined;
-	readonly healthPeriodUs: number;
-	readonly healthTimeoutUs: number;
-	readonly healthRule: HealthRule;
-	/** With a smaller share of servers up, health is ignored; 0: never. */
-	readonly panicRatio: number;
-	/** How long to wait for a server. */
-	readonly tryTimeoutUs: number;
-	/** Further tries on other servers. */
-	readonly retries: number;
-	/** Highest ratio of retries to requests, over ten seconds. */
-	readonly retryRatio: number;
-	readonly budget: CpuBudgetOptions;
-	/** Requests that can wait for a server. */
-	readonly queueLimit: number;
-	/** Maximum wait of a request. */
-	readonly queueTimeoutUs: number;
-	/** 0: a recovered server gets its full share at once. */
-	readonly slowStartUs: number;
-	readonly slowStartFromRatio: number;
-}
+import { algorithms } from "./strategies/index.ts";
 
 export const balancerSettings = [
 	{
@@ -215,40 +182,23 @@ export const balancerSettings = [
 	},
 ] as const satisfies readonly Setting[];
 
-/** @throws QuorateError `lab-invalid` with the key and what was expected */
-export function readBalancerConfig(config: PlainValue, lab?: LabContext): BalancerConfig {
-	const { values } = readSettings("balancer", balancerSettings, config, lab);
-	return {
-		servers: values.servers,
-		algorithm: values.algorithm,
-		weights: values.weights,
-		sticky: values.sticky,
-		hashBy: values.hashBy,
-		loadFactor: values.loadFactor,
-		healthPeriodUs: values.healthPeriod,
-		healthTimeoutUs: values.healthTimeout,
-		healthRule: {
-			failures: values.healthFailures,
-			successes: values.healthSuccesses,
-		},
-		panicRatio: values.panicThreshold,
-		tryTimeoutUs: values.tryTimeout,
-		retries: values.retries,
-		retryRatio: values.retryRatio,
-		budget: readBudget(values),
-		queueLimit: values.queueLimit,
-		queueTimeoutUs: values.queueTimeout,
-		slowStartUs: values.slowStart,
-		slowStartFromRatio: values.slowStartFrom,
-	};
+export interface BalancerConfig extends ConfigOf<typeof balancerSettings> {
+	readonly healthRule: HealthRule;
+	readonly budget: CpuBudgetOptions;
 }
 
-function readBudget(values: SettingValues<typeof balancerSettings>): CpuBudgetOptions {
+/** @throws QuorateError `lab-invalid` with the key and what was expected */
+export function readBalancerConfig(given: PlainValue, lab?: LabContext): BalancerConfig {
+	const { config } = readSettings("balancer", balancerSettings, given, lab);
 	return {
-		maxUtilisation: values.maxUtilisation,
-		burstUs: values.burst,
-		jitterUs: values.jitterAllowance,
-		inFlightUs: values.outstandingWork,
-		expectedWorkUs: values.expectedWork,
+		...config,
+		healthRule: { failures: config.healthFailures, successes: config.healthSuccesses },
+		budget: {
+			maxUtilisation: config.maxUtilisation,
+			burstUs: config.burstUs,
+			jitterUs: config.jitterAllowanceUs,
+			inFlightUs: config.outstandingWorkUs,
+			expectedWorkUs: config.expectedWorkUs,
+		},
 	};
 }

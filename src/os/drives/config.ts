@@ -2,52 +2,14 @@
 import type { PlainValue } from "../../core/node-api.ts";
 import { type LabContext, SettingError } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
-import { readSettings } from "../common/config/read-settings.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { pieceBytes, pieceBytesMax } from "./piece.ts";
 import { coordinatorService, nodeService } from "./protocol.ts";
 import { codeNames, codes, type RedundancyScheme } from "./redundancy.ts";
 
-export interface DriveNodeConfig {
-	readonly coordinator: string;
-	/** Nodes of a region that fail together, as in a fire or a power failure; empty: the node alone. */
-	readonly rack: string;
-	readonly heartbeatUs: number;
-	/** Time between two complete reports of all units. */
-	readonly reportUs: number;
-	/** Bandwidth of a node for repairs, in each direction. */
-	readonly repairMegabytesPerSecond: number;
-	readonly unitGigabytes: number;
-	/** Number of messages that transfer a unit. */
-	readonly pieces: number;
-	/** Size of the part of a unit, in megabytes, that one byte of a message stands for. */
-	readonly megabytesPerByte: number;
-	/** Number of spare drives: the last ones of the node. */
-	readonly spares: number;
-	/** Time from the failure of a drive until a spare replaces it. */
-	readonly replaceAfterUs: number;
-	/** Number of units restored at a time. */
-	readonly streams: number;
-}
-
 const spreads = ["region", "rack", "node"] as const;
 /** What two units of a stripe must not share, if possible. */
 export type Spread = (typeof spreads)[number];
-
-export interface CoordinatorConfig {
-	readonly code: RedundancyScheme;
-	readonly unitsPerDrive: number;
-	readonly placement: "random" | "copysets";
-	/** For copysets: number of sets that a drive is in. */
-	readonly permutations: number;
-	readonly spread: Spread;
-	readonly repair: boolean;
-	/** Time without a message until a node is considered dead. */
-	readonly patienceUs: number;
-	/** Time after which a repair is ordered again, if its node no longer reports it. */
-	readonly repairTimeoutUs: number;
-	readonly streams: number;
-	readonly sampleUs: number;
-}
 
 export const driveNodeSettings = [
 	{
@@ -133,28 +95,17 @@ export const driveNodeSettings = [
 	},
 ] as const satisfies readonly Setting[];
 
+export type DriveNodeConfig = ConfigOf<typeof driveNodeSettings>;
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
-export function readDriveNodeConfig(config: PlainValue, lab?: LabContext): DriveNodeConfig {
-	const { values } = readSettings(nodeService, driveNodeSettings, config, lab);
-	const node: DriveNodeConfig = {
-		coordinator: values.coordinator,
-		rack: values.rack ?? "",
-		heartbeatUs: values.heartbeat,
-		reportUs: values.report,
-		repairMegabytesPerSecond: values.repairMegabytesPerSecond,
-		unitGigabytes: values.unitGigabytes,
-		pieces: values.pieces,
-		megabytesPerByte: values.megabytesPerByte,
-		spares: values.spares,
-		replaceAfterUs: values.replaceAfter,
-		streams: values.streams,
-	};
-	if (pieceBytes(node) > pieceBytesMax)
+export function readDriveNodeConfig(given: PlainValue, lab?: LabContext): DriveNodeConfig {
+	const { config } = readSettings(nodeService, driveNodeSettings, given, lab);
+	if (pieceBytes(config) > pieceBytesMax)
 		throw new SettingError(
-			`${nodeService}: a piece of a unit has ${pieceBytes(node)} bytes, the maximum is ${pieceBytesMax}; set more pieces or more megabytesPerByte`,
+			`${nodeService}: a piece of a unit has ${pieceBytes(config)} bytes, the maximum is ${pieceBytesMax}; set more pieces or more megabytesPerByte`,
 			["pieces"],
 		);
-	return node;
+	return config;
 }
 
 export const coordinatorSettings = [
@@ -236,19 +187,12 @@ export const coordinatorSettings = [
 	},
 ] as const satisfies readonly Setting[];
 
+export interface CoordinatorConfig extends ConfigOf<typeof coordinatorSettings> {
+	readonly code: RedundancyScheme;
+}
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
-export function readCoordinatorConfig(config: PlainValue): CoordinatorConfig {
-	const { values } = readSettings(coordinatorService, coordinatorSettings, config);
-	return {
-		code: codes[values.copies],
-		unitsPerDrive: values.unitsPerDrive,
-		placement: values.placement,
-		permutations: values.permutations,
-		spread: values.spread,
-		repair: values.repair === "on",
-		patienceUs: values.patience,
-		repairTimeoutUs: values.repairTimeout,
-		streams: values.streams,
-		sampleUs: values.sample,
-	};
+export function readCoordinatorConfig(given: PlainValue): CoordinatorConfig {
+	const { config } = readSettings(coordinatorService, coordinatorSettings, given);
+	return { ...config, code: codes[config.copies] };
 }

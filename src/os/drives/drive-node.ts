@@ -122,7 +122,7 @@ class DriveNode {
 
 	describe(message: Message): void {
 		const description: DescribeReply = {
-			rack: this.#config.rack,
+			rack: this.#config.rack ?? "",
 			drives: this.#ctx.drives.length,
 			spares: this.#spares.spares,
 		};

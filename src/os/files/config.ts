@@ -1,26 +1,8 @@
 /** Settings of `files-blocks` and `files-steward`. */
 import type { PlainValue } from "../../shared/codec.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
-import { readSettings } from "../common/config/read-settings.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { type Settings, spreads } from "./records.ts";
-
-export interface BlocksConfig {
-	readonly rack: string;
-	readonly beatUs: number;
-	/** Maximum time between two complete reports. There is also one after every change. */
-	readonly reportUs: number;
-	/** Time between two checks for corruption; each one checks one copy. */
-	readonly scrubUs: number;
-	/** Mean time between two bit errors on the drives; 0: none. */
-	readonly rotUs: number;
-	/** Time after which an unfinished part without new packets is cancelled. */
-	readonly idleUs: number;
-	/** False: the server answers before its drive is synced. */
-	readonly sync: boolean;
-	readonly checksums: boolean;
-	/** CPU time of a packet or request. */
-	readonly workUs: number;
-}
 
 export const blocksSettings = [
 	{
@@ -91,44 +73,10 @@ export const blocksSettings = [
 	},
 ] as const satisfies readonly Setting[];
 
-export function readBlocksConfig(config: PlainValue): BlocksConfig {
-	const { values } = readSettings("files-blocks", blocksSettings, config);
-	return {
-		rack: values.rack,
-		beatUs: values.beat,
-		reportUs: values.report,
-		scrubUs: values.scrub,
-		rotUs: values.rot,
-		idleUs: values.idle,
-		sync: values.sync === "on",
-		checksums: values.checksums === "on",
-		workUs: values.work,
-	};
-}
+export type BlocksConfig = ConfigOf<typeof blocksSettings>;
 
-export interface StewardConfig {
-	readonly settings: Settings;
-	/** Time between two rounds, in which the active steward renews its lease and checks all blocks. */
-	readonly roundUs: number;
-	/** Another steward takes over after this time without a renewal, measured on its own clock. */
-	readonly chairUs: number;
-	/** A node without heartbeats for this time gets no new copies. */
-	readonly silentUs: number;
-	/** After this time, its copies are replaced on other nodes. */
-	readonly deadUs: number;
-	readonly repairs: boolean;
-	/** Maximum number of repairs at a time, in total and for one node. */
-	readonly repairsMax: number;
-	readonly repairsEach: number;
-	/** For each repair; 0: no limit. */
-	readonly bytesPerSecond: number;
-	/** Time until the blocks of deleted files are removed. */
-	readonly trashUs: number;
-	/**
-	 * Copies move by themselves if the used space of the fullest and the emptiest node differs by more than this ratio;
-	 * 1: never.
-	 */
-	readonly rebalanceAbove: number;
+export function readBlocksConfig(given: PlainValue): BlocksConfig {
+	return readSettings("files-blocks", blocksSettings, given).config;
 }
 
 export const stewardSettings = [
@@ -290,32 +238,18 @@ export const stewardSettings = [
 	},
 ] as const satisfies readonly Setting[];
 
-export function readStewardConfig(config: PlainValue): StewardConfig {
-	const { values, refuse } = readSettings("files-steward", stewardSettings, config);
-	const isCoded = values.layout === "code";
-	const settings: Settings = {
-		blockBytes: values.blockBytes,
-		chunkBytes: values.chunkBytes,
-		packetBytes: values.packetBytes,
-		copies: isCoded ? 0 : values.copies,
-		spare: values.spare,
-		spread: values.spread,
-		checksums: values.checksums === "on",
-		hopUs: values.hop,
-		writeLeaseUs: values.writeLease,
-	};
-	if (settings.chunkBytes > settings.packetBytes) refuse("chunkBytes", "at most packetBytes");
+export interface StewardConfig extends ConfigOf<typeof stewardSettings> {
+	/** The record that clients read from the store. */
+	readonly settings: Settings;
+}
+
+export function readStewardConfig(given: PlainValue): StewardConfig {
+	const { config, refuse } = readSettings("files-steward", stewardSettings, given);
+	const { blockBytes, chunkBytes, packetBytes, spare, spread, checksums, hopUs, writeLeaseUs } = config;
+	if (chunkBytes > packetBytes) refuse("chunkBytes", "at most packetBytes");
+	const copies = config.layout === "code" ? 0 : config.copies;
 	return {
-		settings,
-		roundUs: values.round,
-		chairUs: values.chair,
-		silentUs: values.silent,
-		deadUs: values.dead,
-		repairs: values.repairs === "on",
-		repairsMax: values.repairsMax,
-		repairsEach: values.repairsEach,
-		bytesPerSecond: values.repairBytesPerSecond,
-		trashUs: values.trash,
-		rebalanceAbove: values.rebalanceAbove,
+		...config,
+		settings: { blockBytes, chunkBytes, packetBytes, copies, spare, spread, checksums, hopUs, writeLeaseUs },
 	};
 }

@@ -4,8 +4,7 @@
  */
 import type { NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
-import { readSettings } from "../common/config/read-settings.ts";
-import type { Pace } from "../common/config/think-time.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { contentFor } from "../common/content.ts";
 import { FilesClient, filesClientNames } from "./client.ts";
 import type { FilesResult } from "./contract.ts";
@@ -14,17 +13,6 @@ const thinkTimer = "files-user.think";
 const savedMeasure = "files-user.savedBytes";
 const openedMeasure = "files-user.openedBytes";
 const drawnMax = 4_294_967_295;
-
-interface UserConfig extends Pace {
-	readonly workers: number;
-	/** Number of different file names. */
-	readonly files: number;
-	/** Maximum size of a file. */
-	readonly bytes: number;
-	readonly saveRatio: number;
-	readonly removeRatio: number;
-	readonly codeRatio: number;
-}
 
 const settings = [
 	{
@@ -95,19 +83,10 @@ const settings = [
 	},
 ] as const satisfies readonly Setting[];
 
-function configure(config: PlainValue): UserConfig {
-	const { values } = readSettings("files-user", settings, config);
-	return {
-		workers: values.workers,
-		files: values.files,
-		bytes: values.bytes,
-		saveRatio: values.saveRatio,
-		removeRatio: values.removeRatio,
-		codeRatio: values.codeRatio,
-		thinkUs: values.think,
-		lastsUs: values.lasts,
-		patienceUs: values.patience,
-	};
+type UserConfig = ConfigOf<typeof settings>;
+
+function configure(given: PlainValue): UserConfig {
+	return readSettings("files-user", settings, given).config;
 }
 
 class User {

@@ -5,7 +5,7 @@ import type { PlainValue } from "../../shared/codec.ts";
 import { type LabContext, SettingError } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { refuseTogether, settingsOfOthers } from "../common/config/agreement.ts";
-import { readSettings } from "../common/config/read-settings.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { pairService, powerService, witnessService } from "./contract.ts";
 
 /**
@@ -16,24 +16,6 @@ import { pairService, powerService, witnessService } from "./contract.ts";
  * - `stonith`: the power of the other server must be switched off.
  */
 const guards = ["none", "quorum", "lease", "stonith"] as const;
-
-export interface PairConfig {
-	readonly guard: (typeof guards)[number];
-	/** Time between two heartbeats; also between two renewals of votes or of the lease. */
-	readonly periodUs: number;
-	/** Time without heartbeats until the other server is considered dead. */
-	readonly timeoutUs: number;
-	/** CPU time of an order. It is never 0, so that a server without power cannot finish an order. */
-	readonly workUs: number;
-	/** Number of votes that is enough; 0: a majority. */
-	readonly votes: number;
-	/** How much earlier a lease ends for its holder than for the witness. */
-	readonly marginUs: number;
-	/** After the power of the other server was switched off: time for its last writes to arrive. */
-	readonly drainUs: number;
-	/** Further silence before this server has the other one switched off. */
-	readonly fenceDelayUs: number;
-}
 
 export const pairSettings = [
 	{
@@ -73,6 +55,7 @@ export const pairSettings = [
 		key: "work",
 		label: "CPU time",
 		help: "The CPU time of an order.",
+		// Never 0, so that a server without power cannot finish an order.
 		type: { kind: "duration", from: "1us", to: "1h" },
 		default: "200us",
 	},
@@ -110,32 +93,17 @@ export const pairSettings = [
 	},
 ] as const satisfies readonly Setting[];
 
+export type PairConfig = ConfigOf<typeof pairSettings>;
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
-export function readPairConfig(config: PlainValue, lab?: LabContext): PairConfig {
-	const { values } = readSettings(pairService, pairSettings, config, lab);
-	const pair: PairConfig = {
-		guard: values.guard,
-		periodUs: values.period,
-		timeoutUs: values.timeout,
-		workUs: values.work,
-		votes: values.votes,
-		marginUs: values.margin,
-		drainUs: values.drain,
-		fenceDelayUs: values.fenceDelay,
-	};
-	if (lab !== undefined) checkAgreement(pair, lab);
-	return pair;
+export function readPairConfig(given: PlainValue, lab?: LabContext): PairConfig {
+	const { config } = readSettings(pairService, pairSettings, given, lab);
+	if (lab !== undefined) checkAgreement(config, lab);
+	return config;
 }
 
 /** Deliberate errors. `forgets`: votes and leases are lost in a crash. */
 const witnessMistakes = ["none", "forgets"] as const;
-
-export interface WitnessConfig {
-	readonly leaseUs: number;
-	/** It does not vote against a leader that it has heard from within this time. */
-	readonly leaderUs: number;
-	readonly mistake: (typeof witnessMistakes)[number];
-}
 
 export const witnessSettings = [
 	{
@@ -163,14 +131,11 @@ export const witnessSettings = [
 	},
 ] as const satisfies readonly Setting[];
 
+export type WitnessConfig = ConfigOf<typeof witnessSettings>;
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
-export function readWitnessConfig(config: PlainValue): WitnessConfig {
-	const { values } = readSettings(witnessService, witnessSettings, config);
-	return {
-		leaseUs: values.lease,
-		leaderUs: values.leader,
-		mistake: values.mistake,
-	};
+export function readWitnessConfig(given: PlainValue): WitnessConfig {
+	return readSettings(witnessService, witnessSettings, given).config;
 }
 
 // --- settings that contradict each other

@@ -5,23 +5,14 @@
 import type { Inspection, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { FactValue } from "../../shared/fact.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
-import { readSettings } from "../common/config/read-settings.ts";
-import { type Rhythm, think } from "../common/config/think-time.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
+import { think } from "../common/config/think-time.ts";
 import { customerService, type OrderAnswer, orderMessage, pairService, recordName } from "./contract.ts";
 import { orderAcknowledged } from "./fact-names.ts";
 
 const thinkTimer = "pair-customer.think";
 /** An order until it is acknowledged; ends with an error if no server accepted it. */
 const orderSpan = "pair-customer.order";
-
-interface CustomerConfig extends Rhythm {
-	/** The server that it tries first: 1 or 2. */
-	readonly prefers: number;
-	/** How long to wait for a server. */
-	readonly timeoutUs: number;
-	/** How often both servers are tried. */
-	readonly rounds: number;
-}
 
 const settings = [
 	{
@@ -63,15 +54,10 @@ const settings = [
 	},
 ] as const satisfies readonly Setting[];
 
-function configure(config: PlainValue): CustomerConfig {
-	const { values } = readSettings(customerService, settings, config);
-	return {
-		prefers: values.prefers,
-		thinkUs: values.think,
-		lastsUs: values.lasts,
-		timeoutUs: values.timeout,
-		rounds: values.rounds,
-	};
+type CustomerConfig = ConfigOf<typeof settings>;
+
+function configure(given: PlainValue): CustomerConfig {
+	return readSettings(customerService, settings, given).config;
 }
 
 class Customer {

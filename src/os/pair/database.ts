@@ -15,7 +15,7 @@ import type {
 	Task,
 } from "../../core/node-api.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
-import { readSettings } from "../common/config/read-settings.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { Journal } from "../common/journal/journal.ts";
 import {
 	databaseService,
@@ -33,10 +33,6 @@ import { pairInvariants } from "./invariants.ts";
 /** More than the number of tokens that a disk ever assigns. */
 const tokensOfDisk = 1_000_000;
 
-interface DatabaseConfig {
-	readonly tokens: "checked" | "ignored";
-}
-
 const settings = [
 	{
 		key: "tokens",
@@ -52,9 +48,10 @@ const settings = [
 	},
 ] as const satisfies readonly Setting[];
 
-function configure(config: PlainValue): DatabaseConfig {
-	const { values } = readSettings(databaseService, settings, config);
-	return { tokens: values.tokens };
+type DatabaseConfig = ConfigOf<typeof settings>;
+
+function configure(given: PlainValue): DatabaseConfig {
+	return readSettings(databaseService, settings, given).config;
 }
 
 class Database {

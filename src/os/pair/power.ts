@@ -14,7 +14,7 @@
 import type { Message, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import { powerCutError, powerCutPattern } from "../../shared/events/power-cut.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
-import { readSettings } from "../common/config/read-settings.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import {
 	bmcService,
 	cutPowerMessage,
@@ -105,11 +105,6 @@ export const powerSupplyDefinition: ServiceDefinition = {
 	},
 };
 
-interface PowerConfig {
-	/** How it treats a BMC that does not answer. */
-	readonly noAnswer: "unknown" | "off";
-}
-
 const switchSettings = [
 	{
 		key: "noAnswer",
@@ -125,9 +120,10 @@ const switchSettings = [
 	},
 ] as const satisfies readonly Setting[];
 
-function configureSwitch(config: PlainValue): PowerConfig {
-	const { values } = readSettings(powerService, switchSettings, config);
-	return { noAnswer: values.noAnswer };
+type PowerConfig = ConfigOf<typeof switchSettings>;
+
+function configureSwitch(given: PlainValue): PowerConfig {
+	return readSettings(powerService, switchSettings, given).config;
 }
 
 class PowerSwitch {

@@ -1,21 +1,9 @@
 /** Settings of Raft. They are part of the settings of the service that uses it. */
 
-import type { Setting, SettingValues } from "../../shared/lab/settings.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
 import { refuseTogether } from "../common/config/agreement.ts";
+import type { ConfigOf } from "../common/config/read-settings.ts";
 import type { RaftOptions } from "./types.ts";
-
-export interface RaftConfig {
-	/** Without `unsafe`, which is derived from the others. */
-	readonly options: RaftOptions;
-	/** False: the server answers before its disk is synced. */
-	readonly sync: boolean;
-	/** Names of the first voters; empty: all nodes that run the service. */
-	readonly voters: readonly string[];
-	/** A snapshot is made when the log has this many entries. */
-	readonly compactEntries: number;
-	/** How the leader makes sure that a read is up to date: by a round of heartbeats, by its lease, or not at all. */
-	readonly reads: "index" | "lease" | "unchecked";
-}
 
 export const raftSettings = [
 	{
@@ -128,27 +116,27 @@ export const raftSettings = [
 	},
 ] as const satisfies readonly Setting[];
 
-export function readRaftConfig(values: SettingValues<typeof raftSettings>): RaftConfig {
-	const sync = values.sync === "on";
-	const commitOldTerms = values.commitOldTerms === "yes";
-	const quorum = values.quorum;
-	return {
-		options: {
-			electionUs: values.electionTimeout,
-			heartbeatUs: values.heartbeat,
-			driftBoundRatio: values.driftBound,
-			batchEntries: values.batchEntries,
-			preVote: values.preVote === "on",
-			stickiness: values.stickiness === "on",
-			commitOldTerms,
-			quorum,
-			unsafe: !sync || commitOldTerms || quorum !== 0,
-		},
-		sync,
-		voters: values.voters ?? [],
-		compactEntries: values.compactEntries,
-		reads: values.reads,
+export interface RaftConfig extends Pick<ConfigOf<typeof raftSettings>, "sync" | "compactEntries" | "reads"> {
+	readonly options: RaftOptions;
+	/** Names of the first voters; empty: all nodes that run the service. */
+	readonly voters: readonly string[];
+}
+
+export function readRaftConfig(config: ConfigOf<typeof raftSettings>): RaftConfig {
+	const { sync, quorum, heartbeatUs, batchEntries, preVote, stickiness, compactEntries, reads } = config;
+	const commitOldTerms = config.commitOldTerms === "yes";
+	const options: RaftOptions = {
+		electionUs: config.electionTimeoutUs,
+		heartbeatUs,
+		driftBoundRatio: config.driftBound,
+		batchEntries,
+		preVote,
+		stickiness,
+		commitOldTerms,
+		quorum,
+		unsafe: !sync || commitOldTerms || quorum !== 0,
 	};
+	return { options, sync, voters: config.voters ?? [], compactEntries, reads };
 }
 
 /**

@@ -3,18 +3,8 @@ import type { PlainValue } from "../../shared/codec.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { settingsOfOthers } from "../common/config/agreement.ts";
-import { readSettings } from "../common/config/read-settings.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { checkRaftAgreement, type RaftConfig, raftSettings, readRaftConfig } from "../raft/config.ts";
-
-export interface StoreConfig {
-	readonly raft: RaftConfig;
-	/** CPU time of one request. */
-	readonly workUs: number;
-	/** Maximum size of all keys and values; beyond it the store is full. */
-	readonly capacityBytes: number;
-	/** Each server publishes which keys with this prefix it stores; null: none. */
-	readonly copies: string | null;
-}
 
 export const storeSettings = [
 	...raftSettings,
@@ -41,20 +31,17 @@ export const storeSettings = [
 	},
 ] as const satisfies readonly Setting[];
 
+export interface StoreConfig extends ConfigOf<typeof storeSettings> {
+	readonly raft: RaftConfig;
+}
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
-export function readStoreConfig(config: PlainValue, lab?: LabContext): StoreConfig {
-	const { values } = readSettings("store", storeSettings, config, lab);
-	const store: StoreConfig = {
-		raft: readRaftConfig(values),
-		workUs: values.work,
-		capacityBytes: values.capacityBytes,
-		copies: values.copies ?? null,
-	};
-	if (lab !== undefined)
-		checkRaftAgreement(
-			"store",
-			store.raft,
-			settingsOfOthers(lab, "store", (other) => readStoreConfig(other).raft),
-		);
-	return store;
+export function readStoreConfig(given: PlainValue, lab?: LabContext): StoreConfig {
+	const { config } = readSettings("store", storeSettings, given, lab);
+	const raft = readRaftConfig(config);
+	if (lab !== undefined) {
+		const others = settingsOfOthers(lab, "store", (other) => readStoreConfig(other).raft);
+		checkRaftAgreement("store", raft, others);
+	}
+	return { ...config, raft };
 }

@@ -4,8 +4,8 @@
  */
 import type { NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
-import { readSettings } from "../common/config/read-settings.ts";
-import { type Pace, think } from "../common/config/think-time.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
+import { think } from "../common/config/think-time.ts";
 import { StoreClient, storeClientNames } from "./client.ts";
 import type { Transaction, Versioned } from "./contract.ts";
 import { answerReceived, requestSent } from "./fact-names.ts";
@@ -13,16 +13,6 @@ import { answerReceived, requestSent } from "./fact-names.ts";
 const thinkTimer = "store-load.think";
 /** One request of a client; it ends with an error if the store was not available. */
 const requestSpan = "store-load.request";
-
-interface LoadConfig extends Pace {
-	readonly clients: number;
-	readonly keys: number;
-	readonly readRatio: number;
-	readonly swapRatio: number;
-	/** Total number of requests of all clients. */
-	readonly requests: number;
-	readonly valueBytes: number;
-}
 
 const settings = [
 	{
@@ -94,19 +84,10 @@ const settings = [
 	},
 ] as const satisfies readonly Setting[];
 
-function configure(config: PlainValue): LoadConfig {
-	const { values } = readSettings("store-load", settings, config);
-	return {
-		clients: values.clients,
-		keys: values.keys,
-		readRatio: values.readRatio,
-		swapRatio: values.swapRatio,
-		thinkUs: values.think,
-		lastsUs: values.lasts,
-		patienceUs: values.patience,
-		requests: values.requests,
-		valueBytes: values.valueBytes,
-	};
+type LoadConfig = ConfigOf<typeof settings>;
+
+function configure(given: PlainValue): LoadConfig {
+	return readSettings("store-load", settings, given).config;
 }
 
 /** A value as published: only its number, without the other bytes. */

@@ -52,7 +52,7 @@ class Store {
 		this.#raft = new RaftServer(
 			ctx,
 			config.raft,
-			copies === null ? this.#data : new CopyFacts(ctx, this.#data, copies),
+			copies === undefined ? this.#data : new CopyFacts(ctx, this.#data, copies),
 		);
 	}
 

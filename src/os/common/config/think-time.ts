@@ -8,11 +8,6 @@ export interface Rhythm {
 	readonly lastsUs: number;
 }
 
-export interface Pace extends Rhythm {
-	/** How long one request may take. */
-	readonly patienceUs: number;
-}
-
 /** The pause before a request. @returns false when there is to be none any more */
 export function* think(ctx: NodeContext, { thinkUs, lastsUs }: Rhythm, timerName: string): Task<boolean> {
 	yield* ctx.sleep(1 + ctx.random.exponential(thinkUs), timerName);

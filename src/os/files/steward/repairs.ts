@@ -131,7 +131,7 @@ export class Repairs {
 			chunkBytes: record.chunkBytes,
 			sources,
 			needed: record.needed,
-			bytesPerSecond: this.#config.bytesPerSecond,
+			bytesPerSecond: this.#config.repairBytesPerSecond,
 			waitUs: 2 * this.#config.settings.hopUs,
 		};
 		this.#job(
