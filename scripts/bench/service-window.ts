@@ -63,8 +63,8 @@ async function measureOpen(
 	};
 	await timedCall("list", "sessions.list", {});
 	const { run } = await timedCall("open", "runs.open", { session, branch: 0, salvage: false });
-	await timedCall("describe", "runs.describe", { run: run.run });
-	await timedCall("view", "log.view", { run: run.run, atUs: 0 });
+	await timedCall("describe", "runs.describe", { runId: run.id });
+	await timedCall("view", "log.view", { runId: run.id, atUs: 0 });
 	const page = {
 		fromIndex: null,
 		toIndex: null,
@@ -76,21 +76,21 @@ async function measureOpen(
 		limit: 200,
 		backwards: false,
 	} as const;
-	await timedCall("page", "log.events", { run: run.run, ...page });
+	await timedCall("page", "log.events", { runId: run.id, ...page });
 	await timedCall("density", "log.density", {
-		run: run.run,
+		runId: run.id,
 		fromUs: 0,
 		toUs: run.untilUs,
 		buckets: 1_000,
 		nodes: null,
 	});
 	metrics.openTotalMs = Object.values(metrics).reduce((sum, ms) => sum + ms, 0);
-	await timedCall("fullReplayMs", "log.view", { run: run.run, atUs: run.untilUs });
+	await timedCall("fullReplayMs", "log.view", { runId: run.id, atUs: run.untilUs });
 	const seekMs: number[] = [];
 	// Steps of the golden ratio spread the seek targets evenly over the run.
 	for (let i = 0; i < seekCount; i++) {
 		const startedMs = performance.now();
-		await client.call("log.view", { run: run.run, atUs: Math.floor((run.untilUs * ((i * 0.618_034) % 1)) / 1) });
+		await client.call("log.view", { runId: run.id, atUs: Math.floor((run.untilUs * ((i * 0.618_034) % 1)) / 1) });
 		seekMs.push(performance.now() - startedMs);
 	}
 	seekMs.sort((a, b) => a - b);
@@ -114,7 +114,7 @@ async function startBusyRun(client: LabClient, servers: number): Promise<string>
 		exploreRaces: false,
 		session: null,
 	});
-	return run.run;
+	return run.id;
 }
 
 async function measureBusyRun(
@@ -124,7 +124,7 @@ async function measureBusyRun(
 	let statusPushes = 0;
 	client.on("status", () => statusPushes++);
 	const runId = await startBusyRun(client, servers);
-	await client.call("runs.watch", { run: runId });
+	await client.call("runs.watch", { runId: runId });
 	const untilMs = performance.now() + durationMs;
 	let polls = 0;
 	while (performance.now() < untilMs) {
@@ -133,7 +133,7 @@ async function measureBusyRun(
 		polls++;
 		await new Promise((resolve) => setTimeout(resolve, 250));
 	}
-	const { run: stoppedRun } = await client.call("runs.stop", { run: runId });
+	const { run: stoppedRun } = await client.call("runs.stop", { runId: runId });
 	return { statusPushes, polls, events: stoppedRun.events };
 }
 
@@ -142,14 +142,20 @@ async function measureContendedQueries(
 	{ otherRunCount, queryCount }: { readonly otherRunCount: number; readonly queryCount: number },
 ): Promise<ClientMetrics> {
 	const watchedRunId = await startBusyRun(client, 5);
-	await client.call("runs.watch", { run: watchedRunId });
+	await client.call("runs.watch", { runId: watchedRunId });
 	/** Median and maximum latency of timeline queries, in milliseconds. */
 	const measureQueries = async (): Promise<readonly [median: number, longest: number]> => {
 		const latenciesMs: number[] = [];
 		for (let query = 0; query < queryCount; query++) {
 			await new Promise((resolve) => setTimeout(resolve, 200));
 			const startedMs = performance.now();
-			await client.call("log.density", { run: watchedRunId, fromUs: 0, toUs: 1_000_000, buckets: 1_000, nodes: null });
+			await client.call("log.density", {
+				runId: watchedRunId,
+				fromUs: 0,
+				toUs: 1_000_000,
+				buckets: 1_000,
+				nodes: null,
+			});
 			latenciesMs.push(performance.now() - startedMs);
 		}
 		latenciesMs.sort((a, b) => a - b);
@@ -159,6 +165,6 @@ async function measureContendedQueries(
 	const otherRunIds: string[] = [];
 	for (let other = 0; other < otherRunCount; other++) otherRunIds.push(await startBusyRun(client, 5));
 	const [contendedMedianMs, contendedMaxMs] = await measureQueries();
-	for (const runId of [watchedRunId, ...otherRunIds]) await client.call("runs.stop", { run: runId });
+	for (const runId of [watchedRunId, ...otherRunIds]) await client.call("runs.stop", { runId: runId });
 	return { aloneMedianMs, aloneMaxMs, contendedMedianMs, contendedMaxMs };
 }

@@ -139,10 +139,10 @@ describe("an export job of the lab service", () => {
 			search: null,
 			drawing: null,
 		} as const;
-		const { job } = jobs.export({ request: { location, request }, name: "x", mediaType: "text/plain" });
+		const { id: jobId } = jobs.export({ request: { location, request }, name: "x", mediaType: "text/plain" });
 		await started;
 		expect(listFiles()).toEqual([expect.stringMatching(/\.partial$/)]);
-		expect((await jobs.cancel(job)).state).toBe("cancelled");
+		expect((await jobs.cancel(jobId)).state).toBe("cancelled");
 		expect(listFiles()).toEqual([]);
 		await jobs.closeAll();
 		await files.close();

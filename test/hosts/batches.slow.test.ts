@@ -32,7 +32,7 @@ beforeEach(() => {
 afterEach(() => lab.close());
 
 async function openRun(id = "ping", overrides: Partial<CallRequest<"runs.start">> = {}): Promise<string> {
-	return (await client.call("runs.start", startRequest(id, { startPaused: true, ...overrides }))).run.run;
+	return (await client.call("runs.start", startRequest(id, { startPaused: true, ...overrides }))).run.id;
 }
 
 async function restart(): Promise<void> {
@@ -47,7 +47,7 @@ async function finish(start: () => Promise<{ readonly batch: string }>): Promise
 	return batch;
 }
 
-const readSweep = (run: string) => client.call("sweeps.read", { run, known: null });
+const readSweep = (runId: string) => client.call("sweeps.read", { runId, known: null });
 
 function savedDigest(session: string): string {
 	const saved = openSession(join(lab.folder, `${session}.quorate`));
@@ -57,7 +57,7 @@ function savedDigest(session: string): string {
 }
 
 test("a sweep has the command line's CSV, and the run behind a point has the digest of its row", async () => {
-	const run = await openRun();
+	const runId = await openRun();
 	const spec = {
 		...baseSpec,
 		variant: "lossy",
@@ -67,7 +67,7 @@ test("a sweep has the command line's CSV, and the run behind a point has the dig
 		measures: ["p99 of ping"],
 	};
 	const batch = await finish(() =>
-		client.call("sweeps.start", { run, spec: { ...spec, settings: [{ name: "latency", values: "1ms..2ms" }] } }),
+		client.call("sweeps.start", { runId, spec: { ...spec, settings: [{ name: "latency", values: "1ms..2ms" }] } }),
 	);
 	const out = join(lab.folder, "runs.csv");
 	const options =
@@ -86,7 +86,7 @@ test("a sweep has the command line's CSV, and the run behind a point has the dig
 	const { ticket } = await client.call("sweeps.export", { batch });
 	expect(readFileSync(lab.service.files.get(ticket).path, "utf8")).toBe(readFileSync(out, "utf8"));
 
-	const { rows } = await client.call("sweeps.read", { run, known: { batch, rowCount: 3 } });
+	const { rows } = await client.call("sweeps.read", { runId, known: { batch, rowCount: 3 } });
 	const [{ run: opened }] = await Promise.all([
 		client.call("sweeps.open", { batch, index: 3, speed: 1 }),
 		nextPush(client, "run", (push) => push.run.finished),
@@ -96,12 +96,14 @@ test("a sweep has the command line's CSV, and the run behind a point has the dig
 });
 
 test("a sweep outlives its window, is joined by a second start, and continues after a cancel and after a restart", async () => {
-	let run = await openRun();
+	let runId = await openRun();
 	const progressPast = (done: number) => nextPush(client, "job", ({ job }) => job.done > done);
-	const [first, second] = await Promise.all([1, 2].map(() => client.call("sweeps.start", { run, spec: endlessSpec })));
+	const [first, second] = await Promise.all(
+		[1, 2].map(() => client.call("sweeps.start", { runId, spec: endlessSpec })),
+	);
 	expect(second).toEqual(first);
 	expect(lab.service.resourceUsage.transient.runningJobs).toBe(1);
-	await expect(client.call("searches.start", { run, spec: searchSpecDefault })).rejects.toThrow(
+	await expect(client.call("searches.start", { runId, spec: searchSpecDefault })).rejects.toThrow(
 		"A sweep is already running",
 	);
 
@@ -109,17 +111,17 @@ test("a sweep outlives its window, is joined by a second start, and continues af
 	client = lab.connectClient();
 	await client.welcome;
 	const { job } = await progressPast(0);
-	expect((await readSweep(run)).sweep).toMatchObject({ ...first, job: { job: job.job, state: "running" } });
+	expect((await readSweep(runId)).sweep).toMatchObject({ ...first, job: { jobId: job.id, state: "running" } });
 	await expect(client.call("sweeps.export", { batch: first?.batch ?? "" })).rejects.toThrow("has not finished");
-	const cancelled = (await client.call("jobs.cancel", { job: job.job })).job;
+	const cancelled = (await client.call("jobs.cancel", { jobId: job.id })).job;
 	expect(cancelled.state).toBe("cancelled");
 
-	const [resumed] = await Promise.all([progressPast(-1), client.call("sweeps.start", { run, spec: endlessSpec })]);
+	const [resumed] = await Promise.all([progressPast(-1), client.call("sweeps.start", { runId, spec: endlessSpec })]);
 	expect(resumed.job.done).toBeGreaterThanOrEqual(cancelled.done);
 	const { done } = (await progressPast(cancelled.done)).job;
 	await restart();
-	run = await openRun();
-	const { sweep, rows } = await readSweep(run);
+	runId = await openRun();
+	const { sweep, rows } = await readSweep(runId);
 	expect(sweep).toMatchObject({ spec: endlessSpec, job: { state: "cancelled" } });
 	expect(sweep?.rowCount).toBeGreaterThanOrEqual(done);
 	expect(new Set(rows.map((row) => row.status === "finished" && row.digest)).size).toBe(rows.length);
@@ -131,36 +133,36 @@ test("a sweep outlives its window, is joined by a second start, and continues af
 });
 
 test("an oversized or invalid batch is refused without a job, and a combination that is invalid fails the job", async () => {
-	const run = await openRun("front-door");
-	await expect(client.call("sweeps.start", { run, spec: { ...baseSpec, seeds: 20_001 } })).rejects.toThrow(
+	const runId = await openRun("front-door");
+	await expect(client.call("sweeps.start", { runId, spec: { ...baseSpec, seeds: 20_001 } })).rejects.toThrow(
 		"20,001 runs",
 	);
-	await expect(client.call("searches.start", { run, spec: { ...searchSpecDefault, seeds: 20_001 } })).rejects.toThrow(
+	await expect(client.call("searches.start", { runId, spec: { ...searchSpecDefault, seeds: 20_001 } })).rejects.toThrow(
 		"20,001 seeds",
 	);
 	await expect(
-		client.call("sweeps.start", { run, spec: { ...baseSpec, measures: ["p99 of nothing"] } }),
+		client.call("sweeps.start", { runId, spec: { ...baseSpec, measures: ["p99 of nothing"] } }),
 	).rejects.toThrow('measure "p99 of nothing"');
 	expect(lab.service.resourceUsage.retained.jobs).toBe(0);
 	await finish(() =>
 		client.call("sweeps.start", {
-			run,
+			runId,
 			spec: { ...baseSpec, settings: [{ name: "servers", values: "5,4" }], story: ["1ms crash web-5"] },
 		}),
 	);
-	expect((await readSweep(run)).sweep?.job.error?.message).toMatch(/^With servers=4/);
+	expect((await readSweep(runId)).sweep?.job.error?.message).toMatch(/^With servers=4/);
 });
 
 test("a lesson's own run cannot be swept, and a sweep with a hidden fault is not found from a run without one", async () => {
 	const story = ["100ms to 200ms crash one of web-*"];
 	const scratch = await openRun("front-door", { story, scratch: true });
-	await expect(client.call("sweeps.start", { run: scratch, spec: baseSpec })).rejects.toThrow("run of a lesson");
-	await expect(client.call("searches.start", { run: scratch, spec: searchSpecDefault })).rejects.toThrow(
+	await expect(client.call("sweeps.start", { runId: scratch, spec: baseSpec })).rejects.toThrow("run of a lesson");
+	await expect(client.call("searches.start", { runId: scratch, spec: searchSpecDefault })).rejects.toThrow(
 		"run of a lesson",
 	);
 	await expect(readSweep(scratch)).rejects.toThrow("run of a lesson");
 	const explored = await openRun("front-door", { story });
-	await finish(() => client.call("sweeps.start", { run: explored, spec: { ...baseSpec, story } }));
+	await finish(() => client.call("sweeps.start", { runId: explored, spec: { ...baseSpec, story } }));
 	expect((await readSweep(explored)).rows).toHaveLength(2);
 	expect((await readSweep(await openRun("front-door"))).sweep).toBeNull();
 });
@@ -172,22 +174,22 @@ test("a found failure survives a restart, and opens just after its violation wit
 		withoutScenario: true,
 		checks: ["one-writer"],
 	};
-	const run = await openRun("split-brain");
-	const batch = await finish(() => client.call("searches.start", { run, spec }));
+	const runId = await openRun("split-brain");
+	const batch = await finish(() => client.call("searches.start", { runId, spec }));
 	await restart();
-	const { search } = await client.call("searches.read", { run: await openRun("split-brain") });
+	const { search } = await client.call("searches.read", { runId: await openRun("split-brain") });
 	const failure = search?.result?.failure ?? expect.unreachable("no failure");
 	expect(search?.job.state).toBe("done");
 
 	const opened = (await client.call("searches.open", { batch, speed: 1 })).run;
 	await Promise.all([
 		nextPush(client, "status", (push) => push.run.virtualUs === failure.atUs + 1),
-		client.call("runs.watch", { run: opened.run }),
+		client.call("runs.watch", { runId: opened.id }),
 	]);
 	await Promise.all([
 		nextPush(client, "run", (push) => push.run.finished),
-		client.call("runs.toEnd", { run: opened.run }),
+		client.call("runs.toEnd", { runId: opened.id }),
 	]);
 	expect(savedDigest(opened.session)).toBe(failure.digest);
-	expect(await client.call("runs.setup", { run: opened.run })).toMatchObject({ withoutScenario: true });
+	expect(await client.call("runs.setup", { runId: opened.id })).toMatchObject({ withoutScenario: true });
 });

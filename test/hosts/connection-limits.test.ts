@@ -62,10 +62,10 @@ describe("a request", () => {
 		["of the wrong type", "runs.list", 5],
 		["with an extra field", "runs.list", { all: true }],
 		["with a missing field", "runs.stop", {}],
-		["with a field of the wrong type", "runs.stop", { run: 7 }],
+		["with a field of the wrong type", "runs.stop", { runId: 7 }],
 		["with path traversal in a name", "sessions.trash", { session: "../../etc/passwd" }],
-		["with NaN", "log.view", { run: "r1", atUs: Number.NaN }],
-		["with a limit that is too large", "log.events", { run: "r1", limit: 1_000_000_000 }],
+		["with NaN", "log.view", { runId: "r1", atUs: Number.NaN }],
+		["with a limit that is too large", "log.events", { runId: "r1", limit: 1_000_000_000 }],
 		["for an unknown call", "runs.destroy", {}],
 		["for a call named after a prototype property", "constructor", {}],
 	])("%s is rejected before it reaches the handler", (_, call, request) => {
@@ -76,8 +76,8 @@ describe("a request", () => {
 
 	test("that is valid reaches the handler unchanged", () => {
 		const { send, rejectionCodes, handled } = setUpConnection();
-		send("runs.stop", { run: "r1" });
-		expect([rejectionCodes(), handled]).toEqual([[], [{ call: "runs.stop", request: { run: "r1" } }]]);
+		send("runs.stop", { runId: "r1" });
+		expect([rejectionCodes(), handled]).toEqual([[], [{ call: "runs.stop", request: { runId: "r1" } }]]);
 	});
 
 	test("in an oversized frame is rejected", () => {
@@ -144,7 +144,7 @@ describe("a window that stops reading", () => {
 		const pushCount = (): number => received.filter(({ kind }) => kind === "push").length;
 		const push = (): void => {
 			connection.push("status", {} as never);
-			connection.push("runClosed", { run: "r1" });
+			connection.push("runClosed", { runId: "r1" });
 		};
 		push();
 		expect(pushCount()).toBe(2);
@@ -159,7 +159,7 @@ describe("a window that stops reading", () => {
 	test("receives nothing after its connection has ended", () => {
 		const { connection, received } = setUpConnection();
 		connection.end();
-		connection.push("runClosed", { run: "r1" });
+		connection.push("runClosed", { runId: "r1" });
 		connection.receive(encode({ kind: "call", id: 9, call: "runs.list", request: {} }));
 		expect(received.map(({ kind }) => kind)).toEqual(["welcome"]);
 	});

@@ -25,7 +25,7 @@ test("the benchmark runs in the background, and every window receives its result
 	expect(started).toMatchObject({ kind: "coupling", state: "running", coupling: null });
 
 	const { job: joined } = await other.call("jobs.coupling", {});
-	expect(joined.job).toBe(started.job);
+	expect(joined.id).toBe(started.id);
 
 	// The job blocks its own thread, not the service's.
 	const { job: running } = await firstProgress;
@@ -33,7 +33,7 @@ test("the benchmark runs in the background, and every window receives its result
 	expect((await client.call("labs.list", {})).labs.length).toBeGreaterThan(20);
 
 	const { job } = await finished;
-	expect(job).toMatchObject({ job: started.job, state: "done", error: null, verdict: null, file: null });
+	expect(job).toMatchObject({ id: started.id, state: "done", error: null, verdict: null, file: null });
 	const { coupling } = job;
 	if (coupling === null) throw new Error("the job has no result");
 	expect(coupling.threads).toBeGreaterThanOrEqual(2);
@@ -51,9 +51,9 @@ test("a cancelled benchmark reports its state, and another can start", async () 
 	const client = lab.connectClient();
 	await client.welcome;
 	const { job: started } = await client.call("jobs.coupling", {});
-	const { job: ended } = await client.call("jobs.cancel", { job: started.job });
-	expect(ended).toMatchObject({ job: started.job, state: "cancelled", coupling: null });
+	const { job: ended } = await client.call("jobs.cancel", { jobId: started.id });
+	expect(ended).toMatchObject({ id: started.id, state: "cancelled", coupling: null });
 	const { job: secondJob } = await client.call("jobs.coupling", {});
-	expect(secondJob.job).not.toBe(started.job);
-	expect(await client.call("jobs.cancel", { job: secondJob.job })).toMatchObject({ job: { state: "cancelled" } });
+	expect(secondJob.id).not.toBe(started.id);
+	expect(await client.call("jobs.cancel", { jobId: secondJob.id })).toMatchObject({ job: { state: "cancelled" } });
 });

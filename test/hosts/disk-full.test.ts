@@ -36,7 +36,7 @@ test.runIf(process.platform === "linux")(
 			toUs: null,
 		} as const;
 		const page = await client.call("log.events", {
-			run: run.run,
+			runId: run.id,
 			...lastTenEvents,
 			kinds: null,
 			nodes: null,

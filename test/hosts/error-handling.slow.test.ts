@@ -20,10 +20,10 @@ afterEach(() => lab.close());
 async function recordRun(session: string): Promise<string> {
 	const ended = nextPush(client, "run", ({ run }) => run.mode === "ended");
 	await client.call("runs.start", startRequest("ping", { session, untilUs: 1_000_000 }));
-	return (await ended).run.run;
+	return (await ended).run.id;
 }
 
-const queryView = (run: string) => client.call("log.view", { run, atUs: 500_000 });
+const queryView = (runId: string) => client.call("log.view", { runId, atUs: 500_000 });
 
 describe("external changes to session files", () => {
 	test("queries on a removed session fail, and other sessions are unaffected", async () => {
@@ -54,15 +54,15 @@ describe("external changes to session files", () => {
 				"runs.start",
 				startRequest("front-door", { speed: 1, session: "taken", untilUs: 600_000_000 }),
 			);
-			await client.call("runs.watch", { run: run.run });
-			const pendingPush = nextPush(client, "notice", (notice) => notice.run === run.run);
+			await client.call("runs.watch", { runId: run.id });
+			const pendingPush = nextPush(client, "notice", (notice) => notice.runId === run.id);
 			await nextPush(client, "status", (status) => status.run.committedEvents > 100);
 			const path = lab.service.library.pathOf("taken");
 			// The service has recorded the file's identity by the first status pushes.
 			renameSync(path, `${path}.away`);
 			expect(await pendingPush).toMatchObject({ tone: "fault", error: { code: "session-not-found" } });
 			const { run: fork } = await client.call("runs.fork", {
-				run: run.run,
+				runId: run.id,
 				atUs: 100_000,
 				commands: [],
 				untilUs: null,
@@ -71,9 +71,9 @@ describe("external changes to session files", () => {
 				startPaused: true,
 			});
 			expect(fork.session).toBe("taken branch");
-			const { run: originalRun } = await client.call("runs.stop", { run: run.run });
+			const { run: originalRun } = await client.call("runs.stop", { runId: run.id });
 			expect(originalRun).toMatchObject({ mode: "ended", finished: false });
-			await expect(queryView(run.run)).rejects.toMatchObject({ code: "session-not-found" });
+			await expect(queryView(run.id)).rejects.toMatchObject({ code: "session-not-found" });
 		},
 	);
 
@@ -99,20 +99,20 @@ describe("external changes to session files", () => {
 			"runs.start",
 			startRequest("front-door", { speed: 1, session: "taken", untilUs: 600_000_000 }),
 		);
-		await client.call("runs.watch", { run: run.run });
+		await client.call("runs.watch", { runId: run.id });
 		const notices: (string | undefined)[] = [];
 		client.on("notice", ({ error }) => void notices.push(error?.code));
 		await nextPush(client, "status", (status) => status.run.committedEvents > 100);
 		const path = lab.service.library.pathOf("taken");
-		const pendingPush = nextPush(client, "notice", (notice) => notice.run === run.run);
+		const pendingPush = nextPush(client, "notice", (notice) => notice.runId === run.id);
 		changeFile(path);
 		const bytesAtPath = existsSync(path) ? readFileSync(path) : null;
 		await pendingPush;
 		const { run: before } = await nextPush(client, "status");
 		await nextPush(client, "status", (status) => status.run.events > before.events && status.run.mode === "running");
-		await client.call("runs.stop", { run: run.run });
+		await client.call("runs.stop", { runId: run.id });
 		expect(notices).toEqual(["session-not-found"]);
-		await expect(queryView(run.run)).rejects.toMatchObject({
+		await expect(queryView(run.id)).rejects.toMatchObject({
 			code: bytesAtPath?.length === 20 ? "session-unsupported" : "session-not-found",
 		});
 		expect(existsSync(path) ? readFileSync(path) : null).toEqual(bytesAtPath);
@@ -129,22 +129,22 @@ describe("external changes to session files", () => {
 			copyFileSync(library.pathOf("second"), library.pathOf(name));
 		// The reader caches the old file. Opening six others evicts it, so that the reader opens the new one.
 		for (let i = 1; i <= 6; i++)
-			await queryView((await client.call("runs.open", { session: `c${i}`, branch: 0, salvage: false })).run.run);
-		for (const run of [first, live.run])
+			await queryView((await client.call("runs.open", { session: `c${i}`, branch: 0, salvage: false })).run.id);
+		for (const run of [first, live.id])
 			await expect(queryView(run)).rejects.toMatchObject({ code: "session-not-found" });
 		expect((await queryView(second)).view.events).toBeGreaterThan(0);
 		const { run: opened } = await client.call("runs.open", { session: "first", branch: 0, salvage: false });
-		expect(opened.run).not.toBe(first);
-		expect((await queryView(opened.run)).view.events).toBeGreaterThan(0);
+		expect(opened.id).not.toBe(first);
+		expect((await queryView(opened.id)).view.events).toBeGreaterThan(0);
 	});
 
 	test("open runs follow a renamed session", async () => {
 		const run = await recordRun("before");
 		const pendingPush = nextPush(client, "run", (push) => push.run.session === "after");
 		await client.call("sessions.rename", { session: "before", to: "after" });
-		expect((await pendingPush).run.run).toBe(run);
+		expect((await pendingPush).run.id).toBe(run);
 		expect((await queryView(run)).view.events).toBeGreaterThan(0);
-		expect((await client.call("runs.open", { session: "after", branch: 0, salvage: false })).run.run).toBe(run);
+		expect((await client.call("runs.open", { session: "after", branch: 0, salvage: false })).run.id).toBe(run);
 	});
 
 	test("a downloaded session is a snapshot that is independent of the original", async () => {
@@ -177,14 +177,14 @@ describe("external changes to session files", () => {
 describe("window connections", () => {
 	test("a reloaded page can watch a running run again", async () => {
 		const { run } = await client.call("runs.start", startRequest("front-door", { speed: 1, untilUs: 60_000_000 }));
-		await client.call("runs.watch", { run: run.run });
+		await client.call("runs.watch", { runId: run.id });
 		const before = await nextPush(client, "status");
 		client.close();
 		const reloadedClient = lab.connectClient();
 		await reloadedClient.welcome;
-		await reloadedClient.call("runs.watch", { run: run.run });
+		await reloadedClient.call("runs.watch", { runId: run.id });
 		const after = await nextPush(reloadedClient, "status", ({ now }) => now.view.virtualUs > before.now.view.virtualUs);
-		expect(after.run).toMatchObject({ run: run.run, mode: "running" });
+		expect(after.run).toMatchObject({ id: run.id, mode: "running" });
 	});
 
 	test("an upload is private to its window and must match its declared size", async () => {

@@ -50,19 +50,19 @@ async function startRuns(client: LabClient): Promise<string> {
 	// r1, the id that the frames use
 	await client.call("runs.start", startRequest("ping", { startPaused: true, session: "victim" }));
 	const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true, session: "precious" }));
-	await client.call("runs.command", { run: run.run, line: "pause server-1", atUs: null });
+	await client.call("runs.command", { runId: run.id, line: "pause server-1", atUs: null });
 	await client.call("notes.add", { session: "precious", branch: 0, eventIndex: 0, text: "mine" });
-	return run.run;
+	return run.id;
 }
 
-async function expectRunUnaffected(client: LabClient, service: LabService, run: string): Promise<void> {
-	expect((await client.call("runs.describe", { run })).run).toMatchObject({
+async function expectRunUnaffected(client: LabClient, service: LabService, runId: string): Promise<void> {
+	expect((await client.call("runs.describe", { runId })).run).toMatchObject({
 		session: "precious",
 		mode: "paused",
 		error: null,
 	});
 	expect((await client.call("notes.list", { session: "precious" })).notes.map(({ text }) => text)).toEqual(["mine"]);
-	await client.call("runs.stop", { run });
+	await client.call("runs.stop", { runId });
 	const session = openSession(service.library.pathOf("precious"), { depth: "full" });
 	expect([session.damage, [...session.events()].length]).toEqual([null, session.head().eventCount]);
 	session.close();
@@ -254,7 +254,7 @@ test("reloading a page in Electron resets its connection and subscriptions", asy
 		contents.sendFromPage("quorate:frame", writeFrame({ kind: "hello", contractVersion }));
 		contents.sendFromPage(
 			"quorate:frame",
-			writeFrame({ kind: "call", id: 1, call: "runs.watch", request: { run: run.run } }),
+			writeFrame({ kind: "call", id: 1, call: "runs.watch", request: { runId: run.id } }),
 		);
 		while (!received.some(({ kind }) => kind === "reply")) await nextFrame();
 		contents.emit("did-start-navigation", { isMainFrame: true, isSameDocument: false });
@@ -262,8 +262,8 @@ test("reloading a page in Electron resets its connection and subscriptions", asy
 		contents.sendFromPage("quorate:frame", writeFrame({ kind: "call", id: 2, call: "runs.list", request: {} }));
 		while (received.length === 0) await nextFrame();
 		expect(received).toMatchObject([{ kind: "refusal", id: 2, error: { code: "request-invalid" } }]);
-		await client.call("runs.stepEvent", { run: run.run });
-		await client.call("runs.stepEvent", { run: run.run });
+		await client.call("runs.stepEvent", { runId: run.id });
+		await client.call("runs.stepEvent", { runId: run.id });
 		expect(received).toHaveLength(1);
 	} finally {
 		await lab.close();

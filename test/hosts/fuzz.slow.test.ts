@@ -203,7 +203,7 @@ describe("hostile frames", () => {
 		).toEqual([]);
 		expect(await countRetained(weakRefs)).toBe(0);
 		expect(openFilesUnder(lab.folder).filter((path) => /\.incoming|\(deleted\)/.test(path))).toEqual([]);
-		expect((await client.call("runs.describe", { run: run.run })).run).toMatchObject({
+		expect((await client.call("runs.describe", { runId: run.id })).run).toMatchObject({
 			session: "precious",
 			mode: "paused",
 			error: null,

@@ -7,7 +7,7 @@ import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-wi
 
 let lab: TestLab;
 let client: LabClient;
-let run = "";
+let runId = "";
 
 beforeEach(async () => {
 	lab = testLab();
@@ -15,14 +15,14 @@ beforeEach(async () => {
 	await client.welcome;
 	const ended = nextPush(client, "run", (push) => push.run.mode === "ended");
 	await client.call("runs.start", startRequest("front-door", { session: "long" }));
-	run = (await ended).run.run;
+	runId = (await ended).run.id;
 });
 afterEach(() => lab.close());
 
 /** Collects the states that are pushed for a job from now on. */
-function recordStates({ job }: { readonly job: string }): { readonly states: string[] } {
+function recordStates({ id: jobId }: { readonly id: string }): { readonly states: string[] } {
 	const states: string[] = [];
-	client.on("job", (push) => void (push.job.job === job ? states.push(push.job.state) : undefined));
+	client.on("job", (push) => void (push.job.id === jobId ? states.push(push.job.state) : undefined));
 	return { states };
 }
 
@@ -40,9 +40,9 @@ test("a cancelled verification has no result, and the next one succeeds", async 
 	const { job } = await client.call("jobs.verify", { session: "long", branch: null });
 	const { states } = recordStates(job);
 	expect(job.state).toBe("running");
-	const { job: ended } = await client.call("jobs.cancel", { job: job.job });
+	const { job: ended } = await client.call("jobs.cancel", { jobId: job.id });
 	expect(ended).toMatchObject({ state: "cancelled", verdict: null, error: null });
-	const secondJobEnded = nextPush(client, "job", (push) => push.job.job !== job.job && push.job.state !== "running");
+	const secondJobEnded = nextPush(client, "job", (push) => push.job.id !== job.id && push.job.state !== "running");
 	await client.call("jobs.verify", { session: "long", branch: null });
 	expect((await secondJobEnded).job).toMatchObject({ state: "done", verdict: { same: true } });
 	// Progress updates may precede the cancellation, but no result may.
@@ -66,27 +66,27 @@ test("verification progress never decreases", async () => {
 test("a cancelled export leaves neither the file nor a partial file", async () => {
 	// A complete export first, to find the output folder.
 	const completed = nextPush(client, "job", ({ job }) => job.state === "done");
-	await client.call("jobs.export", { run, ...fullExport });
+	await client.call("jobs.export", { runId, ...fullExport });
 	const { path } = lab.service.files.get((await completed).job.file?.ticket ?? "");
 	const outputFolder = dirname(path);
 	const before = readdirSync(outputFolder);
 	expect(existsSync(path)).toBe(true);
 
 	const started = nextPush(client, "job", ({ job }) => job.state === "running" && job.done > 0);
-	const { job } = await client.call("jobs.export", { run, ...fullExport });
+	const { job } = await client.call("jobs.export", { runId, ...fullExport });
 	await started;
 	expect(readdirSync(outputFolder).length).toBeGreaterThan(before.length);
-	const { job: ended } = await client.call("jobs.cancel", { job: job.job });
+	const { job: ended } = await client.call("jobs.cancel", { jobId: job.id });
 	expect(ended).toMatchObject({ state: "cancelled", file: null });
 	expect(readdirSync(outputFolder)).toEqual(before);
 });
 
 test("cancelling a finished job changes nothing, and cancelling an unknown job fails", async () => {
 	const done = nextPush(client, "job", ({ job }) => job.state === "done");
-	const { job } = await client.call("jobs.export", { run, ...fullExport });
+	const { job } = await client.call("jobs.export", { runId, ...fullExport });
 	await done;
-	const { job: after } = await client.call("jobs.cancel", { job: job.job });
+	const { job: after } = await client.call("jobs.cancel", { jobId: job.id });
 	expect(after).toMatchObject({ state: "done" });
 	expect(existsSync(lab.service.files.get(after.file?.ticket ?? "").path)).toBe(true);
-	await expect(client.call("jobs.cancel", { job: "j999" })).rejects.toMatchObject({ code: "job-not-found" });
+	await expect(client.call("jobs.cancel", { jobId: "j999" })).rejects.toMatchObject({ code: "job-not-found" });
 });

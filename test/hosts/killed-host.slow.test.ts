@@ -35,7 +35,7 @@ test.each(seeds)(
 			"runs.start",
 			startRequest("front-door", { speed, session: "lesson", untilUs: 600_000_000 }),
 		);
-		await killedHost.client.call("runs.watch", { run: run.run });
+		await killedHost.client.call("runs.watch", { runId: run.id });
 		const { run: lastStatus } = await nextPush(
 			killedHost.client,
 			"status",
@@ -60,7 +60,7 @@ test("a host killed after the first event leaves a session that opens", async ()
 		"runs.start",
 		startRequest("front-door", { speed: 1, session: "lesson" }),
 	);
-	await killedHost.client.call("runs.watch", { run: run.run });
+	await killedHost.client.call("runs.watch", { runId: run.id });
 	await nextPush(killedHost.client, "status", (status) => status.run.events > 0);
 	killedHost.child.kill("SIGKILL");
 	await killedHost.ended;
@@ -69,7 +69,7 @@ test("a host killed after the first event leaves a session that opens", async ()
 		{ session: "lesson", problem: null, content: { finished: false } },
 	]);
 	const { run: opened } = await client.call("runs.open", { session: "lesson", branch: 0, salvage: false });
-	expect((await client.call("log.view", { run: opened.run, atUs: 0 })).view.nodes.length).toBeGreaterThan(5);
+	expect((await client.call("log.view", { runId: opened.id, atUs: 0 })).view.nodes.length).toBeGreaterThan(5);
 });
 
 test("renaming a killed host's session leaves one file with all committed events", async () => {
@@ -78,7 +78,7 @@ test("renaming a killed host's session leaves one file with all committed events
 		"runs.start",
 		startRequest("front-door", { speed: 1, session: "lesson" }),
 	);
-	await killedHost.client.call("runs.watch", { run: run.run });
+	await killedHost.client.call("runs.watch", { runId: run.id });
 	const { run: lastStatus } = await nextPush(
 		killedHost.client,
 		"status",
@@ -92,7 +92,7 @@ test("renaming a killed host's session leaves one file with all committed events
 	const { client } = await startHost({ library: folder });
 	// Renaming works even while a window has the session open.
 	const { run: opened } = await client.call("runs.open", { session: "lesson", branch: 0, salvage: false });
-	await client.call("log.view", { run: opened.run, atUs: 0 });
+	await client.call("log.view", { runId: opened.id, atUs: 0 });
 	await client.call("sessions.rename", { session: "lesson", to: "homework" });
 	expect(files()).toEqual(["homework.quorate"]);
 	const { sessions } = await client.call("sessions.list", {});
@@ -106,7 +106,7 @@ test("a session of a killed host is listed, continued to its end and verified", 
 		"runs.start",
 		startRequest("front-door", { speed: 1, session: "lesson" }),
 	);
-	await killedHost.client.call("runs.watch", { run: run.run });
+	await killedHost.client.call("runs.watch", { runId: run.id });
 	const { run: lastStatus } = await nextPush(
 		killedHost.client,
 		"status",
@@ -128,7 +128,7 @@ test("a session of a killed host is listed, continued to its end and verified", 
 	const { run: ended } = await nextPush(
 		client,
 		"run",
-		(push) => push.run.run === continued.run && push.run.mode !== "running",
+		(push) => push.run.id === continued.id && push.run.mode !== "running",
 	);
 	expect(ended).toMatchObject({ mode: "ended", finished: true, error: null, session: "lesson", branch: 0 });
 	await client.call("jobs.verify", { session: "lesson", branch: null });

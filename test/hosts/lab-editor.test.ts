@@ -206,30 +206,32 @@ describe("checks and runs", () => {
 
 	test("commands given by hand become scenario lines, without refused commands and hidden faults", async () => {
 		const labText = `${ping}story:\n  - 100ms to 200ms pause one of server-*\n`;
-		const { run } = (
+		const { id: runId } = (
 			await client.call(
 				"runs.start",
 				startRequest("mine", { labText, guide: "# Mine\n", startPaused: true, untilUs: 3_000_000 }),
 			)
 		).run;
-		await client.call("runs.command", { run, line: "resume client-1", atUs: 900_000 });
-		await client.call("runs.command", { run, line: "cut client-1 server-1", atUs: 1_234_567 });
-		const ended = nextPush(client, "run", (push) => push.run.run === run && push.run.mode === "ended");
-		await client.call("runs.toEnd", { run });
+		await client.call("runs.command", { runId, line: "resume client-1", atUs: 900_000 });
+		await client.call("runs.command", { runId, line: "cut client-1 server-1", atUs: 1_234_567 });
+		const ended = nextPush(client, "run", (push) => push.run.id === runId && push.run.mode === "ended");
+		await client.call("runs.toEnd", { runId });
 		await ended;
-		expect((await client.call("editor.scenario", { run })).lines).toEqual(["1.234567s cut client-1 server-1"]);
-		expect(await read({ kind: "run", run })).toEqual(newLabDocument(labText, "# Mine\n"));
+		expect((await client.call("editor.scenario", { runId })).lines).toEqual(["1.234567s cut client-1 server-1"]);
+		expect(await read({ kind: "run", runId })).toEqual(newLabDocument(labText, "# Mine\n"));
 	});
 
 	test("commands added at the start, as by a search, become scenario lines, except hidden faults", async () => {
 		const labText = `${ping}story:\n  - 1s pause server-1\n`;
 		const story = ["2s cut client-1 server-1", "100ms to 200ms crash one of server-*"];
-		const { run } = (await client.call("runs.start", startRequest("mine", { labText, story, startPaused: true }))).run;
-		expect((await client.call("editor.scenario", { run })).lines).toEqual(["2s cut client-1 server-1"]);
+		const { id: runId } = (await client.call("runs.start", startRequest("mine", { labText, story, startPaused: true })))
+			.run;
+		expect((await client.call("editor.scenario", { runId })).lines).toEqual(["2s cut client-1 server-1"]);
 	});
 
 	test("the lab of a lesson's run cannot be opened", async () => {
-		const { run } = (await client.call("runs.start", startRequest("ping", { scratch: true, startPaused: true }))).run;
-		await expect(read({ kind: "run", run })).rejects.toMatchObject({ code: "usage" });
+		const { id: runId } = (await client.call("runs.start", startRequest("ping", { scratch: true, startPaused: true })))
+			.run;
+		await expect(read({ kind: "run", runId })).rejects.toMatchObject({ code: "usage" });
 	});
 });

@@ -24,21 +24,21 @@ describe("a run in the lab service", () => {
 			kind: "recorded",
 			committedEvents: run.events,
 		});
-		const events = await readAllEvents(client, run.run);
+		const events = await readAllEvents(client, run.id);
 		expect(events).toHaveLength(run.events);
 		expect(events.map(({ index }) => index)).toEqual(events.map((_, i) => i));
 	});
 
 	test("is reported as ended only after its file is closed, so it can be continued at once", async () => {
-		const { run, session } = (
+		const { id: runId, session } = (
 			await client.call("runs.start", startRequest("front-door", { startPaused: true, untilUs: 2_000_000 }))
 		).run;
-		await client.call("runs.watch", { run });
+		await client.call("runs.watch", { runId });
 		const pushes: RunView[] = [];
 		for (const push of ["status", "run"] as const)
-			client.on(push, (content) => void (content.run.run === run && pushes.push(content.run)));
-		const ended = nextPush(client, "run", (push) => push.run.run === run && push.run.mode === "ended");
-		await client.call("runs.stop", { run });
+			client.on(push, (content) => void (content.run.id === runId && pushes.push(content.run)));
+		const ended = nextPush(client, "run", (push) => push.run.id === runId && push.run.mode === "ended");
+		await client.call("runs.stop", { runId });
 		await ended;
 		expect(pushes.filter(({ mode }) => mode === "ended").map(({ kind }) => kind)).toEqual(["recorded"]);
 		expect(pushes.length).toBeGreaterThan(1); // includes the last status before the end
@@ -49,40 +49,40 @@ describe("a run in the lab service", () => {
 	test("accepts steps, commands, inspection and a stop while paused", async () => {
 		const { run } = await client.call("runs.start", startRequest("front-door", { startPaused: true, speed: 1 }));
 		expect(run.kind).toBe("live");
-		await client.call("runs.watch", { run: run.run });
+		await client.call("runs.watch", { runId: run.id });
 		const stepped = nextPush(client, "paused", ({ reason }) => reason === "step");
-		await client.call("runs.stepEvent", { run: run.run });
+		await client.call("runs.stepEvent", { runId: run.id });
 		await stepped;
 		const delivered = nextPush(client, "paused", ({ reason }) => reason === "predicate");
-		await client.call("runs.stepMessage", { run: run.run });
+		await client.call("runs.stepMessage", { runId: run.id });
 		expect((await delivered).virtualUs).toBeGreaterThan(0);
-		const accepted = await client.call("runs.command", { run: run.run, line: "crash web-3", atUs: null });
+		const accepted = await client.call("runs.command", { runId: run.id, line: "crash web-3", atUs: null });
 		expect(accepted.line).toBe("crash web-3");
 		const crashStatus = nextPush(client, "status", ({ now }) =>
 			now.view.nodes.some(({ name, status }) => name === "web-3" && status === "down"),
 		);
-		await client.call("runs.runUntil", { run: run.run, untilUs: accepted.atUs + 1_000, waitFor: null });
+		await client.call("runs.runUntil", { runId: run.id, untilUs: accepted.atUs + 1_000, waitFor: null });
 		const { now } = await crashStatus;
 		expect(now.clocks).toHaveLength(now.view.nodes.length);
-		const inspected = await client.call("nodes.inspect", { run: run.run, node: 0, atUs: null });
+		const inspected = await client.call("nodes.inspect", { runId: run.id, node: 0, atUs: null });
 		expect(inspected.services).not.toBeNull();
-		const stopped = await client.call("runs.stop", { run: run.run });
+		const stopped = await client.call("runs.stop", { runId: run.id });
 		expect(stopped.run).toMatchObject({ mode: "ended", finished: false });
-		await expect(client.call("runs.play", { run: run.run })).rejects.toMatchObject({ code: "run-not-live" });
+		await expect(client.call("runs.play", { runId: run.id })).rejects.toMatchObject({ code: "run-not-live" });
 	});
 
 	test("reflects a command in its status, output lines and log at once while paused", async () => {
 		const { run } = await client.call("runs.start", startRequest("front-door", { startPaused: true }));
-		await client.call("runs.watch", { run: run.run });
+		await client.call("runs.watch", { runId: run.id });
 		const paused = nextPush(client, "paused", ({ reason }) => reason === "until");
-		await client.call("runs.runUntil", { run: run.run, untilUs: 1_000_000, waitFor: null });
+		await client.call("runs.runUntil", { runId: run.id, untilUs: 1_000_000, waitFor: null });
 		await paused;
 		const inFlight = await nextPush(
 			client,
 			"status",
 			({ run: { committedEvents, events }, now }) => committedEvents === events && now.flights.length > 0,
 		);
-		const { plan } = await client.call("runs.describe", { run: run.run });
+		const { plan } = await client.call("runs.describe", { runId: run.id });
 		const { from, sequence } = inFlight.now.flights[0] ?? { from: -1, sequence: -1 };
 		const message = `${plan.nodes[from]?.name}#${sequence}`;
 		const statusAfterCommands = nextPush(
@@ -94,7 +94,7 @@ describe("a run in the lab service", () => {
 			lines.some(({ text }) => text.startsWith("command without effect")),
 		);
 		for (const line of ["crash web-3", `drop ${message}`, `delay ${message} 5ms`]) {
-			const { refusal, ...accepted } = await client.call("runs.command", { run: run.run, line, atUs: null });
+			const { refusal, ...accepted } = await client.call("runs.command", { runId: run.id, line, atUs: null });
 			expect(accepted).toEqual({ atUs: 1_000_000, line });
 			expect(refusal === "").toBe(!line.startsWith("delay"));
 		}
@@ -108,10 +108,10 @@ describe("a run in the lab service", () => {
 			fate: "lost",
 			lostUs: 1_000_000,
 		});
-		const logged = await client.call("log.view", { run: run.run, atUs: 1_000_000 });
+		const logged = await client.call("log.view", { runId: run.id, atUs: 1_000_000 });
 		expect(logged.view).toEqual(now.view);
 		expect(logged.flights).toHaveLength(now.flights.filter(({ fate }) => fate !== "lost").length);
-		await client.call("runs.stop", { run: run.run });
+		await client.call("runs.stop", { runId: run.id });
 		const verified = nextPush(client, "job", ({ job }) => job.state !== "running");
 		await client.call("jobs.verify", { session: run.session, branch: null });
 		expect((await verified).job).toMatchObject({ state: "done", verdict: { same: true } });
@@ -120,25 +120,25 @@ describe("a run in the lab service", () => {
 	test("rejects an invalid command and keeps its paused state", async () => {
 		const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true, speed: 1 }));
 		await expect(
-			client.call("runs.command", { run: run.run, line: "crush client-1", atUs: null }),
+			client.call("runs.command", { runId: run.id, line: "crush client-1", atUs: null }),
 		).rejects.toMatchObject({ code: "command-invalid" });
 		await expect(
 			client.call("runs.runUntil", {
-				run: run.run,
+				runId: run.id,
 				untilUs: null,
 				waitFor: { kind: "event", event: "nodeCrashed", node: "nobody" },
 			}),
 		).rejects.toMatchObject({
 			code: "usage",
 		});
-		expect((await client.call("runs.list", {})).runs).toMatchObject([{ run: run.run, mode: "paused" }]);
+		expect((await client.call("runs.list", {})).runs).toMatchObject([{ id: run.id, mode: "paused" }]);
 	});
 
 	test("is unchanged by a fork, and comparison finds the first differing event", async () => {
 		const original = await runToEnd(client, "front-door", { untilUs: 3_000_000 });
 		const ended = nextPush(client, "run", ({ run }) => run.mode === "ended");
 		const { run } = await client.call("runs.fork", {
-			run: original.run,
+			runId: original.id,
 			atUs: 1_000_000,
 			commands: ["crash web-2"],
 			untilUs: null,
@@ -146,26 +146,26 @@ describe("a run in the lab service", () => {
 			speed: "max",
 			startPaused: false,
 		});
-		expect(run).toMatchObject({ parent: original.run, branch: 1, session: original.session, forkUs: 1_000_000 });
+		expect(run).toMatchObject({ parent: original.id, branch: 1, session: original.session, forkUs: 1_000_000 });
 		// A fork's history can be queried as soon as the call returns.
-		expect((await client.call("log.view", { run: run.run, atUs: 1_000_000 })).view.virtualUs).toBe(1_000_000);
+		expect((await client.call("log.view", { runId: run.id, atUs: 1_000_000 })).view.virtualUs).toBe(1_000_000);
 		const fork = (await ended).run;
-		expect(fork).toMatchObject({ run: run.run, finished: true });
-		const compared = await client.call("log.compare", { run: original.run, other: fork.run });
+		expect(fork).toMatchObject({ id: run.id, finished: true });
+		const compared = await client.call("log.compare", { runId: original.id, otherRunId: fork.id });
 		expect(compared.there).toMatchObject({ atUs: 1_000_000, index: compared.sameEvents });
 		expect(compared.there?.text).toContain("crash web-2");
-		expect(await readAllEvents(client, original.run)).toHaveLength(original.events);
+		expect(await readAllEvents(client, original.id)).toHaveLength(original.events);
 	});
 
 	test("stops recording when forked within its file, but not when forked to a separate file", async () => {
 		const { run: original } = await client.call("runs.start", startRequest("ping", { startPaused: true, speed: 1 }));
-		await client.call("runs.watch", { run: original.run });
+		await client.call("runs.watch", { runId: original.id });
 		const paused = nextPush(client, "paused", ({ reason }) => reason === "until");
-		await client.call("runs.setSpeed", { run: original.run, speed: "max" });
-		await client.call("runs.runUntil", { run: original.run, untilUs: 2_000_000, waitFor: null });
+		await client.call("runs.setSpeed", { runId: original.id, speed: "max" });
+		await client.call("runs.runUntil", { runId: original.id, untilUs: 2_000_000, waitFor: null });
 		await paused;
 		const separate = await client.call("runs.fork", {
-			run: original.run,
+			runId: original.id,
 			atUs: 1_500_000,
 			commands: [],
 			untilUs: null,
@@ -174,9 +174,9 @@ describe("a run in the lab service", () => {
 			startPaused: true,
 		});
 		expect(separate.run.session).not.toBe(original.session);
-		expect((await client.call("runs.describe", { run: original.run })).run.mode).toBe("paused");
+		expect((await client.call("runs.describe", { runId: original.id })).run.mode).toBe("paused");
 		const branch = await client.call("runs.fork", {
-			run: original.run,
+			runId: original.id,
 			atUs: 1_000_000,
 			commands: [],
 			untilUs: null,
@@ -185,7 +185,7 @@ describe("a run in the lab service", () => {
 			startPaused: true,
 		});
 		expect(branch.run).toMatchObject({ session: original.session, branch: 1 });
-		expect((await client.call("runs.describe", { run: original.run })).run).toMatchObject({
+		expect((await client.call("runs.describe", { runId: original.id })).run).toMatchObject({
 			mode: "ended",
 			finished: false,
 			kind: "recorded",
@@ -194,8 +194,8 @@ describe("a run in the lab service", () => {
 
 	test("lets a node be inspected at a past time", async () => {
 		const run = await runToEnd(client, "front-door", { untilUs: 3_000_000 });
-		const early = await client.call("nodes.inspect", { run: run.run, node: 1, atUs: 500_000 });
-		const late = await client.call("nodes.inspect", { run: run.run, node: 1, atUs: 2_500_000 });
+		const early = await client.call("nodes.inspect", { runId: run.id, node: 1, atUs: 500_000 });
+		const late = await client.call("nodes.inspect", { runId: run.id, node: 1, atUs: 2_500_000 });
 		expect(early.atUs).toBe(500_000);
 		expect(late.services).not.toEqual(early.services);
 		expect(early.timers?.length).toBeGreaterThan(0);
@@ -258,14 +258,14 @@ describe("the library", () => {
 
 describe("jobs", () => {
 	test("verification and export jobs finish, and a job can be cancelled", async () => {
-		const { run, session } = await runToEnd(client, "ping", { untilUs: 2_000_000 });
+		const { id: runId, session } = await runToEnd(client, "ping", { untilUs: 2_000_000 });
 		const verified = nextPush(client, "job", ({ job }) => job.kind === "verify" && job.state !== "running");
 		await client.call("jobs.verify", { session, branch: null });
 		expect((await verified).job).toMatchObject({ state: "done", verdict: { same: true } });
 
 		const exported = nextPush(client, "job", ({ job }) => job.kind === "export" && job.state !== "running");
 		await client.call("jobs.export", {
-			run,
+			runId,
 			format: "csv",
 			fromUs: null,
 			toUs: null,
@@ -279,7 +279,7 @@ describe("jobs", () => {
 		expect(await client.call("files.save", { ticket: job.file?.ticket ?? "" })).toMatchObject({ kind: "download" });
 
 		const started = await client.call("jobs.verify", { session, branch: null });
-		const { job: ended } = await client.call("jobs.cancel", { job: started.job.job });
+		const { job: ended } = await client.call("jobs.cancel", { jobId: started.job.id });
 		expect(["cancelled", "done"]).toContain(ended.state);
 	});
 });
@@ -290,10 +290,10 @@ describe("two windows on one service", () => {
 		await other.welcome;
 		const announced = nextPush(other, "run");
 		const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true, speed: 1 }));
-		expect((await announced).run.run).toBe(run.run);
-		await other.call("runs.watch", { run: run.run });
+		expect((await announced).run.id).toBe(run.id);
+		await other.call("runs.watch", { runId: run.id });
 		const paused = nextPush(other, "paused");
-		await client.call("runs.stepEvent", { run: run.run });
+		await client.call("runs.stepEvent", { runId: run.id });
 		await paused;
 		other.close();
 		expect((await client.call("runs.list", {})).runs).toHaveLength(1);
@@ -303,7 +303,7 @@ describe("two windows on one service", () => {
 		const other = lab.connectClient();
 		await other.welcome;
 		const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true, speed: 1 }));
-		const runRef = { run: run.run };
+		const runRef = { runId: run.id };
 		await client.call("runs.watch", runRef);
 		for (const call of ["runs.watch", "runs.watch", "runs.unwatch"] as const) await other.call(call, runRef);
 		const reasons: string[] = [];
@@ -326,23 +326,23 @@ describe("two windows on one service", () => {
 		const other = lab.connectClient();
 		await other.welcome;
 		const { run } = await client.call("runs.start", startRequest("front-door", { startPaused: true, speed: 1 }));
-		for (const window of [client, other]) await window.call("runs.watch", { run: run.run });
+		for (const window of [client, other]) await window.call("runs.watch", { runId: run.id });
 		const statuses = [client, other].map((window) =>
 			nextPush(window, "status", ({ now }) => now.view.commandsApplied === 2),
 		);
 		const crashLine = nextPush(other, "lines", ({ lines }) => lines.some(({ text }) => text.includes("web-2 crashed")));
 		// Concurrent commands are applied in order.
 		const accepted = await Promise.all([
-			client.call("runs.command", { run: run.run, line: "crash web-2", atUs: null }),
-			other.call("runs.command", { run: run.run, line: "crash web-3", atUs: null }),
+			client.call("runs.command", { runId: run.id, line: "crash web-2", atUs: null }),
+			other.call("runs.command", { runId: run.id, line: "crash web-3", atUs: null }),
 		]);
 		expect(accepted.map(({ line }) => line)).toEqual(["crash web-2", "crash web-3"]);
 		const [clientStatus, otherStatus] = await Promise.all(statuses);
 		expect(otherStatus?.now.view).toEqual(clientStatus?.now.view);
 		await crashLine;
 		const ended = nextPush(other, "run", ({ run: { mode } }) => mode === "ended");
-		await client.call("runs.stop", { run: run.run });
-		expect((await ended).run.run).toBe(run.run);
-		await expect(other.call("runs.play", { run: run.run })).rejects.toMatchObject({ code: "run-not-live" });
+		await client.call("runs.stop", { runId: run.id });
+		expect((await ended).run.id).toBe(run.id);
+		await expect(other.call("runs.play", { runId: run.id })).rejects.toMatchObject({ code: "run-not-live" });
 	});
 });

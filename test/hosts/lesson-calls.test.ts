@@ -18,10 +18,10 @@ afterEach(() => lab.close());
 describe("log.chart", () => {
 	test("evaluates each expression separately for each interval", async () => {
 		const story = ["1500ms crash web-3", "3s crash web-4"];
-		const { run, seed } = await runToEnd(client, "front-door", { untilUs: 4_000_000, story });
+		const { id: runId, seed } = await runToEnd(client, "front-door", { untilUs: 4_000_000, story });
 		const expressions = ["crashes of web-*", "throughput of visit", "maxUtilisation of web-1", "crashes after 2s"];
 		const { series, stepUs } = await client.call("log.chart", {
-			run,
+			runId,
 			fromUs: 0,
 			toUs: 5_000_000,
 			points: 5,

@@ -38,9 +38,9 @@ async function startLiveRun(client: LabClient, session: string): Promise<string>
 		"runs.start",
 		startRequest("front-door", { session, speed: 1, untilUs: 600_000_000 }),
 	);
-	await client.call("runs.watch", { run: run.run });
+	await client.call("runs.watch", { runId: run.id });
 	await nextPush(client, "status", (status) => status.run.committedEvents > 1_000);
-	return run.run;
+	return run.id;
 }
 
 describe.skipIf(!canMount)("a read-only library", () => {
@@ -63,7 +63,7 @@ describe.skipIf(!canMount)("a read-only library", () => {
 			["whole", null, true],
 		]);
 		const { run } = await client.call("runs.open", { session: "killed", branch: 0, salvage: false });
-		expect((await client.call("log.view", { run: run.run, atUs: 100_000 })).view.events).toBeGreaterThan(0);
+		expect((await client.call("log.view", { runId: run.id, atUs: 100_000 })).view.events).toBeGreaterThan(0);
 		const verified = nextPush(client, "job", ({ job }) => job.state !== "running");
 		await client.call("jobs.verify", { session: "whole", branch: null });
 		expect((await verified).job).toMatchObject({ state: "done", verdict: { same: true } });

@@ -54,12 +54,12 @@ const readRecords = (path: string, toIndex: number): readonly string[] =>
 	);
 
 /** Starts a long run and resolves once more than `eventCount` events are committed. */
-async function startLongRun(eventCount: number): Promise<{ readonly run: string; readonly session: string }> {
+async function startLongRun(eventCount: number): Promise<{ readonly id: string; readonly session: string }> {
 	const { run } = await client.call(
 		"runs.start",
 		startRequest("front-door", { speed: 20, session: "lesson", untilUs: 600_000_000 }),
 	);
-	await client.call("runs.watch", { run: run.run });
+	await client.call("runs.watch", { runId: run.id });
 	await nextPush(client, "status", (status) => status.run.committedEvents > eventCount);
 	return run;
 }
@@ -69,7 +69,7 @@ async function copySession(session: string): Promise<string> {
 }
 
 test("copies of a live run are valid prefixes of it and do not disturb it", async () => {
-	const { run, session } = await startLongRun(1_500);
+	const { id: runId, session } = await startLongRun(1_500);
 	const copies: string[] = [];
 	for (let i = 0; i < 3; i++) {
 		const path = await copySession(session);
@@ -81,7 +81,7 @@ test("copies of a live run are valid prefixes of it and do not disturb it", asyn
 	}
 	const { session: duplicate } = await client.call("sessions.duplicate", { session });
 	copies.push(lab.service.library.pathOf(duplicate));
-	const { run: ended } = await client.call("runs.stop", { run });
+	const { run: ended } = await client.call("runs.stop", { runId });
 	const eventCounts = copies.map((path) => summarise(path).events);
 	expect(eventCounts).toEqual([...eventCounts].sort((a, b) => a - b));
 	expect(eventCounts[0]).toBeGreaterThan(1_500);
@@ -95,9 +95,9 @@ test("copies of a live run are valid prefixes of it and do not disturb it", asyn
 });
 
 test("a copy of a live run can be uploaded, verified and continued", async () => {
-	const { run, session } = await startLongRun(1_500);
-	await client.call("runs.command", { run, line: "crash web-3", atUs: null });
-	const lastCommand = await client.call("runs.command", { run, line: "crash web-2", atUs: null });
+	const { id: runId, session } = await startLongRun(1_500);
+	await client.call("runs.command", { runId, line: "crash web-3", atUs: null });
+	const lastCommand = await client.call("runs.command", { runId, line: "crash web-2", atUs: null });
 	await nextPush(
 		client,
 		"status",
@@ -106,7 +106,7 @@ test("a copy of a live run can be uploaded, verified and continued", async () =>
 	);
 	const bytes = new Uint8Array(readFileSync(await copySession(session)));
 	// The original would otherwise occupy a core until the end of the test.
-	await client.call("runs.pause", { run });
+	await client.call("runs.pause", { runId });
 	const { upload } = await client.call("uploads.begin", { name: "homework.quorate", bytes: bytes.length });
 	for (let at = 0; at < bytes.length; at += uploadPartBytesMax)
 		await client.call("uploads.part", { upload, part: bytes.slice(at, at + uploadPartBytesMax) });
@@ -128,22 +128,22 @@ test("a copy of a live run can be uploaded, verified and continued", async () =>
 });
 
 test("a copy of a paused run has all its events", async () => {
-	const { run, session } = await startLongRun(500);
+	const { id: runId, session } = await startLongRun(500);
 	const paused = nextPush(
 		client,
 		"status",
 		(status) => status.run.mode === "paused" && status.run.committedEvents === status.run.events,
 	);
-	await client.call("runs.pause", { run });
+	await client.call("runs.pause", { runId });
 	const { run: pausedRun } = await paused;
 	expect(summarise(await copySession(session)).events).toBe(pausedRun.events);
 });
 
 test("a copy is unchanged after the original is stopped and trashed", async () => {
-	const { run, session } = await startLongRun(500);
+	const { id: runId, session } = await startLongRun(500);
 	const path = await copySession(session);
 	const before = summarise(path);
-	await client.call("runs.stop", { run });
+	await client.call("runs.stop", { runId });
 	await client.call("sessions.trash", { session });
 	expect(summarise(path)).toEqual(before);
 });

@@ -17,7 +17,7 @@ beforeEach(async () => {
 });
 afterEach(() => lab.close());
 
-type EventQuery = Omit<CallRequest<"log.events">, "run">;
+type EventQuery = Omit<CallRequest<"log.events">, "runId">;
 const lastEventQuery: EventQuery = {
 	fromIndex: null,
 	toIndex: null,
@@ -31,13 +31,13 @@ const lastEventQuery: EventQuery = {
 };
 
 test("a query directly after a step sees that step's event", async () => {
-	const { run } = (await client.call("runs.start", startRequest("front-door", { startPaused: true }))).run;
+	const { id: runId } = (await client.call("runs.start", startRequest("front-door", { startPaused: true }))).run;
 	for (let step = 1; step <= 40; step++) {
-		await client.call("runs.stepEvent", { run });
+		await client.call("runs.stepEvent", { runId });
 		const [page, view, { past }] = await Promise.all([
-			client.call("log.events", { ...lastEventQuery, run }),
-			client.call("log.view", { run, atUs: 1_000_000 }),
-			client.call("log.causality", { run, index: step - 1, limit: 10 }),
+			client.call("log.events", { ...lastEventQuery, runId }),
+			client.call("log.view", { runId, atUs: 1_000_000 }),
+			client.call("log.causality", { runId, index: step - 1, limit: 10 }),
 		]);
 		expect([page.eventCount >= step, view.view.events, past.every((index) => index < step)]).toEqual([
 			true,
@@ -49,39 +49,40 @@ test("a query directly after a step sees that step's event", async () => {
 });
 
 test("a query directly after a command sees its effect", async () => {
-	const { run } = (await client.call("runs.start", startRequest("front-door", { startPaused: true }))).run;
+	const { id: runId } = (await client.call("runs.start", startRequest("front-door", { startPaused: true }))).run;
 	for (let i = 1; i <= 5; i++) {
-		await client.call("runs.command", { run, line: `crash web-${i}`, atUs: null });
-		const page = await client.call("log.events", { ...lastEventQuery, run, kinds: ["nodeCrashed"], limit: 10 });
+		await client.call("runs.command", { runId, line: `crash web-${i}`, atUs: null });
+		const page = await client.call("log.events", { ...lastEventQuery, runId, kinds: ["nodeCrashed"], limit: 10 });
 		expect(readEventPage(page).length).toBe(i);
 	}
 });
 
 test("concurrent queries at full speed see at least the events of the last status", async () => {
 	const { run } = await client.call("runs.start", startRequest("front-door", { untilUs: 600_000_000 }));
-	await client.call("runs.watch", { run: run.run });
+	await client.call("runs.watch", { runId: run.id });
 	for (let round = 0; round < 5; round++) {
 		const { now } = await nextPush(client, "status");
 		const pages = await Promise.all(
-			Array.from({ length: 6 }, () => client.call("log.events", { ...lastEventQuery, run: run.run })),
+			Array.from({ length: 6 }, () => client.call("log.events", { ...lastEventQuery, runId: run.id })),
 		);
 		for (const page of pages) expect(page.eventCount).toBeGreaterThanOrEqual(now.view.events);
 	}
-	await client.call("runs.stop", { run: run.run });
+	await client.call("runs.stop", { runId: run.id });
 });
 
 test("copies and exports include the latest events", async () => {
-	const { run, session } = (await client.call("runs.start", startRequest("front-door", { startPaused: true }))).run;
-	for (let step = 0; step < 10; step++) await client.call("runs.stepEvent", { run });
+	const { id: runId, session } = (await client.call("runs.start", startRequest("front-door", { startPaused: true })))
+		.run;
+	for (let step = 0; step < 10; step++) await client.call("runs.stepEvent", { runId });
 	const { ticket } = await client.call("files.session", { session });
 	const copy = openSession(lab.service.files.get(ticket).path);
 	const { eventCount } = copy.head();
 	copy.close();
 	expect(eventCount).toBeGreaterThanOrEqual(10);
 	const done = nextPush(client, "job", ({ job }) => job.state !== "running");
-	await client.call("runs.command", { run, line: "crash web-3", atUs: null });
+	await client.call("runs.command", { runId, line: "crash web-3", atUs: null });
 	await client.call("jobs.export", {
-		run,
+		runId,
 		format: "jsonl",
 		fromUs: null,
 		toUs: null,

@@ -28,9 +28,9 @@ describe("log queries", () => {
 			"1500ms heal balancer web-1",
 			"3s pause web-5",
 		];
-		const { run } = await runToEnd(client, "front-door", { untilUs: 4_000_000, story });
+		const { id: runId } = await runToEnd(client, "front-door", { untilUs: 4_000_000, story });
 		const queryBands = async (fromUs: number, toUs: number): Promise<readonly string[]> => {
-			const { bands } = await client.call("log.density", { run, fromUs, toUs, buckets: 1, nodes: null });
+			const { bands } = await client.call("log.density", { runId, fromUs, toUs, buckets: 1, nodes: null });
 			return bands.map(({ kind, fromUs: startUs, toUs: endUs }) => `${kind} ${startUs}..${endUs ?? ""}`);
 		};
 		const ongoing = ["changed 600000..", "down 1000000..", "slow 1000000.."];
@@ -39,14 +39,14 @@ describe("log queries", () => {
 	});
 
 	test("are consistent with the event list", async () => {
-		const { run, events: eventCount } = await runToEnd(client, "front-door", {
+		const { id: runId, events: eventCount } = await runToEnd(client, "front-door", {
 			untilUs: 4_000_000,
 			story: ["2s crash web-3"],
 		});
-		const events = await readAllEvents(client, run);
+		const events = await readAllEvents(client, runId);
 		const sends = events.filter(({ kind }) => kind === "messageSent");
 		const filter = {
-			run,
+			runId,
 			fromIndex: null,
 			toIndex: null,
 			fromUs: null,
@@ -64,13 +64,13 @@ describe("log queries", () => {
 		const searchResult = await client.call("log.events", { ...filter, text: "WEB-3 CRASHED", backwards: false });
 		expect(readEventPage(searchResult).map(({ kind }) => kind)).toEqual(["nodeCrashed"]);
 
-		const density = await client.call("log.density", { run, fromUs: 0, toUs: 4_000_000, buckets: 64, nodes: null });
+		const density = await client.call("log.density", { runId, fromUs: 0, toUs: 4_000_000, buckets: 64, nodes: null });
 		const counts = new Uint32Array(density.counts.slice().buffer);
 		expect(counts.reduce((sum, value) => sum + value, 0)).toBe(events.filter(({ node }) => node >= 0).length);
 		expect(density.faults.map(({ kind }) => kind)).toContain("nodeCrashed");
 
 		const { messages } = await client.call("log.messages", {
-			run,
+			runId,
 			fromUs: 0,
 			toUs: 1_000_000,
 			nodes: null,
@@ -80,9 +80,9 @@ describe("log queries", () => {
 			sends.filter(({ atUs }) => atUs <= 1_000_000).map(({ index }) => index),
 		);
 
-		const view = await client.call("log.view", { run, atUs: 2_500_000 });
+		const view = await client.call("log.view", { runId, atUs: 2_500_000 });
 		expect(view.view.nodes.find(({ name }) => name === "web-3")?.status).toBe("down");
-		const before = await client.call("log.view", { run, atUs: 1_999_999 });
+		const before = await client.call("log.view", { runId, atUs: 1_999_999 });
 		expect(before.view.nodes.find(({ name }) => name === "web-3")?.status).toBe("up");
 		expect(before.flights.length).toBe(
 			sends.filter(({ atUs }) => atUs <= 1_999_999).length -
@@ -90,27 +90,33 @@ describe("log queries", () => {
 		);
 
 		const delivery = events.find(({ kind }) => kind === "messageDelivered");
-		const { neighbours } = await client.call("log.event", { run, index: delivery?.index ?? -1 });
+		const { neighbours } = await client.call("log.event", { runId, index: delivery?.index ?? -1 });
 		expect(neighbours.map(({ relation }) => relation)).toContain("sending");
-		const { past, future } = await client.call("log.causality", { run, index: delivery?.index ?? 0, limit: 1_000 });
+		const { past, future } = await client.call("log.causality", { runId, index: delivery?.index ?? 0, limit: 1_000 });
 		expect(past).toContain(neighbours.find(({ relation }) => relation === "sending")?.index);
 		expect(Math.min(...future)).toBeGreaterThan(delivery?.index ?? 0);
 
-		const { traces } = await client.call("log.traces", { run, fromUs: 0, toUs: 1_000_000, order: "latest", limit: 10 });
+		const { traces } = await client.call("log.traces", {
+			runId,
+			fromUs: 0,
+			toUs: 1_000_000,
+			order: "latest",
+			limit: 10,
+		});
 		const { spans } = await client.call("log.spans", {
-			run,
+			runId,
 			traceNode: traces[0]?.traceNode ?? -1,
 			traceSequence: traces[0]?.traceSequence ?? -1,
 		});
 		expect(spans).toHaveLength(traces[0]?.spans ?? -1);
 
-		const series = await client.call("log.series", { run, fromUs: 0, toUs: 3_999_999, points: 4, nodes: null });
+		const series = await client.call("log.series", { runId, fromUs: 0, toUs: 3_999_999, points: 4, nodes: null });
 		const delivered = new Float32Array(series.delivered.slice().buffer);
 		expect(delivered.reduce((sum, value) => sum + value, 0)).toBe(
 			events.filter(({ kind }) => kind === "messageDelivered").length,
 		);
 
-		const clocks = await client.call("log.clocks", { run, fromUs: 0, toUs: 4_000_000, points: 5, nodes: [0] });
+		const clocks = await client.call("log.clocks", { runId, fromUs: 0, toUs: 4_000_000, points: 5, nodes: [0] });
 		expect(new Float64Array(clocks.wallUs.slice().buffer)).toHaveLength(5);
 	});
 
@@ -119,26 +125,26 @@ describe("log queries", () => {
 			"runs.start",
 			startRequest("deadlock", { startPaused: true, untilUs: 4_000_000 }),
 		);
-		await client.call("runs.watch", { run: run.run });
-		const { plan } = await client.call("runs.describe", { run: run.run });
+		await client.call("runs.watch", { runId: run.id });
+		const { plan } = await client.call("runs.describe", { runId: run.id });
 		const nameIndexes = plan.names.flatMap((name, index) => (name.startsWith("deadlock.") ? [index] : []));
 		const paused = nextPush(client, "paused", ({ reason }) => reason === "until");
-		await client.call("runs.runUntil", { run: run.run, untilUs: 2_000_000, waitFor: null });
+		await client.call("runs.runUntil", { runId: run.id, untilUs: 2_000_000, waitFor: null });
 		await paused;
-		const liveFacts = await client.call("log.board", { run: run.run, atUs: null, names: nameIndexes });
+		const liveFacts = await client.call("log.board", { runId: run.id, atUs: null, names: nameIndexes });
 		expect(liveFacts).toMatchObject({ atUs: 2_000_000, omitted: 0 });
 		expect(liveFacts.entries.length).toBeGreaterThan(0);
-		expect((await client.call("log.board", { run: run.run, atUs: null, names: [] })).entries).toEqual([]);
+		expect((await client.call("log.board", { runId: run.id, atUs: null, names: [] })).entries).toEqual([]);
 
 		const ended = nextPush(client, "run", (push) => push.run.mode === "ended");
-		await client.call("runs.play", { run: run.run });
+		await client.call("runs.play", { runId: run.id });
 		await ended;
-		const finalFacts = await client.call("log.board", { run: run.run, atUs: null, names: nameIndexes });
+		const finalFacts = await client.call("log.board", { runId: run.id, atUs: null, names: nameIndexes });
 		expect(finalFacts.atUs).toBeGreaterThan(2_000_000);
 		expect(finalFacts.entries).not.toEqual(liveFacts.entries);
-		const pastFacts = await client.call("log.board", { run: run.run, atUs: 1_999_999, names: nameIndexes });
+		const pastFacts = await client.call("log.board", { runId: run.id, atUs: 1_999_999, names: nameIndexes });
 		expect(pastFacts.entries).toEqual(liveFacts.entries);
-		const published = (await readAllEvents(client, run.run)).filter(
+		const published = (await readAllEvents(client, run.id)).filter(
 			({ kind, atUs }) => kind === "factStated" && atUs < 2_000_000,
 		);
 		for (const { index, atUs, value } of liveFacts.entries) {
@@ -153,32 +159,32 @@ describe("log queries", () => {
 			"runs.start",
 			startRequest("clock-sync", { startPaused: true, untilUs: 5_000_000 }),
 		);
-		const { plan } = await client.call("runs.describe", { run: run.run });
+		const { plan } = await client.call("runs.describe", { runId: run.id });
 		const node = plan.nodes[0]?.name ?? "";
 		for (const line of story) {
 			const [at, ...words] = line.replace("s1", node).split(" ");
 			await client.call("runs.command", {
-				run: run.run,
+				runId: run.id,
 				line: words.join(" "),
 				atUs: at === "1s" ? 1_000_000 : 1_500_000,
 			});
 		}
-		await client.call("runs.watch", { run: run.run });
+		await client.call("runs.watch", { runId: run.id });
 		const pausedStatus = nextPush(
 			client,
 			"status",
 			(status) => status.run.mode === "paused" && status.run.virtualUs === 2_500_000,
 		);
-		await client.call("runs.runUntil", { run: run.run, untilUs: 2_500_000, waitFor: null });
+		await client.call("runs.runUntil", { runId: run.id, untilUs: 2_500_000, waitFor: null });
 		const { now } = await pausedStatus;
 		expect(new Set(now.clocks.map(({ skewUs }) => skewUs)).size).toBeGreaterThan(1);
 		expect(Math.abs(now.clocks[0]?.skewUs ?? 0)).toBeGreaterThan(1_000_000);
-		const inspected = await client.call("nodes.inspect", { run: run.run, node: 0, atUs: null });
+		const inspected = await client.call("nodes.inspect", { runId: run.id, node: 0, atUs: null });
 		expect(inspected).toMatchObject({ atUs: 2_500_000, ...now.clocks[0] });
-		const past = await client.call("nodes.inspect", { run: run.run, node: 0, atUs: 1_200_000 });
-		await client.call("runs.stop", { run: run.run });
-		expect((await client.call("log.view", { run: run.run, atUs: 2_500_000 })).clocks).toEqual(now.clocks);
-		expect((await client.call("log.view", { run: run.run, atUs: 1_200_000 })).clocks[0]).toEqual({
+		const past = await client.call("nodes.inspect", { runId: run.id, node: 0, atUs: 1_200_000 });
+		await client.call("runs.stop", { runId: run.id });
+		expect((await client.call("log.view", { runId: run.id, atUs: 2_500_000 })).clocks).toEqual(now.clocks);
+		expect((await client.call("log.view", { runId: run.id, atUs: 1_200_000 })).clocks[0]).toEqual({
 			wallUs: past.wallUs,
 			skewUs: past.skewUs,
 		});
@@ -189,20 +195,20 @@ describe("log queries", () => {
 			"runs.start",
 			startRequest("front-door", { startPaused: true, untilUs: 2_000_000 }),
 		);
-		await client.call("runs.watch", { run: run.run });
+		await client.call("runs.watch", { runId: run.id });
 		const statusWithMessages = nextPush(
 			client,
 			"status",
 			({ run: { virtualUs }, now }) => virtualUs > 500_000 && now.flights.length > 2,
 		);
-		await client.call("runs.setSpeed", { run: run.run, speed: 0.5 });
-		await client.call("runs.play", { run: run.run });
+		await client.call("runs.setSpeed", { runId: run.id, speed: 0.5 });
+		await client.call("runs.play", { runId: run.id });
 		const { now } = await statusWithMessages;
 		expect(now.flights.every(({ link, fate, lostUs }) => link >= 0 && fate === "unknown" && lostUs === null)).toBe(
 			true,
 		);
-		await client.call("runs.stop", { run: run.run });
-		const { flights } = await client.call("log.view", { run: run.run, atUs: now.view.virtualUs - 1 });
+		await client.call("runs.stop", { runId: run.id });
+		const { flights } = await client.call("log.view", { runId: run.id, atUs: now.view.virtualUs - 1 });
 		const keyOf = ({ from, to, sequence, copy, name, isReply }: (typeof flights)[number]): string =>
 			[from, to, sequence, copy, name, isReply].join();
 		expect(flights.map(({ isReply }) => isReply)).toContain(true);
@@ -210,7 +216,7 @@ describe("log queries", () => {
 	});
 
 	test("report progress on the first scan of a long log, to the caller only", async () => {
-		const { run, events } = await runToEnd(client, "front-door", { untilUs: 8_000_000 });
+		const { id: runId, events } = await runToEnd(client, "front-door", { untilUs: 8_000_000 });
 		expect(events).toBeGreaterThan(33_000); // more than one scan slice
 		const other = lab.connectClient();
 		await other.welcome;
@@ -218,24 +224,24 @@ describe("log queries", () => {
 		const otherProgress: unknown[] = [];
 		client.on("reading", (reading) => void progress.push(reading));
 		other.on("reading", (reading) => void otherProgress.push(reading));
-		const densityQuery = { run, fromUs: 0, toUs: 8_000_000, buckets: 100, nodes: null };
+		const densityQuery = { runId, fromUs: 0, toUs: 8_000_000, buckets: 100, nodes: null };
 		// A second query runs concurrently with the scan.
 		const [density, view] = await Promise.all([
 			client.call("log.density", densityQuery),
-			client.call("log.view", { run, atUs: 1_000_000 }),
+			client.call("log.view", { runId, atUs: 1_000_000 }),
 		]);
 		expect([density.buckets, view.view.virtualUs]).toEqual([100, 1_000_000]);
-		expect(progress.at(-1)).toEqual({ run, done: events, total: events });
+		expect(progress.at(-1)).toEqual({ runId, done: events, total: events });
 		const pushCountBefore = progress.length;
 		await client.call("log.density", densityQuery);
 		expect([progress.length, otherProgress]).toEqual([pushCountBefore, []]);
 	});
 
 	test("reject an invalid range and an unknown run", async () => {
-		const { run } = await runToEnd(client, "ping", { untilUs: 1_000_000 });
+		const { id: runId } = await runToEnd(client, "ping", { untilUs: 1_000_000 });
 		await expect(
-			client.call("log.density", { run, fromUs: 5, toUs: 4, buckets: 1, nodes: null }),
+			client.call("log.density", { runId, fromUs: 5, toUs: 4, buckets: 1, nodes: null }),
 		).rejects.toMatchObject({ code: "usage" });
-		await expect(client.call("log.view", { run: "r99", atUs: 0 })).rejects.toMatchObject({ code: "run-not-found" });
+		await expect(client.call("log.view", { runId: "r99", atUs: 0 })).rejects.toMatchObject({ code: "run-not-found" });
 	});
 });

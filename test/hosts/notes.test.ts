@@ -20,7 +20,7 @@ const noteTexts = async (session: string): Promise<readonly string[]> =>
 
 test("a note on a live run is stored at once, and survives a fork and the end of the run", async () => {
 	const { run } = await client.call("runs.start", startRequest("ping", { session: "noted", startPaused: true }));
-	await client.call("runs.watch", { run: run.run });
+	await client.call("runs.watch", { runId: run.id });
 	/** Steps to the next delivery and waits until its events are committed. */
 	const step = async (eventCountBefore: number): Promise<number> => {
 		const committed = nextPush(
@@ -28,7 +28,7 @@ test("a note on a live run is stored at once, and survives a fork and the end of
 			"status",
 			({ run: { events, committedEvents } }) => events === committedEvents && events > eventCountBefore,
 		);
-		await client.call("runs.stepMessage", { run: run.run });
+		await client.call("runs.stepMessage", { runId: run.id });
 		return (await committed).run.events;
 	};
 	const eventCount = await step(0);
@@ -42,7 +42,7 @@ test("a note on a live run is stored at once, and survives a fork and the end of
 	await step(eventCount);
 	expect(await noteTexts("noted")).toEqual(["the first ping"]);
 	const { run: fork } = await client.call("runs.fork", {
-		run: run.run,
+		runId: run.id,
 		atUs: 0,
 		commands: [],
 		untilUs: null,
@@ -54,7 +54,7 @@ test("a note on a live run is stored at once, and survives a fork and the end of
 	await expect(
 		client.call("notes.add", { session: "noted", branch: 2, eventIndex: -1, text: "of nothing" }),
 	).rejects.toMatchObject({ code: "usage" });
-	await client.call("runs.stop", { run: fork.run });
+	await client.call("runs.stop", { runId: fork.id });
 	expect(await noteTexts("noted")).toEqual(["the first ping", "of the trunk, from a branch"]);
 	const session = openSession(lab.service.library.pathOf("noted"), { depth: "full" });
 	expect(session.damage).toBeNull();
@@ -72,7 +72,7 @@ test("notes can be changed and deleted during and after a run", async () => {
 		client.call("notes.change", { session: "noted", note, newText });
 	await change(first, "the first ping");
 	await change(second, null);
-	await client.call("runs.stop", { run: run.run });
+	await client.call("runs.stop", { runId: run.id });
 	expect(await noteTexts("noted")).toEqual(["the first ping", "right"]);
 	await change(third, "quite right");
 	await change({ ...first, text: "the first ping" }, null);

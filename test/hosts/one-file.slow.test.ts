@@ -46,15 +46,16 @@ const sidecarFiles = (): readonly string[] =>
  * @returns the id of the run
  */
 async function startWatchedRun(session: string): Promise<string> {
-	const { run } = (await client.call("runs.start", startRequest("ping", { speed: 1, session, untilUs: hourUs }))).run;
-	await client.call("runs.watch", { run });
+	const { id: runId } = (await client.call("runs.start", startRequest("ping", { speed: 1, session, untilUs: hourUs })))
+		.run;
+	await client.call("runs.watch", { runId });
 	await nextPush(
 		client,
 		"status",
-		(status) => status.run.run === run && status.run.virtualUs >= watchedUs && status.run.committedEvents > 0,
+		(status) => status.run.id === runId && status.run.virtualUs >= watchedUs && status.run.committedEvents > 0,
 	);
-	await client.call("log.view", { run, atUs: watchedUs });
-	return run;
+	await client.call("log.view", { runId, atUs: watchedUs });
+	return runId;
 }
 
 async function expectComplete(
@@ -74,9 +75,9 @@ async function expectComplete(
 }
 
 test("stopped, branched and running sessions survive SIGKILL and a restart", async () => {
-	await client.call("runs.stop", { run: await startWatchedRun("stopped") });
+	await client.call("runs.stop", { runId: await startWatchedRun("stopped") });
 	const forkRequest = {
-		run: await startWatchedRun("branched"),
+		runId: await startWatchedRun("branched"),
 		atUs: watchedUs / 2,
 		commands: ["crash server-1"],
 		untilUs: null,
@@ -84,7 +85,7 @@ test("stopped, branched and running sessions survive SIGKILL and a restart", asy
 		speed: 1,
 		startPaused: false,
 	};
-	await client.call("runs.stop", { run: (await client.call("runs.fork", forkRequest)).run.run });
+	await client.call("runs.stop", { runId: (await client.call("runs.fork", forkRequest)).run.id });
 	await startWatchedRun("killed");
 	await stopHost("SIGKILL");
 	expect(sidecarFiles()).toContain("killed.quorate-lock");
@@ -100,7 +101,7 @@ test("stopped, branched and running sessions survive SIGKILL and a restart", asy
 });
 
 test("on SIGTERM the host saves runs that no window is watching", async () => {
-	await client.call("runs.unwatch", { run: await startWatchedRun("left") });
+	await client.call("runs.unwatch", { runId: await startWatchedRun("left") });
 	await startWatchedRun("disconnected");
 	client.close();
 	await stopHost("SIGTERM");
@@ -110,8 +111,11 @@ test("on SIGTERM the host saves runs that no window is watching", async () => {
 });
 
 test("on SIGINT the host saves a finished run, and a run that another process is reading", async () => {
-	const run = await startWatchedRun("finished");
-	await Promise.all([nextPush(client, "run", (push) => push.run.mode === "ended"), client.call("runs.toEnd", { run })]);
+	const runId = await startWatchedRun("finished");
+	await Promise.all([
+		nextPush(client, "run", (push) => push.run.mode === "ended"),
+		client.call("runs.toEnd", { runId }),
+	]);
 	await startWatchedRun("read");
 	const reader = openSession(pathOf("read"));
 	const events = reader.events();

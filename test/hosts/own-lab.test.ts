@@ -40,7 +40,7 @@ beforeAll(async () => {
 afterAll(() => lab.close());
 
 const openRun = async (session: string): Promise<string> =>
-	(await client.call("runs.open", { session, branch: 0, salvage: false })).run.run;
+	(await client.call("runs.open", { session, branch: 0, salvage: false })).run.id;
 
 test("a session of a custom lab runs again with that lab and its guide", async () => {
 	const like = await openRun("own");
@@ -52,9 +52,7 @@ test("a session of a custom lab runs again with that lab and its guide", async (
 		startRequest("ping", { like, seed: 4, session: "again", untilUs: 500_000 }),
 	);
 	expect(rerun.run.title).toBe("My own pings");
-	expect((await client.call("labs.describe", { lab: "ping", like: rerun.run.run })).guide).toBe(
-		"# What I ask of you\n",
-	);
+	expect((await client.call("labs.describe", { lab: "ping", like: rerun.run.id })).guide).toBe("# What I ask of you\n");
 	expect((await client.call("runs.start", startRequest("ping", { seed: 4, untilUs: 500_000 }))).run.title).not.toBe(
 		"My own pings",
 	);
@@ -67,14 +65,14 @@ test("runs.setup returns the options that a run was started with", async () => {
 		"runs.start",
 		startRequest("front-door", { variant: "no-admission", parameters, story, untilUs: 400_000 }),
 	);
-	expect(await client.call("runs.setup", { run: first.run.run })).toEqual({
+	expect(await client.call("runs.setup", { runId: first.run.id })).toEqual({
 		variant: "no-admission",
 		parameters,
 		story,
 		untilUs: 400_000,
 	});
 	const defaultRun = await client.call("runs.start", startRequest("front-door"));
-	expect(await client.call("runs.setup", { run: defaultRun.run.run })).toEqual({
+	expect(await client.call("runs.setup", { runId: defaultRun.run.id })).toEqual({
 		variant: "",
 		parameters: {},
 		story: [],

@@ -7,13 +7,15 @@ import { startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 
 let lab: TestLab;
 let client: LabClient;
-let run = "";
+let runId = "";
 
 beforeEach(async () => {
 	lab = testLab();
 	client = lab.connectClient();
 	await client.welcome;
-	({ run } = (await client.call("runs.start", startRequest("ping", { session: "monday", startPaused: true }))).run);
+	({ id: runId } = (
+		await client.call("runs.start", startRequest("ping", { session: "monday", startPaused: true }))
+	).run);
 });
 afterEach(() => lab.close());
 
@@ -22,12 +24,12 @@ const pathOf = (session: string): string => lab.service.library.pathOf(session);
 test.each(["live", "closed"])(
 	"a %s session is renamed from monday to Monday on a case-insensitive disk",
 	async (state) => {
-		if (state === "closed") await client.call("runs.stop", { run });
+		if (state === "closed") await client.call("runs.stop", { runId });
 		await client.call("sessions.writeLayout", { session: "monday", text: "{}" });
 		// On a case-sensitive disk, a link makes both names refer to one file.
 		if (!existsSync(pathOf("Monday"))) symlinkSync(pathOf("monday"), pathOf("Monday"));
 		await client.call("sessions.rename", { session: "monday", to: "Monday" });
-		expect((await client.call("runs.stop", { run })).run).toMatchObject({ session: "Monday", error: null });
+		expect((await client.call("runs.stop", { runId })).run).toMatchObject({ session: "Monday", error: null });
 		expect(readdirSync(lab.folder).filter((name) => name.endsWith(".quorate"))).toEqual(["Monday.quorate"]);
 		expect(await client.call("sessions.readLayout", { session: "Monday" })).toEqual({ text: "{}" });
 	},
@@ -43,7 +45,7 @@ test("another session whose name differs only in case is not replaced", async ({
 
 test("a session is renamed although its run ends while the readers release the file", async () => {
 	vi.spyOn(ReaderClient.prototype, "withExclusiveAccess").mockImplementationOnce(async (_path, work) => {
-		await client.call("runs.stop", { run });
+		await client.call("runs.stop", { runId });
 		return work();
 	});
 	await client.call("sessions.rename", { session: "monday", to: "tuesday" });

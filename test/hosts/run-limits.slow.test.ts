@@ -19,10 +19,10 @@ afterEach(() => lab.close());
 /** Starts a paused run and watches it briefly. */
 async function startIdleRun(session: string): Promise<string> {
 	const { run } = await client.call("runs.start", startRequest("ping", { session, startPaused: true }));
-	await client.call("runs.watch", { run: run.run });
-	await client.call("runs.command", { run: run.run, line: "pause server-1", atUs: null });
-	await client.call("runs.unwatch", { run: run.run });
-	return run.run;
+	await client.call("runs.watch", { runId: run.id });
+	await client.call("runs.command", { runId: run.id, line: "pause server-1", atUs: null });
+	await client.call("runs.unwatch", { runId: run.id });
+	return run.id;
 }
 
 async function modesBySession(): Promise<ReadonlyMap<string, string>> {
@@ -35,9 +35,9 @@ describe("at the limit of live runs", () => {
 		const runIds: string[] = [];
 		for (let i = 0; i < liveRunsMax; i++) runIds.push(await startIdleRun(`run ${i}`));
 		// Run 0 is watched and run 1 was watched recently, so run 2 is evicted.
-		await client.call("runs.watch", { run: runIds[0] as string });
-		await client.call("runs.watch", { run: runIds[1] as string });
-		await client.call("runs.unwatch", { run: runIds[1] as string });
+		await client.call("runs.watch", { runId: runIds[0] as string });
+		await client.call("runs.watch", { runId: runIds[1] as string });
+		await client.call("runs.unwatch", { runId: runIds[1] as string });
 		const notice = nextPush(client, "notice");
 		await client.call("runs.start", startRequest("ping", { session: "one more", startPaused: true }));
 		expect((await notice).text).toMatch(/^The run of "run 2" was ended to make room.*It is saved\./);
@@ -60,7 +60,7 @@ describe("at the limit of live runs", () => {
 			backwards: false,
 		};
 		const page = await client.call("log.events", {
-			run: runIds[2] as string,
+			runId: runIds[2] as string,
 			...unfilteredQuery,
 			kinds: ["nodePaused"],
 		});
@@ -81,7 +81,7 @@ describe("at the limit of live runs", () => {
 				"runs.start",
 				startRequest("ping", { session: `run ${i}`, startPaused: i % 2 === 0, speed: 0.01 }),
 			);
-			if (i % 2 === 0) await client.call("runs.watch", { run: run.run });
+			if (i % 2 === 0) await client.call("runs.watch", { runId: run.id });
 		}
 		await expect(client.call("runs.start", startRequest("ping", { startPaused: true }))).rejects.toMatchObject({
 			code: "too-busy",
@@ -94,9 +94,9 @@ describe("at the limit of live runs", () => {
 	test("a fork reuses the slot of its parent", async () => {
 		const runIds: string[] = [];
 		for (let i = 0; i < liveRunsMax; i++) runIds.push(await startIdleRun(`run ${i}`));
-		for (const run of runIds) await client.call("runs.watch", { run });
+		for (const runId of runIds) await client.call("runs.watch", { runId });
 		const forkRequest = {
-			run: runIds[3] as string,
+			runId: runIds[3] as string,
 			atUs: 0,
 			commands: [],
 			untilUs: null,
@@ -113,7 +113,7 @@ test("unwatched recorded runs are evicted at the limit of open runs", async () =
 	await client.call("runs.start", startRequest("ping", { session: "first", untilUs: 10_000 }));
 	await ended;
 	const { run: watched } = await client.call("runs.open", { session: "first", branch: 0, salvage: false });
-	await client.call("runs.watch", { run: watched.run });
+	await client.call("runs.watch", { runId: watched.id });
 	for (let i = 0; i < runsMax + 5; i++) {
 		await client.call("sessions.duplicate", { session: "first" });
 	}
@@ -121,17 +121,17 @@ test("unwatched recorded runs are evicted at the limit of open runs", async () =
 	for (const { session } of sessions) await client.call("runs.open", { session, branch: 0, salvage: false });
 	const { runs } = await client.call("runs.list", {});
 	expect(runs).toHaveLength(runsMax);
-	expect(runs.map(({ run }) => run)).toContain(watched.run);
+	expect(runs.map(({ id: runId }) => runId)).toContain(watched.id);
 });
 
 describe("a command that cannot be applied", () => {
 	test("returns the reason, whether the run is paused or running", async () => {
 		const { run } = await client.call("runs.start", startRequest("front-door", { startPaused: true, speed: 1 }));
 		const sendCommand = (line: string): Promise<{ readonly refusal: string }> =>
-			client.call("runs.command", { run: run.run, line, atUs: null });
+			client.call("runs.command", { runId: run.id, line, atUs: null });
 		expect((await sendCommand("crash web-3")).refusal).toBe("");
 		expect((await sendCommand("crash web-3")).refusal).toBe("web-3 is already down");
-		await client.call("runs.play", { run: run.run });
+		await client.call("runs.play", { runId: run.id });
 		expect((await sendCommand("crash web-3")).refusal).toBe("web-3 is already down");
 		expect((await sendCommand("crash web-*")).refusal).toBe("");
 		expect((await sendCommand("drop crowd#999999")).refusal).toMatch(/not on its way/);
@@ -139,7 +139,7 @@ describe("a command that cannot be applied", () => {
 
 	test("is accepted at once if it is scheduled for later", async () => {
 		const { run } = await client.call("runs.start", startRequest("front-door", { startPaused: true }));
-		expect(await client.call("runs.command", { run: run.run, line: "resume web-3", atUs: 5_000_000 })).toEqual({
+		expect(await client.call("runs.command", { runId: run.id, line: "resume web-3", atUs: 5_000_000 })).toEqual({
 			atUs: 5_000_000,
 			line: "resume web-3",
 			refusal: "",
@@ -148,10 +148,10 @@ describe("a command that cannot be applied", () => {
 
 	test("is reported by a fork that starts with it", async () => {
 		const { run } = await client.call("runs.start", startRequest("front-door", { startPaused: true }));
-		await client.call("runs.command", { run: run.run, line: "crash web-3", atUs: null });
-		await client.call("runs.stepMessage", { run: run.run });
+		await client.call("runs.command", { runId: run.id, line: "crash web-3", atUs: null });
+		await client.call("runs.stepMessage", { runId: run.id });
 		const forkRequest = {
-			run: run.run,
+			runId: run.id,
 			atUs: 1_000,
 			commands: ["resume web-1", "crash web-2"],
 			untilUs: null,

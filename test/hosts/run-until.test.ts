@@ -19,21 +19,21 @@ test.each(["elections", "leader-election"])(
 	"in %s, the run pauses at the first leader, and at the next one after a crash",
 	async (labId) => {
 		const { run } = await client.call("runs.start", startRequest(labId, { startPaused: true }));
-		const { plan } = await client.call("runs.describe", { run: run.run });
-		await client.call("runs.watch", { run: run.run });
+		const { plan } = await client.call("runs.describe", { runId: run.id });
+		await client.call("runs.watch", { runId: run.id });
 		const runUntilLeader = async (): Promise<{ readonly atUs: number; readonly leaders: readonly number[] }> => {
 			const paused = nextPush(client, "paused", ({ reason }) => reason === "predicate");
-			await client.call("runs.runUntil", { run: run.run, untilUs: null, waitFor: { kind: "leader" } });
+			await client.call("runs.runUntil", { runId: run.id, untilUs: null, waitFor: { kind: "leader" } });
 			const { virtualUs } = await paused;
 			const { now } = await nextPush(client, "status", ({ run: { mode } }) => mode === "paused");
 			const nameIndexes = serviceStanding.factNameIndexes(plan as never);
-			const { entries } = await client.call("log.board", { run: run.run, atUs: null, names: nameIndexes });
+			const { entries } = await client.call("log.board", { runId: run.id, atUs: null, names: nameIndexes });
 			return { atUs: virtualUs, leaders: [...serviceStanding.resolve(plan as never, entries, now.view.nodes).leaders] };
 		};
 		const first = await runUntilLeader();
 		expect(first.leaders).toHaveLength(1);
 		const leader = first.leaders[0] as number;
-		await client.call("runs.command", { run: run.run, line: `crash ${plan.nodes[leader]?.name}`, atUs: null });
+		await client.call("runs.command", { runId: run.id, line: `crash ${plan.nodes[leader]?.name}`, atUs: null });
 		const second = await runUntilLeader();
 		expect(second.atUs).toBeGreaterThan(first.atUs);
 		expect(second.leaders).toHaveLength(1);

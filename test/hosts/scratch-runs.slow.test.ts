@@ -26,20 +26,20 @@ async function startScratch(options: Partial<CallRequest<"runs.start">> = {}, wi
 		"runs.start",
 		startRequest("elections", { scratch: true, startPaused: true, lessonTitle: "Who leads", ...options }),
 	);
-	await window.call("runs.watch", { run: run.run });
+	await window.call("runs.watch", { runId: run.id });
 	return run;
 }
 
-async function advance(run: string, untilUs: number): Promise<void> {
-	const paused = nextPush(client, "paused", (push) => push.run === run);
-	await client.call("runs.runUntil", { run, untilUs, waitFor: null });
+async function advance(runId: string, untilUs: number): Promise<void> {
+	const paused = nextPush(client, "paused", (push) => push.runId === runId);
+	await client.call("runs.runUntil", { runId, untilUs, waitFor: null });
 	expect(await paused).toMatchObject({ reason: "until", virtualUs: untilUs });
 }
 
-async function fork(run: string, atUs: number): Promise<RunView> {
+async function fork(runId: string, atUs: number): Promise<RunView> {
 	return (
 		await client.call("runs.fork", {
-			run,
+			runId,
 			atUs,
 			commands: [],
 			untilUs: null,
@@ -50,9 +50,9 @@ async function fork(run: string, atUs: number): Promise<RunView> {
 	).run;
 }
 
-async function crashFirstNode(run: string, atUs: number | null): Promise<void> {
-	const { plan } = await client.call("runs.describe", { run });
-	expect((await client.call("runs.command", { run, line: `crash ${plan.nodes[0]?.name}`, atUs })).refusal).toBe("");
+async function crashFirstNode(runId: string, atUs: number | null): Promise<void> {
+	const { plan } = await client.call("runs.describe", { runId });
+	expect((await client.call("runs.command", { runId, line: `crash ${plan.nodes[0]?.name}`, atUs })).refusal).toBe("");
 }
 
 async function expectVerified(session: string): Promise<void> {
@@ -62,15 +62,15 @@ async function expectVerified(session: string): Promise<void> {
 }
 
 test("a scratch run is not listed, and stopping deletes it", async () => {
-	const { run, session } = await startScratch();
-	await advance(run, 1_000_000);
-	await client.call("log.view", { run, atUs: 500_000 });
+	const { id: runId, session } = await startScratch();
+	await advance(runId, 1_000_000);
+	await client.call("log.view", { runId, atUs: 500_000 });
 	expect((await client.call("sessions.describe", { session })).branches).toHaveLength(1);
 	expect((await client.call("sessions.list", {})).sessions).toEqual([]);
 	expect((await client.call("runs.list", {})).runs).toEqual([]);
-	await client.call("runs.stop", { run });
+	await client.call("runs.stop", { runId });
 	expect(scratchFiles()).toEqual([]);
-	await expect(client.call("runs.describe", { run })).rejects.toMatchObject({ code: "run-not-found" });
+	await expect(client.call("runs.describe", { runId })).rejects.toMatchObject({ code: "run-not-found" });
 });
 
 test("a disconnect deletes only that window's scratch runs, and shutdown deletes the rest", async () => {
@@ -78,7 +78,7 @@ test("a disconnect deletes only that window's scratch runs, and shutdown deletes
 	const [ownRun, otherRun] = await Promise.all([startScratch(), startScratch({}, other)]);
 	const closed = nextPush(client, "runClosed");
 	other.close();
-	expect((await closed).run).toBe(otherRun.run);
+	expect((await closed).runId).toBe(otherRun.id);
 	expect(scratchFiles().filter((name) => name.endsWith(".quorate"))).toEqual([`${ownRun.session}.quorate`]);
 	await lab.service.close();
 	expect(scratchFiles()).toEqual([]);
@@ -92,31 +92,31 @@ test("scratch runs do not evict a paused run", async () => {
 });
 
 test("a second service deletes orphaned scratch files and keeps those of live runs", async () => {
-	const { run, session } = await startScratch();
+	const { id: runId, session } = await startScratch();
 	for (const suffix of ["", "-journal", "-lock"])
 		writeFileSync(join(lab.service.library.scratch.folder, `scratch-0123456789abcdef.quorate${suffix}`), "");
 	const second = testLab(lab.folder);
 	await expect.poll(() => scratchFiles().filter((name) => !name.startsWith(session)), { timeout: 30_000 }).toEqual([]);
 	await second.service.close();
 	expect(scratchFiles()).toContain(`${session}.quorate`);
-	await advance(run, 1_000_000);
+	await advance(runId, 1_000_000);
 });
 
 test("commands and log queries work at and far past the lab's duration", async () => {
-	const { run, untilUs: labDurationUs } = await startScratch();
-	await advance(run, labDurationUs);
-	await crashFirstNode(run, 3 * labDurationUs);
-	await client.call("log.view", { run, atUs: labDurationUs });
-	await advance(run, 4 * labDurationUs);
-	const nodeAt = async (atUs: number) => (await client.call("log.view", { run, atUs })).view.nodes[0];
+	const { id: runId, untilUs: labDurationUs } = await startScratch();
+	await advance(runId, labDurationUs);
+	await crashFirstNode(runId, 3 * labDurationUs);
+	await client.call("log.view", { runId, atUs: labDurationUs });
+	await advance(runId, 4 * labDurationUs);
+	const nodeAt = async (atUs: number) => (await client.call("log.view", { runId, atUs })).view.nodes[0];
 	expect(await nodeAt(4 * labDurationUs)).toMatchObject({ status: "down" });
 	expect(await nodeAt(2 * labDurationUs)).toMatchObject({ status: "up" });
-	const nameIndexes = (await client.call("runs.describe", { run })).plan.names.map((_, index) => index);
-	const facts = await client.call("log.board", { run, atUs: 4 * labDurationUs, names: nameIndexes });
+	const nameIndexes = (await client.call("runs.describe", { runId })).plan.names.map((_, index) => index);
+	const facts = await client.call("log.board", { runId, atUs: 4 * labDurationUs, names: nameIndexes });
 	expect(facts.entries).not.toEqual([]);
-	expect(facts).toEqual(await client.call("log.board", { run, atUs: null, names: nameIndexes }));
+	expect(facts).toEqual(await client.call("log.board", { runId, atUs: null, names: nameIndexes }));
 	const chart = await client.call("log.chart", {
-		run,
+		runId,
 		fromUs: 2 * labDurationUs,
 		toUs: 4 * labDurationUs,
 		points: 2,
@@ -128,21 +128,21 @@ test("commands and log queries work at and far past the lab's duration", async (
 test.each([0, 0.5, 1, 2])(
 	"a fork of a scratch run at %s times the lab's duration has the latest command, verifies and lists no failed checks",
 	async (ratio) => {
-		const { run, untilUs: labDurationUs } = await startScratch();
+		const { id: runId, untilUs: labDurationUs } = await startScratch();
 		const atUs = ratio * labDurationUs;
-		await advance(run, atUs);
-		await crashFirstNode(run, null);
-		const stopped = await fork(run, atUs);
-		const finished = await fork(run, atUs);
+		await advance(runId, atUs);
+		await crashFirstNode(runId, null);
+		const stopped = await fork(runId, atUs);
+		const finished = await fork(runId, atUs);
 		expect(stopped.session).toMatch(/^Who leads \d{4}-/);
 		expect(stopped.untilUs).toBeGreaterThan(atUs);
-		expect(await client.call("log.view", { run: stopped.run, atUs })).toEqual(
-			await client.call("log.view", { run, atUs }),
+		expect(await client.call("log.view", { runId: stopped.id, atUs })).toEqual(
+			await client.call("log.view", { runId, atUs }),
 		);
-		await client.call("runs.stop", { run });
-		await client.call("runs.stop", { run: stopped.run });
+		await client.call("runs.stop", { runId });
+		await client.call("runs.stop", { runId: stopped.id });
 		const ended = nextPush(client, "run", (push) => push.run.finished);
-		await client.call("runs.toEnd", { run: finished.run });
+		await client.call("runs.toEnd", { runId: finished.id });
 		await ended;
 		for (const { session } of [stopped, finished]) await expectVerified(session);
 		const expectedEntry = { content: { isFromLesson: true, checksFailed: 0 } };

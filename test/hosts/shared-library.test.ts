@@ -25,7 +25,7 @@ test.each([
 	await expect(client.call("sessions.rename", { session, to: "mine" })).rejects.toMatchObject({
 		code: "session-locked",
 	});
-	expect((await other.client.call("runs.stop", { run: run.run })).run.error).toBeNull();
+	expect((await other.client.call("runs.stop", { runId: run.id })).run.error).toBeNull();
 	await client.call("sessions.rename", { session, to: "mine" });
 	await client.call("sessions.trash", { session: "mine" });
 	expect(readdirSync(lab.folder).filter((name) => name.includes(".quorate"))).toEqual([]);

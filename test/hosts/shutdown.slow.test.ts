@@ -21,7 +21,7 @@ afterEach(() => {
 async function startRecording(setupScript = ""): Promise<HostProcess> {
 	const host = await startHost({ library: folder, setupScript });
 	const { run } = await host.client.call("runs.start", startRequest("front-door", { speed: 1, session: "lesson" }));
-	await host.client.call("runs.watch", { run: run.run });
+	await host.client.call("runs.watch", { runId: run.id });
 	await nextPush(host.client, "status", (status) => status.run.events > 100);
 	return host;
 }

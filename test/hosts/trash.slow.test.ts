@@ -75,7 +75,7 @@ test("trashing a killed host's session moves one file with all committed events"
 		"runs.start",
 		startRequest("front-door", { speed: 1, session: "lesson" }),
 	);
-	await killedHost.client.call("runs.watch", { run: run.run });
+	await killedHost.client.call("runs.watch", { runId: run.id });
 	const { run: lastStatus } = await nextPush(
 		killedHost.client,
 		"status",

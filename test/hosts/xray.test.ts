@@ -21,9 +21,9 @@ test("log.xray of a file save lists the laptop first, and a majority of servers 
 	const ended = nextPush(client, "run", ({ run }) => run.mode === "ended" || run.mode === "failed");
 	await client.call("runs.start", startRequest("budget-pdf", { untilUs: 5_000_000 }));
 	const { run } = await ended;
-	const { plan } = await client.call("runs.describe", { run: run.run });
+	const { plan } = await client.call("runs.describe", { runId: run.id });
 	const { traces } = await client.call("log.traces", {
-		run: run.run,
+		runId: run.id,
 		fromUs: 3_000_000,
 		toUs: 5_000_000,
 		order: "latest",
@@ -32,7 +32,7 @@ test("log.xray of a file save lists the laptop first, and a majority of servers 
 	const saveTrace = traces.find(({ name }) => plan.names[name] === "shell.save");
 	const xray = (fromUs: number, toUs: number): Promise<CallReply<"log.xray">> =>
 		client.call("log.xray", {
-			run: run.run,
+			runId: run.id,
 			traceNode: saveTrace?.traceNode ?? -1,
 			traceSequence: saveTrace?.traceSequence ?? -1,
 			fromUs,
@@ -53,7 +53,7 @@ test("log.xray of a file save lists the laptop first, and a majority of servers 
 	expect((await xray(3_000_000, 3_000_000)).machines.map(({ node }) => plan.nodes[node]?.name)).toEqual(["laptop"]);
 	// An unknown trace involves no nodes.
 	expect(
-		await client.call("log.xray", { run: run.run, traceNode: 0, traceSequence: 999_999, fromUs: 0, toUs: 5_000_000 }),
+		await client.call("log.xray", { runId: run.id, traceNode: 0, traceSequence: 999_999, fromUs: 0, toUs: 5_000_000 }),
 	).toEqual({
 		machines: [],
 		hops: [],

@@ -170,7 +170,7 @@ test("a session keeps the code that ran, and its lab is saved with that code", a
 	first.code.change("program.js", "export default () => {};");
 	const request = (await first.editor.runRequest()) as CallRequest<"runs.start">;
 	const { run } = await host.client.call("runs.start", { ...request, startPaused: true });
-	const { editor } = await open({ kind: "run", run: run.run });
+	const { editor } = await open({ kind: "run", runId: run.id });
 	expect(editor.editing.state.text).toBe(read("ran", "lab.yaml"));
 	await editor.save();
 	expect([read("ran-2", "program.js"), read("ran", "program.js")]).toEqual(["export default () => {};", starterSource]);

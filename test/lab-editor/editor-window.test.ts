@@ -176,7 +176,7 @@ test("a restored draft reports that its file was deleted, and can save it again"
 
 test("the commands from a run of a shipped lab become the scenario of a copy", async () => {
 	const { run } = await host.client.call("runs.start", startRequest("front-door", { startPaused: true }));
-	await host.client.call("runs.command", { run: run.run, line: "cut balancer web-1", atUs: null });
+	await host.client.call("runs.command", { runId: run.id, line: "cut balancer web-1", atUs: null });
 	const pages: unknown[] = [];
 	const window = new Editors({
 		...host,

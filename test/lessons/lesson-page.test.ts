@@ -302,8 +302,8 @@ describe("in an assignment", () => {
 
 	test("exploring a run changes only a copy of the run, and the notes on that copy are handed in", async () => {
 		const { client } = tab.host;
-		const { run = "", session = "" } = (await tab.lesson.explore()) ?? {};
-		await client.call("runs.command", { run, line: "crash server-1", atUs: null });
+		const { id: runId = "", session = "" } = (await tab.lesson.explore()) ?? {};
+		await client.call("runs.command", { runId, line: "crash server-1", atUs: null });
 		await client.call("notes.add", { session, branch: 0, eventIndex: 1, text: "Look here" });
 		expect([tab.openBlock?.key, crashedNodes()]).toEqual(["stop", []]);
 		const attachedSession = openSession((await tab.handIn(key)).path, { run: 1 });

@@ -218,7 +218,7 @@ describe.skipIf(process.platform === "win32")("real processes", () => {
 				const { folder: library } = await client.call("sessions.list", {});
 				copyFileSync(session, join(library, "recorded.quorate"));
 				const { run } = await client.call("runs.open", { session: "recorded", branch: 0, salvage: false });
-				expect((await client.call("runs.describe", { run: run.run })).plan.nodes).toHaveLength(2);
+				expect((await client.call("runs.describe", { runId: run.id })).plan.nodes).toHaveLength(2);
 			} finally {
 				await lab.close();
 			}

@@ -79,9 +79,9 @@ test("the window runs a finished outdated session again, and can branch from the
 	withChangedEchoService("different", () => recordPing(join(lab.folder, "old.quorate")));
 	const client = lab.connectClient();
 	const { run } = await client.call("runs.again", { session: "old", branch: 0 });
-	await expect.poll(async () => (await client.call("runs.describe", { run: run.run })).run.virtualUs).toBe(2_000_000);
+	await expect.poll(async () => (await client.call("runs.describe", { runId: run.id })).run.virtualUs).toBe(2_000_000);
 	const request = {
-		run: run.run,
+		runId: run.id,
 		atUs: 1_000_000,
 		commands: [],
 		untilUs: null,

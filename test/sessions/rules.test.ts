@@ -19,7 +19,7 @@ test("pending repetitions, triggers and endings survive continuing, branching an
 		"runs.start",
 		startRequest("leader-election", { startPaused: true, untilUs: 3_000_000, story }),
 	);
-	const { run, session } = first;
+	const { id: runId, session } = first;
 	const untilEnded = () => nextPush(client, "run", (push) => push.run.mode === "ended");
 	const commandsOf = async (id: string, text: string): Promise<string[]> => {
 		const filter = {
@@ -32,15 +32,15 @@ test("pending repetitions, triggers and endings survive continuing, branching an
 			limit: 100,
 			backwards: false,
 		};
-		const page = await client.call("log.events", { run: id, kinds: ["commandApplied"], ...filter });
+		const page = await client.call("log.events", { runId: id, kinds: ["commandApplied"], ...filter });
 		return readEventPage(page).map(({ atUs, body }) => `${atUs} ${decodeOrNull(body)}`);
 	};
-	await client.call("runs.watch", { run });
-	expect(await client.call("runs.command", { run, line: "crash leader of server-*", atUs: null })).toMatchObject({
+	await client.call("runs.watch", { runId });
+	expect(await client.call("runs.command", { runId, line: "crash leader of server-*", atUs: null })).toMatchObject({
 		refusal: "there is no leader among server-*",
 	});
 	const paused = nextPush(client, "paused", ({ reason }) => reason === "until");
-	await client.call("runs.runUntil", { run, untilUs: 1_200_000, waitFor: null });
+	await client.call("runs.runUntil", { runId, untilUs: 1_200_000, waitFor: null });
 	await paused;
 	const lines = [
 		"when facts raft.leader >= 1 then pause leader of server-* for 100ms",
@@ -48,16 +48,16 @@ test("pending repetitions, triggers and endings survive continuing, branching an
 		"at 2.9s fill disk server-1",
 	];
 	for (const line of lines)
-		expect(await client.call("runs.command", { run, line, atUs: null })).toMatchObject({ line, refusal: "" });
+		expect(await client.call("runs.command", { runId, line, atUs: null })).toMatchObject({ line, refusal: "" });
 	const stopped = untilEnded();
-	await client.call("runs.stop", { run });
+	await client.call("runs.stop", { runId });
 	await stopped;
 
 	const finished = untilEnded();
 	await client.call("runs.continue", { session, branch: 0, speed: "max", startPaused: false });
 	const continued = (await finished).run;
-	expect(await commandsOf(continued.run, "user: ")).toEqual(lines.map((line) => `1200000 ${line}`));
-	const derived = await commandsOf(continued.run, "rule: ");
+	expect(await commandsOf(continued.id, "user: ")).toEqual(lines.map((line) => `1200000 ${line}`));
+	const derived = await commandsOf(continued.id, "rule: ");
 	expect(derived.filter((line) => !line.includes("clients-1")).map((line) => line.split(" ")[1])).toEqual([
 		"crash",
 		"pause",
@@ -69,7 +69,7 @@ test("pending repetitions, triggers and endings survive continuing, branching an
 
 	const forkEnded = untilEnded();
 	await client.call("runs.fork", {
-		run: continued.run,
+		runId: continued.id,
 		atUs: 1_200_001,
 		commands: [],
 		untilUs: null,
@@ -78,7 +78,9 @@ test("pending repetitions, triggers and endings survive continuing, branching an
 		startPaused: false,
 	});
 	const fork = (await forkEnded).run;
-	expect((await client.call("log.compare", { run: continued.run, other: fork.run })).sameEvents).toBe(continued.events);
+	expect((await client.call("log.compare", { runId: continued.id, otherRunId: fork.id })).sameEvents).toBe(
+		continued.events,
+	);
 
 	const verified = nextPush(client, "job", ({ job }) => job.kind === "verify" && job.state !== "running");
 	await client.call("jobs.verify", { session, branch: null });

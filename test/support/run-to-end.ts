@@ -20,11 +20,11 @@ export async function runToEnd(
 	return run;
 }
 
-export async function readAllEvents(client: LabClient, run: string): Promise<PagedEvent[]> {
+export async function readAllEvents(client: LabClient, runId: string): Promise<PagedEvent[]> {
 	const events: PagedEvent[] = [];
 	for (let from: number | null = 0; from !== null; ) {
 		const page: EventPage = await client.call("log.events", {
-			run,
+			runId,
 			fromIndex: from,
 			toIndex: null,
 			fromUs: null,

@@ -28,8 +28,8 @@ afterAll(async () => {
 async function show(view: RunView): Promise<RunController> {
 	const host = { client, notify: () => {}, fail: (error: unknown) => failures.push(error) } as unknown as RunHost;
 	const run = await RunController.open(host, view);
-	client.on("status", (status) => status.run.run === run.id && run.onStatus(status));
-	client.on("run", (push) => push.run.run === run.id && run.onRun(push.run));
+	client.on("status", (status) => status.run.id === run.id && run.onStatus(status));
+	client.on("run", (push) => push.run.id === run.id && run.onRun(push.run));
 	closers.push(run.programSteps.watch(), () => run.close());
 	return run;
 }
@@ -60,7 +60,7 @@ test("Next step advances a paused live run, and no quick press is lost", async (
 	await run.programSteps.move("previous");
 	expect(seenBy(await settled(run))).toEqual([[1], [1], []]);
 	expect(
-		(await client.call("log.view", { run: run.id, atUs: 110_100 })).view.nodes.map(({ lastError }) => lastError),
+		(await client.call("log.view", { runId: run.id, atUs: 110_100 })).view.nodes.map(({ lastError }) => lastError),
 	).toEqual(["", "", ""]);
 });
 
@@ -86,7 +86,7 @@ test("steps follow a seek in a finished run, in its opened session and on a bran
 		speed: "max",
 		startPaused: false,
 	} as const;
-	await client.call("runs.fork", { run: ended.run, ...fork, commands: [...fork.commands] });
+	await client.call("runs.fork", { runId: ended.id, ...fork, commands: [...fork.commands] });
 	const branch = await show((await branchEnded).run);
 	branch.programSteps.showNode(0);
 	branch.seek(205_000);

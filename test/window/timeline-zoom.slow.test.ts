@@ -26,17 +26,17 @@ const durationsUs: { readonly [lab: string]: number } = {
 test.each(labIds)("the timeline of %s shows some messages, but not too many to tell apart", async (id) => {
 	const untilUs = durationsUs[id] ?? 2_500_000;
 	const ended = nextPush(client, "run", ({ run }) => run.mode === "ended");
-	const { run } = (await client.call("runs.start", startRequest(id, { untilUs }))).run;
+	const { id: runId } = (await client.call("runs.start", startRequest(id, { untilUs }))).run;
 	await ended;
 	for (const isPlaying of [false, true]) {
 		const sample = await sampleTraffic(
 			client,
-			{ run, atUs: untilUs, widthPx, isPlaying },
+			{ runId, atUs: untilUs, widthPx, isPlaying },
 			new AbortController().signal,
 		);
 		const { spanUs } = readableSpan(sample, widthPx);
 		const fromUs = Math.max(0, Math.floor(sample.anchorUs - spanUs * cursorRatio));
-		const { messages } = await client.call("log.messages", { run, fromUs, toUs: untilUs, nodes: null, limit: 5_000 });
+		const { messages } = await client.call("log.messages", { runId, fromUs, toUs: untilUs, nodes: null, limit: 5_000 });
 		const sentCount = messages.filter(({ sentUs }) => sentUs >= fromUs).length;
 		expect(sentCount).toBeGreaterThan(0);
 		expect(sentCount).toBeLessThanOrEqual(3 * messagesMaxFor(widthPx));

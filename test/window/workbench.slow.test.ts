@@ -180,8 +180,8 @@ test("a command repeats the run with that fault at the displayed time, and Explo
 
 	const copy = await workbench.copyRun();
 	expect(copy).toMatchObject({ seed: 7, virtualUs: 500_001, mode: "paused" });
-	expect((await workbench.copyRun())?.run).toBe(copy?.run);
-	expect((await client.call("runs.setup", { run: copy?.run ?? "" })).story).toEqual(second.faults);
+	expect((await workbench.copyRun())?.id).toBe(copy?.id);
+	expect((await client.call("runs.setup", { runId: copy?.id ?? "" })).story).toEqual(second.faults);
 	workbench.source.lifetime.abort();
 });
 
@@ -204,7 +204,7 @@ test("a test says when another batch is running, and can be cancelled", async ()
 	const { client, source, workbench } = await open(retrying);
 	const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true }));
 	await client.call("searches.start", {
-		run: run.run,
+		runId: run.id,
 		spec: { ...searchSpecDefault, seeds: 20_000, kinds: ["slow"], checks: ["program errors"], withoutScenario: true },
 	});
 	await workbench.runTest();
@@ -213,8 +213,8 @@ test("a test says when another batch is running, and can be cancelled", async ()
 		isBusy: true,
 		reason: expect.stringContaining("A search is already running"),
 	});
-	const { search } = await client.call("searches.read", { run: run.run });
-	await client.call("jobs.cancel", { job: search?.job.job ?? "" });
+	const { search } = await client.call("searches.read", { runId: run.id });
+	await client.call("jobs.cancel", { jobId: search?.job.jobId ?? "" });
 
 	source.store.set({ labText: source.store.get().labText.replace("seeds: 12", "seeds: 20000") });
 	workbench.test.store.subscribe(

@@ -327,15 +327,19 @@ export class LabService {
 				await this.#runs.flush(session);
 				return { job: this.#jobs.verify({ path: this.library.requirePath(session), branch }) };
 			},
-			"jobs.export": async ({ run, ...request }) => {
+			"jobs.export": async ({ runId, ...request }) => {
 				const { extension, mediaType } = exportFormatInfo[request.format];
-				const name = `${this.#runs.get(run).session}.${extension}`;
+				const name = `${this.#runs.get(runId).session}.${extension}`;
 				return {
-					job: this.#jobs.export({ request: { location: await this.#runs.locateLog(run), request }, name, mediaType }),
+					job: this.#jobs.export({
+						request: { location: await this.#runs.locateLog(runId), request },
+						name,
+						mediaType,
+					}),
 				};
 			},
 			"jobs.coupling": () => ({ job: this.#jobs.coupling() }),
-			"jobs.cancel": async ({ job }) => ({ job: await this.#jobs.cancel(job) }),
+			"jobs.cancel": async ({ jobId }) => ({ job: await this.#jobs.cancel(jobId) }),
 		};
 	}
 }

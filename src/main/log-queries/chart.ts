@@ -29,7 +29,7 @@ function applyToFolds(folds: readonly ValueFold[], event: StoredEvent): void {
 	for (const fold of folds) if (fold.kindIds.has(kind)) fold.onEvent(event.words, event.start, event.index);
 }
 
-type ChartRequest = Omit<CallRequest<"log.chart">, "run">;
+type ChartRequest = Omit<CallRequest<"log.chart">, "runId">;
 
 /** The values of one expression over consecutive periods. */
 class Curve {

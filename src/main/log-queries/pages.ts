@@ -14,7 +14,7 @@ import { decodeStoredEvent } from "../session-store/stored-event.ts";
 import { type ScanContext, scanInSlices } from "./sliced-scan.ts";
 
 export type EventPage = CallReply<"log.events">;
-export type PageRequest = Omit<CallRequest<"log.events">, "run">;
+export type PageRequest = Omit<CallRequest<"log.events">, "runId">;
 
 /** Scan limit per page. A search with few matches continues from `nextIndex`. */
 const scanEventsMax = 200_000;

@@ -27,7 +27,7 @@ export type LogCall = Exclude<CallName & `log.${string}`, "log.compare">;
 /** The contract's log calls, with the run id replaced by the `location` of its log. */
 type LogQueries = {
 	readonly [Call in LogCall]: {
-		readonly params: { readonly location: LogLocation; readonly request: Omit<CallRequest<Call>, "run"> };
+		readonly params: { readonly location: LogLocation; readonly request: Omit<CallRequest<Call>, "runId"> };
 		readonly result: CallReply<Call>;
 	};
 };
@@ -172,7 +172,7 @@ interface OtherQueries {
 	readonly export: {
 		readonly params: {
 			readonly location: LogLocation;
-			readonly request: Omit<CallRequest<"jobs.export">, "run">;
+			readonly request: Omit<CallRequest<"jobs.export">, "runId">;
 			readonly target: string;
 		};
 		readonly result: { readonly bytes: number };

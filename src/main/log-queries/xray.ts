@@ -162,7 +162,10 @@ class XrayScan {
 }
 
 /** @param request its `fromUs` must not be later than the start of the request */
-export async function computeXray(context: ScanContext, request: Omit<CallRequest<"log.xray">, "run">): Promise<Xray> {
+export async function computeXray(
+	context: ScanContext,
+	request: Omit<CallRequest<"log.xray">, "runId">,
+): Promise<Xray> {
 	const scan = new XrayScan(request);
 	let scannedCount = 0;
 	let scannedAfterCount = 0;

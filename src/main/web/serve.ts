@@ -74,7 +74,7 @@ async function openFile(service: LabService, path: string): Promise<void> {
 		else service.pushFromHost("openSession", { session: await service.importSession(path) });
 	} catch (error) {
 		service.pushFromHost("notice", {
-			run: null,
+			runId: null,
 			tone: "warning",
 			text: `${path} could not be opened.`,
 			error: service.errors.toView(error),

@@ -71,7 +71,7 @@ export class Desktop {
 			} catch (error) {
 				this.#recent.remove(path);
 				this.#pushToActiveWindow("notice", {
-					run: null,
+					runId: null,
 					tone: "warning",
 					text: `${path} could not be opened.`,
 					error: this.#service.errors.toView(error),

@@ -102,7 +102,7 @@ export class AppController implements AppHost {
 	// --- screens
 
 	show(run: RunView, message = ""): void {
-		if (message !== "") this.notify("note", message, { run: run.run });
+		if (message !== "") this.notify("note", message, { runId: run.id });
 		void this.openRun(run);
 	}
 
@@ -123,7 +123,7 @@ export class AppController implements AppHost {
 				previous.close();
 			}
 			this.beside.close();
-			this.store.set({ current: opened, isExploring: true, notices: noticesForRun(this.state.notices, run.run) });
+			this.store.set({ current: opened, isExploring: true, notices: noticesForRun(this.state.notices, run.id) });
 			document.title = `${opened.plan.title} · ${strings.app.name}`;
 		} catch (error) {
 			this.fail(error);
@@ -202,9 +202,9 @@ export class AppController implements AppHost {
 	}
 
 	/** Ends a run, whether or not a window shows it. */
-	async endRun({ run, session }: RunView): Promise<void> {
-		const ended = await this.attempt(this.client.call("runs.stop", { run }));
-		if (ended !== undefined && this.state.current?.id !== run) this.notify("note", strings.run.endedByUser(session));
+	async endRun({ id: runId, session }: RunView): Promise<void> {
+		const ended = await this.attempt(this.client.call("runs.stop", { runId }));
+		if (ended !== undefined && this.state.current?.id !== runId) this.notify("note", strings.run.endedByUser(session));
 	}
 
 	// --- host interface for runs and lessons
@@ -254,18 +254,20 @@ export class AppController implements AppHost {
 	#listen(): void {
 		const { client } = this;
 		client.onClose((error) => this.store.set({ connection: "lost", disconnectReason: error.message }));
-		const findController = (run: string): RunController | undefined =>
-			[this.state.current, this.state.beside?.other].find((controller) => controller?.id === run) ?? undefined;
-		client.on("status", (status) => findController(status.run.run)?.onStatus(status));
-		client.on("reading", ({ run, done, total }) => findController(run)?.onReading(done, total));
-		client.on("paused", (paused) => findController(paused.run)?.onPaused(paused));
-		client.on("lines", ({ run, lines }) => findController(run)?.onLines(lines));
+		const findController = (runId: string): RunController | undefined =>
+			[this.state.current, this.state.beside?.other].find((controller) => controller?.id === runId) ?? undefined;
+		client.on("status", (status) => findController(status.run.id)?.onStatus(status));
+		client.on("reading", ({ runId, done, total }) => findController(runId)?.onReading(done, total));
+		client.on("paused", (paused) => findController(paused.runId)?.onPaused(paused));
+		client.on("lines", ({ runId, lines }) => findController(runId)?.onLines(lines));
 		client.on("run", ({ run }) => {
 			if (run.isScratch !== true)
-				this.store.set({ runs: [...this.state.runs.filter((other) => other.run !== run.run), run] });
-			findController(run.run)?.onRun(run);
+				this.store.set({ runs: [...this.state.runs.filter((other) => other.id !== run.id), run] });
+			findController(run.id)?.onRun(run);
 		});
-		client.on("runClosed", ({ run }) => this.store.set({ runs: this.state.runs.filter((other) => other.run !== run) }));
+		client.on("runClosed", ({ runId }) =>
+			this.store.set({ runs: this.state.runs.filter((other) => other.id !== runId) }),
+		);
 		client.on("notice", ({ tone, text, error }) => this.notify(tone, text, error ?? {}));
 		client.on("openSession", ({ session }) => void this.openSession(session));
 		client.on("ownLab", ({ lab, isOpened }) => this.showOwnLab(lab, { isOpened }));

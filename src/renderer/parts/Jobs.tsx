@@ -29,7 +29,7 @@ export function Jobs(): ReactElement {
 				const { state, file, done, total } = job;
 				const hasFailed = state === "failed" || job.verdict?.result === "differs";
 				return (
-					<div key={job.job} className={hasFailed ? "notice fault" : `notice work ${state}`}>
+					<div key={job.id} className={hasFailed ? "notice fault" : `notice work ${state}`}>
 						<div>
 							<p>{jobText(job)}</p>
 							{state === "running" && (
@@ -45,7 +45,7 @@ export function Jobs(): ReactElement {
 							type="button"
 							className="button quiet icon"
 							aria-label={state === "running" ? strings.app.cancel : strings.app.dismiss}
-							onClick={() => app.jobs.dismiss(job.job)}
+							onClick={() => app.jobs.dismiss(job.id)}
 						>
 							<X size={15} aria-hidden="true" />
 						</button>

@@ -41,17 +41,17 @@ export class Jobs {
 	async export(request: CallRequest<"jobs.export">): Promise<void> {
 		const started = await this.#messages.attempt(this.#client.call("jobs.export", request));
 		if (started === undefined) return;
-		this.#unsavedExports.add(started.job.job);
+		this.#unsavedExports.add(started.job.id);
 		this.#onJob(started.job);
-		this.#saveExport(started.job.job);
+		this.#saveExport(started.job.id);
 	}
 
 	/** Cancels a running job, which stays listed as cancelled, or removes a finished one. */
-	dismiss(job: string): void {
+	dismiss(jobId: string): void {
 		const { jobs } = this.#store.get();
-		const existing = jobs.find((other) => other.job === job);
-		if (existing?.state === "running") void this.#messages.attempt(this.#client.call("jobs.cancel", { job }));
-		else this.#store.set({ jobs: jobs.filter((other) => other.job !== job) });
+		const existing = jobs.find((other) => other.id === jobId);
+		if (existing?.state === "running") void this.#messages.attempt(this.#client.call("jobs.cancel", { jobId }));
+		else this.#store.set({ jobs: jobs.filter((other) => other.id !== jobId) });
 	}
 
 	/** @returns the outcome, or undefined after a failure, which has been reported */
@@ -68,19 +68,19 @@ export class Jobs {
 	}
 
 	/** Saves this window's export once it is ready. The row stays for a while so that the user can save again. */
-	#saveExport(job: string): void {
-		const file = this.#store.get().jobs.find((other) => other.job === job)?.file;
-		if (file == null || !this.#unsavedExports.delete(job)) return;
+	#saveExport(jobId: string): void {
+		const file = this.#store.get().jobs.find((other) => other.id === jobId)?.file;
+		if (file == null || !this.#unsavedExports.delete(jobId)) return;
 		void this.save(file.ticket).then((outcome) => {
-			if (outcome === "saved" || outcome === "download") setTimeout(() => this.dismiss(job), noteDurationMs);
+			if (outcome === "saved" || outcome === "download") setTimeout(() => this.dismiss(jobId), noteDurationMs);
 		});
 	}
 
 	#onJob(job: JobView): void {
 		const { jobs } = this.#store.get();
-		const existing = jobs.find((other) => other.job === job.job);
+		const existing = jobs.find((other) => other.id === job.id);
 		if (existing !== undefined && existing.state !== "running" && job.state === "running") return;
-		this.#store.set({ jobs: [...jobs.filter((other) => other.job !== job.job), job] });
-		this.#saveExport(job.job);
+		this.#store.set({ jobs: [...jobs.filter((other) => other.id !== job.id), job] });
+		this.#saveExport(job.id);
 	}
 }

@@ -24,8 +24,8 @@ export class Messages {
 
 	notify(tone: Notice["tone"], text: string, details: Partial<Notice> = {}): void {
 		const id = ++this.#lastId;
-		const { kept = "", advice = "", run, isOfDialog, action } = details;
-		const notice: Notice = { id, tone, text, kept, advice, run, isOfDialog, action };
+		const { kept = "", advice = "", runId, isOfDialog, action } = details;
+		const notice: Notice = { id, tone, text, kept, advice, runId, isOfDialog, action };
 		this.#store.set({ notices: withNotice(this.#store.get().notices, notice) });
 		if (tone === "note") this.#dismissLater(id);
 	}

@@ -7,7 +7,7 @@ import { removeStaleNotices } from "./stale-notices.ts";
 
 const error = (id: number): Notice => ({ id, tone: "fault", text: `error ${id}`, kept: "", advice: "" });
 const job = (kind: JobView["kind"], state: JobView["state"]): JobView =>
-	({ job: `${kind} ${state}`, kind, state }) as JobView;
+	({ id: `${kind} ${state}`, kind, state }) as JobView;
 
 test("leaving a screen removes the errors and finished jobs that it showed, but not those that the navigation caused", () => {
 	const jobs = [job("export", "done"), job("verify", "failed"), job("export", "running"), job("coupling", "done")];

@@ -38,7 +38,7 @@ describe("notice retention", () => {
 });
 
 test("a run's notices are removed when it is no longer shown, and global notices stay", () => {
-	const runNotice: Notice = { ...note, id: 1, run: "r1" };
+	const runNotice: Notice = { ...note, id: 1, runId: "r1" };
 	const globalNotice: Notice = { ...note, id: 2 };
 	expect(noticesForRun([runNotice, globalNotice], "r1")).toEqual([runNotice, globalNotice]);
 	expect(noticesForRun([runNotice, globalNotice], "r2")).toEqual([globalNotice]);

@@ -13,7 +13,7 @@ export interface Notice extends NoticeContent {
 	/** A button that resolves the problem and dismisses the notice. */
 	readonly action?: { readonly label: string; perform(): void } | undefined;
 	/** The notice is removed when this run is no longer shown. Unset for global notices. */
-	readonly run?: string | undefined;
+	readonly runId?: string | undefined;
 	/** Shown only inside the open dialog and removed with it. */
 	readonly isOfDialog?: boolean | undefined;
 }
@@ -43,8 +43,8 @@ export function withoutDialogNotices(notices: readonly Notice[]): readonly Notic
 	return remaining.length === notices.length ? notices : remaining;
 }
 
-/** Removes the notices that belong to a run other than `run`. */
-export function noticesForRun(notices: readonly Notice[], run: string | null): readonly Notice[] {
-	const remaining = notices.filter((notice) => notice.run === undefined || notice.run === run);
+/** Removes the notices that belong to a run other than `runId`. */
+export function noticesForRun(notices: readonly Notice[], runId: string | null): readonly Notice[] {
+	const remaining = notices.filter((notice) => notice.runId === undefined || notice.runId === runId);
 	return remaining.length === notices.length ? notices : remaining;
 }

@@ -16,7 +16,7 @@ export const sweepPageRowsMax = 1_000;
 /** A hash of the lab, the specification and the simulator. Batches with the same id have the same results. */
 const batchId = z.string().regex(/^[0-9a-f]{64}$/);
 /** The latest job that worked on a batch. It has no id if it ran before Quorate was last closed. */
-const batchJobView = jobView.pick({ state: true, error: true }).extend({ job: jobId.nullable() });
+const batchJobView = jobView.pick({ state: true, error: true }).extend({ jobId: jobId.nullable() });
 export type BatchJobView = Infer<typeof batchJobView>;
 
 const batchFields = { batch: batchId, job: batchJobView, warnings: list(text(100_000), 1_000) };
@@ -37,13 +37,13 @@ const startReply = z.strictObject({ batch: batchId });
 
 export const batchCalls = {
 	/** The same sweep again joins the running job, continues after the finished runs, or has its results at once. */
-	"sweeps.start": { request: z.strictObject({ run: runId, spec: sweepSpec }), reply: startReply },
+	"sweeps.start": { request: z.strictObject({ runId, spec: sweepSpec }), reply: startReply },
 	/**
 	 * The latest sweep of the run's lab, with one page of rows. The page follows the `known` rows if they are of this
 	 * sweep.
 	 */
 	"sweeps.read": {
-		request: z.strictObject({ run: runId, known: z.strictObject({ batch: batchId, rowCount: count }).nullable() }),
+		request: z.strictObject({ runId, known: z.strictObject({ batch: batchId, rowCount: count }).nullable() }),
 		reply: z.strictObject({ sweep: sweepView.nullable(), rows: list(sweepRow, sweepPageRowsMax) }),
 	},
 	/** Repeats one run of a sweep to its end, in a new session. */
@@ -53,17 +53,17 @@ export const batchCalls = {
 
 	/** The checks and kinds of faults that this search would use, with its defaults resolved. */
 	"searches.preview": {
-		request: z.strictObject({ run: runId, spec: searchSpec }),
+		request: z.strictObject({ runId, spec: searchSpec }),
 		reply: z.strictObject({
 			checks: list(z.strictObject({ id: text(1_024), shows: text(100_000) }), 10_000),
 			kinds: list(z.enum(faultKinds), faultKinds.length),
 		}),
 	},
 	/** Repeated like `sweeps.start`. */
-	"searches.start": { request: z.strictObject({ run: runId, spec: searchSpec }), reply: startReply },
+	"searches.start": { request: z.strictObject({ runId, spec: searchSpec }), reply: startReply },
 	/** The latest search of the run's lab. */
 	"searches.read": {
-		request: z.strictObject({ run: runId }),
+		request: z.strictObject({ runId }),
 		reply: z.strictObject({ search: searchView.nullable() }),
 	},
 	/** Repeats the failure in a new session, and pauses just after the violation. */
@@ -74,7 +74,7 @@ export const batchCalls = {
 	 * first seed.
 	 */
 	"tests.start": {
-		request: z.strictObject({ run: runId, spec: searchSpec }),
+		request: z.strictObject({ runId, spec: searchSpec }),
 		reply: z.strictObject({ test: searchView }),
 	},
 	/** Works after the run has been replaced. */

@@ -39,7 +39,7 @@ import { detail, messageShapes, messageType, plan, runView, speed } from "./view
 export const contractVersion = 4;
 
 const commandLine = z.string().min(1).max(4_096);
-const runRequest = z.strictObject({ run: runId });
+const runRequest = z.strictObject({ runId });
 /** A lab that is not built in: the one stored with a run, or a user's lab file. */
 const labSource = z.union([runId, ownLabId]);
 /** Options that only a search sets. A new run that is like its result keeps them. */
@@ -175,7 +175,7 @@ export const calls = {
 	 */
 	"runs.fork": {
 		request: z.strictObject({
-			run: runId,
+			runId,
 			atUs: timeUs,
 			/** Command lines without a time, applied at `atUs`. */
 			commands: list(commandLine, 100),
@@ -202,10 +202,10 @@ export const calls = {
 	"runs.stepEvent": { request: runRequest, reply: emptyObject },
 	/** Advances until a message is delivered. */
 	"runs.stepMessage": { request: runRequest, reply: emptyObject },
-	"runs.setSpeed": { request: z.strictObject({ run: runId, speed }), reply: emptyObject },
+	"runs.setSpeed": { request: z.strictObject({ runId, speed }), reply: emptyObject },
 	/** Plays until `untilUs` or `waitFor`, whichever comes first, and pauses. */
 	"runs.runUntil": {
-		request: z.strictObject({ run: runId, untilUs: timeUs.nullable(), waitFor: waitFor.nullable() }),
+		request: z.strictObject({ runId, untilUs: timeUs.nullable(), waitFor: waitFor.nullable() }),
 		reply: emptyObject,
 	},
 	"runs.toEnd": { request: runRequest, reply: emptyObject },
@@ -214,7 +214,7 @@ export const calls = {
 	 * @returns its time, its canonical form, and the reason if it was rejected (otherwise empty)
 	 */
 	"runs.command": {
-		request: z.strictObject({ run: runId, line: commandLine, atUs: timeUs.nullable() }),
+		request: z.strictObject({ runId, line: commandLine, atUs: timeUs.nullable() }),
 		reply: z.strictObject({ atUs: timeUs, line: text(65_536), refusal: text(65_536) }),
 	},
 
@@ -232,7 +232,7 @@ export const calls = {
 	 * of a live run.
 	 */
 	"nodes.inspect": {
-		request: z.strictObject({ run: runId, node: nodeIndex, atUs: timeUs.nullable() }),
+		request: z.strictObject({ runId, node: nodeIndex, atUs: timeUs.nullable() }),
 		reply: z.strictObject({
 			atUs: timeUs,
 			/** Memory by service, as plain data; null if the node is down. */
@@ -336,7 +336,7 @@ export const calls = {
 	/** Null filters match everything. */
 	"jobs.export": {
 		request: z.strictObject({
-			run: runId,
+			runId,
 			format: z.enum(exportFormats),
 			fromUs: timeUs.nullable(),
 			toUs: timeUs.nullable(),
@@ -363,7 +363,7 @@ export const calls = {
 	},
 	/** Benchmarks shared memory against message passing on this computer. Joins a measurement in progress. */
 	"jobs.coupling": { request: z.strictObject({}), reply: z.strictObject({ job: jobView }) },
-	"jobs.cancel": { request: z.strictObject({ job: jobId }), reply: z.strictObject({ job: jobView }) },
+	"jobs.cancel": { request: z.strictObject({ jobId }), reply: z.strictObject({ job: jobView }) },
 
 	/** Writes an unexpected window error to the log; `advice` names the log file. */
 	"errors.report": {

@@ -85,7 +85,7 @@ describe("LabClient", () => {
 
 	test("a rejected call preserves the error's code and details", async () => {
 		const { transport, client } = connect();
-		const call = client.call("runs.play", { run: "r1" });
+		const call = client.call("runs.play", { runId: "r1" });
 		transport.receive({
 			kind: "refusal",
 			id: 1,
@@ -116,12 +116,12 @@ describe("LabClient", () => {
 
 	test("an invalid request is not sent, and an invalid reply rejects the call", async () => {
 		const { transport, client } = connect();
-		expect(await expectRejection(client.call("runs.play", { run: "../r1" }))).toMatchObject({
+		expect(await expectRejection(client.call("runs.play", { runId: "../r1" }))).toMatchObject({
 			code: "request-invalid",
 		});
 		expect(transport.sent).toHaveLength(1);
 		const call = client.call("runs.list", {});
-		transport.receive({ kind: "reply", id: 1, reply: { runs: [{ run: "r1" }] } });
+		transport.receive({ kind: "reply", id: 1, reply: { runs: [{ id: "r1" }] } });
 		expect(await expectRejection(call)).toMatchObject({ code: "internal" });
 	});
 
@@ -144,12 +144,12 @@ describe("LabClient", () => {
 	test("delivers valid pushes until the listener unsubscribes", () => {
 		const { transport, client } = connect();
 		const received: string[] = [];
-		const unsubscribe = client.on("runClosed", ({ run }) => received.push(run));
-		transport.receive({ kind: "push", push: "runClosed", content: { run: "r1" } });
+		const unsubscribe = client.on("runClosed", ({ runId }) => received.push(runId));
+		transport.receive({ kind: "push", push: "runClosed", content: { runId: "r1" } });
 		transport.receive({ kind: "push", push: "runClosed", content: { run: "?" } });
 		transport.receive({ kind: "push", push: "__proto__", content: {} });
 		unsubscribe();
-		transport.receive({ kind: "push", push: "runClosed", content: { run: "r2" } });
+		transport.receive({ kind: "push", push: "runClosed", content: { runId: "r2" } });
 		expect(received).toEqual(["r1"]);
 	});
 });

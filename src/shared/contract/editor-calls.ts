@@ -29,7 +29,7 @@ const labOrigin = z.discriminatedUnion("kind", [
 	/** A lab of `labs.list`, shipped or from the library. */
 	z.strictObject({ kind: z.literal("listed"), lab: labId }),
 	/** The lab stored with a run or an opened session. */
-	z.strictObject({ kind: z.literal("run"), run: runId }),
+	z.strictObject({ kind: z.literal("run"), runId }),
 ]);
 
 const programPath = text(programLimits.pathChars).refine((path) => findPathProblem(path) === undefined);
@@ -161,7 +161,7 @@ export const editorCalls = {
 	"editor.restore": { request: z.strictObject({ trashed: trashId }), reply: z.strictObject({ lab: labId }) },
 	/** The commands that users gave in a run and that took effect, as scenario lines such as `6.25s crash web-3`. */
 	"editor.scenario": {
-		request: z.strictObject({ run: runId }),
+		request: z.strictObject({ runId }),
 		reply: z.strictObject({ lines: list(text(65_536), 100_000) }),
 	},
 

@@ -44,7 +44,7 @@ export const lessonCalls = {
 	 */
 	"log.chart": {
 		request: z.strictObject({
-			run: runId,
+			runId,
 			fromUs: timeUs,
 			toUs: timeUs,
 			points: z.int().min(1).max(200),

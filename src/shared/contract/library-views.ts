@@ -124,7 +124,7 @@ export const noteView = z.strictObject({
 
 const jobStates = ["running", "done", "failed", "cancelled"] as const;
 export const jobView = z.strictObject({
-	job: jobId,
+	id: jobId,
 	kind: z.enum(["verify", "export", "coupling", "sweep", "search", "test"]),
 	state: z.enum(jobStates),
 	/** Progress, such as events processed, out of `total`. */

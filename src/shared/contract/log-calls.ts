@@ -45,7 +45,7 @@ export const logCalls = {
 	 */
 	"log.events": {
 		request: z.strictObject({
-			run: runId,
+			runId,
 			fromIndex: index.nullable(),
 			toIndex: index.nullable(),
 			fromUs: timeUs.nullable(),
@@ -60,7 +60,7 @@ export const logCalls = {
 	},
 	/** One event and its immediate causal neighbours. */
 	"log.event": {
-		request: z.strictObject({ run: runId, index }),
+		request: z.strictObject({ runId, index }),
 		reply: z.strictObject({
 			page: eventPage,
 			neighbours: list(
@@ -80,7 +80,7 @@ export const logCalls = {
 	 * projection/causal-cone.ts.
 	 */
 	"log.causality": {
-		request: z.strictObject({ run: runId, index, limit: z.int().min(1).max(20_000) }),
+		request: z.strictObject({ runId, index, limit: z.int().min(1).max(20_000) }),
 		reply: z.strictObject({
 			past: list(index, 20_000),
 			future: list(index, 20_000),
@@ -96,7 +96,7 @@ export const logCalls = {
 	 * requested order.
 	 */
 	"log.density": {
-		request: z.strictObject({ run: runId, ...range, buckets: z.int().min(1).max(bucketsMax), nodes: nodeFilter }),
+		request: z.strictObject({ runId, ...range, buckets: z.int().min(1).max(bucketsMax), nodes: nodeFilter }),
 		reply: z.strictObject({
 			fromUs: timeUs,
 			/** May be a fraction. */
@@ -116,17 +116,17 @@ export const logCalls = {
 	},
 	/** Messages that were in flight at any time within the range. */
 	"log.messages": {
-		request: z.strictObject({ run: runId, ...range, nodes: nodeFilter, limit: z.int().min(1).max(5_000) }),
+		request: z.strictObject({ runId, ...range, nodes: nodeFilter, limit: z.int().min(1).max(5_000) }),
 		reply: z.strictObject({ messages: list(arrowView, 5_000), truncated: z.boolean() }),
 	},
 	/** The state after all events up to and including `atUs`. */
-	"log.view": { request: z.strictObject({ run: runId, atUs: timeUs }), reply: stateView },
+	"log.view": { request: z.strictObject({ runId, atUs: timeUs }), reply: stateView },
 	/**
 	 * The fact table at `atUs`: the latest value per name, node and key, oldest first. Null means the end of the log, or
 	 * the present of a live run.
 	 */
 	"log.board": {
-		request: z.strictObject({ run: runId, atUs: timeUs.nullable(), names: list(index, 256) }),
+		request: z.strictObject({ runId, atUs: timeUs.nullable(), names: list(index, 256) }),
 		reply: z.strictObject({ atUs: timeUs, entries: list(factEntryView, queryEntriesMax), omitted: count }),
 	},
 	/**
@@ -135,23 +135,23 @@ export const logCalls = {
 	 * it.
 	 */
 	"log.step": {
-		request: z.strictObject({ run: runId, atUs: timeUs, index: index.nullable(), node: nodeIndex.nullable() }),
+		request: z.strictObject({ runId, atUs: timeUs, index: index.nullable(), node: nodeIndex.nullable() }),
 		reply: stepReply,
 	},
 	"log.traces": {
 		/** Selects requests that started in the range. `order` sorts them or restricts them to failed ones. */
-		request: z.strictObject({ run: runId, ...range, order: z.enum(traceOrders), limit: z.int().min(1).max(500) }),
+		request: z.strictObject({ runId, ...range, order: z.enum(traceOrders), limit: z.int().min(1).max(500) }),
 		/** @property count total including omitted traces; a lower bound if `truncated` */
 		reply: z.strictObject({ traces: list(traceSummary, 500), count, truncated: z.boolean() }),
 	},
 	"log.spans": {
-		request: z.strictObject({ run: runId, traceNode: z.int(), traceSequence: z.int() }),
+		request: z.strictObject({ runId, traceNode: z.int(), traceSequence: z.int() }),
 		/** @property messages the trace's messages, in send order */
 		reply: z.strictObject({ spans: list(spanView, 2_000), messages: list(arrowView, 2_000), truncated: z.boolean() }),
 	},
 	/** The nodes involved in a request and the work that each did for it, up to `toUs`. */
 	"log.xray": {
-		request: z.strictObject({ run: runId, traceNode: z.int(), traceSequence: z.int(), ...range }),
+		request: z.strictObject({ runId, traceNode: z.int(), traceSequence: z.int(), ...range }),
 		reply: z.strictObject({
 			/** In order of first involvement. */
 			machines: list(
@@ -176,7 +176,7 @@ export const logCalls = {
 	},
 	/** Time series for charts, with `points` samples each. NaN marks a sample without data. */
 	"log.series": {
-		request: z.strictObject({ run: runId, ...range, points: z.int().min(1).max(pointsMax), nodes: nodeFilter }),
+		request: z.strictObject({ runId, ...range, points: z.int().min(1).max(pointsMax), nodes: nodeFilter }),
 		reply: z.strictObject({
 			fromUs: timeUs,
 			stepUs: z.number().min(0),
@@ -197,7 +197,7 @@ export const logCalls = {
 	},
 	/** Each node's wall clock at the times `fromUs + i * stepUs`: 64-bit floats, one row per node. */
 	"log.clocks": {
-		request: z.strictObject({ run: runId, ...range, points: z.int().min(2).max(512), nodes: nodeFilter }),
+		request: z.strictObject({ runId, ...range, points: z.int().min(2).max(512), nodes: nodeFilter }),
 		reply: z.strictObject({
 			fromUs: timeUs,
 			stepUs: z.number().min(0),
@@ -208,7 +208,7 @@ export const logCalls = {
 	},
 	/** Finds the first event in which two runs differ. */
 	"log.compare": {
-		request: z.strictObject({ run: runId, other: runId }),
+		request: z.strictObject({ runId, otherRunId: runId }),
 		reply: z.strictObject({
 			/** Length of the common prefix. */
 			sameEvents: count,

@@ -23,20 +23,20 @@ export const pushes = {
 		now: stateView,
 	}),
 	/** Descriptions of notable events of a watched run. */
-	lines: z.strictObject({ run: runId, lines: list(lineView, 1_000), omitted: count }),
+	lines: z.strictObject({ runId, lines: list(lineView, 1_000), omitted: count }),
 	/**
 	 * The run has paused: on request (`asked`), at the target time (`until`), on a stop condition (`predicate`), or after
 	 * a step.
 	 */
-	paused: z.strictObject({ run: runId, virtualUs: timeUs, reason: z.enum(["asked", "until", "predicate", "step"]) }),
+	paused: z.strictObject({ runId, virtualUs: timeUs, reason: z.enum(["asked", "until", "predicate", "step"]) }),
 	/** A run was created, ended, failed or committed more events. Sent to every window. */
 	run: z.strictObject({ run: runView }),
-	runClosed: z.strictObject({ run: runId }),
+	runClosed: z.strictObject({ runId }),
 	/**
 	 * Progress, in events, of the first scan of a log for a query from this window. In the last push, `done` equals
 	 * `total`.
 	 */
-	reading: z.strictObject({ run: runId, done: count, total: count }),
+	reading: z.strictObject({ runId, done: count, total: count }),
 	job: z.strictObject({ job: jobView }),
 	/** Progress of `assignments.make` (seeds tested) or `marking.run` (hand-ins marked). */
 	making: z.strictObject({ done: count, total: count }),
@@ -44,7 +44,7 @@ export const pushes = {
 	library: emptyObject,
 	/** An unsolicited message for the user, such as a watchdog intervention or a full disk. */
 	notice: z.strictObject({
-		run: runId.nullable(),
+		runId: runId.nullable(),
 		tone: z.enum(["note", "warning", "fault"]),
 		text: text(4_096),
 		error: errorView.nullable(),

@@ -93,7 +93,7 @@ const runModes = ["running", "paused", "ended", "failed"] as const;
 
 /** A live or recorded run. */
 export const runView = z.strictObject({
-	run: runId,
+	id: runId,
 	kind: z.enum(runKinds),
 	mode: z.enum(runModes),
 	/** The session that it is recorded in. */

@@ -88,9 +88,9 @@ function sweepHandlers({
 }: BatchDependencies): CallHandlers<BatchCall & `sweeps.${string}`> {
 	const sweeps = new BatchList(dependencies, sweepWork(fileReader));
 	return {
-		"sweeps.start": async ({ run, spec }) => ({ batch: (await sweeps.start(runs.get(run), spec)).id }),
-		"sweeps.read": async ({ run, known }) => {
-			const latest = await sweeps.latestOf(runs.get(run));
+		"sweeps.start": async ({ runId, spec }) => ({ batch: (await sweeps.start(runs.get(runId), spec)).id }),
+		"sweeps.read": async ({ runId, known }) => {
+			const latest = await sweeps.latestOf(runs.get(runId));
 			if (latest === undefined) return { sweep: null, rows: [] };
 			const { id, job, setup, state } = latest;
 			const from = known?.batch === id ? known.rowCount : 0;
@@ -139,13 +139,13 @@ function searchHandlers({
 }: BatchDependencies): CallHandlers<BatchCall & `searches.${string}`> {
 	const searches = new BatchList(dependencies, searchWork(fileReader));
 	return {
-		"searches.preview": async ({ run, spec }) => {
-			const { checks, space } = await fileReader.query("prepareSearch", { lab: labOf(runs.get(run)), spec });
+		"searches.preview": async ({ runId, spec }) => {
+			const { checks, space } = await fileReader.query("prepareSearch", { lab: labOf(runs.get(runId)), spec });
 			return { checks: checks.map(({ id, shows }) => ({ id, shows })), kinds: space.kinds };
 		},
-		"searches.start": async ({ run, spec }) => ({ batch: (await searches.start(runs.get(run), spec)).id }),
-		"searches.read": async ({ run }) => {
-			const latest = await searches.latestOf(runs.get(run));
+		"searches.start": async ({ runId, spec }) => ({ batch: (await searches.start(runs.get(runId), spec)).id }),
+		"searches.read": async ({ runId }) => {
+			const latest = await searches.latestOf(runs.get(runId));
 			return { search: latest === undefined ? null : toSearchView(latest) };
 		},
 		"searches.open": async ({ batch, speed }) => {
@@ -177,7 +177,7 @@ function testHandlers({
 }: BatchDependencies): CallHandlers<BatchCall & `tests.${string}`> {
 	const tests = new BatchList({ ...dependencies, saved: null }, { ...searchWork(fileReader), kind: "test" });
 	return {
-		"tests.start": async ({ run, spec }) => ({ test: toSearchView(await tests.start(runs.get(run), spec)) }),
+		"tests.start": async ({ runId, spec }) => ({ test: toSearchView(await tests.start(runs.get(runId), spec)) }),
 		"tests.read": ({ batch }) => ({ test: toSearchView(tests.get(batch)) }),
 	};
 }

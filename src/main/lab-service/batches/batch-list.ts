@@ -127,7 +127,7 @@ export class BatchList<Setup extends SetupBase, State> {
 		const saved = await this.#dependencies.saved?.read(this.#work.kind, lab.text);
 		if (saved?.kind !== this.#work.kind || saved.id !== this.#idOf(lab, saved.spec)) return;
 		const setup = await this.#work.prepare(lab, saved.spec);
-		const job = { job: null, state: saved.isDone ? "done" : "cancelled", error: null } as const;
+		const job = { jobId: null, state: saved.isDone ? "done" : "cancelled", error: null } as const;
 		if (this.#batchesOf(lab).length === 0) this.#retain({ id: saved.id, setup, state: saved.state as State, job });
 	}
 
@@ -142,7 +142,7 @@ export class BatchList<Setup extends SetupBase, State> {
 				?.write(setup.lab.text, { kind, id, isDone: !context.signal.aborted, spec: setup.spec, state })
 				.catch(onSaveError);
 		};
-		const summarise = (view: JobView): BatchJobView => ({ job: view.job, state: view.state, error: view.error });
+		const summarise = (view: JobView): BatchJobView => ({ jobId: view.id, state: view.state, error: view.error });
 		const onChange = (view: JobView): void => {
 			batch.job = summarise(view);
 		};

@@ -84,19 +84,19 @@ export class Connection {
 		return [...this.#subscriptionCounts.keys()];
 	}
 
-	watches(run: string): boolean {
-		return this.#subscriptionCounts.has(run);
+	watches(runId: string): boolean {
+		return this.#subscriptionCounts.has(runId);
 	}
 
-	watch(run: string): void {
-		this.#subscriptionCounts.set(run, (this.#subscriptionCounts.get(run) ?? 0) + 1);
+	watch(runId: string): void {
+		this.#subscriptionCounts.set(runId, (this.#subscriptionCounts.get(runId) ?? 0) + 1);
 	}
 
 	/** Undoes one `watch`. */
-	unwatch(run: string): void {
-		const count = (this.#subscriptionCounts.get(run) ?? 0) - 1;
-		if (count > 0) this.#subscriptionCounts.set(run, count);
-		else this.#subscriptionCounts.delete(run);
+	unwatch(runId: string): void {
+		const count = (this.#subscriptionCounts.get(runId) ?? 0) - 1;
+		if (count > 0) this.#subscriptionCounts.set(runId, count);
+		else this.#subscriptionCounts.delete(runId);
 	}
 
 	/** Marks the connection as closed and aborts its pending calls. */

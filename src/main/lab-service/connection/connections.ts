@@ -7,13 +7,13 @@ export class Connections {
 	/** The window that started each scratch run (a lesson's temporary run), by run id. */
 	readonly scratchOwners = new Map<string, Connection>();
 
-	isWatched(run: string): boolean {
-		for (const connection of this.all) if (connection.watches(run)) return true;
+	isWatched(runId: string): boolean {
+		for (const connection of this.all) if (connection.watches(runId)) return true;
 		return false;
 	}
 
-	pushToWatchers<Name extends PushName>(run: string, push: Name, content: Push<Name>): void {
-		for (const connection of this.all) if (connection.watches(run)) connection.push(push, content);
+	pushToWatchers<Name extends PushName>(runId: string, push: Name, content: Push<Name>): void {
+		for (const connection of this.all) if (connection.watches(runId)) connection.push(push, content);
 	}
 
 	broadcast<Name extends PushName>(push: Name, content: Push<Name>): void {

@@ -109,9 +109,9 @@ export class LabEditor {
 			"editor.locateProgram": async ({ place, path }) => ({ path: await this.#labs.locateProgram(place, path) }),
 			"editor.trash": async ({ lab }) => ({ trashed: await this.#labs.trash(lab).finally(onChange) }),
 			"editor.restore": async ({ trashed }) => ({ lab: await this.#labs.restore(trashed).finally(onChange) }),
-			"editor.scenario": async ({ run }, _, signal) => {
-				const { plan, labText } = runs.get(run);
-				return reader.query("scenario", { location: await runs.locateLog(run), plan, labText }, { signal });
+			"editor.scenario": async ({ runId }, _, signal) => {
+				const { plan, labText } = runs.get(runId);
+				return reader.query("scenario", { location: await runs.locateLog(runId), plan, labText }, { signal });
 			},
 
 			"drafts.list": async () => ({ drafts: await this.#drafts.list().catch(rejectAsUserError) }),
@@ -123,7 +123,7 @@ export class LabEditor {
 
 	async #read(origin: LabOrigin): Promise<LabDocument> {
 		if (origin.kind !== "run") return this.#labs.read(origin);
-		const { scratch, labText, guide } = this.#dependencies.runs.get(origin.run);
+		const { scratch, labText, guide } = this.#dependencies.runs.get(origin.runId);
 		// The lesson decides when its run may be explored.
 		if (scratch !== undefined)
 			throw new QuorateError("usage", "The lab of a lesson cannot be edited", {

@@ -189,7 +189,7 @@ export class Jobs {
 		const id = `j${++this.#lastId}`;
 		const controller = new AbortController();
 		const view: JobView = {
-			job: id,
+			id: id,
 			kind,
 			state: "running",
 			done: 0,

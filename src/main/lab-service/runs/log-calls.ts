@@ -9,10 +9,10 @@ export function logCalls(runs: Runs, reader: ReaderClient): CallHandlers<CallNam
 	/** Runs a log query. A live run is flushed first, so the result covers every event so far. */
 	async function queryLog<Name extends LogCall>(
 		call: Name,
-		{ run, ...request }: CallRequest<Name>,
+		{ runId, ...request }: CallRequest<Name>,
 		options: RequestOptions,
 	): Promise<CallReply<Name>> {
-		const query = { location: await runs.locateLog(run), request };
+		const query = { location: await runs.locateLog(runId), request };
 		return (await reader.query(call, query as unknown as QueryParams<Name>, options)) as CallReply<Name>;
 	}
 
@@ -23,7 +23,7 @@ export function logCalls(runs: Runs, reader: ReaderClient): CallHandlers<CallNam
 		"log.density": (request, connection, signal) =>
 			queryLog("log.density", request, {
 				signal,
-				onProgress: (done, total) => connection.push("reading", { run: request.run, done, total }),
+				onProgress: (done, total) => connection.push("reading", { runId: request.runId, done, total }),
 			}),
 		"log.messages": (request, _, signal) => queryLog("log.messages", request, { signal }),
 		"log.view": (request, _, signal) => queryLog("log.view", request, { signal }),
@@ -34,8 +34,8 @@ export function logCalls(runs: Runs, reader: ReaderClient): CallHandlers<CallNam
 		"log.xray": (request, _, signal) => queryLog("log.xray", request, { signal }),
 		"log.series": (request, _, signal) => queryLog("log.series", request, { signal }),
 		"log.clocks": (request, _, signal) => queryLog("log.clocks", request, { signal }),
-		"log.compare": async ({ run, other }, _, signal) => {
-			const [location, otherLocation] = await Promise.all([runs.locateLog(run), runs.locateLog(other)]);
+		"log.compare": async ({ runId, otherRunId: other }, _, signal) => {
+			const [location, otherLocation] = await Promise.all([runs.locateLog(runId), runs.locateLog(other)]);
 			return reader.query("log.compare", { location, other: otherLocation }, { signal });
 		},
 		"log.chart": (request, _, signal) => queryLog("log.chart", request, { signal }),

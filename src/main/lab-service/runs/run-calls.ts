@@ -36,8 +36,8 @@ export function runCalls({
 			const entry = await runs.start(request, resolveLabSource(request.like));
 			if (entry.scratch !== undefined) {
 				// After a cancelled call or a disconnect, no window knows the run's id.
-				if (signal.aborted) await runs.stop(entry.run);
-				else connections.scratchOwners.set(entry.run, connection);
+				if (signal.aborted) await runs.stop(entry.id);
+				else connections.scratchOwners.set(entry.id, connection);
 			}
 			return runReply(entry);
 		},
@@ -45,12 +45,12 @@ export function runCalls({
 			runs: runs.all.filter(({ scratch }) => scratch === undefined).map((entry) => toRunView(entry)),
 		}),
 		"runs.open": async (request) => runReply(await runs.open(request)),
-		"runs.describe": ({ run }) => {
-			const entry = runs.get(run);
+		"runs.describe": ({ runId }) => {
+			const entry = runs.get(runId);
 			return { run: toRunView(entry), plan: entry.plan, bodies: messageShapesOf(entry.plan) };
 		},
-		"runs.setup": ({ run }) => {
-			const { plan, labText } = runs.get(run);
+		"runs.setup": ({ runId }) => {
+			const { plan, labText } = runs.get(runId);
 			return fileReader.query("setup", { plan, labText });
 		},
 		"runs.again": async (request) => runReply(await runs.rerun(request)),
@@ -60,46 +60,46 @@ export function runCalls({
 			),
 		"runs.fork": async (request) => {
 			const fork = (): Promise<RunEntry> => runs.fork(request);
-			const { session } = runs.get(request.run);
+			const { session } = runs.get(request.runId);
 			// A fork into a separate file only reads this one.
 			const entry = await (request.separate ? fork() : access.withExclusiveAccess(library.pathOf(session), fork));
 			return { ...runReply(entry), refusals: (await entry.live?.forkRejections) ?? [] };
 		},
-		"runs.stop": async ({ run }) => runReply(await runs.stop(run)),
-		"runs.watch": ({ run }, connection) => {
-			const entry = runs.get(run);
-			connection.watch(run);
+		"runs.stop": async ({ runId }) => runReply(await runs.stop(runId)),
+		"runs.watch": ({ runId }, connection) => {
+			const entry = runs.get(runId);
+			connection.watch(runId);
 			const status = entry.live?.status;
 			if (status != null && entry.live !== null) connection.push("status", statusPush(entry, entry.live, status));
 			return {};
 		},
-		"runs.unwatch": ({ run }, connection) => {
-			connection.unwatch(run);
-			runs.onUnwatched(run);
+		"runs.unwatch": ({ runId }, connection) => {
+			connection.unwatch(runId);
+			runs.onUnwatched(runId);
 			return {};
 		},
 
-		"runs.play": ({ run }) => emptyReply(runs.live(run).control.play()),
-		"runs.pause": ({ run }) => emptyReply(runs.live(run).control.pause()),
-		"runs.stepEvent": ({ run }) => emptyReply(runs.live(run).control.stepEvent()),
-		"runs.stepMessage": ({ run }) => emptyReply(runs.live(run).control.stepMessage()),
-		"runs.setSpeed": ({ run, speed }) => emptyReply(runs.live(run).control.setSpeed(speed)),
-		"runs.runUntil": ({ run, untilUs, waitFor }) => {
-			const live = runs.live(run);
+		"runs.play": ({ runId }) => emptyReply(runs.live(runId).control.play()),
+		"runs.pause": ({ runId }) => emptyReply(runs.live(runId).control.pause()),
+		"runs.stepEvent": ({ runId }) => emptyReply(runs.live(runId).control.stepEvent()),
+		"runs.stepMessage": ({ runId }) => emptyReply(runs.live(runId).control.stepMessage()),
+		"runs.setSpeed": ({ runId, speed }) => emptyReply(runs.live(runId).control.setSpeed(speed)),
+		"runs.runUntil": ({ runId, untilUs, waitFor }) => {
+			const live = runs.live(runId);
 			const nodeName = waitFor?.kind === "event" ? waitFor.node : null;
 			if (nodeName !== null && !live.plan.nodes.some(({ name }) => name === nodeName))
 				throw new QuorateError("usage", `Node not found: "${nodeName}"`);
 			return emptyReply(live.control.runUntil({ untilUs, waitFor }));
 		},
-		"runs.toEnd": ({ run }) => {
-			const { scratch, plan } = runs.get(run);
-			const { control } = runs.live(run);
+		"runs.toEnd": ({ runId }) => {
+			const { scratch, plan } = runs.get(runId);
+			const { control } = runs.live(runId);
 			// A scratch run has no end, and would fill the disk.
 			return emptyReply(
 				scratch === undefined ? control.toEnd() : control.runUntil({ untilUs: plan.untilUs, waitFor: null }),
 			);
 		},
-		"runs.command": ({ run, line, atUs }) => runs.live(run).command(line, atUs),
+		"runs.command": ({ runId, line, atUs }) => runs.live(runId).command(line, atUs),
 	};
 }
 

@@ -10,7 +10,7 @@ export type RunStatus = Parameters<LiveRunListener["onStatus"]>[1];
 
 export interface RunsListener {
 	onRun(view: RunView): void;
-	onClosed(run: string): void;
+	onClosed(runId: string): void;
 	onStatus(entry: RunEntry, status: RunStatus): void;
 	onLines(entry: RunEntry, lines: Parameters<LiveRunListener["onLines"]>[1], omitted: number): void;
 	onPaused(entry: RunEntry, paused: Parameters<LiveRunListener["onPaused"]>[1]): void;
@@ -30,6 +30,6 @@ export interface RunsDependencies {
 	readonly executor: ExecutorOverrides;
 	readonly listener: RunsListener;
 	readonly errors: ErrorLog;
-	isWatched(run: string): boolean;
+	isWatched(runId: string): boolean;
 	nowMs(): number;
 }

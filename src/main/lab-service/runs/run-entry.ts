@@ -12,7 +12,7 @@ export type RunView = Infer<typeof runView>;
 
 export interface RunEntry {
 	/** The run's id, such as `r1`. */
-	readonly run: string;
+	readonly id: string;
 	readonly session: string;
 	readonly branch: number;
 	readonly parent: string | null;
@@ -50,7 +50,7 @@ export function isActive({ live }: RunEntry): boolean {
 }
 
 export function toRunView({
-	run,
+	id,
 	session,
 	branch,
 	parent,
@@ -63,7 +63,7 @@ export function toRunView({
 }: RunEntry): RunView {
 	const { labId, title, variant, hiddenFaults } = plan;
 	const common = {
-		run,
+		id,
 		session,
 		branch,
 		parent,

@@ -13,8 +13,8 @@ import type { RunContext } from "./run-starts.ts";
 /** Starts a branch of a run; see `runs.fork` in the contract. */
 export async function forkRun(context: RunContext, request: CallRequest<"runs.fork">): Promise<RunEntry> {
 	const { registry, launcher, library, fileReader, executor, nowMs } = context;
-	const { run, atUs, commands, untilUs, separate, speed, startPaused } = request;
-	const parent = registry.get(run);
+	const { runId, atUs, commands, untilUs, separate, speed, startPaused } = request;
+	const parent = registry.get(runId);
 	if (parent.scratch !== undefined) return forkScratch(context, parent, parent.scratch.title, request);
 	await registry.limit.ensureLiveSlot({ replacedSession: separate ? null : parent.session });
 	const { plan, seed, detail, labText, guide, live } = parent;
@@ -33,7 +33,7 @@ export async function forkRun(context: RunContext, request: CallRequest<"runs.fo
 			initialCommands: commands.map((line) => ({ atUs, line })),
 		};
 		return launcher.reserveNameAndRecord(
-			launcher.withNewSessionFile(task, { session, parent: run, plan, seed, detail, labText, guide }),
+			launcher.withNewSessionFile(task, { session, parent: runId, plan, seed, detail, labText, guide }),
 		);
 	}
 	const task = await fileReader.query("prepareFork", {
@@ -50,7 +50,7 @@ export async function forkRun(context: RunContext, request: CallRequest<"runs.fo
 	});
 	return launcher.reserveNameAndRecord({
 		session,
-		parent: run,
+		parent: runId,
 		plan,
 		seed,
 		detail,

@@ -13,7 +13,7 @@ import type { RunRegistry } from "./run-registry.ts";
 import { cpuShareOf } from "./run-shares.ts";
 
 /** The fields of an entry that are known before the run starts. */
-export type RunSetup = Omit<RunEntry, "run" | "branch" | "salvage" | "live" | "opened">;
+export type RunSetup = Omit<RunEntry, "id" | "branch" | "salvage" | "live" | "opened">;
 
 export class RunLauncher {
 	readonly #dependencies: RunsDependencies;
@@ -53,7 +53,7 @@ export class RunLauncher {
 		const { listener, errors, nowMs } = this.#dependencies;
 		const withEntry = (action: (current: RunEntry) => void): void => {
 			// Look the entry up again, because its session may have been renamed.
-			if (entry !== null) action(this.#registry.find(entry.run) ?? entry);
+			if (entry !== null) action(this.#registry.find(entry.id) ?? entry);
 		};
 		if (setup.scratch === undefined) await this.#registry.limit.ensureLiveSlot({ isStarting: true });
 		const live = new LiveRun(
@@ -69,7 +69,7 @@ export class RunLauncher {
 				onLines: (_, lines, omitted) => withEntry((current) => listener.onLines(current, lines, omitted)),
 				onPaused: (_, paused) =>
 					withEntry((current) => {
-						this.#registry.limit.touch(current.run);
+						this.#registry.limit.touch(current.id);
 						listener.onPaused(current, paused);
 					}),
 				onWatchdogHalt: (_, line) => withEntry((current) => listener.onWatchdogHalt(current, line)),
@@ -83,20 +83,20 @@ export class RunLauncher {
 		// Listeners query the file immediately, so wait until the branch is visible.
 		if (task.recording?.kind === "from-fork") await live.readable;
 		fileWatch = new FileWatch(path, () => withEntry((current) => listener.onFileGone(current)), nowMs);
-		entry = { run: this.#registry.nextRunId(), branch, salvage: false, live, opened: null, ...setup };
-		this.fileWatches.set(entry.run, fileWatch);
+		entry = { id: this.#registry.nextRunId(), branch, salvage: false, live, opened: null, ...setup };
+		this.fileWatches.set(entry.id, fileWatch);
 		this.#registry.add(entry);
 		return entry;
 	}
 
-	#cpuShare({ run }: RunEntry): number {
+	#cpuShare({ id: runId }: RunEntry): number {
 		const { isWatched } = this.#dependencies;
 		const unwatched = this.#registry.all.filter(
-			(entry) => entry.live?.mode === "running" && !isWatched(entry.run),
+			(entry) => entry.live?.mode === "running" && !isWatched(entry.id),
 		).length;
 		return cpuShareOf({
-			isWatched: isWatched(run),
-			isAnyWatched: this.#registry.all.some((entry) => isWatched(entry.run)),
+			isWatched: isWatched(runId),
+			isAnyWatched: this.#registry.all.some((entry) => isWatched(entry.id)),
 			unwatched,
 			cores: availableParallelism(),
 		});

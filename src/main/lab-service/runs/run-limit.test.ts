@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { RunEntry } from "./run-entry.ts";
 import { RunLimit } from "./run-limit.ts";
 
-const recordedEntry = (run: string): RunEntry => ({ run, session: run, live: null }) as unknown as RunEntry;
+const recordedEntry = (runId: string): RunEntry => ({ id: runId, session: runId, live: null }) as unknown as RunEntry;
 
 function limitFor(entries: Map<string, RunEntry>): RunLimit {
 	return new RunLimit({
@@ -10,7 +10,7 @@ function limitFor(entries: Map<string, RunEntry>): RunLimit {
 		starting: () => 0,
 		isWatched: () => false,
 		end: async () => {},
-		forget: ({ run }) => void entries.delete(run),
+		forget: ({ id: runId }) => void entries.delete(runId),
 		onEvicted: () => {},
 	});
 }

@@ -12,7 +12,7 @@ export interface RunLimitDependencies {
 	all(): readonly RunEntry[];
 	/** Number of runs that are starting. */
 	starting(): number;
-	isWatched(run: string): boolean;
+	isWatched(runId: string): boolean;
 	/** Stops a live run and closes its recording. */
 	end(entry: RunEntry): Promise<void>;
 	/** Removes a finished run from the registry. */
@@ -36,9 +36,9 @@ export class RunLimit {
 	}
 
 	/** Marks a run as recently used. Unknown ids are ignored. */
-	touch(run: string): void {
-		this.#lru.delete(run);
-		if (this.#dependencies.all().some((entry) => entry.run === run)) this.#lru.add(run);
+	touch(runId: string): void {
+		this.#lru.delete(runId);
+		if (this.#dependencies.all().some((entry) => entry.id === runId)) this.#lru.add(runId);
 	}
 
 	/**
@@ -72,7 +72,7 @@ export class RunLimit {
 			const entry = this.#leastRecentlyUsed((candidate) => !isActive(candidate));
 			if (entry === undefined) throw tooManyError("open runs", "Close a window that shows a run.");
 			this.#dependencies.forget(entry);
-			this.#lru.delete(entry.run);
+			this.#lru.delete(entry.id);
 		}
 	}
 
@@ -86,9 +86,9 @@ export class RunLimit {
 	#leastRecentlyUsed(isEvictable: (entry: RunEntry) => boolean): RunEntry | undefined {
 		const entries = this.#dependencies
 			.all()
-			.filter((entry) => isEvictable(entry) && !this.#dependencies.isWatched(entry.run));
+			.filter((entry) => isEvictable(entry) && !this.#dependencies.isWatched(entry.id));
 		const order = [...this.#lru];
-		return entries.sort((a, b) => order.indexOf(a.run) - order.indexOf(b.run))[0];
+		return entries.sort((a, b) => order.indexOf(a.id) - order.indexOf(b.id))[0];
 	}
 }
 

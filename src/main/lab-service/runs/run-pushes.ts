@@ -10,33 +10,34 @@ export function pushRunChanges(connections: Connections): RunsListener {
 	return {
 		onRun: (run) => {
 			for (const connection of connections.all) {
-				if (run.isScratch === true && connections.scratchOwners.get(run.run) !== connection) continue;
+				if (run.isScratch === true && connections.scratchOwners.get(run.id) !== connection) continue;
 				connection.push("run", { run });
 				if (run.error !== null)
-					connection.push("notice", { run: run.run, tone: "fault", text: run.error.message, error: run.error });
+					connection.push("notice", { runId: run.id, tone: "fault", text: run.error.message, error: run.error });
 			}
 			if (run.isScratch !== true) connections.broadcast("library", {});
 		},
-		onClosed: (run) => {
-			connections.scratchOwners.delete(run);
-			connections.broadcast("runClosed", { run });
+		onClosed: (runId) => {
+			connections.scratchOwners.delete(runId);
+			connections.broadcast("runClosed", { runId });
 		},
 		onStatus: (entry, status) => {
-			if (!connections.isWatched(entry.run) || entry.live === null) return;
-			connections.pushToWatchers(entry.run, "status", statusPush(entry, entry.live, status));
+			if (!connections.isWatched(entry.id) || entry.live === null) return;
+			connections.pushToWatchers(entry.id, "status", statusPush(entry, entry.live, status));
 		},
-		onLines: ({ run }, lines, omitted) => connections.pushToWatchers(run, "lines", { run, lines, omitted }),
-		onPaused: ({ run }, { virtualUs, reason }) => connections.pushToWatchers(run, "paused", { run, virtualUs, reason }),
-		onEvicted: ({ run, session }) =>
-			connections.broadcast("notice", { run, tone: "warning", text: evictionMessage(session), error: null }),
-		onFileGone: ({ run, session }) => {
+		onLines: ({ id: runId }, lines, omitted) => connections.pushToWatchers(runId, "lines", { runId, lines, omitted }),
+		onPaused: ({ id: runId }, { virtualUs, reason }) =>
+			connections.pushToWatchers(runId, "paused", { runId, virtualUs, reason }),
+		onEvicted: ({ id: runId, session }) =>
+			connections.broadcast("notice", { runId, tone: "warning", text: evictionMessage(session), error: null }),
+		onFileGone: ({ id: runId, session }) => {
 			const error = fileGoneError(session);
-			connections.broadcast("notice", { run, tone: "fault", text: error.message, error });
+			connections.broadcast("notice", { runId, tone: "fault", text: error.message, error });
 			connections.broadcast("library", {});
 		},
-		onWatchdogHalt: ({ run }, line) =>
+		onWatchdogHalt: ({ id: runId }, line) =>
 			connections.broadcast("notice", {
-				run,
+				runId,
 				tone: "warning",
 				text: `Node stopped by the watchdog (${line}). The run is repeated up to this point.`,
 				error: null,

@@ -9,11 +9,11 @@ import { RunLimit } from "./run-limit.ts";
 
 export interface RunRegistryDependencies {
 	readonly library: Pick<Library, "uniqueName">;
-	isWatched(run: string): boolean;
+	isWatched(runId: string): boolean;
 	/** A run was added or has changed. */
 	onRun(view: RunView): void;
 	/** A run was removed from the registry; it can be reopened from its file. */
-	onRemoved(run: string): void;
+	onRemoved(runId: string): void;
 	/** A run was stopped to make room for another. */
 	onEvicted(entry: RunEntry): void;
 }
@@ -34,7 +34,7 @@ export class RunRegistry {
 			starting: () => this.#reservedNames.size,
 			isWatched: dependencies.isWatched,
 			end: async ({ live }) => live?.stop(),
-			forget: ({ run }) => this.forget(run),
+			forget: ({ id: runId }) => this.forget(runId),
 			onEvicted: dependencies.onEvicted,
 		});
 	}
@@ -48,15 +48,15 @@ export class RunRegistry {
 		return this.#reservedNames.size;
 	}
 
-	find(run: string): RunEntry | undefined {
-		return this.#entries.get(run);
+	find(runId: string): RunEntry | undefined {
+		return this.#entries.get(runId);
 	}
 
 	/** @throws QuorateError `run-not-found` */
-	get(run: string): RunEntry {
-		const entry = this.#entries.get(run);
+	get(runId: string): RunEntry {
+		const entry = this.#entries.get(runId);
 		if (entry === undefined)
-			throw new QuorateError("run-not-found", `Run not found: ${run}`, {
+			throw new QuorateError("run-not-found", `Run not found: ${runId}`, {
 				advice: "It may have been closed in another window.",
 			});
 		return entry;
@@ -67,13 +67,13 @@ export class RunRegistry {
 	}
 
 	add(entry: RunEntry): void {
-		this.#entries.set(entry.run, entry);
-		this.limit.touch(entry.run);
+		this.#entries.set(entry.id, entry);
+		this.limit.touch(entry.id);
 		this.#dependencies.onRun(toRunView(entry));
 	}
 
-	forget(run: string): void {
-		if (this.#entries.delete(run)) this.#dependencies.onRemoved(run);
+	forget(runId: string): void {
+		if (this.#entries.delete(runId)) this.#dependencies.onRemoved(runId);
 	}
 
 	/** Updates the runs of a session that was renamed. */
@@ -81,7 +81,7 @@ export class RunRegistry {
 		for (const entry of this.all) {
 			if (entry.session !== session) continue;
 			const renamed: RunEntry = { ...entry, session: newName };
-			this.#entries.set(entry.run, renamed);
+			this.#entries.set(entry.id, renamed);
 			this.#dependencies.onRun(toRunView(renamed));
 		}
 	}

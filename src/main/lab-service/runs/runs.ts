@@ -71,13 +71,13 @@ export class Runs {
 	}
 
 	/** @throws QuorateError `run-not-found` */
-	get(run: string): RunEntry {
-		return this.#registry.get(run);
+	get(runId: string): RunEntry {
+		return this.#registry.get(runId);
 	}
 
 	/** @throws QuorateError `run-not-found`, `run-not-live` */
-	live(run: string): LiveRun {
-		return requireLive(this.get(run));
+	live(runId: string): LiveRun {
+		return requireLive(this.get(runId));
 	}
 
 	isRecording(session: string): boolean {
@@ -85,10 +85,10 @@ export class Runs {
 	}
 
 	/** Locates a run's log, after flushing it if the run is live. */
-	async locateLog(run: string): Promise<LogLocation> {
-		await this.get(run).live?.flush();
-		await this.#renames.settled(() => this.get(run).session);
-		return this.#logLocation(run);
+	async locateLog(runId: string): Promise<LogLocation> {
+		await this.get(runId).live?.flush();
+		await this.#renames.settled(() => this.get(runId).session);
+		return this.#logLocation(runId);
 	}
 
 	/** Flushes buffered events to the session file. */
@@ -96,16 +96,16 @@ export class Runs {
 		await Promise.all(this.all.map((entry) => (entry.session === session ? entry.live?.flush() : undefined)));
 	}
 
-	#logLocation(run: string): LogLocation {
-		const entry = this.get(run);
+	#logLocation(runId: string): LogLocation {
+		const entry = this.get(runId);
 		const { session, branch, salvage, fingerprint, live, opened } = entry;
 		const committedEvents = live?.committedEvents ?? opened?.branch.head.eventCount ?? 0;
 		return { path: this.#dependencies.library.pathOf(session), branch, salvage, fingerprint, committedEvents };
 	}
 
 	/** The lab source saved with a run; the installed lab with that id may differ. */
-	labSource(run: string): StoredLab {
-		const { labText, guide } = this.get(run);
+	labSource(runId: string): StoredLab {
+		const { labText, guide } = this.get(runId);
 		return { text: labText, guide };
 	}
 
@@ -144,7 +144,7 @@ export class Runs {
 		if (existing !== undefined && existing.fingerprint === fingerprintOf(opened.header)) return existing;
 		this.#registry.limit.ensureEntrySlot();
 		const entry: RunEntry = {
-			run: this.#registry.nextRunId(),
+			id: this.#registry.nextRunId(),
 			session,
 			branch,
 			parent: null,
@@ -184,7 +184,7 @@ export class Runs {
 			path,
 			target,
 			live: requireLive(writer),
-			watch: this.#context.launcher.fileWatches.get(writer.run),
+			watch: this.#context.launcher.fileWatches.get(writer.id),
 		};
 		await this.#registry.withReservedName(newName, () =>
 			this.#renames.move(move, () => this.onSessionRenamed(session, newName)),
@@ -192,21 +192,21 @@ export class Runs {
 		return true;
 	}
 
-	async stop(run: string): Promise<RunEntry> {
-		const entry = this.get(run);
+	async stop(runId: string): Promise<RunEntry> {
+		const entry = this.get(runId);
 		await entry.live?.stop();
 		if (entry.scratch !== undefined) await this.#context.scratchRuns.delete(entry);
 		return entry;
 	}
 
 	/** A node's current or past state. */
-	inspect({ run, ...request }: CallRequest<"nodes.inspect">): Promise<CallReply<"nodes.inspect">> {
-		return this.#nodeStates.inspect(this.get(run), request);
+	inspect({ runId, ...request }: CallRequest<"nodes.inspect">): Promise<CallReply<"nodes.inspect">> {
+		return this.#nodeStates.inspect(this.get(runId), request);
 	}
 
 	/** Facts published up to `atUs`; null means the latest. */
-	async facts({ run, ...request }: CallRequest<"log.board">, signal: AbortSignal): Promise<CallReply<"log.board">> {
-		const { live } = this.get(run);
+	async facts({ runId, ...request }: CallRequest<"log.board">, signal: AbortSignal): Promise<CallReply<"log.board">> {
+		const { live } = this.get(runId);
 		if (request.atUs === null && live !== null && !live.isOver) {
 			try {
 				const { atUs, entries, omitted } = await live.facts(request.names);
@@ -215,15 +215,15 @@ export class Runs {
 				if (!live.isOver) throw error; // the run has just ended: read its file instead
 			}
 		}
-		return this.#dependencies.reader.query("log.board", { location: await this.locateLog(run), request }, { signal });
+		return this.#dependencies.reader.query("log.board", { location: await this.locateLog(runId), request }, { signal });
 	}
 
 	/** Stops every run and closes its recording. */
 	async closeAll(): Promise<void> {
 		await Promise.allSettled(this.#context.scratchRuns.starting);
-		const stopPromises = this.all.map(async ({ run }) => {
-			await this.stop(run).catch(this.#dependencies.errors.logUnexpected);
-			this.#registry.forget(run);
+		const stopPromises = this.all.map(async ({ id: runId }) => {
+			await this.stop(runId).catch(this.#dependencies.errors.logUnexpected);
+			this.#registry.forget(runId);
 		});
 		await Promise.all(stopPromises);
 	}
@@ -242,7 +242,7 @@ export class Runs {
 	}
 
 	/** A window stopped watching the run. */
-	onUnwatched(run: string): void {
-		this.#registry.limit.touch(run);
+	onUnwatched(runId: string): void {
+		this.#registry.limit.touch(runId);
 	}
 }

@@ -42,11 +42,11 @@ export class ScratchRuns {
 		}
 	}
 
-	async delete({ run, session }: RunEntry): Promise<void> {
+	async delete({ id: runId, session }: RunEntry): Promise<void> {
 		const { library, reader, errors } = this.#dependencies;
 		const remove = async (): Promise<void> => {
 			library.scratch.remove(session);
-			this.#registry.forget(run);
+			this.#registry.forget(runId);
 		};
 		await reader.withExclusiveAccess(library.pathOf(session), remove).catch((error: unknown) => {
 			errors.logUnexpected(error); // on shutdown the reader is already closed

@@ -14,7 +14,7 @@ import { StateReplay } from "./state-replay.ts";
 import { readStep } from "./step-details.ts";
 import { countUpTo, type LogPoint, StepIndex, type StepSpan } from "./step-index.ts";
 
-export type StepRequest = Omit<CallRequest<"log.step">, "run">;
+export type StepRequest = Omit<CallRequest<"log.step">, "runId">;
 
 export interface ProgramStepsOptions {
 	/**

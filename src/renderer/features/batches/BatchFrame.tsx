@@ -58,7 +58,8 @@ export function BatchFrame<Spec>({
 		});
 	};
 	const cancel = (): void => {
-		if (isRunning && batch.job.job !== null) void app.attempt(app.client.call("jobs.cancel", { job: batch.job.job }));
+		if (isRunning && batch.job.jobId !== null)
+			void app.attempt(app.client.call("jobs.cancel", { jobId: batch.job.jobId }));
 	};
 	// The dialog opened before its content was loaded. A user who returns from a run continues in the plot.
 	const frameRef = useRef<HTMLDivElement>(null);

@@ -33,19 +33,19 @@ export function SearchDialog(): ReactElement {
 
 /** The checks that the lab offers with these options, and the default kinds of faults for `spec.checks`. */
 function usePreview(spec: SearchSpec): CallReply<"searches.preview"> {
-	const { client, id: run, plan } = useRun();
+	const { client, id: runId, plan } = useRun();
 	const [preview, setPreview] = useState<CallReply<"searches.preview">>({ checks: plan.checks, kinds: [] });
 	const requests = useMemo(() => {
 		// Invalid options keep the last preview; starting the search reports them.
 		const call = (options: SearchSpec) =>
-			client.call("searches.preview", { run, spec: options }).catch(ignoreRejection);
+			client.call("searches.preview", { runId, spec: options }).catch(ignoreRejection);
 		return new LatestRequest<SearchSpec>({
 			async run(options) {
 				const [all, selected] = await Promise.all([call({ ...options, checks: [], kinds: faultKinds }), call(options)]);
 				if (all !== undefined) setPreview({ checks: all.checks, kinds: selected?.kinds ?? [] });
 			},
 		});
-	}, [client, run]);
+	}, [client, runId]);
 	const specJson = JSON.stringify(spec);
 	useEffect(() => requests.request(JSON.parse(specJson) as SearchSpec), [requests, specJson]);
 	return preview;

@@ -20,7 +20,7 @@ async function loadLab({ client, state }: AppController, { id, plan }: RunContro
 	const lab = plan.labId;
 	const [described, setup, installed] = await Promise.all([
 		client.call("labs.describe", { lab, like: id }),
-		client.call("runs.setup", { run: id }),
+		client.call("runs.setup", { runId: id }),
 		state.labs.some((listed) => listed.id === lab)
 			? client.call("labs.describe", { lab }).catch(ignoreRejection)
 			: undefined,

@@ -85,7 +85,7 @@ function Header(): ReactElement {
 	};
 	/** Opens the new-run dialog with this run's settings and the next seed. */
 	const runAgain = async (): Promise<void> => {
-		const setup = await app.attempt(app.client.call("runs.setup", { run: run.id }));
+		const setup = await app.attempt(app.client.call("runs.setup", { runId: run.id }));
 		if (setup === undefined) return;
 		const { untilUs, ...others } = setup;
 		app.openDialog({

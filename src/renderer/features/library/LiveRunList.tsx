@@ -30,7 +30,7 @@ export function LiveRunList(): ReactElement | null {
 			</div>
 			<ul>
 				{liveRuns.map((run) => (
-					<RunRow key={run.run} run={run} />
+					<RunRow key={run.id} run={run} />
 				))}
 			</ul>
 		</section>

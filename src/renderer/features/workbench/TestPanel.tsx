@@ -44,11 +44,10 @@ function Refusal({ reason, isBusy }: { readonly reason: string; readonly isBusy:
 	const workbench = useWorkbench();
 	const otherJob = useStore(
 		app.store,
-		({ jobs }) =>
-			jobs.find(({ kind, state }) => state === "running" && ["sweep", "search", "test"].includes(kind))?.job,
+		({ jobs }) => jobs.find(({ kind, state }) => state === "running" && ["sweep", "search", "test"].includes(kind))?.id,
 	);
-	const replace = async (job: string): Promise<void> => {
-		await app.client.call("jobs.cancel", { job });
+	const replace = async (jobId: string): Promise<void> => {
+		await app.client.call("jobs.cancel", { jobId });
 		await workbench.runTest();
 	};
 	return (

@@ -33,7 +33,7 @@ export function CouplingBenchmark(): ReactElement {
 			}
 		>
 			<p className="soft">{labels.description}</p>
-			{isRunning && <Progress job={job} onCancel={() => app.jobs.dismiss(job.job)} />}
+			{isRunning && <Progress job={job} onCancel={() => app.jobs.dismiss(job.id)} />}
 			{job?.state === "failed" && <Badge tone="bad" icon="cross" text={job.error?.message ?? ""} />}
 			{job?.state === "cancelled" && <p role="status">{labels.cancelled}</p>}
 			{job?.coupling != null && <Results report={job.coupling} />}

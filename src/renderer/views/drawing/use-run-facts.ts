@@ -12,7 +12,7 @@ export function useRunFacts(run: RunController, factNames: readonly string[]): r
 		const nameIndexes = factNames.map((name) => run.plan.names.indexOf(name)).filter((name) => name >= 0);
 		const feed = new LatestFactsFeed({
 			client: run.client,
-			run: run.id,
+			runId: run.id,
 			names: nameIndexes,
 			onFacts: (latest) => setEntries(latest),
 		});

@@ -74,14 +74,14 @@ export class Batches {
 	}
 
 	/** @throws QuorateError if the sweep is refused */
-	async startSweep(run: string, spec: SweepSpec): Promise<void> {
-		await this.#app.client.call("sweeps.start", { run, spec });
+	async startSweep(runId: string, spec: SweepSpec): Promise<void> {
+		await this.#app.client.call("sweeps.start", { runId, spec });
 		this.#refresh();
 	}
 
 	/** @throws QuorateError if the search is refused */
-	async startSearch(run: string, spec: SearchSpec): Promise<void> {
-		const { batch } = await this.#app.client.call("searches.start", { run, spec });
+	async startSearch(runId: string, spec: SearchSpec): Promise<void> {
+		const { batch } = await this.#app.client.call("searches.start", { runId, spec });
 		if (this.#watch?.kind === "search") this.#awaitedSearch = batch;
 		this.#refresh();
 	}
@@ -96,7 +96,7 @@ export class Batches {
 		);
 		if (opened === null) return;
 		if (rowResult(row) !== "passed") opened.setSide("checks");
-		this.#app.notify("note", strings.sweep.opened(runAt(sweep.layout.grid, index).seed), { run: opened.id });
+		this.#app.notify("note", strings.sweep.opened(runAt(sweep.layout.grid, index).seed), { runId: opened.id });
 	}
 
 	async openFailure(): Promise<void> {
@@ -108,7 +108,7 @@ export class Batches {
 		opened.inspect({ kind: "check", id: failure.check });
 		const advice =
 			failure.commands.length === 0 ? strings.search.noFaults : strings.search.openedFaults(failure.commands);
-		this.#app.notify("warning", strings.search.opened(failure.shows || failure.check), { run: opened.id, advice });
+		this.#app.notify("warning", strings.search.opened(failure.shows || failure.check), { runId: opened.id, advice });
 	}
 
 	/** @returns null if the run was not opened; the user has been notified */
@@ -121,7 +121,7 @@ export class Batches {
 		const reply = await app.attempt(call(initialSpeed(app.state.current?.plan.untilUs ?? 0)));
 		if (reply !== undefined) await app.openRun(reply.run);
 		app.store.set({ isOpening: false });
-		return reply !== undefined && app.state.current?.id === reply.run.run ? app.state.current : null;
+		return reply !== undefined && app.state.current?.id === reply.run.id ? app.state.current : null;
 	}
 
 	#refresh(): void {
@@ -135,13 +135,13 @@ export class Batches {
 		const { job } = this.store.get()[watch.kind] ?? {};
 		const { jobs } = this.#app.state;
 		if (job !== undefined && job.state !== "running")
-			this.#app.store.set({ jobs: jobs.filter((other) => other.job !== job.job) });
+			this.#app.store.set({ jobs: jobs.filter((other) => other.id !== job.jobId) });
 	}
 
 	async #readSweep(watch: Watch): Promise<void> {
 		const before = this.store.get();
 		const known = before.sweep === null ? null : { batch: before.sweep.batch, rowCount: before.rows.length };
-		const reply = await this.#app.attempt(this.#app.client.call("sweeps.read", { run: watch.run.run, known }));
+		const reply = await this.#app.attempt(this.#app.client.call("sweeps.read", { runId: watch.run.id, known }));
 		if (reply === undefined || watch !== this.#watch) return;
 		const { sweep } = reply;
 		if (sweep === null || sweep.batch !== before.sweep?.batch)
@@ -155,7 +155,7 @@ export class Batches {
 	}
 
 	async #readSearch(watch: Watch): Promise<void> {
-		const reply = await this.#app.attempt(this.#app.client.call("searches.read", { run: watch.run.run }));
+		const reply = await this.#app.attempt(this.#app.client.call("searches.read", { runId: watch.run.id }));
 		if (reply === undefined || watch !== this.#watch) return;
 		const { search } = reply;
 		this.store.set({ loaded: watch, search });

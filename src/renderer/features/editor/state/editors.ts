@@ -58,7 +58,7 @@ export class Editors {
 
 	async openSession(session: string): Promise<void> {
 		const run = await this.#host.storedRuns.open(session);
-		if (run !== undefined) await this.open({ kind: "run", run: run.run });
+		if (run !== undefined) await this.open({ kind: "run", runId: run.id });
 	}
 
 	/** Shows the editor of a draft or, if that is gone, of the source. @returns false if it could not be opened */
@@ -104,12 +104,12 @@ export class Editors {
 	}
 
 	/** Adds the commands that the user gave in a run to the scenario of its lab, and shows the editor. */
-	async keepScenario({ run, labId, variant }: RunView): Promise<void> {
+	async keepScenario({ id: runId, labId, variant }: RunView): Promise<void> {
 		const { client } = this.#host;
 		const replies = await this.#host.attempt(
 			Promise.all([
-				client.call("editor.scenario", { run }),
-				client.call("editor.read", { origin: { kind: "run", run } }),
+				client.call("editor.scenario", { runId }),
+				client.call("editor.read", { origin: { kind: "run", runId } }),
 			]),
 		);
 		if (replies === undefined) return;
@@ -119,7 +119,7 @@ export class Editors {
 		else {
 			const source: LabSource = (await this.#isInLibrary(labId, document.text))
 				? { kind: "library", lab: labId }
-				: { kind: "run", run };
+				: { kind: "run", runId };
 			if (!(await this.restore({ draft: null, source }))) return;
 		}
 		const editing = this.current?.editing;
@@ -184,7 +184,7 @@ export class Editors {
 		const { client, state } = this.#host;
 		for (const run of state.runs)
 			if (run.session === this.#trialSession && canAdvance(run))
-				client.call("runs.stop", { run: run.run }).catch(ignoreRejection);
+				client.call("runs.stop", { runId: run.id }).catch(ignoreRejection);
 		this.#trialSession = null;
 	}
 }

@@ -17,7 +17,7 @@ export function buildExportRequest(
 	// A drawing of the whole run shows its end; one of the visible part shows the cursor time.
 	const atUs = scope === fullScope ? null : Math.max(0, Math.floor(shownUs(run.state)));
 	return {
-		run: run.id,
+		runId: run.id,
 		format,
 		...scope,
 		kinds: null,

@@ -59,7 +59,7 @@ export function Requests(): ReactElement {
 	const select = async (trace: TraceSummary): Promise<void> => {
 		setSelected(trace);
 		const reply = await app.attempt(
-			run.client.call("log.spans", { run: run.id, traceNode: trace.traceNode, traceSequence: trace.traceSequence }),
+			run.client.call("log.spans", { runId: run.id, traceNode: trace.traceNode, traceSequence: trace.traceSequence }),
 		);
 		if (reply !== undefined) setDetail(reply);
 	};

@@ -170,7 +170,7 @@ function useViewData(run: RunController, view: ServiceView): ViewData {
 		const nameIndexes = view.factNames.map((name) => plan.names.indexOf(name)).filter((name) => name >= 0);
 		const feed = new LatestFactsFeed({
 			client: run.client,
-			run: run.id,
+			runId: run.id,
 			names: nameIndexes,
 			onFacts: (entries, request) => {
 				facts = entries;

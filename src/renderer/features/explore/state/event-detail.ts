@@ -11,14 +11,14 @@ export const causalEventsMax = 5_000;
 
 export async function loadEventDetail(
 	client: LabClient,
-	{ run, plan }: { readonly run: string; readonly plan: Plan },
+	{ runId, plan }: { readonly runId: string; readonly plan: Plan },
 	index: number,
 	signal?: AbortSignal,
 ): Promise<Pick<RunState, "detail" | "causality">> {
 	const options = signal === undefined ? {} : { signal };
 	const [reply, { past, future, truncated, ...reached }] = await Promise.all([
-		client.call("log.event", { run, index }, options),
-		client.call("log.causality", { run, index, limit: causalEventsMax }, options),
+		client.call("log.event", { runId, index }, options),
+		client.call("log.causality", { runId, index, limit: causalEventsMax }, options),
 	]);
 	const event = readEventPage(reply.page)[0];
 	const cone = deserialiseCone(reached);

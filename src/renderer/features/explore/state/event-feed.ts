@@ -32,7 +32,7 @@ interface FeedState {
 /** The part of `RunController` that the feed uses. */
 export interface FeedRun {
 	readonly plan: Plan;
-	queryLog(name: "log.events", request: Omit<CallRequest<"log.events">, "run">): Promise<EventPage | undefined>;
+	queryLog(name: "log.events", request: Omit<CallRequest<"log.events">, "runId">): Promise<EventPage | undefined>;
 }
 
 interface PageRange {

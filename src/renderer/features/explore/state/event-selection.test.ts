@@ -2,7 +2,7 @@
 import { beforeAll, expect, test } from "vitest";
 
 const plan = { nodes: [{ name: "a" }], links: [], switches: [], names: [] };
-const run = { run: "r1", kind: "recording", mode: "ended", virtualUs: 100, untilUs: 100 };
+const run = { id: "r1", kind: "recording", mode: "ended", virtualUs: 100, untilUs: 100 };
 
 interface Controller {
 	select(selection: { readonly kind: "event"; readonly index: number }): Promise<void>;

@@ -12,7 +12,7 @@ function setUp(entryCount: number) {
 	const answeredTimes: (number | null)[] = [];
 	const feed = new LatestFactsFeed({
 		client: { call } as unknown as LabClient,
-		run: "r1",
+		runId: "r1",
 		names: [0],
 		onFacts: (_, { atUs }) => answeredTimes.push(atUs),
 	});

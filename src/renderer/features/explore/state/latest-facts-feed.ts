@@ -21,7 +21,7 @@ export interface LatestFactsRequest {
 
 export interface LatestFactsFeedDependencies {
 	readonly client: LabClient;
-	readonly run: string;
+	readonly runId: string;
 	/** Indexes into the plan's names. */
 	readonly names: readonly number[];
 	/** @param request the request that `entries` answers */
@@ -54,9 +54,9 @@ export class LatestFactsFeed {
 	}
 
 	async #fetch(request: LatestFactsRequest, signal: AbortSignal): Promise<void> {
-		const { client, run, names, onFacts } = this.#dependencies;
+		const { client, runId, names, onFacts } = this.#dependencies;
 		const atUs = request.atUs === null ? null : Math.round(request.atUs);
-		const reply = await client.call("log.board", { run, atUs, names: [...names] }, { signal }).catch(ignoreRejection);
+		const reply = await client.call("log.board", { runId, atUs, names: [...names] }, { signal }).catch(ignoreRejection);
 		if (signal.aborted) return;
 		// The call fails while nothing is committed yet: retry.
 		if (reply === undefined) return this.#requests.request(this.#latest ?? request);

@@ -13,7 +13,7 @@ function setUp() {
 	const client = {
 		call: () => new Promise((resolve) => pending.push((faults) => resolve({ faults }))),
 	} as unknown as LabClient;
-	const store = new Store({ run: { run: "r1", untilUs: 10 }, marks: [] } as unknown as RunState);
+	const store = new Store({ run: { id: "r1", untilUs: 10 }, marks: [] } as unknown as RunState);
 	const lifetime = new AbortController();
 	const respond = async (...faults: readonly string[]): Promise<void> => {
 		pending.shift()?.(faults);

@@ -13,10 +13,10 @@ const intervalMs = 500;
 export function createMarksFeed(client: LabClient, store: Store<RunState>, closeSignal: AbortSignal): Throttle {
 	const requests = new LatestRequest({
 		async run() {
-			const { run, untilUs } = store.get().run;
+			const { id: runId, untilUs } = store.get().run;
 			const density = await client.call(
 				"log.density",
-				{ run, fromUs: 0, toUs: untilUs, buckets: 1, nodes: [0] },
+				{ runId, fromUs: 0, toUs: untilUs, buckets: 1, nodes: [0] },
 				{ signal: closeSignal },
 			);
 			store.set({ marks: density.faults, marksOmitted: density.faultsOmitted });

@@ -130,10 +130,10 @@ export class ProgramStepFeed {
 	async #runToNextStep(): Promise<EventPlace | null> {
 		const { client, store } = this.#run;
 		const { reply, node } = this.store.get();
-		const { run } = store.get().run;
-		const query = { run, atUs: reply?.step?.atUs ?? 0, index: reply?.step?.index ?? null, node };
+		const { id: runId } = store.get().run;
+		const query = { runId, atUs: reply?.step?.atUs ?? 0, index: reply?.step?.index ?? null, node };
 		for (let count = 0; count < liveEventsMax && this.#run.canAdvance; count++) {
-			await client.call("runs.stepEvent", { run });
+			await client.call("runs.stepEvent", { runId });
 			const { step, next } = await client.call("log.step", query);
 			const found = query.index === null ? (step ?? next) : next;
 			if (found === null) continue;
@@ -186,7 +186,7 @@ export class ProgramStepFeed {
 		try {
 			const reply = await this.#run.client.call(
 				"log.step",
-				{ run: this.#run.store.get().run.run, ...query },
+				{ runId: this.#run.store.get().run.id, ...query },
 				{ signal },
 			);
 			this.#failureCount = 0;

@@ -46,7 +46,7 @@ export class RunCommands {
 	}
 
 	get #id(): string {
-		return this.#state.run.run;
+		return this.#state.run.id;
 	}
 
 	/** Sends a command to the live run. At a past time or in an ended run, starts a branch with the command instead. */
@@ -57,13 +57,13 @@ export class RunCommands {
 			return { isAccepted: true, rejection: await host.repeatWith({ atUs: Math.round(shownUs(this.#state)), line }) };
 		if (cursorUs !== null || !this.#dependencies.canAdvance())
 			return this.#forkWith(cursorUs ?? run.virtualUs, [line], labels.forkedWith(line));
-		const request = host.attempt(host.client.call("runs.command", { run: this.#id, line, atUs: null }));
+		const request = host.attempt(host.client.call("runs.command", { runId: this.#id, line, atUs: null }));
 		this.#lastRequest = request;
 		const reply = await request;
 		if (reply === undefined) return { isAccepted: false, rejection: "" };
 		if (reply.refusal !== "") return { isAccepted: true, rejection: labels.rejected(reply.line, reply.refusal) };
 		this.#history = [...this.#history, reply].slice(-undoHistoryMax);
-		host.notify("note", reply.line, { run: this.#id });
+		host.notify("note", reply.line, { runId: this.#id });
 		return { isAccepted: true, rejection: "" };
 	}
 
@@ -85,7 +85,7 @@ export class RunCommands {
 		if (this.#state.busy === "forking") return { isAccepted: false, rejection: "" };
 		this.#dependencies.stopReplay();
 		const request = {
-			run: this.#id,
+			runId: this.#id,
 			atUs: Math.round(atUs),
 			commands,
 			untilUs: null,
@@ -120,7 +120,7 @@ export class RunCommands {
 			text: "user: ",
 		};
 		const page = await host.attempt(
-			host.client.call("log.events", { run: this.#id, ...filter, limit: undoHistoryMax, backwards: true }),
+			host.client.call("log.events", { runId: this.#id, ...filter, limit: undoHistoryMax, backwards: true }),
 		);
 		if (page === undefined) return;
 		const logged = readEventPage(page)
@@ -137,7 +137,7 @@ export class RunCommands {
 	/** Ends the run. Its session file is kept. */
 	async end(): Promise<void> {
 		const { host } = this.#dependencies;
-		if (this.#dependencies.canAdvance()) await host.attempt(host.client.call("runs.stop", { run: this.#id }));
+		if (this.#dependencies.canAdvance()) await host.attempt(host.client.call("runs.stop", { runId: this.#id }));
 	}
 
 	/** Continues a run that was stopped early. */

@@ -78,7 +78,7 @@ export class RunComparison {
 			return;
 		this.#comparedVersion = version;
 		this.#isComparing = true;
-		const result = await this.current.queryLog("log.compare", { other: this.other.id });
+		const result = await this.current.queryLog("log.compare", { otherRunId: this.other.id });
 		this.#isComparing = false;
 		if (result === undefined || this.#isClosed) return;
 		this.store.set({ result });

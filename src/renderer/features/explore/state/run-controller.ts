@@ -81,7 +81,7 @@ export class RunController {
 		this.store = new Store(initialRunState(run, plan));
 		this.#causalityRefresh = new CausalityRefresh({
 			store: this.store,
-			load: (index, signal) => loadEventDetail(host.client, { run: run.run, plan }, index, signal),
+			load: (index, signal) => loadEventDetail(host.client, { runId: run.id, plan }, index, signal),
 		});
 		this.arrangement = new LayoutController(host.client, plan, this.store);
 		this.#snapshots = new SnapshotFeed({ client: host.client, store: this.store, fail: (error) => host.fail(error) });
@@ -100,7 +100,7 @@ export class RunController {
 	}
 
 	static async open(host: RunHost, run: RunView): Promise<RunController> {
-		const described = await host.client.call("runs.describe", { run: run.run });
+		const described = await host.client.call("runs.describe", { runId: run.id });
 		// The schema types the plan's tuples as arrays; the contract has already validated it.
 		const controller = new RunController(host, described.run, described.plan as unknown as Plan, described.bodies);
 		await controller.#initialise();
@@ -116,7 +116,7 @@ export class RunController {
 	}
 
 	get id(): string {
-		return this.state.run.run;
+		return this.state.run.id;
 	}
 
 	close(): void {
@@ -127,7 +127,7 @@ export class RunController {
 		this.#snapshots.close();
 		this.#causalityRefresh.close();
 		// Fails harmlessly if the run is already gone.
-		this.client.call("runs.unwatch", { run: this.id }).catch(ignoreRejection);
+		this.client.call("runs.unwatch", { runId: this.id }).catch(ignoreRejection);
 	}
 
 	// --- pushes from the lab service
@@ -155,13 +155,13 @@ export class RunController {
 	/** Notifies the user when the run ends, unless branching ended it. */
 	#notifyIfEnded({ mode, finished, session }: RunView): void {
 		if (this.state.run.mode === mode || mode !== "ended" || this.state.busy === "forking") return;
-		this.#host.notify("note", finished ? strings.run.ended : strings.run.endedByUser(session), { run: this.id });
+		this.#host.notify("note", finished ? strings.run.ended : strings.run.endedByUser(session), { runId: this.id });
 	}
 
 	/** Reports that the "run until" condition was met, which can happen too fast to see. */
 	onPaused({ reason, virtualUs }: PausedPush): void {
 		if (this.#waitLabel !== "" && reason === "predicate")
-			this.#host.notify("note", strings.run.conditionMet(this.#waitLabel, virtualUs), { run: this.id });
+			this.#host.notify("note", strings.run.conditionMet(this.#waitLabel, virtualUs), { runId: this.id });
 		this.#waitLabel = "";
 	}
 
@@ -187,7 +187,7 @@ export class RunController {
 	async play(): Promise<void> {
 		const { cursorUs, run } = this.state;
 		if (cursorUs === null) {
-			if (run.mode === "paused") await this.#attempt(this.client.call("runs.play", { run: this.id }));
+			if (run.mode === "paused") await this.#attempt(this.client.call("runs.play", { runId: this.id }));
 			if (this.canAdvance) return;
 			// The run has ended: replay it.
 			this.seek(0);
@@ -199,7 +199,7 @@ export class RunController {
 	}
 
 	async pause(): Promise<void> {
-		if (this.state.cursorUs === null) await this.#attempt(this.client.call("runs.pause", { run: this.id }));
+		if (this.state.cursorUs === null) await this.#attempt(this.client.call("runs.pause", { runId: this.id }));
 		else this.#playback.stop();
 	}
 
@@ -211,7 +211,7 @@ export class RunController {
 	async setSpeed(speed: Speed): Promise<void> {
 		this.store.set({ speed });
 		if (this.canAdvance)
-			await this.#attempt(this.client.call("runs.setSpeed", { run: this.id, speed: toLiveSpeed(speed) }));
+			await this.#attempt(this.client.call("runs.setSpeed", { runId: this.id, speed: toLiveSpeed(speed) }));
 	}
 
 	/** Moves the cursor to `atUs` and pauses a live run, so that the user misses nothing. */
@@ -219,7 +219,7 @@ export class RunController {
 		const { run, cursorUs } = this.state;
 		const clampedUs = Math.min(Math.max(0, Math.round(atUs)), run.virtualUs);
 		if (cursorUs === null && run.mode === "running")
-			void this.#attempt(this.client.call("runs.pause", { run: this.id }));
+			void this.#attempt(this.client.call("runs.pause", { runId: this.id }));
 		this.store.set({ cursorUs: clampedUs });
 		this.#snapshots.request(clampedUs);
 	}
@@ -234,7 +234,7 @@ export class RunController {
 		this.#playback.stop();
 		const { cursorUs, run } = this.state;
 		if (cursorUs === null) {
-			await this.#attempt(this.client.call("runs.toEnd", { run: this.id }));
+			await this.#attempt(this.client.call("runs.toEnd", { runId: this.id }));
 			return;
 		}
 		if (this.canAdvance) this.#toPresent();
@@ -248,13 +248,13 @@ export class RunController {
 	}
 
 	async stepEvent(): Promise<void> {
-		if (this.state.cursorUs === null) await this.#attempt(this.client.call("runs.stepEvent", { run: this.id }));
+		if (this.state.cursorUs === null) await this.#attempt(this.client.call("runs.stepEvent", { runId: this.id }));
 		else await this.#stepRecorded({ kinds: null, backwards: false });
 	}
 
 	async stepMessage(): Promise<void> {
 		this.#waitLabel = "";
-		if (this.state.cursorUs === null) await this.#attempt(this.client.call("runs.stepMessage", { run: this.id }));
+		if (this.state.cursorUs === null) await this.#attempt(this.client.call("runs.stepMessage", { runId: this.id }));
 		else await this.#stepRecorded({ kinds: ["messageDelivered"], backwards: false });
 	}
 
@@ -276,7 +276,7 @@ export class RunController {
 		}
 		this.#toPresent();
 		this.#waitLabel = label;
-		await this.#attempt(this.client.call("runs.runUntil", { run: this.id, ...until }));
+		await this.#attempt(this.client.call("runs.runUntil", { runId: this.id, ...until }));
 	}
 
 	/** Seeks to the next or previous event time and selects that event, unless a node is being inspected. */
@@ -291,7 +291,7 @@ export class RunController {
 		const bounds = backwards ? { fromUs: null, toUs: Math.max(0, atUs - 1) } : { fromUs: atUs + 1, toUs: null };
 		const page = await this.#attempt(
 			this.client.call("log.events", {
-				run: this.id,
+				runId: this.id,
 				fromIndex: null,
 				toIndex: null,
 				...bounds,
@@ -336,7 +336,7 @@ export class RunController {
 		const { index } = selection;
 		this.#causalityRefresh.onSelected();
 		const loaded = await this.#attempt(
-			loadEventDetail(this.client, { run: this.id, plan: this.plan }, index, signal),
+			loadEventDetail(this.client, { runId: this.id, plan: this.plan }, index, signal),
 			signal,
 		);
 		if (!signal.aborted) this.store.set(loaded ?? { detail: null, causality: null });
@@ -422,7 +422,7 @@ export class RunController {
 			if (view !== undefined && this.state.shown === null) this.#snapshots.show(view);
 		});
 		await this.arrangement.restore();
-		await this.#attempt(this.client.call("runs.watch", { run: this.id }));
+		await this.#attempt(this.client.call("runs.watch", { runId: this.id }));
 		if (run.kind === "live" && !this.canAdvance) this.store.set({ cursorUs: run.virtualUs });
 		this.#marksThrottle.trigger(true);
 	}
@@ -434,14 +434,14 @@ export class RunController {
 	 */
 	async queryLog<Name extends LogCall>(
 		name: Name,
-		request: Omit<CallRequest<Name>, "run">,
+		request: Omit<CallRequest<Name>, "runId">,
 		cancelSignal?: AbortSignal,
 	): Promise<CallReply<Name> | undefined> {
 		const signal =
 			cancelSignal === undefined ? this.#lifetime.signal : AbortSignal.any([this.#lifetime.signal, cancelSignal]);
 		for (let attempt = 0; attempt < queryAttemptsMax && !signal.aborted; attempt++) {
 			try {
-				return await this.client.call(name, { ...request, run: this.id } as unknown as CallRequest<Name>, { signal });
+				return await this.client.call(name, { ...request, runId: this.id } as unknown as CallRequest<Name>, { signal });
 			} catch (error) {
 				if (signal.aborted || isUnloggedBug(error)) return ignoreRejection(error);
 				await new Promise((resolve) => setTimeout(resolve, queryRetryMs));

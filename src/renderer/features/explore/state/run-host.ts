@@ -12,7 +12,7 @@ export interface RunHost {
 	notify(
 		tone: "note" | "warning" | "fault",
 		text: string,
-		details?: Partial<Pick<Notice, "run" | "kept" | "advice" | "action">>,
+		details?: Partial<Pick<Notice, "runId" | "kept" | "advice" | "action">>,
 	): void;
 	/** Shows why an action was rejected: at screen position `at`, or else as a notice. */
 	showRejection(text: string, at?: Point): void;

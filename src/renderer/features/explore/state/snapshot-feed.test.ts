@@ -22,7 +22,7 @@ describe("fetching past states", () => {
 		requests = [];
 		errors.length = 0;
 		store = new Store({
-			run: { run: "r1", mode: "paused" },
+			run: { id: "r1", mode: "paused" },
 			plan: { names: [], nodes: [] },
 			cursorUs: 0,
 			busy: null,

@@ -45,7 +45,7 @@ export class SnapshotFeed {
 		});
 		this.#roleFacts = new LatestFactsFeed({
 			client,
-			run: run.run,
+			runId: run.id,
 			names: serviceStanding.factNameIndexes(plan),
 			onFacts: (entries) =>
 				store.set({ nodeRoles: serviceStanding.resolve(plan, entries, store.get().shown?.view.nodes ?? []) }),
@@ -83,7 +83,7 @@ export class SnapshotFeed {
 			store.set({ busy: store.get().busy ?? "reading" });
 		}, busyDelayMs);
 		const view = await client
-			.call("log.view", { run: store.get().run.run, atUs }, { signal })
+			.call("log.view", { runId: store.get().run.id, atUs }, { signal })
 			.catch((error: unknown) => {
 				if (!signal.aborted) fail(error);
 			});

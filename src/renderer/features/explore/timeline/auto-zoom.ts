@@ -32,7 +32,7 @@ export class AutoZoom {
 		this.#run = run;
 		this.#samples = new LatestRequest<number>({
 			run: async (widthPx) => {
-				const request = { run: run.id, atUs: shownUs(run.state), widthPx, isPlaying: isPlaying(run.state) };
+				const request = { runId: run.id, atUs: shownUs(run.state), widthPx, isPlaying: isPlaying(run.state) };
 				const sample = await sampleTraffic(run.client, request, this.#lifetime.signal);
 				// Starting or pausing has requested another sample.
 				if (request.isPlaying !== isPlaying(run.state)) return;

@@ -73,7 +73,7 @@ interface TimelineRequest {
 }
 
 interface Range {
-	readonly run: string;
+	readonly runId: string;
 	readonly fromUs: number;
 	readonly toUs: number;
 }
@@ -97,7 +97,7 @@ export class TimelineModel {
 	clocks: LocalClocks | null = null;
 	#clocksUntilUs = -1;
 	readonly #client: LabClient;
-	readonly #run: string;
+	readonly #runId: string;
 	readonly #plan: Plan;
 	readonly #onChange: () => void;
 	/** A failed request keeps the old data; the next change retries. */
@@ -111,9 +111,9 @@ export class TimelineModel {
 	/** Cancels the requests in flight on `dispose`. */
 	readonly #lifetime = new AbortController();
 
-	constructor(client: LabClient, run: string, plan: Plan, onChange: () => void) {
+	constructor(client: LabClient, runId: string, plan: Plan, onChange: () => void) {
 		this.#client = client;
-		this.#run = run;
+		this.#runId = runId;
 		this.#plan = plan;
 		this.#onChange = onChange;
 	}
@@ -143,7 +143,7 @@ export class TimelineModel {
 				: axisRange;
 		const fromUs = Math.min(Math.max(0, Math.floor(simulationRange.fromUs)), Math.max(0, headUs - 1));
 		const toUs = Math.max(fromUs + 1, Math.min(Math.ceil(simulationRange.toUs), headUs));
-		const range = { run: this.#run, fromUs, toUs };
+		const range = { runId: this.#runId, fromUs, toUs };
 		const reply = await this.#client.call(
 			"log.density",
 			{ ...range, buckets: bucketCount(scale.widthPx), nodes },
@@ -260,7 +260,7 @@ export class TimelineModel {
 	async #loadRunClocks(headUs: number): Promise<LocalClocks> {
 		if (this.clocks !== null && headUs <= this.#clocksUntilUs * clocksReloadRatio && headUs >= this.#clocksUntilUs)
 			return this.clocks;
-		this.clocks = await this.#fetchClocks({ run: this.#run, fromUs: 0, toUs: Math.max(1, headUs) });
+		this.clocks = await this.#fetchClocks({ runId: this.#runId, fromUs: 0, toUs: Math.max(1, headUs) });
 		this.#clocksUntilUs = headUs;
 		return this.clocks;
 	}

@@ -5,7 +5,7 @@ import type { EventKind } from "../../../../shared/events/event-schema.ts";
 import { messagesMaxFor, type TrafficSample } from "./readable-span.ts";
 
 export interface SampleRequest {
-	readonly run: string;
+	readonly runId: string;
 	readonly atUs: number;
 	readonly widthPx: number;
 	/** Anchors the sample at the last message before `atUs`, because the log lags behind a running run. */
@@ -14,7 +14,7 @@ export interface SampleRequest {
 
 export async function sampleTraffic(
 	client: LabClient,
-	{ run, atUs, widthPx, isPlaying }: SampleRequest,
+	{ runId, atUs, widthPx, isPlaying }: SampleRequest,
 	signal: AbortSignal,
 ): Promise<TrafficSample> {
 	const cursorUs = Math.floor(atUs);
@@ -23,7 +23,7 @@ export async function sampleTraffic(
 		const filter = { fromIndex: null, toIndex: null, kinds, nodes: null, text: null };
 		const page = await client.call(
 			"log.events",
-			{ run, ...range, ...filter, limit: messagesMaxFor(widthPx), backwards },
+			{ runId, ...range, ...filter, limit: messagesMaxFor(widthPx), backwards },
 			{ signal },
 		);
 		return readEventPage(page).map((event) => event.atUs);
@@ -35,7 +35,7 @@ export async function sampleTraffic(
 	const anchorUs = isPlaying && timesUs.length > 0 ? Math.max(...timesUs) : cursorUs;
 	if (sentUs.length === 0) return { anchorUs, timesUs, latenciesUs: [] };
 	const range = { fromUs: Math.min(...sentUs), toUs: Math.max(...sentUs) + 1 };
-	const { messages } = await client.call("log.messages", { run, ...range, nodes: null, limit: 5_000 }, { signal });
+	const { messages } = await client.call("log.messages", { runId, ...range, nodes: null, limit: 5_000 }, { signal });
 	// Slow messages that only pass through the range would outnumber the fast ones.
 	const delivered = messages.filter(
 		(message) => message.fate === "delivered" && (message.sentUs >= range.fromUs || message.endUs <= range.toUs),

@@ -191,8 +191,8 @@ export class LessonController {
 		this.#hintTimer.stop();
 		this.#unwatchSelection();
 		this.player.close();
-		for (const { run } of this.#exploredRuns.values())
-			this.#host.client.call("runs.stop", { run }).catch(ignoreRejection);
+		for (const { id: runId } of this.#exploredRuns.values())
+			this.#host.client.call("runs.stop", { runId }).catch(ignoreRejection);
 	}
 
 	/** Applies actions logged by other tabs, without changing the displayed step. */
@@ -315,11 +315,11 @@ export class LessonController {
 		const { client } = this.#host;
 		const key = JSON.stringify(point);
 		const existing = (await client.call("runs.list", {})).runs.find(
-			(view) => view.run === this.#exploredRuns.get(key)?.run,
+			(view) => view.id === this.#exploredRuns.get(key)?.id,
 		);
 		if (existing !== undefined) return existing;
 		const fork = await client.call("runs.fork", {
-			run: run.controller.id,
+			runId: run.controller.id,
 			atUs: point.atUs,
 			commands: [],
 			untilUs: null,

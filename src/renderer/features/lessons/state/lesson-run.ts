@@ -26,9 +26,9 @@ export class LessonRun {
 		this.#target = point;
 		const { client } = host;
 		this.#unsubscribe = [
-			client.on("status", (status) => status.run.run === controller.id && controller.onStatus(status)),
-			client.on("reading", ({ run, done, total }) => run === controller.id && controller.onReading(done, total)),
-			client.on("run", ({ run }) => run.run === controller.id && controller.onRun(run)),
+			client.on("status", (status) => status.run.id === controller.id && controller.onStatus(status)),
+			client.on("reading", ({ runId, done, total }) => runId === controller.id && controller.onReading(done, total)),
+			client.on("run", ({ run }) => run.id === controller.id && controller.onRun(run)),
 		];
 	}
 
@@ -71,7 +71,7 @@ export class LessonRun {
 		this.toPresent();
 		const replies = [];
 		for (const command of commands.slice(this.#target.commands.length)) {
-			const { refusal } = await this.#host.client.call("runs.command", { run: this.controller.id, ...command });
+			const { refusal } = await this.#host.client.call("runs.command", { runId: this.controller.id, ...command });
 			this.#target = { ...this.#target, commands: [...this.#target.commands, command] };
 			replies.push({ line: command.line, refusal });
 		}
@@ -103,7 +103,7 @@ export class LessonRun {
 		if (controller.state.run.virtualUs >= this.#target.atUs) return;
 		await Promise.all([
 			controller.setSpeed(speed),
-			this.#host.client.call("runs.runUntil", { run: controller.id, untilUs: this.#target.atUs, waitFor: null }),
+			this.#host.client.call("runs.runUntil", { runId: controller.id, untilUs: this.#target.atUs, waitFor: null }),
 		]);
 	}
 
@@ -118,6 +118,6 @@ export class LessonRun {
 		this.#recheckWait();
 		for (const unsubscribe of this.#unsubscribe) unsubscribe();
 		this.controller.close();
-		this.#host.client.call("runs.stop", { run: this.controller.id }).catch(ignoreRejection);
+		this.#host.client.call("runs.stop", { runId: this.controller.id }).catch(ignoreRejection);
 	}
 }

@@ -49,7 +49,7 @@ export class StoredRuns {
 			readLog: async (key) => (await host.attempt(learners.readLog(key))) ?? [],
 		});
 		if (blockingLesson !== null)
-			host.notify("warning", strings.lesson.runLockedByTask(blockingLesson.title), { run: run.run });
+			host.notify("warning", strings.lesson.runLockedByTask(blockingLesson.title), { runId: run.id });
 		return blockingLesson !== null;
 	}
 }

@@ -83,13 +83,13 @@ export class CodeTest {
 		this.#cancellation.abort();
 	}
 
-	async #test({ controller: { id: run, plan }, inputs }: WorkbenchRun, signal: AbortSignal): Promise<TestState> {
+	async #test({ controller: { id: runId, plan }, inputs }: WorkbenchRun, signal: AbortSignal): Promise<TestState> {
 		const { variant, parameters, story } = this.#setup;
-		const { lab } = await this.#client.call("labs.describe", { lab: plan.labId, like: run });
+		const { lab } = await this.#client.call("labs.describe", { lab: plan.labId, like: runId });
 		if (signal.aborted) return { kind: "cancelled" };
 		const settings = Object.entries(parameters).map(([name, value]) => ({ name, value }));
 		const spec = testSpec(lab.search, { variant: variant ?? "", settings, story });
-		const { job, result } = await this.#follow((await this.#client.call("tests.start", { run, spec })).test, signal);
+		const { job, result } = await this.#follow((await this.#client.call("tests.start", { runId, spec })).test, signal);
 		if (job.state === "failed" && job.error !== null)
 			return { kind: "refused", reason: errorSentences(job.error).join(" "), isBusy: false };
 		return result === null
@@ -98,11 +98,11 @@ export class CodeTest {
 	}
 
 	/** Reads the test after each change of its job, until that has ended. */
-	async #follow({ batch, job: { job } }: SearchView, signal: AbortSignal): Promise<SearchView> {
+	async #follow({ batch, job: { jobId } }: SearchView, signal: AbortSignal): Promise<SearchView> {
 		let changed = Promise.withResolvers<void>();
-		const unsubscribe = this.#client.on("job", (push) => push.job.job === job && changed.resolve());
+		const unsubscribe = this.#client.on("job", (push) => push.job.id === jobId && changed.resolve());
 		const cancelJob = (): void =>
-			void (job !== null && this.#client.call("jobs.cancel", { job }).catch(ignoreRejection));
+			void (jobId !== null && this.#client.call("jobs.cancel", { jobId }).catch(ignoreRejection));
 		if (signal.aborted) cancelJob();
 		signal.addEventListener("abort", cancelJob);
 		try {

@@ -50,7 +50,7 @@ export class WorkbenchController {
 	/** The lab's text when the source last notified. */
 	#labText: string;
 	#checkTimer: ReturnType<typeof setTimeout> | undefined;
-	#explored: { readonly of: WorkbenchRun; readonly atUs: number; readonly run: string } | null = null;
+	#explored: { readonly of: WorkbenchRun; readonly atUs: number; readonly runId: string } | null = null;
 
 	constructor(host: RunHost, source: CodeSource) {
 		this.#host = host;
@@ -170,11 +170,11 @@ export class WorkbenchController {
 		// The cursor includes the events at its time, whereas a paused run has not yet executed them.
 		const atUs = Math.min(Math.round(shownUs(state)) + 1, state.run.virtualUs);
 		const earlier = this.#explored;
-		const existing = (await client.call("runs.list", {})).runs.find((view) => view.run === earlier?.run);
+		const existing = (await client.call("runs.list", {})).runs.find((view) => view.id === earlier?.runId);
 		if (existing !== undefined && earlier?.of === run && earlier.atUs === atUs) return existing;
-		if (existing !== undefined) await client.call("runs.stop", { run: existing.run }).catch(ignoreRejection);
+		if (existing !== undefined) await client.call("runs.stop", { runId: existing.id }).catch(ignoreRejection);
 		const request = {
-			run: id,
+			runId: id,
 			atUs,
 			commands: [],
 			untilUs: plan.untilUs,
@@ -183,9 +183,9 @@ export class WorkbenchController {
 			startPaused: true,
 		};
 		const copy = (await client.call("runs.fork", request)).run;
-		this.#explored = { of: run, atUs, run: copy.run };
+		this.#explored = { of: run, atUs, runId: copy.id };
 		// A check that is decided at the end fails only once the run has ended.
-		if (atUs >= plan.untilUs) await client.call("runs.toEnd", { run: copy.run }).catch(ignoreRejection);
+		if (atUs >= plan.untilUs) await client.call("runs.toEnd", { runId: copy.id }).catch(ignoreRejection);
 		return copy;
 	}
 

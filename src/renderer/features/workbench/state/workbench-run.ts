@@ -61,9 +61,9 @@ export class WorkbenchRun {
 		this.inputs = inputs;
 		const { client, id } = controller;
 		const subscriptions = [
-			client.on("status", (status) => status.run.run === id && controller.onStatus(status)),
-			client.on("reading", ({ run, done, total }) => run === id && controller.onReading(done, total)),
-			client.on("run", ({ run }) => run.run === id && controller.onRun(run)),
+			client.on("status", (status) => status.run.id === id && controller.onStatus(status)),
+			client.on("reading", ({ runId, done, total }) => runId === id && controller.onReading(done, total)),
+			client.on("run", ({ run }) => run.id === id && controller.onRun(run)),
 		];
 		for (const unsubscribe of subscriptions) this.#closed.signal.addEventListener("abort", unsubscribe);
 		this.outcome = this.#runToEnd();
@@ -97,7 +97,7 @@ export class WorkbenchRun {
 		try {
 			return new WorkbenchRun(await RunController.open(host, run), inputs);
 		} catch (error) {
-			host.client.call("runs.stop", { run: run.run }).catch(ignoreRejection);
+			host.client.call("runs.stop", { runId: run.id }).catch(ignoreRejection);
 			throw error;
 		}
 	}
@@ -106,7 +106,7 @@ export class WorkbenchRun {
 		if (this.#closed.signal.aborted) return;
 		this.#closed.abort();
 		this.controller.close();
-		this.controller.client.call("runs.stop", { run: this.controller.id }).catch(ignoreRejection);
+		this.controller.client.call("runs.stop", { runId: this.controller.id }).catch(ignoreRejection);
 	}
 
 	async #runToEnd(): Promise<RunOutcome | null> {
@@ -117,7 +117,7 @@ export class WorkbenchRun {
 			const resolveIfOver = (): void => {
 				if (!isOverLimit && controller.state.run.events > unattendedEventsMax) {
 					isOverLimit = true;
-					controller.client.call("runs.pause", { run: controller.id }).catch(ignoreRejection);
+					controller.client.call("runs.pause", { runId: controller.id }).catch(ignoreRejection);
 				}
 				if (controller.canAdvance && !signal.aborted) return;
 				unsubscribe();
@@ -125,7 +125,7 @@ export class WorkbenchRun {
 			};
 			const unsubscribe = controller.store.subscribe(resolveIfOver);
 			signal.addEventListener("abort", resolveIfOver);
-			controller.client.call("runs.toEnd", { run: controller.id }).catch(ignoreRejection);
+			controller.client.call("runs.toEnd", { runId: controller.id }).catch(ignoreRejection);
 			resolveIfOver();
 		});
 		const { finished, virtualUs } = controller.state.run;

@@ -58,7 +58,7 @@ function useInspection(node: number): { readonly inspections: InspectionPair | n
 		const waitMs = Math.max(0, lastRequestAtMs.current + refreshIntervalMs - performance.now());
 		const timer = setTimeout(() => {
 			lastRequestAtMs.current = performance.now();
-			run.client.call("nodes.inspect", { run: run.id, node, atUs: isPresent ? null : atUs }).then(
+			run.client.call("nodes.inspect", { runId: run.id, node, atUs: isPresent ? null : atUs }).then(
 				(current) => {
 					if (isCancelled) return;
 					setFailed(false);
