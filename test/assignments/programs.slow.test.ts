@@ -18,8 +18,9 @@ import type { ActionLog } from "../../src/shared/lesson/action-log.ts";
 import { codeDigest } from "../../src/shared/lesson/exercise.ts";
 import { lessonLimits } from "../../src/shared/lesson/lesson.ts";
 import { inlineTester, makeTestAssignment } from "../support/assignment.ts";
-import { CliProcess, type CliResult, TempFolder } from "../support/command-line.ts";
+import { CliProcess, type CliResult } from "../support/cli-process.ts";
 import { counterCode, writeExercise } from "../support/exercise.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 
 const folder = new TempFolder();
 const handIns = new TempFolder();

@@ -15,8 +15,8 @@ import { type AssignmentKey, readAssignment, readKey } from "../../src/shared/as
 import type { MarkedHandIn } from "../../src/shared/assignment/marked-hand-in.ts";
 import { assignCases } from "../../src/shared/assignment/student.ts";
 import { trustingTester } from "../support/assignment.ts";
-import { TempFolder } from "../support/command-line.ts";
 import { countEchoStarts, withChangedEchoService } from "../support/other-version.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 
 const samplePath = (name: string): string => join(import.meta.dirname, "format-1", name);
 const releasedKey = readKey(readFileSync(samplePath("kinds.key.json"), "utf8"), "key");

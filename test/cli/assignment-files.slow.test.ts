@@ -3,7 +3,8 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
 import { openHandIn } from "../../src/main/assignment/hand-in-file.ts";
 import { pingLesson } from "../support/assignment.ts";
-import { quorate, TempFolder } from "../support/command-line.ts";
+import { quorate } from "../support/cli-process.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());

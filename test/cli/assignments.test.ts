@@ -4,10 +4,11 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type AssignmentKey, readKey } from "../../src/shared/assignment/assignment.ts";
 import { assignCases } from "../../src/shared/assignment/student.ts";
 import { createHandIn, goodAnswers, makeTestAssignment, pingLesson } from "../support/assignment.ts";
-import { quorate, TempFolder } from "../support/command-line.ts";
+import { runCli } from "../support/command-line.ts";
 import { edit, forge } from "../support/forged-hand-in.ts";
 import { gradescopeSchema, readCanvasGradebook, readMoodleWorksheet } from "../support/gradebook-readers.ts";
 import { parseCsv } from "../support/strict-csv.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());
@@ -31,7 +32,7 @@ const keyFile = folder.file("one-link.key.json");
 const handInsFolder = folder.file("hand-ins");
 const marksPath = folder.file("marks.csv");
 const mark = (...args: readonly string[]) =>
-	quorate(["mark", handInsFolder, "--key", keyFile, "--out", marksPath, ...args]);
+	runCli(["mark", handInsFolder, "--key", keyFile, "--out", marksPath, ...args]);
 
 /** Defects of the last seven hand-ins, and the remark expected for each. */
 const defects: readonly { readonly name: string; readonly remark: RegExp; make(path: string): Promise<void> | void }[] =
@@ -66,7 +67,7 @@ beforeAll(async () => {
 	const lesson = folder.file("one-link/lesson.md");
 	mkdirSync(dirname(lesson));
 	writeFileSync(lesson, pingLesson);
-	const created = await quorate([
+	const created = await runCli([
 		"assignment",
 		"new",
 		lesson,
@@ -104,13 +105,13 @@ beforeAll(async () => {
 
 test("a student works on the assignment from the command line and sees no solutions", async () => {
 	const assignment = folder.file("one-link.assignment.json");
-	const preview = await quorate(["assignment", "work", assignment, "--name", "Ada"]);
+	const preview = await runCli(["assignment", "work", assignment, "--name", "Ada"]);
 	expect(preview).toMatchObject({ code: 0, err: "" });
 	expect(preview.out).toContain("Who answers?\n\n1. client-1\n2. server-1");
 	expect(preview.out).not.toContain("takes time");
 	const answers = folder.file("answers.yaml");
 	writeFileSync(answers, "one-link:\n  who: 2\n  cut: cut client-1 server-1\n  whi: 1\n");
-	expect(await quorate(["assignment", "work", assignment, "--name", "Ada", "--answers", answers])).toMatchObject({
+	expect(await runCli(["assignment", "work", assignment, "--name", "Ada", "--answers", answers])).toMatchObject({
 		code: 2,
 		err: expect.stringContaining('there is no question "one-link/whi"'),
 	});
@@ -185,12 +186,12 @@ describe("thirty hand-ins, seven of them defective,", () => {
 		const mergedPath = folder.file("parted.csv");
 		const args = ["--key", keyFile, "--out", mergedPath];
 		for (const part of [1, 2, 3])
-			expect((await quorate(["mark", handInsFolder, ...args, "--part", `${part}/3`])).out).toContain(
+			expect((await runCli(["mark", handInsFolder, ...args, "--part", `${part}/3`])).out).toContain(
 				"10 hand-ins marked",
 			);
 		mkdirSync(folder.file("parted"), { recursive: true });
 		writeFileSync(folder.file("parted/texts.csv"), readFileSync(folder.file("marks/texts.csv")));
-		expect((await quorate(["mark", "--merge", ...args])).code).toBe(0);
+		expect((await runCli(["mark", "--merge", ...args])).code).toBe(0);
 		expect(readFileSync(mergedPath, "utf8")).toBe(singleRunCsv);
 	});
 });
@@ -199,7 +200,7 @@ test("--for gradescope writes a results file for one hand-in", async () => {
 	const resultsPath = folder.file("results.json");
 	const studentFolder = join(handInsFolder, folderOf("Student 1"));
 	expect(
-		(await quorate(["mark", studentFolder, "--key", keyFile, "--for", "gradescope", "--out", resultsPath])).code,
+		(await runCli(["mark", studentFolder, "--key", keyFile, "--for", "gradescope", "--out", resultsPath])).code,
 	).toBe(0);
 	const report = gradescopeSchema.parse(JSON.parse(readFileSync(resultsPath, "utf8")));
 	// The score includes the free-text points from the earlier test, although --out differs.

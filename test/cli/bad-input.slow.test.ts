@@ -1,6 +1,8 @@
 import { writeFileSync } from "node:fs";
 import { afterAll, describe, expect, test } from "vitest";
-import { parseLastJson, quorate, type RunJson, TempFolder } from "../support/command-line.ts";
+import { quorate } from "../support/cli-process.ts";
+import { parseLastJson, type RunJson } from "../support/command-line.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());

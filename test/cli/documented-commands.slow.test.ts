@@ -5,8 +5,9 @@
 import { cpSync, globSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { CliProcess, TempFolder } from "../support/command-line.ts";
+import { CliProcess } from "../support/cli-process.ts";
 import { recordPing } from "../support/ping-session.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 
 const root = join(import.meta.dirname, "../..");
 const folder = new TempFolder();

@@ -1,6 +1,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { CliProcess, parseLastJson, quorate, type RunJson, TempFolder } from "../support/command-line.ts";
+import { CliProcess, quorate } from "../support/cli-process.ts";
+import { parseLastJson, type RunJson } from "../support/command-line.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { labTopics } from "../../src/shared/lab/topics.ts";
-import { parseLastJson, quorate } from "../support/command-line.ts";
+import { parseLastJson, runCli } from "../support/command-line.ts";
 
 interface LabsJson {
 	readonly labs: readonly {
@@ -16,7 +16,7 @@ interface LabsJson {
 
 describe("quorate labs", () => {
 	test("--json lists every lab with its parameters and variants, each with the check it breaks", async () => {
-		const finished = await quorate(["labs", "--json"]);
+		const finished = await runCli(["labs", "--json"]);
 		expect(finished.code).toBe(0);
 		const { labs } = parseLastJson<LabsJson>(finished);
 		expect(labs.map(({ id }) => id)).toEqual([...labs.map(({ id }) => id)].sort());
@@ -34,7 +34,7 @@ describe("quorate labs", () => {
 	});
 
 	test("prints the list as text", async () => {
-		const { code, out } = await quorate(["labs"]);
+		const { code, out } = await runCli(["labs"]);
 		expect(code).toBe(0);
 		expect(out).toMatch(/^front-door {2}Load balancing \(20s\)$/m);
 		expect(out).toMatch(/--set servers=5/);

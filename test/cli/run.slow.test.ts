@@ -1,6 +1,8 @@
 import { writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { parseLastJson, quorate, type RunJson, TempFolder } from "../support/command-line.ts";
+import { quorate } from "../support/cli-process.ts";
+import { parseLastJson, type RunJson } from "../support/command-line.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 
 async function run(...args: string[]): Promise<RunJson & { readonly code: number | null }> {
 	const finished = await quorate(["run", ...args, "--json"]);

@@ -4,8 +4,10 @@ import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel } from "../../src/core/kernel.ts";
 import { newSession, prepareLab } from "../../src/main/run/options.ts";
 import { registry } from "../../src/os/registry.ts";
-import { CliProcess, parseLastJson, quorate, type RunJson, TempFolder } from "../support/command-line.ts";
+import { CliProcess, quorate } from "../support/cli-process.ts";
+import { parseLastJson, type RunJson } from "../support/command-line.ts";
 import { DirectRecorder } from "../support/direct-recorder.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());

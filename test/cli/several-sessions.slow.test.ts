@@ -7,9 +7,10 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { SessionWriter } from "../../src/main/session-store/writer.ts";
 import { personField } from "../../src/shared/session/session.ts";
-import { quorate, TempFolder } from "../support/command-line.ts";
+import { quorate } from "../support/cli-process.ts";
 import { withChangedEchoService } from "../support/other-version.ts";
 import { recordPing } from "../support/ping-session.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());

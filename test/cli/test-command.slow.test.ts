@@ -6,8 +6,10 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import type { TestReport } from "../../src/main/cli/test-report.ts";
-import { type CliResult, parseLastJson, quorate, type RunJson, TempFolder } from "../support/command-line.ts";
+import { type CliResult, quorate } from "../support/cli-process.ts";
+import { parseLastJson, type RunJson } from "../support/command-line.ts";
 import { programs } from "../support/maelstrom-programs.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());

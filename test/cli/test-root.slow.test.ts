@@ -2,7 +2,9 @@
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
 import type { TestReport } from "../../src/main/cli/test-report.ts";
-import { type CliResult, parseLastJson, quorate, TempFolder } from "../support/command-line.ts";
+import { type CliResult, quorate } from "../support/cli-process.ts";
+import { parseLastJson } from "../support/command-line.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());

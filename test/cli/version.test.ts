@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { quorate } from "../support/command-line.ts";
+import { quorate } from "../support/cli-process.ts";
 
 test("--version prints the version of package.json", async () => {
 	const { version } = JSON.parse(readFileSync(new URL("../../package.json", import.meta.url), "utf8")) as {

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { openBrowser } from "../support/browser.ts";
-import { CliProcess } from "../support/command-line.ts";
+import { CliProcess } from "../support/cli-process.ts";
 import { WindowDriver } from "./window-driver.ts";
 
 const labYaml = readFileSync(new URL("../../resources/labs/ping/lab.yaml", import.meta.url), "utf8").replace(

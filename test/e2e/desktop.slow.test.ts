@@ -10,7 +10,7 @@ import { writeFrame } from "../../src/shared/contract/frames.ts";
 import { windowFrameBytesMax } from "../../src/shared/contract/limits.ts";
 import { rootDirectory } from "../architecture/files.ts";
 import { openBrowser } from "../support/browser.ts";
-import { quorate } from "../support/command-line.ts";
+import { quorate } from "../support/cli-process.ts";
 import { type DesktopOptions, DesktopStandIn } from "../support/electron-double/desktop.ts";
 import { packagedFiles, readBuilderConfig } from "../support/packaging.ts";
 import { WindowDriver } from "./window-driver.ts";

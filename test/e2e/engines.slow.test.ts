@@ -5,8 +5,8 @@ import { openWebLab, type WebLab } from "../../src/main/web/web-lab.ts";
 import { describeLab } from "../../src/shared/lab/compile.ts";
 import type { LessonBlock, LessonStep } from "../../src/shared/lesson/lesson.ts";
 import { browserEngines } from "../support/browser-engines.ts";
-import { TempFolder } from "../support/command-line.ts";
 import { labText } from "../support/lab-run.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 import { EngineDriver } from "./engine-driver.ts";
 
 const { lesson } = readLesson("who-has-my-file");

@@ -6,7 +6,7 @@ import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { menuActions } from "../../src/shared/contract/pushes.ts";
 import { openBrowser } from "../support/browser.ts";
-import { quorate } from "../support/command-line.ts";
+import { quorate } from "../support/cli-process.ts";
 import { DesktopStandIn } from "../support/electron-double/desktop.ts";
 import { WindowDriver } from "./window-driver.ts";
 

@@ -17,7 +17,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, afterEach, beforeEach, describe, expect, test } from "vitest";
 import { rootDirectory } from "../architecture/files.ts";
-import { quorate } from "../support/command-line.ts";
+import { quorate } from "../support/cli-process.ts";
 import { nextPush } from "../support/lab-window.ts";
 import { connectClient } from "../support/web-host-process.ts";
 

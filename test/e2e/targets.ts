@@ -8,7 +8,7 @@ import { createRequire } from "node:module";
 import { basename, dirname, join } from "node:path";
 import { _electron, type Browser, type ElectronApplication, type Page } from "playwright-core";
 import { rootDirectory } from "../architecture/files.ts";
-import { CliProcess } from "../support/command-line.ts";
+import { CliProcess } from "../support/cli-process.ts";
 import { DesktopStandIn } from "../support/electron-double/desktop.ts";
 import { performAndWait } from "./notices.ts";
 

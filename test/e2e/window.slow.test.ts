@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeEach, describe, expect, test } from "vitest";
 import { readLab } from "../../src/main/run/lab-catalog.ts";
-import { quorate } from "../support/command-line.ts";
+import { quorate } from "../support/cli-process.ts";
 import { targets } from "./targets.ts";
 import { WindowDriver } from "./window-driver.ts";
 import { setUpWindow } from "./window-fixture.ts";

@@ -5,7 +5,7 @@ import { testInline } from "../../src/main/batch/inline-test.ts";
 import { readLabFile } from "../../src/main/run/lab-catalog.ts";
 import { readExercise } from "../../src/main/run/lesson-exercise.ts";
 import type { TestVerdict } from "../../src/shared/batch/test-verdict.ts";
-import { TempFolder } from "../support/command-line.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 
 const page = readFileSync(new URL("../../docs/teachers/exercises.md", import.meta.url), "utf8").replaceAll(
 	"\r\n",

@@ -2,7 +2,7 @@
 import { closeSync, fsyncSync, openSync, renameSync, writeSync } from "node:fs";
 import { afterAll, beforeEach, expect, test, vi } from "vitest";
 import { writeFileAtomically } from "../../src/main/files/atomic-file.ts";
-import { TempFolder } from "../support/command-line.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 
 vi.mock("node:fs", async (original) => {
 	const real = await original<typeof import("node:fs")>();

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { messagePort } from "../../src/main/export/pcapng.ts";
 import { exportFormatInfo, exportFormats } from "../../src/shared/session/export-formats.ts";
 import { rootDirectory } from "../architecture/files.ts";
-import { quorate } from "../support/command-line.ts";
+import { runCli } from "../support/command-line.ts";
 
 const page = readFileSync(join(rootDirectory, "docs/reference/exports.md"), "utf8");
 
@@ -18,7 +18,7 @@ test("docs/reference/exports.md lists every format in its table and in a section
 });
 
 test("docs/reference/exports.md documents exactly the flags of quorate export", async () => {
-	const { out } = await quorate(["export", "--help"]);
+	const { out } = await runCli(["export", "--help"]);
 	const flags = new Set([...out.matchAll(/^ +(?:-\w, )?(--[a-z]+)/gm)].map(([, flag]) => flag));
 	const documented = new Set([...page.matchAll(/--[a-z]+/g)].map(([flag]) => flag));
 	expect([...documented].filter((flag) => !flags.has(flag))).toEqual([]);

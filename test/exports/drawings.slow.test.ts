@@ -9,7 +9,6 @@ import { messagePaths } from "../../src/shared/drawing/topology/small-symbols.ts
 import { eventKinds } from "../../src/shared/events/event-schema.ts";
 import { rootDirectory } from "../architecture/files.ts";
 import { openBrowser } from "../support/browser.ts";
-import { TempFolder } from "../support/command-line.ts";
 import {
 	exportEvents,
 	exportText,
@@ -19,6 +18,7 @@ import {
 } from "../support/export-helpers.ts";
 import { MemorySource } from "../support/memory-source.ts";
 import { logEvent, playSyntheticRun, syntheticPlan } from "../support/synthetic-run.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());

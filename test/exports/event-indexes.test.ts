@@ -2,8 +2,9 @@
 import { afterAll, expect, test } from "vitest";
 import { snapshotAt } from "../../src/main/export/cluster-snapshots.ts";
 import { kindId } from "../../src/shared/events/event-record.ts";
-import { quorate, TempFolder } from "../support/command-line.ts";
+import { runCli } from "../support/command-line.ts";
 import { withSession } from "../support/export-helpers.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());
@@ -11,7 +12,7 @@ afterAll(() => folder.remove());
 test("faults keep their original event index in a session with summary detail", async () => {
 	const path = folder.file("short.quorate");
 	const scenario = ["--at", "1s crash web-3", "--at", "2s restart web-3"];
-	await quorate([
+	await runCli([
 		"run",
 		"front-door",
 		"--executor",

@@ -13,12 +13,12 @@ import { afterAll, describe, expect, test } from "vitest";
 import { closeBidiControls } from "../../src/main/export/well-formed.ts";
 import { decode, encode } from "../../src/shared/codec.ts";
 import type { Plan } from "../../src/shared/plan/plan.ts";
-import { TempFolder } from "../support/command-line.ts";
 import { exportBytes, exportText, type JsonlEvent } from "../support/export-helpers.ts";
 import { MemorySource } from "../support/memory-source.ts";
 import { parsePcapng } from "../support/pcapng-parser.ts";
 import { checkShivizLog, shivizLabel } from "../support/shiviz-validator.ts";
 import { logEvent, syntheticPlan } from "../support/synthetic-run.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 import { checkTrace } from "../support/trace-validator.ts";
 
 const folder = new TempFolder();

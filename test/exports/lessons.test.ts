@@ -12,7 +12,7 @@ import { exportLessons } from "../../src/main/lesson-export/export-lessons.ts";
 import { createPlanCache } from "../../src/main/run/lesson-catalog.ts";
 import type { LessonFormat } from "../../src/shared/lesson/lesson-formats.ts";
 import { type ParsedLesson, parseLesson } from "../../src/shared/lesson/parse-lesson.ts";
-import { TempFolder } from "../support/command-line.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());

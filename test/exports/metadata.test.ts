@@ -16,12 +16,12 @@ import {
 	formatMetadataLine,
 	serialiseMetadataAscii,
 } from "../../src/shared/session/export-metadata.ts";
-import { TempFolder } from "../support/command-line.ts";
 import { exportBytes, exportText, recordFaultySession, withSession } from "../support/export-helpers.ts";
 import { MemorySource } from "../support/memory-source.ts";
 import { parsePcapng } from "../support/pcapng-parser.ts";
 import { shivizLabel } from "../support/shiviz-validator.ts";
 import { playSyntheticRun, syntheticPlan } from "../support/synthetic-run.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());

@@ -2,7 +2,6 @@
 import otlp from "@opentelemetry/otlp-transformer/build/src/generated/root.js";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { eventKinds } from "../../src/shared/events/event-schema.ts";
-import { TempFolder } from "../support/command-line.ts";
 import {
 	exportEvents,
 	exportText,
@@ -12,6 +11,7 @@ import {
 } from "../support/export-helpers.ts";
 import { MemorySource } from "../support/memory-source.ts";
 import { logEvent, syntheticPlan } from "../support/synthetic-run.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 
 interface Attribute {
 	readonly key: string;

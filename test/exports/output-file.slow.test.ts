@@ -8,10 +8,11 @@ import { writeFileAtomically, writeFully } from "../../src/main/files/atomic-fil
 import { Jobs } from "../../src/main/lab-service/jobs/jobs.ts";
 import { FileTransfers } from "../../src/main/lab-service/transfers/file-transfers.ts";
 import { QuorateError, serialiseError } from "../../src/shared/errors.ts";
-import { CliProcess, quorate, TempFolder } from "../support/command-line.ts";
+import { CliProcess, quorate } from "../support/cli-process.ts";
 import { exportBytes, exportEvents, recordFaultySession, withSession } from "../support/export-helpers.ts";
 import { MemorySource } from "../support/memory-source.ts";
 import { playSyntheticRun } from "../support/synthetic-run.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());

@@ -2,7 +2,6 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { TempFolder } from "../support/command-line.ts";
 import {
 	exportBytes,
 	exportEvents,
@@ -13,6 +12,7 @@ import {
 import { MemorySource } from "../support/memory-source.ts";
 import { parsePcapng } from "../support/pcapng-parser.ts";
 import { logEvent, syntheticPlan } from "../support/synthetic-run.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());

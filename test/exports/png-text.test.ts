@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs";
 import { decode, encode } from "fast-png";
 import { afterAll, expect, test } from "vitest";
 import { insertTextChunks } from "../../src/renderer/features/explore/export/png-text.ts";
-import { TempFolder } from "../support/command-line.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());

@@ -13,10 +13,11 @@ import { rerunCommand } from "../../src/main/export/rerun-command.ts";
 import { readLab } from "../../src/main/run/lab-catalog.ts";
 import { SessionWriter } from "../../src/main/session-store/writer.ts";
 import { openBrowser } from "../support/browser.ts";
-import { quorate, TempFolder } from "../support/command-line.ts";
+import { quorate } from "../support/cli-process.ts";
 import { exportText, recordFaultySession, withSession } from "../support/export-helpers.ts";
 import { MemorySource } from "../support/memory-source.ts";
 import { logEvent, playSyntheticRun, syntheticPlan } from "../support/synthetic-run.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 
 const axeSource = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 

@@ -1,7 +1,6 @@
 import { parse } from "csv-parse/sync";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { eventKinds, eventSchema } from "../../src/shared/events/event-schema.ts";
-import { TempFolder } from "../support/command-line.ts";
 import {
 	exportEvents,
 	exportText,
@@ -10,6 +9,7 @@ import {
 	withSession,
 } from "../support/export-helpers.ts";
 import { asPasted, checkShivizLog, happenedBefore } from "../support/shiviz-validator.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 import { checkTrace } from "../support/trace-validator.ts";
 
 const folder = new TempFolder();

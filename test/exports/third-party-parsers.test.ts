@@ -2,7 +2,6 @@
 import { parseChunked } from "@discoveryjs/json-ext";
 import { buildModel, type EventModel, type ThreadModel } from "@tracerbench/trace-model";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { TempFolder } from "../support/command-line.ts";
 import {
 	exportEvents,
 	exportText,
@@ -10,6 +9,7 @@ import {
 	recordFaultySession,
 	withSession,
 } from "../support/export-helpers.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());

@@ -1,6 +1,5 @@
 /** The trace export: a small run compared with the full expected output, and a recorded run compared with its log. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { TempFolder } from "../support/command-line.ts";
 import {
 	exportEvents,
 	exportText,
@@ -10,6 +9,7 @@ import {
 } from "../support/export-helpers.ts";
 import { MemorySource } from "../support/memory-source.ts";
 import { logEvent } from "../support/synthetic-run.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 import { checkTrace, type TraceEvent } from "../support/trace-validator.ts";
 
 const folder = new TempFolder();

@@ -4,7 +4,7 @@ import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { CliProcess, quorate } from "../support/command-line.ts";
+import { CliProcess, quorate } from "../support/cli-process.ts";
 
 let folder = "";
 let host: CliProcess | undefined;

@@ -4,7 +4,7 @@
  */
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { lessonFormats } from "../../src/shared/lesson/lesson-formats.ts";
-import { quorate } from "../support/command-line.ts";
+import { quorate } from "../support/cli-process.ts";
 import { type TestLab, testLab } from "../support/lab-window.ts";
 
 const lesson = "split-brain";

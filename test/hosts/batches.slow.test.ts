@@ -7,7 +7,7 @@ import type { SweepSpec } from "../../src/shared/batch/sweep-spec.ts";
 import type { CallRequest } from "../../src/shared/contract/calls.ts";
 import type { LabClient } from "../../src/shared/contract/client.ts";
 import { searchSpecDefault } from "../../src/shared/search/search-spec.ts";
-import { quorate } from "../support/command-line.ts";
+import { quorate } from "../support/cli-process.ts";
 import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 
 const baseSpec: SweepSpec = {

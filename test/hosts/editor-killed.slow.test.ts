@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { afterEach, expect, test } from "vitest";
 import type { LabClient } from "../../src/shared/contract/client.ts";
 import { type LabDocument, newLabDocument } from "../../src/shared/contract/editor-calls.ts";
-import { TempFolder } from "../support/command-line.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 import { killHosts, startHost } from "../support/web-host-process.ts";
 
 const folders: TempFolder[] = [];

@@ -8,7 +8,8 @@ import { lessonIds } from "../../src/main/run/lesson-catalog.ts";
 import { readKey } from "../../src/shared/assignment/assignment.ts";
 import type { LabClient } from "../../src/shared/contract/client.ts";
 import { createHandIn, pingLesson } from "../support/assignment.ts";
-import { parseLastJson, quorate } from "../support/command-line.ts";
+import { quorate } from "../support/cli-process.ts";
+import { parseLastJson } from "../support/command-line.ts";
 import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 
 const fastPings = readLab("ping")

@@ -6,8 +6,9 @@ import { copyFileSync, readdirSync } from "node:fs";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import type { LabClient } from "../../src/shared/contract/client.ts";
-import { CliProcess, quorate, TempFolder } from "../support/command-line.ts";
+import { CliProcess, quorate } from "../support/cli-process.ts";
 import { nextPush, startRequest } from "../support/lab-window.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 import { connectClient } from "../support/web-host-process.ts";
 
 const watchedUs = 200_000;

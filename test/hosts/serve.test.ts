@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { desktopOpener, findChromium, hasDisplay } from "../../src/main/web/browser.ts";
 import { rootDirectory } from "../architecture/files.ts";
-import { quorate } from "../support/command-line.ts";
+import { quorate } from "../support/cli-process.ts";
 import { nextPush } from "../support/lab-window.ts";
 import { connectClient } from "../support/web-host-process.ts";
 

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { rootDirectory } from "../architecture/files.ts";
-import { quorate } from "../support/command-line.ts";
+import { quorate } from "../support/cli-process.ts";
 import { nextPush, startRequest } from "../support/lab-window.ts";
 import { type HostProcess, killHosts, startHost } from "../support/web-host-process.ts";
 

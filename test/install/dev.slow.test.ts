@@ -9,7 +9,7 @@ import { WebSocket } from "ws";
 import { rootDirectory } from "../architecture/files.ts";
 import { WindowDriver } from "../e2e/window-driver.ts";
 import { openBrowser } from "../support/browser.ts";
-import { TempFolder } from "../support/command-line.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 
 const checkout = new TempFolder();
 const driver = new WindowDriver();

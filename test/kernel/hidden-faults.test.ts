@@ -12,8 +12,9 @@ import { openSession } from "../../src/main/session-store/reader.ts";
 import { registry } from "../../src/os/registry.ts";
 import { parseValueExpression } from "../../src/shared/check/value-expression.ts";
 import { parseSelectionCondition } from "../../src/shared/lesson/selection.ts";
-import { quorate, TempFolder } from "../support/command-line.ts";
+import { runCli } from "../support/command-line.ts";
 import { labPlan } from "../support/lab-run.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());
@@ -75,7 +76,7 @@ test("a recorded run verifies and has a re-run command, even when the fault had 
 	const file = folder.file("hidden.quorate");
 	// All web servers are already down when the second hidden fault hits one.
 	const lines = ["--at", hiddenFaultCommand, "--at", "1s crash web-*", "--at", "2s to 3s crash one of web-*"];
-	const run = await quorate([
+	const run = await runCli([
 		"run",
 		"shopping-cart",
 		"--variant",
@@ -99,5 +100,5 @@ test("a recorded run verifies and has a re-run command, even when the fault had 
 	session.close();
 	expect(commands.map(({ origin }) => origin)).toEqual(["lab", "lab", "lab"]);
 	expect(commands[1]?.line).toMatch(/^crash web-\d$/);
-	expect(await quorate(["verify", file])).toMatchObject({ code: 0, out: expect.stringContaining("PASS") });
+	expect(await runCli(["verify", file])).toMatchObject({ code: 0, out: expect.stringContaining("PASS") });
 });

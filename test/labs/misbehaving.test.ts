@@ -1,6 +1,7 @@
 /** The lab whose programs hang and exhaust memory. It runs in child processes. */
 import { expect, test } from "vitest";
-import { parseLastJson, quorate, type RunJson } from "../support/command-line.ts";
+import { quorate } from "../support/cli-process.ts";
+import { parseLastJson, type RunJson } from "../support/command-line.ts";
 import { buildLabCases, expectOutcome } from "./lab-cases.ts";
 
 test.each(buildLabCases("misbehaving"))("%s, with the same digest under both executors", async (_, labCase) => {

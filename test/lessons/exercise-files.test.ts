@@ -7,8 +7,8 @@ import { readExercise } from "../../src/main/run/lesson-exercise.ts";
 import { programBlocksOf } from "../../src/shared/lesson/exercise.ts";
 import { fillPlaceholders } from "../../src/shared/lesson/lesson-text.ts";
 import { detachFiles } from "../../src/shared/program/attached-files.ts";
-import { TempFolder } from "../support/command-line.ts";
 import { counterCode, exerciseFiles, writeExercise } from "../support/exercise.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 
 const library = new TempFolder();
 afterAll(() => library.remove());

@@ -7,7 +7,7 @@ import { readLab } from "../../src/main/run/lab-catalog.ts";
 import { lessonIds, lessonsFolder, readLessonFile, readLessonText } from "../../src/main/run/lesson-catalog.ts";
 import { parseLesson } from "../../src/shared/lesson/parse-lesson.ts";
 import { createHandIn, inlineTester, pingLesson } from "../support/assignment.ts";
-import { TempFolder } from "../support/command-line.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());

@@ -12,7 +12,7 @@ import { type MarkFlags, markCommand, type PoolFactory } from "../../src/main/cl
 import { Terminal } from "../../src/main/cli/terminal.ts";
 import { shortDigest } from "../../src/shared/marking/uploads.ts";
 import { createHandIn, goodAnswers, makeTestAssignment } from "../support/assignment.ts";
-import { TempFolder } from "../support/command-line.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 
 export const key = await makeTestAssignment({ seeds: 1 });
 

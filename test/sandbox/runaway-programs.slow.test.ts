@@ -3,7 +3,9 @@
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { parseLastJson, quorate, type RunJson, TempFolder } from "../support/command-line.ts";
+import { quorate } from "../support/cli-process.ts";
+import { parseLastJson, type RunJson } from "../support/command-line.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());

@@ -12,7 +12,7 @@ import { changedParts } from "../../src/main/run/parts.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { SessionWriter } from "../../src/main/session-store/writer.ts";
 import { registry } from "../../src/os/registry.ts";
-import { quorate } from "../support/command-line.ts";
+import { runCli } from "../support/command-line.ts";
 import { summarizeSessionFile } from "../support/session-summary.ts";
 
 const formats = [
@@ -64,7 +64,7 @@ describe.each(formats)("a session of format $format", ({ format, journalSuffix }
 	});
 
 	test("verifies as far as the code is unchanged", async () => {
-		const { out } = await quorate(["verify", folder, "--json"]);
+		const { out } = await runCli(["verify", folder, "--json"]);
 		const results = out
 			.trimEnd()
 			.split("\n")
@@ -81,7 +81,7 @@ describe.each(formats)("a session of format $format", ({ format, journalSuffix }
 	});
 
 	test("is replayed, event by event", async () => {
-		const { code, out } = await quorate(["replay", pathOf(firstSample)]);
+		const { code, out } = await runCli(["replay", pathOf(firstSample)]);
 		expect(code).toBe(0);
 		expect(expectedSummaries[firstSample]).toMatchObject([
 			{

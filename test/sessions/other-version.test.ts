@@ -6,10 +6,11 @@ import { prepareFork } from "../../src/main/run/session-fork.ts";
 import { type BranchVerification, verifyBranch } from "../../src/main/run/verify-session.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { registry } from "../../src/os/registry.ts";
-import { parseLastJson, quorate, type RunJson, TempFolder } from "../support/command-line.ts";
+import { parseLastJson, type RunJson, runCli } from "../support/command-line.ts";
 import { testLab } from "../support/lab-window.ts";
 import { withChangedEchoService } from "../support/other-version.ts";
 import { type PingSessionOptions, recordPing } from "../support/ping-session.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());
@@ -59,7 +60,7 @@ test("another check result fails verification, unless the rule of that check has
 			ids: [count],
 		});
 	}
-	const { code, out } = await quorate(["verify", folder.file("olderEngine-invariant.quorate")]);
+	const { code, out } = await runCli(["verify", folder.file("olderEngine-invariant.quorate")]);
 	expect([code, out]).toEqual([
 		6,
 		expect.stringMatching(/^PARTLY VERIFIED: .* judges these checks differently: no-ticket-twice/),
@@ -69,7 +70,7 @@ test("another check result fails verification, unless the rule of that check has
 test("an outdated session cannot be branched, but runs again with its lab, seed and commands", async () => {
 	const path = saveWithOtherVersion("outdated", "different");
 	await expect(fork(path)).rejects.toMatchObject({ code: "session-outdated" });
-	const { digest } = parseLastJson<RunJson>(await quorate(["run", "--again", path, "--json"]));
+	const { digest } = parseLastJson<RunJson>(await runCli(["run", "--again", path, "--json"]));
 	expect(await verify(saveWithOtherVersion("reference", "same"))).toMatchObject({ digest });
 });
 

@@ -9,10 +9,10 @@ import { type PagedEvent, readEventPage } from "../../src/shared/contract/event-
 import { parseSearch, type SearchQuery } from "../../src/shared/events/search-query.ts";
 import { eventText } from "../../src/shared/projection/event-text.ts";
 import { exportFormats } from "../../src/shared/session/export-formats.ts";
-import { TempFolder } from "../support/command-line.ts";
 import { exportBytes, exportEvents, exportText, withSession } from "../support/export-helpers.ts";
 import { frontPlan } from "../support/plans.ts";
 import { ProgramRecording, programError, programPlan, programRegistry } from "../support/program-session.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 
 const counts = {
 	"delivered add": 9,

@@ -8,7 +8,8 @@ import {
 import { openSession, type Session } from "../../src/main/session-store/reader.ts";
 import { SessionWriter } from "../../src/main/session-store/writer.ts";
 import { eventSchema } from "../../src/shared/events/event-schema.ts";
-import { completedRunCodes, quorate, type TempFolder } from "./command-line.ts";
+import { completedRunCodes, runCli } from "./command-line.ts";
+import type { TempFolder } from "./temp-folder.ts";
 
 /** Faults that every export format must represent. */
 const faultCommands = [
@@ -30,7 +31,7 @@ const faultCommands = [
 export async function recordFaultySession(folder: TempFolder, name = "trouble.quorate"): Promise<string> {
 	const path = folder.file(name);
 	const scenarioArgs = faultCommands.flatMap((line) => ["--at", line]);
-	const run = await quorate([
+	const run = await runCli([
 		"run",
 		"front-door",
 		"--executor",

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { eventually, WindowDriver } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
-import { CliProcess, quorate } from "../support/command-line.ts";
+import { CliProcess, quorate } from "../support/cli-process.ts";
 
 const fixture = setUpWindow({ perTest: "folder" });
 const { driver } = fixture;

@@ -1,8 +1,8 @@
 import { truncateSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { createHandIn, goodAnswers, makeTestAssignment } from "../../../test/support/assignment.ts";
-import { TempFolder } from "../../../test/support/command-line.ts";
 import { edit, forge } from "../../../test/support/forged-hand-in.ts";
+import { TempFolder } from "../../../test/support/temp-folder.ts";
 import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
 import { computeTotal } from "../../shared/assignment/marked-hand-in.ts";
 import { assignCases } from "../../shared/assignment/student.ts";

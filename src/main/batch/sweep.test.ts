@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { parse } from "csv-parse/sync";
 import { expect, onTestFinished, test } from "vitest";
-import { TempFolder } from "../../../test/support/command-line.ts";
+import { TempFolder } from "../../../test/support/temp-folder.ts";
 import type { SweepLayout, SweepRow } from "../../shared/batch/sweep-row.ts";
 import type { SweepSpec } from "../../shared/batch/sweep-spec.ts";
 import { readLab } from "../run/lab-catalog.ts";

@@ -236,19 +236,29 @@ function buildProgram(terminal: Terminal, standbyPool: StandbyPool, finish: (cod
 	return program;
 }
 
-/** Runs the command and sets `process.exitCode`. */
-export async function runCommandLine(args: readonly string[], standbyPool: StandbyPool): Promise<void> {
-	const terminal = new Terminal();
-	const finish = (code: ExitCode): void => {
-		process.exitCode = code;
-	};
-	const program = buildProgram(terminal, standbyPool, finish);
-	process.on("uncaughtException", (error) => process.exit(printRunError(error, {}, terminal)));
+/** Runs the command and prints its errors. */
+export async function executeCommandLine(
+	args: readonly string[],
+	standbyPool: StandbyPool,
+	terminal: Terminal,
+): Promise<ExitCode> {
+	let exitCode: ExitCode = exitCodes.ok;
+	const program = buildProgram(terminal, standbyPool, (code) => {
+		exitCode = code;
+	});
 	try {
 		if (args.length === 0) program.outputHelp();
 		else await program.parseAsync(args, { from: "user" });
+		return exitCode;
 	} catch (error) {
-		if (error instanceof CommanderError) finish(error.exitCode === 0 ? exitCodes.ok : exitCodes.usage);
-		else finish(printRunError(error, {}, terminal));
+		if (error instanceof CommanderError) return error.exitCode === 0 ? exitCodes.ok : exitCodes.usage;
+		return printRunError(error, {}, terminal);
 	}
+}
+
+/** Runs the command on this process's streams, and sets `process.exitCode`. */
+export async function runCommandLine(args: readonly string[], standbyPool: StandbyPool): Promise<void> {
+	const terminal = new Terminal();
+	process.on("uncaughtException", (error) => process.exit(printRunError(error, {}, terminal)));
+	process.exitCode = await executeCommandLine(args, standbyPool, terminal);
 }

@@ -1,6 +1,7 @@
 import { afterAll, afterEach, beforeEach, expect, it } from "vitest";
-import { quorate, TempFolder } from "../../../test/support/command-line.ts";
+import { runCli } from "../../../test/support/command-line.ts";
 import { record } from "../../../test/support/recorded-run.ts";
+import { TempFolder } from "../../../test/support/temp-folder.ts";
 import { ReaderClient } from "./reader-client.ts";
 
 const folder = new TempFolder();
@@ -37,7 +38,7 @@ it("cancels queued queries, and a running one at its next yield", async () => {
 
 it("defers queries about a file during exclusive access and resumes them afterwards", async () => {
 	const path = folder.file("whole.quorate");
-	await quorate(["run", "ping", "--until", "1s", "--executor", "inline", "--save", path]);
+	await runCli(["run", "ping", "--until", "1s", "--executor", "inline", "--save", path]);
 	const order: string[] = [];
 	let deferredQuery: Promise<unknown> = Promise.resolve();
 	const earlierQuery = reader.query("summary", { path }).then(() => order.push("earlier query"));

@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { TempFolder } from "../../../../test/support/command-line.ts";
 import {
 	ProgramRecording,
 	programError,
 	programPlan,
 	programRegistry,
 } from "../../../../test/support/program-session.ts";
+import { TempFolder } from "../../../../test/support/temp-folder.ts";
 import { registryOf, service, tinyPlan } from "../../../../test/support/tiny-plan.ts";
 import type { ServiceRegistry } from "../../../core/node-api.ts";
 import { type StepReply, stepJsonCharsMax, stepReply } from "../../../shared/contract/step-views.ts";
