@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel } from "../../src/core/kernel.ts";
 import { newSession, prepareLab } from "../../src/main/run/options.ts";
+import { openSession } from "../../src/main/session-store/reader.ts";
 import { registry } from "../../src/os/registry.ts";
 import { CliProcess, quorate } from "../support/cli-process.ts";
 import { parseLastJson, type RunJson } from "../support/command-line.ts";
@@ -11,6 +12,13 @@ import { TempFolder } from "../support/temp-folder.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());
+
+function readCommittedUs(path: string): number {
+	const session = openSession(path);
+	const { untilUs } = session.head();
+	session.close();
+	return untilUs;
+}
 
 const sessionPath = folder.file("ping.quorate");
 let digest = "";
@@ -215,9 +223,14 @@ describe("an interrupted run", () => {
 
 	test("leaves a file after kill -9 that opens, replays and verifies up to its last commit", async () => {
 		const path = folder.file("killed.quorate");
-		const cli = new CliProcess(["run", "front-door", "--executor", "inline", "--speed", "2x", "--save", path]);
-		await cli.waitForOutput(/web-3 is down/);
-		cli.child.kill("SIGKILL");
+		const options = ["--executor", "inline", "--speed", "2x", "--until", "1h", "--save", path];
+		const cli = new CliProcess(["run", "front-door", ...options]);
+		try {
+			await cli.waitForOutput(/web-3 is down/);
+			await expect.poll(() => readCommittedUs(path)).toBeGreaterThan(4_000_000);
+		} finally {
+			cli.child.kill("SIGKILL");
+		}
 		const { signal } = await cli.finished;
 		expect(signal).toBe("SIGKILL");
 		const copyWithoutWal = folder.file("alone.quorate");
