@@ -4,7 +4,7 @@
  */
 import { posix } from "node:path";
 import type { FileTree } from "./files.ts";
-import { parseModule, type SyntaxNode, visit } from "./imports.ts";
+import { parseModule, type SyntaxNode, visitPossibleImports } from "./imports.ts";
 
 /** Imported names by module path. `allNames` stands for an import that lists none, such as `import * as`. */
 type ImportedNames = ReadonlyMap<string, ReadonlySet<string>>;
@@ -60,10 +60,10 @@ function parseImport(node: SyntaxNode): { readonly source: SyntaxNode; readonly 
 	return importsAll ? { source, names: [allNames] } : undefined;
 }
 
-function collectImportedNames(programs: ReadonlyMap<string, SyntaxNode>): ImportedNames {
+function collectImportedNames(tree: FileTree, programs: ReadonlyMap<string, SyntaxNode>): ImportedNames {
 	const importedNames = new Map<string, Set<string>>();
 	for (const [from, program] of programs) {
-		visit(program, (node) => {
+		visitPossibleImports(program, tree.get(from) ?? "", (node) => {
 			const parsedImport = parseImport(node);
 			if (typeof parsedImport?.source.value !== "string") return;
 			const path = posix.join(posix.dirname(from), parsedImport.source.value);
@@ -89,7 +89,7 @@ export function findUnusedExports(
 	isUsedImplicitly: (path: string, name: string) => boolean = () => false,
 ): readonly string[] {
 	const programs = new Map([...tree].map(([path, text]) => [path, parseModule(path, text)]));
-	const importedNames = collectImportedNames(programs);
+	const importedNames = collectImportedNames(tree, programs);
 	return [...programs].flatMap(([path, program]) => {
 		const names = importedNames.get(path);
 		const isUsed = ({ name, isType }: ExportedName): boolean =>

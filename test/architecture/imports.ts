@@ -24,13 +24,19 @@ function isSyntaxNode(value: unknown): value is SyntaxNode {
 }
 
 /** Visits a syntax node and its descendants in pre-order. */
-export function visit(value: unknown, onNode: (node: SyntaxNode) => void): void {
+function visit(value: unknown, onNode: (node: SyntaxNode) => void): void {
 	if (Array.isArray(value)) {
 		for (const item of value) visit(item, onNode);
 	} else if (isSyntaxNode(value)) {
 		onNode(value);
 		for (const child of Object.values(value)) if (typeof child === "object") visit(child, onNode);
 	}
+}
+
+/** Visits the top-level statements, and the rest of the tree only if the text may have an import there. */
+export function visitPossibleImports(program: SyntaxNode, text: string, onNode: (node: SyntaxNode) => void): void {
+	if (/\b(import|require)\s*\(/.test(text)) visit(program, onNode);
+	else for (const statement of program.body as readonly SyntaxNode[]) onNode(statement);
 }
 
 /** The text of a string literal or of a template literal without substitutions. */
@@ -87,7 +93,7 @@ export function parseModule(path: string, text: string): SyntaxNode {
 /** @throws Error when the file does not parse */
 export function parseImports(path: string, text: string): ModuleImport[] {
 	const imports: ModuleImport[] = [];
-	visit(parseModule(path, text), (node) => {
+	visitPossibleImports(parseModule(path, text), text, (node) => {
 		const match = matchImport(node);
 		if (match)
 			imports.push({

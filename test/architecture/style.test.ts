@@ -13,14 +13,12 @@ function parseClassNames(style: string): ReadonlySet<string> {
 }
 
 /** A class is used if the code has its full name, or a prefix in a template literal such as `tone-${tone}`. */
-function isClassUsed(name: string, code: string): boolean {
-	const prefixes = [...name.matchAll(/-/g)].map(({ index }) => `${name.slice(0, index + 1)}\${`);
-	return new RegExp(`(?<![\\w-])${name}(?![\\w-])`).test(code) || prefixes.some((prefix) => code.includes(prefix));
-}
-
 function findUnusedClasses(style: string, code: string): readonly string[] {
 	const strippedCode = withoutComments(code);
-	return [...parseClassNames(style)].filter((name) => !isClassUsed(name, strippedCode));
+	const words = new Set(strippedCode.split(/[^\w-]+/));
+	const isBuiltFromPrefix = (name: string): boolean =>
+		[...name.matchAll(/-/g)].some(({ index }) => strippedCode.includes(`${name.slice(0, index + 1)}\${`));
+	return [...parseClassNames(style)].filter((name) => !words.has(name) && !isBuiltFromPrefix(name));
 }
 
 const definedProperties = (text: string): ReadonlySet<string> =>
@@ -39,10 +37,7 @@ describe("the window's style sheets", () => {
 		.join("\n");
 
 	test("have no unused class", () => {
-		const unused = [...sheets].flatMap(([path, text]) =>
-			findUnusedClasses(text, code).map((name) => `${path} .${name}`),
-		);
-		expect(unused).toEqual([]);
+		expect(findUnusedClasses(style, code)).toEqual([]);
 	});
 
 	test("use no undefined custom property", () => {
@@ -57,9 +52,10 @@ describe("the window's style sheets", () => {
 	});
 
 	test("define no unused custom property", () => {
+		const usedInStyle = usedProperties(style);
 		// Drawing code looks up colours by name, without the leading `--`.
 		const isUsed = (name: string): boolean =>
-			usedProperties(style).has(name) ||
+			usedInStyle.has(name) ||
 			new RegExp(`${name}(?![\\w-])|["']${name.slice(2)}["']|--${name.slice(2).replace(/\d+$/, "")}\\$\\{`).test(code);
 		expect([...definedProperties(style)].filter((name) => !isUsed(name))).toEqual([]);
 	});
