@@ -1,18 +1,8 @@
 /** Settings of `broadcast`. */
 import type { PlainValue } from "../../shared/codec.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
-import { readSettings } from "../common/config/read-settings.ts";
-import { type DeliveryOrder, deliveryOrders } from "./delivery.ts";
-
-export interface BroadcastConfig {
-	readonly order: DeliveryOrder;
-	/** Number of questions that the member posts by itself. */
-	readonly posts: number;
-	/** Mean time between two questions, exponential. */
-	readonly periodUs: number;
-	/** Probability that the member answers a question. */
-	readonly answerRatio: number;
-}
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
+import { deliveryOrders } from "./delivery.ts";
 
 export const broadcastSettings = [
 	{
@@ -52,13 +42,9 @@ export const broadcastSettings = [
 	},
 ] as const satisfies readonly Setting[];
 
+export type BroadcastConfig = ConfigOf<typeof broadcastSettings>;
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
-export function readBroadcastConfig(config: PlainValue): BroadcastConfig {
-	const { values } = readSettings("broadcast", broadcastSettings, config);
-	return {
-		order: values.order,
-		posts: values.posts,
-		periodUs: values.period,
-		answerRatio: values.answerRatio,
-	};
+export function readBroadcastConfig(given: PlainValue): BroadcastConfig {
+	return readSettings("broadcast", broadcastSettings, given).config;
 }

@@ -14,7 +14,7 @@ import type {
 	Task,
 } from "../../core/node-api.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
-import { readSettings } from "../common/config/read-settings.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import {
 	type HealthReport,
 	type HttpRequest,
@@ -28,19 +28,6 @@ import { storeClientNames } from "../store/client.ts";
 import { type CartResult, type CartStorage, type Change, DatabaseCarts, MemoryCarts } from "./cart-storage.ts";
 import { type CartContent, cartPath, isCartRequest, withItem, withoutItem } from "./contract.ts";
 import { cartKept, cartShelf } from "./fact-names.ts";
-
-interface CartServerConfig {
-	readonly carts: "memory" | "database";
-	readonly write: "compare-and-set" | "last-writer-wins";
-	/** CPU time of one request. */
-	readonly workUs: number;
-	/** How long to wait for the database. */
-	readonly patienceUs: number;
-	/** Maximum number of requests at a time; further ones get 503. */
-	readonly requestsMax: number;
-	/** Maximum number of carts in memory. */
-	readonly cartsMax: number;
-}
 
 const settings = [
 	{
@@ -96,16 +83,10 @@ const settings = [
 	},
 ] as const satisfies readonly Setting[];
 
-function configure(config: PlainValue): CartServerConfig {
-	const { values } = readSettings("cart-server", settings, config);
-	return {
-		carts: values.carts,
-		write: values.write,
-		workUs: values.work,
-		patienceUs: values.patience,
-		requestsMax: values.requestsMax,
-		cartsMax: values.cartsMax,
-	};
+type CartServerConfig = ConfigOf<typeof settings>;
+
+function configure(given: PlainValue): CartServerConfig {
+	return readSettings("cart-server", settings, given).config;
 }
 
 const healthWorkUs = 50;

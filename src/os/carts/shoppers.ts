@@ -15,7 +15,7 @@ import type {
 } from "../../core/node-api.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
-import { readSettings } from "../common/config/read-settings.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { type CartAnswer, CartClient, cartClientNames } from "./client.ts";
 import { cartAnswered } from "./fact-names.ts";
 import { cartInvariants } from "./invariants.ts";
@@ -61,19 +61,6 @@ const catalogue = [
 		"tricycle",
 	],
 ];
-
-interface ShoppersConfig {
-	readonly target: string;
-	readonly shoppers: number;
-	readonly things: number;
-	readonly tabs: number;
-	/** All shoppers start within this time. */
-	readonly arriveUs: number;
-	/** Mean pause before each item. */
-	readonly thinkUs: number;
-	readonly timeoutUs: number;
-	readonly tries: number;
-}
 
 const settings = [
 	{
@@ -137,24 +124,16 @@ const settings = [
 	},
 ] as const satisfies readonly Setting[];
 
-function configure(config: PlainValue, lab?: LabContext): ShoppersConfig {
-	const { values, remarkUnless } = readSettings("shoppers", settings, config, lab);
-	const shoppers: ShoppersConfig = {
-		target: values.target,
-		shoppers: values.shoppers,
-		things: values.things,
-		tabs: values.tabs,
-		arriveUs: values.arrive,
-		thinkUs: values.think,
-		timeoutUs: values.timeout,
-		tries: values.tries,
-	};
+type ShoppersConfig = ConfigOf<typeof settings>;
+
+function configure(given: PlainValue, lab?: LabContext): ShoppersConfig {
+	const { config, remarkUnless } = readSettings("shoppers", settings, given, lab);
 	remarkUnless(
 		"arrive",
-		(untilUs) => shoppers.arriveUs <= untilUs,
+		(untilUs) => config.arriveUs <= untilUs,
 		(until) => `the run ends (${until}) before all shoppers have arrived`,
 	);
-	return shoppers;
+	return config;
 }
 
 interface Wanted {

@@ -14,18 +14,7 @@ import type {
 	Task,
 } from "../../core/node-api.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
-import { readSettings } from "../common/config/read-settings.ts";
-
-export interface ChatterConfig {
-	/** Mean time between actions, on the node's own clock. */
-	readonly periodUs: number;
-	/** Maximum size of a message body. */
-	readonly bytesMax: number;
-	/** Maximum CPU time of a computation. */
-	readonly workUsMax: number;
-	/** Probability that an action throws an error, which crashes the node. */
-	readonly bugRatio: number;
-}
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 
 const names = [
 	"chatter.tell",
@@ -70,14 +59,10 @@ const settings = [
 	},
 ] as const satisfies readonly Setting[];
 
-function configure(config: PlainValue): ChatterConfig {
-	const { values } = readSettings("chatter", settings, config);
-	return {
-		periodUs: values.period,
-		bytesMax: values.bytesMax,
-		workUsMax: values.workMax,
-		bugRatio: values.bugRatio,
-	};
+export type ChatterConfig = ConfigOf<typeof settings>;
+
+function configure(given: PlainValue): ChatterConfig {
+	return readSettings("chatter", settings, given).config;
 }
 
 function start(ctx: NodeContext, config: ChatterConfig): Service {
@@ -168,7 +153,7 @@ function start(ctx: NodeContext, config: ChatterConfig): Service {
 			"chatter.self": onMessage,
 			*"chatter.ask"(message: Message) {
 				onMessage(message);
-				yield* ctx.compute(random.below(config.workUsMax + 1));
+				yield* ctx.compute(random.below(config.workMaxUs + 1));
 				ctx.reply(message, { echo: message.sequence, busy: ctx.cpu().busy });
 			},
 		},

@@ -3,9 +3,9 @@ import type { PlainValue } from "../../shared/codec.ts";
 import { type LabContext, SettingError } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { refuseTogether, settingsOfOthers } from "../common/config/agreement.ts";
-import { readSettings } from "../common/config/read-settings.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { refuseIneffectiveMistake } from "../common/mistakes.ts";
-import { type CommitProtocol, commitProtocols } from "./protocol.ts";
+import { commitProtocols } from "./protocol.ts";
 
 /**
  * Deliberate errors.
@@ -14,24 +14,9 @@ import { type CommitProtocol, commitProtocols } from "./protocol.ts";
  * - `hasty-leader`: the leader of a ballot does not ask what was accepted before it (paxos).
  */
 const commitMistakes = ["none", "unsynced-vote", "ignore-votes", "hasty-leader"] as const;
-export type CommitMistake = (typeof commitMistakes)[number];
 
 /** Maximum number of transactions of one coordinator on one disk. */
 export const transactionsMax = 100_000;
-
-export interface CommitConfig {
-	readonly protocol: CommitProtocol;
-	/** Number of transactions that the first member coordinates. */
-	readonly transactions: number;
-	readonly periodUs: number;
-	/** Probability that a participant votes yes. */
-	readonly yesRatio: number;
-	/** Longest wait for the next step of the protocol; also the time between two tries. */
-	readonly timeoutUs: number;
-	/** Paxos: number of acceptors that may fail; there are twice as many plus one. */
-	readonly faults: number;
-	readonly mistake: CommitMistake;
-}
 
 export const commitSettings = [
 	{
@@ -97,27 +82,20 @@ export const commitSettings = [
 	},
 ] as const satisfies readonly Setting[];
 
+export type CommitConfig = ConfigOf<typeof commitSettings>;
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
-export function readCommitConfig(config: PlainValue, lab?: LabContext): CommitConfig {
-	const { values } = readSettings("commit", commitSettings, config, lab);
+export function readCommitConfig(given: PlainValue, lab?: LabContext): CommitConfig {
+	const { config } = readSettings("commit", commitSettings, given, lab);
 	refuseIneffectiveMistake(lab, {
 		service: "commit",
-		mistake: values.mistake,
+		mistake: config.mistake,
 		key: "protocol",
-		algorithm: values.protocol,
+		algorithm: config.protocol,
 		appliesTo: { "hasty-leader": ["paxos"], "ignore-votes": ["two-phase", "three-phase"] },
 	});
-	const commit: CommitConfig = {
-		protocol: values.protocol,
-		transactions: values.transactions,
-		periodUs: values.period,
-		yesRatio: values.yesRatio,
-		timeoutUs: values.timeout,
-		faults: values.faults,
-		mistake: values.mistake,
-	};
-	if (lab !== undefined) checkAgreement(commit, lab);
-	return commit;
+	if (lab !== undefined) checkAgreement(config, lab);
+	return config;
 }
 
 /** Minimum number of participants for enough acceptors. */

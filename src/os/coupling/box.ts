@@ -33,7 +33,7 @@ class Box {
 
 	*#do(work: WorkName): Task {
 		const ctx = this.#ctx;
-		const { threads, sizes } = this.#config;
+		const { threads } = this.#config;
 		this.#work = work;
 		this.#shared.number = 0;
 		this.#shared.touches = 0;
@@ -53,7 +53,7 @@ class Box {
 			key,
 			world,
 			work,
-			expected: answerTo(work, sizes),
+			expected: answerTo(work, this.#config),
 			got: number,
 			tookUs: ctx.monoUs() - startedUs,
 			touches,
@@ -61,18 +61,17 @@ class Box {
 	}
 
 	*#thread(work: WorkName, thread: number, ended: { fire(value: null): void }): Task {
-		const { threads, sizes } = this.#config;
+		const { threads, increments, parts } = this.#config;
 		if (work === "counter") {
-			const mine =
-				Math.floor((sizes.increments * (thread + 1)) / threads) - Math.floor((sizes.increments * thread) / threads);
+			const mine = Math.floor((increments * (thread + 1)) / threads) - Math.floor((increments * thread) / threads);
 			for (let i = 0; i < mine; i++) yield* this.#add(1);
-		} else for (let part = thread; part < sizes.parts; part += threads) yield* this.#part(work, part, thread);
+		} else for (let part = thread; part < parts; part += threads) yield* this.#part(work, part, thread);
 		ended.fire(null);
 	}
 
 	*#part(work: PartedWork, part: number, thread: number): Task {
-		yield* this.#ctx.compute(this.#config.partUs);
-		const share = workOn(partOf(work, this.#config.sizes, part));
+		yield* this.#ctx.compute(this.#config.partWorkUs);
+		const share = workOn(partOf(work, this.#config, part));
 		this.#ctx.fact(partDone, { world, work, part, by: `${this.#ctx.self.name}, thread ${thread + 1}` });
 		yield* this.#add(share);
 	}

@@ -1,41 +1,9 @@
 /** Settings of `coupling-box`, `coupling-lead` and `coupling-worker`. */
 import type { PlainValue } from "../../core/node-api.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
-import type { Setting, SettingValues } from "../../shared/lab/settings.ts";
-import { readSettings } from "../common/config/read-settings.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { boxService, leadService, workerService } from "./protocol.ts";
-import type { Sizes } from "./works.ts";
-
-interface WorkConfig {
-	readonly sizes: Sizes;
-	/** CPU time of one part. */
-	readonly partUs: number;
-}
-
-export interface BoxConfig extends WorkConfig {
-	/** Threads that share the memory. */
-	readonly threads: number;
-	/** Time from reading the shared number to writing it back. */
-	readonly accessUs: number;
-	readonly atomics: boolean;
-	/** Additional time of an atomic operation. */
-	readonly atomicUs: number;
-}
-
-export interface LeadConfig extends WorkConfig {
-	/** A part without an answer for this time is given to another worker. */
-	readonly patienceUs: number;
-	/** What the lead does when a worker does not answer. */
-	readonly onSilence: "give-again" | "start-over" | "wait";
-	/** Whether a repeated request for an increment counts once. */
-	readonly steps: "counted-once" | "counted-each-time";
-}
-
-export interface WorkerConfig {
-	readonly lead: string;
-	/** Time after which a request for an increment is repeated. */
-	readonly patienceUs: number;
-}
 
 const workSettings = [
 	{
@@ -76,18 +44,6 @@ const workSettings = [
 	},
 ] as const satisfies readonly Setting[];
 
-function readWork(values: SettingValues<typeof workSettings>): WorkConfig {
-	return {
-		sizes: {
-			increments: values.increments,
-			items: values.items,
-			order: values.order,
-			parts: values.parts,
-		},
-		partUs: values.partWork,
-	};
-}
-
 export const boxSettings = [
 	...workSettings,
 	{
@@ -123,16 +79,11 @@ export const boxSettings = [
 	},
 ] as const satisfies readonly Setting[];
 
+export type BoxConfig = ConfigOf<typeof boxSettings>;
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
-export function readBoxConfig(config: PlainValue): BoxConfig {
-	const { values } = readSettings(boxService, boxSettings, config);
-	return {
-		...readWork(values),
-		threads: values.threads,
-		accessUs: values.access,
-		atomics: values.atomics === "on",
-		atomicUs: values.atomic,
-	};
+export function readBoxConfig(given: PlainValue): BoxConfig {
+	return readSettings(boxService, boxSettings, given).config;
 }
 
 export const leadSettings = [
@@ -166,15 +117,11 @@ export const leadSettings = [
 	},
 ] as const satisfies readonly Setting[];
 
+export type LeadConfig = ConfigOf<typeof leadSettings>;
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
-export function readLeadConfig(config: PlainValue): LeadConfig {
-	const { values } = readSettings(leadService, leadSettings, config);
-	return {
-		...readWork(values),
-		patienceUs: values.patience,
-		onSilence: values.onSilence,
-		steps: values.steps,
-	};
+export function readLeadConfig(given: PlainValue): LeadConfig {
+	return readSettings(leadService, leadSettings, given).config;
 }
 
 export const workerSettings = [
@@ -196,8 +143,9 @@ export const workerSettings = [
 	},
 ] as const satisfies readonly Setting[];
 
+export type WorkerConfig = ConfigOf<typeof workerSettings>;
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
-export function readWorkerConfig(config: PlainValue, lab?: LabContext): WorkerConfig {
-	const { values } = readSettings(workerService, workerSettings, config, lab);
-	return { lead: values.lead, patienceUs: values.patience };
+export function readWorkerConfig(given: PlainValue, lab?: LabContext): WorkerConfig {
+	return readSettings(workerService, workerSettings, given, lab).config;
 }

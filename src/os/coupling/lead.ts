@@ -67,7 +67,7 @@ class Lead {
 			const span = this.#ctx.startSpan(spans[work]);
 			const got = yield* work === "counter" ? this.#count() : this.#distribute(work);
 			span.finish("ok");
-			const expected = answerTo(work, this.#config.sizes);
+			const expected = answerTo(work, this.#config);
 			this.#ctx.fact(workDone, {
 				key,
 				world,
@@ -84,7 +84,7 @@ class Lead {
 	// --- the counter
 
 	*#count(): Task<number> {
-		const { increments } = this.#config.sizes;
+		const { increments } = this.#config;
 		const counted = this.#ctx.signal<null>();
 		this.#counted = counted;
 		const send = (): void => {
@@ -111,13 +111,13 @@ class Lead {
 		this.#steps.add(name);
 		if (this.#counted !== null && (isNew || this.#config.steps === "counted-each-time")) this.#counter++;
 		this.#ctx.reply(message, null);
-		if (this.#steps.size >= this.#config.sizes.increments) this.#counted?.fire(null);
+		if (this.#steps.size >= this.#config.increments) this.#counted?.fire(null);
 	}
 
 	// --- computations in parts
 
 	*#distribute(work: PartedWork): Task<number> {
-		const { parts } = this.#config.sizes;
+		const { parts } = this.#config;
 		const all = Array.from({ length: parts }, (_, part) => part);
 		const distribution: Distribution = {
 			work,
@@ -133,7 +133,7 @@ class Lead {
 
 	/** Sends parts to one worker, one after the other, while there are unassigned ones. */
 	*#feed(worker: string, distribution: Distribution): Task {
-		const { patienceUs, sizes, partUs } = this.#config;
+		const { patienceUs, partWorkUs } = this.#config;
 		while (!distribution.done.fired) {
 			const part = distribution.waiting.shift();
 			if (part === undefined) {
@@ -144,8 +144,8 @@ class Lead {
 			const body: PartBody = {
 				round: this.#ctx.incarnation * 1_000 + round,
 				part,
-				input: partOf(distribution.work, sizes, part),
-				workUs: partUs,
+				input: partOf(distribution.work, this.#config, part),
+				workUs: partWorkUs,
 			};
 			this.#touches += 2;
 			// A message can be lost without a crash. A worker that has already computed the part only repeats its answer.
@@ -173,16 +173,12 @@ class Lead {
 	}
 
 	#onSilence(distribution: Distribution, part: number, round: number): void {
-		const { onSilence, sizes } = this.#config;
+		const { onSilence, parts } = this.#config;
 		if (onSilence === "give-again") distribution.waiting.push(part);
 		if (onSilence !== "start-over" || round !== distribution.round) return;
 		distribution.round++;
 		distribution.shares.fill(null);
-		distribution.waiting.splice(
-			0,
-			distribution.waiting.length,
-			...Array.from({ length: sizes.parts }, (_, index) => index),
-		);
+		distribution.waiting.splice(0, distribution.waiting.length, ...Array.from({ length: parts }, (_, index) => index));
 	}
 
 	inspect(): Inspection {

@@ -3,28 +3,9 @@ import type { PlainValue } from "../../shared/codec.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { formatDurationUs, formatThousands, usPerSecond } from "../../shared/units.ts";
-import { type ReadSettings, readSettings } from "../common/config/read-settings.ts";
+import { type ConfigOf, type ReadSettings, readSettings } from "../common/config/read-settings.ts";
 import { type WorkModel, workShapes } from "../common/http/work.ts";
-import { type ArrivalModel, arrivalShapes } from "./arrivals.ts";
-
-export interface CrowdConfig {
-	/** Node that receives the requests. */
-	readonly target: string;
-	readonly visitors: number;
-	readonly arrivals: ArrivalModel;
-	/** Time from the start of the node until the first visitor can arrive. */
-	readonly startUs: number;
-	/** How long a visitor waits, for each try. */
-	readonly timeoutUs: number;
-	/** Further tries: after a 503 at the time in Retry-After; after a timeout if the request is idempotent. */
-	readonly retries: number;
-	/** Relative frequencies; at least one. */
-	readonly paths: readonly (readonly [path: string, weight: number])[];
-	/** Share of the requests that are GET; the others are POST. */
-	readonly idempotentRatio: number;
-	/** Undefined: the server decides the CPU time of a request. */
-	readonly work: WorkModel | undefined;
-}
+import { arrivalShapes } from "./arrivals.ts";
 
 /** Arrivals are random, so their number can be a little lower. */
 const almostAll = 0.9;
@@ -163,47 +144,29 @@ export const crowdSettings = [
 	},
 ] as const satisfies readonly Setting[];
 
+export interface CrowdConfig extends ConfigOf<typeof crowdSettings> {
+	/** Undefined: the server decides the CPU time of a request. */
+	readonly work: WorkModel | undefined;
+}
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
-export function readCrowdConfig(config: PlainValue, lab?: LabContext): CrowdConfig {
-	const read = readSettings("crowd", crowdSettings, config, lab);
-	const { values } = read;
-	const crowd: CrowdConfig = {
-		target: values.target,
-		visitors: values.visitors,
-		arrivals: readArrivals(read),
-		startUs: values.start,
-		timeoutUs: values.timeout,
-		retries: values.retries,
-		paths: values.paths.length === 0 ? [["/", 1]] : values.paths,
-		idempotentRatio: values.idempotentRatio,
-		work: readWork(read),
-	};
+export function readCrowdConfig(given: PlainValue, lab?: LabContext): CrowdConfig {
+	const read = readSettings("crowd", crowdSettings, given, lab);
+	const { config } = read;
+	if (config.burstLengthUs >= config.burstPeriodUs) read.refuse("burstLength", "shorter than burstPeriod");
+	const work = readWork(read);
 	const arriving = (untilUs: number): number =>
-		Math.round((Math.max(0, untilUs - crowd.startUs) / usPerSecond) * crowd.arrivals.ratePerSecond);
+		Math.round((Math.max(0, untilUs - config.startUs) / usPerSecond) * config.ratePerSecond);
 	read.remarkUnless(
 		"visitors",
-		(untilUs) => arriving(untilUs) >= crowd.visitors * almostAll,
+		(untilUs) => arriving(untilUs) >= config.visitors * almostAll,
 		(until, untilUs) =>
-			`only about ${formatThousands(arriving(untilUs))} of ${formatThousands(crowd.visitors)} visitors arrive before the run ends (${until}); for all of them, set a higher rate or run until ${formatDurationUs(crowd.startUs + Math.ceil(crowd.visitors / crowd.arrivals.ratePerSecond) * usPerSecond)}`,
+			`only about ${formatThousands(arriving(untilUs))} of ${formatThousands(config.visitors)} visitors arrive before the run ends (${until}); for all of them, set a higher rate or run until ${formatDurationUs(config.startUs + Math.ceil(config.visitors / config.ratePerSecond) * usPerSecond)}`,
 	);
-	return crowd;
+	return { ...config, paths: config.paths.length === 0 ? [["/", 1]] : config.paths, work };
 }
 
-function readArrivals({ values, refuse }: ReadSettings<typeof crowdSettings>): ArrivalModel {
-	const arrivals: ArrivalModel = {
-		shape: values.shape,
-		ratePerSecond: values.ratePerSecond,
-		wavePeriodUs: values.wavePeriod,
-		waveDepth: values.waveDepth,
-		burstPeriodUs: values.burstPeriod,
-		burstLengthUs: values.burstLength,
-		burstFactor: values.burstFactor,
-	};
-	if (arrivals.burstLengthUs >= arrivals.burstPeriodUs) refuse("burstLength", "shorter than burstPeriod");
-	return arrivals;
-}
-
-function readWork({ values, has, refuse }: ReadSettings<typeof crowdSettings>): WorkModel | undefined {
-	if (values.meanWork !== undefined) return { meanUs: values.meanWork, shape: values.workShape };
+function readWork({ config, has, refuse }: ReadSettings<typeof crowdSettings>): WorkModel | undefined {
+	if (config.meanWorkUs !== undefined) return { meanUs: config.meanWorkUs, shape: config.workShape };
 	return has("workShape") ? refuse("workShape", "given together with meanWork") : undefined;
 }

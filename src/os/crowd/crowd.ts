@@ -49,7 +49,7 @@ class Crowd {
 			throw new Error(`crowd: target ${JSON.stringify(config.target)} is no other node of this lab`);
 		this.#ctx = ctx;
 		this.#config = config;
-		this.#arrivals = new Arrivals(config.arrivals, ctx.random);
+		this.#arrivals = new Arrivals(config, ctx.random);
 		this.#pathWeightSum = config.paths.reduce((sum, [, weight]) => sum + weight, 0);
 		this.#callOptions = { timeoutUs: config.timeoutUs };
 	}

@@ -1,27 +1,11 @@
 /** Settings of `deadlock`. */
 import type { PlainValue } from "../../shared/codec.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
-import { readSettings } from "../common/config/read-settings.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 
 /** - `probes`: edge chasing. - `timeout`: a long wait counts as a deadlock. - `off`: no detection. */
 const detectors = ["probes", "timeout", "off"] as const;
 export type Detector = (typeof detectors)[number];
-
-export interface DeadlockConfig {
-	readonly detector: Detector;
-	/** The order in which a member locks its resources: `ascending` prevents deadlocks. */
-	readonly lockOrder: "random" | "ascending";
-	/** Number of tasks of the member. */
-	readonly rounds: number;
-	/** Number of resources for each task, all different. */
-	readonly resources: number;
-	/** Mean time between two tasks, exponential. */
-	readonly thinkUs: number;
-	/** Time with each resource before the next one is requested, and with all of them. */
-	readonly holdUs: number;
-	/** How long a member waits before it suspects a deadlock, and again each time. */
-	readonly patienceUs: number;
-}
 
 export const deadlockSettings = [
 	{
@@ -87,16 +71,9 @@ export const deadlockSettings = [
 	},
 ] as const satisfies readonly Setting[];
 
+export type DeadlockConfig = ConfigOf<typeof deadlockSettings>;
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
-export function readDeadlockConfig(config: PlainValue): DeadlockConfig {
-	const { values } = readSettings("deadlock", deadlockSettings, config);
-	return {
-		detector: values.detector,
-		lockOrder: values.lockOrder,
-		rounds: values.rounds,
-		resources: values.resources,
-		thinkUs: values.think,
-		holdUs: values.hold,
-		patienceUs: values.patience,
-	};
+export function readDeadlockConfig(given: PlainValue): DeadlockConfig {
+	return readSettings("deadlock", deadlockSettings, given).config;
 }

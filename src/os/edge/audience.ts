@@ -6,7 +6,7 @@ import type { Inspection, NodeContext, PlainValue, Service, ServiceDefinition } 
 import type { FactValue } from "../../shared/fact.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
-import { readSettings } from "../common/config/read-settings.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { audienceStated } from "./fact-names.ts";
 import { Playback, playbackNames } from "./playback.ts";
 import { checkFilms, readViewing, type Viewing, viewingSettings } from "./playback-config.ts";
@@ -18,15 +18,6 @@ const reportTimer = "audience.report";
 const stalledMeasure = "audience.stalledMs";
 /** Number of viewers who have watched their film to the end. */
 const finishedMeasure = "audience.finished";
-
-interface AudienceConfig extends Viewing {
-	readonly viewers: number;
-	readonly films: readonly (readonly [film: string, weight: number])[];
-	/** No film starts earlier than this after the start of the node, */
-	readonly startUs: number;
-	/** and all films start within this time after it. */
-	readonly arriveUs: number;
-}
 
 const settings = [
 	{
@@ -63,23 +54,19 @@ const settings = [
 	...viewingSettings,
 ] as const satisfies readonly Setting[];
 
-function configure(config: PlainValue, lab?: LabContext): AudienceConfig {
-	const read = readSettings("audience", settings, config, lab);
-	const { values } = read;
+type AudienceConfig = ConfigOf<typeof settings> & Viewing;
+
+function configure(given: PlainValue, lab?: LabContext): AudienceConfig {
+	const read = readSettings("audience", settings, given, lab);
+	const { config } = read;
 	checkFilms(read, "films", lab);
-	const audience: AudienceConfig = {
-		...readViewing(read, lab),
-		viewers: values.viewers,
-		films: values.films.length === 0 ? [["movie", 1]] : values.films,
-		startUs: values.start,
-		arriveUs: values.arrive,
-	};
+	const viewing = readViewing(read, lab);
 	read.remarkUnless(
 		"arrive",
-		(untilUs) => audience.startUs + audience.arriveUs <= untilUs,
+		(untilUs) => config.startUs + config.arriveUs <= untilUs,
 		(until) => `the run ends (${until}) before all viewers have arrived`,
 	);
-	return audience;
+	return { ...config, ...viewing, films: config.films.length === 0 ? [["movie", 1]] : config.films };
 }
 
 const reportPeriodUs = 1_000_000;

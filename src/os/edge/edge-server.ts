@@ -14,7 +14,7 @@ import type {
 } from "../../core/node-api.ts";
 import type { FactValue } from "../../shared/fact.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
-import { readSettings } from "../common/config/read-settings.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import {
 	type HealthReport,
 	type HttpRequest,
@@ -25,7 +25,7 @@ import {
 	isHttpResponse,
 	requestMessage,
 } from "../common/http/contract.ts";
-import { Cache, type CachePolicy } from "./cache.ts";
+import { Cache } from "./cache.ts";
 import { type FilmContent, type Hop, healthPath, isFilmContent, originServiceName, parseFilmPath } from "./contract.ts";
 import { cacheStated } from "./fact-names.ts";
 
@@ -33,23 +33,6 @@ const fetchTimer = "edge.again";
 const reportTimer = "edge.report";
 const serveSpan = "edge.serve";
 const fetchSpan = "edge.fetch";
-
-interface EdgeConfig {
-	/** Undefined: nothing is cached. */
-	readonly policy: CachePolicy | undefined;
-	readonly capacityBytes: number;
-	readonly freshUs: number | undefined;
-	/** When expired data is returned (RFC 5861), and for how long after it has expired. */
-	readonly serveStale: "off" | "on-error" | "while-refreshing";
-	readonly staleUs: number;
-	/** Whether several requests for the same data cause only one request to the origin. */
-	readonly coalesce: boolean;
-	readonly workUs: number;
-	readonly originTimeoutUs: number;
-	readonly originTries: number;
-	/** Maximum number of requests at a time; further ones get 503. */
-	readonly requestsMax: number;
-}
 
 const ttlFreshUs = 30_000_000;
 
@@ -149,24 +132,14 @@ const settings = [
 	},
 ] as const satisfies readonly Setting[];
 
-function configure(config: PlainValue): EdgeConfig {
-	const { values, refuse } = readSettings("edge", settings, config);
-	const policy = values.cache;
-	const freshUs = values.freshFor ?? (policy === "ttl" ? ttlFreshUs : undefined);
-	if (values.serveStale !== "off" && (policy === "off" || freshUs === undefined))
+type EdgeConfig = ConfigOf<typeof settings>;
+
+function configure(given: PlainValue): EdgeConfig {
+	const { config, refuse } = readSettings("edge", settings, given);
+	const freshForUs = config.freshForUs ?? (config.cache === "ttl" ? ttlFreshUs : undefined);
+	if (config.serveStale !== "off" && (config.cache === "off" || freshForUs === undefined))
 		refuse("serveStale", "off unless there is a cache with freshFor");
-	return {
-		policy: policy === "off" ? undefined : policy,
-		capacityBytes: values.capacityBytes,
-		freshUs,
-		serveStale: values.serveStale,
-		staleUs: values.staleFor,
-		coalesce: values.coalesce === "on",
-		workUs: values.work,
-		originTimeoutUs: values.originTimeout,
-		originTries: values.originTries,
-		requestsMax: values.requestsMax,
-	};
+	return { ...config, freshForUs };
 }
 
 type Fetched = { readonly status: number; readonly content: FilmContent | null };
@@ -194,11 +167,11 @@ class Edge {
 		this.#config = config;
 		this.#origins = ctx.peers.filter(({ services }) => services.includes(originServiceName)).map(({ name }) => name);
 		if (this.#origins.length === 0) throw new Error("edge: no other node of this lab runs the origin");
-		const { policy, capacityBytes, freshUs, serveStale, staleUs } = config;
+		const { cache: policy, capacityBytes, freshForUs: freshUs, serveStale, staleForUs } = config;
 		this.#cache =
-			policy === undefined
+			policy === "off"
 				? undefined
-				: new Cache({ policy, capacityBytes, freshUs, keepStaleUs: serveStale === "off" ? 0 : staleUs });
+				: new Cache({ policy, capacityBytes, freshUs, keepStaleUs: serveStale === "off" ? 0 : staleForUs });
 	}
 
 	boot(): void {
@@ -321,7 +294,7 @@ class Edge {
 	#state(): FactValue<typeof cacheStated> {
 		const { hits, misses, joined } = this.#tally;
 		const cache = this.#cache;
-		const { policy = "off", capacityBytes } = this.#config;
+		const { cache: policy, capacityBytes } = this.#config;
 		return {
 			policy,
 			capacityBytes,

@@ -19,29 +19,13 @@ import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { selectServers } from "../balancer/backend.ts";
 import { Health, type HealthRule } from "../balancer/health.ts";
-import { readSettings } from "../common/config/read-settings.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { type HttpRequest, type HttpResponse, isHttpResponse, requestMessage } from "../common/http/contract.ts";
 import { healthPath, nameServiceName, nameUsual, type Resolution, resolveMessage } from "./contract.ts";
 import { serverChecked } from "./fact-names.ts";
 import { distanceKm, placeOf, places } from "./places.ts";
 
 const healthTimer = "names.health";
-
-interface NameServiceConfig {
-	/** The only name that it knows. */
-	readonly name: string;
-	/** The servers of the name: node names, patterns or roles. */
-	readonly servers: readonly string[];
-	/** `nearest`: by distance from the client. `any`: in the order of the lab. */
-	readonly choose: "nearest" | "any";
-	/** Number of addresses in an answer. */
-	readonly answers: number;
-	readonly ttlUs: number;
-	/** Undefined: all servers are considered available. */
-	readonly healthPeriodUs: number | undefined;
-	readonly healthTimeoutUs: number;
-	readonly healthRule: HealthRule;
-}
 
 const settings = [
 	{ key: "name", label: "Name", help: "The name that it resolves.", type: { kind: "text" }, default: nameUsual },
@@ -121,21 +105,13 @@ const settings = [
 	},
 ] as const satisfies readonly Setting[];
 
-function configure(config: PlainValue, lab?: LabContext): NameServiceConfig {
-	const { values } = readSettings(nameServiceName, settings, config, lab);
-	return {
-		name: values.name,
-		servers: values.servers,
-		choose: values.choose,
-		answers: values.answers,
-		ttlUs: values.ttl,
-		healthPeriodUs: values.healthChecks === "on" ? values.healthPeriod : undefined,
-		healthTimeoutUs: values.healthTimeout,
-		healthRule: {
-			failures: values.healthFailures,
-			successes: values.healthSuccesses,
-		},
-	};
+interface NameServiceConfig extends ConfigOf<typeof settings> {
+	readonly healthRule: HealthRule;
+}
+
+function configure(given: PlainValue, lab?: LabContext): NameServiceConfig {
+	const { config } = readSettings(nameServiceName, settings, given, lab);
+	return { ...config, healthRule: { failures: config.healthFailures, successes: config.healthSuccesses } };
 }
 
 interface NamedServer {
@@ -164,12 +140,11 @@ class NameService {
 	}
 
 	boot(): void {
-		const periodUs = this.#config.healthPeriodUs;
-		if (periodUs === undefined) return;
+		if (!this.#config.healthChecks) return;
 		for (const server of this.#servers) {
 			const check = () => this.#check(server);
 			this.#ctx.spawn(check());
-			this.#ctx.every(periodUs, healthTimer, check);
+			this.#ctx.every(this.#config.healthPeriodUs, healthTimer, check);
 		}
 	}
 
@@ -200,8 +175,7 @@ class NameService {
 	#addressesFor(client: string): readonly string[] {
 		const region = this.#ctx.nodes.find(({ name }) => name === client)?.region ?? "";
 		const all = this.#config.choose === "nearest" ? this.#nearestFirst(region) : this.#servers;
-		const isNamed = ({ health }: NamedServer): boolean =>
-			this.#config.healthPeriodUs === undefined || health.state === "up";
+		const isNamed = ({ health }: NamedServer): boolean => !this.#config.healthChecks || health.state === "up";
 		return all
 			.filter(isNamed)
 			.slice(0, this.#config.answers)

@@ -15,7 +15,7 @@ import type {
 } from "../../core/node-api.ts";
 import { encode } from "../../shared/codec.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
-import { readSettings } from "../common/config/read-settings.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { contentFor, contentSum } from "../common/content.ts";
 import {
 	type HttpRequest,
@@ -45,17 +45,6 @@ import {
 } from "./film.ts";
 
 const readSpan = "origin.read";
-
-interface OriginConfig {
-	readonly films: readonly string[];
-	readonly shape: FilmShape;
-	/** Number of renditions; each one has half the bit rate of the one before. */
-	readonly renditions: number;
-	/** CPU time of one request. */
-	readonly workUs: number;
-	/** Maximum number of requests at a time; further ones get 503. */
-	readonly requestsMax: number;
-}
 
 const settings = [
 	{
@@ -112,24 +101,21 @@ const settings = [
 	},
 ] as const satisfies readonly Setting[];
 
-function configure(config: PlainValue): OriginConfig {
-	const { values, refuse } = readSettings(originServiceName, settings, config);
-	const films = values.films;
-	const lengthUs = values.filmSeconds * 1_000_000;
-	const segmentUs = values.segment;
-	const bitsPerSecond = values.kilobitsPerSecond * 1_000;
+interface OriginConfig extends ConfigOf<typeof settings> {
+	readonly shape: FilmShape;
+}
+
+function configure(given: PlainValue): OriginConfig {
+	const { config, refuse } = readSettings(originServiceName, settings, given);
+	const { films, segmentUs } = config;
+	const lengthUs = config.filmSeconds * 1_000_000;
+	const bitsPerSecond = config.kilobitsPerSecond * 1_000;
 	const shape = shapeOf({ lengthUs, segmentUs, bitsPerSecond });
 	if (shape.segments > segmentsMax) refuse("filmSeconds", `a film of at most ${segmentsMax} segments`);
 	if (shape.segmentBytes > segmentBytesMax) refuse("kilobitsPerSecond", `segments of at most ${segmentBytesMax} bytes`);
 	if (films.length > 100 || !films.every((film) => parseFilmPath(`/${film}/0`) !== undefined))
 		refuse("films", "at most 100 names of letters, digits, - and _");
-	return {
-		films,
-		shape,
-		renditions: values.renditions,
-		workUs: values.work,
-		requestsMax: values.requestsMax,
-	};
+	return { ...config, shape };
 }
 
 const fileOf = (film: string, segment: number, rendition: number): string =>

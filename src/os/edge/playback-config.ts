@@ -99,23 +99,13 @@ export const viewingSettings = [
 
 /** @param lab what settings can name, while a lab is read */
 export function readViewing(
-	{ values, refuseUnknown }: ReadSettings<typeof viewingSettings>,
+	{ config, refuseUnknown }: ReadSettings<typeof viewingSettings>,
 	lab: LabContext | undefined,
 ): Viewing {
 	refuseUnknown("name", "a name that a name-service knows", given(lab, nameServiceName, "name", [nameUsual]));
+	const { bufferUs, startAfterUs, parallel, tryTimeoutUs, failover, adapt, patienceUs } = config;
 	return {
-		playback: {
-			bufferUs: values.buffer,
-			startUs: values.startAfter,
-			parallel: values.parallel,
-			tryTimeoutUs: values.tryTimeout,
-			failover: values.failover === "on",
-			adapts: values.adapt === "on",
-			patienceUs: values.patience,
-		},
-		resolver: {
-			name: values.name,
-			timeoutUs: values.nameTimeout,
-		},
+		playback: { bufferUs, startAfterUs, parallel, tryTimeoutUs, failover, adapt, patienceUs },
+		resolver: { name: config.name, timeoutUs: config.nameTimeoutUs },
 	};
 }

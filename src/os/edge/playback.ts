@@ -39,7 +39,7 @@ export interface PlaybackOptions {
 	/** How much of the film is loaded in advance. */
 	readonly bufferUs: number;
 	/** How much is loaded before the film starts. */
-	readonly startUs: number;
+	readonly startAfterUs: number;
 	/** Number of segments loaded at a time. */
 	readonly parallel: number;
 	/** Initial timeout for a server. */
@@ -49,7 +49,7 @@ export interface PlaybackOptions {
 	/** How long a segment is tried before the film is stopped. */
 	readonly patienceUs: number;
 	/** Whether it uses lower bit rates, if there are any, when the buffer runs low. */
-	readonly adapts: boolean;
+	readonly adapt: boolean;
 	readonly visitor: number;
 }
 
@@ -263,11 +263,11 @@ export class Playback {
 	 * used.
 	 */
 	#requestFor(segment: number, tries: number): SegmentRequest {
-		const { film, adapts, bufferUs } = this.#options;
+		const { film, adapt, bufferUs } = this.#options;
 		const renditions = renditionsOf(this.#manifest as Manifest);
 		const rates = renditions.map(({ segmentBytes }) => segmentBytes);
 		const bufferedUs = tries > 1 ? 0 : this.bufferedUs;
-		const rendition = adapts ? nextRendition(rates, this.#rendition, bufferedUs, bufferMapOf(bufferUs)) : 0;
+		const rendition = adapt ? nextRendition(rates, this.#rendition, bufferedUs, bufferMapOf(bufferUs)) : 0;
 		this.#rendition = rendition;
 		const checksum = renditions[rendition]?.checksums[segment];
 		return {
@@ -332,7 +332,7 @@ export class Playback {
 
 	*#playOut(): Task {
 		const { segments, segmentUs } = this.#manifest as Manifest;
-		const needed = Math.min(segments, this.#aheadMax, Math.max(1, Math.ceil(this.#options.startUs / segmentUs)));
+		const needed = Math.min(segments, this.#aheadMax, Math.max(1, Math.ceil(this.#options.startAfterUs / segmentUs)));
 		while (!this.#isOver && this.#readyInRow() < needed) yield* this.#change.wait();
 		for (let segment = 0; segment < segments && !this.#isOver; segment++) {
 			if (!this.#ready.has(segment)) yield* this.#stall(segment);

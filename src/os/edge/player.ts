@@ -15,7 +15,7 @@ import type {
 import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { formatCount } from "../../shared/units.ts";
-import { readSettings } from "../common/config/read-settings.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { contentSum } from "../common/content.ts";
 import { parseFilmPath } from "./contract.ts";
 import { filmStalled, playerStated, segmentLoaded, segmentPlayed } from "./fact-names.ts";
@@ -38,12 +38,6 @@ const startMeasure = "player.startMs";
 /** Bit rate of the film; published when it changes. */
 const rateMeasure = "player.kilobitsPerSecond";
 
-interface PlayerConfig extends Viewing {
-	/** A film that starts by itself; "" for none. */
-	readonly autoplay: string;
-	readonly autoplayAfterUs: number;
-}
-
 const settings = [
 	{
 		key: "autoplay",
@@ -63,21 +57,19 @@ const settings = [
 	...viewingSettings,
 ] as const satisfies readonly Setting[];
 
-function configure(config: PlainValue, lab?: LabContext): PlayerConfig {
-	const read = readSettings("player", settings, config, lab);
-	const { values } = read;
-	const player: PlayerConfig = {
-		...readViewing(read, lab),
-		autoplay: values.autoplay ?? "",
-		autoplayAfterUs: values.autoplayAfter,
-	};
+type PlayerConfig = ConfigOf<typeof settings> & Viewing;
+
+function configure(given: PlainValue, lab?: LabContext): PlayerConfig {
+	const read = readSettings("player", settings, given, lab);
+	const { config } = read;
+	const viewing = readViewing(read, lab);
 	checkFilms(read, "autoplay", lab);
 	read.remarkUnless(
 		"autoplayAfter",
-		(untilUs) => player.autoplay === "" || player.autoplayAfterUs < untilUs,
+		(untilUs) => config.autoplay === undefined || config.autoplayAfterUs < untilUs,
 		(until) => `the run ends (${until}) before the film starts`,
 	);
-	return player;
+	return { ...config, ...viewing };
 }
 
 const reportPeriodUs = 500_000;
@@ -108,7 +100,7 @@ class Player {
 
 	boot(): void {
 		const { autoplay, autoplayAfterUs } = this.#config;
-		if (autoplay !== "") this.#ctx.after(autoplayAfterUs, autoTimer, () => this.play(autoplay));
+		if (autoplay !== undefined) this.#ctx.after(autoplayAfterUs, autoTimer, () => this.play(autoplay));
 	}
 
 	/** Starts a film and stops the present one. */

@@ -2,22 +2,9 @@
 import type { PlainValue } from "../../shared/codec.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
-import { readSettings } from "../common/config/read-settings.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { refuseIneffectiveMistake } from "../common/mistakes.ts";
-import { type ElectionAlgorithm, type ElectionMistake, electionAlgorithms, electionMistakes } from "./election.ts";
-
-export interface ElectionConfig {
-	readonly algorithm: ElectionAlgorithm;
-	/** Identities on the ring: numbered in the order of the lab, or random. */
-	readonly identities: "order" | "drawn";
-	/** Time between two checks whether the leader answers. */
-	readonly checkPeriodUs: number;
-	/** Longest time for a message and its answer, including disks. The bully algorithm is only correct if this holds. */
-	readonly answerTimeoutUs: number;
-	/** Longest time until the winner is known, after another member has continued the election. */
-	readonly coordinatorTimeoutUs: number;
-	readonly mistake: ElectionMistake;
-}
+import { electionAlgorithms, electionMistakes } from "./election.ts";
 
 export const electionSettings = [
 	{
@@ -79,22 +66,17 @@ export const electionSettings = [
 	},
 ] as const satisfies readonly Setting[];
 
+export type ElectionConfig = ConfigOf<typeof electionSettings>;
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
-export function readElectionConfig(config: PlainValue, lab?: LabContext): ElectionConfig {
-	const { values } = readSettings("elections", electionSettings, config);
+export function readElectionConfig(given: PlainValue, lab?: LabContext): ElectionConfig {
+	const { config } = readSettings("elections", electionSettings, given);
 	refuseIneffectiveMistake(lab, {
 		service: "elections",
-		mistake: values.mistake,
+		mistake: config.mistake,
 		key: "algorithm",
-		algorithm: values.algorithm,
+		algorithm: config.algorithm,
 		appliesTo: { impatient: ["bully"] },
 	});
-	return {
-		algorithm: values.algorithm,
-		identities: values.identities,
-		checkPeriodUs: values.checkPeriod,
-		answerTimeoutUs: values.answerTimeout,
-		coordinatorTimeoutUs: values.coordinatorTimeout,
-		mistake: values.mistake,
-	};
+	return config;
 }

@@ -4,9 +4,9 @@
  */
 import type { NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
-import type { Setting, SettingValues } from "../../shared/lab/settings.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
 import { type MaelstromBody, programMessageName, toProgramMessage } from "../../shared/program/message.ts";
-import { readSettings } from "../common/config/read-settings.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { excerpt, jsonText } from "../maelstrom/json.ts";
 import { errorCodes, RpcClient, rpcNames } from "../maelstrom/rpc.ts";
 import { answerUsMax, balancingInvariants, settledRequests, workUs } from "./balancing-invariants.ts";
@@ -30,10 +30,7 @@ const visitorSettings = [
 	settledSetting,
 ] as const satisfies readonly Setting[];
 
-function startVisitor(
-	ctx: NodeContext,
-	{ balancer, settled: settledUs }: SettingValues<typeof visitorSettings>,
-): Service {
+function startVisitor(ctx: NodeContext, { balancer, settledUs }: ConfigOf<typeof visitorSettings>): Service {
 	const rpc = new RpcClient(ctx);
 	let lastId = (ctx.incarnation - 1) * 1_000_000;
 
@@ -92,7 +89,7 @@ export const visitorDefinition: ServiceDefinition = {
 	names: [...rpcNames, judgeTimer, visitEnded, workDone, ...balancingInvariants.map(({ name }) => name)],
 	invariants: balancingInvariants,
 	settings: visitorSettings,
-	configure: (config, lab?: LabContext) => readSettings("exercise-visitor", visitorSettings, config, lab).values,
+	configure: (config, lab?: LabContext) => readSettings("exercise-visitor", visitorSettings, config, lab).config,
 	start: startVisitor,
 };
 
@@ -102,6 +99,6 @@ export const backendDefinition: ServiceDefinition = {
 	summary: "Does work and answers health checks for a program.",
 	names: [programMessageName, judgeTimer, workDone],
 	settings: [],
-	configure: (config) => readSettings("exercise-backend", [], config).values,
+	configure: (config) => readSettings("exercise-backend", [], config).config,
 	start: startBackend,
 };

@@ -4,9 +4,8 @@
  */
 import type { NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
-import type { SettingValues } from "../../shared/lab/settings.ts";
 import type { MaelstromBody } from "../../shared/program/message.ts";
-import { readSettings } from "../common/config/read-settings.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { excerpt, jsonText } from "../maelstrom/json.ts";
 import { RpcClient, rpcNames } from "../maelstrom/rpc.ts";
 import { eventStamped, type StampedEvent, stampMissed } from "./fact-names.ts";
@@ -18,7 +17,7 @@ const reportTimeoutUs = 200 * ms;
 
 const settings = [nodesSetting, settledSetting] as const;
 
-function startJudge(ctx: NodeContext, { nodes, settled: settledUs }: SettingValues<typeof settings>): Service {
+function startJudge(ctx: NodeContext, { nodes, settledUs }: ConfigOf<typeof settings>): Service {
 	/** The sends whose receiver has not reported yet, by event. */
 	const unreported = new Map<unknown, { readonly event: string; readonly to: string; readonly askedUs: number }>();
 	let eventCount = 0;
@@ -92,6 +91,6 @@ export const lamportJudgeDefinition: ServiceDefinition = {
 	names: [...rpcNames, judgeTimer, eventStamped, stampMissed, ...lamportInvariants.map(({ name }) => name)],
 	invariants: lamportInvariants,
 	settings,
-	configure: (config, lab?: LabContext) => readSettings("exercise-lamport-judge", settings, config, lab).values,
+	configure: (config, lab?: LabContext) => readSettings("exercise-lamport-judge", settings, config, lab).config,
 	start: startJudge,
 };

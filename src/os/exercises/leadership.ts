@@ -5,8 +5,7 @@
  */
 import type { NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
-import type { SettingValues } from "../../shared/lab/settings.ts";
-import { readSettings } from "../common/config/read-settings.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { excerpt, jsonText } from "../maelstrom/json.ts";
 import { RpcClient, rpcNames } from "../maelstrom/rpc.ts";
 import { isolationWanted, type LeaderClaim, leadershipClaimed, leadersPolled } from "./fact-names.ts";
@@ -27,11 +26,11 @@ interface Answer {
 class LeadershipJudge implements Service {
 	readonly on: RpcClient["on"];
 	readonly #ctx: NodeContext;
-	readonly #config: SettingValues<typeof settings>;
+	readonly #config: ConfigOf<typeof settings>;
 	readonly #rpc: RpcClient;
 	#latest: LeaderClaim | null = null;
 
-	constructor(ctx: NodeContext, config: SettingValues<typeof settings>) {
+	constructor(ctx: NodeContext, config: ConfigOf<typeof settings>) {
 		this.#ctx = ctx;
 		this.#config = config;
 		this.#rpc = new RpcClient(ctx);
@@ -39,7 +38,7 @@ class LeadershipJudge implements Service {
 	}
 
 	*boot(): Task {
-		yield* this.#watchUntil(this.#config.settled);
+		yield* this.#watchUntil(this.#config.settledUs);
 		const leader = yield* this.#expectStableLeader(null);
 		if (leader === undefined) return;
 		this.#ctx.fact(isolationWanted, { node: leader });
@@ -132,6 +131,6 @@ export const leadershipJudgeDefinition: ServiceDefinition = {
 	],
 	invariants: leadershipInvariants,
 	settings,
-	configure: (config, lab?: LabContext) => readSettings("exercise-leader-judge", settings, config, lab).values,
-	start: (ctx, config: SettingValues<typeof settings>) => new LeadershipJudge(ctx, config),
+	configure: (config, lab?: LabContext) => readSettings("exercise-leader-judge", settings, config, lab).config,
+	start: (ctx, config: ConfigOf<typeof settings>) => new LeadershipJudge(ctx, config),
 };

@@ -5,9 +5,9 @@
  */
 import type { Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
-import type { Setting, SettingValues } from "../../shared/lab/settings.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
 import { programMessageName, toProgramMessage } from "../../shared/program/message.ts";
-import { readSettings } from "../common/config/read-settings.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { excerpt, isTooDeep, jsonText, parseBody } from "../maelstrom/json.ts";
 import { errorCodes, RpcClient, rpcNames } from "../maelstrom/rpc.ts";
 import { type Payment, paymentAbandoned, paymentAnswered, paymentCharged, paymentOrdered } from "./fact-names.ts";
@@ -34,10 +34,7 @@ const customerSettings = [
 	settledSetting,
 ] as const satisfies readonly Setting[];
 
-function startCustomer(
-	ctx: NodeContext,
-	{ shop, settled: settledUs }: SettingValues<typeof customerSettings>,
-): Service {
+function startCustomer(ctx: NodeContext, { shop, settledUs }: ConfigOf<typeof customerSettings>): Service {
 	const rpc = new RpcClient(ctx);
 
 	/** @returns the receipt as JSON; null if the customer gave up */
@@ -121,7 +118,7 @@ export const payerDefinition: ServiceDefinition = {
 	],
 	invariants: paymentInvariants,
 	settings: customerSettings,
-	configure: (config, lab?: LabContext) => readSettings("exercise-customer", customerSettings, config, lab).values,
+	configure: (config, lab?: LabContext) => readSettings("exercise-customer", customerSettings, config, lab).config,
 	start: startCustomer,
 };
 
@@ -131,6 +128,6 @@ export const bankDefinition: ServiceDefinition = {
 	summary: "Charges every payment that a program sends, also one that it has charged before.",
 	names: [programMessageName, judgeTimer, paymentCharged],
 	settings: [],
-	configure: (config) => readSettings("exercise-bank", [], config).values,
+	configure: (config) => readSettings("exercise-bank", [], config).config,
 	start: startBank,
 };

@@ -6,8 +6,8 @@
 import type { Invariant, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import { isFact } from "../../shared/fact.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
-import type { Setting, SettingValues } from "../../shared/lab/settings.ts";
-import { readSettings } from "../common/config/read-settings.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { timeText } from "../common/time-text.ts";
 import { excerpt, jsonText } from "../maelstrom/json.ts";
 import { RpcClient, rpcNames } from "../maelstrom/rpc.ts";
@@ -36,10 +36,7 @@ const settings = [
 	},
 ] as const satisfies readonly Setting[];
 
-function startProbe(
-	ctx: NodeContext,
-	{ nodes, from: fromUs, period: periodUs }: SettingValues<typeof settings>,
-): Service {
+function startProbe(ctx: NodeContext, { nodes, fromUs, periodUs }: ConfigOf<typeof settings>): Service {
 	const rpc = new RpcClient(ctx);
 
 	/** @returns the problem; empty if there is none */
@@ -85,6 +82,6 @@ export const registerProbeDefinition: ServiceDefinition = {
 	names: [...rpcNames, judgeTimer, minorityProbed, survivesOneCrash.name],
 	invariants: [survivesOneCrash],
 	settings,
-	configure: (config, lab?: LabContext) => readSettings("exercise-register-probe", settings, config, lab).values,
+	configure: (config, lab?: LabContext) => readSettings("exercise-register-probe", settings, config, lab).config,
 	start: startProbe,
 };

@@ -1,17 +1,8 @@
 /** Settings of `gossip`. */
 import type { PlainValue } from "../../shared/codec.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
-import { readSettings } from "../common/config/read-settings.ts";
-import { type GossipMode, gossipModes } from "./spreading.ts";
-
-export interface GossipConfig {
-	readonly mode: GossipMode;
-	readonly roundUs: number;
-	/** Number of rounds in which a member makes calls. */
-	readonly rounds: number;
-	/** Number of useless calls in a row after which a member stops; 0: it never stops. */
-	readonly interest: number;
-}
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
+import { gossipModes } from "./spreading.ts";
 
 export const gossipSettings = [
 	{
@@ -55,13 +46,9 @@ export const gossipSettings = [
 	},
 ] as const satisfies readonly Setting[];
 
+export type GossipConfig = ConfigOf<typeof gossipSettings>;
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
-export function readGossipConfig(config: PlainValue): GossipConfig {
-	const { values } = readSettings("gossip", gossipSettings, config);
-	return {
-		mode: values.mode,
-		roundUs: values.round,
-		rounds: values.rounds,
-		interest: values.interest,
-	};
+export function readGossipConfig(given: PlainValue): GossipConfig {
+	return readSettings("gossip", gossipSettings, given).config;
 }

@@ -1,30 +1,7 @@
 /** Settings of a worker. */
 import type { PlainValue } from "../../core/node-api.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
-import { readSettings } from "../common/config/read-settings.ts";
-
-export interface WorkerConfig {
-	/** Time between two heartbeats; the worker also reads the table of jobs then. */
-	readonly beatUs: number;
-	/** Time without a heartbeat after which other workers take over a worker's jobs, measured on their own clocks. */
-	readonly silenceUs: number;
-	/** Number of jobs at a time; 0: one per core. */
-	readonly atOnce: number;
-	/** Time between two searches for checkpoints that are no longer needed. */
-	readonly sweepUs: number;
-	/** Number of steps between two checkpoints; 0: none, and a job starts again after a takeover. */
-	readonly checkpointSteps: number;
-	/** A job without progress for this many times the duration of a step is also run by a second worker; 0: never. */
-	readonly stragglerFactor: number;
-	/** Busy workers give jobs to idle ones. */
-	readonly balances: boolean;
-	/** Workers take over jobs of crashed ones, and continue their own jobs after a restart. */
-	readonly takesOver: boolean;
-	/** Records are changed only if they have not changed since they were read. Off: to show why this is needed. */
-	readonly fences: boolean;
-	/** The effect of a step and its record are written in one transaction. Off: to show why this is needed. */
-	readonly effectsWithRecord: boolean;
-}
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 
 export const workerSettings = [
 	{
@@ -102,20 +79,10 @@ export const workerSettings = [
 	},
 ] as const satisfies readonly Setting[];
 
-export function readWorkerConfig(config: PlainValue): WorkerConfig {
-	const { values, refuse } = readSettings("jobs", workerSettings, config);
-	const worker: WorkerConfig = {
-		beatUs: values.beat,
-		silenceUs: values.silence,
-		atOnce: values.atOnce,
-		sweepUs: values.sweep,
-		checkpointSteps: values.checkpointSteps,
-		stragglerFactor: values.stragglerFactor,
-		balances: values.balance === "on",
-		takesOver: values.takeOver === "on",
-		fences: values.fencing === "on",
-		effectsWithRecord: values.atomicEffects === "on",
-	};
-	if (worker.silenceUs <= worker.beatUs) refuse("silence", "longer than beat");
-	return worker;
+export type WorkerConfig = ConfigOf<typeof workerSettings>;
+
+export function readWorkerConfig(given: PlainValue): WorkerConfig {
+	const { config, refuse } = readSettings("jobs", workerSettings, given);
+	if (config.silenceUs <= config.beatUs) refuse("silence", "longer than beat");
+	return config;
 }

@@ -147,14 +147,14 @@ export class Runner {
 		const count = effects + 1;
 		const next = this.#after(at, state);
 		const effect = { do: "put", key: effectKey(id), value: count } as const;
-		if (!config.effectsWithRecord) {
+		if (!config.atomicEffects) {
 			if (!(yield* table.applyEffect(id, count))) return yield* this.#reread();
 			ctx.fact(effectApplied, { job: id, step: at, count });
 		}
-		const change = yield* table.change(this.#current, next, config.effectsWithRecord ? [effect] : []);
+		const change = yield* table.change(this.#current, next, config.atomicEffects ? [effect] : []);
 		if (change.kind !== "made") return yield* this.#reread();
 		this.#current = change.current;
-		if (config.effectsWithRecord) ctx.fact(effectApplied, { job: id, step: at, count });
+		if (config.atomicEffects) ctx.fact(effectApplied, { job: id, step: at, count });
 		ctx.fact(jobRecorded, { key: next.id, ...next });
 	}
 

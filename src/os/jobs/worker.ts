@@ -70,7 +70,7 @@ class JobWorker {
 		this.#dependencies = {
 			ctx,
 			config,
-			table: new JobTable(this.#store, config.fences),
+			table: new JobTable(this.#store, config.fencing),
 			checkpoints: checkpointsOf(ctx, this.#store),
 			isSilent: (worker) => this.#isSilent(worker),
 		};
@@ -116,7 +116,7 @@ class JobWorker {
 		this.#note(new Map(workers.map(({ key, value }) => [workerOf(key), (value as WorkerRecord).beat])), open);
 		this.#noteJobs(open.map(({ job }) => job));
 		for (const current of open) yield* this.#process(current, "look");
-		if (this.#config.balances) yield* this.#balance(open);
+		if (this.#config.balance) yield* this.#balance(open);
 	}
 
 	#note(beats: ReadonlyMap<string, number>, open: readonly VersionedJob[]): void {
@@ -164,20 +164,20 @@ class JobWorker {
 	*#decide(current: VersionedJob, trigger: Trigger): Task {
 		const { job } = current;
 		const me = this.#ctx.self.name;
-		const { takesOver } = this.#config;
+		const { takeOver } = this.#config;
 		const afterUs = trigger === "look" ? graceUs : 0;
 		if (this.#running.has(job.id)) {
 			// The second worker continues alone.
-			if (takesOver && job.helper === me && this.#isSilent(job.owner))
+			if (takeOver && job.helper === me && this.#isSilent(job.owner))
 				yield* this.#take(current, `${job.owner} sends no heartbeats`);
 		} else if (job.owner === me || job.helper === me) {
 			// Its own job, from before its restart, or moved to it.
-			if (takesOver || trigger === "told") this.#start(current);
+			if (takeOver || trigger === "told") this.#start(current);
 		} else if (job.owner === null) {
 			if (this.#isNext() && this.#stillUs(job) >= afterUs) yield* this.#take(current, "the job was waiting");
 		} else if (this.#isSilent(job.owner)) {
 			const isLeft = this.#isSilent(job.owner, afterUs) && (job.helper === null || this.#isSilent(job.helper));
-			if (takesOver && isLeft && this.#hasCapacity()) yield* this.#take(current, `${job.owner} sends no heartbeats`);
+			if (takeOver && isLeft && this.#hasCapacity()) yield* this.#take(current, `${job.owner} sends no heartbeats`);
 		} else if (this.#straggles(job, afterUs) && this.#running.size === 0) yield* this.#help(current);
 	}
 

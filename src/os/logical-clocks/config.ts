@@ -1,17 +1,8 @@
 /** Settings of `logical-clocks`. */
 import type { PlainValue } from "../../shared/codec.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
-import { readSettings } from "../common/config/read-settings.ts";
-import { type StampKind, stampKinds } from "./stamp.ts";
-
-export interface ClocksConfig {
-	/** The clock that decides which of two writes is the later one. */
-	readonly stamp: StampKind;
-	/** Number of writes that the member makes by itself. */
-	readonly writes: number;
-	/** Mean time between two writes, exponential. */
-	readonly periodUs: number;
-}
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
+import { stampKinds } from "./stamp.ts";
 
 export const clocksSettings = [
 	{
@@ -40,12 +31,9 @@ export const clocksSettings = [
 	},
 ] as const satisfies readonly Setting[];
 
+export type ClocksConfig = ConfigOf<typeof clocksSettings>;
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
-export function readClocksConfig(config: PlainValue): ClocksConfig {
-	const { values } = readSettings("logical-clocks", clocksSettings, config);
-	return {
-		stamp: values.stamp,
-		writes: values.writes,
-		periodUs: values.period,
-	};
+export function readClocksConfig(given: PlainValue): ClocksConfig {
+	return readSettings("logical-clocks", clocksSettings, given).config;
 }

@@ -58,19 +58,19 @@ export class WorkloadClient implements Service {
 	}
 
 	boot(): void {
-		this.#ctx.after(this.#config.loadUs, pauseTimer, () => this.#load());
-		this.#ctx.after(this.#config.finalUs, pauseTimer, () => this.#finish());
+		this.#ctx.after(this.#config.startAfterUs, pauseTimer, () => this.#load());
+		this.#ctx.after(this.#config.finalAtUs, pauseTimer, () => this.#finish());
 	}
 
 	*#load(): Task {
 		const ctx = this.#ctx;
-		const { ratePerSecond, recoveryUs } = this.#config;
+		const { rate: ratePerSecond, recoveryAtUs } = this.#config;
 		yield* this.#sendTopology();
 		if (ratePerSecond === 0) return;
 		const gapUsMean = (this.#clientCount * usPerSecond) / ratePerSecond;
 		let previous: CompletedRequest | null = null;
 		let dueUs = ctx.monoUs() + (this.#index === 0 ? 0 : ctx.random.exponential(gapUsMean));
-		while (Math.max(dueUs, ctx.monoUs()) < recoveryUs) {
+		while (Math.max(dueUs, ctx.monoUs()) < recoveryAtUs) {
 			if (dueUs > ctx.monoUs()) yield* ctx.sleep(dueUs - ctx.monoUs(), pauseTimer);
 			dueUs = ctx.monoUs() + ctx.random.exponential(gapUsMean);
 			const isFirst: boolean = this.#index === 0 && previous === null;

@@ -3,7 +3,7 @@ import type { PlainValue } from "../../shared/codec.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { refuseTogether, settingsOfOthers } from "../common/config/agreement.ts";
-import { readSettings } from "../common/config/read-settings.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { type TopologyName, topologyNames } from "./topology.ts";
 
 export const clientService = "maelstrom-client";
@@ -12,24 +12,6 @@ export const workloadNames = ["echo", "unique-ids", "broadcast", "g-set", "g-cou
 export type WorkloadName = (typeof workloadNames)[number];
 
 export const rateMax = 100_000;
-
-export interface ClientConfig {
-	readonly workload: WorkloadName;
-	readonly servers: readonly string[];
-	/** Of all clients together. */
-	readonly ratePerSecond: number;
-	/** The phases begin at these times after the client's boot. */
-	readonly loadUs: number;
-	readonly recoveryUs: number;
-	readonly finalUs: number;
-	readonly timeoutUs: number;
-	readonly routing: "own" | "any";
-	readonly availabilityRatio: number;
-	readonly finalAnswers: "every" | "any";
-	readonly topology: TopologyName | "none";
-	readonly keyCount: number;
-	readonly usesCas: boolean;
-}
 
 export const clientSettings = [
 	{
@@ -136,19 +118,28 @@ export const clientSettings = [
 	},
 ] as const satisfies readonly Setting[];
 
+export interface ClientConfig extends Omit<ConfigOf<typeof clientSettings>, "topology"> {
+	/** The last two phases begin at these times after the client's boot. */
+	readonly recoveryAtUs: number;
+	readonly finalAtUs: number;
+	readonly finalAnswers: "every" | "any";
+	readonly topology: TopologyName | "none";
+	readonly usesCas: boolean;
+}
+
 /** @throws QuorateError `lab-invalid`, with the key and what was expected */
-export function readClientConfig(config: PlainValue, lab?: LabContext): ClientConfig {
-	const { values, remarkUnless } = readSettings(clientService, clientSettings, config, lab);
-	const { workload } = values;
-	const recoveryUs = values.startAfter + values.timeLimit;
-	const finalUs = recoveryUs + values.recovery;
+export function readClientConfig(given: PlainValue, lab?: LabContext): ClientConfig {
+	const { config, remarkUnless } = readSettings(clientService, clientSettings, given, lab);
+	const { workload } = config;
+	const recoveryAtUs = config.startAfterUs + config.timeLimitUs;
+	const finalAtUs = recoveryAtUs + config.recoveryUs;
 	remarkUnless(
 		"timeLimit",
-		(untilUs) => untilUs > finalUs,
+		(untilUs) => untilUs > finalAtUs,
 		(until) => `the run ends at ${until}, before the final requests, so the checks of the workload are not decided`,
 	);
 	const other =
-		lab && settingsOfOthers(lab, clientService, readClientConfig).find(({ config }) => config.workload !== workload);
+		lab && settingsOfOthers(lab, clientService, readClientConfig).find((client) => client.config.workload !== workload);
 	if (other !== undefined) {
 		const setting = { service: clientService, key: "workload" };
 		refuseTogether(
@@ -158,18 +149,11 @@ export function readClientConfig(config: PlainValue, lab?: LabContext): ClientCo
 		);
 	}
 	return {
-		workload,
-		servers: values.servers,
-		ratePerSecond: values.rate,
-		loadUs: values.startAfter,
-		recoveryUs,
-		finalUs,
-		timeoutUs: values.timeout,
-		routing: values.routing,
-		availabilityRatio: values.availability,
-		finalAnswers: values.finalAnswers ?? (workload === "lin-kv" ? "any" : "every"),
-		topology: workload === "broadcast" ? values.topology : "none",
-		keyCount: values.keys,
-		usesCas: values.operations === "read-write-cas",
+		...config,
+		recoveryAtUs,
+		finalAtUs,
+		finalAnswers: config.finalAnswers ?? (workload === "lin-kv" ? "any" : "every"),
+		topology: workload === "broadcast" ? config.topology : "none",
+		usesCas: config.operations === "read-write-cas",
 	};
 }

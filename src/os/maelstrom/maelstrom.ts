@@ -43,7 +43,7 @@ function storeDefinition(
 		summary,
 		names: [programMessageName, gossipTimer],
 		settings: [],
-		configure: (config) => readSettings(name, [], config).values,
+		configure: (config) => readSettings(name, [], config).config,
 		start: (ctx) => new StoreServer(ctx, createStore(ctx)),
 	};
 }

@@ -59,12 +59,12 @@ function checkFinalAnswers(operations: readonly Operation[], { finalAnswers }: C
 export const countedOperations = (operations: readonly Operation[]): readonly Operation[] =>
 	operations.filter(({ phase, outcome }) => phase !== "setup" && outcome !== null);
 
-function checkAvailability(operations: readonly Operation[], { availabilityRatio }: ClientConfig): string | null {
+function checkAvailability(operations: readonly Operation[], { availability }: ClientConfig): string | null {
 	const counted = countedOperations(operations);
 	const failed = counted.filter((operation) => !isAnswer(operation));
 	const answeredCount = counted.length - failed.length;
-	if (failed[0] === undefined || answeredCount / counted.length >= availabilityRatio) return null;
-	const required = availabilityRatio === 1 ? "all" : `${Math.round(availabilityRatio * 1_000_000) / 10_000}%`;
+	if (failed[0] === undefined || answeredCount / counted.length >= availability) return null;
+	const required = availability === 1 ? "all" : `${Math.round(availability * 1_000_000) / 10_000}%`;
 	return `${formatThousands(answeredCount)} of ${formatCount(counted.length, "request")} succeeded, but ${required} must: ${problemText(failed[0])}`;
 }
 

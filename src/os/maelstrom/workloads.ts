@@ -98,11 +98,11 @@ const linearizableStore: Workload = {
 		const known = knownValue(previous);
 		if (config.usesCas && known !== null && random.chance(0.4))
 			return { type: "cas", key: known.key, from: known.value, to: unique() };
-		const key = random.below(config.keyCount);
+		const key = random.below(config.keys);
 		return random.chance(0.6) ? { type: "read", key } : { type: "write", key, value: unique() };
 	},
 	final({ config, unique }) {
-		const reads = Array.from({ length: config.keyCount }, (_, key) => ({ type: "read", key }));
+		const reads = Array.from({ length: config.keys }, (_, key) => ({ type: "read", key }));
 		const value = unique();
 		const swaps = config.usesCas ? [{ type: "cas", key: 0, from: value, to: unique() }] : [];
 		return [...reads, { type: "write", key: 0, value }, ...swaps, { type: "read", key: 0 }];

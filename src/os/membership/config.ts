@@ -2,42 +2,15 @@
 import type { PlainValue } from "../../shared/codec.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
-import { readSettings } from "../common/config/read-settings.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { refuseIneffectiveMistake } from "../common/mistakes.ts";
 import { phiMax } from "./phi.ts";
-import { type TargetChoice, targetChoices } from "./targets.ts";
+import { targetChoices } from "./targets.ts";
 
 /** Deliberate errors. `hearsay`: old news ends a suspicion, without a message from the suspect. */
 const membershipMistakes = ["none", "hearsay"] as const;
-export type MembershipMistake = (typeof membershipMistakes)[number];
 
 const detectors = ["fixed", "phi", "swim"] as const;
-
-export interface MembershipConfig {
-	readonly detector: (typeof detectors)[number];
-	/** Time between two heartbeats, or two pings, of a member. */
-	readonly periodUs: number;
-	/** Fixed: time without heartbeats after which a member is suspected. */
-	readonly timeoutUs: number;
-	/** Phi: a member is suspected when phi reaches this value. */
-	readonly threshold: number;
-	readonly samplesMax: number;
-	readonly deviationUsMin: number;
-	/** Swim: how long to wait for an answer before other members are asked to ping too. */
-	readonly pingTimeoutUs: number;
-	/** Swim: how many members are asked. */
-	readonly indirect: number;
-	/** Fixed, phi: time from suspected to dead. */
-	readonly suspicionUs: number;
-	/** Swim: the same, in periods times log2 of the size of the group; 0: at once. */
-	readonly suspicionFactor: number;
-	/** Swim: each piece of news is sent lambda log2 n times. */
-	readonly lambda: number;
-	/** Swim: maximum number of pieces of news in a message. */
-	readonly piggyback: number;
-	readonly targets: TargetChoice;
-	readonly mistake: MembershipMistake;
-}
 
 export const membershipSettings = [
 	{
@@ -158,33 +131,19 @@ export const membershipSettings = [
 	},
 ] as const satisfies readonly Setting[];
 
+export type MembershipConfig = ConfigOf<typeof membershipSettings>;
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
-export function readMembershipConfig(config: PlainValue, lab?: LabContext): MembershipConfig {
-	const { values, refuse } = readSettings("membership", membershipSettings, config);
+export function readMembershipConfig(given: PlainValue, lab?: LabContext): MembershipConfig {
+	const { config, refuse } = readSettings("membership", membershipSettings, given);
 	refuseIneffectiveMistake(lab, {
 		service: "membership",
-		mistake: values.mistake,
+		mistake: config.mistake,
 		key: "detector",
-		algorithm: values.detector,
+		algorithm: config.detector,
 		appliesTo: { hearsay: ["swim"] },
 	});
-	const membership: MembershipConfig = {
-		detector: values.detector,
-		periodUs: values.period,
-		timeoutUs: values.timeout,
-		threshold: values.threshold,
-		samplesMax: values.samples,
-		deviationUsMin: values.deviation,
-		pingTimeoutUs: values.pingTimeout,
-		indirect: values.indirect,
-		suspicionUs: values.suspicion,
-		suspicionFactor: values.suspicionFactor,
-		lambda: values.lambda,
-		piggyback: values.piggyback,
-		targets: values.targets,
-		mistake: values.mistake,
-	};
-	if (membership.detector === "swim" && membership.pingTimeoutUs >= membership.periodUs)
+	if (config.detector === "swim" && config.pingTimeoutUs >= config.periodUs)
 		refuse("pingTimeout", "shorter than period");
-	return membership;
+	return config;
 }

@@ -55,8 +55,8 @@ export class Heartbeats implements Detector {
 	}
 
 	#newIntervals(): Intervals {
-		const { samplesMax, deviationUsMin, periodUs } = this.#config;
-		return new Intervals({ samplesMax, deviationUsMin, expectedUs: periodUs });
+		const { samples, deviationUs, periodUs } = this.#config;
+		return new Intervals({ samplesMax: samples, deviationUsMin: deviationUs, expectedUs: periodUs });
 	}
 
 	#beat(): void {

@@ -7,20 +7,9 @@
 import type { NodeContext, PlainValue, Service, ServiceDefinition } from "../../core/node-api.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
-import { readSettings } from "../common/config/read-settings.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 
 const habits = ["none", "loop", "allocate", "throw", "oversize"] as const;
-type Habit = (typeof habits)[number];
-
-interface MisbehavingConfig {
-	readonly habit: Habit;
-	/** Time after the start, on the node's own clock. */
-	readonly afterUs: number;
-	/** Number of starts with the error; afterwards the program works correctly. */
-	readonly lives: number;
-	/** The receiver of the `oversize` message. */
-	readonly peer: string;
-}
 
 const moment = "misbehaving.moment";
 const oversizeMessage = "misbehaving.oversize";
@@ -70,21 +59,20 @@ const settings = [
 	},
 ] as const satisfies readonly Setting[];
 
-function configure(config: PlainValue, lab?: LabContext): MisbehavingConfig {
-	const { values, refuse, remarkUnless } = readSettings("misbehaving", settings, config, lab);
-	const habit = values.habit;
-	const misbehaving: MisbehavingConfig = {
-		habit,
-		afterUs: values.after,
-		lives: values.lives,
-		peer: values.peer ?? (habit === "oversize" ? refuse("peer", "the name of another node") : "nobody"),
-	};
+interface MisbehavingConfig extends ConfigOf<typeof settings> {
+	readonly peer: string;
+}
+
+function configure(given: PlainValue, lab?: LabContext): MisbehavingConfig {
+	const { config, refuse, remarkUnless } = readSettings("misbehaving", settings, given, lab);
+	const { habit, afterUs } = config;
+	const peer = config.peer ?? (habit === "oversize" ? refuse("peer", "the name of another node") : "nobody");
 	remarkUnless(
 		"after",
-		(untilUs) => habit === "none" || misbehaving.afterUs < untilUs,
+		(untilUs) => habit === "none" || afterUs < untilUs,
 		(until) => `the run ends (${until}) before the program error happens`,
 	);
-	return misbehaving;
+	return { ...config, peer };
 }
 
 /** Never returns. The sum prevents that a compiler removes the loop. */

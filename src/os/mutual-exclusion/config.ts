@@ -2,22 +2,9 @@
 import type { PlainValue } from "../../shared/codec.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
-import { readSettings } from "../common/config/read-settings.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { refuseIneffectiveMistake } from "../common/mistakes.ts";
-import { type MutexMistake, mutexAlgorithms, mutexMistakes } from "./algorithm.ts";
-import type { MutexAlgorithm } from "./fact-names.ts";
-
-export interface MutexConfig {
-	readonly algorithm: MutexAlgorithm;
-	/** Total number of entries of the member. */
-	readonly entries: number;
-	/** Mean time outside the critical section, exponential. */
-	readonly thinkUs: number;
-	/** Time in the critical section. */
-	readonly holdUs: number;
-	/** A rule that is left out, to show why it is needed. */
-	readonly mistake: MutexMistake;
-}
+import { mutexAlgorithms, mutexMistakes } from "./algorithm.ts";
 
 export const mutexSettings = [
 	{
@@ -60,14 +47,16 @@ export const mutexSettings = [
 	},
 ] as const satisfies readonly Setting[];
 
+export type MutexConfig = ConfigOf<typeof mutexSettings>;
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
-export function readMutexConfig(config: PlainValue, lab?: LabContext): MutexConfig {
-	const { values } = readSettings("mutual-exclusion", mutexSettings, config);
+export function readMutexConfig(given: PlainValue, lab?: LabContext): MutexConfig {
+	const { config } = readSettings("mutual-exclusion", mutexSettings, given);
 	refuseIneffectiveMistake(lab, {
 		service: "mutual-exclusion",
-		mistake: values.mistake,
+		mistake: config.mistake,
 		key: "algorithm",
-		algorithm: values.algorithm,
+		algorithm: config.algorithm,
 		appliesTo: {
 			"never-defer": ["ricart-agrawala"],
 			"split-quorums": ["maekawa"],
@@ -76,11 +65,5 @@ export function readMutexConfig(config: PlainValue, lab?: LabContext): MutexConf
 			"two-tokens": ["token-ring"],
 		},
 	});
-	return {
-		algorithm: values.algorithm,
-		entries: values.entries,
-		thinkUs: values.think,
-		holdUs: values.hold,
-		mistake: values.mistake,
-	};
+	return config;
 }

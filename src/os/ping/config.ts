@@ -2,17 +2,7 @@
 import type { PlainValue } from "../../shared/codec.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
-import { readSettings } from "../common/config/read-settings.ts";
-
-export interface PingConfig {
-	/** Nodes to ping, in turn each period; none: the node only answers. */
-	readonly peers: readonly string[];
-	readonly periodUs: number;
-	/** A ping without an answer after this time counts as lost. */
-	readonly timeoutUs: number;
-	/** Number of pings to each peer; 0: no limit. */
-	readonly count: number;
-}
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 
 export const pingSettings = [
 	{
@@ -55,16 +45,16 @@ export const pingSettings = [
 	},
 ] as const satisfies readonly Setting[];
 
+export interface PingConfig extends ConfigOf<typeof pingSettings> {
+	/** From `peer` or `peers`. Empty: the node only answers. */
+	readonly peers: readonly string[];
+}
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
-export function readPingConfig(config: PlainValue, lab?: LabContext): PingConfig {
-	const { values, has, refuse } = readSettings("ping", pingSettings, config, lab);
+export function readPingConfig(given: PlainValue, lab?: LabContext): PingConfig {
+	const { config, has, refuse } = readSettings("ping", pingSettings, given, lab);
 	if (has("peer") && has("peers")) refuse("peer", "left out where peers is given");
-	return {
-		peers: values.peer ?? values.peers ?? [],
-		periodUs: values.period,
-		timeoutUs: values.timeout,
-		count: values.count,
-	};
+	return { ...config, peers: config.peer ?? config.peers ?? [] };
 }
 
 /** @throws QuorateError `lab-invalid` if there is any setting */

@@ -5,8 +5,8 @@
  */
 import type { Inspection, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
-import { readSettings } from "../common/config/read-settings.ts";
-import { type Rhythm, think } from "../common/config/think-time.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
+import { think } from "../common/config/think-time.ts";
 import {
 	type GetAnswer,
 	getMessage,
@@ -23,20 +23,6 @@ const thinkTimer = "quorum-client.think";
 const addSpan = "quorum-client.add";
 /** Only reads a cart. */
 const lookSpan = "quorum-client.look";
-
-interface ClientConfig extends Rhythm {
-	/** Number of shoppers on this node. Each one sends one request at a time. */
-	readonly shoppers: number;
-	readonly carts: number;
-	/** Share of visits that only read. */
-	readonly lookRatio: number;
-	/** Maximum number of items that a shopper adds. */
-	readonly adds: number;
-	/** Time until the next node is tried. */
-	readonly timeoutUs: number;
-	/** Number of nodes that are tried, one after the other. */
-	readonly tries: number;
-}
 
 const settings = [
 	{
@@ -100,18 +86,10 @@ const settings = [
 	},
 ] as const satisfies readonly Setting[];
 
-function configure(config: PlainValue): ClientConfig {
-	const { values } = readSettings(quorumClientService, settings, config);
-	return {
-		shoppers: values.shoppers,
-		carts: values.carts,
-		thinkUs: values.think,
-		lastsUs: values.lasts,
-		lookRatio: values.lookRatio,
-		adds: values.adds,
-		timeoutUs: values.timeout,
-		tries: values.tries,
-	};
+type ClientConfig = ConfigOf<typeof settings>;
+
+function configure(given: PlainValue): ClientConfig {
+	return readSettings(quorumClientService, settings, given).config;
 }
 
 /** What a shopper knows about a cart from its own last write. */

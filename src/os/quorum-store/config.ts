@@ -3,31 +3,9 @@ import type { PlainValue } from "../../shared/codec.ts";
 import { type LabContext, SettingError } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { refuseTogether, settingsOfOthers } from "../common/config/agreement.ts";
-import { readSettings } from "../common/config/read-settings.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { quorumStoreService } from "./contract.ts";
-import { type Reconciliation, reconciliations } from "./versions.ts";
-
-export interface QuorumConfig {
-	/** N: number of nodes that store a key. */
-	readonly replicas: number;
-	/** R and W: number of answers that a read and a write wait for. */
-	readonly read: number;
-	readonly write: number;
-	/** Whether other nodes replace those of the N that do not answer. */
-	readonly sloppy: boolean;
-	readonly versions: Reconciliation;
-	readonly readRepair: boolean;
-	/** Time between two comparisons with another node; 0: none. */
-	readonly antiEntropyUs: number;
-	/** Time between two tries to deliver hints; 0: none. */
-	readonly handoffUs: number;
-	/** How long to wait for the answer of a node. */
-	readonly timeoutUs: number;
-	/** Number of positions of each node on the ring. */
-	readonly places: number;
-	/** False: a write is acknowledged before it is on the drive. A deliberate error. */
-	readonly sync: boolean;
-}
+import { reconciliations } from "./versions.ts";
 
 export const quorumSettings = [
 	{
@@ -121,26 +99,15 @@ export const quorumSettings = [
 	},
 ] as const satisfies readonly Setting[];
 
+export type QuorumConfig = ConfigOf<typeof quorumSettings>;
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
-export function readQuorumConfig(config: PlainValue, lab?: LabContext): QuorumConfig {
-	const { values, refuse } = readSettings(quorumStoreService, quorumSettings, config, lab);
-	const quorum: QuorumConfig = {
-		replicas: values.replicas,
-		read: values.read,
-		write: values.write,
-		sloppy: values.sloppy === "on",
-		versions: values.versions,
-		readRepair: values.readRepair === "on",
-		antiEntropyUs: values.antiEntropy,
-		handoffUs: values.handoff,
-		timeoutUs: values.timeout,
-		places: values.places,
-		sync: values.sync === "on",
-	};
-	if (quorum.read > quorum.replicas) refuse("read", "no more than replicas");
-	if (quorum.write > quorum.replicas) refuse("write", "no more than replicas");
-	if (lab !== undefined) checkAgreement(quorum, lab);
-	return quorum;
+export function readQuorumConfig(given: PlainValue, lab?: LabContext): QuorumConfig {
+	const { config, refuse } = readSettings(quorumStoreService, quorumSettings, given, lab);
+	if (config.read > config.replicas) refuse("read", "no more than replicas");
+	if (config.write > config.replicas) refuse("write", "no more than replicas");
+	if (lab !== undefined) checkAgreement(config, lab);
+	return config;
 }
 
 /** All nodes must find a key on the same nodes, and there must be enough of them for a quorum. */

@@ -2,30 +2,10 @@
 import type { PlainValue } from "../../shared/codec.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
-import { readSettings } from "../common/config/read-settings.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 
 /** Percentiles of the usual duration after which a request is sent again. */
-const repeats = { off: null, p50: 0.5, p90: 0.9, p95: 0.95, p99: 0.99 } as const;
-
-export interface SearchConfig {
-	/** Nodes with a part of the index each. */
-	readonly servers: readonly string[];
-	/** After so many queries no more come. */
-	readonly queries: number;
-	readonly periodUs: number;
-	readonly timeoutUs: number;
-	/** A query that takes longer counts as slow. */
-	readonly slowFromUs: number;
-	/** Null: no request is sent a second time. */
-	readonly repeatAfter: number | null;
-}
-
-export interface SearchServerConfig {
-	/** Mean duration of a usual answer; the shortest takes half as long, the longest half as long again. */
-	readonly usualUs: number;
-	readonly slowUs: number;
-	readonly slowRatio: number;
-}
+const hedgePercentiles = { off: null, p50: 0.5, p90: 0.9, p95: 0.95, p99: 0.99 } as const;
 
 export const searchSettings = [
 	{
@@ -75,17 +55,15 @@ export const searchSettings = [
 	},
 ] as const satisfies readonly Setting[];
 
+export interface SearchConfig extends ConfigOf<typeof searchSettings> {
+	/** From 0 to 1. Null: no request is sent a second time. */
+	readonly hedgePercentile: number | null;
+}
+
 /** @throws QuorateError `lab-invalid`, with the key and what was expected */
-export function readSearchConfig(config: PlainValue, lab?: LabContext): SearchConfig {
-	const { values } = readSettings("search", searchSettings, config, lab);
-	return {
-		servers: values.servers,
-		queries: values.queries,
-		periodUs: values.period,
-		timeoutUs: values.timeout,
-		slowFromUs: values.slowFrom,
-		repeatAfter: repeats[values.repeatAfter],
-	};
+export function readSearchConfig(given: PlainValue, lab?: LabContext): SearchConfig {
+	const { config } = readSettings("search", searchSettings, given, lab);
+	return { ...config, hedgePercentile: hedgePercentiles[config.repeatAfter] };
 }
 
 export const searchServerSettings = [
@@ -115,12 +93,9 @@ export const searchServerSettings = [
 	},
 ] as const satisfies readonly Setting[];
 
+export type SearchServerConfig = ConfigOf<typeof searchServerSettings>;
+
 /** @throws QuorateError `lab-invalid`, with the key and what was expected */
-export function readSearchServerConfig(config: PlainValue): SearchServerConfig {
-	const { values } = readSettings("search-server", searchServerSettings, config);
-	return {
-		usualUs: values.usual,
-		slowUs: values.slow,
-		slowRatio: values.slowRatio,
-	};
+export function readSearchServerConfig(given: PlainValue): SearchServerConfig {
+	return readSettings("search-server", searchServerSettings, given).config;
 }

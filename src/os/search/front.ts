@@ -43,11 +43,12 @@ export class SearchFront implements Service {
 	#search(): void {
 		const ctx = this.#ctx;
 		const servers = this.#servers;
-		const { repeatAfter } = this.#config;
+		const { hedgePercentile } = this.#config;
 		const query = new OpenQuery(++this.#asked, { parts: servers.length, startedUs: ctx.monoUs() });
 		const span = ctx.startSpan(querySpan);
 		for (const part of query.open) this.#ask(query, { part, server: part, span });
-		const waitUs = repeatAfter === null || servers.length < 2 ? undefined : this.#durations.percentile(repeatAfter);
+		const waitUs =
+			hedgePercentile === null || servers.length < 2 ? undefined : this.#durations.percentile(hedgePercentile);
 		if (waitUs !== undefined) ctx.after(waitUs, repeatTimer, () => this.#repeat(query, span));
 	}
 

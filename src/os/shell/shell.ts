@@ -8,7 +8,7 @@
 import type { NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { cartClientNames, shopDoor } from "../carts/client.ts";
-import { readSettings } from "../common/config/read-settings.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { playerClientNames } from "../edge/player-client.ts";
 import { blocksServiceName } from "../files/blocks/block-server.ts";
 import { filesClientNames } from "../files/client.ts";
@@ -53,17 +53,6 @@ const historyMax = 200;
 const lineShownMax = 200;
 const answerShownMax = 4_096;
 
-interface ShellConfig {
-	/** How long a user waits before the shell gives up. */
-	readonly patienceUs: number;
-	/** How long `run` waits for the end of a job. */
-	readonly jobPatienceUs: number;
-	/** Lines that the shell executes by itself, one after the other. */
-	readonly lines: readonly string[];
-	/** Pause before each of them. */
-	readonly pauseUs: number;
-}
-
 const settings = [
 	{
 		key: "patience",
@@ -98,14 +87,10 @@ const settings = [
 	},
 ] as const satisfies readonly Setting[];
 
-function configure(config: PlainValue): ShellConfig {
-	const { values } = readSettings("shell", settings, config);
-	return {
-		patienceUs: values.patience,
-		jobPatienceUs: values.jobPatience,
-		lines: values.lines ?? [],
-		pauseUs: values.pause,
-	};
+type ShellConfig = ConfigOf<typeof settings>;
+
+function configure(given: PlainValue): ShellConfig {
+	return readSettings("shell", settings, given).config;
 }
 
 class Shell {
@@ -176,7 +161,7 @@ class Shell {
 
 	*#begin(): Task {
 		this.#ctx.fact(commandsKnown, { words: this.#words.map(knownCommand) });
-		for (const line of this.#config.lines) {
+		for (const line of this.#config.lines ?? []) {
 			yield* this.#ctx.sleep(this.#config.pauseUs, autoTimer);
 			this.#ctx.log(`> ${line}\n${yield* this.#ask(line)}`);
 		}

@@ -1,26 +1,12 @@
 /** Settings of `snapshot`. */
 import type { PlainValue } from "../../shared/codec.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
-import { readSettings } from "../common/config/read-settings.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 
 /**
  * - `no-markers`: each member records its balance at a request. - `forget-channels`: money in transit is not counted.
  */
 const snapshotMistakes = ["none", "no-markers", "forget-channels"] as const;
-export type SnapshotMistake = (typeof snapshotMistakes)[number];
-
-export interface SnapshotConfig {
-	/** Balance of each member at the start. */
-	readonly balance: number;
-	/** Number of transfers that the member makes. */
-	readonly transfers: number;
-	/** Mean time between two transfers, exponential. */
-	readonly transferPeriodUs: number;
-	/** Number of snapshots that the first member takes. */
-	readonly snapshots: number;
-	readonly snapshotPeriodUs: number;
-	readonly mistake: SnapshotMistake;
-}
 
 export const snapshotSettings = [
 	{
@@ -77,15 +63,9 @@ export const snapshotSettings = [
 	},
 ] as const satisfies readonly Setting[];
 
+export type SnapshotConfig = ConfigOf<typeof snapshotSettings>;
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
-export function readSnapshotConfig(config: PlainValue): SnapshotConfig {
-	const { values } = readSettings("snapshot", snapshotSettings, config);
-	return {
-		balance: values.balance,
-		transfers: values.transfers,
-		transferPeriodUs: values.transferPeriod,
-		snapshots: values.snapshots,
-		snapshotPeriodUs: values.snapshotPeriod,
-		mistake: values.mistake,
-	};
+export function readSnapshotConfig(given: PlainValue): SnapshotConfig {
+	return readSettings("snapshot", snapshotSettings, given).config;
 }

@@ -2,18 +2,7 @@
 import type { PlainValue } from "../../shared/codec.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
-import { readSettings } from "../common/config/read-settings.ts";
-
-export interface TicketServerConfig {
-	/** Where the server saves how many tickets it gave. In memory, a crash makes it start from 1 again. */
-	readonly storage: "disk" | "memory";
-}
-
-export interface TicketClientConfig {
-	readonly server: string;
-	readonly periodUs: number;
-	readonly timeoutUs: number;
-}
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 
 export const serverSettings = [
 	{
@@ -26,10 +15,11 @@ export const serverSettings = [
 	},
 ] as const satisfies readonly Setting[];
 
+export type TicketServerConfig = ConfigOf<typeof serverSettings>;
+
 /** @throws QuorateError `lab-invalid`, with the key and what was expected */
-export function readServerConfig(config: PlainValue): TicketServerConfig {
-	const { values } = readSettings("ticket-server", serverSettings, config);
-	return { storage: values.storage };
+export function readServerConfig(given: PlainValue): TicketServerConfig {
+	return readSettings("ticket-server", serverSettings, given).config;
 }
 
 export const clientSettings = [
@@ -58,12 +48,9 @@ export const clientSettings = [
 	},
 ] as const satisfies readonly Setting[];
 
+export type TicketClientConfig = ConfigOf<typeof clientSettings>;
+
 /** @throws QuorateError `lab-invalid`, with the key and what was expected */
-export function readClientConfig(config: PlainValue, lab?: LabContext): TicketClientConfig {
-	const { values } = readSettings("ticket-client", clientSettings, config, lab);
-	return {
-		server: values.server,
-		periodUs: values.period,
-		timeoutUs: values.timeout,
-	};
+export function readClientConfig(given: PlainValue, lab?: LabContext): TicketClientConfig {
+	return readSettings("ticket-client", clientSettings, given, lab).config;
 }

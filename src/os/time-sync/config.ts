@@ -2,35 +2,17 @@
 import type { PlainValue } from "../../shared/codec.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
-import { readSettings } from "../common/config/read-settings.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { refuseIneffectiveMistake } from "../common/mistakes.ts";
 
 const timeAlgorithms = ["cristian", "berkeley", "ntp"] as const;
 export const timeSyncService = "time-sync";
-
-export type TimeAlgorithm = (typeof timeAlgorithms)[number];
 
 /**
  * - `ignore-travel`: ignores the latency. - `no-filter`: uses every sample. - `no-tolerance`: includes very wrong
  *   clocks in the mean.
  */
 const timeMistakes = ["none", "ignore-travel", "no-filter", "no-tolerance"] as const;
-export type TimeMistake = (typeof timeMistakes)[number];
-
-export interface TimeConfig {
-	readonly algorithm: TimeAlgorithm;
-	readonly periodUs: number;
-	readonly timeoutUs: number;
-	/** Minimum latency of a message, one way; 0 is always correct. */
-	readonly minDelayUs: number;
-	/** Berkeley: clocks further from the master's than this do not count in the mean. */
-	readonly toleranceUs: number;
-	/** Maximum difference between clocks after they are set. */
-	readonly limitUs: number;
-	/** Time after the start of a member before this limit applies. */
-	readonly settleUs: number;
-	readonly mistake: TimeMistake;
-}
 
 export const timeSettings = [
 	{
@@ -104,24 +86,17 @@ export const timeSettings = [
 	},
 ] as const satisfies readonly Setting[];
 
+export type TimeConfig = ConfigOf<typeof timeSettings>;
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
-export function readTimeConfig(config: PlainValue, lab?: LabContext): TimeConfig {
-	const { values } = readSettings("time-sync", timeSettings, config);
+export function readTimeConfig(given: PlainValue, lab?: LabContext): TimeConfig {
+	const { config } = readSettings("time-sync", timeSettings, given);
 	refuseIneffectiveMistake(lab, {
 		service: "time-sync",
-		mistake: values.mistake,
+		mistake: config.mistake,
 		key: "algorithm",
-		algorithm: values.algorithm,
+		algorithm: config.algorithm,
 		appliesTo: { "ignore-travel": ["cristian"], "no-filter": ["ntp"], "no-tolerance": ["berkeley"] },
 	});
-	return {
-		algorithm: values.algorithm,
-		periodUs: values.period,
-		timeoutUs: values.timeout,
-		minDelayUs: values.minDelay,
-		toleranceUs: values.tolerance,
-		limitUs: values.limit,
-		settleUs: values.settle,
-		mistake: values.mistake,
-	};
+	return config;
 }

@@ -1,19 +1,8 @@
 /** Settings of `web-server`. */
 import type { PlainValue } from "../../shared/codec.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
-import { readSettings } from "../common/config/read-settings.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { type WorkModel, workShapes } from "../common/http/work.ts";
-
-export interface WebServerConfig {
-	/** CPU time of a request that does not contain its own. */
-	readonly work: WorkModel;
-	/** Number of requests processed at a time; 0: one per core. */
-	readonly concurrency: number;
-	/** Maximum number of waiting requests; further ones get 503. */
-	readonly queueLimit: number;
-	/** CPU time of a health check. */
-	readonly healthWorkUs: number;
-}
 
 export const webServerSettings = [
 	{
@@ -64,13 +53,13 @@ export const webServerSettings = [
 	},
 ] as const satisfies readonly Setting[];
 
+export interface WebServerConfig extends ConfigOf<typeof webServerSettings> {
+	/** CPU time of a request that does not contain its own. */
+	readonly work: WorkModel;
+}
+
 /** @throws QuorateError `lab-invalid` with the key and what was expected */
-export function readWebServerConfig(config: PlainValue): WebServerConfig {
-	const { values } = readSettings("web-server", webServerSettings, config);
-	return {
-		work: { meanUs: values.meanWork, shape: values.shape },
-		concurrency: values.concurrency,
-		queueLimit: values.queueLimit,
-		healthWorkUs: values.healthWork,
-	};
+export function readWebServerConfig(given: PlainValue): WebServerConfig {
+	const { config } = readSettings("web-server", webServerSettings, given);
+	return { ...config, work: { meanUs: config.meanWorkUs, shape: config.shape } };
 }
