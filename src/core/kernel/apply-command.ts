@@ -19,23 +19,11 @@ export interface CommandTargets {
 
 /** Why the command cannot be applied in the current state, or null. Has no side effects. */
 export function commandRejectionReason(command: Command, { cluster, network }: CommandTargets): string | null {
+	if ("nodes" in command) {
+		const reasons = command.nodes.map((node) => nodeRejectionReason(command, node, cluster));
+		return reasons.every((reason) => reason !== null) ? reasons.join("; ") : null;
+	}
 	switch (command.kind) {
-		case "crash":
-		case "restart":
-		case "pause":
-		case "resume":
-		case "wipe":
-		case "failDrive":
-		case "failRequests":
-		case "slowDisk":
-		case "fillDisk":
-		case "freeDisk":
-		case "slow":
-		case "clockStep":
-		case "clockDrift": {
-			const reasons = command.nodes.map((node) => nodeRejectionReason(command, node, cluster));
-			return reasons.every((reason) => reason !== null) ? reasons.join("; ") : null;
-		}
 		case "ask":
 			return cluster.rejectionReason("ask", command.node);
 		case "halt":
@@ -84,14 +72,16 @@ function applyToNode(command: NodesCommand, node: number, atUs: number, cluster:
 			cluster.slow(atUs, node, command.factorMilli);
 			break;
 		case "slowDisk":
-			cluster.slowDisk(atUs, node, command.factor);
+			cluster.changeFaults("diskSlowed", atUs, node, { factor: command.factor });
 			break;
 		case "fillDisk":
+			cluster.changeFaults("diskFilled", atUs, node, {});
+			break;
 		case "freeDisk":
-			cluster.setDiskFull(atUs, node, command.kind === "fillDisk");
+			cluster.changeFaults("diskFreed", atUs, node, {});
 			break;
 		case "failRequests":
-			cluster.failRequests(atUs, node, command.errorPpm);
+			cluster.changeFaults("errorRateChanged", atUs, node, { errorPpm: command.errorPpm });
 			break;
 		case "clockStep":
 			cluster.clockStep(atUs, node, command.deltaUs);

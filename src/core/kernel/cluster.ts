@@ -5,9 +5,9 @@
  */
 
 import type { Command } from "../../shared/command/command.ts";
-import { assert, fail } from "../../shared/errors.ts";
-import type { CrashReason, DriveFailureCause } from "../../shared/events/event-schema.ts";
-import type { NodeFaults } from "../../shared/events/node-faults.ts";
+import { assert, fail, required } from "../../shared/errors.ts";
+import type { CrashReason, DriveFailureCause, EventKind } from "../../shared/events/event-schema.ts";
+import { faultChangeOf } from "../../shared/events/node-faults.ts";
 import type { NodePlan, Plan } from "../../shared/plan/plan.ts";
 import { programMessageName } from "../../shared/program/message.ts";
 import { nodeStatusLabels } from "../../shared/projection/common-labels.ts";
@@ -20,7 +20,7 @@ import type { InFlightMessage } from "../network/in-flight-message.ts";
 import type { Network } from "../network/network.ts";
 import { type Philox, purposes, wordToRatio } from "../random.ts";
 import type { ControlQueue } from "./control-queue.ts";
-import type { KernelEvents } from "./kernel-events.ts";
+import type { FieldValues, KernelEvents } from "./kernel-events.ts";
 import { type NodeState, type NodeStatus, newNodeState } from "./node-state.ts";
 import type { WatchdogHalt } from "./watchdog-halt.ts";
 
@@ -89,7 +89,7 @@ export class Cluster {
 		assert(state.status !== "up" && state.status !== "paused", "a node is stopped before it boots");
 		state.status = "up";
 		state.incarnation++;
-		events.nodeBooted(atUs, node, state.incarnation);
+		events.nodeEvent("nodeBooted", atUs, node, { incarnation: state.incarnation });
 		this.#startDrives(atUs, node, state.incarnation);
 		const halt = this.#dependencies.halts.find(
 			(candidate) => candidate.node === node && candidate.incarnation === state.incarnation,
@@ -123,7 +123,7 @@ export class Cluster {
 		if (!wasRunning) return;
 		executor.stop(node);
 		const writeLoss = disks.onCrash(node);
-		if (writeLoss.lost + writeLoss.torn > 0) events.diskLost(atUs, node, writeLoss);
+		if (writeLoss.lost + writeLoss.torn > 0) events.nodeEvent("diskLost", atUs, node, writeLoss);
 		// Messages queued during a pause are dropped.
 		for (const delivery of state.held) this.dropAsNodeDown(delivery, atUs);
 		state.held = [];
@@ -135,7 +135,7 @@ export class Cluster {
 		const readyUs = atUs + this.#plan(node).bootDelayUs;
 		state.status = "booting";
 		state.bootToken++;
-		this.#dependencies.events.nodeRestarting(atUs, node, readyUs);
+		this.#dependencies.events.nodeEvent("nodeRestarting", atUs, node, { readyUs });
 		this.#dependencies.control.add({ kind: "boot", atUs: readyUs, node, bootToken: state.bootToken });
 	}
 
@@ -143,14 +143,14 @@ export class Cluster {
 		const state = this.state(node);
 		state.status = "paused";
 		state.nextUs = never;
-		this.#dependencies.events.nodeEvent("nodePaused", atUs, node);
+		this.#dependencies.events.nodeEvent("nodePaused", atUs, node, {});
 		this.#sendControl(node, { kind: "pause", atUs });
 	}
 
 	resume(atUs: number, node: number): void {
 		const state = this.state(node);
 		state.status = "up";
-		this.#dependencies.events.nodeEvent("nodeResumed", atUs, node);
+		this.#dependencies.events.nodeEvent("nodeResumed", atUs, node, {});
 		this.#sendControl(node, { kind: "resume", atUs });
 		for (const delivery of state.held) this.stage(node, delivery);
 		state.held = [];
@@ -160,33 +160,21 @@ export class Cluster {
 
 	slow(atUs: number, node: number, factorMilli: number): void {
 		this.state(node).factorMilli = factorMilli;
-		this.#dependencies.events.nodeSlowed(atUs, node, factorMilli);
+		this.#dependencies.events.nodeEvent("nodeSlowed", atUs, node, { factorMilli });
 		this.#sendControl(node, { kind: "slow", atUs, factorMilli });
 	}
 
-	slowDisk(atUs: number, node: number, diskFactor: number): void {
-		this.#dependencies.events.diskSlowed(atUs, node, diskFactor);
-		this.#changeFaults(atUs, node, { diskFactor });
-	}
-
-	setDiskFull(atUs: number, node: number, isDiskFull: boolean): void {
-		this.#dependencies.events.nodeEvent(isDiskFull ? "diskFilled" : "diskFreed", atUs, node);
-		this.#changeFaults(atUs, node, { isDiskFull });
-	}
-
-	failRequests(atUs: number, node: number, errorPpm: number): void {
-		this.#dependencies.events.errorRateChanged(atUs, node, errorPpm);
-		this.#changeFaults(atUs, node, { errorPpm });
-	}
-
-	#changeFaults(atUs: number, node: number, change: Partial<NodeFaults>): void {
+	/** Logs an event that changes the node's `NodeFaults`, and passes the result to the node. */
+	changeFaults<K extends EventKind>(kind: K, atUs: number, node: number, fields: FieldValues<K>): void {
+		const change = required(faultChangeOf({ kind, fields }), `the change of ${kind}`);
 		const state = this.state(node);
 		state.faults = { ...state.faults, ...change };
+		this.#dependencies.events.nodeEvent(kind, atUs, node, fields);
 		this.#sendControl(node, { kind: "faults", atUs, ...state.faults });
 	}
 
 	wipe(atUs: number, node: number): void {
-		this.#dependencies.events.nodeEvent("diskWiped", atUs, node);
+		this.#dependencies.events.nodeEvent("diskWiped", atUs, node, {});
 		this.#dependencies.disks.wipe(node);
 		this.#sendControl(node, { kind: "wipe", atUs });
 	}
@@ -223,13 +211,13 @@ export class Cluster {
 
 	clockStep(atUs: number, node: number, deltaUs: number): void {
 		this.#clock(node).step(deltaUs);
-		this.#dependencies.events.clockStepped(atUs, node, deltaUs);
+		this.#dependencies.events.nodeEvent("clockStepped", atUs, node, { deltaUs });
 		this.#sendControl(node, { kind: "clockStep", atUs, deltaUs });
 	}
 
 	clockDrift(atUs: number, node: number, driftPpm: number): void {
 		this.#clock(node).setDrift(driftPpm, atUs);
-		this.#dependencies.events.clockDriftChanged(atUs, node, driftPpm);
+		this.#dependencies.events.nodeEvent("clockDriftChanged", atUs, node, { driftPpm });
 		this.#sendControl(node, { kind: "clockDrift", atUs, driftPpm });
 	}
 

@@ -20,7 +20,7 @@ import type { InFlightMessage } from "../network/in-flight-message.ts";
 import type { RestoredProperty } from "../network/network-command.ts";
 import type { NetworkLog } from "../network/network-log.ts";
 
-type FieldValues<K extends EventKind> = { readonly [F in keyof (typeof eventSchema)[K]["fields"]]: number };
+export type FieldValues<K extends EventKind> = { readonly [F in keyof (typeof eventSchema)[K]["fields"]]: number };
 
 export class KernelEvents implements NetworkLog {
 	readonly #log: EventLog;
@@ -56,8 +56,9 @@ export class KernelEvents implements NetworkLog {
 		);
 	}
 
-	nodeBooted(atUs: number, node: number, incarnation: number): void {
-		this.#write("nodeBooted", { atUs, node }, { incarnation });
+	/** For the events of one node that have only numeric fields and no body. */
+	nodeEvent<K extends EventKind>(kind: K, atUs: number, node: number, values: FieldValues<K>): void {
+		this.#write(kind, { atUs, node }, values);
 	}
 
 	nodeCrashed(
@@ -73,44 +74,8 @@ export class KernelEvents implements NetworkLog {
 		);
 	}
 
-	nodeRestarting(atUs: number, node: number, readyUs: number): void {
-		this.#write("nodeRestarting", { atUs, node }, { readyUs });
-	}
-
-	nodeEvent(
-		kind: "nodePaused" | "nodeResumed" | "diskWiped" | "diskFilled" | "diskFreed",
-		atUs: number,
-		node: number,
-	): void {
-		this.#write(kind, { atUs, node }, {});
-	}
-
-	nodeSlowed(atUs: number, node: number, factorMilli: number): void {
-		this.#write("nodeSlowed", { atUs, node }, { factorMilli });
-	}
-
-	diskSlowed(atUs: number, node: number, factor: number): void {
-		this.#write("diskSlowed", { atUs, node }, { factor });
-	}
-
-	errorRateChanged(atUs: number, node: number, errorPpm: number): void {
-		this.#write("errorRateChanged", { atUs, node }, { errorPpm });
-	}
-
-	diskLost(atUs: number, node: number, writeLoss: { readonly lost: number; readonly torn: number }): void {
-		this.#write("diskLost", { atUs, node }, writeLoss);
-	}
-
 	driveFailed(atUs: number, node: number, drive: number, cause: DriveFailureCause): void {
 		this.#write("driveFailed", { atUs, node }, { drive, cause: driveFailureCauses.indexOf(cause) });
-	}
-
-	clockStepped(atUs: number, node: number, deltaUs: number): void {
-		this.#write("clockStepped", { atUs, node }, { deltaUs });
-	}
-
-	clockDriftChanged(atUs: number, node: number, driftPpm: number): void {
-		this.#write("clockDriftChanged", { atUs, node }, { driftPpm });
 	}
 
 	linkEvent(kind: "linkCut" | "linkHealed" | "linkClogged", atUs: number, link: number, direction: Direction): void {

@@ -9,26 +9,10 @@ import { unreachable } from "../../shared/errors.ts";
 import type { LinkModel, Plan } from "../../shared/plan/plan.ts";
 import type { LinkDirection } from "./link-direction.ts";
 
-export type NetworkCommand = Extract<
-	Command,
-	{ kind: "cut" | "clog" | "heal" | "healAll" | "healPartition" | "partition" | "setLink" | "drop" | "delay" }
->;
+export type NetworkCommand = Exclude<Command, { readonly nodes: unknown } | { readonly node: unknown }>;
 
 export function isNetworkCommand(command: Command): command is NetworkCommand {
-	switch (command.kind) {
-		case "cut":
-		case "clog":
-		case "heal":
-		case "healAll":
-		case "healPartition":
-		case "partition":
-		case "setLink":
-		case "drop":
-		case "delay":
-			return true;
-		default:
-			return false;
-	}
+	return !("nodes" in command || "node" in command);
 }
 
 /** Why the value is invalid for the property, or null. */
