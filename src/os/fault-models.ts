@@ -2,14 +2,16 @@
  * The faults under which an invariant is not promised, from "Guarantees" in docs/reference/os. A search draws them only
  * on request.
  */
-import type { FaultKind } from "../shared/search/fault-kinds.ts";
+import { type FaultCategory, type FaultKind, faultKindInfo, faultKinds } from "../shared/search/fault-kinds.ts";
 
-const crashes: readonly FaultKind[] = ["crash", "powerCut", "wipe", "fullDisk"];
-const losses: readonly FaultKind[] = ["partition", "isolate", "cut", "oneWay", "loss", "drop", "failRequests"];
-const stalls: readonly FaultKind[] = ["pause", "clog", "slow", "slowDisk"];
-/** A delayed message is overtaken, even on a FIFO link. */
-const disorder: readonly FaultKind[] = ["delay", "duplicate"];
-const clockFaults: readonly FaultKind[] = ["clock", "drift"];
+const kindsOf = (category: FaultCategory): readonly FaultKind[] =>
+	faultKinds.filter((kind) => faultKindInfo[kind].category === category);
+
+const crashes = kindsOf("crash");
+const losses = kindsOf("loss");
+const stalls = kindsOf("stall");
+const disorder = kindsOf("disorder");
+const clockFaults = kindsOf("clock");
 
 /** By the name of an invariant, or by the prefix of all invariants of a service. */
 export const excludedFaults: { readonly [invariant: string]: readonly FaultKind[] } = {
