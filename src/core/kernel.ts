@@ -79,7 +79,7 @@ export class Kernel {
 	readonly seed: number;
 	readonly log: EventLog;
 	/** The lab's scenario: the plan's commands, followed by the randomly drawn hidden faults. */
-	readonly story: readonly ScheduledCommand[];
+	readonly scenario: readonly ScheduledCommand[];
 	readonly #executor: Executor;
 	readonly #events: KernelEvents;
 	readonly #network: Network;
@@ -131,8 +131,8 @@ export class Kernel {
 		for (let node = 0; node < plan.nodes.length; node++)
 			this.#control.add({ kind: "boot", atUs: 0, node, bootToken: 0 });
 		for (const failure of drawDriveWearOuts(plan, philox)) this.#control.add({ kind: "wear", ...failure });
-		this.story = [...plan.story, ...drawHiddenFaults(plan, philox)];
-		for (const { atUs, line } of this.story) this.#control.add({ kind: "command", atUs, line, origin: "lab" });
+		this.scenario = [...plan.story, ...drawHiddenFaults(plan, philox)];
+		for (const { atUs, line } of this.scenario) this.#control.add({ kind: "command", atUs, line, origin: "lab" });
 		for (const command of commands) {
 			this.#recordedCommands.push(command);
 			if (command.origin === "user")

@@ -42,7 +42,7 @@ test("a lesson can refer to hiddenFault only if the run has one", () => {
 });
 
 test("seeds choose every node, and times in the whole range", () => {
-	const faults = Array.from({ length: 200 }, (_, seed) => createKernel(seed).story[0] ?? { atUs: 0, line: "" });
+	const faults = Array.from({ length: 200 }, (_, seed) => createKernel(seed).scenario[0] ?? { atUs: 0, line: "" });
 	expect([...new Set(faults.map((command) => command.line))].sort()).toEqual(
 		["db-1", "db-2", "db-3", "web-1", "web-2", "web-3"].map((node) => `crash ${node}`),
 	);
@@ -54,7 +54,7 @@ test("seeds choose every node, and times in the whole range", () => {
 
 test("an expression gives the node and the time only after the fault", () => {
 	const kernel = createKernel(3);
-	const [{ atUs, line: command } = { atUs: 0, line: "" }] = kernel.story;
+	const [{ atUs, line: command } = { atUs: 0, line: "" }] = kernel.scenario;
 	const node = command.replace("crash ", "");
 	const other = node === "web-1" ? "web-2" : "web-1";
 	const observe = (expression: string): (() => number | null) => {

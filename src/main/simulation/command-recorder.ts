@@ -18,8 +18,7 @@ const originWord = offsetOf("commandApplied", "origin");
 const derivedLinePattern = /^(?:[^":]+|:(?! )|"(?:[^"\\]+|\\.)*")*/s;
 
 export interface CommandSource {
-	/** The lab's scenario commands. */
-	readonly story: readonly ScheduledCommand[];
+	readonly scenario: readonly ScheduledCommand[];
 	/** All other commands. */
 	readonly commands: readonly GivenCommand[];
 }
@@ -53,7 +52,7 @@ export class CommandRecorder implements EventObserver {
 	 */
 	#findRejectedLine(body: string, atUs: number, origin: CommandOrigin): string {
 		if (origin === "rule") return derivedLinePattern.exec(body)?.[0] ?? "";
-		const submitted = origin === "lab" ? this.#source.story : this.#source.commands;
+		const submitted = origin === "lab" ? this.#source.scenario : this.#source.commands;
 		let longest = "";
 		for (const command of submitted) {
 			if (command.atUs === atUs && command.line.length > longest.length && body.startsWith(`${command.line}: `))
