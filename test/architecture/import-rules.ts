@@ -52,7 +52,7 @@ const layers: readonly Layer[] = [
 		packages: [],
 	},
 	{
-		name: "src/os/standing.ts",
+		name: "src/os/role-facts.ts",
 		mayImport: ["src/shared", "src/os/*/fact-names.ts"],
 		reason: "the renderer imports this file and must not load service code",
 		forbidsNodeBuiltins: true,
@@ -83,7 +83,7 @@ const layers: readonly Layer[] = [
 		mayImport: [
 			"src/shared",
 			"src/os/*/fact-names.ts",
-			"src/os/standing.ts",
+			"src/os/role-facts.ts",
 			"docs/reference/glossary.md",
 			"resources/programs/quorate.d.ts",
 		],

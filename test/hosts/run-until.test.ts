@@ -1,6 +1,6 @@
 /** Running until a leader is elected. */
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { serviceStanding } from "../../src/os/standing.ts";
+import { serviceStanding } from "../../src/os/role-facts.ts";
 import type { LabClient } from "../../src/shared/contract/client.ts";
 import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 

@@ -4,7 +4,7 @@
  */
 
 import { ClockHistory } from "../../core/clock-history.ts";
-import { serviceStanding } from "../../os/standing.ts";
+import { serviceStanding } from "../../os/role-facts.ts";
 import type { TopologyMessage } from "../../shared/drawing/topology/topology-svg.ts";
 import { readUs, recordAtWord } from "../../shared/events/event-record.ts";
 import { eventKindById } from "../../shared/events/event-schema.ts";

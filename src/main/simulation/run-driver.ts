@@ -7,7 +7,7 @@ import { CheckSet } from "../../core/checks/check-set.ts";
 import type { Executor } from "../../core/executor.ts";
 import { Kernel, type RecordedCommand } from "../../core/kernel.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
-import { serviceStanding } from "../../os/standing.ts";
+import { serviceStanding } from "../../os/role-facts.ts";
 import { type SerialisedError, serialiseError } from "../../shared/errors.ts";
 import { Projection } from "../../shared/projection/projection.ts";
 import type { RecordedCommand as FileCommand, RecordedCheckResult } from "../../shared/session/session.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { tinyPlan } from "../../../test/support/tiny-plan.ts";
-import { serviceStanding } from "../../os/standing.ts";
+import { serviceStanding } from "../../os/role-facts.ts";
 import type { FactEntry } from "./latest-facts.ts";
 import type { NodeView } from "./snapshot.ts";
 

@@ -7,7 +7,7 @@ import type { Plan } from "../plan/plan.ts";
 import type { FactEntry } from "./latest-facts.ts";
 import type { ProjectionSnapshot } from "./snapshot.ts";
 
-/** The names of the facts that determine node roles. Services declare them in `src/os/standing.ts`. */
+/** The names of the facts that determine node roles. Services declare them in `src/os/role-facts.ts`. */
 export interface RoleFacts {
 	/** Published by the winner of an election; the latest one counts. */
 	readonly elected: readonly FactName[];

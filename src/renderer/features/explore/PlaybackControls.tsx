@@ -14,7 +14,7 @@ import {
 	StepForward,
 } from "lucide-react";
 import { type ReactElement, useMemo } from "react";
-import { serviceStanding } from "../../../os/standing.ts";
+import { serviceStanding } from "../../../os/role-facts.ts";
 import { clockText } from "../../../shared/drawing/time-scale.ts";
 import { positionMax, positionToSpeed, speedText, speedToPosition } from "../../maths/speed-scale.ts";
 import { useApp, useRun, useRunState } from "../../parts/context.ts";

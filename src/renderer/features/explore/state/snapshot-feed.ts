@@ -3,7 +3,7 @@
  * throttled list snapshot and the node roles. Keeps one request in flight; the latest seek wins and cancels a slow
  * request. No rendering.
  */
-import { serviceStanding } from "../../../../os/standing.ts";
+import { serviceStanding } from "../../../../os/role-facts.ts";
 import type { LabClient } from "../../../../shared/contract/client.ts";
 import type { StateSnapshot } from "../../../state/contract-types.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
