@@ -1,6 +1,6 @@
 /** Running until a leader is elected. */
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { serviceStanding } from "../../src/os/role-facts.ts";
+import { roleResolver } from "../../src/os/role-facts.ts";
 import type { LabClient } from "../../src/shared/contract/client.ts";
 import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 
@@ -26,9 +26,9 @@ test.each(["elections", "leader-election"])(
 			await client.call("runs.runUntil", { runId: run.id, untilUs: null, waitFor: { kind: "leader" } });
 			const { virtualUs } = await paused;
 			const { now } = await nextPush(client, "status", ({ run: { mode } }) => mode === "paused");
-			const nameIndexes = serviceStanding.factNameIndexes(plan as never);
+			const nameIndexes = roleResolver.factNameIndexes(plan as never);
 			const { entries } = await client.call("log.board", { runId: run.id, atUs: null, names: nameIndexes });
-			return { atUs: virtualUs, leaders: [...serviceStanding.resolve(plan as never, entries, now.view.nodes).leaders] };
+			return { atUs: virtualUs, leaders: [...roleResolver.resolve(plan as never, entries, now.view.nodes).leaders] };
 		};
 		const first = await runUntilLeader();
 		expect(first.leaders).toHaveLength(1);

@@ -4,7 +4,7 @@
  */
 
 import { ClockHistory } from "../../core/clock-history.ts";
-import { serviceStanding } from "../../os/role-facts.ts";
+import { roleResolver } from "../../os/role-facts.ts";
 import type { TopologyMessage } from "../../shared/drawing/topology/topology-svg.ts";
 import { readUs, recordAtWord } from "../../shared/events/event-record.ts";
 import { eventKindById } from "../../shared/events/event-schema.ts";
@@ -70,7 +70,7 @@ export function* snapshotsAt(
 	const projection = new Projection(plan);
 	const tracker = new InFlightMessages();
 	const facts = new LatestFacts();
-	const roleFactNames = new Set(serviceStanding.factNameIndexes(plan));
+	const roleFactNames = new Set(roleResolver.factNameIndexes(plan));
 	const pending: PendingSnapshot[] = [];
 	const takeSnapshot = (): void => {
 		projection.advanceTo(timesUs[pending.length] as number);
@@ -78,7 +78,7 @@ export function* snapshotsAt(
 		pending.push(
 			new PendingSnapshot(
 				snapshot,
-				serviceStanding.resolve(plan, facts.entries(roleFactNames, queryEntriesMax), snapshot.nodes),
+				roleResolver.resolve(plan, facts.entries(roleFactNames, queryEntriesMax), snapshot.nodes),
 				tracker.remaining,
 			),
 		);

@@ -1,6 +1,6 @@
 /** Log observers that stop a run at a breakpoint: an event of a given kind, or a new leader. */
 import type { EventObserver } from "../../core/log-sink.ts";
-import { serviceStanding } from "../../os/role-facts.ts";
+import { roleResolver } from "../../os/role-facts.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../../shared/events/event-record.ts";
 import { decodeOrNull } from "../../shared/events/preview.ts";
@@ -49,7 +49,7 @@ export function leaderWatch(
 ): EventObserver {
 	const leaders = new Set<number>();
 	const applyFact = (node: number, name: number, value: FactEntry["value"]): boolean => {
-		const leadership = serviceStanding.classifyLeadership(plan.names[name] ?? "", value);
+		const leadership = roleResolver.classifyLeadership(plan.names[name] ?? "", value);
 		const isNewLeader = leadership === "elected" || (leadership === "leads" && !leaders.has(node));
 		if (leadership === "leads") leaders.add(node);
 		if (leadership === "follows") leaders.delete(node);

@@ -7,7 +7,7 @@ import { CheckSet } from "../../core/checks/check-set.ts";
 import type { Executor } from "../../core/executor.ts";
 import { Kernel, type RecordedCommand } from "../../core/kernel.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
-import { serviceStanding } from "../../os/role-facts.ts";
+import { roleResolver } from "../../os/role-facts.ts";
 import { type SerialisedError, serialiseError } from "../../shared/errors.ts";
 import { Projection } from "../../shared/projection/projection.ts";
 import type { RecordedCommand as FileCommand, RecordedCheckResult } from "../../shared/session/session.ts";
@@ -337,7 +337,7 @@ export class RunDriver {
 	#setBreakpoint(breakpoint: Breakpoint | null): void {
 		const knownFacts =
 			breakpoint?.kind === "leader"
-				? this.#liveState?.latestFacts(serviceStanding.factNameIndexes(this.#task.plan)).entries
+				? this.#liveState?.latestFacts(roleResolver.factNameIndexes(this.#task.plan)).entries
 				: undefined;
 		this.#breakpoints.watch(breakpoint, knownFacts ?? []);
 	}

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { tinyPlan } from "../../../test/support/tiny-plan.ts";
-import { serviceStanding } from "../../os/role-facts.ts";
+import { roleResolver } from "../../os/role-facts.ts";
 import type { FactEntry } from "./latest-facts.ts";
 import type { NodeView } from "./snapshot.ts";
 
@@ -20,9 +20,9 @@ const fact = (node: number, name: string, value: FactEntry["value"], key = ""): 
 });
 
 test("only leader and membership facts are requested", () => {
-	expect(serviceStanding.factNameIndexes(plan)).toEqual([0, 1, 2]);
-	expect(serviceStanding.publishesLeadership(plan)).toBe(true);
-	expect(serviceStanding.publishesLeadership({ ...plan, names: ["membership.state", "names.server"] })).toBe(false);
+	expect(roleResolver.factNameIndexes(plan)).toEqual([0, 1, 2]);
+	expect(roleResolver.publishesLeadership(plan)).toBe(true);
+	expect(roleResolver.publishesLeadership({ ...plan, names: ["membership.state", "names.server"] })).toBe(false);
 });
 
 test("a node leads until it publishes another role or goes down; two may lead at once", () => {
@@ -31,21 +31,18 @@ test("a node leads until it publishes another role or goes down; two may lead at
 		fact(1, "raft.server", { role: "leader" }),
 		fact(2, "raft.server", { role: "follower" }),
 	];
-	expect([...serviceStanding.resolve(plan, entries, nodesWithDown()).leaders]).toEqual([0, 1]);
-	expect([...serviceStanding.resolve(plan, entries, nodesWithDown(0)).leaders]).toEqual([1]);
+	expect([...roleResolver.resolve(plan, entries, nodesWithDown()).leaders]).toEqual([0, 1]);
+	expect([...roleResolver.resolve(plan, entries, nodesWithDown(0)).leaders]).toEqual([1]);
 	expect([
-		...serviceStanding.resolve(
-			plan,
-			[...entries.slice(1), fact(0, "raft.server", { role: "follower" })],
-			nodesWithDown(),
-		).leaders,
+		...roleResolver.resolve(plan, [...entries.slice(1), fact(0, "raft.server", { role: "follower" })], nodesWithDown())
+			.leaders,
 	]).toEqual([1]);
 });
 
 test("the latest election winner is the leader", () => {
 	const entries = [fact(2, "election.won", { term: 1 }), fact(0, "election.won", { term: 2 })];
-	expect([...serviceStanding.resolve(plan, entries, nodesWithDown()).leaders]).toEqual([0]);
-	expect([...serviceStanding.resolve(plan, entries, nodesWithDown(0)).leaders]).toEqual([]);
+	expect([...roleResolver.resolve(plan, entries, nodesWithDown()).leaders]).toEqual([0]);
+	expect([...roleResolver.resolve(plan, entries, nodesWithDown(0)).leaders]).toEqual([]);
 });
 
 test("suspicions are counted from running nodes only", () => {
@@ -56,6 +53,6 @@ test("suspicions are counted from running nodes only", () => {
 		fact(2, "membership.state", { key: "c", state: "dead" }, "c"),
 		fact(2, "membership.state", "nonsense", "a"),
 	];
-	expect([...serviceStanding.resolve(plan, entries, nodesWithDown()).suspicionCounts]).toEqual([[2, 2]]);
-	expect([...serviceStanding.resolve(plan, entries, nodesWithDown(1)).suspicionCounts]).toEqual([[2, 1]]);
+	expect([...roleResolver.resolve(plan, entries, nodesWithDown()).suspicionCounts]).toEqual([[2, 2]]);
+	expect([...roleResolver.resolve(plan, entries, nodesWithDown(1)).suspicionCounts]).toEqual([[2, 1]]);
 });

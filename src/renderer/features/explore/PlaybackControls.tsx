@@ -14,7 +14,7 @@ import {
 	StepForward,
 } from "lucide-react";
 import { type ReactElement, useMemo } from "react";
-import { serviceStanding } from "../../../os/role-facts.ts";
+import { roleResolver } from "../../../os/role-facts.ts";
 import { clockText } from "../../../shared/drawing/time-scale.ts";
 import { positionMax, positionToSpeed, speedText, speedToPosition } from "../../maths/speed-scale.ts";
 import { useApp, useRun, useRunState } from "../../parts/context.ts";
@@ -159,7 +159,7 @@ const eventConditions: readonly (readonly [label: string, waitFor: WaitFor])[] =
 function RunUntilMenu(): ReactElement {
 	const app = useApp();
 	const run = useRun();
-	const hasLeaders = useMemo(() => serviceStanding.publishesLeadership(run.plan), [run]);
+	const hasLeaders = useMemo(() => roleResolver.publishesLeadership(run.plan), [run]);
 	return (
 		<Menu.Root modal={false}>
 			<Menu.Trigger className="button">

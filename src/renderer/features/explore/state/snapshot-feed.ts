@@ -3,7 +3,7 @@
  * throttled list snapshot and the node roles. Keeps one request in flight; the latest seek wins and cancels a slow
  * request. No rendering.
  */
-import { serviceStanding } from "../../../../os/role-facts.ts";
+import { roleResolver } from "../../../../os/role-facts.ts";
 import type { LabClient } from "../../../../shared/contract/client.ts";
 import type { StateSnapshot } from "../../../state/contract-types.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
@@ -46,9 +46,9 @@ export class SnapshotFeed {
 		this.#roleFacts = new LatestFactsFeed({
 			client,
 			runId: run.id,
-			names: serviceStanding.factNameIndexes(plan),
+			names: roleResolver.factNameIndexes(plan),
 			onFacts: (entries) =>
-				store.set({ nodeRoles: serviceStanding.resolve(plan, entries, store.get().shown?.view.nodes ?? []) }),
+				store.set({ nodeRoles: roleResolver.resolve(plan, entries, store.get().shown?.view.nodes ?? []) }),
 		});
 	}
 
