@@ -22,14 +22,18 @@ const needsBrowser = { globalSetup: [...needsBuild.globalSetup, "test/setup/brow
 /** Node runs the sources up to a third faster than Vite's transform of them. */
 const nativeLoader = { experimental: { viteModuleRunner: false } };
 /** Reuses worker processes: loading the same modules again for each file would take half of the time. */
-const sharedWorker = { ...nativeLoader, isolate: false };
+const sharedWorker = { experimental: { ...nativeLoader.experimental, nodeLoader: false }, isolate: false };
+/** Where Vite is needed, it still leaves the layers without JSX and style sheets to Node. */
+const viteLoader = { server: { deps: { external: [/\/src\/(shared|core|os|main)\//, /\/scripts\//] } } };
 
-/** Only Vite can load these: they render React components or mock `electron`. */
-const viteOnly = ["test/hosts/fuzz-hosts", "test/window/view-highlighting"];
-/** Files that replace modules, globals or timers get a process of their own. */
+/** Only Vite can load these two. */
+const mocksElectron = "test/hosts/fuzz-hosts";
+const rendersViews = "test/window/view-highlighting";
+const viteOnly = [mocksElectron, rendersViews];
+/** Files that replace modules get a process of their own. */
 const findMocking = (folder: string): string[] =>
 	globSync(`${folder}/**/*.test.{ts,tsx}`, { cwd: root })
-		.filter((path) => /\bvi\.(mock|spyOn|stub\w+|useFakeTimers)\(/.test(readFileSync(join(root, path), "utf8")))
+		.filter((path) => /\bvi\.mock\(/.test(readFileSync(join(root, path), "utf8")))
 		.map((path) => path.replaceAll("\\", "/").replace(/(\.slow)?\.test\.tsx?$/, ""));
 const mocking = findMocking("test");
 const webMocking = findMocking("src/renderer");
@@ -65,7 +69,7 @@ const timeoutMs = 300_000;
 export default defineConfig({
 	test: {
 		pool: "forks",
-		setupFiles: ["scripts/sandbox/install-from-source.ts"],
+		setupFiles: ["test/setup/each-file.ts"],
 		// One more than the cores, because browser tests spend part of their time waiting.
 		maxWorkers: Math.min(4, availableParallelism() + 1),
 		sequence: { sequencer: LongFirstSequencer },
@@ -86,12 +90,16 @@ export default defineConfig({
 				include: mocking,
 				exclude: ["test/architecture/*", ...viteOnly],
 			}),
-			project("integration-vite", { ...needsBuild, include: viteOnly }),
-			project("node", { ...sharedWorker, ...needsBuild, include: ["src/{main,preload}/**/*"] }),
-			project("project", { ...sharedWorker, ...needsBuild, include: ["test/architecture/*"] }),
+			project("integration-vite", { ...needsBuild, include: [mocksElectron] }),
+			project("node", { ...sharedWorker, ...needsBuild, include: ["src/{main,preload}/**/*", "test/architecture/*"] }),
 			project("pure", { ...sharedWorker, include: ["src/{shared,core,os}/**/*"] }),
-			project("web", { isolate: false, include: ["src/renderer/**/*"], exclude: webMocking }),
-			project("web-isolated", { include: webMocking }),
+			project("web", {
+				...viteLoader,
+				isolate: false,
+				include: ["src/renderer/**/*", rendersViews],
+				exclude: webMocking,
+			}),
+			project("web-isolated", { ...viteLoader, include: webMocking }),
 		],
 	},
 });

@@ -16,7 +16,7 @@ const unbuiltProjects = ["pure", "web", "web-isolated"];
 
 /** @type {{ readonly [name: string]: { tier: string, projects: readonly string[], hasStaticChecks: boolean } }} */
 const modes = {
-	unit: { tier: "fast", projects: [...unbuiltProjects, "node", "project"], hasStaticChecks: true },
+	unit: { tier: "fast", projects: [...unbuiltProjects, "node"], hasStaticChecks: true },
 	fast: { tier: "fast", projects: ["*"], hasStaticChecks: true },
 	slow: { tier: "slow", projects: ["*"], hasStaticChecks: false },
 	full: { tier: "all", projects: ["*"], hasStaticChecks: true },
