@@ -13,12 +13,10 @@ export interface Failure {
 	readonly faults: readonly Fault[] | null;
 }
 
+type SearchHooks = Pick<RunOptions, "observers" | "onInvariantResults">;
+
 /** Runs the faults of one seed. @returns null if no problem was found */
-export function search(
-	service: ServiceUnderTest,
-	seed: number,
-	hooks: Pick<RunOptions, "observers" | "onInvariantResults"> = {},
-): Failure | null {
+export function search(service: ServiceUnderTest, seed: number, hooks: SearchHooks = {}): Failure | null {
 	for (const planned of runsOfSeed(service.cluster(seed), seed, service.runsMax)) {
 		const { problems } = runUnderFaults({ cluster: service.cluster(seed), seed, planned, ...hooks });
 		if (problems.length > 0) return { seed, problems, faults: planned.faults() };
@@ -47,4 +45,25 @@ export function shrink(service: ServiceUnderTest, failure: Failure): Failure {
 export function reproCommand(service: string, { seed, faults }: Failure): string {
 	const options = (faults ?? []).flatMap((fault) => ["--at", scheduledFaultLine(fault)]);
 	return joinShellWords(["npm", "run", "-s", "faults", "--", service, "--seed", String(seed), ...options]);
+}
+
+/** @returns for each seed that fails, its problems and the command that repeats them with the fewest faults */
+export function findFailures(
+	service: ServiceUnderTest,
+	seeds: readonly number[],
+	hooks: SearchHooks = {},
+): readonly string[] {
+	return seeds.flatMap((seed) => {
+		const failure = search(service, seed, hooks);
+		return failure === null
+			? []
+			: [`${failure.problems.join(", ")}\n${reproCommand(service.name, shrink(service, failure))}`];
+	});
+}
+
+/** The names of the services that run in the clusters of these seeds. */
+export function serviceNamesIn({ cluster }: ServiceUnderTest, seeds: readonly number[]): readonly string[] {
+	return seeds.flatMap((seed) =>
+		cluster(seed).plan.nodes.flatMap(({ services }) => services.map(({ service }) => service)),
+	);
 }

@@ -2,8 +2,6 @@ import { afterEach, expect, test, vi } from "vitest";
 import { electionsDefinition } from "../../src/os/elections/elections.ts";
 import { electionWon } from "../../src/os/elections/fact-names.ts";
 import type * as Rules from "../../src/os/elections/restart-rules.ts";
-import { problemKind, search } from "../faults/search.ts";
-import { electionsService } from "../faults/services/groups.ts";
 import { labPlan, runPlan } from "../support/lab-run.ts";
 import { runService } from "../support/service-run.ts";
 
@@ -31,16 +29,6 @@ test("a member that restarts in the middle of an election does not win the round
 	expect(failedChecksWithRestart(4_027_000)).toEqual([]);
 	mutation.joinsAtOnce = true;
 	expect(failedChecksWithRestart(4_027_000)).toContain("one-leader-a-round");
-});
-
-test("the fault search finds two winners if a restarted member joins the current round", () => {
-	mutation.joinsAtOnce = true;
-	const seeds = Array.from({ length: 300 }, (_, index) => 2 * (index + 1));
-	expect(
-		seeds.some((seed) =>
-			search(electionsService, seed)?.problems.map(problemKind).includes("election.oneLeaderARound"),
-		),
-	).toBe(true);
 });
 
 test.each(["bully", "ring"])(

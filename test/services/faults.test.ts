@@ -1,15 +1,13 @@
 /**
- * Runs each service under random faults with a few seeds; `npm run faults -- SERVICE --seeds 2000` runs many. Services
- * with a safety rule removed show that the search can find bugs.
+ * Runs each service under the random faults of one seed; faults.slow.test.ts tries more, and `npm run faults -- SERVICE
+ * --seeds 2000` many. Services with a safety rule removed show that the search can find bugs.
  */
 import { afterEach, describe, expect, test, vi } from "vitest";
-import type { InvariantResult } from "../../src/core/invariants.ts";
 import type { NodeContext, ServiceRegistry } from "../../src/core/node-api.ts";
 import { RaftState } from "../../src/os/raft/state.ts";
 import { registry } from "../../src/os/registry.ts";
 import type { ClusterUnderTest, ServiceUnderTest } from "../faults/cluster.ts";
-import { FaultTally } from "../faults/fault-tally.ts";
-import { problemKind, reproCommand, search, shrink } from "../faults/search.ts";
+import { findFailures, problemKind, search, serviceNamesIn } from "../faults/search.ts";
 import { commitUnderFaults } from "../faults/services/commit.ts";
 import { filesUnderFaults } from "../faults/services/files.ts";
 import { pairUnderFaults } from "../faults/services/pair.ts";
@@ -28,50 +26,17 @@ function withOverrides<T extends object>(real: T, values: Partial<T>): T {
 	});
 }
 
-const defaultSeedCount = 8;
-/** More seeds where fault timing matters most, fewer where runs are slow. */
-const seedCounts: { readonly [service: string]: number } = {
-	commit: 25,
-	pair: 25,
-	raft: 16,
-	files: 4,
-	films: 4,
-	carts: 4,
-	jobs: 4,
-};
-
-const tally = new FaultTally();
-const tested = new Set<string>();
-/** Invariants that were decided in at least one run. */
-const decided = new Set<string>();
-function onInvariantResults(results: readonly InvariantResult[]): void {
-	for (const { name, undecided } of results) if (undecided === "") decided.add(name);
-}
-
 test.each(servicesUnderTest)("$name violates no invariant under faults", (service) => {
-	const failures: string[] = [];
-	for (let seed = 1; seed <= (seedCounts[service.name] ?? defaultSeedCount); seed++) {
-		for (const { services } of service.cluster(seed).plan.nodes)
-			for (const servicePlan of services) tested.add(servicePlan.service);
-		const failure = search(service, seed, { observers: [tally], onInvariantResults });
-		if (failure !== null)
-			failures.push(`${failure.problems.join(", ")}\n${reproCommand(service.name, shrink(service, failure))}`);
-	}
-	expect(failures).toEqual([]);
+	expect(findFailures(service, [1])).toEqual([]);
 });
+
+/** Clusters vary with the seed. These seeds reach all their services. */
+const clusterSeeds = [1, 2, 3, 4, 5, 6, 7, 8];
 
 test("each service is either tested or listed with a reason", () => {
+	const tested = new Set(servicesUnderTest.flatMap((service) => serviceNamesIn(service, clusterSeeds)));
 	const misclassified = [...registry.keys()].filter((service) => tested.has(service) === service in servicesNotTested);
 	expect(misclassified, "Add a cluster to test/faults/services.ts, or the reason why there is none").toEqual([]);
-});
-
-test("each invariant was decided in at least one run", () => {
-	const invariants = [...tested].flatMap((service) => registry.get(service)?.invariants ?? []);
-	expect(invariants.map(({ name }) => name).filter((name) => !decided.has(name))).toEqual([]);
-});
-
-test("faults of every kind happened in these runs", () => {
-	expect(tally.rarerThan(10)).toEqual([]);
 });
 
 describe("the search finds a violation in", () => {
@@ -79,7 +44,10 @@ describe("the search finds a violation in", () => {
 		vi.restoreAllMocks();
 	});
 
-	/** Whether one of 100 seeds violates the invariant. */
+	/**
+	 * Whether one of 100 seeds violates the invariant.
+	 * @param firstSeed one that is known to, so that the search is long only after a change to the generator
+	 */
 	function findsViolation(invariant: string, cluster: (seed: number) => ClusterUnderTest, firstSeed = 1): boolean {
 		const service: ServiceUnderTest = { name: invariant, excludedFaults: "", cluster };
 		for (let seed = firstSeed; seed < firstSeed + 100; seed++) {
@@ -122,33 +90,37 @@ describe("the search finds a violation in", () => {
 			"voters that answer before their disks have synced",
 			"pair.oneLeader",
 			(seed) => withoutOutputCommit(pairUnderFaults(seed, "quorum")),
-			41,
+			42,
 		],
 		[
 			"voters that do not notice a wiped disk",
 			"pair.oneLeader",
 			(seed) => withoutWipeDetection(pairUnderFaults(seed, "quorum")),
+			9,
 		],
 		[
 			"Paxos Commit that does not notice a wiped disk",
 			"commit.atomic",
 			(seed) => withoutWipeDetection(commitUnderFaults(seed, { protocol: "paxos" })),
+			5,
 		],
 		[
 			"Raft servers that do not notice a wiped disk",
 			"raft.leaderCompleteness",
 			(seed) => withoutWipeDetection(changingMembership(seed)),
+			10,
 		],
 		[
 			"stores of shopping carts that do not notice a wiped disk",
 			"quorum.readsSeeWrites",
 			(seed) => withoutWipeDetection(quorumUnderFaults(seed)),
+			10,
 		],
 		[
 			"shopping carts that are not synced",
 			"quorum.nothingLost",
 			(seed) => quorumUnderFaults(seed, { sync: "off" }),
-			51,
+			62,
 		],
 		["files that are not synced", "files.acknowledgedStands", (seed) => filesUnderFaults(seed, { sync: "off" })],
 	])("%s", (_, invariant, cluster, firstSeed) => {
@@ -168,6 +140,6 @@ describe("the search finds a violation in", () => {
 		vi.spyOn(RaftState.prototype, "send").mockImplementation(function (this: RaftState, to, message) {
 			this.outbox.push({ to, message });
 		});
-		expect(findsViolation("raft.leaderCompleteness", changingMembership, 201)).toBe(true);
+		expect(findsViolation("raft.leaderCompleteness", changingMembership, 213)).toBe(true);
 	});
 });
