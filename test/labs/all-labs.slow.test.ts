@@ -4,7 +4,7 @@
  */
 import { describe, test } from "vitest";
 import { labPlan, runPlan } from "../support/lab-run.ts";
-import { buildLabCases, expectOutcome, inProcessLabs, longLabs } from "./lab-cases.ts";
+import { buildLabCases, expectOutcome, inProcessLabs, longestLabs, longLabs } from "./lab-cases.ts";
 import { expectSameWithThreads } from "./same-with-threads.ts";
 
 const seedsMax = Math.max(2, Number(process.env.QUORATE_SEEDS ?? 5));
@@ -17,7 +17,7 @@ describe.each(inProcessLabs)("%s", (lab) => {
 
 	test.each(
 		buildLabCases(lab, { isFullSize: isLongSearch }).filter(
-			([, { breaks }]) => breaks !== null || !isLong || isLongSearch,
+			([, { breaks }]) => breaks !== null || !isLong || longestLabs.has(lab) || isLongSearch,
 		),
 	)("%s", async (_, labCase) => {
 		const plan = labPlan(lab, labCase.overrides);

@@ -21,6 +21,9 @@ export const longLabs: ReadonlySet<string> = new Set([
 	"three-copies",
 ]);
 
+/** The fast tier runs only the beginning of these. */
+export const longestLabs: ReadonlySet<string> = new Set(["fifty-servers", "ten-thousand-drives"]);
+
 interface LabCase {
 	readonly overrides: LabOverrides;
 	/** The check that must fail. Null: all must pass. Empty: none may fail, but some may be undecided. */

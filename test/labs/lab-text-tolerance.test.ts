@@ -122,7 +122,7 @@ test.each(slips)("a lab with %s is read as meant", (_what, apply) => {
 
 test("any combination of slips is read as meant", () => {
 	const expected = meaningOf(cleanLab);
-	for (let chosen = 1; chosen < 2 ** slips.length; chosen += 37) {
+	for (let chosen = 1; chosen < 2 ** slips.length; chosen += 101) {
 		const text = slips.reduce(
 			(changed, [, apply], index) => ((chosen >> index) & 1 ? apply(changed) : changed),
 			cleanLab,

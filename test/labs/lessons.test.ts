@@ -2,20 +2,23 @@
  * Runs every lesson from its first step to its last and checks its claims (conditions that it asserts) against the
  * simulation.
  */
+
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { createPlanCache, listLessons, readLesson } from "../../src/main/run/lesson-catalog.ts";
 import { walkLesson } from "../../src/main/run/lesson-walk.ts";
 import { containerSchemas, headSchema, leafSchemas } from "../../src/shared/lesson/directives.ts";
 import { parseLesson } from "../../src/shared/lesson/parse-lesson.ts";
+import { labIds } from "../support/lab-run.ts";
 import { exerciseIds, pathLessonIds } from "../support/lesson-ids.ts";
 import { longLessons } from "./long-lessons.ts";
 
 const wordsMax = 340;
+const listed = listLessons("en");
 const parsedLessons = new Map(pathLessonIds().map((id) => [id, readLesson(id)]));
 
 test("all lessons parse and have unique, ascending numbers", () => {
-	const { lessons, invalid } = listLessons("en");
+	const { lessons, invalid } = listed;
 	expect(invalid).toEqual([]);
 	for (const group of Map.groupBy(lessons, ({ isExercise }) => isExercise).values()) {
 		const numbers = group.map(({ number }) => number ?? 0);
@@ -25,8 +28,13 @@ test("all lessons parse and have unique, ascending numbers", () => {
 	expect(lessons.map(({ id }) => id)).toEqual(expect.arrayContaining(["load-balancer", "split-brain", "quorum"]));
 });
 
+test("every lab has a lesson", () => {
+	const labsWithLessons = listed.lessons.map(({ lab }) => lab);
+	expect(labIds.filter((lab) => !labsWithLessons.includes(lab))).toEqual([]);
+});
+
 test("every lesson but the first starts with a review question from an earlier lesson", () => {
-	const lessons = listLessons("en").lessons.filter(({ isExercise }) => !isExercise);
+	const lessons = listed.lessons.filter(({ isExercise }) => !isExercise);
 	const withoutReview = lessons.filter(({ id }, index) => {
 		const reviewedLesson = parsedLessons.get(id)?.lesson.earlier?.lesson;
 		return index > 0 && !lessons.slice(0, index).some((earlier) => earlier.id === reviewedLesson);

@@ -4,11 +4,9 @@
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { listLessons } from "../../src/main/run/lesson-catalog.ts";
-import { registry } from "../../src/os/registry.ts";
-import { compileLab, type LabOverrides } from "../../src/shared/lab/compile.ts";
 import { readRunFlags } from "../../src/shared/lab/run-flags.ts";
-import { labIds, labPlan, labText, runPlan } from "../support/lab-run.ts";
+import type { Plan } from "../../src/shared/plan/plan.ts";
+import { labIds, labPlan, runPlan } from "../support/lab-run.ts";
 
 const docs = new URL("../../docs/reference/os/", import.meta.url);
 
@@ -27,24 +25,16 @@ function readExperiments(page: string): readonly (readonly [lab: string, flags: 
 }
 
 /** @throws QuorateError if the lab rejects the flags */
-function parseAndCompileFlags(lab: string, flags: string): LabOverrides {
-	const parsed = readRunFlags(flags);
-	expect(parsed, `${flags} can be set up in the window`).not.toBeNull();
-	const overrides: LabOverrides = parsed ?? {};
-	compileLab({ text: labText(lab), fileName: lab, services: registry.values(), overrides });
-	return overrides;
+function compileWithFlags(lab: string, flags: string): Plan {
+	const overrides = readRunFlags(flags);
+	expect(overrides, `${flags} can be set up in the window`).not.toBeNull();
+	return labPlan(lab, overrides ?? {});
 }
-
-test("every lab has a lesson", () => {
-	const labsWithLessons = listLessons("en").lessons.map(({ lab }) => lab);
-	expect(labIds.filter((lab) => !labsWithLessons.includes(lab))).toEqual([]);
-});
 
 test("every command line in docs/reference/os compiles", () => {
 	const experiments = readdirSync(docs).flatMap(readExperiments);
 	expect(experiments.length).toBeGreaterThan(100);
-	for (const [lab, flags] of experiments)
-		expect(() => parseAndCompileFlags(lab, flags), `${lab}: ${flags}`).not.toThrow();
+	for (const [lab, flags] of experiments) expect(() => compileWithFlags(lab, flags), `${lab}: ${flags}`).not.toThrow();
 });
 
 interface ExpectedChecks {
@@ -103,7 +93,7 @@ test.each<readonly [lab: string, flags: string, shown: ExpectedChecks]>([
 	["which-came-first", "--set stamp=wall --set offset=0s", { fails: ["no-update-lost"] }],
 	["which-came-first", "--set stamp=lamport", { passes: ["lamport", "no-update-lost", "effects-after-causes"] }],
 ])("%s with %s gives the expected check results", (lab, flags, { passes = [], fails = [] }) => {
-	const plan = labPlan(lab, parseAndCompileFlags(lab, flags));
+	const plan = compileWithFlags(lab, flags);
 	expect(plan.checks.map(({ id }) => id)).toEqual(expect.arrayContaining([...passes, ...fails]));
 	const { failures, failed } = runPlan(plan, 1);
 	expect({
