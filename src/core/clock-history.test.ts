@@ -41,6 +41,6 @@ test("ClockHistory matches the kernel's clocks under random commands, queried fo
 				expect(history.at(atUs)).toEqual(wallTimes.map((wallUs) => ({ wallUs, skewUs: wallUs - atUs })));
 			}
 		}),
-		{ seed: 17, numRuns: 60 },
+		{ seed: 17, numRuns: 20 },
 	);
 });

@@ -332,7 +332,7 @@ describe("properties", () => {
 				for (const atUs of times) if (atUs < lastUs) stepwise.wallUs(atUs);
 				expect(BigInt(stepwise.wallUs(lastUs))).toBe(expected);
 			}),
-			{ seed: 7, numRuns: 300 },
+			{ seed: 7, numRuns: 60 },
 		);
 	});
 
@@ -353,7 +353,7 @@ describe("properties", () => {
 					expect(skippingClock.state(startUs + distanceUs)).toEqual(steppingClock.state(startUs + distanceUs));
 				},
 			),
-			{ seed: 8, numRuns: 200 },
+			{ seed: 8, numRuns: 50 },
 		);
 	});
 

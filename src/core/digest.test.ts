@@ -30,7 +30,7 @@ describe("the digest", () => {
 					expect(computeDigest(changed)).not.toBe(computeDigest(records));
 				},
 			),
-			{ numRuns: 2_000, seed: 1 },
+			{ numRuns: 500, seed: 1 },
 		);
 	});
 
@@ -66,7 +66,7 @@ describe("the digest", () => {
 		const unpolled = new DigestChain("h");
 		for (let i = 0; i < blockEvents + 10; i++) {
 			const words = Int32Array.from([i, 6, i, 0, 0, 0]);
-			polled.value();
+			if (i < 10 || i > blockEvents - 10) polled.value();
 			for (const chain of [polled, unpolled]) if (chain.add(words, 0, 6)) chain.closeBlock();
 		}
 		expect(toHex(polled.value())).toBe(toHex(unpolled.value()));

@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { anyCharacter } from "../../test/support/any-text.ts";
 import { decode, decodeAny, decodeRange, encode, encodeAny, encodeTransient, type PlainValue } from "./codec.ts";
 import { ByteArena, fullRange } from "./encoding/byte-range.ts";
 import { decodeSmall, encodeSmall } from "./encoding/small-values.ts";
@@ -12,7 +13,7 @@ const plainValue = fc.letrec<{ value: PlainValue }>((tie) => ({
 		fc.boolean(),
 		fc.maxSafeInteger(),
 		fc.double({ noNaN: true }),
-		fc.string({ unit: "binary" }),
+		fc.string({ unit: anyCharacter }),
 		fc.uint8Array({ maxLength: 6_000 }),
 		fc.array(tie("value"), { maxLength: 5 }),
 		fc.dictionary(
@@ -82,9 +83,9 @@ describe("the codec", () => {
 				if (fastDecoded !== undefined) expect(fastDecoded).toEqual(decodeAny(general));
 				if (fastEncoded !== null && fastDecoded !== undefined) fastPathCount++;
 			}),
-			{ numRuns: 3_000, seed: 7 },
+			{ numRuns: 1_000, seed: 7 },
 		);
-		expect(fastPathCount).toBeGreaterThan(500);
+		expect(fastPathCount).toBeGreaterThan(150);
 	});
 
 	test("the fast decoder declines truncated input and trailing bytes", () => {

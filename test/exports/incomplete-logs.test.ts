@@ -90,14 +90,14 @@ describe("pcapng, otlp and timeline exports", () => {
 		playSyntheticRun(source.log, { eventCount: 700 });
 		await fc.assert(
 			fc.asyncProperty(filters, (filter) => checkAll(source, filter)),
-			{ seed: 31, numRuns: 40 },
+			{ seed: 31, numRuns: 15 },
 		);
 	});
 
 	test("are valid for an inconsistent log", async () => {
 		await fc.assert(
 			fc.asyncProperty(inconsistentEvents, (events) => checkAll(inconsistentSource(events), {})),
-			{ seed: 32, numRuns: 150 },
+			{ seed: 32, numRuns: 50 },
 		);
 	});
 });

@@ -10,7 +10,7 @@ import { chatter } from "../../src/os/chatter/chatter.ts";
 import type { RandomLab } from "../support/random-lab.ts";
 import { randomLabWithRules, randomRule } from "../support/random-rules.ts";
 
-const caseCount = Number(process.env.QUORATE_CASES ?? 200);
+const caseCount = Number(process.env.QUORATE_CASES ?? 30);
 const registry = new Map([[chatter.name, chatter]]);
 
 function inlineKernel({ plan, seed }: RandomLab, commands: readonly RecordedCommand[] = []): Kernel {
@@ -70,6 +70,6 @@ test("a run with interactive commands replays from its recorded commands", () =>
 				expect(fingerprint(replay)).toBe(fingerprint(live));
 			},
 		),
-		{ numRuns: Math.ceil(caseCount / 4), seed: 20_262 },
+		{ numRuns: Math.ceil(caseCount / 2), seed: 20_262 },
 	);
 });

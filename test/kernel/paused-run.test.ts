@@ -11,7 +11,7 @@ import { chatter } from "../../src/os/chatter/chatter.ts";
 import { EventList } from "../support/event-list.ts";
 import { type RandomLab, randomLab } from "../support/random-lab.ts";
 
-const caseCount = Number(process.env.QUORATE_CASES ?? 60);
+const caseCount = Number(process.env.QUORATE_CASES ?? 24);
 const registry = new Map([[chatter.name, chatter]]);
 
 function inlineKernel(

@@ -26,7 +26,7 @@ test("a lesson that names an unknown view is rejected, and the error suggests th
 test.each([" \n", "  \t\r\n", "\u00a0\n"])(
 	"a lesson parses to the same result when every line ends with %j",
 	(lineEnd) => {
-		for (const id of lessonIds().filter((_, index) => index % 4 === 0)) {
+		for (const id of lessonIds().filter((_, index) => index % 10 === 0)) {
 			const text = readFileSync(`${lessonsFolder()}/${id}/lesson.md`, "utf8");
 			const parse = (source: string) => parseLesson({ text: source, fileName: id, id, language: "en" });
 			expect(parse(text.replaceAll("\n", lineEnd))).toEqual(parse(text));

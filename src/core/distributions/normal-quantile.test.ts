@@ -16,12 +16,8 @@ test.each([
 });
 
 test("normalQuantile is increasing and symmetric, and continuous where its two tail formulas meet", () => {
-	let previous = Number.NEGATIVE_INFINITY;
-	for (let i = 1; i < 100_000; i++) {
-		const z = normalQuantile(i / 100_000);
-		expect(z).toBeGreaterThan(previous);
-		previous = z;
-	}
+	const quantiles = Array.from({ length: 99_999 }, (_, i) => normalQuantile((i + 1) / 100_000));
+	expect(quantiles.findIndex((z, i) => !(z > (quantiles[i - 1] ?? Number.NEGATIVE_INFINITY)))).toBe(-1);
 	for (const p of [0.01, 0.075, 0.2, 0.4]) expect(normalQuantile(1 - p)).toBeCloseTo(-normalQuantile(p), 12);
 	// exp(-25): the boundary between the second and third formula.
 	const boundary = 1.388794386496402e-11;

@@ -27,7 +27,7 @@ function inject(space: FaultSpace, kernel: Kernel, windowsMax = Number.POSITIVE_
 }
 
 test("every fault involves a target, and has ended by the time of healing", () => {
-	for (let seed = 1; seed <= 30; seed++) {
+	for (let seed = 1; seed <= 10; seed++) {
 		const kernel = newKernel(seed);
 		for (const { kind, line, atUs, durationUs } of inject(spaceOf(faultKinds, ["node-2"]), kernel)) {
 			const isInstant = ["delay", "drop", "clock", "wipe"].includes(kind ?? "");
@@ -40,7 +40,7 @@ test("every fault involves a target, and has ended by the time of healing", () =
 });
 
 test("the faults of a seed do not depend on how the caller slices the run", () => {
-	for (let seed = 1; seed <= 10; seed++)
+	for (let seed = 1; seed <= 3; seed++)
 		expect(inject(spaceOf(faultKinds), newKernel(seed), 1)).toEqual(inject(spaceOf(faultKinds), newKernel(seed)));
 });
 

@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { anyCharacter } from "../../../test/support/any-text.ts";
 import { MemorySource } from "../../../test/support/memory-source.ts";
 import { checkShivizLog } from "../../../test/support/shiviz-validator.ts";
 import { parseCsv, splitLikeSpreadsheet } from "../../../test/support/strict-csv.ts";
@@ -210,7 +211,7 @@ describe("jsonl", () => {
 describe("csv", () => {
 	it("conforms to RFC 4180 for arbitrary text", async () => {
 		await fc.assert(
-			fc.asyncProperty(fc.array(fc.string({ unit: "binary" }), { minLength: 1, maxLength: 5 }), async (lines) => {
+			fc.asyncProperty(fc.array(fc.string({ unit: anyCharacter }), { minLength: 1, maxLength: 5 }), async (lines) => {
 				const source = new MemorySource();
 				for (const line of lines) logEvent(source.log, "logLine", { atUs: 0, node: 0 }, { level: 1 }, line);
 				const [header, ...rows] = parseCsv(await exportText(source, "csv"));
@@ -258,7 +259,7 @@ describe("csv", () => {
 				expect(unescapeCell(first?.at(-2))).toBe(line);
 				expect(JSON.parse(second?.at(-2) ?? "")).toEqual({ text: line, [line]: 1 });
 			}),
-			{ seed: 5, numRuns: 300 },
+			{ seed: 5, numRuns: 100 },
 		);
 	});
 

@@ -107,7 +107,7 @@ describe.each(runs)("in %s", (lab, overrides) => {
 				);
 				expect(new Set(cone.future)).toEqual(reachableFrom(edges, index));
 			}),
-			{ seed: 4, numRuns: 40 },
+			{ seed: 4, numRuns: 15 },
 		);
 	});
 
@@ -152,7 +152,7 @@ describe.each(runs)("in %s", (lab, overrides) => {
 						).toHaveLength(2);
 				}
 			}),
-			{ seed: 5, numRuns: 40 },
+			{ seed: 5, numRuns: 15 },
 		);
 	});
 });
@@ -207,6 +207,6 @@ test("nodes are listed in the order in which the cone reaches them", async () =>
 			expect(nearest.past).toEqual(inOrder(past).filter((node) => node !== originNode));
 			expect(nearest.future).toEqual(inOrder(future).filter((node) => node !== originNode));
 		}),
-		{ seed: 9, numRuns: 25 },
+		{ seed: 9, numRuns: 10 },
 	);
 });

@@ -1,8 +1,9 @@
-import { mkdtempSync, rmSync } from "node:fs";
+import { copyFileSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 import { DirectRecorder } from "../../../test/support/direct-recorder.ts";
+import { TempFolder } from "../../../test/support/temp-folder.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";
 import { Kernel } from "../../core/kernel.ts";
 import { registry } from "../../os/registry.ts";
@@ -16,10 +17,16 @@ import type { QueryHooks, QueryName, QueryParams, QueryResult } from "./reader-p
 let folder = "";
 let location: LogLocation;
 let eventCount = 0;
+const recordingFolder = new TempFolder();
+const recordingPath = recordingFolder.file("run.quorate");
+beforeAll(() => {
+	eventCount = record(recordingPath, []);
+});
+afterAll(() => recordingFolder.remove());
 beforeEach(() => {
 	folder = mkdtempSync(join(tmpdir(), "quorate-reader-"));
 	const path = join(folder, "run.quorate");
-	eventCount = record(path, []);
+	copyFileSync(recordingPath, path);
 	location = { path, branch: 0, salvage: false, committedEvents: eventCount };
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));

@@ -1,5 +1,4 @@
 import { afterAll, afterEach, beforeEach, expect, it } from "vitest";
-import { runCli } from "../../../test/support/command-line.ts";
 import { record } from "../../../test/support/recorded-run.ts";
 import { TempFolder } from "../../../test/support/temp-folder.ts";
 import { ReaderClient } from "./reader-client.ts";
@@ -38,7 +37,7 @@ it("cancels queued queries, and a running one at its next yield", async () => {
 
 it("defers queries about a file during exclusive access and resumes them afterwards", async () => {
 	const path = folder.file("whole.quorate");
-	await runCli(["run", "ping", "--until", "1s", "--executor", "inline", "--save", path]);
+	record(path, "full", 100);
 	const order: string[] = [];
 	let deferredQuery: Promise<unknown> = Promise.resolve();
 	const earlierQuery = reader.query("summary", { path }).then(() => order.push("earlier query"));

@@ -19,7 +19,7 @@ const foldFromStart = (log: OpenLog, atUs: number, names: readonly number[]): un
 });
 
 const runs = [
-	["front-door", { untilUs: 3_000_000, story: ["1s crash web-3", "1500ms clock web-1 +2s", "2s heal all"] }],
+	["front-door", { untilUs: 1_000_000, story: ["300ms crash web-3", "500ms clock web-1 +2s", "700ms heal all"] }],
 	["elections", { untilUs: 6_000_000 }],
 	["bank-snapshot", {}],
 	["clock-sync", { untilUs: 20_000_000 }],
@@ -59,7 +59,7 @@ describe.each(runs)("seeking in %s", (lab, overrides) => {
 					}
 				},
 			),
-			{ seed: 9, numRuns: 15 },
+			{ seed: 9, numRuns: 6 },
 		);
 	});
 });

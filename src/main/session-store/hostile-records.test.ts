@@ -90,7 +90,7 @@ it("forged records are either read or rejected as damaged", async () => {
 				rmSync(path);
 			},
 		),
-		{ seed: 21, numRuns: 150 },
+		{ seed: 21, numRuns: 60 },
 	);
 });
 

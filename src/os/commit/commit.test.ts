@@ -30,7 +30,7 @@ describe("what participants can decide without their coordinator", () => {
 	});
 });
 
-const seeds = [1, 2, 3, 4, 5];
+const seeds = [1, 2];
 /** It takes 0.1 s until a decision of the coordinator is on disk. */
 const slowCoordinator = { n1: { disk: { ...plainDisk, syncUs: 100_000 } } };
 

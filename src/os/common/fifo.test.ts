@@ -14,8 +14,8 @@ test("a queue returns its items in order, for any sequence of pushes and shifts"
 						queue.push(next);
 						model.push(next++);
 					} else {
-						expect(queue.peek()).toBe(model[0]);
-						expect(queue.shift()).toBe(model.shift());
+						const expected = model.shift();
+						if (queue.peek() !== expected || queue.shift() !== expected) expect.fail(`${expected} is not next`);
 					}
 				}
 				expect(queue.size).toBe(model.length);

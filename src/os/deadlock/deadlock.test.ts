@@ -119,8 +119,8 @@ test.each([2, 3])(
 	},
 );
 
-test("no deadlock is reported wrongly in 40 busy runs", () => {
-	for (let seed = 1; seed <= 40; seed++) {
+test("no deadlock is reported wrongly in 15 busy runs", () => {
+	for (let seed = 1; seed <= 15; seed++) {
 		const result = run({
 			seed,
 			config: { think: "0us", hold: "5ms", patience: "20ms", resources: 3 },

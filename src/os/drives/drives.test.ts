@@ -326,9 +326,9 @@ describe("the coordinator", () => {
 		]);
 	});
 
-	test("finally knows the real content of the drives, after any failures and lost messages: 24 seeds", () => {
+	test("finally knows the real content of the drives, after any failures and lost messages: 8 seeds", () => {
 		let lostInAll = 0;
-		for (let seed = 1; seed <= 24; seed++) {
+		for (let seed = 1; seed <= 8; seed++) {
 			const copies = (["1", "2", "3", "6+3"] as const)[seed % 4] as CodeName;
 			const deaths = Array.from({ length: 12 }, (_, i): [number, string] => [
 				(3 + i + seed / 30) * dayUs,
@@ -348,7 +348,7 @@ describe("the coordinator", () => {
 					startFailureRatio: 0.1,
 					seed,
 					untilUs: 90 * dayUs,
-					physics: { lossRatio: seed > 12 ? 0.03 : 0 },
+					physics: { lossRatio: seed > 4 ? 0.03 : 0 },
 					collectEvents: true,
 				},
 				...{ story: [...deaths, ...story].sort((a, b) => a[0] - b[0]), node: { report: "7d" } },

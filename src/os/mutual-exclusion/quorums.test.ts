@@ -6,11 +6,14 @@ describe("quorums", () => {
 	test("any two share a member, and each member is in its own, for 1 to 70 members", () => {
 		for (const members of sizes) {
 			const quorums = Array.from({ length: members }, (_, me) => quorumOf(me, members));
-			for (const [me, quorum] of quorums.entries()) {
-				expect(quorum).toContain(me);
-				expect(quorum.every((member) => member >= 0 && member < members)).toBe(true);
-				for (const other of quorums) expect(quorum.some((member) => other.includes(member))).toBe(true);
-			}
+			const isValid = (quorum: readonly number[], me: number): boolean =>
+				quorum.includes(me) &&
+				quorum.every((member) => member >= 0 && member < members) &&
+				quorums.every((other) => quorum.some((member) => other.includes(member)));
+			expect(
+				quorums.filter((quorum, me) => !isValid(quorum, me)),
+				`${members} members`,
+			).toEqual([]);
 		}
 	});
 

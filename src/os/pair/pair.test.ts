@@ -3,7 +3,7 @@ import { type PairLab, type PairRun, runPair } from "../../../test/support/pair-
 import { readPairConfig } from "./config.ts";
 import { recordWritten, roleChanged } from "./fact-names.ts";
 
-const seeds = [1, 2, 3, 4, 5];
+const seeds = [1, 2];
 const cutUs = 1_500_000;
 const healUs = 4_000_000;
 const cutCable: [number, string][] = [

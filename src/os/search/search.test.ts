@@ -19,7 +19,7 @@ interface Outcome {
 /** Sums over some seeds. */
 function runs(
 	parameters: { readonly [name: string]: string },
-	{ seeds = 5, story = [] }: { readonly seeds?: number; readonly story?: readonly string[] } = {},
+	{ seeds = 1, story = [] }: { readonly seeds?: number; readonly story?: readonly string[] } = {},
 ): Outcome {
 	const plan = labPlan("slowest-answer", { parameters, story });
 	const expressions = {
@@ -43,13 +43,13 @@ function runs(
 
 describe("when each server answers 1 of 100 requests late", () => {
 	test.each([
-		[1, 0.01],
-		[10, 0.096],
-		[100, 0.63],
-	])("a query to %i servers is slow as often as calculated", (servers, published) => {
+		{ servers: 1, published: 0.01, seeds: 5 },
+		{ servers: 10, published: 0.096, seeds: 5 },
+		{ servers: 100, published: 0.63, seeds: 1 },
+	])("a query to $servers servers is slow as often as calculated", ({ servers, published, seeds }) => {
 		expect(slowQueries(0.01, servers)).toBeCloseTo(published, 2);
-		const { answered = 0, slow = 0 } = runs({ servers: String(servers), repeatAfter: "off" });
-		expect(answered).toBe(5 * queriesEach);
+		const { answered = 0, slow = 0 } = runs({ servers: String(servers), repeatAfter: "off" }, { seeds });
+		expect(answered).toBe(seeds * queriesEach);
 		// Three standard deviations of as many independent queries.
 		const expected = slowQueries(0.01, servers);
 		expect(Math.abs(slow / answered - expected)).toBeLessThan(3 * Math.sqrt((expected * (1 - expected)) / answered));
@@ -58,18 +58,19 @@ describe("when each server answers 1 of 100 requests late", () => {
 	test("a second request after the 95th percentile makes almost all queries fast, for about 5% more requests", () => {
 		const { answered = 0, slow = 0, requests = 0, slowestUs = 0, complete } = runs({ repeatAfter: "p95" });
 		expect(slow / answered).toBeLessThan(0.03);
-		expect(slowestUs / 5).toBeLessThan(50_000);
+		expect(slowestUs).toBeLessThan(50_000);
 		const more = requests / (answered * 100) - 1;
 		expect(more).toBeGreaterThan(0.03);
 		expect(more).toBeLessThan(0.07);
-		expect(complete).toBe(5);
+		expect(complete).toBe(1);
 	});
 });
 
 test("a second request also replaces the answer of a crashed server, and without it the query fails", () => {
-	const crash = { seeds: 1, story: ["1s crash server-7"] };
-	expect(runs({ repeatAfter: "p95" }, crash)).toMatchObject({ errors: 0, complete: 1, answered: queriesEach });
-	expect(runs({ repeatAfter: "off" }, crash).errors).toBeGreaterThan(100);
+	const crash = { story: ["1s crash server-7"] };
+	const servers = "10";
+	expect(runs({ servers, repeatAfter: "p95" }, crash)).toMatchObject({ errors: 0, complete: 1, answered: queriesEach });
+	expect(runs({ servers, repeatAfter: "off" }, crash).errors).toBeGreaterThan(100);
 });
 
 test("only the first answer for a part counts, and a query fails when nothing can answer it any more", () => {

@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { anyCharacter } from "../../../test/support/any-text.ts";
 import { type Command, good } from "./command.ts";
 import { helpOf, helpText, parseLine } from "./command-line.ts";
 import { layoutOptions, parseLayout } from "./layout.ts";
@@ -92,7 +93,7 @@ describe("an invalid line gets a clear answer", () => {
 
 	test("for any text", () => {
 		fc.assert(
-			fc.property(fc.string({ maxLength: 60, unit: "binary" }), (line) => {
+			fc.property(fc.string({ maxLength: 60, unit: anyCharacter }), (line) => {
 				const parsed = parseLine(line, words);
 				if (!parsed.ok) expect(parsed.why.length).toBeGreaterThan(0);
 			}),

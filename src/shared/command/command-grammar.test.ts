@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { anyCharacter } from "../../../test/support/any-text.ts";
 import { frontPlan } from "../../../test/support/plans.ts";
 import { GrammarError } from "../text/scanner.ts";
 import { type Command, linkProperties } from "./command.ts";
@@ -209,7 +210,7 @@ const anyCommand: fc.Arbitrary<Command> = fc.oneof(
 		nodes,
 		driftPpm: fc.integer({ min: -999_999, max: 1_000_000 }),
 	}),
-	fc.record({ kind: fc.constant("ask" as const), node, line: fc.string({ unit: "binary" }) }),
+	fc.record({ kind: fc.constant("ask" as const), node, line: fc.string({ unit: anyCharacter }) }),
 	fc.record({ kind: fc.constant("drop" as const), from: node, sequence }),
 	fc.record({
 		kind: fc.constant("delay" as const),

@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { anyCharacter } from "../../../test/support/any-text.ts";
 import { encode, type PlainValue } from "../codec.ts";
 import {
 	messageLabel,
@@ -12,7 +13,7 @@ import {
 
 test("any type becomes a short, printable, non-empty label", () => {
 	fc.assert(
-		fc.property(fc.string({ unit: "binary", maxLength: 200, size: "max" }), (type) => {
+		fc.property(fc.string({ unit: anyCharacter, maxLength: 200, size: "max" }), (type) => {
 			const label = readMessageType(encode([type, "{}"]));
 			expect(label).toMatch(/^[^\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]+$/u);
 			expect(label.length).toBeLessThanOrEqual(messageTypeCharsMax);

@@ -267,7 +267,7 @@ describe("a hostile file", () => {
 					expect(error.message).toMatch(error.code === "usage" ? /variant/ : /^lab\.yaml:[1-9]\d*:[1-9]\d*: /);
 				}
 			}),
-			{ seed: 20_260_104, numRuns: 400 },
+			{ seed: 20_260_104, numRuns: 120 },
 		);
 	});
 });

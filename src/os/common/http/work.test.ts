@@ -23,12 +23,9 @@ function countingRandom(): { readonly random: Random; draws: () => number } {
 describe.each(workShapes)("%s work", (shape) => {
 	test("has the right mean, takes at least 1 microsecond, and needs at most one random number", () => {
 		const { random, draws } = countingRandom();
-		let sumUs = 0;
-		for (let i = 0; i < 20_000; i++) {
-			const workUs = drawWorkUs({ meanUs: 4_000, shape }, random);
-			expect(Number.isInteger(workUs) && workUs >= 1 && workUs <= 40_000).toBe(true);
-			sumUs += workUs;
-		}
+		const samplesUs = Array.from({ length: 20_000 }, () => drawWorkUs({ meanUs: 4_000, shape }, random));
+		expect(samplesUs.filter((workUs) => !(Number.isInteger(workUs) && workUs >= 1 && workUs <= 40_000))).toEqual([]);
+		const sumUs = samplesUs.reduce((sum, workUs) => sum + workUs);
 		expect(sumUs / 20_000 / 4_000).toBeCloseTo(1, 1);
 		expect([0, 20_000]).toContain(draws());
 	});
