@@ -1,23 +1,18 @@
-/** Browser smoke tests of a run and of the teacher's page. The `*.slow.test.ts` files cover the details. */
+/** The fast tier's only browser test: the main job from end to end. The `*.slow.test.ts` files cover the details. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { setUpWindow } from "./window-fixture.ts";
 
 const fixture = setUpWindow({ executor: "automatic" });
 const { driver } = fixture;
+const link = "client-1 – server-1";
 
-test("a teacher reads the answers of a lesson, and saves its questions", async () => {
-	await driver.button(/^For teachers/).click();
-	await driver.button(/All or nothing$/).click();
-	await driver.page.getByText("The usual wrong idea").waitFor();
-	const path = await fixture.lab.saveFile(() => driver.button("Questions for Moodle…").click());
-	expect(readFileSync(path, "utf8")).toContain('<question type="multichoice">');
-	await driver.page.locator(".home").click();
-});
-
-test("a run with a crash is saved, reopened, verified and exported", async () => {
+test("a run with a cut link and a crash is saved, reopened, replayed, verified and exported", async () => {
 	const { page } = driver;
 	await driver.start("ping", "Start paused");
+	await driver.button(link).click({ button: "right" });
+	await page.getByRole("menuitem", { name: /^Cut link/ }).click();
+	await driver.waitForRowState(link, "cut");
 	await driver.runUntil("100ms");
 	await driver.clickNodeMenu("server-1", "Crash");
 	await driver.waitForRowState("server-1", "down");
@@ -31,6 +26,14 @@ test("a run with a crash is saved, reopened, verified and exported", async () =>
 	await driver.home();
 
 	await fixture.lab.chooseFile(sessionPath, () => page.getByRole("button", { name: "Open a file…" }).click());
+	await page.getByText("Replay", { exact: true }).waitFor();
+	await driver.waitForRowState("server-1", "down");
+	await driver.keyboard.press("Home");
+	await driver.waitForRowState("server-1", "up");
+	await driver.button("Play").click();
+	await driver.waitForRowState("server-1", "down");
+	await driver.waitForRowState(link, "cut");
+
 	await driver.button("Branches").click();
 	await page.getByRole("button", { name: "Verify session" }).click();
 	await page.getByText("Verified: all events match.").waitFor();
@@ -44,5 +47,6 @@ test("a run with a crash is saved, reopened, verified and exported", async () =>
 		.trimEnd()
 		.split("\n")
 		.map((line) => JSON.parse(line));
+	expect(events).toContainEqual(expect.objectContaining({ kind: "linkCut", atUs: 0 }));
 	expect(events).toContainEqual(expect.objectContaining({ kind: "nodeCrashed", node: "server-1", atUs: 100_000 }));
 });
