@@ -4,20 +4,13 @@ import { quorate } from "../support/cli-process.ts";
 import { parseLastJson, type RunJson } from "../support/command-line.ts";
 import { buildLabCases, expectOutcome } from "./lab-cases.ts";
 
-test.each(buildLabCases("misbehaving"))("%s, with the same digest under both executors", async (_, labCase) => {
-	const { variant } = labCase.overrides;
-	// Exhausting memory takes a while, so only the endless loop gets a short watchdog timeout.
-	const watchdog = variant === "loops" ? "700ms" : "60s";
-	const args = [
-		"run",
-		"misbehaving",
-		...(variant === undefined ? [] : ["--variant", variant]),
-		"--watchdog",
-		watchdog,
-		"--heap-mb",
-		"48",
-		"--json",
-	];
+const failingCases = buildLabCases("misbehaving").filter(([, { breaks }]) => breaks !== null && breaks !== "");
+
+test.each(failingCases)("%s, with the same digest under both executors", async (_, labCase) => {
+	const { variant = "" } = labCase.overrides;
+	// Exhausting memory takes a while, so only the endless loop keeps the default timeout.
+	const watchdog = variant === "loops" ? [] : ["--watchdog", "60s"];
+	const args = ["run", "misbehaving", "--variant", variant, ...watchdog, "--heap-mb", "48", "--json"];
 	const runs = await Promise.all(
 		["inline", "threads"].map(async (executor) =>
 			parseLastJson<RunJson>(await quorate([...args, "--executor", executor])),

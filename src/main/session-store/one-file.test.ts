@@ -1,7 +1,7 @@
 /**
  * A session is a single file while it is written, after it is closed, and after a crash once it is opened for writing.
  */
-import { spawn } from "node:child_process";
+
 import { once } from "node:events";
 import {
 	copyFileSync,
@@ -18,6 +18,7 @@ import {
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { Worker } from "node:worker_threads";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { DirectRecorder } from "../../../test/support/direct-recorder.ts";
 import {
@@ -95,15 +96,27 @@ describe.runIf(process.platform !== "win32")("a session that is moved externally
 describe("another program that holds a read lock", () => {
 	it("delays the final commit until the lock is released", async () => {
 		const recorder = new DirectRecorder({ kind: "create", path, session: syntheticSession() }, () => 0);
-		const script = `const db = new (require(${JSON.stringify(createRequire(import.meta.url).resolve("better-sqlite3"))}))(${JSON.stringify(path)});
-			db.exec("BEGIN; SELECT count(*) FROM blocks"); console.log("reads"); setTimeout(() => db.exec("COMMIT"), 500)`;
-		const otherReader = spawn(process.execPath, ["-e", script], { stdio: ["ignore", "pipe", "inherit"] });
-		await once(otherReader.stdout, "data");
+		// The writer blocks this thread, so the reader has its own. A waiting writer keeps new readers out, which tells
+		// the first one when to let go.
+		const script = `const { parentPort, workerData: { sqlite, path } } = require("node:worker_threads");
+			const [holder, probe] = [1, 2].map(() => new (require(sqlite))(path, { timeout: 0 }));
+			holder.exec("BEGIN; SELECT count(*) FROM blocks");
+			parentPort.postMessage("reading");
+			try {
+				for (;;) probe.exec("SELECT count(*) FROM blocks");
+			} catch (error) {
+				holder.close();
+				probe.close();
+				parentPort.postMessage(error.code);
+			}`;
+		const sqlite = createRequire(import.meta.url).resolve("better-sqlite3");
+		const otherReader = new Worker(script, { eval: true, workerData: { sqlite, path } });
+		await once(otherReader, "message");
 		const { events, log } = play(recorder, 5_000);
 		recorder.close({ untilUs: log.lastUs, finished: true, verdicts: [] });
 		expect(recorder.failure).toBeNull();
 		expectSameEvents(readAll(path), withIndices(events));
-		await once(otherReader, "exit");
+		expect(await once(otherReader, "message")).toEqual(["SQLITE_BUSY"]);
 	});
 
 	it("delays a commit without losing events", () => {

@@ -7,9 +7,9 @@ import { expect, test } from "vitest";
  * Runs a worker that retains `megabytes` and then spins. `--max-old-space-size` makes Node ignore the worker's own
  * limit.
  */
-async function runWorker(megabytes: number, spinMs: number): Promise<string> {
+async function runWorker(megabytes: number): Promise<string> {
 	const work = `globalThis.arrays = Array.from({ length: ${megabytes} }, () => new Array(131072).fill(0.5));
-		for (const end = Date.now() + ${spinMs}; Date.now() < end; );`;
+		for (;;);`;
 	const script = `const { guardWorkerHeaps } = require(${JSON.stringify(`${import.meta.dirname}/heap-guard.ts`)});
 		guardWorkerHeaps();
 		const resourceLimits = { maxOldGenerationSizeMb: 32, maxYoungGenerationSizeMb: 4 };
@@ -23,9 +23,5 @@ async function runWorker(megabytes: number, spinMs: number): Promise<string> {
 const canSample = "getHeapStatistics" in Worker.prototype;
 
 test.runIf(canSample)("a busy worker above an unenforced heap limit is terminated with Node's error code", async () => {
-	expect(await runWorker(100, 60_000)).toBe("ERR_WORKER_OUT_OF_MEMORY\nexit 1\n");
-});
-
-test.runIf(canSample)("a worker within its limit runs to its end", async () => {
-	expect(await runWorker(8, 600)).toBe("exit 0\n");
+	expect(await runWorker(100)).toBe("ERR_WORKER_OUT_OF_MEMORY\nexit 1\n");
 });

@@ -5,7 +5,7 @@ import { type Route, startRoute } from "./route.ts";
 
 const labs: Route = { ...startRoute, page: "labs" };
 const runRoute = (session: string, branch = 0): Route => ({ ...labs, run: { session, branch } });
-const flush = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));
+const flush = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 /** A tab that loads at its last history entry. The session "deleted" cannot be opened. */
 function openTab(entries: unknown[] = [null]) {

@@ -5,6 +5,7 @@ import {
 	readdirSync,
 	readFileSync,
 	rmSync,
+	statSync,
 	utimesSync,
 	writeFileSync,
 } from "node:fs";
@@ -75,7 +76,7 @@ describe("Library", () => {
 		writeFileSync(join(incoming, "old"), "");
 		writeFileSync(join(incoming, "new"), "");
 		utimesSync(join(incoming, "old"), 1_000, 1_000);
-		await library.sweepIncoming(Date.now());
+		await library.sweepIncoming(statSync(join(incoming, "new")).mtimeMs);
 		expect(readdirSync(incoming)).toEqual(["new"]);
 	});
 });
