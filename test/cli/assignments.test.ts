@@ -1,10 +1,10 @@
 import { mkdirSync, readFileSync, truncateSync, writeFileSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type AssignmentKey, readKey } from "../../src/shared/assignment/assignment.ts";
 import { assignCases } from "../../src/shared/assignment/student.ts";
 import { createHandIn, goodAnswers, makeTestAssignment, pingLesson } from "../support/assignment.ts";
-import { runCli } from "../support/command-line.ts";
+import { type CliOutput, runCli } from "../support/command-line.ts";
 import { edit, forge } from "../support/forged-hand-in.ts";
 import { gradescopeSchema, readCanvasGradebook, readMoodleWorksheet } from "../support/gradebook-readers.ts";
 import { parseCsv } from "../support/strict-csv.ts";
@@ -20,7 +20,8 @@ const unusualNames = [
 	"+Ada",
 	"李小龍",
 ];
-const names = [...unusualNames, ...Array.from({ length: 25 }, (_, index) => `Student ${index + 1}`)];
+const names = [...unusualNames, ...[1, 2, 19, 20, 21, 22, 23, 24, 25].map((number) => `Student ${number}`)];
+const namesWithoutDefect = names.slice(0, 7);
 const idOf = (name: string): string => String(1_000 + names.indexOf(name));
 
 /** Moodle's folder name for a student's submission. */
@@ -33,6 +34,9 @@ const handInsFolder = folder.file("hand-ins");
 const marksPath = folder.file("marks.csv");
 const mark = (...args: readonly string[]) =>
 	runCli(["mark", handInsFolder, "--key", keyFile, "--out", marksPath, ...args]);
+
+type Table = readonly (readonly string[])[];
+const readTable = (path: string): Table => parseCsv(readFileSync(path, "utf8").replace("\ufeff", ""));
 
 /** Defects of the last seven hand-ins, and the remark expected for each. */
 const defects: readonly { readonly name: string; readonly remark: RegExp; make(path: string): Promise<void> | void }[] =
@@ -117,34 +121,19 @@ test("a student works on the assignment from the command line and sees no soluti
 	});
 });
 
-describe("thirty hand-ins, seven of them defective,", () => {
-	test("are all marked, with a specific remark for each defect", async () => {
-		const { code, out: stdout } = await mark();
-		expect(code).toBe(0);
-		expect(stdout).toContain("30 students (27 marked, 3 unreadable)");
-		expect(stdout.split("\n").filter((line) => line.startsWith("LOOK")).length).toBe(7);
-		const [header = [], ...rows] = parseCsv(readFileSync(marksPath, "utf8").replace("\ufeff", ""));
-		const columnIndex = (column: string): number => header.indexOf(column);
-		expect(rows.length).toBe(30);
-		const rowOf = (name: string) =>
-			rows.find((row) => row[columnIndex("file")]?.replace(/^'/, "").startsWith(folderOf(name)) === true) ?? [];
-		for (const { name, remark } of defects) expect(rowOf(name)[columnIndex("remarks")], name).toMatch(remark);
-		for (const name of names.slice(0, 23))
-			expect([rowOf(name)[columnIndex("points")], rowOf(name)[columnIndex("remarks")]], name).toEqual(["4", ""]);
-		// An unmarkable hand-in gets an empty cell, not 0.
-		for (const name of ["Student 22", "Student 24", "Student 25"])
-			expect(rowOf(name)[columnIndex("points")], name).toBe("");
-		// Names are escaped against formula injection.
-		expect(rowOf(unusualNames[0] ?? "")[columnIndex("name")]).toBe(`'${unusualNames[0]}`);
-	});
+describe("fourteen hand-ins, seven of them defective,", () => {
+	let firstOutput: CliOutput;
+	let automaticMarks: Table;
+	let textsToMark: Table;
+	let finalMarks: Table;
 
-	test("get the teacher's points for free-text answers, and a feedback page each", async () => {
+	// The teacher marks the class, gives points for the free-text answers, and marks again.
+	beforeAll(async () => {
 		const textsPath = folder.file("marks/texts.csv");
-		const [header = [], ...rows] = parseCsv(readFileSync(textsPath, "utf8").replace("\ufeff", ""));
-		expect(rows[0]?.slice(header.indexOf("answer"), header.indexOf("answer") + 2)).toEqual([
-			goodAnswers.why,
-			"Because the answer takes time.",
-		]);
+		firstOutput = await mark();
+		automaticMarks = readTable(marksPath);
+		textsToMark = readTable(textsPath);
+		const [header = [], ...rows] = textsToMark;
 		const pointsColumn = header.indexOf("points");
 		const commentColumn = header.indexOf("comment");
 		// Spreadsheets in some locales write semicolons and decimal commas.
@@ -157,7 +146,36 @@ describe("thirty hand-ins, seven of them defective,", () => {
 			filled.map((row) => row.map((cell) => `"${cell.replaceAll('"', '""')}"`).join(";")).join("\r\n"),
 		);
 		expect((await mark()).code).toBe(0);
-		const [columns = [], firstRow = []] = parseCsv(readFileSync(marksPath, "utf8").replace("\ufeff", ""));
+		finalMarks = readTable(marksPath);
+	});
+
+	test("are all marked, with a specific remark for each defect", () => {
+		const { code, out: stdout } = firstOutput;
+		expect(code).toBe(0);
+		expect(stdout).toContain("14 students (11 marked, 3 unreadable)");
+		expect(stdout.split("\n").filter((line) => line.startsWith("LOOK")).length).toBe(7);
+		const [header = [], ...rows] = automaticMarks;
+		const columnIndex = (column: string): number => header.indexOf(column);
+		expect(rows.length).toBe(14);
+		const rowOf = (name: string) =>
+			rows.find((row) => row[columnIndex("file")]?.replace(/^'/, "").startsWith(folderOf(name)) === true) ?? [];
+		for (const { name, remark } of defects) expect(rowOf(name)[columnIndex("remarks")], name).toMatch(remark);
+		for (const name of namesWithoutDefect)
+			expect([rowOf(name)[columnIndex("points")], rowOf(name)[columnIndex("remarks")]], name).toEqual(["4", ""]);
+		// An unmarkable hand-in gets an empty cell, not 0.
+		for (const name of ["Student 22", "Student 24", "Student 25"])
+			expect(rowOf(name)[columnIndex("points")], name).toBe("");
+		// Names are escaped against formula injection.
+		expect(rowOf(unusualNames[0] ?? "")[columnIndex("name")]).toBe(`'${unusualNames[0]}`);
+	});
+
+	test("get the teacher's points for free-text answers, and a feedback page each", () => {
+		const [header = [], ...rows] = textsToMark;
+		expect(rows[0]?.slice(header.indexOf("answer"), header.indexOf("answer") + 2)).toEqual([
+			goodAnswers.why,
+			"Because the answer takes time.",
+		]);
+		const [columns = [], firstRow = []] = finalMarks;
 		expect(firstRow[columns.indexOf("points")]).toBe("5.5");
 		const page = readFileSync(folder.file(`marks/feedback/${folderOf("Student 1")}/feedback.html`), "utf8");
 		expect(page).toContain("5.5 of 10 points");
@@ -174,39 +192,36 @@ describe("thirty hand-ins, seven of them defective,", () => {
 		expect((await mark("--for", "moodle", "--fill", worksheet)).code).toBe(0);
 		const moodle = readMoodleWorksheet(readFileSync(marksPath, "utf8"));
 		expect([...moodle.values()].map(({ name }) => name)).toEqual(names.map((name) => name.replace(/^[=+]/, "'$&")));
-		for (const name of names.slice(0, 23)) expect(moodle.get(idOf(name))?.points, name).toBe(5.5);
+		for (const name of namesWithoutDefect) expect(moodle.get(idOf(name))?.points, name).toBe(5.5);
 		expect(moodle.get(idOf("Student 25"))).toEqual({ name: "Student 25", points: null, comment: "" });
 		expect((await mark("--for", "canvas")).err).toContain("Student 1 is left out");
 		expect(readCanvasGradebook(readFileSync(marksPath, "utf8"), "One link").size).toBe(0);
 	});
 
 	test("get the same marks when marked in parts and merged", async () => {
-		expect((await mark()).code).toBe(0);
-		const singleRunCsv = readFileSync(marksPath, "utf8");
 		const mergedPath = folder.file("parted.csv");
 		const args = ["--key", keyFile, "--out", mergedPath];
-		for (const part of [1, 2, 3])
-			expect((await runCli(["mark", handInsFolder, ...args, "--part", `${part}/3`])).out).toContain(
-				"10 hand-ins marked",
+		for (const part of [1, 2])
+			expect((await runCli(["mark", handInsFolder, ...args, "--part", `${part}/2`])).out).toContain(
+				"7 hand-ins marked",
 			);
 		mkdirSync(folder.file("parted"), { recursive: true });
 		writeFileSync(folder.file("parted/texts.csv"), readFileSync(folder.file("marks/texts.csv")));
 		expect((await runCli(["mark", "--merge", ...args])).code).toBe(0);
-		expect(readFileSync(mergedPath, "utf8")).toBe(singleRunCsv);
+		expect(readTable(mergedPath)).toEqual(finalMarks);
 	});
-});
 
-test("--for gradescope writes a results file for one hand-in", async () => {
-	const resultsPath = folder.file("results.json");
-	const studentFolder = join(handInsFolder, folderOf("Student 1"));
-	expect(
-		(await runCli(["mark", studentFolder, "--key", keyFile, "--for", "gradescope", "--out", resultsPath])).code,
-	).toBe(0);
-	const report = gradescopeSchema.parse(JSON.parse(readFileSync(resultsPath, "utf8")));
-	// The score includes the free-text points from the earlier test, although --out differs.
-	expect(report).toMatchObject({
-		score: 5.5,
-		tests: [{}, { name: "Who answers?", score: 2, max_score: 2 }, {}, { output: goodAnswers.why }, { score: 2 }],
+	test("are marked one by one for Gradescope", async () => {
+		const resultsPath = folder.file("results.json");
+		const studentFolder = join(handInsFolder, folderOf("Student 1"));
+		expect(
+			(await runCli(["mark", studentFolder, "--key", keyFile, "--for", "gradescope", "--out", resultsPath])).code,
+		).toBe(0);
+		const report = gradescopeSchema.parse(JSON.parse(readFileSync(resultsPath, "utf8")));
+		// The score includes the free-text points that the teacher gave, although --out differs.
+		expect(report).toMatchObject({
+			score: 5.5,
+			tests: [{}, { name: "Who answers?", score: 2, max_score: 2 }, {}, { output: goodAnswers.why }, { score: 2 }],
+		});
 	});
-	expect(basename(resultsPath)).toBe("results.json");
 });

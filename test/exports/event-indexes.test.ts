@@ -11,14 +11,14 @@ afterAll(() => folder.remove());
 
 test("faults keep their original event index in a session with summary detail", async () => {
 	const path = folder.file("short.quorate");
-	const scenario = ["--at", "1s crash web-3", "--at", "2s restart web-3"];
+	const scenario = ["--at", "500ms crash web-3", "--at", "700ms restart web-3"];
 	await runCli([
 		"run",
 		"front-door",
 		"--executor",
 		"inline",
 		"--until",
-		"3s",
+		"1s",
 		"--detail",
 		"summary",
 		...scenario,
@@ -27,7 +27,7 @@ test("faults keep their original event index in a session with summary detail", 
 	]);
 	await withSession(path, async (session) => {
 		const crash = [...session.events({})].find(({ words, start }) => words[start] === kindId("nodeCrashed"));
-		const generator = snapshotAt(session, { atUs: 3_000_000 });
+		const generator = snapshotAt(session, { atUs: 1_000_000 });
 		let step = generator.next();
 		while (step.done !== true) step = generator.next();
 		expect(crash?.index).toBeGreaterThan(1_000);

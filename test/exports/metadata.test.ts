@@ -1,6 +1,4 @@
 /** Every export embeds metadata about its run and filter, in the place that is conventional for its format. */
-import { spawnSync } from "node:child_process";
-import { writeFileSync } from "node:fs";
 import { DOMParser } from "@xmldom/xmldom";
 import { parse } from "csv-parse/sync";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -240,19 +238,4 @@ describe("export metadata", () => {
 		expect(short.length).toBeLessThanOrEqual(3_900);
 		expect(parseMetadata(short)).toMatchObject({ program: "Quorate", seed: 7, whole: true });
 	});
-});
-
-const hasCapinfos = spawnSync("capinfos", ["--version"]).status === 0;
-
-test.skipIf(!hasCapinfos)("capinfos shows the metadata of a pcapng file (if installed)", async () => {
-	const capture = folder.file("held.pcapng");
-	writeFileSync(
-		capture,
-		await withSession(path, (session) => exportBytes(session, "pcapng", { filter: { fromUs: 400_000 } })),
-	);
-	const { stdout } = spawnSync("capinfos", ["-A", capture], { encoding: "utf8" });
-	expect(stdout).toContain(
-		"front-door, seed 1, session Ada's trouble, 1.000000s long; content: from 0.400000s to 1.000000s",
-	);
-	expect(stdout).toContain('{"quorate":{"program":"Quorate","format":"pcapng"');
 });

@@ -1,31 +1,16 @@
-/** The web host listens on 127.0.0.1 only, unless `--address` names another address. */
-import { mkdtempSync, rmSync } from "node:fs";
+/** The web host listens on 127.0.0.1 only, unless it is given another address. */
 import { createServer } from "node:net";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { afterEach, beforeEach, expect, test } from "vitest";
-import { CliProcess, quorate } from "../support/cli-process.ts";
+import { afterAll, expect, onTestFinished, test } from "vitest";
+import { openWebLab, type WebLabOptions } from "../../src/main/web/web-lab.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 
-let folder = "";
-let host: CliProcess | undefined;
+const folder = new TempFolder();
+afterAll(() => folder.remove());
 
-beforeEach(() => {
-	folder = mkdtempSync(join(tmpdir(), "quorate-addresses-"));
-});
-afterEach(async () => {
-	host?.child.kill("SIGTERM");
-	await host?.finished;
-	rmSync(folder, { recursive: true, force: true });
-});
-
-async function serve(...flags: readonly string[]): Promise<URL> {
-	host = new CliProcess(["serve", "--no-open", "--library", join(folder, "library"), ...flags], { cwd: folder });
-	let out = "";
-	host.child.stdout?.on("data", (text: string) => {
-		out += text;
-	});
-	await host.waitForOutput(/token=\S+\n/);
-	return new URL(out.trim());
+async function serve(options: WebLabOptions = {}): Promise<URL> {
+	const webLab = await openWebLab({ libraryFolder: folder.path, ...options });
+	onTestFinished(() => webLab.close());
+	return new URL(webLab.host.url);
 }
 
 /** Whether the port can be bound: false if a server listens on this address or on all addresses. */
@@ -45,19 +30,9 @@ test.runIf(process.platform === "linux")("the host listens only on 127.0.0.1 by 
 	expect(await isPortFree("127.0.0.2", Number(port))).toBe(true);
 });
 
-test.runIf(process.platform === "linux")("with --address, the host listens only on that address", async () => {
-	const url = await serve("--address", "127.0.0.2");
+test.runIf(process.platform === "linux")("with another address, the host listens only on that address", async () => {
+	const url = await serve({ address: "127.0.0.2" });
 	expect(url.hostname).toBe("127.0.0.2");
 	expect((await fetch(url, { redirect: "manual" })).status).toBe(303);
 	expect(await isPortFree("127.0.0.1", Number(url.port))).toBe(true);
-});
-
-test("--address 0.0.0.0 is rejected, and the error suggests a specific address", async () => {
-	host = undefined;
-	const { code, out, err } = await quorate(
-		["serve", "--no-open", "--library", join(folder, "library"), "--address", "0.0.0.0"],
-		{ cwd: folder },
-	);
-	expect([code, out]).toEqual([2, ""]);
-	expect(err).toMatch(/0\.0\.0\.0 stands for all networks of this computer.*\n.*--address \d+\.\d+\.\d+\.\d+/);
 });

@@ -4,7 +4,7 @@
  */
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { lessonFormats } from "../../src/shared/lesson/lesson-formats.ts";
-import { quorate } from "../support/cli-process.ts";
+import { runCli } from "../support/command-line.ts";
 import { type TestLab, testLab } from "../support/lab-window.ts";
 
 const lesson = "split-brain";
@@ -40,7 +40,7 @@ test.each([
 	`assignment new ${lesson}`,
 	"mark . --key key.json --out marks.csv",
 ])("with answers off, quorate %s is rejected", async (line) => {
-	expect(await quorate(line.split(" "), { cwd: lab.folder })).toMatchObject({
+	expect(await runCli(line.split(" "))).toMatchObject({
 		code: 2,
 		out: "",
 		err: expect.stringContaining("turned off"),
@@ -48,5 +48,5 @@ test.each([
 });
 
 test("with answers off, quorate lessons still lists the lessons", async () => {
-	expect(await quorate(["lessons"])).toMatchObject({ code: 0, out: expect.stringContaining(lesson) });
+	expect(await runCli(["lessons"])).toMatchObject({ code: 0, out: expect.stringContaining(lesson) });
 });

@@ -17,7 +17,7 @@ test.runIf(process.platform === "linux")(
 	"a full disk ends the recording with an error; committed events stay readable and the service continues",
 	async () => {
 		// Shells count this limit in 512 or 1,024 bytes; bash uses 1,024.
-		const { client, child } = await startHost({ library: folder, setupScript: "ulimit -f 3072" });
+		const { client, child } = await startHost({ library: folder, setupScript: "ulimit -f 768" });
 		const notice = nextPush(client, "notice", ({ tone }) => tone === "fault");
 		const ended = nextPush(client, "run", ({ run }) => run.mode === "failed");
 		await client.call("runs.start", startRequest("front-door", { session: "large", untilUs: 600_000_000 }));

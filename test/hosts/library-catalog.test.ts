@@ -1,15 +1,14 @@
 /** Labs and lessons in the library: in the window's lists, on the command line, and in assignments. */
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { workerTasks } from "../../src/main/assignment/worker-tasks.ts";
 import { labIds, readLab } from "../../src/main/run/lab-catalog.ts";
 import { lessonIds } from "../../src/main/run/lesson-catalog.ts";
 import { readKey } from "../../src/shared/assignment/assignment.ts";
 import type { LabClient } from "../../src/shared/contract/client.ts";
 import { createHandIn, pingLesson } from "../support/assignment.ts";
-import { quorate } from "../support/cli-process.ts";
-import { parseLastJson } from "../support/command-line.ts";
+import { parseLastJson, runCli } from "../support/command-line.ts";
 import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 
 const fastPings = readLab("ping")
@@ -28,11 +27,7 @@ function write(path: string, content: string | Uint8Array): void {
 const problemsOf = (invalid: readonly { readonly file: string; readonly problem: string }[]) =>
 	Object.fromEntries(invalid.map(({ file, problem }) => [relative(lab.folder, file).replaceAll("\\", "/"), problem]));
 
-beforeAll(async () => {
-	lab = testLab();
-	client = lab.connectClient();
-	await client.call("labs.list", {});
-	announced = nextPush(client, "ownFiles");
+function writeLibrary(): void {
 	write("labs/fast-pings/lab.yaml", fastPings);
 	write("labs/ping/lab.yaml", fastPings);
 	write("labs/broken/lab.yaml", "title: [");
@@ -43,6 +38,14 @@ beforeAll(async () => {
 	write("lessons/split-brain/lesson.md", lessonText);
 	write("lessons/broken/lesson.md", "no head");
 	write("lessons/loose.md", lessonText);
+}
+
+beforeAll(async () => {
+	lab = testLab();
+	client = lab.connectClient();
+	await client.call("labs.list", {});
+	announced = nextPush(client, "ownFiles");
+	writeLibrary();
 });
 
 afterAll(() => lab.close());
@@ -92,12 +95,13 @@ test("a library lesson is listed and carries its library lab; unusable files are
 });
 
 test("the command line finds the library's labs and lessons by name", async () => {
-	const options = { env: { QUORATE_LIBRARY: lab.folder }, cwd: lab.folder };
-	const run = await quorate(["run", "fast-pings", "--until", "100ms", "--library", lab.folder]);
+	const run = await runCli(["run", "fast-pings", "--until", "100ms", "--library", lab.folder]);
 	expect(run.out + run.err).toContain("Fast pings");
-	const taken = await quorate(["run", "ping", "--until", "100ms"], options);
+	vi.stubEnv("QUORATE_LIBRARY", lab.folder);
+	const taken = await runCli(["run", "ping", "--until", "100ms"]);
+	vi.unstubAllEnvs();
 	expect(taken.out + taken.err).toMatch(/Quorate has a lab with the name ping/);
-	const checked = await quorate(["lessons", "one-link", "--seeds", "1", "--json", "--library", lab.folder]);
+	const checked = await runCli(["lessons", "one-link", "--seeds", "1", "--json", "--library", lab.folder]);
 	expect(parseLastJson(checked)).toMatchObject({ steps: 2, findings: [] });
 });
 
@@ -110,6 +114,7 @@ test("an assignment from the library is solved and marked without that library",
 	const made = await client.call("assignments.make", { title: "Fast", lessons, seeds: 1, points: {} });
 	const key = readKey(readFileSync(lab.service.files.get(made.key.ticket).path, "utf8"), "key");
 	expect(key.parts[0]?.isOpen).toBe(false);
+	onTestFinished(writeLibrary);
 	for (const folder of ["labs", "lessons"]) rmSync(join(lab.folder, folder), { recursive: true });
 
 	const path = createHandIn({

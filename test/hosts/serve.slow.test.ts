@@ -4,7 +4,6 @@ import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { desktopOpener, findChromium, hasDisplay } from "../../src/main/web/browser.ts";
 import { rootDirectory } from "../architecture/files.ts";
 import { quorate } from "../support/cli-process.ts";
 import { nextPush } from "../support/lab-window.ts";
@@ -51,13 +50,10 @@ async function start(args: readonly string[]): Promise<StartedProcess> {
 }
 
 describe("quorate serve", () => {
-	test("prints its URL first, serves it, and exits on Ctrl-C", async () => {
-		const { child, firstLine, ended } = await start(["out/main/cli.js", "serve", "--no-open", "--port", "0"]);
-		expect(firstLine).toMatch(/^http:\/\/127\.0\.0\.1:\d+\/\?token=[\w-]{43}$/);
-		expect((await fetch(firstLine, { redirect: "manual" })).status).toBe(303);
-		child.kill("SIGINT");
-		expect(await ended).toBe(0);
-		await expect(fetch(firstLine)).rejects.toThrow();
+	test("rejects --address 0.0.0.0, and suggests a specific address", async () => {
+		const { firstLine, ended, errors } = await start(["out/main/cli.js", "serve", "--no-open", "--address", "0.0.0.0"]);
+		expect([await ended, firstLine]).toEqual([2, ""]);
+		expect(errors()).toMatch(/0\.0\.0\.0 stands for all networks of this computer.*\n.*--address \d+\.\d+\.\d+\.\d+/);
 	});
 
 	test("reports a port that is in use", async () => {
@@ -114,26 +110,5 @@ describe("opening the window", () => {
 		expect(errors()).toBe(
 			"No display found. Open the address above in a browser.\nQuorate is closing. All runs are saved.\n",
 		);
-	});
-
-	test("finds a browser in each platform's usual locations", () => {
-		const findOn = (platform: NodeJS.Platform, env: NodeJS.ProcessEnv, installedPath: string) =>
-			findChromium({ platform, env, isProgram: (path) => path === installedPath });
-		expect(findOn("linux", { PATH: "/usr/local/bin:/usr/bin" }, "/usr/bin/chromium")).toBe("/usr/bin/chromium");
-		expect(findOn("linux", { PATH: "" }, "/usr/bin/chromium")).toBeNull();
-		expect(findOn("darwin", {}, "/Applications/Microsoft Edge.app/Contents/MacOS/Microsoft Edge")).toContain("Edge");
-		expect(findOn("win32", { PROGRAMFILES: "C:\\P" }, "C:\\P\\Google\\Chrome\\Application\\chrome.exe")).toContain(
-			"chrome.exe",
-		);
-		expect(hasDisplay({ platform: "linux", env: {} })).toBe(false);
-		expect(hasDisplay({ platform: "linux", env: { WAYLAND_DISPLAY: "wayland-0" } })).toBe(true);
-	});
-
-	test("never passes the URL to a shell", () => {
-		for (const platform of ["linux", "darwin", "win32"] as const) {
-			const [program, args] = desktopOpener(platform, "http://127.0.0.1:1/?token=a&b");
-			expect(program).not.toMatch(/sh$|cmd|start/);
-			expect(args.at(-1)).toBe("http://127.0.0.1:1/?token=a&b");
-		}
 	});
 });

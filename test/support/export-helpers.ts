@@ -1,4 +1,5 @@
 /** Helpers for export tests: record a session with many kinds of fault, and export it to bytes or text. */
+import { readFileSync, writeFileSync } from "node:fs";
 import {
 	type ExportFormat,
 	type ExportOptions,
@@ -25,11 +26,22 @@ const faultCommands = [
 	"880ms clock web-4 +20ms",
 ];
 
+/** Test files that share a process share one recording. */
+let faultySessionBytes: Uint8Array | undefined;
+
 /**
  * Records one second of the front-door lab with faults, and adds two notes: one on the first crash, one on no event.
  */
 export async function recordFaultySession(folder: TempFolder, name = "trouble.quorate"): Promise<string> {
 	const path = folder.file(name);
+	if (faultySessionBytes === undefined) {
+		await recordWithFaults(path);
+		faultySessionBytes = readFileSync(path);
+	} else writeFileSync(path, faultySessionBytes);
+	return path;
+}
+
+async function recordWithFaults(path: string): Promise<void> {
 	const scenarioArgs = faultCommands.flatMap((line) => ["--at", line]);
 	const run = await runCli([
 		"run",
@@ -57,7 +69,6 @@ export async function recordFaultySession(folder: TempFolder, name = "trouble.qu
 	} finally {
 		writer.close();
 	}
-	return path;
 }
 
 function firstCrashIndex(path: string): number {
