@@ -1,5 +1,5 @@
 /** Validation, rate limits and backpressure of a window's connection. Invalid requests never reach the handler. */
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { Connection } from "../../src/main/lab-service/connection/connection.ts";
 import { encode, type PlainValue } from "../../src/shared/codec.ts";
 import { contractVersion } from "../../src/shared/contract/calls.ts";
@@ -131,6 +131,12 @@ describe("a window that sends many calls", () => {
 	});
 
 	test("is disconnected after too many invalid frames", () => {
+		// Capturing a stack for each rejection would take seconds.
+		const { stackTraceLimit } = Error;
+		Error.stackTraceLimit = 0;
+		onTestFinished(() => {
+			Error.stackTraceLimit = stackTraceLimit;
+		});
 		const hostile = setUpConnection();
 		for (let i = 0; i <= 100_000; i++) hostile.connection.receive(new Uint8Array([0xc1]));
 		expect(hostile.closed).toHaveLength(1);

@@ -1,18 +1,24 @@
-import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { readFileSync } from "node:fs";
+import { describe, expect, test } from "vitest";
 import type { LabClient } from "../../src/shared/contract/client.ts";
-import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
+import { nextPush, startRequest, type TestLab } from "../support/lab-window.ts";
 import { type RunView, readAllEvents, runToEnd } from "../support/run-to-end.ts";
+import { shareLab } from "../support/shared-lab.ts";
 
 let lab: TestLab;
 let client: LabClient;
 
-beforeEach(async () => {
-	lab = testLab();
-	client = lab.connectClient();
-	await client.welcome;
+shareLab((testClient, testLab) => {
+	client = testClient;
+	lab = testLab;
 });
 
-afterEach(() => lab.close());
+const lightLoad = { ratePerSecond: "20" };
+
+const liveRuns = async (): Promise<readonly RunView[]> =>
+	(await client.call("runs.list", {})).runs.filter(({ kind }) => kind === "live");
+const sessionNames = async (): Promise<readonly string[]> =>
+	(await client.call("sessions.list", {})).sessions.map(({ session }) => session);
 
 describe("a run in the lab service", () => {
 	test("starts and ends, and all its events can be read", async () => {
@@ -30,9 +36,7 @@ describe("a run in the lab service", () => {
 	});
 
 	test("is reported as ended only after its file is closed, so it can be continued at once", async () => {
-		const { id: runId, session } = (
-			await client.call("runs.start", startRequest("front-door", { startPaused: true, untilUs: 2_000_000 }))
-		).run;
+		const { id: runId, session } = (await client.call("runs.start", startRequest("ping", { startPaused: true }))).run;
 		await client.call("runs.watch", { runId });
 		const pushes: RunView[] = [];
 		for (const push of ["status", "run"] as const)
@@ -42,12 +46,17 @@ describe("a run in the lab service", () => {
 		await ended;
 		expect(pushes.filter(({ mode }) => mode === "ended").map(({ kind }) => kind)).toEqual(["recorded"]);
 		expect(pushes.length).toBeGreaterThan(1); // includes the last status before the end
-		const { run: continued } = await client.call("runs.continue", { session, branch: 0, speed: 1, startPaused: true });
+		const { run: continued } = await client.call("runs.continue", {
+			session,
+			branch: 0,
+			speed: "max",
+			startPaused: true,
+		});
 		expect(continued).toMatchObject({ kind: "live", mode: "paused" });
 	});
 
 	test("accepts steps, commands, inspection and a stop while paused", async () => {
-		const { run } = await client.call("runs.start", startRequest("front-door", { startPaused: true, speed: 1 }));
+		const { run } = await client.call("runs.start", startRequest("front-door", { startPaused: true }));
 		expect(run.kind).toBe("live");
 		await client.call("runs.watch", { runId: run.id });
 		const stepped = nextPush(client, "paused", ({ reason }) => reason === "step");
@@ -118,7 +127,7 @@ describe("a run in the lab service", () => {
 	});
 
 	test("rejects an invalid command and keeps its paused state", async () => {
-		const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true, speed: 1 }));
+		const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true }));
 		await expect(
 			client.call("runs.command", { runId: run.id, line: "crush client-1", atUs: null }),
 		).rejects.toMatchObject({ code: "command-invalid" });
@@ -131,11 +140,11 @@ describe("a run in the lab service", () => {
 		).rejects.toMatchObject({
 			code: "usage",
 		});
-		expect((await client.call("runs.list", {})).runs).toMatchObject([{ id: run.id, mode: "paused" }]);
+		expect(await liveRuns()).toMatchObject([{ id: run.id, mode: "paused" }]);
 	});
 
 	test("is unchanged by a fork, and comparison finds the first differing event", async () => {
-		const original = await runToEnd(client, "front-door", { untilUs: 3_000_000 });
+		const original = await runToEnd(client, "front-door", { untilUs: 3_000_000, parameters: lightLoad });
 		const ended = nextPush(client, "run", ({ run }) => run.mode === "ended");
 		const { run } = await client.call("runs.fork", {
 			runId: original.id,
@@ -158,10 +167,9 @@ describe("a run in the lab service", () => {
 	});
 
 	test("stops recording when forked within its file, but not when forked to a separate file", async () => {
-		const { run: original } = await client.call("runs.start", startRequest("ping", { startPaused: true, speed: 1 }));
+		const { run: original } = await client.call("runs.start", startRequest("ping", { startPaused: true }));
 		await client.call("runs.watch", { runId: original.id });
 		const paused = nextPush(client, "paused", ({ reason }) => reason === "until");
-		await client.call("runs.setSpeed", { runId: original.id, speed: "max" });
 		await client.call("runs.runUntil", { runId: original.id, untilUs: 2_000_000, waitFor: null });
 		await paused;
 		const separate = await client.call("runs.fork", {
@@ -170,7 +178,7 @@ describe("a run in the lab service", () => {
 			commands: [],
 			untilUs: null,
 			separate: true,
-			speed: 1,
+			speed: "max",
 			startPaused: true,
 		});
 		expect(separate.run.session).not.toBe(original.session);
@@ -181,7 +189,7 @@ describe("a run in the lab service", () => {
 			commands: [],
 			untilUs: null,
 			separate: false,
-			speed: 1,
+			speed: "max",
 			startPaused: true,
 		});
 		expect(branch.run).toMatchObject({ session: original.session, branch: 1 });
@@ -193,7 +201,7 @@ describe("a run in the lab service", () => {
 	});
 
 	test("lets a node be inspected at a past time", async () => {
-		const run = await runToEnd(client, "front-door", { untilUs: 3_000_000 });
+		const run = await runToEnd(client, "front-door", { untilUs: 3_000_000, parameters: lightLoad });
 		const early = await client.call("nodes.inspect", { runId: run.id, node: 1, atUs: 500_000 });
 		const late = await client.call("nodes.inspect", { runId: run.id, node: 1, atUs: 2_500_000 });
 		expect(early.atUs).toBe(500_000);
@@ -216,7 +224,7 @@ describe("the library", () => {
 		expect(await client.call("sessions.readLayout", { session: copy })).toEqual({ text: "{}" });
 		await client.call("sessions.trash", { session: "other" });
 		const { sessions } = await client.call("sessions.list", {});
-		expect(sessions).toMatchObject([
+		expect(sessions.filter(({ session: name }) => [session, "other", copy].includes(name))).toMatchObject([
 			{ session: copy, isLive: false, problem: null, content: { labId: "ping", seed: 7, finished: true } },
 		]);
 		const { run: opened } = await client.call("runs.open", { session: copy, branch: 0, salvage: false });
@@ -233,14 +241,15 @@ describe("the library", () => {
 			kept: "Its run continues.",
 			advice: expect.stringMatching(/^End the run first/),
 		});
-		for (const call of [client.call("runs.continue", { session: run.session, branch: 0, speed: 1, startPaused: true })])
+		for (const call of [
+			client.call("runs.continue", { session: run.session, branch: 0, speed: "max", startPaused: true }),
+		])
 			await expect(call).rejects.toMatchObject({ code: "session-locked" });
 	});
 
 	test("accepts a session uploaded in parts and rejects other files", async () => {
 		const { session } = await runToEnd(client, "ping", { untilUs: 500_000 });
 		const { ticket } = await client.call("files.session", { session });
-		const { readFileSync } = await import("node:fs");
 		const bytes = new Uint8Array(readFileSync(lab.service.files.get(ticket).path));
 		const upload = async (name: string, content: Uint8Array) => {
 			const { upload: id } = await client.call("uploads.begin", { name, bytes: content.length });
@@ -248,11 +257,12 @@ describe("the library", () => {
 				await client.call("uploads.part", { upload: id, part: content.slice(at, at + 10_000) });
 			return client.call("uploads.end", { upload: id });
 		};
+		const namesBefore = await sessionNames();
 		expect(await upload("../../handed in.quorate", bytes)).toEqual({ session: "handed in" });
 		await expect(upload("x.quorate", new TextEncoder().encode("hello"))).rejects.toMatchObject({
 			code: "session-unsupported",
 		});
-		expect((await client.call("sessions.list", {})).sessions).toHaveLength(2);
+		expect((await sessionNames()).filter((name) => !namesBefore.includes(name))).toEqual(["handed in"]);
 	});
 });
 
@@ -289,20 +299,20 @@ describe("two windows on one service", () => {
 		const other = lab.connectClient();
 		await other.welcome;
 		const announced = nextPush(other, "run");
-		const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true, speed: 1 }));
+		const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true }));
 		expect((await announced).run.id).toBe(run.id);
 		await other.call("runs.watch", { runId: run.id });
 		const paused = nextPush(other, "paused");
 		await client.call("runs.stepEvent", { runId: run.id });
 		await paused;
 		other.close();
-		expect((await client.call("runs.list", {})).runs).toHaveLength(1);
+		expect(await liveRuns()).toHaveLength(1);
 	});
 
 	test("receive pushes until each watch has been matched by an unwatch", async () => {
 		const other = lab.connectClient();
 		await other.welcome;
-		const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true, speed: 1 }));
+		const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true }));
 		const runRef = { runId: run.id };
 		await client.call("runs.watch", runRef);
 		for (const call of ["runs.watch", "runs.watch", "runs.unwatch"] as const) await other.call(call, runRef);
@@ -325,7 +335,7 @@ describe("two windows on one service", () => {
 	test("see each other's commands and the end of the run", async () => {
 		const other = lab.connectClient();
 		await other.welcome;
-		const { run } = await client.call("runs.start", startRequest("front-door", { startPaused: true, speed: 1 }));
+		const { run } = await client.call("runs.start", startRequest("front-door", { startPaused: true }));
 		for (const window of [client, other]) await window.call("runs.watch", { runId: run.id });
 		const statuses = [client, other].map((window) =>
 			nextPush(window, "status", ({ now }) => now.view.commandsApplied === 2),

@@ -1,19 +1,18 @@
 /** Notes on a live run are written to the session file at once. */
-import { afterEach, beforeEach, expect, test } from "vitest";
+
+import { expect, test } from "vitest";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import type { LabClient } from "../../src/shared/contract/client.ts";
-import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
+import { nextPush, startRequest, type TestLab } from "../support/lab-window.ts";
+import { shareLab } from "../support/shared-lab.ts";
 
 let lab: TestLab;
 let client: LabClient;
 
-beforeEach(async () => {
-	lab = testLab();
-	client = lab.connectClient();
-	await client.welcome;
+shareLab((testClient, testLab) => {
+	client = testClient;
+	lab = testLab;
 });
-
-afterEach(() => lab.close());
 
 const noteTexts = async (session: string): Promise<readonly string[]> =>
 	(await client.call("notes.list", { session })).notes.map(({ text }) => text);
@@ -47,7 +46,7 @@ test("a note on a live run is stored at once, and survives a fork and the end of
 		commands: [],
 		untilUs: null,
 		separate: false,
-		speed: 1,
+		speed: "max",
 		startPaused: true,
 	});
 	await client.call("notes.add", { session: "noted", branch: 0, eventIndex: -1, text: "of the trunk, from a branch" });
@@ -62,22 +61,22 @@ test("a note on a live run is stored at once, and survives a fork and the end of
 });
 
 test("notes can be changed and deleted during and after a run", async () => {
-	const { run } = await client.call("runs.start", startRequest("ping", { session: "noted", startPaused: true }));
+	const { run } = await client.call("runs.start", startRequest("ping", { session: "changed", startPaused: true }));
 	const add = async (text: string) =>
-		(await client.call("notes.add", { session: "noted", branch: 0, eventIndex: -1, text })).note;
+		(await client.call("notes.add", { session: "changed", branch: 0, eventIndex: -1, text })).note;
 	const first = await add("the frist ping");
 	const second = await add("wrong");
 	const third = await add("right");
 	const change = ({ id: _, ...note }: typeof first, newText: string | null) =>
-		client.call("notes.change", { session: "noted", note, newText });
+		client.call("notes.change", { session: "changed", note, newText });
 	await change(first, "the first ping");
 	await change(second, null);
 	await client.call("runs.stop", { runId: run.id });
-	expect(await noteTexts("noted")).toEqual(["the first ping", "right"]);
+	expect(await noteTexts("changed")).toEqual(["the first ping", "right"]);
 	await change(third, "quite right");
 	await change({ ...first, text: "the first ping" }, null);
-	expect(await noteTexts("noted")).toEqual(["quite right"]);
-	const session = openSession(lab.service.library.pathOf("noted"), { depth: "full" });
+	expect(await noteTexts("changed")).toEqual(["quite right"]);
+	const session = openSession(lab.service.library.pathOf("changed"), { depth: "full" });
 	expect(session.damage).toBeNull();
 	session.close();
 });

@@ -71,7 +71,7 @@ test("runs.setup returns the options that a run was started with", async () => {
 		story,
 		untilUs: 400_000,
 	});
-	const defaultRun = await client.call("runs.start", startRequest("front-door"));
+	const defaultRun = await client.call("runs.start", startRequest("front-door", { startPaused: true }));
 	expect(await client.call("runs.setup", { runId: defaultRun.run.id })).toEqual({
 		variant: "",
 		parameters: {},

@@ -1,19 +1,16 @@
 /** Running until a leader is elected. */
-import { afterEach, beforeEach, expect, test } from "vitest";
+
+import { expect, test } from "vitest";
 import { roleResolver } from "../../src/os/role-facts.ts";
 import type { LabClient } from "../../src/shared/contract/client.ts";
-import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
+import { nextPush, startRequest } from "../support/lab-window.ts";
+import { shareLab } from "../support/shared-lab.ts";
 
-let lab: TestLab;
 let client: LabClient;
 
-beforeEach(async () => {
-	lab = testLab();
-	client = lab.connectClient();
-	await client.welcome;
+shareLab((testClient) => {
+	client = testClient;
 });
-
-afterEach(() => lab.close());
 
 test.each(["elections", "leader-election"])(
 	"in %s, the run pauses at the first leader, and at the next one after a crash",

@@ -1,6 +1,7 @@
 /**
  * The lab editor's programs against a real lab service: saving, drafts, other editors, sessions and the command line.
  */
+
 import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { unzipSync } from "fflate";
@@ -16,6 +17,7 @@ import type { CallRequest } from "../../src/shared/contract/calls.ts";
 import { starterSource } from "../../src/shared/lab-editor/program-template.ts";
 import { detachFiles } from "../../src/shared/program/attached-files.ts";
 import { nextPush, type TestLab, testLab } from "../support/lab-window.ts";
+import { untilState } from "../support/store-state.ts";
 
 let lab: TestLab;
 let host: EditorHost;
@@ -162,7 +164,7 @@ test("another editor's change of an imported file arrives, inside the library an
 	const pushed = nextPush(host.client, "ownLab", () => true);
 	writeFileSync(pathOf("watched", "lib", "a.js"), "\n(");
 	expect((await pushed).lab.problem).toMatch(/^lib\/a\.js:2:2: syntax error/);
-	await expect.poll(() => textOf(code, "lib/a.js")).toBe("\n(");
+	await untilState(code.store, ({ files }) => files.get("lib/a.js") === "\n(");
 });
 
 test("a session keeps the code that ran, and its lab is saved with that code", async () => {

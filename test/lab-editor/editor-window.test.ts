@@ -1,4 +1,5 @@
 /** The editor's controllers against a real lab service: drafts, saving, conflicts and the shared undo stack. */
+
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
@@ -10,6 +11,7 @@ import type { LabSource } from "../../src/renderer/shell/editor-route.ts";
 import { fieldGroups } from "../../src/shared/lab-editor/fields.ts";
 import type { Field, Outline } from "../../src/shared/lab-editor/model.ts";
 import { startRequest, type TestLab, testLab } from "../support/lab-window.ts";
+import { untilState } from "../support/store-state.ts";
 
 let lab: TestLab;
 let host: EditorHost;
@@ -169,7 +171,7 @@ test("a restored draft reports that its file was deleted, and can save it again"
 	await first.close();
 	rmSync(join(labFile(), ".."), { recursive: true });
 	const second = await open(null, first.store.get().draft);
-	await expect.poll(() => second.store.get().conflict).toEqual({ current: null });
+	expect((await untilState(second.store, ({ conflict }) => conflict !== null)).conflict).toEqual({ current: null });
 	await second.keepMine();
 	expect(readFileSync(labFile(), "utf8")).toBe(first.editing.state.text);
 });

@@ -1,4 +1,4 @@
 import { pathLessonIds } from "../support/lesson-ids.ts";
-import { quickLessons, testLessons } from "./student-model.ts";
+import { testLessons } from "./student-model.ts";
 
-testLessons(pathLessonIds().filter((id) => !quickLessons.includes(id)));
+testLessons(pathLessonIds());

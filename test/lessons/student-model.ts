@@ -242,12 +242,6 @@ async function checkLesson(lab: TestLab, id: string, { seed }: { readonly seed: 
 	await fc.assert(property, { seed, numRuns: Number(process.env.QUORATE_SEEDS ?? 1), endOnFailure: true });
 }
 
-/**
- * The lessons of the fast test tier. Their runs are short, and together they cover `task`, `try`, `select` and `number`
- * blocks.
- */
-export const quickLessons: readonly string[] = ["commit", "which-event-came-first", "split-brain", "gossip"];
-
 export function testLessons(ids: readonly string[]): void {
 	let lab: TestLab;
 	beforeAll(() => {

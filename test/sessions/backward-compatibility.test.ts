@@ -6,7 +6,7 @@
 import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { exportFormats, exportSession } from "../../src/main/export/export.ts";
 import { changedParts } from "../../src/main/run/parts.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
@@ -33,7 +33,8 @@ describe.each(formats)("a session of format $format", ({ format, journalSuffix }
 
 	let folder = "";
 	const pathOf = (name: string): string => join(folder, `${name}.quorate`);
-	beforeAll(() => {
+	// Opening a sample for writing consumes its journal, so each test gets its own copies.
+	beforeEach(() => {
 		folder = mkdtempSync(join(tmpdir(), "quorate-releases-"));
 		for (const name of names) {
 			copyFileSync(join(samplesFolder, `${name}.quorate`), pathOf(name));
@@ -41,7 +42,7 @@ describe.each(formats)("a session of format $format", ({ format, journalSuffix }
 			if (existsSync(journal)) copyFileSync(journal, pathOf(name) + journalSuffix);
 		}
 	});
-	afterAll(() => rmSync(folder, { recursive: true, force: true }));
+	afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 	test.each(names)("opens with all its content: %s", (name) => {
 		expect(summarizeSessionFile(pathOf(name))).toEqual(expectedSummaries[name]);

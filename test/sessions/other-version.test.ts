@@ -7,7 +7,7 @@ import { type BranchVerification, verifyBranch } from "../../src/main/run/verify
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { registry } from "../../src/os/registry.ts";
 import { parseLastJson, type RunJson, runCli } from "../support/command-line.ts";
-import { testLab } from "../support/lab-window.ts";
+import { nextPush, testLab } from "../support/lab-window.ts";
 import { withChangedEchoService } from "../support/other-version.ts";
 import { type PingSessionOptions, recordPing } from "../support/ping-session.ts";
 import { TempFolder } from "../support/temp-folder.ts";
@@ -79,15 +79,16 @@ test("the window runs a finished outdated session again, and can branch from the
 	onTestFinished(() => lab.close());
 	withChangedEchoService("different", () => recordPing(join(lab.folder, "old.quorate")));
 	const client = lab.connectClient();
+	const ended = nextPush(client, "run", ({ run }) => run.mode === "ended");
 	const { run } = await client.call("runs.again", { session: "old", branch: 0 });
-	await expect.poll(async () => (await client.call("runs.describe", { runId: run.id })).run.virtualUs).toBe(2_000_000);
+	expect((await ended).run.virtualUs).toBe(2_000_000);
 	const request = {
 		runId: run.id,
 		atUs: 1_000_000,
 		commands: [],
 		untilUs: null,
 		separate: false,
-		speed: 1,
+		speed: "max" as const,
 		startPaused: true,
 	};
 	expect(await client.call("runs.fork", request)).toMatchObject({ run: { session: "old again", branch: 1 } });

@@ -1,4 +1,5 @@
 /** What the window can still offer when its connection to a real lab service ends. */
+
 import { afterAll, beforeEach, expect, test } from "vitest";
 import { readLessonFile } from "../../src/main/run/lesson-catalog.ts";
 import type { EditorController } from "../../src/renderer/features/editor/state/editor-controller.ts";
@@ -10,6 +11,7 @@ import type { BlockProgress } from "../../src/shared/lesson/progress.ts";
 import { LessonTab } from "../lessons/lesson-tab.ts";
 import { exerciseFiles, writeExercise } from "../support/exercise.ts";
 import { testLab } from "../support/lab-window.ts";
+import { untilState } from "../support/store-state.ts";
 
 const lab = testLab();
 beforeEach(() => unsavedWriters.clear());
@@ -49,7 +51,7 @@ async function edit(source: LabSource | null, draft: string | null = null) {
 	const editor = (await openEditor(host, { draft, source })) as EditorController;
 	await editor.openProgram();
 	const { code } = editor.store.get();
-	const whenStored = () => expect.poll(() => code?.store.get().saveState).toBe("draft");
+	const whenStored = () => untilState(code!.store, ({ saveState }) => saveState === "draft");
 	return { client: host.client, editor, code, whenStored };
 }
 

@@ -1,3 +1,0 @@
-import { quickLessons, testLessons } from "./student-model.ts";
-
-testLessons(quickLessons);
