@@ -192,7 +192,7 @@ test("state-machine safety fails, and is detected, when members change before th
 	expect(withRule.server("b").raft.members.voters).toContain("a");
 	expect(withRule.hasConflictingCommits("a", "b")).toBe(false);
 	mutated.rules = {
-		whyNoChange: ({ changeIndex, commit }) => (changeIndex > commit ? "another change is under way" : null),
+		changeRejectionReason: ({ changeIndex, commit }) => (changeIndex > commit ? "another change is under way" : null),
 	};
 	const withoutRule = runScenario();
 	expect(withoutRule.server("b").raft.members.voters).toEqual(["b", "c", "d"]);
@@ -216,7 +216,9 @@ test("state-machine safety fails, and is detected, when two servers are added at
 		return cluster;
 	};
 	expect(runScenario().hasConflictingCommits("a", "b")).toBe(false);
-	mutated.rules = { whyNoChange: ({ hasCommittedInTerm }) => (hasCommittedInTerm ? null : "nothing of its own") };
+	mutated.rules = {
+		changeRejectionReason: ({ hasCommittedInTerm }) => (hasCommittedInTerm ? null : "nothing of its own"),
+	};
 	expect(runScenario().hasConflictingCommits("a", "b")).toBe(true);
 });
 

@@ -98,7 +98,7 @@ class Balancer {
 			const outcome = attempt.conclude(yield* attempt.call);
 			this.#conclude(lease, outcome);
 			span?.finish(outcome.kind === "answered" ? "ok" : "error", { server: lease.backend.name, outcome: outcome.kind });
-			if (!this.#triesAgain(request, outcome, tries)) return this.#answer(message, outcome, lease.backend);
+			if (!this.#shouldRetry(request, outcome, tries)) return this.#answer(message, outcome, lease.backend);
 			this.#tally.retried++;
 			routing.tried = this.#exhausted(routing, lease.backend) ? [] : [...routing.tried, lease.backend];
 		}
@@ -109,12 +109,12 @@ class Balancer {
 		return {
 			key,
 			tried: noBackends,
-			home: this.#config.sticky === "cookie" ? this.#homeOf(request.cookie) : undefined,
+			sticky: this.#config.sticky === "cookie" ? this.#stickyBackendOf(request.cookie) : undefined,
 		};
 	}
 
 	/** The cookie can contain anything; an unknown name is ignored. */
-	#homeOf(cookie: string | undefined): Backend | undefined {
+	#stickyBackendOf(cookie: string | undefined): Backend | undefined {
 		return cookie === undefined ? undefined : this.#backends.find(({ name }) => name === cookie);
 	}
 
@@ -134,7 +134,7 @@ class Balancer {
 	/**
 	 * A request refused with 503 was not executed and can always be repeated. After a timeout it may have been executed.
 	 */
-	#triesAgain(request: HttpRequest, outcome: Outcome, tries: number): boolean {
+	#shouldRetry(request: HttpRequest, outcome: Outcome, tries: number): boolean {
 		const refused = outcome.kind === "answered" && outcome.response.status === 503;
 		if (outcome.kind === "answered" && !refused) return false;
 		if (tries > this.#config.retries || !(refused || isIdempotent(request))) return false;
@@ -169,7 +169,7 @@ class Balancer {
 		const notDown = this.#backends.filter(({ health }) => health.state !== "down").length;
 		const isPanicking = notDown / this.#backends.length < this.#config.panicThreshold;
 		for (const each of this.#backends) each.ignoresHealth = isPanicking;
-		if (backend.isUp) this.#takeBack(backend, before);
+		if (backend.isUp) this.#restore(backend, before);
 		else this.#drain(backend);
 		if (isPanicking === wasPanicking) return;
 		const consequence = isPanicking ? "panic: requests go to all servers" : "panic is over";
@@ -179,7 +179,7 @@ class Balancer {
 		);
 	}
 
-	#takeBack(backend: Backend, before: HealthState): void {
+	#restore(backend: Backend, before: HealthState): void {
 		const { slowStartUs } = this.#config;
 		if (before === "down" && slowStartUs > 0) {
 			backend.beginSlowStart(this.#ctx.monoUs());
@@ -217,7 +217,7 @@ class Balancer {
 			algorithm: this.#config.algorithm,
 			...this.#tally,
 			...this.#dispatcher.inspect(),
-			retriesOfLate: this.#retryBudget.retriesOfLate,
+			retriesOfLate: this.#retryBudget.recentRetries,
 			servers: Object.fromEntries(this.#backends.map((backend) => [backend.name, backend.inspect(nowUs)])),
 		};
 	}

@@ -8,7 +8,7 @@ const newestShare = 1 / 16;
 /**
  * The largest value shrinks by this part with each request, so a single outlier has an effect for about 1,000 requests.
  */
-const forgottenShare = 1 / 1_024;
+const decayShare = 1 / 1_024;
 
 export class CostEstimate {
 	#meanUs: number;
@@ -30,7 +30,7 @@ export class CostEstimate {
 
 	learn(costUs: number): void {
 		this.#meanUs += (costUs - this.#meanUs) * newestShare;
-		this.#largestUs -= (this.#largestUs - this.#meanUs) * forgottenShare;
+		this.#largestUs -= (this.#largestUs - this.#meanUs) * decayShare;
 		this.#largestUs = Math.max(this.#largestUs, this.#meanUs, costUs);
 	}
 }

@@ -25,7 +25,7 @@ export interface Routing {
 	/** Servers that were already tried. */
 	tried: readonly Backend[];
 	/** The server with the visitor's session: no other one is used while it is up and was not tried. */
-	readonly home?: Backend | undefined;
+	readonly sticky?: Backend | undefined;
 }
 
 interface Waiter {
@@ -52,12 +52,12 @@ export class Dispatcher {
 	readonly #queueTimeoutUs: number;
 	readonly #gate = new BudgetGate();
 	/** Each ordered by deadline, because all requests can wait equally long. */
-	readonly #triedBefore = new Fifo<Waiter>();
+	readonly #retries = new Fifo<Waiter>();
 	readonly #fresh = new Fifo<Waiter>();
 	/** Created when first needed. */
-	readonly #homebound = new Map<Backend, Fifo<Waiter>>();
+	readonly #stickyQueues = new Map<Backend, Fifo<Waiter>>();
 	/** All queues, in the order in which requests leave them. */
-	#queues: readonly Fifo<Waiter>[] = [this.#triedBefore, this.#fresh];
+	#queues: readonly Fifo<Waiter>[] = [this.#retries, this.#fresh];
 	/** For the next event: a server has capacity, or a request has waited too long. */
 	readonly #wake: Alarm;
 
@@ -139,13 +139,13 @@ export class Dispatcher {
 	}
 
 	#queueFor(routing: Routing): Fifo<Waiter> {
-		const home = homeOf(routing);
-		if (home === undefined) return routing.tried.length > 0 ? this.#triedBefore : this.#fresh;
-		let queue = this.#homebound.get(home);
+		const sticky = stickyBackendOf(routing);
+		if (sticky === undefined) return routing.tried.length > 0 ? this.#retries : this.#fresh;
+		let queue = this.#stickyQueues.get(sticky);
 		if (queue === undefined) {
 			queue = new Fifo<Waiter>();
-			this.#homebound.set(home, queue);
-			this.#queues = [this.#triedBefore, ...this.#homebound.values(), this.#fresh];
+			this.#stickyQueues.set(sticky, queue);
+			this.#queues = [this.#retries, ...this.#stickyQueues.values(), this.#fresh];
 		}
 		return queue;
 	}
@@ -154,9 +154,9 @@ export class Dispatcher {
 		const nowUs = this.#ctx.monoUs();
 		this.#gate.nowUs = nowUs;
 		this.#gate.tried = routing.tried;
-		const home = homeOf(routing);
-		if (home !== undefined && !this.#gate.admits(home)) return undefined;
-		const chosen = home ?? this.#backends[this.#strategy.choose(this.#gate, routing.key)];
+		const sticky = stickyBackendOf(routing);
+		if (sticky !== undefined && !this.#gate.admits(sticky)) return undefined;
+		const chosen = sticky ?? this.#backends[this.#strategy.choose(this.#gate, routing.key)];
 		return chosen === undefined ? undefined : { backend: chosen, reservedUs: chosen.budget.reserve(nowUs) };
 	}
 
@@ -188,8 +188,8 @@ export class Dispatcher {
 	#nextCapacityUs(routing: Routing): number {
 		const { tried } = routing;
 		const nowUs = this.#ctx.monoUs();
-		const home = homeOf(routing);
-		if (home !== undefined) return nowUs + home.budget.waitUs(nowUs);
+		const sticky = stickyBackendOf(routing);
+		if (sticky !== undefined) return nowUs + sticky.budget.waitUs(nowUs);
 		let leastUs = Number.POSITIVE_INFINITY;
 		for (const backend of this.#backends) {
 			if (backend.isUsable && !tried.includes(backend)) leastUs = Math.min(leastUs, backend.budget.waitUs(nowUs));
@@ -199,6 +199,6 @@ export class Dispatcher {
 }
 
 /** The only server that this request can use now. */
-function homeOf({ home, tried }: Routing): Backend | undefined {
-	return home?.isUsable === true && !tried.includes(home) ? home : undefined;
+function stickyBackendOf({ sticky, tried }: Routing): Backend | undefined {
+	return sticky?.isUsable === true && !tried.includes(sticky) ? sticky : undefined;
 }

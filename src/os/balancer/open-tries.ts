@@ -17,26 +17,26 @@ export class OpenTries {
 	#oldest: OpenTry | null = null;
 	#newest: OpenTry | null = null;
 
-	add(one: OpenTry): void {
-		one.isOpen = true;
-		one.older = this.#newest;
-		if (this.#newest === null) this.#oldest = one;
-		else this.#newest.newer = one;
-		this.#newest = one;
+	add(openTry: OpenTry): void {
+		openTry.isOpen = true;
+		openTry.older = this.#newest;
+		if (this.#newest === null) this.#oldest = openTry;
+		else this.#newest.newer = openTry;
+		this.#newest = openTry;
 		this.size++;
 	}
 
 	/** Has no effect if the try was already removed. */
-	remove(one: OpenTry): void {
-		if (!one.isOpen) return;
-		const { older, newer } = one;
+	remove(openTry: OpenTry): void {
+		if (!openTry.isOpen) return;
+		const { older, newer } = openTry;
 		if (older === null) this.#oldest = newer;
 		else older.newer = newer;
 		if (newer === null) this.#newest = older;
 		else newer.older = older;
-		one.isOpen = false;
-		one.older = null;
-		one.newer = null;
+		openTry.isOpen = false;
+		openTry.older = null;
+		openTry.newer = null;
 		this.size--;
 	}
 

@@ -26,26 +26,26 @@ export class RetryBudget {
 	}
 
 	countRequest(nowUs: number): void {
-		const slot = this.#turnTo(nowUs);
+		const slot = this.#advanceTo(nowUs);
 		this.#requests[slot] = (this.#requests[slot] as number) + 1;
 		this.#requestSum++;
 	}
 
 	/** Uses one retry, if there is one left. */
 	tryRetry(nowUs: number): boolean {
-		const slot = this.#turnTo(nowUs);
+		const slot = this.#advanceTo(nowUs);
 		if (this.#retrySum >= this.#floor + this.#ratio * this.#requestSum) return false;
 		this.#retries[slot] = (this.#retries[slot] as number) + 1;
 		this.#retrySum++;
 		return true;
 	}
 
-	get retriesOfLate(): number {
+	get recentRetries(): number {
 		return this.#retrySum;
 	}
 
 	/** Removes slots older than ten seconds. @returns the slot of the present second */
-	#turnTo(nowUs: number): number {
+	#advanceTo(nowUs: number): number {
 		const second = Math.floor(nowUs / usPerSecond);
 		const passed = Math.min(slots, second - this.#second);
 		for (let step = 1; step <= passed; step++) {

@@ -14,13 +14,13 @@ export type StoredState = { readonly members: readonly Member[]; readonly stripe
 const roomFactor = 4;
 
 export interface CoordinatorState {
-	readonly fleet: DriveInventory;
-	readonly ledger: UnitTracker;
+	readonly inventory: DriveInventory;
+	readonly tracker: UnitTracker;
 	readonly placement: Placement;
 	/** Time of the last message of each node, on the coordinator's clock. */
 	readonly heardUs: number[];
 	/** Number of starts of each node, as last reported. */
-	readonly lives: number[];
+	readonly incarnations: number[];
 	/** Nodes whose reports must arrive before missing units are counted. */
 	readonly awaited: Set<number>;
 	/** Units that the next messages of a report should contain, by node and drive. */
@@ -35,22 +35,22 @@ export function createState(
 	{ members, stripes }: StoredState,
 ): CoordinatorState {
 	const { code, placement, permutations, unitsPerDrive, spread } = config;
-	const fleet = new DriveInventory(members, { spread, roomUnits: Math.ceil(unitsPerDrive * roomFactor) });
+	const inventory = new DriveInventory(members, { spread, roomUnits: Math.ceil(unitsPerDrive * roomFactor) });
 	return {
-		fleet,
-		ledger: new UnitTracker(fleet, code, stripes),
+		inventory,
+		tracker: new UnitTracker(inventory, code, stripes),
 		placement:
 			placement === "random"
-				? randomPlacement(fleet, code.units, ctx.random)
-				: copysetPlacement(fleet, code.units, permutations, ctx.random),
+				? randomPlacement(inventory, code.units, ctx.random)
+				: copysetPlacement(inventory, code.units, permutations, ctx.random),
 		heardUs: members.map(() => ctx.monoUs()),
-		lives: members.map(() => 1),
+		incarnations: members.map(() => 1),
 		awaited: new Set(),
 		expected: new Map(),
 		memberIndex: new Map(members.map(({ name }, member) => [name, member])),
 	};
 }
 
-export function memberAt({ fleet }: CoordinatorState, member: number): Member {
-	return fleet.members[member] as Member;
+export function memberAt({ inventory }: CoordinatorState, member: number): Member {
+	return inventory.members[member] as Member;
 }

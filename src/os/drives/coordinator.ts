@@ -23,7 +23,7 @@ import {
 	timers,
 } from "./protocol.ts";
 import { Repairs } from "./repairs.ts";
-import { Statements } from "./statements.ts";
+import { StatusReporter } from "./statements.ts";
 
 const statePath = "cluster";
 
@@ -47,7 +47,10 @@ class Coordinator {
 			return;
 		}
 		const state = yield* placeInitialUnits(this.#ctx, this.#config);
-		const written = yield* drive.put(statePath, { members: state.fleet.members, stripes: state.ledger.map.stripes });
+		const written = yield* drive.put(statePath, {
+			members: state.inventory.members,
+			stripes: state.tracker.map.stripes,
+		});
 		// After a restart it would place the units again, elsewhere.
 		if (!written.ok && written.error === "full") throw new Error(`${statePath}: full`);
 		yield* drive.sync();
@@ -61,14 +64,14 @@ class Coordinator {
 	}
 
 	ask(): string {
-		return this.#cluster?.statements.sentence() ?? "starting: asking the nodes for their drives";
+		return this.#cluster?.status.summary() ?? "starting: asking the nodes for their drives";
 	}
 
 	inspect(): Inspection {
 		const cluster = this.#cluster;
 		return cluster === null
 			? { state: "asking the nodes for their drives" }
-			: cluster.statements.inspection(this.#config.code, cluster.repairs.underWay);
+			: cluster.status.inspection(this.#config.code, cluster.repairs.inProgress);
 	}
 }
 
@@ -79,7 +82,7 @@ class Cluster {
 	readonly #state: CoordinatorState;
 	readonly #inventorySync: InventorySync;
 	readonly repairs: Repairs;
-	readonly statements: Statements;
+	readonly status: StatusReporter;
 	#isRecovering = false;
 
 	constructor(ctx: NodeContext, config: CoordinatorConfig, state: CoordinatorState) {
@@ -87,25 +90,25 @@ class Cluster {
 		this.#config = config;
 		this.#state = state;
 		this.repairs = new Repairs(ctx, config, state);
-		this.statements = new Statements(ctx, state);
+		this.status = new StatusReporter(ctx, state);
 		this.#inventorySync = new InventorySync(ctx, state, {
 			missing: (units, why) => this.#missing(units, why),
 			found: (unit, drive) => this.#recordPlace(unit, drive),
 			lostOrders: (member) => this.repairs.giveUpAt(member),
 		});
 		ctx.every(Math.ceil(config.patienceUs / 4), timers.watch, () => this.#watch());
-		ctx.every(config.sampleUs, timers.sample, () => this.statements.sample());
+		ctx.every(config.sampleUs, timers.sample, () => this.status.sample());
 	}
 
 	begin(): void {
-		this.statements.laidOut(this.#config.code);
-		this.statements.sample();
+		this.status.laidOut(this.#config.code);
+		this.status.sample();
 	}
 
 	/** After a crash of the coordinator: the places of units are unknown until the nodes report them. */
 	askAll(): void {
 		this.#isRecovering = true;
-		for (const [member, { name }] of this.#state.fleet.members.entries()) {
+		for (const [member, { name }] of this.#state.inventory.members.entries()) {
 			this.#state.awaited.add(member);
 			this.#ctx.send(name, messages.tell, null);
 		}
@@ -124,14 +127,14 @@ class Cluster {
 		this.#inventorySync.report(member, body);
 		if (!body.isLast || this.#state.awaited.size > 0) return;
 		if (this.#isRecovering) this.#countMissing();
-		this.#state.ledger.retry();
+		this.#state.tracker.retry();
 		this.repairs.dispatch();
 	}
 
 	rebuilt({ from, body }: Message<RebuiltBody>): void {
 		const member = this.#state.memberIndex.get(from);
 		if (member === undefined) return;
-		this.statements.moved(body.gigabytes);
+		this.status.moved(body.gigabytes);
 		this.repairs.answered(member, body, (unit, drive) => this.#recordPlace(unit, drive));
 		// A node that could not send a unit must report what it has. Repairs do not wait for this.
 		for (const name of body.deaf) this.#ctx.send(name, messages.tell, null);
@@ -141,40 +144,40 @@ class Cluster {
 	/** All nodes have reported or are considered dead: units that nobody reported are missing. */
 	#countMissing(): void {
 		this.#isRecovering = false;
-		const { ledger } = this.#state;
-		ledger.queueMissing(this.#ctx.monoUs());
-		const { lostStripes } = ledger.map;
-		if (lostStripes > 0) this.statements.loss([], lostStripes, "no node reported them after the coordinator restarted");
-		else this.statements.found(0);
+		const { tracker } = this.#state;
+		tracker.queueMissing(this.#ctx.monoUs());
+		const { lostStripes } = tracker.map;
+		if (lostStripes > 0) this.status.loss([], lostStripes, "no node reported them after the coordinator restarted");
+		else this.status.found(0);
 		this.repairs.dispatch();
 	}
 
 	/** Detects nodes that do not answer, and orders that no node reports. */
 	#watch(): void {
 		const nowUs = this.#ctx.monoUs();
-		const { fleet, ledger, heardUs, awaited } = this.#state;
-		for (const member of fleet.members.keys())
-			if (!fleet.isSilent(member) && nowUs - (heardUs[member] as number) >= this.#config.patienceUs)
+		const { inventory, tracker, heardUs, awaited } = this.#state;
+		for (const member of inventory.members.keys())
+			if (!inventory.isSilent(member) && nowUs - (heardUs[member] as number) >= this.#config.patienceUs)
 				this.#inventorySync.considerDead(member);
 		if (awaited.size === 0 && this.#isRecovering) this.#countMissing();
 		this.repairs.giveUpOverdue();
-		ledger.retry();
+		tracker.retry();
 		if (awaited.size === 0) this.repairs.dispatch();
 	}
 
 	#recordPlace(unit: number, drive: number): void {
-		const { ledger, awaited } = this.#state;
-		const lostBefore = ledger.map.lostStripes;
-		const tookUs = ledger.place(unit, drive, this.#ctx.monoUs());
-		if (ledger.map.lostStripes < lostBefore && awaited.size === 0) this.statements.found(1);
-		if (tookUs >= 0) this.statements.healed(tookUs);
+		const { tracker, awaited } = this.#state;
+		const lostBefore = tracker.map.lostStripes;
+		const tookUs = tracker.place(unit, drive, this.#ctx.monoUs());
+		if (tracker.map.lostStripes < lostBefore && awaited.size === 0) this.status.found(1);
+		if (tookUs >= 0) this.status.healed(tookUs);
 	}
 
 	#missing(units: readonly number[], why: string): void {
 		if (units.length === 0) return;
-		const lost = this.#state.ledger.removePlaces(units, this.#ctx.monoUs());
+		const lost = this.#state.tracker.removePlaces(units, this.#ctx.monoUs());
 		if (this.#state.awaited.size > 0) return;
-		if (lost.length > 0) this.statements.loss(lost, lost.length, why);
+		if (lost.length > 0) this.status.loss(lost, lost.length, why);
 		this.repairs.dispatch();
 	}
 }

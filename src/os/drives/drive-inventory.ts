@@ -31,7 +31,7 @@ export class DriveInventory {
 	readonly #first: readonly number[];
 	readonly #memberOf: Int32Array;
 	readonly #isDead: Uint8Array;
-	readonly #isShelved: Uint8Array;
+	readonly #isUnusedSpare: Uint8Array;
 	readonly #load: Int32Array;
 	readonly #isSilent: boolean[];
 	/** Number of the rack and region of each node. */
@@ -59,10 +59,10 @@ export class DriveInventory {
 		for (const [member, { drives }] of members.entries())
 			this.#memberOf.fill(member, first[member], (first[member] as number) + drives);
 		this.#isDead = new Uint8Array(count);
-		this.#isShelved = new Uint8Array(count);
+		this.#isUnusedSpare = new Uint8Array(count);
 		for (const [member, { drives, spares }] of members.entries()) {
 			const end = (first[member] as number) + drives;
-			this.#isShelved.fill(1, end - Math.min(spares, drives), end);
+			this.#isUnusedSpare.fill(1, end - Math.min(spares, drives), end);
 		}
 		this.#load = new Int32Array(count);
 		this.#isSilent = members.map(() => false);
@@ -120,13 +120,13 @@ export class DriveInventory {
 	kill(drive: number): void {
 		if (this.isDead(drive)) return;
 		this.#isDead[drive] = 1;
-		if (this.#isShelved[drive] === 0) this.#deadCount++;
+		if (this.#isUnusedSpare[drive] === 0) this.#deadCount++;
 	}
 
 	/** A spare replaces a failed drive. */
 	fit(drive: number): void {
-		if (this.#isShelved[drive] === 0) return;
-		this.#isShelved[drive] = 0;
+		if (this.#isUnusedSpare[drive] === 0) return;
+		this.#isUnusedSpare[drive] = 0;
 		this.#fittedCount++;
 	}
 
@@ -143,7 +143,9 @@ export class DriveInventory {
 	}
 
 	hasRoom(drive: number): boolean {
-		return this.#isDead[drive] === 0 && this.#isShelved[drive] === 0 && (this.#load[drive] as number) < this.#roomUnits;
+		return (
+			this.#isDead[drive] === 0 && this.#isUnusedSpare[drive] === 0 && (this.#load[drive] as number) < this.#roomUnits
+		);
 	}
 
 	/**

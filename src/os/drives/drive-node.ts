@@ -85,7 +85,7 @@ class DriveNode {
 	readonly #units: Set<number>[];
 	readonly #orders = new Fifo<RebuildOrder>();
 	/** Units that are being restored. */
-	readonly #making = new Set<number>();
+	readonly #rebuilding = new Set<number>();
 	readonly #outgoing: RepairBandwidth;
 	readonly #incoming: RepairBandwidth;
 	readonly #piece: Uint8Array;
@@ -157,7 +157,7 @@ class DriveNode {
 	rebuild({ body }: Message<RebuildBody>): void {
 		for (const order of body.orders) {
 			this.#orders.push(order);
-			this.#making.add(order.unit);
+			this.#rebuilding.add(order.unit);
 		}
 		while (this.#working < this.#config.streams && this.#orders.size > 0) this.#ctx.spawn(this.#work());
 	}
@@ -205,7 +205,7 @@ class DriveNode {
 			const gigabytes = pulls.reduce((sum, { pieces }) => sum + pieces, 0) * pieceGigabytes;
 			const deaf = pulls.flatMap(({ isWhole, source }) => (isWhole ? [] : [source.node]));
 			const rebuilt: RebuiltBody = { unit, drive, ok, gigabytes, deaf };
-			this.#making.delete(unit);
+			this.#rebuilding.delete(unit);
 			this.#ctx.send(this.#config.coordinator, messages.rebuilt, rebuilt);
 		}
 		this.#working--;
@@ -265,11 +265,11 @@ class DriveNode {
 	}
 
 	#sendHeartbeat(): void {
-		this.#spares.callForSpares();
+		this.#spares.orderReplacements();
 		const body: HeartbeatBody = {
 			dead: this.#failedDrives(),
 			fitted: this.#spares.fitted(),
-			making: [...this.#making],
+			making: [...this.#rebuilding],
 		};
 		this.#ctx.send(this.#config.coordinator, messages.heartbeat, body);
 	}

@@ -39,9 +39,9 @@ function* askUntilAnswered<Body>(ctx: NodeContext, to: string, name: string, bod
 }
 
 function* layOut(ctx: NodeContext, { code }: CoordinatorConfig, state: CoordinatorState): Task {
-	const { fleet, ledger, placement } = state;
-	const { stripes } = ledger.map;
-	const unitsOf: number[][] = Array.from({ length: fleet.count }, () => []);
+	const { inventory, tracker, placement } = state;
+	const { stripes } = tracker.map;
+	const unitsOf: number[][] = Array.from({ length: inventory.count }, () => []);
 	for (let stripe = 0; stripe < stripes; stripe++) {
 		// In several steps, so that the processor is never busy for too long.
 		if (stripe % stripesPerStep === 0) yield* ctx.compute(stripesPerStep);
@@ -49,11 +49,11 @@ function* layOut(ctx: NodeContext, { code }: CoordinatorConfig, state: Coordinat
 		if (drives === null) throw new Error(`there is no room for stripe ${stripe} of ${stripes}`);
 		for (const [index, drive] of drives.entries()) {
 			const unit = stripe * code.units + index;
-			ledger.place(unit, drive, ctx.monoUs());
+			tracker.place(unit, drive, ctx.monoUs());
 			(unitsOf[drive] as number[]).push(unit);
 		}
 	}
-	const stores = fleet.members.map((_, member) => fill(ctx, state, member, unitsOf));
+	const stores = inventory.members.map((_, member) => fill(ctx, state, member, unitsOf));
 	// All at the same time; the placement ends when the last node has finished.
 	const done = stores.map((store) => {
 		const signal = ctx.signal<null>();
@@ -74,7 +74,7 @@ function* fill(
 	let piece: [number, readonly number[]][] = [];
 	let numbers = 0;
 	for (let drive = 0; drive < driveCount; drive++) {
-		const units = unitsOf[state.fleet.driveAt(member, drive)] as readonly number[];
+		const units = unitsOf[state.inventory.driveAt(member, drive)] as readonly number[];
 		piece.push([drive, units]);
 		numbers += units.length + 2;
 		if (numbers < numbersMax && drive < driveCount - 1) continue;

@@ -29,21 +29,21 @@ export class InventorySync {
 	}
 
 	heartbeat(member: number, { dead, fitted }: HeartbeatBody): void {
-		const { fleet, heardUs } = this.#state;
+		const { inventory, heardUs } = this.#state;
 		heardUs[member] = this.#ctx.monoUs();
-		if (fleet.isSilent(member)) {
-			fleet.setSilent(member, false);
+		if (inventory.isSilent(member)) {
+			inventory.setSilent(member, false);
 			this.#ctx.send(memberAt(this.#state, member).name, messages.tell, null);
 		}
 		this.#drivesOf(member, dead, fitted);
 	}
 
 	report(member: number, body: ReportBody): void {
-		const { fleet, heardUs, lives, expected, awaited } = this.#state;
+		const { inventory, heardUs, incarnations, expected, awaited } = this.#state;
 		heardUs[member] = this.#ctx.monoUs();
-		fleet.setSilent(member, false);
-		if (lives[member] !== body.life) this.#listener.lostOrders(member);
-		lives[member] = body.life;
+		inventory.setSilent(member, false);
+		if (incarnations[member] !== body.life) this.#listener.lostOrders(member);
+		incarnations[member] = body.life;
 		this.#drivesOf(member, body.dead, body.fitted);
 		this.#compare(member, body);
 		if (!body.isLast) return;
@@ -53,24 +53,24 @@ export class InventorySync {
 
 	/** No message for too long: all its units count as missing until it reports them again. */
 	considerDead(member: number): void {
-		const { fleet, ledger, awaited } = this.#state;
-		fleet.setSilent(member, true);
+		const { inventory, tracker, awaited } = this.#state;
+		inventory.setSilent(member, true);
 		awaited.delete(member);
 		this.#listener.lostOrders(member);
 		this.#listener.missing(
-			ledger.map.unitsOn((drive) => fleet.memberOf(drive) === member),
+			tracker.map.unitsOn((drive) => inventory.memberOf(drive) === member),
 			`${memberAt(this.#state, member).name} did not answer for too long`,
 		);
 	}
 
 	#drivesOf(member: number, dead: readonly number[], fitted: readonly number[]): void {
-		const { fleet, ledger } = this.#state;
-		for (const number of fitted) fleet.fit(fleet.driveAt(member, number));
+		const { inventory, tracker } = this.#state;
+		for (const number of fitted) inventory.fit(inventory.driveAt(member, number));
 		for (const number of dead) {
-			const drive = fleet.driveAt(member, number);
-			if (fleet.isDead(drive)) continue;
-			fleet.kill(drive);
-			this.#listener.missing(ledger.map.unitsOnDrive(drive), `drive ${fleet.nameOf(drive)} failed`);
+			const drive = inventory.driveAt(member, number);
+			if (inventory.isDead(drive)) continue;
+			inventory.kill(drive);
+			this.#listener.missing(tracker.map.unitsOnDrive(drive), `drive ${inventory.nameOf(drive)} failed`);
 		}
 	}
 
@@ -79,7 +79,7 @@ export class InventorySync {
 	 * ones.
 	 */
 	#compare(member: number, { drives, isFirst }: ReportBody): void {
-		const { fleet, ledger } = this.#state;
+		const { inventory, tracker } = this.#state;
 		const expected = isFirst
 			? this.#expectedOf(member)
 			: (this.#state.expected.get(member) ?? new Map<number, Set<number>>());
@@ -87,13 +87,13 @@ export class InventorySync {
 		const surplus: number[] = [];
 		const missing: number[] = [];
 		for (const [number, units] of drives) {
-			const drive = fleet.driveAt(member, number);
+			const drive = inventory.driveAt(member, number);
 			const here = expected.get(drive) ?? new Set<number>();
 			for (const unit of units) {
-				const holder = ledger.map.holderOf(unit);
+				const holder = tracker.map.holderOf(unit);
 				if (holder === drive) here.delete(unit);
-				else if (holder < 0 && !fleet.isDead(drive)) this.#listener.found(unit, drive);
-				else if (ledger.map.isWhole(ledger.map.stripeOf(unit))) surplus.push(unit);
+				else if (holder < 0 && !inventory.isDead(drive)) this.#listener.found(unit, drive);
+				else if (tracker.map.isWhole(tracker.map.stripeOf(unit))) surplus.push(unit);
 			}
 			missing.push(...here);
 		}
@@ -103,10 +103,10 @@ export class InventorySync {
 	}
 
 	#expectedOf(member: number): Map<number, Set<number>> {
-		const { fleet, ledger } = this.#state;
+		const { inventory, tracker } = this.#state;
 		const expected = new Map<number, Set<number>>();
-		for (const unit of ledger.map.unitsOn((drive) => fleet.memberOf(drive) === member)) {
-			const drive = ledger.map.holderOf(unit);
+		for (const unit of tracker.map.unitsOn((drive) => inventory.memberOf(drive) === member)) {
+			const drive = tracker.map.holderOf(unit);
 			const units = expected.get(drive);
 			if (units === undefined) expected.set(drive, new Set([unit]));
 			else units.add(unit);

@@ -17,19 +17,19 @@ export interface Placement {
 	readonly sets: number;
 }
 
-export function randomPlacement(fleet: DriveInventory, units: number, chooser: Chooser): Placement {
+export function randomPlacement(inventory: DriveInventory, units: number, chooser: Chooser): Placement {
 	return {
 		sets: 0,
 		place() {
 			const drives: number[] = [];
 			while (drives.length < units) {
-				const drive = fleet.choose(drives, chooser);
+				const drive = inventory.choose(drives, chooser);
 				if (drive < 0) return null;
 				drives.push(drive);
 			}
 			return drives;
 		},
-		replace: (others) => fleet.choose(others, chooser),
+		replace: (others) => inventory.choose(others, chooser),
 	};
 }
 
@@ -37,12 +37,12 @@ export function randomPlacement(fleet: DriveInventory, units: number, chooser: C
 const replacementsMax = 100_000;
 
 export function copysetPlacement(
-	fleet: DriveInventory,
+	inventory: DriveInventory,
 	units: number,
 	permutations: number,
 	chooser: Chooser,
 ): Placement {
-	const sets = Array.from({ length: permutations }, () => deal(fleet, units, chooser)).flat();
+	const sets = Array.from({ length: permutations }, () => deal(inventory, units, chooser)).flat();
 	/**
 	 * Replacements by the remaining drives of a set. All stripes of a set get the same one, so that no new set is
 	 * created.
@@ -54,15 +54,16 @@ export function copysetPlacement(
 		place() {
 			for (let tries = 0; tries < sets.length; tries++) {
 				const set = sets[next++ % sets.length] as readonly number[];
-				if (set.every((drive) => fleet.hasRoom(drive))) return set;
+				if (set.every((drive) => inventory.hasRoom(drive))) return set;
 			}
 			return null;
 		},
 		replace(others) {
 			const key = [...others].sort((a, b) => a - b).join();
 			const known = replacements.get(key);
-			if (known !== undefined && fleet.hasRoom(known) && !fleet.isSilent(fleet.memberOf(known))) return known;
-			const drive = fleet.choose(others, chooser);
+			if (known !== undefined && inventory.hasRoom(known) && !inventory.isSilent(inventory.memberOf(known)))
+				return known;
+			const drive = inventory.choose(others, chooser);
 			if (replacements.size >= replacementsMax) replacements.delete(replacements.keys().next().value as string);
 			replacements.set(key, drive);
 			return drive;
@@ -74,21 +75,21 @@ export function copysetPlacement(
  * Divides the drives into sets once; some drives can be left over. For the last sets there are few nodes to choose
  * from. A set that is less spread than the first one is not used.
  */
-function deal(fleet: DriveInventory, units: number, chooser: Chooser): number[][] {
-	const left = fleet.members.map(({ drives }, member) =>
+function deal(inventory: DriveInventory, units: number, chooser: Chooser): number[][] {
+	const left = inventory.members.map(({ drives }, member) =>
 		shuffled(
-			Array.from({ length: drives }, (_, drive) => fleet.driveAt(member, drive)).filter((drive) =>
-				fleet.hasRoom(drive),
+			Array.from({ length: drives }, (_, drive) => inventory.driveAt(member, drive)).filter((drive) =>
+				inventory.hasRoom(drive),
 			),
 			chooser,
 		),
 	);
-	let count = fleet.bayCount;
+	let count = inventory.bayCount;
 	const sets: number[][] = [];
 	while (count >= units) {
 		const set: number[] = [];
 		while (set.length < units) {
-			const candidates = fleet.farthest(set, (member) => (left[member] as number[]).length > 0);
+			const candidates = inventory.farthest(set, (member) => (left[member] as number[]).length > 0);
 			// Take drives from the nodes with the most left; otherwise the last sets would all be on the same node.
 			const most = Math.max(...candidates.map((member) => (left[member] as number[]).length));
 			const fullest = candidates.filter((member) => (left[member] as number[]).length === most);
@@ -96,7 +97,7 @@ function deal(fleet: DriveInventory, units: number, chooser: Chooser): number[][
 			set.push((left[member] as number[]).pop() as number);
 		}
 		count -= units;
-		if (sets.length === 0 || fleet.crowding(set) === fleet.crowding(sets[0] as number[])) sets.push(set);
+		if (sets.length === 0 || inventory.crowding(set) === inventory.crowding(sets[0] as number[])) sets.push(set);
 	}
 	return shuffled(sets, chooser);
 }

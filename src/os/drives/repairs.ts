@@ -26,30 +26,30 @@ export class Repairs {
 		this.#state = state;
 	}
 
-	get underWay(): number {
+	get inProgress(): number {
 		return this.#orders.size;
 	}
 
 	/** Gives as many orders as the nodes can process at a time. */
 	dispatch(): void {
 		if (!this.#config.repair) return;
-		const { fleet, ledger, placement } = this.#state;
+		const { inventory, tracker, placement } = this.#state;
 		const ordersFor = new Map<string, RebuildOrder[]>();
-		const ordersMax = this.#config.streams * (fleet.members.length - fleet.silentCount);
+		const ordersMax = this.#config.streams * (inventory.members.length - inventory.silentCount);
 		while (this.#orders.size < ordersMax) {
-			const stripe = ledger.takeUrgent();
+			const stripe = tracker.takeUrgent();
 			if (stripe === undefined) break;
-			const units = ledger.map.unitsOf(stripe);
-			const drive = placement.replace(units.map((unit) => ledger.map.holderOf(unit)));
+			const units = tracker.map.unitsOf(stripe);
+			const drive = placement.replace(units.map((unit) => tracker.map.holderOf(unit)));
 			if (drive < 0) {
-				ledger.release(stripe, true);
+				tracker.release(stripe, true);
 				continue;
 			}
-			const unit = ledger.map.missingUnit(stripe);
-			this.#orders.set(unit, { drive, untilUs: this.#patience() });
-			fleet.loaded(drive, 1);
-			const { name } = memberAt(this.#state, fleet.memberOf(drive));
-			const order: RebuildOrder = { unit, drive: fleet.numberOf(drive), sources: this.#sources(units) };
+			const unit = tracker.map.missingUnit(stripe);
+			this.#orders.set(unit, { drive, untilUs: this.#deadlineUs() });
+			inventory.loaded(drive, 1);
+			const { name } = memberAt(this.#state, inventory.memberOf(drive));
+			const order: RebuildOrder = { unit, drive: inventory.numberOf(drive), sources: this.#sources(units) };
 			const orders = ordersFor.get(name);
 			if (orders === undefined) ordersFor.set(name, [order]);
 			else orders.push(order);
@@ -61,7 +61,8 @@ export class Repairs {
 	reported(member: number, units: readonly number[]): void {
 		for (const unit of units) {
 			const order = this.#orders.get(unit);
-			if (order !== undefined && this.#state.fleet.memberOf(order.drive) === member) order.untilUs = this.#patience();
+			if (order !== undefined && this.#state.inventory.memberOf(order.drive) === member)
+				order.untilUs = this.#deadlineUs();
 		}
 	}
 
@@ -71,19 +72,19 @@ export class Repairs {
 		{ unit, drive: number, ok }: RebuiltBody,
 		recordPlace: (unit: number, drive: number) => void,
 	): void {
-		const { fleet, ledger } = this.#state;
-		const drive = fleet.driveAt(member, number);
+		const { inventory, tracker } = this.#state;
+		const drive = inventory.driveAt(member, number);
 		const isOrdered = this.#orders.get(unit)?.drive === drive;
-		const stripe = ledger.map.stripeOf(unit);
+		const stripe = tracker.map.stripeOf(unit);
 		if (isOrdered) {
 			this.#orders.delete(unit);
-			fleet.loaded(drive, -1);
+			inventory.loaded(drive, -1);
 		}
-		const isWanted = ok && ledger.map.holderOf(unit) < 0 && !fleet.isDead(drive) && !fleet.isSilent(member);
+		const isWanted = ok && tracker.map.holderOf(unit) < 0 && !inventory.isDead(drive) && !inventory.isSilent(member);
 		if (isWanted) recordPlace(unit, drive);
-		else if (ok && ledger.map.isWhole(stripe))
+		else if (ok && tracker.map.isWhole(stripe))
 			this.#ctx.send(memberAt(this.#state, member).name, messages.drop, { units: [unit] });
-		if (isOrdered) ledger.release(stripe, !isWanted);
+		if (isOrdered) tracker.release(stripe, !isWanted);
 	}
 
 	giveUpOverdue(): void {
@@ -93,27 +94,27 @@ export class Repairs {
 
 	giveUpAt(member: number): void {
 		for (const [unit, order] of this.#orders)
-			if (this.#state.fleet.memberOf(order.drive) === member) this.#giveUp(unit, order);
+			if (this.#state.inventory.memberOf(order.drive) === member) this.#giveUp(unit, order);
 	}
 
 	#giveUp(unit: number, { drive }: Repair): void {
-		const { fleet, ledger } = this.#state;
+		const { inventory, tracker } = this.#state;
 		this.#orders.delete(unit);
-		fleet.loaded(drive, -1);
-		ledger.release(ledger.map.stripeOf(unit), true);
+		inventory.loaded(drive, -1);
+		tracker.release(tracker.map.stripeOf(unit), true);
 	}
 
-	#patience(): number {
+	#deadlineUs(): number {
 		return this.#ctx.monoUs() + this.#config.repairTimeoutUs;
 	}
 
 	#sources(units: readonly number[]): RebuildOrder["sources"] {
-		const { fleet, ledger } = this.#state;
+		const { inventory, tracker } = this.#state;
 		const { needed } = this.#config.code;
 		const chosen = units.length === needed ? units : this.#ctx.random.shuffle(units).slice(0, needed);
 		return chosen.map((unit) => {
-			const drive = ledger.map.holderOf(unit);
-			return { node: memberAt(this.#state, fleet.memberOf(drive)).name, drive: fleet.numberOf(drive), unit };
+			const drive = tracker.map.holderOf(unit);
+			return { node: memberAt(this.#state, inventory.memberOf(drive)).name, drive: inventory.numberOf(drive), unit };
 		});
 	}
 }

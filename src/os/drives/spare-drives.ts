@@ -14,7 +14,7 @@ export class SpareDrives {
 	readonly #replaceAfterUs: number;
 	readonly #driveCount: number;
 	#replacing = 0;
-	readonly #inHand = new Set<number>();
+	readonly #fitting = new Set<number>();
 
 	constructor(ctx: NodeContext, { spares, replaceAfterUs }: DriveNodeConfig) {
 		this.#ctx = ctx;
@@ -38,7 +38,7 @@ export class SpareDrives {
 	}
 
 	/** Orders a replacement for each failed drive, while there are spares. It is done some time later. */
-	callForSpares(): void {
+	orderReplacements(): void {
 		const living = this.#living();
 		const fitted = living.filter((drive) => this.#isFitted(drive)).length;
 		let serving = fitted;
@@ -52,12 +52,12 @@ export class SpareDrives {
 
 	/** Uses the first working spare that is not being used already. */
 	*#replace(): Task {
-		const spare = this.#living().find((drive) => !this.#isFitted(drive) && !this.#inHand.has(drive));
+		const spare = this.#living().find((drive) => !this.#isFitted(drive) && !this.#fitting.has(drive));
 		if (spare !== undefined) {
-			this.#inHand.add(spare);
+			this.#fitting.add(spare);
 			yield* this.#drive(spare).put(fittedMark, true);
 			yield* this.#drive(spare).sync();
-			this.#inHand.delete(spare);
+			this.#fitting.delete(spare);
 		}
 		// Not earlier: without the mark, the failed drive still counts as not replaced.
 		this.#replacing--;

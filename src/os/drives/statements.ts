@@ -14,11 +14,11 @@ const hourUs = 3_600_000_000;
 /** Maximum number of stripes in a fact about a loss. */
 const namedMax = 20;
 
-export class Statements {
+export class StatusReporter {
 	readonly #ctx: NodeContext;
 	readonly #state: CoordinatorState;
 	#movedGigabytes = 0;
-	#movedInAllGigabytes = 0;
+	#movedTotalGigabytes = 0;
 
 	constructor(ctx: NodeContext, state: CoordinatorState) {
 		this.#ctx = ctx;
@@ -27,14 +27,14 @@ export class Statements {
 
 	moved(gigabytes: number): void {
 		this.#movedGigabytes += gigabytes;
-		this.#movedInAllGigabytes += gigabytes;
+		this.#movedTotalGigabytes += gigabytes;
 	}
 
 	laidOut({ units, needed }: RedundancyScheme): void {
-		const { fleet, ledger, placement } = this.#state;
+		const { inventory, tracker, placement } = this.#state;
 		this.#ctx.fact(stripesPlaced, {
-			drives: fleet.bayCount,
-			stripes: ledger.map.stripes,
+			drives: inventory.bayCount,
+			stripes: tracker.map.stripes,
 			units,
 			needed,
 			sets: placement.sets,
@@ -42,13 +42,13 @@ export class Statements {
 	}
 
 	loss(stripes: readonly number[], count: number, why: string): void {
-		const total = this.#state.ledger.map.lostStripes;
+		const total = this.#state.tracker.map.lostStripes;
 		this.#ctx.fact(stripesLost, { key: why, why, count, total, stripes: stripes.slice(0, namedMax) });
 		this.#ctx.measure(measures.lost, total);
 	}
 
 	found(count: number): void {
-		const total = this.#state.ledger.map.lostStripes;
+		const total = this.#state.tracker.map.lostStripes;
 		this.#ctx.fact(stripesFound, { count, total });
 		this.#ctx.measure(measures.lost, total);
 	}
@@ -58,18 +58,18 @@ export class Statements {
 	}
 
 	sample(): void {
-		const { fleet, ledger, awaited } = this.#state;
+		const { inventory, tracker, awaited } = this.#state;
 		if (awaited.size > 0) return;
-		const { map } = ledger;
+		const { map } = tracker;
 		const moved = Math.round(this.#movedGigabytes);
 		this.#movedGigabytes = 0;
 		const sample: FactValue<typeof stateSampled> = {
 			key: String(this.#ctx.wallUs()).padStart(16, "0"),
 			day: Math.round(this.#ctx.wallUs() / (24 * hourUs)),
-			drives: fleet.bayCount,
-			dead: fleet.deadCount,
-			replaced: fleet.fittedCount,
-			silent: fleet.silentCount,
+			drives: inventory.bayCount,
+			dead: inventory.deadCount,
+			replaced: inventory.fittedCount,
+			silent: inventory.silentCount,
 			stripes: map.stripes,
 			missing: map.missingStripes,
 			lost: map.lostStripes,
@@ -83,28 +83,28 @@ export class Statements {
 		this.#ctx.measure(measures.moved, moved);
 	}
 
-	sentence(): string {
-		const { fleet, ledger } = this.#state;
-		const { missingStripes, stripes, lostStripes } = ledger.map;
-		const replaced = fleet.fittedCount > 0 ? `, ${fleet.fittedCount} replaced` : "";
-		return `${fleet.deadCount} of ${fleet.bayCount} drives failed${replaced}; ${formatCount(fleet.silentCount, "node does", "nodes do")} not answer; ${missingStripes} of ${stripes} stripes miss units, ${lostStripes} are lost`;
+	summary(): string {
+		const { inventory, tracker } = this.#state;
+		const { missingStripes, stripes, lostStripes } = tracker.map;
+		const replaced = inventory.fittedCount > 0 ? `, ${inventory.fittedCount} replaced` : "";
+		return `${inventory.deadCount} of ${inventory.bayCount} drives failed${replaced}; ${formatCount(inventory.silentCount, "node does", "nodes do")} not answer; ${missingStripes} of ${stripes} stripes miss units, ${lostStripes} are lost`;
 	}
 
 	inspection({ units, needed }: RedundancyScheme, unitsBeingMade: number): Inspection {
-		const { fleet, ledger, placement, awaited } = this.#state;
+		const { inventory, tracker, placement, awaited } = this.#state;
 		return {
 			state: awaited.size > 0 ? "asking the nodes for their units" : "running",
-			drives: fleet.bayCount,
-			dead: fleet.deadCount,
-			replaced: fleet.fittedCount,
-			silentMachines: fleet.silentCount,
+			drives: inventory.bayCount,
+			dead: inventory.deadCount,
+			replaced: inventory.fittedCount,
+			silentMachines: inventory.silentCount,
 			code: `${needed} of ${units}`,
 			sets: placement.sets,
-			stripes: ledger.map.stripes,
-			stripesMissingUnits: ledger.map.missingStripes,
-			stripesLost: ledger.map.lostStripes,
+			stripes: tracker.map.stripes,
+			stripesMissingUnits: tracker.map.missingStripes,
+			stripesLost: tracker.map.lostStripes,
 			unitsBeingMade,
-			movedGigabytes: Math.round(this.#movedInAllGigabytes),
+			movedGigabytes: Math.round(this.#movedTotalGigabytes),
 		};
 	}
 }

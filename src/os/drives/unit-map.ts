@@ -72,11 +72,11 @@ export class UnitMap {
 	}
 
 	/** Units on these drives, in ascending order. */
-	unitsOn(isIt: (drive: number) => boolean): number[] {
+	unitsOn(matches: (drive: number) => boolean): number[] {
 		const units: number[] = [];
 		for (let unit = 0; unit < this.#holder.length; unit++) {
 			const drive = this.#holder[unit] as number;
-			if (drive !== nowhere && isIt(drive)) units.push(unit);
+			if (drive !== nowhere && matches(drive)) units.push(unit);
 		}
 		return units;
 	}

@@ -10,17 +10,17 @@ import { UnitMap } from "./unit-map.ts";
 
 export class UnitTracker {
 	readonly map: UnitMap;
-	readonly #fleet: DriveInventory;
+	readonly #inventory: DriveInventory;
 	readonly #queue: RepairQueue;
 	/** Since when units of a stripe are missing, on the coordinator's clock; -1: none is missing. */
 	readonly #missingSinceUs: Float64Array;
 	/** Stripes with a repair in progress. */
 	readonly #isBusy: Uint8Array;
 	/** Stripes whose repair failed; they are queued again by `retry`. */
-	#later: number[] = [];
+	#deferred: number[] = [];
 
-	constructor(fleet: DriveInventory, code: RedundancyScheme, stripes: number) {
-		this.#fleet = fleet;
+	constructor(inventory: DriveInventory, code: RedundancyScheme, stripes: number) {
+		this.#inventory = inventory;
 		this.map = new UnitMap(code, stripes);
 		this.#queue = new RepairQueue(stripes, code.units - code.needed);
 		this.#missingSinceUs = new Float64Array(stripes).fill(-1);
@@ -34,9 +34,9 @@ export class UnitTracker {
 	place(unit: number, drive: number, nowUs: number): number {
 		const stripe = this.map.stripeOf(unit);
 		this.map.set(unit, drive);
-		this.#fleet.loaded(drive, 1);
+		this.#inventory.loaded(drive, 1);
 		if (!this.map.isWhole(stripe)) {
-			this.#want(stripe);
+			this.#enqueue(stripe);
 			return -1;
 		}
 		const sinceUs = this.#missingSinceUs[stripe] as number;
@@ -50,11 +50,11 @@ export class UnitTracker {
 		for (const unit of units) {
 			const stripe = this.map.stripeOf(unit);
 			const wasLost = this.map.isLost(stripe);
-			this.#fleet.loaded(this.map.holderOf(unit), -1);
+			this.#inventory.loaded(this.map.holderOf(unit), -1);
 			this.map.clear(unit);
 			if ((this.#missingSinceUs[stripe] as number) < 0) this.#missingSinceUs[stripe] = nowUs;
 			if (this.map.isLost(stripe) && !wasLost) lost.push(stripe);
-			this.#want(stripe);
+			this.#enqueue(stripe);
 		}
 		return lost;
 	}
@@ -64,7 +64,7 @@ export class UnitTracker {
 		for (let stripe = 0; stripe < this.map.stripes; stripe++) {
 			if (this.map.isWhole(stripe)) continue;
 			this.#missingSinceUs[stripe] = nowUs;
-			this.#want(stripe);
+			this.#enqueue(stripe);
 		}
 	}
 
@@ -79,19 +79,19 @@ export class UnitTracker {
 	}
 
 	/** The repair has ended. @param inVain it failed: the stripe waits until `retry` */
-	release(stripe: number, inVain: boolean): void {
+	release(stripe: number, hasFailed: boolean): void {
 		this.#isBusy[stripe] = 0;
-		if (inVain) this.#later.push(stripe);
-		else this.#want(stripe);
+		if (hasFailed) this.#deferred.push(stripe);
+		else this.#enqueue(stripe);
 	}
 
 	retry(): void {
-		const stripes = this.#later;
-		this.#later = [];
-		for (const stripe of stripes) this.#want(stripe);
+		const stripes = this.#deferred;
+		this.#deferred = [];
+		for (const stripe of stripes) this.#enqueue(stripe);
 	}
 
-	#want(stripe: number): void {
+	#enqueue(stripe: number): void {
 		const spare = this.map.spare(stripe);
 		if (spare >= 0 && !this.map.isWhole(stripe) && this.#isBusy[stripe] === 0) this.#queue.add(stripe, spare);
 	}

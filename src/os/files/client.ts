@@ -26,7 +26,7 @@ import type {
 	Whereabouts,
 } from "./contract.ts";
 import { changeBegun, changeEnded, openingBegun, openingEnded } from "./fact-names.ts";
-import { folderOf, whyNotPath } from "./names.ts";
+import { folderOf, pathError } from "./names.ts";
 import { doubtMessage, haveMessage, readMessage, writeMessage } from "./protocol.ts";
 import { type BlockRecord, type FileRecord, keys, layoutOf, type MachineState, type UsageRecord } from "./records.ts";
 
@@ -112,8 +112,8 @@ export class FilesClient {
 		path: string | null,
 		act: () => Task<FilesResult<Value>>,
 	): Task<FilesResult<Value>> {
-		const whyNot = path === null ? null : whyNotPath(path);
-		if (whyNot !== null) return refuse("badName", whyNot);
+		const error = path === null ? null : pathError(path);
+		if (error !== null) return refuse("badName", error);
 		const span = this.#ctx.startSpan(spanName);
 		const result = yield* act();
 		span.finish(

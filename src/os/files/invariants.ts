@@ -24,9 +24,9 @@ import { parsePart, partName } from "./records.ts";
 
 type SavedBlock = FactValue<typeof changeEnded>["blocks"][number];
 
-interface Guarded {
+interface TrackedBlock {
 	readonly change: Change;
-	readonly told: SavedBlock;
+	readonly saved: SavedBlock;
 	readonly shards: number;
 	/** Number of copies that can be destroyed without loss. */
 	spare: number;
@@ -47,7 +47,7 @@ const nothingOpened = "no file was opened";
 function noneLost(): InvariantFold {
 	const history = new History();
 	const copies = new Copies();
-	const guarded = new Map<string, Guarded>();
+	const trackedBlocks = new Map<string, TrackedBlock>();
 	let isAnySaved = false;
 
 	/** For a copied block its copies, for a coded one its different shards. */
@@ -59,38 +59,38 @@ function noneLost(): InvariantFold {
 	}
 
 	function onSaved(change: Change, { blocks }: FactValue<typeof changeEnded>): void {
-		for (const told of blocks) {
-			const shards = shardsOf(told);
-			const spare = units(told.block, shards) - told.needed;
-			guarded.set(told.block, { change, told, shards, spare, destroyed: 0, isExcused: spare < 0 });
+		for (const saved of blocks) {
+			const shards = shardsOf(saved);
+			const spare = units(saved.block, shards) - saved.needed;
+			trackedBlocks.set(saved.block, { change, saved, shards, spare, destroyed: 0, isExcused: spare < 0 });
 		}
 	}
 
 	function onCopy({ kind, block, what }: CopyEvent): string | null {
-		const guard = guarded.get(block);
-		if (guard === undefined || guard.isExcused) return null;
-		const standing = units(block, guard.shards);
+		const tracked = trackedBlocks.get(block);
+		if (tracked === undefined || tracked.isExcused) return null;
+		const remaining = units(block, tracked.shards);
 		if (kind === "held") {
-			if (standing >= guard.told.wanted) {
-				guard.destroyed = 0;
-				guard.spare = guard.told.wanted - guard.told.needed;
+			if (remaining >= tracked.saved.wanted) {
+				tracked.destroyed = 0;
+				tracked.spare = tracked.saved.wanted - tracked.saved.needed;
 			}
 			return null;
 		}
-		if (kind === "destroyed") guard.destroyed++;
-		return standing >= guard.told.needed
+		if (kind === "destroyed") tracked.destroyed++;
+		return remaining >= tracked.saved.needed
 			? null
 			: judge(
-					guard,
-					`${standing} of ${guard.told.needed} needed parts ${standing === 1 ? "is" : "are"} left after: ${what}`,
+					tracked,
+					`${remaining} of ${tracked.saved.needed} needed parts ${remaining === 1 ? "is" : "are"} left after: ${what}`,
 				);
 	}
 
-	function judge(guard: Guarded, what: string): string | null {
-		if (guard.isExcused) return null;
-		guard.isExcused = guard.destroyed > guard.spare;
-		if (guard.isExcused || !history.counts(guard.change)) return null;
-		return `block ${guard.told.block} of ${guard.change.path} is lost, although only ${formatCount(guard.destroyed, "copy was", "copies were")} destroyed and it tolerates ${guard.spare}: ${what}`;
+	function judge(tracked: TrackedBlock, what: string): string | null {
+		if (tracked.isExcused) return null;
+		tracked.isExcused = tracked.destroyed > tracked.spare;
+		if (tracked.isExcused || !history.counts(tracked.change)) return null;
+		return `block ${tracked.saved.block} of ${tracked.change.path} is lost, although only ${formatCount(tracked.destroyed, "copy was", "copies were")} destroyed and it tolerates ${tracked.spare}: ${what}`;
 	}
 
 	return {
@@ -102,14 +102,14 @@ function noneLost(): InvariantFold {
 				onSaved(answered, fact.value);
 			}
 			for (const event of copies.onFact(fact)) {
-				const breach = onCopy(event);
-				if (breach !== null) return breach;
+				const violation = onCopy(event);
+				if (violation !== null) return violation;
 			}
 			const declared = declaredLost(fact);
 			for (const block of declared) {
-				const guard = guarded.get(block);
-				const breach = guard === undefined ? null : judge(guard, `${fact.node} reported it as lost`);
-				if (breach !== null) return breach;
+				const tracked = trackedBlocks.get(block);
+				const violation = tracked === undefined ? null : judge(tracked, `${fact.node} reported it as lost`);
+				if (violation !== null) return violation;
 			}
 			return null;
 		},
@@ -119,8 +119,8 @@ function noneLost(): InvariantFold {
 function declaredLost(fact: Fact): readonly string[] {
 	if (isFact(fact, openingEnded)) return fact.value.lost;
 	if (!isFact(fact, blockStated)) return [];
-	const told: FactValue<typeof blockStated> = fact.value;
-	return "state" in told && told.state === "lost" ? [told.key] : [];
+	const health: FactValue<typeof blockStated> = fact.value;
+	return "state" in health && health.state === "lost" ? [health.key] : [];
 }
 
 /**
@@ -139,12 +139,12 @@ function acknowledgedStands(): InvariantFold {
 			const { outcome, blocks, spare } = fact.value;
 			if (outcome !== "done") return null;
 			isAnySaved = true;
-			for (const { block, needed, wanted, copies: told } of blocks) {
-				const stood = told.filter(([machine, part, copy]) => copies.everStood(machine, part, copy));
-				const units = needed === 1 ? stood.length : new Set(stood.map(([, part]) => parsePart(part)?.shard)).size;
-				const least = needed + Math.min(spare, wanted - needed);
-				if (units < least)
-					return `${change.path} was acknowledged with ${formatCount(units, "copy", "copies")} of block ${block} on synced drives, expected at least ${least}`;
+			for (const { block, needed, wanted, copies: listed } of blocks) {
+				const synced = listed.filter(([machine, part, copy]) => copies.wasEverSynced(machine, part, copy));
+				const units = needed === 1 ? synced.length : new Set(synced.map(([, part]) => parsePart(part)?.shard)).size;
+				const minimum = needed + Math.min(spare, wanted - needed);
+				if (units < minimum)
+					return `${change.path} was acknowledged with ${formatCount(units, "copy", "copies")} of block ${block} on synced drives, expected at least ${minimum}`;
 			}
 			return null;
 		},

@@ -8,7 +8,7 @@ function isControl(character: string): boolean {
 }
 
 /** @returns what is wrong with a path, or null */
-export function whyNotPath(path: unknown): string | null {
+export function pathError(path: unknown): string | null {
 	if (typeof path !== "string" || path === "") return "the name of the file is empty";
 	if (path.length > pathLengthMax) return `the name has ${path.length} characters; the maximum is ${pathLengthMax}`;
 	if ([...path].some(isControl)) return "the name contains a control character";

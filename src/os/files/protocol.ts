@@ -39,7 +39,7 @@ export type WriteRequest = {
 	/** How long to wait for each of them. */
 	readonly hopUs: number;
 };
-export type Fate =
+export type WriteStatus =
 	/** The packet has arrived and is correct. */
 	| { readonly kind: "taken" }
 	/** The whole part is on a synced drive. */
@@ -47,7 +47,7 @@ export type Fate =
 	/** `silent`: no answer from this node or an earlier one. `broken`: its drive failed. */
 	| { readonly kind: "full" | "corrupt" | "silent" | "broken" | "refused" };
 /** One result for each node of the pipeline, starting with the receiver. */
-export type WriteReply = { readonly fates: readonly Fate[] };
+export type WriteReply = { readonly fates: readonly WriteStatus[] };
 
 export type HaveRequest = { readonly part: string };
 /** `packets`: number of packets from the first one on, without a gap. */
@@ -74,7 +74,7 @@ export type Report = {
 	readonly losses: readonly (readonly [part: string, copy: number, why: string])[];
 };
 export const lossParts: PartsOf<Report["losses"][number]> = ["part", "copy", "why"];
-export type Beat = {
+export type Heartbeat = {
 	readonly incarnation: number;
 	/** Number of the heartbeat since the start of the node. */
 	readonly number: number;

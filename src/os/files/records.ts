@@ -14,8 +14,8 @@ const root = "files/";
 /** Keys of the store; a prefix ends with a slash. */
 export const keys = {
 	settings: `${root}settings`,
-	chair: `${root}chair`,
-	chairBeat: `${root}chair-beat`,
+	leader: `${root}chair`,
+	leaderHeartbeat: `${root}chair-beat`,
 	rebalance: `${root}rebalance`,
 	client: `${root}client`,
 	names: `${root}name/`,

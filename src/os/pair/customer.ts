@@ -74,15 +74,15 @@ class Customer {
 		this.#servers = config.prefers === 1 ? servers : servers.reverse();
 	}
 
-	*live(): Task {
+	*run(): Task {
 		while (yield* think(this.#ctx, this.#config, thinkTimer)) {
 			const order = `${this.#ctx.self.name}#${this.#ctx.incarnation}.${++this.#ordered}`;
 			const span = this.#ctx.startSpan(orderSpan);
-			const told = yield* this.#order(order);
-			span.finish(told === null ? "error" : "ok");
-			if (told === null) continue;
+			const acknowledgement = yield* this.#order(order);
+			span.finish(acknowledgement === null ? "error" : "ok");
+			if (acknowledgement === null) continue;
 			this.#acknowledged++;
-			this.#ctx.fact(orderAcknowledged, told);
+			this.#ctx.fact(orderAcknowledged, acknowledgement);
 		}
 	}
 
@@ -114,6 +114,6 @@ export const customerDefinition: ServiceDefinition = {
 	configure,
 	start(ctx, config: CustomerConfig): Service {
 		const customer = new Customer(ctx, config);
-		return { boot: () => customer.live(), inspect: () => customer.inspect() };
+		return { boot: () => customer.run(), inspect: () => customer.inspect() };
 	},
 };

@@ -31,7 +31,7 @@ import { type Content, recordWritten, writeRefused } from "./fact-names.ts";
 import { pairInvariants } from "./invariants.ts";
 
 /** More than the number of tokens that a disk ever assigns. */
-const tokensOfDisk = 1_000_000;
+const tokensPerDisk = 1_000_000;
 
 const settings = [
 	{
@@ -81,7 +81,7 @@ class Database {
 	open(message: Message): void {
 		if (!this.#isReady || message.copy > 0 || !isCountBody(message.body)) return;
 		// After an election, a server's token is its term; otherwise it is the next number.
-		const token = message.body > 0 ? message.body : Math.max(this.#newestToken, this.#tokensLost) + 1;
+		const token = message.body > 0 ? message.body : Math.max(this.#newestToken, this.#tokenBase) + 1;
 		if (this.#isStale(token)) {
 			this.#refuse(message, token);
 			return;
@@ -113,8 +113,8 @@ class Database {
 	}
 
 	/** Tokens after a wipe are higher than all earlier ones. */
-	get #tokensLost(): number {
-		return ((this.#ctx.drives[0]?.generation ?? 1) - 1) * tokensOfDisk;
+	get #tokenBase(): number {
+		return ((this.#ctx.drives[0]?.generation ?? 1) - 1) * tokensPerDisk;
 	}
 
 	#isStale(token: number): boolean {

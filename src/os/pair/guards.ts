@@ -32,7 +32,7 @@ export interface GuardOptions {
 	readonly peer: string;
 	readonly voter: Voter;
 	/** The permission has ended. */
-	onLost(why: string): void;
+	onLost(reason: string): void;
 }
 
 export function createGuard(options: GuardOptions): Guard {
@@ -62,7 +62,7 @@ class NoGuard implements Guard {
 }
 
 /** The only node that runs a service. */
-function theNode(ctx: NodeContext, service: string): string {
+function findNode(ctx: NodeContext, service: string): string {
 	const node = ctx.peers.find(({ services }) => services.includes(service));
 	if (node === undefined) throw new Error(`this guard needs a node that runs ${service}`);
 	return node.name;
@@ -78,7 +78,7 @@ class StonithGuard implements Guard {
 
 	constructor(options: GuardOptions) {
 		this.#options = options;
-		this.#power = theNode(options.ctx, powerService);
+		this.#power = findNode(options.ctx, powerService);
 	}
 
 	*acquire({ isPeerSilent }: { readonly isPeerSilent: boolean }): Task<number | null> {
@@ -113,7 +113,7 @@ class LeaseGuard implements Guard {
 
 	constructor(options: GuardOptions) {
 		this.#options = options;
-		this.#witness = theNode(options.ctx, witnessService);
+		this.#witness = findNode(options.ctx, witnessService);
 		this.#end = options.ctx.alarm(leaseTimer, () => options.onLost("its lease has ended"));
 	}
 
@@ -160,7 +160,7 @@ class QuorumGuard implements Guard {
 
 	constructor(options: GuardOptions) {
 		this.#options = options;
-		this.#others = [options.peer, theNode(options.ctx, witnessService)];
+		this.#others = [options.peer, findNode(options.ctx, witnessService)];
 		this.#needed = options.config.votes > 0 ? options.config.votes : Math.floor((this.#others.length + 1) / 2) + 1;
 		this.#majority = options.ctx.alarm(majorityTimer, () => options.onLost("a majority does not answer"));
 	}
@@ -172,7 +172,7 @@ class QuorumGuard implements Guard {
 		this.#term = term;
 		yield* this.#collect(term);
 		if (1 + this.#granted.size < this.#needed) return null;
-		const isElected = voter.voteFor(ctx.self.name, term) && this.#watch();
+		const isElected = voter.voteFor(ctx.self.name, term) && this.#checkMajority();
 		if (isElected) voter.noteLeader(term);
 		return isElected ? term : null;
 	}
@@ -182,8 +182,8 @@ class QuorumGuard implements Guard {
 		const { ctx } = this.#options;
 		const done = ctx.signal<void>();
 		let open = this.#others.length;
-		const ask = function* (question: Task, isEnough: () => boolean): Task {
-			yield* question;
+		const ask = function* (request: Task, isEnough: () => boolean): Task {
+			yield* request;
 			if (--open === 0 || isEnough()) done.fire();
 		};
 		for (const other of this.#others)
@@ -195,10 +195,10 @@ class QuorumGuard implements Guard {
 		const { ctx, config } = this.#options;
 		const askedUs = ctx.monoUs();
 		const call = ctx.call<VoteAnswer>(other, name, term, { timeoutUs: config.timeoutUs });
-		return this.#take(other, term, askedUs, call);
+		return this.#awaitVote(other, term, askedUs, call);
 	}
 
-	*#take(other: string, term: number, askedUs: number, call: ReturnType<NodeContext["call"]>): Task<void> {
+	*#awaitVote(other: string, term: number, askedUs: number, call: ReturnType<NodeContext["call"]>): Task<void> {
 		const answer = yield* call;
 		if (!answer.ok || term !== this.#term) return;
 		const { granted, term: theirs } = answer.body as VoteAnswer;
@@ -207,7 +207,7 @@ class QuorumGuard implements Guard {
 	}
 
 	/** @returns whether a majority has answered recently enough; also sets the alarm for the end of this time */
-	#watch(): boolean {
+	#checkMajority(): boolean {
 		const { ctx, config } = this.#options;
 		// Its own vote counts from now. Of the newest answers that make a majority, the oldest one decides.
 		const sinceUs = [ctx.monoUs(), ...this.#granted.values()].sort((a, b) => b - a)[this.#needed - 1];
@@ -228,7 +228,7 @@ class QuorumGuard implements Guard {
 
 	*#renewAt(other: string): Task {
 		yield* this.#ask(other, renewMessage, this.#term);
-		if (this.#majority.isSet) this.#watch();
+		if (this.#majority.isSet) this.#checkMajority();
 	}
 
 	release(): void {

@@ -55,12 +55,12 @@ class NoLostOrder implements InvariantFold {
 	}
 
 	#missing(record: string): string | null {
-		const told = this.#acknowledged.get(record);
-		const there = this.#records.get(record);
-		if (told === undefined || there?.order === told.key) return null;
-		if (there === undefined)
-			return `${record} with ${told.key} was acknowledged by ${told.by} but is not in the database`;
-		return `${record}: ${there.by} overwrote ${told.key}, acknowledged by ${told.by}, with ${there.order}`;
+		const acknowledged = this.#acknowledged.get(record);
+		const stored = this.#records.get(record);
+		if (acknowledged === undefined || stored?.order === acknowledged.key) return null;
+		if (stored === undefined)
+			return `${record} with ${acknowledged.key} was acknowledged by ${acknowledged.by} but is not in the database`;
+		return `${record}: ${stored.by} overwrote ${acknowledged.key}, acknowledged by ${acknowledged.by}, with ${stored.order}`;
 	}
 
 	end(): string | null {

@@ -66,35 +66,35 @@ class Server {
 		this.#database = database.name;
 		// A leader counts as available for a little longer than it continues without an answer.
 		this.voter = new Voter(ctx, { leaderUs: config.timeoutUs + config.periodUs, remembers: true });
-		this.#guard = createGuard({ ctx, config, peer, voter: this.voter, onLost: (why) => this.#stepDown(why) });
+		this.#guard = createGuard({ ctx, config, peer, voter: this.voter, onLost: (reason) => this.#stepDown(reason) });
 		this.#silence = ctx.alarm(silenceTimer, () => this.#takeOver({ isPeerSilent: true }));
 	}
 
-	*live(): Task {
+	*boot(): Task {
 		if (this.#config.guard === "quorum") yield* this.voter.load();
-		this.#state();
-		this.#beat();
-		this.#listen();
+		this.#publishRole();
+		this.#sendHeartbeat();
+		this.#resetSilenceTimer();
 		this.#ctx.every(this.#config.periodUs, heartbeatTimer, () => {
-			this.#beat();
+			this.#sendHeartbeat();
 			if (this.#role === "active") this.#guard.renew();
 		});
 	}
 
 	// --- heartbeats
 
-	#beat(): void {
+	#sendHeartbeat(): void {
 		const heartbeat: Heartbeat = { role: this.#role, token: this.#token };
 		this.#ctx.send(this.#peer, heartbeatMessage, heartbeat);
 	}
 
 	/** The timeout is random, so that the two servers do not repeatedly try at the same time. */
-	#listen(): void {
+	#resetSilenceTimer(): void {
 		const { timeoutUs, fenceDelayUs } = this.#config;
 		this.#silence.set(timeoutUs + this.#ctx.random.below(1 + Math.floor(timeoutUs / 2)) + fenceDelayUs);
 	}
 
-	heard(message: Message): Task | undefined {
+	onHeartbeat(message: Message): Task | undefined {
 		const heartbeat = message.from === this.#peer && message.copy === 0 ? readHeartbeat(message.body) : null;
 		if (heartbeat === null) return undefined;
 		if (this.#role === "active") {
@@ -103,7 +103,7 @@ class Server {
 			return undefined;
 		}
 		if (this.#role === "taking-over") return undefined;
-		this.#listen();
+		this.#resetSilenceTimer();
 		// Both run and neither is active: the first one takes over.
 		return heartbeat.role === "standby" && this.#isFirst ? this.#takeOver({ isPeerSilent: false }) : undefined;
 	}
@@ -115,13 +115,13 @@ class Server {
 		this.#role = "taking-over";
 		this.#silence.stop();
 		const span = this.#ctx.startSpan(takeOverSpan);
-		const isDone = yield* this.#open(reason);
-		span.finish(isDone ? "ok" : "error");
-		if (isDone) this.#tally.tookOver++;
+		const isActive = yield* this.#open(reason);
+		span.finish(isActive ? "ok" : "error");
+		if (isActive) this.#tally.tookOver++;
 		else {
 			this.#role = "standby";
 			this.#guard.release();
-			this.#listen();
+			this.#resetSilenceTimer();
 		}
 	}
 
@@ -137,21 +137,21 @@ class Server {
 		this.#token = answer.body.token;
 		this.#term = term;
 		this.#nextNumber = answer.body.next;
-		this.#state();
-		this.#beat();
+		this.#publishRole();
+		this.#sendHeartbeat();
 		return true;
 	}
 
-	#stepDown(why: string): void {
+	#stepDown(reason: string): void {
 		if (this.#role !== "active") return;
 		this.#role = "standby";
 		this.#guard.release();
-		this.#ctx.log(`${this.#ctx.self.name} is now on standby: ${why}`);
-		this.#state();
-		this.#listen();
+		this.#ctx.log(`${this.#ctx.self.name} is now on standby: ${reason}`);
+		this.#publishRole();
+		this.#resetSilenceTimer();
 	}
 
-	#state(): void {
+	#publishRole(): void {
 		this.#ctx.fact(roleChanged, { role: this.#role, token: this.#token, term: this.#term });
 	}
 
@@ -228,9 +228,9 @@ export const pairDefinition: ServiceDefinition = {
 	start(ctx, config: PairConfig): Service {
 		const server = new Server(ctx, config);
 		return {
-			boot: () => server.live(),
+			boot: () => server.boot(),
 			on: {
-				[heartbeatMessage]: (message: Message) => server.heard(message),
+				[heartbeatMessage]: (message: Message) => server.onHeartbeat(message),
 				[orderMessage]: (message: Message) => server.order(message),
 				[voteMessage]: (message: Message) => server.voter.answerVote(message),
 				[renewMessage]: (message: Message) => server.voter.answerRenewal(message),

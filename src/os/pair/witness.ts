@@ -27,7 +27,7 @@ class Witness {
 	}
 
 	/** Answers with the duration of the lease, or 0. */
-	lend(message: Message): void {
+	grantLease(message: Message): void {
 		if (message.copy > 0) return;
 		const nowUs = this.#ctx.monoUs();
 		const isFree = nowUs >= this.#untilUs || this.#holder === message.from;
@@ -59,7 +59,7 @@ export const witnessDefinition: ServiceDefinition = {
 				[voteMessage]: (message: Message) => witness.voter.answerVote(message),
 				[renewMessage]: (message: Message) => witness.voter.answerRenewal(message),
 				[termMessage]: (message: Message) => witness.voter.answerTerm(message),
-				[leaseMessage]: (message: Message) => witness.lend(message),
+				[leaseMessage]: (message: Message) => witness.grantLease(message),
 			},
 			inspect: () => witness.inspect(),
 		};

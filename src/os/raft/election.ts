@@ -24,7 +24,7 @@ function startPreVote(state: RaftState): void {
 	state.role = "preCandidate";
 	state.leader = null;
 	resetVotes(state);
-	requestVotes(state, { kind: "preVote", term: state.term + 1, ...endOf(state) });
+	requestVotes(state, { kind: "preVote", term: state.term + 1, ...lastEntryOf(state) });
 	countVotes(state);
 }
 
@@ -35,7 +35,7 @@ function startElection(state: RaftState, { isTransfer }: { readonly isTransfer: 
 	state.leader = null;
 	state.setVote(state.self);
 	resetVotes(state);
-	requestVotes(state, { kind: "vote", term: state.term, transfer: isTransfer, ...endOf(state) });
+	requestVotes(state, { kind: "vote", term: state.term, transfer: isTransfer, ...lastEntryOf(state) });
 	countVotes(state);
 }
 
@@ -44,7 +44,10 @@ export function onTimeoutNow(state: RaftState): void {
 	if (state.role !== "leader" && mayCampaign(state)) startElection(state, { isTransfer: true });
 }
 
-function endOf({ log: { lastIndex, lastTerm } }: RaftState): { readonly lastIndex: number; readonly lastTerm: number } {
+function lastEntryOf({ log: { lastIndex, lastTerm } }: RaftState): {
+	readonly lastIndex: number;
+	readonly lastTerm: number;
+} {
 	return { lastIndex, lastTerm };
 }
 

@@ -24,8 +24,8 @@ type JournalRecord = {
 };
 
 /** A server that cannot store its state must stop: the error crashes its node (thesis 3.8). */
-function sure<Value>(result: DiskResult<Value>, what: string): Value {
-	if (!result.ok) throw new Error(`raft cannot ${what} its journal: ${result.error}`);
+function valueOrStop<Value>(result: DiskResult<Value>, operation: string): Value {
+	if (!result.ok) throw new Error(`raft cannot ${operation} its journal: ${result.error}`);
 	return result.value;
 }
 
@@ -54,7 +54,7 @@ export class Journal {
 			if (!found.ok) continue;
 			const { hardState, snapshot, entries } = found.value as Checkpoint;
 			const log = yield* this.#read(() => this.#drive.records(`${folder}${generation}.log`));
-			return replayed({ hardState, snapshot, entries }, log.ok ? log.value : []);
+			return replay({ hardState, snapshot, entries }, log.ok ? log.value : []);
 		}
 		return null;
 	}
@@ -64,8 +64,8 @@ export class Journal {
 		const old = this.#drive.list(folder);
 		this.#generation++;
 		this.#records = 0;
-		sure(yield* this.#drive.put(`${folder}${this.#generation}`, { ...state }), "write");
-		if (this.#sync) sure(yield* this.#drive.sync(), "sync");
+		valueOrStop(yield* this.#drive.put(`${folder}${this.#generation}`, { ...state }), "write");
+		if (this.#sync) valueOrStop(yield* this.#drive.sync(), "sync");
 		for (const path of old) yield* this.#drive.remove(path);
 	}
 
@@ -75,20 +75,20 @@ export class Journal {
 		const record: JournalRecord = { number: this.#records++, hardState, append };
 		const written = this.#drive.append(`${folder}${this.#generation}.log`, record);
 		const synced = this.#sync ? this.#drive.sync() : null;
-		sure(yield* written, "write");
-		if (synced !== null) sure(yield* synced, "sync");
+		valueOrStop(yield* written, "write");
+		if (synced !== null) valueOrStop(yield* synced, "sync");
 	}
 
 	*#read<Value>(read: () => Task<DiskResult<Value>>): Task<DiskResult<Value>> {
 		for (let reads = 1; ; reads++) {
 			const result = yield* read();
 			if (result.ok || result.error === "corrupt" || result.error === "notFound") return result;
-			if (reads === readsMax) sure(result, "read");
+			if (reads === readsMax) valueOrStop(result, "read");
 		}
 	}
 }
 
-function replayed(checkpoint: Checkpoint, records: readonly PlainValue[]): StoredState {
+function replay(checkpoint: Checkpoint, records: readonly PlainValue[]): StoredState {
 	let { hardState } = checkpoint;
 	const entries = [...checkpoint.entries];
 	const { index } = checkpoint.snapshot;

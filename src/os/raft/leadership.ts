@@ -57,10 +57,11 @@ export class Leadership {
 		this.#members = members;
 		const followers = [...members.voters, ...members.learners].filter((name) => name !== this.#dependencies.self);
 		for (const name of this.#progress.keys()) if (!followers.includes(name)) this.#progress.delete(name);
-		for (const name of followers) if (!this.#progress.has(name)) this.#begin(name, diskOf(members, name), nowUs);
+		for (const name of followers)
+			if (!this.#progress.has(name)) this.#resetProgress(name, diskOf(members, name), nowUs);
 	}
 
-	#begin(name: string, disk: number, nowUs: number): Progress {
+	#resetProgress(name: string, disk: number, nowUs: number): Progress {
 		const progress = new Progress({ next: this.#dependencies.log.lastIndex + 1, disk, nowUs });
 		this.#progress.set(name, progress);
 		return progress;
@@ -96,7 +97,7 @@ export class Leadership {
 		let progress = this.#progress.get(name);
 		if (progress === undefined || disk < progress.disk) return undefined;
 		// Its disk is a new one, without the entries that it acknowledged before.
-		if (disk > progress.disk) progress = this.#begin(name, disk, nowUs);
+		if (disk > progress.disk) progress = this.#resetProgress(name, disk, nowUs);
 		progress.heardUs = nowUs;
 		progress.round = Math.max(progress.round, round);
 		const acknowledged = this.#quorumOf((follower) => follower.round, this.#round);

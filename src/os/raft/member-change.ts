@@ -6,7 +6,7 @@
  * membership changes" (raft-dev, 2015)
  */
 import { changed, type MemberChange, sameMembers } from "./membership.ts";
-import { whyNoChange } from "./safety.ts";
+import { changeRejectionReason } from "./safety.ts";
 import type { RaftState } from "./state.ts";
 import type { Members } from "./types.ts";
 
@@ -16,8 +16,8 @@ export function nextMembers(
 	change: MemberChange,
 ): Members | string {
 	if (role !== "leader") return "this server is not the leader";
-	const why = whyNoChange({ changeIndex: membership.index, commit, hasCommittedInTerm });
-	if (why !== null) return why;
+	const reason = changeRejectionReason({ changeIndex: membership.index, commit, hasCommittedInTerm });
+	if (reason !== null) return reason;
 	const next = changed(membership.members, change);
 	if (sameMembers(next, membership.members)) return "this would change nothing";
 	return next.voters.length === 0 ? "the last voter cannot be removed" : next;

@@ -53,8 +53,8 @@ export class Progress {
 
 	/** @returns whether this is new */
 	acknowledged(index: number): boolean {
-		const isNews = index > this.match;
-		if (isNews) this.match = index;
+		const hasAdvanced = index > this.match;
+		if (hasAdvanced) this.match = index;
 		this.next = Math.max(this.next, index + 1);
 		if (this.snapshot !== null && this.match >= this.snapshot.snapshot.index) this.snapshot = null;
 		if (this.snapshot === null && this.probing) {
@@ -63,7 +63,7 @@ export class Progress {
 		}
 		this.#probeSent = false;
 		this.#inFlight = this.#inFlight.filter((sentIndex) => sentIndex > index);
-		return isNews;
+		return hasAdvanced;
 	}
 
 	/** Its log is shorter than what it once acknowledged: it has lost its disk and starts again. */

@@ -249,7 +249,7 @@ export class Raft {
 		state.leadership?.fill(state.outbox, state.commit, nowUs);
 		const reads = [...state.permits, ...(state.leadership?.takeReads() ?? [])];
 		const append = state.log.takeUnstable();
-		const committed = state.log.slice(state.handedOut + 1, Math.min(state.commit, state.handedOut + applyMax));
+		const committed = state.log.slice(state.lastDelivered + 1, Math.min(state.commit, state.lastDelivered + applyMax));
 		const { length } = state.outbox;
 		if (
 			!state.hardStateChanged &&
@@ -266,7 +266,7 @@ export class Raft {
 			committed,
 			reads,
 		};
-		state.handedOut += committed.length;
+		state.lastDelivered += committed.length;
 		state.outbox = [];
 		state.hardStateChanged = false;
 		state.installed = null;

@@ -110,14 +110,14 @@ export function onAppend(
 		});
 		return;
 	}
-	takeOver(state, from, entries);
+	mergeEntries(state, from, entries);
 	const index = previousIndex + entries.length;
 	state.commitTo(commitOfFollower(commit, index));
 	state.send(from, { kind: "appendReply", term, round, ok: true, index });
 }
 
 /** Removes entries that conflict with the leader's, and all later ones. Equal entries stay (thesis 3.5). */
-function takeOver(
+function mergeEntries(
 	{ log, membership, commit, options, self }: RaftState,
 	from: string,
 	entries: readonly Entry[],

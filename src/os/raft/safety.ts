@@ -58,7 +58,7 @@ export function isCommittedByCount(entryTerm: number | undefined, ownTerm: numbe
  * @source Ongaro, "bug in single-server membership changes" (raft-dev, 2015)
  * @returns the reason why no change is possible, or null
  */
-export function whyNoChange({
+export function changeRejectionReason({
 	changeIndex,
 	commit,
 	hasCommittedInTerm,

@@ -48,7 +48,7 @@ const termMeasure = "raft.term";
 /** Asks a server for the generation of its disk before it becomes a voter. Body: null. Answer: the generation. */
 const diskMessage = "raft.disk";
 /** CPU time of a message between servers, or of a timer. */
-const turnUs = 20;
+const handlerCpuUs = 20;
 
 export const raftNames: readonly string[] = [
 	...raftMessageKinds.map((kind) => `raft.${kind}`),
@@ -103,8 +103,8 @@ export class RaftServer {
 	#term = 0;
 	/** One flush at a time: the next one starts when everything of this one is synced. */
 	#flushing: Signal<null> | null = null;
-	#flushWaits = false;
-	#tickWaits = false;
+	#isFlushQueued = false;
+	#isTickQueued = false;
 
 	constructor(ctx: NodeContext, config: RaftConfig, machine: StateMachine) {
 		const drive = ctx.drives[0];
@@ -121,7 +121,7 @@ export class RaftServer {
 
 	/** Handlers of the messages between servers. */
 	handlers(): Exclude<Service["on"], undefined> {
-		const handle = (message: Message<RaftMessage>): Task | undefined => this.#inTurn(() => this.#take(message));
+		const handle = (message: Message<RaftMessage>): Task | undefined => this.#runOnCpu(() => this.#receive(message));
 		return {
 			...Object.fromEntries(raftMessageKinds.map((kind) => [`raft.${kind}`, handle])),
 			[diskMessage]: (message: Message): void => {
@@ -130,7 +130,7 @@ export class RaftServer {
 		};
 	}
 
-	#take({ from, body }: Message<RaftMessage>): Task | undefined {
+	#receive({ from, body }: Message<RaftMessage>): Task | undefined {
 		const raft = this.#raft;
 		// Still starting. The sender will repeat the message.
 		if (raft === null) return undefined;
@@ -142,20 +142,20 @@ export class RaftServer {
 	 * Messages and timers wait for the processor like all other work, so an overloaded leader loses its role. If a core
 	 * is free they take no time, because their work is too short to matter.
 	 */
-	#inTurn(act: () => Task | undefined): Task | undefined {
+	#runOnCpu(handler: () => Task | undefined): Task | undefined {
 		const { busy, waiting, cores } = this.#ctx.cpu();
-		return waiting === 0 && busy < cores ? act() : this.#afterTurn(act);
+		return waiting === 0 && busy < cores ? handler() : this.#runAfterQueue(handler);
 	}
 
-	*#afterTurn(act: () => Task | undefined): Task {
-		yield* this.#ctx.compute(turnUs);
-		const task = act();
+	*#runAfterQueue(handler: () => Task | undefined): Task {
+		yield* this.#ctx.compute(handlerCpuUs);
+		const task = handler();
 		if (task !== undefined) yield* task;
 	}
 
 	/** @param voters the first members, if this server starts for the first time */
 	*boot(voters: readonly string[]): Task {
-		const stored = (yield* this.#journal.load()) ?? this.#newborn(voters);
+		const stored = (yield* this.#journal.load()) ?? this.#initialState(voters);
 		yield* this.#journal.checkpoint(stored);
 		this.#restore(stored.snapshot);
 		this.#logFacts.recovered({ index: stored.snapshot.index, chain: this.#chainIn(stored.snapshot) }, stored.entries);
@@ -227,18 +227,18 @@ export class RaftServer {
 	}
 
 	*transfer(to: string): Task<boolean> {
-		const isUnderWay = this.#raft?.transfer(to) ?? false;
+		const hasStarted = this.#raft?.transfer(to) ?? false;
 		yield* this.#flush();
-		return isUnderWay;
+		return hasStarted;
 	}
 
 	// --- the loop
 
 	#tick(): Task | undefined {
-		if (this.#tickWaits) return undefined;
-		this.#tickWaits = true;
-		return this.#inTurn(() => {
-			this.#tickWaits = false;
+		if (this.#isTickQueued) return undefined;
+		this.#isTickQueued = true;
+		return this.#runOnCpu(() => {
+			this.#isTickQueued = false;
 			this.#raft?.tick(this.#ctx.monoUs());
 			return this.#raft === null ? undefined : this.#flush();
 		});
@@ -248,24 +248,24 @@ export class RaftServer {
 	*#flush(): Task {
 		if (this.#flushing !== null) {
 			// A waiting flush also does the work of all later calls.
-			if (this.#flushWaits) return;
-			this.#flushWaits = true;
+			if (this.#isFlushQueued) return;
+			this.#isFlushQueued = true;
 			yield* this.#flushing.wait();
-			this.#flushWaits = false;
+			this.#isFlushQueued = false;
 		}
 		const raft = this.#raft;
 		if (raft === null) return;
 		const done = this.#ctx.signal<null>();
 		this.#flushing = done;
 		for (let ready = raft.ready(this.#ctx.monoUs()); ready !== null; ready = raft.ready(this.#ctx.monoUs()))
-			yield* this.#do(raft, ready);
+			yield* this.#processReady(raft, ready);
 		this.#flushing = null;
 		done.fire(null);
 		this.#setClock(raft);
 		this.#viewFacts.show(raft);
 	}
 
-	*#do(raft: Raft, ready: Ready): Task {
+	*#processReady(raft: Raft, ready: Ready): Task {
 		yield* this.#persist(raft, ready);
 		for (const { to, message } of ready.messages) this.#ctx.send(to, `raft.${message.kind}`, message);
 		this.#noteRole(raft);
@@ -338,10 +338,10 @@ export class RaftServer {
 	 */
 	#noteRole(raft: Raft): void {
 		if (raft.term !== this.#term) this.#ctx.measure(termMeasure, raft.term);
-		const isNews = raft.role !== this.#role || raft.term !== this.#term;
+		const hasChanged = raft.role !== this.#role || raft.term !== this.#term;
 		this.#role = raft.role;
 		this.#term = raft.term;
-		if (!isNews) return;
+		if (!hasChanged) return;
 		this.#ctx.log(`${raft.role} in term ${raft.term}`, raft.role === "leader" ? "info" : "debug");
 		if (raft.role === "leader") this.#logFacts.leads(raft.term);
 		for (const { term, outcome } of this.#waiters.values())
@@ -357,7 +357,7 @@ export class RaftServer {
 	// --- state machine and snapshots
 
 	/** The state of a server whose disk is empty. */
-	#newborn(voters: readonly string[]): StoredState {
+	#initialState(voters: readonly string[]): StoredState {
 		const members = { voters: [...voters].sort(), learners: [] };
 		const data: SnapshotData = { state: this.#machine.save(), chain: 0 };
 		return {

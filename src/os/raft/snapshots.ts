@@ -11,9 +11,9 @@ import type { MessageOf, Snapshot } from "./types.ts";
 
 /** The state machine was saved after `index`: the entries up to there can be removed (thesis 5.1). */
 export function compact(state: RaftState, index: number, data: Uint8Array): Snapshot {
-	const { log, membership, handedOut } = state;
+	const { log, membership, lastDelivered } = state;
 	const term = log.termAt(index);
-	assert(term !== undefined && index <= handedOut, "only applied entries can be compacted");
+	assert(term !== undefined && index <= lastDelivered, "only applied entries can be compacted");
 	state.snapshot = { index, term, members: membership.at(index), data };
 	log.compact(index);
 	return state.snapshot;
@@ -32,7 +32,7 @@ export function onSnapshot(state: RaftState, from: string, message: MessageOf<"s
 		incoming.pieces.push(data);
 		incoming.bytes += data.length;
 		if (done) {
-			install(state, { index, term: lastTerm, members, data: joined(incoming) });
+			install(state, { index, term: lastTerm, members, data: joinPieces(incoming) });
 			state.send(from, { kind: "appendReply", term, round, ok: true, index });
 			return;
 		}
@@ -44,9 +44,9 @@ export function onSnapshot(state: RaftState, from: string, message: MessageOf<"s
 function incomingOf(state: RaftState, { index, lastTerm }: MessageOf<"snapshot">): Incoming {
 	const known = state.incoming;
 	if (known !== null && known.index === index && known.lastTerm === lastTerm) return known;
-	const begun: Incoming = { index, lastTerm, pieces: [], bytes: 0 };
-	state.incoming = begun;
-	return begun;
+	const incoming: Incoming = { index, lastTerm, pieces: [], bytes: 0 };
+	state.incoming = incoming;
+	return incoming;
 }
 
 /** Replaces the whole log (thesis figure 5.3, step 7). */
@@ -57,7 +57,7 @@ function install(state: RaftState, snapshot: Snapshot): void {
 	state.log.reset(snapshot);
 	state.membership.reset(snapshot);
 	state.commitTo(snapshot.index);
-	state.handedOut = snapshot.index;
+	state.lastDelivered = snapshot.index;
 }
 
 /** The follower answers with the offset of the next piece. */
@@ -68,7 +68,7 @@ export function onSnapshotReply(state: RaftState, from: string, message: Message
 	progress.snapshot.sent = false;
 }
 
-function joined({ pieces, bytes }: Incoming): Uint8Array {
+function joinPieces({ pieces, bytes }: Incoming): Uint8Array {
 	const whole = new Uint8Array(bytes);
 	let offset = 0;
 	for (const piece of pieces) {

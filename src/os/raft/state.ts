@@ -79,7 +79,7 @@ export class RaftState {
 	hardStateChanged = false;
 	installed: Snapshot | null = null;
 	/** Last index that was returned for applying. */
-	handedOut: number;
+	lastDelivered: number;
 	permits: ReadPermit[] = [];
 
 	constructor({ self, options, stored, random, nowUs }: RaftDependencies) {
@@ -93,7 +93,7 @@ export class RaftState {
 		this.vote = stored.hardState.vote;
 		this.disk = stored.hardState.disk;
 		this.commit = stored.snapshot.index;
-		this.handedOut = stored.snapshot.index;
+		this.lastDelivered = stored.snapshot.index;
 		this.nowUs = nowUs;
 		this.heardUs = nowUs;
 		this.resetElection();

@@ -47,18 +47,18 @@ export type Snapshot = {
 	readonly data: Uint8Array;
 };
 
-type VoteQuestion = { readonly term: number; readonly lastIndex: number; readonly lastTerm: number };
-type VoteAnswer = { readonly term: number; readonly granted: boolean };
+type VoteRequest = { readonly term: number; readonly lastIndex: number; readonly lastTerm: number };
+type VoteResponse = { readonly term: number; readonly granted: boolean };
 
 /** `disk`: from the sender's hard state; if missing: 1. */
 export type RaftMessage = {
 	readonly disk?: number;
 } /** Pre-vote: asks for a vote in a term that has not started (thesis 9.6). */ & (
-	| ({ readonly kind: "preVote" } & VoteQuestion)
-	| ({ readonly kind: "preVoteReply" } & VoteAnswer)
+	| ({ readonly kind: "preVote" } & VoteRequest)
+	| ({ readonly kind: "preVoteReply" } & VoteResponse)
 	/** RequestVote. `transfer`: the present leader asked for this election (thesis 3.10). */
-	| ({ readonly kind: "vote"; readonly transfer: boolean } & VoteQuestion)
-	| ({ readonly kind: "voteReply" } & VoteAnswer)
+	| ({ readonly kind: "vote"; readonly transfer: boolean } & VoteRequest)
+	| ({ readonly kind: "voteReply" } & VoteResponse)
 	/**
 	 * AppendEntries; without entries it is a heartbeat. `round` is the number of the leader's broadcast; the reply
 	 * repeats it.

@@ -18,43 +18,43 @@ export class ViewFacts {
 	readonly #ctx: NodeContext;
 	readonly #options: RaftOptions;
 	readonly #silence: Alarm;
-	#server = "";
-	#marks = "";
-	#marksUs = Number.NEGATIVE_INFINITY;
+	#publishedServer = "";
+	#publishedProgress = "";
+	#progressPublishedUs = Number.NEGATIVE_INFINITY;
 	#wakeUs = Number.POSITIVE_INFINITY;
 	#isWaiting = false;
 
 	constructor(ctx: NodeContext, options: RaftOptions) {
 		this.#ctx = ctx;
 		this.#options = options;
-		this.#silence = ctx.alarm(silenceTimer, () => this.#wait());
+		this.#silence = ctx.alarm(silenceTimer, () => this.#publishSilence());
 	}
 
 	/** Call this after each possible change. */
 	show(raft: RaftView): void {
-		this.#showServer(raft);
-		this.#showMarks(raft);
+		this.#publishServer(raft);
+		this.#publishProgress(raft);
 		this.#watchSilence(raft);
 	}
 
-	#showServer({ role, term, vote, leader, votes, quorum }: RaftView): void {
+	#publishServer({ role, term, vote, leader, votes, quorum }: RaftView): void {
 		const fact = { role, term, vote, leader, votes: [...votes].sort(), quorum };
-		const said = JSON.stringify(fact);
-		if (said === this.#server) return;
-		this.#server = said;
+		const serialised = JSON.stringify(fact);
+		if (serialised === this.#publishedServer) return;
+		this.#publishedServer = serialised;
 		this.#ctx.fact(serverState, fact);
 	}
 
 	/** Changes in between are published with the next heartbeat. */
-	#showMarks(raft: RaftView): void {
+	#publishProgress(raft: RaftView): void {
 		const nowUs = this.#ctx.monoUs();
-		if (nowUs - this.#marksUs < this.#options.heartbeatUs && raft.role === "leader") return;
+		if (nowUs - this.#progressPublishedUs < this.#options.heartbeatUs && raft.role === "leader") return;
 		const fact = { followers: raft.progress().map(({ node, match, next }) => [node, match, next] as const) };
-		const said = fact.followers.length === 0 ? "" : JSON.stringify(fact);
-		if (said === this.#marks) return;
-		this.#marks = said;
-		this.#marksUs = nowUs;
-		this.#ctx.fact(followersProgress, said === "" ? { gone: true } : fact);
+		const serialised = fact.followers.length === 0 ? "" : JSON.stringify(fact);
+		if (serialised === this.#publishedProgress) return;
+		this.#publishedProgress = serialised;
+		this.#progressPublishedUs = nowUs;
+		this.#ctx.fact(followersProgress, serialised === "" ? { gone: true } : fact);
 	}
 
 	/** If the deadline moves, a message from a leader has arrived. Only a long silence is published. */
@@ -68,7 +68,7 @@ export class ViewFacts {
 		else this.#silence.set(Math.max(0, deadlineUs - this.#ctx.monoUs() - Math.floor(this.#options.electionUs / 2)));
 	}
 
-	#wait(): void {
+	#publishSilence(): void {
 		this.#isWaiting = true;
 		this.#ctx.fact(leaderSilent, { inUs: Math.max(0, this.#wakeUs - this.#ctx.monoUs()) });
 	}

@@ -56,7 +56,7 @@ const doublingsMax = 4;
 const tryTimeoutUsMax = 60_000_000;
 /** A try waits for twice the usual duration of an answer, once that is known. */
 const answersPerTry = 2;
-const answerMemory = 0.875;
+const answerDecayRatio = 0.875;
 
 function failed(error: "unavailable" | "full" | "refused", detail: string): StoreResult<never> {
 	return { ok: false, error, detail };
@@ -73,7 +73,7 @@ export class StoreClient {
 	#answerUs = 0;
 	#session: Signal<number> | null = null;
 	#sequence = 0;
-	readonly #open = new Set<number>();
+	readonly #unanswered = new Set<number>();
 
 	constructor(ctx: NodeContext, { tryTimeoutUs = 300_000, patienceUs = 10_000_000 }: StoreClientOptions = {}) {
 		this.#ctx = ctx;
@@ -147,14 +147,14 @@ export class StoreClient {
 			const session = yield* this.#openSession(deadlineUs);
 			if (session === null) return failed("unavailable", "no leader answered in time");
 			const sequence = ++this.#sequence;
-			this.#open.add(sequence);
-			const answered = Math.min(...this.#open) - 1;
+			this.#unanswered.add(sequence);
+			const answered = Math.min(...this.#unanswered) - 1;
 			const { reply, tries } = yield* this.#tryAll(
 				runMessage,
 				{ session, sequence, answered, transaction },
 				deadlineUs,
 			);
-			this.#open.delete(sequence);
+			this.#unanswered.delete(sequence);
 			switch (reply?.kind) {
 				case "ran":
 					return reply.result.kind === "ran" ? { ok: true, value: reply.result } : failed("full", "the store is full");
@@ -204,21 +204,21 @@ export class StoreClient {
 		deadlineUs: number,
 	): Task<{ readonly reply: StoreReply | null; readonly tries: number }> {
 		const ctx = this.#ctx;
-		let silences = 0;
+		let timeouts = 0;
 		for (let tries = 1; ; tries++) {
 			const server = this.#server;
 			// If all servers were tried without an answer, they may be far away: wait longer.
-			const cycles = Math.min(Math.floor(silences / this.#servers.length), doublingsMax);
+			const cycles = Math.min(Math.floor(timeouts / this.#servers.length), doublingsMax);
 			const patienceUs = Math.min(tryTimeoutUsMax, Math.max(this.#tryTimeoutUs, answersPerTry * this.#answerUs));
 			const askedUs = ctx.monoUs();
 			const timeoutUs = Math.min(patienceUs << cycles, deadlineUs - askedUs);
 			if (timeoutUs <= 0) return { reply: null, tries };
 			// After a timeout, a server that answers may be the only way to the leader.
-			const request = silences > 0 ? { ...body, forward: true } : body;
+			const request = timeouts > 0 ? { ...body, forward: true } : body;
 			const result = yield* ctx.call<StoreReply>(server, name, request, { timeoutUs });
 			const reply = result.ok ? result.body : null;
 			if (reply !== null && reply.kind !== "notLeader" && reply.kind !== "unknown") {
-				this.#answerUs = Math.max(ctx.monoUs() - askedUs, Math.floor(this.#answerUs * answerMemory));
+				this.#answerUs = Math.max(ctx.monoUs() - askedUs, Math.floor(this.#answerUs * answerDecayRatio));
 				return { reply, tries };
 			}
 			if (reply?.kind === "notLeader" && reply.leader !== null && reply.leader !== server) {
@@ -226,7 +226,7 @@ export class StoreClient {
 				continue;
 			}
 			if (this.#server === server) this.#server = this.#after(server);
-			if (reply === null) silences++;
+			if (reply === null) timeouts++;
 			else yield* ctx.sleep(backoffUs + ctx.random.below(backoffUs), backoffTimer);
 		}
 	}

@@ -42,6 +42,7 @@ export type OperationResult = readonly Versioned[];
 export type TransactionResult =
 	| {
 			readonly kind: "ran";
+			/** Whether all conditions were true. */
 			readonly held: boolean;
 			readonly version: number;
 			readonly results: readonly OperationResult[];

@@ -50,7 +50,7 @@ function hasUnread(calls: readonly Call[], untilUs: number): boolean {
 	const seen = new Set(
 		answered.map(({ operation }) => (operation.kind === "read" ? operation.value : operation.found)),
 	);
-	const lastLookUs = answered.reduce((lastUs, { calledUs }) => Math.max(lastUs, calledUs), 0);
+	const lastCallUs = answered.reduce((lastUs, { calledUs }) => Math.max(lastUs, calledUs), 0);
 	return answered.some(({ operation, answeredUs }) => {
 		if (
 			operation.kind === "read" ||
@@ -58,7 +58,7 @@ function hasUnread(calls: readonly Call[], untilUs: number): boolean {
 			(operation.kind === "swap" && operation.succeeded !== true)
 		)
 			return false;
-		return answeredUs >= lastLookUs && answeredUs < untilUs - unreadUsMax && !seen.has(operation.value);
+		return answeredUs >= lastCallUs && answeredUs < untilUs - unreadUsMax && !seen.has(operation.value);
 	});
 }
 
@@ -71,17 +71,17 @@ function namesOf(keys: readonly string[]): string {
 }
 
 function linearizable(): InvariantFold {
-	const told = new Map<string, RecordedCall>();
+	const recorded = new Map<string, RecordedCall>();
 	let undecided: string | null = "it is checked at the end of the run";
 	let history: CallHistory | null = null;
 	return {
 		history: () => history,
-		undecided: () => (told.size === 0 ? "no client sent a request to the store" : undecided),
+		undecided: () => (recorded.size === 0 ? "no client sent a request to the store" : undecided),
 		onFact(fact: Fact): null {
 			if (isFact(fact, requestSent)) {
 				const called = fact.value;
 				const id = `${fact.node} ${called.id}`;
-				told.set(id, {
+				recorded.set(id, {
 					fact: called,
 					client: fact.node,
 					calledUs: fact.atUs,
@@ -90,7 +90,7 @@ function linearizable(): InvariantFold {
 				});
 			} else if (isFact(fact, answerReceived)) {
 				const answer = fact.value;
-				const call = told.get(`${fact.node} ${answer.id}`);
+				const call = recorded.get(`${fact.node} ${answer.id}`);
 				if (call !== undefined) {
 					call.answeredUs = fact.atUs;
 					call.answer = answer;
@@ -101,7 +101,7 @@ function linearizable(): InvariantFold {
 		end(untilUs): string | null {
 			const tooLong: string[] = [];
 			const unread: string[] = [];
-			for (const [key, calls] of callsByKey(told.values())) {
+			for (const [key, calls] of callsByKey(recorded.values())) {
 				const explanation = explain(calls);
 				if (explanation.kind === "impossible") {
 					history = conflictHistory(key, explanation.conflict, calls);
@@ -116,7 +116,7 @@ function linearizable(): InvariantFold {
 					: [`the search for an order of the requests to ${namesOf(tooLong)} took too long`]),
 				...(unread.length === 0 ? [] : [`no client read ${namesOf(unread)} after the last acknowledged write`]),
 			];
-			if (![...told.values()].some(isAnswered)) reasons.push("the store answered no request");
+			if (![...recorded.values()].some(isAnswered)) reasons.push("the store answered no request");
 			undecided = reasons.length === 0 ? null : reasons.join("; ");
 			return null;
 		},

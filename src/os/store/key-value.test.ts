@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { decode, encode } from "../../shared/codec.ts";
 import type { Operation, Transaction } from "./contract.ts";
 import { KeyValue } from "./key-value.ts";
-import { whyNotRead, whyNotRun } from "./validate.ts";
+import { readRequestError, runRequestError } from "./validate.ts";
 
 const change = (...run: Operation[]): Transaction => ({ when: [], run, otherwise: [] });
 
@@ -109,10 +109,10 @@ test.each([
 	],
 	[run({ when: [], run: [{ do: "range", from: "", to: "z", limit: 1e9 }], otherwise: [] }), "a range needs"],
 ])("the request %o is refused", (body, why) => {
-	expect(whyNotRun(body)).toContain(why);
+	expect(runRequestError(body)).toContain(why);
 });
 
 test("a read that would write is refused", () => {
-	expect(whyNotRead({ operations: [{ do: "delete", key: "a" }] })).toContain("can only contain get and range");
-	expect(whyNotRead({ operations: [{ do: "get", key: "a" }] })).toBeNull();
+	expect(readRequestError({ operations: [{ do: "delete", key: "a" }] })).toContain("can only contain get and range");
+	expect(readRequestError({ operations: [{ do: "get", key: "a" }] })).toBeNull();
 });

@@ -51,21 +51,26 @@ export class KeyValue implements StateMachine {
 	}
 
 	transact({ when, run, otherwise }: Transaction): TransactionResult {
-		const held = when.every((condition) => this.#isTrue(condition));
-		const operations = held ? run : otherwise;
+		const succeeded = when.every((condition) => this.#isTrue(condition));
+		const operations = succeeded ? run : otherwise;
 		const isChange = operations.some((operation) => operation.do === "put" || operation.do === "delete");
 		if (isChange && this.#growth(operations) + this.#bytes > this.#capacityBytes) return { kind: "full" };
 		if (isChange) this.#version++;
-		return { kind: "ran", held, version: this.#version, results: operations.map((operation) => this.#run(operation)) };
+		return {
+			kind: "ran",
+			held: succeeded,
+			version: this.#version,
+			results: operations.map((operation) => this.#run(operation)),
+		};
 	}
 
 	read(operation: ReadOperation): OperationResult {
-		if (operation.do === "get") return this.#found(operation.key);
+		if (operation.do === "get") return this.#get(operation.key);
 		const found: Versioned[] = [];
-		for (let at = this.#placeOf(operation.from); at < this.#keys.length && found.length < operation.limit; at++) {
+		for (let at = this.#lowerBound(operation.from); at < this.#keys.length && found.length < operation.limit; at++) {
 			const key = this.#keys[at] as string;
 			if (key >= operation.to) break;
-			found.push(...this.#found(key));
+			found.push(...this.#get(key));
 		}
 		return found;
 	}
@@ -97,26 +102,26 @@ export class KeyValue implements StateMachine {
 
 	#run(operation: Operation): OperationResult {
 		if (operation.do === "get" || operation.do === "range") return this.read(operation);
-		const before = this.#found(operation.key);
+		const before = this.#get(operation.key);
 		if (operation.do === "put") this.#put(operation.key, operation.value);
 		else this.#remove(operation.key);
 		return before;
 	}
 
-	#found(key: string): OperationResult {
-		const held = this.#values.get(key);
-		return held === undefined ? [] : [{ key, value: held.value, version: held.version }];
+	#get(key: string): OperationResult {
+		const stored = this.#values.get(key);
+		return stored === undefined ? [] : [{ key, value: stored.value, version: stored.version }];
 	}
 
 	#isTrue(condition: Condition): boolean {
-		const held = this.#values.get(condition.key);
+		const stored = this.#values.get(condition.key);
 		switch (condition.is) {
 			case "absent":
-				return held === undefined;
+				return stored === undefined;
 			case "version":
-				return held?.version === condition.version;
+				return stored?.version === condition.version;
 			case "value":
-				return held !== undefined && sameBytes(encode(held.value), encode(condition.value));
+				return stored !== undefined && sameBytes(encode(stored.value), encode(condition.value));
 		}
 	}
 
@@ -132,23 +137,23 @@ export class KeyValue implements StateMachine {
 	}
 
 	#put(key: string, value: PlainValue): void {
-		const known = this.#values.get(key);
+		const stored = this.#values.get(key);
 		const bytes = key.length + encode(value).length;
-		if (known === undefined) this.#keys.splice(this.#placeOf(key), 0, key);
-		this.#bytes += bytes - (known?.bytes ?? 0);
+		if (stored === undefined) this.#keys.splice(this.#lowerBound(key), 0, key);
+		this.#bytes += bytes - (stored?.bytes ?? 0);
 		this.#values.set(key, { value, version: this.#version, bytes });
 	}
 
 	#remove(key: string): void {
-		const known = this.#values.get(key);
-		if (known === undefined) return;
-		this.#bytes -= known.bytes;
+		const stored = this.#values.get(key);
+		if (stored === undefined) return;
+		this.#bytes -= stored.bytes;
 		this.#values.delete(key);
-		this.#keys.splice(this.#placeOf(key), 1);
+		this.#keys.splice(this.#lowerBound(key), 1);
 	}
 
 	/** The index of a key, or where it would be inserted. */
-	#placeOf(key: string): number {
+	#lowerBound(key: string): number {
 		let low = 0;
 		let high = this.#keys.length;
 		while (low < high) {

@@ -91,8 +91,8 @@ function configure(given: PlainValue): LoadConfig {
 }
 
 /** A value as published: only its number, without the other bytes. */
-function nameIn(held: Versioned | null): string | null {
-	return held === null ? null : String((held.value as { readonly number?: string }).number);
+function nameIn(entry: Versioned | null): string | null {
+	return entry === null ? null : String((entry.value as { readonly number?: string }).number);
 }
 
 /** A client and its state. */
@@ -120,11 +120,11 @@ class Load {
 	}
 
 	boot(): void {
-		for (let client = 1; client <= this.#config.clients; client++) this.#ctx.spawn(this.#live());
+		for (let client = 1; client <= this.#config.clients; client++) this.#ctx.spawn(this.#runClient());
 	}
 
 	/** One client. It reads everything it wrote again, at the latest before it stops. */
-	*#live(): Task {
+	*#runClient(): Task {
 		const { patienceUs, requests } = this.#config;
 		const client: Client = { store: new StoreClient(this.#ctx, { patienceUs }), unread: new Set(), latest: null };
 		while ((yield* think(this.#ctx, this.#config, thinkTimer)) && this.#asked < requests)

@@ -33,7 +33,7 @@ import { CopyFacts } from "./copies.ts";
 import { answerReceived, copyStored, requestSent } from "./fact-names.ts";
 import { storeInvariants } from "./invariants.ts";
 import { KeyValue } from "./key-value.ts";
-import { whyNotRead, whyNotRun } from "./validate.ts";
+import { readRequestError, runRequestError } from "./validate.ts";
 
 const storeServiceName = "store";
 const serveSpan = "store.serve";
@@ -100,14 +100,14 @@ class Store {
 	}
 
 	*#run(body: PlainValue): Task<StoreReply> {
-		const why = whyNotRun(body);
+		const why = runRequestError(body);
 		if (why !== null) return { kind: "refused", why };
 		const { session, sequence, answered, transaction } = body as RunRequest;
 		return yield* this.#execute({ kind: "run", session, sequence, answered, command: transaction });
 	}
 
 	*#read(body: PlainValue): Task<StoreReply> {
-		const why = whyNotRead(body);
+		const why = readRequestError(body);
 		if (why !== null) return { kind: "refused", why };
 		const permit = yield* this.#raft.readBarrier();
 		if (permit.kind !== "done") return permit;

@@ -26,30 +26,30 @@ function isCount(value: unknown): value is number {
 }
 
 /** @returns the reason why a list is invalid, or null */
-function whyNotAll(value: unknown, whyNot: (item: unknown) => string | null): string | null {
+function firstError(value: unknown, errorOf: (item: unknown) => string | null): string | null {
 	if (!Array.isArray(value)) return "a list is missing";
 	if (value.length > operationsMax) return `there are more than ${operationsMax} items in a list`;
 	for (const item of value) {
-		const why = whyNot(item);
+		const why = errorOf(item);
 		if (why !== null) return why;
 	}
 	return null;
 }
 
-function whyNotValue(value: PlainValue | undefined): string | null {
+function valueError(value: PlainValue | undefined): string | null {
 	if (value === undefined) return "a value is missing";
 	return encode(value).length > valueBytesMax ? `a value is larger than ${valueBytesMax} bytes` : null;
 }
 
-function whyNotCondition(item: unknown): string | null {
+function conditionError(item: unknown): string | null {
 	if (!isFields(item) || !isKey(item.key)) return `a key must be a text of 1 to ${keyLengthMax} characters`;
 	const { is } = item as Partial<Condition>;
 	if (is === "absent") return null;
 	if (is === "version") return isCount(item.version) ? null : "a version must be a whole number";
-	return is === "value" ? whyNotValue(item.value) : "a condition must be absent, version or value";
+	return is === "value" ? valueError(item.value) : "a condition must be absent, version or value";
 }
 
-function whyNotOperation(item: unknown, mayWrite: boolean): string | null {
+function operationError(item: unknown, mayWrite: boolean): string | null {
 	if (!isFields(item)) return "an operation is missing";
 	const { do: what } = item as Partial<Operation>;
 	if (what === "range") {
@@ -61,26 +61,26 @@ function whyNotOperation(item: unknown, mayWrite: boolean): string | null {
 	if (!isKey(item.key)) return `a key must be a text of 1 to ${keyLengthMax} characters`;
 	if (what === "get") return null;
 	if (!mayWrite) return "a read can only contain get and range";
-	if (what === "put") return whyNotValue(item.value);
+	if (what === "put") return valueError(item.value);
 	return what === "delete" ? null : "an operation must be get, range, put or delete";
 }
 
 /** @returns the reason why this is not a valid run request, or null */
-export function whyNotRun(body: unknown): string | null {
+export function runRequestError(body: unknown): string | null {
 	if (!isFields(body)) return "the request is empty";
 	const { session, sequence, answered, transaction } = body as Partial<RunRequest>;
 	if (!isCount(session) || !isCount(sequence) || !isCount(answered))
 		return "session, sequence and answered must be whole numbers";
 	if (!isFields(transaction)) return "the transaction is missing";
 	return (
-		whyNotAll(transaction.when, whyNotCondition) ??
-		whyNotAll(transaction.run, (item) => whyNotOperation(item, true)) ??
-		whyNotAll(transaction.otherwise, (item) => whyNotOperation(item, true))
+		firstError(transaction.when, conditionError) ??
+		firstError(transaction.run, (item) => operationError(item, true)) ??
+		firstError(transaction.otherwise, (item) => operationError(item, true))
 	);
 }
 
 /** @returns the reason why this is not a valid read request, or null */
-export function whyNotRead(body: unknown): string | null {
+export function readRequestError(body: unknown): string | null {
 	if (!isFields(body)) return "the request is empty";
-	return whyNotAll((body as Partial<ReadRequest>).operations, (item) => whyNotOperation(item, false));
+	return firstError((body as Partial<ReadRequest>).operations, (item) => operationError(item, false));
 }

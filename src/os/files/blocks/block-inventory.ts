@@ -11,16 +11,16 @@ import type { Report } from "../protocol.ts";
 import { BlockDrive, type PartRead, type StoredCopy } from "./block-drive.ts";
 
 const lossesMax = 100;
-const because = {
+const lossReasons = {
 	unwanted: "no longer needed",
 	missing: "no longer on the drive",
 	corrupt: "its data was corrupted",
 	emptied: "the drive was emptied or replaced",
 	dead: "the drive failed",
 } as const;
-type Because = keyof typeof because;
+type LossReason = keyof typeof lossReasons;
 
-export interface HoldingsOptions {
+export interface InventoryOptions {
 	readonly sync: boolean;
 	readonly checksums: boolean;
 	/** A drive has failed or was emptied: parts that are being written to it are lost. */
@@ -32,14 +32,14 @@ export class BlockInventory {
 	/** The last report to the stewards is outdated. */
 	isChanged = false;
 	readonly #ctx: NodeContext;
-	readonly #options: HoldingsOptions;
+	readonly #options: InventoryOptions;
 	readonly #copies = new Map<string, StoredCopy>();
 	/** Failed drives that were already reported. */
 	readonly #reportedDead = new Set<BlockDrive>();
 	#losses: Report["losses"] = [];
 	#scrubbed = "";
 
-	constructor(ctx: NodeContext, options: HoldingsOptions) {
+	constructor(ctx: NodeContext, options: InventoryOptions) {
 		this.#ctx = ctx;
 		this.#options = options;
 		this.drives = ctx.drives.map((drive, index) => new BlockDrive(index, drive));
@@ -63,7 +63,7 @@ export class BlockInventory {
 	 */
 	*load(): Task {
 		const wiped = this.drives.map(({ isKnown }) => !isKnown);
-		for (const drive of this.drives) for (const copy of yield* drive.load()) yield* this.#found(copy);
+		for (const drive of this.drives) for (const copy of yield* drive.load()) yield* this.#register(copy);
 		this.#ctx.fact(copiesFound, {
 			wiped,
 			copies: this.copies.map(({ part, copy, drive }) => [part, copy, drive] as const),
@@ -76,7 +76,7 @@ export class BlockInventory {
 	 * After a crash before a removal was synced, a part can have two copies. The later copy is kept: the earlier one was
 	 * removed before the later one was made, perhaps because it was corrupted.
 	 */
-	*#found(copy: StoredCopy): Task {
+	*#register(copy: StoredCopy): Task {
 		const other = this.#copies.get(copy.part);
 		const isLater = other === undefined || other.copy < copy.copy;
 		if (isLater) this.#copies.set(copy.part, copy);
@@ -110,7 +110,7 @@ export class BlockInventory {
 	*read(copy: StoredCopy): Task<PartRead> {
 		const read = yield* this.driveOf(copy).read(copy, this.#options.checksums);
 		if (!read.ok && read.why !== "unreadable" && this.#copies.get(copy.part) === copy) {
-			this.#ctx.log(`${copy.part} on drive ${copy.drive}: ${because[read.why]}`, "warn");
+			this.#ctx.log(`${copy.part} on drive ${copy.drive}: ${lossReasons[read.why]}`, "warn");
 			this.#ctx.spawn(this.#discard(copy, read.why));
 		}
 		return read;
@@ -142,24 +142,24 @@ export class BlockInventory {
 	}
 
 	#lose(drive: BlockDrive, why: "dead" | "emptied"): void {
-		this.#ctx.log(`drive ${drive.index}: ${because[why]}`, "warn");
+		this.#ctx.log(`drive ${drive.index}: ${lossReasons[why]}`, "warn");
 		if (why === "dead") this.#reportedDead.add(drive);
 		for (const copy of this.copies) if (copy.drive === drive.index) this.#release(copy, why);
 		this.isChanged = true;
 		this.#options.onLost(drive);
 	}
 
-	*#discard(copy: StoredCopy, why: Because): Task {
+	*#discard(copy: StoredCopy, why: LossReason): Task {
 		if (this.#copies.get(copy.part) !== copy) return;
 		this.#release(copy, why);
 		yield* this.driveOf(copy).remove(copy.part, copy.copy);
 	}
 
-	#release(copy: StoredCopy, why: Because): void {
+	#release(copy: StoredCopy, why: LossReason): void {
 		const wasHarmed = why === "emptied" || why === "dead" || !this.driveOf(copy).isKnown;
 		this.#copies.delete(copy.part);
-		this.#losses = [...this.#losses.slice(1 - lossesMax), [copy.part, copy.copy, because[why]]];
+		this.#losses = [...this.#losses.slice(1 - lossesMax), [copy.part, copy.copy, lossReasons[why]]];
 		this.isChanged = true;
-		this.#ctx.fact(copyHeld, { key: copy.part, gone: true, copy: copy.copy, why: because[why], wasHarmed });
+		this.#ctx.fact(copyHeld, { key: copy.part, gone: true, copy: copy.copy, why: lossReasons[why], wasHarmed });
 	}
 }

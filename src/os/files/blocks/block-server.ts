@@ -11,14 +11,13 @@ import { suggestionHint } from "../../../shared/text/nearest.ts";
 import { type BlocksConfig, blocksSettings, readBlocksConfig } from "../config.ts";
 import { allFilesFacts, copyMoving, drivesStated } from "../fact-names.ts";
 import {
-	type Beat,
 	beatMessage,
 	type DropRequest,
 	doubtMessage,
 	dropMessage,
 	droppedCopyParts,
-	type Fate,
 	type HaveReply,
+	type Heartbeat,
 	haveMessage,
 	type KeepReply,
 	type KeepRequest,
@@ -35,6 +34,7 @@ import {
 	tellMessage,
 	type WriteReply,
 	type WriteRequest,
+	type WriteStatus,
 	writeMessage,
 } from "../protocol.ts";
 import { plain } from "../records.ts";
@@ -53,7 +53,7 @@ const serveSpan = "files.serve";
 const usedMeasure = "files.usedBytes";
 /** Copy numbers after each start begin at a multiple of this, so they are larger than all earlier ones. */
 const copiesPerBoot = 4_294_967_296;
-const askWords = ["rot", "scrap", "held"] as const;
+const commands = ["rot", "scrap", "held"] as const;
 
 type Reply = (message: Message<unknown>, body: object) => void;
 
@@ -63,14 +63,14 @@ class BlockServer {
 	readonly #stewards: readonly string[];
 	readonly #known: ReadonlySet<string>;
 	readonly #inventory: BlockInventory;
-	readonly #intake: WriteReceiver;
+	readonly #receiver: WriteReceiver;
 	readonly #faults: DriveFaults;
 	readonly #reply: Reply;
 	#nextCopy: number;
 	#isReady = false;
 	#beats = 0;
 	#reportedUs = 0;
-	#seen: Pick<Order, "term" | "number"> = { term: 0, number: 0 };
+	#lastOrder: Pick<Order, "term" | "number"> = { term: 0, number: 0 };
 	#publishedDrives = "";
 
 	constructor(ctx: NodeContext, config: BlocksConfig) {
@@ -80,10 +80,14 @@ class BlockServer {
 		this.#stewards = ctx.nodes.filter(({ services }) => services.includes(stewardServiceName)).map(({ name }) => name);
 		this.#known = new Set(ctx.nodes.map(({ name }) => name));
 		const { sync, checksums } = config;
-		this.#inventory = new BlockInventory(ctx, { sync, checksums, onLost: (drive) => this.#intake.cancelDrive(drive) });
+		this.#inventory = new BlockInventory(ctx, {
+			sync,
+			checksums,
+			onLost: (drive) => this.#receiver.cancelDrive(drive),
+		});
 		this.#faults = new DriveFaults(ctx, this.#inventory);
 		this.#nextCopy = ctx.incarnation * copiesPerBoot;
-		this.#intake = new WriteReceiver({
+		this.#receiver = new WriteReceiver({
 			ctx,
 			sync,
 			checksums,
@@ -108,7 +112,7 @@ class BlockServer {
 				[keepMessage]: (message: Message<KeepRequest>) => this.#keep(message),
 				[dropMessage]: (message: Message<DropRequest>) => this.#drop(message),
 			},
-			commands: askWords,
+			commands,
 			ask: (line) => this.#ask(line),
 			inspect: () => this.#inspect(),
 		};
@@ -123,11 +127,11 @@ class BlockServer {
 		this.#sendHeartbeat();
 		this.#ctx.every(beatUs, timers.beat, () => this.#sendHeartbeat());
 		this.#ctx.every(scrubUs, timers.scrub, () => this.#scrub());
-		if (rotUs > 0) this.#ctx.spawn(this.#faults.rotAway(rotUs));
+		if (rotUs > 0) this.#ctx.spawn(this.#faults.rotPeriodically(rotUs));
 	}
 
 	*#scrub(): Task {
-		this.#intake.sweep(this.#ctx.monoUs() - this.#config.idleUs);
+		this.#receiver.sweep(this.#ctx.monoUs() - this.#config.idleUs);
 		yield* this.#inventory.scrub();
 	}
 
@@ -141,7 +145,7 @@ class BlockServer {
 		span.finish("ok");
 	}
 
-	*#write(message: Message): Task<WriteReply | { readonly fates: readonly Fate[] }> {
+	*#write(message: Message): Task<WriteReply | { readonly fates: readonly WriteStatus[] }> {
 		const request = asWrite(message.body, this.#known);
 		if (request === null || !this.#isReady) return { fates: [{ kind: "refused" }] };
 		const [next, ...rest] = request.rest;
@@ -151,83 +155,83 @@ class BlockServer {
 			next === undefined
 				? null
 				: this.#ctx.call<WriteReply>(next, writeMessage, plain({ ...request, rest }), { timeoutUs });
-		const own = yield* this.#takeIn(request);
+		const own = yield* this.#store(request);
 		if (onward === null) return { fates: [own] };
 		const reply = yield* onward;
-		const behind: readonly Fate[] =
+		const downstream: readonly WriteStatus[] =
 			reply.ok && Array.isArray(reply.body.fates)
 				? reply.body.fates
 				: request.rest.map(() => ({ kind: "silent" }) as const);
-		return { fates: [own, ...behind] };
+		return { fates: [own, ...downstream] };
 	}
 
-	*#takeIn(request: WriteRequest): Task<Fate> {
-		const held = this.#inventory.copyOf(request.part);
-		if (held === undefined) return yield* this.#intake.take(request);
-		return request.last === null ? { kind: "taken" } : { kind: "held", drive: held.drive, copy: held.copy };
+	*#store(request: WriteRequest): Task<WriteStatus> {
+		const stored = this.#inventory.copyOf(request.part);
+		if (stored === undefined) return yield* this.#receiver.take(request);
+		return request.last === null ? { kind: "taken" } : { kind: "held", drive: stored.drive, copy: stored.copy };
 	}
 
 	#have(message: Message): void {
 		const request = asPart(message.body);
 		if (request === null || !this.#isReady) return;
-		const held = this.#inventory.copyOf(request.part);
+		const stored = this.#inventory.copyOf(request.part);
 		const reply: HaveReply = {
-			packets: this.#intake.arrivals.get(request.part)?.contiguous ?? 0,
-			held: held === undefined ? null : { drive: held.drive, copy: held.copy },
+			packets: this.#receiver.arrivals.get(request.part)?.contiguous ?? 0,
+			held: stored === undefined ? null : { drive: stored.drive, copy: stored.copy },
 		};
 		this.#reply(message, reply);
 	}
 
 	*#read(message: Message): Task<ReadReply> {
 		const request = asPart(message.body);
-		const held = request === null ? undefined : this.#inventory.copyOf(request.part);
+		const stored = request === null ? undefined : this.#inventory.copyOf(request.part);
 		if (request === null || !this.#isReady) return { kind: "refused" };
-		if (held === undefined) return { kind: "missing" };
-		const read = yield* this.#inventory.read(held);
-		return read.ok ? { kind: "bytes", bytes: read.bytes, copy: held.copy } : { kind: read.why };
+		if (stored === undefined) return { kind: "missing" };
+		const read = yield* this.#inventory.read(stored);
+		return read.ok ? { kind: "bytes", bytes: read.bytes, copy: stored.copy } : { kind: read.why };
 	}
 
 	/** A client received corrupted data from here: check the copy now. */
 	*#doubt(message: Message): Task {
 		const request = asDoubt(message.body);
-		const held = request === null ? undefined : this.#inventory.copyOf(request.part);
-		if (held !== undefined && held.copy === request?.copy) yield* this.#inventory.read(held);
+		const stored = request === null ? undefined : this.#inventory.copyOf(request.part);
+		if (stored !== undefined && stored.copy === request?.copy) yield* this.#inventory.read(stored);
 	}
 
 	// --- orders of the steward
 
 	/** Ignores orders of a replaced steward, orders from before the last restart, and orders older than the last one. */
-	#obeys({ term, number, incarnation }: Order): boolean {
+	#acceptsOrder({ term, number, incarnation }: Order): boolean {
 		if (incarnation !== this.#ctx.incarnation || !this.#isReady) return false;
-		if (term < this.#seen.term || (term === this.#seen.term && number < this.#seen.number)) return false;
-		this.#seen = { term, number };
+		if (term < this.#lastOrder.term || (term === this.#lastOrder.term && number < this.#lastOrder.number)) return false;
+		this.#lastOrder = { term, number };
 		return true;
 	}
 
 	*#make(message: Message<MakeRequest>): Task<MakeReply> {
 		const request = message.body;
-		if (!this.#obeys(request)) return { kind: "failed", why: "the order is outdated" };
-		const held = this.#inventory.copyOf(request.part);
-		if (held !== undefined) return { kind: "held", drive: held.drive, copy: held.copy };
+		if (!this.#acceptsOrder(request)) return { kind: "failed", why: "the order is outdated" };
+		const stored = this.#inventory.copyOf(request.part);
+		if (stored !== undefined) return { kind: "held", drive: stored.drive, copy: stored.copy };
 		this.#ctx.fact(copyMoving, {
 			key: request.part,
 			from: request.sources.flatMap(({ machines }) => machines.slice(0, 1)),
 			bytes: request.bytes,
 		});
 		const made = yield* makePart(this.#ctx, request);
-		const fate = made === null ? null : yield* this.#takeWhole(request, made);
+		const status = made === null ? null : yield* this.#storeWhole(request, made);
 		this.#ctx.fact(copyMoving, { key: request.part, gone: true });
-		if (fate === null) return { kind: "failed", why: "the part was not available from other nodes" };
-		if (fate.kind !== "held") return { kind: "failed", why: fate.kind };
+		if (status === null) return { kind: "failed", why: "the part was not available from other nodes" };
+		if (status.kind !== "held") return { kind: "failed", why: status.kind };
 		if (request.bytesPerSecond > 0)
 			yield* this.#ctx.sleep(Math.ceil((request.bytes * 1_000_000) / request.bytesPerSecond), timers.pace);
-		return { kind: "held", drive: fate.drive, copy: fate.copy };
+		return { kind: "held", drive: status.drive, copy: status.copy };
 	}
 
-	*#takeWhole({ part, sum, chunkBytes }: MakeRequest, bytes: Uint8Array): Task<Fate> {
+	*#storeWhole({ part, sum, chunkBytes }: MakeRequest, bytes: Uint8Array): Task<WriteStatus> {
 		const sums = chunkSums(bytes, chunkBytes);
-		this.#intake.abandon(part);
-		return yield* this.#takeIn({
+		this.#receiver.abandon(part);
+		return yield* this.#store({
 			part,
 			packet: 0,
 			bytes,
@@ -241,17 +245,17 @@ class BlockServer {
 
 	#keep(message: Message<KeepRequest>): void {
 		const { part, copy } = message.body;
-		const held = this.#inventory.copyOf(part);
-		const kept = this.#obeys(message.body) && held?.copy === copy;
-		const reply: KeepReply = { kept, drive: held?.drive ?? 0 };
+		const stored = this.#inventory.copyOf(part);
+		const kept = this.#acceptsOrder(message.body) && stored?.copy === copy;
+		const reply: KeepReply = { kept, drive: stored?.drive ?? 0 };
 		this.#reply(message, reply);
 	}
 
 	*#drop(message: Message<DropRequest>): Task {
-		if (!this.#obeys(message.body)) return;
+		if (!this.#acceptsOrder(message.body)) return;
 		for (const [part, copy] of message.body.copies) {
-			const held = this.#inventory.copyOf(part);
-			if (held?.copy === copy) yield* this.#inventory.drop(held);
+			const stored = this.#inventory.copyOf(part);
+			if (stored?.copy === copy) yield* this.#inventory.drop(stored);
 		}
 	}
 
@@ -266,7 +270,7 @@ class BlockServer {
 		inventory.checkDrives();
 		const nowUs = this.#ctx.monoUs();
 		const isDue = inventory.isChanged || nowUs - this.#reportedUs >= this.#config.reportUs;
-		const beat: Beat = {
+		const beat: Heartbeat = {
 			incarnation: this.#ctx.incarnation,
 			number: ++this.#beats,
 			rack: this.#config.rack,
@@ -286,8 +290,8 @@ class BlockServer {
 
 	#report(): Report {
 		const whole = this.#inventory.copies.map(({ part, copy, drive }) => [part, copy, drive, 0] as const);
-		const partial = [...this.#intake.arrivals.values()].map(
-			({ part, copy, drive: shelf }) => [part, copy, shelf.index, 1] as const,
+		const partial = [...this.#receiver.arrivals.values()].map(
+			({ part, copy, drive }) => [part, copy, drive.index, 1] as const,
 		);
 		return { next: this.#nextCopy, copies: [...whole, ...partial], losses: this.#inventory.losses };
 	}
@@ -322,7 +326,7 @@ class BlockServer {
 				return `${parts.length} copies: ${parts.slice(0, 40).join(", ")}`;
 			}
 			default:
-				return `unknown command ${JSON.stringify(word.slice(0, 40))}${suggestionHint(word.slice(0, 40), askWords)}`;
+				return `unknown command ${JSON.stringify(word.slice(0, 40))}${suggestionHint(word.slice(0, 40), commands)}`;
 		}
 	}
 
@@ -330,8 +334,8 @@ class BlockServer {
 		return {
 			drives: this.#inventory.drives.map(driveFact),
 			copies: this.#inventory.copies.map(({ part, drive, bytes }) => ({ part, drive, bytes })),
-			receiving: [...this.#intake.arrivals.keys()],
-			term: this.#seen.term,
+			receiving: [...this.#receiver.arrivals.keys()],
+			term: this.#lastOrder.term,
 		};
 	}
 }

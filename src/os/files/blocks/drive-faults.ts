@@ -19,7 +19,7 @@ export class DriveFaults {
 	}
 
 	/** Changes a bit from time to time. */
-	*rotAway(meanUs: number): Task {
+	*rotPeriodically(meanUs: number): Task {
 		for (;;) {
 			yield* this.#ctx.sleep(1 + this.#ctx.random.exponential(meanUs), rotTimer);
 			yield* this.rot(1);
@@ -42,11 +42,11 @@ export class DriveFaults {
 
 	/** @returns false if there is no such drive */
 	*scrap(drive: number): Task<boolean> {
-		const shelf = this.#inventory.drives[drive];
-		if (shelf === undefined) return false;
+		const target = this.#inventory.drives[drive];
+		if (target === undefined) return false;
 		// Published first: after a crash in between, the invariants could otherwise blame the system for the loss.
 		for (const copy of this.#inventory.copies) if (copy.drive === drive) this.#harm(copy);
-		yield* shelf.empty();
+		yield* target.empty();
 		return true;
 	}
 

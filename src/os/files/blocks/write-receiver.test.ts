@@ -7,7 +7,7 @@ import { Kernel } from "../../../core/kernel.ts";
 import type { NodeContext, Task } from "../../../core/node-api.ts";
 import { crc32c } from "../checksum.ts";
 import { allFilesFacts } from "../fact-names.ts";
-import type { Fate, WriteRequest } from "../protocol.ts";
+import type { WriteRequest, WriteStatus } from "../protocol.ts";
 import { chunkSums } from "./block-drive.ts";
 import { BlockInventory } from "./block-inventory.ts";
 import { WriteReceiver } from "./write-receiver.ts";
@@ -98,7 +98,7 @@ function run(
 		.map((line) => JSON.parse(line) as { readonly [field: string]: unknown });
 }
 
-function* take({ ctx, intake }: Desk, request: WriteRequest): Task<Fate> {
+function* take({ ctx, intake }: Desk, request: WriteRequest): Task<WriteStatus> {
 	const fate = yield* intake.take(request);
 	ctx.log(JSON.stringify(fate));
 	return fate;

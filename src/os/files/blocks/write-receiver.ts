@@ -7,7 +7,7 @@
 import type { NodeContext, Signal, Task } from "../../../core/node-api.ts";
 import { crc32c } from "../checksum.ts";
 import { overheadBytes } from "../placement.ts";
-import type { Fate, LastPacket, WriteRequest } from "../protocol.ts";
+import type { LastPacket, WriteRequest, WriteStatus } from "../protocol.ts";
 import { type BlockDrive, type StoredCopy, sumsMatch } from "./block-drive.ts";
 
 interface Packet {
@@ -24,7 +24,7 @@ export interface Arrival {
 	readonly chunkBytes: number;
 	readonly packets: Map<number, Packet>;
 	/** Fires once, with the result. */
-	readonly end: Signal<Fate>;
+	readonly end: Signal<WriteStatus>;
 	/** Number of packets from the first one on, without a gap. */
 	contiguous: number;
 	appended: number;
@@ -33,7 +33,7 @@ export interface Arrival {
 	touchedUs: number;
 }
 
-export interface IntakeHost {
+export interface ReceiverHost {
 	readonly ctx: NodeContext;
 	readonly sync: boolean;
 	readonly checksums: boolean;
@@ -48,10 +48,10 @@ export interface IntakeHost {
 const reserveSlackBytes = overheadBytes;
 
 export class WriteReceiver {
-	readonly #host: IntakeHost;
+	readonly #host: ReceiverHost;
 	readonly #arrivals = new Map<string, Arrival>();
 
-	constructor(host: IntakeHost) {
+	constructor(host: ReceiverHost) {
 		this.#host = host;
 	}
 
@@ -60,7 +60,7 @@ export class WriteReceiver {
 	}
 
 	/** Receives a packet. @returns its result; for the last one, the result of the whole part */
-	*take(request: WriteRequest): Task<Fate> {
+	*take(request: WriteRequest): Task<WriteStatus> {
 		const { checksums, ctx } = this.#host;
 		if (checksums && !sumsMatch(request, request.chunkBytes)) return { kind: "corrupt" };
 		const arrival = this.#arrivals.get(request.part) ?? this.#begin(request);
@@ -105,7 +105,7 @@ export class WriteReceiver {
 			reservedBytes,
 			chunkBytes,
 			packets: new Map(),
-			end: ctx.signal<Fate>(),
+			end: ctx.signal<WriteStatus>(),
 			contiguous: 0,
 			appended: 0,
 			isAppending: false,
@@ -166,15 +166,15 @@ export class WriteReceiver {
 		return at === bytes && crc32c(whole) === sum;
 	}
 
-	#fail(arrival: Arrival, fate: Fate): void {
+	#fail(arrival: Arrival, status: WriteStatus): void {
 		if (arrival.end.fired) return;
-		this.#end(arrival, fate);
+		this.#end(arrival, status);
 		this.#host.ctx.spawn(arrival.drive.remove(arrival.part, arrival.copy));
 	}
 
-	#end(arrival: Arrival, fate: Fate): void {
+	#end(arrival: Arrival, status: WriteStatus): void {
 		if (this.#arrivals.get(arrival.part) === arrival) this.#arrivals.delete(arrival.part);
 		arrival.drive.release(arrival.reservedBytes);
-		arrival.end.fire(fate);
+		arrival.end.fire(status);
 	}
 }

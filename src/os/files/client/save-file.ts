@@ -135,7 +135,7 @@ export class FileSaver {
 				`${path} is being written by ${(current.open?.value as OpenRecord | undefined)?.writer ?? "another client"}; nothing was changed`,
 			);
 		this.#openVersion = result.value.version;
-		const refusal = this.#whyOverQuota(current);
+		const refusal = this.#checkQuota(current);
 		if (refusal !== null) yield* this.#abandon();
 		return refusal;
 	}
@@ -144,7 +144,7 @@ export class FileSaver {
 		return this.#request.content.length - ((name?.value as FileRecord | undefined)?.bytes ?? 0);
 	}
 
-	#whyOverQuota(current: Current): Refusal | null {
+	#checkQuota(current: Current): Refusal | null {
 		const quota = current.quota?.value as QuotaRecord | undefined;
 		const used = (current.usage?.value as UsageRecord | undefined)?.bytes ?? 0;
 		if (quota === undefined || used + this.#growth(current) <= quota.bytes) return null;
@@ -185,7 +185,7 @@ export class FileSaver {
 		const { path } = this.#request;
 		let current = yield* this.#readCurrent();
 		for (let commits = 0; commits < commitsMax && current !== null; commits++) {
-			const refusal = this.#whyNotCommit(current);
+			const refusal = this.#checkCommit(current);
 			if (refusal !== null) return yield* this.#giveUp(refusal);
 			const file = this.#fileRecord(blocks);
 			const result = yield* this.#store.transact({
@@ -219,8 +219,8 @@ export class FileSaver {
 		return read.ok ? this.#current(read.value) : null;
 	}
 
-	#whyNotCommit(current: Current): Refusal | null {
-		if (current.open?.version === this.#openVersion) return this.#whyOverQuota(current);
+	#checkCommit(current: Current): Refusal | null {
+		if (current.open?.version === this.#openVersion) return this.#checkQuota(current);
 		return refuse(
 			"busy",
 			`the reservation of ${this.#request.path} expired, because it was not renewed in time; nothing was changed`,

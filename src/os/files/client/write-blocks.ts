@@ -53,7 +53,7 @@ export class BlockWriter {
 					this.#request.copies === 0 ? this.#writeCoded(block) : this.#writeCopied(block, this.#request.copies),
 				),
 			);
-			yield* this.#together(writing);
+			yield* this.#runAll(writing);
 			for (const outcome of outcomes) {
 				if ("ok" in outcome) return outcome;
 				records.push(outcome);
@@ -66,7 +66,7 @@ export class BlockWriter {
 		list[index] = yield* task;
 	}
 
-	*#together(tasks: readonly Task[]): Task {
+	*#runAll(tasks: readonly Task[]): Task {
 		const done = this.#ctx.signal<null>();
 		let open = tasks.length;
 		if (open === 0) return;
@@ -96,39 +96,39 @@ export class BlockWriter {
 	*#writeCopied(block: CutBlock, copies: number): Task<BlockRecord | Refusal> {
 		const [shard] = block.shards;
 		if (shard === undefined) return refuse("unavailable", noAnswer);
-		const least = Math.min(copies, 1 + this.#settings.spare);
-		const written = yield* this.#writePart(block, 0, { wanted: copies, least, taken: new Map() });
-		if (written.places.length < least) return this.#whyNotWritten(written.error, block, least, written.places.length);
+		const minimum = Math.min(copies, 1 + this.#settings.spare);
+		const written = yield* this.#writePart(block, 0, { wanted: copies, minimum, taken: new Map() });
+		if (written.places.length < minimum) return this.#refusalFor(written.error, block, minimum, written.places.length);
 		return this.#recordOf(block, copies, 1, [{ bytes: shard.bytes.length, sum: shard.sum, at: written.places }]);
 	}
 
 	*#writeCoded(block: CutBlock): Task<BlockRecord | Refusal> {
-		const least = Math.min(block.shards.length, dataShards + this.#settings.spare);
+		const minimum = Math.min(block.shards.length, dataShards + this.#settings.spare);
 		const taken = new Map<string, Taken>();
 		const written: { places: ShardRecord["at"]; error: "full" | "unavailable" | null }[] = block.shards.map(() => ({
 			places: [],
 			error: null,
 		}));
-		const standing = (): number => written.filter(({ places }) => places.length > 0).length;
+		const storedCount = (): number => written.filter(({ places }) => places.length > 0).length;
 		for (let round = 0; ; round++) {
 			// Nodes that could store the rest may be available again soon.
 			if (round > 0) yield* this.#ctx.sleep(pauseUs + this.#ctx.random.below(pauseUs), pauseTimer);
 			const missing = block.shards.flatMap((_, index) => (written[index]?.places.length === 0 ? [index] : []));
-			yield* this.#together(
+			yield* this.#runAll(
 				missing.map((index) =>
-					this.#into(written, index, this.#writePart(block, index, { wanted: 1, least: 0, taken })),
+					this.#into(written, index, this.#writePart(block, index, { wanted: 1, minimum: 0, taken })),
 				),
 			);
-			const isHopeless =
+			const mustGiveUp =
 				written.some(({ error }) => error === "full") || this.#ctx.monoUs() >= this.#request.deadlineUs;
-			if (standing() >= least || isHopeless) break;
+			if (storedCount() >= minimum || mustGiveUp) break;
 		}
-		if (standing() < least)
-			return this.#whyNotWritten(
+		if (storedCount() < minimum)
+			return this.#refusalFor(
 				written.some(({ error }) => error === "full") ? "full" : "unavailable",
 				block,
-				least,
-				standing(),
+				minimum,
+				storedCount(),
 			);
 		const shards = block.shards.map(({ bytes, sum }, index) => ({
 			bytes: bytes.length,
@@ -141,7 +141,7 @@ export class BlockWriter {
 	*#writePart(
 		block: CutBlock,
 		index: number,
-		how: { readonly wanted: number; readonly least: number; readonly taken: Map<string, Taken> },
+		how: { readonly wanted: number; readonly minimum: number; readonly taken: Map<string, Taken> },
 	): Task<{ places: ShardRecord["at"]; error: "full" | "unavailable" | null }> {
 		const shard = block.shards[index] as CutBlock["shards"][number];
 		const part = partName(blockName(this.#request.id, block.index), index);
@@ -155,13 +155,13 @@ export class BlockWriter {
 		return { places: written.places, error: written.ok ? null : written.error };
 	}
 
-	#whyNotWritten(error: "full" | "unavailable" | null, block: CutBlock, least: number, standing: number): Refusal {
+	#refusalFor(error: "full" | "unavailable" | null, block: CutBlock, minimum: number, storedCount: number): Refusal {
 		if (error === "full")
 			return refuse(
 				"full",
 				`the drives have no space for block ${block.index + 1} of ${this.#request.path}; nothing was changed`,
 			);
-		const took = `only ${formatCount(standing, "node")} stored block ${block.index + 1} in time; at least ${least} must do so`;
-		return refuse("unavailable", `${took}; nothing was changed`);
+		const detail = `only ${formatCount(storedCount, "node")} stored block ${block.index + 1} in time; at least ${minimum} must do so`;
+		return refuse("unavailable", `${detail}; nothing was changed`);
 	}
 }

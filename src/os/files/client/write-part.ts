@@ -11,7 +11,14 @@
 import type { NodeContext, Task } from "../../../core/node-api.ts";
 import { chunkSums } from "../blocks/block-drive.ts";
 import { choosePlaces, type Taken } from "../placement.ts";
-import { type Fate, type HaveReply, haveMessage, type LastPacket, type WriteReply, writeMessage } from "../protocol.ts";
+import {
+	type HaveReply,
+	haveMessage,
+	type LastPacket,
+	type WriteReply,
+	type WriteStatus,
+	writeMessage,
+} from "../protocol.ts";
 import { type Place, plain, type Settings } from "../records.ts";
 import type { ClusterView } from "./cluster-view.ts";
 
@@ -21,7 +28,7 @@ export interface PartToWrite {
 	readonly sum: number;
 	/** Number of copies to make, and the minimum for success. */
 	readonly wanted: number;
-	readonly least: number;
+	readonly minimum: number;
 	/** Locations of other parts of the block. Nodes chosen for this part are added. */
 	readonly taken: Map<string, Taken>;
 	readonly deadlineUs: number;
@@ -73,7 +80,7 @@ export class PartWriter {
 	}
 
 	*write(): Task<PartWritten> {
-		const { wanted, least, deadlineUs } = this.#request;
+		const { wanted, minimum, deadlineUs } = this.#request;
 		let survivors: readonly string[] = [];
 		for (let round = 0; this.#ctx.monoUs() < deadlineUs; round++) {
 			const pipeline = [
@@ -81,7 +88,7 @@ export class PartWriter {
 				...(yield* this.#choose(wanted - this.#stored.size - survivors.length, round > 0)),
 			];
 			if (pipeline.length === 0) {
-				if (this.#stored.size >= least) break;
+				if (this.#stored.size >= minimum) break;
 				// A node with free space may be available again soon.
 				if ([...this.#excluded.values()].includes("full")) break;
 				this.#excluded.clear();
@@ -96,7 +103,7 @@ export class PartWriter {
 
 	#result(): PartWritten {
 		const places = [...this.#stored.values()];
-		if (places.length >= this.#request.least) return { ok: true, places };
+		if (places.length >= this.#request.minimum) return { ok: true, places };
 		return { ok: false, places, error: [...this.#excluded.values()].includes("full") ? "full" : "unavailable" };
 	}
 
@@ -138,13 +145,13 @@ export class PartWriter {
 	/** Sends the missing packets. @returns the nodes that can continue */
 	*#run(pipeline: readonly string[]): Task<readonly string[]> {
 		const progress = yield* this.#progressOf(pipeline);
-		const living = pipeline.filter((machine) => progress.has(machine) && !this.#stored.has(machine));
+		const responding = pipeline.filter((machine) => progress.has(machine) && !this.#stored.has(machine));
 		for (const machine of pipeline) if (!progress.has(machine)) this.#exclude(machine, "other");
-		if (living.length < pipeline.length - this.#storedAmong(pipeline)) return living;
-		if (living.length === 0) return [];
-		const from = Math.min(...living.map((machine) => progress.get(machine) ?? 0), this.#packets.length - 1);
-		const failed = yield* this.#send(living, from);
-		return living.filter((machine) => !failed.has(machine) && !this.#stored.has(machine));
+		if (responding.length < pipeline.length - this.#storedAmong(pipeline)) return responding;
+		if (responding.length === 0) return [];
+		const from = Math.min(...responding.map((machine) => progress.get(machine) ?? 0), this.#packets.length - 1);
+		const failed = yield* this.#send(responding, from);
+		return responding.filter((machine) => !failed.has(machine) && !this.#stored.has(machine));
 	}
 
 	#storedAmong(pipeline: readonly string[]): number {
@@ -208,24 +215,24 @@ export class PartWriter {
 				timeoutUs: hopUs * pipeline.length,
 			});
 			if (reply.ok && pipeline.length === 1) this.#view.noteAnswer(first, this.#ctx.monoUs() - startedUs, true);
-			const fates: readonly Fate[] = reply.ok ? reply.body.fates : [{ kind: "silent" }];
+			const fates: readonly WriteStatus[] = reply.ok ? reply.body.fates : [{ kind: "silent" }];
 			const isGood = this.#note(pipeline, fates, sends === sendsMax, failed);
 			if (isGood || failed.size > 0) return;
 		}
 	}
 
 	/** @returns whether all nodes have stored it */
-	#note(pipeline: readonly string[], fates: readonly Fate[], isFinal: boolean, failed: Set<string>): boolean {
+	#note(pipeline: readonly string[], fates: readonly WriteStatus[], isFinal: boolean, failed: Set<string>): boolean {
 		let good = 0;
 		for (const [index, machine] of pipeline.entries()) {
-			const fate = fates[index] ?? { kind: "silent" };
-			if (fate.kind === "taken") good++;
-			else if (fate.kind === "held") {
+			const status = fates[index] ?? { kind: "silent" };
+			if (status.kind === "taken") good++;
+			else if (status.kind === "held") {
 				good++;
-				this.#noteStored(machine, fate);
-			} else if (fate.kind !== "silent") {
+				this.#noteStored(machine, status);
+			} else if (status.kind !== "silent") {
 				failed.add(machine);
-				this.#exclude(machine, fate.kind === "full" ? "full" : "other");
+				this.#exclude(machine, status.kind === "full" ? "full" : "other");
 			} else {
 				// Nodes after one without an answer may still work, so they are asked before they are replaced.
 				if (isFinal) {
@@ -242,8 +249,8 @@ export class PartWriter {
 		this.#stored.set(machine, [machine, drive, copy]);
 	}
 
-	#exclude(machine: string, because: "full" | "other"): void {
-		this.#excluded.set(machine, because);
+	#exclude(machine: string, reason: "full" | "other"): void {
+		this.#excluded.set(machine, reason);
 		if (!this.#stored.has(machine)) this.#request.taken.delete(machine);
 	}
 }

@@ -32,7 +32,7 @@ export class Copies {
 	/** Number of good copies of each part. */
 	readonly #counts = new Map<string, number>();
 
-	everStood(node: string, part: string, copy: number): boolean {
+	wasEverSynced(node: string, part: string, copy: number): boolean {
 		return this.#ever.has(copyKey(node, part, copy));
 	}
 
@@ -49,11 +49,11 @@ export class Copies {
 			return this.#leave(node, key, copy, "destroyed", `${key} at ${node} was corrupted`);
 		}
 		if (!isFact(fact, copyHeld)) return [];
-		const told: FactValue<typeof copyHeld> = fact.value;
-		if (!("gone" in told))
-			return this.#enter(node, { part: told.key, copy: told.copy, drive: told.drive }, told.isSynced);
-		const kind = told.wasHarmed ? "destroyed" : "dropped";
-		return this.#leave(node, told.key, told.copy, kind, `${told.key} at ${node}: ${told.why}`);
+		const value: FactValue<typeof copyHeld> = fact.value;
+		if (!("gone" in value))
+			return this.#enter(node, { part: value.key, copy: value.copy, drive: value.drive }, value.isSynced);
+		const kind = value.wasHarmed ? "destroyed" : "dropped";
+		return this.#leave(node, value.key, value.copy, kind, `${value.key} at ${node}: ${value.why}`);
 	}
 
 	#at(node: string): Map<string, Copy> {
@@ -89,7 +89,7 @@ export class Copies {
 			return this.#leave(node, part, copy, isWiped ? "destroyed" : "dropped", what);
 		});
 		const unreported = copies.filter(
-			([part, copy]) => !this.#at(node).has(copyKey(node, part, copy)) && !this.everStood(node, part, copy),
+			([part, copy]) => !this.#at(node).has(copyKey(node, part, copy)) && !this.wasEverSynced(node, part, copy),
 		);
 		return [...unreported.flatMap(([part, copy, drive]) => this.#enter(node, { part, copy, drive }, true)), ...lost];
 	}

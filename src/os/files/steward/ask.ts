@@ -19,7 +19,7 @@ export interface AskHost {
 	readonly repairs: boolean;
 }
 
-function told(result: StoreResult<unknown>, sentence: string): string {
+function confirmation(result: StoreResult<unknown>, sentence: string): string {
 	return result.ok ? sentence : unavailable;
 }
 
@@ -50,24 +50,24 @@ function* quotas({ store }: AskHost): Task<string> {
 	return lines.join("\n") || "no folder has a quota";
 }
 
-function* otherChair({ store }: AskHost): Task<string> {
-	const read = yield* store.read([{ do: "get", key: keys.chair }]);
+function* describeLeader({ store }: AskHost): Task<string> {
+	const read = yield* store.read([{ do: "get", key: keys.leader }]);
 	if (!read.ok) return unavailable;
-	const chair = read.value[0]?.[0]?.value as LeaderRecord | undefined;
-	return chair === undefined
+	const leader = read.value[0]?.[0]?.value as LeaderRecord | undefined;
+	return leader === undefined
 		? "no steward is active yet"
-		: `${chair.holder} was the last to become active, in term ${chair.term}`;
+		: `${leader.holder} was the last to become active, in term ${leader.term}`;
 }
 
 function* quota({ store }: AskHost, folder: string, size: string): Task<string> {
 	const key = keys.quotas + (folder === "/" ? "" : folder);
 	if (folder === "" || folder.length > 255 || (folder !== "/" && folder.includes("/")))
 		return "usage: quota FOLDER SIZE, such as quota photos 10MB; use / for files without a folder";
-	if (size === "off") return told(yield* store.delete(key), `${folder} has no limit now`);
+	if (size === "off") return confirmation(yield* store.delete(key), `${folder} has no limit now`);
 	const bytes = parseSize(size);
 	return bytes === undefined
 		? `${notASize}, or off`
-		: told(yield* store.put(key, { bytes }), `${folder} can use ${sizeText(bytes)}`);
+		: confirmation(yield* store.put(key, { bytes }), `${folder} can use ${sizeText(bytes)}`);
 }
 
 export function* askSteward(line: string, host: AskHost): Task<string> {
@@ -78,8 +78,9 @@ export function* askSteward(line: string, host: AskHost): Task<string> {
 		case "undrain": {
 			if (!machines.has(first))
 				return `no node with blocks has the name ${JSON.stringify(first.slice(0, 40))}${suggestionHint(first.slice(0, 40), [...machines])}`;
-			if (word === "undrain") return told(yield* store.delete(keys.drains + first), `${first} can get copies again`);
-			return told(
+			if (word === "undrain")
+				return confirmation(yield* store.delete(keys.drains + first), `${first} can get copies again`);
+			return confirmation(
 				yield* store.put(keys.drains + first, { asked: true }),
 				`${first} is being emptied; use drains to see the progress`,
 			);
@@ -88,7 +89,7 @@ export function* askSteward(line: string, host: AskHost): Task<string> {
 			return yield* drains(host);
 		case "rebalance":
 			if (!host.repairs) return "no copies are moved, because repairs are switched off";
-			return told(
+			return confirmation(
 				yield* store.put(keys.rebalance, { asked: true }),
 				"copies are being moved from the fullest nodes to the emptiest",
 			);
@@ -97,7 +98,7 @@ export function* askSteward(line: string, host: AskHost): Task<string> {
 		case "quotas":
 			return yield* quotas(host);
 		case "chair":
-			return term > 0 ? `this steward is active, term ${term}` : yield* otherChair(host);
+			return term > 0 ? `this steward is active, term ${term}` : yield* describeLeader(host);
 		default:
 			return `unknown command ${JSON.stringify(word.slice(0, 40))}${suggestionHint(word.slice(0, 40), stewardCommands)}`;
 	}

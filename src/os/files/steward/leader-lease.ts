@@ -14,7 +14,7 @@ import { keys, type LeaderRecord, plain } from "../records.ts";
 export class LeaderLease {
 	readonly #ctx: NodeContext;
 	readonly #store: StoreClient;
-	readonly #patienceUs: number;
+	readonly #timeoutUs: number;
 	readonly #name: string;
 	#lease: { readonly term: number; readonly version: number } | null = null;
 	#beats = 0;
@@ -22,10 +22,10 @@ export class LeaderLease {
 	#seenVersion = -1;
 	#seenUs = 0;
 
-	constructor(ctx: NodeContext, store: StoreClient, patienceUs: number) {
+	constructor(ctx: NodeContext, store: StoreClient, timeoutUs: number) {
 		this.#ctx = ctx;
 		this.#store = store;
-		this.#patienceUs = patienceUs;
+		this.#timeoutUs = timeoutUs;
 		this.#name = `${ctx.self.name}#${ctx.incarnation}`;
 	}
 
@@ -36,7 +36,7 @@ export class LeaderLease {
 
 	/** True while this steward is active. */
 	get fence(): Condition {
-		return { key: keys.chair, is: "version", version: this.#lease?.version ?? -1 };
+		return { key: keys.leader, is: "version", version: this.#lease?.version ?? -1 };
 	}
 
 	/** Another steward was found in the record. */
@@ -48,19 +48,19 @@ export class LeaderLease {
 	/** Renews the record, or takes over if necessary. @returns whether this steward is active */
 	*renew(): Task<boolean> {
 		if (this.#lease === null) return yield* this.#watch();
-		const renewal = yield* this.#store.transact({ when: [this.fence], run: [this.#sign()], otherwise: [] });
+		const renewal = yield* this.#store.transact({ when: [this.fence], run: [this.#heartbeatWrite()], otherwise: [] });
 		if (renewal.ok && !renewal.value.held) this.lose();
 		return renewal.ok && renewal.value.held;
 	}
 
-	#sign(): { readonly do: "put"; readonly key: string; readonly value: number } {
-		return { do: "put", key: keys.chairBeat, value: ++this.#beats };
+	#heartbeatWrite(): { readonly do: "put"; readonly key: string; readonly value: number } {
+		return { do: "put", key: keys.leaderHeartbeat, value: ++this.#beats };
 	}
 
 	*#watch(): Task<boolean> {
 		const read = yield* this.#store.read([
-			{ do: "get", key: keys.chair },
-			{ do: "get", key: keys.chairBeat },
+			{ do: "get", key: keys.leader },
+			{ do: "get", key: keys.leaderHeartbeat },
 		]);
 		if (!read.ok) return false;
 		const [[leader] = [], [beat] = []] = read.value;
@@ -70,9 +70,9 @@ export class LeaderLease {
 				this.#seenVersion = beat?.version ?? -1;
 				this.#seenUs = nowUs;
 			}
-			if (nowUs - this.#seenUs < this.#patienceUs) return false;
+			if (nowUs - this.#seenUs < this.#timeoutUs) return false;
 		}
-		return yield* this.#take(leader);
+		return yield* this.#acquire(leader);
 	}
 
 	/** From before a restart of this node: no other node will renew it. */
@@ -80,16 +80,16 @@ export class LeaderLease {
 		return holder.startsWith(`${this.#ctx.self.name}#`);
 	}
 
-	*#take(leader: { readonly value: unknown; readonly version: number } | undefined): Task<boolean> {
+	*#acquire(leader: { readonly value: unknown; readonly version: number } | undefined): Task<boolean> {
 		const term = leader === undefined ? 1 : (leader.value as LeaderRecord).term + 1;
 		const record: LeaderRecord = { holder: this.#name, term };
 		const taken = yield* this.#store.transact({
 			when: [
 				leader === undefined
-					? { key: keys.chair, is: "absent" }
-					: { key: keys.chair, is: "version", version: leader.version },
+					? { key: keys.leader, is: "absent" }
+					: { key: keys.leader, is: "version", version: leader.version },
 			],
-			run: [{ do: "put", key: keys.chair, value: plain(record) }, this.#sign()],
+			run: [{ do: "put", key: keys.leader, value: plain(record) }, this.#heartbeatWrite()],
 			otherwise: [],
 		});
 		if (!taken.ok || !taken.value.held) return false;

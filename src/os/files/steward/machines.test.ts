@@ -1,7 +1,7 @@
 /** Heartbeats and reports that a steward receives: late, duplicated, in the wrong order, or from before a restart. */
 import { describe, expect, test } from "vitest";
 import type { NodeContext } from "../../../core/node-api.ts";
-import type { Beat } from "../protocol.ts";
+import type { Heartbeat } from "../protocol.ts";
 import { BlockServerDirectory, candidateOf, fullness, type KnownMachine, stateOf } from "./machines.ts";
 
 const limits = { silentUs: 100, deadUs: 300 };
@@ -24,7 +24,7 @@ function bookAt(): { readonly book: BlockServerDirectory; at(nowUs: number): Kno
 	};
 }
 
-function beat(number: number, copies: readonly number[] | null, incarnation = 1): Beat {
+function beat(number: number, copies: readonly number[] | null, incarnation = 1): Heartbeat {
 	const report =
 		copies === null
 			? null

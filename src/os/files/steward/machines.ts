@@ -1,7 +1,7 @@
 /** What a steward knows about the block servers, on its own clock: availability, free space, copies. */
 import type { NodeContext, PeerInfo } from "../../../core/node-api.ts";
 import type { Candidate } from "../placement.ts";
-import type { Beat, Report } from "../protocol.ts";
+import type { Heartbeat, Report } from "../protocol.ts";
 import type { MachineState } from "../records.ts";
 
 /** `unknown`: no heartbeat since this steward started, which was only a short time ago. */
@@ -26,7 +26,7 @@ export interface KnownMachine {
 }
 
 interface KnownHeartbeat {
-	readonly beat: Beat;
+	readonly beat: Heartbeat;
 	readonly report: KnownReport | null;
 	readonly heardUs: number;
 }
@@ -62,7 +62,7 @@ export class BlockServerDirectory {
 	}
 
 	/** @returns whether a complete report is needed */
-	receive(machine: string, beat: Beat): boolean {
+	receive(machine: string, beat: Heartbeat): boolean {
 		const before = this.#heartbeats.get(machine);
 		const isOld =
 			before !== undefined &&

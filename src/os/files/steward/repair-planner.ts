@@ -15,7 +15,7 @@ export interface ScannedBlock {
 	readonly record: BlockRecord;
 }
 
-export interface SurveyInput {
+export interface PlannerInput {
 	readonly blocks: readonly ScannedBlock[];
 	/** Files that are being written. */
 	readonly opens: ReadonlySet<string>;
@@ -23,40 +23,40 @@ export interface SurveyInput {
 	readonly isComplete: boolean;
 	readonly machines: ReadonlyMap<string, KnownMachine>;
 	/** Number of copies that are being made, by part. */
-	readonly underWay: ReadonlyMap<string, number>;
+	readonly inProgress: ReadonlyMap<string, number>;
 	readonly isSpread: boolean;
 }
 
-export interface Need {
+export interface RepairTask {
 	readonly scanned: ScannedBlock;
 	readonly shard: number;
 	/** Number of different shards (or copies) that can still be destroyed without loss; the smallest first. */
-	readonly slack: number;
+	readonly faultTolerance: number;
 	/** For a move: the copy to remove from the record as soon as the new one exists. */
-	readonly instead: Place | null;
+	readonly replaces: Place | null;
 }
 
 export interface Health {
 	readonly block: string;
 	readonly record: BlockRecord;
-	readonly standing: number;
+	readonly available: number;
 	readonly missing: number;
 	readonly isLost: boolean;
 }
 
-export interface Survey {
+export interface RepairPlan {
 	/** Outdated records, each with its new content. */
-	readonly relists: readonly ScannedBlock[];
+	readonly recordUpdates: readonly ScannedBlock[];
 	/** Good copies that are needed but not in a record. */
-	readonly keeps: readonly {
+	readonly adoptions: readonly {
 		readonly scanned: ScannedBlock;
 		readonly shard: number;
 		readonly machine: string;
 		readonly copy: number;
 	}[];
-	readonly needs: readonly Need[];
-	readonly drops: ReadonlyMap<string, readonly (readonly [part: string, copy: number])[]>;
-	readonly healths: readonly Health[];
+	readonly repairs: readonly RepairTask[];
+	readonly deletions: ReadonlyMap<string, readonly (readonly [part: string, copy: number])[]>;
+	readonly blockHealth: readonly Health[];
 }
 
 interface ShardView {
@@ -127,9 +127,11 @@ function viewShard(
 /** The copy to remove if there are too many: on the fullest node of the region with the most copies. */
 function victimOf(places: readonly Place[], machines: ReadonlyMap<string, KnownMachine>): Place {
 	const regionOf = ([name]: Place): string => machines.get(name)?.region ?? "";
-	const crowd = (place: Place): number => places.filter((other) => regionOf(other) === regionOf(place)).length;
+	const regionCount = (place: Place): number => places.filter((other) => regionOf(other) === regionOf(place)).length;
 	const full = ([name]: Place): number => fullness(machines.get(name) ?? { drives: [] });
-	return [...places].sort((a, b) => crowd(b) - crowd(a) || full(b) - full(a) || (a[0] < b[0] ? -1 : 1))[0] as Place;
+	return [...places].sort(
+		(a, b) => regionCount(b) - regionCount(a) || full(b) - full(a) || (a[0] < b[0] ? -1 : 1),
+	)[0] as Place;
 }
 
 function without(places: readonly Place[], gone: readonly Place[]): readonly Place[] {
@@ -140,7 +142,7 @@ function without(places: readonly Place[], gone: readonly Place[]): readonly Pla
  * Copies to remove from the record: those that no longer exist; and if enough are confirmed, also unavailable and
  * surplus ones.
  */
-function delisted(
+function copiesToDelist(
 	view: ShardView,
 	wanted: number,
 	machines: ReadonlyMap<string, KnownMachine>,
@@ -161,66 +163,70 @@ function delisted(
 	];
 }
 
-function surveyBlock(
+function planBlock(
 	scanned: ScannedBlock,
-	input: SurveyInput,
+	input: PlannerInput,
 	holdersOf: ReadonlyMap<string, readonly string[]>,
-	into: Mutable,
+	plan: PlanBuilder,
 ): void {
 	const { block, record } = scanned;
-	const { machines, underWay } = input;
+	const { machines, inProgress } = input;
 	const views = record.shards.map((shard, index) =>
 		viewShard(shard, partName(block, index), machines, holdersOf.get(partName(block, index)) ?? []),
 	);
-	const standingOf = (view: ShardView): number => view.confirmed.length + view.presumed.length;
-	const different = views.filter((view) => standingOf(view) + view.leaving.length > 0).length;
+	const availableIn = (view: ShardView): number => view.confirmed.length + view.presumed.length;
+	const availableShards = views.filter((view) => availableIn(view) + view.leaving.length > 0).length;
 	const gone: string[] = [];
 	let missing = 0;
 	let isChanged = false;
 	const shards = record.shards.map((shard, index) => {
 		const view = views[index] as ShardView;
 		const part = partName(block, index);
-		const adopted = view.unlisted.slice(0, Math.max(0, record.wanted - standingOf(view)));
-		for (const [machine, copy] of adopted) into.keeps.push({ scanned, shard: index, machine, copy });
+		const adopted = view.unlisted.slice(0, Math.max(0, record.wanted - availableIn(view)));
+		for (const [machine, copy] of adopted) plan.adoptions.push({ scanned, shard: index, machine, copy });
 		if (view.confirmed.length >= record.wanted)
-			for (const [machine, copy] of view.unlisted) drop(into, machine, part, copy);
-		const lacking = record.wanted - standingOf(view);
+			for (const [machine, copy] of view.unlisted) addDeletion(plan, machine, part, copy);
+		const lacking = record.wanted - availableIn(view);
 		missing += Math.max(0, lacking);
-		const slack = record.needed === 1 ? standingOf(view) + view.leaving.length - 1 : different - record.needed;
-		for (let more = lacking - adopted.length - (underWay.get(part) ?? 0); more > 0; more--)
-			into.needs.push({ scanned, shard: index, slack, instead: null });
-		const off = delisted(view, record.wanted, machines);
+		const faultTolerance =
+			record.needed === 1 ? availableIn(view) + view.leaving.length - 1 : availableShards - record.needed;
+		for (let more = lacking - adopted.length - (inProgress.get(part) ?? 0); more > 0; more--)
+			plan.repairs.push({ scanned, shard: index, faultTolerance, replaces: null });
+		const delisted = copiesToDelist(view, record.wanted, machines);
 		gone.push(
-			...off.map(
+			...delisted.map(
 				({ place: [machine, drive], why }) =>
 					`${record.needed > 1 ? `shard ${index}` : "a copy"} at ${machine}, drive ${drive}: ${why}`,
 			),
 		);
 		const left = without(
 			shard.at,
-			off.map(({ place }) => place),
+			delisted.map(({ place }) => place),
 		);
 		// The writer may not know all copies that it made. So before a shard counts as missing, any reported copy is used.
 		const at = left.length === 0 && view.elsewhere.length > 0 ? view.elsewhere : left;
-		isChanged ||= off.length > 0 || at !== left;
+		isChanged ||= delisted.length > 0 || at !== left;
 		return { ...shard, at };
 	});
 	if (isChanged)
-		into.relists.push({ ...scanned, record: { ...record, shards, gone: [...record.gone, ...gone].slice(-goneMax) } });
+		plan.recordUpdates.push({
+			...scanned,
+			record: { ...record, shards, gone: [...record.gone, ...gone].slice(-goneMax) },
+		});
 	const listed = shards.filter(({ at }) => at.length > 0).length;
-	const standing = views.reduce((sum, view) => sum + standingOf(view) + view.leaving.length, 0);
-	into.healths.push({ block, record, standing, missing, isLost: listed < record.needed });
-	if (missing === 0 && !isChanged && input.isSpread) into.needs.push(...misplaced(scanned, views, input));
+	const available = views.reduce((sum, view) => sum + availableIn(view) + view.leaving.length, 0);
+	plan.blockHealth.push({ block, record, available, missing, isLost: listed < record.needed });
+	if (missing === 0 && !isChanged && input.isSpread) plan.repairs.push(...misplaced(scanned, views, input));
 }
 
 /** A block with too many copies in one region and too few in another. One move at a time. */
 function misplaced(
 	scanned: ScannedBlock,
 	views: readonly ShardView[],
-	{ machines, underWay }: SurveyInput,
-): readonly Need[] {
+	{ machines, inProgress }: PlannerInput,
+): readonly RepairTask[] {
 	const { block, record } = scanned;
-	if (record.shards.some((_, index) => (underWay.get(partName(block, index)) ?? 0) > 0)) return [];
+	if (record.shards.some((_, index) => (inProgress.get(partName(block, index)) ?? 0) > 0)) return [];
 	const open = new Set(
 		[...machines.values()]
 			.filter(({ liveness, isDraining }) => liveness === "live" && !isDraining)
@@ -234,38 +240,38 @@ function misplaced(
 	const countIn = (region: string): number => places.filter((place) => place.region === region).length;
 	const crowded = places.find(({ region }) => countIn(region) > share);
 	if (crowded === undefined || ![...open].some((region) => countIn(region) < share)) return [];
-	return [{ scanned, shard: crowded.shard, slack: Number.MAX_SAFE_INTEGER, instead: crowded.place }];
+	return [{ scanned, shard: crowded.shard, faultTolerance: Number.MAX_SAFE_INTEGER, replaces: crowded.place }];
 }
 
-interface Mutable {
-	readonly relists: ScannedBlock[];
-	readonly keeps: { scanned: ScannedBlock; shard: number; machine: string; copy: number }[];
-	readonly needs: Need[];
-	readonly drops: Map<string, (readonly [string, number])[]>;
-	readonly healths: Health[];
+interface PlanBuilder {
+	readonly recordUpdates: ScannedBlock[];
+	readonly adoptions: { scanned: ScannedBlock; shard: number; machine: string; copy: number }[];
+	readonly repairs: RepairTask[];
+	readonly deletions: Map<string, (readonly [string, number])[]>;
+	readonly blockHealth: Health[];
 }
 
-function drop(into: Mutable, machine: string, part: string, copy: number): void {
-	const drops = into.drops.get(machine) ?? [];
-	drops.push([part, copy]);
-	into.drops.set(machine, drops);
+function addDeletion(plan: PlanBuilder, machine: string, part: string, copy: number): void {
+	const deletions = plan.deletions.get(machine) ?? [];
+	deletions.push([part, copy]);
+	plan.deletions.set(machine, deletions);
 }
 
 /** Removes copies that are in no record and belong to no file that is being written. */
-function dropOrphans({ blocks, opens, machines }: SurveyInput, into: Mutable): void {
+function deleteOrphans({ blocks, opens, machines }: PlannerInput, plan: PlanBuilder): void {
 	const known = new Set(blocks.map(({ block }) => block));
 	for (const { name, liveness, report } of machines.values()) {
 		if (liveness !== "live" || report === null) continue;
 		for (const [part, { copy, isPartial }] of report.copies) {
 			const address = parsePart(part);
 			if (address === null || (!known.has(address.block) && !opens.has(address.fileId) && !isPartial))
-				drop(into, name, part, copy);
+				addDeletion(plan, name, part, copy);
 		}
 	}
 }
 
-export function planRepairs(input: SurveyInput): Survey {
-	const into: Mutable = { relists: [], keeps: [], needs: [], drops: new Map(), healths: [] };
+export function planRepairs(input: PlannerInput): RepairPlan {
+	const plan: PlanBuilder = { recordUpdates: [], adoptions: [], repairs: [], deletions: new Map(), blockHealth: [] };
 	const holdersOf = new Map<string, string[]>();
 	for (const { name, report } of input.machines.values()) {
 		for (const part of report?.copies.keys() ?? []) {
@@ -274,8 +280,8 @@ export function planRepairs(input: SurveyInput): Survey {
 			else holders.push(name);
 		}
 	}
-	for (const scanned of input.blocks) surveyBlock(scanned, input, holdersOf, into);
-	if (input.isComplete) dropOrphans(input, into);
-	into.needs.sort((a, b) => a.slack - b.slack || (a.scanned.block < b.scanned.block ? -1 : 1));
-	return into;
+	for (const scanned of input.blocks) planBlock(scanned, input, holdersOf, plan);
+	if (input.isComplete) deleteOrphans(input, plan);
+	plan.repairs.sort((a, b) => a.faultTolerance - b.faultTolerance || (a.scanned.block < b.scanned.block ? -1 : 1));
+	return plan;
 }

@@ -18,7 +18,7 @@ import {
 import { type BlockRecord, goneMax, keys, type Place, partName, plain } from "../records.ts";
 import type { LeaderLease } from "./leader-lease.ts";
 import { candidateOf, fullness, type KnownMachine } from "./machines.ts";
-import type { Need, ScannedBlock, Survey } from "./repair-planner.ts";
+import type { RepairPlan, RepairTask, ScannedBlock } from "./repair-planner.ts";
 
 export type Machines = ReadonlyMap<string, KnownMachine>;
 
@@ -27,7 +27,7 @@ interface Job {
 	readonly machines: readonly string[];
 }
 
-const relistsMax = 3;
+const recordUpdateTriesMax = 3;
 
 export class Repairs {
 	readonly #ctx: NodeContext;
@@ -47,7 +47,7 @@ export class Repairs {
 	}
 
 	/** Number of copies that are being made, by part. */
-	get underWay(): ReadonlyMap<string, number> {
+	get inProgress(): ReadonlyMap<string, number> {
 		const counts = new Map<string, number>();
 		for (const { part } of this.#jobs) counts.set(part, (counts.get(part) ?? 0) + 1);
 		return counts;
@@ -58,29 +58,29 @@ export class Repairs {
 	}
 
 	/** Starts as many repairs as the limits allow; the others follow in the next rounds. */
-	begin({ keeps, needs }: Pick<Survey, "keeps" | "needs">, machines: Machines): void {
-		for (const { scanned, shard, machine, copy } of keeps) {
+	begin({ adoptions, repairs }: Pick<RepairPlan, "adoptions" | "repairs">, machines: Machines): void {
+		for (const { scanned, shard, machine, copy } of adoptions) {
 			const known = machines.get(machine);
 			const part = partName(scanned.block, shard);
-			if (known !== undefined && !this.underWay.has(part))
-				this.#job({ part, machines: [machine] }, this.#keep(known, scanned, shard, copy));
+			if (known !== undefined && !this.inProgress.has(part))
+				this.#startJob({ part, machines: [machine] }, this.#keep(known, scanned, shard, copy));
 		}
-		for (const need of needs) {
+		for (const repair of repairs) {
 			if (this.#jobs.size >= this.#config.repairsMax) return;
-			this.#beginMake(need, machines, null);
+			this.#beginMake(repair, machines, null);
 		}
 	}
 
 	/** Moves one copy from the fullest node to the emptiest possible one. @returns whether there was a copy to move */
-	level(blocks: readonly ScannedBlock[], machines: Machines, difference: number): boolean {
+	rebalance(blocks: readonly ScannedBlock[], machines: Machines, difference: number): boolean {
 		const open = [...machines.values()].filter(({ liveness, isDraining }) => liveness === "live" && !isDraining);
 		const byFullness = open.sort((a, b) => fullness(b) - fullness(a) || (a.name < b.name ? -1 : 1));
 		const [fullest] = byFullness;
 		if (fullest === undefined || this.#jobs.size >= this.#config.repairsMax) return false;
 		for (const scanned of blocks) {
 			for (const [shard, { at, bytes }] of scanned.record.shards.entries()) {
-				const instead = at.find(([name]) => name === fullest.name);
-				if (instead === undefined || this.underWay.has(partName(scanned.block, shard))) continue;
+				const replaces = at.find(([name]) => name === fullest.name);
+				if (replaces === undefined || this.inProgress.has(partName(scanned.block, shard))) continue;
 				const holders = new Set(scanned.record.shards.flatMap((other) => other.at.map(([name]) => name)));
 				const target = byFullness.findLast(
 					(machine) =>
@@ -89,7 +89,7 @@ export class Repairs {
 						fullness(fullest) - fullness(machine) > difference,
 				);
 				if (target === undefined || !hasRoom(candidateOf(target), bytes)) continue;
-				if (this.#beginMake({ scanned, shard, slack: 0, instead }, machines, target)) return true;
+				if (this.#beginMake({ scanned, shard, faultTolerance: 0, replaces }, machines, target)) return true;
 			}
 		}
 		return false;
@@ -103,7 +103,7 @@ export class Repairs {
 		return this.#loadOf(machine) < this.#config.repairsEach;
 	}
 
-	#job(job: Job, task: Task): void {
+	#startJob(job: Job, task: Task): void {
 		const jobs = this.#jobs;
 		jobs.add(job);
 		this.#ctx.spawn(
@@ -114,11 +114,11 @@ export class Repairs {
 		);
 	}
 
-	#beginMake({ scanned, shard, instead }: Need, machines: Machines, chosen: KnownMachine | null): boolean {
+	#beginMake({ scanned, shard, replaces }: RepairTask, machines: Machines, chosen: KnownMachine | null): boolean {
 		const { block, record } = scanned;
 		const part = partName(block, shard);
 		const own = record.shards[shard];
-		const target = chosen ?? this.#targetFor(scanned, shard, instead, machines);
+		const target = chosen ?? this.#targetFor(scanned, shard, replaces, machines);
 		if (own === undefined || target === null || !this.#isFree(target.name)) return false;
 		const sources = this.#sourcesOf(record, shard, target, machines);
 		const first = sources.length < record.needed ? undefined : sources[0]?.machines[0];
@@ -134,9 +134,9 @@ export class Repairs {
 			bytesPerSecond: this.#config.repairBytesPerSecond,
 			waitUs: 2 * this.#config.settings.hopUs,
 		};
-		this.#job(
+		this.#startJob(
 			{ part, machines: [target.name, first] },
-			this.#make(target.name, request, scanned.block, shard, instead),
+			this.#make(target.name, request, scanned.block, shard, replaces),
 		);
 		return true;
 	}
@@ -144,35 +144,35 @@ export class Repairs {
 	#targetFor(
 		{ block, record }: ScannedBlock,
 		shard: number,
-		instead: Place | null,
+		replaces: Place | null,
 		machines: Machines,
 	): KnownMachine | null {
-		const holders = record.shards.flatMap(({ at }) => at).filter((place) => place !== instead);
+		const holders = record.shards.flatMap(({ at }) => at).filter((place) => place !== replaces);
 		const placeOf = (name: string): Taken => ({
 			name,
 			region: machines.get(name)?.region ?? "",
 			rack: machines.get(name)?.rack ?? "",
 		});
-		const standing = holders.filter(
+		const remaining = holders.filter(
 			([name]) => machines.get(name)?.liveness !== "dead" && !machines.get(name)?.isDraining,
 		);
-		const coming = [...this.#jobs]
+		const pending = [...this.#jobs]
 			.filter(({ part }) => part.startsWith(`${block}/`))
 			.map((job) => placeOf(job.machines[0] as string));
 		// A node that has a copy, or had one that can return, does not get another one.
-		const excluded = new Set([...holders.map(([name]) => name), ...(instead === null ? [] : [instead[0]])]);
+		const excluded = new Set([...holders.map(([name]) => name), ...(replaces === null ? [] : [replaces[0]])]);
 		const [target] = choosePlaces({
 			machines: [...machines.values()].map(candidateOf).filter(({ name }) => this.#isFree(name)),
 			count: 1,
 			bytes: record.shards[shard]?.bytes ?? 0,
 			spread: this.#config.settings.spread,
-			taken: [...standing.map(([name]) => placeOf(name)), ...coming],
+			taken: [...remaining.map(([name]) => placeOf(name)), ...pending],
 			excluded,
 			nearness: () => 0,
 			below: (below) => this.#ctx.random.below(below),
 		});
 		// The move would end in the same region.
-		if (instead !== null && target?.region === placeOf(instead[0]).region) return null;
+		if (replaces !== null && target?.region === placeOf(replaces[0]).region) return null;
 		return target === undefined ? null : (machines.get(target.name) ?? null);
 	}
 
@@ -184,22 +184,22 @@ export class Repairs {
 			(machines.get(name)?.region === target.region ? 0 : 1_000) + this.#loadOf(name);
 		return record.shards
 			.map(({ bytes, sum, at }, index) => {
-				const living = at
+				const live = at
 					.map(([name]) => name)
 					.filter((name) => machines.get(name)?.liveness === "live" && name !== target.name);
-				return { shard: index, bytes, sum, machines: living.sort((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1)) };
+				return { shard: index, bytes, sum, machines: live.sort((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1)) };
 			})
 			.filter((source) => source.machines.length > 0 && (record.needed > 1 || source.shard === shard))
 			.sort((a, b) => rank(a.machines[0] as string) - rank(b.machines[0] as string) || a.shard - b.shard);
 	}
 
-	*#make(machine: string, request: MakeRequest, block: string, shard: number, instead: Place | null): Task {
+	*#make(machine: string, request: MakeRequest, block: string, shard: number, replaces: Place | null): Task {
 		const paceUs = request.bytesPerSecond === 0 ? 0 : Math.ceil((request.bytes * 1_000_000) / request.bytesPerSecond);
 		const timeoutUs = request.waitUs * (2 + request.sources.length) + paceUs;
 		const reply = yield* this.#ctx.call<MakeReply>(machine, makeMessage, plain(request), { timeoutUs });
 		if (!reply.ok || reply.body.kind !== "held") return;
 		const { drive, copy } = reply.body;
-		if (yield* this.#list(block, shard, [machine, drive, copy], instead)) this.made++;
+		if (yield* this.#addToRecord(block, shard, [machine, drive, copy], replaces)) this.made++;
 	}
 
 	*#keep(machine: KnownMachine, { block }: ScannedBlock, shard: number, copy: number): Task {
@@ -207,16 +207,17 @@ export class Repairs {
 		const reply = yield* this.#ctx.call<KeepReply>(machine.name, keepMessage, request, {
 			timeoutUs: 2 * this.#config.settings.hopUs,
 		});
-		if (reply.ok && reply.body.kept) yield* this.#list(block, shard, [machine.name, reply.body.drive, copy], null);
+		if (reply.ok && reply.body.kept)
+			yield* this.#addToRecord(block, shard, [machine.name, reply.body.drive, copy], null);
 	}
 
 	/** Adds a copy to the record of its block, if this steward is still active. */
-	*#list(block: string, shard: number, place: Place, instead: Place | null): Task<boolean> {
+	*#addToRecord(block: string, shard: number, place: Place, replaces: Place | null): Task<boolean> {
 		const key = keys.blocks + block;
-		for (let relists = 0; relists < relistsMax; relists++) {
+		for (let tries = 0; tries < recordUpdateTriesMax; tries++) {
 			const found = yield* this.#store.get(key);
 			if (!found.ok || found.value === null) return false;
-			const record = withPlace(found.value.value as unknown as BlockRecord, shard, place, instead);
+			const record = withPlace(found.value.value as unknown as BlockRecord, shard, place, replaces);
 			const put = yield* this.#store.transact({
 				when: [this.#lease.fence, { key, is: "version", version: found.value.version }],
 				run: [{ do: "put", key, value: plain(record) }],
@@ -229,17 +230,17 @@ export class Repairs {
 	}
 }
 
-function withPlace(record: BlockRecord, shard: number, place: Place, instead: Place | null): BlockRecord {
-	const isLeft = ([machine, , copy]: Place): boolean =>
-		instead !== null && machine === instead[0] && copy === instead[2];
+function withPlace(record: BlockRecord, shard: number, place: Place, replaces: Place | null): BlockRecord {
+	const isReplaced = ([machine, , copy]: Place): boolean =>
+		replaces !== null && machine === replaces[0] && copy === replaces[2];
 	const shards = record.shards.map((own, index) =>
 		index === shard
-			? { ...own, at: [...own.at.filter((other) => other[0] !== place[0] && !isLeft(other)), place] }
+			? { ...own, at: [...own.at.filter((other) => other[0] !== place[0] && !isReplaced(other)), place] }
 			: own,
 	);
 	const gone =
-		instead === null
+		replaces === null
 			? record.gone
-			: [...record.gone, `moved from ${instead[0]}, drive ${instead[1]}, to ${place[0]}`].slice(-goneMax);
+			: [...record.gone, `moved from ${replaces[0]}, drive ${replaces[1]}, to ${place[0]}`].slice(-goneMax);
 	return { ...record, shards, gone };
 }

@@ -12,7 +12,7 @@ import { blocksServiceName, stewardServiceName } from "../blocks/block-server.ts
 import { readStewardConfig, type StewardConfig, stewardSettings } from "../config.ts";
 import { allFilesFacts, type BlockHealth, blockStated } from "../fact-names.ts";
 import { filesInvariants } from "../invariants.ts";
-import { type Beat, beatMessage, dropMessage, keepMessage, makeMessage, tellMessage } from "../protocol.ts";
+import { beatMessage, dropMessage, type Heartbeat, keepMessage, makeMessage, tellMessage } from "../protocol.ts";
 import {
 	afterPrefix,
 	blockName,
@@ -26,15 +26,15 @@ import { askSteward, stewardCommands } from "./ask.ts";
 import { pageMax, readRemainingBlocks } from "./block-scan.ts";
 import { LeaderLease } from "./leader-lease.ts";
 import { BlockServerDirectory, candidateOf, fullness, type KnownMachine } from "./machines.ts";
-import { type Health, planRepairs, type ScannedBlock, type Survey } from "./repair-planner.ts";
+import { type Health, planRepairs, type RepairPlan, type ScannedBlock } from "./repair-planner.ts";
 import { Repairs } from "./repairs.ts";
 
 const roundTimer = "files.round";
 const measures = { missing: "files.missingCopies", lost: "files.lostBlocks", made: "files.copiesMade" } as const;
-const relistsAtOnce = 40;
+const recordUpdatesPerTransaction = 40;
 /** The list of nodes is written again if the free space of a node has changed by more than this share. */
 const roomStepRatio = 1 / 32;
-const levelDifference = 0.05;
+const rebalanceDifference = 0.05;
 
 interface Scan {
 	readonly blocks: readonly ScannedBlock[];
@@ -42,7 +42,7 @@ interface Scan {
 	readonly trash: readonly Versioned[];
 	readonly drains: ReadonlySet<string>;
 	readonly published: ReadonlyMap<string, MachineRecord>;
-	readonly isLevelling: boolean;
+	readonly isRebalancing: boolean;
 	readonly isComplete: boolean;
 }
 
@@ -59,7 +59,7 @@ class Steward {
 	#unchanged = new Map<string, { readonly version: number; readonly sinceUs: number }>();
 	#publishedHealth = new Map<string, string>();
 	/** Of the last round. Lost blocks do not count as missing, because they cannot be restored. */
-	#standing = { missing: 0, lost: 0, listed: 0 };
+	#totals = { missing: 0, lost: 0, listed: 0 };
 
 	constructor(ctx: NodeContext, config: StewardConfig) {
 		this.#ctx = ctx;
@@ -73,7 +73,7 @@ class Steward {
 	service(): Service {
 		return {
 			boot: () => void this.#ctx.every(this.#config.roundUs, roundTimer, () => this.#round()),
-			on: { [beatMessage]: (message: Message<Beat>) => this.#receive(message) },
+			on: { [beatMessage]: (message: Message<Heartbeat>) => this.#receive(message) },
 			commands: stewardCommands,
 			ask: (line) =>
 				askSteward(line, {
@@ -86,7 +86,7 @@ class Steward {
 		};
 	}
 
-	#receive({ from, body }: Message<Beat>): void {
+	#receive({ from, body }: Message<Heartbeat>): void {
 		if (this.#directory.receive(from, body)) this.#ctx.send(from, tellMessage, null);
 	}
 
@@ -98,7 +98,7 @@ class Steward {
 		const previousTerm = this.#lease.term;
 		if (yield* this.#lease.renew()) {
 			if (previousTerm !== this.#lease.term) this.#begin();
-			yield* this.#look();
+			yield* this.#reconcile();
 		}
 		this.#isBusy = false;
 	}
@@ -110,33 +110,33 @@ class Steward {
 		this.#publishedHealth = new Map();
 	}
 
-	*#look(): Task {
+	*#reconcile(): Task {
 		// Read the reports first: then the record of each reported copy either exists or was already removed.
-		const heard = this.#directory.all(new Set(), this.#config);
-		const before = this.#repairs.underWay;
+		const reported = this.#directory.all(new Set(), this.#config);
+		const before = this.#repairs.inProgress;
 		const scan = yield* this.#scan();
 		if (scan === null) return;
 		const machines = new Map(
-			[...heard].map(([name, machine]) => [name, { ...machine, isDraining: scan.drains.has(name) }]),
+			[...reported].map(([name, machine]) => [name, { ...machine, isDraining: scan.drains.has(name) }]),
 		);
 		yield* this.#publish(scan, machines);
-		const underWay = new Map([...before, ...this.#repairs.underWay]);
+		const inProgress = new Map([...before, ...this.#repairs.inProgress]);
 		const { blocks, isComplete } = scan;
 		const opens = new Set(scan.opens.map(({ value }) => (value as OpenRecord).id));
-		const found = planRepairs({
+		const plan = planRepairs({
 			blocks,
 			opens,
 			isComplete,
 			machines,
-			underWay,
+			inProgress,
 			isSpread: this.#config.settings.spread === "regions",
 		});
-		this.#publishHealth(found.healths);
-		yield* this.#relist(found);
-		this.#drop(found, machines, underWay);
-		if (this.#config.repairs) this.#repairs.begin(found, machines);
-		if (this.#config.repairs && found.needs.length === 0) yield* this.#level(scan, machines);
-		yield* this.#endWriters(scan);
+		this.#publishHealth(plan.blockHealth);
+		yield* this.#updateRecords(plan);
+		this.#deleteCopies(plan, machines, inProgress);
+		if (this.#config.repairs) this.#repairs.begin(plan, machines);
+		if (this.#config.repairs && plan.repairs.length === 0) yield* this.#rebalance(scan, machines);
+		yield* this.#expireWriters(scan);
 		yield* this.#emptyTrash(scan);
 	}
 
@@ -156,7 +156,7 @@ class Steward {
 			range(keys.blocks, pageMax),
 		]);
 		if (!read.ok) return null;
-		const [opens = [], trash = [], drains = [], published = [], levelling = [], first = []] = read.value;
+		const [opens = [], trash = [], drains = [], published = [], rebalancing = [], first = []] = read.value;
 		const blocks = yield* readRemainingBlocks(this.#store, first);
 		if (blocks === null) return null;
 		return {
@@ -165,26 +165,26 @@ class Steward {
 			trash,
 			drains: new Set(drains.map(({ key }) => key.slice(keys.drains.length))),
 			published: new Map(published.map(({ key, value }) => [key.slice(keys.machines.length), value as MachineRecord])),
-			isLevelling: levelling.length > 0,
+			isRebalancing: rebalancing.length > 0,
 			isComplete: opens.length < 1_000,
 		};
 	}
 
 	/** Writes the list of nodes for clients, if it has changed. */
 	*#publish({ published }: Scan, machines: ReadonlyMap<string, KnownMachine>): Task {
-		const news = [...machines.values()]
+		const changed = [...machines.values()]
 			.filter(({ liveness }) => liveness !== "unknown")
 			.map((machine): readonly [string, MachineRecord] => {
 				const { name, ...record } = candidateOf(machine);
 				return [name, record];
 			})
-			.filter(([name, record]) => isNews(published.get(name), record));
-		if (news.length === 0 && this.#hasPublished) return;
+			.filter(([name, record]) => hasChanged(published.get(name), record));
+		if (changed.length === 0 && this.#hasPublished) return;
 		const put = yield* this.#store.transact({
 			when: [this.#lease.fence],
 			run: [
 				{ do: "put", key: keys.settings, value: plain(this.#config.settings) },
-				...news
+				...changed
 					.slice(0, 100)
 					.map(([name, record]): Operation => ({ do: "put", key: keys.machines + name, value: plain(record) })),
 			],
@@ -193,9 +193,9 @@ class Steward {
 		if (put.ok && put.value.held) this.#hasPublished = true;
 	}
 
-	*#relist({ relists }: Survey): Task {
-		for (let first = 0; first < relists.length; first += relistsAtOnce) {
-			const batch = relists.slice(first, first + relistsAtOnce);
+	*#updateRecords({ recordUpdates }: RepairPlan): Task {
+		for (let first = 0; first < recordUpdates.length; first += recordUpdatesPerTransaction) {
+			const batch = recordUpdates.slice(first, first + recordUpdatesPerTransaction);
 			yield* this.#store.transact({
 				when: [
 					this.#lease.fence,
@@ -207,24 +207,29 @@ class Steward {
 		}
 	}
 
-	#drop({ drops }: Survey, machines: ReadonlyMap<string, KnownMachine>, underWay: ReadonlyMap<string, number>): void {
-		for (const [name, all] of drops) {
+	#deleteCopies(
+		{ deletions }: RepairPlan,
+		machines: ReadonlyMap<string, KnownMachine>,
+		inProgress: ReadonlyMap<string, number>,
+	): void {
+		for (const [name, all] of deletions) {
 			const machine = machines.get(name);
 			// A copy that is being added to a record must not be removed for being in none.
-			const copies = all.filter(([part]) => !underWay.has(part) && !this.#repairs.underWay.has(part));
+			const copies = all.filter(([part]) => !inProgress.has(part) && !this.#repairs.inProgress.has(part));
 			if (machine !== undefined && copies.length > 0)
 				this.#ctx.send(name, dropMessage, plain({ ...this.#repairs.order(machine), copies }));
 		}
 	}
 
-	*#level({ blocks, isLevelling }: Scan, machines: ReadonlyMap<string, KnownMachine>): Task {
+	*#rebalance({ blocks, isRebalancing }: Scan, machines: ReadonlyMap<string, KnownMachine>): Task {
 		const fullnesses = [...machines.values()]
 			.filter(({ liveness, isDraining }) => liveness === "live" && !isDraining)
 			.map(fullness);
 		const difference = Math.max(0, ...fullnesses) - Math.min(1, ...fullnesses);
-		if (!isLevelling && difference <= this.#config.rebalanceAbove) return;
-		const isUnderWay = this.#repairs.level(blocks, machines, levelDifference) || this.#repairs.underWay.size > 0;
-		if (!isUnderWay && isLevelling) yield* this.#store.delete(keys.rebalance);
+		if (!isRebalancing && difference <= this.#config.rebalanceAbove) return;
+		const isMoving =
+			this.#repairs.rebalance(blocks, machines, rebalanceDifference) || this.#repairs.inProgress.size > 0;
+		if (!isMoving && isRebalancing) yield* this.#store.delete(keys.rebalance);
 	}
 
 	// --- removing what others left
@@ -239,7 +244,7 @@ class Steward {
 	}
 
 	/** Writers that do not renew their open records lose them; their blocks are then removed. */
-	*#endWriters({ opens }: Scan): Task {
+	*#expireWriters({ opens }: Scan): Task {
 		for (const open of opens) {
 			if (this.#unchangedUs(open) < this.#config.settings.writeLeaseUs) continue;
 			yield* this.#store.transact({
@@ -273,18 +278,19 @@ class Steward {
 
 	// --- publishing
 
-	#publishHealth(healths: readonly Health[]): void {
-		const sum = (of: (health: Health) => number): number => healths.reduce((total, health) => total + of(health), 0);
-		this.#standing = {
+	#publishHealth(blockHealth: readonly Health[]): void {
+		const sum = (of: (health: Health) => number): number =>
+			blockHealth.reduce((total, health) => total + of(health), 0);
+		this.#totals = {
 			missing: sum(({ missing, isLost }) => (isLost ? 0 : missing)),
 			lost: sum(({ isLost }) => (isLost ? 1 : 0)),
-			listed: sum(({ standing }) => standing),
+			listed: sum(({ available }) => available),
 		};
-		this.#ctx.measure(measures.missing, this.#standing.missing);
-		this.#ctx.measure(measures.lost, this.#standing.lost);
+		this.#ctx.measure(measures.missing, this.#totals.missing);
+		this.#ctx.measure(measures.lost, this.#totals.lost);
 		this.#ctx.measure(measures.made, this.#repairs.made);
 		const present = new Set<string>();
-		for (const health of healths) {
+		for (const health of blockHealth) {
 			present.add(health.block);
 			const fact = healthFact(health);
 			const text = `${fact.state} ${fact.standing} ${fact.shards} ${fact.wanted}`;
@@ -314,14 +320,14 @@ class Steward {
 				fullness: fullness(machine),
 				copies: machine.report?.copies.size ?? 0,
 			})),
-			underWay: [...this.#repairs.underWay.keys()],
+			underWay: [...this.#repairs.inProgress.keys()],
 			made: this.#repairs.made,
-			standing: this.#standing,
+			standing: this.#totals,
 		};
 	}
 }
 
-function isNews(before: MachineRecord | undefined, now: MachineRecord): boolean {
+function hasChanged(before: MachineRecord | undefined, now: MachineRecord): boolean {
 	if (
 		before === undefined ||
 		before.state !== now.state ||
@@ -334,13 +340,13 @@ function isNews(before: MachineRecord | undefined, now: MachineRecord): boolean 
 	);
 }
 
-function healthFact({ block, record, standing, missing, isLost }: Health): BlockHealth {
+function healthFact({ block, record, available, missing, isLost }: Health): BlockHealth {
 	return {
 		key: block,
 		path: record.path,
 		needed: record.needed,
 		wanted: record.wanted * record.shards.length,
-		standing,
+		standing: available,
 		shards: record.shards.filter(({ at }) => at.length > 0).length,
 		state: isLost ? "lost" : missing > 0 ? "thin" : "whole",
 		why: isLost ? record.gone : [],
