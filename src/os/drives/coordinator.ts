@@ -23,7 +23,7 @@ import {
 	timers,
 } from "./protocol.ts";
 import { Repairs } from "./repairs.ts";
-import { StatusReporter } from "./statements.ts";
+import { StatusReporter } from "./status-reporter.ts";
 
 const statePath = "cluster";
 
