@@ -1,7 +1,12 @@
 /** Compares the lost data, for many drives and seeds, with the expected results. */
 import { expect, test } from "vitest";
+import {
+	expectedLostTogether,
+	lossProbability,
+	lossTogether,
+	meanYearsToLossOfTwo,
+} from "../../../test/support/drive-formulas.ts";
 import { DriveRun, dayUs } from "../../../test/support/drive-run.ts";
-import { expectedLostTogether, lossProbability, lossTogether, meanYearsToLossOfTwo } from "./formulas.ts";
 import { type CodeName, codes } from "./redundancy.ts";
 
 const yearUs = 365 * dayUs;

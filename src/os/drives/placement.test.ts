@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
+import { lossTogether } from "../../../test/support/drive-formulas.ts";
 import { Philox, wordToIntBelow } from "../../core/random.ts";
 import type { Spread } from "./config.ts";
 import { type Chooser, DriveInventory, type Member } from "./drive-inventory.ts";
-import { lossTogether } from "./formulas.ts";
 import { copysetPlacement, type Placement, randomPlacement } from "./placement.ts";
 import { codes } from "./redundancy.ts";
 import { RepairQueue } from "./repair-queue.ts";
