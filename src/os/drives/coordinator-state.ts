@@ -1,7 +1,9 @@
 /**
  * The coordinator's knowledge about its cluster. It is in memory: after a crash the coordinator asks the nodes again.
  */
+
 import type { NodeContext } from "../../core/node-api.ts";
+import { required } from "../../shared/errors.ts";
 import type { CoordinatorConfig } from "./config.ts";
 import { DriveInventory, type Member } from "./drive-inventory.ts";
 import { copysetPlacement, type Placement, randomPlacement } from "./placement.ts";
@@ -52,5 +54,5 @@ export function createState(
 }
 
 export function memberAt({ inventory }: CoordinatorState, member: number): Member {
-	return inventory.members[member] as Member;
+	return required(inventory.members[member], "a member");
 }

@@ -2,7 +2,9 @@
  * The spare drives of a node. Some time after a drive failed, an empty spare replaces it. Spares are the last drives of
  * the node; a mark on each one says whether it is in service. The coordinator learns of it with the next heartbeat.
  */
+
 import type { Drive, NodeContext, Task } from "../../core/node-api.ts";
+import { required } from "../../shared/errors.ts";
 import type { DriveNodeConfig } from "./config.ts";
 import { timers } from "./protocol.ts";
 
@@ -76,6 +78,6 @@ export class SpareDrives {
 	}
 
 	#drive(index: number): Drive {
-		return this.#ctx.drives[index] as Drive;
+		return required(this.#ctx.drives[index], "a drive of this node");
 	}
 }

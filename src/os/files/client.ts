@@ -259,7 +259,7 @@ export class FilesClient {
 				{ do: "get", key: usageKey },
 			]);
 			if (!read.ok) return refuse("unavailable", noAnswer);
-			const [[name] = [], [usage] = []] = read.value;
+			const [[name], [usage]] = read.value;
 			if (name === undefined) return refuse("notFound", `file not found: ${path}`);
 			const file = name.value as FileRecord;
 			const used = (usage?.value as UsageRecord | undefined)?.bytes ?? file.bytes;

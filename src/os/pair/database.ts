@@ -5,6 +5,7 @@
  * @source Gray and Cheriton, Leases (SOSP 1989); Burrows, The Chubby Lock Service (OSDI 2006), section 2.4, sequencers:
  * the resource itself must check, because no other node knows which writes are still in transit
  */
+
 import type {
 	Inspection,
 	Message,
@@ -14,6 +15,7 @@ import type {
 	ServiceDefinition,
 	Task,
 } from "../../core/node-api.ts";
+import { required } from "../../shared/errors.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { Journal } from "../common/journal/journal.ts";
@@ -114,7 +116,7 @@ class Database {
 
 	/** Tokens after a wipe are higher than all earlier ones. */
 	get #tokenBase(): number {
-		return ((this.#ctx.drives[0]?.generation ?? 1) - 1) * tokensPerDisk;
+		return (required(this.#ctx.drives[0], "the journal's drive").generation - 1) * tokensPerDisk;
 	}
 
 	#isStale(token: number): boolean {

@@ -4,6 +4,7 @@
  *
  * @source thesis 3.5, 3.6.2, 6.4, 10.2.1
  */
+import { required } from "../../shared/errors.ts";
 import type { RaftLog } from "./log.ts";
 import { diskOf } from "./membership.ts";
 import { Progress } from "./progress.ts";
@@ -198,7 +199,7 @@ export class Leadership {
 			term,
 			round: this.#round,
 			previousIndex,
-			previousTerm: log.termAt(previousIndex) as number,
+			previousTerm: required(log.termAt(previousIndex), "the entry before the next one to send"),
 			entries,
 			commit,
 		};
@@ -235,6 +236,7 @@ export class Leadership {
 		values.sort((a, b) => b - a);
 		const quorum =
 			this.#dependencies.options.quorum === 0 ? majorityOf(voters.length) : this.#dependencies.options.quorum;
+		// Removals can leave fewer voters than a quorum that the lab has set.
 		return values[quorum - 1] ?? 0;
 	}
 }

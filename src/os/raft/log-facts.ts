@@ -3,8 +3,10 @@
  * chain value: a hash of the entry and of all entries before it. If two logs have the same chain value at an index,
  * they are equal up to there. Pure.
  */
+
 import type { NodeContext } from "../../core/node-api.ts";
 import { encode } from "../../shared/codec.ts";
+import { required } from "../../shared/errors.ts";
 import type { FactValue } from "../../shared/fact.ts";
 import {
 	entriesAppended,
@@ -46,7 +48,8 @@ export class LogFacts {
 
 	/** Chain value at `index`, which is in the log or is the end of the snapshot. */
 	chainAt(index: number): number {
-		return index === this.#baseIndex ? this.#baseChain : (this.#chains[index - this.#baseIndex - 1] as number);
+		if (index === this.#baseIndex) return this.#baseChain;
+		return required(this.#chains[index - this.#baseIndex - 1], "the chain value of an entry");
 	}
 
 	recovered(base: { readonly index: number; readonly chain: number }, entries: readonly Entry[]): void {

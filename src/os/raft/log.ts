@@ -4,7 +4,7 @@
  *
  * @source thesis 3.5 (log matching), 5.1 (compaction)
  */
-import { assert } from "../../shared/errors.ts";
+import { assert, required } from "../../shared/errors.ts";
 import type { Entry, Snapshot } from "./types.ts";
 
 export class RaftLog {
@@ -97,7 +97,7 @@ export class RaftLog {
 	/** The last index at or before `index` whose term is `term` or older. */
 	lastUpToTerm(index: number, term: number): number {
 		let last = Math.min(index, this.lastIndex);
-		while (last > this.#snapshotIndex && (this.termAt(last) as number) > term) last--;
+		while (last > this.#snapshotIndex && required(this.termAt(last), "an entry after the snapshot") > term) last--;
 		return last;
 	}
 

@@ -4,6 +4,7 @@
  *
  * @source thesis chapter 4; Ongaro, "bug in single-server membership changes" (raft-dev, 2015)
  */
+import { required } from "../../shared/errors.ts";
 import type { Entry, Members, Snapshot } from "./types.ts";
 
 export type MemberChange =
@@ -61,7 +62,7 @@ export class Membership {
 	}
 
 	get #latest(): { readonly index: number; readonly members: Members } {
-		return this.#history[this.#history.length - 1] as { readonly index: number; readonly members: Members };
+		return required(this.#history.at(-1), "the snapshot's membership");
 	}
 
 	get members(): Members {
@@ -98,10 +99,7 @@ export class Membership {
 
 	/** Members at `index`, for a snapshot. */
 	at(index: number): Members {
-		for (let i = this.#history.length - 1; i > 0; i--) {
-			const known = this.#history[i];
-			if (known !== undefined && known.index <= index) return known.members;
-		}
-		return (this.#history[0] as { readonly members: Members }).members;
+		const latest = this.#history.findLast((change) => change.index <= index);
+		return required(latest, "the membership at an applied index").members;
 	}
 }

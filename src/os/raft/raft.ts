@@ -122,14 +122,15 @@ export class Raft {
 	/** A leader sends heartbeats, so that no follower starts an election (thesis 3.4). */
 	#checkHeartbeat(): void {
 		const state = this.#state;
-		const { leadership, options, nowUs } = state;
+		const { options, nowUs } = state;
+		const leadership = state.ownLeadership;
 		endTransfer(state);
-		const quorumUntilUs = leadership?.quorumUntilUs(nowUs) ?? 0;
+		const quorumUntilUs = leadership.quorumUntilUs(nowUs);
 		// A leader without answers of a quorum for an election timeout has been replaced, or soon will be (thesis 6.2).
 		if (quorumUntilUs <= nowUs) state.follow(state.term, null);
 		else {
 			state.heartbeatUs = Math.min(nowUs + options.heartbeatUs, quorumUntilUs);
-			leadership?.sendHeartbeat();
+			leadership.sendHeartbeat();
 		}
 	}
 

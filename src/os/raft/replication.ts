@@ -5,7 +5,7 @@
  * @source thesis 3.5 (replication, log matching), 3.6.2 (committing entries of earlier terms)
  */
 import type { PlainValue } from "../../shared/codec.ts";
-import { assert } from "../../shared/errors.ts";
+import { assert, required } from "../../shared/errors.ts";
 import { retireIfRemoved } from "./member-change.ts";
 import { commitOfFollower, hasEntry, isCommittedByCount } from "./safety.ts";
 import type { RaftState } from "./state.ts";
@@ -39,7 +39,7 @@ export function appendOwn(state: RaftState, body: EntryBody, bytes: number): Ent
 	const entry: Entry = { index: state.log.lastIndex + 1, term: state.term, body, bytes };
 	state.log.merge([entry]);
 	state.membership.note(entry);
-	if (body.kind === "members") state.leadership?.setMembers(body.members, state.nowUs);
+	if (body.kind === "members") state.ownLeadership.setMembers(body.members, state.nowUs);
 	advanceCommit(state);
 	return entry;
 }
@@ -76,12 +76,12 @@ function nextAfter(
  * 3.6.2).
  */
 function advanceCommit(state: RaftState): void {
-	const { leadership, log, term, options } = state;
-	const index = leadership?.quorumIndex() ?? 0;
+	const { ownLeadership: leadership, log, term, options } = state;
+	const index = leadership.quorumIndex();
 	if (index <= state.commit) return;
 	if (!isCommittedByCount(log.termAt(index), term) && !options.commitOldTerms) return;
 	state.commitTo(index);
-	if (log.termAt(index) === term) leadership?.committedInTerm(index);
+	if (log.termAt(index) === term) leadership.committedInTerm(index);
 	retireIfRemoved(state);
 }
 
@@ -133,5 +133,6 @@ function mergeEntries(
 /** With this hint the leader can go back by a whole term at a time (thesis 3.5, the optimisation at its end). */
 function hintFor({ log }: RaftState, previousIndex: number): { readonly hintIndex: number; readonly hintTerm: number } {
 	if (previousIndex > log.lastIndex) return { hintIndex: log.lastIndex + 1, hintTerm: 0 };
-	return { hintIndex: log.firstOfTermAt(previousIndex), hintTerm: log.termAt(previousIndex) ?? 0 };
+	const hintTerm = required(log.termAt(previousIndex), "the conflicting entry");
+	return { hintIndex: log.firstOfTermAt(previousIndex), hintTerm };
 }

@@ -4,6 +4,7 @@
  *
  * Must not know: what the state machine does, who its clients are.
  */
+
 import type {
 	Alarm,
 	Drive,
@@ -16,6 +17,7 @@ import type {
 	Task,
 } from "../../core/node-api.ts";
 import { decode, encode } from "../../shared/codec.ts";
+import { required } from "../../shared/errors.ts";
 import type { RaftConfig } from "./config.ts";
 import {
 	entriesAppended,
@@ -318,7 +320,7 @@ export class RaftServer {
 	}
 
 	#answerRead(id: number, outcome: Execution<null>): void {
-		this.#readers.get(id)?.fire(outcome);
+		required(this.#readers.get(id), "the reader of a permit").fire(outcome);
 		this.#readers.delete(id);
 	}
 

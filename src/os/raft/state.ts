@@ -5,6 +5,7 @@
  *
  * @source thesis figure 3.1
  */
+import { required } from "../../shared/errors.ts";
 import type { Leadership } from "./leadership.ts";
 import { RaftLog } from "./log.ts";
 import { diskOf, Membership } from "./membership.ts";
@@ -97,6 +98,11 @@ export class RaftState {
 		this.nowUs = nowUs;
 		this.heardUs = nowUs;
 		this.resetElection();
+	}
+
+	/** For rules that only a leader applies. */
+	get ownLeadership(): Leadership {
+		return required(this.leadership, "the leader's state");
 	}
 
 	get hardState(): HardState {

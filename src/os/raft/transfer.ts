@@ -4,6 +4,7 @@
  *
  * @source thesis 3.10
  */
+import { required } from "../../shared/errors.ts";
 import type { RaftState } from "./state.ts";
 
 /** @returns whether the transfer has started: only the leader can start one, and only to another voter */
@@ -12,15 +13,15 @@ export function transfer(state: RaftState, to: string): boolean {
 	state.transferee = to;
 	state.transferUntilUs = state.nowUs + state.options.electionUs;
 	// The successor can win while this leader still works, so its lease is no longer safe (thesis 6.4.1).
-	state.leadership?.endLease();
+	state.ownLeadership.endLease();
 	handOver(state, to);
 	return true;
 }
 
 /** Sent when the successor's log is complete (thesis 3.10, step 3). */
 export function handOver(state: RaftState, to: string): void {
-	if (state.leadership?.progressOf(to)?.match === state.log.lastIndex)
-		state.send(to, { kind: "timeoutNow", term: state.term });
+	const { match } = required(state.ownLeadership.progressOf(to), "the successor's progress");
+	if (match === state.log.lastIndex) state.send(to, { kind: "timeoutNow", term: state.term });
 }
 
 /** The successor did not win in time (thesis 3.10). */

@@ -5,7 +5,9 @@
  * A change without an answer in time is `unavailable`: it may or may not have been made. It is not made after the
  * client's next command was answered. One client per service is enough.
  */
+
 import type { NodeContext, PlainValue, Signal, Task } from "../../core/node-api.ts";
+import { assert } from "../../shared/errors.ts";
 import {
 	type Condition,
 	type Operation,
@@ -48,6 +50,9 @@ export interface StoreClientOptions {
 	readonly patienceUs?: number;
 }
 
+/** One result for each operation. */
+type ResultsOf<Operations extends readonly ReadOperation[]> = { readonly [Index in keyof Operations]: OperationResult };
+
 type Body = { readonly [field: string]: PlainValue };
 
 const backoffUs = 20_000;
@@ -87,13 +92,13 @@ export class StoreClient {
 	/** The value of the key, or null. */
 	*get(key: string): Task<StoreResult<Versioned | null>> {
 		const result = yield* this.read([{ do: "get", key }]);
-		return result.ok ? { ok: true, value: result.value[0]?.[0] ?? null } : result;
+		return result.ok ? { ok: true, value: result.value[0][0] ?? null } : result;
 	}
 
 	/** Keys from `from` to `to`, without `to`, in order. */
 	*range(from: string, to: string, limit = 1_000): Task<StoreResult<readonly Versioned[]>> {
 		const result = yield* this.read([{ do: "range", from, to, limit }]);
-		return result.ok ? { ok: true, value: result.value[0] ?? [] } : result;
+		return result.ok ? { ok: true, value: result.value[0] } : result;
 	}
 
 	/** @returns the new version */
@@ -127,11 +132,16 @@ export class StoreClient {
 	}
 
 	/** Runs read operations. All see the same state. */
-	*read(operations: readonly ReadOperation[]): Task<StoreResult<readonly OperationResult[]>> {
+	*read<const Operations extends readonly ReadOperation[]>(
+		operations: Operations,
+	): Task<StoreResult<ResultsOf<Operations>>> {
 		const span = this.#ctx.startSpan(readSpan);
 		const reply = yield* this.#ask(readMessage, { operations }, this.#deadlineUs());
 		span.finish(reply?.kind === "read" ? "ok" : "error");
-		if (reply?.kind === "read") return { ok: true, value: reply.results };
+		if (reply?.kind === "read") {
+			assert(reply.results.length === operations.length, "a read has one result for each operation");
+			return { ok: true, value: reply.results as ResultsOf<Operations> };
+		}
 		return reply?.kind === "refused"
 			? failed("refused", reply.why)
 			: failed("unavailable", "no leader answered in time");

@@ -5,6 +5,7 @@
 
 import { encode, type PlainValue } from "../../shared/codec.ts";
 import { sameBytes } from "../../shared/encoding/bytes.ts";
+import { required } from "../../shared/errors.ts";
 import type { StateMachine } from "../raft/sessions.ts";
 import type {
 	Condition,
@@ -76,14 +77,11 @@ export class KeyValue implements StateMachine {
 	}
 
 	save(): PlainValue {
-		return {
-			version: this.#version,
-			entries: this.#keys.map((key) => [
-				key,
-				this.#values.get(key)?.value ?? null,
-				this.#values.get(key)?.version ?? 0,
-			]),
-		};
+		const entries = this.#keys.map((key) => {
+			const { value, version } = required(this.#values.get(key), "the value of a listed key");
+			return [key, value, version];
+		});
+		return { version: this.#version, entries };
 	}
 
 	restore(data: PlainValue): void {

@@ -4,7 +4,9 @@
  *
  * Must not know: the network, who sends requests, which copies are needed.
  */
+
 import type { NodeContext, Task } from "../../../core/node-api.ts";
+import { required } from "../../../shared/errors.ts";
 import { copiesFound, copyHeld } from "../fact-names.ts";
 import { overheadBytes } from "../placement.ts";
 import type { Report } from "../protocol.ts";
@@ -85,7 +87,7 @@ export class BlockInventory {
 	}
 
 	driveOf({ drive }: Pick<StoredCopy, "drive">): BlockDrive {
-		return this.drives[drive] as BlockDrive;
+		return required(this.drives[drive], "the drive of a copy");
 	}
 
 	/** The working drive with the most free space, if that is enough. */
@@ -127,7 +129,7 @@ export class BlockInventory {
 		const next = parts.find((part) => part > this.#scrubbed) ?? parts[0];
 		if (next === undefined) return;
 		this.#scrubbed = next;
-		yield* this.read(this.#copies.get(next) as StoredCopy);
+		yield* this.read(required(this.#copies.get(next), "the copy to scrub"));
 	}
 
 	/** Detects drives that have failed, were emptied or were replaced. */

@@ -4,7 +4,9 @@
  *
  * Must not know: the network, who sends.
  */
+
 import type { NodeContext, Signal, Task } from "../../../core/node-api.ts";
+import { required } from "../../../shared/errors.ts";
 import { crc32c } from "../checksum.ts";
 import { overheadBytes } from "../placement.ts";
 import type { LastPacket, WriteRequest, WriteStatus } from "../protocol.ts";
@@ -158,7 +160,7 @@ export class WriteReceiver {
 		const whole = new Uint8Array(bytes);
 		let at = 0;
 		for (let index = 0; index < contiguous; index++) {
-			const packet = packets.get(index)?.bytes ?? new Uint8Array();
+			const packet = required(packets.get(index), "a packet before the first gap").bytes;
 			if (at + packet.length > bytes) return false;
 			whole.set(packet, at);
 			at += packet.length;

@@ -1,4 +1,5 @@
 /** Splits content into blocks and shards, and joins them again. Pure. */
+import { required } from "../../../shared/errors.ts";
 import { crc32c } from "../checksum.ts";
 import { dataShards, encodeShards, type NumberedShard, restoreContent } from "../erasure/reed-solomon.ts";
 import { blocksMax, type Settings } from "../records.ts";
@@ -26,5 +27,5 @@ export function cutBlocks(content: Uint8Array, { blockBytes }: Settings, copies:
 }
 
 export function joinShards(shards: readonly NumberedShard[], bytes: number, needed: number): Uint8Array {
-	return needed === 1 ? (shards[0]?.bytes ?? new Uint8Array(bytes)) : restoreContent(shards, bytes);
+	return needed === 1 ? required(shards[0], "the copy of a block").bytes : restoreContent(shards, bytes);
 }

@@ -45,7 +45,7 @@ export class ClusterView {
 			{ do: "range", from: keys.machines, to: afterPrefix(keys.machines), limit: rangeLimitMax },
 		]);
 		if (!read.ok) return read;
-		const [settings = [], machines = []] = read.value;
+		const [settings, machines] = read.value;
 		if (settings[0] === undefined) return { ok: true, value: null };
 		this.#cluster = {
 			settings: settings[0].value as Settings,

@@ -4,14 +4,16 @@
  *
  * Must not know: names, the open record, whether the file will be completed.
  */
+
 import type { NodeContext, Task } from "../../../core/node-api.ts";
+import { required } from "../../../shared/errors.ts";
 import { formatCount } from "../../../shared/units.ts";
 import { dataShards } from "../erasure/reed-solomon.ts";
 import type { Taken } from "../placement.ts";
 import { type BlockRecord, blockName, partName, type Settings, type ShardRecord } from "../records.ts";
 import { type CutBlock, cutBlocks } from "./blocks.ts";
 import type { ClusterView } from "./cluster-view.ts";
-import { noAnswer, type Refusal, refuse } from "./refusal.ts";
+import { type Refusal, refuse } from "./refusal.ts";
 import { PartWriter, pauseTimer, pauseUs } from "./write-part.ts";
 
 /** Number of blocks that are written at the same time. */
@@ -94,8 +96,7 @@ export class BlockWriter {
 	}
 
 	*#writeCopied(block: CutBlock, copies: number): Task<BlockRecord | Refusal> {
-		const [shard] = block.shards;
-		if (shard === undefined) return refuse("unavailable", noAnswer);
+		const shard = required(block.shards[0], "the content of a block");
 		const minimum = Math.min(copies, 1 + this.#settings.spare);
 		const written = yield* this.#writePart(block, 0, { wanted: copies, minimum, taken: new Map() });
 		if (written.places.length < minimum) return this.#refusalFor(written.error, block, minimum, written.places.length);
@@ -113,7 +114,7 @@ export class BlockWriter {
 		for (let round = 0; ; round++) {
 			// Nodes that could store the rest may be available again soon.
 			if (round > 0) yield* this.#ctx.sleep(pauseUs + this.#ctx.random.below(pauseUs), pauseTimer);
-			const missing = block.shards.flatMap((_, index) => (written[index]?.places.length === 0 ? [index] : []));
+			const missing = written.flatMap(({ places }, index) => (places.length === 0 ? [index] : []));
 			yield* this.#runAll(
 				missing.map((index) =>
 					this.#into(written, index, this.#writePart(block, index, { wanted: 1, minimum: 0, taken })),
@@ -133,7 +134,7 @@ export class BlockWriter {
 		const shards = block.shards.map(({ bytes, sum }, index) => ({
 			bytes: bytes.length,
 			sum,
-			at: written[index]?.places ?? [],
+			at: required(written[index], "the result of a shard").places,
 		}));
 		return this.#recordOf(block, 1, dataShards, shards);
 	}
@@ -143,7 +144,7 @@ export class BlockWriter {
 		index: number,
 		how: { readonly wanted: number; readonly minimum: number; readonly taken: Map<string, Taken> },
 	): Task<{ places: ShardRecord["at"]; error: "full" | "unavailable" | null }> {
-		const shard = block.shards[index] as CutBlock["shards"][number];
+		const shard = required(block.shards[index], "the shard to write");
 		const part = partName(blockName(this.#request.id, block.index), index);
 		const writer = new PartWriter(this.#ctx, this.#view, this.#settings, {
 			part,

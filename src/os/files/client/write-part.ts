@@ -8,7 +8,9 @@
  *
  * @source Shvachko et al. (2010), 3.B; Ghemawat et al., The Google File System (2003), 3.2, for the chain
  */
+
 import type { NodeContext, Task } from "../../../core/node-api.ts";
+import { required } from "../../../shared/errors.ts";
 import { chunkSums } from "../blocks/block-drive.ts";
 import { choosePlaces, type Taken } from "../placement.ts";
 import {
@@ -149,7 +151,10 @@ export class PartWriter {
 		for (const machine of pipeline) if (!progress.has(machine)) this.#exclude(machine, "other");
 		if (responding.length < pipeline.length - this.#storedAmong(pipeline)) return responding;
 		if (responding.length === 0) return [];
-		const from = Math.min(...responding.map((machine) => progress.get(machine) ?? 0), this.#packets.length - 1);
+		const from = Math.min(
+			...responding.map((machine) => required(progress.get(machine), "a node's progress")),
+			this.#packets.length - 1,
+		);
 		const failed = yield* this.#send(responding, from);
 		return responding.filter((machine) => !failed.has(machine) && !this.#stored.has(machine));
 	}
@@ -206,7 +211,8 @@ export class PartWriter {
 	}
 
 	*#sendPacket(pipeline: readonly string[], { number, bytes, sums, last }: Packet, failed: Set<string>): Task {
-		const [first = "", ...rest] = pipeline;
+		const first = required(pipeline[0], "the head of the pipeline");
+		const rest = pipeline.slice(1);
 		const { hopUs, chunkBytes } = this.#settings;
 		const body = plain({ part: this.#request.part, packet: number, bytes, chunkBytes, sums, last, rest, hopUs });
 		for (let sends = 1; sends <= sendsMax; sends++) {

@@ -5,7 +5,7 @@
  *
  * @source Blomer et al., An XOR-Based Erasure-Resilient Coding Scheme (1995), for the Cauchy matrix
  */
-import { assert } from "../../../shared/errors.ts";
+import { assert, required } from "../../../shared/errors.ts";
 import { addMultiple, inverse, multiply } from "./gf256.ts";
 
 export const dataShards = 6;
@@ -36,11 +36,12 @@ function invert(matrix: Matrix): Matrix {
 		const to = work[column] as number[];
 		work[pivot] = to;
 		const scale = inverse(from[column] as number);
-		work[column] = from.map((value) => multiply(value, scale));
-		for (let row = 0; row < size; row++) {
-			const factor = work[row]?.[column] as number;
+		const pivotRow = from.map((value) => multiply(value, scale));
+		work[column] = pivotRow;
+		for (const [row, values] of work.entries()) {
+			const factor = values[column] as number;
 			if (row !== column && factor !== 0)
-				work[row] = (work[row] as number[]).map((value, at) => value ^ multiply(factor, work[column]?.[at] as number));
+				work[row] = values.map((value, at) => value ^ multiply(factor, pivotRow[at] as number));
 		}
 	}
 	return work.map((row) => row.slice(size));
@@ -77,7 +78,7 @@ export interface NumberedShard {
 /** The six data shards, from any six different shards. */
 function restoreData(shards: readonly NumberedShard[]): Uint8Array[] {
 	assert(shards.length === dataShards, "exactly six shards are required");
-	const bytes = shards[0]?.bytes.length ?? 0;
+	const bytes = required(shards[0], "the first shard").bytes.length;
 	const inverted = invert(shards.map(({ index }) => rows[index] as readonly number[]));
 	const given = shards.map((shard) => shard.bytes);
 	return inverted.map(
@@ -98,5 +99,9 @@ export function restoreContent(shards: readonly NumberedShard[], bytes: number):
 
 /** Computes one shard from any six different others. */
 export function restoreShard(shards: readonly NumberedShard[], index: number): Uint8Array {
-	return combine(rows[index] as readonly number[], restoreData(shards), shards[0]?.bytes.length ?? 0);
+	return combine(
+		rows[index] as readonly number[],
+		restoreData(shards),
+		required(shards[0], "the first shard").bytes.length,
+	);
 }

@@ -28,7 +28,7 @@ function* drains({ store, repairs }: AskHost): Task<string> {
 		({ do: "range", from: prefix, to: afterPrefix(prefix), limit }) as const;
 	const read = yield* store.read([range(keys.drains), range(keys.machines), range(keys.blocks, pageMax)]);
 	if (!read.ok) return unavailable;
-	const [asked = [], published = [], firstPage = []] = read.value;
+	const [asked, published, firstPage] = read.value;
 	if (asked.length === 0) return "no node is being emptied";
 	const blocks = yield* readRemainingBlocks(store, firstPage);
 	if (blocks === null) return unavailable;
@@ -53,7 +53,7 @@ function* quotas({ store }: AskHost): Task<string> {
 function* describeLeader({ store }: AskHost): Task<string> {
 	const read = yield* store.read([{ do: "get", key: keys.leader }]);
 	if (!read.ok) return unavailable;
-	const leader = read.value[0]?.[0]?.value as LeaderRecord | undefined;
+	const leader = read.value[0][0]?.value as LeaderRecord | undefined;
 	return leader === undefined
 		? "no steward is active yet"
 		: `${leader.holder} was the last to become active, in term ${leader.term}`;

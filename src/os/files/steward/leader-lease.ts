@@ -63,7 +63,7 @@ export class LeaderLease {
 			{ do: "get", key: keys.leaderHeartbeat },
 		]);
 		if (!read.ok) return false;
-		const [[leader] = [], [beat] = []] = read.value;
+		const [[leader], [beat]] = read.value;
 		const nowUs = this.#ctx.monoUs();
 		if (leader !== undefined && !this.#isOurs(leader.value as LeaderRecord)) {
 			if (beat?.version !== this.#seenVersion) {

@@ -1,5 +1,7 @@
 /** What a steward knows about the block servers, on its own clock: availability, free space, copies. */
+
 import type { NodeContext, PeerInfo } from "../../../core/node-api.ts";
+import { required } from "../../../shared/errors.ts";
 import type { Candidate } from "../placement.ts";
 import type { Heartbeat, Report } from "../protocol.ts";
 import type { MachineState } from "../records.ts";
@@ -101,6 +103,11 @@ export class BlockServerDirectory {
 			}),
 		);
 	}
+}
+
+/** For a name that was taken from `machines`. */
+export function machineNamed(machines: ReadonlyMap<string, KnownMachine>, name: string): KnownMachine {
+	return required(machines.get(name), "a known block server");
 }
 
 export function stateOf({ liveness, isDraining }: KnownMachine): MachineState {

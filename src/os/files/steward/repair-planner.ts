@@ -7,7 +7,7 @@
  */
 import { regionShare } from "../placement.ts";
 import { type BlockRecord, goneMax, type Place, parsePart, partName, type ShardRecord } from "../records.ts";
-import { fullness, type KnownMachine, lossKey } from "./machines.ts";
+import { fullness, type KnownMachine, lossKey, machineNamed } from "./machines.ts";
 
 export interface ScannedBlock {
 	readonly block: string;
@@ -114,21 +114,21 @@ function viewShard(
 		else view.presumed.push(place);
 	}
 	for (const name of holders) {
-		const machine = machines.get(name);
+		const machine = machineNamed(machines, name);
 		const found = reported(machine, part);
 		if (found === undefined || found.isPartial || shard.at.some(([at, , copy]) => at === name && copy === found.copy))
 			continue;
 		view.elsewhere.push([name, found.drive, found.copy]);
-		if (machine?.liveness === "live") view.unlisted.push([name, found.copy]);
+		if (machine.liveness === "live") view.unlisted.push([name, found.copy]);
 	}
 	return view;
 }
 
 /** The copy to remove if there are too many: on the fullest node of the region with the most copies. */
 function victimOf(places: readonly Place[], machines: ReadonlyMap<string, KnownMachine>): Place {
-	const regionOf = ([name]: Place): string => machines.get(name)?.region ?? "";
+	const regionOf = ([name]: Place): string => machineNamed(machines, name).region;
 	const regionCount = (place: Place): number => places.filter((other) => regionOf(other) === regionOf(place)).length;
-	const full = ([name]: Place): number => fullness(machines.get(name) ?? { drives: [] });
+	const full = ([name]: Place): number => fullness(machineNamed(machines, name));
 	return [...places].sort(
 		(a, b) => regionCount(b) - regionCount(a) || full(b) - full(a) || (a[0] < b[0] ? -1 : 1),
 	)[0] as Place;
@@ -233,7 +233,7 @@ function misplaced(
 			.map(({ region }) => region),
 	);
 	const places = views.flatMap((view, shard) =>
-		view.confirmed.map((place) => ({ place, shard, region: machines.get(place[0])?.region ?? "" })),
+		view.confirmed.map((place) => ({ place, shard, region: machineNamed(machines, place[0]).region })),
 	);
 	if (places.length < record.wanted * record.shards.length) return [];
 	const share = regionShare(places.length, open.size);

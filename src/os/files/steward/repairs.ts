@@ -2,7 +2,9 @@
  * Executes the plan of a round. A few copies are made at a time, the most urgent first, with a limit for each node.
  * Each finished copy is added to the record of its block.
  */
+
 import type { NodeContext, Task } from "../../../core/node-api.ts";
+import { required } from "../../../shared/errors.ts";
 import type { StoreClient } from "../../store/client.ts";
 import type { StewardConfig } from "../config.ts";
 import { choosePlaces, hasRoom, type Taken } from "../placement.ts";
@@ -17,7 +19,7 @@ import {
 } from "../protocol.ts";
 import { type BlockRecord, goneMax, keys, type Place, partName, plain } from "../records.ts";
 import type { LeaderLease } from "./leader-lease.ts";
-import { candidateOf, fullness, type KnownMachine } from "./machines.ts";
+import { candidateOf, fullness, type KnownMachine, machineNamed } from "./machines.ts";
 import type { RepairPlan, RepairTask, ScannedBlock } from "./repair-planner.ts";
 
 export type Machines = ReadonlyMap<string, KnownMachine>;
@@ -60,9 +62,9 @@ export class Repairs {
 	/** Starts as many repairs as the limits allow; the others follow in the next rounds. */
 	begin({ adoptions, repairs }: Pick<RepairPlan, "adoptions" | "repairs">, machines: Machines): void {
 		for (const { scanned, shard, machine, copy } of adoptions) {
-			const known = machines.get(machine);
+			const known = machineNamed(machines, machine);
 			const part = partName(scanned.block, shard);
-			if (known !== undefined && !this.inProgress.has(part))
+			if (!this.inProgress.has(part))
 				this.#startJob({ part, machines: [machine] }, this.#keep(known, scanned, shard, copy));
 		}
 		for (const repair of repairs) {
@@ -117,9 +119,9 @@ export class Repairs {
 	#beginMake({ scanned, shard, replaces }: RepairTask, machines: Machines, chosen: KnownMachine | null): boolean {
 		const { block, record } = scanned;
 		const part = partName(block, shard);
-		const own = record.shards[shard];
+		const own = required(record.shards[shard], "the shard to repair");
 		const target = chosen ?? this.#targetFor(scanned, shard, replaces, machines);
-		if (own === undefined || target === null || !this.#isFree(target.name)) return false;
+		if (target === null || !this.#isFree(target.name)) return false;
 		const sources = this.#sourcesOf(record, shard, target, machines);
 		const first = sources.length < record.needed ? undefined : sources[0]?.machines[0];
 		if (first === undefined || !this.#isFree(first)) return false;
@@ -164,7 +166,7 @@ export class Repairs {
 		const [target] = choosePlaces({
 			machines: [...machines.values()].map(candidateOf).filter(({ name }) => this.#isFree(name)),
 			count: 1,
-			bytes: record.shards[shard]?.bytes ?? 0,
+			bytes: required(record.shards[shard], "the shard to repair").bytes,
 			spread: this.#config.settings.spread,
 			taken: [...remaining.map(([name]) => placeOf(name)), ...pending],
 			excluded,
@@ -173,7 +175,7 @@ export class Repairs {
 		});
 		// The move would end in the same region.
 		if (replaces !== null && target?.region === placeOf(replaces[0]).region) return null;
-		return target === undefined ? null : (machines.get(target.name) ?? null);
+		return target === undefined ? null : machineNamed(machines, target.name);
 	}
 
 	/**
@@ -181,7 +183,7 @@ export class Repairs {
 	 */
 	#sourcesOf(record: BlockRecord, shard: number, target: KnownMachine, machines: Machines): MakeRequest["sources"] {
 		const rank = (name: string): number =>
-			(machines.get(name)?.region === target.region ? 0 : 1_000) + this.#loadOf(name);
+			(machineNamed(machines, name).region === target.region ? 0 : 1_000) + this.#loadOf(name);
 		return record.shards
 			.map(({ bytes, sum, at }, index) => {
 				const live = at

@@ -5,7 +5,9 @@
  *
  * Must not know: contents. Clients do not wait for it.
  */
+
 import type { Inspection, Message, NodeContext, Service, ServiceDefinition, Task } from "../../../core/node-api.ts";
+import { required } from "../../../shared/errors.ts";
 import { StoreClient, storeClientNames } from "../../store/client.ts";
 import type { Operation, Versioned } from "../../store/contract.ts";
 import { blocksServiceName, stewardServiceName } from "../blocks/block-server.ts";
@@ -25,7 +27,7 @@ import {
 import { askSteward, stewardCommands } from "./ask.ts";
 import { pageMax, readRemainingBlocks } from "./block-scan.ts";
 import { LeaderLease } from "./leader-lease.ts";
-import { BlockServerDirectory, candidateOf, fullness, type KnownMachine } from "./machines.ts";
+import { BlockServerDirectory, candidateOf, fullness, type KnownMachine, machineNamed } from "./machines.ts";
 import { type Health, planRepairs, type RepairPlan, type ScannedBlock } from "./repair-planner.ts";
 import { Repairs } from "./repairs.ts";
 
@@ -156,7 +158,7 @@ class Steward {
 			range(keys.blocks, pageMax),
 		]);
 		if (!read.ok) return null;
-		const [opens = [], trash = [], drains = [], published = [], rebalancing = [], first = []] = read.value;
+		const [opens, trash, drains, published, rebalancing, first] = read.value;
 		const blocks = yield* readRemainingBlocks(this.#store, first);
 		if (blocks === null) return null;
 		return {
@@ -213,11 +215,10 @@ class Steward {
 		inProgress: ReadonlyMap<string, number>,
 	): void {
 		for (const [name, all] of deletions) {
-			const machine = machines.get(name);
+			const machine = machineNamed(machines, name);
 			// A copy that is being added to a record must not be removed for being in none.
 			const copies = all.filter(([part]) => !inProgress.has(part) && !this.#repairs.inProgress.has(part));
-			if (machine !== undefined && copies.length > 0)
-				this.#ctx.send(name, dropMessage, plain({ ...this.#repairs.order(machine), copies }));
+			if (copies.length > 0) this.#ctx.send(name, dropMessage, plain({ ...this.#repairs.order(machine), copies }));
 		}
 	}
 
@@ -336,7 +337,8 @@ function hasChanged(before: MachineRecord | undefined, now: MachineRecord): bool
 	)
 		return true;
 	return now.drives.some(
-		({ free, capacity }, index) => Math.abs(free - (before.drives[index]?.free ?? 0)) > capacity * roomStepRatio,
+		({ free, capacity }, index) =>
+			Math.abs(free - required(before.drives[index], "a published drive").free) > capacity * roomStepRatio,
 	);
 }
 
