@@ -83,7 +83,7 @@ class Balancer {
 	}
 
 	*proxy(message: Message<HttpRequest>): Task {
-		// The transport discards duplicates (RFC 9293 3.4).
+		// The transport discards duplicates (RFC 9293 3.4). Forwarding one would execute the request twice.
 		if (message.copy > 0) return;
 		const request = message.body;
 		if (!isHttpRequest(request)) return this.#ctx.reply(message, { status: 400 });
@@ -132,7 +132,9 @@ class Balancer {
 	}
 
 	/**
-	 * A request refused with 503 was not executed and can always be repeated. After a timeout it may have been executed.
+	 * A request refused with 503 was not executed and can always be repeated. One without an answer may have been
+	 * executed, so it is repeated only if it is idempotent: a POST, such as a purchase, could otherwise take effect
+	 * twice.
 	 */
 	#shouldRetry(request: HttpRequest, outcome: Outcome, tries: number): boolean {
 		const refused = outcome.kind === "answered" && outcome.response.status === 503;
@@ -167,6 +169,8 @@ class Balancer {
 	#healthChanged(backend: Backend, before: HealthState): void {
 		const wasPanicking = backend.ignoresHealth;
 		const notDown = this.#backends.filter(({ health }) => health.state !== "down").length;
+		// Under overload, working servers fail their checks too. Taking them out would move their load to the rest, until
+		// those fail as well; in a panic all servers are used.
 		const isPanicking = notDown / this.#backends.length < this.#config.panicThreshold;
 		for (const each of this.#backends) each.ignoresHealth = isPanicking;
 		if (backend.isUp) this.#restore(backend, before);
@@ -195,7 +199,10 @@ class Balancer {
 			yield* this.#ctx.sleep(warmUpStepUs, warmUpTimer);
 	}
 
-	/** Cancels all requests that wait for a server that is down. */
+	/**
+	 * Cancels all requests that wait for a server that is down. Otherwise each would wait for its timeout before it is
+	 * retried.
+	 */
 	#drain(backend: Backend): void {
 		backend.tally.wentDown++;
 		this.#ctx.log(`${backend.name} is down: ${this.#config.healthRule.failures} health checks in a row failed`, "warn");

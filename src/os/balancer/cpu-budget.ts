@@ -66,7 +66,11 @@ export class CpuBudget {
 		return this.#bucket.levelUs(nowUs) >= this.#neededUs();
 	}
 
-	/** @returns the reserved time, for `settle` or `abandon` */
+	/**
+	 * Takes the tokens before the request is sent. If only answers were charged, any number of requests could pass before
+	 * the first answer.
+	 * @returns the reserved time, for `settle` or `abandon`
+	 */
 	reserve(nowUs: number): number {
 		const reservedUs = Math.round(this.#cost.meanUs);
 		this.#inFlightUs += reservedUs;
@@ -83,7 +87,10 @@ export class CpuBudget {
 		if (driftUs > this.#sizedForUs * recomputeShare) this.#resize(nowUs);
 	}
 
-	/** No answer will arrive. The request may have been executed, so its tokens stay spent. */
+	/**
+	 * No answer will arrive. The tokens stay spent, because the request may have been executed: a refund would send more
+	 * work to a server that is already too slow to answer.
+	 */
 	abandon(reservedUs: number): void {
 		this.#inFlightUs -= reservedUs;
 	}
@@ -125,7 +132,10 @@ export class CpuBudget {
 		return this.#bucket.levelUs(nowUs);
 	}
 
-	/** An idle server accepts every request, even one above the limit. */
+	/**
+	 * Limits unanswered work. The bucket alone would keep sending requests to a crashed server until the health checks
+	 * notice. An idle server accepts every request, or one above the limit could never be sent.
+	 */
 	#hasCapacityInTransit(): boolean {
 		return this.#inFlightUs === 0 || this.#inFlightUs + this.#cost.meanUs <= this.#options.inFlightUs * this.#cores;
 	}

@@ -80,13 +80,18 @@ export class Dispatcher {
 		return waiting;
 	}
 
-	/** A server at once, or undefined. New requests do not pass those in the queue. */
+	/**
+	 * A server at once, or undefined. New requests do not pass those in the queue; under steady overload they would take
+	 * all free capacity, and the queued ones would time out.
+	 */
 	tryLease(routing: Routing): Lease | undefined {
 		return this.waiting > 0 ? undefined : this.#choose(routing);
 	}
 
 	/** Waits in the queue. @returns a lease, or undefined when the queue is full or the wait was too long */
 	*waitForLease(routing: Routing): Task<Lease | undefined> {
+		// Under overload, a longer queue would only make more requests wait until their timeout. They are refused at once
+		// instead.
 		if (this.waiting >= this.#queueLimit) return undefined;
 		const queue = this.#queueFor(routing);
 		const waiter: Waiter = {

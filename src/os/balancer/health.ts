@@ -37,6 +37,8 @@ export class Health {
 		else this.#streak = this.#streak < 0 ? this.#streak - 1 : -1;
 		const before = this.#state;
 		const needed = before === "unknown" ? 1 : this.#rule.successes;
+		// If one result were enough, a single lost message would take a working server out, and a server that answers only
+		// now and then would get its visitors back each time.
 		if (this.#streak >= needed) this.#state = "up";
 		if (this.#streak <= -this.#rule.failures) this.#state = "down";
 		return this.#state === before ? undefined : before;

@@ -173,6 +173,10 @@ export class FilesClient {
 		return result;
 	}
 
+	/**
+	 * Every save gets a new id, from a version of the store. A block server accepts a part that it already has without
+	 * writing it, so a reused id would give the new file the old content.
+	 */
 	*#newId(): Task<string | null> {
 		if (this.#number === 0) {
 			const put = yield* this.#store.put(keys.client, this.#ctx.self.name);

@@ -88,8 +88,11 @@ class Database {
 			this.#refuse(message, token);
 			return;
 		}
+		// The old server is fenced from here on. If that waited for the new server's first write, a late write of the old
+		// one could still take the number in `next`, and one of the two orders would be overwritten.
 		this.#newestToken = Math.max(this.#newestToken, token);
 		const next = 1 + [...this.#records.keys()].reduce((last, number) => Math.max(last, number), 0);
+		// If a restart lost the token, the old server could write again.
 		this.#journal.append([token]);
 		const answer: OpenAnswer = { kind: "opened", token, next };
 		this.#ctx.reply(message, answer);
@@ -114,11 +117,18 @@ class Database {
 		this.#ctx.reply(message, answer);
 	}
 
-	/** Tokens after a wipe are higher than all earlier ones. */
+	/**
+	 * Tokens after a wipe are higher than all earlier ones. If they began at 1 again, a server with an old token would
+	 * not be fenced.
+	 */
 	get #tokenBase(): number {
 		return (required(this.#ctx.drives[0], "the journal's drive").generation - 1) * tokensPerDisk;
 	}
 
+	/**
+	 * Fencing: a server that was paused or cut off still believes that it is active, and its write would overwrite the
+	 * order to which its successor gave the same number.
+	 */
 	#isStale(token: number): boolean {
 		return this.#config.tokens === "checked" && token < this.#newestToken;
 	}

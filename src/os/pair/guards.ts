@@ -48,7 +48,7 @@ export function createGuard(options: GuardOptions): Guard {
 	}
 }
 
-/** Treats missing heartbeats as a crash. */
+/** Treats missing heartbeats as a crash. If only the link is cut, both servers become active (split brain). */
 class NoGuard implements Guard {
 	// biome-ignore lint/correctness/useYield: this guard has nothing to wait for
 	*acquire(): Task<number | null> {
@@ -85,7 +85,9 @@ class StonithGuard implements Guard {
 		if (!isPeerSilent) return 0;
 		const { ctx, config, peer } = this.#options;
 		const answer = yield* ctx.call<boolean>(this.#power, offMessage, peer, { timeoutUs: 2 * config.timeoutUs });
+		// Without a confirmation the other server may still be running and writing, behind a cut link.
 		if (!answer.ok || answer.body !== true) return null;
+		// A last write that arrived after this server has read the next number would share that number with a new order.
 		yield* ctx.sleep(config.drainUs, drainTimer);
 		return 0;
 	}
@@ -126,6 +128,8 @@ class LeaseGuard implements Guard {
 		const askedUs = ctx.monoUs();
 		const answer = yield* ctx.call<number>(this.#witness, leaseMessage, null, { timeoutUs: config.timeoutUs });
 		if (!answer.ok || typeof answer.body !== "number" || answer.body <= 0) return false;
+		// Counted from the request, which the witness received later. Counted from the answer, a slow answer would let this
+		// server write after the witness has granted the lease to the other.
 		this.#untilUs = Math.max(this.#untilUs, askedUs + answer.body - config.marginUs);
 		if (!this.holds()) return false;
 		this.#end.set(this.#untilUs - ctx.monoUs());
@@ -171,6 +175,7 @@ class QuorumGuard implements Guard {
 		this.#granted.clear();
 		this.#term = term;
 		yield* this.#collect(term);
+		// Two majorities of three share a voter. If its own vote were enough, a cut link would make both servers active.
 		if (1 + this.#granted.size < this.#needed) return null;
 		const isElected = voter.voteFor(ctx.self.name, term) && this.#checkMajority();
 		if (isElected) voter.noteLeader(term);
@@ -200,8 +205,11 @@ class QuorumGuard implements Guard {
 
 	*#awaitVote(other: string, term: number, askedUs: number, call: ReturnType<NodeContext["call"]>): Task<void> {
 		const answer = yield* call;
+		// A late vote from an earlier term must not count: the voter may have given this term's vote to the other server.
 		if (!answer.ok || term !== this.#term) return;
 		const { granted, term: theirs } = answer.body as VoteAnswer;
+		// The time of the request, because the voter's promise starts no earlier. With the time of a slow answer, this
+		// server could stay active after the voter has elected the other one.
 		if (granted) this.#granted.set(other, askedUs);
 		else this.#options.voter.noteTerm(theirs);
 	}

@@ -125,13 +125,17 @@ class Server {
 		}
 	}
 
-	/** Gets permission from the guard, then the number of the next order from the database. */
+	/**
+	 * Gets permission from the guard, then the number of the next order from the database. The number in its own memory
+	 * is useless: the other server may have used it since, and that order would be overwritten.
+	 */
 	*#open(reason: { readonly isPeerSilent: boolean }): Task<boolean> {
 		const term = yield* this.#guard.acquire(reason);
 		if (term === null) return false;
 		const answer = yield* this.#ctx.call<OpenAnswer>(this.#database, openMessage, term, {
 			timeoutUs: this.#config.timeoutUs,
 		});
+		// The guard is asked again: the permission can have passed to the other server while the call was in transit.
 		if (!answer.ok || answer.body.kind !== "opened" || !this.#guard.holds()) return false;
 		this.#role = "active";
 		this.#token = answer.body.token;
@@ -158,6 +162,7 @@ class Server {
 	// --- orders
 
 	*order(message: Message): Task {
+		// A message that the network duplicated would get a second number, and the order would be stored twice.
 		if (message.copy > 0 || !isOrder(message.body)) return;
 		const span = this.#ctx.startSpan(serveSpan);
 		const answer = yield* this.#serve(message.body);
@@ -166,10 +171,13 @@ class Server {
 	}
 
 	*#serve(order: string): Task<OrderAnswer> {
+		// Checked for each order: after a pause, an order can be handled before the alarm that reports the end of the
+		// lease.
 		if (this.#role === "active" && !this.#guard.holds()) this.#stepDown("its guard no longer allows it to be active");
 		if (this.#role !== "active") return { kind: "not-active" };
 		const request: WriteRequest = { token: this.#token, number: this.#nextNumber++, order };
-		// The server may lose its permission while it works.
+		// The server can be paused or replaced from here until the write arrives. Only the database's check of the token
+		// then keeps it from overwriting an order of its successor.
 		yield* this.#ctx.compute(this.#config.workUs);
 		const answer = yield* this.#ctx.call<WriteAnswer>(this.#database, writeMessage, request, {
 			timeoutUs: this.#config.timeoutUs,
@@ -180,6 +188,7 @@ class Server {
 			return { kind: "accepted", number: request.number };
 		}
 		this.#tally.fenced++;
+		// A late refusal of an earlier token must not end a later, valid takeover.
 		if (request.token === this.#token) this.#stepDown("the database refused its token");
 		return { kind: "not-active" };
 	}

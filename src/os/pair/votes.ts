@@ -53,7 +53,8 @@ export class Voter {
 				this.#votedTerm = term;
 				this.#votedFor = candidate;
 			}
-			// A leader may have sent a message just before the crash and rely on it.
+			// It may have confirmed a leader just before the crash. A vote now could elect a second one while the first still
+			// relies on that confirmation.
 			if (this.#ctx.incarnation > 1) this.#leaderSeenUs = this.#ctx.monoUs();
 			yield* this.#forgotten.findOut(
 				() => this.#newestTerm(),
@@ -107,6 +108,10 @@ export class Voter {
 		this.#term = Math.max(this.#term, term);
 	}
 
+	/**
+	 * A voter with a leader votes for no other. Otherwise a cut link between the servers would let the standby win the
+	 * witness's vote while the active server still serves orders.
+	 */
 	#hasLeader(): boolean {
 		return this.#leaderSeenUs !== null && this.#ctx.monoUs() - this.#leaderSeenUs < this.#options.leaderUs;
 	}
@@ -114,11 +119,13 @@ export class Voter {
 	/** @returns whether the candidate gets its vote in this term */
 	voteFor(candidate: string, term: number): boolean {
 		if (!this.#isReady) return false;
+		// One vote per term. The term is the fencing token, so the database could not tell two winners of one term apart.
 		if (term === this.#votedTerm) return candidate === this.#votedFor;
 		if (term <= this.#votedTerm || term <= this.#lostTerm || term < this.#term || this.#hasLeader()) return false;
 		this.#votedTerm = term;
 		this.#votedFor = candidate;
 		this.#term = term;
+		// A vote that a crash erased could be given again, to the other server.
 		if (this.#options.remembers) this.#journal.append([term, candidate]);
 		return true;
 	}

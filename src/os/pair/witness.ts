@@ -22,7 +22,8 @@ class Witness {
 		this.#config = config;
 		const remembers = config.mistake !== "forgets";
 		this.voter = new Voter(ctx, { leaderUs: config.leaderUs, remembers });
-		// After a crash it does not know who had the lease, but it knows the maximum duration.
+		// After a crash it does not know who had the lease, so it waits for the maximum duration. Otherwise it could grant
+		// a second lease while the first holder still writes.
 		this.#untilUs = remembers && ctx.incarnation > 1 ? ctx.monoUs() + config.leaseUs : 0;
 	}
 

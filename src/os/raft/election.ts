@@ -19,7 +19,10 @@ export function campaign(state: RaftState): void {
 	else startElection(state, { isTransfer: false });
 }
 
-/** Pre-vote: only a server that could win starts a new term (thesis 9.6). */
+/**
+ * Pre-vote: only a server that could win starts a new term (thesis 9.6). Otherwise a disconnected server would raise
+ * its term at every timeout, and depose a working leader when it returns.
+ */
 function startPreVote(state: RaftState): void {
 	state.role = "preCandidate";
 	state.leader = null;
@@ -62,7 +65,10 @@ function requestVotes(state: RaftState, message: RaftMessage): void {
 
 // --- voting
 
-/** A server that receives messages from a leader does not help to replace it (thesis 4.2.3). */
+/**
+ * A server that receives messages from a leader does not help to replace it (thesis 4.2.3). Otherwise a server that has
+ * lost only its link to the leader could depose it, even while the leader answers reads under its lease.
+ */
 export function hasLeader({ role, nowUs, heardUs, options }: RaftState): boolean {
 	return options.stickiness && (role === "leader" || nowUs - heardUs < options.electionUs);
 }
@@ -94,7 +100,7 @@ export function onVoteReply(state: RaftState, from: string, { granted }: Message
 	if (state.role === "candidate") onAnswer(state, from, granted);
 }
 
-/** Only the first answer of a voter counts. */
+/** Answers are stored by voter, so that a duplicated reply cannot count twice and let a minority elect a leader. */
 function onAnswer(state: RaftState, from: string, granted: boolean): void {
 	if (!state.votes.has(from)) state.votes.set(from, granted);
 	countVotes(state);
@@ -114,7 +120,10 @@ function countVotes(state: RaftState): void {
 	} else if (refused > voters.length - state.quorum) state.follow(state.term, null);
 }
 
-/** A new leader first appends an entry of its own term, so that it can commit earlier entries (thesis 6.4, step 1). */
+/**
+ * A new leader first appends an entry of its own term, so that it can commit earlier entries (thesis 6.4, step 1).
+ * Without it, those entries and all reads would wait until a client happens to write.
+ */
 function becomeLeader(state: RaftState): void {
 	const { self, term, options, log, membership, nowUs } = state;
 	state.role = "leader";

@@ -65,6 +65,7 @@ export class Journal {
 		this.#generation++;
 		this.#records = 0;
 		valueOrStop(yield* this.#drive.put(`${folder}${this.#generation}`, { ...state }), "write");
+		// Without this sync, a crash could keep the removals below and lose the new checkpoint, leaving no state at all.
 		if (this.#sync) valueOrStop(yield* this.#drive.sync(), "sync");
 		for (const path of old) yield* this.#drive.remove(path);
 	}
@@ -94,6 +95,8 @@ function replay(checkpoint: Checkpoint, records: readonly PlainValue[]): StoredS
 	const { index } = checkpoint.snapshot;
 	for (const [number, value] of records.entries()) {
 		const record = value as JournalRecord;
+		// A record was lost in a crash. The later ones were not synced either, and applying them could leave a gap in the
+		// log.
 		if (record.number !== number) break;
 		if (record.hardState !== null) hardState = record.hardState;
 		if (record.append === null) continue;

@@ -106,7 +106,9 @@ export class Leadership {
 		for (const [sentRound, sentUs] of this.#roundSentUs) {
 			if (sentRound > acknowledged) break;
 			this.#roundSentUs.delete(sentRound);
-			// For the minimum election timeout, no server that acknowledged it votes for another one (thesis 6.4.1).
+			// For the minimum election timeout, no server that acknowledged it votes for another one (thesis 6.4.1). The
+			// lease counts from the sending, and is shortened by the drift: otherwise a slow answer or a slow clock would let
+			// it outlast that promise, and this leader would answer reads while another one commits writes.
 			this.#leaseUntilUs = Math.max(this.#leaseUntilUs, sentUs + Math.floor(electionUs * (1 - driftBoundRatio)));
 		}
 		return progress;
@@ -115,8 +117,9 @@ export class Leadership {
 	// --- reads
 
 	/**
-	 * Asks for a read at `commit`. It is granted after a new broadcast (ReadIndex). `commit` -1: no entry of this term is
-	 * committed yet.
+	 * Asks for a read at `commit`. It is granted when a quorum acknowledges a later broadcast (ReadIndex). Without that
+	 * proof, a leader that was cut off and replaced would answer with data that its successor has overwritten.
+	 * @param commit -1 if no entry of this term is committed yet
 	 */
 	read(id: number, commit: number): void {
 		this.#reads.push({ id, index: commit, round: this.#round + 1 });
@@ -129,8 +132,9 @@ export class Leadership {
 	}
 
 	/**
-	 * The lease ends because another server is told to start an election. It gets votes although this leader still works
-	 * (thesis 6.4.1). The lease never returns in this term, because that message can take any time.
+	 * Ends the lease because another server is told to start an election. That server gets votes although this leader
+	 * still works (thesis 6.4.1), so a read under the lease could miss its writes. The lease never returns in this term,
+	 * because the message can take any time.
 	 */
 	endLease(): void {
 		this.#isHandedOver = true;
@@ -224,7 +228,8 @@ export class Leadership {
 
 	/**
 	 * The highest value that a quorum of voters has reached, including the leader if it votes. A voter that lost its disk
-	 * does not count: it may have promised the leader of a later term to accept no entries from this one.
+	 * does not count: it may have voted for a leader of a later term, which would then overwrite an entry committed with
+	 * its copy.
 	 */
 	#quorumOf(reached: (progress: Progress) => number, own: number): number {
 		const { voters } = this.#members;

@@ -24,8 +24,8 @@ export function nextMembers(
 }
 
 /**
- * Voters can; also a voter whose removal is not committed yet, because it may be the only one that can win (thesis
- * 4.2.2).
+ * Voters can; also a voter whose removal is not committed yet (thesis 4.2.2). If the leader of two voters logs its own
+ * removal and restarts, the other needs its vote but has the shorter log, so only the removed server can win.
  */
 export function mayCampaign({ self, hasLostDisk, membership, commit }: RaftState): boolean {
 	if (hasLostDisk) return false;

@@ -83,7 +83,11 @@ export class Membership {
 		return this.#history[this.#history.length - 2]?.members.voters.includes(node) ?? false;
 	}
 
-	/** Call this for each appended entry. */
+	/**
+	 * Call this for each appended entry. Waiting for the commit would be unsafe: a server can hold two changes without
+	 * knowing that either is committed, and a majority of the members before both need not overlap one of the members
+	 * after them.
+	 */
 	note({ index, body }: Entry): void {
 		if (body.kind === "members") this.#history.push({ index, members: body.members });
 	}

@@ -126,7 +126,8 @@ export class Raft {
 		const leadership = state.ownLeadership;
 		endTransfer(state);
 		const quorumUntilUs = leadership.quorumUntilUs(nowUs);
-		// A leader without answers of a quorum for an election timeout has been replaced, or soon will be (thesis 6.2).
+		// A leader without answers from a quorum for an election timeout steps down (thesis 6.2). Otherwise a leader that
+		// can send but not receive would commit nothing, while its heartbeats kept the others from electing a new one.
 		if (quorumUntilUs <= nowUs) state.follow(state.term, null);
 		else {
 			state.heartbeatUs = Math.min(nowUs + options.heartbeatUs, quorumUntilUs);
@@ -140,6 +141,8 @@ export class Raft {
 		const state = this.#state;
 		state.nowUs = nowUs;
 		if (message.term > state.term && !this.#checkTerm(message)) return;
+		// A message of an older term has no effect. Otherwise a late append of a deposed leader could overwrite committed
+		// entries, and a vote from an earlier election could count in this one.
 		if (message.term < state.term) {
 			this.#answerOldTerm(from, message);
 			return;
@@ -176,7 +179,8 @@ export class Raft {
 	}
 
 	/**
-	 * A server that receives a newer term becomes a follower in it (thesis 3.3).
+	 * A server that receives a newer term becomes a follower in it (thesis 3.3), and from then on refuses the old leader.
+	 * Otherwise a voter could help the old leader to commit entries that the leader it has just elected does not have.
 	 * @returns whether to process the message
 	 */
 	#checkTerm(message: RaftMessage): boolean {

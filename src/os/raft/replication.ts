@@ -34,7 +34,10 @@ export function propose(
 	return { index, term };
 }
 
-/** A leader only appends to its own log (thesis 3.5). */
+/**
+ * A leader only appends to its own log (thesis 3.5). If it replaced one of its entries, a follower could hold another
+ * command with the same index and term, and no later check would notice the difference.
+ */
 export function appendOwn(state: RaftState, body: EntryBody, bytes: number): Entry {
 	const entry: Entry = { index: state.log.lastIndex + 1, term: state.term, body, bytes };
 	state.log.merge([entry]);
@@ -94,8 +97,9 @@ export function onAppend(
 	{ term, round, previousIndex, previousTerm, entries, commit }: MessageOf<"append">,
 ): void {
 	const { log } = state;
+	// Committed entries are the same on all servers, so they need no check. It would fail for entries that a snapshot has
+	// replaced.
 	if (previousIndex < state.commit) {
-		// Committed entries are the same on all servers.
 		state.send(from, { kind: "appendReply", term, round, ok: true, index: state.commit });
 		return;
 	}
@@ -116,7 +120,11 @@ export function onAppend(
 	state.send(from, { kind: "appendReply", term, round, ok: true, index });
 }
 
-/** Removes entries that conflict with the leader's, and all later ones. Equal entries stay (thesis 3.5). */
+/**
+ * Removes entries that conflict with the leader's, and all later ones (thesis 3.5). Equal entries stay: if a late,
+ * shorter append cut the log, the follower would lose entries that it has acknowledged and that the leader has counted
+ * for a commit.
+ */
 function mergeEntries(
 	{ log, membership, commit, options, self }: RaftState,
 	from: string,

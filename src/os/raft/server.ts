@@ -280,7 +280,11 @@ export class RaftServer {
 			yield* this.#compact(raft);
 	}
 
-	/** This must happen before any message is sent (thesis 3.8). */
+	/**
+	 * This must happen before any message is sent (thesis 3.8). A server that lost its vote in a crash could vote again
+	 * in the same term. If it lost an acknowledged entry, a committed entry could be left on a minority, and be missing
+	 * from the next leader.
+	 */
 	*#persist(raft: Raft, { hardState, snapshot, append }: Ready): Task {
 		if (snapshot !== null) {
 			yield* this.#journal.checkpoint({ hardState: raft.hardState, snapshot, entries: append?.entries ?? [] });
@@ -302,7 +306,7 @@ export class RaftServer {
 		const waiter = this.#waiters.get(index);
 		if (waiter === undefined) return;
 		this.#waiters.delete(index);
-		// The index may have an entry of another leader.
+		// Another leader may have put its own entry at this index. Its answer would acknowledge a command that never ran.
 		waiter.outcome.fire(
 			answer !== null && waiter.term === term ? { kind: "done", value: answer } : { kind: "unknown" },
 		);
@@ -313,6 +317,7 @@ export class RaftServer {
 			if (index < 0) this.#answerRead(id, { kind: "notLeader", leader: this.leader });
 			else this.#granted.push({ id, index });
 		}
+		// A read waits until its index is applied; before that, the state machine can lack an acknowledged write.
 		if (this.#granted.length === 0) return;
 		for (const { id, index } of this.#granted)
 			if (index <= this.#applied) this.#answerRead(id, { kind: "done", value: null });

@@ -62,8 +62,11 @@ export class SessionMachine {
 			return { kind: "opened", session: index };
 		}
 		const session = this.#sessions.get(command.session);
+		// An expired session is not opened again: its answers are gone, so a repeated command would run a second time.
 		if (session === undefined) return { kind: "expired" };
 		this.#use(command.session, session);
+		// A leader can commit a command and crash before it answers. The client then repeats it, and running it again could
+		// overwrite what another client has written in between.
 		const known = session.answers.get(command.sequence);
 		if (known !== undefined) return { kind: "answer", value: known };
 		// The client has its answer: this is a late duplicate.

@@ -9,7 +9,10 @@ import { hasEntry } from "./safety.ts";
 import type { Incoming, RaftState } from "./state.ts";
 import type { MessageOf, Snapshot } from "./types.ts";
 
-/** The state machine was saved after `index`: the entries up to there can be removed (thesis 5.1). */
+/**
+ * The state machine was saved after `index`: the entries up to there can be removed (thesis 5.1). They must have been
+ * applied, or their commands would be in neither the snapshot nor the log.
+ */
 export function compact(state: RaftState, index: number, data: Uint8Array): Snapshot {
 	const { log, membership, lastDelivered } = state;
 	const term = log.termAt(index);
@@ -22,12 +25,14 @@ export function compact(state: RaftState, index: number, data: Uint8Array): Snap
 /** InstallSnapshot (thesis figure 5.3). Entries after the snapshot stay if the log contains its last entry. */
 export function onSnapshot(state: RaftState, from: string, message: MessageOf<"snapshot">): void {
 	const { term, round, index, lastTerm, members, offset, data, done } = message;
+	// Installing a late or repeated snapshot would discard the later entries, which this server may have acknowledged.
 	if (index <= state.commit || hasEntry(state.log, { index, term: lastTerm })) {
 		state.commitTo(index);
 		state.send(from, { kind: "appendReply", term, round, ok: true, index: state.commit });
 		return;
 	}
 	const incoming = incomingOf(state, message);
+	// Only the next piece is accepted, because a repeated or reordered one would corrupt the state.
 	if (offset === incoming.bytes) {
 		incoming.pieces.push(data);
 		incoming.bytes += data.length;
@@ -40,7 +45,10 @@ export function onSnapshot(state: RaftState, from: string, message: MessageOf<"s
 	state.send(from, { kind: "snapshotReply", term, round, index, offset: incoming.bytes });
 }
 
-/** The pieces of this snapshot that have arrived. */
+/**
+ * The pieces of this snapshot that have arrived. Those of another snapshot are discarded, so that two states are never
+ * mixed.
+ */
 function incomingOf(state: RaftState, { index, lastTerm }: MessageOf<"snapshot">): Incoming {
 	const known = state.incoming;
 	if (known !== null && known.index === index && known.lastTerm === lastTerm) return known;

@@ -60,8 +60,8 @@ export class RaftState {
 	/** When it starts an election, unless a message from a leader arrives first. */
 	electionUs = 0;
 	/**
-	 * Time of the last message from a leader. After a start it is the start time, because the server may have received
-	 * one before its crash.
+	 * Time of the last message from a leader. After a start it is the start time: the server may have acknowledged a
+	 * heartbeat just before its crash, and a vote now could elect a second leader while the first one's lease lasts.
 	 */
 	heardUs: number;
 	incoming: Incoming | null = null;
@@ -111,7 +111,8 @@ export class RaftState {
 
 	/**
 	 * Whether it may have voted on a disk that it lost. Then it has no vote until it is added as a voter with the present
-	 * disk.
+	 * disk. Otherwise it could vote twice in a term, or help to elect a candidate that lacks entries which were committed
+	 * with its copy.
 	 */
 	get hasLostDisk(): boolean {
 		return diskOf(this.membership.members, this.self) !== this.disk;
@@ -124,7 +125,8 @@ export class RaftState {
 
 	/**
 	 * Whether an entry of its own term is committed. Only then does a leader know which earlier entries are committed
-	 * (thesis 6.4).
+	 * (thesis 6.4). Before that its commit index can be behind its predecessor's, and a read could miss an acknowledged
+	 * write.
 	 */
 	get hasCommittedInTerm(): boolean {
 		return this.log.termAt(this.commit) === this.term;

@@ -18,13 +18,19 @@ export function transfer(state: RaftState, to: string): boolean {
 	return true;
 }
 
-/** Sent when the successor's log is complete (thesis 3.10, step 3). */
+/**
+ * Sent when the successor's log is complete (thesis 3.10, step 3). With a shorter log, its new term would depose this
+ * leader, and it could still lose the election.
+ */
 export function handOver(state: RaftState, to: string): void {
 	const { match } = required(state.ownLeadership.progressOf(to), "the successor's progress");
 	if (match === state.log.lastIndex) state.send(to, { kind: "timeoutNow", term: state.term });
 }
 
-/** The successor did not win in time (thesis 3.10). */
+/**
+ * The successor did not win in time (thesis 3.10). Without this limit, a crashed successor would leave the leader
+ * refusing commands for ever.
+ */
 export function endTransfer(state: RaftState): void {
 	if (state.transferee !== null && state.nowUs >= state.transferUntilUs) state.transferee = null;
 }

@@ -158,6 +158,9 @@ export class StoreClient {
 			if (session === null) return failed("unavailable", "no leader answered in time");
 			const sequence = ++this.#sequence;
 			this.#unanswered.add(sequence);
+			// The store forgets the answers up to this number and ignores those commands from then on. So it stays below
+			// every command that this client still waits for, and a command that it has given up cannot take effect much
+			// later.
 			const answered = Math.min(...this.#unanswered) - 1;
 			const { reply, tries } = yield* this.#tryAll(
 				runMessage,
@@ -172,7 +175,8 @@ export class StoreClient {
 					return failed("refused", reply.why);
 				case "expired":
 					this.#session = null;
-					// The only server that received it did not run it, so it can be sent again in a new session.
+					// The only server that received it did not run it, so it can be sent again in a new session. After several
+					// tries an earlier one may have run, and the new session would run it twice.
 					if (tries === 1) continue;
 					return failed("unavailable", "the session has expired; the change may or may not have been made");
 				default:

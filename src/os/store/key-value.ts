@@ -55,6 +55,7 @@ export class KeyValue implements StateMachine {
 		const succeeded = when.every((condition) => this.#isTrue(condition));
 		const operations = succeeded ? run : otherwise;
 		const isChange = operations.some((operation) => operation.do === "put" || operation.do === "delete");
+		// Checked before the first operation, so that a full store cannot leave half of a transaction applied.
 		if (isChange && this.#growth(operations) + this.#bytes > this.#capacityBytes) return { kind: "full" };
 		if (isChange) this.#version++;
 		return {

@@ -109,6 +109,7 @@ class Store {
 	*#read(body: PlainValue): Task<StoreReply> {
 		const why = readRequestError(body);
 		if (why !== null) return { kind: "refused", why };
+		// Without the barrier, a follower or a deposed leader would answer from a copy that lacks acknowledged writes.
 		const permit = yield* this.#raft.readBarrier();
 		if (permit.kind !== "done") return permit;
 		return { kind: "read", results: (body as ReadRequest).operations.map((operation) => this.#data.read(operation)) };

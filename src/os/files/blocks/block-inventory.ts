@@ -108,7 +108,10 @@ export class BlockInventory {
 		});
 	}
 
-	/** Reads a copy. A corrupted one is removed; one that cannot be read now is kept. */
+	/**
+	 * Reads a copy. A corrupted one is removed, so that the steward replaces it. One that cannot be read now is kept: a
+	 * passing read error must not destroy what may be the last copy.
+	 */
 	*read(copy: StoredCopy): Task<PartRead> {
 		const read = yield* this.driveOf(copy).read(copy, this.#options.checksums);
 		if (!read.ok && read.why !== "unreadable" && this.#copies.get(copy.part) === copy) {
@@ -123,7 +126,10 @@ export class BlockInventory {
 		yield* this.#discard(copy, "unwanted");
 	}
 
-	/** Checks one copy, each time the next one. Otherwise corruption of unused data would not be detected. */
+	/**
+	 * Checks one copy, each time the next one. Otherwise the copies of a file that nobody opens could be corrupted one by
+	 * one, until no good one is left to repair from.
+	 */
 	*scrub(): Task {
 		const parts = [...this.#copies.keys()].sort();
 		const next = parts.find((part) => part > this.#scrubbed) ?? parts[0];

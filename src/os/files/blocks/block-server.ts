@@ -200,7 +200,11 @@ class BlockServer {
 
 	// --- orders of the steward
 
-	/** Ignores orders of a replaced steward, orders from before the last restart, and orders older than the last one. */
+	/**
+	 * Ignores orders of a replaced steward, and orders older than the last one. Otherwise a late `drop` could remove a
+	 * copy that a later order has put into the record. The last order is known only in memory, so orders from before a
+	 * restart are ignored too.
+	 */
 	#acceptsOrder({ term, number, incarnation }: Order): boolean {
 		if (incarnation !== this.#ctx.incarnation || !this.#isReady) return false;
 		if (term < this.#lastOrder.term || (term === this.#lastOrder.term && number < this.#lastOrder.number)) return false;
@@ -255,6 +259,7 @@ class BlockServer {
 		if (!this.#acceptsOrder(message.body)) return;
 		for (const [part, copy] of message.body.copies) {
 			const stored = this.#inventory.copyOf(part);
+			// The number must match: the node may since have stored a new copy of the part, which the record relies on.
 			if (stored?.copy === copy) yield* this.#inventory.drop(stored);
 		}
 	}
@@ -290,6 +295,8 @@ class BlockServer {
 
 	#report(): Report {
 		const whole = this.#inventory.copies.map(({ part, copy, drive }) => [part, copy, drive, 0] as const);
+		// Unfinished copies are listed too. Otherwise one that is finished and recorded just after this report would count
+		// as lost.
 		const partial = [...this.#receiver.arrivals.values()].map(
 			({ part, copy, drive }) => [part, copy, drive.index, 1] as const,
 		);

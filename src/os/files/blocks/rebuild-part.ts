@@ -73,6 +73,7 @@ export function* pullShards(
 export function* makePart(ctx: NodeContext, request: MakeRequest): Task<Uint8Array | null> {
 	const address = parsePart(request.part);
 	if (address === null) return null;
+	// Checked even with `checksums: off`, where nothing else would keep a repair from spreading corrupted data.
 	const options: PullOptions = { block: address.block, waitUs: request.waitUs, checksums: true };
 	const own = request.sources.find(({ shard }) => shard === address.shard);
 	if (own !== undefined) {

@@ -64,6 +64,7 @@ export class WriteReceiver {
 	/** Receives a packet. @returns its result; for the last one, the result of the whole part */
 	*take(request: WriteRequest): Task<WriteStatus> {
 		const { checksums, ctx } = this.#host;
+		// A packet that was corrupted on its way is refused now, while the writer still has the data to send elsewhere.
 		if (checksums && !sumsMatch(request, request.chunkBytes)) return { kind: "corrupt" };
 		const arrival = this.#arrivals.get(request.part) ?? this.#begin(request);
 		if (arrival === null) return { kind: "full" };
@@ -142,11 +143,14 @@ export class WriteReceiver {
 		if (!this.#isWhole(arrival, bytes, sum)) return this.#fail(arrival, { kind: "corrupt" });
 		const meta = { copy, bytes, sum, packets, chunkBytes };
 		const { sync } = this.#host;
+		// Without this sync, a power cut could keep the description and lose the data: the node would report a copy that it
+		// cannot read.
 		if (sync && !(yield* drive.sync()).ok) return this.#fail(arrival, { kind: "broken" });
 		const described = yield* drive.describe(part, meta);
 		if (!described.ok) return this.#fail(arrival, { kind: described.error === "full" ? "full" : "broken" });
+		// Without this one, a power cut on all nodes could erase every copy of an acknowledged file.
 		if (sync && !(yield* drive.sync()).ok) return this.#fail(arrival, { kind: "broken" });
-		// Emptied in the meantime: the data written before is lost too.
+		// The drive was emptied or the part cancelled in the meantime. An acknowledgement would count a copy without data.
 		if (!drive.isKnown || arrival.end.fired) {
 			this.#fail(arrival, { kind: "broken" });
 			return yield* drive.remove(part, copy);

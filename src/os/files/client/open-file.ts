@@ -88,6 +88,8 @@ export class FileReader {
 		const done = new Set<string>();
 		let silentCount = 0;
 		for (;;) {
+			// Read again in each round: after the steward has moved the copies, the old record would lead only to nodes
+			// without them.
 			const read = yield* readBlocks(this.#store, file);
 			if (!read.ok) return read.isGone ? { ok: true, value: null } : refuse("unavailable", noAnswer);
 			const lost = lostBlocks(read.blocks);

@@ -85,7 +85,8 @@ export class FileSaver {
 		if (opened !== null) return notDone(opened);
 		const renewals = this.#ctx.every(Math.ceil(this.#settings.writeLeaseUs / 3), leaseTimer, () => this.#renew());
 		const blocks = yield* new BlockWriter(this.#ctx, this.#view, this.#settings, this.#request).write();
-		// A renewal must not change the version during the last transaction.
+		// A renewal during the last transaction would change the version, and the writer would find its own reservation
+		// expired.
 		renewals.cancel();
 		if (this.#renewing !== null) yield* this.#renewing.wait();
 		if (!Array.isArray(blocks)) {
@@ -120,6 +121,10 @@ export class FileSaver {
 		return { open, name, usage, quota };
 	}
 
+	/**
+	 * Reserves the path. The record also protects the new copies: without it, the steward would remove them as belonging
+	 * to no file.
+	 */
 	*#open(): Task<Refusal | null> {
 		const { path } = this.#request;
 		const result = yield* this.#store.transact({
@@ -246,12 +251,19 @@ export class FileSaver {
 				? ({ key, is: "absent" } as const)
 				: ({ key, is: "version", version: found.version } as const);
 		return [
+			// If the reservation has expired, the steward may have removed the copies, and the file would have no data.
 			{ key: this.#openKey, is: "version", version: this.#openVersion },
+			// The new usage is calculated from these two. Without the conditions, two saves in one folder could each fit the
+			// quota and exceed it together.
 			unchanged(keys.names + path, name),
 			unchanged(keys.usages + folderOf(path), usage),
 		];
 	}
 
+	/**
+	 * One transaction, so that no reader finds a name without its blocks. The old file goes to the trash, because clients
+	 * may still be reading it.
+	 */
 	#changes(current: Current, file: FileRecord, blocks: readonly BlockRecord[]): readonly Operation[] {
 		const { path } = this.#request;
 		const used = (current.usage?.value as UsageRecord | undefined)?.bytes ?? 0;

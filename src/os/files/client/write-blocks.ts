@@ -97,6 +97,7 @@ export class BlockWriter {
 
 	*#writeCopied(block: CutBlock, copies: number): Task<BlockRecord | Refusal> {
 		const shard = required(block.shards[0], "the content of a block");
+		// Without a spare copy, one failed drive could lose the file before the steward has made the others.
 		const minimum = Math.min(copies, 1 + this.#settings.spare);
 		const written = yield* this.#writePart(block, 0, { wanted: copies, minimum, taken: new Map() });
 		if (written.places.length < minimum) return this.#refusalFor(written.error, block, minimum, written.places.length);

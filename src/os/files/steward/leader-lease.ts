@@ -34,7 +34,10 @@ export class LeaderLease {
 		return this.#lease?.term ?? 0;
 	}
 
-	/** True while this steward is active. */
+	/**
+	 * True while this steward is active. Without this condition, a steward that was paused and replaced could add a copy
+	 * to a record after its successor has had that copy removed.
+	 */
 	get fence(): Condition {
 		return { key: keys.leader, is: "version", version: this.#lease?.version ?? -1 };
 	}
@@ -83,6 +86,8 @@ export class LeaderLease {
 	*#acquire(leader: { readonly value: unknown; readonly version: number } | undefined): Task<boolean> {
 		const term = leader === undefined ? 1 : (leader.value as LeaderRecord).term + 1;
 		const record: LeaderRecord = { holder: this.#name, term };
+		// Conditional on the record that it has read. Otherwise two stewards could take over with the same term, and block
+		// servers could not tell which orders are valid.
 		const taken = yield* this.#store.transact({
 			when: [
 				leader === undefined

@@ -70,6 +70,7 @@ export class BlockServerDirectory {
 			before !== undefined &&
 			(beat.incarnation < before.beat.incarnation ||
 				(beat.incarnation === before.beat.incarnation && beat.number <= before.beat.number));
+		// A delayed heartbeat would replace a newer report, and copies that were lost since would count as confirmed.
 		if (isOld) return false;
 		const known = before?.beat.incarnation === beat.incarnation ? before.report : null;
 		const report = beat.report === null ? known : read(beat.report);

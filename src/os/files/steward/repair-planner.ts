@@ -39,6 +39,7 @@ export interface RepairTask {
 export interface Health {
 	readonly block: string;
 	readonly record: BlockRecord;
+	/** Number of listed copies that exist as far as the reports show, without those on dead nodes. */
 	readonly available: number;
 	readonly missing: number;
 	readonly isLost: boolean;
@@ -82,6 +83,8 @@ function reported(
 function whyVanished(machine: KnownMachine | undefined, part: string, copy: number): string | null {
 	if (machine === undefined) return "the node does not exist";
 	const { report, liveness } = machine;
+	// Only a report made after the copy was begun can show that it is gone. An older one would make a fresh copy look
+	// lost.
 	if (report === null || liveness === "dead" || copy >= report.next || reported(machine, part)?.copy === copy)
 		return null;
 	return report.losses.get(lossKey(part, copy)) ?? "it was missing after a restart of its node";
@@ -140,7 +143,8 @@ function without(places: readonly Place[], gone: readonly Place[]): readonly Pla
 
 /**
  * Copies to remove from the record: those that no longer exist; and if enough are confirmed, also unavailable and
- * surplus ones.
+ * surplus ones. If unconfirmed copies counted, a good copy could be given up in favour of one on a node that has just
+ * failed. Until then a dead node's copy stays, since it may be the last one and the node may return.
  */
 function copiesToDelist(
 	view: ShardView,
@@ -281,6 +285,7 @@ export function planRepairs(input: PlannerInput): RepairPlan {
 		}
 	}
 	for (const scanned of input.blocks) planBlock(scanned, input, holdersOf, plan);
+	// With an incomplete list of open files, the copies of a save in progress would look like orphans.
 	if (input.isComplete) deleteOrphans(input, plan);
 	plan.repairs.sort((a, b) => a.faultTolerance - b.faultTolerance || (a.scanned.block < b.scanned.block ? -1 : 1));
 	return plan;

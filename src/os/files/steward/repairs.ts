@@ -213,7 +213,10 @@ export class Repairs {
 			yield* this.#addToRecord(block, shard, [machine.name, reply.body.drive, copy], null);
 	}
 
-	/** Adds a copy to the record of its block, if this steward is still active. */
+	/**
+	 * Adds a copy to the record of its block, if this steward is still active. The record must be unchanged since it was
+	 * read, or this write could undo another repair, or bring back the block of a deleted file.
+	 */
 	*#addToRecord(block: string, shard: number, place: Place, replaces: Place | null): Task<boolean> {
 		const key = keys.blocks + block;
 		for (let tries = 0; tries < recordUpdateTriesMax; tries++) {

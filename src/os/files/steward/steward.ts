@@ -113,7 +113,8 @@ class Steward {
 	}
 
 	*#reconcile(): Task {
-		// Read the reports first: then the record of each reported copy either exists or was already removed.
+		// The reports are read before the records. In the other order, a save could begin in between, and its copies would
+		// be in a report but in no record, and be removed.
 		const reported = this.#directory.all(new Set(), this.#config);
 		const before = this.#repairs.inProgress;
 		const scan = yield* this.#scan();
@@ -195,6 +196,10 @@ class Steward {
 		if (put.ok && put.value.held) this.#hasPublished = true;
 	}
 
+	/**
+	 * Each record is written only if it is unchanged since the scan. Otherwise a copy that a repair has just added would
+	 * be dropped from it.
+	 */
 	*#updateRecords({ recordUpdates }: RepairPlan): Task {
 		for (let first = 0; first < recordUpdates.length; first += recordUpdatesPerTransaction) {
 			const batch = recordUpdates.slice(first, first + recordUpdatesPerTransaction);
@@ -216,7 +221,8 @@ class Steward {
 	): void {
 		for (const [name, all] of deletions) {
 			const machine = machineNamed(machines, name);
-			// A copy that is being added to a record must not be removed for being in none.
+			// A repair makes its copy before it adds it to the record. Removing it in between would leave a record of a copy
+			// that does not exist.
 			const copies = all.filter(([part]) => !inProgress.has(part) && !this.#repairs.inProgress.has(part));
 			if (copies.length > 0) this.#ctx.send(name, dropMessage, plain({ ...this.#repairs.order(machine), copies }));
 		}
@@ -244,7 +250,10 @@ class Steward {
 		return 0;
 	}
 
-	/** Writers that do not renew their open records lose them; their blocks are then removed. */
+	/**
+	 * Writers that do not renew their open records lose them; their blocks are then removed. Otherwise a crashed writer
+	 * would block its path for ever.
+	 */
 	*#expireWriters({ opens }: Scan): Task {
 		for (const open of opens) {
 			if (this.#unchangedUs(open) < this.#config.settings.writeLeaseUs) continue;
