@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { writeFrame } from "../../test/support/ring-frames.ts";
 import { QuorateError } from "../shared/errors.ts";
 import {
 	RingReader,
@@ -70,7 +71,7 @@ describe("a ring", () => {
 								Math.floor(((rest as { share: number }).share / 1_000) * writer.payloadWordsMax),
 								tag,
 							);
-							if (writer.tryWrite(words, 0, words.length)) committed.push([...words]);
+							if (writeFrame(writer, words)) committed.push([...words]);
 						} else if (operation === "publish") {
 							writer.publish();
 							publishedCount = committed.length;
@@ -103,7 +104,7 @@ describe("a ring", () => {
 		const reader = new RingReader(region);
 		for (let round = 0; round < 200; round++) {
 			const words = createFrame(round % 3 === 0 ? writer.payloadWordsMax : round % 5, round);
-			expect(writer.tryWrite(words, 0, words.length)).toBe(true);
+			expect(writeFrame(writer, words)).toBe(true);
 			writer.publish();
 			expect(peek(reader)).toEqual([...words]);
 			reader.release();
@@ -114,9 +115,9 @@ describe("a ring", () => {
 	test("writes a frame completely or not at all", () => {
 		const writer = new RingWriter(makeRing(ringBytesMin));
 		const reader = new RingReader(makeRing(ringBytesMin));
-		expect(writer.tryWrite(createFrame(15, 0), 0, 15)).toBe(true);
-		expect(writer.tryWrite(createFrame(15, 1), 0, 15)).toBe(true);
-		expect(writer.tryWrite(createFrame(0, 2), 0, 0)).toBe(false);
+		expect(writeFrame(writer, createFrame(15, 0))).toBe(true);
+		expect(writeFrame(writer, createFrame(15, 1))).toBe(true);
+		expect(writeFrame(writer, createFrame(0, 2))).toBe(false);
 		expect(reader.next()).toBe(-1);
 	});
 
@@ -124,7 +125,7 @@ describe("a ring", () => {
 		const region = makeRing(1_024);
 		const writer = new RingWriter(region);
 		const reader = new RingReader(region);
-		for (let index = 0; index < 3; index++) writer.tryWrite(Int32Array.of(index), 0, 1);
+		for (let index = 0; index < 3; index++) writeFrame(writer, Int32Array.of(index));
 		expect(reader.next()).toBe(-1);
 		writer.publish();
 		for (let index = 0; index < 3; index++) {
@@ -153,7 +154,7 @@ describe("a ring", () => {
 		const reader = new RingReader(region);
 		expect(reader.next()).toBe(-1);
 		expect(reader.waitForFrame(10, 1)).toBe(false);
-		writer.tryWrite(Int32Array.of(1), 0, 1);
+		writeFrame(writer, Int32Array.of(1));
 		writer.publish();
 		expect(reader.waitForFrame(0, Number.POSITIVE_INFINITY)).toBe(true);
 	});

@@ -140,15 +140,6 @@ export class RingWriter {
 		this.#reservedWords = 0;
 	}
 
-	/** Copies a frame into the ring. Returns false and writes nothing if there is not enough space. */
-	tryWrite(source: Int32Array, from: number, payloadWords: number): boolean {
-		const start = this.reserve(payloadWords);
-		if (start < 0) return false;
-		copyWords(source, from, this.words, start, payloadWords);
-		this.commit(payloadWords);
-		return true;
-	}
-
 	/** Makes all committed frames visible to the consumer and wakes it if necessary. */
 	publish(): void {
 		if (this.#head === this.#publishedHead) return;

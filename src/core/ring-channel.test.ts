@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { writeFrame } from "../../test/support/ring-frames.ts";
 import { RingWriter, ringFootprintBytes } from "./ring-buffer.ts";
 import { RingReceiver, RingSender } from "./ring-channel.ts";
 
@@ -71,7 +72,7 @@ describe("a channel", () => {
 		const writer = new RingWriter(region);
 		const receiver = new RingReceiver(region);
 		const receiveAfterWriting = (...frames: readonly (readonly number[])[]): (() => boolean) => {
-			for (const frame of frames) writer.tryWrite(Int32Array.from(frame), 0, frame.length);
+			for (const frame of frames) writeFrame(writer, frame);
 			writer.publish();
 			return () => receiver.receive();
 		};
@@ -87,7 +88,7 @@ describe("a channel", () => {
 		const dataBytes = 256;
 		const region = { memory: new SharedArrayBuffer(ringFootprintBytes(dataBytes)), offsetBytes: 0, dataBytes };
 		const writer = new RingWriter(region);
-		writer.tryWrite(Int32Array.from(frame), 0, frame.length);
+		writeFrame(writer, frame);
 		writer.publish();
 		expect(() => new RingReceiver(region).receive()).toThrow(expectedError);
 	});
