@@ -36,7 +36,13 @@ describe("a run on its own thread", () => {
 	test("a fork replays its parent's commands and then diverges", async () => {
 		const parent = new RunObserver(task({ commands: [{ atUs: 1_000_000, line: "pause server-1", origin: "user" }] }));
 		const outcome = await parent.run.outcome;
-		const fork = new RunObserver(parent.run.forkTask(4_000_000, [{ atUs: 5_000_000, line: "resume server-1" }]));
+		const fork = new RunObserver(
+			task({
+				commands: outcome.commands,
+				fork: { atUs: 4_000_000, expected: null },
+				initialCommands: [{ atUs: 5_000_000, line: "resume server-1" }],
+			}),
+		);
 		const forked = await fork.run.outcome;
 		expect(forked.commands.map(({ line }) => line)).toEqual(["pause server-1", "resume server-1"]);
 		expect(forked.digest).toBe(referenceDigest(ping, forked.commands));

@@ -134,22 +134,6 @@ export class LabRun {
 		return id;
 	}
 
-	/**
-	 * Builds a task that replays this run up to `atUs` and then diverges. Starts nothing and does not affect this run.
-	 */
-	forkTask(atUs: number, forkCommands: RunTask["initialCommands"] = []): RunTask {
-		const commands = this.#commands.filter((command) => command.atUs < atUs);
-		return {
-			...this.#task,
-			commands,
-			fork: { atUs, expected: null },
-			initialCommands: forkCommands,
-			recording: null,
-			catchUpUs: 0,
-			linesFromIndex: 0,
-		};
-	}
-
 	/** Terminates the run; only committed events remain in the file. */
 	async kill(): Promise<void> {
 		this.#cancelWatchdog();
