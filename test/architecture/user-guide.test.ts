@@ -1,6 +1,6 @@
 /**
- * Checks docs/students/user-guide.md against the UI: its key table must match the `?` shortcut list, and its bold text
- * must match the labels of views, panels, buttons and menus.
+ * Checks the pages for students and teachers against the UI. Their bold text must match its labels, and the user guide
+ * must list every key, view, panel and action.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -10,10 +10,15 @@ import { messageActions } from "../../src/renderer/features/explore/actions/mess
 import { nodeActions } from "../../src/renderer/features/explore/actions/node-actions.ts";
 import { strings } from "../../src/renderer/strings.ts";
 import { listKeys, windowActions } from "../../src/shared/contract/window-actions.ts";
+import { fieldGroups } from "../../src/shared/lab-editor/fields.ts";
+import { readOutline } from "../../src/shared/lab-editor/outline.ts";
+import { paletteParts } from "../../src/shared/lab-editor/palette.ts";
+import { labTemplates } from "../../src/shared/lab-editor/templates.ts";
 import type { LinkView, NodeView } from "../../src/shared/projection/snapshot.ts";
 import { tinyPlan } from "../support/tiny-plan.ts";
 import { isTestFile, readTree, rootDirectory } from "./files.ts";
 
+const pages = readTree(rootDirectory, ["docs/students", "docs/teachers"], [".md"]);
 const guide = readFileSync(join(rootDirectory, "docs/students/user-guide.md"), "utf8");
 
 /**
@@ -37,7 +42,7 @@ const uiKeys = [...windowActions, ...listKeys]
 	.flatMap((action) => ("keys" in action ? (action.keys ?? []) : []))
 	.flatMap((key) => guideSpellings[key] ?? [key]);
 
-const keysSection = guide.slice(guide.indexOf("## Keys, and without a mouse")).split("\n## ")[0] ?? "";
+const keysSection = guide.slice(guide.indexOf("## Keyboard and accessibility")).split("\n## ")[0] ?? "";
 /** Keys in the first column of the guide's table. */
 const guideKeys = [...keysSection.matchAll(/^\| (.+?) \| /gm)].flatMap(([, cell = ""]) =>
 	[...cell.matchAll(/`([^`]+)`/g)].map(([, key = ""]) => key),
@@ -55,9 +60,25 @@ function collectLabels(value: unknown): readonly string[] {
 	return typeof value === "object" && value !== null ? Object.values(value).flatMap(collectLabels) : [];
 }
 
-const boldTexts = [...guide.matchAll(/\*\*([^*]+)\*\*/g)].map(([, name = ""]) => name);
+/** Labels that come from data: the editor's palette, templates and fields, and the buttons of the first lesson. */
+function collectDataLabels(): readonly string[] {
+	const firstLesson = readFileSync(join(rootDirectory, "resources/lessons/who-has-my-file/lesson.md"), "utf8");
+	const outline = readOutline("nodes: [{ name: a }]");
+	const forms = outline ? [undefined, ...outline.entries].flatMap((entry) => fieldGroups(outline, entry, [])) : [];
+	return [
+		...forms.flatMap(({ fields }) => fields.map(({ label }) => label)),
+		...paletteParts.map(({ label }) => label),
+		...labTemplates.map(({ title }) => title),
+		...[...firstLesson.matchAll(/^::(?:run|continue)\[(.+?)\]/gm)].map(([, label = ""]) => label),
+	];
+}
+
+const withoutCode = (page: string): string => page.replaceAll(/```.*?```|`[^`]*`/gs, "");
+const findBold = (page: string): readonly string[] =>
+	[...withoutCode(page).matchAll(/\*\*([^*]+)\*\*/g)].map(([, name = ""]) => name.replaceAll(/\s+/g, " "));
 /** Italics mark terms and emphasis, never UI labels. */
-const italicTexts = [...guide.replaceAll(/\*\*[^*]+\*\*/g, "").matchAll(/\*([^*\n]+)\*/g)].map(([, name = ""]) => name);
+const findItalics = (page: string): readonly string[] =>
+	[...withoutCode(page).matchAll(/(?<!\*)\*([^*\n]+)\*(?!\*)/g)].map(([, name = ""]) => name);
 
 /** A plan with which to build the context menus in every state that changes their items. */
 const plan = tinyPlan({ nodes: { a: { services: [] }, b: { services: [] } }, links: [{ a: "a", b: "b" }] }, new Map());
@@ -75,12 +96,20 @@ const menuItems = [
 	...messageActions(plan, { from: 0, sequence: 1, fate: "unknown" }).filter(({ id }) => !/^delay(?!By)/.test(id)),
 ];
 
-test("bold text in the guide matches UI labels, and no label is in italics", () => {
-	const labels = new Set(collectLabels(strings));
-	expect(boldTexts.length).toBeGreaterThan(60);
-	expect(boldTexts.filter((name) => !labels.has(name))).toEqual([]);
-	expect(italicTexts.filter((name) => labels.has(name))).toEqual([]);
+const uiLabels = new Set([...collectLabels(strings), ...collectDataLabels()]);
+
+test.each([...pages])("bold text in %s matches UI labels, and no label is in italics", (_, page) => {
+	expect(findBold(page).filter((name) => !uiLabels.has(name))).toEqual([]);
+	expect(findItalics(page).filter((name) => uiLabels.has(name))).toEqual([]);
 });
+
+test.each(["docs/students/first-experiment.md", "docs/teachers/first-class.md"])(
+	"%s takes at most five minutes to read",
+	(path) => {
+		const wordCount = pages.get(path)?.match(/\S+/g)?.length;
+		expect(wordCount).toBeLessThanOrEqual(900);
+	},
+);
 
 test("the guide lists all views and panels in order, and every action on nodes, links, messages and sessions", () => {
 	const readFirstColumn = (heading: string): readonly string[] => {
@@ -102,11 +131,13 @@ test("the guide lists all views and panels in order, and every action on nodes, 
 		trash,
 	]);
 	expect(actionLabels.size).toBeGreaterThan(28);
+	const boldTexts = findBold(guide);
+	expect(boldTexts.length).toBeGreaterThan(60);
 	expect([...actionLabels].filter((name) => !boldTexts.includes(name))).toEqual([]);
 });
 
-test("the guide's lab table lists exactly the built-in labs", () => {
-	const table = guide.slice(guide.indexOf("| lab | subject |")).split("\n\n")[0] ?? "";
+test("docs/reference/labs.md lists exactly the built-in labs", () => {
+	const table = readFileSync(join(rootDirectory, "docs/reference/labs.md"), "utf8");
 	const listedLabs = [...table.matchAll(/^\| `(.+?)` \|/gm)].map(([, lab]) => lab);
 	const labs = readdirSync(join(rootDirectory, "resources/labs"), { withFileTypes: true }).filter((entry) =>
 		entry.isDirectory(),

@@ -1,4 +1,4 @@
-/** Reads and writes the file with which a learner continues on another computer. See docs/students/progress.md. */
+/** Reads and writes the file that moves a learner to another computer. See docs/reference/progress-format.md. */
 import { progressLimits } from "../../shared/contract/progress-calls.ts";
 import { exceededJsonLimit } from "../../shared/encoding/json-limits.ts";
 import { type Infer, z } from "../../shared/encoding/schema.ts";

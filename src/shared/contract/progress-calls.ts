@@ -1,4 +1,4 @@
-/** Learners and their lesson logs, as the library stores them. See docs/students/progress.md. Pure. */
+/** Learners and their lesson logs, as the library stores them. See docs/reference/progress-format.md. Pure. */
 import { assignmentId } from "../assignment/assignment.ts";
 import { studentSchema } from "../assignment/hand-in.ts";
 import { count, emptyObject, type Infer, list, text, ticket, uploadId, z } from "../encoding/schema.ts";
