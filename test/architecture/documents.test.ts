@@ -1,6 +1,6 @@
 /** Checks the Markdown documents for broken links and for drift from the code that they describe. */
 import { existsSync, globSync, readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { dirname, join, posix } from "node:path";
 import { expect, test } from "vitest";
 import { exitCodes } from "../../src/main/cli/exit-codes.ts";
 import { parseTimeLink } from "../../src/shared/lesson/lesson-text.ts";
@@ -30,6 +30,47 @@ test.each([...documents.keys()])("links in %s point to existing files and headin
 		);
 	});
 	expect(brokenLinks.map(([link]) => link)).toEqual([]);
+});
+
+test("every page is linked from docs/README.md, or from the README.md of its folder", () => {
+	const readLinks = (index: string): readonly string[] =>
+		[...(documents.get(index) ?? "").matchAll(/\]\(([^)#]+)/g)].map(([, file = ""]) =>
+			posix.join(posix.dirname(index), file),
+		);
+	const indexed = readLinks("docs/README.md").flatMap((page) =>
+		page.endsWith("/README.md") ? [page, ...readLinks(page)] : [page],
+	);
+	const pages = [...documents.keys()].filter((path) => path.startsWith("docs/") && path !== "docs/README.md");
+	expect(pages.length).toBeGreaterThan(60);
+	expect(pages.filter((page) => !indexed.includes(page))).toEqual([]);
+});
+
+test("pages that are named in messages, comments and configuration files exist, with their headings", () => {
+	// The empty extension also matches scripts such as .ci/run.
+	const files = new Map([
+		...readTree(rootDirectory, ["."], [".ts", ".tsx", ".js", ".mjs", ".css", ".json", ".yml", ".yaml", ".sh", ".txt"]),
+		...readTree(rootDirectory, [".ci"], [""]),
+	]);
+	// Its fixtures name imaginary pages.
+	files.delete("test/architecture/tidy.test.ts");
+	const mentions = [...files].flatMap(([file, text]) =>
+		[...text.matchAll(/\b(docs\/[\w/-]+\.md)(?:#([\w-]+))?/g)].map(([, page = "", anchor]) => ({ file, page, anchor })),
+	);
+	expect(mentions.length).toBeGreaterThan(50);
+	const broken = mentions.filter(({ page, anchor }) => {
+		const text = documents.get(page);
+		return text === undefined || (anchor !== undefined && !headingAnchors(text).includes(anchor));
+	});
+	expect(broken).toEqual([]);
+});
+
+test("only docs/reference/versions.md names commits to students and teachers", () => {
+	// Seven or eight hexadecimal digits, with both a digit and a letter.
+	const commitHash = /\b(?=[a-f]*\d)(?=\d*[a-f])[\da-f]{7,8}\b/;
+	const pages = [...documents].filter(([path]) => /^(README|docs\/(?!development))/.test(path));
+	expect(pages.filter(([, text]) => commitHash.test(text)).map(([path]) => path)).toEqual([
+		"docs/reference/versions.md",
+	]);
 });
 
 test("repository paths in inline code exist", () => {
