@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { exportFormats, exportSession } from "../../src/main/export/export.ts";
 import { progressSource } from "../../src/main/export/progress-source.ts";
-import { writeFileAtomically } from "../../src/main/files/atomic-file.ts";
+import { writeOutputFile } from "../../src/main/files/output-file.ts";
 import type { Session } from "../../src/main/session-store/reader.ts";
 import { exportText } from "../support/export-helpers.ts";
 import { MemorySource } from "../support/memory-source.ts";
@@ -77,7 +77,7 @@ async function attemptExport(
 		readAtCancel = log.eventsRead;
 		throw new CancelledError();
 	};
-	const isCancelled = await writeFileAtomically(path, (sink) => exportSession(log, format, sink), { onYield }).then(
+	const isCancelled = await writeOutputFile(path, (sink) => exportSession(log, format, sink), { onYield }).then(
 		() => false,
 		(error: unknown) => {
 			if (error instanceof CancelledError) return true;

@@ -4,7 +4,7 @@ import { dirname } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { exportFormats, exportSession } from "../../src/main/export/export.ts";
 import { progressSource } from "../../src/main/export/progress-source.ts";
-import { writeFileAtomically, writeFully } from "../../src/main/files/atomic-file.ts";
+import { writeFully, writeOutputFile } from "../../src/main/files/output-file.ts";
 import { Jobs } from "../../src/main/lab-service/jobs/jobs.ts";
 import { FileTransfers } from "../../src/main/lab-service/transfers/file-transfers.ts";
 import { QuorateError, serialiseError } from "../../src/shared/errors.ts";
@@ -41,7 +41,7 @@ describe("writing a buffer", () => {
 describe("an atomic file write", () => {
 	test("creates the target only when it is complete", async () => {
 		const out = folder.file("whole.txt");
-		await writeFileAtomically(out, async ({ write }) => {
+		await writeOutputFile(out, async ({ write }) => {
 			await write(Buffer.from("one "));
 			expect(existsSync(out)).toBe(false);
 			await write(Buffer.from("two"));
@@ -52,7 +52,7 @@ describe("an atomic file write", () => {
 	test("removes the partial file and keeps the old one after an error", async () => {
 		const out = folder.file("older.txt");
 		writeFileSync(out, "older");
-		const failingWrite = writeFileAtomically(out, async ({ write }) => {
+		const failingWrite = writeOutputFile(out, async ({ write }) => {
 			await write(Buffer.from("newer"));
 			throw new Error("half-way");
 		});

@@ -5,7 +5,7 @@ import { blockEvents } from "../../core/log-sink.ts";
 import { registry } from "../../os/registry.ts";
 import { recordLengthWord } from "../../shared/events/event-record.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
-import { sha256 } from "../session-store/seal.ts";
+import { sha256 } from "../files/hash.ts";
 
 /** An encoded event: its record begins at offset `start` of `words`. */
 export interface RecordedEvent {

@@ -1,8 +1,8 @@
 /** Writes the files of `quorate assignment`. A file that is replaced is kept as a numbered backup. */
 import { constants, copyFileSync, existsSync, mkdirSync } from "node:fs";
 import { QuorateError } from "../../shared/errors.ts";
-import { writeFileAtomically } from "../files/atomic-file.ts";
 import { translateFileSystemError } from "../files/file-errors.ts";
+import { writeOutputFile } from "../files/output-file.ts";
 
 /** @throws QuorateError */
 export function makeOutputFolder(path: string): void {
@@ -39,5 +39,5 @@ export function backUp(paths: readonly string[]): readonly string[] {
 }
 
 export async function writeJson(path: string, value: unknown): Promise<void> {
-	await writeFileAtomically(path, async (sink) => sink.write(Buffer.from(`${JSON.stringify(value)}\n`)));
+	await writeOutputFile(path, (sink) => sink.write(Buffer.from(`${JSON.stringify(value)}\n`)));
 }

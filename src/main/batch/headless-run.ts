@@ -5,8 +5,8 @@ import { Kernel } from "../../core/kernel.ts";
 import type { EventObserver } from "../../core/log-sink.ts";
 import { registry } from "../../os/registry.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
+import { sha256 } from "../files/hash.ts";
 import { defaultTask } from "../run/options.ts";
-import { sha256 } from "../session-store/seal.ts";
 import { ThreadsExecutor } from "../threads/nodes/threads-executor.ts";
 import { nodeThreadFiles } from "../threads/thread-entry.ts";
 

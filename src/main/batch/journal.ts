@@ -7,8 +7,8 @@
 import { closeSync, existsSync, fsyncSync, openSync, readSync, statSync, writeSync } from "node:fs";
 import { count, type Infer, z } from "../../shared/encoding/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { writeFully } from "../files/atomic-file.ts";
 import { translateFileSystemError } from "../files/file-errors.ts";
+import { writeFully } from "../files/output-file.ts";
 import { batchIdentity, identityDifference } from "./identity.ts";
 
 const journalHeader = z

@@ -4,7 +4,7 @@ import { combinationAt, runAt, runCount } from "../../shared/batch/sweep-spec.ts
 import { SweepSummary } from "../../shared/batch/sweep-summary.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { csvTextCell } from "../export/csv-cells.ts";
-import { writeFileAtomically } from "../files/atomic-file.ts";
+import { writeOutputFile } from "../files/output-file.ts";
 
 type Cell = string | number | null | undefined;
 
@@ -58,7 +58,7 @@ export async function writeSweepCsv(
 ): Promise<SweepSummary> {
 	const summary = new SweepSummary(layout);
 	const total = runCount(layout.grid);
-	await writeFileAtomically(path, async (sink) => {
+	await writeOutputFile(path, async (sink) => {
 		let text = headerLine(layout);
 		let index = 0;
 		for (const row of rows) {

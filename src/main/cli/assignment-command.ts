@@ -1,7 +1,7 @@
 /** `quorate assignment`: creates an assignment, prints it for a student, and builds a hand-in without the window. */
 
 import { randomBytes } from "node:crypto";
-import { existsSync, mkdtempSync, renameSync, rmSync } from "node:fs";
+import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { type AssignmentKey, assignmentLimits, readAssignment } from "../../shared/assignment/assignment.ts";
 import { type HandInHeader, handInFileName, studentSchema } from "../../shared/assignment/hand-in.ts";
@@ -22,6 +22,7 @@ import { backUp, makeOutputFolder, writeJson } from "../assignment/output-files.
 import { saveHandIn } from "../assignment/save-hand-in.ts";
 import { WorkPool } from "../assignment/work-pool.ts";
 import { applyAnswerSheet } from "../assignment/work-through.ts";
+import { renameDurablySync } from "../files/durable-folder.ts";
 import { programVersion } from "../files/program-folder.ts";
 import { readTextFile } from "../files/text-file.ts";
 import { createPlanCache, lessonIds } from "../run/lesson-catalog.ts";
@@ -207,7 +208,7 @@ export function workCommand(path: string, { name, number, answers, out }: WorkFl
 			simulator,
 		);
 		const [backup] = backUp([target]);
-		renameSync(staged, target);
+		renameDurablySync(staged, target);
 		terminal.line(`${target}: ${formatCount(counts.answers, "answer")}, ${formatCount(counts.runs, "run")}`);
 		if (backup !== undefined) terminal.note(`quorate: your earlier hand-in is now ${backup}`);
 	} finally {

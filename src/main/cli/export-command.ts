@@ -11,8 +11,8 @@ import { parseDurationUs } from "../../shared/units.ts";
 import { type DrawingOptions, type ExportSource, exportSession } from "../export/export.ts";
 import { progressSource } from "../export/progress-source.ts";
 import type { ExportFilter } from "../export/source.ts";
-import type { ByteSink } from "../files/atomic-file.ts";
-import { writeFileAtomically } from "../files/atomic-file.ts";
+import type { ByteSink } from "../files/output-file.ts";
+import { writeOutputFile } from "../files/output-file.ts";
 import type { Session } from "../session-store/reader.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
 import { Interrupts } from "./interrupts.ts";
@@ -156,7 +156,7 @@ async function exportToFile(path: string, options: ExportFileOptions): Promise<E
 		progress.print();
 	};
 	try {
-		await writeFileAtomically(path, (sink) => write(sink, progress.source), { onYield });
+		await writeOutputFile(path, (sink) => write(sink, progress.source), { onYield });
 		options.onSaved();
 		return exitCodes.ok;
 	} catch (error) {

@@ -1,7 +1,7 @@
 /** `quorate lessons --format`: exports teacher pages or LMS question banks to a file or standard output. */
 import { QuorateError } from "../../shared/errors.ts";
 import { lessonFormatInfo, lessonFormats } from "../../shared/lesson/lesson-formats.ts";
-import { writeFileAtomically } from "../files/atomic-file.ts";
+import { writeOutputFile } from "../files/output-file.ts";
 import { exportLessons } from "../lesson-export/export-lessons.ts";
 import { listLessons, parseWithLabs, readLesson } from "../run/lesson-catalog.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
@@ -33,7 +33,7 @@ export async function exportLessonsCommand(
 	const bytes = exportLessons(parsed, format);
 	if (out === undefined) terminal.write(bytes);
 	else {
-		await writeFileAtomically(out, async (sink) => void (await sink.write(bytes)));
+		await writeOutputFile(out, (sink) => sink.write(bytes));
 		terminal.note(`Saved as ${out}`);
 	}
 	return exitCodes.ok;

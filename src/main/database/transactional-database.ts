@@ -2,10 +2,11 @@
  * A database shared by several processes, with schema migrations, transactions and user-facing errors. Each transaction
  * reopens the file, so no lock or stale handle outlives it. Blocks its thread.
  */
-import { mkdirSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { z } from "../../shared/encoding/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { makeFolderSync } from "../files/durable-folder.ts";
 import { isDiskFull } from "../files/file-errors.ts";
 import { Database, isBusy, isCorruptionError, needsCopy } from "./database.ts";
 import { openReadable } from "./readable-file.ts";
@@ -58,7 +59,7 @@ export class TransactionalDatabase {
 	/** Runs `change` in one transaction, which is on disk when this returns. @throws QuorateError after rolling back */
 	write<Result>(change: (database: Database) => Result): Result {
 		try {
-			mkdirSync(dirname(this.path), { recursive: true });
+			makeFolderSync(dirname(this.path));
 			return this.#withConnection("create", (database) => {
 				// The default rollback journal works on network drives; WAL does not. EXTRA also syncs the journal's deletion.
 				database.execute(

@@ -4,7 +4,7 @@
  */
 
 import type { ExportFormat } from "../../shared/session/export-formats.ts";
-import type { ByteSink } from "../files/atomic-file.ts";
+import type { ByteSink } from "../files/output-file.ts";
 import { csvText, excelBytes } from "./csv.ts";
 import { type DrawingOptions, timelineFile, topologyFile } from "./drawings.ts";
 import { jsonlText } from "./jsonl.ts";

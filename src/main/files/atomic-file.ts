@@ -1,90 +1,89 @@
 /**
- * Writes an export atomically: to a temporary file that is renamed when complete, and removed on error or cancellation.
+ * The atomic writer. It writes a partial file next to the target, syncs it, renames it and syncs the folder, so that
+ * after a crash or a power loss the target has either its old or its new content. An error removes the partial file.
  */
-import { closeSync, fsyncSync, openSync, renameSync, rmSync, writeSync } from "node:fs";
-import { QuorateError } from "../../shared/errors.ts";
-import { translateFileSystemError } from "./file-errors.ts";
+import { renameSync, rmSync, writeFileSync } from "node:fs";
+import { type FileHandle, open, rm, stat } from "node:fs/promises";
+import { basename, dirname, join } from "node:path";
+import { makeFolderSync, renameDurably, renameDurablySync } from "./durable-folder.ts";
+import { nullIfMissing, translateFileSystemError } from "./file-errors.ts";
+import { randomSuffix } from "./random-suffix.ts";
 
-export interface ByteSink {
-	/** A returned promise is awaited before the next write (backpressure). */
-	write(bytes: Uint8Array): void | Promise<void>;
-	/** Called periodically, even when there is no output. Throw to abort the export. */
-	onYield?(): void | Promise<void>;
+/** A character takes up to 3 bytes, and most file systems limit a name to 255. */
+const partialNameCharsMax = 64;
+
+/** A hidden name that no concurrent writer uses. */
+function uniquePartialPath(path: string): string {
+	return join(dirname(path), `.${basename(path).slice(0, partialNameCharsMax)}.${randomSuffix()}.partial`);
 }
 
-/** Writes bytes starting at `offset` and returns the number written, like `writeSync`. */
-export type PartialWrite = (bytes: Uint8Array, offset: number) => number;
+export interface AtomicWrite {
+	/** Fills the partial file. */
+	write(file: FileHandle): Promise<void>;
+	/** Truncated if it exists. */
+	readonly partialPath: string;
+	/** Permissions of a new partial file, subject to the umask. */
+	readonly mode?: number | undefined;
+	/** Called directly before the rename. False leaves the target unchanged. */
+	mayReplace?(): Promise<boolean>;
+}
+
+/** @returns false if `mayReplace` declined @throws the file system error, or any error of the callbacks */
+export async function writeAtomically(path: string, options: AtomicWrite): Promise<boolean> {
+	const { write, partialPath, mode, mayReplace } = options;
+	const file = await open(partialPath, "w", mode);
+	try {
+		try {
+			await write(file);
+			await file.sync();
+		} finally {
+			await file.close();
+		}
+		const isAllowed = (await mayReplace?.()) ?? true;
+		if (isAllowed) await renameDurably(partialPath, path);
+		else await rm(partialPath, { force: true });
+		return isAllowed;
+	} catch (error) {
+		await rm(partialPath, { force: true });
+		throw error;
+	}
+}
 
 /**
- * Retries short writes: a full disk reports its error only on the next call.
- * @throws QuorateError `disk-full` if a write makes no progress
+ * Replaces or creates a file, and keeps its permissions. Safe against concurrent writers: the last one wins.
+ * @param mayReplace the last check for changes by other programs, which take no lock
+ * @returns false if it declined
+ * @throws the file system error
  */
-export function writeFully(bytes: Uint8Array, partialWrite: PartialWrite): void {
-	for (let offset = 0; offset < bytes.length; ) {
-		const written = partialWrite(bytes, offset);
-		if (!(written > 0))
-			throw new QuorateError("disk-full", "Disk full", {
-				kept: "No incomplete export is left.",
-				advice: "Free some space, or save to another disk.",
-			});
-		offset += written;
-	}
-}
-
-export function partialPathOf(path: string): string {
-	return `${path}.partial`;
-}
-
-export interface FileOptions {
-	/** Called periodically. Throw to abort the export. */
-	readonly onYield?: () => void | Promise<void>;
-	/** File mode, subject to the umask. */
-	readonly mode?: number;
-}
-
-/** @throws QuorateError `disk-full`, `usage` (missing folder or no write permission), or any error of `write` */
-export async function writeFileAtomically(
+export function replaceFile(
 	path: string,
-	write: (sink: ByteSink) => Promise<void>,
-	{ onYield, mode = 0o666 }: FileOptions = {},
-): Promise<number> {
-	const partial = partialPathOf(path);
-	let file: number | undefined;
-	let bytesWritten = 0;
-	try {
-		file = openSync(partial, "w", mode);
-		const descriptor = file;
-		await write({
-			write: (bytes) => {
-				writeFully(bytes, (buffer, offset) => writeSync(descriptor, buffer, offset));
-				bytesWritten += bytes.length;
-				return onYield?.();
-			},
-			...(onYield === undefined ? {} : { onYield }),
-		});
-		fsyncSync(file);
-		closeSync(file);
-		file = undefined;
-		renameSync(partial, path);
-		return bytesWritten;
-	} catch (error) {
-		if (file !== undefined) closeSync(file);
-		rmSync(partial, { force: true });
-		throw toWriteError(path, error);
-	}
+	content: string | Uint8Array,
+	mayReplace: () => Promise<boolean> = async () => true,
+): Promise<boolean> {
+	const write = async (file: FileHandle): Promise<void> => {
+		await file.writeFile(content);
+		const previous = await stat(path).catch(nullIfMissing);
+		// Some file systems have no permissions.
+		if (previous !== null) await file.chmod(previous.mode).catch(() => {});
+	};
+	return writeAtomically(path, { write, partialPath: uniquePartialPath(path), mayReplace });
 }
 
-/** Maps file system errors to QuorateError. Returns other errors unchanged. */
-function toWriteError(path: string, error: unknown): unknown {
-	if (error instanceof QuorateError) return error;
-	const kept = "No other file was changed, and no incomplete export is left.";
-	const advice = "Check the path and your permissions for the folder.";
-	if ((error as NodeJS.ErrnoException).code === "ENOENT")
-		return new QuorateError("usage", `${path} cannot be written: folder not found`, { kept, advice });
-	const pathError = translateFileSystemError(error, path);
-	if (pathError === undefined) return error;
-	const { code, message } = pathError;
-	return code === "disk-full"
-		? new QuorateError(code, message, { kept, advice: "Free some space, or save to another disk." })
-		: new QuorateError("usage", message, { kept, advice });
+/**
+ * The same steps for callers that cannot wait, such as a database transaction. Creates missing folders, and gives the
+ * file the default permissions.
+ * @param isDurable false skips the syncs, for many files that can be generated again
+ * @throws QuorateError if the path or the disk is the cause
+ */
+export function replaceFileSync(path: string, content: string | Uint8Array, { isDurable = true } = {}): void {
+	const partialPath = uniquePartialPath(path);
+	makeFolderSync(dirname(path));
+	try {
+		writeFileSync(partialPath, content, { flush: isDurable });
+		if (isDurable) renameDurablySync(partialPath, path);
+		else renameSync(partialPath, path);
+	} catch (error) {
+		rmSync(partialPath, { force: true });
+		throw translateFileSystemError(error, path) ?? error;
+	}
 }

@@ -5,6 +5,12 @@ import { QuorateError } from "../../shared/errors.ts";
 
 const diskFullThresholdBytes = 65_536;
 
+/** A rejection handler for a path that may not exist. */
+export function nullIfMissing(error: NodeJS.ErrnoException): null {
+	if (error.code === "ENOENT" || error.code === "ENOTDIR") return null;
+	throw error;
+}
+
 export function isDiskFull(path: string): boolean {
 	try {
 		const { bavail, bsize } = statfsSync(dirname(path));

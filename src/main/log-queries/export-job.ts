@@ -4,7 +4,7 @@ import { isSearchError, parseSearch, type SearchQuery } from "../../shared/event
 import { type DrawingOptions, exportSession } from "../export/export.ts";
 import { progressSource } from "../export/progress-source.ts";
 import type { ExportFilter } from "../export/source.ts";
-import { writeFileAtomically } from "../files/atomic-file.ts";
+import { writeOutputFile } from "../files/output-file.ts";
 import type { OpenLog } from "../session-store/log-location.ts";
 import type { ProgressListener, QueryParams } from "./reader-protocol.ts";
 
@@ -48,7 +48,7 @@ export async function exportLog(
 					positions: new Map(drawing.places.map(({ vertex, x, y }) => [vertex, { x, y }])),
 				};
 	const source = progressSource({ ...log, format, onProgress });
-	const bytes = await writeFileAtomically(
+	const bytes = await writeOutputFile(
 		target,
 		(sink) => exportSession(source, format, sink, { filter, drawing: drawingOptions }),
 		{ mode: 0o600 },

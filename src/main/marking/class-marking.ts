@@ -3,7 +3,7 @@
  * results with the teacher's input. The teacher marks free-text answers in the window or in `texts.csv`, a spreadsheet
  * in the output folder. Shared by the window and the command line.
  */
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync } from "node:fs";
+import { existsSync, mkdtempSync, readdirSync, rmSync, statSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
 import { type MarkedHandIn, markedHandIn } from "../../shared/assignment/marked-hand-in.ts";
@@ -22,7 +22,10 @@ import {
 } from "../../shared/marking/records.ts";
 import type { WorkPool } from "../assignment/work-pool.ts";
 import { runBatch } from "../batch/runner.ts";
-import { hashContent, readCached, replaceFile } from "../files/durable-file.ts";
+import { replaceFileSync } from "../files/atomic-file.ts";
+import { makeFolderSync } from "../files/durable-folder.ts";
+import { sha256Hex } from "../files/hash.ts";
+import { readCached } from "./cached-json.ts";
 import { belongsToOtherAssignment } from "./manifest.ts";
 import { ProgramMarker } from "./program-marks.ts";
 import { ResultCache } from "./result-cache.ts";
@@ -95,7 +98,7 @@ export class ClassMarking {
 
 	/** Passes an empty temporary folder to `use`. Also removes stale temporary folders left by killed processes. */
 	async withScratch<Result>(use: (scratch: string) => Promise<Result>): Promise<Result> {
-		mkdirSync(this.folder, { recursive: true });
+		makeFolderSync(this.folder);
 		for (const name of readdirSync(this.folder).filter((entry) => entry.startsWith(".unpacked-"))) {
 			const modifiedMs = statSync(join(this.folder, name), { throwIfNoEntry: false })?.mtimeMs ?? 0;
 			if (modifiedMs < Date.now() - scratchAgeMsMax) rmSync(join(this.folder, name), { recursive: true, force: true });
@@ -124,7 +127,7 @@ export class ClassMarking {
 				ownPaths: [...outputPaths, this.store.path, ...ownPaths],
 			});
 			if (signal?.aborted === true) return { done: 0, total: paths.size };
-			replaceFile(join(this.folder, "files.json"), JSON.stringify(files));
+			replaceFileSync(join(this.folder, "files.json"), JSON.stringify(files));
 			const handInsOfPart = [...paths].filter((_, index) => part === null || isInPart(index, part));
 			const cached = this.#resultCache.read();
 			const pending = handInsOfPart.filter(([hash]) => cached.get(hash)?.isFinal !== true);
@@ -271,7 +274,7 @@ export class ClassMarking {
 	 * until the answer key changes again.
 	 */
 	trackTotals({ students }: ClassResults): readonly TotalChange[] {
-		const answerKeyDigest = hashContent(canonicalJson(this.key));
+		const answerKeyDigest = sha256Hex(canonicalJson(this.key));
 		return this.store.write((tables) => {
 			const storedTotals = tables.entries("total");
 			return students.flatMap((result) => {

@@ -2,7 +2,7 @@
  * Reads, writes and corrects the file with an assignment's answer key ("key" in this module). Each replacement backs up
  * the previous key as `NAME.before-N.json`.
  */
-import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { type AssignmentKey, readKey } from "../../shared/assignment/assignment.ts";
 import { isGradable, qualifiedQuestionId } from "../../shared/assignment/questions.ts";
 import { parseValue } from "../../shared/check/check-grammar.ts";
@@ -13,7 +13,8 @@ import type { Lesson } from "../../shared/lesson/lesson.ts";
 import { parseSelectionCondition } from "../../shared/lesson/selection.ts";
 import { correctKey, type KeyCorrection } from "../../shared/marking/key-correction.ts";
 import { GrammarError } from "../../shared/text/scanner.ts";
-import { replaceFile } from "../files/durable-file.ts";
+import { replaceFileSync } from "../files/atomic-file.ts";
+import { renameDurablySync } from "../files/durable-folder.ts";
 import { readTextFile } from "../files/text-file.ts";
 import { createPlanCache } from "../run/lesson-catalog.ts";
 
@@ -38,7 +39,7 @@ export function listKeyBackups(path: string): readonly string[] {
 export function saveKey(path: string, key: AssignmentKey): string | null {
 	const backup = existsSync(path) && !hasKey(path, key) ? backupPath(path, listKeyBackups(path).length + 1) : null;
 	if (backup !== null) writeFileSync(backup, readFileSync(path), { flag: "wx", flush: true });
-	replaceFile(path, `${JSON.stringify(key)}\n`);
+	replaceFileSync(path, `${JSON.stringify(key)}\n`);
 	return backup;
 }
 
@@ -54,7 +55,7 @@ export function hasKey(path: string, key: AssignmentKey): boolean {
 
 export function restorePreviousKey(path: string): void {
 	const backup = listKeyBackups(path).at(-1);
-	if (backup !== undefined) renameSync(backup, path);
+	if (backup !== undefined) renameDurablySync(backup, path);
 }
 
 /**

@@ -4,7 +4,8 @@
  */
 import { basename, join } from "node:path";
 import { type Infer, z } from "../../shared/encoding/schema.ts";
-import { readCached, replaceFile } from "../files/durable-file.ts";
+import { replaceFileSync } from "../files/atomic-file.ts";
+import { readCached } from "./cached-json.ts";
 
 /** Paths are relative to the output folder. */
 const schema = z.strictObject({ database: z.string(), hashes: z.record(z.string(), z.string()) });
@@ -13,7 +14,7 @@ type Manifest = Infer<typeof schema>;
 export const readManifest = (folder: string): Manifest | undefined => readCached(join(folder, "outputs.json"), schema);
 
 export const writeManifest = (folder: string, manifest: Manifest): void =>
-	replaceFile(join(folder, "outputs.json"), JSON.stringify(manifest));
+	replaceFileSync(join(folder, "outputs.json"), JSON.stringify(manifest));
 
 /** Whether the folder was last written for another assignment. A database is named after its assignment. */
 export function belongsToOtherAssignment(folder: string, database: string): boolean {

@@ -10,7 +10,8 @@ import { QuorateError } from "../../shared/errors.ts";
 import { deriveClassResults } from "../../shared/marking/class-results.ts";
 import { type KeyCorrection, listCorrectableQuestions } from "../../shared/marking/key-correction.ts";
 import type { MarkingRecords } from "../../shared/marking/records.ts";
-import { hashFile } from "../files/durable-file.ts";
+import { makeFolderSync } from "../files/durable-folder.ts";
+import { hashFile } from "../files/hash.ts";
 import { ClassMarking, type MarkOptions } from "./class-marking.ts";
 import { correctKeyFile, hasKey, listKeyBackups, readKeyFile, restorePreviousKey, saveKey } from "./key-file.ts";
 import { extractScannedFile } from "./scan.ts";
@@ -48,7 +49,7 @@ export class MarkingFolder {
 
 	/** Stores `key`, unless a corrected version of it is already stored. @returns warnings */
 	open(key: AssignmentKey): readonly string[] {
-		mkdirSync(this.#handInsFolder, { recursive: true });
+		makeFolderSync(this.#handInsFolder);
 		const isDifferentKey = existsSync(this.#keyPath) && !hasKey(this.#keyPath, key);
 		if (isDifferentKey && listKeyBackups(this.#keyPath).some((backup) => hasKey(backup, key)))
 			return ["You corrected this key before. Quorate continues with the corrected key."];

@@ -8,7 +8,8 @@ import { dirname, join, parse, relative, resolve } from "node:path";
 import type { ClassResults } from "../../shared/marking/class-results.ts";
 import { reconciliationTable } from "../../shared/marking/gradebooks.ts";
 import type { MarkTarget } from "../../shared/marking/records.ts";
-import { hashContent, replaceFile } from "../files/durable-file.ts";
+import { replaceFileSync } from "../files/atomic-file.ts";
+import { sha256Hex } from "../files/hash.ts";
 import type { ClassMarking } from "./class-marking.ts";
 import { generateFeedbackFiles } from "./feedback-page.ts";
 import { type GradebookExport, spreadsheetText } from "./gradebook-export.ts";
@@ -87,34 +88,33 @@ export function writeOutputs(
 	const textsPath = join(folder, "texts.csv");
 	const toRelativePath = (path: string): string => relative(folder, path).replaceAll("\\", "/").normalize("NFC");
 	const backUp = (path: string, oldContent: Buffer): void => {
-		const hash = hashContent(oldContent);
+		const hash = sha256Hex(oldContent);
 		const recordedHash = manifest?.hashes[toRelativePath(path)];
 		if (hash === recordedHash) return;
 		const { name, ext } = parse(path);
 		const backup = join(folder, "backups", `${name}-${hash.slice(0, 8)}${ext}`);
-		replaceFile(backup, oldContent);
+		replaceFileSync(backup, oldContent);
 		if (path === out || (recordedHash !== undefined && (isFolderReused || path !== textsPath)))
 			warnings.push(`${path} was replaced, and changes in it do not count. The old file is now ${backup}.`);
 	};
-	const write = (path: string, content: string, flush: boolean): void => {
-		hashes.set(toRelativePath(path), hashContent(content));
+	const write = (path: string, content: string, { isDurable }: { readonly isDurable: boolean }): void => {
+		hashes.set(toRelativePath(path), sha256Hex(content));
 		const oldContent = existsSync(path) ? readFileSync(path) : null;
 		if (oldContent?.toString() === content) return;
 		if (oldContent !== null) backUp(path, oldContent);
-		replaceFile(path, content, { flush });
+		replaceFileSync(path, content, { isDurable });
 	};
-	write(
-		textsPath,
-		formatTextsCsv(results, { ...imported.sheet, rows: findUnmatchedRows(imported.rows, results) }),
-		true,
-	);
+	write(textsPath, formatTextsCsv(results, { ...imported.sheet, rows: findUnmatchedRows(imported.rows, results) }), {
+		isDurable: true,
+	});
 	// A pipe or device cannot be read back or replaced.
 	if (statSync(out, { throwIfNoEntry: false })?.isFile() === false) writeFileSync(out, text);
-	else write(out, text, true);
-	write(join(folder, "reconciliation.csv"), spreadsheetText(reconciliationTable(results)), false);
+	else write(out, text, { isDurable: true });
+	// The next marking generates these again, and two syncs for each student would slow down a large class.
+	write(join(folder, "reconciliation.csv"), spreadsheetText(reconciliationTable(results)), { isDurable: false });
 	const feedbackFolder = join(folder, "feedback");
 	for (const { path, page } of generateFeedbackFiles(results, key.assignment.title))
-		write(join(feedbackFolder, path), page, false);
+		write(join(feedbackFolder, path), page, { isDurable: false });
 	// Delete stale feedback pages, which would give a student a second result.
 	const currentHashes = new Set(hashes.values());
 	const currentNames = new Set([...hashes.keys()].map((name) => name.toLowerCase()));
@@ -125,8 +125,7 @@ export function writeOutputs(
 		if (!entry.isFile() || !entry.name.endsWith(".html") || hashes.has(toRelativePath(path)) || !existsSync(path))
 			continue;
 		const oldContent = readFileSync(path);
-		const isSameFile =
-			currentNames.has(toRelativePath(path).toLowerCase()) && currentHashes.has(hashContent(oldContent));
+		const isSameFile = currentNames.has(toRelativePath(path).toLowerCase()) && currentHashes.has(sha256Hex(oldContent));
 		if (isSameFile || !oldContent.includes('<p class="verdict open">')) continue;
 		backUp(path, oldContent);
 		rmSync(path, { force: true });

@@ -3,14 +3,16 @@
  * Each process appends to its own file, so computers need no locks. A file's first line is a fingerprint of the answer
  * key and the simulator version.
  */
-import { randomBytes } from "node:crypto";
+
 import { appendFileSync, existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
 import { type MarkedHandIn, markedHandIn } from "../../shared/assignment/marked-hand-in.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { simulatorVersions } from "../batch/identity.ts";
-import { hashContent, parseCached } from "../files/durable-file.ts";
+import { sha256Hex } from "../files/hash.ts";
+import { randomSuffix } from "../files/random-suffix.ts";
+import { parseCached } from "./cached-json.ts";
 
 /** The legacy format 1 has one result for each path. Its files are read, never written. */
 const format1NamePattern = /^results(?:-\d+-of-\d+)?\.jsonl$/;
@@ -23,9 +25,9 @@ export class ResultCache {
 
 	constructor(folder: string, key: AssignmentKey) {
 		this.#folder = folder;
-		this.#fingerprint = hashContent(canonicalJson({ key, ...simulatorVersions() }));
+		this.#fingerprint = sha256Hex(canonicalJson({ key, ...simulatorVersions() }));
 		this.#fileNamePrefix = `results-${this.#fingerprint.slice(0, 12)}-`;
-		this.#appendPath = join(folder, `${this.#fileNamePrefix}${randomBytes(6).toString("hex")}.jsonl`);
+		this.#appendPath = join(folder, `${this.#fileNamePrefix}${randomSuffix()}.jsonl`);
 	}
 
 	/**

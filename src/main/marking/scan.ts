@@ -9,7 +9,7 @@ import { QuorateError } from "../../shared/errors.ts";
 import { parseUploader } from "../../shared/marking/platform-names.ts";
 import { markingLimits, type ReceivedFile } from "../../shared/marking/records.ts";
 import { sanitiseText } from "../database/database.ts";
-import { hashFile } from "../files/durable-file.ts";
+import { hashFile } from "../files/hash.ts";
 import { applicationId } from "../session-store/schema.ts";
 import { type ArchiveEntry, withArchive } from "./archives.ts";
 

@@ -1,11 +1,12 @@
 /** Progress format 1, which stored a snapshot per lesson, and its conversion to logs. */
-import { createHash } from "node:crypto";
+
 import { assignmentId } from "../../shared/assignment/assignment.ts";
 import { studentSchema } from "../../shared/assignment/hand-in.ts";
 import { hexId, lessonKey, people } from "../../shared/contract/progress-calls.ts";
 import { type Infer, list, text, timeUs, z } from "../../shared/encoding/schema.ts";
 import { type RecoveredRun, votes } from "../../shared/lesson/action-log.ts";
 import { lessonLimits } from "../../shared/lesson/lesson.ts";
+import { sha256Hex } from "../files/hash.ts";
 import type { LearnerRecord, LessonLogs } from "./learner-record.ts";
 import { type LogEntry, wallMs } from "./log-entries.ts";
 
@@ -45,8 +46,7 @@ export type Format1File = Infer<typeof format1File>;
 
 type RecoverRun = (reference: RunReference) => RecoveredRun | null;
 
-export const shortHash = (value: unknown): string =>
-	createHash("sha256").update(JSON.stringify(value)).digest("hex").slice(0, 16);
+export const shortHash = (value: unknown): string => sha256Hex(JSON.stringify(value)).slice(0, 16);
 
 /**
  * Format 1 has no ids. They are derived from the names and the time of saving, so the same file always gives the same

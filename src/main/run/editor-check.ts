@@ -1,5 +1,5 @@
 /** Checks the text of the lab editor with its programs, which are partly on disk and partly unsaved. */
-import { createHash } from "node:crypto";
+
 import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
 import { labProblemsMax } from "../../shared/contract/editor-calls.ts";
 import { findProgramEntries } from "../../shared/lab/program-references.ts";
@@ -9,6 +9,7 @@ import type { LabProblem } from "../../shared/lab-editor/model.ts";
 import { attachFiles } from "../../shared/program/attached-files.ts";
 import type { FindSource } from "../../shared/program/resolve-import.ts";
 import { normaliseSource } from "../../shared/program/source-path.ts";
+import { sha256Hex } from "../files/hash.ts";
 import { collectProgramFiles, findOnDisk } from "./program-files.ts";
 
 const messageCharsMax = 4_000;
@@ -19,8 +20,7 @@ export type EditorCheck = Omit<CallRequest<"editor.check">, "place"> & {
 };
 
 /** Independent of the encoding and the line ends. */
-export const sourceVersion = (source: string): string =>
-	createHash("sha256").update(normaliseSource(source)).digest("hex");
+export const sourceVersion = (source: string): string => sha256Hex(normaliseSource(source));
 
 /** The compiler takes a refused file for a missing one. */
 function withRefusals(problems: readonly LabProblem[], refusals: readonly string[]): readonly LabProblem[] {

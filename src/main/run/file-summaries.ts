@@ -4,7 +4,7 @@
  */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { sha256 } from "../session-store/seal.ts";
+import { sha256 } from "../files/hash.ts";
 
 export const summariesFile = "file-summaries.json";
 

@@ -12,7 +12,7 @@ import type { RunPoint, RunValue } from "../../shared/lesson/simulation.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { GrammarError } from "../../shared/text/scanner.ts";
 import { usMax } from "../../shared/units.ts";
-import { sha256 } from "../session-store/seal.ts";
+import { sha256 } from "../files/hash.ts";
 import { eventWatch } from "../simulation/breakpoints.ts";
 
 /**

@@ -12,8 +12,9 @@ import {
 	sessionLimits,
 } from "../../shared/session/session.ts";
 import type { Database, Row } from "../database/database.ts";
+import { sha256 } from "../files/hash.ts";
 import { anyNaN, isHash, isIntegerInRange, isText, readIntegerColumn, storedBranch } from "./rows.ts";
-import { SealHash, sha256 } from "./seal.ts";
+import { SealHash } from "./seal.ts";
 
 /** Path prefix of lab files in the `files` table. Other paths belong to later versions and are preserved. */
 const labFolder = "lab/";

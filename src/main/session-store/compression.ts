@@ -9,8 +9,9 @@ import { constants as zlib, zstdCompressSync, zstdDecompressSync } from "node:zl
 import { assert, QuorateError } from "../../shared/errors.ts";
 import { recordLengthWord } from "../../shared/events/event-record.ts";
 import { sessionLimits } from "../../shared/session/session.ts";
+import { sha256 } from "../files/hash.ts";
 import type { SelectedRecords } from "./recording.ts";
-import { type SealedBlock, type SealedPart, sha256 } from "./seal.ts";
+import type { SealedBlock, SealedPart } from "./seal.ts";
 
 assert(new Uint8Array(new Int32Array([1]).buffer)[0] === 1, "Sessions need a little-endian computer");
 

@@ -5,11 +5,11 @@ import type { QuorateError } from "../../shared/errors.ts";
 import { readUs, recordAtWord } from "../../shared/events/event-record.ts";
 import type { SessionDetail } from "../../shared/session/session.ts";
 import type { Database } from "../database/database.ts";
+import { sha256 } from "../files/hash.ts";
 import type { BranchView } from "./branch-view.ts";
 import { unpack } from "./compression.ts";
 import { recordLength } from "./record-check.ts";
 import { type BlockRow, blockRow, partRecords, storedBranch } from "./rows.ts";
-import { sha256 } from "./seal.ts";
 import type { StoredEvent } from "./stored-event.ts";
 
 export interface StoredBlock {

@@ -10,9 +10,9 @@ import { layoutOf } from "../../shared/events/event-record.ts";
 import { eventKinds } from "../../shared/events/event-schema.ts";
 import { sessionDetails } from "../../shared/session/session.ts";
 import { exportFormats, exportSession } from "../export/export.ts";
+import { sha256 } from "../files/hash.ts";
 import { type PackedBlock, packRecords } from "./compression.ts";
 import { openSession } from "./reader.ts";
-import { sha256 } from "./seal.ts";
 import { SessionWriter } from "./writer.ts";
 
 let folder = "";

@@ -13,6 +13,7 @@ import { eventSchemaVersion } from "../../shared/events/event-schema.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { type DamagedPart, type SessionHeader, sessionLimits } from "../../shared/session/session.ts";
 import { type Database, notASessionError, sanitiseText, translateError } from "../database/database.ts";
+import { sha256 } from "../files/hash.ts";
 import { annotationsDigest, filesAreIntact } from "./annotations.ts";
 import {
 	allBranches,
@@ -26,14 +27,7 @@ import {
 	storedBranch,
 } from "./rows.ts";
 import { applicationId, isKnownFormat, matchesFormat, type SchemaRow, schemaVersion } from "./schema.ts";
-import {
-	type BranchRow,
-	computeBlockSeal,
-	computeCommandSeal,
-	computeRootSeal,
-	computeSessionSeal,
-	sha256,
-} from "./seal.ts";
+import { type BranchRow, computeBlockSeal, computeCommandSeal, computeRootSeal, computeSessionSeal } from "./seal.ts";
 import { readHeader, readPlan, type StoredHeader } from "./session-json.ts";
 
 /** `full` verifies every byte of the log. `structure` skips the records, which are verified when read. */

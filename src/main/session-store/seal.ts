@@ -46,10 +46,6 @@ export class SealHash {
 	}
 }
 
-export function sha256(bytes: Uint8Array): Uint8Array {
-	return new Uint8Array(createHash("sha256").update(bytes).digest());
-}
-
 /** The root of all of a run's chains. */
 export function computeRootSeal({
 	header,

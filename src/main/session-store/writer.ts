@@ -12,6 +12,7 @@ import type { RecordedCheckResult, RecordedCommand, SessionHeader } from "../../
 import { sessionLimits } from "../../shared/session/session.ts";
 import { type Database, pageBytes, translateError } from "../database/database.ts";
 import type { SessionLock } from "../database/lock.ts";
+import { sha256 } from "../files/hash.ts";
 import { checkedPath } from "../files/path.ts";
 import { AnnotationWriter } from "./annotation-writer.ts";
 import { annotationsDigest, insertLabFile } from "./annotations.ts";
@@ -38,7 +39,6 @@ import {
 	computeRootSeal,
 	computeSessionSeal,
 	type SealedRun,
-	sha256,
 } from "./seal.ts";
 import { upgradeFormat } from "./upgrade.ts";
 import { WritableFile } from "./writable-file.ts";

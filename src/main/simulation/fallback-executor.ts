@@ -8,7 +8,7 @@ import { Kernel } from "../../core/kernel.ts";
 import { assert } from "../../shared/errors.ts";
 import type { RecordBuffer } from "../../shared/events/event-record.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
-import { sha256 } from "../session-store/seal.ts";
+import { sha256 } from "../files/hash.ts";
 import { OverloadMonitor } from "./overload-monitor.ts";
 
 const windowsPerPoll = 16;

@@ -1,6 +1,7 @@
 /** The Open Recent list, newest first, stored in a small JSON file. Read and write errors are ignored. */
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
-import { dirname, isAbsolute } from "node:path";
+import { readFileSync } from "node:fs";
+import { isAbsolute } from "node:path";
+import { replaceFileSync } from "../files/atomic-file.ts";
 
 const filesMax = 10;
 const bytesMax = 65_536;
@@ -33,9 +34,7 @@ export class RecentFiles {
 	#save(files: readonly string[]): void {
 		this.#files = files;
 		try {
-			mkdirSync(dirname(this.#path), { recursive: true });
-			writeFileSync(`${this.#path}.next`, JSON.stringify(files));
-			renameSync(`${this.#path}.next`, this.#path);
+			replaceFileSync(this.#path, JSON.stringify(files), { isDurable: false });
 		} catch {
 			// Not writable: the list is kept in memory only.
 		}

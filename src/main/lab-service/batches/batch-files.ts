@@ -3,9 +3,11 @@ import { readdir, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { hashJson } from "../../batch/identity.ts";
 import type { SavedBatch } from "../../batch/saved-batch.ts";
+import { replaceFile } from "../../files/atomic-file.ts";
+import { makeFolder } from "../../files/durable-folder.ts";
+import { nullIfMissing } from "../../files/file-errors.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
 import type { BatchKind } from "../jobs/jobs.ts";
-import { makeFolder, nullIfMissing, replaceFile } from "../library/durable-files.ts";
 
 const filesMax = 32;
 const namePattern = /^(sweep|search)-[0-9a-f]{16}\.json$/;
@@ -33,7 +35,7 @@ export class BatchFiles {
 		},
 	): Promise<void> {
 		await makeFolder(this.#folder);
-		await replaceFile(this.#pathOf(batch.kind, labText), Buffer.from(JSON.stringify(batch)));
+		await replaceFile(this.#pathOf(batch.kind, labText), JSON.stringify(batch));
 		const paths = (await readdir(this.#folder))
 			.filter((name) => namePattern.test(name))
 			.map((name) => join(this.#folder, name));

@@ -14,17 +14,14 @@ import {
 } from "../../../shared/contract/editor-calls.ts";
 import { type Infer, labId, text, z } from "../../../shared/encoding/schema.ts";
 import { QuorateError } from "../../../shared/errors.ts";
-import {
-	makeFolder,
-	nullIfMissing,
-	randomSuffix,
-	readBytes,
-	replaceFile,
-	syncFolder,
-	type WriteLock,
-} from "../library/durable-files.ts";
+import { replaceFile } from "../../files/atomic-file.ts";
+import { makeFolder, syncFolder } from "../../files/durable-folder.ts";
+import { nullIfMissing } from "../../files/file-errors.ts";
+import { sha256Hex } from "../../files/hash.ts";
+import { randomSuffix } from "../../files/random-suffix.ts";
+import { readBytesIfPresent } from "../../files/text-file.ts";
 import { isLabFile } from "../library/session-files.ts";
-import { versionOf } from "./lab-bytes.ts";
+import type { WriteLock } from "../library/write-lock.ts";
 import type { OwnLabs } from "./own-labs.ts";
 
 /** Text, guide and programs at their limits, with every character escaped. */
@@ -85,7 +82,7 @@ export class Drafts {
 			if (bytes === null || stored === null) continue;
 			drafts.push({
 				...file,
-				version: versionOf(bytes),
+				version: sha256Hex(bytes),
 				title: stored.title,
 				lab: stored.base !== null && "lab" in stored.base ? stored.base.lab : null,
 			});
@@ -107,7 +104,7 @@ export class Drafts {
 		const { text, guide, encoding, hasBom, base, files = [] } = stored;
 		return {
 			draft,
-			version: versionOf(bytes),
+			version: sha256Hex(bytes),
 			document: withFiles({ text, guide, encoding, hasBom, base: await this.#restoreBase(base) }, files),
 		};
 	}
@@ -122,7 +119,7 @@ export class Drafts {
 			base: this.#storeBase(document.base),
 		};
 		const bytes = Buffer.from(`${JSON.stringify(stored)}\n`);
-		const newVersion = versionOf(bytes);
+		const newVersion = sha256Hex(bytes);
 		return this.#lock.run(async () => {
 			const current = await this.#readVersion(draft);
 			const target =
@@ -161,11 +158,11 @@ export class Drafts {
 	}
 
 	#readBytes(draft: string): Promise<Uint8Array | null> {
-		return readBytes(this.#pathOf(draft), { fileName: "The draft", bytesMax: draftBytesMax });
+		return readBytesIfPresent(this.#pathOf(draft), { fileName: "The draft", bytesMax: draftBytesMax });
 	}
 
 	async #readVersion(draft: string): Promise<string | null> {
 		const bytes = await this.#readBytes(draft);
-		return bytes === null ? null : versionOf(bytes);
+		return bytes === null ? null : sha256Hex(bytes);
 	}
 }

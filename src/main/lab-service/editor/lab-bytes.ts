@@ -1,10 +1,7 @@
 /** Converts between a lab file's bytes and the editor's document, so that an unchanged text gives the same bytes. */
-import { createHash } from "node:crypto";
 import { type LabDocument, labCharsMax } from "../../../shared/contract/editor-calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { type DecodedText, decodeTextFile, type TextEncoding } from "../../../shared/text/text-decoding.ts";
-
-export const versionOf = (bytes: Uint8Array): string => createHash("sha256").update(bytes).digest("hex");
 
 /** @throws QuorateError `lab-invalid` if the text is too long to edit */
 export function requireEditable(text: string, fileName: string): string {

@@ -1,6 +1,6 @@
 /** Reads, saves and deletes the files that the lab editor works on. An invalid lab can be opened and saved. */
 import { constants } from "node:fs";
-import { access, lstat, mkdir, realpath, rename, rm } from "node:fs/promises";
+import { access, lstat, mkdir, realpath, rm } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import type { CallReply } from "../../../shared/contract/calls.ts";
 import {
@@ -14,21 +14,18 @@ import { QuorateError } from "../../../shared/errors.ts";
 import { detachFiles } from "../../../shared/program/attached-files.ts";
 import { guideFile } from "../../../shared/session/session.ts";
 import { decodeText } from "../../../shared/text/text-decoding.ts";
+import { replaceFile } from "../../files/atomic-file.ts";
+import { makeFolder, renameDurably, syncFolder } from "../../files/durable-folder.ts";
+import { nullIfMissing } from "../../files/file-errors.ts";
+import { sha256Hex } from "../../files/hash.ts";
+import { randomSuffix } from "../../files/random-suffix.ts";
+import { readBytesIfPresent } from "../../files/text-file.ts";
 import { sourceVersion } from "../../run/editor-check.ts";
 import { writeEditorSupport } from "../../run/editor-support.ts";
 import { labBytesMax, labFile, labIds, labsFolder, libraryLabsFolder, readLab } from "../../run/lab-catalog.ts";
-import {
-	makeFolder,
-	nullIfMissing,
-	randomSuffix,
-	readBytes,
-	replaceFile,
-	syncFolder,
-	type WriteLock,
-	writeNewFile,
-} from "../library/durable-files.ts";
 import type { Library } from "../library/library.ts";
-import { decodeLab, encodeLab, versionOf } from "./lab-bytes.ts";
+import type { WriteLock } from "../library/write-lock.ts";
+import { decodeLab, encodeLab } from "./lab-bytes.ts";
 import type { OwnLabs } from "./own-labs.ts";
 import { findChangedFiles, writeProgramFile } from "./program-writes.ts";
 
@@ -62,7 +59,10 @@ const labNotFound = (name: string): QuorateError =>
 /** Empty if the guide is missing or is not text; the lab works without it. */
 async function readGuide(labPath: string): Promise<string> {
 	try {
-		const bytes = await readBytes(join(dirname(labPath), guideFile), { fileName: guideFile, bytesMax: guideCharsMax });
+		const bytes = await readBytesIfPresent(join(dirname(labPath), guideFile), {
+			fileName: guideFile,
+			bytesMax: guideCharsMax,
+		});
 		return bytes === null ? "" : decodeText(bytes, guideFile);
 	} catch (error) {
 		if (error instanceof QuorateError) return "";
@@ -71,7 +71,7 @@ async function readGuide(labPath: string): Promise<string> {
 }
 
 const readLabBytes = (path: string): Promise<Uint8Array | null> =>
-	readBytes(path, { fileName: basename(path), bytesMax: labBytesMax });
+	readBytesIfPresent(path, { fileName: basename(path), bytesMax: labBytesMax });
 
 /** Null if the file is missing. @param place null for a file that must not be replaced */
 async function readDocument(path: string, place: Place | null): Promise<LabDocument | null> {
@@ -80,7 +80,7 @@ async function readDocument(path: string, place: Place | null): Promise<LabDocum
 	return {
 		...decodeLab(bytes, basename(path)),
 		guide: await readGuide(path),
-		base: place === null ? null : { place, version: versionOf(bytes) },
+		base: place === null ? null : { place, version: sha256Hex(bytes) },
 	};
 }
 
@@ -143,7 +143,7 @@ export class LabFiles {
 			files.length === 0 ? {} : { written: files.map((file) => ({ ...file, version: sourceVersion(file.text) })) };
 		const savedAt = (place: Place): SaveResult => ({
 			kind: "saved",
-			document: { ...encoded, guide, base: { place, version: versionOf(bytes) } },
+			document: { ...encoded, guide, base: { place, version: sha256Hex(bytes) } },
 			...written,
 		});
 		return this.#lock.run(async () => {
@@ -170,8 +170,7 @@ export class LabFiles {
 			if (!(await exists(source))) throw labNotFound(lab);
 			const trashed = `${lab}.${randomSuffix()}`;
 			await makeFolder(this.#trashFolder);
-			await rename(source, join(this.#trashFolder, trashed));
-			await syncFolder(this.#trashFolder);
+			await renameDurably(source, join(this.#trashFolder, trashed));
 			return trashed;
 		});
 	}
@@ -203,8 +202,8 @@ export class LabFiles {
 		const staged = join(this.#folder, `.new-${randomSuffix()}`);
 		try {
 			await mkdir(staged);
-			await writeNewFile(join(staged, labFile), bytes);
-			if (guide !== "") await writeNewFile(join(staged, guideFile), Buffer.from(guide));
+			await replaceFile(join(staged, labFile), bytes);
+			if (guide !== "") await replaceFile(join(staged, guideFile), guide);
 			for (const file of files) {
 				if (!(await writeProgramFile(staged, file)))
 					throw new QuorateError("lab-invalid", `The lab has two files with the name ${file.path}`);
@@ -223,8 +222,7 @@ export class LabFiles {
 		for (let suffix = 1; suffix <= idAttemptsMax; suffix++) {
 			const id = suffix === 1 ? preferredId : `${preferredId.slice(0, idCharsMax)}-${suffix}`;
 			if (shipped.includes(id) || (await exists(join(this.#folder, id)))) continue;
-			await rename(source, join(this.#folder, id));
-			await syncFolder(this.#folder);
+			await renameDurably(source, join(this.#folder, id));
 			return id;
 		}
 		throw new QuorateError("usage", `There are already ${idAttemptsMax} labs with the name "${preferredId}"`, {
@@ -240,9 +238,9 @@ async function exists(path: string): Promise<boolean> {
 /** @returns false if the file has neither that version nor already these bytes */
 async function replaceVersion(path: string, version: string, bytes: Uint8Array): Promise<boolean> {
 	const readVersion = (): Promise<string | null> =>
-		readLabBytes(path).then((current) => (current === null ? null : versionOf(current)));
+		readLabBytes(path).then((current) => (current === null ? null : sha256Hex(current)));
 	const currentVersion = await readVersion();
-	if (currentVersion === versionOf(bytes)) return true;
+	if (currentVersion === sha256Hex(bytes)) return true;
 	if (currentVersion !== version) return false;
 	// A rename would replace a symbolic link instead of its target, and would ignore that a file is read-only.
 	const target = await realpath(path);

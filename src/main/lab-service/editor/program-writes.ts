@@ -6,9 +6,12 @@ import type { ProgramFile } from "../../../shared/contract/editor-calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { toFileText } from "../../../shared/lab-editor/code-mirror-text.ts";
 import { decodeTextFile } from "../../../shared/text/text-decoding.ts";
+import { replaceFile } from "../../files/atomic-file.ts";
+import { makeFolder } from "../../files/durable-folder.ts";
+import { nullIfMissing } from "../../files/file-errors.ts";
+import { readBytesIfPresent } from "../../files/text-file.ts";
 import { sourceVersion } from "../../run/editor-check.ts";
 import { findOnDisk, sourceBytesMax } from "../../run/program-files.ts";
-import { makeFolder, nullIfMissing, readBytes, replaceFile } from "../library/durable-files.ts";
 import { encodeLab } from "./lab-bytes.ts";
 
 const cannotSave = (path: string, reason: string): QuorateError =>
@@ -48,7 +51,7 @@ async function prepareTarget(folder: string, path: string): Promise<string> {
 export async function writeProgramFile(folder: string, file: ProgramFile): Promise<boolean> {
 	if (currentVersion(folder, file.path) === sourceVersion(file.text)) return true;
 	const target = await prepareTarget(folder, file.path);
-	const oldBytes = await readBytes(target, { fileName: file.path, bytesMax: sourceBytesMax });
+	const oldBytes = await readBytesIfPresent(target, { fileName: file.path, bytesMax: sourceBytesMax });
 	const old =
 		oldBytes === null ? ({ text: "", encoding: "utf-8", hasBom: false } as const) : decodeTextFile(oldBytes, file.path);
 	// A rename would ignore that the file is read-only.

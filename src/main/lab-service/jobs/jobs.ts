@@ -7,7 +7,7 @@ import { rmSync } from "node:fs";
 import type { jobView } from "../../../shared/contract/library-views.ts";
 import type { Infer } from "../../../shared/encoding/schema.ts";
 import { QuorateError, type SerialisedError } from "../../../shared/errors.ts";
-import { partialPathOf } from "../../files/atomic-file.ts";
+import { partialPathOf } from "../../files/output-file.ts";
 import { ReaderClient } from "../../log-queries/reader-client.ts";
 import type { QueryParams } from "../../log-queries/reader-protocol.ts";
 import type { FileTransfers } from "../transfers/file-transfers.ts";

@@ -16,8 +16,12 @@ import { lessonLimits } from "../../../shared/lesson/lesson.ts";
 import { foldLog } from "../../../shared/lesson/lesson-work.ts";
 import { normaliseSource } from "../../../shared/program/source-path.ts";
 import { decodeText } from "../../../shared/text/text-decoding.ts";
+import { replaceFile } from "../../files/atomic-file.ts";
+import { makeFolder } from "../../files/durable-folder.ts";
+import { nullIfMissing } from "../../files/file-errors.ts";
+import { readBytesIfPresent } from "../../files/text-file.ts";
 import { writeEditorSupport } from "../../run/editor-support.ts";
-import { makeFolder, nullIfMissing, readBytes, replaceFile, WriteLock } from "../library/durable-files.ts";
+import { WriteLock } from "../library/write-lock.ts";
 
 type SyncRequest = CallRequest<"progress.syncCode">;
 type SyncReply = CallReply<"progress.syncCode">;
@@ -66,7 +70,7 @@ async function readState(path: string): Promise<SyncState | null> {
 
 /** @throws QuorateError `lab-invalid` if the file is too long or not text */
 async function readCode(path: string): Promise<string | null> {
-	const bytes = await readBytes(path, { fileName: path, bytesMax: 4 * lessonLimits.codeChars });
+	const bytes = await readBytesIfPresent(path, { fileName: path, bytesMax: 4 * lessonLimits.codeChars });
 	if (bytes === null || bytes.length === 0) return null;
 	const code = normaliseSource(decodeText(bytes, path));
 	if (code.length > lessonLimits.codeChars)
@@ -154,12 +158,12 @@ export class CodeCopies {
 		const writer = state?.writer ?? newWriter();
 		const finish = async (code: string, isConflict = false): Promise<SyncReply> => {
 			const digest = codeDigest(code);
-			await replaceFile(statePathOf(path), Buffer.from(JSON.stringify({ digest, writer, request })));
+			await replaceFile(statePathOf(path), JSON.stringify({ digest, writer, request }));
 			return { path, digest, isConflict };
 		};
 		if (fileCode === logCode) return finish(logCode);
 		if (fileCode === null || codeDigest(fileCode) === state?.digest) {
-			const isWritten = await replaceFile(path, Buffer.from(logCode), async () => (await readCode(path)) === fileCode);
+			const isWritten = await replaceFile(path, logCode, async () => (await readCode(path)) === fileCode);
 			return isWritten ? finish(logCode) : { path, digest: codeDigest(logCode), isConflict: false };
 		}
 		const { learner, work, lesson, block, starter } = request;

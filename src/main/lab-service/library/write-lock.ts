@@ -1,0 +1,64 @@
+/** Serialises the writes to a library's labs, drafts and code copies, between windows and between processes. */
+import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { QuorateError } from "../../../shared/errors.ts";
+import { lockSession, type SessionLock } from "../../database/lock.ts";
+import { makeFolder } from "../../files/durable-folder.ts";
+import { isDiskFull, translateFileSystemError } from "../../files/file-errors.ts";
+
+const lockRetryMs = 20;
+const lockAttemptsMax = 250;
+
+/** Gives errors of the file system and of the lock file a message for users. Returns other errors unchanged. */
+function toUserError(error: unknown, folder: string): unknown {
+	const { code, path = folder } = error as NodeJS.ErrnoException;
+	if (error instanceof QuorateError || typeof code !== "string" || !/^(E[A-Z]+$|SQLITE_)/.test(code)) return error;
+	const kept = "The saved labs and drafts were not changed.";
+	const translated = translateFileSystemError(error, path);
+	if (translated?.code === "disk-full" || isDiskFull(join(folder, "file")))
+		return new QuorateError("disk-full", "Disk full", { kept, advice: "Free some space, or download the lab." });
+	const advice = "Check the disk and your permissions for the folder, or download the lab.";
+	return new QuorateError("not-here", translated?.message ?? `${path} cannot be used (${code})`, { kept, advice });
+}
+
+export class WriteLock {
+	readonly #libraryFolder: string;
+	#lastWrite: Promise<unknown> = Promise.resolve();
+
+	constructor(libraryFolder: string) {
+		this.#libraryFolder = libraryFolder;
+	}
+
+	/** Resolves when the queued writes have ended. */
+	get idle(): Promise<unknown> {
+		return this.#lastWrite;
+	}
+
+	/** @throws QuorateError `too-busy`, `disk-full`, `not-here`, or that of `write` */
+	run<Result>(write: () => Promise<Result>): Promise<Result> {
+		const result = this.#lastWrite
+			.then(async () => {
+				const lock = await this.#acquire();
+				return write().finally(() => lock.release());
+			})
+			.catch((error: unknown) => Promise.reject(toUserError(error, this.#libraryFolder)));
+		this.#lastWrite = result.catch(() => {});
+		return result;
+	}
+
+	async #acquire(): Promise<SessionLock> {
+		await makeFolder(this.#libraryFolder);
+		for (let attempt = 0; attempt < lockAttemptsMax; attempt++) {
+			try {
+				return lockSession(join(this.#libraryFolder, ".editor"));
+			} catch (error) {
+				if (!(error instanceof QuorateError && error.code === "session-locked")) throw error;
+				await delay(lockRetryMs);
+			}
+		}
+		throw new QuorateError("too-busy", "Another Quorate is saving in this library", {
+			kept: "Nothing was changed.",
+			advice: "Try again in a moment.",
+		});
+	}
+}
