@@ -1,5 +1,5 @@
 /** The pool for the tasks of assignments and lessons. */
-import { TaskPool, type WorkLimits } from "../batch/task-pool.ts";
+import { TaskPool, type WorkLimits } from "../threads/task-pool.ts";
 import { threadEntry } from "../threads/thread-entry.ts";
 import type { WorkerTasks } from "./worker-tasks.ts";
 

@@ -1,6 +1,7 @@
 /** Entry point of a `WorkPool` thread. */
-import { serveTasks } from "../batch/serve-tasks.ts";
+
 import { installSandbox } from "../threads/install-sandbox.ts";
+import { serveTasks } from "../threads/serve-requests.ts";
 import { workerTasks } from "./worker-tasks.ts";
 
 installSandbox();

@@ -2,9 +2,10 @@
  * The pool for batches of headless runs. Its threads load only the simulator and the lab compiler, so they start
  * quickly.
  */
+
+import { TaskPool, type WorkLimits } from "../threads/task-pool.ts";
 import { threadEntry } from "../threads/thread-entry.ts";
 import type { BatchTasks } from "./batch-tasks.ts";
-import { TaskPool, type WorkLimits } from "./task-pool.ts";
 
 export class BatchPool extends TaskPool<BatchTasks> {
 	constructor(limits: WorkLimits = {}) {

@@ -14,12 +14,12 @@ import { readPlatformTable, readRoster } from "../../shared/marking/platform-tab
 import { platforms } from "../../shared/marking/records.ts";
 import { formatCount } from "../../shared/units.ts";
 import { WorkPool } from "../assignment/work-pool.ts";
-import type { WorkLimits } from "../batch/task-pool.ts";
 import { ClassMarking, type MarkOptions } from "../marking/class-marking.ts";
 import { exportGradebook } from "../marking/gradebook-export.ts";
 import { readKeyFile } from "../marking/key-file.ts";
 import { locateDatabase, writeOutputs } from "../marking/output-files.ts";
 import { readTable } from "../marking/tables.ts";
+import type { WorkLimits } from "../threads/task-pool.ts";
 import { withBatchControls } from "./batch-flags.ts";
 import { reportCrash } from "./crash-report.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";

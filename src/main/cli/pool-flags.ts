@@ -1,6 +1,6 @@
 /** The options of the commands that use a thread pool. Must not import the simulator; see `standby-pool.ts`. */
 import type { Command } from "commander";
-import type { WorkLimits } from "../batch/task-pool.ts";
+import type { WorkLimits } from "../threads/task-pool.ts";
 import { heapMbRange, parsePositiveDuration, parseWholeNumber } from "./run-flags.ts";
 
 export interface PoolFlags {

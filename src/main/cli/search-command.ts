@@ -23,12 +23,12 @@ import { findParts, journalPath, mergeParts } from "../batch/merge.ts";
 import { findFailure, type SeedStore } from "../batch/search.ts";
 import { failureOverrides, saveFailure } from "../batch/search-session.ts";
 import { prepareSearch, type SearchSetup } from "../batch/search-setup.ts";
-import type { WorkLimits } from "../batch/task-pool.ts";
-import { checkedPath } from "../files/path.ts";
 import { readLab, resolveLabName, takenLabNameWarnings } from "../run/lab-catalog.ts";
 import { parseSeed } from "../run/options.ts";
 import { runArguments } from "../run/run-arguments.ts";
 import { requireNewSessionPath } from "../run/session-file.ts";
+import { checkedPath } from "../session-store/session-path.ts";
+import type { WorkLimits } from "../threads/task-pool.ts";
 import {
 	addRunLimitOptions,
 	type BatchContext,

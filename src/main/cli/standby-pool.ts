@@ -6,7 +6,7 @@ import { isDeepStrictEqual } from "node:util";
 import { Command, CommanderError } from "commander";
 import { QuorateError } from "../../shared/errors.ts";
 import { BatchPool } from "../batch/batch-pool.ts";
-import type { WorkLimits } from "../batch/task-pool.ts";
+import type { WorkLimits } from "../threads/task-pool.ts";
 import { addPoolOptions, type PoolFlags, parseWorkLimits } from "./pool-flags.ts";
 
 const batchCommands: readonly string[] = ["sweep", "search"];

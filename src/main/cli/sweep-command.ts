@@ -12,9 +12,9 @@ import { findParts, journalPath, mergeParts } from "../batch/merge.ts";
 import { prepareSweep, runSweep, validateSweep } from "../batch/sweep.ts";
 import type { SweepSetup } from "../batch/sweep-job.ts";
 import { writeSweepCsv } from "../batch/sweep-table.ts";
-import type { WorkLimits } from "../batch/task-pool.ts";
 import { readLab, resolveLabName, takenLabNameWarnings } from "../run/lab-catalog.ts";
 import { seedDefault } from "../run/options.ts";
+import type { WorkLimits } from "../threads/task-pool.ts";
 import {
 	addRunLimitOptions,
 	type BatchContext,

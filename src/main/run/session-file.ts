@@ -1,7 +1,7 @@
 /** Validates the path of a new session file. */
 import { existsSync } from "node:fs";
 import { QuorateError } from "../../shared/errors.ts";
-import { checkedPath } from "../files/path.ts";
+import { checkedPath } from "../session-store/session-path.ts";
 
 /**
  * Fails early if a session cannot be created at the path; the writer checks again.

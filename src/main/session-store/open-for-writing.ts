@@ -8,9 +8,9 @@ import { accessSync, constants, existsSync, rmSync } from "node:fs";
 import { dirname } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
 import { Database, pageBytes, translateError } from "../database/database.ts";
-import { lockSession, type SessionLock } from "../database/lock.ts";
+import { lockSession, type SessionLock } from "../database/file-lock.ts";
 import { fileSizeOf } from "../files/identity.ts";
-import { requireWritableName } from "../files/path.ts";
+import { requireWritableName } from "./session-path.ts";
 
 /**
  * Also removes the stale sidecar files of a deleted session, unless they contain events.

@@ -24,13 +24,13 @@ import {
 } from "../../shared/session/session.ts";
 import { type Database, translateError } from "../database/database.ts";
 import { incompleteError, type MissingData, openReadable, type ReadableFile } from "../database/readable-file.ts";
-import { checkedPath } from "../files/path.ts";
 import { answerRow, fieldValue, labFilePaths, labFileRow, noteRow } from "./annotations.ts";
 import { type BranchView, createBranchView } from "./branch-view.ts";
 import { copyRun } from "./copy-run.ts";
 import { type EventQuery, EventScanner, type StoredBlock } from "./event-scanner.ts";
 import { type CheckDepth, type CheckedSession, checkAppended, checkSession } from "./integrity-check.ts";
 import { commandRow, storedBranch } from "./rows.ts";
+import { checkedPath } from "./session-path.ts";
 import { BranchMessageTypes, type StoredEvent } from "./stored-event.ts";
 
 export type { EventQuery, StoredEvent };

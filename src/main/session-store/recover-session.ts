@@ -6,11 +6,11 @@
  */
 import { existsSync } from "node:fs";
 import type { Database } from "../database/database.ts";
-import { leaveWal } from "../database/leave-wal.ts";
 import { isUnclosed } from "../files/identity.ts";
-import { checkedPath } from "../files/path.ts";
+import { leaveWal } from "./leave-wal.ts";
 import { withDatabase, withLock } from "./open-for-writing.ts";
 import { applicationId } from "./schema.ts";
+import { checkedPath } from "./session-path.ts";
 
 /**
  * Leaves a file that is not a session untouched.

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { catchQuorateError, record } from "../../../test/support/recorded-run.ts";
 import { syntheticSession } from "../../../test/support/synthetic-run.ts";
-import { lockSession } from "../database/lock.ts";
+import { lockSession } from "../database/file-lock.ts";
 import { openSession } from "./reader.ts";
 import { SessionWriter } from "./writer.ts";
 

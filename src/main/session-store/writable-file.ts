@@ -7,9 +7,9 @@
  * Thread: the writer's.
  */
 import { type Database, isBusy } from "../database/database.ts";
-import { leaveWal } from "../database/leave-wal.ts";
-import type { SessionLock } from "../database/lock.ts";
+import type { SessionLock } from "../database/file-lock.ts";
 import { readFileIdentity } from "../files/identity.ts";
+import { leaveWal } from "./leave-wal.ts";
 import { limitSize, requireAbsent, withDatabase, withLock } from "./open-for-writing.ts";
 import { renameTo, requireSameFile } from "./rename-session.ts";
 

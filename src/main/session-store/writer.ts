@@ -11,9 +11,8 @@ import { assert, QuorateError } from "../../shared/errors.ts";
 import type { RecordedCheckResult, RecordedCommand, SessionHeader } from "../../shared/session/session.ts";
 import { sessionLimits } from "../../shared/session/session.ts";
 import { type Database, pageBytes, translateError } from "../database/database.ts";
-import type { SessionLock } from "../database/lock.ts";
+import type { SessionLock } from "../database/file-lock.ts";
 import { sha256 } from "../files/hash.ts";
-import { checkedPath } from "../files/path.ts";
 import { AnnotationWriter } from "./annotation-writer.ts";
 import { annotationsDigest, insertLabFile } from "./annotations.ts";
 import type { PackedBlock } from "./compression.ts";
@@ -40,6 +39,7 @@ import {
 	computeSessionSeal,
 	type SealedRun,
 } from "./seal.ts";
+import { checkedPath } from "./session-path.ts";
 import { upgradeFormat } from "./upgrade.ts";
 import { WritableFile } from "./writable-file.ts";
 

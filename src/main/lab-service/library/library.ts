@@ -10,9 +10,9 @@ import { homedir } from "node:os";
 import { basename, join } from "node:path";
 import { sessionId } from "../../../shared/encoding/schema.ts";
 import { QuorateError } from "../../../shared/errors.ts";
-import { lockSession, type SessionLock } from "../../database/lock.ts";
+import { lockSession, type SessionLock } from "../../database/file-lock.ts";
 import { fileSizeOf, isUnclosed, readFileIdentity, sidecarSuffixes } from "../../files/identity.ts";
-import { requireWritableName } from "../../files/path.ts";
+import { requireWritableName } from "../../session-store/session-path.ts";
 import { ScratchFiles } from "./scratch-files.ts";
 
 const extension = ".quorate";

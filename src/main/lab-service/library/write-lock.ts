@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { QuorateError } from "../../../shared/errors.ts";
-import { lockSession, type SessionLock } from "../../database/lock.ts";
+import { lockSession, type SessionLock } from "../../database/file-lock.ts";
 import { makeFolder } from "../../files/durable-folder.ts";
 import { isDiskFull, translateFileSystemError } from "../../files/file-errors.ts";
 

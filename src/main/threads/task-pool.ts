@@ -8,7 +8,7 @@ import pLimit, { type LimitFunction } from "p-limit";
 import workerpool from "workerpool";
 import { deserialiseError, QuorateError } from "../../shared/errors.ts";
 import { formatDurationText } from "../../shared/units.ts";
-import type { TaskResult, TaskTable } from "./serve-tasks.ts";
+import type { TaskResult, TaskTable } from "./serve-requests.ts";
 
 export interface WorkLimits {
 	/** Defaults to one per core. */

@@ -4,7 +4,7 @@
  * https://www.sqlite.org/wal.html
  */
 import { rmSync } from "node:fs";
-import type { Database } from "./database.ts";
+import type { Database } from "../database/database.ts";
 
 /**
  * Call before any other read. Does nothing if the file has no `-wal` or `shouldConvert` returns false.
