@@ -23,7 +23,6 @@ export interface AxeFinding {
 
 /** Limit on Tab presses. A page with more tab stops is unusable by keyboard. */
 const tabsMax = 200;
-const menuAttemptMs = 5_000;
 
 function isAnyFocused(elements: readonly unknown[]): boolean {
 	return elements.includes(
@@ -137,7 +136,8 @@ export class WindowDriver {
 	async start(lab: string, buttonName: "Start" | "Start paused"): Promise<void> {
 		await this.selectLab(lab);
 		await this.button(buttonName).click();
-		await this.page.locator(".lab").waitFor();
+		// The screen takes the focus when the run's first state arrives.
+		await this.page.locator(".lab:focus-within").waitFor();
 	}
 
 	/**
@@ -173,29 +173,16 @@ export class WindowDriver {
 
 	/** Runs a paused run until a time. @param time as typed: `2s`, `300ms` */
 	async runUntil(time: string): Promise<void> {
+		// A screen or dialog that has just changed moves the focus up to a frame later, which would close the menu.
+		await this.waitForFrames(2);
+		await this.button("Run until…").click();
+		await this.page.getByRole("menuitem", { name: "a time" }).click();
 		const dialog = this.page.getByRole("dialog");
-		await this.#openRunUntilDialog(dialog);
 		await dialog.getByLabel("Run until").fill(time);
 		await this.keyboard.press("Enter");
 		await dialog.waitFor({ state: "detached" });
 		await this.clock.filter({ hasText: formatClockPrefix(time) }).waitFor();
 		await this.button("Play").waitFor();
-	}
-
-	/**
-	 * The menu closes when the focus leaves it, as it may just after a screen or dialog has changed, so it is opened
-	 * again.
-	 */
-	async #openRunUntilDialog(dialog: Locator): Promise<void> {
-		const item = this.page.getByRole("menuitem", { name: "a time" });
-		for (let attempt = 1; !(await dialog.getByLabel("Run until").isVisible()); attempt++) {
-			if (!(await item.isVisible())) await this.button("Run until…").click();
-			try {
-				return await item.click({ timeout: menuAttemptMs });
-			} catch (error) {
-				if (attempt * menuAttemptMs >= waitMsMax) throw error;
-			}
-		}
 	}
 
 	/** Ends the run with its keyboard shortcut. */
