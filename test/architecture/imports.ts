@@ -24,7 +24,7 @@ function isSyntaxNode(value: unknown): value is SyntaxNode {
 }
 
 /** Visits a syntax node and its descendants in pre-order. */
-function visit(value: unknown, onNode: (node: SyntaxNode) => void): void {
+export function visit(value: unknown, onNode: (node: SyntaxNode) => void): void {
 	if (Array.isArray(value)) {
 		for (const item of value) visit(item, onNode);
 	} else if (isSyntaxNode(value)) {

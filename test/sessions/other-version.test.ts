@@ -79,9 +79,10 @@ test("the window runs a finished outdated session again, and can branch from the
 	onTestFinished(() => lab.close());
 	withChangedEchoService("different", () => recordPing(join(lab.folder, "old.quorate")));
 	const client = lab.connectClient();
-	const ended = nextPush(client, "run", ({ run }) => run.mode === "ended");
 	const { run } = await client.call("runs.again", { session: "old", branch: 0 });
-	expect((await ended).run.virtualUs).toBe(2_000_000);
+	const caughtUp = nextPush(client, "status", (status) => status.run.virtualUs === 2_000_000);
+	await client.call("runs.watch", { runId: run.id });
+	await caughtUp;
 	const request = {
 		runId: run.id,
 		atUs: 1_000_000,

@@ -17,7 +17,7 @@ test("pending repetitions, triggers and endings survive continuing, branching an
 	const story = ["every 1s from 1s to 2s cut clients-1 server-* for 700ms"];
 	const { run: first } = await client.call(
 		"runs.start",
-		startRequest("leader-election", { startPaused: true, untilUs: 3_000_000, story }),
+		startRequest("leader-election", { startPaused: true, untilUs: 3_000_000, story, parameters: { think: "1s" } }),
 	);
 	const { id: runId, session } = first;
 	const untilEnded = () => nextPush(client, "run", (push) => push.run.mode === "ended");
