@@ -246,7 +246,7 @@ export function testLessons(ids: readonly string[]): void {
 	let lab: TestLab;
 	beforeAll(() => {
 		vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"], shouldAdvanceTime: true });
-		// Rendering does not affect the results and would take most of the time. lesson-page.test.ts covers it.
+		// Rendering does not affect the results and would take most of the time. The lesson page's tests cover it.
 		vi.spyOn(RunPlayer.prototype, "show").mockResolvedValue();
 		lab = testLab();
 	});
