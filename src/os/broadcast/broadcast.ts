@@ -4,6 +4,7 @@
  *
  * Must not know: what the other nodes have delivered. The invariants check that.
  */
+
 import type {
 	Inspection,
 	Message,
@@ -13,6 +14,7 @@ import type {
 	ServiceDefinition,
 	Task,
 } from "../../core/node-api.ts";
+import { required } from "../../shared/errors.ts";
 import type { MessageShapes } from "../../shared/plan/body-shape.ts";
 import { formatThousands } from "../../shared/units.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
@@ -69,9 +71,10 @@ class Talker {
 	}
 
 	#post(text: string): void {
-		const { vector } = this.#queue.post(text);
+		const broadcast = this.#queue.post(text);
+		const { vector } = broadcast;
 		const { me, names } = this.#group;
-		const number = vector[me] ?? 0;
+		const number = numberOf(broadcast);
 		this.#ctx.fact(messagePosted, { key: keyOf(me, number), members: names.length, sender: me, number, vector, text });
 		this.#note(text);
 		for (const [member, name] of names.entries()) {
@@ -118,7 +121,7 @@ class Talker {
 			order: this.#config.order,
 			vector: this.#queue.vector,
 			heldBack: this.#queue.heldBack,
-			posted: this.#queue.vector[me] ?? 0,
+			posted: required(this.#queue.vector[me], "the member's own vector entry"),
 			messagesSent: this.#sent,
 			messagesExpected: `N-1 = ${messagesPerBroadcast(names.length)} per post`,
 			read: this.#read,

@@ -5,6 +5,7 @@
  *
  * @source Birman, Schiper and Stephenson, Lightweight Causal and Atomic Group Multicast (TOCS 1991), section 5.1
  */
+import { required } from "../../shared/errors.ts";
 
 /**
  * - `causal`: after everything that its sender had seen. - `fifo`: only after its sender's earlier messages. - `plain`:
@@ -72,8 +73,8 @@ export class DeliveryQueue {
 	#takeReady(): Broadcast | undefined {
 		const index = this.#waiting.findIndex((message) => this.#isReady(message));
 		if (index < 0) return undefined;
-		const [message] = this.#waiting.splice(index, 1);
-		if (message !== undefined) this.#note(message);
+		const message = required(this.#waiting.splice(index, 1)[0], "the deliverable message");
+		this.#note(message);
 		return message;
 	}
 
@@ -89,12 +90,12 @@ export class DeliveryQueue {
 	}
 
 	#count(member: number): number {
-		return this.#delivered[member] ?? 0;
+		return required(this.#delivered[member], "the member's vector entry");
 	}
 }
 
 export function numberOf({ sender, vector }: Broadcast): number {
-	return vector[sender] ?? 0;
+	return required(vector[sender], "the sender's vector entry");
 }
 
 function isSame(a: Broadcast, b: Broadcast): boolean {

@@ -82,8 +82,9 @@ function start(ctx: NodeContext, config: ChatterConfig): Service {
 	};
 
 	const onMessage = (message: Message): void => {
-		heard.set(message.from, (heard.get(message.from) ?? 0) + 1);
-		if (random.chance(0.2)) ctx.measure("chatter.heard", heard.get(message.from) ?? 0);
+		const count = (heard.get(message.from) ?? 0) + 1;
+		heard.set(message.from, count);
+		if (random.chance(0.2)) ctx.measure("chatter.heard", count);
 	};
 
 	function* store(drive: Drive): Task {

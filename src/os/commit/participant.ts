@@ -4,7 +4,9 @@
  *
  * @source Gray, Notes on Data Base Operating Systems (1978), 5.8.3; Skeen, Nonblocking Commit Protocols (1981)
  */
+
 import type { Message, NodeContext, Span, Task } from "../../core/node-api.ts";
+import { required } from "../../shared/errors.ts";
 import type { CommitConfig } from "./config.ts";
 import { latestMessage, retryTimer, stateMessage } from "./coordinator.ts";
 import { transactionDecided, transactionPrecommitted, transactionVoted } from "./fact-names.ts";
@@ -44,8 +46,8 @@ export class Participant {
 		this.#config = config;
 		this.#log = log;
 		this.#paxos = paxos;
-		const [coordinator = "", ...participants] = names;
-		this.#coordinator = coordinator;
+		const [coordinator, ...participants] = names;
+		this.#coordinator = required(coordinator, "the coordinator");
 		this.#fellows = participants.filter((name) => name !== ctx.self.name);
 	}
 
@@ -156,19 +158,19 @@ export class Participant {
 			// Enough time for a transaction without faults, including the votes.
 			yield* this.#ctx.sleep(3 * timeoutUs, retryTimer);
 			if (!this.#doubts.has(transaction)) return;
-			const answers = [this.#coordinator, ...this.#fellows].map((name) =>
-				this.#ctx.call<ParticipantState>(name, stateMessage, transaction, { timeoutUs }),
-			);
-			const [ofCoordinator, ...ofFellows] = answers;
-			const told = ofCoordinator === undefined ? undefined : yield* ofCoordinator;
+			const askState = (name: string) =>
+				this.#ctx.call<ParticipantState>(name, stateMessage, transaction, { timeoutUs });
+			const coordinatorCall = askState(this.#coordinator);
+			const participantCalls = this.#fellows.map(askState);
+			const coordinatorReply = yield* coordinatorCall;
 			const states: ParticipantState[] = [];
-			for (const call of ofFellows) {
+			for (const call of participantCalls) {
 				const answer = yield* call;
 				if (answer.ok) states.push(answer.body);
 			}
 			if (!this.#doubts.has(transaction)) return;
 			const known = this.#conclude({
-				told: told?.ok ? told.body : null,
+				told: coordinatorReply.ok ? coordinatorReply.body : null,
 				states: [...states, this.#log.stateOf(transaction)],
 				wasDown,
 			});

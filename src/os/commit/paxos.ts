@@ -6,7 +6,9 @@
  *
  * @source Gray and Lamport, Consensus on Transaction Commit (ACM TODS 31, 2006), section 4
  */
+
 import type { Message, NodeContext, PlainValue, Signal, Task } from "../../core/node-api.ts";
+import { required } from "../../shared/errors.ts";
 import type { MessageShapes } from "../../shared/plan/body-shape.ts";
 import type { Forgotten } from "../common/journal/forgotten.ts";
 import { Journal } from "../common/journal/journal.ts";
@@ -73,8 +75,8 @@ export class PaxosCommit {
 		this.#ctx = ctx;
 		this.#forgotten = forgotten;
 		this.#config = config;
-		const [coordinator = "", ...participants] = names;
-		this.#coordinator = coordinator;
+		const [coordinator, ...participants] = names;
+		this.#coordinator = required(coordinator, "the coordinator");
 		this.#participants = participants;
 		this.#members = names.length;
 		this.#me = names.indexOf(ctx.self.name);
@@ -125,7 +127,8 @@ export class PaxosCommit {
 		const [transaction, isPrepared] = pairOf(message.body);
 		const participant = this.#participants.indexOf(message.from);
 		if (!this.#takesPart(transaction) || typeof isPrepared !== "boolean" || participant < 0) return;
-		this.#seen.set(transaction, (this.#seen.get(transaction) ?? 0) + 1);
+		const votesSeen = (this.#seen.get(transaction) ?? 0) + 1;
+		this.#seen.set(transaction, votesSeen);
 		const state = this.#stateOf(transaction);
 		const own: Accepted = { participant, ballot: 0, value: isPrepared ? "prepared" : "aborted" };
 		if (!state.accept(own)) return;
@@ -138,11 +141,7 @@ export class PaxosCommit {
 			!isPrepared ||
 			(accepted.length === this.#participants.length && accepted.every(({ value }) => value === "prepared"));
 		if (!isReported || state.promised > 0) return;
-		this.#ctx.send(this.#coordinator, acceptedMessage, [
-			transaction,
-			encodeAccepted(report),
-			this.#seen.get(transaction) ?? 0,
-		]);
+		this.#ctx.send(this.#coordinator, acceptedMessage, [transaction, encodeAccepted(report), votesSeen]);
 	}
 
 	asked(message: Message): void {

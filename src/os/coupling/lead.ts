@@ -3,6 +3,7 @@
  * workers with all necessary data, and receives the results. It also has the shared counter: each increment is a
  * request and an answer. If a worker crashes, only the parts that it was computing are lost.
  */
+
 import type {
 	Inspection,
 	Message,
@@ -12,6 +13,7 @@ import type {
 	Signal,
 	Task,
 } from "../../core/node-api.ts";
+import { required } from "../../shared/errors.ts";
 import { type LeadConfig, leadSettings, readLeadConfig } from "./config.ts";
 import { partDone, partUnanswered, workBegun, workDone } from "./fact-names.ts";
 import { couplingInvariants, names } from "./invariants.ts";
@@ -128,7 +130,7 @@ class Lead {
 		};
 		for (const worker of this.#workers) this.#ctx.spawn(this.#feed(worker, distribution));
 		yield* distribution.done.wait();
-		return distribution.shares.reduce<number>((sum, share) => sum + (share ?? 0), 0);
+		return distribution.shares.reduce<number>((sum, share) => sum + required(share, "the result of a part"), 0);
 	}
 
 	/** Sends parts to one worker, one after the other, while there are unassigned ones. */

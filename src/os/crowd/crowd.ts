@@ -7,7 +7,9 @@
  *
  * Cost: one arrival timer at a time. A visitor needs a task only while it waits.
  */
+
 import type { NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
+import { required } from "../../shared/errors.ts";
 import {
 	type HttpRequest,
 	type HttpResponse,
@@ -136,7 +138,7 @@ class Crowd {
 
 	#path(): string {
 		const { paths } = this.#config;
-		const last = paths[paths.length - 1] as readonly [string, number];
+		const last = required(paths.at(-1), "the last path");
 		if (paths.length === 1) return last[0];
 		let ticket = this.#ctx.random.ratio() * this.#pathWeightSum;
 		for (const [path, weight] of paths) {

@@ -5,6 +5,7 @@
  *
  * Requires links that lose no messages, and members that do not crash: the lock of a crashed member is never released.
  */
+
 import type {
 	Alarm,
 	Inspection,
@@ -16,6 +17,7 @@ import type {
 	Signal,
 	Task,
 } from "../../core/node-api.ts";
+import { required } from "../../shared/errors.ts";
 import type { MessageShapes } from "../../shared/plan/body-shape.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
 import { type DeadlockConfig, deadlockSettings, readDeadlockConfig } from "./config.ts";
@@ -139,12 +141,12 @@ class Worker {
 	}
 
 	#settle(isGranted: boolean): void {
-		const { resource = -1 } = this.#waiting ?? {};
+		const { resource } = required(this.#waiting, "the pending lock request");
 		this.#waiting = null;
 		this.#waitAlarm.stop();
 		if (isGranted) this.#locked.add(resource);
 		this.#stateWants(null);
-		this.#granted?.fire(isGranted);
+		required(this.#granted, "the signal of the pending lock request").fire(isGranted);
 		this.#granted = null;
 	}
 

@@ -7,6 +7,7 @@
  * @source Huang, Johari, McKeown, Trunnell, Watson: A Buffer-Based Approach to Rate Adaptation: Evidence from a Large
  * Video Streaming Service (SIGCOMM 2014), section 4, figure 6 and algorithm 1 (BBA-0)
  */
+import { required } from "../../shared/errors.ts";
 
 export interface BufferMap {
 	/** With at most this much in the buffer, the lowest bit rate is used. */
@@ -38,19 +39,20 @@ export function nextRendition(
 	const poorest = rates.length - 1;
 	if (bufferedUs <= reservoirUs) return poorest;
 	if (bufferedUs >= fullUs) return best;
-	const rateMin = rates[poorest] as number;
-	const rateMax = rates[best] as number;
+	const rateOf = (rendition: number): number => required(rates[rendition], "the rate of a rendition");
+	const rateMin = rateOf(poorest);
+	const rateMax = rateOf(best);
 	const allowed = rateMin + ((rateMax - rateMin) * (bufferedUs - reservoirUs)) / (fullUs - reservoirUs);
 	const now = previous < 0 ? poorest : previous;
 	const better = Math.max(best, now - 1);
 	const worse = Math.min(poorest, now + 1);
 	// Up: the highest rendition below the allowed rate. Down: the lowest one above it.
-	if (allowed >= (rates[better] as number))
+	if (allowed >= rateOf(better))
 		return Math.max(
 			best,
 			rates.findIndex((rate) => rate < allowed),
 		);
-	if (allowed <= (rates[worse] as number))
+	if (allowed <= rateOf(worse))
 		return Math.max(
 			best,
 			rates.findLastIndex((rate) => rate > allowed),

@@ -2,7 +2,9 @@
  * One node that simulates many viewers. Each one watches one film to its end. Films and start times are drawn when the
  * node starts; the lab gives the popularity of the films.
  */
+
 import type { Inspection, NodeContext, PlainValue, Service, ServiceDefinition } from "../../core/node-api.ts";
+import { required } from "../../shared/errors.ts";
 import type { FactValue } from "../../shared/fact.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
@@ -151,7 +153,7 @@ function filmFor(films: AudienceConfig["films"], ticket: number): string {
 		left -= weight;
 		if (left < 0) return film;
 	}
-	return films[films.length - 1]?.[0] ?? "";
+	return required(films.at(-1), "the last film")[0];
 }
 
 export const audienceDefinition: ServiceDefinition = {

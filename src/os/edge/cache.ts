@@ -8,6 +8,7 @@
  *
  * With every policy, only `getStale` returns expired data. Pure; times are those of the owner's clock.
  */
+import { required } from "../../shared/errors.ts";
 
 export const cachePolicies = ["lru", "lfu", "ttl"] as const;
 export type CachePolicy = (typeof cachePolicies)[number];
@@ -69,9 +70,9 @@ function frequencyOrder(): Order {
 		queues.set(entry.uses, queue);
 	};
 	const leave = (entry: Entry): void => {
-		const queue = queues.get(entry.uses);
-		queue?.delete(entry.key);
-		if (queue?.size === 0) queues.delete(entry.uses);
+		const queue = required(queues.get(entry.uses), "the queue of a cached entry");
+		queue.delete(entry.key);
+		if (queue.size === 0) queues.delete(entry.uses);
 	};
 	return {
 		add(entry) {
@@ -87,7 +88,7 @@ function frequencyOrder(): Order {
 		first() {
 			if (queues.size === 0) return undefined;
 			while (!queues.has(least)) least++;
-			return firstOf(queues.get(least) as ReadonlyMap<string, Entry>);
+			return firstOf(required(queues.get(least), "the lowest queue"));
 		},
 	};
 }
@@ -163,7 +164,7 @@ export class Cache {
 		const bytes = weightOf(data);
 		if (bytes > capacityBytes) return;
 		while (this.#bytes + bytes > capacityBytes) {
-			this.#drop(this.#order.first() as Entry);
+			this.#drop(required(this.#order.first(), "an entry to evict"));
 			this.#evicted++;
 		}
 		const entry: Entry = {

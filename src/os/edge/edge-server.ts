@@ -2,6 +2,7 @@
  * A cache server near the viewers. It returns cached data at once. It loads other data from the origin, with one
  * request for all viewers that wait for it. The cache is in memory and empty after a crash.
  */
+
 import type {
 	Inspection,
 	Message,
@@ -12,6 +13,7 @@ import type {
 	Signal,
 	Task,
 } from "../../core/node-api.ts";
+import { required } from "../../shared/errors.ts";
 import type { FactValue } from "../../shared/fact.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
@@ -255,7 +257,7 @@ class Edge {
 		let status = 504;
 		for (let tried = 0; tried < originTries; tried++) {
 			if (tried > 0) yield* this.#ctx.sleep(pauseUs, fetchTimer);
-			const origin = this.#origins[tried % this.#origins.length] as string;
+			const origin = required(this.#origins[tried % this.#origins.length], "an origin");
 			const result = yield* this.#ctx.call<HttpResponse>(
 				origin,
 				requestMessage,

@@ -5,6 +5,7 @@
  *
  * Must not know: what the servers serve, or how clients use an answer.
  */
+
 import type {
 	Inspection,
 	Message,
@@ -15,6 +16,7 @@ import type {
 	ServiceDefinition,
 	Task,
 } from "../../core/node-api.ts";
+import { required } from "../../shared/errors.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { selectServers } from "../balancer/backend.ts";
@@ -173,7 +175,8 @@ class NameService {
 	}
 
 	#addressesFor(client: string): readonly string[] {
-		const region = this.#ctx.nodes.find(({ name }) => name === client)?.region ?? "";
+		const node = this.#ctx.nodes.find(({ name }) => name === client);
+		const { region } = required(node, "the client's node");
 		const all = this.#config.choose === "nearest" ? this.#nearestFirst(region) : this.#servers;
 		const isNamed = ({ health }: NamedServer): boolean => !this.#config.healthChecks || health.state === "up";
 		return all

@@ -4,6 +4,7 @@
  *
  * Must not know: that there are edge servers.
  */
+
 import type {
 	Inspection,
 	Message,
@@ -14,6 +15,7 @@ import type {
 	Task,
 } from "../../core/node-api.ts";
 import { encode } from "../../shared/codec.ts";
+import { required } from "../../shared/errors.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { contentFor, contentSum } from "../common/content.ts";
@@ -230,7 +232,7 @@ function manifestOf(film: string, { shape, renditions }: Pick<OriginConfig, "sha
 			),
 		};
 	});
-	return { ...shape, ...(asMade as Rendition), poorer };
+	return { ...shape, ...required(asMade, "the original rendition"), poorer };
 }
 
 export const originDefinition: ServiceDefinition = {

@@ -5,8 +5,10 @@
  *
  * Must not know: how many servers there are, or where.
  */
+
 import type { Alarm, NodeContext, Signal, Task } from "../../core/node-api.ts";
 import { decode } from "../../shared/codec.ts";
+import { required } from "../../shared/errors.ts";
 import { contentSum } from "../common/content.ts";
 import { type HttpResponse, isHttpResponse, requestMessage } from "../common/http/contract.ts";
 import { bufferMapOf, nextRendition } from "./adaptation.ts";
@@ -183,6 +185,10 @@ export class Playback {
 		return within + this.#readyInRow() * segmentUs;
 	}
 
+	get #loadedManifest(): Manifest {
+		return required(this.#manifest, "the manifest");
+	}
+
 	get #isOver(): boolean {
 		return this.#phase === "finished" || this.#phase === "failed" || this.#phase === "stopped";
 	}
@@ -216,7 +222,7 @@ export class Playback {
 	}
 
 	*#fetchAhead(): Task {
-		const { segments } = this.#manifest as Manifest;
+		const { segments } = this.#loadedManifest;
 		while (!this.#isOver && this.#next < segments) {
 			if (this.#next - this.#playing > this.#aheadMax) yield* this.#change.wait();
 			else if (!(yield* this.#fetchWithin(this.#next++))) return this.#isOver ? undefined : this.#end("failed");
@@ -225,7 +231,7 @@ export class Playback {
 
 	/** Number of loaded segments after the present one. */
 	get #aheadMax(): number {
-		return Math.max(1, Math.ceil(this.#options.bufferUs / (this.#manifest as Manifest).segmentUs));
+		return Math.max(1, Math.ceil(this.#options.bufferUs / this.#loadedManifest.segmentUs));
 	}
 
 	*#fetchWithin(segment: number): Task<boolean> {
@@ -237,7 +243,7 @@ export class Playback {
 
 	/** @returns whether the complete segment was loaded */
 	*#fetch(segment: number): Task<boolean> {
-		const { segmentUs } = this.#manifest as Manifest;
+		const { segmentUs } = this.#loadedManifest;
 		const startedUs = this.#ctx.monoUs();
 		const got = yield* this.#get((tries) => this.#requestFor(segment, tries));
 		if (got === undefined) return false;
@@ -264,12 +270,12 @@ export class Playback {
 	 */
 	#requestFor(segment: number, tries: number): SegmentRequest {
 		const { film, adapt, bufferUs } = this.#options;
-		const renditions = renditionsOf(this.#manifest as Manifest);
+		const renditions = renditionsOf(this.#loadedManifest);
 		const rates = renditions.map(({ segmentBytes }) => segmentBytes);
 		const bufferedUs = tries > 1 ? 0 : this.bufferedUs;
 		const rendition = adapt ? nextRendition(rates, this.#rendition, bufferedUs, bufferMapOf(bufferUs)) : 0;
 		this.#rendition = rendition;
-		const checksum = renditions[rendition]?.checksums[segment];
+		const checksum = required(renditions[rendition]?.checksums[segment], "the checksum of a segment");
 		return {
 			path: segmentPath(film, segment, rendition),
 			rendition,
@@ -331,7 +337,7 @@ export class Playback {
 	}
 
 	*#playOut(): Task {
-		const { segments, segmentUs } = this.#manifest as Manifest;
+		const { segments, segmentUs } = this.#loadedManifest;
 		const needed = Math.min(segments, this.#aheadMax, Math.max(1, Math.ceil(this.#options.startAfterUs / segmentUs)));
 		while (!this.#isOver && this.#readyInRow() < needed) yield* this.#change.wait();
 		for (let segment = 0; segment < segments && !this.#isOver; segment++) {
@@ -346,12 +352,12 @@ export class Playback {
 	}
 
 	#show(segment: number): void {
-		const data = this.#ready.get(segment) as Uint8Array;
+		const data = required(this.#ready.get(segment), "the segment to play");
 		this.#ready.delete(segment);
 		this.#playing = segment;
 		this.#playingSinceUs = this.#ctx.monoUs();
 		if (this.#phase !== "playing") this.#enter("playing");
-		this.#listener.played?.({ segment, data, manifest: this.#manifest as Manifest });
+		this.#listener.played?.({ segment, data, manifest: this.#loadedManifest });
 		this.#changed();
 	}
 

@@ -2,6 +2,7 @@
  * A film player. It takes the command `play movie`, or a message from another program of the same node
  * (player-client.ts). It plays one film at a time and publishes its state as facts.
  */
+
 import type {
 	Inspection,
 	Message,
@@ -12,6 +13,7 @@ import type {
 	Task,
 	Timer,
 } from "../../core/node-api.ts";
+import { required } from "../../shared/errors.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { formatCount } from "../../shared/units.ts";
@@ -125,7 +127,7 @@ class Player {
 		this.#publish();
 		const began = yield* playback.begin();
 		if (!began) return { ok: false, text: `${film} cannot be played: there is no such film, or no server answers` };
-		const { segments, segmentUs } = playback.manifest ?? { segments: 0, segmentUs: 0 };
+		const { segments, segmentUs } = required(playback.manifest, "the manifest of a playing film");
 		return { ok: true, text: `${film} is playing, ${Math.round((segments * segmentUs) / 1_000_000)} s` };
 	}
 

@@ -3,7 +3,9 @@
  * the next one. If none answers, it uses the last answer, however old, because an old address may still work (RFC
  * 8767).
  */
+
 import type { NodeContext, Signal, Task } from "../../core/node-api.ts";
+import { required } from "../../shared/errors.ts";
 import { isResolution, nameServiceName, type Resolution, resolveMessage } from "./contract.ts";
 
 const resolveSpan = "names.ask";
@@ -61,7 +63,7 @@ export class Resolver {
 		const { name, timeoutUs } = this.#options;
 		const span = this.#ctx.startSpan(resolveSpan);
 		for (let tried = 0; tried < this.#servers.length; tried++) {
-			const server = this.#servers[this.#serverIndex] as string;
+			const server = required(this.#servers[this.#serverIndex], "a name server");
 			this.asked++;
 			const askedUs = this.#ctx.monoUs();
 			const result = yield* this.#ctx.call<Resolution>(server, resolveMessage, { name }, { timeoutUs });

@@ -2,7 +2,9 @@
  * The exercise on Lamport clocks. The judge causes events at the nodes, one at a time, and collects their timestamps.
  * An event's name is random, so a node that reports receiving it must really have got a message that followed the send.
  */
+
 import type { NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
+import { required } from "../../shared/errors.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { MaelstromBody } from "../../shared/program/message.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
@@ -71,7 +73,7 @@ function startJudge(ctx: NodeContext, { nodes, settledUs }: ConfigOf<typeof sett
 			yield* causeEvent(node, others.length > 0 && ctx.random.chance(0.5) ? ctx.random.pick(others) : null);
 		}
 		for (const [index, node] of nodes.entries()) {
-			const to = nodes[(index + 1) % nodes.length] ?? node;
+			const to = required(nodes[(index + 1) % nodes.length], "the next node");
 			const askedUs = ctx.monoUs();
 			const event = yield* causeEvent(node, to);
 			yield* ctx.sleep(reportTimeoutUs, judgeTimer);

@@ -2,7 +2,9 @@
  * The client library for jobs: `yield* jobs.run("primes", 2_000_000, patience)`. The caller names no node: any worker
  * can answer, and if it crashes, another one is asked.
  */
+
 import type { NodeContext, Task } from "../../core/node-api.ts";
+import { required } from "../../shared/errors.ts";
 import type { StoreClient } from "../store/client.ts";
 import { newMessage, pollUs, type StatusReply, statusMessage, workerServiceName } from "./contract.ts";
 import { answerReceived, jobRecorded } from "./fact-names.ts";
@@ -188,7 +190,7 @@ export class JobsClient {
 	/** Asks the workers one by one until one answers. */
 	*#status(id: string): Task<StatusReply | null> {
 		for (let tries = 0; tries < this.#workers.length; tries++) {
-			const worker = this.#workers[this.#workerIndex % this.#workers.length] as string;
+			const worker = required(this.#workers[this.#workerIndex % this.#workers.length], "a worker");
 			const result = yield* this.#ctx.call<StatusReply>(worker, statusMessage, { id }, { timeoutUs: askTimeoutUs });
 			if (result.ok && (result.body.kind === "job" || result.body.kind === "noJob")) return result.body;
 			this.#workerIndex++;
@@ -207,7 +209,7 @@ function whyNotRun(name: string, argument: number): string | null {
 }
 
 function newJob(id: string, name: string, argument: number): JobRecord {
-	const steps = Math.min(stepsMax, programs.get(name)?.steps(argument) ?? 0);
+	const steps = Math.min(stepsMax, required(programs.get(name), "the job's program").steps(argument));
 	return {
 		id,
 		program: name,

@@ -7,7 +7,7 @@
  * @source Dean and Ghemawat, MapReduce (OSDI 2004), sections 3.3 and 3.6: re-execution, backup tasks
  */
 import type { NodeContext, PlainValue, Task } from "../../core/node-api.ts";
-import { assert } from "../../shared/errors.ts";
+import { assert, required } from "../../shared/errors.ts";
 import { type Checkpoints, checkpointPath, sweepCheckpoints } from "./checkpoints.ts";
 import type { WorkerConfig } from "./config.ts";
 import { newMessage } from "./contract.ts";
@@ -120,8 +120,9 @@ export class Runner {
 	/** The checkpoint is not available. This is recorded, and its steps are computed again. */
 	*#doWithout(): Task {
 		const { ctx, table } = this.#dependencies;
+		const { done } = required(this.job.saved, "the job's checkpoint");
 		ctx.log(
-			`job ${this.job.id}: the checkpoint after step ${this.job.saved?.done ?? 0} is not available; its steps are computed again`,
+			`job ${this.job.id}: the checkpoint after step ${done} is not available; its steps are computed again`,
 			"warn",
 		);
 		const next: JobRecord = { ...this.job, saved: null };

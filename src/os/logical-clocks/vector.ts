@@ -5,13 +5,19 @@
  * @source Fidge, Timestamps in Message-Passing Systems That Preserve the Partial Ordering (1988); Mattern, Virtual Time
  * and Global States of Distributed Systems (1989)
  */
+import { required } from "../../shared/errors.ts";
+
 export type Vector = readonly number[];
 
 export type CausalOrder = "before" | "after" | "same" | "concurrent";
 
+function entryOf(vector: Vector, member: number): number {
+	return required(vector[member], "the member's vector entry");
+}
+
 /** a = b, or a is a cause of b. */
 function isAtMost(a: Vector, b: Vector): boolean {
-	return a.every((count, member) => count <= (b[member] ?? 0));
+	return a.every((count, member) => count <= entryOf(b, member));
 }
 
 /** The relation of `a` to `b`. */
@@ -39,12 +45,13 @@ export class VectorClock {
 
 	/** An own event. @returns its vector */
 	tick(): Vector {
-		this.#counts[this.#me] = (this.#counts[this.#me] ?? 0) + 1;
+		this.#counts[this.#me] = entryOf(this.#counts, this.#me) + 1;
 		return this.value;
 	}
 
 	/** This member has now seen everything that the sender had seen. */
 	merge(other: Vector): void {
-		for (const [member, count] of this.#counts.entries()) this.#counts[member] = Math.max(count, other[member] ?? 0);
+		for (const [member, count] of this.#counts.entries())
+			this.#counts[member] = Math.max(count, entryOf(other, member));
 	}
 }

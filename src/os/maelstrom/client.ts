@@ -1,7 +1,9 @@
 /**
  * One client of a Maelstrom workload. It sends one request at a time, and publishes every request and outcome as facts.
  */
+
 import type { Inspection, NodeContext, Service, Task } from "../../core/node-api.ts";
+import { required } from "../../shared/errors.ts";
 import type { MaelstromBody } from "../../shared/program/message.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import { selectServers } from "../balancer/backend.ts";
@@ -115,7 +117,7 @@ export class WorkloadClient implements Service {
 		for (const [position, request] of this.#workload.final(this.#context).entries()) {
 			// A repeated write needs a value of its own.
 			yield* this.#insist(server, "final", (attempt) =>
-				attempt === 1 ? request : (this.#workload.final(this.#context)[position] as RequestBody),
+				attempt === 1 ? request : required(this.#workload.final(this.#context)[position], "the final request"),
 			);
 		}
 	}

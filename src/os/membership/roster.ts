@@ -2,7 +2,9 @@
  * One member's opinions of all others. They are in memory, each change is published, and each suspicion has its own
  * timer. The detectors decide who is suspected.
  */
+
 import type { NodeContext, PlainValue, Timer } from "../../core/node-api.ts";
+import { required } from "../../shared/errors.ts";
 import type { Group } from "../common/group/group.ts";
 import { type Opinion, opinionChanged } from "./fact-names.ts";
 import { neverHeardOf, overrides } from "./opinions.ts";
@@ -43,7 +45,7 @@ export class Roster {
 	}
 
 	of(member: number): Opinion {
-		return this.#opinions[member] as Opinion;
+		return required(this.#opinions[member], "the opinion of a member");
 	}
 
 	/** @returns whether this is news */

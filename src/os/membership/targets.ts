@@ -4,7 +4,9 @@
  * @source SWIM (2002), section 3.1 (at random) and 4.3 (round-robin through a shuffled list, which limits the time
  * until all members have been pinged to 2n - 1 periods)
  */
+
 import type { Random } from "../../core/node-api.ts";
+import { required } from "../../shared/errors.ts";
 
 export const targetChoices = ["round-robin", "random"] as const;
 export type TargetChoice = (typeof targetChoices)[number];
@@ -29,7 +31,7 @@ export class Targets {
 		if (this.#choice === "random") return this.#random.pick(eligible);
 		for (;;) {
 			if (this.#round.length === 0) this.#round = this.#random.shuffle(this.#members);
-			const target = this.#round.pop() as number;
+			const target = required(this.#round.pop(), "the next target");
 			if (isEligible(target)) return target;
 		}
 	}

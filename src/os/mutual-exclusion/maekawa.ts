@@ -7,6 +7,7 @@
  * @source Sanders, The Information Structure of Distributed Mutual Exclusion Algorithms (TOCS 1987): a request that is
  * overtaken in an arbiter's queue must receive `failed` too, otherwise a deadlock is possible
  */
+import { required } from "../../shared/errors.ts";
 import {
 	type MutexCore,
 	type MutexMessage,
@@ -59,7 +60,7 @@ class Arbiter {
 	yielded(request: RequestId): void {
 		if (!isSame(this.#locked, request)) return;
 		this.#enqueue(request);
-		this.#lock(this.#queue.shift() as RequestId);
+		this.#lock(required(this.#queue.shift(), "the earliest request"));
 	}
 
 	released(request: RequestId): void {
@@ -129,7 +130,7 @@ export class MaekawaMutex implements MutexCore {
 	}
 
 	#toQuorum(kind: "request" | "release"): void {
-		const number = this.#own?.number ?? 0;
+		const { number } = required(this.#own, "the own request");
 		for (const arbiter of this.quorum) this.#tell(arbiter, { kind, number });
 	}
 
@@ -181,7 +182,7 @@ export class MaekawaMutex implements MutexCore {
 			this.#inquiries.delete(arbiter);
 			this.#failed.add(arbiter);
 			this.#port.consent(arbiter, "given-back");
-			this.#tell(arbiter, { kind: "yield", number: this.#own?.number ?? 0 });
+			this.#tell(arbiter, { kind: "yield", number: required(this.#own, "the own request").number });
 		}
 	}
 

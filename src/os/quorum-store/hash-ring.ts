@@ -5,6 +5,7 @@
  * @source Karger and others, Consistent Hashing and Random Trees (STOC 1997); DeCandia and others, Dynamo (SOSP 2007),
  * section 4.2 (each node has several positions) and 4.3 (the preference list contains each node once)
  */
+import { required } from "../../shared/errors.ts";
 import { textHash } from "../common/hash.ts";
 
 interface RingPoint {
@@ -32,7 +33,7 @@ export class HashRing {
 		const first = found < 0 ? 0 : found;
 		const nodes: string[] = [];
 		for (let step = 0; step < this.#places.length && nodes.length < this.#nodes; step++) {
-			const { node } = this.#places[(first + step) % this.#places.length] as RingPoint;
+			const { node } = required(this.#places[(first + step) % this.#places.length], "a point on the ring");
 			if (!nodes.includes(node)) nodes.push(node);
 		}
 		return nodes;

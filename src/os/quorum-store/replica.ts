@@ -2,7 +2,9 @@
  * The data of one node: versions of its own keys, and hints, which are versions for nodes that did not answer.
  * Everything is on the drive before the node confirms it.
  */
+
 import type { NodeContext, PlainValue, Task } from "../../core/node-api.ts";
+import { required } from "../../shared/errors.ts";
 import { textHash } from "../common/hash.ts";
 import { Journal } from "../common/journal/journal.ts";
 import type { QuorumConfig } from "./config.ts";
@@ -129,7 +131,8 @@ export class Replica {
 	}
 
 	#stateDropped(key: string, { version, items }: Loss, after: readonly Version[]): void {
-		this.#ctx.fact(itemsDropped, { key: `${key} ${version.by}`, of: key, items, winner: after[0]?.by ?? "" });
+		const winner = required(after[0], "the version that replaced another").by;
+		this.#ctx.fact(itemsDropped, { key: `${key} ${version.by}`, of: key, items, winner });
 	}
 }
 

@@ -6,7 +6,9 @@
  * part. The first answer counts ("hedged requests").
  * @source Dean and Barroso, The Tail at Scale (CACM 56:2, 2013)
  */
+
 import type { NodeContext, Service, Span, Task } from "../../core/node-api.ts";
+import { required } from "../../shared/errors.ts";
 import { selectServers } from "../balancer/backend.ts";
 import type { SearchConfig } from "./config.ts";
 import { Durations } from "./durations.ts";
@@ -76,7 +78,7 @@ export class SearchFront implements Service {
 		const { timeoutUs, slowFromUs } = this.#config;
 		const sentUs = ctx.monoUs();
 		const answer = yield* ctx.call<number>(
-			this.#servers[server] as string,
+			required(this.#servers[server], "the server of a part"),
 			partMessage,
 			{ query: query.number, part },
 			{ timeoutUs },
@@ -102,7 +104,7 @@ export class SearchFront implements Service {
 		const isSlow = durationUs > slowFromUs;
 		total.queries++;
 		if (isSlow) total.slow++;
-		const late = query.late.map((part) => servers[part] as string);
+		const late = query.late.map((part) => required(servers[part], "the server of a part"));
 		this.#ctx.fact(queryAnswered, {
 			query: query.number,
 			pages: query.pages,

@@ -1,4 +1,5 @@
 /** A query that some servers have not answered yet. The first answer for each part counts. Pure. */
+import { required } from "../../shared/errors.ts";
 
 export class OpenQuery {
 	readonly number: number;
@@ -28,7 +29,7 @@ export class OpenQuery {
 	}
 
 	ask(part: number): void {
-		this.#tries[part] = (this.#tries[part] ?? 0) + 1;
+		this.#tries[part] = required(this.#tries[part], "the part's request count") + 1;
 	}
 
 	answer(part: number, { pages, isLate }: { readonly pages: number; readonly isLate: boolean }): void {
@@ -39,7 +40,7 @@ export class OpenQuery {
 
 	/** A request for this part has no answer. */
 	fail(part: number): void {
-		this.#tries[part] = (this.#tries[part] ?? 0) - 1;
+		this.#tries[part] = required(this.#tries[part], "the part's request count") - 1;
 		if (this.#open.has(part) && this.#tries[part] === 0) this.isFailed = true;
 	}
 }
