@@ -34,16 +34,16 @@ const heldBackMeasure = "broadcast.heldBack";
 const startUs = 10_000;
 const textMax = 1_000;
 const answerPrefix = "re: ";
-const shownMax = 20;
+const recentTextsMax = 20;
 
-class Talker {
+class BroadcastMember {
 	readonly #ctx: NodeContext;
 	readonly #config: BroadcastConfig;
 	readonly #group: Group;
 	readonly #queue: DeliveryQueue;
 	#sent = 0;
 	/** The last that were delivered, oldest first. */
-	readonly #read: string[] = [];
+	readonly #recentTexts: string[] = [];
 
 	constructor(ctx: NodeContext, config: BroadcastConfig) {
 		this.#ctx = ctx;
@@ -52,7 +52,7 @@ class Talker {
 		this.#queue = new DeliveryQueue({ me: this.#group.me, members: this.#group.names.length, order: config.order });
 	}
 
-	*live(): Task {
+	*run(): Task {
 		const ctx = this.#ctx;
 		if (!this.#isMember) {
 			ctx.log("lost its vector clock in a crash and cannot rejoin the group", "warn");
@@ -76,7 +76,7 @@ class Talker {
 		const { me, names } = this.#group;
 		const number = numberOf(broadcast);
 		this.#ctx.fact(messagePosted, { key: keyOf(me, number), members: names.length, sender: me, number, vector, text });
-		this.#note(text);
+		this.#recordDelivery(text);
 		for (const [member, name] of names.entries()) {
 			if (member === me) continue;
 			this.#sent++;
@@ -96,14 +96,14 @@ class Talker {
 		const { sender } = broadcast;
 		const number = numberOf(broadcast);
 		this.#ctx.fact(messageDelivered, { key: keyOf(sender, number), sender, number });
-		this.#note(broadcast.text);
+		this.#recordDelivery(broadcast.text);
 		const isQuestion = !broadcast.text.startsWith(answerPrefix);
 		if (isQuestion && this.#ctx.random.chance(this.#config.answerRatio)) this.#post(`${answerPrefix}${broadcast.text}`);
 	}
 
-	#note(text: string): void {
-		this.#read.push(text);
-		if (this.#read.length > shownMax) this.#read.shift();
+	#recordDelivery(text: string): void {
+		this.#recentTexts.push(text);
+		if (this.#recentTexts.length > recentTextsMax) this.#recentTexts.shift();
 	}
 
 	ask(line: string): string {
@@ -124,7 +124,7 @@ class Talker {
 			posted: required(this.#queue.vector[me], "the member's own vector entry"),
 			messagesSent: this.#sent,
 			messagesExpected: `N-1 = ${messagesPerBroadcast(names.length)} per post`,
-			read: this.#read,
+			read: this.#recentTexts,
 		};
 	}
 }
@@ -161,12 +161,12 @@ export const broadcastDefinition: ServiceDefinition = {
 	settings: broadcastSettings,
 	configure: readBroadcastConfig,
 	start(ctx, config: BroadcastConfig): Service {
-		const talker = new Talker(ctx, config);
+		const member = new BroadcastMember(ctx, config);
 		return {
-			boot: () => talker.live(),
-			on: { [message]: (received: Message) => talker.receive(received) },
-			ask: (line) => talker.ask(line),
-			inspect: () => talker.inspect(),
+			boot: () => member.run(),
+			on: { [message]: (received: Message) => member.receive(received) },
+			ask: (line) => member.ask(line),
+			inspect: () => member.inspect(),
 		};
 	},
 };

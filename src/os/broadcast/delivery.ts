@@ -29,7 +29,7 @@ export class DeliveryQueue {
 	readonly #order: DeliveryOrder;
 	/** Number of delivered messages of each member, or the highest number if the order does not matter. */
 	readonly #delivered: number[];
-	#waiting: Broadcast[] = [];
+	#holdBackQueue: Broadcast[] = [];
 
 	constructor({
 		me,
@@ -42,7 +42,7 @@ export class DeliveryQueue {
 	}
 
 	get heldBack(): number {
-		return this.#waiting.length;
+		return this.#holdBackQueue.length;
 	}
 
 	get vector(): readonly number[] {
@@ -58,23 +58,23 @@ export class DeliveryQueue {
 	/** @returns what can be delivered now, in order */
 	receive(message: Broadcast): readonly Broadcast[] {
 		if (this.#order === "plain") {
-			this.#note(message);
+			this.#markDelivered(message);
 			return [message];
 		}
-		const isKnown =
-			numberOf(message) <= this.#count(message.sender) || this.#waiting.some((other) => isSame(other, message));
-		if (isKnown || this.#waiting.length >= heldBackMax) return [];
-		this.#waiting.push(message);
+		const isDuplicate =
+			numberOf(message) <= this.#count(message.sender) || this.#holdBackQueue.some((other) => isSame(other, message));
+		if (isDuplicate || this.#holdBackQueue.length >= heldBackMax) return [];
+		this.#holdBackQueue.push(message);
 		const ready: Broadcast[] = [];
 		for (let next = this.#takeReady(); next !== undefined; next = this.#takeReady()) ready.push(next);
 		return ready;
 	}
 
 	#takeReady(): Broadcast | undefined {
-		const index = this.#waiting.findIndex((message) => this.#isReady(message));
+		const index = this.#holdBackQueue.findIndex((message) => this.#isReady(message));
 		if (index < 0) return undefined;
-		const message = required(this.#waiting.splice(index, 1)[0], "the deliverable message");
-		this.#note(message);
+		const message = required(this.#holdBackQueue.splice(index, 1)[0], "the deliverable message");
+		this.#markDelivered(message);
 		return message;
 	}
 
@@ -84,7 +84,7 @@ export class DeliveryQueue {
 		return this.#order === "fifo" || vector.every((count, member) => member === sender || count <= this.#count(member));
 	}
 
-	#note(message: Broadcast): void {
+	#markDelivered(message: Broadcast): void {
 		const { sender } = message;
 		this.#delivered[sender] = Math.max(this.#count(sender), numberOf(message));
 	}

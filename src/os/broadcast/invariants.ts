@@ -43,11 +43,11 @@ class Delivered {
 	}
 
 	/** The first of these causes that was not delivered here. */
-	missing(past: ReadonlyMap<number, number>, besides: MessageId): MessageId | undefined {
+	missing(past: ReadonlyMap<number, number>, except: MessageId): MessageId | undefined {
 		for (const [sender, highest] of past) {
 			for (let number = (this.#upTo.get(sender) ?? 0) + 1; number <= highest; number++) {
 				const message = { sender, number };
-				if (!this.has(message) && idOf(message) !== idOf(besides)) return message;
+				if (!this.has(message) && idOf(message) !== idOf(except)) return message;
 			}
 		}
 		return undefined;
@@ -97,18 +97,18 @@ class AllDelivered implements InvariantFold {
 	readonly #delivered = new Map<string, Delivered>();
 
 	onFact(fact: Fact): string | null {
-		if (isFact(fact, messagePosted)) this.#note(fact.value, fact.value.members - 1);
+		if (isFact(fact, messagePosted)) this.#setMissing(fact.value, fact.value.members - 1);
 		if (!isFact(fact, messageDelivered)) return null;
 		const { node, value: message } = fact;
 		const delivered = this.#delivered.get(node) ?? new Delivered();
 		this.#delivered.set(node, delivered);
 		if (delivered.has(message)) return `${node} delivered ${nameOf(message)} twice`;
 		delivered.add(message);
-		this.#note(message, (this.#missing.get(idOf(message)) ?? 0) - 1);
+		this.#setMissing(message, (this.#missing.get(idOf(message)) ?? 0) - 1);
 		return null;
 	}
 
-	#note(message: MessageId, missing: number): void {
+	#setMissing(message: MessageId, missing: number): void {
 		if (missing === 0) this.#missing.delete(idOf(message));
 		else this.#missing.set(idOf(message), missing);
 	}

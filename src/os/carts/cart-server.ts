@@ -91,12 +91,12 @@ function configure(given: PlainValue): CartServerConfig {
 
 const healthWorkUs = 50;
 const retryAfterUs = 200_000;
-const look: Change = (items) => items;
+const noChange: Change = (items) => items;
 
 function changeFor(method: string, item: string): Change | undefined {
 	switch (method) {
 		case "GET":
-			return look;
+			return noChange;
 		case "PUT":
 			return (items) => withItem(items, item);
 		case "DELETE":
@@ -111,7 +111,7 @@ class CartServer {
 	readonly #config: CartServerConfig;
 	readonly #storage: CartStorage;
 	readonly #cores: number;
-	#working = 0;
+	#inFlight = 0;
 	#tally = { served: 0, refused: 0, unavailable: 0 };
 
 	constructor(ctx: NodeContext, config: CartServerConfig) {
@@ -128,16 +128,16 @@ class CartServer {
 	*serve(message: Message<HttpRequest>): Task {
 		// The transport discards duplicates (RFC 9293 3.4).
 		if (message.copy > 0) return;
-		if (this.#working >= this.#config.requestsMax) {
+		if (this.#inFlight >= this.#config.requestsMax) {
 			this.#tally.refused++;
 			return this.#ctx.reply(message, { status: 503, retryAfterUs } satisfies HttpResponse);
 		}
-		this.#working++;
+		this.#inFlight++;
 		const startedUs = this.#ctx.monoUs();
 		yield* this.#ctx.compute(this.#config.workUs);
 		const cpuUs = this.#ctx.monoUs() - startedUs;
 		const response = yield* this.#answer(message.body);
-		this.#working--;
+		this.#inFlight--;
 		this.#tally.served++;
 		this.#ctx.reply(message, { ...response, cpuUs } satisfies HttpResponse);
 	}
@@ -151,7 +151,7 @@ class CartServer {
 		const change = changeFor(method, content.item ?? "");
 		if (change === undefined) return { status: 405 };
 		const result = yield* this.#storage.change(content.cart, change);
-		if (result.ok && change !== look) this.#ctx.fact(cartKept, { key: content.cart, items: result.items });
+		if (result.ok && change !== noChange) this.#ctx.fact(cartKept, { key: content.cart, items: result.items });
 		return this.#responseFor(result);
 	}
 
@@ -171,7 +171,7 @@ class CartServer {
 	inspect(): Inspection {
 		const carts = this.#storage instanceof MemoryCarts ? this.#storage.size : 0;
 		const collisions = this.#storage instanceof DatabaseCarts ? this.#storage.collisions : 0;
-		return { keeps: this.#storage.where, cartsInMemory: carts, collisions, working: this.#working, ...this.#tally };
+		return { keeps: this.#storage.where, cartsInMemory: carts, collisions, working: this.#inFlight, ...this.#tally };
 	}
 }
 

@@ -17,11 +17,11 @@ function nothingLost(): InvariantFold {
 			if (!isFact(fact, cartAnswered)) return null;
 			const { node, atUs } = fact;
 			const { key, item, items, after, by } = fact.value;
-			const place = `${node} ${key}`;
-			const had = confirmed.get(place) ?? [];
+			const cartKey = `${node} ${key}`;
+			const confirmedItems = confirmed.get(cartKey) ?? [];
 			isAnySeenAgain ||= after > 0;
-			const lost = had.slice(0, after).filter((thing) => !items.includes(thing));
-			if (item !== null) confirmed.set(place, [...had, item]);
+			const lost = confirmedItems.slice(0, after).filter((thing) => !items.includes(thing));
+			if (item !== null) confirmed.set(cartKey, [...confirmedItems, item]);
 			if (lost.length === 0) return null;
 			return `cart ${key} lost ${lost.join(", ")}: ${by} showed ${formatCount(items.length, "item")} at ${formatDurationUs(atUs)}`;
 		},

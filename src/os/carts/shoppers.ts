@@ -25,7 +25,7 @@ const thinkTimer = "shoppers.think";
 /** An added item; ends with an error if the shop did not confirm it. */
 const addSpan = "carts.add";
 /** The check of the cart before paying. */
-const lookSpan = "carts.look";
+const checkSpan = "carts.look";
 /** Confirmed items that are missing, of all shoppers; published when all have finished. */
 const lostMeasure = "shoppers.lost";
 /** Shoppers who have paid. */
@@ -136,7 +136,7 @@ function configure(given: PlainValue, lab?: LabContext): ShoppersConfig {
 	return config;
 }
 
-interface Wanted {
+interface PlannedItem {
 	readonly item: string;
 	/** Pause after the previous item of the same tab. */
 	readonly pauseUs: number;
@@ -162,8 +162,8 @@ class Shopper {
 		span.finish(this.#publishAnswer(item, after, yield* this.#client.add(item)), { cart: this.#cart, item });
 	}
 
-	*look(): Task {
-		const span = this.#ctx.startSpan(lookSpan);
+	*checkCart(): Task {
+		const span = this.#ctx.startSpan(checkSpan);
 		const after = this.#confirmed.length;
 		span.finish(this.#publishAnswer(null, after, yield* this.#client.show()), { cart: this.#cart });
 	}
@@ -199,25 +199,25 @@ class Shoppers {
 		for (const shopper of this.#shoppers) {
 			const startUs = random.below(arriveUs + 1);
 			const list = random.shuffle(catalogue).slice(0, things);
-			const wanted = list.map((item): Wanted => ({ item, pauseUs: 1 + random.exponential(thinkUs) }));
+			const planned = list.map((item): PlannedItem => ({ item, pauseUs: 1 + random.exponential(thinkUs) }));
 			const share = Math.ceil(things / tabs);
-			const lists = Array.from({ length: tabs }, (_, tab) => wanted.slice(tab * share, (tab + 1) * share));
+			const lists = Array.from({ length: tabs }, (_, tab) => planned.slice(tab * share, (tab + 1) * share));
 			this.#ctx.after(1 + startUs, startTimer, () => this.#shop(shopper, lists));
 		}
 	}
 
-	*#shop(shopper: Shopper, lists: readonly (readonly Wanted[])[]): Task {
-		const tabs = lists.map((wanted) => ({ wanted, done: this.#ctx.signal<null>() }));
-		for (const { wanted, done } of tabs) this.#ctx.spawn(this.#tab(shopper, wanted, done));
+	*#shop(shopper: Shopper, lists: readonly (readonly PlannedItem[])[]): Task {
+		const tabs = lists.map((planned) => ({ planned, done: this.#ctx.signal<null>() }));
+		for (const { planned, done } of tabs) this.#ctx.spawn(this.#tab(shopper, planned, done));
 		for (const { done } of tabs) yield* done.wait();
-		yield* shopper.look();
+		yield* shopper.checkCart();
 		this.#paid++;
 		this.#ctx.measure(paidMeasure, this.#paid);
 		if (this.#paid === this.#shoppers.length) this.#ctx.measure(lostMeasure, this.#lost);
 	}
 
-	*#tab(shopper: Shopper, wanted: readonly Wanted[], done: Signal<null>): Task {
-		for (const { item, pauseUs } of wanted) {
+	*#tab(shopper: Shopper, planned: readonly PlannedItem[], done: Signal<null>): Task {
+		for (const { item, pauseUs } of planned) {
 			yield* this.#ctx.sleep(pauseUs, thinkTimer);
 			yield* shopper.add(item);
 		}
@@ -242,7 +242,7 @@ export const shoppersDefinition: ServiceDefinition = {
 		startTimer,
 		thinkTimer,
 		addSpan,
-		lookSpan,
+		checkSpan,
 		lostMeasure,
 		paidMeasure,
 		cartAnswered,

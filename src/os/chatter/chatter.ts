@@ -112,8 +112,8 @@ function start(ctx: NodeContext, config: ChatterConfig): Service {
 				signal.fire(acts);
 			})(),
 		);
-		const told = yield* signal.wait();
-		ctx.log(`resumed after action ${told}, now ${acts}`, "debug");
+		const actsAtWakeUp = yield* signal.wait();
+		ctx.log(`resumed after action ${actsAtWakeUp}, now ${acts}`, "debug");
 	}
 
 	function* act(): Task {
@@ -135,7 +135,7 @@ function start(ctx: NodeContext, config: ChatterConfig): Service {
 		if (random.chance(0.7)) alarm.cancel();
 	}
 
-	function* live(): Task {
+	function* run(): Task {
 		const drive = ctx.drives[0];
 		if (drive !== undefined) {
 			const diary = yield* drive.records("diary");
@@ -148,7 +148,7 @@ function start(ctx: NodeContext, config: ChatterConfig): Service {
 	}
 
 	return {
-		boot: live,
+		boot: run,
 		on: {
 			"chatter.tell": onMessage,
 			"chatter.self": onMessage,

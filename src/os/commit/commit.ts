@@ -81,14 +81,14 @@ class CommitMember {
 		this.#participant = isCoordinator ? null : new Participant(ctx, config, this.#log, this.#group.names, this.#paxos);
 	}
 
-	*live(): Task {
+	*run(): Task {
 		yield* this.#log.load();
 		if (this.#paxos !== null) yield* this.#paxos.load();
-		if (this.#coordinator !== null) yield* this.#coordinator.findFirst();
-		if (this.#participant !== null) this.#ctx.spawn(this.#participant.findFirst());
+		if (this.#coordinator !== null) yield* this.#coordinator.findFirstTransaction();
+		if (this.#participant !== null) this.#ctx.spawn(this.#participant.findFirstTransaction());
 		this.#isReady = true;
-		this.#participant?.live();
-		if (this.#coordinator !== null) yield* this.#coordinator.live();
+		this.#participant?.recover();
+		if (this.#coordinator !== null) yield* this.#coordinator.run();
 	}
 
 	receive(name: string, message: Message): Handled {
@@ -98,10 +98,10 @@ class CommitMember {
 			return isDecision(message.body)
 				? participant?.decide(message as Message as Message<readonly [number, Outcome]>)
 				: undefined;
-		if (name === voteMessage) return this.#paxos?.voted(message);
-		if (name === ballotMessage) return this.#paxos?.asked(message);
-		if (name === proposeMessage) return this.#paxos?.proposed(message);
-		if (name === acceptedMessage) return this.#paxos?.told(message);
+		if (name === voteMessage) return this.#paxos?.onVote(message);
+		if (name === ballotMessage) return this.#paxos?.onBallot(message);
+		if (name === proposeMessage) return this.#paxos?.onPropose(message);
+		if (name === acceptedMessage) return this.#paxos?.onAccepted(message);
 		if (name === latestMessage)
 			return this.#coordinator === null ? undefined : this.#ctx.reply(message, this.#coordinator.latest);
 		if (!Number.isSafeInteger(message.body)) return undefined;
@@ -189,7 +189,7 @@ export const commitDefinition: ServiceDefinition = {
 	start(ctx, config: CommitConfig): Service {
 		const member = new CommitMember(ctx, config);
 		return {
-			boot: () => member.live(),
+			boot: () => member.run(),
 			on: Object.fromEntries(messageNames.map((name) => [name, (message: Message) => member.receive(name, message)])),
 			inspect: () => member.inspect(),
 		};

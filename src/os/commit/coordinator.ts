@@ -59,7 +59,7 @@ export class Coordinator {
 	 * After its disk was wiped, a coordinator does not know which numbers it has used. So each disk has its own range of
 	 * numbers.
 	 */
-	*findFirst(): Task {
+	*findFirstTransaction(): Task {
 		const generation = this.#ctx.drives[0]?.generation ?? 1;
 		// biome-ignore lint/correctness/useYield: the coordinator asks no other node
 		const ask = function* (): Task<number> {
@@ -73,18 +73,18 @@ export class Coordinator {
 		return Math.max(this.#log.latest, this.#log.forgotten.upTo);
 	}
 
-	*live(): Task {
+	*run(): Task {
 		for (const transaction of this.#log.in("prepared", "precommitted")) this.#ctx.spawn(this.#recover(transaction));
 		for (const transaction of this.#log.in("commit", "abort"))
 			this.#ctx.spawn(this.#sendOutcome(transaction, this.#log.stateOf(transaction) as Outcome));
 		const last = this.#log.forgotten.upTo + this.#config.transactions;
 		for (let transaction = this.latest + 1; transaction <= last; transaction++) {
 			yield* this.#ctx.sleep(this.#config.periodUs, periodTimer);
-			this.#ctx.spawn(this.#run(transaction));
+			this.#ctx.spawn(this.#runTransaction(transaction));
 		}
 	}
 
-	*#run(transaction: number): Task {
+	*#runTransaction(transaction: number): Task {
 		const span = this.#ctx.startSpan(transactionSpan);
 		this.tally.begun++;
 		this.#voting.add(transaction);
@@ -97,7 +97,7 @@ export class Coordinator {
 		this.#decide(transaction, outcome);
 		const tries = yield* this.#sendOutcome(transaction, outcome);
 		this.#ctx.measure(messagesMeasure, messages + 2 * tries);
-		this.#stateDone(transaction, messages + 2 * tries);
+		this.#publishDone(transaction, messages + 2 * tries);
 		span.finish(outcome === "commit" ? "ok" : "error", { transaction, outcome });
 	}
 
@@ -140,7 +140,7 @@ export class Coordinator {
 		this.#ctx.fact(transactionDecided, { key: String(transaction), transaction, outcome });
 	}
 
-	#stateDone(transaction: number, messages: number): void {
+	#publishDone(transaction: number, messages: number): void {
 		const { protocol, faults } = this.#config;
 		const expected = messagesPerTransaction(protocol, this.#participants.length, faults);
 		this.#ctx.fact(transactionDone, { key: String(transaction), transaction, messages, expected });
@@ -167,21 +167,21 @@ export class Coordinator {
 	/** For transactions that were started before the crash and not decided. */
 	*#recover(transaction: number): Task {
 		this.#voting.add(transaction);
-		const outcome = yield* this.#recovered(transaction);
+		const outcome = yield* this.#recoveredOutcome(transaction);
 		this.#decide(transaction, outcome);
 		yield* this.#sendOutcome(transaction, outcome);
 	}
 
-	*#recovered(transaction: number): Task<Outcome> {
+	*#recoveredOutcome(transaction: number): Task<Outcome> {
 		if (this.#paxos !== null) return yield* this.#paxos.outcome(transaction);
-		return this.#config.protocol === "two-phase" ? "abort" : yield* this.#learn(transaction);
+		return this.#config.protocol === "two-phase" ? "abort" : yield* this.#pollParticipants(transaction);
 	}
 
 	/**
 	 * What the participants have decided, or what follows from their states. All must answer, because a missing one may
 	 * know more.
 	 */
-	*#learn(transaction: number): Task<Outcome> {
+	*#pollParticipants(transaction: number): Task<Outcome> {
 		for (;;) {
 			const answers = yield* this.#requestAll<ParticipantState>(stateMessage, transaction);
 			const states = answers.flatMap((answer) => (answer.ok ? [answer.body] : []));

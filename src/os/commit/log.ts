@@ -29,10 +29,10 @@ export class CommitLog {
 	#read(record: PlainValue): void {
 		if (!Array.isArray(record)) return;
 		const [transaction, state] = record as unknown as readonly [number, ParticipantState];
-		if (Number.isSafeInteger(transaction) && states.includes(state)) this.#note(transaction, state);
+		if (Number.isSafeInteger(transaction) && states.includes(state)) this.#advance(transaction, state);
 	}
 
-	#note(transaction: number, state: ParticipantState): void {
+	#advance(transaction: number, state: ParticipantState): void {
 		this.#states.set(transaction, laterState(this.stateOf(transaction), state));
 	}
 
@@ -52,7 +52,7 @@ export class CommitLog {
 	}
 
 	write(transaction: number, state: ParticipantState): void {
-		this.#note(transaction, state);
+		this.#advance(transaction, state);
 		this.#journal.append([transaction, state]);
 	}
 

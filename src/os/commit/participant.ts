@@ -29,7 +29,7 @@ export class Participant {
 	readonly #config: CommitConfig;
 	readonly #log: CommitLog;
 	readonly #coordinator: string;
-	readonly #fellows: readonly string[];
+	readonly #otherParticipants: readonly string[];
 	/** Null if another protocol is used. */
 	readonly #paxos: PaxosCommit | null;
 	readonly #doubts = new Map<number, Doubt>();
@@ -48,7 +48,7 @@ export class Participant {
 		this.#paxos = paxos;
 		const [coordinator, ...participants] = names;
 		this.#coordinator = required(coordinator, "the coordinator");
-		this.#fellows = participants.filter((name) => name !== ctx.self.name);
+		this.#otherParticipants = participants.filter((name) => name !== ctx.self.name);
 	}
 
 	get inDoubt(): readonly number[] {
@@ -56,7 +56,7 @@ export class Participant {
 	}
 
 	/** After its disk was wiped, it takes part only in new transactions. The coordinator tells it their first number. */
-	findFirst(): Task {
+	findFirstTransaction(): Task {
 		const { timeoutUs } = this.#config;
 		const ctx = this.#ctx;
 		const coordinator = this.#coordinator;
@@ -68,10 +68,11 @@ export class Participant {
 	}
 
 	/** Continues from the log. It publishes its decisions again, because it may have crashed before the first time. */
-	live(): void {
+	recover(): void {
 		for (const transaction of this.#log.in("commit", "abort"))
-			this.#stateDecision(transaction, this.#log.stateOf(transaction) as Outcome);
-		for (const transaction of this.#log.in("prepared", "precommitted")) this.#doubt(transaction, { wasDown: true });
+			this.#publishDecision(transaction, this.#log.stateOf(transaction) as Outcome);
+		for (const transaction of this.#log.in("prepared", "precommitted"))
+			this.#enterDoubt(transaction, { wasDown: true });
 	}
 
 	prepare(message: Message<number>): void {
@@ -87,15 +88,15 @@ export class Participant {
 		this.tally[yes ? "votedYes" : "votedNo"]++;
 		// Deliberate error: a message that is sent before the write does not wait for the disk.
 		const isHasty = yes && this.#config.mistake === "unsynced-vote";
-		if (isHasty) this.#giveVote(message, yes);
+		if (isHasty) this.#castVote(message, yes);
 		if (yes) this.#log.write(transaction, "prepared");
-		else this.#settle(transaction, "abort");
-		if (!isHasty) this.#giveVote(message, yes);
-		if (yes) this.#doubt(transaction, { wasDown: false });
+		else this.#recordOutcome(transaction, "abort");
+		if (!isHasty) this.#castVote(message, yes);
+		if (yes) this.#enterDoubt(transaction, { wasDown: false });
 	}
 
-	#giveVote(message: Message<number>, yes: boolean): void {
-		this.#stateVote(message.body, yes);
+	#castVote(message: Message<number>, yes: boolean): void {
+		this.#publishVote(message.body, yes);
 		this.#sendVote(message, yes);
 	}
 
@@ -105,7 +106,7 @@ export class Participant {
 		else this.#paxos.vote(message.body, yes ? "prepared" : "aborted");
 	}
 
-	#stateVote(transaction: number, yes: boolean): void {
+	#publishVote(transaction: number, yes: boolean): void {
 		this.#ctx.fact(transactionVoted, { key: String(transaction), transaction, yes });
 	}
 
@@ -122,18 +123,18 @@ export class Participant {
 		const [transaction, outcome] = message.body;
 		const known = this.#log.stateOf(transaction);
 		// Without a record, its yes vote was lost because it was not on disk.
-		if (known === "none") this.#settle(transaction, "abort");
-		else if (!isDecided(known)) this.#settle(transaction, outcome);
+		if (known === "none") this.#recordOutcome(transaction, "abort");
+		else if (!isDecided(known)) this.#recordOutcome(transaction, outcome);
 		else if (known !== outcome)
 			this.#ctx.log(`transaction ${transaction}: own state is ${known}, the decision is ${outcome}`, "error");
 		this.#ctx.reply(message, null);
 	}
 
-	#settle(transaction: number, outcome: Outcome): void {
+	#recordOutcome(transaction: number, outcome: Outcome): void {
 		if (isDecided(this.#log.stateOf(transaction))) return;
 		this.#log.write(transaction, outcome);
 		this.tally[outcome === "commit" ? "committed" : "aborted"]++;
-		this.#stateDecision(transaction, outcome);
+		this.#publishDecision(transaction, outcome);
 		const doubt = this.#doubts.get(transaction);
 		if (doubt === undefined) return;
 		this.#doubts.delete(transaction);
@@ -141,13 +142,13 @@ export class Participant {
 		this.#ctx.measure(inDoubtMeasure, this.#ctx.monoUs() - doubt.sinceUs);
 	}
 
-	#stateDecision(transaction: number, outcome: Outcome): void {
+	#publishDecision(transaction: number, outcome: Outcome): void {
 		this.#ctx.fact(transactionDecided, { key: String(transaction), transaction, outcome });
 	}
 
 	// --- in doubt
 
-	#doubt(transaction: number, { wasDown }: { readonly wasDown: boolean }): void {
+	#enterDoubt(transaction: number, { wasDown }: { readonly wasDown: boolean }): void {
 		this.#doubts.set(transaction, { span: this.#ctx.startSpan(inDoubtSpan), sinceUs: this.#ctx.monoUs() });
 		this.#ctx.spawn(this.#resolve(transaction, wasDown));
 	}
@@ -161,7 +162,7 @@ export class Participant {
 			const askState = (name: string) =>
 				this.#ctx.call<ParticipantState>(name, stateMessage, transaction, { timeoutUs });
 			const coordinatorCall = askState(this.#coordinator);
-			const participantCalls = this.#fellows.map(askState);
+			const participantCalls = this.#otherParticipants.map(askState);
 			const coordinatorReply = yield* coordinatorCall;
 			const states: ParticipantState[] = [];
 			for (const call of participantCalls) {
@@ -170,19 +171,19 @@ export class Participant {
 			}
 			if (!this.#doubts.has(transaction)) return;
 			const known = this.#conclude({
-				told: coordinatorReply.ok ? coordinatorReply.body : null,
+				coordinatorState: coordinatorReply.ok ? coordinatorReply.body : null,
 				states: [...states, this.#log.stateOf(transaction)],
 				wasDown,
 			});
-			const outcome = known ?? (yield* this.#findOut(transaction));
+			const outcome = known ?? (yield* this.#leadBallot(transaction));
 			if (outcome === null) continue;
-			this.#settle(transaction, outcome);
+			this.#recordOutcome(transaction, outcome);
 			return;
 		}
 	}
 
 	/** With Paxos, a participant in doubt leads a ballot and so does not wait for other nodes. */
-	*#findOut(transaction: number): Task<Outcome | null> {
+	*#leadBallot(transaction: number): Task<Outcome | null> {
 		if (this.#paxos === null) return null;
 		yield* this.#paxos.pause();
 		return this.#doubts.has(transaction) ? yield* this.#paxos.lead(transaction) : null;
@@ -193,16 +194,16 @@ export class Participant {
 	 * not know what it missed, so it waits for one that has decided.
 	 */
 	#conclude({
-		told,
+		coordinatorState,
 		states,
 		wasDown,
 	}: {
-		readonly told: ParticipantState | null;
+		readonly coordinatorState: ParticipantState | null;
 		readonly states: readonly ParticipantState[];
 		readonly wasDown: boolean;
 	}): Outcome | null {
-		if (told !== null && isDecided(told)) return told;
-		if (told !== null || wasDown) return states.find(isDecided) ?? null;
+		if (coordinatorState !== null && isDecided(coordinatorState)) return coordinatorState;
+		if (coordinatorState !== null || wasDown) return states.find(isDecided) ?? null;
 		return terminate(this.#config.protocol, states);
 	}
 
@@ -211,7 +212,7 @@ export class Participant {
 	 * later.
 	 */
 	answerState(message: Message<number>): void {
-		if (this.#log.stateOf(message.body) === "none") this.#settle(message.body, "abort");
+		if (this.#log.stateOf(message.body) === "none") this.#recordOutcome(message.body, "abort");
 		this.#ctx.reply(message, this.#log.stateOf(message.body));
 	}
 }

@@ -68,7 +68,7 @@ export class PaxosCommit {
 	 */
 	readonly #forgotten: Forgotten;
 	/** Number of messages of ballot 0 of a transaction, as far as this member knows. */
-	readonly #seen = new Map<number, number>();
+	readonly #messageCounts = new Map<number, number>();
 
 	/** @throws Error if there are too few participants for this number of faults */
 	constructor(ctx: NodeContext, config: CommitConfig, names: readonly string[], forgotten: Forgotten) {
@@ -123,12 +123,12 @@ export class PaxosCommit {
 		return isNumber(transaction) && transaction > this.#forgotten.upTo;
 	}
 
-	voted(message: Message): void {
-		const [transaction, isPrepared] = pairOf(message.body);
+	onVote(message: Message): void {
+		const [transaction, isPrepared] = itemsOf(message.body);
 		const participant = this.#participants.indexOf(message.from);
 		if (!this.#takesPart(transaction) || typeof isPrepared !== "boolean" || participant < 0) return;
-		const votesSeen = (this.#seen.get(transaction) ?? 0) + 1;
-		this.#seen.set(transaction, votesSeen);
+		const votesSeen = (this.#messageCounts.get(transaction) ?? 0) + 1;
+		this.#messageCounts.set(transaction, votesSeen);
 		const state = this.#stateOf(transaction);
 		const own: Accepted = { participant, ballot: 0, value: isPrepared ? "prepared" : "aborted" };
 		if (!state.accept(own)) return;
@@ -144,8 +144,8 @@ export class PaxosCommit {
 		this.#ctx.send(this.#coordinator, acceptedMessage, [transaction, encodeAccepted(report), votesSeen]);
 	}
 
-	asked(message: Message): void {
-		const [transaction, ballot] = pairOf(message.body);
+	onBallot(message: Message): void {
+		const [transaction, ballot] = itemsOf(message.body);
 		if (!this.#takesPart(transaction) || !isNumber(ballot)) return;
 		const state = this.#stateOf(transaction);
 		const isPromised = state.promise(ballot);
@@ -153,8 +153,8 @@ export class PaxosCommit {
 		this.#ctx.reply(message, [isPromised, state.promised, encodeAccepted(state.accepted)]);
 	}
 
-	proposed(message: Message): void {
-		const [transaction, proposals] = pairOf(message.body);
+	onPropose(message: Message): void {
+		const [transaction, proposals] = itemsOf(message.body);
 		const accepted = decodeAccepted(proposals, this.#participants.length);
 		if (!this.#takesPart(transaction) || accepted.length < this.#participants.length) return;
 		const state = this.#stateOf(transaction);
@@ -170,13 +170,13 @@ export class PaxosCommit {
 		this.#tallies.set(transaction, { reports: new Map(), decided: this.#ctx.signal() });
 	}
 
-	told(message: Message): void {
-		const [transaction, accepted, votesSeen] = pairOf(message.body);
+	onAccepted(message: Message): void {
+		const [transaction, accepted, votesSeen] = itemsOf(message.body);
 		const tally = isNumber(transaction) ? this.#tallies.get(transaction) : undefined;
 		if (tally === undefined || !this.#acceptors.includes(message.from)) return;
-		this.#seen.set(
+		this.#messageCounts.set(
 			transaction as number,
-			(this.#seen.get(transaction as number) ?? 0) + 1 + (isNumber(votesSeen) ? votesSeen : 0),
+			(this.#messageCounts.get(transaction as number) ?? 0) + 1 + (isNumber(votesSeen) ? votesSeen : 0),
 		);
 		const reported = tally.reports.get(message.from) ?? [];
 		tally.reports.set(
@@ -217,8 +217,8 @@ export class PaxosCommit {
 
 	/** Number of messages of ballot 0 that are known; each call resets it. */
 	messagesOf(transaction: number): number {
-		const seen = this.#seen.get(transaction) ?? 0;
-		this.#seen.delete(transaction);
+		const seen = this.#messageCounts.get(transaction) ?? 0;
+		this.#messageCounts.delete(transaction);
 		return seen;
 	}
 
@@ -280,6 +280,6 @@ function isNumber(value: unknown): value is number {
 	return Number.isSafeInteger(value) && (value as number) >= 0;
 }
 
-function pairOf(body: PlainValue): readonly PlainValue[] {
+function itemsOf(body: PlainValue): readonly PlainValue[] {
 	return Array.isArray(body) ? (body as readonly PlainValue[]) : [];
 }

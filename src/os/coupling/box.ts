@@ -8,7 +8,7 @@ import { type BoxConfig, boxSettings, readBoxConfig } from "./config.ts";
 import { partDone, partUnanswered, workBegun, workDone } from "./fact-names.ts";
 import { couplingInvariants, names } from "./invariants.ts";
 import { boxService, spans } from "./protocol.ts";
-import { answerTo, type PartedWork, partOf, type WorkName, workNames, workOn } from "./works.ts";
+import { computePart, expectedResult, type PartedWork, partOf, type WorkName, workNames } from "./works.ts";
 
 const world = "box";
 /** CPU time before each access to the shared number. */
@@ -27,11 +27,11 @@ class Box {
 	}
 
 	*boot(): Task {
-		for (const work of workNames) yield* this.#do(work);
+		for (const work of workNames) yield* this.#compute(work);
 		this.#work = null;
 	}
 
-	*#do(work: WorkName): Task {
+	*#compute(work: WorkName): Task {
 		const ctx = this.#ctx;
 		const { threads } = this.#config;
 		this.#work = work;
@@ -53,7 +53,7 @@ class Box {
 			key,
 			world,
 			work,
-			expected: answerTo(work, this.#config),
+			expected: expectedResult(work, this.#config),
 			got: number,
 			tookUs: ctx.monoUs() - startedUs,
 			touches,
@@ -63,15 +63,16 @@ class Box {
 	*#thread(work: WorkName, thread: number, ended: { fire(value: null): void }): Task {
 		const { threads, increments, parts } = this.#config;
 		if (work === "counter") {
-			const mine = Math.floor((increments * (thread + 1)) / threads) - Math.floor((increments * thread) / threads);
-			for (let i = 0; i < mine; i++) yield* this.#add(1);
+			const ownIncrements =
+				Math.floor((increments * (thread + 1)) / threads) - Math.floor((increments * thread) / threads);
+			for (let i = 0; i < ownIncrements; i++) yield* this.#add(1);
 		} else for (let part = thread; part < parts; part += threads) yield* this.#part(work, part, thread);
 		ended.fire(null);
 	}
 
 	*#part(work: PartedWork, part: number, thread: number): Task {
 		yield* this.#ctx.compute(this.#config.partWorkUs);
-		const share = workOn(partOf(work, this.#config, part));
+		const share = computePart(partOf(work, this.#config, part));
 		this.#ctx.fact(partDone, { world, work, part, by: `${this.#ctx.self.name}, thread ${thread + 1}` });
 		yield* this.#add(share);
 	}

@@ -10,7 +10,7 @@ import { readBoxConfig, readLeadConfig } from "./config.ts";
 import { partDone, workDone } from "./fact-names.ts";
 import { leadDefinition } from "./lead.ts";
 import { workerDefinition } from "./worker.ts";
-import { answerTo, partOf, type Sizes, workOn } from "./works.ts";
+import { computePart, expectedResult, partOf, type Sizes } from "./works.ts";
 
 const registry = registryOf(boxDefinition, leadDefinition, workerDefinition);
 const sizes: Sizes = { increments: 400, items: 1_600, order: 16, parts: 16 };
@@ -65,8 +65,8 @@ function run(
 describe("the computations", () => {
 	test.each([1, 3, 16, 16_00])("have the same result in %i parts", (parts) => {
 		for (const work of ["sum", "matrix"] as const) {
-			const whole = workOn(partOf(work, { ...sizes, parts: 1 }, 0));
-			expect(answerTo(work, { ...sizes, parts })).toBe(whole);
+			const whole = computePart(partOf(work, { ...sizes, parts: 1 }, 0));
+			expect(expectedResult(work, { ...sizes, parts })).toBe(whole);
 			expect(whole).toBeGreaterThan(10_000);
 		}
 	});
@@ -79,7 +79,7 @@ describe("a node with shared memory", () => {
 				const { results, broken } = run("box", { cores, box: { threads: 4, partWork: "1ms" } }, seed);
 				expect(broken, `seed ${seed}`).toEqual([]);
 				expect(results.map(({ work, got }) => [work, got])).toEqual(
-					(["counter", "sum", "matrix"] as const).map((work) => [work, answerTo(work, sizes)]),
+					(["counter", "sum", "matrix"] as const).map((work) => [work, expectedResult(work, sizes)]),
 				);
 			}
 	});
@@ -110,7 +110,7 @@ describe("several nodes", () => {
 			const { results, broken } = run(4, { lossRatio: 0.1 }, seed);
 			expect(broken, `seed ${seed}`).toEqual([]);
 			expect(results.map(({ got }) => got)).toEqual(
-				(["counter", "sum", "matrix"] as const).map((work) => answerTo(work, sizes)),
+				(["counter", "sum", "matrix"] as const).map((work) => expectedResult(work, sizes)),
 			);
 			expect(results[0]?.touches).toBeGreaterThan(400);
 		}

@@ -15,7 +15,7 @@ export const names = {
 /** Parts that can be computed again without a fact about a missing answer, as in sessions of earlier versions. */
 const redoneMaxDefault = 2;
 
-function rightFold(): InvariantFold {
+function correctResultFold(): InvariantFold {
 	return {
 		onFact(fact: Fact): string | null {
 			if (!isFact(fact, workDone)) return null;
@@ -39,9 +39,9 @@ function finishFold(): InvariantFold {
 }
 
 /** For each request without an answer, one part can be computed again. */
-function littleFold(): InvariantFold {
+function recomputationFold(): InvariantFold {
 	const parts = new Set<string>();
-	const again = new Map<WorkName, number>();
+	const recomputed = new Map<WorkName, number>();
 	const unanswered = new Map<WorkName, number>();
 	const countIn = (counts: Map<WorkName, number>, work: WorkName): number => {
 		const count = (counts.get(work) ?? 0) + 1;
@@ -60,7 +60,7 @@ function littleFold(): InvariantFold {
 				parts.add(key);
 				return null;
 			}
-			const count = countIn(again, work);
+			const count = countIn(recomputed, work);
 			const expected = Math.max(redoneMaxDefault, unanswered.get(work) ?? 0);
 			return count > expected
 				? `${count} parts of the ${work} were computed again, expected ${expected} at most`
@@ -74,7 +74,7 @@ export const couplingInvariants: readonly Invariant[] = [
 		name: names.right,
 		shows: "Every result equals the result of a single worker.",
 		facts: [workDone],
-		start: rightFold,
+		start: correctResultFold,
 	},
 	{
 		name: names.finishes,
@@ -87,6 +87,6 @@ export const couplingInvariants: readonly Invariant[] = [
 		name: names.little,
 		shows: "After a worker crashes, only the parts that it was computing are computed again.",
 		facts: [partDone, partUnanswered],
-		start: littleFold,
+		start: recomputationFold,
 	},
 ];

@@ -28,7 +28,7 @@ import {
 	timers,
 	workerService,
 } from "./protocol.ts";
-import { answerTo, type PartedWork, partOf, type WorkName, workNames } from "./works.ts";
+import { expectedResult, type PartedWork, partOf, type WorkName, workNames } from "./works.ts";
 
 const world = "many";
 
@@ -47,7 +47,7 @@ class Lead {
 	readonly #config: LeadConfig;
 	readonly #workers: readonly string[];
 	#work: WorkName | null = null;
-	#touches = 0;
+	#messageCount = 0;
 	#counter = 0;
 	/** Increments that were made, by worker and number. */
 	#steps = new Set<string>();
@@ -64,12 +64,12 @@ class Lead {
 			const key = `${world} ${work}`;
 			this.#ctx.fact(workBegun, { key, world, work, workers: this.#workers.length });
 			this.#work = work;
-			this.#touches = 0;
+			this.#messageCount = 0;
 			const startedUs = this.#ctx.monoUs();
 			const span = this.#ctx.startSpan(spans[work]);
 			const got = yield* work === "counter" ? this.#count() : this.#distribute(work);
 			span.finish("ok");
-			const expected = answerTo(work, this.#config);
+			const expected = expectedResult(work, this.#config);
 			this.#ctx.fact(workDone, {
 				key,
 				world,
@@ -77,7 +77,7 @@ class Lead {
 				expected,
 				got,
 				tookUs: this.#ctx.monoUs() - startedUs,
-				touches: this.#touches,
+				touches: this.#messageCount,
 			});
 		}
 		this.#work = null;
@@ -98,15 +98,15 @@ class Lead {
 		};
 		send();
 		// The message can be lost, or the worker can crash, so it is repeated.
-		const again = this.#ctx.every(this.#config.patienceUs, timers.again, send);
+		const retry = this.#ctx.every(this.#config.patienceUs, timers.retry, send);
 		yield* counted.wait();
-		again.cancel();
+		retry.cancel();
 		this.#counted = null;
 		return this.#counter;
 	}
 
 	add(message: Message<AddBody>): void {
-		this.#touches++;
+		this.#messageCount++;
 		const { step, round } = message.body;
 		const name = `${message.from} ${step}`;
 		const isNew = round === this.#ctx.incarnation && !this.#steps.has(name);
@@ -128,18 +128,18 @@ class Lead {
 			done: this.#ctx.signal<null>(),
 			round: 1,
 		};
-		for (const worker of this.#workers) this.#ctx.spawn(this.#feed(worker, distribution));
+		for (const worker of this.#workers) this.#ctx.spawn(this.#dispatchTo(worker, distribution));
 		yield* distribution.done.wait();
 		return distribution.shares.reduce<number>((sum, share) => sum + required(share, "the result of a part"), 0);
 	}
 
 	/** Sends parts to one worker, one after the other, while there are unassigned ones. */
-	*#feed(worker: string, distribution: Distribution): Task {
+	*#dispatchTo(worker: string, distribution: Distribution): Task {
 		const { patienceUs, partWorkUs } = this.#config;
 		while (!distribution.done.fired) {
 			const part = distribution.waiting.shift();
 			if (part === undefined) {
-				yield* this.#ctx.sleep(Math.ceil(patienceUs / 8), timers.again);
+				yield* this.#ctx.sleep(Math.ceil(patienceUs / 8), timers.retry);
 				continue;
 			}
 			const { round } = distribution;
@@ -149,16 +149,16 @@ class Lead {
 				input: partOf(distribution.work, this.#config, part),
 				workUs: partWorkUs,
 			};
-			this.#touches += 2;
+			this.#messageCount += 2;
 			// A message can be lost without a crash. A worker that has already computed the part only repeats its answer.
 			const reply = (yield* this.#ask(worker, body)) ?? (yield* this.#ask(worker, body));
 			if (reply !== null) {
 				if (round === distribution.round) this.#addResult(distribution, part, reply.share);
 				continue;
 			}
-			this.#onSilence(distribution, part, round);
+			this.#onTimeout(distribution, part, round);
 			// Other workers can take the part first.
-			yield* this.#ctx.sleep(patienceUs, timers.again);
+			yield* this.#ctx.sleep(patienceUs, timers.retry);
 		}
 	}
 
@@ -174,7 +174,7 @@ class Lead {
 		if (distribution.shares.every((known) => known !== null)) distribution.done.fire(null);
 	}
 
-	#onSilence(distribution: Distribution, part: number, round: number): void {
+	#onTimeout(distribution: Distribution, part: number, round: number): void {
 		const { onSilence, parts } = this.#config;
 		if (onSilence === "give-again") distribution.waiting.push(part);
 		if (onSilence !== "start-over" || round !== distribution.round) return;
@@ -184,7 +184,7 @@ class Lead {
 	}
 
 	inspect(): Inspection {
-		return { work: this.#work, counter: this.#counter, messages: this.#touches, workers: this.#workers.length };
+		return { work: this.#work, counter: this.#counter, messages: this.#messageCount, workers: this.#workers.length };
 	}
 }
 
@@ -195,7 +195,7 @@ export const leadDefinition: ServiceDefinition = {
 	names: [
 		messages.part,
 		messages.count,
-		timers.again,
+		timers.retry,
 		...Object.values(spans),
 		workBegun,
 		partDone,

@@ -15,7 +15,7 @@ export const messages = {
 	add: "coupling.add",
 } as const;
 
-export const timers = { again: "coupling.again" } as const;
+export const timers = { retry: "coupling.again" } as const;
 /** One span for each computation. */
 export const spans: { readonly [work in WorkName]: string } = {
 	counter: "coupling.counter",

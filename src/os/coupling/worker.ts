@@ -22,7 +22,7 @@ import {
 	workBodies,
 	workerService,
 } from "./protocol.ts";
-import { workOn } from "./works.ts";
+import { computePart } from "./works.ts";
 
 const world = "many";
 const answersMax = 1_000;
@@ -65,17 +65,17 @@ class Worker {
 		if (known === undefined) {
 			known = this.#ctx.signal<number>();
 			this.#remember(key, known);
-			this.#ctx.spawn(this.#workOn(message.body, known));
+			this.#ctx.spawn(this.#computePart(message.body, known));
 		}
 		const reply: PartReply = { share: yield* known.wait() };
 		this.#ctx.reply(message, reply);
 	}
 
-	*#workOn({ part, input, workUs }: PartBody, answer: Signal<number>): Task {
+	*#computePart({ part, input, workUs }: PartBody, answer: Signal<number>): Task {
 		yield* this.#ctx.compute(workUs);
 		this.#ctx.fact(partDone, { world, work: input.work, part, by: this.#ctx.self.name });
 		this.#parts++;
-		answer.fire(workOn(input));
+		answer.fire(computePart(input));
 	}
 
 	#remember(key: string, answer: Signal<number>): void {

@@ -39,12 +39,12 @@ function matrixOf(order: number, seed: number): number[][] {
 }
 
 /** Start (included) and end (excluded) of a part. */
-function cut(count: number, parts: number, part: number): readonly [from: number, to: number] {
+function partRange(count: number, parts: number, part: number): readonly [from: number, to: number] {
 	return [Math.floor((count * part) / parts), Math.floor((count * (part + 1)) / parts)];
 }
 
 export function partOf(work: PartedWork, sizes: Sizes, part: number): PartInput {
-	const [from, to] = cut(work === "sum" ? sizes.items : sizes.order, sizes.parts, part);
+	const [from, to] = partRange(work === "sum" ? sizes.items : sizes.order, sizes.parts, part);
 	if (work === "sum") return { work, numbers: Array.from({ length: to - from }, (_, i) => itemAt(from + i)) };
 	return { work, firstRow: from, rows: matrixOf(sizes.order, 1).slice(from, to), by: matrixOf(sizes.order, 2) };
 }
@@ -53,7 +53,7 @@ export function partOf(work: PartedWork, sizes: Sizes, part: number): PartInput 
  * The result of a part; the results are added up. Each cell of the product is multiplied by its position, so that
  * exchanged cells change the sum.
  */
-export function workOn(input: PartInput): number {
+export function computePart(input: PartInput): number {
 	if (input.work === "sum") return input.numbers.reduce((sum, number) => sum + number, 0);
 	let share = 0;
 	for (const [index, row] of input.rows.entries()) {
@@ -69,9 +69,9 @@ export function workOn(input: PartInput): number {
 }
 
 /** The result of a single worker. */
-export function answerTo(work: WorkName, sizes: Sizes): number {
+export function expectedResult(work: WorkName, sizes: Sizes): number {
 	if (work === "counter") return sizes.increments;
-	return Array.from({ length: sizes.parts }, (_, part) => workOn(partOf(work, sizes, part))).reduce(
+	return Array.from({ length: sizes.parts }, (_, part) => computePart(partOf(work, sizes, part))).reduce(
 		(sum, share) => sum + share,
 		0,
 	);

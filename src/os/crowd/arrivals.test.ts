@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { sampleExponential } from "../../core/distributions/samplers.ts";
 import type { Random } from "../../core/node-api.ts";
 import { Philox } from "../../core/random.ts";
-import { type ArrivalModel, Arrivals, arrivalShapes, bentUs } from "./arrivals.ts";
+import { type ArrivalModel, Arrivals, arrivalShapes, warpedUs } from "./arrivals.ts";
 import { readCrowdConfig } from "./config.ts";
 
 const model: ArrivalModel = {
@@ -90,10 +90,10 @@ test("the transformation does not change the ends of periods and the order of ar
 			fc.double({ min: 1, max: 1_000, noNaN: true }),
 			fc.array(fc.nat(50_000_000), { minLength: 2 }),
 			(shape, waveDepth, burstFactor, instants) => {
-				const bent: ArrivalModel = { ...model, shape, waveDepth, burstFactor };
+				const warped: ArrivalModel = { ...model, shape, waveDepth, burstFactor };
 				for (let period = 0; period < 5; period++)
-					expect(bentUs(bent, period * 10_000_000)).toBeCloseTo(period * 10_000_000, 0);
-				const sorted = [...instants].sort((a, b) => a - b).map((atUs) => bentUs(bent, atUs));
+					expect(warpedUs(warped, period * 10_000_000)).toBeCloseTo(period * 10_000_000, 0);
+				const sorted = [...instants].sort((a, b) => a - b).map((atUs) => warpedUs(warped, atUs));
 				for (let i = 1; i < sorted.length; i++)
 					expect((sorted[i] ?? 0) - (sorted[i - 1] ?? 0)).toBeGreaterThanOrEqual(-0.01);
 			},

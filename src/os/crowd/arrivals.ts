@@ -38,7 +38,7 @@ export class Arrivals {
 	readonly #random: Random;
 	#count = 0;
 	/** Time so far at a constant rate, in nanoseconds, so that rounding does not change the rate. */
-	#evenNs = 0;
+	#uniformNs = 0;
 
 	constructor(model: ArrivalModel, random: Random) {
 		this.#model = model;
@@ -50,30 +50,30 @@ export class Arrivals {
 		const { shape, ratePerSecond } = this.#model;
 		this.#count++;
 		if (shape === "uniform") return Math.floor((this.#count * usPerSecond) / ratePerSecond);
-		this.#evenNs += this.#random.exponential(nsPerSecond / ratePerSecond);
-		return Math.floor(bentUs(this.#model, this.#evenNs / 1_000));
+		this.#uniformNs += this.#random.exponential(nsPerSecond / ratePerSecond);
+		return Math.floor(warpedUs(this.#model, this.#uniformNs / 1_000));
 	}
 }
 
 /** Converts a time at the constant mean rate to the time with the same expected number of visitors. */
-export function bentUs(model: ArrivalModel, evenUs: number): number {
+export function warpedUs(model: ArrivalModel, uniformUs: number): number {
 	switch (model.shape) {
 		case "uniform":
 		case "poisson":
-			return evenUs;
+			return uniformUs;
 		case "wave":
-			return bentByWaveUs(evenUs, model.wavePeriodUs, model.waveDepth);
+			return warpedByWaveUs(uniformUs, model.wavePeriodUs, model.waveDepth);
 		case "burst":
-			return bentByBurstUs(evenUs, model);
+			return warpedByBurstUs(uniformUs, model);
 	}
 }
 
 /** The rate starts at its lowest, rises for half a period and falls for the other half. */
-function bentByWaveUs(evenUs: number, periodUs: number, depth: number): number {
-	if (depth === 0) return evenUs;
+function warpedByWaveUs(uniformUs: number, periodUs: number, depth: number): number {
+	if (depth === 0) return uniformUs;
 	const halfUs = periodUs / 2;
-	const half = Math.floor(evenUs / halfUs);
-	const share = evenUs / halfUs - half;
+	const half = Math.floor(uniformUs / halfUs);
+	const share = uniformUs / halfUs - half;
 	const rising = half % 2 === 0;
 	// While the rate rises, the share of visitors up to x is (1 - depth) x + depth x^2; solved for x.
 	const visitors = rising ? share : 1 - share;
@@ -83,14 +83,14 @@ function bentByWaveUs(evenUs: number, periodUs: number, depth: number): number {
 }
 
 /** First the normal rate, then the burst. */
-function bentByBurstUs(evenUs: number, { burstPeriodUs, burstLengthUs, burstFactor }: ArrivalModel): number {
+function warpedByBurstUs(uniformUs: number, { burstPeriodUs, burstLengthUs, burstFactor }: ArrivalModel): number {
 	const quietUs = burstPeriodUs - burstLengthUs;
 	// Visitors per microsecond relative to the mean rate, so that the number in a period is correct.
 	const quietRate = burstPeriodUs / (quietUs + burstFactor * burstLengthUs);
-	const period = Math.floor(evenUs / burstPeriodUs);
-	const within = evenUs - period * burstPeriodUs;
+	const period = Math.floor(uniformUs / burstPeriodUs);
+	const within = uniformUs - period * burstPeriodUs;
 	const quietVisitors = quietUs * quietRate;
-	const bent =
+	const warped =
 		within < quietVisitors ? within / quietRate : quietUs + (within - quietVisitors) / (quietRate * burstFactor);
-	return period * burstPeriodUs + bent;
+	return period * burstPeriodUs + warped;
 }

@@ -30,7 +30,7 @@ const waitingMeasure = "crowd.waiting";
 
 const reportPeriodUs = 1_000_000;
 /** An arrival this late means that the node was paused; the crowd then continues from now. */
-const stoodStillUs = 100_000;
+const pauseThresholdUs = 100_000;
 /** Used if a 503 contains no time to try again. */
 const retryAfterDefaultUs = 1_000_000;
 const retryAfterNoAnswerUs = 10_000;
@@ -43,7 +43,7 @@ class Crowd {
 	readonly #callOptions: { readonly timeoutUs: number };
 	/** Start of the arrivals, on the node's clock. */
 	#originUs = 0;
-	#come = 0;
+	#arrived = 0;
 	#tally = { ok: 0, rejected: 0, failed: 0, timedOut: 0, retried: 0 };
 
 	constructor(ctx: NodeContext, config: CrowdConfig) {
@@ -57,7 +57,7 @@ class Crowd {
 	}
 
 	get #waiting(): number {
-		return this.#come - this.#tally.ok - this.#tally.rejected - this.#tally.failed - this.#tally.timedOut;
+		return this.#arrived - this.#tally.ok - this.#tally.rejected - this.#tally.failed - this.#tally.timedOut;
 	}
 
 	boot(): void {
@@ -65,24 +65,24 @@ class Crowd {
 		this.#originUs = ctx.monoUs() + this.#config.startUs;
 		const report = ctx.every(reportPeriodUs, reportTimer, () => {
 			ctx.measure(waitingMeasure, this.#waiting);
-			if (this.#come === this.#config.visitors && this.#waiting === 0) report.cancel();
+			if (this.#arrived === this.#config.visitors && this.#waiting === 0) report.cancel();
 		});
-		this.#expectNext();
+		this.#scheduleNextArrival();
 	}
 
 	/** Chooses the next arrival and sets the only timer. */
-	#expectNext(): void {
-		if (this.#come === this.#config.visitors) return;
+	#scheduleNextArrival(): void {
+		if (this.#arrived === this.#config.visitors) return;
 		const atUs = this.#originUs + this.#arrivals.nextUs();
 		const lateUs = this.#ctx.monoUs() - atUs;
-		if (lateUs > stoodStillUs) this.#originUs += lateUs;
+		if (lateUs > pauseThresholdUs) this.#originUs += lateUs;
 		this.#ctx.after(Math.max(0, -lateUs), arrivalTimer, this.#arrive);
 	}
 
 	#arrive = (): Task => {
-		this.#come++;
-		this.#expectNext();
-		return this.#visit(this.#come);
+		this.#arrived++;
+		this.#scheduleNextArrival();
+		return this.#visit(this.#arrived);
 	};
 
 	*#visit(visitor: number): Task {
@@ -99,8 +99,8 @@ class Crowd {
 				span.finish("ok", { status });
 				return;
 			}
-			const comesBack = status === 503 || (status === 0 && isIdempotent(request));
-			if (tries > retries || !comesBack) {
+			const isRetryable = status === 503 || (status === 0 && isIdempotent(request));
+			if (tries > retries || !isRetryable) {
 				span.finish("error", { status, outcome: this.#count(status), method: request.method ?? "GET", tries });
 				return;
 			}
@@ -149,7 +149,7 @@ class Crowd {
 	}
 
 	inspect(): { readonly [field: string]: number } {
-		return { visitors: this.#config.visitors, come: this.#come, waiting: this.#waiting, ...this.#tally };
+		return { visitors: this.#config.visitors, come: this.#arrived, waiting: this.#waiting, ...this.#tally };
 	}
 }
 

@@ -21,7 +21,7 @@ import { required } from "../../shared/errors.ts";
 import type { MessageShapes } from "../../shared/plan/body-shape.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
 import { type DeadlockConfig, deadlockSettings, readDeadlockConfig } from "./config.ts";
-import { EdgeChaser, type Probe, probesPerRing, type Waiting } from "./edge-chasing.ts";
+import { EdgeChaser, type Probe, probesPerCycle, type Waiting } from "./edge-chasing.ts";
 import { deadlockFound, resourceHeld, resourceWanted } from "./fact-names.ts";
 import { deadlockInvariants } from "./invariants.ts";
 import { Lock } from "./lock-table.ts";
@@ -41,7 +41,7 @@ const patienceAlarm = "deadlock.patience";
 /** A task, from its first request to its end. */
 const workSpan = "deadlock.work";
 /** Number of members in a detected cycle. */
-const ringMeasure = "deadlock.ring";
+const cycleMeasure = "deadlock.ring";
 /** Number of probes that a member has sent, published for each cycle that it detects. */
 const probesMeasure = "deadlock.probes";
 
@@ -61,7 +61,7 @@ class Worker {
 	#granted: Signal<boolean> | null = null;
 	#wait = 0;
 	readonly #tally = { done: 0, aborted: 0, probesSent: 0 };
-	#longestRing = 0;
+	#longestCycle = 0;
 	#found = 0;
 
 	constructor(ctx: NodeContext, config: DeadlockConfig) {
@@ -91,7 +91,7 @@ class Worker {
 		else this.#ctx.send(this.#group.nameOf(member), name, body);
 	}
 
-	*live(): Task {
+	*run(): Task {
 		const ctx = this.#ctx;
 		yield* ctx.sleep(startUs, startTimer);
 		for (let round = 0; round < this.#config.rounds; round++) {
@@ -134,18 +134,18 @@ class Worker {
 		const granted = this.#ctx.signal<boolean>();
 		this.#granted = granted;
 		this.#waiting = { wait: ++this.#wait, resource, holder: null };
-		this.#stateWants(resource);
+		this.#publishWanted(resource);
 		if (this.#config.detector !== "off") this.#waitAlarm.set(this.#config.patienceUs);
 		this.#send(resource, requestMessage, this.#wait);
 		return yield* granted.wait();
 	}
 
-	#settle(isGranted: boolean): void {
+	#endWait(isGranted: boolean): void {
 		const { resource } = required(this.#waiting, "the pending lock request");
 		this.#waiting = null;
 		this.#waitAlarm.stop();
 		if (isGranted) this.#locked.add(resource);
-		this.#stateWants(null);
+		this.#publishWanted(null);
 		required(this.#granted, "the signal of the pending lock request").fire(isGranted);
 		this.#granted = null;
 	}
@@ -172,13 +172,13 @@ class Worker {
 			member: this.#group.me,
 			length,
 			hops: length,
-			expected: probesPerRing(length),
+			expected: probesPerCycle(length),
 			count: ++this.#found,
 		});
-		this.#ctx.measure(ringMeasure, length);
+		this.#ctx.measure(cycleMeasure, length);
 		this.#ctx.measure(probesMeasure, this.#tally.probesSent);
-		this.#longestRing = Math.max(this.#longestRing, length);
-		this.#settle(false);
+		this.#longestCycle = Math.max(this.#longestCycle, length);
+		this.#endWait(false);
 	}
 
 	// --- messages
@@ -202,7 +202,7 @@ class Worker {
 
 	/** A grant that arrives after the member gave up is ignored: its release is already in transit. */
 	#grant(resource: number, wait: number): void {
-		if (this.#waiting?.wait === wait && this.#waiting.resource === resource) this.#settle(true);
+		if (this.#waiting?.wait === wait && this.#waiting.resource === resource) this.#endWait(true);
 	}
 
 	#updateHolder(wait: number, holder: number): void {
@@ -225,7 +225,7 @@ class Worker {
 		this.#ctx.fact(resourceHeld, { resource: this.#group.me, holder: this.#lock.holder });
 	}
 
-	#stateWants(resource: number | null): void {
+	#publishWanted(resource: number | null): void {
 		this.#ctx.fact(resourceWanted, { member: this.#group.me, resource });
 	}
 
@@ -237,7 +237,7 @@ class Worker {
 			resourceHeldBy: this.#lock.holder === null ? null : this.#group.nameOf(this.#lock.holder),
 			resourceWaitedForBy: this.#lock.waiting.map((member) => this.#group.nameOf(member)),
 			...this.#tally,
-			longestRing: this.#longestRing,
+			longestRing: this.#longestCycle,
 			probesExpected: "one for each member of the cycle",
 		};
 	}
@@ -262,7 +262,7 @@ export const deadlockDefinition: ServiceDefinition = {
 		backoffTimer,
 		patienceAlarm,
 		workSpan,
-		ringMeasure,
+		cycleMeasure,
 		probesMeasure,
 		resourceHeld,
 		resourceWanted,
@@ -276,7 +276,7 @@ export const deadlockDefinition: ServiceDefinition = {
 	start(ctx, config: DeadlockConfig): Service {
 		const worker = new Worker(ctx, config);
 		return {
-			boot: () => worker.live(),
+			boot: () => worker.run(),
 			on: Object.fromEntries(
 				messageNames.map((name) => [
 					name,

@@ -65,6 +65,6 @@ export class EdgeChaser {
 }
 
 /** A probe passes every edge of the cycle that it finds. */
-export function probesPerRing(length: number): number {
+export function probesPerCycle(length: number): number {
 	return length;
 }

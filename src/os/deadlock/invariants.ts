@@ -5,14 +5,14 @@
 import type { Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
 import { isFact } from "../../shared/fact.ts";
 import { formatCount } from "../../shared/units.ts";
-import { probesPerRing } from "./edge-chasing.ts";
+import { probesPerCycle } from "./edge-chasing.ts";
 import { deadlockFound, resourceHeld, resourceWanted } from "./fact-names.ts";
 
-class Edges {
+class WaitForGraph {
 	readonly #holders = new Map<number, number>();
 	readonly #wants = new Map<number, number>();
 
-	learn(fact: Fact): void {
+	apply(fact: Fact): void {
 		if (isFact(fact, resourceHeld)) {
 			const { resource, holder } = fact.value;
 			if (holder === null) this.#holders.delete(resource);
@@ -34,7 +34,7 @@ class Edges {
 	}
 
 	/** Length of the cycle of waiting members that contains this one; 0: there is none. A grant in transit is no edge. */
-	ringThrough(member: number): number {
+	cycleLengthThrough(member: number): number {
 		let at = member;
 		for (let length = 1; length <= this.#wants.size; length++) {
 			const resource = this.#wants.get(at);
@@ -47,8 +47,8 @@ class Edges {
 	}
 }
 
-class NoneImagined implements InvariantFold {
-	readonly #edges = new Edges();
+class NoPhantomDeadlock implements InvariantFold {
+	readonly #graph = new WaitForGraph();
 	#hasAnyWaited = false;
 
 	undecided(): string | null {
@@ -57,47 +57,47 @@ class NoneImagined implements InvariantFold {
 
 	onFact(fact: Fact): string | null {
 		if (!isFact(fact, deadlockFound)) {
-			this.#edges.learn(fact);
-			this.#hasAnyWaited ||= this.#edges.hasEdge;
+			this.#graph.apply(fact);
+			this.#hasAnyWaited ||= this.#graph.hasEdge;
 			return null;
 		}
 		const { member } = fact.value;
-		return this.#edges.ringThrough(member) > 0
+		return this.#graph.cycleLengthThrough(member) > 0
 			? null
 			: `${fact.node} reported a deadlock, but it is in no cycle of waiting nodes`;
 	}
 }
 
-class NoneLeft implements InvariantFold {
-	readonly #edges = new Edges();
+class NoDeadlockLeft implements InvariantFold {
+	readonly #graph = new WaitForGraph();
 
 	onFact(fact: Fact): null {
-		this.#edges.learn(fact);
+		this.#graph.apply(fact);
 		return null;
 	}
 
 	end(): string | null {
-		const member = this.#edges.waiting.find((candidate) => this.#edges.ringThrough(candidate) > 0);
+		const member = this.#graph.waiting.find((candidate) => this.#graph.cycleLengthThrough(candidate) > 0);
 		return member === undefined
 			? null
-			: `${this.#edges.ringThrough(member)} members still wait for each other, one of them is member ${member + 1}`;
+			: `${this.#graph.cycleLengthThrough(member)} members still wait for each other, one of them is member ${member + 1}`;
 	}
 }
 
 class ProbesMatchFormula implements InvariantFold {
-	readonly #edges = new Edges();
+	readonly #graph = new WaitForGraph();
 	#isAnyFound = false;
 
 	onFact(fact: Fact): string | null {
 		if (!isFact(fact, deadlockFound)) {
-			this.#edges.learn(fact);
+			this.#graph.apply(fact);
 			return null;
 		}
 		const { member, hops } = fact.value;
-		const length = this.#edges.ringThrough(member);
+		const length = this.#graph.cycleLengthThrough(member);
 		this.#isAnyFound ||= length > 0;
-		if (length === 0 || hops === probesPerRing(length)) return null;
-		return `a cycle of ${length} members was found with ${formatCount(hops, "probe")}, expected ${probesPerRing(length)}`;
+		if (length === 0 || hops === probesPerCycle(length)) return null;
+		return `a cycle of ${length} members was found with ${formatCount(hops, "probe")}, expected ${probesPerCycle(length)}`;
 	}
 
 	undecided(): string | null {
@@ -110,14 +110,14 @@ export const deadlockInvariants: readonly Invariant[] = [
 		name: "deadlock.noneImagined",
 		shows: "A node reports a deadlock only if it is in one (Chandy, Misra, Haas 1983, property P2).",
 		facts: [resourceHeld, resourceWanted, deadlockFound],
-		start: () => new NoneImagined(),
+		start: () => new NoPhantomDeadlock(),
 	},
 	{
 		name: "deadlock.noneLeft",
 		shows: "No deadlock remains at the end of the run (Chandy, Misra, Haas 1983, property P1).",
 		facts: [resourceHeld, resourceWanted],
 		isAboutEnd: true,
-		start: () => new NoneLeft(),
+		start: () => new NoDeadlockLeft(),
 	},
 	{
 		name: "deadlock.probesAsInTheBook",

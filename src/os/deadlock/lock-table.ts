@@ -15,7 +15,7 @@ interface Claim {
 
 export class Lock {
 	readonly #port: LockPort;
-	#held: Claim | null = null;
+	#owner: Claim | null = null;
 	#queue: Claim[] = [];
 
 	constructor(port: LockPort) {
@@ -23,7 +23,7 @@ export class Lock {
 	}
 
 	get holder(): number | null {
-		return this.#held?.member ?? null;
+		return this.#owner?.member ?? null;
 	}
 
 	get waiting(): readonly number[] {
@@ -31,29 +31,29 @@ export class Lock {
 	}
 
 	request(member: number, wait: number): void {
-		const held = this.#held;
-		if (held === null) {
-			this.#give({ member, wait });
+		const owner = this.#owner;
+		if (owner === null) {
+			this.#grant({ member, wait });
 			return;
 		}
-		if (held.member === member || this.#queue.some((claim) => claim.member === member && claim.wait === wait)) return;
+		if (owner.member === member || this.#queue.some((claim) => claim.member === member && claim.wait === wait)) return;
 		this.#queue.push({ member, wait });
-		this.#port.holder(member, wait, held.member);
+		this.#port.holder(member, wait, owner.member);
 	}
 
 	/** Releases the resource, or removes the member from the queue. */
 	release(member: number): void {
 		this.#queue = this.#queue.filter((claim) => claim.member !== member);
-		if (this.#held?.member !== member) return;
-		this.#held = null;
+		if (this.#owner?.member !== member) return;
+		this.#owner = null;
 		const next = this.#queue.shift();
 		if (next === undefined) return;
-		this.#give(next);
+		this.#grant(next);
 		for (const { member: other, wait } of this.#queue) this.#port.holder(other, wait, next.member);
 	}
 
-	#give(claim: Claim): void {
-		this.#held = claim;
+	#grant(claim: Claim): void {
+		this.#owner = claim;
 		this.#port.grant(claim.member, claim.wait);
 	}
 }

@@ -35,27 +35,27 @@ export function nextRendition(
 	bufferedUs: number,
 	{ reservoirUs, fullUs }: BufferMap,
 ): number {
-	const best = 0;
-	const poorest = rates.length - 1;
-	if (bufferedUs <= reservoirUs) return poorest;
-	if (bufferedUs >= fullUs) return best;
+	const highest = 0;
+	const lowest = rates.length - 1;
+	if (bufferedUs <= reservoirUs) return lowest;
+	if (bufferedUs >= fullUs) return highest;
 	const rateOf = (rendition: number): number => required(rates[rendition], "the rate of a rendition");
-	const rateMin = rateOf(poorest);
-	const rateMax = rateOf(best);
+	const rateMin = rateOf(lowest);
+	const rateMax = rateOf(highest);
 	const allowed = rateMin + ((rateMax - rateMin) * (bufferedUs - reservoirUs)) / (fullUs - reservoirUs);
-	const now = previous < 0 ? poorest : previous;
-	const better = Math.max(best, now - 1);
-	const worse = Math.min(poorest, now + 1);
+	const current = previous < 0 ? lowest : previous;
+	const better = Math.max(highest, current - 1);
+	const worse = Math.min(lowest, current + 1);
 	// Up: the highest rendition below the allowed rate. Down: the lowest one above it.
 	if (allowed >= rateOf(better))
 		return Math.max(
-			best,
+			highest,
 			rates.findIndex((rate) => rate < allowed),
 		);
 	if (allowed <= rateOf(worse))
 		return Math.max(
-			best,
+			highest,
 			rates.findLastIndex((rate) => rate > allowed),
 		);
-	return now;
+	return current;
 }

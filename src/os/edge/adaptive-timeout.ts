@@ -13,40 +13,40 @@ const growthMax = 8;
 const margin = 2;
 
 export class AdaptiveTimeout {
-	readonly #leastUs: number;
+	readonly #timeoutUsMin: number;
 	#server = "";
-	#patienceUs: number;
-	#silences = 0;
+	#timeoutUs: number;
+	#consecutiveTimeouts = 0;
 
-	constructor(leastUs: number) {
-		this.#leastUs = leastUs;
-		this.#patienceUs = leastUs;
+	constructor(timeoutUsMin: number) {
+		this.#timeoutUsMin = timeoutUsMin;
+		this.#timeoutUs = timeoutUsMin;
 	}
 
 	/** The present timeout for this server. For another server than before it starts again. */
 	timeoutUs(server: string): number {
 		if (server !== this.#server) {
 			this.#server = server;
-			this.#patienceUs = this.#leastUs;
-			this.#silences = 0;
+			this.#timeoutUs = this.#timeoutUsMin;
+			this.#consecutiveTimeouts = 0;
 		}
-		return this.#patienceUs;
+		return this.#timeoutUs;
 	}
 
 	answered(server: string, tookUs: number): void {
 		if (server !== this.#server) return;
-		this.#silences = 0;
-		this.#patienceUs = this.#within(margin * tookUs);
+		this.#consecutiveTimeouts = 0;
+		this.#timeoutUs = this.#clamp(margin * tookUs);
 	}
 
 	/** After the first timeout the server may have crashed, and the next request may go to another server. */
-	fell(server: string): void {
+	timedOut(server: string): void {
 		if (server !== this.#server) return;
-		this.#silences++;
-		if (this.#silences > 1) this.#patienceUs = this.#within(margin * this.#patienceUs);
+		this.#consecutiveTimeouts++;
+		if (this.#consecutiveTimeouts > 1) this.#timeoutUs = this.#clamp(margin * this.#timeoutUs);
 	}
 
-	#within(us: number): number {
-		return Math.min(growthMax * this.#leastUs, Math.max(this.#leastUs, us));
+	#clamp(us: number): number {
+		return Math.min(growthMax * this.#timeoutUsMin, Math.max(this.#timeoutUsMin, us));
 	}
 }

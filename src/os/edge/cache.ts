@@ -25,7 +25,7 @@ export interface CacheOptions {
 interface Entry {
 	readonly key: string;
 	readonly data: Uint8Array;
-	readonly staleUs: number;
+	readonly expiresAtUs: number;
 	uses: number;
 }
 
@@ -137,7 +137,7 @@ export class Cache {
 	/** Counts as a use. */
 	get(key: string, nowUs: number): Uint8Array | undefined {
 		const entry = this.#find(key, nowUs);
-		if (entry === undefined || nowUs >= entry.staleUs) return undefined;
+		if (entry === undefined || nowUs >= entry.expiresAtUs) return undefined;
 		this.#order.use(entry);
 		return entry.data;
 	}
@@ -151,7 +151,7 @@ export class Cache {
 
 	#find(key: string, nowUs: number): Entry | undefined {
 		const entry = this.#entries.get(key);
-		if (entry === undefined || nowUs < entry.staleUs + (this.#options.keepStaleUs ?? 0)) return entry;
+		if (entry === undefined || nowUs < entry.expiresAtUs + (this.#options.keepStaleUs ?? 0)) return entry;
 		this.#drop(entry);
 		return undefined;
 	}
@@ -170,7 +170,7 @@ export class Cache {
 		const entry: Entry = {
 			key,
 			data,
-			staleUs: freshUs === undefined ? Number.POSITIVE_INFINITY : nowUs + freshUs,
+			expiresAtUs: freshUs === undefined ? Number.POSITIVE_INFINITY : nowUs + freshUs,
 			uses: 1,
 		};
 		this.#entries.set(key, entry);

@@ -9,8 +9,8 @@ export const resolveMessage = "names.resolve";
 export const nameServiceName = "name-service";
 export const originServiceName = "origin";
 /** Default name of a name service, and default film of an origin. */
-export const nameUsual = "movies";
-export const filmsUsual: readonly string[] = ["movie"];
+export const defaultName = "movies";
+export const defaultFilms: readonly string[] = ["movie"];
 
 /** The best address first; empty if the name is unknown or no server is available. Valid for `ttlUs`. */
 export type Resolution = { readonly addresses: readonly string[]; readonly ttlUs: number };

@@ -159,8 +159,8 @@ class Edge {
 	readonly #origins: readonly string[];
 	readonly #cache: Cache | undefined;
 	/** Requests to the origin in progress, by path. */
-	readonly #underWay = new Map<string, Signal<Fetched>>();
-	#working = 0;
+	readonly #pendingFetches = new Map<string, Signal<Fetched>>();
+	#inFlight = 0;
 	#tally = { hits: 0, stale: 0, misses: 0, joined: 0, failed: 0, refused: 0 };
 	#published = "";
 
@@ -188,17 +188,17 @@ class Edge {
 		if (request.path === healthPath) return this.#ctx.reply(message, { status: 200 } satisfies HttpResponse);
 		if (parseFilmPath(request.path) === undefined)
 			return this.#ctx.reply(message, { status: 404 } satisfies HttpResponse);
-		if (this.#working >= this.#config.requestsMax) {
+		if (this.#inFlight >= this.#config.requestsMax) {
 			this.#tally.refused++;
 			return this.#ctx.reply(message, { status: 503, retryAfterUs } satisfies HttpResponse);
 		}
-		this.#working++;
+		this.#inFlight++;
 		const span = this.#ctx.startSpan(serveSpan);
 		const startedUs = this.#ctx.monoUs();
 		yield* this.#ctx.compute(this.#config.workUs);
 		const cpuUs = this.#ctx.monoUs() - startedUs;
 		const { did, fetched } = yield* this.#load(request.path);
-		this.#working--;
+		this.#inFlight--;
 		if (fetched.content === null) this.#tally.failed++;
 		span.finish(fetched.content === null ? "error" : "ok", { path: request.path, did });
 		this.#ctx.reply(
@@ -219,10 +219,10 @@ class Edge {
 			this.#tally.hits++;
 			return { did: "hit", fetched: { status: 200, content: { data, hops: [] } } };
 		}
-		const atOnce = this.#config.serveStale === "while-refreshing" ? this.#loadStale(path) : undefined;
-		if (atOnce !== undefined) {
-			if (!this.#underWay.has(path)) this.#ctx.spawn(this.#loadFromOrigin(path));
-			return atOnce;
+		const staleHit = this.#config.serveStale === "while-refreshing" ? this.#loadStale(path) : undefined;
+		if (staleHit !== undefined) {
+			if (!this.#pendingFetches.has(path)) this.#ctx.spawn(this.#loadFromOrigin(path));
+			return staleHit;
 		}
 		const loaded = yield* this.#loadFromOrigin(path);
 		return loaded.fetched.status >= 500 ? (this.#loadStale(path) ?? loaded) : loaded;
@@ -236,16 +236,16 @@ class Edge {
 	}
 
 	*#loadFromOrigin(path: string): Task<Loaded> {
-		const underWay = this.#config.coalesce ? this.#underWay.get(path) : undefined;
-		if (underWay !== undefined) {
+		const pending = this.#config.coalesce ? this.#pendingFetches.get(path) : undefined;
+		if (pending !== undefined) {
 			this.#tally.joined++;
-			return { did: "joined", fetched: yield* underWay.wait() };
+			return { did: "joined", fetched: yield* pending.wait() };
 		}
 		this.#tally.misses++;
 		const signal = this.#ctx.signal<Fetched>();
-		this.#underWay.set(path, signal);
+		this.#pendingFetches.set(path, signal);
 		const fetched = yield* this.#fetch(path);
-		if (this.#underWay.get(path) === signal) this.#underWay.delete(path);
+		if (this.#pendingFetches.get(path) === signal) this.#pendingFetches.delete(path);
 		if (fetched.content !== null) this.#cache?.put(path, fetched.content.data, this.#ctx.monoUs());
 		signal.fire(fetched);
 		return { did: "miss", fetched };
@@ -310,7 +310,7 @@ class Edge {
 	}
 
 	inspect(): Inspection {
-		return { ...this.#state(), ...this.#tally, working: this.#working, underWay: this.#underWay.size };
+		return { ...this.#state(), ...this.#tally, working: this.#inFlight, underWay: this.#pendingFetches.size };
 	}
 }
 

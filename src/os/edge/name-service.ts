@@ -23,14 +23,14 @@ import { selectServers } from "../balancer/backend.ts";
 import { Health, type HealthRule } from "../balancer/health.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { type HttpRequest, type HttpResponse, isHttpResponse, requestMessage } from "../common/http/contract.ts";
-import { healthPath, nameServiceName, nameUsual, type Resolution, resolveMessage } from "./contract.ts";
+import { defaultName, healthPath, nameServiceName, type Resolution, resolveMessage } from "./contract.ts";
 import { serverChecked } from "./fact-names.ts";
 import { distanceKm, placeOf, places } from "./places.ts";
 
 const healthTimer = "names.health";
 
 const settings = [
-	{ key: "name", label: "Name", help: "The name that it resolves.", type: { kind: "text" }, default: nameUsual },
+	{ key: "name", label: "Name", help: "The name that it resolves.", type: { kind: "text" }, default: defaultName },
 	{
 		key: "servers",
 		label: "Servers",
@@ -156,8 +156,8 @@ class NameService {
 		const result = yield* this.#ctx.call<HttpResponse>(name, requestMessage, request, {
 			timeoutUs: this.#config.healthTimeoutUs,
 		});
-		const isWell = result.ok && isHttpResponse(result.body) && result.body.status === 200;
-		if (health.report(isWell) === undefined) return;
+		const isHealthy = result.ok && isHttpResponse(result.body) && result.body.status === 200;
+		if (health.report(isHealthy) === undefined) return;
 		this.#ctx.fact(serverChecked, { key: name, state: health.state });
 		this.#ctx.log(
 			`${name} is ${health.state === "up" ? "available" : "not available: viewers get the addresses of other servers"}`,
@@ -178,9 +178,9 @@ class NameService {
 		const node = this.#ctx.nodes.find(({ name }) => name === client);
 		const { region } = required(node, "the client's node");
 		const all = this.#config.choose === "nearest" ? this.#nearestFirst(region) : this.#servers;
-		const isNamed = ({ health }: NamedServer): boolean => !this.#config.healthChecks || health.state === "up";
+		const isEligible = ({ health }: NamedServer): boolean => !this.#config.healthChecks || health.state === "up";
 		return all
-			.filter(isNamed)
+			.filter(isEligible)
 			.slice(0, this.#config.answers)
 			.map(({ name }) => name);
 	}

@@ -27,9 +27,9 @@ import {
 	requestMessage,
 } from "../common/http/contract.ts";
 import {
+	defaultFilms,
 	type FilmContent,
 	type FilmPath,
-	filmsUsual,
 	healthPath,
 	originServiceName,
 	parseFilmPath,
@@ -54,7 +54,7 @@ const settings = [
 		label: "Films",
 		help: "The names of the films.",
 		type: { kind: "texts" },
-		default: filmsUsual,
+		default: defaultFilms,
 		isBasic: true,
 	},
 	{
@@ -129,7 +129,7 @@ class Origin {
 	readonly #config: OriginConfig;
 	readonly #manifests: ReadonlyMap<string, Uint8Array>;
 	#isReady = false;
-	#working = 0;
+	#inFlight = 0;
 	#tally = { served: 0, refused: 0, failed: 0, bytesOut: 0 };
 
 	constructor(ctx: NodeContext, config: OriginConfig) {
@@ -162,19 +162,19 @@ class Origin {
 		if (message.copy > 0) return;
 		const request = message.body;
 		if (!isHttpRequest(request)) return this.#ctx.reply(message, { status: 400 } satisfies HttpResponse);
-		if (!this.#isReady || this.#working >= this.#config.requestsMax) {
+		if (!this.#isReady || this.#inFlight >= this.#config.requestsMax) {
 			this.#tally.refused++;
 			return this.#ctx.reply(message, { status: 503, retryAfterUs } satisfies HttpResponse);
 		}
 		if (request.path === healthPath) return this.#ctx.reply(message, { status: 200 } satisfies HttpResponse);
 		const path = parseFilmPath(request.path);
 		if (path === undefined || !this.#has(path)) return this.#ctx.reply(message, { status: 404 } satisfies HttpResponse);
-		this.#working++;
+		this.#inFlight++;
 		const span = this.#ctx.startSpan(readSpan);
 		const startedUs = this.#ctx.monoUs();
 		yield* this.#ctx.compute(this.#config.workUs);
 		const data = yield* this.#read(path);
-		this.#working--;
+		this.#inFlight--;
 		span.finish(data === undefined ? "error" : "ok", { path: request.path });
 		const us = this.#ctx.monoUs() - startedUs;
 		this.#ctx.reply(message, this.#responseFor(data, us));
@@ -216,14 +216,14 @@ class Origin {
 			...this.#config.shape,
 			renditions: this.#config.renditions,
 			ready: this.#isReady,
-			working: this.#working,
+			working: this.#inFlight,
 			...this.#tally,
 		};
 	}
 }
 
 function manifestOf(film: string, { shape, renditions }: Pick<OriginConfig, "shape" | "renditions">): Manifest {
-	const [asMade, ...poorer] = Array.from({ length: renditions }, (_, rendition): Rendition => {
+	const [original, ...poorer] = Array.from({ length: renditions }, (_, rendition): Rendition => {
 		const segmentBytes = renditionBytes(shape, rendition);
 		return {
 			segmentBytes,
@@ -232,7 +232,7 @@ function manifestOf(film: string, { shape, renditions }: Pick<OriginConfig, "sha
 			),
 		};
 	});
-	return { ...shape, ...required(asMade, "the original rendition"), poorer };
+	return { ...shape, ...required(original, "the original rendition"), poorer };
 }
 
 export const originDefinition: ServiceDefinition = {

@@ -3,7 +3,7 @@ import type { PlainValue } from "../../shared/codec.ts";
 import { type LabContext, settingsOf } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import type { ReadSettings, SettingChecks } from "../common/config/read-settings.ts";
-import { filmsUsual, nameServiceName, nameUsual, originServiceName } from "./contract.ts";
+import { defaultFilms, defaultName, nameServiceName, originServiceName } from "./contract.ts";
 import type { PlaybackOptions } from "./playback.ts";
 import type { ResolverOptions } from "./resolver.ts";
 
@@ -13,16 +13,16 @@ export interface Viewing {
 }
 
 /** The values of a setting on all nodes with these services, or its default; undefined if there is no such node. */
-function given(
+function valuesInLab(
 	lab: LabContext | undefined,
 	service: string,
 	key: string,
-	usual: readonly string[],
+	defaults: readonly string[],
 ): readonly string[] | undefined {
 	const settings = lab && settingsOf(service, lab);
 	return settings?.flatMap((config) => {
 		const value = (config as { readonly [key: string]: PlainValue } | null)?.[key];
-		return value === undefined || value === null ? usual : [value].flat().map(String);
+		return value === undefined || value === null ? defaults : [value].flat().map(String);
 	});
 }
 
@@ -32,11 +32,11 @@ export function checkFilms<Key extends string>(
 	key: NoInfer<Key>,
 	lab: LabContext | undefined,
 ): void {
-	read.refuseUnknown(key, "a film that the origin has", given(lab, originServiceName, "films", filmsUsual));
+	read.refuseUnknown(key, "a film that the origin has", valuesInLab(lab, originServiceName, "films", defaultFilms));
 }
 
 export const viewingSettings = [
-	{ key: "name", label: "Name", help: "The name that it resolves.", type: { kind: "text" }, default: nameUsual },
+	{ key: "name", label: "Name", help: "The name that it resolves.", type: { kind: "text" }, default: defaultName },
 	{
 		key: "nameTimeout",
 		label: "Name timeout",
@@ -102,7 +102,7 @@ export function readViewing(
 	{ config, refuseUnknown }: ReadSettings<typeof viewingSettings>,
 	lab: LabContext | undefined,
 ): Viewing {
-	refuseUnknown("name", "a name that a name-service knows", given(lab, nameServiceName, "name", [nameUsual]));
+	refuseUnknown("name", "a name that a name-service knows", valuesInLab(lab, nameServiceName, "name", [defaultName]));
 	const { bufferUs, startAfterUs, parallel, tryTimeoutUs, failover, adapt, patienceUs } = config;
 	return {
 		playback: { bufferUs, startAfterUs, parallel, tryTimeoutUs, failover, adapt, patienceUs },

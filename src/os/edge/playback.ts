@@ -19,7 +19,7 @@ import { type Resolver, resolverNames } from "./resolver.ts";
 
 const startTimer = "player.start";
 const playTimer = "player.playOut";
-const againTimer = "player.again";
+const retryTimer = "player.again";
 /** From the command to the first segment, including the name resolution. */
 const playSpan = "player.play";
 /** One segment, with all tries. */
@@ -31,7 +31,7 @@ export const playbackNames: readonly string[] = [
 	...resolverNames,
 	startTimer,
 	playTimer,
-	againTimer,
+	retryTimer,
 	playSpan,
 	segmentSpan,
 ];
@@ -88,10 +88,10 @@ export interface Played {
 interface SegmentRequest {
 	readonly path: string;
 	readonly rendition: number;
-	isFine(content: FilmContent): boolean;
+	isValid(content: FilmContent): boolean;
 }
 
-interface Got {
+interface FetchResult {
 	readonly content: FilmContent;
 	readonly rendition: number;
 	readonly from: string;
@@ -144,7 +144,7 @@ export class Playback {
 		this.#listener = dependencies.listener;
 		this.#change = ctx.signal<null>();
 		this.#timeout = new AdaptiveTimeout(options.tryTimeoutUs);
-		this.#run = ctx.alarm(startTimer, () => this.#goOn());
+		this.#run = ctx.alarm(startTimer, () => this.#startTasks());
 	}
 
 	get phase(): Phase {
@@ -200,10 +200,10 @@ export class Playback {
 		const request: SegmentRequest = {
 			path: manifestPath(film),
 			rendition: 0,
-			isFine: ({ data }) => isManifest(decodedOrNull(data)),
+			isValid: ({ data }) => isManifest(decodedOrNull(data)),
 		};
-		const got = yield* this.#get(() => request);
-		const manifest = got === undefined ? null : (decodedOrNull(got.content.data) as Manifest);
+		const fetched = yield* this.#get(() => request);
+		const manifest = fetched === undefined ? null : (decodedOrNull(fetched.content.data) as Manifest);
 		this.#manifest = manifest;
 		if (manifest !== null) yield* this.#fetch(this.#next++);
 		span.finish(this.#ready.size > 0 ? "ok" : "error", { film, from: this.#server });
@@ -216,7 +216,7 @@ export class Playback {
 		if (!this.#isOver) this.#end("stopped");
 	}
 
-	#goOn(): void {
+	#startTasks(): void {
 		for (let fetcher = 0; fetcher < this.#options.parallel; fetcher++) this.#ctx.spawn(this.#fetchAhead());
 		this.#ctx.spawn(this.#playOut());
 	}
@@ -225,7 +225,7 @@ export class Playback {
 		const { segments } = this.#loadedManifest;
 		while (!this.#isOver && this.#next < segments) {
 			if (this.#next - this.#playing > this.#aheadMax) yield* this.#change.wait();
-			else if (!(yield* this.#fetchWithin(this.#next++))) return this.#isOver ? undefined : this.#end("failed");
+			else if (!(yield* this.#fetchInSpan(this.#next++))) return this.#isOver ? undefined : this.#end("failed");
 		}
 	}
 
@@ -234,20 +234,20 @@ export class Playback {
 		return Math.max(1, Math.ceil(this.#options.bufferUs / this.#loadedManifest.segmentUs));
 	}
 
-	*#fetchWithin(segment: number): Task<boolean> {
+	*#fetchInSpan(segment: number): Task<boolean> {
 		const span = this.#ctx.startSpan(segmentSpan);
-		const came = yield* this.#fetch(segment);
-		span.finish(came ? "ok" : "error", { segment, from: this.#server });
-		return came;
+		const isLoaded = yield* this.#fetch(segment);
+		span.finish(isLoaded ? "ok" : "error", { segment, from: this.#server });
+		return isLoaded;
 	}
 
 	/** @returns whether the complete segment was loaded */
 	*#fetch(segment: number): Task<boolean> {
 		const { segmentUs } = this.#loadedManifest;
 		const startedUs = this.#ctx.monoUs();
-		const got = yield* this.#get((tries) => this.#requestFor(segment, tries));
-		if (got === undefined) return false;
-		const { content, from, tries, tryUs, rendition } = got;
+		const fetched = yield* this.#get((tries) => this.#requestFor(segment, tries));
+		if (fetched === undefined) return false;
+		const { content, from, tries, tryUs, rendition } = fetched;
 		this.#ready.set(segment, content.data);
 		const rate = kilobitsPerSecond(content.data.length, segmentUs);
 		this.#listener.arrived?.({
@@ -279,20 +279,20 @@ export class Playback {
 		return {
 			path: segmentPath(film, segment, rendition),
 			rendition,
-			isFine: ({ data }) => contentSum(data) === checksum,
+			isValid: ({ data }) => contentSum(data) === checksum,
 		};
 	}
 
 	/** Repeats the request until there is a correct answer, the film is stopped, or the time is over. */
-	*#get(requestOf: (tries: number) => SegmentRequest): Task<Got | undefined> {
+	*#get(requestOf: (tries: number) => SegmentRequest): Task<FetchResult | undefined> {
 		const { patienceUs, visitor } = this.#options;
 		const deadlineUs = this.#ctx.monoUs() + patienceUs;
 		for (let tries = 1; !this.#isOver && this.#ctx.monoUs() < deadlineUs; tries++) {
-			if (tries > 1) yield* this.#ctx.sleep(pauseUs, againTimer);
+			if (tries > 1) yield* this.#ctx.sleep(pauseUs, retryTimer);
 			const server = yield* this.#chooseServer();
 			if (server === undefined) continue;
 			const startedUs = this.#ctx.monoUs();
-			const { path, rendition, isFine } = requestOf(tries);
+			const { path, rendition, isValid } = requestOf(tries);
 			const result = yield* this.#ctx.call<HttpResponse>(
 				server,
 				requestMessage,
@@ -300,13 +300,13 @@ export class Playback {
 				{ timeoutUs: this.#timeout.timeoutUs(server) },
 			);
 			const response = result.ok && isHttpResponse(result.body) ? result.body : undefined;
-			if (response?.status === 200 && isFilmContent(response.content) && isFine(response.content)) {
+			if (response?.status === 200 && isFilmContent(response.content) && isValid(response.content)) {
 				this.#server = server;
 				this.#timeout.answered(server, this.#ctx.monoUs() - startedUs);
 				return { content: response.content, rendition, from: server, tries, tryUs: this.#ctx.monoUs() - startedUs };
 			}
 			if (response?.status === 404) return undefined;
-			this.#moveOnFrom(server, !result.ok);
+			this.#failOverFrom(server, !result.ok);
 		}
 		return undefined;
 	}
@@ -329,9 +329,9 @@ export class Playback {
 	}
 
 	/** Several requests can fail at the same server, but this counts as one failure. */
-	#moveOnFrom(server: string, hasTimedOut: boolean): void {
+	#failOverFrom(server: string, hasTimedOut: boolean): void {
 		if (server !== this.#nextServer) return;
-		if (hasTimedOut) this.#timeout.fell(server);
+		if (hasTimedOut) this.#timeout.timedOut(server);
 		this.#addressIndex++;
 		this.#nextServer = undefined;
 	}

@@ -75,7 +75,7 @@ function configure(given: PlainValue, lab?: LabContext): PlayerConfig {
 }
 
 const reportPeriodUs = 500_000;
-const answers = 'unknown command; use "play FILM", "stop" or "status"';
+const usage = 'unknown command; use "play FILM", "stop" or "status"';
 
 class Player {
 	readonly #ctx: NodeContext;
@@ -84,7 +84,7 @@ class Player {
 	#playback: Playback | null = null;
 	#film = "";
 	#plays = 0;
-	#pressedUs = 0;
+	#requestedAtUs = 0;
 	#report: Timer | null = null;
 	#stallsPublished = 0;
 	/** Total duration when the last stall ended. */
@@ -112,7 +112,7 @@ class Player {
 		this.#playback?.stop();
 		this.#plays++;
 		this.#film = film;
-		this.#pressedUs = this.#ctx.monoUs();
+		this.#requestedAtUs = this.#ctx.monoUs();
 		this.#stallsPublished = 0;
 		this.#stalledBeforeUs = 0;
 		this.#stalledPublishedUs = 0;
@@ -141,7 +141,7 @@ class Player {
 		const play = this.#play;
 		return {
 			phaseChanged: () => this.#publish(),
-			arrived: (arrival) => this.#publishPiece(arrival),
+			arrived: (arrival) => this.#publishSegment(arrival),
 			played: ({ segment, data, manifest }) => {
 				const { segments, segmentUs } = manifest;
 				this.#ctx.fact(segmentPlayed, {
@@ -161,7 +161,7 @@ class Player {
 		return `${this.#ctx.incarnation}.${this.#plays}`;
 	}
 
-	#publishPiece({ segment, ...arrival }: Arrival): void {
+	#publishSegment({ segment, ...arrival }: Arrival): void {
 		this.#ctx.fact(segmentLoaded, { key: String(segment), play: this.#play, segment, ...arrival });
 	}
 
@@ -203,7 +203,7 @@ class Player {
 		const before = this.#phasePublished;
 		this.#phasePublished = phase;
 		if (phase === "playing" && before === "starting")
-			this.#ctx.measure(startMeasure, Math.ceil((this.#ctx.monoUs() - this.#pressedUs) / 1_000));
+			this.#ctx.measure(startMeasure, Math.ceil((this.#ctx.monoUs() - this.#requestedAtUs) / 1_000));
 		if (before === "stalled" && stalls > this.#stallsPublished) {
 			this.#stallsPublished = stalls;
 			this.#ctx.fact(filmStalled, {
@@ -232,7 +232,7 @@ class Player {
 		const [word = "", film = ""] = line.trim().split(/\s+/);
 		if (word === "play" && film !== "") return (yield* this.play(film)).text;
 		if (word === "stop") return this.stop().text;
-		return word === "status" ? this.#status() : answers;
+		return word === "status" ? this.#status() : usage;
 	}
 
 	#status(): string {

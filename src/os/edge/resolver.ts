@@ -29,7 +29,7 @@ export class Resolver {
 	#serverIndex = 0;
 	#addresses: readonly string[] = noAddresses;
 	/** End of the validity of the answer, on the node's own clock. */
-	#staleUs = 0;
+	#expiresAtUs = 0;
 	/** The request in progress; later callers wait for it too. */
 	#request: Signal<null> | null = null;
 	/** Number of requests sent. */
@@ -46,7 +46,7 @@ export class Resolver {
 
 	/** @returns addresses, best first; empty if there was never an answer */
 	*addresses(): Task<readonly string[]> {
-		if (this.#ctx.monoUs() < this.#staleUs) return this.#addresses;
+		if (this.#ctx.monoUs() < this.#expiresAtUs) return this.#addresses;
 		if (this.#request !== null) {
 			yield* this.#request.wait();
 			return this.#addresses;
@@ -70,7 +70,7 @@ export class Resolver {
 			if (result.ok && isResolution(result.body)) {
 				this.#addresses = result.body.addresses;
 				// Counted from the request, not the answer, because the answer can be as old as the request.
-				this.#staleUs = askedUs + result.body.ttlUs;
+				this.#expiresAtUs = askedUs + result.body.ttlUs;
 				this.answers++;
 				return span.finish("ok", { server, addresses: result.body.addresses.join(" ") });
 			}

@@ -42,8 +42,8 @@ const leaderMeasure = "election.leader";
 const sentMeasure = "election.sent";
 
 /** Random identities have a part for the member's number, so that they are unique and contain the number. */
-const drawnBelow = 1_048_576;
-const identitiesApart = 2_048;
+const randomIdentityLimit = 1_048_576;
+const identityStride = 2_048;
 
 class ElectionMember {
 	readonly #ctx: NodeContext;
@@ -63,7 +63,7 @@ class ElectionMember {
 	#sentRound = 0;
 	#sent = 0;
 	/** The last published fact about this member. */
-	#stated = "";
+	#publishedState = "";
 
 	constructor(ctx: NodeContext, config: ElectionConfig) {
 		this.#ctx = ctx;
@@ -73,7 +73,7 @@ class ElectionMember {
 		this.#journal = ctx.drives.length === 0 ? null : new Journal(ctx, "election");
 		this.#alarm = ctx.alarm(waitAlarm, () => {
 			this.#core.timeout();
-			this.#stateMember();
+			this.#publishMember();
 		});
 		const { me, names } = this.#group;
 		const Core = config.algorithm === "bully" ? BullyElection : RingElection;
@@ -101,11 +101,11 @@ class ElectionMember {
 		if (mistake === "same-identity") return Math.min(me, names.length - 2) + 1;
 		return algorithm === "bully" || identities === "order"
 			? me + 1
-			: this.#ctx.random.below(drawnBelow) * identitiesApart + me + 1;
+			: this.#ctx.random.below(randomIdentityLimit) * identityStride + me + 1;
 	}
 
 	/** Reads the disk, asks the others for their round, and starts an election. */
-	*live(): Task {
+	*run(): Task {
 		const ctx = this.#ctx;
 		const rounds = this.#journal === null ? [] : yield* this.#journal.load();
 		this.#savedRound = Math.max(0, ...(rounds as readonly number[]));
@@ -113,7 +113,7 @@ class ElectionMember {
 		this.#core.catchUp(yield* this.#findLatestRound());
 		this.#phase = "running";
 		if (!this.#core.isElecting) this.#core.start();
-		this.#stateMember();
+		this.#publishMember();
 		ctx.every(this.#config.checkPeriodUs, checkTimer, () => this.#checkLeader());
 	}
 
@@ -166,7 +166,7 @@ class ElectionMember {
 		const answer = yield* this.#ctx.call(name, aliveMessage, null, { timeoutUs: this.#config.answerTimeoutUs });
 		// Another member may have started an election in the meantime.
 		if (!answer.ok && !this.#core.isElecting && this.#core.round === round) this.#core.start();
-		this.#stateMember();
+		this.#publishMember();
 	}
 
 	answerAlive(message: Message): void {
@@ -190,7 +190,7 @@ class ElectionMember {
 			return;
 		}
 		this.#core.receive(from, { kind, round, identity, hops });
-		this.#stateMember();
+		this.#publishMember();
 	}
 
 	#settled(): void {
@@ -218,19 +218,19 @@ class ElectionMember {
 	}
 
 	/** Published only if it has changed. */
-	#stateMember(): void {
+	#publishMember(): void {
 		const { round, isElecting } = this.#core;
 		const leader = this.#leaderName();
-		const stated = `${round} ${isElecting} ${leader}`;
-		if (stated === this.#stated) return;
-		this.#stated = stated;
+		const state = `${round} ${isElecting} ${leader}`;
+		if (state === this.#publishedState) return;
+		this.#publishedState = state;
 		this.#ctx.fact(leaderFollowed, { round, isElecting, leader });
 	}
 
 	/** -1: there is no leader. */
 	#leaderIndex(): number {
 		const { leader } = this.#core;
-		return leader === null ? -1 : (leader % identitiesApart) - 1;
+		return leader === null ? -1 : (leader % identityStride) - 1;
 	}
 
 	#saveRound(): void {
@@ -242,7 +242,7 @@ class ElectionMember {
 
 	#send(to: number | null, message: ElectionMessage): void {
 		this.#saveRound();
-		if (to === null) this.#ctx.spawn(this.#sendRound(message));
+		if (to === null) this.#ctx.spawn(this.#sendAlongRing(message));
 		else {
 			this.#count(message);
 			this.#ctx.send(this.#group.nameOf(to), messageName(message.kind), bodyOf(message));
@@ -250,7 +250,7 @@ class ElectionMember {
 	}
 
 	/** Sends to the next member on the ring that answers; others are skipped. */
-	*#sendRound(message: ElectionMessage): Task {
+	*#sendAlongRing(message: ElectionMessage): Task {
 		const { me, names } = this.#group;
 		const body = bodyOf(message);
 		for (let step = 1; step < names.length; step++) {
@@ -262,7 +262,7 @@ class ElectionMember {
 			if (passed.ok) return;
 		}
 		this.#core.receive(me, message);
-		this.#stateMember();
+		this.#publishMember();
 	}
 
 	#count({ round }: ElectionMessage): void {
@@ -331,7 +331,7 @@ export const electionsDefinition: ServiceDefinition = {
 	start(ctx, config: ElectionConfig): Service {
 		const member = new ElectionMember(ctx, config);
 		return {
-			boot: () => member.live(),
+			boot: () => member.run(),
 			on: {
 				[aliveMessage]: (message: Message) => member.answerAlive(message),
 				[roundMessage]: (message: Message) => member.answerRound(message),

@@ -14,7 +14,7 @@ export class RingElection implements ElectionCore {
 	#round = 0;
 	#leader: number | null = null;
 	/** Has sent its own identity or forwarded a larger one. */
-	#takesPart = false;
+	#isParticipant = false;
 
 	constructor({ identity, members, port }: ElectionOptions) {
 		this.#identity = identity;
@@ -31,14 +31,14 @@ export class RingElection implements ElectionCore {
 	}
 
 	get isElecting(): boolean {
-		return this.#takesPart;
+		return this.#isParticipant;
 	}
 
 	catchUp(round: number): void {
 		if (round <= this.#round) return;
 		this.#round = round;
 		this.#leader = null;
-		this.#takesPart = false;
+		this.#isParticipant = false;
 	}
 
 	start(): void {
@@ -47,7 +47,7 @@ export class RingElection implements ElectionCore {
 	}
 
 	#becomeCandidate(): void {
-		this.#takesPart = true;
+		this.#isParticipant = true;
 		this.#port.await("coordinator");
 		this.#port.send(null, { kind: "election", round: this.#round, identity: this.#identity, hops: 1 });
 	}
@@ -63,10 +63,10 @@ export class RingElection implements ElectionCore {
 	#candidate(message: ElectionMessage): void {
 		if (message.identity === this.#identity) this.#win();
 		else if (message.identity > this.#identity) {
-			this.#takesPart = true;
+			this.#isParticipant = true;
 			this.#port.await("coordinator");
-			this.#passOn(message);
-		} else if (!this.#takesPart) this.#becomeCandidate();
+			this.#forward(message);
+		} else if (!this.#isParticipant) this.#becomeCandidate();
 	}
 
 	#win(): void {
@@ -79,24 +79,24 @@ export class RingElection implements ElectionCore {
 	#learn(message: ElectionMessage): void {
 		const { identity } = message;
 		if (identity === this.#identity) return;
-		const isNews = this.#leader === null;
+		const isNewLeader = this.#leader === null;
 		this.#settle(identity);
-		this.#passOn(message);
-		if (isNews) this.#port.settled();
+		this.#forward(message);
+		if (isNewLeader) this.#port.settled();
 	}
 
 	#settle(identity: number): void {
 		this.#leader = identity;
-		this.#takesPart = false;
+		this.#isParticipant = false;
 		this.#port.stopWaiting();
 	}
 
-	#passOn(message: ElectionMessage): void {
+	#forward(message: ElectionMessage): void {
 		if (message.hops < this.#members) this.#port.send(null, { ...message, hops: message.hops + 1 });
 	}
 
 	/** The winner's message was lost because of a crash. */
 	timeout(): void {
-		if (this.#takesPart) this.start();
+		if (this.#isParticipant) this.start();
 	}
 }

@@ -32,12 +32,12 @@ export function pushRounds(members: number): number {
 export function expectedSpread(mode: GossipMode, members: number, roundsMax: number): readonly number[] {
 	const others = Math.max(1, members - 1);
 	const knowing = [Math.min(1, members)];
-	for (let round = 1, dark = members - 1; round <= roundsMax && dark > 0.5; round++) {
-		const informed = members - dark;
-		const missed = mode === "pull" ? 1 : wholePower(1 - 1 / others, informed);
-		const inVain = mode === "push" ? 1 : Math.max(0, dark - 1) / others;
-		dark *= missed * inVain;
-		knowing.push(members - dark);
+	for (let round = 1, uninformed = members - 1; round <= roundsMax && uninformed > 0.5; round++) {
+		const informed = members - uninformed;
+		const pushMissRatio = mode === "pull" ? 1 : wholePower(1 - 1 / others, informed);
+		const pullMissRatio = mode === "push" ? 1 : Math.max(0, uninformed - 1) / others;
+		uninformed *= pushMissRatio * pullMissRatio;
+		knowing.push(members - uninformed);
 	}
 	return knowing;
 }

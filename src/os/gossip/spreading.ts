@@ -31,7 +31,7 @@ export class Spreader {
 	 */
 	#knewBefore = false;
 	/** Number of calls in a row to members that already knew the rumour. */
-	#inVain = 0;
+	#uselessCalls = 0;
 
 	constructor({ mode, interest }: SpreaderOptions) {
 		this.#mode = mode;
@@ -43,7 +43,7 @@ export class Spreader {
 	}
 
 	get isInterested(): boolean {
-		return this.#knows && (this.#interest === 0 || this.#inVain < this.#interest);
+		return this.#knows && (this.#interest === 0 || this.#uselessCalls < this.#interest);
 	}
 
 	learn(): void {
@@ -67,10 +67,10 @@ export class Spreader {
 				if (this.#interest === 0) return null;
 				return this.#knewBefore ? "known" : "news";
 			case "news":
-				this.#inVain = 0;
+				this.#uselessCalls = 0;
 				return null;
 			case "known":
-				this.#inVain++;
+				this.#uselessCalls++;
 				return null;
 		}
 	}

@@ -74,8 +74,8 @@ export class JobsClient {
 
 	/** @returns the number of the job */
 	*submit(name: string, argument: number): Task<JobResult<string>> {
-		const whyNot = whyNotRun(name, argument);
-		if (whyNot !== null) return refused(whyNot);
+		const problem = findRunProblem(name, argument);
+		if (problem !== null) return refused(problem);
 		const span = this.#ctx.startSpan(submitSpan);
 		const result = yield* this.#submit(name, argument);
 		span.finish(result.ok ? "ok" : "error", { program: name, argument });
@@ -199,7 +199,7 @@ export class JobsClient {
 	}
 }
 
-function whyNotRun(name: string, argument: number): string | null {
+function findRunProblem(name: string, argument: number): string | null {
 	const program = programs.get(name);
 	if (program === undefined)
 		return `unknown program ${name.slice(0, 40)}; programs: ${[...programs.keys()].join(", ")}`;

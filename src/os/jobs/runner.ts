@@ -106,8 +106,8 @@ export class Runner {
 			}
 			if (loaded.kind === "later") yield* ctx.sleep(retryUs, retryTimer);
 			yield* this.#reread();
-			const isHopeless = loaded.kind === "gone" || ctx.monoUs() - startedUs > this.#recomputeUs(done);
-			if (isHopeless && this.job.saved?.path === path) yield* this.#doWithout();
+			const isUnavailable = loaded.kind === "gone" || ctx.monoUs() - startedUs > this.#recomputeUs(done);
+			if (isUnavailable && this.job.saved?.path === path) yield* this.#abandonCheckpoint();
 		}
 		return progress;
 	}
@@ -118,7 +118,7 @@ export class Runner {
 	}
 
 	/** The checkpoint is not available. This is recorded, and its steps are computed again. */
-	*#doWithout(): Task {
+	*#abandonCheckpoint(): Task {
 		const { ctx, table } = this.#dependencies;
 		const { done } = required(this.job.saved, "the job's checkpoint");
 		ctx.log(

@@ -35,7 +35,7 @@ export class JobTable {
 		return current?.job ?? (current === null ? null : undefined);
 	}
 
-	/** Replaces `held` by `job`, together with the other operations of the change. */
+	/** Replaces `current` by `job`, together with the other operations of the change. */
 	*change(current: VersionedJob, job: JobRecord, also: readonly Operation[] = []): Task<Change> {
 		const result = yield* this.#store.transact({
 			when: this.#fences ? [unchanged(current)] : [],

@@ -37,9 +37,9 @@ const patienceUs = 3_000_000;
  */
 const graceUs = 2 * pollUs;
 
-type Trigger = "told" | "asked" | "look";
+type Trigger = "notified" | "polled" | "scan";
 
-interface Sign {
+interface Heartbeat {
 	readonly beat: number;
 	/** Time of the last change, on this node's clock. */
 	readonly sinceUs: number;
@@ -54,7 +54,7 @@ class JobWorker {
 	readonly #running = new Map<string, Runner>();
 	/** Jobs that are being processed now. */
 	readonly #processing = new Set<string>();
-	#signs: ReadonlyMap<string, Sign> = new Map();
+	#heartbeats: ReadonlyMap<string, Heartbeat> = new Map();
 	#progress: ReadonlyMap<string, { readonly done: number; readonly moves: number; readonly sinceUs: number }> =
 		new Map();
 	/** Unfinished jobs by owner, as last read. */
@@ -79,7 +79,7 @@ class JobWorker {
 
 	service(): Service {
 		return {
-			boot: () => this.#live(),
+			boot: () => this.#run(),
 			on: {
 				[newMessage]: (message: Message) => this.#onNewJob(message),
 				[statusMessage]: (message: Message) => this.#status(message),
@@ -88,23 +88,23 @@ class JobWorker {
 		};
 	}
 
-	*#live(): Task {
+	*#run(): Task {
 		// Random, so that the workers do not all write at the same time.
 		yield* this.#ctx.sleep(this.#ctx.random.below(this.#config.beatUs), beatTimer);
 		for (;;) {
-			yield* this.#look();
+			yield* this.#scan();
 			this.#sweep();
 			yield* this.#ctx.sleep(this.#config.beatUs, beatTimer);
 		}
 	}
 
 	/** Writes a heartbeat, and reads all heartbeats and jobs in the same transaction. */
-	*#look(): Task {
-		const sign: WorkerRecord = { beat: ++this.#beat, running: this.#running.size };
+	*#scan(): Task {
+		const heartbeat: WorkerRecord = { beat: ++this.#beat, running: this.#running.size };
 		const result = yield* this.#store.transact({
 			when: [],
 			run: [
-				{ do: "put", key: workerKey(this.#ctx.self.name), value: sign },
+				{ do: "put", key: workerKey(this.#ctx.self.name), value: heartbeat },
 				{ do: "range", ...workerRange, limit: workersMax },
 				{ do: "range", ...jobRange, limit: jobsMax },
 			],
@@ -113,28 +113,31 @@ class JobWorker {
 		if (!result.ok) return;
 		const [, workers = [], jobs = []] = result.value.results;
 		const open = jobs.map(versionedJobOf).filter(({ job }) => !isOver(job));
-		this.#note(new Map(workers.map(({ key, value }) => [workerOf(key), (value as WorkerRecord).beat])), open);
-		this.#noteJobs(open.map(({ job }) => job));
-		for (const current of open) yield* this.#process(current, "look");
+		this.#recordHeartbeats(
+			new Map(workers.map(({ key, value }) => [workerOf(key), (value as WorkerRecord).beat])),
+			open,
+		);
+		this.#recordJobs(open.map(({ job }) => job));
+		for (const current of open) yield* this.#process(current, "scan");
 		if (this.#config.balance) yield* this.#balance(open);
 	}
 
-	#note(beats: ReadonlyMap<string, number>, open: readonly VersionedJob[]): void {
+	#recordHeartbeats(beats: ReadonlyMap<string, number>, open: readonly VersionedJob[]): void {
 		const nowUs = this.#ctx.monoUs();
-		const before = this.#signs;
+		const before = this.#heartbeats;
 		// A worker can receive a job before its first heartbeat.
 		const withoutHeartbeat = open
 			.flatMap(({ job: { owner, helper } }) => [owner, helper])
 			.filter((name) => name !== null && !beats.has(name));
-		this.#signs = new Map(
+		this.#heartbeats = new Map(
 			[...beats, ...withoutHeartbeat.map((name) => [name as string, 0] as const)].map(([worker, beat]) => {
-				const sign = before.get(worker);
-				return [worker, sign?.beat === beat ? sign : { beat, sinceUs: nowUs }];
+				const heartbeat = before.get(worker);
+				return [worker, heartbeat?.beat === beat ? heartbeat : { beat, sinceUs: nowUs }];
 			}),
 		);
 	}
 
-	#noteJobs(open: readonly JobRecord[]): void {
+	#recordJobs(open: readonly JobRecord[]): void {
 		const nowUs = this.#ctx.monoUs();
 		const before = this.#progress;
 		this.#progress = new Map(
@@ -151,7 +154,8 @@ class JobWorker {
 
 	/**
 	 * Decides what this node does for a job, and does it.
-	 * @param trigger a client waits for it; it is new or was moved here; or this node has found it
+	 * @param trigger `notified`: the job is new or was moved here. `polled`: a client asked for its status. `scan`: this
+	 * node found it in the table
 	 */
 	*#process(current: VersionedJob, trigger: Trigger): Task {
 		const { job } = current;
@@ -165,20 +169,22 @@ class JobWorker {
 		const { job } = current;
 		const me = this.#ctx.self.name;
 		const { takeOver } = this.#config;
-		const afterUs = trigger === "look" ? graceUs : 0;
+		const afterUs = trigger === "scan" ? graceUs : 0;
 		if (this.#running.has(job.id)) {
 			// The second worker continues alone.
 			if (takeOver && job.helper === me && this.#isSilent(job.owner))
 				yield* this.#take(current, `${job.owner} sends no heartbeats`);
 		} else if (job.owner === me || job.helper === me) {
 			// Its own job, from before its restart, or moved to it.
-			if (takeOver || trigger === "told") this.#start(current);
+			if (takeOver || trigger === "notified") this.#start(current);
 		} else if (job.owner === null) {
-			if (this.#isNext() && this.#stillUs(job) >= afterUs) yield* this.#take(current, "the job was waiting");
+			if (this.#isLeastLoaded() && this.#unchangedForUs(job) >= afterUs)
+				yield* this.#take(current, "the job was waiting");
 		} else if (this.#isSilent(job.owner)) {
-			const isLeft = this.#isSilent(job.owner, afterUs) && (job.helper === null || this.#isSilent(job.helper));
-			if (takeOver && isLeft && this.#hasCapacity()) yield* this.#take(current, `${job.owner} sends no heartbeats`);
-		} else if (this.#straggles(job, afterUs) && this.#running.size === 0) yield* this.#help(current);
+			const isAbandoned = this.#isSilent(job.owner, afterUs) && (job.helper === null || this.#isSilent(job.helper));
+			if (takeOver && isAbandoned && this.#hasCapacity())
+				yield* this.#take(current, `${job.owner} sends no heartbeats`);
+		} else if (this.#isStraggler(job, afterUs) && this.#running.size === 0) yield* this.#startBackup(current);
 	}
 
 	#hasCapacity(): boolean {
@@ -186,30 +192,30 @@ class JobWorker {
 	}
 
 	/** No available worker has fewer jobs. */
-	#isNext(): boolean {
+	#isLeastLoaded(): boolean {
 		const mine = this.#loads.get(this.#ctx.self.name) ?? 0;
 		return (
 			this.#hasCapacity() &&
-			[...this.#signs.keys()].every((worker) => this.#isSilent(worker) || (this.#loads.get(worker) ?? 0) >= mine)
+			[...this.#heartbeats.keys()].every((worker) => this.#isSilent(worker) || (this.#loads.get(worker) ?? 0) >= mine)
 		);
 	}
 
 	/** @param afterUs additional time without heartbeats */
 	#isSilent(worker: string | null, afterUs = 0): boolean {
-		const sign = worker === null ? undefined : this.#signs.get(worker);
+		const heartbeat = worker === null ? undefined : this.#heartbeats.get(worker);
 		return (
 			worker !== this.#ctx.self.name &&
-			sign !== undefined &&
-			this.#ctx.monoUs() - sign.sinceUs > this.#config.silenceUs + afterUs
+			heartbeat !== undefined &&
+			this.#ctx.monoUs() - heartbeat.sinceUs > this.#config.silenceUs + afterUs
 		);
 	}
 
 	/** Time since the last change of a job that this node has seen. */
-	#stillUs({ id }: JobRecord): number {
+	#unchangedForUs({ id }: JobRecord): number {
 		return this.#ctx.monoUs() - (this.#progress.get(id)?.sinceUs ?? this.#ctx.monoUs());
 	}
 
-	#straggles({ id, program, argument, done, helper }: JobRecord, afterUs: number): boolean {
+	#isStraggler({ id, program, argument, done, helper }: JobRecord, afterUs: number): boolean {
 		const { stragglerFactor, beatUs } = this.#config;
 		const seen = this.#progress.get(id);
 		const stepUs = programs.get(program)?.stepUs(done, argument) ?? 0;
@@ -245,7 +251,7 @@ class JobWorker {
 	}
 
 	/** Runs the job as a second worker. The faster one applies the effects. */
-	*#help(current: VersionedJob): Task {
+	*#startBackup(current: VersionedJob): Task {
 		const helper = this.#ctx.self.name;
 		const next: JobRecord = { ...current.job, helper };
 		const change = yield* this.#dependencies.table.change(current, next);
@@ -262,7 +268,7 @@ class JobWorker {
 		if (nowUs - this.#sweptUs < config.sweepUs) return;
 		this.#sweptUs = nowUs;
 		const me = this.#ctx.self.name;
-		if ([...this.#signs.keys()].some((worker) => worker < me && !this.#isSilent(worker))) return;
+		if ([...this.#heartbeats.keys()].some((worker) => worker < me && !this.#isSilent(worker))) return;
 		this.#ctx.spawn(sweepCheckpoints(checkpoints, (id) => table.job(id)));
 	}
 
@@ -285,7 +291,7 @@ class JobWorker {
 		const me = this.#ctx.self.name;
 		const mine = open.filter(({ job }) => job.owner === me && job.state === "running");
 		if (mine.length < 2 || mine.some(({ job }) => job.wanted !== null)) return;
-		const idle = [...this.#signs.keys()].find(
+		const idle = [...this.#heartbeats.keys()].find(
 			(worker) => worker !== me && !this.#isSilent(worker) && !this.#loads.has(worker),
 		);
 		const last = mine[mine.length - 1];
@@ -299,7 +305,7 @@ class JobWorker {
 	*#onNewJob({ body }: Message): Task {
 		if (!isJobRequest(body)) return;
 		const current = yield* this.#dependencies.table.read(body.id);
-		if (current !== null && current !== undefined) yield* this.#process(current, "told");
+		if (current !== null && current !== undefined) yield* this.#process(current, "notified");
 	}
 
 	*#status(message: Message): Task {
@@ -308,7 +314,7 @@ class JobWorker {
 		if (current === undefined) return this.#answer(message, { kind: "unavailable" });
 		if (current === null) return this.#answer(message, { kind: "noJob" });
 		this.#answer(message, { kind: "job", job: current.job });
-		yield* this.#process(current, "asked");
+		yield* this.#process(current, "polled");
 	}
 
 	#answer(message: Message, reply: StatusReply): void {
@@ -320,7 +326,7 @@ class JobWorker {
 			running: [...this.#running.values()].map(
 				({ job }) => `${job.id}: ${job.program} ${job.argument}, ${job.done} of ${job.steps} steps`,
 			),
-			silent: [...this.#signs.keys()].filter((worker) => this.#isSilent(worker)),
+			silent: [...this.#heartbeats.keys()].filter((worker) => this.#isSilent(worker)),
 		};
 	}
 }

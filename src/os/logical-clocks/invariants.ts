@@ -17,7 +17,7 @@ export function incarnationOf([writer, sequence]: WriteId): string {
 	return `${writer} ${Math.floor(sequence / sequencesPerIncarnation)}`;
 }
 
-interface Judged {
+interface RecordedWrite {
 	readonly fact: WrittenNote;
 	/** For each member since each of its restarts: its last write among the causes of this one, or this one itself. */
 	readonly past: ReadonlyMap<string, WriteId>;
@@ -25,14 +25,14 @@ interface Judged {
 
 /** Finds out which write is a cause of which, from the direct causes. */
 class Causes {
-	readonly #writes = new Map<string, Judged>();
+	readonly #writes = new Map<string, RecordedWrite>();
 
-	get([writer, sequence]: WriteId): Judged | undefined {
+	get([writer, sequence]: WriteId): RecordedWrite | undefined {
 		return this.#writes.get(`${writer} ${sequence}`);
 	}
 
 	/** @returns the write and its direct causes */
-	add(fact: WrittenNote): Pick<Judged, "past"> & { readonly causes: readonly Judged[] } {
+	add(fact: WrittenNote): Pick<RecordedWrite, "past"> & { readonly causes: readonly RecordedWrite[] } {
 		const [writer, sequence] = fact.id;
 		const causes = [[writer, sequence - 1] as const, ...fact.heard].flatMap((id) => this.get(id) ?? []);
 		const past = new Map([[incarnationOf(fact.id), fact.id]]);
@@ -48,7 +48,7 @@ class Causes {
 	}
 }
 
-const told = ([writer, sequence]: WriteId): string => `write ${sequence} of member ${writer + 1}`;
+const describeWrite = ([writer, sequence]: WriteId): string => `write ${sequence} of member ${writer + 1}`;
 
 /** Compares each write with each of its direct causes. */
 class OnWrites implements InvariantFold {
@@ -60,13 +60,13 @@ class OnWrites implements InvariantFold {
 		this.#judge = judge;
 	}
 
-	onFact(stated: Fact): string | null {
-		if (!isFact(stated, noteWritten)) return null;
-		const write = stated.value;
+	onFact(published: Fact): string | null {
+		if (!isFact(published, noteWritten)) return null;
+		const write = published.value;
 		for (const { fact } of this.#causes.add(write).causes) {
 			this.#isAnyCaused = true;
-			const complaint = this.#judge(write, fact);
-			if (complaint !== null) return complaint;
+			const violation = this.#judge(write, fact);
+			if (violation !== null) return violation;
 		}
 		return null;
 	}
@@ -84,15 +84,17 @@ class VectorsExact implements InvariantFold {
 		return this.#writes > 1 ? null : "there were fewer than 2 writes";
 	}
 
-	onFact(stated: Fact): string | null {
-		if (!isFact(stated, noteWritten)) return null;
-		const write = stated.value;
+	onFact(published: Fact): string | null {
+		if (!isFact(published, noteWritten)) return null;
+		const write = published.value;
 		this.#writes++;
 		const seen = write.vector.map(() => 0);
 		for (const [writer, sequence] of this.#causes.add(write).past.values())
 			seen[writer] = Math.max(seen[writer] ?? 0, sequence);
 		const isExact = seen.every((count, member) => count === write.vector[member]);
-		return isExact ? null : `${told(write.id)} has the vector ${write.vector.join(" ")}, expected ${seen.join(" ")}`;
+		return isExact
+			? null
+			: `${describeWrite(write.id)} has the vector ${write.vector.join(" ")}, expected ${seen.join(" ")}`;
 	}
 }
 
@@ -110,7 +112,7 @@ class NoUpdateLost implements InvariantFold {
 		this.#isAnyDiscarded = true;
 		const { winner, loser } = fact.value;
 		if (!this.#causes.isBefore(winner, loser)) return null;
-		return `${fact.node} discarded ${told(loser)} for ${told(winner)}, although its writer had seen the other write`;
+		return `${fact.node} discarded ${describeWrite(loser)} for ${describeWrite(winner)}, although its writer had seen the other write`;
 	}
 }
 
@@ -122,7 +124,7 @@ export const clockInvariants: readonly Invariant[] = [
 		start: () =>
 			new OnWrites((write, cause) => {
 				if (compareStamps(write.stamp, cause.stamp) > 0) return null;
-				return `${told(write.id)} has an earlier timestamp than its cause, ${told(cause.id)}`;
+				return `${describeWrite(write.id)} has an earlier timestamp than its cause, ${describeWrite(cause.id)}`;
 			}),
 	},
 	{
@@ -132,7 +134,7 @@ export const clockInvariants: readonly Invariant[] = [
 		start: () =>
 			new OnWrites((write, cause) => {
 				if (write.lamport > cause.lamport) return null;
-				return `${told(write.id)} has the Lamport time ${write.lamport}, and its cause ${told(cause.id)} has ${cause.lamport}`;
+				return `${describeWrite(write.id)} has the Lamport time ${write.lamport}, and its cause ${describeWrite(cause.id)} has ${cause.lamport}`;
 			}),
 	},
 	{

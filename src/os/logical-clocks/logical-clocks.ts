@@ -55,7 +55,7 @@ class NoteWriter {
 		this.#vector = new VectorClock({ me: this.#group.me, members: this.#group.names.length, from: this.#sequence });
 	}
 
-	*live(): Task {
+	*run(): Task {
 		const ctx = this.#ctx;
 		yield* ctx.sleep(startUs, startTimer);
 		for (let count = 1; count <= this.#config.writes; count++) {
@@ -153,7 +153,7 @@ class NoteWriter {
 			note: note === null ? null : note.text,
 			discarded: this.#discarded,
 			lastHeardAgainstLastOwn:
-				this.#lastOwn === null || this.#lastReceived === null ? null : said(this.#lastReceived, this.#lastOwn),
+				this.#lastOwn === null || this.#lastReceived === null ? null : compareClocks(this.#lastReceived, this.#lastOwn),
 		};
 	}
 }
@@ -163,7 +163,7 @@ function idOf({ writer, sequence }: Write): WriteId {
 }
 
 /** What each clock says about the order of two writes. Only vectors know whether one is a cause of the other. */
-function said(a: Write, b: Write): Inspection {
+function compareClocks(a: Write, b: Write): Inspection {
 	const order = (difference: number): string => (difference < 0 ? "before" : difference > 0 ? "after" : "same");
 	const hybrid = a.hybrid.physicalUs - b.hybrid.physicalUs || a.hybrid.count - b.hybrid.count;
 	return {
@@ -199,7 +199,7 @@ export const logicalClocksDefinition: ServiceDefinition = {
 	start(ctx, config: ClocksConfig): Service {
 		const writer = new NoteWriter(ctx, config);
 		return {
-			boot: () => writer.live(),
+			boot: () => writer.run(),
 			on: { [noteMessage]: (message: Message) => writer.receive(message) },
 			commands: ["write", "show"],
 			ask: (line) => writer.ask(line),

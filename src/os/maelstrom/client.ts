@@ -104,7 +104,7 @@ export class WorkloadClient implements Service {
 			if (--pendingCount === 0) done.fire(null);
 		};
 		for (const server of this.#assigned)
-			ctx.spawn(send(this.#insist(server, "setup", () => ({ type: "topology" }), { topology })));
+			ctx.spawn(send(this.#requestWithRetries(server, "setup", () => ({ type: "topology" }), { topology })));
 		yield* done.wait();
 	}
 
@@ -116,13 +116,18 @@ export class WorkloadClient implements Service {
 	*#sendFinalRequests(server: string): Task {
 		for (const [position, request] of this.#workload.final(this.#context).entries()) {
 			// A repeated write needs a value of its own.
-			yield* this.#insist(server, "final", (attempt) =>
+			yield* this.#requestWithRetries(server, "final", (attempt) =>
 				attempt === 1 ? request : required(this.#workload.final(this.#context)[position], "the final request"),
 			);
 		}
 	}
 
-	*#insist(server: string, phase: Phase, requestOf: (attempt: number) => RequestBody, extraFields?: object): Task {
+	*#requestWithRetries(
+		server: string,
+		phase: Phase,
+		requestOf: (attempt: number) => RequestBody,
+		extraFields?: object,
+	): Task {
 		for (let attempt = 1; attempt <= attemptsMax; attempt++) {
 			const request = requestOf(attempt);
 			const outcome = yield* this.#request(server, phase, request, extraFields);

@@ -6,15 +6,15 @@
  * @source SWIM (2002), section 3.1, without lost messages
  */
 export function meanDetectionPeriods(members: number): number {
-	let nobody = 1;
-	for (let other = 1; other < members; other++) nobody *= 1 - 1 / (members - 1);
-	return 1 / (1 - nobody);
+	let missRatio = 1;
+	for (let other = 1; other < members; other++) missRatio *= 1 - 1 / (members - 1);
+	return 1 / (1 - missRatio);
 }
 
 /**
  * Messages per period of a whole group without faults: a ping and its answer for each member. @source SWIM, section 3.1
  */
-export function swimMessagesAPeriod(members: number): number {
+export function swimMessagesPerPeriod(members: number): number {
 	return 2 * members;
 }
 
@@ -24,8 +24,8 @@ export function logOf(members: number): number {
 }
 
 /**
- * Time from suspected to dead. News reaches all members after about log n periods. This is how long it takes until the
- * suspect learns of the suspicion, and until its answer reaches all members.
+ * Time from suspected to dead. An update reaches all members after about log n periods. This is how long it takes until
+ * the suspect learns of the suspicion, and until its answer reaches all members.
  * @source SWIM, section 4.2; the factor log n: Dadgar, Phillips, Currey, Lifeguard (DSN 2018), its suspicion
  */
 export function suspicionDurationUs({
@@ -41,6 +41,6 @@ export function suspicionDurationUs({
 }
 
 /** Each member sends a heartbeat to each other member. */
-export function heartbeatMessagesAPeriod(members: number): number {
+export function heartbeatMessagesPerPeriod(members: number): number {
 	return members * (members - 1);
 }

@@ -15,7 +15,7 @@ export const heartbeatTimer = "membership.heartbeatPeriod";
 export const silenceTimer = "membership.silence";
 
 /** What is known about the heartbeats of another member. */
-interface Pulse {
+interface PeerMonitor {
 	readonly silence: Alarm;
 	intervals: Intervals;
 	lastUs: number;
@@ -28,7 +28,7 @@ export class Heartbeats implements Detector {
 	readonly #config: MembershipConfig;
 	readonly #group: Group;
 	readonly #roster: Roster;
-	readonly #pulses = new Map<number, Pulse>();
+	readonly #monitors = new Map<number, PeerMonitor>();
 	#number = 0;
 	readonly on = { [heartbeatMessage]: (message: Message) => this.#receive(message) };
 
@@ -38,17 +38,17 @@ export class Heartbeats implements Detector {
 		this.#group = group;
 		this.#roster = new Roster(ctx, group, {
 			suspicionUs: config.suspicionUs,
-			onGivenUp: (member) => this.#roster.setState(member, "dead"),
+			onSuspicionTimeout: (member) => this.#roster.setState(member, "dead"),
 		});
 	}
 
 	boot(): void {
 		this.#roster.boot();
 		for (const member of this.#roster.others) {
-			const silence = this.#ctx.alarm(silenceTimer, () => this.#onSilence(member));
-			const pulse: Pulse = { silence, intervals: this.#newIntervals(), lastUs: this.#ctx.monoUs(), life: 0 };
-			this.#pulses.set(member, pulse);
-			silence.set(this.#patienceUs(pulse));
+			const silence = this.#ctx.alarm(silenceTimer, () => this.#onTimeout(member));
+			const monitor: PeerMonitor = { silence, intervals: this.#newIntervals(), lastUs: this.#ctx.monoUs(), life: 0 };
+			this.#monitors.set(member, monitor);
+			silence.set(this.#timeoutUs(monitor));
 		}
 		this.#beat();
 		this.#ctx.every(this.#config.periodUs, heartbeatTimer, () => this.#beat());
@@ -66,25 +66,25 @@ export class Heartbeats implements Detector {
 		this.#roster.report();
 	}
 
-	#patienceUs({ intervals }: Pulse): number {
+	#timeoutUs({ intervals }: PeerMonitor): number {
 		return this.#config.detector === "fixed" ? this.#config.timeoutUs : intervals.silenceUsAt(this.#config.threshold);
 	}
 
 	#receive({ from, body }: Message): void {
 		const member = this.#group.indexOf(from);
-		const pulse = this.#pulses.get(member);
+		const monitor = this.#monitors.get(member);
 		const [life, number] = Array.isArray(body) ? (body as readonly unknown[]) : [];
-		if (pulse === undefined || !Number.isSafeInteger(life) || !Number.isSafeInteger(number)) return;
+		if (monitor === undefined || !Number.isSafeInteger(life) || !Number.isSafeInteger(number)) return;
 		// Ignore an old or duplicated heartbeat.
 		if (!this.#isNewer(member, life as number, number as number)) return;
 		const nowUs = this.#ctx.monoUs();
-		if (life !== pulse.life) pulse.intervals = this.#newIntervals();
+		if (life !== monitor.life) monitor.intervals = this.#newIntervals();
 		// The time while a member was down is not an interval between heartbeats.
-		else if (this.#roster.of(member).state !== "dead") pulse.intervals.add(nowUs - pulse.lastUs);
-		pulse.life = life as number;
-		pulse.lastUs = nowUs;
+		else if (this.#roster.of(member).state !== "dead") monitor.intervals.add(nowUs - monitor.lastUs);
+		monitor.life = life as number;
+		monitor.lastUs = nowUs;
 		this.#roster.set(member, { state: "alive", life: life as number, incarnation: number as number });
-		pulse.silence.set(this.#patienceUs(pulse));
+		monitor.silence.set(this.#timeoutUs(monitor));
 	}
 
 	#isNewer(member: number, life: number, number: number): boolean {
@@ -92,13 +92,13 @@ export class Heartbeats implements Detector {
 		return life > known.life || (life === known.life && number > known.incarnation);
 	}
 
-	#onSilence(member: number): void {
+	#onTimeout(member: number): void {
 		if (this.#roster.of(member).state === "alive")
 			this.#roster.setState(member, this.#config.suspicionUs > 0 ? "suspected" : "dead");
 	}
 
 	inspect(): Inspection {
-		const phi = [...this.#pulses].map(([member, { intervals, lastUs }]) => {
+		const phi = [...this.#monitors].map(([member, { intervals, lastUs }]) => {
 			const tenths = Math.round(10 * intervals.phiAfter(this.#ctx.monoUs() - lastUs));
 			return [this.#group.nameOf(member), tenths / 10];
 		});

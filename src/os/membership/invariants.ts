@@ -3,10 +3,10 @@ import type { ClusterView, Fact, Invariant, InvariantFold } from "../../core/nod
 import { type FactValue, isFact } from "../../shared/fact.ts";
 import { opinionChanged } from "./fact-names.ts";
 
-type StatedOpinion = FactValue<typeof opinionChanged>;
+type PublishedOpinion = FactValue<typeof opinionChanged>;
 
 /** Whether `a` is newer than `b`, and both are from the same start of the member. */
-function isLaterWord(a: StatedOpinion, b: StatedOpinion): boolean {
+function hasNewerIncarnation(a: PublishedOpinion, b: PublishedOpinion): boolean {
 	return a.life === b.life && a.incarnation > b.incarnation;
 }
 
@@ -23,8 +23,8 @@ function noFalseDeath(cluster: ClusterView): InvariantFold {
 	};
 }
 
-class SuspectsSpeakForThemselves implements InvariantFold {
-	readonly #stated = new Map<string, StatedOpinion>();
+class OnlySelfRefutation implements InvariantFold {
+	readonly #opinions = new Map<string, PublishedOpinion>();
 	#isAnySuspected = false;
 
 	undecided(): string | null {
@@ -33,28 +33,28 @@ class SuspectsSpeakForThemselves implements InvariantFold {
 
 	onFact(fact: Fact): string | null {
 		if (!isFact(fact, opinionChanged)) return null;
-		const { node, value: stated } = fact;
-		const id = `${node} ${stated.key}`;
-		const before = this.#stated.get(id);
-		this.#stated.set(id, stated);
-		this.#isAnySuspected ||= stated.state !== "alive";
+		const { node, value: opinion } = fact;
+		const id = `${node} ${opinion.key}`;
+		const before = this.#opinions.get(id);
+		this.#opinions.set(id, opinion);
+		this.#isAnySuspected ||= opinion.state !== "alive";
 		// Life 0 is assumed after a start: the member no longer knows its earlier opinion.
 		if (
 			before === undefined ||
 			before.state === "alive" ||
-			stated.state !== "alive" ||
-			stated.life !== before.life ||
-			stated.life === 0
+			opinion.state !== "alive" ||
+			opinion.life !== before.life ||
+			opinion.life === 0
 		)
 			return null;
-		return isLaterWord(stated, before)
+		return hasNewerIncarnation(opinion, before)
 			? null
-			: `${node} no longer considers ${stated.key} ${before.state}, without a message from ${stated.key}`;
+			: `${node} no longer considers ${opinion.key} ${before.state}, without a message from ${opinion.key}`;
 	}
 }
 
 class Agreement implements InvariantFold {
-	readonly #last = new Map<string, Map<string, StatedOpinion>>();
+	readonly #last = new Map<string, Map<string, PublishedOpinion>>();
 	readonly #cluster: ClusterView;
 
 	constructor(cluster: ClusterView) {
@@ -75,9 +75,9 @@ class Agreement implements InvariantFold {
 
 	onFact(fact: Fact): null {
 		if (!isFact(fact, opinionChanged)) return null;
-		const { node, value: stated } = fact;
-		const opinions = this.#last.get(node) ?? new Map<string, StatedOpinion>();
-		this.#last.set(node, opinions.set(stated.key, stated));
+		const { node, value: opinion } = fact;
+		const opinions = this.#last.get(node) ?? new Map<string, PublishedOpinion>();
+		this.#last.set(node, opinions.set(opinion.key, opinion));
 		return null;
 	}
 
@@ -107,7 +107,7 @@ export const membershipInvariants: readonly Invariant[] = [
 		shows:
 			"A member that is suspected or dead is considered alive again only after a newer message from itself (SWIM 2002, 4.2).",
 		facts: [opinionChanged],
-		start: () => new SuspectsSpeakForThemselves(),
+		start: () => new OnlySelfRefutation(),
 	},
 	{
 		name: "membership.agreement",

@@ -6,7 +6,7 @@ import { sampleNormal } from "../../core/distributions/samplers.ts";
 import { Philox, purposes, wordToIntBelow } from "../../core/random.ts";
 import { readMembershipConfig } from "./config.ts";
 import { type Opinion, opinionChanged } from "./fact-names.ts";
-import { heartbeatMessagesAPeriod, logOf, meanDetectionPeriods, swimMessagesAPeriod } from "./formulas.ts";
+import { heartbeatMessagesPerPeriod, logOf, meanDetectionPeriods, swimMessagesPerPeriod } from "./formulas.ts";
 import { membershipDefinition } from "./membership.ts";
 import { memberStates, overrides } from "./opinions.ts";
 import { deviationsAt, Intervals, phiAt } from "./phi.ts";
@@ -274,7 +274,7 @@ describe.each(detectors)("%s", (detector, config) => {
 	test("it needs the expected number of messages (SWIM 3.1)", () => {
 		for (const count of [4, 8, 16]) {
 			const sent = run({ count, config, untilUs: 4_000_000 }).list.of("messageSent").length;
-			const book = detector === "swim" ? swimMessagesAPeriod(count) : heartbeatMessagesAPeriod(count);
+			const book = detector === "swim" ? swimMessagesPerPeriod(count) : heartbeatMessagesPerPeriod(count);
 			// 20 periods, except for messages at the start and the end.
 			expect(Math.abs(sent / 20 / book - 1)).toBeLessThan(0.1);
 		}

@@ -8,7 +8,7 @@ import { groupOf } from "../common/group/group.ts";
 import { type MembershipConfig, membershipSettings, readMembershipConfig } from "./config.ts";
 import type { Detector } from "./detector.ts";
 import { opinionChanged } from "./fact-names.ts";
-import { heartbeatMessagesAPeriod, swimMessagesAPeriod } from "./formulas.ts";
+import { heartbeatMessagesPerPeriod, swimMessagesPerPeriod } from "./formulas.ts";
 import { Heartbeats, heartbeatMessage, heartbeatTimer, silenceTimer } from "./heartbeats.ts";
 import { membershipInvariants } from "./invariants.ts";
 import { aliveMeasure, suspectedMeasure, suspicionTimer } from "./roster.ts";
@@ -66,8 +66,8 @@ export const membershipDefinition: ServiceDefinition = {
 				detector: config.detector,
 				...detector.inspect(),
 				messagesExpected: isSwim
-					? `2 N = ${swimMessagesAPeriod(members)} a period`
-					: `N (N-1) = ${heartbeatMessagesAPeriod(members)} a period`,
+					? `2 N = ${swimMessagesPerPeriod(members)} a period`
+					: `N (N-1) = ${heartbeatMessagesPerPeriod(members)} a period`,
 			}),
 		};
 	},

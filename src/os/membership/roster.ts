@@ -20,7 +20,7 @@ export interface RosterOptions {
 	/** Time from suspected to dead; 0: at once. */
 	readonly suspicionUs: number;
 	/** A suspicion has lasted too long. */
-	onGivenUp(member: number): void;
+	onSuspicionTimeout(member: number): void;
 }
 
 export class Roster {
@@ -39,16 +39,16 @@ export class Roster {
 		this.others = group.names.map((_, member) => member).filter((member) => member !== group.me);
 	}
 
-	/** All members count as alive until there is other news. */
+	/** All members count as alive until an update says otherwise. */
 	boot(): void {
-		for (const member of this.others) this.#state(member);
+		for (const member of this.others) this.#publish(member);
 	}
 
 	of(member: number): Opinion {
 		return required(this.#opinions[member], "the opinion of a member");
 	}
 
-	/** @returns whether this is news */
+	/** @returns whether the update was new */
 	receive({ member, state, life, incarnation }: Update): boolean {
 		const news: Opinion = { state, life, incarnation };
 		if (!overrides(news, this.of(member))) return false;
@@ -63,10 +63,10 @@ export class Roster {
 		this.#suspicions.get(member)?.cancel();
 		this.#suspicions.delete(member);
 		if (opinion.state === "suspected") {
-			const giveUp = (): void => this.#options.onGivenUp(member);
-			this.#suspicions.set(member, this.#ctx.after(this.#options.suspicionUs, suspicionTimer, giveUp));
+			const onTimeout = (): void => this.#options.onSuspicionTimeout(member);
+			this.#suspicions.set(member, this.#ctx.after(this.#options.suspicionUs, suspicionTimer, onTimeout));
 		}
-		if (before.state !== opinion.state || before.life !== opinion.life) this.#state(member);
+		if (before.state !== opinion.state || before.life !== opinion.life) this.#publish(member);
 	}
 
 	/** Sets a new state: suspected or dead. */
@@ -74,7 +74,7 @@ export class Roster {
 		this.set(member, { ...this.of(member), state });
 	}
 
-	#state(member: number): void {
+	#publish(member: number): void {
 		this.#ctx.fact(opinionChanged, { key: this.#group.nameOf(member), ...this.of(member) });
 	}
 

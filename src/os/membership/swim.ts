@@ -1,7 +1,7 @@
 /**
  * SWIM. In each period a member pings another one. Without an answer, it asks a few others to ping it too. If there is
- * no answer by the end of the period, the member is suspected. News is sent with the pings and answers. The number of
- * messages of a member does not depend on the size of the group.
+ * no answer by the end of the period, the member is suspected. Updates are piggybacked on the pings and answers. The
+ * number of messages of a member does not depend on the size of the group.
  *
  * @source Das, Gupta, Motivala, Scalable Weakly-consistent Infection-style Process Group Membership Protocol: SWIM (DSN
  * 2002), sections 3.1 (failure detector), 4.1 (dissemination), 4.2 (suspicion), 4.3 (round-robin). A ping also contains
@@ -27,7 +27,7 @@ export const directTimer = "membership.directTimeout";
 export const refutedMeasure = "membership.refuted";
 
 /** Every fifth period a ping goes to a dead member, so that both sides find each other after a partition. */
-const periodsToTheDead = 5;
+const periodsPerDeadPing = 5;
 /** Maximum number of pings in progress for other members; the oldest are removed. */
 const relaysMax = 1_000;
 
@@ -50,7 +50,7 @@ export class Swim implements Detector {
 	readonly #suspicionUs: number;
 	readonly #roster: Roster;
 	readonly #targets: Targets;
-	readonly #news: Dissemination;
+	readonly #dissemination: Dissemination;
 	readonly #direct: Alarm;
 	readonly #relays = new Map<number, Relay>();
 	#probe: Probe | null = null;
@@ -74,11 +74,14 @@ export class Swim implements Detector {
 		this.#suspicionUs = suspicionDurationUs({ factor: config.suspicionFactor, members, periodUs: config.periodUs });
 		this.#roster = new Roster(ctx, group, {
 			suspicionUs: this.#suspicionUs,
-			onGivenUp: (member) => this.#changeState(member, "dead"),
+			onSuspicionTimeout: (member) => this.#changeState(member, "dead"),
 		});
 		this.#targets = new Targets(this.#roster.others, config.targets, ctx.random);
-		this.#news = new Dissemination({ sendsMax: sendsFor(config.lambda, members), perMessage: config.piggyback });
-		this.#direct = ctx.alarm(directTimer, () => this.#askOthers());
+		this.#dissemination = new Dissemination({
+			sendsMax: sendsFor(config.lambda, members),
+			perMessage: config.piggyback,
+		});
+		this.#direct = ctx.alarm(directTimer, () => this.#probeIndirectly());
 	}
 
 	boot(): void {
@@ -98,7 +101,7 @@ export class Swim implements Detector {
 		if (last !== null && !last.isAnswered) this.#suspect(last.target);
 		this.#roster.report();
 		this.#period++;
-		if (this.#period % periodsToTheDead === 0) this.#pingTheDead();
+		if (this.#period % periodsPerDeadPing === 0) this.#pingDeadMember();
 		const target = this.#targets.next((member) => this.#roster.of(member).state !== "dead");
 		this.#probe = null;
 		if (target === null) return;
@@ -107,11 +110,11 @@ export class Swim implements Detector {
 		this.#direct.set(this.#config.pingTimeoutUs);
 	}
 
-	#askOthers(): void {
+	#probeIndirectly(): void {
 		const probe = this.#probe;
 		if (probe === null || probe.isAnswered) return;
 		const isHelper = (member: number): boolean => member !== probe.target && this.#roster.of(member).state === "alive";
-		for (const helper of this.#targets.several(this.#config.indirect, isHelper))
+		for (const helper of this.#targets.sample(this.#config.indirect, isHelper))
 			this.#send(helper, pingRequestMessage, probe.sequence, probe.target);
 	}
 
@@ -129,9 +132,9 @@ export class Swim implements Detector {
 		else if (this.#probe?.sequence === sequence) this.#probe.isAnswered = true;
 	}
 
-	/** Dead members are not suspected, so the answer to this ping matters only for its news. */
-	#pingTheDead(): void {
-		const [member] = this.#targets.several(1, (candidate) => this.#roster.of(candidate).state === "dead");
+	/** Dead members are not suspected, so the answer to this ping matters only for its updates. */
+	#pingDeadMember(): void {
+		const [member] = this.#targets.sample(1, (candidate) => this.#roster.of(candidate).state === "dead");
 		if (member !== undefined) this.#send(member, pingMessage, ++this.#sequence);
 	}
 
@@ -144,20 +147,20 @@ export class Swim implements Detector {
 
 	#changeState(member: number, state: "suspected" | "dead"): void {
 		this.#roster.setState(member, state);
-		this.#news.add({ member, ...this.#roster.of(member) });
+		this.#dissemination.add({ member, ...this.#roster.of(member) });
 	}
 
-	#receiveNews(update: Update): void {
+	#receiveUpdate(update: Update): void {
 		if (update.member === this.#group.me) {
 			this.#refute(update);
 			return;
 		}
-		const isTakenBack =
+		const isRetracted =
 			this.#config.mistake === "hearsay" &&
 			update.state === "alive" &&
 			this.#roster.of(update.member).state === "suspected";
-		if (isTakenBack) this.#roster.setState(update.member, "alive");
-		else if (this.#roster.receive(update)) this.#news.add(update);
+		if (isRetracted) this.#roster.setState(update.member, "alive");
+		else if (this.#roster.receive(update)) this.#dissemination.add(update);
 	}
 
 	/** Only the member itself increases its incarnation, and only to contradict a suspicion. */
@@ -171,7 +174,7 @@ export class Swim implements Detector {
 	}
 
 	#announce(): void {
-		this.#news.add({
+		this.#dissemination.add({
 			member: this.#group.me,
 			state: "alive",
 			life: this.#ctx.incarnation,
@@ -179,12 +182,12 @@ export class Swim implements Detector {
 		});
 	}
 
-	// --- messages and the news in them: section 4.1
+	// --- messages and piggybacked updates: section 4.1
 
 	#send(to: number, name: string, sequence: number, target?: number): void {
 		const ofReceiver = this.#roster.of(to);
 		const buddy: readonly Update[] = ofReceiver.state === "alive" ? [] : [{ member: to, ...ofReceiver }];
-		const updates = encodeUpdates([...buddy, ...this.#news.take().filter(({ member }) => member !== to)]);
+		const updates = encodeUpdates([...buddy, ...this.#dissemination.take().filter(({ member }) => member !== to)]);
 		const body: readonly PlainValue[] = target === undefined ? [sequence, updates] : [sequence, updates, target];
 		this.#ctx.send(this.#group.nameOf(to), name, body);
 	}
@@ -194,7 +197,7 @@ export class Swim implements Detector {
 		if (copy > 0 || sender < 0 || !Array.isArray(body)) return;
 		const [sequence, updates, target] = body as readonly unknown[];
 		if (!Number.isSafeInteger(sequence)) return;
-		for (const update of decodeUpdates(updates, this.#group.names.length)) this.#receiveNews(update);
+		for (const update of decodeUpdates(updates, this.#group.names.length)) this.#receiveUpdate(update);
 		act(sender, sequence as number, Number.isSafeInteger(target) ? (target as number) : -1);
 	}
 
@@ -203,7 +206,7 @@ export class Swim implements Detector {
 			members: this.#roster.inspect(),
 			incarnation: this.#incarnation,
 			period: this.#period,
-			newsUnderWay: this.#news.size,
+			newsUnderWay: this.#dissemination.size,
 		};
 	}
 }

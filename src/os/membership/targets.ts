@@ -37,7 +37,7 @@ export class Targets {
 	}
 
 	/** Up to `count` different members. */
-	several(count: number, isEligible: (member: number) => boolean): readonly number[] {
+	sample(count: number, isEligible: (member: number) => boolean): readonly number[] {
 		return this.#random.shuffle(this.#members.filter(isEligible)).slice(0, count);
 	}
 }

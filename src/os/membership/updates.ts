@@ -1,7 +1,7 @@
 /**
- * News about members, added to messages that are sent anyway. Pure.
+ * Updates about members, piggybacked on messages that are sent anyway. Pure.
  *
- * @source SWIM (2002), section 4.1 (infection-style dissemination): each piece of news is sent at most lambda log n
+ * @source SWIM (2002), section 4.1 (infection-style dissemination): each update is sent at most lambda log n
  * times, those sent least often first
  */
 
@@ -16,7 +16,7 @@ export interface Update extends Opinion {
 	readonly member: number;
 }
 
-interface Carried {
+interface QueuedUpdate {
 	readonly update: Update;
 	sent: number;
 }
@@ -28,8 +28,8 @@ export function sendsFor(lambda: number, members: number): number {
 export class Dissemination {
 	readonly #sendsMax: number;
 	readonly #perMessage: number;
-	/** One piece of news for each member: newer news replaces older. */
-	readonly #carried = new Map<number, Carried>();
+	/** One update for each member: a newer one replaces it. */
+	readonly #queue = new Map<number, QueuedUpdate>();
 
 	constructor({ sendsMax, perMessage }: { readonly sendsMax: number; readonly perMessage: number }) {
 		this.#sendsMax = sendsMax;
@@ -38,19 +38,19 @@ export class Dissemination {
 
 	add(update: Update): void {
 		// Removed first, so that of those sent equally often the newest is last.
-		this.#carried.delete(update.member);
-		this.#carried.set(update.member, { update, sent: 0 });
+		this.#queue.delete(update.member);
+		this.#queue.set(update.member, { update, sent: 0 });
 	}
 
-	/** News for one message; it counts as sent. */
+	/** The updates for one message; they count as sent. */
 	take(): readonly Update[] {
-		const chosen = [...this.#carried.values()].sort((a, b) => a.sent - b.sent).slice(0, this.#perMessage);
-		for (const carried of chosen) if (++carried.sent >= this.#sendsMax) this.#carried.delete(carried.update.member);
+		const chosen = [...this.#queue.values()].sort((a, b) => a.sent - b.sent).slice(0, this.#perMessage);
+		for (const queued of chosen) if (++queued.sent >= this.#sendsMax) this.#queue.delete(queued.update.member);
 		return chosen.map(({ update }) => update);
 	}
 
 	get size(): number {
-		return this.#carried.size;
+		return this.#queue.size;
 	}
 }
 

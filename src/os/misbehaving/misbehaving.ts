@@ -11,7 +11,7 @@ import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 
 const habits = ["none", "loop", "allocate", "throw", "oversize"] as const;
 
-const moment = "misbehaving.moment";
+const faultTimer = "misbehaving.moment";
 const oversizeMessage = "misbehaving.oversize";
 const oversizeBytes = 1_100_000;
 /** Size of the arrays that `allocate` creates. */
@@ -82,10 +82,10 @@ function loopForEver(): number {
 
 /** Never returns either: it uses up all memory first. */
 function allocateForEver(): number {
-	const held: number[][] = [];
+	const retained: number[][] = [];
 	for (;;) {
-		held.push(Array.from({ length: pieceLength }, (_, index) => index + 0.5));
-		if (held.length < 0) return held.length;
+		retained.push(Array.from({ length: pieceLength }, (_, index) => index + 0.5));
+		if (retained.length < 0) return retained.length;
 	}
 }
 
@@ -113,14 +113,14 @@ export const misbehaving: ServiceDefinition = {
 	version: 2,
 	summary:
 		"A faulty program: it loops forever, uses all memory, throws an error, or sends a message that is too large.",
-	names: [moment, oversizeMessage],
+	names: [faultTimer, oversizeMessage],
 	needsOwnThread: true,
 	settings,
 	configure,
 	start(ctx, config: MisbehavingConfig): Service {
 		return {
 			boot() {
-				if (ctx.incarnation <= config.lives) ctx.after(config.afterUs, moment, () => misbehave(ctx, config));
+				if (ctx.incarnation <= config.lives) ctx.after(config.afterUs, faultTimer, () => misbehave(ctx, config));
 			},
 			inspect: () => ({ habit: config.habit, livesLeft: Math.max(0, config.lives - ctx.incarnation) }),
 		};

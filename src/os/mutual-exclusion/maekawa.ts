@@ -25,16 +25,16 @@ function isSame(a: RequestId | null, b: RequestId): boolean {
 /** The arbiter of one member. */
 class Arbiter {
 	readonly #inquires: boolean;
-	readonly #tell: (to: number, message: MutexMessage) => void;
+	readonly #deliver: (to: number, message: MutexMessage) => void;
 	/** The request that has the vote. */
 	#locked: RequestId | null = null;
 	#inquired = false;
 	/** Waiting requests, earliest first. */
 	readonly #queue: RequestId[] = [];
 
-	constructor(inquires: boolean, tell: (to: number, message: MutexMessage) => void) {
+	constructor(inquires: boolean, deliver: (to: number, message: MutexMessage) => void) {
 		this.#inquires = inquires;
-		this.#tell = tell;
+		this.#deliver = deliver;
 	}
 
 	request(request: RequestId): void {
@@ -83,7 +83,7 @@ class Arbiter {
 	}
 
 	#send(kind: "grant" | "failed" | "inquire", { member, number }: RequestId): void {
-		this.#tell(member, { kind, number });
+		this.#deliver(member, { kind, number });
 	}
 
 	inspect() {
@@ -105,14 +105,14 @@ export class MaekawaMutex implements MutexCore {
 	/** Arbiters that want their vote back. */
 	readonly #inquiries = new Set<number>();
 	/** Messages to the member itself, processed in order. */
-	readonly #loop: MutexMessage[] = [];
+	readonly #loopback: MutexMessage[] = [];
 	#isLooping = false;
 
 	constructor({ me, members, port, mistake }: MutexOptions) {
 		this.#me = me;
 		this.#port = port;
 		this.quorum = mistake === "split-quorums" ? [me] : quorumOf(me, members);
-		this.#arbiter = new Arbiter(mistake !== "no-inquiry", this.#tell);
+		this.#arbiter = new Arbiter(mistake !== "no-inquiry", this.#deliver);
 	}
 
 	request(): void {
@@ -131,18 +131,19 @@ export class MaekawaMutex implements MutexCore {
 
 	#toQuorum(kind: "request" | "release"): void {
 		const { number } = required(this.#own, "the own request");
-		for (const arbiter of this.quorum) this.#tell(arbiter, { kind, number });
+		for (const arbiter of this.quorum) this.#deliver(arbiter, { kind, number });
 	}
 
-	#tell = (to: number, message: MutexMessage): void => {
+	#deliver = (to: number, message: MutexMessage): void => {
 		if (to !== this.#me) {
 			this.#port.send(to, message);
 			return;
 		}
-		this.#loop.push(message);
+		this.#loopback.push(message);
 		if (this.#isLooping) return;
 		this.#isLooping = true;
-		for (let next = this.#loop.shift(); next !== undefined; next = this.#loop.shift()) this.receive(this.#me, next);
+		for (let next = this.#loopback.shift(); next !== undefined; next = this.#loopback.shift())
+			this.receive(this.#me, next);
 		this.#isLooping = false;
 	};
 
@@ -152,11 +153,11 @@ export class MaekawaMutex implements MutexCore {
 		if (kind === "request") this.#arbiter.request(request);
 		else if (kind === "release") this.#arbiter.released(request);
 		else if (kind === "yield") this.#arbiter.yielded(request);
-		else if (number === this.#own?.number && !this.#isInside) this.#hear(from, kind);
+		else if (number === this.#own?.number && !this.#isInside) this.#onArbiterReply(from, kind);
 	}
 
 	/** An arbiter's answer about the own request. In the critical section, the release answers every inquiry. */
-	#hear(arbiter: number, kind: MutexMessage["kind"]): void {
+	#onArbiterReply(arbiter: number, kind: MutexMessage["kind"]): void {
 		if (kind === "grant") {
 			this.#votes.add(arbiter);
 			this.#failed.delete(arbiter);
@@ -172,17 +173,17 @@ export class MaekawaMutex implements MutexCore {
 			this.#isInside = true;
 			this.#inquiries.clear();
 			this.#port.granted();
-		} else this.#yieldIfHopeless();
+		} else this.#yieldIfFailed();
 	}
 
 	/** If a vote went to an earlier request, this member returns all votes that arbiters want back. */
-	#yieldIfHopeless(): void {
+	#yieldIfFailed(): void {
 		for (const arbiter of [...this.#inquiries]) {
 			if (this.#failed.size === 0 || !this.#votes.delete(arbiter)) continue;
 			this.#inquiries.delete(arbiter);
 			this.#failed.add(arbiter);
 			this.#port.consent(arbiter, "given-back");
-			this.#tell(arbiter, { kind: "yield", number: required(this.#own, "the own request").number });
+			this.#deliver(arbiter, { kind: "yield", number: required(this.#own, "the own request").number });
 		}
 	}
 

@@ -77,13 +77,13 @@ class MutexMember {
 			mistake: config.mistake,
 			port: {
 				send: (to, message) => this.#send(to, message),
-				consent: (of, consent) => this.#stateConsent(of, consent),
+				consent: (of, consent) => this.#publishConsent(of, consent),
 				granted: (hops = 0) => this.#granted(hops),
 			},
 		});
 	}
 
-	*live(): Task {
+	*run(): Task {
 		const ctx = this.#ctx;
 		const { entries, thinkUs, holdUs } = this.#config;
 		yield* ctx.sleep(startUs, startTimer);
@@ -96,7 +96,7 @@ class MutexMember {
 			this.#messages = 0;
 			this.#requests++;
 			const span = ctx.startSpan(waitSpan);
-			this.#stateWanted();
+			this.#publishWanted();
 			this.#core.request();
 			yield* entered.wait();
 			ctx.fact(sectionEntered, null);
@@ -123,7 +123,7 @@ class MutexMember {
 		this.#ctx.measure(messagesMeasure, messages);
 	}
 
-	#stateWanted(): void {
+	#publishWanted(): void {
 		const { algorithm, mistake } = this.#config;
 		const asks = askedBy(algorithm, { me: this.#group.me, members: this.#group.names.length, mistake });
 		const others = asks.filter((member) => member !== this.#group.me);
@@ -135,7 +135,7 @@ class MutexMember {
 	}
 
 	/** Its own consent is not published. */
-	#stateConsent(of: number, consent: Consent): void {
+	#publishConsent(of: number, consent: Consent): void {
 		if (of === this.#group.me) return;
 		this.#ctx.fact(consentChanged, { key: this.#group.nameOf(of), consent, request: this.#requests });
 	}
@@ -210,7 +210,7 @@ export const mutualExclusionDefinition: ServiceDefinition = {
 		// After a restart it no longer knows to whom it gave its consent, so any answer could admit a second member.
 		const hasForgotten = ctx.incarnation > 1;
 		return {
-			boot: () => (hasForgotten ? undefined : member.live()),
+			boot: () => (hasForgotten ? undefined : member.run()),
 			on: Object.fromEntries(
 				mutexMessageKinds.map((kind) => [
 					`mutex.${kind}`,

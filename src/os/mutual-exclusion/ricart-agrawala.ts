@@ -51,11 +51,11 @@ export class RicartAgrawalaMutex implements MutexCore {
 
 	receive(from: number, { kind, number }: MutexMessage): void {
 		if (kind === "request") this.#answer({ number, member: from });
-		else if (kind === "reply" && number === this.#own?.number && this.#awaited.delete(from)) this.#heard(from);
+		else if (kind === "reply" && number === this.#own?.number && this.#awaited.delete(from)) this.#onReply(from);
 	}
 
 	/** One of N-1 answers. After the last one, the member enters. */
-	#heard(from: number): void {
+	#onReply(from: number): void {
 		this.#port.consent(from, "given");
 		if (this.#awaited.size === 0) this.#port.granted();
 	}

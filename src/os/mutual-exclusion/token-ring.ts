@@ -13,7 +13,7 @@ export class TokenRingMutex implements MutexCore {
 	readonly #port: MutexPort;
 	readonly #isNumbered: boolean;
 	/** Members that create a token: normally one. */
-	readonly #makers: readonly number[];
+	readonly #tokenCreators: readonly number[];
 	#wants = false;
 	#holds = false;
 	#hops = 0;
@@ -25,11 +25,11 @@ export class TokenRingMutex implements MutexCore {
 		this.#members = members;
 		this.#port = port;
 		this.#isNumbered = mistake !== "unnumbered-token";
-		this.#makers = mistake === "two-tokens" ? [0, Math.floor(members / 2)] : [0];
+		this.#tokenCreators = mistake === "two-tokens" ? [0, Math.floor(members / 2)] : [0];
 	}
 
 	begin(): void {
-		if (this.#makers.includes(this.#me)) this.#arrive({ kind: "token", number: 1, idleHops: 0 });
+		if (this.#tokenCreators.includes(this.#me)) this.#arrive({ kind: "token", number: 1, idleHops: 0 });
 	}
 
 	request(): void {

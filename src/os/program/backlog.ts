@@ -21,7 +21,7 @@ const problems = {
 	diskOperations: "has too many disk operations at once. Look for a loop that uses the disk without await",
 	unsyncedWrites: "has written too much without a sync. Call node.disk.sync() after writing",
 	keys: "has too many keys on the disk. Remove old keys, or store several values under one",
-	heldMessages: "received too many messages before it was ready. Look for a long wait at its start",
+	queuedMessages: "received too many messages before it was ready. Look for a long wait at its start",
 } as const;
 
 type BacklogKind = keyof typeof problems;

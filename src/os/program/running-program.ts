@@ -67,7 +67,7 @@ export class RunningProgram implements GuestPort {
 	 * Messages that arrived before the program was ready; null once it is. They are unparsed, because JSON can parse to
 	 * many times its size.
 	 */
-	#held: Received[] | null = [];
+	#queued: Received[] | null = [];
 	#startDeadline: Timer | null = null;
 	#isInitSent = false;
 	#clocks: readonly [monoUs: number, wallUs: number] = [0, 0];
@@ -91,7 +91,7 @@ export class RunningProgram implements GuestPort {
 	boot(): void {
 		this.#disk.countKeys();
 		this.step(["start", this.#info], startCause);
-		if (this.#held === null) return;
+		if (this.#queued === null) return;
 		this.#startDeadline = this.#ctx.after(initTimeoutUs, timeoutName, () =>
 			this.fail({ message: this.#mode === null ? noEntryPoint : noInitReply }, startCause),
 		);
@@ -101,11 +101,11 @@ export class RunningProgram implements GuestPort {
 		const message = parseMessage(received);
 		if (message === null) return;
 		// A Maelstrom program may call a service before it answers `init`.
-		if (this.#held === null || (this.#isInitSent && message.body.in_reply_to !== undefined)) this.#deliver(message);
+		if (this.#queued === null || (this.#isInitSent && message.body.in_reply_to !== undefined)) this.#deliver(message);
 		else {
 			this.cause = startCause;
-			this.#backlog.add("heldMessages", itemBytesWith(received.body[1]));
-			this.#held.push(received);
+			this.#backlog.add("queuedMessages", itemBytesWith(received.body[1]));
+			this.#queued.push(received);
 		}
 	}
 
@@ -129,7 +129,7 @@ export class RunningProgram implements GuestPort {
 		this.#log.beginStep();
 		if (failure !== null) this.#failStep(effects, failure);
 		for (const effect of effects) this.#apply(effect);
-		if (this.#held !== null) this.#continueStart(this.#held);
+		if (this.#queued !== null) this.#continueStart(this.#queued);
 	}
 
 	send(to: string, body: MaelstromBody, src?: string): void {
@@ -155,17 +155,17 @@ export class RunningProgram implements GuestPort {
 		return this.fail(failure);
 	}
 
-	#continueStart(held: readonly Received[]): void {
+	#continueStart(queued: readonly Received[]): void {
 		if (this.#mode === null) {
 			if (this.#timers.isIdle) this.fail({ message: noEntryPoint }, startCause);
 		} else if (this.#mode === "stdio" && !this.#isInitSent) {
 			this.#isInitSent = true;
 			this.#stdio.sendInit();
 		} else if (this.#mode === "api" || this.#stdio.isInitialised) {
-			this.#held = null;
+			this.#queued = null;
 			this.#startDeadline?.cancel();
-			this.#backlog.clear("heldMessages");
-			for (const received of held) this.receive(received);
+			this.#backlog.clear("queuedMessages");
+			for (const received of queued) this.receive(received);
 		}
 	}
 

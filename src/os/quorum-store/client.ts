@@ -22,7 +22,7 @@ const thinkTimer = "quorum-client.think";
 /** Adds an item: reads and writes. Ends with an error if too few nodes answered. */
 const addSpan = "quorum-client.add";
 /** Only reads a cart. */
-const lookSpan = "quorum-client.look";
+const readSpan = "quorum-client.look";
 
 const settings = [
 	{
@@ -115,31 +115,31 @@ class Shopper {
 		this.#nodes = ctx.nodes.filter(({ services }) => services.includes(quorumStoreService)).map(({ name }) => name);
 	}
 
-	*live(): Task {
+	*run(): Task {
 		const { random } = this.#ctx;
 		while (
 			this.tally.added + this.tally.failed < this.#config.adds &&
 			(yield* think(this.#ctx, this.#config, thinkTimer))
 		) {
 			const cart = `cart-${1 + random.below(this.#config.carts)}`;
-			const looksOnly = random.chance(this.#config.lookRatio);
-			const span = this.#ctx.startSpan(looksOnly ? lookSpan : addSpan);
-			const isDone = looksOnly ? (yield* this.#look(cart)) !== null : yield* this.#add(cart);
+			const isReadOnly = random.chance(this.#config.lookRatio);
+			const span = this.#ctx.startSpan(isReadOnly ? readSpan : addSpan);
+			const isDone = isReadOnly ? (yield* this.#read(cart)) !== null : yield* this.#add(cart);
 			span.finish(isDone ? "ok" : "error");
 		}
 	}
 
-	*#look(cart: string): Task<GetAnswer | null> {
+	*#read(cart: string): Task<GetAnswer | null> {
 		const id = `${this.#name}#${++this.#visits}`;
 		this.#ctx.fact(readSent, { id, about: cart });
-		const answer = yield* this.#askAround<GetAnswer>(getMessage, cart, ({ isEnough }) => isEnough);
+		const answer = yield* this.#callAnyNode<GetAnswer>(getMessage, cart, ({ isEnough }) => isEnough);
 		if (answer === null) return null;
 		this.#ctx.fact(readAnswered, { id, items: itemsOf(answer.versions) });
 		return answer;
 	}
 
 	*#add(cart: string): Task<boolean> {
-		const seen = yield* this.#look(cart);
+		const seen = yield* this.#read(cart);
 		const isAdded = seen !== null && (yield* this.#write(cart, seen));
 		this.tally[isAdded ? "added" : "failed"]++;
 		return isAdded;
@@ -156,21 +156,21 @@ class Shopper {
 		this.#own.set(cart, { vector, items });
 		const request: PutRequest = { key: cart, items, vector, by: this.#name };
 		// Writing the same version again has no effect, so the request can be repeated.
-		const isWritten = yield* this.#askAround<boolean>(putMessage, request, (written) => written);
+		const isWritten = yield* this.#callAnyNode<boolean>(putMessage, request, (written) => written);
 		if (isWritten === null) return false;
 		this.#ctx.fact(itemAdded, { key: item, to: cart });
 		return true;
 	}
 
 	/** Tries any node, then others. */
-	*#askAround<Body extends PlainValue | GetAnswer>(
+	*#callAnyNode<Body extends PlainValue | GetAnswer>(
 		name: string,
 		body: PlainValue,
-		isGood: (answer: Body) => boolean,
+		isAcceptable: (answer: Body) => boolean,
 	): Task<Body | null> {
 		for (const node of this.#ctx.random.shuffle(this.#nodes).slice(0, this.#config.tries)) {
 			const answer = yield* this.#ctx.call<Body>(node, name, body, { timeoutUs: this.#config.timeoutUs });
-			if (answer.ok && isGood(answer.body)) return answer.body;
+			if (answer.ok && isAcceptable(answer.body)) return answer.body;
 		}
 		return null;
 	}
@@ -180,14 +180,14 @@ export const quorumClientDefinition: ServiceDefinition = {
 	name: quorumClientService,
 	version: 1,
 	summary: "Shoppers that add items to carts in the quorum store, and record which ones were acknowledged.",
-	names: [getMessage, putMessage, thinkTimer, addSpan, lookSpan, itemAdded, readSent, readAnswered],
+	names: [getMessage, putMessage, thinkTimer, addSpan, readSpan, itemAdded, readSent, readAnswered],
 	settings,
 	configure,
 	start(ctx, config: ClientConfig): Service {
 		const shoppers = Array.from({ length: config.shoppers }, (_, index) => new Shopper(ctx, config, index + 1));
 		return {
 			boot(): void {
-				for (const shopper of shoppers) ctx.spawn(shopper.live());
+				for (const shopper of shoppers) ctx.spawn(shopper.run());
 			},
 			inspect: (): Inspection =>
 				Object.fromEntries(shoppers.map(({ tally }, index) => [`shopper-${index + 1}`, { ...tally }])),

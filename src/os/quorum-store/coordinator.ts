@@ -13,7 +13,7 @@ import type { HashRing } from "./hash-ring.ts";
 import { readVersions, reconcile, sameVersions } from "./versions.ts";
 
 /** Asks one node. `standsFor` is the node that it replaces, or empty. */
-type Question = (node: string, standsFor: string) => Task<CallResult>;
+type ReplicaRequest = (node: string, standsFor: string) => Task<CallResult>;
 
 interface Answer {
 	readonly node: string;
@@ -37,7 +37,7 @@ export class Coordinator {
 		this.tally.writes++;
 		const version: Version = { vector, items, stampUs: this.#ctx.wallUs(), by };
 		const { write, timeoutUs } = this.#config;
-		const store: Question = (node, standsFor) =>
+		const store: ReplicaRequest = (node, standsFor) =>
 			this.#ctx.call(node, storeMessage, [key, [version], standsFor], { timeoutUs });
 		const answers = yield* this.#askUntil(key, write, store, () => {});
 		return answers.length >= write;
@@ -46,7 +46,7 @@ export class Coordinator {
 	*get(key: string): Task<GetAnswer> {
 		this.tally.reads++;
 		const { read, timeoutUs, versions } = this.#config;
-		const fetch: Question = (node) => this.#ctx.call(node, fetchMessage, key, { timeoutUs });
+		const fetch: ReplicaRequest = (node) => this.#ctx.call(node, fetchMessage, key, { timeoutUs });
 		const answers = yield* this.#askUntil(key, read, fetch, (all) => this.#repair(key, all));
 		const found = answers.flatMap(({ body }) => readVersions(body) ?? []);
 		return { isEnough: answers.length >= read, versions: reconcile(found, versions), by: versions };
@@ -59,7 +59,7 @@ export class Coordinator {
 	*#askUntil(
 		key: string,
 		enough: number,
-		question: Question,
+		request: ReplicaRequest,
 		finish: (all: readonly Answer[]) => void,
 	): Task<readonly Answer[]> {
 		const preference = this.#ring.preference(key);
@@ -70,7 +70,7 @@ export class Coordinator {
 		let open = owners.length;
 		for (const owner of owners) {
 			this.#ctx.spawn(
-				this.#ask(owner, standIns, question, (answer) => {
+				this.#ask(owner, standIns, request, (answer) => {
 					open--;
 					if (answer !== null) answers.push(answer);
 					if (answers.length === enough) done.fire([...answers]);
@@ -86,13 +86,13 @@ export class Coordinator {
 	}
 
 	/** Asks one of the N nodes, or the next one that replaces it. */
-	*#ask(owner: string, standIns: string[], question: Question, done: (answer: Answer | null) => void): Task {
-		const ofOwner = yield* question(owner, "");
+	*#ask(owner: string, standIns: string[], request: ReplicaRequest, done: (answer: Answer | null) => void): Task {
+		const ofOwner = yield* request(owner, "");
 		if (ofOwner.ok) return done({ node: owner, standsFor: "", body: ofOwner.body });
 		const standIn = standIns.shift();
 		if (standIn === undefined) return done(null);
 		this.tally.standIns++;
-		const answer = yield* question(standIn, owner);
+		const answer = yield* request(standIn, owner);
 		done(answer.ok ? { node: standIn, standsFor: owner, body: answer.body } : null);
 	}
 

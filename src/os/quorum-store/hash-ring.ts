@@ -14,7 +14,7 @@ interface RingPoint {
 }
 
 export class HashRing {
-	readonly #places: readonly RingPoint[];
+	readonly #points: readonly RingPoint[];
 	readonly #nodes: number;
 
 	/** @param places number of positions of each node on the ring */
@@ -22,18 +22,18 @@ export class HashRing {
 		const all = nodes.flatMap((node) =>
 			Array.from({ length: places }, (_, index): RingPoint => ({ at: textHash(`${node}/${index}`), node })),
 		);
-		this.#places = all.sort((a, b) => a.at - b.at || (a.node < b.node ? -1 : 1));
+		this.#points = all.sort((a, b) => a.at - b.at || (a.node < b.node ? -1 : 1));
 		this.#nodes = nodes.length;
 	}
 
 	/** All nodes in the order of preference for a key: the first N store it, the next ones replace them. */
 	preference(key: string): readonly string[] {
 		const at = textHash(key);
-		const found = this.#places.findIndex((place) => place.at >= at);
+		const found = this.#points.findIndex((point) => point.at >= at);
 		const first = found < 0 ? 0 : found;
 		const nodes: string[] = [];
-		for (let step = 0; step < this.#places.length && nodes.length < this.#nodes; step++) {
-			const { node } = required(this.#places[(first + step) % this.#places.length], "a point on the ring");
+		for (let step = 0; step < this.#points.length && nodes.length < this.#nodes; step++) {
+			const { node } = required(this.#points[(first + step) % this.#points.length], "a point on the ring");
 			if (!nodes.includes(node)) nodes.push(node);
 		}
 		return nodes;

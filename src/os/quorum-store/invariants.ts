@@ -22,7 +22,7 @@ import { nameOf } from "./versions.ts";
 class ReadsSeeWrites implements InvariantFold {
 	readonly #added = new Map<string, string[]>();
 	/** Number of acknowledged items of a key when a read began. */
-	readonly #asked = new Map<string, { readonly about: string; readonly count: number }>();
+	readonly #pendingReads = new Map<string, { readonly about: string; readonly count: number }>();
 	#isAnyRead = false;
 
 	onFact(fact: Fact): string | null {
@@ -32,25 +32,25 @@ class ReadsSeeWrites implements InvariantFold {
 			this.#added.set(to, [...(this.#added.get(to) ?? []), key]);
 		} else if (isFact(fact, readSent)) {
 			const { id, about } = fact.value;
-			this.#asked.set(`${node} ${id}`, { about, count: this.#added.get(about)?.length ?? 0 });
+			this.#pendingReads.set(`${node} ${id}`, { about, count: this.#added.get(about)?.length ?? 0 });
 		} else if (isFact(fact, readAnswered)) return this.#judge(node, fact.value);
 		return null;
 	}
 
 	#judge(node: string, { id, items }: FactValue<typeof readAnswered>): string | null {
 		const place = `${node} ${id}`;
-		const question = this.#asked.get(place);
-		this.#asked.delete(place);
-		if (question === undefined) return null;
-		this.#isAnyRead ||= question.count > 0;
+		const read = this.#pendingReads.get(place);
+		this.#pendingReads.delete(place);
+		if (read === undefined) return null;
+		this.#isAnyRead ||= read.count > 0;
 		const seen = new Set(items);
 		const missing = this.#added
-			.get(question.about)
-			?.slice(0, question.count)
+			.get(read.about)
+			?.slice(0, read.count)
 			.find((item) => !seen.has(item));
 		return missing === undefined
 			? null
-			: `${node} read ${question.about} without ${missing}, which was acknowledged before the read began`;
+			: `${node} read ${read.about} without ${missing}, which was acknowledged before the read began`;
 	}
 
 	undecided(): string | null {
@@ -61,7 +61,7 @@ class ReadsSeeWrites implements InvariantFold {
 class NothingLost implements InvariantFold {
 	readonly #added: FactValue<typeof itemAdded>[] = [];
 	/** Stored items, by node and key. */
-	readonly #kept = new Map<string, { readonly of: string; readonly items: readonly string[] }>();
+	readonly #stored = new Map<string, { readonly of: string; readonly items: readonly string[] }>();
 	/** The latest reason why a copy of an item was lost, by key and item. */
 	readonly #causes = new Map<string, string>();
 	readonly #everStored = new Set<string>();
@@ -73,9 +73,9 @@ class NothingLost implements InvariantFold {
 	}
 
 	#forget(node: string, cause?: string): void {
-		for (const [place, { of, items }] of this.#kept) {
+		for (const [place, { of, items }] of this.#stored) {
 			if (!place.startsWith(`${node} `)) continue;
-			this.#kept.delete(place);
+			this.#stored.delete(place);
 			if (cause !== undefined) for (const item of items) this.#causes.set(`${of} ${item}`, cause);
 		}
 	}
@@ -97,12 +97,12 @@ class NothingLost implements InvariantFold {
 		else if (isFact(fact, versionsStored)) {
 			const { key, versions } = fact.value;
 			const items = versions.flatMap((version) => version.items);
-			this.#kept.set(`${node} ${key}`, { of: key, items });
+			this.#stored.set(`${node} ${key}`, { of: key, items });
 			for (const item of items) this.#everStored.add(`${key} ${item}`);
 		} else if (isFact(fact, hintStored)) {
 			const hint = fact.value;
-			if ("gone" in hint) this.#kept.delete(`${node} for ${hint.key}`);
-			else this.#kept.set(`${node} for ${hint.key}`, { of: hint.of, items: hint.items });
+			if ("gone" in hint) this.#stored.delete(`${node} for ${hint.key}`);
+			else this.#stored.set(`${node} for ${hint.key}`, { of: hint.of, items: hint.items });
 		}
 		return null;
 	}
@@ -114,8 +114,10 @@ class NothingLost implements InvariantFold {
 
 	end(): string | null {
 		this.#isOver = true;
-		const there = new Set([...this.#kept.values()].flatMap(({ of, items }) => items.map((item) => `${of} ${item}`)));
-		const lost = this.#added.filter(({ key, to }) => !there.has(`${to} ${key}`));
+		const surviving = new Set(
+			[...this.#stored.values()].flatMap(({ of, items }) => items.map((item) => `${of} ${item}`)),
+		);
+		const lost = this.#added.filter(({ key, to }) => !surviving.has(`${to} ${key}`));
 		const [first] = lost;
 		if (first === undefined) return null;
 		const why = this.#causes.get(`${first.to} ${first.key}`);
@@ -125,7 +127,7 @@ class NothingLost implements InvariantFold {
 }
 
 class Converges implements InvariantFold {
-	readonly #kept = new Map<string, Map<string, string>>();
+	readonly #stored = new Map<string, Map<string, string>>();
 	readonly #cluster: ClusterView;
 	#hasTwoCopies = false;
 
@@ -143,23 +145,23 @@ class Converges implements InvariantFold {
 	}
 
 	#forget(node: string): void {
-		for (const byNode of this.#kept.values()) byNode.delete(node);
+		for (const byNode of this.#stored.values()) byNode.delete(node);
 	}
 
 	onFact(fact: Fact): null {
 		if (isFact(fact, keysLoaded)) this.#forget(fact.node);
 		if (!isFact(fact, versionsStored)) return null;
 		const { key, versions } = fact.value;
-		const byNode = this.#kept.get(key) ?? new Map<string, string>();
-		this.#kept.set(key, byNode.set(fact.node, versions.map(nameOf).join("; ")));
+		const byNode = this.#stored.get(key) ?? new Map<string, string>();
+		this.#stored.set(key, byNode.set(fact.node, versions.map(nameOf).join("; ")));
 		this.#hasTwoCopies ||= byNode.size > 1;
 		return null;
 	}
 
 	end(): string | null {
-		for (const [key, byNode] of this.#kept) {
+		for (const [key, byNode] of this.#stored) {
 			const [[firstNode, first] = ["", ""], ...others] = [...byNode];
-			const other = others.find(([, kept]) => kept !== first);
+			const other = others.find(([, stored]) => stored !== first);
 			if (other !== undefined) return `${firstNode} and ${other[0]} have different versions of ${key} at the end`;
 		}
 		return this.#findMissingCopy();
@@ -171,7 +173,7 @@ class Converges implements InvariantFold {
 		const { replicas, places } = readQuorumConfig(nodes[0]?.config ?? null);
 		const names = nodes.map(({ name }) => name);
 		const ring = new HashRing(names, places);
-		for (const [key, byNode] of this.#kept) {
+		for (const [key, byNode] of this.#stored) {
 			const [holder] = byNode.keys();
 			const owners = ring.preference(key).slice(0, replicas);
 			const lacking = owners.find((node) => !byNode.has(node) && this.#cluster.bootOf(node) !== null);

@@ -69,11 +69,11 @@ class QuorumNode {
 		this.#forgotten = new Forgotten(ctx, "quorum-forgotten");
 	}
 
-	*live(): Task {
+	*run(): Task {
 		yield* this.#replica.load();
 		this.#isReady = true;
 		const { handoffUs, antiEntropyUs } = this.#config;
-		if (handoffUs > 0) this.#ctx.every(handoffUs, handoffTimer, () => this.#handOver());
+		if (handoffUs > 0) this.#ctx.every(handoffUs, handoffTimer, () => this.#deliverHints());
 		if (antiEntropyUs > 0) this.#ctx.every(antiEntropyUs, antiEntropyTimer, () => this.#compare());
 		yield* this.#forgotten.findOut(
 			() => this.#copyAll(),
@@ -103,9 +103,10 @@ class QuorumNode {
 		}
 	}
 
-	#giveCopies({ from, body: after }: Message): PlainValue {
-		const keeps = (key: string): boolean => this.#ring.preference(key).slice(0, this.#config.replicas).includes(from);
-		const next = this.#replica.keys.filter((key) => key > String(after) && keeps(key)).sort();
+	#nextCopies({ from, body: after }: Message): PlainValue {
+		const isReplicaOf = (key: string): boolean =>
+			this.#ring.preference(key).slice(0, this.#config.replicas).includes(from);
+		const next = this.#replica.keys.filter((key) => key > String(after) && isReplicaOf(key)).sort();
 		return next.slice(0, copiedMax).map((key) => [key, this.#replica.of(key)]);
 	}
 
@@ -122,7 +123,7 @@ class QuorumNode {
 					this.#ctx.reply(message, this.#replica.allOf(message.body));
 				return undefined;
 			case copiesMessage:
-				this.#ctx.reply(message, this.#giveCopies(message));
+				this.#ctx.reply(message, this.#nextCopies(message));
 				return undefined;
 			case storeMessage:
 				return this.#store(message);
@@ -156,13 +157,13 @@ class QuorumNode {
 		const read = readVersions(versions);
 		if (!isKey(key) || read === null || typeof standsFor !== "string") return;
 		if (standsFor !== "" && this.#group.indexOf(standsFor) < 0) return;
-		const isKept =
+		const isStored =
 			standsFor === "" ? yield* this.#replica.store(key, read) : yield* this.#replica.storeHint(standsFor, key, read);
-		if (isKept) this.#ctx.reply(message, true);
+		if (isStored) this.#ctx.reply(message, true);
 	}
 
 	/** @source Dynamo, section 4.6: hints are delivered as soon as their owner answers again */
-	*#handOver(): Task {
+	*#deliverHints(): Task {
 		for (const hint of this.#replica.hints) {
 			const { owner, key, versions } = hint;
 			const answer = yield* this.#ctx.call(owner, storeMessage, [key, versions, ""], {
@@ -259,7 +260,7 @@ export const quorumStoreDefinition: ServiceDefinition = {
 	start(ctx, config: QuorumConfig): Service {
 		const node = new QuorumNode(ctx, config);
 		return {
-			boot: () => node.live(),
+			boot: () => node.run(),
 			on: Object.fromEntries(messageNames.map((name) => [name, (message: Message) => node.receive(message)])),
 			inspect: () => node.inspect(),
 		};

@@ -42,7 +42,7 @@ export class Replica {
 		}
 		this.#ctx.fact(keysLoaded, this.#own.size);
 		for (const [key, versions] of this.#own) this.#publish(key, versions);
-		for (const hint of this.#hints.values()) this.#stateHint(hint);
+		for (const hint of this.#hints.values()) this.#publishHint(hint);
 	}
 
 	of(key: string): readonly Version[] {
@@ -51,23 +51,23 @@ export class Replica {
 
 	/** Versions of its own keys and in hints. */
 	allOf(key: string): readonly Version[] {
-		const kept = [...this.#hints.values()].filter((hint) => hint.key === key).flatMap(({ versions }) => versions);
-		return reconcile([...this.of(key), ...kept], this.#config.versions);
+		const hinted = [...this.#hints.values()].filter((hint) => hint.key === key).flatMap(({ versions }) => versions);
+		return reconcile([...this.of(key), ...hinted], this.#config.versions);
 	}
 
 	/** @returns whether it is on the drive; a full drive accepts no more */
-	*store(key: string, news: readonly Version[]): Task<boolean> {
+	*store(key: string, incoming: readonly Version[]): Task<boolean> {
 		const before = this.of(key);
-		const after = reconcile([...before, ...news], this.#config.versions);
-		for (const loss of lossesOf([...before, ...news], after)) this.#stateDropped(key, loss, after);
+		const after = reconcile([...before, ...incoming], this.#config.versions);
+		for (const loss of lossesOf([...before, ...incoming], after)) this.#publishDropped(key, loss, after);
 		this.#own.set(key, after);
 		if (sameVersions(this.#durable.get(key) ?? [], after)) return true;
-		const isKept = yield* this.#journal.write([key, after, ""], { sync: this.#config.sync });
-		if (isKept) this.#publish(key, after);
+		const isStored = yield* this.#journal.write([key, after, ""], { sync: this.#config.sync });
+		if (isStored) this.#publish(key, after);
 		// Otherwise anti-entropy would find no difference, and the drive would never get these versions.
 		else if (this.#own.get(key) === after) this.#forgetUnstored(key);
 		yield* this.#compact();
-		return isKept;
+		return isStored;
 	}
 
 	#forgetUnstored(key: string): void {
@@ -84,14 +84,14 @@ export class Replica {
 	}
 
 	/** Stores a hint. @returns whether it is on the drive */
-	*storeHint(owner: string, key: string, news: readonly Version[]): Task<boolean> {
+	*storeHint(owner: string, key: string, incoming: readonly Version[]): Task<boolean> {
 		const place = hintKey(owner, key);
-		const versions = reconcile([...(this.#hints.get(place)?.versions ?? []), ...news], this.#config.versions);
+		const versions = reconcile([...(this.#hints.get(place)?.versions ?? []), ...incoming], this.#config.versions);
 		const hint: Hint = { owner, key, versions };
 		this.#hints.set(place, hint);
-		const isKept = yield* this.#journal.write([key, versions, owner], { sync: this.#config.sync });
-		if (isKept) this.#stateHint(hint);
-		return isKept;
+		const isStored = yield* this.#journal.write([key, versions, owner], { sync: this.#config.sync });
+		if (isStored) this.#publishHint(hint);
+		return isStored;
 	}
 
 	/** Removes a delivered hint, unless it has changed since. */
@@ -126,11 +126,11 @@ export class Replica {
 		return textHash(this.of(key).map(nameOf).join("; "));
 	}
 
-	#stateHint({ owner, key, versions }: Hint): void {
+	#publishHint({ owner, key, versions }: Hint): void {
 		this.#ctx.fact(hintStored, { key: hintKey(owner, key), owner, of: key, items: itemsOf(versions) });
 	}
 
-	#stateDropped(key: string, { version, items }: Loss, after: readonly Version[]): void {
+	#publishDropped(key: string, { version, items }: Loss, after: readonly Version[]): void {
 		const winner = required(after[0], "the version that replaced another").by;
 		this.#ctx.fact(itemsDropped, { key: `${key} ${version.by}`, of: key, items, winner });
 	}

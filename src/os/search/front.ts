@@ -51,11 +51,11 @@ export class SearchFront implements Service {
 		for (const part of query.open) this.#ask(query, { part, server: part, span });
 		const waitUs =
 			hedgePercentile === null || servers.length < 2 ? undefined : this.#durations.percentile(hedgePercentile);
-		if (waitUs !== undefined) ctx.after(waitUs, repeatTimer, () => this.#repeat(query, span));
+		if (waitUs !== undefined) ctx.after(waitUs, repeatTimer, () => this.#hedge(query, span));
 	}
 
 	/** The next server has a copy of each part. */
-	#repeat(query: OpenQuery, span: Span): void {
+	#hedge(query: OpenQuery, span: Span): void {
 		if (query.isOver) return;
 		const servers = this.#servers;
 		for (const part of query.open) {

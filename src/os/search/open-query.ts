@@ -5,11 +5,11 @@ export class OpenQuery {
 	readonly number: number;
 	readonly startedUs: number;
 	readonly #open: Set<number>;
-	/** Requests under way for each part. */
+	/** Requests in flight for each part. */
 	readonly #tries: number[];
 	readonly late: number[] = [];
 	pages = 0;
-	/** A part has no answer, and none is under way. */
+	/** A part has no answer, and no request is in flight. */
 	isFailed = false;
 
 	constructor(number: number, { parts, startedUs }: { readonly parts: number; readonly startedUs: number }) {

@@ -1,5 +1,5 @@
 /**
- * What the node that receives queries and the servers of the index tell each other, and what a right answer is. Pure.
+ * The messages between the front end and the index servers, and the correct answer to each. Pure.
  */
 import { mixHash } from "../common/hash.ts";
 

@@ -4,7 +4,7 @@ import { FilesClient } from "../files/client.ts";
 import type { FilesResult, LostBlock, PlacedBlock, SavedFile, SaveOptions, Whereabouts } from "../files/contract.ts";
 import type { StoreClient } from "../store/client.ts";
 import type { FileContent, FileInfo, FileResult, FileService, SavedInfo } from "./file-service.ts";
-import { keepersText } from "./store-files.ts";
+import { storeServersText } from "./store-files.ts";
 
 const again = "try again";
 const lostShownMax = 20;
@@ -117,7 +117,7 @@ export class BlockFiles implements FileService {
 	*whereis(name: string): Task<FileResult<readonly string[]>> {
 		return resultOf(name, yield* this.#files.whereis(name), (found) => [
 			...placesText(found),
-			`its name: in the shared database, ${keepersText(this.#ctx)}`,
+			`its name: in the shared database, ${storeServersText(this.#ctx)}`,
 		]);
 	}
 }

@@ -20,7 +20,7 @@ interface Token {
 	readonly isQuoted: boolean;
 }
 
-function isFine(character: string): boolean {
+function isPrintable(character: string): boolean {
 	const code = character.charCodeAt(0);
 	return code >= 0x20 && code !== 0x7f;
 }
@@ -35,11 +35,11 @@ function split(line: string): Token[] | undefined {
 }
 
 /** @returns what is wrong with a file's name, or null */
-export function whyNotName(name: string, folders: boolean): string | null {
+export function findNameProblem(name: string, folders: boolean): string | null {
 	if (name === "") return "the name of the file is empty";
 	if (name.length > nameLengthMax) return `the name has ${name.length} characters; the maximum is ${nameLengthMax}`;
 	if (!folders && name.includes("/")) return "this lab has no folders: a name must not contain a slash";
-	return [...name].every(isFine) ? null : "the name contains a control character";
+	return [...name].every(isPrintable) ? null : "the name contains a control character";
 }
 
 /** @param words in the order of `help` */
@@ -82,7 +82,7 @@ function takeOptions(
 		}
 		const [, name = "", value] = /^--([^=]*)(?:=(.*))?$/.exec(text) ?? [];
 		const option = options.find((candidate) => candidate.name === name);
-		if (option === undefined) return whyNoOption(word, name, options);
+		if (option === undefined) return unknownOptionMessage(word, name, options);
 		const follows = value ?? tokens[++at]?.text;
 		if (follows === undefined || follows === "") return `--${name} needs a value: --${name} ${option.value}`;
 		if (found.has(name)) return `--${name} is given twice`;
@@ -91,7 +91,7 @@ function takeOptions(
 	return { given, options: found };
 }
 
-function whyNoOption(word: string, name: string, options: readonly Option[]): string {
+function unknownOptionMessage(word: string, name: string, options: readonly Option[]): string {
 	const shown = `--${name.slice(0, shownMax)}`;
 	if (options.length === 0) return `${word} has no options; put a name that begins with -- in quotes`;
 	return `${word} has no option ${shown}${suggestionHint(

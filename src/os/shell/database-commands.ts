@@ -18,7 +18,7 @@ function* get(store: StoreClient, key: string): Task<Answer> {
 	return result.value === null ? bad(`there is no value for ${key}`) : good(String(result.value.value));
 }
 
-export function databaseWords(store: StoreClient): readonly Command[] {
+export function databaseCommands(store: StoreClient): readonly Command[] {
 	return [
 		{
 			word: "put",

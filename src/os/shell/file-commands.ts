@@ -4,13 +4,13 @@ import { contentFor } from "../common/content.ts";
 import { notASize, parseSize, sizeText } from "../common/sizes.ts";
 import type { SaveOptions } from "../files/contract.ts";
 import { type Answer, bad, type Command, good, type Options, unavailable } from "./command.ts";
-import { nameLengthMax, whyNotName } from "./command-line.ts";
+import { findNameProblem, nameLengthMax } from "./command-line.ts";
 import type { FileInfo, FileResult, FileService } from "./file-service.ts";
 import { layoutOptions, parseLayout } from "./layout.ts";
 import { clockText } from "./texts.ts";
 
 const sizeDefault = 24_576;
-const whyNotKnown =
+const transparencyNote =
 	"You do not need to know this: the system finds the file by its name.\nAfter a fault, the file can be on other nodes. Its name stays the same.";
 
 export class FileCommands {
@@ -24,7 +24,7 @@ export class FileCommands {
 		this.#ownFolders = ownFolders;
 	}
 
-	words(): readonly Command[] {
+	commands(): readonly Command[] {
 		return [
 			{
 				word: "save",
@@ -39,7 +39,7 @@ export class FileCommands {
 				usage: "FILE",
 				means: "read a file",
 				argumentsMax: 1,
-				run: (given) => this.#named("open", given, (name) => this.#open(name)),
+				run: (given) => this.#withFileName("open", given, (name) => this.#open(name)),
 			},
 			{
 				word: "ls",
@@ -53,26 +53,30 @@ export class FileCommands {
 				usage: "FILE",
 				means: "delete a file",
 				argumentsMax: 1,
-				run: (given) => this.#named("rm", given, (name) => this.#changed(name, this.#remove(name))),
+				run: (given) => this.#withFileName("rm", given, (name) => this.#unlessReserved(name, this.#remove(name))),
 			},
 			{
 				word: "whereis",
 				usage: "FILE",
 				means: "show the nodes and drives that store a file",
 				argumentsMax: 1,
-				run: (given) => this.#named("whereis", given, (name) => this.#whereis(name)),
+				run: (given) => this.#withFileName("whereis", given, (name) => this.#whereis(name)),
 			},
 		];
 	}
 
-	#named(word: string, [name]: readonly string[], run: (name: string) => Answer | Task<Answer>): Answer | Task<Answer> {
+	#withFileName(
+		word: string,
+		[name]: readonly string[],
+		run: (name: string) => Answer | Task<Answer>,
+	): Answer | Task<Answer> {
 		if (name === undefined) return bad(`no file given; usage: ${word} FILE`);
-		const why = whyNotName(name, this.#files.folders);
+		const why = findNameProblem(name, this.#files.folders);
 		return why === null ? run(name) : bad(why);
 	}
 
 	/** @param task has not started yet */
-	#changed(name: string, task: Task<Answer>): Answer | Task<Answer> {
+	#unlessReserved(name: string, task: Task<Answer>): Answer | Task<Answer> {
 		const folder = this.#ownFolders.find((own) => name.startsWith(own));
 		return folder === undefined ? task : bad(`the folder ${folder} is reserved for the system; use another one`);
 	}
@@ -83,14 +87,16 @@ export class FileCommands {
 		if (bytes === undefined) return bad(notASize);
 		const parsed = parseLayout(options);
 		if (!parsed.ok) return bad(parsed.why);
-		return this.#named("save", given, (name) => this.#changed(name, this.#keep(name, bytes, parsed.layout)));
+		return this.#withFileName("save", given, (name) =>
+			this.#unlessReserved(name, this.#store(name, bytes, parsed.layout)),
+		);
 	}
 
-	*#keep(name: string, bytes: number, layout: SaveOptions): Task<Answer> {
+	*#store(name: string, bytes: number, layout: SaveOptions): Task<Answer> {
 		if (bytes > this.#files.bytesMax)
 			return bad(`${name} is too large: the maximum for one file is ${sizeText(this.#files.bytesMax)}`);
 		const result = yield* this.#files.save(name, contentFor(name, ++this.#saves, bytes), layout);
-		return told(
+		return toAnswer(
 			name,
 			result,
 			({ checksum, kept }) =>
@@ -100,7 +106,7 @@ export class FileCommands {
 
 	*#open(name: string): Task<Answer> {
 		const result = yield* this.#files.open(name);
-		return told(
+		return toAnswer(
 			name,
 			result,
 			(file) => `${name}: ${sizeText(file.bytes)}, exactly as it was saved (checksum ${file.checksum.toString(16)})`,
@@ -108,19 +114,19 @@ export class FileCommands {
 	}
 
 	*#remove(name: string): Task<Answer> {
-		return told(name, yield* this.#files.remove(name), () => `${name} is deleted`);
+		return toAnswer(name, yield* this.#files.remove(name), () => `${name} is deleted`);
 	}
 
 	*#whereis(name: string): Task<Answer> {
 		const result = yield* this.#files.whereis(name);
-		return told(name, result, (places) =>
-			[`${name} is stored:`, ...places.map((place) => `  ${place}`), whyNotKnown].join("\n"),
+		return toAnswer(name, result, (places) =>
+			[`${name} is stored:`, ...places.map((place) => `  ${place}`), transparencyNote].join("\n"),
 		);
 	}
 
 	*#list(prefix: string): Task<Answer> {
 		const result = yield* this.#files.list(prefix);
-		return told("the list", result, ({ files, more }) => {
+		return toAnswer("the list", result, ({ files, more }) => {
 			const lines = files.map(
 				({ name, bytes, savedUs }: FileInfo) => `${name}  ${sizeText(bytes)}  ${clockText(savedUs)}`,
 			);
@@ -131,8 +137,8 @@ export class FileCommands {
 }
 
 /** The answer for the user. */
-function told<Value>(name: string, result: FileResult<Value>, say: (value: Value) => string): Answer {
-	if (result.ok) return good(say(result.value));
+function toAnswer<Value>(name: string, result: FileResult<Value>, describe: (value: Value) => string): Answer {
+	if (result.ok) return good(describe(result.value));
 	switch (result.error) {
 		case "unavailable":
 			return bad(result.detail ?? unavailable);

@@ -26,7 +26,7 @@ export class JobCommands {
 		this.#patienceUs = patienceUs;
 	}
 
-	words(): readonly Command[] {
+	commands(): readonly Command[] {
 		return [
 			{ word: "run", usage: "PROGRAM N", means: usages, argumentsMax: 2, run: (given) => this.#run(given) },
 			{ word: "ps", usage: "", means: "list the jobs and their progress", argumentsMax: 0, run: () => this.#list() },
@@ -45,10 +45,10 @@ export class JobCommands {
 		if (name === undefined) return bad(`no program given; programs: ${usages}`);
 		if (argument !== undefined && !/^\d{1,15}$/.test(argument))
 			return bad(`${argument.slice(0, 40)} is no whole number`);
-		return this.#done(name, Number(argument ?? "0"));
+		return this.#submitAndWait(name, Number(argument ?? "0"));
 	}
 
-	*#done(name: string, argument: number): Task<Answer> {
+	*#submitAndWait(name: string, argument: number): Task<Answer> {
 		const submitted = yield* this.#jobs.submit(name, argument);
 		if (!submitted.ok) return bad(submitted.why);
 		const ended = yield* this.#jobs.wait(submitted.value, this.#patienceUs);
@@ -68,16 +68,16 @@ export class JobCommands {
 	#kill(id: string | null): Answer | Task<Answer> {
 		return id === null
 			? bad("no job number given; usage: kill JOB; ps lists the jobs")
-			: this.#told(this.#jobs.kill(id), () => `job ${id} was stopped`);
+			: this.#toAnswer(this.#jobs.kill(id), () => `job ${id} was stopped`);
 	}
 
 	#move(id: string | null, machine: string | undefined): Answer | Task<Answer> {
 		if (id === null || machine === undefined) return bad("usage: move JOB NODE");
-		return this.#told(this.#jobs.migrate(id, machine), () => `job ${id} continues on ${machine}`);
+		return this.#toAnswer(this.#jobs.migrate(id, machine), () => `job ${id} continues on ${machine}`);
 	}
 
-	*#told(act: Task<JobResult<JobRecord>>, say: () => string): Task<Answer> {
+	*#toAnswer(act: Task<JobResult<JobRecord>>, describe: () => string): Task<Answer> {
 		const result = yield* act;
-		return result.ok ? good(say()) : bad(result.why);
+		return result.ok ? good(describe()) : bad(result.why);
 	}
 }

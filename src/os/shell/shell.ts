@@ -18,11 +18,11 @@ import { StoreClient, storeClientNames } from "../store/client.ts";
 import { BlockFiles } from "./block-files.ts";
 import { type Answer, bad, type Command, good } from "./command.ts";
 import { helpOf, helpText, parseLine } from "./command-line.ts";
-import { databaseWords } from "./database-commands.ts";
+import { databaseCommands } from "./database-commands.ts";
 import { commandsKnown, type KnownCommand, lineTyped } from "./fact-names.ts";
 import { FileCommands } from "./file-commands.ts";
 import { JobCommands } from "./job-commands.ts";
-import { cartWord, filmWords } from "./shop-commands.ts";
+import { cartCommand, filmCommands } from "./shop-commands.ts";
 import { StoreFiles } from "./store-files.ts";
 import { clockText } from "./texts.ts";
 
@@ -96,27 +96,27 @@ function configure(given: PlainValue): ShellConfig {
 class Shell {
 	readonly #ctx: NodeContext;
 	readonly #config: ShellConfig;
-	readonly #words: readonly Command[];
+	readonly #commands: readonly Command[];
 	readonly #history: string[] = [];
 	#typed = 0;
 
 	constructor(ctx: NodeContext, config: ShellConfig) {
 		this.#ctx = ctx;
 		this.#config = config;
-		this.#words = this.#wordsHere();
+		this.#commands = this.#availableCommands();
 	}
 
 	service(): Service {
 		return {
 			boot: () => this.#begin(),
-			commands: this.#words.map(({ word }) => word),
+			commands: this.#commands.map(({ word }) => word),
 			ask: (line) => this.#ask(line),
 			inspect: () => ({ history: this.#history.slice(-20) }),
 		};
 	}
 
 	/** The commands that this lab can execute. */
-	#wordsHere(): readonly Command[] {
+	#availableCommands(): readonly Command[] {
 		const ctx = this.#ctx;
 		const has = (service: string): boolean => ctx.nodes.some(({ services }) => services.includes(service));
 		const { patienceUs, jobPatienceUs } = this.#config;
@@ -128,13 +128,13 @@ class Shell {
 					? new BlockFiles(ctx, store, patienceUs)
 					: new StoreFiles(ctx, store);
 		const jobs = store === null ? null : new JobsClient(ctx, store);
-		const door = has("cart-server") ? shopDoor(ctx) : undefined;
+		const entryPoint = has("cart-server") ? shopDoor(ctx) : undefined;
 		return [
-			...(files === null ? [] : new FileCommands(files, jobs?.available ? [checkpointFolder] : []).words()),
-			...(store === null ? [] : databaseWords(store)),
-			...(jobs?.available ? new JobCommands(jobs, jobPatienceUs).words() : []),
-			...(door === undefined ? [] : [cartWord(ctx, door)]),
-			...(ctx.self.services.includes("player") ? filmWords(ctx, patienceUs) : []),
+			...(files === null ? [] : new FileCommands(files, jobs?.available ? [checkpointFolder] : []).commands()),
+			...(store === null ? [] : databaseCommands(store)),
+			...(jobs?.available ? new JobCommands(jobs, jobPatienceUs).commands() : []),
+			...(entryPoint === undefined ? [] : [cartCommand(ctx, entryPoint)]),
+			...(ctx.self.services.includes("player") ? filmCommands(ctx, patienceUs) : []),
 			{
 				word: "date",
 				usage: "",
@@ -147,7 +147,7 @@ class Shell {
 				usage: "",
 				means: "list the lines that were typed here",
 				argumentsMax: 0,
-				run: () => this.#past(),
+				run: () => this.#showHistory(),
 			},
 			{
 				word: "help",
@@ -160,7 +160,7 @@ class Shell {
 	}
 
 	*#begin(): Task {
-		this.#ctx.fact(commandsKnown, { words: this.#words.map(knownCommand) });
+		this.#ctx.fact(commandsKnown, { words: this.#commands.map(knownCommand) });
 		for (const line of this.#config.lines ?? []) {
 			yield* this.#ctx.sleep(this.#config.pauseUs, autoTimer);
 			this.#ctx.log(`> ${line}\n${yield* this.#ask(line)}`);
@@ -171,7 +171,7 @@ class Shell {
 		const shown = line.slice(0, lineShownMax);
 		const key = String(++this.#typed);
 		if (this.#history.push(shown) > historyMax) this.#history.shift();
-		const parsed = parseLine(line, this.#words);
+		const parsed = parseLine(line, this.#commands);
 		if (!parsed.ok) {
 			this.#ctx.fact(lineTyped, { key, line: shown, answer: parsed.why, ok: false, span: 0, tookUs: 0 });
 			return parsed.why;
@@ -179,13 +179,13 @@ class Shell {
 		const span = this.#ctx.startSpan(spanOf(parsed.word.word));
 		this.#ctx.fact(lineTyped, { key, line: shown, answer: null, ok: true, span: span.sequence, tookUs: 0 });
 		const typedUs = this.#ctx.monoUs();
-		const acted = parsed.word.run(parsed.given, parsed.options);
-		const answer: Answer = "next" in acted ? yield* acted : acted;
-		const told = answer.text.slice(0, answerShownMax);
+		const result = parsed.word.run(parsed.given, parsed.options);
+		const answer: Answer = "next" in result ? yield* result : result;
+		const shownAnswer = answer.text.slice(0, answerShownMax);
 		this.#ctx.fact(lineTyped, {
 			key,
 			line: shown,
-			answer: told,
+			answer: shownAnswer,
 			ok: answer.ok,
 			span: span.sequence,
 			tookUs: this.#ctx.monoUs() - typedUs,
@@ -199,12 +199,12 @@ class Shell {
 	}
 
 	#help(name: string | undefined): Answer {
-		if (name === undefined) return good(helpText(this.#words));
-		const parsed = parseLine(name, this.#words);
+		if (name === undefined) return good(helpText(this.#commands));
+		const parsed = parseLine(name, this.#commands);
 		return parsed.ok ? good(helpOf(parsed.word)) : bad(parsed.why);
 	}
 
-	#past(): Answer {
+	#showHistory(): Answer {
 		return good(this.#history.map((line, index) => `${index + 1}  ${line}`).join("\n"));
 	}
 }

@@ -7,33 +7,33 @@ import { type Answer, bad, type Command, good, unavailable } from "./command.ts"
 
 const cartUsage = "usage: cart, cart add ITEM, cart remove ITEM";
 
-/** @param door the node that receives the requests of customers */
-export function cartWord(ctx: NodeContext, door: string): Command {
-	const cart = new CartClient(ctx, { target: door, cart: ctx.self.name });
+/** @param entryPoint the node that receives the requests of customers */
+export function cartCommand(ctx: NodeContext, entryPoint: string): Command {
+	const cart = new CartClient(ctx, { target: entryPoint, cart: ctx.self.name });
 	return {
 		word: "cart",
 		usage: "[add|remove ITEM]",
 		means: "show or change your cart",
 		argumentsMax: 2,
-		run: ([act, thing]) => {
-			if (act === undefined) return shop(cart, undefined, "");
-			if ((act !== "add" && act !== "remove") || thing === undefined) return bad(cartUsage);
-			return thing === "" || thing.length > textLengthMax
+		run: ([action, item]) => {
+			if (action === undefined) return shop(cart, undefined, "");
+			if ((action !== "add" && action !== "remove") || item === undefined) return bad(cartUsage);
+			return item === "" || item.length > textLengthMax
 				? bad(`the name of an item must have 1 to ${textLengthMax} characters`)
-				: shop(cart, act, thing);
+				: shop(cart, action, item);
 		},
 	};
 }
 
-function* shop(cart: CartClient, act: "add" | "remove" | undefined, thing: string): Task<Answer> {
-	const result = yield* act === "add" ? cart.add(thing) : act === "remove" ? cart.remove(thing) : cart.show();
+function* shop(cart: CartClient, action: "add" | "remove" | undefined, item: string): Task<Answer> {
+	const result = yield* action === "add" ? cart.add(item) : action === "remove" ? cart.remove(item) : cart.show();
 	if (!result.ok)
 		return bad(result.error === "refused" ? `the shop refused this; a cart can hold ${itemsMax} items` : unavailable);
 	const { items } = result.value;
 	return good(items.length === 0 ? "your cart is empty" : `in your cart: ${items.join(", ")}`);
 }
 
-export function filmWords(ctx: NodeContext, patienceUs: number): readonly Command[] {
+export function filmCommands(ctx: NodeContext, patienceUs: number): readonly Command[] {
 	return [
 		{
 			word: "play",

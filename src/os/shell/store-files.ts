@@ -90,12 +90,12 @@ export class StoreFiles implements FileService {
 		const found = yield* this.#store.get(infoPrefix + name);
 		if (!found.ok) return failed(found);
 		if (found.value === null) return { ok: false, error: "notFound" };
-		return { ok: true, value: [keepersText(this.#ctx)] };
+		return { ok: true, value: [storeServersText(this.#ctx)] };
 	}
 }
 
 /** The servers that store the shared database. */
-export function keepersText({ nodes }: Pick<NodeContext, "nodes">): string {
+export function storeServersText({ nodes }: Pick<NodeContext, "nodes">): string {
 	const servers = nodes.filter(({ services }) => services.includes("store")).map(({ name }) => name);
 	return `on at least ${Math.floor(servers.length / 2) + 1} of these servers: ${servers.join(", ")}`;
 }

@@ -14,9 +14,9 @@ interface Sum {
 }
 
 /** Adds up the parts of each snapshot and checks the sum when all parts are known. */
-class OnWhole implements InvariantFold {
+class CompleteSnapshots implements InvariantFold {
 	readonly #open = new Map<number, Sum>();
-	#isAnyWhole = false;
+	#isAnyComplete = false;
 	readonly #judge: (sum: Sum, part: Part) => string | null;
 
 	constructor(judge: (sum: Sum, part: Part) => string | null) {
@@ -33,12 +33,12 @@ class OnWhole implements InvariantFold {
 		this.#open.set(part.snapshot, sum);
 		if (sum.parts < part.members) return null;
 		this.#open.delete(part.snapshot);
-		this.#isAnyWhole = true;
+		this.#isAnyComplete = true;
 		return this.#judge(sum, part);
 	}
 
 	undecided(): string | null {
-		return this.#isAnyWhole ? null : "no snapshot was finished";
+		return this.#isAnyComplete ? null : "no snapshot was finished";
 	}
 }
 
@@ -69,7 +69,7 @@ export const snapshotInvariants: readonly Invariant[] = [
 			"Every snapshot shows the correct total: it is a state that the system could have been in (Chandy and Lamport 1985, theorem 1).",
 		facts: [partFinished],
 		start: () =>
-			new OnWhole(({ money }, { snapshot, total }) =>
+			new CompleteSnapshots(({ money }, { snapshot, total }) =>
 				money === total ? null : `snapshot ${snapshot} shows ${money}, expected ${total}`,
 			),
 	},
@@ -85,7 +85,7 @@ export const snapshotInvariants: readonly Invariant[] = [
 		shows: "A snapshot needs one marker on each channel: N(N-1).",
 		facts: [partFinished],
 		start: () =>
-			new OnWhole(({ markers }, { snapshot, members }) =>
+			new CompleteSnapshots(({ markers }, { snapshot, members }) =>
 				markers === markersPerSnapshot(members)
 					? null
 					: `snapshot ${snapshot} needed ${formatCount(markers, "marker")}, expected ${markersPerSnapshot(members)}`,

@@ -68,10 +68,10 @@ class Branch {
 		});
 	}
 
-	*live(): Task {
+	*run(): Task {
 		const ctx = this.#ctx;
 		yield* ctx.sleep(startUs, startTimer);
-		this.#stateAccount();
+		this.#publishAccount();
 		if (this.#group.me === firstMember) ctx.spawn(this.#takeSnapshots());
 		for (let count = 0; count < this.#config.transfers; count++) {
 			yield* ctx.sleep(ctx.random.exponential(this.#config.transferPeriodUs), transferTimer);
@@ -98,7 +98,7 @@ class Branch {
 		const amount = 1 + this.#ctx.random.below(this.#balance);
 		this.#balance -= amount;
 		this.#sent += amount;
-		this.#stateAccount();
+		this.#publishAccount();
 		this.#ctx.send(this.#group.nameOf(this.#ctx.random.pick(this.#others)), transferMessage, amount);
 	}
 
@@ -108,10 +108,10 @@ class Branch {
 		this.#snapshots.message(sender, amount);
 		this.#balance += amount;
 		this.#received += amount;
-		this.#stateAccount();
+		this.#publishAccount();
 	}
 
-	#stateAccount(): void {
+	#publishAccount(): void {
 		this.#ctx.fact(accountChanged, {
 			balance: this.#balance,
 			sent: this.#sent,
@@ -209,7 +209,7 @@ export const snapshotDefinition: ServiceDefinition = {
 	start(ctx, config: SnapshotConfig): Service {
 		const branch = new Branch(ctx, config);
 		return {
-			boot: () => branch.live(),
+			boot: () => branch.run(),
 			on: {
 				[transferMessage]: (message: Message<number>) => branch.receiveTransfer(message),
 				[markerMessage]: (message: Message<number>) => branch.receiveMarker(message),

@@ -9,12 +9,12 @@ import { readTimeConfig, type TimeConfig, timeSyncService } from "./config.ts";
 import { clockSet, timeServed } from "./fact-names.ts";
 
 /**
- * What the bound leaves out: clocks count whole microseconds at either end of an exchange, and they drift while it
- * lasts.
+ * Error that the bound does not cover: clocks count whole microseconds at either end of an exchange, and they drift
+ * while it lasts.
  *
  * @source Cristian 1989, section 3: the factor 1 + 2 rho; RFC 5905, section 7.2: clocks drift by 500 ppm at most
  */
-function leftOutUs(roundTripUs: number): number {
+function boundSlackUs(roundTripUs: number): number {
 	return 2 + Math.ceil(roundTripUs / 2_000);
 }
 
@@ -28,9 +28,9 @@ class BoundKept implements InvariantFold {
 		if (!isFact(fact, clockSet)) return null;
 		const { timeUs, boundUs, roundTripUs } = fact.value;
 		this.#isAnySet ||= boundUs >= 0;
-		const wrongUs = Math.abs(timeUs - atUs - this.#serverErrorUs);
-		if (boundUs < 0 || wrongUs <= boundUs + leftOutUs(roundTripUs)) return null;
-		return `the clock of ${node} differs from the server's by ${formatDurationUs(wrongUs)}, its bound was ${formatDurationUs(boundUs)}`;
+		const errorUs = Math.abs(timeUs - atUs - this.#serverErrorUs);
+		if (boundUs < 0 || errorUs <= boundUs + boundSlackUs(roundTripUs)) return null;
+		return `the clock of ${node} differs from the server's by ${formatDurationUs(errorUs)}, its bound was ${formatDurationUs(boundUs)}`;
 	}
 
 	undecided(): string | null {
@@ -100,10 +100,10 @@ class SkewLimited implements InvariantFold {
 		const fastest = clocks.at(-1);
 		if (slowest === undefined || fastest === undefined || slowest === fastest) return null;
 		this.#hasCompared = true;
-		const apartUs = fastest.timeUs - slowest.timeUs;
+		const skewUs = fastest.timeUs - slowest.timeUs;
 		const limitUs = Math.max(slowest.limitUs, fastest.limitUs);
-		if (apartUs <= limitUs) return null;
-		return `the clock of ${fastest.name} is ${formatDurationUs(apartUs)} ahead of that of ${slowest.name}, expected ${formatDurationUs(limitUs)} at most`;
+		if (skewUs <= limitUs) return null;
+		return `the clock of ${fastest.name} is ${formatDurationUs(skewUs)} ahead of that of ${slowest.name}, expected ${formatDurationUs(limitUs)} at most`;
 	}
 }
 

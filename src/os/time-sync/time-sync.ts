@@ -43,7 +43,7 @@ const unknownUs = -1;
 
 type Answer = readonly [receivedUs: number, sentUs: number];
 
-class Clockmaker {
+class TimeSyncMember {
 	readonly #ctx: NodeContext;
 	readonly #config: TimeConfig;
 	readonly #group: Group;
@@ -69,7 +69,8 @@ class Clockmaker {
 		const isServer = this.#group.me === serverIndex;
 		const server = this.#group.nameOf(serverIndex);
 		if (algorithm === "berkeley" && isServer) this.#ctx.every(periodUs, periodTimer, () => this.#poll());
-		else if (algorithm !== "berkeley" && !isServer) this.#ctx.every(periodUs, periodTimer, () => this.#setBy(server));
+		else if (algorithm !== "berkeley" && !isServer)
+			this.#ctx.every(periodUs, periodTimer, () => this.#syncWith(server));
 	}
 
 	/** The server's clock is read on arrival and before the answer; here both times are the same. */
@@ -95,7 +96,7 @@ class Clockmaker {
 	}
 
 	/** Cristian and NTP: the member asks the server. */
-	*#setBy(server: string): Task {
+	*#syncWith(server: string): Task {
 		const correctionUs = this.#correctionUs;
 		const exchange = yield* this.#exchange(server);
 		if (exchange === undefined || correctionUs !== this.#correctionUs) return;
@@ -210,7 +211,7 @@ export const timeSyncDefinition: ServiceDefinition = {
 	settings: timeSettings,
 	configure: readTimeConfig,
 	start(ctx, config: TimeConfig): Service {
-		const clockmaker = new Clockmaker(ctx, config);
+		const clockmaker = new TimeSyncMember(ctx, config);
 		return {
 			boot: () => clockmaker.boot(),
 			on: {

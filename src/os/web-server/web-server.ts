@@ -51,26 +51,26 @@ class WebServer {
 			return this.#answer(message, { status: 503, retryAfterUs });
 		}
 		if (this.#working < this.#workers) this.#working++;
-		else yield* this.#turn();
+		else yield* this.#waitForWorker();
 		// On a slow node the work takes longer, so the cost is measured with the clock.
 		const startedUs = this.#ctx.monoUs();
 		yield* this.#ctx.compute(message.body.workUs ?? drawWorkUs(this.#config.work, this.#ctx.random));
 		const cpuUs = this.#ctx.monoUs() - startedUs;
-		this.#passOn();
+		this.#releaseWorker();
 		this.#tally.served++;
 		this.#tally.cpuUs += cpuUs;
 		this.#answer(message, { status: 200, cpuUs });
 	}
 
 	/** Waits for a worker. */
-	*#turn(): Task {
+	*#waitForWorker(): Task {
 		const turn = this.#ctx.signal<null>();
 		this.#waiting.push(turn);
 		yield* turn.wait();
 	}
 
 	/** The worker takes the next request from the queue, or becomes idle. */
-	#passOn(): void {
+	#releaseWorker(): void {
 		const next = this.#waiting.shift();
 		if (next === undefined) this.#working--;
 		else next.fire(null);
