@@ -5,11 +5,15 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { linkActions } from "../../src/renderer/features/explore/actions/link-actions.ts";
-import { messageActions } from "../../src/renderer/features/explore/actions/message-actions.ts";
-import { nodeActions } from "../../src/renderer/features/explore/actions/node-actions.ts";
+import {
+	groupActions,
+	linkActions,
+	messageActions,
+	nodeActions,
+} from "../../src/renderer/features/explore/actions/menus.ts";
 import { strings } from "../../src/renderer/strings.ts";
 import { listKeys, windowActions } from "../../src/shared/contract/window-actions.ts";
+import { noNodeFaults } from "../../src/shared/events/node-faults.ts";
 import { fieldGroups } from "../../src/shared/lab-editor/fields.ts";
 import { readOutline } from "../../src/shared/lab-editor/outline.ts";
 import { paletteParts } from "../../src/shared/lab-editor/palette.ts";
@@ -96,7 +100,14 @@ const menuItems = [
 	...messageActions(plan, { from: 0, sequence: 1, fate: "unknown" }).filter(({ id }) => !/^delay(?!By)/.test(id)),
 ];
 
-const uiLabels = new Set([...collectLabels(strings), ...collectDataLabels()]);
+const degradedNode = { ...upNode, faults: { ...noNodeFaults, diskFactor: 2, isDiskFull: true, errorPpm: 1 } };
+const menuLabels = [
+	...menuItems,
+	...nodeActions({ ...plan, names: ["http.request"] }, 0, upNode, false),
+	...nodeActions(plan, 0, degradedNode, false),
+	...groupActions(plan, [0], {}),
+].flatMap(({ label, items = [] }) => [label, ...items.map((item) => item.label)]);
+const uiLabels = new Set([...collectLabels(strings), ...menuLabels, ...collectDataLabels()]);
 
 test.each([...pages])("bold text in %s matches UI labels, and no label is in italics", (_, page) => {
 	expect(findBold(page).filter((name) => !uiLabels.has(name))).toEqual([]);

@@ -7,6 +7,7 @@ import { registry } from "../../src/os/registry.ts";
 import { parseScheduled } from "../../src/shared/command/command-grammar.ts";
 import { BandFold } from "../../src/shared/drawing/bands.ts";
 import { type DecodedEvent, decodeRecord } from "../../src/shared/events/event-record.ts";
+import { noNodeFaults } from "../../src/shared/events/node-faults.ts";
 import type { LabOverrides } from "../../src/shared/lab/compile.ts";
 import type { Plan } from "../../src/shared/plan/plan.ts";
 import { eventText } from "../../src/shared/projection/event-text.ts";
@@ -150,7 +151,7 @@ test("the faults are visible in the node's state and as bands", () => {
 		},
 	});
 	kernel.advance({ untilUs: 4_000_000 });
-	expect(projection.snapshot().nodes.at(-1)?.faults).toEqual({ diskFactor: 1, isDiskFull: true, errorPpm: 500_000 });
+	expect(projection.snapshot().nodes.at(-1)?.faults).toEqual({ ...noNodeFaults, isDiskFull: true, errorPpm: 500_000 });
 	expect(bands.bands.map(({ detail, toUs }) => [detail, toUs])).toEqual([
 		["disk slow 5×", 3_000_000],
 		["disk full", null],

@@ -5,7 +5,9 @@
  * latest one that has not ended applies; after the last, the slot returns to its earlier setting. A command without a
  * duration replaces them all.
  */
-import { type Command, linkProperties } from "../../shared/command/command.ts";
+import { type Command, type CommandKind, descriptors, inverseOf, repairKindOf } from "../../shared/command/command.ts";
+import { linkProperties } from "../../shared/command/link-properties.ts";
+import { required } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 
 /** The part of a command that concerns one slot. */
@@ -21,31 +23,14 @@ interface Slot {
 	readonly timed: Setting[];
 }
 
-/** Commands with the same name here share their slots. */
-const slotNames: { readonly [kind in Command["kind"]]?: string } = {
-	crash: "power",
-	restart: "power",
-	pause: "pause",
-	resume: "pause",
-	slow: "cpu",
-	slowDisk: "diskSpeed",
-	fillDisk: "diskSpace",
-	freeDisk: "diskSpace",
-	failRequests: "errors",
-	clockDrift: "drift",
-	cut: "connection",
-	clog: "connection",
-	heal: "connection",
-	partition: "partition",
-	healPartition: "partition",
-};
+/** A repair shares its slots with the faults that it ends, so these are named after the repair. */
+const slotName = (kind: CommandKind): string => repairKindOf(kind) ?? kind;
 
 const linkSlot = (name: string, { link, direction }: { readonly link: number; readonly direction: string }): string =>
 	`link ${link} ${direction} ${name}`;
 
 function settingsOf(command: Command): readonly Setting[] {
-	const name = command.kind === "setLink" ? command.property : slotNames[command.kind];
-	if (name === undefined) return [];
+	const name = command.kind === "setLink" ? command.property : slotName(command.kind);
 	if ("nodes" in command)
 		return command.nodes.map((node) => ({ slot: `${name} ${node}`, command: { ...command, nodes: [node] } }));
 	if (!("link" in command)) return [{ slot: name, command }];
@@ -59,35 +44,6 @@ function settingsOf(command: Command): readonly Setting[] {
 /** The slots of the link properties that a `heal` of one direction resets. */
 function slotsResetBy(command: Command): readonly string[] {
 	return command.kind === "heal" ? linkProperties.map((property) => linkSlot(property, command)) : [];
-}
-
-/** The command that returns the slot of a single-slot fault to the setting of the lab. */
-function inverseOf(fault: Command, plan: Plan): Command {
-	switch (fault.kind) {
-		case "crash":
-			return { ...fault, kind: "restart" };
-		case "pause":
-			return { ...fault, kind: "resume" };
-		case "slow":
-			return { ...fault, factorMilli: 1_000 };
-		case "slowDisk":
-			return { ...fault, factor: 1 };
-		case "fillDisk":
-			return { ...fault, kind: "freeDisk" };
-		case "failRequests":
-			return { ...fault, errorPpm: 0 };
-		case "clockDrift": {
-			const clock = plan.nodes[fault.nodes[0] as number]?.clock;
-			return { ...fault, driftPpm: clock?.kind === "linear" ? clock.driftPpm : 0 };
-		}
-		case "cut":
-		case "clog":
-			return { ...fault, kind: "heal" };
-		case "setLink":
-			return { ...fault, value: null };
-		default:
-			return { kind: "healPartition" };
-	}
 }
 
 /** Joins commands that differ only in their node or direction. */
@@ -117,7 +73,7 @@ export class ActiveFaults {
 	 * that.
 	 */
 	isTemporary(kind: "crash" | "pause", node: number): boolean {
-		return (this.#slots.get(`${slotNames[kind]} ${node}`)?.timed.length ?? 0) > 0;
+		return (this.#slots.get(`${slotName(kind)} ${node}`)?.timed.length ?? 0) > 0;
 	}
 
 	/** Records an applied command without a duration. */
@@ -125,11 +81,11 @@ export class ActiveFaults {
 		this.#forgetPause(command);
 		if (command.kind === "healAll") {
 			for (const slot of this.#slots.keys())
-				if (slot.startsWith("link ") || slot === "partition") this.#slots.delete(slot);
+				if (slot.startsWith("link ") || slot === slotName("partition")) this.#slots.delete(slot);
 		}
+		// A node that accepts a later crash or pause is running, and returns to that state.
+		const isLifecycle = [slotName("crash"), slotName("pause")].includes(slotName(command.kind));
 		for (const setting of settingsOf(command)) {
-			// A node that accepts a later crash or pause is running, and returns to that state.
-			const isLifecycle = /^(power|pause) /.test(setting.slot);
 			this.#slots.set(setting.slot, { base: isLifecycle ? null : setting.command, timed: [] });
 			for (const slot of slotsResetBy(setting.command)) this.#slots.delete(slot);
 		}
@@ -140,7 +96,7 @@ export class ActiveFaults {
 	 * @returns a function that ends the fault and returns the commands to apply then
 	 */
 	begin(command: Command): () => readonly Command[] {
-		if (command.kind === "clockStep") return () => [{ ...command, deltaUs: 0 - command.deltaUs }];
+		if (descriptors[command.kind].inverse?.kind === "opposite") return () => [this.#inverse(command)];
 		this.#forgetPause(command);
 		const settings = settingsOf(command);
 		for (const setting of settings) {
@@ -157,10 +113,14 @@ export class ActiveFaults {
 		if (index < 0) return [];
 		timed.splice(index, 1);
 		if (index < timed.length) return [];
-		const next = this.#current(setting.slot) ?? inverseOf(setting.command, this.#plan);
+		const next = this.#current(setting.slot) ?? this.#inverse(setting.command);
 		if (JSON.stringify(next) === JSON.stringify(setting.command)) return [];
 		// `heal` also resets the link's properties, so those that are still in force are set again.
 		return [next, ...slotsResetBy(next).flatMap((slot) => this.#current(slot) ?? [])];
+	}
+
+	#inverse(fault: Command): Command {
+		return required(inverseOf(fault, this.#plan), `the inverse of ${fault.kind}`);
 	}
 
 	#current(name: string): Command | null {
@@ -170,6 +130,6 @@ export class ActiveFaults {
 
 	#forgetPause(command: Command): void {
 		if (command.kind === "crash" || command.kind === "restart")
-			for (const node of command.nodes) this.#slots.delete(`pause ${node}`);
+			for (const node of command.nodes) this.#slots.delete(`${slotName("pause")} ${node}`);
 	}
 }

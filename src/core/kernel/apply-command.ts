@@ -106,7 +106,7 @@ function logNetworkCommand(command: NetworkCommand, atUs: number, events: Kernel
 		case "cut":
 			events.linkEvent("linkCut", atUs, command.link, command.direction);
 			break;
-		case "clog":
+		case "hold":
 			events.linkEvent("linkClogged", atUs, command.link, command.direction);
 			break;
 		case "heal":

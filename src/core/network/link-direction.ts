@@ -2,7 +2,7 @@
  * One direction of a link: its current parameters and its state (transmit backlog, last arrival, messages held while
  * clogged). Independent of routes, partitions and the log. Runs on the kernel's thread.
  */
-import type { LinkProperty } from "../../shared/command/command.ts";
+import type { LinkProperty } from "../../shared/command/link-properties.ts";
 import { assert } from "../../shared/errors.ts";
 import type { JitterModel, LinkModel } from "../../shared/plan/plan.ts";
 import { createJitterSampler, type JitterSampler, type JitterSamplers } from "../distributions/samplers.ts";

@@ -1,10 +1,8 @@
 /** Identifies network commands, and validates, sets and restores link properties. */
-import {
-	type Command,
-	type LinkDirection as CommandDirection,
-	type LinkProperty,
-	linkProperties,
-} from "../../shared/command/command.ts";
+
+import type { LinkDirection as CommandDirection } from "../../shared/command/addresses.ts";
+import type { Command } from "../../shared/command/command.ts";
+import { type LinkProperty, linkProperties } from "../../shared/command/link-properties.ts";
 import { unreachable } from "../../shared/errors.ts";
 import type { LinkModel, Plan } from "../../shared/plan/plan.ts";
 import type { LinkDirection } from "./link-direction.ts";

@@ -232,7 +232,7 @@ describe("clogs", () => {
 		const harness = new NetworkHarness(twoNodeGraph({ fifo: false }));
 		harness.send({ atUs: 0 });
 		harness.send({ atUs: 10 });
-		harness.apply({ kind: "clog", link: 0, direction: "forward" }, 700);
+		harness.apply({ kind: "hold", link: 0, direction: "forward" }, 700);
 		harness.send({ atUs: 800 });
 		expect(harness.network.inFlight().map(({ arrivesUs }) => arrivesUs)).toEqual([
 			Number.POSITIVE_INFINITY,
@@ -247,7 +247,7 @@ describe("clogs", () => {
 	test("held messages arrive strictly after the heal and in order", () => {
 		const harness = new NetworkHarness(twoNodeGraph({ fifo: false }));
 		for (const atUs of [0, 0, 0]) harness.send({ atUs });
-		harness.apply({ kind: "clog", link: 0, direction: "forward" }, 1_000);
+		harness.apply({ kind: "hold", link: 0, direction: "forward" }, 1_000);
 		harness.apply({ kind: "heal", link: 0, direction: "forward" }, 1_000);
 		expect(harness.finish()).toEqual(["1001 0#1.0 > 1", "1002 0#2.0 > 1", "1003 0#3.0 > 1"]);
 	});
@@ -256,7 +256,7 @@ describe("clogs", () => {
 		const harness = new NetworkHarness(
 			twoNodeGraph({ fifo: false, duplicateRatio: 0.5, jitter: { kind: "uniform", maxUs: 5_000 } }),
 		);
-		harness.apply({ kind: "clog", link: 0, direction: "forward" }, 0);
+		harness.apply({ kind: "hold", link: 0, direction: "forward" }, 0);
 		for (let i = 0; i < 50; i++) harness.send({ atUs: 10 + i });
 		harness.apply({ kind: "heal", link: 0, direction: "forward" }, 100);
 		harness.finish();
@@ -271,7 +271,7 @@ describe("clogs", () => {
 	test("on a FIFO link, messages sent after the heal arrive after the held ones", () => {
 		const harness = new NetworkHarness(twoNodeGraph({ floorUs: 1 }));
 		for (let i = 0; i < 3; i++) harness.send();
-		harness.apply({ kind: "clog", link: 0, direction: "forward" }, 1);
+		harness.apply({ kind: "hold", link: 0, direction: "forward" }, 1);
 		harness.apply({ kind: "heal", link: 0, direction: "forward" }, 1);
 		harness.send({ atUs: 1 });
 		expect(harness.finish()).toEqual(["2 0#1.0 > 1", "3 0#2.0 > 1", "4 0#3.0 > 1", "5 0#4.0 > 1"]);
@@ -280,26 +280,26 @@ describe("clogs", () => {
 	test("a message held on two consecutive links incurs the full latency of the second", () => {
 		const harness = new NetworkHarness(graph([linkPlan(0, 2), linkPlan(2, 1)], { switches: 1 }));
 		harness.send();
-		harness.apply({ kind: "clog", link: 0, direction: "both" }, 900);
+		harness.apply({ kind: "hold", link: 0, direction: "both" }, 900);
 		harness.apply({ kind: "heal", link: 0, direction: "both" }, 2_000);
-		harness.apply({ kind: "clog", link: 1, direction: "both" }, 2_000);
+		harness.apply({ kind: "hold", link: 1, direction: "both" }, 2_000);
 		harness.apply({ kind: "heal", link: 1, direction: "both" }, 3_000);
 		expect(harness.finish()).toEqual(["4000 0#1.0 > 1"]);
 	});
 
 	test("a heal releases each held message once", () => {
 		const harness = new NetworkHarness(twoNodeGraph());
-		harness.apply({ kind: "clog", link: 0, direction: "forward" }, 0);
+		harness.apply({ kind: "hold", link: 0, direction: "forward" }, 0);
 		harness.send();
 		harness.apply({ kind: "heal", link: 0, direction: "forward" }, 10);
-		harness.apply({ kind: "clog", link: 0, direction: "forward" }, 2_000);
+		harness.apply({ kind: "hold", link: 0, direction: "forward" }, 2_000);
 		harness.apply({ kind: "healAll" }, 2_010);
 		expect(harness.finish()).toEqual(["1010 0#1.0 > 1"]);
 	});
 
 	test("a clogged link stays routable, and cutting it drops the held messages", () => {
 		const harness = new NetworkHarness(twoNodeGraph());
-		harness.apply({ kind: "clog", link: 0, direction: "both" }, 0);
+		harness.apply({ kind: "hold", link: 0, direction: "both" }, 0);
 		harness.send({ atUs: 5 });
 		harness.apply({ kind: "cut", link: 0, direction: "both" }, 10);
 		harness.apply({ kind: "heal", link: 0, direction: "both" }, 20);
@@ -310,7 +310,7 @@ describe("clogs", () => {
 	test("a message is held when it reaches a clogged hop", () => {
 		const harness = new NetworkHarness(graph([linkPlan(0, 2), linkPlan(2, 1)], { switches: 1 }));
 		harness.send();
-		harness.apply({ kind: "clog", link: 1, direction: "both" }, 1);
+		harness.apply({ kind: "hold", link: 1, direction: "both" }, 1);
 		harness.apply({ kind: "heal", link: 1, direction: "both" }, 4_000);
 		expect(harness.finish()).toEqual(["5000 0#1.0 > 1"]);
 		expect(harness.lines).toEqual(["1000 forwarded 0#1.0 vertex 2 link 1", "1000 held 0#1.0 link 1"]);
@@ -340,7 +340,7 @@ describe("drop and delay commands", () => {
 	test("the delay of a held message applies after its release", () => {
 		const harness = new NetworkHarness(twoNodeGraph({ fifo: false }));
 		harness.send({ atUs: 0 });
-		harness.apply({ kind: "clog", link: 0, direction: "forward" }, 900);
+		harness.apply({ kind: "hold", link: 0, direction: "forward" }, 900);
 		harness.send({ atUs: 950 });
 		harness.apply({ kind: "delay", from: 0, sequence: 1, byUs: 50 }, 960);
 		harness.apply({ kind: "delay", from: 0, sequence: 2, byUs: 70 }, 960);

@@ -9,7 +9,8 @@
  * other messages.
  */
 
-import type { Command, LinkDirection as CommandDirection } from "../../shared/command/command.ts";
+import type { LinkDirection as CommandDirection } from "../../shared/command/addresses.ts";
+import type { Command } from "../../shared/command/command.ts";
 import { lengthOf } from "../../shared/encoding/byte-range.ts";
 import { assert, unreachable } from "../../shared/errors.ts";
 import { type LinkModel, messageBytesMax, type Plan } from "../../shared/plan/plan.ts";
@@ -229,7 +230,7 @@ export class Network {
 			case "cut":
 				for (const direction of this.#selectDirections(command)) this.#cut(direction, atUs);
 				return;
-			case "clog":
+			case "hold":
 				for (const direction of this.#selectDirections(command))
 					if (direction.state !== "clogged") this.#transit.clog(direction, atUs);
 				return;

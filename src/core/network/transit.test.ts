@@ -254,7 +254,7 @@ describe("bandwidth", () => {
 		const harness = new NetworkHarness(twoNodeGraph({ bitsPerSecond: 8_000_000, queueBytes: 10_000 }));
 		harness.send();
 		harness.send();
-		harness.apply({ kind: "clog", link: 0, direction: "both" }, 30);
+		harness.apply({ kind: "hold", link: 0, direction: "both" }, 30);
 		harness.apply({ kind: "heal", link: 0, direction: "both" }, 1_030);
 		harness.send({ atUs: 1_030 });
 		harness.finish();
@@ -303,7 +303,7 @@ describe("properties", () => {
 					const harness = new NetworkHarness(
 						twoNodeGraph({ fifo: false, duplicateRatio: 0.3, jitter: { kind: "uniform", maxUs: 5 } }),
 					);
-					if (clogged) harness.apply({ kind: "clog", link: 0, direction: "backward" }, 0);
+					if (clogged) harness.apply({ kind: "hold", link: 0, direction: "backward" }, 0);
 					for (const [atUs, from] of sends.sort(([a], [b]) => a - b))
 						harness.send({ atUs, from: from % 2, to: 1 - (from % 2) });
 					const all = harness.network.inFlight();
@@ -317,7 +317,7 @@ describe("properties", () => {
 
 	test("a clogged direction holds heldMessagesMax messages and drops the rest as queueFull", () => {
 		const harness = new NetworkHarness(twoNodeGraph());
-		harness.apply({ kind: "clog", link: 0, direction: "both" }, 0);
+		harness.apply({ kind: "hold", link: 0, direction: "both" }, 0);
 		for (let i = 0; i < heldMessagesMax + 3; i++) harness.send({ atUs: 1 });
 		expect(countEvents(harness, "held")).toBe(heldMessagesMax);
 		expect(harness.lines.filter((line) => line.includes("queueFull"))).toHaveLength(3);
@@ -336,7 +336,7 @@ describe("properties", () => {
 				(overrides, sends, clogUs, spanUs) => {
 					const harness = new NetworkHarness(twoNodeGraph({ ...overrides, fifo: true, duplicateRatio: 0 }));
 					const commands = [
-						{ atUs: clogUs, command: { kind: "clog", link: 0, direction: "both" } as const },
+						{ atUs: clogUs, command: { kind: "hold", link: 0, direction: "both" } as const },
 						{ atUs: clogUs + spanUs, command: { kind: "heal", link: 0, direction: "both" } as const },
 					];
 					let atUs = 0;

@@ -2,6 +2,7 @@
  * Chronological history for the report: commands with their effects, and faults without a command. Entries beyond a
  * limit are only counted.
  */
+import { countedEvents, faultEvents } from "../../shared/command/fault-events.ts";
 import { readUs, recordAtWord, recordKindWord } from "../../shared/events/event-record.ts";
 import { eventKindById, eventSchema } from "../../shared/events/event-schema.ts";
 import { decodeOrNull, oneLine } from "../../shared/events/preview.ts";
@@ -33,24 +34,6 @@ interface OpenEntry extends HistoryEntry {
 const sentencesMax = 40;
 const faultTimesMax = 500;
 const lineCharsMax = 2_000;
-
-/** Singular and plural labels of the counted fault kinds. Repairs and consequences of faults are not counted. */
-const faultLabels: { readonly [kind: string]: readonly [one: string, many: string] } = {
-	nodeCrashed: ["crash", "crashes"],
-	nodePaused: ["pause", "pauses"],
-	nodeSlowed: ["speed change", "speed changes"],
-	diskSlowed: ["disk speed change", "disk speed changes"],
-	diskFilled: ["full disk", "full disks"],
-	errorRateChanged: ["error rate change", "error rate changes"],
-	diskWiped: ["disk wipe", "disk wipes"],
-	driveFailed: ["failed drive", "failed drives"],
-	linkCut: ["cut link", "cut links"],
-	linkClogged: ["link that held messages", "links that held messages"],
-	linkChanged: ["changed link", "changed links"],
-	networkPartitioned: ["partition", "partitions"],
-	clockStepped: ["clock change", "clock changes"],
-	clockDriftChanged: ["drift change", "drift changes"],
-};
 
 export class RunHistory {
 	readonly #plan: Plan;
@@ -87,7 +70,8 @@ export class RunHistory {
 
 	/** Fault counts as text: `1 crash`, `2 partitions`. */
 	get faults(): readonly string[] {
-		return Object.entries(faultLabels).flatMap(([kind, [singular, plural]]) => {
+		return countedEvents.flatMap(([kind, { noun }]) => {
+			const [singular, plural] = noun;
 			const count = this.#countsByKind.get(kind) ?? 0;
 			return count === 0 ? [] : [`${count} ${count === 1 ? singular : plural}`];
 		});
@@ -120,7 +104,7 @@ export class RunHistory {
 		const { kind, atUs } = event;
 		this.#countsByKind.set(kind, (this.#countsByKind.get(kind) ?? 0) + 1);
 		const sentence = `${eventText(event, this.#plan)}.`;
-		if (kind in faultLabels) this.#addFault(atUs, sentence);
+		if (faultEvents.get(kind)?.role === "fault") this.#addFault(atUs, sentence);
 		if (this.#currentEntry === null || this.#currentEntry.atUs !== atUs)
 			this.#addEntry({ atUs, command: "", origin: "", sentences: [sentence] });
 		else if (this.#currentEntry.sentences.length < sentencesMax) this.#currentEntry.sentences.push(sentence);
@@ -140,8 +124,4 @@ export class RunHistory {
 		if (this.#entries.length < rowsMax) this.#entries.push(entry);
 		else this.#omittedCount++;
 	}
-}
-
-export function joinWithAnd(parts: readonly string[]): string {
-	return parts.length < 2 ? parts.join("") : `${parts.slice(0, -1).join(", ")} and ${parts.at(-1)}`;
 }

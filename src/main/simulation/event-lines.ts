@@ -4,8 +4,9 @@
  */
 
 import type { EventObserver } from "../../core/log-sink.ts";
+import { isRepair } from "../../shared/command/fault-events.ts";
 import { type DecodedEvent, decodeRecord, readUs, recordAtWord } from "../../shared/events/event-record.ts";
-import { type EventKind, eventKinds, eventSchema } from "../../shared/events/event-schema.ts";
+import { eventKinds, eventSchema } from "../../shared/events/event-schema.ts";
 import { decodeOrNull } from "../../shared/events/preview.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { eventText } from "../../shared/projection/event-text.ts";
@@ -14,17 +15,6 @@ import type { EventLine } from "./cluster-protocol.ts";
 
 const linesMax = 200;
 
-const nonFaultKinds: ReadonlySet<EventKind> = new Set<EventKind>([
-	"nodeBooted",
-	"nodeRestarting",
-	"nodeResumed",
-	"linkHealed",
-	"networkHealed",
-	"partitionHealed",
-	"diskFreed",
-	"asked",
-	"answered",
-]);
 const reportedKinds = eventKinds.filter(
 	(kind) => eventSchema[kind].class === "control" || kind === "logLine" || kind === "diskFailed" || kind === "answered",
 );
@@ -50,8 +40,11 @@ function classifyTone(event: DecodedEvent): EventLine["tone"] | undefined {
 		case "logLine":
 			if (event.fields.level === "debug") return undefined;
 			return event.fields.level === "info" ? "note" : "warning";
+		case "asked":
+		case "answered":
+			return "note";
 		default:
-			return nonFaultKinds.has(event.kind) ? "note" : "fault";
+			return isRepair(event.kind) ? "note" : "fault";
 	}
 }
 

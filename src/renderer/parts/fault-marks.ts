@@ -1,4 +1,5 @@
 /** Lays out the fault labels on the time bars and on a lesson's charts. Pure. */
+import { faultEvents, isRepair } from "../../shared/command/fault-events.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { FaultMark } from "../features/explore/state/run-state.ts";
 import { strings } from "../strings.ts";
@@ -21,46 +22,9 @@ export interface LabelledMarks extends TimeRange {
 const labels = strings.lesson.marks;
 /** Mark kinds that lessons do not show. Drive failures are too frequent; where they matter, a chart counts them. */
 const unlabelledKinds = ["commandApplied", "commandRefused", "asked", "nodeRestarting", "diskLost", "driveFailed"];
-const healingKinds = [
-	"nodeBooted",
-	"nodeRestarting",
-	"nodeResumed",
-	"linkHealed",
-	"networkHealed",
-	"partitionHealed",
-	"diskFreed",
-];
 
 function markLabel({ kind, node }: FaultMark, plan: Pick<Plan, "nodes">): string {
-	const name = plan.nodes[node]?.name ?? "";
-	switch (kind) {
-		case "nodeCrashed":
-		case "nodeBooted":
-		case "nodePaused":
-		case "nodeResumed":
-		case "nodeRestarting":
-		case "nodeSlowed":
-		case "diskSlowed":
-		case "diskFilled":
-		case "diskFreed":
-		case "errorRateChanged":
-		case "diskWiped":
-		case "diskLost":
-		case "driveFailed":
-		case "clockStepped":
-		case "clockDriftChanged":
-			return labels[kind](name);
-		case "linkCut":
-		case "linkClogged":
-		case "linkChanged":
-		case "linkHealed":
-		case "networkPartitioned":
-		case "networkHealed":
-		case "partitionHealed":
-			return labels[kind];
-		default:
-			return labels.other;
-	}
+	return faultEvents.get(kind)?.mark(plan.nodes[node]?.name ?? "") ?? labels.other;
 }
 
 /** Returns the time range that a label covers. @param at the range from the group's first mark to its last */
@@ -118,7 +82,7 @@ export function labelAllMarks(
 	return groups.map((group) => ({
 		text: groupLabel(group, plan),
 		...labelExtent(group),
-		markers: group.map(({ atUs, kind }) => ({ atUs, isHealed: healingKinds.includes(kind) })),
+		markers: group.map(({ atUs, kind }) => ({ atUs, isHealed: isRepair(kind) })),
 	}));
 }
 
@@ -133,7 +97,7 @@ function groupLabel(group: readonly FaultMark[], plan: Pick<Plan, "nodes">): str
 	if (crashCount > 1 && group.every(({ kind }) => ["nodeCrashed", "diskWiped", "nodeBooted"].includes(kind)))
 		return labels.crashes(crashCount);
 	if (group.length > 1 && countKind("linkCut") === group.length) return labels.cuts(group.length);
-	const first = group.find(({ kind }) => !healingKinds.includes(kind)) ?? group[0];
+	const first = group.find(({ kind }) => !isRepair(kind)) ?? group[0];
 	if (first === undefined) return "";
 	const otherCount = group.filter(({ kind, node }) => kind !== first.kind || node !== first.node).length;
 	return markLabel(first, plan) + (otherCount === 0 ? "" : labels.more(otherCount));

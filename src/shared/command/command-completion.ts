@@ -9,10 +9,9 @@ import type { Plan } from "../plan/plan.ts";
 import { planIndexOf } from "../plan/plan-index.ts";
 import { GrammarError } from "../text/scanner.ts";
 import { tryParseDurationUs } from "../units.ts";
-import { linkProperties } from "./command.ts";
-import { commandVerbs } from "./command-grammar.ts";
+import { type CommandKind, descriptors } from "./command.ts";
 import { parseRule, type Rule } from "./command-rule.ts";
-import { diskKeyword } from "./command-targets.ts";
+import { commandVerbs, keywordOf, type Verb, verbs } from "./command-verbs.ts";
 
 const suggestionsMax = 100;
 const durations = ["500ms", "1s", "3s", "10s"];
@@ -78,62 +77,46 @@ function completePartition(completeWords: readonly string[], plan: Plan): readon
 	return isInsideBraces ? [...unused, "}"] : unused.map((name) => `{${name}`);
 }
 
-function completeSetLink(completeWords: readonly string[], plan: Plan): readonly string[] {
-	if (completeWords.length === 0) return ["link"];
-	const ends = completeLinkEnds(completeWords.slice(1), plan);
-	if (ends !== undefined) return ends;
-	const wordsAfterLink = completeWords.slice(completeWords[2] === "->" ? 4 : 3);
-	if (wordsAfterLink.length === 0) return linkProperties;
-	if (wordsAfterLink.length > 1) return [];
-	if (wordsAfterLink[0] === "bitsPerSecond") return ["10Mbit/s", "100Mbit/s", "unlimited"];
-	return wordsAfterLink[0] === "floorUs" || wordsAfterLink[0] === "jitterUs"
-		? ["1ms", "10ms", "100ms"]
-		: ["0", "0.01", "0.1", "1"];
+/**
+ * Candidates for the next word of a command's target or arguments.
+ * @param unused the targets that the line does not name yet
+ */
+function completeOperands(
+	kind: CommandKind,
+	{ words, unused }: { readonly words: readonly string[]; readonly unused: readonly string[] },
+	plan: Plan,
+): readonly string[] {
+	const { target, grammar } = descriptors[kind];
+	const { nodeNames } = planIndexOf(plan);
+	switch (target) {
+		case "nodes":
+			return words.length === 0 ? unused : [...grammar.complete([]), ...unused];
+		case "node":
+			return words.length === 0 ? [...new Set([...nodeNames, ...unused])] : grammar.complete(words.slice(1));
+		case "groups":
+			return completePartition(words, plan);
+		case "link":
+			return completeLinkEnds(words, plan) ?? grammar.complete(words.slice(words[1] === "->" ? 3 : 2));
+		case "message":
+			return words.length === 0 ? nodeNames.map((name) => `${name}#`) : grammar.complete(words.slice(1));
+		case "none":
+			return grammar.complete(words);
+	}
 }
 
 /** Candidates for the next word, given the complete words after the verb. */
-function completeArguments(verb: string, completeWords: readonly string[], plan: Plan): readonly string[] {
-	const { nodeNames } = planIndexOf(plan);
-	const unused = targetCandidates(plan).filter((name) => !completeWords.includes(name));
-	switch (verb) {
-		case "slow":
-			if (completeWords.length === 0) return [...unused, diskKeyword(plan)];
-			if (completeWords[0] !== diskKeyword(plan)) return ["2x", "4x", "10x", "10000x", "1x", ...unused];
-			return completeWords.length === 1 ? unused : ["10x", "100x", "1x", ...unused];
-		case "fill":
-		case "free":
-			return completeWords.length === 0 ? ["disk"] : unused;
-		case "fail":
-			if (completeWords.length === 0) return ["drive", "requests"];
-			return completeWords.length === 1
-				? unused
-				: [...(completeWords[0] === "requests" ? ["50%", "100%", "0%"] : ["0"]), ...unused];
-		case "clock":
-			return completeWords.length === 0 ? unused : ["+1s", "-1s", ...unused];
-		case "drift":
-			return completeWords.length === 0 ? unused : ["200ppm", "-200ppm", ...unused];
-		case "cut":
-		case "hold":
-		case "clog":
-			return completeLinkEnds(completeWords, plan) ?? [];
-		case "heal":
-			if (completeWords[0] === "all" || completeWords[0] === "partition") return [];
-			return [
-				...(completeWords.length === 0 ? ["all", "partition"] : []),
-				...(completeLinkEnds(completeWords, plan) ?? []),
-			];
-		case "partition":
-			return completePartition(completeWords, plan);
-		case "set":
-			return completeSetLink(completeWords, plan);
-		case "ask":
-			return completeWords.length === 0 ? [...new Set([...nodeNames, ...unused])] : [];
-		case "drop":
-		case "delay":
-			return completeWords.length === 0 ? nodeNames.map((name) => `${name}#`) : [];
-		default:
-			return commandVerbs.includes(verb) ? unused : [];
+function completeArguments({ bare, keyworded }: Verb, words: readonly string[], plan: Plan): readonly string[] {
+	const unused = targetCandidates(plan).filter((name) => !words.includes(name));
+	if (words.length === 0) {
+		const keywords = keyworded.map((kind) => keywordOf(kind, plan)).sort();
+		if (bare === undefined) return keywords;
+		const targets = completeOperands(bare, { words, unused }, plan);
+		// A keyword that is a whole command, as in `heal all`, is the likeliest choice.
+		const isWhole = keyworded.every((kind) => descriptors[kind].target === "none");
+		return isWhole ? [...keywords, ...targets] : [...targets, ...keywords];
 	}
+	const kind = keyworded.find((candidate) => keywordOf(candidate, plan) === words[0]) ?? bare ?? keyworded[0];
+	return kind === undefined ? [] : completeOperands(kind, { words: words.slice(kind === bare ? 0 : 1), unused }, plan);
 }
 
 /** Candidates for the next word of `every 2s from 10s to 40s`, or the words after the complete clause. */
@@ -190,9 +173,11 @@ function completeTemplate(words: readonly string[], plan: Plan): readonly string
 	if (words.at(-1) === "for" && canHaveDuration(words.slice(0, -1).join(" "))) return durations;
 	if ((tryParseRule(text, plan)?.durationUs ?? null) !== null) return [];
 	// `leader of PATTERN` fills one position.
-	const [verb = "", ...rest] = text.replaceAll(/\b(leader|followers) of /g, "").split(" ");
-	const hasQuantity = rest.some((word) => /^[+-]?\d/.test(word));
-	return [...(canHaveDuration(text) ? ["for"] : []), ...(hasQuantity ? [] : completeArguments(verb, rest, plan))];
+	const [word = "", ...rest] = text.replaceAll(/\b(leader|followers) of /g, "").split(" ");
+	const verb = verbs.get(word);
+	const hasQuantity = rest.some((operand) => /^[+-]?\d/.test(operand));
+	const operands = verb === undefined || hasQuantity ? [] : completeArguments(verb, rest, plan);
+	return [...(canHaveDuration(text) ? ["for"] : []), ...operands];
 }
 
 function completeRule(words: readonly string[], plan: Plan): readonly string[] {

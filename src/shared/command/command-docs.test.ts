@@ -2,9 +2,9 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { frontPlan } from "../../../test/support/plans.ts";
-import { linkProperties } from "./command.ts";
 import { commandVerbs, parseScheduled } from "./command-grammar.ts";
 import { parseRule } from "./command-rule.ts";
+import { linkProperties } from "./link-properties.ts";
 
 const page = readFileSync(new URL("../../../docs/reference/faults.md", import.meta.url), "utf8");
 const plan = frontPlan({ names: ["raft.server", "visit"] });

@@ -3,23 +3,27 @@
  * Pure.
  */
 
-import { unreachable } from "../errors.ts";
 import type { Plan } from "../plan/plan.ts";
-import { formatFactorMilli } from "../text/quantities.ts";
-import { formatDurationUs } from "../units.ts";
-import type { Addressing, Command, CommandTemplate, CommandWith, LinkAddress, LinkPattern, Target } from "./command.ts";
-import { diskKeyword, formatLink, formatLinkProperty, linksMatching, verticesOf } from "./command-targets.ts";
+import type { LinkPattern, Target } from "./addresses.ts";
+import { type Command, type CommandTemplate, descriptors } from "./command.ts";
+import { formatLink, linksMatching, nodeName, verticesOf } from "./command-targets.ts";
+import { commandHead, joinWords } from "./command-verbs.ts";
 
-type AddressFormat<A extends Addressing> = { readonly [part in keyof Addressing]: (address: A[part]) => string };
-
-const nameOf = (node: number, plan: Plan): string => plan.nodes[node]?.name ?? `node ${node}`;
+function formatLine(command: Command | CommandTemplate, target: string, plan: Plan): string {
+	return joinWords(commandHead(command.kind, plan), target, descriptors[command.kind].grammar.format(command, plan));
+}
 
 export function formatCommand(command: Command, plan: Plan): string {
-	return formatWith<{ node: number; nodes: readonly number[]; link: LinkAddress }>(command, plan, {
-		node: (node) => nameOf(node, plan),
-		nodes: (nodes) => nodes.map((node) => nameOf(node, plan)).join(" "),
-		link: ({ link, direction }) => formatLink(plan, link, direction),
-	});
+	return formatLine(command, formatResolvedTarget(command, plan), plan);
+}
+
+function formatResolvedTarget(command: Command, plan: Plan): string {
+	const names = (nodes: readonly number[]): string => nodes.map((node) => nodeName(node, plan)).join(" ");
+	if ("nodes" in command) return names(command.nodes);
+	if ("groups" in command) return command.groups.map((group) => `{${names(group)}}`).join(" ");
+	if ("link" in command) return formatLink(plan, command.link, command.direction);
+	if ("sequence" in command) return `${nodeName(command.from, plan)}#${command.sequence}`;
+	return command.kind === "ask" ? nodeName(command.node, plan) : "";
 }
 
 export function formatTarget({ pattern, standing }: Target): string {
@@ -28,68 +32,25 @@ export function formatTarget({ pattern, standing }: Target): string {
 
 /** A template that stands for one known command has the text of that command. */
 export function formatTemplate(template: CommandTemplate, plan: Plan): string {
-	const formatTargets = (targets: readonly Target[]): string => {
-		const names = verticesOf(targets.filter(({ standing }) => standing === null)).map((node) => nameOf(node, plan));
-		return [...new Set(targets.filter(({ standing }) => standing !== null).map(formatTarget)), ...names].join(" ");
-	};
-	return formatWith<{ node: Target; nodes: readonly Target[]; link: LinkPattern }>(template, plan, {
-		node: (target) => (target.vertices.length === 1 ? formatTargets([target]) : formatTarget(target)),
-		nodes: formatTargets,
-		link(pattern) {
-			const { from, to, isOneWay } = pattern;
-			const [only, ...others] = from.standing === null && to.standing === null ? linksMatching(pattern, plan) : [];
-			if (only !== undefined && others.length === 0) return formatLink(plan, only.link, only.direction);
-			return `${formatTarget(from)}${isOneWay ? " -> " : " "}${formatTarget(to)}`;
-		},
-	});
+	return formatLine(template, formatTypedTarget(template, plan), plan);
 }
 
-function formatWith<A extends Addressing>(command: CommandWith<A>, plan: Plan, format: AddressFormat<A>): string {
-	const nodeName = (node: number): string => nameOf(node, plan);
-	switch (command.kind) {
-		case "crash":
-		case "restart":
-		case "pause":
-		case "resume":
-		case "wipe":
-			return `${command.kind} ${format.nodes(command.nodes)}`;
-		case "failDrive":
-			return `fail drive ${format.nodes(command.nodes)} ${command.drive}`;
-		case "failRequests":
-			return `fail requests ${format.nodes(command.nodes)} ${command.errorPpm / 10_000}%`;
-		case "fillDisk":
-			return `fill disk ${format.nodes(command.nodes)}`;
-		case "freeDisk":
-			return `free disk ${format.nodes(command.nodes)}`;
-		case "slowDisk":
-			return `slow ${diskKeyword(plan)} ${format.nodes(command.nodes)} ${command.factor}x`;
-		case "slow":
-			return `slow ${format.nodes(command.nodes)} ${formatFactorMilli(command.factorMilli)}`;
-		case "cut":
-		case "clog":
-		case "heal":
-			return `${command.kind} ${format.link(command)}`;
-		case "healAll":
-			return "heal all";
-		case "healPartition":
-			return "heal partition";
-		case "partition":
-			return `partition ${command.groups.map((group) => `{${format.nodes(group)}}`).join(" ")}`;
-		case "setLink":
-			return `set link ${format.link(command)} ${formatLinkProperty(command.property, command.value)}`;
-		case "clockStep":
-			return `clock ${format.nodes(command.nodes)} ${command.deltaUs < 0 ? "" : "+"}${formatDurationUs(command.deltaUs)}`;
-		case "clockDrift":
-			return `drift ${format.nodes(command.nodes)} ${command.driftPpm}ppm`;
-		case "ask":
-			return `ask ${format.node(command.node)} ${JSON.stringify(command.line)}`;
-		case "drop":
-			return `drop ${nodeName(command.from)}#${command.sequence}`;
-		case "delay":
-			return `delay ${nodeName(command.from)}#${command.sequence} ${formatDurationUs(command.byUs)}`;
-		case "halt":
-			return `halt ${nodeName(command.node)} incarnation ${command.incarnation} step ${command.step} ${command.reason}`;
-		default:
-			return unreachable(command);
-	}
+function formatTypedTarget(template: CommandTemplate, plan: Plan): string {
+	if ("nodes" in template) return formatTargets(template.nodes, plan);
+	if ("groups" in template) return template.groups.map((group) => `{${formatTargets(group, plan)}}`).join(" ");
+	if ("isOneWay" in template) return formatLinkPattern(template, plan);
+	if (template.kind !== "ask") return formatResolvedTarget(template, plan);
+	return template.node.vertices.length === 1 ? formatTargets([template.node], plan) : formatTarget(template.node);
+}
+
+function formatTargets(targets: readonly Target[], plan: Plan): string {
+	const names = verticesOf(targets.filter(({ standing }) => standing === null)).map((node) => nodeName(node, plan));
+	return [...new Set(targets.filter(({ standing }) => standing !== null).map(formatTarget)), ...names].join(" ");
+}
+
+function formatLinkPattern(pattern: LinkPattern, plan: Plan): string {
+	const { from, to, isOneWay } = pattern;
+	const [only, ...others] = from.standing === null && to.standing === null ? linksMatching(pattern, plan) : [];
+	if (only !== undefined && others.length === 0) return formatLink(plan, only.link, only.direction);
+	return `${formatTarget(from)}${isOneWay ? " -> " : " "}${formatTarget(to)}`;
 }

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { anyCharacter } from "../../../test/support/any-text.ts";
 import { frontPlan } from "../../../test/support/plans.ts";
 import { GrammarError } from "../text/scanner.ts";
-import { type Command, linkProperties } from "./command.ts";
+import type { Command } from "./command.ts";
 import { completeCommand } from "./command-completion.ts";
 import {
 	canonicalLine,
@@ -13,6 +13,7 @@ import {
 	parseCommand,
 	parseScheduled,
 } from "./command-grammar.ts";
+import { linkProperties } from "./link-properties.ts";
 
 const plan = frontPlan();
 const parse = (line: string): Command => parseCommand(line, plan);
@@ -63,7 +64,7 @@ test("a drive is addressed by node and number, and must exist", () => {
 describe("links", () => {
 	test("parses both directions, forward and backward", () => {
 		expect(parse("cut balancer web-3")).toEqual({ kind: "cut", link: 3, direction: "both" });
-		expect(parse("clog balancer -> web-3")).toEqual({ kind: "clog", link: 3, direction: "forward" });
+		expect(parse("clog balancer -> web-3")).toEqual({ kind: "hold", link: 3, direction: "forward" });
 		expect(parse("heal web-3->balancer")).toEqual({ kind: "heal", link: 3, direction: "backward" });
 		expect(parse("cut east web-1")).toEqual({ kind: "cut", link: 6, direction: "both" });
 		expect(parse("heal all")).toEqual({ kind: "healAll" });
@@ -193,7 +194,7 @@ const anyCommand: fc.Arbitrary<Command> = fc.oneof(
 	}),
 	fc.record({ kind: fc.constant("failDrive" as const), nodes, drive: fc.constant(0) }),
 	fc.record({ kind: fc.constant("slow" as const), nodes, factorMilli: fc.integer({ min: 1, max: 1_000_000_000 }) }),
-	fc.record({ kind: fc.constantFrom("cut" as const, "clog" as const, "heal" as const), link, direction }),
+	fc.record({ kind: fc.constantFrom("cut" as const, "hold" as const, "heal" as const), link, direction }),
 	fc.constantFrom({ kind: "healAll" as const }, { kind: "healPartition" as const }),
 	fc.record({ kind: fc.constantFrom("fillDisk" as const, "freeDisk" as const), nodes }),
 	fc.record({ kind: fc.constant("slowDisk" as const), nodes, factor: fc.integer({ min: 1, max: 100_000 }) }),

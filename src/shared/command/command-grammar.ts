@@ -2,12 +2,7 @@
  * Entry points of the command grammar (docs/reference/faults.md), which labs, lessons, the CLI and the window share.
  * Only canonical lines are recorded.
  *
- *     crash | restart | pause | resume | wipe TARGET...      slow [disk] TARGET... 4x
- *     cut | hold | heal A B        one way: A -> B           heal all | partition
- *     partition {TARGET...} {TARGET...}                      set link A B PROPERTY VALUE
- *     clock TARGET... +2s          drift TARGET... 200ppm    ask TARGET "LINE"
- *     drop NODE#SEQUENCE           delay NODE#SEQUENCE 5ms   fail drive TARGET... 17
- *     fill | free disk TARGET...   fail requests TARGET... 50%
+ *     VERB [KEYWORD] TARGET... [ARGUMENTS]        each command is described in descriptors/
  *
  * A TARGET is a node name, a glob such as `web-*`, `@region` or `role:web`, optionally after `leader of` or
  * `followers of`. command-rule.ts adds `at`, `for`, `every` and `when`. Pure.
@@ -29,14 +24,14 @@ import {
 } from "./command-rule.ts";
 import { takeDurationUs } from "./command-targets.ts";
 import { triggerUsage } from "./command-trigger.ts";
-import { verbUsage } from "./command-verbs.ts";
+import { verbs } from "./command-verbs.ts";
 
 export { formatCommand } from "./command-format.ts";
 export { commandVerbs } from "./command-verbs.ts";
 
 /** Usage example of a line's first word, for help and menus. */
 export function commandUsage(word: string): string | undefined {
-	return word === "every" ? repetitionUsage : word === "when" ? triggerUsage : verbUsage(word);
+	return word === "every" ? repetitionUsage : word === "when" ? triggerUsage : verbs.get(word)?.usage;
 }
 
 /**

@@ -1,7 +1,8 @@
 /** Turns a command template into the commands for the nodes and links that it stands for. Pure. */
 
 import type { Plan } from "../plan/plan.ts";
-import type { Command, CommandTemplate, Target } from "./command.ts";
+import type { Target } from "./addresses.ts";
+import type { Command, CommandTemplate } from "./command.ts";
 import { formatTarget } from "./command-format.ts";
 import { linksMatching, verticesOf } from "./command-targets.ts";
 

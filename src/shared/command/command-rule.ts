@@ -10,10 +10,10 @@
 import type { Plan, ScheduledCommand } from "../plan/plan.ts";
 import { Cursor } from "../text/scanner.ts";
 import { formatDurationUs, tryParseDurationUs } from "../units.ts";
-import type { Command, CommandTemplate } from "./command.ts";
+import { type Command, type CommandTemplate, descriptors } from "./command.ts";
 import { formatTemplate } from "./command-format.ts";
 import { resolveTemplate, targetsOf } from "./command-resolution.ts";
-import { checkRange, takeDurationUs, takeQuantity, verticesOf } from "./command-targets.ts";
+import { checkRange, takeDurationUs, takeQuantity } from "./command-targets.ts";
 import { formatTrigger, type Trigger, takeTrigger } from "./command-trigger.ts";
 import { commandVerbs, takeTemplate } from "./command-verbs.ts";
 
@@ -40,21 +40,6 @@ export const repetitionUsage = "every 2s from 10s to 40s pause a for 500ms, or e
 export const noEffectText = "has no effect";
 const repetitionsMax = 10_000;
 
-const revertibleKinds: ReadonlySet<Command["kind"]> = new Set([
-	"crash",
-	"pause",
-	"slow",
-	"slowDisk",
-	"fillDisk",
-	"failRequests",
-	"cut",
-	"clog",
-	"partition",
-	"setLink",
-	"clockStep",
-	"clockDrift",
-]);
-
 function takeRepetition(cursor: Cursor): Repetition {
 	cursor.usage = repetitionUsage;
 	const periodUs = takeDurationUs(cursor, "a period such as 2s", 1);
@@ -77,17 +62,10 @@ function takeRepetition(cursor: Cursor): Repetition {
 function takeFaultDuration(cursor: Cursor, template: CommandTemplate, plan: Plan): number | null {
 	const { at } = cursor.peek();
 	if (!cursor.takeWord("for")) return null;
-	if (!revertibleKinds.has(template.kind))
-		cursor.failAt(at, "this command cannot be undone, so it cannot have a duration");
-	if (template.kind === "clockDrift") {
-		const nodes = verticesOf(template.nodes).map((node) => plan.nodes[node]);
-		const varying = nodes.find((node) => node?.clock.kind === "periodic" || node?.clock.kind === "randomWalk");
-		if (varying !== undefined)
-			cursor.failAt(
-				at,
-				`the drift of ${varying.name} varies by itself, so it cannot be restored; use a second drift command`,
-			);
-	}
+	const { inverse } = descriptors[template.kind];
+	if (inverse === null) cursor.failAt(at, "this command cannot be undone, so it cannot have a duration");
+	const reason = inverse.kind === "reset" ? inverse.rejectionReason?.(template, plan) : null;
+	if (typeof reason === "string") cursor.failAt(at, reason);
 	cursor.usage = "crash web-3 for 3s";
 	return takeDurationUs(cursor, "a duration such as 3s", 1);
 }

@@ -7,18 +7,12 @@ import { hasLeaders } from "../plan/leader-facts.ts";
 import type { Plan } from "../plan/plan.ts";
 import { globMatches, planIndexOf } from "../plan/plan-index.ts";
 import { abbreviateList, closestMatch } from "../text/nearest.ts";
-import { formatBitsPerSecond, formatRatio, tryParseBitsPerSecond, tryParseRatio } from "../text/quantities.ts";
 import type { Cursor, Token } from "../text/scanner.ts";
 import { formatDurationUs, tryParseDurationUs, usMax } from "../units.ts";
-import {
-	type LinkAddress,
-	type LinkDirection,
-	type LinkPattern,
-	type LinkProperty,
-	linkProperties,
-	type Target,
-} from "./command.ts";
+import type { LinkAddress, LinkDirection, LinkPattern, Target } from "./addresses.ts";
+import { type Grammar, type NoArguments, noArguments, type TypedTargets } from "./descriptor.ts";
 
+export const int32Max = 2_147_483_647;
 const targetExpected = "a node, a pattern such as web-*, a @region or a role such as role:web";
 
 function failTarget(cursor: Cursor, token: Token, plan: Plan): never {
@@ -148,6 +142,8 @@ export function linksMatching({ from, to, isOneWay }: LinkPattern, plan: Plan): 
 	return [...directions].map(([link, direction]) => ({ link, direction })).sort((a, b) => a.link - b.link);
 }
 
+export const nodeName = (node: number, plan: Plan): string => plan.nodes[node]?.name ?? `node ${node}`;
+
 export function formatLink(plan: Plan, link: number, direction: LinkDirection): string {
 	const names = planIndexOf(plan).vertexNames;
 	const { a, b } = plan.links[link] as Plan["links"][number];
@@ -185,88 +181,31 @@ export function takeDurationUs(cursor: Cursor, expected: string, minUs: number):
 	return us;
 }
 
-/**
- * The word `disk` of `slow disk`. In a lab with a node of that name it is `disks`, so that `slow disk 4x` slows that
- * node.
- */
-export function diskKeyword(plan: Plan): string {
-	let word = "disk";
-	while (planIndexOf(plan).nodesMatching(word).length > 0) word += "s";
-	return word;
+/** Parses targets and the quantity after them. */
+export function takeTargetsAndQuantity(
+	cursor: Cursor,
+	plan: Plan,
+	parse: (text: string) => number | undefined,
+	expected: string,
+): { readonly nodes: readonly Target[]; readonly token: Token; readonly value: number } {
+	const isKeyword = ({ text }: Token): boolean => text === "for" && planIndexOf(plan).vertexOf(text) === undefined;
+	const isLastArgument = (): boolean => cursor.peek(1).kind === "end" || isKeyword(cursor.peek(1));
+	const nodes = takeTargets(
+		cursor,
+		plan,
+		(token) => parse(token.text) !== undefined || isKeyword(token) || isLastArgument(),
+	);
+	const token: Token = cursor.peek();
+	return { nodes, token, value: takeQuantity(cursor, parse, expected) };
 }
 
-interface PropertyRule {
-	readonly parse: (text: string) => number | undefined;
-	readonly format: (value: number) => string;
-	readonly expected: string;
-	readonly min: number;
-	readonly max: number;
-	readonly rangeText: string;
-}
-
-/** Maximum message delay: one day. */
-export const delayUsMax = 86_400_000_000;
-/** 1,000 Gbit/s. */
-const bitsPerSecondMax = 1_000_000_000_000;
-
-const ratioRule: PropertyRule = {
-	parse: tryParseRatio,
-	format: formatRatio,
-	expected: "a ratio from 0 to 1, such as 0.1 or 10%",
-	min: 0,
-	max: 1,
-	rangeText: "0 to 1",
-};
-const durationRule = (min: number, rangeText: string): PropertyRule => ({
-	parse: tryParseDurationUs,
-	format: formatDurationUs,
-	expected: "a duration such as 5ms",
-	min,
-	max: delayUsMax,
-	rangeText,
-});
-const propertyRules: { readonly [property in LinkProperty]: PropertyRule } = {
-	floorUs: durationRule(1, "at least 1us and at most a day"),
-	jitterUs: durationRule(0, "0us to a day"),
-	lossRatio: ratioRule,
-	duplicateRatio: ratioRule,
-	corruptRatio: ratioRule,
-	reorderRatio: ratioRule,
-	bitsPerSecond: {
-		parse: tryParseBitsPerSecond,
-		format: formatBitsPerSecond,
-		expected: "a rate such as 100Mbit/s, or unlimited",
-		min: 0,
-		max: bitsPerSecondMax,
-		rangeText: "at most 1000Gbit/s",
+/** The grammar of a command that takes only nodes, up to the end of the line or a `for` clause. */
+export const nodesGrammar: Omit<Grammar<TypedTargets["nodes"], NoArguments>, "verb"> = {
+	...noArguments,
+	examples: ["web-3"],
+	parse(cursor, plan) {
+		const isNodeName = planIndexOf(plan).vertexOf("for") !== undefined;
+		const isClause = ({ text }: Token): boolean => text === "for" && (!isNodeName || /^\d/.test(cursor.peek(1).text));
+		return { nodes: takeTargets(cursor, plan, isClause) };
 	},
 };
-
-/** The property names of lab files are accepted too. */
-const propertyAliases: { readonly [alias: string]: LinkProperty } = {
-	latency: "floorUs",
-	jitter: "jitterUs",
-	loss: "lossRatio",
-	duplicate: "duplicateRatio",
-	corrupt: "corruptRatio",
-	reorder: "reorderRatio",
-	bandwidth: "bitsPerSecond",
-};
-
-export function takeLinkProperty(cursor: Cursor): { readonly property: LinkProperty; readonly value: number | null } {
-	const token = cursor.expectWord("a property of the link", linkProperties);
-	const property =
-		linkProperties.find((name) => name === token.text) ??
-		(Object.hasOwn(propertyAliases, token.text) ? propertyAliases[token.text] : undefined);
-	if (property === undefined) cursor.fail(token, "a property of the link", linkProperties);
-	if (cursor.takeWord("default")) return { property, value: null };
-	const rule = propertyRules[property];
-	const valueToken = cursor.peek();
-	const value = takeQuantity(cursor, rule.parse, rule.expected);
-	checkRange(cursor, valueToken, value, rule);
-	return { property, value };
-}
-
-export function formatLinkProperty(property: LinkProperty, value: number | null): string {
-	return `${property} ${value === null ? "default" : propertyRules[property].format(value)}`;
-}

@@ -5,7 +5,7 @@ import type { Plan } from "../plan/plan.ts";
 import { type Cursor, GrammarError, type Token } from "../text/scanner.ts";
 import { formatDurationUs } from "../units.ts";
 import { takeDurationUs } from "./command-targets.ts";
-import { commandVerbs, verbUsage } from "./command-verbs.ts";
+import { commandVerbs, verbs } from "./command-verbs.ts";
 
 export interface Trigger {
 	readonly kind: "when";
@@ -49,7 +49,7 @@ function endCandidates(cursor: Cursor): readonly Token[] {
 		const token = cursor.peek(ahead);
 		if (token.kind === "end") return [...candidates, token];
 		const isEndWord =
-			token.kind === "word" && (token.text === "wait" || token.text === "then" || verbUsage(token.text) !== undefined);
+			token.kind === "word" && (token.text === "wait" || token.text === "then" || verbs.has(token.text));
 		if (isEndWord && !operandWords.includes(cursor.peek(ahead - 1).text)) candidates.push(token);
 	}
 	return candidates;

@@ -1,91 +1,76 @@
 /**
- * Commands that a user or a scenario can apply to a running cluster. `parseCommand` and `formatCommand`
- * (command-grammar.ts) convert from and to text; only the canonical line is recorded.
+ * The registry of the commands that a user or a scenario can apply to a running cluster. The types below, the grammar,
+ * the menus and all wording derive from it. `parseCommand` and `formatCommand` (command-grammar.ts) convert from and to
+ * text; only the canonical line is recorded.
  *
- * Targets are indices into the plan, so a command is meaningless without its plan.
+ * Targets are indices into the plan, so a command is meaningless without its plan. Pure.
  */
-export type LinkDirection = "both" | "forward" | "backward";
+import { required } from "../errors.ts";
+import type { Plan } from "../plan/plan.ts";
+import type { CommandDescriptor, ResolvedTargets, TargetKind, TypedTargets } from "./descriptor.ts";
+import { ask } from "./descriptors/ask.ts";
+import { clockCommands } from "./descriptors/clock.ts";
+import { diskCommands } from "./descriptors/disk.ts";
+import { halt } from "./descriptors/halt.ts";
+import { lifecycleCommands } from "./descriptors/lifecycle.ts";
+import { linkCommands } from "./descriptors/link.ts";
+import { linkSettingCommands } from "./descriptors/link-settings.ts";
+import { messageCommands } from "./descriptors/message.ts";
+import { partitionCommands } from "./descriptors/partition.ts";
+import { serviceCommands } from "./descriptors/service.ts";
 
-/** Link properties that `set link` can change at run time; see `LinkModel` for the units. */
-export const linkProperties = [
-	"floorUs",
-	"jitterUs",
-	"lossRatio",
-	"duplicateRatio",
-	"corruptRatio",
-	"reorderRatio",
-	"bitsPerSecond",
-] as const;
-export type LinkProperty = (typeof linkProperties)[number];
+/** By command kind. Completion and the sections of the menus follow this order. */
+const registry = {
+	...lifecycleCommands,
+	...diskCommands,
+	...serviceCommands,
+	...linkCommands,
+	...partitionCommands,
+	...linkSettingCommands,
+	...clockCommands,
+	ask,
+	...messageCommands,
+	halt,
+};
+type Registry = typeof registry;
 
-/** How a command names its nodes and links. */
-export interface Addressing {
-	readonly node: unknown;
-	readonly nodes: unknown;
-	readonly link: object;
-}
+export type CommandKind = keyof Registry;
 
-/** A node name, glob, `@region` or `role:NAME`, optionally narrowed by `leader of` or `followers of`. */
-export interface Target {
-	/** The word as typed. */
-	readonly pattern: string;
-	/** Ascending. Only the end of a link can include switches. */
-	readonly vertices: readonly number[];
-	readonly standing: "leader" | "followers" | null;
-}
-
-export interface LinkAddress {
-	readonly link: number;
-	readonly direction: LinkDirection;
-}
-
-/** All links between a vertex of `from` and a vertex of `to`. */
-export interface LinkPattern {
-	readonly from: Target;
-	readonly to: Target;
-	readonly isOneWay: boolean;
-}
+type CommandWith<Targets extends { readonly [target in TargetKind]: unknown }> = {
+	[Kind in CommandKind]: { readonly kind: Kind } & Targets[Registry[Kind]["target"]] &
+		Parameters<Registry[Kind]["grammar"]["format"]>[0];
+}[CommandKind];
 
 /** A command for known nodes or one link: the form that the kernel applies. */
-export type Command = CommandWith<{ node: number; nodes: readonly number[]; link: LinkAddress }>;
+export type Command = CommandWith<ResolvedTargets>;
 
 /** A command as typed. `resolveTemplate` turns it into commands when it is due. */
-export type CommandTemplate = CommandWith<{ node: Target; nodes: readonly Target[]; link: LinkPattern }>;
+export type CommandTemplate = CommandWith<TypedTargets>;
 
-export type CommandWith<A extends Addressing> =
-	| { readonly kind: "crash" | "restart" | "pause" | "resume" | "wipe"; readonly nodes: A["nodes"] }
-	/** Permanently fails the drive with this zero-based index on each node. */
-	| { readonly kind: "failDrive"; readonly nodes: A["nodes"]; readonly drive: number }
-	/** The node answers this share of requests, in millionths, with an immediate error. */
-	| { readonly kind: "failRequests"; readonly nodes: A["nodes"]; readonly errorPpm: number }
-	/** Disk operations take `factor` times as long; a whole number. */
-	| { readonly kind: "slowDisk"; readonly nodes: A["nodes"]; readonly factor: number }
-	/** Other data takes, or releases, all free space of the node's drives. */
-	| { readonly kind: "fillDisk" | "freeDisk"; readonly nodes: A["nodes"] }
-	/** CPU work takes `factorMilli / 1000` times as long. 1000 is normal speed. */
-	| { readonly kind: "slow"; readonly nodes: A["nodes"]; readonly factorMilli: number }
-	/** `clog` makes the link buffer its messages until it is healed; users type `hold`. */
-	| ({ readonly kind: "cut" | "clog" | "heal" } & A["link"])
-	| { readonly kind: "healAll" }
-	/** Ends the partition and leaves the links as they are. */
-	| { readonly kind: "healPartition" }
-	/** Nodes in different groups cannot reach each other; ungrouped nodes reach all nodes. */
-	| { readonly kind: "partition"; readonly groups: readonly A["nodes"][] }
-	/** `jitterUs` is a uniform jitter of 0 to value. A null value restores the value of the lab. */
-	| ({ readonly kind: "setLink"; readonly property: LinkProperty; readonly value: number | null } & A["link"])
-	| { readonly kind: "clockStep"; readonly nodes: A["nodes"]; readonly deltaUs: number }
-	| { readonly kind: "clockDrift"; readonly nodes: A["nodes"]; readonly driftPpm: number }
-	/** Sends a user request to the node's service. */
-	| { readonly kind: "ask"; readonly node: A["node"]; readonly line: string }
-	/** Drops an in-flight message, identified by its sender and sequence number. */
-	| { readonly kind: "drop"; readonly from: number; readonly sequence: number }
-	/** Delays an in-flight message. */
-	| { readonly kind: "delay"; readonly from: number; readonly sequence: number; readonly byUs: number }
-	/** Internal: records a watchdog decision, so that a replay stops the node at the same handler. */
-	| {
-			readonly kind: "halt";
-			readonly node: number;
-			readonly incarnation: number;
-			readonly step: number;
-			readonly reason: "hung" | "outOfMemory";
-	  };
+/** The event kinds whose wording a descriptor provides. */
+export type FaultEventKind = { [Kind in CommandKind]: keyof Registry[Kind]["events"] }[CommandKind];
+
+/** A descriptor without the type of its fields. Pass it only commands of its own kind. */
+export type AnyDescriptor = CommandDescriptor<TargetKind, object>;
+
+export const descriptors: { readonly [kind in CommandKind]: AnyDescriptor } = registry;
+export const commandKinds = Object.keys(registry) as readonly CommandKind[];
+
+/** The command that ends faults of this kind, or null if it has no separate repair. */
+export function repairKindOf(kind: CommandKind): CommandKind | null {
+	const { inverse } = descriptors[kind];
+	if (inverse?.kind !== "repair") return null;
+	const repairKind = commandKinds.find((other) => descriptors[other] === inverse.command);
+	return required(repairKind, `the repair of ${kind} in the registry`);
+}
+
+/**
+ * The command that ends a fault, or null if there is none.
+ * @param fault for one node or link direction, because the value of the lab may differ between them
+ */
+export function inverseOf(fault: Command, plan: Plan): Command | null {
+	const { inverse } = descriptors[fault.kind];
+	if (inverse === null) return null;
+	if (inverse.kind !== "repair") return { ...fault, ...inverse.values(fault, plan) };
+	return { ...(inverse.command.target === "none" ? {} : fault), kind: repairKindOf(fault.kind) } as Command;
+}

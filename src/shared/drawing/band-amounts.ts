@@ -1,5 +1,5 @@
 /** Short labels for the magnitude of a fault, shown on fault bands. Pure. */
-import { type LinkProperty, linkProperties } from "../command/command.ts";
+import { type LinkProperty, linkProperties } from "../command/link-properties.ts";
 import type { LinkModel } from "../plan/plan.ts";
 import { formatBitsPerSecond } from "../text/quantities.ts";
 import { shortDuration } from "./time-scale.ts";

@@ -3,10 +3,11 @@
  * changed; a partition; a link that is cut, clogged (holding its messages) or changed in one or both directions. They
  * are built from the whole log, so a band is known however early it began. Pure.
  */
-import type { LinkDirection } from "../command/command.ts";
+import type { LinkDirection } from "../command/addresses.ts";
+import { describeFaults } from "../command/fault-events.ts";
 import type { DecodedEvent } from "../events/event-record.ts";
 import type { EventKind } from "../events/event-schema.ts";
-import { describeFaults, faultChangeOf } from "../events/node-faults.ts";
+import { faultChangeOf } from "../events/node-faults.ts";
 import { decodeOrNull } from "../events/preview.ts";
 import type { Plan } from "../plan/plan.ts";
 import { changeText, driftText, factorText, isPlannedValue, parseLinkProperty } from "./band-amounts.ts";
@@ -40,11 +41,6 @@ export function isNodeBand({ node }: Pick<Band, "node">): boolean {
 /** Whether the fault is a complete outage rather than a degradation. */
 export function isOutage({ kind }: Pick<Band, "kind">): boolean {
 	return kind === "down" || kind === "paused" || kind === "partition" || kind === "cut" || kind === "clogged";
-}
-
-/** Whether an event kind is a one-off fault without an end event, and so has no band. */
-export function isMomentaryFault(kind: string): boolean {
-	return /^clockStepped|^disk(?!Slowed|Filled|Freed)/.test(kind);
 }
 
 type OpenBand = Omit<Band, "toUs">;

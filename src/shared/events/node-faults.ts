@@ -18,13 +18,3 @@ export function faultChangeOf({ kind, fields }: Pick<DecodedEvent, "kind" | "fie
 	if (kind === "diskFilled" || kind === "diskFreed") return { isDiskFull: kind === "diskFilled" };
 	return kind === "errorRateChanged" ? { errorPpm: Number(fields.errorPpm) } : null;
 }
-
-/** A label for each active fault: `disk slow 100×`, `disk full`, `errors 50%`. */
-export function describeFaults(faults: Partial<NodeFaults>): readonly string[] {
-	const { diskFactor, isDiskFull, errorPpm } = { ...noNodeFaults, ...faults };
-	return [
-		...(diskFactor === 1 ? [] : [`disk slow ${diskFactor}×`]),
-		...(isDiskFull ? ["disk full"] : []),
-		...(errorPpm === 0 ? [] : [`errors ${errorPpm / 10_000}%`]),
-	];
-}

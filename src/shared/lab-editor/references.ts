@@ -1,6 +1,7 @@
 /** Finds the places where a lab refers to nodes, switches and regions by name. Pure. */
 import type { PlainValue } from "../codec.ts";
-import { commandVerbs } from "../command/command-grammar.ts";
+import { descriptors } from "../command/command.ts";
+import { commandVerbs, verbs } from "../command/command-verbs.ts";
 import type { Path } from "../lab/problems.ts";
 import type { Catalogue, TextRange } from "./model.ts";
 import { asMap, type Located, mapsAt, type RawMap, rawAt, stringsAt } from "./raw-data.ts";
@@ -59,15 +60,17 @@ function questionTargets(question: Word | undefined): readonly Word[] {
 }
 
 function argumentTargets(verb: string, words: readonly Word[]): readonly Word[] {
+	const bare = verbs.get(verb)?.bare;
+	const kind = bare ?? verbs.get(verb)?.keyworded[0];
 	// Drop the second word of a verb such as `set link`, and `one of` or `leader of`.
 	const names = words
-		.slice(/^(set|fail|fill|free)$/.test(verb) ? 1 : 0)
+		.slice(bare === undefined ? 1 : 0)
 		.filter(({ text }, index, all) => text !== "of" && all[index + 1]?.text !== "of");
 	const firstOnes = (count: number): readonly Word[] =>
 		names.slice(0, count).map((word) => ({ ...word, isSingle: true }));
 	if (verb === "ask") return [...firstOnes(1), ...questionTargets(names[1])];
 	if (verb === "heal" && names.length === 1) return [];
-	return /^(set|cut|hold|clog|heal)$/.test(verb) ? firstOnes(2) : names;
+	return kind !== undefined && descriptors[kind].target === "link" ? firstOnes(2) : names;
 }
 
 function commandTargets(words: readonly Word[]): readonly Word[] {

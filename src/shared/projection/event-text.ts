@@ -4,17 +4,16 @@
  */
 
 import type { PlainValue } from "../codec.ts";
-import { diskStopCause } from "../events/disk-stop.ts";
+import type { FaultEventKind } from "../command/command.ts";
+import type { EventTexts } from "../command/descriptor.ts";
+import { faultEvents } from "../command/fault-events.ts";
 import type { DecodedEvent } from "../events/event-record.ts";
 import type { DropReason, EventKind } from "../events/event-schema.ts";
-import { playbackStopPattern } from "../events/playback-stop.ts";
-import { powerCutPattern } from "../events/power-cut.ts";
 import { decodeOrNull, oneLine, preview } from "../events/preview.ts";
 import { eventName, isProgramSend, programMessageIndex, readMessageFields } from "../events/program-messages.ts";
 import { labelBody, type MessageShapes } from "../plan/body-shape.ts";
 import type { Plan } from "../plan/plan.ts";
 import { planIndexOf } from "../plan/plan-index.ts";
-import { formatFactorMilli } from "../text/quantities.ts";
 import { formatCount, formatDurationText } from "../units.ts";
 import { isMissingProgramValue } from "./program-nodes.ts";
 
@@ -29,7 +28,7 @@ export function formatTime(us: number): string {
 }
 
 /** Formats the fields of an event, with names from the plan. */
-class EventFieldTexts {
+class EventFieldTexts implements EventTexts {
 	readonly #event: DecodedEvent;
 	readonly #plan: Plan;
 	readonly #bodyShapes: MessageShapes;
@@ -49,7 +48,10 @@ class EventFieldTexts {
 		return String(this.#event.fields[field] ?? "");
 	}
 
-	/** Name of the event's own node. */
+	time(field: string): string {
+		return formatTime(this.number(field));
+	}
+
 	get self(): string {
 		return this.#nodeName(this.#event.node);
 	}
@@ -79,7 +81,6 @@ class EventFieldTexts {
 		return formatDurationText(this.#event.atUs - this.number(field));
 	}
 
-	/** `between a and b`, or `from a to b` when the event concerns one direction. */
 	link(): string {
 		const link = this.#plan.links[this.number("link")];
 		if (link === undefined) return `link ${this.number("link")}`;
@@ -155,25 +156,6 @@ class EventFieldTexts {
 	}
 }
 
-const crashTexts: { readonly [reason: string]: string } = {
-	command: "crashed",
-	exception: "crashed because of a program error",
-	hung: "was stopped because its program did not respond",
-	outOfMemory: "was stopped because it used too much memory",
-};
-
-function crashText(reason: string, errorText: string): string {
-	const controller = reason === "exception" ? powerCutPattern.exec(errorText)?.[1] : undefined;
-	if (controller !== undefined) return `was switched off: power cut by ${controller}`;
-	const detail = textIf(errorText !== "", `: ${errorText}`);
-	if (reason === "exception" && playbackStopPattern.test(errorText))
-		return `stopped because its output cannot be played back${detail}`;
-	const diskCause = reason === "exception" ? diskStopCause(errorText) : null;
-	if (diskCause !== null)
-		return `${diskCause === "full" ? "stopped because its disk is full" : "stopped because of a disk error"}${detail}`;
-	return `${crashTexts[reason] ?? "crashed"}${detail}`;
-}
-
 const dropTexts: { readonly [reason in DropReason]: string } = {
 	loss: "random loss",
 	corruption: "corrupted",
@@ -191,12 +173,6 @@ export function dropText(reason: string): string {
 	return Object.hasOwn(dropTexts, reason) ? dropTexts[reason as DropReason] : reason;
 }
 
-const failureTexts: { readonly [cause: string]: string } = {
-	wear: " from wear",
-	start: " when its node restarted",
-	command: "",
-};
-
 const originTexts: { readonly [origin: string]: string } = {
 	lab: "scenario",
 	user: "user",
@@ -208,48 +184,12 @@ function textIf(condition: boolean, text: string): string {
 	return condition ? text : "";
 }
 
-/** One formatter per event kind. */
-const formatters: { readonly [kind in EventKind]: (fields: EventFieldTexts) => string } = {
+type OtherEventKind = Exclude<EventKind, FaultEventKind>;
+
+/** One formatter for each event kind that no command descriptor words. */
+const formatters: { readonly [kind in OtherEventKind]: (fields: EventFieldTexts) => string } = {
 	commandApplied: (fields) => `${fields.origin}: ${fields.line()}`,
 	commandRefused: (fields) => `command without effect: ${fields.line()} (${fields.origin})`,
-	nodeBooted: (fields) => `${fields.self} started, incarnation ${fields.number("incarnation")}`,
-	nodeCrashed: (fields) => `${fields.self} ${crashText(fields.text("reason"), fields.error())}`,
-	nodeRestarting: (fields) => `${fields.self} is starting and will be up at ${formatTime(fields.number("readyUs"))}`,
-	nodePaused: (fields) => `${fields.self} paused`,
-	nodeResumed: (fields) => `${fields.self} resumed`,
-	nodeSlowed: (fields) =>
-		fields.number("factorMilli") === 1_000
-			? `${fields.self} runs at normal speed again`
-			: `CPU of ${fields.self} now needs ${formatFactorMilli(fields.number("factorMilli"))} the time`,
-	diskWiped: (fields) => `disk of ${fields.self} wiped`,
-	diskLost: (fields) => {
-		const tornCount = fields.number("torn");
-		return `${fields.self} lost ${formatCount(fields.number("lost"), "disk operation")} not synced${textIf(tornCount > 0, `, and ${tornCount} more half written`)}`;
-	},
-	clockStepped: (fields) => {
-		const deltaUs = fields.number("deltaUs");
-		return `clock of ${fields.self} set ${formatDurationText(Math.abs(deltaUs))} ${deltaUs < 0 ? "back" : "ahead"}`;
-	},
-	clockDriftChanged: (fields) => `clock of ${fields.self} now drifts by ${fields.number("driftPpm")} ppm`,
-	linkCut: (fields) => `link ${fields.link()} cut`,
-	linkHealed: (fields) => `link ${fields.link()} healed`,
-	linkClogged: (fields) => `link ${fields.link()} now holds its messages`,
-	linkChanged: (fields) => `link ${fields.link()} changed: ${fields.linkChange()}`,
-	networkPartitioned: (fields) => `network partitioned: ${fields.groups()}`,
-	networkHealed: () => "network healed",
-	partitionHealed: () => "partition healed",
-	diskSlowed: (fields) =>
-		fields.number("factor") === 1
-			? `disk of ${fields.self} works at normal speed again`
-			: `disk of ${fields.self} now needs ${fields.number("factor")}x the time`,
-	diskFilled: (fields) => `disk of ${fields.self} is full`,
-	diskFreed: (fields) => `disk of ${fields.self} has free space again`,
-	errorRateChanged: (fields) =>
-		fields.number("errorPpm") === 0
-			? `${fields.self} answers requests normally again`
-			: `${fields.self} now answers ${fields.number("errorPpm") / 10_000}% of requests with an error`,
-	driveFailed: (fields) =>
-		`drive ${fields.number("drive")} of ${fields.self} failed${failureTexts[fields.text("cause")] ?? ""}`,
 	asked: (fields) => `${fields.self} was asked "${fields.line()}"`,
 
 	messageSent: (fields) => {
@@ -294,7 +234,8 @@ const formatters: { readonly [kind in EventKind]: (fields: EventFieldTexts) => s
  * @returns one line without the time, at most a few hundred characters unless it has a program's error
  */
 export function eventText(event: DecodedEvent, plan: Plan, bodies: MessageShapes = {}): string {
-	return formatters[event.kind](new EventFieldTexts(event, plan, bodies));
+	const format = faultEvents.get(event.kind)?.text ?? formatters[event.kind as OtherEventKind];
+	return format(new EventFieldTexts(event, plan, bodies));
 }
 
 /** Decodes the body of an event. Message bodies are labelled with their service's field names. */

@@ -3,7 +3,7 @@
  * in place, and its memory depends on the plan, not on the length of the run. Independent of kernel and views. Pure.
  */
 
-import { linkProperties } from "../command/command.ts";
+import { linkProperties } from "../command/link-properties.ts";
 import {
 	decodeRecord,
 	offsetOf,

@@ -1,21 +1,7 @@
 /** UI strings for the workbench. */
-import { formatDurationText, formatThousands } from "../../../shared/units.ts";
+import { timeText } from "../../../shared/command/wording.ts";
+import { formatThousands } from "../../../shared/units.ts";
 import { plural } from "../../strings/words.ts";
-
-const list = (names: readonly string[]): string =>
-	names.length < 2 ? names.join("") : `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
-const percent = (ratio: number): string => `${Number((ratio * 100).toFixed(2))}%`;
-const verb =
-	(singular: string, pluralForm: string) =>
-	(nodes: string, areSeveral: boolean): string =>
-		`${nodes} ${areSeveral ? pluralForm : singular}`;
-/** Three decimals tell a fault from the messages around it. */
-const time = (us: number): string =>
-	us < 1_000_000
-		? `${Number((us / 1_000).toFixed(1))} ms`
-		: us < 180_000_000
-			? `${Number((us / 1_000_000).toFixed(3))} s`
-			: formatDurationText(us);
 
 export const workbenchStrings = {
 	workbench: {
@@ -56,7 +42,7 @@ export const workbenchStrings = {
 			readonly context: string;
 			readonly node: string;
 			readonly atUs: number;
-		}) => `${error.message}\n${error.node} stopped at ${time(error.atUs)} ${error.context}`,
+		}) => `${error.message}\n${error.node} stopped at ${timeText(error.atUs)} ${error.context}`,
 		goToLine: "Go to line",
 		nextProblem: "Next problem",
 		problemNumber: (number: number, count: number) => `${number} of ${count}`,
@@ -91,35 +77,6 @@ export const workbenchStrings = {
 			none: "To add a fault, move the time slider back, then select a node or link.",
 			remove: (fault: string) => `Remove: ${fault}`,
 			removeAll: "Remove all faults",
-			sentence: (atUs: number, text: string, durationUs: number | null) =>
-				`At ${time(atUs)}, ${text}${durationUs === null ? "" : ` for ${time(durationUs)}`}.`,
-			list,
-			link: (from: string, to: string, isOneWay: boolean) =>
-				isOneWay ? `the link from ${from} to ${to}` : `the link between ${from} and ${to}`,
-			crash: verb("crashes and stays down", "crash and stay down"),
-			// The node is up only after its boot time.
-			crashWithRestart: (atUs: number, nodes: string, areSeveral: boolean, durationUs: number) =>
-				`At ${time(atUs)}, ${nodes} ${areSeveral ? "crash, and begin" : "crashes, and begins"} to restart ${time(durationUs)} later.`,
-			restart: verb("restarts", "restart"),
-			pause: verb("pauses", "pause"),
-			resume: verb("resumes", "resume"),
-			wipe: verb("loses its disk", "lose their disks"),
-			fillDisk: verb("has a full disk", "have full disks"),
-			partition: (groups: readonly string[]) => `a partition separates ${groups.join(" from ")}`,
-			cut: (link: string) => `${link} is cut`,
-			clog: (link: string) => `${link} holds its messages`,
-			heal: (link: string) => `${link} is healed`,
-			lossRatio: (link: string, ratio: number) => `${link} loses ${percent(ratio)} of its messages`,
-			duplicateRatio: (link: string, ratio: number) => `${link} duplicates ${percent(ratio)} of its messages`,
-			clockStep: (nodes: string, deltaUs: number) =>
-				`the clock of ${nodes} jumps ${time(Math.abs(deltaUs))} ${deltaUs < 0 ? "back" : "ahead"}`,
-			clockDrift: (nodes: string, ppm: number) =>
-				`the clock of ${nodes} runs ${percent(Math.abs(ppm) / 1_000_000)} too ${ppm < 0 ? "slow" : "fast"}`,
-			slow: (nodes: string, factor: number) => `work on ${nodes} takes ${factor} times as long`,
-			slowDisk: (nodes: string, factor: number) => `the disk of ${nodes} takes ${factor} times as long`,
-			drop: (sender: string, number: number) => `message #${number} from ${sender} is lost`,
-			delay: (sender: string, number: number, byUs: number) =>
-				`message #${number} from ${sender} is delayed by ${time(byUs)}`,
 		},
 		test: {
 			button: "Test",

@@ -3,7 +3,8 @@
  * lanes, and flags for momentary faults. Pure.
  */
 
-import { type Band, isMomentaryFault, isNodeBand, isOutage } from "../bands.ts";
+import { faultEvents } from "../../command/fault-events.ts";
+import { type Band, isNodeBand, isOutage } from "../bands.ts";
 import { drawingLabels } from "../labels.ts";
 import { type Area, hatchStrokes, type Surface, textWithBackground } from "../surface.ts";
 import { bandState, bandTitle } from "./band-labels.ts";
@@ -105,7 +106,7 @@ export function drawStrip(surface: Surface, scene: TimelineScene, layout: Timeli
 export function drawFlags(surface: Surface, scene: TimelineScene, layout: TimelineLayout): void {
 	const { faults, strip, topPx, bottomPx, palette } = scene;
 	const top = topPx + axisPx + stripHeightPx(strip);
-	const flags = faults.filter(({ kind }) => isMomentaryFault(kind));
+	const flags = faults.filter(({ kind }) => faultEvents.get(kind)?.isMomentary);
 	const xs = flags.map(({ atUs }) => layout.xAt(-1, atUs));
 	flags.forEach(({ text = "" }, i) => {
 		const x = xs[i] as number;

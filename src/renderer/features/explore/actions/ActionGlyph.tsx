@@ -38,7 +38,7 @@ const actionIcons: { readonly [icon in ActionIcon]: LucideIcon } = {
 	cut: Scissors,
 	oneWay: ArrowRight,
 	heal: GitBranch,
-	clog: TrafficCone,
+	hold: TrafficCone,
 	loss: Percent,
 	delay: Timer,
 	physics: SlidersHorizontal,

@@ -18,10 +18,7 @@ import type { RunController } from "../state/run-controller.ts";
 import type { Point, Target } from "../state/run-state.ts";
 import { ActionGlyph } from "./ActionGlyph.tsx";
 import type { Action } from "./actions.ts";
-import { groupActions } from "./group-actions.ts";
-import { linkActions } from "./link-actions.ts";
-import { messageActions } from "./message-actions.ts";
-import { nodeActions } from "./node-actions.ts";
+import { groupActions, linkActions, messageActions, nodeActions } from "./menus.ts";
 
 export interface GroupTarget {
 	readonly kind: "group";

@@ -1,18 +1,17 @@
 import { describe, expect, test } from "vitest";
 import { tinyPlan } from "../../../../../test/support/tiny-plan.ts";
-import { linkProperties } from "../../../../shared/command/command.ts";
+import { commandKinds, descriptors } from "../../../../shared/command/command.ts";
 import { commandVerbs, parseCommand } from "../../../../shared/command/command-grammar.ts";
+import { linkProperties } from "../../../../shared/command/link-properties.ts";
+import { noNodeFaults } from "../../../../shared/events/node-faults.ts";
 import type { LinkView, NodeView } from "../../../../shared/projection/snapshot.ts";
 import { type Action, flattenActions, partitionCommand } from "./actions.ts";
-import { groupActions } from "./group-actions.ts";
-import { linkActions } from "./link-actions.ts";
-import { messageActions } from "./message-actions.ts";
-import { nodeActions } from "./node-actions.ts";
+import { groupActions, linkActions, messageActions, nodeActions } from "./menus.ts";
 
 const emptyNode = { services: [] };
 const plan = tinyPlan({ nodes: { a: emptyNode, b: emptyNode, c: emptyNode }, links: [{ a: "a", b: "b" }] }, new Map());
 const up = { status: "up", factorMilli: 1_000 } as NodeView;
-const degraded = { ...up, faults: { diskFactor: 100, isDiskFull: true, errorPpm: 1 } };
+const degraded = { ...up, faults: { ...noNodeFaults, diskFactor: 100, isDiskFull: true, errorPpm: 1 } };
 const down = { ...up, status: "down" } as NodeView;
 const healthy: LinkView = { name: "", forward: "up", backward: "up", dropped: 0, changes: [] };
 const changed: LinkView = { ...healthy, changes: ["lossRatio 0.1", "floorUs 5"] };
@@ -70,6 +69,13 @@ test("the menus cover every command verb and link property", () => {
 		"drift a 0ppm",
 	])
 		expect(commands).toContain(line);
+});
+
+test("every command with menu items is in a section that a menu shows", () => {
+	const offered = actions.flatMap(({ line }) => (line === undefined ? [] : [parseCommand(line, plan).kind]));
+	// Its only item opens the palette.
+	const expected = commandKinds.filter((kind) => descriptors[kind].menu !== null && kind !== "ask");
+	expect(new Set(offered)).toEqual(new Set(expected));
 });
 
 test("the node menu offers each degradation, and the recovery while it is active", () => {
@@ -165,7 +171,7 @@ describe("disabled actions give a reason", () => {
 
 	test("for a link", () => {
 		expect(reasons(linkActions(plan, 0, { ...healthy, forward: "clogged", backward: "clogged" }))).toEqual([
-			"clog: it already holds messages",
+			"hold: it already holds messages",
 		]);
 		expect(reasons(linkActions(plan, 0, { ...healthy, forward: "clogged" }))).toEqual([]);
 	});

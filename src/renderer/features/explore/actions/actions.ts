@@ -3,32 +3,11 @@
  * command, a command prefix, a submenu or a pure UI action such as inspect. Pure.
  */
 import { formatCommand } from "../../../../shared/command/command-grammar.ts";
+import type { MenuIcon } from "../../../../shared/command/descriptor.ts";
+import { separateFromRest } from "../../../../shared/command/descriptors/partition.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 
-const actionIcons = [
-	"power",
-	"powerOff",
-	"pause",
-	"play",
-	"turtle",
-	"wipe",
-	"drive",
-	"clock",
-	"cut",
-	"oneWay",
-	"heal",
-	"clog",
-	"loss",
-	"delay",
-	"physics",
-	"isolate",
-	"ask",
-	"inspect",
-	"events",
-	"pick",
-	"command",
-] as const;
-export type ActionIcon = (typeof actionIcons)[number];
+export type ActionIcon = MenuIcon | "inspect" | "events" | "pick";
 
 export interface Action {
 	readonly id: string;
@@ -55,8 +34,6 @@ export function flattenActions(actions: readonly Action[]): readonly Action[] {
 
 /** The command that partitions the selected nodes from the rest; undefined if either side is empty. */
 export function partitionCommand(plan: Plan, selectedNodes: ReadonlySet<number>): string | undefined {
-	const inside = plan.nodes.map((_, node) => node).filter((node) => selectedNodes.has(node));
-	const outside = plan.nodes.map((_, node) => node).filter((node) => !selectedNodes.has(node));
-	if (inside.length === 0 || outside.length === 0) return undefined;
-	return formatCommand({ kind: "partition", groups: [inside, outside] }, plan);
+	const groups = separateFromRest(plan, selectedNodes);
+	return groups === null ? undefined : formatCommand({ kind: "partition", ...groups }, plan);
 }

@@ -28,7 +28,7 @@ export function ActionButtons({ target }: { readonly target: Target }): ReactEle
 	);
 	useRunState((state) => (target.kind === "node" ? state.listed?.view.nodes[target.node]?.factorMilli : null));
 	useRunState((state) =>
-		target.kind === "node" ? (state.listed?.view.nodes[target.node]?.faults?.errorPpm ?? 0) : null,
+		target.kind === "node" ? JSON.stringify(state.listed?.view.nodes[target.node]?.faults) : null,
 	);
 	const menuLabel = strings.actions.menu(targetName(run, target));
 	return (

@@ -1,10 +1,10 @@
 /** Inspector for a node: memory and drives with changes marked, timers and inbox. */
 
 import { type ReactElement, useEffect, useRef, useState } from "react";
+import { describeFaults } from "../../../../../shared/command/fault-events.ts";
 import { factorText } from "../../../../../shared/drawing/band-amounts.ts";
 import { nodeStateOf } from "../../../../../shared/drawing/node-state.ts";
 import { clockText, shortDuration } from "../../../../../shared/drawing/time-scale.ts";
-import { describeFaults } from "../../../../../shared/events/node-faults.ts";
 import { messageLabel } from "../../../../../shared/events/program-messages.ts";
 import { formatDurationText } from "../../../../../shared/units.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";

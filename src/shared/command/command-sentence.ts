@@ -1,0 +1,39 @@
+/** Turns a command into a sentence, such as "At 2 s, web-1 pauses for 500 ms." Pure. */
+import type { Plan, ScheduledCommand } from "../plan/plan.ts";
+import type { Target } from "./addresses.ts";
+import { type CommandTemplate, descriptors } from "./command.ts";
+import { formatTarget } from "./command-format.ts";
+import { parseRule, type Rule } from "./command-rule.ts";
+import { nodeName } from "./command-targets.ts";
+import { joinWithAnd, timeText } from "./wording.ts";
+
+const names = (targets: readonly Target[]): string => joinWithAnd(targets.map(formatTarget));
+
+function describeTarget(template: CommandTemplate, plan: Plan): string {
+	if ("nodes" in template) return names(template.nodes);
+	if ("groups" in template) return template.groups.map(names).join(" from ");
+	if ("sequence" in template) return `message #${template.sequence} from ${nodeName(template.from, plan)}`;
+	if (!("isOneWay" in template)) return template.kind === "ask" ? formatTarget(template.node) : "";
+	const from = formatTarget(template.from);
+	const to = formatTarget(template.to);
+	return template.isOneWay ? `the link from ${from} to ${to}` : `the link between ${from} and ${to}`;
+}
+
+function describeRule({ template, durationUs }: Rule, plan: Plan): string | null {
+	const descriptor = descriptors[template.kind];
+	const subject = describeTarget(template, plan);
+	const clause = descriptor.describe(subject, template);
+	if (clause === null || durationUs === null) return clause;
+	const duration = timeText(durationUs);
+	return descriptor.describeTimed?.(subject, template, duration) ?? `${clause} for ${duration}`;
+}
+
+/**
+ * @returns null for a line that reads well enough as it is
+ * @throws GrammarError `command-invalid`
+ */
+export function commandSentence({ atUs, line }: ScheduledCommand, plan: Plan): string | null {
+	const rule = parseRule(line, plan);
+	const clause = rule.timing === null ? describeRule(rule, plan) : null;
+	return clause === null ? null : `At ${timeText(atUs)}, ${clause}.`;
+}

@@ -1,0 +1,105 @@
+/** Faults of a node's clock. Pure. */
+import { driftPpmMax, driftPpmMin, tryParsePpm } from "../../text/quantities.ts";
+import { formatDurationText, formatDurationUs, tryParseDurationUs } from "../../units.ts";
+import { checkRange, takeTargetsAndQuantity, verticesOf } from "../command-targets.ts";
+import type { CommandDescriptor, GroupContext, MenuItem, ResolvedTargets } from "../descriptor.ts";
+import { percentText, timeText } from "../wording.ts";
+
+/** Fifty years: beyond any lab's clock error, yet small enough to format exactly. */
+const clockStepUsMax = 18_250 * 86_400_000_000;
+
+type Step = { readonly deltaUs: number };
+type Drift = { readonly driftPpm: number };
+
+const stepItems = ({ nodes, names }: GroupContext): readonly MenuItem<ResolvedTargets["nodes"] & Step>[] => [
+	{ id: "clock", label: "Set clock 2 s ahead", icon: "clock", command: { nodes, deltaUs: 2_000_000 } },
+	{ id: "clockBack", label: "Set clock 2 s back", icon: "clock", command: { nodes, deltaUs: -2_000_000 } },
+	{ id: "clockBy", label: "Change clock by…", icon: "command", prompt: names },
+];
+
+const clockStep: CommandDescriptor<"nodes", Step, "clockStepped"> = {
+	target: "nodes",
+	grammar: {
+		verb: "clock",
+		examples: ["web-3 +2s"],
+		parse(cursor, plan) {
+			const expected = "a clock change such as +2s or -500ms";
+			const { nodes, token, value } = takeTargetsAndQuantity(cursor, plan, tryParseDurationUs, expected);
+			checkRange(cursor, token, value, { min: -clockStepUsMax, max: clockStepUsMax, rangeText: "at most 50 years" });
+			return { nodes, deltaUs: value };
+		},
+		format: ({ deltaUs }) => `${deltaUs < 0 ? "" : "+"}${formatDurationUs(deltaUs)}`,
+		complete: () => ["+1s", "-1s"],
+	},
+	inverse: { kind: "opposite", values: ({ deltaUs }) => ({ deltaUs: 0 - deltaUs }) },
+	describe: (subject, { deltaUs }) =>
+		`the clock of ${subject} jumps ${timeText(Math.abs(deltaUs))} ${deltaUs < 0 ? "back" : "ahead"}`,
+	events: {
+		clockStepped: {
+			role: "fault",
+			order: 130,
+			noun: ["clock change", "clock changes"],
+			isMomentary: true,
+			text(event) {
+				const deltaUs = event.number("deltaUs");
+				return `clock of ${event.self} set ${formatDurationText(Math.abs(deltaUs))} ${deltaUs < 0 ? "back" : "ahead"}`;
+			},
+			mark: (name) => `${name} clock jumps`,
+		},
+	},
+	menu: { section: "clock", node: stepItems, group: stepItems },
+};
+
+const driftItems = ({ nodes, names }: GroupContext): readonly MenuItem<ResolvedTargets["nodes"] & Drift>[] => [
+	{ id: "drift", label: "Drift 200 ppm fast", icon: "clock", hasSeparator: true, command: { nodes, driftPpm: 200 } },
+	{ id: "driftBack", label: "Drift 200 ppm slow", icon: "clock", command: { nodes, driftPpm: -200 } },
+	{ id: "steady", label: "No drift", icon: "clock", command: { nodes, driftPpm: 0 } },
+	{ id: "driftBy", label: "Drift by…", icon: "command", prompt: names },
+];
+
+const clockDrift: CommandDescriptor<"nodes", Drift, "clockDriftChanged"> = {
+	target: "nodes",
+	grammar: {
+		verb: "drift",
+		examples: ["web-3 200ppm"],
+		parse(cursor, plan) {
+			const expected = "a drift such as 200ppm or -50ppm";
+			const { nodes, token, value } = takeTargetsAndQuantity(cursor, plan, tryParsePpm, expected);
+			const rangeText = "more than -1000000ppm, at which a clock stops, and at most 1000000ppm";
+			checkRange(cursor, token, value, { min: driftPpmMin, max: driftPpmMax, rangeText });
+			return { nodes, driftPpm: value };
+		},
+		format: ({ driftPpm }) => `${driftPpm}ppm`,
+		complete: () => ["200ppm", "-200ppm"],
+	},
+	inverse: {
+		kind: "reset",
+		values({ nodes }, plan) {
+			const clock = plan.nodes[nodes[0] as number]?.clock;
+			return { driftPpm: clock?.kind === "linear" ? clock.driftPpm : 0 };
+		},
+		rejectionReason({ nodes }, plan) {
+			const varying = verticesOf(nodes)
+				.map((node) => plan.nodes[node])
+				.find((node) => node?.clock.kind === "periodic" || node?.clock.kind === "randomWalk");
+			if (varying === undefined) return null;
+			return `the drift of ${varying.name} varies by itself, so it cannot be restored; use a second drift command`;
+		},
+	},
+	describe(subject, { driftPpm }) {
+		const amount = percentText(Math.abs(driftPpm) / 1_000_000);
+		return `the clock of ${subject} runs ${amount} too ${driftPpm < 0 ? "slow" : "fast"}`;
+	},
+	events: {
+		clockDriftChanged: {
+			role: "fault",
+			order: 140,
+			noun: ["drift change", "drift changes"],
+			text: (event) => `clock of ${event.self} now drifts by ${event.number("driftPpm")} ppm`,
+			mark: (name) => `${name} clock drifts`,
+		},
+	},
+	menu: { section: "clock", node: driftItems, group: driftItems },
+};
+
+export const clockCommands = { clockStep, clockDrift };

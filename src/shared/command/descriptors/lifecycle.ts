@@ -1,0 +1,150 @@
+/** Commands that stop and start nodes. Pure. */
+import { diskStopCause } from "../../events/disk-stop.ts";
+import { playbackStopPattern } from "../../events/playback-stop.ts";
+import { powerCutPattern } from "../../events/power-cut.ts";
+import { formatCount } from "../../units.ts";
+import { nodesGrammar } from "../command-targets.ts";
+import type { CommandDescriptor, NoArguments } from "../descriptor.ts";
+import { agreeing } from "../wording.ts";
+
+const restartItem = { id: "restart", label: "Restart", icon: "power" } as const;
+
+const restart: CommandDescriptor<"nodes", NoArguments, "nodeRestarting" | "nodeBooted"> = {
+	target: "nodes",
+	grammar: { verb: "restart", ...nodesGrammar },
+	inverse: null,
+	precondition: {
+		statuses: ["down", "up", "paused"],
+		reasonForOne: (name) => `${name} is already starting`,
+		reasonForMany: "all are already starting",
+	},
+	describe: agreeing("restarts", "restart"),
+	events: {
+		nodeRestarting: {
+			role: "repair",
+			text: (event) => `${event.self} is starting and will be up at ${event.time("readyUs")}`,
+			mark: (name) => `${name} restarts`,
+		},
+		nodeBooted: {
+			role: "repair",
+			text: (event) => `${event.self} started, incarnation ${event.number("incarnation")}`,
+			mark: (name) => `${name} is up`,
+		},
+	},
+	menu: {
+		section: "status",
+		node: ({ nodes, status }) => (status === "down" ? [{ ...restartItem, key: "x", command: { nodes } }] : []),
+		group: ({ nodes }) => [{ ...restartItem, command: { nodes } }],
+	},
+};
+
+const crashTexts: { readonly [reason: string]: string } = {
+	command: "crashed",
+	exception: "crashed because of a program error",
+	hung: "was stopped because its program did not respond",
+	outOfMemory: "was stopped because it used too much memory",
+};
+
+function crashText(reason: string, errorText: string): string {
+	const controller = reason === "exception" ? powerCutPattern.exec(errorText)?.[1] : undefined;
+	if (controller !== undefined) return `was switched off: power cut by ${controller}`;
+	const detail = errorText === "" ? "" : `: ${errorText}`;
+	if (reason === "exception" && playbackStopPattern.test(errorText))
+		return `stopped because its output cannot be played back${detail}`;
+	const diskCause = reason === "exception" ? diskStopCause(errorText) : null;
+	if (diskCause !== null)
+		return `${diskCause === "full" ? "stopped because its disk is full" : "stopped because of a disk error"}${detail}`;
+	return `${crashTexts[reason] ?? "crashed"}${detail}`;
+}
+
+const crashItem = { id: "crash", label: "Crash", icon: "powerOff" } as const;
+
+const crash: CommandDescriptor<"nodes", NoArguments, "nodeCrashed" | "diskLost"> = {
+	target: "nodes",
+	grammar: { verb: "crash", ...nodesGrammar },
+	inverse: { kind: "repair", command: restart },
+	precondition: {
+		statuses: ["booting", "up", "paused"],
+		reasonForOne: (name) => `${name} is already down`,
+		reasonForMany: "all are already down",
+	},
+	describe: agreeing("crashes and stays down", "crash and stay down"),
+	// The node is up only after its boot time.
+	describeTimed: (subject, { nodes }, duration) =>
+		`${subject} ${nodes.length > 1 ? "crash, and begin" : "crashes, and begins"} to restart ${duration} later`,
+	events: {
+		nodeCrashed: {
+			role: "fault",
+			order: 10,
+			noun: ["crash", "crashes"],
+			text: (event) => `${event.self} ${crashText(event.text("reason"), event.error())}`,
+			mark: (name) => `${name} crashes`,
+		},
+		diskLost: {
+			role: "consequence",
+			isMomentary: true,
+			text(event) {
+				const torn = event.number("torn") > 0 ? `, and ${event.number("torn")} more half written` : "";
+				return `${event.self} lost ${formatCount(event.number("lost"), "disk operation")} not synced${torn}`;
+			},
+			mark: (name) => `${name} loses writes`,
+		},
+	},
+	menu: {
+		section: "status",
+		node: ({ nodes, status }) => (status === "down" ? [] : [{ ...crashItem, key: "x", command: { nodes } }]),
+		group: ({ nodes }) => [{ ...crashItem, command: { nodes } }],
+	},
+};
+
+const resumeItem = { id: "resume", label: "Resume", icon: "play" } as const;
+
+const resume: CommandDescriptor<"nodes", NoArguments, "nodeResumed"> = {
+	target: "nodes",
+	grammar: { verb: "resume", ...nodesGrammar },
+	inverse: null,
+	precondition: {
+		statuses: ["paused"],
+		reasonForOne: (name) => `${name} is not paused`,
+		reasonForMany: "none is paused",
+	},
+	describe: agreeing("resumes", "resume"),
+	events: {
+		nodeResumed: { role: "repair", text: (event) => `${event.self} resumed`, mark: (name) => `${name} resumes` },
+	},
+	menu: {
+		section: "status",
+		node: ({ nodes, status }) => (status === "paused" ? [{ ...resumeItem, key: "z", command: { nodes } }] : []),
+		group: ({ nodes }) => [{ ...resumeItem, command: { nodes } }],
+	},
+};
+
+const pauseItem = { id: "pause", label: "Pause", icon: "pause" } as const;
+
+const pause: CommandDescriptor<"nodes", NoArguments, "nodePaused"> = {
+	target: "nodes",
+	grammar: { verb: "pause", ...nodesGrammar },
+	inverse: { kind: "repair", command: resume },
+	precondition: {
+		statuses: ["up"],
+		reasonForOne: (name, status) => `${name} is ${status}. Only a running node can be paused`,
+		reasonForMany: "none is running",
+	},
+	describe: agreeing("pauses", "pause"),
+	events: {
+		nodePaused: {
+			role: "fault",
+			order: 20,
+			noun: ["pause", "pauses"],
+			text: (event) => `${event.self} paused`,
+			mark: (name) => `${name} pauses`,
+		},
+	},
+	menu: {
+		section: "status",
+		node: ({ nodes, status }) => (status === "paused" ? [] : [{ ...pauseItem, key: "z", command: { nodes } }]),
+		group: ({ nodes }) => [{ ...pauseItem, command: { nodes } }],
+	},
+};
+
+export const lifecycleCommands = { crash, restart, pause, resume };

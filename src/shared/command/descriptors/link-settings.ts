@@ -1,0 +1,89 @@
+/** The command that changes a link's latency, loss or another property. Pure. */
+import { required } from "../../errors.ts";
+import type { LinkAddress } from "../addresses.ts";
+import { takeLinks } from "../command-targets.ts";
+import type { CommandDescriptor, LinkContext, MenuIcon, MenuItem } from "../descriptor.ts";
+import { completeLinkProperty, formatLinkProperty, type LinkProperty, takeLinkProperty } from "../link-properties.ts";
+import { percentText } from "../wording.ts";
+
+interface LinkSetting {
+	readonly property: LinkProperty;
+	/** `jitterUs` is a uniform jitter of 0 to this value. Null restores the value of the lab. */
+	readonly value: number | null;
+}
+
+type Item = MenuItem<LinkAddress & LinkSetting>;
+
+function settingItems({ plan, link, direction, from, to, view }: LinkContext): readonly Item[] {
+	const preset = (id: string, label: string, icon: MenuIcon, setting: LinkSetting): Item => ({
+		id,
+		label,
+		icon,
+		command: { link, direction, ...setting },
+	});
+	const prompt = (id: string, label: string, property: LinkProperty): Item => ({
+		id,
+		label,
+		icon: "command",
+		prompt: `${from} ${to} ${property}`,
+	});
+	const reset = (property: "floorUs" | "lossRatio"): readonly Item[] => {
+		if (!view.changes.some((change) => change.startsWith(`${property} `))) return [];
+		const value = required(plan.links[link], "the link of a menu").forward[property];
+		return [preset(`${property}AsMade`, "Reset to lab value", "heal", { property, value })];
+	};
+	const loss = [
+		preset("loss", "Lose 10%", "loss", { property: "lossRatio", value: 0.1 }),
+		preset("loss50", "Lose 50%", "loss", { property: "lossRatio", value: 0.5 }),
+		preset("noLoss", "No loss", "loss", { property: "lossRatio", value: 0 }),
+		...reset("lossRatio"),
+		prompt("lossBy", "Other value…", "lossRatio"),
+	];
+	const latency = [
+		preset("latency", "At least 100 ms", "delay", { property: "floorUs", value: 100_000 }),
+		preset("latency1s", "At least 1 s", "delay", { property: "floorUs", value: 1_000_000 }),
+		...reset("floorUs"),
+		prompt("latencyBy", "Other value…", "floorUs"),
+		prompt("jitterBy", "Jitter…", "jitterUs"),
+	];
+	const others = [
+		prompt("duplicateRatio", "Duplicate messages…", "duplicateRatio"),
+		prompt("corruptRatio", "Corrupt messages…", "corruptRatio"),
+		prompt("reorderRatio", "Reorder messages…", "reorderRatio"),
+		prompt("bitsPerSecond", "Bandwidth…", "bitsPerSecond"),
+	];
+	return [
+		{ id: "lossMenu", label: "Loss", icon: "loss", items: loss },
+		{ id: "latencyMenu", label: "Latency", icon: "delay", items: latency },
+		{ id: "physicsMenu", label: "More link settings", icon: "physics", items: others },
+	];
+}
+
+const setLink: CommandDescriptor<"link", LinkSetting, "linkChanged"> = {
+	target: "link",
+	grammar: {
+		verb: "set",
+		keyword: "link",
+		examples: ["a b lossRatio 0.1", "a -> b lossRatio 0.1 for one way"],
+		parse: (cursor, plan) => ({ ...takeLinks(cursor, plan), ...takeLinkProperty(cursor) }),
+		format: ({ property, value }) => formatLinkProperty(property, value),
+		complete: completeLinkProperty,
+	},
+	inverse: { kind: "reset", values: () => ({ value: null }) },
+	describe(link, { property, value }) {
+		if (value === null || (property !== "lossRatio" && property !== "duplicateRatio")) return null;
+		return `${link} ${property === "lossRatio" ? "loses" : "duplicates"} ${percentText(value)} of its messages`;
+	},
+	events: {
+		linkChanged: {
+			role: "fault",
+			order: 110,
+			noun: ["changed link", "changed links"],
+			text: (event) => `link ${event.link()} changed: ${event.linkChange()}`,
+			mark: () => "link changed",
+		},
+	},
+	menu: { section: "properties", link: settingItems },
+};
+
+export const linkSettingCommands = { setLink };

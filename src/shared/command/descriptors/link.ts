@@ -1,0 +1,88 @@
+/** Commands that break and heal a link, in one direction or both. Pure. */
+import { takeLinks } from "../command-targets.ts";
+import { type CommandDescriptor, type LinkContext, type NoArguments, noArguments } from "../descriptor.ts";
+
+const linkGrammar = { ...noArguments, examples: ["a b", "a -> b for one way"], parse: takeLinks } as const;
+
+function isUp({ view, direction }: LinkContext): boolean {
+	return direction === "both" ? view.forward === "up" && view.backward === "up" : view[direction] === "up";
+}
+
+const addressOf = ({ link, direction }: LinkContext) => ({ link, direction });
+
+/** The item for one direction of a link, such as "Cut a → b only". */
+function oneWayItem(icon: "cut" | "hold" | "heal", verb: string, context: LinkContext) {
+	const { direction, from, to } = context;
+	return { id: `${icon} ${direction}`, label: `${verb} ${from} → ${to} only`, icon, command: addressOf(context) };
+}
+
+/** Also resets the link's properties. */
+const heal: CommandDescriptor<"link", NoArguments, "linkHealed"> = {
+	target: "link",
+	grammar: { verb: "heal", ...linkGrammar, examples: ["a b", "a -> b"] },
+	inverse: null,
+	describe: (link) => `${link} is healed`,
+	events: { linkHealed: { role: "repair", text: (event) => `link ${event.link()} healed`, mark: () => "link healed" } },
+	menu: {
+		section: "status",
+		link(context) {
+			const item = { id: "heal", label: "Heal link", icon: "heal", command: addressOf(context) } as const;
+			if (!isUp(context)) return [{ ...item, key: "x" }];
+			return context.view.changes.length > 0 ? [item] : [];
+		},
+		direction: (context) => (isUp(context) ? [] : [oneWayItem("heal", "Heal", context)]),
+	},
+};
+
+const cut: CommandDescriptor<"link", NoArguments, "linkCut"> = {
+	target: "link",
+	grammar: { verb: "cut", ...linkGrammar },
+	inverse: { kind: "repair", command: heal },
+	describe: (link) => `${link} is cut`,
+	events: {
+		linkCut: {
+			role: "fault",
+			order: 90,
+			noun: ["cut link", "cut links"],
+			text: (event) => `link ${event.link()} cut`,
+			mark: () => "link cut",
+		},
+	},
+	menu: {
+		section: "status",
+		link: (context) =>
+			isUp(context) ? [{ id: "cut", label: "Cut link", icon: "cut", key: "x", command: addressOf(context) }] : [],
+		direction: (context) => (isUp(context) ? [oneWayItem("cut", "Cut", context)] : []),
+	},
+};
+
+/** The link buffers its messages until it is healed. */
+const hold: CommandDescriptor<"link", NoArguments, "linkClogged"> = {
+	target: "link",
+	// Recorded as `clog`, because digests cover the recorded line.
+	grammar: { verb: "clog", alias: "hold", ...linkGrammar },
+	inverse: { kind: "repair", command: heal },
+	describe: (link) => `${link} holds its messages`,
+	events: {
+		linkClogged: {
+			role: "fault",
+			order: 100,
+			noun: ["link that held messages", "links that held messages"],
+			text: (event) => `link ${event.link()} now holds its messages`,
+			mark: () => "link holds messages",
+		},
+	},
+	menu: {
+		section: "flow",
+		link(context) {
+			const isHolding = context.view.forward === "clogged" && context.view.backward === "clogged";
+			const disabledReason = isHolding ? "it already holds messages" : undefined;
+			return [
+				{ id: "hold", label: "Hold messages", icon: "hold", key: "z", command: addressOf(context), disabledReason },
+			];
+		},
+		direction: (context) => (isUp(context) ? [oneWayItem("hold", "Hold", context)] : []),
+	},
+};
+
+export const linkCommands = { cut, hold, heal };

@@ -1,0 +1,91 @@
+/** Commands that split the network and join it again. Pure. */
+import type { Plan } from "../../plan/plan.ts";
+import type { Cursor } from "../../text/scanner.ts";
+import type { Target } from "../addresses.ts";
+import { takeTargets, verticesOf } from "../command-targets.ts";
+import {
+	type CommandDescriptor,
+	type NoArguments,
+	noArguments,
+	type ResolvedTargets,
+	type TypedTargets,
+} from "../descriptor.ts";
+
+const healGrammar = { verb: "heal", ...noArguments, examples: [""], parse: () => ({}) } as const;
+
+/** Ends the partition and leaves the links as they are. */
+const healPartition: CommandDescriptor<"none", NoArguments, "partitionHealed"> = {
+	target: "none",
+	grammar: { ...healGrammar, keyword: "partition" },
+	inverse: null,
+	describe: () => null,
+	events: { partitionHealed: { role: "repair", text: () => "partition healed", mark: () => "partition healed" } },
+	menu: null,
+};
+
+/** Ends the partition and heals every link. */
+const healAll: CommandDescriptor<"none", NoArguments, "networkHealed"> = {
+	target: "none",
+	grammar: { ...healGrammar, keyword: "all" },
+	inverse: null,
+	describe: () => null,
+	events: { networkHealed: { role: "repair", text: () => "network healed", mark: () => "network healed" } },
+	menu: { section: "network", group: () => [{ id: "healAll", label: "Heal network", icon: "heal", command: {} }] },
+};
+
+function takeGroups(cursor: Cursor, plan: Plan): TypedTargets["groups"] {
+	const groups: (readonly Target[])[] = [];
+	const groupedNodes = new Set<number>();
+	while (groups.length === 0 || (cursor.peek().kind !== "end" && cursor.peek().text !== "for")) {
+		const openBrace = cursor.peek();
+		if (cursor.take("open") === undefined) cursor.fail(openBrace, "{ and the nodes of a group");
+		const nodes = takeTargets(cursor, plan);
+		if (cursor.take("close") === undefined) cursor.fail(cursor.peek(), "another node or }");
+		for (const node of verticesOf(nodes.filter(({ standing }) => standing === null))) {
+			if (groupedNodes.has(node)) cursor.failAt(openBrace.at, `${plan.nodes[node]?.name} is in two groups`);
+			groupedNodes.add(node);
+		}
+		groups.push(nodes);
+	}
+	if (groups.length < 2)
+		cursor.fail(cursor.peek(), "a second group in braces; nodes without a group can reach all nodes");
+	return { groups };
+}
+
+/** The groups that separate these nodes from the rest; null if either side is empty. */
+export function separateFromRest(plan: Plan, nodes: Iterable<number>): ResolvedTargets["groups"] | null {
+	const selected = new Set(nodes);
+	const inside = [...plan.nodes.keys()].filter((node) => selected.has(node));
+	const outside = [...plan.nodes.keys()].filter((node) => !selected.has(node));
+	return inside.length === 0 || outside.length === 0 ? null : { groups: [inside, outside] };
+}
+
+/** Nodes in different groups cannot reach each other; ungrouped nodes reach all nodes. */
+const partition: CommandDescriptor<"groups", NoArguments, "networkPartitioned"> = {
+	target: "groups",
+	grammar: { verb: "partition", ...noArguments, examples: ["{a b} {c d e}"], parse: takeGroups },
+	inverse: { kind: "repair", command: healPartition },
+	describe: (groups) => `a partition separates ${groups}`,
+	events: {
+		networkPartitioned: {
+			role: "fault",
+			order: 120,
+			noun: ["partition", "partitions"],
+			text: (event) => `network partitioned: ${event.groups()}`,
+			mark: () => "partition",
+		},
+	},
+	menu: {
+		section: "network",
+		node({ plan, nodes }) {
+			const command = separateFromRest(plan, nodes);
+			return command === null ? [] : [{ id: "isolate", label: "Isolate node", icon: "isolate", command }];
+		},
+		group({ plan, nodes }) {
+			const command = separateFromRest(plan, nodes);
+			return command === null ? [] : [{ id: "partition", label: "Partition from the rest", icon: "isolate", command }];
+		},
+	},
+};
+
+export const partitionCommands = { partition, healPartition, healAll };

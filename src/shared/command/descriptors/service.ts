@@ -1,0 +1,118 @@
+/** Faults that leave a node running, but make it serve slowly or with errors. Pure. */
+import { formatFactorMilli, tryParseFactorMilli, tryParseRatio } from "../../text/quantities.ts";
+import { checkRange, takeTargetsAndQuantity } from "../command-targets.ts";
+import type { CommandDescriptor, GroupContext, MenuItem } from "../descriptor.ts";
+
+const normalFactorMilli = 1_000;
+const factorMilliMax = 1_000_000_000;
+const million = 1_000_000;
+const ppmPerPercent = 10_000;
+
+type SpeedItem = MenuItem<{ readonly nodes: readonly number[]; readonly factorMilli: number }>;
+
+function speedItem(id: string, label: string, factor: number, { nodes }: GroupContext): SpeedItem {
+	return { id, label, icon: "turtle", command: { nodes, factorMilli: factor * normalFactorMilli } };
+}
+
+function slowMenu(items: readonly SpeedItem[]): SpeedItem {
+	return { id: "slowMenu", label: "Slow down", icon: "turtle", items };
+}
+
+const defaultItem = (context: GroupContext): SpeedItem => speedItem("slow", "Slow down 4×", 4, context);
+const normalItem = (context: GroupContext): SpeedItem => speedItem("fast", "Normal speed", 1, context);
+const otherItems = (context: GroupContext): readonly SpeedItem[] => [
+	speedItem("slow2", "Slow down 2×", 2, context),
+	speedItem("slow10", "Slow down 10×", 10, context),
+	speedItem("overload", "Overload (10,000×)", 10_000, context),
+	{ id: "slowBy", label: "Slow down by…", icon: "command", prompt: context.names },
+];
+
+/** CPU work takes `factorMilli / 1000` times as long. */
+const slow: CommandDescriptor<"nodes", { readonly factorMilli: number }, "nodeSlowed"> = {
+	target: "nodes",
+	grammar: {
+		verb: "slow",
+		examples: ["web-3 4x"],
+		parse(cursor, plan) {
+			const { nodes, token, value } = takeTargetsAndQuantity(cursor, plan, tryParseFactorMilli, "a factor such as 4x");
+			checkRange(cursor, token, value, { min: 1, max: factorMilliMax, rangeText: "0.001x to 1000000x" });
+			return { nodes, factorMilli: value };
+		},
+		format: ({ factorMilli }) => formatFactorMilli(factorMilli),
+		complete: () => ["2x", "4x", "10x", "10000x", "1x"],
+	},
+	inverse: { kind: "reset", values: () => ({ factorMilli: normalFactorMilli }) },
+	describe: (subject, { factorMilli }) => `work on ${subject} takes ${factorMilli / normalFactorMilli} times as long`,
+	events: {
+		nodeSlowed: {
+			role: "fault",
+			order: 30,
+			noun: ["speed change", "speed changes"],
+			text: (event) =>
+				event.number("factorMilli") === normalFactorMilli
+					? `${event.self} runs at normal speed again`
+					: `CPU of ${event.self} now needs ${formatFactorMilli(event.number("factorMilli"))} the time`,
+			mark: (name) => `${name} changes speed`,
+		},
+	},
+	menu: {
+		section: "load",
+		node: (context) =>
+			context.factorMilli === normalFactorMilli
+				? [slowMenu([{ ...defaultItem(context), key: "s" }, ...otherItems(context)])]
+				: [{ ...normalItem(context), key: "s" }],
+		group: (context) => [slowMenu([defaultItem(context), ...otherItems(context), normalItem(context)])],
+	},
+};
+
+/** The node answers this share of requests, in millionths, with an immediate error. */
+const failRequests: CommandDescriptor<"nodes", { readonly errorPpm: number }, "errorRateChanged"> = {
+	target: "nodes",
+	grammar: {
+		verb: "fail",
+		keyword: "requests",
+		examples: ["web-3 50%"],
+		parse(cursor, plan) {
+			const expected = "a share of the requests, such as 50%";
+			const { nodes, token, value } = takeTargetsAndQuantity(cursor, plan, tryParseRatio, expected);
+			if (value !== 0)
+				checkRange(cursor, token, value, { min: 1 / million, max: 1, rangeText: "0%, or 0.0001% to 100%" });
+			return { nodes, errorPpm: Math.round(value * million) };
+		},
+		format: ({ errorPpm }) => `${errorPpm / ppmPerPercent}%`,
+		complete: () => ["50%", "100%", "0%"],
+	},
+	inverse: { kind: "reset", values: () => ({ errorPpm: 0 }) },
+	describe: () => null,
+	events: {
+		errorRateChanged: {
+			role: "fault",
+			order: 60,
+			noun: ["error rate change", "error rate changes"],
+			text: (event) =>
+				event.number("errorPpm") === 0
+					? `${event.self} answers requests normally again`
+					: `${event.self} now answers ${event.number("errorPpm") / ppmPerPercent}% of requests with an error`,
+			mark: (name) => `${name} error rate changes`,
+			activeLabel: ({ errorPpm }) => (errorPpm === 0 ? null : `errors ${errorPpm / ppmPerPercent}%`),
+		},
+	},
+	menu: {
+		section: "requests",
+		node({ plan, node, nodes, names, faults }) {
+			const share = (errorPpm: number) => ({ icon: "loss", command: { nodes, errorPpm } }) as const;
+			if (faults.errorPpm > 0)
+				return [{ id: "serveRequests", label: "Stop failing requests", ...share(0), icon: "heal" }];
+			// Only the servers of a lab that uses HTTP have error replies.
+			if (!plan.names.includes("http.request") || plan.nodes[node]?.role === "client") return [];
+			const items = [
+				{ id: "failAllRequests", label: "Fail all requests", ...share(million) },
+				{ id: "failHalfOfRequests", label: "Fail half of requests", ...share(million / 2) },
+				{ id: "failRequestsBy", label: "Fail a share…", icon: "command", prompt: names },
+			] as const;
+			return [{ id: "requestMenu", label: "Fail requests", icon: "loss", items }];
+		},
+	},
+};
+
+export const serviceCommands = { slow, failRequests };

@@ -1,0 +1,102 @@
+/** The link properties that `set link` can change at run time, with their grammar. Pure. */
+import { formatBitsPerSecond, formatRatio, tryParseBitsPerSecond, tryParseRatio } from "../text/quantities.ts";
+import type { Cursor } from "../text/scanner.ts";
+import { formatDurationUs, tryParseDurationUs } from "../units.ts";
+import { checkRange, takeQuantity } from "./command-targets.ts";
+
+/** See `LinkModel` for the units. */
+export const linkProperties = [
+	"floorUs",
+	"jitterUs",
+	"lossRatio",
+	"duplicateRatio",
+	"corruptRatio",
+	"reorderRatio",
+	"bitsPerSecond",
+] as const;
+export type LinkProperty = (typeof linkProperties)[number];
+
+interface PropertyRule {
+	readonly parse: (text: string) => number | undefined;
+	readonly format: (value: number) => string;
+	readonly expected: string;
+	readonly min: number;
+	readonly max: number;
+	readonly rangeText: string;
+}
+
+/** Maximum message delay: one day. */
+export const delayUsMax = 86_400_000_000;
+/** 1,000 Gbit/s. */
+const bitsPerSecondMax = 1_000_000_000_000;
+
+const ratioRule: PropertyRule = {
+	parse: tryParseRatio,
+	format: formatRatio,
+	expected: "a ratio from 0 to 1, such as 0.1 or 10%",
+	min: 0,
+	max: 1,
+	rangeText: "0 to 1",
+};
+const durationRule = (min: number, rangeText: string): PropertyRule => ({
+	parse: tryParseDurationUs,
+	format: formatDurationUs,
+	expected: "a duration such as 5ms",
+	min,
+	max: delayUsMax,
+	rangeText,
+});
+const propertyRules: { readonly [property in LinkProperty]: PropertyRule } = {
+	floorUs: durationRule(1, "at least 1us and at most a day"),
+	jitterUs: durationRule(0, "0us to a day"),
+	lossRatio: ratioRule,
+	duplicateRatio: ratioRule,
+	corruptRatio: ratioRule,
+	reorderRatio: ratioRule,
+	bitsPerSecond: {
+		parse: tryParseBitsPerSecond,
+		format: formatBitsPerSecond,
+		expected: "a rate such as 100Mbit/s, or unlimited",
+		min: 0,
+		max: bitsPerSecondMax,
+		rangeText: "at most 1000Gbit/s",
+	},
+};
+
+/** The property names of lab files are accepted too. */
+const propertyAliases: { readonly [alias: string]: LinkProperty } = {
+	latency: "floorUs",
+	jitter: "jitterUs",
+	loss: "lossRatio",
+	duplicate: "duplicateRatio",
+	corrupt: "corruptRatio",
+	reorder: "reorderRatio",
+	bandwidth: "bitsPerSecond",
+};
+
+export function takeLinkProperty(cursor: Cursor): { readonly property: LinkProperty; readonly value: number | null } {
+	const token = cursor.expectWord("a property of the link", linkProperties);
+	const property =
+		linkProperties.find((name) => name === token.text) ??
+		(Object.hasOwn(propertyAliases, token.text) ? propertyAliases[token.text] : undefined);
+	if (property === undefined) cursor.fail(token, "a property of the link", linkProperties);
+	if (cursor.takeWord("default")) return { property, value: null };
+	const rule = propertyRules[property];
+	const valueToken = cursor.peek();
+	const value = takeQuantity(cursor, rule.parse, rule.expected);
+	checkRange(cursor, valueToken, value, rule);
+	return { property, value };
+}
+
+export function formatLinkProperty(property: LinkProperty, value: number | null): string {
+	return `${property} ${value === null ? "default" : propertyRules[property].format(value)}`;
+}
+
+/** Suggestions for the next word of `PROPERTY VALUE`. */
+export function completeLinkProperty(words: readonly string[]): readonly string[] {
+	const [property, value] = words;
+	if (property === undefined) return linkProperties;
+	if (value !== undefined) return [];
+	if (property === "bitsPerSecond") return ["10Mbit/s", "100Mbit/s", "unlimited"];
+	return property === "floorUs" || property === "jitterUs" ? ["1ms", "10ms", "100ms"] : ["0", "0.01", "0.1", "1"];
+}
