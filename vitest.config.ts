@@ -1,6 +1,7 @@
 /**
  * A file named `*.slow.test.ts` is in the slow tier, every other in the fast tier. `QUORATE_TIER=fast|slow` selects
- * one; by default both run. Projects group files by how they are loaded, whatever their tier.
+ * one, and `unit` the fast tests of src and test/architecture; by default all run. Projects group files by how they are
+ * loaded, whatever their tier.
  */
 import { globSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
@@ -15,7 +16,11 @@ process.env.NODE_COMPILE_CACHE ??= join(root, "node_modules", ".cache", "compile
 
 const tier = process.env.QUORATE_TIER;
 const suffix = tier === "slow" ? "slow.test.{ts,tsx}" : "test.{ts,tsx}";
-const otherTier = tier === "fast" ? ["**/*.slow.test.*"] : [];
+const hasSlowTests = tier !== "fast" && tier !== "unit";
+const otherTier = [
+	...(hasSlowTests ? [] : ["**/*.slow.test.*"]),
+	...(tier === "unit" ? ["test/!(architecture)/**"] : []),
+];
 
 const needsBuild = { globalSetup: ["test/setup/build-once.ts"] };
 const needsBrowser = { globalSetup: [...needsBuild.globalSetup, "test/setup/browser-once.ts"] };
@@ -35,7 +40,7 @@ const findMocking = (folder: string): string[] =>
 	globSync(`${folder}/**/*.test.{ts,tsx}`, { cwd: root })
 		.filter((path) => /\bvi\.mock\(/.test(readFileSync(join(root, path), "utf8")))
 		.map((path) => path.replaceAll("\\", "/").replace(/(\.slow)?\.test\.tsx?$/, ""));
-const mocking = findMocking("test");
+const mocking = ["test", "src/main"].flatMap(findMocking);
 const webMocking = findMocking("src/renderer");
 
 /** `include` and `exclude` are globs without the file suffix. */
@@ -70,28 +75,23 @@ export default defineConfig({
 	test: {
 		pool: "forks",
 		setupFiles: ["test/setup/each-file.ts"],
-		// One more than the cores, because browser tests spend part of their time waiting.
-		maxWorkers: Math.min(4, availableParallelism() + 1),
+		// The slow tier's browser tests spend part of their time waiting. Otherwise a further process only compiles the
+		// same code again.
+		maxWorkers: Math.min(4, availableParallelism() + (hasSlowTests ? 1 : 0)),
 		sequence: { sequencer: LongFirstSequencer },
 		testTimeout: timeoutMs,
 		hookTimeout: timeoutMs,
 		expect: { poll: { timeout: 60_000 } },
 		// Vitest runs projects in the order of their names, so the long integration files start first.
 		projects: [
-			project("integration", {
+			project("node", {
 				...sharedWorker,
 				...needsBrowser,
-				include: ["test/**/*"],
-				exclude: ["test/architecture/*", ...viteOnly, ...mocking],
+				include: ["test/**/*", "src/{main,preload}/**/*"],
+				exclude: [...viteOnly, ...mocking],
 			}),
-			project("integration-isolated", {
-				...nativeLoader,
-				...needsBrowser,
-				include: mocking,
-				exclude: ["test/architecture/*", ...viteOnly],
-			}),
-			project("integration-vite", { ...needsBuild, include: [mocksElectron] }),
-			project("node", { ...sharedWorker, ...needsBuild, include: ["src/{main,preload}/**/*", "test/architecture/*"] }),
+			project("node-isolated", { ...nativeLoader, ...needsBrowser, include: mocking, exclude: viteOnly }),
+			project("node-vite", { ...needsBuild, include: [mocksElectron] }),
 			project("pure", { ...sharedWorker, include: ["src/{shared,core,os}/**/*"] }),
 			project("web", {
 				...viteLoader,

@@ -14,12 +14,12 @@ import { exitWithNpm } from "./under-npm.mjs";
 /** Vitest projects that can run without out/. */
 const unbuiltProjects = ["pure", "web", "web-isolated"];
 
-/** @type {{ readonly [name: string]: { tier: string, projects: readonly string[], hasStaticChecks: boolean } }} */
+/** @type {{ readonly [name: string]: { tier: string, hasStaticChecks: boolean } }} */
 const modes = {
-	unit: { tier: "fast", projects: [...unbuiltProjects, "node"], hasStaticChecks: true },
-	fast: { tier: "fast", projects: ["*"], hasStaticChecks: true },
-	slow: { tier: "slow", projects: ["*"], hasStaticChecks: false },
-	full: { tier: "all", projects: ["*"], hasStaticChecks: true },
+	unit: { tier: "unit", hasStaticChecks: true },
+	fast: { tier: "fast", hasStaticChecks: true },
+	slow: { tier: "slow", hasStaticChecks: false },
+	full: { tier: "all", hasStaticChecks: true },
 };
 
 const [modeName = "unit", ...args] = process.argv.slice(2);
@@ -107,10 +107,9 @@ async function runTests(projects) {
 	}
 }
 
-/** @param {readonly string[]} projects */
-async function buildAndTest(projects) {
+async function buildAndTest() {
 	const build = await runQuietly("build", [join(rootDirectory, "scripts", "build.mjs"), "--if-stale"]);
-	return { build, report: await runTests(build.ok ? projects : unbuiltProjects) };
+	return { build, report: await runTests(build.ok ? ["*"] : unbuiltProjects) };
 }
 
 async function main() {
@@ -126,7 +125,7 @@ async function main() {
 	exitWithNpm();
 	const startMs = performance.now();
 	const checks = mode.hasStaticChecks ? staticChecks.map(({ name, command }) => runQuietly(name, command)) : [];
-	const { build, report } = await buildAndTest(mode.projects);
+	const { build, report } = await buildAndTest();
 	const steps = [build, ...(await Promise.all(checks))];
 	const failedSteps = steps.filter(({ ok }) => !ok);
 	for (const { name, output } of failedSteps) process.stdout.write(`\n--- ${name}\n${output.trimEnd()}\n`);
