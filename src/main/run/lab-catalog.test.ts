@@ -1,13 +1,14 @@
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, expect, test } from "vitest";
+import { afterAll, afterEach, expect, test } from "vitest";
 import { registry } from "../../os/registry.ts";
 import { describeLabFully, listLabs } from "../log-queries/labs.ts";
 import { describeLabs, labsFolder, readLab } from "./lab-catalog.ts";
 
 const installFolder = mkdtempSync(join(tmpdir(), "quorate-labs-"));
 const folder = join(installFolder, "resources", "labs");
+afterEach(() => rmSync(folder, { recursive: true, force: true }));
 afterAll(() => rmSync(installFolder, { recursive: true }));
 
 function writeFile(path: string, text: string | Uint8Array): void {

@@ -127,15 +127,17 @@ describe("a token bucket", () => {
 });
 
 describe("slow start", () => {
-	const slowStart = new SlowStart({ durationUs: 4_000_000, fromRatio: 0.2 });
+	const options = { durationUs: 4_000_000, fromRatio: 0.2 };
+	const slowStart = new SlowStart(options);
+	slowStart.begin(1_000_000);
 
 	test("has the full share before the first slow start", () => {
-		expect(slowStart.ratioAt(0)).toBe(1);
-		expect(slowStart.areaUs(0, 500)).toBe(500);
+		const notBegun = new SlowStart(options);
+		expect(notBegun.ratioAt(0)).toBe(1);
+		expect(notBegun.areaUs(0, 500)).toBe(500);
 	});
 
 	test("increases linearly from the first share to the full one", () => {
-		slowStart.begin(1_000_000);
 		expect([1_000_000, 2_000_000, 5_000_000, 9_000_000].map((atUs) => slowStart.ratioAt(atUs))).toEqual([
 			0.2, 0.4, 1, 1,
 		]);
