@@ -30,7 +30,7 @@ const packageNeeds: { readonly [specifier: string]: Need } = {
 	"playwright-core": "browser",
 };
 
-const clockCall = /\b(setTimeout|setInterval|Date\.now|performance\.now|expect\.poll|vi\.waitFor|vi\.waitUntil)\(/;
+const clockCall = /\b(setTimeout|setInterval|Date\.now|performance\.now)\(/;
 const callsClock = new RegExp(`^${clockCall.source}`);
 
 /** Specifiers of the imports that load something. Parsing every test for them would take seconds. */
@@ -40,7 +40,7 @@ function importsOf(text: string): readonly string[] {
 
 /** Looks at the syntax, because the programs in tests' strings have a simulated clock. */
 function readsClock(path: string, text: string): boolean {
-	if (text.includes("shouldAdvanceTime")) return true;
+	if (/\b(expect\.poll|vi\.waitFor|vi\.waitUntil|shouldAdvanceTime)\b/.test(text)) return true;
 	if (!clockCall.test(text) || text.includes("vi.useFakeTimers(")) return false;
 	let isFound = false;
 	visit(parseModule(path, text), ({ type, start }) => {

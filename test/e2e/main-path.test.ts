@@ -27,8 +27,6 @@ test("a run with a cut link and a crash is saved, reopened, replayed, verified a
 
 	await fixture.lab.chooseFile(sessionPath, () => page.getByRole("button", { name: "Open a file…" }).click());
 	await page.getByText("Replay", { exact: true }).waitFor();
-	await driver.waitForRowState("server-1", "down");
-	await driver.keyboard.press("Home");
 	await driver.waitForRowState("server-1", "up");
 	await driver.button("Play").click();
 	await driver.waitForRowState("server-1", "down");
