@@ -55,9 +55,23 @@ describe("a run in the lab service", () => {
 		expect(continued).toMatchObject({ kind: "live", mode: "paused" });
 	});
 
-	test("accepts steps, commands, inspection and a stop while paused", async () => {
+	test("rejects invalid requests while paused, and accepts steps, commands, inspection and a stop", async () => {
 		const { run } = await client.call("runs.start", startRequest("front-door", { startPaused: true }));
 		expect(run.kind).toBe("live");
+		await expect(client.call("runs.command", { runId: run.id, line: "crush web-1", atUs: null })).rejects.toMatchObject(
+			{ code: "command-invalid" },
+		);
+		await expect(
+			client.call("runs.runUntil", {
+				runId: run.id,
+				untilUs: null,
+				waitFor: { kind: "event", event: "nodeCrashed", node: "nobody" },
+			}),
+		).rejects.toMatchObject({
+			code: "usage",
+		});
+		expect(await liveRuns()).toMatchObject([{ id: run.id, mode: "paused" }]);
+
 		await client.call("runs.watch", { runId: run.id });
 		const stepped = nextPush(client, "paused", ({ reason }) => reason === "step");
 		await client.call("runs.stepEvent", { runId: run.id });
@@ -124,23 +138,6 @@ describe("a run in the lab service", () => {
 		const verified = nextPush(client, "job", ({ job }) => job.state !== "running");
 		await client.call("jobs.verify", { session: run.session, branch: null });
 		expect((await verified).job).toMatchObject({ state: "done", verdict: { same: true } });
-	});
-
-	test("rejects an invalid command and keeps its paused state", async () => {
-		const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true }));
-		await expect(
-			client.call("runs.command", { runId: run.id, line: "crush client-1", atUs: null }),
-		).rejects.toMatchObject({ code: "command-invalid" });
-		await expect(
-			client.call("runs.runUntil", {
-				runId: run.id,
-				untilUs: null,
-				waitFor: { kind: "event", event: "nodeCrashed", node: "nobody" },
-			}),
-		).rejects.toMatchObject({
-			code: "usage",
-		});
-		expect(await liveRuns()).toMatchObject([{ id: run.id, mode: "paused" }]);
 	});
 
 	test("is unchanged by a fork, and comparison finds the first differing event", async () => {
@@ -295,24 +292,12 @@ describe("jobs", () => {
 });
 
 describe("two windows on one service", () => {
-	test("see the same run, and one can close without affecting it", async () => {
+	test("see the same run, receive pushes until each watch is matched by an unwatch, and can close", async () => {
 		const other = lab.connectClient();
 		await other.welcome;
 		const announced = nextPush(other, "run");
 		const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true }));
 		expect((await announced).run.id).toBe(run.id);
-		await other.call("runs.watch", { runId: run.id });
-		const paused = nextPush(other, "paused");
-		await client.call("runs.stepEvent", { runId: run.id });
-		await paused;
-		other.close();
-		expect(await liveRuns()).toHaveLength(1);
-	});
-
-	test("receive pushes until each watch has been matched by an unwatch", async () => {
-		const other = lab.connectClient();
-		await other.welcome;
-		const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true }));
 		const runRef = { runId: run.id };
 		await client.call("runs.watch", runRef);
 		for (const call of ["runs.watch", "runs.watch", "runs.unwatch"] as const) await other.call(call, runRef);
@@ -330,6 +315,8 @@ describe("two windows on one service", () => {
 		await other.call("runs.unwatch", runRef);
 		await step();
 		expect(reasons).toEqual(["step"]);
+		other.close();
+		expect(await liveRuns()).toHaveLength(1);
 	});
 
 	test("see each other's commands and the end of the run", async () => {

@@ -53,9 +53,7 @@ test("a session of a custom lab runs again with that lab and its guide", async (
 	);
 	expect(rerun.run.title).toBe("My own pings");
 	expect((await client.call("labs.describe", { lab: "ping", like: rerun.run.id })).guide).toBe("# What I ask of you\n");
-	expect((await client.call("runs.start", startRequest("ping", { seed: 4, untilUs: 500_000 }))).run.title).not.toBe(
-		"My own pings",
-	);
+	expect((await client.call("labs.describe", { lab: "ping" })).lab.title).toBe("Ping");
 });
 
 test("runs.setup returns the options that a run was started with", async () => {
@@ -63,7 +61,7 @@ test("runs.setup returns the options that a run was started with", async () => {
 	const story = ["300ms crash web-1"];
 	const first = await client.call(
 		"runs.start",
-		startRequest("front-door", { variant: "no-admission", parameters, story, untilUs: 400_000 }),
+		startRequest("front-door", { variant: "no-admission", parameters, story, untilUs: 400_000, startPaused: true }),
 	);
 	expect(await client.call("runs.setup", { runId: first.run.id })).toEqual({
 		variant: "no-admission",

@@ -116,10 +116,10 @@ test("the log is compacted when it grows, and a server that was down for long re
 	const { inspect, list } = run({
 		store: { compactEntries: 20 },
 		load: { ...load, clients: 1, think: "60ms", valueBytes: 90_000, keys: 4, readRatio: 0 },
-		untilUs: 10 * second,
+		untilUs: 6 * second,
 		story: [
-			[2 * second, "crash s3"],
-			[5 * second, "restart s3"],
+			[1 * second, "crash s3"],
+			[3.5 * second, "restart s3"],
 		],
 	});
 	const pieces = list.of("messageSent").filter(({ fields }) => fields.name === "raft.snapshot");
