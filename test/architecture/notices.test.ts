@@ -15,7 +15,6 @@ const manifest = JSON.parse(read("package.json")) as {
 
 test.each([
 	"commander",
-	"workerpool",
 	"msgpackr",
 	"react",
 	"cytoscape",

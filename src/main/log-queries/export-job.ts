@@ -6,7 +6,8 @@ import { progressSource } from "../export/progress-source.ts";
 import type { ExportFilter } from "../export/source.ts";
 import { writeOutputFile } from "../files/output-file.ts";
 import type { OpenLog } from "../session-store/log-location.ts";
-import type { ProgressListener, QueryParams } from "./reader-protocol.ts";
+import type { ProgressListener } from "../threads/worker-protocol.ts";
+import type { QueryParams } from "./reader-protocol.ts";
 
 function parseOptionalSearch(line: string | null, log: OpenLog): SearchQuery | undefined {
 	if (line === null || line.trim() === "") return undefined;

@@ -21,6 +21,7 @@ import type { BranchOptions } from "../run/session-fork.ts";
 import type { Rerun } from "../run/session-rerun.ts";
 import type { LogLocation } from "../session-store/log-location.ts";
 import type { RunTask } from "../simulation/cluster-protocol.ts";
+import type { ProgressListener } from "../threads/worker-protocol.ts";
 import type { StoredLab, UserLabResult } from "./labs.ts";
 
 export type LogCall = Exclude<CallName & `log.${string}`, "log.compare">;
@@ -184,25 +185,6 @@ export type ReaderQueries = LogQueries & OtherQueries;
 export type QueryName = keyof ReaderQueries;
 export type QueryParams<Name extends QueryName> = ReaderQueries[Name]["params"];
 export type QueryResult<Name extends QueryName> = ReaderQueries[Name]["result"];
-
-export interface ReaderRequest {
-	readonly id: number;
-	readonly query: QueryName;
-	readonly params: unknown;
-}
-
-/** A new request, or the cancellation of one. */
-export type ToReader =
-	| ({ readonly kind: "request" } & ReaderRequest)
-	| { readonly kind: "cancel"; readonly id: number };
-
-export type FromReader =
-	| { readonly kind: "result"; readonly id: number; readonly result: unknown }
-	| { readonly kind: "error"; readonly id: number; readonly error: SerialisedError }
-	| { readonly kind: "progress"; readonly id: number; readonly done: number; readonly total: number };
-
-/** Called periodically during a long query. */
-export type ProgressListener = (done: number, total: number) => void;
 
 /** Hooks through which a long query cooperates with the scheduler. */
 export interface QueryHooks {

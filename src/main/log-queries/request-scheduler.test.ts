@@ -1,9 +1,10 @@
 /** Checks the scheduling order by recording each step that a request takes. */
 import { describe, expect, test } from "vitest";
-import type { QueryName, ReaderRequest } from "./reader-protocol.ts";
+import type { WorkerRequest } from "../threads/worker-protocol.ts";
+import type { QueryName } from "./reader-protocol.ts";
 import { RequestScheduler } from "./request-scheduler.ts";
 
-const createRequest = (id: number, query: QueryName): ReaderRequest => ({ id, query, params: null });
+const createRequest = (id: number, query: QueryName): WorkerRequest => ({ id, name: query, params: null });
 
 /** A fake reader whose requests take a given number of steps. */
 class FakeReader {

@@ -6,8 +6,7 @@
  * waiting exclusive request run without interleaving, so that it does not starve. A cancelled request is dropped from
  * the queue or stopped at its next yield.
  */
-import { QuorateError } from "../../shared/errors.ts";
-import type { ReaderRequest } from "./reader-protocol.ts";
+import { cancelledError, type WorkerRequest } from "../threads/worker-protocol.ts";
 
 export interface RequestSchedulerDependencies {
 	/**
@@ -15,25 +14,21 @@ export interface RequestSchedulerDependencies {
 	 * @param yieldControl to call wherever the work can be interrupted; throws QuorateError `cancelled` after
 	 * cancellation
 	 */
-	handle(request: ReaderRequest, yieldControl: () => Promise<void>): Promise<void>;
+	handle(request: WorkerRequest, yieldControl: () => Promise<void>): Promise<void>;
 	/** Called for a request that was cancelled before it started. */
-	drop(request: ReaderRequest): void;
+	drop(request: WorkerRequest): void;
 	/** Yields to the event loop, so that new requests and cancellations arrive. */
 	pollMessages(): Promise<void>;
 }
 
 /** Whether the request may run while others are in progress. */
-function canInterleave({ query }: ReaderRequest): boolean {
-	return query.startsWith("log.");
-}
-
-export function cancelledError(): QuorateError {
-	return new QuorateError("cancelled", "Cancelled");
+function canInterleave({ name }: WorkerRequest): boolean {
+	return name.startsWith("log.");
 }
 
 /** A started request. */
 class RunningRequest {
-	readonly request: ReaderRequest;
+	readonly request: WorkerRequest;
 	/** The request overtook a waiting exclusive request, so it runs without interleaving. */
 	readonly isUninterrupted: boolean;
 	isCancelled = false;
@@ -42,7 +37,7 @@ class RunningRequest {
 	#resume: () => void = () => {};
 	#yielded = Promise.withResolvers<void>();
 
-	constructor(request: ReaderRequest, isUninterrupted: boolean) {
+	constructor(request: WorkerRequest, isUninterrupted: boolean) {
 		this.request = request;
 		this.isUninterrupted = isUninterrupted;
 	}
@@ -71,7 +66,7 @@ class RunningRequest {
 
 export class RequestScheduler {
 	readonly #dependencies: RequestSchedulerDependencies;
-	readonly #queue: ReaderRequest[] = [];
+	readonly #queue: WorkerRequest[] = [];
 	/** Least recently run first. */
 	#running: RunningRequest[] = [];
 	#isBusy = false;
@@ -82,7 +77,7 @@ export class RequestScheduler {
 		this.#dependencies = dependencies;
 	}
 
-	enqueue(request: ReaderRequest): void {
+	enqueue(request: WorkerRequest): void {
 		this.#queue.push(request);
 		if (!this.#isBusy) void this.#runLoop();
 	}

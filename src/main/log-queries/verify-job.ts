@@ -3,7 +3,8 @@ import type { ServiceRegistry } from "../../core/node-api.ts";
 import { executorOptionsFor } from "../run/options.ts";
 import { type BranchVerification, obstacleMessages, overallResult, verifyBranch } from "../run/verify-session.ts";
 import { openSession } from "../session-store/reader.ts";
-import type { ProgressListener, VerifyReport } from "./reader-protocol.ts";
+import type { ProgressListener } from "../threads/worker-protocol.ts";
+import type { VerifyReport } from "./reader-protocol.ts";
 
 type BranchReport = VerifyReport["branches"][number];
 

@@ -1,5 +1,4 @@
-/** Messages between the lab service and a progress thread. Replies come in the order of the requests. */
-import type { SerialisedError } from "../../shared/errors.ts";
+/** The objects whose methods a progress thread can run. A request names a method and carries its arguments. */
 import type { ProgressStore } from "./progress-store.ts";
 import type { ProgressTransfer } from "./progress-transfer.ts";
 
@@ -12,14 +11,3 @@ export interface ProgressThreadData {
 	readonly libraryFolder: string;
 	readonly target: keyof ProgressTargets;
 }
-
-export interface ProgressRequest {
-	readonly method: string;
-	readonly args: readonly unknown[];
-}
-
-/** `bug` is an unexpected error, passed on with its stack for the error log. */
-export type ProgressReply =
-	| { readonly result: unknown }
-	| { readonly error: SerialisedError }
-	| { readonly bug: Error };

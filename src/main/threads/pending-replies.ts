@@ -1,4 +1,7 @@
-/** Promises for replies from another thread, keyed by request id, by default with a timeout. */
+/**
+ * Promises for replies from another thread, keyed by request id, by default with a timeout. `WorkerClient` is built on
+ * it. A live run uses it directly, because the cluster thread's replies are part of a stream of other messages.
+ */
 import { QuorateError } from "../../shared/errors.ts";
 
 export interface Resolvers<Value> {

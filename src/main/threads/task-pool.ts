@@ -3,12 +3,12 @@
  * limit is terminated and replaced.
  */
 import { availableParallelism } from "node:os";
-import { fileURLToPath } from "node:url";
-import pLimit, { type LimitFunction } from "p-limit";
-import workerpool from "workerpool";
-import { deserialiseError, QuorateError } from "../../shared/errors.ts";
+import { Worker } from "node:worker_threads";
+import { QuorateError } from "../../shared/errors.ts";
 import { formatDurationText } from "../../shared/units.ts";
-import type { TaskResult, TaskTable } from "./serve-requests.ts";
+import type { TaskTable } from "./serve-requests.ts";
+import { WorkerClient } from "./worker-client.ts";
+import { cancelledError, warmUpTask } from "./worker-protocol.ts";
 
 export interface WorkLimits {
 	/** Defaults to one per core. */
@@ -25,13 +25,27 @@ const youngHeapMb = 32;
 /** Node's timers overflow above this, and then fire at once. */
 const timerMsMax = 2_147_483_647;
 
+function createClient(entry: URL, heapMb: number): WorkerClient {
+	const resourceLimits = { maxOldGenerationSizeMb: heapMb, maxYoungGenerationSizeMb: youngHeapMb };
+	return new WorkerClient({
+		start: () => new Worker(entry, { resourceLimits }),
+		pendingMax: 1,
+		crashError: (cause) =>
+			cause?.code === "ERR_WORKER_OUT_OF_MEMORY"
+				? new QuorateError("too-busy", `It needs more than ${heapMb} MB of memory`)
+				: (cause ?? new Error("A thread of the pool exited")),
+	});
+}
+
 export class TaskPool<Tasks extends TaskTable> {
 	readonly threads: number;
-	readonly #limits: { readonly heapMb: number; readonly timeMs: number };
-	readonly #pool: ReturnType<typeof workerpool.pool>;
-	/** Tasks wait here, because workerpool's own queue stalls after a thread has run out of memory. */
-	readonly #enqueue: LimitFunction;
-	#closed: Promise<unknown> | null = null;
+	readonly #timeMs: number;
+	readonly #clients: readonly WorkerClient[];
+	/** A stack, so that a running thread is reused before another one starts. */
+	readonly #idleClients: WorkerClient[];
+	/** Tasks that wait for a client, oldest first. */
+	readonly #queue: ((client: WorkerClient) => void)[] = [];
+	#isClosed = false;
 
 	/** @param entry a thread entry that calls `serveTasks` with `Tasks` */
 	constructor(
@@ -39,13 +53,9 @@ export class TaskPool<Tasks extends TaskTable> {
 		{ threads = availableParallelism(), heapMb = defaultLimits.heapMb, timeMs = defaultLimits.timeMs }: WorkLimits = {},
 	) {
 		this.threads = threads;
-		this.#limits = { heapMb, timeMs };
-		this.#enqueue = pLimit(threads);
-		this.#pool = workerpool.pool(fileURLToPath(entry), {
-			workerType: "thread",
-			maxWorkers: threads,
-			workerThreadOpts: { resourceLimits: { maxOldGenerationSizeMb: heapMb, maxYoungGenerationSizeMb: youngHeapMb } },
-		});
+		this.#timeMs = timeMs;
+		this.#clients = Array.from({ length: threads }, () => createClient(entry, heapMb));
+		this.#idleClients = [...this.#clients];
 	}
 
 	/**
@@ -53,43 +63,43 @@ export class TaskPool<Tasks extends TaskTable> {
 	 * reports the cause.
 	 */
 	startThreads(countMax: number): void {
-		// `methods` is workerpool's built-in task that does no work.
 		for (let thread = 0; thread < Math.min(countMax, this.threads); thread++)
-			this.#enqueue(() => this.#execute("methods", null)).catch(() => undefined);
+			this.#execute(warmUpTask, null).catch(() => undefined);
 	}
 
 	/** @throws QuorateError from the task, `too-busy` if it exceeds a limit, or `cancelled` if the pool is closed */
-	async run<Task extends keyof Tasks & string>(
+	run<Task extends keyof Tasks & string>(
 		task: Task,
 		input: Parameters<Tasks[Task]>[0],
 	): Promise<Awaited<ReturnType<Tasks[Task]>>> {
-		const result = (await this.#enqueue(() => this.#execute(task, input))) as TaskResult<
-			Awaited<ReturnType<Tasks[Task]>>
-		>;
-		if ("error" in result) throw deserialiseError(result.error);
-		return result.output;
-	}
-
-	async #execute(task: string, input: unknown): Promise<unknown> {
-		const { heapMb, timeMs } = this.#limits;
-		// A terminated workerpool would start a new thread, which nothing would end.
-		if (this.#closed !== null) throw new QuorateError("cancelled", "Cancelled");
-		try {
-			return await this.#pool.exec(task, [input]).timeout(Math.min(timeMs, timerMsMax));
-		} catch (error) {
-			const { name, message } = error as Error;
-			const limitText = formatDurationText(timeMs * 1_000);
-			if (/memory limit/i.test(message))
-				throw new QuorateError("too-busy", `It needs more than ${heapMb} MB of memory`);
-			if (/timeout/i.test(`${name} ${message}`))
-				throw new QuorateError("too-busy", `It takes longer than ${limitText}`);
-			throw this.#closed === null ? error : new QuorateError("cancelled", "Cancelled");
-		}
+		return this.#execute(task, input) as Promise<Awaited<ReturnType<Tasks[Task]>>>;
 	}
 
 	/** Terminates all threads, including busy ones. */
 	async close(): Promise<void> {
-		this.#closed ??= Promise.resolve(this.#pool.terminate(true));
-		await this.#closed;
+		this.#isClosed = true;
+		await Promise.all(this.#clients.map((client) => client.close("cancel")));
+	}
+
+	async #execute(task: string, input: unknown): Promise<unknown> {
+		const client = this.#idleClients.pop() ?? (await new Promise<WorkerClient>((take) => this.#queue.push(take)));
+		const onTimeout = (): void =>
+			client.terminate(
+				new QuorateError("too-busy", `It takes longer than ${formatDurationText(this.#timeMs * 1_000)}`),
+			);
+		const timer = setTimeout(onTimeout, Math.min(this.#timeMs, timerMsMax));
+		try {
+			if (this.#isClosed) throw cancelledError();
+			return await client.request(task, input);
+		} finally {
+			clearTimeout(timer);
+			this.#release(client);
+		}
+	}
+
+	#release(client: WorkerClient): void {
+		const nextTask = this.#queue.shift();
+		if (nextTask === undefined) this.#idleClients.push(client);
+		else nextTask(client);
 	}
 }

@@ -12,9 +12,9 @@ import { WorkPool } from "../../assignment/work-pool.ts";
 import { MarkingFolder } from "../../marking/marking-folder.ts";
 import { lessonIds, readListedLessonText, withLibraryLabs } from "../../run/lesson-catalog.ts";
 import { attachPickedPrograms } from "../../run/lesson-lab-files.ts";
+import type { ProgressListener } from "../../threads/worker-protocol.ts";
 import type { Download, FileTransfers } from "../transfers/file-transfers.ts";
 
-type ProgressListener = (done: number, total: number) => void;
 type MarkingReply = CallReply<"marking.run">;
 type FileView = CallReply<"marking.download">["file"];
 

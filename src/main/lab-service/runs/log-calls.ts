@@ -1,7 +1,8 @@
 /** Handlers of the `log.*` calls, which the reader thread answers from a run's session file. */
 import type { CallName, CallReply, CallRequest } from "../../../shared/contract/calls.ts";
-import type { ReaderClient, RequestOptions } from "../../log-queries/reader-client.ts";
+import type { ReaderClient } from "../../log-queries/reader-client.ts";
 import type { LogCall, QueryParams } from "../../log-queries/reader-protocol.ts";
+import type { RequestOptions } from "../../threads/worker-client.ts";
 import type { CallHandlers } from "../connection/call-handlers.ts";
 import type { Runs } from "./runs.ts";
 
