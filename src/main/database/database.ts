@@ -1,12 +1,8 @@
 /**
- * The SQLite wrapper: opens files with hardened settings, caches prepared statements and translates SQLite errors into
- * actionable ones. Must not depend on the session schema.
- *
- * Thread: the owner of the connection (the recorder thread for writing, any for reading).
+ * The SQLite wrapper: opens files with hardened settings, caches prepared statements and classifies SQLite's errors.
+ * Must not depend on any schema. A connection stays on the thread that opened it.
  */
 import Sqlite from "better-sqlite3";
-import { QuorateError } from "../../shared/errors.ts";
-import { diskFullError, isDiskFull, translateFileSystemError } from "../files/file-errors.ts";
 
 /** The page size of the databases that Quorate creates. */
 export const pageBytes = 4_096;
@@ -21,57 +17,8 @@ export interface Statement {
 	all(...values: readonly SqlValue[]): readonly Row[];
 }
 
-/** Makes text from SQLite, a parser or a file safe to show: removes control characters and limits the length. */
-export function sanitiseText(text: string): string {
-	return text.replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]+/gu, " ").slice(0, 300);
-}
-
-export function notASessionError(path: string): QuorateError {
-	return new QuorateError("session-unsupported", `${path} is not a Quorate session file`, {
-		kept: "The file was not changed.",
-		advice: "Select another file. If this one was a session, copy it again from the original.",
-	});
-}
-
-/** Translates SQLite and file system errors into user-facing ones. Returns other errors unchanged. */
-export function translateError(error: unknown, path: string): Error {
-	if (!(error instanceof Sqlite.SqliteError)) return translateFileSystemError(error, path) ?? (error as Error);
-	const { code } = error;
-	const message = sanitiseText(error.message);
-	if (code === "SQLITE_FULL") return diskFullError(path);
-	if (code.startsWith("SQLITE_BUSY") || code.startsWith("SQLITE_LOCKED"))
-		return new QuorateError("session-locked", `${path} is used by another program`, {
-			advice: "Wait until that program has finished.",
-		});
-	// A read error, such as from an unplugged USB drive, does not mean that the file is damaged.
-	if (code === "SQLITE_IOERR_READ")
-		return new QuorateError("session-not-found", `The disk cannot read ${path}`, {
-			kept: "The file was not changed.",
-			advice: "Connect the disk again, or check it. The session may be undamaged.",
-		});
-	if (code === "SQLITE_NOTADB") return notASessionError(path);
-	if (/^SQLITE_(CORRUPT|FORMAT|IOERR_SHORT_READ|IOERR_CORRUPTFS)/.test(code))
-		return new QuorateError("session-damaged", `${path} is damaged: ${message}`, { kept: "The file was not changed." });
-	if (code.startsWith("SQLITE_IOERR")) {
-		if (isDiskFull(path)) return diskFullError(path);
-		return new QuorateError("disk-full", `The disk could not write ${path} (${code})`, {
-			kept: "The run is saved up to the last successful write.",
-			advice: "Check the disk, or save to another one.",
-		});
-	}
-	if (
-		code.startsWith("SQLITE_CANTOPEN") ||
-		code.startsWith("SQLITE_READONLY") ||
-		code === "SQLITE_PERM" ||
-		code === "SQLITE_AUTH"
-	)
-		return new QuorateError("session-not-found", `${path} cannot be opened: ${message}`, {
-			kept: "Data saved before is unchanged.",
-			advice: "Check the path and your permissions for the folder.",
-		});
-	return new QuorateError("session-damaged", `${path} cannot be read: ${message} (${code})`, {
-		kept: "The file was not changed.",
-	});
+export function isSqliteError(error: unknown): error is Error & { readonly code: string } {
+	return error instanceof Sqlite.SqliteError;
 }
 
 /**
@@ -80,23 +27,23 @@ export function translateError(error: unknown, path: string): Error {
  */
 export function needsCopy(error: unknown): boolean {
 	return (
-		error instanceof Sqlite.SqliteError &&
+		isSqliteError(error) &&
 		/^SQLITE_(READONLY|CANTOPEN|FULL|PROTOCOL|IOERR_(SHM|LOCK|RDLOCK|WRITE|TRUNCATE))/.test(error.code)
 	);
 }
 
 /** Whether another connection holds a conflicting lock. */
 export function isBusy(error: unknown): boolean {
-	return error instanceof Sqlite.SqliteError && error.code.startsWith("SQLITE_BUSY");
+	return isSqliteError(error) && error.code.startsWith("SQLITE_BUSY");
 }
 
 /** Whether SQLite reports that the file is corrupt or not a database. */
 export function isCorruptionError(error: unknown): boolean {
-	return error instanceof Sqlite.SqliteError && /^SQLITE_(CORRUPT|NOTADB)/.test(error.code);
+	return isSqliteError(error) && /^SQLITE_(CORRUPT|NOTADB)/.test(error.code);
 }
 
 /**
- * Readers and commits block each other, but for long only on a slow disk or while a large session is copied. A second
+ * Readers and commits block each other, but for long only on a slow disk or while a large file is copied. A second
  * writer fails immediately at the lock file.
  */
 const busyTimeoutMs = 60_000;

@@ -1,16 +1,16 @@
 /**
- * Enforces one writer per session with an exclusive lock on an empty sidecar database, `name.quorate-lock`. The
+ * Enforces one writer per file, across processes, with an exclusive lock on an empty sidecar database, `NAME-lock`. The
  * operating system releases the lock however the process ends, so a killed writer blocks nobody. Readers never touch
- * it. SQLite's exclusive mode on the session itself would lock readers out of a running session.
+ * it; SQLite's exclusive mode on the file itself would lock them out.
  *
  * The writer removes the lock file on close. A stale one is harmless and is reused.
  */
 import { rmSync } from "node:fs";
 import { QuorateError } from "../../shared/errors.ts";
 import { readFileIdentity } from "../files/identity.ts";
-import { Database } from "./database.ts";
+import { Database, isBusy } from "./database.ts";
 
-export interface SessionLock {
+export interface FileLock {
 	release(): void;
 }
 
@@ -27,7 +27,7 @@ function tryLock(path: string): Database | "busy" | "retry" {
 		database.execute("PRAGMA journal_mode = MEMORY; BEGIN EXCLUSIVE");
 	} catch (error) {
 		database.close();
-		if ((error as { code?: string }).code?.startsWith("SQLITE_BUSY")) return "busy";
+		if (isBusy(error)) return "busy";
 		throw error;
 	}
 	// The previous holder may have deleted the file between our open and our lock.
@@ -51,9 +51,9 @@ function release(path: string, database: Database): void {
 	}
 }
 
-/** @throws QuorateError `session-locked` when another writer holds the session */
-export function lockSession(sessionPath: string): SessionLock {
-	const path = `${sessionPath}-lock`;
+/** @throws QuorateError `session-locked` when another writer holds the lock */
+export function acquireFileLock(lockedPath: string): FileLock {
+	const path = `${lockedPath}-lock`;
 	for (let attempt = 0; attempt < attemptsMax; attempt++) {
 		const outcome = tryLock(path);
 		if (outcome === "busy") break;
@@ -66,7 +66,7 @@ export function lockSession(sessionPath: string): SessionLock {
 			},
 		};
 	}
-	throw new QuorateError("session-locked", `${sessionPath} is being written by another program`, {
+	throw new QuorateError("session-locked", `${lockedPath} is being written by another program`, {
 		kept: "The file was not changed.",
 		advice: "Wait until that program has finished, or use another name. You can read the file now.",
 	});

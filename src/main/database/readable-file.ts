@@ -1,10 +1,10 @@
 /**
- * Opens a session file read-only. No lock is held between queries, so the writer is never blocked for long.
+ * Opens a database file read-only. No lock is held between queries, so the writer is never blocked for long.
  *
  * A temporary copy is read instead of the file if:
  * - SQLite cannot write sidecar files or share memory there (read-only folder, full disk, network drive), or the path
  *   is too long;
- * - the file is truncated. The copy is padded with zeros, and the hash chains show how much is intact.
+ * - the file is truncated. The copy is padded with zeros, so that the caller can read the intact part.
  */
 import {
 	closeSync,

@@ -8,7 +8,7 @@ import { basename, dirname, join, resolve } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
 import { parseUploader } from "../../shared/marking/platform-names.ts";
 import { markingLimits, type ReceivedFile } from "../../shared/marking/records.ts";
-import { sanitiseText } from "../database/database.ts";
+import { sanitiseText } from "../../shared/text/sanitise-text.ts";
 import { hashFile } from "../files/hash.ts";
 import { applicationId } from "../session-store/schema.ts";
 import { type ArchiveEntry, withArchive } from "./archives.ts";

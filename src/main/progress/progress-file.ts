@@ -4,7 +4,7 @@ import { exceededJsonLimit } from "../../shared/encoding/json-limits.ts";
 import { type Infer, z } from "../../shared/encoding/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { isProgramAction, logLimits } from "../../shared/lesson/action-log.ts";
-import { sanitiseText } from "../database/database.ts";
+import { sanitiseText } from "../../shared/text/sanitise-text.ts";
 import { readTextFile } from "../files/text-file.ts";
 import { format1File } from "./format-1.ts";
 import { allLogs, type LearnerRecord, learnerRecord } from "./learner-record.ts";

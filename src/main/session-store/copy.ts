@@ -5,8 +5,9 @@
 import { constants, copyFileSync, existsSync, rmSync } from "node:fs";
 import { basename } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
-import { Database, isCorruptionError, needsCopy, translateError } from "../database/database.ts";
-import { sidecarSuffixes } from "../files/identity.ts";
+import { Database, isCorruptionError, needsCopy } from "../database/database.ts";
+import { translateError } from "./session-errors.ts";
+import { sidecarSuffixes } from "./sidecar-files.ts";
 
 /**
  * Produces a single file: a journal or WAL left by a killed run is applied to the copy. Falls back to a byte copy if

@@ -4,7 +4,8 @@ import { join } from "node:path";
 import { afterAll, afterEach, expect, test, vi } from "vitest";
 import { sqliteError } from "../../../test/support/sqlite-error.ts";
 import { syntheticSession } from "../../../test/support/synthetic-run.ts";
-import { Database, translateError } from "../database/database.ts";
+import { Database } from "../database/database.ts";
+import { translateError } from "./session-errors.ts";
 import { SessionWriter } from "./writer.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-durable-"));

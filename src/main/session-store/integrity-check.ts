@@ -12,7 +12,8 @@ import { QuorateError } from "../../shared/errors.ts";
 import { eventSchemaVersion } from "../../shared/events/event-schema.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { type DamagedPart, type SessionHeader, sessionLimits } from "../../shared/session/session.ts";
-import { type Database, notASessionError, sanitiseText, translateError } from "../database/database.ts";
+import { sanitiseText } from "../../shared/text/sanitise-text.ts";
+import type { Database } from "../database/database.ts";
 import { sha256 } from "../files/hash.ts";
 import { annotationsDigest, filesAreIntact } from "./annotations.ts";
 import {
@@ -28,6 +29,7 @@ import {
 } from "./rows.ts";
 import { applicationId, isKnownFormat, matchesFormat, type SchemaRow, schemaVersion } from "./schema.ts";
 import { type BranchRow, computeBlockSeal, computeCommandSeal, computeRootSeal, computeSessionSeal } from "./seal.ts";
+import { notASessionError, translateError } from "./session-errors.ts";
 import { readHeader, readPlan, type StoredHeader } from "./session-json.ts";
 
 /** `full` verifies every byte of the log. `structure` skips the records, which are verified when read. */

@@ -33,10 +33,10 @@ import { sqliteError } from "../../../test/support/sqlite-error.ts";
 import { syntheticSession } from "../../../test/support/synthetic-run.ts";
 import { interruptCommit, leaveUnclosed } from "../../../test/support/unclosed-session.ts";
 import { Database } from "../database/database.ts";
-import { isUnclosed } from "../files/identity.ts";
 import { copySession } from "./copy.ts";
 import { openSession } from "./reader.ts";
 import { recoverSession } from "./recover-session.ts";
+import { isUnclosed } from "./sidecar-files.ts";
 import { SessionWriter } from "./writer.ts";
 
 let folder = "";

@@ -7,9 +7,10 @@
 import { accessSync, constants, existsSync, rmSync } from "node:fs";
 import { dirname } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
-import { Database, pageBytes, translateError } from "../database/database.ts";
-import { lockSession, type SessionLock } from "../database/file-lock.ts";
+import { Database, pageBytes } from "../database/database.ts";
+import { acquireFileLock, type FileLock } from "../database/file-lock.ts";
 import { fileSizeOf } from "../files/identity.ts";
+import { translateError } from "./session-errors.ts";
 import { requireWritableName } from "./session-path.ts";
 
 /**
@@ -43,12 +44,12 @@ export function requireWritable(path: string): void {
 }
 
 /** On success `action` owns the lock. If it throws, the lock is released. */
-export function withLock<Result>(path: string, action: (lock: SessionLock) => Result): Result {
-	let lock: SessionLock | undefined;
+export function withLock<Result>(path: string, action: (lock: FileLock) => Result): Result {
+	let lock: FileLock | undefined;
 	try {
 		requireWritableName(path);
 		requireWritable(dirname(path));
-		lock = lockSession(path);
+		lock = acquireFileLock(path);
 		return action(lock);
 	} catch (error) {
 		lock?.release();

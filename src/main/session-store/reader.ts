@@ -22,7 +22,7 @@ import {
 	type SessionHeader,
 	type SessionNote,
 } from "../../shared/session/session.ts";
-import { type Database, translateError } from "../database/database.ts";
+import type { Database } from "../database/database.ts";
 import { incompleteError, type MissingData, openReadable, type ReadableFile } from "../database/readable-file.ts";
 import { answerRow, fieldValue, labFilePaths, labFileRow, noteRow } from "./annotations.ts";
 import { type BranchView, createBranchView } from "./branch-view.ts";
@@ -30,6 +30,7 @@ import { copyRun } from "./copy-run.ts";
 import { type EventQuery, EventScanner, type StoredBlock } from "./event-scanner.ts";
 import { type CheckDepth, type CheckedSession, checkAppended, checkSession } from "./integrity-check.ts";
 import { commandRow, storedBranch } from "./rows.ts";
+import { translateError } from "./session-errors.ts";
 import { checkedPath } from "./session-path.ts";
 import { BranchMessageTypes, type StoredEvent } from "./stored-event.ts";
 

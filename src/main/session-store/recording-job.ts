@@ -4,9 +4,9 @@
  */
 import { QuorateError } from "../../shared/errors.ts";
 import type { NoteChange, RecordedCommand } from "../../shared/session/session.ts";
-import { translateError } from "../database/database.ts";
 import { packRecords } from "./compression.ts";
 import type { BlockInput, RecordingEnd, RecordingTarget } from "./recording.ts";
+import { translateError } from "./session-errors.ts";
 import { SessionWriter } from "./writer.ts";
 
 /** Longest time that written data stays uncommitted. */

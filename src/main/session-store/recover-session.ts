@@ -6,11 +6,11 @@
  */
 import { existsSync } from "node:fs";
 import type { Database } from "../database/database.ts";
-import { isUnclosed } from "../files/identity.ts";
 import { leaveWal } from "./leave-wal.ts";
 import { withDatabase, withLock } from "./open-for-writing.ts";
 import { applicationId } from "./schema.ts";
 import { checkedPath } from "./session-path.ts";
+import { isUnclosed } from "./sidecar-files.ts";
 
 /**
  * Leaves a file that is not a session untouched.

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { catchQuorateError, record } from "../../../test/support/recorded-run.ts";
 import { syntheticSession } from "../../../test/support/synthetic-run.ts";
-import { lockSession } from "../database/file-lock.ts";
+import { acquireFileLock } from "../database/file-lock.ts";
 import { openSession } from "./reader.ts";
 import { SessionWriter } from "./writer.ts";
 
@@ -59,7 +59,7 @@ describe("replacing a session", () => {
 
 	test("does not even open a locked file, because closing it would release this process's locks", () => {
 		writeFileSync(path, "not even a session: it was never looked at");
-		const lock = lockSession(path);
+		const lock = acquireFileLock(path);
 		try {
 			expect(catchQuorateError(replace).code).toBe("session-locked");
 		} finally {

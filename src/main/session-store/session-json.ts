@@ -6,7 +6,7 @@ import { z } from "zod";
 import { QuorateError } from "../../shared/errors.ts";
 import { nodesMax, type Plan } from "../../shared/plan/plan.ts";
 import { type RecordedCheckResult, type SessionHeader, sessionDetails } from "../../shared/session/session.ts";
-import { sanitiseText } from "../database/database.ts";
+import { sanitiseText } from "../../shared/text/sanitise-text.ts";
 
 const us = z.int();
 const spanUs = z.int().min(0);

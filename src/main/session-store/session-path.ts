@@ -1,4 +1,4 @@
-/** Resolves a user's path to one that SQLite takes literally, and checks name and path lengths. */
+/** Resolves the path of a session to one that SQLite takes literally, and checks its length. */
 import { existsSync } from "node:fs";
 import { basename, dirname, resolve } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";

@@ -7,7 +7,7 @@
  * Thread: the writer's.
  */
 import { type Database, isBusy } from "../database/database.ts";
-import type { SessionLock } from "../database/file-lock.ts";
+import type { FileLock } from "../database/file-lock.ts";
 import { readFileIdentity } from "../files/identity.ts";
 import { leaveWal } from "./leave-wal.ts";
 import { limitSize, requireAbsent, withDatabase, withLock } from "./open-for-writing.ts";
@@ -16,7 +16,7 @@ import { renameTo, requireSameFile } from "./rename-session.ts";
 export interface WritableFileDependencies {
 	readonly path: string;
 	readonly database: Database;
-	readonly lock: SessionLock;
+	readonly lock: FileLock;
 	/** Maximum file size; undefined for no limit. */
 	readonly bytesMax: number | undefined;
 }
@@ -24,7 +24,7 @@ export interface WritableFileDependencies {
 export class WritableFile {
 	#path: string;
 	#database: Database;
-	#lock: SessionLock;
+	#lock: FileLock;
 	#isOpen = true;
 	#isMoved = false;
 	/** Used to detect that the file was moved or replaced. */

@@ -10,8 +10,8 @@ import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { assert, QuorateError } from "../../shared/errors.ts";
 import type { RecordedCheckResult, RecordedCommand, SessionHeader } from "../../shared/session/session.ts";
 import { sessionLimits } from "../../shared/session/session.ts";
-import { type Database, pageBytes, translateError } from "../database/database.ts";
-import type { SessionLock } from "../database/file-lock.ts";
+import { type Database, pageBytes } from "../database/database.ts";
+import type { FileLock } from "../database/file-lock.ts";
 import { sha256 } from "../files/hash.ts";
 import { AnnotationWriter } from "./annotation-writer.ts";
 import { annotationsDigest, insertLabFile } from "./annotations.ts";
@@ -39,6 +39,7 @@ import {
 	computeSessionSeal,
 	type SealedRun,
 } from "./seal.ts";
+import { translateError } from "./session-errors.ts";
 import { checkedPath } from "./session-path.ts";
 import { upgradeFormat } from "./upgrade.ts";
 import { WritableFile } from "./writable-file.ts";
@@ -158,7 +159,7 @@ export class SessionWriter {
 	static #createFile(
 		path: string,
 		session: NewSession,
-		{ bytesMax, lock }: { readonly bytesMax: number | undefined; readonly lock: SessionLock },
+		{ bytesMax, lock }: { readonly bytesMax: number | undefined; readonly lock: FileLock },
 	): SessionWriter {
 		requireAbsent(path);
 		return withNewDatabase(path, (database) => {

@@ -10,9 +10,10 @@ import { homedir } from "node:os";
 import { basename, join } from "node:path";
 import { sessionId } from "../../../shared/encoding/schema.ts";
 import { QuorateError } from "../../../shared/errors.ts";
-import { lockSession, type SessionLock } from "../../database/file-lock.ts";
-import { fileSizeOf, isUnclosed, readFileIdentity, sidecarSuffixes } from "../../files/identity.ts";
+import { acquireFileLock, type FileLock } from "../../database/file-lock.ts";
+import { fileSizeOf, readFileIdentity } from "../../files/identity.ts";
 import { requireWritableName } from "../../session-store/session-path.ts";
+import { isUnclosed, sidecarSuffixes } from "../../session-store/sidecar-files.ts";
 import { ScratchFiles } from "./scratch-files.ts";
 
 const extension = ".quorate";
@@ -65,10 +66,10 @@ async function copyWithWal(path: string, targetPath: string): Promise<void> {
  * @returns null when there is no lock file and none can be created: a full disk must not prevent deleting sessions
  * @throws QuorateError `session-locked`
  */
-function lockForMove(path: string): SessionLock | null {
+function lockForMove(path: string): FileLock | null {
 	const hadLockFile = existsSync(`${path}-lock`);
 	try {
-		return lockSession(path);
+		return acquireFileLock(path);
 	} catch (error) {
 		if (!hadLockFile && !(error instanceof QuorateError && error.code === "session-locked")) return null;
 		throw new QuorateError("session-locked", "This session is in use by another Quorate", {

@@ -6,8 +6,8 @@ import { randomBytes } from "node:crypto";
 import { mkdirSync, rmSync } from "node:fs";
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
-import { sidecarSuffixes } from "../../files/identity.ts";
 import { withLock } from "../../session-store/open-for-writing.ts";
+import { sidecarSuffixes } from "../../session-store/sidecar-files.ts";
 
 const scratchFilePattern = /^scratch-[0-9a-f]{16}\.quorate$/;
 

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { QuorateError } from "../../../shared/errors.ts";
-import { lockSession, type SessionLock } from "../../database/file-lock.ts";
+import { acquireFileLock, type FileLock } from "../../database/file-lock.ts";
 import { makeFolder } from "../../files/durable-folder.ts";
 import { isDiskFull, translateFileSystemError } from "../../files/file-errors.ts";
 
@@ -46,11 +46,11 @@ export class WriteLock {
 		return result;
 	}
 
-	async #acquire(): Promise<SessionLock> {
+	async #acquire(): Promise<FileLock> {
 		await makeFolder(this.#libraryFolder);
 		for (let attempt = 0; attempt < lockAttemptsMax; attempt++) {
 			try {
-				return lockSession(join(this.#libraryFolder, ".editor"));
+				return acquireFileLock(join(this.#libraryFolder, ".editor"));
 			} catch (error) {
 				if (!(error instanceof QuorateError && error.code === "session-locked")) throw error;
 				await delay(lockRetryMs);

@@ -1,0 +1,53 @@
+/** Words the failures of SQLite and the file system for a user who reads or writes a session. */
+import { QuorateError } from "../../shared/errors.ts";
+import { sanitiseText } from "../../shared/text/sanitise-text.ts";
+import { isSqliteError } from "../database/database.ts";
+import { diskFullError, isDiskFull, translateFileSystemError } from "../files/file-errors.ts";
+
+export function notASessionError(path: string): QuorateError {
+	return new QuorateError("session-unsupported", `${path} is not a Quorate session file`, {
+		kept: "The file was not changed.",
+		advice: "Select another file. If this one was a session, copy it again from the original.",
+	});
+}
+
+/** Translates SQLite and file system errors into user-facing ones. Returns other errors unchanged. */
+export function translateError(error: unknown, path: string): Error {
+	if (!isSqliteError(error)) return translateFileSystemError(error, path) ?? (error as Error);
+	const { code } = error;
+	const message = sanitiseText(error.message);
+	if (code === "SQLITE_FULL") return diskFullError(path);
+	if (code.startsWith("SQLITE_BUSY") || code.startsWith("SQLITE_LOCKED"))
+		return new QuorateError("session-locked", `${path} is used by another program`, {
+			advice: "Wait until that program has finished.",
+		});
+	// A read error, such as from an unplugged USB drive, does not mean that the file is damaged.
+	if (code === "SQLITE_IOERR_READ")
+		return new QuorateError("session-not-found", `The disk cannot read ${path}`, {
+			kept: "The file was not changed.",
+			advice: "Connect the disk again, or check it. The session may be undamaged.",
+		});
+	if (code === "SQLITE_NOTADB") return notASessionError(path);
+	if (/^SQLITE_(CORRUPT|FORMAT|IOERR_SHORT_READ|IOERR_CORRUPTFS)/.test(code))
+		return new QuorateError("session-damaged", `${path} is damaged: ${message}`, { kept: "The file was not changed." });
+	if (code.startsWith("SQLITE_IOERR")) {
+		if (isDiskFull(path)) return diskFullError(path);
+		return new QuorateError("disk-full", `The disk could not write ${path} (${code})`, {
+			kept: "The run is saved up to the last successful write.",
+			advice: "Check the disk, or save to another one.",
+		});
+	}
+	if (
+		code.startsWith("SQLITE_CANTOPEN") ||
+		code.startsWith("SQLITE_READONLY") ||
+		code === "SQLITE_PERM" ||
+		code === "SQLITE_AUTH"
+	)
+		return new QuorateError("session-not-found", `${path} cannot be opened: ${message}`, {
+			kept: "Data saved before is unchanged.",
+			advice: "Check the path and your permissions for the folder.",
+		});
+	return new QuorateError("session-damaged", `${path} cannot be read: ${message} (${code})`, {
+		kept: "The file was not changed.",
+	});
+}
