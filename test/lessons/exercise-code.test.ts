@@ -6,13 +6,14 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, afterEach, describe, expect, test } from "vitest";
 import { makeAssignment } from "../../src/main/assignment/new-assignment.ts";
-import { readLessonFile, readLessonText } from "../../src/main/run/lesson-catalog.ts";
+import { readLessonText } from "../../src/main/run/lesson-catalog.ts";
 import type { ExerciseSource } from "../../src/renderer/features/lessons/state/exercise-source.ts";
 import { type ProgramBlock, programBlocksOf } from "../../src/shared/lesson/exercise.ts";
 import { lessonLimits } from "../../src/shared/lesson/lesson.ts";
 import { trustingTester } from "../support/assignment.ts";
 import { counterCode, exerciseFiles, writeExercise } from "../support/exercise.ts";
 import { testLab } from "../support/lab-window.ts";
+import { readLessonFile } from "../support/read-lesson-file.ts";
 import { LessonTab } from "./lesson-tab.ts";
 
 const lab = testLab();

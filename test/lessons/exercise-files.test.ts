@@ -2,12 +2,13 @@
 import { afterAll, expect, test } from "vitest";
 import { loadAssignedLessons } from "../../src/main/lab-service/marking/assignments.ts";
 import { exportLessons } from "../../src/main/lesson-export/export-lessons.ts";
-import { listLessons, parseWithLabs, readLessonFile, readNamedLessonText } from "../../src/main/run/lesson-catalog.ts";
+import { listLessons, parseWithLabs, readNamedLessonText } from "../../src/main/run/lesson-catalog.ts";
 import { readExercise } from "../../src/main/run/lesson-exercise.ts";
 import { programBlocksOf } from "../../src/shared/lesson/exercise.ts";
 import { fillPlaceholders } from "../../src/shared/lesson/lesson-text.ts";
 import { detachFiles } from "../../src/shared/program/attached-files.ts";
 import { counterCode, exerciseFiles, writeExercise } from "../support/exercise.ts";
+import { readLessonFile } from "../support/read-lesson-file.ts";
 import { TempFolder } from "../support/temp-folder.ts";
 
 const library = new TempFolder();

@@ -4,9 +4,10 @@ import { afterAll, expect, test } from "vitest";
 import { makeAssignment } from "../../src/main/assignment/new-assignment.ts";
 import { workerTasks } from "../../src/main/assignment/worker-tasks.ts";
 import { readLab } from "../../src/main/run/lab-catalog.ts";
-import { lessonIds, lessonsFolder, readLessonFile, readLessonText } from "../../src/main/run/lesson-catalog.ts";
+import { lessonIds, lessonsFolder, readLessonText } from "../../src/main/run/lesson-catalog.ts";
 import { parseLesson } from "../../src/shared/lesson/parse-lesson.ts";
 import { createHandIn, inlineTester, pingLesson } from "../support/assignment.ts";
+import { readLessonFile } from "../support/read-lesson-file.ts";
 import { TempFolder } from "../support/temp-folder.ts";
 
 const folder = new TempFolder();

@@ -1,7 +1,6 @@
 /** What the window can still offer when its connection to a real lab service ends. */
 
 import { afterAll, beforeEach, expect, test } from "vitest";
-import { readLessonFile } from "../../src/main/run/lesson-catalog.ts";
 import type { EditorController } from "../../src/renderer/features/editor/state/editor-controller.ts";
 import { openEditor } from "../../src/renderer/features/editor/state/open-editor.ts";
 import type { LabSource } from "../../src/renderer/shell/editor-route.ts";
@@ -11,6 +10,7 @@ import type { BlockProgress } from "../../src/shared/lesson/progress.ts";
 import { LessonTab } from "../lessons/lesson-tab.ts";
 import { exerciseFiles, writeExercise } from "../support/exercise.ts";
 import { testLab } from "../support/lab-window.ts";
+import { readLessonFile } from "../support/read-lesson-file.ts";
 import { untilState } from "../support/store-state.ts";
 
 const lab = testLab();

@@ -2,7 +2,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { listLessons, readLesson, readLessonFile } from "./lesson-catalog.ts";
+import { readLessonFile } from "../../../test/support/read-lesson-file.ts";
+import { listLessons, readLesson } from "./lesson-catalog.ts";
 
 let folder: string;
 
@@ -78,7 +79,7 @@ describe("lesson catalog", () => {
 	});
 });
 
-test("readLessonFile decodes UTF-16 and rejects binary or missing files", () => {
+test("a lesson file can be UTF-16, and a binary or missing file is rejected", () => {
 	const utf16 = new Uint8Array(
 		new Uint16Array([...`\ufeff${lessonText("Größe")}`].map((character) => character.charCodeAt(0))).buffer,
 	);

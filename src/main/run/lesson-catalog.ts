@@ -319,6 +319,3 @@ export function parseWithLabs(lesson: LessonText, compilePlan = createPlanCache(
 		findEarlierQuestion: createEarlierQuestionLookup(lesson.language, { library: lesson.library }),
 	});
 }
-
-/** Reads a lesson from any path. @throws QuorateError `lab-not-found`, `lab-invalid` */
-export const readLessonFile = (path: string): ParsedLesson => parseWithLabs(readLessonText(path));

@@ -9,7 +9,7 @@ import {
 	sessionLimits,
 } from "../../shared/session/session.ts";
 import type { Database } from "../database/database.ts";
-import { deleteAnnotation, findNoteId, insertAnswer, insertNote, putField } from "./annotations.ts";
+import { deleteNote, findNoteId, insertAnswer, insertNote, putField } from "./annotations.ts";
 
 /**
  * Runs a change inside the writer's transaction.
@@ -45,13 +45,9 @@ export class AnnotationWriter {
 		this.#annotate(note.branch, (database) => {
 			const id = findNoteId(database, this.#runId, note);
 			if (id === undefined) return;
-			if (newText === null) deleteAnnotation(database, "note", id);
+			if (newText === null) deleteNote(database, id);
 			else database.prepare("UPDATE notes SET text = ? WHERE id = ?").run(newText, id);
 		});
-	}
-
-	removeNote(id: number): void {
-		this.#annotate(0, (database) => deleteAnnotation(database, "note", id));
 	}
 
 	/**
@@ -64,10 +60,6 @@ export class AnnotationWriter {
 			"The answer is too long",
 		);
 		return this.#annotate(answer.branch, (database) => insertAnswer(database, this.#runId, answer));
-	}
-
-	removeAnswer(id: number): void {
-		this.#annotate(0, (database) => deleteAnnotation(database, "answer", id));
 	}
 
 	/** Sets or replaces a field's value. */

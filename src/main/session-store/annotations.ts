@@ -48,9 +48,9 @@ export function insertAnswer(database: Database, run: number, answer: Omit<Sessi
 }
 
 /** Deletes a note or answer with all its fields, including those of later versions. */
-export function deleteAnnotation(database: Database, subject: "note" | "answer", id: number): void {
-	database.prepare(subject === "note" ? "DELETE FROM notes WHERE id = ?" : "DELETE FROM answers WHERE id = ?").run(id);
-	database.prepare("DELETE FROM fields WHERE subject = ? AND of = ?").run(subject, id);
+export function deleteNote(database: Database, id: number): void {
+	database.prepare("DELETE FROM notes WHERE id = ?").run(id);
+	database.prepare("DELETE FROM fields WHERE subject = 'note' AND of = ?").run(id);
 }
 
 /** Reads the columns common to notes and answers. Returns undefined if one is out of range. */

@@ -40,8 +40,8 @@ function withSession<Value>(file: string, use: (session: Session) => Value, run 
 	}
 }
 
-function withWriter<Value>(file: string, use: (writer: SessionWriter) => Value, run = 0): Value {
-	const writer = SessionWriter.open(file, { run });
+function withWriter<Value>(file: string, use: (writer: SessionWriter) => Value): Value {
+	const writer = SessionWriter.open(file);
 	try {
 		return use(writer);
 	} finally {
@@ -78,7 +78,7 @@ describe("a session of format 2", () => {
 		expect(actual).toEqual([guide, ["guide.md", "pictures/one.png"], [1, 2, 3], undefined]);
 	});
 
-	it("stores answers and the person's name, and deletes an answer's fields with it", () => {
+	it("stores answers, their fields and the person's name", () => {
 		const markField = (of: number) => ({ subject: "answer", of, name: "mark" }) as const;
 		const id = withWriter(path, (writer) => {
 			writer.annotations.setField(personField, "Ada");
@@ -94,11 +94,15 @@ describe("a session of format 2", () => {
 				session.field(markField(id)),
 			]),
 		).toEqual([[{ id, ...answer }], "Ada Lovelace", 3]);
-		withWriter(path, (writer) => writer.annotations.removeAnswer(id));
-		expect(withSession(path, (session) => [[...session.answers()], session.field(markField(id))])).toEqual([
-			[],
-			undefined,
-		]);
+	});
+
+	it("deletes a note's fields with it", () => {
+		const id = withWriter(path, (writer) => writer.annotations.addNote(note));
+		const field = { subject: "note", of: id, name: "colour" } as const;
+		withWriter(path, (writer) => writer.annotations.setField(field, "red"));
+		expect(withSession(path, (session) => session.field(field))).toBe("red");
+		withWriter(path, (writer) => writer.annotations.changeNote({ ...note, newText: null }));
+		expect(withSession(path, (session) => [[...session.notes()], session.field(field)])).toEqual([[], undefined]);
 	});
 
 	it("detects an altered lab file", () => {
@@ -109,9 +113,11 @@ describe("a session of format 2", () => {
 	});
 
 	it("stores several runs separately", () => {
-		const second = SessionWriter.addRun(path, syntheticSession({ seed: 8 }));
+		const secondPath = join(folder, "second.quorate");
+		const second = SessionWriter.create(secondPath, syntheticSession({ seed: 8 }));
 		second.annotations.addNote({ ...note, text: "of the second" });
 		second.close();
+		withSession(secondPath, (source) => SessionWriter.copyRun(path, source));
 		withWriter(path, (writer) => writer.annotations.addNote(note));
 		expect(
 			withSession(path, (session) => [

@@ -116,9 +116,10 @@ describe("a session", () => {
 	it("stores and removes notes", () => {
 		record(path, "full", 100);
 		const writer = SessionWriter.open(path);
-		const first = writer.annotations.addNote({ branch: 0, eventIndex: 3, wallMs: 12, text: "look here" });
+		const first = { branch: 0, eventIndex: 3, wallMs: 12, text: "look here" };
+		writer.annotations.addNote(first);
 		writer.annotations.addNote({ branch: 0, eventIndex: -1, wallMs: 13, text: "and here" });
-		writer.annotations.removeNote(first);
+		writer.annotations.changeNote({ ...first, newText: null });
 		writer.close();
 		const session = openSession(path);
 		expect([...session.notes()]).toEqual([{ id: 2, branch: 0, eventIndex: -1, wallMs: 13, text: "and here" }]);

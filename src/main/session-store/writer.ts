@@ -174,33 +174,14 @@ export class SessionWriter {
 	}
 
 	/**
-	 * Opens a finished or interrupted session to add a branch, continue one or write notes. Migrates an older format.
+	 * Opens a finished or interrupted session to add a branch, continue one or write notes, all in its first run.
+	 * Migrates an older format.
 	 * @throws QuorateError `session-not-found`, `session-locked`, `session-damaged`, `session-unsupported`
 	 */
-	static open(
-		givenPath: string,
-		{ bytesMax, run = 0 }: { readonly bytesMax?: number | undefined; readonly run?: number } = {},
-	): SessionWriter {
-		return SessionWriter.#reopen(givenPath, { bytesMax, run }, (file, { header, runs }) => {
-			const writer = new SessionWriter(file, { header, run, runs });
-			writer.#annotationsDigest = annotationsDigest(file.database, schemaVersion);
-			for (const row of allBranches(file.database, run)) writer.#loadBranch(row);
-			return writer;
-		});
-	}
-
-	/** Adds a run of any lab to a session, with an empty main branch. */
-	static addRun(givenPath: string, session: NewSession): SessionWriter {
-		return SessionWriter.#reopen(givenPath, {}, (file, { runs }) => {
-			if (runs.length >= sessionLimits.runs) throw tooManyRunsError(file.path);
-			file.database.execute("BEGIN IMMEDIATE");
-			const root = insertRun(file.database, runs.length, session);
-			const writer = new SessionWriter(file, {
-				header: session.header,
-				run: runs.length,
-				runs: [...runs, { root, branches: [] }],
-			});
-			writer.#createMainBranch();
+	static open(givenPath: string, { bytesMax }: Pick<CreateOptions, "bytesMax"> = {}): SessionWriter {
+		return SessionWriter.#reopen(givenPath, bytesMax, (file, { header, runs }) => {
+			const writer = new SessionWriter(file, { header, run: 0, runs });
+			writer.#loadStoredState();
 			return writer;
 		});
 	}
@@ -232,8 +213,7 @@ export class SessionWriter {
 			run,
 			runs: [...runs, { root: source.root, branches: [] }],
 		});
-		writer.#annotationsDigest = annotationsDigest(file.database, schemaVersion);
-		for (const row of allBranches(file.database, run)) writer.#loadBranch(row);
+		writer.#loadStoredState();
 		writer.commit();
 		return writer;
 	}
@@ -243,7 +223,7 @@ export class SessionWriter {
 	 * @returns the index of the new run
 	 */
 	static copyRun(givenPath: string, source: Session): number {
-		const writer = SessionWriter.#reopen(givenPath, {}, (file, { runs }) => {
+		const writer = SessionWriter.#reopen(givenPath, undefined, (file, { runs }) => {
 			if (runs.length >= sessionLimits.runs) throw tooManyRunsError(file.path);
 			file.database.execute("BEGIN IMMEDIATE");
 			return SessionWriter.#copyRunInto(file, source, runs);
@@ -254,14 +234,14 @@ export class SessionWriter {
 
 	static #reopen(
 		givenPath: string,
-		{ bytesMax, run = 0 }: { readonly bytesMax?: number | undefined; readonly run?: number },
+		bytesMax: number | undefined,
 		createWriter: (file: WritableFile, existing: Omit<OpenRun, "run">) => SessionWriter,
 	): SessionWriter {
 		const path = checkedPath(givenPath);
 		if (!existsSync(path)) throw new QuorateError("session-not-found", `File not found: ${path}`);
 		return withLock(path, (lock) => {
 			requireWritable(path);
-			const session = openSession(path, { run }); // rejects a damaged file before anything is written
+			const session = openSession(path); // rejects a damaged file before anything is written
 			const { header, root, roots } = session;
 			session.close();
 			return withDatabase(path, "write", (database) => {
@@ -470,6 +450,11 @@ export class SessionWriter {
 			ownsTail: true,
 		});
 		return branchIndex;
+	}
+
+	#loadStoredState(): void {
+		this.#annotationsDigest = annotationsDigest(this.#database, schemaVersion);
+		for (const row of allBranches(this.#database, this.#runIndex)) this.#loadBranch(row);
 	}
 
 	/** Loads the write state of a stored branch. */

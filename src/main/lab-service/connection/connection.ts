@@ -71,10 +71,6 @@ export class Connection {
 		return this.#isGreeted;
 	}
 
-	get isClosed(): boolean {
-		return this.#isClosed;
-	}
-
 	get pendingCallCount(): number {
 		return this.#pendingCalls.size;
 	}
