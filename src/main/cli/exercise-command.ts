@@ -41,12 +41,14 @@ function startExercise(
 ): readonly string[] {
 	const exercise = readExercise(name, libraryOf(flags));
 	const files = starterFiles(exercise);
-	const kept = writeNewFiles(folder, files);
+	const existingPaths = writeNewFiles(folder, files);
 	const library = flags.library === undefined ? [] : ["--library", flags.library];
 	return [
 		exercise.title,
 		...[...files.keys()].map((path) =>
-			kept.includes(path) ? `  kept   ${join(folder, path)} (it already exists)` : `  wrote  ${join(folder, path)}`,
+			existingPaths.includes(path)
+				? `  kept   ${join(folder, path)} (it already exists)`
+				: `  wrote  ${join(folder, path)}`,
 		),
 		`To test your program: ${joinShellWords([...ownCommand(), "test", join(folder, exercise.file), "--exercise", name, ...library])}`,
 	];

@@ -1,12 +1,16 @@
-/** Moves code between an exercise and the user's folder: the starter files out, and the user's program in. */
+/**
+ * The files of a programming exercise: the starter files that `quorate exercise` writes, and the lab with the student's
+ * program that `quorate test --exercise` runs. The exercise's lab has one program for the student; its other programs
+ * are the judge.
+ */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { registry } from "../../os/registry.ts";
 import { testSpec } from "../../shared/batch/test-spec.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { CompiledLab } from "../../shared/lab/compile.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { attachFiles, detachFiles, type SourceFiles } from "../../shared/program/attached-files.ts";
-import type { Program } from "../../shared/program/program.ts";
 import { folderOf } from "../../shared/program/source-path.ts";
 import type { SearchSpec } from "../../shared/search/search-spec.ts";
 import { prepareSearch, type SearchSetup } from "../batch/search-setup.ts";
@@ -15,73 +19,106 @@ import { compile } from "../run/lab-catalog.ts";
 import type { Exercise } from "../run/lesson-exercise.ts";
 import { readProgram } from "../run/program-files.ts";
 
-const compileStarter = ({ lab, variant, parameters }: Exercise): CompiledLab =>
-	compile(lab, registry, { variant: variant ?? undefined, parameters });
-const pathsOf = (programs: readonly Program[]): readonly string[] =>
-	programs.flatMap(({ modules }) => modules.map(({ path }) => path));
+const isTypeScript = (path: string): boolean => /\.[cm]?ts$/.test(path);
 
-/** @throws QuorateError `lab-not-found`, `lab-invalid`, `usage` */
-export function prepareExerciseTest(exercise: Exercise, path: string, overrides: Partial<SearchSpec>): SearchSetup {
+function compileStarterLab({ lab, variant, parameters }: Exercise): CompiledLab {
+	return compile(lab, registry, { variant: variant ?? undefined, parameters });
+}
+
+/** The paths of the source files that the student's program and the judge use. A file can be in both lists. */
+function listSourcePaths(plan: Plan, studentEntry: string): { readonly student: string[]; readonly judge: string[] } {
+	const student: string[] = [];
+	const judge: string[] = [];
+	for (const { entry, modules } of plan.programs ?? []) {
+		const paths = modules.map(({ path }) => path);
+		if (entry === studentEntry) student.push(...paths);
+		else judge.push(...paths);
+	}
+	return { student, judge };
+}
+
+/** Reads the student's program and its imports, under the paths that they get in the lab. */
+function readStudentFiles({ file }: Exercise, programPath: string): SourceFiles {
+	const labFolder = folderOf(file);
+	const { files } = readProgram(programPath, { as: file.slice(labFolder.length) });
+	return new Map([...files].map(([path, source]) => [labFolder + path, source]));
+}
+
+/** The student's imported files that the lab does not have, or has with other content. */
+function listChangedImports({ lab, file }: Exercise, studentFiles: SourceFiles): readonly string[] {
+	const labFiles = detachFiles(lab.text).files;
+	return [...studentFiles.keys()].filter((path) => path !== file && studentFiles.get(path) !== labFiles.get(path));
+}
+
+/**
+ * Prepares the test of the program at `programPath`, in place of the exercise's starter code.
+ * @throws QuorateError `lab-not-found`, `lab-invalid`, or `usage` if an import would replace a file of the judge
+ */
+export function prepareExerciseTest(
+	exercise: Exercise,
+	programPath: string,
+	overrides: Partial<SearchSpec>,
+): SearchSetup {
 	const { lab, file, variant, parameters } = exercise;
-	const folder = folderOf(file);
-	const files = new Map(
-		[...readProgram(path, { as: file.slice(folder.length) }).files].map(([name, source]) => [folder + name, source]),
-	);
-	const { plan, search } = compileStarter(exercise);
-	const original = detachFiles(lab.text).files;
-	const judgePaths = pathsOf((plan.programs ?? []).filter(({ entry }) => entry !== file));
-	const taken = judgePaths.find((name) => name !== file && files.has(name) && files.get(name) !== original.get(name));
-	if (taken !== undefined)
-		throw new QuorateError(
-			"usage",
-			`${path} imports ${taken}, but the exercise's own nodes use another file with this name`,
-			{
-				advice: `Rename your ${taken}.`,
-			},
-		);
+	const studentFiles = readStudentFiles(exercise, programPath);
+	const changedImports = listChangedImports(exercise, studentFiles);
+	const { plan, search } = compileStarterLab(exercise);
+
+	const conflict = listSourcePaths(plan, file).judge.find((path) => changedImports.includes(path));
+	if (conflict !== undefined) {
+		const message = `${programPath} imports ${conflict}, but the exercise's own nodes use another file with this name`;
+		throw new QuorateError("usage", message, { advice: `Rename your ${conflict}.` });
+	}
+
+	const studentLab = { ...lab, text: attachFiles(lab.text, studentFiles) };
 	const settings = Object.entries(parameters).map(([name, value]) => ({ name, value }));
-	const setup = prepareSearch(
-		{ ...lab, text: attachFiles(lab.text, files) },
-		testSpec(search, { variant: variant ?? "", settings, ...overrides }),
-	);
-	const needsTypeScript = /\.[cm]?ts$/.test(path) && !/\.[cm]?ts$/.test(file);
-	if (!needsTypeScript && [...files].every(([name, source]) => name === file || original.get(name) === source))
-		return setup;
+	const setup = prepareSearch(studentLab, testSpec(search, { variant: variant ?? "", settings, ...overrides }));
+
+	const isOtherLanguage = isTypeScript(programPath) && !isTypeScript(file);
+	const canBeHandedIn = changedImports.length === 0 && !isOtherLanguage;
+	if (canBeHandedIn) return setup;
 	const warning = `a hand-in holds only ${file}, in that file's language. To hand this program in, put all your code into that file.`;
 	return { ...setup, warnings: [...setup.warnings, warning] };
 }
 
-/**
- * The starter code with its imports, the task, and what an editor needs for completion. The judge's files are left out.
- */
+/** The starter code with its imports, the task as a README, and the editor's support files. Omits the judge. */
 export function starterFiles(exercise: Exercise): SourceFiles {
 	const { lab, file, title, description } = exercise;
-	const { files } = detachFiles(lab.text);
-	const paths = pathsOf((compileStarter(exercise).plan.programs ?? []).filter(({ entry }) => entry === file));
-	return new Map([
-		...paths.map((path) => [path, files.get(path) ?? ""] as const),
-		["README.md", `# ${title}\n\n${description}\n`],
-		...editorSupportFiles(),
-	]);
+	const labFiles = detachFiles(lab.text).files;
+	const { plan } = compileStarterLab(exercise);
+	const files = new Map<string, string>();
+	for (const path of listSourcePaths(plan, file).student) files.set(path, labFiles.get(path) ?? "");
+	files.set("README.md", `# ${title}\n\n${description}\n`);
+	for (const [path, text] of editorSupportFiles()) files.set(path, text);
+	return files;
 }
 
-/** @returns the paths of the files that existed, and were kept @throws QuorateError `usage` */
-export function writeNewFiles(folder: string, files: SourceFiles): readonly string[] {
-	const kept: string[] = [];
-	for (const [name, text] of files) {
-		const path = join(folder, name);
-		try {
-			mkdirSync(dirname(path), { recursive: true });
-			writeFileSync(path, text, { flag: "wx" });
-		} catch (error) {
-			const { code, syscall } = error as NodeJS.ErrnoException;
-			if (code !== "EEXIST" || syscall !== "open")
-				throw new QuorateError("usage", `${path} cannot be written (${code})`, {
-					kept: "No file was replaced.",
-					advice: "Select another folder.",
-				});
-			kept.push(name);
-		}
+/** @returns false if the file already exists @throws QuorateError `usage` */
+function createFile(path: string, text: string): boolean {
+	try {
+		mkdirSync(dirname(path), { recursive: true });
+		writeFileSync(path, text, { flag: "wx" });
+		return true;
+	} catch (error) {
+		const { code, syscall } = error as NodeJS.ErrnoException;
+		// From `mkdir`, EEXIST means that a file is in the place of a folder.
+		if (code === "EEXIST" && syscall === "open") return false;
+		throw new QuorateError("usage", `${path} cannot be written (${code})`, {
+			kept: "No file was replaced.",
+			advice: "Select another folder.",
+		});
 	}
-	return kept;
+}
+
+/**
+ * Writes the files into `folder` without replacing any.
+ * @returns the paths of those that already existed
+ * @throws QuorateError `usage`
+ */
+export function writeNewFiles(folder: string, files: SourceFiles): readonly string[] {
+	const existingPaths: string[] = [];
+	for (const [path, text] of files) {
+		if (!createFile(join(folder, path), text)) existingPaths.push(path);
+	}
+	return existingPaths;
 }
