@@ -89,9 +89,9 @@ posixTest("each new folder is synced into its parent", async () => {
 	]);
 });
 
-test("a write that need not be durable syncs nothing", () => {
-	replaceFileSync(folder.file("a"), "new", { isDurable: false });
-	expect(listOperations()).toEqual(["rename a"]);
+test("a write that need not be durable syncs nothing, not even a new folder", () => {
+	replaceFileSync(folder.file("a/b"), "new", { isDurable: false });
+	expect(operations).toEqual([["rename", folder.file("a/b")]]);
 });
 
 test("the last check follows the sync, and a refusal keeps the old file", async () => {
