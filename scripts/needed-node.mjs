@@ -5,7 +5,7 @@
 import { spawn } from "node:child_process";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
-import { hasBrokenRemove, isNodeAtLeast, minNodeVersion, nodePackages } from "./node-packages.mjs";
+import { hasBrokenRemove, hasZstandard, nodePackages, versionsWithZstandard } from "./node-packages.mjs";
 
 /** The CLI's exit code for internal errors. */
 const exitInternal = 70;
@@ -42,11 +42,11 @@ function respawnWith(program) {
 	});
 }
 
-const isTooOld = !isNodeAtLeast(minNodeVersion, process.versions.node);
+const isTooOld = !hasZstandard(process.versions.node);
 if (isTooOld || hasBrokenRemove(process.versions.node, process.platform)) {
 	const program = packagedNode();
 	if (program === null) {
-		const needed = isTooOld ? `${minNodeVersion} or newer` : "24.13.1 or a newer LTS version on Windows";
+		const needed = isTooOld ? versionsWithZstandard : "24.13.1 or a newer LTS version on Windows";
 		process.stderr.write(
 			`Quorate needs Node ${needed}, and this is ${process.versions.node}. Type npm ci, which installs one, or get it from https://nodejs.org\n`,
 		);

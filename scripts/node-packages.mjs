@@ -3,9 +3,6 @@
  * dependencies, so npm installs only the matching one. Keep the syntax readable by old Node versions.
  */
 
-/** First version with Zstandard, which compresses sessions. */
-export const minNodeVersion = "22.15";
-
 /** Required by the build and test tools. */
 export const minNodeVersionForTools = "22.22";
 
@@ -17,6 +14,17 @@ export function isNodeAtLeast(required, version) {
 	const [requiredMajor = 0, requiredMinor = 0] = required.split(".").map(Number);
 	const [major = 0, minor = 0] = version.split(".").map(Number);
 	return major > requiredMajor || (major === requiredMajor && minor >= requiredMinor);
+}
+
+/** The versions for which `hasZstandard` is true, for messages. */
+export const versionsWithZstandard = "22.15 or newer, but not 23.0 to 23.7";
+
+/**
+ * Sessions are compressed with Zstandard, which was added in Node 23.8 and backported to 22.15.
+ * @param {string} version such as `24.21.0`
+ */
+export function hasZstandard(version) {
+	return isNodeAtLeast(version.startsWith("23.") ? "23.8" : "22.15", version);
 }
 
 /**

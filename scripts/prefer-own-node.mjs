@@ -6,7 +6,7 @@ import { spawnSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { rootDirectory } from "./build-state.mjs";
-import { hasBrokenRemove, isNodeAtLeast, minNodeVersionForTools } from "./node-packages.mjs";
+import { hasBrokenRemove, hasZstandard, isNodeAtLeast, minNodeVersionForTools } from "./node-packages.mjs";
 
 const nodeModules = join(rootDirectory, "node_modules");
 
@@ -20,7 +20,9 @@ function queryNodeVersion(program) {
 
 /** @param {string} version */
 const isSuitable = (version) =>
-	isNodeAtLeast(minNodeVersionForTools, version) && !hasBrokenRemove(version, process.platform);
+	isNodeAtLeast(minNodeVersionForTools, version) &&
+	hasZstandard(version) &&
+	!hasBrokenRemove(version, process.platform);
 
 if (npmNode && !npmNode.startsWith(nodeModules) && isSuitable(queryNodeVersion(npmNode))) {
 	for (const name of ["node", "node.cmd", "node.ps1"]) rmSync(join(nodeModules, ".bin", name), { force: true });

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { hasBrokenRemove, isNodeAtLeast, minNodeVersion, nodePackages } from "../../scripts/node-packages.mjs";
+import { hasBrokenRemove, hasZstandard, nodePackages } from "../../scripts/node-packages.mjs";
 import { rootDirectory } from "./files.ts";
 
 interface LockEntry {
@@ -64,17 +64,15 @@ describe("npm ci on a fresh machine", () => {
 			const node = entries[`node_modules/${name}`];
 			expect(manifest.optionalDependencies?.[name]).toBe(node?.version);
 			expect([node?.os, node?.cpu, node?.optional].flat()).toEqual([os, cpu, true]);
-			expect(isNodeAtLeast(minNodeVersion, node?.version ?? "")).toBe(true);
+			expect(hasZstandard(node?.version ?? "")).toBe(true);
 			expect(hasBrokenRemove(node?.version ?? "", os)).toBe(false);
 			expect(existsSync(join(rootDirectory, `node_modules/better-sqlite3/prebuilds/${os}-${cpu}.node`))).toBe(true);
 		},
 	);
 
-	test("rejects Node versions below the minimum", () => {
-		const isSupported = ["20.20.2", "22.14.0", "22.15.0", "24.0.0"].map((version) =>
-			isNodeAtLeast(minNodeVersion, version),
-		);
-		expect(isSupported).toEqual([false, false, true, true]);
+	test("rejects Node versions without Zstandard", () => {
+		const versions = ["20.20.2", "22.14.0", "22.15.0", "23.0.0", "23.7.0", "23.8.0", "24.0.0"];
+		expect(versions.filter(hasZstandard)).toEqual(["22.15.0", "23.8.0", "24.0.0"]);
 	});
 
 	test("rejects Node versions that cannot delete non-ASCII paths, on Windows only", () => {

@@ -62,6 +62,7 @@ describe("build freshness", () => {
 
 test.runIf(process.platform !== "win32").each([
 	["v24.0.0", false],
+	["v23.7.0", true],
 	["v22.21.9", true],
 ])("with system Node %s, the npm-installed Node is kept: %s", (version, isKept) => {
 	cpSync(join(rootDirectory, "scripts"), join(directory, "scripts"), { recursive: true });
