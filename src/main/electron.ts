@@ -15,7 +15,7 @@ function startApp(): void {
 	let desktop: Desktop | null = null;
 	/** Files requested before the app was ready. */
 	let pendingFiles: readonly string[] = findSessionAndLabFiles(process.argv.slice(1), process.cwd());
-	let isClosed = false;
+	let isClosing = false;
 	const open = (paths: readonly string[]): void => {
 		if (desktop === null) pendingFiles = [...pendingFiles, ...paths];
 		else void desktop.open(paths);
@@ -36,17 +36,14 @@ function startApp(): void {
 		// macOS apps stay in the dock without a window.
 		if (process.platform !== "darwin") app.quit();
 	});
+	// Emitted once all windows have closed, so a quit that the user cancels leaves the lab service running.
 	app.on("will-quit", (event) => {
-		if (isClosed || (desktop === null && !fatalErrors.hasFailed)) return;
 		// Close open recordings before quitting.
 		event.preventDefault();
+		if (isClosing) return;
+		isClosing = true;
 		const closed = desktop?.close() ?? Promise.resolve();
-		void closed
-			.catch((error: unknown) => fatalErrors.fail(error))
-			.then(() => {
-				isClosed = true;
-				fatalErrors.exit();
-			});
+		void closed.catch((error: unknown) => fatalErrors.fail(error)).then(() => fatalErrors.exit());
 	});
 	// Not awaited: Electron becomes ready only after this module has finished loading.
 	void app.whenReady().then(() => {

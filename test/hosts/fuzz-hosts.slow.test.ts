@@ -257,7 +257,7 @@ test("reloading a page in Electron resets its connection and subscriptions", asy
 			writeFrame({ kind: "call", id: 1, call: "runs.watch", request: { runId: run.id } }),
 		);
 		while (!received.some(({ kind }) => kind === "reply")) await nextFrame();
-		contents.emit("did-start-navigation", { isMainFrame: true, isSameDocument: false });
+		contents.emit("did-navigate");
 		received.length = 0;
 		contents.sendFromPage("quorate:frame", writeFrame({ kind: "call", id: 2, call: "runs.list", request: {} }));
 		while (received.length === 0) await nextFrame();

@@ -41,9 +41,8 @@ export class ElectronWindows {
 	add(contents: WebContents): void {
 		const page: Page = { contents, connection: this.#connect(contents), backlogBytes: 0 };
 		this.#pages.set(contents.id, page);
-		contents.on("did-start-navigation", ({ isMainFrame, isSameDocument }) => {
-			if (isMainFrame && !isSameDocument) this.#reconnect(page);
-		});
+		// Not `did-start-navigation`, which also precedes a navigation that is then blocked.
+		contents.on("did-navigate", () => this.#reconnect(page));
 		contents.on("render-process-gone", () => this.#reconnect(page));
 		contents.once("destroyed", () => {
 			this.#pages.delete(contents.id);

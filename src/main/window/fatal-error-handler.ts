@@ -4,7 +4,7 @@
  * @source Electron, lib/browser/init.ts (a listener replaces its default dialog); `--unhandled-rejections` is `warn`
  * there
  */
-import { app, dialog } from "electron";
+import { app, BrowserWindow, dialog } from "electron";
 import type { SerialisedError } from "../../shared/errors.ts";
 import type { ErrorLog } from "../run/error-log.ts";
 
@@ -21,26 +21,25 @@ export class FatalErrorHandler {
 		for (const event of ["uncaughtException", "unhandledRejection"]) process.on(event, (error) => this.fail(error));
 	}
 
-	get hasFailed(): boolean {
-		return this.#firstError !== null;
-	}
-
 	fail(error: unknown): void {
 		const view = this.#log.toView(error);
 		if (this.#firstError !== null) return;
 		this.#firstError = view;
 		setTimeout(() => app.exit(exitInternal), shutdownTimeoutMs).unref();
+		// This quit cannot be cancelled, so no page may delay the closing of the recordings with a question.
+		for (const window of BrowserWindow.getAllWindows()) window.destroy();
 		app.quit();
 	}
 
-	/** Call after everything is closed. Exits, showing the error first if there was one. */
+	/**
+	 * Call after everything is closed. Exits, showing the error first if there was one. Does not use `app.quit()`, which
+	 * Electron ignores in the microtasks of a prevented `will-quit` (electron/electron#33643).
+	 */
 	exit(): void {
-		if (this.#firstError === null) {
-			app.quit();
-			return;
+		if (this.#firstError !== null) {
+			const { message, kept, advice } = this.#firstError;
+			dialog.showErrorBox(message, `Quorate has closed. ${kept}\n${advice}`);
 		}
-		const { message, kept, advice } = this.#firstError;
-		dialog.showErrorBox(message, `Quorate has closed. ${kept}\n${advice}`);
-		app.exit(exitInternal);
+		app.exit(this.#firstError === null ? 0 : exitInternal);
 	}
 }

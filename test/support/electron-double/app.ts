@@ -3,7 +3,7 @@ import { EventEmitter } from "node:events";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { assertNotReady, dataFolder, lifecycle, preventable, sendToTest } from "./channel.ts";
-import { BrowserWindow, onWindowClosed, onWindowCreated } from "./windows.ts";
+import { BrowserWindow, windowList } from "./windows.ts";
 
 class App extends EventEmitter {
 	isPackaged = true;
@@ -86,8 +86,8 @@ class App extends EventEmitter {
 	}
 
 	/**
-	 * As in Electron: emits `before-quit`, closes the windows, emits `will-quit`, and exits unless either event was
-	 * prevented.
+	 * As in Electron's shell/browser/browser.cc: emits `before-quit`, asks the windows to close, and emits `will-quit`
+	 * once they all have. Exits unless either event was prevented or a window stayed open.
 	 */
 	quit(): void {
 		if (this.#isQuitting) return;
@@ -95,13 +95,25 @@ class App extends EventEmitter {
 		this.emit("before-quit", beforeQuit.event);
 		if (beforeQuit.isPrevented()) return;
 		this.#isQuitting = true;
-		for (const window of BrowserWindow.getAllWindows()) window.close();
+		const windows = BrowserWindow.getAllWindows();
+		if (windows.length === 0) this.#finishQuit();
+		for (const window of windows) window.close();
+	}
+
+	#finishQuit(): void {
 		const willQuit = preventable();
 		this.emit("will-quit", willQuit.event);
-		this.#isQuitting = !willQuit.isPrevented();
-		if (!this.#isQuitting) return;
+		if (willQuit.isPrevented()) {
+			// Electron runs the listeners' microtasks before it sees the result, and ignores `quit` until then.
+			queueMicrotask(() => process.nextTick(() => this.cancelQuit()));
+			return;
+		}
 		this.emit("quit", {}, 0);
 		process.exit();
+	}
+
+	cancelQuit(): void {
+		this.#isQuitting = false;
 	}
 
 	/** Exits without emitting events. */
@@ -128,11 +140,14 @@ class App extends EventEmitter {
 	}
 
 	onWindowClosed(): void {
-		if (!this.#isQuitting && BrowserWindow.getAllWindows().length === 0) this.emit("window-all-closed");
+		if (BrowserWindow.getAllWindows().length > 0) return;
+		if (this.#isQuitting) this.#finishQuit();
+		else this.emit("window-all-closed");
 	}
 }
 
 export const powerMonitor = new EventEmitter();
 export const app = new App();
-onWindowCreated((window) => app.emit("browser-window-created", {}, window));
-onWindowClosed(() => app.onWindowClosed());
+windowList.on("created", (window) => app.emit("browser-window-created", {}, window));
+windowList.on("closed", () => app.onWindowClosed());
+windowList.on("closeCancelled", () => app.cancelQuit());

@@ -48,6 +48,7 @@ export class DesktopStandIn {
 	#lastRequestId = 0;
 	#openingCount = 0;
 	#focusedId = 0;
+	#cancelledCloseCount = 0;
 	#failure: Error | null = null;
 	#stderr = "";
 	/** Messages that the application sent to its pages. */
@@ -136,6 +137,11 @@ export class DesktopStandIn {
 		this.#dialogAnswers.push({ dialog, path });
 	}
 
+	/** Chooses the button that answers every message box from now on. At first it is "Discard". */
+	answerMessageBoxes(label: "Discard" | "Cancel"): void {
+		this.#send({ kind: "messageBoxButton", label });
+	}
+
 	/** Clicks a menu item. @param labels the path from the menu bar to the item */
 	async clickMenu(...labels: readonly string[]): Promise<void> {
 		if (!(await this.#request("clickMenu", { labels }))) throw new Error(`nothing to click at ${labels.join(" > ")}`);
@@ -173,8 +179,9 @@ export class DesktopStandIn {
 		this.#send({ kind: "window", window: this.#idAt(index), event: "crashed", url: "" });
 	}
 
+	/** Resolves when the window has closed, or the close was cancelled. */
 	async closeWindow(index = 0): Promise<void> {
-		await this.#window(index)?.page.close();
+		await this.#window(index)?.close();
 	}
 
 	/** Starts a second instance and returns its exit code. */
@@ -206,8 +213,17 @@ export class DesktopStandIn {
 		this.#send({ kind: "activate" });
 	}
 
-	/** @returns the exit code */
+	/** Starts to quit and cancels the question about unsaved work. Rejects if the application exits instead. */
+	async cancelQuit(): Promise<void> {
+		const countBefore = this.#cancelledCloseCount;
+		this.answerMessageBoxes("Cancel");
+		this.#send({ kind: "quit" });
+		await this.#waitUntil(() => this.#cancelledCloseCount > countBefore);
+	}
+
+	/** Quits, discarding unsaved work. @returns the exit code */
 	async quit(): Promise<number | null> {
+		this.answerMessageBoxes("Discard");
 		this.#send({ kind: "quit" });
 		const code = await this.ended;
 		await this.#context.close();
@@ -296,7 +312,9 @@ export class DesktopStandIn {
 				await this.#windows.get(message.window)?.reload();
 				return;
 			case "close":
-				await this.#windows.get(message.window)?.page.close();
+			case "destroy":
+				await this.#opening.get(message.window);
+				await this.#windows.get(message.window)?.[message.kind]();
 				return;
 			case "focused":
 				this.#focusedId = message.window;
@@ -324,7 +342,7 @@ export class DesktopStandIn {
 		}
 	}
 
-	/** Window creation by window ID. A `load` message waits for it. */
+	/** Window creation by window ID. Messages that load or close the window wait for it. */
 	readonly #opening = new Map<number, Promise<void>>();
 
 	#openWindow(id: number, preferences: { readonly [name: string]: unknown }): Promise<void> {
@@ -333,6 +351,12 @@ export class DesktopStandIn {
 			serve: (url, method) => this.#request("request", { url, method }),
 			isPrevented: (name, url) => this.#request("isPrevented", { window: id, event: name, url }),
 			onNavigating: (url) => event("navigating", url),
+			onNavigated: (url) => event("navigated", url),
+			onCloseCancelled: () => {
+				event("closeCancelled");
+				this.#cancelledCloseCount++;
+				this.#wake();
+			},
 			onMessage: (channel, values, frame) => this.#send({ kind: "message", window: id, channel, values, frame }),
 			onShown: () => event("shown"),
 			onCrashed: () => event("crashed"),

@@ -5,7 +5,7 @@
  */
 import { app, powerMonitor } from "./app.ts";
 import { lifecycle, preventable, resolveRequest, sendToTest } from "./channel.ts";
-import { clickMenu, dialog, Menu, menuLines, shell } from "./menus-and-dialogs.ts";
+import { clickMenu, dialog, Menu, menuLines, messageBoxes, shell } from "./menus-and-dialogs.ts";
 import type { AppRequests, AppState, ToApp } from "./messages.ts";
 import { protocol, queryPermission, schemes, serve, session } from "./session.ts";
 import { BrowserWindow, findWindow, handleWindowEvent, ipcMain, type WebContents } from "./windows.ts";
@@ -33,7 +33,13 @@ const handlers: {
 	mayOpen: ({ window, url }) => findWindow(window)?.webContents.openHandler({ url }).action !== "deny",
 	clickMenu: ({ labels }) => clickMenu(labels),
 	shutDown: () => app.shutDown(),
-	state: (): AppState => ({ isSandboxed: lifecycle.isSandboxed, schemes, recent: app.recent, menu: menuLines() }),
+	state: (): AppState => ({
+		isSandboxed: lifecycle.isSandboxed,
+		schemes,
+		recent: app.recent,
+		menu: menuLines(),
+		questions: messageBoxes.questions,
+	}),
 };
 
 async function handleRequest(message: Extract<ToApp, { readonly kind: "request" }>): Promise<void> {
@@ -64,6 +70,9 @@ process.on("message", (message: ToApp) => {
 			return;
 		case "activate":
 			app.emit("activate", {}, BrowserWindow.getAllWindows().length > 0);
+			return;
+		case "messageBoxButton":
+			messageBoxes.button = message.label;
 			return;
 		case "quit":
 			app.quit();

@@ -77,7 +77,21 @@ function showDialog(dialog: "open" | "save", args: readonly unknown[]): Promise<
 	return requestFromTest((requestId) => ({ kind: "dialog", requestId, dialog, options }));
 }
 
+/** A synchronous message box cannot wait for the test, so the test chooses the button beforehand. */
+export const messageBoxes = { button: "Discard", questions: [] as string[] };
+
+function showMessageBoxSync(
+	parent: BrowserWindow,
+	{ message, buttons }: { readonly message: string; readonly buttons: readonly string[] },
+): number {
+	if (parent.isDestroyed()) throw new TypeError("the dialog's parent is not a live window");
+	if (!buttons.includes(messageBoxes.button)) throw new Error(`the message box has no button ${messageBoxes.button}`);
+	messageBoxes.questions.push(message);
+	return buttons.indexOf(messageBoxes.button);
+}
+
 export const dialog = {
+	showMessageBoxSync,
 	showErrorBox: (title: string, content: string): void => void process.stderr.write(`${title}\n${content}\n`),
 	showOpenDialog: (...args: readonly unknown[]) => showDialog("open", args),
 	showSaveDialog: (...args: readonly unknown[]) => showDialog("save", args),

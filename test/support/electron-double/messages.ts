@@ -16,14 +16,14 @@ export type FromApp =
 	| { readonly kind: "window"; readonly window: number; readonly preferences: WindowPreferences }
 	| { readonly kind: "load"; readonly window: number; readonly url: string; readonly requestId: number }
 	| { readonly kind: "reload"; readonly window: number }
-	| { readonly kind: "close"; readonly window: number }
+	| { readonly kind: "close" | "destroy"; readonly window: number }
 	| { readonly kind: "focused"; readonly window: number }
 	| { readonly kind: "send"; readonly window: number; readonly channel: string; readonly values: readonly unknown[] }
 	| { readonly kind: "dialog"; readonly requestId: number; readonly dialog: "open" | "save"; readonly options: unknown }
 	| { readonly kind: "secondInstance"; readonly args: readonly string[]; readonly folder: string }
 	| { readonly kind: "answer"; readonly requestId: number; readonly value?: unknown; readonly error?: string };
 
-export type WindowEvent = "navigating" | "shown" | "minimized" | "gone" | "crashed";
+export type WindowEvent = "navigating" | "navigated" | "closeCancelled" | "shown" | "minimized" | "gone" | "crashed";
 
 /** Requests from the test to the application, by method. */
 export interface AppRequests {
@@ -69,6 +69,8 @@ export interface AppState {
 	readonly recent: readonly string[];
 	/** One line per item, such as `File > Open…`, followed by a tab and the accelerator if it has one. */
 	readonly menu: readonly string[];
+	/** The messages of the message boxes shown so far. */
+	readonly questions: readonly string[];
 }
 
 /** Messages from the test to the application. */
@@ -85,6 +87,7 @@ export type ToApp =
 	| { readonly kind: "secondInstance"; readonly args: readonly string[]; readonly folder: string }
 	| { readonly kind: "openFile"; readonly path: string }
 	| { readonly kind: "activate" }
+	| { readonly kind: "messageBoxButton"; readonly label: string }
 	| { readonly kind: "quit" }
 	| { readonly kind: "answer"; readonly requestId: number; readonly value: unknown }
 	| {

@@ -7,7 +7,7 @@
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { BrowserContext, CDPSession, Page, Request, Route } from "playwright-core";
+import type { BrowserContext, CDPSession, Dialog, Page, Request, Route } from "playwright-core";
 import { decode, encode, type FrameInfo, type WindowPreferences } from "./messages.ts";
 
 const joinWorlds = readFileSync(join(import.meta.dirname, "join-worlds.mjs"), "utf8");
@@ -36,6 +36,8 @@ export interface PageOwner {
 	}>;
 	isPrevented(event: string, url: string): Promise<boolean>;
 	onNavigating(url: string): void;
+	onNavigated(url: string): void;
+	onCloseCancelled(): void;
 	onMessage(channel: string, values: readonly unknown[], frame: FrameInfo): void;
 	onShown(): void;
 	onGone(): void;
@@ -59,10 +61,14 @@ export class WindowPage {
 	readonly #cdp: CDPSession;
 	#preloadWorld: number | undefined;
 	#mainFrameId = "";
+	#isClosing = false;
+	#pendingLoadCount = 0;
 	readonly #frameUrls = new Map<string, string>();
 	readonly #frameOfWorld = new Map<number, string>();
 	/** Pending navigations started by the application or the OS. These do not emit `will-navigate`. */
 	#expectedNavigations = 0;
+	/** Set while a reload by the application is pending. */
+	#onReloadCancelled: (() => void) | null = null;
 
 	private constructor(page: Page, cdp: CDPSession, preferences: WindowPreferences, owner: PageOwner) {
 		this.page = page;
@@ -84,16 +90,62 @@ export class WindowPage {
 	/** Loads a URL on the application's request. */
 	async load(url: string): Promise<void> {
 		this.#expectedNavigations++;
-		await this.page.goto(toBrowserUrl(url), { waitUntil: "load" });
+		await this.#trackLoad(this.page.goto(toBrowserUrl(url), { waitUntil: "load" }));
 		this.#owner.onShown();
 	}
 
+	/** Resolves when the page has loaded again, or its `beforeunload` listeners have cancelled the reload. */
 	async reload(): Promise<void> {
 		this.#expectedNavigations++;
-		await this.page.reload({ waitUntil: "load" }).catch((error: Error) => {
-			// Superseded by a later navigation.
-			if (!error.message.includes("ERR_ABORTED")) throw error;
+		const cancelled = new Promise<void>((resolve) => {
+			this.#onReloadCancelled = () => {
+				this.#expectedNavigations--;
+				resolve();
+			};
 		});
+		await this.#trackLoad(Promise.race([this.page.reload({ waitUntil: "load" }), cancelled]));
+		this.#onReloadCancelled = null;
+	}
+
+	async #trackLoad(load: Promise<unknown>): Promise<void> {
+		this.#pendingLoadCount++;
+		try {
+			await load;
+		} catch (error) {
+			// Superseded by a later navigation, or by closing the window.
+			if (!String(error).includes("ERR_ABORTED") && !this.#isClosing) throw error;
+		} finally {
+			this.#pendingLoadCount--;
+		}
+	}
+
+	/**
+	 * Closes the page unless its `beforeunload` listeners object and the application lets them. The event is dispatched
+	 * here because Playwright does not report the outcome of a close that runs these listeners.
+	 */
+	async close(): Promise<void> {
+		// A page that is still loading has no work to lose, and cannot evaluate anything yet.
+		const isObjecting =
+			this.#pendingLoadCount === 0 &&
+			(await this.page.evaluate(`!dispatchEvent(new Event("beforeunload", { cancelable: true }))`));
+		if (isObjecting && !(await this.#overridesObjection())) this.#owner.onCloseCancelled();
+		else await this.destroy();
+	}
+
+	async destroy(): Promise<void> {
+		this.#isClosing = true;
+		await this.page.close();
+	}
+
+	/** Electron shows no `beforeunload` prompt. It unloads the page only if the application prevents this event. */
+	#overridesObjection(): Promise<boolean> {
+		return this.#owner.isPrevented("will-prevent-unload", "");
+	}
+
+	async #answerDialog(dialog: Dialog): Promise<void> {
+		if (dialog.type() === "beforeunload" && (await this.#overridesObjection())) return dialog.accept();
+		await dialog.dismiss();
+		this.#onReloadCancelled?.();
 	}
 
 	/** Delivers a message from the application. It is dropped if the page is unloading. */
@@ -114,6 +166,7 @@ export class WindowPage {
 		const cdp = this.#cdp;
 		await page.route("**/*", (route) => this.#handleRoute(route));
 		page.on("close", () => this.#owner.onGone());
+		page.on("dialog", (dialog) => this.#answerDialog(dialog));
 		page.on("crash", () => this.#owner.onCrashed());
 		this.#listen();
 		await cdp.send("Page.enable");
@@ -131,8 +184,10 @@ export class WindowPage {
 	#listen(): void {
 		const cdp = this.#cdp;
 		cdp.on("Page.frameNavigated", ({ frame }) => {
-			if (frame.parentId === undefined) this.#mainFrameId = frame.id;
 			this.#frameUrls.set(frame.id, toAppUrl(frame.url));
+			if (frame.parentId !== undefined) return;
+			this.#mainFrameId = frame.id;
+			this.#owner.onNavigated(toAppUrl(frame.url));
 		});
 		cdp.on("Runtime.executionContextCreated", ({ context }) => {
 			const { frameId = "" } = (context.auxData ?? {}) as { readonly frameId?: string };
@@ -171,14 +226,13 @@ export class WindowPage {
 		}
 	}
 
-	/** As in Electron, the application can prevent a navigation that the page starts. */
+	/** As in Electron, the application can prevent a navigation that the page starts, after it has started. */
 	async #mayNavigate(request: Request): Promise<boolean> {
 		const url = toAppUrl(request.url());
 		const isExpected = this.#expectedNavigations > 0;
 		if (isExpected) this.#expectedNavigations--;
-		if (!isExpected && (await this.#owner.isPrevented("will-navigate", url))) return false;
 		this.#owner.onNavigating(url);
-		return true;
+		return isExpected || !(await this.#owner.isPrevented("will-navigate", url));
 	}
 }
 

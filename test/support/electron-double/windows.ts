@@ -9,6 +9,9 @@ import { session } from "./session.ts";
 
 export const ipcMain = new EventEmitter();
 
+/** Notifies `app` of changes to the set of windows. */
+export const windowList = new EventEmitter<{ created: [BrowserWindow]; closed: []; closeCancelled: [] }>();
+
 type OpenHandler = (details: { readonly url: string }) => { readonly action: string };
 
 export class WebContents extends EventEmitter {
@@ -80,7 +83,7 @@ export class BrowserWindow extends EventEmitter {
 		assertReady("a window");
 		this.webContents = new WebContents(this.id);
 		windows.set(this.id, this);
-		createdListener(this);
+		windowList.emit("created", this);
 		sendToTest({ kind: "window", window: this.id, preferences: webPreferences });
 	}
 
@@ -134,9 +137,14 @@ export class BrowserWindow extends EventEmitter {
 		this.focus();
 	}
 
+	/** Asks the page to close, which its `beforeunload` listeners can refuse. */
 	close(): void {
 		this.#assertNotDestroyed();
 		sendToTest({ kind: "close", window: this.id });
+	}
+
+	destroy(): void {
+		sendToTest({ kind: "destroy", window: this.id });
 		this.markClosed();
 	}
 
@@ -144,23 +152,12 @@ export class BrowserWindow extends EventEmitter {
 		if (!windows.delete(this.id)) return;
 		this.webContents.destroy();
 		this.emit("closed");
-		closedListener();
+		windowList.emit("closed");
 	}
 
 	#assertNotDestroyed(): void {
 		if (this.isDestroyed()) throw new TypeError("Object has been destroyed");
 	}
-}
-
-let closedListener: () => void = () => {};
-let createdListener: (window: BrowserWindow) => void = () => {};
-
-export function onWindowCreated(listener: (window: BrowserWindow) => void): void {
-	createdListener = listener;
-}
-
-export function onWindowClosed(listener: () => void): void {
-	closedListener = listener;
 }
 
 export function findWindow(id: number): BrowserWindow | undefined {
@@ -174,8 +171,14 @@ export function handleWindowEvent({ window: id, event, url }: Extract<ToApp, { r
 	const { webContents } = window;
 	switch (event) {
 		case "navigating":
-			webContents.mainFrame.url = url;
 			webContents.emit("did-start-navigation", { url, isMainFrame: true, isSameDocument: false });
+			return;
+		case "navigated":
+			webContents.mainFrame.url = url;
+			webContents.emit("did-navigate", {}, url);
+			return;
+		case "closeCancelled":
+			windowList.emit("closeCancelled");
 			return;
 		case "shown":
 			window.emit("ready-to-show");
