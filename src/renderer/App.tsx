@@ -4,7 +4,6 @@ import { lazy, type ReactElement, Suspense, useEffect } from "react";
 import type { AppController } from "./app/app-controller.ts";
 import { AssignmentScreen } from "./features/assignments/AssignmentScreen.tsx";
 import { CreateAssignmentDialog } from "./features/assignments/CreateAssignmentDialog.tsx";
-import { isUnfinished } from "./features/assignments/state/assignment-maker.ts";
 import { ConnectionLostScreen } from "./features/connection-lost/ConnectionLostScreen.tsx";
 import { runWindowAction } from "./features/explore/actions/window-actions.ts";
 import { CommandPalette } from "./features/explore/CommandPalette.tsx";
@@ -30,7 +29,6 @@ import { DropZone } from "./parts/DropZone.tsx";
 import { watchFocus } from "./parts/focus.ts";
 import { InlineNotice } from "./parts/InlineNotice.tsx";
 import { Logo } from "./parts/Logo.tsx";
-import { useConfirmUnload } from "./parts/use-confirm-unload.ts";
 import { useStore } from "./state/store.ts";
 import { strings } from "./strings.ts";
 
@@ -50,7 +48,6 @@ export function App({ app }: { readonly app: AppController }): ReactElement {
 		return () => window.removeEventListener("keydown", onKey);
 	}, [app, connection]);
 	useEffect(() => watchFocus(), []);
-	useConfirmUnload(useStore(app.assignmentMaker.store, isUnfinished));
 	useEffect(() => app.onMenu((action) => void runWindowAction(app, action)), [app]);
 	if (connection === "connecting") return <Splash />;
 	if (connection === "lost") return <ConnectionLostScreen app={app} />;

@@ -7,6 +7,7 @@ import { createRoot } from "react-dom/client";
 import { App } from "./App.tsx";
 import { AppController } from "./app/app-controller.ts";
 import { loadFonts } from "./drawing/load-fonts.ts";
+import { guardUnsavedWork } from "./features/connection-lost/unsaved-work.ts";
 import { UnexpectedError } from "./parts/UnexpectedError.tsx";
 import { removeStaleNotices } from "./shell/stale-notices.ts";
 import { applyTextSize, savedTextSize } from "./state/text-size.ts";
@@ -32,6 +33,7 @@ const app = new AppController({ initialStage: (plan) => (viewsForPlan(plan).leng
 // An error event without an error is a benign browser warning, such as a ResizeObserver loop.
 window.addEventListener("error", ({ error }) => (error == null ? undefined : app.fail(error)));
 window.addEventListener("unhandledrejection", ({ reason }) => app.fail(reason));
+guardUnsavedWork(app);
 removeStaleNotices(app.store, window);
 applyTextSize(savedTextSize());
 // Canvases measure text, so the fonts must load first.

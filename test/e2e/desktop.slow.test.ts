@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writ
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import type { Browser, Page } from "playwright-core";
+import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { contractVersion } from "../../src/shared/contract/calls.ts";
 import { writeFrame } from "../../src/shared/contract/frames.ts";
@@ -13,7 +13,7 @@ import { openBrowser } from "../support/browser.ts";
 import { quorate } from "../support/cli-process.ts";
 import { type DesktopOptions, DesktopStandIn } from "../support/electron-double/desktop.ts";
 import { packagedFiles, readBuilderConfig } from "../support/packaging.ts";
-import { WindowDriver } from "./window-driver.ts";
+import { eventually, WindowDriver } from "./window-driver.ts";
 
 const frameChannel = "quorate:frame";
 const pageUrl = "app://quorate/";
@@ -195,6 +195,14 @@ describe("the renderer", () => {
 		expect(page.url()).not.toContain("evil");
 	});
 
+	test("keeps its connection after a blocked navigation", async () => {
+		await Promise.all([page.waitForEvent("requestfailed"), page.evaluate(`location.href = "/assets/"`)]);
+		const driver = new WindowDriver(page);
+		await driver.start("ping", "Start paused");
+		await driver.page.locator(".home").click();
+		await page.locator(".card").first().waitFor();
+	});
+
 	test("can reload itself, which it needs to do after losing the connection", async () => {
 		const pageLoad = page.waitForEvent("load");
 		await page.evaluate(() => {
@@ -360,6 +368,64 @@ test("the packaged files alone are enough to open a session and run a lab", asyn
 	expect(driver.pageErrors).toEqual([]);
 	expect(await desktop.quit()).toBe(0);
 	expect(desktop.errors).toBe("");
+});
+
+test("a quit before the page has loaded, with nothing to close, exits at the first request", async () => {
+	const testFolder = join(folder, "early-quit");
+	const early = await DesktopStandIn.open({
+		browser,
+		folder: join(testFolder, "electron"),
+		libraryFolder: join(testFolder, "library"),
+	});
+	expect(await early.quit()).toBe(0);
+});
+
+describe("unsaved work", () => {
+	const question = "Discard your unsaved work?";
+	let driver: WindowDriver;
+	const noteField = (): Locator => driver.page.getByRole("textbox", { name: "Add note" });
+	const questions = async (): Promise<readonly string[]> => (await desktop.state()).questions;
+	beforeEach(async () => {
+		driver = new WindowDriver(await launchApp());
+		await driver.start("ping", "Start paused");
+		await driver.keyboard.press("o");
+		await noteField().fill("Half a thought");
+	});
+	afterEach(() => desktop.close());
+
+	test("Cancel keeps the work and the application through a close, a reload and a quit", async () => {
+		desktop.answerMessageBoxes("Cancel");
+		await desktop.closeWindow();
+		await desktop.reload();
+		await desktop.cancelQuit();
+		await desktop.cancelQuit();
+		expect(await questions()).toEqual(Array(4).fill(question));
+
+		await driver.button(/^Add note/).click();
+		await driver.page.locator(".pinned-note", { hasText: "Half a thought" }).waitFor();
+		await expect.poll(() => noteField().inputValue(), eventually).toBe("");
+		// With the note saved, nothing asks.
+		await desktop.closeWindow();
+		expect(await desktop.ended).toBe(0);
+	});
+
+	test("Discard lets a reload and a quit go ahead", async () => {
+		await desktop.reload();
+		expect(await questions()).toEqual([question]);
+		await driver.page.locator(".lab").waitFor();
+		await driver.keyboard.press("o");
+		expect(await noteField().inputValue()).toBe("");
+		await noteField().fill("Another thought");
+		expect(await desktop.quit()).toBe(0);
+	});
+
+	test("an uncaught error in the main process ends the application without asking", async () => {
+		desktop.answerMessageBoxes("Cancel");
+		await desktop.state();
+		desktop.kill("SIGUSR2");
+		expect(await desktop.ended).toBe(70);
+		expect(desktop.errors).toContain("Quorate has closed.");
+	});
 });
 
 describe("shutdown", () => {

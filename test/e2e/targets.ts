@@ -186,6 +186,11 @@ async function openElectron(_: Browser, { folder, colours }: OpenOptions): Promi
 		colorScheme: colours,
 	});
 	const page = await app.firstWindow();
+	// Electron answers `beforeunload` itself, through a native message box that would block the test.
+	page.on("dialog", () => {});
+	await app.evaluate(({ dialog }) => {
+		dialog.showMessageBoxSync = () => 0;
+	});
 	await page.setViewportSize(viewport);
 	await page.emulateMedia({ reducedMotion: "reduce", colorScheme: colours });
 	const strayRequests: string[] = [];

@@ -1,6 +1,7 @@
 import { describe, expect, test, vi } from "vitest";
-import { flushJournals, hasPendingActions } from "../../src/renderer/features/lessons/state/action-journal.ts";
+import { flushJournals } from "../../src/renderer/features/lessons/state/action-journal.ts";
 import { chooseMainAction, currentInput } from "../../src/renderer/features/lessons/state/lesson-state.ts";
+import { listUnsavedWrites } from "../../src/renderer/state/unsaved-work.ts";
 import { pingLesson } from "../support/assignment.ts";
 import { parseTestLesson, setUpTab, taskLesson } from "./lesson-page.ts";
 import type { LessonTab } from "./lesson-tab.ts";
@@ -60,7 +61,9 @@ describe("in practice mode", () => {
 		expect(tab.lesson.state.saveError?.message).toBe("Disk full");
 		callSpy.mockRestore();
 		tab.close();
-		expect([hasPendingActions(), await flushJournals(), hasPendingActions()]).toEqual([true, true, false]);
+		expect(listUnsavedWrites()).toContainEqual(expect.objectContaining({ text: "12" }));
+		expect(await flushJournals()).toBe(true);
+		expect(listUnsavedWrites()).not.toContainEqual(expect.objectContaining({ text: "12" }));
 		await tab.reload();
 		expect(currentInput(tab.lesson.state, tab.block("sent")).text).toBe("12");
 	});

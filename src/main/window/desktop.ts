@@ -1,6 +1,6 @@
 /**
  * The desktop app: connects the lab service to Electron's windows, menu and file dialogs. Runs on Electron's main
- * thread and never blocks it.
+ * thread.
  */
 import { join } from "node:path";
 import { app, BrowserWindow, session as electronSession, shell } from "electron";

@@ -1,4 +1,4 @@
-/** Native open and save dialogs. */
+/** Native dialogs: open, save, and the question about unsaved work. */
 import { copyFile } from "node:fs/promises";
 import { basename, extname, join } from "node:path";
 import { app, BrowserWindow, dialog } from "electron";
@@ -16,6 +16,25 @@ export async function showOpenDialog(): Promise<string | null> {
 		? dialog.showOpenDialog(options)
 		: dialog.showOpenDialog(window, options));
 	return canceled ? null : (filePaths[0] ?? null);
+}
+
+/**
+ * Blocks the main thread until the user answers, because Electron decides an unload when the event's listener returns.
+ * Runs and recordings continue on their own threads.
+ */
+export function confirmDiscard(window: BrowserWindow): boolean {
+	const buttons = ["Discard", "Cancel"];
+	const cancelId = buttons.indexOf("Cancel");
+	const choice = dialog.showMessageBoxSync(window, {
+		type: "warning",
+		message: "Discard your unsaved work?",
+		detail: "Your latest work in this window is not saved yet.",
+		buttons,
+		cancelId,
+		defaultId: cancelId,
+		noLink: true,
+	});
+	return choice !== cancelId;
 }
 
 export async function saveFile({ path, name }: Download): Promise<CallReply<"files.save">> {

@@ -4,6 +4,7 @@
 import { join } from "node:path";
 import { app, BrowserWindow, type FilesystemPermissionRequest, type Session } from "electron";
 import type { ErrorLog } from "../run/error-log.ts";
+import { confirmDiscard } from "./dialogs.ts";
 import { pageUrl } from "./page-scheme.ts";
 
 const reloadsMax = 5;
@@ -84,6 +85,11 @@ export function openWindow({ errors, onCreated }: WindowOptions): BrowserWindow 
 	});
 	webContents.on("will-redirect", (event) => event.preventDefault());
 	webContents.on("will-attach-webview", (event) => event.preventDefault());
+	// The page has unsaved work. Preventing this event overrides its objection; otherwise the close, quit or reload ends.
+	webContents.on("will-prevent-unload", (event) => {
+		showWindow(window);
+		if (confirmDiscard(window)) event.preventDefault();
+	});
 	restrictPermissions(webContents.session);
 	reloadAfterCrash(window, errors);
 	window.once("ready-to-show", () => window.show());

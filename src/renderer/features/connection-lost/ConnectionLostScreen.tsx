@@ -6,24 +6,15 @@ import { Copy, Download } from "lucide-react";
 import { type ReactElement, useId, useRef, useState } from "react";
 import type { AppController } from "../../app/app-controller.ts";
 import { Logo } from "../../parts/Logo.tsx";
-import { useConfirmUnload } from "../../parts/use-confirm-unload.ts";
-import { listUnsavedWrites, type UnsavedItem } from "../../state/unsaved-work.ts";
+import type { UnsavedItem } from "../../state/unsaved-work.ts";
 import { strings } from "../../strings.ts";
-import { listUnsavedNotes } from "../explore/panels/Notes.tsx";
+import { listUnsavedWork } from "./unsaved-work.ts";
 import "./connection-lost.css";
 
 const labels = strings.unsavedWork;
 
-const listUnsaved = (app: AppController): readonly UnsavedItem[] => [
-	...listUnsavedWrites(),
-	...(app.state.current === null ? [] : listUnsavedNotes(app.state.current)),
-	...app.marking.listUnsaved(),
-	...app.assignmentMaker.listUnsaved(),
-];
-
 export function ConnectionLostScreen({ app }: { readonly app: AppController }): ReactElement {
-	const [items] = useState(() => listUnsaved(app));
-	useConfirmUnload(items.length > 0);
+	const [items] = useState(() => listUnsavedWork(app));
 	return (
 		<main className={items.length === 0 ? "splash" : "splash has-unsaved"}>
 			{items.length === 0 && <Logo />}

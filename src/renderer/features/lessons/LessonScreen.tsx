@@ -16,7 +16,6 @@ import { TermExplainerContext } from "./LessonText.tsx";
 import { Stage } from "./Stage.tsx";
 import { ProgramStep, Step } from "./Step.tsx";
 import { Summary } from "./Summary.tsx";
-import { hasPendingActions } from "./state/action-journal.ts";
 import type { LessonController } from "./state/lesson-controller.ts";
 import { displayedRunPoint, visibleProgram } from "./state/step-view.ts";
 import { TimeBar } from "./TimeBar.tsx";
@@ -28,17 +27,10 @@ import "../../views/drawing/drawing.css";
 
 const labels = strings.lesson;
 
-function confirmUnload(event: BeforeUnloadEvent): void {
-	// Electron shows no prompt, and would silently refuse to close.
-	if (hasPendingActions() && window.quorate === undefined) event.preventDefault();
-}
-
 export function LessonScreen({ lesson }: { readonly lesson: LessonController }): ReactElement {
 	const terms = useMemo(() => new Terms(lesson.state.lesson.terms, glossary), [lesson]);
 	const [openTerm, setOpenTerm] = useState<Term | null>(null);
 	const termExplainer = useMemo(() => ({ terms, openTerm, setOpenTerm }), [terms, openTerm]);
-	// Never removed, because pending actions outlive the lesson page.
-	useEffect(() => window.addEventListener("beforeunload", confirmUnload), []);
 	useEffect(() => {
 		const refresh = (): void => void lesson.refresh();
 		window.addEventListener("focus", refresh);

@@ -20,15 +20,7 @@ export function MarkingScreen(): ReactElement {
 	const app = useApp();
 	const { marking } = app;
 	const state = useStore(marking.store, ({ opened }) => opened);
-	useEffect(() => {
-		const save = (): void => void marking.save();
-		// Save before unloading starts; after that, nothing can be sent.
-		window.addEventListener("beforeunload", save);
-		return () => {
-			window.removeEventListener("beforeunload", save);
-			save();
-		};
-	}, [marking]);
+	useEffect(() => () => void marking.save(), [marking]);
 	const isIdle = state !== null && state.progress === null;
 	useEffect(() => {
 		// Another tab or process may have changed the marks or the key.

@@ -22,9 +22,6 @@ export async function flushJournals(): Promise<boolean> {
 	return unsavedJournals.size === 0;
 }
 
-/** Whether closing the browser tab would lose actions. Writes already in flight complete without the tab. */
-export const hasPendingActions = (): boolean => [...unsavedJournals].some((journal) => journal.hasPending);
-
 const isTyping = (action: LessonAction | undefined): action is ActionOf<"draft" | "code"> =>
 	action?.kind === "draft" || (action?.kind === "code" && action.isKept === undefined);
 
@@ -58,10 +55,6 @@ export class ActionJournal {
 
 	get isSaved(): boolean {
 		return this.#inFlight.length + this.#pending.length === 0;
-	}
-
-	get hasPending(): boolean {
-		return this.#pending.length > 0;
 	}
 
 	listUnsaved(): readonly UnsavedItem[] {

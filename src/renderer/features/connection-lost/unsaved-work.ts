@@ -1,0 +1,24 @@
+/** All work that exists only in this page, and the guard that asks before the page is unloaded with it. */
+import type { AppController } from "../../app/app-controller.ts";
+import { listUnsavedWrites, type UnsavedItem } from "../../state/unsaved-work.ts";
+import { isUnfinished } from "../assignments/state/assignment-maker.ts";
+import { listUnsavedNotes } from "../explore/panels/Notes.tsx";
+
+export const listUnsavedWork = (app: AppController): readonly UnsavedItem[] => [
+	...listUnsavedWrites(),
+	...(app.state.current === null ? [] : listUnsavedNotes(app.state.current)),
+	...app.marking.listUnsaved(),
+	...app.assignmentMaker.listUnsaved(),
+];
+
+/**
+ * Makes the browser or the desktop app ask before it closes or reloads the page. Not a hook, because unsaved work
+ * outlives its screen and a rendering error.
+ */
+export function guardUnsavedWork(app: AppController): void {
+	window.addEventListener("beforeunload", (event) => {
+		// Send debounced marks now; nothing can be sent once unloading starts.
+		void app.marking.save();
+		if (listUnsavedWork(app).length > 0 || isUnfinished(app.assignmentMaker.state)) event.preventDefault();
+	});
+}
