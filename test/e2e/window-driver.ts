@@ -173,8 +173,6 @@ export class WindowDriver {
 
 	/** Runs a paused run until a time. @param time as typed: `2s`, `300ms` */
 	async runUntil(time: string): Promise<void> {
-		// A screen or dialog that has just changed moves the focus up to a frame later, which would close the menu.
-		await this.waitForFrames(2);
 		await this.button("Run until…").click();
 		await this.page.getByRole("menuitem", { name: "a time" }).click();
 		const dialog = this.page.getByRole("dialog");

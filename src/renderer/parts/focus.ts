@@ -14,10 +14,14 @@ export function watchFocus(): () => void {
 	return () => window.removeEventListener("focusin", onFocus);
 }
 
+/**
+ * A menu closes when it loses the focus, so a delayed move of the focus must yield to one that has opened meanwhile.
+ */
+const isMenuOpen = (): boolean => document.querySelector("[role=menu]") !== null;
+
 /** Focuses the last tracked element or, if it is gone, the side panel. */
 export function returnFocus(): void {
-	// Another menu has opened meanwhile and would close if it lost the focus.
-	if (document.activeElement?.closest("[role=menu]")) return;
+	if (isMenuOpen()) return;
 	if (lastFocused?.isConnected) lastFocused.focus();
 	else focusPanel();
 }
@@ -31,6 +35,7 @@ const focusSelectors = [selectedRowSelector, ".row-name", "[role=listbox]", ".sc
  * off screen
  */
 export function focusPanel(isRetry = false): void {
+	if (isMenuOpen()) return;
 	const panel = document.querySelector(".side .panel[data-state=active]");
 	for (const selector of focusSelectors) {
 		const element = panel?.querySelector<HTMLElement>(selector);
