@@ -49,7 +49,7 @@ test("Next step advances a paused live run, and no quick press is lost", async (
 	const run = await show(view);
 	const { position } = await settled(run);
 	// Three starts, three reads of the disk, the timer of n1 and the two deliveries.
-	await Promise.all(Array.from({ length: 9 - position }, () => run.programSteps.move("next")));
+	await Promise.all(Array.from({ length: 9 - position }, () => run.stepper.move("next")));
 	const reply = await settled(run);
 	expect(reply).toMatchObject({
 		position: 9,
@@ -57,7 +57,7 @@ test("Next step advances a paused live run, and no quick press is lost", async (
 	});
 	expect(seenBy(reply)).toEqual([[1], [1], [1]]);
 	expect([shownUs(run.state), run.state.selection]).toEqual([110_100, { kind: "event", index: reply.step?.index }]);
-	await run.programSteps.move("previous");
+	await run.stepper.move("previous");
 	expect(seenBy(await settled(run))).toEqual([[1], [1], []]);
 	expect(
 		(await client.call("log.view", { runId: run.id, atUs: 110_100 })).view.nodes.map(({ lastError }) => lastError),

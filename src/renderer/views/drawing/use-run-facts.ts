@@ -14,6 +14,7 @@ export function useRunFacts(run: RunController, factNames: readonly string[]): r
 			client: run.client,
 			runId: run.id,
 			names: nameIndexes,
+			fail: (error) => run.fail(error),
 			onFacts: (latest) => setEntries(latest),
 		});
 		const refresh = (): void => {

@@ -172,6 +172,7 @@ function useViewData(run: RunController, view: ServiceView): ViewData {
 			client: run.client,
 			runId: run.id,
 			names: nameIndexes,
+			fail: (error) => run.fail(error),
 			onFacts: (entries, request) => {
 				facts = entries;
 				answeredRequest = request;

@@ -10,22 +10,26 @@ afterEach(() => void vi.useRealTimers());
 function setUp(entryCount: number) {
 	const call = vi.fn(() => Promise.resolve({ entries: Array.from({ length: entryCount }) }));
 	const answeredTimes: (number | null)[] = [];
+	const fail = vi.fn();
 	const feed = new LatestFactsFeed({
 		client: { call } as unknown as LabClient,
 		runId: "r1",
 		names: [0],
+		fail,
 		onFacts: (_, { atUs }) => answeredTimes.push(atUs),
 	});
-	return { call, answeredTimes, request: (atUs: number) => feed.request({ atUs, version: 0 }) };
+	return { call, fail, answeredTimes, request: (atUs: number) => feed.request({ atUs, version: 0 }) };
 }
 
-test("retries a failed request and does not repeat an answered one", async () => {
-	const { call, answeredTimes, request } = setUp(0);
-	call.mockRejectedValueOnce(new QuorateError("session-not-found", "Not committed"));
-	request(1);
-	await vi.advanceTimersByTimeAsync(10_000);
-	request(1);
-	expect([call.mock.calls.length, answeredTimes]).toEqual([2, [1]]);
+test("reports a failed request, and repeats neither it nor an answered one", async () => {
+	const { call, fail, answeredTimes, request } = setUp(0);
+	const error = new QuorateError("session-damaged", "A block is damaged");
+	call.mockRejectedValueOnce(error);
+	for (const atUs of [1, 1, 2, 2]) {
+		request(atUs);
+		await vi.advanceTimersByTimeAsync(10_000);
+	}
+	expect([call.mock.calls.length, fail.mock.calls, answeredTimes]).toEqual([2, [[error]], [2]]);
 });
 
 test("backs off after a large response", async () => {

@@ -5,7 +5,6 @@
 import type { LabClient } from "../../../../shared/contract/client.ts";
 import { statusIntervalMs } from "../../../../shared/contract/pushes.ts";
 import type { FactEntry } from "../../../../shared/projection/latest-facts.ts";
-import { ignoreRejection } from "../../../state/ignore-rejection.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 
 const intervalMs = statusIntervalMs * 2;
@@ -26,6 +25,7 @@ export interface LatestFactsFeedDependencies {
 	readonly names: readonly number[];
 	/** @param request the request that `entries` answers */
 	onFacts(entries: readonly FactEntry[], request: LatestFactsRequest): void;
+	fail(error: unknown): void;
 }
 
 export class LatestFactsFeed {
@@ -54,12 +54,14 @@ export class LatestFactsFeed {
 	}
 
 	async #fetch(request: LatestFactsRequest, signal: AbortSignal): Promise<void> {
-		const { client, runId, names, onFacts } = this.#dependencies;
+		const { client, runId, names, onFacts, fail } = this.#dependencies;
 		const atUs = request.atUs === null ? null : Math.round(request.atUs);
-		const reply = await client.call("log.board", { runId, atUs, names: [...names] }, { signal }).catch(ignoreRejection);
-		if (signal.aborted) return;
-		// The call fails while nothing is committed yet: retry.
-		if (reply === undefined) return this.#requests.request(this.#latest ?? request);
+		const reply = await client
+			.call("log.board", { runId, atUs, names: [...names] }, { signal })
+			.catch((error: unknown) => {
+				if (!signal.aborted) fail(error);
+			});
+		if (reply === undefined || signal.aborted) return;
 		this.#spacingMs = intervalMs + reply.entries.length * cooldownMsPerEntry;
 		onFacts(reply.entries, request);
 	}

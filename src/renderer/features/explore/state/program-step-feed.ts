@@ -1,31 +1,24 @@
 /**
- * Fetches the program step and the programs' states at a run's displayed time, and moves between steps. The displayed
- * time and the selection are the only position, so every view follows a move, and the steps follow every view. No
- * rendering.
+ * Fetches the program step and the programs' states at a run's displayed time. The displayed time and the selection are
+ * the only position, so the steps follow every view. No rendering.
  */
 import type { LabClient } from "../../../../shared/contract/client.ts";
 import { statusIntervalMs } from "../../../../shared/contract/pushes.ts";
-import type { EventPlace, StepReply } from "../../../../shared/contract/step-views.ts";
+import type { StepReply } from "../../../../shared/contract/step-views.ts";
 import { ignoreRejection } from "../../../state/ignore-rejection.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 import { Store } from "../../../state/store.ts";
-import { isPlaying, type RunState, type Selection, shownUs } from "./run-state.ts";
+import { isPlaying, type RunState, shownUs } from "./run-state.ts";
 
 const playingIntervalMs = statusIntervalMs * 3;
 const staleAfterMs = 400;
-const retryMs = 400;
-const attemptsMax = 8;
-/** A live run advances by at most this many events in search of the next step. */
-const liveEventsMax = 200;
 
 /** The part of a run controller that the feed needs. */
-export interface SteppedRun {
+export interface ProgramStepSource {
+	readonly id: string;
+	readonly state: RunState;
 	readonly store: Store<RunState>;
 	readonly client: LabClient;
-	readonly canAdvance: boolean;
-	pause(): Promise<void>;
-	seek(atUs: number): void;
-	select(selection: Selection): Promise<void>;
 }
 
 export interface ProgramStepState {
@@ -33,18 +26,18 @@ export interface ProgramStepState {
 	readonly reply: StepReply | null;
 	/** The node whose steps are shown; null for all. */
 	readonly node: number | null;
-	/** The reply is for an earlier position. */
+	/** A request for the current position is pending. */
 	readonly isLoading: boolean;
-	/** It has been so for a noticeable time, so views must not present it as current. */
+	/** The reply is outdated, because that request is slow or has failed. Views must not present it as current. */
 	readonly isStale: boolean;
 	/** Why the last request failed; empty if it did not. */
 	readonly failure: string;
 }
 
 interface StepQuery {
-	readonly atUs: number;
-	readonly index: number | null;
-	readonly node: number | null;
+	readonly position: { readonly atUs: number; readonly index: number | null; readonly node: number | null };
+	/** Identifies the position and the length of the log. Equal keys have equal replies. */
+	readonly key: string;
 }
 
 export class ProgramStepFeed {
@@ -55,38 +48,31 @@ export class ProgramStepFeed {
 		isStale: false,
 		failure: "",
 	});
-	readonly #run: SteppedRun;
+	readonly #run: ProgramStepSource;
 	readonly #requests = new LatestRequest<StepQuery>({
 		run: (query, signal) => this.#fetch(query, signal),
-		cooldownMs: (durationMs) =>
-			this.#failureCount > 0 ? retryMs : isPlaying(this.#run.store.get()) ? playingIntervalMs - durationMs : 0,
+		cooldownMs: (durationMs) => (isPlaying(this.#run.state) ? playingIntervalMs - durationMs : 0),
 	});
-	#latest: StepQuery | null = null;
-	/** Identifies the latest query and the length of the log at that time. */
-	#latestKey = "";
-	#failureCount = 0;
+	#latestQuery: StepQuery | null = null;
 	#staleTimer: ReturnType<typeof setTimeout> | undefined;
 	#watcherCount = 0;
-	#unsubscribe = (): void => {};
-	/** Moves run in order, so that no key press is lost. */
-	#moves = Promise.resolve();
-	#isMoving = false;
+	#isBatching = false;
 
-	constructor(run: SteppedRun) {
+	constructor(run: ProgramStepSource) {
 		this.#run = run;
 	}
 
 	/** Keeps the store current until the returned function is called. */
 	watch(): () => void {
-		if (this.#watcherCount++ === 0) {
-			this.#unsubscribe = this.#run.store.subscribe(() => this.#refresh());
-			this.#refresh();
-		}
+		this.#watcherCount++;
+		const unsubscribe = this.#run.store.subscribe(() => this.#refresh());
+		this.#refresh();
 		return () => {
-			if (--this.#watcherCount > 0) return;
-			this.#unsubscribe();
+			unsubscribe();
+			this.#watcherCount--;
+			if (this.#watcherCount > 0) return;
 			this.#requests.abort();
-			this.#latestKey = "";
+			this.#latestQuery = null;
 			this.#clearStaleTimer();
 		};
 	}
@@ -100,76 +86,20 @@ export class ProgramStepFeed {
 		this.#refresh();
 	}
 
-	/** Goes to the previous or next step. At the end of a live run, the run advances. */
-	move(direction: "previous" | "next"): Promise<void> {
-		this.#moves = this.#moves.then(() => this.#move(direction)).catch(ignoreRejection);
-		return this.#moves;
-	}
-
-	/**
-	 * Goes to an event, and so to the step that contains it.
-	 * @param node the event's node, which replaces a chosen node
-	 */
-	goTo({ index, atUs }: EventPlace, node?: number): void {
-		this.#isMoving = true;
-		if (node !== undefined && this.store.get().node !== null) this.store.set({ node });
-		this.#run.seek(atUs);
-		void this.#run.select({ kind: "event", index });
-		this.#isMoving = false;
+	/** Applies several changes of the position, and fetches only the resulting one. */
+	batch(changePosition: () => void): void {
+		this.#isBatching = true;
+		changePosition();
+		this.#isBatching = false;
 		this.#refresh();
 	}
 
-	async #move(direction: "previous" | "next"): Promise<void> {
-		if (isPlaying(this.#run.store.get())) await this.#run.pause();
-		await this.whenIdle();
-		const { reply } = this.store.get();
-		const target = reply?.[direction] ?? (direction === "next" && reply !== null ? await this.#runToNextStep() : null);
-		if (target !== null) this.goTo(target);
-	}
-
-	async #runToNextStep(): Promise<EventPlace | null> {
-		const { client, store } = this.#run;
-		const { reply, node } = this.store.get();
-		const { id: runId } = store.get().run;
-		const query = { runId, atUs: reply?.step?.atUs ?? 0, index: reply?.step?.index ?? null, node };
-		for (let count = 0; count < liveEventsMax && this.#run.canAdvance; count++) {
-			await client.call("runs.stepEvent", { runId });
-			const { step, next } = await client.call("log.step", query);
-			const found = query.index === null ? (step ?? next) : next;
-			if (found === null) continue;
-			await this.#whenReached(found.atUs);
-			return { index: found.index, atUs: found.atUs };
-		}
-		return null;
-	}
-
-	/** A seek cannot pass the time of the run's last status, which can arrive after the log has the step. */
-	#whenReached(atUs: number): Promise<void> {
-		const { store } = this.#run;
-		return new Promise((resolve) => {
-			const check = (): void => {
-				if (store.get().run.virtualUs < atUs && this.#run.canAdvance) return;
-				unsubscribe();
-				resolve();
-			};
-			const unsubscribe = store.subscribe(check);
-			check();
-		});
-	}
-
 	#refresh(): void {
-		if (this.#isMoving || this.#watcherCount === 0) return;
-		const state = this.#run.store.get();
-		const query = {
-			atUs: Math.floor(shownUs(state)),
-			index: state.selection?.kind === "event" ? state.selection.index : null,
-			node: this.store.get().node,
-		};
-		const key = `${query.atUs} ${query.index} ${query.node} ${state.run.events} ${state.run.mode}`;
-		if (key === this.#latestKey) return;
-		this.#latest = query;
-		this.#latestKey = key;
-		this.#failureCount = 0;
+		if (this.#isBatching || this.#watcherCount === 0) return;
+		const { state } = this.#run;
+		const query = toStepQuery(state, this.store.get().node);
+		if (query.key === this.#latestQuery?.key) return;
+		this.#latestQuery = query;
 		this.store.set({ isLoading: true });
 		this.#staleTimer ??= setTimeout(() => this.store.set({ isStale: true }), staleAfterMs);
 		// A replay towards a position that the user has left is wasted. During play, each reply is worth showing.
@@ -183,21 +113,24 @@ export class ProgramStepFeed {
 	}
 
 	async #fetch(query: StepQuery, signal: AbortSignal): Promise<void> {
+		const { client, id: runId } = this.#run;
+		let outcome: Partial<ProgramStepState>;
 		try {
-			const reply = await this.#run.client.call(
-				"log.step",
-				{ runId: this.#run.store.get().run.id, ...query },
-				{ signal },
-			);
-			this.#failureCount = 0;
-			this.#clearStaleTimer();
-			this.store.set({ reply, isLoading: query !== this.#latest, isStale: false, failure: "" });
+			const reply = await client.call("log.step", { runId, ...query.position }, { signal });
+			outcome = { reply, isStale: false, failure: "" };
 		} catch (error) {
 			if (signal.aborted) return;
-			// The call fails while a new run or branch is not in its file yet.
-			if (++this.#failureCount < attemptsMax && this.#watcherCount > 0) this.#requests.request(this.#latest ?? query);
-			else this.store.set({ isLoading: false, failure: error instanceof Error ? error.message : String(error) });
 			ignoreRejection(error);
+			outcome = { isStale: true, failure: error instanceof Error ? error.message : String(error) };
 		}
+		this.#clearStaleTimer();
+		this.store.set({ ...outcome, isLoading: query !== this.#latestQuery });
 	}
+}
+
+function toStepQuery(state: RunState, node: number | null): StepQuery {
+	const { selection, run } = state;
+	const atUs = Math.floor(shownUs(state));
+	const index = selection?.kind === "event" ? selection.index : null;
+	return { position: { atUs, index, node }, key: `${atUs} ${index} ${node} ${run.events} ${run.mode}` };
 }

@@ -6,7 +6,6 @@
 import type { CallName, CallReply, CallRequest } from "../../../../shared/contract/calls.ts";
 import type { LabClient } from "../../../../shared/contract/client.ts";
 import { readEventPage } from "../../../../shared/contract/event-page.ts";
-import { isUnloggedBug } from "../../../../shared/errors.ts";
 import type { EventKind } from "../../../../shared/events/event-schema.ts";
 import type { MessageShapes } from "../../../../shared/plan/body-shape.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
@@ -22,6 +21,7 @@ import { LayoutController } from "./layout-controller.ts";
 import { createMarksFeed } from "./marks-feed.ts";
 import { Playback } from "./playback.ts";
 import { ProgramStepFeed } from "./program-step-feed.ts";
+import { ProgramStepper } from "./program-stepper.ts";
 import { canAdvance, RunCommands } from "./run-commands.ts";
 import type { RunHost } from "./run-host.ts";
 import { RunNotes } from "./run-notes.ts";
@@ -43,8 +43,6 @@ import type { Throttle } from "./throttle.ts";
 const linesMax = 500;
 /** The read progress is hidden after this long without an update. */
 const readProgressTimeoutMs = 3_000;
-const queryAttemptsMax = 8;
-const queryRetryMs = 400;
 
 type LogCall = Extract<CallName, `log.${string}`>;
 
@@ -59,6 +57,7 @@ export class RunController {
 	/** The nodes that run users' programs. */
 	readonly programNodes: readonly number[];
 	readonly programSteps: ProgramStepFeed = new ProgramStepFeed(this);
+	readonly stepper: ProgramStepper = new ProgramStepper(this);
 	readonly #host: RunHost;
 	readonly #playback: Playback;
 	readonly #causalityRefresh: CausalityRefresh;
@@ -84,7 +83,7 @@ export class RunController {
 			load: (index, signal) => loadEventDetail(host.client, { runId: run.id, plan }, index, signal),
 		});
 		this.arrangement = new LayoutController(host.client, plan, this.store);
-		this.#snapshots = new SnapshotFeed({ client: host.client, store: this.store, fail: (error) => host.fail(error) });
+		this.#snapshots = new SnapshotFeed(this);
 		this.#marksThrottle = createMarksFeed(host.client, this.store, this.#lifetime.signal);
 		this.#playback = new Playback(this.store, {
 			requestSnapshot: (atUs) => this.#snapshots.request(atUs),
@@ -428,26 +427,24 @@ export class RunController {
 	}
 
 	/**
-	 * Queries the event log. Retries a few times, because a new branch is not in the session file at once.
+	 * Queries the event log. A failure is shown to the user.
 	 * @param cancelSignal cancels the query, as does closing the run
-	 * @returns undefined if cancelled or if every attempt failed
+	 * @returns undefined if cancelled or if the query failed
 	 */
-	async queryLog<Name extends LogCall>(
+	queryLog<Name extends LogCall>(
 		name: Name,
 		request: Omit<CallRequest<Name>, "runId">,
 		cancelSignal?: AbortSignal,
 	): Promise<CallReply<Name> | undefined> {
 		const signal =
 			cancelSignal === undefined ? this.#lifetime.signal : AbortSignal.any([this.#lifetime.signal, cancelSignal]);
-		for (let attempt = 0; attempt < queryAttemptsMax && !signal.aborted; attempt++) {
-			try {
-				return await this.client.call(name, { ...request, runId: this.id } as unknown as CallRequest<Name>, { signal });
-			} catch (error) {
-				if (signal.aborted || isUnloggedBug(error)) return ignoreRejection(error);
-				await new Promise((resolve) => setTimeout(resolve, queryRetryMs));
-			}
-		}
-		return undefined;
+		const query = { ...request, runId: this.id } as unknown as CallRequest<Name>;
+		return this.#attempt(this.client.call(name, query, { signal }), signal);
+	}
+
+	/** Shows an error to the user, unless the run was closed. */
+	fail(error: unknown): void {
+		if (!this.#isClosed) this.#host.fail(error);
 	}
 
 	/** Awaits `reply` and reports a failure, unless the run was closed or `cancelSignal` was aborted. */
@@ -455,7 +452,7 @@ export class RunController {
 		try {
 			return await reply;
 		} catch (error) {
-			if (!this.#isClosed && cancelSignal?.aborted !== true) this.#host.fail(error);
+			if (cancelSignal?.aborted !== true) this.fail(error);
 			return undefined;
 		}
 	}

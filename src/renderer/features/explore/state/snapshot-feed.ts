@@ -47,6 +47,7 @@ export class SnapshotFeed {
 			client,
 			runId: run.id,
 			names: roleResolver.factNameIndexes(plan),
+			fail: (error) => dependencies.fail(error),
 			onFacts: (entries) =>
 				store.set({ nodeRoles: roleResolver.resolve(plan, entries, store.get().shown?.view.nodes ?? []) }),
 		});
@@ -77,7 +78,7 @@ export class SnapshotFeed {
 	}
 
 	async #fetch(atUs: number, signal: AbortSignal): Promise<void> {
-		const { client, store, fail } = this.#dependencies;
+		const { client, store } = this.#dependencies;
 		const busyTimer = setTimeout(() => {
 			this.#isSlow = true;
 			store.set({ busy: store.get().busy ?? "reading" });
@@ -85,7 +86,7 @@ export class SnapshotFeed {
 		const view = await client
 			.call("log.view", { runId: store.get().run.id, atUs }, { signal })
 			.catch((error: unknown) => {
-				if (!signal.aborted) fail(error);
+				if (!signal.aborted) this.#dependencies.fail(error);
 			});
 		clearTimeout(busyTimer);
 		this.#isSlow = false;

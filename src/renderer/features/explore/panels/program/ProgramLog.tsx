@@ -56,7 +56,7 @@ function useProgramLog(): LogPage | null {
 }
 
 export function ProgramLog({ onOpenSource }: { readonly onOpenSource?: OpenSource | undefined }): ReactElement {
-	const { plan, programSteps } = useRun();
+	const { plan, stepper } = useRun();
 	const page = useProgramLog();
 	const listRef = useRef<HTMLOListElement>(null);
 	const lastIndex = page?.events.at(-1)?.index;
@@ -75,7 +75,7 @@ export function ProgramLog({ onOpenSource }: { readonly onOpenSource?: OpenSourc
 							type="button"
 							className="step-link number"
 							title={labels.goToStep}
-							onClick={() => programSteps.goTo(event, event.node)}
+							onClick={() => stepper.goTo(event, event.node)}
 						>
 							{formatTime(event.atUs)}
 						</button>

@@ -37,7 +37,7 @@ export function ProgramSteps({ onOpenSource }: ProgramStepsProps): ReactElement 
 			return;
 		event.preventDefault();
 		// A held key must not queue moves faster than they finish.
-		if (!event.repeat || !isLoading) void run.programSteps.move(direction);
+		if (!event.repeat || !isLoading) void run.stepper.move(direction);
 		keepFocus(event.target);
 	};
 	/** A message's button disappears with its step. */
@@ -139,7 +139,7 @@ function MoveButton({
 	readonly direction: "previous" | "next";
 	readonly isPossible: boolean;
 }): ReactElement {
-	const { programSteps } = useRun();
+	const { stepper } = useRun();
 	const [Icon, key, sign] =
 		direction === "previous" ? [ChevronLeft, "ArrowLeft", "←"] : [ChevronRight, "ArrowRight", "→"];
 	return (
@@ -150,7 +150,7 @@ function MoveButton({
 			title={`${labels[direction]} (${sign})`}
 			aria-keyshortcuts={key}
 			aria-disabled={!isPossible}
-			onClick={() => void programSteps.move(direction)}
+			onClick={() => void stepper.move(direction)}
 		>
 			<Icon aria-hidden="true" />
 		</button>

@@ -33,7 +33,7 @@ export function StepIn({ cause }: { readonly cause: StepCause }): ReactElement {
 					type="button"
 					className="step-link"
 					title={labels.goToSender}
-					onClick={() => run.programSteps.goTo(sent, from)}
+					onClick={() => run.stepper.goTo(sent, from)}
 				>
 					{title} <CornerLeftUp aria-hidden="true" />
 				</button>
@@ -145,7 +145,7 @@ function SentMessage({
 					type="button"
 					className="step-link"
 					title={labels.goToReceiver}
-					onClick={() => run.programSteps.goTo(end, to)}
+					onClick={() => run.stepper.goTo(end, to)}
 				>
 					{title} <CornerDownRight aria-hidden="true" />
 				</button>
