@@ -17,7 +17,6 @@ import type { ServiceView, ViewProps } from "../../../views/view.ts";
 import { isSameRequest, LatestFactsFeed, type LatestFactsRequest } from "../state/latest-facts-feed.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isPlaying, type RunState, shownUs } from "../state/run-state.ts";
-import { busyDelayMs } from "../state/snapshot-feed.ts";
 import { Throttle } from "../state/throttle.ts";
 import { Topology } from "../topology/Topology.tsx";
 
@@ -97,7 +96,9 @@ export function ServiceViewHost({ view }: { readonly view: ServiceView }): React
 		(runState) => answeredRequest === null || !isSameRequest(buildFactsRequest(runState), answeredRequest),
 	);
 	const isAtRest = useRunState((runState) => !isPlaying(runState) && runState.run.mode !== "failed");
-	useBusyIndicator(run, isStale && isAtRest && answeredRequest !== null);
+	// Outdated figures must not be taken for final ones.
+	const isWaiting = isStale && isAtRest && answeredRequest !== null;
+	useEffect(() => (isWaiting ? run.busyIndicator.beginRead() : undefined), [run, isWaiting]);
 	const nodes = state.shown?.view.nodes;
 	const causality = useRunState(({ causality: value }) => value);
 	const { Component } = view;
@@ -123,21 +124,6 @@ export function ServiceViewHost({ view }: { readonly view: ServiceView }): React
 			</div>
 		</SelectionContext>
 	);
-}
-
-/**
- * Shows the run's busy indicator once `isWaiting` has lasted a moment, so that outdated figures are not taken for final
- * ones.
- */
-function useBusyIndicator({ store }: RunController, isWaiting: boolean): void {
-	useEffect(() => {
-		if (!isWaiting) return;
-		const timer = setTimeout(() => store.set({ busy: store.get().busy ?? "reading" }), busyDelayMs);
-		return () => {
-			clearTimeout(timer);
-			if (store.get().busy === "reading") store.set({ busy: null });
-		};
-	}, [store, isWaiting]);
 }
 
 /** The request for the facts at the time that a run state displays. */

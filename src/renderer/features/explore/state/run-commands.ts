@@ -8,6 +8,7 @@ import { decodeOrNull } from "../../../../shared/events/preview.ts";
 import type { RunView } from "../../../state/contract-types.ts";
 import type { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
+import type { BusyIndicator } from "./busy-indicator.ts";
 import { attemptToContinue } from "./outdated-session.ts";
 import type { RunHost } from "./run-host.ts";
 import { type Point, type RunState, shownUs } from "./run-state.ts";
@@ -22,6 +23,7 @@ export interface CommandResult {
 export interface RunCommandsDependencies {
 	readonly host: RunHost;
 	readonly store: Store<RunState>;
+	readonly busyIndicator: BusyIndicator;
 	/** The run is live and can advance. */
 	canAdvance(): boolean;
 	stopReplay(): void;
@@ -80,7 +82,7 @@ export class RunCommands {
 	}
 
 	async #forkWith(atUs: number, commands: readonly string[], message: string): Promise<CommandResult> {
-		const { host } = this.#dependencies;
+		const { host, busyIndicator } = this.#dependencies;
 		// Ignore a second click while a branch is being created.
 		if (this.#state.busy === "forking") return { isAccepted: false, rejection: "" };
 		this.#dependencies.stopReplay();
@@ -93,10 +95,9 @@ export class RunCommands {
 			speed: this.#state.speed,
 			startPaused: true,
 		};
-		const { store } = this.#dependencies;
-		store.set({ busy: "forking" });
+		busyIndicator.setForking(true);
 		const forked = await attemptToContinue(host, this.#state.run, host.client.call("runs.fork", request));
-		store.set({ busy: null });
+		busyIndicator.setForking(false);
 		if (forked === undefined) return { isAccepted: false, rejection: "" };
 		host.show(forked.run, message);
 		const [refusal] = forked.refusals;

@@ -15,6 +15,7 @@ import type { LineView, PausedPush, RunView, StatusPush, WaitFor } from "../../.
 import { ignoreRejection } from "../../../state/ignore-rejection.ts";
 import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
+import { BusyIndicator } from "./busy-indicator.ts";
 import { CausalityRefresh } from "./causality-refresh.ts";
 import { loadEventDetail } from "./event-detail.ts";
 import { LayoutController } from "./layout-controller.ts";
@@ -52,6 +53,7 @@ export class RunController {
 	/** Field names of the services' message bodies. */
 	readonly bodies: MessageShapes;
 	readonly arrangement: LayoutController;
+	readonly busyIndicator: BusyIndicator;
 	readonly commands: RunCommands;
 	readonly notes: RunNotes;
 	/** The nodes that run users' programs. */
@@ -78,6 +80,7 @@ export class RunController {
 		this.bodies = bodies;
 		this.programNodes = programNodesOf(plan);
 		this.store = new Store(initialRunState(run, plan));
+		this.busyIndicator = new BusyIndicator(this.store);
 		this.#causalityRefresh = new CausalityRefresh({
 			store: this.store,
 			load: (index, signal) => loadEventDetail(host.client, { runId: run.id, plan }, index, signal),
@@ -93,6 +96,7 @@ export class RunController {
 		this.commands = new RunCommands({
 			host,
 			store: this.store,
+			busyIndicator: this.busyIndicator,
 			canAdvance: () => this.canAdvance,
 			stopReplay: () => this.#playback.stop(),
 		});

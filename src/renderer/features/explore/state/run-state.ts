@@ -119,7 +119,7 @@ export interface RunState {
 	readonly notes: readonly NoteView[];
 	/** Leaders and suspected nodes, as published by the services. */
 	readonly nodeRoles: NodeRoles;
-	/** The slow operation in progress, for the busy indicator. */
+	/** The slow operation in progress. Set only by `BusyIndicator`. */
 	readonly busy: "forking" | "reading" | null;
 	/** Progress (0 to 1) of the first read of the log. */
 	readonly readRatio: number | null;

@@ -3,6 +3,7 @@ import type { LabClient } from "../../../../shared/contract/client.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import type { StateSnapshot } from "../../../state/contract-types.ts";
 import { Store } from "../../../state/store.ts";
+import { BusyIndicator } from "./busy-indicator.ts";
 import type { RunState } from "./run-state.ts";
 import { SnapshotFeed } from "./snapshot-feed.ts";
 
@@ -39,7 +40,12 @@ describe("fetching past states", () => {
 					signal.addEventListener("abort", () => reject(new QuorateError("cancelled", "cancelled")));
 				}),
 		} as unknown as LabClient;
-		feed = new SnapshotFeed({ client, store, fail: (error) => errors.push(error) });
+		feed = new SnapshotFeed({
+			client,
+			store,
+			busyIndicator: new BusyIndicator(store),
+			fail: (error) => errors.push(error),
+		});
 	});
 	afterEach(() => {
 		feed.close();

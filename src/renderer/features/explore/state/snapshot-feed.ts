@@ -8,12 +8,11 @@ import type { LabClient } from "../../../../shared/contract/client.ts";
 import type { StateSnapshot } from "../../../state/contract-types.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 import type { Store } from "../../../state/store.ts";
+import { type BusyIndicator, busyDelayMs } from "./busy-indicator.ts";
 import { LatestFactsFeed } from "./latest-facts-feed.ts";
 import { isPlaying, type RunState } from "./run-state.ts";
 import { Throttle } from "./throttle.ts";
 
-/** A request that takes longer shows the busy indicator. */
-export const busyDelayMs = 350;
 /**
  * Nobody reads numbers faster, and rendering rows is the page's largest cost. Canvases are not throttled. Lists change
  * together with a snapshot where possible, which saves a layout.
@@ -23,6 +22,7 @@ const listIntervalMs = 125;
 export interface SnapshotFeedDependencies {
 	readonly client: LabClient;
 	readonly store: Store<RunState>;
+	readonly busyIndicator: BusyIndicator;
 	fail(error: unknown): void;
 }
 
@@ -31,8 +31,8 @@ export class SnapshotFeed {
 	readonly #roleFacts: LatestFactsFeed;
 	readonly #listThrottle: Throttle;
 	readonly #requests = new LatestRequest<number>({ run: (atUs, signal) => this.#fetch(atUs, signal) });
-	/** The request in flight has exceeded `busyDelayMs`. */
-	#isSlow = false;
+	/** When the latest request was sent. */
+	#sentMs = 0;
 
 	constructor(dependencies: SnapshotFeedDependencies) {
 		const { client, store } = dependencies;
@@ -73,24 +73,20 @@ export class SnapshotFeed {
 	/** Fetches and shows the snapshot at `atUs`. */
 	request(atUs: number): void {
 		// Fast responses are shown while the user scrubs; a slow one for an old time is not worth waiting for.
-		if (this.#isSlow) this.#requests.abort();
+		if (performance.now() - this.#sentMs >= busyDelayMs) this.#requests.abort();
 		this.#requests.request(atUs);
 	}
 
 	async #fetch(atUs: number, signal: AbortSignal): Promise<void> {
-		const { client, store } = this.#dependencies;
-		const busyTimer = setTimeout(() => {
-			this.#isSlow = true;
-			store.set({ busy: store.get().busy ?? "reading" });
-		}, busyDelayMs);
+		const { client, store, busyIndicator } = this.#dependencies;
+		this.#sentMs = performance.now();
+		const endRead = busyIndicator.beginRead();
 		const view = await client
 			.call("log.view", { runId: store.get().run.id, atUs }, { signal })
 			.catch((error: unknown) => {
 				if (!signal.aborted) this.#dependencies.fail(error);
 			});
-		clearTimeout(busyTimer);
-		this.#isSlow = false;
-		if (store.get().busy === "reading") store.set({ busy: null });
+		endRead();
 		if (view !== undefined && store.get().cursorUs !== null) this.show(view);
 	}
 }
