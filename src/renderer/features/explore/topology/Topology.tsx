@@ -144,7 +144,8 @@ export function Topology(): ReactElement {
 	const positionOf = (target: Target): Point => {
 		if (target.kind === "message")
 			return (
-				scene.current?.messages.find(({ flight }) => isSameFlight(flight, target.flight))?.at ?? fallbackMenuPosition
+				scene.current?.messages.drawn.find(({ flight }) => isSameFlight(flight, target.flight))?.at ??
+				fallbackMenuPosition
 			);
 		const layout = graph.current?.layout;
 		const at =

@@ -27,7 +27,7 @@ export function listenToPointer({ run, graph, scene, openMenu, toggleGroup }: Po
 		const message =
 			hit?.kind === "node" || (hit?.kind === "link" && isPlaying(run.state))
 				? undefined
-				: scene.messageAt(renderedPosition);
+				: scene.messages.messageAt(renderedPosition);
 		return message === undefined ? hit : { kind: "message", flight: message.flight };
 	};
 	core.on("tap", (event) => {

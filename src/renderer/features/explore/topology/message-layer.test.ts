@@ -1,17 +1,17 @@
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 
 /** The module needs DOM globals, so it is imported after they are stubbed. */
-interface SceneModule {
-	readonly Scene: new (run: unknown, graph: unknown, canvases: unknown) => TestedScene;
-}
-
-interface TestedScene {
-	readonly messages: readonly { readonly at: { readonly x: number } }[];
+interface MessageLayerModule {
+	readonly MessageLayer: new (run: unknown, graph: unknown, canvas: unknown) => TestedLayer;
 	drawnUs(state: unknown, nowMs: number): number;
-	update(nowMs: number): boolean;
 }
 
-let module: SceneModule;
+interface TestedLayer {
+	readonly drawn: readonly { readonly at: { readonly x: number } }[];
+	paintIfChanged(nowMs: number, size: object): void;
+}
+
+let module: MessageLayerModule;
 const reducedMotion = { matches: false, addEventListener: () => {} };
 
 beforeAll(async () => {
@@ -24,14 +24,11 @@ beforeAll(async () => {
 		devicePixelRatio: 1,
 	}))
 		vi.stubGlobal(name, value);
-	module = (await import(/* @vite-ignore */ new URL("./scene.ts", import.meta.url).href)) as SceneModule;
+	module = (await import("./message-layer.ts")) as unknown as MessageLayerModule;
 });
 afterAll(() => vi.unstubAllGlobals());
 
 const plan = { nodes: [], links: [], switches: [], regions: [], names: [] };
-const canvas = { clientWidth: 100, clientHeight: 100 };
-const createScene = () =>
-	new module.Scene({ plan, state: {} }, { on: () => {} }, { staticLayer: canvas, messageLayer: canvas });
 const runningState = {
 	cursorUs: null,
 	isReplaying: false,
@@ -43,15 +40,14 @@ const runningState = {
 
 test("extrapolates the time between snapshots at the run's pace, for at most 250 ms", () => {
 	reducedMotion.matches = false;
-	const scene = createScene();
-	expect(scene.drawnUs(runningState, 1_100)).toBe(5_200_000);
-	expect(scene.drawnUs(runningState, 9_000)).toBe(5_500_000);
-	expect(scene.drawnUs({ ...runningState, run: { ...runningState.run, mode: "paused" } }, 1_100)).toBe(5_000_000);
+	expect(module.drawnUs(runningState, 1_100)).toBe(5_200_000);
+	expect(module.drawnUs(runningState, 9_000)).toBe(5_500_000);
+	expect(module.drawnUs({ ...runningState, run: { ...runningState.run, mode: "paused" } }, 1_100)).toBe(5_000_000);
 });
 
 test("does not extrapolate when the user prefers reduced motion", () => {
 	reducedMotion.matches = true;
-	expect(createScene().drawnUs(runningState, 1_100)).toBe(5_000_000);
+	expect(module.drawnUs(runningState, 1_100)).toBe(5_000_000);
 });
 
 /** Plays three frames between two snapshots, with one message that is half-way along its link in the first. */
@@ -69,7 +65,7 @@ function playMessage(crossingUs: number): {
 		shown: { ...runningState.shown, flights: [flight] },
 	};
 	const context = { setTransform: vi.fn(), clearRect: vi.fn(), drawImage: vi.fn() };
-	const layer = { getContext: () => context };
+	const canvas = { getContext: () => context };
 	const route = [0, 1_000].map((x) => ({ x, y: 0 }));
 	const graph = {
 		layout: { routeOf: () => route, style: { radius: 20 } },
@@ -77,10 +73,10 @@ function playMessage(crossingUs: number): {
 		toStage: (point: unknown) => point,
 	};
 	const linkedPlan = { ...plan, nodes: [{}, {}], links: [{ a: 0, b: 1, forward: { floorUs: crossingUs } }] };
-	const scene = new module.Scene({ plan: linkedPlan, state }, graph, { staticLayer: layer, messageLayer: layer });
+	const layer = new module.MessageLayer({ plan: linkedPlan, state }, graph, canvas);
 	const positions = [1_000, 1_016, 1_033].map((nowMs) => {
-		scene.update(nowMs);
-		return scene.messages[0]?.at.x;
+		layer.paintIfChanged(nowMs, { width: 0, height: 0 });
+		return layer.drawn[0]?.at.x;
 	});
 	return { positions, paintCount: context.clearRect.mock.calls.length };
 }

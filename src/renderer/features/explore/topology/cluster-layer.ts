@@ -1,0 +1,92 @@
+/** Paints the nodes and links. That is expensive, so it is repeated only when their appearance has changed. */
+import { paintTopology } from "../../../../shared/drawing/topology/topology-painter.ts";
+import {
+	describeScene,
+	type Emphasis,
+	type TopologyScene,
+} from "../../../../shared/drawing/topology/topology-scene.ts";
+import type { ConeSide } from "../../../../shared/projection/causal-cone.ts";
+import { type CanvasSize, measureTextWidth, prepareCanvas } from "../../../drawing/canvas.ts";
+import { CanvasSurface } from "../../../drawing/canvas-surface.ts";
+import { readPalette } from "../../../state/theme.ts";
+import { stateCaption } from "../state/program-state-text.ts";
+import type { RunController } from "../state/run-controller.ts";
+import { ChangeDetector } from "./change-detector.ts";
+import type { TopologyGraph } from "./graph.ts";
+
+const coneEmphasis = (side: ConeSide | "dim" | null | undefined): Emphasis =>
+	side === "dim" ? { isDimmed: true } : { cone: side ?? undefined };
+
+/** Equal keys need no repaint. */
+const appearanceKey = (scene: TopologyScene | null): string => JSON.stringify(scene) + readPalette().paper;
+
+export class ClusterLayer {
+	readonly #run: RunController;
+	readonly #graph: TopologyGraph;
+	readonly #canvas: HTMLCanvasElement;
+	readonly #inputs = new ChangeDetector();
+	/** What the canvas shows; null before the first paint. */
+	#painted: { readonly graphVersion: number; readonly appearance: string; isOutdated: boolean } | null = null;
+
+	constructor(run: RunController, graph: TopologyGraph, canvas: HTMLCanvasElement) {
+		this.#run = run;
+		this.#graph = graph;
+		this.#canvas = canvas;
+	}
+
+	repaintUrgency(): "now" | "soon" | false {
+		const painted = this.#painted;
+		// The user is dragging, panning or zooming.
+		if (painted?.graphVersion !== this.#graph.version) return "now";
+		const { shown, selection, picked, causality, nodeRoles } = this.#run.state;
+		const steps = this.#run.programSteps.store.get();
+		// Comparing inputs is cheap. Most new snapshots still look the same, which only the description shows.
+		if (this.#inputs.hasChanged(shown, selection, picked, causality, nodeRoles, steps, readPalette()))
+			painted.isOutdated ||= appearanceKey(describeCluster(this.#run)) !== painted.appearance;
+		return painted.isOutdated ? "soon" : false;
+	}
+
+	paint(size: CanvasSize): void {
+		const scene = describeCluster(this.#run);
+		this.#painted = { graphVersion: this.#graph.version, appearance: appearanceKey(scene), isOutdated: false };
+		const context = prepareCanvas(this.#canvas, size);
+		if (context === null || scene === null) return;
+		const { core, layout } = this.#graph;
+		context.translate(core.pan().x, core.pan().y);
+		context.scale(core.zoom(), core.zoom());
+		paintTopology({ surface: new CanvasSurface(context, measureTextWidth), palette: readPalette(), layout }, scene);
+	}
+}
+
+/** The cluster at the displayed time, with the selection, its causal cone and the programs' states. */
+function describeCluster(run: RunController): TopologyScene | null {
+	const { shown, selection, picked, causality, detail, nodeRoles } = run.state;
+	if (shown === null) return null;
+	const scene = describeScene({
+		plan: run.plan,
+		view: shown.view,
+		nodeRoles,
+		skewsUs: shown.clocks.map(({ skewUs }) => skewUs),
+	});
+	const { reply, isStale } = run.programSteps.store.get();
+	const captions = new Map(isStale ? [] : reply?.states.map(({ node, state }) => [node, stateCaption(state)]));
+	// Stepping always selects an event, and a second ring would cover the states. The links still show the whole cone.
+	const nodeCone = (node: number): Emphasis => {
+		const side = causality?.rings.ofNode(node);
+		return run.programNodes.length > 0 && (side === "both" || node === detail?.event.node) ? {} : coneEmphasis(side);
+	};
+	const nodes = scene.nodes.map((look, node) => ({
+		...look,
+		programState: captions.get(node),
+		...nodeCone(node),
+		isSelected:
+			(selection?.kind === "node" && selection.node === node) || (causality !== null && detail?.event.node === node),
+		isMarked: picked.has(node),
+	}));
+	const links = scene.links.map((look, link) => ({
+		...look,
+		...coneEmphasis(causality?.rings.ofLink(link)),
+		isSelected: selection?.kind === "link" && selection.link === link,
+	}));
+	return { ...scene, nodes, links };
+}

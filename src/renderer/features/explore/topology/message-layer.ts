@@ -1,0 +1,138 @@
+/** Paints the messages in flight, in every frame in which one of them moves. */
+import { isTooFastToFollow } from "../../../../shared/drawing/fast-flights.ts";
+import { InFlightPositions, isCopy } from "../../../../shared/drawing/flights.ts";
+import type { Point } from "../../../../shared/drawing/message-path.ts";
+import { messageSizePx } from "../../../../shared/drawing/topology/small-symbols.ts";
+import { coneSideOfMessage } from "../../../../shared/projection/causal-cone.ts";
+import { type CanvasSize, prepareCanvas } from "../../../drawing/canvas.ts";
+import type { FlightView } from "../../../state/contract-types.ts";
+import { type Palette, prefersReducedMotion, readPalette } from "../../../state/theme.ts";
+import type { RunController } from "../state/run-controller.ts";
+import { isPlaying, isSameFlight, type RunState, shownUs } from "../state/run-state.ts";
+import { ChangeDetector } from "./change-detector.ts";
+import type { TopologyGraph } from "./graph.ts";
+import { MessageSprites, paintMessageHalo } from "./message-painter.ts";
+
+/** Limit for extrapolating past the last snapshot; the next one is due much sooner. */
+const extrapolationMsMax = 250;
+/** Opacity of messages outside the selected event's causal cone. */
+const dimMessageAlpha = 0.3;
+const symbolPxMin = 4;
+const symbolPxMax = 14;
+/** A pointer this far outside a symbol still hits it. */
+const hitMarginPx = 2;
+
+export interface DrawnMessage {
+	readonly flight: FlightView;
+	readonly at: Point;
+}
+
+/**
+ * Other messages stay where the snapshot has them. A fast one would otherwise flicker, because it arrives before the
+ * next snapshot.
+ */
+function isAnimated(flight: FlightView, state: RunState): boolean {
+	return flight.lostUs === null && !(isPlaying(state) && isTooFastToFollow(flight, state.paceRatio));
+}
+
+/** The time to draw, extrapolated from the last snapshot while a live run plays. */
+export function drawnUs(state: RunState, nowMs: number): number {
+	const us = shownUs(state);
+	if (state.cursorUs !== null || !isPlaying(state) || prefersReducedMotion()) return us;
+	return us + Math.min(extrapolationMsMax, Math.max(0, nowMs - state.shownMs)) * 1_000 * state.paceRatio;
+}
+
+const isSelected = (flight: FlightView, { selection }: RunState): boolean =>
+	selection?.kind === "message" && isSameFlight(selection.flight, flight);
+
+export class MessageLayer {
+	readonly #run: RunController;
+	readonly #graph: TopologyGraph;
+	readonly #canvas: HTMLCanvasElement;
+	readonly #flights: InFlightPositions;
+	readonly #sprites = new MessageSprites();
+	readonly #inputs = new ChangeDetector();
+	/** Messages drawn in the last frame, in the stage's pixels. */
+	drawn: readonly DrawnMessage[] = [];
+
+	constructor(run: RunController, graph: TopologyGraph, canvas: HTMLCanvasElement) {
+		this.#run = run;
+		this.#graph = graph;
+		this.#canvas = canvas;
+		this.#flights = new InFlightPositions(run.plan);
+	}
+
+	/** Keeps the last frame if nothing has moved. */
+	paintIfChanged(nowMs: number, size: CanvasSize): void {
+		const { state } = this.#run;
+		const atUs = drawnUs(state, nowMs);
+		const palette = readPalette();
+		const flights = state.shown?.flights;
+		const movingUs = flights?.some((flight) => isAnimated(flight, state)) ? Math.round(atUs) : null;
+		if (!this.#inputs.hasChanged(flights, state.selection, state.causality, movingUs, this.#graph.version, palette))
+			return;
+		const context = prepareCanvas(this.#canvas, size);
+		if (context === null) return;
+		const sizePx = this.#symbolPx;
+		this.drawn = this.#place(atUs, sizePx);
+		// Lost messages are painted last, so that no other covers them.
+		for (const isLost of [false, true])
+			for (const message of this.drawn)
+				if ((message.flight.fate === "lost") === isLost) this.#paintMessage(context, message, sizePx, palette);
+	}
+
+	/** The nearest message under a point of the stage. */
+	messageAt(at: Point): DrawnMessage | undefined {
+		let best: DrawnMessage | undefined;
+		let bestPx = this.#symbolPx + hitMarginPx;
+		for (const message of this.drawn) {
+			const px = Math.hypot(message.at.x - at.x, message.at.y - at.y);
+			if (px <= bestPx) {
+				best = message;
+				bestPx = px;
+			}
+		}
+		return best;
+	}
+
+	get #symbolPx(): number {
+		const zoomedPx = Math.round(messageSizePx(this.#graph.layout.style) * this.#graph.core.zoom());
+		return Math.max(symbolPxMin, Math.min(symbolPxMax, zoomedPx));
+	}
+
+	/** On a busy link, one symbol stands for the ordinary messages that it would cover. */
+	#place(atUs: number, sizePx: number): readonly DrawnMessage[] {
+		const { state } = this.#run;
+		if (state.shown === null) return [];
+		const snapshotUs = state.shown.view.virtualUs;
+		const occupied = new Set<string>();
+		return state.shown.flights.flatMap((flight) => {
+			const point = this.#flights.at(flight, this.#graph.layout.routeOf, isAnimated(flight, state) ? atUs : snapshotUs);
+			if (point === undefined) return [];
+			const at = this.#graph.toStage(point);
+			const cell = `${this.#flights.formOf(flight)} ${Math.round(at.x / sizePx / 2)} ${Math.round(at.y / sizePx / 2)}`;
+			const isSpecial = isCopy(flight) || state.causality !== null || isSelected(flight, state);
+			if (occupied.has(cell) && !isSpecial) return [];
+			occupied.add(cell);
+			return [{ flight, at }];
+		});
+	}
+
+	#paintMessage(
+		context: CanvasRenderingContext2D,
+		{ flight, at }: DrawnMessage,
+		sizePx: number,
+		palette: Palette,
+	): void {
+		const { state } = this.#run;
+		const { causality } = state;
+		const side = causality === null ? undefined : coneSideOfMessage(causality.cone, flight);
+		context.globalAlpha =
+			causality !== null && causality.cone.nodes.size > 0 && side === undefined ? dimMessageAlpha : 1;
+		if (isSelected(flight, state)) paintMessageHalo(context, at, sizePx, { colour: palette.select, isDashed: false });
+		else if (side !== undefined)
+			paintMessageHalo(context, at, sizePx, { colour: palette[side], isDashed: side === "past" });
+		this.#sprites.paint(context, at, this.#flights.styleOf(flight), sizePx, palette);
+		context.globalAlpha = 1;
+	}
+}
