@@ -1,6 +1,6 @@
 /**
  * Sizes of symbols, labels and groups. They depend on names but not on a run's state, so nothing moves while a lab
- * runs. Pure.
+ * runs. A length in `Em` is a multiple of `notePx`. Pure.
  */
 import { type Box, boxAround, type Size } from "../boxes.ts";
 import type { Point } from "../message-path.ts";
@@ -26,10 +26,22 @@ export const topologyStyles: readonly TopologyStyle[] = [
 	{ radius: 11, fontPx: 12 },
 ];
 
-/** Font size of everything but names. */
-export const notePx = ({ fontPx }: TopologyStyle): number => Math.max(11, fontPx * 0.86);
-export const lineHeight = ({ fontPx }: TopologyStyle): number => fontPx * 1.08 + (fontPx - 12) * 0.25;
+/** No text is smaller. */
+const legibleFontPxMin = 11;
+const noteToNameRatio = 0.86;
 
+/** Font size of everything but names. */
+export const notePx = ({ fontPx }: TopologyStyle): number => Math.max(legibleFontPxMin, fontPx * noteToNameRatio);
+
+/** Lines are set tight at the smallest font. Each further pixel of font size adds some space between them. */
+const tightLines = { fontPx: 12, heightRatio: 1.08 };
+const leadingPerFontPx = 0.25;
+
+export const lineHeight = ({ fontPx }: TopologyStyle): number =>
+	fontPx * tightLines.heightRatio + (fontPx - tightLines.fontPx) * leadingPerFontPx;
+
+/** Widths in multiples of the font size. */
+const ordinaryCharacterWidth = 0.6;
 const characterWidths: readonly (readonly [RegExp, number])[] = [
 	[/[ijlI.,:·' ]/, 0.31],
 	[/[frt-]/, 0.42],
@@ -40,21 +52,28 @@ const characterWidths: readonly (readonly [RegExp, number])[] = [
 /** An upper estimate for bold IBM Plex Sans. Measuring would make the layout depend on the host. */
 export function estimateWidth(text: string, sizePx: number): number {
 	let width = 0;
-	for (const character of text) width += characterWidths.find(([pattern]) => pattern.test(character))?.[1] ?? 0.6;
+	for (const character of text)
+		width += characterWidths.find(([pattern]) => pattern.test(character))?.[1] ?? ordinaryCharacterWidth;
 	return width * sizePx;
 }
 
 const nameLengthMax = 24;
+const nameTailLength = 8;
+const nameHeadLength = nameLengthMax - nameTailLength - "…".length;
 
 /** Shortens a long name in the middle, because the names of a group differ at the end. */
 export const displayName = (name: string): string =>
-	name.length <= nameLengthMax ? name : `${name.slice(0, nameLengthMax - 9)}…${name.slice(-8)}`;
+	name.length <= nameLengthMax ? name : `${name.slice(0, nameHeadLength)}…${name.slice(-nameTailLength)}`;
 
-/** Width of a load bar with its percentage, in multiples of `notePx`. */
+/** Width of a load bar with its percentage. */
 export const loadWidthEm = 6.8;
-/** Room for a status such as "suspected", in multiples of `notePx`. */
+/** Room for a status such as "suspected". */
 const noteWidthEmMin = 5.4;
 const programStateWidthEm = 11;
+/** Smaller styles reserve no room for a load bar, or for a program's state. */
+const loadFontPxMin = 15;
+const programStateFontPxMin = 14;
+const switchRadius = { ratio: 0.6, pxMin: 9 };
 
 export interface ItemSize {
 	readonly body: Size;
@@ -67,7 +86,7 @@ export interface ItemSize {
 export interface SizeContext {
 	readonly plan: TopologyPlan;
 	readonly style: TopologyStyle;
-	/** Room for the line under each name, in multiples of `notePx`. */
+	/** Room for the line under each name. */
 	readonly noteWidthEm: number;
 	/** Nodes that show the state of a program on that line. */
 	readonly programNodes?: readonly number[] | undefined;
@@ -88,39 +107,81 @@ export interface GroupGrid extends Size {
 /** A member's name without the prefix that the group's title shows. */
 export const memberName = ({ name }: Item, fullName: string): string => displayName(fullName.slice(name.length - 1));
 
-export function groupGrid(item: Item, { plan, style, canvas }: SizeContext): GroupGrid {
-	const count = item.vertices.length;
-	const headerPx = groupPaddingPx + lineHeight(style) * 2 + 3;
-	const widthMin = Math.max(
-		estimateWidth(displayName(item.name), style.fontPx) + notePx(style) * 6,
-		notePx(style) * 11,
-	);
-	const withCells = (cell: Size, radius: number, idealColumns: number): GroupGrid => {
-		const columnsMin = Math.floor(widthMin / cell.width);
-		const rows = Math.ceil(count / Math.max(1, columnsMin, Math.round(idealColumns)));
-		const columns = Math.max(Math.ceil(count / rows), Math.min(count, columnsMin, 10));
-		const width = Math.max(widthMin, columns * cell.width) + groupPaddingPx * 2;
-		return {
-			headerPx,
-			columns,
-			cell,
-			radius,
-			width,
-			height: headerPx + Math.ceil(count / columns) * cell.height + groupPaddingPx,
-		};
+/** A group's header has two lines: its name between two icons, and the members' status. */
+const groupHeader = { gapBelowPx: 3, besideNameEm: 6, widthEmMin: 11 };
+/** Extra columns fill the width that the header needs anyway, up to this many. */
+const fillingColumnsMax = 10;
+
+interface MemberCells extends Pick<GroupGrid, "cell" | "radius"> {
+	/** Gives the grid its preferred shape. Not an integer. */
+	readonly idealColumns: number;
+}
+
+const summaryCell = {
+	/** The cells of all nodes may grow until the canvas is this many times their area. Regions leave less room. */
+	canvasToCellsRatio: 5,
+	/** In a larger group, the cells shrink so that its area stays the same. */
+	fullSizeCountMax: 60,
+	sideToNodeRadiusMax: 1.6,
+	radiusToSideRatio: 0.42,
+	columnsToRowsRatio: 1.4,
+};
+
+/** Square cells without names. */
+function summaryCells(count: number, { plan, style, canvas }: SizeContext): MemberCells {
+	const { canvasToCellsRatio, fullSizeCountMax, sideToNodeRadiusMax, radiusToSideRatio, columnsToRowsRatio } =
+		summaryCell;
+	const roomyArea = (canvas.width * canvas.height) / canvasToCellsRatio / plan.nodes.length / (1 + plan.regions.length);
+	const sideMin = style.radius * Math.min(1, Math.sqrt(fullSizeCountMax / count));
+	const side = Math.max(sideMin, Math.min(style.radius * sideToNodeRadiusMax, Math.sqrt(roomyArea)));
+	return {
+		cell: { width: side, height: side },
+		radius: side * radiusToSideRatio,
+		idealColumns: Math.sqrt(count * columnsToRowsRatio),
 	};
-	if (item.kind === "summary") {
-		// Cells grow to use a fifth of the canvas, unless regions need the room.
-		const roomySide = Math.sqrt((canvas.width * canvas.height) / 5 / plan.nodes.length / (1 + plan.regions.length));
-		const side = Math.max(style.radius * Math.min(1, Math.sqrt(60 / count)), Math.min(style.radius * 1.6, roomySide));
-		return withCells({ width: side, height: side }, side * 0.42, Math.sqrt(count * 1.4));
-	}
-	const radius = Math.max(11, style.radius * 0.7);
-	const nameWidth = Math.max(
-		...item.vertices.map((node) => estimateWidth(memberName(item, plan.nodes[node]?.name ?? ""), notePx(style))),
+}
+
+const namedCell = {
+	radiusRatio: 0.7,
+	radiusPxMin: 11,
+	nameWidthEmMin: 2,
+	extraWidthPx: 10,
+	/** Room for the load bar. */
+	extraHeightPx: 16,
+	/** The grid's width to height, relative to that of the canvas. */
+	aspectRatio: 0.75,
+};
+
+/** Cells with a symbol and, beside it, the member's name. */
+function namedCells(item: Item, { plan, style, canvas }: SizeContext): MemberCells {
+	const { radiusRatio, radiusPxMin, nameWidthEmMin, extraWidthPx, extraHeightPx, aspectRatio } = namedCell;
+	const radius = Math.max(radiusPxMin, style.radius * radiusRatio);
+	const nameWidths = item.vertices.map((node) =>
+		estimateWidth(memberName(item, plan.nodes[node]?.name ?? ""), notePx(style)),
 	);
-	const cell = { width: radius * 2 + Math.max(nameWidth, notePx(style) * 2) + 10, height: radius * 2 + 16 };
-	return withCells(cell, radius, Math.sqrt((count * cell.height * canvas.width * 0.75) / canvas.height / cell.width));
+	const nameWidth = Math.max(...nameWidths, notePx(style) * nameWidthEmMin);
+	const cell = { width: radius * 2 + nameWidth + extraWidthPx, height: radius * 2 + extraHeightPx };
+	const count = item.vertices.length;
+	const idealColumns = Math.sqrt((count * cell.height * canvas.width * aspectRatio) / canvas.height / cell.width);
+	return { cell, radius, idealColumns };
+}
+
+export function groupGrid(item: Item, context: SizeContext): GroupGrid {
+	const { style } = context;
+	const count = item.vertices.length;
+	const { cell, radius, idealColumns } =
+		item.kind === "summary" ? summaryCells(count, context) : namedCells(item, context);
+	const headerPx = groupPaddingPx + lineHeight(style) * 2 + groupHeader.gapBelowPx;
+	const headerWidth = Math.max(
+		estimateWidth(displayName(item.name), style.fontPx) + notePx(style) * groupHeader.besideNameEm,
+		notePx(style) * groupHeader.widthEmMin,
+	);
+	const columnsUnderHeader = Math.floor(headerWidth / cell.width);
+	const rows = Math.ceil(count / Math.max(1, columnsUnderHeader, Math.round(idealColumns)));
+	const columns = Math.max(Math.ceil(count / rows), Math.min(count, columnsUnderHeader, fillingColumnsMax));
+	const width = Math.max(headerWidth, columns * cell.width) + groupPaddingPx * 2;
+	const height = headerPx + Math.ceil(count / columns) * cell.height + groupPaddingPx;
+	return { headerPx, columns, cell, radius, width, height };
 }
 
 export function itemSize(item: Item, context: SizeContext): ItemSize {
@@ -129,16 +190,15 @@ export function itemSize(item: Item, context: SizeContext): ItemSize {
 	const name = displayName(item.name);
 	switch (item.kind) {
 		case "node": {
-			const stateWidthEm =
-				style.fontPx >= 14 && context.programNodes?.includes(item.vertices[0]) ? programStateWidthEm : 0;
-			const noteWidth =
-				notePx(style) * Math.max(noteWidthEm, stateWidthEm, style.fontPx >= 15 ? loadWidthEm : noteWidthEmMin);
+			const showsState = style.fontPx >= programStateFontPxMin && context.programNodes?.includes(item.vertices[0]);
+			const statusWidthEm = style.fontPx >= loadFontPxMin ? loadWidthEm : noteWidthEmMin;
+			const noteWidth = notePx(style) * Math.max(noteWidthEm, showsState ? programStateWidthEm : 0, statusWidthEm);
 			const label = { width: Math.max(estimateWidth(name, style.fontPx), noteWidth), height: lineHeight(style) * 2 };
 			return { body: square(symbolExtent(item.role, style.radius)), label };
 		}
 		case "switch":
 			return {
-				body: square(Math.max(9, style.radius * 0.6)),
+				body: square(Math.max(switchRadius.pxMin, style.radius * switchRadius.ratio)),
 				label: { width: estimateWidth(name, notePx(style)), height: lineHeight(style) },
 			};
 		case "summary":
@@ -165,13 +225,22 @@ export interface Place extends Point {
 	readonly side: LabelSide;
 }
 
+/** The gap between a symbol and its label leaves room for the selection ring, which grows with the symbol. */
+const labelGap = { px: 3, bodyRatio: 0.07 };
+/** A line of text has blank space above and below, but none at its ends. The gap is narrowed or widened by this. */
+const textInsetPx = 2;
+/** A diagonal label begins this share of the symbol's width from its centre. */
+const diagonalOffsetRatio = 0.15;
+
 export function labelBox({ x, y, side }: Place, { body, label }: ItemSize): Box {
 	if (label.width === 0) return boxAround({ x, y }, label);
 	const direction = labelSides[side];
-	// The gap leaves room for the selection ring.
-	const gapPx = 3 + body.width * 0.07;
+	const gapPx = labelGap.px + body.width * labelGap.bodyRatio;
 	const isDiagonal = direction.x !== 0 && direction.y !== 0;
-	const reach = { x: isDiagonal ? body.width * 0.15 : body.width / 2 + gapPx + 2, y: body.height / 2 + gapPx - 2 };
+	const reach = {
+		x: isDiagonal ? body.width * diagonalOffsetRatio : body.width / 2 + gapPx + textInsetPx,
+		y: body.height / 2 + gapPx - textInsetPx,
+	};
 	return boxAround(
 		{ x: x + direction.x * (reach.x + label.width / 2), y: y + direction.y * (reach.y + label.height / 2) },
 		label,
