@@ -13,15 +13,17 @@ import type { Lesson, LessonBlock } from "../lesson/lesson.ts";
 import { suggestionHint } from "../text/nearest.ts";
 import { parsePoints } from "./records.ts";
 
+export const correctionCharsMax = { answer: 8_192, tolerance: 100, points: 100 } as const;
+
 /** The changes to one question, as the teacher typed them. */
 export const keyCorrection = z.strictObject({
 	/** `lesson/question` */
 	question: text(200),
 	/** Limits `answer` and `tolerance` to this case (1-based). */
 	case: z.int().optional(),
-	answer: text(8_192).optional(),
-	tolerance: text(100).optional(),
-	points: text(100).optional(),
+	answer: text(correctionCharsMax.answer).optional(),
+	tolerance: text(correctionCharsMax.tolerance).optional(),
+	points: text(correctionCharsMax.points).optional(),
 	/** Removes the question from all totals. */
 	drop: z.boolean().optional(),
 });
@@ -34,6 +36,7 @@ const questionVersion = z.strictObject({
 	answer: z.string().nullable(),
 	tolerance: z.string().nullable(),
 });
+export type QuestionVersion = Infer<typeof questionVersion>;
 /** A question as listed for correction. `cases` has one version per case, or a single one if all are equal. */
 export const correctableQuestion = z.strictObject({
 	name: text(200),
@@ -42,7 +45,7 @@ export const correctableQuestion = z.strictObject({
 });
 export type CorrectableQuestion = Infer<typeof correctableQuestion>;
 
-function toQuestionVersion(block: GradableBlock): Infer<typeof questionVersion> {
+function toQuestionVersion(block: GradableBlock): QuestionVersion {
 	const base = { text: block.text, options: [], answer: null, tolerance: null };
 	switch (block.kind) {
 		case "choice":

@@ -6,28 +6,49 @@ import { type ReactElement, useState } from "react";
 import type { CorrectableQuestion, KeyCorrection } from "../../../shared/marking/key-correction.ts";
 import { useApp } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
-import { PlainText } from "../../parts/PlainText.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
+import { CorrectionForm, type QuestionCase } from "./CorrectionForm.tsx";
+import type { MarkingState } from "./state/marking.ts";
 
 const labels = strings.marking.correction;
 
-export function AnswerKeyCorrectionDialog(): ReactElement | null {
-	const app = useApp();
-	const state = useStore(app.marking.store, ({ opened }) => opened);
-	const [selectedId, setSelectedId] = useState(`${state?.questions[state.open?.question ?? 0]?.name} 0`);
-	const [isBusy, setBusy] = useState(false);
-	if (state === null) return null;
-	const { questions, changes, isCorrected, progress } = state;
-	const choices = questions.flatMap((question, position) =>
-		question.cases.map((_, index) => ({
-			id: `${question.name} ${index}`,
-			question,
-			index,
-			label: labels.option(position + 1, question.name, question.cases.length > 1 ? index + 1 : null),
-		})),
+interface Choice extends QuestionCase {
+	/** Independent of the position, which changes when a question is dropped. */
+	readonly id: string;
+	readonly label: string;
+}
+
+/** One choice for each case of each question. */
+function listChoices(questions: readonly CorrectableQuestion[]): readonly Choice[] {
+	return questions.flatMap((question, questionIndex) =>
+		question.cases.map((version, caseIndex) => {
+			const caseNumber = caseIndex + 1;
+			const label = labels.option(questionIndex + 1, question.name, question.cases.length > 1 ? caseNumber : null);
+			return { id: `${question.name} ${caseIndex}`, label, question, version, caseNumber };
+		}),
 	);
+}
+
+/** The first case of the question whose answer is open. */
+function findOpenChoice({ questions, open }: MarkingState): Choice | undefined {
+	return open === null
+		? undefined
+		: listChoices(questions).find(({ question }) => question === questions[open.question]);
+}
+
+export function AnswerKeyCorrectionDialog(): ReactElement | null {
+	const state = useStore(useApp().marking.store, ({ opened }) => opened);
+	return state === null ? null : <CorrectionDialog state={state} />;
+}
+
+function CorrectionDialog({ state }: { readonly state: MarkingState }): ReactElement {
+	const app = useApp();
+	const [selectedId, setSelectedId] = useState(() => findOpenChoice(state)?.id);
+	const [isBusy, setBusy] = useState(false);
+	const choices = listChoices(state.questions);
 	const choice = choices.find(({ id }) => id === selectedId) ?? choices[0];
+	const { done, total } = state.progress ?? { done: 0, total: 0 };
 	const applyCorrection = async (correction: KeyCorrection | null): Promise<void> => {
 		if (isBusy) return;
 		setBusy(true);
@@ -51,25 +72,15 @@ export function AnswerKeyCorrectionDialog(): ReactElement | null {
 				</label>
 				{choice !== undefined && (
 					<CorrectionForm
+						// Resets the form when another question is selected, or a correction has changed this one.
 						key={JSON.stringify(choice)}
-						question={choice.question}
-						index={choice.index}
-						submit={(correction) => void applyCorrection(correction)}
+						questionCase={choice}
+						onSubmit={(correction) => void applyCorrection(correction)}
 					/>
 				)}
-				<div role="status">
-					{isBusy && strings.marking.progress(progress?.done ?? 0, progress?.total ?? 0)}
-					{!isBusy && (isCorrected || changes.length > 0) && (
-						<>
-							<strong>{labels.changed(changes.length)}</strong>
-							{changes.map(({ student, before, after }) => (
-								<p key={student}>{labels.change(student, before, after)}</p>
-							))}
-						</>
-					)}
-				</div>
+				<div role="status">{isBusy ? strings.marking.progress(done, total) : <ChangedTotals state={state} />}</div>
 			</div>
-			{isCorrected && (
+			{state.isCorrected && (
 				<div className="dialog-foot">
 					<button type="button" className="button quiet" onClick={() => void applyCorrection(null)}>
 						{labels.undo}
@@ -80,62 +91,14 @@ export function AnswerKeyCorrectionDialog(): ReactElement | null {
 	);
 }
 
-interface CorrectionFormProps {
-	readonly question: CorrectableQuestion;
-	/** Index into `question.cases`. */
-	readonly index: number;
-	submit(correction: KeyCorrection): void;
-}
-
-function CorrectionForm({ question: { name, points, cases }, index, submit }: CorrectionFormProps): ReactElement {
-	const [edits, setEdits] = useState<Omit<KeyCorrection, "question">>({});
-	const { text = "", options = [], answer = null, tolerance = null } = cases[index] ?? {};
-	const renderField = (
-		id: "answer" | "tolerance" | "points",
-		label: string,
-		value: string | null,
-	): ReactElement | null => {
-		const Input = value?.includes("\n") ? "textarea" : "input";
-		return value === null ? null : (
-			<label className="field" htmlFor={`correction-${id}`}>
-				<span>{label}</span>
-				<Input
-					id={`correction-${id}`}
-					className="input"
-					required
-					disabled={edits.drop}
-					maxLength={id === "answer" ? 8_192 : 100}
-					defaultValue={value}
-					onChange={({ target }) => setEdits({ ...edits, [id]: target.value })}
-				/>
-			</label>
-		);
-	};
+function ChangedTotals({ state: { isCorrected, changes } }: { readonly state: MarkingState }): ReactElement | null {
+	if (!isCorrected && changes.length === 0) return null;
 	return (
-		<form
-			className="marking-form"
-			onSubmit={(event) => {
-				event.preventDefault();
-				submit({ ...edits, question: name, case: index + 1 });
-			}}
-		>
-			<div className="marking-expected">
-				<PlainText text={[text, "", ...options.map((option, position) => `${position + 1}. ${option}`)].join("\n")} />
-			</div>
-			{renderField("answer", options.length > 0 ? labels.expectedOptionNumbers : strings.marking.expected, answer)}
-			<div className="marking-actions">
-				{renderField("tolerance", labels.tolerance, tolerance)}
-				{renderField("points", strings.marking.points, String(points))}
-			</div>
-			<div className="marking-actions">
-				<button type="submit" className="button go">
-					{labels.apply}
-				</button>
-				<label>
-					<input type="checkbox" onChange={({ target }) => setEdits({ ...edits, drop: target.checked })} />{" "}
-					{labels.drop}
-				</label>
-			</div>
-		</form>
+		<>
+			<strong>{labels.changed(changes.length)}</strong>
+			{changes.map(({ student, before, after }) => (
+				<p key={student}>{labels.change(student, before, after)}</p>
+			))}
+		</>
 	);
 }
