@@ -1,0 +1,27 @@
+/** Asks for a session's new name, and renames it. */
+import type { ReactElement } from "react";
+import { sessionId } from "../../../shared/encoding/schema.ts";
+import { useApp } from "../../parts/context.ts";
+import { PromptDialog } from "../../parts/PromptDialog.tsx";
+import { strings } from "../../strings.ts";
+
+export function RenameSessionDialog({ session }: { readonly session: string }): ReactElement {
+	const app = useApp();
+	return (
+		<PromptDialog
+			title={strings.start.renameTitle}
+			submitLabel={strings.start.renameTitle}
+			label={strings.start.renameTo}
+			initial={session}
+			hint={strings.start.renameHint}
+			isValid={(text) => sessionId.safeParse(text.trim()).success}
+			isUnchanged={(text) => text.trim() === session}
+			onSubmit={(text) => {
+				app.openDialog(null);
+				void app
+					.attempt(app.client.call("sessions.rename", { session, to: text.trim() }))
+					.then(() => app.listings.refreshSessions());
+			}}
+		/>
+	);
+}
