@@ -10,9 +10,11 @@ import { editorStrings } from "./features/editor/strings.ts";
 import { callHistoryStrings } from "./features/explore/strings/call-history.ts";
 import { clusterStrings } from "./features/explore/strings/cluster.ts";
 import { exploreStrings } from "./features/explore/strings/explore.ts";
+import { exportStrings } from "./features/explore/strings/export.ts";
 import { inspectionStrings } from "./features/explore/strings/inspection.ts";
 import { labStrings } from "./features/explore/strings/lab.ts";
 import { noteChangeStrings } from "./features/explore/strings/note-changes.ts";
+import { learnerStrings } from "./features/learners/strings.ts";
 import { lessonStrings } from "./features/lessons/strings.ts";
 import { ownLabFileStrings } from "./features/library/strings/own-lab-files.ts";
 import { ownLabStrings } from "./features/library/strings/own-labs.ts";
@@ -22,7 +24,6 @@ import { startPageStrings } from "./features/library/strings/start-page.ts";
 import { markingStrings } from "./features/marking/strings.ts";
 import { teacherStrings } from "./features/teacher/strings.ts";
 import { workbenchStrings } from "./features/workbench/strings.ts";
-import { filesStrings } from "./strings/files.ts";
 import { windowStrings } from "./strings/window.ts";
 
 export const strings = {
@@ -31,12 +32,13 @@ export const strings = {
 	...clusterStrings,
 	...inspectionStrings,
 	...callHistoryStrings,
-	...filesStrings,
+	...exportStrings,
 	...parameterStrings,
 	...ownLabStrings,
 	...unsavedWorkStrings,
 	...windowStrings,
 	...startPageStrings,
+	...learnerStrings,
 	...teacherStrings,
 	...assignmentStrings,
 	...markingStrings,

@@ -1,8 +1,43 @@
-/** UI strings for the text size menu. */
+/** UI strings of the window as a whole: general buttons, the text size menu, background jobs and errors. */
+import { plural } from "./words.ts";
 
 export const windowStrings = {
+	app: {
+		name: "Quorate",
+		connecting: "Connecting…",
+		connectionLost: "Connection lost",
+		connectionEnded: "The connection to Quorate has ended",
+		reload: "Reload",
+		reopenAssignment: "Open the file of the assignment again to continue. Your answers are saved.",
+		dismiss: "Dismiss",
+		earlierNotes: (count: number) => `${plural(count, "earlier message")}`,
+		close: "Close",
+		cancel: "Cancel",
+		theme: { light: "Light", dark: "Dark", system: "System setting" },
+		themeButton: (name: string) => `Colours: ${name}`,
+		help: "Keyboard shortcuts",
+		about: (version: string, engine: number) =>
+			`Quorate ${version}, engine ${engine}. MIT licence. The licences of its libraries and fonts are in THIRD-PARTY-NOTICES.txt.`,
+		aboutButton: "About Quorate",
+		home: "All labs and sessions",
+		advice: "What to do",
+	},
 	textSize: {
 		button: "Text size",
 		names: { compact: "Compact", normal: "Normal", large: "Large" },
+	},
+	job: {
+		verify: "Verifying",
+		export: "Exporting",
+		coupling: "Measuring this computer",
+		same: "Verified: all events match.",
+		differs: "Verification failed: events differ.",
+		partly: "Partly verified.",
+		nothing: "Not verified.",
+		cancelled: "Cancelled",
+	},
+	errors: {
+		unknown: "Internal error in the window",
+		reloadAdvice: "Your runs continue, and their sessions are saved. Reload the window.",
 	},
 } as const;

@@ -1,4 +1,4 @@
-/** UI strings for the labs and sessions screen, the new-run dialog and the shared components. */
+/** UI strings for the labs and sessions screen and the new-run dialog. */
 import type { LabTopic } from "../../../../shared/lab/topics.ts";
 import { plural } from "../../../strings/words.ts";
 
@@ -18,26 +18,6 @@ export const startStrings = {
 			`This deletes ${plural(sessions, "session")} (${formatSize(bytes)}). You cannot undo it.`,
 		confirm: "Empty trash",
 		emptied: "The trash is empty.",
-	},
-	app: {
-		name: "Quorate",
-		connecting: "Connecting…",
-		connectionLost: "Connection lost",
-		connectionEnded: "The connection to Quorate has ended",
-		reload: "Reload",
-		reopenAssignment: "Open the file of the assignment again to continue. Your answers are saved.",
-		dismiss: "Dismiss",
-		earlierNotes: (count: number) => `${plural(count, "earlier message")}`,
-		close: "Close",
-		cancel: "Cancel",
-		theme: { light: "Light", dark: "Dark", system: "System setting" },
-		themeButton: (name: string) => `Colours: ${name}`,
-		help: "Keyboard shortcuts",
-		about: (version: string, engine: number) =>
-			`Quorate ${version}, engine ${engine}. MIT licence. The licences of its libraries and fonts are in THIRD-PARTY-NOTICES.txt.`,
-		aboutButton: "About Quorate",
-		home: "All labs and sessions",
-		advice: "What to do",
 	},
 	start: {
 		labs: "Labs",

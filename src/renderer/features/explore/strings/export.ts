@@ -1,6 +1,6 @@
-/** UI strings for exports, background jobs such as verification, and renderer errors. */
+/** UI strings for exports. */
 
-export const filesStrings = {
+export const exportStrings = {
 	export: {
 		title: "Export",
 		button: "Export…",
@@ -38,19 +38,5 @@ export const filesStrings = {
 			"png-timeline": "Timeline as on screen, PNG",
 		},
 		session: "Session file: the whole run",
-	},
-	job: {
-		verify: "Verifying",
-		export: "Exporting",
-		coupling: "Measuring this computer",
-		same: "Verified: all events match.",
-		differs: "Verification failed: events differ.",
-		partly: "Partly verified.",
-		nothing: "Not verified.",
-		cancelled: "Cancelled",
-	},
-	errors: {
-		unknown: "Internal error in the window",
-		reloadAdvice: "Your runs continue, and their sessions are saved. Reload the window.",
 	},
 } as const;

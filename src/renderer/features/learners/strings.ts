@@ -1,0 +1,58 @@
+/** UI strings for the learner menu and its dialogs. */
+import { plural } from "../../strings/words.ts";
+
+/** "Ada", "Ada and Bo", "Ada, Bo and Cy". */
+function joinNames(people: readonly string[]): string {
+	return people.length < 2 ? people.join("") : `${people.slice(0, -1).join(", ")} and ${people.at(-1)}`;
+}
+
+export const learnerStrings = {
+	learner: {
+		dialogTitle: "Who is working?",
+		names: joinNames,
+		nameless: "Without a name",
+		name: (number: number) => `Name ${number}`,
+		hint: "One to three names. Your answers and your progress are saved on this computer, for these names.",
+		otherLearners: "Continue as",
+		search: "Find your name",
+		noMatch: "No name matches. Check the spelling, or begin with a new name.",
+		summary: (begun: number, done: number, saved: string) =>
+			`${plural(begun, "lesson")} begun, ${done} done · ${saved}`,
+		student: (name: string, number: string) => (number === "" ? name : `${name}, number ${number}`),
+		sameNamePrompt: "You may have worked here before. Is this you?",
+		continueAs: (names: string) => `Continue as ${names}`,
+		beginSeparately: "No, start separately",
+		begin: "Begin",
+		save: "Save",
+		beginNameless: "Work without a name",
+		fromFile: "Continue with a file…",
+		menu: (people: string) => `Working: ${people}`,
+		change: "Change names…",
+		saveFile: "Save progress as a file…",
+		switchLearner: "Somebody else is working…",
+		reset: "Begin all lessons again…",
+		finish: "Finish on this computer…",
+		fileName: (people: string) => `Quorate progress${people === "" ? "" : ` ${people}`}.json`,
+		continued: (people: string) =>
+			people === ""
+				? "You continue with the progress of the file."
+				: `Welcome, ${people}. You continue with the progress of the file.`,
+		incompleteFile: "Your latest answers could not be saved, so they are missing from the file.",
+		emptyFile: (name: string) => `“${name}” is empty.`,
+		largeFile: (name: string, megabytes: number) =>
+			`“${name}” is too large. A progress file has at most ${megabytes} MB.`,
+		unreadable: (files: number) => `${plural(files, "file")} with earlier progress cannot be loaded`,
+		noProgressAdvice: "To get a progress file, select “Save progress as a file…” on the start page.",
+		resetTitle: "Begin all lessons again?",
+		resetText: "Answers and progress of all lessons are deleted. The names stay.",
+		resetNow: "Delete answers and progress",
+		finishTitle: "Finish on this computer",
+		finishText:
+			"Save your progress as a file. You can continue with it on another computer. Then your names, answers and progress are removed from this one.",
+		finishDownload: "Is the file in your downloads? Then remove your names, answers and progress from this computer.",
+		finishSave: "Save and finish",
+		finishRemove: "Remove from this computer",
+		finishUnsaved: "Remove without saving",
+		removed: "Your names, answers and progress were removed from this computer.",
+	},
+} as const;
