@@ -20,7 +20,7 @@ const exceptions: { readonly [path: string]: readonly Need[] } = {
 	"test/cli/process.test.ts": ["child process"],
 	"test/e2e/main-path.test.ts": ["browser", "child process", "wall clock"],
 	"test/exports/lessons.test.ts": ["child process"], // validators, only on request
-	"test/exports/png-text.test.ts": ["child process"], // pngcheck, if installed
+	"src/renderer/features/explore/export/png-text.test.ts": ["child process"], // pngcheck, if installed
 	"test/programs/maelstrom-programs.test.ts": ["child process"], // compares the sandbox with Node
 };
 

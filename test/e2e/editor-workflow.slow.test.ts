@@ -45,7 +45,7 @@ test("a lab is built without typing, run, given a cut link as its scenario, save
 	try {
 		const client = otherLibrary.connectClient();
 		const { lab } = await client.call("ownLabs.open", { own: null, name: "my-lab.yaml", bytes: new Uint8Array(bytes) });
-		const { run } = await client.call("runs.start", startRequest("my-lab", { like: lab.own, startPaused: true }));
+		const { run } = await client.call("runs.start", startRequest("my-lab", { sourceId: lab.own, startPaused: true }));
 		const { plan } = await client.call("runs.describe", { runId: run.id });
 		expect(plan.nodes.map(({ name }) => name)).toEqual(["crowd", "balancer", "web-1", "web-2", "web-3"]);
 		expect(plan.links).toHaveLength(4);

@@ -86,7 +86,7 @@ describe("a request", () => {
 			encode({
 				kind: "call",
 				id: 1,
-				call: "files.keep",
+				call: "files.store",
 				request: { name: "a", mediaType: "image/png", bytes: new Uint8Array(windowFrameBytesMax) },
 			}),
 		);

@@ -204,7 +204,7 @@ describe("window connections", () => {
 test("an internal error is logged with its stack, and the window is given the log's path", async () => {
 	const brokenLab = testLab(undefined, { saveFile: () => Promise.reject(new TypeError("the dialog is undefined")) });
 	const window = brokenLab.connectClient();
-	const { ticket } = await window.call("files.keep", {
+	const { ticket } = await window.call("files.store", {
 		name: "a.txt",
 		mediaType: "text/plain",
 		bytes: new Uint8Array(1),

@@ -158,8 +158,8 @@ describe("a run in the lab service", () => {
 		const fork = (await ended).run;
 		expect(fork).toMatchObject({ id: run.id, finished: true });
 		const compared = await client.call("log.compare", { runId: original.id, otherRunId: fork.id });
-		expect(compared.there).toMatchObject({ atUs: 1_000_000, index: compared.sameEvents });
-		expect(compared.there?.text).toContain("crash web-2");
+		expect(compared.otherEvent).toMatchObject({ atUs: 1_000_000, index: compared.sameEvents });
+		expect(compared.otherEvent?.text).toContain("crash web-2");
 		expect(await readAllEvents(client, original.id)).toHaveLength(original.events);
 	});
 

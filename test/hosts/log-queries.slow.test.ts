@@ -131,18 +131,18 @@ describe("log queries", () => {
 		const paused = nextPush(client, "paused", ({ reason }) => reason === "until");
 		await client.call("runs.runUntil", { runId: run.id, untilUs: 2_000_000, waitFor: null });
 		await paused;
-		const liveFacts = await client.call("log.board", { runId: run.id, atUs: null, names: nameIndexes });
+		const liveFacts = await client.call("log.facts", { runId: run.id, atUs: null, names: nameIndexes });
 		expect(liveFacts).toMatchObject({ atUs: 2_000_000, omitted: 0 });
 		expect(liveFacts.entries.length).toBeGreaterThan(0);
-		expect((await client.call("log.board", { runId: run.id, atUs: null, names: [] })).entries).toEqual([]);
+		expect((await client.call("log.facts", { runId: run.id, atUs: null, names: [] })).entries).toEqual([]);
 
 		const ended = nextPush(client, "run", (push) => push.run.mode === "ended");
 		await client.call("runs.play", { runId: run.id });
 		await ended;
-		const finalFacts = await client.call("log.board", { runId: run.id, atUs: null, names: nameIndexes });
+		const finalFacts = await client.call("log.facts", { runId: run.id, atUs: null, names: nameIndexes });
 		expect(finalFacts.atUs).toBeGreaterThan(2_000_000);
 		expect(finalFacts.entries).not.toEqual(liveFacts.entries);
-		const pastFacts = await client.call("log.board", { runId: run.id, atUs: 1_999_999, names: nameIndexes });
+		const pastFacts = await client.call("log.facts", { runId: run.id, atUs: 1_999_999, names: nameIndexes });
 		expect(pastFacts.entries).toEqual(liveFacts.entries);
 		const published = (await readAllEvents(client, run.id)).filter(
 			({ kind, atUs }) => kind === "factStated" && atUs < 2_000_000,
@@ -220,10 +220,10 @@ describe("log queries", () => {
 		expect(events).toBeGreaterThan(33_000); // more than one scan slice
 		const other = lab.connectClient();
 		await other.welcome;
-		const progress: Push<"reading">[] = [];
+		const progress: Push<"scanProgress">[] = [];
 		const otherProgress: unknown[] = [];
-		client.on("reading", (reading) => void progress.push(reading));
-		other.on("reading", (reading) => void otherProgress.push(reading));
+		client.on("scanProgress", (reading) => void progress.push(reading));
+		other.on("scanProgress", (reading) => void otherProgress.push(reading));
 		const densityQuery = { runId, fromUs: 0, toUs: 8_000_000, buckets: 100, nodes: null };
 		// A second query runs concurrently with the scan.
 		const [density, view] = await Promise.all([

@@ -25,7 +25,7 @@ afterAll(() => lab.close());
 
 /** Starts a run of the custom lab. @returns the run's title */
 const startAndGetTitle = async (ownLabId: string): Promise<string> =>
-	(await client.call("runs.start", startRequest("ping", { like: ownLabId, untilUs: 100_000, session: null }))).run
+	(await client.call("runs.start", startRequest("ping", { sourceId: ownLabId, untilUs: 100_000, session: null }))).run
 		.title;
 
 test("edits are pushed at once, errors have line and column, and the last valid version stays usable", async () => {
@@ -45,7 +45,7 @@ test("edits are pushed at once, errors have line and column, and the last valid 
 	writeFileSync(path, validText.replace("My own pings", "Better pings"));
 	expect((await fixedEditPush).lab).toMatchObject({ own, lab: { title: "Better pings" }, problem: "" });
 	expect(await startAndGetTitle(own)).toBe("Better pings");
-	expect((await client.call("labs.describe", { lab: "ping", like: own })).lab.title).toBe("Better pings");
+	expect((await client.call("labs.describe", { lab: "ping", sourceId: own })).lab.title).toBe("Better pings");
 });
 
 test("a lab file that is invalid from the start opens, but cannot run until it is fixed", async () => {

@@ -43,16 +43,18 @@ const openRun = async (session: string): Promise<string> =>
 	(await client.call("runs.open", { session, branch: 0, salvage: false })).run.id;
 
 test("a session of a custom lab runs again with that lab and its guide", async () => {
-	const like = await openRun("own");
-	const described = await client.call("labs.describe", { lab: "ping", like });
+	const sourceId = await openRun("own");
+	const described = await client.call("labs.describe", { lab: "ping", sourceId });
 	expect(described).toMatchObject({ lab: { title: "My own pings" }, guide: "# What I ask of you\n", guideFrom: "lab" });
 
 	const rerun = await client.call(
 		"runs.start",
-		startRequest("ping", { like, seed: 4, session: "again", untilUs: 500_000 }),
+		startRequest("ping", { sourceId, seed: 4, session: "again", untilUs: 500_000 }),
 	);
 	expect(rerun.run.title).toBe("My own pings");
-	expect((await client.call("labs.describe", { lab: "ping", like: rerun.run.id })).guide).toBe("# What I ask of you\n");
+	expect((await client.call("labs.describe", { lab: "ping", sourceId: rerun.run.id })).guide).toBe(
+		"# What I ask of you\n",
+	);
 	expect((await client.call("labs.describe", { lab: "ping" })).lab.title).toBe("Ping");
 });
 
@@ -78,7 +80,7 @@ test("runs.setup returns the options that a run was started with", async () => {
 	});
 });
 
-test("labs.remarks warns about settings that cannot take effect", async () => {
+test("labs.warnings warns about settings that cannot take effect", async () => {
 	const request = {
 		lab: "front-door",
 		variant: null,
@@ -86,10 +88,10 @@ test("labs.remarks warns about settings that cannot take effect", async () => {
 		untilUs: null,
 		story: ["25s crash web-1"],
 	};
-	const { remarks } = await client.call("labs.remarks", request);
-	expect(remarks).toEqual([
+	const { warnings } = await client.call("labs.warnings", request);
+	expect(warnings).toEqual([
 		'"25s crash web-1" has no effect: the run ends at 20s',
 		expect.stringContaining("about 10,000 of 1,000,000 visitors arrive"),
 	]);
-	expect(await client.call("labs.remarks", { ...request, parameters: {}, story: [] })).toEqual({ remarks: [] });
+	expect(await client.call("labs.warnings", { ...request, parameters: {}, story: [] })).toEqual({ warnings: [] });
 });

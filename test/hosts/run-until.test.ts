@@ -24,7 +24,7 @@ test.each(["elections", "leader-election"])(
 			const { virtualUs } = await paused;
 			const { now } = await nextPush(client, "status", ({ run: { mode } }) => mode === "paused");
 			const nameIndexes = roleResolver.factNameIndexes(plan as never);
-			const { entries } = await client.call("log.board", { runId: run.id, atUs: null, names: nameIndexes });
+			const { entries } = await client.call("log.facts", { runId: run.id, atUs: null, names: nameIndexes });
 			return { atUs: virtualUs, leaders: [...roleResolver.resolve(plan as never, entries, now.view.nodes).leaders] };
 		};
 		const first = await runUntilLeader();

@@ -112,9 +112,9 @@ test("commands and log queries work at and far past the lab's duration", async (
 	expect(await nodeAt(4 * labDurationUs)).toMatchObject({ status: "down" });
 	expect(await nodeAt(2 * labDurationUs)).toMatchObject({ status: "up" });
 	const nameIndexes = (await client.call("runs.describe", { runId })).plan.names.map((_, index) => index);
-	const facts = await client.call("log.board", { runId, atUs: 4 * labDurationUs, names: nameIndexes });
+	const facts = await client.call("log.facts", { runId, atUs: 4 * labDurationUs, names: nameIndexes });
 	expect(facts.entries).not.toEqual([]);
-	expect(facts).toEqual(await client.call("log.board", { runId, atUs: null, names: nameIndexes }));
+	expect(facts).toEqual(await client.call("log.facts", { runId, atUs: null, names: nameIndexes }));
 	const chart = await client.call("log.chart", {
 		runId,
 		fromUs: 2 * labDurationUs,

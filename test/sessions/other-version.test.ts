@@ -79,7 +79,7 @@ test("the window runs a finished outdated session again, and can branch from the
 	onTestFinished(() => lab.close());
 	withChangedEchoService("different", () => recordPing(join(lab.folder, "old.quorate")));
 	const client = lab.connectClient();
-	const { run } = await client.call("runs.again", { session: "old", branch: 0 });
+	const { run } = await client.call("runs.rerun", { session: "old", branch: 0 });
 	const caughtUp = nextPush(client, "status", (status) => status.run.virtualUs === 2_000_000);
 	await client.call("runs.watch", { runId: run.id });
 	await caughtUp;

@@ -156,7 +156,7 @@ const corrupted = (request: fc.Arbitrary<PlainValue>): fc.Arbitrary<PlainValue> 
 /** Calls that start runs or benchmarks are too slow to make thousands of times, so they are only sent corrupted. */
 const expensiveCalls: ReadonlySet<CallName> = new Set([
 	"runs.start",
-	"runs.again",
+	"runs.rerun",
 	"runs.continue",
 	"runs.fork",
 	"jobs.coupling",

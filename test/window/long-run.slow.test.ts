@@ -20,7 +20,7 @@ test("the busy indicator is shown while a paused run's view has outdated facts",
 	await driver.page.routeWebSocket(/./, (pageSocket) => {
 		const serverSocket = pageSocket.connectToServer();
 		pageSocket.onMessage((frame) => {
-			if (isHolding && frame.includes("log.board")) heldRequests.push(() => serverSocket.send(frame));
+			if (isHolding && frame.includes("log.facts")) heldRequests.push(() => serverSocket.send(frame));
 			else serverSocket.send(frame);
 		});
 	});

@@ -285,10 +285,10 @@ export class LabService {
 			"errors.report": ({ stack }) => ({ advice: this.errors.toView(windowError(stack)).advice }),
 
 			"labs.list": () => this.#fileReader.query("labs", { library }),
-			"labs.describe": ({ lab, like: sourceId }) =>
+			"labs.describe": ({ lab, sourceId }) =>
 				this.#fileReader.query("lab", { library, lab, stored: this.#resolveLabSource(sourceId) }),
 
-			"labs.remarks": async ({ lab, like: sourceId, variant, parameters, untilUs, ...others }) => {
+			"labs.warnings": async ({ lab, sourceId, variant, parameters, untilUs, ...others }) => {
 				const options = {
 					lab,
 					stored: this.#resolveLabSource(sourceId),
@@ -297,7 +297,7 @@ export class LabService {
 					untilUs: untilUs ?? undefined,
 				};
 				const { warnings } = await this.#fileReader.query("compile", { ...options, ...others, library });
-				return { remarks: [...warnings] };
+				return { warnings };
 			},
 
 			"lessons.list": (request) => this.#fileReader.query("lessons", { ...request, library }),

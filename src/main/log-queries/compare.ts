@@ -17,7 +17,7 @@ function isSameEvent(a: StoredEvent, b: StoredEvent): boolean {
 /** The two logs of a sliced comparison. */
 export interface ComparisonContext {
 	/** The current logs. Invalid after `yieldControl`. */
-	logs(): readonly [here: OpenLog, there: OpenLog];
+	logs(): readonly [log: OpenLog, otherLog: OpenLog];
 	readonly sliceEvents: number;
 	/** @throws QuorateError `cancelled` */
 	yieldControl(): Promise<void>;
@@ -85,14 +85,18 @@ export async function compareLogs(context: ComparisonContext): Promise<CallReply
 			if (other.done === true || !isSameEvent(event, other.value))
 				return {
 					sameEvents,
-					here: summarise(event, thisLog),
-					there: summarise(other.done === true ? undefined : other.value, otherLog),
+					event: summarise(event, thisLog),
+					otherEvent: summarise(other.done === true ? undefined : other.value, otherLog),
 				};
 			sameEvents = event.index + 1;
 		}
 		if (isAtEnd) {
 			const extra = otherEvents.next();
-			return { sameEvents, here: null, there: summarise(extra.done === true ? undefined : extra.value, otherLog) };
+			return {
+				sameEvents,
+				event: null,
+				otherEvent: summarise(extra.done === true ? undefined : extra.value, otherLog),
+			};
 		}
 		await context.yieldControl();
 	}

@@ -96,7 +96,7 @@ test("a first read is sliced, lets other queries interleave, and matches an unsl
 const scanRequests = {
 	"log.density": { ...range, buckets: 50, nodes: null },
 	"log.view": { atUs: 1_999_999 },
-	"log.board": { atUs: null, names: [0, 1, 2] },
+	"log.facts": { atUs: null, names: [0, 1, 2] },
 	"log.traces": { ...range, order: "latest", limit: 500 },
 	"log.spans": { traceNode: 0, traceSequence: -1 },
 	"log.series": { ...range, points: 20, nodes: null },
@@ -188,7 +188,7 @@ describe("log comparison", () => {
 				yieldControl,
 			});
 			expect(sliced).toEqual(await queryUnsliced("log.compare", params));
-			expect(sliced.here === null).toBe(command === null);
+			expect(sliced.event === null).toBe(command === null);
 			// One block per slice.
 			expect(yieldCount).toBeGreaterThanOrEqual(Math.floor(sliced.sameEvents / 1_024) - 1);
 		}

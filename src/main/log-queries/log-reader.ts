@@ -121,7 +121,7 @@ export class LogReader {
 			const { log, stateIndex } = await this.#advanceIndex(location, atUs, hooks);
 			return stateIndex.at(log, atUs);
 		},
-		"log.board": async ({ location, request }, hooks) => {
+		"log.facts": async ({ location, request }, hooks) => {
 			const { log, stateIndex } = await this.#advanceIndex(
 				location,
 				request.atUs ?? lastEventUs(this.#logs.open(location)),

@@ -173,7 +173,7 @@ export class StateIndex {
 	factsAt(
 		log: OpenLog,
 		{ atUs: requestedUs, names }: { readonly atUs: number | null; readonly names: readonly number[] },
-	): CallReply<"log.board"> {
+	): CallReply<"log.facts"> {
 		const atUs = requestedUs ?? lastEventUs(log);
 		return { atUs, ...this.#foldsAt(log, atUs).facts.query(new Set(names)) };
 	}

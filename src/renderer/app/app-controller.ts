@@ -193,7 +193,7 @@ export class AppController implements AppHost {
 	showOwnLab(view: OwnLabView, { isOpened }: { readonly isOpened: boolean }): void {
 		this.store.set({ ownLabs: [...this.state.ownLabs.filter(({ own }) => own !== view.own), view] });
 		if (isOpened && view.lab !== null && view.problem === "")
-			this.openDialog({ kind: "newRun", lab: view.lab.id, like: view.own });
+			this.openDialog({ kind: "newRun", lab: view.lab.id, sourceId: view.own });
 	}
 
 	/** The banner returns when the file changes. */
@@ -257,7 +257,7 @@ export class AppController implements AppHost {
 		const findController = (runId: string): RunController | undefined =>
 			[this.state.current, this.state.beside?.other].find((controller) => controller?.id === runId) ?? undefined;
 		client.on("status", (status) => findController(status.run.id)?.onStatus(status));
-		client.on("reading", ({ runId, done, total }) => findController(runId)?.onReading(done, total));
+		client.on("scanProgress", ({ runId, done, total }) => findController(runId)?.onScanProgress(done, total));
 		client.on("paused", (paused) => findController(paused.runId)?.onPaused(paused));
 		client.on("lines", ({ runId, lines }) => findController(runId)?.onLines(lines));
 		client.on("run", ({ run }) => {

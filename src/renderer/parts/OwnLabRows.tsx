@@ -30,7 +30,7 @@ export function OwnLabRows(): ReactElement {
 							<button
 								type="button"
 								className="button"
-								onClick={() => app.openDialog({ kind: "newRun", lab: lab.id, like: own })}
+								onClick={() => app.openDialog({ kind: "newRun", lab: lab.id, sourceId: own })}
 							>
 								<Play aria-hidden="true" /> {hasErrors ? labels.runLast : labels.run}
 							</button>

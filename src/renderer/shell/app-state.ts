@@ -13,9 +13,9 @@ import type { Notice } from "../state/notices.ts";
 import type { Theme } from "../state/theme.ts";
 import type { Route } from "./route.ts";
 
-/** The open dialog. For `newRun`, `like` names the run or user lab file to take the lab from. */
+/** The open dialog. For `newRun`, `sourceId` names the run or user lab file to take the lab from. */
 export type Dialog =
-	| ({ readonly kind: "newRun"; readonly lab: string; readonly like?: string } & Partial<RunOptions>)
+	| ({ readonly kind: "newRun"; readonly lab: string; readonly sourceId?: string } & Partial<RunOptions>)
 	| { readonly kind: "palette"; readonly line: string }
 	| { readonly kind: "keys" | "glossary" }
 	| { readonly kind: "export" | "sweep" | "search" }

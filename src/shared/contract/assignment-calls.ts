@@ -72,7 +72,7 @@ export const assignmentCalls = {
 			),
 		}),
 	},
-	/** Creates the assignment and its key. Testing seeds is slow, so `making` pushes report progress. */
+	/** Creates the assignment and its key. Testing seeds is slow, so `assignmentProgress` pushes report progress. */
 	"assignments.make": {
 		request: z.strictObject({
 			title: z.string().min(1).max(200),
@@ -100,7 +100,7 @@ export const assignmentCalls = {
 		request: z.strictObject({ assignment: assignmentId, upload: uploadId, path: handInPath }),
 		reply: emptyObject,
 	},
-	/** Marks new hand-ins; `making` pushes report progress. */
+	/** Marks new hand-ins; `assignmentProgress` pushes report progress. */
 	"marking.run": { request: z.strictObject({ assignment: assignmentId }), reply: openedMarking },
 	/** Stores the teacher's input in one transaction. The reply includes the input of other windows. */
 	"marking.save": {
@@ -137,7 +137,7 @@ export const assignmentCalls = {
 		reply: z.strictObject({ file: generatedFile }),
 	},
 	/** Copies one run of a hand-in into the library as a session. */
-	"marking.look": {
+	"marking.importRun": {
 		request: z.strictObject({ assignment: assignmentId, hash: text(64), run: z.int().min(0).max(1_023) }),
 		reply: z.strictObject({ session: sessionId }),
 	},

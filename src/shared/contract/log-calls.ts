@@ -125,7 +125,7 @@ export const logCalls = {
 	 * The fact table at `atUs`: the latest value per name, node and key, oldest first. Null means the end of the log, or
 	 * the present of a live run.
 	 */
-	"log.board": {
+	"log.facts": {
 		request: z.strictObject({ runId, atUs: timeUs.nullable(), names: list(index, 256) }),
 		reply: z.strictObject({ atUs: timeUs, entries: list(factEntryView, queryEntriesMax), omitted: count }),
 	},
@@ -212,9 +212,9 @@ export const logCalls = {
 		reply: z.strictObject({
 			/** Length of the common prefix. */
 			sameEvents: count,
-			/** The differing event of `run` (`here`) and of `other` (`there`); null if that run has no more events. */
-			here: z.strictObject({ index, atUs: timeUs, text: text(1_024) }).nullable(),
-			there: z.strictObject({ index, atUs: timeUs, text: text(1_024) }).nullable(),
+			/** The differing event of each run; null if that run has no more events. */
+			event: z.strictObject({ index, atUs: timeUs, text: text(1_024) }).nullable(),
+			otherEvent: z.strictObject({ index, atUs: timeUs, text: text(1_024) }).nullable(),
 		}),
 	},
 } as const;

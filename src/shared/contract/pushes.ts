@@ -36,10 +36,10 @@ export const pushes = {
 	 * Progress, in events, of the first scan of a log for a query from this window. In the last push, `done` equals
 	 * `total`.
 	 */
-	reading: z.strictObject({ runId, done: count, total: count }),
+	scanProgress: z.strictObject({ runId, done: count, total: count }),
 	job: z.strictObject({ job: jobView }),
 	/** Progress of `assignments.make` (seeds tested) or `marking.run` (hand-ins marked). */
-	making: z.strictObject({ done: count, total: count }),
+	assignmentProgress: z.strictObject({ done: count, total: count }),
 	/** The library changed and should be listed again. */
 	library: emptyObject,
 	/** An unsolicited message for the user, such as a watchdog intervention or a full disk. */

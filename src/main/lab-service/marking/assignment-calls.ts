@@ -26,7 +26,7 @@ export function assignmentCalls(dependencies: AssignmentCallsDependencies): Call
 			})) as CallReply<"assignments.questions">["lessons"],
 		}),
 		"assignments.make": (request, connection) =>
-			assignments.make(request, (done, total) => connection.push("making", { done, total })),
+			assignments.make(request, (done, total) => connection.push("assignmentProgress", { done, total })),
 		...markingCalls(dependencies),
 	};
 }

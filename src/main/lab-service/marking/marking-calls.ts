@@ -134,7 +134,7 @@ export function markingCalls({
 			);
 		},
 		"marking.run": ({ assignment }, connection, signal) =>
-			assignments.mark(assignment, (done, total) => connection.push("making", { done, total }), signal),
+			assignments.mark(assignment, (done, total) => connection.push("assignmentProgress", { done, total }), signal),
 		"marking.save": ({ assignment, changes }) =>
 			assignments.folderOf(assignment).store.write((tables) => {
 				const conflicts = changes.flatMap((change) => tables.apply(change));
@@ -152,7 +152,7 @@ export function markingCalls({
 		"marking.download": ({ assignment, kind }) => ({
 			file: createDownload(files, assignments.folderOf(assignment).load(), kind),
 		}),
-		"marking.look": ({ assignment, hash, run }) =>
+		"marking.importRun": ({ assignment, hash, run }) =>
 			importOnce(`${hash} ${run}`, () =>
 				assignments.folderOf(assignment).withHandIn(hash, async (path, name) => {
 					await fileReader.query("check", { path });

@@ -24,11 +24,11 @@ export function logCalls(runs: Runs, reader: ReaderClient): CallHandlers<CallNam
 		"log.density": (request, connection, signal) =>
 			queryLog("log.density", request, {
 				signal,
-				onProgress: (done, total) => connection.push("reading", { runId: request.runId, done, total }),
+				onProgress: (done, total) => connection.push("scanProgress", { runId: request.runId, done, total }),
 			}),
 		"log.messages": (request, _, signal) => queryLog("log.messages", request, { signal }),
 		"log.view": (request, _, signal) => queryLog("log.view", request, { signal }),
-		"log.board": (request, _, signal) => runs.facts(request, signal),
+		"log.facts": (request, _, signal) => runs.facts(request, signal),
 		"log.step": (request, _, signal) => queryLog("log.step", request, { signal }),
 		"log.traces": (request, _, signal) => queryLog("log.traces", request, { signal }),
 		"log.spans": (request, _, signal) => queryLog("log.spans", request, { signal }),

@@ -33,7 +33,7 @@ export function runCalls({
 }: RunCallsDependencies): CallHandlers<RunCall> {
 	return {
 		"runs.start": async (request, connection, signal) => {
-			const entry = await runs.start(request, resolveLabSource(request.like));
+			const entry = await runs.start(request, resolveLabSource(request.sourceId));
 			if (entry.scratch !== undefined) {
 				// After a cancelled call or a disconnect, no window knows the run's id.
 				if (signal.aborted) await runs.stop(entry.id);
@@ -53,7 +53,7 @@ export function runCalls({
 			const { plan, labText } = runs.get(runId);
 			return fileReader.query("setup", { plan, labText });
 		},
-		"runs.again": async (request) => runReply(await runs.rerun(request)),
+		"runs.rerun": async (request) => runReply(await runs.rerun(request)),
 		"runs.continue": (request) =>
 			access.withExclusiveAccess(library.requirePath(request.session), async () =>
 				runReply(await runs.continue(request)),

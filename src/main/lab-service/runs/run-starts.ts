@@ -142,7 +142,7 @@ export async function continueRun(
 
 export async function rerunSession(
 	context: RunContext,
-	{ session: savedSession, branch }: CallRequest<"runs.again">,
+	{ session: savedSession, branch }: CallRequest<"runs.rerun">,
 ): Promise<RunEntry> {
 	const { registry, launcher, library, fileReader, executor } = context;
 	const { commands, reachedUs, untilUs, ...setup } = await fileReader.query("prepareRerun", {

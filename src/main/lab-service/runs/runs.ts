@@ -121,7 +121,7 @@ export class Runs {
 		return continueRun(this.#context, request);
 	}
 
-	rerun(request: CallRequest<"runs.again">): Promise<RunEntry> {
+	rerun(request: CallRequest<"runs.rerun">): Promise<RunEntry> {
 		return rerunSession(this.#context, request);
 	}
 
@@ -205,7 +205,7 @@ export class Runs {
 	}
 
 	/** Facts published up to `atUs`; null means the latest. */
-	async facts({ runId, ...request }: CallRequest<"log.board">, signal: AbortSignal): Promise<CallReply<"log.board">> {
+	async facts({ runId, ...request }: CallRequest<"log.facts">, signal: AbortSignal): Promise<CallReply<"log.facts">> {
 		const { live } = this.get(runId);
 		if (request.atUs === null && live !== null && !live.isOver) {
 			try {
@@ -215,7 +215,7 @@ export class Runs {
 				if (!live.isOver) throw error; // the run has just ended: read its file instead
 			}
 		}
-		return this.#dependencies.reader.query("log.board", { location: await this.locateLog(runId), request }, { signal });
+		return this.#dependencies.reader.query("log.facts", { location: await this.locateLog(runId), request }, { signal });
 	}
 
 	/** Stops every run and closes its recording. */

@@ -51,7 +51,7 @@ export function fileCalls({
 			});
 			return { ticket, name, bytes };
 		},
-		"files.keep": ({ name, mediaType, bytes }) => ({
+		"files.store": ({ name, mediaType, bytes }) => ({
 			ticket: files.addDownloadFromBytes(bytes, { name, mediaType }).ticket,
 		}),
 		"files.open": async () => {

@@ -19,7 +19,7 @@ export interface BatchLab {
 async function loadLab({ client, state }: AppController, { id, plan }: RunController): Promise<BatchLab> {
 	const lab = plan.labId;
 	const [described, setup, installed] = await Promise.all([
-		client.call("labs.describe", { lab, like: id }),
+		client.call("labs.describe", { lab, sourceId: id }),
 		client.call("runs.setup", { runId: id }),
 		state.labs.some((listed) => listed.id === lab)
 			? client.call("labs.describe", { lab }).catch(ignoreRejection)

@@ -91,7 +91,7 @@ function Header(): ReactElement {
 		app.openDialog({
 			kind: "newRun",
 			lab: run.plan.labId,
-			like: run.id,
+			sourceId: run.id,
 			seed: seed + 1,
 			...others,
 			...(untilUs === null ? {} : { untilUs }),

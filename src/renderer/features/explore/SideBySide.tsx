@@ -45,7 +45,7 @@ export function SideBySide({
 /** States whether and where the runs diverge. */
 function DivergenceSummary({ comparison }: { readonly comparison: RunComparison }): ReactElement {
 	const result = useStore(comparison.store, (state) => state.result);
-	const isSame = result !== null && result.here === null && result.there === null;
+	const isSame = result !== null && result.event === null && result.otherEvent === null;
 	return (
 		<p className="beside-verdict" role="status">
 			<span>
@@ -90,7 +90,7 @@ function Pane({
 }): ReactElement {
 	const run = useRunState((state) => state.run);
 	const result = useStore(comparison.store, (state) => state.result);
-	const divergent = isCurrent ? result?.here : result?.there;
+	const divergent = isCurrent ? result?.event : result?.otherEvent;
 	const name = [
 		strings.run.branch(run.branch),
 		...(run.variant === "" ? [] : [run.variant]),
@@ -114,7 +114,7 @@ function Pane({
 					<>
 						<span aria-hidden="true">◆</span> {divergent.text}
 					</>
-				) : result !== null && (result.here !== null || result.there !== null) ? (
+				) : result !== null && (result.event !== null || result.otherEvent !== null) ? (
 					<span className="soft">{strings.branches.noEvent}</span>
 				) : null}
 			</p>

@@ -20,13 +20,13 @@ const seedDigitsMax = 15;
 
 /**
  * The `RunOptions` props are the initial field values.
- * @param like ID of a run or user lab file whose lab to use instead of the bundled lab of that name
+ * @param sourceId ID of a run or user lab file whose lab to use instead of the bundled lab of that name
  */
 export function NewRunDialog({
 	lab,
-	like,
+	sourceId,
 	...initial
-}: { readonly lab: string; readonly like?: string } & Partial<RunOptions>): ReactElement {
+}: { readonly lab: string; readonly sourceId?: string } & Partial<RunOptions>): ReactElement {
 	const app = useApp();
 	const [describeReply, setDescribeReply] = useState<CallReply<"labs.describe"> | null>(null);
 	const [variant, setVariant] = useState(initial.variant ?? "");
@@ -35,13 +35,13 @@ export function NewRunDialog({
 	const [scenario, setScenario] = useState((initial.story ?? []).join("\n"));
 	const [validation, setValidation] = useState<{
 		readonly optionsKey: string;
-		readonly remarks: readonly string[];
+		readonly warnings: readonly string[];
 	} | null>(null);
 	useEffect(() => {
 		void app
-			.attempt(app.client.call("labs.describe", { lab, ...(like === undefined ? {} : { like }) }))
+			.attempt(app.client.call("labs.describe", { lab, ...(sourceId === undefined ? {} : { sourceId }) }))
 			.then((reply) => reply && setDescribeReply(reply));
-	}, [app, lab, like]);
+	}, [app, lab, sourceId]);
 	const description = describeReply?.lab;
 	const failingCheck = description?.variants.find(({ id }) => id === variant)?.breaks;
 	const fields = description === undefined ? [] : resolveParameters(description, variant, parameterChanges);
@@ -49,10 +49,10 @@ export function NewRunDialog({
 		const { [name]: _, ...others } = parameterChanges;
 		setParameterChanges(text === null ? others : { ...others, [name]: text });
 	};
-	/** The form's values. Validation warnings (`remarks`) block only the first attempt to start. */
+	/** The form's values. Validation warnings block only the first attempt to start. */
 	const options = {
 		lab,
-		...(like === undefined ? {} : { like }),
+		...(sourceId === undefined ? {} : { sourceId }),
 		variant: variant === "" ? null : variant,
 		parameters: changesToSend(fields),
 		untilUs: initial.untilUs ?? null,
@@ -61,13 +61,13 @@ export function NewRunDialog({
 		...(initial.invariants === undefined ? {} : { invariants: initial.invariants }),
 	};
 	const optionsKey = JSON.stringify(options);
-	const warnings = validation?.optionsKey === optionsKey ? validation.remarks : [];
+	const warnings = validation?.optionsKey === optionsKey ? validation.warnings : [];
 	const start = async (startPaused: boolean): Promise<void> => {
 		if (validation?.optionsKey !== optionsKey) {
 			// `app.start` reports invalid options
-			const reply = await app.client.call("labs.remarks", options).catch(ignoreRejection);
-			setValidation({ optionsKey, remarks: reply?.remarks ?? [] });
-			if (reply !== undefined && reply.remarks.length > 0) return;
+			const reply = await app.client.call("labs.warnings", options).catch(ignoreRejection);
+			setValidation({ optionsKey, warnings: reply?.warnings ?? [] });
+			if (reply !== undefined && reply.warnings.length > 0) return;
 		}
 		const parsedSeed = Number.parseInt(seed, 10);
 		await app.start({

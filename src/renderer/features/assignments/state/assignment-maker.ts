@@ -86,7 +86,9 @@ export class AssignmentMaker {
 			Object.entries(form.points).filter(([name]) => lessons.some(({ lesson }) => name.startsWith(`${lesson}/`))),
 		);
 		this.store.set({ phase: { kind: "making", done: 0, total: form.seeds } });
-		const unsubscribe = client.on("making", (progress) => this.store.set({ phase: { kind: "making", ...progress } }));
+		const unsubscribe = client.on("assignmentProgress", (progress) =>
+			this.store.set({ phase: { kind: "making", ...progress } }),
+		);
 		try {
 			const files = await client.call("assignments.make", {
 				title: form.title.trim(),

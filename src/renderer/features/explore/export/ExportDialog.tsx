@@ -50,7 +50,7 @@ async function savePng(app: AppController, run: RunController, choice: PngFormat
 		return;
 	}
 	const name = `${run.state.run.session}.${choice.slice("png-".length)}.png`;
-	const stored = await app.attempt(app.client.call("files.keep", { name, mediaType: "image/png", bytes }));
+	const stored = await app.attempt(app.client.call("files.store", { name, mediaType: "image/png", bytes }));
 	if (stored !== undefined) await app.save(stored.ticket);
 }
 

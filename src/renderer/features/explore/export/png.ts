@@ -4,7 +4,7 @@ import { insertTextChunks, type PngText } from "./png-text.ts";
 const scaleMax = 2;
 /** Largest canvas side that browsers support. */
 const sidePxMax = 8_192;
-/** Size limit of `files.keep`. */
+/** Size limit of `files.store`. */
 const pngBytesMax = 4_000_000;
 
 /** @returns null if the browser cannot render it within the size limit */

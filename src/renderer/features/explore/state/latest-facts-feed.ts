@@ -57,7 +57,7 @@ export class LatestFactsFeed {
 		const { client, runId, names, onFacts, fail } = this.#dependencies;
 		const atUs = request.atUs === null ? null : Math.round(request.atUs);
 		const reply = await client
-			.call("log.board", { runId, atUs, names: [...names] }, { signal })
+			.call("log.facts", { runId, atUs, names: [...names] }, { signal })
 			.catch((error: unknown) => {
 				if (!signal.aborted) fail(error);
 			});

@@ -7,11 +7,11 @@ import type { RunHost } from "./run-host.ts";
 /** Like `RunHost.attempt`, for a call that continues this branch or branches from it. */
 export async function attemptToContinue<Reply>(
 	host: RunHost,
-	{ session, branch }: CallRequest<"runs.again">,
+	{ session, branch }: CallRequest<"runs.rerun">,
 	reply: Promise<Reply>,
 ): Promise<Reply | undefined> {
 	const runAgain = async (): Promise<void> => {
-		const started = await host.attempt(host.client.call("runs.again", { session, branch }));
+		const started = await host.attempt(host.client.call("runs.rerun", { session, branch }));
 		if (started !== undefined) host.show(started.run, strings.run.ranAgain);
 	};
 	try {

@@ -11,8 +11,8 @@ const compareIntervalMs = 1_500;
 
 export interface ComparisonState {
 	/**
-	 * Null until the first comparison. `here` and `there` are the first differing events of the current and the other
-	 * run.
+	 * Null until the first comparison. `event` and `otherEvent` are the first differing events of the current and the
+	 * other run.
 	 */
 	readonly result: CompareView | null;
 }
@@ -47,11 +47,11 @@ export class RunComparison {
 	/** Selects the first differing event in both runs. */
 	goToDivergence(): void {
 		const { result } = this.store.get();
-		const first = result?.here ?? result?.there;
+		const first = result?.event ?? result?.otherEvent;
 		if (!first) return;
 		this.current.seek(first.atUs);
-		if (result?.here) void this.current.select({ kind: "event", index: result.here.index });
-		if (result?.there) void this.other.select({ kind: "event", index: result.there.index });
+		if (result?.event) void this.current.select({ kind: "event", index: result.event.index });
+		if (result?.otherEvent) void this.other.select({ kind: "event", index: result.otherEvent.index });
 	}
 
 	#syncTime(): void {
@@ -74,7 +74,10 @@ export class RunComparison {
 	async #compare(): Promise<void> {
 		const version = `${this.current.state.run.committedEvents} ${this.other.state.run.committedEvents}`;
 		const previous = this.store.get().result;
-		if (version === this.#comparedVersion || (previous !== null && previous.here !== null && previous.there !== null))
+		if (
+			version === this.#comparedVersion ||
+			(previous !== null && previous.event !== null && previous.otherEvent !== null)
+		)
 			return;
 		this.#comparedVersion = version;
 		this.#isComparing = true;
@@ -82,7 +85,7 @@ export class RunComparison {
 		this.#isComparing = false;
 		if (result === undefined || this.#isClosed) return;
 		this.store.set({ result });
-		this.current.setDivergence(result.here);
-		this.other.setDivergence(result.there);
+		this.current.setDivergence(result.event);
+		this.other.setDivergence(result.otherEvent);
 	}
 }

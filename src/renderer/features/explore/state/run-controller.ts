@@ -173,7 +173,7 @@ export class RunController {
 	}
 
 	/** Progress of the first read of a log. An aborted read sends no final update, hence the timeout. */
-	onReading(done: number, total: number): void {
+	onScanProgress(done: number, total: number): void {
 		clearTimeout(this.#readProgressTimer);
 		this.store.set({ readRatio: done < total ? done / total : null });
 		if (done < total)

@@ -27,7 +27,10 @@ export class LessonRun {
 		const { client } = host;
 		this.#unsubscribe = [
 			client.on("status", (status) => status.run.id === controller.id && controller.onStatus(status)),
-			client.on("reading", ({ runId, done, total }) => runId === controller.id && controller.onReading(done, total)),
+			client.on(
+				"scanProgress",
+				({ runId, done, total }) => runId === controller.id && controller.onScanProgress(done, total),
+			),
 			client.on("run", ({ run }) => run.id === controller.id && controller.onRun(run)),
 		];
 	}

@@ -60,7 +60,7 @@ export class Marking {
 	constructor({ client, fail }: MarkingDependencies) {
 		this.#client = client;
 		this.#fail = fail;
-		client.on("making", ({ done, total }) => {
+		client.on("assignmentProgress", ({ done, total }) => {
 			if (this.#state?.progress?.kind === "marking")
 				this.#set(this.#assignment, { progress: { kind: "marking", done, total } });
 		});
@@ -295,12 +295,16 @@ export class Marking {
 	async importRun(
 		{ result }: Attempt,
 		mark: Mark | undefined,
-	): Promise<CallReply<"marking.look"> & { readonly branch: number; readonly atUs: number | null }> {
+	): Promise<CallReply<"marking.importRun"> & { readonly branch: number; readonly atUs: number | null }> {
 		const [run, branch, atUs] =
 			mark === undefined || mark.run === null ? [0, 0, null] : [mark.run, mark.branch, mark.atUs];
 		await this.save();
 		return {
-			...(await this.#client.call("marking.look", { assignment: this.#assignment, hash: result?.hash ?? "", run })),
+			...(await this.#client.call("marking.importRun", {
+				assignment: this.#assignment,
+				hash: result?.hash ?? "",
+				run,
+			})),
 			branch,
 			atUs,
 		};

@@ -85,7 +85,7 @@ export class CodeTest {
 
 	async #test({ controller: { id: runId, plan }, inputs }: WorkbenchRun, signal: AbortSignal): Promise<TestState> {
 		const { variant, parameters, story } = this.#setup;
-		const { lab } = await this.#client.call("labs.describe", { lab: plan.labId, like: runId });
+		const { lab } = await this.#client.call("labs.describe", { lab: plan.labId, sourceId: runId });
 		if (signal.aborted) return { kind: "cancelled" };
 		const settings = Object.entries(parameters).map(([name, value]) => ({ name, value }));
 		const spec = testSpec(lab.search, { variant: variant ?? "", settings, story });

@@ -62,7 +62,7 @@ export class WorkbenchRun {
 		const { client, id } = controller;
 		const subscriptions = [
 			client.on("status", (status) => status.run.id === id && controller.onStatus(status)),
-			client.on("reading", ({ runId, done, total }) => runId === id && controller.onReading(done, total)),
+			client.on("scanProgress", ({ runId, done, total }) => runId === id && controller.onScanProgress(done, total)),
 			client.on("run", ({ run }) => run.id === id && controller.onRun(run)),
 		];
 		for (const unsubscribe of subscriptions) this.#closed.signal.addEventListener("abort", unsubscribe);

@@ -22,7 +22,7 @@ export function Guide(): ReactElement | null {
 	const [describeReply, setDescribeReply] = useState<CallReply<"labs.describe"> | "none" | null>(null);
 	useEffect(() => {
 		app.client
-			.call("labs.describe", { lab: plan.labId, like: id })
+			.call("labs.describe", { lab: plan.labId, sourceId: id })
 			.then(setDescribeReply, () => setDescribeReply("none"));
 	}, [app, plan, id]);
 	if (describeReply === null) return null;
@@ -58,7 +58,7 @@ function GuideCode({ text, isBlock, mention }: GuideCodeProps): ReactElement {
 	if (mention === null) return isBlock ? <pre>{codeElement}</pre> : codeElement;
 	const onClick = (): void => {
 		if (mention.kind === "run")
-			app.openDialog({ kind: "newRun", lab: run.plan.labId, like: run.id, ...mention.options });
+			app.openDialog({ kind: "newRun", lab: run.plan.labId, sourceId: run.id, ...mention.options });
 		else if (mention.kind === "check") run.setSide("checks");
 		else run.inspect({ kind: "node", node: mention.node });
 	};

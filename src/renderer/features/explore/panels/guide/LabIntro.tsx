@@ -10,7 +10,7 @@ const labels = strings.guide;
 
 export function LabIntro({ lab: { variants, checks } }: Pick<CallReply<"labs.describe">, "lab">): ReactElement {
 	const app = useApp();
-	const { plan, id: like } = useRun();
+	const { plan, id: sourceId } = useRun();
 	const lessons = useStore(app.store, (state) => state.lessons).filter(({ lab }) => lab === plan.labId);
 	if (lessons.length + variants.length === 0) return <p className="soft">{labels.none}</p>;
 	return (
@@ -33,7 +33,7 @@ export function LabIntro({ lab: { variants, checks } }: Pick<CallReply<"labs.des
 							<button
 								type="button"
 								className="button"
-								onClick={() => app.openDialog({ kind: "newRun", lab: plan.labId, like, variant: id })}
+								onClick={() => app.openDialog({ kind: "newRun", lab: plan.labId, sourceId, variant: id })}
 							>
 								<Play aria-hidden="true" /> {title}
 							</button>
