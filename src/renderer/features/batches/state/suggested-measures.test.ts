@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { suggestMeasures } from "../../src/renderer/features/batches/state/sweep-form.ts";
-import { labPlan } from "../support/lab-run.ts";
+import { labPlan } from "../../../../../test/support/lab-run.ts";
+import { suggestMeasures } from "./sweep-form.ts";
 
 test("a sweep suggests the values that a lab's checks compare, with their intervals, and no invariants", () => {
 	expect(suggestMeasures(labPlan("ping"))).toEqual(["p99 of ping", "errors of ping", "count messageSent"]);

@@ -3,8 +3,8 @@ import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { decode, encode } from "fast-png";
 import { afterAll, expect, test } from "vitest";
-import { insertTextChunks } from "../../src/renderer/features/explore/export/png-text.ts";
-import { TempFolder } from "../support/temp-folder.ts";
+import { TempFolder } from "../../../../../test/support/temp-folder.ts";
+import { insertTextChunks } from "./png-text.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());
