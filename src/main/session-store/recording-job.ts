@@ -18,7 +18,11 @@ function openTarget(target: RecordingTarget): { readonly writer: SessionWriter; 
 	if (target.kind === "create") return { writer: SessionWriter.create(target.path, target.session, target), branch: 0 };
 	const writer = SessionWriter.open(target.path, { bytesMax: target.bytesMax });
 	try {
-		return { writer, branch: target.kind === "fork" ? writer.createBranch(target.branch) : target.branch };
+		if (target.kind !== "fork") return { writer, branch: target.branch };
+		const branch = writer.createBranch(target.branch);
+		// No event count can show that a branch without events is in the file, so it must be there from the start.
+		if (target.branch.forkIndex === 0) writer.commit();
+		return { writer, branch };
 	} catch (error) {
 		writer.close();
 		throw error;
