@@ -19,7 +19,7 @@ interface Options {
 	readonly untilUs?: number;
 }
 
-const seeds = [1, 2, 3];
+const seeds = [1, 2, 3, 4, 5];
 const jitter = { jitter: { kind: "uniform", maxUs: 3_000 }, fifo: true } as const;
 
 function run(
