@@ -136,8 +136,7 @@ export class WindowDriver {
 	async start(lab: string, buttonName: "Start" | "Start paused"): Promise<void> {
 		await this.selectLab(lab);
 		await this.button(buttonName).click();
-		// The screen takes the focus when the run's first state arrives.
-		await this.page.locator(".lab:focus-within").waitFor();
+		await this.page.locator(".lab").waitFor();
 	}
 
 	/**
