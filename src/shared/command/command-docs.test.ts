@@ -2,8 +2,10 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { frontPlan } from "../../../test/support/plans.ts";
+import { commandKinds } from "./command.ts";
 import { commandVerbs, parseScheduled } from "./command-grammar.ts";
 import { parseRule } from "./command-rule.ts";
+import { commandHead } from "./command-verbs.ts";
 import { linkProperties } from "./link-properties.ts";
 
 const page = readFileSync(new URL("../../../docs/reference/faults.md", import.meta.url), "utf8");
@@ -24,7 +26,9 @@ test.each(codeLines("scenario"))("scenario line %s", (line) => {
 });
 
 test("every command and link property is documented", () => {
-	const verbs = new Set(codeLines("command").map((line) => line.split(" ")[0]));
-	expect(commandVerbs.filter((verb) => !verbs.has(verb))).toEqual([]);
+	const heads = commandKinds.filter((kind) => kind !== "halt").map((kind) => commandHead(kind, plan));
+	const isDocumented = (head: string): boolean =>
+		codeLines("command").some((line) => `${line} `.startsWith(`${head} `));
+	expect([...commandVerbs, ...heads].filter((head) => !isDocumented(head))).toEqual([]);
 	expect(linkProperties.filter((property) => !page.includes(`\`${property}\``))).toEqual([]);
 });
