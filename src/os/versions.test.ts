@@ -4,7 +4,8 @@
  */
 import { expect, test } from "vitest";
 import { fixedPlans } from "../../test/support/fixed-plans.ts";
-import { detectChange, formatAdvice, readRunServices, storedRuns } from "../../test/support/fixed-runs.ts";
+import { detectChange, formatAdvice, readRun, readRunServices, storedRuns } from "../../test/support/fixed-runs.ts";
+import { MalformedFactFinder } from "../../test/support/malformed-facts.ts";
 import { hasSandboxChanged, sandboxAdvice } from "../../test/support/sandbox-fingerprint.ts";
 import { registry } from "./registry.ts";
 
@@ -14,9 +15,11 @@ test("every service is in a fixed run", () => {
 	expect([...registry.keys()].filter((service) => !used.has(service))).toEqual([]);
 });
 
-test.each(storedRuns)("the parts in the run %s do what their versions did", (run) => {
-	const change = detectChange(run);
+test.each(storedRuns)("the parts in the run %s do what their versions did, and publish valid facts", (run) => {
+	const malformedFacts = new MalformedFactFinder(readRun(run).plan);
+	const change = detectChange(run, [malformedFacts]);
 	if (change !== null) expect.fail(formatAdvice(change));
+	expect(malformedFacts.found).toEqual({});
 });
 
 test("the sandbox is the one that the version of the service program stands for", () => {

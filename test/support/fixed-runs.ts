@@ -116,7 +116,7 @@ export const storedRuns: readonly string[] = readdirSync(folder)
 	.map((name) => name.replace(/\.json$/, ""))
 	.sort();
 
-function readRun(run: string): FixedRun {
+export function readRun(run: string): FixedRun {
 	return JSON.parse(readFileSync(runFileUrl(run), "utf8")) as FixedRun;
 }
 
@@ -140,10 +140,10 @@ export function storeRun(run: string): void {
 }
 
 /** Reruns a fixed run. Returns null if nothing changed. */
-export function detectChange(run: string): Change | null {
+export function detectChange(run: string, observers: readonly EventObserver[] = []): Change | null {
 	const { plan, untilUs, fingerprint, events } = readRun(run);
 	const recorder = new Recorder();
-	if (runPlan(plan, seed, { untilUs, observers: [recorder] }).fingerprint === fingerprint) return null;
+	if (runPlan(plan, seed, { untilUs, observers: [recorder, ...observers] }).fingerprint === fingerprint) return null;
 	const { node, index } = firstDifference(events.join(""), recorder.signatures());
 	const name = plan.nodes[node]?.name ?? "the network";
 	const record = recorder.records[index];

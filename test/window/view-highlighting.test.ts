@@ -6,6 +6,7 @@ import { globSync } from "node:fs";
 import { basename, join } from "node:path";
 import { renderToStaticMarkup } from "react-dom/server";
 import { beforeAll, describe, expect, test, vi } from "vitest";
+import { isMalformedFact } from "../../src/shared/fact.ts";
 import { rootDirectory } from "../architecture/files.ts";
 import { viewCases } from "../support/view-cases.ts";
 import { causality, createViewHost, loadViewFixture, type ViewFixture } from "../support/view-element.ts";
@@ -62,6 +63,18 @@ describe.each(viewCases.map((viewCase) => [viewCase.view, viewCase] as const))(
 					(fact) => !facts.some((entry) => plan.names[entry.name] === fact && linkedIndexes.has(entry.index)),
 				),
 			).toEqual([]);
+		});
+
+		test("draws a malformed fact as if it had not been published", async () => {
+			const { plan, facts } = fixture;
+			for (const entry of new Map(facts.map((fact) => [fact.name, fact])).values()) {
+				const name = plan.names[entry.name] as string;
+				const malformed = { ...entry, value: { key: entry.key } };
+				// A fact without a schema is drawn as it is.
+				if (!isMalformedFact(name, malformed.value)) continue;
+				const actual = await render({ ...fixture, facts: facts.with(facts.indexOf(entry), malformed) }, null);
+				expect(actual, name).toBe(await render({ ...fixture, facts: facts.filter((fact) => fact !== entry) }, null));
+			}
 		});
 
 		test("highlights causes and effects of the selected event, with a symbol and a label", async () => {

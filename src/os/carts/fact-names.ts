@@ -1,25 +1,26 @@
 /**
  * What shoppers and the web servers of a shop publish. The invariant, the view and lessons read it. `key` is the cart.
  */
+import { is } from "../../shared/encoding/value-schema.ts";
 import { factName } from "../../shared/fact.ts";
 
 /** A shopper has received an answer. */
-export const cartAnswered = factName<{
-	readonly key: string;
+export const cartAnswered = factName("carts.answered", {
+	key: is.string,
 	/** The added item, or null if the cart was only read. */
-	readonly item: string | null;
+	item: is.nullable(is.string),
 	/** The items in the answer. */
-	readonly items: readonly string[];
+	items: is.list(is.string),
 	/** Number of items that were confirmed to this shopper before the request: the answer must contain all of them. */
-	readonly after: number;
+	after: is.number,
 	/** Confirmed items that are missing in the answer. */
-	readonly lost: readonly string[];
+	lost: is.list(is.string),
 	/** The server that answered. */
-	readonly by: string;
-}>("carts.answered");
+	by: is.string,
+});
 
 /** A web server has changed a cart. */
-export const cartKept = factName<{ readonly key: string; readonly items: readonly string[] }>("carts.kept");
+export const cartKept = factName("carts.kept", { key: is.string, items: is.list(is.string) });
 
 /** Where a web server stores carts. It publishes this at each start. */
-export const cartShelf = factName<{ readonly where: "memory" | "database" }>("carts.shelf");
+export const cartShelf = factName("carts.shelf", { where: is.literal("memory", "database") });

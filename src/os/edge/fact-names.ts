@@ -1,80 +1,80 @@
 /** What players, edge servers, name servers and audiences publish. The invariant, the view and lessons read it. */
+import { is } from "../../shared/encoding/value-schema.ts";
 import { factName } from "../../shared/fact.ts";
 
 /** The state of a player: twice a second while a film is playing, and whenever it starts, stalls, continues or ends. */
-export const playerStated = factName<{
-	readonly film: string;
+export const playerStated = factName("player.state", {
+	film: is.string,
 	/** Number of the film on this node, across all its restarts. */
-	readonly play: string;
-	readonly phase: string;
-	readonly positionUs: number;
-	readonly bufferedUs: number;
-	readonly bufferMaxUs: number;
-	readonly lengthUs: number;
-	readonly stalls: number;
-	readonly stalledUs: number;
-	readonly server: string;
-	readonly kilobitsPerSecond: number;
-}>("player.state");
+	play: is.string,
+	phase: is.literal("starting", "playing", "stalled", "finished", "failed", "stopped"),
+	positionUs: is.number,
+	bufferedUs: is.number,
+	bufferMaxUs: is.number,
+	lengthUs: is.number,
+	stalls: is.number,
+	stalledUs: is.number,
+	server: is.string,
+	kilobitsPerSecond: is.number,
+});
 
 /** How a segment was loaded. `key` is the segment. */
-export const segmentLoaded = factName<{
-	readonly key: string;
-	readonly play: string;
-	readonly segment: number;
-	readonly rendition: number;
-	readonly kilobitsPerSecond: number;
-	readonly from: string;
-	readonly tries: number;
+export const segmentLoaded = factName("player.piece", {
+	key: is.string,
+	play: is.string,
+	segment: is.number,
+	rendition: is.number,
+	kilobitsPerSecond: is.number,
+	from: is.string,
+	tries: is.number,
 	/** Time from the first try to the last byte. */
-	readonly us: number;
+	us: is.number,
 	/** Duration of the last try. */
-	readonly tryUs: number;
+	tryUs: is.number,
 	/** The servers that the answer has passed, the farthest last. */
-	readonly hops: readonly { readonly at: string; readonly did: string; readonly us: number }[];
-}>("player.piece");
+	hops: is.list({ at: is.string, did: is.literal("hit", "stale", "miss", "joined", "read"), us: is.number }),
+});
 
 /** A segment starts to play. */
-export const segmentPlayed = factName<{
-	readonly film: string;
-	readonly play: string;
-	readonly segment: number;
-	readonly segments: number;
-	readonly bytes: number;
-	readonly checksum: number;
-}>("player.played");
+export const segmentPlayed = factName("player.played", {
+	film: is.string,
+	play: is.string,
+	segment: is.number,
+	segments: is.number,
+	bytes: is.number,
+	checksum: is.number,
+});
 
 /** A stall has ended. `key` is its number. */
-export const filmStalled = factName<{
-	readonly key: string;
-	readonly play: string;
-	readonly positionUs: number;
-	readonly us: number;
-}>("player.stall");
+export const filmStalled = factName("player.stall", {
+	key: is.string,
+	play: is.string,
+	positionUs: is.number,
+	us: is.number,
+});
 
 /** The state of a cache; published twice a second if it has changed. */
-export const cacheStated = factName<{
-	readonly policy: string;
-	readonly capacityBytes: number;
-	readonly bytes: number;
-	readonly things: number;
-	readonly evicted: number;
-	readonly hits: number;
-	readonly misses: number;
-	readonly joined: number;
-}>("edge.cache");
+export const cacheStated = factName("edge.cache", {
+	policy: is.string,
+	capacityBytes: is.number,
+	bytes: is.number,
+	things: is.number,
+	evicted: is.number,
+	hits: is.number,
+	misses: is.number,
+	/** Requests that waited for a pending fetch of the same segment. */
+	joined: is.number,
+});
 
 /** What a name server thinks of a server. `key` is the server. */
-export const serverChecked = factName<{ readonly key: string; readonly state: "unknown" | "up" | "down" }>(
-	"names.server",
-);
+export const serverChecked = factName("names.server", { key: is.string, state: is.literal("unknown", "up", "down") });
 
 /** The state of all viewers of an audience; published once a second if it has changed. */
-export const audienceStated = factName<{
-	readonly viewers: number;
-	readonly playing: number;
-	readonly stalled: number;
-	readonly finished: number;
-	readonly failed: number;
-	readonly stalls: number;
-}>("audience.state");
+export const audienceStated = factName("audience.state", {
+	viewers: is.number,
+	playing: is.number,
+	stalled: is.number,
+	finished: is.number,
+	failed: is.number,
+	stalls: is.number,
+});

@@ -2,68 +2,74 @@
  * What the judges of the exercises publish: their own requests, and the messages that they received. `ageUs` is the
  * time since the request. A `problem` completes a sentence about the request, such as "got no reply".
  */
+import { is, type SchemaType } from "../../shared/encoding/value-schema.ts";
 import { factName } from "../../shared/fact.ts";
 
-export type Payment = { readonly customer: string; readonly number: number; readonly amount: number };
+export type Payment = SchemaType<typeof payment>;
+const payment = { customer: is.string, number: is.number, amount: is.number };
 
-export const paymentOrdered = factName<Payment>("payments.ordered");
+export const paymentOrdered = factName("payments.ordered", payment);
 /** `payment` is the canonical JSON of the fields that the bank received. */
-export const paymentCharged = factName<{ readonly payment: string; readonly receipt: string }>("payments.charged");
+export const paymentCharged = factName("payments.charged", { payment: is.string, receipt: is.string });
 /**
  * `receipt` is JSON. `isSettled`: the payment was ordered after the faults. `isRepeat`: the customer already had a
  * receipt.
  */
-export const paymentAnswered = factName<
-	Payment & { readonly shop: string; readonly receipt: string; readonly isSettled: boolean; readonly isRepeat: boolean }
->("payments.answered");
-export const paymentAbandoned = factName<Payment & { readonly ageUs: number; readonly problem: string }>(
-	"payments.abandoned",
-);
+export const paymentAnswered = factName("payments.answered", {
+	...payment,
+	shop: is.string,
+	receipt: is.string,
+	isSettled: is.boolean,
+	isRepeat: is.boolean,
+});
+export const paymentAbandoned = factName("payments.abandoned", { ...payment, ageUs: is.number, problem: is.string });
 
-export type StampedEvent = {
-	readonly node: string;
-	readonly kind: "local" | "send" | "receive";
+export type StampedEvent = SchemaType<typeof stampedEvent>;
+const stampedEvent = {
+	node: is.string,
+	kind: is.literal("local", "send", "receive"),
 	/** A send and its receive have the same name. */
-	readonly event: string;
-	readonly time: number;
-	readonly ageUs: number;
+	event: is.string,
+	time: is.number,
+	ageUs: is.number,
 };
 
-export const eventStamped = factName<StampedEvent>("lamport.stamped");
+export const eventStamped = factName("lamport.stamped", stampedEvent);
 /** `isExcusable`: a crash of the node would explain it. */
-export const stampMissed = factName<{
-	readonly node: string;
-	readonly ageUs: number;
-	readonly problem: string;
-	readonly isExcusable: boolean;
-}>("lamport.missed");
+export const stampMissed = factName("lamport.missed", {
+	node: is.string,
+	ageUs: is.number,
+	problem: is.string,
+	isExcusable: is.boolean,
+});
 
-export const workDone = factName<{ readonly id: string; readonly result: string }>("balancing.worked");
+export const workDone = factName("balancing.worked", { id: is.string, result: is.string });
 /** `id` and `result` are JSON. `result` is null if there is a `problem`. */
-export const visitEnded = factName<{
-	readonly id: string;
-	readonly ageUs: number;
-	readonly result: string | null;
-	readonly problem: string;
-	readonly isSettled: boolean;
-}>("balancing.ended");
+export const visitEnded = factName("balancing.ended", {
+	id: is.string,
+	ageUs: is.number,
+	result: is.nullable(is.string),
+	problem: is.string,
+	isSettled: is.boolean,
+});
 
-export type LeaderClaim = { readonly node: string; readonly term: number };
+export type LeaderClaim = SchemaType<typeof leaderClaim>;
+const leaderClaim = { node: is.string, term: is.number };
 
-export const leadershipClaimed = factName<LeaderClaim & { readonly ageUs: number }>("leadership.claimed");
+export const leadershipClaimed = factName("leadership.claimed", { ...leaderClaim, ageUs: is.number });
 /**
  * The answers to a question to all nodes, at a time when there must be one stable leader. `isolated` is null before the
  * failover.
  */
-export const leadersPolled = factName<{
-	readonly leaders: readonly LeaderClaim[];
-	readonly isolated: string | null;
-	readonly ageUs: number;
+export const leadersPolled = factName("leadership.polled", {
+	leaders: is.list(leaderClaim),
+	isolated: is.nullable(is.string),
+	ageUs: is.number,
 	/** Of a node that gave no usable answer; otherwise empty. */
-	readonly problem: string;
-}>("leadership.polled");
+	problem: is.string,
+});
 /** The lab's scenario reacts to this fact by cutting the node off. */
-export const isolationWanted = factName<{ readonly node: string }>("leadership.isolate");
+export const isolationWanted = factName("leadership.isolate", { node: is.string });
 
 /** `problem` is a whole sentence here, or empty. */
-export const minorityProbed = factName<{ readonly problem: string }>("register.probed");
+export const minorityProbed = factName("register.probed", { problem: is.string });

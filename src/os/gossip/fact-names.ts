@@ -1,20 +1,21 @@
 /** What members publish about a rumour. The invariant, the view and lessons read it. */
+import { is } from "../../shared/encoding/value-schema.ts";
 import { factName } from "../../shared/fact.ts";
 
 /** The rumour starts. The value is the number of members. */
-export const rumourStarted = factName<number>("gossip.started");
+export const rumourStarted = factName("gossip.started", is.number);
 
 /** A member has learned the rumour. The value is the round. */
-export const rumourLearned = factName<number>("gossip.learned");
+export const rumourLearned = factName("gossip.learned", is.number);
 
 /** The expected numbers, published at the start. */
-export const spreadExpected = factName<{
-	readonly mode: string;
-	readonly roundUs: number;
-	readonly interest: number;
-	readonly members: number;
+export const spreadExpected = factName("gossip.expected", {
+	mode: is.literal("push", "pull", "push-pull"),
+	roundUs: is.number,
+	interest: is.number,
+	members: is.number,
 	/** Number of members that know the rumour, by round. */
-	readonly knowing: readonly number[];
+	knowing: is.list(is.number),
 	/** Number of rounds until all know it, with push. */
-	readonly pushRounds: number;
-}>("gossip.expected");
+	pushRounds: is.number,
+});

@@ -1,54 +1,54 @@
 /** What a Raft server publishes. Raft's invariants, its view and the drawing of a replicated log read it. */
-import { factName, type Gone } from "../../shared/fact.ts";
+import { is, type SchemaType } from "../../shared/encoding/value-schema.ts";
+import { factName } from "../../shared/fact.ts";
 
-/** One entry of a log. If two logs have the same chain value at an index, they are equal up to there. */
-export type Link = readonly [term: number, chain: number];
+/**
+ * One entry of a log: its term and chain value. If two logs have the same chain value at an index, they are equal up to
+ * there.
+ */
+export type Link = SchemaType<typeof link>;
+const link = is.tuple(is.number, is.number);
 
 /** The server is the leader of a term. */
-export const leaderElected = factName<{ readonly term: number }>("raft.leader");
+export const leaderElected = factName("raft.leader", { term: is.number });
 
 /** The complete log, as found on the disk. */
-export const logRecovered = factName<{
-	readonly index: number;
-	readonly chain: number;
-	readonly links: readonly Link[];
-}>("raft.recovered");
+export const logRecovered = factName("raft.recovered", { index: is.number, chain: is.number, links: is.list(link) });
 
 /**
  * Entries after `after` were removed, then these were appended; all is synced. `tail`: terms of the last entries, for
  * the window.
  */
-export const entriesAppended = factName<{
-	readonly after: number;
-	readonly links: readonly Link[];
-	readonly tail: readonly number[];
-}>("raft.appended");
+export const entriesAppended = factName("raft.appended", {
+	after: is.number,
+	links: is.list(link),
+	tail: is.list(is.number),
+});
 
 /** A snapshot, which ends with this entry, has replaced the log. */
-export const snapshotInstalled = factName<{ readonly index: number; readonly chain: number }>("raft.installed");
+export const snapshotInstalled = factName("raft.installed", { index: is.number, chain: is.number });
 
 /** All entries up to this one are committed. */
-export const entriesCommitted = factName<{ readonly index: number; readonly chain: number; readonly term: number }>(
-	"raft.committed",
-);
+export const entriesCommitted = factName("raft.committed", { index: is.number, chain: is.number, term: is.number });
 
 /** `votes`: servers that voted for it, if it is a candidate or leader. `quorum`: number of votes that is enough. */
-export const serverState = factName<{
-	readonly role: string;
-	readonly term: number;
-	readonly vote: string | null;
-	readonly leader: string | null;
-	readonly votes: readonly string[];
-	readonly quorum: number;
-}>("raft.server");
+export const serverState = factName("raft.server", {
+	role: is.literal("follower", "preCandidate", "candidate", "leader"),
+	term: is.number,
+	vote: is.nullable(is.string),
+	leader: is.nullable(is.string),
+	votes: is.list(is.string),
+	quorum: is.number,
+});
 
-/** What a leader knows of the logs of its followers. */
-export const followersProgress = factName<
-	{ readonly followers: readonly (readonly [node: string, match: number, next: number])[] } | Gone
->("raft.marks");
+/** What a leader knows of the logs of its followers: the name, match index and next index of each. */
+export const followersProgress = factName(
+	"raft.marks",
+	is.union({ followers: is.list(is.tuple(is.string, is.number, is.number)) }, { gone: is.literal(true) }),
+);
 
 /**
  * No message from a leader for half an election timeout. Without one, the server starts an election in `inUs` on its
  * own clock.
  */
-export const leaderSilent = factName<{ readonly inUs: number } | Gone>("raft.waiting");
+export const leaderSilent = factName("raft.waiting", is.union({ inUs: is.number }, { gone: is.literal(true) }));

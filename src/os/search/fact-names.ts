@@ -1,24 +1,25 @@
 /** What the search service publishes. Its invariant, lessons and drawings read it. */
+import { is } from "../../shared/encoding/value-schema.ts";
 import { factName } from "../../shared/fact.ts";
 
 /** A query was answered by all servers. */
-export const queryAnswered = factName<{
-	readonly query: number;
+export const queryAnswered = factName("search.answered", {
+	query: is.number,
 	/** Pages found in all parts of the index. */
-	readonly pages: number;
-	readonly parts: number;
-	readonly durationUs: number;
-	readonly isSlow: boolean;
+	pages: is.number,
+	parts: is.number,
+	durationUs: is.number,
+	isSlow: is.boolean,
 	/** Parts whose answer was slow, by the server that was asked first. */
-	readonly late: readonly string[];
-}>("search.answered");
+	late: is.list(is.string),
+});
 
 /** All queries so far. */
-export const queriesCounted = factName<{
-	readonly queries: number;
-	readonly slow: number;
-	readonly slowPercent: number;
+export const queriesCounted = factName("search.total", {
+	queries: is.number,
+	slow: is.number,
+	slowPercent: is.number,
 	/** Requests that were sent a second time. */
-	readonly repeated: number;
-	readonly repeatedPercent: number;
-}>("search.total");
+	repeated: is.number,
+	repeatedPercent: is.number,
+});

@@ -2,25 +2,26 @@
  * What members of clock synchronisation publish. Its invariants, the view of clocks and the drawing of a lesson read
  * it.
  */
+import { is } from "../../shared/encoding/value-schema.ts";
 import { factName } from "../../shared/fact.ts";
 
 /** A member has set its clock. */
-export const clockSet = factName<{
+export const clockSet = factName("time.set", {
 	/** The time according to the member. */
-	readonly timeUs: number;
+	timeUs: is.number,
 	/** Its own limit for the difference to the server's clock; negative: it is unknown. */
-	readonly boundUs: number;
+	boundUs: is.number,
 	/** Maximum difference between clocks in this lab, after they are set. */
-	readonly limitUs: number;
+	limitUs: is.number,
 	/** Whether the limit already applies to the member. */
-	readonly isSettled: boolean;
+	isSettled: is.boolean,
 	/** The correction that it adds to its wall clock. */
-	readonly correctionUs: number;
+	correctionUs: is.number,
 	/** Round trip of the exchange; with Berkeley 0. */
-	readonly roundTripUs: number;
+	roundTripUs: is.number,
 	/** The known minimum latency of a message, one way. */
-	readonly minDelayUs: number;
-}>("time.set");
+	minDelayUs: is.number,
+});
 
 /** The server was asked for the time. The value is its answer, in microseconds. */
-export const timeServed = factName<number>("time.served");
+export const timeServed = factName("time.served", is.number);

@@ -4,8 +4,9 @@
  * up to the displayed time, so it looks the same live, in a replay and in a reopened session.
  *
  * Use `raft.view.tsx` as a template:
- * - A pure, tested `model.ts` derives the view model from the facts.
- * - Styles are in the adjacent `.css`, strings in strings/views, shared pieces in parts/ and style/views.css.
+ * - A pure, tested `model.ts` derives the view model from the facts, which `selectFacts` (parts/members.ts) validates
+ *   against their schemas.
+ * - Styles and strings are in the same folder, shared pieces in parts/ and views.css.
  * - Repeated rows use `memoRow` (parts/memo-row.ts) and receive only the props they display.
  * - `FactLink` and `useHighlight` (parts/FactLink.tsx) link a fact to its event and highlight causes and effects of the
  *   selection.

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { factTableBuilder } from "../../../../test/support/fact-table.ts";
 import { messageDelivered, messagePosted } from "../../../os/broadcast/fact-names.ts";
-import { broadcastFacts, readBroadcast } from "./model.ts";
+import { readBroadcast } from "./model.ts";
 
 const propsFor = factTableBuilder({ a: ["broadcast"], b: ["broadcast"], c: ["broadcast"] });
 const posted = (sender: number, number: number, text: string) => ({
@@ -64,11 +64,4 @@ test("a message whose post fact was evicted is never reported missing", () => {
 
 test("expects one delivery per member except the sender", () => {
 	expect(readBroadcast(propsFor(facts))).toMatchObject({ postCount: 2, deliveryCount: 4, expectedDeliveries: 4 });
-});
-
-test("malformed fact values are ignored without throwing", () => {
-	for (const value of [null, "x", [1], { vector: "?", text: 3 }])
-		expect(readBroadcast(propsFor(broadcastFacts.map((name) => ["a", name, value] as const))).receivers).toHaveLength(
-			3,
-		);
 });

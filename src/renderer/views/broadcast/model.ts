@@ -2,7 +2,6 @@
 import { messageDelivered, messagePosted } from "../../../os/broadcast/fact-names.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { listMembers, type Member, selectFacts } from "../parts/members.ts";
-import { readString } from "../parts/values.ts";
 import type { ViewProps } from "../view.ts";
 
 export const broadcastFacts = [messagePosted, messageDelivered];
@@ -49,7 +48,7 @@ export function readBroadcast(props: ModelInput): BroadcastModel {
 	const describe = (key: string): Pick<Delivery, "sender" | "senderIndex" | "text" | "isAnswer"> => {
 		const post = posts.get(key);
 		const senderIndex = memberIndexByNode.get(post?.node ?? -1) ?? 0;
-		const text = readString(post?.value, "text");
+		const text = post?.value.text ?? "";
 		return { sender: members[senderIndex]?.name ?? "", senderIndex, text, isAnswer: text.startsWith(answerPrefix) };
 	};
 	const receivers = members.map((member): Receiver => {

@@ -41,14 +41,24 @@ describe("shop model", () => {
 		),
 		names: [...cartFacts],
 	};
-	const fact = (node: number, name: (typeof cartFacts)[number], value: FactEntry["value"], key = ""): FactEntry =>
-		entry(plan.names, node, name, value, key);
+	const fact = (
+		node: number,
+		name: (typeof cartFacts)[number],
+		value: { readonly [field: string]: FactEntry["value"] },
+	): FactEntry => entry(plan.names, node, name, value, String(value.key ?? ""));
 
 	test("shows a cart on its current server with its losses, and as lost on the crashed one", () => {
 		const storageFacts = [fact(0, cartShelf, { where: "memory" }), fact(1, cartShelf, { where: "memory" })];
-		const before = fact(1, cartKept, { items: ["lamp", "kite"] }, "shoppers-4");
-		const after = fact(0, cartKept, { items: ["globe"] }, "shoppers-4");
-		const answer = fact(3, cartAnswered, { items: ["globe"], lost: ["lamp", "kite"], by: "web-1" }, "shoppers-4");
+		const before = fact(1, cartKept, { key: "shoppers-4", items: ["lamp", "kite"] });
+		const after = fact(0, cartKept, { key: "shoppers-4", items: ["globe"] });
+		const answer = fact(3, cartAnswered, {
+			key: "shoppers-4",
+			item: "globe",
+			after: 2,
+			items: ["globe"],
+			lost: ["lamp", "kite"],
+			by: "web-1",
+		});
 		const model = buildShopModel({
 			plan,
 			facts: [...storageFacts, before, after, answer],
@@ -70,7 +80,10 @@ describe("shop model", () => {
 	});
 
 	test("shows the database if it stores the carts", () => {
-		const facts = [fact(0, cartShelf, { where: "database" }), fact(1, cartKept, { items: ["lamp"] }, "shoppers-1")];
+		const facts = [
+			fact(0, cartShelf, { where: "database" }),
+			fact(1, cartKept, { key: "shoppers-1", items: ["lamp"] }),
+		];
 		const { servers, database } = buildShopModel({ plan, facts, view: undefined });
 		expect(servers.flatMap(({ carts }) => carts)).toEqual([]);
 		expect(database).toMatchObject({

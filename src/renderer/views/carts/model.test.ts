@@ -14,10 +14,14 @@ const plan = {
 	names: [...cartFacts],
 };
 let index = 0;
-const fact = (node: number, name: (typeof cartFacts)[number], value: FactEntry["value"], key = ""): FactEntry => ({
+const fact = (
+	node: number,
+	name: (typeof cartFacts)[number],
+	value: { readonly [field: string]: FactEntry["value"] },
+): FactEntry => ({
 	node,
 	name: cartFacts.indexOf(name),
-	key,
+	key: String(value.key ?? ""),
 	index: index++,
 	atUs: 0,
 	value,
@@ -31,9 +35,9 @@ const read = (facts: readonly FactEntry[], down = -1) =>
 	});
 
 test("a server's memory holds the carts stored since its last start, and none while it is down", () => {
-	const early = fact(0, cartKept, { items: ["lamp"] }, "s-1");
+	const early = fact(0, cartKept, { key: "s-1", items: ["lamp"] });
 	const started = fact(0, cartShelf, { where: "memory" });
-	const late = fact(0, cartKept, { items: ["lamp", "kite"] }, "s-2");
+	const late = fact(0, cartKept, { key: "s-2", items: ["lamp", "kite"] });
 	expect(read([early, started, late]).servers).toMatchObject([
 		{ name: "web-1", carts: [{ cart: "s-2", itemCount: 2 }], lostCarts: [{ cart: "s-1", itemCount: 1 }] },
 	]);
@@ -46,9 +50,9 @@ test("a server's memory holds the carts stored since its last start, and none wh
 test("in database mode the last write wins and servers hold no carts", () => {
 	const storageFacts = [fact(0, cartShelf, { where: "database" }), fact(1, cartShelf, { where: "database" })];
 	const latest = [
-		fact(0, cartKept, { items: ["a"] }, "s-10"),
-		fact(1, cartKept, { items: ["a", "b"] }, "s-10"),
-		fact(1, cartKept, { items: [] }, "s-2"),
+		fact(0, cartKept, { key: "s-10", items: ["a"] }),
+		fact(1, cartKept, { key: "s-10", items: ["a", "b"] }),
+		fact(1, cartKept, { key: "s-2", items: [] }),
 	] as const;
 	const { servers, database } = read([...storageFacts, ...latest]);
 	expect(database).toEqual([
@@ -58,13 +62,9 @@ test("in database mode the last write wins and servers hold no carts", () => {
 	expect(servers.map(({ carts, lostCarts }) => [...carts, ...lostCarts])).toEqual([[], []]);
 });
 
-test("reads a shopper's items and losses, skipping malformed values", () => {
-	const rows = read([
-		fact(2, cartAnswered, { items: ["kite", 7], lost: ["lamp"], by: "web-2" }, "s-1"),
-		fact(2, cartAnswered, "nonsense", "s-2"),
-	]).rows;
-	expect(rows).toMatchObject([
+test("reads a shopper's items and losses", () => {
+	const answer = { key: "s-1", item: "kite", after: 1, items: ["kite"], lost: ["lamp"], by: "web-2" };
+	expect(read([fact(2, cartAnswered, answer)]).rows).toMatchObject([
 		{ cart: "s-1", items: ["kite"], lost: ["lamp"], servedBy: "web-2" },
-		{ cart: "s-2", items: [], lost: [], servedBy: "" },
 	]);
 });

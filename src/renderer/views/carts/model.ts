@@ -3,8 +3,7 @@
  */
 import { cartAnswered, cartKept, cartShelf } from "../../../os/carts/fact-names.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
-import { selectFacts } from "../parts/members.ts";
-import { readString, readStrings, type TypedEntry } from "../parts/values.ts";
+import { selectFacts, type TypedEntry } from "../parts/members.ts";
 import type { ViewProps } from "../view.ts";
 
 export const cartFacts = [cartAnswered, cartKept, cartShelf];
@@ -62,7 +61,7 @@ export function readCarts(props: ModelInput): CartsModel {
 		)
 		.sort((a, b) => a.node - b.node);
 	return {
-		rows: readCartRows(selectFacts(props, cartAnswered)),
+		rows: selectFacts(props, cartAnswered).map(toCartRow).sort(byCart),
 		servers,
 		database: servers.some(({ location }) => location === "database") ? latestCarts(stored) : null,
 	};
@@ -73,7 +72,7 @@ function readServerStorage(
 	stored: readonly StoredEntry[],
 	{ name, status }: { readonly name: string; readonly status: ServerStorage["status"] },
 ): ServerStorage {
-	const location = readString(storageFact.value, "where") === "memory" ? "memory" : "database";
+	const location = storageFact.value.where;
 	const storedHere = location === "memory" ? stored.filter(({ node }) => node === storageFact.node) : [];
 	const isInMemory = ({ index }: FactEntry): boolean =>
 		index > storageFact.index && (status === "up" || status === "paused");
@@ -91,18 +90,8 @@ function readServerStorage(
 	};
 }
 
-function readCartRows(answered: readonly TypedEntry<typeof cartAnswered>[]): readonly CartRow[] {
-	return answered
-		.map(
-			({ key, value, index: eventIndex }): CartRow => ({
-				cart: key,
-				items: readStrings(value, "items"),
-				lost: readStrings(value, "lost"),
-				servedBy: readString(value, "by"),
-				eventIndex,
-			}),
-		)
-		.sort(byCart);
+function toCartRow({ key, value, index: eventIndex }: TypedEntry<typeof cartAnswered>): CartRow {
+	return { cart: key, items: value.items, lost: value.lost, servedBy: value.by, eventIndex };
 }
 
 /** The last write of each cart. Relies on entries being oldest first. */
@@ -111,7 +100,7 @@ function latestCarts(stored: readonly StoredEntry[]): readonly StoredCart[] {
 }
 
 function toStoredCart({ key, value, index: eventIndex }: StoredEntry): StoredCart {
-	return { cart: key, itemCount: readStrings(value, "items").length, eventIndex };
+	return { cart: key, itemCount: value.items.length, eventIndex };
 }
 
 /** Sorts `shoppers-2` before `shoppers-10`. */

@@ -24,9 +24,16 @@ const entry = (node: number, name: (typeof clocksModelFacts)[number], atUs: numb
 	value,
 });
 const isHidden = (name: string): boolean => name === "C";
-const question = entry(1, noteWritten, second / 2, { id: [1, 1], text: "question", wallUs: 2.5 * second, lamport: 1 });
-const answer = entry(0, noteWritten, second, { id: [0, 1], text: "answer", wallUs: second, lamport: 3 });
-const discarded = entry(0, noteKept, second, { winner: [1, 1], loser: [0, 1] });
+const write = { key: "1", heard: [], stamp: [0, 0, 0], vector: [], hybrid: [0, 0] };
+const question = entry(1, noteWritten, second / 2, {
+	...write,
+	id: [1, 1],
+	text: "question",
+	wallUs: 2.5 * second,
+	lamport: 1,
+});
+const answer = entry(0, noteWritten, second, { ...write, id: [0, 1], text: "answer", wallUs: second, lamport: 3 });
+const discarded = entry(0, noteKept, second, { key: "0 1", winner: [1, 1], loser: [0, 1] });
 
 test("before the first write, clock errors come from the plan", () => {
 	expect(buildClocksModel({ plan: planWith("wall"), facts: [], isHidden })).toEqual({

@@ -6,7 +6,7 @@ import { noteKept, noteWritten } from "../../../os/logical-clocks/fact-names.ts"
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { selectFacts } from "../parts/members.ts";
-import { readList, readNumber, readString } from "../parts/values.ts";
+import { readString } from "../parts/values.ts";
 import { timeOfDay } from "./model.ts";
 
 export const clocksModelFacts = [noteWritten, noteKept];
@@ -32,7 +32,6 @@ export interface ClocksModel {
 	/** In event order. */
 	readonly writes: readonly WriteModel[];
 }
-
 const service = "logical-clocks";
 const writesMax = 5;
 
@@ -51,7 +50,7 @@ export function buildClocksModel({ plan, facts, isHidden }: ClocksInput): Clocks
 		nameOf: ({ name }: FactEntry) => plan.names[name] ?? "",
 	};
 	const writes = selectFacts(props, noteWritten);
-	const discardedIds = new Set(selectFacts(props, noteKept).map(({ value }) => String(readList(value, "loser"))));
+	const discardedIds = new Set(selectFacts(props, noteKept).map(({ value }) => String(value.loser)));
 	const config = plan.nodes.flatMap(({ services }) => services).find((used) => used.service === service)?.config;
 	const isLamport = readString(config, "stamp") === "lamport";
 	return {
@@ -59,9 +58,7 @@ export function buildClocksModel({ plan, facts, isHidden }: ClocksInput): Clocks
 			// Prefer the last write, which reflects clock changes since the start.
 			const lastWrite = writes.findLast((write) => write.node === node);
 			const errorUs =
-				lastWrite === undefined
-					? (plan.nodes[node]?.clock.offsetUs ?? 0)
-					: readNumber(lastWrite.value, "wallUs") - lastWrite.atUs;
+				lastWrite === undefined ? (plan.nodes[node]?.clock.offsetUs ?? 0) : lastWrite.value.wallUs - lastWrite.atUs;
 			return { node, name: plan.nodes[node]?.name ?? "", errorUs };
 		}),
 		writes: [...writes]
@@ -70,12 +67,10 @@ export function buildClocksModel({ plan, facts, isHidden }: ClocksInput): Clocks
 			.map(
 				({ node, index: eventIndex, value }): WriteModel => ({
 					eventIndex,
-					text: readString(value, "text"),
+					text: value.text,
 					writer: plan.nodes[node]?.name ?? "",
-					timestamp: isLamport
-						? { number: readNumber(value, "lamport") }
-						: { time: timeOfDay(readNumber(value, "wallUs")) },
-					isKept: !discardedIds.has(String(readList(value, "id"))),
+					timestamp: isLamport ? { number: value.lamport } : { time: timeOfDay(value.wallUs) },
+					isKept: !discardedIds.has(String(value.id)),
 				}),
 			),
 	};

@@ -4,7 +4,6 @@ import { factTableBuilder } from "../../../../test/support/fact-table.ts";
 import { noteKept, noteWritten } from "../../../os/logical-clocks/fact-names.ts";
 import {
 	chooseDialPeriodUs,
-	clockFacts,
 	handDegrees,
 	isWithinBound,
 	readLogicalClocks,
@@ -22,7 +21,15 @@ test("clock errors are relative to simulation time; offsets are relative to the 
 		[
 			"b",
 			"time.set",
-			{ timeUs: 2_000_700, boundUs: 500, correctionUs: -400_000, roundTripUs: 11_000, minDelayUs: 5_000 },
+			{
+				timeUs: 2_000_700,
+				boundUs: 500,
+				correctionUs: -400_000,
+				roundTripUs: 11_000,
+				minDelayUs: 5_000,
+				limitUs: 1_000,
+				isSettled: true,
+			},
 			2_000_000,
 		],
 	]);
@@ -56,6 +63,8 @@ const write = (sequence: number, id: readonly number[], vector: readonly number[
 	wallUs: 5,
 	lamport: 1,
 	hybrid: [5, 0],
+	heard: [],
+	stamp: [5, 0, 0],
 });
 
 test("a write is lost if discarded for a causally earlier write, but not for a concurrent one", () => {
@@ -91,12 +100,4 @@ test("the time of day starts at noon", () => {
 		"12:01:01.002",
 		"11:59:59.999",
 	]);
-});
-
-test("malformed fact values are ignored without throwing", () => {
-	for (const value of [null, "x", [1], { id: 3, vector: "?", winner: [1], hybrid: [null] }]) {
-		const facts = clockFacts.map((name) => ["a", name, value, 1] as const);
-		expect(readSyncedClocks(syncProps(facts))).toHaveLength(3);
-		expect(readNoteWrites(logicalProps(facts))).toEqual([]);
-	}
 });

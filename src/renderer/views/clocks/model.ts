@@ -2,11 +2,9 @@
  * View model for clocks: each clock's actual error against simulation time (which nodes cannot read), its claimed error
  * bound, and the timestamps of each write. Pure.
  */
-import { noteKept, noteWritten, type WriteId } from "../../../os/logical-clocks/fact-names.ts";
+import { noteKept, noteWritten } from "../../../os/logical-clocks/fact-names.ts";
 import { clockSet, timeServed } from "../../../os/time-sync/fact-names.ts";
-import type { PlainValue } from "../../../shared/codec.ts";
-import { latestByNode, listMembers, type Member, selectFacts } from "../parts/members.ts";
-import { readList, readNumber, readNumbers, readString, type TypedEntry } from "../parts/values.ts";
+import { latestByNode, listMembers, type Member, selectFacts, type TypedEntry } from "../parts/members.ts";
 import type { ViewProps } from "../view.ts";
 
 export const clockFacts = [clockSet, timeServed, noteWritten, noteKept];
@@ -40,23 +38,23 @@ export function readSyncedClocks(props: ModelInput): readonly SyncedClock[] {
 		const isServer = position === 0;
 		const entry = synced.get(member.node) ?? (isServer ? reference : undefined);
 		const errorUs = entry === undefined ? null : clockErrorUs(entry);
-		const boundUs = readNumber(entry?.value, "boundUs", -1);
+		const adjustment = synced.get(member.node)?.value;
 		return {
 			...member,
 			isServer,
 			errorUs,
-			wallErrorUs: errorUs === null ? null : errorUs - readNumber(entry?.value, "correctionUs"),
+			wallErrorUs: errorUs === null ? null : errorUs - (adjustment?.correctionUs ?? 0),
 			serverOffsetUs: errorUs === null || serverErrorUs === null || isServer ? null : errorUs - serverErrorUs,
-			boundUs: boundUs < 0 ? null : boundUs,
-			roundTripUs: readNumber(entry?.value, "roundTripUs"),
-			minDelayUs: readNumber(entry?.value, "minDelayUs"),
+			boundUs: adjustment === undefined || adjustment.boundUs < 0 ? null : adjustment.boundUs,
+			roundTripUs: adjustment?.roundTripUs ?? 0,
+			minDelayUs: adjustment?.minDelayUs ?? 0,
 			eventIndex: entry?.index ?? -1,
 		};
 	});
 }
 
 function clockErrorUs({ value, atUs }: TypedEntry<typeof clockSet> | TypedEntry<typeof timeServed>): number {
-	return (typeof value === "number" ? value : readNumber(value, "timeUs", atUs)) - atUs;
+	return (typeof value === "number" ? value : value.timeUs) - atUs;
 }
 
 /**
@@ -95,33 +93,27 @@ export interface NoteWrite {
 
 /** Oldest first, by simulation time. */
 export function readNoteWrites(props: ModelInput): readonly NoteWrite[] {
-	const entries = selectFacts(props, noteWritten);
-	const writes = new Map(
-		entries.flatMap((entry) => (readWriteId(entry) === null ? [] : [[String(readWriteId(entry)), entry] as const])),
-	);
+	const writes = new Map(selectFacts(props, noteWritten).map((entry) => [String(entry.value.id), entry]));
 	const winnersByLoser = new Map<string, Map<string, number>>();
 	for (const resolution of selectFacts(props, noteKept)) {
-		const winner = writes.get(String(toWriteId(readList(resolution.value, "winner"))));
-		const loser = writes.get(String(toWriteId(readList(resolution.value, "loser"))));
+		const winner = writes.get(String(resolution.value.winner));
+		const loser = writes.get(String(resolution.value.loser));
 		if (winner === undefined || loser === undefined || !happenedBefore(winner, loser)) continue;
-		const id = String(readWriteId(loser));
-		winnersByLoser.set(
-			id,
-			(winnersByLoser.get(id) ?? new Map()).set(readString(winner.value, "text"), resolution.index),
-		);
+		const id = String(loser.value.id);
+		winnersByLoser.set(id, (winnersByLoser.get(id) ?? new Map()).set(winner.value.text, resolution.index));
 	}
 	return [...writes].map(([id, { node, value, atUs, index: eventIndex }]): NoteWrite => {
-		const [hybridUs = 0, hybridCount = 0] = readNumbers(value, "hybrid");
+		const [hybridUs, hybridCount] = value.hybrid;
 		return {
 			id,
 			writer: props.plan.nodes[node]?.name ?? "",
-			text: readString(value, "text"),
+			text: value.text,
 			atUs,
-			wallUs: readNumber(value, "wallUs"),
-			lamport: readNumber(value, "lamport"),
+			wallUs: value.wallUs,
+			lamport: value.lamport,
 			hybridUs,
 			hybridCount,
-			vector: readNumbers(value, "vector"),
+			vector: value.vector,
 			lostTo: [...(winnersByLoser.get(id)?.keys() ?? [])],
 			eventIndex,
 			discardEventIndexes: [...(winnersByLoser.get(id)?.values() ?? [])],
@@ -131,18 +123,10 @@ export function readNoteWrites(props: ModelInput): readonly NoteWrite[] {
 
 type NoteEntry = TypedEntry<typeof noteWritten>;
 
-function readWriteId({ value }: NoteEntry): WriteId | null {
-	return toWriteId(readList(value, "id"));
-}
-
-function toWriteId([writer, sequence]: readonly PlainValue[]): WriteId | null {
-	return typeof writer === "number" && typeof sequence === "number" ? [writer, sequence] : null;
-}
-
 /** Whether `a` happened before `b`, by vector clock. */
 function happenedBefore(a: NoteEntry, b: NoteEntry): boolean {
-	const [writer = 0, sequence = 0] = readWriteId(a) ?? [];
-	return String(readWriteId(a)) !== String(readWriteId(b)) && (readNumbers(b.value, "vector")[writer] ?? 0) >= sequence;
+	const [writer, sequence] = a.value.id;
+	return a !== b && (b.value.vector[writer] ?? 0) >= sequence;
 }
 
 /** A writer's clocks as of its last write. */

@@ -6,8 +6,7 @@ import {
 	transactionPrecommitted,
 	transactionVoted,
 } from "../../../os/commit/fact-names.ts";
-import { listMembers, type Member, selectFacts } from "../parts/members.ts";
-import { readBoolean, readNumber, readString, type TypedEntry } from "../parts/values.ts";
+import { listMembers, type Member, selectFacts, type TypedEntry } from "../parts/members.ts";
 import type { ViewProps } from "../view.ts";
 
 export const commitFacts = [
@@ -96,7 +95,7 @@ export function readCommit(props: ModelInput): CommitModel {
 	};
 	for (const { state, node, transaction, atUs, eventIndex } of readTransitions(props)) {
 		const memberIndex = memberIndexByNode.get(node);
-		if (memberIndex === undefined || transaction < 0) continue;
+		if (memberIndex === undefined) continue;
 		const { cells, votedAtUs } = getOrCreateRow(transaction);
 		if (state === "votedYes" || state === "votedNo") votedAtUs.set(memberIndex, atUs);
 		// A decision is final.
@@ -104,11 +103,10 @@ export function readCommit(props: ModelInput): CommitModel {
 			cells[memberIndex] = { state, inDoubtUs: null, isBlocked: false, eventIndex };
 	}
 	for (const { node, value, index } of selectFacts(props, transactionDone)) {
-		const transaction = readNumber(value, "transaction", -1);
-		if (!memberIndexByNode.has(node) || transaction < 0) continue;
-		const row = getOrCreateRow(transaction);
-		row.messageCount = readNumber(value, "messages");
-		row.expectedMessages = readNumber(value, "expected");
+		if (!memberIndexByNode.has(node)) continue;
+		const row = getOrCreateRow(value.transaction);
+		row.messageCount = value.messages;
+		row.expectedMessages = value.expected;
 		row.doneEventIndex = index;
 	}
 	const isCoordinatorDown = members[0] !== undefined && !members[0].isAlive;
@@ -125,7 +123,7 @@ export function readCommit(props: ModelInput): CommitModel {
 	const begun = selectFacts(props, transactionBegun).at(-1);
 	return {
 		members,
-		protocol: readString(begun?.value, "protocol"),
+		protocol: begun?.value.protocol ?? "",
 		transactions: transactions.sort((a, b) => b.number - a.number),
 	};
 }
@@ -137,17 +135,15 @@ function readTransitions(props: ModelInput): readonly Transition[] {
 		node,
 		atUs,
 		eventIndex,
-		transaction: readNumber(value, "transaction", -1),
+		transaction: value.transaction,
 	});
 	return [
 		...selectFacts(props, transactionBegun).map((entry) => toTransition("asking", entry)),
 		...selectFacts(props, transactionVoted).map((entry) =>
-			toTransition(readBoolean(entry.value, "yes") ? "votedYes" : "votedNo", entry),
+			toTransition(entry.value.yes ? "votedYes" : "votedNo", entry),
 		),
 		...selectFacts(props, transactionPrecommitted).map((entry) => toTransition("precommitted", entry)),
-		...selectFacts(props, transactionDecided).map((entry) =>
-			toTransition(readString(entry.value, "outcome") === "commit" ? "commit" : "abort", entry),
-		),
+		...selectFacts(props, transactionDecided).map((entry) => toTransition(entry.value.outcome, entry)),
 	].sort((a, b) => a.eventIndex - b.eventIndex);
 }
 

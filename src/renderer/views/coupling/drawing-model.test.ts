@@ -34,7 +34,11 @@ test("shows the worker counts and the first workload before any has started", ()
 });
 
 test("durations share one scale, which grows only for a longer workload", () => {
-	const facts = [result("box", "counter", 400), result("many", "counter", 60_000), entry(workBegun, "box", "sum")];
+	const facts = [
+		result("box", "counter", 400),
+		result("many", "counter", 60_000),
+		entry(workBegun, "box", "sum", { workers: 4 }),
+	];
 	const { workloads } = buildCouplingModel({ plan, facts });
 	expect(workloads.map(({ workload, slowdown }) => [workload, slowdown])).toEqual([
 		["counter", 150],

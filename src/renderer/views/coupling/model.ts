@@ -5,7 +5,6 @@
 import { workBegun, workDone } from "../../../os/coupling/fact-names.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { selectFacts } from "../parts/members.ts";
-import { readNumber, readString } from "../parts/values.ts";
 
 export const couplingFacts = [workBegun, workDone];
 export const worlds = ["box", "many"] as const;
@@ -24,32 +23,29 @@ export interface WorkloadRun {
 	readonly eventIndex: number;
 }
 
+/** Not drawn: the figures appear only in the states "right" and "wrong". */
+const noResult = { actual: 0, expected: 0, durationUs: 0, accessCount: 0 } as const;
+
 /** A workload restarted after its result counts as working again. */
 export function readWorkloadRuns(
 	facts: readonly FactEntry[],
 	nameOf: (entry: FactEntry) => string,
 	world: string,
 ): readonly WorkloadRun[] {
+	const begunFacts = selectFacts({ facts, nameOf }, workBegun).filter(({ value }) => value.world === world);
+	const results = selectFacts({ facts, nameOf }, workDone).filter(({ value }) => value.world === world);
 	return workloads.map((workload): WorkloadRun => {
-		const begun = selectFacts({ facts, nameOf }, workBegun).findLast(
-			({ value }) => readString(value, "world") === world && readString(value, "work") === workload,
-		);
-		const result = selectFacts({ facts, nameOf }, workDone).findLast(
-			({ value }) => readString(value, "world") === world && readString(value, "work") === workload,
-		);
-		const isDone = result !== undefined && (begun === undefined || result.index > begun.index);
-		const actual = readNumber(result?.value, "got");
-		const expected = readNumber(result?.value, "expected");
-		const state = isDone ? (actual === expected ? "right" : "wrong") : begun === undefined ? "notBegun" : "working";
-		const eventIndex = (isDone ? result : begun)?.index ?? -1;
-		return {
-			workload,
-			state,
-			actual,
-			expected,
-			durationUs: readNumber(result?.value, "tookUs"),
-			accessCount: readNumber(result?.value, "touches"),
-			eventIndex,
-		};
+		const begun = begunFacts.findLast(({ value }) => value.work === workload);
+		const result = results.findLast(({ value }) => value.work === workload);
+		if (result === undefined || (begun !== undefined && begun.index > result.index))
+			return {
+				workload,
+				state: begun === undefined ? "notBegun" : "working",
+				...noResult,
+				eventIndex: begun?.index ?? -1,
+			};
+		const { got: actual, expected, tookUs: durationUs, touches: accessCount } = result.value;
+		const state = actual === expected ? "right" : "wrong";
+		return { workload, state, actual, expected, durationUs, accessCount, eventIndex: result.index };
 	});
 }

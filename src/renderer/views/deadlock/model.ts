@@ -3,7 +3,6 @@
  */
 import { deadlockFound, resourceHeld, resourceWanted } from "../../../os/deadlock/fact-names.ts";
 import { latestByNode, listMembers, type Member, selectFacts } from "../parts/members.ts";
-import { readNumber } from "../parts/values.ts";
 import type { ViewProps } from "../view.ts";
 
 export const deadlockFacts = [resourceHeld, resourceWanted, deadlockFound];
@@ -31,9 +30,9 @@ export function readDeadlockMembers(props: ModelInput): readonly DeadlockMember[
 	const holderFacts = latestByNode(selectFacts(props, resourceHeld));
 	const requestFacts = latestByNode(selectFacts(props, resourceWanted));
 	const indexOrNull = (memberIndex: number): number | null => (members[memberIndex] === undefined ? null : memberIndex);
-	const holders = members.map(({ node }) => indexOrNull(readNumber(holderFacts.get(node)?.value, "holder", -1)));
+	const holders = members.map(({ node }) => indexOrNull(holderFacts.get(node)?.value.holder ?? -1));
 	const edges = members.map(({ node }, memberIndex) => {
-		const requested = indexOrNull(readNumber(requestFacts.get(node)?.value, "resource", -1));
+		const requested = indexOrNull(requestFacts.get(node)?.value.resource ?? -1);
 		const holder = requested === null ? null : (holders[requested] ?? null);
 		return { requested, waitsFor: holder === memberIndex ? null : holder };
 	});
@@ -95,15 +94,15 @@ export function readDetectedCycles(props: ModelInput): {
 	const cycles = entries.map(
 		({ node, value, atUs, index: eventIndex }): DetectedCycle => ({
 			detectedBy: props.plan.nodes[node]?.name ?? "",
-			length: readNumber(value, "length"),
-			probeCount: readNumber(value, "hops"),
-			expectedProbes: readNumber(value, "expected"),
+			length: value.length,
+			probeCount: value.hops,
+			expectedProbes: value.expected,
 			atUs,
 			eventIndex,
 		}),
 	);
 	return {
 		cycles: cycles.toReversed(),
-		count: entries.reduce((sum, { value }) => sum + readNumber(value, "count"), 0),
+		count: entries.reduce((sum, { value }) => sum + value.count, 0),
 	};
 }

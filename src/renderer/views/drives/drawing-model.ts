@@ -53,13 +53,6 @@ export function buildDriveRacks({ plan, facts, view }: DriveRacksInput): DriveRa
 			name,
 			racks: regionRacks,
 		})),
-		health:
-			sample === undefined
-				? null
-				: {
-						blocks: readNumber(sample, "stripes"),
-						missing: readNumber(sample, "missing"),
-						lost: readNumber(sample, "lost"),
-					},
+		health: sample === undefined ? null : { blocks: sample.stripes, missing: sample.missing, lost: sample.lost },
 	};
 }

@@ -34,9 +34,11 @@ function DrivesView({ plan, atUs, facts, nameOf }: ViewProps): ReactElement {
 				<FactLink sourceEvents={latest.eventIndex} className="view-link">
 					<StateBadge latest={latest} />
 				</FactLink>
-				<FactLink sourceEvents={year.layoutEventIndex} className="view-link soft">
-					{labels.layout(year.unitsPerStripe, year.unitsNeeded, year.driveSets)}
-				</FactLink>
+				{year.layout !== undefined && (
+					<FactLink sourceEvents={year.layout.index} className="view-link soft">
+						{labels.layout(year.layout.value)}
+					</FactLink>
+				)}
 				{year.recovered !== null && (
 					<FactLink sourceEvents={year.recovered.eventIndex} className="view-link">
 						<Badge tone="good" icon="check" text={labels.recovered(year.recovered.count)} />

@@ -10,7 +10,7 @@ export const drivesStrings = {
 	incomplete: (stripes: number) => `${plural(stripes, "stripe")} incomplete`,
 	lost: (stripes: number) => `${plural(stripes, "stripe")} lost`,
 	recovered: (stripes: number) => `${plural(stripes, "stripe")} available again`,
-	layout: (units: number, needed: number, sets: number) =>
+	layout: ({ units, needed, sets }: { readonly units: number; readonly needed: number; readonly sets: number }) =>
 		`${needed === 1 ? plural(units, "replica") : `${plural(units, "unit")}, any ${needed} restore the data`}, ${sets === 0 ? "on random drives" : `in ${plural(sets, "set")} of drives`}`,
 	drives: "Drives",
 	failedDrives: "Failed so far",

@@ -1,7 +1,6 @@
 /** View model for elections: each member's leader, and the actual and expected message counts per round. Pure. */
 import { electionSettled, electionWon, leaderFollowed } from "../../../os/elections/fact-names.ts";
 import { latestByNode, listMembers, type Member, selectFacts } from "../parts/members.ts";
-import { readBoolean, readNumber, readString } from "../parts/values.ts";
 import type { ViewProps } from "../view.ts";
 
 export const electionFacts = [leaderFollowed, electionSettled, electionWon];
@@ -24,15 +23,8 @@ export function readElectionMembers(props: ModelInput): readonly ElectionMember[
 	const followed = latestByNode(selectFacts(props, leaderFollowed));
 	return listMembers(props, "elections").map((member): ElectionMember => {
 		const entry = member.isAlive ? followed.get(member.node) : undefined;
-		const leader = readString(entry?.value, "leader");
-		return {
-			...member,
-			round: readNumber(entry?.value, "round"),
-			isElecting: readBoolean(entry?.value, "isElecting"),
-			leader,
-			isLeader: leader === member.name,
-			eventIndex: entry?.index ?? -1,
-		};
+		const { round, isElecting, leader } = entry?.value ?? { round: 0, isElecting: false, leader: "" };
+		return { ...member, round, isElecting, leader, isLeader: leader === member.name, eventIndex: entry?.index ?? -1 };
 	});
 }
 
@@ -68,17 +60,16 @@ export function readRounds(props: ModelInput): readonly Round[] {
 		name: props.plan.nodes[node]?.name ?? "",
 	}));
 	for (const { value, index } of selectFacts(props, electionSettled)) {
-		const round = readNumber(value, "round");
-		const leader = readString(value, "leader");
+		const { round, leader } = value;
 		const previous = rounds.get(round);
 		const roundWins = wins.filter((win) => win.round === round);
 		const winners = previous?.winners ?? roundWins.map(({ name }) => name);
 		rounds.set(round, {
 			round,
-			algorithm: readString(value, "algorithm"),
-			messageCount: (previous?.messageCount ?? 0) + readNumber(value, "sent"),
-			expectedMessages: readNumber(value, "expected"),
-			worstCaseMessages: readNumber(value, "most"),
+			algorithm: value.algorithm,
+			messageCount: (previous?.messageCount ?? 0) + value.sent,
+			expectedMessages: value.expected,
+			worstCaseMessages: value.most,
 			winners: leader === "" || winners.includes(leader) ? winners : [...winners, leader],
 			eventIndexes: [...(previous?.eventIndexes ?? roundWins.map((win) => win.index)), index],
 		});

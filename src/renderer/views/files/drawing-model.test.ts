@@ -46,9 +46,11 @@ describe("file locations", () => {
 		value: { readonly [field: string]: FactEntry["value"] },
 	): FactEntry => entry(plan.names, node, name, value, String(value.key ?? ""));
 	const replicaFact = (node: number): FactEntry =>
-		fact(node, copyHeld, { key: "1-1/00/0", copy: 3, drive: 0, bytes: 9 });
+		fact(node, copyHeld, { key: "1-1/00/0", copy: 3, drive: 0, bytes: 9, isSynced: true });
 	const line = (key: string, text: string, answer: string | null, ok = true): FactEntry =>
 		fact(2, "shell.line", { key, line: text, answer, ok, span: 1 });
+	const opened = (outcome: string): FactEntry =>
+		fact(2, openingEnded, { call: "2", outcome, id: null, checksum: 0, lost: [] });
 	const up = viewOf(["up", "up", "up"]);
 
 	test("counts replicas only on running servers that still hold them", () => {
@@ -69,18 +71,10 @@ describe("file locations", () => {
 		["an open", [line("1", "save a.jpg 1KB", "saved"), line("2", "open a.jpg", "1 KB")], "opened"],
 		[
 			"a lost file",
-			[
-				line("1", "save a.jpg 1KB", "saved"),
-				line("2", "open a.jpg", "no", false),
-				fact(2, openingEnded, { outcome: "lost" }),
-			],
+			[line("1", "save a.jpg 1KB", "saved"), line("2", "open a.jpg", "no", false), opened("lost")],
 			"lost",
 		],
-		[
-			"an unanswered open",
-			[line("2", "open a.jpg", "no", false), fact(2, openingEnded, { outcome: "unavailable" })],
-			"unavailable",
-		],
+		["an unanswered open", [line("2", "open a.jpg", "no", false), opened("unavailable")], "unavailable"],
 	] as const)("reports the user's state after %s", (_, facts, state) => {
 		expect(buildFileLocations({ plan, facts, view: up }).user).toMatchObject({ laptop: "laptop", state });
 	});

@@ -8,7 +8,6 @@ import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import type { ProjectionSnapshot } from "../../../shared/projection/snapshot.ts";
 import { type NodeModel, nodesRunning } from "../drawing/node-models.ts";
 import { selectFacts } from "../parts/members.ts";
-import { readString } from "../parts/values.ts";
 import { readLaptops } from "../shell/model.ts";
 import { filesFacts, readFilesMap } from "./model.ts";
 
@@ -75,7 +74,7 @@ function readUser({
 	const fileCommands = laptop.history.filter(({ line }) => /^(save|open) /.test(line));
 	const saveCommand = fileCommands.findLast(({ line }) => line.startsWith("save "))?.line ?? "";
 	const last = fileCommands.at(-1);
-	const outcome = readString(selectFacts({ facts, nameOf }, openingEnded).at(-1)?.value, "outcome");
+	const outcome = selectFacts({ facts, nameOf }, openingEnded).at(-1)?.value.outcome;
 	const getState = (): FileState => {
 		if (last === undefined) return "none";
 		const isSave = last.line.startsWith("save ");

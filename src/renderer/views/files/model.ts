@@ -10,10 +10,8 @@ import {
 	copyMoving,
 	drivesStated,
 } from "../../../os/files/fact-names.ts";
-import type { PlainValue } from "../../../shared/codec.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
-import { selectFacts } from "../parts/members.ts";
-import { readBoolean, readList, readNumber, readString, readStrings, type TypedEntry } from "../parts/values.ts";
+import { selectFacts, type TypedEntry } from "../parts/members.ts";
 import type { ViewProps } from "../view.ts";
 
 export const filesFacts = [copyHeld, copiesFound, copyHarmed, drivesStated, copyMoving, blockStated];
@@ -156,14 +154,13 @@ function readFiles(healthEntries: readonly HealthEntry[]): readonly FileRow[] {
 		if (node !== last?.node || key === "") continue;
 		const row: BlockRow = {
 			block: key,
-			available: readNumber(value, "standing"),
-			replicaTarget: readNumber(value, "wanted"),
-			state: readString(value, "state"),
-			reasons: readStrings(value, "why"),
+			available: value.standing,
+			replicaTarget: value.wanted,
+			state: value.state,
+			reasons: value.why,
 			eventIndex: index,
 		};
-		const path = readString(value, "path");
-		byPath.set(path, [...(byPath.get(path) ?? []), row]);
+		byPath.set(value.path, [...(byPath.get(value.path) ?? []), row]);
 	}
 	const paths = [...byPath.keys()].sort();
 	return paths.map((path, fileIndex) => ({
@@ -200,9 +197,7 @@ function readMachines(
 		drives: selectFacts(props, drivesStated),
 		moving: selectFacts(props, copyMoving),
 	};
-	const erasureCodedBlocks = new Set(
-		healthEntries.flatMap(({ key, value }) => (readNumber(value, "needed") > 1 ? [key] : [])),
-	);
+	const erasureCodedBlocks = new Set(healthEntries.flatMap(({ key, value }) => (value.needed > 1 ? [key] : [])));
 	const appearanceOf = (part: string): { label: string; path: string; hue: number } => {
 		const { hue = -1, path = "", letter = "" } = fileByBlock.get(blockIdOf(part)) ?? {};
 		return { label: `${letter}${blockLabel(part, erasureCodedBlocks.has(blockIdOf(part)))}`, path, hue };
@@ -214,17 +209,15 @@ function readMachines(
 		const [inventory] = ofNode(published.found);
 		const held = readStoredReplicas(ofNode(published.held), inventory);
 		const corrupted = new Map(
-			ofNode(published.harmed).map(({ key, value, index }) => [key, { copy: readNumber(value, "copy"), index }]),
+			ofNode(published.harmed).map(({ key, value, index }) => [key, { copy: value.copy, index }]),
 		);
 		const [drivesFact] = ofNode(published.drives);
-		const driveStates = readList(drivesFact?.value, "drives");
 		const drives = Array.from({ length: disk.drives }, (_, drive): DriveBox => {
+			const state = drivesFact?.value.drives[drive];
 			const copies = [...held].filter(([, copy]) => copy.drive === drive);
 			return {
-				hasFailed: readBoolean(driveStates[drive], "isDead"),
-				usedRatio:
-					readNumber(driveStates[drive], "used") /
-					Math.max(1, readNumber(driveStates[drive], "capacity", disk.capacityBytes)),
+				hasFailed: state?.isDead === true,
+				usedRatio: state === undefined ? 0 : state.used / Math.max(1, state.capacity),
 				replicas: copies
 					.map(([part, { copy, eventIndex }]): ReplicaChip => {
 						const corruption = corrupted.get(part);
@@ -246,7 +239,7 @@ function readMachines(
 			({ key, value, index: eventIndex }): Transfer => ({
 				part: key,
 				...appearanceOf(key),
-				from: readStrings(value, "from"),
+				from: value.from,
 				to: name,
 				eventIndex,
 			}),
@@ -263,13 +256,10 @@ function readStoredReplicas(
 ): ReadonlyMap<string, StoredReplica> {
 	const copies = new Map<string, StoredReplica>();
 	const sinceIndex = inventory?.index ?? -1;
-	for (const item of readList(inventory?.value, "copies")) {
-		const [part, copy, drive] = Array.isArray(item) ? (item as readonly PlainValue[]) : [];
-		if (typeof part === "string" && typeof copy === "number" && typeof drive === "number")
-			copies.set(part, { copy, drive, eventIndex: sinceIndex });
-	}
+	for (const [part, copy, drive] of inventory?.value.copies ?? [])
+		copies.set(part, { copy, drive, eventIndex: sinceIndex });
 	const storedSinceBoot = held.filter(({ index }) => index > sinceIndex);
 	for (const { key, value, index: eventIndex } of storedSinceBoot)
-		copies.set(key, { copy: readNumber(value, "copy"), drive: readNumber(value, "drive"), eventIndex });
+		copies.set(key, { copy: value.copy, drive: value.drive, eventIndex });
 	return copies;
 }

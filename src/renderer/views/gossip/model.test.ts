@@ -2,13 +2,13 @@
 import { expect, test } from "vitest";
 import { factTableBuilder } from "../../../../test/support/fact-table.ts";
 import { rumourLearned, spreadExpected } from "../../../os/gossip/fact-names.ts";
-import { gossipFacts, readRumour } from "./model.ts";
+import { readRumour } from "./model.ts";
 
 const propsFor = factTableBuilder({ a: ["gossip"], b: ["gossip"], c: ["gossip"] });
 const begun = [
 	"a",
 	spreadExpected,
-	{ mode: "push", roundUs: 100, members: 3, knowing: [1, 2, 2.8], pushRounds: 2.7 },
+	{ mode: "push", roundUs: 100, interest: 0, members: 3, knowing: [1, 2, 2.8], pushRounds: 2.7 },
 	50,
 ] as const;
 
@@ -31,8 +31,14 @@ test("a member that relearns the rumour after a crash counts from the rumour's s
 	expect(rumour?.informedCounts).toEqual([1, 2, 2, 2, 2, 2, 2, 2, 3]);
 });
 
-test("returns null before the rumour starts and for malformed facts", () => {
+test("returns null before the rumour starts", () => {
 	expect(readRumour(propsFor([]))).toBeNull();
-	for (const value of [null, "x", [1], { roundUs: 0, knowing: "?" }])
-		expect(readRumour(propsFor(gossipFacts.map((name) => ["a", name, value] as const)))).toBeNull();
+});
+
+test("the curve is bounded if a file claims an absurdly short round", () => {
+	const facts = [
+		["a", spreadExpected, { ...begun[2], roundUs: 1e-9 }, 50],
+		["c", rumourLearned, 2, 270],
+	] as const;
+	expect(readRumour({ ...propsFor(facts), atUs: 290 })?.informedCounts).toHaveLength(100_001);
 });

@@ -1,10 +1,12 @@
 /** View model for gossip: when each member learned the rumour, and the spread that theory predicts. Pure. */
 import { rumourLearned, spreadExpected } from "../../../os/gossip/fact-names.ts";
 import { latestByNode, listMembers, type Member, selectFacts } from "../parts/members.ts";
-import { readNumber, readNumbers, readString } from "../parts/values.ts";
 import type { ViewProps } from "../view.ts";
 
 export const gossipFacts = [spreadExpected, rumourLearned];
+
+/** Bounds the curve if a file claims an absurdly short round. */
+const shownRoundsMax = 100_000;
 
 type ModelInput = Pick<ViewProps, "plan" | "atUs" | "facts" | "statusOf" | "nameOf">;
 
@@ -35,8 +37,8 @@ export interface Rumour {
 /** Null before the rumour starts. */
 export function readRumour(props: ModelInput): Rumour | null {
 	const prediction = selectFacts(props, spreadExpected)[0];
-	const roundUs = readNumber(prediction?.value, "roundUs");
-	if (prediction === undefined || roundUs <= 0) return null;
+	if (prediction === undefined || prediction.value.roundUs <= 0) return null;
+	const { mode, roundUs, knowing: expectedCounts, pushRounds } = prediction.value;
 	// Derived from elapsed time, because a member that booted late counts rounds from its own start.
 	const roundAt = (atUs: number): number => Math.max(0, Math.floor((atUs - prediction.atUs) / roundUs));
 	const learned = latestByNode(selectFacts(props, rumourLearned));
@@ -48,12 +50,11 @@ export function readRumour(props: ModelInput): Rumour | null {
 	const rounds = members.flatMap(({ round }) => round ?? []);
 	const isAllInformed = rounds.length === nodes.length && nodes.length > 0;
 	const lastInformedRound = rounds.reduce((max, round) => Math.max(max, round), 0);
-	const expectedCounts = readNumbers(prediction.value, "knowing");
 	// Stop the curve once all members are informed.
 	const round = roundAt(props.atUs);
-	const lastShownRound = Math.min(round, Math.max(lastInformedRound, expectedCounts.length - 1));
+	const lastShownRound = Math.min(round, Math.max(lastInformedRound, expectedCounts.length - 1), shownRoundsMax);
 	return {
-		mode: readString(prediction.value, "mode"),
+		mode,
 		members,
 		round,
 		informedCounts: Array.from(
@@ -61,7 +62,7 @@ export function readRumour(props: ModelInput): Rumour | null {
 			(_, upTo) => rounds.filter((learnedRound) => learnedRound <= upTo).length,
 		),
 		expectedCounts,
-		pushRounds: readNumber(prediction.value, "pushRounds"),
+		pushRounds,
 		allInformedRound: isAllInformed ? lastInformedRound : null,
 		eventIndex: prediction.index,
 	};

@@ -6,15 +6,18 @@ import { readJobs } from "./model.ts";
 const propsFor = factTableBuilder({ a: ["jobs"], b: ["jobs"], c: ["jobs"] });
 const job = {
 	key: "1",
+	id: "1",
 	program: "primes",
 	argument: 60,
 	state: "running",
 	steps: 120,
 	done: 70,
 	owner: "c",
-	helper: "",
-	wanted: "",
-	saved: { done: 65 },
+	helper: null,
+	wanted: null,
+	moves: 2,
+	saved: { path: "job-1", done: 65 },
+	answer: null,
 };
 const takeover = (key: string, from: string, to: string, step: number) =>
 	["a", jobTakenOver, { key, from, to, step, why: "silent" }] as const;
@@ -55,10 +58,4 @@ test("a machine that crashed before its first checkpoint has no segment", () => 
 		propsFor([["b", jobRecorded, { ...job, done: 10, owner: "b" }], takeover("1.1", "a", "b", 0)]),
 	);
 	expect(row?.segments).toEqual([{ machine: "b", fromStep: 0, toStep: 10 }]);
-});
-
-test("malformed facts produce no segment", () => {
-	expect(readJobs(propsFor([["a", jobRecorded, { key: "x", done: -5, steps: 0, owner: 7 }]]))).toMatchObject([
-		{ id: "x", steps: 1, owner: "", segments: [] },
-	]);
 });

@@ -2,7 +2,6 @@
 import { answerReceived, jobRecorded, jobTakenOver } from "../../../os/jobs/fact-names.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { selectFacts } from "../parts/members.ts";
-import { readField, readNumber, readString } from "../parts/values.ts";
 import type { ViewProps } from "../view.ts";
 
 export const jobFacts = [jobRecorded, jobTakenOver, answerReceived];
@@ -66,23 +65,21 @@ export function readJobs(props: ModelInput): readonly JobRow[] {
 	return latestByKey(selectFacts(props, jobRecorded)).map(({ key, value, index: eventIndex }): JobRow => {
 		const jobTakeovers = takeovers.filter(({ job }) => job === key);
 		const answer = answers.get(key);
-		const completedSteps = readNumber(value, "done");
-		const owner = readString(value, "owner");
-		const saved = readField(value, "saved");
+		const owner = value.owner ?? "";
 		return {
 			id: key,
-			program: readString(value, "program"),
-			argument: readNumber(value, "argument"),
-			state: readString(value, "state"),
-			completedSteps,
-			steps: Math.max(1, readNumber(value, "steps", 1)),
-			checkpointStep: saved === null || saved === undefined ? null : readNumber(saved, "done"),
+			program: value.program,
+			argument: value.argument,
+			state: value.state,
+			completedSteps: value.done,
+			steps: Math.max(1, value.steps),
+			checkpointStep: value.saved?.done ?? null,
 			owner,
-			backupNode: readString(value, "helper"),
-			migrationTarget: readString(value, "wanted"),
-			segments: buildSegments(jobTakeovers, owner, completedSteps),
+			backupNode: value.helper ?? "",
+			migrationTarget: value.wanted ?? "",
+			segments: buildSegments(jobTakeovers, owner, value.done),
 			takeovers: jobTakeovers,
-			answer: answer === undefined ? null : readString(answer.value, "answer"),
+			answer: answer?.value.answer ?? null,
 			answerEventIndex: answer?.index ?? -1,
 			eventIndex,
 		};
@@ -95,10 +92,10 @@ export function readTakeovers(props: ModelInput): readonly Takeover[] {
 		.map(
 			({ key, value, atUs, index: eventIndex }): Takeover => ({
 				job: key.split(".")[0] ?? "",
-				from: readString(value, "from"),
-				to: readString(value, "to"),
-				step: readNumber(value, "step"),
-				reason: readString(value, "why"),
+				from: value.from,
+				to: value.to,
+				step: value.step,
+				reason: value.why,
 				atUs,
 				eventIndex,
 			}),

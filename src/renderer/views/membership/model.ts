@@ -1,11 +1,9 @@
 /** View model for membership: the state that each member (observer) records for each other member (subject). Pure. */
 import { opinionChanged } from "../../../os/membership/fact-names.ts";
-import { selectFacts } from "../parts/members.ts";
-import { readNumber, readString } from "../parts/values.ts";
+import { type Member as ListedMember, listMembers, selectFacts } from "../parts/members.ts";
 import type { ViewProps } from "../view.ts";
 
 export const membershipFacts = [opinionChanged];
-const service = "membership";
 
 export interface PeerState {
 	readonly state: string;
@@ -16,10 +14,7 @@ export interface PeerState {
 	readonly eventIndex: number;
 }
 
-export interface Member {
-	readonly node: number;
-	readonly name: string;
-	readonly status: ReturnType<ViewProps["statusOf"]>;
+export interface Member extends ListedMember {
 	/** By subject node. Empty while this member is down. */
 	readonly peerStates: ReadonlyMap<number, PeerState>;
 }
@@ -28,10 +23,7 @@ type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">;
 
 /** In plan order. */
 export function readMembers(props: ModelInput): readonly Member[] {
-	const { plan, statusOf } = props;
-	const nodes = plan.nodes.flatMap(({ name, services }, node) =>
-		services.some((used) => used.service === service) ? [{ name, node }] : [],
-	);
+	const nodes = listMembers(props, "membership");
 	const nodeByName = new Map(nodes.map(({ name, node }) => [name, node]));
 	const statesByObserver = new Map<number, Map<number, PeerState>>();
 	for (const { node, key, value, index: eventIndex } of selectFacts(props, opinionChanged)) {
@@ -40,17 +32,18 @@ export function readMembers(props: ModelInput): readonly Member[] {
 		const observerStates = statesByObserver.get(node) ?? new Map<number, PeerState>();
 		statesByObserver.set(node, observerStates);
 		observerStates.set(subject, {
-			state: readString(value, "state", "alive"),
-			startCount: readNumber(value, "life"),
-			incarnation: readNumber(value, "incarnation"),
+			state: value.state,
+			startCount: value.life,
+			incarnation: value.incarnation,
 			eventIndex,
 		});
 	}
-	return nodes.map(({ name, node }): Member => {
-		const status = statusOf(node);
-		const isAlive = status === "up" || status === "paused";
-		return { node, name, status, peerStates: isAlive ? (statesByObserver.get(node) ?? new Map()) : new Map() };
-	});
+	return nodes.map(
+		(member): Member => ({
+			...member,
+			peerStates: (member.isAlive ? statesByObserver.get(member.node) : undefined) ?? new Map(),
+		}),
+	);
 }
 
 export interface Summary {

@@ -9,13 +9,11 @@ import {
 	sectionEntered,
 	sectionLeft,
 } from "../../../os/mutual-exclusion/fact-names.ts";
-import { latestByNode, listMembers, type Member, selectFacts } from "../parts/members.ts";
-import { groupByNode, readField, readNumber, readString, readStrings, type TypedEntry } from "../parts/values.ts";
+import { latestByNode, listMembers, type Member, selectFacts, type TypedEntry } from "../parts/members.ts";
 import type { ViewProps } from "../view.ts";
 
 export const mutexFacts: readonly string[] = [entryWanted, sectionEntered, sectionLeft, consentChanged];
 
-const knownConsents: readonly StatedConsent[] = ["given", "refused", "asked-back", "given-back"];
 /** `none`: no reply to the current request yet. */
 export type Consent = StatedConsent | "none";
 
@@ -49,7 +47,7 @@ export function readContenders(props: ModelInput): readonly Contender[] {
 	const requests = latestByNode(selectFacts(props, entryWanted));
 	const entered = latestByNode(selectFacts(props, sectionEntered));
 	const left = latestByNode(selectFacts(props, sectionLeft));
-	const repliesByNode = groupByNode(selectFacts(props, consentChanged));
+	const repliesByNode = Map.groupBy(selectFacts(props, consentChanged), ({ node }) => node);
 	return listMembers(props, "mutual-exclusion").map((member): Contender => {
 		const request = requests.get(member.node);
 		const lastEntry = entered.get(member.node);
@@ -59,10 +57,10 @@ export function readContenders(props: ModelInput): readonly Contender[] {
 			...member,
 			state: latest === undefined || latest === lastExit ? "outside" : latest === lastEntry ? "inside" : "waiting",
 			sinceUs: latest?.atUs ?? 0,
-			voters: readVoters(request, repliesByNode.get(member.node) ?? []),
-			entryCount: readNumber(lastExit?.value, "entries"),
-			lastMessages: readNumber(lastExit?.value, "messages"),
-			totalMessages: readNumber(lastExit?.value, "messagesInAll"),
+			voters: request === undefined ? [] : readVoters(request, repliesByNode.get(member.node) ?? []),
+			entryCount: lastExit?.value.entries ?? 0,
+			lastMessages: lastExit?.value.messages ?? 0,
+			totalMessages: lastExit?.value.messagesInAll ?? 0,
 			eventIndex: latest?.index ?? -1,
 			eventIndexes: [request, lastEntry, lastExit].flatMap((entry) => entry?.index ?? []),
 		};
@@ -71,21 +69,15 @@ export function readContenders(props: ModelInput): readonly Contender[] {
 
 /** The members asked by the latest request, with their replies. Replies to earlier requests are ignored. */
 function readVoters(
-	requestFact: TypedEntry<typeof entryWanted> | undefined,
+	{ value: { request, asks } }: TypedEntry<typeof entryWanted>,
 	replies: readonly TypedEntry<typeof consentChanged>[],
 ): readonly Voter[] {
-	const request = readNumber(requestFact?.value, "request");
 	const replyByName = new Map(
-		replies.filter(({ value }) => readNumber(value, "request") === request).map((entry) => [entry.key, entry]),
+		replies.filter(({ value }) => value.request === request).map((entry) => [entry.key, entry]),
 	);
-	return readStrings(requestFact?.value, "asks").map((name): Voter => {
-		const entry = replyByName.get(name);
-		const text = readString(entry?.value, "consent");
-		return {
-			name,
-			consent: knownConsents.find((consent) => consent === text) ?? "none",
-			eventIndex: entry?.index ?? -1,
-		};
+	return asks.map((name): Voter => {
+		const reply = replyByName.get(name);
+		return { name, consent: reply?.value.consent ?? "none", eventIndex: reply?.index ?? -1 };
 	});
 }
 
@@ -108,16 +100,13 @@ export interface MessageCost {
 
 export function computeMessageCost(props: ModelInput, contenders: readonly Contender[]): MessageCost {
 	const lastExit = selectFacts(props, sectionLeft).at(-1)?.value;
-	const most = readField(lastExit, "most");
 	const entryCount = contenders.reduce((sum, contender) => sum + contender.entryCount, 0);
 	const messages = contenders.reduce((sum, contender) => sum + contender.totalMessages, 0);
-	const algorithm =
-		readString(lastExit, "algorithm") || readString(selectFacts(props, entryWanted).at(-1)?.value, "algorithm");
 	return {
-		algorithm,
+		algorithm: (lastExit ?? selectFacts(props, entryWanted).at(-1)?.value)?.algorithm ?? "",
 		entryCount,
 		meanMessages: entryCount === 0 ? null : messages / entryCount,
-		expectedMessages: typeof most === "number" ? [readNumber(lastExit, "least"), most] : null,
+		expectedMessages: lastExit === undefined || lastExit.most === null ? null : [lastExit.least, lastExit.most],
 		eventIndexes: selectFacts(props, sectionLeft).map(({ index }) => index),
 	};
 }

@@ -6,8 +6,8 @@ import {
 	roleChanged,
 	writeRefused,
 } from "../../../os/pair/fact-names.ts";
-import { selectFacts } from "../parts/members.ts";
-import { readField, readNumber, readString, type Unchecked } from "../parts/values.ts";
+import type { FactValue } from "../../../shared/fact.ts";
+import { latestByNode, listMembers, selectFacts } from "../parts/members.ts";
 import type { ViewProps } from "../view.ts";
 
 export const pairFacts = [roleChanged, recordWritten, writeRefused, orderAcknowledged];
@@ -40,85 +40,42 @@ export interface PairModel {
 	/** Newest last. */
 	readonly records: readonly PairRecord[];
 	/** The last write that the database rejected. */
-	readonly fenced: {
-		readonly by: string;
-		readonly token: number;
-		readonly newestToken: number;
-		readonly eventIndex: number;
-	} | null;
+	readonly fenced: (FactValue<typeof writeRefused> & { readonly eventIndex: number }) | null;
 }
 
 type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">;
 
-function readContent(value: Unchecked<Content>): Content {
-	return { order: readString(value, "order"), by: readString(value, "by"), token: readNumber(value, "token") };
+export function readPair(props: ModelInput): PairModel {
+	const roles = latestByNode(selectFacts(props, roleChanged));
+	const servers = listMembers(props, "pair").map(({ node, name, status, isAlive }): PairServer => {
+		const entry = roles.get(node);
+		if (entry === undefined) return { node, name, status, role: "", token: 0, term: 0, eventIndex: -1 };
+		const { role, token, term } = entry.value;
+		return { node, name, status, role: isAlive ? role : "", token, term, eventIndex: entry.index };
+	});
+	const rejected = selectFacts(props, writeRefused).at(-1);
+	const fenced = rejected === undefined ? null : { ...rejected.value, eventIndex: rejected.index };
+	return { servers, records: readRecords(props), fenced };
 }
 
-export function readPair(props: ModelInput): PairModel {
-	const { plan, statusOf } = props;
-	const serverByNode = new Map(
-		selectFacts(props, roleChanged).map(({ node, value, index: eventIndex }): [number, PairServer] => {
-			const status = statusOf(node);
-			const role = status === "up" || status === "paused" ? readString(value, "role") : "";
-			return [
-				node,
-				{
-					node,
-					name: plan.nodes[node]?.name ?? "",
-					status,
-					role,
-					token: readNumber(value, "token"),
-					term: readNumber(value, "term"),
-					eventIndex,
-				},
-			];
-		}),
-	);
-	const records = new Map(
-		selectFacts(props, recordWritten).map(
-			({ key, value, index: eventIndex }): [string, Omit<PairRecord, "lostOrders" | "ackEventIndexes">] => {
-				const before = readField(value, "was");
-				const overwritten = typeof before === "object" && before !== null ? readContent(before) : null;
-				return [
-					key,
-					{
-						name: key,
-						number: Number(key.slice(key.lastIndexOf("-") + 1)) || 0,
-						...readContent(value),
-						overwritten,
-						eventIndex,
-					},
-				];
-			},
-		),
-	);
-	const acksByRecord = new Map<string, { readonly order: string; readonly eventIndex: number }[]>();
-	for (const { key, value, index: eventIndex } of selectFacts(props, orderAcknowledged)) {
-		const record = readString(value, "record");
-		acksByRecord.set(record, [...(acksByRecord.get(record) ?? []), { order: key, eventIndex }]);
-	}
-	const rejected = selectFacts(props, writeRefused).at(-1);
-	const servers = plan.nodes.flatMap(({ name, services }, node): PairServer[] => {
-		if (!services.some(({ service }) => service === "pair")) return [];
-		return [
-			serverByNode.get(node) ?? { node, name, status: statusOf(node), role: "", token: 0, term: 0, eventIndex: -1 },
-		];
+function readRecords(props: ModelInput): readonly PairRecord[] {
+	const acksByRecord = Map.groupBy(selectFacts(props, orderAcknowledged), ({ value }) => value.record);
+	const latestWrites = new Map(selectFacts(props, recordWritten).map((entry) => [entry.key, entry]));
+	const records = [...latestWrites].map(([name, { value, index: eventIndex }]): PairRecord => {
+		const acks = acksByRecord.get(name) ?? [];
+		return {
+			name,
+			number: Number(name.slice(name.lastIndexOf("-") + 1)) || 0,
+			order: value.order,
+			by: value.by,
+			token: value.token,
+			overwritten: value.was,
+			lostOrders: acks.map(({ key }) => key).filter((order) => order !== value.order),
+			ackEventIndexes: acks.map(({ index }) => index),
+			eventIndex,
+		};
 	});
-	const recordsWithAcks = [...records.values()].map((record): PairRecord => {
-		const acks = acksByRecord.get(record.name) ?? [];
-		const lost = acks.filter(({ order }) => order !== record.order).map(({ order }) => order);
-		return { ...record, lostOrders: lost, ackEventIndexes: acks.map(({ eventIndex }) => eventIndex) };
-	});
-	const fenced: PairModel["fenced"] =
-		rejected === undefined
-			? null
-			: {
-					by: readString(rejected.value, "by"),
-					token: readNumber(rejected.value, "token"),
-					newestToken: readNumber(rejected.value, "newest"),
-					eventIndex: rejected.index,
-				};
-	return { servers, records: recordsWithAcks.sort((a, b) => a.number - b.number), fenced };
+	return records.sort((a, b) => a.number - b.number);
 }
 
 /** Whether two orders claim the record: one overwrote the other, or an acknowledged order is missing. */

@@ -1,7 +1,7 @@
 /** Helpers to list the nodes that run a service and select their facts. Pure. */
+import { type Gone, isMalformedFact, type ValidatedFactName } from "../../../shared/fact.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import type { ViewProps } from "../view.ts";
-import type { TypedEntry } from "./values.ts";
 
 export interface Member {
 	readonly node: number;
@@ -23,12 +23,20 @@ export function listMembers(
 	});
 }
 
-/** The latest facts with this name, oldest first. The name gives the type that `values.ts` checks fields against. */
+/** An entry whose value has the type of the fact's schema, if there is one. The fact table holds no tombstones. */
+export type TypedEntry<Name extends string> =
+	Name extends ValidatedFactName<infer Value>
+		? Omit<FactEntry, "value"> & { readonly value: Exclude<Value, Gone> }
+		: FactEntry;
+
+/** The latest facts with this name, oldest first. A malformed fact is left out, as if it had not been published. */
 export function selectFacts<Name extends string>(
 	{ facts, nameOf }: Pick<ViewProps, "facts" | "nameOf">,
 	fact: Name,
 ): readonly TypedEntry<Name>[] {
-	return facts.filter((entry): entry is TypedEntry<Name> => nameOf(entry) === fact);
+	return facts.filter(
+		(entry): entry is TypedEntry<Name> => nameOf(entry) === fact && !isMalformedFact(fact, entry.value),
+	);
 }
 
 /** The latest entry of each node. */

@@ -12,7 +12,7 @@ test("each replica of a cart shows its item count and missing items", () => {
 		[
 			node,
 			"quorum.holds",
-			{ key: "cart-1", versions: [{ by: "ann", items: [...items], vector: { ann: items.length } }] },
+			{ key: "cart-1", versions: [{ by: "ann", stampUs: 0, items: [...items], vector: { ann: items.length } }] },
 		] as const;
 	expect(textsOf(quorumStoreCaptions.read(propsFor([holds("a", "book", "pen"), holds("b", "book")])))).toEqual([
 		"2 items good",

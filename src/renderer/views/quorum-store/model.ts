@@ -7,7 +7,6 @@ import {
 	versionsStored,
 } from "../../../os/quorum-store/fact-names.ts";
 import { selectFacts } from "../parts/members.ts";
-import { readField, readList, readString, readStrings, type Unchecked } from "../parts/values.ts";
 import type { ViewProps } from "../view.ts";
 
 export const quorumFacts: readonly string[] = [versionsStored, hintStored, itemsDropped, itemAdded];
@@ -66,17 +65,9 @@ type StoredReplica = Omit<Replica, "missingCount" | "isInSync">;
 type Dropped = Omit<Loss, "wasAcknowledged" | "eventIndexes"> & { readonly eventIndex: number };
 type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">;
 
-function readVersion(value: Unchecked<Version>): VersionView {
-	const vector = readField(value, "vector");
-	const counts =
-		typeof vector === "object" && vector !== null && !Array.isArray(vector) && !(vector instanceof Uint8Array)
-			? Object.entries(vector)
-			: [];
-	const text = counts
-		.map(([writer, count]) => `${writer}: ${String(count)}`)
-		.sort()
-		.join(", ");
-	return { writer: readString(value, "by"), items: readStrings(value, "items"), vector: text };
+function describeVersion({ by: writer, items, vector }: Version): VersionView {
+	const counts = Object.entries(vector).map(([name, count]) => `${name}: ${count}`);
+	return { writer, items, vector: counts.sort().join(", ") };
 }
 
 const fingerprint = (versions: readonly VersionView[]): string => versions.map(({ vector }) => vector).join("; ");
@@ -90,7 +81,7 @@ export function readQuorum(props: ModelInput): QuorumModel {
 			node,
 			name: nodeName(node),
 			status: statusOf(node),
-			versions: readList(value, "versions").map(readVersion),
+			versions: value.versions.map(describeVersion),
 			eventIndex,
 		};
 		byKey.set(key, [...(byKey.get(key) ?? []), replica]);
@@ -98,16 +89,14 @@ export function readQuorum(props: ModelInput): QuorumModel {
 	const hints = selectFacts(props, hintStored).map(
 		({ node, value, index: eventIndex }): Hint => ({
 			node: nodeName(node),
-			key: readString(value, "of"),
-			owner: readString(value, "owner"),
-			itemCount: readStrings(value, "items").length,
+			key: value.of,
+			owner: value.owner,
+			itemCount: value.items.length,
 			eventIndex,
 		}),
 	);
 	const dropped = selectFacts(props, itemsDropped).flatMap(({ value, index: eventIndex }) =>
-		readStrings(value, "items").map(
-			(item): Dropped => ({ item, key: readString(value, "of"), winner: readString(value, "winner"), eventIndex }),
-		),
+		value.items.map((item): Dropped => ({ item, key: value.of, winner: value.winner, eventIndex })),
 	);
 	const added = new Map(selectFacts(props, itemAdded).map(({ key, index }) => [key, index]));
 	const keys = [...byKey.keys()]

@@ -9,7 +9,7 @@ test("classifies entries, and a conflicting entry at a committed index stays ope
 	const { rows, logIndexes } = buildLogModel(
 		propsFor([
 			["a", "raft.appended", log(1, 1, 2, 2)],
-			["a", "raft.server", { role: "leader", term: 2 }],
+			["a", "raft.server", { role: "leader", term: 2, vote: "a", leader: "a", votes: ["a", "b"], quorum: 2 }],
 			["a", "raft.committed", { index: 3, chain: 0, term: 2 }],
 			["b", "raft.appended", log(1, 1)],
 			["b", "raft.committed", { index: 2, chain: 0, term: 1 }],

@@ -1,7 +1,6 @@
 /** View model for the replicated log lesson drawing: the state of each entry on each server. Pure. */
 import { entriesCommitted } from "../../../os/raft/fact-names.ts";
 import { selectFacts } from "../parts/members.ts";
-import { readNumber } from "../parts/values.ts";
 import type { ViewProps } from "../view.ts";
 import { raftFacts, readServerRows } from "./model.ts";
 
@@ -33,8 +32,8 @@ export interface LogModel {
 export function buildLogModel(props: Omit<ViewProps, "command">, entriesMax: number): LogModel {
 	const servers = readServerRows(props);
 	const committed = selectFacts(props, entriesCommitted);
-	const [latest] = committed.toSorted((a, b) => readNumber(b.value, "index") - readNumber(a.value, "index"));
-	const commitIndex = readNumber(latest?.value, "index");
+	const [latest] = committed.toSorted((a, b) => b.value.index - a.value.index);
+	const commitIndex = latest?.value.index ?? 0;
 	const lastIndex = Math.max(0, ...servers.map((server) => server.lastIndex));
 	const firstIndex = Math.max(1, lastIndex - entriesMax + 1);
 	const logIndexes = Array.from({ length: entriesMax }, (_, offset) => firstIndex + offset);

@@ -72,10 +72,3 @@ test("a crashed server keeps its log but loses its role and commit index", () =>
 	const restarted = [...facts, fact(0, "raft.recovered", { index: 0, chain: 0, links: [[3, 7]] })];
 	expect(readRows(restarted)[0]).toMatchObject({ role: "", lastIndex: 1, commitIndex: 0 });
 });
-
-test("malformed fact values are ignored without throwing", () => {
-	const malformed = raftFacts.map((name) =>
-		fact(0, name, name === "raft.appended" ? { links: "x", tail: 3 } : ["?", { followers: [1] }]),
-	);
-	expect(readRows(malformed)).toHaveLength(1);
-});

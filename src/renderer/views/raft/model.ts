@@ -9,8 +9,7 @@ import {
 	snapshotInstalled,
 } from "../../../os/raft/fact-names.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
-import { latestByNode, selectFacts } from "../parts/members.ts";
-import { readList, readNumber, readNumbers, readString, readStrings, type TypedEntry } from "../parts/values.ts";
+import { latestByNode, selectFacts, type TypedEntry } from "../parts/members.ts";
 import type { ViewProps } from "../view.ts";
 
 export const raftFacts = [
@@ -98,7 +97,10 @@ function factsByNode(props: ModelInput): ReadonlyMap<number, ServerFacts> {
 	const appended = latestByNode(selectFacts(props, entriesAppended));
 	const installed = latestByNode(selectFacts(props, snapshotInstalled));
 	const committed = latestByNode(selectFacts(props, entriesCommitted));
-	const nodes = [...new Set(props.facts.map(({ node }) => node))].sort((a, b) => a - b);
+	const publishers = [state, progress, silence, recovered, appended, installed, committed].flatMap((facts) => [
+		...facts.keys(),
+	]);
+	const nodes = [...new Set(publishers)].sort((a, b) => a - b);
 	return new Map(
 		nodes.map((node) => [
 			node,
@@ -125,26 +127,23 @@ function buildRow(
 	const { lastIndex, terms, eventIndex } = readLogTail(facts);
 	const recoveredIndex = facts.recovered?.index ?? -1;
 	const isUp = status === "up" || status === "paused";
-	const committedIndex =
-		committed !== undefined && committed.index > recoveredIndex ? readNumber(committed.value, "index") : 0;
+	const committedIndex = committed !== undefined && committed.index > recoveredIndex ? committed.value.index : 0;
 	return {
 		node,
 		name: plan.nodes[node]?.name ?? "",
 		status,
-		role: state === undefined || state.index < recoveredIndex || !isUp ? "" : readString(state.value, "role"),
-		term: readNumber(state?.value, "term"),
-		votedFor: readString(state?.value, "vote"),
-		leader: readString(state?.value, "leader"),
-		voteCount: readStrings(state?.value, "votes").length,
-		quorum: readNumber(state?.value, "quorum"),
+		role: state === undefined || state.index < recoveredIndex || !isUp ? "" : state.value.role,
+		term: state?.value.term ?? 0,
+		votedFor: state?.value.vote ?? "",
+		leader: state?.value.leader ?? "",
+		voteCount: state?.value.votes.length ?? 0,
+		quorum: state?.value.quorum ?? 0,
 		lastIndex,
 		entriesBehind: 0,
 		terms,
-		commitIndex: isUp
-			? Math.max(committedIndex, installed === undefined ? 0 : readNumber(installed.value, "index"))
-			: 0,
+		commitIndex: isUp ? Math.max(committedIndex, installed?.value.index ?? 0) : 0,
 		electionInUs: status === "up" ? timeUntilElectionUs(silence, recoveredIndex, atUs) : null,
-		electionTimeoutUs: readNumber(silence?.value, "inUs"),
+		electionTimeoutUs: silence?.value.inUs ?? 0,
 		progress: null,
 		eventIndexes: {
 			role: state?.index ?? -1,
@@ -157,7 +156,7 @@ function buildRow(
 
 function timeUntilElectionUs(silence: ServerFacts["silence"], recoveredIndex: number, atUs: number): number | null {
 	if (silence === undefined || silence.index < recoveredIndex) return null;
-	return Math.max(0, silence.atUs + readNumber(silence.value, "inUs") - atUs);
+	return Math.max(0, silence.atUs + silence.value.inUs - atUs);
 }
 
 /** The log tail from the latest recovery, append or snapshot installation. */
@@ -166,24 +165,16 @@ function readLogTail({ recovered, appended, installed }: ServerFacts): {
 	readonly terms: readonly number[];
 	readonly eventIndex: number;
 } {
-	const [latest] = [recovered, appended, installed]
-		.filter((entry) => entry !== undefined)
-		.sort((a, b) => b.index - a.index);
-	if (latest === undefined) return { lastIndex: 0, terms: [], eventIndex: -1 };
-	const entryTerms = readList(latest.value, "links").map((link) =>
-		Array.isArray(link) && typeof link[0] === "number" ? link[0] : 0,
-	);
-	if (latest === appended)
-		return {
-			lastIndex: readNumber(appended.value, "after") + entryTerms.length,
-			terms: readNumbers(appended.value, "tail"),
-			eventIndex: appended.index,
-		};
-	return {
-		lastIndex: readNumber(latest.value, "index") + entryTerms.length,
-		terms: entryTerms,
-		eventIndex: latest.index,
-	};
+	const eventIndex = Math.max(...[recovered, appended, installed].map((entry) => entry?.index ?? -1));
+	if (appended?.index === eventIndex) {
+		const { after, links, tail } = appended.value;
+		return { lastIndex: after + links.length, terms: tail, eventIndex };
+	}
+	if (recovered?.index === eventIndex) {
+		const { index, links } = recovered.value;
+		return { lastIndex: index + links.length, terms: links.map(([term]) => term), eventIndex };
+	}
+	return { lastIndex: installed?.value.index ?? 0, terms: [], eventIndex };
 }
 
 /** The current leader's progress per follower name. */
@@ -193,15 +184,9 @@ function progressByFollower(
 ): ReadonlyMap<string, FollowerProgress> {
 	const leader = findLeader(rows);
 	const progress = leader === undefined ? undefined : serverFacts.get(leader.node)?.progress;
-	const followers = readList(progress?.value, "followers");
+	if (progress === undefined) return new Map();
 	return new Map(
-		followers.flatMap((follower): [string, FollowerProgress][] => {
-			if (!Array.isArray(follower)) return [];
-			const [name, match, next] = follower;
-			return typeof name === "string" && typeof match === "number" && typeof next === "number"
-				? [[name, { match, next, eventIndex: progress?.index ?? -1 }]]
-				: [];
-		}),
+		progress.value.followers.map(([name, match, next]) => [name, { match, next, eventIndex: progress.index }]),
 	);
 }
 

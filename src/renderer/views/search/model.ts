@@ -1,8 +1,7 @@
 /** View model for search: the latest query, the servers that delayed it, and totals over all queries. Pure. */
 import { queriesCounted, queryAnswered } from "../../../os/search/fact-names.ts";
-import { listMembers, selectFacts } from "../parts/members.ts";
+import { listMembers, selectFacts, type TypedEntry } from "../parts/members.ts";
 import type { ServerCell } from "../parts/server-cell.ts";
-import { readBoolean, readNumber, readStrings } from "../parts/values.ts";
 import type { ViewProps } from "../view.ts";
 import { searchStrings as labels } from "./strings.ts";
 
@@ -12,28 +11,20 @@ export interface SearchModel {
 	readonly isSlow: boolean;
 	/** Index of the event that published the latest query. */
 	readonly eventIndex: number;
-	/** Index of the event that published the totals; null until there is one. */
-	readonly totalsEventIndex: number | null;
-	readonly queryCount: number;
-	readonly slowCount: number;
-	readonly resentPercent: number;
+	/** Totals over all queries; undefined until they are published. */
+	readonly totals: TypedEntry<typeof queriesCounted> | undefined;
 }
 
 /** Null until a query has been answered. */
 export function readSearch(props: Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">): SearchModel | null {
 	const latest = selectFacts(props, queryAnswered).at(-1);
-	const totalsFact = selectFacts(props, queriesCounted).at(-1);
-	const totals = totalsFact?.value;
 	if (latest === undefined) return null;
-	const late = new Set(readStrings(latest.value, "late"));
+	const late = new Set(latest.value.late);
 	return {
-		durationUs: readNumber(latest.value, "durationUs"),
-		isSlow: readBoolean(latest.value, "isSlow"),
+		durationUs: latest.value.durationUs,
+		isSlow: latest.value.isSlow,
 		eventIndex: latest.index,
-		totalsEventIndex: totalsFact?.index ?? null,
-		queryCount: readNumber(totals, "queries"),
-		slowCount: readNumber(totals, "slow"),
-		resentPercent: readNumber(totals, "repeatedPercent"),
+		totals: selectFacts(props, queriesCounted).at(-1),
 		cells: listMembers(props, "search-server").map(({ name, isAlive }): ServerCell => {
 			if (!isAlive) return { name, tone: "bad", fillRatio: 0, icon: "down", text: labels.down };
 			const isLate = late.has(name);

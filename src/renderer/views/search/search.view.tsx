@@ -14,7 +14,8 @@ import { searchStrings as labels } from "./strings.ts";
 function SearchView(props: ViewProps): ReactElement {
 	const search = readSearch(props);
 	if (search === null) return <EmptyView />;
-	const { cells, durationUs, isSlow, eventIndex, totalsEventIndex, queryCount, slowCount, resentPercent } = search;
+	const { cells, durationUs, isSlow, eventIndex, totals } = search;
+	const resentPercent = totals?.value.repeatedPercent ?? 0;
 	return (
 		<div className="view">
 			<StatusLine>
@@ -25,9 +26,9 @@ function SearchView(props: ViewProps): ReactElement {
 						text={labels.latestDuration(timeText(durationUs, 2))}
 					/>
 				</FactLink>
-				{totalsEventIndex !== null && (
-					<FactLink sourceEvents={totalsEventIndex}>
-						<span>{labels.slowCount(slowCount, queryCount)}</span>
+				{totals !== undefined && (
+					<FactLink sourceEvents={totals.index}>
+						<span>{labels.slowCount(totals.value.slow, totals.value.queries)}</span>
 					</FactLink>
 				)}
 				{resentPercent > 0 && <span className="soft">{labels.resentPercent(resentPercent)}</span>}

@@ -5,7 +5,6 @@ import { copyStored } from "../../../os/store/fact-names.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { selectFacts } from "../parts/members.ts";
-import { readString } from "../parts/values.ts";
 import type { Caption } from "../view.ts";
 import { lessonShellStrings as labels } from "./lesson-strings.ts";
 import { type Laptop, readLaptops, shellFacts } from "./model.ts";
@@ -32,7 +31,7 @@ export function buildShellModel({ plan, facts, isUp }: ShellInput): ShellModel {
 		.at(-1);
 	const file = lastWhereis?.line.trim().split(/\s+/)[1] ?? "";
 	const copies = selectFacts({ facts, nameOf }, copyStored).filter(
-		(entry) => readString(entry.value, "key") === `file/${file}` && isUp(entry.node),
+		(entry) => entry.value.key === `file/${file}` && isUp(entry.node),
 	);
 	return {
 		laptop,

@@ -22,33 +22,22 @@ const entry = (name: string, key: string, value: FactEntry["value"], index = 0):
 const shell = (facts: readonly FactEntry[]) => readLaptops({ plan, facts, nameOf: ({ name }) => names[name] ?? "" });
 
 test("lists a laptop's commands in input order with their output, and ignores other nodes", () => {
+	const words = [
+		{ word: "open", usage: "open FILE", means: "Opens a file.", options: [{ name: "from", values: ["a"] }] },
+	];
 	const [laptop, ...others] = shell([
 		entry("shell.line", "10", { key: "10", line: "ls", answer: null, ok: true, span: 4, tookUs: 0 }, 9),
+		// As in sessions of format 1, which have no `tookUs`.
 		entry("shell.line", "2", { key: "2", line: "opne", answer: "no command", ok: false, span: 0 }, 5),
-		entry(
-			"shell.words",
-			"",
-			{ words: [{ word: "ls" }, { word: "open", options: [{ name: "from", values: ["a", 3] }] }] },
-			1,
-		),
+		entry("shell.words", "", { words }, 1),
 	]);
 	expect(others).toEqual([]);
 	expect(laptop?.name).toBe("laptop");
-	expect(laptop?.commands).toEqual([
-		{ word: "ls", options: [] },
-		{ word: "open", options: [{ name: "from", values: ["a"] }] },
-	]);
+	expect(laptop?.commands).toEqual(words);
 	expect(laptop?.history).toEqual([
 		{ key: "2", line: "opne", output: "no command", ok: false, span: 0, durationUs: 0, atUs: 5, eventIndex: 5 },
 		{ key: "10", line: "ls", output: null, ok: true, span: 4, durationUs: 0, atUs: 9, eventIndex: 9 },
 	]);
-});
-
-test("malformed fact values yield empty entries", () => {
-	expect(shell([entry("shell.line", "1", 7), entry("shell.words", "", { words: [3, null] })])[0]).toMatchObject({
-		history: [{ line: "", output: null, span: 0 }],
-		commands: [{ word: "" }, { word: "" }],
-	});
 });
 
 describe("completion", () => {

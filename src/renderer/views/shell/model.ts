@@ -1,7 +1,6 @@
 /** View model and tab completion for the laptops' shells. Pure. */
 import { commandsKnown, type KnownCommand, lineTyped } from "../../../os/shell/fact-names.ts";
 import { selectFacts } from "../parts/members.ts";
-import { readField, readList, readNumber, readString, readStrings, type Unchecked } from "../parts/values.ts";
 import type { ViewProps } from "../view.ts";
 
 export interface HistoryEntry {
@@ -41,17 +40,8 @@ export function readLaptops(props: Pick<ViewProps, "plan" | "facts" | "nameOf">)
 		const lines = typed
 			.filter((entry) => entry.node === node)
 			.map(({ key, value, atUs, index: eventIndex }): HistoryEntry => {
-				const answer = readField(value, "answer");
-				return {
-					key,
-					line: readString(value, "line"),
-					output: typeof answer === "string" ? answer : null,
-					ok: readField(value, "ok") !== false,
-					span: readNumber(value, "span"),
-					durationUs: readNumber(value, "tookUs"),
-					atUs,
-					eventIndex,
-				};
+				const { line, answer: output, ok, span, tookUs: durationUs = 0 } = value;
+				return { key, line, output, ok, span, durationUs, atUs, eventIndex };
 			})
 			.sort((a, b) => Number(a.key) - Number(b.key));
 		const commandsFact = commandFacts.findLast((entry) => entry.node === node);
@@ -60,7 +50,7 @@ export function readLaptops(props: Pick<ViewProps, "plan" | "facts" | "nameOf">)
 				node,
 				name,
 				history: lines.slice(-linesMax),
-				commands: readList(commandsFact?.value, "words").map(toCommand),
+				commands: commandsFact?.value.words ?? [],
 				commandsEventIndex: commandsFact?.index ?? -1,
 			},
 		];
@@ -69,14 +59,6 @@ export function readLaptops(props: Pick<ViewProps, "plan" | "facts" | "nameOf">)
 
 /** A command name and its options. */
 export type ShellCommand = Pick<KnownCommand, "word" | "options">;
-
-function toCommand(value: Unchecked<KnownCommand>): ShellCommand {
-	const options = readList(value, "options").map((option) => ({
-		name: readString(option, "name"),
-		values: readStrings(option, "values"),
-	}));
-	return { word: readString(value, "word"), options };
-}
 
 /** File names from the history, most recent first. They are recognised by their dot. */
 function extractFileNames(history: readonly string[]): readonly string[] {

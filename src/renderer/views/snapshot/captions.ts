@@ -6,14 +6,9 @@ import { readBank, snapshotFacts } from "./model.ts";
 export const snapshotCaptions: CaptionSource = {
 	factNames: snapshotFacts,
 	read(props) {
-		const liveAccounts = readBank(props).accounts.filter(({ isAlive, eventIndex }) => isAlive && eventIndex >= 0);
-		return {
-			byNode: new Map(
-				liveAccounts.map(({ node, balance }): [number, Caption] => [
-					node,
-					{ text: labels.balance(balance), tone: "plain" },
-				]),
-			),
-		};
+		const lines = readBank(props).accounts.flatMap(({ node, isAlive, balance }): readonly [number, Caption][] =>
+			isAlive && balance !== null ? [[node, { text: labels.balance(balance), tone: "plain" }]] : [],
+		);
+		return { byNode: new Map(lines) };
 	},
 };

@@ -1,7 +1,7 @@
 /** Tests the snapshot view model. */
 import { describe, expect, test } from "vitest";
 import { factTableBuilder } from "../../../../test/support/fact-table.ts";
-import { checkSnapshot, readBank, readSnapshots, snapshotFacts } from "./model.ts";
+import { checkSnapshot, readBank, readSnapshots } from "./model.ts";
 
 describe("the bank", () => {
 	const propsFor = factTableBuilder({ a: ["snapshot"], b: ["snapshot"] });
@@ -27,6 +27,10 @@ describe("the bank", () => {
 		expect(bank.accounts.map(({ balance }) => balance)).toEqual([70, 105]);
 	});
 
+	test("an account that has not been published has no balance", () => {
+		expect(readBank(propsFor([])).accounts.map(({ balance }) => balance)).toEqual([null, null]);
+	});
+
 	test("a snapshot is checked against the total once all parts have arrived", () => {
 		const rows = readSnapshots(
 			propsFor([
@@ -43,13 +47,4 @@ describe("the bank", () => {
 			[1, "right", 2],
 		]);
 	});
-});
-
-test("malformed fact values are ignored without throwing", () => {
-	const propsFor = factTableBuilder({ a: ["snapshot"] });
-	for (const value of [null, "x", [1], { balance: "?", snapshot: null, members: [] }]) {
-		const props = propsFor(snapshotFacts.map((name) => ["a", name, value] as const));
-		expect(readBank(props)).toMatchObject({ totalBalance: 0, inFlight: 0 });
-		expect(readSnapshots(props)).toHaveLength(1);
-	}
 });

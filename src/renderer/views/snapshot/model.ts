@@ -1,7 +1,6 @@
 /** View model for snapshots of a bank: balances, money in flight, and each snapshot's totals. Pure. */
 import { accountChanged, partFinished, snapshotBegun } from "../../../os/snapshot/fact-names.ts";
 import { latestByNode, listMembers, type Member, selectFacts } from "../parts/members.ts";
-import { readNumber } from "../parts/values.ts";
 import type { ViewProps } from "../view.ts";
 
 export const snapshotFacts: readonly string[] = [accountChanged, snapshotBegun, partFinished];
@@ -9,7 +8,8 @@ export const snapshotFacts: readonly string[] = [accountChanged, snapshotBegun, 
 type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">;
 
 export interface Account extends Member {
-	readonly balance: number;
+	/** Null until it is published. */
+	readonly balance: number | null;
 	/** Index of the source event, or -1. */
 	readonly eventIndex: number;
 }
@@ -28,12 +28,12 @@ export function readBank(props: ModelInput): Bank {
 	const accountFacts = latestByNode(selectFacts(props, accountChanged));
 	const members = listMembers(props, "snapshot");
 	const sum = (field: "balance" | "sent" | "received" | "opening"): number =>
-		[...accountFacts.values()].reduce((total, { value }) => total + readNumber(value, field), 0);
+		[...accountFacts.values()].reduce((total, { value }) => total + value[field], 0);
 	return {
 		accounts: members.map(
 			(member): Account => ({
 				...member,
-				balance: readNumber(accountFacts.get(member.node)?.value, "balance"),
+				balance: accountFacts.get(member.node)?.value.balance ?? null,
 				eventIndex: accountFacts.get(member.node)?.index ?? -1,
 			}),
 		),
@@ -60,21 +60,19 @@ export interface SnapshotRow {
 /** Latest first. */
 export function readSnapshots(props: ModelInput): readonly SnapshotRow[] {
 	const rows = new Map<number, SnapshotRow>();
-	const begun = new Map(
-		selectFacts(props, snapshotBegun).map(({ value, index }) => [readNumber(value, "snapshot"), [index]]),
-	);
+	const begun = new Map(selectFacts(props, snapshotBegun).map(({ value, index }) => [value.snapshot, [index]]));
 	for (const { value, index } of selectFacts(props, partFinished)) {
-		const snapshot = readNumber(value, "snapshot");
+		const { snapshot } = value;
 		const previous = rows.get(snapshot);
 		rows.set(snapshot, {
 			snapshot,
 			reportCount: (previous?.reportCount ?? 0) + 1,
-			memberCount: readNumber(value, "members"),
-			balances: (previous?.balances ?? 0) + readNumber(value, "balance"),
-			inFlight: (previous?.inFlight ?? 0) + readNumber(value, "underway"),
-			expectedTotal: readNumber(value, "total"),
-			markers: (previous?.markers ?? 0) + readNumber(value, "markersSent"),
-			markersExpected: readNumber(value, "markersExpected"),
+			memberCount: value.members,
+			balances: (previous?.balances ?? 0) + value.balance,
+			inFlight: (previous?.inFlight ?? 0) + value.underway,
+			expectedTotal: value.total,
+			markers: (previous?.markers ?? 0) + value.markersSent,
+			markersExpected: value.markersExpected,
 			eventIndexes: [...(previous?.eventIndexes ?? begun.get(snapshot) ?? []), index],
 		});
 	}

@@ -82,9 +82,9 @@ function Accounts({ bank: { accounts, inFlight, totalBalance, openingTotal } }: 
 						key={node}
 						eventIndex={eventIndex}
 						className={`hue-${position % hueCount}`}
-						style={styleFor(balance)}
+						style={styleFor(balance ?? 0)}
 					>
-						{balance / openingTotal > 0.06 ? formatMoney(balance) : ""}
+						{balance !== null && balance / openingTotal > 0.06 ? formatMoney(balance) : ""}
 					</Segment>
 				))}
 				<span className="bank-piece is-underway" style={styleFor(inFlight)} />
@@ -96,7 +96,11 @@ function Accounts({ bank: { accounts, inFlight, totalBalance, openingTotal } }: 
 						<FactLink sourceEvents={eventIndex} className="view-link">
 							{name}
 						</FactLink>
-						{status === "up" ? <span className="number">{formatMoney(balance)}</span> : <StatusBadge status={status} />}
+						{status === "up" ? (
+							<span className="number">{balance === null ? "" : formatMoney(balance)}</span>
+						) : (
+							<StatusBadge status={status} />
+						)}
 					</li>
 				))}
 				<li>

@@ -79,14 +79,14 @@ export function Caches({ caches }: { readonly caches: readonly CacheState[] }): 
 }
 
 /** A stacked bar of hits, coalesced requests and misses. */
-function Hits({ cache: { hits, coalesced, misses, hitRatio } }: { readonly cache: CacheState }): ReactElement {
-	const requests = Math.max(1, hits + coalesced + misses);
+function Hits({ cache: { hits, joined, misses, hitRatio } }: { readonly cache: CacheState }): ReactElement {
+	const requests = Math.max(1, hits + joined + misses);
 	const shareStyle = (count: number): CSSProperties => ({ "--share": count / requests }) as CSSProperties;
 	return (
 		<span className="streaming-hits">
 			<span className="streaming-hits-box" aria-hidden="true">
 				<span className="is-hit" style={shareStyle(hits)} />
-				<span className="is-joined" style={shareStyle(coalesced)} />
+				<span className="is-joined" style={shareStyle(joined)} />
 				<span className="is-miss" style={shareStyle(misses)} />
 			</span>
 			<span className="number">{hitRatio === null ? labels.unused : labels.ratioText(hitRatio)}</span>

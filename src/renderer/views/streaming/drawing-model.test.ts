@@ -22,6 +22,8 @@ const player: PlayerState = {
 	node: 0,
 	name: "laptop",
 	film: "movie",
+	play: "1",
+	kilobitsPerSecond: 32,
 	phase: "playing",
 	positionUs: 3_200_000,
 	bufferedUs: 2_800_000,
@@ -60,7 +62,7 @@ test("labels played and buffered parts with their source city", () => {
 });
 
 test("a stall shifts later parts and grows while playback is stopped", () => {
-	const stalled = {
+	const stalled: PlayerState = {
 		...player,
 		phase: "stalled",
 		positionUs: 4 * second,

@@ -1,24 +1,9 @@
 /** Tests the streaming view model. */
 import { expect, test } from "vitest";
 import { tinyPlan } from "../../../../test/support/tiny-plan.ts";
-import {
-	audienceStated,
-	cacheStated,
-	filmStalled,
-	playerStated,
-	segmentLoaded,
-	serverChecked,
-} from "../../../os/edge/fact-names.ts";
+import { cacheStated, filmStalled, playerStated, segmentLoaded, serverChecked } from "../../../os/edge/fact-names.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
-import {
-	buildRoute,
-	type LoadedSegment,
-	readAudiences,
-	readCaches,
-	readPlayers,
-	readServerHealth,
-	streamingFacts,
-} from "./model.ts";
+import { buildRoute, type LoadedSegment, readCaches, readPlayers, readServerHealth, streamingFacts } from "./model.ts";
 
 const idle = { services: ["player"] };
 const plan = {
@@ -44,7 +29,23 @@ const propsFor = (facts: readonly FactEntry[], down = -1) => ({
 	nameOf: ({ name }: FactEntry) => plan.names[name] ?? "",
 });
 const loaded = (segment: number, play: string, from: string, hops: FactEntry["value"]) =>
-	fact(0, segmentLoaded, { segment, play, from, tries: 1, tryUs: 30_000, hops }, String(segment));
+	fact(
+		0,
+		segmentLoaded,
+		{
+			key: String(segment),
+			segment,
+			play,
+			from,
+			tries: 1,
+			us: 30_000,
+			tryUs: 30_000,
+			hops,
+			rendition: segment,
+			kilobitsPerSecond: 64,
+		},
+		String(segment),
+	);
 
 test("a player shows only the current film's segments and stalls, in playback order", () => {
 	const state = fact(0, playerStated, {
@@ -54,10 +55,15 @@ test("a player shows only the current film's segments and stalls, in playback or
 		positionUs: 2_000_000,
 		lengthUs: 60_000_000,
 		stalls: 1,
+		stalledUs: 7,
+		bufferedUs: 0,
+		bufferMaxUs: 3_000_000,
+		server: "b",
+		kilobitsPerSecond: 64,
 	});
 	const stalls = [
-		fact(0, filmStalled, { play: "1.1", positionUs: 1, us: 5 }, "1"),
-		fact(0, filmStalled, { play: "1.2", positionUs: 9, us: 7 }, "2"),
+		fact(0, filmStalled, { key: "1", play: "1.1", positionUs: 1, us: 5 }, "1"),
+		fact(0, filmStalled, { key: "2", play: "1.2", positionUs: 9, us: 7 }, "2"),
 	];
 	const hops = [
 		{ at: "edge", did: "miss", us: 20_000 },
@@ -77,7 +83,7 @@ test("a player shows only the current film's segments and stalls, in playback or
 	});
 	expect(player?.segments).toMatchObject([
 		{ segment: 0, edge: "edge", cacheResult: "miss", edgeUs: 20_000, originUs: 12_000 },
-		{ segment: 1, edge: "edge", cacheResult: "hit", edgeUs: 500, originUs: 0 },
+		{ segment: 1, edge: "edge", cacheResult: "hit", edgeUs: 500, originUs: 0, rendition: 1, kilobitsPerSecond: 64 },
 	]);
 });
 
@@ -111,28 +117,18 @@ test("a segment's route lists the front door, edge and origin, each with its sel
 });
 
 test("the hit ratio counts coalesced requests as hits and is null before the first request", () => {
-	expect(readCaches(propsFor([fact(1, cacheStated, { policy: "lru", hits: 5, joined: 1, misses: 2 })]))).toMatchObject([
+	const unused = { policy: "lru", capacityBytes: 9, bytes: 0, things: 0, evicted: 0, hits: 0, joined: 0, misses: 0 };
+	expect(readCaches(propsFor([fact(1, cacheStated, { ...unused, hits: 5, joined: 1, misses: 2 })]))).toMatchObject([
 		{ name: "edge", hitRatio: 0.75 },
 	]);
-	expect(readCaches(propsFor([fact(1, cacheStated, { hits: 0 })]))).toMatchObject([{ hitRatio: null }]);
-});
-
-test("a segment has its rendition and bit rate if they were published", () => {
-	const state = fact(0, playerStated, { film: "movie", play: "1" });
-	const lowQuality = fact(
-		0,
-		segmentLoaded,
-		{ segment: 0, play: "1", from: "a", rendition: 2, kilobitsPerSecond: 64 },
-		"0",
-	);
-	expect(readPlayers(propsFor([lowQuality, loaded(1, "1", "a", []), state]))[0]?.segments).toMatchObject([
-		{ rendition: 2, kilobitsPerSecond: 64 },
-		{ rendition: 0, kilobitsPerSecond: 0 },
-	]);
+	expect(readCaches(propsFor([fact(1, cacheStated, unused)]))).toMatchObject([{ hitRatio: null }]);
 });
 
 test("name servers may disagree, and crashed ones are ignored", () => {
-	const facts = [fact(2, serverChecked, { state: "up" }, "door"), fact(3, serverChecked, { state: "down" }, "door")];
+	const facts = [
+		fact(2, serverChecked, { key: "door", state: "up" }, "door"),
+		fact(3, serverChecked, { key: "door", state: "down" }, "door"),
+	];
 	expect(readServerHealth(propsFor(facts))).toMatchObject([
 		{
 			server: "door",
@@ -143,16 +139,4 @@ test("name servers may disagree, and crashed ones are ignored", () => {
 		},
 	]);
 	expect(readServerHealth(propsFor(facts, 2))).toMatchObject([{ server: "door", healthy: [], unhealthy: ["names-2"] }]);
-});
-
-test("malformed fact values yield defaults", () => {
-	const facts = [
-		fact(0, playerStated, 7),
-		loaded(0, "", "", { not: "a list" }),
-		fact(1, cacheStated, null),
-		fact(0, audienceStated, []),
-	];
-	expect(readPlayers(propsFor(facts))[0]).toMatchObject({ film: "", segments: [{ edge: "", cacheResult: "" }] });
-	expect(readCaches(propsFor(facts))[0]).toMatchObject({ hits: 0, hitRatio: null });
-	expect(readAudiences(propsFor(facts))[0]).toMatchObject({ viewers: 0 });
 });

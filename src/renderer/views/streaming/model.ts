@@ -10,10 +10,9 @@ import {
 	segmentLoaded,
 	serverChecked,
 } from "../../../os/edge/fact-names.ts";
-import type { PlainValue } from "../../../shared/codec.ts";
+import type { FactValue } from "../../../shared/fact.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
-import { selectFacts } from "../parts/members.ts";
-import { readList, readNumber, readString, type TypedEntry } from "../parts/values.ts";
+import { selectFacts, type TypedEntry } from "../parts/members.ts";
 import type { ViewProps } from "../view.ts";
 
 export const streamingFacts = [playerStated, segmentLoaded, filmStalled, cacheStated, serverChecked, audienceStated];
@@ -33,7 +32,6 @@ export interface LoadedSegment {
 	readonly origin: string;
 	/** Quality level; 0 is the best. */
 	readonly rendition: number;
-	/** Bit rate; 0 if not published. */
 	readonly kilobitsPerSecond: number;
 	readonly eventIndex: number;
 }
@@ -54,18 +52,9 @@ export interface Stall {
 	readonly durationUs: number;
 }
 
-export interface PlayerState {
+export interface PlayerState extends FactValue<typeof playerStated> {
 	readonly node: number;
 	readonly name: string;
-	readonly film: string;
-	readonly phase: string;
-	readonly positionUs: number;
-	readonly bufferedUs: number;
-	readonly bufferMaxUs: number;
-	readonly lengthUs: number;
-	readonly stalls: number;
-	readonly stalledUs: number;
-	readonly server: string;
 	readonly eventIndex: number;
 	/** In playback order. */
 	readonly segments: readonly LoadedSegment[];
@@ -74,17 +63,10 @@ export interface PlayerState {
 	readonly servers: readonly string[];
 }
 
-export interface CacheState {
+export interface CacheState extends FactValue<typeof cacheStated> {
 	readonly node: number;
 	readonly name: string;
 	readonly status: ReturnType<ViewProps["statusOf"]>;
-	readonly policy: string;
-	readonly bytes: number;
-	readonly capacityBytes: number;
-	readonly hits: number;
-	/** Requests that waited for a pending fetch of the same segment. */
-	readonly coalesced: number;
-	readonly misses: number;
 	/** Share of requests that did not reach the origin; null before the first request. */
 	readonly hitRatio: number | null;
 	readonly eventIndex: number;
@@ -120,53 +102,43 @@ function readPlayer(
 	{ node, value, index: eventIndex }: TypedEntry<typeof playerStated>,
 	facts: PlayerFacts,
 ): PlayerState {
-	const playbackId = readString(value, "play");
 	const isOfCurrentPlay = (entry: TypedEntry<typeof segmentLoaded | typeof filmStalled>): boolean =>
-		entry.node === node && readString(entry.value, "play") === playbackId;
+		entry.node === node && entry.value.play === value.play;
 	const segments = facts.segments
 		.filter(isOfCurrentPlay)
 		.map(toSegment)
 		.sort((a, b) => a.segment - b.segment);
 	return {
+		...value,
 		node,
 		name: facts.name,
-		film: readString(value, "film"),
-		phase: readString(value, "phase"),
-		positionUs: readNumber(value, "positionUs"),
-		bufferedUs: readNumber(value, "bufferedUs"),
-		bufferMaxUs: readNumber(value, "bufferMaxUs"),
-		lengthUs: readNumber(value, "lengthUs"),
-		stalls: readNumber(value, "stalls"),
-		stalledUs: readNumber(value, "stalledUs"),
-		server: readString(value, "server"),
 		eventIndex,
 		segments,
-		stallHistory: facts.stalls.filter(isOfCurrentPlay).map(
-			(stall): Stall => ({
-				eventIndex: stall.index,
-				positionUs: readNumber(stall.value, "positionUs"),
-				durationUs: readNumber(stall.value, "us"),
-			}),
-		),
+		stallHistory: facts.stalls
+			.filter(isOfCurrentPlay)
+			.map(
+				(stall): Stall => ({ eventIndex: stall.index, positionUs: stall.value.positionUs, durationUs: stall.value.us }),
+			),
 		servers: [...new Set(segments.map(({ from }) => from))],
 	};
 }
 
 function toSegment({ value, index: eventIndex }: TypedEntry<typeof segmentLoaded>): LoadedSegment {
-	const [edge, origin] = readList(value, "hops");
-	const isOrigin = (hop: PlainValue | undefined): boolean => readString(hop, "did") === "read";
+	const [first, second] = value.hops;
+	const edge = first?.did === "read" ? undefined : first;
+	const origin = edge === undefined ? first : second;
 	return {
-		segment: readNumber(value, "segment"),
-		from: readString(value, "from"),
-		attempts: readNumber(value, "tries"),
-		attemptUs: readNumber(value, "tryUs"),
-		edge: isOrigin(edge) ? "" : readString(edge, "at"),
-		cacheResult: isOrigin(edge) ? "" : readString(edge, "did"),
-		edgeUs: isOrigin(edge) ? 0 : readNumber(edge, "us"),
-		originUs: isOrigin(edge) ? readNumber(edge, "us") : readNumber(origin, "us"),
-		origin: readString(isOrigin(edge) ? edge : origin, "at"),
-		rendition: readNumber(value, "rendition"),
-		kilobitsPerSecond: readNumber(value, "kilobitsPerSecond"),
+		segment: value.segment,
+		from: value.from,
+		attempts: value.tries,
+		attemptUs: value.tryUs,
+		edge: edge?.at ?? "",
+		cacheResult: edge?.did ?? "",
+		edgeUs: edge?.us ?? 0,
+		originUs: origin?.us ?? 0,
+		origin: origin?.at ?? "",
+		rendition: value.rendition,
+		kilobitsPerSecond: value.kilobitsPerSecond,
 		eventIndex,
 	};
 }
@@ -189,26 +161,10 @@ export function buildRoute(
 export function readCaches(props: ModelInput): readonly CacheState[] {
 	return selectFacts(props, cacheStated)
 		.map(({ node, value, index: eventIndex }): CacheState => {
-			const hits = readNumber(value, "hits");
-			const coalesced = readNumber(value, "joined");
-			const misses = readNumber(value, "misses");
-			const requests = hits + coalesced + misses;
-			const common = {
-				node,
-				name: props.plan.nodes[node]?.name ?? "",
-				status: props.statusOf(node),
-				policy: readString(value, "policy"),
-			};
-			const usage = { bytes: readNumber(value, "bytes"), capacityBytes: readNumber(value, "capacityBytes") };
-			return {
-				...common,
-				...usage,
-				eventIndex,
-				hits,
-				coalesced,
-				misses,
-				hitRatio: requests === 0 ? null : (hits + coalesced) / requests,
-			};
+			const requests = value.hits + value.joined + value.misses;
+			const hitRatio = requests === 0 ? null : (value.hits + value.joined) / requests;
+			const name = props.plan.nodes[node]?.name ?? "";
+			return { ...value, node, name, status: props.statusOf(node), hitRatio, eventIndex };
 		})
 		.sort((a, b) => a.node - b.node);
 }
@@ -217,7 +173,7 @@ export function readServerHealth(props: ModelInput): readonly ServerHealth[] {
 	const reports = selectFacts(props, serverChecked).filter(({ node }) => props.statusOf(node) === "up");
 	const servers = [...new Set(reports.map(({ key }) => key))].sort();
 	const reportsFor = (server: string, isHealthy: boolean): readonly FactEntry[] =>
-		reports.filter(({ key, value }) => key === server && (readString(value, "state") === "up") === isHealthy);
+		reports.filter(({ key, value }) => key === server && (value.state === "up") === isHealthy);
 	const namesOf = (entries: readonly FactEntry[]): readonly string[] =>
 		entries.map(({ node }) => props.plan.nodes[node]?.name ?? "");
 	const indexesOf = (entries: readonly FactEntry[]): readonly number[] => entries.map(({ index }) => index);
@@ -234,25 +190,16 @@ export function readServerHealth(props: ModelInput): readonly ServerHealth[] {
 	});
 }
 
-export interface AudienceState {
+export interface AudienceState extends FactValue<typeof audienceStated> {
 	readonly name: string;
-	readonly viewers: number;
-	readonly playing: number;
-	readonly stalled: number;
-	readonly finished: number;
-	readonly stalls: number;
 	readonly eventIndex: number;
 }
 
 export function readAudiences(props: ModelInput): readonly AudienceState[] {
 	return selectFacts(props, audienceStated).map(
 		({ node, value, index: eventIndex }): AudienceState => ({
+			...value,
 			name: props.plan.nodes[node]?.name ?? "",
-			viewers: readNumber(value, "viewers"),
-			playing: readNumber(value, "playing"),
-			stalled: readNumber(value, "stalled"),
-			finished: readNumber(value, "finished"),
-			stalls: readNumber(value, "stalls"),
 			eventIndex,
 		}),
 	);

@@ -62,7 +62,7 @@ export const streamingStrings = {
 	hops: "Route of the latest segments",
 	segment: (number: number) => `segment ${number}`,
 	route: (segment: number) => `Nodes on the route of segment ${segment}`,
-	/** By the hop's action. `road` is network time; `joined` is a request coalesced with a pending fetch. */
+	/** By the hop's action. `road` is network time; `joined` is a request joined with a pending fetch. */
 	hop: {
 		road: "network",
 		passed: "forwarded",
@@ -81,15 +81,8 @@ export const streamingStrings = {
 	cacheColumns: { edge: "Edge", hits: "Hits", counts: "Hit · waited · miss", usage: "Full" },
 	cacheLegend: { hit: "hit", joined: "waited for the same segment", miss: "miss" },
 	unused: "unused",
-	counts: ({
-		hits,
-		coalesced,
-		misses,
-	}: {
-		readonly hits: number;
-		readonly coalesced: number;
-		readonly misses: number;
-	}) => `${hits} · ${coalesced} · ${misses}`,
+	counts: ({ hits, joined, misses }: { readonly hits: number; readonly joined: number; readonly misses: number }) =>
+		`${hits} · ${joined} · ${misses}`,
 	ratioText: (ratio: number) => `${Math.round(ratio * 100)}%`,
 	health: "Health of the servers",
 	healthy: (server: string) => `${server} is healthy`,

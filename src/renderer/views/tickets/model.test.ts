@@ -24,7 +24,7 @@ test("lists each client's tickets and marks duplicates", () => {
 	]);
 });
 
-test("malformed fact values are ignored without throwing", () => {
-	for (const value of [null, "x", [1], { ticket: 3 }])
-		expect(readClients(propsFor([["a", ticketReceived, value]]))[0]?.tickets[0]?.text).toBe("");
+test("malformed facts are ignored", () => {
+	for (const value of [null, "x", [1], { key: "1", ticket: 3 }])
+		expect(readClients(propsFor([["a", ticketReceived, value]]))[0]?.tickets).toEqual([]);
 });

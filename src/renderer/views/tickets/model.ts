@@ -1,7 +1,6 @@
 /** View model for tickets: each client's tickets, with duplicates marked. Pure. */
 import { ticketReceived } from "../../../os/tickets/fact-names.ts";
 import { listMembers, type Member, selectFacts } from "../parts/members.ts";
-import { readString } from "../parts/values.ts";
 import type { ViewProps } from "../view.ts";
 
 export interface Ticket {
@@ -18,17 +17,18 @@ export interface Client extends Member {
 }
 
 export function readClients(props: Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">): readonly Client[] {
-	const received = selectFacts(props, ticketReceived).map(({ node, index, value }) => ({
-		node,
-		index,
-		text: readString(value, "ticket"),
-	}));
-	const counts = new Map<string, number>();
-	for (const { text } of received) counts.set(text, (counts.get(text) ?? 0) + 1);
+	const received = selectFacts(props, ticketReceived);
+	const byTicket = Map.groupBy(received, ({ value }) => value.ticket);
 	return listMembers(props, "ticket-client").map((member) => ({
 		...member,
 		tickets: received
 			.filter(({ node }) => node === member.node)
-			.map(({ text, index: eventIndex }): Ticket => ({ text, eventIndex, isDuplicate: (counts.get(text) ?? 0) > 1 })),
+			.map(
+				({ value: { ticket }, index }): Ticket => ({
+					text: ticket,
+					eventIndex: index,
+					isDuplicate: byTicket.get(ticket)?.length !== 1,
+				}),
+			),
 	}));
 }

@@ -1,11 +1,19 @@
 /** Shows a node's drives: files with their durable records, and unsynced writes that a crash would lose. */
 import type { ReactElement } from "react";
+import { is, type SchemaType } from "../../../../../shared/encoding/value-schema.ts";
 import { strings } from "../../../../strings.ts";
 import { Badge } from "../../../../views/parts/Badge.tsx";
-import { readBoolean, readList, readNumber, readString, readStrings } from "../../../../views/parts/values.ts";
+
 import { DataTree } from "./DataTree.tsx";
 
-type PlainValue = Parameters<typeof readString>[0];
+type DriveContents = SchemaType<typeof driveContents>;
+const driveContents = {
+	drive: is.number,
+	dead: is.optional(is.boolean),
+	files: is.list({ path: is.string, records: (value: unknown): value is readonly unknown[] => Array.isArray(value) }),
+	unsynced: is.list(is.string),
+};
+const isDriveList = is.list(driveContents);
 
 const labels = strings.inspect;
 const filesMax = 40;
@@ -20,33 +28,27 @@ export interface DrivesProps {
 }
 
 export function Drives({ disks, before }: DrivesProps): ReactElement {
-	const drives = Array.isArray(disks) ? (disks as readonly PlainValue[]) : [];
-	const previousDrives = Array.isArray(before) ? (before as readonly PlainValue[]) : null;
+	const drives = isDriveList(disks) ? disks : [];
+	const previousDrives = isDriveList(before) ? before : null;
 	if (drives.length === 0) return <p className="soft">{labels.emptyDrive}</p>;
 	return (
 		<>
 			{drives.map((drive) => {
-				const index = readNumber(drive, "drive");
-				const previous = previousDrives?.find((other) => readNumber(other, "drive") === index);
-				return <Drive key={index} drive={drive} index={index} previous={previousDrives === null ? null : previous} />;
+				const previous = previousDrives === null ? null : previousDrives.find((other) => other.drive === drive.drive);
+				return <Drive key={drive.drive} drive={drive} previous={previous} />;
 			})}
 		</>
 	);
 }
 
-/** @param previous the drive at the previous inspection; null for no diff */
+/** @param previous the drive at the previous inspection; undefined if it was unused, null for no diff */
 function Drive({
-	drive,
-	index,
+	drive: { drive: index, dead: hasFailed, files, unsynced },
 	previous,
 }: {
-	readonly drive: PlainValue;
-	readonly index: number;
-	readonly previous: PlainValue | null;
+	readonly drive: DriveContents;
+	readonly previous: DriveContents | null | undefined;
 }): ReactElement {
-	const files = readList(drive, "files");
-	const unsynced = readStrings(drive, "unsynced");
-	const hasFailed = readBoolean(drive, "dead");
 	return (
 		<section className="inspect-drive" aria-label={labels.drive(index)}>
 			<p className="inspect-drive-head">
@@ -58,18 +60,9 @@ function Drive({
 					!hasFailed && <Badge tone="good" icon="disk" text={labels.synced} />
 				)}
 			</p>
-			{files.slice(0, filesMax).map((file) => {
-				const path = readString(file, "path");
-				const before =
-					previous === null ? null : readList(previous, "files").find((other) => readString(other, "path") === path);
-				return (
-					<DriveFile
-						key={path}
-						path={path}
-						records={readList(file, "records")}
-						before={before === null ? null : readList(before, "records")}
-					/>
-				);
+			{files.slice(0, filesMax).map(({ path, records }) => {
+				const before = previous === null ? null : (previous?.files.find((other) => other.path === path)?.records ?? []);
+				return <DriveFile key={path} path={path} records={records} before={before} />;
 			})}
 			{files.length > filesMax && <p className="soft">{labels.more(files.length - filesMax)}</p>}
 			{unsynced.length > 0 && (
@@ -88,14 +81,14 @@ function Drive({
 
 interface DriveFileProps {
 	readonly path: string;
-	readonly records: readonly PlainValue[];
+	readonly records: readonly unknown[];
 	/** The records at the previous inspection; null for no diff. */
-	readonly before: readonly PlainValue[] | null;
+	readonly before: readonly unknown[] | null;
 }
 
 function DriveFile({ path, records, before }: DriveFileProps): ReactElement {
 	const firstShownIndex = Math.max(0, records.length - recordsMax);
-	const keyByRecordNumber = (list: readonly PlainValue[]): object =>
+	const keyByRecordNumber = (list: readonly unknown[]): object =>
 		Object.fromEntries(
 			list.slice(firstShownIndex).map((record, position) => [String(firstShownIndex + position + 1), record]),
 		);

@@ -1,0 +1,41 @@
+/** Tests the failover pair view model. */
+import { expect, test } from "vitest";
+import { factTableBuilder } from "../../../../test/support/fact-table.ts";
+import { isConflict, readPair } from "./model.ts";
+
+const propsFor = factTableBuilder({ a: ["pair"], b: ["pair"], c: ["pair"] });
+const facts = [
+	["a", "pair.role", { role: "active", token: 1, term: 0 }],
+	["b", "pair.role", { role: "active", token: 2, term: 0 }],
+	["c", "pair.record", { key: "record-1", order: "ann#1", by: "a", token: 1, was: null }],
+	[
+		"c",
+		"pair.record",
+		{
+			key: "record-10",
+			order: "bob#2",
+			by: "b",
+			token: 2,
+			was: { order: "ann#9", by: "a", token: 1 },
+		},
+	],
+	["c", "pair.record", { key: "record-2", order: "bob#1", by: "b", token: 2, was: null }],
+	["c", "pair.acknowledged", { key: "ann#1", record: "record-1", by: "a" }],
+	["c", "pair.acknowledged", { key: "ann#7", record: "record-2", by: "a" }],
+	["c", "pair.fenced", { by: "a", token: 1, newest: 2 }],
+] as const;
+
+test("sorts records by number and flags conflicts", () => {
+	const { records, fenced } = readPair(propsFor(facts));
+	expect(records.map((record) => [record.name, isConflict(record)])).toEqual([
+		["record-1", false],
+		["record-2", true],
+		["record-10", true],
+	]);
+	expect(records[1]?.lostOrders).toEqual(["ann#7"]);
+	expect(fenced).toMatchObject({ by: "a", token: 1, newest: 2 });
+});
+
+test("a crashed server has no role, regardless of its last fact", () => {
+	expect(readPair(propsFor(facts, { down: ["a"] })).servers.map(({ role }) => role)).toEqual(["", "active", ""]);
+});

@@ -1,0 +1,37 @@
+/** Tests the quorum store view model. */
+import { expect, test } from "vitest";
+import { factTableBuilder } from "../../../../test/support/fact-table.ts";
+import { readQuorum } from "./model.ts";
+
+const propsFor = factTableBuilder({ a: ["quorum-store"], b: ["quorum-store"], c: ["quorum-store"] });
+const version = (by: string, items: readonly string[], vector: { readonly [writer: string]: number }) => ({
+	by,
+	items,
+	vector,
+	stampUs: 0,
+});
+const milk = version("ann", ["milk"], { ann: 1 });
+const bread = version("bob", ["bread"], { bob: 1 });
+const facts = [
+	["c", "quorum.holds", { key: "cart", versions: [milk] }],
+	["a", "quorum.holds", { key: "cart", versions: [milk, bread] }],
+	["b", "quorum.holds", { key: "cart", versions: [milk, bread] }],
+	["b", "quorum.hint", { key: "c cart", owner: "c", of: "cart", items: ["bread"] }],
+	["a", "quorum.dropped", { key: "cart eve", of: "cart", items: ["eggs", "milk"], winner: "bob" }],
+	["a", "quorum.added", { key: "eggs", to: "cart" }],
+] as const;
+
+test("compares each replica with the most common version set", () => {
+	const [cart] = readQuorum(propsFor(facts)).keys;
+	expect(cart?.replicas.map(({ name, isInSync, missingCount }) => [name, isInSync, missingCount])).toEqual([
+		["a", true, 0],
+		["b", true, 0],
+		["c", false, 1],
+	]);
+});
+
+test("an item is lost if it was dropped and no replica has it", () => {
+	const { losses, hints } = readQuorum(propsFor(facts));
+	expect(losses).toMatchObject([{ item: "eggs", key: "cart", winner: "bob", wasAcknowledged: true }]);
+	expect(hints).toMatchObject([{ node: "b", key: "cart", owner: "c", itemCount: 1 }]);
+});
