@@ -12,6 +12,7 @@ import { strings } from "../../../strings.ts";
 import { ConeLine } from "../../../views/parts/ConeLine.tsx";
 import { EmptyView } from "../../../views/parts/EmptyView.tsx";
 import { type EventSelection, SelectionContext } from "../../../views/parts/FactLink.tsx";
+import { MalformedFacts } from "../../../views/parts/MalformedFacts.tsx";
 import { viewsForPlan } from "../../../views/registry.ts";
 import type { ServiceView, ViewProps } from "../../../views/view.ts";
 import { isSameRequest, LatestFactsFeed, type LatestFactsRequest } from "../state/latest-facts-feed.ts";
@@ -113,6 +114,7 @@ export function ServiceViewHost({ view }: { readonly view: ServiceView }): React
 	return (
 		<SelectionContext value={selection}>
 			<div className="view-body" aria-busy={isStale}>
+				<MalformedFacts facts={facts} nameOf={callbacks.nameOf} />
 				<Component
 					plan={plan}
 					atUs={Math.floor(shownUs(state))}
