@@ -5,9 +5,9 @@
 import { type ReactElement, useMemo } from "react";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
-import { lessonChatStrings as labels } from "../drawing/lesson-strings.ts";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../view.ts";
+import { lessonChatStrings as labels } from "./lesson-strings.ts";
 import { broadcastFacts, type Delivery, type Receiver, readBroadcast } from "./model.ts";
 import "./chat-drawing.css";
 

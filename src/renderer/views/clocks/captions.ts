@@ -1,6 +1,7 @@
 /** Captions for clock synchronisation: each clock's error. Pure. */
-import { lessonClockStrings as labels } from "../drawing/lesson-strings.ts";
+
 import type { Caption, CaptionSource } from "../view.ts";
+import { clockCaptionStrings as labels } from "./lesson-strings.ts";
 import { clockFacts, readSyncedClocks } from "./model.ts";
 
 /** Smaller errors are shown as exact. */

@@ -1,4 +1,4 @@
-/** UI strings for the clocks lesson drawing. */
+/** UI strings for the clocks lesson drawing and its captions. */
 export const lessonClocksStrings = {
 	clocks: "Clocks of the nodes",
 	clock: (name: string) => `Clock of ${name}`,
@@ -12,4 +12,10 @@ export const lessonClocksStrings = {
 	lamportTimestamp: (count: number) => `number ${count}`,
 	kept: "kept",
 	discarded: "lost",
+} as const;
+
+export const clockCaptionStrings = {
+	exact: "exact",
+	ahead: (ms: number) => `${ms} ms ahead`,
+	behind: (ms: number) => `${ms} ms behind`,
 } as const;

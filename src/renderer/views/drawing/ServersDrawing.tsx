@@ -2,8 +2,8 @@
 import { type ReactElement, useMemo } from "react";
 import type { RunController } from "../../features/explore/state/run-controller.ts";
 import { useStore } from "../../state/store.ts";
-import { lessonServersStrings as labels } from "../pair/lesson-strings.ts";
 import { ServerGrid } from "../parts/ServerGrid.tsx";
+import { lessonServersStrings as labels } from "./lesson-strings.ts";
 import { computeServerLoads } from "./server-loads.ts";
 
 export function ServersDrawing({ run }: { readonly run: RunController }): ReactElement {

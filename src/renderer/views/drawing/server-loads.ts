@@ -3,8 +3,8 @@ import { loadTone } from "../../../shared/drawing/node-state.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { NodeView } from "../../../shared/projection/snapshot.ts";
 import { strings } from "../../strings.ts";
-import { lessonServersStrings as labels } from "../pair/lesson-strings.ts";
 import type { ServerCell } from "../parts/server-cell.ts";
+import { lessonServersStrings as labels } from "./lesson-strings.ts";
 
 /** Smaller clusters are drawn as individual nodes. */
 const gridServersMin = 12;

@@ -1,6 +1,7 @@
 /** Captions for elections: the leader that each node follows. Pure. */
-import { lessonElectionStrings as labels } from "../drawing/lesson-strings.ts";
+
 import type { Caption, CaptionSource } from "../view.ts";
+import { lessonElectionStrings as labels } from "./lesson-strings.ts";
 import { electionFacts, readElectionMembers } from "./model.ts";
 
 export const electionCaptions: CaptionSource = {

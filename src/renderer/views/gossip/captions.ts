@@ -1,6 +1,7 @@
 /** Captions for gossip: which nodes know the rumour. Pure. */
-import { lessonGossipStrings as labels } from "../drawing/lesson-strings.ts";
+
 import type { Caption, CaptionSource } from "../view.ts";
+import { lessonGossipStrings as labels } from "./lesson-strings.ts";
 import { gossipFacts, readRumour } from "./model.ts";
 
 export const gossipCaptions: CaptionSource = {

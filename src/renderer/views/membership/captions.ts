@@ -1,6 +1,7 @@
 /** Captions for membership: how many nodes consider each node crashed. Pure. */
-import { lessonMembershipStrings as labels } from "../drawing/lesson-strings.ts";
+
 import type { Caption, CaptionSource } from "../view.ts";
+import { lessonMembershipStrings as labels } from "./lesson-strings.ts";
 import { membershipFacts, readMembers } from "./model.ts";
 
 export const membershipCaptions: CaptionSource = {

@@ -1,6 +1,7 @@
 /** Captions for mutual exclusion: which nodes are in the critical section or waiting. Pure. */
-import { lessonMutexStrings as labels } from "../drawing/lesson-strings.ts";
+
 import type { Caption, CaptionSource } from "../view.ts";
+import { lessonMutexStrings as labels } from "./lesson-strings.ts";
 import { mutexFacts, readContenders } from "./model.ts";
 
 export const mutexCaptions: CaptionSource = {

@@ -1,6 +1,7 @@
 /** Captions for snapshots: each bank branch's balance. Pure. */
-import { lessonBankStrings as labels } from "../drawing/lesson-strings.ts";
+
 import type { Caption, CaptionSource } from "../view.ts";
+import { lessonBankStrings as labels } from "./lesson-strings.ts";
 import { readBank, snapshotFacts } from "./model.ts";
 
 export const snapshotCaptions: CaptionSource = {
