@@ -24,6 +24,13 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		await driver.page.emulateMedia({ reducedMotion: "reduce" });
 	};
 
+	const startWithCrash = async (): Promise<void> => {
+		await driver.start("front-door", "Start paused");
+		await driver.command("crash web-3");
+		await driver.keyboard.press("m");
+		await driver.waitForRowState("web-3", "down");
+	};
+
 	/** Clicks each item in turn and runs axe on the resulting screen. */
 	const expectEachAccessible = async (items: Locator): Promise<void> => {
 		const count = await items.count();
@@ -43,26 +50,24 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 			await driver.selectLab("front-door");
 			await driver.page.getByLabel("Visitors per second (mean)").waitFor();
 			await expectAccessible("new run");
-			await driver.page.getByRole("button", { name: "Start paused" }).click();
-			await driver.page.locator(".lab").waitFor();
 		},
 	);
 
 	test.skipIf(skipReason)("no view has axe violations, and the run screen respects reduced motion", async () => {
-		await driver.command("crash web-3");
-		await driver.keyboard.press("m");
-		await driver.waitForRowState("web-3", "down");
+		await startWithCrash();
 		await expectEachAccessible(driver.page.locator("button.tool[aria-pressed]"));
 		await expectReducedMotion("views");
 	});
 
 	test.skipIf(skipReason)("no side panel has axe violations while a node is selected", async () => {
+		await startWithCrash();
 		await driver.page.getByRole("tab", { name: "Nodes", exact: true }).click();
 		await driver.row("web-1").getByRole("button", { name: "web-1", exact: true }).click();
 		await expectEachAccessible(driver.page.getByLabel("Panels", { exact: true }).getByRole("tab"));
 	});
 
 	test.skipIf(skipReason)("the dialogs and menus of the run screen have no axe violations", async () => {
+		await startWithCrash();
 		await driver.keyboard.press("/");
 		await driver.page.getByRole("combobox", { name: "Command" }).waitFor();
 		await driver.keyboard.type("c");
@@ -93,10 +98,12 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 	});
 
 	test.skipIf(skipReason)("the session list, its menu and the rename dialog have no axe violations", async () => {
+		await startWithCrash();
 		await driver.home();
 		await driver.page.locator(".session").first().waitFor();
 		await driver.page
 			.locator(".session")
+			.first()
 			.getByRole("button", { name: /^Actions for/ })
 			.click();
 		await expectAccessible("sessions and menu");

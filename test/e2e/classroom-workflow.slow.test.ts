@@ -1,7 +1,6 @@
 /**
- * A classroom workflow on every target: start a lab, inject faults, branch, save, verify and export. Each test
- * continues from the previous one. The run advances only to given times, so that it cannot end early on a slow
- * computer.
+ * A classroom workflow on every target: start a lab, inject faults, branch, save, verify and export. The run advances
+ * only to given times, so that it cannot end early on a slow computer.
  */
 import { closeSync, mkdirSync, mkdtempSync, openSync, readFileSync, readSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -83,7 +82,6 @@ describe.each(targets)("a classroom workflow on %s", (_title, { skipReason, open
 	const folder = mkdtempSync(join(tmpdir(), "quorate-lesson-"));
 	let labWindow: LabWindow;
 	let driver: WindowDriver;
-	let sessionPath: string;
 
 	const openWindow = async (subfolder: string): Promise<void> => {
 		mkdirSync(join(folder, subfolder), { recursive: true });
@@ -108,42 +106,41 @@ describe.each(targets)("a classroom workflow on %s", (_title, { skipReason, open
 		rmSync(folder, { recursive: true, force: true });
 	});
 
-	test.skipIf(skipReason)("the front-door lab starts, and its web servers receive messages", async () => {
+	async function injectFaults(): Promise<void> {
+		// The front-door lab starts, and its web servers receive messages.
 		await driver.selectLab("front-door");
 		await driver.page.getByLabel("Visitors per second (mean)").fill("100");
 		await driver.page.getByRole("button", { name: "Start paused", exact: true }).click();
 		await driver.page.locator(".lab").waitFor();
 		await driver.runUntil("1s");
 		await driver.waitForRowRate("web-3", /^[1-9]/);
-	});
 
-	test.skipIf(skipReason)("crashing web-3 by mouse moves its traffic to the other servers", async () => {
+		// Crashing web-3 by mouse moves its traffic to the other servers.
 		await driver.clickNodeMenu("web-3", "Crash");
 		await driver.waitForRowState("web-3", "down");
 		await driver.runUntil("4s");
 		await driver.waitForRowRate("web-3", /^0$/);
 		for (const name of ["web-1", "web-2", "web-4", "web-5"]) await driver.waitForRowRate(name, /^[1-9]/);
-	});
 
-	test.skipIf(skipReason)("cutting a link by keyboard stops the traffic to web-1 only", async () => {
+		// Cutting a link by keyboard stops the traffic to web-1 only.
 		await driver.tabTo("balancer – web-1");
 		await driver.keyboard.press("x");
 		await driver.waitForRowState("balancer – web-1", "cut");
 		await driver.runUntil("7s");
 		await driver.waitForRowRate("web-1", /^0$/);
 		for (const name of ["web-2", "web-4", "web-5"]) await driver.waitForRowRate(name, /^[1-9]/);
-	});
 
-	test.skipIf(skipReason)("partitioning two servers with the lasso stops their traffic", async () => {
+		// Partitioning two servers with the lasso stops their traffic.
 		await driver.lasso("web-4", "web-5");
 		await driver.page.getByRole("button", { name: "Partition 2 nodes from the rest" }).first().click();
 		await driver.page.getByText("partition {web-4 web-5} {crowd balancer web-1 web-2 web-3}").first().waitFor();
 		await driver.runUntil("10s");
 		for (const name of ["web-4", "web-5"]) await driver.waitForRowRate(name, /^0$/);
 		await driver.waitForRowRate("web-2", /^[1-9]/);
-	});
+	}
 
-	test.skipIf(skipReason)("seeking and stepping back show the state of the link at the viewed time", async () => {
+	async function branchFromThePast(): Promise<void> {
+		// Seeking and stepping back show the state of the link at the viewed time.
 		await driver.keyboard.press("Home");
 		await driver.page.getByText("Viewing the past").waitFor();
 		await driver.waitForRowState("balancer – web-1", "up");
@@ -152,42 +149,37 @@ describe.each(targets)("a classroom workflow on %s", (_title, { skipReason, open
 		await driver.keyboard.press(",");
 		await driver.page.getByText("Viewing the past").waitFor();
 		await driver.waitForRowState("balancer – web-1", "cut");
-	});
 
-	test.skipIf(skipReason)("a new branch continues from the viewed time to the end of the run", async () => {
+		// A new branch continues from the viewed time to the end of the run.
 		await driver.keyboard.press("f");
 		await driver.page.getByText("branch 1", { exact: true }).waitFor();
 		await driver.keyboard.press("End");
 		await driver.page.getByText("Ended", { exact: true }).waitFor();
-	});
+	}
 
-	test.skipIf(skipReason)("the session is saved as one SQLite file", async () => {
+	async function saveAndVerifyElsewhere(): Promise<void> {
+		// The session is saved as one SQLite file.
 		await driver.page.getByRole("button", { name: "Export…" }).click();
-		sessionPath = await labWindow.saveFile(() =>
+		const sessionPath = await labWindow.saveFile(() =>
 			driver.page.getByRole("button", { name: "Session file: the whole run" }).click(),
 		);
 		expect(readFirstBytes(sessionPath, 15).toString("latin1")).toBe("SQLite format 3");
 		expect(driver.pageErrors).toEqual([]);
-	});
 
-	test.skipIf(skipReason)(
-		"a window with a different library opens the saved file and verifies every event",
-		async () => {
-			await labWindow.close();
-			await openWindow("other");
-			await labWindow.chooseFile(sessionPath, () => driver.page.getByRole("button", { name: "Open a file…" }).click());
-			await driver.page.locator(".lab").waitFor();
-			await driver.page.getByRole("button", { name: "Branches", exact: true }).click();
-			await driver.page.getByRole("button", { name: "Verify session" }).click();
-			await driver.page.getByText("Verified: all events match.").waitFor();
-			await driver.page.getByRole("status").getByRole("button", { name: "Dismiss" }).click();
-		},
-	);
+		// A window with a different library opens the saved file and verifies every event.
+		await labWindow.close();
+		await openWindow("other");
+		await labWindow.chooseFile(sessionPath, () => driver.page.getByRole("button", { name: "Open a file…" }).click());
+		await driver.page.locator(".lab").waitFor();
+		await driver.page.getByRole("button", { name: "Branches", exact: true }).click();
+		await driver.page.getByRole("button", { name: "Verify session" }).click();
+		await driver.page.getByText("Verified: all events match.").waitFor();
+		await driver.page.getByRole("status").getByRole("button", { name: "Dismiss" }).click();
 
-	test.skipIf(skipReason)("comparing two branches shows the first differing event", async () => {
+		// Comparing two branches shows the first differing event.
 		await driver.page.getByRole("button", { name: /^Compare .+ with this$/ }).click();
 		await driver.page.getByText(/^The first [\d,]+ events are the same\. Then:$/).waitFor();
-	});
+	}
 
 	/**
 	 * The first target exports every format. The others export one that is built from the event log and one that the page
@@ -197,13 +189,21 @@ describe.each(targets)("a classroom workflow on %s", (_title, { skipReason, open
 		open === targets[0]?.[1].open
 			? (Object.keys(formatChecks) as (keyof typeof formatChecks)[])
 			: (["jsonl", "png-topology"] as const);
-	test.skipIf(skipReason).each(testedFormats)("the run is exported as %s", async (format) => {
-		const path = await labWindow.saveFile(() => exportAs(format));
-		formatChecks[format](readFileSync(path));
-	});
 
-	test.skipIf(skipReason)("the page had no errors and made no external requests", () => {
-		expect(driver.pageErrors).toEqual([]);
-		expect(labWindow.strayRequests).toEqual([]);
-	});
+	test.skipIf(skipReason)(
+		"a run with faults is branched, saved, verified in another library and exported",
+		async () => {
+			await injectFaults();
+			await branchFromThePast();
+			await saveAndVerifyElsewhere();
+			for (const format of testedFormats) {
+				const path = await labWindow.saveFile(() => exportAs(format));
+				formatChecks[format](readFileSync(path));
+			}
+
+			// The page had no errors and made no external requests.
+			expect(driver.pageErrors).toEqual([]);
+			expect(labWindow.strayRequests).toEqual([]);
+		},
+	);
 });

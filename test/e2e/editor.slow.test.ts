@@ -6,7 +6,7 @@ import { EditorDriver } from "./editor-driver.ts";
 import { eventually } from "./window-driver.ts";
 import { setUpWindow } from "./window-fixture.ts";
 
-const fixture = setUpWindow();
+const fixture = setUpWindow({ perTest: "folder" });
 const { driver } = fixture;
 const editor = new EditorDriver(driver);
 
@@ -44,7 +44,6 @@ test("unsaved changes survive a reload, and a change by another program is offer
 	await page.getByText("No labs yet.").waitFor();
 	await driver.button("Undo").click();
 	await driver.button("Edit Theirs").waitFor();
-	await driver.button("Start page").click();
 });
 
 test("a lab is built, corrected, run, saved and opened from its file by keyboard alone", async () => {

@@ -2,7 +2,7 @@
  * Completes every lesson by mouse, using the built-in help for tasks, and checks for clipped content and axe
  * violations.
  */
-import { afterEach, beforeAll, expect, test } from "vitest";
+import { beforeAll, expect, test } from "vitest";
 import { readLesson } from "../../src/main/run/lesson-catalog.ts";
 import { findClipped } from "../support/clipping.ts";
 import { pathLessonIds } from "../support/lesson-ids.ts";
@@ -30,10 +30,6 @@ function hasOverflow(elements: readonly unknown[]): boolean {
 }
 
 beforeAll(() => driver.page.clock.install());
-// Leave the lesson even after a failure, so that the next test starts from the lesson list.
-afterEach(async () => {
-	if ((await driver.page.locator(".lesson-screen").count()) > 0) await driver.page.locator(".home").click();
-});
 
 test.each(pathLessonIds())(
 	"a student completes the lesson %s by mouse, with no clipped content or axe violations",

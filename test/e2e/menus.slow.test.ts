@@ -3,12 +3,13 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import { menuActions } from "../../src/shared/contract/pushes.ts";
 import { openBrowser } from "../support/browser.ts";
 import { quorate } from "../support/cli-process.ts";
 import { DesktopStandIn } from "../support/electron-double/desktop.ts";
 import { WindowDriver } from "./window-driver.ts";
+import { resetWindow } from "./window-fixture.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-menus-"));
 const sessionPath = join(folder, "homework.quorate");
@@ -32,6 +33,10 @@ beforeAll(async () => {
 	page = driver.page;
 	await page.locator(".card").first().waitFor();
 });
+beforeEach(async () => {
+	await resetWindow({ page, reload: () => desktop.reload() }, "light");
+	await page.locator(".card").first().waitFor();
+});
 afterAll(async () => {
 	await desktop.close();
 	await browser.close();
@@ -44,10 +49,11 @@ const closeDialog = async (name: string): Promise<void> => {
 	await dialog(name).waitFor({ state: "detached" });
 };
 
-/** Menu path and expected effect of each action. The tests run in this order and share one window. */
+/** Menu path and expected effect of each action. */
 const menuCases: {
 	readonly [action in (typeof menuActions)[number]]: {
 		readonly labels: readonly [string, string];
+		readonly needsRun?: true;
 		waitForEffect(): Promise<unknown>;
 	};
 } = {
@@ -68,6 +74,7 @@ const menuCases: {
 	},
 	export: {
 		labels: ["File", "Export…"],
+		needsRun: true,
 		async waitForEffect() {
 			await dialog("Export").waitFor();
 			await closeDialog("Export");
@@ -75,6 +82,7 @@ const menuCases: {
 	},
 	palette: {
 		labels: ["View", "Command Palette…"],
+		needsRun: true,
 		async waitForEffect() {
 			await dialog("Command").waitFor();
 			await closeDialog("Command");
@@ -84,17 +92,33 @@ const menuCases: {
 		labels: ["View", "Light or Dark"],
 		waitForEffect: () => page.locator('html[data-theme="dark"]').waitFor(),
 	},
-	verify: { labels: ["File", "Verify"], waitForEffect: () => page.getByText("Verified: all events match.").waitFor() },
+	verify: {
+		labels: ["File", "Verify"],
+		needsRun: true,
+		waitForEffect: () => page.getByText("Verified: all events match.").waitFor(),
+	},
 	undo: {
 		labels: ["Edit", "Undo in New Branch"],
+		needsRun: true,
 		waitForEffect: () => page.getByText("There is no command to undo.").waitFor(),
 	},
-	newRun: { labels: ["File", "New Run…"], waitForEffect: () => page.locator(".card").first().waitFor() },
+	newRun: {
+		labels: ["File", "New Run…"],
+		needsRun: true,
+		waitForEffect: () => page.locator(".card").first().waitFor(),
+	},
 };
+
+async function openSession(): Promise<void> {
+	desktop.answer("open", sessionPath);
+	await desktop.clickMenu(...menuCases.open.labels);
+	await menuCases.open.waitForEffect();
+}
 
 test.each(Object.entries(menuCases))(
 	"the menu item for the %s action takes effect in the window",
-	async (action, { labels, waitForEffect }) => {
+	async (action, { labels, needsRun, waitForEffect }) => {
+		if (needsRun) await openSession();
 		if (action === "open") desktop.answer("open", sessionPath);
 		await desktop.clickMenu(...labels);
 		await waitForEffect();
@@ -103,8 +127,9 @@ test.each(Object.entries(menuCases))(
 );
 
 test("File > Open shows no error when cancelled, and one error for a file that is not a session", async () => {
+	const dialogCount = desktop.dialogs.length;
 	await desktop.clickMenu("File", "Open…");
-	await expect.poll(() => desktop.dialogs.length).toBe(2);
+	await expect.poll(() => desktop.dialogs.length).toBe(dialogCount + 1);
 	desktop.answer("open", nonSessionPath);
 	await desktop.clickMenu("File", "Open…");
 	await page.locator(".notice.fault").waitFor();

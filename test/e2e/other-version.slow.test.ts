@@ -2,7 +2,6 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { strings } from "../../src/renderer/strings.ts";
 import { pingLesson } from "../support/assignment.ts";
 import { withChangedEchoService } from "../support/other-version.ts";
 import { recordPing } from "../support/ping-session.ts";
@@ -26,8 +25,6 @@ test("two Windows-1252 lessons with the same file name are both added to an assi
 	}
 	await dialog.getByText("Points for single questions").click();
 	await expect.poll(() => dialog.textContent()).toMatch(/Größe\?.*Käse\?/s);
-	await driver.page.keyboard.press("Escape");
-	await driver.button(strings.startPage.toStart).click();
 });
 
 test("continuing a session saved by another version offers to run it again as a new session", async () => {

@@ -45,7 +45,7 @@ export interface Target {
 	open(browser: Browser, options: OpenOptions): Promise<LabWindow>;
 }
 
-const viewport = { width: 1280, height: 720 };
+export const viewport = { width: 1280, height: 720 };
 
 export async function openWeb(
 	browser: Browser,

@@ -72,7 +72,6 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		"the view of %s shows the published facts",
 		async (_, viewCase) => {
 			const { page } = driver;
-			if ((await page.locator(".lab").count()) > 0) await driver.home();
 			await driver.openSession(sessionNameOf(viewCase));
 			await driver.button("Services").click();
 			// Press End before a tab has the focus, because in a tab list End selects the last tab.
@@ -109,7 +108,6 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		"a service view updates during a live run, and benchmarks the user's computer on request",
 		async () => {
 			const { page } = driver;
-			if ((await page.locator(".lab").count()) > 0) await driver.home();
 			await driver.start("one-box-or-many", "Start");
 			await driver.button("Services").click();
 			const view = page.locator(".service-view[data-state=active]");

@@ -1,14 +1,16 @@
 /**
- * Test fixture that opens a window, shared by a suite or fresh for each test. Any page error fails the suite or test.
+ * Test fixture that opens a window, shared by a suite or fresh for each test. Each test begins on the start page. Any
+ * page error or request to another host fails the suite or test.
  */
 import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, expect } from "vitest";
+import { startRoute } from "../../src/renderer/shell/route.ts";
 import { openBrowser } from "../support/browser.ts";
 import { installCanvasRecorder } from "../support/canvas-recorder.ts";
-import { type LabWindow, type OpenOptions, type Target, webHost } from "./targets.ts";
+import { type LabWindow, type OpenOptions, type Target, viewport, webHost } from "./targets.ts";
 import { WindowDriver } from "./window-driver.ts";
 
 export interface WindowFolder {
@@ -25,8 +27,8 @@ export interface WindowFixtureOptions {
 	readonly executor?: "inline" | "automatic";
 	readonly colours?: OpenOptions["colours"];
 	/**
-	 * "folder" gives each test its own folder and window. By default all tests share one window, because opening it takes
-	 * longer than most tests.
+	 * "folder" gives each test its own folder and window. By default all tests share one host and its library, because
+	 * starting it takes longer than most tests.
 	 */
 	readonly perTest?: "folder";
 	/** Records canvas drawing calls, for `lastCanvasFrame`. */
@@ -43,6 +45,19 @@ export interface WindowFixture extends WindowFolder {
 	readonly driver: WindowDriver;
 }
 
+/** Reloads a window on its start page, without anything that an earlier test left in the page or the browser. */
+export async function resetWindow(
+	lab: Pick<LabWindow, "page" | "reload">,
+	colours: OpenOptions["colours"],
+): Promise<void> {
+	await lab.page.setViewportSize(viewport);
+	await lab.page.emulateMedia({ media: "screen", colorScheme: colours, reducedMotion: "reduce" });
+	await lab.page.evaluate(
+		`localStorage.clear(); sessionStorage.clear(); history.replaceState(${JSON.stringify(startRoute)}, "")`,
+	);
+	await lab.reload();
+}
+
 /** Registers the hooks; call it at module level or in `describe`. Opens nothing if the target is skipped. */
 export function setUpWindow({
 	target = webHost,
@@ -56,6 +71,7 @@ export function setUpWindow({
 	let browser: Browser | undefined;
 	let folder: string | undefined;
 	let lab: LabWindow | undefined;
+	let isWindowUsed = false;
 	const requireOpen = <Value>(value: Value | undefined): Value => {
 		if (value === undefined) throw new Error("no window is open");
 		return value;
@@ -79,8 +95,8 @@ export function setUpWindow({
 
 	const [beforeHook, afterHook] = perTest === "folder" ? [beforeEach, afterEach] : [beforeAll, afterAll];
 	// After-hooks run in reverse order, so resources close in reverse order, even if one hook fails.
-	let pageErrors: readonly string[] = [];
-	afterHook(() => expect(pageErrors).toEqual([]));
+	let problems: readonly string[] = [];
+	afterHook(() => expect(problems).toEqual([]));
 	beforeAll(async () => {
 		browser = await openBrowser();
 	});
@@ -100,9 +116,14 @@ export function setUpWindow({
 			await lab.reload();
 		}
 		driver.attach(lab.page);
+		isWindowUsed = false;
+	});
+	beforeEach(async () => {
+		if (isWindowUsed) await resetWindow(fixture.lab, colours);
+		isWindowUsed = true;
 	});
 	afterHook(async () => {
-		pageErrors = [...driver.pageErrors];
+		problems = [...driver.pageErrors, ...(lab?.strayRequests ?? [])];
 		await lab?.close();
 		lab = undefined;
 	});

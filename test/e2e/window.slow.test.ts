@@ -15,9 +15,7 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 	const { driver } = fixture;
 
 	beforeEach(async () => {
-		if (skipReason !== null) return;
-		if ((await driver.page.locator(".lab").count()) > 0) await driver.home();
-		await driver.page.locator(".card").first().waitFor();
+		if (skipReason === null) await driver.page.locator(".card").first().waitFor();
 	});
 
 	test.skipIf(skipReason)(
@@ -158,10 +156,5 @@ describe.each(targets.slice(0, 1))("on %s", (_title, target) => {
 		await driver.page.locator(".lab").waitFor();
 		await driver.home();
 		await driver.page.locator(".session-name", { hasText: "homework" }).waitFor();
-	});
-
-	test.skipIf(skipReason)("the page had no errors and made no external requests", () => {
-		expect(driver.pageErrors).toEqual([]);
-		expect(fixture.lab.strayRequests).toEqual([]);
 	});
 });

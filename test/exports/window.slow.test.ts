@@ -1,38 +1,38 @@
 /** Exports from the window: PNG images, the visible range only, and cancellation. */
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
-import { constants, mkdtempSync, openSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { constants, cpSync, openSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { Socket } from "node:net";
-import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { decode } from "fast-png";
-import type { Browser } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import { palettes } from "../../src/shared/drawing/palette.ts";
-import { type LabWindow, openWeb } from "../e2e/targets.ts";
-import { WindowDriver } from "../e2e/window-driver.ts";
-import { openBrowser } from "../support/browser.ts";
+import { setUpWindow } from "../e2e/window-fixture.ts";
+import { record } from "../support/command-line.ts";
+import { TempFolder } from "../support/temp-folder.ts";
 
-const folder = mkdtempSync(join(tmpdir(), "quorate-window-exports-"));
+const recordings = new TempFolder();
+beforeAll(() => record(recordings.file("front-door run.quorate"), ["front-door"]));
+afterAll(() => recordings.remove());
+
+const fixture = setUpWindow({
+	perTest: "folder",
+	prepare: ({ library }) => cpSync(recordings.path, library, { recursive: true }),
+});
+const { driver } = fixture;
 /** The lab service's temporary folder. */
-const serviceTempFolder = join(folder, "tmp");
-let browser: Browser;
-let lab: LabWindow;
-let driver: WindowDriver;
+const serviceTempFolder = (): string => join(fixture.folder, "tmp");
 
-beforeAll(async () => {
-	browser = await openBrowser();
-	lab = await openWeb(browser, { folder, colours: "light", isOneThread: true });
-	driver = new WindowDriver(lab.page);
-	await driver.start("front-door", "Start paused");
-	await driver.page.getByRole("button", { name: "Go to end" }).click();
-	await driver.page.getByText("Ended", { exact: true }).first().waitFor();
+beforeEach(async () => {
+	await driver.openSession();
+	await driver.keyboard.press("End");
+	await driver.clock.filter({ hasText: "00:20.000" }).waitFor();
 });
-afterAll(async () => {
-	await lab.close();
-	await browser.close();
-	rmSync(folder, { recursive: true, force: true });
-});
+
+async function saveSessionFile(): Promise<string> {
+	await driver.button("Export…").click();
+	return fixture.lab.saveFile(() => driver.page.getByRole("button", { name: "Session file: the whole run" }).click());
+}
 
 async function openDialog(format: string): Promise<void> {
 	await driver.page.getByRole("button", { name: "Export…" }).click();
@@ -54,7 +54,7 @@ test("the export dialog fits a 1280 by 720 screen without scrolling", async () =
 
 test.each(["png-topology", "png-timeline"])("%s is a large enough image with metadata", async (format) => {
 	await openDialog(format);
-	const bytes = readFileSync(await lab.saveFile(clickExport));
+	const bytes = readFileSync(await fixture.lab.saveFile(clickExport));
 	expect(bytes.subarray(1, 4).toString("latin1")).toBe("PNG");
 	expect(bytes.readUInt32BE(16)).toBeGreaterThan(1_200);
 	expect(bytes.length).toBeGreaterThan(20_000);
@@ -82,7 +82,7 @@ test("an export can be limited to the visible range", async () => {
 	const scopeLabel = (await driver.page.locator(".export-dialog small").textContent()) ?? "";
 	expect(scopeLabel).toMatch(/^[\d.]+ (s|ms|µs|min).* to .*, all nodes$/);
 	const job = driver.page.locator(".jobs .notice");
-	const path = await lab.saveFile(clickExport);
+	const path = await fixture.lab.saveFile(clickExport);
 	const lines = readFileSync(path, "utf8")
 		.trimEnd()
 		.split("\n")
@@ -96,9 +96,11 @@ test("an export can be limited to the visible range", async () => {
 });
 
 test.runIf(process.platform !== "win32")("a cancelled export leaves no file", async () => {
+	// The first download creates the folder.
+	await saveSessionFile();
 	const before = temporaryFiles();
 	// The partial file is a FIFO that is never drained, so the export blocks until it is cancelled.
-	const partialPath = join(serviceTempFolder, dirname(before[0] ?? ""), `${before.length + 1}.partial`);
+	const partialPath = join(serviceTempFolder(), dirname(before[0] ?? ""), `${before.length + 1}.partial`);
 	execFileSync("mkfifo", [partialPath]);
 	const pipe = new Socket({ fd: openSync(partialPath, constants.O_RDWR | constants.O_NONBLOCK), writable: false });
 	const started = once(pipe, "readable");
@@ -116,11 +118,9 @@ test.runIf(process.platform !== "win32")("a cancelled export leaves no file", as
 });
 
 test("a failed download is reported at once in the page", async () => {
-	const library = join(folder, "library");
+	const { library } = fixture;
 	for (const name of readdirSync(library).filter((file) => file.endsWith(".quorate"))) rmSync(join(library, name));
-	await driver.page.getByRole("button", { name: "Export…" }).click();
-	const saving = lab.saveFile(() => driver.page.getByRole("button", { name: "Session file: the whole run" }).click());
-	await expect(saving).rejects.toThrow(/the page shows an error: Session not found: "front-door .*"/);
+	await expect(saveSessionFile()).rejects.toThrow(/the page shows an error: Session not found: "front-door .*"/);
 });
 
 interface ImageStats {
@@ -153,8 +153,8 @@ function analyseImage(bytes: Buffer): ImageStats {
 
 /** The service's temporary export files, complete and partial. */
 function temporaryFiles(): readonly string[] {
-	return readdirSync(serviceTempFolder)
+	return readdirSync(serviceTempFolder())
 		.filter((name) => name.startsWith("quorate-files-"))
-		.flatMap((name) => readdirSync(join(serviceTempFolder, name)).map((file) => `${name}/${file}`))
+		.flatMap((name) => readdirSync(join(serviceTempFolder(), name)).map((file) => `${name}/${file}`))
 		.sort();
 }

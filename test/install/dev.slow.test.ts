@@ -45,7 +45,7 @@ afterAll(async () => {
 	checkout.remove();
 });
 
-test("edits to a component and a style sheet appear in a live run without a page load", async () => {
+async function expectHotReload(): Promise<void> {
 	const { page } = driver;
 	await driver.start("budget-pdf", "Start paused");
 	await driver.runUntil("100ms");
@@ -60,17 +60,20 @@ test("edits to a component and a style sheet appear in a live run without a page
 	await page.locator(".edited").waitFor({ state: "hidden" });
 	expect(await input.inputValue()).toBe("unsent text");
 	expect(driver.pageErrors).toEqual([]);
-});
+}
 
-test("the proxied socket rejects other origins", async () => {
+async function expectOtherOriginRejected(): Promise<void> {
 	const cookie = (await driver.page.context().cookies()).map(({ name, value }) => `${name}=${value}`).join("; ");
 	const socket = new WebSocket(`ws://${new URL(driver.page.url()).host}/lab`, {
 		headers: { cookie, origin: "http://other.example" },
 	});
 	await expect(once(socket, "open")).rejects.toThrow("403");
-});
+}
 
-test.skipIf(process.platform === "win32")("SIGTERM closes the recording before the process exits", async () => {
+test("the server applies edits to a live run, rejects other origins, and closes the recording on SIGTERM", async () => {
+	await expectHotReload();
+	await expectOtherOriginRejected();
+	if (process.platform === "win32") return;
 	server.kill("SIGTERM");
 	expect(await once(server, "exit")).toEqual([0, null]);
 	expect(globSync("*.quorate*", { cwd: checkout.file("library") })).toEqual([expect.stringMatching(/\.quorate$/)]);

@@ -2,7 +2,7 @@
 import { chmodSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { portableContents, portableSystems } from "../../scripts/portable/contents.ts";
 import { rootDirectory } from "../architecture/files.ts";
 import { openBrowser } from "../support/browser.ts";
@@ -66,13 +66,16 @@ describe.runIf(isLinux)("the unpacked portable folder for Linux", () => {
 	const env = { HOME: home, PATH: tools };
 	let installFolder = "";
 
-	test("runs a lab, tests a program and serves the window with an empty home and no Node or npm on the path", async () => {
+	beforeAll(() => {
 		for (const path of [folder, home, tools]) mkdirSync(path);
 		for (const name of ["sh", "dirname", "uname", "mkdir", "cp", "chmod", "mv", "rm"])
 			symlinkSync(join("/bin", name), join(tools, name));
 		const zip = runAsUser(rootDirectory, process.execPath, ["scripts/portable/make.ts", "linux-x64"]).trim();
 		runAsUser(folder, "unzip", ["-q", zip]);
 		installFolder = join(folder, readdirSync(folder)[0] ?? "");
+	});
+
+	test("runs a lab, tests a program and serves the window with an empty home and no Node or npm on the path", async () => {
 		expect(runAsUser(home, join(installFolder, "Quorate.sh"), ["run", "ping"], env)).toMatch(
 			/again +sh Quorate\.sh run ping/,
 		);
@@ -90,7 +93,9 @@ describe.runIf(isLinux)("the unpacked portable folder for Linux", () => {
 	});
 
 	test("runs from a stick without execute permission", () => {
-		chmodSync(join(installFolder, "program/node"), 0o644);
+		const node = join(installFolder, "program/node");
+		chmodSync(node, 0o644);
+		onTestFinished(() => chmodSync(node, 0o755));
 		expect(runAsUser(home, "/bin/sh", [join(installFolder, "Quorate.sh"), "labs"], env)).toContain("front-door");
 		expect(readdirSync(join(home, ".cache/quorate"))).toHaveLength(1);
 	});

@@ -110,7 +110,6 @@ test("a history that is not linearizable is drawn, and stays when a click on a b
 });
 
 test("new effects of the selected event are highlighted as the run continues", async () => {
-	await driver.home();
 	await driver.start("mutual-exclusion", "Start paused");
 	await driver.button("Services").click();
 	await driver.runUntil("300ms");

@@ -4,21 +4,16 @@
  */
 import { readFileSync } from "node:fs";
 import type { Locator } from "playwright-core";
-import { afterEach, beforeAll, expect, test } from "vitest";
+import { beforeEach, expect, test } from "vitest";
 import { eventually } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 
-const fixture = setUpWindow({ colours: "dark" });
+const fixture = setUpWindow({ colours: "dark", perTest: "folder" });
 const { driver } = fixture;
-beforeAll(async () => {
+beforeEach(async () => {
 	await driver.start("front-door", "Start paused");
 	await driver.command("crash web-3");
 	await driver.runUntil("3920ms");
-});
-/** Close any menu or dialog that a failed test left open. */
-afterEach(async () => {
-	await driver.keyboard.press("Escape");
-	await driver.keyboard.press("Escape");
 });
 
 test("the menu, buttons, shortcut and palette explain why a crashed node cannot be paused", async () => {

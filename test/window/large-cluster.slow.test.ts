@@ -1,7 +1,7 @@
 /** The topology and the node list with 200 nodes: summary, zooming and filtering. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { beforeAll, expect, test } from "vitest";
+import { beforeEach, expect, test } from "vitest";
 import { eventually } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 import { lastCanvasFrame, type PaintedText } from "../support/canvas-recorder.ts";
@@ -34,7 +34,7 @@ const { driver } = setUpWindow({
 		await record(join(library, "crowded.quorate"), [path, "--until", "400ms", "--at", "200ms crash web-150"]);
 	},
 });
-beforeAll(async () => {
+beforeEach(async () => {
 	await driver.openSession();
 	await driver.keyboard.press("End");
 	await driver.keyboard.press("2");
@@ -55,14 +55,19 @@ const visibleServerCount = async (): Promise<number> =>
 	(await visibleTexts()).filter((text) => /^\d+$/.test(text)).length;
 const button = (name: string) => driver.page.locator(".topology").getByRole("button", { name, exact: true });
 
+async function expandServers(): Promise<void> {
+	await expect.poll(visibleTexts, eventually).toContain("web-*");
+	const position = (await visibleWords()).find(({ text }) => text === "web-*");
+	await driver.page.locator(".topology-graph").click({ position: { x: position?.x ?? 0, y: position?.y ?? 0 } });
+	await expect.poll(visibleServerCount, eventually).toBe(serverCount);
+}
+
 test("the servers are a summary that names the crashed one, and that expands on a click or on Enter", async () => {
 	await expect
 		.poll(visibleTexts, eventually)
 		.toEqual(expect.arrayContaining(["hub", "web-*", "web-150 down", "198 up"]));
 	expect(await visibleServerCount()).toBe(0);
-	const position = (await visibleWords()).find(({ text }) => text === "web-*");
-	await driver.page.locator(".topology-graph").click({ position: { x: position?.x ?? 0, y: position?.y ?? 0 } });
-	await expect.poll(visibleServerCount, eventually).toBe(serverCount);
+	await expandServers();
 	await button("Collapse groups").press("Enter");
 	await expect.poll(visibleServerCount, eventually).toBe(0);
 	// The first arrow key selects the hub, and the second a server.
@@ -71,6 +76,7 @@ test("the servers are a summary that names the crashed one, and that expands on 
 });
 
 test("the Fit button shows all nodes again after zooming in", async () => {
+	await expandServers();
 	for (let presses = 0; presses < 6; presses++) await button("Zoom in").click();
 	await expect.poll(visibleServerCount, eventually).toBeLessThan(serverCount / 2);
 	await button("Fit").click();

@@ -1,5 +1,5 @@
 /** The requests view: recent requests ordered by latest, slowest or failed, and the waterfall of one request. */
-import { expect, test } from "vitest";
+import { beforeEach, expect, test } from "vitest";
 import { eventually } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 
@@ -14,10 +14,13 @@ const durationsMs = async (): Promise<readonly number[]> =>
 
 const summary = () => driver.page.locator(".request-head p");
 
-test("the latest requests are listed, and selecting one shows its waterfall", async () => {
+beforeEach(async () => {
 	await driver.start("front-door", "Start paused");
 	await driver.runUntil("2s");
 	await driver.button("Requests").click();
+});
+
+test("the latest requests are listed, and selecting one shows its waterfall", async () => {
 	await summary()
 		.filter({ hasText: /^[\d,]{3,} requests started in the 2 s before this time\. The list shows 200\.$/ })
 		.waitFor();

@@ -33,7 +33,7 @@ test("stepping back works immediately after each forward step of a new run", asy
 });
 
 test("stepping back during a live run shows a time close to that of the key press", async () => {
-	await driver.keyboard.press(" ");
+	await driver.startSlowly("front-door");
 	await driver.waitForRowRate("web-1", /^[1-9]/);
 	const keyPressUs = await readClockUs();
 	await driver.keyboard.press(",");

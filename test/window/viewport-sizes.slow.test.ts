@@ -116,8 +116,6 @@ test("long names and states in the node table, and the rows of branches, fit eve
 });
 
 test("the first step of a lesson fits every viewport", async () => {
-	await driver.home();
-	await driver.page.locator(".home").click();
 	await driver.openLesson("Split-brain");
 	await driver.page.locator(".lesson").waitFor();
 	await expectFits("lesson");
@@ -135,8 +133,6 @@ test("the screens for creating, handing in and marking an assignment fit every v
 	const handInPaths = students.map((student) => createHandIn({ folder: fixture.folder, key, student }));
 	const { page } = driver;
 
-	await page.locator(".home, .stop").first().waitFor();
-	for (const backButton = page.locator(".home"); (await backButton.count()) > 0; ) await backButton.click();
 	await page.locator(".shelf input[type=file]").setInputFiles(pathInFolder("a.assignment.json"));
 	await page.getByLabel("Your name").waitFor();
 	await expectFits("who works on it");
