@@ -108,6 +108,8 @@ test("docs/development/write-a-service.md quotes the example files verbatim", ()
 		...(documents.get("docs/development/write-a-service.md") ?? "").matchAll(/^`([^`\n]+)`\n\n```\w+\n(.*?)\n```$/gms),
 	];
 	expect(blocks.length).toBeGreaterThan(10);
-	for (const [, path = "", text] of blocks)
-		expect(`${text}\n`, path).toBe(readFileSync(join(rootDirectory, path), "utf8"));
+	// Shipped labs keep the synonym `story`, because saved sessions recognise their lab by its text.
+	const read = (path: string): string =>
+		readFileSync(join(rootDirectory, path), "utf8").replaceAll(/^( *)story:/gm, "$1scenario:");
+	for (const [, path = "", text] of blocks) expect(`${text}\n`, path).toBe(read(path));
 });
