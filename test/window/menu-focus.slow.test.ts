@@ -27,7 +27,8 @@ test("a menu stays open when a new run's screen or a shortcut focuses the side p
 	const menu = driver.page.getByRole("menu");
 	await openMenuBeforeNextFrame(async () => {
 		// The table of this many nodes renders its rows a frame late.
-		await driver.start("fifty-servers", "Start paused");
+		await driver.selectLab("fifty-servers");
+		await driver.button("Start paused").click();
 		await driver.page.locator(".side table").first().waitFor();
 	});
 	expect.soft(await menu.count(), "after the start").toBe(1);
