@@ -6,11 +6,18 @@ import { setUpWindow } from "./window-fixture.ts";
 const fixture = setUpWindow();
 const { driver } = fixture;
 
+/** Runs in the page. The lesson's runs would otherwise play in real time. */
+const skipEveryRun = `new MutationObserver(() => {
+	[...document.querySelectorAll("button")].find((button) => button.textContent.includes("Skip to the result"))?.click();
+}).observe(document, { childList: true, subtree: true })`;
+
 test("a student finishes the first lesson despite a typo, a restart and reloads", async () => {
 	const { page } = driver;
 	const nextButton = page.locator(".lesson-foot .go");
 	const waitForNextLabel = (text: string | RegExp): Promise<void> =>
 		expect.poll(() => nextButton.innerText(), eventually).toMatch(text);
+	await page.addInitScript(skipEveryRun);
+	await fixture.lab.reload();
 	await driver.openLesson("Who has my file?");
 	await nextButton.click();
 	await waitForNextLabel("Choose an answer");

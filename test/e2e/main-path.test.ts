@@ -31,6 +31,8 @@ test("a run with a cut link and a crash is saved, reopened, replayed, verified a
 	await driver.button("Play").click();
 	await driver.waitForRowState("server-1", "down");
 	await driver.waitForRowState(link, "cut");
+	await driver.keyboard.press("End");
+	await driver.button("Play").waitFor();
 
 	await driver.button("Branches").click();
 	await page.getByRole("button", { name: "Verify session" }).click();
