@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { tinyPlan } from "../../test/support/tiny-plan.ts";
 import { listKeys, windowActions } from "../shared/contract/window-actions.ts";
-import type { LinkView, NodeView } from "../shared/projection/snapshot.ts";
+import type { LinkView, NodeView } from "../shared/events/snapshot.ts";
 
 const idleNode = { services: [] };
 const plan = tinyPlan({ nodes: { a: idleNode, b: idleNode }, links: [{ a: "a", b: "b" }] }, new Map());

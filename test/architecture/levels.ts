@@ -16,7 +16,7 @@ const sharedLevels: Levels = [
 	["codec.ts", "search"],
 	["fact.ts", "plan"],
 	["events"],
-	["check", "projection/snapshot.ts"],
+	["check"],
 	["command"],
 	["lab", "projection"],
 	["batch", "drawing", "lab-editor", "lesson", "session"],

@@ -14,11 +14,11 @@ import {
 import { strings } from "../../src/renderer/strings.ts";
 import { listKeys, windowActions } from "../../src/shared/contract/window-actions.ts";
 import { noNodeFaults } from "../../src/shared/events/node-faults.ts";
+import type { LinkView, NodeView } from "../../src/shared/events/snapshot.ts";
 import { fieldGroups } from "../../src/shared/lab-editor/fields.ts";
 import { readOutline } from "../../src/shared/lab-editor/outline.ts";
 import { paletteParts } from "../../src/shared/lab-editor/palette.ts";
 import { labTemplates } from "../../src/shared/lab-editor/templates.ts";
-import type { LinkView, NodeView } from "../../src/shared/projection/snapshot.ts";
 import { tinyPlan } from "../support/tiny-plan.ts";
 import { isTestFile, readTree, rootDirectory } from "./files.ts";
 

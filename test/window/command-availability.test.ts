@@ -8,7 +8,7 @@ import { Kernel } from "../../src/core/kernel.ts";
 import { commandDisabledReason } from "../../src/renderer/features/explore/actions/disabled-reason.ts";
 import { strings } from "../../src/renderer/strings.ts";
 import { parseCommand } from "../../src/shared/command/command-grammar.ts";
-import { type NodeStatusView, type NodeView, nodeStatuses } from "../../src/shared/projection/snapshot.ts";
+import { type NodeStatusView, type NodeView, nodeStatuses } from "../../src/shared/events/snapshot.ts";
 import { EventList } from "../support/event-list.ts";
 import { tinyPlan } from "../support/tiny-plan.ts";
 

@@ -1,8 +1,8 @@
 /** Renders the status table of a live run as lines of text. Pure; live-view.ts writes them to the terminal. */
 import { checkStatusLabels, checkStatusOf } from "../../shared/check/result.ts";
 import { drawingLabels } from "../../shared/drawing/labels.ts";
+import type { NodeView, ProjectionSnapshot } from "../../shared/events/snapshot.ts";
 import { dropText } from "../../shared/projection/event-text.ts";
-import type { NodeView, ProjectionSnapshot } from "../../shared/projection/snapshot.ts";
 import { formatFactorMilli } from "../../shared/text/quantities.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import type { RunStatus } from "../simulation/cluster-protocol.ts";

@@ -8,10 +8,10 @@ import { roleResolver } from "../../os/role-facts.ts";
 import type { TopologyMessage } from "../../shared/drawing/topology/topology-svg.ts";
 import { readUs, recordAtWord } from "../../shared/events/event-record.ts";
 import { eventKindById } from "../../shared/events/event-schema.ts";
+import type { ProjectionSnapshot } from "../../shared/events/snapshot.ts";
 import { LatestFacts, queryEntriesMax } from "../../shared/projection/latest-facts.ts";
 import type { NodeRoles } from "../../shared/projection/node-roles.ts";
 import { Projection } from "../../shared/projection/projection.ts";
-import type { ProjectionSnapshot } from "../../shared/projection/snapshot.ts";
 import { InFlightMessages, type MessageEnd, type SentMessage } from "./in-flight-messages.ts";
 import { decodeEvent, type ExportSource, type IndexedEvent } from "./source.ts";
 

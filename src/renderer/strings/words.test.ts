@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { drawingLabels } from "../../shared/drawing/labels.ts";
-import { nodeStatuses } from "../../shared/projection/snapshot.ts";
+import { nodeStatuses } from "../../shared/events/snapshot.ts";
 import { strings } from "../strings.ts";
 import { viewStrings } from "../views/parts/strings.ts";
 

@@ -4,8 +4,8 @@
  */
 import type { EventKind } from "../events/event-schema.ts";
 import type { NodeFaults } from "../events/node-faults.ts";
+import type { LinkView, NodeStatusView } from "../events/snapshot.ts";
 import type { Plan } from "../plan/plan.ts";
-import type { LinkView, NodeStatusView } from "../projection/snapshot.ts";
 import type { Cursor } from "../text/scanner.ts";
 import type { LinkAddress, LinkPattern, Target } from "./addresses.ts";
 

@@ -21,10 +21,10 @@ import { errorCodes } from "../errors.ts";
 import { kind } from "../events/event-kind.ts";
 import { dropReasons } from "../events/event-schema.ts";
 import { messageTypeCharsMax } from "../events/program-messages.ts";
+import type { ProjectionSnapshot } from "../events/snapshot.ts";
 import { type MessageShapes, shapeDepthMax } from "../plan/body-shape.ts";
 import type { Plan } from "../plan/plan.ts";
 import type { FactEntry } from "../projection/latest-facts.ts";
-import type { ProjectionSnapshot } from "../projection/snapshot.ts";
 import { sessionDetails } from "../session/session.ts";
 
 export const nodesMax = 1_024;

@@ -2,7 +2,7 @@
  * Derives the display state of nodes and links from the projection. The state selects label, tone and icon together, so
  * that nothing is conveyed by colour alone. Pure.
  */
-import type { LinkView, NodeView } from "../projection/snapshot.ts";
+import type { LinkView, NodeView } from "../events/snapshot.ts";
 
 /** A semantic colour; each tone is a key of the palette. */
 export type Tone = "good" | "bad" | "warning" | "quiet" | "accent";

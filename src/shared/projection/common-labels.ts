@@ -1,5 +1,5 @@
 /** Labels shared by the window, the CLI, errors and reports. Pure. */
-import type { NodeStatusView } from "./snapshot.ts";
+import type { NodeStatusView } from "../events/snapshot.ts";
 
 export const nodeStatusLabels = { down: "down", booting: "starting", up: "up", paused: "paused" } as const satisfies {
 	readonly [status in NodeStatusView]: string;

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { tinyPlan } from "../../../test/support/tiny-plan.ts";
 import { roleResolver } from "../../os/role-facts.ts";
+import type { NodeView } from "../events/snapshot.ts";
 import type { FactEntry } from "./latest-facts.ts";
-import type { NodeView } from "./snapshot.ts";
 
 const idle = { services: [] };
 const names = ["raft.server", "election.won", "membership.state", "names.server"];

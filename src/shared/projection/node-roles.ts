@@ -2,10 +2,11 @@
  * Derives node roles from the fact table: which nodes claim to be leader, and how many nodes suspect each node or
  * consider it dead. Pure.
  */
+
+import type { ProjectionSnapshot } from "../events/snapshot.ts";
 import type { FactName } from "../fact.ts";
 import type { Plan } from "../plan/plan.ts";
 import type { FactEntry } from "./latest-facts.ts";
-import type { ProjectionSnapshot } from "./snapshot.ts";
 
 /** The names of the facts that determine node roles. Services declare them in `src/os/role-facts.ts`. */
 export interface RoleFacts {

@@ -7,8 +7,8 @@ import { InlineExecutor } from "../../core/inline-executor.ts";
 import { Kernel } from "../../core/kernel.ts";
 import type { Message, NodeContext } from "../../core/node-api.ts";
 import { RecordBuffer, recordLengthWord } from "../events/event-record.ts";
+import type { ProjectionSnapshot } from "../events/snapshot.ts";
 import { Projection } from "./projection.ts";
-import type { ProjectionSnapshot } from "./snapshot.ts";
 
 const plan = frontPlan();
 const web3 = plan.nodes.findIndex(({ name }) => name === "web-3");

@@ -15,11 +15,6 @@ import {
 import { directions, dropReasons, type EventKind, eventSchema, logLevels } from "../events/event-schema.ts";
 import { faultChangeOf, type NodeFaults, noNodeFaults } from "../events/node-faults.ts";
 import { decodeOrNull, oneLine } from "../events/preview.ts";
-import type { Plan } from "../plan/plan.ts";
-import { planIndexOf } from "../plan/plan-index.ts";
-import { usPerSecond } from "../units.ts";
-import { eventText } from "./event-text.ts";
-import { isMissingProgramValue } from "./program-nodes.ts";
 import {
 	type FaultView,
 	type LinkView,
@@ -28,7 +23,12 @@ import {
 	type NodeView,
 	nodeStatuses,
 	type ProjectionSnapshot,
-} from "./snapshot.ts";
+} from "../events/snapshot.ts";
+import type { Plan } from "../plan/plan.ts";
+import { planIndexOf } from "../plan/plan-index.ts";
+import { usPerSecond } from "../units.ts";
+import { eventText } from "./event-text.ts";
+import { isMissingProgramValue } from "./program-nodes.ts";
 import { TumblingSeconds } from "./tumbling.ts";
 
 const faultsMax = 200;

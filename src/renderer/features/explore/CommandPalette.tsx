@@ -5,8 +5,8 @@ import { commandUsage, parseLiveLine, stripListBullet } from "../../../shared/co
 import { formatRule, plainCommand, type Rule } from "../../../shared/command/command-rule.ts";
 import type { WindowActionId } from "../../../shared/contract/window-actions.ts";
 import { isUnloggedBug, QuorateError } from "../../../shared/errors.ts";
+import type { NodeView } from "../../../shared/events/snapshot.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
-import type { NodeView } from "../../../shared/projection/snapshot.ts";
 import { useApp, useRun, useRunState } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
 import { sentence } from "../../strings/words.ts";

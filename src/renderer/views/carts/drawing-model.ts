@@ -1,7 +1,8 @@
 /** View model for the carts lesson drawing: where each cart is stored, its items and its losses. Pure. */
+
+import type { ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
-import type { ProjectionSnapshot } from "../../../shared/projection/snapshot.ts";
 import { type NodeModel, nodesRunning } from "../drawing/node-models.ts";
 import { readCarts } from "./model.ts";
 

@@ -1,6 +1,7 @@
 /** Lists the nodes that run a service, with the status to draw. Pure. */
+
+import type { ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
-import type { ProjectionSnapshot } from "../../../shared/projection/snapshot.ts";
 
 export interface NodeModel {
 	readonly node: number;

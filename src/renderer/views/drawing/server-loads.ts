@@ -1,7 +1,7 @@
 /** View model for a grid of web servers: individual and mean load. Pure. */
 import { loadTone } from "../../../shared/drawing/node-state.ts";
+import type { NodeView } from "../../../shared/events/snapshot.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
-import type { NodeView } from "../../../shared/projection/snapshot.ts";
 import { strings } from "../../strings.ts";
 import type { ServerCell } from "../parts/server-cell.ts";
 import { lessonServersStrings as labels } from "./lesson-strings.ts";

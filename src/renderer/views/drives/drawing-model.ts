@@ -1,8 +1,8 @@
 /** View model for the drives lesson drawing: the racks of each region, and data health. Pure. */
 import { stateSampled } from "../../../os/drives/fact-names.ts";
+import type { ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
-import type { ProjectionSnapshot } from "../../../shared/projection/snapshot.ts";
 import { nodesRunning } from "../drawing/node-models.ts";
 import { selectFacts } from "../parts/members.ts";
 import { readNumber, readString } from "../parts/values.ts";

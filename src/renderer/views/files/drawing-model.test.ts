@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { tinyPlan } from "../../../../test/support/tiny-plan.ts";
 import { copiesFound, copyHeld, openingEnded } from "../../../os/files/fact-names.ts";
+import type { ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
-import type { ProjectionSnapshot } from "../../../shared/projection/snapshot.ts";
 import { buildFileLocations, fileLocationFacts } from "./drawing-model.ts";
 
 let index = 0;

@@ -3,9 +3,9 @@
  */
 import { openingEnded } from "../../../os/files/fact-names.ts";
 import { lineTyped } from "../../../os/shell/fact-names.ts";
+import type { ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
-import type { ProjectionSnapshot } from "../../../shared/projection/snapshot.ts";
 import { type NodeModel, nodesRunning } from "../drawing/node-models.ts";
 import { selectFacts } from "../parts/members.ts";
 import { readLaptops } from "../shell/model.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { labPlan } from "../../../../test/support/lab-run.ts";
-import type { ProjectionSnapshot } from "../../../shared/projection/snapshot.ts";
+import type { ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import { buildPairModel } from "./drawing-model.ts";
 
 test("the link between servers in different partition groups is shown as cut", () => {

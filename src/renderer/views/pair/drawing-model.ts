@@ -1,9 +1,9 @@
 /** View model for the failover pair lesson drawing: which server writes, and which customer owns each record. Pure. */
 import { orderAcknowledged } from "../../../os/pair/fact-names.ts";
+import type { LinkStatusView, ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
-import type { LinkStatusView, ProjectionSnapshot } from "../../../shared/projection/snapshot.ts";
 import { isConflict, type PairRecord, readPair } from "./model.ts";
 
 /** A customer's order as one server wrote it to a record. */

@@ -2,8 +2,9 @@
  * View model for the streaming lesson drawing: a timeline of played parts, stalls and buffered parts, each with its
  * source city. Pure.
  */
+
+import type { ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
-import type { ProjectionSnapshot } from "../../../shared/projection/snapshot.ts";
 import type { PlayerState } from "./model.ts";
 
 /** A part of the timeline. Times count from the start of playback and include stalls. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import type { LinkView } from "../../events/snapshot.ts";
 import type { Plan } from "../../plan/plan.ts";
-import type { LinkView } from "../../projection/snapshot.ts";
 import { commonLinkLabel, linkTexts } from "./link-labels.ts";
 
 const createLinks = (count: number, floorUs = 1_000, lossRatio = 0): Plan["links"] =>

@@ -1,6 +1,7 @@
 /** Label texts of links: current latency and loss ratio. Pure. */
+
+import type { LinkView } from "../../events/snapshot.ts";
 import type { Plan } from "../../plan/plan.ts";
-import type { LinkView } from "../../projection/snapshot.ts";
 import { shortDuration } from "../time-scale.ts";
 
 /** With more links than this, only changed ones are labelled. */

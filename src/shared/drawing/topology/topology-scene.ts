@@ -1,10 +1,10 @@
 /** What a topology shows at one time: the state of each node and link, independent of the layout. Plain data. Pure. */
 
+import type { ProjectionSnapshot } from "../../events/snapshot.ts";
 import type { Plan } from "../../plan/plan.ts";
 import type { ConeSide } from "../../projection/causal-cone.ts";
 import type { NodeRoles } from "../../projection/node-roles.ts";
 import { programNodesOf } from "../../projection/program-nodes.ts";
-import type { ProjectionSnapshot } from "../../projection/snapshot.ts";
 import { drawingLabels } from "../labels.ts";
 import {
 	estimateQueueLength,

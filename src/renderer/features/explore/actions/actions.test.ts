@@ -4,7 +4,7 @@ import { commandKinds, descriptors } from "../../../../shared/command/command.ts
 import { commandVerbs, parseCommand } from "../../../../shared/command/command-grammar.ts";
 import { linkProperties } from "../../../../shared/command/link-properties.ts";
 import { noNodeFaults } from "../../../../shared/events/node-faults.ts";
-import type { LinkView, NodeView } from "../../../../shared/projection/snapshot.ts";
+import type { LinkView, NodeView } from "../../../../shared/events/snapshot.ts";
 import { type Action, flattenActions, partitionCommand } from "./actions.ts";
 import { groupActions, linkActions, messageActions, nodeActions } from "./menus.ts";
 

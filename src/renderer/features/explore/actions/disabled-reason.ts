@@ -3,8 +3,8 @@
  * advisory: the displayed state may be stale, and the simulation decides. Pure.
  */
 import { type Command, type CommandKind, descriptors } from "../../../../shared/command/command.ts";
+import type { NodeView } from "../../../../shared/events/snapshot.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
-import type { NodeView } from "../../../../shared/projection/snapshot.ts";
 import { strings } from "../../../strings.ts";
 
 /** Displayed node states by node index. A node with unknown state is assumed to accept every command. */

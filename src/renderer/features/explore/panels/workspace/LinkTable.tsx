@@ -2,8 +2,8 @@
 import { memo, type ReactElement } from "react";
 import { type LinkState, linkStateOf } from "../../../../../shared/drawing/node-state.ts";
 import { shortDuration } from "../../../../../shared/drawing/time-scale.ts";
+import type { LinkView } from "../../../../../shared/events/snapshot.ts";
 import { planIndexOf } from "../../../../../shared/plan/plan-index.ts";
-import type { LinkView } from "../../../../../shared/projection/snapshot.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";
 import { strings } from "../../../../strings.ts";
 import { LinkStateText } from "../Icons.tsx";

@@ -1,7 +1,7 @@
 /** Table of nodes with their state, load and incoming message rate. */
 import { memo, type ReactElement } from "react";
 import { loadTone, nodeStateOf } from "../../../../../shared/drawing/node-state.ts";
-import type { NodeView } from "../../../../../shared/projection/snapshot.ts";
+import type { NodeView } from "../../../../../shared/events/snapshot.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";
 import { strings } from "../../../../strings.ts";
 import { NodeStateText } from "../Icons.tsx";

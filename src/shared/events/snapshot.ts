@@ -3,8 +3,8 @@
  * never from kernel state. Pure.
  */
 
-import type { DropReason, EventKind } from "../events/event-schema.ts";
-import type { NodeFaults } from "../events/node-faults.ts";
+import type { DropReason, EventKind } from "./event-schema.ts";
+import type { NodeFaults } from "./node-faults.ts";
 
 export const nodeStatuses = ["down", "booting", "up", "paused"] as const;
 export type NodeStatusView = (typeof nodeStatuses)[number];
