@@ -27,6 +27,7 @@ beforeEach(async () => {
 	await driver.openSession();
 	await driver.keyboard.press("End");
 	await driver.clock.filter({ hasText: "00:20.000" }).waitFor();
+	await driver.page.locator(".timeline-bar [role=status]", { hasText: /[1-9]/ }).waitFor();
 });
 
 async function saveSessionFile(): Promise<string> {
@@ -98,6 +99,7 @@ test("an export can be limited to the visible range", async () => {
 test.runIf(process.platform !== "win32")("a cancelled export leaves no file", async () => {
 	// The first download creates the folder.
 	await saveSessionFile();
+	await driver.keyboard.press("Escape");
 	const before = temporaryFiles();
 	// The partial file is a FIFO that is never drained, so the export blocks until it is cancelled.
 	const partialPath = join(serviceTempFolder(), dirname(before[0] ?? ""), `${before.length + 1}.partial`);
