@@ -43,7 +43,7 @@ function readsClock(path: string, text: string): boolean {
 	if (/\b(expect\.poll|vi\.waitFor|vi\.waitUntil|shouldAdvanceTime)\b/.test(text)) return true;
 	if (!clockCall.test(text) || text.includes("vi.useFakeTimers(")) return false;
 	let isFound = false;
-	visit(parseModule(path, text), ({ type, start }) => {
+	visit(parseModule(path, text).program, ({ type, start }) => {
 		if (type === "CallExpression" && callsClock.test(text.slice(start, start + 20))) isFound = true;
 	});
 	return isFound;

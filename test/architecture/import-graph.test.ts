@@ -332,7 +332,7 @@ describe("import parsing", () => {
 			`// import "./comment.ts"`,
 			`const text = 'import "./text.ts"';`,
 		].join("\n");
-		expect(parseImports("module.ts", text)).toEqual([
+		expect(parseImports("module.ts", text)).toMatchObject([
 			{ specifier: "./a.ts", line: 1, typeOnly: true },
 			{ specifier: "./b.ts", line: 2, typeOnly: true },
 			{ specifier: "./d.ts", line: 3, typeOnly: false },

@@ -2,7 +2,7 @@
  * Extracts a module's imports: import and export statements, `import type`, `import("x")` as an expression or type, and
  * `require`. Type-only imports are included, because using a layer's types is a dependency too.
  */
-import { parseSync } from "vite";
+import { type ParseResult, parseSync } from "vite";
 
 export interface ModuleImport {
 	/** As written; undefined for `import(expression)`. */
@@ -11,9 +11,23 @@ export interface ModuleImport {
 	readonly line: number;
 	/** Erased by compilation, so it loads nothing at runtime. */
 	readonly typeOnly: boolean;
+	/** The imported names, or `allNames` for an import that lists none, such as `import * as`. */
+	readonly names: readonly string[];
 }
 
-export interface SyntaxNode {
+export const allNames = "*";
+
+export interface ModuleExport {
+	readonly name: string;
+	readonly isType: boolean;
+}
+
+interface StatementEntry {
+	readonly importName: { readonly name: string | null };
+	readonly isType: boolean;
+}
+
+interface SyntaxNode {
 	readonly type: string;
 	readonly start: number;
 	readonly [property: string]: unknown;
@@ -33,12 +47,6 @@ export function visit(value: unknown, onNode: (node: SyntaxNode) => void): void 
 	}
 }
 
-/** Visits the top-level statements, and the rest of the tree only if the text may have an import there. */
-export function visitPossibleImports(program: SyntaxNode, text: string, onNode: (node: SyntaxNode) => void): void {
-	if (/\b(import|require)\s*\(/.test(text)) visit(program, onNode);
-	else for (const statement of program.body as readonly SyntaxNode[]) onNode(statement);
-}
-
 /** The text of a string literal or of a template literal without substitutions. */
 function literalText(node: unknown): string | undefined {
 	if (!isSyntaxNode(node)) return undefined;
@@ -49,19 +57,9 @@ function literalText(node: unknown): string | undefined {
 	return undefined;
 }
 
-function isTypeOnly(node: SyntaxNode, kind: "importKind" | "exportKind"): boolean {
-	if (node[kind] === "type") return true;
-	const specifiers = (node.specifiers ?? []) as readonly SyntaxNode[];
-	return specifiers.length > 0 && specifiers.every((specifier) => specifier[kind] === "type");
-}
-
-function matchImport(node: SyntaxNode): { readonly source: unknown; readonly typeOnly: boolean } | undefined {
+/** Matches the imports that are expressions or types, and so can be anywhere in a module. */
+function matchNestedImport(node: SyntaxNode): { readonly source: unknown; readonly typeOnly: boolean } | undefined {
 	switch (node.type) {
-		case "ImportDeclaration":
-			return { source: node.source, typeOnly: isTypeOnly(node, "importKind") };
-		case "ExportNamedDeclaration":
-		case "ExportAllDeclaration":
-			return node.source ? { source: node.source, typeOnly: isTypeOnly(node, "exportKind") } : undefined;
 		case "ImportExpression":
 			return { source: node.source, typeOnly: false };
 		case "TSImportType":
@@ -80,27 +78,53 @@ function matchImport(node: SyntaxNode): { readonly source: unknown; readonly typ
 }
 
 /**
+ * The result's `program` is built on first use, which takes far longer than parsing. Its `module` lists the import and
+ * export statements.
  * @param path decides the language (ts, tsx, mjs)
  * @throws Error when the file does not parse
  */
-export function parseModule(path: string, text: string): SyntaxNode {
-	const { program, errors } = parseSync(path, text);
-	const [error] = errors;
+export function parseModule(path: string, text: string): ParseResult {
+	const result = parseSync(path, text);
+	const [error] = result.errors;
 	if (error) throw new Error(`${path} does not parse: ${error.message}`);
-	return program as unknown as SyntaxNode;
+	return result;
 }
 
 /** @throws Error when the file does not parse */
-export function parseImports(path: string, text: string): ModuleImport[] {
-	const imports: ModuleImport[] = [];
-	visitPossibleImports(parseModule(path, text), text, (node) => {
-		const match = matchImport(node);
-		if (match)
-			imports.push({
-				specifier: literalText(match.source),
-				line: text.slice(0, node.start).split("\n").length,
-				typeOnly: match.typeOnly,
-			});
-	});
-	return imports;
+export function parseInterface(path: string, text: string): { imports: ModuleImport[]; exports: ModuleExport[] } {
+	const parsed = parseModule(path, text);
+	const imports: (Omit<ModuleImport, "line"> & { readonly start: number })[] = [];
+	const exports: ModuleExport[] = [];
+	const addStatement = (start: number, specifier: string, entries: readonly StatementEntry[]): void => {
+		const typeOnly = entries.length > 0 && entries.every(({ isType }) => isType);
+		imports.push({ start, specifier, typeOnly, names: entries.map(({ importName }) => importName.name ?? allNames) });
+	};
+	for (const { start, moduleRequest, entries } of parsed.module.staticImports)
+		addStatement(start, moduleRequest.value, entries);
+	for (const { start, entries } of parsed.module.staticExports) {
+		const specifier = entries[0]?.moduleRequest?.value;
+		if (specifier !== undefined) addStatement(start, specifier, entries);
+		for (const { exportName, isType } of entries)
+			if (exportName.name !== null) exports.push({ name: exportName.name, isType });
+	}
+	if (/\b(import|require)\s*\(/.test(text)) {
+		visit(parsed.program, (node) => {
+			const match = matchNestedImport(node);
+			if (match)
+				imports.push({
+					start: node.start,
+					specifier: literalText(match.source),
+					typeOnly: match.typeOnly,
+					names: [allNames],
+				});
+		});
+	}
+	const lineAt = (offset: number): number => text.slice(0, offset).split("\n").length;
+	return {
+		imports: imports.sort((a, b) => a.start - b.start).map(({ start, ...rest }) => ({ ...rest, line: lineAt(start) })),
+		exports,
+	};
 }
+
+/** @throws Error when the file does not parse */
+export const parseImports = (path: string, text: string): ModuleImport[] => parseInterface(path, text).imports;
