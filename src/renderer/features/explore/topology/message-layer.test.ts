@@ -24,9 +24,11 @@ beforeAll(async () => {
 		devicePixelRatio: 1,
 	}))
 		vi.stubGlobal(name, value);
+	// The theme module keeps the media queries that it was loaded with.
+	vi.resetModules();
 	module = (await import("./message-layer.ts")) as unknown as MessageLayerModule;
 });
-afterAll(() => vi.unstubAllGlobals());
+afterAll(() => void vi.resetModules());
 
 const plan = { nodes: [], links: [], switches: [], regions: [], names: [] };
 const runningState = {
