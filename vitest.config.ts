@@ -22,6 +22,10 @@ const otherTier = [
 	...(tier === "unit" ? ["test/!(architecture)/**"] : []),
 ];
 
+/** These tests need no build. If there is one anyway, they share the processes and the loaded code of the others. */
+const pureTests = ["src/{shared,core,os}/**/*"];
+const isBuilt = process.env.QUORATE_IS_BUILT === "1";
+
 const needsBuild = { globalSetup: ["test/setup/build-once.ts"] };
 const needsBrowser = { globalSetup: [...needsBuild.globalSetup, "test/setup/browser-once.ts"] };
 /** Node runs the sources up to a third faster than Vite's transform of them. */
@@ -35,12 +39,12 @@ const viteLoader = { server: { deps: { external: [/\/src\/(shared|core|os|main)\
 const mocksElectron = "test/hosts/fuzz-hosts";
 const rendersViews = "test/window/view-highlighting";
 const viteOnly = [mocksElectron, rendersViews];
-/** Files that replace modules get a process of their own. */
+/** Files that replace modules, or leave writes unsaved in the window's registry, get a process of their own. */
 const findMocking = (folder: string): string[] =>
 	globSync(`${folder}/**/*.test.{ts,tsx}`, { cwd: root })
 		.filter((path) => /\bvi\.mock\(/.test(readFileSync(join(root, path), "utf8")))
 		.map((path) => path.replaceAll("\\", "/").replace(/(\.slow)?\.test\.tsx?$/, ""));
-const mocking = ["test", "src/main"].flatMap(findMocking);
+const isolated = [...["test", "src/main"].flatMap(findMocking), "test/window/unsaved-work"];
 const webMocking = findMocking("src/renderer");
 
 /** `include` and `exclude` are globs without the file suffix. */
@@ -74,6 +78,8 @@ const timeoutMs = 300_000;
 export default defineConfig({
 	test: {
 		pool: "forks",
+		// Simulations allocate many short-lived objects, which a larger young generation collects less often.
+		execArgv: ["--min-semi-space-size=32"],
 		setupFiles: ["test/setup/each-file.ts"],
 		// The slow tier's browser tests spend part of their time waiting. Otherwise a further process only compiles the
 		// same code again.
@@ -87,12 +93,12 @@ export default defineConfig({
 			project("node", {
 				...sharedWorker,
 				...needsBrowser,
-				include: ["test/**/*", "src/{main,preload}/**/*"],
-				exclude: [...viteOnly, ...mocking],
+				include: ["test/**/*", "src/{main,preload}/**/*", ...(isBuilt ? pureTests : [])],
+				exclude: [...viteOnly, ...isolated],
 			}),
-			project("node-isolated", { ...nativeLoader, ...needsBrowser, include: mocking, exclude: viteOnly }),
+			project("node-isolated", { ...nativeLoader, ...needsBrowser, include: isolated, exclude: viteOnly }),
 			project("node-vite", { ...needsBuild, include: [mocksElectron] }),
-			project("pure", { ...sharedWorker, include: ["src/{shared,core,os}/**/*"] }),
+			project("pure", { ...sharedWorker, include: isBuilt ? [] : pureTests }),
 			project("web", {
 				...viteLoader,
 				isolate: false,

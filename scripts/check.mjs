@@ -109,6 +109,7 @@ async function runTests(projects) {
 
 async function buildAndTest() {
 	const build = await runQuietly("build", [join(rootDirectory, "scripts", "build.mjs"), "--if-stale"]);
+	if (build.ok) process.env.QUORATE_IS_BUILT = "1";
 	return { build, report: await runTests(build.ok ? ["*"] : unbuiltProjects) };
 }
 
