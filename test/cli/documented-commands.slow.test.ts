@@ -64,7 +64,11 @@ beforeAll(async () => {
 	await execute("assignment work week-3.assignment.json --name Ada --answers ada.yaml --out hand-ins", inputsFolder);
 });
 
-const pages = globSync(["README.md", "docs/**/*.md"], { cwd: root }).filter((page) => findExamples(page).length > 0);
+/** Its examples use a command that the reader adds. */
+const faultGuide = join("docs", "development", "add-a-fault.md");
+const pages = globSync(["README.md", "docs/**/*.md"], { cwd: root }).filter(
+	(page) => page !== faultGuide && findExamples(page).length > 0,
+);
 
 test("the scan finds examples in fenced blocks, indented blocks and sentences", () => {
 	expect(pages).toEqual(
