@@ -434,8 +434,8 @@ describe("shutdown", () => {
 	beforeEach(async () => {
 		page = await launchApp();
 		driver = new WindowDriver(page);
-		await driver.startSlowly("front-door");
-		await driver.waitForRowRate("web-1", /^[1-9]/);
+		await driver.startSlowly("ping");
+		await driver.waitForRowState("server-1", "up");
 	});
 	afterEach(() => desktop.close());
 
@@ -496,7 +496,7 @@ describe("shutdown", () => {
 		desktop.crash();
 		await pageLoad;
 		await page.getByRole("button", { name: "Pause", exact: true }).waitFor();
-		await driver.waitForRowRate("web-1", /^[1-9]/);
+		await driver.waitForRowState("server-1", "up");
 		for (let i = 0; i < 10; i++) desktop.crash();
 		await desktop.state();
 		expect(desktop.reloads).toBe(5);
