@@ -133,10 +133,13 @@ describe("a session that cannot be fully re-run", () => {
 		service: [{ header: changedHeader }, "partly", /PARTLY VERIFIED: \d+ events match\. .*: server-1;/],
 	} as const;
 
-	test("is not reported as matching, in text or JSON", async () => {
+	beforeAll(() => {
 		mkdirSync(folder.file("unsure"));
 		for (const [name, [session]] of Object.entries(unverifiable))
 			withChangedEchoService("different", () => recordPing(folder.file(`unsure/${name}.quorate`), session));
+	});
+
+	test("is not reported as matching, in text or JSON", async () => {
 		const textOutput = await quorate(["verify", folder.file("unsure")]);
 		expect(textOutput.code).toBe(6);
 		expect(splitLines(textOutput.out)).toEqual(

@@ -1,5 +1,5 @@
 /** Runs the first lesson and the full run screen in Chromium, Firefox and WebKit. */
-import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { readLesson } from "../../src/main/run/lesson-catalog.ts";
 import { openWebLab, type WebLab } from "../../src/main/web/web-lab.ts";
 import { describeLab } from "../../src/shared/lab/compile.ts";
@@ -70,20 +70,21 @@ for (const { name, skipReason, open } of browserEngines) {
 		let webLab: WebLab;
 		let driver: EngineDriver;
 
-		beforeAll(async () => {
+		beforeEach(async () => {
 			folder = new TempFolder();
 			webLab = await openWebLab({ libraryFolder: folder.file("library"), executor: "inline" });
 			driver = new EngineDriver(await open(folder.path));
 			await driver.open(webLab.host.url);
 		});
+		// After-hooks run in reverse order.
+		afterEach(async () => {
+			await Promise.all([driver?.session.close(), webLab.close()]);
+			folder.remove();
+		});
 		afterEach(async ({ task }) => {
 			const [error] = task.result?.errors ?? [];
 			if (error !== undefined) error.message += `\nThe page: ${(await driver.text("body")).replaceAll(/\s+/g, " ")}`;
 			expect(await driver.errors()).toEqual([]);
-		});
-		afterAll(async () => {
-			await Promise.all([driver?.session.close(), webLab.close()]);
-			folder.remove();
 		});
 
 		test("a student completes the first lesson, and each shell command needs only one Enter press", async () => {
@@ -95,7 +96,6 @@ for (const { name, skipReason, open } of browserEngines) {
 		});
 
 		test("a user starts a lab, crashes a node, steps back, creates a branch and verifies the session", async () => {
-			if ((await driver.count(".lesson-screen")) > 0) await driver.click(".home");
 			await driver.click(".to-labs");
 			await driver.click(".card", describeLab(labText("ping")).title);
 			await driver.click("button", /^Start paused$/);

@@ -1,7 +1,7 @@
 import { readdirSync } from "node:fs";
 import { setImmediate as turn } from "node:timers/promises";
 import fc from "fast-check";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { retainedJobsMax } from "../../src/main/lab-service/jobs/jobs.ts";
 import type { LabService } from "../../src/main/lab-service/lab-service.ts";
 import { runsMax } from "../../src/main/lab-service/runs/run-limit.ts";
@@ -15,11 +15,11 @@ import { startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 
 let lab: TestLab;
 
-beforeAll(() => {
+beforeEach(() => {
 	lab = testLab();
 });
 
-afterAll(() => lab.close());
+afterEach(() => lab.close());
 
 /** A client that sends raw frames to the service. */
 class RawWindow {
@@ -65,7 +65,7 @@ const plainValue: fc.Arbitrary<PlainValue> = fc.letrec<{ value: PlainValue }>((t
 		fc.dictionary(
 			fc.oneof(
 				fc.string({ maxLength: 8 }),
-				fc.constantFrom("run", "session", "__proto__", "constructor", "kind", "id"),
+				fc.constantFrom("runId", "session", "__proto__", "constructor", "kind", "id"),
 			),
 			tie("value"),
 			{
