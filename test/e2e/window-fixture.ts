@@ -52,9 +52,13 @@ export async function resetWindow(
 ): Promise<void> {
 	await lab.page.setViewportSize(viewport);
 	await lab.page.emulateMedia({ media: "screen", colorScheme: colours, reducedMotion: "reduce" });
-	await lab.page.evaluate(
-		`localStorage.clear(); sessionStorage.clear(); history.replaceState(${JSON.stringify(startRoute)}, "")`,
-	);
+	await lab.page.evaluate(`
+		localStorage.clear();
+		sessionStorage.clear();
+		history.replaceState(${JSON.stringify(startRoute)}, "");
+		// The page would record its route again at its next update.
+		void (history.pushState = history.replaceState = () => {});
+	`);
 	await lab.reload();
 }
 
