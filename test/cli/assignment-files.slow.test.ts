@@ -1,17 +1,23 @@
 /** The files that `quorate assignment` writes, and those that it replaces. */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { afterAll, expect, test } from "vitest";
+import { afterEach, beforeEach, expect, test } from "vitest";
 import { openHandIn } from "../../src/main/assignment/hand-in-file.ts";
 import { pingLesson } from "../support/assignment.ts";
 import { quorate } from "../support/cli-process.ts";
 import { TempFolder } from "../support/temp-folder.ts";
 
-const folder = new TempFolder();
-afterAll(() => folder.remove());
+let folder: TempFolder;
 const runAssignment = (line: string) => quorate(["assignment", ...line.split(" ")], { cwd: folder.path });
 const read = (name: string): string => readFileSync(folder.file(name), "utf8");
 const newCommand = "new one.md two.md --title Quiz --seeds 1 --points two/who=3 --out term/week";
 const workCommand = "work term/week/quiz.assignment.json --name Ada --answers a.yaml --out mine";
+
+beforeEach(async () => {
+	folder = new TempFolder();
+	for (const name of ["one.md", "two.md"]) writeFileSync(folder.file(name), pingLesson);
+	expect(await runAssignment(newCommand)).toMatchObject({ code: 0 });
+});
+afterEach(() => folder.remove());
 
 function readHandIn(name: string) {
 	const { session, handIn } = openHandIn(folder.file(`mine/${name}`));
@@ -20,8 +26,6 @@ function readHandIn(name: string) {
 }
 
 test("two lesson files in one folder make an assignment, and the output folder is created", async () => {
-	for (const name of ["one.md", "two.md"]) writeFileSync(folder.file(name), pingLesson);
-	expect(await runAssignment(newCommand)).toMatchObject({ code: 0 });
 	expect(JSON.parse(read("term/week/quiz.key.json"))).toMatchObject({
 		parts: [{ cases: [{ id: "one" }] }, { cases: [{ id: "two" }] }],
 	});
@@ -45,6 +49,8 @@ test("handing in again replaces the file and backs up the earlier one", async ()
 });
 
 test("--force backs up every earlier key, and a hand-in for an earlier assignment is not replaced", async () => {
+	writeFileSync(folder.file("a.yaml"), "one:\n  why: latency\n");
+	expect(await runAssignment(workCommand)).toMatchObject({ code: 0 });
 	const keys: string[] = [];
 	while (keys.length < 2) {
 		keys.push(read("term/week/quiz.key.json"));
