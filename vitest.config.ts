@@ -78,8 +78,6 @@ const timeoutMs = 300_000;
 export default defineConfig({
 	test: {
 		pool: "forks",
-		// Simulations allocate many short-lived objects, which a larger young generation collects less often.
-		execArgv: ["--min-semi-space-size=32"],
 		setupFiles: ["test/setup/each-file.ts"],
 		// The slow tier's browser tests spend part of their time waiting. Otherwise a further process only compiles the
 		// same code again.
