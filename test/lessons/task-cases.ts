@@ -28,15 +28,6 @@ const destroyRacks = (...racks: string[]): Inputs => [
 	"wait",
 ];
 
-/** Lessons whose runs take too long for the fast test tier. */
-export const slowLessons: readonly string[] = [
-	"fifty-servers",
-	"files-on-cheap-drives",
-	"film-goes-on",
-	"job-goes-on",
-	"copies-in-three-regions",
-];
-
 export const taskCases: { readonly [lesson: string]: { readonly [task: string]: TaskCase } } = {
 	"who-has-my-file": {
 		"wait:1": {

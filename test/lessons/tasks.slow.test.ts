@@ -1,5 +1,5 @@
-/** Tests the tasks of the lessons whose runs take too long for the fast test tier. */
-import { slowLessons } from "./task-cases.ts";
+/** Tests that every task accepts its valid solutions, even after a long wait, and rejects plausible mistakes. */
+import { lessonIds } from "../../src/main/run/lesson-catalog.ts";
 import { describeTasks } from "./task-suite.ts";
 
-for (const lesson of slowLessons) describeTasks(lesson);
+for (const lesson of lessonIds()) describeTasks(lesson);

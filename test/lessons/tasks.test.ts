@@ -1,9 +1,8 @@
-/** Tests that every task accepts its valid solutions, even after a long wait, and rejects plausible mistakes. */
+/** Every task has test cases, which tasks.slow.test.ts runs. test/labs/lessons.test.ts tries its own solution. */
 import { describe, expect, test } from "vitest";
 import { lessonIds } from "../../src/main/run/lesson-catalog.ts";
-import { laptopCommand, slowLessons, taskCases, waits } from "./task-cases.ts";
+import { laptopCommand, taskCases, waits } from "./task-cases.ts";
 import { attemptTask, listTasks } from "./task-driver.ts";
-import { describeTasks } from "./task-suite.ts";
 
 test("every task of every built-in lesson has test cases", () => {
 	const tasks = lessonIds().flatMap((lesson) => listTasks(lesson).map(({ key }) => `${lesson} ${key}`));
@@ -40,5 +39,3 @@ describe("regressions", () => {
 		expect(attemptTask({ lesson: "commit", task: "wait:1", inputs })).toMatchObject({ isSolved: true, findings: [] });
 	});
 });
-
-for (const lesson of lessonIds()) if (!slowLessons.includes(lesson)) describeTasks(lesson);
