@@ -13,15 +13,10 @@ type Need = "browser" | "child process" | "wall clock" | "retry";
 const exceptions: { readonly [path: string]: readonly Need[] } = {
 	"src/main/run/program-files.test.ts": ["child process"], // mkfifo
 	"src/main/session-store/copy.test.ts": ["child process"], // file locks belong to a process
-	"test/architecture/electron.test.ts": ["wall clock"], // waits for the program that it starts
-	"test/architecture/lint-bans.test.ts": ["child process"], // the linter
-	"test/architecture/scripts.test.ts": ["child process"],
-	"test/architecture/workflow.test.ts": ["child process"],
 	"test/cli/process.test.ts": ["child process"],
 	"test/e2e/main-path.test.ts": ["browser", "child process", "wall clock"],
 	"test/exports/lessons.test.ts": ["child process"], // validators, only on request
 	"src/renderer/features/explore/export/png-text.test.ts": ["child process"], // pngcheck, if installed
-	"test/programs/maelstrom-programs.test.ts": ["child process"], // compares the sandbox with Node
 };
 
 const packageNeeds: { readonly [specifier: string]: Need } = {
