@@ -199,6 +199,9 @@ describe("fourteen hand-ins, seven of them defective,", () => {
 	});
 
 	test("get the same marks when marked in parts and merged", async () => {
+		// The table depends on the class list, which filling a worksheet stores.
+		expect((await mark()).code).toBe(0);
+		const singleRunMarks = readTable(marksPath);
 		const mergedPath = folder.file("parted.csv");
 		const args = ["--key", keyFile, "--out", mergedPath];
 		for (const part of [1, 2])
@@ -208,7 +211,7 @@ describe("fourteen hand-ins, seven of them defective,", () => {
 		mkdirSync(folder.file("parted"), { recursive: true });
 		writeFileSync(folder.file("parted/texts.csv"), readFileSync(folder.file("marks/texts.csv")));
 		expect((await runCli(["mark", "--merge", ...args])).code).toBe(0);
-		expect(readTable(mergedPath)).toEqual(finalMarks);
+		expect(readTable(mergedPath)).toEqual(singleRunMarks);
 	});
 
 	test("are marked one by one for Gradescope", async () => {
