@@ -39,6 +39,21 @@ test("a run that starts paused can be queried before its first event", async () 
 	expect([fail.mock.calls, snapshot?.view.virtualUs]).toEqual([[], 0]);
 });
 
+test("a status that was already on its way does not undo a change of speed", async () => {
+	const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true }));
+	const controller = await show(run);
+	const pushed = nextPush(client, "status", (status) => status.run.id === run.id);
+	await client.call("runs.stepEvent", { runId: run.id });
+	const staleStatus = await pushed;
+	const change = controller.setSpeed(0.2);
+	controller.onStatus(staleStatus);
+	expect(controller.state.speed).toBe(0.2);
+	await change;
+	// Another window's change still arrives.
+	controller.onStatus({ ...staleStatus, speed: 5 });
+	expect(controller.state.speed).toBe(5);
+});
+
 test.each([
 	[0, false],
 	[0, true],

@@ -66,6 +66,7 @@ export class RunController {
 	readonly #snapshots: SnapshotFeed;
 	readonly #marksThrottle: Throttle;
 	#isClosed = false;
+	#pendingSpeedChanges = 0;
 	/** Label of the pending "run until" condition; empty if there is none. */
 	#waitLabel = "";
 	/** Aborted by `close`. */
@@ -139,7 +140,9 @@ export class RunController {
 		const { run, speed, paceRatio, now } = status;
 		const { cursorUs } = this.state;
 		this.#notifyIfEnded(run);
-		const changes = { run, speed, paceRatio, present: now };
+		// A status that was sent before the service got the user's new speed still has the old one.
+		if (this.#pendingSpeedChanges === 0 && speed !== this.state.speed) this.store.set({ speed });
+		const changes = { run, paceRatio, present: now };
 		if (cursorUs === null) this.#snapshots.show(now, changes);
 		else this.store.set(changes);
 		this.#marksThrottle.trigger();
@@ -213,8 +216,10 @@ export class RunController {
 
 	async setSpeed(speed: Speed): Promise<void> {
 		this.store.set({ speed });
-		if (this.canAdvance)
-			await this.#attempt(this.client.call("runs.setSpeed", { runId: this.id, speed: toLiveSpeed(speed) }));
+		if (!this.canAdvance) return;
+		this.#pendingSpeedChanges++;
+		await this.#attempt(this.client.call("runs.setSpeed", { runId: this.id, speed: toLiveSpeed(speed) }));
+		this.#pendingSpeedChanges--;
 	}
 
 	/** Moves the cursor to `atUs` and pauses a live run, so that the user misses nothing. */
