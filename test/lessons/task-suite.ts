@@ -1,6 +1,7 @@
 /** Defines the tests for one lesson's entries in `taskCases`. Used by both the fast and the slow test tier. */
 import { describe, expect, test } from "vitest";
-import { taskCases, waits } from "./task-cases.ts";
+import { waits } from "./task-cases/task-case.ts";
+import { taskCases } from "./task-cases.ts";
 import { attemptTask, readCachedLesson } from "./task-driver.ts";
 
 /** Each wait advances the run by at least a tenth of the lab's duration, so eleven waits go past its end. */

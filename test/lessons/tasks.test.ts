@@ -1,7 +1,8 @@
 /** Every task has test cases, which tasks.slow.test.ts runs. test/labs/lessons.test.ts tries its own solution. */
 import { describe, expect, test } from "vitest";
 import { lessonIds } from "../../src/main/run/lesson-catalog.ts";
-import { laptopCommand, taskCases, waits } from "./task-cases.ts";
+import { laptopCommand, waits } from "./task-cases/task-case.ts";
+import { taskCases } from "./task-cases.ts";
 import { attemptTask, listTasks } from "./task-driver.ts";
 
 test("every task of every built-in lesson has test cases", () => {

@@ -1,0 +1,86 @@
+/** Attempts at the tasks of the chapter "Agreement". */
+import { type TaskCases, waits } from "./task-case.ts";
+
+export const agreement: TaskCases = {
+	elections: {
+		"wait:1": {
+			solutions: [
+				["crash node-5", "crash node-4"],
+				["pause node-4", "pause node-5"],
+			],
+			mistakes: [["crash node-5"], ["crash node-1", "crash node-2"]],
+		},
+		alone: {
+			solutions: [
+				[2, 3, 4, 5].map((node) => `cut node-1 node-${node}`),
+				[5, 4, 3, 2].map((node) => `pause node-${node}`),
+			],
+			mistakes: [[2, 3, 4, 5].map((node) => `crash node-${node}`), ["cut node-1 node-5", "wait"]],
+		},
+	},
+	raft: {
+		"wait:1": {
+			solutions: [
+				["crash server-2", "crash server-3"],
+				["crash server-5", "crash server-4"],
+			],
+			mistakes: [
+				["crash server-2", "wait"],
+				["crash server-3", "wait"],
+				["restart server-1", "crash server-2", "crash server-3"],
+			],
+		},
+		two: {
+			solutions: [["pause server-1"], ["crash server-5", "pause server-1"]],
+			mistakes: [
+				["crash server-1", "restart server-1"],
+				["pause server-2", "resume server-2"],
+			],
+		},
+	},
+	commit: {
+		"wait:1": {
+			solutions: [["restart coordinator"], ["crash participant-1", "restart participant-1", "restart coordinator"]],
+			mistakes: [
+				[1, 2, 3].flatMap((node) => [`crash participant-${node}`, `restart participant-${node}`]),
+				["crash participant-2", "restart coordinator", "wait"],
+			],
+		},
+		majority: {
+			solutions: [
+				["crash coordinator", "crash participant-3", ...waits(2)],
+				["crash participant-1", "crash coordinator", ...waits(2)],
+			],
+			mistakes: [
+				["crash coordinator", ...waits(2)],
+				["crash coordinator", "crash participant-1", "crash participant-2", ...waits(4)],
+				["wait", "crash coordinator", "crash participant-3", ...waits(2)],
+			],
+			lateSolutionSkipReason: "expires",
+		},
+	},
+	leaderless: {
+		read: { solutions: [["2"]], mistakes: [["1"], ["3"]] },
+		stop: {
+			solutions: [
+				["crash store-2", "crash store-4"],
+				["crash store-5", "crash store-2"],
+			],
+			mistakes: [
+				["crash store-2", "wait"],
+				["crash ann", "crash bob"],
+			],
+			lateSolutionSkipReason: "expires",
+		},
+	},
+	misbehaving: {
+		"wait:1": {
+			solutions: [["restart bad"], ["crash good", "restart good", "restart bad"]],
+			mistakes: [["crash good", "restart good"]],
+		},
+		silent: {
+			solutions: [["pause good"], ["cut watcher good"]],
+			mistakes: [["crash good"], ["pause bad"], ["pause watcher", "resume watcher"]],
+		},
+	},
+};

@@ -1,0 +1,51 @@
+/** Attempts at the tasks of the chapter "Messages and silence". */
+import type { TaskCases } from "./task-case.ts";
+
+export const messagesAndSilence: TaskCases = {
+	"lost-messages": {
+		"wait:1": {
+			solutions: [["pause server-1"], ["crash server-1"]],
+			mistakes: [["cut client-1 server-1"], ["crash client-1"], ["pause client-1", "resume client-1"]],
+		},
+		again: {
+			solutions: [
+				["cut client-1 server-1", "heal client-1 server-1"],
+				["cut client-1 server-1", "wait", "heal client-1 server-1"],
+			],
+			mistakes: [
+				["cut client-1 server-1", "wait"],
+				["crash server-1", "restart server-1", "wait"],
+			],
+		},
+	},
+	"failure-detectors": {
+		"wait:1": {
+			solutions: [["pause node-5"], ["cut node-1 node-2"]],
+			mistakes: [
+				["crash node-5", "wait"],
+				["crash node-5", "restart node-5"],
+			],
+		},
+		others: {
+			solutions: [
+				["cut node-1 node-2", "pause node-5"],
+				["pause node-1", "resume node-1"],
+			],
+			mistakes: [
+				["cut node-1 node-2", "wait"],
+				["crash node-5", "restart node-5"],
+			],
+		},
+	},
+	gossip: {
+		"wait:1": {
+			solutions: [["restart node-3"], ["crash node-7", "restart node-3", "restart node-7"]],
+			mistakes: [["crash node-7", "restart node-3"]],
+		},
+		stop: {
+			solutions: [["crash node-1"], ["pause node-1", "crash node-1"]],
+			mistakes: [["pause node-1"], ["crash node-2", "crash node-1"]],
+			lateSolutionSkipReason: "expires",
+		},
+	},
+};

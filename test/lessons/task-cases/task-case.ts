@@ -1,0 +1,21 @@
+/** The format of the attempts at a task, and helpers that build their inputs. */
+export type Inputs = readonly string[];
+
+export interface TaskCase {
+	/** Input sequences that solve the task. The first is the solution that the lesson intends. */
+	readonly solutions: readonly [Inputs, ...Inputs[]];
+	/** Input sequences that must leave the task unsolved. */
+	readonly mistakes: readonly [Inputs, ...Inputs[]];
+	/**
+	 * By default, the first solution is also tested after waiting past the end of the lab's duration. This field skips
+	 * that test and gives the reason. `expires`: the task can only be solved early in the run, so a hint must offer a
+	 * restart. `costly`: the simulation takes too long.
+	 */
+	readonly lateSolutionSkipReason?: "expires" | "costly";
+}
+
+export const laptopCommand = (line: string): string => `ask laptop "${line}"`;
+export const waits = (count: number): Inputs => Array.from({ length: count }, () => "wait");
+
+/** Keyed by lesson id, then by block key. */
+export type TaskCases = { readonly [lesson: string]: { readonly [task: string]: TaskCase } };
