@@ -50,6 +50,8 @@ export function Options({ block: question, progress, index }: BlockProps<"predic
 				if (isClosed) {
 					// The result of a prediction is shown by the run, not by the question.
 					const isMarked = question.kind === "choice" && !isAssigned && (isChosen || isRight);
+					// The other options make room for the text that follows. A class sees the votes for each.
+					if (!isMarked && !isChosen && !isClassView && answer.chosen.length > 0) return null;
 					return (
 						<div
 							key={option}
