@@ -55,6 +55,8 @@ export interface TaskAttempt {
 export interface TaskResult {
 	readonly isSolved: boolean;
 	readonly progress: BlockProgress;
+	/** Whether a dead end was reported before one of the inputs. */
+	readonly wasStuck: boolean;
 	/**
 	 * Messages for the lesson's claims and displayed values that are wrong after this solution. Steps are checked until
 	 * one starts a new run. Empty if the task is unsolved.
@@ -80,8 +82,10 @@ export function attemptTask({ lesson: id, task, inputs, seed = defaultLessonSeed
 	const blockIndex = deriveStep(taskStep).blocks.findIndex(({ key }) => key === task);
 	const deriveTaskProgress = (): BlockProgress => deriveStep(taskStep).blocks[blockIndex] as BlockProgress;
 	revealSolutions(deriveStep(taskStep).blocks.slice(0, blockIndex));
+	let wasStuck = false;
 	for (const input of inputs) {
 		const progress = deriveTaskProgress();
+		wasStuck ||= progress.deadEnd !== null;
 		/**
 		 * Blocks that take commands have `clock` (the attempt's simulation time) and `before` (the state of the run at the
 		 * start of the block). For other blocks, the input is submitted as an answer.
@@ -110,5 +114,5 @@ export function attemptTask({ lesson: id, task, inputs, seed = defaultLessonSeed
 		);
 		if (lesson.steps[index]?.blocks.at(-1)?.kind === "run") break;
 	}
-	return { isSolved, progress, findings };
+	return { isSolved, progress, wasStuck, findings };
 }

@@ -11,36 +11,36 @@ export function describeTasks(lesson: string): void {
 	const blocks = readCachedLesson(lesson).lesson.steps.flatMap((step) => step.blocks);
 	describe.each(Object.entries(taskCases[lesson] ?? {}))(
 		`${lesson} %s`,
-		(task, { solutions, mistakes, lateSolutionSkipReason }) => {
-			const attemptWith = (inputs: readonly string[]): "open" | "solved" | readonly string[] => {
-				const { isSolved, findings } = attemptTask({ lesson, task, inputs });
+		(task, { solutions, mistakes, deadEnds = [], lateSolutionSkipReason }) => {
+			const attemptWith = (inputs: readonly string[]): "open" | "stuck" | "solved" | readonly string[] => {
+				const { isSolved, progress, wasStuck, findings } = attemptTask({ lesson, task, inputs });
 				if (findings.length > 0) return findings;
-				return isSolved ? "solved" : "open";
+				if (isSolved) return wasStuck ? ["solved after it was reported as a dead end"] : "solved";
+				return progress.deadEnd === null ? "open" : "stuck";
 			};
 
 			for (const inputs of solutions)
 				test(`is solved by: ${inputs.join(", ")}`, () => expect(attemptWith(inputs)).toBe("solved"));
 			for (const inputs of mistakes)
 				test(`stays open after: ${inputs.join(", ")}`, () => expect(attemptWith(inputs)).toBe("open"));
+			for (const inputs of deadEnds)
+				test(`is a dead end after: ${inputs.join(", ")}`, () => {
+					expect(attemptWith(inputs)).toBe("stuck");
+					for (const solution of solutions) expect(attemptWith([...inputs, ...solution])).toBe("stuck");
+				});
 
 			const acceptsCommands =
 				task.startsWith("wait:") || blocks.some((block) => block.kind === "task" && block.id === task);
 			if (!acceptsCommands) return;
 
-			test("stays unsolved if the student only lets time pass", () =>
-				expect(attemptWith(lateSolutionSkipReason === "costly" ? waits(1) : waitsPastLabEnd)).toBe("open"));
+			test("stays unsolved if the student only lets time pass", () => {
+				const outcome = attemptWith(lateSolutionSkipReason === "costly" ? waits(1) : waitsPastLabEnd);
+				expect(outcome).toBe(lateSolutionSkipReason === "expires" ? "stuck" : "open");
+			});
 
 			if (lateSolutionSkipReason === undefined)
 				test("can still be solved after the student has waited past the end of the lab's duration", () =>
 					expect(attemptWith([...waitsPastLabEnd, ...solutions[0]])).toBe("solved"));
-
-			if (lateSolutionSkipReason === "expires")
-				test("has a hint that tells the student how to restart the step", () => {
-					const { block } = attemptTask({ lesson, task, inputs: [] }).progress;
-					expect(block).toMatchObject({
-						hints: expect.arrayContaining([expect.stringContaining('"Restart this step"')]),
-					});
-				});
 		},
 	);
 }

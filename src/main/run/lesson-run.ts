@@ -14,6 +14,7 @@ import { GrammarError } from "../../shared/text/scanner.ts";
 import { usMax } from "../../shared/units.ts";
 import { sha256 } from "../files/hash.ts";
 import { eventWatch } from "../simulation/breakpoints.ts";
+import { watchForFinalFailure } from "./final-failure.ts";
 
 /**
  * `advanceToGoal` polls its conditions at this interval of simulation time, or less often if the lab would need over
@@ -49,12 +50,17 @@ export class LessonRun {
 			const parsed = parseValueExpression(expression, plan);
 			const fold = new ValueFold(parsed, plan, registry);
 			log.observe(fold);
-			if (parsed.subject.kind !== "invariant") return (atUs) => fold.read(atUs);
+			const staysFalse = watchForFinalFailure(parsed, unboundedPlan, log);
+			const read = (source: ValueFold, atUs: number): RunValue => {
+				const value = source.read(atUs);
+				return value.number === 0 && staysFalse(atUs) ? { ...value, staysFalse: true } : value;
+			};
+			if (parsed.subject.kind !== "invariant") return (atUs) => read(fold, atUs);
 			// Evaluating an invariant at the lab's end time finalises its result. A lesson task may run past that time, so
 			// all other times use a second fold whose plan has no end.
 			const unboundedFold = new ValueFold(parsed, unboundedPlan, registry);
 			log.observe(unboundedFold);
-			return (atUs) => (atUs === plan.untilUs ? fold : unboundedFold).read(atUs);
+			return (atUs) => read(atUs === plan.untilUs ? fold : unboundedFold, atUs);
 		} catch (error) {
 			if (error instanceof GrammarError) return null;
 			throw error;

@@ -102,6 +102,12 @@ function* missingValues(texts: readonly string[], point: RunPoint | null): Simul
 		.map((name) => `{${name}} has no value${formatTimeSuffix(point)}`);
 }
 
+function* isMet(condition: string, point: RunPoint | null): Simulated<boolean> {
+	const parts = conditionParts(condition);
+	const values = yield* valuesAt(point, parts);
+	return parts.every((part) => values.get(part)?.number === 1);
+}
+
 /** Describes the first false part of a condition, with the value that was compared. */
 function* describeUnmet(
 	condition: string,
@@ -157,6 +163,10 @@ function* checkBlock({
 		case "try":
 			if (status === "done" && clock?.elapsedUs === 0)
 				return [`"${block.condition}" is true before the student has done anything${formatTimeSuffix(before)}`];
+			for (const { condition } of block.kind === "try" ? [] : (block.deadEnds ?? []))
+				for (const point of [before, after])
+					if (yield* isMet(condition, point))
+						return [`the task can be solved, but ::stuck with "${condition}" is true${formatTimeSuffix(point)}`];
 			if (trials.at(-1)?.outcome === "notLimit")
 				return [`"${block.condition}" is true also one step below and above the solution${formatTimeSuffix(after)}`];
 			return yield* describeUnmet(block.condition, after, (part) => `the solution does not make "${part}" true`);

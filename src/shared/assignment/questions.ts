@@ -67,8 +67,10 @@ export function withoutAnswers({ recap: _, ...lesson }: Lesson, salt: string): L
 				return { ...block, model: "", criteria: [] };
 			case "select":
 				return { ...block, condition: redactExpression(block, block.condition), feedback: "" };
-			case "wait":
-				return { ...block, solution: [] };
+			case "wait": {
+				const { feedback: _feedback, ...task } = block;
+				return { ...task, solution: [] };
+			}
 			case "task":
 				return { ...block, solution: [], feedback: "" };
 			case "try":

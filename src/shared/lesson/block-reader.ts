@@ -21,7 +21,7 @@ import {
 } from "./directives.ts";
 import { conditionParts } from "./expressions.ts";
 import type { LabValidator, RunSetup } from "./lab-validator.ts";
-import { type LessonBlock, lessonLimits } from "./lesson.ts";
+import { type DeclaredDeadEnd, type LessonBlock, lessonLimits } from "./lesson.ts";
 import { attributesSource, attributeValueOffset, type Directive, type LessonSource, rangeOf } from "./lesson-source.ts";
 import { findPlaceholders } from "./lesson-text.ts";
 import { parametersWithValue } from "./parameter-value.ts";
@@ -38,6 +38,8 @@ export interface BlockReaderDependencies {
 	 * Records a claim: a condition that the run must satisfy at this offset of the file. `quorate lessons` verifies it.
 	 */
 	addClaim(condition: string, at: number): void;
+	/** Attaches a dead end to the task that precedes this offset of the file. */
+	addDeadEnd(deadEnd: DeclaredDeadEnd, at: number): void;
 }
 
 export class BlockReader {
@@ -46,6 +48,7 @@ export class BlockReader {
 	readonly #validator: LabValidator;
 	readonly #textReader: TextReader;
 	readonly #addClaim: BlockReaderDependencies["addClaim"];
+	readonly #addDeadEnd: BlockReaderDependencies["addDeadEnd"];
 	readonly #questionKindById = new Map<string, LessonBlock["kind"]>();
 	/** Ids of the predictions that have a `result` block. */
 	readonly #predictionsWithResult = new Set<string>();
@@ -55,12 +58,13 @@ export class BlockReader {
 	/** The name of the solution file of each `program` block that has one. */
 	readonly solutionFiles = new Map<string, string>();
 
-	constructor({ source, head, validator, textReader, addClaim }: BlockReaderDependencies) {
+	constructor({ source, head, validator, textReader, addClaim, addDeadEnd }: BlockReaderDependencies) {
 		this.#source = source;
 		this.#head = head;
 		this.#validator = validator;
 		this.#textReader = textReader;
 		this.#addClaim = addClaim;
+		this.#addDeadEnd = addDeadEnd;
 	}
 
 	/** Call after the last directive. Reports each prediction (`predict` block) whose outcome no `result` block shows. */
@@ -71,7 +75,7 @@ export class BlockReader {
 				report(text.indexOf(`#${id}`), `the result of this prediction is never shown; add :::result{of=${id}}`);
 	}
 
-	/** @returns undefined after an error, and for a claim, which is not displayed */
+	/** @returns undefined after an error, and for a claim or a dead end, which are not blocks */
 	read(directive: Directive): LessonBlock | undefined {
 		const { name, isContainer, at } = directive;
 		const [validNames, wrongFormNames] = isContainer ? [containerNames, leafNames] : [leafNames, containerNames];
@@ -213,6 +217,15 @@ export class BlockReader {
 				this.#requireRun(directive);
 				this.#textReader.validateCondition(attributes.condition, this.#attributeReporter(directive, "condition"));
 				this.#addClaim(attributes.condition, directive.at);
+				return undefined;
+			}
+			case "stuck": {
+				const text = this.#readLabel(directive, "web-2 has crashed, so it cannot be resumed.");
+				for (const { expression, at } of findPlaceholders(directive.label))
+					this.#textReader.validateValue(expression, this.#source.text.indexOf("[", directive.at) + 1 + at);
+				const attributes = this.#readAttributes("stuck", directive);
+				if (attributes === undefined) return undefined;
+				this.#addDeadEnd({ condition: this.#readGoalCondition(directive, attributes.condition), text }, directive.at);
 				return undefined;
 			}
 			case "compare": {
@@ -391,7 +404,7 @@ export class BlockReader {
 				};
 				return "id" in attributes
 					? { kind: "task", id: attributes.id, ...goal, feedback: parts.quote }
-					: { kind: "wait", ...goal };
+					: { kind: "wait", ...goal, ...(parts.quote !== "" && { feedback: parts.quote }) };
 			}
 		}
 	}

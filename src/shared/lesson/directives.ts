@@ -162,6 +162,7 @@ export const leafSchemas = {
 		hide: separatedList(/[\s,]+/).optional(),
 	}),
 	claim: fields({ condition }),
+	stuck: fields({ condition }),
 	compare: fields({ ...setupAttributes, heading: text("a heading").optional() }),
 } as const;
 

@@ -12,6 +12,7 @@
  *   instead of a log.
  */
 import type { AnswerInput, RecoveredRun } from "./action-log.ts";
+import { findDeadEnd } from "./dead-end.ts";
 import { codeStatus } from "./exercise.ts";
 import type { BlockOf, Lesson, LessonBlock, LessonStep } from "./lesson.ts";
 import { type BlockWork, emptyBlockWork, type LessonWork } from "./lesson-work.ts";
@@ -118,6 +119,7 @@ class ProgressDeriver {
 				verdict: null,
 				trials: [],
 				clock: null,
+				deadEnd: null,
 				compared: null,
 				warning: null,
 				...outcome,
@@ -203,13 +205,14 @@ class ProgressDeriver {
 				return { status: "done", verdict: { isRight: (yield* replayTask(block, this.#runPoint, [])).isReached } };
 			}
 		}
-		const { point, isReached, clock } = yield* replayTask(block, start, blockWork.moves);
+		const { point, isReached, clock, turnEnds } = yield* replayTask(block, start, blockWork.moves);
 		this.#runPoint = point;
 		if (!isRestored) this.#runRevision = Math.max(this.#runRevision, blockWork.revision);
 		if (isReached) return { status: "done", verdict: { isRight: true }, clock };
 		if (isRestored && this.#lessonCase.isAssigned)
 			return { status: unsolvedStatus(blockWork), clock, warning: "runMissing" };
 		const status = isRestored && blockWork.closedBy === null ? "done" : unsolvedStatus(blockWork);
+		const deadEnd = status === "open" ? yield* findDeadEnd(block, { turnEnds, clock }) : null;
 		// Later texts describe the solved task, so the run continues from the solution. Assigned lessons contain no
 		// solutions.
 		if (block.solution.length > 0 && (status !== "open" || this.#isPastStep))
@@ -217,6 +220,7 @@ class ProgressDeriver {
 		return {
 			status,
 			clock,
+			deadEnd,
 			after: status === "open" ? point : this.#runPoint,
 			verdict: blockWork.moves.length > 0 ? { isRight: false } : null,
 		};

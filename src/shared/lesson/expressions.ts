@@ -48,9 +48,9 @@ export function blockTexts(block: LessonBlock): {
 		case "write":
 			return { before: [block.text, block.model, ...block.criteria], after: [] };
 		case "wait":
-			return { before: [block.text, ...block.hints], after: [] };
-		case "select":
 		case "task":
+			return { before: [block.text, ...block.hints], after: [block.feedback ?? ""] };
+		case "select":
 		case "program":
 			return { before: [block.text, ...block.hints], after: [block.feedback] };
 		case "try":
@@ -61,8 +61,15 @@ export function blockTexts(block: LessonBlock): {
 function expressionsInBlock(block: LessonBlock): readonly string[] {
 	const { before, after } = blockTexts(block);
 	const placeholderExpressions = expressionsInTexts([...before, ...after]);
-	if (block.kind === "wait" || block.kind === "task" || block.kind === "try")
-		return [...placeholderExpressions, ...conditionParts(block.condition)];
+	if (block.kind === "try") return [...placeholderExpressions, ...conditionParts(block.condition)];
+	if (block.kind === "wait" || block.kind === "task") {
+		const { deadEnds = [] } = block;
+		return [
+			...placeholderExpressions,
+			...expressionsInTexts(deadEnds.map(({ text }) => text)),
+			...[block, ...deadEnds].flatMap(({ condition }) => conditionParts(condition)),
+		];
+	}
 	return block.kind === "number" && isExpression(block.answer)
 		? [...placeholderExpressions, block.answer]
 		: placeholderExpressions;

@@ -18,6 +18,8 @@ export const lessonLimits = {
 	blocks: 40,
 	/** Per question. */
 	options: 12,
+	/** Per task. */
+	deadEnds: 10,
 	textChars: 8_192,
 	/** Students who may work together as one learner. */
 	people: 3,
@@ -72,6 +74,8 @@ const goalFields = {
 	solution: list(line, 20),
 	/** Simulation time that passes after each command of the student. Default: a tenth of the lab's duration. */
 	turnUs: timeUs.optional(),
+	/** Once a `condition` has been true, the goal cannot be reached any more; `text` tells the student why. */
+	deadEnds: list(z.strictObject({ condition: line, text: markdown }), lessonLimits.deadEnds).optional(),
 };
 
 const questionFields = { id, text: markdown };
@@ -160,8 +164,8 @@ const block = z.discriminatedUnion("kind", [
 		feedback: markdown,
 	}),
 	/** An unnamed task: the student issues commands to the run, and the next step opens when the condition is true. */
-	z.strictObject({ kind: z.literal("wait"), text: markdown, ...goalFields }),
-	/** Like `wait`, but with an id and feedback: "Make two servers write." */
+	z.strictObject({ kind: z.literal("wait"), text: markdown, ...goalFields, feedback: markdown.optional() }),
+	/** Like `wait`, but with an id: "Make two servers write." */
 	z.strictObject({ kind: z.literal("task"), ...questionFields, ...goalFields, feedback: markdown }),
 	/**
 	 * The student tries values for a parameter, each of which starts a run. The next block opens once the condition is
@@ -254,4 +258,5 @@ export type LessonSummary = Infer<typeof lessonSummary>;
 export type LessonStep = Lesson["steps"][number];
 export type LessonBlock = LessonStep["blocks"][number];
 export type BlockOf<Kind extends LessonBlock["kind"]> = Extract<LessonBlock, { readonly kind: Kind }>;
+export type DeclaredDeadEnd = NonNullable<BlockOf<"task">["deadEnds"]>[number];
 export type EarlierQuestion = Infer<typeof earlierQuestion>;

@@ -12,7 +12,14 @@ import { containerNames, headSchema, type LessonHead, leafNames } from "./direct
 import { programBlocksOf } from "./exercise.ts";
 import { conflictsWithProgram } from "./exercise-validation.ts";
 import { type LabFiles, LabValidator, type PlanCompiler } from "./lab-validator.ts";
-import { type Lesson, type LessonBlock, type LessonStep, lessonLimits, lesson as lessonShape } from "./lesson.ts";
+import {
+	type DeclaredDeadEnd,
+	type Lesson,
+	type LessonBlock,
+	type LessonStep,
+	lessonLimits,
+	lesson as lessonShape,
+} from "./lesson.ts";
 import {
 	findMalformedDirective,
 	type LessonSource,
@@ -190,6 +197,7 @@ class LessonReader {
 			validator,
 			textReader: this.#textReader,
 			addClaim: (condition, at) => this.#addClaim(condition, at),
+			addDeadEnd: (deadEnd, at) => this.#addDeadEnd(deadEnd, at),
 		});
 	}
 
@@ -278,6 +286,14 @@ class LessonReader {
 			this.#source.report(at, `expected at most ${lessonLimits.blocks} texts and directives in a step`);
 		step.blocks.push(block);
 		step.lines.push(this.#lineNumberAt(at));
+	}
+
+	#addDeadEnd(deadEnd: DeclaredDeadEnd, at: number): void {
+		const blocks = this.#steps.at(-1)?.blocks ?? [];
+		const task = blocks.at(-1);
+		if (task?.kind === "wait" || task?.kind === "task")
+			blocks[blocks.length - 1] = { ...task, deadEnds: [...(task.deadEnds ?? []), deadEnd] };
+		else this.#source.report(at, "expected ::stuck directly after the end of :::task or :::wait");
 	}
 
 	#addClaim(condition: string, at: number): void {

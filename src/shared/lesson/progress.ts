@@ -44,6 +44,15 @@ export interface TaskClock {
 	readonly isExhausted: boolean;
 }
 
+/** Why the goal of a task cannot be reached any more in this attempt. */
+export type DeadEnd =
+	/** The condition of one of the task's `deadEnds` has been true. */
+	| { readonly kind: "declared"; readonly text: string }
+	/** A part of the goal, such as `crashes == 0`, is false and stays false whatever happens later. */
+	| { readonly kind: "failedPart"; readonly part: string }
+	/** The attempt has used up its limit of time or commands. */
+	| { readonly kind: "exhausted" };
+
 export interface BlockProgress {
 	/** Identifies the block in the action log. */
 	readonly key: string;
@@ -62,6 +71,8 @@ export interface BlockProgress {
 	readonly verdict: Verdict | null;
 	readonly trials: readonly Trial[];
 	readonly clock: TaskClock | null;
+	/** Set while a task is open and cannot succeed any more. It informs the student, and never affects a verdict. */
+	readonly deadEnd: DeadEnd | null;
 	/** The end of the second run, which a `compare` block displays beside the main one. */
 	readonly compared: RunPoint | null;
 	/**

@@ -45,8 +45,9 @@ function requiredTexts(block: LessonBlock): readonly string[] {
 			return [block.button];
 		case "text":
 		case "note":
-		case "wait":
 			return [block.text];
+		case "wait":
+			return [block.text, block.feedback ?? ""];
 	}
 }
 

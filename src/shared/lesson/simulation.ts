@@ -61,9 +61,14 @@ export type SimulationRequest = Infer<typeof simulationRequest>;
 
 /**
  * The value of an expression. `text` is formatted with a unit ("81%", "250 ms"), and is empty if there is nothing to
- * measure. `number` is the raw value: microseconds for a duration, 0 to 1 for a ratio.
+ * measure. `number` is the raw value: microseconds for a duration, 0 to 1 for a ratio. `staysFalse` marks a condition
+ * that no later event can make true.
  */
-const runValue = z.strictObject({ text: text(4_096), number: z.number().nullable() });
+const runValue = z.strictObject({
+	text: text(4_096),
+	number: z.number().nullable(),
+	staysFalse: z.literal(true).optional(),
+});
 export type RunValue = Infer<typeof runValue>;
 
 export const simulationResult = z.strictObject({

@@ -61,6 +61,8 @@ export interface TaskAttempt {
 	/** Whether the task's goal was reached. */
 	readonly isReached: boolean;
 	readonly clock: TaskClock;
+	/** The start, and the state of the run after each time advance. */
+	readonly turnEnds: readonly RunPoint[];
 }
 
 /**
@@ -78,6 +80,7 @@ export function* replayTask(
 	const waitUs = Math.max(turnUs ?? 0, defaultTurnUs);
 	const limitUs = start.atUs + waitsMax * waitUs;
 	let point = start;
+	const turnEnds = [start];
 	let { ok: isReached } = yield { kind: "goal", point, condition, untilUs: point.atUs };
 	const isExhausted = (): boolean => point.atUs >= limitUs || point.commands.length >= commandsMax;
 	for (const move of moves) {
@@ -90,6 +93,7 @@ export function* replayTask(
 				untilUs: Math.min(limitUs, point.atUs + move.durationUs),
 			};
 			point = { ...point, atUs };
+			turnEnds.push(point);
 			isReached = ok;
 		} else point = yield* withCommand(point, move.line, Math.min(limitUs, start.atUs + move.offsetUs));
 	}
@@ -102,7 +106,7 @@ export function* replayTask(
 		scriptUs: start.atUs + waitUs < labDurationUs ? labDurationUs - start.atUs : labDurationUs,
 		isExhausted: isExhausted(),
 	};
-	return { point, isReached, clock };
+	return { point, isReached, clock, turnEnds };
 }
 
 /**

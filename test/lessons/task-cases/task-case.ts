@@ -4,12 +4,14 @@ export type Inputs = readonly string[];
 export interface TaskCase {
 	/** Input sequences that solve the task. The first is the solution that the lesson intends. */
 	readonly solutions: readonly [Inputs, ...Inputs[]];
-	/** Input sequences that must leave the task unsolved. */
+	/** Input sequences that must leave the task unsolved, without being reported as a dead end. */
 	readonly mistakes: readonly [Inputs, ...Inputs[]];
+	/** Input sequences that must be reported as a dead end. The task's solutions must not succeed after them. */
+	readonly deadEnds?: readonly Inputs[];
 	/**
 	 * By default, the first solution is also tested after waiting past the end of the lab's duration. This field skips
-	 * that test and gives the reason. `expires`: the task can only be solved early in the run, so a hint must offer a
-	 * restart. `costly`: the simulation takes too long.
+	 * that test and gives the reason. `expires`: the task can only be solved early in the run, so waiting must be
+	 * reported as a dead end. `costly`: the simulation takes too long.
 	 */
 	readonly lateSolutionSkipReason?: "expires" | "costly";
 }

@@ -48,7 +48,7 @@ export function Goal({ block, progress, index }: BlockProps<"select" | "wait" | 
 					<div ref={scrollIntoView} className="goal-body" role="status">
 						<strong className={status === "skipped" ? "" : "tone-good"}>{labels.status[status]}</strong>
 						{status === "skipped" && block.kind !== "select" && !state.isAssigned && <p>{labels.solutionShown}</p>}
-						{"feedback" in block && <LessonText text={block.feedback} blockIndex={index + 1} />}
+						{block.feedback !== undefined && <LessonText text={block.feedback} blockIndex={index + 1} />}
 					</div>
 				)}
 				{status === "open" && <Hints hints={block.hints} index={index} />}
