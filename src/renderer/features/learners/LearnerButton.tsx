@@ -6,6 +6,7 @@ import { saveLearnerFile } from "../../app/learner-transfer.ts";
 import { useApp } from "../../parts/context.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
+import { displayName } from "./LearnerList.tsx";
 
 const labels = strings.learner;
 
@@ -18,7 +19,7 @@ export function LearnerButton(): ReactElement {
 				<Users aria-hidden="true" /> {labels.dialogTitle}
 			</button>
 		);
-	const people = current.people.length === 0 ? labels.nameless : labels.names(current.people);
+	const people = displayName({ learner: current });
 	const actions = [
 		{ label: labels.change, perform: () => app.openDialog({ kind: "learner", isChange: true }) },
 		{ label: labels.switchLearner, perform: () => app.openDialog({ kind: "learner" }) },

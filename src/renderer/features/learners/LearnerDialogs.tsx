@@ -44,6 +44,12 @@ export function LearnerDialog({ lesson, isChange = false }: LearnerDialogProps):
 		learners.choose(learner.id);
 		closeAndContinue();
 	};
+	const continueAnonymously = async (): Promise<void> => {
+		await app.attempt(learners.load());
+		if (app.state.dialog?.kind !== "learner") return; // closed, or pressed twice
+		learners.continueAnonymously();
+		closeAndContinue();
+	};
 	const submit = async (): Promise<void> => {
 		await app.attempt(learners.load());
 		if (app.state.dialog?.kind !== "learner") return; // closed, or submitted twice
@@ -81,7 +87,9 @@ export function LearnerDialog({ lesson, isChange = false }: LearnerDialogProps):
 						</label>
 					))}
 				</div>
-				<p className="soft">{labels.hint}</p>
+				<p className="soft">
+					{labels.hint} {!isChange && labels.namelessHint}
+				</p>
 				{sameNameLearners.length > 0 ? (
 					<ContinueOffer choices={sameNameLearners} onChoose={resume} onSeparate={() => begin(names)} />
 				) : (
@@ -91,7 +99,7 @@ export function LearnerDialog({ lesson, isChange = false }: LearnerDialogProps):
 					{!isChange && (
 						<>
 							<ProgressFileButton className="button quiet" onImported={closeAndContinue} />
-							<button type="button" className="button" onClick={() => begin([])}>
+							<button type="button" className="button" onClick={() => void continueAnonymously()}>
 								{labels.beginNameless}
 							</button>
 						</>

@@ -2,7 +2,7 @@
 import { Users } from "lucide-react";
 import { type ReactElement, useEffect, useRef } from "react";
 import { strings } from "../../strings.ts";
-import type { LearnerChoice } from "./state/learner-names.ts";
+import { knownNames, type LearnerChoice } from "./state/learner-names.ts";
 
 const labels = strings.learner;
 
@@ -11,9 +11,20 @@ interface LearnerListProps {
 	onChoose(choice: LearnerChoice): void;
 }
 
-function displayName({ learner, work }: LearnerChoice): string {
+export function displayName({ learner, work }: LearnerChoice): string {
 	if (work !== undefined) return labels.student(work.student.name, work.student.number);
-	return learner.people.length === 0 ? labels.nameless : labels.names(learner.people);
+	const names = knownNames(learner);
+	return names.length === 0 ? labels.nameless : labels.names(names);
+}
+
+export function progressText({ learner, work }: LearnerChoice): string {
+	const dateFormat = new Intl.DateTimeFormat("en", { dateStyle: "medium", timeStyle: "short", hourCycle: "h23" });
+	const lessons = work?.lessons ?? [learner, ...learner.works].flatMap((scope) => scope.lessons);
+	return labels.summary(
+		lessons.length,
+		lessons.filter(({ isDone }) => isDone).length,
+		dateFormat.format(learner.savedMs),
+	);
 }
 
 export function LearnerList({
@@ -21,25 +32,17 @@ export function LearnerList({
 	onChoose,
 	label = (names) => names,
 }: LearnerListProps & { label?(names: string): string }): ReactElement {
-	const dateFormat = new Intl.DateTimeFormat("en", { dateStyle: "medium", timeStyle: "short", hourCycle: "h23" });
 	return (
 		<ul className="rows learner-others">
 			{choices.map((choice) => {
 				const { learner, work } = choice;
-				const lessons = work?.lessons ?? [learner, ...learner.works].flatMap((scope) => scope.lessons);
 				return (
 					<li key={`${learner.id} ${work?.work}`}>
 						<button type="button" className="shelf-row" onClick={() => onChoose(choice)}>
 							<Users aria-hidden="true" />
 							<span>
 								<strong>{label(displayName(choice))}</strong>
-								<small>
-									{labels.summary(
-										lessons.length,
-										lessons.filter(({ isDone }) => isDone).length,
-										dateFormat.format(learner.savedMs),
-									)}
-								</small>
+								<small>{progressText(choice)}</small>
 							</span>
 						</button>
 					</li>

@@ -9,6 +9,7 @@ import { Logo } from "../../parts/Logo.tsx";
 import type { AppState } from "../../shell/app-state.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
+import { ContinueCard } from "../learners/ContinueCard.tsx";
 import { lessonPath } from "./state/lesson-path.ts";
 import { ClusterThumbnail } from "./Thumbnail.tsx";
 
@@ -22,6 +23,8 @@ export function Lessons(): ReactElement {
 	const unordered = useStore(app.store, (state) => state.lessons);
 	const invalid = useStore(app.store, (state) => state.invalidLessons);
 	const learner = useStore(app.learners.store, (state) => state.current);
+	// Until the student says who is working, the page knows no progress to show.
+	const offeredLearner = useStore(app.learners.store, ({ current, all }) => (current === null ? all[0] : undefined));
 	const unreadable = useStore(app.learners.store, (state) => state.unreadable);
 	const lessons = lessonPath(unordered).filter(({ isExercise }) => !isExercise);
 	const exercises = lessonPath(unordered).filter(({ isExercise }) => isExercise);
@@ -38,14 +41,14 @@ export function Lessons(): ReactElement {
 			lesson={lesson}
 			position={lessons.indexOf(lesson) + 1}
 			isDone={isDone(lesson)}
-			isCurrent={lesson === currentLesson}
+			isCurrent={lesson === currentLesson && offeredLearner === undefined}
 		/>
 	);
 	return (
 		<section className="chapter" aria-labelledby="chapter-title">
 			<div className="chapter-head">
 				<h1 id="chapter-title">{labels.title}</h1>
-				{lessons.length > 0 && (
+				{lessons.length > 0 && offeredLearner === undefined && (
 					<div className="progress">
 						<span>{labels.done(doneCount, lessons.length)}</span>
 						<ol aria-hidden="true">
@@ -57,7 +60,8 @@ export function Lessons(): ReactElement {
 				)}
 			</div>
 			<FileProblems summary={strings.learner.unreadable(unreadable.length)} files={unreadable} />
-			{lessons.length > 0 && (
+			{lessons.length > 0 && offeredLearner !== undefined && <ContinueCard learner={offeredLearner} />}
+			{lessons.length > 0 && offeredLearner === undefined && (
 				<NextLessonCard
 					lesson={currentLesson}
 					position={currentLesson === undefined ? 0 : lessons.indexOf(currentLesson) + 1}

@@ -35,6 +35,11 @@ export function searchLearners(learners: readonly LearnerView[], query: string):
 	});
 }
 
+/** The learner's names, or else those that they entered for assignments. Empty for an anonymous learner. */
+export function knownNames({ people, works }: LearnerView): readonly string[] {
+	return people.length > 0 ? people : [...new Set(works.map(({ student }) => student.name))];
+}
+
 export interface LearnerChoice {
 	readonly learner: LearnerView;
 	/** The assigned work to continue, if any. */

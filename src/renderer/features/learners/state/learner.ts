@@ -14,7 +14,7 @@ import { assert } from "../../../../shared/errors.ts";
 import type { ActionLog, LessonLogStore } from "../../../../shared/lesson/action-log.ts";
 import { Store } from "../../../state/store.ts";
 import { uploadParts } from "../../../state/upload.ts";
-import { normaliseNames } from "./learner-names.ts";
+import { knownNames, normaliseNames } from "./learner-names.ts";
 
 export type Learner = LearnerView;
 export type AssignedWork = Learner["works"][number];
@@ -95,6 +95,17 @@ export class Learners {
 		const learner = this.#add(people);
 		this.#enqueue(() => this.#ensureSaved(learner.id)).catch(this.#fail);
 		return learner;
+	}
+
+	/**
+	 * Continues the latest anonymous learner, or creates one. A learner who has entered a name for an assignment is not
+	 * anonymous, so that nobody continues that assignment by accident.
+	 */
+	continueAnonymously(): Learner {
+		const anonymous = this.store.get().all.find((learner) => knownNames(learner).length === 0);
+		if (anonymous === undefined) return this.begin([]);
+		this.choose(anonymous.id);
+		return anonymous;
 	}
 
 	choose(id: string | null): void {
