@@ -4,6 +4,7 @@ import { QuorateError } from "../../shared/errors.ts";
 import { programBlocksOf } from "../../shared/lesson/exercise.ts";
 import { lessonFormatInfo, lessonFormats } from "../../shared/lesson/lesson-formats.ts";
 import { defaultLessonSeed } from "../../shared/lesson/simulation.ts";
+import { requiredStepCount } from "../../shared/lesson/step-count.ts";
 import { formatCount } from "../../shared/units.ts";
 import { checkExercises } from "../assignment/program-tests.ts";
 import { requireAnswersOn } from "../run/answer-policy.ts";
@@ -91,7 +92,7 @@ function checkLesson(name: string, { seeds: seedCount, json, ...flags }: Lessons
 	else {
 		for (const { line, message, seed } of findings)
 			terminal.line(`${text.fileName}:${line}: ${message}${seed === undefined ? "" : ` (seed ${seed})`}`);
-		const size = `${formatCount(steps.length, "step")}, ${formatCount(parsed.requiredWords, "word")} before the optional part`;
+		const size = `${formatCount(requiredStepCount(steps), "step")}, ${formatCount(parsed.requiredWords, "word")} before the optional part`;
 		if (findings.length === 0)
 			terminal.line(`PASS: ${size}; every claim is true with ${formatCount(seeds.length, "seed")}`);
 		for (const { id, file } of findings.length === 0 ? programBlocksOf(steps) : []) {

@@ -1,0 +1,6 @@
+/** The number of steps that students are told a lesson has. Pure. */
+import type { LessonStep } from "./lesson.ts";
+
+/** The opening question and the steps of the extra part have no numbers, and are not counted. */
+export const requiredStepCount = (steps: readonly LessonStep[]): number =>
+	steps.filter(({ isOptional }) => !isOptional).length;
