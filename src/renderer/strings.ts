@@ -18,6 +18,7 @@ import { noteChangeStrings } from "./features/explore/strings/note-changes.ts";
 import { overviewStrings } from "./features/explore/strings/overview.ts";
 import { learnerStrings } from "./features/learners/strings.ts";
 import { lessonStrings } from "./features/lessons/strings.ts";
+import { lessonTextStrings } from "./features/lessons/text-strings.ts";
 import { ownLabFileStrings } from "./features/library/strings/own-lab-files.ts";
 import { ownLabStrings } from "./features/library/strings/own-labs.ts";
 import { parameterStrings } from "./features/library/strings/parameters.ts";
@@ -50,6 +51,7 @@ export const strings = {
 	...noteChangeStrings,
 	...ownLabFileStrings,
 	...lessonStrings,
+	...lessonTextStrings,
 	...editorStrings,
 	...batchStrings,
 	...workbenchStrings,

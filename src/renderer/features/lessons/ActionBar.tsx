@@ -9,6 +9,7 @@ import { availableActions, targetName } from "../explore/actions/ActionMenu.tsx"
 import type { Action } from "../explore/actions/actions.ts";
 import type { RunController } from "../explore/state/run-controller.ts";
 import { useLesson } from "./context.ts";
+import { focusSelected } from "./input-focus.ts";
 import { singleClick } from "./single-click.ts";
 
 const offeredActionIds = ["crash", "restart", "pause", "resume", "cut", "heal"];
@@ -20,6 +21,11 @@ export function ActionBar({ run }: { readonly run: RunController }): ReactElemen
 	const target = selection?.kind === "node" || selection?.kind === "link" ? selection : null;
 	const actions: readonly Action[] =
 		target === null ? [] : availableActions(run, target).filter(({ id }) => offeredActionIds.includes(id));
+	const act = (line: string): void => {
+		// The action replaces its own button: "Crash" becomes "Restart".
+		focusSelected();
+		void lesson.command(line);
+	};
 	return (
 		<p className="lesson-acts" role="status">
 			{target === null ? (
@@ -34,7 +40,7 @@ export function ActionBar({ run }: { readonly run: RunController }): ReactElemen
 					className="button"
 					aria-disabled={disabledReason !== undefined}
 					title={disabledReason}
-					onClick={singleClick(() => line !== undefined && disabledReason === undefined && lesson.command(line))}
+					onClick={singleClick(() => line !== undefined && disabledReason === undefined && act(line))}
 				>
 					<ActionGlyph icon={icon} /> {label}
 				</button>

@@ -12,6 +12,7 @@ import { strings } from "../../strings.ts";
 import { positionOnPath } from "../library/state/lesson-path.ts";
 import { LessonContext, useLesson, useLessonState } from "./context.ts";
 import { wouldRevealAnswer } from "./hidden-fault.ts";
+import { useKeptFocus } from "./input-focus.ts";
 import { TermExplainerContext } from "./LessonText.tsx";
 import { Stage } from "./Stage.tsx";
 import { ProgramStep, Step } from "./Step.tsx";
@@ -55,9 +56,6 @@ function Page(): ReactElement {
 		(state) => state.work.isDone && state.run !== null && state.activity !== "running" && !wouldRevealAnswer(state),
 	);
 	const program = useLessonState((state) => visibleProgram(state.step));
-	const isTextOnly = useLessonState((state) => displayedRunPoint(state, state.step) === null);
-	const layoutClass = classPage !== null ? `is-class shows-${classPage}` : isTextOnly ? "is-alone" : "";
-	const hasStage = classPage !== "text" && !isTextOnly;
 	const lessonNumber = useStore(app.store, ({ lessons }) => positionOnPath(lessons, lesson.id));
 	const title = lessonNumber === 0 ? lesson.title : `${lessonNumber}. ${lesson.title}`;
 	return (
@@ -85,13 +83,24 @@ function Page(): ReactElement {
 					<ProgramStep key={program.id} block={program} />
 				</main>
 			) : (
-				<main className={`lesson ${layoutClass}`} tabIndex={-1}>
-					<Step />
-					{hasStage && <Stage />}
-					{hasStage && <TimeBar />}
-				</main>
+				<StepAndStage />
 			)}
 		</div>
+	);
+}
+
+function StepAndStage(): ReactElement {
+	const pageRef = useKeptFocus();
+	const classPage = useLessonState((state) => state.classPage);
+	const isTextOnly = useLessonState((state) => displayedRunPoint(state, state.step) === null);
+	const layoutClass = classPage !== null ? `is-class shows-${classPage}` : isTextOnly ? "is-alone" : "";
+	const hasStage = classPage !== "text" && !isTextOnly;
+	return (
+		<main ref={pageRef} className={`lesson ${layoutClass}`} tabIndex={-1}>
+			<Step />
+			{hasStage && <Stage />}
+			{hasStage && <TimeBar />}
+		</main>
 	);
 }
 

@@ -2,7 +2,8 @@
 import { ArrowLeft, X } from "lucide-react";
 import { type ReactElement, useContext, useEffect, useRef } from "react";
 import { type ProgramBlock, programBlocksOf } from "../../../shared/lesson/exercise.ts";
-import type { BlockProgress } from "../../../shared/lesson/progress.ts";
+import { type BlockProgress, isRunBlock } from "../../../shared/lesson/progress.ts";
+import { requiredStepCount } from "../../../shared/lesson/step-count.ts";
 import { isFocusLost } from "../../parts/focus.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { strings } from "../../strings.ts";
@@ -17,8 +18,10 @@ import { TryTask } from "./blocks/TryTask.tsx";
 import { WriteQuestion } from "./blocks/WriteQuestion.tsx";
 import { useLesson, useLessonState } from "./context.ts";
 import { LessonText, TermExplainerContext } from "./LessonText.tsx";
+import { MoreText } from "./MoreText.tsx";
 import { StepFooter } from "./StepFooter.tsx";
 import { openBlockIndex } from "./state/step-view.ts";
+import { useFollowedText } from "./text-scroll.ts";
 
 const labels = strings.lesson;
 
@@ -53,6 +56,10 @@ export function ProgramStep({ block }: { readonly block: ProgramBlock }): ReactE
 	return <Workbench source={source} description={description} actions={actions} />;
 }
 
+/** Whether the block is the open question or task. A program's long description is read from its top instead. */
+const isAsking = ({ status, block }: BlockProgress): boolean =>
+	status === "open" && block.kind !== "program" && !isRunBlock(block);
+
 /** Step index -1 is the review question from an earlier lesson, which precedes the lesson's own steps. */
 function StepText(): ReactElement {
 	const step = useLessonState((state) => state.step);
@@ -60,21 +67,28 @@ function StepText(): ReactElement {
 	// The page is rebuilt when it changes to or from the workbench.
 	const hasProgram = useLessonState(({ lesson }) => programBlocksOf(lesson.steps).length > 0);
 	const headingRef = useRef<HTMLHeadingElement>(null);
+	const textRef = useFollowedText(step);
 	const previousIndex = useRef(stepIndex);
 	// Move focus to the heading when the step changes, for screen readers.
 	useEffect(() => {
 		if (previousIndex.current !== stepIndex || (stepIndex > 0 && hasProgram && isFocusLost()))
-			headingRef.current?.focus();
+			headingRef.current?.focus({ preventScroll: true });
 		previousIndex.current = stepIndex;
 	}, [stepIndex, hasProgram]);
 	return (
 		<>
-			<h2 ref={headingRef} tabIndex={-1}>
-				<LessonText text={stepIndex < 0 ? labels.earlier(step.heading) : step.heading} blockIndex={0} isInline />
-			</h2>
-			{step.blocks.slice(0, openBlockIndex(step) + 1).map((progress, index) => (
-				<Block key={progress.key} progress={progress} index={index} />
-			))}
+			<MoreText side="above" />
+			<div ref={textRef} className="lesson-blocks">
+				<h2 ref={headingRef} tabIndex={-1}>
+					<LessonText text={stepIndex < 0 ? labels.earlier(step.heading) : step.heading} blockIndex={0} isInline />
+				</h2>
+				{step.blocks.slice(0, openBlockIndex(step) + 1).map((progress, index) => (
+					<div key={progress.key} className={isAsking(progress) ? "lesson-block is-asking" : "lesson-block"}>
+						<Block progress={progress} index={index} />
+					</div>
+				))}
+			</div>
+			<MoreText side="below" />
 		</>
 	);
 }
@@ -107,7 +121,7 @@ function StepIndicator(): ReactElement {
 		step,
 		work,
 	} = useLessonState((state) => state);
-	const requiredCount = steps.filter(({ isOptional }) => !isOptional).length;
+	const requiredCount = requiredStepCount(steps);
 	return (
 		<div className="lesson-steps">
 			<BackButton />

@@ -26,7 +26,7 @@ export function ProgramTask({ block, progress: { status }, index }: BlockProps<"
 			<LessonText text={block.text} blockIndex={index} />
 			{status === "done" && isAssigned && !isSaveFailed && <p className="soft">{labels.marked}</p>}
 			{status === "done" && !isAssigned && (
-				<div className="goal is-done">
+				<div className="goal is-done" role="status">
 					<CircleCheck className="goal-sign" aria-hidden="true" />
 					<div className="goal-body">
 						<strong className="tone-good">{isCurrent ? labels.passed : labels.passedEarlier}</strong>

@@ -9,7 +9,7 @@ import { strings } from "../../../strings.ts";
 import { useLessonState } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";
 import type { BlockProps } from "./block-props.ts";
-import { Feedback, scrollIntoView } from "./Feedback.tsx";
+import { Feedback } from "./Feedback.tsx";
 import { Hints } from "./Hints.tsx";
 import { NumberField } from "./NumberField.tsx";
 
@@ -28,7 +28,7 @@ export function TryTask(props: BlockProps<"try">): ReactElement {
 					{trials.map(({ value, outcome }, position) => {
 						const Icon = icons[outcome];
 						return (
-							<li key={value} ref={scrollIntoView} className={outcome === "solved" ? "is-right" : ""}>
+							<li key={value} className={outcome === "solved" ? "is-right" : ""}>
 								<Icon className="choice-sign" aria-label={labels.trial[outcome]} />
 								<strong>
 									{value} {inflectNoun(String(value), block.unit, lesson)}
