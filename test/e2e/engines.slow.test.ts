@@ -10,7 +10,7 @@ import { TempFolder } from "../support/temp-folder.ts";
 import { EngineDriver } from "./engine-driver.ts";
 
 const { lesson } = readLesson("who-has-my-file");
-const primaryButtonSelector = ".lesson-foot .go:not([aria-disabled=true])";
+const primaryButtonSelector = ".lesson-foot .go.is-ready:not([aria-disabled=true])";
 
 /** The rendered text of Markdown, up to its first placeholder. */
 const plainText = (markdown: string): string => markdown.replace(/\{.*/s, "").replaceAll(/[*`]/g, "").trim();

@@ -1,12 +1,13 @@
 /**
- * Completes every lesson by mouse, using the built-in help for tasks, and checks for clipped content and axe
- * violations.
+ * Completes every lesson by mouse in the smallest supported window, using the built-in help for tasks. Checks that each
+ * question and its input are on the screen, and checks for clipped content and axe violations.
  */
 import { beforeAll, expect, test } from "vitest";
 import { readLesson } from "../../src/main/run/lesson-catalog.ts";
 import type { AxeFinding } from "../support/axe.ts";
 import { findClipped } from "../support/clipping.ts";
 import { pathLessonIds } from "../support/lesson-ids.ts";
+import { findHiddenInput } from "./open-question.ts";
 import { Student } from "./student.ts";
 import { setUpWindow } from "./window-fixture.ts";
 
@@ -53,16 +54,17 @@ async function checkNewElements(): Promise<readonly AxeFinding[]> {
 beforeAll(() => driver.page.clock.install());
 
 test.each(pathLessonIds())(
-	"a student completes the lesson %s by mouse, with no clipped content or axe violations",
+	"a student completes the lesson %s by mouse, with every question in view, no clipped content and no axe violations",
 	async (id) => {
 		const { lesson } = readLesson(id);
 		const problems: string[] = [];
 		const onState = async (state: string): Promise<void> => {
+			for (const hidden of await findHiddenInput(driver.page)) problems.push(`${state}: ${hidden}`);
 			for (const clipped of await findClipped(driver.page)) problems.push(`${state}: ${clipped}`);
 			if (await driver.page.locator(".lesson-step").evaluateAll(hasOverflow))
 				problems.push(`${state}: the step is wider than its column`);
 			const layout = await driver.page
-				.locator(".stage-view, .lesson-words > *")
+				.locator(".stage-view, .lesson-block > *")
 				.evaluateAll((elements) =>
 					elements.map((element) => String((element as unknown as { readonly className: string }).className)).join(),
 				);
@@ -70,11 +72,9 @@ test.each(pathLessonIds())(
 			checkedLayouts.add(layout);
 			for (const { rule, html } of await checkNewElements()) problems.push(`${state}: ${rule} ${html.join(" ")}`);
 		};
-		await driver.page.setViewportSize({ width: 1280, height: 720 });
+		await driver.page.setViewportSize({ width: 1024, height: 768 });
 		await student.learn(lesson, { onState });
 		if (!expensiveLessons.includes(id)) {
-			// The header of an optional step is the widest.
-			await driver.page.setViewportSize({ width: 1024, height: 768 });
 			await driver.button("Try the extra part").click();
 			await student.continueToSummary(lesson, { onState });
 		}

@@ -206,8 +206,10 @@ export class Student {
 				continue;
 			}
 			const state = `${await this.#heading()}: ${buttonLabel}`;
-			if (!seenStates.has(state)) await onState?.(state);
-			seenStates.add(state);
+			// A step can ask several questions of one kind.
+			const stateKey = `${state} ${await this.#driver.page.locator(".lesson-block").count()}`;
+			if (!seenStates.has(stateKey)) await onState?.(state);
+			seenStates.add(stateKey);
 			await (tasks[buttonLabel]?.() ?? this.#performAction(buttonLabel, blocks));
 		}
 		await summary.waitFor();
