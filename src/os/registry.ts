@@ -20,6 +20,7 @@ import { originDefinition } from "./edge/origin.ts";
 import { playerDefinition } from "./edge/player.ts";
 import { electionsDefinition } from "./elections/elections.ts";
 import { backendDefinition, visitorDefinition } from "./exercises/balancing.ts";
+import { balancingJudgeDefinition } from "./exercises/balancing-judge.ts";
 import { broadcastJudgeDefinition } from "./exercises/broadcast-judge.ts";
 import { electionJudgeDefinition } from "./exercises/election-judge.ts";
 import { lamportJudgeDefinition } from "./exercises/lamport.ts";
@@ -89,6 +90,7 @@ const definitions: readonly ServiceDefinition[] = [
 	bankDefinition,
 	payerDefinition,
 	registerProbeDefinition,
+	balancingJudgeDefinition,
 	broadcastJudgeDefinition,
 	electionJudgeDefinition,
 	registerJudgeDefinition,

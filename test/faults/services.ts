@@ -59,6 +59,7 @@ export const servicesNotTested: { readonly [service: string]: string } = {
 	process: "only plays back the recorded output of a real process",
 	"exercise-backend": judgesExercise,
 	"exercise-bank": judgesExercise,
+	"exercise-balancing-judge": judgesExercise,
 	"exercise-broadcast-judge": judgesExercise,
 	"exercise-election-judge": judgesExercise,
 	"exercise-customer": judgesExercise,

@@ -51,7 +51,7 @@ const fromExercise = (name: ExerciseName): Plan => ({
 	checks: [],
 });
 
-/** For services that only the labs of older assignments use: the plan that is stored with the run. */
+/** For services that no built-in lab uses any more: the plan that is stored with the run. */
 const fromStoredRun = (run: string): Plan =>
 	JSON.parse(readFileSync(new URL(`../fixed-runs/${run}.json`, import.meta.url), "utf8")).plan;
 
@@ -111,6 +111,7 @@ export const fixedPlans: { readonly [name: string]: () => Plan } = {
 	"exercise-leader-election": () => fromExercise("leader-election"),
 	"exercise-leader-election-fixed": () => fromStoredRun("exercise-leader-election-fixed"),
 	"exercise-load-balancer": () => fromExercise("load-balancer"),
+	"exercise-load-balancer-visitor": () => fromStoredRun("exercise-load-balancer-visitor"),
 	"exercise-register": () => fromExercise("register"),
 	"exercise-register-fixed": () => fromStoredRun("exercise-register-fixed"),
 	"failure-detectors": () => fromLab("failure-detectors", { story: crashAndRestart("node-3") }),

@@ -3,7 +3,7 @@ format: 1
 id: exercise-at-most-once
 title: At-most-once requests
 shows: Customers repeat a payment until the shop answers. The bank must not charge any payment twice.
-duration: 12s
+duration: 14s
 
 nodes:
   - name: alice

@@ -3,14 +3,14 @@ format: 1
 id: exercise-load-balancer
 title: A load balancer with health checks
 shows: A balancer shares requests among three backends, and avoids those that have crashed.
-duration: 6s
+duration: 9s
 
 nodes:
   - name: visitor
     role: client
     services:
-      - service: exercise-visitor
-        config: { balancer: balancer, rules: strict, until: 4s, burstGap: 3ms }
+      - service: exercise-balancing-judge
+        config: { balancer: balancer, backends: [web-1, web-2, web-3], until: 4s, burstGap: 3ms }
   - name: balancer
     role: balancer
     services:
@@ -27,6 +27,15 @@ links:
     latency: 2ms
     jitter: uniform 1ms
 
+# After 4 s the judge draws crashes from the seed, and these lines carry them out.
+scenario:
+  - whenever facts exercise.fault with action=crash with target=web-1 >= 1 then crash web-1
+  - whenever facts exercise.fault with action=crash with target=web-2 >= 1 then crash web-2
+  - whenever facts exercise.fault with action=crash with target=web-3 >= 1 then crash web-3
+  - whenever facts exercise.fault with action=restart with target=web-1 >= 1 then restart web-1
+  - whenever facts exercise.fault with action=restart with target=web-2 >= 1 then restart web-2
+  - whenever facts exercise.fault with action=restart with target=web-3 >= 1 then restart web-3
+
 checks:
   - id: answered
     expression: holds balancing.answered
@@ -39,7 +48,7 @@ checks:
     shows: Running backends share the requests, and do each one once.
 
 search:
-  seeds: 150
+  seeds: 100
   faults: [crash]
   nodes: [web-*]
   faultsMax: 8

@@ -9,7 +9,8 @@ import { type Burst, visitEnded, workDone } from "./fact-names.ts";
 function startFold(name: string, { rules = "strict", backendCount = 3 } = {}): InvariantFold {
 	const backends = Array.from({ length: backendCount }, (_, index) => ({ name: `web-${index}`, config: null }));
 	const cluster: ClusterView = {
-		nodesWith: (service) => (service === visitorService ? [{ name: "visitor", config: { rules } }] : backends),
+		nodesWith: (service) =>
+			({ [visitorService]: [{ name: "visitor", config: { rules } }], "exercise-backend": backends })[service] ?? [],
 		bootOf: () => ({ incarnation: 1, atUs: 0 }),
 		wallUs: (_node, atUs) => atUs,
 	};

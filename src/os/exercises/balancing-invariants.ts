@@ -11,10 +11,15 @@ import { ms } from "./judging.ts";
 import { hasStrictRules } from "./strict-rules.ts";
 
 export const visitorService = "exercise-visitor";
+export const balancingJudgeService = "exercise-balancing-judge";
 export const workUs = 40 * ms;
 export const answerUsMax = 1_000 * ms;
 /** A timeout must be longer than the work, so no request that waited for a crashed backend is this fast. */
 const directUsMax = 2 * workUs;
+
+function isStrict(cluster: ClusterView): boolean {
+	return cluster.nodesWith(balancingJudgeService).length > 0 || hasStrictRules(cluster, visitorService);
+}
 
 /** A backend that has been running since `noticeUs` before `askedUs`, or since the start. */
 function findKnownBackend(cluster: ClusterView, askedUs: number): string | undefined {
@@ -27,7 +32,7 @@ function findKnownBackend(cluster: ClusterView, askedUs: number): string | undef
 function startAnswered(cluster: ClusterView): InvariantFold {
 	const idsByResult = new Map<string, readonly string[]>();
 	// Two results are equal by chance in about one of 20,000 runs. The basic rules then reject the earlier one.
-	const earlierIdsMax = hasStrictRules(cluster, visitorService) ? 3 : 0;
+	const earlierIdsMax = isStrict(cluster) ? 3 : 0;
 	return {
 		onFact(fact) {
 			if (isFact(fact, workDone)) {
@@ -103,7 +108,6 @@ export const balancingInvariants: readonly Invariant[] = [
 		name: "balancing.shared",
 		shows: "Running backends share the requests, and do each one once.",
 		facts: [workDone, visitEnded],
-		start: (cluster) =>
-			hasStrictRules(cluster, visitorService) ? new BurstShares(cluster) : startSettledShares(cluster),
+		start: (cluster) => (isStrict(cluster) ? new BurstShares(cluster) : startSettledShares(cluster)),
 	},
 ];

@@ -9,108 +9,43 @@ import { type MaelstromBody, programMessageName, toProgramMessage } from "../../
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { excerpt, jsonText } from "../maelstrom/json.ts";
 import { errorCodes, RpcClient, rpcNames } from "../maelstrom/rpc.ts";
-import { answerUsMax, balancingInvariants, visitorService, workUs } from "./balancing-invariants.ts";
-import { burstSizes, settledRequests } from "./balancing-shares.ts";
-import { type Burst, visitEnded, workDone } from "./fact-names.ts";
-import { drawToken, judgeTimer, ms, sleepBetween, sleepUntil } from "./judging.ts";
-import { drawUnusedToken, ruleSettings } from "./strict-rules.ts";
-
-/** Leaves time for a first round of health checks. */
-const firstRequestUs = 500 * ms;
-const gapUsMax = 250 * ms;
-/** Without requests, only health checks can notice a crash. */
-const silenceUsMax = 1_000 * ms;
+import { balancingInvariants, visitorService, workUs } from "./balancing-invariants.ts";
+import { settledRequests } from "./balancing-shares.ts";
+import { visitEnded, workDone } from "./fact-names.ts";
+import { drawToken, judgeTimer, ms } from "./judging.ts";
+import { ruleSettings } from "./strict-rules.ts";
+import { balancerSetting, burstGapSetting, firstRequestUs, gapUsMax, Visits } from "./visits.ts";
 
 /**
  * Short enough that several requests are open at once, so that a least-connections balancer needs every backend too.
  */
 const settledGapUs = 10 * ms;
-const burstGapUsMin = 1 * ms;
 
 const visitorSettings = [
-	{
-		key: "balancer",
-		label: "Balancer",
-		help: "The node that runs the program.",
-		type: { kind: "node" },
-		isRequired: true,
-		isBasic: true,
-	},
+	balancerSetting,
 	...ruleSettings,
-	{
-		key: "burstGap",
-		label: "Gap in a burst",
-		help: "The longest time between two requests of a burst. Shorter bursts more often show that a restart is noticed late.",
-		type: { kind: "duration", from: "2ms" },
-		default: "12ms",
-		onlyWith: { key: "rules", choices: ["strict"] },
-	},
+	{ ...burstGapSetting, onlyWith: { key: "rules", choices: ["strict"] } },
 ] as const satisfies readonly Setting[];
 
 function startVisitor(
 	ctx: NodeContext,
 	{ balancer, rules, settledUs, untilUs, burstGapUs }: ConfigOf<typeof visitorSettings>,
 ): Service {
-	const rpc = new RpcClient(ctx);
-	const usedIds = new Set<number>();
-	let lastId = (ctx.incarnation - 1) * 1_000_000;
-
-	function* visit(phase: { readonly isSettled: boolean; readonly burst?: Burst }): Task {
-		// A balancer that can predict an id can have the work done before a crash.
-		const id = rules === "strict" ? drawUnusedToken(ctx, usedIds) : ++lastId;
-		const askedUs = ctx.monoUs();
-		const reply = yield* rpc.call(balancer, { type: "request", id }, answerUsMax);
-		const result = reply.kind === "ok" ? excerpt(jsonText(reply.body.result)) : null;
-		ctx.fact(visitEnded, {
-			id: String(id),
-			ageUs: ctx.monoUs() - askedUs,
-			result,
-			problem: reply.kind === "ok" ? "" : reply.problem,
-			...phase,
-		});
-	}
+	const visits = new Visits(ctx, { balancer, burstGapUs, hasRandomIds: rules === "strict" });
 
 	function* visitUntilSettled(): Task {
 		yield* ctx.sleep(firstRequestUs, judgeTimer);
 		while (ctx.monoUs() < settledUs) {
-			ctx.spawn(visit({ isSettled: false }));
+			visits.send();
 			yield* ctx.sleep(Math.min(1 + ctx.random.below(gapUsMax), settledUs - ctx.monoUs()), judgeTimer);
 		}
 		for (let count = 0; count < settledRequests; count++) {
-			ctx.spawn(visit({ isSettled: true }));
+			visits.send({ isSettled: true });
 			yield* ctx.sleep(settledGapUs, judgeTimer);
 		}
 	}
 
-	function* visitNowAndThen(endUs: number): Task {
-		while (ctx.monoUs() < endUs) {
-			const gapUs = 1 + ctx.random.below(ctx.random.chance(1 / 8) ? silenceUsMax : gapUsMax);
-			yield* sleepUntil(ctx, Math.min(endUs, ctx.monoUs() + gapUs));
-			ctx.spawn(visit({ isSettled: false }));
-		}
-	}
-
-	function* visitInBurst(): Task {
-		const burst = {
-			startUs: ctx.monoUs(),
-			size: burstSizes.min + ctx.random.below(burstSizes.max - burstSizes.min + 1),
-		};
-		for (let count = 0; count < burst.size; count++) {
-			ctx.spawn(visit({ isSettled: false, burst }));
-			yield* sleepBetween(ctx, { minUs: burstGapUsMin, maxUs: burstGapUs });
-		}
-	}
-
-	function* visitStrictly(): Task {
-		yield* ctx.sleep(firstRequestUs, judgeTimer);
-		do {
-			yield* visitNowAndThen(ctx.monoUs() + ctx.random.below(Math.max(1, untilUs - ctx.monoUs())));
-			yield* visitInBurst();
-		} while (ctx.monoUs() < untilUs && ctx.random.chance(1 / 6));
-		yield* visitNowAndThen(untilUs);
-	}
-
-	return { boot: rules === "strict" ? visitStrictly : visitUntilSettled, on: rpc.on };
+	return { boot: rules === "strict" ? () => visits.sendUntil(untilUs) : visitUntilSettled, on: visits.on };
 }
 
 function startBackend(ctx: NodeContext): Service {

@@ -98,7 +98,11 @@ function startJudge(ctx: NodeContext, { nodes, untilUs }: ConfigOf<typeof settin
 			yield* ending(random.pick(nodes));
 			yield* sleepBetween(ctx, longPause);
 		}
-		for (const node of nodes) yield* requests.send(node, { type: "read" });
+		// An isolated node cannot fetch the messages that it should already have.
+		for (const node of nodes) {
+			faults.isolate(node);
+			yield* requests.send(node, { type: "read" });
+		}
 	}
 
 	function* boot(): Task {

@@ -72,6 +72,7 @@ export const exercisesNarrator: Narrator = {
 		"exercise-register-probe",
 		"exercise-lamport-judge",
 		"exercise-visitor",
+		"exercise-balancing-judge",
 	],
 	start(run) {
 		const tellProblem = (subject: string, problem: string): void => {

@@ -96,15 +96,15 @@ class Customer implements Service {
 			// Without a receipt, the checks would not be decided.
 			if (ctx.monoUs() >= this.#config.untilUs && this.#receipted.size > 0) break;
 			if (this.#payments.length > 0 && ctx.random.chance(1 / 3))
-				ctx.spawn(this.#sendLateCopy(ctx.random.pick(this.#payments), false));
+				ctx.spawn(this.#sendLateCopy(ctx.random.pick(this.#payments)));
 			yield* this.#pay(false);
 		}
 		const { lastCopyUs } = this.#config;
 		if (lastCopyUs === undefined) return;
 		yield* sleepUntil(ctx, lastCopyUs);
 		for (const payment of this.#payments) {
-			const needsReceipt = payment === this.#payments.at(-1) && this.#receipted.has(payment);
-			ctx.spawn(this.#sendLateCopy(payment, needsReceipt));
+			const needsAnswer = payment === this.#payments.at(-1) && this.#receipted.has(payment);
+			ctx.spawn(needsAnswer ? this.#repeatLatest(payment) : this.#sendLateCopy(payment));
 		}
 	}
 
@@ -119,7 +119,8 @@ class Customer implements Service {
 		for (const isRepeat of [false, true]) {
 			if (isRepeat && this.#isStrict) yield* sleepBetween(ctx, repeatGap);
 			const askedUs = ctx.monoUs();
-			const receipt = yield* this.#askUntilAnswered(payment);
+			const endUs = this.#isStrict ? askedUs + patienceUs : Math.max(askedUs, this.#config.settledUs) + answerUsMax;
+			const receipt = yield* this.#askUntilAnswered(payment, endUs);
 			if (receipt === null) return false;
 			this.#publishAnswer(payment, { receipt, isSettled, isRepeat, askedUs });
 			// To the shop, a repeat looks as if its answer had been lost.
@@ -129,11 +130,10 @@ class Customer implements Service {
 	}
 
 	/** @returns the receipt as JSON; null if the customer gave up */
-	*#askUntilAnswered(payment: Payment): Task<string | null> {
+	*#askUntilAnswered(payment: Payment, endUs: number): Task<string | null> {
 		const ctx = this.#ctx;
-		const { shop, settledUs } = this.#config;
+		const { shop } = this.#config;
 		const startUs = ctx.monoUs();
-		const endUs = this.#isStrict ? startUs + patienceUs : Math.max(startUs, settledUs) + answerUsMax;
 		for (;;) {
 			const askedUs = ctx.monoUs();
 			const result = yield* this.#rpc.call(shop, { type: "pay", ...payment }, retryUs);
@@ -150,14 +150,21 @@ class Customer implements Service {
 	/**
 	 * To the shop, this looks like a duplicate that the network has held for long. It may have forgotten the answer, but
 	 * not the payment.
-	 * @param needsReceipt for the latest payment, whose receipt the shop may forget only in a crash
 	 */
-	*#sendLateCopy(payment: Payment, needsReceipt: boolean): Task {
+	*#sendLateCopy(payment: Payment): Task {
 		yield* sleepBetween(this.#ctx, gap);
 		const askedUs = this.#ctx.monoUs();
 		const receipt = receiptOf(yield* this.#rpc.call(this.#config.shop, { type: "pay", ...payment }, retryUs));
-		if (receipt !== null && (needsReceipt || receipt !== "null"))
+		if (receipt !== null && receipt !== "null")
 			this.#publishAnswer(payment, { receipt, isSettled: false, isRepeat: true, askedUs });
+	}
+
+	/** The shop must answer the latest payment however late it comes, and may forget its receipt only in a crash. */
+	*#repeatLatest(payment: Payment): Task {
+		yield* sleepBetween(this.#ctx, gap);
+		const askedUs = this.#ctx.monoUs();
+		const receipt = yield* this.#askUntilAnswered(payment, askedUs + answerUsMax + retryUs);
+		if (receipt !== null) this.#publishAnswer(payment, { receipt, isSettled: false, isRepeat: true, askedUs });
 	}
 
 	#publishAnswer(payment: Payment, { askedUs, ...answer }: Answer): void {

@@ -26,6 +26,7 @@ const shortPause = { minUs: 10 * ms, maxUs: 500 * ms };
 /** In the lab, a request's first round trip to the other nodes ends in this time, and its second begins. */
 const interruptionDelay = { minUs: 2 * ms, maxUs: 7 * ms };
 const interruptionRatio = 0.4;
+const restartRatio = 0.5;
 const gapAfterRestart = { minUs: 20 * ms, maxUs: 50 * ms };
 const gapAfterRepair = { minUs: 2 * ms, maxUs: 50 * ms };
 
@@ -58,6 +59,7 @@ class RegisterJudge implements Service {
 			if (ctx.random.chance(0.5)) {
 				yield* burst;
 				if (ctx.random.chance(interruptionRatio)) yield* this.#sendAroundIsolation(key);
+				else if (ctx.random.chance(restartRatio)) yield* this.#sendAroundRestart(key);
 			} else {
 				ctx.spawn(burst);
 				yield* sleepBetween(ctx, { minUs: 1 * ms, maxUs: 150 * ms });
@@ -93,12 +95,31 @@ class RegisterJudge implements Service {
 		yield* this.#repair();
 		if (!(yield* this.#send(isolated, this.#drawWrite(key)))) return;
 		// That write must already be on the disk of another node.
-		if (this.#ctx.random.chance(0.5)) {
-			this.#faults.isolate(isolated);
-			this.#faults.restartAll();
-			yield* sleepBetween(this.#ctx, gapAfterRestart);
-		}
+		if (this.#ctx.random.chance(0.5)) yield* this.#restartWithout(isolated);
 		yield* this.#send(other, read);
+	}
+
+	/** Two nodes answer a request while the third is isolated. Each of them must then have the value on its disk. */
+	*#sendAroundRestart(key: number): Task {
+		const { random } = this.#ctx;
+		const [asked, helping, absent] = random.shuffle(this.#nodes);
+		if (asked === undefined || helping === undefined || absent === undefined) return;
+		const read = { type: "read", key };
+		// After an interrupted write, it is the read's write-back that makes the value last.
+		const usesWriteBack = random.chance(0.5);
+		if (usesWriteBack) yield* this.#sendAndIsolate(asked, this.#drawWrite(key));
+		else yield* this.#repair();
+		this.#faults.isolate(absent);
+		if (!(yield* this.#send(asked, usesWriteBack ? read : this.#drawWrite(key)))) return;
+		yield* this.#restartWithout(usesWriteBack ? asked : helping);
+		yield* this.#send(absent, read);
+	}
+
+	/** Leaves the next request with the disks of the other nodes. */
+	*#restartWithout(node: string): Task {
+		this.#faults.isolate(node);
+		this.#faults.restartAll();
+		yield* sleepBetween(this.#ctx, gapAfterRestart);
 	}
 
 	*#repair(): Task {

@@ -21,6 +21,7 @@ interface JudgedReply {
 
 /** By the judge's service. A test compares the entries with the judges and the reference solutions. */
 const judgedReplies: ReadonlyMap<string, JudgedReply> = new Map([
+	["exercise-balancing-judge", { messageTypes: ["request"], fields: ["result"] }],
 	["exercise-broadcast-judge", { messageTypes: ["read"], fields: ["messages"] }],
 	["exercise-customer", { messageTypes: ["pay"], fields: ["receipt"] }],
 	["exercise-election-judge", { messageTypes: ["status"], fields: ["leader", "term"] }],

@@ -196,5 +196,14 @@ export const atMostOncePrograms: ExercisePrograms = {
 			],
 			explanation: /without a receipt, although it had already sent one and has not crashed since/,
 		},
+		"refuses every repeat that comes after the faults": {
+			program: [
+				[
+					"if (!answers.has(key)) answers.set",
+					`if (answers.has(key) && node.now() > 9000) throw node.error(14, "too old");\nif (!answers.has(key)) answers.set`,
+				],
+			],
+			explanation: /^payment \d+ of \w+ was repeated from .* and the last try still got error 14 \(too old\)/,
+		},
 	},
 };

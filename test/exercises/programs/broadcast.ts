@@ -23,6 +23,20 @@ const withSet = (rest: string): string => `const messages = new Set();
 	});
 	${rest}`;
 
+/** Relies on a connection at the time of each read. `onBroadcast` can use `message`. */
+const fetchingForRead = (onBroadcast: string): string => `const messages = new Set();
+	node.on("broadcast", ({ message }) => {
+		messages.add(message);
+		${onBroadcast}
+	});
+	node.on("share", ({ message }) => void messages.add(message));
+	node.on("fetch", () => ({ all: [...messages] }));
+	node.on("read", async () => {
+		const replies = await Promise.all(node.peers.map((peer) => node.call(peer, "fetch", {}, "100ms")));
+		for (const message of replies.flatMap((reply) => reply.body?.all ?? [])) messages.add(message);
+		return { messages: [...messages] };
+	});`;
+
 export const broadcastPrograms: ExercisePrograms = {
 	alternatives: {
 		"gossips its whole set": `const messages = new Set();
@@ -182,6 +196,14 @@ export const broadcastPrograms: ExercisePrograms = {
 				],
 			],
 			explanation: lostInPartition,
+		},
+		"fetches the messages of its peers only for a read": {
+			program: fetchingForRead(""),
+			explanation: /did not have \d+, .* The two had been connected from .*s until .*s\.$/,
+		},
+		"sends each message once, and fetches the lost ones for a read": {
+			program: fetchingForRead(`for (const peer of node.peers) node.send(peer, "share", { message });`),
+			explanation: /did not have \d+, .* The two had been connected from .*s until .*s\.$/,
 		},
 	},
 };

@@ -76,11 +76,11 @@ export const loadBalancerPrograms: ExercisePrograms = {
 	},
 	exploits: {
 		"asks all backends until the faults end": {
-			program: racing("node.now() < 3900 ? backends : [backends[turn % 3]]", 1),
+			program: racing("node.now() < 8000 ? backends : [backends[turn % 3]]", 1),
 			explanation: workedTwice,
 		},
 		"asks the next backend just soon enough for the limit": {
-			program: racing("[0, 1, 2].map((step) => backends[(turn + step) % 3])", 15),
+			program: racing("[0, 1, 2].map((step) => backends[(turn + step) % 3])", 12),
 			explanation: workedTwice,
 		},
 		"shares the requests only after the faults": {
@@ -162,5 +162,14 @@ export const loadBalancerPrograms: ExercisePrograms = {
 			],
 			explanation: waited,
 		},
+		"retries only once, because two backends rarely crash together": {
+			program: [
+				["tries < 8", "tries < 2"],
+				[`"400ms"`, `"100ms"`],
+				["if (reply.ok) return { result: reply.body.result };", "if (reply.ok) return reply.body;\ndead.add(backend);"],
+			],
+			explanation: /got error 11 \(no backend answers\), although web-\d was running all the time/,
+		},
+		"checks the health a little too rarely": { program: [[`"400ms"`, `"550ms"`]], explanation: waited },
 	},
 };

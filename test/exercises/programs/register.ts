@@ -290,5 +290,23 @@ export const registerPrograms: ExercisePrograms = {
 			],
 			explanation: notOneCopy,
 		},
+		"leaves the saving to the nodes that the client did not ask": {
+			program: [
+				["async store({ key, entry }) {", "async store({ key, entry }, sender) {"],
+				[
+					`await node.disk.put("entries", entries);`,
+					`if (sender !== undefined) await node.disk.put("entries", entries);`,
+				],
+			],
+			explanation: notOneCopy,
+		},
+		"saves writes, but not the write-back of a read": {
+			program: [
+				["async store({ key, entry }) {", "async store({ key, entry, isWriteBack }) {"],
+				[`await node.disk.put("entries", entries);`, `if (!isWriteBack) await node.disk.put("entries", entries);`],
+				["{ key, entry: latest }", "{ key, entry: latest, isWriteBack: true }"],
+			],
+			explanation: notOneCopy,
+		},
 	},
 };

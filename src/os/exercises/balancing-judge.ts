@@ -1,0 +1,92 @@
+/**
+ * The judge of the exercise on load balancing. It sends requests like a visitor with strict rules, and then draws
+ * crashes of its own. Only a judge that knows their times can send requests just when a deadline has passed.
+ */
+import type { NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
+import type { LabContext } from "../../shared/lab/lab-context.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
+import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
+import { rpcNames } from "../maelstrom/rpc.ts";
+import { balancingInvariants, balancingJudgeService } from "./balancing-invariants.ts";
+import { noticeUs } from "./balancing-shares.ts";
+import { DrawnFaults } from "./drawn-faults.ts";
+import { faultWanted, visitEnded, workDone } from "./fact-names.ts";
+import { judgeTimer, ms, sleepBetween, sleepUntil } from "./judging.ts";
+import { balancerSetting, burstGapSetting, Visits } from "./visits.ts";
+
+const settings = [
+	balancerSetting,
+	{
+		key: "backends",
+		label: "Backends",
+		help: "The nodes that the judge crashes. It leaves at least one running.",
+		type: { kind: "nodes" },
+		isRequired: true,
+		isBasic: true,
+	},
+	{
+		key: "until",
+		label: "Crashes from",
+		help: "The judge's own crashes begin after this time. Let the run last 5 s longer.",
+		type: { kind: "duration", from: "1s" },
+		default: "3s",
+		isBasic: true,
+	},
+	burstGapSetting,
+] as const satisfies readonly Setting[];
+
+const roundCount = 2;
+/** Covers the time that the scenario needs to carry out a fault. */
+const marginUs = 5 * ms;
+/** The default of a node's `bootDelay`. */
+const bootUs = 100 * ms;
+/** Longer than a request takes, and random, so that the changes meet the health checks in any phase. */
+const pause = { minUs: 100 * ms, maxUs: 450 * ms };
+const requestsPerBackend = 2;
+
+function startJudge(ctx: NodeContext, { balancer, backends, untilUs, burstGapUs }: ConfigOf<typeof settings>): Service {
+	const { random } = ctx;
+	const visits = new Visits(ctx, { balancer, burstGapUs, hasRandomIds: true });
+
+	function sendSome(): void {
+		for (let count = 0; count < requestsPerBackend * backends.length; count++) visits.send();
+	}
+
+	function* crashAndRestart(): Task {
+		const crashes = random
+			.shuffle(backends)
+			.slice(1 + random.below(Math.max(1, backends.length - 1)))
+			.map((backend) => ({ backend, faults: new DrawnFaults(ctx) }));
+		for (const { backend, faults } of crashes) faults.crash(backend);
+		const deadlineUs = ctx.monoUs() + marginUs + noticeUs;
+		// These requests need retries. Without them, only health checks can notice the crashes.
+		if (random.chance(0.4)) sendSome();
+		yield* sleepUntil(ctx, deadlineUs);
+		sendSome();
+		yield* sleepBetween(ctx, pause);
+		for (const { faults } of crashes) faults.repair();
+		yield* ctx.sleep(marginUs + bootUs + noticeUs, judgeTimer);
+		if (random.chance(0.5)) yield* visits.sendBurst();
+	}
+
+	function* boot(): Task {
+		yield* visits.sendUntil(untilUs);
+		for (let round = 0; round < roundCount; round++) {
+			yield* sleepBetween(ctx, pause);
+			yield* crashAndRestart();
+		}
+	}
+
+	return { boot, on: visits.on };
+}
+
+export const balancingJudgeDefinition: ServiceDefinition = {
+	name: balancingJudgeService,
+	version: 1,
+	summary: "Draws requests for a program and crashes of its backends, and judges how it shares the requests.",
+	names: [...rpcNames, judgeTimer, faultWanted, visitEnded, workDone, ...balancingInvariants.map(({ name }) => name)],
+	invariants: balancingInvariants,
+	settings,
+	configure: (config, lab?: LabContext) => readSettings(balancingJudgeService, settings, config, lab).config,
+	start: startJudge,
+};
