@@ -8,6 +8,7 @@ import { LRUCache } from "lru-cache";
 import { registry } from "../../os/registry.ts";
 import type { CallReply } from "../../shared/contract/calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { requiredStepCount } from "../../shared/lesson/step-count.ts";
 import { programBlocksOf } from "../../shared/lesson/exercise.ts";
 import type { PlanCompiler, RunSetup } from "../../shared/lesson/lab-validator.ts";
 import type { EarlierQuestion, Lesson } from "../../shared/lesson/lesson.ts";
@@ -191,7 +192,7 @@ function parseSummary(text: LessonText): LessonSummary {
 		chapter,
 		number,
 		summary,
-		steps: steps.length,
+		steps: requiredStepCount(steps),
 		lab,
 		...(isExercise && { isExercise }),
 	};

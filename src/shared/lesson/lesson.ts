@@ -232,6 +232,7 @@ export const lessonSummary = z.strictObject({
 	number: z.int().min(1).max(1_000).nullable(),
 	/** One sentence for the start page. */
 	summary: markdown,
+	/** The number of required steps. */
 	steps: z.int().min(1).max(lessonLimits.steps),
 });
 

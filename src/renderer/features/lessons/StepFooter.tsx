@@ -6,6 +6,7 @@ import { findOpenBlock, isTaskBlock } from "../../../shared/lesson/progress.ts";
 import { useApp } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";
 import { useLesson, useLessonState } from "./context.ts";
+import { revealInput } from "./input-focus.ts";
 import { singleClick } from "./single-click.ts";
 import { chooseMainAction, isAtEnd, type LessonState } from "./state/lesson-state.ts";
 import { openBlockIndex } from "./state/step-view.ts";
@@ -67,14 +68,19 @@ export function StepFooter(): ReactElement {
 	const isQuestion = openBlock !== undefined && openBlock.block.kind in submitLabels;
 	const canSkip = isTaskBlock(openBlock?.block) || openBlock?.block.kind === "program" || (isQuestion && isAssigned);
 	const isAnimating = activity === "running" && openBlock?.clock == null;
+	const press = (): void => {
+		if (isAssigned && isAtEnd(state)) app.lessons.leave();
+		else if (isDisabled && activity === "idle") revealInput(lesson);
+		else void lesson.performMainAction();
+	};
 	return (
 		<footer className="lesson-foot">
 			<button
 				type="button"
 				className={isDisabled ? "button go" : "button go is-ready"}
-				aria-disabled={isDisabled || activity !== "idle"}
+				aria-disabled={activity !== "idle"}
 				aria-busy={activity !== "idle"}
-				onClick={singleClick(() => (isAssigned && isAtEnd(state) ? app.lessons.leave() : lesson.performMainAction()))}
+				onClick={singleClick(press)}
 			>
 				{Icon !== ArrowRight && <Icon className={Icon === LoaderCircle ? "turning" : ""} aria-hidden="true" />} {text}
 				{Icon === ArrowRight && <Icon aria-hidden="true" />}

@@ -4,9 +4,6 @@ import type { ReactElement, ReactNode } from "react";
 
 const icons = { right: CircleCheck, wrong: CircleX, neutral: Lightbulb } as const;
 
-/** Feedback can appear below the visible part of a long step. */
-export const scrollIntoView = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: "nearest" });
-
 export function Feedback({
 	tone,
 	title,
@@ -18,7 +15,7 @@ export function Feedback({
 }): ReactElement {
 	const Icon = icons[tone];
 	return (
-		<div ref={scrollIntoView} className={`choice is-given is-${tone}`} role="status">
+		<div className={`choice is-given is-${tone}`} role="status">
 			<Icon className="choice-sign" aria-hidden="true" />
 			<div className="choice-body">
 				<strong>{title}</strong>

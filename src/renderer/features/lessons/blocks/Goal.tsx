@@ -6,7 +6,6 @@ import { useLessonState } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";
 import { currentInput } from "../state/lesson-state.ts";
 import type { BlockProps } from "./block-props.ts";
-import { scrollIntoView } from "./Feedback.tsx";
 import { Hints } from "./Hints.tsx";
 import { SavedAnswer } from "./SavedAnswer.tsx";
 
@@ -40,12 +39,12 @@ export function Goal({ block, progress, index }: BlockProps<"select" | "wait" | 
 				{isAssignedSelection && selected !== "" && <p>{strings.assignment.selected(selectionName(selected))}</p>}
 				{isAssignedSelection && <SavedAnswer progress={progress} />}
 				{feedback !== "" && (
-					<p ref={scrollIntoView} role="status">
+					<p role="status">
 						{feedback}
 					</p>
 				)}
 				{status !== "open" && !isAssignedSelection && (
-					<div ref={scrollIntoView} className="goal-body" role="status">
+					<div className="goal-body" role="status">
 						<strong className={status === "skipped" ? "" : "tone-good"}>{labels.status[status]}</strong>
 						{status === "skipped" && block.kind !== "select" && !state.isAssigned && <p>{labels.solutionShown}</p>}
 						{block.feedback !== undefined && <LessonText text={block.feedback} blockIndex={index + 1} />}
