@@ -52,9 +52,15 @@ export const agreement: TaskCases = {
 				["crash participant-1", "crash coordinator", ...waits(2)],
 			],
 			mistakes: [
+				["crash coordinator"],
+				["crash coordinator", "crash participant-1", "pause participant-2", ...waits(2)],
+			],
+			deadEnds: [
 				["crash coordinator", ...waits(2)],
-				["crash coordinator", "crash participant-1", "crash participant-2", ...waits(4)],
-				["wait", "crash coordinator", "crash participant-3", ...waits(2)],
+				["crash participant-3", ...waits(2)],
+				["crash coordinator", "crash participant-1", "crash participant-2"],
+				["crash coordinator", "restart coordinator"],
+				["wait"],
 			],
 			lateSolutionSkipReason: "expires",
 		},
@@ -63,6 +69,8 @@ export const agreement: TaskCases = {
 		read: { solutions: [["2"]], mistakes: [["1"], ["3"]] },
 		stop: {
 			solutions: [
+				// Shoppers stop after half a minute. That is no dead end, because a restarted shopper begins again.
+				["crash store-2", "crash store-4", "crash ann", "restart ann", "wait"],
 				["crash store-2", "crash store-4"],
 				["crash store-5", "crash store-2"],
 			],
@@ -70,7 +78,6 @@ export const agreement: TaskCases = {
 				["crash store-2", "wait"],
 				["crash ann", "crash bob"],
 			],
-			lateSolutionSkipReason: "expires",
 		},
 	},
 	misbehaving: {
@@ -80,7 +87,8 @@ export const agreement: TaskCases = {
 		},
 		silent: {
 			solutions: [["pause good"], ["cut watcher good"]],
-			mistakes: [["crash good"], ["pause bad"], ["pause watcher", "resume watcher"]],
+			mistakes: [["pause bad"], ["pause watcher", "resume watcher"]],
+			deadEnds: [["crash good"], ["crash bad", "restart bad"]],
 		},
 	},
 };

@@ -35,7 +35,8 @@ export const oneAtATime: TaskCases = {
 		},
 		missing: {
 			solutions: [["cut client-1 server"], ["pause server"]],
-			mistakes: [["crash server"], ["crash client-1"]],
+			mistakes: [["crash client-1"]],
+			deadEnds: [["crash server"], ["crash server", "restart server"]],
 		},
 	},
 };
