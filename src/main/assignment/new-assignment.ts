@@ -11,7 +11,13 @@ import {
 	readKey,
 	requiredVersion,
 } from "../../shared/assignment/assignment.ts";
-import { qualifiedQuestionId, questionsOf, withoutAnswers, withQuestions } from "../../shared/assignment/questions.ts";
+import {
+	forAnswerKey,
+	qualifiedQuestionId,
+	questionsOf,
+	withoutAnswers,
+	withQuestions,
+} from "../../shared/assignment/questions.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { programBlocksOf } from "../../shared/lesson/exercise.ts";
 import type { Lesson } from "../../shared/lesson/lesson.ts";
@@ -87,7 +93,7 @@ function parseAndSelect(text: LessonText, questions: readonly string[]): Lesson 
 	const selected = questions.length === 0 ? lesson : withQuestions(lesson, new Set(questions));
 	if (questionsOf(selected).length === 0)
 		throw new QuorateError("usage", `The lesson "${lesson.title}" has no question that gives points`);
-	return { ...selected, earlier: null };
+	return forAnswerKey(selected);
 }
 
 /**

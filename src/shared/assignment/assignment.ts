@@ -22,12 +22,18 @@ export const assignmentLimits = {
 
 /**
  * Version 2 adds optional fields to lessons: `turnUs`, `recap` and `labs`. Version 3 adds `program` blocks, program
- * files in `labs`, and the key's `firstTestSeed`.
+ * files in `labs`, and the key's `firstTestSeed`. Version 4 adds the `deadEnds` of tasks.
  */
-const assignmentVersion = 3;
+const assignmentVersion = 4;
 
-/** The lowest version that can hold these lessons, so that earlier releases can open assignments without programs. */
-export const requiredVersion = (lessons: readonly Lesson[]): 2 | 3 => (lessons.some(usesPrograms) ? 3 : 2);
+const hasDeadEnds = ({ steps }: Lesson): boolean =>
+	steps.some(({ blocks }) => blocks.some((block) => "deadEnds" in block));
+
+/** The lowest version that can hold these lessons, so that earlier releases can open as many assignments as possible. */
+export function requiredVersion(lessons: readonly Lesson[]): 2 | 3 | 4 {
+	if (lessons.some(hasDeadEnds)) return 4;
+	return lessons.some(usesPrograms) ? 3 : 2;
+}
 
 export const assignmentId = z.string().regex(/^[0-9a-f]{16}$/);
 const seed = z.int().min(0);
@@ -39,7 +45,7 @@ const assignedCase = z.strictObject({ lesson, seeds: list(seed, assignmentLimits
 
 const assignmentSchema = z.strictObject({
 	format: z.literal("quorate-assignment"),
-	version: z.literal([1, 2, assignmentVersion]),
+	version: z.literal([1, 2, 3, assignmentVersion]),
 	id: assignmentId,
 	title,
 	/** The version of Quorate that created the file. */
@@ -52,7 +58,7 @@ export type Assignment = Infer<typeof assignmentSchema>;
 
 const answerKeySchema = z.strictObject({
 	format: z.literal("quorate-key"),
-	version: z.literal([1, 2, assignmentVersion]),
+	version: z.literal([1, 2, 3, assignmentVersion]),
 	assignment: assignmentSchema,
 	parts: list(
 		z.strictObject({

@@ -47,6 +47,23 @@ export function withQuestions(lesson: Lesson, ids: ReadonlySet<string>): Lesson 
 const redactExpression = (block: LessonBlock, condition: string): string =>
 	asksForHiddenFault(block) ? condition : "";
 
+/** The reason for a dead end may tell the solution. Its condition stays, so that the student learns of the dead end. */
+function withoutExplanations(task: BlockOf<"wait" | "task">): LessonBlock {
+	const { deadEnds } = task;
+	return deadEnds === undefined ? task : { ...task, deadEnds: deadEnds.map((deadEnd) => ({ ...deadEnd, text: "" })) };
+}
+
+const withoutWaitFeedback = ({ feedback: _, ...block }: BlockOf<"wait">): BlockOf<"wait"> => block;
+
+/** The lesson as the key stores it. Marking does not use the feedback of a `wait` block, and no file format has it. */
+export function forAnswerKey(lesson: Lesson): Lesson {
+	const steps = lesson.steps.map((step) => ({
+		...step,
+		blocks: step.blocks.map((block) => (block.kind === "wait" ? withoutWaitFeedback(block) : block)),
+	}));
+	return { ...lesson, steps, earlier: null };
+}
+
 /**
  * The lesson as students get it, without answers, feedback and solutions. @param salt seeds the shuffle of `order`
  * items, so that their positions reveal nothing
@@ -67,12 +84,10 @@ export function withoutAnswers({ recap: _, ...lesson }: Lesson, salt: string): L
 				return { ...block, model: "", criteria: [] };
 			case "select":
 				return { ...block, condition: redactExpression(block, block.condition), feedback: "" };
-			case "wait": {
-				const { feedback: _feedback, ...task } = block;
-				return { ...task, solution: [] };
-			}
+			case "wait":
+				return withoutExplanations({ ...withoutWaitFeedback(block), solution: [] });
 			case "task":
-				return { ...block, solution: [], feedback: "" };
+				return withoutExplanations({ ...block, solution: [], feedback: "" });
 			case "try":
 				return { ...block, solution: "", feedback: "" };
 			case "program":
