@@ -42,7 +42,7 @@ class PageWriter {
 		const content = [
 			earlier === null
 				? undefined
-				: this.#section("↩", `From the lesson “${earlier.title}”`, this.#block(earlier.question)),
+				: this.#section("↩", `For those who finished “${earlier.title}”`, this.#block(earlier.question)),
 			...steps.map(({ heading, blocks }, index) => {
 				const valueLines = (this.#filled.valueSentences[index] ?? []).map((sentence) =>
 					this.#line("p", "result", sentence),

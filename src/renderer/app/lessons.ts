@@ -1,8 +1,10 @@
 /** Opens lessons and assignments, and switches between a lesson and its run in the full workspace. */
 import type { Assignment } from "../../shared/assignment/assignment.ts";
 import type { AssignedCase } from "../../shared/assignment/student.ts";
+import { withApplicableOpening } from "../../shared/lesson/earlier-question.ts";
 import { defaultLessonSeed } from "../../shared/lesson/simulation.ts";
 import { AssignmentCache } from "../features/assignments/state/assignment-cache.ts";
+import { flushJournals } from "../features/lessons/state/action-journal.ts";
 import { LessonController } from "../features/lessons/state/lesson-controller.ts";
 import { displayedRunPoint } from "../features/lessons/state/step-view.ts";
 import type { AppHost } from "../shell/app-host.ts";
@@ -25,11 +27,12 @@ export class Lessons {
 	open(id: string): Promise<void> {
 		return this.#open("start", async () => {
 			const { lesson } = await this.#app.client.call("lessons.read", { lesson: id, language: userLanguage() });
-			return LessonController.open(
-				this.#app,
-				{ lesson, seed: defaultLessonSeed, isAssigned: false },
-				this.#app.learners.logStore({ lesson: id, assignment: null }),
-			);
+			const { learners } = this.#app;
+			const logStore = learners.logStore({ lesson: id, assignment: null });
+			await flushJournals();
+			const isFinished = (lessonId: string): boolean => learners.progressOf(lessonId)?.isDone === true;
+			const opened = withApplicableOpening(lesson, await logStore.append([]), isFinished);
+			return LessonController.open(this.#app, { lesson: opened, seed: defaultLessonSeed, isAssigned: false }, logStore);
 		});
 	}
 

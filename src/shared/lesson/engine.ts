@@ -13,6 +13,7 @@
  */
 import type { AnswerInput, RecoveredRun } from "./action-log.ts";
 import { findDeadEnd } from "./dead-end.ts";
+import { earlierQuestionKey, earlierStepIndex } from "./earlier-question.ts";
 import { codeStatus } from "./exercise.ts";
 import type { BlockOf, Lesson, LessonBlock, LessonStep } from "./lesson.ts";
 import { type BlockWork, emptyBlockWork, type LessonWork } from "./lesson-work.ts";
@@ -39,10 +40,10 @@ function indexSteps({ earlier, steps }: Lesson): readonly IndexedStep[] {
 	if (earlier === null) return ownSteps;
 	return [
 		{
-			index: -1,
+			index: earlierStepIndex,
 			heading: earlier.title,
 			isOptional: false,
-			blocks: [{ ...earlier.question, id: `earlier-${earlier.question.id}` }],
+			blocks: [{ ...earlier.question, id: earlierQuestionKey(earlier.question) }],
 		},
 		...ownSteps,
 	];
