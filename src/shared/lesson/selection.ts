@@ -77,6 +77,13 @@ function parseHiddenFaultCandidates(rest: string, plan: Plan): readonly number[]
 	return [...new Set(hiddenFaults.flatMap((fault) => candidateNodes(fault, plan)))];
 }
 
+/** The kind of element that answers a `select` block. Null in an assignment, which hides the condition. */
+export function expectedKind(condition: string, plan: Plan): Selected["kind"] | null {
+	if (condition === "") return null;
+	const { kind } = parseSelectionCondition(condition, plan);
+	return kind === "hiddenFault" ? "node" : kind;
+}
+
 /** Whether answering the question requires finding the hidden fault. */
 export function asksForHiddenFault(question: LessonBlock): boolean {
 	const expression = "condition" in question ? question.condition : "answer" in question ? question.answer : "";

@@ -109,6 +109,15 @@ export function* withCommand(point: RunPoint, line: string, atUs = point.atUs): 
 	return ok ? { ...point, commands: [...point.commands, { atUs: Math.max(atUs, point.atUs), line }] } : point;
 }
 
+/** Whether both points describe the same state. Commands that have not taken effect do not count. */
+export function isSameState(first: RunPoint, second: RunPoint): boolean {
+	const withPastCommands = (point: RunPoint): RunPoint => ({
+		...point,
+		commands: point.commands.filter(({ atUs }) => atUs < point.atUs),
+	});
+	return first.atUs === second.atUs && canContinueTo(withPastCommands(first), withPastCommands(second));
+}
+
 /**
  * Whether a run at `from` can reach `to` without a restart: same setup and seed, and `to` only adds time and future
  * commands.

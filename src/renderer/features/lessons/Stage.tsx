@@ -1,8 +1,9 @@
 /** The right side of a lesson: the drawings of the run, each under its heading. */
 import { CirclePause, CirclePlay } from "lucide-react";
-import { type ReactElement, useMemo, useState } from "react";
+import { type MouseEvent, type ReactElement, type ReactNode, useMemo, useRef, useState } from "react";
 import type { BlockOf } from "../../../shared/lesson/lesson.ts";
-import { findOpenBlock } from "../../../shared/lesson/progress.ts";
+import { findOpenBlock, type StepProgress } from "../../../shared/lesson/progress.ts";
+import { isSameState, type RunPoint } from "../../../shared/lesson/simulation.ts";
 import { RunContext } from "../../parts/context.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { timeText } from "../../parts/time-text.ts";
@@ -21,9 +22,9 @@ import { ChartScale } from "./charts/ChartScale.tsx";
 import { needsRowChart, RowChart } from "./charts/RowChart.tsx";
 import { useLesson, useLessonState } from "./context.ts";
 import { LessonText } from "./LessonText.tsx";
-import { type ShownBlock, shownBlocks } from "./shown-blocks.ts";
+import { isDescribed, type ShownBlock, shownBlocks } from "./shown-blocks.ts";
 import { canIssueCommands } from "./state/lesson-state.ts";
-import { displayedRunPoint, openBlockIndex, runPointBefore } from "./state/step-view.ts";
+import { taskFeedback } from "./task-feedback.ts";
 import { useDrawnRun } from "./use-drawn-run.ts";
 
 const labels = strings.lesson;
@@ -40,7 +41,7 @@ const defaultBlock: BlockOf<"show"> = {
 const drawsCluster = (view: string): boolean =>
 	view === "topology" || viewsByName.get(view)?.lessonCaptions !== undefined;
 const hasOwnDrawing = (view: string): boolean => viewsByName.get(view)?.LessonDrawing !== undefined;
-const defaultShown: ShownBlock = { block: defaultBlock, index: -1, isStale: false };
+const defaultShown: ShownBlock = { block: defaultBlock, index: -1, describes: null };
 
 const roundedShownUs = (state: RunState): number => Math.round(shownUs(state) / 100_000) * 100_000;
 
@@ -61,16 +62,15 @@ export function Stage(): ReactElement {
 }
 
 function Drawings({ run }: { readonly run: RunController }): ReactElement {
-	const isRunning = useLessonState((state) => state.activity === "running");
 	const needsSelection = useLessonState(
 		(state) => canIssueCommands(state) || findOpenBlock(state.step)?.block.kind === "select",
 	);
 	const acceptsCommands = useLessonState(canIssueCommands);
-	const step = useLessonState((state) => state.step.index);
-	const steps = useLessonState((state) => state.lesson.steps);
-	const openIndex = useLessonState((state) => openBlockIndex(state.step));
+	const step = useLessonState((state) => state.step);
+	const progress = useLessonState((state) => state.progress);
+	const isAssigned = useLessonState((state) => state.isAssigned);
 	const views = useMemo(() => {
-		const showBlocks = shownBlocks(steps, step, openIndex);
+		const showBlocks = shownBlocks({ progress, step, isAssigned });
 		const hasSelectableNodes = showBlocks.some(
 			({ block }) => hasOwnDrawing(block.view) || drawsCluster(block.view) || needsRowChart(block),
 		);
@@ -80,25 +80,37 @@ function Drawings({ run }: { readonly run: RunController }): ReactElement {
 			: needsSelection && !hasSelectableNodes
 				? [defaultShown, ...showBlocks.slice(-1)]
 				: showBlocks;
-	}, [steps, step, openIndex, needsSelection]);
+	}, [progress, step, isAssigned, needsSelection]);
 	return (
 		<>
 			{views.map((shown, position) => (
 				<Figure
-					key={`${step} ${shown.index} ${shown.block.view}`}
+					key={`${step.index} ${shown.index} ${shown.block.view}`}
 					run={run}
 					shown={shown}
 					isFirst={position === 0}
-					isRunning={isRunning}
 					isSelectable={needsSelection}
 				/>
 			))}
 			{acceptsCommands && <ActionBar run={run} />}
+			<ClassSelectionFeedback />
 		</>
 	);
 }
 
-/** The lesson's run next to the run that it is compared with, each under its own heading. */
+/** The class view hides the task while it shows the drawing, so it repeats the response to a click here. */
+function ClassSelectionFeedback(): ReactElement | null {
+	const feedback = useLessonState((state) => {
+		const openBlock = findOpenBlock(state.step);
+		return state.classPage === "drawing" && openBlock?.block.kind === "select" ? taskFeedback(state, openBlock) : "";
+	});
+	return feedback === "" ? null : <p role="status">{feedback}</p>;
+}
+
+/**
+ * The lesson's run next to the run that it is compared with, each under its own heading. The comparison stays during
+ * the following step. A `show` block of that step heads both runs, and chooses how they are drawn.
+ */
 function Comparison({
 	run,
 	compared,
@@ -106,76 +118,118 @@ function Comparison({
 	readonly run: RunController;
 	readonly compared: RunController;
 }): ReactElement {
-	const steps = useLessonState((state) => state.lesson.steps);
-	const step = useLessonState((state) => state.step.index);
-	const [ownBlock, comparedBlock] = useMemo(() => {
-		// The comparison remains visible during the following step.
-		const compareStep = steps[step]?.blocks.at(-1)?.kind === "compare" ? step : step - 1;
-		const compareBlock = steps[compareStep]?.blocks.at(-1);
-		const shown = shownBlocks(steps, compareStep, steps[compareStep]?.blocks.length ?? 0)[0] ?? defaultShown;
-		const heading = compareBlock?.kind === "compare" ? compareBlock.heading : labels.cluster;
-		return [shown, { ...shown, block: { ...shown.block, heading, hide: [] } }];
-	}, [steps, step]);
+	const step = useLessonState((state) => state.step);
+	const progress = useLessonState((state) => state.progress);
+	const isAssigned = useLessonState((state) => state.isAssigned);
+	const comparedPoint = useLessonState((state) => state.compared?.point ?? null);
+	const { both, first, second } = useMemo(() => {
+		const previousStep = progress.find(({ index }) => index === step.index - 1) ?? step;
+		const ownCompare = step.blocks.at(-1);
+		const hasStartedOwn = ownCompare?.block.kind === "compare" && !endsAt(previousStep, comparedPoint);
+		const compareStep = hasStartedOwn ? step : previousStep;
+		const compareBlock = compareStep.blocks.at(-1)?.block;
+		const [earlier = defaultShown] = shownBlocks({ progress, step: compareStep, isAssigned });
+		const own = hasStartedOwn ? undefined : shownBlocks({ progress, step, isAssigned }).find(({ index }) => index >= 0);
+		const drawing = own?.block ?? { ...earlier.block, hide: [] };
+		const { heading, hide } = earlier.block;
+		return {
+			both: own,
+			first: { ...earlier, index: hasStartedOwn ? earlier.index : -1, block: { ...drawing, heading, hide } },
+			second: {
+				block: { ...drawing, heading: compareBlock?.kind === "compare" ? compareBlock.heading : labels.cluster },
+				index: -1,
+				describes: null,
+			},
+		};
+	}, [progress, step, isAssigned, comparedPoint]);
 	return (
-		<Scroll label={labels.comparison} className="lesson-pair">
-			<ChartScale>
-				{[
-					{ id: "own", controller: run, shown: ownBlock },
-					{ id: "other", controller: compared, shown: comparedBlock },
-				].map(({ id, controller, shown }) => (
-					<div key={id} className="lesson-half">
-						<Figure
-							run={controller}
-							shown={{ ...shown, index: -1, isStale: false }}
-							isFirst={false}
-							isRunning={false}
-							isSelectable={false}
-						/>
+		<>
+			{both !== undefined && (
+				<header className="stage-head">
+					<h3>
+						<Heading run={run} shown={both} />
+					</h3>
+				</header>
+			)}
+			<Scroll label={labels.comparison} className="lesson-pair">
+				<ChartScale>
+					<div className="lesson-half">
+						<Figure run={run} shown={first} />
 					</div>
-				))}
-			</ChartScale>
-		</Scroll>
+					<div className="lesson-half">
+						<Figure run={compared} shown={second} isSecondRun />
+					</div>
+				</ChartScale>
+			</Scroll>
+		</>
 	);
+}
+
+/** Whether the step ends with a comparison whose second run stops at this point. */
+function endsAt({ blocks }: StepProgress, point: RunPoint | null): boolean {
+	const compared = blocks.at(-1)?.compared ?? null;
+	return compared !== null && point !== null && isSameState(compared, point);
+}
+
+/** Whether the main run, as it is on the screen, is in the state that the block's heading describes. */
+function useIsDescribed(run: RunController, shown: ShownBlock): boolean {
+	const point = useLessonState((state) => state.run?.point ?? null);
+	// The cursor includes the events at its time, whereas a `RunPoint` excludes them.
+	const atUs = useStore(run.store, (state) => (state.cursorUs === null ? state.run.virtualUs : state.cursorUs + 1));
+	return point !== null && isDescribed(shown, { ...point, atUs });
+}
+
+/** The block's heading while it describes the main run, and otherwise one that claims nothing. */
+function Heading({ run, shown }: { readonly run: RunController; readonly shown: ShownBlock }): ReactNode {
+	const { block, index } = shown;
+	const isTrue = useIsDescribed(run, shown);
+	const isRunning = useLessonState((state) => state.activity === "running" && state.compared === null);
+	const isAtStart = useStore(run.store, (state) => state.run.virtualUs === 0);
+	const time = timeText(useStore(run.store, roundedShownUs));
+	if (isAtStart) return labels.beforeRun;
+	if (isRunning) return labels.watch;
+	if (shown === defaultShown) return block.heading;
+	if (isTrue) return <LessonText text={block.heading} blockIndex={index} isInline />;
+	// A chart with one series has no legend.
+	const [series, ...otherSeries] = block.series;
+	return series !== undefined && otherSeries.length === 0 ? labels.seriesUntil(series.label, time) : labels.at(time);
 }
 
 interface FigureProps {
 	readonly run: RunController;
 	readonly shown: ShownBlock;
 	/** The first figure also shows the simulation time. */
-	readonly isFirst: boolean;
-	/** The run has not yet reached the time that the heading describes. */
-	readonly isRunning: boolean;
+	readonly isFirst?: boolean;
+	/** The heading of a comparison's second run names that run, so it applies at every time. */
+	readonly isSecondRun?: boolean;
 	/** Whether the student can select elements. */
-	readonly isSelectable: boolean;
+	readonly isSelectable?: boolean;
 }
 
-function Figure({
-	run,
-	shown: { block, index, isStale },
-	isFirst,
-	isRunning,
-	isSelectable,
-}: FigureProps): ReactElement {
-	const headingUs = useLessonState(({ step }) => runPointBefore(step, index)?.atUs ?? null);
-	const atUs = useStore(run.store, roundedShownUs);
-	const isRunChanged = useLessonState(
-		(state) => runPointBefore(state.step, index) !== displayedRunPoint(state, state.step),
-	);
-	const isAwayFromHeading = isRunChanged || headingUs === null || Math.abs(atUs - headingUs) > 100_000;
+function Figure({ run, shown, isFirst = false, isSecondRun = false, isSelectable = false }: FigureProps): ReactElement {
+	const { block } = shown;
+	const lesson = useLesson();
+	const hasHeading = useIsDescribed(run, shown) || isSecondRun;
 	const isAtStart = useStore(run.store, (state) => state.run.virtualUs === 0);
 	const [legendList, setLegendList] = useState<HTMLElement | null>(null);
+	const selectionBeforeClick = useRef(run.state.selection);
+	const noteSelection = (): void => {
+		selectionBeforeClick.current = run.state.selection;
+	};
+	// Every selection is a new object, even that of an element which is selected already.
+	const reportIfEmpty = ({ detail: pointerClickCount }: MouseEvent): void => {
+		const { selection } = run.state;
+		if (pointerClickCount > 0 && (selection === null || selection === selectionBeforeClick.current))
+			lesson.reportEmptyClick();
+	};
 	return (
 		<>
 			<header className="stage-head">
 				<h3>
-					{isAtStart ? (
-						labels.beforeRun
-					) : isRunning ? (
-						labels.watch
-					) : isStale || (isAwayFromHeading && isFirst) ? (
-						labels.at(timeText(atUs))
+					{isSecondRun ? (
+						<LessonText text={block.heading} blockIndex={0} isInline />
 					) : (
-						<LessonText text={block.heading} blockIndex={index} isInline />
+						<Heading run={run} shown={shown} />
 					)}
 				</h3>
 				{isFirst && !isAtStart && <StateChip run={run} />}
@@ -183,8 +237,14 @@ function Figure({
 					<SeriesLegend series={block.series} />
 				)}
 			</header>
-			<figure className={`stage-view is-${block.view}`}>
-				<View run={run} block={block} isSelectable={isSelectable} legendList={legendList} />
+			{/* biome-ignore lint/a11y/useKeyWithClickEvents: the keyboard reaches only elements that can be selected */}
+			<figure className={`stage-view is-${block.view}`} onPointerDownCapture={noteSelection} onClick={reportIfEmpty}>
+				<View
+					run={run}
+					block={hasHeading ? block : { ...block, heading: "" }}
+					isSelectable={isSelectable}
+					legendList={legendList}
+				/>
 			</figure>
 			{drawsCluster(block.view) && <ul ref={setLegendList} className="lesson-legend" />}
 		</>

@@ -40,6 +40,8 @@ function describeMainButton(state: LessonState): {
 			? { text: strings.assignment.toAssignment, icon: ArrowRight }
 			: { text: go.finish, icon: Check };
 	}
+	if (action.kind === "restart") return { text: labels.restartStep, icon: RotateCcw };
+	if (action.kind === "skip") return { text: labels.skip, icon: SkipForward };
 	const { block } = action.target;
 	if (action.kind === "rejected")
 		return { text: block.kind === "try" ? go.otherValue : go.otherAnswer, icon: Hand, isDisabled: true };
@@ -65,13 +67,16 @@ export function StepFooter(): ReactElement {
 	const action = chooseMainAction(state);
 	const openBlock = findOpenBlock(step);
 	const hasTask = step.blocks.slice(0, openBlockIndex(step) + 1).some(({ block }) => isTaskBlock(block));
+	const canRestart = hasTask && action.kind !== "restart" && action.kind !== "skip";
 	const isQuestion = openBlock !== undefined && openBlock.block.kind in submitLabels;
-	const canSkip = isTaskBlock(openBlock?.block) || openBlock?.block.kind === "program" || (isQuestion && isAssigned);
+	const isSkippable =
+		isTaskBlock(openBlock?.block) || openBlock?.block.kind === "program" || (isQuestion && isAssigned);
+	const canSkip = isSkippable && action.kind !== "skip";
 	const isAnimating = activity === "running" && openBlock?.clock == null;
 	const press = (): void => {
 		if (isAssigned && isAtEnd(state)) app.lessons.leave();
-		else if (isDisabled && activity === "idle") revealInput(lesson);
-		else void lesson.performMainAction();
+		else if (!isDisabled) void lesson.performMainAction();
+		else if (activity === "idle" || activity === "saving") revealInput(lesson);
 	};
 	return (
 		<footer className="lesson-foot">
@@ -90,9 +95,9 @@ export function StepFooter(): ReactElement {
 					{labels.skipToResult}
 				</button>
 			)}
-			{!isAnimating && (hasTask || canSkip) && (
+			{!isAnimating && (canRestart || canSkip) && (
 				<div className="lesson-exits">
-					{hasTask && (
+					{canRestart && (
 						<button type="button" className="button quiet" onClick={singleClick(() => lesson.restartStep())}>
 							<RotateCcw aria-hidden="true" /> {labels.restartStep}
 						</button>

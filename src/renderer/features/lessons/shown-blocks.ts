@@ -1,29 +1,68 @@
-/** Selects the drawings and charts of a step: its own `show` blocks, or else the latest earlier one. Pure. */
-import type { BlockOf, LessonStep } from "../../../shared/lesson/lesson.ts";
-import { isRunBlock } from "../../../shared/lesson/progress.ts";
+/** Selects the drawings and charts of a step, and the state of the run that each of their headings describes. Pure. */
+import type { BlockOf } from "../../../shared/lesson/lesson.ts";
+import type { BlockProgress, StepProgress } from "../../../shared/lesson/progress.ts";
+import { canContinueTo, isSameState, type RunPoint } from "../../../shared/lesson/simulation.ts";
+import type { LessonState } from "./state/lesson-state.ts";
+import { openBlockIndex } from "./state/step-view.ts";
 
 export interface ShownBlock {
 	readonly block: BlockOf<"show">;
 	/** Index in the step; -1 for a block of an earlier step. */
 	readonly index: number;
-	/** The run has advanced since the block's step, so its heading may no longer be true. */
-	readonly isStale: boolean;
+	/** The only state over which the heading may be displayed. Null if there is none. */
+	readonly describes: RunPoint | null;
 }
+
+type Position = Pick<LessonState, "progress" | "step" | "isAssigned">;
 
 const shownMax = 2;
 
-/** @param openIndex index of the step's open block; later blocks would reveal its result */
-export function shownBlocks(steps: readonly LessonStep[], step: number, openIndex: number): readonly ShownBlock[] {
-	const ownBlocks = (steps[step]?.blocks ?? [])
-		.slice(0, openIndex + 1)
-		.flatMap((block, index) => (block.kind === "show" ? [{ block, index, isStale: false }] : []));
-	if (ownBlocks.length > 0) return ownBlocks.slice(-shownMax);
-	// A heading describes the run at the end of its own step, so only later steps make it stale.
-	let laterRunCount = 0;
-	for (const { blocks } of steps.slice(0, Math.max(0, step)).reverse()) {
-		const lastShow = blocks.findLast((block) => block.kind === "show");
-		if (lastShow !== undefined) return [{ block: lastShow, index: -1, isStale: laterRunCount > 0 }];
-		laterRunCount += blocks.filter((block) => isRunBlock(block) || block.kind === "try").length;
-	}
-	return [];
+/**
+ * A heading describes the run at its position in the lesson. Before the first run, it describes the end of that run.
+ * An assignment has no solutions, so after a skipped task the run is not the one that the author described.
+ */
+function describedPoint({ progress, isAssigned }: Position, show: BlockProgress): RunPoint | null {
+	const blocks = progress.flatMap((step) => step.blocks);
+	const position = blocks.findIndex(({ key }) => key === show.key);
+	const point = blocks.slice(position).find(({ after, status }) => after !== null && status !== "open")?.after ?? null;
+	if (point === null || !isAssigned) return point;
+	const followsSkippedTask = blocks
+		.slice(0, position)
+		.some(
+			({ block, status, after }) =>
+				(block.kind === "wait" || block.kind === "task" || block.kind === "try") &&
+				status !== "done" &&
+				after !== null &&
+				canContinueTo(after, point),
+		);
+	return followsSkippedTask ? null : point;
 }
+
+/** Blocks after the open one are left out, because they would reveal its result. */
+function ownBlocks(position: Position, step: StepProgress, blockCount: number): readonly ShownBlock[] {
+	return step.blocks
+		.slice(0, blockCount)
+		.flatMap((show, index) =>
+			show.block.kind === "show" ? [{ block: show.block, index, describes: describedPoint(position, show) }] : [],
+		);
+}
+
+/** The step's own `show` blocks, or else the latest earlier one. */
+export function shownBlocks(position: Position): readonly ShownBlock[] {
+	const { progress, step } = position;
+	const own = ownBlocks(position, step, openBlockIndex(step));
+	if (own.length > 0) return own.slice(-shownMax);
+	const earlierSteps = progress.filter(({ index }) => index < step.index);
+	const lastIndex = earlierSteps.findLastIndex(({ blocks }) => blocks.some(({ block }) => block.kind === "show"));
+	const source = earlierSteps[lastIndex];
+	if (source === undefined) return [];
+	// The heading of the step after a comparison describes both runs, and the second one is gone.
+	const describedTwoRuns = earlierSteps[lastIndex - 1]?.blocks.at(-1)?.block.kind === "compare";
+	return ownBlocks(position, source, source.blocks.length)
+		.slice(-1)
+		.map(({ block, describes }) => ({ block, index: -1, describes: describedTwoRuns ? null : describes }));
+}
+
+/** @param drawn the state of the run that is on the screen */
+export const isDescribed = ({ describes }: ShownBlock, drawn: RunPoint): boolean =>
+	describes !== null && isSameState(describes, drawn);

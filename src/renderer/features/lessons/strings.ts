@@ -1,5 +1,6 @@
 /** UI strings for the lesson page. */
 
+import type { Selected } from "../../../shared/lesson/selection.ts";
 import { formatCount } from "../../../shared/units.ts";
 import { plural } from "../../strings/words.ts";
 
@@ -99,8 +100,19 @@ export const lessonStrings = {
 		status: { done: "Done", revealed: "Done with help", skipped: "Skipped" },
 		solutionShown: "The run continues with a solution.",
 		notReached: "Not done yet. The run waits until you act or let time pass.",
-		exhausted: "This attempt has reached its limit. Restart this step, or skip it.",
-		wrongSelection: (node: string | null) => `${node === null ? "Not that one" : `It is not ${node}`}. Try again.`,
+		deadEnd: {
+			title: "This attempt can no longer succeed",
+			failedPart: (part: string) => `The task needs \`${part}\`, which cannot become true in this run any more.`,
+			exhausted: "It has reached its limit of time or actions.",
+			inherited: "The cause lies in an earlier step. Go back and restart that step, or skip this task.",
+		},
+		wrongSelection: (node: string | null, attempt: number) =>
+			`${node === null ? "Not that one" : `It is not ${node}`}${attempt > 1 ? ` (attempt ${attempt})` : ""}. Try again.`,
+		nothingSelected: "There is nothing to select at this spot. Choose another part of the drawing.",
+		wrongKind: (selected: Selected["kind"], expected: Selected["kind"]) =>
+			expected === "event"
+				? `That is a ${selected}. The task asks for another part of the drawing.`
+				: `That is not a ${expected}. Select a ${expected}.`,
 		trialsHeading: "What you tried",
 		trial: { failed: "does not work", notLimit: "works", solved: "works" },
 		findLimit: "That works, but you have not found the limit yet.",
@@ -113,6 +125,7 @@ export const lessonStrings = {
 		cluster: "The cluster",
 		beforeRun: "The cluster before the run",
 		at: (time: string) => `The run at ${time}`,
+		seriesUntil: (series: string, time: string) => `${series}, until ${time}`,
 		paused: (time: string) => `Paused at ${time}`,
 		running: "Running",
 		selectToAct: "Select a node or a link. Then choose what to do.",

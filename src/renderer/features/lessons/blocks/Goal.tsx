@@ -1,47 +1,41 @@
 /** Renders a task for the student: selecting a part of the drawing, causing a fault or reaching a goal state. */
-import { CircleCheck, Hand, SkipForward } from "lucide-react";
+import { CircleCheck, CircleX, Hand, SkipForward } from "lucide-react";
 import type { ReactElement } from "react";
 import { strings } from "../../../strings.ts";
 import { useLessonState } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";
-import { currentInput } from "../state/lesson-state.ts";
+import { chooseMainAction, currentInput } from "../state/lesson-state.ts";
+import { deadEndReason, selectionName, taskFeedback } from "../task-feedback.ts";
 import type { BlockProps } from "./block-props.ts";
 import { Hints } from "./Hints.tsx";
 import { SavedAnswer } from "./SavedAnswer.tsx";
+import "./goal.css";
 
 const labels = strings.lesson;
 const icons = { open: Hand, done: CircleCheck, revealed: CircleCheck, skipped: SkipForward } as const;
 const classes = { open: "goal", done: "goal is-done", revealed: "goal is-done", skipped: "goal is-skipped" } as const;
 
-const selectionName = (text: string): string => text.replace(/^node /, "");
-
-/** Why an open task is not done yet; empty before the first attempt. */
-function taskFeedback({ block, verdict, clock, answer, warning }: BlockProps<"task">["progress"]): string {
-	if (warning !== null) return strings.assignment.warnings[warning];
-	if (verdict === null) return "";
-	if (block.kind === "select")
-		return labels.wrongSelection(answer?.text.startsWith("node ") === true ? selectionName(answer.text) : null);
-	return clock?.isExhausted === true ? labels.exhausted : labels.notReached;
-}
-
 export function Goal({ block, progress, index }: BlockProps<"select" | "wait" | "task">): ReactElement {
 	const state = useLessonState((lessonState) => lessonState);
-	const { status } = progress;
+	const { status, deadEnd } = progress;
 	const isAssignedSelection = state.isAssigned && block.kind === "select";
 	const selected = currentInput(state, progress).text;
-	const feedback = status === "open" ? taskFeedback(progress) : "";
-	const Icon = icons[status];
+	const feedback = status === "open" && deadEnd === null ? taskFeedback(state, progress) : "";
+	const Icon = deadEnd === null ? icons[status] : CircleX;
 	return (
-		<div className={classes[status]}>
+		<div className={deadEnd === null ? classes[status] : "goal is-stuck"}>
 			<Icon className="goal-sign" aria-hidden="true" />
 			<div className="goal-body">
 				<LessonText text={block.text} blockIndex={index} />
 				{isAssignedSelection && selected !== "" && <p>{strings.assignment.selected(selectionName(selected))}</p>}
 				{isAssignedSelection && <SavedAnswer progress={progress} />}
-				{feedback !== "" && (
-					<p role="status">
-						{feedback}
-					</p>
+				{feedback !== "" && <p role="status">{feedback}</p>}
+				{deadEnd !== null && (
+					<div className="goal-body" role="alert">
+						<strong>{labels.deadEnd.title}</strong>
+						<LessonText text={deadEndReason(deadEnd)} blockIndex={index + 1} />
+						{chooseMainAction(state).kind === "skip" && <p>{labels.deadEnd.inherited}</p>}
+					</div>
 				)}
 				{status !== "open" && !isAssignedSelection && (
 					<div className="goal-body" role="status">
@@ -50,7 +44,7 @@ export function Goal({ block, progress, index }: BlockProps<"select" | "wait" | 
 						{block.feedback !== undefined && <LessonText text={block.feedback} blockIndex={index + 1} />}
 					</div>
 				)}
-				{status === "open" && <Hints hints={block.hints} index={index} />}
+				{status === "open" && deadEnd === null && <Hints hints={block.hints} index={index} />}
 			</div>
 		</div>
 	);

@@ -11,7 +11,6 @@ import {
 	type ActionLog,
 	type AnswerInput,
 	isProgramAction,
-	type LessonAction,
 	type LessonLogStore,
 } from "../../../../shared/lesson/action-log.ts";
 import { deriveProgress } from "../../../../shared/lesson/engine.ts";
@@ -24,12 +23,12 @@ import {
 	isTaskBlock,
 	type LessonCase,
 	type LessonProgress,
+	type StepProgress,
 	stepAt,
 } from "../../../../shared/lesson/progress.ts";
-import { formatSelected, parseSelected } from "../../../../shared/lesson/selection.ts";
+import { expectedKind, formatSelected, parseSelected } from "../../../../shared/lesson/selection.ts";
 import {
 	buildCommandActions,
-	buildNextStepActions,
 	buildPassedExerciseActions,
 	buildRestartActions,
 } from "../../../../shared/lesson/student-actions.ts";
@@ -43,9 +42,10 @@ import { ClassView } from "./class-view.ts";
 import { ExerciseSource } from "./exercise-source.ts";
 import { HintTimer } from "./hint-timer.ts";
 import { chooseMainAction, currentInput, type LessonState } from "./lesson-state.ts";
+import { buildMainActions } from "./main-action.ts";
 import { type Animation, RunPlayer } from "./run-player.ts";
 import { SimulationClient } from "./simulation-client.ts";
-import { displayedRunPoint, queryStepValues } from "./step-view.ts";
+import { displayedRunPoint, queryStepValues, visibleComparison } from "./step-view.ts";
 
 /** How long an operation may take before the busy indicator appears. */
 const busyIndicatorDelayMs = 200;
@@ -81,6 +81,11 @@ const codeStatuses = ({ lesson, work }: LessonState): string =>
 		.map((block) => codeStatus(lesson, block, work.blocks.get(block.id)))
 		.join();
 
+const isAtDeadEnd = (step: StepProgress): boolean => findOpenBlock(step)?.deadEnd != null;
+
+const pageIdentity = ({ step, isOnSummary }: LessonState): string =>
+	`${step.index} ${isOnSummary} ${findOpenBlock(step)?.key}`;
+
 interface LessonControllerParts {
 	readonly journal: ActionJournal;
 	readonly logStore: LessonLogStore;
@@ -101,6 +106,8 @@ export class LessonController {
 	readonly #hintTimer: HintTimer;
 	/** Copies of the lesson's runs made by `explore`, keyed by their serialised `RunPoint`. */
 	readonly #exploredRuns = new Map<string, RunView>();
+	/** For each button with an unhandled press, the step that was displayed at that press. */
+	readonly #pendingPresses = new Map<string, StepProgress>();
 	#queue: Promise<void> = Promise.resolve();
 	#queuedInputCount = 0;
 	/** `countProgressActions` of the log that the store's progress was derived from. */
@@ -147,6 +154,7 @@ export class LessonController {
 			run: null,
 			compared: null,
 			activity: "starting",
+			missedClick: null,
 			shownHintCount: 0,
 			canShowSolution: false,
 			pace: "normal",
@@ -202,41 +210,23 @@ export class LessonController {
 			await this.#enqueue(() => this.#apply([]));
 	}
 
-	/**
-	 * Performs the step's primary action: submits the open question, executes the step's run block, or goes to the next
-	 * step.
-	 */
-	async performMainAction(): Promise<void> {
-		const { state } = this;
-		if (state.activity !== "idle") return;
-		const action = chooseMainAction(state);
-		const toAnswerAction = (target: BlockProgress): LessonAction => ({
-			kind: "answer",
-			block: target.key,
-			...currentInput(state, target),
+	/** Performs the step's primary action; see `MainAction`. */
+	performMainAction(): Promise<void> {
+		return this.#enqueueForPage("main", () => {
+			const action = chooseMainAction(this.state);
+			const isAnimated = action.kind === "submit" || action.kind === "run";
+			const actions = buildMainActions(this.state, action);
+			return actions.length === 0 ? Promise.resolve() : this.#apply(actions, isAnimated ? action.target : undefined);
 		});
-		if (action.kind === "next") await this.#enqueueActions(buildNextStepActions(state, state.step));
-		if (action.kind === "submit") await this.#enqueueActions([toAnswerAction(action.target)], action.target);
-		if (action.kind !== "run") return;
-		const { target, prediction } = action;
-		// The next step explains the run, so advance to it automatically.
-		const navigationActions =
-			state.step.index < state.lesson.steps.length - 1 ? buildNextStepActions(state, state.step) : [];
-		await this.#enqueueActions(
-			[
-				...(prediction === null ? [] : [toAnswerAction(prediction)]),
-				{ kind: "run", block: target.key },
-				...navigationActions,
-			],
-			target,
-		);
 	}
 
 	/** Goes to the previous step, or from the end-of-lesson summary to the step before it. */
-	async back(): Promise<void> {
-		const { step, progress, isOnSummary, activity } = this.state;
-		if (activity === "idle" && (isOnSummary || step !== progress[0]))
-			await this.#enqueueActions([{ kind: "back", to: isOnSummary ? step.index : step.index - 1 }]);
+	back(): Promise<void> {
+		return this.#enqueueForPage("back", async () => {
+			const { step, progress, isOnSummary } = this.state;
+			if (isOnSummary || step !== progress[0])
+				await this.#apply([{ kind: "back", to: isOnSummary ? step.index : step.index - 1 }]);
+		});
 	}
 
 	/** Leaves the summary, which follows the last required step, for the first optional step. */
@@ -255,6 +245,11 @@ export class LessonController {
 
 	submit({ key }: BlockProgress, input: AnswerInput): Promise<void> {
 		return this.#enqueueActions([{ kind: "answer", block: key, ...input }]);
+	}
+
+	/** Tells the student that their click on the drawing selected nothing, if a `select` block is open. */
+	reportEmptyClick(): void {
+		if (findOpenBlock(this.state.step)?.block.kind === "select") this.store.set({ missedClick: { kind: "nothing" } });
 	}
 
 	/** Turns a submitted or skipped answer back into an editable draft. */
@@ -344,8 +339,27 @@ export class LessonController {
 		});
 	}
 
-	#enqueueActions(actions: ActionLog, animatedBlock?: BlockProgress): Promise<void> {
-		return this.#enqueue(() => this.#apply(actions, animatedBlock));
+	/**
+	 * Queues the press of a button whose meaning depends on the displayed page, so that it also works while the page is
+	 * still saving or rebuilding its run. A repeated press counts once, and a press is dropped if the page has moved on
+	 * before its turn. These buttons are disabled during an animation.
+	 */
+	#enqueueForPage(button: "main" | "back", operation: () => Promise<void>): Promise<void> {
+		const { step, activity } = this.state;
+		if (activity === "running" || this.#pendingPresses.get(button) === step) return this.#queue;
+		this.#pendingPresses.set(button, step);
+		const page = pageIdentity(this.state);
+		return this.#enqueue(async () => {
+			try {
+				if (pageIdentity(this.state) === page) await operation();
+			} finally {
+				if (this.#pendingPresses.get(button) === step) this.#pendingPresses.delete(button);
+			}
+		});
+	}
+
+	#enqueueActions(actions: ActionLog): Promise<void> {
+		return this.#enqueue(() => this.#apply(actions));
 	}
 
 	#enqueue(operation: () => Promise<void>): Promise<void> {
@@ -406,28 +420,23 @@ export class LessonController {
 						.play(animation, () => this.#queuedInputCount > 1)
 						.catch((error: unknown) => this.#reportError(error)),
 		]);
-		this.store.set({ progress, step, isOnSummary, values });
-		if (navigation !== undefined || animatedBlock?.block.kind === "try") this.classView.showPage("text");
+		this.store.set({ progress, step, isOnSummary, values, missedClick: null });
+		const hasNewDeadEnd = isAtDeadEnd(step) && !isAtDeadEnd(previousState.step);
+		if (navigation !== undefined || animatedBlock?.block.kind === "try" || hasNewDeadEnd)
+			this.classView.showPage("text");
 		await this.#updateView();
 	}
 
 	async #updateView(): Promise<void> {
-		const { step, progress, lesson } = this.state;
+		const { step, progress } = this.state;
 		const openBlock = findOpenBlock(step);
 		this.#offerHints(openBlock);
 		this.#unwatchSelection();
-		// The second run of a `compare` block remains visible during the following step, unless a task is open there.
-		const candidateSteps = [
-			progress[progress.indexOf(step) - 1],
-			step.index === lesson.steps.length - 1 ? step : undefined,
-		];
-		const compared =
-			candidateSteps.map((candidate) => candidate?.blocks.at(-1)?.compared).findLast((point) => point != null) ?? null;
-		await this.player.show("compared", isTaskBlock(openBlock?.block) ? null : compared);
+		await this.player.show("compared", visibleComparison(this.state)?.compared ?? null);
 		await this.player.show("run", displayedRunPoint(this.state, step), {
 			maySeek: openBlock === undefined && step !== progress.at(-1),
 		});
-		if (openBlock?.block.kind === "select") this.#watchSelection(openBlock);
+		if (openBlock?.block.kind === "select") this.#watchSelection(openBlock, openBlock.block.condition);
 	}
 
 	/** Restarts the hint timer whenever a different block becomes the open one. */
@@ -441,9 +450,9 @@ export class LessonController {
 
 	/**
 	 * Records what the student selects in the drawing: as answer attempts in a practice lesson, or as a draft in an
-	 * assigned one.
+	 * assigned one. An element of the wrong kind is no answer.
 	 */
-	#watchSelection(target: BlockProgress): void {
+	#watchSelection(target: BlockProgress, condition: string): void {
 		const controller = this.state.run?.controller;
 		if (controller === undefined) return;
 		if (currentInput(this.state, target).text === "") void controller.select(null);
@@ -453,6 +462,12 @@ export class LessonController {
 			if (selection === lastSelection) return;
 			lastSelection = selection;
 			if (selection?.kind !== "node" && selection?.kind !== "link" && selection?.kind !== "event") return;
+			const expected = expectedKind(condition, controller.plan) ?? selection.kind;
+			if (selection.kind !== expected) {
+				this.store.set({ missedClick: { kind: "wrongKind", selected: selection.kind, expected } });
+				return;
+			}
+			if (this.state.isAssigned) this.store.set({ missedClick: null });
 			const input = { chosen: [], text: formatSelected(selection, controller.plan) };
 			void (this.state.isAssigned ? this.edit(target, input) : this.submit(target, input));
 		});

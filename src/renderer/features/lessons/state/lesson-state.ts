@@ -15,6 +15,7 @@ import {
 	type LessonProgress,
 	type StepProgress,
 } from "../../../../shared/lesson/progress.ts";
+import type { Selected } from "../../../../shared/lesson/selection.ts";
 import { shuffledItems } from "../../../../shared/lesson/shuffle.ts";
 import { readTypedNumber } from "../../../../shared/lesson/typed-number.ts";
 import type { LessonRun } from "./lesson-run.ts";
@@ -23,6 +24,11 @@ import { openBlockIndex, type StepValues } from "./step-view.ts";
 /** Playback speeds of animations. */
 export const paces = ["slow", "normal", "fast"] as const;
 export type Pace = (typeof paces)[number];
+
+/** A click that selected nothing, or an element of a kind that the question does not ask for. */
+export type MissedClick =
+	| { readonly kind: "nothing" }
+	| { readonly kind: "wrongKind"; readonly selected: Selected["kind"]; readonly expected: Selected["kind"] };
 
 /**
  * Extends the lesson's fixed inputs (`LessonCase`): the lesson, the student's seed, and whether it is part of an
@@ -49,6 +55,8 @@ export interface LessonState extends LessonCase {
 	readonly compared: LessonRun | null;
 	/** `saving` has no busy indicator; it becomes `starting`, which has one, if the operation takes longer. */
 	readonly activity: "idle" | "saving" | "starting" | "running";
+	/** Why the latest click on the drawing was no answer to the open `select` block. */
+	readonly missedClick: MissedClick | null;
 	readonly shownHintCount: number;
 	/** The student may reveal the open task's solution, because all hints have been shown. */
 	readonly canShowSolution: boolean;
@@ -105,16 +113,20 @@ export type MainAction =
 	/** Executes a run block. If `prediction` is set, that question is submitted first. */
 	| { readonly kind: "run"; readonly target: BlockProgress; readonly prediction: BlockProgress | null }
 	| { readonly kind: "submit" | "incomplete" | "rejected"; readonly target: BlockProgress }
+	/** The open task cannot succeed any more. It is skipped if a restart would change nothing. */
+	| { readonly kind: "restart" | "skip"; readonly target: BlockProgress }
 	| { readonly kind: "next" };
 
-/**
- * Determines the step's primary action from its open block: run, submit, or go to the next step if no block is open.
- */
+/** Whether the student has advanced the run in one of the step's tasks. */
+const hasMoves = ({ blocks }: StepProgress): boolean => blocks.some(({ clock }) => (clock?.elapsedUs ?? 0) > 0);
+
+/** Determines the step's primary action from its open block. If no block is open, it goes to the next step. */
 export function chooseMainAction(state: LessonState): MainAction {
 	const [target, nextBlock] = state.step.blocks.slice(openBlockIndex(state.step));
 	if (target === undefined) return { kind: "next" };
 	const { block } = target;
 	if (isRunBlock(block)) return { kind: "run", target, prediction: null };
+	if (target.deadEnd !== null) return { kind: hasMoves(state.step) ? "restart" : "skip", target };
 	if (!canSubmit(state, target) || (block.kind === "select" && !state.isAssigned))
 		return { kind: "incomplete", target };
 	if (isRejected(state, target)) return { kind: "rejected", target };

@@ -107,6 +107,7 @@ export class RunPlayer {
 
 	/** During an animation, pauses or resumes it. Otherwise starts or pauses a replay of the last animated stretch. */
 	async togglePlay(): Promise<void> {
+		if (this.#isPreparing && !(await this.#waitUntilPrepared())) return;
 		const state = this.#store.get();
 		const run = state.activity === "running" ? (state.compared ?? state.run) : state.run;
 		if (run === null) return;
@@ -121,7 +122,8 @@ export class RunPlayer {
 		await Promise.all([controller.setSpeed(this.#speed), controller.togglePlay()]);
 	}
 
-	seek(atUs: number): void {
+	async seek(atUs: number): Promise<void> {
+		if (this.#isPreparing && !(await this.#waitUntilPrepared())) return;
 		const state = this.#store.get();
 		const { run, activity } = state;
 		if (run === null || isPlaybackLocked(state) || activity !== "idle") return;
@@ -143,6 +145,25 @@ export class RunPlayer {
 	close(): void {
 		this.#isClosed = true;
 		for (const run of this.#runs) run.close();
+	}
+
+	/** An input is being saved, or the run is being rebuilt. The time controls stay enabled meanwhile. */
+	get #isPreparing(): boolean {
+		const { activity } = this.#store.get();
+		return activity === "saving" || activity === "starting";
+	}
+
+	/** @returns whether the page has become idle at the step that is displayed now */
+	#waitUntilPrepared(): Promise<boolean> {
+		const stepIndex = this.#store.get().step.index;
+		return new Promise((resolve) => {
+			const unsubscribe = this.#store.subscribe(() => {
+				if (this.#isPreparing) return;
+				unsubscribe();
+				const { activity, step } = this.#store.get();
+				resolve(activity === "idle" && step.index === stepIndex && !this.#isClosed);
+			});
+		});
 	}
 
 	get #runs(): readonly LessonRun[] {

@@ -9,13 +9,22 @@ import type { Lesson } from "../../../../shared/lesson/lesson.ts";
 import { fillPlaceholders } from "../../../../shared/lesson/lesson-text.ts";
 import { expectedNumber } from "../../../../shared/lesson/marking.ts";
 import {
+	type BlockProgress,
 	findOpenBlock,
 	initialRunPoint,
 	isRunBlock,
+	isTaskBlock,
 	type LessonCase,
+	type LessonProgress,
 	type StepProgress,
 } from "../../../../shared/lesson/progress.ts";
-import { type RunPoint, type RunValues, type Simulated, valuesAt } from "../../../../shared/lesson/simulation.ts";
+import {
+	isSameState,
+	type RunPoint,
+	type RunValues,
+	type Simulated,
+	valuesAt,
+} from "../../../../shared/lesson/simulation.ts";
 import type { TypedNumber } from "../../../../shared/lesson/typed-number.ts";
 
 export interface StepValues {
@@ -50,7 +59,7 @@ export function visibleProgram(step: StepProgress): ProgramBlock | undefined {
  * The run point just before a block, which its text refers to. For the index past the last block, the point after that
  * block.
  */
-export function runPointBefore({ before, blocks }: StepProgress, blockIndex: number): RunPoint | null {
+function runPointBefore({ before, blocks }: StepProgress, blockIndex: number): RunPoint | null {
 	return blocks[blockIndex]?.before ?? blocks[blockIndex - 1]?.after ?? before;
 }
 
@@ -74,13 +83,35 @@ export function displayedRunPoint(lessonCase: LessonCase, step: StepProgress): R
 	return upcomingRunBlock === undefined ? null : initialRunPoint(lessonCase, upcomingRunBlock);
 }
 
+/**
+ * The `compare` block whose second run is drawn beside the main run: that of the previous step, or of the lesson's last
+ * step. A comparison ends when a task opens or the main run changes.
+ */
+export function visibleComparison(
+	state: LessonCase & { readonly progress: LessonProgress; readonly step: StepProgress },
+): BlockProgress | undefined {
+	const { lesson, progress, step } = state;
+	const displayed = displayedRunPoint(state, step);
+	if (displayed === null || isTaskBlock(findOpenBlock(step)?.block)) return undefined;
+	return progress
+		.filter(({ index }) => index === step.index - 1 || (index === step.index && index === lesson.steps.length - 1))
+		.flatMap(({ blocks }) => blocks)
+		.findLast(({ compared, before }) => compared !== null && before !== null && isSameState(before, displayed));
+}
+
+/** Texts that follow the open block, such as the reason for a dead end, refer to the attempt as it stands. */
+function pointOfValues(step: StepProgress, blockIndex: number): RunPoint | null {
+	const previous = step.blocks[blockIndex - 1];
+	return previous?.status === "open" ? previous.after : runPointBefore(step, blockIndex);
+}
+
 /** Queries the simulator for every value that the step's visible blocks display. */
 export function* queryStepValues(lesson: Lesson, step: StepProgress): Simulated<StepValues> {
 	const expressions = expressionsInLesson(lesson);
 	const visibleBlocks = step.blocks.slice(0, openBlockIndex(step) + 1).filter(({ block }) => !isRunBlock(block));
 	const byBlockIndex: RunValues[] = [];
 	for (let blockIndex = 0; blockIndex <= visibleBlocks.length; blockIndex++)
-		byBlockIndex.push(yield* valuesAt(runPointBefore(step, blockIndex), expressions));
+		byBlockIndex.push(yield* valuesAt(pointOfValues(step, blockIndex), expressions));
 	const trialTexts = new Map<string, readonly string[]>();
 	const expected = new Map<string, Pick<TypedNumber, "value" | "unit"> | null>();
 	for (const { key, block, before, trials } of visibleBlocks) {

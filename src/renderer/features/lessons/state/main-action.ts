@@ -1,0 +1,35 @@
+/** Translates a press of a step's main button into actions for the student's log. Pure. */
+import type { ActionLog, LessonAction } from "../../../../shared/lesson/action-log.ts";
+import type { BlockProgress } from "../../../../shared/lesson/progress.ts";
+import { buildNextStepActions, buildRestartActions } from "../../../../shared/lesson/student-actions.ts";
+import { currentInput, type LessonState, type MainAction } from "./lesson-state.ts";
+
+/** Empty if there is nothing to submit. */
+export function buildMainActions(state: LessonState, action: MainAction): ActionLog {
+	const { lesson, step } = state;
+	const toAnswerAction = (target: BlockProgress): LessonAction => ({
+		kind: "answer",
+		block: target.key,
+		...currentInput(state, target),
+	});
+	switch (action.kind) {
+		case "next":
+			return buildNextStepActions(state, step);
+		case "submit":
+			return [toAnswerAction(action.target)];
+		case "run":
+			return [
+				...(action.prediction === null ? [] : [toAnswerAction(action.prediction)]),
+				{ kind: "run", block: action.target.key },
+				// The next step explains the run, so advance to it automatically.
+				...(step.index < lesson.steps.length - 1 ? buildNextStepActions(state, step) : []),
+			];
+		case "restart":
+			return buildRestartActions(step);
+		case "skip":
+			return [{ kind: "skip", block: action.target.key }];
+		case "incomplete":
+		case "rejected":
+			return [];
+	}
+}
