@@ -12,7 +12,10 @@ export function scrollerOf(element: Element): Element {
 
 /** Scrolls to the end of the text, or only to the start of `block` if the rest is taller than the visible area. */
 export function showFrom(block: Element): void {
-	block.scrollIntoView({ block: "start" });
+	// `scrollIntoView` would scroll the page for the rest of the distance.
+	const scroller = scrollerOf(block);
+	const marginPx = Number.parseFloat(getComputedStyle(block).scrollMarginTop);
+	scroller.scrollTop += block.getBoundingClientRect().top - scroller.getBoundingClientRect().top - marginPx;
 }
 
 /**
