@@ -1,26 +1,26 @@
 /** Lesson drawing of a shop: its servers with their carts, and the database if it stores them. */
-import { type ReactElement, useMemo } from "react";
+import { type ReactElement, useMemo, useState } from "react";
 import type { RunController } from "../../features/explore/state/run-controller.ts";
 import { useStore } from "../../state/store.ts";
 import { NodeButton } from "../drawing/NodeButton.tsx";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../view.ts";
-import { buildShopModel, type CartModel } from "./drawing-model.ts";
+import { buildShopModel, type CartModel, type DatabaseModel, type ShopModel } from "./drawing-model.ts";
 import { lessonCartsStrings as labels } from "./lesson-strings.ts";
 import { cartFacts } from "./model.ts";
 import "../drawing/boxes.css";
 import "./carts-drawing.css";
 
-export function CartsDrawing({ run, isInteractive }: DrawingProps): ReactElement {
+export function CartsDrawing({ run, isInteractive, acceptsCommands }: DrawingProps): ReactElement {
 	const facts = useRunFacts(run, cartFacts);
 	const view = useStore(run.store, ({ shown }) => shown?.view);
 	const { plan } = run;
-	const { servers, database, lostItems, affectedCustomers } = useMemo(
-		() => buildShopModel({ plan, facts, view }),
-		[plan, facts, view],
-	);
+	const { servers, database, losses } = useMemo(() => buildShopModel({ plan, facts, view }), [plan, facts, view]);
+	const selection = useCartSelection(run);
+	// Commands apply to nodes, so carts are only selectable as the answer to a question.
+	const cartSelection = isInteractive && !acceptsCommands ? selection : null;
 	// Shown only after a fault, because it would give away the lesson's answer.
-	const hasSummary = affectedCustomers > 0 || servers.some(({ status }) => status !== "up");
+	const hasSummary = losses.itemCount > 0 || servers.some(({ status }) => status !== "up");
 	return (
 		<section className="shop" aria-label={labels.label}>
 			<div className="shop-servers">
@@ -30,84 +30,126 @@ export function CartsDrawing({ run, isInteractive }: DrawingProps): ReactElement
 						{carts.length === 0 ? (
 							<p className="soft">{labels.noCarts}</p>
 						) : (
-							<Carts carts={carts} run={run} isInteractive={isInteractive} />
+							<Carts carts={carts} selection={cartSelection} />
 						)}
 					</article>
 				))}
 			</div>
 			{database !== null && (
-				<article className="shop-box shop-database">
-					<strong className="shop-title">{labels.database}</strong>
+				<article className={database.hasMajority ? "shop-box shop-database" : "shop-box is-down"}>
+					<DatabaseHeading database={database} />
 					<div className="shop-nodes">
 						{database.nodes.map((node) => (
 							<NodeButton key={node.name} model={node} run={run} nodeRole="database" isInteractive={isInteractive} />
 						))}
 					</div>
-					<Carts carts={database.carts} run={run} isInteractive={isInteractive} />
+					<Carts carts={database.carts} selection={cartSelection} />
 				</article>
 			)}
-			{hasSummary && (
-				<p className="shop-sum">
-					<strong className={affectedCustomers > 0 ? "tone-bad" : "tone-good"}>
-						{affectedCustomers > 0 ? labels.lost(lostItems, affectedCustomers) : labels.nothingLost}
-					</strong>
-					<span className="shop-legend soft">
-						<i className="shop-item" /> {labels.item}
-						{affectedCustomers > 0 && (
-							<>
-								<i className="shop-item is-lost" /> {labels.lostItem}
-							</>
-						)}
-					</span>
-				</p>
-			)}
+			{hasSummary && <Summary losses={losses} />}
 		</section>
 	);
 }
 
-interface CartsProps {
-	readonly carts: readonly CartModel[];
-	readonly run: RunController;
-	readonly isInteractive: boolean;
+function DatabaseHeading({ database }: { readonly database: DatabaseModel }): ReactElement {
+	const { nodes, runningCount, hasMajority } = database;
+	return (
+		<p className="shop-head">
+			<strong className="shop-title">{labels.database}</strong>{" "}
+			<span className={hasMajority ? "soft" : "tone-bad"}>
+				{(hasMajority ? labels.running : labels.stopped)(runningCount, nodes.length)}
+			</span>
+		</p>
+	);
 }
 
-function Carts({ carts, run, isInteractive }: CartsProps): ReactElement {
+function Summary({ losses: { itemCount, cartCount } }: Pick<ShopModel, "losses">): ReactElement {
+	const hasLoss = itemCount > 0;
+	return (
+		<p className="shop-sum">
+			<strong className={hasLoss ? "tone-bad" : "tone-good"}>
+				{hasLoss ? labels.lost(itemCount, cartCount) : labels.nothingLost}
+			</strong>
+			<span className="shop-legend soft">
+				<i className="shop-item" /> {labels.item}
+				{hasLoss && (
+					<>
+						<i className="shop-item is-lost" /> {labels.lostItem}
+					</>
+				)}
+			</span>
+		</p>
+	);
+}
+
+interface CartSelection {
+	isSelected(cart: CartModel): boolean;
+	select(cart: CartModel): void;
+}
+
+/** Several carts can select the same event, so this remembers which of them the student pressed. */
+function useCartSelection(run: RunController): CartSelection {
 	const selectedEvent = useStore(run.store, ({ selection }) => (selection?.kind === "event" ? selection.index : null));
+	const [pressed, setPressed] = useState<CartModel | null>(null);
+	return {
+		isSelected: ({ eventIndex, number, state }) =>
+			eventIndex === selectedEvent &&
+			(pressed?.eventIndex === eventIndex ? pressed.number === number && pressed.state === state : state !== "lost"),
+		select(cart) {
+			setPressed(cart);
+			void run.select({ kind: "event", index: cart.eventIndex });
+		},
+	};
+}
+
+interface CartsProps {
+	readonly carts: readonly CartModel[];
+	/** Null if the carts cannot be selected. */
+	readonly selection: CartSelection | null;
+}
+
+function Carts({ carts, selection }: CartsProps): ReactElement {
 	return (
 		<ul className="shop-carts" aria-label={labels.carts}>
-			{carts.map((cart) => (
-				<li key={cart.number}>
-					{isInteractive && !cart.isLost ? (
-						<button
-							type="button"
-							className="shop-cart"
-							aria-pressed={selectedEvent === cart.eventIndex}
-							onClick={() => void run.select({ kind: "event", index: cart.eventIndex })}
-						>
-							<CartRow cart={cart} />
-						</button>
-					) : (
-						<p className={cart.isLost ? "shop-cart is-gone" : "shop-cart"}>
-							<CartRow cart={cart} />
-						</p>
-					)}
-				</li>
-			))}
+			{carts.map((cart) => {
+				const className = cart.state === "lost" ? "shop-cart is-gone" : "shop-cart";
+				return (
+					<li key={cart.number}>
+						{selection === null ? (
+							<p className={className}>
+								<CartRow cart={cart} />
+							</p>
+						) : (
+							<button
+								type="button"
+								className={className}
+								aria-pressed={selection.isSelected(cart)}
+								onClick={() => selection.select(cart)}
+							>
+								<CartRow cart={cart} />
+							</button>
+						)}
+					</li>
+				);
+			})}
 		</ul>
 	);
 }
 
-function CartRow({ cart: { number, itemCount, lostCount, isLost } }: { readonly cart: CartModel }): ReactElement {
+function CartRow({ cart: { number, itemCount, lostCount, state } }: { readonly cart: CartModel }): ReactElement {
 	return (
 		<>
 			<span className="shop-cart-name">{labels.cart(number)}</span>
-			<span className="hidden-visually">{isLost ? labels.lostInCrash : labels.itemSummary(itemCount, lostCount)}</span>
+			<span className="hidden-visually">
+				{state === "lost" ? labels.lostInCrash(lostCount) : labels.itemSummary(itemCount, lostCount)}
+			</span>
 			<span className="shop-items" aria-hidden="true">
 				{Array.from({ length: itemCount + lostCount }, (_, item) => (
 					// biome-ignore lint/suspicious/noArrayIndexKey: items are interchangeable
-					<i key={item} className={isLost || item >= itemCount ? "shop-item is-lost" : "shop-item"} />
+					<i key={item} className={item >= itemCount ? "shop-item is-lost" : "shop-item"} />
 				))}
 			</span>
+			{state === "new" && <span className="shop-cart-note tone-bad">{labels.newCart}</span>}
 		</>
 	);
 }

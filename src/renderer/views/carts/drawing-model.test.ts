@@ -47,7 +47,7 @@ describe("shop model", () => {
 		value: { readonly [field: string]: FactEntry["value"] },
 	): FactEntry => entry(plan.names, node, name, value, String(value.key ?? ""));
 
-	test("shows a cart on its current server with its losses, and as lost on the crashed one", () => {
+	test("crosses out lost items only on the crashed server, and marks the replacing cart as new", () => {
 		const storageFacts = [fact(0, cartShelf, { where: "memory" }), fact(1, cartShelf, { where: "memory" })];
 		const before = fact(1, cartKept, { key: "shoppers-4", items: ["lamp", "kite"] });
 		const after = fact(0, cartKept, { key: "shoppers-4", items: ["globe"] });
@@ -64,17 +64,17 @@ describe("shop model", () => {
 			facts: [...storageFacts, before, after, answer],
 			view: viewOf(["up", "down", "up", "up"]),
 		});
-		expect(model).toMatchObject({ database: null, affectedCustomers: 1, lostItems: 2 });
+		expect(model).toMatchObject({ database: null, losses: { cartCount: 1, itemCount: 2 } });
 		expect(model.servers.map(({ name, status, carts }) => ({ name, status, carts }))).toEqual([
 			{
 				name: "web-1",
 				status: "up",
-				carts: [{ number: "4", itemCount: 1, lostCount: 2, isLost: false, eventIndex: answer.index }],
+				carts: [{ number: "4", itemCount: 1, lostCount: 0, state: "new", eventIndex: answer.index }],
 			},
 			{
 				name: "web-2",
 				status: "down",
-				carts: [{ number: "4", itemCount: 2, lostCount: 0, isLost: true, eventIndex: answer.index }],
+				carts: [{ number: "4", itemCount: 0, lostCount: 2, state: "lost", eventIndex: answer.index }],
 			},
 		]);
 	});

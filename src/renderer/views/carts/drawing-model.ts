@@ -4,25 +4,32 @@ import type { ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { type NodeModel, nodesRunning } from "../drawing/node-models.ts";
-import { readCarts } from "./model.ts";
+import { type CartRow, readCarts, type StoredCart } from "./model.ts";
 
 export interface CartModel {
 	readonly number: string;
 	readonly itemCount: number;
-	/** Number of confirmed items that later disappeared. */
+	/** Items to cross out. Each lost item is counted in one cart only. */
 	readonly lostCount: number;
-	/** The server lost this cart in a crash. */
-	readonly isLost: boolean;
-	/** The event that a click selects: the last response to the customer. */
+	/** `lost`: its server lost it in a crash. `new`: it replaces a lost cart. */
+	readonly state: "kept" | "lost" | "new";
+	/** The event that a click selects: the last response to the customer, or the response that revealed a loss. */
 	readonly eventIndex: number;
+}
+
+export interface DatabaseModel {
+	readonly nodes: readonly NodeModel[];
+	readonly runningCount: number;
+	readonly hasMajority: boolean;
+	readonly carts: readonly CartModel[];
 }
 
 export interface ShopModel {
 	readonly servers: readonly (NodeModel & { readonly carts: readonly CartModel[] })[];
 	/** Null if servers store carts in memory. */
-	readonly database: { readonly nodes: readonly NodeModel[]; readonly carts: readonly CartModel[] } | null;
-	readonly lostItems: number;
-	readonly affectedCustomers: number;
+	readonly database: DatabaseModel | null;
+	/** Totals of the crossed-out items in `servers` and `database`. */
+	readonly losses: { readonly itemCount: number; readonly cartCount: number };
 }
 
 interface ShopInput {
@@ -43,37 +50,62 @@ export function buildShopModel({ plan, facts, view }: ShopInput): ShopModel {
 		nameOf: ({ name }) => plan.names[name] ?? "",
 	});
 	const answers = new Map(rows.map((row) => [row.cart, row]));
-	const toCartModel = (
-		{ cart, itemCount, eventIndex }: { readonly cart: string; readonly itemCount: number; readonly eventIndex: number },
-		serverName: string | null,
-	): CartModel => {
+	const lostCartNames = new Set(servers.flatMap(({ lostCarts }) => lostCarts.map(({ cart }) => cart)));
+	const toLiveCart = ({ cart, itemCount, eventIndex }: StoredCart, serverName: string | null): CartModel => {
 		const answer = answers.get(cart);
-		const isFromThisServer = answer !== undefined && (serverName === null || answer.servedBy === serverName);
+		const isNew = lostCartNames.has(cart);
+		const showsLoss = !isNew && answer !== undefined && (serverName === null || answer.servedBy === serverName);
 		return {
 			number: cartNumber(cart),
 			itemCount,
-			lostCount: isFromThisServer ? answer.lost.length : 0,
-			isLost: false,
+			lostCount: showsLoss ? answer.lost.length : 0,
+			state: isNew ? "new" : "kept",
 			eventIndex: answer?.eventIndex ?? eventIndex,
 		};
 	};
-	const rowsWithLoss = rows.filter(({ lost }) => lost.length > 0);
+	const serverModels = webServers.map((server) => {
+		const { carts = [], lostCarts = [] } = servers.find(({ node }) => node === server.node) ?? {};
+		return {
+			...server,
+			carts: [...carts.map((cart) => toLiveCart(cart, server.name)), ...toLostCarts(lostCarts, answers)],
+		};
+	});
+	const databaseCarts = (database ?? []).map((cart) => toLiveCart(cart, null));
 	return {
-		servers: webServers.map((server) => {
-			const storage = servers.find(({ node }) => node === server.node);
-			const lostCarts = (storage?.lostCarts ?? []).map(
-				(cart): CartModel => ({ ...toCartModel(cart, server.name), lostCount: 0, isLost: true }),
-			);
-			return {
-				...server,
-				carts: [...(storage?.carts ?? []).map((cart) => toCartModel(cart, server.name)), ...lostCarts],
-			};
-		}),
-		database:
-			database === null
-				? null
-				: { nodes: nodesRunning("store", plan, view), carts: database.map((cart) => toCartModel(cart, null)) },
-		lostItems: rowsWithLoss.reduce((sum, { lost }) => sum + lost.length, 0),
-		affectedCustomers: rowsWithLoss.length,
+		servers: serverModels,
+		database: database === null ? null : toDatabase(nodesRunning("store", plan, view), databaseCarts),
+		losses: sumLosses([...serverModels.flatMap(({ carts }) => carts), ...databaseCarts]),
+	};
+}
+
+/**
+ * The carts that one server lost. A crash publishes nothing about them, so a cart whose customer has not come back
+ * selects the response in which another customer of that server found the loss.
+ */
+function toLostCarts(carts: readonly StoredCart[], answers: ReadonlyMap<string, CartRow>): readonly CartModel[] {
+	const lossEventOf = ({ cart }: StoredCart): number | undefined => {
+		const answer = answers.get(cart);
+		return answer !== undefined && answer.lost.length > 0 ? answer.eventIndex : undefined;
+	};
+	const anyLossEvent = carts.map(lossEventOf).find((index) => index !== undefined);
+	return carts.map((cart) => ({
+		number: cartNumber(cart.cart),
+		itemCount: 0,
+		lostCount: cart.itemCount,
+		state: "lost",
+		eventIndex: lossEventOf(cart) ?? anyLossEvent ?? cart.eventIndex,
+	}));
+}
+
+function toDatabase(nodes: readonly NodeModel[], carts: readonly CartModel[]): DatabaseModel {
+	const runningCount = nodes.filter(({ status }) => status === "up").length;
+	return { nodes, runningCount, hasMajority: runningCount > nodes.length / 2, carts };
+}
+
+function sumLosses(carts: readonly CartModel[]): ShopModel["losses"] {
+	const cartsWithLoss = carts.filter(({ lostCount }) => lostCount > 0);
+	return {
+		itemCount: cartsWithLoss.reduce((sum, { lostCount }) => sum + lostCount, 0),
+		cartCount: new Set(cartsWithLoss.map(({ number }) => number)).size,
 	};
 }
