@@ -2,7 +2,7 @@
  * Lesson drawing of a file replicated across regions: which servers hold it and whether the user can open it. The
  * student can destroy a region.
  */
-import { Flame, FolderOpen, Image, Laptop, Save } from "lucide-react";
+import { Flame, FolderOpen, Image, Laptop } from "lucide-react";
 import { type ReactElement, useMemo } from "react";
 import { useStore } from "../../state/store.ts";
 import { NodeButton } from "../drawing/NodeButton.tsx";
@@ -28,30 +28,38 @@ export function FilesDrawing({ run, isInteractive, acceptsCommands, command }: D
 		<section className="places" aria-label={labels.label}>
 			{user !== null && <User user={user} canAct={canAct} command={command} />}
 			<div className="places-regions">
-				{regions.map((region) => {
-					const replicaCount = region.servers.filter(({ hasReplica }) => hasReplica).length;
-					return (
-						<article key={region.name} className={replicaCount === 0 ? "place is-empty" : "place"}>
-							<p className="place-head">
-								<strong className="place-name">{labels.region(region.name)}</strong>{" "}
-								<span className="soft">{labels.replicaCount(replicaCount)}</span>
+				{regions.map((region) => (
+					<article key={region.name} className={region.availableCount === 0 ? "place is-empty" : "place"}>
+						<p className="place-head">
+							<strong className="place-name">{labels.region(region.name)}</strong>{" "}
+							<span className="soft">{labels.replicaCount(region)}</span>
+						</p>
+						<ul className="place-servers">
+							{region.servers.map(({ replica, ...server }) => (
+								<li key={server.name} className="place-server">
+									<NodeButton model={server} run={run} isInteractive={canAct} />
+									{replica !== "none" && (
+										<Image
+											className={replica === "offline" ? "place-copy is-offline" : "place-copy"}
+											role="img"
+											aria-label={labels.replica[replica]}
+										/>
+									)}
+								</li>
+							))}
+						</ul>
+						{canAct && (
+							<button type="button" className="button" onClick={() => destroy(region)}>
+								<Flame aria-hidden="true" /> {labels.destroy(labels.region(region.name))}
+							</button>
+						)}
+						{region.isRebuilt && (
+							<p className="place-note tone-bad">
+								<Flame aria-hidden="true" /> {labels.rebuilt}
 							</p>
-							<ul className="place-servers">
-								{region.servers.map(({ hasReplica, ...server }) => (
-									<li key={server.name} className="place-server">
-										<NodeButton model={server} run={run} isInteractive={canAct} />
-										{hasReplica && <Image className="place-copy" role="img" aria-label={labels.hasReplica} />}
-									</li>
-								))}
-							</ul>
-							{canAct && (
-								<button type="button" className="button" onClick={() => destroy(region)}>
-									<Flame aria-hidden="true" /> {labels.destroy(labels.region(region.name))}
-								</button>
-							)}
-						</article>
-					);
-				})}
+						)}
+					</article>
+				))}
 			</div>
 		</section>
 	);
@@ -62,8 +70,8 @@ interface UserProps extends Pick<DrawingProps, "command"> {
 	readonly canAct: boolean;
 }
 
-function User({ user: { laptop, file, state, saveCommand }, canAct, command }: UserProps): ReactElement {
-	const runOnLaptop = (line: string): void => command(`ask ${laptop} ${JSON.stringify(line)}`);
+function User({ user: { laptop, file, state }, canAct, command }: UserProps): ReactElement {
+	const open = (): void => command(`ask ${laptop} ${JSON.stringify(`open ${file}`)}`);
 	const isBad = state === "lost" || state === "notSaved" || state === "unavailable";
 	const isGood = state === "saved" || state === "opened";
 	return (
@@ -71,16 +79,9 @@ function User({ user: { laptop, file, state, saveCommand }, canAct, command }: U
 			<Laptop className="places-picture" strokeWidth={1.6} aria-hidden="true" />
 			<strong className={isBad ? "tone-bad" : isGood ? "tone-good" : ""}>{labels.state(file)[state]}</strong>
 			{canAct && file !== "" && (
-				<>
-					{state === "lost" && (
-						<button type="button" className="button" onClick={() => runOnLaptop(saveCommand)}>
-							<Save aria-hidden="true" /> {labels.saveAgain}
-						</button>
-					)}
-					<button type="button" className="button" onClick={() => runOnLaptop(`open ${file}`)}>
-						<FolderOpen aria-hidden="true" /> {labels.open(file)}
-					</button>
-				</>
+				<button type="button" className="button" onClick={open}>
+					<FolderOpen aria-hidden="true" /> {labels.open(file)}
+				</button>
 			)}
 		</div>
 	);

@@ -53,15 +53,16 @@ describe("file locations", () => {
 		fact(2, openingEnded, { call: "2", outcome, id: null, checksum: 0, lost: [] });
 	const up = viewOf(["up", "up", "up"]);
 
-	test("counts replicas only on running servers that still hold them", () => {
-		const replicaFlags = (facts: readonly FactEntry[], view = up): readonly boolean[] =>
-			buildFileLocations({ plan, facts, view }).regions.flatMap(({ servers }) =>
-				servers.map(({ hasReplica }) => hasReplica),
-			);
+	test("a crash takes a replica offline, and a wipe removes it", () => {
+		const replicaStates = (facts: readonly FactEntry[], view = up): readonly string[] =>
+			buildFileLocations({ plan, facts, view }).regions.flatMap(({ servers }) => servers.map(({ replica }) => replica));
 		const both = [replicaFact(0), replicaFact(1)];
-		expect(replicaFlags(both)).toEqual([true, true]);
-		expect(replicaFlags(both, viewOf(["down", "up", "up"]))).toEqual([false, true]);
-		expect(replicaFlags([...both, fact(0, copiesFound, { wiped: [true], copies: [] })])).toEqual([false, true]);
+		expect(replicaStates(both)).toEqual(["available", "available"]);
+		expect(replicaStates(both, viewOf(["down", "up", "up"]))).toEqual(["offline", "available"]);
+		expect(replicaStates([...both, fact(0, copiesFound, { wiped: [true], copies: [] })])).toEqual([
+			"none",
+			"available",
+		]);
 	});
 
 	test.each([

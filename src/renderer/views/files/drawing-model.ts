@@ -1,7 +1,7 @@
 /**
  * View model for the files lesson drawing: which servers in which regions hold a replica, and what the user sees. Pure.
  */
-import { openingEnded } from "../../../os/files/fact-names.ts";
+import { copiesFound, openingEnded } from "../../../os/files/fact-names.ts";
 import { lineTyped } from "../../../os/shell/fact-names.ts";
 import type { ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
@@ -9,27 +9,31 @@ import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { type NodeModel, nodesRunning } from "../drawing/node-models.ts";
 import { selectFacts } from "../parts/members.ts";
 import { readLaptops } from "../shell/model.ts";
-import { filesFacts, readFilesMap } from "./model.ts";
+import { filesFacts, type MachineBox, type RegionBox, readFilesMap } from "./model.ts";
 
 export const fileLocationFacts: readonly string[] = [...filesFacts, openingEnded, lineTyped];
 
 /** Outcome of the user's last save or open command. */
 export type FileState = "none" | "saving" | "saved" | "notSaved" | "opening" | "opened" | "lost" | "unavailable";
 
+/** `offline`: on the disk of a server that is down or paused. */
+export type ReplicaState = "none" | "available" | "offline";
+
 export interface RegionModel {
 	readonly name: string;
-	readonly servers: readonly (NodeModel & { readonly hasReplica: boolean })[];
+	readonly servers: readonly (NodeModel & { readonly replica: ReplicaState })[];
+	readonly availableCount: number;
+	readonly offlineCount: number;
+	/** All its servers have restarted with wiped drives. */
+	readonly isRebuilt: boolean;
 }
 
 export interface FileLocations {
 	readonly regions: readonly RegionModel[];
-	readonly replicaCount: number;
 	readonly user: {
 		readonly laptop: string;
 		readonly file: string;
 		readonly state: FileState;
-		/** The command that saved the file. */
-		readonly saveCommand: string;
 	} | null;
 }
 
@@ -44,20 +48,35 @@ export function buildFileLocations({ plan, facts, view }: FileLocationsInput): F
 	const nameOf = ({ name }: FactEntry): string => plan.names[name] ?? "";
 	const statusOf = (node: number): NodeModel["status"] =>
 		servers.find((server) => server.node === node)?.status ?? "up";
-	const regions = readFilesMap({ plan, facts, statusOf, nameOf }).regions.map(({ name, machines }) => ({
-		name,
-		servers: machines.map(({ node, name: server, status, drives }): RegionModel["servers"][number] => ({
-			node,
-			name: server,
-			status,
-			hasReplica: status === "up" && drives.some(({ replicas }) => replicas.length > 0),
-		})),
-	}));
-	const replicaCount = regions.reduce(
-		(sum, region) => sum + region.servers.filter(({ hasReplica }) => hasReplica).length,
-		0,
+	const { regions } = readFilesMap({ plan, facts, statusOf, nameOf });
+	// Drives are also empty at the first boot.
+	const rebuiltNodes = new Set(
+		selectFacts({ facts, nameOf }, copiesFound)
+			.filter(({ node, value }) => view?.nodes[node]?.restartedUs !== undefined && value.wiped.every(Boolean))
+			.map(({ node }) => node),
 	);
-	return { regions, replicaCount, user: readUser({ plan, facts, nameOf }) };
+	return {
+		regions: regions.map((region) => toRegionModel(region, rebuiltNodes)),
+		user: readUser({ plan, facts, nameOf }),
+	};
+}
+
+function toRegionModel({ name, machines }: RegionBox, rebuiltNodes: ReadonlySet<number>): RegionModel {
+	const servers = machines.map((machine) => ({
+		node: machine.node,
+		name: machine.name,
+		status: machine.status,
+		replica: replicaStateOf(machine),
+	}));
+	const count = (state: ReplicaState): number => servers.filter(({ replica }) => replica === state).length;
+	const isRebuilt = servers.every(({ node }) => rebuiltNodes.has(node));
+	return { name, servers, availableCount: count("available"), offlineCount: count("offline"), isRebuilt };
+}
+
+function replicaStateOf({ status, drives }: MachineBox): ReplicaState {
+	// A booting server has not yet published what survived on its drives, which may have been wiped.
+	if (status === "booting" || drives.every(({ replicas }) => replicas.length === 0)) return "none";
+	return status === "up" ? "available" : "offline";
 }
 
 function readUser({
@@ -82,5 +101,5 @@ function readUser({
 		if (last.ok) return isSave ? "saved" : "opened";
 		return isSave ? "notSaved" : outcome === "lost" ? "lost" : "unavailable";
 	};
-	return { laptop: laptop.name, file: saveCommand.split(" ")[1] ?? "", state: getState(), saveCommand };
+	return { laptop: laptop.name, file: saveCommand.split(" ")[1] ?? "", state: getState() };
 }
