@@ -50,6 +50,7 @@ export function DrivesDrawing({ run, isInteractive, acceptsCommands, command }: 
 					</div>
 				</dl>
 			)}
+			{health !== null && <p className="soft">{labels.sampled}</p>}
 		</section>
 	);
 }
@@ -59,7 +60,8 @@ interface RackProps extends Pick<DrawingProps, "command"> {
 	readonly canAct: boolean;
 }
 
-function Rack({ rack: { region, name, nodes, driveCount, liveNodes }, canAct, command }: RackProps): ReactElement {
+function Rack({ rack, canAct, command }: RackProps): ReactElement {
+	const { region, name, nodes, driveCount, failedDrives, liveNodes } = rack;
 	const isDown = liveNodes === 0;
 	const destroy = (): void => command(...["crash", "wipe"].map((verb) => `${verb} ${nodes.join(" ")}`));
 	return (
@@ -68,6 +70,7 @@ function Rack({ rack: { region, name, nodes, driveCount, liveNodes }, canAct, co
 			<span>
 				<strong>{labels.rack(name)}</strong>
 				<span className={isDown ? "tone-bad" : "soft"}>{isDown ? labels.destroyed : labels.drives(driveCount)}</span>
+				{!isDown && <span className={failedDrives > 0 ? "tone-bad" : "soft"}>{labels.failed(failedDrives)}</span>}
 			</span>
 			{canAct && !isDown && (
 				<button

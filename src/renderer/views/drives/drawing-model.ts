@@ -13,6 +13,8 @@ export interface RackModel {
 	readonly nodes: readonly string[];
 	/** Excludes spares. */
 	readonly driveCount: number;
+	/** Drives that have failed so far, including spares and those that a spare has replaced. */
+	readonly failedDrives: number;
 	/** Number of nodes that are not down. */
 	readonly liveNodes: number;
 }
@@ -39,11 +41,12 @@ export function buildDriveRacks({ plan, facts, view }: DriveRacksInput): DriveRa
 		const config = services.find(({ service }) => service === "drives")?.config;
 		const location = { region: plan.regions[region] ?? "", name: readString(config, "rack", name) };
 		const key = `${location.region} ${location.name}`;
-		const rack: RackModel = racks.get(key) ?? { ...location, nodes: [], driveCount: 0, liveNodes: 0 };
+		const rack: RackModel = racks.get(key) ?? { ...location, nodes: [], driveCount: 0, failedDrives: 0, liveNodes: 0 };
 		racks.set(key, {
 			...rack,
 			nodes: [...rack.nodes, name],
 			driveCount: rack.driveCount + disk.drives - readNumber(config, "spares"),
+			failedDrives: rack.failedDrives + (view?.nodes[node]?.hardware?.failedDrives ?? 0),
 			liveNodes: rack.liveNodes + (status === "down" ? 0 : 1),
 		});
 	}

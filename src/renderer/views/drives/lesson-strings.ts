@@ -4,6 +4,8 @@ export const lessonDrivesStrings = {
 	region: (name: string) => name.slice(0, 1).toUpperCase() + name.slice(1),
 	rack: (name: string) => `Rack ${name.toUpperCase()}`,
 	drives: (count: number) => `${count.toLocaleString("en")} drives`,
+	failed: (count: number) => `${count.toLocaleString("en")} failed`,
+	sampled: "The system counts once a day, and only the losses that it has noticed.",
 	destroyed: "destroyed",
 	destroyLabel: (rack: string) => `Destroy ${rack}`,
 	destroyButton: "Destroy",
