@@ -4,17 +4,18 @@ import { membershipCaptions } from "./captions.ts";
 
 const names = ["node-1", "node-2", "node-3"] as const;
 
-test("a caption counts the live nodes that consider the node crashed", () => {
+test("a caption gives the opinion of a running node, and a dead node outranks a suspected one", () => {
 	const propsFor = factTableBuilder(Object.fromEntries(names.map((name) => [name, ["membership"]])));
-	const dead = (key: string) => ({ key, state: "dead", life: 1, incarnation: 0 });
+	const opinion = (observer: string, key: string, state: string) =>
+		[observer, "membership.state", { key, state, life: 1, incarnation: 0 }] as const;
 	const facts = [
-		["node-1", "membership.state", dead("node-3")],
-		["node-2", "membership.state", dead("node-3")],
-	] as const;
-	expect([...membershipCaptions.read(propsFor(facts)).byNode]).toEqual([
-		[2, { text: "“crashed”, say 2 nodes", tone: "bad" }],
-	]);
-	expect([...membershipCaptions.read(propsFor(facts, { down: ["node-2"] })).byNode]).toEqual([
-		[2, { text: "“crashed”, says 1 node", tone: "bad" }],
-	]);
+		opinion("node-1", "node-2", "suspected"),
+		opinion("node-1", "node-3", "dead"),
+		opinion("node-2", "node-3", "suspected"),
+		opinion("node-3", "node-1", "alive"),
+	];
+	const textsWith = (down: readonly string[]): readonly string[] =>
+		[...membershipCaptions.read(propsFor(facts, { down })).byNode.values()].map(({ text }) => text);
+	expect(textsWith([])).toEqual(["“node-3 is dead”", "suspects node-3", "“all are alive”"]);
+	expect(textsWith(["node-1"])).toEqual(["suspects node-3", "“all are alive”"]);
 });

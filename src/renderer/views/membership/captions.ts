@@ -1,19 +1,24 @@
-/** Captions for membership: how many nodes consider each node crashed. Pure. */
+/** Captions for membership: what each running node thinks of the others. Pure. */
 
 import type { Caption, CaptionSource } from "../view.ts";
 import { lessonMembershipStrings as labels } from "./lesson-strings.ts";
-import { membershipFacts, readMembers } from "./model.ts";
+import { type Member, membershipFacts, readMembers } from "./model.ts";
 
+/** An opinion stands under its observer, because its subject may be down or paused, and then shows no caption. */
 export const membershipCaptions: CaptionSource = {
 	factNames: membershipFacts,
 	read(props) {
 		const members = readMembers(props);
-		const lines = members.flatMap(({ node }): readonly [number, Caption][] => {
-			const count = members.filter(
-				({ status, peerStates }) => status === "up" && peerStates.get(node)?.state === "dead",
-			).length;
-			return count === 0 ? [] : [[node, { text: labels.consideredCrashed(count), tone: "bad" }]];
-		});
-		return { byNode: new Map(lines) };
+		const observers = members.filter(({ status, peerStates }) => status === "up" && peerStates.size > 0);
+		return { byNode: new Map(observers.map((observer) => [observer.node, describeOpinion(observer, members)])) };
 	},
 };
+
+function describeOpinion({ peerStates }: Member, members: readonly Member[]): Caption {
+	const namesIn = (state: string): readonly string[] =>
+		members.filter(({ node }) => peerStates.get(node)?.state === state).map(({ name }) => name);
+	const dead = namesIn("dead");
+	if (dead.length > 0) return { text: labels.dead(dead), tone: "bad" };
+	const suspected = namesIn("suspected");
+	return { text: suspected.length > 0 ? labels.suspects(suspected) : labels.allAlive, tone: "plain" };
+}

@@ -1,5 +1,6 @@
 /** UI strings for the captions of membership in lessons. */
 export const lessonMembershipStrings = {
-	consideredCrashed: (observerCount: number) =>
-		`“crashed”, ${observerCount === 1 ? "says 1 node" : `say ${observerCount} nodes`}`,
+	allAlive: "“all are alive”",
+	suspects: (names: readonly string[]) => `suspects ${names.length === 1 ? names[0] : `${names.length} nodes`}`,
+	dead: (names: readonly string[]) => (names.length === 1 ? `“${names[0]} is dead”` : `“${names.length} are dead”`),
 } as const;
