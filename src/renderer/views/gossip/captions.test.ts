@@ -14,6 +14,10 @@ test("nodes that have not received the rumour are dimmed", () => {
 			["node-1", rumourLearned, 0],
 		]),
 	);
-	expect([...byNode]).toEqual([[0, { text: "knows it", tone: "good" }]]);
+	expect([...byNode.values()].map(({ text }) => text)).toEqual([
+		"had the news first",
+		"has not heard",
+		"has not heard",
+	]);
 	expect([...(dimmed ?? [])]).toEqual([1, 2]);
 });

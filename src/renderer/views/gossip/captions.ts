@@ -1,4 +1,4 @@
-/** Captions for gossip: which nodes know the rumour. Pure. */
+/** Captions for gossip: in which round each node learned the rumour. Pure. */
 
 import type { Caption, CaptionSource } from "../view.ts";
 import { lessonGossipStrings as labels } from "./lesson-strings.ts";
@@ -8,10 +8,14 @@ export const gossipCaptions: CaptionSource = {
 	factNames: gossipFacts,
 	read(props) {
 		const liveMembers = (readRumour(props)?.members ?? []).filter(({ isAlive }) => isAlive);
-		const informed = liveMembers.filter(({ round }) => round !== null);
 		return {
-			byNode: new Map(informed.map(({ node }): [number, Caption] => [node, { text: labels.informed, tone: "good" }])),
+			byNode: new Map(liveMembers.map(({ node, round }) => [node, describeRound(round)])),
 			dimmed: new Set(liveMembers.flatMap(({ node, round }) => (round === null ? [node] : []))),
 		};
 	},
 };
+
+function describeRound(round: number | null): Caption {
+	if (round === null) return { text: labels.uninformed, tone: "plain" };
+	return { text: round === 0 ? labels.origin : labels.informed(round), tone: "good" };
+}

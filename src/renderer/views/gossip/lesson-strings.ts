@@ -1,2 +1,6 @@
 /** UI strings for the captions of gossip in lessons. */
-export const lessonGossipStrings = { informed: "knows it" } as const;
+export const lessonGossipStrings = {
+	origin: "had the news first",
+	informed: (round: number) => `heard in round ${round}`,
+	uninformed: "has not heard",
+} as const;
