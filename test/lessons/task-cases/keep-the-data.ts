@@ -18,7 +18,11 @@ export const keepTheData: TaskCases = {
 			],
 			mistakes: [["texas", "texas"].map(destroyRegion), [openPhoto]],
 		},
-		"wait:2": { solutions: [[openPhoto]], mistakes: [[destroyRegion("ireland"), openPhoto]] },
+		"wait:2": {
+			solutions: [[openPhoto], ["crash ireland-*", "restart ireland-*", openPhoto]],
+			mistakes: [["crash ireland-*", openPhoto], [destroyRegion("texas")]],
+			deadEnds: [[destroyRegion("ireland")]],
+		},
 		race: {
 			solutions: [
 				[...["texas", "ireland", "tokyo"].map(destroyRegion), openPhoto, "wait"],
@@ -51,6 +55,7 @@ export const keepTheData: TaskCases = {
 				["crash db-3", "wait"],
 				["crash web-1", "crash web-2", "crash web-3"],
 			],
+			deadEnds: [["crash db-1", ...waits(6)]],
 			lateSolutionSkipReason: "expires",
 		},
 	},
