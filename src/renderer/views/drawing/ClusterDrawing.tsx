@@ -1,6 +1,7 @@
 /**
  * The default lesson drawing: the shared topology with captions and the traffic on its links, and an invisible element
- * over each node and link for pointer, keyboard and screen reader. Falls back to a grid for many web servers.
+ * over each node and link for pointer, keyboard and screen reader. Falls back to a grid for many web servers. A
+ * website also shows what its visitors get.
  */
 import { type KeyboardEvent, type ReactElement, useMemo, useRef, useState } from "react";
 import { createPortal } from "react-dom";
@@ -26,6 +27,8 @@ import { describeLessonScene } from "./lesson-scene.ts";
 import { ServersDrawing } from "./ServersDrawing.tsx";
 import { hasManyServers } from "./server-loads.ts";
 import { useDrawingSize } from "./use-drawing-size.ts";
+import { VisitorsPanel } from "./VisitorsPanel.tsx";
+import { hasVisitors } from "./visitors.ts";
 
 const labels = strings.lesson.drawing;
 /** Load bars appear once any node reaches this utilisation. */
@@ -45,7 +48,15 @@ interface ClusterDrawingProps extends DrawingProps {
 }
 
 export function ClusterDrawing(props: ClusterDrawingProps): ReactElement {
-	return hasManyServers(props.run.plan) ? <ServersDrawing run={props.run} /> : <NodesAndLinks {...props} />;
+	const { run } = props;
+	const nodes = hasManyServers(run.plan) ? <ServersDrawing run={run} /> : <NodesAndLinks {...props} />;
+	if (!hasVisitors(run.plan)) return nodes;
+	return (
+		<div className="website">
+			<VisitorsPanel run={run} />
+			<div className="website-servers">{nodes}</div>
+		</div>
+	);
 }
 
 function NodesAndLinks(props: ClusterDrawingProps): ReactElement {

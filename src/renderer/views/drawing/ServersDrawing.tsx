@@ -15,6 +15,7 @@ export function ServersDrawing({ run }: { readonly run: RunController }): ReactE
 				<strong>{labels.runningCount(upCount, cells.length)}</strong>, {labels.meanLoad(loadPercent)}
 			</p>
 			<ServerGrid label={labels.title} cells={cells} />
+			<p className="soft">{labels.key}</p>
 		</section>
 	);
 }

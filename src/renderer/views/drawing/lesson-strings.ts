@@ -1,10 +1,23 @@
-/** UI strings for the web server grid in lessons. */
-import { formatCount } from "../../../shared/units.ts";
+/** UI strings for the drawings of a website in lessons. */
+import { formatCount, formatThousands } from "../../../shared/units.ts";
 
 export const lessonServersStrings = {
 	title: "Web servers",
 	runningCount: (upCount: number, total: number) =>
 		upCount === total ? formatCount(total, "server") : `${upCount} of ${formatCount(total, "server")} running`,
 	meanLoad: (percent: number) => `on average ${percent}% busy`,
+	key: "Each box is a server. The fuller it is, the busier the server.",
 	serverLoad: (percent: number) => `${percent}% busy`,
+} as const;
+
+const errorCount = (count: number): string => `${formatThousands(count)} ${count === 1 ? "error" : "errors"}`;
+
+export const visitorsStrings = {
+	title: "Visitors",
+	lastSecond: "Visitors in the last second:",
+	answered: (count: number) => `${formatThousands(count)} got an answer`,
+	errors: (count: number) => `${formatThousands(count)} got an error`,
+	errorsTotal: (count: number) => `${errorCount(count)} since the start`,
+	queuing: (count: number) => `${formatThousands(count)} queuing`,
+	refusing: "The load balancer turns visitors away",
 } as const;
