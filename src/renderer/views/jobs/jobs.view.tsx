@@ -12,6 +12,7 @@ import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
 import { Legend, type LegendItem } from "../parts/Legend.tsx";
 import { Section } from "../parts/Section.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
+import { JobDrawing } from "./JobDrawing.tsx";
 import { type JobRow, jobFacts, readJobs, readTakeovers, type Takeover } from "./model.ts";
 import { jobsStrings as labels } from "./strings.ts";
 import "./jobs.css";
@@ -218,4 +219,5 @@ export const view: ServiceView = {
 	description: labels.description,
 	factNames: jobFacts,
 	Component: JobsView,
+	LessonDrawing: JobDrawing,
 };

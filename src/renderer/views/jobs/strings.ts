@@ -30,3 +30,15 @@ export const jobsStrings = {
 	noTakeovers: "No takeovers",
 	answer: (answer: string) => `answer to the user: ${answer}`,
 } as const;
+
+export const jobDrawingStrings = {
+	noJob: "The job has not started yet.",
+	progress: (done: number, steps: number) => `${done} of ${plural(steps, "step")}`,
+	finished: "The job is finished",
+	checkpoint: (step: number) => `latest checkpoint: step ${step}`,
+	failovers: (count: number) => plural(count, "failover"),
+	running: "runs the job",
+	stretch: (kind: "done" | "lost" | "repeated", { first, last }: { readonly first: number; readonly last: number }) =>
+		`${{ done: "did", lost: "lost", repeated: "again:" }[kind]} ${first === last ? first : `${first}–${last}`}`,
+	legend: { done: "steps done", lost: "lost", repeated: "repeated steps", checkpoint: "latest checkpoint" },
+} as const;

@@ -4,7 +4,7 @@ import { plural } from "../../strings/words.ts";
 
 export const viewStrings = {
 	noData: "No data yet",
-	noDataHint: "Play or step the run. Programs publish data while they run.",
+	noDataHint: "Programs publish data as the run advances.",
 	loading: "Reading the run…",
 	noDataUntil: (time: string) => `No data up to ${time}.`,
 	malformed: (count: number) => `This view may be wrong: ${plural(count, "value")} in the session cannot be read`,

@@ -1,0 +1,89 @@
+/** Lesson drawing of a job: one lane per node with its steps, and a line at the latest checkpoint. */
+import type { CSSProperties, ReactElement } from "react";
+import { useStore } from "../../state/store.ts";
+import { NodeButton } from "../drawing/NodeButton.tsx";
+import { nodesRunning } from "../drawing/node-models.ts";
+import { useFactHistory } from "../drawing/use-fact-history.ts";
+import { Badge } from "../parts/Badge.tsx";
+import { Legend } from "../parts/Legend.tsx";
+import type { DrawingProps } from "../view.ts";
+import { type Lane, readJobLanes, stretchKinds } from "./lanes.ts";
+import type { JobRow } from "./model.ts";
+import { jobDrawingStrings as labels } from "./strings.ts";
+import "./job-drawing.css";
+
+const legend = [
+	...stretchKinds.map((kind) => ({
+		id: kind,
+		symbol: <span className={`job-stretch is-key is-${kind}`} />,
+		text: labels.legend[kind],
+	})),
+	{ id: "checkpoint", symbol: <span className="job-checkpoint is-key" />, text: labels.legend.checkpoint },
+];
+
+export function JobDrawing({ run, isInteractive }: DrawingProps): ReactElement | null {
+	const history = useFactHistory(run);
+	const cluster = useStore(run.store, ({ shown }) => shown?.view);
+	if (history === undefined) return null;
+	const { job, lanes } = readJobLanes(history, nodesRunning("jobs", run.plan, cluster));
+	return (
+		<div className="job-drawing number">
+			<p className="job-summary">{job === undefined ? labels.noJob : <JobSummary job={job} />}</p>
+			<ul className="job-lanes">
+				{lanes.map((lane) => (
+					<li key={lane.model.node}>
+						<NodeButton model={lane.model} run={run} isInteractive={isInteractive} />
+						<LaneSteps lane={lane} job={job} />
+					</li>
+				))}
+			</ul>
+			{job !== undefined && <Legend items={legend} />}
+		</div>
+	);
+}
+
+function JobSummary({ job }: { readonly job: JobRow }): ReactElement {
+	return (
+		<>
+			<strong>{job.state === "done" ? labels.finished : labels.progress(job.completedSteps, job.steps)}</strong>
+			{job.checkpointStep !== null && <span>{labels.checkpoint(job.checkpointStep)}</span>}
+			{job.takeovers.length > 0 && <span>{labels.failovers(job.takeovers.length)}</span>}
+		</>
+	);
+}
+
+function LaneSteps({
+	lane: { stretches, isRunning },
+	job,
+}: {
+	readonly lane: Lane;
+	readonly job: JobRow | undefined;
+}): ReactElement {
+	const { steps = 1, checkpointStep = null } = job ?? {};
+	return (
+		<div className="job-lane" style={{ "--steps": steps } as CSSProperties}>
+			<p>
+				{isRunning && <Badge tone="accent" icon="play" text={labels.running} />}
+				{stretches.map(({ kind, fromStep, toStep }, position) => (
+					// biome-ignore lint/suspicious/noArrayIndexKey: stretches are never reordered
+					<span key={position} className={kind === "lost" ? "tone-bad" : undefined}>
+						{labels.stretch(kind, { first: fromStep + 1, last: toStep })}
+					</span>
+				))}
+			</p>
+			<div className="job-track" aria-hidden="true">
+				{stretches.map(({ kind, fromStep, toStep }, position) => (
+					<span
+						// biome-ignore lint/suspicious/noArrayIndexKey: stretches are never reordered
+						key={position}
+						className={`job-stretch is-${kind}`}
+						style={{ "--from": fromStep, "--to": toStep } as CSSProperties}
+					/>
+				))}
+				{checkpointStep !== null && (
+					<span className="job-checkpoint" style={{ "--from": checkpointStep } as CSSProperties} />
+				)}
+			</div>
+		</div>
+	);
+}

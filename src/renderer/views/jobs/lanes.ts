@@ -1,0 +1,90 @@
+/** View model for a lesson's drawing of a job: the steps that each node did, lost and has to repeat. Pure. */
+import { jobRecorded } from "../../../os/jobs/fact-names.ts";
+import type { NodeModel } from "../drawing/node-models.ts";
+import { selectFacts } from "../parts/members.ts";
+import type { ViewProps } from "../view.ts";
+import { type JobRow, readJobs } from "./model.ts";
+
+export const stretchKinds = ["done", "lost", "repeated"] as const;
+
+/** The steps after `fromStep`, up to and including `toStep`. */
+export interface Stretch {
+	readonly kind: (typeof stretchKinds)[number];
+	readonly fromStep: number;
+	readonly toStep: number;
+}
+
+export interface Lane {
+	readonly model: NodeModel;
+	/** Oldest first. */
+	readonly stretches: readonly Stretch[];
+	/** The node is up and has the unfinished job. */
+	readonly isRunning: boolean;
+}
+
+export interface JobLanes {
+	/** The newest job; undefined before the first. */
+	readonly job: JobRow | undefined;
+	readonly lanes: readonly Lane[];
+}
+
+/** An uninterrupted period in which one node worked on the job. */
+interface Attempt {
+	readonly node: number;
+	/** The checkpoint that the node began with. */
+	fromStep: number;
+	/** The job's progress when the node began. */
+	readonly inheritedStep: number;
+	toStep: number;
+}
+
+type History = Pick<ViewProps, "facts" | "nameOf">;
+
+function listAttempts(history: History, job: JobRow, workers: readonly NodeModel[]): readonly Attempt[] {
+	const attempts: Attempt[] = [];
+	for (const { key, node, value } of selectFacts(history, jobRecorded)) {
+		const name = workers.find((worker) => worker.node === node)?.name;
+		if (key !== job.id || (name !== value.owner && name !== value.helper)) continue;
+		const checkpointStep = value.saved?.done ?? 0;
+		const latest = attempts.at(-1);
+		if (latest?.node === node) {
+			latest.toStep = value.done;
+			// A node that cannot load the checkpoint discards it.
+			latest.fromStep = Math.min(latest.fromStep, checkpointStep);
+			continue;
+		}
+		// A node can crash between recording a step and publishing it.
+		if (latest !== undefined) latest.toStep = value.done;
+		attempts.push({ node, fromStep: checkpointStep, inheritedStep: value.done, toStep: value.done });
+	}
+	return attempts;
+}
+
+/** @param keptStep the attempt's steps after this one are lost */
+function splitAttempt({ fromStep, inheritedStep, toStep }: Attempt, keptStep: number): readonly Stretch[] {
+	const lostFromStep = Math.min(toStep, Math.max(inheritedStep, keptStep));
+	const stretches: readonly Stretch[] = [
+		{ kind: "repeated", fromStep, toStep: inheritedStep },
+		{ kind: "done", fromStep: inheritedStep, toStep: lostFromStep },
+		{ kind: "lost", fromStep: lostFromStep, toStep },
+	];
+	return stretches.filter((stretch) => stretch.toStep > stretch.fromStep);
+}
+
+/** @param history every fact so far, because a node's latest one does not tell where it began */
+export function readJobLanes(history: History, workers: readonly NodeModel[]): JobLanes {
+	const [job] = readJobs(history);
+	const attempts = job === undefined ? [] : listAttempts(history, job, workers);
+	const isOpen = job?.state === "running";
+	const lanes = workers.map((model): Lane => {
+		const hasLostMemory = isOpen && (model.status === "down" || model.status === "booting");
+		const stretches = attempts.flatMap((attempt, position) => {
+			if (attempt.node !== model.node) return [];
+			const ownKeptStep = hasLostMemory ? (job.checkpointStep ?? 0) : attempt.toStep;
+			return splitAttempt(attempt, attempts[position + 1]?.fromStep ?? ownKeptStep);
+		});
+		const isRunning = isOpen && model.status === "up" && [job.owner, job.backupNode].includes(model.name);
+		return { model, stretches, isRunning };
+	});
+	return { job, lanes };
+}
