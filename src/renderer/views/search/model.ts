@@ -38,3 +38,27 @@ export function readSearch(props: Pick<ViewProps, "plan" | "facts" | "statusOf" 
 		}),
 	};
 }
+
+/** A server before the first answer. */
+export const idleCell = (name: string): ServerCell => ({
+	name,
+	tone: "quiet",
+	fillRatio: 0,
+	icon: null,
+	text: labels.idle,
+});
+
+export interface SearchDuration {
+	readonly durationUs: number;
+	readonly isSlow: boolean;
+}
+
+/**
+ * The answered queries, in the order in which they began.
+ * @param history every fact so far
+ */
+export function listSearches(history: Pick<ViewProps, "facts" | "nameOf">): readonly SearchDuration[] {
+	return selectFacts(history, queryAnswered)
+		.map(({ value }) => value)
+		.sort((a, b) => a.query - b.query);
+}

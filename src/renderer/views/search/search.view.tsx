@@ -9,6 +9,7 @@ import { ServerGrid } from "../parts/ServerGrid.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
 import { readSearch } from "./model.ts";
+import { SearchDrawing } from "./SearchDrawing.tsx";
 import { searchStrings as labels } from "./strings.ts";
 
 function SearchView(props: ViewProps): ReactElement {
@@ -44,4 +45,5 @@ export const view: ServiceView = {
 	description: labels.description,
 	factNames: [queryAnswered, queriesCounted],
 	Component: SearchView,
+	LessonDrawing: SearchDrawing,
 };
