@@ -15,7 +15,8 @@ import { useDrawingSize } from "../../../views/drawing/use-drawing-size.ts";
 import type { RunController } from "../../explore/state/run-controller.ts";
 import { isPlaying } from "../../explore/state/run-state.ts";
 import { useSharedAxisMax } from "./ChartScale.tsx";
-import { axisMax, type ChartSpan, chooseChartSpan, stack, withCommonUnit } from "./chart-bars.ts";
+import { axisMax, type ChartSpan, chooseChartSpan, countAxisMax, stack, withCommonUnit } from "./chart-bars.ts";
+import { EmptyChart } from "./EmptyChart.tsx";
 
 const labels = strings.lesson.chart;
 type Series = BlockOf<"show">["series"];
@@ -94,7 +95,7 @@ export function BarChart({
 	const seriesNames = series.map(({ label }) => label);
 	return (
 		<div ref={containerRef} className="lesson-figure">
-			{data === null && <p className="soft">{labels.none}</p>}
+			{data === null && <EmptyChart run={run} />}
 			{data !== null && size !== null && (
 				<svg
 					viewBox={`0 0 ${size.width} ${size.height}`}
@@ -107,6 +108,7 @@ export function BarChart({
 						data={data}
 						width={size.width}
 						height={size.height}
+						isErrors={series.length === 1 && series.every(({ expression }) => expression.startsWith("errors"))}
 						unitName={seriesNames.length === 1 ? (seriesNames[0] ?? "") : ""}
 					/>
 				</svg>
@@ -122,17 +124,18 @@ interface BarsProps {
 	readonly width: number;
 	readonly height: number;
 	readonly unitName: string;
+	/** The only series counts errors, which must not have the colour of success. */
+	readonly isErrors: boolean;
 }
 
-function Bars({ run, data: { span, reply }, width, height, unitName }: BarsProps): ReactElement {
+function Bars({ run, data: { span, reply }, width, height, unitName, isErrors }: BarsProps): ReactElement {
 	const marks = useStore(run.store, (state) => state.marks);
 	const unit = reply.series[0]?.unit ?? "count";
 	const isStacked = unit === "count" || unit === "perSecond";
 	const numbers = reply.series.map((item) => item.numbers);
 	const bars = isStacked ? stack(numbers) : numbers.map((row) => row.map((number) => ({ from: 0, to: number ?? 0 })));
-	const yMax = useSharedAxisMax(
-		axisMax(Math.max(unit === "ratio" ? 0.1 : 1, ...bars.flatMap((row) => row.map(({ to }) => to)))),
-	);
+	const highest = Math.max(unit === "ratio" ? 0.1 : 1, ...bars.flatMap((row) => row.map(({ to }) => to)));
+	const yMax = useSharedAxisMax(isStacked ? countAxisMax(highest) : axisMax(highest));
 	const plotWidth = width - margin.left - margin.right;
 	const timeToX = (atUs: number): number => margin.left + (atUs / span.toUs) * plotWidth;
 	const faultLabels = useMemo(() => {
@@ -161,7 +164,7 @@ function Bars({ run, data: { span, reply }, width, height, unitName }: BarsProps
 				: [
 						{
 							key: `${series} ${point}`,
-							className: `lesson-bar series-${series % 3}`,
+							className: `lesson-bar ${isErrors ? "is-errors" : `series-${series % 3}`}`,
 							x,
 							y: valueToY(to),
 							width: barWidth,

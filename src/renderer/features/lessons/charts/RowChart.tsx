@@ -7,9 +7,9 @@ import type { BlockOf } from "../../../../shared/lesson/lesson.ts";
 import { planIndexOf } from "../../../../shared/plan/plan-index.ts";
 import { timeText } from "../../../parts/time-text.ts";
 import { useStore } from "../../../state/store.ts";
-import { strings } from "../../../strings.ts";
 import type { RunController } from "../../explore/state/run-controller.ts";
 import { ChartTable, useChartData } from "./BarChart.tsx";
+import { EmptyChart } from "./EmptyChart.tsx";
 import "./row-chart.css";
 
 type Series = BlockOf<"show">["series"];
@@ -28,7 +28,7 @@ interface RowChartProps {
 
 export function RowChart({ run, series, isSelectable }: RowChartProps): ReactElement {
 	const data = useChartData(run, series);
-	if (data === null) return <p className="soft">{strings.lesson.chart.none}</p>;
+	if (data === null) return <EmptyChart run={run} />;
 	const { span, reply } = data;
 	const numbers = reply.series.map((item) => item.numbers.map((number) => number ?? 0));
 	const yMax = Math.max(1, ...numbers.flat());

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { axisMax, chooseChartSpan, stack, withCommonUnit } from "./chart-bars.ts";
+import { axisMax, chooseChartSpan, countAxisMax, stack, withCommonUnit } from "./chart-bars.ts";
 
 test("converts counts to rates when mixed with rates", () => {
 	const rate = { unit: "perSecond", numbers: [250, null] };
@@ -15,6 +15,9 @@ test("uses few bars with a round interval", () => {
 });
 
 test("rounds the axis maximum up", () => expect([487, 0.73, 12, 1_000].map(axisMax)).toEqual([500, 0.8, 20, 1_000]));
+
+test("the middle of a count's axis is a whole number", () =>
+	expect([1, 2.2, 5, 23, 43, 240].map(countAxisMax)).toEqual([2, 4, 6, 40, 50, 250]));
 
 test("stacks series", () => {
 	expect(

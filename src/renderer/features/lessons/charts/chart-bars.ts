@@ -45,6 +45,12 @@ export function axisMax(value: number): number {
 	return [1, 2, 2.5, 4, 5, 6, 8, 10].map((step) => step * unit).find((top) => top >= value - 1e-9) ?? value;
 }
 
+/** Like `axisMax`, but even, so that the tick in the middle is a whole number. */
+export function countAxisMax(count: number): number {
+	const top = axisMax(Math.max(2, count));
+	return top % 2 === 0 ? top : countAxisMax(Math.floor(top) + 1);
+}
+
 /** The lower and upper end of each bar when the series are stacked. */
 export function stack(
 	series: readonly (readonly (number | null)[])[],
