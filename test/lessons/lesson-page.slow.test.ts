@@ -90,7 +90,7 @@ describe("in practice mode", () => {
 	test("playback is locked while a prediction is open, and a stale tab cannot change a submitted prediction", async () => {
 		await tab.practise("commit", 3);
 		const staleTab = await tab.duplicate();
-		tab.lesson.player.seek(0);
+		await tab.lesson.player.seek(0);
 		expect([isPlaybackLocked(tab.lesson.state), runStateOf(tab)?.cursorUs]).toEqual([true, null]);
 		await tab.answer({ chosen: [0] });
 		await staleTab.answer({ chosen: [1] });

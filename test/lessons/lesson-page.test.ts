@@ -1,7 +1,11 @@
-import { describe, expect, test, vi } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
+import type { Selection } from "../../src/renderer/features/explore/state/run-state.ts";
 import { flushJournals } from "../../src/renderer/features/lessons/state/action-journal.ts";
+import { LessonController } from "../../src/renderer/features/lessons/state/lesson-controller.ts";
 import { chooseMainAction, currentInput } from "../../src/renderer/features/lessons/state/lesson-state.ts";
+import { taskFeedback } from "../../src/renderer/features/lessons/task-feedback.ts";
 import { listUnsavedWrites } from "../../src/renderer/state/unsaved-work.ts";
+import type { ActionLog } from "../../src/shared/lesson/action-log.ts";
 import { pingLesson } from "../support/assignment.ts";
 import { parseTestLesson, setUpTab, taskLesson } from "./lesson-page.ts";
 import type { LessonTab } from "./lesson-tab.ts";
@@ -39,19 +43,29 @@ describe("in practice mode", () => {
 		expect(tab.openBlock?.key).toBe("order");
 	});
 
-	test("selecting the wrong element leaves the question open, and selecting the right one completes it", async () => {
+	test("every click in a select task gets a response, but only an element of the right kind is an answer", async () => {
 		await tab.practise(
-			parseTestLesson(taskLesson.replace(/:::task.*/, ':::select{#stop condition="link server-1 client-1"}')),
+			parseTestLesson(taskLesson.replace(/:::task.*/, ':::select{#stop condition="node server-1"}')),
 			2,
 		);
-		for (const [selection, status] of [
-			[{ kind: "node", node: 0 }, "open"],
-			[{ kind: "link", link: 0 }, "done"],
-		] as const) {
-			await tab.lesson.state.run?.controller.select(selection);
+		const { controller } = tab.lesson.state.run ?? {};
+		const nodeNamed = (name: string): Selection => ({
+			kind: "node",
+			node: controller?.plan.nodes.findIndex((node) => node.name === name) ?? -1,
+		});
+		const responseTo = async (selection: Selection): Promise<readonly [string, number]> => {
+			if (selection === null) tab.lesson.reportEmptyClick();
+			else await controller?.select(selection);
 			await tab.lesson.settled;
-			expect(tab.block("stop")).toMatchObject({ status, verdict: { isRight: status === "done" } });
-		}
+			const { state } = tab.lesson;
+			return [taskFeedback(state, tab.block("stop")), state.work.blocks.get("stop")?.attempts.length ?? 0];
+		};
+		expect(await responseTo(null)).toEqual([expect.stringContaining("nothing to select"), 0]);
+		expect(await responseTo({ kind: "link", link: 0 })).toEqual(["That is not a node. Select a node.", 0]);
+		expect(await responseTo(nodeNamed("client-1"))).toEqual(["It is not client-1. Try again.", 1]);
+		expect(await responseTo(nodeNamed("client-1"))).toEqual(["It is not client-1 (attempt 2). Try again.", 2]);
+		await responseTo(nodeNamed("server-1"));
+		expect(tab.block("stop")).toMatchObject({ status: "done", verdict: { isRight: true } });
 	});
 
 	test("a failure to save typed text is reported, and the save is retried even after the student leaves the lesson", async () => {
@@ -66,5 +80,39 @@ describe("in practice mode", () => {
 		expect(listUnsavedWrites()).not.toContainEqual(expect.objectContaining({ text: "12" }));
 		await tab.reload();
 		expect(currentInput(tab.lesson.state, tab.block("sent")).text).toBe("12");
+	});
+});
+
+describe("while a reopened lesson is still rebuilding its run", () => {
+	/** Opens the lesson as the page does, which displays it without waiting for the run. */
+	async function reopen(log: ActionLog): Promise<LessonController> {
+		const logStore = tab.learners.logStore({ lesson: "one-link", assignment: null });
+		await logStore.append(log);
+		const lessonCase = { lesson: parseTestLesson(taskLesson), seed: 1, isAssigned: false };
+		const controller = await LessonController.open(tab.host, lessonCase, logStore);
+		onTestFinished(() => controller.close());
+		expect(controller.state.activity).toBe("starting");
+		return controller;
+	}
+
+	test("going back leaves the summary, and a repeated press counts once", async () => {
+		const controller = await reopen([{ kind: "next", to: 2 }, { kind: "finish" }]);
+		await Promise.all([controller.back(), controller.back()]);
+		expect(controller.state).toMatchObject({ isOnSummary: false, step: { index: 2 } });
+	});
+
+	test("the main action submits the answer once", async () => {
+		const controller = await reopen([
+			{ kind: "next", to: 2 },
+			{ kind: "draft", block: "sent", chosen: [], text: "-1" },
+		]);
+		await Promise.all([controller.performMainAction(), controller.performMainAction()]);
+		expect(controller.state.work.blocks.get("sent")?.attempts).toHaveLength(1);
+	});
+
+	test("a link to a time is followed", async () => {
+		const controller = await reopen([{ kind: "next", to: 1 }]);
+		await controller.player.seek(1_000_000);
+		expect(controller.state.run?.controller.state.cursorUs).toBe(1_000_000);
 	});
 });

@@ -1,7 +1,7 @@
 /**
  * A model-based test of the lesson page's controller, the progress database and automatic marking. A simulated student
  * with two tabs randomly idles, makes mistakes, skips, changes answers, goes back and reloads. The model records every
- * answer that a tab has acknowledged.
+ * answer that a tab has acknowledged, and checks that a task reports a dead end exactly if it is in one.
  */
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
@@ -13,20 +13,23 @@ import {
 	parseWithLabs,
 	readLessonText,
 } from "../../src/main/run/lesson-catalog.ts";
-import { isAtEnd } from "../../src/renderer/features/lessons/state/lesson-state.ts";
+import { chooseMainAction, isAtEnd } from "../../src/renderer/features/lessons/state/lesson-state.ts";
 import { RunPlayer } from "../../src/renderer/features/lessons/state/run-player.ts";
 import type { AssignmentKey } from "../../src/shared/assignment/assignment.ts";
 import { questionsOf } from "../../src/shared/assignment/questions.ts";
+import { assert } from "../../src/shared/errors.ts";
 import type { AnswerInput } from "../../src/shared/lesson/action-log.ts";
 import { parseDelayedCommand } from "../../src/shared/lesson/delay.ts";
 import type { Lesson, LessonBlock } from "../../src/shared/lesson/lesson.ts";
 import { isRight } from "../../src/shared/lesson/marking.ts";
 import { type BlockProgress, isRunBlock, isTaskBlock } from "../../src/shared/lesson/progress.ts";
 import { stableHash } from "../../src/shared/lesson/shuffle.ts";
-import { defaultLessonSeed } from "../../src/shared/lesson/simulation.ts";
+import { defaultLessonSeed, isSameState } from "../../src/shared/lesson/simulation.ts";
 import { trustingTester } from "../support/assignment.ts";
 import { type TestLab, testLab } from "../support/lab-window.ts";
 import { LessonTab } from "./lesson-tab.ts";
+import { attemptTask } from "./task-driver.ts";
+import { findRecovery } from "./task-recovery.ts";
 
 interface Model {
 	/** The lesson, including its correct answers. */
@@ -71,6 +74,43 @@ function buildInput(
 	return { chosen: [], text: solvedBlock.kind === "select" ? `event ${choice}` : `Answer ${choice} <b>{=}` };
 }
 
+/** Whether the open task has had a single turn, in a run that earlier tasks left as their solutions do. */
+function isOnlyMistake(solved: Lesson, tab: LessonTab): boolean {
+	const { key = "", before } = tab.openBlock ?? {};
+	const { work, isAssigned } = tab.lesson.state;
+	const turnCount = work.blocks.get(key)?.moves.filter(({ kind }) => kind === "advance").length;
+	if (turnCount !== 1 || before == null || solved.id in reductions) return false;
+	const intended = attemptTask({ lesson: solved.id, task: key, inputs: [] }).progress.before;
+	// An assignment embeds the text of the same lab.
+	return intended !== null && isSameState(isAssigned ? { ...before, setup: intended.setup } : before, intended);
+}
+
+/**
+ * A task that reports a dead end is solved by none of its solutions, and offers a way out as the main action. A task
+ * that none of them solves reports a dead end.
+ * @param isSearchComplete the known solutions cover this attempt, so that their failure shows a dead end. That holds
+ * for a single mistake in the run that the lesson intends; several faults can need a solution that nobody wrote down.
+ */
+function expectTrueDeadEnd(
+	solved: Lesson,
+	tab: LessonTab,
+	{ isSearchComplete }: { readonly isSearchComplete: boolean },
+): void {
+	const { state } = tab.lesson;
+	const { openBlock } = tab;
+	if (openBlock?.clock == null || openBlock.before === null) return;
+	const { key, before: start, clock, deadEnd } = openBlock;
+	const block = solved.steps[state.step.index]?.blocks[state.step.blocks.indexOf(openBlock)];
+	assert(block?.kind === "wait" || block?.kind === "task", "only tasks have a clock");
+	expect(["restart", "skip"].includes(chooseMainAction(state).kind), key).toBe(deadEnd !== null);
+	if (deadEnd === null && !isSearchComplete && !clock.isExhausted) return;
+	const moves = state.work.blocks.get(key)?.moves ?? [];
+	const recovery = findRecovery({ lesson: solved.id, key, block, start, moves });
+	const attempt = `${key} after ${JSON.stringify(moves)}`;
+	if (deadEnd === null) expect(recovery, `${attempt} reports no dead end, so it can be solved`).not.toBeNull();
+	else expect(recovery, `${attempt} reports a dead end, so it cannot be solved`).toBeNull();
+}
+
 async function attemptOpenBlock(
 	{ solved: lesson, acknowledged }: Model,
 	tab: LessonTab,
@@ -83,10 +123,12 @@ async function attemptOpenBlock(
 	const solvedBlock = lesson.steps[step.index]?.blocks[step.blocks.indexOf(openBlock)] ?? openBlock.block;
 	if (solvedBlock.kind === "wait" || solvedBlock.kind === "task") {
 		const nodes = openBlock.before === null ? [] : getPlan(openBlock.before.setup).nodes;
-		if (options.isMistake)
-			return tab.lesson.command(
+		if (options.isMistake) {
+			await tab.lesson.command(
 				`${options.choice % 2 === 0 ? "crash" : "pause"} ${nodes[options.choice % nodes.length]?.name}`,
 			);
+			return expectTrueDeadEnd(lesson, tab, { isSearchComplete: isOnlyMistake(lesson, tab) });
+		}
 		for (const line of solvedBlock.solution)
 			if (tab.openBlock?.key === openBlock.key) await tab.lesson.command(parseDelayedCommand(line).command);
 	} else {
@@ -114,7 +156,11 @@ const behaviours = {
 	mistake: (model, tab, choice) => attemptOpenBlock(model, tab, { isMistake: true, choice }),
 	back: (_, tab) => tab.lesson.back(),
 	restart: (_, tab) => tab.lesson.restartStep(),
-	wait: (_, tab) => (tab.openBlock?.clock == null ? Promise.resolve() : tab.lesson.command()),
+	async wait({ solved }, tab) {
+		if (tab.openBlock?.clock == null) return;
+		await tab.lesson.command();
+		expectTrueDeadEnd(solved, tab, { isSearchComplete: false });
+	},
 	skip: (_, tab) =>
 		isTaskBlock(tab.openBlock?.block) || isAssignedQuestion(tab) ? tab.lesson.skip() : Promise.resolve(),
 	reveal: (_, tab) =>

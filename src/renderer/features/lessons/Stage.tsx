@@ -22,7 +22,7 @@ import { ChartScale } from "./charts/ChartScale.tsx";
 import { needsRowChart, RowChart } from "./charts/RowChart.tsx";
 import { useLesson, useLessonState } from "./context.ts";
 import { LessonText } from "./LessonText.tsx";
-import { isDescribed, type ShownBlock, shownBlocks } from "./shown-blocks.ts";
+import { drawnPoint, isDescribed, type ShownBlock, shownBlocks } from "./shown-blocks.ts";
 import { canIssueCommands } from "./state/lesson-state.ts";
 import { taskFeedback } from "./task-feedback.ts";
 import { useDrawnRun } from "./use-drawn-run.ts";
@@ -173,10 +173,8 @@ function endsAt({ blocks }: StepProgress, point: RunPoint | null): boolean {
 
 /** Whether the main run, as it is on the screen, is in the state that the block's heading describes. */
 function useIsDescribed(run: RunController, shown: ShownBlock): boolean {
-	const point = useLessonState((state) => state.run?.point ?? null);
-	// The cursor includes the events at its time, whereas a `RunPoint` excludes them.
-	const atUs = useStore(run.store, (state) => (state.cursorUs === null ? state.run.virtualUs : state.cursorUs + 1));
-	return point !== null && isDescribed(shown, { ...point, atUs });
+	const lessonRun = useLessonState((state) => state.run);
+	return useStore(run.store, (state) => lessonRun !== null && isDescribed(shown, drawnPoint(lessonRun.point, state)));
 }
 
 /** The block's heading while it describes the main run, and otherwise one that claims nothing. */

@@ -2,6 +2,7 @@
 import type { BlockOf } from "../../../shared/lesson/lesson.ts";
 import type { BlockProgress, StepProgress } from "../../../shared/lesson/progress.ts";
 import { canContinueTo, isSameState, type RunPoint } from "../../../shared/lesson/simulation.ts";
+import type { RunState } from "../explore/state/run-state.ts";
 import type { LessonState } from "./state/lesson-state.ts";
 import { openBlockIndex } from "./state/step-view.ts";
 
@@ -63,6 +64,12 @@ export function shownBlocks(position: Position): readonly ShownBlock[] {
 		.map(({ block, describes }) => ({ block, index: -1, describes: describedTwoRuns ? null : describes }));
 }
 
-/** @param drawn the state of the run that is on the screen */
+/** The state on the screen of a run that is at, or on its way to, `target`. */
+export const drawnPoint = (target: RunPoint, { cursorUs, run }: Pick<RunState, "cursorUs" | "run">): RunPoint => ({
+	...target,
+	// The cursor includes the events at its time, whereas a `RunPoint` excludes them.
+	atUs: cursorUs === null ? run.virtualUs : cursorUs + 1,
+});
+
 export const isDescribed = ({ describes }: ShownBlock, drawn: RunPoint): boolean =>
 	describes !== null && isSameState(describes, drawn);
