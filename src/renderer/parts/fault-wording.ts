@@ -51,9 +51,12 @@ export function describeGroup(group: readonly BarMark[]): string {
 	const marks = withoutConsequences(group);
 	const byKind = Map.groupBy(marks, phraseKeyOf);
 	if (byKind.size > phrasesMax) {
-		const repairCount = marks.filter(endsFault).length;
-		const faultCount = marks.length - repairCount;
-		const counts = [faultCount > 0 && labels.faults(faultCount), repairCount > 0 && labels.repairs(repairCount)];
+		const repairs = marks.filter(endsFault);
+		const faultCount = marks.length - repairs.length;
+		// "Repair" also means restoring lost data, so repairs of one kind are called by their own name.
+		const isOneKind = new Set(repairs.map(phraseKeyOf)).size === 1;
+		const repairText = isOneKind ? describeKind(repairs) : labels.repairs(repairs.length);
+		const counts = [faultCount > 0 && labels.faults(faultCount), repairs.length > 0 && repairText];
 		return counts.filter((text) => text !== false).join(", ");
 	}
 	const [first = "", second] = [...byKind.values()].map(describeKind);
