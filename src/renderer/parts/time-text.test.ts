@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { timeText } from "./time-text.ts";
+import { clockText, timeText } from "./time-text.ts";
 
 const day = 86_400_000_000;
 
@@ -12,4 +12,8 @@ test("timeText picks a readable unit", () => {
 		"2.5 days",
 		"365 days",
 	]);
+});
+
+test("clockText rounds half a tenth up", () => {
+	expect([149_999, 150_000, 350_000, 5_000_000].map(clockText)).toEqual(["0.1 s", "0.2 s", "0.4 s", "5.0 s"]);
 });

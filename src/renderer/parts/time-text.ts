@@ -18,5 +18,7 @@ export function timeText(us: number, digits: 0 | 1 | 2 = 1): string {
 /** Always one decimal (`5.0 s`), so that a running clock does not change width. */
 export function clockText(us: number): string {
 	const unit = units.find((candidate) => us / candidate.us < candidate.limit) ?? units[3];
-	return `${(us / unit.us).toFixed(1)} ${unit.name}`;
+	// `toFixed` alone rounds 0.15 down, unlike the headings beside the clock.
+	const tenths = Math.round((us * 10) / unit.us);
+	return `${(tenths / 10).toFixed(1)} ${unit.name}`;
 }

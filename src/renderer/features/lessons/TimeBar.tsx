@@ -24,6 +24,7 @@ import { useDrawnRun } from "./use-drawn-run.ts";
 const labels = strings.lesson.time;
 /** Minimum gap between two fault labels. */
 const gapPx = 10;
+const sliderStepUs = 100_000;
 
 const percentStyle = (property: string, ratio: number): CSSProperties =>
 	({ [property]: `${Math.min(1, Math.max(0, ratio)) * 100}%` }) as CSSProperties;
@@ -38,11 +39,14 @@ function Bar({ run }: { readonly run: RunController }): ReactElement {
 	const horizonUs = useLessonState((state) => state.run?.point.atUs ?? 0);
 	const isNotStarted = useStore(run.store, (state) => state.run.virtualUs === 0);
 	const locked = useLessonState((state) => isPlaybackLocked(state) && state.activity !== "running") || isNotStarted;
+	const isRunning = useLessonState((state) => state.activity === "running");
 	const pace = useLessonState((state) => state.pace);
 	const atUs = useStore(run.store, shownUs);
 	const reachedUs = useStore(run.store, (state) => state.run.virtualUs);
 	const marks = useStore(run.store, (state) => state.marks);
 	const lengthUs = Math.max(horizonUs, reachedUs, 1);
+	// The run can end between two steps, and the slider must reach its end.
+	const sliderEndUs = Math.ceil(lengthUs / sliderStepUs) * sliderStepUs;
 	const sliderRef = useRef<HTMLDivElement>(null);
 	const metrics = useBarMetrics(sliderRef);
 	const labelled = useMemo(
@@ -64,19 +68,19 @@ function Bar({ run }: { readonly run: RunController }): ReactElement {
 			<PlayButton run={run} locked={locked} lockedReason={isNotStarted ? labels.notStarted : labels.locked} />
 			<div
 				ref={sliderRef}
-				className={locked ? "lesson-slider is-locked" : "lesson-slider"}
+				className={locked || isRunning ? "lesson-slider is-locked" : "lesson-slider"}
 				style={{ ...percentStyle("--now", atUs / lengthUs), ...percentStyle("--reached", reachedUs / lengthUs) }}
 			>
 				<input
 					type="range"
 					min={0}
-					max={lengthUs}
-					step={100_000}
-					value={Math.min(atUs, lengthUs)}
-					disabled={locked}
+					max={sliderEndUs}
+					step={sliderStepUs}
+					value={atUs < lengthUs ? atUs : sliderEndUs}
+					disabled={locked || isRunning}
 					aria-label={labels.slider}
 					aria-valuetext={clockText(atUs)}
-					onChange={({ currentTarget }) => lesson.player.seek(Number(currentTarget.value))}
+					onChange={({ currentTarget }) => void lesson.player.seek(Number(currentTarget.value))}
 				/>
 				<span className="lesson-thumb" />
 				{labelled.map(({ text, fromUs, toUs, markers }) => (
