@@ -1,5 +1,5 @@
 /** Renders lesson Markdown with run values, clickable glossary terms, and links to times in the run. */
-import { createContext, type ReactElement, type ReactNode, useContext } from "react";
+import { createContext, type KeyboardEvent, type ReactElement, type ReactNode, useContext } from "react";
 import { programBlocksOf } from "../../../shared/lesson/exercise.ts";
 import { parseTimeLink } from "../../../shared/lesson/lesson-text.ts";
 import type { StepProgress } from "../../../shared/lesson/progress.ts";
@@ -7,6 +7,7 @@ import { CodeText } from "../../parts/CodeText.tsx";
 import { Markdown } from "../../parts/Markdown.tsx";
 import { strings } from "../../strings.ts";
 import { useLesson, useLessonState } from "./context.ts";
+import { isPlaybackLocked } from "./state/lesson-state.ts";
 import { interpolateValues } from "./state/step-view.ts";
 import type { Term, Terms } from "./terms.ts";
 
@@ -36,17 +37,7 @@ export function LessonText({ text, blockIndex, isInline = false }: LessonTextPro
 	const precedingText = useLessonState((state) => textBefore(state.step, blockIndex));
 	const renderLink = (label: string, href: string): ReactNode => {
 		const atUs = parseTimeLink(href);
-		if (atUs === undefined) return label;
-		return (
-			<button
-				type="button"
-				className="lesson-time-link number"
-				aria-label={strings.lesson.goTo(label)}
-				onClick={() => lesson.player.seek(atUs)}
-			>
-				{label}
-			</button>
-		);
+		return atUs === undefined ? label : <TimeLink label={label} atUs={atUs} />;
 	};
 	// Inline text has no term buttons: in an answer option, a click must select the option.
 	const renderPlain = (part: string): ReactNode =>
@@ -89,20 +80,64 @@ function WithTerms({
 	precedingText,
 	explainer: { terms, openTerm, setOpenTerm },
 }: WithTermsProps): ReactNode {
-	return terms.split(text, fullText, precedingText).map((part) =>
-		typeof part === "string" ? (
-			part
-		) : (
-			<button
-				key={part.term}
-				type="button"
-				className="lesson-term"
-				aria-expanded={openTerm?.text === part.text}
-				title={strings.lesson.explainTerm(part.term)}
-				onClick={() => setOpenTerm(openTerm?.text === part.text ? null : part)}
-			>
-				{part.term}
-			</button>
-		),
+	return terms
+		.split(text, fullText, precedingText)
+		.map((part) =>
+			typeof part === "string" ? (
+				part
+			) : (
+				<TermButton
+					key={part.term}
+					term={part.term}
+					isOpen={openTerm?.text === part.text}
+					onToggle={() => setOpenTerm(openTerm?.text === part.text ? null : part)}
+				/>
+			),
+		);
+}
+
+interface TermButtonProps {
+	readonly term: string;
+	readonly isOpen: boolean;
+	onToggle(): void;
+}
+
+function TermButton({ term, isOpen, onToggle }: TermButtonProps): ReactElement {
+	const onKeyDown = (event: KeyboardEvent): void => {
+		if (event.key !== "Enter" && event.key !== " ") return;
+		event.preventDefault();
+		onToggle();
+	};
+	return (
+		// biome-ignore lint/a11y/useSemanticElements: a button cannot wrap, and lets a comma after it begin a line
+		<span
+			role="button"
+			tabIndex={0}
+			className="lesson-term"
+			aria-expanded={isOpen}
+			title={strings.lesson.explainTerm(term)}
+			onClick={onToggle}
+			onKeyDown={onKeyDown}
+		>
+			{term}
+		</span>
+	);
+}
+
+function TimeLink({ label, atUs }: { readonly label: string; readonly atUs: number }): ReactElement {
+	const lesson = useLesson();
+	const isLocked = useLessonState(isPlaybackLocked);
+	const isRunning = useLessonState((state) => state.activity === "running");
+	return (
+		<button
+			type="button"
+			className="lesson-time-link number"
+			aria-label={strings.lesson.goTo(label)}
+			aria-disabled={isLocked || isRunning}
+			title={isLocked ? strings.lesson.time.locked : undefined}
+			onClick={() => void lesson.player.seek(atUs)}
+		>
+			{label}
+		</button>
 	);
 }
