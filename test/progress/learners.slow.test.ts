@@ -63,6 +63,23 @@ test("a log store keeps writing to its original learner after the tab switches t
 	expect(await tab.logStore(practiceLog).append([])).toEqual([answer("ours")]);
 });
 
+test("working without a name continues the anonymous learner, but never work under a name", async () => {
+	const earlierTab = await openTab();
+	const anonymous = earlierTab.continueAnonymously();
+	await earlierTab.logStore(practiceLog).append([answer("kept")]);
+	earlierTab.begin(["Ada"]);
+	await earlierTab.logStore(practiceLog).append([answer("Ada's")]);
+	const tab = await openTab();
+	expect(tab.current).toBeNull();
+	expect(tab.continueAnonymously().id).toBe(anonymous.id);
+	expect(await tab.logStore(practiceLog).append([])).toEqual([answer("kept")]);
+
+	await tab.beginAssignedWork(assignment, student);
+	const laterTab = await openTab();
+	laterTab.continueAnonymously();
+	expect([laterTab.assignedWork(assignment), await laterTab.logStore(practiceLog).append([])]).toEqual([null, []]);
+});
+
 test("after a restart, assigned work is found by the student's name or number", async () => {
 	const tabBeforeRestart = await openTab();
 	await tabBeforeRestart.beginAssignedWork(assignment, student);

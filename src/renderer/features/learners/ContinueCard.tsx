@@ -5,7 +5,7 @@ import { flushSync } from "react-dom";
 import { useApp } from "../../parts/context.ts";
 import { Logo } from "../../parts/Logo.tsx";
 import { strings } from "../../strings.ts";
-import { displayName, progressText } from "./LearnerList.tsx";
+import { progressText } from "./LearnerList.tsx";
 import type { Learner } from "./state/learner.ts";
 import { knownNames } from "./state/learner-names.ts";
 
@@ -23,7 +23,6 @@ export function ContinueCard({ learner }: { readonly learner: Learner }): ReactE
 		<div className="card next">
 			<div>
 				<h2>{labels.welcomeBack}</h2>
-				<p>{labels.latest(displayName({ learner }))}</p>
 				<p className="soft">{progressText({ learner })}</p>
 				<div className="learner-continue">
 					<button type="button" className="button primary go" onClick={resume}>
