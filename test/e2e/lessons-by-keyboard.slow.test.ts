@@ -14,11 +14,15 @@ describe("by keyboard only", () => {
 	const createCrashTask =
 		(...nodes: readonly string[]) =>
 		async (): Promise<void> => {
+			const focused = driver.page.locator(":focus");
 			for (const name of nodes) {
 				await student.press(driver.page.getByRole("button", { name: new RegExp(`^${name}, `) }));
 				await student.press(driver.button("Crash"));
+				if (name !== nodes.at(-1)) await focused.and(driver.button(new RegExp(`^${name}, down`))).waitFor();
 			}
 			await driver.page.getByText("Done", { exact: true }).waitFor();
+			// The nodes of a finished task take no focus.
+			await focused.and(driver.page.locator(".lesson-foot .go")).waitFor();
 		};
 	const selectOverwrittenWrite = async (): Promise<void> => {
 		await student.press(driver.page.getByRole("button", { name: /was overwritten/ }).first());

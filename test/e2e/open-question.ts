@@ -18,14 +18,15 @@ interface PageElement {
 	closest(selector: string): PageElement | null;
 }
 
-/** Runs in the page: the elements that are not entirely inside their pane. */
+/** Runs in the page: the elements that are not entirely inside their pane, or whose pane is not inside the window. */
 function listHidden(elements: readonly unknown[]): readonly string[] {
 	const tolerancePx = 1;
+	const { innerHeight } = globalThis as unknown as { readonly innerHeight: number };
 	return (elements as readonly PageElement[])
 		.filter((element) => {
 			const box = element.getBoundingClientRect();
 			const pane = element.closest(".lesson-words, .lesson-stage")?.getBoundingClientRect();
-			if (pane === undefined || box.height === 0) return true;
+			if (pane === undefined || box.height === 0 || pane.top < 0 || pane.bottom > innerHeight) return true;
 			return box.top < pane.top - tolerancePx || box.bottom > pane.bottom + tolerancePx;
 		})
 		.map(({ outerHTML }) => outerHTML.slice(0, 120));
