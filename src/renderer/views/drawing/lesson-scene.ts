@@ -13,6 +13,7 @@ import { formatThousands } from "../../../shared/units.ts";
 import type { RunState } from "../../features/explore/state/run-state.ts";
 import { strings } from "../../strings.ts";
 import type { Captions } from "../view.ts";
+import { hasVisitors } from "./visitors.ts";
 
 const labels = strings.lesson.drawing;
 const linkStateLabels: { readonly [state in LinkState]?: string } = {
@@ -57,11 +58,13 @@ export function describeLessonScene({
 		skewsUs: clocks.map(({ skewUs }) => skewUs),
 	});
 	const highlighted = new Set(highlight.flatMap((pattern) => nodesMatching(pattern)));
+	// The bar of a website's visitors counts finished visits. A second number for the same second would contradict it.
+	const showsRates = !hasVisitors(plan);
 	const captionOf = (node: number, role: string): NodeLook["caption"] => {
 		const caption = captions?.byNode.get(node);
 		const rate = view.nodes[node]?.messagesOutPerSecond ?? 0;
 		if (caption !== undefined) return { text: caption.text, tone: caption.tone === "plain" ? "soft" : caption.tone };
-		return shapeForRole(role) === "circle" && rate >= shownRateMin
+		return showsRates && shapeForRole(role) === "circle" && rate >= shownRateMin
 			? { text: labels.perSecond(formatThousands(rate)), tone: "soft" }
 			: undefined;
 	};
