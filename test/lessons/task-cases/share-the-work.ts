@@ -1,5 +1,5 @@
 /** Attempts at the tasks of the chapter "Share the work". */
-import type { TaskCases } from "./task-case.ts";
+import { type TaskCases, waits } from "./task-case.ts";
 
 export const shareTheWork: TaskCases = {
 	"load-balancer": {
@@ -7,12 +7,18 @@ export const shareTheWork: TaskCases = {
 			solutions: [
 				["crash web-1", "crash web-2"],
 				["crash web-5", "crash web-4"],
+				["crash balancer", "restart balancer", "crash web-1", "crash web-2"],
 			],
 			mistakes: [["crash web-1", "wait"], ["crash balancer"], ["cut crowd balancer"]],
 		},
 		refuse: {
 			solutions: [["crash balancer"], ["cut crowd balancer"], ["crash web-1", "pause balancer"]],
-			mistakes: [["crash crowd"], ["crash web-1", "crash web-2", "crash web-3", "crash web-4"]],
+			mistakes: [["crash crowd"], ["crash web-1", "crash web-2"]],
+			deadEnds: [
+				["crash web-1", "crash web-2", "crash web-3"],
+				["pause web-1; pause web-2; pause web-3"],
+				["cut balancer web-1; cut balancer web-2; cut balancer web-3"],
+			],
 		},
 	},
 	"fifty-servers": {
@@ -30,6 +36,7 @@ export const shareTheWork: TaskCases = {
 				["crash machine-1", "wait"],
 				["crash machine-3", "crash machine-4"],
 			],
+			deadEnds: [["crash machine-1", ...waits(5)]],
 			lateSolutionSkipReason: "expires",
 		},
 	},
