@@ -4,7 +4,14 @@ import type { RunController } from "./run-controller.ts";
 
 const check = (result: string, ...times: number[]) => ({ result, evidence: times.map((atUs) => ({ atUs, index: 1 })) });
 
+const calls = [
+	{ calledUs: 100, answeredUs: null, isConflicting: true },
+	{ calledUs: 200, answeredUs: 250, isConflicting: true },
+	{ calledUs: 240, answeredUs: 300, isConflicting: false },
+];
+
 it.each([
+	["the last conflicting answer of a history", [{ ...check("failed", 5_000), history: { calls } }], 250],
 	["its earliest violation", [check("passed", 100), check("failed", 900), check("failed", 400, 600)], 400],
 	["its end if the failed check has no evidence", [check("failed")], 5_000],
 	["its end if no check failed", [check("passed", 100)], 5_000],

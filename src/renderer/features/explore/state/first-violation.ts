@@ -8,10 +8,17 @@ export interface Violation {
 	readonly eventIndex: number | null;
 }
 
+function locateViolation({ evidence: [first], history }: CheckResultView, endUs: number): Violation {
+	// A history is checked when the run ends, but it went wrong with the last of the conflicting calls.
+	const conflictTimesUs = (history?.calls ?? [])
+		.filter(({ isConflicting }) => isConflicting)
+		.map(({ calledUs, answeredUs }) => answeredUs ?? calledUs);
+	if (conflictTimesUs.length > 0) return { atUs: Math.max(...conflictTimesUs), eventIndex: null };
+	return { atUs: first?.atUs ?? endUs, eventIndex: first?.index ?? null };
+}
+
 export function firstViolation(checks: readonly CheckResultView[], endUs: number): Violation | null {
-	const violations = checks
-		.filter(({ result }) => result === "failed")
-		.map(({ evidence: [first] }) => ({ atUs: first?.atUs ?? endUs, eventIndex: first?.index ?? null }));
+	const violations = checks.filter(({ result }) => result === "failed").map((check) => locateViolation(check, endUs));
 	return violations.sort((a, b) => a.atUs - b.atUs)[0] ?? null;
 }
 
