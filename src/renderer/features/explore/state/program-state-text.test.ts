@@ -37,6 +37,15 @@ test("any field name and a state that is not an object are shown", () => {
 });
 
 test("a caption reduces lists and objects to their sizes", () => {
-	expect(stateCaption('{"role":"leader","seen":[1,2,3],"votes":{"a":1}}')).toBe("role leader · 3 seen · 1 votes");
+	expect(stateCaption('{"role":"leader","seen":[1,2,3],"votes":{"a":1}}')).toBe("role leader · 3 seen · 1 vote");
 	expect(stateCaption(null)).toBe("");
+});
+
+test("a caption begins with the flags that are set", () => {
+	expect(stateCaption('{"term":1,"isLeader":true}')).toBe("isLeader · term 1");
+	expect(stateCaption('{"term":1,"isLeader":false}')).toBe("term 1 · isLeader false");
+});
+
+test("a caption puts no count before a numeric name", () => {
+	expect(stateCaption('{"867":{"counter":2,"value":5}}')).toBe("867: …");
 });

@@ -2,6 +2,7 @@
 import type { PlainValue } from "../../../../shared/codec.ts";
 import { oneLine, preview } from "../../../../shared/events/preview.ts";
 import { hasFields, type JsonFields } from "../../../../shared/events/program-messages.ts";
+import { inflectNoun } from "../../../../shared/lesson/noun-after-number.ts";
 
 const valueCharsMax = 200;
 const depthMax = 4;
@@ -32,14 +33,25 @@ export function fieldTexts(json: string | null): readonly FieldText[] {
 	return Object.entries(parseFields(json)).map(([name, value]) => ({ name: nameText(name), text: valueText(value) }));
 }
 
-/** A state in a few characters per field, for the topology: lists and objects are counted, as in `3 votes`. */
+function briefField(name: string, value: PlainValue): string {
+	if (value === true && name !== "") return name;
+	if (typeof value !== "object" || value === null) return `${name} ${oneLine(String(value), 24)}`;
+	const count = String(Object.keys(value).length);
+	// A count before a name such as `867` would read as one number.
+	if (/^\d/.test(name)) return `${name}: …`;
+	return `${count} ${inflectNoun(count, name, { language: "en" })}`;
+}
+
+/**
+ * A state in a few characters per field, for the topology: lists and objects are counted, as in `3 votes`. Flags that
+ * are set come first, because they tell the nodes apart and often only one field fits.
+ */
 export function stateCaption(json: string | null): string {
-	const brief = (name: string, value: PlainValue): string =>
-		typeof value === "object" && value !== null
-			? `${Object.keys(value).length} ${name}`
-			: `${name} ${oneLine(String(value), 24)}`;
-	const fields = Object.entries(parseFields(json)).slice(0, 4);
-	return fields.map(([name, value]) => brief(oneLine(name, 24), value).trim()).join(" · ");
+	const fields = Object.entries(parseFields(json)).toSorted(([, a], [, b]) => Number(b === true) - Number(a === true));
+	return fields
+		.slice(0, 4)
+		.map(([name, value]) => briefField(oneLine(name, 24), value).trim())
+		.join(" · ");
 }
 
 /** The items of `list` that `other` lacks, counting repetitions. */
