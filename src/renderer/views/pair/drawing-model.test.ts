@@ -1,7 +1,107 @@
-import { expect, test } from "vitest";
-import { labPlan } from "../../../../test/support/lab-run.ts";
+import { describe, expect, test } from "vitest";
+import { labPlan, labText } from "../../../../test/support/lab-run.ts";
+import { CheckSet } from "../../../core/checks/check-set.ts";
+import { InlineExecutor } from "../../../core/inline-executor.ts";
+import { Kernel } from "../../../core/kernel.ts";
+import { registry } from "../../../os/registry.ts";
 import type { ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
-import { buildPairModel } from "./drawing-model.ts";
+import { LatestFacts } from "../../../shared/projection/latest-facts.ts";
+import { Projection } from "../../../shared/projection/projection.ts";
+import { buildPairModel, type PairDrawingModel } from "./drawing-model.ts";
+import { pairFacts } from "./model.ts";
+
+interface Moment {
+	readonly model: PairDrawingModel;
+	/** From the kernel: the servers that run and consider themselves active. */
+	readonly activeServers: readonly string[];
+	/** From the kernel: the server that the witness voted for last. */
+	readonly witnessVote: string | undefined;
+	readonly hasOneWriter: boolean;
+}
+
+/** Runs the lab quorum-of-three with another scenario, and draws it at each of the times. */
+function drawRun(scenario: readonly string[], timesUs: readonly number[], guard = "quorum"): readonly Moment[] {
+	const text = labText("quorum-of-three").replace(/^story:\n( .*\n)+/m, `story: ${JSON.stringify(scenario)}\n`);
+	const plan = labPlan("quorum-of-three", { parameters: { guard } }, text);
+	const kernel = new Kernel({ plan, seed: 42, executor: new InlineExecutor(registry) });
+	const checks = new CheckSet(plan, registry);
+	const projection = new Projection(plan);
+	const latest = new LatestFacts();
+	kernel.log.observe(checks);
+	kernel.log.observe(latest);
+	kernel.log.observe({ onEvent: (words, start, index) => projection.apply(words, start, index) });
+	const names = new Set(pairFacts.map((name) => plan.names.indexOf(name)));
+	const inspect = (name: string) => kernel.inspect(plan.nodes.findIndex((node) => node.name === name));
+	const moments = timesUs.map((untilUs): Moment => {
+		kernel.advance({ untilUs });
+		projection.advanceTo(untilUs);
+		const facts = latest.query(names).entries;
+		return {
+			model: buildPairModel({ plan, facts, view: projection.snapshot(), selectedEvent: null, isHidden: () => false }),
+			activeServers: ["server-1", "server-2"].filter(
+				(name, node) => kernel.nodes[node]?.status === "up" && inspect(name)?.pair?.role === "active",
+			),
+			witnessVote: inspect("witness")?.["pair-witness"]?.vote.votedFor,
+			hasOneWriter: checks.verdicts(untilUs).find(({ id }) => id === "one-writer")?.result !== "failed",
+		};
+	});
+	kernel.close();
+	return moments;
+}
+
+const scenarios = [
+	[["4s cut server-1 server-2"], [["server-1", "witness"], ["server-2"]]],
+	[["4s cut server-1 witness"], [["server-1", "server-2"], []]],
+	[
+		["4s cut server-1 server-2", "4s cut server-1 witness"],
+		[["server-1"], ["server-2", "witness"]],
+	],
+	[
+		["4s crash server-2", "4s crash witness"],
+		[["server-1"], []],
+	],
+	[["4s crash server-1"], [[], ["server-2", "witness"]]],
+	[["4s pause server-1"], [[], ["server-2", "witness"]]],
+	[
+		["4s pause server-1", "6s resume server-1"],
+		[[], ["server-1", "server-2", "witness"]],
+	],
+] as const;
+
+describe.each(scenarios)("after %j", (scenario, voters) => {
+	const timesUs = Array.from({ length: 160 }, (_, index) => (index + 1) * 50_000);
+
+	test("at most one server ever shows a majority, and in the end it is the one that the kernel has active", () => {
+		const moments = drawRun(scenario, timesUs);
+		for (const { model, witnessVote } of moments) {
+			expect(model.servers.filter(({ hasMajority }) => hasMajority).length).toBeLessThanOrEqual(1);
+			expect([null, witnessVote]).toContain(model.witness?.votesFor);
+		}
+		const { model, activeServers } = moments.at(-1) as Moment;
+		expect(model.servers.map((server) => server.voters)).toEqual(voters);
+		expect(model.servers.filter(({ hasMajority }) => hasMajority).map(({ name }) => name)).toEqual(activeServers);
+		expect(model.servers.filter(({ arrow }) => arrow !== null).map(({ name }) => name)).toEqual(activeServers);
+	});
+});
+
+test("a late write is drawn as soon as the invariant of one writer is violated", () => {
+	const timesUs = Array.from({ length: 100 }, (_, index) => 6_990_000 + index * 1_000);
+	const moments = drawRun(["4s pause server-1", "7s resume server-1"], timesUs);
+	for (const { model, hasOneWriter } of moments) expect(model.record?.successor).toBe(hasOneWriter ? null : "server-2");
+	expect(moments.at(-1)?.model.servers.map(({ arrow }) => arrow?.kind)).toEqual(["late", "tookOver"]);
+});
+
+test("after a split-brain is healed, the lost order stays but only the active server has an arrow", () => {
+	const scenario = ["4s cut server-1 server-2", "6s heal server-1 server-2"];
+	const [split, healed] = drawRun(scenario, [6_000_000, 10_000_000], "none") as [Moment, Moment];
+	expect(split.model.servers.map(({ arrow }) => arrow?.kind).sort()).toEqual(["first", "second"]);
+	expect(split.model).toMatchObject({ voterCount: 0, hasHeartbeats: false });
+	expect(healed.model.record?.lost).toEqual(expect.objectContaining({ customer: expect.any(String) }));
+	expect(healed.model.hasHeartbeats).toBe(true);
+	expect(healed.model.servers.flatMap(({ name, arrow }) => (arrow === null ? [] : [name]))).toEqual(
+		healed.activeServers,
+	);
+});
 
 test("the link between servers in different partition groups is shown as cut", () => {
 	const plan = labPlan("split-brain", { variant: "no-faults" });

@@ -1,10 +1,18 @@
-/** View model for the failover pair lesson drawing: which server writes, and which customer owns each record. Pure. */
-import { orderAcknowledged } from "../../../os/pair/fact-names.ts";
+/**
+ * View model for the failover pair lesson drawing: which server writes, who votes for it, and which customer owns each
+ * record. Pure.
+ */
+import type { PairConfig } from "../../../os/pair/config.ts";
+import { pairService } from "../../../os/pair/contract.ts";
+import { orderAcknowledged, roleChanged } from "../../../os/pair/fact-names.ts";
 import type { LinkStatusView, ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
-import { isConflict, type PairRecord, readPair } from "./model.ts";
+import { selectFacts } from "../parts/members.ts";
+import { findSeparations } from "../parts/reachability.ts";
+import { type ModelInput, type PairRecord, type PairServer, readPair } from "./model.ts";
+import { deriveVotes } from "./votes.ts";
 
 /** A customer's order as one server wrote it to a record. */
 export interface RecordWrite {
@@ -21,15 +29,32 @@ export interface PairRecordModel {
 	readonly current: RecordWrite;
 	/** The write that `current` overwrote. */
 	readonly lost: RecordWrite | null;
+	/** The server that had already taken over and written when `current` arrived; null if the write was in time. */
+	readonly successor: string | null;
 }
 
-export interface PairServerModel {
-	readonly node: number;
-	readonly name: string;
-	readonly status: "down" | "booting" | "up" | "paused";
-	readonly role: string;
-	/** Number of reachable voters, including itself. */
-	readonly votes: number;
+/**
+ * The arrow from a server to the database. `first` and `second` are the two writes to an overwritten record, `late` is a
+ * write after the other server took over, and `tookOver` is that other server.
+ */
+export type WriteArrow =
+	| { readonly kind: "writes" }
+	| { readonly kind: "first" | "second" | "late" | "tookOver"; readonly atUs: number };
+
+export interface PairServerModel extends Pick<PairServer, "node" | "name" | "status" | "role"> {
+	/** Names of the nodes whose vote it has. */
+	readonly voters: readonly string[];
+	readonly hasMajority: boolean;
+	readonly arrow: WriteArrow | null;
+	/** Its write to the featured record, if its arrow stands for that write. */
+	readonly write: RecordWrite | null;
+}
+
+export interface WitnessModel extends Pick<PairServer, "node" | "name" | "status"> {
+	/** Name of the server that has its vote. */
+	readonly votesFor: string | null;
+	/** Its direct links to the servers. */
+	readonly links: readonly { readonly link: number; readonly server: string; readonly isSeparated: boolean }[];
 }
 
 export interface PairDrawingModel {
@@ -37,11 +62,14 @@ export interface PairDrawingModel {
 	/** The link between the two servers. */
 	readonly link: number | null;
 	readonly linkStatus: LinkStatusView;
+	/** Both servers run, and their link works. */
+	readonly hasHeartbeats: boolean;
+	/** 0 if the servers do not vote. */
 	readonly voterCount: number;
-	readonly witness: number | null;
-	/** The featured record: the selected one, else the last overwritten, else the newest. */
+	readonly witness: WitnessModel | null;
+	/** The featured record: the selected one, else the last that was overwritten or written late, else the newest. */
 	readonly record: PairRecordModel | null;
-	/** The latest overwritten and newest records, sorted by number. */
+	/** The featured, the latest overwritten and the newest records, sorted by number. */
 	readonly records: readonly PairRecordModel[];
 	readonly lostCount: number;
 }
@@ -56,71 +84,158 @@ interface PairInput {
 }
 
 const recordsMax = 6;
+/** Age up to which a write counts as part of the displayed situation. */
+const recentUs = 1_000_000;
 
 const customerOf = (order: string): string => order.split("#")[0] ?? order;
 
 export function buildPairModel({ plan, facts, view, selectedEvent, isHidden }: PairInput): PairDrawingModel {
 	// At time 0 no node has booted yet, which must not look like a crash.
-	const statusOf = (node: number): PairServerModel["status"] =>
+	const statusOf = (node: number): PairServer["status"] =>
 		view === undefined || view.virtualUs === 0 ? "up" : (view.nodes[node]?.status ?? "up");
-	const pair = readPair({ plan, facts, statusOf, cluster: view, nameOf: ({ name }) => plan.names[name] ?? "" });
-	const timeByEvent = new Map(facts.map(({ index, atUs }) => [index, atUs]));
-	const ackTimeByOrder = new Map(
-		facts.flatMap(({ name, key, atUs }) => (plan.names[name] === orderAcknowledged ? [[key, atUs]] : [])),
-	);
-	const toRecordModel = ({ number, eventIndex, order, by: server, overwritten }: PairRecord): PairRecordModel => ({
+	const input: ModelInput = { plan, facts, statusOf, cluster: view, nameOf: ({ name }) => plan.names[name] ?? "" };
+	const pair = readPair(input);
+	const records = buildRecords(input, pair.records);
+	const isRecent = ({ current }: PairRecordModel): boolean => (view?.virtualUs ?? 0) - (current.atUs ?? 0) <= recentUs;
+	const record =
+		records.find(({ eventIndex }) => eventIndex === selectedEvent) ??
+		findIncident(records.filter(isRecent)) ??
+		findIncident(records) ??
+		records.at(-1) ??
+		null;
+	const { votes, voterCount, witness } = readVoting(input, pair.servers, isHidden);
+	const { link, linkStatus } = readLink(input, pair.servers);
+	const isSplit = pair.servers.every(isWriting);
+	const incident = record !== null && (isSplit || isRecent(record)) ? record : null;
+	const servers = pair.servers.map((server): PairServerModel => {
+		const { node, name, status, role, eventIndex } = server;
+		const voters = [...votes].flatMap(([voter, chosen]) => (chosen === node ? [plan.nodes[voter]?.name ?? ""] : []));
+		const roleSinceUs = facts.find(({ index }) => index === eventIndex)?.atUs ?? 0;
+		const arrow = chooseArrow(server, { incident, isSplit, roleSinceUs });
+		const ownWrite = [incident?.current, incident?.lost].find((write) => write?.server === name) ?? null;
+		const hasMajority = voters.length > voterCount / 2;
+		return { node, name, status, role, voters, hasMajority, arrow, write: arrow === null ? null : ownWrite };
+	});
+	return {
+		servers,
+		link,
+		linkStatus,
+		hasHeartbeats: linkStatus === "up" && servers.every(({ status }) => status === "up"),
+		voterCount,
+		witness,
+		record,
+		records: pickVisibleRecords(records, record),
+		lostCount: records.filter(({ lost }) => lost !== null).length,
+	};
+}
+
+const isWriting = ({ status, role }: PairServer): boolean => status === "up" && role === "active";
+
+function buildRecords(input: ModelInput, records: readonly PairRecord[]): readonly PairRecordModel[] {
+	const timeByEvent = new Map(input.facts.map(({ index, atUs }) => [index, atUs]));
+	const ackTimeByOrder = new Map(selectFacts(input, orderAcknowledged).map(({ key, atUs }) => [key, atUs]));
+	const successors = findSuccessors(records);
+	return records.map(({ number, eventIndex, order, by: server, overwritten }) => ({
 		number,
 		eventIndex,
 		current: { customer: customerOf(order), server, atUs: timeByEvent.get(eventIndex) ?? null },
-		lost:
-			overwritten === null
-				? null
-				: {
-						customer: customerOf(overwritten.order),
-						server: overwritten.by,
-						atUs: ackTimeByOrder.get(overwritten.order) ?? null,
-					},
+		lost: overwritten && {
+			customer: customerOf(overwritten.order),
+			server: overwritten.by,
+			atUs: ackTimeByOrder.get(overwritten.order) ?? null,
+		},
+		successor: successors.get(eventIndex) ?? null,
+	}));
+}
+
+/** Maps each write that violates `pair.oneWriter`, by event index, to the server that had written with a newer token. */
+function findSuccessors(records: readonly PairRecord[]): ReadonlyMap<number, string> {
+	const successors = new Map<number, string>();
+	let newest = { token: 0, by: "" };
+	for (const record of records.toSorted((a, b) => a.eventIndex - b.eventIndex)) {
+		for (const content of [record.overwritten, record])
+			if (content !== null && content.token > newest.token) newest = content;
+		if (record.token < newest.token) successors.set(record.eventIndex, newest.by);
+	}
+	return successors;
+}
+
+function findIncident(records: readonly PairRecordModel[]): PairRecordModel | undefined {
+	return records.findLast(({ lost }) => lost !== null) ?? records.findLast(({ successor }) => successor !== null);
+}
+
+function pickVisibleRecords(
+	records: readonly PairRecordModel[],
+	featured: PairRecordModel | null,
+): readonly PairRecordModel[] {
+	const lost = records.filter((record) => record.lost !== null).slice(-recordsMax / 2);
+	const visible = new Set([...(featured === null ? [] : [featured]), ...lost, ...records.slice(-recordsMax).reverse()]);
+	return [...visible].slice(0, recordsMax).sort((a, b) => a.number - b.number);
+}
+
+interface ArrowInput {
+	/** The featured record, unless its writes are history. */
+	readonly incident: PairRecordModel | null;
+	/** Both servers are active. */
+	readonly isSplit: boolean;
+	readonly roleSinceUs: number;
+}
+
+function chooseArrow(server: PairServer, { incident, isSplit, roleSinceUs }: ArrowInput): WriteArrow | null {
+	const usual = isWriting(server) ? ({ kind: "writes" } as const) : null;
+	if (incident === null) return usual;
+	const { current, lost, successor } = incident;
+	const timed = (kind: Exclude<WriteArrow["kind"], "writes">, atUs: number | null): WriteArrow | null =>
+		atUs === null ? usual : { kind, atUs };
+	if (lost !== null && (isSplit || successor === null)) {
+		if (current.server === server.name) return timed("second", current.atUs);
+		return timed("first", lost.atUs);
+	}
+	if (successor === null) return usual;
+	if (current.server === server.name) return timed("late", current.atUs);
+	return usual && timed("tookOver", roleSinceUs);
+}
+
+interface Voting extends Pick<PairDrawingModel, "voterCount" | "witness"> {
+	readonly votes: ReadonlyMap<number, number>;
+}
+
+function readVoting(input: ModelInput, servers: readonly PairServer[], isHidden: PairInput["isHidden"]): Voting {
+	const { plan, statusOf } = input;
+	const node = plan.nodes.findIndex(({ name, role }) => role === "witness" && !isHidden(name));
+	const name = plan.nodes[node]?.name;
+	if (name === undefined) return { votes: new Map(), voterCount: 0, witness: null };
+	const usesQuorum = plan.nodes.some(({ services }) =>
+		services.some(
+			({ service, config }) => service === pairService && (config as Partial<PairConfig> | null)?.guard === "quorum",
+		),
+	);
+	const isSeparated = findSeparations(input);
+	const newestTerm = Math.max(0, ...selectFacts(input, roleChanged).map(({ value }) => value.term));
+	const status = statusOf(node);
+	const votes = usesQuorum
+		? deriveVotes({ servers, witness: { node, status }, newestTerm, isSeparated })
+		: new Map<number, number>();
+	const votesFor = servers.find((server) => server.node === votes.get(node))?.name ?? null;
+	const links = servers.flatMap((server) => {
+		const link = planIndexOf(plan).linkBetween(node, server.node);
+		return link === undefined ? [] : [{ link, server: server.name, isSeparated: isSeparated(node, server.node) }];
 	});
-	const records = pair.records.map(toRecordModel);
-	const lost = records.filter((record) => record.lost !== null);
-	const visibleLost = lost.slice(-recordsMax / 2);
-	const newest = records.filter((record) => !visibleLost.includes(record)).slice(visibleLost.length - recordsMax);
-	const visibleRecords = [...visibleLost, ...newest].sort((a, b) => a.number - b.number);
-	const { linkBetween } = planIndexOf(plan);
-	const isPartitioned = (from: number, to: number): boolean =>
-		view?.partition?.some((group) => group.includes(from) !== group.includes(to)) ?? false;
-	const canReach = (from: number, to: number): boolean => {
-		const link = linkBetween(from, to);
-		const state = link === undefined ? undefined : view?.links[link];
-		return (
-			link !== undefined &&
-			!isPartitioned(from, to) &&
-			(state === undefined || (state.forward === "up" && state.backward === "up"))
-		);
-	};
-	const witness = plan.nodes.findIndex(({ name, role }) => role === "witness" && !isHidden(name));
-	const voters = witness < 0 ? [] : [...pair.servers.map(({ node }) => node), witness];
-	const [first, second] = pair.servers.map(({ node }) => node);
-	const link = first === undefined || second === undefined ? undefined : linkBetween(first, second);
-	const linkView = link === undefined ? undefined : view?.links[link];
-	const linkStatus = linkView === undefined ? "up" : linkView.forward !== "up" ? linkView.forward : linkView.backward;
 	return {
-		servers: pair.servers.map(({ node, name, status, role }) => ({
-			node,
-			name,
-			status,
-			role,
-			votes:
-				status === "up"
-					? voters.filter((voter) => voter === node || (statusOf(voter) === "up" && canReach(node, voter))).length
-					: 0,
-		})),
-		link: link ?? null,
-		linkStatus: first !== undefined && second !== undefined && isPartitioned(first, second) ? "cut" : linkStatus,
-		voterCount: voters.length,
-		witness: witness < 0 ? null : witness,
-		record: records.find(({ eventIndex }) => eventIndex === selectedEvent) ?? lost.at(-1) ?? records.at(-1) ?? null,
-		records: visibleRecords,
-		lostCount: pair.records.filter(isConflict).length,
+		votes,
+		voterCount: usesQuorum ? servers.length + 1 : 0,
+		witness: { node, name, status, votesFor, links },
 	};
+}
+
+function readLink(
+	{ plan, cluster }: ModelInput,
+	[first, second]: readonly PairServer[],
+): Pick<PairDrawingModel, "link" | "linkStatus"> {
+	if (first === undefined || second === undefined) return { link: null, linkStatus: "up" };
+	const link = planIndexOf(plan).linkBetween(first.node, second.node) ?? null;
+	if (cluster?.partition?.some((group) => group.includes(first.node) !== group.includes(second.node)))
+		return { link, linkStatus: "cut" };
+	const { forward = "up", backward = "up" } = cluster?.links[link ?? -1] ?? {};
+	return { link, linkStatus: forward === "up" ? backward : forward };
 }

@@ -43,7 +43,7 @@ export interface PairModel {
 	readonly fenced: (FactValue<typeof writeRefused> & { readonly eventIndex: number }) | null;
 }
 
-type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf" | "cluster">;
+export type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf" | "cluster">;
 
 export function readPair(props: ModelInput): PairModel {
 	const roles = latestByNode(selectMemoryFacts(props, roleChanged));

@@ -2,6 +2,39 @@
 import { plural } from "../../strings/words.ts";
 
 export const pairStrings = {
+	/** For the lesson drawing. */
+	lesson: {
+		label: "Two servers and their database",
+		role: (role: string) =>
+			({ active: "active: writes", standby: "standby: waits", "taking-over": "takes over" })[role] ?? "not started",
+		heartbeats: "heartbeats",
+		noHeartbeats: "no heartbeats",
+		recordOwner: (record: number) => `Record ${record} belongs to`,
+		votes: (votes: number, voters: number) => `${votes} of ${plural(voters, "vote")}`,
+		majority: "majority",
+		noMajority: "no majority",
+		ownVote: "own vote",
+		votesFor: (server: string) => `votes for ${server}`,
+		noVote: "no vote",
+		witnessLink: { vote: "vote", separated: "link cut", idle: "link" },
+		database: "Database",
+		record: (record: number) => `Record ${record}`,
+		lost: "lost",
+		writes: "writes",
+		arrows: {
+			first: (time: string) => `first, confirmed at ${time}`,
+			second: (time: string) => `then, at ${time}`,
+			late: (time: string) => `still wrote at ${time}`,
+			tookOver: (time: string) => `took over at ${time}`,
+		},
+		lateWrite: (server: string, successor: string) => `${server} wrote this after ${successor} had taken over`,
+		lostCount: (count: number) => `${plural(count, "order")} overwritten so far`,
+		empty: "No orders yet",
+		recordLabel: (record: number, customer: string, lost: string) =>
+			`Record ${record}: ${customer}${lost === "" ? "" : `; the order of ${lost} was overwritten`}`,
+		lostOrder: (customer: string) => `${customer} lost`,
+		recent: "Some of the records",
+	},
 	title: "Pair",
 	description: "Two servers share one database. Only one at a time may write.",
 	servers: "Servers",

@@ -1,0 +1,70 @@
+/** Elements that the parts of the failover pair lesson drawing share. */
+import type { ReactElement, ReactNode } from "react";
+import type { NodeState } from "../../../shared/drawing/node-state.ts";
+import type { Selected } from "../../../shared/lesson/selection.ts";
+import { useStore } from "../../state/store.ts";
+import { NodeIcon } from "../drawing/NodeIcon.tsx";
+import type { DrawingProps } from "../view.ts";
+import type { PairDrawingModel } from "./drawing-model.ts";
+
+export interface PartProps extends Pick<DrawingProps, "run" | "isInteractive"> {
+	readonly model: PairDrawingModel;
+}
+
+export type Side = "one" | "two";
+
+export const sideOf = ({ servers }: PairDrawingModel, server: string): Side =>
+	servers[0]?.name === server ? "one" : "two";
+
+interface TargetProps extends Pick<DrawingProps, "run" | "isInteractive"> {
+	readonly target: Selected;
+	readonly className: string;
+	readonly label?: string;
+	readonly children: ReactNode;
+}
+
+/** A button that selects its target while the drawing is interactive, and plain content otherwise. */
+export function Target({ run, isInteractive, target, className, label, children }: TargetProps): ReactElement {
+	const isSelected = useStore(
+		run.store,
+		({ selection }) =>
+			selection !== null && Object.entries(target).every(([key, value]) => Reflect.get(selection, key) === value),
+	);
+	if (!isInteractive)
+		return (
+			<span className={className} title={label}>
+				{children}
+			</span>
+		);
+	return (
+		<button
+			type="button"
+			className={`${className} pair-target`}
+			aria-label={label}
+			aria-pressed={isSelected}
+			onClick={() => void run.select(target)}
+		>
+			{children}
+		</button>
+	);
+}
+
+export function Face({ nodeRole, state }: { readonly nodeRole: string; readonly state: NodeState }): ReactElement {
+	return (
+		<svg viewBox="0 0 64 64" className="lesson-drawing pair-face" aria-hidden="true">
+			<NodeIcon x={29} y={35} radius={25} nodeRole={nodeRole} state={state} />
+		</svg>
+	);
+}
+
+/** The sides differ by letter and shape as well as colour. */
+export function Customer({ customer, side }: { readonly customer: string; readonly side: Side }): ReactElement {
+	return (
+		<>
+			<span className={`pair-letter side-${side}`} aria-hidden="true">
+				{customer.slice(0, 1).toUpperCase()}
+			</span>{" "}
+			{customer}
+		</>
+	);
+}

@@ -1,0 +1,71 @@
+/** The votes in the failover pair lesson drawing: the witness with its arrow, and the ballots of each server. */
+import { Vote } from "lucide-react";
+import type { ReactElement } from "react";
+import { strings } from "../../strings.ts";
+import type { PairServerModel } from "./drawing-model.ts";
+import { Face, type PartProps, sideOf, Target } from "./PairParts.tsx";
+import { pairStrings } from "./strings.ts";
+import "./pair-votes.css";
+
+const labels = pairStrings.lesson;
+
+export function Witness({ model, ...controls }: PartProps): ReactElement | null {
+	if (model.witness === null) return null;
+	const { node, name, status, votesFor, links } = model.witness;
+	return (
+		<div className="pair-witness-row">
+			<Target {...controls} target={{ kind: "node", node }} className="pair-witness">
+				<Face nodeRole="witness" state={status} />
+				<span>
+					<strong className="pair-name">{name}</strong>
+					{status === "up" ? (
+						model.voterCount > 0 && <span>{votesFor === null ? labels.noVote : labels.votesFor(votesFor)}</span>
+					) : (
+						<span className="tone-bad">{strings.nodeStates[status]}</span>
+					)}
+				</span>
+			</Target>
+			{links.map(({ link, server, isSeparated }) => {
+				const state = isSeparated ? "separated" : votesFor === server ? "vote" : "idle";
+				return (
+					<p key={server} className={`pair-witness-link side-${sideOf(model, server)} is-${state}`}>
+						{(state !== "idle" || controls.isInteractive) && (
+							<Target
+								{...controls}
+								target={{ kind: "link", link }}
+								className="pair-witness-label"
+								label={strings.lesson.drawing.link(server, name, strings.linkStates[isSeparated ? "cut" : "up"])}
+							>
+								{labels.witnessLink[state]}
+							</Target>
+						)}
+					</p>
+				);
+			})}
+		</div>
+	);
+}
+
+export function Ballots({
+	server: { name, voters, hasMajority },
+	voterCount,
+}: {
+	readonly server: PairServerModel;
+	readonly voterCount: number;
+}): ReactElement {
+	return (
+		<div className={`pair-votes ${hasMajority ? "has-majority" : ""}`}>
+			<p className="pair-tally">
+				<strong>{labels.votes(voters.length, voterCount)}</strong>{" "}
+				<span>{hasMajority ? labels.majority : labels.noMajority}</span>
+			</p>
+			<ul className="pair-ballots">
+				{voters.map((voter) => (
+					<li key={voter}>
+						<Vote aria-hidden="true" /> {voter === name ? labels.ownVote : voter}
+					</li>
+				))}
+			</ul>
+		</div>
+	);
+}
