@@ -85,7 +85,8 @@ function Screen({ model: { screen, positionUs, stalledUs } }: { readonly model: 
 	);
 }
 
-function Timeline({ model: { parts, playheadUs, bufferedUs, cities } }: { readonly model: FilmModel }): ReactElement {
+function Timeline({ model }: { readonly model: FilmModel }): ReactElement {
+	const { parts, playheadUs, crashUs, bufferedUs, cities } = model;
 	const fromUs = Math.max(0, playheadUs - beforeUs);
 	const lengthUs = beforeUs + afterUs;
 	const ratioAt = (us: number): number => Math.min(1, Math.max(0, (us - fromUs) / lengthUs));
@@ -107,6 +108,11 @@ function Timeline({ model: { parts, playheadUs, bufferedUs, cities } }: { readon
 					/>
 				))}
 			</ol>
+			{crashUs !== null && crashUs >= fromUs && (
+				<p className="film-crash tone-bad" style={{ "--crash": ratioAt(crashUs) } as CSSProperties}>
+					{labels.crash}
+				</p>
+			)}
 			<p className="film-now">{labels.playhead}</p>
 		</div>
 	);

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { labPlan } from "../../../../test/support/lab-run.ts";
+import type { ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import { buildFilmModel } from "./drawing-model.ts";
 import type { LoadedSegment, PlayerState } from "./model.ts";
 
@@ -96,4 +97,15 @@ test("lists the cities before playback starts", () => {
 		parts: [],
 		cities: [{}, {}],
 	});
+});
+
+test("marks the crash of a city where the playhead was at that time", () => {
+	const view = {
+		virtualUs: 10 * second,
+		nodes: plan.nodes.map(({ name }) => ({ status: name.startsWith("chicago-") ? "down" : "up" })),
+		faults: [{ kind: "nodeCrashed", atUs: 8 * second }],
+	} as unknown as ProjectionSnapshot;
+	const restarted = { ...view, nodes: view.nodes.map((node) => ({ ...node, status: "up" as const })) };
+	expect(buildFilmModel({ plan, view, player, sinceUs: 0 }).crashUs).toBe(player.positionUs - 2 * second);
+	expect(buildFilmModel({ plan, view: restarted, player, sinceUs: 0 }).crashUs).toBeNull();
 });

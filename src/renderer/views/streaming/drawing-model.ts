@@ -33,6 +33,8 @@ export interface FilmModel {
 	readonly stalledUs: number;
 	/** Playhead position on the timeline. */
 	readonly playheadUs: number;
+	/** Where on the timeline the playhead was at the latest crash; null unless a city is down during the film. */
+	readonly crashUs: number | null;
 	readonly parts: readonly FilmPart[];
 	readonly cities: readonly FilmCity[];
 }
@@ -55,7 +57,16 @@ export function buildFilmModel({ plan, view, player, sinceUs }: FilmInput): Film
 	const source = player?.segments.at(-1)?.from ?? "";
 	const cities = listCities(plan, view, source);
 	if (player === undefined)
-		return { screen: "starting", positionUs: 0, bufferedUs: 0, stalledUs: 0, playheadUs: 0, parts: [], cities };
+		return {
+			screen: "starting",
+			positionUs: 0,
+			bufferedUs: 0,
+			stalledUs: 0,
+			playheadUs: 0,
+			crashUs: null,
+			parts: [],
+			cities,
+		};
 	const screen = screens[player.phase] ?? "starting";
 	// The player publishes twice a second, so extrapolate playback or the stall.
 	const playedUs = screen === "playing" ? Math.min(sinceUs, player.bufferedUs) : 0;
@@ -67,15 +78,24 @@ export function buildFilmModel({ plan, view, player, sinceUs }: FilmInput): Film
 		...player.stallHistory,
 		...(stalledUs > finishedStallsUs ? [{ positionUs, durationUs: stalledUs - finishedStallsUs }] : []),
 	];
+	const playheadUs = positionUs + stalledUs;
+	const showsCrash = (screen === "playing" || screen === "stopped") && cities.some(({ isDown }) => isDown);
 	return {
 		screen,
 		positionUs,
 		bufferedUs: player.bufferedUs - playedUs,
 		stalledUs,
-		playheadUs: positionUs + stalledUs,
+		playheadUs,
+		crashUs: showsCrash ? locateCrash(view, playheadUs) : null,
 		parts: mergeAdjacent(buildTimelineParts(player, { plan, positionUs, stalls })),
 		cities,
 	};
+}
+
+/** The playhead moves with simulation time, because the timeline includes stalls. */
+function locateCrash(view: ProjectionSnapshot | undefined, playheadUs: number): number | null {
+	const crash = view?.faults.findLast(({ kind }) => kind === "nodeCrashed");
+	return view === undefined || crash === undefined ? null : playheadUs - (view.virtualUs - crash.atUs);
 }
 
 /** The cities that have edge servers. */

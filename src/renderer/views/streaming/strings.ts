@@ -23,6 +23,7 @@ export const streamingStrings = {
 		empty: "Buffer: empty",
 		timelineLabel: "The film, and where it came from",
 		playhead: "now",
+		crash: "crash",
 		stall: (us: number) => `no picture for ${formatSeconds(us)}`,
 		part: (city: string, isPlayed: boolean) => `${isPlayed ? "seen" : "loaded"}, from ${city}`,
 	},
