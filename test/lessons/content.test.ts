@@ -1,10 +1,13 @@
 /**
  * Checks the content of the built-in lessons: edits do not invalidate saved answers, no guessing strategy beats chance,
- * and the textbook terms are taught.
+ * and the textbook terms are taught, in the glossary and in the review.
  */
+import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { listLessons, readLesson } from "../../src/main/run/lesson-catalog.ts";
 import { shuffleSalt } from "../../src/renderer/features/lessons/state/lesson-state.ts";
+import { Terms } from "../../src/renderer/features/lessons/terms.ts";
+import { questionsOf } from "../../src/shared/assignment/questions.ts";
 import { blockTexts } from "../../src/shared/lesson/expressions.ts";
 import type { BlockOf, Lesson, LessonBlock } from "../../src/shared/lesson/lesson.ts";
 import { shuffledOptions } from "../../src/shared/lesson/shuffle.ts";
@@ -31,7 +34,7 @@ const releasedOutlines: { readonly [lesson: string]: string } = {
 	quorum: "- | - | - | alone=1 | - | four | # - | attack",
 	"film-goes-on": "- | crash=1 | - | smallest | live=1 | # - | answer",
 	review:
-		"- | device=1 principle=2 | all=2 | - | node time technique | prices=2 | # transparency | memory | split-brain | stateless | manager",
+		"- | device=1 principle=2 | all=2 | - | node time technique | prices=2 | # transparency | memory | split-brain | stateless | manager | cluster=1 operating-system=0 | unnoticed=2 | multiprocessor=0 | file-system=1 | silence=2 available=0 | odd=1 | delivery=2",
 	"lost-messages": "- | work=1 | - | both | - | wait | pay | # - | again",
 	"failure-detectors": "short=2 | - | - | wait | game | # - | others",
 	gossip: "all=1 | - | thousand | - | wait | price | # - | stop",
@@ -156,21 +159,56 @@ describe("textbook terms", () => {
 		lessons.findIndex(({ id }) => id === "review"),
 	);
 
-	test.each([
+	const glossary = new Terms({}, readFileSync("docs/reference/glossary.md", "utf8"));
+	/** Each question of the review with its correct options. A distractor or an explanation does not examine a term. */
+	const reviewQuestions = questionsOf(readLesson("review").lesson).map((question) =>
+		question.kind === "choice" ? `${question.text} ${correctOptionText(question)}` : question.text,
+	);
+
+	describe.each([
+		"distributed operating system",
 		"transparency",
 		"location transparency",
+		"failure transparency",
+		"multiprocessor",
 		"tightly coupled",
 		"loosely coupled",
+		"node",
+		"cluster",
 		"load balancer",
 		"fault tolerance",
 		"high availability",
 		"redundancy",
-		"replication",
+		"distributed file system",
+		"HDFS",
 		"stateless",
+		"stateful",
+		"heartbeat",
 		"split-brain",
 		"quorum",
-		"CDN",
-	])("the term %s is taught before the review lesson", (term) => {
+		"content delivery network",
+	])("the examined term %s", (term) => {
+		test("is taught before the review lesson", () => {
+			expect(lessonsBeforeReview.some((lesson) => teaches(lesson, term))).toBe(true);
+		});
+
+		test("is in the glossary", () => {
+			expect(glossary.find(term)).toBeDefined();
+		});
+
+		test("is asked about in the review", () => {
+			expect(reviewQuestions).toContainEqual(expect.stringMatching(new RegExp(`\\b${term}s?\\b`, "i")));
+		});
+	});
+
+	test("the lesson, the glossary and the review all cover the odd number of voters for a quorum", () => {
+		const oddVoters = /number of voters.* odd/;
+		expect(readLesson("quorum").lesson.terms.quorum).toMatch(oddVoters);
+		expect(glossary.find("quorum")?.text).toMatch(oddVoters);
+		expect(reviewQuestions).toContainEqual(expect.stringMatching(oddVoters));
+	});
+
+	test.each(["replication", "CDN"])("the term %s is taught before the review lesson", (term) => {
 		expect(lessonsBeforeReview.some((lesson) => teaches(lesson, term))).toBe(true);
 	});
 
