@@ -2,7 +2,7 @@
  * Lesson drawing of a cluster with a laptop's terminal below it. The student can type while the lesson step awaits an
  * action.
  */
-import { type ReactElement, useEffect, useMemo, useRef } from "react";
+import { type ReactElement, useEffect, useMemo, useRef, useState } from "react";
 import { shownUs } from "../../features/explore/state/run-state.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { clockText, timeText } from "../../parts/time-text.ts";
@@ -21,18 +21,20 @@ const waitStepUs = 100_000;
 const leaders: ReadonlySet<number> = new Set();
 
 export function ShellDrawing(props: DrawingProps): ReactElement {
-	const { run, acceptsCommands, command } = props;
+	const { run, highlight, acceptsCommands, command } = props;
+	const [legendList, setLegendList] = useState<HTMLElement | null>(null);
 	const facts = useRunFacts(run, shellModelFacts);
 	const nodes = useStore(run.store, ({ shown }) => shown?.view.nodes);
 	const { laptop, captions: byNode } = useMemo(
-		() => buildShellModel({ plan: run.plan, facts, isUp: (node) => nodes?.[node]?.status === "up" }),
-		[run, facts, nodes],
+		() => buildShellModel({ plan: run.plan, facts, isUp: (node) => nodes?.[node]?.status === "up", highlight }),
+		[run, facts, nodes, highlight],
 	);
 	return (
 		<div className="shell-drawing">
 			<div className="shell-cluster">
-				<ClusterDrawing {...props} captions={{ byNode, leaders }} />
+				<ClusterDrawing {...props} captions={{ byNode, leaders }} legendList={legendList} />
 			</div>
+			<ul ref={setLegendList} className="lesson-legend" />
 			{laptop !== undefined && (
 				<section className="shell-terminal" aria-label={labels.terminal(laptop.name)}>
 					<Lines run={run} lines={laptop.history} />
@@ -77,7 +79,11 @@ function Lines({
 							{output === null ? (
 								<Waiting run={run} sinceUs={atUs} />
 							) : (
-								durationUs > 0 && <span className="shell-took">{labels.responseTime(timeText(durationUs, 2))}</span>
+								durationUs > 0 && (
+									<span className="shell-took">
+										{(ok ? labels.responseTime : labels.failureTime)(timeText(durationUs, 2))}
+									</span>
+								)
 							)}
 						</p>
 						{output !== null && <p className={ok ? "shell-answer" : "shell-answer is-refused"}>{output}</p>}

@@ -26,8 +26,8 @@ const copies = [1, 2].flatMap((node) => [
 ]);
 const typed = (key: string, line: string, answer: string | null, ok = true): FactEntry =>
 	entry(0, "shell.line", key, { line, answer, ok, span: 1, tookUs: 5 });
-const modelFor = (lines: readonly FactEntry[], down: readonly number[] = []) =>
-	buildShellModel({ plan, facts: [...copies, ...lines], isUp: (node) => !down.includes(node) });
+const modelFor = (lines: readonly FactEntry[], down: readonly number[] = [], highlight: readonly string[] = []) =>
+	buildShellModel({ plan, facts: [...copies, ...lines], isUp: (node) => !down.includes(node), highlight });
 
 test("shows the nodes that hold a file only after a successful whereis", () => {
 	expect(modelFor([typed("1", "open a.pdf", "a.pdf")]).captions.size).toBe(0);
@@ -43,4 +43,9 @@ test("shows the nodes that hold a file only after a successful whereis", () => {
 
 test("omits crashed nodes", () => {
 	expect([...modelFor([typed("1", "whereis a.pdf", "on 2")], [1]).captions.keys()]).toEqual([2]);
+});
+
+test("before a whereis, only a highlighted node shows its copy of the saved file", () => {
+	const { captions } = modelFor([typed("1", "save a.pdf 1KB", "saved")], [], ["server-2"]);
+	expect([...captions]).toEqual([[2, { text: "has a.pdf", tone: "good" }]]);
 });

@@ -20,21 +20,34 @@ interface ShellInput {
 	readonly plan: Plan;
 	readonly facts: readonly FactEntry[];
 	readonly isUp: (node: number) => boolean;
+	/** Names of the nodes that the lesson points at. */
+	readonly highlight: readonly string[];
 }
 
-/** Reveals a file's location only after the user asks for it, e.g. `whereis budget.pdf`. */
-export function buildShellModel({ plan, facts, isUp }: ShellInput): ShellModel {
+/**
+ * Reveals all locations of a file only after the user asks for them, e.g. `whereis budget.pdf`. Until then, only
+ * highlighted nodes show their copy of the last saved file.
+ */
+export function buildShellModel({ plan, facts, isUp, highlight }: ShellInput): ShellModel {
 	const nameOf = ({ name }: FactEntry): string => plan.names[name] ?? "";
 	const [laptop] = readLaptops({ plan, facts, nameOf });
-	const lastWhereis = laptop?.history
-		.filter(({ line, output, ok }) => ok && output !== null && /^\s*whereis\s/.test(line))
-		.at(-1);
-	const file = lastWhereis?.line.trim().split(/\s+/)[1] ?? "";
+	const locatedFile = lastFileOf(laptop, "whereis");
+	const file = locatedFile ?? lastFileOf(laptop, "save") ?? "";
+	const isRevealed = (node: number): boolean =>
+		locatedFile !== undefined || highlight.includes(plan.nodes[node]?.name ?? "");
 	const copies = selectFacts({ facts, nameOf }, copyStored).filter(
-		(entry) => entry.value.key === `file/${file}` && isUp(entry.node),
+		({ node, value }) => value.key === `file/${file}` && isUp(node) && isRevealed(node),
 	);
 	return {
 		laptop,
 		captions: new Map(copies.map(({ node }) => [node, { text: labels.storesFile(file), tone: "good" }])),
 	};
+}
+
+/** The file name in the latest successful use of the command. */
+function lastFileOf(laptop: Laptop | undefined, command: string): string | undefined {
+	return laptop?.history
+		.filter(({ output, ok }) => ok && output !== null)
+		.map(({ line }) => line.trim().split(/\s+/))
+		.findLast(([word]) => word === command)?.[1];
 }

@@ -6,5 +6,6 @@ export const lessonShellStrings = {
 	prompt: "$",
 	emptyHistory: "No commands yet",
 	responseTime: (time: string) => `answer after ${time}`,
+	failureTime: (time: string) => `failed after ${time}`,
 	waiting: (time: string) => `waiting… ${time}`,
 } as const;
