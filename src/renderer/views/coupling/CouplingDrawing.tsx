@@ -1,6 +1,6 @@
 /** Lesson drawing that compares threads sharing memory with nodes sending messages on the same workloads. */
 import { type CSSProperties, type ReactElement, useMemo } from "react";
-import { timeText } from "../../parts/time-text.ts";
+import { formatDurationText } from "../../../shared/units.ts";
 import { MessageIcon } from "../drawing/NodeIcon.tsx";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../view.ts";
@@ -11,18 +11,22 @@ import "./coupling-drawing.css";
 
 export function CouplingDrawing({ run }: Pick<DrawingProps, "run">): ReactElement {
 	const facts = useRunFacts(run, couplingFacts);
-	const { workers, workloads } = useMemo(() => buildCouplingModel({ plan: run.plan, facts }), [run, facts]);
+	const { workers, latencyUs, workloads } = useMemo(() => buildCouplingModel({ plan: run.plan, facts }), [run, facts]);
 	return (
 		<div className="coupling-drawing">
 			<ul className="coupling-teams" aria-label={labels.teams}>
 				{(["box", "many"] as const).map((architecture) => (
 					<li key={architecture} className={`team-${architecture}`}>
 						<strong>{labels.team[architecture](workers[architecture])}</strong>
+						<span className="coupling-kind">{labels.coupling[architecture]}</span>
 						{architecture === "box" ? (
 							<SharedMemory workers={workers.box} />
 						) : (
 							<SeparateMemories workers={workers.many} />
 						)}
+						<span className="coupling-kind">
+							{architecture === "box" ? labels.multiprocessor : labels.latency(formatDurationText(latencyUs))}
+						</span>
 					</li>
 				))}
 			</ul>
@@ -47,7 +51,7 @@ function Workload({ workload, rows, slowdown }: WorkloadTimes): ReactElement {
 					<span>{labels.row[architecture]}</span>
 					<span className="coupling-bar" style={{ "--ratio": ratio } as CSSProperties} aria-hidden="true" />
 					<strong className="number">
-						{state === "notBegun" ? labels.notStarted : state === "working" ? labels.running : shortTime(durationUs)}
+						{state === "notBegun" ? labels.notStarted : state === "working" ? labels.running : roundedTime(durationUs)}
 					</strong>
 					<span className="soft">
 						{state === "wrong"
@@ -62,18 +66,16 @@ function Workload({ workload, rows, slowdown }: WorkloadTimes): ReactElement {
 	);
 }
 
-/** Workloads usually take less than a second. */
-function shortTime(us: number): string {
-	return us >= 1_000_000 ? timeText(us, 2) : `${Number((us / 1_000).toPrecision(us < 10_000 ? 1 : 3))} ms`;
-}
+/** Three significant digits, like the values in a lesson's text. */
+const roundedTime = (us: number): string => formatDurationText(Number(us.toPrecision(3)));
 
-const drawnWorkersMax = 10;
+/** With more nodes, their memories are too narrow for a label. */
+const labelledWorkersMax = 4;
 const width = 300;
-const height = 104;
+const height = 190;
 
 const workerXs = (workers: number): readonly number[] => {
-	const count = Math.min(drawnWorkersMax, Math.max(1, workers));
-	return Array.from({ length: count }, (_, index) => ((index + 0.5) / count) * width);
+	return Array.from({ length: workers }, (_, index) => ((index + 0.5) / workers) * width);
 };
 
 /** One computer whose threads share its memory. */
@@ -83,53 +85,56 @@ function SharedMemory({ workers }: { readonly workers: number }): ReactElement {
 			<rect className="coupling-computer" x={2} y={2} width={width - 4} height={height - 4} rx={12} />
 			{workerXs(workers).map((x) => (
 				<g key={x}>
-					<path className="coupling-wire" d={`M${x} 42V70`} />
+					<path className="coupling-wire" d={`M${x} 42V144`} />
 					<circle className="coupling-worker" cx={x} cy={28} r={14} />
 				</g>
 			))}
-			<rect className="coupling-memory" x={18} y={64} width={width - 36} height={28} rx={5} />
-			<text className="coupling-word" x={width / 2} y={84} textAnchor="middle">
-				{labels.memory}
+			<rect className="coupling-memory" x={18} y={140} width={width - 36} height={36} rx={5} />
+			<text className="coupling-word" x={width / 2} y={164} textAnchor="middle">
+				{labels.sharedMemory}
 			</text>
 		</svg>
 	);
 }
 
-/** One computer per worker, connected only by messages. */
+/** One computer per worker. Each exchanges messages with the coordinator, which keeps the result. */
 function SeparateMemories({ workers }: { readonly workers: number }): ReactElement {
-	const xs = workerXs(workers);
-	const slotWidth = width / xs.length;
-	const computerWidth = slotWidth * 0.56;
+	const slotWidth = width / workers;
+	const computerWidth = slotWidth * 0.9;
+	const memoryWidth = slotWidth * 0.78;
 	return (
 		<svg viewBox={`0 0 ${width} ${height}`} className="lesson-drawing" aria-hidden="true">
-			<path className="coupling-wire" d={`M${slotWidth / 2} 50H${width - slotWidth / 2}`} />
-			{xs.map((x, index) => (
-				<g key={x}>
-					<rect
-						className="coupling-computer"
-						x={x - computerWidth / 2}
-						y={2}
-						width={computerWidth}
-						height={height - 4}
-						rx={10}
-					/>
-					<circle className="coupling-worker" cx={x} cy={28} r={Math.min(14, computerWidth / 3)} />
-					<path className="coupling-wire" d={`M${x} 42V70`} />
-					<rect
-						className="coupling-memory"
-						x={x - computerWidth * 0.36}
-						y={64}
-						width={computerWidth * 0.72}
-						height={28}
-						rx={5}
-					/>
-					{index > 0 && (
-						<g transform={`translate(${x - slotWidth / 2} 50) scale(${Math.min(1, slotWidth / 56)})`}>
+			{workerXs(workers).map((x) => {
+				const coordinatorX = (x + width) / 3;
+				return (
+					<g key={x}>
+						<path className="coupling-wire" d={`M${x} 92L${coordinatorX} 154`} />
+						<rect
+							className="coupling-computer"
+							x={x - computerWidth / 2}
+							y={2}
+							width={computerWidth}
+							height={90}
+							rx={8}
+						/>
+						<path className="coupling-wire" d={`M${x} 28V58`} />
+						<circle className="coupling-worker" cx={x} cy={28} r={Math.min(14, computerWidth / 3)} />
+						<rect className="coupling-memory" x={x - memoryWidth / 2} y={56} width={memoryWidth} height={28} rx={5} />
+						{workers <= labelledWorkersMax && (
+							<text className="coupling-word is-small" x={x} y={75} textAnchor="middle">
+								{labels.ownMemory}
+							</text>
+						)}
+						<g transform={`translate(${(x + coordinatorX) / 2} 123) scale(${Math.min(1, slotWidth / 44)})`}>
 							<MessageIcon kind="request" />
 						</g>
-					)}
-				</g>
-			))}
+					</g>
+				);
+			})}
+			<rect className="coupling-computer" x={width / 4} y={154} width={width / 2} height={34} rx={8} />
+			<text className="coupling-word" x={width / 2} y={177} textAnchor="middle">
+				{labels.coordinator}
+			</text>
 		</svg>
 	);
 }

@@ -8,6 +8,7 @@ const names: readonly string[] = [workBegun, workDone];
 const node = (service: string, cores = 1) => ({ cores, services: [{ service }] });
 const plan = {
 	names,
+	links: [],
 	nodes: [node("coupling-box", 4), node("coupling-lead"), node("coupling-worker"), node("coupling-worker")],
 } as unknown as Plan;
 let index = 0;

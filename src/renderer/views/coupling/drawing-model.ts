@@ -18,6 +18,8 @@ export interface WorkloadTimes {
 
 export interface CouplingModel {
 	readonly workers: { readonly [architecture in Architecture]: number };
+	/** One-way latency between the nodes. */
+	readonly latencyUs: number;
 	/** Started workloads, and always the first. */
 	readonly workloads: readonly WorkloadTimes[];
 }
@@ -58,6 +60,7 @@ export function buildCouplingModel({
 	});
 	return {
 		workers: { box: nodesRunning("coupling-box")[0]?.cores ?? 0, many: nodesRunning("coupling-worker").length },
+		latencyUs: plan.links[0]?.forward.floorUs ?? 0,
 		workloads: workloads.filter(({ rows }, index) => index === 0 || rows.some(({ state }) => state !== "notBegun")),
 	};
 }

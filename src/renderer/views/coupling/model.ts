@@ -44,7 +44,9 @@ export function readWorkloadRuns(
 				...noResult,
 				eventIndex: begun?.index ?? -1,
 			};
-		const { got: actual, expected, tookUs: durationUs, touches: accessCount } = result.value;
+		const { got: actual, expected, tookUs: durationUs, touches } = result.value;
+		// The counter reports only its requests; the other workloads also count the answers.
+		const accessCount = world === "many" && workload === "counter" ? touches * 2 : touches;
 		const state = actual === expected ? "right" : "wrong";
 		return { workload, state, actual, expected, durationUs, accessCount, eventIndex: result.index };
 	});
