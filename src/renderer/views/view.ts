@@ -66,6 +66,8 @@ export interface Captions {
 	readonly leaders?: ReadonlySet<number>;
 	/** Nodes drawn dimmed, e.g. because a rumour has not reached them. */
 	readonly dimmed?: ReadonlySet<number>;
+	/** Omits the nodes' clock offsets, because the captions describe their corrected clocks. */
+	readonly hidesSkew?: boolean;
 }
 
 export interface CaptionSource {

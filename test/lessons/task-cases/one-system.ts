@@ -41,7 +41,8 @@ export const oneSystem: TaskCases = {
 		error: { solutions: [["499"]], mistakes: [["500"], ["100"]] },
 		same: {
 			solutions: [["cut A B"]],
-			mistakes: [["crash B"], ["crash A"], ["pause B"], ["pause A", "resume A"]],
+			mistakes: [[]],
+			deadEnds: [["wait"], ["crash B"], ["crash A"], ["pause B"], ["pause A", "resume A"]],
 			lateSolutionSkipReason: "expires",
 		},
 	},

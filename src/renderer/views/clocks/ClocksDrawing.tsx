@@ -1,17 +1,16 @@
 /** Lesson drawing of each node's clock and writes; the write with the latest timestamp wins. */
-import { Check, Clock, X } from "lucide-react";
+import { ArrowDown, Check, Clock, X } from "lucide-react";
 import { type ReactElement, useMemo } from "react";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import { shownUs } from "../../features/explore/state/run-state.ts";
-import { timeText } from "../../parts/time-text.ts";
+import { clockText, timeText } from "../../parts/time-text.ts";
 import { useStore } from "../../state/store.ts";
-import { CaptionedDrawing } from "../drawing/CaptionedDrawing.tsx";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../view.ts";
-import { clockCaptions } from "./captions.ts";
 import { buildClocksModel, type ClockModel, clocksModelFacts, type WriteModel } from "./drawing-model.ts";
 import { lessonClocksStrings as labels } from "./lesson-strings.ts";
 import { timeOfDay } from "./model.ts";
+import { SyncDrawing } from "./SyncDrawing.tsx";
 import "./clocks-drawing.css";
 
 const tickUs = 100_000;
@@ -21,7 +20,7 @@ export function ClocksDrawing(props: DrawingProps): ReactElement {
 	const hasTimeSync = props.run.plan.nodes.some(({ services }) =>
 		services.some(({ service }) => service === "time-sync"),
 	);
-	return hasTimeSync ? <CaptionedDrawing {...props} source={clockCaptions} /> : <ClocksWithWrites {...props} />;
+	return hasTimeSync ? <SyncDrawing {...props} /> : <ClocksWithWrites {...props} />;
 }
 
 function ClocksWithWrites({ run, hide }: DrawingProps): ReactElement {
@@ -64,7 +63,7 @@ function NodeClock({
 			<span>
 				<Clock aria-hidden="true" /> {labels.clock(name)}
 			</span>
-			<strong className="clocks-time number">{timeOfDay(atUs + errorUs).slice(0, -2)}</strong>
+			<strong className="clocks-time number">{timeOfDay(atUs + errorUs)}</strong>
 			<span className={errorUs === 0 ? "tone-good" : "tone-bad"}>
 				{errorUs === 0 ? labels.exact : errorUs > 0 ? labels.ahead(error) : labels.behind(error)}
 			</span>
@@ -72,18 +71,28 @@ function NodeClock({
 	);
 }
 
-function WriteRow({ text, writer, timestamp, isKept }: WriteModel): ReactElement {
-	const Icon = isKept ? Check : X;
+const outcomeLooks = {
+	kept: { Icon: Check, tone: "tone-good" },
+	keptByWriter: { Icon: Check, tone: "tone-good" },
+	replaced: { Icon: ArrowDown, tone: "soft" },
+	lost: { Icon: X, tone: "tone-bad" },
+} as const;
+
+function WriteRow({ text, writer, atUs, readTexts, timestamp, outcome }: WriteModel): ReactElement {
+	const { Icon, tone } = outcomeLooks[outcome];
 	return (
-		<li className={isKept ? "clocks-text" : "clocks-text is-lost"}>
+		<li className={`clocks-text is-${outcome}`}>
 			<span>
-				<strong className="clocks-words">{text}</strong> <span className="soft">{labels.writtenBy(writer)}</span>
+				<strong className="clocks-words">{text}</strong>
+				<span className="clocks-detail">{labels.writtenBy(writer, clockText(atUs))}</span>
+				{readTexts.length > 0 && <span className="clocks-detail">{labels.afterReading(readTexts)}</span>}
 			</span>
-			<strong className="clocks-stamp number">
-				{"time" in timestamp ? labels.wallTimestamp(timestamp.time) : labels.lamportTimestamp(timestamp.number)}
-			</strong>
-			<strong className={isKept ? "tone-good" : "tone-bad"}>
-				<Icon strokeWidth={3} aria-hidden="true" /> {isKept ? labels.kept : labels.discarded}
+			<span>
+				<span className="clocks-detail">{"time" in timestamp ? labels.wallTimestamp : labels.lamportTimestamp}</span>
+				<strong className="number">{"time" in timestamp ? timestamp.time : timestamp.number}</strong>
+			</span>
+			<strong className={tone}>
+				<Icon strokeWidth={3} aria-hidden="true" /> {labels.outcome[outcome](writer)}
 			</strong>
 		</li>
 	);

@@ -47,13 +47,21 @@ test("before the first write, clock errors come from the plan", () => {
 
 test("lists writes in order with their timestamps and marks the discarded one", () => {
 	const { writes } = buildClocksModel({ plan: planWith("wall"), facts: [answer, question, discarded], isHidden });
-	expect(writes.map(({ text, writer, timestamp, isKept }) => [text, writer, timestamp, isKept])).toEqual([
-		["question", "B", { time: "12:00:02.500" }, true],
-		["answer", "A", { time: "12:00:01.000" }, false],
+	expect(writes.map(({ text, writer, timestamp, outcome }) => [text, writer, timestamp, outcome])).toEqual([
+		["question", "B", { time: "12:00:02.500" }, "kept"],
+		["answer", "A", { time: "12:00:01.000" }, "lost"],
 	]);
 });
 
 test("with Lamport clocks, writes are stamped with counters", () => {
 	const { writes } = buildClocksModel({ plan: planWith("lamport"), facts: [question, answer], isHidden });
 	expect(writes.map(({ timestamp }) => timestamp)).toEqual([{ number: 1 }, { number: 3 }]);
+});
+
+test("an older write that loses is replaced, and writes that were never compared stay with their writers", () => {
+	const outcomes = (facts: readonly FactEntry[]) =>
+		buildClocksModel({ plan: planWith("lamport"), facts, isHidden }).writes.map(({ outcome }) => outcome);
+	const replaced = entry(0, noteKept, second, { key: "1 1", winner: [0, 1], loser: [1, 1] });
+	expect(outcomes([question, answer, replaced])).toEqual(["replaced", "kept"]);
+	expect(outcomes([question, answer])).toEqual(["keptByWriter", "keptByWriter"]);
 });

@@ -24,7 +24,15 @@ export interface WriteModel {
 	readonly writer: string;
 	/** The writer's wall time or Lamport counter; the highest wins. */
 	readonly timestamp: { readonly time: string } | { readonly number: number };
-	readonly isKept: boolean;
+	/** Simulation time of the write. */
+	readonly atUs: number;
+	/** Texts that the writer had received since its previous write. */
+	readonly readTexts: readonly string[];
+	/**
+	 * `keptByWriter`: another write is also kept, because the nodes have not compared them. `replaced`: a newer write
+	 * won. `lost`: an older write won.
+	 */
+	readonly outcome: "kept" | "keptByWriter" | "replaced" | "lost";
 }
 
 export interface ClocksModel {
@@ -50,7 +58,17 @@ export function buildClocksModel({ plan, facts, isHidden }: ClocksInput): Clocks
 		nameOf: ({ name }: FactEntry) => plan.names[name] ?? "",
 	};
 	const writes = selectFacts(props, noteWritten);
-	const discardedIds = new Set(selectFacts(props, noteKept).map(({ value }) => String(value.loser)));
+	const writesById = new Map(writes.map((write) => [String(write.value.id), write]));
+	const winnerIds = new Map(
+		selectFacts(props, noteKept).map(({ value }) => [String(value.loser), String(value.winner)]),
+	);
+	const keptCount = [...writesById.keys()].filter((id) => !winnerIds.has(id)).length;
+	const outcomeOf = (id: string, eventIndex: number): WriteModel["outcome"] => {
+		const winnerId = winnerIds.get(id);
+		if (winnerId === undefined) return keptCount > 1 ? "keptByWriter" : "kept";
+		const winner = writesById.get(winnerId);
+		return winner !== undefined && winner.index < eventIndex ? "lost" : "replaced";
+	};
 	const config = plan.nodes.flatMap(({ services }) => services).find((used) => used.service === service)?.config;
 	const isLamport = readString(config, "stamp") === "lamport";
 	return {
@@ -65,12 +83,14 @@ export function buildClocksModel({ plan, facts, isHidden }: ClocksInput): Clocks
 			.sort((a, b) => a.index - b.index)
 			.slice(-writesMax)
 			.map(
-				({ node, index: eventIndex, value }): WriteModel => ({
+				({ node, index: eventIndex, atUs, value }): WriteModel => ({
 					eventIndex,
 					text: value.text,
 					writer: plan.nodes[node]?.name ?? "",
 					timestamp: isLamport ? { number: value.lamport } : { time: timeOfDay(value.wallUs) },
-					isKept: !discardedIds.has(String(value.id)),
+					atUs,
+					readTexts: value.heard.flatMap((id) => writesById.get(String(id))?.value.text ?? []),
+					outcome: outcomeOf(String(value.id), eventIndex),
 				}),
 			),
 	};

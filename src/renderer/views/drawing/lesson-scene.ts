@@ -75,6 +75,7 @@ export function describeLessonScene({
 		loadRatio: hasLoad && !["circle", "diamond"].includes(shapeForRole(look.role)) ? look.loadRatio : null,
 		queueLength: 0,
 		suspicionCount: 0,
+		skew: captions?.hidesSkew ? "" : look.skew,
 		caption: captionOf(node, look.role),
 		isSelected: selection?.kind === "node" && selection.node === node,
 		isMarked: highlighted.has(node),

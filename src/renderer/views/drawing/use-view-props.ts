@@ -1,0 +1,24 @@
+/** Hook for the input of a view model at a run's displayed time. */
+import { useMemo } from "react";
+import type { RunController } from "../../features/explore/state/run-controller.ts";
+import { useStore } from "../../state/store.ts";
+import type { ViewProps } from "../view.ts";
+import { useRunFacts } from "./use-run-facts.ts";
+
+export function useViewProps(run: RunController, factNames: readonly string[]): Omit<ViewProps, "command"> {
+	const facts = useRunFacts(run, factNames);
+	const cluster = useStore(run.store, ({ shown }) => shown?.view);
+	return useMemo(
+		() => ({
+			plan: run.plan,
+			atUs: cluster?.virtualUs ?? 0,
+			facts,
+			cluster,
+			// Every node is still booting at time 0, which is not a fault.
+			statusOf: (node) =>
+				cluster === undefined || cluster.virtualUs === 0 ? "up" : (cluster.nodes[node]?.status ?? "down"),
+			nameOf: ({ name }) => run.plan.names[name] ?? "",
+		}),
+		[run, facts, cluster],
+	);
+}
