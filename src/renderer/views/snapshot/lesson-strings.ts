@@ -1,6 +1,20 @@
-/** UI strings for the captions of the bank in lessons. */
+/** UI strings for the bank drawing in lessons. */
 import { formatThousands } from "../../../shared/units.ts";
+import { plural } from "../../strings/words.ts";
 
 export const lessonBankStrings = {
-	balance: (coins: number) => `${formatThousands(coins)} ${coins === 1 ? "coin" : "coins"}`,
+	balance: (coins: number) => plural(coins, "coin"),
+	title: "The coins now, and in the latest count",
+	columns: ["Coins", "In branches", "In transit", "Total"],
+	now: "Now",
+	unknown: "unknown after the fault",
+	count: (time: string) => `Count at ${time}`,
+	snapshot: (time: string) => `Snapshot at ${time}`,
+	noCount: "Not counted yet",
+	notCounted: "not counted",
+	unfinished: (names: readonly string[], branches: number) =>
+		`no total: ${names.length <= 3 ? names.join(", ") : `${names.length} of ${branches} branches`} not finished`,
+	markers: (count: number) => plural(count, "marker"),
+	correct: "correct",
+	difference: (coins: number) => `${formatThousands(Math.abs(coins))} ${coins < 0 ? "missing" : "too many"}`,
 } as const;

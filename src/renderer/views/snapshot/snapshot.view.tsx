@@ -8,7 +8,7 @@ import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
 import { FormulaComparison } from "../parts/FormulaComparison.tsx";
 import { Grid } from "../parts/Grid.tsx";
 import { Section } from "../parts/Section.tsx";
-import { snapshotCaptions } from "./captions.ts";
+import { BankDrawing } from "./BankDrawing.tsx";
 import { snapshotStrings as labels } from "./strings.ts";
 import "./snapshot.css";
 import { StatusLine } from "../parts/StatusLine.tsx";
@@ -181,5 +181,5 @@ export const view: ServiceView = {
 	description: labels.description,
 	factNames: snapshotFacts,
 	Component: SnapshotView,
-	lessonCaptions: snapshotCaptions,
+	LessonDrawing: BankDrawing,
 };

@@ -1,0 +1,86 @@
+/** Lesson drawing of the bank: each branch's coins, and the latest count beside the true amounts. */
+import type { ReactElement } from "react";
+import { formatThousands } from "../../../shared/units.ts";
+import { clockText } from "../../parts/time-text.ts";
+import { useStore } from "../../state/store.ts";
+import { ClusterWithTable } from "../drawing/ClusterWithTable.tsx";
+import { useViewProps } from "../drawing/use-view-props.ts";
+import type { Caption, DrawingProps } from "../view.ts";
+import { type BankModel, buildBankModel } from "./drawing-model.ts";
+import { lessonBankStrings as labels } from "./lesson-strings.ts";
+import { snapshotFacts } from "./model.ts";
+import "./snapshot.css";
+
+export function BankDrawing(props: DrawingProps): ReactElement {
+	const cluster = useStore(props.run.store, ({ shown }) => shown?.view);
+	const bank = buildBankModel(useViewProps(props.run, snapshotFacts), cluster);
+	const byNode = new Map(
+		[...bank.balances].map(([node, coins]): [number, Caption] => [
+			node,
+			{ text: labels.balance(coins), tone: "plain" },
+		]),
+	);
+	return (
+		<ClusterWithTable {...props} captions={{ byNode }} title={labels.title} columns={labels.columns}>
+			<CurrentRow {...bank} />
+			<CountRow {...bank} />
+		</ClusterWithTable>
+	);
+}
+
+function CurrentRow({ inBranches, inTransit }: BankModel): ReactElement {
+	return (
+		<tr>
+			<th scope="row">{labels.now}</th>
+			<td>{formatThousands(inBranches)}</td>
+			{inTransit === null ? (
+				<td colSpan={2} className="soft">
+					{labels.unknown}
+				</td>
+			) : (
+				<>
+					<td>{formatThousands(inTransit)}</td>
+					<td>{formatThousands(inBranches + inTransit)}</td>
+				</>
+			)}
+		</tr>
+	);
+}
+
+function CountRow({ count, branchCount }: BankModel): ReactElement {
+	if (count === null)
+		return (
+			<tr className="bank-count">
+				<td colSpan={labels.columns.length} className="soft">
+					{labels.noCount}
+				</td>
+			</tr>
+		);
+	const { begunUs, usesMarkers, unfinished, result } = count;
+	const title = (usesMarkers ? labels.snapshot : labels.count)(clockText(begunUs));
+	if (result === null)
+		return (
+			<tr className="bank-count">
+				<th scope="row">{title}</th>
+				<td colSpan={labels.columns.length - 1}>{labels.unfinished(unfinished, branchCount)}</td>
+			</tr>
+		);
+	const total = result.balances + result.inFlight;
+	const isCorrect = total === result.expectedTotal;
+	return (
+		<tr className="bank-count">
+			<th scope="row">
+				{title}
+				{usesMarkers && <span className="soft">{labels.markers(result.markers)}</span>}
+			</th>
+			<td>{formatThousands(result.balances)}</td>
+			<td className={usesMarkers ? "" : "tone-bad"}>
+				{usesMarkers ? formatThousands(result.inFlight) : labels.notCounted}
+			</td>
+			<td className={isCorrect ? "tone-good" : "tone-bad"}>
+				<strong>{formatThousands(total)}</strong>
+				<span>{isCorrect ? labels.correct : labels.difference(total - result.expectedTotal)}</span>
+			</td>
+		</tr>
+	);
+}
