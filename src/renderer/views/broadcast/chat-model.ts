@@ -1,0 +1,79 @@
+/** View model for the chat drawing: the messages that each member has received but holds back. Pure. */
+import { messageDelivered, messagePosted } from "../../../os/broadcast/fact-names.ts";
+import { listMembers, selectFacts } from "../parts/members.ts";
+import { readString } from "../parts/values.ts";
+import type { ViewProps } from "../view.ts";
+import { type Receiver, readBroadcast } from "./model.ts";
+
+/** A message that the network has handed to a node. */
+export interface Arrival {
+	readonly from: number;
+	readonly to: number;
+	/** Index of the send event. */
+	readonly sentIndex: number;
+}
+
+export interface HeldMessage {
+	readonly id: string;
+	readonly text: string;
+	/** Names of the members whose earlier messages the receiver has not yet shown. */
+	readonly waitsFor: readonly string[];
+}
+
+export interface ChatMember extends Receiver {
+	/** In the order in which they were posted. */
+	readonly heldBack: readonly HeldMessage[];
+}
+
+export interface Chat {
+	readonly members: readonly ChatMember[];
+	/** Vector clocks by message id. Empty unless the members use them to order messages. */
+	readonly vectors: ReadonlyMap<string, readonly number[]>;
+}
+
+type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf" | "cluster">;
+
+const service = "broadcast";
+
+export function buildChat(props: ModelInput, arrivals: readonly Arrival[]): Chat {
+	const posts = selectFacts(props, messagePosted);
+	const config = props.plan.nodes.flatMap(({ services }) => services).find((used) => used.service === service)?.config;
+	const isCausal = readString(config, "order") === "causal";
+	return {
+		members: readBroadcast(props).receivers.map((receiver) => ({
+			...receiver,
+			heldBack: readHeldBack(props, receiver, arrivals),
+		})),
+		vectors: new Map(isCausal ? posts.map(({ key, value }) => [key, value.vector]) : []),
+	};
+}
+
+function readHeldBack(
+	props: ModelInput,
+	{ node, isAlive }: Receiver,
+	arrivals: readonly Arrival[],
+): readonly HeldMessage[] {
+	// A crash empties the queue, and a restarted member ignores all messages.
+	if (!isAlive || (props.cluster?.nodes[node]?.crashes ?? 0) > 0) return [];
+	const names = listMembers(props, service).map(({ name }) => name);
+	const posts = selectFacts(props, messagePosted);
+	const shown = [...posts, ...selectFacts(props, messageDelivered)].filter((entry) => entry.node === node);
+	const shownIds = new Set(shown.map(({ key }) => key));
+	const shownCounts = names.map((_, member) => shown.filter(({ value }) => value.sender === member).length);
+	// A member publishes each post just before it sends the post's messages.
+	const arrived = new Set(
+		arrivals
+			.filter(({ to }) => to === node)
+			.map(({ from, sentIndex }) => posts.findLast((post) => post.node === from && post.index < sentIndex)),
+	);
+	return posts
+		.filter((post) => arrived.has(post) && !shownIds.has(post.key))
+		.map(({ key, value: { sender, text, vector } }) => ({
+			id: key,
+			text,
+			waitsFor: names.filter((_, member) => {
+				const earlierCount = (vector[member] ?? 0) - (member === sender ? 1 : 0);
+				return earlierCount > (shownCounts[member] ?? 0);
+			}),
+		}));
+}
