@@ -11,7 +11,7 @@ export const lessonCartsStrings = {
 	noCarts: "no carts",
 	database: "Database",
 	running: (running: number, nodes: number) => `${running} of ${nodes} nodes running`,
-	stopped: (running: number, nodes: number) => `Stopped: ${running} of ${nodes} nodes is no majority`,
+	stopped: (running: number, nodes: number) => `Stopped: ${running} of ${nodes} nodes running, no majority`,
 	lost: (items: number, carts: number) => `${plural(carts, "cart")} lost ${plural(items, "item")}`,
 	nothingLost: "No item is lost",
 	item: "item",
