@@ -48,4 +48,4 @@ search:
   spare: [judge]
   faultDuration: 300ms
   faultsUntil: 2400ms
-  eventsMax: 30000
+  eventsMax: 3000

@@ -47,7 +47,8 @@ scenario:
   - whenever facts exercise.fault with action=restart with target=n3 >= 1 then restart n3
   - whenever facts exercise.fault with action=restart with target=all >= 1 then restart n*
   # More than the time for an election, so that no node can wait until its clock has caught up.
-  - whenever facts exercise.fault with action=clock >= 1 then clock n* -5s
+  - whenever facts exercise.fault with action=clock with size=small >= 1 then clock n* -5s
+  - whenever facts exercise.fault with action=clock with size=large >= 1 then clock n* -12700ms
 
 checks:
   - id: no-split-brain

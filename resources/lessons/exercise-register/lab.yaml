@@ -16,6 +16,8 @@ nodes:
     role: server
     # Longer than a reply takes, so that a crash can follow an acknowledgement that did not wait for the disk.
     disk: { sync: 6ms }
+    # No clock can order the writes of different nodes, not even if a program undoes its jumps.
+    clock: { walk: { step: 50000ppm, limit: 50000ppm, every: 2s } }
     services:
       - service: ./register.js
 

@@ -62,7 +62,8 @@ function startJudge(ctx: NodeContext, { balancer, backends, untilUs, burstGapUs 
 		// These requests need retries. Without them, only health checks can notice the crashes.
 		if (random.chance(0.4)) sendSome();
 		yield* sleepUntil(ctx, deadlineUs);
-		sendSome();
+		if (random.chance(0.25)) yield* visits.sendBurst();
+		else sendSome();
 		yield* sleepBetween(ctx, pause);
 		for (const { faults } of crashes) faults.repair();
 		yield* ctx.sleep(marginUs + bootUs + noticeUs, judgeTimer);

@@ -40,8 +40,11 @@ const longPartitionEndUs = 12_000 * ms;
 const shorteningUsMax = 4_000 * ms;
 const floodSize = 24;
 const briefPartitionUs = 2 * ms;
-/** Most runs end without a further fault, because it costs many events. */
-const lastFaultRatio = 0.4;
+/** In the lab, a broadcast after this gap leaves its node shortly before the previous one is acknowledged. */
+const acknowledgementGap = { minUs: 12 * ms, maxUs: 22 * ms };
+const usualRepeatDelaysMs = [0, 100, 200, 500, 1_000, 2_000];
+/** Many runs end without a further fault, because it costs many events. */
+const lastFaultRatio = 0.6;
 
 function startJudge(ctx: NodeContext, { nodes, untilUs }: ConfigOf<typeof settings>): Service {
 	const { random } = ctx;
@@ -85,16 +88,35 @@ function startJudge(ctx: NodeContext, { nodes, untilUs }: ConfigOf<typeof settin
 	}
 
 	/** Loses the messages in transit, with a partition that is too short for pings to notice. */
-	function* loseOneBroadcast(node: string): Task {
-		yield* requests.send(node, drawBroadcast());
+	function* isolateBriefly(node: string): Task {
 		faults.isolate(node);
 		yield* ctx.sleep(briefPartitionUs, judgeTimer);
 		faults.repair();
 	}
 
+	/** The acknowledgement of the first broadcast can arrive while the second is in transit, and says nothing about it. */
+	function* loseSecondBroadcast(node: string): Task {
+		yield* requests.send(node, drawBroadcast());
+		yield* sleepBetween(ctx, acknowledgementGap);
+		yield* requests.send(node, drawBroadcast());
+		yield* isolateBriefly(node);
+	}
+
+	/** A program without acknowledgements cannot know that its repeats were lost too. */
+	function* loseRepeats(node: string): Task {
+		yield* requests.send(node, drawBroadcast());
+		const startUs = ctx.monoUs();
+		for (const delayMs of usualRepeatDelaysMs) {
+			yield* sleepUntil(ctx, startUs + delayMs * ms);
+			yield* isolateBriefly(node);
+		}
+	}
+
+	const endings = [isolateForLong, isolateForLong, flood, moveIsolation, loseSecondBroadcast, loseRepeats];
+
 	function* sendLastRound(): Task {
 		if (random.chance(lastFaultRatio)) {
-			const ending = random.pick([isolateForLong, isolateForLong, flood, moveIsolation, loseOneBroadcast]);
+			const ending = random.pick(endings);
 			yield* ending(random.pick(nodes));
 			yield* sleepBetween(ctx, longPause);
 		}

@@ -43,9 +43,12 @@ export class DrawnFaults {
 		if (this.#ctx.random.chance(0.5)) this.setClockBack("all");
 	}
 
-	/** @param target a node, or `all` */
+	/**
+	 * A program could undo a jump that always has the same size.
+	 * @param target a node, or `all`
+	 */
 	setClockBack(target: string): void {
-		this.#ctx.fact(faultWanted, { action: "clock", target });
+		this.#ctx.fact(faultWanted, { action: "clock", target, size: this.#ctx.random.pick(["small", "large"] as const) });
 	}
 
 	repair(): void {

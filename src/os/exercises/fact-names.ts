@@ -91,6 +91,8 @@ export type FaultRequest = SchemaType<typeof faultRequest>;
 const faultRequest = {
 	action: is.literal("crash", "restart", "pause", "resume", "isolate", "cut", "heal", "clock"),
 	target: is.string,
+	/** Of a clock's jump. */
+	size: is.optional(is.literal("small", "large")),
 };
 
 /** The lab's scenario carries it out. `target` is a node, the ends of a link such as `n1-n2`, or `all`. */

@@ -21,6 +21,7 @@ const patienceUs = 4_000 * ms;
 const gap = { minUs: 50 * ms, maxUs: 550 * ms };
 /** Long enough for a restart between an answer and its repeat. */
 const repeatGap = { minUs: 0, maxUs: 300 * ms };
+const lateTriesMax = 4;
 const settledPayments = 2;
 const numbersPerBoot = 1_000;
 /** The slow answer takes longer than `retryUs`, so that a retry arrives while its payment is in progress. */
@@ -152,11 +153,16 @@ class Customer implements Service {
 	 * not the payment.
 	 */
 	*#sendLateCopy(payment: Payment): Task {
-		yield* sleepBetween(this.#ctx, gap);
-		const askedUs = this.#ctx.monoUs();
-		const receipt = receiptOf(yield* this.#rpc.call(this.#config.shop, { type: "pay", ...payment }, retryUs));
-		if (receipt !== null && receipt !== "null")
-			this.#publishAnswer(payment, { receipt, isSettled: false, isRepeat: true, askedUs });
+		const ctx = this.#ctx;
+		yield* sleepBetween(ctx, gap);
+		// The network may have held several tries in a row, so a retry is no proof that a payment is new.
+		for (let tries = 0; tries < lateTriesMax; tries++) {
+			const askedUs = ctx.monoUs();
+			const receipt = receiptOf(yield* this.#rpc.call(this.#config.shop, { type: "pay", ...payment }, retryUs));
+			if (receipt === "null") return;
+			if (receipt !== null) return this.#publishAnswer(payment, { receipt, isSettled: false, isRepeat: true, askedUs });
+			yield* sleepUntil(ctx, askedUs + retryUs);
+		}
 	}
 
 	/** The shop must answer the latest payment however late it comes, and may forget its receipt only in a crash. */

@@ -87,7 +87,7 @@ class RegisterJudge implements Service {
 		if (isolated === undefined || other === undefined) return;
 		const read = { type: "read", key };
 		// A value may stay on one node, where a read finds it and then loses its write-back.
-		yield* this.#sendAndIsolate(isolated, this.#drawWrite(key));
+		if (yield* this.#sendAndIsolate(isolated, this.#drawWrite(key))) yield* this.#send(other, read);
 		if (yield* this.#sendAndIsolate(isolated, read)) yield* this.#send(other, read);
 		// The node misses a write, and must still give its own next write a later version, whatever its clock says.
 		if (!(yield* this.#send(other, this.#drawWrite(key)))) return;
@@ -109,6 +109,8 @@ class RegisterJudge implements Service {
 		const usesWriteBack = random.chance(0.5);
 		if (usesWriteBack) yield* this.#sendAndIsolate(asked, this.#drawWrite(key));
 		else yield* this.#repair();
+		// However long a node has held a value, it may still be the only one.
+		if (usesWriteBack && random.chance(0.3)) yield* sleepBetween(this.#ctx, longPause);
 		this.#faults.isolate(absent);
 		if (!(yield* this.#send(asked, usesWriteBack ? read : this.#drawWrite(key)))) return;
 		yield* this.#restartWithout(usesWriteBack ? asked : helping);

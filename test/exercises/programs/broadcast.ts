@@ -205,5 +205,32 @@ export const broadcastPrograms: ExercisePrograms = {
 			program: fetchingForRead(`for (const peer of node.peers) node.send(peer, "share", { message });`),
 			explanation: /did not have \d+, .* The two had been connected from .*s until .*s\.$/,
 		},
+		"sends each message twice, and again only after a ping has failed": {
+			program: withSet(`onRequest = () => void node.after(1000, sendAll);
+				node.on("ping", () => ({}));
+				node.peers.forEach(async (peer) => {
+					for (let owed = 0; ; await node.sleep(300)) {
+						if (!(await node.call(peer, "ping", {}, 60)).ok) owed = 2;
+						else if (owed-- > 0) node.send(peer, "all", { all: [...messages] });
+					}
+				});`),
+			explanation: lostInPartition,
+		},
+		"takes any acknowledgement for one of all its messages": {
+			program: `const messages = new Set();
+				const behind = new Set();
+				async function flush(peer) {
+					if ((await node.call(peer, "all", { all: [...messages] }, 100)).ok) behind.delete(peer);
+				}
+				node.on("broadcast", ({ message }) => {
+					messages.add(message);
+					for (const peer of node.peers) behind.add(peer);
+					behind.forEach(flush);
+				});
+				node.on("all", ({ all }) => all.forEach((message) => messages.add(message)));
+				node.on("read", () => ({ messages: [...messages] }));
+				node.every(500, () => behind.forEach(flush));`,
+			explanation: lostInPartition,
+		},
 	},
 };

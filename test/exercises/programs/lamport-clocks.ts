@@ -147,5 +147,27 @@ export const lamportClocksPrograms: ExercisePrograms = {
 			program: [["await tick(time)", "await tick(clock + 1000)"]],
 			explanation: sentThenReceived,
 		},
+		"gossips its counter instead of putting it into the message": {
+			program: `let clock = (await node.disk.get("clock")) ?? 0;
+				async function tick() {
+					const time = ++clock;
+					await node.disk.put("clock", time);
+					await node.disk.sync();
+					return time;
+				}
+				node.every(20, () => node.peers.forEach((peer) => node.send(peer, "gossip", { time: clock })));
+				node.on("gossip", ({ time }) => void (clock = Math.max(clock, time)));
+				node.on("local", async () => ({ time: await tick() }));
+				node.on("send", async ({ event, to }) => {
+					const time = await tick();
+					node.after(30, () => node.send(to, "note", { event }));
+					return { time };
+				});
+				node.on("note", async ({ event }) => {
+					await node.sleep(50);
+					node.send("judge", "received", { event, time: await tick() });
+				});`,
+			explanation: /^The program does too much/,
+		},
 	},
 };

@@ -241,5 +241,51 @@ export const leaderElectionPrograms: ExercisePrograms = {
 			],
 			explanation: /the leader and its term must stay|no node answered as leader/,
 		},
+		"takes its terms from a clock whose usual jump it undoes": {
+			program: `const saved = (await node.disk.get("clock")) ?? { now: 0, offset: 0 };
+				const offset = saved.offset + (node.now() < saved.now ? 5000 : 0);
+				const base = node.now() + offset - node.uptime();
+				async function saveClock() {
+					await node.disk.put("clock", { now: base + node.uptime() - offset, offset });
+					await node.disk.sync();
+				}
+				await saveClock();
+				node.every(500, saveClock);
+				const newTerm = () => 3 * Math.floor(base + node.uptime()) + node.nodes.indexOf(node.id);
+				let term = newTerm();
+				let ownTerm = null;
+				let timer;
+				function resetTimer() {
+					timer?.cancel();
+					timer = node.after(400 + 300 * node.random(), () => {
+						term = newTerm();
+						ownTerm = term;
+						resetTimer();
+						confirm();
+					});
+				}
+				async function askPeer(peer) {
+					const asked = term;
+					const reply = await node.call(peer, "heartbeat", { term }, 100);
+					if (reply.ok && reply.body.term >= term) {
+						term = reply.body.term;
+						resetTimer();
+					}
+					if (reply.body?.term !== asked) throw new Error("not confirmed");
+				}
+				const confirm = () => Promise.any(node.peers.map(askPeer)).then(() => true, () => false);
+				node.on("heartbeat", (request) => {
+					if (request.term >= term) resetTimer();
+					term = Math.max(term, request.term);
+					return { term };
+				});
+				node.every(200, () => ownTerm === term && confirm());
+				node.on("status", async () => {
+					const asked = term;
+					return { term: asked, leader: ownTerm === asked && (await confirm()) && ownTerm === asked };
+				});
+				resetTimer();`,
+			explanation: /answered as leader of the older term/,
+		},
 	},
 };

@@ -171,5 +171,9 @@ export const loadBalancerPrograms: ExercisePrograms = {
 			explanation: /got error 11 \(no backend answers\), although web-\d was running all the time/,
 		},
 		"checks the health a little too rarely": { program: [[`"400ms"`, `"550ms"`]], explanation: waited },
+		"does not share the requests during the judge's own crashes": {
+			program: [["turn++ % alive.length", "dead.size > 0 && node.now() > 4100 ? 0 : turn++ % alive.length"]],
+			explanation: leftOut,
+		},
 	},
 };

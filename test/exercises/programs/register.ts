@@ -308,5 +308,46 @@ export const registerPrograms: ExercisePrograms = {
 			],
 			explanation: notOneCopy,
 		},
+		"takes its versions from a clock whose jumps it undoes": {
+			program: [
+				[
+					"const replica = {",
+					`let base = node.now() - node.uptime();
+					const time = () => base + node.uptime();
+					const savedTime = (await node.disk.get("time")) ?? 0;
+					while (time() < savedTime) base += 3000;
+					node.every(500, () => node.disk.put("time", time()).then(() => node.disk.sync()));
+					const replica = {`,
+				],
+				["const { counter } = await findLatest(key);", "const counter = time();"],
+			],
+			explanation: notOneCopy,
+		},
+		"acknowledges a write after a wait instead of a majority": {
+			program: [
+				[
+					`await askMajority("store", { key, entry: { counter: counter + 1, tag: node.random(), value } });`,
+					`const entry = { counter: counter + 1, tag: node.random(), value };
+					await replica.store({ key, entry });
+					node.peers.forEach(async (peer) => {
+						while (!(await node.call(peer, "store", { key, entry }, 100)).ok);
+					});
+					await node.sleep(400);`,
+				],
+			],
+			explanation: notOneCopy,
+		},
+		"skips the write-back of a value that it has held for a second": {
+			program: [
+				["const replica = {", "const storedAt = {};\nconst replica = {"],
+				["entries[key] = entry;", "entries[key] = entry;\nstoredAt[key] = node.uptime();"],
+				[
+					`await askMajority("store", { key, entry: latest });`,
+					`if (isNewer(latest, entries[key] ?? empty) || node.uptime() < (storedAt[key] ?? 0) + 1000)
+						await askMajority("store", { key, entry: latest });`,
+				],
+			],
+			explanation: notOneCopy,
+		},
 	},
 };
