@@ -1,4 +1,4 @@
-/** Lesson drawing of a wait-for graph: an arrow from each waiting node to the lock holder. */
+/** Lesson drawing of a wait-for graph: an arrow from each waiting node to the lock holder, and the progress. */
 import { type ReactElement, useId, useMemo, useRef } from "react";
 import type { Point } from "../../../shared/drawing/message-path.ts";
 import { pagePalette } from "../../../shared/drawing/palette.ts";
@@ -6,43 +6,70 @@ import { estimateWidth } from "../../../shared/drawing/topology/item-sizes.ts";
 import { paintNode } from "../../../shared/drawing/topology/node-painter.ts";
 import type { PlacedVertex } from "../../../shared/drawing/topology/topology-layout.ts";
 import { Painted } from "../../drawing/Painted.tsx";
-import { useStore } from "../../state/store.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
+import { Badge } from "../parts/Badge.tsx";
+import { describeLocks } from "./captions.ts";
 import { layOutLesson } from "../drawing/lesson-layout.ts";
 import { useDrawingSize } from "../drawing/use-drawing-size.ts";
-import { useRunFacts } from "../drawing/use-run-facts.ts";
+import { SummarisedDrawing } from "../drawing/SummarisedDrawing.tsx";
+import { useRunTotal } from "../drawing/use-run-total.ts";
+import { useViewProps } from "../drawing/use-view-props.ts";
 import type { DrawingProps } from "../view.ts";
 import { lessonDeadlockStrings as labels } from "./lesson-strings.ts";
-import { deadlockFacts, readDeadlockMembers } from "./model.ts";
+import { type DeadlockMember, deadlockFacts, readDeadlockMembers, readDetectedCycles } from "./model.ts";
 import "./deadlock-drawing.css";
 
 export function DeadlockDrawing({ run }: DrawingProps): ReactElement {
+	const viewProps = useViewProps(run, deadlockFacts);
+	const members = readDeadlockMembers(viewProps);
+	// Transfers are the only spans of this service, and none ends with an error.
+	const finishedCount = useRunTotal(run, "count spanFinished");
+	const gaveUpCount = readDetectedCycles(viewProps).count;
+	const summary = (
+		<>
+			<Badge tone={finishedCount > 0 ? "good" : "quiet"} icon="check" text={labels.finished(finishedCount)} />
+			{gaveUpCount > 0 && <Badge tone="warning" icon="ban" text={labels.gaveUp(gaveUpCount)} />}
+		</>
+	);
+	return (
+		<SummarisedDrawing summary={summary} legend={<ArrowLegend />}>
+			<WaitForGraph plan={run.plan} members={members} isAtStart={viewProps.facts.length === 0} />
+		</SummarisedDrawing>
+	);
+}
+
+function ArrowLegend(): ReactElement {
+	return (
+		<ul className="lesson-legend">
+			{[false, true].map((isInCycle) => (
+				<li key={String(isInCycle)}>
+					<svg viewBox="0 0 28 20" className={isInCycle ? "wait is-ring" : "wait"} aria-hidden="true">
+						<path className="wait-line" d="M0 10H18" />
+						<path className="wait-head" d="M14 2L28 10L14 18z" />
+					</svg>
+					{isInCycle ? labels.cycleArrow : labels.arrow}
+				</li>
+			))}
+		</ul>
+	);
+}
+
+interface GraphProps {
+	readonly plan: Plan;
+	readonly members: readonly DeadlockMember[];
+	readonly isAtStart: boolean;
+}
+
+function WaitForGraph({ plan, members, isAtStart }: GraphProps): ReactElement {
 	const containerRef = useRef<HTMLDivElement>(null);
 	const size = useDrawingSize(containerRef);
-	const { plan } = run;
-	const facts = useRunFacts(run, deadlockFacts);
-	const cluster = useStore(run.store, ({ shown }) => shown?.view);
-	const members = useMemo(
-		() =>
-			readDeadlockMembers({
-				plan,
-				facts,
-				cluster,
-				statusOf: (node) => cluster?.nodes[node]?.status ?? "down",
-				nameOf: ({ name }) => plan.names[name] ?? "",
-			}),
-		[plan, facts, cluster],
-	);
 	const layout = useMemo(() => {
-		const noteWidthEm = Math.max(
-			...[labels.notWaiting, ...plan.nodes.map(({ name }) => labels.waitsFor(name))].map((text) =>
-				estimateWidth(text, 1),
-			),
-		);
+		const lastAccount = plan.nodes.length;
+		const noteWidthEm = estimateWidth(labels.hasAndNeeds([lastAccount], lastAccount), 1);
 		return size === null ? null : layOutLesson(plan, size, { noteWidthEm });
 	}, [plan, size]);
 	const placementOf = (memberIndex: number): PlacedVertex | undefined =>
 		layout?.vertices[members[memberIndex]?.node ?? -1];
-	const isAtStart = facts.length === 0;
 	return (
 		<div ref={containerRef} className="lesson-figure">
 			{layout !== null && (
@@ -59,13 +86,10 @@ export function DeadlockDrawing({ run }: DrawingProps): ReactElement {
 							<Arrow key={name} from={from} to={to} isInCycle={isInCycle} />
 						);
 					})}
-					{members.map(({ name, waitsFor, isInCycle }, memberIndex) => {
+					{members.map((member, memberIndex) => {
+						const { name, isInCycle } = member;
 						const placement = placementOf(memberIndex);
-						const text = isAtStart
-							? ""
-							: waitsFor === null
-								? labels.notWaiting
-								: labels.waitsFor(members[waitsFor]?.name ?? "");
+						const text = isAtStart ? "" : describeLocks(member);
 						const caption = { text, tone: isInCycle ? "bad" : "soft" } as const;
 						const look = {
 							name,

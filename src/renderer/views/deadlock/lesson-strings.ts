@@ -1,7 +1,17 @@
-/** UI strings for the deadlock lesson drawing. */
+/** UI strings for the deadlock lesson drawing, in which resources are numbered accounts. */
+import { plural } from "../../strings/words.ts";
+
+const has = (accounts: readonly number[]): string =>
+	`has ${accounts.length === 1 ? "account" : "accounts"} ${accounts.join(", ")}`;
 
 export const lessonDeadlockStrings = {
 	label: "Who waits for whom",
-	waitsFor: (holder: string) => `waits for ${holder}`,
-	notWaiting: "not waiting",
+	has,
+	needs: (account: number) => `needs account ${account}`,
+	hasAndNeeds: (held: readonly number[], needed: number) => `${has(held)}, needs ${needed}`,
+	noLock: "has no lock",
+	finished: (count: number) => `${plural(count, "transfer")} finished`,
+	gaveUp: (count: number) => `gave up ${plural(count, "time")}`,
+	arrow: "waits for",
+	cycleArrow: "waits for, in a cycle",
 } as const;

@@ -9,6 +9,8 @@ export const electionCaptions: CaptionSource = {
 	read(props) {
 		const members = readElectionMembers(props).filter(({ isAlive, eventIndex }) => isAlive && eventIndex >= 0);
 		const leaders = new Set(members.flatMap(({ node, isLeader }) => (isLeader ? [node] : [])));
+		// A paused leader is drawn without its caption, so it does not make another leader look wrong.
+		const hasRivals = members.filter(({ isLeader, status }) => isLeader && status === "up").length > 1;
 		return {
 			leaders,
 			byNode: new Map(
@@ -17,7 +19,7 @@ export const electionCaptions: CaptionSource = {
 					return [
 						node,
 						isLeader
-							? { text: labels.leader, tone: leaders.size > 1 ? "bad" : "good" }
+							? { text: labels.leader, tone: hasRivals ? "bad" : "good" }
 							: { text: labels.follows(leader), tone: "plain" },
 					];
 				}),

@@ -1,18 +1,37 @@
-/** Captions for mutual exclusion: which nodes are in the critical section or waiting. Pure. */
+/** What the lesson drawing says about each node and about the printer. Pure. */
 
-import type { Caption, CaptionSource } from "../view.ts";
+import type { Caption, Captions } from "../view.ts";
 import { lessonMutexStrings as labels } from "./lesson-strings.ts";
-import { mutexFacts, readContenders } from "./model.ts";
+import { type Contender, shortName } from "./model.ts";
 
-export const mutexCaptions: CaptionSource = {
-	factNames: mutexFacts,
-	read(props) {
-		const contending = readContenders(props).filter(({ isAlive, state }) => isAlive && state !== "outside");
-		const inside = contending.filter(({ state }) => state === "inside").length;
-		const captionFor = (state: string): Caption =>
-			state === "inside"
-				? { text: labels.inside, tone: inside > 1 ? "bad" : "good" }
-				: { text: labels.waiting, tone: "plain" };
-		return { byNode: new Map(contending.map(({ node, state }): [number, Caption] => [node, captionFor(state)])) };
-	},
-};
+/** More missing voters than this are counted instead of listed. */
+const listedVotersMax = 4;
+/** While messages arrive, the critical section passes to the next node within milliseconds. */
+const blockedAfterUs = 1_000_000;
+
+export function captionContenders(contenders: readonly Contender[]): Captions {
+	const names = contenders.map(({ name }) => name);
+	const stopped = new Set(contenders.filter(({ status }) => status !== "up").map(({ name }) => name));
+	const insideCount = contenders.filter(({ state }) => state === "inside").length;
+	const captionOf = ({ state, voters }: Contender): Caption => {
+		if (state === "inside") return { text: labels.inside, tone: insideCount > 1 ? "bad" : "good" };
+		const missing = voters.filter(({ consent }) => consent !== "given").map(({ name }) => name);
+		const tone = missing.some((name) => stopped.has(name)) ? "bad" : "plain";
+		if (missing.length === 0) return { text: labels.waiting, tone };
+		if (missing.length > listedVotersMax) return { text: labels.waitsForMany(missing.length), tone };
+		const listed = missing.length === 1 ? missing : missing.map((name) => shortName(name, names));
+		return { text: labels.waitsFor(listed), tone };
+	};
+	const contending = contenders.filter(({ state }) => state !== "outside");
+	return { byNode: new Map(contending.map((contender) => [contender.node, captionOf(contender)])) };
+}
+
+export function captionPrinter(contenders: readonly Contender[], atUs: number): Caption {
+	const [user, ...otherUsers] = contenders.filter(({ state }) => state === "inside");
+	if (otherUsers.length > 0) return { text: labels.mixedUp(otherUsers.length + 1), tone: "bad" };
+	if (user !== undefined) return { text: labels.usedBy(user.name), tone: "good" };
+	const alive = contenders.filter(({ isAlive }) => isAlive);
+	const isBlocked =
+		alive.length > 0 && alive.every(({ state, sinceUs }) => state === "waiting" && atUs - sinceUs >= blockedAfterUs);
+	return isBlocked ? { text: labels.blocked, tone: "bad" } : { text: labels.idle, tone: "plain" };
+}

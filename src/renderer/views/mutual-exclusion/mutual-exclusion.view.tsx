@@ -4,7 +4,7 @@
 
 import type { ReactElement } from "react";
 import { shortDuration } from "../../../shared/drawing/time-scale.ts";
-import { mutexCaptions } from "./captions.ts";
+import { PrinterDrawing } from "./PrinterDrawing.tsx";
 import { mutexStrings as labels } from "./strings.ts";
 import "./mutual-exclusion.css";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
@@ -224,5 +224,5 @@ export const view: ServiceView = {
 	description: labels.description,
 	factNames: mutexFacts,
 	Component: MutexView,
-	lessonCaptions: mutexCaptions,
+	LessonDrawing: PrinterDrawing,
 };

@@ -1,12 +1,10 @@
 import { expect, test } from "vitest";
 import { factTableBuilder } from "../../../../test/support/fact-table.ts";
-import type { Captions } from "../view.ts";
-import { quorumStoreCaptions } from "./captions.ts";
+import { labPlan, runPlan } from "../../../../test/support/lab-run.ts";
+import { type FactEntry, LatestFacts } from "../../../shared/projection/latest-facts.ts";
+import { captionCart, cartFacts } from "./captions.ts";
 
-const textsOf = ({ byNode }: Captions): readonly string[] =>
-	[...byNode.values()].map(({ text, tone }) => `${text} ${tone}`);
-
-test("each replica of a cart shows its item count and missing items", () => {
+test("each replica of a cart shows how many of all items it has", () => {
 	const propsFor = factTableBuilder({ a: ["quorum-store"], b: ["quorum-store"] });
 	const holds = (node: string, ...items: readonly string[]) =>
 		[
@@ -14,8 +12,33 @@ test("each replica of a cart shows its item count and missing items", () => {
 			"quorum.holds",
 			{ key: "cart-1", versions: [{ by: "ann", stampUs: 0, items: [...items], vector: { ann: items.length } }] },
 		] as const;
-	expect(textsOf(quorumStoreCaptions.read(propsFor([holds("a", "book", "pen"), holds("b", "book")])))).toEqual([
-		"2 items good",
-		"1 item, 1 missing bad",
+	expect([...captionCart(propsFor([holds("a", "book", "pen"), holds("b", "book")])).byNode.values()]).toEqual([
+		{ text: "has 2 items", tone: "good" },
+		{ text: "has 1 of 2 items", tone: "bad" },
 	]);
+});
+
+/** Ann's caption after a run without faults, if these nodes then go down. */
+function captionOfAnn(read: string, untilUs: number, down: readonly string[]): string | undefined {
+	const plan = labPlan("leaderless", { variant: "one-cart", parameters: { read, write: "2" } });
+	const latestFacts = new LatestFacts();
+	runPlan(plan, 1, { untilUs, observers: [latestFacts] });
+	const { byNode } = captionCart({
+		plan,
+		atUs: untilUs,
+		facts: latestFacts.entries(new Set(cartFacts.map((name) => plan.names.indexOf(name))), 4_000),
+		statusOf: (node) => (down.includes(plan.nodes[node]?.name ?? "") ? "down" : "up"),
+		nameOf: ({ name }: FactEntry) => plan.names[name] ?? "",
+	});
+	return byNode.get(plan.nodes.findIndex(({ name }) => name === "ann"))?.text;
+}
+
+test("a shopper's caption follows the lab's quorums and the replicas that are left", () => {
+	expect(captionOfAnn("2", 3_000_000, ["store-2"])).toMatch(/^last saw \d+ items?$/);
+	expect(captionOfAnn("2", 3_000_000, ["store-2", "store-4"])).toBe("reaches 1 replica: errors");
+	expect(captionOfAnn("1", 3_000_000, ["store-2", "store-4"])).toMatch(/cannot add$/);
+});
+
+test("a shopper is captioned as finished once the lab's shopping time is over", () => {
+	expect(captionOfAnn("2", 35_000_000, [])).toBe("finished shopping");
 });

@@ -9,7 +9,7 @@ import { EmptyView } from "../parts/EmptyView.tsx";
 import { FactLink } from "../parts/FactLink.tsx";
 import { Grid } from "../parts/Grid.tsx";
 import { Section } from "../parts/Section.tsx";
-import { quorumStoreCaptions } from "./captions.ts";
+import { CartDrawing } from "./CartDrawing.tsx";
 import { quorumStrings as labels } from "./strings.ts";
 import "./quorum-store.css";
 import { StatusLine } from "../parts/StatusLine.tsx";
@@ -151,5 +151,5 @@ export const view: ServiceView = {
 	description: labels.description,
 	factNames: quorumFacts,
 	Component: QuorumView,
-	lessonCaptions: quorumStoreCaptions,
+	LessonDrawing: CartDrawing,
 };

@@ -4,7 +4,9 @@ import type { RunController } from "../../features/explore/state/run-controller.
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { NodeIcon } from "../drawing/NodeIcon.tsx";
-import { useRunFacts } from "../drawing/use-run-facts.ts";
+import { useRunTotal } from "../drawing/use-run-total.ts";
+import { useViewProps } from "../drawing/use-view-props.ts";
+import { Badge } from "../parts/Badge.tsx";
 import type { DrawingProps } from "../view.ts";
 import { buildLogModel, type EntryState, type LogRow, logFacts } from "./drawing-model.ts";
 import { lessonLogStrings as labels } from "./lesson-strings.ts";
@@ -14,24 +16,20 @@ const entriesMax = 10;
 const shownStates = ["confirmed", "open", "missing"] as const;
 
 export function LogDrawing({ run, isInteractive }: DrawingProps): ReactElement {
-	const facts = useRunFacts(run, logFacts);
-	const nodes = useStore(run.store, ({ shown }) => shown?.view.nodes);
-	const model = useMemo(
-		() =>
-			buildLogModel(
-				{
-					plan: run.plan,
-					atUs: 0,
-					facts,
-					statusOf: (node) => nodes?.[node]?.status ?? "down",
-					nameOf: ({ name }) => run.plan.names[name] ?? "",
-				},
-				entriesMax,
-			),
-		[run, facts, nodes],
-	);
+	const viewProps = useViewProps(run, logFacts);
+	const model = useMemo(() => buildLogModel(viewProps, entriesMax), [viewProps]);
+	const failed = useRunTotal(run, "errors of store-load.request");
+	const running = labels.running(model.runningCount, model.rows.length);
 	return (
 		<section className="log-drawing" aria-label={labels.label}>
+			<p className="log-summary number">
+				{model.hasMajority ? (
+					<Badge tone="good" icon="check" text={labels.majority(running)} />
+				) : (
+					<Badge tone="bad" icon="warning" text={labels.noMajority(running)} />
+				)}
+				{failed > 0 && <Badge tone="bad" icon="cross" text={labels.failed(failed)} />}
+			</p>
 			<ol className="log-rows">
 				{model.rows.map((row) => (
 					<Server key={row.node} row={row} logIndexes={model.logIndexes} run={run} isInteractive={isInteractive} />
@@ -56,13 +54,13 @@ interface ServerProps {
 }
 
 function Server({
-	row: { node, name, status, isLeader, isOldLeader, entries, missingCount },
+	row: { node, name, status, isLeader, isOldLeader, term, entries, missingCount },
 	logIndexes,
 	run,
 	isInteractive,
 }: ServerProps): ReactElement {
 	const isSelected = useStore(run.store, ({ selection }) => selection?.kind === "node" && selection.node === node);
-	const leaderLabel = isOldLeader ? labels.oldLeader : labels.leader;
+	const leaderLabel = labels.inTerm(isOldLeader ? labels.oldLeader : labels.leader, term);
 	const state = status === "up" && isLeader && !isOldLeader ? "leader" : status;
 	const role = [isLeader ? leaderLabel : "", status === "up" ? "" : strings.nodeStates[status]]
 		.filter((part) => part !== "")

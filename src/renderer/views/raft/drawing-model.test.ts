@@ -25,3 +25,11 @@ test("classifies entries, and a conflicting entry at a committed index stays ope
 	]);
 	expect(rows.map(({ isLeader }) => isLeader)).toEqual([true, false, false]);
 });
+
+test("every server has a row before it has published anything, and three of four running are a majority", () => {
+	const propsOfFour = factTableBuilder({ a: ["store"], b: ["store"], c: ["store"], d: ["store"] });
+	const model = buildLogModel(propsOfFour([], { down: ["a"] }), 2);
+	expect(model.rows.map(({ entries }) => entries.join(" "))).toEqual(Array(4).fill("none none"));
+	expect(model).toMatchObject({ runningCount: 3, hasMajority: true });
+	expect(buildLogModel(propsOfFour([], { down: ["a", "b"] }), 2).hasMajority).toBe(false);
+});

@@ -1,6 +1,6 @@
 /** View model for the replicated log lesson drawing: the state of each entry on each server. Pure. */
 import { entriesCommitted } from "../../../os/raft/fact-names.ts";
-import { selectFacts } from "../parts/members.ts";
+import { listMembers, selectFacts } from "../parts/members.ts";
 import type { ViewProps } from "../view.ts";
 import { raftFacts, readServerRows } from "./model.ts";
 
@@ -20,6 +20,8 @@ export interface LogRow {
 	readonly isLeader: boolean;
 	/** It does, but a later term has had a leader. */
 	readonly isOldLeader: boolean;
+	/** 0 before the server has started. */
+	readonly term: number;
 	/** One state per index in `LogModel.logIndexes`. */
 	readonly entries: readonly EntryState[];
 	readonly missingCount: number;
@@ -28,6 +30,9 @@ export interface LogRow {
 export interface LogModel {
 	readonly rows: readonly LogRow[];
 	readonly logIndexes: readonly number[];
+	readonly runningCount: number;
+	/** Whether more than half of the servers are running. */
+	readonly hasMajority: boolean;
 }
 
 /** @param entriesMax number of entries shown per row */
@@ -42,22 +47,27 @@ export function buildLogModel(props: Omit<ViewProps, "command">, entriesMax: num
 	const termAt = (server: (typeof servers)[number] | undefined, logIndex: number): number | undefined =>
 		server?.terms[server.terms.length - 1 - (server.lastIndex - logIndex)];
 	const committer = servers.find(({ node }) => node === latest?.node);
-	const rows = servers.map((server): LogRow => {
+	// A server that has not published anything yet has an empty log.
+	const rows = listMembers(props, "store").map(({ node, name, status }): LogRow => {
+		const server = servers.find((candidate) => candidate.node === node);
+		const ownLastIndex = server?.lastIndex ?? 0;
 		const entries = logIndexes.map((logIndex): EntryState => {
 			if (logIndex > lastIndex) return "none";
-			if (logIndex > server.lastIndex) return "missing";
+			if (logIndex > ownLastIndex) return "missing";
 			// An entry with the same index but another term is not the committed one.
 			return logIndex <= commitIndex && termAt(server, logIndex) === termAt(committer, logIndex) ? "confirmed" : "open";
 		});
 		return {
-			node: server.node,
-			name: server.name,
-			status: server.status,
-			isLeader: server.role === "leader",
-			isOldLeader: server.isOldLeader,
+			node,
+			name,
+			status,
+			isLeader: server?.role === "leader",
+			isOldLeader: server?.isOldLeader ?? false,
+			term: server?.term ?? 0,
 			entries,
-			missingCount: lastIndex - server.lastIndex,
+			missingCount: lastIndex - ownLastIndex,
 		};
 	});
-	return { rows, logIndexes };
+	const runningCount = rows.filter(({ status }) => status === "up").length;
+	return { rows, logIndexes, runningCount, hasMajority: runningCount > rows.length / 2 };
 }

@@ -5,6 +5,11 @@ export const lessonLogStrings = {
 	label: "Servers and the last entries of their logs",
 	leader: "leader",
 	oldLeader: "old leader",
+	inTerm: (role: string, term: number) => `${role}, term\u00a0${term}`,
+	running: (count: number, total: number) => `${count} of ${plural(total, "server")} running`,
+	majority: (running: string) => `${running}: a majority`,
+	noMajority: (running: string) => `${running}: no majority`,
+	failed: (count: number) => `${plural(count, "order")} failed`,
 	entries: (server: string, missing: number) =>
 		`Last entries of ${server}${missing === 0 ? "" : `; ${plural(missing, "entry", "entries")} missing`}`,
 	states: { confirmed: "committed", open: "not committed yet", missing: "missing" },

@@ -1,25 +1,27 @@
 import { expect, test } from "vitest";
 import { factTableBuilder } from "../../../../test/support/fact-table.ts";
-import type { Captions } from "../view.ts";
-import { ticketCaptions } from "./captions.ts";
+import { captionTickets, readTicketRows } from "./captions.ts";
 
-const textsOf = ({ byNode }: Captions): readonly string[] =>
-	[...byNode.values()].map(({ text, tone }) => `${text} ${tone}`);
+const propsFor = factTableBuilder({ a: ["ticket-client"], b: ["ticket-client"], server: ["ticket-server"] });
 
-test("clients show their last tickets, in red if another client has one of them", () => {
-	const propsFor = factTableBuilder({ a: ["ticket-client"], b: ["ticket-client"], server: ["ticket-server"] });
+test("a client shows its latest ticket, in red only if that ticket is a duplicate", () => {
 	const received = (node: string, count: number, ticket: string) =>
 		[node, "tickets.received", { key: String(count), ticket }] as const;
-	const tickets = [
-		received("a", 1, "1-1"),
-		received("a", 2, "1-2"),
-		received("a", 3, "1-3"),
-		received("a", 4, "1-4"),
-		received("b", 1, "1-5"),
-	];
-	expect(textsOf(ticketCaptions.read(propsFor(tickets)))).toEqual(["1-2, 1-3, 1-4 plain", "1-5 plain"]);
-	expect(textsOf(ticketCaptions.read(propsFor([...tickets, received("b", 2, "1-4")])))).toEqual([
-		"1-2, 1-3, 1-4 bad",
-		"1-5, 1-4 bad",
+	const props = propsFor([received("a", 1, "1-1"), received("b", 1, "1-1"), received("b", 2, "1-2")]);
+	expect([...captionTickets(props).byNode.values()].slice(0, 2)).toEqual([
+		{ text: "got 1-1", tone: "bad" },
+		{ text: "got 1-2", tone: "plain" },
+	]);
+});
+
+test("the tickets are split at the server's restart, and both copies of a duplicate are marked", () => {
+	const given = ["1-1", "1-2", "1-1"].flatMap((ticket, atUs) =>
+		propsFor([["server", "tickets.given", { ticket, client: "a" }, atUs]]).facts.map((fact) => ({ ...fact, index: atUs })),
+	);
+	const cluster = { nodes: [{}, {}, { restartedUs: 2 }], links: [], partition: null } as never;
+	const rows = readTicketRows({ ...propsFor([]), facts: given, nameOf: () => "tickets.given", cluster });
+	expect(rows.map(({ tickets }) => tickets.map(({ text, isDuplicate }) => (isDuplicate ? `${text}!` : text)))).toEqual([
+		["1-1!", "1-2"],
+		["1-1!"],
 	]);
 });

@@ -8,7 +8,7 @@ import { FactLink } from "../parts/FactLink.tsx";
 import { Grid, type GridColumn, type GridRow } from "../parts/Grid.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
-import { ticketCaptions } from "./captions.ts";
+import { TicketsDrawing } from "./TicketsDrawing.tsx";
 import { type Client, readClients, type Ticket } from "./model.ts";
 import { ticketsStrings as labels } from "./strings.ts";
 import "./tickets.css";
@@ -66,5 +66,5 @@ export const view: ServiceView = {
 	description: labels.description,
 	factNames: [ticketReceived],
 	Component: TicketsView,
-	lessonCaptions: ticketCaptions,
+	LessonDrawing: TicketsDrawing,
 };

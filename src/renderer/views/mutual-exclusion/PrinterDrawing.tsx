@@ -1,0 +1,25 @@
+/** Lesson drawing of mutual exclusion: the state of the printer, and whose consent each node still needs. */
+import type { ReactElement } from "react";
+import { SummarisedCluster } from "../drawing/SummarisedDrawing.tsx";
+import { useViewProps } from "../drawing/use-view-props.ts";
+import { Badge } from "../parts/Badge.tsx";
+import type { DrawingProps } from "../view.ts";
+import { captionContenders, captionPrinter } from "./captions.ts";
+import { mutexFacts, readContenders } from "./model.ts";
+
+const printerBadges = {
+	plain: { tone: "quiet", icon: "empty" },
+	good: { tone: "good", icon: "lock" },
+	bad: { tone: "bad", icon: "warning" },
+} as const;
+
+export function PrinterDrawing(props: DrawingProps): ReactElement {
+	const viewProps = useViewProps(props.run, mutexFacts);
+	const contenders = readContenders(viewProps);
+	const { text, tone } = captionPrinter(contenders, viewProps.atUs);
+	return (
+		<SummarisedCluster {...props} captions={captionContenders(contenders)}>
+			<Badge {...printerBadges[tone]} text={text} />
+		</SummarisedCluster>
+	);
+}

@@ -1,0 +1,17 @@
+/** Lesson drawing of the quorum store: the quorum sizes, the replicas of one cart, and its shoppers. */
+import type { ReactElement } from "react";
+import { SummarisedCluster } from "../drawing/SummarisedDrawing.tsx";
+import { useViewProps } from "../drawing/use-view-props.ts";
+import type { DrawingProps } from "../view.ts";
+import { captionCart, cartFacts, readQuorums } from "./captions.ts";
+import { lessonLeaderlessStrings as labels } from "./lesson-strings.ts";
+
+export function CartDrawing(props: DrawingProps): ReactElement {
+	const viewProps = useViewProps(props.run, cartFacts);
+	const { read, write } = readQuorums(viewProps.plan);
+	return (
+		<SummarisedCluster {...props} captions={captionCart(viewProps)}>
+			{labels.quorums(read, write)}
+		</SummarisedCluster>
+	);
+}

@@ -1,0 +1,10 @@
+/** UI strings for the lesson drawing of tickets. */
+import { plural } from "../../strings/words.ts";
+
+export const lessonTicketsStrings = {
+	rows: { all: "Latest tickets", before: "Before the restart", after: "After the restart" },
+	latest: (ticket: string) => `got ${ticket}`,
+	countOnDisk: (count: number) => `count on disk: ${count}`,
+	countInMemory: (count: number) => `count in memory: ${count}`,
+	timeouts: (count: number) => `${plural(count, "request")} timed out`,
+} as const;
