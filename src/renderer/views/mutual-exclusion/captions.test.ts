@@ -7,7 +7,11 @@ import { readContenders } from "./model.ts";
 const names = ["node-1", "node-2", "node-3"];
 const propsFor = factTableBuilder(Object.fromEntries(names.map((name) => [name, ["mutual-exclusion"]])));
 const asks = (node: string) =>
-	[node, entryWanted, { algorithm: "ricart-agrawala", asks: names.filter((name) => name !== node), request: 1 }] as const;
+	[
+		node,
+		entryWanted,
+		{ algorithm: "ricart-agrawala", asks: names.filter((name) => name !== node), request: 1 },
+	] as const;
 const enters = (node: string) => [node, sectionEntered, null] as const;
 
 test("waiting nodes name the missing voters, and a long wait of all nodes is reported as blocked", () => {

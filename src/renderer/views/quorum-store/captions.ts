@@ -2,9 +2,9 @@
 import { itemAdded, readAnswered } from "../../../os/quorum-store/fact-names.ts";
 import type { PlainValue } from "../../../shared/codec.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
+import { parseDurationUs } from "../../../shared/units.ts";
 import { listMembers, type Member, selectMemoryFacts } from "../parts/members.ts";
 import { findSeparations } from "../parts/reachability.ts";
-import { parseDurationUs } from "../../../shared/units.ts";
 import { readNumber, readString } from "../parts/values.ts";
 import type { Caption, Captions, ViewProps } from "../view.ts";
 import { lessonLeaderlessStrings as labels } from "./lesson-strings.ts";

@@ -16,7 +16,10 @@ test("a client shows its latest ticket, in red only if that ticket is a duplicat
 
 test("the tickets are split at the server's restart, and both copies of a duplicate are marked", () => {
 	const given = ["1-1", "1-2", "1-1"].flatMap((ticket, atUs) =>
-		propsFor([["server", "tickets.given", { ticket, client: "a" }, atUs]]).facts.map((fact) => ({ ...fact, index: atUs })),
+		propsFor([["server", "tickets.given", { ticket, client: "a" }, atUs]]).facts.map((fact) => ({
+			...fact,
+			index: atUs,
+		})),
 	);
 	const cluster = { nodes: [{}, {}, { restartedUs: 2 }], links: [], partition: null } as never;
 	const rows = readTicketRows({ ...propsFor([]), facts: given, nameOf: () => "tickets.given", cluster });

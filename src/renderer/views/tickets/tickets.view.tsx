@@ -8,9 +8,9 @@ import { FactLink } from "../parts/FactLink.tsx";
 import { Grid, type GridColumn, type GridRow } from "../parts/Grid.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView, ViewProps } from "../view.ts";
-import { TicketsDrawing } from "./TicketsDrawing.tsx";
 import { type Client, readClients, type Ticket } from "./model.ts";
 import { ticketsStrings as labels } from "./strings.ts";
+import { TicketsDrawing } from "./TicketsDrawing.tsx";
 import "./tickets.css";
 
 const ticketsMax = 8;
