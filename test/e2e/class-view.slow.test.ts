@@ -29,7 +29,7 @@ test("the class view records two rounds of votes and shows the counts next to th
 	expect(await page.getByLabel(`Hands for ${errorOption}, First vote`).innerText()).toBe("12");
 
 	await page.getByRole("radio", { name: /^The file opens/ }).check();
-	await expect.poll(() => nextButton.innerText()).toContain("Crash and open");
+	await expect.poll(() => nextButton.innerText()).toContain("Crash texas-1");
 	await nextButton.click();
 	await page.locator(".stage-view").waitFor();
 	await page.locator(".shows-text").waitFor();
