@@ -223,10 +223,17 @@ function Bars({ run, data: { span, reply }, width, height, unitName, isErrors }:
 				const gap = isNearEnd(atUs, span) ? -markGap : markGap;
 				return (
 					<g key={atUs}>
-						<path
-							className={isHealed ? "chart-mark is-healed" : "chart-mark"}
-							d={`M${timeToX(atUs)} ${marksTop + 6}V${valueToY(0)}`}
-						/>
+						{markers
+							.filter((marker) => marker.atUs <= span.toUs)
+							.map((marker, position) => (
+								<path
+									// biome-ignore lint/suspicious/noArrayIndexKey: several marks can have the same time
+									key={position}
+									className={marker.isHealed ? "chart-mark is-healed" : "chart-mark"}
+									// Later lines begin below the label, which they would cross.
+									d={`M${timeToX(marker.atUs)} ${marksTop + (position === 0 ? 6 : lineHeight)}V${valueToY(0)}`}
+								/>
+							))}
 						<text
 							className={isHealed ? "fact is-good" : "fact is-bad"}
 							x={timeToX(atUs) + gap}
@@ -251,34 +258,37 @@ export function ChartTable({
 	readonly seriesNames: readonly string[];
 }): ReactElement {
 	return (
-		<table className="hidden-visually">
-			<caption>{labels.table}</caption>
-			<thead>
-				<tr>
-					<th scope="col">{labels.time}</th>
-					{seriesNames.map((label) => (
-						<th key={label} scope="col">
-							{label}
-						</th>
-					))}
-				</tr>
-			</thead>
-			<tbody>
-				{Array.from({ length: span.points }, (_, point) => (
-					// biome-ignore lint/suspicious/noArrayIndexKey: rows are never reordered
-					<tr key={point}>
-						<th scope="row">{timeText(point * span.stepUs, 2)}</th>
-						{reply.series.map(({ numbers, unit }, index) => {
-							const value = numbers[point];
-							return (
-								<td key={seriesNames[index]}>
-									{value === null || value === undefined ? "" : formatValue(value, unit)}
-								</td>
-							);
-						})}
+		// A table ignores a height, so on its own it would make the page scroll.
+		<div className="hidden-visually">
+			<table>
+				<caption>{labels.table}</caption>
+				<thead>
+					<tr>
+						<th scope="col">{labels.time}</th>
+						{seriesNames.map((label) => (
+							<th key={label} scope="col">
+								{label}
+							</th>
+						))}
 					</tr>
-				))}
-			</tbody>
-		</table>
+				</thead>
+				<tbody>
+					{Array.from({ length: span.points }, (_, point) => (
+						// biome-ignore lint/suspicious/noArrayIndexKey: rows are never reordered
+						<tr key={point}>
+							<th scope="row">{timeText(point * span.stepUs, 2)}</th>
+							{reply.series.map(({ numbers, unit }, index) => {
+								const value = numbers[point];
+								return (
+									<td key={seriesNames[index]}>
+										{value === null || value === undefined ? "" : formatValue(value, unit)}
+									</td>
+								);
+							})}
+						</tr>
+					))}
+				</tbody>
+			</table>
+		</div>
 	);
 }
