@@ -1,7 +1,10 @@
 /** A bar above a website's drawing: the visitors of the last second, split into answers and errors. */
 import type { ReactElement } from "react";
 import type { RunController } from "../../features/explore/state/run-controller.ts";
+import { shownUs } from "../../features/explore/state/run-state.ts";
+import { useStore } from "../../state/store.ts";
 import { Badge } from "../parts/Badge.tsx";
+import { viewStrings } from "../parts/strings.ts";
 import { visitorsStrings as labels } from "./lesson-strings.ts";
 import { type LogQuery, useLogQuery } from "./use-log-query.ts";
 import { noVisitors, readVisitors, type Visitors } from "./visitors.ts";
@@ -17,8 +20,10 @@ export function VisitorsPanel({ run }: { readonly run: RunController }): ReactEl
 	const visitors = useLogQuery(run, visitorsQuery) ?? noVisitors;
 	const { answered, errors, errorsTotal, queuing, isRefusing } = visitors;
 	const isHidden = visitors.untilUs === 0;
+	const hasStarted = useStore(run.store, (state) => shownUs(state) > 0);
 	return (
 		<section className={`visitors number ${isHidden ? "is-hidden" : ""}`} aria-label={labels.title}>
+			{isHidden && hasStarted && <span className="soft visitors-loading">{viewStrings.loading}</span>}
 			<p>
 				<span>{labels.lastSecond}</span>
 				<Badge tone="good" icon="check" text={labels.answered(answered)} />

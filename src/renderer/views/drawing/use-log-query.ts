@@ -14,17 +14,36 @@ export interface LogQuery<Result> {
 	read(run: RunController, atUs: number, signal: AbortSignal, previous?: Result): Promise<Result | undefined>;
 }
 
+interface Reading<Result> {
+	readonly run: RunController;
+	readonly atUs: number;
+	readonly result: Result;
+}
+
+/** Each step of a lesson mounts its drawings anew. Reading a large log again would leave them empty for seconds. */
+const lastReadings = new WeakMap<RunController, WeakMap<LogQuery<unknown>, Reading<unknown>>>();
+
+function lastReadingsOf<Result>(run: RunController): WeakMap<LogQuery<Result>, Reading<Result>> {
+	const readings = lastReadings.get(run) ?? new WeakMap();
+	lastReadings.set(run, readings);
+	return readings;
+}
+
 /** @returns undefined until the first result for this run */
 export function useLogQuery<Result>(run: RunController, query: LogQuery<Result>): Result | undefined {
-	const [latest, setLatest] = useState<{ readonly run: RunController; readonly result: Result }>();
+	const [latest, setLatest] = useState(() => {
+		const reading = lastReadingsOf<Result>(run).get(query);
+		return reading?.atUs === Math.floor(shownUs(run.state)) ? reading : undefined;
+	});
 	useEffect(() => {
-		let previous: Result | undefined;
+		const readings = lastReadingsOf<Result>(run);
 		const requests = new LatestRequest<number>({
 			async run(atUs, signal) {
-				const result = await query.read(run, atUs, signal, previous);
+				const result = await query.read(run, atUs, signal, readings.get(query)?.result);
 				if (result === undefined) return;
-				previous = result;
-				setLatest({ run, result });
+				const reading = { run, atUs, result };
+				readings.set(query, reading);
+				setLatest(reading);
 			},
 			cooldownMs: () => (isPlaying(run.state) ? query.refreshIntervalMs : 0),
 		});
