@@ -20,7 +20,8 @@ export function Summary(): ReactElement {
 	const app = useApp();
 	const controller = useLesson();
 	const { id, recap, goals, terms, steps } = useLessonState((state) => state.lesson);
-	const isAfterOptional = useLessonState(({ step }) => step.isOptional);
+	const stepIndex = useLessonState(({ step }) => step.index);
+	const hasOptionalAhead = steps.some(({ isOptional }, index) => isOptional && index > stepIndex);
 	const skippedCount = useLessonState(
 		({ progress }) => progress.flatMap(({ blocks }) => blocks).filter(({ status }) => status === "skipped").length,
 	);
@@ -82,7 +83,7 @@ export function Summary(): ReactElement {
 				<button type="button" className="button quiet" onClick={singleClick(() => controller.back())}>
 					<ArrowLeft aria-hidden="true" /> {labels.back}
 				</button>
-				{!isAfterOptional && steps.at(-1)?.isOptional === true && (
+				{hasOptionalAhead && (
 					<button type="button" className="button" onClick={singleClick(() => controller.openOptional())}>
 						{labels.optional}
 					</button>
