@@ -42,12 +42,7 @@ function FeaturedRecord({ model, record, ...controls }: RecordProps): ReactEleme
 			<p className="pair-record">
 				<strong>{labels.record(number)}</strong>
 				{lost !== null && (
-					<Target
-						{...controls}
-						target={{ kind: "event", index: eventIndex }}
-						className="pair-lost"
-						label={labels.lostOrder(lost.customer)}
-					>
+					<Target {...controls} target={{ kind: "event", index: eventIndex }} className="pair-lost">
 						<s>{lost.customer}</s> <strong className="tone-bad">{labels.lost}</strong>
 					</Target>
 				)}

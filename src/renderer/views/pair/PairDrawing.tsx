@@ -90,12 +90,10 @@ function ServerLink({ model, ...controls }: PartProps): ReactElement | null {
 	const Icon = isUp ? (hasHeartbeats ? Heart : HeartOff) : faultIcons[linkStatus];
 	return (
 		<div className="pair-between">
-			<Target
-				{...controls}
-				target={{ kind: "link", link }}
-				className={`pair-link ${isUp ? "" : "tone-bad"}`}
-				label={drawing.link(servers[0]?.name ?? "", servers[1]?.name ?? "", stateText)}
-			>
+			<Target {...controls} target={{ kind: "link", link }} className={`pair-link ${isUp ? "" : "tone-bad"}`}>
+				<span className="hidden-visually">
+					{drawing.link(servers[0]?.name ?? "", servers[1]?.name ?? "", stateText)}
+				</span>
 				<svg viewBox="0 0 100 32" preserveAspectRatio="none" className="pair-line" aria-hidden="true">
 					<path className={isUp ? "link" : "link is-cut"} d="M0 16H100" />
 				</svg>

@@ -30,12 +30,10 @@ export function Witness({ model, ...controls }: PartProps): ReactElement | null 
 				return (
 					<p key={server} className={`pair-witness-link side-${sideOf(model, server)} is-${state}`}>
 						{(state !== "idle" || controls.isInteractive) && (
-							<Target
-								{...controls}
-								target={{ kind: "link", link }}
-								className="pair-witness-label"
-								label={strings.lesson.drawing.link(server, name, strings.linkStates[isSeparated ? "cut" : "up"])}
-							>
+							<Target {...controls} target={{ kind: "link", link }} className="pair-witness-label">
+								<span className="hidden-visually">
+									{strings.lesson.drawing.link(server, name, strings.linkStates[isSeparated ? "cut" : "up"])}
+								</span>
 								{labels.witnessLink[state]}
 							</Target>
 						)}

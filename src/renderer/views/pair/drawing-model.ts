@@ -2,8 +2,6 @@
  * View model for the failover pair lesson drawing: which server writes, who votes for it, and which customer owns each
  * record. Pure.
  */
-import type { PairConfig } from "../../../os/pair/config.ts";
-import { pairService } from "../../../os/pair/contract.ts";
 import { orderAcknowledged, roleChanged } from "../../../os/pair/fact-names.ts";
 import type { LinkStatusView, ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
@@ -207,7 +205,7 @@ function readVoting(input: ModelInput, servers: readonly PairServer[], isHidden:
 	if (name === undefined) return { votes: new Map(), voterCount: 0, witness: null };
 	const usesQuorum = plan.nodes.some(({ services }) =>
 		services.some(
-			({ service, config }) => service === pairService && (config as Partial<PairConfig> | null)?.guard === "quorum",
+			({ service, config }) => service === "pair" && (config as { readonly guard?: string } | null)?.guard === "quorum",
 		),
 	);
 	const isSeparated = findSeparations(input);

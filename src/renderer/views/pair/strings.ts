@@ -32,7 +32,6 @@ export const pairStrings = {
 		empty: "No orders yet",
 		recordLabel: (record: number, customer: string, lost: string) =>
 			`Record ${record}: ${customer}${lost === "" ? "" : `; the order of ${lost} was overwritten`}`,
-		lostOrder: (customer: string) => `${customer} lost`,
 		recent: "Some of the records",
 	},
 	title: "Pair",
