@@ -14,6 +14,7 @@ import type { Inputs } from "./task-cases/task-case.ts";
 import { taskCases } from "./task-cases.ts";
 
 const simulator = new LessonSimulator(createPlanCache());
+const peersMax = 4;
 const repairVerbs = new Map([
 	["crash", "restart"],
 	["pause", "resume"],
@@ -43,10 +44,21 @@ function withInputs(attempt: OpenAttempt, earlierMoves: readonly Move[], inputs:
 	return moves;
 }
 
-/** Appends the lesson's own solution, with its delays. */
-function withSolution(attempt: OpenAttempt, moves: readonly Move[]): readonly Move[] {
+/** The lesson's solution, and the same for each peer of its first node, since a fault can move that node's role. */
+function scriptsOf({ block: { solution }, start }: OpenAttempt): readonly (readonly string[])[] {
+	const [node, group] = /\b([a-z]+-)\d+\b/.exec(solution[0] ?? "") ?? [];
+	if (node === undefined || group === undefined) return [solution];
+	const names = simulator.planOf(start.setup).nodes.map(({ name }) => name);
+	const peers = names.filter((name) => name !== node && name.startsWith(group)).slice(0, peersMax);
+	const swapped = (line: string, peer: string): string =>
+		line.replace(/\S+/g, (word) => (word === node ? peer : word === peer ? node : word));
+	return [solution, ...peers.map((peer) => solution.map((line) => swapped(line, peer)))];
+}
+
+/** Appends commands that may have delays, like a lesson's solution. */
+function withScript(attempt: OpenAttempt, moves: readonly Move[], lines: readonly string[]): readonly Move[] {
 	const { clock } = replay(attempt, moves);
-	const script = scriptToMoves(attempt.key, attempt.block.solution, clock).map((move) =>
+	const script = scriptToMoves(attempt.key, lines, clock).map((move) =>
 		move.kind === "command" ? { ...move, offsetUs: move.offsetUs + clock.elapsedUs } : move,
 	);
 	return [...moves, ...script];
@@ -68,10 +80,11 @@ function repairInputs({ moves }: OpenAttempt): Inputs {
 export function findRecovery(attempt: OpenAttempt): string | null {
 	const repairs = repairInputs(attempt);
 	const knownSolutions = taskCases[attempt.lesson]?.[attempt.key]?.solutions ?? [];
-	for (const preparation of repairs.length === 0 ? [[]] : [[...repairs, "wait"], []]) {
+	for (const preparation of repairs.length === 0 ? [[]] : [[...repairs, "wait"], repairs, []]) {
 		const prepared = withInputs(attempt, attempt.moves, preparation);
-		if (replay(attempt, withSolution(attempt, prepared)).isReached)
-			return [...preparation, ...attempt.block.solution].join(", ");
+		for (const script of scriptsOf(attempt))
+			if (replay(attempt, withScript(attempt, prepared, script)).isReached)
+				return [...preparation, ...script].join(", ");
 		for (const solution of knownSolutions)
 			if (replay(attempt, withInputs(attempt, prepared, [...solution, "wait", "wait"])).isReached)
 				return [...preparation, ...solution].join(", ");
