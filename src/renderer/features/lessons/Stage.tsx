@@ -188,9 +188,8 @@ function Heading({ run, shown }: { readonly run: RunController; readonly shown: 
 	if (isRunning) return labels.watch;
 	if (shown === defaultShown) return block.heading;
 	if (isTrue) return <LessonText text={block.heading} blockIndex={index} isInline />;
-	// A chart with one series has no legend.
-	const [series, ...otherSeries] = block.series;
-	return series !== undefined && otherSeries.length === 0 ? labels.seriesUntil(series.label, time) : labels.at(time);
+	if (block.view !== "chart" || needsRowChart(block)) return labels.at(time);
+	return labels.seriesUntil(block.series.map(({ label }) => label).join(", "), time);
 }
 
 interface FigureProps {

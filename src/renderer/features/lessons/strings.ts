@@ -174,30 +174,6 @@ export const lessonStrings = {
 				up === all ? formatCount(all, "server") : `${up} of ${formatCount(all, "server")}`,
 			load: (load: string) => `busy for ${load} of the time, on average`,
 		},
-		/** The drawing of an active and a standby server that share a database. */
-		pair: {
-			label: "Two servers and their database",
-			role: (role: string) =>
-				({ active: "active: writes orders", standby: "standby: waits", "taking-over": "takes over" })[role] ??
-				"not started",
-			recordOwner: (record: number) => `Record ${record} belongs to`,
-			wroteNothing: "writes nothing now",
-			otherWrote: (record: number) => `did not write record ${record}`,
-			votes: (votes: number, voters: number) => `reaches ${votes} of ${voters} voters`,
-			database: "Database",
-			record: (record: number) => `Record ${record}`,
-			lost: "lost",
-			confirmed: (time: string) => `first, confirmed at ${time}`,
-			after: (time: string) => `then, at ${time}`,
-			writes: "writes",
-			wrote: (time: string) => `wrote at ${time}`,
-			lostCount: (count: number, all: number) =>
-				`${formatCount(count, "order")} overwritten in ${formatCount(all, "record")}`,
-			empty: "No orders yet",
-			recordLabel: (record: number, customer: string, lost: string) =>
-				`Record ${record}: ${customer}${lost === "" ? "" : `; the order of ${lost} was overwritten`}`,
-			recent: "Records",
-		},
 		chart: {
 			label: (heading: string, series: string) => `${heading} Bars for ${series}.`,
 			table: "Values of the chart",

@@ -229,11 +229,11 @@ export class LessonController {
 		});
 	}
 
-	/** Leaves the summary, which follows the last required step, for the first optional step. */
+	/** Leaves the summary for the optional step that follows. */
 	openOptional(): Promise<void> {
-		return this.#enqueueActions([
-			{ kind: "next", to: this.state.lesson.steps.findIndex(({ isOptional }) => isOptional) },
-		]);
+		const { lesson, step } = this.state;
+		const to = lesson.steps.findIndex(({ isOptional }, index) => isOptional && index > step.index);
+		return to < 0 ? this.#queue : this.#enqueueActions([{ kind: "next", to }]);
 	}
 
 	/** Saves unsubmitted input as a draft. */
