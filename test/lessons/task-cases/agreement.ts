@@ -50,6 +50,7 @@ export const agreement: TaskCases = {
 			solutions: [
 				["crash coordinator", "crash participant-3", ...waits(2)],
 				["crash participant-1", "crash coordinator", ...waits(2)],
+				["crash participant-2", "crash coordinator", ...waits(2)],
 			],
 			mistakes: [
 				["crash coordinator"],
