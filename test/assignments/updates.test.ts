@@ -139,3 +139,20 @@ describe.each([1, 2])("a hand-in of format %d", (format) => {
 		expect(countEchoStarts(() => mark(path, key, simulator))).toBe(0);
 	});
 });
+
+describe("assignment files in format 4", () => {
+	const pathOf = (name: string): string => join(import.meta.dirname, "format-4", name);
+	const key = readKey(readFileSync(pathOf("a-dead-end.key.json"), "utf8"), "key");
+
+	test("the assignment opens with its dead end", () => {
+		const assignment = readAssignment(readFileSync(pathOf("a-dead-end.assignment.json"), "utf8"), "assignment");
+		expect(assignment).toEqual(key.assignment);
+		expect(assignment.parts[0]?.cases[0]?.lesson.steps[1]?.blocks).toMatchObject([
+			{ deadEnds: [{ condition: "crashes >= 1" }] },
+		]);
+	});
+
+	test("the key gives a hand-in the same marks", () => {
+		expect(mark(pathOf("right.quorate"), key)).toMatchObject({ flags: [], questions: [{ points: 2 }] });
+	});
+});
