@@ -7,12 +7,18 @@ export const oneAtATime: TaskCases = {
 			solutions: [
 				["pause node-2", "resume node-2"],
 				["pause node-1", "pause node-4", "resume node-1", "resume node-4"],
+				// Nothing is sent while the link is cut, so nothing is lost.
+				["pause node-5", "cut node-1 node-2", "heal node-1 node-2", "resume node-5"],
 			],
 			mistakes: [
 				["pause node-2", "wait"],
-				["crash node-2", "restart node-2"],
-				["cut node-1 node-2", "heal node-1 node-2"],
 				["pause node-1", "pause node-4", "resume node-1"],
+			],
+			deadEnds: [
+				["crash node-2"],
+				["crash node-5", "restart node-5"],
+				["pause node-2", "crash node-4", "resume node-2"],
+				["cut node-1 node-2", "heal node-1 node-2"],
 			],
 		},
 		price: { solutions: [["10"]], mistakes: [["9"], ["11"]] },
