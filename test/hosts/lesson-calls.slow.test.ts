@@ -1,8 +1,8 @@
 /** The lab service's `log.chart` call, which supplies the data for lesson charts. */
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import type { LabClient } from "../../src/shared/contract/client.ts";
-import { type TestLab, testLab } from "../support/lab-window.ts";
-import { runToEnd } from "../support/run-to-end.ts";
+import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
+import { readAllEvents, runToEnd } from "../support/run-to-end.ts";
 
 let lab: TestLab;
 let client: LabClient;
@@ -42,5 +42,24 @@ describe("log.chart", () => {
 		expect(series[1]?.numbers[1]).toBeCloseTo(values[0]?.number ?? Number.NaN);
 		for (const ratio of series[2]?.numbers.slice(0, 4) ?? []) expect(ratio).toBeGreaterThan(0.2);
 		expect(series[3]?.problem).toContain("leave out after");
+	});
+
+	test("a rate includes the time between a paused run's last event and the pause", async () => {
+		const untilUs = 10_000_000;
+		const parameters = { detector: "off", lockOrder: "ascending" };
+		const request = startRequest("deadlock", { parameters, scratch: true, startPaused: true });
+		const { id: runId } = (await client.call("runs.start", request)).run;
+		await client.call("runs.watch", { runId });
+		const paused = nextPush(client, "paused", ({ virtualUs }) => virtualUs === untilUs);
+		await client.call("runs.runUntil", { runId, untilUs, waitFor: null });
+		await paused;
+		const events = await readAllEvents(client, runId);
+		expect(events.at(-1)?.atUs).toBeLessThan(untilUs / 2);
+
+		const expressions = ["throughput of deadlock.work"];
+		const chart = await client.call("log.chart", { runId, fromUs: 0, toUs: 2 * untilUs, points: 2, expressions });
+		// Five nodes make 20 transfers each.
+		expect(chart.series[0]?.numbers).toEqual([expect.closeTo(10), null]);
+		expect(chart.reachUs).toBe(untilUs);
 	});
 });

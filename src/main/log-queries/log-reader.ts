@@ -188,7 +188,7 @@ export class LogReader {
 			return computeChart(this.#scanContext(location, hooks), request, {
 				plan: session.plan,
 				registry: this.#registry,
-				reachUs: session.head(location.branch).untilUs,
+				reachUs: Math.max(session.head(location.branch).untilUs, location.flushedUs ?? 0),
 			});
 		},
 		"log.commands": async ({ location }, hooks) => ({

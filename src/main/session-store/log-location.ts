@@ -15,6 +15,8 @@ export interface LogLocation {
 	readonly fingerprint?: string;
 	/** Number of events that the recorder has reported as committed. */
 	readonly committedEvents: number;
+	/** Virtual time up to which a live run is committed. Until the run ends, the file knows only its last event's time. */
+	readonly flushedUs?: number;
 	/** The recorder has closed the branch as finished, possibly without adding an event. */
 	readonly isFinished?: boolean;
 }

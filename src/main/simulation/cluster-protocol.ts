@@ -231,8 +231,8 @@ export type FromCluster =
 	| ({ readonly kind: "facts"; readonly id: number; readonly atUs: number } & FactQueryResult)
 	/** `error` is set if the rename failed. */
 	| { readonly kind: "fileMoved"; readonly id: number; readonly path: string; readonly error: SerialisedError | null }
-	/** Reply to `flush`: all events up to the request are committed, or the run is not recorded. */
-	| { readonly kind: "flushed"; readonly id: number; readonly committedEvents: number }
+	/** Reply to `flush`: all events up to the request, at virtual time `atUs`, are committed, or the run is not recorded. */
+	| { readonly kind: "flushed"; readonly id: number; readonly committedEvents: number; readonly atUs: number }
 	| { readonly kind: "recording"; readonly path: string; readonly branch: number }
 	| { readonly kind: "executorChanged"; readonly executor: ExecutorOptions }
 	| { readonly kind: "verifyProgress"; readonly events: number }

@@ -138,7 +138,7 @@ describe("a flush request", () => {
 			),
 		});
 		expect(eventsAtFlush).toBeGreaterThanOrEqual(3);
-		expect(harness.of("flushed")).toEqual([{ kind: "flushed", id: 7, committedEvents: eventsAtFlush }]);
+		expect(harness.of("flushed")).toMatchObject([{ kind: "flushed", id: 7, committedEvents: eventsAtFlush }]);
 	});
 
 	test("is acknowledged immediately if the run is not recorded", async () => {
@@ -146,7 +146,7 @@ describe("a flush request", () => {
 			task: { speed: 1 },
 			onSleep: script({ when: isPast(300_000), act: send(flushRequest(1)) }),
 		});
-		expect(harness.of("flushed")).toEqual([{ kind: "flushed", id: 1, committedEvents: 0 }]);
+		expect(harness.of("flushed")).toMatchObject([{ kind: "flushed", id: 1, committedEvents: 0 }]);
 	});
 });
 

@@ -27,7 +27,7 @@ export class RunRecording {
 	#flushedMs = 0;
 	#flushedEvents = 0;
 	/** Flush requests, each waiting for `events` to be committed. */
-	#flushRequests: { readonly id: number; readonly events: number }[] = [];
+	#flushRequests: { readonly id: number; readonly events: number; readonly atUs: number }[] = [];
 
 	/** Opens the file if the run is recorded from its first event. @throws if the file cannot be opened */
 	constructor(dependencies: RunRecordingDependencies) {
@@ -99,7 +99,7 @@ export class RunRecording {
 
 	/** Posts `flushed` once all events so far are committed. */
 	requestFlush(id: number, kernel: Kernel, nowMs: number): void {
-		this.#flushRequests.push({ id, events: kernel.log.eventCount });
+		this.#flushRequests.push({ id, events: kernel.log.eventCount, atUs: kernel.nowUs });
 		this.serveFlushRequests(kernel, nowMs);
 	}
 
@@ -108,8 +108,8 @@ export class RunRecording {
 		const { committedEvents } = this;
 		const isCommitted = ({ events }: { readonly events: number }): boolean =>
 			this.#recorder === null || events <= committedEvents;
-		for (const { id } of this.#flushRequests.filter(isCommitted))
-			this.#dependencies.post({ kind: "flushed", id, committedEvents });
+		for (const { id, atUs } of this.#flushRequests.filter(isCommitted))
+			this.#dependencies.post({ kind: "flushed", id, committedEvents, atUs });
 		this.#flushRequests = this.#flushRequests.filter((request) => !isCommitted(request));
 		if (this.hasFlushRequests && committedEvents >= this.#flushedEvents) this.flush(kernel, nowMs);
 	}

@@ -40,7 +40,7 @@ export const lessonCalls = {
 	"lessons.simulate": { request: simulationRequest, reply: simulationResult },
 	/**
 	 * Chart data: each expression over `points` equal intervals starting at `fromUs`. Counts are per interval; null means
-	 * no data yet. `reachUs` is the end of the log, so the last interval may be partial.
+	 * no data yet. `reachUs` is the time that the run has reached, so the last interval may be partial.
 	 */
 	"log.chart": {
 		request: z.strictObject({

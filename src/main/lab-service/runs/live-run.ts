@@ -26,6 +26,7 @@ import { RunControl } from "./run-control.ts";
 export type CommandResult = { readonly atUs: number; readonly line: string; readonly refusal: string };
 export type InspectReply = FromCluster & { readonly kind: "inspected" };
 type FactsReply = FromCluster & { readonly kind: "facts" };
+type FlushReply = FromCluster & { readonly kind: "flushed" };
 type CurrentView = Push<"status">["now"];
 
 export interface LiveRunListener {
@@ -69,9 +70,10 @@ export class LiveRun {
 	 * stall timeout.
 	 */
 	readonly #moveReplies = new PendingReplies<void>(null);
-	readonly #flushReplies = new PendingReplies<number>(flushTimeoutMs);
+	readonly #flushReplies = new PendingReplies<FlushReply>(flushTimeoutMs);
 	/** Committed event count as of the latest flush. */
 	#flushedEvents = 0;
+	#flushedUs = 0;
 	/** Time of the latest pause, which is reported before the status that shows it. */
 	#pausedAtUs: number;
 	/** Latest mode other than "ended". The "ended" status arrives before the threads exit and the outcome is known. */
@@ -168,6 +170,11 @@ export class LiveRun {
 		return Math.max(this.#flushedEvents, this.outcome?.committedEvents ?? this.status?.committedEvents ?? 0);
 	}
 
+	/** Virtual time of the latest flush. */
+	get flushedUs(): number {
+		return this.#flushedUs;
+	}
+
 	/** "ended" only once all resources are released, so that a listener can reopen the file at once. */
 	get mode(): "running" | "paused" | "ended" | "failed" {
 		if (this.failure !== null) return "failed";
@@ -211,8 +218,9 @@ export class LiveRun {
 	async flush(): Promise<void> {
 		if (this.isOver || this.#flushReplies.isFull) return;
 		try {
-			const committedEvents = await this.#flushReplies.waitFor(this.#run.requestFlush());
+			const { committedEvents, atUs } = await this.#flushReplies.waitFor(this.#run.requestFlush());
 			this.#flushedEvents = Math.max(this.#flushedEvents, committedEvents);
+			this.#flushedUs = Math.max(this.#flushedUs, atUs);
 		} catch {
 			// The run has ended and its file is complete, or the flush timed out.
 		}
@@ -264,7 +272,7 @@ export class LiveRun {
 				else this.#moveReplies.reject(message.id, deserialiseError(message.error));
 				return;
 			case "flushed":
-				this.#flushReplies.resolve(message.id, message.committedEvents);
+				this.#flushReplies.resolve(message.id, message);
 				return;
 			case "paused":
 				this.control.onPaused(message.sequence);

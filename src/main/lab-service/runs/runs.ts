@@ -101,7 +101,8 @@ export class Runs {
 		const { session, branch, salvage, fingerprint, live, opened } = entry;
 		const committedEvents = live?.committedEvents ?? opened?.branch.head.eventCount ?? 0;
 		const path = this.#dependencies.library.pathOf(session);
-		return { path, branch, salvage, fingerprint, committedEvents, isFinished: live?.outcome?.finished === true };
+		const isFinished = live?.outcome?.finished === true;
+		return { path, branch, salvage, fingerprint, committedEvents, flushedUs: live?.flushedUs ?? 0, isFinished };
 	}
 
 	/** The lab source saved with a run; the installed lab with that id may differ. */

@@ -62,11 +62,9 @@ export async function readVisitors(
 	if (recent === undefined || added === undefined) return undefined;
 	// A measure has no value without a report, or in a lab without a load balancer.
 	const [perSecond = 0, errors = 0, queuing = 0, refused = 0] = recent.series.map(({ numbers }) => numbers[0] ?? 0);
-	// A rate covers only the part of the period that the log reaches.
-	const measuredUs = Math.max(0, Math.min(atUs, recent.reachUs) - fromUs);
 	return {
 		untilUs: Math.min(atUs, added.reachUs),
-		answered: Math.round((perSecond * measuredUs) / usPerSecond),
+		answered: Math.round((perSecond * (atUs - fromUs)) / usPerSecond),
 		errors,
 		errorsTotal: counted.errorsTotal + (added.series[0]?.numbers[0] ?? 0),
 		queuing,
