@@ -9,8 +9,8 @@ test("a client shows its latest ticket, in red only if that ticket is a duplicat
 		[node, "tickets.received", { key: String(count), ticket }] as const;
 	const props = propsFor([received("a", 1, "1-1"), received("b", 1, "1-1"), received("b", 2, "1-2")]);
 	expect([...captionTickets(props).byNode.values()].slice(0, 2)).toEqual([
-		{ text: "got 1-1", tone: "bad" },
-		{ text: "got 1-2", tone: "plain" },
+		{ text: "got ticket 1-1", tone: "bad" },
+		{ text: "got ticket 1-2", tone: "plain" },
 	]);
 });
 

@@ -3,7 +3,7 @@ import { plural } from "../../strings/words.ts";
 
 export const lessonTicketsStrings = {
 	rows: { all: "Latest tickets", before: "Before the restart", after: "After the restart" },
-	latest: (ticket: string) => `got ${ticket}`,
+	latest: (ticket: string) => `got ticket ${ticket}`,
 	countOnDisk: (count: number) => `count on disk: ${count}`,
 	countInMemory: (count: number) => `count in memory: ${count}`,
 	timeouts: (count: number) => `${plural(count, "request")} timed out`,
