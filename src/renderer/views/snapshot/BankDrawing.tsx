@@ -57,11 +57,16 @@ function CountRow({ count, branchCount }: BankModel): ReactElement {
 			</tr>
 		);
 	const { begunUs, usesMarkers, unfinished, result } = count;
-	const title = (usesMarkers ? labels.snapshot : labels.count)(clockText(begunUs));
+	const header = (
+		<th scope="row">
+			{usesMarkers ? labels.snapshot : labels.count}
+			<span className="soft">{labels.begun(clockText(begunUs))}</span>
+		</th>
+	);
 	if (result === null)
 		return (
 			<tr className="bank-count">
-				<th scope="row">{title}</th>
+				{header}
 				<td colSpan={labels.columns.length - 1}>{labels.unfinished(unfinished, branchCount)}</td>
 			</tr>
 		);
@@ -69,13 +74,11 @@ function CountRow({ count, branchCount }: BankModel): ReactElement {
 	const isCorrect = total === result.expectedTotal;
 	return (
 		<tr className="bank-count">
-			<th scope="row">
-				{title}
-				{usesMarkers && <span className="soft">{labels.markers(result.markers)}</span>}
-			</th>
+			{header}
 			<td>{formatThousands(result.balances)}</td>
 			<td className={usesMarkers ? "" : "tone-bad"}>
 				{usesMarkers ? formatThousands(result.inFlight) : labels.notCounted}
+				{usesMarkers && <span className="soft">{labels.markers(result.markers)}</span>}
 			</td>
 			<td className={isCorrect ? "tone-good" : "tone-bad"}>
 				<strong>{formatThousands(total)}</strong>

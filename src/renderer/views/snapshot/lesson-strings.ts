@@ -8,13 +8,14 @@ export const lessonBankStrings = {
 	columns: ["Coins", "In branches", "In transit", "Total"],
 	now: "Now",
 	unknown: "unknown after the fault",
-	count: (time: string) => `Count at ${time}`,
-	snapshot: (time: string) => `Snapshot at ${time}`,
+	count: "Count",
+	snapshot: "Snapshot",
+	begun: (time: string) => `begun at ${time}`,
 	noCount: "Not counted yet",
 	notCounted: "not counted",
 	unfinished: (names: readonly string[], branches: number) =>
 		`no total: ${names.length <= 3 ? names.join(", ") : `${names.length} of ${branches} branches`} not finished`,
-	markers: (count: number) => plural(count, "marker"),
+	markers: (count: number) => `using ${plural(count, "marker")}`,
 	correct: "correct",
 	difference: (coins: number) => `${formatThousands(Math.abs(coins))} ${coins < 0 ? "missing" : "too many"}`,
 } as const;
