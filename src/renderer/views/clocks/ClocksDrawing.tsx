@@ -78,14 +78,14 @@ const outcomeLooks = {
 	lost: { Icon: X, tone: "tone-bad" },
 } as const;
 
-function WriteRow({ text, writer, atUs, readTexts, timestamp, outcome }: WriteModel): ReactElement {
+function WriteRow({ text, writer, atUs, readTexts, readNumber, timestamp, outcome }: WriteModel): ReactElement {
 	const { Icon, tone } = outcomeLooks[outcome];
 	return (
 		<li className={`clocks-text is-${outcome}`}>
 			<span>
 				<strong className="clocks-words">{text}</strong>
 				<span className="clocks-detail">{labels.writtenBy(writer, clockText(atUs))}</span>
-				{readTexts.length > 0 && <span className="clocks-detail">{labels.afterReading(readTexts)}</span>}
+				{readTexts.length > 0 && <span className="clocks-detail">{labels.afterReading(readTexts, readNumber)}</span>}
 			</span>
 			<span>
 				<span className="clocks-detail">{"time" in timestamp ? labels.wallTimestamp : labels.lamportTimestamp}</span>

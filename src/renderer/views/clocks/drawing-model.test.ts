@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { noteKept, noteWritten } from "../../../os/logical-clocks/fact-names.ts";
+import { LamportClock } from "../../../os/logical-clocks/lamport.ts";
 import type { PlainValue } from "../../../shared/codec.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
@@ -56,6 +57,18 @@ test("lists writes in order with their timestamps and marks the discarded one", 
 test("with Lamport clocks, writes are stamped with counters", () => {
 	const { writes } = buildClocksModel({ plan: planWith("lamport"), facts: [question, answer], isHidden });
 	expect(writes.map(({ timestamp }) => timestamp)).toEqual([{ number: 1 }, { number: 3 }]);
+});
+
+test("with Lamport clocks, a write shows the counter with which its writer read the other text", () => {
+	const counter = new LamportClock();
+	counter.receive(1);
+	const afterReading = counter.time;
+	const value = { ...write, id: [0, 1], heard: [[1, 1]], text: "answer", wallUs: second, lamport: counter.tick() };
+	const facts = [question, entry(0, noteWritten, second, value)];
+	const readNumbers = (stamp: string) =>
+		buildClocksModel({ plan: planWith(stamp), facts, isHidden }).writes.map(({ readNumber }) => readNumber);
+	expect(readNumbers("lamport")).toEqual([null, afterReading]);
+	expect(readNumbers("wall")).toEqual([null, null]);
 });
 
 test("an older write that loses is replaced, and writes that were never compared stay with their writers", () => {

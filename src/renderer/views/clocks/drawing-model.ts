@@ -28,6 +28,8 @@ export interface WriteModel {
 	readonly atUs: number;
 	/** Texts that the writer had received since its previous write. */
 	readonly readTexts: readonly string[];
+	/** The writer's Lamport counter after it read the last of these. Null with wall time, or if it read nothing. */
+	readonly readNumber: number | null;
 	/**
 	 * `keptByWriter`: another write is also kept, because the nodes have not compared them. `replaced`: a newer write
 	 * won. `lost`: an older write won.
@@ -90,6 +92,8 @@ export function buildClocksModel({ plan, facts, isHidden }: ClocksInput): Clocks
 					timestamp: isLamport ? { number: value.lamport } : { time: timeOfDay(value.wallUs) },
 					atUs,
 					readTexts: value.heard.flatMap((id) => writesById.get(String(id))?.value.text ?? []),
+					// Only reading and writing advance the counter, and a write adds 1.
+					readNumber: isLamport && value.heard.length > 0 ? value.lamport - 1 : null,
 					outcome: outcomeOf(String(value.id), eventIndex),
 				}),
 			),

@@ -8,7 +8,8 @@ export const lessonClocksStrings = {
 	writesTitle: "Texts, in the order in which they were written",
 	noWrites: "No text yet",
 	writtenBy: (name: string, time: string) => `written by ${name} at ${time}`,
-	afterReading: (texts: readonly string[]) => `after reading “${texts.join("”, “")}”`,
+	afterReading: (texts: readonly string[], number: number | null) =>
+		`after ${number === null ? "" : `counting ${number} for `}reading “${texts.join("”, “")}”`,
 	wallTimestamp: "timestamp",
 	lamportTimestamp: "Lamport clock",
 	outcome: {
