@@ -22,6 +22,7 @@ import { ChartScale } from "./charts/ChartScale.tsx";
 import { needsRowChart, RowChart } from "./charts/RowChart.tsx";
 import { useLesson, useLessonState } from "./context.ts";
 import { LessonText } from "./LessonText.tsx";
+import { neutralHeading } from "./neutral-heading.ts";
 import { drawnPoint, isDescribed, type ShownBlock, shownBlocks } from "./shown-blocks.ts";
 import { canIssueCommands } from "./state/lesson-state.ts";
 import { taskFeedback } from "./task-feedback.ts";
@@ -89,6 +90,7 @@ function Drawings({ run }: { readonly run: RunController }): ReactElement {
 					run={run}
 					shown={shown}
 					isFirst={position === 0}
+					isBelowAnother={position > 0}
 					isSelectable={needsSelection}
 				/>
 			))}
@@ -178,18 +180,22 @@ function useIsDescribed(run: RunController, shown: ShownBlock): boolean {
 }
 
 /** The block's heading while it describes the main run, and otherwise one that claims nothing. */
-function Heading({ run, shown }: { readonly run: RunController; readonly shown: ShownBlock }): ReactNode {
+function Heading({
+	run,
+	shown,
+	isBelowAnother = false,
+}: Pick<FigureProps, "run" | "shown" | "isBelowAnother">): ReactNode {
 	const { block, index } = shown;
 	const isTrue = useIsDescribed(run, shown);
 	const isRunning = useLessonState((state) => state.activity === "running" && state.compared === null);
 	const isAtStart = useStore(run.store, (state) => state.run.virtualUs === 0);
 	const time = timeText(useStore(run.store, roundedShownUs));
-	if (isAtStart) return labels.beforeRun;
-	if (isRunning) return labels.watch;
-	if (shown === defaultShown) return block.heading;
-	if (isTrue) return <LessonText text={block.heading} blockIndex={index} isInline />;
-	if (block.view !== "chart" || needsRowChart(block)) return labels.at(time);
-	return labels.seriesUntil(block.series.map(({ label }) => label).join(", "), time);
+	if (!isAtStart && !isRunning) {
+		if (shown === defaultShown) return block.heading;
+		if (isTrue) return <LessonText text={block.heading} blockIndex={index} isInline />;
+	}
+	const series = block.view === "chart" && !needsRowChart(block) ? block.series.map(({ label }) => label) : [];
+	return neutralHeading({ isAtStart, isRunning, isBelowAnother, series, time });
 }
 
 interface FigureProps {
@@ -197,13 +203,22 @@ interface FigureProps {
 	readonly shown: ShownBlock;
 	/** The first figure also shows the simulation time. */
 	readonly isFirst?: boolean;
+	/** The figure above shows the same run. */
+	readonly isBelowAnother?: boolean;
 	/** The heading of a comparison's second run names that run, so it applies at every time. */
 	readonly isSecondRun?: boolean;
 	/** Whether the student can select elements. */
 	readonly isSelectable?: boolean;
 }
 
-function Figure({ run, shown, isFirst = false, isSecondRun = false, isSelectable = false }: FigureProps): ReactElement {
+function Figure({
+	run,
+	shown,
+	isFirst = false,
+	isBelowAnother = false,
+	isSecondRun = false,
+	isSelectable = false,
+}: FigureProps): ReactElement {
 	const { block } = shown;
 	const lesson = useLesson();
 	const hasHeading = useIsDescribed(run, shown) || isSecondRun;
@@ -226,7 +241,7 @@ function Figure({ run, shown, isFirst = false, isSecondRun = false, isSelectable
 					{isSecondRun ? (
 						<LessonText text={block.heading} blockIndex={0} isInline />
 					) : (
-						<Heading run={run} shown={shown} />
+						<Heading run={run} shown={shown} isBelowAnother={isBelowAnother} />
 					)}
 				</h3>
 				{isFirst && !isAtStart && <StateChip run={run} />}

@@ -125,6 +125,7 @@ export const lessonStrings = {
 		cluster: "The cluster",
 		beforeRun: "The cluster before the run",
 		at: (time: string) => `The run at ${time}`,
+		sameRun: "Another view of the same run",
 		seriesUntil: (series: string, time: string) => `${series}, until ${time}`,
 		paused: (time: string) => `Paused at ${time}`,
 		running: "Running",

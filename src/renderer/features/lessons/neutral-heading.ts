@@ -1,0 +1,21 @@
+/** Words the heading of a figure whose own heading does not describe the run on the screen. Pure. */
+import { strings } from "../../strings.ts";
+
+const labels = strings.lesson;
+
+interface FigureState {
+	readonly isAtStart: boolean;
+	readonly isRunning: boolean;
+	/** The figure above shows the same run, and its heading is not to be repeated. */
+	readonly isBelowAnother: boolean;
+	/** The labels of a chart over time; empty for any other figure. */
+	readonly series: readonly string[];
+	readonly time: string;
+}
+
+export function neutralHeading({ isAtStart, isRunning, isBelowAnother, series, time }: FigureState): string {
+	if (series.length > 0 && !isAtStart && !isRunning) return labels.seriesUntil(series.join(", "), time);
+	if (isBelowAnother) return labels.sameRun;
+	if (isAtStart) return labels.beforeRun;
+	return isRunning ? labels.watch : labels.at(time);
+}
