@@ -26,7 +26,8 @@ const lastReadings = new WeakMap<RunController, WeakMap<LogQuery<unknown>, Readi
 function lastReadingsOf<Result>(run: RunController): WeakMap<LogQuery<Result>, Reading<Result>> {
 	const readings = lastReadings.get(run) ?? new WeakMap();
 	lastReadings.set(run, readings);
-	return readings;
+	// Each reading is stored under the query that produced it.
+	return readings as WeakMap<LogQuery<Result>, Reading<Result>>;
 }
 
 /** @returns undefined until the first result for this run */
