@@ -8,7 +8,6 @@ import { LRUCache } from "lru-cache";
 import { registry } from "../../os/registry.ts";
 import type { CallReply } from "../../shared/contract/calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { requiredStepCount } from "../../shared/lesson/step-count.ts";
 import { programBlocksOf } from "../../shared/lesson/exercise.ts";
 import type { PlanCompiler, RunSetup } from "../../shared/lesson/lab-validator.ts";
 import type { EarlierQuestion, Lesson } from "../../shared/lesson/lesson.ts";
@@ -18,6 +17,7 @@ import {
 	type ParsedLesson,
 	parseLesson,
 } from "../../shared/lesson/parse-lesson.ts";
+import { requiredStepCount } from "../../shared/lesson/step-count.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import { normaliseText } from "../../shared/text/typed-text.ts";

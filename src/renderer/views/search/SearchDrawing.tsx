@@ -65,7 +65,11 @@ function Durations({
 			</p>
 			<div className="search-durations" aria-hidden="true">
 				<span className="soft">{timeText(axisUs, 2)}</span>
-				<svg viewBox={`${-marginBars} 0 ${searches.length + 2 * marginBars} 1`} preserveAspectRatio="none" aria-hidden="true">
+				<svg
+					viewBox={`${-marginBars} 0 ${searches.length + 2 * marginBars} 1`}
+					preserveAspectRatio="none"
+					aria-hidden="true"
+				>
 					{searches.map(({ durationUs, isSlow }, position) => (
 						<rect
 							// biome-ignore lint/suspicious/noArrayIndexKey: bars have no state
