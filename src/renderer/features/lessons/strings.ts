@@ -147,7 +147,7 @@ export const lessonStrings = {
 			several: {
 				nodeCrashed: "nodes crash",
 				nodeRestarting: "nodes restart",
-				nodeBooted: "nodes are up",
+				nodeBooted: "nodes come back",
 				nodePaused: "nodes pause",
 				nodeResumed: "nodes resume",
 				linkCut: "links cut",
