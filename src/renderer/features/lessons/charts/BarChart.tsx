@@ -65,6 +65,7 @@ export function useChartData(run: RunController, series: Series): ChartData | nu
 		});
 		let requestedUs = -1;
 		const refresh = (): void => {
+			if (!isPlaying(run.state)) requests.endCooldown();
 			const { virtualUs } = run.state.run;
 			if (virtualUs === requestedUs || virtualUs === 0) return;
 			requestedUs = virtualUs;
@@ -77,7 +78,12 @@ export function useChartData(run: RunController, series: Series): ChartData | nu
 			requests.close();
 		};
 	}, [run, series]);
-	return data;
+	// Beside a paused run, a chart of an earlier and shorter period would pass for the result.
+	const isOutdated = useStore(
+		run.store,
+		(state) => data !== null && !isPlaying(state) && data.span.toUs < chooseChartSpan(state.run.virtualUs).toUs,
+	);
+	return isOutdated ? null : data;
 }
 
 export function BarChart({
