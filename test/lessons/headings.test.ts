@@ -56,18 +56,31 @@ function headings(): readonly string[] {
 	return shownBlocks(state).map((shown) => (drawn !== null && isDescribed(shown, drawn) ? shown.block.heading : "-"));
 }
 
+/** Waits until the snapshot for a rewound time has been read. */
+async function waitForSnapshot(): Promise<void> {
+	const isCurrent = (): boolean => {
+		const { cursorUs, shown } = tab.lesson.state.run?.controller.state ?? {};
+		return shown != null && shown.view.virtualUs <= (cursorUs ?? Number.POSITIVE_INFINITY) + 1;
+	};
+	await expect.poll(isCurrent).toBe(true);
+}
+
 test("a heading from before the first run describes the end of that run, and no later state", async () => {
 	await tab.practise(parseTestLesson(lessonText), 2);
 	expect(headings()).toEqual(["None"]);
 	await tab.lesson.performMainAction();
 	expect([headings(), crashedNodesOf(tab)]).toEqual([["One", "One, too"], ["client-1"]]);
 	await tab.lesson.back();
+	await waitForSnapshot();
 	expect(headings()).toEqual(["None"]);
 });
 
 test("both figures lose their headings while the student looks at an earlier time", async () => {
 	await tab.practise(parseTestLesson(lessonText), 3);
 	await tab.lesson.player.seek(1_000_000);
+	// The later state is still drawn.
+	expect(headings()).toEqual(["One", "One, too"]);
+	await waitForSnapshot();
 	expect(headings()).toEqual(["-", "-"]);
 	await tab.lesson.player.seek(3_000_000);
 	expect(headings()).toEqual(["One", "One, too"]);

@@ -44,7 +44,10 @@ const drawsCluster = (view: string): boolean =>
 const hasOwnDrawing = (view: string): boolean => viewsByName.get(view)?.LessonDrawing !== undefined;
 const defaultShown: ShownBlock = { block: defaultBlock, index: -1, describes: null };
 
-const roundedShownUs = (state: RunState): number => Math.round(shownUs(state) / 100_000) * 100_000;
+function roundedShownUs(state: RunState): number {
+	const drawnUs = Math.max(shownUs(state), state.shown?.view.virtualUs ?? 0);
+	return Math.round(drawnUs / 100_000) * 100_000;
+}
 
 export function Stage(): ReactElement {
 	const run = useDrawnRun();

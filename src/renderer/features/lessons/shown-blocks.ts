@@ -65,11 +65,15 @@ export function shownBlocks(position: Position): readonly ShownBlock[] {
 }
 
 /** The state on the screen of a run that is at, or on its way to, `target`. */
-export const drawnPoint = (target: RunPoint, { cursorUs, run }: Pick<RunState, "cursorUs" | "run">): RunPoint => ({
-	...target,
-	// The cursor includes the events at its time, whereas a `RunPoint` excludes them.
-	atUs: cursorUs === null ? run.virtualUs : cursorUs + 1,
-});
+export function drawnPoint(
+	target: RunPoint,
+	{ cursorUs, run, shown }: Pick<RunState, "cursorUs" | "run" | "shown">,
+): RunPoint {
+	if (cursorUs === null) return { ...target, atUs: run.virtualUs };
+	// The cursor includes the events at its time, whereas a `RunPoint` excludes them. After a rewind, the later snapshot
+	// stays on the screen until the earlier one has been read.
+	return { ...target, atUs: Math.max(cursorUs + 1, shown?.view.virtualUs ?? 0) };
+}
 
 export const isDescribed = ({ describes }: ShownBlock, drawn: RunPoint): boolean =>
 	describes !== null && isSameState(describes, drawn);

@@ -3,6 +3,7 @@ import { useEffect, useState } from "react";
 import type { RunController } from "../../features/explore/state/run-controller.ts";
 import { isPlaying, shownUs } from "../../features/explore/state/run-state.ts";
 import { LatestRequest } from "../../state/latest-request.ts";
+import { useStore } from "../../state/store.ts";
 
 export interface LogQuery<Result> {
 	/** Pause between two reads while the run plays. */
@@ -30,7 +31,7 @@ function lastReadingsOf<Result>(run: RunController): WeakMap<LogQuery<Result>, R
 	return readings as WeakMap<LogQuery<Result>, Reading<Result>>;
 }
 
-/** @returns undefined until the first result for this run */
+/** @returns undefined until the first result for this run, and after a rewind until the next one */
 export function useLogQuery<Result>(run: RunController, query: LogQuery<Result>): Result | undefined {
 	const [latest, setLatest] = useState(() => {
 		const reading = lastReadingsOf<Result>(run).get(query);
@@ -64,5 +65,7 @@ export function useLogQuery<Result>(run: RunController, query: LogQuery<Result>)
 			requests.close();
 		};
 	}, [run, query]);
-	return latest?.run === run ? latest.result : undefined;
+	// After a rewind, the last result would show what has not happened yet.
+	const isFromLater = useStore(run.store, (state) => latest !== undefined && latest.atUs > shownUs(state));
+	return latest?.run === run && !isFromLater ? latest.result : undefined;
 }
