@@ -17,7 +17,7 @@ import { setUpWindow } from "./window-fixture.ts";
 const folder = new TempFolder();
 afterAll(() => folder.remove());
 
-async function countSheets(page: Page, format: "A4" | "Letter"): Promise<number> {
+async function countPages(page: Page, format: "A4" | "Letter"): Promise<number> {
 	const pdf = await page.pdf({ format });
 	return pdf.toString("latin1").match(/\/Type\s*\/Page\b(?!s)/g)?.length ?? 0;
 }
@@ -38,7 +38,9 @@ describe("on paper", () => {
 			const lesson = fillLesson(readLesson(id), createPlanCache());
 			if (!exerciseIds().includes(id)) expect(moodleXml([lesson])).toMatch(/<question type="(?!category)/);
 			await page.setContent(teacherDocument([lesson]));
-			expect([await countSheets(page, "A4"), await countSheets(page, "Letter")]).toEqual([1, 1]);
+			// The review asks about every term, and needs both sides of the sheet to stay legible.
+			const pageCount = id === "review" ? 2 : 1;
+			expect([await countPages(page, "A4"), await countPages(page, "Letter")]).toEqual([pageCount, pageCount]);
 		},
 	);
 });
@@ -69,7 +71,7 @@ describe("in the window", () => {
 		await page.getByRole("button", { name: "For teachers" }).click();
 		await page.getByRole("button", { name: /Split-brain$/ }).click();
 		await page.getByText("The usual wrong idea").waitFor();
-		expect(await countSheets(page, "A4")).toBe(1);
+		expect(await countPages(page, "A4")).toBe(1);
 		await page.emulateMedia({ media: "print" });
 		expect(await page.getByRole("button").count()).toBe(0);
 		await page.emulateMedia({ media: "screen" });

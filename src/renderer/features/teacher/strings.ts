@@ -5,7 +5,7 @@ export const teacherStrings = {
 		about: "Answers to print, questions for other programs",
 		lessons: "Lessons",
 		select:
-			"Select a lesson. You get one page to print: its idea, the usual wrong idea, what to discuss, and all answers.",
+			"Select a lesson. You get one sheet to print: its idea, the usual wrong idea, what to discuss, and all answers.",
 		preparing: "The lesson is running…",
 		print: "Print…",
 		savePage: "Save page…",
