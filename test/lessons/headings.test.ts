@@ -1,7 +1,9 @@
 /** A drawing's heading is displayed only over the state of the run that it describes. */
 import { expect, test } from "vitest";
 import { drawnPoint, isDescribed, shownBlocks } from "../../src/renderer/features/lessons/shown-blocks.ts";
+import { required } from "../../src/shared/errors.ts";
 import { makeTestAssignment } from "../support/assignment.ts";
+import { untilState } from "../support/store-state.ts";
 import { crashedNodesOf, parseTestLesson, setUpTab } from "./lesson-page.ts";
 import type { LessonTab } from "./lesson-tab.ts";
 
@@ -58,11 +60,11 @@ function headings(): readonly string[] {
 
 /** Waits until the snapshot for a rewound time has been read. */
 async function waitForSnapshot(): Promise<void> {
-	const isCurrent = (): boolean => {
-		const { cursorUs, shown } = tab.lesson.state.run?.controller.state ?? {};
-		return shown != null && shown.view.virtualUs <= (cursorUs ?? Number.POSITIVE_INFINITY) + 1;
-	};
-	await expect.poll(isCurrent).toBe(true);
+	const { store } = required(tab.lesson.state.run, "a run is displayed").controller;
+	await untilState(
+		store,
+		({ cursorUs, shown }) => shown !== null && shown.view.virtualUs <= (cursorUs ?? Number.POSITIVE_INFINITY) + 1,
+	);
 }
 
 test("a heading from before the first run describes the end of that run, and no later state", async () => {
