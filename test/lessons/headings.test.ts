@@ -60,7 +60,7 @@ function headings(): readonly string[] {
 
 /** Waits until the snapshot for a rewound time has been read. */
 async function waitForSnapshot(): Promise<void> {
-	const { store } = required(tab.lesson.state.run, "a run is displayed").controller;
+	const { store } = required(tab.lesson.state.run, "the displayed run").controller;
 	await untilState(
 		store,
 		({ cursorUs, shown }) => shown !== null && shown.view.virtualUs <= (cursorUs ?? Number.POSITIVE_INFINITY) + 1,
