@@ -1,4 +1,4 @@
-/** The number of steps that students are told a lesson has. Pure. */
+/** The step count shown to students. Pure. */
 import type { LessonStep } from "./lesson.ts";
 
 /** The opening question and the steps of the extra part have no numbers, and are not counted. */

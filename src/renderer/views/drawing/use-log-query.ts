@@ -21,7 +21,7 @@ interface Reading<Result> {
 	readonly result: Result;
 }
 
-/** Each step of a lesson mounts its drawings anew. Reading a large log again would leave them empty for seconds. */
+/** Cache of the last results. Each lesson step remounts its drawings, and querying a large log takes seconds. */
 const lastReadings = new WeakMap<RunController, WeakMap<LogQuery<unknown>, Reading<unknown>>>();
 
 function lastReadingsOf<Result>(run: RunController): WeakMap<LogQuery<Result>, Reading<Result>> {
