@@ -13,6 +13,7 @@
 import type { CallHistory } from "../shared/check/call-history.ts";
 import type { PlainValue } from "../shared/codec.ts";
 import type { FactValue } from "../shared/fact.ts";
+import type { ServiceCategory } from "../shared/lab/service-categories.ts";
 import type { Setting } from "../shared/lab/settings.ts";
 import type { MessageShapes } from "../shared/plan/body-shape.ts";
 import type { Program } from "../shared/program/program.ts";
@@ -374,6 +375,12 @@ export interface ServiceDefinition {
 	 * core/node/output-gate.ts.
 	 */
 	readonly outputCommit?: boolean | ((config: never) => boolean);
+	/** The name by which users know the service, such as "Raft server". Every service of the registry has one. */
+	readonly title?: string;
+	/** Groups the service in the lab editor's palette. Every service of the registry has one. */
+	readonly category?: ServiceCategory;
+	/** Textbook terms and well-known systems by which the palette finds the service, besides its title and summary. */
+	readonly keywords?: readonly string[];
 	/** A one-sentence description for users. */
 	readonly summary: string;
 	/**

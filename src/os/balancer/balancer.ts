@@ -263,6 +263,9 @@ class Balancer {
 export const balancerDefinition: ServiceDefinition = {
 	name: "balancer",
 	version: 2,
+	title: "Load balancer",
+	category: "web",
+	keywords: ["reverse proxy", "round robin", "least connections", "consistent hashing", "health check"],
 	summary:
 		"Distributes requests among servers, avoids servers that do not answer, and limits the utilisation of each server.",
 	names: [

@@ -25,6 +25,9 @@ const invariants = Object.values(workloadInvariants);
 export const maelstromClientDefinition: ServiceDefinition = {
 	name: clientService,
 	version: 1,
+	title: "Maelstrom client",
+	category: "programs",
+	keywords: ["Jepsen", "Gossip Glomers"],
 	summary: "Sends the requests of a Maelstrom workload to programs, and checks their replies.",
 	names: [...rpcNames, ...historyFacts, pauseTimer, requestSpan, ...invariants.map(({ name }) => name)],
 	invariants,
@@ -34,13 +37,13 @@ export const maelstromClientDefinition: ServiceDefinition = {
 };
 
 function storeDefinition(
-	{ name, summary }: Pick<ServiceDefinition, "name" | "summary">,
+	{ name, ...description }: Pick<ServiceDefinition, "name" | "title" | "category" | "keywords" | "summary">,
 	createStore: (ctx: NodeContext) => Store,
 ): ServiceDefinition {
 	return {
 		name,
 		version: 1,
-		summary,
+		...description,
 		names: [programMessageName, gossipTimer],
 		settings: [],
 		configure: (config) => readSettings(name, [], config).config,
@@ -49,21 +52,45 @@ function storeDefinition(
 }
 
 export const linKvDefinition = storeDefinition(
-	{ name: "lin-kv", summary: "A linearizable key-value store for programs." },
+	{
+		name: "lin-kv",
+		title: "Linearizable store",
+		category: "programs",
+		keywords: ["Maelstrom"],
+		summary: "A linearizable key-value store for programs.",
+	},
 	linearizableStore,
 );
 
 export const seqKvDefinition = storeDefinition(
-	{ name: "seq-kv", summary: "A sequentially consistent key-value store for programs. Its reads can be stale." },
+	{
+		name: "seq-kv",
+		title: "Sequential store",
+		category: "programs",
+		keywords: ["Maelstrom"],
+		summary: "A sequentially consistent key-value store for programs. Its reads can be stale.",
+	},
 	sequentialStore,
 );
 
 export const lwwKvDefinition = storeDefinition(
-	{ name: "lww-kv", summary: "An eventually consistent key-value store for programs. The last write wins." },
+	{
+		name: "lww-kv",
+		title: "Last-write-wins store",
+		category: "programs",
+		keywords: ["Maelstrom", "LWW"],
+		summary: "An eventually consistent key-value store for programs. The last write wins.",
+	},
 	lastWriteWinsStore,
 );
 
 export const linTsoDefinition = storeDefinition(
-	{ name: "lin-tso", summary: "Gives programs increasing timestamps." },
+	{
+		name: "lin-tso",
+		title: "Timestamp oracle",
+		category: "programs",
+		keywords: ["Maelstrom"],
+		summary: "Gives programs increasing timestamps.",
+	},
 	timestampOracle,
 );

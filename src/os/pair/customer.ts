@@ -108,6 +108,9 @@ class Customer {
 export const customerDefinition: ServiceDefinition = {
 	name: customerService,
 	version: 1,
+	title: "Customer of a pair",
+	category: "failover",
+	keywords: ["client", "workload"],
 	summary: "A customer of the pair: sends orders and records the answers.",
 	names: [orderMessage, thinkTimer, orderSpan, orderAcknowledged],
 	settings,

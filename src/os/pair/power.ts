@@ -66,6 +66,9 @@ class Bmc {
 export const bmcDefinition: ServiceDefinition = {
 	name: bmcService,
 	version: 1,
+	title: "Power controller (BMC)",
+	category: "failover",
+	keywords: ["STONITH", "fencing", "IPMI"],
 	summary: "Controls the power of one server, and switches it off when the power switch requests it.",
 	names: [cutPowerMessage, powerOffMessage, relayTimer],
 	bodies: powerBodies,
@@ -83,6 +86,9 @@ export const bmcDefinition: ServiceDefinition = {
 export const powerSupplyDefinition: ServiceDefinition = {
 	name: powerSupplyService,
 	version: 1,
+	title: "Power supply",
+	category: "failover",
+	keywords: ["STONITH", "fencing"],
 	summary: "The power supply of a server. The server crashes when its BMC switches it off.",
 	stopsNode: powerCutPattern,
 	names: [powerOffMessage],
@@ -153,6 +159,9 @@ class PowerSwitch {
 export const powerSwitchDefinition: ServiceDefinition = {
 	name: powerService,
 	version: 1,
+	title: "Power switch",
+	category: "failover",
+	keywords: ["STONITH", "fencing"],
 	summary: "Switches off a server at the request of another one, and confirms it.",
 	names: [offMessage, cutPowerMessage],
 	settings: switchSettings,

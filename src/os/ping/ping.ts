@@ -88,6 +88,9 @@ const bodies: MessageShapes = { [echoMessage]: { body: "number", answer: "number
 export const pingDefinition: ServiceDefinition = {
 	name: "ping",
 	version: 1,
+	title: "Ping",
+	category: "groups",
+	keywords: ["monitor", "RTT", "latency"],
 	summary: "Measures the round-trip time to other nodes, and answers their pings.",
 	names: [echoMessage, periodTimer, pingSpan, rttMeasure],
 	bodies,
@@ -102,6 +105,8 @@ export const pingDefinition: ServiceDefinition = {
 export const echoDefinition: ServiceDefinition = {
 	name: "echo",
 	version: 1,
+	title: "Ping responder",
+	category: "groups",
 	summary: "Answers pings.",
 	names: [echoMessage],
 	settings: [],

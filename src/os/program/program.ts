@@ -27,6 +27,8 @@ export const programDefinition: ServiceDefinition = {
 	version: 1,
 	// Output commit would hide a forgotten `sync`, which is a mistake that students should be able to make.
 	outputCommit: false,
+	title: "Program",
+	category: "internal",
 	summary: "Runs a JavaScript or TypeScript program in a sandbox.",
 	names: [programMessageName, timerName, timeoutName, judgeFailedFact, judgePassedFact, judgeInvariant.name],
 	bodies: { [programMessageName]: { body: { parts: ["type", "json"] } } },

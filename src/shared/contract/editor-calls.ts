@@ -1,6 +1,7 @@
 /** Calls of the lab editor: the service catalogue, checks, lab files and drafts. Pure. */
 
 import { count, emptyObject, type Infer, labId, list, runId, text, ticket, z } from "../encoding/schema.ts";
+import { serviceCategories } from "../lab/service-categories.ts";
 import type { Setting } from "../lab/settings.ts";
 import type { SourceFiles } from "../program/attached-files.ts";
 import { findPathProblem, programLimits } from "../program/source-path.ts";
@@ -81,6 +82,9 @@ const setting = z.looseObject({
 }) as unknown as z.ZodType<Setting>;
 const serviceView = z.strictObject({
 	name: text(63),
+	title: text(200),
+	category: z.enum(serviceCategories),
+	keywords: list(text(200), 100),
 	summary: text(4_096),
 	settings: list(setting, 1_000),
 	/** The message, fact and measurement names that checks may use. */
