@@ -4,6 +4,11 @@ import type { WindowDriver } from "./window-driver.ts";
 
 const tabsMax = 200;
 
+interface Place {
+	readonly x: number;
+	readonly y: number;
+}
+
 export class EditorDriver {
 	readonly #driver: WindowDriver;
 
@@ -29,6 +34,13 @@ export class EditorDriver {
 		return this.#driver.page.getByLabel(label, { exact: true });
 	}
 
+	/** Unfolds the text pane if it is folded away. */
+	async showText(): Promise<void> {
+		const toggle = this.#driver.page.getByRole("button", { name: "lab.yaml", exact: true });
+		if ((await toggle.getAttribute("aria-expanded")) === "false") await toggle.click();
+		await this.text.waitFor();
+	}
+
 	/** From the start page. */
 	async openTemplate(title: string): Promise<void> {
 		await this.#driver.button(/^Build a lab/).click();
@@ -42,7 +54,7 @@ export class EditorDriver {
 		await this.#driver.button(item).dragTo(this.canvas, { targetPosition: { x: x * width, y: y * height } });
 	}
 
-	async centreOf(name: string): Promise<{ readonly x: number; readonly y: number }> {
+	async centreOf(name: string): Promise<Place> {
 		await this.#driver.waitForFrames(2);
 		const { x = 0, y = 0, width = 0, height = 0 } = (await this.part(name).boundingBox()) ?? {};
 		return { x: x + width / 2, y: y + height / 2 };
@@ -53,9 +65,12 @@ export class EditorDriver {
 		await this.#driver.page.mouse.click(x, y);
 	}
 
-	async drag(name: string, to: { readonly x: number; readonly y: number }): Promise<void> {
+	async drag(name: string, to: Place): Promise<void> {
+		await this.dragBetween(await this.centreOf(name), to);
+	}
+
+	async dragBetween(from: Place, to: Place): Promise<void> {
 		const { mouse } = this.#driver.page;
-		const from = await this.centreOf(name);
 		await mouse.move(from.x, from.y);
 		await mouse.down();
 		await mouse.move(to.x, to.y, { steps: 3 });
@@ -75,5 +90,66 @@ export class EditorDriver {
 	/** Waits until the check has accepted the lab. */
 	waitForNoErrors(): Promise<void> {
 		return this.#driver.page.locator(".button.primary", { hasText: "Run the lab" }).waitFor();
+	}
+}
+
+/** Drives the editor as a new user would, and counts the actions: a click, a drag, a choice or a typed value. */
+export class CountingUser {
+	/** One description for each action so far. */
+	readonly actions: string[] = [];
+	readonly editor: EditorDriver;
+	readonly #driver: WindowDriver;
+
+	constructor(driver: WindowDriver) {
+		this.#driver = driver;
+		this.editor = new EditorDriver(driver);
+	}
+
+	/** Counts one action that has no method of its own. */
+	async act(description: string, action: () => Promise<unknown>): Promise<void> {
+		this.actions.push(description);
+		await action();
+	}
+
+	/** From the start page; two clicks. */
+	async openTemplate(title: string): Promise<void> {
+		this.actions.push("click Build a lab");
+		await this.act(`click ${title}`, () => this.editor.openTemplate(title));
+	}
+
+	/** @param target a locator, or the name of a button */
+	click(target: Locator | string | RegExp): Promise<void> {
+		const locator = typeof target === "string" || target instanceof RegExp ? this.#driver.button(target) : target;
+		return this.act(`click ${target}`, () => locator.click());
+	}
+
+	/** Clicks a node, link or region of the plan. */
+	clickPart(name: string): Promise<void> {
+		return this.act(`click ${name}`, () => this.editor.click(name));
+	}
+
+	/** Drags a palette item to a place given as fractions of the plan's size. */
+	drop(item: string, place: readonly [number, number]): Promise<void> {
+		return this.act(`drop ${item}`, () => this.editor.drop(item, place));
+	}
+
+	/** Drags a part of the plan onto another part, or to a place in the window. */
+	dragPart(name: string, to: string | Place): Promise<void> {
+		return this.act(`drag ${name}`, async () =>
+			this.editor.drag(name, typeof to === "string" ? await this.editor.centreOf(to) : to),
+		);
+	}
+
+	/** Drags between two places in the window. */
+	drag(from: Place, to: Place): Promise<void> {
+		return this.act("drag", () => this.editor.dragBetween(from, to));
+	}
+
+	choose(select: Locator, label: string): Promise<void> {
+		return this.act(`choose ${label}`, () => select.selectOption({ label }));
+	}
+
+	type(field: Locator, value: string): Promise<void> {
+		return this.act(`type ${value}`, () => field.fill(value));
 	}
 }

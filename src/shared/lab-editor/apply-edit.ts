@@ -101,13 +101,14 @@ function perform(draft: Draft, edit: LabEdit, catalogue: Catalogue): Path | unde
 }
 
 /**
- * An edit is applied completely or not at all.
+ * Edits are applied completely or not at all. Each one of a list sees the result of those before it.
  * @param catalogue says which settings name nodes; without it, a rename leaves these for the compiler to report
  */
-export function applyEdit(text: string, edit: LabEdit, catalogue: Catalogue = []): EditResult {
+export function applyEdit(text: string, edits: LabEdit | readonly LabEdit[], catalogue: Catalogue = []): EditResult {
 	try {
 		const draft = new Draft(text);
-		const added = perform(draft, edit, catalogue);
+		let added: Path | undefined;
+		for (const edit of [edits].flat()) added = perform(draft, edit, catalogue) ?? added;
 		return { isApplied: true, text: draft.text, changes: draft.changes, ...(added === undefined ? {} : { added }) };
 	} catch (error) {
 		if (!(error instanceof Refusal)) throw error;

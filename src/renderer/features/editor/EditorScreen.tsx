@@ -90,11 +90,17 @@ function LabScreen({ editor }: EditorProps): ReactElement {
 				</div>
 				<main className="editor-body" tabIndex={-1}>
 					<Palette />
-					<PlanPane />
-					<SettingsPane />
-					<TextPane>
-						<span className="soft">{labels.status[status]}</span>
-					</TextPane>
+					<div className="editor-middle">
+						<PlanPane />
+						<div className="editor-track" />
+					</div>
+					<div className="editor-side">
+						{" "}
+						<SettingsPane />
+						<TextPane>
+							<span className="soft">{labels.status[status]}</span>
+						</TextPane>
+					</div>
 				</main>
 			</div>
 		</EditingContext>

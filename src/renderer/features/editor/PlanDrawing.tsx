@@ -14,11 +14,13 @@ import { useEditingState } from "./context.ts";
 import type { Gesture, Viewport } from "./plan-graph.ts";
 import type { PlanScene, SceneLink, SceneNode } from "./plan-scene.ts";
 import { errorCountOf, selectedEntry } from "./state/editing-state.ts";
+import { groupNumbersOf, isMarked, type PickedPart } from "./state/plan-picking.ts";
 import "./plan.css";
 
 const labels = strings.editor;
 /** The radius for which `nodeOutlines` are drawn. */
 const outlineRadius = 10;
+const groupClasses = ["plan-first-group", "plan-second-group", "plan-third-group"] as const;
 const noOffset: Point = { x: 0, y: 0 };
 
 interface PlanDrawingProps {
@@ -30,6 +32,10 @@ interface PlanDrawingProps {
 export function PlanDrawing({ scene, viewport, gesture }: PlanDrawingProps): ReactElement {
 	const selected = useEditingState(selectedEntry);
 	const isConnecting = useEditingState((state) => state.tool === "connect");
+	const picker = useEditingState((state) => state.picker);
+	const marks = useEditingState((state) => state.marks);
+	const dimming = ({ kind }: PickedPart): string | undefined =>
+		picker === null || picker.accepts.includes(kind) ? undefined : "plan-dimmed";
 	const offsetOf = (node: SceneNode): Point =>
 		gesture?.kind === "move" && gesture.node.entry === node.entry ? gesture.offset : noOffset;
 	const routeOf = ({ ends, points }: SceneLink): readonly Point[] =>
@@ -39,10 +45,10 @@ export function PlanDrawing({ scene, viewport, gesture }: PlanDrawingProps): Rea
 	return (
 		<svg className="plan-drawing" aria-hidden="true">
 			<g transform={`translate(${viewport.x} ${viewport.y}) scale(${viewport.zoom})`} fontSize={notePx(scene.style)}>
-				{scene.regions.map(({ id, entry, box: { left, top, right, bottom } }) => (
+				{scene.regions.map(({ id, entry, picked, box: { left, top, right, bottom } }) => (
 					<rect
 						key={id}
-						className={entry === selected ? "plan-region is-selected" : "plan-region"}
+						className={entry === selected || isMarked(marks, picked) ? "plan-region is-selected" : "plan-region"}
 						x={left}
 						y={top}
 						width={right - left}
@@ -51,7 +57,9 @@ export function PlanDrawing({ scene, viewport, gesture }: PlanDrawingProps): Rea
 					/>
 				))}
 				{scene.links.map((link) => (
-					<Link key={link.id} link={link} points={routeOf(link)} />
+					<g key={link.id} className={dimming(link.picked)}>
+						<Link link={link} points={routeOf(link)} />
+					</g>
 				))}
 				{gesture?.kind === "link" && isConnecting && (
 					<line className="plan-new-link" x1={gesture.node.x} y1={gesture.node.y} x2={gesture.to.x} y2={gesture.to.y} />
@@ -63,10 +71,23 @@ export function PlanDrawing({ scene, viewport, gesture }: PlanDrawingProps): Rea
 						</text>
 					))}
 				{scene.nodes.map((node) => (
-					<g key={node.id} transform={`translate(${offsetOf(node).x} ${offsetOf(node).y})`}>
+					<g
+						key={node.id}
+						className={dimming(node.picked)}
+						transform={`translate(${offsetOf(node).x} ${offsetOf(node).y})`}
+					>
 						<Node node={node} style={scene.style} />
 					</g>
 				))}
+				{gesture?.kind === "enclose" && (
+					<rect
+						className="plan-new-link"
+						x={gesture.box.left}
+						y={gesture.box.top}
+						width={gesture.box.right - gesture.box.left}
+						height={gesture.box.bottom - gesture.box.top}
+					/>
+				)}
 			</g>
 		</svg>
 	);
@@ -82,7 +103,9 @@ function ErrorBadge({ x, y }: Point): ReactElement {
 }
 
 function Link({ link, points }: { readonly link: SceneLink; readonly points: readonly Point[] }): ReactElement {
-	const isSelected = useEditingState(selectedEntry) === link.entry;
+	const isSelected = useEditingState(
+		(state) => selectedEntry(state) === link.entry || isMarked(state.marks, link.picked),
+	);
 	const hasErrors = useEditingState((state) => link.entry.kind === "link" && errorCountOf(state, link.entry) > 0);
 	const path = points.map(({ x, y }) => `${x},${y}`).join(" ");
 	return (
@@ -97,9 +120,12 @@ function Link({ link, points }: { readonly link: SceneLink; readonly points: rea
 function Node({ node, style }: { readonly node: SceneNode; readonly style: PlanScene["style"] }): ReactElement {
 	const { x, y, radius, label, vertex, entry, count } = node;
 	const colours = palettes[useActiveTheme()];
-	const isMarked = useEditingState((state) =>
-		state.linkStart === null ? selectedEntry(state) === entry : state.linkStart === node.name,
+	const isSelected = useEditingState((state) =>
+		state.linkStart === null ? state.picker === null && selectedEntry(state) === entry : state.linkStart === node.name,
 	);
+	const marks = useEditingState((state) => state.marks);
+	const groups = groupNumbersOf(marks, node.picked);
+	const groupClass = groups[0] === undefined ? "" : groupClasses[(groups[0] - 1) % groupClasses.length];
 	const errorCount = useEditingState((state) => errorCountOf(state, entry));
 	const isNode = vertex.kind === "node";
 	const role = isNode ? vertex.role : "switch";
@@ -112,8 +138,8 @@ function Node({ node, style }: { readonly node: SceneNode; readonly style: PlanS
 	const nameY = label.top + style.fontPx * 0.85 + (spareHeight * (1 - side.y)) / 2 + side.y * 4;
 	const ringScale = (radius + 6) / outlineRadius;
 	return (
-		<>
-			{isMarked && (
+		<g className={groupClass}>
+			{(isSelected || groups.length > 0 || isMarked(marks, node.picked)) && (
 				<path
 					className="plan-ring"
 					d={nodeOutlines[shapeForRole(role)]}
@@ -142,6 +168,14 @@ function Node({ node, style }: { readonly node: SceneNode; readonly style: PlanS
 				</text>
 			</g>
 			{errorCount > 0 && <ErrorBadge x={x + radius * 0.8} y={y - radius * 0.8} />}
-		</>
+			{groups.length > 0 && (
+				<g className="plan-group-badge" transform={`translate(${x - radius * 0.9} ${y - radius * 0.9})`}>
+					<circle r={11} />
+					<text textAnchor="middle" dominantBaseline="central">
+						{groups.join()}
+					</text>
+				</g>
+			)}
+		</g>
 	);
 }

@@ -6,6 +6,7 @@ import { useEditing, useEditingState } from "./context.ts";
 import type { Viewport } from "./plan-graph.ts";
 import { moveEdit, type PlanScene, type SceneLink, type SceneNode } from "./plan-scene.ts";
 import { errorCountOf, selectedEntry } from "./state/editing-state.ts";
+import { groupNumbersOf, isMarked } from "./state/plan-picking.ts";
 
 const labels = strings.editor;
 const moveStepPx = 20;
@@ -24,6 +25,11 @@ function nameOf(part: Part): string {
 	return part.vertex.kind === "region" ? labels.region(part.name) : part.count > 1 ? part.entry.label : part.name;
 }
 
+/** Moves the keyboard's focus to the plan, for example when picking begins. */
+export function focusPlan(): void {
+	requestAnimationFrame(() => document.querySelector<HTMLElement>('.editor-handle[tabindex="0"]')?.focus());
+}
+
 export function PlanHandles({
 	scene,
 	viewport,
@@ -37,11 +43,14 @@ export function PlanHandles({
 	const [lastId, setLastId] = useState("");
 	/** Where the focus goes if an edit removes the focused part. */
 	const fallbackIndex = useRef<number | null>(null);
-	const parts: readonly Part[] = [...scene.nodes, ...scene.links];
+	const { picker, marks } = state;
+	const parts: readonly Part[] = [...scene.nodes, ...scene.links].filter(
+		({ picked }) => picker?.accepts.includes(picked.kind) ?? true,
+	);
 	const selected = selectedEntry(state);
 	const last = parts.find(({ id }) => id === lastId);
 	const tabStop =
-		(last?.entry === selected || state.tool !== "select" ? last : undefined) ??
+		(last?.entry === selected || state.tool !== "select" || picker !== null ? last : undefined) ??
 		parts.find(({ entry }) => entry === selected) ??
 		last ??
 		parts[0];
@@ -55,18 +64,19 @@ export function PlanHandles({
 
 	const goTo = (index: number): void => {
 		focusAt(index);
-		if (state.tool === "select") editing.select(parts[index]?.entry);
+		if (state.tool === "select" && picker === null) editing.select(parts[index]?.entry);
 	};
 	/** @returns false if the key has no meaning here */
 	const handleKey = ({ key, shiftKey }: KeyboardEvent, part: Part, index: number): boolean => {
 		const arrow = arrows[key];
 		fallbackIndex.current = index;
-		if (arrow !== undefined && shiftKey) {
+		if (arrow !== undefined && shiftKey && picker === null) {
 			if ("vertex" in part) editing.apply(moveEdit(scene, part, { x: arrow.x * moveStepPx, y: arrow.y * moveStepPx }));
 		} else if (arrow !== undefined) goTo((index + arrow.x + arrow.y + parts.length) % parts.length);
 		else if (key === "Home" || key === "End") goTo(key === "Home" ? 0 : parts.length - 1);
-		else if (key === "Delete" || key === "Backspace") editing.removeTarget(part);
 		else if (key === "Enter" || key === " ") editing.activate(part);
+		else if (picker !== null) return false;
+		else if (key === "Delete" || key === "Backspace") editing.removeTarget(part);
 		else if (key === "c" && "vertex" in part) {
 			editing.setTool("connect");
 			editing.activate(part);
@@ -87,14 +97,18 @@ export function PlanHandles({
 				const { x, y } = "ends" in part ? part.middle : part;
 				const sizePx = ("ends" in part ? linkHandlePx : part.radius * 2.3) * viewport.zoom;
 				const errorCount = errorCountOf(state, part.entry);
+				const groups = groupNumbersOf(marks, part.picked);
+				const problems = errorCount > 0 ? labels.errors(errorCount) : undefined;
 				return (
 					<div
 						key={part.id}
 						className="editor-handle"
 						role="option"
 						aria-label={nameOf(part)}
-						aria-description={errorCount > 0 ? labels.errors(errorCount) : undefined}
-						aria-selected={part.entry === selected}
+						aria-description={groups.length > 0 ? labels.inGroup(groups) : problems}
+						aria-selected={
+							picker === null ? part.entry === selected : groups.length > 0 || isMarked(marks, part.picked)
+						}
 						tabIndex={part === tabStop ? 0 : -1}
 						style={{
 							left: viewport.x + x * viewport.zoom,

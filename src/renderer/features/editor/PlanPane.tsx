@@ -7,6 +7,7 @@ import { strings } from "../../strings.ts";
 import { useEditing, useEditingState } from "./context.ts";
 import { PlanDrawing } from "./PlanDrawing.tsx";
 import { PlanHandles } from "./PlanHandles.tsx";
+import { ProblemBar } from "./ProblemBar.tsx";
 import { hasDraggedItem, readDraggedItem } from "./palette-drag.ts";
 import { type Gesture, PlanGraph, type Viewport } from "./plan-graph.ts";
 import { buildScene, nodeAt, type PlanScene, positionAt, regionAt } from "./plan-scene.ts";
@@ -15,9 +16,10 @@ import { type EditingState, type Tool, tools } from "./state/editing-state.ts";
 const labels = strings.editor;
 const toolIcons: { readonly [tool in Tool]: LucideIcon } = { select: MousePointer2, connect: Cable, delete: Trash2 };
 
-function hintFor({ refusal, isReadable, outline, linkStart, tool }: EditingState): string {
+function hintFor({ refusal, isReadable, outline, linkStart, tool, picker }: EditingState): string {
 	if (refusal !== "") return refusal;
 	if (!isReadable) return labels.unreadable;
+	if (picker !== null) return picker.hint;
 	if (outline?.vertices.length === 0) return labels.emptyPlan;
 	return linkStart === null ? labels.toolHints[tool] : labels.linkFrom(linkStart);
 }
@@ -26,6 +28,7 @@ export function PlanPane(): ReactElement {
 	const editing = useEditing();
 	const current = useEditingState((state) => state.tool);
 	const hint = useEditingState(hintFor);
+	const isPicking = useEditingState((state) => state.picker !== null);
 	const isRefusal = useEditingState((state) => state.refusal !== "");
 	return (
 		<section className="editor-plan" aria-labelledby="plan-title">
@@ -47,12 +50,13 @@ export function PlanPane(): ReactElement {
 				})}
 			</div>
 			<PlanCanvas />
-			<p className={isRefusal ? "editor-hint is-refusal" : "editor-hint"}>
+			<p className={isRefusal ? "editor-hint is-refusal" : isPicking ? "editor-hint is-picking" : "editor-hint"}>
 				<span role="status">{hint}</span>
 				<span id="plan-keys" className={hint === "" ? "editor-key-hint" : "hidden-visually"}>
-					{labels.planKeys}
+					{isPicking ? labels.pickingKeys : labels.planKeys}
 				</span>
 			</p>
+			<ProblemBar />
 		</section>
 	);
 }
@@ -76,6 +80,7 @@ function PlanCanvas(): ReactElement {
 	const outline = useEditingState((state) => state.outline);
 	const tool = useEditingState((state) => state.tool);
 	const isReadable = useEditingState((state) => state.isReadable);
+	const isPicking = useEditingState((state) => state.picker !== null);
 	const container = useRef<HTMLDivElement>(null);
 	const size = useScaledSize(container);
 	const scene = useMemo(() => (outline === null || size === null ? null : buildScene(outline, size)), [outline, size]);
@@ -89,7 +94,10 @@ function PlanCanvas(): ReactElement {
 		return () => created.close();
 	}, [editing]);
 	useEffect(() => (scene === null ? undefined : graph?.show(scene)), [graph, scene]);
-	useEffect(() => graph?.setMovable(tool === "select" && isReadable), [graph, tool, isReadable]);
+	useEffect(
+		() => graph?.setMovable(tool === "select" && isReadable && !isPicking),
+		[graph, tool, isReadable, isPicking],
+	);
 
 	const onDrop = (event: DragEvent, shown: PlanScene): void => {
 		const item = readDraggedItem(event.dataTransfer);
@@ -107,7 +115,7 @@ function PlanCanvas(): ReactElement {
 	return (
 		// biome-ignore lint/a11y/noStaticElementInteractions: the palette's buttons add the same items with the keyboard
 		<div
-			className={`editor-canvas tool-${tool}`}
+			className={`editor-canvas tool-${isPicking ? "pick" : tool}`}
 			onDragOver={(event) => hasDraggedItem(event.dataTransfer) && event.preventDefault()}
 			onDrop={(event) => scene !== null && onDrop(event, scene)}
 		>

@@ -2,13 +2,16 @@
  * The invisible Cytoscape graph under the plan's drawing. It provides hit testing, dragging and zoom, as in Explore.
  */
 import type { Core, ElementDefinition, EventObject, StylesheetJson } from "cytoscape";
+import type { Box } from "../../../shared/drawing/boxes.ts";
 import type { Point } from "../../../shared/drawing/message-path.ts";
 import { createCytoscape } from "../../drawing/cytoscape.ts";
-import { moveEdit, nodeAt, type PlanScene, type SceneNode } from "./plan-scene.ts";
+import { moveEdit, nodeAt, nodeNamesIn, type PlanScene, type SceneNode } from "./plan-scene.ts";
 import type { PlanTarget } from "./state/editing-state.ts";
 import type { LabEditing } from "./state/lab-editing.ts";
 
 const zoomFactorMax = 4;
+/** A smaller box is a click. */
+const enclosurePxMin = 12;
 
 export interface Viewport extends Point {
 	readonly zoom: number;
@@ -17,7 +20,8 @@ export interface Viewport extends Point {
 /** What the pointer is doing, for the drawing. Points are in the scene's units. */
 export type Gesture =
 	| { readonly kind: "move"; readonly node: SceneNode; readonly offset: Point }
-	| { readonly kind: "link"; readonly node: SceneNode; readonly to: Point };
+	| { readonly kind: "link"; readonly node: SceneNode; readonly to: Point }
+	| { readonly kind: "enclose"; readonly box: Box };
 
 export interface PlanGraphListener {
 	onViewport(viewport: Viewport): void;
@@ -71,6 +75,8 @@ export class PlanGraph {
 	#scene: PlanScene | null = null;
 	/** The node on which the pointer went down with the Connect tool. */
 	#pressed: SceneNode | undefined;
+	/** Where the pointer went down while a picker takes boxes. */
+	#corner: Point | undefined;
 
 	constructor(container: HTMLElement, editing: LabEditing, listener: PlanGraphListener) {
 		this.#editing = editing;
@@ -85,6 +91,7 @@ export class PlanGraph {
 		this.#graph = graph;
 		graph.on("tap", (event) => this.#onTap(event));
 		graph.on("tapstart tapdrag tapend", (event) => this.#drawLink(event));
+		graph.on("tapstart tapdrag tapend", (event) => this.#enclose(event));
 		graph.on("drag dragfree", "node", (event) => this.#moveNode(event));
 		graph.on("viewport", () => this.#keepInView());
 	}
@@ -125,6 +132,7 @@ export class PlanGraph {
 	#onTap(event: EventObject): void {
 		const part = this.#partOf(event);
 		if (part !== undefined) this.#editing.activate(part);
+		else if (this.#editing.state.picker !== null) return;
 		else if (this.#editing.state.tool === "select") this.#editing.select(undefined);
 		else this.#editing.setTool(this.#editing.state.tool);
 	}
@@ -144,6 +152,24 @@ export class PlanGraph {
 		this.#listener.onGesture(
 			start === undefined || type === "tapend" ? null : { kind: "link", node: start, to: { ...position } },
 		);
+	}
+
+	#enclose({ type, position }: EventObject): void {
+		const { picker } = this.#editing.state;
+		if (type === "tapstart") this.#corner = picker?.onEnclose === undefined ? undefined : { ...position };
+		if (this.#corner === undefined || this.#scene === null) return;
+		const box = {
+			left: Math.min(this.#corner.x, position.x),
+			top: Math.min(this.#corner.y, position.y),
+			right: Math.max(this.#corner.x, position.x),
+			bottom: Math.max(this.#corner.y, position.y),
+		};
+		const isBox = Math.max(box.right - box.left, box.bottom - box.top) >= enclosurePxMin;
+		this.#listener.onGesture(isBox && type !== "tapend" ? { kind: "enclose", box } : null);
+		if (type !== "tapend") return;
+		this.#corner = undefined;
+		const names = isBox ? nodeNamesIn(this.#scene, box) : [];
+		if (names.length > 0) picker?.onEnclose?.(names);
 	}
 
 	#moveNode({ type, target }: EventObject): void {

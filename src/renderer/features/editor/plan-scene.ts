@@ -24,6 +24,7 @@ import type {
 	Point as Position,
 } from "../../../shared/lab-editor/model.ts";
 import type { PlanTarget } from "./state/editing-state.ts";
+import type { LinkEnds } from "./state/plan-picking.ts";
 
 /** Members of a group that are closer than this are left to the layout. */
 const memberDistancePxMin = 36;
@@ -134,11 +135,15 @@ export function buildScene(outline: Outline, size: Size): PlanScene {
 	const indexOf = new Map(symbols.flatMap((members, index) => members.map(({ name }) => [name, index] as const)));
 	const regionVertices = outline.vertices.filter(({ kind }) => kind === "region");
 	const regions = regionVertices.map(({ name }) => name);
-	const drawnEdges = new Map<string, { readonly a: number; readonly b: number; readonly edge: OutlineEdge }>();
+	const drawnEdges = new Map<
+		string,
+		{ readonly a: number; readonly b: number; readonly edge: OutlineEdge; readonly all: LinkEnds[] }
+	>();
 	for (const edge of outline.edges) {
 		const [a = -1, b = -1] = edge.between.map((name) => indexOf.get(name));
 		const key = `${Math.min(a, b)} ${Math.max(a, b)}`;
-		if (a !== b && !drawnEdges.has(key)) drawnEdges.set(key, { a, b, edge });
+		if (a !== b && !drawnEdges.has(key)) drawnEdges.set(key, { a, b, edge, all: [] });
+		drawnEdges.get(key)?.all.push(edge.between);
 	}
 	const links = [...drawnEdges.values()];
 	const vertices = symbols.map((members) => {
@@ -172,6 +177,7 @@ export function buildScene(outline: Outline, size: Size): PlanScene {
 			entry: vertex.entry,
 			vertex,
 			count: others.length + 1,
+			picked: { kind: vertex.kind, names: [vertex, ...others].map(({ name }) => name) },
 			x,
 			y,
 			radius,
@@ -183,11 +189,19 @@ export function buildScene(outline: Outline, size: Size): PlanScene {
 		size: layout.size,
 		style: layout.style,
 		nodes,
-		links: links.map(({ a, b, edge: { entry, between } }, index): SceneLink => {
+		links: links.map(({ a, b, all, edge: { entry, between } }, index): SceneLink => {
 			const ends = [nodes[a], nodes[b]] as [SceneNode, SceneNode];
 			const points = layout.routeOf(index);
 			const pair = ends.every(({ count }) => count === 1) || entry.kind !== "link" ? { between } : {};
-			return { id: `l${index}`, entry, ...pair, ends, points, middle: pointAlong(points, 0.5) };
+			return {
+				id: `l${index}`,
+				entry,
+				...pair,
+				picked: { kind: "link", links: all },
+				ends,
+				points,
+				middle: pointAlong(points, 0.5),
+			};
 		}),
 		latencies: placeLatencies(
 			layout,
@@ -196,6 +210,7 @@ export function buildScene(outline: Outline, size: Size): PlanScene {
 		regions: layout.regions.map((box) => ({
 			id: `r${box.region}`,
 			name: box.name,
+			picked: { kind: "region", names: [box.name] },
 			entry: (regionVertices[box.region] as OutlineVertex).entry,
 			box,
 		})),
@@ -216,6 +231,12 @@ export function moveEdit(scene: PlanScene, node: SceneNode, offset: Point): LabE
 
 export const nodeAt = ({ nodes }: PlanScene, point: Point): SceneNode | undefined =>
 	nodes.findLast((node) => distance(node, point) <= node.radius * 1.3);
+
+/** The names of the nodes whose centres are in the box. */
+export const nodeNamesIn = ({ nodes }: PlanScene, { left, top, right, bottom }: Box): readonly string[] =>
+	nodes
+		.filter(({ x, y }) => x >= left && x <= right && y >= top && y <= bottom)
+		.flatMap(({ picked }) => (picked.kind === "node" ? picked.names : []));
 
 export const regionAt = ({ regions }: PlanScene, { x, y }: Point): SceneRegion | undefined =>
 	regions.findLast(({ box }) => x >= box.left && x <= box.right && y >= box.top && y <= box.bottom);

@@ -123,6 +123,8 @@ export const editorStrings = {
 			},
 		],
 		planKeys: "Arrows: select. Shift and arrows: move. C: connect. Delete: remove.",
+		pickingKeys: "Arrows: go to the next part. Enter: select it. Esc: cancel.",
+		inGroup: (numbers: readonly number[]) => `In group ${numbers.join(" and ")}`,
 		errors: (count: number) => plural(count, "error"),
 		link: (from: string, to: string) => `Link from ${from} to ${to}`,
 		region: (name: string) => `Region ${name}`,
@@ -147,6 +149,8 @@ export const editorStrings = {
 		defaultChoice: (choice: string) => (choice === "" ? "Not set" : `Default: ${choice}`),
 
 		fileName: "lab.yaml",
+		showText: "Show the lab file",
+		hideText: "Hide the lab file",
 		labFile: "Lab file",
 		noProblems: "No errors.",
 		problem: ({

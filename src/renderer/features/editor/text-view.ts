@@ -89,8 +89,3 @@ export function mountTextView(host: HTMLElement, editing: LabEditing): () => voi
 		unmount();
 	};
 }
-
-export function focusTextView(host: HTMLElement | null): void {
-	const dom = host?.shadowRoot?.querySelector<HTMLElement>(".cm-editor");
-	if (dom) EditorView.findFromDOM(dom)?.focus();
-}

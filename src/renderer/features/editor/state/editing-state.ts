@@ -1,6 +1,7 @@
 /** What the editor shows of a lab, and the values derived from it. Pure. */
 import type { Path } from "../../../../shared/lab/problems.ts";
 import type { LabProblem, Outline, OutlineEntry } from "../../../../shared/lab-editor/model.ts";
+import type { PickedPart, PlanMarks, PlanPicker } from "./plan-picking.ts";
 
 const titleCharsMax = 200;
 
@@ -23,6 +24,8 @@ export interface PlanTarget {
 	readonly name?: string;
 	/** The ends of a single link. Its entry may stand for more links. */
 	readonly between?: readonly [string, string];
+	/** The part as a picker receives it. */
+	readonly picked: PickedPart;
 }
 
 export interface EditingState {
@@ -39,6 +42,10 @@ export interface EditingState {
 	readonly tool: Tool;
 	/** The name of the first end of the link that is being drawn. */
 	readonly linkStart: string | null;
+	readonly picker: PlanPicker | null;
+	readonly marks: PlanMarks;
+	/** False while the text pane is folded away. */
+	readonly isTextShown: boolean;
 	/** Why the last edit from the plan or the palette was refused. */
 	readonly refusal: string;
 	/** Counts the changes that were not typed into a field. Fields drop their own copy of the input when it changes. */

@@ -28,6 +28,7 @@ import {
 	selectedEntry,
 	type Tool,
 } from "./editing-state.ts";
+import type { PlanMarks, PlanPicker } from "./plan-picking.ts";
 
 const labels = strings.editor;
 
@@ -65,6 +66,9 @@ export class LabEditing {
 			section: "lab",
 			tool: "select",
 			linkStart: null,
+			picker: null,
+			marks: {},
+			isTextShown: outline === null,
 			refusal: "",
 			outsideEdits: 0,
 			canUndo: false,
@@ -78,22 +82,47 @@ export class LabEditing {
 	}
 
 	select(entry: OutlineEntry | undefined): void {
-		this.store.set({ selection: entry?.path ?? null, section: sectionOf(entry) ?? this.state.section, refusal: "" });
+		this.selectPath(entry?.path ?? null);
+	}
+
+	/** Selects a value within an entry, such as a line of a variant's scenario. */
+	selectPath(selection: Path | null): void {
+		const entry = selectedEntry({ outline: this.state.outline, selection });
+		this.store.set({ selection, section: sectionOf(entry) ?? this.state.section, refusal: "" });
 	}
 
 	showSection(section: LabSection): void {
 		this.store.set({ selection: null, section });
 	}
 
+	/** Also cancels picking. */
 	setTool(tool: Tool): void {
-		this.store.set({ tool, linkStart: null, refusal: "" });
+		const { picker } = this.state;
+		this.store.set({ tool, linkStart: null, refusal: "", picker: null });
+		picker?.onCancel();
+	}
+
+	/** Starts, updates or ends picking on the plan. A picker that is replaced or removed here is not notified. */
+	setPicker(picker: PlanPicker | null): void {
+		this.store.set(picker === null ? { picker } : { picker, tool: "select", linkStart: null, refusal: "" });
+	}
+
+	/** Highlights parts of the plan until the next call. */
+	setMarks(marks: PlanMarks): void {
+		this.store.set({ marks });
+	}
+
+	showText(isTextShown: boolean): void {
+		this.store.set({ isTextShown });
 	}
 
 	/** Applies the current tool to a part of the plan. */
 	activate(target: PlanTarget): void {
 		const { entry, name } = target;
-		const { tool, linkStart } = this.state;
-		if (tool === "delete") this.removeTarget(target);
+		const { tool, linkStart, picker } = this.state;
+		if (picker !== null) {
+			if (picker.accepts.includes(target.picked.kind)) picker.onPick(target.picked);
+		} else if (tool === "delete") this.removeTarget(target);
 		else if (tool === "select" || name === undefined) this.select(entry);
 		else if (linkStart === null) this.store.set({ linkStart: name, refusal: "" });
 		else this.connect([linkStart, name]);
@@ -132,8 +161,11 @@ export class LabEditing {
 		if (this.apply({ kind: "remove", path }) && isEntry) this.store.set({ selection: null });
 	}
 
-	/** Applies an edit as one undo step and selects what it added, or shows why it was refused. */
-	apply(edit: LabEdit): boolean {
+	/**
+	 * Applies edits as one undo step and selects the last entry that they added. If one is refused, nothing changes and
+	 * the plan shows why.
+	 */
+	apply(edit: LabEdit | readonly LabEdit[]): boolean {
 		const result = applyEdit(this.document.text, edit, this.catalogue);
 		if (!result.isApplied) {
 			this.store.set({ refusal: result.message });
