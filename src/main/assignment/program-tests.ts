@@ -3,10 +3,12 @@
  * gets the same verdict.
  */
 
+import { levelsToTest, levelVerdicts, type ProgramVerdict } from "../../shared/batch/program-verdict.ts";
 import type { TestVerdict } from "../../shared/batch/test-verdict.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { type ProgramBlock, starterCode } from "../../shared/lesson/exercise.ts";
 import type { Lesson } from "../../shared/lesson/lesson.ts";
+import type { Level } from "../../shared/lesson/level.ts";
 import type { ParsedLesson } from "../../shared/lesson/parse-lesson.ts";
 import type { SearchSpec } from "../../shared/search/search-spec.ts";
 import { testInline } from "../batch/inline-test.ts";
@@ -29,10 +31,13 @@ export function testOverrides({ block: { variant, parameters }, firstSeed }: Cod
 	};
 }
 
-/** Code that does not compile fails. @throws QuorateError `usage` if the lab cannot be tested */
-export function testCode(toTest: CodeToTest): TestVerdict {
+/**
+ * Runs one level, or else the full test. Code that does not compile fails.
+ * @throws QuorateError `usage` if the lab cannot be tested
+ */
+function testLevel(toTest: CodeToTest, level?: Level): TestVerdict {
 	try {
-		return testInline(labWithCode(toTest.lesson, toTest.block, toTest.code), testOverrides(toTest));
+		return testInline(labWithCode(toTest.lesson, toTest.block, toTest.code), testOverrides(toTest), level);
 	} catch (error) {
 		if (!(error instanceof QuorateError) || error.code !== "lab-invalid") throw error;
 		return {
@@ -43,6 +48,15 @@ export function testCode(toTest: CodeToTest): TestVerdict {
 			commands: [],
 		};
 	}
+}
+
+/** Runs the full test and, after a failure, the other levels. @throws QuorateError `usage` */
+export function testCode(toTest: CodeToTest): ProgramVerdict {
+	const { levels } = toTest.block;
+	const full = testLevel(toTest);
+	if (levels === undefined) return full;
+	const verdicts = new Map(levelsToTest(levels, full).map((level) => [level.id, testLevel(toTest, level)]));
+	return { ...full, levels: levelVerdicts(levels, full, verdicts) };
 }
 
 /** One line for a terminal. Programs choose parts of the text, so it has no control characters. */

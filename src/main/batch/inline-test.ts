@@ -7,6 +7,7 @@ import { addSeed, nothingTried } from "../../shared/batch/search-tally.ts";
 import { testSpec } from "../../shared/batch/test-spec.ts";
 import { type TestVerdict, testVerdict } from "../../shared/batch/test-verdict.ts";
 import { assert, QuorateError } from "../../shared/errors.ts";
+import { type Level, levelSpec } from "../../shared/lesson/level.ts";
 import type { SearchFailure, SearchResult, SearchSpec } from "../../shared/search/search-spec.ts";
 import { compile, type LabText } from "../run/lab-catalog.ts";
 import { executeInline } from "./headless-run.ts";
@@ -61,9 +62,10 @@ function findFailureInline(setup: SearchSetup): SearchResult {
 /**
  * @param lab with its program files attached
  * @param overrides replace the lab's `search` section: `firstSeed`, `seeds`, `variant`, `settings`
+ * @param level by default the full test
  * @throws QuorateError `lab-invalid` if the lab or a program does not compile; `usage`
  */
-export function testInline(lab: LabText, overrides: Partial<SearchSpec> = {}): TestVerdict {
+export function testInline(lab: LabText, overrides: Partial<SearchSpec> = {}, level?: Level): TestVerdict {
 	const { plan, description } = compile(lab, registry, labOverridesOf(testSpec({}, overrides)));
 	const unlimited = plan.nodes
 		.flatMap(({ services }) => services)
@@ -73,6 +75,6 @@ export function testInline(lab: LabText, overrides: Partial<SearchSpec> = {}): T
 			"usage",
 			`A lab with the service ${unlimited.service} cannot be marked, because its nodes may hang`,
 		);
-	const spec = testSpec(description.search, overrides);
+	const spec = levelSpec(testSpec(description.search, overrides), level);
 	return testVerdict(findFailureInline(prepareSearch(lab, spec)), spec);
 }

@@ -158,6 +158,7 @@ function selectKinds(
 	checks: readonly WatchedCheck[],
 	targets: Parameters<typeof toleratedKinds>[1],
 ): readonly FaultKind[] {
+	if (spec.withoutAddedFaults === true) return [];
 	if (spec.kinds.length > 0) return spec.kinds;
 	const invariants = checks.flatMap(({ invariant }) => invariant ?? []);
 	const kinds = isTest(spec) ? testKinds(invariants) : toleratedKinds(invariants, targets);

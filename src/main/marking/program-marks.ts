@@ -5,13 +5,20 @@
 import { registry } from "../../os/registry.ts";
 import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
 import { type Flag, type MarkedHandIn, programTestLimits } from "../../shared/assignment/marked-hand-in.ts";
-import type { ProgramTest, QuestionMark } from "../../shared/assignment/points.ts";
+import {
+	type MarkedLevel,
+	type QuestionMark,
+	type TestOutcome,
+	withProgramPointsMax,
+} from "../../shared/assignment/points.ts";
 import { qualifiedQuestionId } from "../../shared/assignment/questions.ts";
 import { assignCases } from "../../shared/assignment/student.ts";
+import { isConclusive, type LevelVerdict, type ProgramVerdict } from "../../shared/batch/program-verdict.ts";
 import { testSpec } from "../../shared/batch/test-spec.ts";
 import type { TestVerdict } from "../../shared/batch/test-verdict.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { programBlocksOf } from "../../shared/lesson/exercise.ts";
+import { levelSpec } from "../../shared/lesson/level.ts";
 import { type CodeToTest, testOverrides } from "../assignment/program-tests.ts";
 import { hashJson } from "../batch/identity.ts";
 import { failureOverrides, saveFailure } from "../batch/search-session.ts";
@@ -31,7 +38,7 @@ function codeToTest(key: AssignmentKey, { student }: MarkedHandIn, mark: Questio
 	return { lesson: { labs: lesson.labs }, block, code: mark.answer, firstSeed: key.firstTestSeed };
 }
 
-function toProgramTest({ status, summary, explanation, seed, commands, cause }: TestVerdict): ProgramTest {
+function toOutcome({ status, summary, explanation, seed, commands, cause }: TestVerdict): TestOutcome {
 	const clip = (text: string): string => text.slice(0, programTestLimits.textChars).toWellFormed();
 	const failure =
 		status === "failed" && seed !== null ? { seed, commands: commands.slice(0, programTestLimits.commands) } : null;
@@ -43,18 +50,33 @@ function toProgramTest({ status, summary, explanation, seed, commands, cause }: 
 	};
 }
 
+function toMarkedLevel(verdict: LevelVerdict): MarkedLevel {
+	const { id, title, weight, status } = verdict;
+	return { id, title, weight, isPassed: status === "passed", ...toOutcome(verdict) };
+}
+
+/** @param verdict must be conclusive */
+function markProgram(mark: QuestionMark, verdict: ProgramVerdict): QuestionMark {
+	const levels = verdict.levels?.map(toMarkedLevel);
+	const test = { ...toOutcome(verdict), ...(levels !== undefined && { levels }) };
+	const isPartly = levels?.some(({ isPassed, weight }) => isPassed && weight > 0) === true;
+	const state = verdict.status === "passed" ? "right" : isPartly ? "partly" : "wrong";
+	return withProgramPointsMax({ ...mark, test, state }, mark.pointsMax);
+}
+
 export class ProgramMarker {
 	readonly #key: AssignmentKey;
-	readonly #runTest: (toTest: CodeToTest) => Promise<TestVerdict>;
-	readonly #verdicts = new Map<string, Promise<TestVerdict>>();
+	readonly #runTest: (toTest: CodeToTest) => Promise<ProgramVerdict>;
+	readonly #verdicts = new Map<string, Promise<ProgramVerdict>>();
 
-	constructor(key: AssignmentKey, runTest: (toTest: CodeToTest) => Promise<TestVerdict>) {
+	constructor(key: AssignmentKey, runTest: (toTest: CodeToTest) => Promise<ProgramVerdict>) {
 		this.#key = key;
 		this.#runTest = runTest;
 	}
 
 	/**
-	 * A program gets all of its points or none. If its test cannot finish on this computer, it is left to the teacher.
+	 * Only the full test gives all points. Otherwise a program gets those of the levels that it passes, if the exercise
+	 * has levels. If a test cannot finish on this computer, the program is left to the teacher.
 	 */
 	async mark(result: MarkedHandIn): Promise<MarkedHandIn> {
 		const questions: QuestionMark[] = [];
@@ -65,28 +87,25 @@ export class ProgramMarker {
 				continue;
 			}
 			const verdict = await this.#test(codeToTest(this.#key, result, mark));
-			const test = toProgramTest(verdict);
-			if (verdict.status === "incomplete") {
-				flags.push({
-					kind: "failed",
-					reason: `A program was not tested: ${mark.lesson}/${mark.question}. It is tried again the next time.`,
-				});
-				questions.push({ ...mark, test });
-			} else
-				questions.push(
-					verdict.status === "passed"
-						? { ...mark, test, state: "right", points: mark.pointsMax }
-						: { ...mark, test, state: "wrong", points: 0 },
-				);
+			if (isConclusive(verdict)) {
+				questions.push(markProgram(mark, verdict));
+				continue;
+			}
+			flags.push({
+				kind: "failed",
+				reason: `A program was not tested: ${mark.lesson}/${mark.question}. It is tried again the next time.`,
+			});
+			const unfinished = [verdict, ...(verdict.levels ?? [])].find(({ status }) => status === "incomplete");
+			questions.push({ ...mark, test: toOutcome(unfinished ?? verdict) });
 		}
 		return { ...result, questions, flags: [...result.flags, ...flags.slice(0, 1)] };
 	}
 
-	#test(toTest: CodeToTest): Promise<TestVerdict> {
+	#test(toTest: CodeToTest): Promise<ProgramVerdict> {
 		const id = hashJson(toTest);
 		const verdict =
 			this.#verdicts.get(id) ??
-			this.#runTest(toTest).catch((error: unknown): TestVerdict => {
+			this.#runTest(toTest).catch((error: unknown): ProgramVerdict => {
 				// The thread's limits of time and memory depend on the computer, so they must not decide a mark.
 				if (!(error instanceof QuorateError) || error.code !== "too-busy") throw error;
 				return {
@@ -104,24 +123,31 @@ export class ProgramMarker {
 
 /**
  * Repeats the run in which a student's program failed, and saves it as a session.
+ * @param level the id of a level; by default the full test
  * @throws QuorateError `session-not-found`, `disk-full`
  */
 export async function saveFailingRun(
 	path: string,
 	key: AssignmentKey,
-	{ result, question }: { readonly result: MarkedHandIn | undefined; readonly question: string },
+	{
+		result,
+		question,
+		level,
+	}: { readonly result: MarkedHandIn | undefined; readonly question: string; readonly level?: string | undefined },
 ): Promise<void> {
 	const mark = result?.questions.find(
 		(candidate) => qualifiedQuestionId(candidate.lesson, candidate.question) === question,
 	);
-	const failure = mark?.test?.failure ?? null;
+	const outcome = level === undefined ? mark?.test : mark?.test?.levels?.find(({ id }) => id === level);
+	const failure = outcome?.failure ?? null;
 	if (result === undefined || mark === undefined || failure === null)
 		throw new QuorateError("session-not-found", "This program has no failing run");
 	const toTest = codeToTest(key, result, mark);
 	const lab = labWithCode(toTest.lesson, toTest.block, toTest.code);
 	const overrides = testOverrides(toTest);
 	const { description } = compile(lab, registry, labOverridesOf(testSpec({}, overrides)));
-	const setup = prepareSearch(lab, testSpec(description.search, overrides));
+	const failedLevel = toTest.block.levels?.find(({ id }) => id === level);
+	const setup = prepareSearch(lab, levelSpec(testSpec(description.search, overrides), failedLevel));
 	const run = { ...failure, check: "", isAddedInvariant: false };
 	// A mark does not name the failed check, so the run gets every invariant that the test watched.
 	const invariants = setup.checks.flatMap(({ id, isAdded }) => (isAdded ? [id] : []));

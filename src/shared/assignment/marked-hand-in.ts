@@ -1,6 +1,7 @@
 /** Schema of the automatic marks of one hand-in (a student's submitted file), before the teacher adds any. Pure. */
 import { type Infer, list, text, z } from "../encoding/schema.ts";
 import { lessonLimits } from "../lesson/lesson.ts";
+import { levelFields, levelLimits } from "../lesson/level.ts";
 import { assignmentId } from "./assignment.ts";
 import { studentSchema } from "./hand-in.ts";
 import { markStates } from "./points.ts";
@@ -20,13 +21,15 @@ const markdown = text(20_000);
 
 export const programTestLimits = { textChars: 4_096, commands: 1_000 } as const;
 const testText = text(programTestLimits.textChars);
-const programTest = z.strictObject({
+const testOutcome = z.strictObject({
 	summary: testText,
 	explanation: testText,
 	failure: z.strictObject({ seed: z.int().min(0), commands: list(testText, programTestLimits.commands) }).nullable(),
 	/** See `TestVerdict.cause`. Results of earlier releases have only the added faults, in `failure`. */
 	cause: z.strictObject({ faults: list(testText, programTestLimits.commands), notes: list(testText, 10) }).optional(),
 });
+const markedLevel = testOutcome.extend({ ...levelFields, isPassed: z.boolean() });
+const programTest = testOutcome.extend({ levels: list(markedLevel, levelLimits.levels).optional() });
 
 /** See `QuestionMark` for the fields. */
 const questionMark = z.strictObject({

@@ -3,11 +3,14 @@
  * answers are left to the teacher. A `RunPoint` is unrelated to points: it is the simulation run and time that an
  * answer refers to. Pure.
  */
+import { required } from "../errors.ts";
 import type { AnswerInput } from "../lesson/action-log.ts";
+import type { Level } from "../lesson/level.ts";
 import { checkAnswer, expectedNumber, type Verdict } from "../lesson/marking.ts";
 import { fillPlaceholdersAt, type RunPoint, type Simulated } from "../lesson/simulation.ts";
 import { formatNumberWithUnit } from "../lesson/typed-number.ts";
 import { answerText, renderQuestionAndAnswer, type StudentAnswer } from "./answers.ts";
+import { levelPoints } from "./level-credit.ts";
 import type { GradableBlock } from "./questions.ts";
 
 /** `none`: unanswered. `toMark`: the teacher has to mark the answer. */
@@ -36,8 +39,8 @@ export interface QuestionMark {
 	readonly test?: ProgramTest | undefined;
 }
 
-/** The outcome of testing a student's program. The texts are plain, and can contain text that the program produced. */
-export interface ProgramTest {
+/** The outcome of one test of a student's program. The texts are plain, and can contain text that it produced. */
+export interface TestOutcome {
 	readonly summary: string;
 	readonly explanation: string;
 	/** The seed and the shrunk faults, as scenario lines, of a run in which a check failed. */
@@ -46,7 +49,36 @@ export interface ProgramTest {
 	readonly cause?: { readonly faults: readonly string[]; readonly notes: readonly string[] } | undefined;
 }
 
+export interface MarkedLevel extends TestOutcome, Pick<Level, "id" | "title" | "weight"> {
+	readonly isPassed: boolean;
+}
+
+/** The outcome of the full test. */
+export interface ProgramTest extends TestOutcome {
+	/** Absent if the exercise has none, or the test did not finish. The last level is the full test. */
+	readonly levels?: readonly MarkedLevel[] | undefined;
+}
+
 export const defaultPoints = 2;
+
+function programPoints({ state, test }: QuestionMark, pointsMax: number): number | null {
+	switch (state) {
+		case "right":
+			return pointsMax;
+		case "partly":
+			return levelPoints(required(test?.levels, "the levels of a partly right program"), pointsMax);
+		case "wrong":
+		case "none":
+			return 0;
+		case "toMark":
+			return null;
+	}
+}
+
+/** Computes the points of a program for another maximum, without a new test. Its state does not depend on that. */
+export function withProgramPointsMax(mark: QuestionMark, pointsMax: number): QuestionMark {
+	return { ...mark, pointsMax, points: programPoints(mark, pointsMax) };
+}
 
 const verdictToCredit = (verdict: Verdict | null): number | undefined =>
 	verdict === null || "problem" in verdict ? undefined : Number(verdict.isRight);

@@ -9,6 +9,7 @@
  */
 import { type Infer, list, text, timeUs, z } from "../encoding/schema.ts";
 import { kind } from "../events/event-kind.ts";
+import { endsWithFullTest, level, levelLimits } from "./level.ts";
 
 export const lessonLimits = {
 	fileChars: 65_536,
@@ -205,6 +206,10 @@ const block = z.discriminatedUnion("kind", [
 		file: label,
 		hints: list(markdown, 5),
 		feedback: markdown,
+		/** Without them, a program gets all of its points or none. */
+		levels: list(level, levelLimits.levels)
+			.refine(endsWithFullTest, "expected the full test as the last of at least two levels, with a weight")
+			.optional(),
 	}),
 	/** Shows a second run, with the same seed, next to the current one. */
 	z.strictObject({ kind: z.literal("compare"), button: label, ...runFields, heading: markdown }),

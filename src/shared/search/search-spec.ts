@@ -21,6 +21,8 @@ export const searchSpec = z.strictObject({
 	checks: list(text(200), 1_000),
 	/** Empty: the usual kinds that are inside the fault models of the checked invariants. */
 	kinds: list(z.enum(faultKinds), faultKinds.length),
+	/** Runs each seed once with the scenario alone, whatever `kinds` says. */
+	withoutAddedFaults: z.boolean().optional(),
 	/** Targets such as `server-*` or `role:web`. Empty: all nodes except clients. */
 	nodes: list(text(1_000), 1_024),
 	/** For each run. */

@@ -1,0 +1,40 @@
+/**
+ * The outcome of testing a program for an exercise: that of the full test, and that of each level. The full test runs
+ * first, and a pass there counts for every level, so a correct program is tested only once. Pure.
+ */
+import type { Level } from "../lesson/level.ts";
+import type { TestVerdict } from "./test-verdict.ts";
+
+export type LevelVerdict = TestVerdict & Pick<Level, "id" | "title" | "weight">;
+
+/** The inherited fields are about the full test. */
+export interface ProgramVerdict extends TestVerdict {
+	/** Absent if the exercise has none. */
+	readonly levels?: readonly LevelVerdict[];
+}
+
+/** The levels that need a test of their own after this result of the full test. */
+export function levelsToTest(levels: readonly Level[], { status }: TestVerdict): readonly Level[] {
+	return status === "passed" || status === "incomplete" ? [] : levels.filter(({ test }) => test !== null);
+}
+
+const withoutRun = { explanation: "", seed: null, commands: [] };
+const included: TestVerdict = { ...withoutRun, status: "passed", summary: "The full test counts for this level too." };
+const untested: TestVerdict = { ...withoutRun, status: "incomplete", summary: "This level was not tested." };
+
+/** @param verdicts of `levelsToTest`, by id. A level without one is incomplete. */
+export function levelVerdicts(
+	levels: readonly Level[],
+	full: TestVerdict,
+	verdicts: ReadonlyMap<string, TestVerdict>,
+): readonly LevelVerdict[] {
+	return levels.map(({ id, title, weight, test }) => {
+		const verdict = test === null ? full : full.status === "passed" ? included : (verdicts.get(id) ?? untested);
+		return { ...verdict, id, title, weight };
+	});
+}
+
+/** False if the full test or a level says nothing about the program. Such a verdict must not decide a mark. */
+export function isConclusive({ status, levels = [] }: ProgramVerdict): boolean {
+	return status !== "incomplete" && levels.every((level) => level.status !== "incomplete");
+}
