@@ -210,6 +210,8 @@ function startBank(ctx: NodeContext): Service {
 export const payerDefinition: ServiceDefinition = {
 	name: customerService,
 	version: 1,
+	title: "Customer of an exercise",
+	category: "internal",
 	summary: "Repeats each payment until a program answers, and judges whether it was charged at most once.",
 	names: [
 		...rpcNames,
@@ -229,6 +231,8 @@ export const payerDefinition: ServiceDefinition = {
 export const bankDefinition: ServiceDefinition = {
 	name: "exercise-bank",
 	version: 1,
+	title: "Bank of an exercise",
+	category: "internal",
 	summary: "Charges every payment that a program sends, also one that it has charged before.",
 	names: [programMessageName, judgeTimer, paymentCharged],
 	settings: [],
