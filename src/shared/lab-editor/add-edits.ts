@@ -45,16 +45,12 @@ function newName(vertices: readonly Vertex[], { kind, stem, isNumbered }: Palett
 export function addPart(draft: Draft, { part: kind, position, region }: EditOf<"addPart">): Path {
 	const part = paletteParts.find((candidate) => candidate.kind === kind) as PalettePart;
 	const name = newName(draft.graph.vertices, part);
-	if (kind === "region") return draft.insert(["regions"], { name, latency: "500us" });
+	const point = position === undefined ? {} : { position: roundPoint(position) };
+	if (kind === "region") return draft.insert(["regions"], { name, latency: "500us", ...point });
 	const location = region === undefined ? {} : { region };
-	if (part.service === undefined) return draft.insert(["switches"], { name, ...location });
+	if (part.service === undefined) return draft.insert(["switches"], { name, ...location, ...point });
 	const isGroup = isGroupPart(kind);
-	const place =
-		position === undefined
-			? {}
-			: isGroup
-				? { positions: columnAround(position, groupSize) }
-				: { position: roundPoint(position) };
+	const place = isGroup && position !== undefined ? { positions: columnAround(position, groupSize) } : point;
 	const node = {
 		name,
 		...(isGroup ? { count: groupSize } : {}),

@@ -94,10 +94,20 @@ const linkSettingsShape = {
 const linkSettingsSchema = fields(linkSettingsShape).meta({ id: "physics" });
 export type LinkSettingsFile = z.output<typeof linkSettingsSchema>;
 
-export const regionSchema = fields({ name, ...linkSettingsShape }).describe(
+const coordinate = z
+	.number({ error: "expected a number from 0 to 1" })
+	.min(0, { error: "expected a number from 0 to 1" })
+	.max(1, { error: "expected a number from 0 to 1" });
+const point = z.tuple([coordinate, coordinate], { error: "expected a point such as [0.5, 0.2]" });
+
+const editorPosition = point
+	.optional()
+	.describe("Position in the editor's plan, from [0, 0] at the top left to [1, 1].");
+
+export const regionSchema = fields({ name, ...linkSettingsShape, position: editorPosition }).describe(
 	"A region, and its switch of the same name. With a latency, every node of the region has a link to the switch.",
 );
-export const switchSchema = fields({ name, region: name.optional() });
+export const switchSchema = fields({ name, region: name.optional(), position: editorPosition });
 
 const offset = duration({ minUs: -yearUs, maxUs: yearUs }).optional().describe("Clock skew at the start.");
 const period = duration({ minUs: 1_000 });
@@ -141,12 +151,6 @@ const diskSchema = fields({
 });
 export type DiskFile = z.output<typeof diskSchema>;
 
-const coordinate = z
-	.number({ error: "expected a number from 0 to 1" })
-	.min(0, { error: "expected a number from 0 to 1" })
-	.max(1, { error: "expected a number from 0 to 1" });
-const point = z.tuple([coordinate, coordinate], { error: "expected a point such as [0.5, 0.2]" });
-
 const serviceName = z
 	.string({ error: "expected the name of a service" })
 	.describe("A built-in service, or a program file such as ./lock.ts.");
@@ -159,9 +163,22 @@ const serviceEntry = fields({
 		.describe("Only for a program: it may decide the invariant program.judge."),
 });
 
+/** Skipped numbers push a group's last number beyond its count. */
+const memberNumber = wholeNumber(1, 2 * nodesMax);
+const memberSchema = fields({
+	number: memberNumber.describe("The node's number in the group."),
+	region: name.nullable().optional().describe("Its region, instead of the group's region and latency; null for none."),
+	position: point.optional().describe("Its position in the drawing."),
+});
+
 export const nodeSchema = fields({
 	name: nodeName.describe("With count, {n} stands for 1, 2, 3, ..."),
 	count: wholeNumber(1, nodesMax).optional().describe("Number of nodes of this kind."),
+	skip: z
+		.array(memberNumber, { error: "expected a list of numbers" })
+		.max(nodesMax, tooManyEntriesError(nodesMax))
+		.optional()
+		.describe("Numbers that the group leaves out. With count: 3 and skip: [2], {n} stands for 1, 3 and 4."),
 	role: name.optional().describe("Role of the node, for drawings: client, balancer, web, ..."),
 	region: name.optional(),
 	latency: duration({ minUs: 1 })
@@ -178,6 +195,11 @@ export const nodeSchema = fields({
 	positions: fields({ from: point, to: point })
 		.optional()
 		.describe("Positions of the nodes of a group: evenly along a line."),
+	members: z
+		.array(memberSchema, { error: "expected a list such as [{ number: 2, region: texas }]" })
+		.max(nodesMax, tooManyEntriesError(nodesMax))
+		.optional()
+		.describe("Nodes of the group that have a region or a position of their own."),
 });
 export type NodeFile = z.output<typeof nodeSchema>;
 

@@ -15,6 +15,7 @@ import {
 } from "../plan/plan.ts";
 import { globMatches } from "../plan/plan-index.ts";
 import { suggestionHint } from "../text/nearest.ts";
+import { groupNumbers } from "./group-numbers.ts";
 import {
 	findLinkSettingsConflict,
 	overrideLinkModel,
@@ -28,7 +29,7 @@ import type { Entries, Entry } from "./shape.ts";
 import type { LabSource } from "./source.ts";
 
 const linksMax = 20_000;
-const bootDelayUsDefault = 100_000;
+export const bootDelayUsDefault = 100_000;
 
 type RegionFile = z.output<typeof regionSchema>;
 type SwitchFile = z.output<typeof switchSchema>;
@@ -69,11 +70,14 @@ export function substituteNumber(value: PlainValue, number: number): PlainValue 
 	);
 }
 
-function computePosition(file: NodeFile, number: number): readonly [number, number] | undefined {
+const memberOf = ({ members }: NodeFile, number: number) => members?.find((member) => member.number === number);
+
+/** @param index zero-based, within the group */
+function computePosition(file: NodeFile, index: number): readonly [number, number] | undefined {
 	if (file.positions === undefined) return file.position;
 	const { from, to } = file.positions;
 	const count = file.count ?? 1;
-	const fraction = count === 1 ? 0.5 : (number - 1) / (count - 1);
+	const fraction = count === 1 ? 0.5 : index / (count - 1);
 	return [from[0] + (to[0] - from[0]) * fraction, from[1] + (to[1] - from[1]) * fraction];
 }
 
@@ -140,6 +144,22 @@ class TopologyBuilder {
 		return region;
 	}
 
+	/** The region index of each member that has its own. A number that the count does not reach has no effect. */
+	#readMemberRegions({ value: file, path }: Entry<NodeFile>): ReadonlyMap<number, number> {
+		for (const key of ["skip", "members"] as const)
+			if (file[key] !== undefined && file.count === undefined)
+				this.#source.report([...path, key], `${key} needs a group; add a count, and {n} to the name`);
+		const regions = new Map<number, number>();
+		for (const [index, member] of (file.members ?? []).entries()) {
+			const memberPath = [...path, "members", index];
+			if (memberOf(file, member.number) !== member)
+				this.#source.report([...memberPath, "number"], `duplicate member: ${member.number}`);
+			else if (member.region !== undefined)
+				regions.set(member.number, this.#regionIndex(member.region ?? undefined, memberPath));
+		}
+		return regions;
+	}
+
 	#addNodes(entry: Entry<NodeFile>): void {
 		const { value: file, path } = entry;
 		const isGroup = file.name.includes("{n}");
@@ -151,10 +171,11 @@ class TopologyBuilder {
 		if (file.count === undefined && isGroup)
 			this.#source.report([...path, "name"], `{n} needs a count; add the number of nodes for ${file.name}`);
 		const region = this.#regionIndex(file.region, path);
+		const memberRegions = this.#readMemberRegions(entry);
 		const clock = toClockModel(file.clock);
 		if (typeof clock === "string") this.#source.report([...path, "clock"], clock);
 		const count = isGroup ? (file.count ?? 1) : 1;
-		for (let number = 1; number <= count; number++) {
+		for (const [index, number] of groupNumbers(count, file.skip).entries()) {
 			if (this.#nodes.length >= nodesMax) {
 				this.#source.report(path, `a cluster has at most ${nodesMax} nodes`);
 				return;
@@ -167,11 +188,11 @@ class TopologyBuilder {
 			this.#driveCount += disk.drives;
 			const name = file.name.replace("{n}", String(number));
 			if (!this.#claimName(name, path)) continue;
-			const position = computePosition(file, number);
+			const position = memberOf(file, number)?.position ?? computePosition(file, index);
 			const plan: NodePlan = {
 				name,
 				role: file.role ?? "node",
-				region,
+				region: memberRegions.get(number) ?? region,
 				cores: file.cores ?? 1,
 				clock: typeof clock === "string" ? { kind: "perfect", offsetUs: 0 } : clock,
 				disk,
@@ -200,8 +221,8 @@ class TopologyBuilder {
 	}
 
 	#addAccessLinks(): void {
-		for (const [node, { plan, entry }] of this.#nodes.entries()) {
-			const { latency } = entry.value;
+		for (const [node, { plan, entry, number }] of this.#nodes.entries()) {
+			const latency = memberOf(entry.value, number)?.region === undefined ? entry.value.latency : undefined;
 			if (plan.region < 0) {
 				if (latency !== undefined && entry.value.region === undefined)
 					this.#source.report(
