@@ -7,8 +7,17 @@ import { computeTotal, type Total } from "../assignment/marked-hand-in.ts";
 import type { QuestionMark } from "../assignment/points.ts";
 import { qualifiedQuestionId } from "../assignment/questions.ts";
 import type { AttributedUpload } from "./authorship.ts";
-import type { MarkTarget, TeacherMark } from "./records.ts";
-import { answerDigest, contentHashOf, isMoved, senderKeyOf } from "./uploads.ts";
+import { compareText, nameKey } from "./names.ts";
+import {
+	type Basis,
+	emptyMark,
+	type MarkEdit,
+	type MarkTarget,
+	type MarkValue,
+	type Student,
+	type TeacherMark,
+} from "./records.ts";
+import { answerDigest, contentHashOf, isMoved, senderKeyOf, shortDigest } from "./uploads.ts";
 
 /** The effective mark for one answer: the automatic one, or the teacher's if `given` has points. */
 export interface Mark extends QuestionMark {
@@ -16,6 +25,8 @@ export interface Mark extends QuestionMark {
 	readonly name: string;
 	/** The teacher's mark, if there is one. */
 	readonly given: TeacherMark | undefined;
+	/** The automatic result, which the teacher's points replace. */
+	readonly basis: Basis;
 }
 
 /** One distinct file that a group handed in, however many of its members uploaded it. */
@@ -24,6 +35,8 @@ export interface Attempt extends AttributedUpload {
 	readonly submission: string;
 	readonly marks: readonly Mark[];
 	readonly total: Total;
+	/** The students on the roster whom the file fits without the teacher's decision. */
+	readonly automaticAuthors: { readonly students: readonly Student[]; readonly digest: string };
 }
 
 export const toMarkTarget = ({ id }: Attempt, { name, answer }: Mark): MarkTarget => ({
@@ -31,6 +44,31 @@ export const toMarkTarget = ({ id }: Attempt, { name, answer }: Mark): MarkTarge
 	question: name,
 	answer: answerDigest(answer),
 });
+
+/** An edit of the teacher's mark. Points are stored with the automatic result that they replace. */
+export function editMark(
+	attempt: Attempt,
+	mark: Mark,
+	fields: Partial<Pick<MarkValue, "points" | "comment">>,
+): MarkEdit {
+	const before = mark.given?.value ?? emptyMark;
+	const basis = typeof fields.points === "number" && { basis: mark.basis };
+	return { target: toMarkTarget(attempt, mark), before, after: { ...before, ...fields, ...basis } };
+}
+
+/** Cached, because the window derives the results again on each keystroke. */
+const basisByMark = new WeakMap<QuestionMark, Basis>();
+
+function basisOf(automatic: QuestionMark): Basis {
+	const { points, pointsMax, expected } = automatic;
+	const basis = basisByMark.get(automatic) ?? {
+		points,
+		pointsMax,
+		digest: points === null ? shortDigest(expected) : "",
+	};
+	basisByMark.set(automatic, basis);
+	return basis;
+}
 
 const toSubmissionId = ({ id, group }: AttributedUpload): string =>
 	[...new Set(group.map(({ student }) => student.id))].sort().join(" ") || id;
@@ -83,7 +121,7 @@ class MarkIndex {
 
 function applyMark(automatic: QuestionMark, uploadId: string, teacherMarks: MarkIndex): Mark {
 	const namedMark = { ...automatic, name: qualifiedQuestionId(automatic.lesson, automatic.question) };
-	const mark = { ...namedMark, given: teacherMarks.find(uploadId, namedMark) };
+	const mark = { ...namedMark, given: teacherMarks.find(uploadId, namedMark), basis: basisOf(automatic) };
 	const points = mark.given?.value.points ?? null;
 	if (points === null) return mark;
 	if (points > mark.pointsMax) return { ...mark, points: null, state: "toMark" };
@@ -115,9 +153,17 @@ function duplicateNotes({ uploader, files: [first, ...others] }: AttributedUploa
 		: [`${copies.slice(0, 3).join(", ")}: identical to ${first}. Check that no other student handed it in.`];
 }
 
+/** By name, because a student's id changes with the kind of roster. */
+function toAutomaticAuthors(students: readonly Student[] = []): Attempt["automaticAuthors"] {
+	const names = students.map(({ name }) => nameKey(name)).sort(compareText);
+	return { students, digest: names.length === 0 ? "" : shortDigest(names.join("\n")) };
+}
+
+/** @param automaticAuthors by upload id: the students on the roster whom it fits without the teacher's decision */
 export function buildAttempts(
 	uploads: readonly AttributedUpload[],
 	teacherMarks: readonly TeacherMark[],
+	automaticAuthors: ReadonlyMap<string, readonly Student[]>,
 ): readonly Attempt[] {
 	const index = new MarkIndex(teacherMarks, uploads);
 	const uploadsByWorkId = Map.groupBy(uploads, ({ id, result }) => result?.work || id);
@@ -146,6 +192,13 @@ export function buildAttempts(
 				group,
 				notes,
 				marks,
+				order:
+					[upload, ...copies]
+						.map(({ order }) => order)
+						.sort(compareText)
+						.at(-1) ?? upload.order,
+				isLateInCanvas: [upload, ...copies].every(({ isLateInCanvas }) => isLateInCanvas),
+				automaticAuthors: toAutomaticAuthors(automaticAuthors.get(id)),
 				submission: toSubmissionId(upload),
 				total: computeTotal({ isMarked: problem === null, questions: marks }),
 			},

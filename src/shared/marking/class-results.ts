@@ -5,28 +5,26 @@
  *
  *     files -> uploads -> groups of students (with the roster) -> attempts with marks -> results
  */
+import { formatCount } from "../units.ts";
 import { type Attempt, buildAttempts, type Mark } from "./attempts.ts";
-import { attributeUploads, type Member, resolveStudent } from "./authorship.ts";
+import { type AttributedUpload, attributeUploads, resolveStudent } from "./authorship.ts";
 import { compareText, nameKey, nameSortKey } from "./names.ts";
-import type { MarkingRecords, Student } from "./records.ts";
-import { contentHashOf, groupIntoUploads } from "./uploads.ts";
+import { accountKey, type MarkingRecords, type ReceivedFile, type Student } from "./records.ts";
+import { decisionsOf, type MarkingRules, readRules } from "./rules.ts";
+import { deriveStudentOutcome, type Participation, type StudentOutcome } from "./student-outcome.ts";
+import { groupIntoUploads } from "./uploads.ts";
 
-export const fileStatuses = ["marked", "superseded", "unreadable", "skipped", "unmatched"] as const;
-export const studentStatuses = ["marked", "unreadable", "unmatched", "no submission"] as const;
+export const fileStatuses = ["marked", "superseded", "replaced", "unreadable", "skipped", "unmatched"] as const;
+export const studentStatuses: readonly StudentOutcome["status"][] = [
+	"marked",
+	"unreadable",
+	"unmatched",
+	"no submission",
+];
 
-export interface StudentResult {
-	readonly student: Student;
+export interface StudentResult extends StudentOutcome {
 	/** Suffix (number or id) that distinguishes students with the same name; empty if the name is unique. */
 	readonly distinction: string;
-	readonly status: (typeof studentStatuses)[number];
-	/** Best first; the first one counts. */
-	readonly attempts: readonly Attempt[];
-	/** Null if nothing could be marked, which differs from 0. */
-	readonly points: number | null;
-	/** Whether the teacher set the total manually. */
-	readonly isOverridden: boolean;
-	/** Warnings for the teacher. */
-	readonly notes: readonly string[];
 }
 
 export interface FileResult {
@@ -44,93 +42,18 @@ export interface QuestionSummary extends Pick<Mark, "name" | "kind" | "pointsMax
 export interface ClassResults {
 	readonly students: readonly StudentResult[];
 	readonly files: readonly FileResult[];
-	/** Attempts that are a student's best, or can still become the best when the teacher has marked their answers. */
+	/** Attempts that count for a student, or can still come to count when the teacher has marked their answers. */
 	readonly contenders: readonly Attempt[];
 	readonly questions: readonly QuestionSummary[];
 	readonly pointsMax: number;
 	/** Number of answers that the teacher still has to mark. */
 	readonly toMark: number;
+	readonly rules: MarkingRules;
 	readonly warnings: readonly string[];
 }
 
 export const studentLabel = ({ student, distinction }: StudentResult): string =>
 	distinction === "" ? student.name : `${student.name} (${distinction})`;
-
-/** One student's membership in the group of one attempt. */
-type Participation = Member & { readonly attempt: Attempt };
-
-/** Sort score: the points, or a negative value if the attempt has none. */
-const sortScore = ({ total, problem }: Attempt): number => total.points ?? (problem?.kind === "unreadable" ? -1 : -2);
-const potentialPoints = ({ marks }: Attempt): number =>
-	marks.reduce((sum, { points, pointsMax }) => sum + (points ?? pointsMax), 0);
-const bestFirst = (a: Attempt, b: Attempt): number =>
-	sortScore(b) - sortScore(a) ||
-	potentialPoints(b) - potentialPoints(a) ||
-	compareText(contentHashOf(a.id), contentHashOf(b.id));
-
-/**
- * Whether an attempt can still beat the best one. An unmarked answer that both share gets the same points in both, so
- * it is not counted.
- */
-function canOvertake({ marks, submission }: Attempt, best: Attempt): boolean {
-	const isShared = ({ name, answer }: Mark): boolean =>
-		submission === best.submission &&
-		best.marks.some((mark) => mark.name === name && mark.answer === answer && mark.points === null);
-	return (
-		marks.reduce((sum, mark) => sum + (mark.points ?? (isShared(mark) ? 0 : mark.pointsMax)), 0) >
-		Math.max(0, sortScore(best)) + 1e-6
-	);
-}
-
-function selectContenders([best, ...others]: readonly Attempt[]): readonly Attempt[] {
-	return best === undefined ? [] : [best, ...others.filter((other) => canOvertake(other, best))];
-}
-
-function buildStudentResult(
-	student: Student,
-	participations: readonly Participation[],
-	override: number | null,
-	identityDoubts: readonly string[],
-): Omit<StudentResult, "distinction"> {
-	// Being named in another student's upload never replaces a student's own work.
-	const ownSubmissions = new Set(
-		participations.flatMap(({ role, attempt }) =>
-			role !== "partner" && attempt.problem === null ? attempt.submission : [],
-		),
-	);
-	const isPartnerOnly = ({ role, attempt }: Participation): boolean =>
-		role === "partner" && ownSubmissions.size > 0 && !ownSubmissions.has(attempt.submission);
-	const attempts = participations
-		.flatMap((participation) => (isPartnerOnly(participation) ? [] : participation.attempt))
-		.sort(bestFirst);
-	const [best, ...others] = attempts;
-	const points = override ?? best?.total.points ?? null;
-	const isIdentifiable = points !== null || (best?.result?.work ?? "") !== "";
-	const notes = [
-		...(isIdentifiable ? identityDoubts : []),
-		...(best?.notes ?? []),
-		...others.flatMap(({ problem, files, notes }) =>
-			problem?.kind === "skipped"
-				? []
-				: notes.flatMap((note) => (best?.notes.includes(note) ? [] : `${files[0]}: ${note}`)),
-		),
-		...participations
-			.filter(isPartnerOnly)
-			.map(({ attempt }) => `Also named in ${attempt.files[0]}, which does not count for this student.`),
-		...(selectContenders(attempts).length > 1
-			? ["Another attempt has answers to mark, and may give more points."]
-			: []),
-	];
-	const status =
-		points !== null
-			? identityDoubts.length > 0
-				? "unmatched"
-				: "marked"
-			: best === undefined
-				? "no submission"
-				: "unreadable";
-	return { student, status, attempts, points, isOverridden: override !== null, notes: [...new Set(notes)] };
-}
 
 function collectStudents(
 	participations: readonly Participation[],
@@ -148,14 +71,13 @@ function collectStudents(
 	return students;
 }
 
-function collectOverrides(
-	{ decisions }: MarkingRecords,
+/** The last decision about each student, by the student's current id. */
+function indexByStudent<Entry extends { readonly student: Student }>(
+	decisions: readonly Entry[],
 	students: ReadonlyMap<string, Student>,
-): ReadonlyMap<string, { readonly student: Student; readonly points: number | null }> {
+): ReadonlyMap<string, Entry> {
 	return new Map(
-		decisions
-			.filter((decision) => decision.kind === "total")
-			.map((decision) => [(resolveStudent(decision.student, students) ?? decision.student).id, decision]),
+		decisions.map((decision) => [(resolveStudent(decision.student, students) ?? decision.student).id, decision]),
 	);
 }
 
@@ -164,21 +86,27 @@ function disambiguator({ id, number }: Student, namesakes: readonly Student[]): 
 	return number !== "" && namesakes.filter((other) => other.number === number).length === 1 ? number : id;
 }
 
-function buildFileResults(attempts: readonly Attempt[], students: readonly StudentResult[]): readonly FileResult[] {
+function buildFileResults(
+	attempts: readonly Attempt[],
+	students: readonly StudentResult[],
+	{ attemptRule }: MarkingRules,
+): readonly FileResult[] {
+	const supersededReason =
+		attemptRule === "best" ? "Another attempt has at least as many points." : "Another attempt counts.";
 	const resultsByBestAttempt = Map.groupBy(students, ({ attempts: [best] }) => best);
 	const statusOf = (attempt: Attempt, index: number): Pick<FileResult, "status" | "reason"> => {
 		if (attempt.problem !== null) return { status: attempt.problem.kind, reason: attempt.problem.reason };
 		if (index > 0) return { status: "superseded", reason: `Identical to ${attempt.files[0]}.` };
 		const results = resultsByBestAttempt.get(attempt);
-		if (results === undefined) return { status: "superseded", reason: "Another attempt has at least as many points." };
+		if (results === undefined) return { status: "superseded", reason: supersededReason };
 		const unmatchedResult = results.find(({ status }) => status === "unmatched");
 		return unmatchedResult === undefined
 			? { status: "marked", reason: "" }
 			: { status: "unmatched", reason: `${unmatchedResult.student.name}: ${unmatchedResult.notes[0]}` };
 	};
-	return attempts
-		.flatMap((attempt) => attempt.files.map((file, index) => ({ file, attempt, ...statusOf(attempt, index) })))
-		.sort((a, b) => compareText(a.file, b.file));
+	return attempts.flatMap((attempt) =>
+		attempt.files.map((file, index) => ({ file, attempt, ...statusOf(attempt, index) })),
+	);
 }
 
 function summariseQuestions(students: readonly StudentResult[]): readonly QuestionSummary[] {
@@ -201,66 +129,144 @@ function summariseQuestions(students: readonly StudentResult[]): readonly Questi
 	});
 }
 
-export function deriveClassResults(records: MarkingRecords): ClassResults {
-	const attempts = buildAttempts(attributeUploads(groupIntoUploads(records), records), records.marks);
-	const participations = attempts.flatMap((attempt) => attempt.group.map((member) => ({ ...member, attempt })));
-	const participationsByStudent = Map.groupBy(participations, ({ student }) => student.id);
-	const studentsById = collectStudents(participations, records);
-	const overrides = collectOverrides(records, studentsById);
+/** Replaced files are only listed. They have no authors and no marks. */
+function buildReplacedFileResults(files: readonly ReceivedFile[], { results }: MarkingRecords): readonly FileResult[] {
+	const reason = "A newer download replaces this file.";
+	const uploads = groupIntoUploads({ files, results }).map(
+		(upload): AttributedUpload => ({
+			...upload,
+			group: [],
+			notes: [],
+			isGroupFolder: false,
+			problem: { kind: "skipped", reason },
+		}),
+	);
+	return uploads
+		.flatMap((upload) => buildAttempts([upload], [], new Map()))
+		.flatMap((attempt) => attempt.files.map((file) => ({ file, attempt, status: "replaced", reason })));
+}
+
+/** Names the accounts that have lost all their files, since a download of part of the class looks the same. */
+function withdrawalWarnings(replaced: readonly FileResult[], attempts: readonly Attempt[]): readonly string[] {
+	const accounts = new Set(attempts.flatMap(({ uploader }) => (uploader === null ? [] : accountKey(uploader))));
+	const withdrawn = replaced.filter(({ attempt: { uploader } }) => uploader && !accounts.has(accountKey(uploader)));
+	const files = withdrawn.filter(({ attempt }) => attempt.result !== null).map(({ file }) => file);
+	if (files.length === 0) return [];
+	const listed = files.length > 5 ? [...files.slice(0, 5), `and ${files.length - 5} more`] : files;
+	return [`Withdrawn, because the newest download has nothing from these students: ${listed.join("; ")}.`];
+}
+
+function missingLatenessWarnings(students: readonly StudentResult[], { latePenalty }: MarkingRules): readonly string[] {
+	const count = students.filter(({ points, isLatenessKnown }) => points !== null && !isLatenessKnown).length;
+	if (latePenalty === null || count === 0) return [];
+	return [
+		`Quorate cannot tell whether ${formatCount(count, "student")} handed in late. Use Moodle's worksheet as the class list, or enter the days late.`,
+	];
+}
+
+function deriveAttempts(records: MarkingRecords): readonly Attempt[] {
+	const uploads = groupIntoUploads(records);
+	const attributed = attributeUploads(uploads, records);
+	const hasAssignedFiles = decisionsOf(records.decisions, "authors").length > 0;
+	const automatic = hasAssignedFiles ? attributeUploads(uploads, { ...records, decisions: [] }) : attributed;
 	const enrolledIds = new Set(records.roster?.map(({ student }) => student.id));
-	const studentsByName = Map.groupBy(studentsById.values(), ({ name }) => nameKey(name));
-	const byNumber = Map.groupBy(studentsById.values(), ({ number }) => number);
-	const pointsMax = attempts.reduce((max, { total }) => Math.max(max, total.pointsMax), 0);
-	const findIdentityDoubts = (
-		{ id, name, number, account }: Student,
-		ownParticipations: readonly Participation[],
-	): readonly string[] => {
-		if (enrolledIds.has(id) || ownParticipations.some(({ role }) => role === "assigned")) return [];
-		const identityDoubts = ownParticipations.flatMap(({ doubt }) => doubt ?? []);
+	const automaticAuthors = new Map(
+		automatic.map(({ id, group }) => [
+			id,
+			group.flatMap(({ student }) => (enrolledIds.has(student.id) ? student : [])),
+		]),
+	);
+	return buildAttempts(attributed, records.marks, automaticAuthors);
+}
+
+/** @returns a function that says why a student's identity is uncertain */
+function createDoubtFinder(
+	students: readonly Student[],
+	{ roster }: MarkingRecords,
+): (student: Student, participations: readonly Participation[]) => readonly string[] {
+	const enrolledIds = new Set(roster?.map(({ student }) => student.id));
+	const byName = Map.groupBy(students, ({ name }) => nameKey(name));
+	const byNumber = Map.groupBy(students, ({ number }) => number);
+	return ({ id, name, number, account }, participations) => {
+		if (enrolledIds.has(id) || participations.some(({ role }) => role === "assigned")) return [];
+		const identityDoubts = participations.flatMap(({ doubt }) => doubt ?? []);
 		if (identityDoubts.length > 0) return identityDoubts;
-		if (records.roster !== null) return ["Not on the class list."];
+		if (roster !== null) return ["Not on the class list."];
 		if (account !== null) return [];
 		if (number !== "") return byNumber.get(number)?.length === 1 ? [] : ["Another student has the same number."];
-		return studentsByName.get(nameKey(name))?.length === 1
+		return byName.get(nameKey(name))?.length === 1
 			? []
 			: ["Another hand-in has the same name. It may be from the same student."];
 	};
+}
+
+function deriveStudentResults(
+	attempts: readonly Attempt[],
+	records: MarkingRecords,
+	{ rules, pointsMax }: Pick<ClassResults, "rules" | "pointsMax">,
+): Pick<ClassResults, "students" | "warnings"> {
+	const participations = attempts.flatMap((attempt) => attempt.group.map((member) => ({ ...member, attempt })));
+	const participationsByStudent = Map.groupBy(participations, ({ student }) => student.id);
+	const studentsById = collectStudents(participations, records);
+	const totals = indexByStudent(decisionsOf(records.decisions, "total"), studentsById);
+	const extensions = indexByStudent(decisionsOf(records.decisions, "extension"), studentsById);
+	const daysLate = indexByStudent(decisionsOf(records.decisions, "daysLate"), studentsById);
+	const context = {
+		rules,
+		pointsMax,
+		statusByStudent: new Map(records.roster?.map(({ student, status }) => [student.id, status])),
+		authorsDecisions: decisionsOf(records.decisions, "authors"),
+	};
+	const findIdentityDoubts = createDoubtFinder([...studentsById.values()], records);
+	const studentsByName = Map.groupBy(studentsById.values(), ({ name }) => nameKey(name));
 	const students = [...studentsById.values()]
 		.map((student) => ({ student, order: `${nameSortKey(student.name)}\n${student.number}\n${student.id}` }))
 		.sort((a, b) => compareText(a.order, b.order))
 		.map(({ student }): StudentResult => {
-			const ownParticipations = participationsByStudent.get(student.id) ?? [];
-			const result = buildStudentResult(
+			const own = participationsByStudent.get(student.id) ?? [];
+			const input = {
 				student,
-				ownParticipations,
-				overrides.get(student.id)?.points ?? null,
-				findIdentityDoubts(student, ownParticipations),
-			);
-			const excessNotes =
-				pointsMax > 0 && (result.points ?? 0) > pointsMax
-					? [`Your total of ${result.points} is above the maximum of ${pointsMax}.`]
-					: [];
+				participations: own,
+				identityDoubts: findIdentityDoubts(student, own),
+				total: totals.get(student.id),
+				extension: extensions.get(student.id)?.days ?? null,
+				daysLate: daysLate.get(student.id),
+			};
 			return {
-				...result,
-				notes: [...result.notes, ...excessNotes],
+				...deriveStudentOutcome(input, context),
 				distinction: disambiguator(student, studentsByName.get(nameKey(student.name)) ?? []),
 			};
 		});
-	const contenders = [...new Set(students.flatMap((result) => selectContenders(result.attempts)))];
-	const warnings = [...overrides].flatMap(([id, { student, points }]) =>
-		studentsById.has(id) || points === null
-			? []
-			: `Your total of ${points} for ${student.name} is kept, but fits no single student here.`,
-	);
-	const toMark = contenders.reduce((sum, { total }) => sum + total.toMark, 0);
+	const unplaced = [
+		...[...totals].map(([id, { student, points }]) => ({ id, student, value: points, name: `total of ${points}` })),
+		...[...extensions].map(([id, { student, days }]) => ({ id, student, value: days, name: "extension" })),
+		...[...daysLate].map(([id, { student, days }]) => ({ id, student, value: days, name: "entry of days late" })),
+	].filter(({ id, value }) => value !== null && !studentsById.has(id));
 	return {
 		students,
-		files: buildFileResults(attempts, students),
+		warnings: unplaced.map(
+			({ student, name }) => `Your ${name} for ${student.name} is kept, but fits no single student here.`,
+		),
+	};
+}
+
+export function deriveClassResults(records: MarkingRecords): ClassResults {
+	const rules = readRules(records.decisions);
+	const isReplaced = (file: ReceivedFile): boolean => file.isReplaced === true && !rules.countsReplacedFiles;
+	const attempts = deriveAttempts({ ...records, files: records.files.filter((file) => !isReplaced(file)) });
+	const replaced = buildReplacedFileResults(records.files.filter(isReplaced), records);
+	const pointsMax = attempts.reduce((max, { total }) => Math.max(max, total.pointsMax), 0);
+	const { students, warnings } = deriveStudentResults(attempts, records, { rules, pointsMax });
+	const contenders = [...new Set(students.flatMap((result) => result.contenders))];
+	return {
+		students,
+		files: [...buildFileResults(attempts, students, rules), ...replaced].sort((a, b) => compareText(a.file, b.file)),
 		contenders,
 		questions: summariseQuestions(students),
 		pointsMax,
-		toMark,
-		warnings,
+		toMark: contenders.reduce((sum, { total }) => sum + total.toMark, 0),
+		rules,
+		warnings: [...warnings, ...withdrawalWarnings(replaced, attempts), ...missingLatenessWarnings(students, rules)],
 	};
 }
 

@@ -43,5 +43,8 @@ export function mergeEdit(
 		conflicts.push(`The points were set to ${current.points} elsewhere. Now they are ${points ?? "removed"}.`);
 	if (comment !== current.comment && comment !== after.comment)
 		conflicts.push("The comment was also changed elsewhere. Both texts are kept.");
-	return { value: { points, comment, extra }, conflicts };
+	// The basis belongs to the points: it changes with them, or when the teacher keeps them after a review.
+	const isReviewed = after.points === points && JSON.stringify(after.basis) !== JSON.stringify(before.basis);
+	const { basis } = after.points !== before.points || isReviewed ? after : current;
+	return { value: { points, comment, extra, ...(points !== null && basis !== undefined && { basis }) }, conflicts };
 }

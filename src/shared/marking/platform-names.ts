@@ -30,6 +30,27 @@ export function parseUploader(path: string): Uploader | null {
 	return name === undefined || id === undefined ? null : { platform: "canvas", id, name };
 }
 
+const canvasSubmissionPattern =
+	/^(?:(LATE_)?anon_[A-Za-z0-9]+|[\p{L}\p{M}\p{N}_]{1,200}?_(LATE_|late_)?\d{1,20})_(?:(\d{1,20})_|(?:text|link)\.html$)/u;
+
+/**
+ * Reads what Canvas adds to a file's name: whether the submission was late, and the file's id, which grows with each
+ * upload. The student chooses the rest of the name and the names in an archive, so these are ignored.
+ */
+export function parseCanvasSubmission(
+	path: string,
+	uploader: Uploader | null,
+): { readonly isLate: boolean; readonly fileId: string } | null {
+	const isNamedByCanvas = (part: string): boolean =>
+		uploader === null
+			? /^(LATE_)?anon_/.test(part)
+			: uploader.platform === "canvas" && parseUploader(part)?.id === uploader.id;
+	const match = canvasSubmissionPattern.exec(path.normalize("NFC").split("/").find(isNamedByCanvas) ?? "");
+	if (match === null) return null;
+	const [, anonymousLate, late, fileId = ""] = match;
+	return { isLate: (anonymousLate ?? late) !== undefined, fileId };
+}
+
 /**
  * Normalises a name as Moodle does for folder names: removes the characters that Windows forbids, and collapses spaces.
  */

@@ -16,6 +16,7 @@ export const markingLimits = {
 	pathChars: 1_024,
 	nameChars: 200,
 	points: 1_000_000,
+	days: 1_000,
 } as const;
 
 export const platforms = ["moodle", "canvas"] as const;
@@ -42,6 +43,10 @@ export const receivedFile = z.strictObject({
 	/** Where to read the file: a path on disk (`stored`), then the entry index in each nested archive. */
 	source: z.strictObject({ stored: text(4_096), entries: list(z.int().min(0), 16) }),
 	uploader: uploader.nullable(),
+	/** Orders the downloads from a platform: a later one has a larger value. Absent if the order is unknown. */
+	download: z.number().optional(),
+	/** True if the window has opened a newer download that replaces this file. */
+	isReplaced: z.boolean().optional(),
 	content: z.discriminatedUnion("kind", [
 		z.strictObject({ kind: z.literal("handIn"), hash: text(64) }),
 		z.strictObject({ kind: z.enum(["skipped", "unreadable"]), reason: text(2_000) }),
@@ -61,10 +66,19 @@ const rosterEntry = z.strictObject({
 	 * headings may be translated.
 	 */
 	labels: list(name, 50),
+	/** The status cell of a Moodle worksheet, such as `Submitted for grading - 6 days late`. */
+	status: name.optional(),
 });
 export type RosterEntry = Infer<typeof rosterEntry>;
 export const roster = list(rosterEntry, markingLimits.students);
 export type Roster = Infer<typeof roster>;
+
+/**
+ * The automatic result that the teacher saw when overriding it. The override returns for review when the result changes.
+ * `digest` covers the rest of what the teacher judged: the model answer of a text, or the file behind a total.
+ */
+const basis = z.strictObject({ points, pointsMax: z.number().min(0), digest: text(16) });
+export type Basis = Infer<typeof basis>;
 
 /**
  * The teacher's points and comment for one answer. `extra` has the cells of columns that the teacher added to the
@@ -74,6 +88,8 @@ export const markValue = z.strictObject({
 	points,
 	comment: z.string(),
 	extra: z.array(z.strictObject({ column: z.string(), cell: z.string() })),
+	/** Absent in marks of format 2. */
+	basis: basis.optional(),
 });
 export type MarkValue = Infer<typeof markValue>;
 export const emptyMark: MarkValue = { points: null, comment: "", extra: [] };
@@ -92,16 +108,34 @@ export type TeacherMark = Infer<typeof teacherMark>;
 export const markEdit = z.strictObject({ target: markTarget, before: markValue, after: markValue });
 export type MarkEdit = Infer<typeof markEdit>;
 
-/**
- * The teacher's override of a student's total, or of an attempt's authors. Null withdraws it. An empty list of students
- * excludes the attempt.
- */
+export const attemptRules = ["best", "latest"] as const;
+export type AttemptRule = (typeof attemptRules)[number];
+
+/** A percentage is one of the assignment's maximum. A day counts as soon as it has begun. */
+const latePenalty = z.strictObject({
+	amount: z.number().min(0).max(markingLimits.points),
+	unit: z.enum(["percent", "points"]),
+	per: z.enum(["handIn", "day"]),
+});
+export type LatePenalty = Infer<typeof latePenalty>;
+
+const days = z.number().min(0).max(markingLimits.days);
+
+/** A rule or an override by the teacher. The last one of its kind and subject counts, and null withdraws it. */
 export const decision = z.discriminatedUnion("kind", [
-	z.strictObject({ kind: z.literal("total"), student, points }),
+	z.strictObject({ kind: z.literal("attemptRule"), rule: z.enum(attemptRules) }),
+	z.strictObject({ kind: z.literal("latePenalty"), penalty: latePenalty.nullable() }),
+	z.strictObject({ kind: z.literal("replacedFiles"), areCounted: z.boolean() }),
+	z.strictObject({ kind: z.literal("extension"), student, days: z.union([days, z.literal("unlimited")]).nullable() }),
+	/** Replaces the platform's lateness. `basis` is a digest of the files and the lateness that the teacher saw. */
+	z.strictObject({ kind: z.literal("daysLate"), student, days: days.nullable(), basis: text(16) }),
+	z.strictObject({ kind: z.literal("total"), student, points, basis: basis.optional() }),
+	/** An empty list of students excludes the attempt. `basis` is a digest of the automatic match. */
 	z.strictObject({
 		kind: z.literal("authors"),
 		attempt: id,
 		students: list(student, markingLimits.groupSize).nullable(),
+		basis: text(16).optional(),
 	}),
 ]);
 export type Decision = Infer<typeof decision>;

@@ -6,6 +6,7 @@ import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
 import type { MarkedHandIn } from "../assignment/marked-hand-in.ts";
 import { compareText, nameKey } from "./names.ts";
+import { parseCanvasSubmission } from "./platform-names.ts";
 import { accountKey, type MarkingRecords, type Uploader } from "./records.ts";
 
 export const shortDigest = (text: string): string => bytesToHex(sha256(utf8ToBytes(text))).slice(0, 16);
@@ -26,6 +27,12 @@ export interface Upload {
 	readonly files: readonly [string, ...string[]];
 	/** The Moodle or Canvas account in the file's path, if any. */
 	readonly uploader: Uploader | null;
+	/** The newest download that has the file; 0 if the order of downloads is unknown. */
+	readonly download: number;
+	/** Sorts as text in the order of handing in, as far as the platform tells it. */
+	readonly order: string;
+	/** Whether Canvas named every copy of the file `LATE`. */
+	readonly isLateInCanvas: boolean;
 	/** Null if the file is not a hand-in, or is not marked yet. */
 	readonly result: MarkedHandIn | null;
 	/** Why the upload has no marks; null if it is marked. */
@@ -58,7 +65,7 @@ function markingProblem(result: MarkedHandIn | null): Upload["problem"] {
 export function groupIntoUploads({ files, results }: Pick<MarkingRecords, "files" | "results">): readonly Upload[] {
 	const resultByHash = new Map(results.map((result) => [result.hash, result]));
 	const uploads = new Map<string, Upload>();
-	for (const { file, uploader, content } of files) {
+	for (const { file, uploader, content, download = 0 } of files) {
 		const result = content.kind === "handIn" ? (resultByHash.get(content.hash) ?? null) : null;
 		// Unreadable files (no `work` id) are identified by path: two empty files have the same content, but not the same
 		// author.
@@ -68,10 +75,15 @@ export function groupIntoUploads({ files, results }: Pick<MarkingRecords, "files
 		);
 		const existing = uploads.get(id);
 		const problem = content.kind === "handIn" ? markingProblem(result) : content;
+		const canvas = parseCanvasSubmission(file, uploader);
+		const order = [canvas?.fileId ?? "", String(download)].map((digits) => digits.padStart(20, "0")).join(" ");
 		uploads.set(id, {
 			id,
 			files: existing === undefined ? [file] : [...existing.files, file],
 			uploader,
+			download: Math.max(download, existing?.download ?? 0),
+			order: existing !== undefined && existing.order > order ? existing.order : order,
+			isLateInCanvas: canvas?.isLate === true && existing?.isLateInCanvas !== false,
 			result,
 			problem,
 		});
