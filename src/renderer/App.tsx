@@ -22,6 +22,7 @@ import { StartScreen } from "./features/library/StartScreen.tsx";
 import { AnswerKeyCorrectionDialog } from "./features/marking/AnswerKeyCorrectionDialog.tsx";
 import { FillGradebookDialog } from "./features/marking/FillGradebookDialog.tsx";
 import { MarkingScreen } from "./features/marking/MarkingScreen.tsx";
+import { RulesDialog } from "./features/marking/RulesDialog.tsx";
 import { SubmissionMatchingDialog } from "./features/marking/SubmissionMatchingDialog.tsx";
 import { TeacherScreen } from "./features/teacher/TeacherScreen.tsx";
 import { onWindowKey } from "./keys.ts";
@@ -106,6 +107,7 @@ function Dialogs(): ReactElement | null {
 	if (dialog.kind === "resetProgress") return <ResetProgressDialog />;
 	if (dialog.kind === "finish") return <SaveAndRemoveLearnerDialog />;
 	if (dialog.kind === "makeAssignment") return <CreateAssignmentDialog />;
+	if (dialog.kind === "markingRules") return <RulesDialog />;
 	if (dialog.kind === "correctKey") return <AnswerKeyCorrectionDialog />;
 	if (dialog.kind === "reconciliation") return <SubmissionMatchingDialog />;
 	if (dialog.kind === "fillGradebook") return <FillGradebookDialog gradebook={dialog.gradebook} />;

@@ -104,7 +104,7 @@ test("a teacher creates an assignment, a student hands in one file, and the teac
 	);
 	await page.getByLabel("Open files…").last().setInputFiles(archivePath);
 	await page.locator(".marking-table").waitFor();
-	expect(await page.locator(".marking-table tbody tr").innerText()).toContain("same run");
+	expect(await page.locator(".marking-table tbody tr").innerText()).toContain("verified");
 	expect(await page.locator(".marking-answer").innerText()).toBe("The answer takes time.");
 	// Opening the run twice must add only one copy to the library.
 	const sessionCount = () => readdirSync(join(folder, "library")).filter((file) => file.endsWith(".quorate")).length;

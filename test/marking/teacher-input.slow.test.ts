@@ -179,7 +179,7 @@ test("two windows on one marking folder see each other's marks, key corrections 
 				"upload",
 				zipSync({ [moodlePath(`Student ${id}`, id, "w.zip")]: zipSync({ a: buildHandIn(`Student ${id}`) }) }),
 			),
-			"class.zip",
+			{ name: "class.zip", download: `download-${id}` },
 		);
 	expect(firstWindow.view().isComplete).toBe(false);
 	await secondWindow.mark(options);

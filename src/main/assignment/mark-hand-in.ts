@@ -34,11 +34,15 @@ export interface HandInFile {
 	readonly name: string;
 }
 
-/** @throws QuorateError for a bad key or an internal error; a bad hand-in is flagged instead */
+/**
+ * @param parts indexes of the assignment's parts to mark; by default, all
+ * @throws QuorateError for a bad key or an internal error; a bad hand-in is flagged instead
+ */
 export function markHandIn(
 	{ path, file, hash, platformId, name }: HandInFile,
 	answerKey: AssignmentKey,
 	simulator: LessonSimulator,
+	parts?: readonly number[],
 ): MarkedHandIn {
 	const { session, handIn, flags } = openHandIn(path);
 	const unmarked = {
@@ -61,7 +65,7 @@ export function markHandIn(
 			};
 			return { ...unmarked, assignment: handIn.assignment, flags: [...flags, wrongAssignment] };
 		}
-		const marked = markLessons({ recordings, handIn }, answerKey, simulator);
+		const marked = markLessons({ recordings, handIn }, answerKey, simulator, parts);
 		return {
 			...unmarked,
 			assignment: handIn.assignment,
@@ -84,21 +88,29 @@ interface MarksAndFlags {
 	readonly flags: readonly Flag[];
 }
 
-function markLessons(source: HandInSource, answerKey: AssignmentKey, simulator: LessonSimulator): MarksAndFlags {
-	const lessons = assignCases(answerKey.assignment, source.handIn.student).map((assigned, lessonIndex) => {
-		const solved = answerKey.parts[lessonIndex]?.cases[assigned.index];
-		if (solved === undefined)
-			throw new QuorateError("usage", "The key does not fit its assignment", {
-				advice: "Use the key as Quorate has saved it.",
-			});
-		const logged = readHandInLog(source, assigned);
-		const blockEndsUs = solved.steps.flatMap(({ blocks }) =>
-			blocks.flatMap((block) => ("untilUs" in block ? [block.untilUs] : [])),
-		);
-		return simulator.withStops([...blockEndsUs, ...logged.timesUs], () =>
-			markLesson(source, { assigned, solved, logged, points: answerKey.points }, simulator),
-		);
-	});
+function markLessons(
+	source: HandInSource,
+	answerKey: AssignmentKey,
+	simulator: LessonSimulator,
+	parts: readonly number[] | undefined,
+): MarksAndFlags {
+	const lessons = assignCases(answerKey.assignment, source.handIn.student).map(
+		(assigned, lessonIndex): MarksAndFlags => {
+			if (parts?.includes(lessonIndex) === false) return { questions: [], flags: [] };
+			const solved = answerKey.parts[lessonIndex]?.cases[assigned.index];
+			if (solved === undefined)
+				throw new QuorateError("usage", "The key does not fit its assignment", {
+					advice: "Use the key as Quorate has saved it.",
+				});
+			const logged = readHandInLog(source, assigned);
+			const blockEndsUs = solved.steps.flatMap(({ blocks }) =>
+				blocks.flatMap((block) => ("untilUs" in block ? [block.untilUs] : [])),
+			);
+			return simulator.withStops([...blockEndsUs, ...logged.timesUs], () =>
+				markLesson(source, { assigned, solved, logged, points: answerKey.points }, simulator),
+			);
+		},
+	);
 	return { questions: lessons.flatMap(({ questions }) => questions), flags: lessons.flatMap(({ flags }) => flags) };
 }
 

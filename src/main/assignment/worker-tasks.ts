@@ -37,8 +37,16 @@ export const workerTasks = {
 	testCode,
 
 	/** Leaves programs unmarked; see `ProgramMarker`. */
-	markHandIn({ file, key }: { readonly file: HandInFile; readonly key: AssignmentKey }): MarkedHandIn {
-		return markHandIn(file, key, simulator);
+	markHandIn({
+		file,
+		key,
+		parts,
+	}: {
+		readonly file: HandInFile;
+		readonly key: AssignmentKey;
+		readonly parts?: readonly number[];
+	}): MarkedHandIn {
+		return markHandIn(file, key, simulator, parts);
 	},
 
 	simulate(request: SimulationRequest): SimulationResult {

@@ -76,7 +76,17 @@ export function addMarkCommand({ program, terminal, finish }: CommandContext): v
 			"override a total, or with student:lesson/question one answer; can be repeated",
 			collect,
 			[],
-		);
+		)
+		.option(
+			"--keep <student>",
+			"keep your decisions that wait for review; a student or all; can be repeated",
+			collect,
+			[],
+		)
+		.option("--late-penalty <amount>", "such as 10%, 10%/day, 2 or 2/day (points); none removes it")
+		.option("--extend <student=days>", "give an extension, in days or unlimited; can be repeated", collect, [])
+		.option("--late <student=days>", "say how many days late a hand-in is; can be repeated", collect, [])
+		.option("--attempt <rule>", "the attempt that counts: best (at first) or latest");
 	addPoolOptions(mark, "hand-in")
 		.hook("preAction", requireAnswersOn)
 		.action(async (folder: string | undefined, flags: MarkFlags) => finish(await markCommand(folder, flags, terminal)));

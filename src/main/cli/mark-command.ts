@@ -10,8 +10,11 @@ import {
 	studentStatuses,
 } from "../../shared/marking/class-results.ts";
 import { gradebookNames } from "../../shared/marking/gradebooks.ts";
+import { describeLateness } from "../../shared/marking/lateness.ts";
+import { needsReview } from "../../shared/marking/overrides.ts";
 import { readPlatformTable, readRoster } from "../../shared/marking/platform-tables.ts";
 import { platforms } from "../../shared/marking/records.ts";
+import { describeRules } from "../../shared/marking/rules.ts";
 import { formatCount } from "../../shared/units.ts";
 import { WorkPool } from "../assignment/work-pool.ts";
 import { ClassMarking, type MarkOptions } from "../marking/class-marking.ts";
@@ -23,12 +26,13 @@ import type { WorkLimits } from "../threads/task-pool.ts";
 import { withBatchControls } from "./batch-flags.ts";
 import { reportCrash } from "./crash-report.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
-import { applyDecisions } from "./mark-decisions.ts";
+import { applyDecisions, type DecisionFlags, hasDecisions } from "./mark-decisions.ts";
+import { parseRuleFlags, type RuleFlags } from "./mark-rules.ts";
 import { type PoolFlags, parseWorkLimits } from "./pool-flags.ts";
 import { parseChoice } from "./run-flags.ts";
 import type { Terminal } from "./terminal.ts";
 
-export interface MarkFlags extends PoolFlags {
+export interface MarkFlags extends PoolFlags, DecisionFlags, RuleFlags {
 	readonly key: string;
 	readonly out: string;
 	readonly for: string;
@@ -36,8 +40,6 @@ export interface MarkFlags extends PoolFlags {
 	readonly column?: string;
 	readonly overwrite?: boolean;
 	readonly roster?: string;
-	readonly assign: readonly string[];
-	readonly set: readonly string[];
 }
 
 export type PoolFactory = (limits: WorkLimits) => MarkOptions["pool"] & Pick<WorkPool, "close">;
@@ -62,8 +64,12 @@ export async function markCommand(
 	const gradebook = parseChoice("for", flags.for, gradebookNames);
 	const part = flags.part === undefined ? null : parsePart(flags.part);
 	if (flags.merge !== true && path === undefined) throw new QuorateError("usage", "Expected a folder with hand-ins");
-	if (part !== null && flags.assign.length + flags.set.length > 0)
-		throw new QuorateError("usage", "Use --assign and --set with --merge, not with --part");
+	const rules = parseRuleFlags(flags);
+	if (part !== null && (hasDecisions(flags) || rules.length > 0))
+		throw new QuorateError(
+			"usage",
+			"Give rules and decisions, such as --assign and --set, with --merge, not with --part",
+		);
 	if ([flags.key, path].some((input) => input !== undefined && resolve(input) === resolve(flags.out)))
 		throw new QuorateError("usage", `--out ${flags.out} would replace the key or the hand-ins`, {
 			advice: "Name a new table, such as marks.csv.",
@@ -96,9 +102,11 @@ export async function markCommand(
 	const imported = marking.importSheets();
 	warn([...warnings, ...imported.warnings]);
 	if (roster !== null) marking.setRoster(roster);
-	else if (gradebookFile !== null && platform !== undefined && flags.assign.length + flags.set.length > 0)
+	else if (gradebookFile !== null && platform !== undefined && hasDecisions(flags))
 		marking.setRoster(readRoster(gradebookFile.table));
+	if (rules.length > 0) marking.store.write((tables) => rules.map((rule) => tables.apply(rule)));
 	applyDecisions(marking, flags);
+	marking.rememberBases();
 	const exported = exportGradebook(marking, {
 		gradebook,
 		fill: gradebookFile,
@@ -159,6 +167,8 @@ function printSummary(marking: ClassMarking, results: ClassResults, out: string,
 				`${studentLabel(result)} (${result.attempts[0]?.files[0] ?? "no file"}): ${result.notes.join(" ")}`,
 			);
 	}
+	for (const result of students)
+		if (result.lateness !== null) printNotice("LATE", `${studentLabel(result)}: ${describeLateness(result.lateness)}`);
 	for (const { student, before, after } of marking.trackTotals(results))
 		printNotice("CHANGED", `${student}: ${before} -> ${after} points since the key was corrected`);
 	const correctRates = results.questions.flatMap(({ name, rightRatio }) =>
@@ -171,6 +181,15 @@ function printSummary(marking: ClassMarking, results: ClassResults, out: string,
 	terminal.line(
 		`${join(marking.folder, "reconciliation.csv")}: ${formatCount(files.length, "file")} (${formatStatusCounts(files, fileStatuses)})`,
 	);
+	const rules = describeRules(results.rules);
+	if (rules.length > 0) terminal.line(`Your rules: ${rules.join(" ")}`);
+	if (results.rules.latePenalty === null && students.some(({ lateness }) => lateness?.isExcused === false))
+		terminal.line("Late hand-ins keep all their points. To change that, use --late-penalty.");
+	const reviewCount = students.filter(needsReview).length;
+	if (reviewCount > 0)
+		terminal.line(
+			`Review your decisions about ${formatCount(reviewCount, "student")} (see LOOK). They still count. Keep them with --keep STUDENT or --keep all, or give them again with a new value, or with none after the =.`,
+		);
 	if (students.some(({ status }) => status === "unmatched"))
 		terminal.line("To match students, give the class list with --roster, or use --assign FILE=STUDENT.");
 	if (toMark > 0)

@@ -1,11 +1,23 @@
-/** The options `--assign` and `--set` of `quorate mark`. All values of an option are checked before any is stored. */
+/**
+ * The options of `quorate mark` that store a decision about a student or a file. All values of an option are checked
+ * before any is stored.
+ */
 import { QuorateError } from "../../shared/errors.ts";
-import { toMarkTarget } from "../../shared/marking/attempts.ts";
+import { editMark } from "../../shared/marking/attempts.ts";
 import type { ClassResults, StudentResult } from "../../shared/marking/class-results.ts";
 import { nameKey } from "../../shared/marking/names.ts";
-import { type Decision, emptyMark, type MarkEdit, parsePoints } from "../../shared/marking/records.ts";
+import { type Change, withBasis } from "../../shared/marking/overrides.ts";
+import { type Decision, markingLimits, parsePoints } from "../../shared/marking/records.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import type { ClassMarking } from "../marking/class-marking.ts";
+
+export interface DecisionFlags {
+	readonly assign: readonly string[];
+	readonly set: readonly string[];
+	readonly late?: readonly string[];
+	readonly extend?: readonly string[];
+	readonly keep?: readonly string[];
+}
 
 function findStudent({ students }: ClassResults, studentText: string): StudentResult {
 	const query = studentText.trim();
@@ -60,10 +72,10 @@ function parseAssign(results: ClassResults, argument: string): Decision {
 			: studentText === "nobody"
 				? []
 				: studentText.split("+").map((name) => findStudent(results, name).student);
-	return { kind: "authors", attempt, students };
+	return withBasis({ kind: "authors", attempt, students }, results);
 }
 
-function parseSet(results: ClassResults, argument: string): Decision | MarkEdit {
+function parseSet(results: ClassResults, argument: string): Change {
 	const [, studentText, question, value = ""] = /^(.+?)(?::([a-z0-9-]+\/[a-z0-9-]+))?=([^=]*)$/s.exec(argument) ?? [];
 	const points = value === "" ? null : parsePoints(value);
 	if (studentText === undefined || points === undefined)
@@ -75,28 +87,70 @@ function parseSet(results: ClassResults, argument: string): Decision | MarkEdit 
 		student,
 		attempts: [best],
 	} = findStudent(results, studentText);
-	if (question === undefined) return { kind: "total", student, points };
+	if (question === undefined) return withBasis({ kind: "total", student, points }, results);
 	const mark = best?.marks.find(({ name }) => name === question);
 	if (best === undefined || mark === undefined)
 		throw new QuorateError("usage", `${student.name} has no marked question "${question}"`);
 	if ((points ?? 0) > mark.pointsMax)
 		throw new QuorateError("usage", `${question} gives at most ${mark.pointsMax} points; found ${value}`);
-	const before = mark.given?.value ?? emptyMark;
-	return { target: toMarkTarget(best, mark), before, after: { ...before, points } };
+	return editMark(best, mark, { points });
 }
+
+function splitDays(option: string, argument: string): readonly [student: string, days: number | null] {
+	const [, studentText, value = ""] = /^(.+)=([^=]*)$/s.exec(argument) ?? [];
+	const days = value === "" ? null : parsePoints(value.replace(/ ?(d|days?)$/, ""));
+	if (studentText === undefined || days === undefined || (days ?? 0) > markingLimits.days)
+		throw new QuorateError(
+			"usage",
+			`Expected STUDENT=DAYS for --${option}, with at most ${markingLimits.days} days; found "${argument}"`,
+		);
+	return [studentText, days];
+}
+
+function parseLate(results: ClassResults, argument: string): Decision {
+	const [studentText, days] = splitDays("late", argument);
+	return withBasis({ kind: "daysLate", student: findStudent(results, studentText).student, days }, results);
+}
+
+function parseExtend(results: ClassResults, argument: string): Decision {
+	const [, unlimitedFor] = /^(.+)=unlimited$/s.exec(argument) ?? [];
+	const [studentText, days] =
+		unlimitedFor === undefined ? splitDays("extend", argument) : ([unlimitedFor, "unlimited"] as const);
+	return { kind: "extension", student: findStudent(results, studentText).student, days };
+}
+
+function parseKeep(results: ClassResults, argument: string): readonly Change[] {
+	const students = argument === "all" ? results.students : [findStudent(results, argument)];
+	return students.flatMap(({ overrides }) => overrides.flatMap(({ review, keep }) => (review === null ? [] : keep)));
+}
+
+export const hasDecisions = ({ assign, set, late = [], extend = [], keep = [] }: DecisionFlags): boolean =>
+	[assign, set, late, extend, keep].some((values) => values.length > 0);
+
+const isTotal = (change: Change): boolean => "kind" in change && change.kind === "total";
 
 /** @throws QuorateError `usage` */
 export function applyDecisions(
 	marking: ClassMarking,
-	{ assign, set }: { readonly assign: readonly string[]; readonly set: readonly string[] },
+	{ assign, set, late = [], extend = [], keep = [] }: DecisionFlags,
 ): void {
+	const store = (changes: readonly Change[]): unknown =>
+		marking.store.write((tables) => changes.flatMap((change) => tables.apply(change)));
 	for (const [values, parse] of [
 		[assign, parseAssign],
+		[late, parseLate],
+		[extend, parseExtend],
 		[set, parseSet],
+		[keep, parseKeep],
 	] as const) {
 		if (values.length === 0) continue;
-		const results = marking.results();
-		const changes = values.map((argument) => parse(results, argument));
-		marking.store.write((tables) => changes.flatMap((change) => tables.apply(change)));
+		const parseAll = (): readonly Change[] => {
+			const results = marking.results();
+			return values.flatMap((argument) => parse(results, argument));
+		};
+		const changes = parseAll();
+		store(changes.filter((change) => !isTotal(change)));
+		// A total overrides the points as they are after the other changes of this command.
+		if (changes.some(isTotal)) store(parseAll().filter(isTotal));
 	}
 }

@@ -8,6 +8,7 @@ export interface ArchiveEntry {
 	readonly name: string;
 	/** Uncompressed size as declared by the archive. Extraction fails as soon as the entry exceeds it. */
 	readonly bytes: number;
+	readonly modifiedMs: number;
 	extract(target: string): Promise<void>;
 }
 
@@ -48,7 +49,13 @@ export async function withArchive<Result>(
 				if (entry.isEncrypted()) throw new Error("it needs a password");
 				await pipeline(await zip.openReadStreamPromise(entry), createWriteStream(target));
 			};
-			if (!name.endsWith("/")) entries.push({ name, bytes: entry.uncompressedSize, extract });
+			if (!name.endsWith("/"))
+				entries.push({
+					name,
+					bytes: entry.uncompressedSize,
+					modifiedMs: entry.getLastModDate({ timezone: "UTC" }).getTime(),
+					extract,
+				});
 		}
 		return await use(entries);
 	} finally {

@@ -12,9 +12,12 @@ import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { z } from "../../shared/encoding/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { type ClassResults, deriveClassResults, studentLabel } from "../../shared/marking/class-results.ts";
+import { withDownloads } from "../../shared/marking/downloads.ts";
 import { parseUploader } from "../../shared/marking/platform-names.ts";
 import {
+	type Decision,
 	type MarkingRecords,
+	type MarkValue,
 	type ReceivedFile,
 	type Roster,
 	receivedFile,
@@ -27,8 +30,9 @@ import { makeFolderSync } from "../files/durable-folder.ts";
 import { sha256Hex } from "../files/hash.ts";
 import { readCached } from "./cached-json.ts";
 import { belongsToOtherAssignment } from "./manifest.ts";
+import { planMarking } from "./marking-plan.ts";
 import { ProgramMarker } from "./program-marks.ts";
-import { ResultCache } from "./result-cache.ts";
+import { type EarlierResult, ResultCache } from "./result-cache.ts";
 import { scanHandIns } from "./scan.ts";
 import { TeacherStore } from "./teacher-store.ts";
 import { emptySheet, readTextsSheet, type TextsSheet, unreadSpreadsheetWarnings } from "./texts-file.ts";
@@ -45,6 +49,12 @@ export interface MarkOptions {
 	onProgress(done: number, total: number): void;
 	/** Reports an internal error; marking continues with the other hand-ins. */
 	onBug(error: unknown): void;
+}
+
+interface PendingHandIn {
+	readonly hash: string;
+	readonly path: string;
+	readonly earlier: EarlierResult | undefined;
 }
 
 /**
@@ -69,6 +79,16 @@ function failedResult(hash: string, cause: string): MarkedHandIn {
 		flags,
 		questions: [],
 	};
+}
+
+export function isEveryFileMarked({ files, results }: MarkingRecords): boolean {
+	const markedHashes = new Set(results.map(({ hash }) => hash));
+	return files.every(({ content }) => content.kind !== "handIn" || markedHashes.has(content.hash));
+}
+
+function lacksBasis(input: MarkValue | Decision): boolean {
+	if ("kind" in input) return (input.kind === "total" || input.kind === "authors") && input.basis === undefined;
+	return input.points !== null && input.basis === undefined;
 }
 
 export class ClassMarking {
@@ -133,11 +153,12 @@ export class ClassMarking {
 			const pending = handInsOfPart.filter(([hash]) => cached.get(hash)?.isFinal !== true);
 			let done = handInsOfPart.length - pending.length;
 			onProgress(done, handInsOfPart.length);
+			const earlier = pending.length === 0 ? undefined : this.#resultCache.readEarlier();
 			const programs = new ProgramMarker(this.key, (toTest) => pool.run("testCode", toTest));
 			// The cache has no order, so each result is saved at once, without waiting for a slow hand-in before it.
 			const markAndCache = async (index: number): Promise<void> => {
 				const [hash, path] = pending[index] as (typeof pending)[number];
-				const result = await this.#markOne({ hash, path }, programs, options);
+				const result = await this.#markOne({ hash, path, earlier: earlier?.get(hash) }, programs, options);
 				if (result === null) return;
 				if (JSON.stringify(result) !== JSON.stringify(cached.get(hash)?.result)) this.#resultCache.add(result);
 				onProgress(++done, handInsOfPart.length);
@@ -154,16 +175,15 @@ export class ClassMarking {
 	}
 
 	async #markOne(
-		{ hash, path }: { readonly hash: string; readonly path: string },
+		handIn: PendingHandIn,
 		programs: ProgramMarker,
 		{ pool, signal, onBug }: MarkOptions,
 	): Promise<MarkedHandIn | null> {
+		const { hash, path } = handIn;
 		const withoutPath = (message: string): string =>
 			message.replaceAll(path, "The file").replaceAll(/\b\d+\.quorate\b/g, "FILE");
 		try {
-			const result = await programs.mark(
-				await pool.run("markHandIn", { file: { path, hash, file: "", platformId: null, name: "" }, key: this.key }),
-			);
+			const result = await programs.mark(await this.#replay(handIn, pool));
 			return markedHandIn.parse({
 				...result,
 				flags: result.flags.map(({ kind, reason }) => ({ kind, reason: withoutPath(reason).slice(0, 2_000) })),
@@ -175,6 +195,16 @@ export class ClassMarking {
 			onBug(error);
 			return failedResult(hash, "Quorate failed while it marked this file");
 		}
+	}
+
+	/** After a correction of the answer key, replays only the lessons that it affects. */
+	async #replay({ hash, path, earlier }: PendingHandIn, pool: MarkOptions["pool"]): Promise<MarkedHandIn> {
+		const input = { file: { path, hash, file: "", platformId: null, name: "" }, key: this.key };
+		if (earlier === undefined) return pool.run("markHandIn", input);
+		const { parts, complete } = planMarking(this.key, this.#resultCache.digests, earlier);
+		if (parts.length === 0) return complete([]);
+		const replayed = await pool.run("markHandIn", { ...input, parts });
+		return replayed.isMarked ? complete(replayed.questions) : replayed;
 	}
 
 	/**
@@ -208,8 +238,14 @@ export class ClassMarking {
 			marks: tables.marks(),
 			decisions: tables.decisions(),
 			rosters: tables.entries("roster"),
+			downloads: tables.entries("download"),
 		}));
-		const records = { files, results, marks: stored?.marks ?? [], decisions: stored?.decisions ?? [] };
+		const records = {
+			files: withDownloads(files, stored?.downloads ?? new Map()),
+			results,
+			marks: stored?.marks ?? [],
+			decisions: stored?.decisions ?? [],
+		};
 		// A new output folder inherits the latest roster that identifies at least half of the students who have points.
 		const matchesClass = (roster: Roster): boolean => {
 			const studentsWithPoints = deriveClassResults({ ...records, roster }).students.filter(
@@ -225,6 +261,23 @@ export class ClassMarking {
 
 	results(): ClassResults {
 		return deriveClassResults(this.records());
+	}
+
+	/**
+	 * Gives overrides without a basis the current automatic results as their basis, so that later changes return them
+	 * for review. Waits until every hand-in is marked.
+	 */
+	rememberBases(): void {
+		const stored = this.store.read((tables) => [...tables.marks().map(({ value }) => value), ...tables.decisions()]);
+		if (stored?.some(lacksBasis) !== true) return;
+		const records = this.records();
+		if (!isEveryFileMarked(records)) return;
+		const overrides = deriveClassResults(records).students.flatMap((result) => result.overrides);
+		const changes = overrides.flatMap(({ hasBasis, review, keep }) => (hasBasis || review !== null ? [] : keep));
+		this.store.write((tables) => {
+			// Another process may have decided meanwhile, and a repeated decision would undo its newer one.
+			if (tables.decisions().length === records.decisions.length) for (const change of changes) tables.apply(change);
+		});
 	}
 
 	setRoster(roster: Roster): void {

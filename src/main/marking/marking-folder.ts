@@ -12,7 +12,7 @@ import { type KeyCorrection, listCorrectableQuestions } from "../../shared/marki
 import type { MarkingRecords } from "../../shared/marking/records.ts";
 import { makeFolderSync } from "../files/durable-folder.ts";
 import { hashFile } from "../files/hash.ts";
-import { ClassMarking, type MarkOptions } from "./class-marking.ts";
+import { ClassMarking, isEveryFileMarked, type MarkOptions } from "./class-marking.ts";
 import { correctKeyFile, hasKey, listKeyBackups, readKeyFile, restorePreviousKey, saveKey } from "./key-file.ts";
 import { extractScannedFile } from "./scan.ts";
 import { TeacherStore } from "./teacher-store.ts";
@@ -77,6 +77,7 @@ export class MarkingFolder {
 	#trackTotals(): void {
 		try {
 			const marking = this.load();
+			marking.rememberBases();
 			marking.trackTotals(marking.results());
 		} catch (error) {
 			// A damaged key has no totals, and must stay replaceable.
@@ -87,8 +88,12 @@ export class MarkingFolder {
 	/**
 	 * Moves the file at `uploadPath` into the folder without overwriting any file.
 	 * @param name a relative path with `/` separators
+	 * @param download identifies the files that the teacher opened together; they replace those of earlier downloads
 	 */
-	async add(uploadPath: string, name: string): Promise<void> {
+	async add(
+		uploadPath: string,
+		{ name, download }: { readonly name: string; readonly download: string },
+	): Promise<void> {
 		const segments = name.split("/").map((part) => part.replaceAll(/[<>:"|?*]/g, ""));
 		for (let copyNumber = 1; ; copyNumber++) {
 			const target = join(
@@ -96,15 +101,19 @@ export class MarkingFolder {
 				copyNumber === 1 ? "" : `upload ${copyNumber}`,
 				...segments.map((part) => (/^[. ]*$/.test(part) ? "file" : part)),
 			);
-			const isMoved = this.store.write(() => {
+			const stored = relative(this.#handInsFolder, target).replaceAll("\\", "/");
+			const isMoved = this.store.write((tables) => {
 				if (existsSync(target)) return false;
+				tables.put("download", stored, download);
 				mkdirSync(dirname(target), { recursive: true });
 				renameSync(uploadPath, target);
 				return true;
 			});
 			if (isMoved) return;
-			if (statSync(target).isFile() && (await hashFile(target)) === (await hashFile(uploadPath)))
+			if (statSync(target).isFile() && (await hashFile(target)) === (await hashFile(uploadPath))) {
+				this.store.write((tables) => tables.put("download", stored, download));
 				return rmSync(uploadPath);
+			}
 		}
 	}
 
@@ -117,17 +126,15 @@ export class MarkingFolder {
 		const marking = this.load();
 		// The legacy format 1 stored the teacher's marks only in the spreadsheet texts.csv.
 		const { warnings } = marking.importSheets();
+		marking.rememberBases();
 		const records = marking.records();
 		const { id: assignment, title } = marking.key.assignment;
-		const markedHashes = new Set(records.results.map(({ hash }) => hash));
-		const isEveryFileMarked = records.files.every(
-			({ content }) => content.kind !== "handIn" || markedHashes.has(content.hash),
-		);
-		const changes = isEveryFileMarked ? marking.trackTotals(deriveClassResults(records)) : [];
+		const isMarked = isEveryFileMarked(records);
+		const changes = isMarked ? marking.trackTotals(deriveClassResults(records)) : [];
 		const hasResultsToRetry = records.results.some(({ flags }) =>
 			flags.some(({ kind }) => kind === "failed" || kind === "version"),
 		);
-		const isScanned = isEveryFileMarked && this.#isScanned(records);
+		const isScanned = isMarked && this.#isScanned(records);
 		const isComplete = isScanned && !hasResultsToRetry;
 		return {
 			assignment,

@@ -1,7 +1,7 @@
 /**
  * Caches the automatic marks of hand-ins (students' files) by content hash, so that marking can be resumed and sharded.
  * Each process appends to its own file, so computers need no locks. A file's first line is a fingerprint of the answer
- * key and the simulator version.
+ * key and the simulator version. Its second line has the digests of the key's questions.
  */
 
 import { appendFileSync, existsSync, readdirSync, readFileSync, statSync } from "node:fs";
@@ -13,18 +13,34 @@ import { simulatorVersions } from "../batch/identity.ts";
 import { sha256Hex } from "../files/hash.ts";
 import { randomSuffix } from "../files/random-suffix.ts";
 import { parseCached } from "./cached-json.ts";
+import { digestKey, type KeyDigests, keyDigests } from "./key-digests.ts";
+
+/** A final result under another version of the answer key. */
+export interface EarlierResult {
+	readonly result: MarkedHandIn;
+	readonly digests: KeyDigests;
+}
+
+const isFinalResult = ({ isMarked, flags }: MarkedHandIn): boolean =>
+	isMarked && !flags.some(({ kind }) => kind === "failed" || kind === "version");
+
+const parseResults = (lines: readonly string[]): readonly MarkedHandIn[] =>
+	lines.flatMap((line) => parseCached(line, markedHandIn) ?? []);
 
 /** The legacy format 1 has one result for each path. Its files are read, never written. */
 const format1NamePattern = /^results(?:-\d+-of-\d+)?\.jsonl$/;
 
 export class ResultCache {
 	readonly #folder: string;
+	readonly #key: AssignmentKey;
+	#digests: KeyDigests | undefined;
 	readonly #fingerprint: string;
 	readonly #fileNamePrefix: string;
 	readonly #appendPath: string;
 
 	constructor(folder: string, key: AssignmentKey) {
 		this.#folder = folder;
+		this.#key = key;
 		this.#fingerprint = sha256Hex(canonicalJson({ key, ...simulatorVersions() }));
 		this.#fileNamePrefix = `results-${this.#fingerprint.slice(0, 12)}-`;
 		this.#appendPath = join(folder, `${this.#fileNamePrefix}${randomSuffix()}.jsonl`);
@@ -41,7 +57,7 @@ export class ResultCache {
 		}));
 		const current = this.#load((name) => name.startsWith(this.#fileNamePrefix), this.#fingerprint).map((result) => ({
 			result,
-			isFinal: result.isMarked && !result.flags.some(({ kind }) => kind === "failed" || kind === "version"),
+			isFinal: isFinalResult(result),
 		}));
 		const rank = ({ result, isFinal }: (typeof legacy)[number]): number => Number(result.isMarked) + Number(isFinal);
 		return new Map(
@@ -57,24 +73,41 @@ export class ResultCache {
 		return this.#load((name) => format1NamePattern.test(name), null);
 	}
 
+	get digests(): KeyDigests {
+		this.#digests ??= digestKey(this.#key);
+		return this.#digests;
+	}
+
+	/** By content hash: the newest result under a key that differs from this one only by corrections. */
+	readEarlier(): ReadonlyMap<string, EarlierResult> {
+		const earlier = new Map<string, EarlierResult>();
+		const isOtherKey = (name: string): boolean =>
+			/^results-.*\.jsonl$/.test(name) && !name.startsWith(this.#fileNamePrefix);
+		for (const [, secondLine = "", ...lines] of this.#readFiles(isOtherKey)) {
+			const digests = parseCached(secondLine, keyDigests);
+			if (digests?.base !== this.digests.base) continue;
+			for (const result of parseResults(lines).filter(isFinalResult)) earlier.set(result.hash, { result, digests });
+		}
+		return earlier;
+	}
+
 	add(result: MarkedHandIn): void {
-		appendFileSync(
-			this.#appendPath,
-			`${existsSync(this.#appendPath) ? "" : this.#fingerprint}\n${JSON.stringify(result)}`,
-		);
+		const header = existsSync(this.#appendPath) ? "" : `${this.#fingerprint}\n${JSON.stringify(this.digests)}`;
+		appendFileSync(this.#appendPath, `${header}\n${JSON.stringify(result)}`);
 	}
 
 	#load(matchesName: (name: string) => boolean, fingerprint: string | null): readonly MarkedHandIn[] {
-		const paths = (existsSync(this.#folder) ? readdirSync(this.#folder) : [])
+		return this.#readFiles(matchesName).flatMap(([firstLine, ...lines]) =>
+			fingerprint === null || firstLine === fingerprint ? parseResults(lines) : [],
+		);
+	}
+
+	/** @returns the lines of each file, oldest file first */
+	#readFiles(matchesName: (name: string) => boolean): readonly (readonly string[])[] {
+		return (existsSync(this.#folder) ? readdirSync(this.#folder) : [])
 			.filter(matchesName)
-			.map((name) => join(this.#folder, name));
-		return paths
+			.map((name) => join(this.#folder, name))
 			.sort((a, b) => statSync(a).mtimeMs - statSync(b).mtimeMs)
-			.flatMap((path) => {
-				const [firstLine, ...lines] = readFileSync(path, "utf8").split("\n");
-				return fingerprint === null || firstLine === fingerprint
-					? lines.flatMap((line) => parseCached(line, markedHandIn) ?? [])
-					: [];
-			});
+			.map((path) => readFileSync(path, "utf8").split("\n"));
 	}
 }

@@ -45,6 +45,13 @@ const isSystemFile = (file: string): boolean =>
 	/(^|\/)(__MACOSX\/|\._|\.DS_Store$|Thumbs\.db$|desktop\.ini$)/.test(file);
 const isOfficeDocument = (entries: readonly ArchiveEntry[]): boolean =>
 	entries.some(({ name }) => name === "[Content_Types].xml" || name === "mimetype");
+
+/** @returns undefined if no platform has named the entries */
+function downloadTimeSeconds(entries: readonly ArchiveEntry[]): number | undefined {
+	const timesMs = entries.flatMap(({ name, modifiedMs }) => (parseUploader(name) === null ? [] : modifiedMs));
+	return timesMs.length === 0 ? undefined : Math.floor(Math.max(0, ...timesMs) / 1_000);
+}
+
 const notAHandIn = { kind: "skipped", reason: "This file is not a hand-in." } as const;
 
 /**
@@ -130,12 +137,15 @@ class Scanner implements Scan {
 			const uploader = isClassArchive && parentBudget === null ? null : location.uploader;
 			const budget = parentBudget ?? (uploader === null ? null : { entries: 1_000, bytes: gibibyte });
 			this.#chargeBudget(entries, budget);
+			// The platform stamps its entries with the time of the download. The times in a student's archive are ignored.
+			const download = uploader === null ? downloadTimeSeconds(entries) : location.download;
 			for (const [index, entry] of entries.entries()) {
 				const name = file === "" ? entry.name : `${file}/${entry.name}`;
 				const entryLocation = {
 					file: name,
 					source: { ...source, entries: [...source.entries, index] },
 					uploader: uploader ?? parseUploader(entry.name),
+					...(download !== undefined && { download }),
 				};
 				await this.#tryRead(entryLocation, () => this.#scanEntry(entry, entryLocation, budget));
 			}

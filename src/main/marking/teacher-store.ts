@@ -1,6 +1,6 @@
 /**
  * SQLite store of the teacher's input for one assignment: marks (points and a comment for one answer in one attempt, a
- * submitted file) and decisions (an overridden total, or the authors of a file). Both are append-only, so no entered
+ * submitted file) and decisions (rules, extensions, overridden totals and the authors of files). Both are append-only, so no entered
  * value is ever erased.
  */
 import { randomBytes } from "node:crypto";
@@ -26,6 +26,8 @@ const format: DatabaseFormat = {
 		CREATE INDEX marks_by_answer ON marks (attempt, question);
 		CREATE TABLE decisions (id INTEGER PRIMARY KEY, json TEXT NOT NULL) STRICT;
 		CREATE TABLE entries (id INTEGER PRIMARY KEY, topic TEXT NOT NULL, name TEXT NOT NULL, json TEXT NOT NULL, UNIQUE (topic, name)) STRICT;`,
+		// Marks format 3 changes only the JSON values. The new version makes earlier releases refuse the file as newer.
+		"SELECT 1",
 	],
 	subject: "Your marking",
 	folderName: "its folder",
@@ -44,6 +46,8 @@ const topics = {
 	 * answers.
 	 */
 	sheet: z.literal(true),
+	/** By path in the window's hand-in folder: the id of the last download that had the file. */
+	download: z.string(),
 	/** By row of a texts.csv: the cells at the last import. */
 	imported: markValue,
 	/** By student: totals that Quorate wrote into gradebooks, and may therefore replace there. */

@@ -1,7 +1,7 @@
 /**
  * Reads and writes texts.csv (the "sheet"), in which the teacher marks free-text answers with a spreadsheet, one answer
  * per row. The column `mark` identifies the attempt (a submitted file), the question and the revision of the mark at
- * export time, so a row can be moved or copied to another computer, and a stale row is not mistaken for an edit.
+ * export time, and has the automatic result that the row's points replace. So a row can be moved or copied to another computer, and a stale row is not mistaken for an edit.
  */
 import { existsSync, statSync } from "node:fs";
 import { QuorateError } from "../../shared/errors.ts";
@@ -10,7 +10,7 @@ import type { ClassResults } from "../../shared/marking/class-results.ts";
 import { extraCell } from "../../shared/marking/mark-merge.ts";
 import { compareText } from "../../shared/marking/names.ts";
 import { isBlank, normaliseHeading, type Row } from "../../shared/marking/platform-tables.ts";
-import { emptyMark, type MarkTarget, type MarkValue, parsePoints } from "../../shared/marking/records.ts";
+import { type Basis, emptyMark, type MarkTarget, type MarkValue, parsePoints } from "../../shared/marking/records.ts";
 import {
 	byteOrderMark,
 	escapeCustomCell,
@@ -51,7 +51,11 @@ export interface TextRow {
 	 * The parsed `mark` and `text` cells. Null in rows that the teacher added, and in the legacy format 1, which has only
 	 * the file path.
 	 */
-	readonly reference: { readonly target: MarkTarget; readonly revision: string } | null;
+	readonly reference: {
+		readonly target: MarkTarget;
+		readonly revision: string;
+		readonly basis: Basis | undefined;
+	} | null;
 }
 
 export interface TextsSheet {
@@ -64,12 +68,20 @@ export interface TextsSheet {
 
 export const emptySheet: TextsSheet = { rows: [], extraColumns: [], separator: ",", decimalSign: "." };
 
+const formatBasis = ({ points, pointsMax, digest }: Basis): string => `${points ?? ""}/${pointsMax}/${digest}`;
+
+function parseBasis(text: string): Basis | undefined {
+	const [, points = "", maximum = "", digest = ""] = /^([\d.]*)\/([\d.]+)\/(\w{16})?$/.exec(text) ?? [];
+	const pointsMax = parsePoints(maximum);
+	return pointsMax === undefined ? undefined : { points: parsePoints(points) ?? null, pointsMax, digest };
+}
+
 function parseReference({ mark, text }: TextRow["cells"]): TextRow["reference"] {
-	const [, attempt, question, revision = ""] =
-		/^([a-z]{1,10}-\w{1,60}\.\w{16}):([\w/-]{1,127}):(\w{16})?$/.exec(mark.trim()) ?? [];
+	const [, attempt, question, revision = "", basis = ""] =
+		/^([a-z]{1,10}-\w{1,60}\.\w{16}):([\w/-]{1,127}):(\w{16})?(?::(.*))?$/.exec(mark.trim()) ?? [];
 	return attempt === undefined || question === undefined
 		? null
-		: { target: { attempt, question, answer: text.trim().slice(0, 200) }, revision };
+		: { target: { attempt, question, answer: text.trim().slice(0, 200) }, revision, basis: parseBasis(basis) };
 }
 
 /**
@@ -186,7 +198,7 @@ function buildRow(attempt: Attempt, mark: Mark, decimalSign: string): Pick<TextR
 		id: mark.question,
 		file: attempt.files[0],
 		text: toMarkTarget(attempt, mark).answer,
-		mark: `${attempt.id}:${mark.name}:${mark.given?.revision ?? ""}`,
+		mark: `${attempt.id}:${mark.name}:${mark.given?.revision ?? ""}:${formatBasis(mark.basis)}`,
 	};
 	return { cells, value };
 }

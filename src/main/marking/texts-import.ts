@@ -113,7 +113,8 @@ export function importTextsSheet(
 		const exported = tables.revision(revision)?.value ?? emptyMark;
 		const lastImported = previousImports.get(importKey) ?? exported;
 		const after = applySheetEdits(row.value, { exported, before: lastImported });
-		if (JSON.stringify(after) === JSON.stringify(lastImported)) continue;
+		const { basis: _, ...lastCells } = lastImported;
+		if (JSON.stringify(after) === JSON.stringify(lastCells)) continue;
 		// A second edit of one exported row may come from a colleague's copy of the file, so it conflicts with the first.
 		const before = {
 			points: after.points === lastImported.points ? lastImported.points : exported.points,
@@ -130,7 +131,9 @@ export function importTextsSheet(
 				},
 			);
 		editedRows.set(importKey, row);
-		warnings.push(...tables.edit({ target, before, after }).map((conflict) => `${location}: ${conflict}`));
+		const basis = after.points === lastImported.points ? undefined : row.reference?.basis;
+		const edit = { target, before, after: { ...after, ...(basis !== undefined && { basis }) } };
+		warnings.push(...tables.edit(edit).map((conflict) => `${location}: ${conflict}`));
 		tables.put("imported", importKey, after);
 	}
 	return { rows: rows.filter(({ row }) => !isEmpty(row.value) || row.cells.id.trim() === ""), warnings };

@@ -22,6 +22,7 @@ export type Dialog =
 	| { readonly kind: "emptyTrash"; readonly sessions: number; readonly bytes: number }
 	| { readonly kind: "makeAssignment" }
 	| { readonly kind: "correctKey" }
+	| { readonly kind: "markingRules" }
 	| { readonly kind: "reconciliation" }
 	| { readonly kind: "fillGradebook"; readonly gradebook: Platform }
 	| { readonly kind: "untilTime" }

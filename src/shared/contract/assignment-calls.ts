@@ -95,9 +95,9 @@ export const assignmentCalls = {
 	},
 	/** Reopens an assignment from `marking.list`. */
 	"marking.continue": { request: z.strictObject({ assignment: assignmentId }), reply: openedMarking },
-	/** Adds an uploaded file to the hand-ins. */
+	/** Adds an uploaded file to the hand-ins. `download` is a random id, shared by the files that were opened together. */
 	"marking.add": {
-		request: z.strictObject({ assignment: assignmentId, upload: uploadId, path: handInPath }),
+		request: z.strictObject({ assignment: assignmentId, upload: uploadId, path: handInPath, download: text(64) }),
 		reply: emptyObject,
 	},
 	/** Marks new hand-ins; `assignmentProgress` pushes report progress. */
@@ -145,7 +145,12 @@ export const assignmentCalls = {
 	 * Repeats the run in which a hand-in's program failed, as a session in the library. `question` is `lesson/question`.
 	 */
 	"marking.failingRun": {
-		request: z.strictObject({ assignment: assignmentId, hash: text(64), question: text(200) }),
+		request: z.strictObject({
+			assignment: assignmentId,
+			hash: text(64),
+			question: text(200),
+			level: text(63).optional(),
+		}),
 		reply: z.strictObject({ session: sessionId }),
 	},
 	/** Removes all hand-ins and marks of an assignment from this computer. */

@@ -45,12 +45,10 @@ export const toMarkTarget = ({ id }: Attempt, { name, answer }: Mark): MarkTarge
 	answer: answerDigest(answer),
 });
 
+export type MarkFields = Partial<Pick<MarkValue, "points" | "comment">>;
+
 /** An edit of the teacher's mark. Points are stored with the automatic result that they replace. */
-export function editMark(
-	attempt: Attempt,
-	mark: Mark,
-	fields: Partial<Pick<MarkValue, "points" | "comment">>,
-): MarkEdit {
+export function editMark(attempt: Attempt, mark: Mark, fields: MarkFields): MarkEdit {
 	const before = mark.given?.value ?? emptyMark;
 	const basis = typeof fields.points === "number" && { basis: mark.basis };
 	return { target: toMarkTarget(attempt, mark), before, after: { ...before, ...fields, ...basis } };

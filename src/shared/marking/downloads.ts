@@ -9,7 +9,7 @@ import { accountKey, type ReceivedFile } from "./records.ts";
  * most of the accounts of its own download, because its student has then withdrawn the submission. Files without an
  * account are never replaced.
  */
-export function markReplacedFiles(files: readonly ReceivedFile[]): readonly ReceivedFile[] {
+function markReplacedFiles(files: readonly ReceivedFile[]): readonly ReceivedFile[] {
 	const accountsByDownload = new Map<number, Set<string>>();
 	const newestByAccount = new Map<string, number>();
 	for (const { uploader, download = 0 } of files) {
@@ -31,4 +31,31 @@ export function markReplacedFiles(files: readonly ReceivedFile[]): readonly Rece
 		const isReplaced = repeatedDownloads.has(download) || newestByAccount.get(accountKey(uploader)) !== download;
 		return isReplaced ? { ...file, isReplaced } : file;
 	});
+}
+
+/** More than any time stamp of an archive, in seconds. */
+const downloadStep = 1e10;
+
+/**
+ * Orders the window's files by the download that they were opened with, and marks those that are replaced. Archives that
+ * were opened together replace nothing of each other, and keep the order of their time stamps.
+ * @param downloads the id of each stored path's download, oldest first; empty on the command line, which marks exactly
+ * the files that it is given
+ */
+export function withDownloads(
+	files: readonly ReceivedFile[],
+	downloads: ReadonlyMap<string, string>,
+): readonly ReceivedFile[] {
+	if (downloads.size === 0) return files;
+	const numbers = new Map([...new Set(downloads.values())].map((id, index) => [id, index + 1]));
+	// macOS can list a name in another Unicode form than it was written in.
+	const numberByPath = new Map([...downloads].map(([path, id]) => [path.normalize("NFC"), numbers.get(id)]));
+	const numbered = files.map((file) => ({
+		...file,
+		download: numberByPath.get(file.source.stored.normalize("NFC")) ?? 0,
+	}));
+	return markReplacedFiles(numbered).map((file, index) => ({
+		...file,
+		download: (file.download ?? 0) * downloadStep + (files[index]?.download ?? 0),
+	}));
 }

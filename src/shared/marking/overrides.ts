@@ -4,10 +4,24 @@
  */
 import { formatCount } from "../units.ts";
 import { type Attempt, editMark, type Mark } from "./attempts.ts";
-import type { Basis, Decision, MarkEdit } from "./records.ts";
+import type { Basis, Decision, MarkEdit, Student } from "./records.ts";
 import type { DecisionOf } from "./rules.ts";
 
 export type Change = Decision | MarkEdit;
+
+/** A decision as the teacher states it, before `withBasis`. */
+export type NewDecision = Exclude<Decision, { readonly kind: "daysLate" }> | Omit<DecisionOf<"daysLate">, "basis">;
+
+/** What a new override of one student's total or days late would replace. */
+export interface StudentBases {
+	readonly total: Basis;
+	readonly daysLate: string;
+}
+
+interface ResultsWithBases {
+	readonly students: readonly { readonly student: Student; readonly bases: StudentBases }[];
+	readonly files: readonly { readonly attempt: Attempt }[];
+}
 
 export interface Override {
 	/** The subject of the override: `total`, `late`, `authors`, or `lesson/question`. */
@@ -113,3 +127,18 @@ export function toAuthorsOverride(
 		},
 	];
 }
+
+/** Adds the basis that the teacher sees in these results to a new decision. */
+export function withBasis(decision: NewDecision, { students, files }: ResultsWithBases): Decision {
+	if (decision.kind === "authors") {
+		const attempt = files.find((file) => file.attempt.id === decision.attempt)?.attempt;
+		return { ...decision, basis: attempt?.automaticAuthors.digest ?? "" };
+	}
+	if (decision.kind !== "total" && decision.kind !== "daysLate") return decision;
+	const bases = students.find(({ student }) => student.id === decision.student.id)?.bases;
+	if (decision.kind === "daysLate") return { ...decision, basis: bases?.daysLate ?? "" };
+	return bases === undefined ? decision : { ...decision, basis: bases.total };
+}
+
+export const needsReview = ({ overrides }: { readonly overrides: readonly Override[] }): boolean =>
+	overrides.some(({ review }) => review !== null);

@@ -7,11 +7,12 @@ import { compareText } from "./names.ts";
 import {
 	listMarkOverrides,
 	type Override,
+	type StudentBases,
 	toAuthorsOverride,
 	toDaysLateOverride,
 	toTotalOverride,
 } from "./overrides.ts";
-import { accountKey, type Basis, type Student } from "./records.ts";
+import { accountKey, type Student } from "./records.ts";
 import type { DecisionOf, MarkingRules } from "./rules.ts";
 import { contentHashOf, isMoved, shortDigest } from "./uploads.ts";
 
@@ -36,8 +37,7 @@ export interface StudentOutcome {
 	readonly extension: Extension;
 	/** The days late that the teacher has entered. */
 	readonly enteredDaysLate: number | null;
-	/** What a new override of the total or of the days late would replace. */
-	readonly bases: { readonly total: Basis; readonly daysLate: string };
+	readonly bases: StudentBases;
 	readonly overrides: readonly Override[];
 	/** Warnings for the teacher. */
 	readonly notes: readonly string[];

@@ -124,12 +124,12 @@ export function markingCalls({
 		},
 		"marking.list": () => ({ assignments: assignments.listStarted() }),
 		"marking.continue": ({ assignment }) => assignments.folderOf(assignment).view(),
-		"marking.add": async ({ assignment, upload, path }, connection) => {
+		"marking.add": async ({ assignment, upload, path, download }, connection) => {
 			const uploaded = await files.end(connection, upload);
 			return emptyReply(
 				await assignments
 					.folderOf(assignment)
-					.add(uploaded.path, path)
+					.add(uploaded.path, { name: path, download })
 					.finally(() => files.discard(uploaded.path)),
 			);
 		},
@@ -163,12 +163,12 @@ export function markingCalls({
 					return library.adopt(target, name);
 				}),
 			),
-		"marking.failingRun": ({ assignment, hash, question }) =>
-			importOnce(`${hash} ${question}`, async () => {
+		"marking.failingRun": ({ assignment, hash, question, level }) =>
+			importOnce(`${hash} ${question} ${level}`, async () => {
 				const marking = assignments.folderOf(assignment).load();
 				const result = marking.records().results.find((candidate) => candidate.hash === hash);
 				const target = join(library.incomingFolder(), randomUUID());
-				await saveFailingRun(target, marking.key, { result, question });
+				await saveFailingRun(target, marking.key, { result, question, level });
 				return library.adopt(
 					target,
 					handInFileName({ title: "Failing run", student: result?.student ?? { name: "", number: "" } }),

@@ -1,10 +1,11 @@
 /** One answer of one student, with the model answer beside it, and the points that the teacher gives. */
-import { ArrowRight, TriangleAlert } from "lucide-react";
-import { type ReactElement, useEffect, useId, useRef } from "react";
-import type { Mark } from "../../../shared/marking/attempts.ts";
+import { ArrowRight } from "lucide-react";
+import { type ReactElement, useEffect, useId, useRef, useState } from "react";
+import type { MarkFields as ChangedFields, Mark } from "../../../shared/marking/attempts.ts";
 import { studentLabel } from "../../../shared/marking/class-results.ts";
-import { type MarkValue, markingLimits } from "../../../shared/marking/records.ts";
-import { CodeListing, CodeText } from "../../parts/CodeText.tsx";
+import { describeLateness } from "../../../shared/marking/lateness.ts";
+import { markingLimits } from "../../../shared/marking/records.ts";
+import { CodeListing } from "../../parts/CodeText.tsx";
 import { useApp } from "../../parts/context.ts";
 import { isFocusLost } from "../../parts/focus.ts";
 import { PlainText } from "../../parts/PlainText.tsx";
@@ -12,6 +13,8 @@ import { Scroll } from "../../parts/Scroll.tsx";
 import { strings } from "../../strings.ts";
 import { seekFirstViolation } from "../explore/state/first-violation.ts";
 import { PointsField, PointsInput } from "./PointsField.tsx";
+import { ProgramResult } from "./ProgramResult.tsx";
+import { StudentNotes } from "./Reviews.tsx";
 import type { Marking, MarkingState } from "./state/marking.ts";
 import { nextUnmarked } from "./state/marking-order.ts";
 
@@ -28,6 +31,7 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 	const studentElementId = useId();
 	const answerId = useId();
 	const form = useRef<HTMLFormElement>(null);
+	const [isTableHidden, setTableHidden] = useState(false);
 	const selectionKey = `${open?.student} ${open?.attempt} ${open?.question}`;
 	const previousKey = useRef<string | null>(null);
 	// Move focus to the points input when another answer opens.
@@ -40,7 +44,7 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 	}, [selectionKey]);
 	const result = results.students.find(({ student }) => student.id === open?.student);
 	if (result === undefined || open === null) return null;
-	const { student, attempts, notes } = result;
+	const { student, attempts, lateness } = result;
 	const attempt = attempts.find(({ id }) => id === open.attempt);
 	const mark = attempt?.marks[open.question];
 	const isReadable =
@@ -50,9 +54,17 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 		attempt?.group.flatMap((member) => (member.student.id === student.id ? [] : member.student.name)) ?? [];
 	// Not by the open question, so that the table does not move under the pointer.
 	const hasPrograms = results.questions.some(({ kind }) => kind === "program");
-	const hasFailingRun = mark?.test?.failure != null;
-	const openFailingRun = async (): Promise<void> => {
-		const session = attempt && mark && (await app.attempt(marking.importFailingRun(attempt, mark)));
+	const hasCode = mark?.test !== undefined;
+	// Each failed level has a button of its own.
+	const hasFailingRun = mark?.test?.failure != null && mark.test.levels === undefined;
+	const classNames = [
+		"marking-one",
+		hasPrograms && "has-programs",
+		hasCode && "has-code",
+		hasCode && isTableHidden && "is-wide",
+	];
+	const openFailingRun = async (level?: string): Promise<void> => {
+		const session = attempt && mark && (await app.attempt(marking.importFailingRun(attempt, mark, level)));
 		if (session === undefined) return;
 		await app.openSession(session, 0);
 		const { current } = app.state;
@@ -67,9 +79,14 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 		if (run.atUs !== null) app.state.current?.seek(run.atUs);
 	};
 	return (
-		<section className={hasPrograms ? "marking-one has-programs" : "marking-one"} aria-label={studentLabel(result)}>
+		<section className={classNames.filter(Boolean).join(" ")} aria-label={studentLabel(result)}>
 			<header>
 				<h2 id={studentElementId}>{studentLabel(result)}</h2>
+				{hasCode && (
+					<button type="button" className="button" onClick={() => setTableHidden(!isTableHidden)}>
+						{isTableHidden ? labels.showTable : labels.hideTable}
+					</button>
+				)}
 				{isReadable && (mark?.kind !== "program" || hasFailingRun) && (
 					<button type="button" className="button" onClick={() => void (hasFailingRun ? openFailingRun() : openRun())}>
 						{hasFailingRun ? labels.openFailingRun : labels.openRun}
@@ -100,17 +117,24 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 				</div>
 			</header>
 			<Scroll key={selectionKey} label={studentLabel(result)} className="marking-words scroll">
-				{notes.map((reason) => (
-					<p key={reason} className="marking-flag">
-						<TriangleAlert aria-hidden="true" /> {reason}
-					</p>
-				))}
+				<StudentNotes marking={marking} result={result} />
+				{lateness !== null && attempt === attempts[0] && <p>{describeLateness(lateness)}</p>}
 				{partners.length > 0 && <p className="soft">{labels.partners(partners)}</p>}
 				{mark !== undefined && (
-					<Answer mark={mark} number={open.question + 1} questionCount={results.questions.length} answerId={answerId} />
+					<Answer
+						mark={mark}
+						position={labels.questionPosition(open.question + 1, results.questions.length)}
+						answerId={answerId}
+						openFailingRun={(level) => void openFailingRun(level)}
+					/>
 				)}
 				<p className="soft">{attempt?.files[0] ?? labels.noSubmission}</p>
 			</Scroll>
+			{mark?.test !== undefined && (
+				<Scroll key={`${selectionKey} code`} label={labels.program} className="marking-code scroll">
+					<CodeListing code={mark.answer} />
+				</Scroll>
+			)}
 			{attempt !== undefined && mark !== undefined && (
 				<form
 					ref={form}
@@ -140,49 +164,33 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 
 interface AnswerProps {
 	readonly mark: Mark;
-	readonly number: number;
-	readonly questionCount: number;
+	readonly position: string;
 	readonly answerId: string;
+	openFailingRun(level?: string): void;
 }
 
-function Answer({ mark, number, questionCount, answerId }: AnswerProps): ReactElement {
+function Answer({ mark, position, answerId, openFailingRun }: AnswerProps): ReactElement {
+	if (mark.test !== undefined)
+		return (
+			<>
+				<ProgramResult test={mark.test} id={answerId} openFailingRun={openFailingRun} />
+				<p className="soft">{position}</p>
+				<PlainText text={mark.asked} />
+			</>
+		);
 	return (
 		<>
-			<p className="soft">{labels.questionPosition(number, questionCount)}</p>
+			<p className="soft">{position}</p>
 			<div className="marking-asked">
 				<PlainText text={mark.asked} />
 			</div>
 			{mark.kind === "program" ? (
-				<ProgramAnswer mark={mark} answerId={answerId} />
+				<blockquote id={answerId} className="marking-answer">
+					{labels.noAnswer}
+				</blockquote>
 			) : (
 				<WrittenAnswer mark={mark} answerId={answerId} />
 			)}
-		</>
-	);
-}
-
-function ProgramAnswer({ mark: { answer, test }, answerId }: Pick<AnswerProps, "mark" | "answerId">): ReactElement {
-	if (test === undefined)
-		return (
-			<blockquote id={answerId} className="marking-answer">
-				{labels.noAnswer}
-			</blockquote>
-		);
-	const faults = test.cause?.faults ?? test.failure?.commands ?? [];
-	return (
-		<>
-			<div id={answerId} className="marking-expected marking-test">
-				<strong>{labels.test}</strong>
-				<p>{test.summary}</p>
-				{test.explanation !== "" && <p>{test.explanation}</p>}
-				{faults.length > 0 && <strong>{labels.faults}</strong>}
-				{faults.length > 0 && <CodeText code={faults.join("\n")} />}
-				{test.cause?.notes.map((note) => (
-					<p key={note}>{note}</p>
-				))}
-			</div>
-			<strong>{labels.program}</strong>
-			<CodeListing code={answer} />
 		</>
 	);
 }
@@ -218,7 +226,7 @@ interface MarkFieldsProps {
 	readonly mark: Mark;
 	/** Ids of the elements with the student's name and the answer. */
 	readonly describedBy: string;
-	change(fields: Partial<MarkValue>): void;
+	change(fields: ChangedFields): void;
 }
 
 function MarkFields({ mark: { points, pointsMax, given }, describedBy, change }: MarkFieldsProps): ReactElement {

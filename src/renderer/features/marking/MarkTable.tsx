@@ -10,8 +10,10 @@ import {
 	type StudentResult,
 	studentLabel,
 } from "../../../shared/marking/class-results.ts";
+import { describeRules } from "../../../shared/marking/rules.ts";
 import { useApp } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";
+import { ReviewSummary } from "./Reviews.tsx";
 import { SaveMenu } from "./SaveMenu.tsx";
 import type { Marking, MarkingState } from "./state/marking.ts";
 
@@ -36,6 +38,7 @@ export function MarkTable({ marking, state }: MarkTableProps): ReactElement {
 	const app = useApp();
 	const { title, results, open, changes } = state;
 	const { students, questions, files } = results;
+	const ruleSentences = describeRules(results.rules);
 	// Listed above the table too, because their columns can be scrolled out of view.
 	const suspiciousQuestionNumbers = questions.flatMap((question, index) => (isSuspicious(question) ? index + 1 : []));
 	return (
@@ -56,10 +59,15 @@ export function MarkTable({ marking, state }: MarkTableProps): ReactElement {
 							{warning}
 						</p>
 					))}
+					{ruleSentences.length > 0 && <p className="soft">{ruleSentences.join(" ")}</p>}
+					<ReviewSummary marking={marking} state={state} />
 				</div>
 				<div className="marking-actions">
 					<button type="button" className="button" onClick={() => app.openDialog({ kind: "reconciliation" })}>
 						{labels.reconciliation.open}
+					</button>
+					<button type="button" className="button" onClick={() => app.openDialog({ kind: "markingRules" })}>
+						{labels.rules.open}
 					</button>
 					<button type="button" className="button" onClick={() => app.openDialog({ kind: "correctKey" })}>
 						{labels.correction.open}
@@ -138,7 +146,8 @@ interface RowProps {
 	readonly marking: Marking;
 }
 
-function Status({ result: { status, notes, attempts } }: Pick<RowProps, "result">): ReactElement {
+function Status({ result: { status, notes, attempts, lateness } }: Pick<RowProps, "result">): ReactElement {
+	const lateLabel = lateness !== null && <small>{lateness.isExcused ? labels.extended : labels.late}</small>;
 	if (attempts.length === 0)
 		return (
 			<td className="soft">
@@ -148,12 +157,14 @@ function Status({ result: { status, notes, attempts } }: Pick<RowProps, "result"
 	if (status === "marked" && notes.length === 0)
 		return (
 			<td className="tone-good">
-				<Check aria-hidden="true" /> {labels.sameRun}
+				<Check aria-hidden="true" /> {labels.verified}
+				{lateLabel}
 			</td>
 		);
 	return (
 		<td className={status === "unreadable" ? "tone-bad" : "tone-warning"}>
 			<TriangleAlert aria-hidden="true" /> {status === "marked" ? labels.needsReview : status}
+			{lateLabel}
 		</td>
 	);
 }
@@ -170,6 +181,7 @@ function StudentRow({ result, questionCount, pointsMax, openQuestion, marking }:
 		distinction,
 		points,
 		isOverridden,
+		lateness,
 		attempts: [best],
 	} = result;
 	const select = (question: number): void =>
@@ -212,6 +224,7 @@ function StudentRow({ result, questionCount, pointsMax, openQuestion, marking }:
 			<td className="marking-sum">
 				{points === null ? "–" : labels.pointsOutOf(String(points), String(pointsMax))}
 				{isOverridden && <small>{labels.overridden}</small>}
+				{lateness !== null && lateness.penalty > 0 && <small>{labels.penalty(lateness.penalty)}</small>}
 			</td>
 		</tr>
 	);
@@ -221,6 +234,8 @@ function StudentRow({ result, questionCount, pointsMax, openQuestion, marking }:
 function serialiseRow({
 	result: {
 		attempts: [best],
+		contenders: _contenders,
+		overrides: _overrides,
 		...result
 	},
 	marking: _,

@@ -2,6 +2,7 @@
  * The current learner of this window, and a cached list of all learners. The library's progress database is the source
  * of truth.
  */
+
 import type { Student } from "../../../../shared/assignment/student.ts";
 import type { LabClient } from "../../../../shared/contract/client.ts";
 import type {
@@ -12,6 +13,7 @@ import type {
 } from "../../../../shared/contract/progress-calls.ts";
 import { assert } from "../../../../shared/errors.ts";
 import type { ActionLog, LessonLogStore } from "../../../../shared/lesson/action-log.ts";
+import { randomHex } from "../../../state/random-hex.ts";
 import { Store } from "../../../state/store.ts";
 import { uploadParts } from "../../../state/upload.ts";
 import { knownNames, normaliseNames } from "./learner-names.ts";
@@ -25,10 +27,6 @@ export interface LearnerState {
 	readonly current: Learner | null;
 	readonly unreadable: readonly UnreadableFile[];
 }
-
-/** `randomUUID` is unavailable in insecure contexts (plain HTTP from another computer). */
-const randomHex = (bytes: number): string =>
-	[...crypto.getRandomValues(new Uint8Array(bytes))].map((byte) => byte.toString(16).padStart(2, "0")).join("");
 
 const storageKey = "quorate.learner";
 

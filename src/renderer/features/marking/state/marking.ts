@@ -4,10 +4,11 @@
  */
 import { type CallReply, uploadPartBytesMax } from "../../../../shared/contract/calls.ts";
 import type { LabClient } from "../../../../shared/contract/client.ts";
-import { type Attempt, type Mark, toMarkTarget } from "../../../../shared/marking/attempts.ts";
+import { type Attempt, editMark, type Mark, type MarkFields } from "../../../../shared/marking/attempts.ts";
 import { type ClassResults, deriveClassResults } from "../../../../shared/marking/class-results.ts";
 import type { KeyCorrection } from "../../../../shared/marking/key-correction.ts";
-import { type Decision, emptyMark, type MarkEdit, type MarkValue } from "../../../../shared/marking/records.ts";
+import { type Change, type NewDecision, withBasis } from "../../../../shared/marking/overrides.ts";
+import { randomHex } from "../../../state/random-hex.ts";
 import { Store } from "../../../state/store.ts";
 import type { UnsavedItem } from "../../../state/unsaved-work.ts";
 import { strings } from "../../../strings.ts";
@@ -26,7 +27,7 @@ export interface MarkingState extends MarkingView {
 
 interface UnsavedChange {
 	readonly assignment: string;
-	readonly change: MarkEdit | Decision;
+	readonly change: Change;
 	isSent: boolean;
 }
 
@@ -128,6 +129,7 @@ export class Marking {
 	/** Uploads files and marks them. A file that cannot be read becomes a warning. */
 	async add(files: readonly File[]): Promise<void> {
 		if (files.length === 0) return;
+		const download = randomHex(12);
 		await this.#markAfter(async (assignment) => {
 			for (const [done, file] of files.entries()) {
 				this.#set(assignment, { progress: { kind: "reading", done, total: files.length } });
@@ -136,6 +138,7 @@ export class Marking {
 						assignment,
 						upload: await this.#upload(file),
 						path: submissionPath(file),
+						download,
 					});
 				} catch (error) {
 					this.#set(assignment, {
@@ -219,28 +222,29 @@ export class Marking {
 	}
 
 	/** Edits a mark. The change is shown at once, and saved when the teacher stops typing. */
-	edit(attempt: Attempt, mark: Mark, fields: Partial<MarkValue>): void {
-		const target = toMarkTarget(attempt, mark);
-		const currentValue = mark.given?.value ?? emptyMark;
+	edit(attempt: Attempt, mark: Mark, fields: MarkFields): void {
+		const edit = editMark(attempt, mark, fields);
+		const { target } = edit;
 		const last = this.#unsaved.at(-1);
 		const queued = last?.isSent === false && "target" in last.change ? last.change : null;
 		const isSameTarget = queued?.target.attempt === target.attempt && queued.target.question === target.question;
 		if (isSameTarget) this.#unsaved.pop();
-		this.#enqueue({
-			target,
-			before: isSameTarget ? queued.before : currentValue,
-			after: { ...currentValue, ...fields },
-		});
+		this.#enqueue([isSameTarget ? { ...edit, before: queued.before } : edit]);
 	}
 
-	decide(decision: Decision): void {
-		this.#enqueue(decision);
+	decide(decision: NewDecision): void {
+		if (this.#state !== null) this.apply([withBasis(decision, this.#state.results)]);
+	}
+
+	/** Applies changes that are complete, such as keeping or withdrawing an override, and saves them at once. */
+	apply(changes: readonly Change[]): void {
+		this.#enqueue(changes);
 		void this.save();
 	}
 
-	#enqueue(change: UnsavedChange["change"]): void {
+	#enqueue(changes: readonly Change[]): void {
 		if (this.#state === null) return;
-		this.#unsaved.push({ assignment: this.#assignment, change, isSent: false });
+		this.#unsaved.push(...changes.map((change) => ({ assignment: this.#assignment, change, isSent: false })));
 		this.#update(this.#state);
 		clearTimeout(this.#saveTimer);
 		this.#saveTimer = setTimeout(() => void this.save(), saveDebounceMs);
@@ -311,13 +315,14 @@ export class Marking {
 	}
 
 	/** Repeats the run in which the student's program failed. @returns its session */
-	async importFailingRun({ result }: Attempt, { name }: Mark): Promise<string> {
+	async importFailingRun({ result }: Attempt, { name }: Mark, level?: string): Promise<string> {
 		await this.save();
 		return (
 			await this.#client.call("marking.failingRun", {
 				assignment: this.#assignment,
 				hash: result?.hash ?? "",
 				question: name,
+				level,
 			})
 		).session;
 	}

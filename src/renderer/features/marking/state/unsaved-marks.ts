@@ -29,7 +29,9 @@ export function describeUnsavedMarks(
 	}
 	const place = strings.marking.title;
 	const hasAuthors = changes.some((change) => "kind" in change && change.kind === "authors");
+	const hasRules = changes.some((change) => "kind" in change && change.kind !== "authors" && change.kind !== "total");
 	return [
+		...(hasRules ? [{ place, name: strings.marking.rules.title, text: null }] : []),
 		...(lines.size > 0 ? [{ place, name: labels.marks, text: [...lines.values()].join("\n") }] : []),
 		...(hasAuthors ? [{ place, name: labels.authors, text: null }] : []),
 	];

@@ -1,0 +1,33 @@
+/** Digests of the parts of an answer key, from which marking finds the questions that a correction has changed. */
+import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
+import { defaultPoints } from "../../shared/assignment/points.ts";
+import { isGradable, qualifiedQuestionId, questionsOf } from "../../shared/assignment/questions.ts";
+import { type Infer, z } from "../../shared/encoding/schema.ts";
+import type { Lesson } from "../../shared/lesson/lesson.ts";
+import { hashJson, simulatorVersions } from "../batch/identity.ts";
+
+export const keyDigests = z.strictObject({
+	/** Covers the simulator's versions and everything in the key that a correction cannot change. */
+	base: z.string(),
+	/** For each part and each of its cases: the questions in their order, named `lesson/question`. */
+	parts: z.array(z.array(z.array(z.strictObject({ name: z.string(), digest: z.string(), points: z.number() })))),
+});
+export type KeyDigests = Infer<typeof keyDigests>;
+
+const withoutQuestions = (lesson: Lesson): Lesson => ({
+	...lesson,
+	steps: lesson.steps.map((step) => ({ ...step, blocks: step.blocks.filter((block) => !isGradable(block)) })),
+});
+
+export function digestKey({ parts, points, ...rest }: AssignmentKey): KeyDigests {
+	const digestQuestions = (lesson: Lesson): KeyDigests["parts"][number][number] =>
+		questionsOf(lesson).map((block) => {
+			const name = qualifiedQuestionId(lesson.id, block.id);
+			return { name, digest: hashJson(block), points: points[name] ?? defaultPoints };
+		});
+	const lessons = parts.map(({ cases }) => cases.map(withoutQuestions));
+	return {
+		base: hashJson({ key: rest, lessons, versions: simulatorVersions() }),
+		parts: parts.map(({ cases }) => cases.map(digestQuestions)),
+	};
+}

@@ -1,0 +1,41 @@
+/**
+ * Plans the marking of a hand-in that has a result under an earlier version of the answer key. Only the lessons with a
+ * changed question are replayed, and no tested program is tested again.
+ */
+import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
+import type { MarkedHandIn } from "../../shared/assignment/marked-hand-in.ts";
+import { type QuestionMark, withProgramPointsMax } from "../../shared/assignment/points.ts";
+import { qualifiedQuestionId } from "../../shared/assignment/questions.ts";
+import { assignCases } from "../../shared/assignment/student.ts";
+import type { KeyDigests } from "./key-digests.ts";
+import type { EarlierResult } from "./result-cache.ts";
+
+export interface MarkingPlan {
+	/** Indexes of the assignment's parts to replay. */
+	readonly parts: readonly number[];
+	/** Combines the marks that still hold with those of the replayed parts. */
+	complete(replayed: readonly QuestionMark[]): MarkedHandIn;
+}
+
+const indexByName = (marks: readonly QuestionMark[]): Map<string, QuestionMark> =>
+	new Map(marks.map((mark) => [qualifiedQuestionId(mark.lesson, mark.question), mark]));
+
+export function planMarking(key: AssignmentKey, digests: KeyDigests, earlier: EarlierResult): MarkingPlan {
+	const earlierMarks = indexByName(earlier.result.questions);
+	const questions = assignCases(key.assignment, earlier.result.student).flatMap(({ index }, part) =>
+		(digests.parts[part]?.[index] ?? []).map(({ name, digest, points }) => {
+			const before = earlier.digests.parts[part]?.[index]?.find((question) => question.name === name);
+			const mark = before?.digest === digest ? earlierMarks.get(name) : undefined;
+			if (before?.points === points) return { part, name, kept: mark };
+			return { part, name, kept: mark?.kind === "program" ? withProgramPointsMax(mark, points) : undefined };
+		}),
+	);
+	return {
+		parts: [...new Set(questions.flatMap(({ part, kept }) => (kept === undefined ? part : [])))],
+		complete(replayed) {
+			const replayedMarks = indexByName(replayed);
+			const marks = questions.flatMap(({ name, kept }) => kept ?? replayedMarks.get(name) ?? []);
+			return { ...earlier.result, questions: marks as MarkedHandIn["questions"] };
+		},
+	};
+}
