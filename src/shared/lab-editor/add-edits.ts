@@ -82,11 +82,13 @@ export function addService(draft: Draft, { path, service }: EditOf<"addService">
 	const servicePath = rivalIndex >= 0 ? [...listPath, rivalIndex] : draft.insert(listPath, { service });
 	const hasDatabase = draft.graph.vertices.some(({ services }) => services.includes("store"));
 	if (service === "cart-server" && !hasDatabase) draft.set([...servicePath, "config", "carts"], "memory");
+	// The default, nearest, works only in regions that are named after real places.
+	if (service === "name-service") draft.set([...servicePath, "config", "choose"], "any");
 	joinClusters(draft, path, [service]);
 	return path;
 }
 
-function freeKey(draft: Draft, section: string, key: string, stem: string): string {
+export function freeKey(draft: Draft, section: string, key: string, stem: string): string {
 	return firstFree(numberedFromSecond(stem), (name) =>
 		mapsAt(draft.data, [section]).some(({ value }) => value[key] === name),
 	);

@@ -7,6 +7,9 @@ const starterService = `./${starterPath}`;
 export interface PalettePart {
 	readonly kind: PartKind;
 	readonly label: string;
+	readonly summary: string;
+	/** Further terms by which the palette finds the part. */
+	readonly keywords: readonly string[];
 	/** Selects the symbol, and is the `role` of a new node. */
 	readonly role: string;
 	/** The first part of generated names. */
@@ -17,22 +20,94 @@ export interface PalettePart {
 }
 
 export const paletteParts: readonly PalettePart[] = [
-	{ kind: "client", label: "Client", role: "client", stem: "crowd", isNumbered: false, service: "crowd" },
-	{ kind: "balancer", label: "Balancer", role: "balancer", stem: "balancer", isNumbered: false, service: "balancer" },
-	{ kind: "server", label: "Server", role: "web", stem: "web", isNumbered: true, service: "web-server" },
-	{ kind: "database", label: "Database", role: "database", stem: "db", isNumbered: true, service: "store" },
-	{ kind: "monitor", label: "Monitor", role: "monitor", stem: "monitor", isNumbered: false, service: "ping" },
-	{ kind: "switch", label: "Switch", role: "switch", stem: "switch", isNumbered: false },
-	{ kind: "group", label: "Server group", role: "web", stem: "web", isNumbered: false, service: "web-server" },
+	{
+		kind: "client",
+		label: "Client",
+		summary: "Sends requests to the server, balancer or database that you link it to.",
+		keywords: ["user", "visitor", "workload"],
+		role: "client",
+		stem: "crowd",
+		isNumbered: false,
+		service: "crowd",
+	},
+	{
+		kind: "balancer",
+		label: "Balancer",
+		summary: "Shares requests among the web servers.",
+		keywords: ["load balancer", "reverse proxy"],
+		role: "balancer",
+		stem: "balancer",
+		isNumbered: false,
+		service: "balancer",
+	},
+	{
+		kind: "server",
+		label: "Server",
+		summary: "One web server.",
+		keywords: ["node", "backend"],
+		role: "web",
+		stem: "web",
+		isNumbered: true,
+		service: "web-server",
+	},
+	{
+		kind: "database",
+		label: "Raft database",
+		summary: "One Raft server. Several of them form a cluster.",
+		keywords: ["replica", "key-value store"],
+		role: "database",
+		stem: "db",
+		isNumbered: true,
+		service: "store",
+	},
+	{
+		kind: "monitor",
+		label: "Monitor",
+		summary: "Pings the nodes that you link it to.",
+		keywords: ["round-trip time", "health check"],
+		role: "monitor",
+		stem: "monitor",
+		isNumbered: false,
+		service: "ping",
+	},
+	{
+		kind: "switch",
+		label: "Switch",
+		summary: "Forwards messages between its links.",
+		keywords: ["router", "hub", "network"],
+		role: "switch",
+		stem: "switch",
+		isNumbered: false,
+	},
+	{
+		kind: "group",
+		label: "Server group",
+		summary: "Three equal web servers. You can change their number.",
+		keywords: ["pool", "cluster"],
+		role: "web",
+		stem: "web",
+		isNumbered: false,
+		service: "web-server",
+	},
 	{
 		kind: "program",
 		label: "Your own program",
+		summary: "Three nodes that run JavaScript that you write.",
+		keywords: ["code", "TypeScript", "custom protocol"],
 		role: "node",
 		stem: "node",
 		isNumbered: false,
 		service: starterService,
 	},
-	{ kind: "region", label: "Region", role: "region", stem: "region", isNumbered: true },
+	{
+		kind: "region",
+		label: "Region",
+		summary: "A place whose nodes are close to each other.",
+		keywords: ["data centre", "data center", "datacenter", "zone", "site", "WAN"],
+		role: "region",
+		stem: "region",
+		isNumbered: true,
+	},
 ];
 
 export const paletteServices: readonly { readonly service: string; readonly label: string }[] = [

@@ -4,10 +4,11 @@
  */
 import type { Path } from "../lab/problems.ts";
 import type { Draft } from "./draft.ts";
-import { type LabGraph, membersAt, reachableNodes, type Vertex } from "./lab-graph.ts";
+import { type LabGraph, matching, membersAt, reachableNodes, targetsFor, type Vertex } from "./lab-graph.ts";
 import { connect } from "./link-edits.ts";
-import { clusterServices, serverSettings } from "./palette.ts";
-import { asMap, asText, mapsAt, stringsAt } from "./raw-data.ts";
+import { serverSettings } from "./palette.ts";
+import { asMap, asText, mapsAt, type RawMap, stringsAt } from "./raw-data.ts";
+import { isLinkEnd, serviceLinks } from "./service-links.ts";
 
 interface Instance {
 	/** The first node of the entry. */
@@ -80,24 +81,111 @@ function monitorNewNeighbours(draft: Draft, { node, configPath }: Instance, befo
 	for (const path of new Set(silent.map((peer) => peer.path))) draft.insert([...path, "services"], { service: "echo" });
 }
 
+/** By the service that has a list of `servers`: the services that belong on it. */
+const listedServices: ReadonlyMap<string, readonly string[]> = new Map([
+	["balancer", ["web-server", "cart-server", "edge"]],
+	["search", ["search-server"]],
+]);
+
+/** Adds the servers that were just linked to a node to its own list, if it has one. */
+function listNewServers(draft: Draft, { node, service, configPath }: Instance, before: LabGraph): void {
+	const wanted = listedServices.get(service);
+	const path = [...configPath, "servers"];
+	const listed = stringsAt(draft.data, path).map(({ value }) => value);
+	if (wanted === undefined || listed.length === 0) return;
+	const { graph } = draft;
+	const isListed = (server: Vertex): boolean =>
+		listed
+			.map(graph.resolve)
+			.some((target) => target === `role:${server.role}` || matching([server], target).length > 0);
+	const added = graph.vertices.filter(
+		(server) =>
+			graph.edge(node.name, server.name) !== undefined &&
+			before.edge(node.name, server.name) === undefined &&
+			server.services.some((other) => wanted.includes(other)) &&
+			!isListed(server),
+	);
+	if (added.length > 0) draft.set(path, [...listed, ...targetsFor(graph.vertices, added)]);
+}
+
+/** By service: the guards of a pair that depend on it, the preferred one first. */
+const guardsByHelper: ReadonlyMap<string, readonly [string, ...string[]]> = new Map([
+	["pair-witness", ["quorum", "lease"]],
+	["power-switch", ["stonith"]],
+]);
+
+/** A pair without a guard uses its new witness or power switch, and a pair that loses it does without. */
+function followGuardHelpers(draft: Draft, { configPath }: Instance, before: LabGraph): void {
+	const path = [...configPath, "guard"];
+	for (const [helper, guards] of guardsByHelper) {
+		const [wasThere, isThere] = [before, draft.graph].map(({ vertices }) =>
+			vertices.some(({ services }) => services.includes(helper)),
+		);
+		const guard = asText(draft.get(path)) || "none";
+		if (isThere && !wasThere && guard === "none") draft.set(path, guards[0]);
+		if (wasThere && !isThere && guards.includes(guard)) draft.set(path, "none");
+	}
+}
+
 /** @param before the graph before the edit */
 export function completeSettings(draft: Draft, before: LabGraph): void {
 	for (const instance of instancesOf(draft)) adaptClient(draft, instance);
 	for (const instance of instancesOf(draft)) {
 		if (instance.service === "ping") monitorNewNeighbours(draft, instance, before);
 		else chooseServer(draft, instance);
+		listNewServers(draft, instance, before);
+	}
+	updateGuards(draft, before);
+}
+
+/** The only settings that follow a removal. */
+export function updateGuards(draft: Draft, before: LabGraph): void {
+	for (const instance of instancesOf(draft))
+		if (instance.service === "pair") followGuardHelpers(draft, instance, before);
+}
+
+/** By default a balancer uses every node with the role web. Keeps it from using those of a part that was just added. */
+export function keepBalancersApart(draft: Draft, before: LabGraph): void {
+	const isWeb = ({ role }: Vertex): boolean => role === "web";
+	const own = before.vertices.filter(isWeb);
+	for (const { node, service, configPath } of instancesOf(draft)) {
+		const path = [...configPath, "servers"];
+		if (service !== "balancer" || draft.get(path) !== undefined || own.length === 0) continue;
+		const reachable = reachableNodes(draft.graph, node.name);
+		const isForeign = (vertex: Vertex): boolean =>
+			before.vertex(vertex.name) === undefined && !reachable.includes(vertex);
+		if (draft.graph.vertices.filter(isWeb).some(isForeign)) draft.set(path, targetsFor(draft.graph.vertices, own));
 	}
 }
 
-/** Links the nodes of the entry at `path` to the other members of their clusters. */
+/** Links each node of one end to those of the other that it cannot reach yet. */
+export function linkAll(
+	draft: Draft,
+	[first, second]: readonly [readonly Vertex[], readonly Vertex[]],
+	settings: RawMap = {},
+): void {
+	for (const { name } of first) {
+		const reachedNames = (): ReadonlySet<string> =>
+			new Set([name, ...reachableNodes(draft.graph, name).map((other) => other.name)]);
+		let reached = reachedNames();
+		for (const other of second) {
+			if (reached.has(other.name)) continue;
+			const link = connect(draft, [name, other.name]);
+			for (const [key, value] of Object.entries(settings)) draft.set([...link, key], value);
+			reached = reachedNames();
+		}
+	}
+}
+
+/** Links the nodes of the entry at `path` to all nodes that these of its services, or its role, work with. */
 export function joinClusters(draft: Draft, path: Path, services: readonly string[]): void {
-	const [node] = membersAt(draft.graph, path);
-	if (node === undefined) return;
-	const clusters = services.filter((service) => clusterServices.includes(service));
-	const members = draft.graph.vertices.filter(
-		(other) => other.name !== node.name && other.services.some((service) => clusters.includes(service)),
-	);
-	for (const member of members)
-		if (!reachableNodes(draft.graph, node.name).some(({ name }) => name === member.name))
-			connect(draft, [node.name, member.name]);
+	const { graph } = draft;
+	const nodes = membersAt(graph, path);
+	for (const { between, settings } of serviceLinks) {
+		const own = (end: string): readonly Vertex[] => nodes.filter((node) => isLinkEnd({ ...node, services }, end));
+		const all = (end: string): readonly Vertex[] => graph.vertices.filter((vertex) => isLinkEnd(vertex, end));
+		const [a, b] = between;
+		linkAll(draft, [own(a), all(b)], settings);
+		if (a !== b && own(b).length > 0) linkAll(draft, [all(a), own(b)], settings);
+	}
 }

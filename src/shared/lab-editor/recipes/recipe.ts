@@ -1,0 +1,56 @@
+/** The description of a small working system, from which the palette adds nodes, links and checks. Pure. */
+import type { RawMap } from "../raw-data.ts";
+
+export interface RecipeService {
+	readonly service: string;
+	/** A value such as `<web>` stands for the name or pattern of the member with that stem. */
+	readonly config?: RawMap;
+}
+
+/** A node or a group. */
+export interface Member {
+	/** The name, or for a group the part before `-{n}`. It gets a number if it is taken. */
+	readonly stem: string;
+	/** Absent for a single node. */
+	readonly count?: number;
+	readonly role: string;
+	/** The first service identifies the member in a lab. The others are added only if no node runs them yet. */
+	readonly services: readonly [RecipeService, ...RecipeService[]];
+	/** Further keys of the node's entry, such as `clock`. */
+	readonly hardware?: RawMap;
+	/** On the plan it shares the column of the member before it. */
+	readonly isBelowPrevious?: boolean;
+	/** A lab has this member only once, so a second copy of the recipe shares it. */
+	readonly isShared?: boolean;
+}
+
+export interface RecipeCheck {
+	readonly id: string;
+	/** May contain `<stem>`, as may `shows`. */
+	readonly expression: string;
+	readonly shows: string;
+}
+
+export interface Recipe {
+	/** In the order of the file, which is also the order in which requests pass them. */
+	readonly members: readonly Member[];
+	/** The stem of the member that the editor selects, usually the servers. */
+	readonly main: string;
+	/** By stem: the links that do not follow from `serviceLinks`. */
+	readonly links?: readonly (readonly [string, string])[];
+	readonly checks: readonly RecipeCheck[];
+	/** Its members know each other only by name, so two copies do not interact. */
+	readonly isSeparate?: boolean;
+}
+
+export const holds = (id: string, invariant: string, shows: string): RecipeCheck => ({
+	id,
+	expression: `holds ${invariant}`,
+	shows,
+});
+
+export const noErrors = (id: string, span: string, shows: string): RecipeCheck => ({
+	id,
+	expression: `errors of ${span} == 0`,
+	shows,
+});
