@@ -1,4 +1,5 @@
 /** Applies an edit to a lab's text. Comments, order, quoting, parameters and all other lines stay as they are. Pure. */
+import type { PlainValue } from "../codec.ts";
 import { unreachable } from "../errors.ts";
 import type { Path } from "../lab/problems.ts";
 import { addCheck, addParameter, addPart, addScenario, addService } from "./add-edits.ts";
@@ -7,9 +8,11 @@ import { formatInput, parseInput } from "./field-input.ts";
 import { membersAt } from "./lab-graph.ts";
 import { connect, disconnect } from "./link-edits.ts";
 import type { Catalogue, EditResult, LabEdit } from "./model.ts";
-import { moveVertex, removeValue, setCount } from "./node-edits.ts";
-import { isSameValue } from "./raw-data.ts";
+import { moveVertex, removeValue, removeVertex, setCount } from "./node-edits.ts";
+import { addPaths } from "./path-edits.ts";
+import { asText, isSameValue } from "./raw-data.ts";
 import { Refusal, refuseMissing } from "./refusal.ts";
+import { joinRegion, setRegion, setRegionOfEntry } from "./region-edits.ts";
 import { nameKeyOf, renameEntry } from "./rename-edits.ts";
 import { completeSettings, joinClusters } from "./wiring.ts";
 
@@ -31,6 +34,10 @@ function resize(draft: Draft, path: Path, count: number | string, catalogue: Cat
 	if (wasSingle && members.length > 1) joinClusters(draft, path, members[0]?.services ?? []);
 }
 
+/** Other input, such as a parameter, is written as it is. */
+const isRegionChoice = ({ graph }: Draft, value: PlainValue | undefined): boolean =>
+	value === undefined || graph.vertex(asText(value))?.kind === "region";
+
 function setField(
 	draft: Draft,
 	{ path, input, type }: Extract<LabEdit, { readonly kind: "setField" }>,
@@ -44,6 +51,8 @@ function setField(
 	if (key !== undefined && key === nameKeyOf(path[0])) renameEntry(draft, entryPath, input.trim(), catalogue);
 	else if (key === "count" && path[0] === "nodes")
 		resize(draft, entryPath, typeof value === "number" ? value : input.trim() || 1, catalogue);
+	else if (key === "region" && isRegionChoice(draft, value))
+		setRegionOfEntry(draft, entryPath, input.trim() || undefined);
 	else if (value === undefined) clear(draft, path, catalogue);
 	else draft.set(path, value);
 }
@@ -62,7 +71,9 @@ function perform(draft: Draft, edit: LabEdit, catalogue: Catalogue): Path | unde
 		case "addService":
 			return wired(() => addService(draft, edit));
 		case "connect":
-			return wired(() => connect(draft, edit.between));
+			return wired(() => joinRegion(draft, edit.between) ?? connect(draft, edit.between));
+		case "addPaths":
+			return wired(() => addPaths(draft, edit.from, edit.to));
 		case "addParameter":
 			return addParameter(draft, edit);
 		case "addCheck":
@@ -89,7 +100,13 @@ function perform(draft: Draft, edit: LabEdit, catalogue: Catalogue): Path | unde
 			resize(draft, edit.path, edit.count, catalogue);
 			break;
 		case "move":
-			moveVertex(draft, edit.name, edit.position);
+			moveVertex(draft, edit);
+			break;
+		case "removeVertex":
+			removeVertex(draft, edit.name, catalogue);
+			break;
+		case "setRegion":
+			setRegion(draft, edit.names, edit.region);
 			break;
 		case "disconnect":
 			disconnect(draft, edit.between);

@@ -11,6 +11,7 @@ import { detachFiles } from "../program/attached-files.ts";
 import { findOverloads } from "./load-trap.ts";
 import type { LabProblem, Outline } from "./model.ts";
 import { readOutline } from "./outline.ts";
+import { findUnreachableReceivers } from "./path-needs.ts";
 import { asText, mapsAt } from "./raw-data.ts";
 import { findUnmetNeeds } from "./service-needs.ts";
 import { findFifoJitter, findLateCommands, type Trap, type TrapContext } from "./traps.ts";
@@ -49,6 +50,7 @@ function findTraps(context: TrapContext): readonly Trap[] {
 	const isMeantToFail = context.variant?.value.breaks !== undefined;
 	return [
 		...findUnmetNeeds(context),
+		...findUnreachableReceivers(context),
 		...findLateCommands(context),
 		...(isMeantToFail ? [] : [...findOverloads(context), ...findFifoJitter(context)]),
 	];

@@ -3,6 +3,7 @@
  * any data, because a lab under construction has unlinked nodes and invalid values. Pure.
  */
 import type { PlainValue } from "../codec.ts";
+import { groupNumbers } from "../lab/group-numbers.ts";
 import { referencePattern } from "../lab/parameters.ts";
 import type { Path } from "../lab/problems.ts";
 import { entriesMax } from "../lab/schema.ts";
@@ -10,12 +11,15 @@ import { nodesMax } from "../plan/plan.ts";
 import { globMatches } from "../plan/plan-index.ts";
 import type { OutlineEdge, OutlineVertex, Point } from "./model.ts";
 import { asList, asMap, asText, type Located, mapsAt, type RawMap, rawAt, stringsAt } from "./raw-data.ts";
+import { reachabilityOf } from "./reachability.ts";
 
 export interface Vertex extends Omit<OutlineVertex, "entry"> {
 	/** The entry's path; the members of a group share one array. */
 	readonly path: Path;
 	/** The entry's name, such as `web-{n}`. */
 	readonly template: string;
+	/** What `{n}` stands for; 1 outside a group. */
+	readonly number: number;
 	readonly services: readonly string[];
 }
 
@@ -68,20 +72,30 @@ function readVertices(data: PlainValue, resolve: LabGraph["resolve"]): ReadonlyM
 		const count = isGroupName(template)
 			? Math.min(nodesMax, Math.max(1, Math.floor(Number(resolve(value.count))) || 1))
 			: 1;
-		const region = kind === "region" ? template : resolve(value.region) || undefined;
+		const members = new Map(
+			asList(isGroupName(template) ? value.members : undefined).map((member) => [
+				Number(resolve(asMap(member).number)),
+				asMap(member),
+			]),
+		);
+		const skipped = asList(value.skip).map((number) => Number(resolve(number)));
 		const role = kind === "node" ? resolve(value.role) || "node" : kind;
 		const services = asList(value.services).map((entry) => resolve(asMap(entry).service));
-		for (let index = 0; index < count && vertices.size < limit; index++) {
-			const name = template.replace("{n}", String(index + 1));
+		for (const [index, number] of groupNumbers(Math.min(count, limit - vertices.size), skipped).entries()) {
+			const name = template.replace("{n}", String(number));
+			const own = members.get(number) ?? {};
+			const region =
+				kind === "region" ? template : resolve(own.region === undefined ? value.region : own.region) || undefined;
 			if (name !== "" && !vertices.has(name))
 				vertices.set(name, {
 					name,
 					kind,
 					role,
 					region,
-					position: memberPosition(value, index, count),
+					position: toPoint(own.position) ?? memberPosition(value, index, count),
 					path,
 					template,
+					number,
 					services,
 				});
 		}
@@ -101,7 +115,9 @@ function readEdges(
 	const entryOf = ({ path }: Vertex): RawMap => asMap(asList(asMap(data)[path[0] as string])[path[1] as number]);
 	for (const node of vertices) {
 		const region = node.kind === "node" ? vertex(node.region ?? "") : undefined;
-		const latency = region?.kind === "region" ? resolve(entryOf(node).latency ?? entryOf(region).latency) : "";
+		const own = asList(entryOf(node).members).find((member) => asMap(member).number === node.number);
+		const ownLatency = asMap(own).region === undefined ? entryOf(node).latency : undefined;
+		const latency = region?.kind === "region" ? resolve(ownLatency ?? entryOf(region).latency) : "";
 		if (region !== undefined && latency !== "")
 			edges.set(pairKey(node.name, region.name), { between: [node.name, region.name], latency, path: region.path });
 	}
@@ -157,12 +173,16 @@ export function targetsFor(vertices: readonly Vertex[], wanted: readonly Vertex[
 	});
 }
 
+/** The region through which a node is linked to other nodes; the vertex itself if it has no link to a region of its own. */
+export function gatewayOf(graph: LabGraph, vertex: Vertex): Vertex {
+	const isLinked = vertex.kind === "node" && graph.edge(vertex.name, vertex.region ?? "")?.path[0] === "regions";
+	return isLinked ? (graph.vertex(vertex.region ?? "") as Vertex) : vertex;
+}
+
 /** The nodes to which a node can send messages. Only switches and regions forward. */
 export function reachableNodes(graph: LabGraph, name: string): readonly Vertex[] {
-	const reached = new Set([name]);
-	for (const current of reached) {
-		if (current !== name && graph.vertex(current)?.kind === "node") continue;
-		for (const other of graph.vertices) if (graph.edge(current, other.name) !== undefined) reached.add(other.name);
-	}
-	return graph.vertices.filter((vertex) => vertex.kind === "node" && vertex.name !== name && reached.has(vertex.name));
+	const { canReach } = reachabilityOf(graph);
+	return graph.vertices.filter(
+		(vertex) => vertex.kind === "node" && vertex.name !== name && canReach(name, vertex.name),
+	);
 }

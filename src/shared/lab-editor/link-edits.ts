@@ -2,23 +2,38 @@
 import type { PlainValue } from "../codec.ts";
 import type { Path } from "../lab/problems.ts";
 import type { Draft } from "./draft.ts";
-import { isGroupName, type LabGraph, matching, membersAt, targetsFor, type Vertex } from "./lab-graph.ts";
-import { asMap, stringsAt, stringsWithin } from "./raw-data.ts";
+import { type LabGraph, matching, membersAt, targetsFor, type Vertex } from "./lab-graph.ts";
+import { assignRegion } from "./member-edits.ts";
+import { asMap, type RawMap, stringsAt, stringsWithin } from "./raw-data.ts";
 import { linkEntries } from "./references.ts";
 import { refuse, refuseMissing } from "./refusal.ts";
 import { requireFixedMembers } from "./rename-edits.ts";
 
 type Ends = readonly [readonly Vertex[], readonly Vertex[]];
 
-const toEnd = (targets: readonly string[]): PlainValue => (targets.length === 1 ? (targets[0] as string) : targets);
+export const crossRegionLatency = "40ms";
+/** Between a region and a node outside all regions, so that two such links are as slow as one between regions. */
+export const regionAccessLatency = "20ms";
+
+export const toEnd = (targets: readonly string[]): PlainValue =>
+	targets.length === 1 ? (targets[0] as string) : targets;
 
 function verticesOf({ graph }: Draft, [a, b]: readonly [string, string]): readonly [Vertex, Vertex] {
 	return [graph.vertex(a) ?? refuseMissing(), graph.vertex(b) ?? refuseMissing()];
 }
 
 function defaultLatency(a: Vertex, b: Vertex): string {
-	if (a.region !== undefined && b.region !== undefined && a.region !== b.region) return "40ms";
+	if (a.region !== undefined && b.region !== undefined && a.region !== b.region) return crossRegionLatency;
+	if ((a.kind === "region" || b.kind === "region") && a.region !== b.region) return regionAccessLatency;
 	return a.role === "client" || b.role === "client" ? "20ms" : "1ms";
+}
+
+/** Adds one entry for all pairs of the two ends, which must not be empty. @returns its path */
+export function insertLink(draft: Draft, ends: Ends, settings?: RawMap): Path {
+	const between = ends.map((end) => toEnd(targetsFor(draft.graph.vertices, end)));
+	const a = ends[0][0] as Vertex;
+	const b = ends[1].find(({ name }) => name !== a.name) ?? a;
+	return draft.insert(["links"], { between, ...(settings ?? { latency: defaultLatency(a, b) }) });
 }
 
 /**
@@ -32,18 +47,7 @@ export function connect(draft: Draft, between: readonly [string, string]): Path 
 	if (graph.edge(a.name, b.name) !== undefined) refuse("exists", `${a.name} and ${b.name} already have a link.`);
 	const groups: Ends = [membersAt(graph, a.path), membersAt(graph, b.path)];
 	const isPartlyLinked = groups[0].some((x) => groups[1].some((y) => graph.edge(x.name, y.name) !== undefined));
-	const [node, region] = a.kind === "region" ? [b, a] : [a, b];
-	const joinsRegion =
-		node.kind === "node" &&
-		node.region === undefined &&
-		region.kind === "region" &&
-		draft.get([...region.path, "latency"]) !== undefined;
-	if (joinsRegion && !isPartlyLinked) {
-		draft.set([...node.path, "region"], region.name);
-		return region.path;
-	}
-	const ends = isPartlyLinked ? between : groups.map((members) => toEnd(targetsFor(graph.vertices, members)));
-	return draft.insert(["links"], { between: ends, latency: defaultLatency(a, b) });
+	return insertLink(draft, isPartlyLinked ? [[a], [b]] : groups);
 }
 
 /** Splits the pairs of two ends, except that of `a` (in the first end) and `b`, into ends that share no pair. */
@@ -74,9 +78,7 @@ export function disconnect(draft: Draft, between: readonly [string, string]): vo
 	const [a, b] = verticesOf(draft, edge.between);
 	const { path } = edge;
 	if (path[0] === "regions") {
-		if (isGroupName(a.template))
-			refuse("unsupported", `All nodes of ${a.template} are in the region ${b.name}. Change the region of the group.`);
-		leaveRegion(draft, a.path);
+		assignRegion(draft, [a], undefined);
 		return;
 	}
 	const ends = endsAt(graph, path);
@@ -102,12 +104,6 @@ export function disconnect(draft: Draft, between: readonly [string, string]): vo
 	if (kept === undefined) draft.remove(path);
 	else draft.set([...path, "between"], kept);
 	for (const pair of added.toReversed()) draft.insert(["links"], { ...link, between: pair }, (path[1] as number) + 1);
-}
-
-/** Takes the node or switch at `path` out of its region. */
-export function leaveRegion(draft: Draft, path: Path): void {
-	draft.remove([...path, "latency"]);
-	draft.remove([...path, "region"]);
 }
 
 /** Replaces `@region` in link ends by the region's nodes, so that the links outlive the region. */

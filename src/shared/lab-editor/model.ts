@@ -67,8 +67,14 @@ export type LabEdit =
 	  }
 	/** `path` is a node's entry. */
 	| { readonly kind: "addService"; readonly path: Path; readonly service: string }
-	/** Moves a node in the drawing. Moving a member of a group moves the group. */
-	| { readonly kind: "move"; readonly name: string; readonly position: Point }
+	/** Moves a node, switch or region in the drawing. A member takes its group along, unless it moves alone. */
+	| { readonly kind: "move"; readonly name: string; readonly position: Point; readonly isAlone?: boolean }
+	/** Removes a node, switch or region by name, also one member of a group. */
+	| { readonly kind: "removeVertex"; readonly name: string }
+	/** Moves nodes and switches into a region, whose links replace those of the nodes, or out of their regions. */
+	| { readonly kind: "setRegion"; readonly names: readonly string[]; readonly region: string | undefined }
+	/** Adds the links that are missing for each node of `from` to reach each node of `to`. */
+	| { readonly kind: "addPaths"; readonly from: readonly string[]; readonly to: readonly string[] }
 	/** The ends are names of nodes, switches or regions. `connect` links the whole group of a member. */
 	| { readonly kind: "connect" | "disconnect"; readonly between: readonly [string, string] }
 	| { readonly kind: "addParameter"; readonly parameter?: { readonly [key: string]: PlainValue } | undefined }

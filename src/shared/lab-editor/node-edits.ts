@@ -2,9 +2,10 @@
 import type { Path } from "../lab/problems.ts";
 import { nodesMax } from "../plan/plan.ts";
 import type { Draft } from "./draft.ts";
-import { isGroupName, type LabGraph, matching, membersAt, toPoint } from "./lab-graph.ts";
-import { expandRegionEnds, leaveRegion, pruneLinks } from "./link-edits.ts";
-import type { Catalogue, Point } from "./model.ts";
+import { isGroupName, type LabGraph, matching, membersAt, toPoint, type Vertex } from "./lab-graph.ts";
+import { expandRegionEnds, pruneLinks } from "./link-edits.ts";
+import { assignRegion, memberEntry, removeMemberEntry, setMemberValue } from "./member-edits.ts";
+import type { Catalogue, LabEdit, Point } from "./model.ts";
 import { asList, asText, mapsAt } from "./raw-data.ts";
 import { findReferences, weightKeys } from "./references.ts";
 import { refuse, refuseMissing } from "./refusal.ts";
@@ -38,12 +39,44 @@ export function removeValue(draft: Draft, path: Path, catalogue: Catalogue): voi
 	}
 	if (section === "regions") {
 		expandRegionEnds(draft, name);
-		for (const entry of [...mapsAt(draft.data, ["nodes"]), ...mapsAt(draft.data, ["switches"])])
-			if (entry.value.region === name) leaveRegion(draft, entry.path);
+		const members = draft.graph.vertices.filter(({ kind, region }) => kind !== "region" && region === name);
+		assignRegion(draft, members, undefined);
+		// Members beyond a group's present count can name the region too.
+		for (const { path: use, place, target } of findReferences(draft.data, catalogue))
+			if (place === "region" && target === name) draft.remove(use);
 	}
 	const before = draft.graph;
 	draft.remove(path);
 	if (section === "nodes" || section === "switches" || section === "regions") pruneReferences(draft, before, catalogue);
+}
+
+/** Lowers the default of a parameter that sets nothing but the size of one group. */
+function lowerCountParameter(draft: Draft, { path, template }: Vertex, count: number): void {
+	const reference = draft.get([...path, "count"]);
+	const parameter = mapsAt(draft.data, ["parameters"]).find(({ value }) => reference === `\${${asText(value.name)}}`);
+	const name = asText(parameter?.value.name);
+	if (parameter?.value.type !== "integer" || parameterUses(draft.data, name).length > 1)
+		refuse("parameterised", `A parameter sets the size of ${template} and other values. Change the parameter instead.`);
+	draft.set([...parameter.path, "default"], count);
+	if (Number(parameter.value.min) > count) draft.set([...parameter.path, "min"], count);
+}
+
+/** Removes one node, switch or region. The other members of a group keep their names. */
+export function removeVertex(draft: Draft, name: string, catalogue: Catalogue): void {
+	const before = draft.graph;
+	const vertex = before.vertex(name) ?? refuseMissing();
+	const { path, number } = vertex;
+	const members = membersAt(before, path);
+	if (members.length === 1) {
+		removeValue(draft, path, catalogue);
+		return;
+	}
+	const hasFixedSize = !asText(draft.get([...path, "count"])).includes("${");
+	if (hasFixedSize) draft.set([...path, "count"], members.length - 1);
+	else lowerCountParameter(draft, vertex, members.length - 1);
+	if (vertex !== members.at(-1)) draft.insert([...path, "skip"], number);
+	removeMemberEntry(draft, vertex);
+	pruneReferences(draft, before, catalogue);
 }
 
 const rounded = (coordinate: number): number => Math.round(Math.min(1, Math.max(0, coordinate)) * 100) / 100;
@@ -69,7 +102,7 @@ export function setCount(draft: Draft, path: Path, count: number | string, catal
 		refuse("invalid-value", "The number of nodes is a whole number from 1 to 1,024.");
 	const name = asText(draft.get([...path, "name"]));
 	if (isGroupName(name)) {
-		requireFreeNames(before, path, name, size);
+		requireFreeNames(draft, path, name, size);
 		draft.set([...path, "count"], count);
 		pruneReferences(draft, before, catalogue);
 		return;
@@ -88,24 +121,48 @@ function placeGroup(draft: Draft, path: Path, line: { readonly from: Point; read
 	draft.remove([...path, "position"]);
 }
 
-export function moveVertex(draft: Draft, name: string, position: Point): void {
-	const vertex = draft.graph.vertex(name) ?? refuseMissing();
-	const { path } = vertex;
-	if (vertex.kind !== "node")
-		refuse("unsupported", "Quorate places switches and regions between their nodes. Move the nodes instead.");
-	if (vertex.position?.[0] === position[0] && vertex.position[1] === position[1]) return;
-	const from = toPoint(draft.get([...path, "positions", "from"]));
-	const to = toPoint(draft.get([...path, "positions", "to"]));
-	if (from === undefined || to === undefined || vertex.position === undefined) {
-		if (isGroupName(vertex.template))
-			placeGroup(draft, path, columnAround(position, membersAt(draft.graph, path).length));
-		else draft.set([...path, "position"], roundPoint(position));
+/** Shifts the position or line that the members of an entry share. */
+function shiftEntry(draft: Draft, path: Path, shifted: (point: Point) => Point): void {
+	for (const keys of [["position"], ["positions", "from"], ["positions", "to"]]) {
+		const point = toPoint(draft.get([...path, ...keys]));
+		if (point !== undefined) draft.set([...path, ...keys], shifted(point));
+	}
+}
+
+/** Moves a node with the members of its group that are in its region. They keep their shape. */
+function moveGroup(draft: Draft, vertex: Vertex, position: Point): void {
+	const { path, position: old } = vertex;
+	const { graph } = draft;
+	const members = membersAt(graph, path).filter(({ region }) => region === vertex.region);
+	if (
+		old === undefined ||
+		(draft.get([...path, "positions"]) === undefined && draft.get([...path, "members"]) === undefined)
+	) {
+		placeGroup(draft, path, columnAround(position, members.length));
 		return;
 	}
-	// The group keeps its shape, so it stops when one end reaches the border.
-	const old = vertex.position;
-	const shift = (axis: 0 | 1): number =>
-		Math.min(1 - Math.max(from[axis], to[axis]), Math.max(-Math.min(from[axis], to[axis]), position[axis] - old[axis]));
+	// The group stops when one member reaches the border.
+	const shift = (axis: 0 | 1): number => {
+		const coordinates = members.flatMap((member) => member.position?.[axis] ?? []);
+		return Math.min(1 - Math.max(...coordinates), Math.max(-Math.min(...coordinates), position[axis] - old[axis]));
+	};
 	const shifted = ([x, y]: Point): Point => roundPoint([x + shift(0), y + shift(1)]);
-	placeGroup(draft, path, { from: shifted(from), to: shifted(to) });
+	const isInGroupRegion = (graph.resolve(draft.get([...path, "region"])) || undefined) === vertex.region;
+	if (isInGroupRegion) shiftEntry(draft, path, shifted);
+	for (const member of members)
+		if (member.position !== undefined && (!isInGroupRegion || memberEntry(draft, member)?.value.position !== undefined))
+			setMemberValue(draft, member, "position", shifted(member.position));
+}
+
+export function moveVertex(
+	draft: Draft,
+	{ name, position, isAlone = false }: Extract<LabEdit, { readonly kind: "move" }>,
+): void {
+	const vertex = draft.graph.vertex(name) ?? refuseMissing();
+	if (!isAlone && vertex.position?.[0] === position[0] && vertex.position[1] === position[1]) return;
+	if (!isGroupName(vertex.template)) {
+		draft.set([...vertex.path, "position"], roundPoint(position));
+		draft.remove([...vertex.path, "positions"]);
+	} else if (isAlone) setMemberValue(draft, vertex, "position", roundPoint(position));
+	else moveGroup(draft, vertex, position);
 }

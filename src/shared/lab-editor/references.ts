@@ -147,6 +147,9 @@ export function findReferences(data: PlainValue, catalogue: Catalogue): readonly
 		...[...mapsAt(data, ["nodes"]), ...mapsAt(data, ["switches"])].flatMap(({ path }) =>
 			whole([...path, "region"], "region", false),
 		),
+		...mapsAt(data, ["nodes"])
+			.flatMap(({ path }) => mapsAt(data, [...path, "members"]))
+			.flatMap(({ path }) => whole([...path, "region"], "region", false)),
 		...settingsOfKind(data, catalogue, ["node", "nodes", "servers"]).flatMap(({ value: kind, path }) =>
 			whole(path, "setting", kind !== "node"),
 		),

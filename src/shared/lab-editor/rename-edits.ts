@@ -1,7 +1,9 @@
 /** Renames entries. Every reference selects the same things afterwards, or the edit is refused. Pure. */
 import type { PlainValue } from "../codec.ts";
+import { groupNumbers } from "../lab/group-numbers.ts";
 import type { Path } from "../lab/problems.ts";
 import { id as idSchema, name as nameSchema, nodeName } from "../lab/values.ts";
+import { nodesMax } from "../plan/plan.ts";
 import type { Draft } from "./draft.ts";
 import { isAt, isGroupName, type LabGraph, matching, membersAt, targetsFor, type Vertex } from "./lab-graph.ts";
 import type { Catalogue } from "./model.ts";
@@ -138,9 +140,10 @@ function updateReferences(draft: Draft, renaming: Renaming, catalogue: Catalogue
 }
 
 /** Refuses if the entry at `path` cannot have all the names of its vertices. */
-export function requireFreeNames(graph: LabGraph, path: Path, template: string, count: number): void {
-	for (let number = 1; number <= count; number++) {
-		const owner = graph.vertex(template.replace("{n}", String(number)));
+export function requireFreeNames(draft: Draft, path: Path, template: string, count: number): void {
+	const skipped = asList(draft.get([...path, "skip"])).map((number) => Number(asText(number)));
+	for (const number of groupNumbers(Math.min(count, nodesMax), skipped)) {
+		const owner = draft.graph.vertex(template.replace("{n}", String(number)));
 		if (owner !== undefined && !isAt(owner, path))
 			refuse("name-taken", `The name ${owner.name} is in use. Choose another name.`);
 	}
@@ -152,7 +155,7 @@ export function renameVertex(draft: Draft, path: Path, name: string, catalogue: 
 	const from = asText(draft.get([...path, "name"]));
 	const count = isGroupName(name) ? Number(before.resolve(draft.get([...path, "count"]))) || 1 : 1;
 	if (!(path[0] === "nodes" ? nodeName : nameSchema).safeParse(name).success) refuse("invalid-value", nameRule);
-	requireFreeNames(before, path, name, count);
+	requireFreeNames(draft, path, name, count);
 	// If the old name was a duplicate, references belong to its first owner.
 	const ownedName = membersAt(before, path).length > 0;
 	draft.set([...path, "name"], name);

@@ -55,6 +55,8 @@ export function formatInline(value: PlainValue, { isInFlow, quoting }: InlineSty
 /** Lists of names and points stay on one line. Maps, and lists of maps or of lines, get a line per item. */
 export function prefersBlock(value: PlainValue): boolean {
 	if (isRawList(value)) return value.some((item) => isRawMap(item) || (typeof item === "string" && item.includes(" ")));
+	// A member of a group is short, and there may be many.
+	if (typeof asMap(value).number === "number") return false;
 	const isPoint = (item: PlainValue): boolean => isRawList(item) && item.every((part) => typeof part === "number");
 	return !Object.values(asMap(value)).every(isPoint);
 }
