@@ -5,6 +5,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type LabText, readLabFile } from "../../src/main/run/lab-catalog.ts";
+import { readExercise } from "../../src/main/run/lesson-exercise.ts";
+import type { Level } from "../../src/shared/lesson/level.ts";
 import { attachFiles } from "../../src/shared/program/attached-files.ts";
 import type { ProgramText } from "./exercise-programs.ts";
 import { atMostOncePrograms } from "./programs/at-most-once.ts";
@@ -37,6 +39,10 @@ export const solutionOf = (name: ExerciseName): string =>
 export function exerciseLab(name: ExerciseName, source: string): LabText {
 	const lab = readLabFile(join(folderOf(name), "lab.yaml"), "lab.yaml");
 	return { ...lab, text: attachFiles(lab.text, new Map([[`${name}.js`, source]])) };
+}
+
+export function levelsOf(name: ExerciseName): readonly Level[] {
+	return readExercise(join(folderOf(name), "lesson.md"), folderOf(name)).levels ?? [];
 }
 
 export function sourceOf(name: ExerciseName, program: ProgramText | undefined): string {

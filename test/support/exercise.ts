@@ -23,6 +23,20 @@ Answer \`next\` with \`{ value }\`.
 That is all.
 `;
 
+/** The same lesson with partial credit: `counterCode.forgetful` earns a quarter of the points. */
+export const levelsLesson = lesson.replace(
+	"## Afterwards",
+	`:::level[No faults]{#no-faults faults=none}
+The server does not crash.
+:::
+
+:::level[Crashes]{#crashes weight=3}
+The server crashes.
+:::
+
+## Afterwards`,
+);
+
 const lab = `format: 1
 id: rising-numbers
 title: Rising numbers

@@ -68,24 +68,47 @@ export function describeVerdict({ summary, explanation, cause }: TestVerdict): s
 		.trim();
 }
 
-/** Reports each exercise whose starter code passes, or whose solution does not. */
+const idleCode = "export default function () {}\n";
+
+/** A level must require progress, and more than the starter code does. */
+function findUnearnedCredit(toTest: CodeToTest, subject: string): readonly string[] {
+	const { status, levels = [] } = testCode(toTest);
+	if (status === "passed") return [`${subject} passes the test already`];
+	return levels
+		.filter((level) => level.status === "passed" && level.weight > 0)
+		.map(({ id }) => `${subject} earns the level ${id}; make that level harder, or give it weight=0`);
+}
+
+/** Marking skips the other levels of a program that passes the full test, so it would not notice an impossible one. */
+function findSolutionProblems(toTest: CodeToTest, subject: string): readonly string[] {
+	const full = testLevel(toTest);
+	if (full.status !== "passed") return [`${subject} does not pass. ${describeVerdict(full)}`];
+	return (toTest.block.levels ?? []).flatMap((level) => {
+		const verdict = level.test === null ? full : testLevel(toTest, level);
+		return verdict.status === "passed"
+			? []
+			: [`${subject} does not pass the level ${level.id}. ${describeVerdict(verdict)}`];
+	});
+}
+
+/**
+ * Reports each exercise whose starter code earns points, or whose solution fails a test. With levels, a program that
+ * does nothing must not earn points either.
+ */
 export function checkExercises({ lesson, lines, solutions }: ParsedLesson, firstSeed?: number): readonly Finding[] {
 	const findings: Finding[] = [];
 	for (const [stepIndex, { blocks }] of lesson.steps.entries())
 		for (const [blockIndex, block] of blocks.entries()) {
 			if (block.kind !== "program") continue;
 			const line = lines[stepIndex]?.[blockIndex] ?? 1;
-			const test = (code: string): TestVerdict => testCode({ lesson, block, code, firstSeed });
-			if (test(starterCode(lesson, block)).status === "passed")
-				findings.push({ line, message: `the starter code ${block.file} passes the test already` });
+			const withCode = (code: string): CodeToTest => ({ lesson, block, code, firstSeed });
+			const messages = [...findUnearnedCredit(withCode(starterCode(lesson, block)), `the starter code ${block.file}`)];
+			if (block.levels !== undefined)
+				messages.push(...findUnearnedCredit(withCode(idleCode), "a program that does nothing"));
 			const solution = solutions.get(block.id);
-			if (solution === undefined) continue;
-			const verdict = test(solution.code);
-			if (verdict.status !== "passed")
-				findings.push({
-					line,
-					message: `the solution ${solution.fileName} does not pass. ${describeVerdict(verdict)}`,
-				});
+			if (solution !== undefined)
+				messages.push(...findSolutionProblems(withCode(solution.code), `the solution ${solution.fileName}`));
+			findings.push(...messages.map((message) => ({ line, message })));
 		}
 	return findings;
 }

@@ -95,10 +95,11 @@ function checkLesson(name: string, { seeds: seedCount, json, ...flags }: Lessons
 		const size = `${formatCount(requiredStepCount(steps), "step")}, ${formatCount(parsed.requiredWords, "word")} before the optional part`;
 		if (findings.length === 0)
 			terminal.line(`PASS: ${size}; every claim is true with ${formatCount(seeds.length, "seed")}`);
-		for (const { id, file } of findings.length === 0 ? programBlocksOf(steps) : []) {
+		for (const { id, file, levels } of findings.length === 0 ? programBlocksOf(steps) : []) {
 			const solution = parsed.solutions.get(id)?.fileName;
+			const starter = levels === undefined ? "does not pass" : `earns no points at its ${levels.length} levels`;
 			terminal.line(
-				`  ${file}: the starter code does not pass; ${solution === undefined ? "there is no solution to test" : `${solution} passes`}`,
+				`  ${file}: the starter code ${starter}; ${solution === undefined ? "there is no solution to test" : `${solution} passes`}`,
 			);
 		}
 	}

@@ -2,7 +2,9 @@
  * Renders a lesson as one printable teacher page (A4 or Letter; HTML without scripts): the key idea, the common
  * misconception, and each step's answers, feedback, discussion prompts and run values.
  */
+
 import type { Element } from "@xmldom/xmldom";
+import { levelShareText } from "../../shared/assignment/level-credit.ts";
 import type { BlockOf, LessonBlock } from "../../shared/lesson/lesson.ts";
 import { inflectNoun } from "../../shared/lesson/noun-after-number.ts";
 import type { TeacherNotes } from "../../shared/lesson/teacher-notes.ts";
@@ -133,6 +135,12 @@ class PageWriter {
 			case "program":
 				return [
 					this.#element("p", "", ["Students write ", this.#element("code", "", [block.file]), ". “Test” checks it."]),
+					...(block.levels ?? []).map((level, _, levels) =>
+						this.#element("p", "", [
+							`Level “${level.title}” (${levelShareText(level, levels)}): `,
+							...renderInline(this.#tree, level.text),
+						]),
+					),
 					feedback,
 				];
 			case "try":

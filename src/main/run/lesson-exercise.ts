@@ -1,16 +1,18 @@
 /** Finds a programming exercise, which is a `program` block of a lesson, by the name that a command line gives. */
 import { lstatSync } from "node:fs";
+import { levelShareText } from "../../shared/assignment/level-credit.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { labTextWithCode, type ProgramBlock, programBlocksOf, starterCode } from "../../shared/lesson/exercise.ts";
 import type { Lesson } from "../../shared/lesson/lesson.ts";
 import { fillPlaceholders } from "../../shared/lesson/lesson-text.ts";
+import type { Level } from "../../shared/lesson/level.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import type { LabText } from "./lab-catalog.ts";
 import { allLessonIds, embeddedLab, listLessons, parseWithLabs, readNamedLessonText } from "./lesson-catalog.ts";
 
 const shippedPrefix = "exercise-";
 
-export interface Exercise extends Pick<ProgramBlock, "file" | "variant" | "parameters"> {
+export interface Exercise extends Pick<ProgramBlock, "file" | "variant" | "parameters" | "levels"> {
 	readonly title: string;
 	/** The texts of the exercise's step, as Markdown. */
 	readonly description: string;
@@ -46,6 +48,16 @@ function resolveLessonName(name: string, library: string): string {
 	});
 }
 
+/** Markdown paragraphs. */
+function describeLevels(levels: readonly Level[] | undefined): readonly string[] {
+	if (levels === undefined) return [];
+	const items = levels.map((level) => `- **${level.title}** (${levelShareText(level, levels)}): ${level.text}`);
+	return [
+		"Each level that your program passes earns its share of the points. The last one is the full test.",
+		items.join("\n"),
+	];
+}
+
 /**
  * @param name `broadcast` for the lesson `exercise-broadcast`, a lesson's id, or a lesson file. `NAME#BLOCK` selects
  * one of several programs.
@@ -69,9 +81,9 @@ export function readExercise(name: string, library: string): Exercise {
 	const texts = stepBlocks
 		.slice(0, stepBlocks.indexOf(block) + 1)
 		.flatMap((candidate) => ("text" in candidate ? [candidate.text] : []));
-	const { file, variant, parameters } = block;
+	const { file, variant, parameters, levels } = block;
 	const starter = starterCode(lesson, block);
-	const description = fillPlaceholders(texts.join("\n\n"), () => "…");
+	const description = fillPlaceholders([...texts, ...describeLevels(levels)].join("\n\n"), () => "…");
 	return {
 		title: lesson.title,
 		description,
@@ -79,6 +91,7 @@ export function readExercise(name: string, library: string): Exercise {
 		file,
 		variant,
 		parameters,
+		levels,
 		starter,
 	};
 }

@@ -6,6 +6,7 @@
  */
 import type { EventKind } from "../events/event-schema.ts";
 import { readShape } from "../lab/shape.ts";
+import type { Plan } from "../plan/plan.ts";
 import { suggestionHint } from "../text/nearest.ts";
 import { type ContainerParts, readOptions, splitContainer } from "./container-parts.ts";
 import { parseDelayedCommand } from "./delay.ts";
@@ -24,6 +25,8 @@ import type { LabValidator, RunSetup } from "./lab-validator.ts";
 import { type DeclaredDeadEnd, type LessonBlock, lessonLimits } from "./lesson.ts";
 import { attributesSource, attributeValueOffset, type Directive, type LessonSource, rangeOf } from "./lesson-source.ts";
 import { findPlaceholders } from "./lesson-text.ts";
+import type { Level } from "./level.ts";
+import { resolveLevelTest } from "./level-reader.ts";
 import { parametersWithValue } from "./parameter-value.ts";
 import type { TextReader } from "./text-reader.ts";
 import { lessonViews } from "./views.ts";
@@ -40,6 +43,8 @@ export interface BlockReaderDependencies {
 	addClaim(condition: string, at: number): void;
 	/** Attaches a dead end to the task that precedes this offset of the file. */
 	addDeadEnd(deadEnd: DeclaredDeadEnd, at: number): void;
+	/** Attaches a level to the `program` block that precedes this offset of the file. */
+	addLevel(level: Level, at: number): void;
 }
 
 export class BlockReader {
@@ -49,6 +54,9 @@ export class BlockReader {
 	readonly #textReader: TextReader;
 	readonly #addClaim: BlockReaderDependencies["addClaim"];
 	readonly #addDeadEnd: BlockReaderDependencies["addDeadEnd"];
+	readonly #addLevel: BlockReaderDependencies["addLevel"];
+	/** The lab of the latest `program` block, for its levels. */
+	#exercise: { readonly setup: RunSetup; readonly plan: Plan | undefined } | undefined;
 	readonly #questionKindById = new Map<string, LessonBlock["kind"]>();
 	/** Ids of the predictions that have a `result` block. */
 	readonly #predictionsWithResult = new Set<string>();
@@ -58,13 +66,14 @@ export class BlockReader {
 	/** The name of the solution file of each `program` block that has one. */
 	readonly solutionFiles = new Map<string, string>();
 
-	constructor({ source, head, validator, textReader, addClaim, addDeadEnd }: BlockReaderDependencies) {
+	constructor({ source, head, validator, textReader, addClaim, addDeadEnd, addLevel }: BlockReaderDependencies) {
 		this.#source = source;
 		this.#head = head;
 		this.#validator = validator;
 		this.#textReader = textReader;
 		this.#addClaim = addClaim;
 		this.#addDeadEnd = addDeadEnd;
+		this.#addLevel = addLevel;
 	}
 
 	/** Call after the last directive. Reports each prediction (`predict` block) whose outcome no `result` block shows. */
@@ -75,7 +84,7 @@ export class BlockReader {
 				report(text.indexOf(`#${id}`), `the result of this prediction is never shown; add :::result{of=${id}}`);
 	}
 
-	/** @returns undefined after an error, and for a claim or a dead end, which are not blocks */
+	/** @returns undefined after an error, and for a claim, a dead end or a level, which are not blocks */
 	read(directive: Directive): LessonBlock | undefined {
 		const { name, isContainer, at } = directive;
 		const [validNames, wrongFormNames] = isContainer ? [containerNames, leafNames] : [leafNames, containerNames];
@@ -109,7 +118,7 @@ export class BlockReader {
 			| AttributesOf<Name>
 			| undefined;
 		const id = (attributes as { readonly id?: string } | undefined)?.id;
-		if (id === undefined) return attributes;
+		if (id === undefined || name === "level") return attributes;
 		if (this.#questionKindById.has(id)) this.#source.report(directive.at, `there is another question called ${id}`);
 		this.#questionKindById.set(id, name as LessonBlock["kind"]);
 		return attributes;
@@ -234,7 +243,7 @@ export class BlockReader {
 				if (attributes === undefined) return undefined;
 				this.#requireRun(directive);
 				const setup = this.#resolveSetup(directive, attributes);
-				this.#validator.validateComparedRun(setup, this.#setupReporter(directive));
+				this.#validator.validateOtherRun(setup, this.#setupReporter(directive));
 				return {
 					kind: "compare",
 					button,
@@ -274,6 +283,10 @@ export class BlockReader {
 			return { kind: "result", of, happened: this.#readBody(directive) };
 		}
 		if (name === "try") return this.#readTry(directive);
+		if (name === "level") {
+			this.#readLevel(directive);
+			return undefined;
+		}
 		const parts = splitContainer(directive, this.#source, this.#textReader);
 		if (name === "chart") return this.#readChart(directive, parts);
 		const hasGoal = name === "wait" || name === "task";
@@ -351,7 +364,9 @@ export class BlockReader {
 				const attributes = this.#readAttributes(name, directive);
 				if (attributes === undefined) return undefined;
 				const { commands, ...setup } = this.#resolveSetup(directive, attributes);
-				this.#validator.validateExercise({ ...setup, commands }, attributes, this.#setupReporter(directive));
+				const runSetup = { ...setup, commands };
+				const plan = this.#validator.validateExercise(runSetup, attributes, this.#setupReporter(directive));
+				this.#exercise = { setup: runSetup, plan };
 				if (attributes.solution !== undefined) this.solutionFiles.set(attributes.id, attributes.solution);
 				return {
 					kind: "program",
@@ -460,6 +475,19 @@ export class BlockReader {
 			hints: parts.items.map((item) => item.text),
 			feedback: parts.quote,
 		};
+	}
+
+	#readLevel(directive: Directive): void {
+		const title = this.#readLabel(directive, "Lost messages");
+		const attributes = this.#readAttributes("level", directive);
+		if (attributes === undefined) return;
+		const { id, weight = 1, commands = [] } = attributes;
+		const report = (name: string, message: string): void => this.#attributeReporter(directive, name)(0, message);
+		const exercise = this.#exercise;
+		if (exercise?.plan !== undefined && commands.length > 0)
+			this.#validator.validateOtherRun({ ...exercise.setup, commands }, (_, message) => report("commands", message));
+		const test = resolveLevelTest(attributes, { plan: exercise?.plan, report });
+		this.#addLevel({ id, title, weight, text: this.#readBody(directive), test }, directive.at);
 	}
 
 	/** The Markdown body of a container. */

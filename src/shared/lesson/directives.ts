@@ -6,6 +6,9 @@
 import { z } from "zod";
 import { eventKinds } from "../events/event-schema.ts";
 import { duration, fields } from "../lab/values.ts";
+import { faultKindInfo, faultKinds } from "../search/fault-kinds.ts";
+import { searchLimits } from "../search/search-spec.ts";
+import { levelLimits } from "./level.ts";
 import { teacherNotes } from "./teacher-notes.ts";
 
 const yearUs = 365 * 86_400_000_000;
@@ -116,6 +119,18 @@ const separatedList = (separator: RegExp) =>
 	);
 
 const commands = separatedList(/;/).optional();
+const faultWords = faultKinds.map((kind) => faultKindInfo[kind].word);
+/** `crash, drop`, or `none` */
+const faultKindList = separatedList(/,/)
+	.refine(
+		(words) =>
+			words.join() === "none" ||
+			(words.length > 0 && words.every((word) => faultWords.some((known) => known === word))),
+		{
+			error: `expected none, or some of ${faultWords.join(", ")}`,
+		},
+	)
+	.transform((words) => faultKinds.filter((kind) => words.includes(faultKindInfo[kind].word)));
 /** When a run pauses: at time `until`, or earlier at `event` (optionally only on `node`). */
 const stopAttributes = {
 	until: duration({ minUs: 1, maxUs: yearUs }),
@@ -211,6 +226,20 @@ export const containerSchemas = {
 		variant: setupAttributes.variant,
 		parameters: setupAttributes.parameters,
 		seed: setupAttributes.seed,
+	}),
+	level: fields({
+		id: id("a name for the level, such as {#crashes}"),
+		weight: integerString("a whole number").pipe(integer(0, levelLimits.weight)).optional(),
+		/** The kinds of faults that the test adds. Without them, the level is the full test. */
+		faults: faultKindList.optional(),
+		/** The kinds of the scenario's faults that stay; by default the same. */
+		scenario: faultKindList.optional(),
+		commands,
+		checks: separatedList(/,/)
+			.refine((ids) => ids.length > 0, { error: "expected the ids of checks, separated by commas" })
+			.optional(),
+		faultsMax: integerString("a whole number").pipe(integer(1, searchLimits.faults)).optional(),
+		faultDuration: duration({ minUs: 1, maxUs: yearUs }).optional(),
 	}),
 	chart: fields({}),
 	note: fields({}),

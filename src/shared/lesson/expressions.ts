@@ -51,8 +51,12 @@ export function blockTexts(block: LessonBlock): {
 		case "task":
 			return { before: [block.text, ...block.hints], after: [block.feedback ?? ""] };
 		case "select":
-		case "program":
 			return { before: [block.text, ...block.hints], after: [block.feedback] };
+		case "program":
+			return {
+				before: [block.text, ...block.hints, ...(block.levels ?? []).map(({ text }) => text)],
+				after: [block.feedback],
+			};
 		case "try":
 			return { before: [block.text], after: [block.shows, ...block.hints, block.feedback] };
 	}

@@ -91,23 +91,28 @@ export class LabValidator {
 		this.#atUs = 0;
 	}
 
-	/** Validates the lab and the files of a `program` block, without replacing the current run. */
+	/**
+	 * Validates the lab and the files of a `program` block, without replacing the current run.
+	 * @returns the lab's plan, if it has one
+	 */
 	validateExercise(
 		setup: RunSetup,
 		{ file, solution }: { readonly file: string; readonly solution?: string | undefined },
 		report: (field: string, message: string) => void,
-	): void {
-		if (this.#compile(setup, report) === undefined) return;
+	): Plan | undefined {
+		const plan = this.#compile(setup, report);
+		if (plan === undefined) return undefined;
 		const solutionFile = solution === undefined ? undefined : { name: solution, text: this.#labFiles[solution] };
 		const problem = findFileProblem({ file }, { labText: this.labs.get(setup.lab), solution: solutionFile });
 		if (problem !== undefined) report(problem.attribute, problem.message);
+		return plan;
 	}
 
 	/**
-	 * Validates the setup of a run that is displayed beside the current one for comparison, without replacing the current
+	 * Validates the setup of another run, such as one that is displayed for comparison, without replacing the current
 	 * run.
 	 */
-	validateComparedRun(
+	validateOtherRun(
 		setup: RunSetup,
 		report: (field: "lab" | "variant" | "parameters" | "commands", message: string) => void,
 	): void {

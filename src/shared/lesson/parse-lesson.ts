@@ -4,6 +4,7 @@
  * variants, nodes, facts, commands and expressions against the lab that each block uses. Runs no simulation. "Head" is
  * the file's YAML front matter. Pure.
  */
+import { required } from "../errors.ts";
 import { readShape } from "../lab/shape.ts";
 import { normaliseSource } from "../program/source-path.ts";
 import { suggestionHint } from "../text/nearest.ts";
@@ -28,6 +29,8 @@ import {
 	readLessonSource,
 	toDirective,
 } from "./lesson-source.ts";
+import type { Level } from "./level.ts";
+import { findEndProblem, findOrderProblem } from "./level-reader.ts";
 import { readNumberRows, substituteNumbers } from "./numbers.ts";
 import { countRequiredWords } from "./required-words.ts";
 import type { TeacherNotes } from "./teacher-notes.ts";
@@ -186,6 +189,8 @@ class LessonReader {
 	readonly #blockReader: BlockReader;
 	readonly #steps: StepDraft[] = [];
 	#isInOptionalPart = false;
+	/** The offset of the last level of each `program` block, by the block's id. */
+	readonly #lastLevelOffsets = new Map<string, number>();
 	readonly claims: Claim[] = [];
 
 	constructor(source: LessonSource, head: LessonHead, validator: LabValidator) {
@@ -198,6 +203,7 @@ class LessonReader {
 			textReader: this.#textReader,
 			addClaim: (condition, at) => this.#addClaim(condition, at),
 			addDeadEnd: (deadEnd, at) => this.#addDeadEnd(deadEnd, at),
+			addLevel: (level, at) => this.#addLevel(level, at),
 		});
 	}
 
@@ -233,6 +239,7 @@ class LessonReader {
 			);
 		if (this.#steps.length > lessonLimits.steps) report(0, `expected at most ${lessonLimits.steps} steps`);
 		this.#blockReader.finish();
+		this.#checkLevels();
 		return {
 			steps: this.#steps.map(({ heading, isOptional, blocks }) => ({ heading, isOptional, blocks })),
 			lines: this.#steps.map(({ lines }) => lines),
@@ -294,6 +301,27 @@ class LessonReader {
 		if (task?.kind === "wait" || task?.kind === "task")
 			blocks[blocks.length - 1] = { ...task, deadEnds: [...(task.deadEnds ?? []), deadEnd] };
 		else this.#source.report(at, "expected ::stuck directly after the end of :::task or :::wait");
+	}
+
+	#addLevel(level: Level, at: number): void {
+		const blocks = this.#steps.at(-1)?.blocks ?? [];
+		const program = blocks.at(-1);
+		if (program?.kind !== "program") {
+			this.#source.report(at, "expected :::level directly after the end of :::program or of another level");
+			return;
+		}
+		const { levels = [] } = program;
+		const problem = findOrderProblem(levels, level);
+		if (problem !== undefined) this.#source.report(at, problem);
+		blocks[blocks.length - 1] = { ...program, levels: [...levels, level] };
+		this.#lastLevelOffsets.set(program.id, at);
+	}
+
+	#checkLevels(): void {
+		for (const { id, levels } of programBlocksOf(this.#steps)) {
+			const problem = levels && findEndProblem(levels);
+			if (problem !== undefined) this.#source.report(required(this.#lastLevelOffsets.get(id), "a level"), problem);
+		}
 	}
 
 	#addClaim(condition: string, at: number): void {
