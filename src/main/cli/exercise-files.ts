@@ -81,6 +81,12 @@ export function prepareExerciseTest(
 	return { ...setup, warnings: [...setup.warnings, warning] };
 }
 
+/** Whether a test with these overrides is the exercise's own, apart from other or more seeds. */
+export function isCompleteTest(exercise: Exercise, { seeds, story = [], testEventsMax }: Partial<SearchSpec>): boolean {
+	if (story.length > 0 || testEventsMax !== undefined) return false;
+	return seeds === undefined || seeds >= testSpec(compileStarterLab(exercise).search).seeds;
+}
+
 /** The starter code with its imports, the task as a README, and the editor's support files. Omits the judge. */
 export function starterFiles(exercise: Exercise): SourceFiles {
 	const { lab, file, title, description } = exercise;

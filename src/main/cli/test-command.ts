@@ -4,6 +4,7 @@ import { processService } from "../../os/process/recording.ts";
 import { type TestVerdict, testVerdict } from "../../shared/batch/test-verdict.ts";
 import { programErrorsCheck } from "../../shared/check/check.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import type { Level } from "../../shared/lesson/level.ts";
 import { isScriptPath } from "../../shared/program/source-path.ts";
 import { faultKindInfo } from "../../shared/search/fault-kinds.ts";
 import type { SearchResult } from "../../shared/search/search-spec.ts";
@@ -28,7 +29,7 @@ import { readProgram } from "../run/program-files.ts";
 import { requireNewSessionPath } from "../run/session-file.ts";
 import { withBatchControls } from "./batch-flags.ts";
 import type { CommandContext } from "./command-context.ts";
-import { prepareExerciseTest } from "./exercise-files.ts";
+import { isCompleteTest, prepareExerciseTest } from "./exercise-files.ts";
 import { type ExitCode, exitCodeOfChecks, exitCodes } from "./exit-codes.ts";
 import { pluralise, printable, printableJson } from "./format.ts";
 import { withInterruptSignal } from "./interrupts.ts";
@@ -45,6 +46,7 @@ import {
 	parseWorkloadOptions,
 	type TestFlags,
 } from "./test-flags.ts";
+import { type ExerciseLevels, findLevel, prepareLevelTest, testLevels } from "./test-levels.ts";
 import { type TestReport, testReportLines } from "./test-report.ts";
 
 export function addTestCommand({ program, terminal, finish }: CommandContext): void {
@@ -65,6 +67,8 @@ interface RunToRepeat {
 interface Test {
 	readonly setup: SearchSetup;
 	readonly title: string;
+	/** Only for the complete test of an exercise that has levels. */
+	readonly levels?: ExerciseLevels;
 	/** Only with `--bin`. */
 	readonly record?: (
 		run: Parameters<RecordRun>[0] & { readonly signal: AbortSignal | undefined },
@@ -100,21 +104,35 @@ function exerciseTest(args: readonly string[], name: string, flags: TestFlags): 
 	const file = requireOneFile(args);
 	const exercise = readExercise(name, libraryOf(flags));
 	const library = flags.library === undefined ? [] : ["--library", flags.library];
-	return {
-		setup: prepareExerciseTest(exercise, file, parseSpecOverrides(flags)),
-		title: `Testing ${file} against the exercise "${exercise.title}"`,
-		repeatArguments: ({ seed }) => [
-			file,
-			"--exercise",
-			name,
-			...library,
-			"--seed",
-			String(seed),
-			"--seeds",
-			"1",
-			...atArguments(flags.at),
-		],
-	};
+	const overrides = parseSpecOverrides(flags);
+	const fullSetup = prepareExerciseTest(exercise, file, overrides);
+	const title = `Testing ${file} against the exercise "${exercise.title}"`;
+	const seedArguments = (level: Level | undefined, seed: number): readonly string[] => [
+		file,
+		"--exercise",
+		name,
+		...(level === undefined ? [] : ["--level", level.id]),
+		...library,
+		"--seed",
+		String(seed),
+		"--seeds",
+		"1",
+		...atArguments(flags.at),
+	];
+	if (flags.level !== undefined) {
+		const level = findLevel(exercise, flags.level);
+		return {
+			setup: prepareLevelTest(fullSetup, level),
+			title: `${title}, level "${level.title}"`,
+			repeatArguments: ({ seed }) => seedArguments(level, seed),
+		};
+	}
+	const test: Test = { setup: fullSetup, title, repeatArguments: ({ seed }) => seedArguments(undefined, seed) };
+	// An easier or different test says nothing about the points.
+	if (exercise.levels === undefined || !isCompleteTest(exercise, overrides)) return test;
+	const repeatCommand = (level: Level, seed: number): string =>
+		joinShellWords([...ownCommand(), "test", ...seedArguments(level, seed)]);
+	return { ...test, levels: { all: exercise.levels, repeatCommand } };
 }
 
 function processTest(args: readonly string[], command: string, flags: TestFlags): Test {
@@ -134,6 +152,7 @@ function processTest(args: readonly string[], command: string, flags: TestFlags)
 }
 
 function workloadTest(args: readonly string[], flags: TestFlags): Test {
+	if (flags.level !== undefined) throw new QuorateError("usage", "--level needs --exercise");
 	if (flags.bin !== undefined) return processTest(args, flags.bin, flags);
 	const file = requireOneFile(args);
 	const options = parseWorkloadOptions(flags);
@@ -219,6 +238,7 @@ function buildReport({ setup, repeatArguments }: Test, { result, run }: TestOutc
 			seed === null
 				? null
 				: joinShellWords([...ownCommand(), "test", ...redraw, ...limit, ...repeatArguments({ seed, faults })]),
+		levels: null,
 	};
 }
 
@@ -279,6 +299,10 @@ async function reportOutcome(
 	const { save, force = false, json = false } = flags;
 	let report = buildReport(test, { result, run }, flags);
 	try {
+		if (test.levels !== undefined) {
+			const full = { setup: test.setup, verdict: verdictOf(test.setup, { result, run }) };
+			report = { ...report, levels: await testLevels(test.levels, full, (setup) => search(setup, flags, terminal)) };
+		}
 		if (save !== undefined && run !== null) {
 			await saveRun(test.setup, { result, run }, { path: save, replaces: force });
 			report = { ...report, saved: save };

@@ -33,6 +33,7 @@ type WorkloadFlags = { readonly [key in keyof typeof labOptions | keyof typeof n
 
 export interface TestFlags extends WorkloadFlags, LibraryFlag {
 	readonly exercise?: string;
+	readonly level?: string;
 	readonly bin?: string;
 	readonly root?: string;
 	readonly seeds?: string;
@@ -79,6 +80,7 @@ export function addTestOptions(command: Command): Command {
 	}
 	return command
 		.option("--exercise <name>", "run the test of an exercise instead of a workload: its name, or a lesson file")
+		.option("--level <id>", "with --exercise: test only this level")
 		.option("--bin <command>", "run this program as real processes, in real time and outside the sandbox")
 		.addOption(
 			new Option(

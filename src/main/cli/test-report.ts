@@ -10,6 +10,7 @@ import { formatDurationText } from "../../shared/units.ts";
 import type { NodeError, RunStatistics } from "../maelstrom/run-summary.ts";
 import type { Lag } from "../processes/pace.ts";
 import { formatCount, pluralise, printable } from "./format.ts";
+import { type LevelReport, levelLines } from "./test-levels.ts";
 
 /** Also the `--json` output. Its fields are documented: add, but never change or remove. */
 export interface TestReport extends Pick<TestVerdict, "status" | "summary" | "explanation"> {
@@ -31,6 +32,8 @@ export interface TestReport extends Pick<TestVerdict, "status" | "summary" | "ex
 	readonly saved: string | null;
 	/** The shell command that repeats the run. */
 	readonly command: string | null;
+	/** Null unless all levels of an exercise were to be tested. The other fields are about the full test. */
+	readonly levels: readonly LevelReport[] | null;
 }
 
 const labelWidth = 14;
@@ -126,5 +129,6 @@ export function testReportLines(report: TestReport, isProgramError: boolean): re
 		...labelled("digest", optional(digest)),
 		...labelled("saved", optional(saved)),
 		...labelled("again", isFailure ? optional(command) : []),
+		...(report.levels === null ? [] : ["", ...levelLines(report.levels)]),
 	].map(printable);
 }
