@@ -104,7 +104,7 @@ export class Editors {
 	}
 
 	/** Adds the commands that the user gave in a run to the scenario of its lab, and shows the editor. */
-	async keepScenario({ id: runId, labId, variant }: RunView): Promise<void> {
+	async keepScenario({ id: runId, labId, title, variant }: RunView): Promise<void> {
 		const { client } = this.#host;
 		const replies = await this.#host.attempt(
 			Promise.all([
@@ -117,9 +117,8 @@ export class Editors {
 		if (lines.length === 0) return this.#host.notify("note", labels.noCommands);
 		if (this.current?.editing.document.matches(document.text)) this.show();
 		else {
-			const source: LabSource = (await this.#isInLibrary(labId, document.text))
-				? { kind: "library", lab: labId }
-				: { kind: "run", runId };
+			const lab = await this.#findInLibrary({ labId, title, text: document.text });
+			const source: LabSource = lab === undefined ? { kind: "run", runId } : { kind: "library", lab };
 			if (!(await this.restore({ draft: null, source }))) return;
 		}
 		const editing = this.current?.editing;
@@ -156,12 +155,18 @@ export class Editors {
 		this.#host.notify("note", labels.labDeleted(title), { action: { label: labels.undo, perform } });
 	}
 
-	async #isInLibrary(lab: string, text: string): Promise<boolean> {
-		if (!this.#host.state.labs.some(({ id, isOwn }) => id === lab && isOwn)) return false;
-		const reply = await this.#host.client
-			.call("editor.read", { origin: { kind: "library", lab } })
-			.catch(reportUnless("lab-not-found"));
-		return reply?.document.text.replaceAll("\r", "") === text.replaceAll("\r", "");
+	/** The library lab with this text. Its folder is named after the id in the text, or else after the title. */
+	async #findInLibrary(
+		wanted: Pick<RunView, "labId" | "title"> & { readonly text: string },
+	): Promise<string | undefined> {
+		for (const { id: lab, title, isOwn } of this.#host.state.labs) {
+			if (!isOwn || (lab !== wanted.labId && title !== wanted.title)) continue;
+			const reply = await this.#host.client
+				.call("editor.read", { origin: { kind: "library", lab } })
+				.catch(reportUnless("lab-not-found"));
+			if (reply?.document.text.replaceAll("\r", "") === wanted.text.replaceAll("\r", "")) return lab;
+		}
+		return undefined;
 	}
 
 	#replace(editor: EditorController | null): void {

@@ -1,10 +1,16 @@
 import { expect, test } from "vitest";
-import { libraryName } from "./library-name.ts";
+import { labTemplates } from "../../../../shared/lab-editor/templates.ts";
+import { libraryName, newLabId } from "./library-name.ts";
 
-test("a lab is saved under the id that its author chose", () => {
-	expect(libraryName({ id: "week-3", title: "Load" })).toBe("week-3");
+test.each(["week-3", "election-review", "week-facade"])("a lab is saved under the id %s of its author", (id) => {
+	expect(libraryName({ id, title: "Load" })).toBe(id);
 });
 
 test.each(["", "my-lab", "web-service"])("a lab with the id '%s' is saved under its title", (id) => {
 	expect(libraryName({ id, title: "Load" })).toBe("Load");
+});
+
+test.each(labTemplates)("labs from the template $id have distinct ids, and are saved under their title", ({ id }) => {
+	expect(new Set([newLabId(id), newLabId(id), newLabId(id)]).size).toBeGreaterThan(1);
+	expect(libraryName({ id: newLabId(id), title: "Load" })).toBe("Load");
 });

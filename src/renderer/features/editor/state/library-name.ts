@@ -1,10 +1,17 @@
-/** Chooses the name under which a lab enters the library. */
-import { labTemplates } from "../../../../shared/lab-editor/templates.ts";
+/** Chooses the id of a lab that starts from a template, and the name under which a lab enters the library. */
+import { sharedLabIds } from "../../../../shared/plan/lab-identity.ts";
 
-/** The id of a lab that starts from the empty template. */
-export const newLabId = "my-lab";
+const suffixBytes = 3;
+const suffixPattern = /-[0-9a-f]{6}$/;
 
-/** The lab's id, unless it is missing or still that of a template: then the title says more. */
+/** Such as `web-service-3f9a2c`. Random, because labs and their sessions move between computers. */
+export function newLabId(template: string): string {
+	const bytes = [...crypto.getRandomValues(new Uint8Array(suffixBytes))];
+	const suffix = bytes.map((byte) => byte.toString(16).padStart(2, "0")).join("");
+	return `${template === "empty" ? "my-lab" : template}-${suffix}`;
+}
+
+/** The lab's id, unless it is missing or the editor chose it: then the title says more. */
 export function libraryName({ id, title }: { readonly id: string; readonly title: string }): string {
-	return ["", newLabId, ...labTemplates.map((template) => template.id)].includes(id) ? title : id;
+	return ["", "empty", ...sharedLabIds].includes(id.replace(suffixPattern, "")) ? title : id;
 }

@@ -14,10 +14,8 @@ async function readSource({ client }: EditorHost, source: LabSource): Promise<La
 	if (source.kind !== "template") return (await client.call("editor.read", { origin: source })).document;
 	const template = labTemplates.find(({ id }) => id === source.template);
 	if (template === undefined) return undefined;
-	const text =
-		template.id === "empty"
-			? newLabText(template.text, { id: newLabId, title: strings.editor.newTitle })
-			: template.text;
+	const title = template.id === "empty" ? strings.editor.newTitle : undefined;
+	const text = newLabText(template.text, { id: newLabId(template.id), title });
 	return newLabDocument(text, "", template.files);
 }
 
