@@ -2,14 +2,14 @@
  * Describes the forms of the lab editor. Keys, types and help come from the lab's schema and the services' settings.
  * Pure.
  */
+import type { PlainValue } from "../codec.ts";
 import type { Path } from "../lab/problems.ts";
 import { isProgramReference } from "../lab/program-references.ts";
 import { headKeys, scenarioLine } from "../lab/schema.ts";
 import { type Setting, settingHelp } from "../lab/settings.ts";
 import { formatInput } from "./field-input.ts";
 import type { Catalogue, EntryKind, Field, FieldGroup, FieldType, Outline, OutlineEntry } from "./model.ts";
-import { paletteServices } from "./palette.ts";
-import { asMap, rawAt } from "./raw-data.ts";
+import { asList, asMap, asText, rawAt } from "./raw-data.ts";
 import { type SchemaKey, schemaKeysAt } from "./schema-fields.ts";
 
 /** Labels of the keys that are not plain words. Other labels are the capitalised key. */
@@ -53,6 +53,23 @@ const basicKeys: readonly string[] = [
 	"capacity",
 	"breaks",
 ];
+/** The values that apply to these keys when they are not set, which their help does not state. */
+const neutralValues: ReadonlyMap<string, PlainValue> = new Map(
+	Object.entries({
+		count: 1,
+		jitter: "none",
+		loss: 0,
+		duplicate: 0,
+		corrupt: 0,
+		bandwidth: "unlimited",
+		offset: "0s",
+		drift: "0ppm",
+		readErrors: 0,
+		torn: 0,
+		startFailures: 0,
+		exploreRaces: false,
+	}),
+);
 /** Keys that have a form of their own, are set in the drawing, or are best edited as text. */
 const hiddenKeys: readonly string[] = [
 	"format",
@@ -61,6 +78,8 @@ const hiddenKeys: readonly string[] = [
 	"disk",
 	"position",
 	"positions",
+	"members",
+	"skip",
 	"links",
 	"story",
 	"addStory",
@@ -84,13 +103,15 @@ function toField({ data }: Outline, path: Path, description: Omit<Field, "path" 
 }
 
 /** Narrows the type of a key whose valid values are defined elsewhere in the lab. */
-function typeIn({ entries }: Outline, { key, type }: SchemaKey): FieldType {
+function typeIn({ data, entries }: Outline, path: Path, { key, type }: SchemaKey): FieldType {
 	const choiceOf = (kind: EntryKind): FieldType => ({
 		kind: "choice",
 		choices: entries.filter((entry) => entry.kind === kind).map(({ label }) => label),
 	});
 	if (key === "region") return choiceOf("region");
 	if (key === "breaks") return choiceOf("check");
+	if (key === "default" && rawAt(data, [...path, "type"]) === "choice")
+		return { kind: "choice", choices: asList(rawAt(data, [...path, "choices"])).map(asText) };
 	return key === "choices" ? { kind: "texts" } : type;
 }
 
@@ -100,13 +121,15 @@ function schemaFields(outline: Outline, path: Path, parent?: Pick<Field, "key" |
 		const { key: ownKey, form } = schemaKey;
 		if (hiddenKeys.includes(ownKey) || (path.length === 0 && !headKeys.includes(ownKey))) return [];
 		const key = parent === undefined ? ownKey : `${parent.key}.${ownKey}`;
-		const label = parent === undefined ? labelOf(ownKey) : `${parent.label}: ${labelOf(ownKey).toLowerCase()}`;
+		const ownLabel = path[0] === "checks" && ownKey === "shows" ? "Sentence" : labelOf(ownKey);
+		const label = parent === undefined ? ownLabel : `${parent.label}: ${ownLabel.toLowerCase()}`;
 		const help = schemaKey.help || (parent?.help ?? "");
 		if (form === "map") return schemaFields(outline, [...path, ownKey], { key, label, help });
 		const isRequired = parent === undefined && (schemaKey.isRequired || (key === "latency" && path[0] === "links"));
 		const isBasic = isRequired || basicKeys.includes(key) || (key === "latency" && path[0] === "regions");
 		const defaultText = /[Dd]efault:? ([^.,]+)[.,]/.exec(help)?.[1];
-		const type = typeIn(outline, schemaKey);
+		const neutralValue = neutralValues.get(key);
+		const type = typeIn(outline, path, schemaKey);
 		return [
 			toField(outline, [...path, ownKey], {
 				key,
@@ -116,6 +139,7 @@ function schemaFields(outline: Outline, path: Path, parent?: Pick<Field, "key" |
 				isRequired,
 				isBasic,
 				...(defaultText === undefined ? {} : { defaultText }),
+				...(neutralValue === undefined ? {} : { default: neutralValue }),
 			}),
 		];
 	});
@@ -127,7 +151,8 @@ function serviceGroup(
 	{ service, path }: OutlineEntry["services"][number],
 	catalogue: Catalogue,
 ): FieldGroup {
-	const declared: readonly Setting[] = catalogue.find(({ name }) => name === service)?.settings ?? [];
+	const description = catalogue.find(({ name }) => name === service);
+	const declared: readonly Setting[] = description?.settings ?? [];
 	const settings = declared.map((setting) => ({ ...setting, help: settingHelp(setting) }));
 	const unknownKeys = Object.keys(asMap(rawAt(outline.data, [...path, "config"]))).filter(
 		(key) => !settings.some((setting) => setting.key === key),
@@ -139,9 +164,7 @@ function serviceGroup(
 		type: { kind: "yaml" } as const,
 		isBasic: true,
 	}));
-	const title =
-		paletteServices.find((item) => item.service === service)?.label ??
-		(isProgramReference(service) ? service : labelOf(service));
+	const title = description?.title ?? (isProgramReference(service) ? service : labelOf(service));
 	return {
 		kind: "service",
 		title,
