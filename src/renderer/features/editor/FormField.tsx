@@ -1,21 +1,32 @@
 /**
  * One field of a form. What is typed goes into the lab's text at once, valid or not, and the check's problem appears
- * below it.
+ * below it. A field whose value is a parameter shows and edits the parameter's default.
  */
-import { CircleAlert, TriangleAlert } from "lucide-react";
-import { type KeyboardEvent, type ReactElement, useEffect, useId, useRef, useState } from "react";
+import { type KeyboardEvent, type ReactElement, type ReactNode, useEffect, useId, useRef, useState } from "react";
 import { completeField } from "../../../shared/lab-editor/completion.ts";
-import type { Field, LabProblem } from "../../../shared/lab-editor/model.ts";
+import { isJitter, quantityOf } from "../../../shared/lab-editor/field-quantity.ts";
+import type { Field, Outline } from "../../../shared/lab-editor/model.ts";
+import { adjustableField, defaultField } from "../../../shared/lab-editor/parameter-edits.ts";
+import { asList, isRawMap, rawAt, stringsAt } from "../../../shared/lab-editor/raw-data.ts";
+import { targetOptions } from "../../../shared/lab-editor/target-options.ts";
+import { QuantityInput } from "../../parts/QuantityInput.tsx";
 import { strings } from "../../strings.ts";
 import { useEditing, useEditingState } from "./context.ts";
+import { EndsInput, JitterInput, jitterPattern, WeightsInput } from "./settings/CompoundInputs.tsx";
+import { FieldFrame, type ShownProblem } from "./settings/FieldFrame.tsx";
+import { TargetPicker } from "./settings/TargetPicker.tsx";
 import { isWithin } from "./state/editing-state.ts";
 
 const labels = strings.editor;
 /** These rewrite references or the plan, so their unfinished input must not be applied. */
 const keysAppliedOnLeaving: readonly (string | number | undefined)[] = ["name", "id", "count"];
 
-function choicesOf({ type }: Field): readonly (readonly [value: string, label: string])[] | undefined {
+function choicesOf(
+	outline: Outline,
+	{ type }: Field,
+): readonly (readonly [value: string, label: string])[] | undefined {
 	if (type.kind === "boolean") return Object.entries(labels.booleans);
+	if (type.kind === "node") return targetOptions(outline, "nodes").map((name) => [name, name]);
 	return type.kind === "choice"
 		? type.choices.map((choice) => [choice, labels.choice(choice, type.labels?.[choice])])
 		: undefined;
@@ -25,50 +36,37 @@ function defaultText({ default: value, defaultText: text }: Field): string {
 	return text ?? (value === undefined ? "" : typeof value === "object" ? JSON.stringify(value) : String(value));
 }
 
-export function ProblemLine({
-	problem,
-	id,
-}: {
-	readonly problem: Pick<LabProblem, "severity" | "message">;
-	readonly id?: string;
-}): ReactElement {
-	const Icon = problem.severity === "error" ? CircleAlert : TriangleAlert;
-	return (
-		<p id={id} className={problem.severity === "error" ? "editor-problem tone-bad" : "editor-problem tone-warning"}>
-			<Icon aria-hidden="true" /> <span>{problem.message}</span>
-		</p>
-	);
-}
-
-export function FormField({
-	field,
-	isLabelHidden = false,
-}: {
+interface FormFieldProps {
+	readonly outline: Outline;
 	readonly field: Field;
 	readonly isLabelHidden?: boolean;
-}): ReactElement {
+	/** Shown beside the control. */
+	readonly children?: ReactNode;
+}
+
+export function FormField({ outline, field: ownField, isLabelHidden = false, children }: FormFieldProps): ReactElement {
 	const editing = useEditing();
 	const id = useId();
-	const checked = useEditingState(({ problems }) => problems.find(({ path }) => isWithin(path, field.path)));
 	const outsideEdits = useEditingState((state) => state.outsideEdits);
-	const outline = useEditingState((state) => state.outline);
 	// The text may hold the input in another spelling, so the field keeps its own copy while the user types.
 	const [typed, setTyped] = useState<{ readonly input: string; readonly outsideEdits: number } | null>(null);
-	const [hasFocus, setFocus] = useState(false);
 	const typedInput = typed?.outsideEdits === outsideEdits ? typed.input : undefined;
+	const field = (typedInput?.includes("${") ? undefined : defaultField(outline, ownField)) ?? ownField;
+	const checked = useEditingState(({ problems }) =>
+		problems.find(({ path }) => isWithin(path, field.path) || isWithin(path, ownField.path)),
+	);
 	const refused = editing.refusedInput(field);
 	const input = typedInput ?? refused?.input ?? field.input;
-	const problem =
-		refused !== undefined && typedInput === undefined
-			? ({ severity: "error", message: refused.message } as const)
-			: checked;
+	const problem: ShownProblem | undefined =
+		refused !== undefined && typedInput === undefined ? { severity: "error", message: refused.message } : checked;
 	const isDeferred = (text: string): boolean => text.trim() === "" || keysAppliedOnLeaving.includes(field.path.at(-1));
 
 	const container = useRef<HTMLDivElement>(null);
 	const message = problem?.message;
 	useEffect(() => {
-		if (hasFocus && message !== undefined) container.current?.scrollIntoView({ block: "nearest" });
-	}, [hasFocus, message]);
+		const frame = container.current?.parentElement;
+		if (message !== undefined && frame?.matches(":focus-within")) frame.scrollIntoView({ block: "nearest" });
+	}, [message]);
 
 	const onType = (text: string): void => {
 		setTyped({ input: text, outsideEdits });
@@ -89,62 +87,140 @@ export function FormField({
 		}
 	};
 
-	const choices = choicesOf(field);
-	const describedBy = problem === undefined ? `${id}-help` : `${id}-problem ${id}-help`;
-	const common = { id, value: input, "aria-invalid": problem?.severity === "error", "aria-describedby": describedBy };
 	return (
-		<div className="field editor-field" ref={container}>
-			<label htmlFor={id} className={isLabelHidden ? "hidden-visually" : undefined} title={field.help}>
-				{field.label}
-			</label>
-			{choices !== undefined && !hasFocus && (input === "" || choices.some(([value]) => value === input)) ? (
-				<select
-					{...common}
-					className="select"
-					onChange={(event) =>
-						editing.apply({ kind: "setField", path: field.path, type: field.type, input: event.target.value })
-					}
-				>
-					<option value="">{labels.defaultChoice(defaultText(field))}</option>
-					{choices.map(([value, label]) => (
-						<option key={value} value={value}>
-							{label}
-						</option>
-					))}
-				</select>
-			) : (
-				<input
-					{...common}
-					className="input mono"
-					list={`${id}-options`}
-					placeholder={defaultText(field)}
-					autoComplete="off"
-					spellCheck={false}
-					onChange={(event) => onType(event.target.value)}
-					onKeyDown={onKeyDown}
-					onFocus={() => setFocus(true)}
-					onBlur={() => {
-						setFocus(false);
-						commit();
-					}}
-				/>
+		<FieldFrame
+			id={id}
+			label={field.label}
+			isLabelHidden={isLabelHidden}
+			help={field.help}
+			problem={problem && { ...problem, message: labels.fieldProblem(problem.message, field.key) }}
+			adjustable={adjustableField(outline, ownField)}
+		>
+			{/* biome-ignore lint/a11y/noStaticElementInteractions: receives the events of the controls within */}
+			<div className="editor-row" ref={container} onBlur={commit} onKeyDown={onKeyDown}>
+				<Control id={id} outline={outline} field={field} input={input} problem={problem} onType={onType} />
+				{children}
+			</div>
+		</FieldFrame>
+	);
+}
+
+interface ControlProps {
+	readonly id: string;
+	readonly outline: Outline;
+	readonly field: Field;
+	readonly input: string;
+	readonly problem: ShownProblem | undefined;
+	onType(input: string): void;
+}
+
+const inputProps = ({ id, input, problem }: ControlProps) => ({
+	id,
+	value: input,
+	"aria-invalid": problem?.severity === "error",
+	"aria-describedby": problem === undefined ? `${id}-help` : `${id}-problem ${id}-help`,
+});
+
+function Control(props: ControlProps): ReactElement {
+	const { id, outline, field, input, onType } = props;
+	const editing = useEditing();
+	const { path, type } = field;
+	const value = rawAt(outline.data, path);
+	const choices = choicesOf(outline, field);
+	const quantity = quantityOf(field);
+	if (choices !== undefined) return <ChoiceSelect {...props} choices={choices} />;
+	if (quantity !== undefined) {
+		const suffix = "unit" in type ? type.unit : undefined;
+		return (
+			<QuantityInput
+				{...inputProps(props)}
+				kind={quantity}
+				suffix={suffix}
+				placeholder={defaultText(field)}
+				onChange={onType}
+			/>
+		);
+	}
+	if (type.kind === "nodes" || type.kind === "servers") {
+		const choose = (targets: readonly string[]): void =>
+			void editing.apply(
+				targets.length === 0 ? { kind: "setField", path, type, input: "" } : { kind: "set", path, value: targets },
+			);
+		return (
+			<TargetPicker
+				id={id}
+				scope={type.kind}
+				targets={stringsAt(outline.data, path).map((target) => target.value)}
+				emptyText={labels.defaultChoice(defaultText(field))}
+				onChange={choose}
+			/>
+		);
+	}
+	if ((type.kind === "weights" || type.kind === "serverWeights") && (value === undefined || isRawMap(value)))
+		return <WeightsInput id={id} field={field} />;
+	if (isJitter(field) && jitterPattern.test(input)) return <JitterInput id={id} value={input} onChange={onType} />;
+	if (field.key === "between" && asList(value).length === 2) return <EndsInput id={id} field={field} />;
+	return <TextInput {...props} />;
+}
+
+function ChoiceSelect(
+	props: ControlProps & { readonly choices: readonly (readonly [string, string])[] },
+): ReactElement {
+	const { field, input, choices } = props;
+	const editing = useEditing();
+	const isListed = input === "" || choices.some(([value]) => value === input);
+	return (
+		<select
+			{...inputProps(props)}
+			className="select"
+			onChange={(event) =>
+				editing.apply({ kind: "setField", path: field.path, type: field.type, input: event.target.value })
+			}
+		>
+			{(input === "" || field.isRequired !== true) && (
+				<option value="">{labels.defaultChoice(defaultText(field))}</option>
 			)}
+			{!isListed && <option>{input}</option>}
+			{choices.map(([value, label]) => (
+				<option key={value} value={value}>
+					{label}
+				</option>
+			))}
+		</select>
+	);
+}
+
+function TextInput(props: ControlProps): ReactElement {
+	const { id, outline, field, input, onType } = props;
+	const { catalogue } = useEditing();
+	const [hasFocus, setFocus] = useState(false);
+	// A sentence is too long for one line of the pane.
+	if (field.key === "shows")
+		return (
+			<textarea
+				{...inputProps(props)}
+				className="input"
+				rows={3}
+				onChange={(event) => onType(event.target.value.replace(/\r?\n/g, " "))}
+			/>
+		);
+	return (
+		<>
+			<input
+				{...inputProps(props)}
+				className="input mono"
+				list={`${id}-options`}
+				placeholder={defaultText(field)}
+				autoComplete="off"
+				spellCheck={false}
+				onChange={(event) => onType(event.target.value)}
+				onFocus={() => setFocus(true)}
+				onBlur={() => setFocus(false)}
+			/>
 			<datalist id={`${id}-options`}>
 				{hasFocus &&
-					outline !== null &&
-					completeField(outline, field, input, editing.catalogue).map((option) => (
-						<option key={option} value={option} />
-					))}
+					completeField(outline, field, input, catalogue).map((option) => <option key={option} value={option} />)}
 			</datalist>
-			{problem !== undefined && (
-				<ProblemLine
-					id={`${id}-problem`}
-					problem={{ ...problem, message: labels.fieldProblem(problem.message, field.key) }}
-				/>
-			)}
-			<small id={`${id}-help`} className="editor-help">
-				{field.help}
-			</small>
-		</div>
+		</>
 	);
 }

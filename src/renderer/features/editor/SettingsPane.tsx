@@ -1,15 +1,15 @@
 /**
- * The forms below the plan: for the selected part, or for the lab with its scenario, checks, parameters and variants.
+ * The forms beside the plan: for the selected part, or for the lab with its scenario, checks, parameters and variants.
  */
 import * as Tabs from "@radix-ui/react-tabs";
-import { CircleAlert, Plus, Trash2 } from "lucide-react";
-import { type ReactElement, type ReactNode, useEffect, useMemo, useRef, useState } from "react";
-import type { Path } from "../../../shared/lab/problems.ts";
-import { fieldGroups } from "../../../shared/lab-editor/fields.ts";
+import { CircleAlert, Plus } from "lucide-react";
+import { type ReactElement, type ReactNode, useEffect, useRef, useState } from "react";
 import type { Field, FieldGroup, LabEdit, Outline, OutlineEntry } from "../../../shared/lab-editor/model.ts";
 import { strings } from "../../strings.ts";
 import { useEditing, useEditingState } from "./context.ts";
-import { FormField, ProblemLine } from "./FormField.tsx";
+import { FormField } from "./FormField.tsx";
+import { CheckList } from "./settings/CheckList.tsx";
+import { OtherProblems, RemoveButton, useFieldGroups } from "./settings/form-parts.tsx";
 import {
 	isError,
 	isWithin,
@@ -19,6 +19,7 @@ import {
 	sectionOf,
 	selectedEntry,
 } from "./state/editing-state.ts";
+import "./settings/settings.css";
 
 const labels = strings.editor;
 
@@ -28,10 +29,7 @@ export function SettingsPane(): ReactElement {
 	const [showsAll, setShowsAll] = useState(false);
 	const part = sectionOf(entry) === undefined ? entry : undefined;
 	return (
-		<section
-			className={showsAll && part !== undefined ? "editor-settings is-tall" : "editor-settings"}
-			aria-label={labels.settings}
-		>
+		<section className="editor-settings" aria-label={labels.settings}>
 			{outline === null ? null : part === undefined ? (
 				<LabForms outline={outline} />
 			) : (
@@ -47,11 +45,6 @@ export function SettingsPane(): ReactElement {
 	);
 }
 
-function useFieldGroups(outline: Outline, entry: OutlineEntry | undefined): readonly FieldGroup[] {
-	const { catalogue } = useEditing();
-	return useMemo(() => fieldGroups(outline, entry, catalogue), [outline, entry, catalogue]);
-}
-
 /** Fields cannot be written into a text that is not YAML. */
 function Fields({ children }: { readonly children: ReactNode }): ReactElement {
 	const isReadable = useEditingState((state) => state.isReadable);
@@ -62,48 +55,6 @@ function Fields({ children }: { readonly children: ReactNode }): ReactElement {
 	);
 }
 
-/** The problems within `path` that belong to none of its fields, such as a missing link. */
-function OtherProblems({
-	path,
-	groups,
-}: {
-	readonly path: Path;
-	readonly groups: readonly FieldGroup[];
-}): ReactElement {
-	const problems = useEditingState((state) => state.problems);
-	const fields = groups.flatMap((group) => group.fields);
-	const others = problems.filter(
-		(problem) => isWithin(problem.path, path) && !fields.some((field) => isWithin(problem.path, field.path)),
-	);
-	return (
-		<>
-			{others.map((problem) => (
-				<ProblemLine key={`${problem.line} ${problem.column} ${problem.message}`} problem={problem} />
-			))}
-		</>
-	);
-}
-
-function RemoveButton({ path, label }: { readonly path: Path; readonly label: string }): ReactElement {
-	const editing = useEditing();
-	const remove = (button: HTMLElement): void => {
-		// The button disappears, and the focus would be lost with it.
-		button.closest<HTMLElement>(".editor-form")?.focus();
-		editing.remove(path);
-	};
-	return (
-		<button
-			type="button"
-			className="button quiet icon"
-			aria-label={label}
-			title={label}
-			onClick={(event) => remove(event.currentTarget)}
-		>
-			<Trash2 aria-hidden="true" />
-		</button>
-	);
-}
-
 interface PartFormProps {
 	readonly outline: Outline;
 	readonly entry: OutlineEntry;
@@ -111,56 +62,78 @@ interface PartFormProps {
 	setShowsAll(showsAll: boolean): void;
 }
 
+const isBasic = (field: Field): boolean => field.isBasic === true || field.isRequired === true || field.input !== "";
+
+/** The fields that say which node or group this is. They come before its services. */
+const identityKeys: readonly string[] = ["name", "count"];
+
 function PartForm({ outline, entry, showsAll, setShowsAll }: PartFormProps): ReactElement {
 	const editing = useEditing();
 	const groups = useFieldGroups(outline, entry);
-	const isBasic = (field: Field): boolean => field.isBasic === true || field.isRequired === true || field.input !== "";
 	const fields = groups.flatMap((group) => group.fields);
+	const identity = fields.filter(({ path, key }) => path.length === 3 && identityKeys.includes(key));
 	const servicesFirst = groups.toSorted((a, b) => Number(b.kind === "service") - Number(a.kind === "service"));
+	const shownOf = (group: FieldGroup): readonly Field[] =>
+		group.fields.filter((field) => !identity.includes(field) && (showsAll || isBasic(field)));
 	const form = useRef<HTMLDivElement>(null);
 	useEffect(() => void form.current?.querySelector(".editor-problem")?.scrollIntoView({ block: "nearest" }), []);
 	return (
 		<>
-			<div className="pane-head">
-				<h2>{labels.settingsOf(entry.label)}</h2>
-				{!fields.every(isBasic) && (
-					<button type="button" className="button quiet" onClick={() => setShowsAll(!showsAll)}>
-						{showsAll ? labels.showFewer : labels.showAll(fields.length)}
-					</button>
-				)}
+			<div className="pane-head editor-part-head">
+				<h2 title={labels.settingsOf(entry.label)}>{labels.settingsOf(entry.label)}</h2>
 				<button type="button" className="button quiet" onClick={() => editing.select(undefined)}>
 					{labels.labSettings}
+				</button>
+				<button type="button" className="button quiet" onClick={() => editing.showSection("check")}>
+					{labels.sections.check}
 				</button>
 			</div>
 			<div className="editor-form" ref={form} tabIndex={-1}>
 				<Fields>
-					<OtherProblems path={entry.path} groups={groups} />
-					{servicesFirst.map((group) => {
-						const shown = group.fields.filter((field) => showsAll || isBasic(field));
-						if (shown.length === 0 && group.kind !== "service") return null;
-						return (
-							// biome-ignore lint/a11y/useSemanticElements: a fieldset's legend cannot take part in a grid
-							<div
-								key={`${group.kind} ${pathKey(group.path)}`}
-								className="editor-group"
-								role="group"
-								aria-label={group.title}
-							>
-								{groups.length > 1 && (
-									<div className="editor-group-head">
-										<h3>{group.title}</h3>
-										{group.kind === "service" && <RemoveButton path={group.path} label={labels.remove(group.title)} />}
-									</div>
-								)}
-								{shown.map((field) => (
-									<FormField key={pathKey(field.path)} field={field} />
-								))}
-							</div>
-						);
-					})}
+					<OtherProblems path={entry.path} fields={fields} />
+					{identity.map((field) => (
+						<FormField key={field.key} outline={outline} field={field} />
+					))}
+					{servicesFirst.map((group) => (
+						<GroupFields
+							key={`${group.kind} ${pathKey(group.path)}`}
+							outline={outline}
+							group={{ ...group, fields: shownOf(group) }}
+							hasHeading={groups.length > 1}
+						/>
+					))}
+					{!fields.every(isBasic) && (
+						<button type="button" className="button" onClick={() => setShowsAll(!showsAll)}>
+							{showsAll ? labels.showFewer : labels.showAll(fields.length)}
+						</button>
+					)}
 				</Fields>
 			</div>
 		</>
+	);
+}
+
+interface GroupFieldsProps {
+	readonly outline: Outline;
+	readonly group: FieldGroup;
+	readonly hasHeading: boolean;
+}
+
+function GroupFields({ outline, group, hasHeading }: GroupFieldsProps): ReactElement | null {
+	if (group.fields.length === 0 && group.kind !== "service") return null;
+	return (
+		// biome-ignore lint/a11y/useSemanticElements: a fieldset's legend cannot take part in a grid
+		<div className="editor-group" role="group" aria-label={group.title}>
+			{hasHeading && (
+				<div className="editor-group-head">
+					<h3>{group.title}</h3>
+					{group.kind === "service" && <RemoveButton path={group.path} label={labels.remove(group.title)} />}
+				</div>
+			)}
+			{group.fields.map((field) => (
+				<FormField key={pathKey(field.path)} outline={outline} field={field} />
+			))}
+		</div>
 	);
 }
 
@@ -191,6 +164,8 @@ function LabForms({ outline }: { readonly outline: Outline }): ReactElement {
 				<Fields>
 					{section === "lab" ? (
 						<EntryFields outline={outline} entry={undefined} />
+					) : section === "check" ? (
+						<CheckList outline={outline} />
 					) : (
 						<EntryList outline={outline} kind={section} entries={entriesOf(section)} />
 					)}
@@ -207,28 +182,32 @@ function EntryFields({
 	readonly outline: Outline;
 	readonly entry: OutlineEntry | undefined;
 }): ReactElement {
-	const groups = useFieldGroups(outline, entry);
+	const fields = useFieldGroups(outline, entry).flatMap((group) => group.fields);
 	return (
 		<div className="editor-group">
-			{entry !== undefined && <OtherProblems path={entry.path} groups={groups} />}
-			{groups
-				.flatMap(({ fields }) => fields)
+			{entry !== undefined && <OtherProblems path={entry.path} fields={fields} />}
+			{fields
 				.toSorted((a, b) => Number(b.isRequired ?? false) - Number(a.isRequired ?? false))
 				.map((field) => (
-					<FormField key={pathKey(field.path)} field={field} isLabelHidden={entry?.kind === "scenario"} />
+					<FormField
+						key={pathKey(field.path)}
+						outline={outline}
+						field={field}
+						isLabelHidden={entry?.kind === "scenario"}
+					/>
 				))}
 		</div>
 	);
 }
 
+type ListSection = Exclude<LabSection, "lab" | "check">;
+
 /** The edit that adds a working example to a section; undefined if entries can only be written in the text. */
-function additionTo(kind: Exclude<LabSection, "lab">, { vertices }: Outline): LabEdit | undefined {
+function additionTo(kind: ListSection, { vertices }: Outline): LabEdit | undefined {
 	const node = vertices.findLast((vertex) => vertex.kind === "node");
 	switch (kind) {
 		case "scenario":
 			return node === undefined ? undefined : { kind: "addScenario", lines: [`1s crash ${node.name}`] };
-		case "check":
-			return { kind: "addCheck" };
 		case "parameter":
 			return { kind: "addParameter" };
 		case "variant":
@@ -238,7 +217,7 @@ function additionTo(kind: Exclude<LabSection, "lab">, { vertices }: Outline): La
 
 interface EntryListProps {
 	readonly outline: Outline;
-	readonly kind: Exclude<LabSection, "lab">;
+	readonly kind: ListSection;
 	readonly entries: readonly OutlineEntry[];
 }
 

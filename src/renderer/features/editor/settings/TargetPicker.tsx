@@ -1,0 +1,60 @@
+/** A menu in which several nodes, groups or regions are ticked. */
+import * as Menu from "@radix-ui/react-dropdown-menu";
+import { ChevronDown, Square, SquareCheck } from "lucide-react";
+import type { ReactElement } from "react";
+import { type TargetScope, targetOptions } from "../../../../shared/lab-editor/target-options.ts";
+import { useEditingState } from "../context.ts";
+import { controlStrings } from "../strings/settings.ts";
+
+const labels = controlStrings;
+
+interface TargetPickerProps {
+	readonly id?: string;
+	/** For a picker without a label element. */
+	readonly label?: string;
+	readonly scope: TargetScope;
+	readonly targets: readonly string[];
+	/** What an empty list means. Without it, the last target cannot be removed. */
+	readonly emptyText?: string | undefined;
+	onChange(targets: readonly string[]): void;
+}
+
+export function TargetPicker({ id, label, scope, targets, emptyText, onChange }: TargetPickerProps): ReactElement {
+	const outline = useEditingState((state) => state.outline);
+	const offered = outline === null ? [] : targetOptions(outline, scope);
+	const options = [...targets.filter((target) => !offered.includes(target)), ...offered];
+	const text = targets.length === 0 ? emptyText : targets.map(labels.targetName).join(", ");
+	const toggle = (target: string): void => {
+		const next = targets.includes(target) ? targets.filter((other) => other !== target) : [...targets, target];
+		if (next.length > 0 || emptyText !== undefined) onChange(next);
+	};
+	return (
+		<Menu.Root modal={false}>
+			<Menu.Trigger
+				{...(id === undefined ? {} : { id })}
+				className="select editor-targets"
+				aria-label={label}
+				title={text}
+			>
+				<span>{text}</span>
+				<ChevronDown aria-hidden="true" />
+			</Menu.Trigger>
+			<Menu.Portal>
+				<Menu.Content className="menu" align="start" collisionPadding={8}>
+					{[...new Set(options)].map((target) => (
+						<Menu.CheckboxItem
+							key={target}
+							className="menu-item"
+							checked={targets.includes(target)}
+							onCheckedChange={() => toggle(target)}
+							onSelect={(event) => event.preventDefault()}
+						>
+							{targets.includes(target) ? <SquareCheck aria-hidden="true" /> : <Square aria-hidden="true" />}
+							{labels.targetName(target)}
+						</Menu.CheckboxItem>
+					))}
+				</Menu.Content>
+			</Menu.Portal>
+		</Menu.Root>
+	);
+}

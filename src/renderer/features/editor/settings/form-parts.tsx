@@ -1,0 +1,58 @@
+/** Parts that the forms of the settings pane share. */
+import { Trash2 } from "lucide-react";
+import { type ReactElement, useMemo } from "react";
+import type { Path } from "../../../../shared/lab/problems.ts";
+import { fieldGroups } from "../../../../shared/lab-editor/fields.ts";
+import type { Field, FieldGroup, Outline, OutlineEntry } from "../../../../shared/lab-editor/model.ts";
+import { useEditing, useEditingState } from "../context.ts";
+import { isWithin } from "../state/editing-state.ts";
+import { ProblemLine } from "./FieldFrame.tsx";
+
+export function useFieldGroups(outline: Outline, entry: OutlineEntry | undefined): readonly FieldGroup[] {
+	const { catalogue } = useEditing();
+	return useMemo(() => fieldGroups(outline, entry, catalogue), [outline, entry, catalogue]);
+}
+
+/** The problems within `path` that belong to none of the shown fields. Next steps have their own bar below the plan. */
+export function OtherProblems({
+	path,
+	fields,
+}: {
+	readonly path: Path;
+	readonly fields: readonly Field[];
+}): ReactElement {
+	const problems = useEditingState((state) => state.problems);
+	const others = problems.filter(
+		(problem) =>
+			["error", "warning"].includes(problem.severity) &&
+			isWithin(problem.path, path) &&
+			!fields.some((field) => isWithin(problem.path, field.path)),
+	);
+	return (
+		<>
+			{others.map((problem) => (
+				<ProblemLine key={`${problem.line} ${problem.column} ${problem.message}`} problem={problem} />
+			))}
+		</>
+	);
+}
+
+export function RemoveButton({ path, label }: { readonly path: Path; readonly label: string }): ReactElement {
+	const editing = useEditing();
+	const remove = (button: HTMLElement): void => {
+		// The button disappears, and the focus would be lost with it.
+		button.closest<HTMLElement>(".editor-form")?.focus();
+		editing.remove(path);
+	};
+	return (
+		<button
+			type="button"
+			className="button quiet icon"
+			aria-label={label}
+			title={label}
+			onClick={(event) => remove(event.currentTarget)}
+		>
+			<Trash2 aria-hidden="true" />
+		</button>
+	);
+}

@@ -1,0 +1,54 @@
+/** Texts of the lab editor's controls for checks, parameters and lists of nodes. */
+
+function targetName(target: string): string {
+	if (target === "*") return "All nodes";
+	if (target.startsWith("@")) return `All nodes in ${target.slice(1)}`;
+	if (target.startsWith("role:")) return `All ${target.slice("role:".length)} nodes`;
+	return target.includes("*") ? `All ${target} nodes` : target;
+}
+
+export const controlStrings = {
+	targetName,
+	allNodes: "All nodes",
+	anyNode: "Any node",
+	secondEnd: "Second end",
+	jitters: { none: "None", constant: "Constant", uniform: "Uniform, up to", exponential: "Exponential, mean" },
+	jitterTime: "Time of the jitter",
+	weightName: "Name",
+	weight: "Weight",
+	addWeight: "Add weight",
+	removeWeight: "Remove weight",
+	weightsIncomplete: "Give each row its own name and a number.",
+
+	parameter: "Parameter",
+	makeParameter: "Make this a parameter",
+	needsValue: "Enter a valid value first. It becomes the parameter’s default.",
+	fixValue: "Remove parameter, keep value",
+	parameterNote: (title: string) => `Default of “${title}”. Each run or sweep can change it.`,
+} as const;
+
+export const checkStrings = {
+	invariants: "Invariants",
+	measures: "Measures with a limit",
+	statistic: "Value",
+	statisticName: (text: string) => text.charAt(0).toUpperCase() + text.slice(1).replace("-", " "),
+	nodes: "Nodes",
+	receivers: "Receivers",
+	senders: "Senders",
+	comparison: "Must be",
+	limit: "Limit",
+	perSecond: "per second",
+	over: "Measured over",
+	sides: { from: "From", until: "Until" },
+	runEdges: { from: "the start", until: "the end" },
+	fixedTime: "a time",
+	timeOf: (side: string) => `${side}: time`,
+	eventNodes: (side: string) => `${side}: node`,
+	delay: (side: string) => `${side}: time after it`,
+	notANumber: "Enter a number.",
+	asText: "Edit as text",
+	asFields: "Edit with fields",
+	follows: "Follows the condition until you edit it.",
+	ownSentence: (generated: string) => `Your own sentence. The condition says: “${generated}”`,
+	useGenerated: "Use this sentence",
+} as const;
