@@ -77,6 +77,11 @@ export const batchCalls = {
 		request: z.strictObject({ runId, spec: searchSpec }),
 		reply: z.strictObject({ test: searchView }),
 	},
+	/** Tests the lab of an earlier test, such as at a level of an exercise. Works after the run has been replaced. */
+	"tests.startAnother": {
+		request: z.strictObject({ batch: batchId, spec: searchSpec }),
+		reply: z.strictObject({ test: searchView }),
+	},
 	/** Works after the run has been replaced. */
 	"tests.read": { request: z.strictObject({ batch: batchId }), reply: z.strictObject({ test: searchView }) },
 } as const;

@@ -197,6 +197,7 @@ function testHandlers({
 	const tests = new BatchList({ ...dependencies, saved: null }, { ...searchWork(fileReader), kind: "test" });
 	return {
 		"tests.start": async ({ runId, spec }) => ({ test: toSearchView(await tests.start(runs.get(runId), spec)) }),
+		"tests.startAnother": async ({ batch, spec }) => ({ test: toSearchView(await tests.startAnother(batch, spec)) }),
 		"tests.read": ({ batch }) => ({ test: toSearchView(tests.get(batch)) }),
 	};
 }
