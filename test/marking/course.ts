@@ -56,7 +56,7 @@ export function buildHandIn(name: string, answers: CsvRow = {}, number = ""): Ui
 export const pool = {
 	threads: 1,
 	run: async (_: string, input: Parameters<typeof workerTasks.markHandIn>[0]) =>
-		resultCache([input.file.hash, input.key], () => workerTasks.markHandIn(input)),
+		resultCache([input.file.hash, input.key, input.parts], () => workerTasks.markHandIn(input)),
 	close: async () => {},
 } as ReturnType<PoolFactory>;
 
