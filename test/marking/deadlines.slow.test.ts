@@ -151,6 +151,6 @@ describe("a newer download in the window", () => {
 
 	test("replaces no file that a platform has not named", async () => {
 		const { totals } = await openDownloads({ "a.quorate": strong(1) }, { "a.quorate": weak(1) });
-		expect(totals).toEqual([expect.stringMatching(/: [24]$/), expect.stringMatching(/: [24]$/)]);
+		expect(totals.toSorted()).toEqual(["Student 1: 2", "Student 1: 4"]);
 	});
 });

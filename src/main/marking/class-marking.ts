@@ -241,7 +241,7 @@ export class ClassMarking {
 			downloads: tables.entries("download"),
 		}));
 		const records = {
-			files: withDownloads(files, stored?.downloads ?? new Map()),
+			files: withDownloads(files, [...(stored?.downloads.values() ?? [])]),
 			results,
 			marks: stored?.marks ?? [],
 			decisions: stored?.decisions ?? [],

@@ -15,7 +15,7 @@ import { hashFile } from "../files/hash.ts";
 import { ClassMarking, isEveryFileMarked, type MarkOptions } from "./class-marking.ts";
 import { correctKeyFile, hasKey, listKeyBackups, readKeyFile, restorePreviousKey, saveKey } from "./key-file.ts";
 import { extractScannedFile } from "./scan.ts";
-import { TeacherStore } from "./teacher-store.ts";
+import { TeacherStore, type TeacherTables } from "./teacher-store.ts";
 
 export class MarkingFolder {
 	readonly #folder: string;
@@ -102,16 +102,18 @@ export class MarkingFolder {
 				...segments.map((part) => (/^[. ]*$/.test(part) ? "file" : part)),
 			);
 			const stored = relative(this.#handInsFolder, target).replaceAll("\\", "/");
+			const recordDownload = (tables: TeacherTables): void =>
+				tables.put("download", `${download} ${stored}`, { download, path: stored });
 			const isMoved = this.store.write((tables) => {
 				if (existsSync(target)) return false;
-				tables.put("download", stored, download);
+				recordDownload(tables);
 				mkdirSync(dirname(target), { recursive: true });
 				renameSync(uploadPath, target);
 				return true;
 			});
 			if (isMoved) return;
 			if (statSync(target).isFile() && (await hashFile(target)) === (await hashFile(uploadPath))) {
-				this.store.write((tables) => tables.put("download", stored, download));
+				this.store.write(recordDownload);
 				return rmSync(uploadPath);
 			}
 		}

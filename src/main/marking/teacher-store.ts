@@ -46,8 +46,8 @@ const topics = {
 	 * answers.
 	 */
 	sheet: z.literal(true),
-	/** By path in the window's hand-in folder: the id of the last download that had the file. */
-	download: z.string(),
+	/** The files of each download that the window has opened, by their path in its hand-in folder. */
+	download: z.strictObject({ download: z.string(), path: z.string() }),
 	/** By row of a texts.csv: the cells at the last import. */
 	imported: markValue,
 	/** By student: totals that Quorate wrote into gradebooks, and may therefore replace there. */

@@ -1,61 +1,61 @@
 /**
- * Decides which files a newer download from Moodle or Canvas replaces. A platform's download has only the current files
- * of each account, but it may cover only a part of the class, such as a section or a few selected students. Pure.
+ * Decides which of the window's files a newer download from Moodle or Canvas replaces. A platform's download has only
+ * the current files of each account, but it may cover only a part of the class, such as a section or a few selected
+ * students. Pure.
  */
 import { accountKey, type ReceivedFile } from "./records.ts";
 
-/**
- * A file is replaced if a newer download has files of the same account. It is also replaced if a newer download has
- * most of the accounts of its own download, because its student has then withdrawn the submission. Files without an
- * account are never replaced.
- */
-function markReplacedFiles(files: readonly ReceivedFile[]): readonly ReceivedFile[] {
-	const accountsByDownload = new Map<number, Set<string>>();
-	const newestByAccount = new Map<string, number>();
-	for (const { uploader, download = 0 } of files) {
-		if (uploader === null) continue;
-		const account = accountKey(uploader);
-		accountsByDownload.set(download, (accountsByDownload.get(download) ?? new Set<string>()).add(account));
-		newestByAccount.set(account, Math.max(download, newestByAccount.get(account) ?? 0));
-	}
-	const repeatedDownloads = new Set<number>();
-	for (const [download, accounts] of accountsByDownload)
-		for (const [newer, newerAccounts] of accountsByDownload) {
-			if (newer <= download || newerAccounts.size * 2 <= accounts.size) continue;
-			const sharedCount = [...accounts].filter((account) => newerAccounts.has(account)).length;
-			if (sharedCount * 2 > accounts.size) repeatedDownloads.add(download);
-		}
-	return files.map((file) => {
-		const { uploader, download = 0 } = file;
-		if (uploader === null) return file;
-		const isReplaced = repeatedDownloads.has(download) || newestByAccount.get(accountKey(uploader)) !== download;
-		return isReplaced ? { ...file, isReplaced } : file;
-	});
+/** One stored file or archive, and the id of a download that had it. Unchanged files are in several downloads. */
+export interface DownloadEntry {
+	readonly download: string;
+	readonly path: string;
 }
 
 /** More than any time stamp of an archive, in seconds. */
 const downloadStep = 1e10;
 
+/** The downloads whose class a newer one repeats, because it has most of their accounts. */
+function findRepeatedDownloads(accountsByDownload: ReadonlyMap<number, ReadonlySet<string>>): ReadonlySet<number> {
+	const repeated = new Set<number>();
+	for (const [download, accounts] of accountsByDownload)
+		for (const [newer, newerAccounts] of accountsByDownload) {
+			if (newer <= download || newerAccounts.size * 2 <= accounts.size) continue;
+			const sharedCount = [...accounts].filter((account) => newerAccounts.has(account)).length;
+			if (sharedCount * 2 > accounts.size) repeated.add(download);
+		}
+	return repeated;
+}
+
 /**
- * Orders the window's files by the download that they were opened with, and marks those that are replaced. Archives that
- * were opened together replace nothing of each other, and keep the order of their time stamps.
- * @param downloads the id of each stored path's download, oldest first; empty on the command line, which marks exactly
- * the files that it is given
+ * Orders the files by the download that they were opened with, and marks those that are replaced. A file is replaced
+ * if a newer download has other files of its account, or repeats its class without it. Files without an account are
+ * never replaced. Archives that were opened together count as one download, and keep the order of their time stamps.
+ * @param entries oldest first; empty on the command line, which marks exactly the files that it is given
  */
-export function withDownloads(
-	files: readonly ReceivedFile[],
-	downloads: ReadonlyMap<string, string>,
-): readonly ReceivedFile[] {
-	if (downloads.size === 0) return files;
-	const numbers = new Map([...new Set(downloads.values())].map((id, index) => [id, index + 1]));
+export function withDownloads(files: readonly ReceivedFile[], entries: readonly DownloadEntry[]): readonly ReceivedFile[] {
+	if (entries.length === 0) return files;
+	const ids = [...new Set(entries.map(({ download }) => download))];
+	const numbers = new Map(ids.map((id, index) => [id, index + 1]));
 	// macOS can list a name in another Unicode form than it was written in.
-	const numberByPath = new Map([...downloads].map(([path, id]) => [path.normalize("NFC"), numbers.get(id)]));
-	const numbered = files.map((file) => ({
-		...file,
-		download: numberByPath.get(file.source.stored.normalize("NFC")) ?? 0,
-	}));
-	return markReplacedFiles(numbered).map((file, index) => ({
-		...file,
-		download: (file.download ?? 0) * downloadStep + (files[index]?.download ?? 0),
-	}));
+	const entriesByPath = Map.groupBy(entries, ({ path }) => path.normalize("NFC"));
+	// Format 2 recorded no downloads, so its files share the number 0.
+	const downloadsOf = ({ source }: ReceivedFile): readonly number[] =>
+		entriesByPath.get(source.stored.normalize("NFC"))?.flatMap(({ download }) => numbers.get(download) ?? []) ?? [0];
+	const accountsByDownload = new Map<number, Set<string>>();
+	const newestByAccount = new Map<string, number>();
+	for (const file of files) {
+		if (file.uploader === null) continue;
+		const account = accountKey(file.uploader);
+		for (const download of downloadsOf(file)) {
+			accountsByDownload.set(download, (accountsByDownload.get(download) ?? new Set<string>()).add(account));
+			newestByAccount.set(account, Math.max(download, newestByAccount.get(account) ?? 0));
+		}
+	}
+	const repeatedDownloads = findRepeatedDownloads(accountsByDownload);
+	return files.map((file) => {
+		if (file.uploader === null) return file;
+		const newest = Math.max(...downloadsOf(file));
+		const isReplaced = repeatedDownloads.has(newest) || newestByAccount.get(accountKey(file.uploader)) !== newest;
+		return { ...file, download: newest * downloadStep + (file.download ?? 0), isReplaced };
+	});
 }
