@@ -103,6 +103,8 @@ export interface HandInOptions {
 	readonly key: AssignmentKey;
 	readonly student: Student;
 	readonly answers?: { readonly [question: string]: string };
+	/** The code for the exercises of further lessons. */
+	readonly programs?: { readonly [lesson: string]: { readonly [question: string]: string } };
 	readonly changes?: Partial<HandInHeader>;
 	/** Solves this student's cases instead, to simulate copied work. */
 	readonly casesOfStudent?: Student;
@@ -115,6 +117,7 @@ export function createHandIn({
 	key,
 	student,
 	answers = goodAnswers,
+	programs = {},
 	changes = {},
 	casesOfStudent = student,
 	fileName,
@@ -122,7 +125,13 @@ export function createHandIn({
 	const workFolder = join(folder, `.work-${stableHash(student.name + (fileName ?? ""))}`);
 	mkdirSync(workFolder, { recursive: true });
 	const sheet = join(workFolder, "answers.yaml");
-	writeFileSync(sheet, JSON.stringify({ "one-link": answers }));
+	const answersByLesson: { [lesson: string]: { [question: string]: string } } = { "one-link": { ...answers } };
+	for (const [lesson, codeByQuestion] of Object.entries(programs))
+		for (const [question, code] of Object.entries(codeByQuestion)) {
+			writeFileSync(join(workFolder, `${question}.js`), code);
+			answersByLesson[lesson] = { ...answersByLesson[lesson], [question]: `./${question}.js` };
+		}
+	writeFileSync(sheet, JSON.stringify(answersByLesson));
 	const { assignment } = key;
 	const { lessons } = applyAnswerSheet({
 		cases: assignCases(assignment, casesOfStudent),
