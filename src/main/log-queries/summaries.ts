@@ -1,6 +1,7 @@
 /** Summarises a session for the library without scanning its log. */
 import { readStoredResult } from "../../shared/check/result.ts";
 import type { CallReply } from "../../shared/contract/calls.ts";
+import { labIdentity } from "../../shared/plan/lab-identity.ts";
 import { lessonTitleFile } from "../../shared/session/session.ts";
 import type { Session } from "../session-store/reader.ts";
 import type { QueryResult } from "./reader-protocol.ts";
@@ -19,6 +20,7 @@ export function summariseSession(session: Session): NonNullable<QueryResult<"sum
 	const checkResults = isFromLesson ? [] : mainHead.verdicts;
 	return {
 		labId: header.labId,
+		labIdentity: labIdentity(plan),
 		title: plan.title,
 		variant: plan.variant,
 		seed: header.seed,

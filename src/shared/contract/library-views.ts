@@ -92,6 +92,8 @@ export const sessionView = z.strictObject({
 	content: z
 		.strictObject({
 			labId: text(1_024),
+			/** Equal for the sessions of one lab; see plan/lab-identity.ts. */
+			labIdentity: z.string(),
 			title: text(65_536),
 			variant: text(1_024),
 			seed: z.int().min(0),

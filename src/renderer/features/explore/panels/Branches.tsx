@@ -2,6 +2,7 @@
 import { CircleCheck, CircleDashed, CircleQuestionMark, CircleX, Eye, GitCompare } from "lucide-react";
 import { type ReactElement, useEffect } from "react";
 import { shortDuration } from "../../../../shared/drawing/time-scale.ts";
+import { labIdentity } from "../../../../shared/plan/lab-identity.ts";
 import { useApp, useRun, useRunState } from "../../../parts/context.ts";
 import type { BranchView } from "../../../state/contract-types.ts";
 import { useStore } from "../../../state/store.ts";
@@ -173,7 +174,8 @@ function OtherSessions(): ReactElement {
 	useEffect(() => {
 		void app.listings.refreshSessions();
 	}, [app]);
-	const others = sessions.filter((other) => other.session !== session && other.content?.labId === run.plan.labId);
+	const identity = labIdentity(run.plan);
+	const others = sessions.filter((other) => other.session !== session && other.content?.labIdentity === identity);
 	return (
 		<section aria-label={labels.session} className="other-sessions">
 			<h3>{labels.session}</h3>
