@@ -89,7 +89,9 @@ function buildWorksheet({ students }: Term, files: readonly SubmittedFile[]): st
 		const status = file === undefined ? "No submission" : `Submitted for grading${suffixes[file.lateHours]}`;
 		return `Participant ${student + 1},${nameOf(student)},${status},,12.00,-,`;
 	});
-	return ["Identifier,Full name,Status,Grade,Maximum grade,Last modified (grade),Feedback comments", ...rows].join("\n");
+	return ["Identifier,Full name,Status,Grade,Maximum grade,Last modified (grade),Feedback comments", ...rows].join(
+		"\n",
+	);
 }
 
 /** The rules as the manual states them. Null if the student has no file. */
@@ -127,7 +129,12 @@ afterAll(() => lab.close());
 async function markTerm(term: Term, teacher: Teacher): Promise<readonly unknown[]> {
 	const files = listFiles(term);
 	const students = term.students
-		.map((spec, index) => ({ ...spec, index, name: nameOf(index), before: computeAutomaticTotal(term, files, index, false) }))
+		.map((spec, index) => ({
+			...spec,
+			index,
+			name: nameOf(index),
+			before: computeAutomaticTotal(term, files, index, false),
+		}))
 		.filter(({ before }) => before !== null);
 	const downloads = [0, 1].map((download) => buildDownload(term, files, download));
 	await teacher.mark(downloads, term.platform === "moodle" ? buildWorksheet(term, files) : null, term);
@@ -138,13 +145,15 @@ async function markTerm(term: Term, teacher: Teacher): Promise<readonly unknown[
 		const rows = (await teacher.rows()).filter(({ points }) => points !== "");
 		expect(rows.map(({ name, points }) => `${name}: ${points}`)).toEqual(
 			students.map(
-				({ name, total, index }) => `${name}: ${total ?? computeAutomaticTotal(term, files, index, isCorrected)?.points}`,
+				({ name, total, index }) =>
+					`${name}: ${total ?? computeAutomaticTotal(term, files, index, isCorrected)?.points}`,
 			),
 		);
 		for (const [row, { total, before, index }] of students.entries()) {
 			const now = computeAutomaticTotal(term, files, index, isCorrected);
 			const isReviewed = rows[row]?.remarks?.includes("You set the total to");
-			const hasChanged = now?.pointsMax !== before?.pointsMax || (now?.points !== before?.points && now?.points !== total);
+			const hasChanged =
+				now?.pointsMax !== before?.pointsMax || (now?.points !== before?.points && now?.points !== total);
 			if (total !== null && hasChanged) expect(isReviewed).toBe(true);
 			if (total === null || !isCorrected) expect(isReviewed).toBe(false);
 		}

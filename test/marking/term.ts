@@ -108,7 +108,8 @@ export class CommandLineTeacher implements Teacher {
 		await this.#run({
 			...(worksheet !== null && { roster: course.write("sheet.csv", worksheet) }),
 			attempt: rules.attempt,
-			latePenalty: amount === undefined ? "none" : `${amount}${unit === "percent" ? "%" : ""}${per === "day" ? "/day" : ""}`,
+			latePenalty:
+				amount === undefined ? "none" : `${amount}${unit === "percent" ? "%" : ""}${per === "day" ? "/day" : ""}`,
 		});
 	}
 
@@ -168,8 +169,10 @@ export class WindowTeacher implements Teacher {
 		for (const { name, extension, daysLate, textPoints, total } of students)
 			for (const step of ["lateness", "text", "total"]) {
 				const results = deriveClassResults((await this.#client.call("marking.continue", this.#marking)).records);
-				const { student, attempts: [attempt] } =
-					results.students.find((result) => result.student.name === name) ?? expect.unreachable(name);
+				const {
+					student,
+					attempts: [attempt],
+				} = results.students.find((result) => result.student.name === name) ?? expect.unreachable(name);
 				const text = attempt?.marks.find(({ question }) => question === "why");
 				if (step === "lateness")
 					await this.#save([

@@ -32,7 +32,10 @@ function findRepeatedDownloads(accountsByDownload: ReadonlyMap<number, ReadonlyS
  * never replaced. Archives that were opened together count as one download, and keep the order of their time stamps.
  * @param entries oldest first; empty on the command line, which marks exactly the files that it is given
  */
-export function withDownloads(files: readonly ReceivedFile[], entries: readonly DownloadEntry[]): readonly ReceivedFile[] {
+export function withDownloads(
+	files: readonly ReceivedFile[],
+	entries: readonly DownloadEntry[],
+): readonly ReceivedFile[] {
 	if (entries.length === 0) return files;
 	const ids = [...new Set(entries.map(({ download }) => download))];
 	const numbers = new Map(ids.map((id, index) => [id, index + 1]));
