@@ -86,13 +86,16 @@ function readVertices(data: PlainValue, resolve: LabGraph["resolve"]): ReadonlyM
 			const own = members.get(number) ?? {};
 			const region =
 				kind === "region" ? template : resolve(own.region === undefined ? value.region : own.region) || undefined;
+			const ownPosition = toPoint(own.position);
+			const position = ownPosition ?? memberPosition(value, index, count);
 			if (name !== "" && !vertices.has(name))
 				vertices.set(name, {
 					name,
 					kind,
 					role,
 					region,
-					position: toPoint(own.position) ?? memberPosition(value, index, count),
+					position,
+					hasGroupPosition: isGroupName(template) && position !== ownPosition,
 					path,
 					template,
 					number,

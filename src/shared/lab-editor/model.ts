@@ -122,6 +122,8 @@ export interface OutlineVertex {
 	readonly role: string;
 	readonly region: string | undefined;
 	readonly position: Point | undefined;
+	/** The position follows from that of the whole group. */
+	readonly hasGroupPosition: boolean;
 	readonly entry: OutlineEntry;
 }
 

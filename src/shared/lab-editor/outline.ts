@@ -94,12 +94,13 @@ export function readOutline(text: string): Outline | undefined {
 	return {
 		data: tree.data,
 		entries,
-		vertices: vertices.map(({ name, kind, role, region, position, path }) => ({
+		vertices: vertices.map(({ name, kind, role, region, position, hasGroupPosition, path }) => ({
 			name,
 			kind,
 			role,
 			region,
 			position,
+			hasGroupPosition,
 			entry: entryOf(path),
 		})),
 		edges: edges.map(({ between, latency, path }) => ({ between, latency, entry: entryOf(path) })),

@@ -32,6 +32,12 @@ function shortcutAction(
 ): (() => unknown) | undefined {
 	if (event.defaultPrevented || event.altKey || app.state.dialog !== null) return undefined;
 	const { document } = editor.editing;
+	const { tool, picker } = editor.editing.state;
+	// A click on the plan leaves the focus on the body or the main element, and one in the palette on its button.
+	const isOutsideForms =
+		event.target instanceof Element && event.target.matches("body, main, .editor-parts button, .editor-plan button");
+	if ((event.key === "Delete" || event.key === "Backspace") && isOutsideForms && tool === "select" && picker === null)
+		return () => editor.editing.removeSelection();
 	if (!event.ctrlKey && !event.metaKey)
 		return event.key === "Escape" ? () => editor.editing.setTool("select") : undefined;
 	switch (event.key.toLowerCase()) {
@@ -115,6 +121,8 @@ function Header({ editor }: EditorProps): ReactElement {
 	const canRedo = useEditingState((state) => state.canRedo);
 	const hasPrograms = useStore(editor.store, (state) => state.hasPrograms);
 	const errorCount = useEditingState(({ problems }) => problems.filter(isError).length);
+	const isUnfinished = useEditingState(({ unfinished }) => unfinished.length > 0);
+	const canRun = errorCount === 0 && !isUnfinished;
 	return (
 		<TopBar back={{ label: labels.back, onClick: () => app.goHome("build") }} title={title}>
 			<button
@@ -144,17 +152,17 @@ function Header({ editor }: EditorProps): ReactElement {
 			)}
 			<button
 				type="button"
-				className={errorCount > 0 ? "button" : "button primary"}
-				aria-disabled={errorCount > 0}
-				aria-describedby={errorCount > 0 ? "editor-run-hint" : undefined}
+				className={canRun ? "button primary" : "button"}
+				aria-disabled={!canRun}
+				aria-describedby={canRun ? undefined : "editor-run-hint editor-advice"}
 				title={labels.withKey(labels.run, "Enter")}
 				onClick={() => void app.editors.run()}
 			>
 				<Play aria-hidden="true" /> {labels.run}
 			</button>
-			{errorCount > 0 && (
-				<span id="editor-run-hint" className="editor-run-hint">
-					{labels.correctFirst(errorCount)}
+			{!canRun && (
+				<span id="editor-run-hint" className={errorCount > 0 ? "editor-run-hint tone-bad" : "editor-run-hint soft"}>
+					{errorCount > 0 ? labels.correctFirst(errorCount) : labels.notReady}
 				</span>
 			)}
 		</TopBar>

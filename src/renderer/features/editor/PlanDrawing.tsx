@@ -13,7 +13,7 @@ import { strings } from "../../strings.ts";
 import { useEditingState } from "./context.ts";
 import type { Gesture, Viewport } from "./plan-graph.ts";
 import type { PlanScene, SceneLink, SceneNode } from "./plan-scene.ts";
-import { errorCountOf, selectedEntry } from "./state/editing-state.ts";
+import { errorCountOf, isSelected, selectedEntry } from "./state/editing-state.ts";
 import { groupNumbersOf, isMarked, type PickedPart } from "./state/plan-picking.ts";
 import "./plan.css";
 
@@ -31,13 +31,13 @@ interface PlanDrawingProps {
 
 export function PlanDrawing({ scene, viewport, gesture }: PlanDrawingProps): ReactElement {
 	const selected = useEditingState(selectedEntry);
+	const move = gesture?.kind === "move" ? gesture.move : undefined;
 	const isConnecting = useEditingState((state) => state.tool === "connect");
 	const picker = useEditingState((state) => state.picker);
 	const marks = useEditingState((state) => state.marks);
 	const dimming = ({ kind }: PickedPart): string | undefined =>
 		picker === null || picker.accepts.includes(kind) ? undefined : "plan-dimmed";
-	const offsetOf = (node: SceneNode): Point =>
-		gesture?.kind === "move" && gesture.node.entry === node.entry ? gesture.offset : noOffset;
+	const offsetOf = (node: SceneNode): Point => (move?.nodes.includes(node) ? move.offset : noOffset);
 	const routeOf = ({ ends, points }: SceneLink): readonly Point[] =>
 		ends.every((end) => offsetOf(end) === noOffset)
 			? points
@@ -45,12 +45,16 @@ export function PlanDrawing({ scene, viewport, gesture }: PlanDrawingProps): Rea
 	return (
 		<svg className="plan-drawing" aria-hidden="true">
 			<g transform={`translate(${viewport.x} ${viewport.y}) scale(${viewport.zoom})`} fontSize={notePx(scene.style)}>
-				{scene.regions.map(({ id, entry, picked, box: { left, top, right, bottom } }) => (
+				{scene.regions.map(({ id, name, node, entry, picked, box: { left, top, right, bottom } }) => (
 					<rect
 						key={id}
-						className={entry === selected || isMarked(marks, picked) ? "plan-region is-selected" : "plan-region"}
-						x={left}
-						y={top}
+						className={
+							(move === undefined ? entry === selected || isMarked(marks, picked) : move.region === name)
+								? "plan-region is-selected"
+								: "plan-region"
+						}
+						x={left + offsetOf(node).x}
+						y={top + offsetOf(node).y}
 						width={right - left}
 						height={bottom - top}
 						rx={14}
@@ -103,15 +107,15 @@ function ErrorBadge({ x, y }: Point): ReactElement {
 }
 
 function Link({ link, points }: { readonly link: SceneLink; readonly points: readonly Point[] }): ReactElement {
-	const isSelected = useEditingState(
-		(state) => selectedEntry(state) === link.entry || isMarked(state.marks, link.picked),
+	const isHighlighted = useEditingState(
+		(state) => isSelected(state, link) || isMarked(state.marks, link.picked),
 	);
 	const hasErrors = useEditingState((state) => link.entry.kind === "link" && errorCountOf(state, link.entry) > 0);
 	const path = points.map(({ x, y }) => `${x},${y}`).join(" ");
 	return (
 		<>
-			{isSelected && <polyline className="plan-ring" points={path} strokeWidth={9} />}
-			<polyline className={isSelected ? "plan-link is-selected" : "plan-link"} points={path} />
+			{isHighlighted && <polyline className="plan-ring" points={path} strokeWidth={9} />}
+			<polyline className={isHighlighted ? "plan-link is-selected" : "plan-link"} points={path} />
 			{hasErrors && <ErrorBadge {...link.middle} />}
 		</>
 	);
@@ -120,8 +124,8 @@ function Link({ link, points }: { readonly link: SceneLink; readonly points: rea
 function Node({ node, style }: { readonly node: SceneNode; readonly style: PlanScene["style"] }): ReactElement {
 	const { x, y, radius, label, vertex, entry, count } = node;
 	const colours = palettes[useActiveTheme()];
-	const isSelected = useEditingState((state) =>
-		state.linkStart === null ? state.picker === null && selectedEntry(state) === entry : state.linkStart === node.name,
+	const isHighlighted = useEditingState((state) =>
+		state.linkStart === null ? state.picker === null && isSelected(state, node) : state.linkStart === node.name,
 	);
 	const marks = useEditingState((state) => state.marks);
 	const groups = groupNumbersOf(marks, node.picked);
@@ -139,7 +143,7 @@ function Node({ node, style }: { readonly node: SceneNode; readonly style: PlanS
 	const ringScale = (radius + 6) / outlineRadius;
 	return (
 		<g className={groupClass}>
-			{(isSelected || groups.length > 0 || isMarked(marks, node.picked)) && (
+			{(isHighlighted || groups.length > 0 || isMarked(marks, node.picked)) && (
 				<path
 					className="plan-ring"
 					d={nodeOutlines[shapeForRole(role)]}

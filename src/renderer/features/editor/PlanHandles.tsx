@@ -4,8 +4,9 @@ import type { Point } from "../../../shared/drawing/message-path.ts";
 import { strings } from "../../strings.ts";
 import { useEditing, useEditingState } from "./context.ts";
 import type { Viewport } from "./plan-graph.ts";
-import { moveEdit, type PlanScene, type SceneLink, type SceneNode } from "./plan-scene.ts";
-import { errorCountOf, selectedEntry } from "./state/editing-state.ts";
+import { moveEdits, planMove, selectionAfter } from "./plan-moves.ts";
+import type { PlanScene, SceneLink, SceneNode } from "./plan-scene.ts";
+import { errorCountOf, isSelected } from "./state/editing-state.ts";
 import { groupNumbersOf, isMarked } from "./state/plan-picking.ts";
 
 const labels = strings.editor;
@@ -47,11 +48,12 @@ export function PlanHandles({
 	const parts: readonly Part[] = [...scene.nodes, ...scene.links].filter(
 		({ picked }) => picker?.accepts.includes(picked.kind) ?? true,
 	);
-	const selected = selectedEntry(state);
 	const last = parts.find(({ id }) => id === lastId);
 	const tabStop =
-		(last?.entry === selected || state.tool !== "select" || picker !== null ? last : undefined) ??
-		parts.find(({ entry }) => entry === selected) ??
+		((last !== undefined && isSelected(state, last)) || state.tool !== "select" || picker !== null
+			? last
+			: undefined) ??
+		parts.find((part) => isSelected(state, part)) ??
 		last ??
 		parts[0];
 	const focusAt = (index: number): void =>
@@ -64,20 +66,26 @@ export function PlanHandles({
 
 	const goTo = (index: number): void => {
 		focusAt(index);
-		if (state.tool === "select" && picker === null) editing.select(parts[index]?.entry);
+		if (state.tool === "select" && picker === null) editing.selectTarget(parts[index] as Part);
+	};
+	const moveBy = (node: SceneNode, { x, y }: Point): void => {
+		const move = planMove(scene, node, { x: x * moveStepPx, y: y * moveStepPx }, state.planSelection);
+		editing.move(moveEdits(scene, { ...move, isStep: true }), selectionAfter(move));
 	};
 	/** @returns false if the key has no meaning here */
 	const handleKey = ({ key, shiftKey }: KeyboardEvent, part: Part, index: number): boolean => {
 		const arrow = arrows[key];
 		fallbackIndex.current = index;
 		if (arrow !== undefined && shiftKey && picker === null) {
-			if ("vertex" in part) editing.apply(moveEdit(scene, part, { x: arrow.x * moveStepPx, y: arrow.y * moveStepPx }));
+			if ("vertex" in part) moveBy(part, arrow);
 		} else if (arrow !== undefined) goTo((index + arrow.x + arrow.y + parts.length) % parts.length);
 		else if (key === "Home" || key === "End") goTo(key === "Home" ? 0 : parts.length - 1);
 		else if (key === "Enter" || key === " ") editing.activate(part);
 		else if (picker !== null) return false;
-		else if (key === "Delete" || key === "Backspace") editing.removeTarget(part);
-		else if (key === "c" && "vertex" in part) {
+		else if (key === "Delete" || key === "Backspace") {
+			if (isMarked(state.planSelection, part.picked)) editing.removeSelection();
+			else editing.removeTarget(part);
+		} else if (key === "c" && "vertex" in part) {
 			editing.setTool("connect");
 			editing.activate(part);
 		} else return false;
@@ -107,7 +115,7 @@ export function PlanHandles({
 						aria-label={nameOf(part)}
 						aria-description={groups.length > 0 ? labels.inGroup(groups) : problems}
 						aria-selected={
-							picker === null ? part.entry === selected : groups.length > 0 || isMarked(marks, part.picked)
+							picker === null ? isSelected(state, part) : groups.length > 0 || isMarked(marks, part.picked)
 						}
 						tabIndex={part === tabStop ? 0 : -1}
 						style={{

@@ -7,20 +7,22 @@ import { strings } from "../../strings.ts";
 import { useEditing, useEditingState } from "./context.ts";
 import { PlanDrawing } from "./PlanDrawing.tsx";
 import { PlanHandles } from "./PlanHandles.tsx";
+import { PlanSelection } from "./PlanSelection.tsx";
 import { ProblemBar } from "./ProblemBar.tsx";
 import { hasDraggedItem, readDraggedItem } from "./palette-drag.ts";
 import { type Gesture, PlanGraph, type Viewport } from "./plan-graph.ts";
-import { buildScene, nodeAt, type PlanScene, positionAt, regionAt } from "./plan-scene.ts";
+import { dropAt } from "./plan-moves.ts";
+import { buildScene, nodeAt, type PlanScene } from "./plan-scene.ts";
 import { type EditingState, type Tool, tools } from "./state/editing-state.ts";
 
 const labels = strings.editor;
 const toolIcons: { readonly [tool in Tool]: LucideIcon } = { select: MousePointer2, connect: Cable, delete: Trash2 };
 
-function hintFor({ refusal, isReadable, outline, linkStart, tool, picker }: EditingState): string {
+function hintFor({ refusal, isReadable, note, linkStart, tool, picker }: EditingState): string {
 	if (refusal !== "") return refusal;
 	if (!isReadable) return labels.unreadable;
 	if (picker !== null) return picker.hint;
-	if (outline?.vertices.length === 0) return labels.emptyPlan;
+	if (note !== "") return note;
 	return linkStart === null ? labels.toolHints[tool] : labels.linkFrom(linkStart);
 }
 
@@ -30,6 +32,11 @@ export function PlanPane(): ReactElement {
 	const hint = useEditingState(hintFor);
 	const isPicking = useEditingState((state) => state.picker !== null);
 	const isRefusal = useEditingState((state) => state.refusal !== "");
+	const outline = useEditingState((state) => state.outline);
+	const canEdit = useEditingState((state) => state.isReadable && state.tool === "select" && state.picker === null);
+	const container = useRef<HTMLDivElement>(null);
+	const size = useScaledSize(container);
+	const scene = useMemo(() => (outline === null || size === null ? null : buildScene(outline, size)), [outline, size]);
 	return (
 		<section className="editor-plan" aria-labelledby="plan-title">
 			<div className="pane-head">
@@ -49,12 +56,13 @@ export function PlanPane(): ReactElement {
 					);
 				})}
 			</div>
-			<PlanCanvas />
+			<PlanCanvas scene={scene} container={container} />
 			<p className={isRefusal ? "editor-hint is-refusal" : isPicking ? "editor-hint is-picking" : "editor-hint"}>
 				<span role="status">{hint}</span>
 				<span id="plan-keys" className={hint === "" ? "editor-key-hint" : "hidden-visually"}>
 					{isPicking ? labels.pickingKeys : labels.planKeys}
 				</span>
+				{scene !== null && canEdit && !isRefusal && <PlanSelection scene={scene} />}
 			</p>
 			<ProblemBar />
 		</section>
@@ -75,15 +83,17 @@ function useScaledSize(element: RefObject<HTMLElement | null>): Size | null {
 	return size;
 }
 
-function PlanCanvas(): ReactElement {
+function PlanCanvas({
+	scene,
+	container,
+}: {
+	readonly scene: PlanScene | null;
+	readonly container: RefObject<HTMLDivElement | null>;
+}): ReactElement {
 	const editing = useEditing();
-	const outline = useEditingState((state) => state.outline);
 	const tool = useEditingState((state) => state.tool);
 	const isReadable = useEditingState((state) => state.isReadable);
 	const isPicking = useEditingState((state) => state.picker !== null);
-	const container = useRef<HTMLDivElement>(null);
-	const size = useScaledSize(container);
-	const scene = useMemo(() => (outline === null || size === null ? null : buildScene(outline, size)), [outline, size]);
 	const [graph, setGraph] = useState<PlanGraph | null>(null);
 	const [viewport, setViewport] = useState<Viewport>({ x: 0, y: 0, zoom: 1 });
 	const [gesture, setGesture] = useState<Gesture | null>(null);
@@ -92,7 +102,7 @@ function PlanCanvas(): ReactElement {
 		const created = new PlanGraph(container.current, editing, { onViewport: setViewport, onGesture: setGesture });
 		setGraph(created);
 		return () => created.close();
-	}, [editing]);
+	}, [editing, container]);
 	useEffect(() => (scene === null ? undefined : graph?.show(scene)), [graph, scene]);
 	useEffect(
 		() => graph?.setMovable(tool === "select" && isReadable && !isPicking),
@@ -108,9 +118,10 @@ function PlanCanvas(): ReactElement {
 			x: (event.clientX - left - viewport.x) / viewport.zoom,
 			y: (event.clientY - top - viewport.y) / viewport.zoom,
 		};
-		if ("part" in item)
-			editing.addPart(item.part, { position: positionAt(shown, point), region: regionAt(shown, point)?.name });
-		else editing.addService(item.service, nodeAt(shown, point)?.entry ?? null);
+		if ("part" in item) {
+			const drop = dropAt(shown, point, item.part === "region");
+			editing.add({ kind: "addPart", part: item.part, position: drop.position }, drop);
+		} else editing.addService(item.service, nodeAt(shown, point)?.entry ?? null);
 	};
 	return (
 		// biome-ignore lint/a11y/noStaticElementInteractions: the palette's buttons add the same items with the keyboard

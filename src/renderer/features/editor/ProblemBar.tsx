@@ -1,53 +1,104 @@
-/** The problems that the last check found, one at a time, below the plan. */
-import { ChevronRight, CircleAlert, CircleCheck, TriangleAlert } from "lucide-react";
-import { type ReactElement, useState } from "react";
+/** Below the plan: the lab's mistakes one at a time, or else the next step with a button that takes it. */
+import { ArrowRightCircle, ChevronRight, CircleAlert, CircleCheck, type LucideIcon, TriangleAlert } from "lucide-react";
+import { type ReactElement, useMemo, useState } from "react";
+import { findNextSteps, type NextStep } from "../../../shared/lab-editor/next-steps.ts";
+import { entryOfPath } from "../../../shared/lab-editor/outline.ts";
+import { listNames } from "../../../shared/lab-editor/path-needs.ts";
 import { strings } from "../../strings.ts";
 import { useEditing, useEditingState } from "./context.ts";
-import { isError } from "./state/editing-state.ts";
+import { isError, type PlacedProblem, pathKey } from "./state/editing-state.ts";
+import { focusTextView } from "./text-view.ts";
 
 const labels = strings.editor;
 
-export function ProblemBar(): ReactElement {
+interface Advice {
+	readonly tone: keyof typeof tones;
+	readonly text: string;
+	readonly action?: { readonly label: string; run(): void };
+}
+
+const tones = {
+	error: { className: "tone-bad", Icon: CircleAlert },
+	warning: { className: "tone-warning", Icon: TriangleAlert },
+	step: { className: "is-step", Icon: ArrowRightCircle },
+	ready: { className: "tone-good", Icon: CircleCheck },
+} as const satisfies { readonly [tone: string]: { readonly className: string; readonly Icon: LucideIcon } };
+
+function describeStep(step: NextStep): { readonly text: string; readonly button: string } {
+	if (step.kind === "link") return labels.steps.link(step.node, listNames(step.to));
+	return step.kind === "addProvider" ? labels.steps[step.part](step.node) : labels.steps[step.kind];
+}
+
+/** Errors come first. Warnings exist only for a lab that compiles, so they never compete with unfinished work. */
+function useAdvice(): readonly Advice[] {
 	const editing = useEditing();
+	const outline = useEditingState((state) => (state.isReadable ? state.outline : null));
 	const problems = useEditingState((state) => state.problems);
+	const [unfinished] = useEditingState((state) => state.unfinished);
+	const isTextShown = useEditingState((state) => state.isTextShown);
+	const steps = useMemo(() => (outline === null ? [] : findNextSteps(outline, editing.catalogue)), [outline, editing]);
+	const take = (step: NextStep): NonNullable<Advice["action"]> => ({
+		label: describeStep(step).button,
+		run: () => editing.apply(step.edit),
+	});
+	const goTo = (problem: PlacedProblem): NonNullable<Advice["action"]> => ({
+		label: labels.goToProblem,
+		run: () => {
+			editing.goTo(problem);
+			requestAnimationFrame(focusTextView);
+		},
+	});
+	const describe = (problem: PlacedProblem): Advice => {
+		const fix = steps.find(
+			(step) => step.kind === "link" && step.path !== undefined && pathKey(step.path) === pathKey(problem.path),
+		);
+		if (fix?.kind === "link" && !isError(problem) && problem.message.startsWith(`${fix.node} cannot reach `))
+			return { tone: "warning", text: labels.noPath(fix.node, listNames(fix.to)), action: take(fix) };
+		const entry = outline === null || isTextShown ? undefined : entryOfPath(outline, problem.path);
+		return { tone: problem.severity, text: labels.problem(problem, entry?.label), action: goTo(problem) };
+	};
+	if (problems.length > 0) return problems.map(describe);
+	const step =
+		unfinished === undefined
+			? steps.find(({ kind }) => kind === "addClient")
+			: steps.find(({ kind }) => kind !== "addClient");
+	if (step !== undefined) return [{ tone: "step", text: labels.nextStep(describeStep(step).text), action: take(step) }];
+	if (unfinished === undefined) return [{ tone: "ready", text: labels.noProblems }];
+	return [{ ...describe(unfinished), tone: "step" }];
+}
+
+export function ProblemBar(): ReactElement {
+	const advice = useAdvice();
 	const [page, setPage] = useState({ index: 0, count: 0 });
 	// Start again with the first problem when one was corrected or added.
-	const index = page.count === problems.length ? page.index : 0;
-	const problem = problems[index];
-	const Icon = problem === undefined ? CircleCheck : isError(problem) ? CircleAlert : TriangleAlert;
-	const tone = problem === undefined ? "tone-good" : isError(problem) ? "tone-bad" : "tone-warning";
+	const index = page.count === advice.length ? page.index : 0;
+	const { tone, text, action } = advice[index] as Advice;
+	const { className, Icon } = tones[tone];
 	return (
 		<div className="editor-problem-bar">
-			<p className={`editor-problem ${tone}`} role="status">
+			<p id="editor-advice" className={`editor-problem ${className}`} role="status">
 				<Icon aria-hidden="true" />
-				<span>{problem === undefined ? labels.noProblems : labels.problem(problem)}</span>
+				<span>{text}</span>
 			</p>
-			{problem !== undefined && (
-				<div className="editor-problem-buttons">
+			<div className="editor-problem-buttons">
+				{action !== undefined && (
+					<button type="button" className={tone === "step" ? "button primary" : "button"} onClick={action.run}>
+						{action.label}
+					</button>
+				)}
+				{advice.length > 1 && (
 					<button
 						type="button"
-						className="button"
-						onClick={() => {
-							editing.showText(true);
-							editing.goTo(problem);
-						}}
+						className="button quiet"
+						title={labels.nextProblem}
+						onClick={() => setPage({ index: (index + 1) % advice.length, count: advice.length })}
 					>
-						{labels.goToProblem}
+						<span className="hidden-visually">{labels.nextProblem}</span>{" "}
+						{labels.problemNumber(index + 1, advice.length)}
+						<ChevronRight aria-hidden="true" />
 					</button>
-					{problems.length > 1 && (
-						<button
-							type="button"
-							className="button quiet"
-							title={labels.nextProblem}
-							onClick={() => setPage({ index: (index + 1) % problems.length, count: problems.length })}
-						>
-							<span className="hidden-visually">{labels.nextProblem}</span>{" "}
-							{labels.problemNumber(index + 1, problems.length)}
-							<ChevronRight aria-hidden="true" />
-						</button>
-					)}
-				</div>
-			)}
+				)}
+			</div>
 		</div>
 	);
 }

@@ -2,10 +2,12 @@
  * The invisible Cytoscape graph under the plan's drawing. It provides hit testing, dragging and zoom, as in Explore.
  */
 import type { Core, ElementDefinition, EventObject, StylesheetJson } from "cytoscape";
-import type { Box } from "../../../shared/drawing/boxes.ts";
+import { type Box, centreOf } from "../../../shared/drawing/boxes.ts";
 import type { Point } from "../../../shared/drawing/message-path.ts";
 import { createCytoscape } from "../../drawing/cytoscape.ts";
-import { moveEdit, nodeAt, nodeNamesIn, type PlanScene, type SceneNode } from "./plan-scene.ts";
+import { type Move, moveEdits, planMove, selectionAfter } from "./plan-moves.ts";
+import { minus } from "./plan-places.ts";
+import { nodeAt, nodeNamesIn, type PlanScene, type SceneNode } from "./plan-scene.ts";
 import type { PlanTarget } from "./state/editing-state.ts";
 import type { LabEditing } from "./state/lab-editing.ts";
 
@@ -19,7 +21,7 @@ export interface Viewport extends Point {
 
 /** What the pointer is doing, for the drawing. Points are in the scene's units. */
 export type Gesture =
-	| { readonly kind: "move"; readonly node: SceneNode; readonly offset: Point }
+	| { readonly kind: "move"; readonly move: Move }
 	| { readonly kind: "link"; readonly node: SceneNode; readonly to: Point }
 	| { readonly kind: "enclose"; readonly box: Box };
 
@@ -45,7 +47,6 @@ function buildElements({ nodes, links, regions }: PlanScene): ElementDefinition[
 	const fixed = { grabbable: false, pannable: true };
 	return [
 		...regions.map(({ id, box: { left, top, right, bottom } }) => ({
-			...fixed,
 			data: { id, part: id, layer: layers.region, width: right - left, height: bottom - top },
 			position: { x: (left + right) / 2, y: (top + bottom) / 2 },
 		})),
@@ -75,7 +76,7 @@ export class PlanGraph {
 	#scene: PlanScene | null = null;
 	/** The node on which the pointer went down with the Connect tool. */
 	#pressed: SceneNode | undefined;
-	/** Where the pointer went down while a picker takes boxes. */
+	/** Where the pointer went down to draw a box. */
 	#corner: Point | undefined;
 
 	constructor(container: HTMLElement, editing: LabEditing, listener: PlanGraphListener) {
@@ -131,7 +132,7 @@ export class PlanGraph {
 
 	#onTap(event: EventObject): void {
 		const part = this.#partOf(event);
-		if (part !== undefined) this.#editing.activate(part);
+		if (part !== undefined) this.#editing.activate(part, event.originalEvent?.shiftKey === true);
 		else if (this.#editing.state.picker !== null) return;
 		else if (this.#editing.state.tool === "select") this.#editing.select(undefined);
 		else this.#editing.setTool(this.#editing.state.tool);
@@ -154,9 +155,21 @@ export class PlanGraph {
 		);
 	}
 
-	#enclose({ type, position }: EventObject): void {
+	/** A drag beside the parts selects with a box, unless it pans a zoomed plan. */
+	#startsBox({ target }: EventObject): boolean {
+		const { picker, tool } = this.#editing.state;
+		if (picker !== null) return picker.onEnclose !== undefined;
+		return (
+			tool === "select" &&
+			(target === this.#graph || !target.grabbable()) &&
+			this.#graph.zoom() === this.#graph.minZoom()
+		);
+	}
+
+	#enclose(event: EventObject): void {
+		const { type, position } = event;
 		const { picker } = this.#editing.state;
-		if (type === "tapstart") this.#corner = picker?.onEnclose === undefined ? undefined : { ...position };
+		if (type === "tapstart") this.#corner = this.#startsBox(event) ? { ...position } : undefined;
 		if (this.#corner === undefined || this.#scene === null) return;
 		const box = {
 			left: Math.min(this.#corner.x, position.x),
@@ -169,18 +182,22 @@ export class PlanGraph {
 		if (type !== "tapend") return;
 		this.#corner = undefined;
 		const names = isBox ? nodeNamesIn(this.#scene, box) : [];
-		if (names.length > 0) picker?.onEnclose?.(names);
+		if (picker === null && isBox) this.#editing.selectNodes(names);
+		else if (names.length > 0) picker?.onEnclose?.(names);
 	}
 
 	#moveNode({ type, target }: EventObject): void {
-		const node = this.#scene?.nodes.find(({ id }) => id === target.id());
-		if (node === undefined || this.#scene === null) return;
-		const offset = { x: target.position("x") - node.x, y: target.position("y") - node.y };
-		this.#listener.onGesture(type === "drag" ? { kind: "move", node, offset } : null);
+		const scene = this.#scene;
+		const region = scene?.regions.find(({ id }) => id === target.id());
+		const node = region?.node ?? scene?.nodes.find(({ id }) => id === target.id());
+		if (node === undefined || scene === null) return;
+		const start = region === undefined ? { x: node.x, y: node.y } : centreOf(region.box);
+		const move = planMove(scene, node, minus(target.position(), start), this.#editing.state.planSelection);
+		this.#listener.onGesture(type === "drag" ? { kind: "move", move } : null);
 		if (type === "drag") return;
 		// The text decides where the node is: an applied move brings a new scene.
-		target.position({ x: node.x, y: node.y });
-		if (this.#editing.apply(moveEdit(this.#scene, node, offset))) this.#editing.select(node.entry);
+		target.position(start);
+		this.#editing.move(moveEdits(scene, move), selectionAfter(move));
 	}
 
 	/** The scene always covers the canvas, so the plan cannot get lost. */

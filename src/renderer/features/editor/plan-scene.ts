@@ -1,9 +1,16 @@
-/**
- * Places the parts of a lab's outline with the shared topology layout, and turns places on the plan back into
- * positions. Pure.
- */
-import { type Box, centreOf, overlapArea, type Size } from "../../../shared/drawing/boxes.ts";
+/** Places the parts of a lab's outline with the shared topology layout. Pure. */
+import {
+	type Box,
+	boundingBox,
+	boxAround,
+	centreOf,
+	contains,
+	inflate,
+	overlapArea,
+	type Size,
+} from "../../../shared/drawing/boxes.ts";
 import { distance, type Point, pointAlong } from "../../../shared/drawing/message-path.ts";
+import { displayName, estimateWidth, labelSides, lineHeight } from "../../../shared/drawing/topology/item-sizes.ts";
 import { placeLinkLabels } from "../../../shared/drawing/topology/link-annotations.ts";
 import { plainLine } from "../../../shared/drawing/topology/link-lines.ts";
 import {
@@ -11,26 +18,16 @@ import {
 	layOutTopology,
 	type PlacedVertex,
 	type TopologyLayout,
-	toCanvas,
 	toUnit,
 } from "../../../shared/drawing/topology/topology-layout.ts";
 import { centroid, namedNodesMax } from "../../../shared/drawing/topology/topology-model.ts";
-import type {
-	LabEdit,
-	Outline,
-	OutlineEdge,
-	OutlineEntry,
-	OutlineVertex,
-	Point as Position,
-} from "../../../shared/lab-editor/model.ts";
+import type { Outline, OutlineEdge, OutlineVertex } from "../../../shared/lab-editor/model.ts";
+import { type Members, minus, placeSymbols, type SymbolPlace, smallestFrame, toPoint } from "./plan-places.ts";
 import type { PlanTarget } from "./state/editing-state.ts";
 import type { LinkEnds } from "./state/plan-picking.ts";
 
-/** Members of a group that are closer than this are left to the layout. */
-const memberDistancePxMin = 36;
-/** Positions keep this share of the width free on each side, for the labels of the outer nodes. */
-const sideMarginRatio = 0.11;
 const nodeRadiusMax = 31;
+const framePaddingPx = 8;
 
 export interface SceneNode extends PlanTarget, Pick<PlacedVertex, "x" | "y" | "radius" | "side" | "label"> {
 	readonly id: string;
@@ -38,6 +35,10 @@ export interface SceneNode extends PlanTarget, Pick<PlacedVertex, "x" | "y" | "r
 	readonly vertex: OutlineVertex;
 	/** More than 1 if the symbol stands for a whole group. */
 	readonly count: number;
+	/** What decided the place. The shared layout arranges a lab without usable positions. */
+	readonly source: SymbolPlace["source"] | "layout";
+	/** From the position of a group's first member to the group's symbol. */
+	readonly anchor: Point;
 }
 
 export interface SceneLink extends PlanTarget {
@@ -51,6 +52,8 @@ export interface SceneRegion extends PlanTarget {
 	readonly id: string;
 	readonly name: string;
 	readonly box: Box;
+	/** Its switch. */
+	readonly node: SceneNode;
 }
 
 export interface PlanScene extends Pick<TopologyLayout, "size" | "style"> {
@@ -61,63 +64,92 @@ export interface PlanScene extends Pick<TopologyLayout, "size" | "style"> {
 	readonly latencies: readonly (Point & { readonly text: string })[];
 }
 
-/** One node, or all nodes of a group. */
-type Members = readonly [OutlineVertex, ...OutlineVertex[]];
-
-const toPoint = ([x, y]: Position): Point => ({ x, y });
-
-const toPin = ({ x, y }: Point): Point => ({ x: sideMarginRatio + x * (1 - 2 * sideMarginRatio), y });
-
-function positionOf(members: Members): Point | undefined {
-	const points = members.flatMap(({ position }) => (position === undefined ? [] : [toPoint(position)]));
-	return points.length === 0 ? undefined : centroid(points);
+function hintOf(members: Members): readonly [number, number] | undefined {
+	const points = members.flatMap(({ position }) =>
+		position === undefined ? [] : [{ x: position[0], y: position[1] }],
+	);
+	return points.length === 0 ? undefined : [centroid(points).x, centroid(points).y];
 }
 
-/** In a large lab each group is one symbol. All its members share one entry, so nothing becomes unreachable. */
+/** In a large lab, the members of a group that share a region are one symbol. */
 function symbolsOf({ vertices }: Outline): readonly Members[] {
 	if (vertices.filter(({ kind }) => kind === "node").length <= namedNodesMax) return vertices.map((vertex) => [vertex]);
-	return [...Map.groupBy(vertices, ({ entry }) => entry).values()] as unknown as readonly Members[];
-}
-
-/** Groups whose line of positions would hide members or the links between them. */
-function crowdedGroups(
-	symbols: readonly Members[],
-	{ edges, vertices }: Outline,
-	size: Size,
-): ReadonlySet<OutlineEntry> {
-	const entryOf = new Map(vertices.map(({ name, entry }) => [name, entry]));
-	const meshed = new Set(
-		edges.flatMap(({ between: [a, b] }) => (entryOf.get(a) === entryOf.get(b) ? [entryOf.get(a)] : [])),
-	);
-	const groups = [...Map.groupBy(symbols, ([{ entry }]) => entry)];
-	const isCrowded = ([entry, group]: (typeof groups)[number]): boolean => {
-		const [first, second] = group.slice(0, 2).map(positionOf);
-		if (first === undefined || second === undefined) return false;
-		return (
-			(group.length > 2 && meshed.has(entry)) ||
-			distance(toCanvas(toPin(first), size), toCanvas(toPin(second), size)) < memberDistancePxMin
-		);
-	};
-	return new Set(groups.filter(isCrowded).map(([entry]) => entry));
+	return [
+		...Map.groupBy(vertices, ({ entry, region }) => `${entry.path} ${region}`).values(),
+	] as unknown as readonly Members[];
 }
 
 /** Most keystrokes change no part of the plan, and a layout is slow. */
-let lastLayout: { readonly key: string; readonly layout: TopologyLayout } | undefined;
+let lastLayout: (Placement & { readonly key: string }) | undefined;
 
-/** Positions that would make regions overlap are used only as hints. */
+interface Placement {
+	readonly layout: TopologyLayout;
+	/** By symbol; undefined where the layout has chosen the place. */
+	readonly places: readonly (SymbolPlace | undefined)[];
+}
+
+/** Until a region has a position, the positions of nodes are only hints if they would make regions overlap. */
 function layOut(
 	{ plan, size }: Pick<LayoutRequest, "plan" | "size">,
-	pins: readonly (readonly [number, Point])[],
-): TopologyLayout {
-	const key = JSON.stringify([plan, size, pins]);
-	if (key === lastLayout?.key) return lastLayout.layout;
+	symbols: readonly Members[],
+	edges: readonly OutlineEdge[],
+): Placement {
+	const key = JSON.stringify([
+		plan,
+		size,
+		symbols.map(([{ entry, hasGroupPosition }]) => [entry.path, hasGroupPosition]),
+	]);
+	if (key === lastLayout?.key) return lastLayout;
 	const request = { plan, size, collapses: false, radiusMax: nodeRadiusMax };
-	const pinned = layOutTopology({ ...request, pinned: new Map(pins) });
-	const hasOverlap = pinned.regions.some((box, index) =>
-		pinned.regions.slice(index + 1).some((other) => overlapArea(box, other) > 0),
+	const places = placeSymbols(symbols, edges, size);
+	const pinned = new Map(
+		places.flatMap((place, index) => (place === undefined ? [] : [[index, toUnit(place, size)] as const])),
 	);
-	lastLayout = { key, layout: hasOverlap ? layOutTopology(request) : pinned };
-	return lastLayout.layout;
+	const layout = layOutTopology({ ...request, pinned });
+	const hasPlacedRegion = symbols.some(([{ kind, position }]) => kind === "region" && position !== undefined);
+	const hasOverlap = layout.regions.some((box, index) =>
+		layout.regions.slice(index + 1).some((other) => overlapArea(box, other) > 0),
+	);
+	lastLayout =
+		hasOverlap && !hasPlacedRegion ? { key, layout: layOutTopology(request), places: [] } : { key, layout, places };
+	return lastLayout;
+}
+
+/** The symbol and its text. The layout's label is wider, because a run shows more in it. */
+function extentOf(node: SceneNode, style: PlanScene["style"]): Box {
+	const { label, count, entry, name, radius } = node;
+	const side = labelSides[node.side];
+	const width = Math.min(
+		label.right - label.left,
+		estimateWidth(displayName(count > 1 ? entry.label : name), style.fontPx),
+	);
+	const height = count > 1 ? label.bottom - label.top : lineHeight(style);
+	const centre = centreOf(label);
+	const text = boxAround(
+		{
+			x: centre.x - (side.x * (label.right - label.left - width)) / 2,
+			y: centre.y - (side.y * (label.bottom - label.top - height)) / 2,
+		},
+		{ width, height },
+	);
+	return boundingBox([boxAround(node, { width: radius * 2, height: radius * 2 }), text]) as Box;
+}
+
+/** A frame holds its region's symbols. It also has room for more, unless that room has other symbols in it. */
+function frameOf(region: SceneNode, nodes: readonly SceneNode[], { size, style }: TopologyLayout): Box {
+	const members = nodes.filter(({ vertex }) => vertex.region === region.name);
+	const tight = members.map((member) => inflate(extentOf(member, style), framePaddingPx));
+	const roomy = boundingBox([smallestFrame(region, size), ...tight]) as Box;
+	const isRoomFree = nodes.every((node) => members.includes(node) || !contains(roomy, node));
+	const hasRoom =
+		region.source === "position" ? isRoomFree || members.length === 1 : isRoomFree && members.length === 1;
+	const { left, top, right, bottom } = hasRoom ? roomy : (boundingBox(tight) as Box);
+	return {
+		left: Math.max(1, left),
+		top: Math.max(1, top),
+		right: Math.min(size.width - 1, right),
+		bottom: Math.min(size.height - 1, bottom),
+	};
 }
 
 /** @param edges in the order of the layout's links */
@@ -133,8 +165,7 @@ function placeLatencies(layout: TopologyLayout, edges: readonly OutlineEdge[]): 
 export function buildScene(outline: Outline, size: Size): PlanScene {
 	const symbols = symbolsOf(outline);
 	const indexOf = new Map(symbols.flatMap((members, index) => members.map(({ name }) => [name, index] as const)));
-	const regionVertices = outline.vertices.filter(({ kind }) => kind === "region");
-	const regions = regionVertices.map(({ name }) => name);
+	const regions = outline.vertices.filter(({ kind }) => kind === "region").map(({ name }) => name);
 	const drawnEdges = new Map<
 		string,
 		{ readonly a: number; readonly b: number; readonly edge: OutlineEdge; readonly all: LinkEnds[] }
@@ -148,19 +179,13 @@ export function buildScene(outline: Outline, size: Size): PlanScene {
 	const links = [...drawnEdges.values()];
 	const vertices = symbols.map((members) => {
 		const [{ name, role, region, kind, entry }] = members;
-		const point = positionOf(members);
 		return {
 			kind,
 			role,
 			name: members.length > 1 ? entry.label : name,
 			region: regions.indexOf(region ?? ""),
-			position: point && ([point.x, point.y] as const),
+			position: hintOf(members),
 		};
-	});
-	const crowded = crowdedGroups(symbols, outline, size);
-	const pins = symbols.flatMap((members, index) => {
-		const point = positionOf(members);
-		return point === undefined || crowded.has(members[0].entry) ? [] : [[index, toPin(point)] as const];
 	});
 	const plan = {
 		regions,
@@ -168,15 +193,21 @@ export function buildScene(outline: Outline, size: Size): PlanScene {
 		nodes: vertices.filter(({ kind }) => kind === "node"),
 		switches: vertices.filter(({ kind }) => kind !== "node"),
 	};
-	const layout = layOut({ plan, size }, pins);
+	const { layout, places } = layOut({ plan, size }, symbols, outline.edges);
 	const nodes = symbols.map(([vertex, ...others], index): SceneNode => {
 		const { x, y, radius, side, label } = layout.vertices[index] as PlacedVertex;
+		const hint = others.length === 0 ? undefined : hintOf([vertex, ...others]);
 		return {
 			id: `n${index}`,
 			name: vertex.name,
 			entry: vertex.entry,
 			vertex,
 			count: others.length + 1,
+			source: places[index]?.source ?? "layout",
+			anchor:
+				hint && vertex.position
+					? minus(toPoint(hint, layout.size), toPoint(vertex.position, layout.size))
+					: { x: 0, y: 0 },
 			picked: { kind: vertex.kind, names: [vertex, ...others].map(({ name }) => name) },
 			x,
 			y,
@@ -207,26 +238,17 @@ export function buildScene(outline: Outline, size: Size): PlanScene {
 			layout,
 			links.map(({ edge }) => edge),
 		),
-		regions: layout.regions.map((box) => ({
-			id: `r${box.region}`,
-			name: box.name,
-			picked: { kind: "region", names: [box.name] },
-			entry: (regionVertices[box.region] as OutlineVertex).entry,
-			box,
-		})),
+		regions: nodes
+			.filter(({ vertex }) => vertex.kind === "region")
+			.map((node) => ({
+				id: `r${node.id}`,
+				name: node.name,
+				picked: node.picked,
+				entry: node.entry,
+				node,
+				box: frameOf(node, nodes, layout),
+			})),
 	};
-}
-
-export function positionAt({ size }: PlanScene, point: Point): Position {
-	const { x, y } = toUnit(point, size);
-	return [Math.min(1, Math.max(0, (x - sideMarginRatio) / (1 - 2 * sideMarginRatio))), y];
-}
-
-/** The edit that moves a node, and the rest of its group, by `offset` on the plan. */
-export function moveEdit(scene: PlanScene, node: SceneNode, offset: Point): LabEdit {
-	// The node may be drawn elsewhere than at its position, which is then only a hint.
-	const from = node.vertex.position !== undefined ? toCanvas(toPin(toPoint(node.vertex.position)), scene.size) : node;
-	return { kind: "move", name: node.name, position: positionAt(scene, { x: from.x + offset.x, y: from.y + offset.y }) };
 }
 
 export const nodeAt = ({ nodes }: PlanScene, point: Point): SceneNode | undefined =>
@@ -237,6 +259,3 @@ export const nodeNamesIn = ({ nodes }: PlanScene, { left, top, right, bottom }: 
 	nodes
 		.filter(({ x, y }) => x >= left && x <= right && y >= top && y <= bottom)
 		.flatMap(({ picked }) => (picked.kind === "node" ? picked.names : []));
-
-export const regionAt = ({ regions }: PlanScene, { x, y }: Point): SceneRegion | undefined =>
-	regions.findLast(({ box }) => x >= box.left && x <= box.right && y >= box.top && y <= box.bottom);

@@ -42,6 +42,7 @@ export const editorStrings = {
 		exportFile: "Export lab file…",
 		run: "Run the lab",
 		correctFirst: (errors: number) => `Correct ${plural(errors, "error")} first`,
+		notReady: "Not ready yet",
 		withKey: (text: string, key: string) => `${text} (Ctrl ${key})`,
 		saved: "Lab saved.",
 		savedInLibrary: (name: string) => `Saved in your library as ${name}.`,
@@ -81,10 +82,17 @@ export const editorStrings = {
 		toolHints: {
 			select: "",
 			connect: "Select one node, then the other, to link them.",
-			delete: "Select the node or link to delete.",
+			delete: "Select the node, link or region to delete.",
 		},
 		linkFrom: (name: string) => `Link from ${name}: now select the other node. Esc cancels.`,
-		emptyPlan: "No nodes yet. Add one from the left.",
+		selectGroup: "Select group",
+		regionOfSelection: "Region of the selection",
+		inRegion: (name: string) => `In ${name}`,
+		noRegion: "In no region",
+		severalRegions: "In several regions",
+		enteredRegion: (region: string) => `Messages now travel through ${region}, with its latencies.`,
+		keptLinks: (region: string) => `Moved to ${region}. Direct links remain, with their own latencies.`,
+		leftRegion: "Moved out of the region.",
 		unreadable: "The text has an error. The plan shows its last readable version.",
 		shortcuts: [
 			{
@@ -103,7 +111,7 @@ export const editorStrings = {
 				rows: [
 					{ keys: ["Arrows"], text: "Select a node or link" },
 					{ keys: ["Home", "End"], text: "Select the first or the last" },
-					{ keys: ["Shift"], text: "With an arrow: move the node" },
+					{ keys: ["Shift"], text: "With an arrow: move the node, switch or region" },
 					{ keys: ["c"], text: "Start a link at the node" },
 					{ keys: ["Enter"], text: "End the link at the node" },
 					{ keys: ["Delete"], text: "Delete the node or link" },
@@ -153,15 +161,21 @@ export const editorStrings = {
 		hideText: "Hide the lab file",
 		labFile: "Lab file",
 		noProblems: "No errors.",
-		problem: ({
-			line,
-			message,
-			variant,
-		}: {
-			readonly line: number;
-			readonly message: string;
-			readonly variant: string;
-		}) => `Line ${line}${variant === "" ? "" : `, variant ${variant}`}: ${withoutService(message)}`,
+		nextStep: (step: string) => `Next: ${step}`,
+		steps: {
+			addFirstNode: { text: "drag a part from the left to the plan.", button: "Add a server" },
+			addBalancer: { text: "add a balancer that shares requests among the servers.", button: "Add a balancer" },
+			addClient: { text: "add a client. Without one, the lab runs with no requests.", button: "Add a client" },
+			server: (node: string) => ({ text: `add a server that answers ${node}.`, button: "Add a server" }),
+			database: (node: string) => ({ text: `add a database for ${node}.`, button: "Add a database" }),
+			link: (node: string, others: string) => ({ text: `link ${node} to ${others}.`, button: "Add links" }),
+		},
+		noPath: (node: string, others: string) => `${node} cannot reach ${others}, so its messages there will be lost.`,
+		/** @param part replaces the line number while the text is folded away */
+		problem: (
+			{ line, message, variant }: { readonly line: number; readonly message: string; readonly variant: string },
+			part?: string,
+		) => `${part || `Line ${line}`}${variant === "" ? "" : `, variant ${variant}`}: ${withoutService(message)}`,
 		/** Beside the field of `key`, the message need not name it. */
 		fieldProblem: (message: string, key: string) => {
 			const text = withoutService(message);

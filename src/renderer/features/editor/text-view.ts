@@ -89,3 +89,9 @@ export function mountTextView(host: HTMLElement, editing: LabEditing): () => voi
 		unmount();
 	};
 }
+
+/** Does nothing while the text pane is folded away. */
+export function focusTextView(): void {
+	const dom = document.querySelector(".editor-text")?.shadowRoot?.querySelector<HTMLElement>(".cm-editor");
+	if (dom) EditorView.findFromDOM(dom)?.focus();
+}

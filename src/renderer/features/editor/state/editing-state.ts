@@ -1,7 +1,7 @@
 /** What the editor shows of a lab, and the values derived from it. Pure. */
 import type { Path } from "../../../../shared/lab/problems.ts";
-import type { LabProblem, Outline, OutlineEntry } from "../../../../shared/lab-editor/model.ts";
-import type { PickedPart, PlanMarks, PlanPicker } from "./plan-picking.ts";
+import type { LabEdit, LabProblem, Outline, OutlineEntry } from "../../../../shared/lab-editor/model.ts";
+import { isMarked, type PickedPart, type PlanMarks, type PlanPicker } from "./plan-picking.ts";
 
 const titleCharsMax = 200;
 
@@ -28,6 +28,16 @@ export interface PlanTarget {
 	readonly picked: PickedPart;
 }
 
+/** The place on the plan at which a new part was dropped. */
+export interface Drop {
+	/** The new nodes go into this region. */
+	readonly region: string | undefined;
+	/** The nodes and switches that a new region takes in, because its frame covers them. */
+	readonly covered: readonly string[];
+	/** Applied first. They keep the other parts in their places. */
+	readonly edits: readonly LabEdit[];
+}
+
 export interface EditingState {
 	readonly text: string;
 	/** From the last text that was readable as YAML; null if there was none. */
@@ -36,8 +46,12 @@ export interface EditingState {
 	readonly isReadable: boolean;
 	/** The result of the last check, errors first. */
 	readonly problems: readonly PlacedProblem[];
+	/** The errors that only mean work in progress, such as a node without a link. They are not in `problems`. */
+	readonly unfinished: readonly PlacedProblem[];
 	/** The path of the selected entry. */
 	readonly selection: Path | null;
+	/** The nodes or the link that were selected on the plan. They may be only some of those of the selected entry. */
+	readonly planSelection: PlanMarks;
 	readonly section: LabSection;
 	readonly tool: Tool;
 	/** The name of the first end of the link that is being drawn. */
@@ -48,6 +62,8 @@ export interface EditingState {
 	readonly isTextShown: boolean;
 	/** Why the last edit from the plan or the palette was refused. */
 	readonly refusal: string;
+	/** What the last edit did besides the obvious. */
+	readonly note: string;
 	/** Counts the changes that were not typed into a field. Fields drop their own copy of the input when it changes. */
 	readonly outsideEdits: number;
 	readonly canUndo: boolean;
@@ -68,6 +84,12 @@ export function selectedEntry({
 	selection,
 }: Pick<EditingState, "outline" | "selection">): OutlineEntry | undefined {
 	return selection === null ? undefined : outline?.entries.find(({ path }) => isWithin(selection, path));
+}
+
+/** Whether the plan draws a part as selected. */
+export function isSelected(state: EditingState, { entry, picked }: PlanTarget): boolean {
+	const { nodes = [], links = [] } = state.planSelection;
+	return nodes.length + links.length > 0 ? isMarked(state.planSelection, picked) : selectedEntry(state) === entry;
 }
 
 /** The section whose form shows this entry; undefined for the parts of the plan, which have forms of their own. */

@@ -217,14 +217,14 @@ export class EditorController {
 		return (await this.#host.attempt(this.#host.client.call("editor.export", { document, name: this.#title })))?.ticket;
 	}
 
-	/** @returns undefined if the lab has errors; the first one is selected then */
+	/** @returns undefined if the lab is unfinished or has errors; the first error is selected then */
 	async runRequest(): Promise<CallRequest<"runs.start"> | undefined> {
 		if (this.#checkedText !== this.editing.state.text || this.store.get().hasPrograms)
 			await this.#host.attempt(this.#check());
-		const { problems, outline, text } = this.editing.state;
+		const { problems, unfinished, outline, text } = this.editing.state;
 		const error = problems.find(isError);
 		if (error !== undefined) this.editing.goTo(error);
-		if (error !== undefined || outline === null) return undefined;
+		if (error !== undefined || unfinished.length > 0 || outline === null) return undefined;
 		const source = { lab: "my-lab", labText: attachFiles(text, this.#programs.sources), guide: this.#document.guide };
 		const options = { variant: null, seed: null, parameters: {}, untilUs: null, story: [], exploreRaces: false };
 		return {

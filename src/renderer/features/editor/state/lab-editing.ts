@@ -11,24 +11,28 @@ import type {
 	LabEdit,
 	LabProblem,
 	OutlineEntry,
+	OutlineVertex,
 	PartKind,
-	Point,
 } from "../../../../shared/lab-editor/model.ts";
+import { isUnfinished } from "../../../../shared/lab-editor/next-steps.ts";
 import { entryAt, readOutline } from "../../../../shared/lab-editor/outline.ts";
 import { EditorDocument } from "../../../state/editor-document.ts";
 import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import {
+	type Drop,
 	type EditingState,
 	isError,
 	type LabSection,
+	type PlacedProblem,
 	type PlanTarget,
 	pathKey,
 	sectionOf,
 	selectedEntry,
 	type Tool,
 } from "./editing-state.ts";
-import type { PlanMarks, PlanPicker } from "./plan-picking.ts";
+import { isMarked, namesOf, type PlanMarks, type PlanPicker } from "./plan-picking.ts";
+import { isTextPreferred, preferText } from "./text-preference.ts";
 
 const labels = strings.editor;
 
@@ -62,13 +66,16 @@ export class LabEditing {
 			outline,
 			isReadable: outline !== null,
 			problems: [],
+			unfinished: [],
 			selection: null,
+			planSelection: {},
+			note: "",
 			section: "lab",
 			tool: "select",
 			linkStart: null,
 			picker: null,
 			marks: {},
-			isTextShown: outline === null,
+			isTextShown: outline === null || isTextPreferred(),
 			refusal: "",
 			outsideEdits: 0,
 			canUndo: false,
@@ -88,11 +95,35 @@ export class LabEditing {
 	/** Selects a value within an entry, such as a line of a variant's scenario. */
 	selectPath(selection: Path | null): void {
 		const entry = selectedEntry({ outline: this.state.outline, selection });
-		this.store.set({ selection, section: sectionOf(entry) ?? this.state.section, refusal: "" });
+		const planSelection = entry !== undefined && entry === selectedEntry(this.state) ? this.state.planSelection : {};
+		this.store.set({
+			selection,
+			planSelection,
+			section: sectionOf(entry) ?? this.state.section,
+			refusal: "",
+			note: "",
+		});
+	}
+
+	/** Selects nodes, switches or regions on the plan. The forms show the entry of the last one. */
+	selectNodes(nodes: readonly string[]): void {
+		this.select(this.state.outline?.vertices.find(({ name }) => name === nodes.at(-1))?.entry);
+		this.store.set({ planSelection: { nodes } });
+	}
+
+	/** @param isAdded toggles a node or switch, and keeps the other selected ones */
+	selectTarget({ entry, picked }: PlanTarget, isAdded = false): void {
+		const { nodes = [] } = this.state.planSelection;
+		if (picked.kind === "link") {
+			this.select(entry);
+			this.store.set({ planSelection: { links: picked.links } });
+		} else if (!isAdded || picked.kind === "region") this.selectNodes(picked.names);
+		else if (isMarked({ nodes }, picked)) this.selectNodes(nodes.filter((name) => !picked.names.includes(name)));
+		else this.selectNodes([...nodes.filter((name) => this.#vertex(name)?.kind !== "region"), ...picked.names]);
 	}
 
 	showSection(section: LabSection): void {
-		this.store.set({ selection: null, section });
+		this.store.set({ selection: null, planSelection: {}, section });
 	}
 
 	/** Also cancels picking. */
@@ -113,17 +144,18 @@ export class LabEditing {
 	}
 
 	showText(isTextShown: boolean): void {
+		preferText(isTextShown);
 		this.store.set({ isTextShown });
 	}
 
 	/** Applies the current tool to a part of the plan. */
-	activate(target: PlanTarget): void {
-		const { entry, name } = target;
+	activate(target: PlanTarget, isAdded = false): void {
+		const { name } = target;
 		const { tool, linkStart, picker } = this.state;
 		if (picker !== null) {
 			if (picker.accepts.includes(target.picked.kind)) picker.onPick(target.picked);
 		} else if (tool === "delete") this.removeTarget(target);
-		else if (tool === "select" || name === undefined) this.select(entry);
+		else if (tool === "select" || name === undefined) this.selectTarget(target, isAdded);
 		else if (linkStart === null) this.store.set({ linkStart: name, refusal: "" });
 		else this.connect([linkStart, name]);
 	}
@@ -134,14 +166,51 @@ export class LabEditing {
 		if (between[0] !== between[1]) this.apply({ kind: "connect", between });
 	}
 
-	addPart(
-		part: PartKind,
-		{ position, region }: { readonly position?: Point; readonly region?: string | undefined } = {},
-	): void {
+	addPart(part: PartKind): void {
+		this.add({ kind: "addPart", part });
+	}
+
+	/**
+	 * Applies an edit that adds parts, and puts its nodes into the region of the drop, or else into the selected region.
+	 */
+	add(edit: LabEdit, drop?: Drop): void {
+		if (edit.kind === "addPart" && edit.part === "program") this.#onProgramAdded();
 		const selected = selectedEntry(this.state);
-		const selectedRegion = position === undefined && selected?.kind === "region" ? selected.label : undefined;
-		if (part === "program") this.#onProgramAdded();
-		this.apply({ kind: "addPart", part, position, region: region ?? selectedRegion });
+		const {
+			region,
+			covered = [],
+			edits = [],
+		} = drop ?? { region: selected?.kind === "region" ? selected.label : undefined };
+		// The new names are known only from the result.
+		const trial =
+			region === undefined && covered.length === 0 ? undefined : applyEdit(this.document.text, edit, this.catalogue);
+		const vertices = (trial?.isApplied === true ? readOutline(trial.text)?.vertices : undefined) ?? [];
+		const added = vertices.filter(({ name }) => this.#vertex(name) === undefined);
+		const newRegion = added.find(({ kind }) => kind === "region")?.name;
+		const names = newRegion === undefined ? added.map(({ name }) => name) : covered;
+		const regionChange: readonly LabEdit[] =
+			names.length === 0 ? [] : [{ kind: "setRegion", names, region: newRegion ?? region }];
+		this.apply([...edits, edit, ...regionChange]);
+	}
+
+	/** Applies the edits of a move, selects the moved parts, and says what a new region means for their links. */
+	move(edits: readonly LabEdit[], selected: readonly string[]): void {
+		if (!this.apply(edits)) return;
+		this.selectNodes(selected);
+		const change = edits.find((edit) => edit.kind === "setRegion");
+		const nodes = change?.names.filter((name) => this.#vertex(name)?.kind === "node") ?? [];
+		if (change === undefined || nodes.length === 0) return;
+		const links = this.state.outline?.edges.filter(({ between }) => between.some((name) => nodes.includes(name))) ?? [];
+		const { region } = change;
+		const hasOwnLinks = links.some(({ entry }) => entry.kind === "link");
+		this.store.set({
+			note:
+				region === undefined
+					? labels.leftRegion
+					: hasOwnLinks
+						? labels.keptLinks(region)
+						: labels.enteredRegion(region),
+		});
 	}
 
 	/** @param node null if the service was dropped beside the nodes */
@@ -150,15 +219,42 @@ export class LabEditing {
 		else if (this.apply({ kind: "addService", path: node.path, service })) this.select(node);
 	}
 
-	removeTarget({ entry, between }: PlanTarget): void {
-		if (between === undefined) this.remove(entry.path);
-		else if (this.apply({ kind: "disconnect", between })) this.store.set({ selection: null });
+	/** Removes one link, or the nodes of one symbol. */
+	removeTarget({ entry, between, picked }: PlanTarget): void {
+		if (between !== undefined) this.#removeAndDeselect([{ kind: "disconnect", between }]);
+		else if (picked.kind === "link") this.remove(entry.path);
+		else this.#removeVertices(namesOf(picked));
+	}
+
+	/** Removes what the plan draws as selected. */
+	removeSelection(): void {
+		const { nodes = [], links = [] } = this.state.planSelection;
+		const entry = selectedEntry(this.state);
+		if (nodes.length > 0) this.#removeVertices(nodes);
+		else if (links.length === 1 || (links.length > 1 && entry?.kind !== "link"))
+			this.#removeAndDeselect(links.map((between) => ({ kind: "disconnect", between })));
+		else if (entry !== undefined && sectionOf(entry) === undefined) this.remove(entry.path);
+	}
+
+	#removeVertices(names: readonly string[]): void {
+		const groups = [...Map.groupBy(this.state.outline?.vertices ?? [], ({ entry }) => entry)];
+		// Later entries first, so that the paths of the others stay valid.
+		const edits = groups.toReversed().flatMap(([{ path }, members]): readonly LabEdit[] => {
+			const removed = members.filter(({ name }) => names.includes(name));
+			if (removed.length === members.length) return [{ kind: "remove", path }];
+			return removed.toReversed().map(({ name }) => ({ kind: "removeVertex", name }));
+		});
+		this.#removeAndDeselect(edits);
+	}
+
+	#removeAndDeselect(edits: readonly LabEdit[]): void {
+		if (this.apply(edits)) this.select(undefined);
 	}
 
 	remove(path: Path): void {
 		const isEntry = this.state.outline?.entries.some((entry) => pathKey(entry.path) === pathKey(path));
 		// The path of the selection may now lead to another entry.
-		if (this.apply({ kind: "remove", path }) && isEntry) this.store.set({ selection: null });
+		if (this.apply({ kind: "remove", path }) && isEntry) this.select(undefined);
 	}
 
 	/**
@@ -211,16 +307,26 @@ export class LabEditing {
 			...problem,
 			path: (isReadable ? outline?.pathAt(problem.from) : undefined) ?? [],
 		}));
-		this.store.set({ problems: placed.toSorted((a, b) => Number(isError(b)) - Number(isError(a))) });
+		const unfinished = placed.filter(
+			(problem) => outline !== null && isError(problem) && isUnfinished(outline, this.catalogue, problem),
+		);
+		const mistakes = placed.filter((problem) => !unfinished.includes(problem));
+		this.store.set({ unfinished, problems: mistakes.toSorted((a, b) => Number(isError(b)) - Number(isError(a))) });
 	}
 
-	/** Puts the text cursor on a problem, which also selects the part that has it. */
-	goTo({ from }: LabProblem): void {
+	/** Puts the text cursor on a problem, which also selects the part that has it. Unfolds the text if no form shows it. */
+	goTo({ from, path }: PlacedProblem): void {
+		const entry = selectedEntry({ outline: this.state.outline, selection: path });
+		if (entry === undefined || entry.kind === "variant") this.store.set({ isTextShown: true });
 		this.document.update({
 			selection: { anchor: Math.min(from, this.document.text.length) },
 			scrollIntoView: true,
 			userEvent: "select",
 		});
+	}
+
+	#vertex(name: string): OutlineVertex | undefined {
+		return this.state.outline?.vertices.find((vertex) => vertex.name === name);
 	}
 
 	#onTransaction(transaction: Transaction): void {
@@ -239,13 +345,19 @@ export class LabEditing {
 		const { text, canUndo, canRedo } = this.document;
 		this.#typing = null;
 		const outline = readOutline(text);
-		const { problems, outsideEdits } = this.state;
+		const { problems, outsideEdits, isTextShown, planSelection } = this.state;
+		const exists = (name: string): boolean => outline?.vertices.some((vertex) => vertex.name === name) === true;
 		this.store.set({
 			text,
 			canUndo,
 			canRedo,
 			outline: outline ?? this.state.outline,
 			isReadable: outline !== undefined,
+			isTextShown: isTextShown || outline === undefined,
+			planSelection: [planSelection.nodes ?? [], ...(planSelection.links ?? [])].flat().every(exists)
+				? planSelection
+				: {},
+			note: "",
 			// Until the next check replaces them, the problems move with their text.
 			problems: problems.map((problem) => ({ ...problem, from: mapOffset(problem.from), to: mapOffset(problem.to) })),
 			outsideEdits: this.#isSettingField ? outsideEdits : outsideEdits + 1,

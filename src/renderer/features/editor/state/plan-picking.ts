@@ -30,7 +30,7 @@ export interface PlanMarks {
 	readonly groups?: readonly (readonly string[])[];
 }
 
-const namesOf = (part: PickedPart): readonly string[] => (part.kind === "link" ? [] : part.names);
+export const namesOf = (part: PickedPart): readonly string[] => (part.kind === "link" ? [] : part.names);
 
 export function isMarked({ nodes = [], links = [] }: PlanMarks, part: PickedPart): boolean {
 	if (part.kind !== "link") return part.names.some((name) => nodes.includes(name));

@@ -1,0 +1,135 @@
+/**
+ * Tells a lab that is unfinished from one that is wrong, and proposes the edit that brings it closer to running. Pure.
+ */
+import type { Path } from "../lab/problems.ts";
+import { type LabGraph, readGraph, type Vertex } from "./lab-graph.ts";
+import type { Catalogue, LabEdit, Outline, PartKind } from "./model.ts";
+import { findMissingPaths, findPathNeeds, namesNodes, type PathNeed, type ServiceNode } from "./path-needs.ts";
+import { asMap, asText, mapsAt, rawAt } from "./raw-data.ts";
+import { componentsOf } from "./reachability.ts";
+
+type Names = readonly string[];
+
+export type NextStep = { readonly edit: LabEdit } & (
+	| { readonly kind: "addFirstNode" | "addBalancer" | "addClient" }
+	/** No node runs the service that `node` works with. */
+	| { readonly kind: "addProvider"; readonly node: string; readonly part: "server" | "database" }
+	/** `path` is the service that needs the link, if there is one. */
+	| { readonly kind: "link"; readonly node: string; readonly to: Names; readonly path?: Path }
+);
+
+const connectivityPattern = / has no links, | cannot be reached from /;
+const unsetPattern = /: (\w+) (?:is missing;|must .* no other node fits )/;
+
+/**
+ * Whether a compiler error only says that something has not been added yet: a node, a link, or the server of a client.
+ * @param path the key or value at which the error is
+ */
+export function isUnfinished(
+	{ data }: Outline,
+	catalogue: Catalogue,
+	{ path, message }: { readonly path: Path; readonly message: string },
+): boolean {
+	if (message.startsWith('"nodes" is missing')) return mapsAt(data, ["nodes"]).length === 0;
+	if (path[0] !== "nodes") return false;
+	if (connectivityPattern.test(message)) return true;
+	const key = unsetPattern.exec(message)?.[1];
+	const { service, config } = asMap(rawAt(data, path.slice(0, 4)));
+	const setting = catalogue.find(({ name }) => name === service)?.settings?.find((other) => other.key === key);
+	return setting !== undefined && namesNodes(setting) && asMap(config)[setting.key] === undefined;
+}
+
+interface Lab {
+	readonly graph: LabGraph;
+	readonly nodes: readonly Vertex[];
+	readonly needs: readonly PathNeed[];
+	running(service: string): readonly Vertex[];
+}
+
+function serviceNodeOf({ data }: Outline, graph: LabGraph, { name, role, path, number }: Vertex): ServiceNode {
+	const services = mapsAt(data, [...path, "services"]).map(({ value }) => {
+		const resolve = (text: string): string => graph.resolve(text).replaceAll("{n}", String(number));
+		const config = Object.entries(asMap(value.config)).map(([key, item]) => [
+			key,
+			Array.isArray(item) ? item.map((part) => resolve(asText(part))) : resolve(asText(item)),
+		]);
+		return { service: graph.resolve(value.service), config: Object.fromEntries(config) };
+	});
+	return { name, role, services };
+}
+
+const namesOf = (vertices: readonly Vertex[]): Names => vertices.map(({ name }) => name);
+const addPart = (part: PartKind): LabEdit => ({ kind: "addPart", part });
+
+function link(node: string, to: Names): NextStep {
+	return { kind: "link", node, to, edit: { kind: "addPaths", from: [node], to } };
+}
+
+const storeClients: Names = ["store-load", "files-steward", "files-user", "jobs"];
+
+function providerSteps({ needs, running }: Lab): readonly NextStep[] {
+	return needs.flatMap(({ node, service, receivers }): NextStep | readonly NextStep[] => {
+		if (storeClients.includes(service) && running("store").length === 0)
+			return { kind: "addProvider", node, part: "database", edit: addPart("database") };
+		if (receivers.length > 0 || (service !== "crowd" && service !== "balancer")) return [];
+		// A link turns the palette's client into a client of the database.
+		if (service === "crowd" && running("store").length > 0) return link(node, namesOf(running("store")));
+		const [server] = service === "crowd" ? [...running("balancer"), ...running("web-server")] : [];
+		return server === undefined
+			? { kind: "addProvider", node, part: "server", edit: addPart("server") }
+			: link(node, [server.name]);
+	});
+}
+
+function balancerSteps({ graph, running }: Lab): readonly NextStep[] {
+	const servers = running("web-server");
+	const isUnlinked = ({ name }: Vertex): boolean => !graph.edges.some(({ between }) => between.includes(name));
+	const isMissing = servers.length > 1 && running("balancer").length === 0 && servers.some(isUnlinked);
+	return isMissing ? [{ kind: "addBalancer", edit: addPart("balancer") }] : [];
+}
+
+function pathSteps({ graph, needs, running }: Lab): readonly NextStep[] {
+	return findMissingPaths(graph, needs).map(({ path, service, node, unreachable, senders, receivers }) => {
+		// A client that was added before the balancer still names a server. The link makes it use the balancer.
+		const [balancer] = running("balancer");
+		const isBypass = service === "crowd" && running("web-server").some(({ name }) => name === unreachable[0]);
+		if (isBypass && balancer !== undefined && graph.edge(node, balancer.name) === undefined)
+			return { ...link(node, [balancer.name]), path };
+		return { kind: "link", node, to: unreachable, path, edit: { kind: "addPaths", from: senders, to: receivers } };
+	});
+}
+
+/** Every node needs a path of links to all others, even if they exchange no messages. */
+function islandSteps({ graph, nodes }: Lab): readonly NextStep[] {
+	const componentOf = componentsOf(graph.edges.map(({ between }) => between));
+	const [main = [], ...islands] = [...Map.groupBy(nodes, ({ name }) => componentOf(name)).values()].sort(
+		(a, b) => b.length - a.length,
+	);
+	const hub = main.find(({ role }) => role !== "client") ?? main[0];
+	return hub === undefined ? [] : islands.map(([node]) => link((node as Vertex).name, [hub.name]));
+}
+
+const passiveServices: Names = ["balancer", "web-server", "store"];
+
+function clientSteps({ nodes }: Lab): readonly NextStep[] {
+	const isPassive = ({ services }: Vertex): boolean =>
+		services.length > 0 && services.every((service) => passiveServices.includes(service));
+	return nodes.every(isPassive) ? [{ kind: "addClient", edit: addPart("client") }] : [];
+}
+
+/** The most urgent step comes first. Later ones may become unnecessary through it. */
+export function findNextSteps(outline: Outline, catalogue: Catalogue): readonly NextStep[] {
+	const graph = readGraph(outline.data);
+	const nodes = graph.vertices.filter(({ kind }) => kind === "node");
+	if (nodes.length === 0) return [{ kind: "addFirstNode", edit: addPart("server") }];
+	const lab: Lab = {
+		graph,
+		nodes,
+		needs: findPathNeeds(
+			nodes.map((node) => serviceNodeOf(outline, graph, node)),
+			catalogue,
+		),
+		running: (service) => nodes.filter(({ services }) => services.includes(service)),
+	};
+	return [providerSteps, balancerSteps, pathSteps, islandSteps, clientSteps].flatMap((find) => find(lab));
+}
