@@ -6,8 +6,11 @@ import { readOutline } from "../../src/shared/lab-editor/outline.ts";
 import { labTemplates } from "../../src/shared/lab-editor/templates.ts";
 
 export const catalogue: Catalogue = [...registry.values()].map(
-	({ name, summary, settings, names, invariants = [] }) => ({
+	({ name, title, category, keywords, summary, settings, names, invariants = [] }) => ({
 		name,
+		title,
+		category,
+		keywords,
 		summary,
 		settings,
 		names,

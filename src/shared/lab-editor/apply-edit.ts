@@ -11,10 +11,11 @@ import type { Catalogue, EditResult, LabEdit } from "./model.ts";
 import { moveVertex, removeValue, removeVertex, setCount } from "./node-edits.ts";
 import { addPaths } from "./path-edits.ts";
 import { asText, isSameValue } from "./raw-data.ts";
+import { addReadyPart, addServiceNode } from "./recipes/add-recipe.ts";
 import { Refusal, refuseMissing } from "./refusal.ts";
 import { joinRegion, setRegion, setRegionOfEntry } from "./region-edits.ts";
 import { nameKeyOf, renameEntry } from "./rename-edits.ts";
-import { completeSettings, joinClusters } from "./wiring.ts";
+import { completeSettings, joinClusters, updateGuards } from "./wiring.ts";
 
 /** Removes a value, and the maps such as `config` or `clock` that it leaves empty. */
 function clear(draft: Draft, path: Path, catalogue: Catalogue): void {
@@ -68,6 +69,10 @@ function perform(draft: Draft, edit: LabEdit, catalogue: Catalogue): Path | unde
 	switch (edit.kind) {
 		case "addPart":
 			return wired(() => addPart(draft, edit));
+		case "addReadyPart":
+			return wired(() => addReadyPart(draft, edit));
+		case "addServiceNode":
+			return wired(() => addServiceNode(draft, edit));
 		case "addService":
 			return wired(() => addService(draft, edit));
 		case "connect":
@@ -88,8 +93,13 @@ function perform(draft: Draft, edit: LabEdit, catalogue: Catalogue): Path | unde
 			setField(draft, edit, catalogue);
 			break;
 		case "remove":
-			removeValue(draft, edit.path, catalogue);
+		case "removeVertex": {
+			const before = draft.graph;
+			if (edit.kind === "remove") removeValue(draft, edit.path, catalogue);
+			else removeVertex(draft, edit.name, catalogue);
+			updateGuards(draft, before);
 			break;
+		}
 		case "reorder":
 			draft.reorder(edit.path, edit.toIndex);
 			break;
@@ -101,9 +111,6 @@ function perform(draft: Draft, edit: LabEdit, catalogue: Catalogue): Path | unde
 			break;
 		case "move":
 			moveVertex(draft, edit);
-			break;
-		case "removeVertex":
-			removeVertex(draft, edit.name, catalogue);
 			break;
 		case "setRegion":
 			setRegion(draft, edit.names, edit.region);

@@ -4,6 +4,7 @@
  */
 import type { PlainValue } from "../codec.ts";
 import type { Path } from "../lab/problems.ts";
+import type { ServiceCategory } from "../lab/service-categories.ts";
 import type { Setting, SettingType } from "../lab/settings.ts";
 
 /** Zero-based UTF-16 offsets in the text as it was passed in; `to` is exclusive. */
@@ -23,6 +24,9 @@ export type Point = readonly [x: number, y: number];
 /** The part of a service definition that the editor needs. */
 export interface ServiceDescription {
 	readonly name: string;
+	readonly title?: string | undefined;
+	readonly category?: ServiceCategory | undefined;
+	readonly keywords?: readonly string[] | undefined;
 	readonly summary?: string | undefined;
 	readonly settings?: readonly Setting[] | undefined;
 	/** Message, span, measurement and fact names, for completing checks. */
@@ -62,6 +66,20 @@ export type LabEdit =
 	| {
 			readonly kind: "addPart";
 			readonly part: PartKind;
+			readonly position?: Point | undefined;
+			readonly region?: string | undefined;
+	  }
+	/** Adds a complete system of `readyParts` by its id, with its clients, links and checks. */
+	| {
+			readonly kind: "addReadyPart";
+			readonly part: string;
+			readonly position?: Point | undefined;
+			readonly region?: string | undefined;
+	  }
+	/** Adds a node or group that runs the service, and the nodes that this service needs and the lab lacks. */
+	| {
+			readonly kind: "addServiceNode";
+			readonly service: string;
 			readonly position?: Point | undefined;
 			readonly region?: string | undefined;
 	  }

@@ -1,111 +1,164 @@
-/** The palette of nodes and services. An item is dragged to the plan, clicked, or activated with the keyboard. */
-import * as Menu from "@radix-ui/react-dropdown-menu";
+/**
+ * The searchable palette of ready-wired parts, nodes and services. An item is dragged to the plan, clicked, or
+ * activated with the keyboard.
+ */
 import {
 	Code,
-	Ellipsis,
+	Files,
 	Globe,
-	HardDrive,
 	Layers,
 	type LucideIcon,
+	MessagesSquare,
+	Network,
+	Plus,
 	Puzzle,
+	Repeat2,
 	ShoppingCart,
 	SquareDashed,
-	Users,
 	Vote,
 } from "lucide-react";
-import type { ReactElement, ReactNode } from "react";
+import { type KeyboardEvent, type ReactElement, useMemo, useState } from "react";
 import { palettes } from "../../../shared/drawing/palette.ts";
 import { nodeSymbolUrl } from "../../../shared/drawing/topology/node-symbol.ts";
-import type { PartKind } from "../../../shared/lab-editor/model.ts";
-import { paletteParts, paletteServices } from "../../../shared/lab-editor/palette.ts";
-import { isOfferedService } from "../../../shared/program/program.ts";
+import { serviceCategories } from "../../../shared/lab/service-categories.ts";
+import { paletteParts } from "../../../shared/lab-editor/palette.ts";
+import {
+	type PaletteEntry,
+	type PaletteItem,
+	type PaletteSection,
+	paletteEntries,
+} from "../../../shared/lab-editor/palette-entries.ts";
+import { searchPalette } from "../../../shared/lab-editor/palette-search.ts";
 import { useActiveTheme } from "../../drawing/use-theme.ts";
 import { strings } from "../../strings.ts";
-import { useEditing } from "./context.ts";
-import { type PaletteItem, writeDraggedItem } from "./palette-drag.ts";
+import { useEditing, useEditingState } from "./context.ts";
+import { addPaletteItem, writeDraggedItem } from "./palette-drag.ts";
+import { selectedEntry } from "./state/editing-state.ts";
+import "./palette.css";
 
-const labels = strings.editor;
+const labels = strings.partPalette;
 
-/** The other parts show their node symbol. */
-const partIcons: { readonly [kind in PartKind]?: LucideIcon } = { group: Layers, program: Code, region: SquareDashed };
-const serviceIcons: readonly (readonly [RegExp, LucideIcon])[] = [
-	[/crowd/, Users],
-	[/web/, Globe],
-	[/store|file/, HardDrive],
-	[/raft|elect/, Vote],
-	[/cart/, ShoppingCart],
-];
+/** By the id of a ready-wired part, or the kind of a part. The other parts show their node symbol. */
+const icons: { readonly [id: string]: LucideIcon } = {
+	"raft-cluster": Vote,
+	"failover-pair": Repeat2,
+	"web-tier": Network,
+	"file-system": Files,
+	"quorum-store": ShoppingCart,
+	cdn: Globe,
+	"gossip-group": MessagesSquare,
+	group: Layers,
+	program: Code,
+	region: SquareDashed,
+};
 
 export function Palette(): ReactElement {
-	const colours = palettes[useActiveTheme()];
+	const editing = useEditing();
+	const entries = useMemo(() => paletteEntries(editing.catalogue), [editing]);
+	const [query, setQuery] = useState("");
+	const found = query.trim() === "" ? undefined : searchPalette(entries, query);
+	const onKeyDown = (event: KeyboardEvent): void => {
+		const best = found?.[0];
+		if (event.key === "Enter" && !event.ctrlKey && !event.metaKey && best !== undefined)
+			addPaletteItem(editing, best.item);
+		if (event.key !== "Escape" || query === "") return;
+		event.stopPropagation();
+		setQuery("");
+	};
 	return (
-		<section className="editor-parts" aria-label={labels.parts}>
-			<h2>{labels.nodes}</h2>
-			{paletteParts.map(({ kind, label, role }) => {
-				const Icon = partIcons[kind];
-				return (
-					<Piece key={kind} item={{ part: kind }}>
-						{Icon === undefined ? (
-							<img src={nodeSymbolUrl({ role }, colours)} alt="" draggable={false} />
-						) : (
-							<Icon aria-hidden="true" />
-						)}{" "}
-						{label}
-					</Piece>
-				);
-			})}
-			<h2>{labels.services}</h2>
-			{paletteServices.map(({ service, label }) => {
-				const Icon = serviceIcons.find(([pattern]) => pattern.test(service))?.[1] ?? Puzzle;
-				return (
-					<Piece key={service} item={{ service }}>
-						<Icon aria-hidden="true" /> {label}
-					</Piece>
-				);
-			})}
-			<ServiceMenu />
-			<p>{labels.partsHint}</p>
+		<section className="part-palette" aria-label={labels.title}>
+			<input
+				type="search"
+				className="input"
+				aria-label={labels.search}
+				placeholder={labels.search}
+				maxLength={100}
+				value={query}
+				onChange={(event) => setQuery(event.target.value)}
+				onKeyDown={onKeyDown}
+			/>
+			<div className="part-palette-list" key={found === undefined ? "sections" : "results"}>
+				<p role="status">{found === undefined ? labels.hint : labels.found(found.length)}</p>
+				{found === undefined ? <Sections entries={entries} /> : <Pieces entries={found} hasSummaries />}
+			</div>
 		</section>
 	);
 }
 
-function Piece({ item, children }: { readonly item: PaletteItem; readonly children: ReactNode }): ReactElement {
-	const editing = useEditing();
-	// Firefox does not start a drag on a button, but does on its content.
+function Sections({ entries }: { readonly entries: readonly PaletteEntry[] }): ReactElement {
+	const within = (section: PaletteSection): readonly PaletteEntry[] =>
+		entries.filter((entry) => entry.section === section);
 	return (
-		<button
-			type="button"
-			className="editor-piece"
-			onDragStart={(event) => writeDraggedItem(event.dataTransfer, item)}
-			onClick={() => ("part" in item ? editing.addPart(item.part) : editing.addService(item.service))}
-		>
-			<span draggable>{children}</span>
-		</button>
+		<>
+			<h2>{labels.sections.ready}</h2>
+			<Pieces entries={within("ready")} />
+			<h2>{labels.sections.nodes}</h2>
+			<Pieces entries={within("nodes")} />
+			<h2>{labels.services}</h2>
+			{serviceCategories
+				.filter((category) => category !== "internal")
+				.map((category) => (
+					<details key={category}>
+						<summary>{labels.sections[category]}</summary>
+						<Pieces entries={within(category)} hasSummaries />
+					</details>
+				))}
+		</>
 	);
 }
 
-function ServiceMenu(): ReactElement {
+interface PiecesProps {
+	readonly entries: readonly PaletteEntry[];
+	/** Otherwise the sentences are tooltips. */
+	readonly hasSummaries?: boolean;
+}
+
+function Pieces({ entries, hasSummaries = false }: PiecesProps): ReactElement {
 	const editing = useEditing();
+	const selected = useEditingState(selectedEntry);
+	const node = selected?.kind === "node" ? selected : undefined;
 	return (
-		<Menu.Root modal={false}>
-			<Menu.Trigger className="editor-piece">
-				<span>
-					<Ellipsis aria-hidden="true" /> {labels.allServices}
-				</span>
-			</Menu.Trigger>
-			<Menu.Portal>
-				<Menu.Content className="menu editor-service-menu" side="right" align="end">
-					{editing.catalogue
-						.map(({ name }) => name)
-						.filter(isOfferedService)
-						.toSorted()
-						.map((name) => (
-							<Menu.Item key={name} className="menu-item" onSelect={() => editing.addService(name)}>
-								{name}
-							</Menu.Item>
-						))}
-				</Menu.Content>
-			</Menu.Portal>
-		</Menu.Root>
+		<ul>
+			{entries.map(({ item, title, summary }) => (
+				<li key={title}>
+					<button
+						type="button"
+						className="palette-piece"
+						aria-label={title}
+						aria-description={summary}
+						title={hasSummaries ? undefined : summary}
+						onDragStart={(event) => writeDraggedItem(event.dataTransfer, item)}
+						onClick={() => addPaletteItem(editing, item)}
+					>
+						{/* Firefox does not start a drag on a button, but does on its content. */}
+						<span draggable>
+							<ItemIcon item={item} />
+							{title}
+							{hasSummaries && <small>{summary}</small>}
+						</span>
+					</button>
+					{"service" in item && node !== undefined && (
+						<button
+							type="button"
+							className="palette-add-to"
+							aria-label={labels.addServiceTo(title, node.label)}
+							onClick={() => editing.addService(item.service, node)}
+						>
+							<Plus aria-hidden="true" /> {labels.addTo(node.label)}
+						</button>
+					)}
+				</li>
+			))}
+		</ul>
 	);
+}
+
+function ItemIcon({ item }: { readonly item: PaletteItem }): ReactElement {
+	const colours = palettes[useActiveTheme()];
+	if ("service" in item) return <Puzzle aria-hidden="true" />;
+	const id = "part" in item ? item.part : item.readyPart;
+	const Icon = icons[id];
+	if (Icon !== undefined) return <Icon aria-hidden="true" />;
+	const role = paletteParts.find(({ kind }) => kind === id)?.role ?? "node";
+	return <img src={nodeSymbolUrl({ role }, colours)} alt="" draggable={false} />;
 }

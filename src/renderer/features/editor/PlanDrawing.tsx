@@ -107,9 +107,7 @@ function ErrorBadge({ x, y }: Point): ReactElement {
 }
 
 function Link({ link, points }: { readonly link: SceneLink; readonly points: readonly Point[] }): ReactElement {
-	const isHighlighted = useEditingState(
-		(state) => isSelected(state, link) || isMarked(state.marks, link.picked),
-	);
+	const isHighlighted = useEditingState((state) => isSelected(state, link) || isMarked(state.marks, link.picked));
 	const hasErrors = useEditingState((state) => link.entry.kind === "link" && errorCountOf(state, link.entry) > 0);
 	const path = points.map(({ x, y }) => `${x},${y}`).join(" ");
 	return (

@@ -9,7 +9,7 @@ import { PlanDrawing } from "./PlanDrawing.tsx";
 import { PlanHandles } from "./PlanHandles.tsx";
 import { PlanSelection } from "./PlanSelection.tsx";
 import { ProblemBar } from "./ProblemBar.tsx";
-import { hasDraggedItem, readDraggedItem } from "./palette-drag.ts";
+import { addPaletteItem, hasDraggedItem, readDraggedItem } from "./palette-drag.ts";
 import { type Gesture, PlanGraph, type Viewport } from "./plan-graph.ts";
 import { dropAt } from "./plan-moves.ts";
 import { buildScene, nodeAt, type PlanScene } from "./plan-scene.ts";
@@ -118,10 +118,8 @@ function PlanCanvas({
 			x: (event.clientX - left - viewport.x) / viewport.zoom,
 			y: (event.clientY - top - viewport.y) / viewport.zoom,
 		};
-		if ("part" in item) {
-			const drop = dropAt(shown, point, item.part === "region");
-			editing.add({ kind: "addPart", part: item.part, position: drop.position }, drop);
-		} else editing.addService(item.service, nodeAt(shown, point)?.entry ?? null);
+		const drop = dropAt(shown, point, "part" in item && item.part === "region");
+		addPaletteItem(editing, item, { ...drop, node: nodeAt(shown, point)?.entry });
 	};
 	return (
 		// biome-ignore lint/a11y/noStaticElementInteractions: the palette's buttons add the same items with the keyboard

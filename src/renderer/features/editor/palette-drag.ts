@@ -1,24 +1,45 @@
-/** The palette item that a drag carries to the plan. */
-import type { PartKind } from "../../../shared/lab-editor/model.ts";
+/** The palette item that a drag carries to the plan, and the edit that adds it. */
+import type { OutlineEntry, Point } from "../../../shared/lab-editor/model.ts";
 import { paletteParts } from "../../../shared/lab-editor/palette.ts";
+import type { PaletteItem } from "../../../shared/lab-editor/palette-entries.ts";
+import type { Drop } from "./state/editing-state.ts";
+import type { LabEditing } from "./state/lab-editing.ts";
 
 const partType = "application/x-quorate-part";
+const readyPartType = "application/x-quorate-ready-part";
 const serviceType = "application/x-quorate-service";
-
-export type PaletteItem = { readonly part: PartKind } | { readonly service: string };
 
 export function writeDraggedItem(transfer: DataTransfer, item: PaletteItem): void {
 	transfer.effectAllowed = "copy";
 	if ("part" in item) transfer.setData(partType, item.part);
+	else if ("readyPart" in item) transfer.setData(readyPartType, item.readyPart);
 	else transfer.setData(serviceType, item.service);
 }
 
 /** The content of a drag is readable only when it is dropped, but its types are known before. */
 export const hasDraggedItem = ({ types }: DataTransfer): boolean =>
-	types.includes(partType) || types.includes(serviceType);
+	[partType, readyPartType, serviceType].some((type) => types.includes(type));
 
 export function readDraggedItem(transfer: DataTransfer): PaletteItem | undefined {
 	const part = paletteParts.find(({ kind }) => kind === transfer.getData(partType))?.kind;
+	if (part !== undefined) return { part };
+	const readyPart = transfer.getData(readyPartType);
+	if (readyPart !== "") return { readyPart };
 	const service = transfer.getData(serviceType);
-	return part !== undefined ? { part } : service === "" ? undefined : { service };
+	return service === "" ? undefined : { service };
+}
+
+/** What lies under a dropped item. */
+export interface DropPlace extends Drop {
+	readonly position: Point;
+	readonly node: OutlineEntry | undefined;
+}
+
+/** @param drop absent for a click, which adds the item to the selected region if there is one */
+export function addPaletteItem(editing: LabEditing, item: PaletteItem, drop?: DropPlace): void {
+	const position = drop?.position;
+	if ("part" in item) editing.add({ kind: "addPart", part: item.part, position }, drop);
+	else if ("readyPart" in item) editing.add({ kind: "addReadyPart", part: item.readyPart, position }, drop);
+	else if (drop?.node?.kind === "node") editing.addService(item.service, drop.node);
+	else editing.add({ kind: "addServiceNode", service: item.service, position }, drop);
 }

@@ -70,11 +70,6 @@ export const editorStrings = {
 		noCommands: "No commands yet. Crash a node or cut a link first.",
 		addedToScenario: (lines: number) => `${plural(lines, "command")} added to the scenario.`,
 
-		parts: "Parts",
-		nodes: "Nodes",
-		services: "Services",
-		allServices: "More services",
-		partsHint: "Drag a part to the plan, or press Enter.",
 		selectNodeFirst: "Select a node first, or drag the service onto a node.",
 
 		plan: "Plan",

@@ -12,7 +12,6 @@ import type {
 	LabProblem,
 	OutlineEntry,
 	OutlineVertex,
-	PartKind,
 } from "../../../../shared/lab-editor/model.ts";
 import { isUnfinished } from "../../../../shared/lab-editor/next-steps.ts";
 import { entryAt, readOutline } from "../../../../shared/lab-editor/outline.ts";
@@ -164,10 +163,6 @@ export class LabEditing {
 	connect(between: readonly [string, string]): void {
 		this.store.set({ linkStart: null });
 		if (between[0] !== between[1]) this.apply({ kind: "connect", between });
-	}
-
-	addPart(part: PartKind): void {
-		this.add({ kind: "addPart", part });
 	}
 
 	/**
