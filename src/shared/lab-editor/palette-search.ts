@@ -12,25 +12,32 @@ function wordsOf(text: string): readonly string[] {
 	return words.map((word) => word.replace(/iz(?=[aei])/, "is").replace(/(?<=\w\w[^s])s$/, ""));
 }
 
-/** Also true if the query or the phrase splits the word: "fail over", "splitbrain". */
-function hasWord(phrase: string, word: string): boolean {
+/** Whether a word of the phrase starts like this. Spaces do not count, so "splitbrain" finds "split brain". */
+function hasStart(phrase: string, start: string): boolean {
 	const words = wordsOf(phrase);
-	return words.some((_, index) => words.slice(index).join("").startsWith(word));
+	return words.some((_, index) => words.slice(index).join("").startsWith(start));
 }
 
-/** 0 for a match in the title, 1 in the keywords, 2 in the sentence; undefined if a word is missing. */
-function rankOf({ title, keywords, summary }: Searchable, words: readonly string[]): number | undefined {
-	const levels = [[title], keywords, [summary]];
-	const ranks = words.map((word) => levels.findIndex((phrases) => phrases.some((phrase) => hasWord(phrase, word))));
-	return ranks.includes(-1) ? undefined : Math.max(0, ...ranks);
+/** Lower is better. @returns -1 if the item does not match */
+function rankOf({ title, keywords, summary }: Searchable, words: readonly string[]): number {
+	const query = words.join("");
+	const phrases = [title, ...keywords, summary];
+	return [
+		wordsOf(title).join("") === query,
+		hasStart(title, query),
+		keywords.some((keyword) => hasStart(keyword, query)),
+		hasStart(summary, query),
+		words.every((word) => phrases.some((phrase) => hasStart(phrase, word))),
+	].indexOf(true);
 }
 
 /** The items that have every word of the query, the best first; equal ones keep their order. */
 export function searchPalette<Item extends Searchable>(items: readonly Item[], query: string): readonly Item[] {
 	const words = wordsOf(query);
-	const ranked = items.flatMap((item) => {
-		const rank = rankOf(item, words) ?? rankOf(item, [words.join("")]);
-		return rank === undefined ? [] : [{ item, rank }];
-	});
-	return ranked.toSorted((a, b) => a.rank - b.rank).map(({ item }) => item);
+	if (words.length === 0) return [];
+	return items
+		.map((item) => ({ item, rank: rankOf(item, words) }))
+		.filter(({ rank }) => rank >= 0)
+		.sort((a, b) => a.rank - b.rank)
+		.map(({ item }) => item);
 }

@@ -54,7 +54,7 @@ const failoverPair: ReadyPart = {
 	id: "failover-pair",
 	title: "Failover pair with witness",
 	summary: "A standby server takes over from the active one. The witness's vote prevents a split brain.",
-	keywords: ["primary-backup", "active-passive", "high availability", "heartbeat", "quorum", "fencing"],
+	keywords: ["split-brain", "primary-backup", "active-passive", "high availability", "heartbeat", "quorum", "fencing"],
 	members: [
 		...pairCustomers,
 		{
