@@ -88,5 +88,5 @@ test("a teacher marks a 20-question assignment, assigns a file to a student, cor
 	await page.getByText("Which column gets the points?").waitFor();
 	await expectAccessibleAndUnclipped("fill");
 	const filled = readFileSync(await fixture.lab.saveFile(() => driver.button("Quiz (7)").click()), "utf8");
-	expect(filled.match(/(?<=,A,)[\d.]*/g)).toEqual(["7.5", "9", "6", ""]);
+	expect(filled.match(/(?<=,A,)[\d.]*/g)).toEqual(["7.5", "9", "6"]);
 });

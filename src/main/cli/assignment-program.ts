@@ -69,7 +69,8 @@ export function addMarkCommand({ program, terminal, finish }: CommandContext): v
 		.option("--fill <file>", "a gradebook that you have downloaded, to fill in the marks")
 		.option("--column <heading>", "the column of --fill that gets the points")
 		.option("--overwrite", "replace points that were entered by hand in --fill")
-		.option("--roster <file>", "the class list: a downloaded gradebook, or a table with name and number")
+		.option("--roster <file>", "the class list: a downloaded gradebook, or a CSV or .xlsx table with name and number")
+		.option("--without-answers", "write feedback that gives no answer away, while some students still work")
 		.option("--assign <file=student>", "say whose hand-in a file is; can be repeated", collect, [])
 		.option(
 			"--set <student=points>",

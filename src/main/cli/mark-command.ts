@@ -2,6 +2,7 @@
 import { join, parse, resolve } from "node:path";
 import { type Part, parsePart } from "../../shared/batch/part.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { readClassList } from "../../shared/marking/class-list.ts";
 import {
 	type ClassResults,
 	fileStatuses,
@@ -12,11 +13,12 @@ import {
 import { gradebookNames } from "../../shared/marking/gradebooks.ts";
 import { describeLateness } from "../../shared/marking/lateness.ts";
 import { needsReview } from "../../shared/marking/overrides.ts";
-import { readPlatformTable, readRoster } from "../../shared/marking/platform-tables.ts";
+import { readPlatformTable } from "../../shared/marking/platform-tables.ts";
 import { platforms } from "../../shared/marking/records.ts";
 import { describeRules } from "../../shared/marking/rules.ts";
 import { formatCount } from "../../shared/units.ts";
 import { WorkPool } from "../assignment/work-pool.ts";
+import { readClassListFile } from "../marking/class-list-file.ts";
 import { ClassMarking, type MarkOptions } from "../marking/class-marking.ts";
 import { exportGradebook } from "../marking/gradebook-export.ts";
 import { readKeyFile } from "../marking/key-file.ts";
@@ -40,6 +42,7 @@ export interface MarkFlags extends PoolFlags, DecisionFlags, RuleFlags {
 	readonly column?: string;
 	readonly overwrite?: boolean;
 	readonly roster?: string;
+	readonly withoutAnswers?: boolean;
 }
 
 export type PoolFactory = (limits: WorkLimits) => MarkOptions["pool"] & Pick<WorkPool, "close">;
@@ -82,7 +85,8 @@ export async function markCommand(
 	const platform = platforms.find((candidate) => candidate === gradebook);
 	if (gradebookFile !== null && platform !== undefined) readPlatformTable(gradebookFile.table, platform);
 	else if (gradebookFile !== null) warn(["--fill has no effect without --for moodle or --for canvas."]);
-	const roster = flags.roster === undefined ? null : readRoster(readTable(flags.roster).table);
+	const classList = flags.roster === undefined ? null : await readClassListFile(flags.roster);
+	if (classList !== null) terminal.line(printable(`${flags.roster}: ${classList.notes.join(" ")}`));
 	const folder = detailsFolderOf(flags.out);
 	const { database, warnings } = locateDatabase(key.assignment.id, { keyPath: flags.key, folder });
 	const marking = new ClassMarking(key, { folder, database });
@@ -101,20 +105,26 @@ export async function markCommand(
 		});
 	const imported = marking.importSheets();
 	warn([...warnings, ...imported.warnings]);
-	if (roster !== null) marking.setRoster(roster);
+	if (classList !== null) marking.setRoster(classList.roster);
 	else if (gradebookFile !== null && platform !== undefined && hasDecisions(flags))
-		marking.setRoster(readRoster(gradebookFile.table));
+		marking.setRoster(readClassList(gradebookFile.table).roster);
 	if (rules.length > 0) marking.store.write((tables) => rules.map((rule) => tables.apply(rule)));
 	applyDecisions(marking, flags);
 	marking.rememberBases();
+	const withoutAnswers = flags.withoutAnswers === true;
 	const exported = exportGradebook(marking, {
 		gradebook,
 		fill: gradebookFile,
 		column: flags.column ?? null,
 		overwrite: flags.overwrite === true,
+		withoutAnswers,
 	});
-	const outputWarnings = writeOutputs(marking, { ...exported, out: flags.out, imported });
+	const outputWarnings = writeOutputs(marking, { ...exported, out: flags.out, imported, withoutAnswers });
 	printSummary(marking, exported.results, flags.out, terminal);
+	terminal.line(
+		`${join(folder, "feedback")}: a page for each student, ${withoutAnswers ? "without" : "with"} the answers`,
+	);
+	if (exported.results.isAnonymous) terminal.line("The marking is anonymous, so names and student numbers are hidden.");
 	warn([...exported.results.warnings, ...exported.warnings, ...outputWarnings]);
 	return exitCodes.ok;
 }
@@ -196,5 +206,4 @@ function printSummary(marking: ClassMarking, results: ClassResults, out: string,
 		terminal.line(
 			`${join(marking.folder, "texts.csv")}: ${formatCount(toMark, "text")} to mark. Fill in the points, then give the same command again.`,
 		);
-	terminal.line(`${join(marking.folder, "feedback")}: a page for each student`);
 }

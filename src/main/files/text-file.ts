@@ -11,7 +11,8 @@ export function readTextFile(path: string, { fileName, bytesMax }: TextFileOptio
 	return decodeText(bytes, fileName);
 }
 
-function readBytes(path: string, { fileName, bytesMax }: TextFileOptions): Uint8Array {
+/** @throws QuorateError `lab-invalid` if the file is too large, `lab-not-found` if it is unreadable */
+export function readBytes(path: string, { fileName, bytesMax }: TextFileOptions): Uint8Array {
 	try {
 		const stats = statSync(path);
 		if (stats.isDirectory()) throw new QuorateError("lab-not-found", `${fileName} cannot be read: it is a folder`);

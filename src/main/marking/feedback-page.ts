@@ -1,11 +1,13 @@
 /**
  * Renders an HTML feedback page for each student: every question with the student's answer, the expected answer, the
- * points and the teacher's comment. An "attempt" is one submitted file; the page shows the best one.
+ * points and the teacher's comment. An "attempt" is one submitted file; the page shows the one that counts.
  */
 import { Marked } from "marked";
-import type { MarkState } from "../../shared/assignment/points.ts";
+import { levelShareText, levelsSummary } from "../../shared/assignment/level-credit.ts";
+import type { MarkedLevel, MarkState, ProgramTest } from "../../shared/assignment/points.ts";
 import type { Mark } from "../../shared/marking/attempts.ts";
 import { type ClassResults, type StudentResult, studentLabel } from "../../shared/marking/class-results.ts";
+import { explainTotal, type FeedbackOptions, showsPoints, type TableOptions } from "../../shared/marking/gradebooks.ts";
 import { sanitiseMoodleName } from "../../shared/marking/platform-names.ts";
 import { formatCount } from "../../shared/units.ts";
 import { htmlElement, section, text } from "../export/report-html.ts";
@@ -37,29 +39,55 @@ const renderMarkdown = (source: string): string => markdownConverter.parse(sourc
 const renderPlainText = (source: string): string => `<p class="lines" style="white-space:pre-wrap">${text(source)}</p>`;
 const renderCode = (source: string): string => `<pre style="white-space:pre-wrap;tab-size:2">${text(source)}</pre>`;
 
-function renderAnswer({ kind, state, answer, expected }: Mark): readonly string[] {
+function renderAnswer({ kind, state, basis, answer, expected }: Mark): readonly string[] {
 	const hasOptions = kind === "choice" || kind === "order";
+	const isAutomaticallyRight =
+		basis.pointsMax > 0 ? basis.points === basis.pointsMax : state === "right" && kind !== "write";
 	return [
 		`<strong>Your answer</strong>${(hasOptions ? renderMarkdown : renderPlainText)(answer || "–")}`,
-		state === "right" && kind !== "write"
+		isAutomaticallyRight
 			? ""
 			: `<strong>Expected answer</strong>${(hasOptions || kind === "write" ? renderMarkdown : renderPlainText)(expected)}`,
 	];
 }
 
-function renderProgram({ state, answer, test }: Mark): readonly string[] {
-	const faults = test?.cause?.faults ?? test?.failure?.commands ?? [];
+function renderOutcome({ summary, explanation, cause, failure }: ProgramTest): readonly string[] {
+	const faults = cause?.faults ?? failure?.commands ?? [];
 	return [
-		test === undefined ? "" : `<strong>Test</strong>${renderPlainText(`${test.summary}\n${test.explanation}`.trim())}`,
+		renderPlainText(`${summary}\n${explanation}`.trim()),
 		faults.length === 0 ? "" : `<strong>Faults</strong>${renderCode(faults.join("\n"))}`,
-		...(test?.cause?.notes ?? []).map((note) => renderPlainText(note)),
+		...(cause?.notes ?? []).map((note) => renderPlainText(note)),
+	];
+}
+
+const levelText = (level: MarkedLevel, levels: readonly MarkedLevel[]): string =>
+	`${level.title} (${levelShareText(level, levels)}): ${level.isPassed ? "passed" : "not passed"}`;
+
+function renderTest(test: ProgramTest): readonly string[] {
+	const { levels } = test;
+	if (levels === undefined) return ["<strong>Test</strong>", ...renderOutcome(test)];
+	return [
+		`<strong>Test</strong>${renderPlainText(levelsSummary(levels))}`,
+		...levels.flatMap((level) => [
+			`<p><strong>${text(levelText(level, levels))}</strong></p>`,
+			...(level.isPassed ? [] : renderOutcome(level)),
+		]),
+	];
+}
+
+function renderProgram({ state, answer, test }: Mark): readonly string[] {
+	return [
+		...(test === undefined ? [] : renderTest(test)),
 		`<strong>Your program</strong>${answer === "" && state === "none" ? renderPlainText("–") : renderCode(answer)}`,
 	];
 }
 
 /** `mark.asked` is the question text, and `mark.given` is the teacher's own mark, if any. */
 function renderQuestion(mark: Mark): string {
-	const [label, className] = stateLabels[mark.state];
+	const [stateLabel, className] = stateLabels[mark.state];
+	// The teacher's points for a right answer can have another reason, so they do not make it "partly right".
+	const isOverridden = mark.points !== null && mark.basis.points !== null && mark.points !== mark.basis.points;
+	const label = isOverridden ? "Marked by your teacher" : stateLabel;
 	const points = mark.points === null ? label : `${label}: ${mark.points} of ${formatCount(mark.pointsMax, "point")}`;
 	const comment = mark.given?.value.comment ?? "";
 	const parts = [
@@ -74,20 +102,50 @@ function renderQuestion(mark: Mark): string {
 	);
 }
 
-function renderFeedbackPage(
-	{ student, points, isOverridden, attempts: [bestAttempt] }: StudentResult,
-	title: string,
-	pointsMax: number,
-): string {
+/**
+ * Lists what may be shown, so that a new field of a mark stays hidden. A test names a secret seed, a comment can state
+ * the answer, and the student's own answer with its points is as good as a model answer.
+ */
+function renderQuestionWithoutAnswer(mark: Mark, options: FeedbackOptions): string {
+	const points =
+		mark.points === null ? stateLabels.toMark[0] : `${mark.points} of ${formatCount(mark.pointsMax, "point")}`;
+	const heading = showsPoints(mark, options)
+		? points
+		: `Up to ${formatCount(mark.pointsMax, "point")}, included in the total`;
+	const asked = htmlElement("div", renderMarkdown(mark.asked), "asked");
+	const levels = mark.test?.levels ?? [];
+	const levelLines = levels.map((level) => renderPlainText(levelText(level, levels)));
+	return htmlElement(
+		"div",
+		`<h3><span class="mark">${text(heading)}</span></h3>${asked}${levelLines.join("")}`,
+		"check undecided",
+	);
+}
+
+function renderFeedbackPage(result: StudentResult, { pointsMax, rules }: ClassResults, options: TableOptions): string {
+	const {
+		student,
+		points,
+		isOverridden,
+		attempts: [bestAttempt],
+	} = result;
+	const { title, withoutAnswers } = options;
+	const explanation = explainTotal(result, rules)
+		.map((sentence) => htmlElement("p", text(sentence), "facts"))
+		.join("");
 	const unmarkedCount = bestAttempt?.total.toMark ?? 0;
 	const total = points === null ? "Not marked" : `${points} of ${formatCount(pointsMax, "point")}`;
 	const unmarkedNote =
 		unmarkedCount === 0 ? "" : htmlElement("p", `${formatCount(unmarkedCount, "answer")} not marked yet.`, "facts");
 	const reason = isOverridden ? "Your teacher set this total." : bestAttempt?.problem?.reason;
 	const reasonNote = reason === undefined ? "" : htmlElement("p", text(reason), "lead");
-	const questionsHtml = (bestAttempt?.marks ?? []).map(renderQuestion);
-	const head = `<header><h1>${text(title)}</h1><p class="by">${text(student.name)}</p><p class="verdict open">${text(total)}</p>${unmarkedNote}${reasonNote}</header>`;
-	const body = questionsHtml.length === 0 ? "" : section("Your answers", ...questionsHtml);
+	const questionsHtml = (bestAttempt?.marks ?? []).map((mark) =>
+		withoutAnswers ? renderQuestionWithoutAnswer(mark, options) : renderQuestion(mark),
+	);
+	const withheldNote = withoutAnswers ? htmlElement("p", "Answers and comments follow later.", "facts") : "";
+	const head = `<header><h1>${text(title)}</h1><p class="by">${text(student.name)}</p><p class="verdict open">${text(total)}</p>${explanation}${unmarkedNote}${withheldNote}${reasonNote}</header>`;
+	const body =
+		questionsHtml.length === 0 ? "" : section(withoutAnswers ? "Questions" : "Your answers", ...questionsHtml);
 	return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${text(`${title}: ${student.name}`)}</title>
 <style>${reportStyle}</style></head>
@@ -139,15 +197,16 @@ function buildPagePathStem(result: StudentResult, hasGroupFolders: boolean): str
 
 /** Yields one page at a time. Paths use `/` separators, and are unique even on case-insensitive file systems. */
 export function* generateFeedbackFiles(
-	{ students, files, pointsMax }: ClassResults,
-	title: string,
+	results: ClassResults,
+	options: TableOptions,
 ): Generator<{ readonly path: string; readonly page: string }> {
+	const { students, files } = results;
 	const usedStems = new Set<string>();
 	const hasGroupFolders = files.some(({ attempt }) => attempt.isGroupFolder);
 	for (const result of students.filter(({ status }) => status !== "no submission")) {
 		const stem = buildPagePathStem(result, hasGroupFolders);
 		const path = `${stem}${usedStems.has(stem.toLowerCase()) ? ` (${result.student.id})` : ""}.html`;
 		usedStems.add(stem.toLowerCase());
-		yield { path, page: renderFeedbackPage(result, title, pointsMax) };
+		yield { path, page: renderFeedbackPage(result, results, options) };
 	}
 }

@@ -1,5 +1,6 @@
 /** Exports the results of a class as a plain CSV table, or as a gradebook file for Moodle, Canvas or Gradescope. */
 import { QuorateError } from "../../shared/errors.ts";
+import { readClassList } from "../../shared/marking/class-list.ts";
 import {
 	type ClassResults,
 	deriveClassResults,
@@ -8,18 +9,22 @@ import {
 } from "../../shared/marking/class-results.ts";
 import { fillGradebook } from "../../shared/marking/gradebook-fill.ts";
 import {
+	type FeedbackOptions,
 	type Gradebook,
 	type GradeTable,
 	gradescopeResults,
 	marksTable,
 	moodleGradebook,
 	newPlatformTable,
+	scalePoints,
 } from "../../shared/marking/gradebooks.ts";
-import { readPlatformTable, readRoster, type Table } from "../../shared/marking/platform-tables.ts";
+import { modifiedTimes, repeatedUploadWarning } from "../../shared/marking/moodle-import.ts";
+import { type PlatformTable, readPlatformTable, type Table } from "../../shared/marking/platform-tables.ts";
+import type { Platform } from "../../shared/marking/records.ts";
 import type { ClassMarking } from "./class-marking.ts";
 import { byteOrderMark, type CsvTable, escapeFormulaCell, escapePlatformCell, formatCsvTable } from "./tables.ts";
 
-export interface ExportOptions {
+export interface ExportOptions extends FeedbackOptions {
 	/** The export format. */
 	readonly gradebook: Gradebook;
 	/**
@@ -42,9 +47,18 @@ export interface GradebookExport {
 	readonly warnings: readonly string[];
 }
 
+/** Follows the assignment's title in the name of a saved file. */
+export const exportNames: { readonly [gradebook in Gradebook]: string } = {
+	table: "marks",
+	moodle: "Moodle worksheet",
+	"moodle-gradebook": "Moodle gradebook",
+	canvas: "Canvas gradebook",
+	gradescope: "Gradescope results",
+};
+
 export const spreadsheetText = (table: Table): string => `${byteOrderMark}${formatCsvTable({ table, separator: "," })}`;
 
-function formatGradescopeJson({ students }: ClassResults): string {
+function formatGradescopeJson({ students, rules }: ClassResults, options: FeedbackOptions): string {
 	const submitters = students.filter(({ attempts }) => attempts.length > 0);
 	const studentsWithPoints = submitters.filter(({ points }) => points !== null);
 	const handInCount = new Set(studentsWithPoints.map(({ attempts: [best] }) => best)).size;
@@ -53,7 +67,7 @@ function formatGradescopeJson({ students }: ClassResults): string {
 		throw new QuorateError("usage", `Gradescope has a file for each student, and there are ${handInCount} hand-ins`, {
 			advice: "Let Gradescope mark each hand-in by itself: see docs/teachers/marking.md.",
 		});
-	return `${JSON.stringify(gradescopeResults(result), null, "\t")}\n`;
+	return `${JSON.stringify(gradescopeResults(result, rules, options), null, "\t")}\n`;
 }
 
 function studentListWarning(text: string, students: readonly StudentResult[]): readonly string[] {
@@ -63,13 +77,16 @@ function studentListWarning(text: string, students: readonly StudentResult[]): r
 /** Stores the exported totals, so that a later export may replace them in the gradebook, and collects warnings. */
 function recordExport(
 	{ store }: ClassMarking,
-	{ students }: ClassResults,
-	{ exported, warnings }: GradeTable,
+	gradebook: Gradebook,
+	{ students, pointsMax }: ClassResults,
+	{ exported, warnings, scaledTo = pointsMax }: GradeTable,
 ): Pick<GradebookExport, "filled" | "warnings"> {
 	store.write((tables) => {
 		const previousExports = tables.entries("exported");
-		for (const { student, points } of exported)
-			tables.put("exported", student.id, [...new Set([...(previousExports.get(student.id) ?? []), points ?? 0])]);
+		for (const { student, points } of exported) {
+			const grade = scalePoints(points ?? 0, { from: pointsMax, to: scaledTo });
+			tables.put("exported", student.id, [...new Set([...(previousExports.get(student.id) ?? []), grade])]);
+		}
 	});
 	const partlyMarkedCount = exported.filter(
 		({ isOverridden, attempts: [best] }) => !isOverridden && (best?.total.toMark ?? 0) > 0,
@@ -80,50 +97,90 @@ function recordExport(
 			: [`Not final: ${partlyMarkedCount} of ${exported.length} totals lack answers that you have not marked yet.`];
 	const unreadable = students.filter(({ status }) => status === "unreadable");
 	const flagged = exported.filter(({ notes, isOverridden }) => notes.length > 0 && !isOverridden);
+	const underReview = exported.filter(({ overrides }) => overrides.some(({ review }) => review !== null));
+	const hasPenalty = exported.some(({ lateness }) => (lateness?.penalty ?? 0) > 0);
 	const reviewWarnings = [
 		...studentListWarning("Left out, because no file could be marked", unreadable),
 		...studentListWarning("Read the flags before you upload", flagged),
+		...studentListWarning("Not final, because a decision of yours waits for review", underReview),
+		...(gradebook === "canvas" && hasPenalty
+			? ["These points include your late penalty. If the course has a late policy, Canvas deducts that too."]
+			: []),
 	];
 	return { filled: exported.length, warnings: [...warnings, ...reviewWarnings, ...pendingWarnings] };
 }
 
-/** @throws QuorateError `usage` */
-export function exportGradebook(
+/** Remembers the worksheet's times, and warns if rows with these times were filled in before. */
+function recordWorksheet(
+	{ store }: ClassMarking,
+	worksheet: PlatformTable,
+	{ exported }: GradeTable,
+): readonly string[] {
+	const times = modifiedTimes(worksheet);
+	return store.write((tables) => {
+		const previousTimes = tables.entries("worksheetTimes");
+		let repeatedCount = 0;
+		for (const { student } of exported) {
+			const time = times.get(student.id) ?? "";
+			const previous = previousTimes.get(student.id) ?? [];
+			if (previous.includes(time)) repeatedCount++;
+			else tables.put("worksheetTimes", student.id, [...previous, time]);
+		}
+		return repeatedCount === 0 ? [] : [repeatedUploadWarning(repeatedCount)];
+	});
+}
+
+function exportFilled(
 	marking: ClassMarking,
-	{ gradebook, fill, column, overwrite }: ExportOptions,
+	{ fill, platform }: { readonly fill: CsvTable; readonly platform: Platform },
+	{ column, overwrite, withoutAnswers }: ExportOptions,
 ): GradebookExport {
 	const { title } = marking.key.assignment;
-	if (fill !== null && (gradebook === "moodle" || gradebook === "canvas")) {
-		const platformTable = readPlatformTable(fill.table, gradebook);
-		const roster = readRoster(fill.table);
-		const results = deriveClassResults({ ...marking.records(), roster });
-		const previousExports = marking.store.read((tables) => tables.entries("exported"));
-		const mayReplace = (student: string, points: number): boolean =>
-			overwrite || previousExports?.get(student)?.includes(points) === true;
-		const filledTable = fillGradebook(results, platformTable, { title, column, mayReplace });
-		if (results.students.some(({ status }) => status === "marked")) marking.setRoster(roster);
-		const escapeCell = (cell: string, index: number): string =>
-			platformTable.nameColumns.includes(index) && !cell.startsWith("'")
-				? escapeFormulaCell(cell)
-				: escapePlatformCell(cell);
-		return {
-			text: formatCsvTable({ ...fill, table: filledTable.table }, escapeCell),
-			results,
-			...recordExport(marking, results, filledTable),
-		};
-	}
+	const platformTable = readPlatformTable(fill.table, platform);
+	const { roster } = readClassList(fill.table);
+	const results = deriveClassResults({ ...marking.records(), roster });
+	const previousExports = marking.store.read((tables) => tables.entries("exported"));
+	const mayReplace = (student: string, points: number): boolean =>
+		overwrite || previousExports?.get(student)?.includes(points) === true;
+	const filledTable = fillGradebook(results, platformTable, { title, column, mayReplace, withoutAnswers });
+	if (results.students.some(({ status }) => status === "marked")) marking.setRoster(roster);
+	const escapeCell = (cell: string, index: number): string =>
+		platformTable.nameColumns.includes(index) && !cell.startsWith("'")
+			? escapeFormulaCell(cell)
+			: escapePlatformCell(cell);
+	const { filled, warnings } = recordExport(marking, platform, results, filledTable);
+	const uploadWarnings = platform === "moodle" ? recordWorksheet(marking, platformTable, filledTable) : [];
+	return {
+		text: formatCsvTable({ ...fill, table: filledTable.table }, escapeCell),
+		results,
+		filled,
+		warnings: [...uploadWarnings, ...warnings],
+	};
+}
+
+/** @throws QuorateError `usage` */
+export function exportGradebook(marking: ClassMarking, options: ExportOptions): GradebookExport {
+	const { gradebook, fill, withoutAnswers } = options;
+	if (fill !== null && (gradebook === "moodle" || gradebook === "canvas"))
+		return exportFilled(marking, { fill, platform: gradebook }, options);
 	const records = marking.records();
 	const results = deriveClassResults(records);
 	if (gradebook === "table")
 		return { text: spreadsheetText(marksTable(results)), results, filled: results.students.length, warnings: [] };
-	if (gradebook === "gradescope") return { text: formatGradescopeJson(results), results, filled: 1, warnings: [] };
+	if (gradebook === "gradescope")
+		return { text: formatGradescopeJson(results, options), results, filled: 1, warnings: [] };
+	if (gradebook === "moodle-gradebook" && results.isAnonymous)
+		throw new QuorateError("usage", "Moodle's gradebook needs student numbers, and this marking is anonymous", {
+			advice: "Fill in Moodle's grading worksheet instead.",
+		});
+	const tableOptions = { title: marking.key.assignment.title, withoutAnswers };
 	const newTable =
 		gradebook === "moodle-gradebook"
-			? moodleGradebook(results, title, records.roster)
-			: newPlatformTable(results, gradebook, title);
+			? moodleGradebook(results, records.roster, tableOptions)
+			: newPlatformTable(results, gradebook, tableOptions);
 	return {
 		text: formatCsvTable({ table: newTable.table, separator: "," }),
 		results,
-		...recordExport(marking, results, newTable),
+		...recordExport(marking, gradebook, results, newTable),
 	};
 }

@@ -165,7 +165,9 @@ export class MarkingFolder {
 		const received = marking.scannedFiles()?.find(({ content }) => content.kind === "handIn" && content.hash === hash);
 		const errorDetails = { kept: "Its marks are kept.", advice: "Add the file again, then open it." };
 		if (received === undefined) throw new QuorateError("session-not-found", "Hand-in not found", errorDetails);
-		const name = basename(received.file);
+		// Under anonymous marking, only the results have a file name that may be shown.
+		const shownFile = marking.results().files.find(({ attempt }) => attempt.result?.hash === hash)?.file;
+		const name = basename(shownFile ?? received.file);
 		return marking.withScratch(async (scratch) => {
 			const path = await extractScannedFile(received.source, { root: this.#handInsFolder, scratch }).catch(
 				(cause: Error) => {

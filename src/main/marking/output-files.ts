@@ -6,7 +6,7 @@
 import { accessSync, constants, existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join, parse, relative, resolve } from "node:path";
 import type { ClassResults } from "../../shared/marking/class-results.ts";
-import { reconciliationTable } from "../../shared/marking/gradebooks.ts";
+import { type FeedbackOptions, reconciliationTable } from "../../shared/marking/gradebooks.ts";
 import type { MarkTarget } from "../../shared/marking/records.ts";
 import { replaceFileSync } from "../files/atomic-file.ts";
 import { sha256Hex } from "../files/hash.ts";
@@ -66,7 +66,7 @@ function findUnmatchedRows(rows: readonly ImportedRow[], { files }: ClassResults
 	return rows.flatMap(({ row, target }) => (target !== undefined && usedTargets.has(toTargetId(target)) ? [] : row));
 }
 
-interface Outputs extends Pick<GradebookExport, "text" | "results"> {
+interface Outputs extends Pick<GradebookExport, "text" | "results">, FeedbackOptions {
 	/** Path of the marks table, whose content is `text`. */
 	readonly out: string;
 	/** The teacher's current texts.csv. */
@@ -76,7 +76,7 @@ interface Outputs extends Pick<GradebookExport, "text" | "results"> {
 /** @returns warnings */
 export function writeOutputs(
 	{ folder, key, store, scope }: ClassMarking,
-	{ out, text, results, imported }: Outputs,
+	{ out, text, results, imported, withoutAnswers }: Outputs,
 ): readonly string[] {
 	store.write((tables) => tables.put("sheet", scope, true));
 	const manifest = readManifest(folder);
@@ -113,7 +113,7 @@ export function writeOutputs(
 	// The next marking generates these again, and two syncs for each student would slow down a large class.
 	write(join(folder, "reconciliation.csv"), spreadsheetText(reconciliationTable(results)), { isDurable: false });
 	const feedbackFolder = join(folder, "feedback");
-	for (const { path, page } of generateFeedbackFiles(results, key.assignment.title))
+	for (const { path, page } of generateFeedbackFiles(results, { title: key.assignment.title, withoutAnswers }))
 		write(join(feedbackFolder, path), page, { isDurable: false });
 	// Delete stale feedback pages, which would give a student a second result.
 	const currentHashes = new Set(hashes.values());

@@ -8,7 +8,7 @@ import type { Table } from "../../shared/marking/platform-tables.ts";
 import { escapeFormulas, formulaStart, quoteIfNeeded } from "../export/csv-cells.ts";
 import { readTextFile } from "../files/text-file.ts";
 
-const bytesMax = 67_108_864;
+export const tableBytesMax = 67_108_864;
 /** Spreadsheets need it to recognise UTF-8. */
 export const byteOrderMark = "\ufeff";
 
@@ -57,7 +57,8 @@ export function parseTable(text: string, fileName: string): CsvTable {
 }
 
 /** @throws QuorateError `usage`, `lab-invalid`, `lab-not-found` */
-export const readTable = (path: string): CsvTable => parseTable(readTextFile(path, { fileName: path, bytesMax }), path);
+export const readTable = (path: string): CsvTable =>
+	parseTable(readTextFile(path, { fileName: path, bytesMax: tableBytesMax }), path);
 
 const isNumberOrDash = (cell: string): boolean => /^(-|-?\d+([.,]\d+)?)$/.test(cell);
 

@@ -52,6 +52,8 @@ const topics = {
 	imported: markValue,
 	/** By student: totals that Quorate wrote into gradebooks, and may therefore replace there. */
 	exported: z.array(z.number()),
+	/** By student: the times of the grade in the Moodle worksheets that Quorate has filled in. */
+	worksheetTimes: z.array(z.string()),
 	/**
 	 * By student: the last total, the digest of the answer key that produced it (`key`), and the change from the total
 	 * under the previous answer key.

@@ -1,12 +1,12 @@
 /** Schemas of the calls for creating, handing in and marking assignments. Pure. */
 import { assignmentId, assignmentLimits } from "../assignment/assignment.ts";
 import { handInHeader } from "../assignment/hand-in.ts";
-import { count, emptyObject, list, sessionId, text, ticket, uploadId, z } from "../encoding/schema.ts";
+import { bytes, count, emptyObject, list, sessionId, text, ticket, uploadId, z } from "../encoding/schema.ts";
 import { actionLog } from "../lesson/action-log.ts";
 import { lesson, lessonLimits } from "../lesson/lesson.ts";
 import { gradebookNames } from "../marking/gradebooks.ts";
 import { correctableQuestion, keyCorrection } from "../marking/key-correction.ts";
-import { decision, markEdit, markingRecords, totalChange } from "../marking/records.ts";
+import { decision, markEdit, markingLimits, markingRecords, totalChange } from "../marking/records.ts";
 
 const fileName = text(255);
 const generatedFile = z.strictObject({ ticket, name: fileName, bytes: count });
@@ -107,8 +107,14 @@ export const assignmentCalls = {
 		request: z.strictObject({ assignment: assignmentId, changes: list(z.union([markEdit, decision]), 10_000) }),
 		reply: markingRecords.pick({ marks: true, decisions: true }).extend({ conflicts: messages }),
 	},
-	/** Replaces the roster with the students of a CSV table. */
-	"marking.roster": { request: z.strictObject({ assignment: assignmentId, table: fileText }), reply: emptyObject },
+	/** Replaces the roster with the students of a CSV or .xlsx file. `notes` say how the file was understood. */
+	"marking.roster": {
+		request: z.strictObject({
+			assignment: assignmentId,
+			table: z.union([fileText, bytes(markingLimits.windowFileBytes)]),
+		}),
+		reply: z.strictObject({ notes: messages }),
+	},
 	/** Corrects the stored key; null undoes the last correction. */
 	"marking.correct": {
 		request: z.strictObject({ assignment: assignmentId, correction: keyCorrection.nullable() }),
@@ -125,6 +131,7 @@ export const assignmentCalls = {
 			fill: fileText.nullable(),
 			column: text(1_024).nullable(),
 			overwrite: z.boolean(),
+			withoutAnswers: z.boolean().optional(),
 		}),
 		reply: z.discriminatedUnion("kind", [
 			z.strictObject({ kind: z.literal("exported"), file: generatedFile, filled: count, warnings: messages }),
@@ -133,7 +140,10 @@ export const assignmentCalls = {
 	},
 	/** An archive with a page for each student, the list of all files, or the current key. */
 	"marking.download": {
-		request: z.strictObject({ assignment: assignmentId, kind: z.enum(["feedback", "reconciliation", "key"]) }),
+		request: z.strictObject({
+			assignment: assignmentId,
+			kind: z.enum(["feedback", "feedbackWithoutAnswers", "reconciliation", "key"]),
+		}),
 		reply: z.strictObject({ file: generatedFile }),
 	},
 	/** Copies one run of a hand-in into the library as a session. */

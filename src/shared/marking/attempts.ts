@@ -7,6 +7,7 @@ import { computeTotal, type Total } from "../assignment/marked-hand-in.ts";
 import type { QuestionMark } from "../assignment/points.ts";
 import { qualifiedQuestionId } from "../assignment/questions.ts";
 import type { AttributedUpload } from "./authorship.ts";
+import { digestOfAnswer } from "./name-redaction.ts";
 import { compareText, nameKey } from "./names.ts";
 import {
 	type Basis,
@@ -17,7 +18,7 @@ import {
 	type Student,
 	type TeacherMark,
 } from "./records.ts";
-import { answerDigest, contentHashOf, isMoved, senderKeyOf, shortDigest } from "./uploads.ts";
+import { contentHashOf, isMoved, senderKeyOf, shortDigest } from "./uploads.ts";
 
 /** The effective mark for one answer: the automatic one, or the teacher's if `given` has points. */
 export interface Mark extends QuestionMark {
@@ -39,10 +40,10 @@ export interface Attempt extends AttributedUpload {
 	readonly automaticAuthors: { readonly students: readonly Student[]; readonly digest: string };
 }
 
-export const toMarkTarget = ({ id }: Attempt, { name, answer }: Mark): MarkTarget => ({
+export const toMarkTarget = ({ id }: Attempt, mark: Mark): MarkTarget => ({
 	attempt: id,
-	question: name,
-	answer: answerDigest(answer),
+	question: mark.name,
+	answer: digestOfAnswer(mark),
 });
 
 export type MarkFields = Partial<Pick<MarkValue, "points" | "comment">>;
@@ -99,7 +100,8 @@ class MarkIndex {
 		);
 	}
 
-	find(uploadId: string, { name, answer, kind }: Pick<Mark, "name" | "answer" | "kind">): TeacherMark | undefined {
+	find(uploadId: string, mark: Pick<Mark, "name" | "answer" | "kind">): TeacherMark | undefined {
+		const { name, kind } = mark;
 		const submission = this.#submissionByUploadId.get(uploadId);
 		const isRemoved = (attempt: string): boolean => !this.#submissionByUploadId.has(attempt);
 		const isSameAttempt = (attempt: string): boolean =>
@@ -109,7 +111,7 @@ class MarkIndex {
 			?.findLast(({ target }) => target.question === name && isSameAttempt(target.attempt));
 		if (directMark !== undefined) return directMark;
 		const submissionMarks = this.#bySubmission.get(submission)?.filter(({ target }) => target.question === name) ?? [];
-		const sameAnswerMark = submissionMarks.findLast(({ target }) => target.answer === answerDigest(answer));
+		const sameAnswerMark = submissionMarks.findLast(({ target }) => target.answer === digestOfAnswer(mark));
 		if (sameAnswerMark !== undefined || kind !== "write") return sameAnswerMark;
 		// A replaced free-text answer must be marked again, but keeps its comment.
 		const replaced = submissionMarks.findLast(({ target }) => isRemoved(target.attempt));

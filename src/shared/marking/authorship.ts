@@ -7,6 +7,7 @@
 import { declaredAuthor, StudentDirectory } from "./directory.ts";
 import { type Author, isUploaderName, nameKey, namesAgree } from "./names.ts";
 import { accountKey, type Decision, type MarkingRecords, markingLimits, type Student } from "./records.ts";
+import { numbersAgree } from "./student-numbers.ts";
 import { isMoved, senderKeyOf, shortDigest, type Upload } from "./uploads.ts";
 
 export interface Member {
@@ -58,12 +59,18 @@ function matchMemberByName(author: Author, upload: Upload, directory: StudentDir
 }
 
 /** @param isShared whether another account uploaded a copy of this file, recognised by its random `work` id */
-function determineAuthorship(upload: Upload, directory: StudentDirectory, isShared: boolean): Authorship {
+function determineAuthorship(
+	upload: Upload,
+	directory: StudentDirectory,
+	{ isShared, hidesNames }: { readonly isShared: boolean; readonly hidesNames: boolean },
+): Authorship {
 	const { uploader } = upload;
 	const authors = directory.authorsOf(upload);
 	if (uploader === null)
 		return { group: authors.map((author) => matchMemberByName(author, upload, directory)), notes: [] };
-	const mismatchNote = `Uploaded by ${uploader.name}, but the file names ${declaredAuthor(upload)?.name}.`;
+	const mismatchNote = hidesNames
+		? "The name in the file is not that of its uploader."
+		: `Uploaded by ${uploader.name}, but the file names ${declaredAuthor(upload)?.name}.`;
 	const sender = directory.senderOf(uploader);
 	if (sender === undefined) {
 		const people = isShared && authors.length > 0 ? [{ name: uploader.name, number: "" }] : authors;
@@ -84,9 +91,11 @@ function determineAuthorship(upload: Upload, directory: StudentDirectory, isShar
 	);
 	const matchedAuthors = sender.students.map(findAuthor);
 	const unmatchedAuthors = authors.filter((author) => !matchedAuthors.includes(author));
-	const isAnonymous =
-		authors.length <= group.length && sender.students.every((student) => directory.isAnonymous(student));
-	if (unmatchedAuthors.length === 0 || isAnonymous) return { group, notes: [] };
+	if (unmatchedAuthors.length === 0) return { group, notes: [] };
+	if (sender.students.every((student) => directory.isAnonymous(student))) {
+		const note = `The file names ${authors.length} students, but counts for ${group.length}. Assign it to the partners too.`;
+		return { group, notes: authors.length > group.length ? [note] : [] };
+	}
 	if (sender.isGroup || unmatchedAuthors.length === authors.length) return { group, notes: [mismatchNote] };
 	return {
 		group: [...group, ...unmatchedAuthors.map((author) => matchMemberByName(author, upload, directory))],
@@ -124,10 +133,12 @@ export function resolveStudent(saved: Student, students: ReadonlyMap<string, Stu
 	if (exactMatch !== undefined) return exactMatch;
 	const isCompatible = ({ name, number, account }: Student): boolean =>
 		(account === null || account.platform !== saved.account?.platform) &&
-		(number === "" || saved.number === "" || number === saved.number) &&
+		(number === "" || saved.number === "" || numbersAgree(number, saved.number)) &&
 		nameKey(name) === nameKey(saved.name);
 	const matches = [...students.values()].filter(isCompatible);
-	return matches.length === 1 ? matches[0] : undefined;
+	const exactMatches = matches.filter(({ number }) => number === saved.number);
+	const [match, ...others] = saved.number !== "" && exactMatches.length > 0 ? exactMatches : matches;
+	return others.length === 0 ? match : undefined;
 }
 
 /** The authors that the teacher assigned to an upload; null if there is no such decision. */
@@ -144,9 +155,11 @@ function findAssignedAuthors(
 	return lastDecision?.kind === "authors" ? lastDecision.students : null;
 }
 
+/** @param hidesNames whether notes must not contain a name */
 export function attributeUploads(
 	uploads: readonly Upload[],
 	{ roster, decisions }: Pick<MarkingRecords, "roster" | "decisions">,
+	hidesNames: boolean,
 ): readonly AttributedUpload[] {
 	const directory = new StudentDirectory(roster ?? [], uploads);
 	const uploadsByWorkId = Map.groupBy(uploads, ({ id, result }) => result?.work || id);
@@ -155,7 +168,11 @@ export function attributeUploads(
 			.get(upload.result?.work ?? "")
 			?.some(({ id, uploader }) => uploader !== null && senderKeyOf(id) !== senderKeyOf(upload.id));
 		const isGroupFolder = upload.uploader !== null && directory.senderOf(upload.uploader)?.isGroup === true;
-		return { ...upload, isGroupFolder, ...determineAuthorship(upload, directory, isShared === true) };
+		return {
+			...upload,
+			isGroupFolder,
+			...determineAuthorship(upload, directory, { isShared: isShared === true, hidesNames }),
+		};
 	});
 	const bySender = Map.groupBy(attributed, ({ id }) => senderKeyOf(id));
 	const students = new Map(

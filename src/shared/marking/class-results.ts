@@ -7,7 +7,8 @@
  */
 import { formatCount } from "../units.ts";
 import { type Attempt, buildAttempts, type Mark } from "./attempts.ts";
-import { type AttributedUpload, attributeUploads, resolveStudent } from "./authorship.ts";
+import { type AttributedUpload, resolveStudent } from "./authorship.ts";
+import { type Identities, identifyStudents } from "./identities.ts";
 import { compareText, nameKey, nameSortKey } from "./names.ts";
 import { accountKey, type MarkingRecords, type ReceivedFile, type Student } from "./records.ts";
 import { decisionsOf, type MarkingRules, readRules } from "./rules.ts";
@@ -49,6 +50,8 @@ export interface ClassResults {
 	/** Number of answers that the teacher still has to mark. */
 	readonly toMark: number;
 	readonly rules: MarkingRules;
+	/** Whether the platform marks anonymously. Students and files then have pseudonyms. */
+	readonly isAnonymous: boolean;
 	readonly warnings: readonly string[];
 }
 
@@ -130,7 +133,11 @@ function summariseQuestions(students: readonly StudentResult[]): readonly Questi
 }
 
 /** Replaced files are only listed. They have no authors and no marks. */
-function buildReplacedFileResults(files: readonly ReceivedFile[], { results }: MarkingRecords): readonly FileResult[] {
+function buildReplacedFileResults(
+	files: readonly ReceivedFile[],
+	{ results }: MarkingRecords,
+	{ hideNames }: Identities,
+): readonly FileResult[] {
 	const reason = "A newer download replaces this file.";
 	const uploads = groupIntoUploads({ files, results }).map(
 		(upload): AttributedUpload => ({
@@ -142,7 +149,7 @@ function buildReplacedFileResults(files: readonly ReceivedFile[], { results }: M
 		}),
 	);
 	return uploads
-		.flatMap((upload) => buildAttempts([upload], [], new Map()))
+		.flatMap((upload) => buildAttempts([hideNames(upload)], [], new Map()))
 		.flatMap((attempt) => attempt.files.map((file) => ({ file, attempt, status: "replaced", reason })));
 }
 
@@ -164,11 +171,9 @@ function missingLatenessWarnings(students: readonly StudentResult[], { latePenal
 	];
 }
 
-function deriveAttempts(records: MarkingRecords): readonly Attempt[] {
-	const uploads = groupIntoUploads(records);
-	const attributed = attributeUploads(uploads, records);
+function deriveAttempts(records: MarkingRecords, { uploads: attributed }: Identities): readonly Attempt[] {
 	const hasAssignedFiles = decisionsOf(records.decisions, "authors").length > 0;
-	const automatic = hasAssignedFiles ? attributeUploads(uploads, { ...records, decisions: [] }) : attributed;
+	const automatic = hasAssignedFiles ? identifyStudents({ ...records, decisions: [] }).uploads : attributed;
 	const enrolledIds = new Set(records.roster?.map(({ student }) => student.id));
 	const automaticAuthors = new Map(
 		automatic.map(({ id, group }) => [
@@ -253,10 +258,12 @@ function deriveStudentResults(
 export function deriveClassResults(records: MarkingRecords): ClassResults {
 	const rules = readRules(records.decisions);
 	const isReplaced = (file: ReceivedFile): boolean => file.isReplaced === true && !rules.countsReplacedFiles;
-	const attempts = deriveAttempts({ ...records, files: records.files.filter((file) => !isReplaced(file)) });
-	const replaced = buildReplacedFileResults(records.files.filter(isReplaced), records);
+	const currentRecords = { ...records, files: records.files.filter((file) => !isReplaced(file)) };
+	const identities = identifyStudents(currentRecords);
+	const attempts = deriveAttempts(currentRecords, identities);
+	const replaced = buildReplacedFileResults(records.files.filter(isReplaced), records, identities);
 	const pointsMax = attempts.reduce((max, { total }) => Math.max(max, total.pointsMax), 0);
-	const { students, warnings } = deriveStudentResults(attempts, records, { rules, pointsMax });
+	const { students, warnings } = deriveStudentResults(attempts, identities.records, { rules, pointsMax });
 	const contenders = [...new Set(students.flatMap((result) => result.contenders))];
 	return {
 		students,
@@ -266,6 +273,7 @@ export function deriveClassResults(records: MarkingRecords): ClassResults {
 		pointsMax,
 		toMark: contenders.reduce((sum, { total }) => sum + total.toMark, 0),
 		rules,
+		isAnonymous: identities.isAnonymous,
 		warnings: [...warnings, ...withdrawalWarnings(replaced, attempts), ...missingLatenessWarnings(students, rules)],
 	};
 }

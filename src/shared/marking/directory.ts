@@ -3,9 +3,10 @@
  * as an author. An uploader is the Moodle or Canvas account in a file's path; an author is a name typed into the file.
  * Pure.
  */
-import { type Author, isUploaderName, nameKey, namesAgree, splitAuthors } from "./names.ts";
+import { type Author, isAnonymousUploader, isUploaderName, nameKey, namesAgree, splitAuthors } from "./names.ts";
 import { sanitiseMoodleName } from "./platform-names.ts";
 import { accountKey, type Roster, type RosterEntry, type Student, type Uploader } from "./records.ts";
+import { numberKey, numbersAgree } from "./student-numbers.ts";
 import type { Upload } from "./uploads.ts";
 
 /** The name and number entered in the hand-in; null if its header is unreadable. */
@@ -17,6 +18,9 @@ export class StudentDirectory {
 	readonly #byName = new Map<string, Student[]>();
 	/** By student number, group name or any other identifying cell of the roster. */
 	readonly #byLabel = new Map<string, Student[]>();
+	/** The roster's labels and the hand-ins' authors, by number without leading zeros. */
+	readonly #labelsByNumberKey: ReadonlyMap<string, readonly { readonly student: Student; readonly label: string }[]>;
+	readonly #authorsByNumberKey: ReadonlyMap<string, readonly Author[]>;
 	/** The students behind each uploader account: one student, or the members of a Moodle group. */
 	readonly #sendersByAccount = new Map<string, { readonly students: readonly Student[]; readonly isGroup: boolean }>();
 
@@ -25,13 +29,25 @@ export class StudentDirectory {
 			this.#rosterById.set(entry.student.id, entry);
 			this.#addToIndexes(entry.student, entry.labels);
 		}
+		this.#labelsByNumberKey = Map.groupBy(
+			roster.flatMap(({ student, labels }) => [student.number, ...labels].map((label) => ({ student, label }))),
+			({ label }) => numberKey(label),
+		);
+		this.#authorsByNumberKey = Map.groupBy(
+			uploads.flatMap((upload) => this.authorsOf(upload)),
+			({ number }) => numberKey(number),
+		);
 		const byAccount = Map.groupBy(uploads, ({ uploader }) => uploader && accountKey(uploader));
 		const uploaders = [...byAccount.values()].flatMap(([first]) => first?.uploader ?? []);
-		const uploadersByName = Map.groupBy(uploaders, ({ name }) => name);
+		const authorsOfAccount = (uploader: Uploader): readonly Author[] =>
+			(byAccount.get(accountKey(uploader)) ?? []).flatMap((upload) => this.authorsOf(upload));
+		const nameOf = (uploader: Uploader): string =>
+			isAnonymousUploader(uploader) ? nameKey(authorsOfAccount(uploader)[0]?.name ?? "") : uploader.name;
+		const uploadersByName = Map.groupBy(uploaders, nameOf);
 		for (const uploader of uploaders) {
 			const key = accountKey(uploader);
-			const hasUniqueName = uploadersByName.get(uploader.name)?.length === 1;
-			const authors = (byAccount.get(key) ?? []).flatMap((upload) => this.authorsOf(upload));
+			const hasUniqueName = uploadersByName.get(nameOf(uploader))?.length === 1;
+			const authors = authorsOfAccount(uploader);
 			const groupMembers =
 				uploader.platform === "moodle" && hasUniqueName
 					? this.#byLabel.get(sanitiseMoodleName(uploader.name))
@@ -71,7 +87,23 @@ export class StudentDirectory {
 			namesAgree(student.name, name),
 		);
 		if (numberMatches.length > 0) return numberMatches;
+		const unpaddedMatches = this.#matchWithoutZeros({ name, number });
+		if (unpaddedMatches.length > 0) return unpaddedMatches;
 		return (this.#byName.get(nameKey(name)) ?? []).filter((student) => number === "" || student.number === "");
+	}
+
+	/**
+	 * A spreadsheet drops leading zeros. Two students may differ only in these zeros, so there is no match if the number
+	 * is on the roster as typed, or if a hand-in with the listed name has another spelling of it.
+	 */
+	#matchWithoutZeros({ name, number }: Author): readonly Student[] {
+		const listed = number === "" ? [] : (this.#labelsByNumberKey.get(numberKey(number)) ?? []);
+		if (listed.some(({ label }) => label === number)) return [];
+		const otherSpellings = this.#authorsByNumberKey.get(numberKey(number))?.filter((other) => other.number !== number);
+		const matches = listed
+			.filter(({ student, label }) => numbersAgree(label, number) && namesAgree(student.name, name))
+			.filter(({ student }) => otherSpellings?.some((other) => namesAgree(student.name, other.name)) !== true);
+		return [...new Set(matches.map(({ student }) => student))];
 	}
 
 	#addToIndexes(student: Student, labels: readonly string[]): void {
@@ -93,6 +125,7 @@ export class StudentDirectory {
 		if (entry === undefined) return undefined;
 		const { student, alias } = entry;
 		const isNamed =
+			isAnonymousUploader(uploader) ||
 			isUploaderName(uploader, student.name) ||
 			[uploader, ...authors].some(({ name }) => namesAgree(name, student.name));
 		return isNamed || namesAgree(uploader.name, alias.replace(/\d+$/, "")) ? student : undefined;
@@ -100,17 +133,18 @@ export class StudentDirectory {
 
 	/** Registers an uploader whose account is not on the roster. */
 	#registerUnlisted(uploader: Uploader, authors: readonly Author[], hasUniqueName: boolean): Student | undefined {
-		const author = authors.find(({ name }) => isUploaderName(uploader, name));
+		const isAnonymous = isAnonymousUploader(uploader);
+		const author = isAnonymous
+			? (authors[0] ?? { name: uploader.name, number: "" })
+			: authors.find(({ name }) => isUploaderName(uploader, name));
 		if (author === undefined || this.#rosterById.has(accountKey(uploader))) return undefined;
 		const account = { platform: uploader.platform, id: uploader.id };
 		const [listed, ...others] = this.candidates(author).filter(
 			(student) => student.account?.platform !== account.platform,
 		);
-		if (
-			listed !== undefined &&
-			others.length === 0 &&
-			(hasUniqueName || (author.number !== "" && author.number === listed.number))
-		)
+		// Anonymous accounts with the same typed name are different students, even if one typed the other's number.
+		const hasListedNumber = !isAnonymous && author.number !== "" && numbersAgree(author.number, listed?.number ?? "");
+		if (listed !== undefined && others.length === 0 && (hasUniqueName || hasListedNumber))
 			return { ...listed, account: listed.account ?? account };
 		const student = { id: accountKey(account), ...author, account };
 		this.#addToIndexes(student, []);

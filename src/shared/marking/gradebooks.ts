@@ -1,14 +1,18 @@
 /**
  * Builds export files from the results of a class: Quorate's own tables, gradebooks to import into Moodle or Canvas,
- * and Gradescope autograder output. Each student's best attempt (submitted file) counts. Pure.
+ * and Gradescope autograder output. Each student's first attempt (submitted file) counts. Pure.
  *
  * @source Moodle, mod/assign/feedback/offline/importgradeslib.php; Canvas, lib/gradebook_importer.rb; Gradescope,
  * https://gradescope-autograders.readthedocs.io/en/latest/specs/
  */
 import { formatCount } from "../units.ts";
+import type { Mark } from "./attempts.ts";
 import { type ClassResults, type StudentResult, studentLabel } from "./class-results.ts";
+import { describeLateness } from "./lateness.ts";
 import type { Table } from "./platform-tables.ts";
 import type { Platform, Roster } from "./records.ts";
+import type { MarkingRules } from "./rules.ts";
+import { numberKey } from "./student-numbers.ts";
 
 export const gradebookNames = ["table", "moodle", "moodle-gradebook", "canvas", "gradescope"] as const;
 export type Gradebook = (typeof gradebookNames)[number];
@@ -18,9 +22,36 @@ export interface GradeTable {
 	/** Students whose points are in the table. Every other student with points is named in a warning. */
 	readonly exported: readonly StudentResult[];
 	readonly warnings: readonly string[];
+	/** The maximum of a filled-in gradebook, to which the points were scaled. */
+	readonly scaledTo?: number;
 }
 
+export interface FeedbackOptions {
+	/** Leave out whatever could help a student who has not handed in yet. */
+	readonly withoutAnswers: boolean;
+}
+
+/**
+ * Whether feedback may show the points of an answer. Students know what they answered, so the points of a choice or a
+ * number confirm or eliminate an answer. Those of a text or a program do not tell what to write.
+ */
+export const showsPoints = ({ kind }: Mark, { withoutAnswers }: FeedbackOptions): boolean =>
+	!withoutAnswers || kind === "write" || kind === "program";
+
+/** The platforms keep two decimals. */
+export const scalePoints = (points: number, { from, to }: { readonly from: number; readonly to: number }): number =>
+	from === to ? points : Math.round(Number(((points * to * 100) / from).toFixed(6))) / 100;
+
 const formatPoints = (points: number | null): string => String(points ?? "");
+
+/** Explains why a student's total is not the sum of the points of their answers, or of their best file. */
+export function explainTotal({ lateness, attempts }: StudentResult, { attemptRule }: MarkingRules): readonly string[] {
+	const hasSeveralAttempts = attempts.filter(({ problem }) => problem === null).length > 1;
+	return [
+		...(lateness === null ? [] : [describeLateness(lateness)]),
+		...(hasSeveralAttempts ? [`Your ${attemptRule} attempt counts.`] : []),
+	];
+}
 
 /** One row per student, with the total and the points for each question. */
 export function marksTable({ students, questions, pointsMax }: ClassResults): Table {
@@ -36,13 +67,17 @@ export function marksTable({ students, questions, pointsMax }: ClassResults): Ta
 		"status",
 		"student",
 	];
-	const rows = students.map(({ student, points, isOverridden, notes, status, attempts: [best] }) => {
+	const rows = students.map(({ student, points, isOverridden, lateness, notes, status, attempts: [best] }) => {
 		const marks = questions.map(({ name }) => {
 			const mark = best?.marks.find((candidate) => candidate.name === name);
 			return mark === undefined || mark.state === "none" ? "" : String(mark.points ?? "to mark");
 		});
 		const totals = points === null ? ["", "", ""] : [points, pointsMax, best?.total.toMark ?? 0].map(formatPoints);
-		const remarks = [...notes, ...(isOverridden ? ["You set this total."] : [])].join(" ");
+		const remarks = [
+			...(lateness === null ? [] : [describeLateness(lateness)]),
+			...notes,
+			...(isOverridden ? ["You set this total."] : []),
+		].join(" ");
 		// If a group entered only one student number, it cannot be attributed to a member, but is still shown.
 		const number = student.number || ((best?.group.length ?? 0) > 1 ? (best?.result?.student.number ?? "") : "");
 		return [student.name, number, ...totals, remarks, ...marks, best?.files[0] ?? "", status, student.id];
@@ -66,25 +101,44 @@ export function reconciliationTable({ files, students }: ClassResults): Table {
 	];
 }
 
+const withheldLine = "More feedback follows later.";
+
+/** The text of a lateness comes from the worksheet. */
+const withoutMarkup = (text: string): string => text.replaceAll(/[<>&]/g, "");
+
 /** HTML for Moodle's feedback column. Question ids need no escaping. */
 export function formatFeedbackSummary(
-	{ points, isOverridden, attempts: [best] }: StudentResult,
-	pointsMax: number,
+	result: StudentResult,
+	{ pointsMax, rules }: ClassResults,
+	options: FeedbackOptions,
 ): string {
+	const {
+		points,
+		isOverridden,
+		attempts: [best],
+	} = result;
 	const toMark = best?.total.toMark ?? 0;
 	const statusSuffix = isOverridden
 		? " (set by your teacher)"
 		: toMark === 0
 			? ""
 			: ` (${formatCount(toMark, "answer")} not marked yet)`;
-	const questionLines = (best?.marks ?? []).map(
-		(mark) => `${mark.question}: ${mark.points === null ? "not marked yet" : `${mark.points} of ${mark.pointsMax}`}`,
-	);
-	return [`${points} of ${pointsMax} points${statusSuffix}`, ...questionLines].join("<br>");
+	const questionLines = (best?.marks ?? [])
+		.filter((mark) => showsPoints(mark, options))
+		.map(
+			(mark) => `${mark.question}: ${mark.points === null ? "not marked yet" : `${mark.points} of ${mark.pointsMax}`}`,
+		);
+	return [
+		`${points} of ${pointsMax} points${statusSuffix}`,
+		...questionLines,
+		...explainTotal(result, rules).map(withoutMarkup),
+		...(options.withoutAnswers ? [withheldLine] : []),
+	].join("<br>");
 }
 
 const scorePattern = String.raw`\d{1,7}(?:\.\d+)? of \d+(?:\.\d+)?`;
-const questionLinePattern = String.raw`(?:<br ?/?>|\s){0,3}[a-z][a-z0-9-]*: (?:not marked yet|${scorePattern})`;
+const explanationPattern = String.raw`Handed in [^<]{0,250}?late(?: \([^<)]*\))?(?:, with(?:in)? an extension(?: of [\d.]+ days?)?)?\.(?: Late penalty: [\d.]+ points?\.)?|Your (?:best|latest) attempt counts\.`;
+const questionLinePattern = String.raw`(?:<br ?/?>|\s){0,3}(?:[a-z][a-z0-9-]*: (?:not marked yet|${scorePattern})|${explanationPattern}|${withheldLine})`;
 /** Matches the output of `formatFeedbackSummary`, also after its line breaks were rewritten or removed. */
 export const summaryPattern = new RegExp(
 	String.raw`${scorePattern} points(?: \(set by your teacher\)(?:${questionLinePattern})*|(?: \(\d+ answers? not marked yet\))?(?:${questionLinePattern})+)`,
@@ -103,7 +157,20 @@ function selectExportable(
 
 export const pointsPossibleLabel = "    Points Possible";
 
-export function newPlatformTable(results: ClassResults, platform: Platform, title: string): GradeTable {
+export interface TableOptions extends FeedbackOptions {
+	/** Title of the assignment, the heading of its column. */
+	readonly title: string;
+}
+
+/** A new table cannot know the platform's maximum, nor the grades that it has. */
+function newTableWarning(platform: Platform, pointsMax: number): string {
+	const maximum = formatCount(pointsMax, "point");
+	return platform === "moodle"
+		? `This table has a maximum of ${maximum}, and Moodle skips students who already have a grade. Fill in a downloaded worksheet to scale the points or replace grades.`
+		: `This table sets the assignment's maximum in Canvas to ${maximum}. Fill in a downloaded gradebook to scale the points instead.`;
+}
+
+export function newPlatformTable(results: ClassResults, platform: Platform, options: TableOptions): GradeTable {
 	const { exported, warnings } = selectExportable(results, ({ student }) =>
 		student.account?.platform === platform
 			? null
@@ -115,17 +182,21 @@ export function newPlatformTable(results: ClassResults, platform: Platform, titl
 		const points = formatPoints(result.points);
 		const id = account?.id ?? "";
 		return platform === "moodle"
-			? [`Participant ${id}`, name, points, maximum, "-", formatFeedbackSummary(result, results.pointsMax)]
+			? [`Participant ${id}`, name, points, maximum, "-", formatFeedbackSummary(result, results, options)]
 			: [name, id, "", "", points];
 	});
 	const headerRows =
 		platform === "moodle"
 			? [["Identifier", "Full name", "Grade", "Maximum grade", "Last modified (grade)", "Feedback comments"]]
 			: [
-					["Student", "ID", "SIS Login ID", "Section", title],
+					["Student", "ID", "SIS Login ID", "Section", options.title],
 					[pointsPossibleLabel, "", "", "", maximum],
 				];
-	return { table: [...headerRows, ...rows], exported, warnings };
+	return {
+		table: [...headerRows, ...rows],
+		exported,
+		warnings: [...warnings, newTableWarning(platform, results.pointsMax)],
+	};
 }
 
 /**
@@ -144,8 +215,23 @@ function unverifiedNumberWarnings(
 	return [`Check the student numbers that are not on the class list: ${unverified.map(studentLabel).join("; ")}.`];
 }
 
+/** Only the teacher knows whether the class list lost the zeros, or the students added them. */
+function droppedZeroWarnings(students: readonly StudentResult[]): readonly string[] {
+	const affected = students.filter(({ student: { number }, attempts: [best] }) =>
+		best?.result?.student.number
+			.split(/[,;&]/)
+			.some((typed) => typed.trim().startsWith("0") && numberKey(typed.trim()) === number),
+	);
+	return affected.length === 0
+		? []
+		: [
+				`The class list lacks leading zeros that students typed: ${affected.map(studentLabel).join("; ")}. Moodle needs the exact number.`,
+			];
+}
+
 /** Moodle's gradebook import matches by number alone, so an uncertain number is left for the teacher to enter. */
-export function moodleGradebook(results: ClassResults, title: string, roster: Roster | null): GradeTable {
+export function moodleGradebook(results: ClassResults, roster: Roster | null, options: TableOptions): GradeTable {
+	const { title } = options;
 	const byNumber = Map.groupBy(results.students, ({ student }) => student.number);
 	const verifiedNumber = ({ student: { number }, status }: StudentResult): string =>
 		status === "marked" && byNumber.get(number)?.length === 1 ? number : "";
@@ -154,13 +240,13 @@ export function moodleGradebook(results: ClassResults, title: string, roster: Ro
 		verifiedNumber(result),
 		result.student.name,
 		formatPoints(result.points),
-		formatFeedbackSummary(result, results.pointsMax),
+		formatFeedbackSummary(result, results, options),
 	]);
 	const warnings = exported
 		.filter((result) => verifiedNumber(result) === "")
 		.map((result) => `${studentLabel(result)} has no certain student number. Enter it before you import the file.`);
 	const studentsWithNumber = exported.filter((result) => verifiedNumber(result) !== "");
-	warnings.push(...unverifiedNumberWarnings(studentsWithNumber, roster));
+	warnings.push(...unverifiedNumberWarnings(studentsWithNumber, roster), ...droppedZeroWarnings(studentsWithNumber));
 	return { table: [["ID number", "Full name", title, `${title} (feedback)`], ...rows], exported, warnings };
 }
 
@@ -180,18 +266,27 @@ export interface GradescopeResults {
 }
 
 /** Gradescope's `results.json` for one student. Omits warnings about the file, which are only for the teacher. */
-export function gradescopeResults({ points, attempts: [best] }: StudentResult): GradescopeResults {
+export function gradescopeResults(
+	result: StudentResult,
+	rules: MarkingRules,
+	options: FeedbackOptions,
+): GradescopeResults {
+	const {
+		points,
+		attempts: [best],
+	} = result;
 	const toMark = best?.total.toMark ?? 0;
-	const unmarkedNote = `${formatCount(toMark, "answer")} left: your teacher marks the texts.`;
+	const unmarkedNotes = toMark === 0 ? [] : [`${formatCount(toMark, "answer")} left: your teacher marks the texts.`];
 	return {
 		...(points === null ? {} : { score: points }),
-		output: points === null ? (best?.problem?.reason ?? "") : toMark === 0 ? "" : unmarkedNote,
+		output:
+			points === null ? (best?.problem?.reason ?? "") : [...unmarkedNotes, ...explainTotal(result, rules)].join(" "),
 		output_format: "text",
-		tests: (best?.marks ?? []).map(({ asked, answer, points: questionPoints, pointsMax }, index) => ({
-			name: asked.split("\n")[0]?.slice(0, 200) ?? "",
+		tests: (best?.marks ?? []).map((mark, index) => ({
+			name: mark.asked.split("\n")[0]?.slice(0, 200) ?? "",
 			number: String(index + 1),
-			...(questionPoints === null ? {} : { score: questionPoints, max_score: pointsMax }),
-			output: answer,
+			...(mark.points === null || !showsPoints(mark, options) ? {} : { score: mark.points, max_score: mark.pointsMax }),
+			output: options.withoutAnswers ? withheldLine : mark.answer,
 			visibility: "after_published",
 		})),
 	};

@@ -1,7 +1,8 @@
 /** Compares people's names as students type them and as learning platforms (Moodle, Canvas) write them. Pure. */
 import type { Uploader } from "./records.ts";
 
-function normalisedWords(name: string): readonly string[] {
+/** Lower case, without accents and punctuation. */
+export function normalisedWords(name: string): readonly string[] {
 	return (
 		name
 			.normalize("NFKD")
@@ -35,6 +36,13 @@ export function isUploaderName({ platform, name }: Uploader, person: string): bo
 	const words = normalisedWords(person);
 	return words.length > 0 && words.every((word) => joined.includes(word));
 }
+
+/** Moodle's word for a hidden name, in its most common languages. A worksheet gives the word in any language. */
+const participantPattern =
+	/^(participante?s?|teilnehmer(in(nen)?)?|partecipante|deelnemer|deltag[ae]re?|deltaker|osallistuja|uczestnik|участник|参加者|参与者)$/;
+
+export const isAnonymousUploader = ({ platform, name }: Uploader): boolean =>
+	platform === "moodle" && participantPattern.test(normalisedWords(name).join(""));
 
 /** A person as named in a hand-in. */
 export interface Author {

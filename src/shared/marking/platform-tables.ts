@@ -1,21 +1,12 @@
 /**
- * Finds the students and the grade column in a Moodle worksheet, a Canvas gradebook or a plain class list. Any of them
- * can serve as the roster, the list of enrolled students. Pure.
+ * Finds the students and the grade column in a Moodle worksheet or a Canvas gradebook. Pure.
  *
  * @source Moodle, mod/assign/gradingtable.php; Canvas, lib/gradebook_exporter.rb
  */
 import { QuorateError } from "../errors.ts";
-import { nameKey, namesAgree } from "./names.ts";
-import {
-	type Account,
-	accountKey,
-	markingLimits,
-	type Platform,
-	parsePoints,
-	type Roster,
-	type RosterEntry,
-} from "./records.ts";
-import { shortDigest } from "./uploads.ts";
+import { findStatusColumn } from "./moodle-status.ts";
+import { type Account, accountKey, markingLimits, type Platform, parsePoints, type RosterEntry } from "./records.ts";
+import { readListedNumber } from "./student-numbers.ts";
 
 export type Row = readonly string[];
 export type Table = readonly Row[];
@@ -26,9 +17,15 @@ export interface PlatformTable {
 	/** `entry` is null in rows that do not describe a student. */
 	readonly rows: readonly { readonly cells: Row; readonly entry: RosterEntry | null }[];
 	readonly nameColumns: readonly number[];
+	/** -1 if no heading is recognised. */
+	readonly numberColumn: number;
+	/** The columns before this one describe the student. */
+	readonly studentColumnCount: number;
 	/** Columns that may contain grades. */
 	readonly gradeColumns: readonly number[];
 	readonly commentColumn: number | null;
+	/** Moodle's time of the last change of the grade. */
+	readonly modifiedColumn: number | null;
 }
 
 export const normaliseHeading = (heading: string): string =>
@@ -38,7 +35,8 @@ export const normaliseHeading = (heading: string): string =>
 		.replaceAll(/[\s_]+/g, " ");
 const findColumn = (header: Row, pattern: RegExp): number =>
 	header.findIndex((heading) => pattern.test(normaliseHeading(heading)));
-const cellAt = (row: Row, column: number): string => (row[column] ?? "").trim().slice(0, markingLimits.nameChars);
+export const cellAt = (row: Row, column: number): string =>
+	(row[column] ?? "").trim().slice(0, markingLimits.nameChars);
 export const isBlank = (row: Row): boolean => row.every((cell) => cell.trim() === "");
 
 function toRosterEntry(
@@ -46,7 +44,7 @@ function toRosterEntry(
 	{ name, number, alias = "", labels }: { name: string; number: string; alias?: string; labels: Row },
 ): RosterEntry {
 	return {
-		student: { id: accountKey(account), name, number, account },
+		student: { id: accountKey(account), name, number: readListedNumber(number) ?? "", account },
 		alias,
 		labels: labels.slice(0, 50).map((_, column) => cellAt(labels, column)),
 	};
@@ -71,19 +69,25 @@ function findMoodleGradeColumns(header: Row, rows: Table): readonly number[] {
 	);
 }
 
-/**
- * With translated headings, the feedback column is the one after the last date column. The student's online text
- * precedes that date.
- */
-function findMoodleCommentColumn(header: Row, rows: Table, gradeColumn: number): number | null {
-	const columnByHeading = findColumn(header, /^(feedback comments|feedback als kommentar)$/);
+/** With translated headings, the time of the grade is the last column of dates. */
+function findMoodleModifiedColumn(header: Row, rows: Table, gradeColumn: number): number | null {
+	const columnByHeading = findColumn(header, /^last modified \(grade\)$/);
 	if (columnByHeading >= 0) return columnByHeading;
 	const isDate = (column: number): boolean =>
 		rows.every((row) => /^'?-$|\d{4}.*\d[:.h時时] ?\d\d/.test(cellAt(row, column)));
 	const dateColumn = header.findLastIndex((_, column) => column > gradeColumn && isDate(column));
-	return dateColumn >= 0 && dateColumn + 1 === header.findLastIndex((heading) => heading.trim() !== "")
-		? dateColumn + 1
-		: null;
+	return dateColumn < 0 ? null : dateColumn;
+}
+
+/**
+ * With translated headings, the feedback column is the one after the last date column. The student's online text
+ * precedes that date.
+ */
+function findMoodleCommentColumn(header: Row, modifiedColumn: number | null): number | null {
+	const columnByHeading = findColumn(header, /^(feedback comments|feedback als kommentar)$/);
+	if (columnByHeading >= 0) return columnByHeading;
+	const lastColumn = header.findLastIndex((heading) => heading.trim() !== "");
+	return modifiedColumn === lastColumn - 1 ? lastColumn : null;
 }
 
 function readMoodle(table: Table): PlatformTable | null {
@@ -100,11 +104,11 @@ function readMoodle(table: Table): PlatformTable | null {
 	if (header.length < 4 || studentRows.length === 0 || gradeColumn === undefined) return null;
 	const fullNameColumn = findColumn(header, /^full name$/);
 	const nameColumn = fullNameColumn < 0 ? idColumn + 1 : fullNameColumn;
+	const statusColumn = findStatusColumn(header);
 	// An anonymous worksheet has the status in place of the name.
 	const hasRepeatedNames =
 		studentRows.length > 3 && new Set(studentRows.map((row) => row[nameColumn])).size <= studentRows.length / 2;
-	const isAnonymous =
-		fullNameColumn < 0 && (hasRepeatedNames || findColumn(header, /^(status|statut|stato|estado)$/) === nameColumn);
+	const isAnonymous = fullNameColumn < 0 && (hasRepeatedNames || statusColumn === nameColumn);
 	const numberColumn = findColumn(header, /^id number$/);
 	const readEntry = (cells: Row): RosterEntry | null => {
 		const alias = cellAt(cells, idColumn);
@@ -114,19 +118,23 @@ function readMoodle(table: Table): PlatformTable | null {
 			(_, column) =>
 				column !== nameColumn && (column < gradeColumn || normaliseHeading(header[column] ?? "") === "group"),
 		);
-		return toRosterEntry(
+		const entry = toRosterEntry(
 			{ platform: "moodle", id: participant },
 			{ name: isAnonymous ? alias : cellAt(cells, nameColumn), number: cellAt(cells, numberColumn), alias, labels },
 		);
+		return statusColumn < 0 ? entry : { ...entry, status: cellAt(cells, statusColumn) };
 	};
-	const commentColumn = findMoodleCommentColumn(header, studentRows, gradeColumn);
+	const modifiedColumn = findMoodleModifiedColumn(header, studentRows, gradeColumn);
 	return {
 		platform: "moodle",
 		header,
 		rows: rows.map((cells) => ({ cells, entry: readEntry(cells) })),
-		nameColumns: [nameColumn],
+		nameColumns: isAnonymous ? [] : [nameColumn],
+		numberColumn,
+		studentColumnCount: gradeColumn,
 		gradeColumns,
-		commentColumn,
+		commentColumn: findMoodleCommentColumn(header, modifiedColumn),
+		modifiedColumn,
 	};
 }
 
@@ -162,8 +170,11 @@ function readCanvas(table: Table): PlatformTable | null {
 		header,
 		rows: rows.map((cells) => ({ cells, entry: readEntry(cells) })),
 		nameColumns,
+		numberColumn,
+		studentColumnCount: sectionColumn + 1,
 		gradeColumns,
 		commentColumn: null,
+		modifiedColumn: null,
 	};
 }
 
@@ -181,52 +192,19 @@ export function readPlatformTable(table: Table, platform: Platform): PlatformTab
 	});
 }
 
-const plainListHeadings = {
-	name: /^(name|full name|student( name)?|last ?name|surname|family name|nachname)$/,
-	givenName: /^(first ?name|given name|vorname)$/,
-	number: /^(((student|id|matriculation) )?(number|no\.?)|student id|matrikelnummer)$/,
-	group: /^(group|gruppe)$/,
-};
-
 /**
- * Moodle's first column is its identifier. Without this test, `s123,Ada,1,2025` would be mistaken for a translated
- * worksheet.
+ * Recognises a table of either platform.
+ * @param hasPlainHeadings whether the table can be read as a plain list too. Its row `s123,Ada,1,2025` resembles a
+ * translated worksheet, but only a worksheet has the time of the grade.
  */
-const isPlainList = ([[first = ""] = []]: Table): boolean =>
-	Object.values(plainListHeadings).some((pattern) => pattern.test(normaliseHeading(first)));
-
-function readPlainList(table: Table): Roster {
-	const headerIndex = table.findIndex((row) => findColumn(row, plainListHeadings.name) >= 0);
-	const [header = [], ...rows] = headerIndex < 0 ? [] : table.slice(headerIndex);
-	const columns = Object.values(plainListHeadings).map((pattern) => findColumn(header, pattern));
-	const occurrences = new Map<string, number>();
-	return rows.flatMap((row) => {
-		const [listedName = "", givenName = "", number = "", group = ""] = columns.map((column) => cellAt(row, column));
-		const includesGivenName = namesAgree(givenName, listedName) && nameKey(givenName) !== nameKey(listedName);
-		const name = (includesGivenName ? listedName : `${givenName} ${listedName}`)
-			.trim()
-			.slice(0, markingLimits.nameChars);
-		if (name === "") return [];
-		const key = `${nameKey(name)}\n${number}`;
-		occurrences.set(key, (occurrences.get(key) ?? 0) + 1);
-		const id = `student-${shortDigest(number === "" ? `${key}\n${occurrences.get(key)}` : key).slice(0, 10)}`;
-		return { student: { id, name, number, account: null }, alias: "", labels: [group] };
-	});
-}
-
-/** @throws QuorateError `usage` */
-export function readRoster(table: Table): Roster {
-	const isWorksheet = !isPlainList(table) || findColumn(table[0] ?? [], /^identifier$/) >= 0;
-	const entries =
-		(readCanvas(table) ?? (isWorksheet ? readMoodle(table) : null))?.rows.flatMap(({ entry }) => entry ?? []) ??
-		readPlainList(table);
-	if (entries.length > markingLimits.students)
-		throw new QuorateError(
-			"usage",
-			`The class list has ${entries.length} students; the limit is ${markingLimits.students}`,
-		);
-	if (entries.length > 0) return [...new Map(entries.map((entry) => [entry.student.id, entry])).values()];
-	throw new QuorateError("usage", "This file lists no students", {
-		advice: "Use a Moodle grading worksheet, a Canvas gradebook, or a table with the columns name and number.",
-	});
+export function findPlatformTable(
+	table: Table,
+	{ hasPlainHeadings }: { readonly hasPlainHeadings: boolean },
+): PlatformTable | null {
+	const canvas = readCanvas(table);
+	if (canvas?.rows.some(({ entry }) => entry !== null) === true) return canvas;
+	const moodle = readMoodle(table);
+	if (moodle === null) return null;
+	const isWorksheet = moodle.modifiedColumn !== null || findColumn(moodle.header, /^identifier$/) >= 0;
+	return isWorksheet || !hasPlainHeadings ? moodle : null;
 }

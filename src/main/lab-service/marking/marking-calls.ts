@@ -7,11 +7,12 @@ import { handInFileName } from "../../../shared/assignment/hand-in.ts";
 import type { CallName, CallReply, CallRequest } from "../../../shared/contract/calls.ts";
 import { matchingColumns } from "../../../shared/marking/gradebook-fill.ts";
 import { reconciliationTable } from "../../../shared/marking/gradebooks.ts";
-import { readPlatformTable, readRoster } from "../../../shared/marking/platform-tables.ts";
+import { readPlatformTable } from "../../../shared/marking/platform-tables.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
+import { parseClassList } from "../../marking/class-list-file.ts";
 import type { ClassMarking } from "../../marking/class-marking.ts";
 import { generateFeedbackFiles } from "../../marking/feedback-page.ts";
-import { exportGradebook, spreadsheetText } from "../../marking/gradebook-export.ts";
+import { exportGradebook, exportNames, spreadsheetText } from "../../marking/gradebook-export.ts";
 import { saveFailingRun } from "../../marking/program-marks.ts";
 import { parseTable } from "../../marking/tables.ts";
 import { type CallHandlers, emptyReply } from "../connection/call-handlers.ts";
@@ -61,12 +62,19 @@ function createDownload(
 				`${title} - files`,
 				"csv",
 			);
-		case "feedback": {
-			const pages = Array.from(generateFeedbackFiles(marking.results(), title), ({ path, page }) => [
-				path,
-				Buffer.from(page),
-			]);
-			return offerDownload(files, zipSync(Object.fromEntries(pages)), `${title} - feedback`, "zip");
+		case "feedback":
+		case "feedbackWithoutAnswers": {
+			const withoutAnswers = kind === "feedbackWithoutAnswers";
+			const pages = Array.from(
+				generateFeedbackFiles(marking.results(), { title, withoutAnswers }),
+				({ path, page }) => [path, Buffer.from(page)],
+			);
+			return offerDownload(
+				files,
+				zipSync(Object.fromEntries(pages)),
+				`${title} - feedback${withoutAnswers ? " without answers" : ""}`,
+				"zip",
+			);
 		}
 	}
 }
@@ -77,7 +85,7 @@ function exportMarksTable(
 	request: CallRequest<"marking.table">,
 ): CallReply<"marking.table"> {
 	const { title } = marking.key.assignment;
-	const { gradebook, column } = request;
+	const { gradebook, column, withoutAnswers = false } = request;
 	const fill = request.fill === null ? null : parseTable(request.fill, "This file");
 	if (fill !== null && column === null && (gradebook === "moodle" || gradebook === "canvas")) {
 		const sheet = readPlatformTable(fill.table, gradebook);
@@ -86,10 +94,11 @@ function exportMarksTable(
 		if (matches.length !== 1)
 			return { kind: "askColumn", columns: matches.length === 0 ? [...columns, title] : columns };
 	}
-	const { text, filled, warnings } = exportGradebook(marking, { ...request, fill });
+	const { text, filled, warnings } = exportGradebook(marking, { ...request, fill, withoutAnswers });
+	const stem = `${title} - ${exportNames[gradebook]}${withoutAnswers ? " without answers" : ""}`;
 	return {
 		kind: "exported",
-		file: offerDownload(files, Buffer.from(text), `${title} - marks`, "csv"),
+		file: offerDownload(files, Buffer.from(text), stem, gradebook === "gradescope" ? "json" : "csv"),
 		filled,
 		warnings,
 	};
@@ -140,13 +149,11 @@ export function markingCalls({
 				const conflicts = changes.flatMap((change) => tables.apply(change));
 				return { marks: tables.marks(), decisions: tables.decisions(), conflicts };
 			}),
-		"marking.roster": ({ assignment, table: text }) =>
-			emptyReply(
-				assignments
-					.folderOf(assignment)
-					.load()
-					.setRoster(readRoster(parseTable(text, "This file").table)),
-			),
+		"marking.roster": async ({ assignment, table }) => {
+			const { roster, notes } = await parseClassList(table, "This file");
+			assignments.folderOf(assignment).load().setRoster(roster);
+			return { notes };
+		},
 		"marking.correct": ({ assignment, correction }) => emptyReply(assignments.folderOf(assignment).correct(correction)),
 		"marking.table": (request) => exportMarksTable(files, assignments.folderOf(request.assignment).load(), request),
 		"marking.download": ({ assignment, kind }) => ({
@@ -169,9 +176,10 @@ export function markingCalls({
 				const result = marking.records().results.find((candidate) => candidate.hash === hash);
 				const target = join(library.incomingFolder(), randomUUID());
 				await saveFailingRun(target, marking.key, { result, question, level });
+				const shown = marking.results().files.find(({ attempt }) => attempt.result?.hash === hash)?.attempt.result;
 				return library.adopt(
 					target,
-					handInFileName({ title: "Failing run", student: result?.student ?? { name: "", number: "" } }),
+					handInFileName({ title: "Failing run", student: shown?.student ?? { name: "", number: "" } }),
 				);
 			}),
 		"marking.remove": ({ assignment }) => emptyReply(assignments.folderOf(assignment).remove()),

@@ -17,6 +17,7 @@ export function FillGradebookDialog({ gradebook }: { readonly gradebook: Platfor
 		readonly reply: CallReply<"marking.table">;
 	} | null>(null);
 	const [overwrite, setOverwrite] = useState(false);
+	const [withoutAnswers, setWithoutAnswers] = useState(false);
 	const { title, download, upload } = labels[gradebook];
 	/** @param file the gradebook to fill; null creates a new one */
 	const save = async (file: File | null, column: CallRequest<"marking.table">["column"] = null): Promise<void> => {
@@ -27,7 +28,14 @@ export function FillGradebookDialog({ gradebook }: { readonly gradebook: Platfor
 			if (!(await app.marking.save())) return;
 			const assignment = app.marking.store.get().opened?.assignment ?? "";
 			const fill = file && (await readFileText(file, markingLimits.windowFileBytes));
-			const reply = await app.client.call("marking.table", { assignment, gradebook, fill, column, overwrite });
+			const reply = await app.client.call("marking.table", {
+				assignment,
+				gradebook,
+				fill,
+				column,
+				overwrite,
+				withoutAnswers,
+			});
 			setLastAttempt({ file, reply });
 			await app.marking.refresh();
 			if (reply.kind === "exported" && reply.filled > 0) await app.save(reply.file.ticket);
@@ -47,6 +55,18 @@ export function FillGradebookDialog({ gradebook }: { readonly gradebook: Platfor
 							{labels.overwrite}
 						</label>
 					</p>
+					{gradebook === "moodle" && (
+						<p>
+							<label>
+								<input
+									type="checkbox"
+									checked={withoutAnswers}
+									onChange={({ target }) => setWithoutAnswers(target.checked)}
+								/>{" "}
+								{labels.withoutAnswers}
+							</label>
+						</p>
+					)}
 					<PickButton
 						label={labels.open}
 						accept=".csv"

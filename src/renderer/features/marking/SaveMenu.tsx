@@ -8,8 +8,8 @@ import { strings } from "../../strings.ts";
 import type { Marking } from "./state/marking.ts";
 
 const labels = strings.marking;
-const gradebooks = ["table", "moodle", "moodle-gradebook", "canvas"] as const satisfies readonly Gradebook[];
-const downloads = ["feedback", "reconciliation", "key"] as const;
+const gradebooks = ["table", "canvas", "moodle", "moodle-gradebook"] as const satisfies readonly Gradebook[];
+const downloads = ["feedback", "feedbackWithoutAnswers", "reconciliation", "key"] as const;
 
 export function SaveMenu({
 	marking,
@@ -30,7 +30,7 @@ export function SaveMenu({
 		if (await marking.save())
 			await app.save((await app.client.call("marking.download", { assignment, kind })).file.ticket);
 	};
-	const saveTable = async (gradebook: Gradebook): Promise<void> => {
+	const saveTable = async (gradebook: Gradebook, { withoutAnswers } = { withoutAnswers: false }): Promise<void> => {
 		if (gradebook === "moodle" || gradebook === "canvas") return app.openDialog({ kind: "fillGradebook", gradebook });
 		if (!(await marking.save())) return;
 		const reply = await app.client.call("marking.table", {
@@ -39,6 +39,7 @@ export function SaveMenu({
 			fill: null,
 			column: null,
 			overwrite: false,
+			withoutAnswers,
 		});
 		if (reply.kind !== "exported") return;
 		if (reply.warnings.length > 0) marking.setWarnings(reply.warnings);
@@ -58,6 +59,12 @@ export function SaveMenu({
 							{labels.gradebooks[gradebook]}
 						</Menu.Item>
 					))}
+					<Menu.Item
+						className="menu-item"
+						onSelect={() => void app.attempt(saveTable("moodle-gradebook", { withoutAnswers: true }))}
+					>
+						{labels.gradebookWithoutAnswers}
+					</Menu.Item>
 					{downloads.map((kind) => (
 						<Menu.Item key={kind} className="menu-item" onSelect={() => void app.attempt(download(kind))}>
 							{labels.downloads[kind]}

@@ -12,10 +12,10 @@ import {
 	studentStatuses,
 } from "../../../shared/marking/class-results.ts";
 import { markingLimits, type Student } from "../../../shared/marking/records.ts";
+import { checkFileSize } from "../../../shared/text/text-decoding.ts";
 import { useApp } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
 import { PickButton } from "../../parts/PickButton.tsx";
-import { readFileText } from "../../state/file-text.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 
@@ -26,6 +26,7 @@ const statusesByUrgency: readonly FileResult["status"][] = [
 	"superseded",
 	"marked",
 	"skipped",
+	"replaced",
 ];
 const rowsMax = 2_000;
 
@@ -33,12 +34,16 @@ export function SubmissionMatchingDialog(): ReactElement | null {
 	const app = useApp();
 	const results = useStore(app.marking.store, ({ opened }) => opened?.results);
 	const [editedFile, setEditedFile] = useState<string | null>(null);
+	const [rosterNotes, setRosterNotes] = useState<readonly string[]>([]);
 	if (results === undefined) return null;
 	const { files, students } = results;
 	const missingStudents = students.filter(({ status }) => status === "no submission");
 	const openRoster = async ([file]: readonly File[]): Promise<void> => {
 		app.openDialog({ kind: "reconciliation" });
-		if (file !== undefined) await app.marking.setRoster(await readFileText(file, markingLimits.windowFileBytes));
+		setRosterNotes([]);
+		if (file === undefined) return;
+		checkFileSize(file.size, { fileName: file.name, bytesMax: markingLimits.windowFileBytes });
+		setRosterNotes(await app.marking.setRoster(new Uint8Array(await file.arrayBuffer())));
 	};
 	const sortedFiles = statusesByUrgency.flatMap((status) => files.filter((file) => file.status === status));
 	return (
@@ -47,6 +52,7 @@ export function SubmissionMatchingDialog(): ReactElement | null {
 				<div role="status">
 					<p>{labels.students(formatStatusCounts(students, studentStatuses))}</p>
 					<p>{labels.files(formatStatusCounts(files, fileStatuses))}</p>
+					{results.isAnonymous && <p>{labels.anonymous}</p>}
 					{missingStudents.length > 0 && (
 						<p className="tone-warning">{labels.absent(missingStudents.map(studentLabel))}</p>
 					)}
@@ -54,7 +60,7 @@ export function SubmissionMatchingDialog(): ReactElement | null {
 				<div className="marking-actions">
 					<PickButton
 						label={labels.openRoster}
-						accept=".csv"
+						accept=".csv,.tsv,.txt,.xlsx"
 						isSingle
 						onPick={(picked) =>
 							void openRoster(picked).catch((error: unknown) => app.fail(error, { isOfDialog: true }))
@@ -62,6 +68,7 @@ export function SubmissionMatchingDialog(): ReactElement | null {
 					/>
 					<span className="soft">{labels.rosterHint}</span>
 				</div>
+				<div role="status">{rosterNotes.length > 0 && <p>{rosterNotes.join(" ")}</p>}</div>
 				<ul className="marking-files">
 					{sortedFiles.slice(0, rowsMax).map(({ file, status, reason, attempt }) => (
 						<li key={file}>
@@ -72,15 +79,17 @@ export function SubmissionMatchingDialog(): ReactElement | null {
 								<p>{file}</p>
 								<p className="soft">{reason || attempt.group.map(({ student }) => student.name).join("; ")}</p>
 							</div>
-							<button
-								type="button"
-								className="button quiet"
-								aria-label={`${labels.assign} ${file}`}
-								aria-expanded={editedFile === file}
-								onClick={() => setEditedFile(editedFile === file ? null : file)}
-							>
-								{labels.assign}
-							</button>
+							{status !== "replaced" && (
+								<button
+									type="button"
+									className="button quiet"
+									aria-label={`${labels.assign} ${file}`}
+									aria-expanded={editedFile === file}
+									onClick={() => setEditedFile(editedFile === file ? null : file)}
+								>
+									{labels.assign}
+								</button>
+							)}
 							{editedFile === file && (
 								<AuthorPicker
 									results={results}

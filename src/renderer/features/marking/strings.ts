@@ -18,7 +18,12 @@ export const markingStrings = {
 		counts: (students: number, remaining: number) =>
 			`${formatCount(students, "student")}. ${remaining === 0 ? "All answers are marked." : `${formatCount(remaining, "answer")} left to mark.`}`,
 		save: "Save the marks…",
-		downloads: { feedback: "Save feedback…", reconciliation: "Save the file list…", key: "Save the key…" },
+		downloads: {
+			feedback: "Save feedback…",
+			feedbackWithoutAnswers: "Save feedback without answers…",
+			reconciliation: "Save the file list…",
+			key: "Save the key…",
+		},
 		remove: "Remove all from this computer…",
 		confirmRemove: "Remove all hand-ins and marks now",
 		gradebooks: {
@@ -27,6 +32,7 @@ export const markingStrings = {
 			"moodle-gradebook": "Moodle: gradebook",
 			canvas: "Canvas: gradebook…",
 		},
+		gradebookWithoutAnswers: "Moodle: gradebook without answers",
 		fill: {
 			moodle: {
 				title: "Marks for Moodle",
@@ -44,6 +50,7 @@ export const markingStrings = {
 			filled: (students: number) => `The marks of ${formatCount(students, "student")} are in the new file.`,
 			noneFilled: "No marks could be filled in. No file was saved.",
 			overwrite: "Replace points that were entered by hand",
+			withoutAnswers: "Give no answers away in the comments",
 			whichColumn: "Which column gets the points?",
 		},
 		reconciliation: {
@@ -53,7 +60,8 @@ export const markingStrings = {
 			files: (counts: string) => `Files: ${counts}.`,
 			absent: (names: readonly string[]) => `No submission: ${names.join("; ")}`,
 			openRoster: "Open a class list…",
-			rosterHint: "From Moodle or Canvas, or a table with name and number.",
+			rosterHint: "From Moodle or Canvas, or a table with name and number (CSV or .xlsx).",
+			anonymous: "The marking is anonymous, so names and student numbers are hidden.",
 			assign: "Select students…",
 			authors: "This file counts for",
 			confirm: "Assign the file",

@@ -160,9 +160,11 @@ export class Marking {
 		});
 	}
 
-	async setRoster(table: string): Promise<void> {
-		await this.#client.call("marking.roster", { assignment: this.#assignment, table });
+	/** @returns notes on how the file was understood */
+	async setRoster(table: Uint8Array<ArrayBuffer>): Promise<readonly string[]> {
+		const { notes } = await this.#client.call("marking.roster", { assignment: this.#assignment, table });
 		await this.refresh();
+		return notes;
 	}
 
 	#markAfter(prepare: (assignment: string) => Promise<unknown>): Promise<void> {

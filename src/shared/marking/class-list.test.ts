@@ -1,0 +1,67 @@
+import { expect, test } from "vitest";
+import { type ClassList, readClassList } from "./class-list.ts";
+
+const read = (...lines: readonly string[]): ClassList => readClassList(lines.map((line) => line.split(";")));
+const students = ({ roster }: ClassList): readonly string[] =>
+	roster.map(({ student }) => `${student.name}|${student.number}`);
+
+test.each([
+	["First name;Last name;ID number;Email address", "Ada;Lovelace;s41;ada@example.org", "s41"],
+	["Name;Vorname;Matrikelnummer", "Lovelace;Ada;41", "41"],
+	["Nr.;Nachname;Vorname;Matr.-Nr.", "1;Lovelace;Ada;41", "41"],
+	["Nom;Prénom;N° étudiant", "Lovelace;Ada;41", "41"],
+	["Nombre;Apellidos;ID", "Ada;Lovelace;41", "41"],
+	["Full name;First name;Student ID", "Ada Lovelace;Ada;41", "41"],
+	["number;name;group;year", "s41;Ada Lovelace;1;2025", "s41"],
+	["ID;name;group;year", "s41;Ada Lovelace;1;2025", "s41"],
+	["Name;ID;Section", "Ada Lovelace;7;A", "7"],
+	["ID;Student Name;SID", "7;Ada Lovelace;41", "41"],
+	["No.;Name", "1;Ada Lovelace", ""],
+])("a class list with the headings %s is read as a plain list", (header, row, number) => {
+	const { roster } = read(header, row);
+	expect(roster.map(({ student }) => student)).toMatchObject([{ name: "Ada Lovelace", number, account: null }]);
+});
+
+test.each([
+	["101.0", "101"],
+	["101,00", "101"],
+	["1.01E+02", "101"],
+	["1,0100E+02", "101"],
+	["'0101", "0101"],
+	['="0101"', "0101"],
+	["0101", "0101"],
+	["12.50", "12.50"],
+	["1E5", "1E5"],
+])("the cell %s is the student number %s", (cell, number) => {
+	expect(students(read("name;number", `Ada;${cell}`))).toEqual([`Ada|${number}`]);
+});
+
+test("a number that a spreadsheet has rounded is reported, and is not padded with zeros", () => {
+	const list = read("name;number", "Ada;4.1E+07", "Ada;4.1E+07");
+	expect(students(list)).toEqual(["Ada|", "Ada|"]);
+	expect(list.notes.join(" ")).toContain("rounded 2 student numbers, such as 4.1E+07");
+});
+
+test("titles, repeated headings and totals are no students, and the notes name the columns", () => {
+	const list = read(
+		"Name;Distributed Systems",
+		"Matr.-Nr.;Name;Email",
+		"41;Anna Sum;",
+		"Matr.-Nr.;Name;Email",
+		"42;Student 2;",
+		"2;Total;",
+		"Summe;2;",
+		";Total: 2 students;",
+	);
+	expect(students(list)).toEqual(["Anna Sum|41", "Student 2|42"]);
+	expect(list.notes).toEqual([
+		"The class list has 2 students.",
+		"Columns used: “Name” (name), “Matr.-Nr.” (student number).",
+		"Left out: 3 rows with a total or without a name.",
+	]);
+});
+
+test("a German worksheet, whose first headings are ID and Name, is not a plain list", () => {
+	const { roster } = read("ID;Name;Bewertung;Bestwertung;Geändert", "Teilnehmer/in7;Ada;;10,00;-");
+	expect(roster.map(({ student }) => student.id)).toEqual(["moodle-7"]);
+});
