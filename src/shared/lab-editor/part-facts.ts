@@ -1,6 +1,7 @@
 /** Facts about the system that a node's entry belongs to, for the controls beside its settings. Pure. */
 import type { Outline, OutlineEntry } from "./model.ts";
 import { clusterServices } from "./palette.ts";
+import { readyParts } from "./recipes/ready-parts.ts";
 
 const runs = ({ services }: OutlineEntry, service: string): boolean =>
 	services.some((entry) => entry.service === service);
@@ -34,4 +35,11 @@ export function sharedClusters({ entries, vertices }: Outline, entry: OutlineEnt
 /** @returns undefined unless the entry has the servers of a pair; null if the pair has no witness */
 export function witnessOf({ entries }: Outline, entry: OutlineEntry): OutlineEntry | null | undefined {
 	return runs(entry, "pair") ? (entries.find((other) => runs(other, "pair-witness")) ?? null) : undefined;
+}
+
+/** Says what a ready-wired part will join. Empty if it will be a system of its own. */
+export function joinNoteOf({ entries }: Outline, partId: string): string {
+	const part = readyParts.find(({ id }) => id === partId);
+	const service = part?.members.find(({ stem }) => stem === part.main)?.services[0].service ?? "";
+	return entries.some((entry) => runs(entry, service)) ? (part?.joinNote ?? "") : "";
 }

@@ -2,6 +2,7 @@
 import type { OutlineEntry, Point } from "../../../shared/lab-editor/model.ts";
 import { paletteParts } from "../../../shared/lab-editor/palette.ts";
 import type { PaletteItem } from "../../../shared/lab-editor/palette-entries.ts";
+import { joinNoteOf } from "../../../shared/lab-editor/part-facts.ts";
 import type { Drop } from "./state/editing-state.ts";
 import type { LabEditing } from "./state/lab-editing.ts";
 
@@ -35,11 +36,17 @@ export interface DropPlace extends Drop {
 	readonly node: OutlineEntry | undefined;
 }
 
+function addReadyPart(editing: LabEditing, part: string, drop: DropPlace | undefined): void {
+	const { outline, text } = editing.state;
+	editing.add({ kind: "addReadyPart", part, position: drop?.position }, drop);
+	if (outline !== null && editing.state.text !== text) editing.store.set({ note: joinNoteOf(outline, part) });
+}
+
 /** @param drop absent for a click, which adds the item to the selected region if there is one */
 export function addPaletteItem(editing: LabEditing, item: PaletteItem, drop?: DropPlace): void {
 	const position = drop?.position;
 	if ("part" in item) editing.add({ kind: "addPart", part: item.part, position }, drop);
-	else if ("readyPart" in item) editing.add({ kind: "addReadyPart", part: item.readyPart, position }, drop);
+	else if ("readyPart" in item) addReadyPart(editing, item.readyPart, drop);
 	else if (drop?.node?.kind === "node") editing.addService(item.service, drop.node);
 	else editing.add({ kind: "addServiceNode", service: item.service, position }, drop);
 }

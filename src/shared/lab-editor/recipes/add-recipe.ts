@@ -9,9 +9,8 @@ import { freeKey } from "../add-edits.ts";
 import type { Draft } from "../draft.ts";
 import { type LabGraph, matching, membersAt, targetsFor, type Vertex } from "../lab-graph.ts";
 import type { Point } from "../model.ts";
-import { columnAround, roundPoint } from "../node-edits.ts";
 import { clusterServices } from "../palette.ts";
-import { asMap, isRawList, isRawMap, mapsAt } from "../raw-data.ts";
+import { asMap, isRawList, isRawMap, mapsAt, type RawMap } from "../raw-data.ts";
 import { refuse } from "../refusal.ts";
 import { joinClusters, keepBalancersApart, linkAll } from "../wiring.ts";
 import { readyParts } from "./ready-parts.ts";
@@ -67,17 +66,13 @@ function missingServices({ vertices }: LabGraph, { services }: Member): readonly
 	return services.slice(1).filter(({ service }) => !vertices.some((vertex) => vertex.services.includes(service)));
 }
 
-function insertMember(draft: Draft, member: Member, targets: Targets, { position, region }: Placement): Path {
+function insertMember(draft: Draft, member: Member, targets: Targets, place: RawMap): Path {
 	const { stem, count, role, hardware } = member;
 	const services = [member.services[0], ...missingServices(draft.graph, member)];
-	const place =
-		position &&
-		(count === undefined ? { position: roundPoint(position) } : { positions: columnAround(position, count) });
 	return draft.insert(["nodes"], {
 		name: fillText(`<${stem}>`, targets).replace("*", "{n}"),
 		...(count === undefined ? {} : { count }),
 		role,
-		...(region === undefined ? {} : { region }),
 		...hardware,
 		...place,
 		services: services.map((service) => serviceEntry(draft, service, targets)),
@@ -133,17 +128,14 @@ function addMembers(draft: Draft, { recipe, added, focus }: Addition, { position
 	const targets = new Map(
 		recipe.members.map((member) => [member.stem, targetOf(before, member, added.includes(member))]),
 	);
-	// The plan puts a single node without a position beside its neighbours.
-	const positions: ReadonlyMap<Member, Point | undefined> =
-		added.length === 1 && before.vertices.length > 0
-			? new Map([[focus, position]])
-			: layOut(added, { focus, position, vertices: before.vertices });
+	const places = layOut(draft, added, { focus, position });
+	const location = region === undefined ? {} : { region };
 	const paths = new Map<string, Path>();
 	const changed: Path[] = [];
 	for (const member of recipe.members) {
 		const isNew = added.includes(member);
 		const path = isNew
-			? insertMember(draft, member, targets, { position: positions.get(member), region })
+			? insertMember(draft, member, targets, { ...location, ...places.get(member) })
 			: existingEntry(before, member);
 		const missing = missingServices(draft.graph, member);
 		for (const service of missing) draft.insert([...path, "services"], serviceEntry(draft, service, targets));

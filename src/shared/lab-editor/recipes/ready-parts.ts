@@ -7,6 +7,8 @@ export interface ReadyPart extends Recipe {
 	readonly summary: string;
 	/** Further terms by which the palette finds the part. */
 	readonly keywords: readonly string[];
+	/** What a second copy does, unless it is separate: these services find each other anywhere in a lab. */
+	readonly joinNote?: string;
 }
 
 export const raftServers: Member = { stem: "raft", count: 3, role: "database", services: [{ service: "store" }] };
@@ -21,6 +23,7 @@ const raftCluster: ReadyPart = {
 		raftServers,
 	],
 	main: "raft",
+	joinNote: "A lab has one Raft cluster. The new servers and their client joined it.",
 	checks: [
 		holds("linearizable", "store.linearizable", "Every read returns the latest acknowledged write."),
 		holds("one-leader", "raft.electionSafety", "Each term has at most one leader."),
@@ -64,10 +67,17 @@ const failoverPair: ReadyPart = {
 			services: [{ service: "pair", config: { guard: "quorum" } }],
 			isShared: true,
 		},
-		{ stem: "witness", role: "witness", services: [{ service: "pair-witness" }], isShared: true },
 		pairDatabase,
+		{
+			stem: "witness",
+			role: "witness",
+			services: [{ service: "pair-witness" }],
+			isBelowPrevious: true,
+			isShared: true,
+		},
 	],
 	main: "server",
+	joinNote: "A lab has one failover pair. It got two more customers.",
 	checks: pairChecks,
 };
 
@@ -131,6 +141,7 @@ const fileSystem: ReadyPart = {
 		{ stem: "blocks", count: 4, role: "drives", services: [{ service: "files-blocks", config: { rack: "rack-{n}" } }] },
 	],
 	main: "blocks",
+	joinNote: "A lab has one file system. The new block servers joined it.",
 	checks: [
 		holds("no-file-lost", "files.noneLost", "Every saved file survives the failures that its replicas allow."),
 		holds("right-bytes", "files.rightBytes", "Every read returns exactly the saved bytes, or an error."),
@@ -152,6 +163,7 @@ const quorumStore: ReadyPart = {
 		{ stem: "store", count: 5, role: "store", services: [{ service: "quorum-store" }] },
 	],
 	main: "store",
+	joinNote: "A lab has one quorum store. The new servers and their client joined it.",
 	checks: [
 		holds("reads-see-writes", "quorum.readsSeeWrites", "Every read returns all writes acknowledged before it."),
 		holds("nothing-lost", "quorum.nothingLost", "Every acknowledged write is stored at the end."),
@@ -198,6 +210,7 @@ const cdn: ReadyPart = {
 		...cdnServers,
 	],
 	main: "edge",
+	joinNote: "A lab has one CDN. Its new door and edge caches take over if the first ones fail.",
 	links: [["door", "edge"]],
 	checks: [
 		noErrors("segments-arrive", "player.segment", "Every segment of the film arrives."),
@@ -221,6 +234,7 @@ const gossipGroup: ReadyPart = {
 	keywords: ["epidemic", "rumor", "anti-entropy", "dissemination", "peer-to-peer", "push-pull"],
 	members: [{ stem: "peer", count: 8, role: "member", services: [{ service: "gossip", config: { rounds: 1_000 } }] }],
 	main: "peer",
+	joinNote: "A lab has one gossip group. The new nodes joined it.",
 	checks: [holds("everyone-learns", "gossip.everyoneLearns", "Every node learns the rumour.")],
 };
 
