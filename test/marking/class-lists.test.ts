@@ -23,7 +23,7 @@ function buildWorkbook(sheets: { readonly [name: string]: string }): Uint8Array 
 		["xl/_rels/workbook.xml.rels", `<Relationships>${targets.join("")}</Relationships>`],
 		...entries.map(([, rows], index) => [
 			`xl/worksheets/${index}.xml`,
-			`<worksheet><sheetData>${rows}</sheetData></worksheet>`,
+			`<worksheet xmlns:r="${relationship}"><sheetData>${rows}</sheetData></worksheet>`,
 		]),
 	];
 	return zipSync(Object.fromEntries(parts.map(([path, xml = ""]) => [path, strToU8(xml)])), { level: 1 });
@@ -41,6 +41,7 @@ describe("student numbers from a spreadsheet", () => {
 		["without leading zeros", "name;number\r\nAna Ruiz;41001\r\nBen Okoro;41002\r\n"],
 		["with decimals and exponents", "ID,Name\n41001.0,Ana Ruiz\n4.1002E+04,Ben Okoro\n,Total"],
 		["with thousands separators", "name;number\nAna Ruiz;41.001\nBen Okoro;41 002"],
+		["in wide digits, or missing", "name,number\nAna Ruiz,４１００１\nBen Okoro,#N/A"],
 		["rounded", "name,number\nAna Ruiz,4.1E+04\nBen Okoro,4.1E+04"],
 		["in a workbook", buildWorkbook({ Notes: `<row r="1">${textCell("A1", "Term 2")}</row>`, Class: listRows })],
 	])("match the hand-ins %s", async (_, list) => {
@@ -56,7 +57,7 @@ describe("student numbers from a spreadsheet", () => {
 	test("cause a warning in Moodle's gradebook, which needs the zeros", async () => {
 		const course = new Course({ ana });
 		const roster = course.write("list.csv", "name;number\nAna Ruiz;41001");
-		expect(await course.mark({ for: "moodle-gradebook", roster })).toContain("lacks leading zeros");
+		expect(await course.mark({ for: "moodle-gradebook", roster })).toContain("needs the exact student number");
 	});
 
 	test("never give one listed student the hand-ins of two students, or of another one", () => {

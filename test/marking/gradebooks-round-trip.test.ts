@@ -44,6 +44,12 @@ describe("a file for Canvas", () => {
 		expect(printed).toContain(warning);
 	});
 
+	test.each(["1052.0", '"1,052"'])("has the id 1052 where a spreadsheet wrote %s", async (id) => {
+		const course = new Course({ "student1_1052_9_a.quorate": handIn });
+		await fill(course, gradebook("10").replace("Student 1,1,", `Student 1,${id},`), { for: "canvas" });
+		expect([...readCanvasGradebook(course.read("marks.csv"), "One link").keys()]).toEqual(["1052"]);
+	});
+
 	test("is refused if Canvas would not import the column", async () => {
 		await expect(fillCanvas("(read only)")).rejects.toThrow("read only");
 	});

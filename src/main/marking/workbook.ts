@@ -50,14 +50,14 @@ const columnNumber = (letters: string): number =>
 
 /**
  * The library fills the rectangle up to the last cell, so one far cell in a tiny file would exhaust the memory. The
- * attribute `r` has the address of a row (`7`) or a cell (`B7`).
+ * attribute `r` has the address of a row (`7`) or a cell (`B7`); `xmlns:r` has a URL.
  */
 function countCells(xml: string): number {
 	if (!xml.includes("sheetData")) return 0;
 	let lastRow = 0;
 	let rows = 0;
 	let columns = 0;
-	for (const [, address = ""] of xml.matchAll(/[\s:"']r\s*=\s*["']([^"']*)/g)) {
+	for (const [, address = ""] of xml.matchAll(/[\s:"']r\s*=\s*["'](?!http)([^"']*)/g)) {
 		const [, letters, row] = /^([A-Z]*)(\d+)$/.exec(address) ?? [];
 		if (letters === undefined) throw new Error("a cell has an invalid address");
 		lastRow = Math.max(lastRow, Number(row));

@@ -100,6 +100,7 @@ function mapStrings<Value>(value: Value, change: (text: string) => string): Valu
 function withoutFileName<Problem extends { readonly reason: string }>(problem: Problem): Problem {
 	const reason = problem.reason
 		.replace(/^(This file cannot be opened):.*/s, "$1.")
-		.replace(/Copy .* again from the original/s, "Copy it again from the original");
+		.replace(/Copy .* again from the original/s, "Copy it again from the original")
+		.replace(/It was saved in .*-wal into/s, "Copy its -wal file into");
 	return { ...problem, reason };
 }

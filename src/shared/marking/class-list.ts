@@ -130,7 +130,7 @@ function readPlainList([header = [], ...body]: Table): ClassList {
 	const filledRows = body.filter((row) => !isBlank(row) && !isRepeatedHeader(row));
 	const rows = filledRows.filter((row) => {
 		const name = readName(row, found);
-		return name !== "" && !isSummaryRow(row, name, found);
+		return /[\p{L}\p{N}]/u.test(name) && !isSummaryRow(row, name, found);
 	});
 	const numberCells = rows.map((row) => cellAt(row, found.number));
 	const columns = isRowCounter(cellAt(header, found.number), numberCells) ? { ...found, number: -1 } : found;

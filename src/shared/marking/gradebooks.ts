@@ -12,7 +12,7 @@ import { describeLateness } from "./lateness.ts";
 import type { Table } from "./platform-tables.ts";
 import type { Platform, Roster } from "./records.ts";
 import type { MarkingRules } from "./rules.ts";
-import { numberKey } from "./student-numbers.ts";
+import { numbersAgree } from "./student-numbers.ts";
 
 export const gradebookNames = ["table", "moodle", "moodle-gradebook", "canvas", "gradescope"] as const;
 export type Gradebook = (typeof gradebookNames)[number];
@@ -216,17 +216,15 @@ function unverifiedNumberWarnings(
 }
 
 /** Only the teacher knows whether the class list lost the zeros, or the students added them. */
-function droppedZeroWarnings(students: readonly StudentResult[]): readonly string[] {
-	const affected = students.filter(({ student: { number }, attempts: [best] }) =>
-		best?.result?.student.number
-			.split(/[,;&]/)
-			.some((typed) => typed.trim().startsWith("0") && numberKey(typed.trim()) === number),
-	);
-	return affected.length === 0
-		? []
-		: [
-				`The class list lacks leading zeros that students typed: ${affected.map(studentLabel).join("; ")}. Moodle needs the exact number.`,
-			];
+function reformattedNumberWarnings(students: readonly StudentResult[]): readonly string[] {
+	const affected = students.filter(({ student: { number }, attempts: [best] }) => {
+		const typedNumbers = best?.result?.student.number.split(/[,;&]/).map((typed) => typed.trim()) ?? [];
+		return typedNumbers.some((typed) => typed !== number && numbersAgree(typed, number));
+	});
+	if (affected.length === 0) return [];
+	return [
+		`Moodle needs the exact student number, and the class list has other zeros or separators than these students typed: ${affected.map(studentLabel).join("; ")}.`,
+	];
 }
 
 /** Moodle's gradebook import matches by number alone, so an uncertain number is left for the teacher to enter. */
@@ -246,7 +244,10 @@ export function moodleGradebook(results: ClassResults, roster: Roster | null, op
 		.filter((result) => verifiedNumber(result) === "")
 		.map((result) => `${studentLabel(result)} has no certain student number. Enter it before you import the file.`);
 	const studentsWithNumber = exported.filter((result) => verifiedNumber(result) !== "");
-	warnings.push(...unverifiedNumberWarnings(studentsWithNumber, roster), ...droppedZeroWarnings(studentsWithNumber));
+	warnings.push(
+		...unverifiedNumberWarnings(studentsWithNumber, roster),
+		...reformattedNumberWarnings(studentsWithNumber),
+	);
 	return { table: [["ID number", "Full name", title, `${title} (feedback)`], ...rows], exported, warnings };
 }
 

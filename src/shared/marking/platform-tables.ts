@@ -6,7 +6,7 @@
 import { QuorateError } from "../errors.ts";
 import { findStatusColumn } from "./moodle-status.ts";
 import { type Account, accountKey, markingLimits, type Platform, parsePoints, type RosterEntry } from "./records.ts";
-import { readListedNumber } from "./student-numbers.ts";
+import { readListedNumber, withoutGrouping } from "./student-numbers.ts";
 
 export type Row = readonly string[];
 export type Table = readonly Row[];
@@ -151,13 +151,14 @@ function readCanvas(table: Table): PlatformTable | null {
 		.filter((column) => column >= 0);
 	if (nameColumns.length === 0) return null;
 	const readEntry = (cells: Row): RosterEntry | null => {
-		if (!/^\d{1,20}$/.test(cellAt(cells, idColumn))) return null;
+		const id = withoutGrouping(readListedNumber(cellAt(cells, idColumn)) ?? "");
+		if (!/^\d{1,20}$/.test(id)) return null;
 		const name = nameColumns
 			.map((column) => cellAt(cells, column))
 			.join(", ")
 			.slice(0, markingLimits.nameChars);
 		return toRosterEntry(
-			{ platform: "canvas", id: cellAt(cells, idColumn) },
+			{ platform: "canvas", id },
 			{ name, number: cellAt(cells, numberColumn), labels: cells.slice(idColumn + 1, sectionColumn) },
 		);
 	};
@@ -168,7 +169,12 @@ function readCanvas(table: Table): PlatformTable | null {
 	return {
 		platform: "canvas",
 		header,
-		rows: rows.map((cells) => ({ cells, entry: readEntry(cells) })),
+		rows: rows.map((cells) => {
+			const entry = readEntry(cells);
+			// Canvas would read a spreadsheet's `1,052` as the id 1.
+			const id = entry?.student.account?.id;
+			return { cells: id === undefined ? cells : cells.with(idColumn, id), entry };
+		}),
 		nameColumns,
 		numberColumn,
 		studentColumnCount: sectionColumn + 1,
