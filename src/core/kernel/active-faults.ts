@@ -1,56 +1,26 @@
 /**
  * Tracks which faults are in force, to compute the commands that end a fault with a duration.
  *
- * A slot is one setting of one node or link direction, such as the speed of a CPU. Of overlapping faults in a slot, the
- * latest one that has not ended applies; after the last, the slot returns to its earlier setting. A command without a
- * duration replaces them all.
+ * Of overlapping faults in a slot (fault-slots.ts), the latest one that has not ended applies; after the last, the slot
+ * returns to its earlier setting. A command without a duration replaces them all.
  */
-import { type Command, type CommandKind, descriptors, inverseOf, repairKindOf } from "../../shared/command/command.ts";
-import { linkProperties } from "../../shared/command/link-properties.ts";
+import { type Command, descriptors, inverseOf } from "../../shared/command/command.ts";
+import { nodeSlot, type SlotSetting, settingsOf, slotsEndedBy } from "../../shared/command/fault-slots.ts";
 import { required } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
-
-/** The part of a command that concerns one slot. */
-interface Setting {
-	readonly slot: string;
-	readonly command: Command;
-}
 
 interface Slot {
 	/** From the latest command without a duration. */
 	readonly base: Command | null;
 	/** Oldest first. */
-	readonly timed: Setting[];
+	readonly timed: SlotSetting[];
 }
 
 /** An applied command with a duration. */
 export interface TimedFault {
 	readonly command: Command;
 	/** Null for a fault that adds to others instead of replacing them. */
-	readonly settings: readonly Setting[] | null;
-}
-
-/** A repair shares its slots with the faults that it ends, so these are named after the repair. */
-const slotName = (kind: CommandKind): string => repairKindOf(kind) ?? kind;
-
-const linkSlot = (name: string, { link, direction }: { readonly link: number; readonly direction: string }): string =>
-	`link ${link} ${direction} ${name}`;
-
-function settingsOf(command: Command): readonly Setting[] {
-	const name = command.kind === "setLink" ? command.property : slotName(command.kind);
-	if ("nodes" in command)
-		return command.nodes.map((node) => ({ slot: `${name} ${node}`, command: { ...command, nodes: [node] } }));
-	if (!("link" in command)) return [{ slot: name, command }];
-	const directions = command.direction === "both" ? (["forward", "backward"] as const) : [command.direction];
-	return directions.map((direction) => ({
-		slot: linkSlot(name, { ...command, direction }),
-		command: { ...command, direction },
-	}));
-}
-
-/** The slots of the link properties that a `heal` of one direction resets. */
-function slotsResetBy(command: Command): readonly string[] {
-	return command.kind === "heal" ? linkProperties.map((property) => linkSlot(property, command)) : [];
+	readonly settings: readonly SlotSetting[] | null;
 }
 
 /** Joins commands that differ only in their node or direction. */
@@ -87,28 +57,22 @@ export class ActiveFaults {
 	 * that.
 	 */
 	isTemporary(kind: "crash" | "pause", node: number): boolean {
-		return (this.#slots.get(`${slotName(kind)} ${node}`)?.timed.length ?? 0) > 0;
+		return (this.#slots.get(nodeSlot(kind, node))?.timed.length ?? 0) > 0;
 	}
 
 	/** Records an applied command without a duration. */
 	set(command: Command): void {
-		this.#forgetPause(command);
-		if (command.kind === "healAll") {
-			for (const slot of this.#slots.keys())
-				if (slot.startsWith("link ") || slot === slotName("partition")) this.#slots.delete(slot);
-		}
+		this.#forgetEndedBy(command);
 		// A node that accepts a later crash or pause is running, and returns to that state.
-		const isLifecycle = [slotName("crash"), slotName("pause")].includes(slotName(command.kind));
-		for (const setting of settingsOf(command)) {
+		const isLifecycle = ["crash", "restart", "pause", "resume"].includes(command.kind);
+		for (const setting of settingsOf(command))
 			this.#slots.set(setting.slot, { base: isLifecycle ? null : setting.command, timed: [] });
-			for (const slot of slotsResetBy(setting.command)) this.#slots.delete(slot);
-		}
 	}
 
 	/** Records an applied command with a duration. */
 	begin(command: Command): TimedFault {
 		if (descriptors[command.kind].inverse?.kind === "opposite") return { command, settings: null };
-		this.#forgetPause(command);
+		this.#forgetEndedBy(command);
 		const settings = settingsOf(command);
 		for (const setting of settings) {
 			const slot = this.#slots.get(setting.slot) ?? { base: null, timed: [] };
@@ -123,7 +87,7 @@ export class ActiveFaults {
 		return settings === null ? [this.#inverse(command)] : merge(settings.flatMap((setting) => this.#end(setting)));
 	}
 
-	#end(setting: Setting): readonly Command[] {
+	#end(setting: SlotSetting): readonly Command[] {
 		const timed = this.#slots.get(setting.slot)?.timed ?? [];
 		const index = timed.indexOf(setting);
 		if (index < 0) return [];
@@ -132,7 +96,8 @@ export class ActiveFaults {
 		const next = this.#current(setting.slot) ?? this.#inverse(setting.command);
 		if (JSON.stringify(next) === JSON.stringify(setting.command)) return [];
 		// `heal` also resets the link's properties, so those that are still in force are set again.
-		return [next, ...slotsResetBy(next).flatMap((slot) => this.#current(slot) ?? [])];
+		const resetSlots = next.kind === "heal" ? slotsEndedBy(next) : [];
+		return [next, ...resetSlots.flatMap((slot) => this.#current(slot) ?? [])];
 	}
 
 	#inverse(fault: Command): Command {
@@ -144,8 +109,7 @@ export class ActiveFaults {
 		return slot?.timed.at(-1)?.command ?? slot?.base ?? null;
 	}
 
-	#forgetPause(command: Command): void {
-		if (command.kind === "crash" || command.kind === "restart")
-			for (const node of command.nodes) this.#slots.delete(`${slotName("pause")} ${node}`);
+	#forgetEndedBy(command: Command): void {
+		for (const slot of slotsEndedBy(command, this.#slots.keys())) this.#slots.delete(slot);
 	}
 }
