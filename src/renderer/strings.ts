@@ -7,6 +7,7 @@ import { assignmentStrings } from "./features/assignments/strings.ts";
 import { batchStrings } from "./features/batches/strings.ts";
 import { unsavedWorkStrings } from "./features/connection-lost/strings.ts";
 import { paletteStrings } from "./features/editor/palette-strings.ts";
+import { scenarioStrings } from "./features/editor/strings/scenario.ts";
 import { editorStrings } from "./features/editor/strings.ts";
 import { callHistoryStrings } from "./features/explore/strings/call-history.ts";
 import { clusterStrings } from "./features/explore/strings/cluster.ts";
@@ -53,6 +54,7 @@ export const strings = {
 	...ownLabFileStrings,
 	...lessonStrings,
 	...lessonTextStrings,
+	...scenarioStrings,
 	...editorStrings,
 	...paletteStrings,
 	...batchStrings,

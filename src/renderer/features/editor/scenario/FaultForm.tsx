@@ -1,0 +1,203 @@
+/** The form for the command that is selected on the time track, or for a new one that waits for its target. */
+import { Trash2 } from "lucide-react";
+import type { ReactElement } from "react";
+import { descriptors } from "../../../../shared/command/command.ts";
+import { capitalise, commandLabel, type FaultOffer } from "../../../../shared/lab-editor/scenario/fault-offers.ts";
+import { canEditPart, type Track, type TrackRow } from "../../../../shared/lab-editor/scenario/track.ts";
+import { snapStepUs } from "../../../../shared/lab-editor/scenario/track-edits.ts";
+import { valueFieldOf, withUnitOf } from "../../../../shared/lab-editor/scenario/value-field.ts";
+import { tryParseDurationUs } from "../../../../shared/units.ts";
+import { strings } from "../../../strings.ts";
+import { useEditing, useEditingState } from "../context.ts";
+import { ProblemLine } from "../settings/FieldFrame.tsx";
+import { isError, isWithin, pathKey } from "../state/editing-state.ts";
+import { pickingHint, selectedRow } from "../state/scenario-editing.ts";
+import { type Grip, shiftGrip } from "./bar-geometry.ts";
+import { CommittedField } from "./CommittedField.tsx";
+import { useScenarioEditing, useScenarioState } from "./context.ts";
+import { exactTimeText, rowNotes } from "./row-wording.ts";
+import { LeaderButtons, TargetFields } from "./TargetFields.tsx";
+
+const labels = strings.scenarioTrack;
+
+interface RowProps {
+	readonly row: TrackRow;
+	readonly track: Track;
+}
+
+/** The form disappears with its button, and the focus would be lost with it. */
+const focusTrack = (): void => document.getElementById("add-fault")?.focus();
+
+/** @param children the other forms, which are shown while no command is selected */
+export function FaultForm({ children }: { readonly children: ReactElement }): ReactElement {
+	const track = useScenarioState((state) => state.track);
+	const pending = useScenarioState((state) => state.pending);
+	const row = useScenarioState(selectedRow);
+	if (track === null || (pending === null && row === undefined)) return children;
+	return (
+		<section className="fault-pane" aria-label={labels.command}>
+			{pending !== null && <PendingForm offer={pending} track={track} />}
+			{row !== undefined && <RowForm key={pathKey(row.line.path)} row={row} track={track} />}
+		</section>
+	);
+}
+
+function Refusal(): ReactElement {
+	const refusal = useScenarioState((state) => state.refusal);
+	return (
+		<div className="fault-wide fault-refusal" role="alert">
+			{refusal !== "" && <ProblemLine problem={{ severity: "error", message: refusal }} />}
+		</div>
+	);
+}
+
+function PendingForm({ offer, track }: { readonly offer: FaultOffer; readonly track: Track }): ReactElement {
+	const scenario = useScenarioEditing();
+	const hint = useScenarioState(pickingHint);
+	const { target } = descriptors[offer.kind];
+	const cancel = (): void => {
+		focusTrack();
+		scenario.stopPicking();
+	};
+	return (
+		<>
+			<div className="pane-head">
+				<h2>{commandLabel(offer.kind)}</h2>
+				<button type="button" className="button quiet" onClick={cancel}>
+					{labels.cancelPicking}
+				</button>
+			</div>
+			<div className="fault-form">
+				<p className="fault-wide">
+					{hint} {target === "groups" && labels.restIsOtherGroup}
+				</p>
+				<Refusal />
+				{target !== "message" && <LeaderButtons scenario={track.scenario} isLink={target === "link"} />}
+			</div>
+		</>
+	);
+}
+
+function TimeFields({ row, track }: RowProps): ReactElement | null {
+	const scenario = useScenarioEditing();
+	const { meaning } = row.line;
+	if (meaning === null || row.startUs === null) return null;
+	const start = exactTimeText(row.startUs);
+	const duration = row.durationUs === null ? "" : exactTimeText(row.durationUs);
+	const parse = (input: string, shown: string): number | undefined => {
+		const us = tryParseDurationUs(withUnitOf(input, shown));
+		return us === undefined || us < 0 ? undefined : us;
+	};
+	const setStart = (input: string): string => {
+		const atUs = parse(input, start);
+		return atUs === undefined ? labels.notATime : scenario.perform({ kind: "move", row, atUs });
+	};
+	const setDuration = (input: string): string => {
+		const durationUs = input.trim() === "" ? null : parse(input, duration || start);
+		return durationUs === undefined ? labels.notATime : scenario.perform({ kind: "setDuration", row, durationUs });
+	};
+	const step = (grip: Grip) => (direction: number) => {
+		const action = shiftGrip(row, track, { grip, byUs: direction * snapStepUs(track.untilUs), isAsDrawn: false });
+		if (action !== undefined) scenario.apply(action);
+	};
+	return (
+		<>
+			{(meaning.timing.kind === "once" || meaning.timing.kind === "every") && (
+				<CommittedField
+					label={labels.startTime}
+					value={start}
+					isDisabled={!row.canMove}
+					onCommit={setStart}
+					onStep={step("body")}
+				/>
+			)}
+			{descriptors[meaning.template.kind].inverse !== null && (
+				<CommittedField
+					label={labels.duration}
+					value={duration}
+					placeholder={row.endedBy.length === 0 ? labels.lasting : labels.untilEnded}
+					isDisabled={!row.canChangeDuration}
+					onCommit={setDuration}
+					onStep={step("end")}
+				/>
+			)}
+		</>
+	);
+}
+
+function ValueInput({ row, track }: RowProps): ReactElement | null {
+	const scenario = useScenarioEditing();
+	const { meaning } = row.line;
+	const field = meaning === null ? undefined : valueFieldOf(meaning.template, track.scenario.plan);
+	if (field === undefined) return null;
+	return (
+		<CommittedField
+			label={field.isText ? labels.request : capitalise(field.name) || labels.value}
+			value={field.input}
+			suggestions={field.suggestions}
+			isDisabled={!canEditPart(row.line, "values")}
+			isWide
+			onCommit={(input) => scenario.perform({ kind: "setValues", row, values: field.toValues(input) })}
+		/>
+	);
+}
+
+function RowForm({ row, track }: RowProps): ReactElement {
+	const editing = useEditing();
+	const scenario = useScenarioEditing();
+	const { line } = row;
+	const error = useEditingState(({ problems }) =>
+		problems.find((problem) => isError(problem) && isWithin(problem.path, line.path)),
+	);
+	const complaint = line.complaint || (error?.message ?? "");
+	const leave = (action: () => void): void => {
+		focusTrack();
+		action();
+	};
+	const setText = (value: string): string =>
+		editing.apply({ kind: "set", path: line.path, value }) ? "" : editing.state.refusal;
+	return (
+		<>
+			<div className="pane-head">
+				<h2>{line.meaning === null ? labels.title : commandLabel(line.meaning.template.kind)}</h2>
+				{!line.isInherited && (
+					<button
+						type="button"
+						className="button quiet icon"
+						aria-label={labels.deleteCommand}
+						title={labels.deleteCommand}
+						onClick={() => leave(() => scenario.apply({ kind: "delete", row }))}
+					>
+						<Trash2 aria-hidden="true" />
+					</button>
+				)}
+				<button type="button" className="button quiet" onClick={() => leave(() => scenario.select(null))}>
+					{labels.closeForm}
+				</button>
+			</div>
+			<div className="fault-form">
+				<TimeFields row={row} track={track} />
+				<ValueInput row={row} track={track} />
+				<TargetFields row={row} scenario={track.scenario} />
+				<Refusal />
+				{rowNotes(row, track).map((note) => (
+					<p key={note} className="fault-wide fault-note">
+						{note}
+					</p>
+				))}
+				<CommittedField
+					label={labels.asText}
+					value={line.written}
+					isDisabled={line.isInherited}
+					isWide
+					onCommit={setText}
+				/>
+				{complaint !== "" && (
+					<div className="fault-wide">
+						<ProblemLine problem={{ severity: "error", message: complaint }} />
+					</div>
+				)}
+			</div>
+		</>
+	);
+}

@@ -1,0 +1,286 @@
+/** The part of a command's form that shows and changes its target. Everything here also works without the plan. */
+import { MousePointerClick, Plus, X } from "lucide-react";
+import { type ReactElement, type ReactNode, useId } from "react";
+import { matching } from "../../../../shared/lab-editor/lab-graph.ts";
+import {
+	isStanding,
+	type LinkEnds,
+	type Members,
+	type PickedTarget,
+	pickedTargetOf,
+	wordsFor,
+} from "../../../../shared/lab-editor/scenario/picked-target.ts";
+import type { Scenario } from "../../../../shared/lab-editor/scenario/scenario.ts";
+import { canEditPart, type TrackRow } from "../../../../shared/lab-editor/scenario/track.ts";
+import { strings } from "../../../strings.ts";
+import { focusPlan } from "../PlanHandles.tsx";
+import { CommittedField } from "./CommittedField.tsx";
+import { useScenarioEditing, useScenarioState } from "./context.ts";
+import { targetWordText } from "./row-wording.ts";
+
+const labels = strings.scenarioTrack;
+const anyNeighbour = "*";
+
+type TargetOf<Kind extends PickedTarget["kind"]> = Extract<PickedTarget, { readonly kind: Kind }>;
+
+const standingWords = ({ leaderTargets }: Scenario): readonly string[] =>
+	leaderTargets.map(({ standing, pattern }) => `${standing} of ${pattern}`);
+
+const nodeNames = ({ plan }: Scenario): readonly string[] => plan.nodes.map(({ name }) => name);
+
+function membersFor(word: string, { graph }: Scenario): Members {
+	if (isStanding(word)) return [word];
+	return matching(graph.vertices, word).flatMap(({ kind, name }) => (kind === "node" ? [name] : []));
+}
+
+/** The leader and its followers, then regions, groups and single nodes. */
+function targetWords(scenario: Scenario): readonly string[] {
+	const { plan, graph } = scenario;
+	const regions = plan.regions.map((region) => `@${region}`);
+	const groups = graph.vertices
+		.map(({ template }) => template.replace("{n}", "*"))
+		.filter((word) => word.includes("*"));
+	const words = new Set([...standingWords(scenario), ...regions, ...groups, ...nodeNames(scenario)]);
+	return [...words].filter((word) => membersFor(word, scenario).length > 0);
+}
+
+export function LeaderButtons({
+	scenario,
+	isLink,
+}: {
+	readonly scenario: Scenario;
+	readonly isLink: boolean;
+}): ReactElement {
+	const editing = useScenarioEditing();
+	const words = standingWords(scenario).filter((word) => !isLink || word.startsWith("leader"));
+	return (
+		<div className="fault-wide fault-buttons">
+			{words.map((word) => (
+				<button key={word} type="button" className="button" onClick={() => editing.pick([word])}>
+					{isLink ? labels.linksOfLeader(targetWordText(word, scenario)) : targetWordText(word, scenario)}
+				</button>
+			))}
+		</div>
+	);
+}
+
+/** @param group of a partition; null for the nodes in no group */
+function PickButton({ group = 0, children }: { readonly group?: number | null; children?: ReactNode }): ReactElement {
+	const editing = useScenarioEditing();
+	const isPicking = useScenarioState((state) => state.isPicking && state.group === group);
+	const start = (): void => {
+		editing.startPicking(group);
+		focusPlan();
+	};
+	return (
+		<button
+			type="button"
+			className="button"
+			aria-pressed={isPicking}
+			onClick={() => (isPicking ? editing.stopPicking() : start())}
+		>
+			{children ?? (
+				<>
+					<MousePointerClick aria-hidden="true" /> {labels.pickOnPlan}
+				</>
+			)}
+		</button>
+	);
+}
+
+interface MemberListProps {
+	readonly legend: string;
+	readonly members: Members;
+	readonly group: number;
+	readonly scenario: Scenario;
+}
+
+function MemberList({ legend, members, group, scenario }: MemberListProps): ReactElement {
+	const editing = useScenarioEditing();
+	const isNew = (word: string): boolean => membersFor(word, scenario).some((member) => !members.includes(member));
+	const toggle = (word: string): void => editing.pick(membersFor(word, scenario), group);
+	return (
+		<fieldset className="fault-targets">
+			<legend>{legend}</legend>
+			<div className="fault-buttons">
+				{wordsFor(members, scenario).map((word) => (
+					<button
+						key={word}
+						type="button"
+						className="chip"
+						aria-label={labels.removeTarget(targetWordText(word, scenario))}
+						onClick={(event) => {
+							event.currentTarget.closest("fieldset")?.querySelector("select")?.focus();
+							toggle(word);
+						}}
+					>
+						{targetWordText(word, scenario)} <X aria-hidden="true" />
+					</button>
+				))}
+			</div>
+			<div className="fault-add">
+				<select
+					className="select"
+					aria-label={labels.addTargetTo(legend)}
+					value=""
+					onChange={(event) => toggle(event.target.value)}
+				>
+					<option value="">{labels.addTarget}</option>
+					<Options words={targetWords(scenario).filter(isNew)} scenario={scenario} />
+				</select>
+				<PickButton group={group} />
+			</div>
+		</fieldset>
+	);
+}
+
+function Options({
+	words,
+	scenario,
+}: {
+	readonly words: readonly string[];
+	readonly scenario: Scenario;
+}): ReactElement {
+	return (
+		<>
+			{[...new Set(words)].map((word) => (
+				<option key={word} value={word}>
+					{word === anyNeighbour ? labels.anyNeighbour : targetWordText(word, scenario)}
+				</option>
+			))}
+		</>
+	);
+}
+
+interface WordChoiceProps {
+	readonly label: string;
+	readonly word: string;
+	readonly words: readonly string[];
+	readonly scenario: Scenario;
+	onChange(word: string): void;
+}
+
+function WordChoice({ label, word, words, scenario, onChange }: WordChoiceProps): ReactElement {
+	const id = useId();
+	return (
+		<div className="field">
+			<label htmlFor={id}>{label}</label>
+			<select id={id} className="select" value={word} onChange={(event) => onChange(event.target.value)}>
+				<Options words={words.includes(word) ? words : [word, ...words]} scenario={scenario} />
+			</select>
+		</div>
+	);
+}
+
+function LinkFields({ target, scenario }: { target: TargetOf<"link">; readonly scenario: Scenario }): ReactElement {
+	const editing = useScenarioEditing();
+	const { ends, isOneWay } = target;
+	const { graph } = scenario;
+	const names = graph.vertices.map(({ name }) => name);
+	const words = [...standingWords(scenario), anyNeighbour, ...names];
+	// The other end gives way if the new one has no link to it.
+	const setEnds = (wanted: LinkEnds, fallback: LinkEnds): void => {
+		editing.setTarget({ ...target, ends: wanted });
+		if (editing.state.refusal !== "") editing.setTarget({ ...target, ends: fallback });
+	};
+	const setFrom = (from: string): void => setEnds([from, from === ends[1] ? ends[0] : ends[1]], [from, anyNeighbour]);
+	const setTo = (to: string): void => setEnds([to === ends[0] ? ends[1] : ends[0], to], [anyNeighbour, to]);
+	return (
+		<>
+			<WordChoice label={labels.linkFrom} word={ends[0]} words={words} scenario={scenario} onChange={setFrom} />
+			<WordChoice label={labels.linkTo} word={ends[1]} words={words} scenario={scenario} onChange={setTo} />
+			<label className="fault-buttons">
+				<input
+					type="checkbox"
+					checked={isOneWay}
+					onChange={() => editing.setTarget({ ...target, isOneWay: !isOneWay })}
+				/>
+				{labels.oneWay}
+			</label>
+		</>
+	);
+}
+
+function MessageFields({
+	target,
+	scenario,
+}: {
+	target: TargetOf<"message">;
+	readonly scenario: Scenario;
+}): ReactElement {
+	const editing = useScenarioEditing();
+	const setSequence = (input: string): string => {
+		if (!/^\s*[1-9]\d{0,8}\s*$/.test(input)) return labels.notAMessageNumber;
+		editing.setTarget({ ...target, sequence: Number(input) });
+		return "";
+	};
+	return (
+		<>
+			<WordChoice
+				label={labels.sender}
+				word={target.sender}
+				words={nodeNames(scenario)}
+				scenario={scenario}
+				onChange={(sender) => editing.pick([sender])}
+			/>
+			<CommittedField label={labels.messageNumber} value={String(target.sequence)} onCommit={setSequence} />
+		</>
+	);
+}
+
+function FieldsOf({ target, scenario }: { target: PickedTarget; readonly scenario: Scenario }): ReactElement | null {
+	const editing = useScenarioEditing();
+	switch (target.kind) {
+		case "nodes":
+			return <MemberList legend={labels.nodes} members={target.members} group={0} scenario={scenario} />;
+		case "groups":
+			return (
+				<>
+					{[...target.groups.entries()].map(([group, members]) => (
+						<MemberList
+							key={group}
+							legend={labels.group(group + 1)}
+							members={members}
+							group={group}
+							scenario={scenario}
+						/>
+					))}
+					<div className="fault-buttons">
+						<PickButton group={target.groups.length}>
+							<Plus aria-hidden="true" /> {labels.addGroup}
+						</PickButton>
+						<PickButton group={null}>{labels.noGroup}</PickButton>
+					</div>
+				</>
+			);
+		case "node":
+			return (
+				<WordChoice
+					label={labels.node}
+					word={target.node}
+					words={targetWords(scenario)}
+					scenario={scenario}
+					onChange={(word) => editing.pick([word])}
+				/>
+			);
+		case "link":
+			return <LinkFields target={target} scenario={scenario} />;
+		case "message":
+			return <MessageFields target={target} scenario={scenario} />;
+		case "none":
+			return null;
+	}
+}
+
+export function TargetFields({ row, scenario }: { row: TrackRow; readonly scenario: Scenario }): ReactElement | null {
+	const { meaning } = row.line;
+	if (meaning === null || meaning.timing.kind === "hidden") return null;
+	const target = pickedTargetOf(meaning.template, scenario.plan);
+	if (target.kind === "none") return null;
+	return (
+		<fieldset className="fault-wide fault-targets" disabled={!canEditPart(row.line, "target")}>
+			<FieldsOf target={target} scenario={scenario} />
+			{target.kind !== "nodes" && target.kind !== "groups" && <PickButton />}
+		</fieldset>
+	);
+}
