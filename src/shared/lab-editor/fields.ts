@@ -202,5 +202,8 @@ export function fieldGroups(
 	const own = group(kind, titles[kind], path);
 	if (kind !== "node") return [own];
 	const hardware = [group("clock", "Clock", [...path, "clock"]), group("disk", "Disk", [...path, "disk"])];
-	return [own, ...services.map((service) => serviceGroup(outline, service, catalogue)), ...hardware];
+	// One field cannot show the regions of a group that is spread over several.
+	const regions = new Set(outline.vertices.flatMap((vertex) => (vertex.entry === entry ? [vertex.region] : [])));
+	const fields = own.fields.filter(({ key }) => key !== "region" || regions.size <= 1);
+	return [{ ...own, fields }, ...services.map((service) => serviceGroup(outline, service, catalogue)), ...hardware];
 }

@@ -110,7 +110,9 @@ function ownOptions(outline: Outline, path: Path, typed: string, catalogue: Cata
 		case "expression":
 			return toOptions(nextCheckWords(outline, typed, catalogue));
 		case "service":
-			return catalogue.filter(({ name }) => isOfferedService(name)).map(({ name, summary }) => option(name, summary));
+			return catalogue
+				.filter(({ name, category }) => isOfferedService(name) && category !== "internal")
+				.map(({ name, summary }) => option(name, summary));
 		case "between":
 			return toOptions([...patterns, ...outline.vertices.map(({ name }) => name), ...regions]);
 		case "nodes":

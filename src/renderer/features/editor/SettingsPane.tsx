@@ -8,6 +8,7 @@ import type { Field, FieldGroup, LabEdit, Outline, OutlineEntry } from "../../..
 import { strings } from "../../strings.ts";
 import { useEditing, useEditingState } from "./context.ts";
 import { FormField } from "./FormField.tsx";
+import { PartNote, SizeButtons } from "./PartControls.tsx";
 import { CheckList } from "./settings/CheckList.tsx";
 import { OtherProblems, RemoveButton, useFieldGroups } from "./settings/form-parts.tsx";
 import {
@@ -92,8 +93,11 @@ function PartForm({ outline, entry, showsAll, setShowsAll }: PartFormProps): Rea
 				<Fields>
 					<OtherProblems path={entry.path} fields={fields} />
 					{identity.map((field) => (
-						<FormField key={field.key} outline={outline} field={field} />
+						<FormField key={field.key} outline={outline} field={field}>
+							{field.key === "count" && <SizeButtons path={entry.path} />}
+						</FormField>
 					))}
+					{entry.kind === "node" && <PartNote path={entry.path} />}
 					{servicesFirst.map((group) => (
 						<GroupFields
 							key={`${group.kind} ${pathKey(group.path)}`}
