@@ -11,7 +11,7 @@ import { applyEdit } from "./apply-edit.ts";
 import { fieldGroups } from "./fields.ts";
 import { freeName } from "./free-name.ts";
 import { isGroupName } from "./lab-graph.ts";
-import type { Catalogue, Field, Outline, OutlineEntry } from "./model.ts";
+import type { Catalogue, Field, LabEdit, Outline, OutlineEntry } from "./model.ts";
 import { readOutline } from "./outline.ts";
 import {
 	type Adjustable,
@@ -78,6 +78,11 @@ export function sweepSettings(outline: Outline, catalogue: Catalogue): readonly 
 	return settings;
 }
 
+/** An author's sentence may state the limit that the sweep replaces, so it gives way to the generated one. */
+function sentenceResets(entry: OutlineEntry | undefined): readonly LabEdit[] {
+	return entry?.kind === "check" ? [{ kind: "set", path: [...entry.path, "shows"], value: "" }] : [];
+}
+
 /**
  * The lab with the named settings as parameters. Other names are left for the sweep to report.
  * @param labText with the files of its programs attached
@@ -90,10 +95,10 @@ export function withSettingsAsParameters(labText: string, names: readonly string
 		outline?.entries.some(({ kind, label }) => kind === "parameter" && label === name) === true;
 	if (outline === undefined || names.every(isParameter)) return labText;
 	let text = original;
-	for (const { parameter, adjustable } of sweepSettings(outline, catalogue)) {
+	for (const { parameter, entry, adjustable } of sweepSettings(outline, catalogue)) {
 		if (!names.includes(parameter.name)) continue;
 		const edits = makeParameterEdits(required(readOutline(text), "an edited lab is readable"), adjustable);
-		const result = applyEdit(text, edits, catalogue);
+		const result = applyEdit(text, [...sentenceResets(entry), ...edits], catalogue);
 		if (!result.isApplied)
 			throw new QuorateError("usage", `“${parameter.title}” cannot be varied`, { advice: result.message });
 		text = result.text;

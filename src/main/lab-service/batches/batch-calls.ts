@@ -51,7 +51,7 @@ const sweepWork = (fileReader: ReaderClient): BatchWork<SweepSetup, SweepState> 
 		const setup = await fileReader.query("prepareSweep", { lab, spec });
 		requireSweepFitsWindow(setup.layout.grid);
 		// A run that is opened from the sweep needs the guide.
-		return { ...setup, lab };
+		return { ...setup, lab: { ...lab, text: setup.lab.text } };
 	},
 	initialState: (setup, others) => ({ rows: [], warnings: [], earlier: findEarlierSweeps(setup, others) }),
 	async run(setup, state, { pool, signal, onProgress }) {

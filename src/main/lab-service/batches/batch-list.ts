@@ -22,6 +22,8 @@ interface SetupBase {
 /** `State` holds the results, which the job adds to. */
 export interface Batch<Setup, State> {
 	readonly id: string;
+	/** The lab that it was started on. A sweep runs a copy if it varies settings that are no parameters. */
+	readonly labText: string;
 	readonly setup: Setup;
 	readonly state: State;
 	job: BatchJobView;
@@ -111,7 +113,7 @@ export class BatchList<Setup extends SetupBase, State> {
 		const isUsable = known?.job.state === "running" || known?.job.state === "done";
 		if (isUsable) return this.#retain(known);
 		const state = known?.state ?? this.#work.initialState(setup, this.#batchesOf(lab));
-		return this.#retain(this.#startJob({ id, setup, state }));
+		return this.#retain(this.#startJob({ id, labText: lab.text, setup, state }));
 	}
 
 	#idOf(lab: LabText, spec: unknown): string {
@@ -119,7 +121,7 @@ export class BatchList<Setup extends SetupBase, State> {
 	}
 
 	#batchesOf({ text }: LabText): readonly Batch<Setup, State>[] {
-		return [...this.#batches.values()].filter(({ setup }) => setup.lab.text === text);
+		return [...this.#batches.values()].filter(({ labText, setup }) => labText === text || setup.lab.text === text);
 	}
 
 	#retain(batch: Batch<Setup, State>): Batch<Setup, State> {
@@ -137,10 +139,11 @@ export class BatchList<Setup extends SetupBase, State> {
 		if (saved?.kind !== this.#work.kind || saved.id !== this.#idOf(lab, saved.spec)) return;
 		const setup = await this.#work.prepare(lab, saved.spec);
 		const job = { jobId: null, state: saved.isDone ? "done" : "cancelled", error: null } as const;
-		if (this.#batchesOf(lab).length === 0) this.#retain({ id: saved.id, setup, state: saved.state as State, job });
+		if (this.#batchesOf(lab).length === 0)
+			this.#retain({ id: saved.id, labText: lab.text, setup, state: saved.state as State, job });
 	}
 
-	#startJob({ id, setup, state }: Omit<Batch<Setup, State>, "job">): Batch<Setup, State> {
+	#startJob({ id, labText, setup, state }: Omit<Batch<Setup, State>, "job">): Batch<Setup, State> {
 		const { jobs, saved, onSaveError } = this.#dependencies;
 		const { kind } = this.#work;
 		const work = async (context: JobContext): Promise<void> => {
@@ -148,14 +151,20 @@ export class BatchList<Setup extends SetupBase, State> {
 			context.signal.addEventListener("abort", () => void pool.close());
 			await this.#work.run(setup, state, { ...context, pool }).finally(() => pool.close());
 			await saved
-				?.write(setup.lab.text, { kind, id, isDone: !context.signal.aborted, spec: setup.spec, state })
+				?.write(labText, { kind, id, isDone: !context.signal.aborted, spec: setup.spec, state })
 				.catch(onSaveError);
 		};
 		const summarise = (view: JobView): BatchJobView => ({ jobId: view.id, state: view.state, error: view.error });
 		const onChange = (view: JobView): void => {
 			batch.job = summarise(view);
 		};
-		const batch: Batch<Setup, State> = { id, setup, state, job: summarise(jobs.batch(kind, { work, onChange })) };
+		const batch: Batch<Setup, State> = {
+			id,
+			labText,
+			setup,
+			state,
+			job: summarise(jobs.batch(kind, { work, onChange })),
+		};
 		return batch;
 	}
 }

@@ -1,18 +1,18 @@
 /** The form fields that sweeps and searches share. */
-import { type ReactElement, useState } from "react";
+import { type ReactElement, type ReactNode, useState } from "react";
 import { formatDurationUs } from "../../../shared/units.ts";
 import { strings } from "../../strings.ts";
 import { ParameterField } from "../library/ParameterField.tsx";
-import { type ResolvedParameter, resolveParameters } from "../library/parameter-values.ts";
-import { type BatchForm, typedValue } from "./state/batch-form.ts";
+import { resolveParameters } from "../library/parameter-values.ts";
+import type { BatchForm, CommonForm } from "./state/batch-form.ts";
 import type { BatchLab } from "./use-batch-lab.ts";
 
 const labels = strings.batch;
 
-interface FieldsProps {
+interface FieldsProps<Form = CommonForm> {
 	readonly lab: BatchLab;
-	readonly form: BatchForm;
-	onChange(changes: Partial<BatchForm>): void;
+	readonly form: Form;
+	onChange(changes: Partial<Form>): void;
 }
 
 export function SeedFields({ form, onChange }: Omit<FieldsProps, "lab">): ReactElement {
@@ -59,7 +59,7 @@ export function VariantField({ lab, form, onChange }: FieldsProps): ReactElement
 }
 
 /** One value for each parameter. */
-export function ValueFields({ lab, form, onChange }: FieldsProps): ReactElement {
+export function ValueFields({ lab, form, onChange }: FieldsProps<BatchForm>): ReactElement {
 	const change = (name: string, text: string | null): void => {
 		const { [name]: _, ...others } = form.values;
 		onChange({ values: text === null ? others : { ...others, [name]: text } });
@@ -77,77 +77,13 @@ export function ValueFields({ lab, form, onChange }: FieldsProps): ReactElement 
 	);
 }
 
-/** A value list for each parameter. An empty field keeps the value that its placeholder shows. */
-export function ValueListFields({ lab, form, onChange }: FieldsProps): ReactElement {
-	return (
-		<>
-			{resolveParameters(lab.description, form.variant, {}).map((field) => {
-				const { name } = field.parameter;
-				return (
-					<ValueListField
-						key={name}
-						field={field}
-						text={typedValue(form, name)}
-						onChange={(text) => onChange({ values: { ...form.values, [name]: text } })}
-					/>
-				);
-			})}
-		</>
-	);
+interface MoreFieldsProps extends FieldsProps {
+	/** Further options. */
+	readonly children?: ReactNode;
+	onUseRun(): void;
 }
 
-function choicesOf(parameter: ResolvedParameter["parameter"]): readonly string[] | null {
-	return parameter.type === "choice" ? parameter.choices : parameter.type === "boolean" ? ["true", "false"] : null;
-}
-
-function ValueListField({
-	field,
-	text,
-	onChange,
-}: {
-	readonly field: ResolvedParameter;
-	readonly text: string;
-	onChange(text: string): void;
-}): ReactElement {
-	const { parameter } = field;
-	const id = `values-${parameter.name}`;
-	const isUnused = field.source === "unused";
-	const choices = choicesOf(parameter);
-	return (
-		<div className="field">
-			<label htmlFor={id}>{parameter.title}</label>
-			<span className="batch-row">
-				<input
-					id={id}
-					className="input mono"
-					spellCheck={false}
-					autoComplete="off"
-					disabled={isUnused}
-					value={isUnused ? "" : text}
-					placeholder={isUnused ? strings.parameters.unused : field.text}
-					aria-describedby={`${id}-note`}
-					onChange={(event) => onChange(event.target.value)}
-				/>
-				{choices !== null && !isUnused && (
-					<button
-						type="button"
-						className="button"
-						aria-label={strings.sweep.allValuesOf(parameter.title)}
-						onClick={() => onChange(choices.join(","))}
-					>
-						{strings.sweep.all}
-					</button>
-				)}
-			</span>
-			<small id={`${id}-note`} className="soft">
-				{parameter.name}:{" "}
-				{"min" in parameter ? strings.parameters.range(parameter.min, parameter.max) : choices?.join(", ")}
-			</small>
-		</div>
-	);
-}
-
-export function MoreFields({ lab, form, onChange, onUseRun }: FieldsProps & { onUseRun(): void }): ReactElement {
+export function MoreFields({ lab, form, children, onChange, onUseRun }: MoreFieldsProps): ReactElement {
 	const [isInitiallyOpen] = useState(form.commands !== "" || form.until !== "");
 	return (
 		<>
@@ -181,6 +117,7 @@ export function MoreFields({ lab, form, onChange, onUseRun }: FieldsProps & { on
 					/>
 					{labels.exploreRaces}
 				</label>
+				{children}
 			</details>
 			<button type="button" className="button" onClick={onUseRun}>
 				{labels.runSettings}

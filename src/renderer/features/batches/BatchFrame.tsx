@@ -68,7 +68,7 @@ export function BatchFrame<Spec>({
 	const frameRef = useRef<HTMLDivElement>(null);
 	useEffect(() => {
 		const find = (selector: string) => frameRef.current?.querySelector<HTMLElement>(selector);
-		((app.batches.store.get().selected >= 0 && find(".sweep-plot")) || find("input, select"))?.focus();
+		((app.batches.store.get().selected >= 0 && find(".sweep-plot")) || find("input, select, [aria-haspopup]"))?.focus();
 	}, [app]);
 	return (
 		<div className="batch" ref={frameRef}>
@@ -123,7 +123,9 @@ export function BatchFrame<Spec>({
 						{children}
 					</>
 				)}
-				{reading.spec !== null && <CommandLine kind={kind} lab={lab} commandArguments={reading.commandArguments} />}
+				{reading.commandArguments.length > 0 && (
+					<CommandLine kind={kind} lab={lab} commandArguments={reading.commandArguments} />
+				)}
 			</section>
 		</div>
 	);

@@ -1,26 +1,27 @@
 /** The plot of a sweep with its legend and the selected run. The pointer or the keyboard selects a run and opens it. */
 import { type KeyboardEvent, type MouseEvent, type ReactElement, useEffect, useReducer, useRef } from "react";
 import { rowResult, rowResultLabels, type SweepRow } from "../../../shared/batch/sweep-row.ts";
-import { combinationLabel, runAt } from "../../../shared/batch/sweep-spec.ts";
+import { runAt } from "../../../shared/batch/sweep-spec.ts";
 import { useActiveTheme } from "../../drawing/use-theme.ts";
 import { useApp } from "../../parts/context.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
+import { combinationText } from "./state/sweep-axes.ts";
 import { type Distribution, measureText, nextFailedRun, runAfterKey } from "./state/sweep-distribution.ts";
 import { StripPlot } from "./strip-plot.ts";
 
 const labels = strings.sweep;
 const digestCharsShown = 16;
 
-/** `servers=3, seed 7: 120 ms, failed (no-errors)` */
-function runText({ layout, values, unit }: Distribution, row: SweepRow, index: number): string {
+/** `Servers: 3, seed 7: 120 ms, failed (no-errors)` */
+function runText({ layout, axes, values, unit }: Distribution, row: SweepRow, index: number): string {
 	const { combination, seed } = runAt(layout.grid, index);
 	const value = values[index] ?? null;
 	const details =
 		row.status === "finished"
 			? layout.checks.filter((_, check) => row.checks[check] === "failed").join(", ")
 			: row.reason;
-	const name = [combinationLabel(layout.grid, combination), labels.seed(seed)].filter((part) => part !== "").join(", ");
+	const name = [combinationText(axes, combination), labels.seed(seed)].filter((part) => part !== "").join(", ");
 	return `${name}: ${value === null ? labels.noValue : measureText(value, unit)}, ${rowResultLabels[rowResult(row)]}${details === "" ? "" : ` (${details})`}`;
 }
 

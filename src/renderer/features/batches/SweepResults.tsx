@@ -4,14 +4,18 @@ import { type ReactElement, useMemo, useState } from "react";
 import { rowResultLabels } from "../../../shared/batch/sweep-row.ts";
 import { combinationCount, runCount, type SweepSpec } from "../../../shared/batch/sweep-spec.ts";
 import { windowLimits } from "../../../shared/batch/window-limits.ts";
+import { valueTitle } from "../../../shared/check/check-sentence.ts";
 import type { SweepView } from "../../../shared/contract/batch-calls.ts";
 import { useApp } from "../../parts/context.ts";
+import { Scroll } from "../../parts/Scroll.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { BatchProgress } from "./BatchFrame.tsx";
 import { SweepPlot } from "./SweepPlot.tsx";
 import { SweepTable } from "./SweepTable.tsx";
+import { sweepAnswer } from "./state/sweep-answer.ts";
 import { type Distribution, distributionOf } from "./state/sweep-distribution.ts";
+import { checkSentences, type SweepLab } from "./state/sweep-lab.ts";
 
 const labels = strings.sweep;
 
@@ -31,9 +35,11 @@ function summaryText({ results, columns }: Distribution, total: number): string 
 
 export function SweepResults({
 	sweep: { batch, job, spec, layout, rowCount },
+	lab,
 	onExtend,
 }: {
 	readonly sweep: SweepView;
+	readonly lab: SweepLab;
 	/** Starts this sweep with more seeds. */
 	onExtend(spec: SweepSpec): void;
 }): ReactElement | null {
@@ -42,17 +48,30 @@ export function SweepResults({
 	const rows = useStore(store, (state) => state.rows);
 	const measure = useStore(store, (state) => state.measure);
 	const [view, setView] = useState<"plot" | "table">("plot");
-	const distribution = useMemo(() => distributionOf(layout, rows, measure), [layout, rows, measure]);
+	const distribution = useMemo(
+		() => distributionOf(layout, rows, measure, lab.parameters),
+		[layout, rows, measure, lab],
+	);
+	const sentences = useMemo(() => checkSentences(lab, layout), [lab, layout]);
 	const total = runCount(layout.grid);
 	const isBusy = job.state === "running" || rows.length < rowCount;
 	const seedsMax = Math.floor(windowLimits.runs / combinationCount(layout.grid));
 	const seeds = Math.min(spec.seeds * 2, seedsMax);
-	const names = [...layout.measures.map(({ expression }) => expression), labels.events];
+	const names = [...layout.measures.map(({ expression }) => valueTitle(expression)), labels.events];
 	const save = (): void =>
 		void app.attempt(app.client.call("sweeps.export", { batch })).then((file) => file && app.save(file.ticket));
 	if (job.state === "failed" && rowCount === 0) return null;
+	const answer = isBusy ? null : sweepAnswer(distribution, rows, sentences);
 	return (
 		<>
+			{answer !== null && (
+				<Scroll className="scroll sweep-answer" label={labels.answer}>
+					<h3>{answer.headline}</h3>
+					{[...answer.failures.entries()].map(([position, failure]) => (
+						<p key={position}>{failure}</p>
+					))}
+				</Scroll>
+			)}
 			<div className="batch-row batch-summary">
 				{isBusy && <BatchProgress text={labels.progress(rows.length, total)} done={rows.length} total={total} />}
 				<p role="status">{isBusy ? "" : summaryText(distribution, total)}</p>

@@ -1,12 +1,12 @@
 /** The plot's alternative: for each combination, how often each check fails, and the spread of the shown value. */
 import { type ReactElement, useMemo } from "react";
 import type { SweepRow } from "../../../shared/batch/sweep-row.ts";
-import { combinationLabel } from "../../../shared/batch/sweep-spec.ts";
 import { formatShare, SweepSummary } from "../../../shared/batch/sweep-summary.ts";
 import { formatThousands } from "../../../shared/units.ts";
 import { useApp } from "../../parts/context.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { strings } from "../../strings.ts";
+import { combinationText } from "./state/sweep-axes.ts";
 import { type Distribution, measureText, nextFailedRun } from "./state/sweep-distribution.ts";
 
 const labels = strings.sweep;
@@ -21,7 +21,7 @@ const rateText = (failed: number, runs: number): string =>
 
 export function SweepTable({ distribution, rows }: TableProps): ReactElement {
 	const { batches } = useApp();
-	const { layout, unit, columns } = distribution;
+	const { layout, axes, unit, columns } = distribution;
 	const { combinations } = useMemo(() => {
 		const summary = new SweepSummary(layout);
 		for (const [index, row] of rows.entries()) summary.add(row, index);
@@ -33,7 +33,7 @@ export function SweepTable({ distribution, rows }: TableProps): ReactElement {
 			<table className="grid number">
 				<thead>
 					<tr>
-						<th scope="col">{strings.newRun.parameters}</th>
+						<th scope="col">{axes.map(({ title }) => title).join(", ") || strings.newRun.parameters}</th>
 						{headings.map((heading) => (
 							<th key={heading} scope="col" className="right">
 								{heading}
@@ -43,12 +43,12 @@ export function SweepTable({ distribution, rows }: TableProps): ReactElement {
 				</thead>
 				<tbody>
 					{columns.map(({ runs, failed, spread }, combination) => {
-						const name = combinationLabel(layout.grid, combination) || labels.allRuns;
+						const name = combinationText(axes, combination) || labels.allRuns;
 						const openFailed = (): void =>
 							void batches.openSweepRun(nextFailedRun(distribution, combination * layout.grid.seeds - 1));
 						return (
 							<tr key={name}>
-								<th scope="row">{name}</th>
+								<th scope="row">{axes.map((axis) => axis.textAt(combination)).join(", ") || name}</th>
 								<td className="right">{formatThousands(runs)}</td>
 								<td className="right">
 									{failed === 0 ? (

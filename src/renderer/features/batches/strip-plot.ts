@@ -6,7 +6,6 @@ import "../../drawing/language.ts";
 import uPlot from "uplot";
 import "uplot/dist/uPlot.min.css";
 import type { RowResult } from "../../../shared/batch/sweep-row.ts";
-import { combinationAt } from "../../../shared/batch/sweep-spec.ts";
 import { formatShare } from "../../../shared/batch/sweep-summary.ts";
 import { readPalette, withOpacity } from "../../state/theme.ts";
 import { strings } from "../../strings.ts";
@@ -28,15 +27,11 @@ const shareCharsMax = 6;
 
 const markOf = (result: RowResult): Mark => (result === "passed" || result === "failed" ? result : "other");
 
-const variedNames = ({ layout }: Distribution): readonly string[] =>
-	layout.grid.axes.flatMap(({ name, values }) => (values.length > 1 ? name : []));
-
 /** The column's parameter values, and its share of failed runs. */
 function columnLines(distribution: Distribution, combination: number): readonly string[] {
 	const column = distribution.columns[combination];
 	if (column === undefined) return [];
-	const values = combinationAt(distribution.layout.grid, combination);
-	const names = variedNames(distribution).map((name) => values[name] ?? "");
+	const names = distribution.axes.map((axis) => axis.textAt(combination));
 	const shown =
 		names.length === 0
 			? [strings.sweep.allRuns]
@@ -142,7 +137,7 @@ export class StripPlot {
 				{
 					...axis,
 					grid: { show: false },
-					label: strings.sweep.axis(variedNames(this.#distribution)),
+					label: strings.sweep.axis(this.#distribution.axes.map(({ title }) => title)),
 					labelFont: axis.font,
 					labelSize: lineHeightPx,
 					size: 14 + lineHeightPx * (lines[0]?.length ?? 1),

@@ -11,6 +11,8 @@ import type { BatchKind } from "./state/batches.ts";
 
 export interface BatchLab {
 	readonly description: LabDescription;
+	/** With the files of its programs attached. */
+	readonly text: string;
 	readonly setup: RunSetup;
 	/** The command line finds this very lab under its id. */
 	readonly isInstalled: boolean;
@@ -28,6 +30,7 @@ async function loadLab({ client, state }: AppController, { id, plan }: RunContro
 	// The contract makes the reply deeply readonly, which the lab's own types are not.
 	return {
 		description: described.lab as LabDescription,
+		text: described.text,
 		setup: { ...setup, exploreRaces: plan.exploreRaces },
 		isInstalled: installed?.text === described.text,
 	};

@@ -12,15 +12,18 @@ import { strings } from "../../../strings.ts";
 
 const labels = strings.batch;
 
-export interface BatchForm {
+export interface CommonForm {
 	readonly variant: string;
-	/** By parameter name. Empty or missing: the value of the lab or variant. */
-	readonly values: { readonly [name: string]: string };
 	readonly seeds: string;
 	readonly firstSeed: string;
 	readonly commands: string;
 	readonly until: string;
 	readonly exploreRaces: boolean;
+}
+
+export interface BatchForm extends CommonForm {
+	/** By parameter name. Empty or missing: the value of the lab or variant. */
+	readonly values: { readonly [name: string]: string };
 }
 
 /** The options that a run was started with. */
@@ -60,7 +63,7 @@ function parseWholeNumber(text: string, field: string, min: number): number {
 }
 
 /** @throws QuorateError `usage` */
-export function readCommonSpec({ variant, seeds, firstSeed, commands, until, exploreRaces }: BatchForm): CommonSpec {
+export function readCommonSpec({ variant, seeds, firstSeed, commands, until, exploreRaces }: CommonForm): CommonSpec {
 	const untilUs = until.trim() === "" ? null : tryParseDurationUs(until.trim());
 	if (untilUs === undefined || untilUs === 0) throw new QuorateError("usage", labels.notDuration);
 	return {
@@ -73,7 +76,7 @@ export function readCommonSpec({ variant, seeds, firstSeed, commands, until, exp
 	};
 }
 
-export const typedValue = ({ values }: BatchForm, name: string): string =>
+const typedValue = ({ values }: BatchForm, name: string): string =>
 	Object.hasOwn(values, name) ? (values[name] ?? "") : "";
 
 /** The parameters that have a value, in the lab's order, without those that the variant does not use. */
@@ -104,7 +107,7 @@ export function commonArguments(
  */
 export interface FormReading<Spec> {
 	readonly spec: Spec | null;
-	/** The arguments of the equivalent command, after the lab. */
+	/** The arguments of the equivalent command, after the lab. Empty if there is no such command. */
 	readonly commandArguments: readonly string[];
 	readonly size: string;
 	readonly problem: string;

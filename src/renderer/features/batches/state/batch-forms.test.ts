@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
-import type { LabDescription } from "../../../../shared/lab/describe.ts";
+import type { LabDescription, ParameterDescription } from "../../../../shared/lab/describe.ts";
 import { initialSearchForm, readSearchForm, searchFormOf } from "./search-form.ts";
-import { readSweepForm, type SweepForm, sweepFormOf } from "./sweep-form.ts";
+import { readSweepForm as read, type SweepForm, sweepFormOf } from "./sweep-form.ts";
+import { proposeVariation, variationOf } from "./variations.ts";
 
 const lab = {
 	parameters: [
@@ -12,7 +13,7 @@ const lab = {
 } as unknown as LabDescription;
 const form: SweepForm = {
 	variant: "",
-	values: {},
+	variations: [],
 	seeds: "10",
 	firstSeed: "1",
 	commands: "",
@@ -20,11 +21,24 @@ const form: SweepForm = {
 	exploreRaces: false,
 	measures: "",
 };
+const settings: readonly ParameterDescription[] = [
+	{ name: "link-loss", title: "Loss", type: "number", min: 0, max: 1, default: 0 },
+	{ name: "timeout", title: "Timeout", type: "duration", min: "1ms", max: "3s", default: "2s" },
+];
+const readSweepForm = (sweep: SweepForm, described: LabDescription) =>
+	read(sweep, described, [...described.parameters, ...settings]);
+
+test("settings start with values near their defaults, and their sweep has no command", () => {
+	const variations = [...lab.parameters, ...settings].map(proposeVariation);
+	const { spec, commandArguments } = readSweepForm({ ...form, variations }, lab);
+	expect(spec?.settings.map(({ values }) => values)).toEqual(["1..6", "none,lease", "0,0.01,0.1", "1s,2s,3s"]);
+	expect(commandArguments).toEqual([]);
+});
 
 test("a sweep form gives its run count and its command, and is restored from its specification", () => {
 	const filled = {
 		...form,
-		values: { servers: "3..9" },
+		variations: [variationOf("servers", "3..9")],
 		seeds: "1,000",
 		firstSeed: "0",
 		until: "5s",
@@ -46,8 +60,11 @@ test.each<[Partial<SweepForm>, string]>([
 	[{ seeds: "1,5" }, "Seeds must be a whole number"],
 	[{ firstSeed: "-1" }, "First seed must be"],
 	[{ until: "soon" }, "Until must be a time"],
-	[{ values: { servers: "9..3" } }, "ends before it begins"],
-	[{ values: { servers: "1..999999999999" } }, "9,999,999,999,990 runs"],
+	[{ variations: [variationOf("servers", "9..3")] }, "The range of “Servers” ends before it begins."],
+	[{ variations: [{ ...variationOf("servers", "1..3"), last: " " }] }, "Enter both ends"],
+	[{ variations: [{ ...variationOf("servers", "1"), values: ["1,000"] }] }, "Enter one number in each field"],
+	[{ variations: [variationOf("constructor", "")] }, "“Guard” needs at least one value."],
+	[{ variations: [variationOf("servers", "1..999999999999")] }, "9,999,999,999,990 runs"],
 ])("the sweep form refuses %j", (changes, problem) => {
 	expect(readSweepForm({ ...form, ...changes }, lab)).toMatchObject({
 		spec: null,
@@ -71,7 +88,7 @@ test("a sweep that is too large only for the window is refused, and still has it
 		"This sweep has 20,001 runs; the limit in the window is 20,000. Make it smaller, or use the command line.",
 	);
 	expect(commandArguments).toContain("20001");
-	expect(readSweepForm({ ...form, seeds: "1", values: { servers: "1..501" } }, lab).problem).toContain(
+	expect(readSweepForm({ ...form, seeds: "1", variations: [variationOf("servers", "1..501")] }, lab).problem).toContain(
 		"501 combinations",
 	);
 });

@@ -5,7 +5,9 @@ import { combinationCount } from "../../../../shared/batch/sweep-spec.ts";
 import type { Unit } from "../../../../shared/check/check.ts";
 import { valueText } from "../../../../shared/check/value-text.ts";
 import { tickLabel, tickStepsUs } from "../../../../shared/drawing/time-scale.ts";
+import type { ParameterDescription } from "../../../../shared/lab/describe.ts";
 import { decimalSteps } from "../../../maths/tick-steps.ts";
+import { type VariedAxis, variedAxes } from "./sweep-axes.ts";
 
 export interface Spread {
 	readonly min: number;
@@ -17,6 +19,7 @@ export interface Spread {
 
 export interface Distribution {
 	readonly layout: SweepLayout;
+	readonly axes: readonly VariedAxis[];
 	readonly unit: Unit;
 	/** By run index; null if the run has no numeric value. */
 	readonly values: readonly (number | null)[];
@@ -40,8 +43,16 @@ function spreadOf(values: readonly (number | null)[]): Spread | null {
 	return { min: at(0), lowerQuartile: at(0.25), median: at(0.5), upperQuartile: at(0.75), max: at(1) };
 }
 
-/** @param measure a position in the layout's measures; any other number selects the count of events */
-export function distributionOf(layout: SweepLayout, rows: readonly SweepRow[], measure: number): Distribution {
+/**
+ * @param measure a position in the layout's measures; any other number selects the count of events
+ * @param parameters give the axes their titles and units
+ */
+export function distributionOf(
+	layout: SweepLayout,
+	rows: readonly SweepRow[],
+	measure: number,
+	parameters: readonly ParameterDescription[] = [],
+): Distribution {
 	const unit = layout.measures[measure]?.unit;
 	const values = rows.map((row) => {
 		const value = row.status !== "finished" ? null : unit === undefined ? row.events : row.measures[measure];
@@ -59,7 +70,7 @@ export function distributionOf(layout: SweepLayout, rows: readonly SweepRow[], m
 			spread: spreadOf(values.slice(from, to)),
 		};
 	});
-	return { layout, unit: unit ?? "count", values, results, columns };
+	return { layout, axes: variedAxes(layout.grid, parameters), unit: unit ?? "count", values, results, columns };
 }
 
 /** Keeps the fractions that medians have. */

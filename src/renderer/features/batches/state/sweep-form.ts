@@ -7,39 +7,42 @@ import {
 	sweepLimits,
 } from "../../../../shared/batch/sweep-spec.ts";
 import { requireSweepFitsWindow } from "../../../../shared/batch/window-limits.ts";
+import { formatCheckForm } from "../../../../shared/check/check-form.ts";
+import { offeredMeasures } from "../../../../shared/check/offered-measures.ts";
 import { parseValueExpression } from "../../../../shared/check/value-expression.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
-import type { LabDescription } from "../../../../shared/lab/describe.ts";
+import type { LabDescription, ParameterDescription } from "../../../../shared/lab/describe.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { contentLines } from "../../../../shared/text/typed-text.ts";
 import { strings } from "../../../strings.ts";
 import {
 	type BatchForm,
+	type CommonForm,
 	commonArguments,
 	type FormReading,
 	formOfSpec,
 	type RunSetup,
 	readCommonSpec,
 	readForm,
-	readSettings,
 	runFields,
 } from "./batch-form.ts";
+import { type Variation, valueListOf, variationOf } from "./variations.ts";
 
-export interface SweepForm extends BatchForm {
+export interface SweepForm extends CommonForm {
+	readonly variations: readonly Variation[];
 	/** One on each line. */
 	readonly measures: string;
 }
 
-const suggestionsMax = 8;
 /** These differ from run to run; most counts in checks are always 0. */
 const continuousSubjects = ["percentile", "mean", "throughput", "utilisation", "measured"];
 
-/** The values that the lab's checks compare, the continuous ones first, and some that every lab has. */
+/** The values that the lab's checks compare, the continuous ones first, and then those that its services have. */
 export function suggestMeasures(plan: Plan): readonly string[] {
 	const fromChecks = plan.checks.map(({ expression }) =>
 		expression.replace(/^noClientErrors/, "errors at role:client").replace(/\s*(<=|>=|==|!=|<|>)\s*\S+/, ""),
 	);
-	const valid = [...new Set([...fromChecks, "count messageSent"])].flatMap((expression) => {
+	const valid = fromChecks.flatMap((expression) => {
 		try {
 			const { subject, comparison } = parseValueExpression(expression, plan);
 			return comparison === null ? [{ expression, rank: continuousSubjects.includes(subject.kind) ? 0 : 1 }] : [];
@@ -48,39 +51,57 @@ export function suggestMeasures(plan: Plan): readonly string[] {
 			throw error;
 		}
 	});
-	return valid
-		.toSorted((a, b) => a.rank - b.rank)
-		.slice(0, suggestionsMax)
-		.map(({ expression }) => expression);
+	const checked = valid.toSorted((a, b) => a.rank - b.rank).map(({ expression }) => expression);
+	const offered = offeredMeasures(plan).map(({ form }) => formatCheckForm({ ...form, comparison: null }));
+	return [...new Set([...checked, ...offered])];
 }
 
+function withVariations<Fields extends Pick<BatchForm, "values">>({ values, ...fields }: Fields) {
+	return { ...fields, variations: Object.entries(values).map(([name, text]) => variationOf(name, text)) };
+}
+
+/** The fields that the open run's options fill. */
+export const sweepRunFields = (setup: RunSetup): Omit<SweepForm, "seeds" | "firstSeed" | "measures"> =>
+	withVariations(runFields(setup));
+
 export function initialSweepForm(setup: RunSetup, plan: Plan): SweepForm {
-	return { ...runFields(setup), seeds: "50", firstSeed: "1", measures: suggestMeasures(plan)[0] ?? "" };
+	return { ...sweepRunFields(setup), seeds: "50", firstSeed: "1", measures: suggestMeasures(plan)[0] ?? "" };
 }
 
 export function sweepFormOf(spec: SweepSpec): SweepForm {
 	const settings = spec.settings.map(({ name, values }) => [name, values] as const);
-	return { ...formOfSpec(spec, settings), measures: spec.measures.join("\n") };
+	return { ...withVariations(formOfSpec(spec, settings)), measures: spec.measures.join("\n") };
 }
 
-/** Cheap enough for every keystroke. Commands and measures are validated when the sweep starts. */
-export function readSweepForm(form: SweepForm, lab: LabDescription): FormReading<SweepSpec> {
+/**
+ * Cheap enough for every keystroke. Commands and measures are validated when the sweep starts.
+ * @param parameters those of the lab, and its settings that can be varied
+ */
+export function readSweepForm(
+	form: SweepForm,
+	lab: LabDescription,
+	parameters: readonly ParameterDescription[],
+): FormReading<SweepSpec> {
 	return readForm((fill) => {
-		const settings = readSettings(form, lab);
+		const unused = lab.variants.find(({ id }) => id === form.variant)?.unused ?? [];
+		const settings = form.variations.flatMap((variation) => {
+			const parameter = parameters.find(({ name }) => name === variation.name && !unused.includes(name));
+			return parameter === undefined ? [] : [[parameter.name, valueListOf(variation, parameter)] as const];
+		});
 		const measures = contentLines(form.measures);
 		if (measures.length > sweepLimits.measures)
 			throw new QuorateError("usage", strings.sweep.tooManyMeasures(sweepLimits.measures));
 		const spec = { ...readCommonSpec(form), settings: settings.map(([name, values]) => ({ name, values })), measures };
-		const grid = resolveGrid(spec, lab.parameters);
+		const grid = resolveGrid(spec, parameters);
+		const measureArguments = measures.flatMap((measure) => ["--measure", measure]);
+		// The command line can set only parameters.
+		const hasCommand = settings.every(([name]) => lab.parameters.some((parameter) => parameter.name === name));
 		fill({
 			spec,
 			size: strings.sweep.size(runCount(grid), combinationCount(grid), grid.seeds),
-			commandArguments: [
-				...commonArguments(spec, settings),
-				...measures.flatMap((measure) => ["--measure", measure]),
-				"--out",
-				"runs.csv",
-			],
+			commandArguments: hasCommand
+				? [...commonArguments(spec, settings), ...measureArguments, "--out", "runs.csv"]
+				: [],
 		});
 		requireSweepFitsWindow(grid);
 	});

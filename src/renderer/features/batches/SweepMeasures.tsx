@@ -1,0 +1,80 @@
+/** The values that a sweep records for each run: chosen in words, or typed as expressions. */
+import * as Menu from "@radix-ui/react-dropdown-menu";
+import { Plus, X } from "lucide-react";
+import { type ReactElement, useMemo, useRef } from "react";
+import { valueTitle } from "../../../shared/check/check-sentence.ts";
+import { contentLines } from "../../../shared/text/typed-text.ts";
+import { useRun } from "../../parts/context.ts";
+import { strings } from "../../strings.ts";
+import { suggestMeasures } from "./state/sweep-form.ts";
+
+const labels = strings.sweep;
+
+interface MeasureProps {
+	/** One expression on each line. */
+	readonly text: string;
+	onChange(text: string): void;
+}
+
+export function MeasureFields({ text, onChange }: MeasureProps): ReactElement {
+	const { plan } = useRun();
+	const suggestions = useMemo(() => suggestMeasures(plan), [plan]);
+	const trigger = useRef<HTMLButtonElement>(null);
+	const measures = contentLines(text);
+	const remove = (position: number): void => {
+		trigger.current?.focus();
+		onChange(measures.toSpliced(position, 1).join("\n"));
+	};
+	return (
+		<fieldset className="sweep-group">
+			<legend>{labels.measures}</legend>
+			{[...measures.map(valueTitle).entries()].map(([position, title]) => (
+				<div key={position} className="sweep-item">
+					<span>{title}</span>
+					<button
+						type="button"
+						className="button quiet icon"
+						aria-label={labels.remove(title)}
+						onClick={() => remove(position)}
+					>
+						<X aria-hidden="true" />
+					</button>
+				</div>
+			))}
+			<Menu.Root modal={false}>
+				<Menu.Trigger ref={trigger} className="button">
+					<Plus aria-hidden="true" /> {labels.addMeasure}
+				</Menu.Trigger>
+				<Menu.Portal>
+					<Menu.Content className="menu sweep-menu" side="right" collisionPadding={8}>
+						{suggestions.map((measure) => (
+							<Menu.Item
+								key={measure}
+								className="menu-item"
+								disabled={measures.includes(measure)}
+								onSelect={() => onChange([...measures, measure].join("\n"))}
+							>
+								{valueTitle(measure)}
+							</Menu.Item>
+						))}
+					</Menu.Content>
+				</Menu.Portal>
+			</Menu.Root>
+		</fieldset>
+	);
+}
+
+export function MeasureText({ text, onChange }: MeasureProps): ReactElement {
+	return (
+		<label className="field">
+			<span>{labels.measuresAsText}</span>
+			<textarea
+				className="input mono"
+				rows={3}
+				spellCheck={false}
+				value={text}
+				onChange={(event) => onChange(event.target.value)}
+			/>
+		</label>
+	);
+}
