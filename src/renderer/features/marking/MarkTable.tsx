@@ -59,6 +59,7 @@ export function MarkTable({ marking, state }: MarkTableProps): ReactElement {
 							{warning}
 						</p>
 					))}
+					{results.isAnonymous && <p className="soft">{labels.reconciliation.anonymous}</p>}
 					{ruleSentences.length > 0 && <p className="soft">{ruleSentences.join(" ")}</p>}
 					<ReviewSummary marking={marking} state={state} />
 				</div>
