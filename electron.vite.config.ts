@@ -65,6 +65,8 @@ function standaloneEntry(name: string, path: string): Plugin {
 
 export default defineConfig({
 	main: {
+		// read-excel-file imports fflate, whose Node build declares a `require` that collides with the bundler's own.
+		resolve: { alias: [{ find: /^fflate$/, replacement: "fflate/browser" }] },
 		plugins: [
 			standaloneEntry("supervisor-thread", "src/main/threads/nodes/supervisor-thread.ts"),
 			standaloneEntry("cluster-thread", "src/main/simulation/cluster-thread.ts"),
