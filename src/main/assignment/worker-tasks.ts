@@ -2,9 +2,11 @@
  * The tasks that `WorkPool` threads run to create assignments and to save and mark hand-ins (students' submitted
  * files). Each depends only on its input.
  */
+
 import type { AssignmentKey } from "../../shared/assignment/assignment.ts";
 import type { MarkedHandIn } from "../../shared/assignment/marked-hand-in.ts";
 import type { SimulationRequest, SimulationResult } from "../../shared/lesson/simulation.ts";
+import { compareAnswers } from "../../shared/marking/similarity/compare-answers.ts";
 import { createPlanCache, type LessonText, parseWithLabs } from "../run/lesson-catalog.ts";
 import { LessonSimulator } from "../run/lesson-simulator.ts";
 import { type Finding, walkLesson } from "../run/lesson-walk.ts";
@@ -48,6 +50,8 @@ export const workerTasks = {
 	}): MarkedHandIn {
 		return markHandIn(file, key, simulator, parts);
 	},
+
+	compareAnswers,
 
 	simulate(request: SimulationRequest): SimulationResult {
 		return simulator.answer(request);

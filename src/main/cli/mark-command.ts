@@ -1,4 +1,5 @@
 /** `quorate mark`: replays every hand-in in a folder and writes the marks. */
+
 import { join, parse, resolve } from "node:path";
 import { type Part, parsePart } from "../../shared/batch/part.ts";
 import { QuorateError } from "../../shared/errors.ts";
@@ -30,6 +31,7 @@ import { reportCrash } from "./crash-report.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
 import { applyDecisions, type DecisionFlags, hasDecisions } from "./mark-decisions.ts";
 import { parseRuleFlags, type RuleFlags } from "./mark-rules.ts";
+import { reportSimilarAnswers } from "./mark-similarity.ts";
 import { type PoolFlags, parseWorkLimits } from "./pool-flags.ts";
 import { parseChoice } from "./run-flags.ts";
 import type { Terminal } from "./terminal.ts";
@@ -125,6 +127,7 @@ export async function markCommand(
 		`${join(folder, "feedback")}: a page for each student, ${withoutAnswers ? "without" : "with"} the answers`,
 	);
 	if (exported.results.isAnonymous) terminal.line("The marking is anonymous, so names and student numbers are hidden.");
+	reportSimilarAnswers(marking, exported.results, terminal);
 	warn([...exported.results.warnings, ...exported.warnings, ...outputWarnings]);
 	return exitCodes.ok;
 }

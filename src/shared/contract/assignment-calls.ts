@@ -7,6 +7,7 @@ import { lesson, lessonLimits } from "../lesson/lesson.ts";
 import { gradebookNames } from "../marking/gradebooks.ts";
 import { correctableQuestion, keyCorrection } from "../marking/key-correction.ts";
 import { decision, markEdit, markingLimits, markingRecords, totalChange } from "../marking/records.ts";
+import { similarityReport } from "../marking/similarity/report.ts";
 
 const fileName = text(255);
 const generatedFile = z.strictObject({ ticket, name: fileName, bytes: count });
@@ -163,6 +164,8 @@ export const assignmentCalls = {
 		}),
 		reply: z.strictObject({ session: sessionId }),
 	},
+	/** Compares the programs and written answers of the class, on a worker thread. Changes nothing. */
+	"marking.similarAnswers": { request: z.strictObject({ assignment: assignmentId }), reply: similarityReport },
 	/** Removes all hand-ins and marks of an assignment from this computer. */
 	"marking.remove": { request: z.strictObject({ assignment: assignmentId }), reply: emptyObject },
 } as const;

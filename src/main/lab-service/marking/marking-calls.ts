@@ -1,4 +1,5 @@
 /** Call handlers for the marking screens. */
+
 import { randomUUID } from "node:crypto";
 import { join } from "node:path";
 import { zipSync } from "fflate/browser";
@@ -19,6 +20,7 @@ import { type CallHandlers, emptyReply } from "../connection/call-handlers.ts";
 import type { Library } from "../library/library.ts";
 import type { FileTransfers } from "../transfers/file-transfers.ts";
 import type { Assignments } from "./assignments.ts";
+import { findSimilarAnswers } from "./similar-answers.ts";
 
 export interface MarkingCallsDependencies {
 	readonly assignments: Assignments;
@@ -182,6 +184,8 @@ export function markingCalls({
 					handInFileName({ title: "Failing run", student: shown?.student ?? { name: "", number: "" } }),
 				);
 			}),
+		"marking.similarAnswers": ({ assignment }, _, signal) =>
+			findSimilarAnswers(assignments.folderOf(assignment).load(), signal),
 		"marking.remove": ({ assignment }) => emptyReply(assignments.folderOf(assignment).remove()),
 	};
 }

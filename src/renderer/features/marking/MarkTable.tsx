@@ -1,4 +1,5 @@
 /** One row for each student: the status, the points of each question, and the total. */
+
 import { Check, CircleDot, Minus, TriangleAlert, X } from "lucide-react";
 import { memo, type ReactElement, useEffect, useRef } from "react";
 import type { QuestionMark } from "../../../shared/assignment/points.ts";
@@ -15,6 +16,7 @@ import { useApp } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";
 import { ReviewSummary } from "./Reviews.tsx";
 import { SaveMenu } from "./SaveMenu.tsx";
+import { SimilarAnswers } from "./SimilarAnswers.tsx";
 import type { Marking, MarkingState } from "./state/marking.ts";
 
 const labels = strings.marking;
@@ -73,6 +75,7 @@ export function MarkTable({ marking, state }: MarkTableProps): ReactElement {
 					<button type="button" className="button" onClick={() => app.openDialog({ kind: "correctKey" })}>
 						{labels.correction.open}
 					</button>
+					<SimilarAnswers state={state} />
 					<SaveMenu marking={marking} assignment={state.assignment} />
 				</div>
 			</div>
