@@ -94,7 +94,7 @@ test("`lab new` writes the programs and the editor's types, and replaces no file
 
 test("the palette's program gets a starter file, which goes with Undo and is saved with the lab", async () => {
 	const { editor } = await open({ kind: "template", template: "empty" });
-	editor.editing.addPart("program");
+	editor.editing.add({ kind: "addPart", part: "program" });
 	expect(detachFiles((await editor.runRequest())?.labText ?? "").files).toEqual(
 		new Map([["program.js", starterSource]]),
 	);

@@ -56,7 +56,7 @@ test("edits from the plan, a form and the text are undone in order, and redone",
 	const editor = await openTemplate();
 	const { editing } = editor;
 	const texts = [editing.state.text];
-	editing.addPart("monitor");
+	editing.add({ kind: "addPart", part: "monitor" });
 	texts.push(editing.state.text);
 	editing.setField(fieldOf(editor, "balancer", "retries"), "5");
 	texts.push(editing.state.text);
@@ -119,7 +119,7 @@ test("saving keeps CRLF line ends, and an undone edit leaves the bytes unchanged
 	const original = readFileSync(labFile(), "utf8").replaceAll("\n", "\r\n");
 	writeFileSync(labFile(), original);
 	const editor = await open({ kind: "library", lab: "web-service" });
-	editor.editing.addPart("server");
+	editor.editing.add({ kind: "addPart", part: "server" });
 	await editor.save();
 	expect(readFileSync(labFile(), "utf8")).toMatch(/^([^\r\n]*\r\n)+$/);
 	editor.editing.document.undo();
@@ -167,7 +167,7 @@ test("after a conflict, my version replaces only the version that was shown", as
 test("a restored draft reports that its file was deleted, and can save it again", async () => {
 	const first = await openTemplate();
 	await first.save();
-	first.editing.addPart("server");
+	first.editing.add({ kind: "addPart", part: "server" });
 	await first.close();
 	rmSync(join(labFile(), ".."), { recursive: true });
 	const second = await open(null, first.store.get().draft);
