@@ -2,6 +2,7 @@
  * Tells a lab that is unfinished from one that is wrong, and proposes the edit that brings it closer to running. Pure.
  */
 import type { Path } from "../lab/problems.ts";
+import { isProgramReference } from "../lab/program-references.ts";
 import { type LabGraph, readGraph, type Vertex } from "./lab-graph.ts";
 import type { Catalogue, LabEdit, Outline, PartKind } from "./model.ts";
 import { findMissingPaths, findPathNeeds, namesNodes, type PathNeed, type ServiceNode } from "./path-needs.ts";
@@ -12,8 +13,9 @@ type Names = readonly string[];
 
 export type NextStep = { readonly edit: LabEdit } & (
 	| { readonly kind: "addFirstNode" | "addBalancer" | "addClient" }
-	/** No node runs the service that `node` works with. */
-	| { readonly kind: "addProvider"; readonly node: string; readonly part: "server" | "database" }
+	| { readonly kind: "addServer"; readonly node: string }
+	/** No node runs `provider`, without which the service at `path` cannot work. */
+	| { readonly kind: "addProvider"; readonly node: string; readonly provider: string; readonly path: Path }
 	/** `path` is the service that needs the link, if there is one. */
 	| { readonly kind: "link"; readonly node: string; readonly to: Names; readonly path?: Path }
 );
@@ -65,19 +67,46 @@ function link(node: string, to: Names): NextStep {
 	return { kind: "link", node, to, edit: { kind: "addPaths", from: [node], to } };
 }
 
-const storeClients: Names = ["store-load", "files-steward", "files-user", "jobs"];
+/** By service: the service that it cannot work without. */
+const providers: ReadonlyMap<string, string> = new Map([
+	["audience", "name-service"],
+	["coupling-lead", "coupling-worker"],
+	["coupling-worker", "coupling-lead"],
+	["drives", "drives-coordinator"],
+	["edge", "origin"],
+	["files-steward", "store"],
+	["files-user", "store"],
+	["jobs", "store"],
+	["pair", "pair-database"],
+	["pair-customer", "pair"],
+	["player", "name-service"],
+	["quorum-client", "quorum-store"],
+	["search", "search-server"],
+	["shoppers", "cart-server"],
+	["store-load", "store"],
+	["ticket-client", "ticket-server"],
+]);
 
-function providerSteps({ needs, running }: Lab): readonly NextStep[] {
+function providerSteps({ graph, needs, running }: Lab): readonly NextStep[] {
+	const missing = new Set([...providers.values()].filter((provider) => running(provider).length === 0));
+	return needs.flatMap(({ node, service, serviceIndex, receivers }): NextStep | readonly NextStep[] => {
+		const provider = providers.get(service) ?? "";
+		// A setting may name a program that stands in for the provider.
+		const isNamed = receivers.some((name) => graph.vertex(name)?.services.some(isProgramReference));
+		if (!missing.has(provider) || isNamed) return [];
+		const path = [...(graph.vertex(node) as Vertex).path, "services", serviceIndex, "service"];
+		return { kind: "addProvider", node, provider, path, edit: { kind: "addServiceNode", service: provider } };
+	});
+}
+
+function serverSteps({ needs, running }: Lab): readonly NextStep[] {
 	return needs.flatMap(({ node, service, receivers }): NextStep | readonly NextStep[] => {
-		if (storeClients.includes(service) && running("store").length === 0)
-			return { kind: "addProvider", node, part: "database", edit: addPart("database") };
 		if (receivers.length > 0 || (service !== "crowd" && service !== "balancer")) return [];
+		const [server] = service === "crowd" ? [...running("balancer"), ...running("web-server")] : [];
+		if (server !== undefined) return link(node, [server.name]);
 		// A link turns the palette's client into a client of the database.
 		if (service === "crowd" && running("store").length > 0) return link(node, namesOf(running("store")));
-		const [server] = service === "crowd" ? [...running("balancer"), ...running("web-server")] : [];
-		return server === undefined
-			? { kind: "addProvider", node, part: "server", edit: addPart("server") }
-			: link(node, [server.name]);
+		return { kind: "addServer", node, edit: addPart("server") };
 	});
 }
 
@@ -131,5 +160,5 @@ export function findNextSteps(outline: Outline, catalogue: Catalogue): readonly 
 		),
 		running: (service) => nodes.filter(({ services }) => services.includes(service)),
 	};
-	return [providerSteps, balancerSteps, pathSteps, islandSteps, clientSteps].flatMap((find) => find(lab));
+	return [providerSteps, serverSteps, balancerSteps, pathSteps, islandSteps, clientSteps].flatMap((find) => find(lab));
 }

@@ -154,6 +154,14 @@ function moveGroup(draft: Draft, vertex: Vertex, position: Point): void {
 			setMemberValue(draft, member, "position", shifted(member.position));
 }
 
+function moveMember(draft: Draft, vertex: Vertex, position: Point): void {
+	setMemberValue(draft, vertex, "position", roundPoint(position));
+	if (membersAt(draft.graph, vertex.path).some(({ hasGroupPosition }) => hasGroupPosition)) return;
+	// Members that are added later then appear beside the others, not on a line that all have left.
+	draft.remove([...vertex.path, "positions"]);
+	draft.remove([...vertex.path, "position"]);
+}
+
 export function moveVertex(
 	draft: Draft,
 	{ name, position, isAlone = false }: Extract<LabEdit, { readonly kind: "move" }>,
@@ -163,6 +171,6 @@ export function moveVertex(
 	if (!isGroupName(vertex.template)) {
 		draft.set([...vertex.path, "position"], roundPoint(position));
 		draft.remove([...vertex.path, "positions"]);
-	} else if (isAlone) setMemberValue(draft, vertex, "position", roundPoint(position));
+	} else if (isAlone) moveMember(draft, vertex, position);
 	else moveGroup(draft, vertex, position);
 }

@@ -1,6 +1,7 @@
 /** Below the plan: the lab's mistakes one at a time, or else the next step with a button that takes it. */
 import { ArrowRightCircle, ChevronRight, CircleAlert, CircleCheck, type LucideIcon, TriangleAlert } from "lucide-react";
 import { type ReactElement, useMemo, useState } from "react";
+import type { Catalogue } from "../../../shared/lab-editor/model.ts";
 import { findNextSteps, type NextStep } from "../../../shared/lab-editor/next-steps.ts";
 import { entryOfPath } from "../../../shared/lab-editor/outline.ts";
 import { listNames } from "../../../shared/lab-editor/path-needs.ts";
@@ -24,9 +25,20 @@ const tones = {
 	ready: { className: "tone-good", Icon: CircleCheck },
 } as const satisfies { readonly [tone: string]: { readonly className: string; readonly Icon: LucideIcon } };
 
-function describeStep(step: NextStep): { readonly text: string; readonly button: string } {
-	if (step.kind === "link") return labels.steps.link(step.node, listNames(step.to));
-	return step.kind === "addProvider" ? labels.steps[step.part](step.node) : labels.steps[step.kind];
+function describeStep(step: NextStep, catalogue: Catalogue): { readonly text: string; readonly button: string } {
+	switch (step.kind) {
+		case "link":
+			return labels.steps.link(step.node, listNames(step.to));
+		case "addServer":
+			return labels.steps.addServer(step.node);
+		case "addProvider":
+			return labels.steps.addProvider(
+				step.node,
+				catalogue.find(({ name }) => name === step.provider)?.title ?? step.provider,
+			);
+		default:
+			return labels.steps[step.kind];
+	}
 }
 
 /** Errors come first. Warnings exist only for a lab that compiles, so they never compete with unfinished work. */
@@ -38,8 +50,13 @@ function useAdvice(): readonly Advice[] {
 	const isTextShown = useEditingState((state) => state.isTextShown);
 	const steps = useMemo(() => (outline === null ? [] : findNextSteps(outline, editing.catalogue)), [outline, editing]);
 	const take = (step: NextStep): NonNullable<Advice["action"]> => ({
-		label: describeStep(step).button,
+		label: describeStep(step, editing.catalogue).button,
 		run: () => editing.apply(step.edit),
+	});
+	const propose = (step: NextStep): Advice => ({
+		tone: "step",
+		text: labels.nextStep(describeStep(step, editing.catalogue).text),
+		action: take(step),
 	});
 	const goTo = (problem: PlacedProblem): NonNullable<Advice["action"]> => ({
 		label: labels.goToProblem,
@@ -49,20 +66,18 @@ function useAdvice(): readonly Advice[] {
 		},
 	});
 	const describe = (problem: PlacedProblem): Advice => {
-		const fix = steps.find(
-			(step) => step.kind === "link" && step.path !== undefined && pathKey(step.path) === pathKey(problem.path),
-		);
+		const fix = steps.find((step) => "path" in step && pathKey(step.path ?? []) === pathKey(problem.path));
 		if (fix?.kind === "link" && !isError(problem) && problem.message.startsWith(`${fix.node} cannot reach `))
 			return { tone: "warning", text: labels.noPath(fix.node, listNames(fix.to)), action: take(fix) };
+		if (fix?.kind === "addProvider" && !isError(problem)) return propose(fix);
 		const entry = outline === null || isTextShown ? undefined : entryOfPath(outline, problem.path);
 		return { tone: problem.severity, text: labels.problem(problem, entry?.label), action: goTo(problem) };
 	};
 	if (problems.length > 0) return problems.map(describe);
-	const step =
-		unfinished === undefined
-			? steps.find(({ kind }) => kind === "addClient")
-			: steps.find(({ kind }) => kind !== "addClient");
-	if (step !== undefined) return [{ tone: "step", text: labels.nextStep(describeStep(step).text), action: take(step) }];
+	const step = steps.find(
+		({ kind }) => kind === "addProvider" || (kind === "addClient") === (unfinished === undefined),
+	);
+	if (step !== undefined) return [propose(step)];
 	if (unfinished === undefined) return [{ tone: "ready", text: labels.noProblems }];
 	return [{ ...describe(unfinished), tone: "step" }];
 }

@@ -156,7 +156,10 @@ function frameOf(region: SceneNode, nodes: readonly SceneNode[], { size, style }
 function placeLatencies(layout: TopologyLayout, edges: readonly OutlineEdge[]): PlanScene["latencies"] {
 	const firstOfEntry = new Map(edges.toReversed().map((edge) => [edge.entry, edge]));
 	const lines = edges.map((edge, link) => {
-		const text = firstOfEntry.get(edge.entry) === edge ? edge.latency.replace(/^([\d.]+)(?=[a-zµ])/, "$1 ") : "";
+		const text =
+			firstOfEntry.get(edge.entry) === edge
+				? edge.latency.replace(/^([\d.]+)(?=[a-zµ])/, "$1 ").replace(/ us$/, " µs")
+				: "";
 		return plainLine(layout.routeOf(link), text);
 	});
 	return placeLinkLabels(layout, lines).map(({ box, text }) => ({ ...centreOf(box), text }));

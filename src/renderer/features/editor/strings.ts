@@ -161,8 +161,11 @@ export const editorStrings = {
 			addFirstNode: { text: "drag a part from the left to the plan.", button: "Add a server" },
 			addBalancer: { text: "add a balancer that shares requests among the servers.", button: "Add a balancer" },
 			addClient: { text: "add a client. Without one, the lab runs with no requests.", button: "Add a client" },
-			server: (node: string) => ({ text: `add a server that answers ${node}.`, button: "Add a server" }),
-			database: (node: string) => ({ text: `add a database for ${node}.`, button: "Add a database" }),
+			addServer: (node: string) => ({ text: `add a server that answers ${node}.`, button: "Add a server" }),
+			addProvider: (node: string, title: string) => ({
+				text: `add “${title}”, because ${node} cannot work without it.`,
+				button: "Add the part",
+			}),
 			link: (node: string, others: string) => ({ text: `link ${node} to ${others}.`, button: "Add links" }),
 		},
 		noPath: (node: string, others: string) => `${node} cannot reach ${others}, so its messages there will be lost.`,
