@@ -28,12 +28,12 @@ export class EditorDocument {
 	readonly #viewExtensions = new Compartment();
 	readonly #listeners = new Set<(transaction: Transaction) => void>();
 
-	constructor(fileText: string) {
+	constructor(fileText: string, extensions: Extension = []) {
 		this.#original = fileText;
 		this.#text = toEditorText(fileText);
 		this.#state = EditorState.create({
 			doc: this.#text,
-			extensions: [history({ minDepth: undoStepsMin }), this.#viewExtensions.of([])],
+			extensions: [history({ minDepth: undoStepsMin }), extensions, this.#viewExtensions.of([])],
 		});
 	}
 

@@ -3,6 +3,7 @@ import type { PlainValue } from "../codec.ts";
 import { unreachable } from "../errors.ts";
 import type { Path } from "../lab/problems.ts";
 import { addCheck, addParameter, addPart, addScenario, addService } from "./add-edits.ts";
+import { followCheckSentences } from "./check-edits.ts";
 import { Draft } from "./draft.ts";
 import { formatInput, parseInput } from "./field-input.ts";
 import { membersAt } from "./lab-graph.ts";
@@ -132,7 +133,11 @@ export function applyEdit(text: string, edits: LabEdit | readonly LabEdit[], cat
 	try {
 		const draft = new Draft(text);
 		let added: Path | undefined;
-		for (const edit of [edits].flat()) added = perform(draft, edit, catalogue) ?? added;
+		for (const edit of [edits].flat()) {
+			const before = draft.data;
+			added = perform(draft, edit, catalogue) ?? added;
+			followCheckSentences(draft, before, catalogue);
+		}
 		return { isApplied: true, text: draft.text, changes: draft.changes, ...(added === undefined ? {} : { added }) };
 	} catch (error) {
 		if (!(error instanceof Refusal)) throw error;

@@ -32,6 +32,7 @@ export interface ServiceDescription {
 	/** Message, span, measurement and fact names, for completing checks. */
 	readonly names?: readonly string[] | undefined;
 	readonly invariants?: readonly string[] | undefined;
+	readonly invariantSentences?: { readonly [name: string]: string } | undefined;
 }
 
 export type Catalogue = readonly ServiceDescription[];

@@ -141,7 +141,7 @@ export const editorStrings = {
 		emptySections: {
 			scenario: "No commands. Add one, or run the lab and save your faults as its scenario.",
 			check: "No checks. Add one to test a rule in every run.",
-			parameter: "No parameters. Add one to let users change a value before a run.",
+			parameter: "No parameters. Select “Parameter” beside a setting, so that each run can change it.",
 			variant: "No variants. Write one in the lab file.",
 		},
 		addTo: { scenario: "Add command", check: "Add check", parameter: "Add parameter" },

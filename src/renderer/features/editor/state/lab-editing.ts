@@ -30,6 +30,7 @@ import {
 	selectedEntry,
 	type Tool,
 } from "./editing-state.ts";
+import { followSentences } from "./follow-sentences.ts";
 import { isMarked, namesOf, type PlanMarks, type PlanPicker } from "./plan-picking.ts";
 import { isTextPreferred, preferText } from "./text-preference.ts";
 
@@ -57,7 +58,10 @@ export class LabEditing {
 	/** @param onProgramAdded called before the palette's program is added, whose file the lab then needs */
 	constructor(fileText: string, catalogue: Catalogue, onProgramAdded: () => void = () => {}) {
 		this.#onProgramAdded = onProgramAdded;
-		this.document = new EditorDocument(fileText);
+		this.document = new EditorDocument(
+			fileText,
+			followSentences(catalogue, () => this.state.outline),
+		);
 		this.catalogue = catalogue;
 		const outline = readOutline(this.document.text) ?? null;
 		this.store = new Store<EditingState>({
