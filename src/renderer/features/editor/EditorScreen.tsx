@@ -13,6 +13,8 @@ import { EditingContext, useEditingState } from "./context.ts";
 import { Palette } from "./Palette.tsx";
 import { PlanPane } from "./PlanPane.tsx";
 import { SettingsPane } from "./SettingsPane.tsx";
+import { FaultForm } from "./scenario/FaultForm.tsx";
+import { ScenarioTrack } from "./scenario/ScenarioTrack.tsx";
 import { isError, labTitle } from "./state/editing-state.ts";
 import type { EditorController } from "./state/editor-controller.ts";
 import { TextPane } from "./TextPane.tsx";
@@ -98,11 +100,14 @@ function LabScreen({ editor }: EditorProps): ReactElement {
 					<Palette />
 					<div className="editor-middle">
 						<PlanPane />
-						<div className="editor-track" />
+						<div className="editor-track">
+							<ScenarioTrack />
+						</div>
 					</div>
 					<div className="editor-side">
-						{" "}
-						<SettingsPane />
+						<FaultForm>
+							<SettingsPane />
+						</FaultForm>
 						<TextPane>
 							<span className="soft">{labels.status[status]}</span>
 						</TextPane>
