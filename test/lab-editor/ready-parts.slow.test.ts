@@ -36,6 +36,20 @@ describe.each(readyParts)("$title", ({ id, main }) => {
 		expectHealthy(edit(empty, add(id)));
 	});
 
+	test.runIf(id !== "failover-pair")("compiles for every size if the size is a parameter", () => {
+		const text = edit(empty, add(id));
+		const parameterised = edit(
+			text,
+			{ kind: "addParameter", parameter: { name: "size", type: "integer", min: 1, max: 20, default: 3 } },
+			// biome-ignore lint/suspicious/noTemplateCurlyInString: a lab's parameter reference
+			{ kind: "set", path: [...pathOf(text, `${main}-{n}`), "count"], value: "${size}" },
+		);
+		for (const size of [1, 2, 20]) {
+			const { nodes } = labPlan("built", { parameters: { size: String(size) } }, parameterised);
+			expect(nodes.filter(({ name }) => name.startsWith(`${main}-`))).toHaveLength(size);
+		}
+	});
+
 	test("can be added twice", () => {
 		expectHealthy(edit(empty, add(id), add(id)));
 	});

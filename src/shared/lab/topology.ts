@@ -308,7 +308,9 @@ class TopologyBuilder {
 				pairs.push([a, b]);
 			}
 		}
-		const isSelfLink = pairs.length === 0 && ends[0].length > 0 && ends[1].length > 0;
+		// A parameter may reduce a group whose members are linked to each other to one node.
+		const isMesh = file.between.every((end) => typeof end === "string" && end.includes("*"));
+		const isSelfLink = pairs.length === 0 && ends[0].length > 0 && ends[1].length > 0 && !isMesh;
 		if (isSelfLink) this.#source.report([...path, "between"], "a link needs two different ends");
 		return pairs;
 	}
