@@ -15,6 +15,7 @@ export const catalogue: Catalogue = [...registry.values()].map(
 		settings,
 		names,
 		invariants: invariants.map((invariant) => invariant.name),
+		invariantSentences: Object.fromEntries(invariants.map((invariant) => [invariant.name, invariant.shows])),
 	}),
 );
 

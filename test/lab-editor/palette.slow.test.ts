@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { describeLab } from "../../src/shared/lab/compile.ts";
 import type { LabEdit, PartKind } from "../../src/shared/lab-editor/model.ts";
-import { paletteParts, paletteServices } from "../../src/shared/lab-editor/palette.ts";
+import { paletteParts } from "../../src/shared/lab-editor/palette.ts";
 import { starterPath, starterSource } from "../../src/shared/lab-editor/program-template.ts";
 import { labTemplates } from "../../src/shared/lab-editor/templates.ts";
 import { attachFiles } from "../../src/shared/program/attached-files.ts";
@@ -99,7 +99,7 @@ const builds: { readonly [item: string]: readonly [edits: readonly LabEdit[], ex
 	],
 };
 
-test.each([...paletteParts.map(({ kind }) => kind), ...paletteServices.map(({ service }) => service)])(
+test.each([...new Set([...paletteParts.map(({ kind }) => kind), ...Object.keys(builds)])])(
 	"the palette's %s works without typing",
 	(item) => {
 		const [edits = [], expressions = []] = builds[item] ?? [];

@@ -90,6 +90,8 @@ const serviceView = z.strictObject({
 	/** The message, fact and measurement names that checks may use. */
 	names: list(text(200), 10_000),
 	invariants: list(text(200), 1_000),
+	/** By invariant. */
+	invariantSentences: z.record(text(200), text(4_096)),
 });
 
 /** `LabProblem` of lab-editor/model.ts. */

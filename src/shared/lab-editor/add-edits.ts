@@ -7,6 +7,7 @@ import { stripListBullet } from "../command/command-grammar.ts";
 import type { Path } from "../lab/problems.ts";
 import { tryParseDurationUs } from "../units.ts";
 import type { Draft } from "./draft.ts";
+import { freeName } from "./free-name.ts";
 import { matching, membersAt, type Vertex } from "./lab-graph.ts";
 import type { LabEdit, PartKind } from "./model.ts";
 import { columnAround, roundPoint } from "./node-edits.ts";
@@ -89,9 +90,7 @@ export function addService(draft: Draft, { path, service }: EditOf<"addService">
 }
 
 export function freeKey(draft: Draft, section: string, key: string, stem: string): string {
-	return firstFree(numberedFromSecond(stem), (name) =>
-		mapsAt(draft.data, [section]).some(({ value }) => value[key] === name),
-	);
+	return freeName(stem, (name) => mapsAt(draft.data, [section]).some(({ value }) => value[key] === name));
 }
 
 export function addParameter(draft: Draft, { parameter }: EditOf<"addParameter">): Path {

@@ -56,6 +56,7 @@ function describeServices(): CallReply<"editor.services">["services"] {
 		// Checks name the type in the body of such a message instead.
 		names: service.names.filter((name) => name !== programMessageName),
 		invariants: (service.invariants ?? []).map(({ name }) => name),
+		invariantSentences: Object.fromEntries((service.invariants ?? []).map(({ name, shows }) => [name, shows])),
 	}));
 }
 

@@ -95,7 +95,8 @@ function addChecks(draft: Draft, { checks }: Recipe, targets: Targets): void {
 		const expression = fillText(check.expression, targets);
 		if (mapsAt(draft.data, ["checks"]).some(({ value }) => value.expression === expression)) continue;
 		const id = freeKey(draft, "checks", "id", check.id);
-		draft.insert(["checks"], { id, expression, shows: fillText(check.shows, targets) });
+		// `followCheckSentences` puts the condition into words.
+		draft.insert(["checks"], { id, expression, shows: expression });
 	}
 }
 

@@ -25,9 +25,9 @@ const raftCluster: ReadyPart = {
 	main: "raft",
 	joinNote: "A lab has one Raft cluster. The new servers and their client joined it.",
 	checks: [
-		holds("linearizable", "store.linearizable", "Every read returns the latest acknowledged write."),
-		holds("one-leader", "raft.electionSafety", "Each term has at most one leader."),
-		noErrors("answered", "store-load.request", "Every request is answered."),
+		holds("linearizable", "store.linearizable"),
+		holds("one-leader", "raft.electionSafety"),
+		noErrors("answered", "store-load.request"),
 	],
 };
 
@@ -48,9 +48,9 @@ export const pairDatabase: Member = {
 };
 
 export const pairChecks: Recipe["checks"] = [
-	{ id: "one-active", expression: "nodes pair.role with role=active <= 1", shows: "At most one server is active." },
-	holds("no-order-lost", "pair.noLostOrder", "Every confirmed order stays in the database."),
-	noErrors("orders-accepted", "pair-customer.order", "Every order is accepted."),
+	{ id: "one-active", expression: "nodes pair.role with role=active <= 1" },
+	holds("no-order-lost", "pair.noLostOrder"),
+	noErrors("orders-accepted", "pair-customer.order"),
 ];
 
 const failoverPair: ReadyPart = {
@@ -112,8 +112,8 @@ const webTier: ReadyPart = {
 		["balancer", "web"],
 	],
 	checks: [
-		{ id: "served", expression: "errors of visit at <visitors> == 0", shows: "Every visitor gets an answer." },
-		{ id: "load", expression: "maxUtilisation of <web> <= 0.8", shows: "The load of <web> is at most 80%." },
+		{ id: "served", expression: "errors of visit at <visitors> == 0" },
+		{ id: "load", expression: "maxUtilisation of <web> <= 0.8" },
 	],
 	isSeparate: true,
 };
@@ -143,9 +143,9 @@ const fileSystem: ReadyPart = {
 	main: "blocks",
 	joinNote: "A lab has one file system. The new block servers joined it.",
 	checks: [
-		holds("no-file-lost", "files.noneLost", "Every saved file survives the failures that its replicas allow."),
-		holds("right-bytes", "files.rightBytes", "Every read returns exactly the saved bytes, or an error."),
-		noErrors("saved", "files.save", "Every file is saved."),
+		holds("no-file-lost", "files.noneLost"),
+		holds("right-bytes", "files.rightBytes"),
+		noErrors("saved", "files.save"),
 	],
 };
 
@@ -165,9 +165,9 @@ const quorumStore: ReadyPart = {
 	main: "store",
 	joinNote: "A lab has one quorum store. The new servers and their client joined it.",
 	checks: [
-		holds("reads-see-writes", "quorum.readsSeeWrites", "Every read returns all writes acknowledged before it."),
-		holds("nothing-lost", "quorum.nothingLost", "Every acknowledged write is stored at the end."),
-		noErrors("written", "quorum-client.add", "Every write succeeds."),
+		holds("reads-see-writes", "quorum.readsSeeWrites"),
+		holds("nothing-lost", "quorum.nothingLost"),
+		noErrors("written", "quorum-client.add"),
 	],
 };
 
@@ -213,17 +213,9 @@ const cdn: ReadyPart = {
 	joinNote: "A lab has one CDN. Its new door and edge caches take over if the first ones fail.",
 	links: [["door", "edge"]],
 	checks: [
-		noErrors("segments-arrive", "player.segment", "Every segment of the film arrives."),
-		{
-			id: "film-plays",
-			expression: "highest audience.stalledMs <= 1000",
-			shows: "No viewer's film stops for more than 1 second.",
-		},
-		{
-			id: "origin-spared",
-			expression: "maxUtilisation of <origin> <= 0.2 over 2s",
-			shows: "The load of <origin> is at most 20%.",
-		},
+		noErrors("segments-arrive", "player.segment"),
+		{ id: "film-plays", expression: "highest audience.stalledMs <= 1000" },
+		{ id: "origin-spared", expression: "maxUtilisation of <origin> <= 0.2 over 2s" },
 	],
 };
 
@@ -235,7 +227,7 @@ const gossipGroup: ReadyPart = {
 	members: [{ stem: "peer", count: 8, role: "member", services: [{ service: "gossip", config: { rounds: 1_000 } }] }],
 	main: "peer",
 	joinNote: "A lab has one gossip group. The new nodes joined it.",
-	checks: [holds("everyone-learns", "gossip.everyoneLearns", "Every node learns the rumour.")],
+	checks: [holds("everyone-learns", "gossip.everyoneLearns")],
 };
 
 export const readyParts: readonly ReadyPart[] = [

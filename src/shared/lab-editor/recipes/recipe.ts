@@ -26,9 +26,8 @@ export interface Member {
 
 export interface RecipeCheck {
 	readonly id: string;
-	/** May contain `<stem>`, as may `shows`. */
+	/** May contain `<stem>`. */
 	readonly expression: string;
-	readonly shows: string;
 }
 
 export interface Recipe {
@@ -43,14 +42,6 @@ export interface Recipe {
 	readonly isSeparate?: boolean;
 }
 
-export const holds = (id: string, invariant: string, shows: string): RecipeCheck => ({
-	id,
-	expression: `holds ${invariant}`,
-	shows,
-});
+export const holds = (id: string, invariant: string): RecipeCheck => ({ id, expression: `holds ${invariant}` });
 
-export const noErrors = (id: string, span: string, shows: string): RecipeCheck => ({
-	id,
-	expression: `errors of ${span} == 0`,
-	shows,
-});
+export const noErrors = (id: string, span: string): RecipeCheck => ({ id, expression: `errors of ${span} == 0` });

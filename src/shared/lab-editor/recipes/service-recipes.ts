@@ -17,47 +17,39 @@ function programStore(service: string): Recipe {
 	return { members: [{ ...node(service, "store", service), isShared: true }], main: service, checks: [] };
 }
 
-const rightAnswer = holds("right-answer", "coupling.rightAnswer", "Every result is correct.");
-const finishes = holds("finishes", "coupling.finishes", "Every computation finishes.");
+const rightAnswer = holds("right-answer", "coupling.rightAnswer");
+const finishes = holds("finishes", "coupling.finishes");
 
 const otherRecipes: readonly Recipe[] = [
-	peers("elections", holds("one-winner", "election.oneLeaderARound", "Each election has at most one winner.")),
+	peers("elections", holds("one-winner", "election.oneLeaderARound")),
 	peers(
 		"mutual-exclusion",
-		holds("one-at-a-time", "mutex.oneAtATime", "At most one node uses the resource at a time."),
-		holds("everyone-enters", "mutex.everyoneEnters", "Every node that requests the resource gets it."),
+		holds("one-at-a-time", "mutex.oneAtATime"),
+		holds("everyone-enters", "mutex.everyoneEnters"),
 	),
-	peers(
-		"commit",
-		holds("atomic", "commit.atomic", "Every transaction is committed by all participants or by none."),
-		holds("all-decide", "commit.allDecide", "Every participant that voted yes learns the decision."),
-	),
-	peers("deadlock", holds("no-deadlock-left", "deadlock.noneLeft", "No deadlock remains at the end.")),
+	peers("commit", holds("atomic", "commit.atomic"), holds("all-decide", "commit.allDecide")),
+	peers("deadlock", holds("no-deadlock-left", "deadlock.noneLeft")),
 	peers(
 		"broadcast",
-		holds("causal-order", "broadcast.causalOrder", "Every node delivers causes before their effects."),
-		holds("all-delivered", "broadcast.everyoneIsTold", "Every node delivers every message once."),
+		holds("causal-order", "broadcast.causalOrder"),
+		holds("all-delivered", "broadcast.everyoneIsTold"),
 	),
-	peers(
-		"membership",
-		holds("no-false-death", "membership.noFalseDeath", "No live node is considered dead."),
-		holds("agreement", "membership.agreement", "At the end, all running nodes agree which nodes are alive."),
-	),
-	peers("logical-clocks", holds("no-update-lost", "clock.noUpdateLost", "A write is replaced only by a newer one.")),
-	peers("snapshot", holds("right-total", "snapshot.totalConstant", "Every snapshot shows the correct total.")),
+	peers("membership", holds("no-false-death", "membership.noFalseDeath"), holds("agreement", "membership.agreement")),
+	peers("logical-clocks", holds("no-update-lost", "clock.noUpdateLost")),
+	peers("snapshot", holds("right-total", "snapshot.totalConstant")),
 	{
 		members: [
 			{ ...node("timekeeper", "server", "time-sync"), isShared: true },
 			{ ...node("clock", "member", "time-sync"), count: 3, hardware: { clock: { offset: "400ms", drift: "50ppm" } } },
 		],
 		main: "clock",
-		checks: [holds("clocks-agree", "time.skewLimited", "After the first synchronisations, the clocks stay close.")],
+		checks: [holds("clocks-agree", "time.skewLimited")],
 	},
 	{
 		members: [node("monitor", "monitor", "ping", { peers: ["<host>"] }), node("host", "server", "echo")],
 		main: "monitor",
 		links: [["monitor", "host"]],
-		checks: [noErrors("pings-answered", "ping", "Every ping is answered.")],
+		checks: [noErrors("pings-answered", "ping")],
 		isSeparate: true,
 	},
 	{
@@ -67,7 +59,7 @@ const otherRecipes: readonly Recipe[] = [
 		],
 		main: "tickets",
 		links: [["taker", "tickets"]],
-		checks: [holds("unique-tickets", "tickets.unique", "No ticket is given twice.")],
+		checks: [holds("unique-tickets", "tickets.unique")],
 	},
 	{
 		members: [
@@ -76,7 +68,7 @@ const otherRecipes: readonly Recipe[] = [
 		],
 		main: "shop",
 		links: [["shoppers", "shop"]],
-		checks: [holds("no-item-lost", "carts.nothingLost", "Every confirmed item stays in its cart.")],
+		checks: [holds("no-item-lost", "carts.nothingLost")],
 		isSeparate: true,
 	},
 	{
@@ -86,7 +78,7 @@ const otherRecipes: readonly Recipe[] = [
 		],
 		main: "index",
 		links: [["search", "index"]],
-		checks: [holds("complete", "search.complete", "Every answer has the pages of all parts of the index.")],
+		checks: [holds("complete", "search.complete")],
 		isSeparate: true,
 	},
 	{
@@ -116,13 +108,13 @@ const otherRecipes: readonly Recipe[] = [
 			},
 		],
 		main: "shelf",
-		checks: [holds("no-data-lost", "drives.noDataLost", "All data is readable at the end.")],
+		checks: [holds("no-data-lost", "drives.noDataLost")],
 	},
 	{
 		members: [node("laptop", "laptop", "player", { autoplay: "movie" }), ...cdnServers],
 		main: "laptop",
 		links: [["door", "edge"]],
-		checks: [holds("true-film", "player.trueFilm", "Every part of the film plays once, in order and unchanged.")],
+		checks: [holds("true-film", "player.trueFilm")],
 	},
 	{
 		members: [
@@ -130,7 +122,7 @@ const otherRecipes: readonly Recipe[] = [
 			{ ...raftServers, isShared: true },
 		],
 		main: "laptop",
-		checks: [noErrors("notes-open", "shell.open", "Every saved file opens with its exact content.")],
+		checks: [noErrors("notes-open", "shell.open")],
 	},
 	{
 		members: [
@@ -139,7 +131,7 @@ const otherRecipes: readonly Recipe[] = [
 			{ ...raftServers, isShared: true },
 		],
 		main: "runner",
-		checks: [holds("steps-once", "jobs.effectsOnce", "Each step of a job takes effect once.")],
+		checks: [holds("steps-once", "jobs.effectsOnce")],
 	},
 	{
 		members: [{ ...node("computer", "server", "coupling-box"), hardware: { cores: 4 } }],
@@ -162,7 +154,7 @@ const otherRecipes: readonly Recipe[] = [
 		],
 		main: "workload",
 		links: [["workload", "lin-kv"]],
-		checks: [holds("consistent", "maelstrom.consistent", "The replies follow the rule of the workload.")],
+		checks: [holds("consistent", "maelstrom.consistent")],
 	},
 ];
 
