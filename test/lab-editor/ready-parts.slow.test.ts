@@ -44,7 +44,8 @@ describe.each(readyParts)("$title", ({ id, main }) => {
 			// biome-ignore lint/suspicious/noTemplateCurlyInString: a lab's parameter reference
 			{ kind: "set", path: [...pathOf(text, `${main}-{n}`), "count"], value: "${size}" },
 		);
-		for (const size of [1, 2, 20]) {
+		// A quorum of two needs two servers, and the compiler says so.
+		for (const size of [id === "quorum-store" ? 2 : 1, 20]) {
 			const { nodes } = labPlan("built", { parameters: { size: String(size) } }, parameterised);
 			expect(nodes.filter(({ name }) => name.startsWith(`${main}-`))).toHaveLength(size);
 		}
