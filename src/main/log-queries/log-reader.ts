@@ -12,6 +12,7 @@ import { extractRun } from "../assignment/save-hand-in.ts";
 import { readSavedBatch } from "../batch/saved-batch.ts";
 import { prepareSearch } from "../batch/search-setup.ts";
 import { prepareSweep } from "../batch/sweep.ts";
+import { withSweptSettings } from "../batch/swept-settings.ts";
 import { SeriesFold } from "../export/series.ts";
 import { exportLessons } from "../lesson-export/export-lessons.ts";
 import { checkEditedLab } from "../run/editor-check.ts";
@@ -218,7 +219,7 @@ export class LogReader {
 			const { lab, plan, warnings } = prepareLab({ ...options, lab: name }, this.#registry);
 			return { plan, labText: lab.text, guide: lab.guide, warnings };
 		},
-		prepareSweep: ({ lab, spec }) => prepareSweep(lab, spec),
+		prepareSweep: ({ lab, spec }) => prepareSweep(withSweptSettings(lab, spec), spec),
 		prepareSearch: ({ lab, spec }) => prepareSearch(lab, spec),
 		savedBatch: ({ path }) => readSavedBatch(path),
 		setup: ({ plan, labText }) => {
