@@ -9,13 +9,15 @@ export class MemoryCodeSource implements CodeSource {
 	readonly title = "Exercise";
 	readonly setup = { variant: null, parameters: {}, story: [], seed: 7 };
 	readonly starter: SourceFiles;
+	readonly levels: CodeSource["levels"];
 	readonly lifetime = new AbortController();
 	readonly closed = this.lifetime.signal;
 	/** The latest text of each file that was passed to `change`. */
 	readonly drafts = new Map<string, string>();
 	readonly results: CodeTestResult[] = [];
 
-	constructor(files: { readonly [path: string]: string }, lab = "") {
+	constructor(files: { readonly [path: string]: string }, lab = "", levels?: CodeSource["levels"]) {
+		this.levels = levels;
 		this.starter = new Map(Object.entries(files));
 		this.store = new Store<CodeState>({
 			labText: attachFiles(lab, this.starter),

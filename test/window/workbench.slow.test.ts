@@ -1,10 +1,12 @@
 /** The workbench's controller, connected to a real lab service. */
 import { readdirSync, readFileSync } from "node:fs";
-import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import type { RunHost } from "../../src/renderer/features/explore/state/run-host.ts";
+import type { CodeSource } from "../../src/renderer/features/workbench/state/code-source.ts";
 import type { FinishedTest } from "../../src/renderer/features/workbench/state/code-test.ts";
 import { WorkbenchController } from "../../src/renderer/features/workbench/state/workbench-controller.ts";
 import { unattendedEventsMax } from "../../src/renderer/features/workbench/state/workbench-run.ts";
+import type { Level } from "../../src/shared/lesson/level.ts";
 import { searchSpecDefault } from "../../src/shared/search/search-spec.ts";
 import { greetingLab, greetingPrograms } from "../support/greeting-lab.ts";
 import { startRequest, type TestLab, testLab } from "../support/lab-window.ts";
@@ -27,7 +29,7 @@ afterEach(async () => {
 	expect(errors).toEqual([]);
 });
 
-async function open(code: string) {
+async function open(code: string, { labText = greetingLab, levels = undefined as CodeSource["levels"] } = {}) {
 	const client = lab.connectClient();
 	const fail = (error: unknown): undefined => void errors.push(error);
 	const rejections: string[] = [];
@@ -39,7 +41,7 @@ async function open(code: string) {
 		showRejection: (text) => void rejections.push(text),
 		attempt: (reply) => reply.catch(fail),
 	};
-	const source = new MemoryCodeSource({ "greeter.js": code, "judge.js": judge }, greetingLab);
+	const source = new MemoryCodeSource({ "greeter.js": code, "judge.js": judge }, labText, levels);
 	const workbench = new WorkbenchController(host, source, programApi);
 	/** Waits for the end of the latest run. */
 	const shown = async () => {
@@ -87,6 +89,69 @@ test("a failed test opens its shrunk faults at the violation, Save keeps them, a
 	expect(lab.service.resourceUsage.retained.runs).toBe(1);
 	await close();
 	expect(readdirSync(lab.folder).filter((name) => name.endsWith(".quorate") || name === ".batches")).toEqual([]);
+});
+
+describe("levels", () => {
+	const level = (id: string, scenario: readonly string[] | null): Level => ({
+		id,
+		title: id,
+		weight: 1,
+		text: "",
+		test: scenario === null ? null : { kinds: [], scenario },
+	});
+	const exercise = {
+		labText: `${greetingLab}scenario:\n  - 3s pause greeter for 100ms\n`,
+		levels: [level("calm", []), level("cut", ["1s cut greeter judge for 1s"]), level("all", null)],
+	};
+	const statuses = ({ test }: WorkbenchController): readonly string[] =>
+		(test.state as FinishedTest).levels.map(({ status }) => status);
+
+	test("a failed test opens the run of the lowest failed level, and another level opens its own", async () => {
+		const { workbench, shown, type, close } = await open(once, exercise);
+		await workbench.runTest();
+		expect(statuses(workbench)).toEqual(["passed", "failed", "failed"]);
+		const levelRun = await shown();
+		expect(levelRun.violation).not.toBeNull();
+		expect(levelRun.run.plan.story.map(({ line }) => line)).toEqual([expect.stringMatching(/^cut /)]);
+		await workbench.showLevel("all");
+		const fullRun = await shown();
+		expect(fullRun.violation).not.toBeNull();
+		expect(fullRun.run.plan.story.map(({ line }) => line)).toContain("pause greeter for 100ms");
+		type(retrying);
+		await workbench.runTest();
+		// The full test has passed, so no level ran.
+		expect((workbench.test.state as FinishedTest).levels).toMatchObject(
+			exercise.levels.map(() => ({ status: "passed", outcome: null })),
+		);
+		await close();
+	});
+
+	test("the levels are those of the tested code, even if other code was saved meanwhile", async () => {
+		const { client, workbench, type, close } = await open(once, exercise);
+		const call = client.call.bind(client);
+		vi.spyOn(client, "call").mockImplementation(async (name, request) => {
+			if (name === "tests.startAnother") {
+				type(throwing);
+				await workbench.save();
+			}
+			return call(name, request);
+		});
+		await workbench.runTest();
+		expect(statuses(workbench)).toEqual(["passed", "failed", "failed"]);
+		await close();
+	});
+
+	test("cancelling during the levels keeps the result of the full test", async () => {
+		const { workbench, close } = await open(once, exercise);
+		workbench.test.store.subscribe(() => {
+			const { state } = workbench.test;
+			if (state.kind === "running" && state.level !== undefined) workbench.test.cancel();
+		});
+		await workbench.runTest();
+		expect(statuses(workbench).slice(1)).toEqual(["incomplete", "failed"]);
+		expect(workbench.test.state).toMatchObject({ shownLevel: "all" });
+		await close();
+	});
 });
 
 test("a reload keeps the seed, the faults and the test result, and leaving the workbench forgets them", async () => {

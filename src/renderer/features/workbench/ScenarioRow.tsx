@@ -17,6 +17,7 @@ export function ScenarioRow(): ReactElement {
 	const { plan } = useRun();
 	const seed = useRunState((state) => state.run.seed);
 	const faults = useStore(workbench.runs.store, ({ run }) => run?.inputs.scenario.faults ?? noFaults);
+	const level = useStore(workbench.runs.store, ({ run }) => run?.inputs.scenario.level?.title);
 	const keep = (kept: readonly string[]) => () => void workbench.changeScenario({ faults: kept });
 	return (
 		<div className="workbench-scenario">
@@ -61,6 +62,16 @@ export function ScenarioRow(): ReactElement {
 					</Menu.Content>
 				</Menu.Portal>
 			</Menu.Root>
+			{level !== undefined && (
+				<button
+					type="button"
+					className="button quiet"
+					title={labels.faults.leaveLevel}
+					onClick={() => void workbench.changeScenario({ level: undefined })}
+				>
+					{labels.faults.level(level)} <X size={16} aria-hidden="true" />
+				</button>
+			)}
 		</div>
 	);
 }

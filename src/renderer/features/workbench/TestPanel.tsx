@@ -1,6 +1,6 @@
 /** The progress of the workbench's test, and its result. */
-import { CircleCheck, CircleQuestionMark, CircleX } from "lucide-react";
 import type { ReactElement } from "react";
+import type { Plan } from "../../../shared/plan/plan.ts";
 import { causeGroups } from "../../../shared/search/cause-text.ts";
 import type { SearchProgress } from "../../../shared/search/search-spec.ts";
 import { useApp } from "../../parts/context.ts";
@@ -9,7 +9,8 @@ import { Scroll } from "../../parts/Scroll.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { useIsOutdated, useWorkbench } from "./context.ts";
-import { type FinishedTest, failingScenario } from "./state/code-test.ts";
+import { LevelList, statusLooks } from "./LevelList.tsx";
+import { type FinishedTest, failingScenario, shownLevelOf, shownOutcome, type TestOutcome } from "./state/code-test.ts";
 import { asSentence, causeText } from "./state/fault-text.ts";
 
 const labels = strings.workbench.test;
@@ -19,7 +20,7 @@ export function TestPanel(): ReactElement {
 	return (
 		<Scroll className="scroll workbench-test" label={labels.outcome}>
 			{test.kind === "none" && <p className="soft">{labels.none}</p>}
-			{test.kind === "running" && <Progress progress={test.progress} />}
+			{test.kind === "running" && <Progress progress={test.progress} level={test.level} />}
 			<div role="status">
 				{test.kind === "cancelled" && <h2>{labels.cancelled}</h2>}
 				{test.kind === "refused" && <Refusal {...test} />}
@@ -29,10 +30,17 @@ export function TestPanel(): ReactElement {
 	);
 }
 
-function Progress({ progress }: { readonly progress: SearchProgress | null }): ReactElement {
+function Progress({
+	progress,
+	level,
+}: {
+	readonly progress: SearchProgress | null;
+	readonly level: string | undefined;
+}): ReactElement {
 	const text = progress === null ? labels.starting : strings.search[progress.phase](progress.done, progress.total);
 	return (
 		<>
+			{level !== undefined && <p>{labels.testingLevel(level)}</p>}
 			<p className="number">{text}</p>
 			<progress max={Math.max(1, progress?.total ?? 1)} value={progress?.done ?? 0} aria-label={text} />
 		</>
@@ -65,16 +73,10 @@ function Refusal({ reason, isBusy }: { readonly reason: string; readonly isBusy:
 
 function Result({ test }: { readonly test: FinishedTest }): ReactElement {
 	const workbench = useWorkbench();
-	const { verdict, result, failure, plan, inputs } = test;
-	const isOutdated = useIsOutdated(inputs);
-	const { status, summary, explanation } = verdict;
-	const faults = failure === null ? null : causeGroups(failure, (fault) => causeText(fault, plan));
-	const [Icon, tone] =
-		status === "passed"
-			? [CircleCheck, "good"]
-			: status === "failed" || status === "overLimit"
-				? [CircleX, "bad"]
-				: [CircleQuestionMark, "warning"];
+	const isOutdated = useIsOutdated(test.inputs);
+	const { status } = test.verdict;
+	const [Icon, tone] = statusLooks[status];
+	const outcome = shownOutcome(test);
 	return (
 		<>
 			<div className="workbench-verdict">
@@ -88,6 +90,24 @@ function Result({ test }: { readonly test: FinishedTest }): ReactElement {
 				)}
 			</div>
 			{isOutdated && <p className="tone-warning">{labels.earlierCode}</p>}
+			<LevelList test={test} />
+			{outcome === null ? <p>{shownLevelOf(test)?.summary}</p> : <Details outcome={outcome} plan={test.plan} />}
+		</>
+	);
+}
+
+function Details({
+	outcome: { verdict, result },
+	plan,
+}: {
+	readonly outcome: TestOutcome;
+	readonly plan: Plan;
+}): ReactElement {
+	const { status, summary, explanation } = verdict;
+	const { failure } = result;
+	const faults = failure === null ? null : causeGroups(failure, (fault) => causeText(fault, plan));
+	return (
+		<>
 			<p>{summary}</p>
 			{explanation !== "" && <p className="workbench-explanation">{asSentence(explanation, plan)}</p>}
 			<FaultList title={labels.needed} faults={faults?.needed ?? []} />

@@ -3,7 +3,9 @@
  */
 import { CircleCheck } from "lucide-react";
 import type { ReactElement } from "react";
+import { levelShareText } from "../../../../shared/assignment/level-credit.ts";
 import { isTestCurrent } from "../../../../shared/lesson/exercise.ts";
+import type { Level } from "../../../../shared/lesson/level.ts";
 import { CodeText } from "../../../parts/CodeText.tsx";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
@@ -40,7 +42,33 @@ export function ProgramTask({ block, progress: { status }, index }: BlockProps<"
 					<LessonText text={hint} blockIndex={index} />
 				</details>
 			))}
+			{block.levels !== undefined && <Levels levels={block.levels} blockIndex={index} />}
 			<EarlierVersions source={source} />
+		</>
+	);
+}
+
+function Levels({
+	levels,
+	blockIndex,
+}: {
+	readonly levels: readonly Level[];
+	readonly blockIndex: number;
+}): ReactElement {
+	return (
+		<>
+			<h3>{labels.levels}</h3>
+			<p>{labels.aboutLevels}</p>
+			<dl className="lesson-levels">
+				{levels.map((level) => (
+					<div key={level.id}>
+						<dt>{labels.level(level.title, levelShareText(level, levels))}</dt>
+						<dd>
+							<LessonText text={level.text} blockIndex={blockIndex} />
+						</dd>
+					</div>
+				))}
+			</dl>
 		</>
 	);
 }

@@ -42,6 +42,7 @@ export class ExerciseSource implements CodeSource {
 	readonly setup: CodeSource["setup"];
 	readonly closed: AbortSignal;
 	readonly starter: SourceFiles;
+	readonly levels: CodeSource["levels"];
 	readonly fileCharsMax = lessonLimits.codeChars;
 	readonly #lesson: LessonCase["lesson"];
 	readonly #block: ProgramBlock;
@@ -57,6 +58,7 @@ export class ExerciseSource implements CodeSource {
 		this.#starterCode = starterCode(lesson, block);
 		this.title = lesson.title;
 		this.setup = { variant: block.variant, parameters: block.parameters, story: [], seed: block.seed ?? seed };
+		this.levels = block.levels;
 		this.closed = dependencies.closed;
 		this.starter = new Map([[block.file, this.#starterCode]]);
 		const labText = labTextWithCode(lesson, block, this.#starterCode);

@@ -1,4 +1,5 @@
 /** Where the workbench's code is stored: a lesson's action log, or the files of a library lab. Types only. */
+import type { Level } from "../../../../shared/lesson/level.ts";
 import type { SourceFiles } from "../../../../shared/program/attached-files.ts";
 import type { Store } from "../../../state/store.ts";
 
@@ -55,6 +56,8 @@ export interface CodeSource {
 	readonly closed: AbortSignal;
 	/** The files to which "Reset to starter code" returns. Without them, the action is not offered. */
 	readonly starter?: SourceFiles;
+	/** The levels of an exercise, which a test tries after a failure. */
+	readonly levels?: readonly Level[] | undefined;
 	/** The longest file that can be stored. The editor refuses an edit that exceeds it. */
 	readonly fileCharsMax?: number;
 	/** The source asks the user about conflicts itself, so the workbench loads every change of `files`. */

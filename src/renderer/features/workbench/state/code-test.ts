@@ -1,41 +1,68 @@
 /** Runs the workbench's test as a job of the lab service, and follows its progress. No rendering. */
 
+import { type LevelVerdict, levelsToTest, levelVerdicts } from "../../../../shared/batch/program-verdict.ts";
 import { testSpec } from "../../../../shared/batch/test-spec.ts";
 import { type TestVerdict, testVerdict } from "../../../../shared/batch/test-verdict.ts";
 import type { SearchView } from "../../../../shared/contract/batch-calls.ts";
 import type { LabClient } from "../../../../shared/contract/client.ts";
 import { errorSentences, isUnloggedBug, QuorateError } from "../../../../shared/errors.ts";
+import { type Level, levelSpec } from "../../../../shared/lesson/level.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
-import type { SearchFailure, SearchProgress } from "../../../../shared/search/search-spec.ts";
+import type { SearchProgress, SearchSpec } from "../../../../shared/search/search-spec.ts";
 import { reportUnless } from "../../../state/ignore-rejection.ts";
 import { Store } from "../../../state/store.ts";
 import type { CodeSource } from "./code-source.ts";
 import type { RunInputs, Scenario, WorkbenchRun } from "./workbench-run.ts";
 
-export interface FinishedTest {
+/** The outcome of the full test or of one level. */
+export interface TestOutcome {
+	readonly verdict: TestVerdict;
+	readonly result: NonNullable<SearchView["result"]>;
+	/** For a level: the scenario that replaces the lab's. */
+	readonly level?: Scenario["level"];
+}
+
+export interface TestedLevel extends LevelVerdict {
+	/** Null if the full test stands for this level, or if the level was not tested. */
+	readonly outcome: TestOutcome | null;
+}
+
+/** The inherited fields are about the full test. */
+export interface FinishedTest extends TestOutcome {
 	readonly kind: "finished";
 	readonly inputs: RunInputs;
 	readonly plan: Plan;
-	readonly verdict: TestVerdict;
-	readonly result: NonNullable<SearchView["result"]>;
-	readonly failure: SearchFailure | null;
+	/** Empty if the code has no levels. */
+	readonly levels: readonly TestedLevel[];
+	/** The id of the level whose details are shown; at first the lowest one that did not pass. */
+	readonly shownLevel: string | null;
 }
 
-/** The seed and faults of the run that failed or was stopped at a limit; null if there is none. */
-export function failingScenario({
-	verdict: { status, seed, commands },
-	failure,
-	result,
-}: FinishedTest): Scenario | null {
-	if (status === "overLimit") return { seed, faults: result.tried.overLimitCommands ?? [], invariants: [] };
+export const shownLevelOf = ({ levels, shownLevel }: FinishedTest): TestedLevel | undefined =>
+	levels.find(({ id }) => id === shownLevel);
+
+/** Null if the shown level had no test of its own. */
+export function shownOutcome(test: FinishedTest): TestOutcome | null {
+	const level = shownLevelOf(test);
+	return level === undefined || level === test.levels.at(-1) ? test : level.outcome;
+}
+
+/** The seed and faults of the shown run that failed or was stopped at a limit; null if there is none. */
+export function failingScenario(test: FinishedTest): Scenario | null {
+	const outcome = shownOutcome(test);
+	if (outcome === null) return null;
+	const { status, seed, commands } = outcome.verdict;
+	const { failure, tried } = outcome.result;
+	const level = outcome.level === undefined ? {} : { level: outcome.level };
+	if (status === "overLimit") return { seed, faults: tried.overLimitCommands ?? [], invariants: [], ...level };
 	if (status !== "failed") return null;
-	return { seed, faults: commands, invariants: failure?.isAddedInvariant === true ? [failure.check] : [] };
+	return { seed, faults: commands, invariants: failure?.isAddedInvariant === true ? [failure.check] : [], ...level };
 }
 
 export type TestState =
 	| { readonly kind: "none" | "cancelled" }
-	/** The progress is null until the job has started. */
-	| { readonly kind: "running"; readonly progress: SearchProgress | null }
+	/** The progress is null until the job has started. `level` is the title of a level after the full test. */
+	| { readonly kind: "running"; readonly progress: SearchProgress | null; readonly level?: string | undefined }
 	/** `isBusy`: another batch is running. */
 	| { readonly kind: "refused"; readonly reason: string; readonly isBusy: boolean }
 	| FinishedTest;
@@ -44,11 +71,13 @@ export class CodeTest {
 	readonly store = new Store<{ readonly test: TestState }>({ test: { kind: "none" } });
 	readonly #client: LabClient;
 	readonly #setup: CodeSource["setup"];
+	readonly #levels: readonly Level[];
 	#cancellation = new AbortController();
 
-	constructor(client: LabClient, setup: CodeSource["setup"]) {
+	constructor(client: LabClient, { setup, levels = [] }: Pick<CodeSource, "setup" | "levels">) {
 		this.#client = client;
 		this.#setup = setup;
+		this.#levels = levels;
 	}
 
 	get state(): TestState {
@@ -89,16 +118,47 @@ export class CodeTest {
 		if (signal.aborted) return { kind: "cancelled" };
 		const settings = Object.entries(parameters).map(([name, value]) => ({ name, value }));
 		const spec = testSpec(lab.search, { variant: variant ?? "", settings, story });
-		const { job, result } = await this.#follow((await this.#client.call("tests.start", { runId, spec })).test, signal);
+		const { batch, job, result } = await this.#follow(
+			(await this.#client.call("tests.start", { runId, spec })).test,
+			signal,
+		);
 		if (job.state === "failed" && job.error !== null)
 			return { kind: "refused", reason: errorSentences(job.error).join(" "), isBusy: false };
-		return result === null
-			? { kind: "cancelled" }
-			: { kind: "finished", inputs, plan, verdict: testVerdict(result, spec), result, failure: result.failure };
+		if (result === null) return { kind: "cancelled" };
+		const verdict = testVerdict(result, spec);
+		const levels = await this.#testLevels({ batch, spec, verdict }, signal);
+		const shown = levels.find(({ status }) => status !== "passed" && status !== "incomplete") ?? levels.at(-1);
+		return { kind: "finished", inputs, plan, verdict, result, levels, shownLevel: shown?.id ?? null };
+	}
+
+	/** A level that is cancelled or refused ends the test, which keeps the results so far. */
+	async #testLevels(
+		full: { readonly batch: string; readonly spec: SearchSpec; readonly verdict: TestVerdict },
+		signal: AbortSignal,
+	): Promise<readonly TestedLevel[]> {
+		const outcomes = new Map<string, TestOutcome>();
+		for (const level of levelsToTest(this.#levels, full.verdict)) {
+			if (signal.aborted) break;
+			const spec = levelSpec(full.spec, level);
+			// Another window may have started a batch since the last level.
+			const started = await this.#client
+				.call("tests.startAnother", { batch: full.batch, spec })
+				.catch(reportUnless("too-busy"));
+			if (started === undefined) break;
+			const { result } = await this.#follow(started.test, signal, level.title);
+			if (result === null) break;
+			const scenario = { title: level.title, story: level.test?.scenario ?? [] };
+			outcomes.set(level.id, { verdict: testVerdict(result, spec), result, level: scenario });
+		}
+		const verdicts = new Map([...outcomes].map(([id, { verdict }]) => [id, verdict]));
+		return levelVerdicts(this.#levels, full.verdict, verdicts).map((level) => ({
+			...level,
+			outcome: outcomes.get(level.id) ?? null,
+		}));
 	}
 
 	/** Reads the test after each change of its job, until that has ended. */
-	async #follow({ batch, job: { jobId } }: SearchView, signal: AbortSignal): Promise<SearchView> {
+	async #follow({ batch, job: { jobId } }: SearchView, signal: AbortSignal, level?: string): Promise<SearchView> {
 		let changed = Promise.withResolvers<void>();
 		const unsubscribe = this.#client.on("job", (push) => push.job.id === jobId && changed.resolve());
 		const cancelJob = (): void =>
@@ -109,7 +169,7 @@ export class CodeTest {
 			for (;;) {
 				const { test } = await this.#client.call("tests.read", { batch });
 				if (test.job.state !== "running") return test;
-				this.store.set({ test: { kind: "running", progress: test.progress } });
+				this.store.set({ test: { kind: "running", progress: test.progress, level } });
 				await changed.promise;
 				changed = Promise.withResolvers();
 			}

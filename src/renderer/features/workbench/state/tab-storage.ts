@@ -57,7 +57,7 @@ export const storeScenario = (labText: string, setup: CodeSource["setup"], scena
 export function readTest(labText: string, setup: CodeSource["setup"]): FinishedTest | null {
 	const stored = read<StoredTest>("test", labKey(labText, setup));
 	// The tab may have been reloaded from another version of Quorate.
-	if (stored === null || !searchResult.safeParse(stored.result).success) return null;
+	if (stored?.levels === undefined || !searchResult.safeParse(stored.result).success) return null;
 	const { files, ...test } = stored;
 	return { ...test, inputs: { ...test.inputs, files: new Map(files) } };
 }

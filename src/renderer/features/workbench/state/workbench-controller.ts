@@ -64,7 +64,7 @@ export class WorkbenchController {
 		this.#host = host;
 		this.source = source;
 		this.files = new CodeFiles(source);
-		this.test = new CodeTest(host.client, source.setup);
+		this.test = new CodeTest(host.client, source);
 		this.runs = new RunSlot(this.#createRunHost(), source);
 		this.#labText = source.store.get().labText;
 		this.#scenario = readScenario(this.#labText, source.setup) ?? {
@@ -138,6 +138,15 @@ export class WorkbenchController {
 		if (!this.isCurrent(test.inputs)) return;
 		this.store.set({ side: "run", panel: "test" });
 		await this.openFailure(test);
+	}
+
+	/** Shows the details of another level of the finished test. Opens its failure, unless the code has changed since. */
+	async showLevel(id: string): Promise<void> {
+		if (this.test.state.kind !== "finished") return;
+		const test = { ...this.test.state, shownLevel: id };
+		this.test.store.set({ test });
+		storeTest(this.source.setup, test);
+		if (this.isCurrent(test.inputs)) await this.openFailure(test);
 	}
 
 	/** Runs the current code with the failure's seed and faults. */

@@ -22,6 +22,8 @@ export interface Scenario {
 	readonly faults: readonly string[];
 	/** Invariants that a test found violated and that the lab does not check. */
 	readonly invariants: readonly string[];
+	/** Set for the failure of a level, whose `story` replaces the lab's scenario. */
+	readonly level?: { readonly title: string; readonly story: readonly string[] } | undefined;
 }
 
 export interface RunInputs {
@@ -75,13 +77,14 @@ export class WorkbenchRun {
 		{ title, setup }: Pick<CodeSource, "title" | "setup">,
 		inputs: RunInputs,
 	): Promise<WorkbenchRun> {
-		const { seed, faults, invariants } = inputs.scenario;
+		const { seed, faults, invariants, level } = inputs.scenario;
 		const { run } = await host.client.call("runs.start", {
 			lab: "lab",
 			labText: inputs.labText,
 			variant: setup.variant,
 			parameters: setup.parameters,
-			story: [...setup.story, ...faults],
+			story: [...(level?.story ?? []), ...setup.story, ...faults],
+			withoutScenario: level !== undefined,
 			invariants,
 			seed,
 			untilUs: null,

@@ -1,0 +1,47 @@
+/** The levels in the result of a test. Selecting one shows its details, and its failing run. */
+import { CircleCheck, CircleQuestionMark, CircleX, type LucideIcon } from "lucide-react";
+import type { ReactElement } from "react";
+import { levelShareText } from "../../../shared/assignment/level-credit.ts";
+import { describeLevels } from "../../../shared/batch/program-verdict.ts";
+import type { TestVerdict } from "../../../shared/batch/test-verdict.ts";
+import { strings } from "../../strings.ts";
+import { useWorkbench } from "./context.ts";
+import type { FinishedTest } from "./state/code-test.ts";
+
+const labels = strings.workbench.test;
+
+export const statusLooks: { readonly [status in TestVerdict["status"]]: readonly [icon: LucideIcon, tone: string] } = {
+	passed: [CircleCheck, "good"],
+	failed: [CircleX, "bad"],
+	overLimit: [CircleX, "bad"],
+	undecided: [CircleQuestionMark, "warning"],
+	incomplete: [CircleQuestionMark, "warning"],
+};
+
+export function LevelList({ test: { levels, shownLevel } }: { readonly test: FinishedTest }): ReactElement | null {
+	const workbench = useWorkbench();
+	if (levels.length === 0) return null;
+	return (
+		<div className="workbench-levels">
+			<p>{describeLevels(levels)}</p>
+			<ol aria-label={labels.levels}>
+				{levels.map((level) => {
+					const [Icon, tone] = statusLooks[level.status];
+					return (
+						<li key={level.id}>
+							<button
+								type="button"
+								className="button quiet"
+								aria-pressed={level.id === shownLevel}
+								onClick={() => void workbench.showLevel(level.id)}
+							>
+								<Icon className={`tone-${tone}`} role="img" aria-label={labels.levelStatus[level.status]} />{" "}
+								{level.title} <span className="soft number">{levelShareText(level, levels)}</span>
+							</button>
+						</li>
+					);
+				})}
+			</ol>
+		</div>
+	);
+}
