@@ -8,6 +8,7 @@ import { afterAll, beforeEach, describe, expect, test, vi } from "vitest";
 import type { TestReport } from "../../src/main/cli/test-report.ts";
 import { Pace } from "../../src/main/processes/pace.ts";
 import { type CliOutput, enterFolder, parseLastJson, type RunJson, runCli } from "../support/command-line.ts";
+import { counterCode, levelsLesson, writeExercise } from "../support/exercise.ts";
 import { programs } from "../support/maelstrom-programs.ts";
 import { TempFolder } from "../support/temp-folder.ts";
 
@@ -173,6 +174,32 @@ describe("exercises", () => {
 		expect(again.out).not.toContain("wrote");
 		expect(readFileSync(folder.file("work/broadcast.js"), "utf8")).toBe("// mine");
 		expect(solved).toMatchObject({ code: 0, status: "passed", seedsTried: 2 });
+	});
+
+	test("after a failure, the levels are reported, and the printed command repeats the failure of one", async () => {
+		const lesson = levelsLesson.replace(
+			":::level[Crashes]",
+			':::level[One restart]{#restart faults=none commands="1s restart server"}\nOnce.\n:::\n\n:::level[Crashes]',
+		);
+		writeExercise(folder.path, { "lesson.md": lesson, "mine.js": counterCode.forgetful });
+		const command = "test rising/mine.js --exercise rising/lesson.md --threads 1";
+		const { code, out } = await run(command);
+		expect(code).toBe(1);
+		expect(out).toMatch(
+			/Passed 1 of 3 levels: 20% of the points\.\n +passed +No faults \(20%\)\n +failed +One restart \(20%\)\n.*\n.*got 1 after/,
+		);
+		const again = /again: quorate (.*--level restart.*)/.exec(out)![1]!;
+		expect(await report(`${again} --threads 1`)).toMatchObject({
+			code: 1,
+			levels: null,
+			cause: { faults: [expect.stringContaining("1s restart server")] },
+		});
+		// Fewer seeds than the exercise's say nothing about the points.
+		expect(await report(`${command} --seeds 1`)).toMatchObject({ levels: null });
+		expect(await run(`${command} --level none`)).toMatchObject({
+			code: 2,
+			err: expect.stringContaining("Its levels are: no-faults, restart, crashes."),
+		});
 	});
 
 	test("a search takes its defaults from the lab, and an option replaces one", async () => {

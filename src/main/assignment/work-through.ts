@@ -3,9 +3,11 @@
  * actions that the same answers would produce in the window. A lesson consists of steps, and a step of blocks: texts,
  * runs, questions and tasks.
  */
+
 import type { LoggedLesson } from "../../shared/assignment/answers.ts";
 import { isGradable, qualifiedQuestionId } from "../../shared/assignment/questions.ts";
 import type { AssignedCase } from "../../shared/assignment/student.ts";
+import { describeLevels } from "../../shared/batch/program-verdict.ts";
 import { parseRule } from "../../shared/command/command-rule.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { type ActionLog, type LessonAction, logLimits } from "../../shared/lesson/action-log.ts";
@@ -120,7 +122,10 @@ function applyProgramAnswer(
 	}
 	const verdict = testCode({ lesson, block, code });
 	if (verdict.status === "passed") print(`${verdict.summary}\n`);
-	else failedTests.push(`${name} does not pass the test. ${describeVerdict(verdict)}`);
+	else {
+		const levels = verdict.levels === undefined ? "" : `${describeLevels(verdict.levels)} `;
+		failedTests.push(`${name} does not pass the test. ${levels}${describeVerdict(verdict)}`);
+	}
 	return [{ kind: "code", block: block.id, text: code }];
 }
 

@@ -4,7 +4,6 @@ import { processService } from "../../os/process/recording.ts";
 import { type TestVerdict, testVerdict } from "../../shared/batch/test-verdict.ts";
 import { programErrorsCheck } from "../../shared/check/check.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import type { Level } from "../../shared/lesson/level.ts";
 import { isScriptPath } from "../../shared/program/source-path.ts";
 import { faultKindInfo } from "../../shared/search/fault-kinds.ts";
 import type { SearchResult } from "../../shared/search/search-spec.ts";
@@ -107,11 +106,11 @@ function exerciseTest(args: readonly string[], name: string, flags: TestFlags): 
 	const overrides = parseSpecOverrides(flags);
 	const fullSetup = prepareExerciseTest(exercise, file, overrides);
 	const title = `Testing ${file} against the exercise "${exercise.title}"`;
-	const seedArguments = (level: Level | undefined, seed: number): readonly string[] => [
+	const seedArguments = (levelId: string | undefined, seed: number): readonly string[] => [
 		file,
 		"--exercise",
 		name,
-		...(level === undefined ? [] : ["--level", level.id]),
+		...(levelId === undefined ? [] : ["--level", levelId]),
 		...library,
 		"--seed",
 		String(seed),
@@ -124,14 +123,14 @@ function exerciseTest(args: readonly string[], name: string, flags: TestFlags): 
 		return {
 			setup: prepareLevelTest(fullSetup, level),
 			title: `${title}, level "${level.title}"`,
-			repeatArguments: ({ seed }) => seedArguments(level, seed),
+			repeatArguments: ({ seed }) => seedArguments(level.id, seed),
 		};
 	}
 	const test: Test = { setup: fullSetup, title, repeatArguments: ({ seed }) => seedArguments(undefined, seed) };
 	// An easier or different test says nothing about the points.
 	if (exercise.levels === undefined || !isCompleteTest(exercise, overrides)) return test;
-	const repeatCommand = (level: Level, seed: number): string =>
-		joinShellWords([...ownCommand(), "test", ...seedArguments(level, seed)]);
+	const repeatCommand = (levelId: string, seed: number): string =>
+		joinShellWords([...ownCommand(), "test", ...seedArguments(levelId, seed)]);
 	return { ...test, levels: { all: exercise.levels, repeatCommand } };
 }
 

@@ -1,25 +1,26 @@
 /** The levels of an exercise in `quorate test`: selects one, tests them after the full test, and prints them. */
-import { levelShareText, levelsSummary } from "../../shared/assignment/level-credit.ts";
-import { levelsToTest, levelVerdicts } from "../../shared/batch/program-verdict.ts";
+import { levelShareText } from "../../shared/assignment/level-credit.ts";
+import { describeLevels, levelsToTest, levelVerdicts } from "../../shared/batch/program-verdict.ts";
 import { type TestVerdict, testVerdict } from "../../shared/batch/test-verdict.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { type Level, levelSpec } from "../../shared/lesson/level.ts";
 import type { SearchResult } from "../../shared/search/search-spec.ts";
 import { prepareSearch, type SearchSetup } from "../batch/search-setup.ts";
 import type { Exercise } from "../run/lesson-exercise.ts";
-import { printable } from "./format.ts";
 
 /** Part of the `--json` output. */
 export interface LevelReport
 	extends Pick<Level, "id" | "title" | "weight">,
 		Pick<TestVerdict, "status" | "summary" | "explanation"> {
+	/** For a failure: the faults that it needs, the scenario's included. */
+	readonly faults: readonly string[];
 	/** The shell command that repeats the failing seed. */
 	readonly command: string | null;
 }
 
 export interface ExerciseLevels {
 	readonly all: readonly Level[];
-	repeatCommand(level: Level, seed: number): string;
+	repeatCommand(levelId: string, seed: number): string;
 }
 
 /** @throws QuorateError `usage` */
@@ -49,12 +50,11 @@ export async function testLevels(
 		verdicts.set(level.id, verdict);
 		if (verdict.status === "incomplete") break;
 	}
-	return levelVerdicts(all, full.verdict, verdicts).map(
-		({ id, title, weight, status, summary, explanation, seed }, index) => {
-			const command = seed === null ? null : repeatCommand(all[index] as Level, seed);
-			return { id, title, weight, status, summary, explanation, command };
-		},
-	);
+	return levelVerdicts(all, full.verdict, verdicts).map((verdict) => {
+		const { id, title, weight, status, summary, explanation, seed, cause } = verdict;
+		const command = seed === null ? null : repeatCommand(id, seed);
+		return { id, title, weight, status, summary, explanation, faults: cause?.faults ?? [], command };
+	});
 }
 
 const statusWords: { readonly [status in TestVerdict["status"]]: string } = {
@@ -66,22 +66,25 @@ const statusWords: { readonly [status in TestVerdict["status"]]: string } = {
 };
 const statusWidth = 14;
 
+function detailLines({ summary, explanation, faults, command }: LevelReport): readonly string[] {
+	return [
+		summary,
+		...(explanation === "" ? [] : `reason: ${explanation}`.split("\n")),
+		...faults.map((fault) => `fault: ${fault}`),
+		...(command === null ? [] : [`again: ${command}`]),
+	];
+}
+
 /** Follows the report of the full test, so the last level needs no details. */
 export function levelLines(levels: readonly LevelReport[]): readonly string[] {
-	const isComplete = levels.every(({ status }) => status !== "incomplete");
-	const outcomes = levels.map(({ weight, status }) => ({ weight, isPassed: status === "passed" }));
 	const lines = levels.flatMap((level) => {
-		const { title, status, summary, explanation, command } = level;
 		const isFullTest = level === levels.at(-1);
-		const heading = `${title} (${levelShareText(level, levels)})${isFullTest ? ", the full test above" : ""}`;
-		const details =
-			status === "passed" || isFullTest
-				? []
-				: [summary, ...explanation.split("\n"), command === null ? "" : `again: ${command}`];
+		const heading = `${level.title} (${levelShareText(level, levels)})${isFullTest ? ", the full test above" : ""}`;
+		const details = level.status === "passed" || isFullTest ? [] : detailLines(level);
 		return [
-			`  ${statusWords[status].padEnd(statusWidth)}${heading}`,
-			...details.filter((line) => line !== "").map((line) => `  ${"".padEnd(statusWidth)}  ${line}`),
+			`  ${statusWords[level.status].padEnd(statusWidth)}${heading}`,
+			...details.map((line) => `  ${"".padEnd(statusWidth)}  ${line}`),
 		];
 	});
-	return [isComplete ? levelsSummary(outcomes) : "Not all levels were tested.", ...lines].map(printable);
+	return [describeLevels(levels), ...lines];
 }

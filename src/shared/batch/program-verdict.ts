@@ -2,6 +2,7 @@
  * The outcome of testing a program for an exercise: that of the full test, and that of each level. The full test runs
  * first, and a pass there counts for every level, so a correct program is tested only once. Pure.
  */
+import { levelsSummary } from "../assignment/level-credit.ts";
 import type { Level } from "../lesson/level.ts";
 import type { TestVerdict } from "./test-verdict.ts";
 
@@ -37,4 +38,10 @@ export function levelVerdicts(
 /** False if the full test or a level says nothing about the program. Such a verdict must not decide a mark. */
 export function isConclusive({ status, levels = [] }: ProgramVerdict): boolean {
 	return status !== "incomplete" && levels.every((level) => level.status !== "incomplete");
+}
+
+/** One sentence with the share of the points. */
+export function describeLevels(levels: readonly Pick<LevelVerdict, "status" | "weight">[]): string {
+	if (levels.some(({ status }) => status === "incomplete")) return "Not all levels were tested.";
+	return levelsSummary(levels.map(({ weight, status }) => ({ weight, isPassed: status === "passed" })));
 }
