@@ -2,7 +2,8 @@
  * `node scripts/test-exercises.ts broadcast --seeds 2000` runs the reference solution of an exercise with many seeds,
  * on one thread. `--alternatives` runs the other correct solutions instead. `--mistakes` and `--exploits` run the wrong
  * ones, with the share of seeds that catch each. `--only TEXT` selects the programs whose title contains the text.
- * Without a name it takes all exercises. Exits with 1 if a correct program fails or a wrong one passes.
+ * `--level ID` runs that level instead of the full test. Without a name it takes all exercises. Exits with 1 if a
+ * correct program fails, or a wrong one passes the full test.
  */
 import "./sandbox/install-from-source.ts";
 import { parseArgs } from "node:util";
@@ -13,11 +14,13 @@ import { prepareSearch } from "../src/main/batch/search-setup.ts";
 import type { LabText } from "../src/main/run/lab-catalog.ts";
 import { testSpec } from "../src/shared/batch/test-spec.ts";
 import { describeLab } from "../src/shared/lab/compile.ts";
+import { type Level, levelSpec } from "../src/shared/lesson/level.ts";
 import { hasFailure } from "../src/shared/search/search-spec.ts";
 import {
 	type ExerciseName,
 	exerciseLab,
 	exerciseNames,
+	levelsOf,
 	programs,
 	solutionOf,
 	sourceOf,
@@ -30,6 +33,7 @@ const { values, positionals } = parseArgs({
 		alternatives: { type: "boolean" },
 		mistakes: { type: "boolean" },
 		exploits: { type: "boolean" },
+		level: { type: "string" },
 		only: { type: "string", default: "" },
 	},
 });
@@ -47,23 +51,29 @@ function findExercise(text: string): ExerciseName {
 	return name;
 }
 
-function expectPass(label: string, lab: LabText): void {
+function findLevel(name: ExerciseName): Level | undefined {
+	const level = levelsOf(name).find(({ id }) => id === values.level);
+	if (values.level !== undefined && level === undefined) throw new Error(`${name} has no level "${values.level}"`);
+	return level;
+}
+
+function expectPass(label: string, lab: LabText, level: Level | undefined): void {
 	const before = process.cpuUsage();
-	const { status, summary, explanation, commands } = testInline(lab, { seeds });
+	const { status, summary, explanation, commands } = testInline(lab, { seeds }, level);
 	const { user, system } = process.cpuUsage(before);
 	print([`${label}: ${summary} ${((user + system) / 1e6).toFixed(1)} CPU s`, explanation || [], commands].flat());
 	if (status !== "passed") process.exitCode = 1;
 }
 
-function expectFailure(label: string, lab: LabText): void {
-	const { status, summary, explanation, commands } = testInline(lab);
+function expectFailure(label: string, lab: LabText, level: Level | undefined): void {
+	const { status, summary, explanation, commands } = testInline(lab, {}, level);
 	// The share matters only for a mistake that needs a fault.
-	const setup = prepareSearch(lab, testSpec(describeLab(lab.text).search));
+	const setup = prepareSearch(lab, levelSpec(testSpec(describeLab(lab.text).search), level));
 	const fails = (_: unknown, index: number): boolean => hasFailure(executeInline(runSeed(setup, index + 1)));
 	const share =
 		commands.length === 0 ? "" : ` ${Array.from({ length: seeds }).filter(fails).length} of ${seeds} seeds fail.`;
 	print([`${label}:${share} ${summary}`, explanation || [], commands].flat());
-	if (status !== "failed" && status !== "overLimit") process.exitCode = 1;
+	if (status !== "failed" && status !== "overLimit" && level?.test == null) process.exitCode = 1;
 }
 
 function select<Program>(
@@ -75,10 +85,11 @@ function select<Program>(
 
 for (const name of positionals.length === 0 ? exerciseNames : positionals.map(findExercise)) {
 	const { alternatives, mistakes, exploits } = programs[name];
+	const level = findLevel(name);
 	for (const [title, { program }] of [...select(values.mistakes, mistakes), ...select(values.exploits, exploits)])
-		expectFailure(`${name}, ${title}`, exerciseLab(name, sourceOf(name, program)));
+		expectFailure(`${name}, ${title}`, exerciseLab(name, sourceOf(name, program)), level);
 	for (const [title, program] of select(values.alternatives, alternatives))
-		expectPass(`${name}, ${title}`, exerciseLab(name, sourceOf(name, program)));
+		expectPass(`${name}, ${title}`, exerciseLab(name, sourceOf(name, program)), level);
 	if (!values.mistakes && !values.exploits && !values.alternatives)
-		expectPass(name, exerciseLab(name, solutionOf(name)));
+		expectPass(name, exerciseLab(name, solutionOf(name)), level);
 }

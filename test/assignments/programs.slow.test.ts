@@ -3,11 +3,12 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { AnswerSheet } from "../../src/main/assignment/answer-sheet.ts";
+import { markHandIn } from "../../src/main/assignment/mark-hand-in.ts";
 import { makeAssignment } from "../../src/main/assignment/new-assignment.ts";
 import { saveHandIn } from "../../src/main/assignment/save-hand-in.ts";
 import { WorkPool } from "../../src/main/assignment/work-pool.ts";
 import { ClassMarking, type MarkOptions } from "../../src/main/marking/class-marking.ts";
-import { saveFailingRun } from "../../src/main/marking/program-marks.ts";
+import { ProgramMarker, saveFailingRun } from "../../src/main/marking/program-marks.ts";
 import { createPlanCache, readLessonText } from "../../src/main/run/lesson-catalog.ts";
 import { LessonSimulator } from "../../src/main/run/lesson-simulator.ts";
 import { type AssignmentKey, readKey } from "../../src/shared/assignment/assignment.ts";
@@ -174,6 +175,23 @@ test("marking tests each distinct program once with the key's seeds, and gives t
 	});
 	expect((await quorate("info", "failing.quorate")).out).toContain("got 1 after");
 }, 120_000);
+
+test("the failing run of a level has the level's scenario, and that of the full test has the lab's", async () => {
+	const pathOf = (name: string): string => join(import.meta.dirname, "format-5", name);
+	const levelsKey = readKey(readFileSync(pathOf("rising-numbers.key.json"), "utf8"), "key");
+	const file = { path: pathOf("forgetful.quorate"), file: "", hash: "", platformId: null, name: "" };
+	const unmarked = markHandIn(file, levelsKey, simulator);
+	const answer = counterCode.forgetful.replace("++value", "1");
+	const result = await new ProgramMarker(levelsKey, (toTest) => pool.run("testCode", toTest)).mark({
+		...unmarked,
+		questions: unmarked.questions.map((question) => ({ ...question, answer })),
+	});
+	for (const level of ["no-faults", "crashes"]) {
+		await saveFailingRun(folder.file(`${level}.quorate`), levelsKey, { result, question: "rising/counter", level });
+		expect((await quorate("info", `${level}.quorate`)).out).toContain("got 1 after 1");
+		expect(/restart/.test((await quorate("replay", `${level}.quorate`)).out)).toBe(level === "crashes");
+	}
+}, 60_000);
 
 test("a program whose test exceeds a limit of this computer waits for the teacher, and is not given 0 points", async () => {
 	const run: WorkPool["run"] = (task, input) =>
