@@ -3,8 +3,12 @@
  * fails the full test, which is the last level.
  */
 import { describe, expect, test } from "vitest";
-import { testInline } from "../../src/main/batch/inline-test.ts";
+import { executeInline } from "../../src/main/batch/headless-run.ts";
+import { runSeed } from "../../src/main/batch/search-job.ts";
+import { prepareSearch } from "../../src/main/batch/search-setup.ts";
+import { testSpec } from "../../src/shared/batch/test-spec.ts";
 import { describeLab } from "../../src/shared/lab/compile.ts";
+import { type Level, levelSpec } from "../../src/shared/lesson/level.ts";
 import {
 	type ExerciseName,
 	exerciseLab,
@@ -16,13 +20,23 @@ import {
 	starterOf,
 } from "./exercise-cases.ts";
 
-/** Every expected failure occurs within these. */
-const seeds = 5;
+/** Every expected failure occurs with one of these. */
+const seeds = [1, 2, 3, 4];
 
+/** Runs only the seeds, because shrinking the failures would take most of the time. */
 function earnedLevels(name: ExerciseName, source: string): readonly string[] {
 	const lab = exerciseLab(name, source);
-	const lowerLevels = levelsOf(name).slice(0, -1);
-	return lowerLevels.filter((level) => testInline(lab, { seeds }, level).status === "passed").map(({ id }) => id);
+	const isPassed = (level: Level): boolean => {
+		const setup = prepareSearch(lab, levelSpec(testSpec(describeLab(lab.text).search), level));
+		return seeds.every((seed) => {
+			const result = executeInline(runSeed(setup, seed));
+			return result.status === "finished" && result.failure === null && result.undecidedRuns === 0;
+		});
+	};
+	return levelsOf(name)
+		.slice(0, -1)
+		.filter(isPassed)
+		.map(({ id }) => id);
 }
 
 /** By the title of a mistake or an exploit. The comments give the reasons. */
