@@ -1,29 +1,21 @@
 /** Registers a command as docs/development/add-a-fault.md does, and uses it without any change to the editor. */
 import { expect, test, vi } from "vitest";
-import type * as Disk from "../../src/shared/command/descriptors/disk.ts";
+import { diskCommands } from "../../src/shared/command/descriptors/disk.ts";
 import type { FaultOffer } from "../../src/shared/lab-editor/scenario/fault-offers.ts";
 
-vi.mock("../../src/shared/command/descriptors/disk.ts", async (load) => {
-	const { diskCommands } = await load<typeof Disk>();
-	const { slowDisk } = diskCommands;
-	const withKeyword = (keyword: string): typeof slowDisk => ({
-		...slowDisk,
-		grammar: { ...slowDisk.grammar, keyword },
-	});
-	const slowSync: typeof slowDisk = {
-		...withKeyword("sync"),
-		menu: {
-			section: "disk",
-			node: ({ nodes }) => [
-				{ id: "slowSync", label: "Slow syncs 10×", icon: "turtle", command: { nodes, factor: 10 } },
-			],
-		},
-	};
-	return { diskCommands: { ...diskCommands, slowSync, slowReads: { ...withKeyword("reads"), menu: null } } };
-});
+const { slowDisk } = diskCommands;
+const withKeyword = (keyword: string): typeof slowDisk => ({ ...slowDisk, grammar: { ...slowDisk.grammar, keyword } });
+const slowSync: typeof slowDisk = {
+	...withKeyword("sync"),
+	menu: {
+		section: "disk",
+		node: ({ nodes }) => [{ id: "slowSync", label: "Slow syncs 10×", icon: "turtle", command: { nodes, factor: 10 } }],
+	},
+};
+const added = { slowSync, slowReads: { ...withKeyword("reads"), menu: null } };
 
-// The registry reads the descriptors while it loads, so the mock must be complete before anything imports it.
-await import("../../src/shared/command/descriptors/disk.ts");
+// The registry reads the descriptors while it loads, so it is imported only now. The factory cannot be asynchronous.
+vi.mock("../../src/shared/command/descriptors/service.ts", () => ({ serviceCommands: added }));
 const { faultOffers, flattenOffers } = await import("../../src/shared/lab-editor/scenario/fault-offers.ts");
 const { valueFieldOf } = await import("../../src/shared/lab-editor/scenario/value-field.ts");
 const { labPlan } = await import("../support/lab-run.ts");
