@@ -1,5 +1,6 @@
 /** The part of a command's form that shows and changes its target. Everything here also works without the plan. */
-import { MousePointerClick, Plus, X } from "lucide-react";
+import * as Menu from "@radix-ui/react-dropdown-menu";
+import { ChevronDown, MousePointerClick, Plus, X } from "lucide-react";
 import { type ReactElement, type ReactNode, useId } from "react";
 import { matching } from "../../../../shared/lab-editor/lab-graph.ts";
 import {
@@ -98,6 +99,7 @@ interface MemberListProps {
 function MemberList({ legend, members, group, scenario }: MemberListProps): ReactElement {
 	const editing = useScenarioEditing();
 	const isNew = (word: string): boolean => membersFor(word, scenario).some((member) => !members.includes(member));
+	const newWords = targetWords(scenario).filter(isNew);
 	const toggle = (word: string): void => editing.pick(membersFor(word, scenario), group);
 	return (
 		<fieldset className="fault-targets">
@@ -110,7 +112,7 @@ function MemberList({ legend, members, group, scenario }: MemberListProps): Reac
 						className="chip"
 						aria-label={labels.removeTarget(targetWordText(word, scenario))}
 						onClick={(event) => {
-							event.currentTarget.closest("fieldset")?.querySelector("select")?.focus();
+							event.currentTarget.closest("fieldset")?.querySelector<HTMLElement>(".button[aria-pressed]")?.focus();
 							toggle(word);
 						}}
 					>
@@ -119,36 +121,23 @@ function MemberList({ legend, members, group, scenario }: MemberListProps): Reac
 				))}
 			</div>
 			<div className="fault-add">
-				<select
-					className="select"
-					aria-label={labels.addTargetTo(legend)}
-					value=""
-					onChange={(event) => toggle(event.target.value)}
-				>
-					<option value="">{labels.addTarget}</option>
-					<Options words={targetWords(scenario).filter(isNew)} scenario={scenario} />
-				</select>
+				<Menu.Root modal={false}>
+					<Menu.Trigger className="button" aria-label={labels.addTargetTo(legend)} disabled={newWords.length === 0}>
+						{labels.addTarget} <ChevronDown aria-hidden="true" />
+					</Menu.Trigger>
+					<Menu.Portal>
+						<Menu.Content className="menu" align="start" collisionPadding={8}>
+							{newWords.map((word) => (
+								<Menu.Item key={word} className="menu-item" onSelect={() => toggle(word)}>
+									{targetWordText(word, scenario)}
+								</Menu.Item>
+							))}
+						</Menu.Content>
+					</Menu.Portal>
+				</Menu.Root>
 				<PickButton group={group} />
 			</div>
 		</fieldset>
-	);
-}
-
-function Options({
-	words,
-	scenario,
-}: {
-	readonly words: readonly string[];
-	readonly scenario: Scenario;
-}): ReactElement {
-	return (
-		<>
-			{[...new Set(words)].map((word) => (
-				<option key={word} value={word}>
-					{word === anyNeighbour ? labels.anyNeighbour : targetWordText(word, scenario)}
-				</option>
-			))}
-		</>
 	);
 }
 
@@ -166,7 +155,11 @@ function WordChoice({ label, word, words, scenario, onChange }: WordChoiceProps)
 		<div className="field">
 			<label htmlFor={id}>{label}</label>
 			<select id={id} className="select" value={word} onChange={(event) => onChange(event.target.value)}>
-				<Options words={words.includes(word) ? words : [word, ...words]} scenario={scenario} />
+				{[...new Set(words.includes(word) ? words : [word, ...words])].map((option) => (
+					<option key={option} value={option}>
+						{option === anyNeighbour ? labels.anyNeighbour : targetWordText(option, scenario)}
+					</option>
+				))}
 			</select>
 		</div>
 	);

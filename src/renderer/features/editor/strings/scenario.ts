@@ -53,7 +53,7 @@ export const scenarioStrings = {
 		group: (number: number) => `Group ${number}`,
 		addGroup: "Add group",
 		noGroup: "Leave nodes out",
-		addTarget: "Add…",
+		addTarget: "Add",
 		addTargetTo: (group: string) => `Add to ${group}`,
 		removeTarget: (target: string) => `Remove ${target}`,
 		standings: { leader: "The leader", followers: "The followers" },
