@@ -8,6 +8,7 @@ import type { CallRequest } from "../../src/shared/contract/calls.ts";
 import type { LabClient } from "../../src/shared/contract/client.ts";
 import { searchSpecDefault } from "../../src/shared/search/search-spec.ts";
 import { quorate } from "../support/cli-process.ts";
+import { labPlan, runPlan } from "../support/lab-run.ts";
 import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 
 const baseSpec: SweepSpec = {
@@ -207,4 +208,19 @@ test("a found failure survives a restart, and opens just after its violation wit
 	]);
 	expect(savedDigest(opened.session)).toBe(failure.digest);
 	expect(await client.call("runs.setup", { runId: opened.id })).toMatchObject({ withoutScenario: true });
+});
+
+test("a sweep varies a setting that is no parameter, is found after a restart, and refuses one without effect", async () => {
+	const runId = await openRun();
+	const spec = { ...baseSpec, settings: [{ name: "duration", values: "200ms,400ms" }], untilUs: null };
+	await finish(() => client.call("sweeps.start", { runId, spec }));
+	await expect(client.call("sweeps.start", { runId, spec: { ...spec, untilUs: 100_000 } })).rejects.toThrow(
+		"“Duration” has no effect",
+	);
+	await restart();
+	const { rows } = await readSweep(await openRun());
+	const expected = [200_000, 400_000].flatMap((untilUs) =>
+		[1, 2].map((seed) => runPlan(labPlan("ping", { untilUs }), seed).events),
+	);
+	expect(rows.map((row) => row.status === "finished" && row.events)).toEqual(expected);
 });
