@@ -15,7 +15,7 @@ import { parseCheck } from "../../src/shared/check/check-grammar.ts";
 import { offeredMeasures } from "../../src/shared/check/offered-measures.ts";
 import { serviceMeasurements, serviceSpans } from "../../src/shared/check/service-measures.ts";
 import { required } from "../../src/shared/errors.ts";
-import { generatedSentence, newCheckEdit, offeredInvariants } from "../../src/shared/lab-editor/check-edits.ts";
+import { generatedSentence, newCheckEdits, offeredInvariants } from "../../src/shared/lab-editor/check-edits.ts";
 import { fieldGroups } from "../../src/shared/lab-editor/fields.ts";
 import type { Outline } from "../../src/shared/lab-editor/model.ts";
 import { outlinePlan } from "../../src/shared/lab-editor/outline-plan.ts";
@@ -26,12 +26,13 @@ import {
 	fixValueEdits,
 	makeParameterEdits,
 } from "../../src/shared/lab-editor/parameter-edits.ts";
+import { readyParts } from "../../src/shared/lab-editor/recipes/ready-parts.ts";
 import { sweepSettings, withSettingsAsParameters } from "../../src/shared/lab-editor/sweep-settings.ts";
 import { targetOptions } from "../../src/shared/lab-editor/target-options.ts";
 import type { Plan } from "../../src/shared/plan/plan.ts";
 import { joinQuantity } from "../../src/shared/text/quantity-input.ts";
-import { labIds, labPlan, labText } from "../support/lab-run.ts";
-import { catalogue, edit, outlineOf } from "./editing.ts";
+import { labIds, labPlan, labText, runPlan } from "../support/lab-run.ts";
+import { catalogue, edit, outlineOf, templateText } from "./editing.ts";
 
 const numRuns = Number(process.env.QUORATE_SEEDS ?? 1);
 type Choose = <Item>(items: readonly Item[]) => Item;
@@ -97,8 +98,15 @@ function behaviourOf(plan: Plan): unknown {
 	};
 }
 
-describe.each(labIds.map((lab, index) => [lab, index + 1] as const))("%s", (lab, seed) => {
-	const original = labText(lab);
+const labs = [
+	...labIds.map((id) => ({ lab: id, original: labText(id) })),
+	...readyParts.map(({ id }) => ({
+		lab: id,
+		original: edit(templateText("empty"), { kind: "addReadyPart", part: id }),
+	})),
+];
+
+describe.each(labs.map((lab, index) => ({ ...lab, seed: index + 1 })))("$lab", ({ lab, original, seed }) => {
 	const outline = outlineOf(original);
 	const compile = (text: string): Plan => labPlan(lab, {}, text);
 
@@ -126,8 +134,9 @@ describe.each(labIds.map((lab, index) => [lab, index + 1] as const))("%s", (lab,
 				meanings.set(sentence, meaning);
 			}
 			const form = choose(forms);
-			const added = compile(edit(original, newCheckEdit(outline, form, catalogue))).checks.at(-1);
-			expect(added?.expression).toBe(formatCheckForm(form));
+			const added = compile(edit(original, ...newCheckEdits(outline, form))).checks.at(-1);
+			const expression = formatCheckForm(form);
+			expect(added).toMatchObject({ expression, shows: generatedSentence(expression, catalogue) });
 		});
 	});
 
@@ -169,4 +178,11 @@ test("each offered span and measurement is a name of the services that are said 
 		services.filter((service) => !registry.get(service)?.names.includes(name)).map((service) => `${service} ${name}`),
 	);
 	expect(unknown).toEqual([]);
+});
+
+test.each(labs.slice(labIds.length))("a run of the part $lab decides every offered measure", ({ lab, original }) => {
+	const offers = offeredMeasures(outlinePlan(outlineOf(original)));
+	const checks = offers.map(({ form }, index) => ({ id: `${index}`, expression: formatCheckForm(form), shows: "" }));
+	const { failures, failed } = runPlan({ ...labPlan(lab, {}, original), checks }, 1);
+	expect(checks.filter(({ id }) => failures.includes(id) && !failed.includes(id))).toEqual([]);
 });

@@ -70,7 +70,6 @@ export const serviceMeasurements: readonly ServiceMeasurement[] = [
 	measurement("drives.lost", "drives-coordinator", "number of lost stripes"),
 	measurement("drives.healedAfterHours", "drives-coordinator", "repair time (hours)"),
 	measurement("audience.stalledMs", "audience", "stall time of the worst-off viewer (ms)"),
-	measurement("audience.finished", "audience", "number of finished viewers"),
 	measurement("player.stalledMs", "player", "stall time of a player (ms)"),
 	measurement("player.startMs", "player", "start time of a film (ms)"),
 	measurement("election.sent", "elections", "number of election messages of a node"),

@@ -76,10 +76,11 @@ function idStem({ subject, name }: CheckForm): string {
 }
 
 /** Appends a check with a free id and a generated sentence. */
-export function newCheckEdit({ data }: Outline, form: CheckForm, catalogue: Catalogue): LabEdit {
+export function newCheckEdits({ data }: Outline, form: CheckForm): readonly LabEdit[] {
 	const ids = mapsAt(data, ["checks"]).map(({ value }) => value.id);
-	const id = freeName(idStem(form), (candidate) => ids.includes(candidate));
-	const expression = formatCheckForm(form);
-	const shows = generatedSentence(expression, catalogue);
-	return { kind: "set", path: ["checks", ids.length], value: { id, expression, shows } };
+	const name = freeName(idStem(form), (candidate) => ids.includes(candidate));
+	return [
+		{ kind: "addCheck", expression: formatCheckForm(form) },
+		{ kind: "set", path: ["checks", ids.length, "id"], value: name },
+	];
 }

@@ -82,10 +82,10 @@ function PartForm({ outline, entry, showsAll, setShowsAll }: PartFormProps): Rea
 		<>
 			<div className="pane-head editor-part-head">
 				<h2 title={labels.settingsOf(entry.label)}>{labels.settingsOf(entry.label)}</h2>
-				<button type="button" className="button quiet" onClick={() => editing.select(undefined)}>
+				<button type="button" className="button" onClick={() => editing.select(undefined)}>
 					{labels.labSettings}
 				</button>
-				<button type="button" className="button quiet" onClick={() => editing.showSection("check")}>
+				<button type="button" className="button" onClick={() => editing.showSection("check")}>
 					{labels.sections.check}
 				</button>
 			</div>
@@ -124,6 +124,7 @@ interface GroupFieldsProps {
 }
 
 function GroupFields({ outline, group, hasHeading }: GroupFieldsProps): ReactElement | null {
+	const editing = useEditing();
 	if (group.fields.length === 0 && group.kind !== "service") return null;
 	return (
 		// biome-ignore lint/a11y/useSemanticElements: a fieldset's legend cannot take part in a grid
@@ -131,7 +132,9 @@ function GroupFields({ outline, group, hasHeading }: GroupFieldsProps): ReactEle
 			{hasHeading && (
 				<div className="editor-group-head">
 					<h3>{group.title}</h3>
-					{group.kind === "service" && <RemoveButton path={group.path} label={labels.remove(group.title)} />}
+					{group.kind === "service" && (
+						<RemoveButton label={labels.remove(group.title)} onRemove={() => editing.remove(group.path)} />
+					)}
 				</div>
 			)}
 			{group.fields.map((field) => (
@@ -245,7 +248,7 @@ function EntryList({ outline, kind, entries }: EntryListProps): ReactElement {
 				{entries.map((entry) => (
 					<li key={pathKey(entry.path)} onFocus={() => editing.select(entry)}>
 						<EntryFields outline={outline} entry={entry} />
-						<RemoveButton path={entry.path} label={labels.remove(entry.label)} />
+						<RemoveButton label={labels.remove(entry.label)} onRemove={() => editing.remove(entry.path)} />
 					</li>
 				))}
 			</ul>

@@ -8,12 +8,12 @@ import { required } from "../../../../shared/errors.ts";
 import {
 	generatedSentence,
 	hasGeneratedSentence,
-	newCheckEdit,
+	newCheckEdits,
 	offeredInvariants,
 } from "../../../../shared/lab-editor/check-edits.ts";
 import type { Field, Outline, OutlineEntry } from "../../../../shared/lab-editor/model.ts";
 import { outlinePlan } from "../../../../shared/lab-editor/outline-plan.ts";
-import { withDefaults } from "../../../../shared/lab-editor/parameter-edits.ts";
+import { adjustableLimit, fixValueEdits, withDefaults } from "../../../../shared/lab-editor/parameter-edits.ts";
 import { asMap, asText, rawAt } from "../../../../shared/lab-editor/raw-data.ts";
 import { strings } from "../../../strings.ts";
 import { useEditing, useEditingState } from "../context.ts";
@@ -58,8 +58,7 @@ function AddCheckMenu({
 	const conditions = entries.map(({ path }) => asText(rawAt(outline.data, [...path, "expression"])));
 	const invariants = offeredInvariants(outline, editing.catalogue);
 	const add = (form: CheckForm): void => {
-		hasAdded.current = editing.apply(newCheckEdit(outline, form, editing.catalogue));
-		if (hasAdded.current) editing.selectPath(["checks", entries.length]);
+		hasAdded.current = editing.apply(newCheckEdits(outline, form));
 	};
 	const focusAdded = (event: Event): void => {
 		if (!hasAdded.current) return;
@@ -107,6 +106,12 @@ function CheckItem({ outline, entry }: CheckProps): ReactElement {
 		if (isOpen) item.current?.scrollIntoView({ block: "nearest" });
 	}, [isOpen]);
 	const sentence = withDefaults(outline, asText(rawAt(outline.data, [...entry.path, "shows"]))) || entry.label;
+	const remove = (): void => {
+		// A parameter that only this check's limit uses goes with it.
+		const limit = adjustableLimit(outline, entry);
+		const edits = limit === undefined ? [] : fixValueEdits(outline, limit, editing.catalogue);
+		if (editing.apply([...edits, { kind: "remove", path: entry.path }])) editing.select(undefined);
+	};
 	const Chevron = isOpen ? ChevronDown : ChevronRight;
 	return (
 		<li ref={item}>
@@ -114,7 +119,7 @@ function CheckItem({ outline, entry }: CheckProps): ReactElement {
 				<button type="button" aria-expanded={isOpen} onClick={() => editing.select(isOpen ? undefined : entry)}>
 					<Chevron aria-hidden="true" /> <span>{sentence}</span>
 				</button>
-				<RemoveButton path={entry.path} label={strings.editor.remove(entry.label)} />
+				<RemoveButton label={strings.editor.remove(entry.label)} onRemove={remove} />
 			</div>
 			{isOpen ? <CheckFields outline={outline} entry={entry} /> : <OtherProblems path={entry.path} fields={[]} />}
 		</li>

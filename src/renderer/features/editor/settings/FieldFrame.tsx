@@ -9,7 +9,6 @@ import {
 	makeParameterEdits,
 	parameterOf,
 } from "../../../../shared/lab-editor/parameter-edits.ts";
-import { asText } from "../../../../shared/lab-editor/raw-data.ts";
 import { useEditing, useEditingState } from "../context.ts";
 import { controlStrings } from "../strings/settings.ts";
 
@@ -50,7 +49,7 @@ export function FieldFrame(props: FieldFrameProps): ReactElement {
 			</label>
 			{children}
 			{adjustable !== undefined && <ParameterButton adjustable={adjustable} describedBy={`${id}-label`} />}
-			{parameter !== undefined && <small className="soft">{labels.parameterNote(asText(parameter.value.title))}</small>}
+			{parameter !== undefined && <small className="soft">{labels.parameterNote}</small>}
 			{problem !== undefined && <ProblemLine id={`${id}-problem`} problem={problem} />}
 			<small id={`${id}-help`} className="editor-help">
 				{help}

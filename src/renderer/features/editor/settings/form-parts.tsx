@@ -37,12 +37,11 @@ export function OtherProblems({
 	);
 }
 
-export function RemoveButton({ path, label }: { readonly path: Path; readonly label: string }): ReactElement {
-	const editing = useEditing();
+export function RemoveButton({ label, onRemove }: { readonly label: string; onRemove(): void }): ReactElement {
 	const remove = (button: HTMLElement): void => {
 		// The button disappears, and the focus would be lost with it.
 		button.closest<HTMLElement>(".editor-form")?.focus();
-		editing.remove(path);
+		onRemove();
 	};
 	return (
 		<button

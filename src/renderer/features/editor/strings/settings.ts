@@ -24,7 +24,7 @@ export const controlStrings = {
 	makeParameter: "Make this a parameter",
 	needsValue: "Enter a valid value first. It becomes the parameter’s default.",
 	fixValue: "Remove parameter, keep value",
-	parameterNote: (title: string) => `Default of “${title}”. Each run or sweep can change it.`,
+	parameterNote: "The default. Each run or sweep can change it.",
 } as const;
 
 export const checkStrings = {
@@ -44,7 +44,7 @@ export const checkStrings = {
 	fixedTime: "a time",
 	timeOf: (side: string) => `${side}: time`,
 	eventNodes: (side: string) => `${side}: node`,
-	delay: (side: string) => `${side}: time after it`,
+	delay: (side: string) => `${side}: delay`,
 	notANumber: "Enter a number.",
 	asText: "Edit as text",
 	asFields: "Edit with fields",
