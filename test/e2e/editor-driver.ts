@@ -27,7 +27,7 @@ export class EditorDriver {
 
 	/** A node or link of the plan. */
 	part(name: string): Locator {
-		return this.#driver.page.getByRole("option", { name, exact: true });
+		return this.canvas.getByRole("option", { name, exact: true });
 	}
 
 	field(label: string): Locator {

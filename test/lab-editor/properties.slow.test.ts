@@ -12,7 +12,7 @@ import { toEditorText, toFileText } from "../../src/shared/lab-editor/code-mirro
 import { fieldGroups } from "../../src/shared/lab-editor/fields.ts";
 import type { LabEdit, Outline } from "../../src/shared/lab-editor/model.ts";
 import { outlinePlan } from "../../src/shared/lab-editor/outline-plan.ts";
-import { paletteParts, paletteServices } from "../../src/shared/lab-editor/palette.ts";
+import { paletteParts } from "../../src/shared/lab-editor/palette.ts";
 import type { Plan } from "../../src/shared/plan/plan.ts";
 import { labIds, labPlan, labText } from "../support/lab-run.ts";
 import { catalogue, edit, linksOf, outlineOf } from "./editing.ts";
@@ -59,8 +59,15 @@ function randomEdit({ data, entries, vertices, edges }: Outline, choose: Choose)
 		{ kind: "rename", path, name: choose(["alpha", "beta"]) },
 		{ kind: "setCount", path: node?.entry.path ?? path, count: choose([1, 2, 4]) },
 		{ kind: "addPart", part: choose(paletteParts).kind, position: [0.3, 0.4] },
-		{ kind: "addService", path: node?.entry.path ?? path, service: choose(paletteServices).service },
+		{
+			kind: "addService",
+			path: node?.entry.path ?? path,
+			service: choose(["crowd", "web-server", "store", "elections", "cart-server"]),
+		},
 		{ kind: "move", name: node?.name ?? "", position: [0.7, 0.1] },
+		{ kind: "move", name: node?.name ?? "", position: [0.2, 0.9], isAlone: true },
+		{ kind: "removeVertex", name: node?.name ?? "" },
+		{ kind: "setRegion", names: [node?.name ?? ""], region: choose(vertices)?.region },
 		{ kind: "connect", between: [node?.name ?? "", choose(vertices)?.name ?? ""] },
 		{ kind: "disconnect", between: choose(edges)?.between ?? ["", ""] },
 		{ kind: "addScenario", lines: ["5s heal all"] },

@@ -36,7 +36,7 @@ type Rule = (instance: Instance) => Names;
 const every =
 	(...services: Names): Rule =>
 	({ running }) =>
-		services.flatMap((service) => running(service));
+		([] as Names).concat(...services.map(running));
 const first =
 	(service: string): Rule =>
 	({ running }) =>
@@ -133,7 +133,8 @@ export function findPathNeeds(nodes: readonly ServiceNode[], declarations: Decla
 		}),
 	);
 	const byService = Map.groupBy(instances, ({ service }) => service);
-	const running = (service: string): Names => byService.get(service)?.map(({ node }) => node) ?? [];
+	const nodesByService = new Map([...byService].map(([service, all]) => [service, all.map(({ node }) => node)]));
+	const running = (service: string): Names => nodesByService.get(service) ?? [];
 	const serversOf = (service: string): Names =>
 		selectedBy(nodes, byService.get(service)?.map(({ config }) => config.servers ?? null) ?? []);
 	return instances.map(({ node, service, serviceIndex, settings, config }) => {
@@ -166,7 +167,8 @@ export interface MissingPaths {
 }
 
 export function findMissingPaths(graph: LabGraph, needs: readonly PathNeed[]): readonly MissingPaths[] {
-	const { canReach } = reachabilityOf(graph);
+	const { canReach, isComplete } = reachabilityOf(graph);
+	if (isComplete) return [];
 	const entryOf = (node: string): Path => graph.vertex(node)?.path ?? ["nodes"];
 	const byEntry = Map.groupBy(needs, ({ node, serviceIndex }) => `${entryOf(node)} ${serviceIndex}`);
 	return [...byEntry.values()].flatMap((group) => {

@@ -11,6 +11,8 @@ interface Graph {
 export interface Reachability {
 	/** True for a node and itself. */
 	canReach(from: string, to: string): boolean;
+	/** All nodes are on one network of switches, as in most large labs. Saves asking for each pair. */
+	readonly isComplete: boolean;
 }
 
 /** @returns for a vertex, the name of a representative of its connected component */
@@ -39,7 +41,12 @@ function analyse(graph: Graph): Reachability {
 	}
 	const shareNetwork = (from: string, to: string): boolean =>
 		networks.get(from)?.some((network) => networks.get(to)?.includes(network)) === true;
-	return { canReach: (from, to) => from === to || shareNetwork(from, to) || graph.edge(from, to) !== undefined };
+	const nodes = graph.vertices.filter(({ name }) => !forwards(name)).map(({ name }) => networks.get(name) ?? []);
+	const isComplete = nodes[0]?.some((network) => nodes.every((own) => own.includes(network))) === true;
+	return {
+		isComplete,
+		canReach: (from, to) => from === to || shareNetwork(from, to) || graph.edge(from, to) !== undefined,
+	};
 }
 
 export function reachabilityOf(graph: Graph): Reachability {

@@ -28,7 +28,7 @@ export function PlanSelection({ scene }: { readonly scene: PlanScene }): ReactEl
 			{isPartOfGroup && (
 				<button
 					type="button"
-					className="button quiet"
+					className="button"
 					onClick={() => editing.selectNodes(group.flatMap(({ picked }) => namesOf(picked)))}
 				>
 					{labels.selectGroup}

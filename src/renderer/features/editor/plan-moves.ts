@@ -60,8 +60,8 @@ function regionAfter(scene: PlanScene, grabbed: SceneNode, point: Point): string
 	const own = scene.regions.find(({ name }) => name === region);
 	if (kind === "region" || (own === undefined && region !== undefined)) return region;
 	const target = regionAt(scene, point);
-	// A frame that lay over the node before the drag is no target.
-	if (target !== undefined && !contains(target.box, grabbed)) return target.name;
+	// Where frames overlap, a small drag does not change the region.
+	if (target !== undefined && (own === undefined || !contains(target.box, grabbed))) return target.name;
 	return own !== undefined && contains(inflate(own.box, regionSlackPx), point) ? region : undefined;
 }
 
@@ -89,16 +89,14 @@ function placeEdit({ size }: PlanScene, { name, vertex, count, anchor }: SceneNo
 }
 
 /**
- * Writes down the places that Quorate has chosen, because the next change would alter them.
- * @param changed symbols whose groups lose their ring
+ * Writes down the places that Quorate has chosen, because the next change would alter them. The shape of a group
+ * depends on the other nodes, but not on switches and regions.
  */
 function fixPlaces(
 	scene: PlanScene,
-	changed: readonly SceneNode[],
-	skipped: readonly SceneNode[] = [],
+	{ affectsNodes, skipped = [] }: { readonly affectsNodes: boolean; readonly skipped?: readonly SceneNode[] },
 ): readonly LabEdit[] {
-	const isLoose = ({ source, entry }: SceneNode): boolean =>
-		source === "ring" ? changed.some((other) => other.entry === entry) : source !== "position";
+	const isLoose = ({ source }: SceneNode): boolean => (source === "shape" ? affectsNodes : source !== "position");
 	return scene.nodes
 		.filter((node) => isLoose(node) && !skipped.includes(node))
 		.map((node) => placeEdit(scene, node, node));
@@ -115,6 +113,17 @@ function keepsLine(scene: PlanScene, { nodes, grabbed, region }: Move, node: Sce
 	return region === grabbed.vertex.region && group.every(isOnLine);
 }
 
+/** The symbols that a frame takes in when it lands on them. */
+const coveredBy = ({ nodes }: PlanScene, isInFrame: (node: SceneNode) => boolean): readonly SceneNode[] =>
+	nodes.filter((node) => node.vertex.region === undefined && isInFrame(node));
+
+/** The symbols that a move puts into `move.region`. */
+function changingRegion(scene: PlanScene, { grabbed, nodes, offset, region, isStep }: Move): readonly SceneNode[] {
+	const frame = scene.regions.find(({ node }) => node === grabbed)?.box;
+	if (frame === undefined) return region === grabbed.vertex.region ? [] : nodes;
+	return isStep === true ? [] : coveredBy(scene, (node) => contains(frame, minus(node, offset)));
+}
+
 export function moveEdits(scene: PlanScene, move: Move): readonly LabEdit[] {
 	const { grabbed, nodes, region } = move;
 	const offset =
@@ -126,10 +135,11 @@ export function moveEdits(scene: PlanScene, move: Move): readonly LabEdit[] {
 		if (!keepsLine(scene, move, node)) return edit;
 		return node === nodes.find(({ entry }) => entry === node.entry) ? ({ ...edit, isAlone: false } as LabEdit) : [];
 	});
-	const names = nodes.flatMap(({ picked }) => namesOf(picked));
-	const regionChange: readonly LabEdit[] =
-		region === grabbed.vertex.region ? [] : [{ kind: "setRegion", names, region }];
-	return [...fixPlaces(scene, nodes, nodes), ...places, ...regionChange];
+	const changing = changingRegion(scene, move);
+	const names = changing.flatMap(({ picked }) => namesOf(picked));
+	const affectsNodes = [...nodes, ...changing].some(({ vertex }) => vertex.kind === "node");
+	const regionChange: readonly LabEdit[] = names.length === 0 ? [] : [{ kind: "setRegion", names, region }];
+	return [...fixPlaces(scene, { affectsNodes, skipped: nodes }), ...places, ...regionChange];
 }
 
 /** The edits that put the symbols at free points in a region's frame, or outside all frames. */
@@ -147,21 +157,19 @@ export function regionEdits(
 		return placeEdit(scene, node, point);
 	});
 	const names = nodes.flatMap(({ picked }) => namesOf(picked));
-	return [...fixPlaces(scene, nodes, nodes), ...places, { kind: "setRegion", names, region }];
+	return [...fixPlaces(scene, { affectsNodes: true, skipped: nodes }), ...places, { kind: "setRegion", names, region }];
 }
 
 /** Where a palette item lands that is dropped at a point. */
 export function dropAt(scene: PlanScene, point: Point, isRegion: boolean): Drop & { readonly position: Position } {
 	const region = isRegion ? undefined : regionAt(scene, point)?.name;
 	const frame = smallestFrame(plus(point, switchOffset(scene.size)), scene.size);
-	const covered = isRegion
-		? scene.nodes.filter((node) => node.vertex.region === undefined && contains(frame, node))
-		: [];
+	const covered = coveredBy(scene, (node) => isRegion && contains(frame, node));
 	return {
 		position: toPosition(isRegion ? point : beside(scene, point, region, []), scene.size),
 		region,
 		covered: covered.flatMap(({ picked }) => namesOf(picked)),
-		edits: fixPlaces(scene, covered),
+		edits: fixPlaces(scene, { affectsNodes: !isRegion || covered.length > 0 }),
 	};
 }
 

@@ -17,8 +17,9 @@ const sideMarginRatio = 0.05;
 export const symbolDistancePxMin = 46;
 /** Leaves room for a name between two symbols. */
 const roomyDistancePx = 84;
+const sparse = { symbolsMax: 8, distancePx: 120 };
 const regionDistancePx = 150;
-const ring = { radiusPxMin: 62, radiusPxPerMember: 15, canvasRatioMax: 0.4 };
+const ring = { radiusPxMin: 62, radiusPxPerMember: 18, widthRatios: [1, 0.75, 0.5], clearancePxMax: 120 };
 const regionFrame = { sidePx: 190, canvasRatioMax: 0.45, switchInsetPx: 26 };
 const spotStepPx = 12;
 
@@ -84,8 +85,8 @@ export function freePoint(
 }
 
 export interface SymbolPlace extends Point {
-	/** `ring` stands in for the line of the symbol's group. `free` is a point for a symbol without a position. */
-	readonly source: "position" | "ring" | "free";
+	/** A `shape`, such as a ring, stands in for the line of the symbol's group. `free` is a point for a symbol without a position. */
+	readonly source: "position" | "shape" | "free";
 }
 
 function ownPlace(members: Members, size: Size): SymbolPlace | undefined {
@@ -95,29 +96,51 @@ function ownPlace(members: Members, size: Size): SymbolPlace | undefined {
 	return { ...toCanvas(toUnit(point, size), size), source: "position" };
 }
 
-/** Clockwise from the top, around the middle of a line, and within the plan. */
-function ringAround(line: readonly Point[], size: Size): readonly SymbolPlace[] {
-	const first = toPoint([0, 0], size);
-	const last = toPoint([1, 1], size);
-	const wanted = Math.max(
+/** Evenly spaced points around the middle of a line, shifted as a whole into the plan. */
+function shapeAround(line: readonly Point[], offsetAt: (index: number) => Point, size: Size): readonly SymbolPlace[] {
+	const points = line.map((_, index) => plus(centroid(line), offsetAt(index)));
+	const shift = (axis: "x" | "y"): number => {
+		const coordinates = points.map((point) => point[axis]);
+		return (
+			Math.max(0, toPoint([0, 0], size)[axis] - Math.min(...coordinates)) -
+			Math.max(0, Math.max(...coordinates) - toPoint([1, 1], size)[axis])
+		);
+	};
+	const offset = { x: shift("x"), y: shift("y") };
+	return points.map((point) => ({ ...plus(point, offset), source: "shape" }));
+}
+
+/** Circles and narrower ovals, each with the first member at the top, the right, the bottom and the left. */
+function ringsAround(line: readonly Point[], size: Size): readonly (readonly SymbolPlace[])[] {
+	const radiusPx = Math.max(
 		ring.radiusPxMin,
 		line.length * ring.radiusPxPerMember,
 		distance(line[0] as Point, line.at(-1) as Point) / 2,
 	);
-	const onAxis = (axis: "x" | "y", lengthPx: number): { readonly middle: number; readonly radius: number } => {
-		const radius = Math.min(wanted, lengthPx * ring.canvasRatioMax, (last[axis] - first[axis]) / 2);
-		return { radius, middle: Math.min(last[axis] - radius, Math.max(first[axis] + radius, centroid(line)[axis])) };
-	};
-	const x = onAxis("x", size.width);
-	const y = onAxis("y", size.height);
-	return line.map((_, index) => {
-		const angle = (2 * Math.PI * index) / line.length;
-		return { x: x.middle + x.radius * Math.sin(angle), y: y.middle - y.radius * Math.cos(angle), source: "ring" };
-	});
+	const span = minus(toPoint([1, 1], size), toPoint([0, 0], size));
+	return ring.widthRatios.flatMap((widthRatio) =>
+		[0, 1, 2, 3].map((quarters) => {
+			const offsetAt = (index: number): Point => {
+				const angle = 2 * Math.PI * (index / line.length + quarters / 4);
+				return {
+					x: Math.min(radiusPx * widthRatio, span.x / 2) * Math.sin(angle),
+					y: -Math.min(radiusPx, span.y / 2) * Math.cos(angle),
+				};
+			};
+			return shapeAround(line, offsetAt, size);
+		}),
+	);
 }
 
-/** Bends the line of each group into a ring if the line would hide members, or the links between them. */
-function bendLines(
+/** The line as a column that is long enough for its members; none if the plan is too low. */
+function columnsAround(line: readonly Point[], size: Size): readonly (readonly SymbolPlace[])[] {
+	const stepPx = Math.min(roomyDistancePx, (toPoint([1, 1], size).y - toPoint([0, 0], size).y) / (line.length - 1));
+	const offsetAt = (index: number): Point => ({ x: 0, y: (index - (line.length - 1) / 2) * stepPx });
+	return stepPx < symbolDistancePxMin ? [] : [shapeAround(line, offsetAt, size)];
+}
+
+/** Gives a group another shape if its line would hide members, or the links between them. */
+function reshapeLines(
 	symbols: readonly Members[],
 	edges: readonly OutlineEdge[],
 	places: (SymbolPlace | undefined)[],
@@ -130,7 +153,21 @@ function bendLines(
 		const isMeshed = line.length > 2 && edges.some(({ between }) => between.every((name) => names.has(name)));
 		const isCrowded = line.length > 1 && distance(line[0] as Point, line[1] as Point) < symbolDistancePxMin;
 		if (!isMeshed && !isCrowded) continue;
-		for (const [member, place] of ringAround(line, size).entries()) places[group[member] as number] = place;
+		const others = places.filter(
+			(place, index) => place !== undefined && symbols[index]?.[0].kind === "node" && !group.includes(index),
+		) as readonly Point[];
+		const clearanceOf = (shape: readonly Point[]): number =>
+			Math.min(
+				ring.clearancePxMax,
+				...shape.flatMap((point, index) =>
+					[...others, ...shape.slice(index + 1)].map((other) => distance(point, other)),
+				),
+			);
+		const columns = isMeshed ? [] : columnsAround(line, size);
+		const [best = []] = (columns.length > 0 ? columns : ringsAround(line, size)).toSorted(
+			(a, b) => clearanceOf(b) - clearanceOf(a),
+		);
+		for (const [member, place] of best.entries()) places[group[member] as number] = place;
 	}
 }
 
@@ -160,7 +197,11 @@ function fillGaps(
 			avoided: placesOf(
 				(other) => other.kind === "region" && other.name !== region && other.position !== undefined,
 			).map((place) => smallestFrame(place, size)),
-			...(isEmptyRegion && { distancePx: regionDistancePx }),
+			distancePx: isEmptyRegion
+				? regionDistancePx
+				: symbols.length > sparse.symbolsMax
+					? roomyDistancePx
+					: sparse.distancePx,
 		});
 		places[index] = { ...(isEmptyRegion ? plus(point, switchOffset(size)) : point), source: "free" };
 	}
@@ -177,7 +218,7 @@ export function placeSymbols(
 ): readonly (SymbolPlace | undefined)[] {
 	const places = symbols.map((members) => ownPlace(members, size));
 	if (places.every((place) => place === undefined)) return places;
-	bendLines(symbols, edges, places, size);
+	reshapeLines(symbols, edges, places, size);
 	if (symbols.length <= filledSymbolsMax) fillGaps(symbols, edges, places, size);
 	return places;
 }

@@ -53,6 +53,7 @@ test.each([
 	["a node", labText(3), "balancer"],
 	["a member of a line", labText(3), "web-2"],
 	["a member of a ring", mesh, "web-4"],
+	["a node beside a ring", mesh, "balancer"],
 	["a large group", labText(50), "web-1"],
 ])("%s is drawn where it was dropped, and nothing else moves", (_, text, name) => {
 	const { x, y } = nodeOf(sceneOf(text), name);
@@ -64,7 +65,11 @@ test("the first drag in a lab without positions keeps its arrangement", () => {
 	const { hub, ...others } = offsets(unplaced, drag(unplaced, "hub", { x: -60, y: -40 }));
 	expect(hub).toEqual([-60, -40]);
 	// A position cannot be as near to the border as the automatic layout goes.
-	expect(Object.values(others).flat().filter((px) => Math.abs(px) > 20)).toEqual([]);
+	expect(
+		Object.values(others)
+			.flat()
+			.filter((px) => Math.abs(px) > 20),
+	).toEqual([]);
 });
 
 test("a selected group moves together, and keeps its line in the text", () => {
@@ -88,6 +93,15 @@ test("a region stays where it is dropped, takes in a dragged member, and is drag
 	});
 	expect(regionsOf(drag(entered, "web-3", { x: 110, y: 0 }))).toEqual([undefined, "region-1"]);
 	expect(regionsOf(drag(entered, "web-3", { x: 220, y: 0 }))).toEqual([undefined, undefined]);
+});
+
+test("a region that is dragged onto a node takes it in", () => {
+	const text = dropRegion(labText(3), { x: 120, y: 310 });
+	const scene = sceneOf(drag(text, "region-1", { x: 100, y: -100 }));
+	expect(scene.nodes.filter(({ vertex }) => vertex.region === "region-1").map(({ name }) => name)).toEqual([
+		"balancer",
+		"region-1",
+	]);
 });
 
 test("a node that is dropped on another one lands beside it", () => {
