@@ -103,3 +103,18 @@ test("the teacher's points stay when the platform reveals the names, and the ans
 	expect(course.columns(["name", "points"]).slice(0, 2)).toEqual(["Ana Ruiz|3.5", "Ben Okoro|7"]);
 	expect(course.read("marks/texts.csv")).toContain(signedAnswer);
 });
+
+test("a total for an anonymous Canvas student stays when the files get their names", async () => {
+	const course = new Course({ "anon_a1B2c_901_a.quorate": ana });
+	await course.mark();
+	await course.mark({ set: [`${course.rows()[0]?.name}=7`] });
+	renameSync(course.file("in/anon_a1B2c_901_a.quorate"), course.file("in/ruizana_51_901_a.quorate"));
+	await course.mark();
+	expect(course.columns(["name", "points"])).toEqual(["Ana Ruiz|7"]);
+});
+
+test("a student on a plain class list is called by the participant number of the upload", async () => {
+	const course = new Course({ [moodlePath("Participant", 1)]: ana });
+	await course.mark({ roster: course.write("list.csv", "name,number\nAna Ruiz,770101") });
+	expect(course.columns(["name", "status"])).toEqual(["Participant 1|marked"]);
+});

@@ -9,7 +9,7 @@ import type { AttributedUpload } from "./authorship.ts";
 import { declaredAuthor } from "./directory.ts";
 import { createNameRedactor, type NameRedactor } from "./name-redaction.ts";
 import { isAnonymousUploader } from "./names.ts";
-import type { MarkingRecords, Roster, Student, Uploader } from "./records.ts";
+import type { Account, MarkingRecords, Roster, Student, Uploader } from "./records.ts";
 import { answerDigest, contentHashOf, shortDigest } from "./uploads.ts";
 
 /** Canvas's name for an anonymous submission, up to the student's own file name. */
@@ -41,11 +41,14 @@ const redactionCache = new WeakMap<MarkedHandIn, { readonly classDigest: string;
 export class Pseudonyms {
 	readonly #classDigest: string;
 	readonly #aliases: ReadonlyMap<string, string>;
+	/** A plain class list has no accounts; they come from the uploads. */
+	readonly #accounts: ReadonlyMap<string, Account>;
 	readonly #redactor: NameRedactor;
 
 	constructor(roster: Roster, uploads: readonly AttributedUpload[]) {
 		this.#aliases = new Map(roster.map(({ student, alias }) => [student.id, alias]));
 		const students = [...roster, ...uploads.flatMap(({ group }) => group)].map(({ student }) => student);
+		this.#accounts = new Map(students.flatMap(({ id, account }) => (account === null ? [] : [[id, account]])));
 		const people = [
 			...students.filter(({ id, name }) => name !== this.#aliases.get(id)),
 			...uploads.flatMap((upload) => declaredAuthor(upload) ?? []),
@@ -56,8 +59,9 @@ export class Pseudonyms {
 
 	/** Keeps the id, so that the teacher's marks and decisions still apply when the names are revealed. */
 	student({ id, account }: Student): Student {
+		const knownAccount = this.#accounts.get(id) ?? account;
 		const fallback =
-			account?.platform === "moodle" ? `Participant ${account.id}` : `Student ${shortDigest(id).slice(0, 6)}`;
+			knownAccount?.platform === "moodle" ? `Participant ${knownAccount.id}` : `Student ${shortDigest(id).slice(0, 6)}`;
 		return { id, name: this.#aliases.get(id) || fallback, number: "", account };
 	}
 

@@ -27,17 +27,15 @@ interface Authorship {
 
 export type AttributedUpload = Upload & Authorship & { readonly isGroupFolder: boolean };
 
+const unlistedId = ({ name, number }: Author): string =>
+	`student-${shortDigest(`${nameKey(name)}\n${number}`).slice(0, 10)}`;
+
 /**
  * Creates a student who is not on the roster.
  * @param discriminator distinguishes students with the same name and no number
  */
 function createUnlistedStudent({ name, number }: Author, discriminator: string): Student {
-	return {
-		id: `student-${shortDigest(`${nameKey(name)}\n${number || discriminator}`).slice(0, 10)}`,
-		name,
-		number,
-		account: null,
-	};
+	return { id: unlistedId({ name, number: number || discriminator }), name, number, account: null };
 }
 
 const withNumber = (student: Student, author: Author | undefined): Student => ({
@@ -135,7 +133,10 @@ export function resolveStudent(saved: Student, students: ReadonlyMap<string, Stu
 		(account === null || account.platform !== saved.account?.platform) &&
 		(number === "" || saved.number === "" || numbersAgree(number, saved.number)) &&
 		nameKey(name) === nameKey(saved.name);
-	const matches = [...students.values()].filter(isCompatible);
+	// A student who was saved under a pseudonym has only an id, which was derived from the name and the number.
+	const hadSavedId = (student: Student): boolean =>
+		saved.account === null && saved.number === "" && student.number !== "" && unlistedId(student) === saved.id;
+	const matches = [...students.values()].filter((student) => isCompatible(student) || hadSavedId(student));
 	const exactMatches = matches.filter(({ number }) => number === saved.number);
 	const [match, ...others] = saved.number !== "" && exactMatches.length > 0 ? exactMatches : matches;
 	return others.length === 0 ? match : undefined;

@@ -65,3 +65,10 @@ test("a German worksheet, whose first headings are ID and Name, is not a plain l
 	const { roster } = read("ID;Name;Bewertung;Bestwertung;Geändert", "Teilnehmer/in7;Ada;;10,00;-");
 	expect(roster.map(({ student }) => student.id)).toEqual(["moodle-7"]);
 });
+
+test("the notes on a worksheet name its status column, or say that lateness is unknown", () => {
+	const notesWith = (heading: string): string =>
+		read(`Identifier;Full name;${heading};Grade;Maximum grade`, "Participant 7;Ada;Submitted;;10").notes.join(" ");
+	expect(notesWith("Status")).toContain("“Full name” (name), “Status” (lateness).");
+	expect(notesWith("Other")).toContain("cannot tell who handed in late");
+});

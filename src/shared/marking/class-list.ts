@@ -145,15 +145,25 @@ function readPlainList([header = [], ...body]: Table): ClassList {
 	};
 }
 
-function readPlatformList({ platform, header, rows, nameColumns, numberColumn }: PlatformTable): ClassList {
+function readPlatformList(platformTable: PlatformTable): ClassList {
+	const { platform, header, rows, nameColumns, numberColumn, statusColumn } = platformTable;
 	const studentRows = rows.flatMap(({ cells, entry }) => (entry === null ? [] : [cells]));
-	const headings = [...nameColumns, numberColumn].flatMap((column) =>
-		column < 0 ? [] : `“${cellAt(header, column)}”`,
-	);
-	const source = platform === "moodle" ? "Moodle's identifier" : "Canvas's ID";
+	const describe = (column: number, label: string): readonly string[] =>
+		column < 0 ? [] : [`“${cellAt(header, column)}” (${label})`];
+	const used = [
+		platform === "moodle" ? "Moodle's identifier" : "Canvas's ID",
+		...nameColumns.flatMap((column) => describe(column, fieldLabels.name)),
+		...describe(numberColumn, fieldLabels.number),
+		...describe(statusColumn, "lateness"),
+	];
+	const lacksStatus = platform === "moodle" && statusColumn < 0;
 	return {
 		roster: rows.flatMap(({ entry }) => entry ?? []),
-		notes: [`Columns used: ${[source, ...headings].join(", ")}.`, ...roundedNumberNotes(studentRows, numberColumn)],
+		notes: [
+			`Columns used: ${used.join(", ")}.`,
+			...(lacksStatus ? ["No status column was found, so Quorate cannot tell who handed in late."] : []),
+			...roundedNumberNotes(studentRows, numberColumn),
+		],
 	};
 }
 

@@ -144,7 +144,7 @@ function findObstacle(
 	{ gradebook, column, maximum }: Target,
 	mayReplace: (points: number) => boolean,
 ): string | null {
-	const ownPoints = `Quorate has ${formatCount(grade, "point")}.`;
+	const ownPoints = `Quorate has ${grade} of ${formatCount(maximum, "point")}.`;
 	const cellText = cellAt(row, column);
 	const existingPoints = parsePoints(cellText);
 	if (cellText !== "" && existingPoints !== grade && (existingPoints === undefined || !mayReplace(existingPoints)))

@@ -19,6 +19,8 @@ export interface PlatformTable {
 	readonly nameColumns: readonly number[];
 	/** -1 if no heading is recognised. */
 	readonly numberColumn: number;
+	/** Moodle's status of the submission, with its lateness; -1 if no heading is recognised. */
+	readonly statusColumn: number;
 	/** The columns before this one describe the student. */
 	readonly studentColumnCount: number;
 	/** Columns that may contain grades. */
@@ -131,6 +133,7 @@ function readMoodle(table: Table): PlatformTable | null {
 		rows: rows.map((cells) => ({ cells, entry: readEntry(cells) })),
 		nameColumns: isAnonymous ? [] : [nameColumn],
 		numberColumn,
+		statusColumn,
 		studentColumnCount: gradeColumn,
 		gradeColumns,
 		commentColumn: findMoodleCommentColumn(header, modifiedColumn),
@@ -177,6 +180,7 @@ function readCanvas(table: Table): PlatformTable | null {
 		}),
 		nameColumns,
 		numberColumn,
+		statusColumn: -1,
 		studentColumnCount: sectionColumn + 1,
 		gradeColumns,
 		commentColumn: null,

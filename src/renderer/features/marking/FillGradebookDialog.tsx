@@ -109,13 +109,13 @@ function FillResult({
 			</div>
 		);
 	return (
-		<>
+		<div className="marking-form">
 			<strong>{reply.filled === 0 ? labels.noneFilled : labels.filled(reply.filled)}</strong>
 			{reply.warnings.map((warning) => (
 				<p key={warning} className="tone-warning">
 					{warning}
 				</p>
 			))}
-		</>
+		</div>
 	);
 }
