@@ -21,6 +21,7 @@ test("unsaved changes survive a reload, and a change by another program is offer
 	await fixture.lab.reload();
 	expect(await editor.field("Title").inputValue()).toBe("Mine");
 
+	await editor.showText();
 	await editor.text.getByText("duration").click();
 	await keyboard.press("End");
 	await keyboard.type(": [t");
@@ -54,8 +55,11 @@ test("a lab is built, corrected, run, saved and opened from its file by keyboard
 	};
 	await press(/^Build a lab/, "Shift+Tab");
 	await press(/^Empty lab/);
-	for (const item of ["Client", "Balancer", /group/i]) await press(item);
-	await editor.pressUntilFocused("Tab", page.getByRole("listbox", { name: "Plan" }).getByRole("option"));
+	for (const item of ["Client", "Balancer", "Server group"]) await press(item);
+	const textToggle = driver.button("lab.yaml");
+	await editor.pressUntilFocused("Tab", textToggle);
+	if ((await textToggle.getAttribute("aria-expanded")) === "false") await keyboard.press("Enter");
+	await editor.pressUntilFocused("Shift+Tab", page.getByRole("listbox", { name: "Plan" }).getByRole("option"));
 	for (const [from, to] of [
 		["crowd", "balancer"],
 		["balancer", "web-1"],
@@ -80,8 +84,7 @@ test("a lab is built, corrected, run, saved and opened from its file by keyboard
 	expect(await field.getAttribute("aria-invalid")).toBe("true");
 	expect(await editor.part("balancer").getAttribute("aria-description")).toBe("1 error");
 	expect(await driver.axe()).toEqual([]);
-	// Tab passes through the text, so it is no keyboard trap.
-	await press("Go to it");
+	await press("Go to it", "Shift+Tab");
 	await keyboard.press("Shift+End");
 	await keyboard.type("300ms\nretri");
 	await page.getByRole("option", { name: "retries" }).waitFor();
@@ -90,7 +93,9 @@ test("a lab is built, corrected, run, saved and opened from its file by keyboard
 	await keyboard.press("Enter");
 	await keyboard.type("1");
 	await editor.waitForNoErrors();
-	expect(await field.inputValue()).toBe("300ms");
+	expect(await field.inputValue()).toBe("300");
+	// Tab passes through the text, so it is no keyboard trap.
+	await editor.pressUntilFocused("Shift+Tab", textToggle);
 
 	await keyboard.press("Control+Enter");
 	await driver.button("Pause").first().waitFor();

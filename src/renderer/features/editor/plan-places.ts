@@ -209,15 +209,19 @@ function fillGaps(
 
 /** Searching a point for each symbol takes too long above this number. */
 const filledSymbolsMax = 48;
+const symbolsPerPositionMax = 3;
 
-/** @returns by symbol; all undefined if the lab has no positions, so that the shared layout arranges it */
+/** @returns by symbol; all undefined if the lab has few positions or none, so that the shared layout arranges it */
 export function placeSymbols(
 	symbols: readonly Members[],
 	edges: readonly OutlineEdge[],
 	size: Size,
 ): readonly (SymbolPlace | undefined)[] {
 	const places = symbols.map((members) => ownPlace(members, size));
-	if (places.every((place) => place === undefined)) return places;
+	const placed = symbols.filter((_, index) => places[index] !== undefined);
+	const isMostlyUnplaced =
+		symbols.length > (placed.length + 1) * symbolsPerPositionMax && placed.every(([{ kind }]) => kind === "node");
+	if (placed.length === 0 || isMostlyUnplaced) return places.map(() => undefined);
 	reshapeLines(symbols, edges, places, size);
 	if (symbols.length <= filledSymbolsMax) fillGaps(symbols, edges, places, size);
 	return places;
