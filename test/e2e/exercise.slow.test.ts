@@ -51,9 +51,13 @@ test("a student sees a broadcast without retries fail under a partition, fixes i
 	await openExercise();
 	await workbench.setCode(withoutRetries);
 	const failure = await workbench.test();
-	expect(failure).toMatch(/Seed 1 fails without any added fault/);
+	expect(failure).toContain("Passed 1 of 3 levels: 25% of the points.");
+	expect(failure).toMatch(/Seed \d+ fails with 1 fault/);
 	expect(failure).toContain("have each other's acknowledged messages");
 	expect(failure).toMatch(/did not have \d+.*connected from/);
+	await driver.button(/Any partitions/).click();
+	await page.getByText(/^Seed 1 fails without any added fault/).waitFor();
+	expect(await driver.axe()).toEqual([]);
 	await leave();
 	await page.getByText("This program does not pass the test.").waitFor();
 	const firstHandIn = await saveHandIn();
@@ -77,16 +81,14 @@ test("a student sees a broadcast without retries fail under a partition, fixes i
 	await page.getByLabel("Open the key…").last().setInputFiles(keyPath);
 	await page.getByLabel("Open files…").last().setInputFiles([firstHandIn, secondHandIn]);
 	await page.locator(".marking-table").waitFor({ timeout: 90_000 });
-	await page.locator(".marking-test").getByText("Passed 200 seeds").waitFor();
+	await page.locator(".level-results").getByText("Passed 3 of 3 levels").waitFor();
 	expect(await page.locator(".marking-sum").innerText()).toContain("2");
 	expect(await page.locator(".marking-words .code-text").textContent()).toBe(withRetries);
 	await page.locator(".marking-actions select").selectOption({ index: 1 });
-	await page
-		.locator(".marking-test")
-		.getByText(/^Seed \d{7,} fails/)
-		.waitFor();
-	expect(await page.locator(".marking-test").innerText()).toMatch(/did not\shave/);
-	await driver.button("Open the failing run").click();
+	await page.locator(".level-results").getByText("Passed 1 of 3 levels").waitFor();
+	await page.getByText("One short partition (25%): not passed").click();
+	expect(await page.locator(".level-failure").first().innerText()).toMatch(/^Seed \d{7,} fails.*did not\shave/s);
+	await page.locator(".level-failure").first().getByRole("button", { name: "Open the failing run" }).click();
 	await page.locator(".lab-head").getByText("Broadcast across partitions").waitFor();
 	await page.locator(".side").getByText("failed").first().waitFor();
 }, 240_000);

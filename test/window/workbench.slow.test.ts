@@ -70,8 +70,8 @@ test("a failed test opens its shrunk faults at the violation, Save keeps them, a
 
 	await workbench.runTest();
 	const failed = workbench.test.state;
-	if (failed.kind !== "finished" || failed.failure === null) throw new Error(`no failure: ${JSON.stringify(failed)}`);
-	const { seed, commands, atUs } = failed.failure;
+	if (failed.kind !== "finished" || failed.result.failure === null) throw new Error(`no failure: ${JSON.stringify(failed)}`);
+	const { seed, commands, atUs } = failed.result.failure;
 	expect(commands).toEqual([expect.stringContaining("cut ")]);
 	const opened = await shown();
 	expect(opened).toMatchObject({ seed, faults: commands, violation: { atUs } });

@@ -187,8 +187,8 @@ async function execute(
 	signal?: AbortSignal,
 ): Promise<TestOutcome> {
 	if (record !== undefined) return testInTurn(setup, (run) => record({ ...run, signal }));
-	if (setup.spec.seeds === 1 && setup.space.kinds.length === 0) return testInTurn(setup);
 	if (setup.spec.seeds === 1 && flags.exercise === undefined) {
+		if (setup.space.kinds.length === 0) return testInTurn(setup);
 		// A search would run the seed without faults, with them, and again for the report. Only a failure needs it, for
 		// shrinking.
 		const outcome = await testInTurn(setup);
