@@ -8,6 +8,7 @@ import type { Path } from "../../lab/problems.ts";
 import { freeKey } from "../add-edits.ts";
 import type { Draft } from "../draft.ts";
 import { type LabGraph, matching, membersAt, targetsFor, type Vertex } from "../lab-graph.ts";
+import { connect } from "../link-edits.ts";
 import type { Point } from "../model.ts";
 import { clusterServices } from "../palette.ts";
 import { asMap, isRawList, isRawMap, mapsAt, type RawMap } from "../raw-data.ts";
@@ -116,6 +117,20 @@ function linkToRest(draft: Draft, before: LabGraph): void {
 		draft.insert(["links"], { between: [oldNode.name, newNode.name], latency: "20ms" });
 }
 
+/** Links the new nodes to the new switch, or else to a switch of the older ones. */
+function joinHub(
+	draft: Draft,
+	nodes: readonly Vertex[],
+	{ hubName, before }: { readonly hubName: string | undefined; readonly before: LabGraph },
+): void {
+	const isOldHub = (vertex: Vertex): boolean =>
+		vertex.kind === "switch" && nodes.some(({ name }) => before.edge(name, vertex.name) !== undefined);
+	const hub = hubName ?? before.vertices.find(isOldHub)?.name;
+	if (hub === undefined) return;
+	for (const { name } of nodes)
+		if (before.vertex(name) === undefined && draft.graph.edge(name, hub) === undefined) connect(draft, [name, hub]);
+}
+
 interface Addition {
 	readonly recipe: Recipe;
 	/** The lab already has the other members. */
@@ -129,7 +144,8 @@ function addMembers(draft: Draft, { recipe, added, focus }: Addition, { position
 	const targets = new Map(
 		recipe.members.map((member) => [member.stem, targetOf(before, member, added.includes(member))]),
 	);
-	const places = layOut(draft, added, { focus, position });
+	const hubName = added.length === recipe.members.length && recipe.hub ? freeStem(before, recipe.hub) : undefined;
+	const places = layOut(draft, added, { focus, position, hasHub: hubName !== undefined });
 	const location = region === undefined ? {} : { region };
 	const paths = new Map<string, Path>();
 	const changed: Path[] = [];
@@ -145,6 +161,13 @@ function addMembers(draft: Draft, { recipe, added, focus }: Addition, { position
 	}
 	const pathOf = (stem: string): Path => required(paths.get(stem), `the member ${stem}`);
 	const nodesOf = (stem: string): readonly Vertex[] => membersAt(draft.graph, pathOf(stem));
+	if (hubName !== undefined) draft.insert(["switches"], { name: hubName, ...location, ...places.get("hub") });
+	if (recipe.hub !== undefined)
+		joinHub(
+			draft,
+			recipe.members.flatMap(({ stem }) => nodesOf(stem)),
+			{ hubName, before },
+		);
 	for (const [a, b] of recipe.links ?? [])
 		if (added.some(({ stem }) => stem === a || stem === b)) linkAll(draft, [nodesOf(a), nodesOf(b)]);
 	for (const path of changed) joinClusters(draft, path, membersAt(draft.graph, path)[0]?.services ?? []);

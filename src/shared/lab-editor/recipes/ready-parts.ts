@@ -124,13 +124,6 @@ const fileSystem: ReadyPart = {
 	summary: "Block servers keep three replicas of every file. Stewards store the names and restore missing replicas.",
 	keywords: ["distributed file system", "GFS", "HDFS", "name node", "data node", "storage", "replication"],
 	members: [
-		// Two such nodes would save the same files, and one of two concurrent saves fails.
-		{
-			stem: "users",
-			role: "client",
-			services: [{ service: "files-user", config: { patience: "4s" } }],
-			isShared: true,
-		},
 		{
 			stem: "steward",
 			count: 3,
@@ -138,9 +131,17 @@ const fileSystem: ReadyPart = {
 			services: [{ service: "files-steward" }, { service: "store" }],
 			isShared: true,
 		},
+		// Two such nodes would save the same files, and one of two concurrent saves fails.
+		{
+			stem: "users",
+			role: "client",
+			services: [{ service: "files-user", config: { patience: "4s" } }],
+			isShared: true,
+		},
 		{ stem: "blocks", count: 4, role: "drives", services: [{ service: "files-blocks", config: { rack: "rack-{n}" } }] },
 	],
 	main: "blocks",
+	hub: "network",
 	joinNote: "A lab has one file system. The new block servers joined it.",
 	checks: [
 		holds("no-file-lost", "files.noneLost"),

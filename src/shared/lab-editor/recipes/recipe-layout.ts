@@ -7,7 +7,7 @@ import { mapsAt, type RawMap } from "../raw-data.ts";
 import type { Member } from "./recipe.ts";
 
 const marginX = 0.05;
-const columnGapMax = 0.4;
+const columnGapMax = 0.65;
 const bandHeights = { usual: 0.6, dropped: 0.4, min: 0.25 };
 /** Between a band and the nodes above or below it. */
 const bandGap = 0.2;
@@ -80,20 +80,22 @@ export interface LayoutOptions {
 	readonly focus: Member;
 	/** Where the focus goes, as far as the others still fit. By default the members get a free band. */
 	readonly position: Point | undefined;
+	/** A switch takes the middle of the band, and the middle column moves to the bottom. */
+	readonly hasHub: boolean;
 }
 
-/** @returns the `position` or `positions` of each member that gets one */
+/** @returns the `position` or `positions` of each member that gets one, and of the hub */
 export function layOut(
 	draft: Draft,
 	members: readonly Member[],
-	{ focus, position }: LayoutOptions,
-): ReadonlyMap<Member, RawMap> {
+	{ focus, position, hasHub }: LayoutOptions,
+): ReadonlyMap<Member | "hub", RawMap> {
 	if (members.length === 1 && focus.count === undefined && draft.graph.vertices.length > 0)
 		// Without a position, the plan puts a node beside its neighbours.
 		return new Map(position === undefined ? [] : [[focus, { position: roundPoint(position) }]]);
 	const nodeCount = members.reduce((sum, { count = 1 }) => sum + count, 0);
 	const band = position === undefined ? freeBand(draft, nodeCount) : bandAround(position[1], bandHeights.dropped);
-	const places = new Map<Member, RawMap>();
+	const places = new Map<Member | "hub", RawMap>();
 	if (band === undefined) return places;
 	const columns = columnsOf(members);
 	const gap = Math.min(columnGapMax, (1 - 2 * marginX) / Math.max(1, columns.length - 1));
@@ -102,7 +104,7 @@ export function layOut(
 		0,
 		columns.findIndex((column) => column.includes(focus)),
 	);
-	const wantedLeft = position === undefined ? (1 - width) / 2 : position[0] - gap * focusColumn;
+	const wantedLeft = position === undefined ? (columns.length === 1 ? 0.5 : marginX) : position[0] - gap * focusColumn;
 	const left = clamp(wantedLeft, marginX, 1 - marginX - width);
 	for (const [index, column] of columns.entries()) {
 		for (const [row, member] of column.entries()) {
@@ -110,6 +112,12 @@ export function layOut(
 			const own = column.length === 1 ? band : bandAround(y, member.count === undefined ? 0 : stackedGroupHeight);
 			places.set(member, placeAt(member, left + gap * index, own));
 		}
+	}
+	const middle = columns[Math.floor(columns.length / 2)]?.[0];
+	if (hasHub && middle !== undefined) {
+		const x = left + width / 2;
+		places.set("hub", { position: roundPoint([x, band.top + band.height / 2]) });
+		places.set(middle, placeAt(middle, x, { top: band.top + band.height, height: 0 }));
 	}
 	return places;
 }

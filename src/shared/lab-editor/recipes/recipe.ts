@@ -31,12 +31,14 @@ export interface RecipeCheck {
 }
 
 export interface Recipe {
-	/** In the order of the file, which is also the order in which requests pass them. */
+	/** In the order of the file, and from left to right on the plan. */
 	readonly members: readonly Member[];
 	/** The stem of the member that the editor selects, usually the servers. */
 	readonly main: string;
 	/** By stem: the links that do not follow from `serviceLinks`. */
 	readonly links?: readonly (readonly [string, string])[];
+	/** The stem of a switch that joins all members, where a link for each pair would fill the plan. */
+	readonly hub?: string;
 	readonly checks: readonly RecipeCheck[];
 	/** Its members know each other only by name, so two copies do not interact. */
 	readonly isSeparate?: boolean;
