@@ -1,5 +1,7 @@
+import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { registry } from "../../src/os/registry.ts";
+import { applyEdit } from "../../src/shared/lab-editor/apply-edit.ts";
 import { checkLab } from "../../src/shared/lab-editor/check-lab.ts";
 import type { LabEdit } from "../../src/shared/lab-editor/model.ts";
 import { paletteEntries } from "../../src/shared/lab-editor/palette-entries.ts";
@@ -90,6 +92,23 @@ test.each(services)("the service %s runs on an empty plan and passes its checks"
 	expectHealthy(text);
 });
 
+test("any three ready-wired parts and services work together", () => {
+	// More visitors overload a web tier, as they should.
+	const others = services.filter((service) => service !== "crowd");
+	const items = fc.constantFrom(...readyParts.map(({ id }) => add(id)), ...others.map(addNode));
+	const addUnlessPresent = (text: string, next: LabEdit): string => {
+		const result = applyEdit(text, next, catalogue);
+		if (!result.isApplied) expect(result.message).toMatch(/^A lab needs this service only once/);
+		return result.isApplied ? result.text : text;
+	};
+	fc.assert(
+		fc.property(fc.noBias(fc.tuple(items, items, items)), (edits) =>
+			expectHealthy(edits.reduce(addUnlessPresent, empty)),
+		),
+		{ seed: 1, numRuns: 10 * seeds.length, endOnFailure: true },
+	);
+});
+
 type Breakage = (text: string) => string;
 const during =
 	(...lines: string[]): Breakage =>
@@ -122,7 +141,8 @@ const breakages: { readonly [part: string]: readonly (readonly [Breakage, ...str
 		[during("2s crash balancer"), "served"],
 	],
 	"file-system": [
-		[during("3s crash blocks-*"), "saved"],
+		[during("1s crash blocks-*"), "saved"],
+		[during("1s crash steward-*"), "opens-in-time"],
 		[
 			(text) => during("5s crash blocks-*", "6s restart blocks-*")(configure(text, "blocks-{n}", { sync: "off" })),
 			"no-file-lost",
@@ -164,18 +184,27 @@ test.each([
 	["quorum-store", "store-1"],
 	["cdn", "edge-1"],
 ])("%s passes its checks although %s crashes", (id, node) => {
-	expect(failedChecks(edit(empty, add(id), faults(`4s crash ${node}`)))).toEqual([]);
+	const plan = labPlan("built", {}, edit(empty, add(id), faults(`4s crash ${node}`)));
+	for (const seed of seeds) expect(runPlan(plan, seed).failures, `seed ${seed}`).toEqual([]);
 });
 
-test("a new witness cures the split brain of a pair", () => {
-	const broken = cutPair(withoutWitness(edit(empty, add("failover-pair"))));
-	expect(runPlan(labPlan("built", {}, edit(broken, addNode("pair-witness"))), 1).failures).toEqual([]);
-});
+test.each(["3s cut server-1 server-2", "3s partition {server-1 ann} {server-2 bob database}"])(
+	"a new witness keeps a pair from a split brain after %s",
+	(line) => {
+		const broken = during(line, "5s heal all")(withoutWitness(edit(empty, add("failover-pair"))));
+		expect(failedChecks(broken)).toContain("one-active");
+		expect(runPlan(labPlan("built", {}, edit(broken, addNode("pair-witness"))), 1).failures).toEqual([]);
+	},
+);
 
 test("three web servers are the fewest that keep the load under 80%", () => {
 	const text = edit(empty, add("web-tier"));
 	const resized = (count: number): string => edit(text, { kind: "setCount", path: pathOf(text, "web-{n}"), count });
 	expect([1, 2, 3].map((count) => failedChecks(resized(count)).includes("load"))).toEqual([true, true, false]);
+});
+
+test("jobs that are added beside a shell get a shell that runs one", () => {
+	expectHealthy(edit(empty, addNode("shell"), addNode("jobs")));
 });
 
 test("a server that is linked to a balancer joins its list", () => {

@@ -35,7 +35,7 @@ export const serviceLinks: readonly ServiceLink[] = [
 	...links("name-service", [doors]),
 	...links("edge", ["origin"], { latency: "60ms" }),
 	...links("jobs", ["store", "jobs", "files-steward", "files-blocks"]),
-	...links("shell", ["store", "jobs", "files-steward", "files-blocks"]),
+	...links("shell", ["store", "jobs", "files-steward", "files-blocks", "balancer"]),
 	...links("coupling-lead", ["coupling-worker"]),
 	...links(programService, ["lin-kv", "seq-kv", "lww-kv", "lin-tso"]),
 ];

@@ -200,9 +200,12 @@ export function addServiceNode(
 	const existing = graph.vertices.find(({ services }) => services.includes(service));
 	if (focus.isShared && existing !== undefined)
 		refuse("exists", `A lab needs this service only once, and ${existing.name} already runs it.`);
-	const needsAll = recipe.isSeparate && recipe.members.some((member) => member !== focus && isMissing(member));
+	// The lab's nodes with the same services belong to another system then, such as a shell that runs no job.
+	const isNewSystem = recipe.members.some(
+		(member) => isMissing(member) && (recipe.isSeparate ? member !== focus : member.stem === recipe.main),
+	);
 	const added = recipe.members.filter(
-		(member) => needsAll || isMissing(member) || (member === focus && !member.isShared),
+		(member) => isMissing(member) || (!member.isShared && (isNewSystem || member === focus)),
 	);
 	return addMembers(draft, { recipe, added, focus }, placement);
 }

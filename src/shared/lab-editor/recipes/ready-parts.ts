@@ -135,7 +135,7 @@ const fileSystem: ReadyPart = {
 		{
 			stem: "users",
 			role: "client",
-			services: [{ service: "files-user", config: { patience: "4s" } }],
+			services: [{ service: "files-user", config: { saveRatio: 0.6, patience: "5s" } }],
 			isShared: true,
 		},
 		{ stem: "blocks", count: 4, role: "drives", services: [{ service: "files-blocks", config: { rack: "rack-{n}" } }] },
@@ -147,6 +147,8 @@ const fileSystem: ReadyPart = {
 		holds("no-file-lost", "files.noneLost"),
 		holds("right-bytes", "files.rightBytes"),
 		noErrors("saved", "files.save"),
+		// Reads of files that do not exist yet are errors, so their number says nothing.
+		{ id: "opens-in-time", expression: "p100 of files.open <= 3s" },
 	],
 };
 

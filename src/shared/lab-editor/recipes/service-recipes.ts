@@ -111,7 +111,10 @@ const otherRecipes: readonly Recipe[] = [
 		checks: [holds("no-data-lost", "drives.noDataLost")],
 	},
 	{
-		members: [node("laptop", "laptop", "player", { autoplay: "movie" }), ...cdnServers],
+		members: [
+			node("laptop", "laptop", "player", { autoplay: "movie" }),
+			...cdnServers.map((member) => ({ ...member, isShared: true })),
+		],
 		main: "laptop",
 		links: [["door", "edge"]],
 		checks: [holds("true-film", "player.trueFilm")],
