@@ -197,6 +197,7 @@ export const bundledPackages = new Set([
 	"msgpackr",
 	"react",
 	"react-dom",
+	"read-excel-file",
 	"sucrase",
 	"uplot",
 	"ws",
