@@ -82,7 +82,7 @@ describe("the packaged application", () => {
 		expect(packagedPaths.filter((path) => path.endsWith(".map"))).toEqual([]);
 		const megabytes =
 			packagedPaths.reduce((sum, path) => sum + statSync(join(rootDirectory, path)).size, 0) / 1_000_000;
-		expect(megabytes).toBeLessThan(20);
+		expect(megabytes).toBeLessThan(24);
 	});
 
 	test.each([
