@@ -102,16 +102,9 @@ export function addParameter(draft: Draft, { parameter }: EditOf<"addParameter">
 	return draft.insert(["parameters"], { ...defaults, ...parameter });
 }
 
-export function addCheck(draft: Draft, { expression, shows }: EditOf<"addCheck">): Path {
-	const hasVisitors = draft.graph.vertices.some(({ services }) => services.includes("crowd"));
-	const suggestion = hasVisitors
-		? { expression: "errors of visit == 0", shows: "Every visitor gets an answer." }
-		: { expression: "dropped == 0", shows: "Every message is delivered." };
-	const check =
-		expression === undefined
-			? { ...suggestion, shows: shows ?? suggestion.shows }
-			: { expression, shows: shows ?? expression };
-	return draft.insert(["checks"], { id: freeKey(draft, "checks", "id", "check"), ...check });
+/** Without a sentence, `followCheckSentences` puts the condition into words. */
+export function addCheck(draft: Draft, { expression = "dropped == 0", shows = expression }: EditOf<"addCheck">): Path {
+	return draft.insert(["checks"], { id: freeKey(draft, "checks", "id", "check"), expression, shows });
 }
 
 /** The list to which commands are added so that the lab, or only its variant, runs them. */

@@ -110,14 +110,6 @@ export const paletteParts: readonly PalettePart[] = [
 	},
 ];
 
-export const paletteServices: readonly { readonly service: string; readonly label: string }[] = [
-	{ service: "crowd", label: "Visitors" },
-	{ service: "web-server", label: "Web server" },
-	{ service: "store", label: "File store" },
-	{ service: "elections", label: "Election" },
-	{ service: "cart-server", label: "Carts" },
-];
-
 /** Services that answer web requests. A node can run only one of them. */
 export const webServices: readonly string[] = ["balancer", "web-server", "cart-server"];
 
