@@ -10,7 +10,7 @@ import { LessonSimulator } from "../../src/main/run/lesson-simulator.ts";
 import { readAssignment, readKey, requiredVersion } from "../../src/shared/assignment/assignment.ts";
 import { type MarkedHandIn, markedHandIn } from "../../src/shared/assignment/marked-hand-in.ts";
 import { withProgramPointsMax } from "../../src/shared/assignment/points.ts";
-import type { ProgramVerdict } from "../../src/shared/batch/program-verdict.ts";
+import type { ProgramVerdict } from "../../src/shared/assignment/program-verdict.ts";
 import { counterCode } from "../support/exercise.ts";
 
 const pathOf = (name: string): string => join(import.meta.dirname, "format-5", name);

@@ -3,7 +3,7 @@
  * gets the same verdict.
  */
 
-import { levelsToTest, levelVerdicts, type ProgramVerdict } from "../../shared/batch/program-verdict.ts";
+import { levelsToTest, levelVerdicts, type ProgramVerdict } from "../../shared/assignment/program-verdict.ts";
 import type { TestVerdict } from "../../shared/batch/test-verdict.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { type ProgramBlock, starterCode } from "../../shared/lesson/exercise.ts";

@@ -5,9 +5,9 @@
  */
 
 import type { LoggedLesson } from "../../shared/assignment/answers.ts";
+import { describeLevels } from "../../shared/assignment/program-verdict.ts";
 import { isGradable, qualifiedQuestionId } from "../../shared/assignment/questions.ts";
 import type { AssignedCase } from "../../shared/assignment/student.ts";
-import { describeLevels } from "../../shared/batch/program-verdict.ts";
 import { parseRule } from "../../shared/command/command-rule.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { type ActionLog, type LessonAction, logLimits } from "../../shared/lesson/action-log.ts";

@@ -1,6 +1,6 @@
 /** The levels of an exercise in `quorate test`: selects one, tests them after the full test, and prints them. */
 import { levelShareText } from "../../shared/assignment/level-credit.ts";
-import { describeLevels, levelsToTest, levelVerdicts } from "../../shared/batch/program-verdict.ts";
+import { describeLevels, levelsToTest, levelVerdicts } from "../../shared/assignment/program-verdict.ts";
 import { type TestVerdict, testVerdict } from "../../shared/batch/test-verdict.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { type Level, levelSpec } from "../../shared/lesson/level.ts";

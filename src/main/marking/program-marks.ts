@@ -11,9 +11,9 @@ import {
 	type TestOutcome,
 	withProgramPointsMax,
 } from "../../shared/assignment/points.ts";
+import { isConclusive, type LevelVerdict, type ProgramVerdict } from "../../shared/assignment/program-verdict.ts";
 import { qualifiedQuestionId } from "../../shared/assignment/questions.ts";
 import { assignCases } from "../../shared/assignment/student.ts";
-import { isConclusive, type LevelVerdict, type ProgramVerdict } from "../../shared/batch/program-verdict.ts";
 import { testSpec } from "../../shared/batch/test-spec.ts";
 import type { TestVerdict } from "../../shared/batch/test-verdict.ts";
 import { QuorateError } from "../../shared/errors.ts";

@@ -2,7 +2,7 @@
 import { CircleCheck, CircleQuestionMark, CircleX, type LucideIcon } from "lucide-react";
 import type { ReactElement } from "react";
 import { levelShareText } from "../../../shared/assignment/level-credit.ts";
-import { describeLevels } from "../../../shared/batch/program-verdict.ts";
+import { describeLevels } from "../../../shared/assignment/program-verdict.ts";
 import type { TestVerdict } from "../../../shared/batch/test-verdict.ts";
 import { strings } from "../../strings.ts";
 import { useWorkbench } from "./context.ts";

@@ -1,6 +1,6 @@
 /** Runs the workbench's test as a job of the lab service, and follows its progress. No rendering. */
 
-import { type LevelVerdict, levelsToTest, levelVerdicts } from "../../../../shared/batch/program-verdict.ts";
+import { type LevelVerdict, levelsToTest, levelVerdicts } from "../../../../shared/assignment/program-verdict.ts";
 import { testSpec } from "../../../../shared/batch/test-spec.ts";
 import { type TestVerdict, testVerdict } from "../../../../shared/batch/test-verdict.ts";
 import type { SearchView } from "../../../../shared/contract/batch-calls.ts";

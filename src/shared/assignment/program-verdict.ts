@@ -2,9 +2,10 @@
  * The outcome of testing a program for an exercise: that of the full test, and that of each level. The full test runs
  * first, and a pass there counts for every level, so a correct program is tested only once. Pure.
  */
-import { levelsSummary } from "../assignment/level-credit.ts";
+
+import type { TestVerdict } from "../batch/test-verdict.ts";
 import type { Level } from "../lesson/level.ts";
-import type { TestVerdict } from "./test-verdict.ts";
+import { levelsSummary } from "./level-credit.ts";
 
 export type LevelVerdict = TestVerdict & Pick<Level, "id" | "title" | "weight">;
 
