@@ -83,8 +83,8 @@ test("a student sees a broadcast without retries fail under a partition, fixes i
 	await page.locator(".marking-table").waitFor({ timeout: 90_000 });
 	await page.locator(".level-results").getByText("Passed 3 of 3 levels").waitFor();
 	expect(await page.locator(".marking-sum").innerText()).toContain("2");
-	expect(await page.locator(".marking-words .code-text").textContent()).toBe(withRetries);
-	await page.locator(".marking-actions select").selectOption({ index: 1 });
+	expect(await page.locator(".marking-code .code-text").textContent()).toBe(withRetries);
+	await page.locator(".marking-one select").selectOption({ index: 1 });
 	await page.locator(".level-results").getByText("Passed 1 of 3 levels").waitFor();
 	await page.getByText("One short partition (25%): not passed").click();
 	expect(await page.locator(".level-failure").first().innerText()).toMatch(/^Seed \d{7,} fails.*did not\shave/s);

@@ -1,5 +1,5 @@
 /** The levels of a marked program, for the teacher: the result of each, and why a failed one failed. */
-import { CircleCheck, CircleX } from "lucide-react";
+import { ChevronDown, CircleCheck, CircleX } from "lucide-react";
 import type { ReactElement } from "react";
 import { levelShareText, levelsSummary } from "../../../shared/assignment/level-credit.ts";
 import type { MarkedLevel } from "../../../shared/assignment/points.ts";
@@ -26,7 +26,9 @@ export function LevelResults({ levels, openFailingRun }: LevelResultsProps): Rea
 								heading
 							) : (
 								<details>
-									<summary>{heading}</summary>
+									<summary>
+										{heading} <ChevronDown className="level-toggle" aria-hidden="true" />
+									</summary>
 									<LevelFailure level={level} openFailingRun={openFailingRun} />
 								</details>
 							)}
