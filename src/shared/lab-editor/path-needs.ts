@@ -107,7 +107,7 @@ const isJudge = (service: string): boolean => service.endsWith("-judge");
 export const namesNodes = ({ type }: Setting): boolean => ["node", "nodes", "servers"].includes(type.kind);
 
 /** The nodes that a setting's names, patterns and roles select. */
-export function selectedBy(nodes: readonly ServiceNode[], value: PlainValue | undefined): Names {
+function selectedBy(nodes: readonly ServiceNode[], value: PlainValue | undefined): Names {
 	const targets = stringsWithin(value).map((target) => target.value);
 	const isSelected = ({ name, role }: ServiceNode): boolean =>
 		targets.some((target) => target === `role:${role}` || globMatches(target, name));

@@ -195,7 +195,7 @@ function fillGaps(
 			size,
 			symbols: placesOf(() => true),
 			avoided: placesOf(
-				(other) => other.kind === "region" && other.name !== region && other.position !== undefined,
+				(other) => other.kind === "region" && other.name !== region && (other.position !== undefined || isEmptyRegion),
 			).map((place) => smallestFrame(place, size)),
 			distancePx: isEmptyRegion
 				? regionDistancePx
