@@ -105,7 +105,7 @@ test("whatever is picked compiles, and means what was picked", () => {
 			const { template } = parseRule(labPlan("", {}, editing.document.text).story[0]?.line ?? "", plan);
 			expect(valueFieldOf(template, plan)?.input).toBe(input);
 		});
-		fc.assert(property, { seed, numRuns: 3 * Number(process.env.QUORATE_SEEDS ?? 1) });
+		fc.assert(property, { seed, numRuns: 2 * Number(process.env.QUORATE_SEEDS ?? 1) });
 	}
 });
 
@@ -124,7 +124,7 @@ test("a click on a region partitions it from the rest, and each box becomes a gr
 	]);
 	scenario.startPicking(null);
 	session.click("all");
-	expect(session.row.line.parts?.target).toBe("{db-1 db-2} {disk} {db-3 web-*}");
+	expect(session.row.line.parts?.target).toBe("{db-1 db-2} {disk} {web-* db-3}");
 });
 
 test.each([

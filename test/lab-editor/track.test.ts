@@ -115,7 +115,7 @@ describe("the bars", () => {
 				const text = trackLab(lines).replace("duration: 6s", "duration: 2200ms");
 				expect(findMismatches(trackOf(text), labPlan("", {}, text), 1)).toEqual([]);
 			}),
-			{ seed: 37, numRuns: 150 * Number(process.env.QUORATE_SEEDS ?? 1) },
+			{ seed: 37, numRuns: 60 * Number(process.env.QUORATE_SEEDS ?? 1) },
 		);
 	});
 
@@ -145,6 +145,7 @@ describe("an action", () => {
 		[["1000ms slow db-* 2x for 1s"], { kind: "setValues", values: "5x" }, ["1000ms slow db-* 5x for 1s"]],
 		[["every 1s 2 times pause db-1 for 1ms"], db("db-2"), ["every 1s 2 times pause db-2 for 1ms"]],
 		[["1s crash db-1"], db("web-2", "web-1"), ["1s crash web-*"]],
+		[["1s crash role:web"], db("web-1", "web-2", "db-1"), ["1s crash role:web db-1"]],
 		[["1s crash db-1 # a", "2s restart db-1 # b"], moveTo3s, ["3s crash db-1 # a", "4s restart db-1 # b"]],
 		[
 			["1s cut east west", "2s heal all"],

@@ -1,4 +1,5 @@
 /** The target of a command as the user picks it on the plan, and its conversion from and to text. Pure. */
+import { selectNodes } from "../../check/check-nodes.ts";
 import type { Target } from "../../command/addresses.ts";
 import type { CommandTemplate } from "../../command/command.ts";
 import { formatTarget } from "../../command/command-format.ts";
@@ -54,28 +55,34 @@ export function isSameTarget(a: PickedTarget, b: PickedTarget): boolean {
 	return keyOf(a) === keyOf(b);
 }
 
+/** The members that one word of a command stands for. */
+export function membersFor(word: string, plan: Plan): Members {
+	return isStanding(word) ? [word] : selectNodes(plan, word).map((node) => nodeName(node, plan));
+}
+
 /** The words for some members. A whole region or group gets its pattern, so that the fault follows a change of size. */
-export function wordsFor(members: Members, { graph, plan }: Scenario): readonly string[] {
+function wordsFor(members: Members, { graph, plan }: Scenario, preferred: readonly string[]): string {
 	const remaining = new Set(members.filter((member) => !isStanding(member)));
-	const regions: string[] = [];
-	for (const region of plan.regions) {
-		const names = matching(graph.vertices, `@${region}`).map(({ name }) => name);
+	const patterns: string[] = [];
+	for (const pattern of [...preferred, ...plan.regions.map((region) => `@${region}`)]) {
+		const names = membersFor(pattern, plan);
 		if (names.length < 2 || !names.every((name) => remaining.has(name))) continue;
-		regions.push(`@${region}`);
+		patterns.push(pattern);
 		for (const name of names) remaining.delete(name);
 	}
 	const others = graph.vertices.filter(({ name }) => remaining.has(name));
-	return [...members.filter(isStanding), ...regions, ...targetsFor(graph.vertices, others)];
+	return [...members.filter(isStanding), ...patterns, ...targetsFor(graph.vertices, others)].join(" ");
 }
 
-export function formatPickedTarget(target: PickedTarget, scenario: Scenario): string {
+/** @param preferred patterns that the line has now; each stays if all of its nodes do */
+export function formatPickedTarget(target: PickedTarget, scenario: Scenario, preferred: readonly string[]): string {
 	switch (target.kind) {
 		case "nodes":
-			return wordsFor(target.members, scenario).join(" ");
+			return wordsFor(target.members, scenario, preferred);
 		case "node":
 			return target.node;
 		case "groups":
-			return target.groups.map((group) => `{${wordsFor(group, scenario).join(" ")}}`).join(" ");
+			return target.groups.map((group) => `{${wordsFor(group, scenario, preferred)}}`).join(" ");
 		case "link":
 			return target.ends.join(target.isOneWay ? " -> " : " ");
 		case "message":

@@ -3,6 +3,8 @@
  * was picked, so an action can be refused but cannot write a wrong line. Pure.
  */
 import { descriptors } from "../../command/command.ts";
+import { formatTarget } from "../../command/command-format.ts";
+import { targetsOf } from "../../command/command-resolution.ts";
 import { commandHead } from "../../command/command-verbs.ts";
 import { required } from "../../errors.ts";
 import { formatDurationUs } from "../../units.ts";
@@ -63,12 +65,12 @@ function placeNewFault({ rows, untilUs }: Track): { readonly atUs: number; reado
 	return { atUs: snap(freeUs), durationUs: snap(Math.min(roomUs, newFault.duration * untilUs)) };
 }
 
-function targetText(target: PickedTarget, scenario: Scenario): string {
+function targetText(target: PickedTarget, scenario: Scenario, preferred: readonly string[] = []): string {
 	if (target.kind === "nodes" && target.members.length === 0)
 		refuse("invalid-value", "A fault needs at least one node. Select another node first.");
 	if (target.kind === "groups" && target.groups.length < 2)
 		refuse("invalid-value", "A partition needs at least two groups. Leave some nodes on the other side.");
-	return formatPickedTarget(target, scenario);
+	return formatPickedTarget(target, scenario, preferred);
 }
 
 /** @param expected what the line must mean; words that the grammar reserves, such as a node `for`, could change it */
@@ -141,7 +143,8 @@ function setDuration(row: TrackRow, scenario: Scenario, durationUs: number | nul
 }
 
 function setTarget({ line, ending }: TrackRow, scenario: Scenario, target: PickedTarget): readonly LabEdit[] {
-	const changes = { target: targetText(target, scenario) };
+	const written = line.meaning === null ? [] : targetsOf(line.meaning.template).map(formatTarget);
+	const changes = { target: targetText(target, scenario, written) };
 	const edit = changeLine(line, scenario, changes, target);
 	if (ending === null || ending.parts?.target === "") return [edit];
 	// A later line would look for the leader again, so only a duration ends the fault on the same node.

@@ -22,6 +22,12 @@ export function withUnitOf(input: string, shown: string): string {
 	return tryParseNumber(input) === undefined ? input.trim() : `${input.trim()}${unit}`;
 }
 
+/** A ratio as the menus word it. The rounding only removes the error of the multiplication. */
+function asPercentage(text: string): string {
+	const ratio = Number(text);
+	return Number.isNaN(ratio) ? text : `${Number((ratio * 100).toPrecision(12))}%`;
+}
+
 /** @returns undefined if the command has no values */
 export function valueFieldOf(template: CommandTemplate, plan: Plan): ValueField | undefined {
 	const { grammar } = descriptors[template.kind];
@@ -36,13 +42,15 @@ export function valueFieldOf(template: CommandTemplate, plan: Plan): ValueField 
 			toValues: (text) => JSON.stringify(text),
 		};
 	const words = values.split(" ");
-	const input = words.pop() as string;
+	const value = words.pop() as string;
+	const display = words.at(-1)?.endsWith("Ratio") ? asPercentage : (text: string): string => text;
+	const input = display(value);
 	const name = words.map(labFileWordOf).join(" ");
 	return {
 		name,
 		isText: false,
 		input,
-		suggestions: grammar.complete(words),
+		suggestions: grammar.complete(words).map(display),
 		toValues: (typed) => joinWords(name, withUnitOf(typed, input)),
 	};
 }

@@ -5,6 +5,8 @@ import { ProblemLine } from "../settings/FieldFrame.tsx";
 interface CommittedFieldProps {
 	readonly label: string;
 	readonly value: string;
+	/** Shown beside a bare number. */
+	readonly unit?: string;
 	readonly placeholder?: string;
 	readonly suggestions?: readonly string[];
 	readonly isDisabled?: boolean;
@@ -16,7 +18,7 @@ interface CommittedFieldProps {
 }
 
 export function CommittedField(props: CommittedFieldProps): ReactElement {
-	const { label, value, placeholder, suggestions, isDisabled = false, isWide = false, onCommit, onStep } = props;
+	const { label, value, unit, placeholder, suggestions, isDisabled = false, isWide = false, onCommit, onStep } = props;
 	const id = useId();
 	// Refused input stays until it is corrected, or until the value changes in another way.
 	const [typed, setTyped] = useState<{ input: string; replaces: string; refusal: string } | null>(null);
@@ -38,24 +40,31 @@ export function CommittedField(props: CommittedFieldProps): ReactElement {
 		}
 	};
 	const refusal = current?.refusal ?? "";
+	const input = current?.input ?? value;
+	const hasUnit = unit !== undefined && /^[\d\s.,]+$/.test(input);
 	return (
 		<div className={isWide ? "field fault-wide" : "field"}>
 			<label htmlFor={id}>{label}</label>
 			<input
 				id={id}
 				className="input mono"
-				value={current?.input ?? value}
+				value={input}
 				placeholder={placeholder}
 				disabled={isDisabled}
 				list={suggestions === undefined ? undefined : `${id}-options`}
 				autoComplete="off"
 				spellCheck={false}
 				aria-invalid={refusal !== ""}
-				aria-describedby={refusal === "" ? undefined : `${id}-problem`}
+				aria-describedby={refusal !== "" ? `${id}-problem` : hasUnit ? `${id}-unit` : undefined}
 				onChange={(event) => setTyped({ input: event.target.value, replaces: value, refusal: "" })}
 				onKeyDown={onKeyDown}
 				onBlur={commit}
 			/>
+			{hasUnit && (
+				<span id={`${id}-unit`} className="fault-unit">
+					{unit}
+				</span>
+			)}
 			{suggestions !== undefined && (
 				<datalist id={`${id}-options`}>
 					{suggestions.map((option) => (

@@ -5,8 +5,7 @@ import { descriptors } from "../../../../shared/command/command.ts";
 import { capitalise, commandLabel, type FaultOffer } from "../../../../shared/lab-editor/scenario/fault-offers.ts";
 import { canEditPart, type Track, type TrackRow } from "../../../../shared/lab-editor/scenario/track.ts";
 import { snapStepUs } from "../../../../shared/lab-editor/scenario/track-edits.ts";
-import { valueFieldOf, withUnitOf } from "../../../../shared/lab-editor/scenario/value-field.ts";
-import { tryParseDurationUs } from "../../../../shared/units.ts";
+import { valueFieldOf } from "../../../../shared/lab-editor/scenario/value-field.ts";
 import { strings } from "../../../strings.ts";
 import { useEditing, useEditingState } from "../context.ts";
 import { ProblemLine } from "../settings/FieldFrame.tsx";
@@ -15,8 +14,9 @@ import { pickingHint, selectedRow } from "../state/scenario-editing.ts";
 import { type Grip, shiftGrip } from "./bar-geometry.ts";
 import { CommittedField } from "./CommittedField.tsx";
 import { useScenarioEditing, useScenarioState } from "./context.ts";
-import { exactTimeText, rowNotes } from "./row-wording.ts";
+import { rowNotes } from "./row-wording.ts";
 import { LeaderButtons, TargetFields } from "./TargetFields.tsx";
+import { formatTimeInput, parseTimeInput, timeUnitFor } from "./time-field.ts";
 
 const labels = strings.scenarioTrack;
 
@@ -82,18 +82,15 @@ function TimeFields({ row, track }: RowProps): ReactElement | null {
 	const scenario = useScenarioEditing();
 	const { meaning } = row.line;
 	if (meaning === null || row.startUs === null) return null;
-	const start = exactTimeText(row.startUs);
-	const duration = row.durationUs === null ? "" : exactTimeText(row.durationUs);
-	const parse = (input: string, shown: string): number | undefined => {
-		const us = tryParseDurationUs(withUnitOf(input, shown));
-		return us === undefined || us < 0 ? undefined : us;
-	};
+	const unit = timeUnitFor(track.untilUs);
+	const start = formatTimeInput(row.startUs, unit);
+	const duration = row.durationUs === null ? "" : formatTimeInput(row.durationUs, unit);
 	const setStart = (input: string): string => {
-		const atUs = parse(input, start);
+		const atUs = parseTimeInput(input, unit);
 		return atUs === undefined ? labels.notATime : scenario.perform({ kind: "move", row, atUs });
 	};
 	const setDuration = (input: string): string => {
-		const durationUs = input.trim() === "" ? null : parse(input, duration || start);
+		const durationUs = input.trim() === "" ? null : parseTimeInput(input, unit);
 		return durationUs === undefined ? labels.notATime : scenario.perform({ kind: "setDuration", row, durationUs });
 	};
 	const step = (grip: Grip) => (direction: number) => {
@@ -106,6 +103,7 @@ function TimeFields({ row, track }: RowProps): ReactElement | null {
 				<CommittedField
 					label={labels.startTime}
 					value={start}
+					unit={unit}
 					isDisabled={!row.canMove}
 					onCommit={setStart}
 					onStep={step("body")}
@@ -115,6 +113,7 @@ function TimeFields({ row, track }: RowProps): ReactElement | null {
 				<CommittedField
 					label={labels.duration}
 					value={duration}
+					unit={unit}
 					placeholder={row.endedBy.length === 0 ? labels.lasting : labels.untilEnded}
 					isDisabled={!row.canChangeDuration}
 					onCommit={setDuration}
@@ -158,6 +157,18 @@ function RowForm({ row, track }: RowProps): ReactElement {
 		editing.apply({ kind: "set", path: line.path, value }) ? "" : editing.state.refusal;
 	return (
 		<>
+			<div className="fault-links">
+				{(["lab", "check"] as const).map((section) => (
+					<button
+						key={section}
+						type="button"
+						className="button quiet"
+						onClick={() => leave(() => editing.showSection(section))}
+					>
+						{section === "lab" ? strings.editor.labSettings : strings.editor.sections[section]}
+					</button>
+				))}
+			</div>
 			<div className="pane-head">
 				<h2>{line.meaning === null ? labels.title : commandLabel(line.meaning.template.kind)}</h2>
 				{!line.isInherited && (
@@ -171,9 +182,6 @@ function RowForm({ row, track }: RowProps): ReactElement {
 						<Trash2 aria-hidden="true" />
 					</button>
 				)}
-				<button type="button" className="button quiet" onClick={() => leave(() => scenario.select(null))}>
-					{labels.closeForm}
-				</button>
 			</div>
 			<div className="fault-form">
 				<TimeFields row={row} track={track} />

@@ -90,10 +90,16 @@ function Axis({ track }: { readonly track: Track }): ReactElement {
 function Rows({ track }: { readonly track: Track }): ReactElement {
 	const scenario = useScenarioEditing();
 	const selected = useScenarioState(selectedRow);
+	const isPicking = useScenarioState((state) => state.isPicking);
 	const list = useRef<HTMLDivElement>(null);
 	const { rows } = track;
 	const selectedIndex = selected === undefined ? -1 : rows.indexOf(selected);
 	useEffect(() => void list.current?.children[selectedIndex]?.scrollIntoView({ block: "nearest" }), [selectedIndex]);
+	useEffect(() => {
+		// When picking ends, Delete and the arrow keys must act on the command, not on the part that was picked last.
+		if (!isPicking && document.activeElement?.matches("body, main, .editor-handle"))
+			(list.current?.children[selectedIndex] as HTMLElement | undefined)?.focus();
+	}, [isPicking, selectedIndex]);
 
 	const goTo = (index: number): void => {
 		const row = rows[index];

@@ -2,14 +2,15 @@
 import * as Menu from "@radix-ui/react-dropdown-menu";
 import { ChevronDown, MousePointerClick, Plus, X } from "lucide-react";
 import { type ReactElement, type ReactNode, useId } from "react";
-import { matching } from "../../../../shared/lab-editor/lab-graph.ts";
+import type { Target } from "../../../../shared/command/addresses.ts";
+import type { CommandTemplate } from "../../../../shared/command/command.ts";
+import { formatTarget } from "../../../../shared/command/command-format.ts";
+import { targetsOf } from "../../../../shared/command/command-resolution.ts";
 import {
-	isStanding,
 	type LinkEnds,
-	type Members,
+	membersFor,
 	type PickedTarget,
 	pickedTargetOf,
-	wordsFor,
 } from "../../../../shared/lab-editor/scenario/picked-target.ts";
 import type { Scenario } from "../../../../shared/lab-editor/scenario/scenario.ts";
 import { canEditPart, type TrackRow } from "../../../../shared/lab-editor/scenario/track.ts";
@@ -29,11 +30,6 @@ const standingWords = ({ leaderTargets }: Scenario): readonly string[] =>
 
 const nodeNames = ({ plan }: Scenario): readonly string[] => plan.nodes.map(({ name }) => name);
 
-function membersFor(word: string, { graph }: Scenario): Members {
-	if (isStanding(word)) return [word];
-	return matching(graph.vertices, word).flatMap(({ kind, name }) => (kind === "node" ? [name] : []));
-}
-
 /** The leader and its followers, then regions, groups and single nodes. */
 function targetWords(scenario: Scenario): readonly string[] {
 	const { plan, graph } = scenario;
@@ -42,7 +38,7 @@ function targetWords(scenario: Scenario): readonly string[] {
 		.map(({ template }) => template.replace("{n}", "*"))
 		.filter((word) => word.includes("*"));
 	const words = new Set([...standingWords(scenario), ...regions, ...groups, ...nodeNames(scenario)]);
-	return [...words].filter((word) => membersFor(word, scenario).length > 0);
+	return [...words].filter((word) => membersFor(word, scenario.plan).length > 0);
 }
 
 export function LeaderButtons({
@@ -54,10 +50,14 @@ export function LeaderButtons({
 }): ReactElement {
 	const editing = useScenarioEditing();
 	const words = standingWords(scenario).filter((word) => !isLink || word.startsWith("leader"));
+	const pick = (word: string): void => {
+		editing.pick([word]);
+		if (editing.state.pending === null) editing.stopPicking();
+	};
 	return (
 		<div className="fault-wide fault-buttons">
 			{words.map((word) => (
-				<button key={word} type="button" className="button" onClick={() => editing.pick([word])}>
+				<button key={word} type="button" className="button" onClick={() => pick(word)}>
 					{isLink ? labels.linksOfLeader(targetWordText(word, scenario)) : targetWordText(word, scenario)}
 				</button>
 			))}
@@ -91,21 +91,23 @@ function PickButton({ group = 0, children }: { readonly group?: number | null; c
 
 interface MemberListProps {
 	readonly legend: string;
-	readonly members: Members;
+	readonly targets: readonly Target[];
 	readonly group: number;
 	readonly scenario: Scenario;
 }
 
-function MemberList({ legend, members, group, scenario }: MemberListProps): ReactElement {
+function MemberList({ legend, targets, group, scenario }: MemberListProps): ReactElement {
 	const editing = useScenarioEditing();
-	const isNew = (word: string): boolean => membersFor(word, scenario).some((member) => !members.includes(member));
+	const words = [...new Set(targets.map(formatTarget))];
+	const members = words.flatMap((word) => membersFor(word, scenario.plan));
+	const isNew = (word: string): boolean => membersFor(word, scenario.plan).some((member) => !members.includes(member));
 	const newWords = targetWords(scenario).filter(isNew);
-	const toggle = (word: string): void => editing.pick(membersFor(word, scenario), group);
+	const toggle = (word: string): void => editing.pick(membersFor(word, scenario.plan), group);
 	return (
 		<fieldset className="fault-targets">
 			<legend>{legend}</legend>
 			<div className="fault-buttons">
-				{wordsFor(members, scenario).map((word) => (
+				{words.map((word) => (
 					<button
 						key={word}
 						type="button"
@@ -221,19 +223,26 @@ function MessageFields({
 	);
 }
 
-function FieldsOf({ target, scenario }: { target: PickedTarget; readonly scenario: Scenario }): ReactElement | null {
+function FieldsOf({
+	template,
+	scenario,
+}: {
+	readonly template: CommandTemplate;
+	readonly scenario: Scenario;
+}): ReactElement | null {
 	const editing = useScenarioEditing();
+	const target = pickedTargetOf(template, scenario.plan);
 	switch (target.kind) {
 		case "nodes":
-			return <MemberList legend={labels.nodes} members={target.members} group={0} scenario={scenario} />;
+			return <MemberList legend={labels.nodes} targets={targetsOf(template)} group={0} scenario={scenario} />;
 		case "groups":
 			return (
 				<>
-					{[...target.groups.entries()].map(([group, members]) => (
+					{[...("groups" in template ? template.groups : []).entries()].map(([group, targets]) => (
 						<MemberList
 							key={group}
 							legend={labels.group(group + 1)}
-							members={members}
+							targets={targets}
 							group={group}
 							scenario={scenario}
 						/>
@@ -272,7 +281,7 @@ export function TargetFields({ row, scenario }: { row: TrackRow; readonly scenar
 	if (target.kind === "none") return null;
 	return (
 		<fieldset className="fault-wide fault-targets" disabled={!canEditPart(row.line, "target")}>
-			<FieldsOf target={target} scenario={scenario} />
+			<FieldsOf template={meaning.template} scenario={scenario} />
 			{target.kind !== "nodes" && target.kind !== "groups" && <PickButton />}
 		</fieldset>
 	);

@@ -1,13 +1,17 @@
 /** The words for a row of the time track. Pure. */
-import { descriptors } from "../../../../shared/command/command.ts";
-import { labFileWordOf } from "../../../../shared/command/link-properties.ts";
+
+import type { Target } from "../../../../shared/command/addresses.ts";
+import { formatTarget } from "../../../../shared/command/command-format.ts";
+import { targetsOf } from "../../../../shared/command/command-resolution.ts";
+import { nodeName, verticesOf } from "../../../../shared/command/command-targets.ts";
 import { hasStanding } from "../../../../shared/lab-editor/scenario/dry-run.ts";
 import { commandLabel } from "../../../../shared/lab-editor/scenario/fault-offers.ts";
-import { type Members, pickedTargetOf, wordsFor } from "../../../../shared/lab-editor/scenario/picked-target.ts";
 import type { Scenario } from "../../../../shared/lab-editor/scenario/scenario.ts";
 import { hasParameter, type LineMeaning } from "../../../../shared/lab-editor/scenario/scenario-line.ts";
 import type { Track, TrackRow } from "../../../../shared/lab-editor/scenario/track.ts";
 import { formatTime } from "../../../../shared/lab-editor/scenario/track-edits.ts";
+import { valueFieldOf } from "../../../../shared/lab-editor/scenario/value-field.ts";
+import { abbreviateList } from "../../../../shared/text/nearest.ts";
 import { strings } from "../../../strings.ts";
 
 const labels = strings.scenarioTrack;
@@ -31,22 +35,11 @@ export function targetWordText(word: string, { leaderTargets }: Scenario): strin
 function targetText({ template }: LineMeaning, scenario: Scenario): string {
 	const inSentence = (word: string): string =>
 		word.includes(" ") ? targetWordText(word, scenario).replace(/^T/, "t") : word.replace(/^@/, "");
-	const list = (members: Members): string => wordsFor(members, scenario).map(inSentence).join(", ");
-	const target = pickedTargetOf(template, scenario.plan);
-	switch (target.kind) {
-		case "nodes":
-			return list(target.members);
-		case "node":
-			return inSentence(target.node);
-		case "groups":
-			return target.groups.map(list).join(" | ");
-		case "link":
-			return target.ends.map(inSentence).join(target.isOneWay ? " → " : " – ");
-		case "message":
-			return `${target.sender}#${target.sequence}`;
-		case "none":
-			return "";
-	}
+	const list = (targets: readonly Target[]): string => targets.map(formatTarget).map(inSentence).join(", ");
+	if ("groups" in template) return template.groups.map(list).join(" | ");
+	if ("isOneWay" in template) return `${list([template.from])} ${template.isOneWay ? "→" : "–"} ${list([template.to])}`;
+	if ("sequence" in template) return `${nodeName(template.from, scenario.plan)}#${template.sequence}`;
+	return list(targetsOf(template));
 }
 
 /** What the line does, with its parameters at their values: "Slow disk web-3 100x". */
@@ -54,7 +47,8 @@ export function rowLabel({ line: { meaning, written } }: TrackRow, scenario: Sce
 	if (meaning === null) return written;
 	const { template, timing } = meaning;
 	const targets = targetText(meaning, scenario);
-	const values = descriptors[template.kind].grammar.format(template, scenario.plan).replace(/^\S+/, labFileWordOf);
+	const field = valueFieldOf(template, scenario.plan);
+	const values = field?.toValues(field.input) ?? "";
 	return [commandLabel(template.kind), timing.kind === "hidden" ? labels.oneOf(targets) : targets, values]
 		.filter((part) => part !== "")
 		.join(" ");
@@ -64,10 +58,12 @@ export function rowLabel({ line: { meaning, written } }: TrackRow, scenario: Sce
 export function rowTiming({ line: { meaning }, startUs, durationUs }: TrackRow): string {
 	if (meaning === null || startUs === null) return labels.unreadableLine;
 	const { timing } = meaning;
-	if (timing.kind === "trigger") return timing.text.replace(/\s+then$/, "");
-	if (timing.kind === "hidden") return labels.hiddenBetween(exactTimeText(startUs), exactTimeText(timing.toUs));
+	const withDuration = (text: string): string =>
+		durationUs === null ? text : labels.withDuration(text, exactTimeText(durationUs));
+	if (timing.kind === "trigger") return withDuration(timing.text.replace(/\s+then$/, ""));
 	const start = exactTimeText(startUs);
-	const first = durationUs === null ? labels.at(start) : labels.atFor(start, exactTimeText(durationUs));
+	if (timing.kind === "hidden") return withDuration(labels.hiddenBetween(start, exactTimeText(timing.toUs)));
+	const first = withDuration(labels.at(start));
 	return timing.kind === "once" ? first : `${first}, ${labels.repeated(exactTimeText(timing.periodUs), timing.count)}`;
 }
 
@@ -75,6 +71,12 @@ export const isLate = ({ startUs }: TrackRow, { untilUs }: Track): boolean => st
 
 export const isRefused = ({ firings }: TrackRow): boolean =>
 	firings.length > 0 && firings.every(({ acceptance }) => acceptance === "no");
+
+function ungroupedNodes({ template }: LineMeaning, { plan }: Scenario): readonly string[] {
+	if (!("groups" in template)) return [];
+	const grouped = new Set(verticesOf(template.groups.flat()));
+	return plan.nodes.flatMap(({ name }, node) => (grouped.has(node) ? [] : [name]));
+}
 
 /** Sentences that explain the row's bar, and what cannot be changed by pointing. */
 export function rowNotes(row: TrackRow, track: Track): readonly string[] {
@@ -87,6 +89,7 @@ export function rowNotes(row: TrackRow, track: Track): readonly string[] {
 	const lastUs = firings.at(-1)?.atUs;
 	const isUndoneLate = durationUs !== null && lastUs !== undefined && lastUs + durationUs >= track.untilUs;
 	const endings = endedBy.slice(0, namedEndingsMax).map(({ written }) => written);
+	const ungrouped = ungroupedNodes(line.meaning, track.scenario);
 	const candidates: readonly (readonly [isTrue: boolean, note: string])[] = [
 		[line.isInherited, notes.inherited],
 		[isLate(row, track), notes.late(end)],
@@ -98,6 +101,7 @@ export function rowNotes(row: TrackRow, track: Track): readonly string[] {
 		[timing.kind === "every", notes.repetition],
 		[hasParameter(line.written), notes.parameter],
 		[isLeader, notes.leader],
+		[ungrouped.length > 0, notes.ungrouped(abbreviateList(ungrouped))],
 		["sequence" in template, notes.message],
 		[ending !== null, notes.ending(ending?.written ?? "")],
 		[ending === null && endedBy.length > 0, notes.endedBy(endings)],

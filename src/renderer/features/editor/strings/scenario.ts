@@ -15,7 +15,7 @@ export const scenarioStrings = {
 		tooMany: (time: string) => `The scenario has too many commands to draw them after ${time}.`,
 		unreadableLine: "has an error",
 		at: (time: string) => `at ${time}`,
-		atFor: (time: string, duration: string) => `at ${time} for ${duration}`,
+		withDuration: (timing: string, duration: string) => `${timing} for ${duration}`,
 		repeated: (period: string, count: number) => `every ${period}, ${count === 1 ? "once" : `${count} times`}`,
 		hiddenBetween: (from: string, to: string) => `begins between ${from} and ${to}`,
 		oneOf: (targets: string) => `one of ${targets}`,
@@ -25,7 +25,8 @@ export const scenarioStrings = {
 		pickHints: {
 			nodes: "Click nodes or a region, or draw a box round nodes. Esc ends this.",
 			node: "Click a node. Esc cancels.",
-			groups: (group: number) => `Click nodes or a region for group ${group}, or draw a box round each group.`,
+			groups: (group: number) =>
+				`Click nodes or a region for group ${group}, or draw a box round each group. Esc ends this.`,
 			ungrouped: "Click the nodes that belong to no group. They can reach all nodes.",
 			link: "Click a link. Esc cancels.",
 			message: "Click the node that sends the message. Esc cancels.",
@@ -34,7 +35,6 @@ export const scenarioStrings = {
 		command: "Command of the scenario",
 		pickOnPlan: "Select on the plan",
 		cancelPicking: "Cancel",
-		closeForm: "Lab settings",
 		deleteCommand: "Delete command",
 
 		startTime: "Time",
@@ -44,7 +44,7 @@ export const scenarioStrings = {
 		value: "Value",
 		request: "Request",
 		messageNumber: "Message number",
-		notATime: "Type a number and a unit, such as 2.5 s or 300 ms.",
+		notATime: "Type a number, such as 2.5, or a time with its unit, such as 300 ms.",
 		notAMessageNumber: "Type a whole number from 1.",
 		asText: "As text",
 		nodes: "Nodes",
@@ -72,6 +72,7 @@ export const scenarioStrings = {
 			trigger: "The run decides whether and when this happens. Change the condition as text.",
 			hidden: "The seed decides the time and the node. Change this line as text.",
 			leader: "The run decides who leads at that time. Without a leader, nothing happens.",
+			ungrouped: (names: string) => `Nodes in no group can reach all nodes: ${names}.`,
 			message: "This has an effect only if the message is in transit at that time.",
 			late: (end: string) => `The run ends at ${end}, so this has no effect.`,
 			outlasts: (end: string) => `The run ends at ${end}, before this is undone.`,

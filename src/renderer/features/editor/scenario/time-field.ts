@@ -1,0 +1,29 @@
+/** Shows the times of a lab's commands as numbers in one unit, which suits the length of its run. Pure. */
+import { withUnitOf } from "../../../../shared/lab-editor/scenario/value-field.ts";
+import { parseDurationUs, tryParseDurationUs } from "../../../../shared/units.ts";
+import { exactTimeText } from "./row-wording.ts";
+
+/** Each unit, with the shortest run that uses it. */
+const units = [
+	["d", "3d"],
+	["h", "3h"],
+	["min", "10min"],
+	["s", "1s"],
+] as const;
+const decimalsMax = 6;
+
+export function timeUnitFor(untilUs: number): string {
+	return units.find(([, shortestRun]) => untilUs >= parseDurationUs(shortestRun))?.[0] ?? "ms";
+}
+
+/** @returns undefined if the input is not a time. A bare number has the field's unit. */
+export function parseTimeInput(input: string, unit: string): number | undefined {
+	const us = tryParseDurationUs(withUnitOf(input, `1${unit}`));
+	return us === undefined || us < 0 ? undefined : us;
+}
+
+/** A time that is no short number in this unit keeps its own, so that nothing is rounded. */
+export function formatTimeInput(us: number, unit: string): string {
+	const number = String(Number((us / parseDurationUs(`1${unit}`)).toFixed(decimalsMax)));
+	return parseTimeInput(number, unit) === us ? number : exactTimeText(us);
+}
