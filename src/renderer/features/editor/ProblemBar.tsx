@@ -28,7 +28,7 @@ const tones = {
 function describeStep(step: NextStep, catalogue: Catalogue): { readonly text: string; readonly button: string } {
 	switch (step.kind) {
 		case "link":
-			return labels.steps.link(step.node, listNames(step.to));
+			return { ...labels.steps.link, text: labels.steps.link.text(step.node, listNames(step.to)) };
 		case "addServer":
 			return labels.steps.addServer(step.node);
 		case "addProvider":

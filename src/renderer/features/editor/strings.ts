@@ -166,7 +166,7 @@ export const editorStrings = {
 				text: `add “${title}”, because ${node} cannot work without it.`,
 				button: "Add the part",
 			}),
-			link: (node: string, others: string) => ({ text: `link ${node} to ${others}.`, button: "Add links" }),
+			link: { text: (node: string, others: string) => `link ${node} to ${others}.`, button: "Add links" },
 		},
 		noPath: (node: string, others: string) => `${node} cannot reach ${others}, so its messages there will be lost.`,
 		/** @param part replaces the line number while the text is folded away */
