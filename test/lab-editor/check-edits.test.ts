@@ -8,7 +8,12 @@ import { formatCheckForm, readCheckForm } from "../../src/shared/check/check-for
 import { parseCheck } from "../../src/shared/check/check-grammar.ts";
 import { required } from "../../src/shared/errors.ts";
 import type { LabEdit } from "../../src/shared/lab-editor/model.ts";
-import { adjustableLimit, fixValueEdits, makeParameterEdits } from "../../src/shared/lab-editor/parameter-edits.ts";
+import {
+	adjustableLimit,
+	fixValueEdits,
+	inlineParameterEdits,
+	makeParameterEdits,
+} from "../../src/shared/lab-editor/parameter-edits.ts";
 import { labIds, labPlan } from "../support/lab-run.ts";
 import { catalogue, edit, outlineOf } from "./editing.ts";
 
@@ -87,6 +92,8 @@ test("the sentence of a limit that is a parameter states each run's value, and t
 		{ id: "one", expression: "p100 of ping at a <= 9ms", shows: "Every finished ping at a takes at most 9ms." },
 	]);
 	expect(parse(edit(text, ...fixValueEdits(...limitOf(text), catalogue)))).toEqual(parse(lab));
+	const inlined = inlineParameterEdits(outlineOf(text), ["parameters", 0], catalogue);
+	expect(parse(edit(text, ...inlined, { kind: "remove", path: ["parameters", 0] })).checks).toEqual(parse(lab).checks);
 });
 
 test("a shipped check means the same after it has been through the form", () => {

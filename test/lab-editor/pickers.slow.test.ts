@@ -163,7 +163,9 @@ describe.each(labs.map((lab, index) => ({ ...lab, seed: index + 1 })))("$lab", (
 	});
 
 	test("the settings that a sweep offers become parameters under their names", () => {
-		const settings = sweepSettings(outline, catalogue).filter(({ adjustable }) => adjustable.input !== "");
+		const settings = sweepSettings(outline, catalogue).filter(
+			({ adjustable }) => !["", "off"].includes(adjustable.input),
+		);
 		forSeeds(seed, (choose) => {
 			const names = [choose(settings), choose(settings)].map(({ parameter }) => parameter.name);
 			const plan = compile(withSettingsAsParameters(original, names, catalogue));

@@ -115,6 +115,12 @@ function typeIn({ data, entries }: Outline, path: Path, { key, type }: SchemaKey
 	return key === "choices" ? { kind: "texts" } : type;
 }
 
+function neutralValueOf({ data }: Outline, path: Path, key: string): PlainValue | undefined {
+	// A clock has only one kind of error, so even a drift of zero conflicts with another.
+	const isExcluded = key === "drift" && Object.keys(asMap(rawAt(data, path))).some((other) => other !== "offset");
+	return isExcluded ? undefined : neutralValues.get(key);
+}
+
 /** Nested maps are flattened: `swing: { period }` becomes the field "Swing: period". */
 function schemaFields(outline: Outline, path: Path, parent?: Pick<Field, "key" | "label" | "help">): readonly Field[] {
 	return schemaKeysAt(outline.data, path).flatMap((schemaKey) => {
@@ -128,7 +134,7 @@ function schemaFields(outline: Outline, path: Path, parent?: Pick<Field, "key" |
 		const isRequired = parent === undefined && (schemaKey.isRequired || (key === "latency" && path[0] === "links"));
 		const isBasic = isRequired || basicKeys.includes(key) || (key === "latency" && path[0] === "regions");
 		const defaultText = /[Dd]efault:? ([^.,]+)[.,]/.exec(help)?.[1];
-		const neutralValue = neutralValues.get(key);
+		const neutralValue = neutralValueOf(outline, path, key);
 		const type = typeIn(outline, path, schemaKey);
 		return [
 			toField(outline, [...path, ownKey], {

@@ -66,7 +66,11 @@ export function adjustableField(outline: Outline, field: Field): Adjustable | un
 		value: rawAt(outline.data, path) ?? field.default ?? statedDefault,
 		name: toName(`${owner} ${key}`),
 		title: title.slice(0, titleCharsMax),
-		edit: (next) => ({ kind: "setField", path, type, input: next }),
+		// As a field, a region would move the node, although it stays where it is.
+		edit: (next) =>
+			key === "region" && !isOfService
+				? { kind: "set", path, value: next }
+				: { kind: "setField", path, type, input: next },
 	};
 }
 
@@ -175,19 +179,25 @@ export function parameterOf({ data }: Outline, input: string): Located<RawMap> |
 	return mapsAt(data, ["parameters"]).find(({ value }) => input === `\${${asText(value.name)}}`);
 }
 
+const isSetByVariant = (data: PlainValue, name: string): boolean =>
+	mapsAt(data, ["variants"]).some(({ value }) => Object.hasOwn(asMap(value.parameters), name));
+
+/** Such a sentence loses its references together with its condition. */
+const isGeneratedSentence = (data: PlainValue, path: Path, catalogue: Catalogue): boolean =>
+	path[0] === "checks" && path[2] === "shows" && hasGeneratedSentence(asMap(rawAt(data, path.slice(0, 2))), catalogue);
+
 /** Writes the parameter's default in its place. Removes the parameter, unless another value or a variant uses it. */
 export function fixValueEdits(outline: Outline, adjustable: Adjustable, catalogue: Catalogue): readonly LabEdit[] {
 	const { data } = outline;
 	const parameter = parameterOf(outline, adjustable.input);
 	if (parameter === undefined) return [];
 	const name = asText(parameter.value.name);
-	const ownerPath = adjustable.path.slice(0, -1);
-	const isGenerated = ownerPath[0] === "checks" && hasGeneratedSentence(asMap(rawAt(data, ownerPath)), catalogue);
-	const ownPaths = [adjustable.path, ...(isGenerated ? [[...ownerPath, "shows"]] : [])];
+	const isOwn = (path: Path): boolean =>
+		isSameValue(path, adjustable.path) || isGeneratedSentence(data, path, catalogue);
 	const isUsedElsewhere =
-		parameterUses(data, name).some(({ path }) => !ownPaths.some((own) => isSameValue(own, path))) ||
+		parameterUses(data, name).some(({ path }) => !isOwn(path)) ||
 		asText(rawAt(data, adjustable.path)).split(adjustable.input).length > 2 ||
-		mapsAt(data, ["variants"]).some(({ value }) => Object.hasOwn(asMap(value.parameters), name));
+		isSetByVariant(data, name);
 	const isLast = asList(rawAt(data, ["parameters"])).length === 1;
 	const removal: LabEdit = { kind: "remove", path: isLast ? ["parameters"] : parameter.path };
 	return [adjustable.edit(asText(parameter.value.default)), ...(isUsedElsewhere ? [] : [removal])];
@@ -215,4 +225,22 @@ export function withDefaults(outline: Outline, text: string): string {
 		const parameter = parameterSchema.safeParse(parameterOf(outline, reference)?.value);
 		return parameter.success ? String(parameter.data.default) : reference;
 	});
+}
+
+/**
+ * Writes a parameter's default wherever it is used, so that it can be removed.
+ * @returns no edits if the parameter is invalid, or if a variant depends on another value of it
+ */
+export function inlineParameterEdits({ data }: Outline, path: Path, catalogue: Catalogue): readonly LabEdit[] {
+	const parameter = parameterSchema.safeParse(rawAt(data, path)).data;
+	if (parameter === undefined || isSetByVariant(data, parameter.name)) return [];
+	const reference = `\${${parameter.name}}`;
+	return parameterUses(data, parameter.name)
+		.filter((use) => !isGeneratedSentence(data, use.path, catalogue))
+		.map((use) => ({
+			kind: "set",
+			path: use.path,
+			value:
+				use.value === reference ? parameter.default : use.value.replaceAll(reference, () => String(parameter.default)),
+		}));
 }

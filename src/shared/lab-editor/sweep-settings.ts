@@ -35,10 +35,11 @@ const entriesPerKindMax = 100;
 /** A single node that becomes a group is renamed, unless its name is that of a first member. */
 const isResizable = ({ label }: OutlineEntry): boolean => isGroupName(label) || label.endsWith("-1");
 
-/** Every run of a sweep sets the value, so any valid one will do in place of a computed default. */
+/** Every run of a sweep sets the value, so any valid one will do in place of `off` or a computed default. */
 function withAnyValue(adjustable: Adjustable): Adjustable {
 	const { type, value } = adjustable;
-	if (value !== undefined && value !== "off") return adjustable;
+	if (value === "off" && type.kind === "number") return { ...adjustable, value: (type.from + type.to) / 2 };
+	if (value !== undefined) return adjustable;
 	return { ...adjustable, value: type.kind === "choice" ? type.choices[0] : "from" in type ? type.from : undefined };
 }
 

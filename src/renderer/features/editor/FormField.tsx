@@ -6,6 +6,7 @@ import { type KeyboardEvent, type ReactElement, type ReactNode, useEffect, useId
 import { completeField } from "../../../shared/lab-editor/completion.ts";
 import { isJitter, quantityOf } from "../../../shared/lab-editor/field-quantity.ts";
 import type { Field, Outline } from "../../../shared/lab-editor/model.ts";
+import { entryOfPath } from "../../../shared/lab-editor/outline.ts";
 import { adjustableField, defaultField } from "../../../shared/lab-editor/parameter-edits.ts";
 import { asList, isRawMap, rawAt, stringsAt } from "../../../shared/lab-editor/raw-data.ts";
 import { targetOptions } from "../../../shared/lab-editor/target-options.ts";
@@ -23,10 +24,13 @@ const keysAppliedOnLeaving: readonly (string | number | undefined)[] = ["name", 
 
 function choicesOf(
 	outline: Outline,
-	{ type }: Field,
+	{ type, path }: Field,
 ): readonly (readonly [value: string, label: string])[] | undefined {
 	if (type.kind === "boolean") return Object.entries(labels.booleans);
-	if (type.kind === "node") return targetOptions(outline, "nodes").map((name) => [name, name]);
+	if (type.kind === "node")
+		return targetOptions(outline, "nodes")
+			.filter((name) => name !== entryOfPath(outline, path)?.label)
+			.map((name) => [name, name]);
 	return type.kind === "choice"
 		? type.choices.map((choice) => [choice, labels.choice(choice, type.labels?.[choice])])
 		: undefined;
@@ -150,6 +154,7 @@ function Control(props: ControlProps): ReactElement {
 			<TargetPicker
 				id={id}
 				scope={type.kind}
+				except={entryOfPath(outline, path)?.label}
 				targets={stringsAt(outline.data, path).map((target) => target.value)}
 				emptyText={labels.defaultChoice(defaultText(field))}
 				onChange={choose}

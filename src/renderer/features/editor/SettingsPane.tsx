@@ -5,6 +5,7 @@ import * as Tabs from "@radix-ui/react-tabs";
 import { CircleAlert, Plus } from "lucide-react";
 import { type ReactElement, type ReactNode, useEffect, useRef, useState } from "react";
 import type { Field, FieldGroup, LabEdit, Outline, OutlineEntry } from "../../../shared/lab-editor/model.ts";
+import { inlineParameterEdits } from "../../../shared/lab-editor/parameter-edits.ts";
 import { strings } from "../../strings.ts";
 import { useEditing, useEditingState } from "./context.ts";
 import { FormField } from "./FormField.tsx";
@@ -231,6 +232,10 @@ interface EntryListProps {
 function EntryList({ outline, kind, entries }: EntryListProps): ReactElement {
 	const editing = useEditing();
 	const addition = additionTo(kind, outline);
+	const remove = ({ path }: OutlineEntry): void => {
+		const edits = kind === "parameter" ? inlineParameterEdits(outline, path, editing.catalogue) : [];
+		if (editing.apply([...edits, { kind: "remove", path }])) editing.select(undefined);
+	};
 	const add = (edit: LabEdit, form: Element | null): void => {
 		if (!editing.apply(edit)) return;
 		const index = editing.state.selection?.at(-1);
@@ -248,7 +253,7 @@ function EntryList({ outline, kind, entries }: EntryListProps): ReactElement {
 				{entries.map((entry) => (
 					<li key={pathKey(entry.path)} onFocus={() => editing.select(entry)}>
 						<EntryFields outline={outline} entry={entry} />
-						<RemoveButton label={labels.remove(entry.label)} onRemove={() => editing.remove(entry.path)} />
+						<RemoveButton label={labels.remove(entry.label)} onRemove={() => remove(entry)} />
 					</li>
 				))}
 			</ul>

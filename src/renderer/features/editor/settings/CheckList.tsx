@@ -1,6 +1,6 @@
 /** The lab's checks as sentences. The selected one opens as a form, and a menu offers what this lab can check. */
 import * as Menu from "@radix-ui/react-dropdown-menu";
-import { ChevronDown, ChevronRight, Plus } from "lucide-react";
+import { Check, ChevronDown, ChevronRight, Plus } from "lucide-react";
 import { type ReactElement, useEffect, useRef, useState } from "react";
 import { type CheckForm, formatCheckForm, readCheckForm } from "../../../../shared/check/check-form.ts";
 import { type OfferedMeasure, offeredMeasures } from "../../../../shared/check/offered-measures.ts";
@@ -66,16 +66,16 @@ function AddCheckMenu({
 		event.preventDefault();
 		trigger.current?.parentElement?.querySelector<HTMLElement>(".editor-check-head [aria-expanded=true]")?.focus();
 	};
-	const item = ({ label, form }: OfferedMeasure): ReactElement => (
-		<Menu.Item
-			key={formatCheckForm(form)}
-			className="menu-item"
-			disabled={form.subject === "invariant" && conditions.includes(formatCheckForm(form))}
-			onSelect={() => add(form)}
-		>
-			{label}
-		</Menu.Item>
-	);
+	const item = ({ label, form }: OfferedMeasure): ReactElement => {
+		const condition = formatCheckForm(form);
+		const isChecked = form.subject === "invariant" && conditions.includes(condition);
+		return (
+			<Menu.Item key={condition} className="menu-item" disabled={isChecked} onSelect={() => add(form)}>
+				{label}
+				{isChecked && <Check role="img" aria-label={labels.isChecked} />}
+			</Menu.Item>
+		);
+	};
 	return (
 		<Menu.Root modal={false}>
 			<Menu.Trigger ref={trigger} className="button">

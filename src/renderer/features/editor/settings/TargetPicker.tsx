@@ -13,15 +13,25 @@ interface TargetPickerProps {
 	/** For a picker without a label element. */
 	readonly label?: string;
 	readonly scope: TargetScope;
+	/** A node that is not offered. */
+	readonly except?: string | undefined;
 	readonly targets: readonly string[];
 	/** What an empty list means. Without it, the last target cannot be removed. */
 	readonly emptyText?: string | undefined;
 	onChange(targets: readonly string[]): void;
 }
 
-export function TargetPicker({ id, label, scope, targets, emptyText, onChange }: TargetPickerProps): ReactElement {
+export function TargetPicker({
+	id,
+	label,
+	scope,
+	except,
+	targets,
+	emptyText,
+	onChange,
+}: TargetPickerProps): ReactElement {
 	const outline = useEditingState((state) => state.outline);
-	const offered = outline === null ? [] : targetOptions(outline, scope);
+	const offered = outline === null ? [] : targetOptions(outline, scope).filter((target) => target !== except);
 	const options = [...targets.filter((target) => !offered.includes(target)), ...offered];
 	const text = targets.length === 0 ? emptyText : targets.map(labels.targetName).join(", ");
 	const toggle = (target: string): void => {
@@ -33,7 +43,7 @@ export function TargetPicker({ id, label, scope, targets, emptyText, onChange }:
 			<Menu.Trigger
 				{...(id === undefined ? {} : { id })}
 				className="select editor-targets"
-				aria-label={label}
+				aria-label={label === undefined ? undefined : `${label}: ${text}`}
 				title={text}
 			>
 				<span>{text}</span>

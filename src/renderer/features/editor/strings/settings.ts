@@ -12,7 +12,7 @@ export const controlStrings = {
 	allNodes: "All nodes",
 	anyNode: "Any node",
 	secondEnd: "Second end",
-	jitters: { none: "None", constant: "Constant", uniform: "Uniform, up to", exponential: "Exponential, mean" },
+	jitters: { none: "None", constant: "Constant", uniform: "Uniform", exponential: "Exponential" },
 	jitterTime: "Time of the jitter",
 	weightName: "Name",
 	weight: "Weight",
@@ -29,6 +29,7 @@ export const controlStrings = {
 
 export const checkStrings = {
 	invariants: "Invariants",
+	isChecked: "in the lab already",
 	measures: "Measures with a limit",
 	statistic: "Value",
 	statisticName: (text: string) => text.charAt(0).toUpperCase() + text.slice(1).replace("-", " "),
