@@ -53,3 +53,5 @@ export const checkStrings = {
 	ownSentence: (generated: string) => `Your own sentence. The condition says: “${generated}”`,
 	useGenerated: "Use this sentence",
 } as const;
+
+export const settingStrings = { settingControls: controlStrings, checkForm: checkStrings } as const;
