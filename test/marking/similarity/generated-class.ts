@@ -41,10 +41,11 @@ const isText = (question: string): boolean => question in textWriters;
 export interface Answer {
 	/** As typed into the hand-in. */
 	readonly name: string;
+	readonly number?: string;
 	readonly text: string;
 }
 
-function toHandIn(question: string, { name, text }: Answer): MarkedHandIn {
+function toHandIn(question: string, { name, number = "", text }: Answer): MarkedHandIn {
 	const digestOf = (content: string): string => createHash("sha256").update(content).digest("hex");
 	const mark: MarkedHandIn["questions"][number] = {
 		lesson: lessonsByQuestion.get(question) as string,
@@ -65,7 +66,7 @@ function toHandIn(question: string, { name, text }: Answer): MarkedHandIn {
 		file: "",
 		hash: digestOf(name + text),
 		platformId: null,
-		student: { name, number: "" },
+		student: { name, number },
 		assignment: key.assignment.id,
 		work: digestOf(name).slice(0, 16),
 		isMarked: true,

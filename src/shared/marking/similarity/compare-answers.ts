@@ -11,6 +11,8 @@ import { ClassIndex, type FeatureSet, ringSizeMax, type Thresholds, type Unusual
 export const similarityLimits = {
 	/** For one question. */
 	answers: 3_000,
+	/** Of one answer. For deeply nested code, the parser needs up to 15 KB of memory for each character. */
+	answerChars: 24_000,
 	/** For one question. Above it, the longest answers are shortened. */
 	comparedChars: 3_000_000,
 	pairs: 300,
@@ -36,7 +38,7 @@ interface Rules extends Thresholds {
 	readonly identicalFeaturesMin: number;
 }
 
-/** A statement has about five features, and a word two. docs/development/similar-answers.md has the measurements. */
+/** A statement has about five features, and a word two. docs/development/benchmarks.md has the measurements. */
 const rulesByKind: { readonly [kind in ComparedQuestion["kind"]]: Rules } = {
 	program: { ratioPower: 4, strengthMin: 2.2, identicalFeaturesMin: 20 },
 	write: { ratioPower: 1, strengthMin: 3.5, identicalFeaturesMin: 24 },
@@ -59,7 +61,7 @@ const longestOf = (answers: readonly ComparedAnswer[]): number => Math.max(...an
 
 /** Halves the length of the longest answers until all fit the limit together. */
 function comparedLength(answers: readonly ComparedAnswer[]): number {
-	let charsMax = longestOf(answers);
+	let charsMax = Math.min(longestOf(answers), similarityLimits.answerChars);
 	const total = (): number => answers.reduce((sum, { text }) => sum + Math.min(text.length, charsMax), 0);
 	while (total() > similarityLimits.comparedChars) charsMax = Math.floor(charsMax / 2);
 	return charsMax;

@@ -7,6 +7,8 @@ import { childOf, parseFile, type Syntax, textOf } from "../../program-check/syn
 import { type Feature, sequencesOf } from "./features.ts";
 
 const sequenceLength = 4;
+/** The parser leaves code that is nested too deeply as one node. */
+const tokenCharsMax = 200;
 const closingCharsMax = 12;
 
 const punctuation = new Set([";", ",", ".", ":", "⚠", "InterpolationStart", "InterpolationEnd", "Escape"]);
@@ -71,6 +73,7 @@ function keysOf(node: Syntax, { variables, properties, fixed }: Names): readonly
 		return [fixed.has(content) ? `"${content}"` : "$constant"];
 	}
 	if (children.length > 0 || punctuation.has(name) || name === "Block") return [];
+	if (node.to - node.from > tokenCharsMax) return [name];
 	const text = textOf(node);
 	if (name === "Number") return [text === "0" || text === "1" ? text : "$constant"];
 	const property = properties.has(text) && !fixed.has(text) ? "$property" : text;

@@ -17,7 +17,7 @@ export interface FeatureSet {
 export interface Thresholds {
 	/** A pair's strength is its excess, multiplied this often by its excess ratio. */
 	readonly ratioPower: number;
-	/** For a very large class. */
+	/** For a very large and varied class. */
 	readonly strengthMin: number;
 }
 
@@ -39,9 +39,18 @@ const usualRatioMin = 0.15;
 const excessRatioMin = 0.3;
 const smallClass = { extraStrength: 3, halvingSize: 10 } as const;
 
-/** A small class understates the usual overlap, so its pairs need up to 3.5 times the strength. */
-const cautionFor = (authorCount: number): number =>
-	1 + smallClass.extraStrength / (1 + authorCount / smallClass.halvingSize);
+/** A twin has this much of another answer's weight. */
+const twinOverlapRatio = 0.95;
+const uniformClassExtraStrength = 2;
+
+/** The factor by which this class's pairs must be stronger than those of a very large and varied class. */
+function cautionFor(profiles: readonly Profile[], authorCount: number): number {
+	// A small class understates the usual overlap.
+	const forSize = 1 + smallClass.extraStrength / (1 + authorCount / smallClass.halvingSize);
+	// If most answers have a twin, the question has few different answers, and twins are coincidences.
+	const twinRatio = profiles.filter(({ hasTwin }) => hasTwin).length / (profiles.length + smallClass.halvingSize);
+	return forSize * (1 + uniformClassExtraStrength * twinRatio * twinRatio * twinRatio);
+}
 
 function strengthOf(overlap: number, { weight, usualOverlap }: Profile, { ratioPower }: Thresholds): number {
 	const usual = Math.max(usualOverlap, weight * usualRatioMin);
@@ -79,6 +88,7 @@ const noPosting: Posting = { weight: 0, answers: [] };
 interface Profile {
 	/** The sum of the weights of the answer's features. */
 	readonly weight: number;
+	readonly hasTwin: boolean;
 	readonly usualOverlap: number;
 	/** The answers with at least the usual overlap. */
 	readonly closest: readonly { readonly index: number; readonly overlap: number }[];
@@ -113,9 +123,9 @@ export class ClassIndex {
 
 	/** A pair appears twice if each answer is unusually like the other. */
 	findPairs(thresholds: Thresholds): readonly UnusualPair[] {
-		const strengthMin = thresholds.strengthMin * cautionFor(this.authorCount);
-		return this.#answers.flatMap((_, own) => {
-			const profile = this.#profileOf(own);
+		const profiles = this.#answers.map((_, own) => this.#profileOf(own));
+		const strengthMin = thresholds.strengthMin * cautionFor(profiles, this.authorCount);
+		return profiles.flatMap((profile, own) => {
 			return profile.closest.flatMap(({ index, overlap }) => {
 				const strength = strengthOf(overlap, profile, thresholds);
 				return strength < strengthMin ? [] : { first: Math.min(own, index), second: Math.max(own, index), strength };
@@ -138,12 +148,13 @@ export class ClassIndex {
 		const neighbours = Array.from(overlaps, (overlap, index) => ({ index, overlap }))
 			.filter(({ index, overlap }) => overlap > 0 && this.#authorOf(index) !== author)
 			.sort((a, b) => b.overlap - a.overlap);
+		const hasTwin = neighbours.some(({ overlap }) => overlap >= weight * twinOverlapRatio);
 		const ring = new Set([author]);
 		for (const [rank, { index, overlap }] of neighbours.entries()) {
 			ring.add(this.#authorOf(index));
 			if (ring.size > ringSizeMax(this.authorCount))
-				return { weight, usualOverlap: overlap, closest: neighbours.slice(0, rank) };
+				return { weight, hasTwin, usualOverlap: overlap, closest: neighbours.slice(0, rank) };
 		}
-		return { weight, usualOverlap: 0, closest: neighbours };
+		return { weight, hasTwin, usualOverlap: 0, closest: neighbours };
 	}
 }
