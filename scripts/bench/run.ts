@@ -26,6 +26,7 @@ import { benchRecording } from "./recording.ts";
 import { type BenchResult, type BenchSummary, summarise } from "./result.ts";
 import { benchRing } from "./ring.ts";
 import { benchService } from "./service.ts";
+import { benchSimilarAnswers } from "./similar-answers.ts";
 import { benchSimulators } from "./simulators.ts";
 import { benchSweep, benchSweepMemory } from "./sweep.ts";
 import { benchTracing } from "./tracing.ts";
@@ -49,6 +50,7 @@ const benchmarks: { readonly [name: string]: (options: BenchOptions) => Promise<
 	drives: benchDrives,
 	files: benchFiles,
 	marking: benchMarking,
+	"similar-answers": benchSimilarAnswers,
 	sweep: benchSweep,
 	"sweep-memory": benchSweepMemory,
 	programs: benchPrograms,
