@@ -99,7 +99,7 @@ describe("in a generated class of 200", () => {
 
 	test("a short exercise whose independent solutions often differ only in names gives few hints", () => {
 		const { answers } = generateClass("broadcast", { seed: 1, size: 200, ringSizes: [], habitRatio: 0 });
-		expect(reportOn(classOf("broadcast", answers)).pairs.length).toBeLessThanOrEqual(10);
+		expect(reportOn(classOf("broadcast", answers)).pairs.length).toBeLessThanOrEqual(8);
 	});
 
 	test("one-sentence answers that are alike because the answer is give few hints", () => {

@@ -22,7 +22,7 @@ const lessonsByQuestion = new Map<string, string>([
 	["split-brain", "review"],
 ]);
 
-export const key = await makeAssignment(
+const key = await makeAssignment(
 	{
 		title: "Term",
 		seeds: 1,

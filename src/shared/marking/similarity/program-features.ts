@@ -3,8 +3,10 @@
  * others. They ignore comments, layout, types, log lines, unused declarations, and the names and constants that the
  * author chose. A program with syntax errors has features too. Pure.
  */
+import type { SourceFile } from "../../program/bundle.ts";
 import { childOf, parseFile, type Syntax, textOf } from "../../program-check/syntax.ts";
 import { type Feature, sequencesOf } from "./features.ts";
+import { textFeatures } from "./text-features.ts";
 
 const sequenceLength = 4;
 /** The parser leaves code that is nested too deeply as one node. */
@@ -109,6 +111,16 @@ function withClosingBrackets(feature: Feature, source: string): Feature {
 	return { ...feature, to: feature.to + closing.length };
 }
 
+/** @returns null if the code is nested so deeply that the parser overflows the stack */
+function tryParse(file: SourceFile): readonly Syntax[] | null {
+	try {
+		return parseFile(file).nodes;
+	} catch (error) {
+		if (error instanceof RangeError) return null;
+		throw error;
+	}
+}
+
 /** @param path the program's file, which tells JavaScript from TypeScript */
 export function createProgramReader({
 	path,
@@ -117,13 +129,14 @@ export function createProgramReader({
 	readonly path: string;
 	readonly starter: string;
 }): (source: string) => readonly Feature[] {
-	const starterNames = parseFile({ path, source: starter }).nodes.flatMap((node) => {
+	const starterNames = (tryParse({ path, source: starter }) ?? []).flatMap((node) => {
 		if (node.name === "String") return textOf(node).slice(1, -1);
 		return /Property(Name|Definition)$/.test(node.name) || isShorthand(node) ? textOf(node) : [];
 	});
 	const fixed = new Set(starterNames);
 	return (source) => {
-		const { nodes } = parseFile({ path, source });
+		const nodes = tryParse({ path, source });
+		if (nodes === null) return textFeatures(source);
 		return tokenise(nodes, collectNames(nodes, fixed))
 			.flatMap((run) => sequencesOf(run, sequenceLength))
 			.map((feature) => withClosingBrackets(feature, source));

@@ -41,7 +41,7 @@ const smallClass = { extraStrength: 3, halvingSize: 10 } as const;
 
 /** A twin has this much of another answer's weight. */
 const twinOverlapRatio = 0.95;
-const uniformClassExtraStrength = 2;
+const uniformClassExtraStrength = 5;
 
 /** The factor by which this class's pairs must be stronger than those of a very large and varied class. */
 function cautionFor(profiles: readonly Profile[], authorCount: number): number {
