@@ -1,6 +1,6 @@
 /**
  * Compares the answers of generated classes of 200 with 14 disguised copies each, and counts the found copies and the
- * false hints. The thresholds were chosen with other seeds, and without `load-balancer`.
+ * false hints. docs/development/benchmarks.md says what the figures show.
  */
 import {
 	classOf,
