@@ -6,7 +6,7 @@
 import { assignmentStrings } from "./features/assignments/strings.ts";
 import { batchStrings } from "./features/batches/strings.ts";
 import { unsavedWorkStrings } from "./features/connection-lost/strings.ts";
-import { paletteStrings } from "./features/editor/palette-strings.ts";
+import { paletteStrings } from "./features/editor/strings/palette.ts";
 import { scenarioStrings } from "./features/editor/strings/scenario.ts";
 import { editorStrings } from "./features/editor/strings.ts";
 import { callHistoryStrings } from "./features/explore/strings/call-history.ts";
