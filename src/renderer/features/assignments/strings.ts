@@ -2,11 +2,6 @@
 import { formatCount } from "../../../shared/units.ts";
 
 export const assignmentStrings = {
-	levels: {
-		result: (title: string, share: string, isPassed: boolean) =>
-			`${title} (${share}): ${isPassed ? "passed" : "not passed"}`,
-		openFailingRun: "Open the failing run",
-	},
 	assignment: {
 		answerSaved: "Your answer is kept. Your teacher marks it.",
 		change: "Change my answer",

@@ -3,7 +3,7 @@ import type { ReactElement } from "react";
 import type { ProgramTest } from "../../../shared/assignment/points.ts";
 import { CodeText } from "../../parts/CodeText.tsx";
 import { strings } from "../../strings.ts";
-import { LevelResults } from "../assignments/LevelResults.tsx";
+import { LevelResults } from "./LevelResults.tsx";
 
 const labels = strings.marking;
 

@@ -162,6 +162,8 @@ export const markingStrings = {
 		note: "Quorate runs each file again. “Verified” means that it found no edits. A flag is only a hint.",
 		questionPosition: (number: number, all: number) => `Question ${number} of ${all}`,
 		openRun: "Open the run",
+		level: (title: string, share: string, isPassed: boolean) =>
+			`${title} (${share}): ${isPassed ? "passed" : "not passed"}`,
 		openFailingRun: "Open the failing run",
 		expected: "Expected answer",
 		test: "Test with the seeds of your key",

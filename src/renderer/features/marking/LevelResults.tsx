@@ -6,7 +6,7 @@ import type { MarkedLevel } from "../../../shared/assignment/points.ts";
 import { CodeText } from "../../parts/CodeText.tsx";
 import { strings } from "../../strings.ts";
 
-const labels = strings.levels;
+const labels = strings.marking;
 
 interface LevelResultsProps {
 	readonly levels: readonly MarkedLevel[];
@@ -45,7 +45,7 @@ function LevelHeading({ level, share }: { readonly level: MarkedLevel; readonly 
 	return (
 		<span className="level-heading">
 			<Icon className={level.isPassed ? "tone-good" : "tone-bad"} aria-hidden="true" />
-			{labels.result(level.title, share, level.isPassed)}
+			{labels.level(level.title, share, level.isPassed)}
 		</span>
 	);
 }
