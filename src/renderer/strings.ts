@@ -8,6 +8,7 @@ import { batchStrings } from "./features/batches/strings.ts";
 import { unsavedWorkStrings } from "./features/connection-lost/strings.ts";
 import { paletteStrings } from "./features/editor/strings/palette.ts";
 import { scenarioStrings } from "./features/editor/strings/scenario.ts";
+import { settingStrings } from "./features/editor/strings/settings.ts";
 import { editorStrings } from "./features/editor/strings.ts";
 import { callHistoryStrings } from "./features/explore/strings/call-history.ts";
 import { clusterStrings } from "./features/explore/strings/cluster.ts";
@@ -56,6 +57,7 @@ export const strings = {
 	...lessonTextStrings,
 	...scenarioStrings,
 	...editorStrings,
+	...settingStrings,
 	...paletteStrings,
 	...batchStrings,
 	...workbenchStrings,
