@@ -27,6 +27,7 @@ import { ownLabStrings } from "./features/library/strings/own-labs.ts";
 import { parameterStrings } from "./features/library/strings/parameters.ts";
 import { startStrings } from "./features/library/strings/start.ts";
 import { startPageStrings } from "./features/library/strings/start-page.ts";
+import { similarAnswerStrings } from "./features/marking/strings/similar-answers.ts";
 import { markingStrings } from "./features/marking/strings.ts";
 import { teacherStrings } from "./features/teacher/strings.ts";
 import { workbenchStrings } from "./features/workbench/strings.ts";
@@ -49,6 +50,7 @@ export const strings = {
 	...teacherStrings,
 	...assignmentStrings,
 	...markingStrings,
+	...similarAnswerStrings,
 	...exploreStrings,
 	...overviewStrings,
 	...noteChangeStrings,

@@ -4,9 +4,11 @@ import { type ClassResults, studentLabel } from "../../../shared/marking/class-r
 import type { SimilarityReport } from "../../../shared/marking/similarity/report.ts";
 import { useApp } from "../../parts/context.ts";
 import { ignoreRejection } from "../../state/ignore-rejection.ts";
+import { strings } from "../../strings.ts";
 import { type Comparison, SimilarAnswersDialog } from "./SimilarAnswersDialog.tsx";
 import type { MarkingState } from "./state/marking.ts";
-import { similarAnswerStrings as labels } from "./strings/similar-answers.ts";
+
+const labels = strings.similarAnswers;
 
 /** Everything that the comparison depends on. Points and comments are no part of it, so typing them starts none. */
 const inputIdOf = ({ students }: ClassResults): string =>
@@ -49,7 +51,7 @@ export function SimilarAnswers({ state }: { readonly state: MarkingState }): Rea
 	return (
 		<>
 			<button type="button" className="button" aria-haspopup="dialog" onClick={() => setOpen(true)}>
-				{labels.open(pairCount)}
+				{pairCount === null ? labels.open : `${labels.open} (${pairCount})`}
 			</button>
 			{isOpen && <SimilarAnswersDialog comparison={comparison} onClose={() => setOpen(false)} />}
 		</>

@@ -10,7 +10,9 @@ import {
 } from "../../../shared/marking/similarity/report.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
 import { Scroll } from "../../parts/Scroll.tsx";
-import { similarAnswerStrings as labels } from "./strings/similar-answers.ts";
+import { strings } from "../../strings.ts";
+
+const labels = strings.similarAnswers;
 
 export type Comparison = { readonly report: SimilarityReport } | { readonly failure: string };
 
