@@ -17,9 +17,10 @@ import { noNodeFaults } from "../../src/shared/events/node-faults.ts";
 import { type LinkView, type NodeView, unchangedHardware } from "../../src/shared/events/snapshot.ts";
 import { fieldGroups } from "../../src/shared/lab-editor/fields.ts";
 import { readOutline } from "../../src/shared/lab-editor/outline.ts";
-import { paletteParts } from "../../src/shared/lab-editor/palette.ts";
+import { paletteEntries } from "../../src/shared/lab-editor/palette-entries.ts";
 import { labTemplates } from "../../src/shared/lab-editor/templates.ts";
 import { listActiveFaults } from "../../src/shared/overview/active-faults.ts";
+import { catalogue } from "../lab-editor/editing.ts";
 import { tinyPlan } from "../support/tiny-plan.ts";
 import { isTestFile, readTree, rootDirectory } from "./files.ts";
 
@@ -72,7 +73,7 @@ function collectDataLabels(): readonly string[] {
 	const forms = outline ? [undefined, ...outline.entries].flatMap((entry) => fieldGroups(outline, entry, [])) : [];
 	return [
 		...forms.flatMap(({ fields }) => fields.map(({ label }) => label)),
-		...paletteParts.map(({ label }) => label),
+		...paletteEntries(catalogue).map(({ title }) => title),
 		...labTemplates.map(({ title }) => title),
 		...[...firstLesson.matchAll(/^::(?:run|continue)\[(.+?)\]/gm)].map(([, label = ""]) => label),
 	];
