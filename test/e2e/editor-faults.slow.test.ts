@@ -87,7 +87,8 @@ test("a fault is added, timed and deleted by keyboard, and one drag is one undo 
 	await keyboard.press("Enter");
 	await driver.page.getByText("Type a number, such as 2.5").waitFor();
 	await editor.field("Time").fill("2");
-	await keyboard.press("Enter");
+	await editor.click("client");
+	await trackRow("Cut raft-1 – raft-2, at 2 s for 2.4 s").waitFor();
 	await editor.dragBetween(...(await dragOf(".track-end-grip", 1.6)));
 	await trackRow("Cut raft-1 – raft-2, at 2 s for 4 s").waitFor();
 	expect(await runAxe(driver.page, { ruleIds: undefined, within: ".editor-body" })).toEqual([]);

@@ -1,5 +1,5 @@
 /** A field whose input is applied on Enter or on leaving it, because a half-typed value would be a different command. */
-import { type KeyboardEvent, type ReactElement, useId, useState } from "react";
+import { type KeyboardEvent, type ReactElement, useEffect, useId, useRef, useState } from "react";
 import { ProblemLine } from "../settings/FieldFrame.tsx";
 
 interface CommittedFieldProps {
@@ -28,6 +28,15 @@ export function CommittedField(props: CommittedFieldProps): ReactElement {
 		const refusal = current.input === value ? "" : onCommit(current.input);
 		setTyped(refusal === "" ? null : { ...current, refusal });
 	};
+	const field = useRef<HTMLInputElement>(null);
+	useEffect(() => {
+		// A press on the plan or the track can close the form before the field loses the focus, and its input with it.
+		const leave = ({ target }: PointerEvent): void => {
+			if (target !== field.current) field.current?.blur();
+		};
+		window.addEventListener("pointerdown", leave, { capture: true });
+		return () => window.removeEventListener("pointerdown", leave, { capture: true });
+	}, []);
 	const onKeyDown = (event: KeyboardEvent): void => {
 		const key = event.ctrlKey || event.metaKey ? `Ctrl ${event.key}` : event.key;
 		if (key === "Enter" || key === "Ctrl Enter" || key === "Ctrl s") commit();
@@ -47,6 +56,7 @@ export function CommittedField(props: CommittedFieldProps): ReactElement {
 			<label htmlFor={id}>{label}</label>
 			<input
 				id={id}
+				ref={field}
 				className="input mono"
 				value={input}
 				placeholder={placeholder}

@@ -34,6 +34,7 @@ export function ScenarioTrack(): ReactElement | null {
 				<FaultMenu track={track} />
 			</div>
 			{track.rows.length === 0 ? <p className="track-note">{labels.noFaults}</p> : <Rows track={track} />}
+			{track.scenario.variant !== "" && <p className="track-note">{labels.variantIsNotRun}</p>}
 			{track.knownUntilUs < track.untilUs && (
 				<p className="track-note">{labels.tooMany(exactTimeText(track.knownUntilUs))}</p>
 			)}
