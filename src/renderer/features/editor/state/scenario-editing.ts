@@ -49,7 +49,7 @@ export function selectedRow({ track, selected }: ScenarioState): TrackRow | unde
 }
 
 /** The target of the selected line; undefined if there is none, or if the line has an error. */
-export function selectedTarget(state: ScenarioState): PickedTarget | undefined {
+function selectedTarget(state: ScenarioState): PickedTarget | undefined {
 	const template = selectedRow(state)?.line.meaning?.template;
 	return template === undefined || state.track === null
 		? undefined
