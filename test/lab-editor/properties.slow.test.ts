@@ -141,6 +141,9 @@ describe.each(labIds.map((lab, seed) => ({ lab, seed })))("$lab", ({ lab, seed }
 				else if (Array.isArray(parent)) parent.splice(key, 1);
 				else delete parent[key];
 				const result = edit(text, value === undefined ? { kind: "remove", path } : { kind: "set", path, value });
+				// A generated sentence follows its condition.
+				if (path[0] === "checks" && path[2] === "expression")
+					Object.assign(parent, { shows: parse(result).checks[path[1] as number].shows });
 				expect(parse(result)).toEqual(expected);
 				expect(/(?<!\r)\n/.test(result)).toBe(!text.includes("\r"));
 				const { from, to } = outline.rangeOf(path);

@@ -109,8 +109,17 @@ export const editorStrings = {
 					{ keys: ["Shift"], text: "With an arrow: move the node, switch or region" },
 					{ keys: ["c"], text: "Start a link at the node" },
 					{ keys: ["Enter"], text: "End the link at the node" },
-					{ keys: ["Delete"], text: "Delete the node or link" },
+					{ keys: ["Delete"], text: "Delete the selected nodes, link or region" },
 					{ keys: ["Esc"], text: "Return to Select" },
+				],
+			},
+			{
+				title: "Time track",
+				rows: [
+					{ keys: ["↑", "↓"], text: "Select a command" },
+					{ keys: ["←", "→"], text: "Move the command" },
+					{ keys: ["Shift"], text: "With ← or →: change its duration" },
+					{ keys: ["Delete"], text: "Delete the command" },
 				],
 			},
 			{
