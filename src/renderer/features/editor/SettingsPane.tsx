@@ -11,7 +11,7 @@ import { useEditing, useEditingState } from "./context.ts";
 import { FormField } from "./FormField.tsx";
 import { PartNote, SizeButtons } from "./PartControls.tsx";
 import { CheckList } from "./settings/CheckList.tsx";
-import { OtherProblems, RemoveButton, useFieldGroups } from "./settings/form-parts.tsx";
+import { OtherProblems, RemoveButton, useFieldGroups } from "./settings/FormParts.tsx";
 import {
 	isError,
 	isWithin,

@@ -19,11 +19,10 @@ import { strings } from "../../../strings.ts";
 import { useEditing, useEditingState } from "../context.ts";
 import { FormField } from "../FormField.tsx";
 import { pathKey, selectedEntry } from "../state/editing-state.ts";
-import { checkStrings } from "../strings/settings.ts";
 import { ConditionFields } from "./ConditionFields.tsx";
-import { OtherProblems, RemoveButton, useFieldGroups } from "./form-parts.tsx";
+import { OtherProblems, RemoveButton, useFieldGroups } from "./FormParts.tsx";
 
-const labels = checkStrings;
+const labels = strings.checkForm;
 
 interface CheckProps {
 	readonly outline: Outline;

@@ -7,12 +7,12 @@ import { asMap, asText, rawAt, stringsAt } from "../../../../shared/lab-editor/r
 import { targetOptions } from "../../../../shared/lab-editor/target-options.ts";
 import { tryParseNumber } from "../../../../shared/text/typed-text.ts";
 import { QuantityInput } from "../../../parts/QuantityInput.tsx";
+import { strings } from "../../../strings.ts";
 import { useEditing, useEditingState } from "../context.ts";
-import { controlStrings } from "../strings/settings.ts";
 import { ProblemLine } from "./FieldFrame.tsx";
 import { TargetPicker } from "./TargetPicker.tsx";
 
-const labels = controlStrings;
+const labels = strings.settingControls;
 
 /** The jitters that the control can show; the others are maps. */
 export const jitterPattern = /^(?:none|(constant|uniform|exponential) ?(.*))?$/;

@@ -24,12 +24,14 @@ import { outlinePlan } from "../../../../shared/lab-editor/outline-plan.ts";
 import { type Adjustable, adjustableLimit, defaultField } from "../../../../shared/lab-editor/parameter-edits.ts";
 import type { QuantityKind } from "../../../../shared/text/quantity-input.ts";
 import { QuantityInput } from "../../../parts/QuantityInput.tsx";
+import { strings } from "../../../strings.ts";
 import { useEditing, useEditingState } from "../context.ts";
-import { checkStrings, controlStrings } from "../strings/settings.ts";
 import { FieldFrame } from "./FieldFrame.tsx";
 import { TargetPicker } from "./TargetPicker.tsx";
 
-const labels = checkStrings;
+const labels = strings.checkForm;
+const delayDefault = "0ms";
+const overDefault = "1s";
 
 interface ConditionProps {
 	readonly outline: Outline;
@@ -92,7 +94,7 @@ export function ConditionFields(props: ConditionProps): ReactElement | null {
 					label={labels.over}
 					kind="duration"
 					value={form.over}
-					placeholder="1s"
+					placeholder={overDefault}
 					onType={(over) => type({ ...form, over })}
 				/>
 			)}
@@ -169,7 +171,7 @@ function TimeFields({
 					label={labels.delay(label)}
 					kind="duration"
 					value={time.offset}
-					placeholder="0ms"
+					placeholder={delayDefault}
 					onType={(offset) => type(withTime({ ...time, offset }))}
 				/>
 			)}
@@ -177,7 +179,7 @@ function TimeFields({
 				<NodesField
 					label={labels.eventNodes(label)}
 					targets={time.nodes.filter((target) => target !== everyNode)}
-					emptyText={controlStrings.anyNode}
+					emptyText={strings.settingControls.anyNode}
 					onChange={(nodes) => choose(withTime({ ...time, nodes: nodes.length === 0 ? [everyNode] : nodes }))}
 				/>
 			)}
@@ -216,7 +218,7 @@ interface NodesFieldProps {
 	onChange(targets: readonly string[]): void;
 }
 
-function NodesField({ label, emptyText = controlStrings.allNodes, ...picker }: NodesFieldProps): ReactElement {
+function NodesField({ label, emptyText = strings.settingControls.allNodes, ...picker }: NodesFieldProps): ReactElement {
 	const id = useId();
 	return (
 		<FieldFrame id={id} label={label}>

@@ -9,10 +9,10 @@ import {
 	makeParameterEdits,
 	parameterOf,
 } from "../../../../shared/lab-editor/parameter-edits.ts";
+import { strings } from "../../../strings.ts";
 import { useEditing, useEditingState } from "../context.ts";
-import { controlStrings } from "../strings/settings.ts";
 
-const labels = controlStrings;
+const labels = strings.settingControls;
 
 export type ShownProblem = Pick<LabProblem, "severity" | "message">;
 

@@ -3,10 +3,10 @@ import * as Menu from "@radix-ui/react-dropdown-menu";
 import { ChevronDown, Square, SquareCheck } from "lucide-react";
 import type { ReactElement } from "react";
 import { type TargetScope, targetOptions } from "../../../../shared/lab-editor/target-options.ts";
+import { strings } from "../../../strings.ts";
 import { useEditingState } from "../context.ts";
-import { controlStrings } from "../strings/settings.ts";
 
-const labels = controlStrings;
+const labels = strings.settingControls;
 
 interface TargetPickerProps {
 	readonly id?: string;

@@ -7,7 +7,7 @@ function targetName(target: string): string {
 	return target.includes("*") ? `All ${target} nodes` : target;
 }
 
-export const controlStrings = {
+const controlStrings = {
 	targetName,
 	allNodes: "All nodes",
 	anyNode: "Any node",
@@ -27,7 +27,7 @@ export const controlStrings = {
 	parameterNote: "The default. Each run or sweep can change it.",
 } as const;
 
-export const checkStrings = {
+const checkStrings = {
 	invariants: "Invariants",
 	isChecked: "in the lab already",
 	measures: "Measures with a limit",
