@@ -191,6 +191,7 @@ export function checkSentence(expression: string, invariants: InvariantSentences
 export function valueTitle(expression: string): string {
 	const form = readCheckForm(expression);
 	if (form === undefined || form.comparison !== null || form.subject === "invariant") return expression;
-	const period = periodText(form);
+	// As a value, a state is read once, when the run ends.
+	const period = form.subject === "activeServers" ? "at the end" : periodText(form);
 	return capitalise(period === "" ? valueText(form) : `${valueText(form)}, ${period}`);
 }

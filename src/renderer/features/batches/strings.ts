@@ -81,6 +81,7 @@ export const batchStrings = {
 		allRuns: "all runs",
 		noValue: "no value",
 		axis: (parameters: readonly string[]) => [...parameters, "share of failed runs"].join(" · "),
+		failedShare: (share: string) => `${share} failed`,
 		legend: { passed: "passed", failed: "failed", other: "not decided, or stopped", box: "median, middle half" },
 		plotLabel: "Run in the plot",
 		plotHint: "Select a point to open its run. Or use the arrow keys and Enter.",

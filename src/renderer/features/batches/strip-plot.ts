@@ -23,9 +23,13 @@ const fontPx = 13;
 const charPx = 7.5;
 const lineHeightPx = 20;
 const axisLinesMax = 4;
-const shareCharsMax = 6;
+/** Up to this many columns have room for a word beside their share of failed runs. */
+const wordedColumnsMax = 5;
 
 const markOf = (result: RowResult): Mark => (result === "passed" || result === "failed" ? result : "other");
+
+const shareLabel = ({ columns }: Distribution, share: string): string =>
+	columns.length <= wordedColumnsMax ? strings.sweep.failedShare(share) : share;
 
 /** The column's parameter values, and its share of failed runs. */
 function columnLines(distribution: Distribution, combination: number): readonly string[] {
@@ -38,7 +42,7 @@ function columnLines(distribution: Distribution, combination: number): readonly 
 			: names.length > axisLinesMax
 				? [...names.slice(0, axisLinesMax - 1), "…"]
 				: names;
-	return [...shown, column.runs === 0 ? "" : formatShare(column.failed, column.runs)];
+	return [...shown, column.runs === 0 ? "" : shareLabel(distribution, formatShare(column.failed, column.runs))];
 }
 
 function valueRange({ columns, values }: Distribution): uPlot.Range.MinMax {
@@ -117,6 +121,7 @@ export class StripPlot {
 		const palette = readPalette();
 		const { columns } = this.#distribution;
 		const lines = columns.map((_, combination) => columnLines(this.#distribution, combination));
+		const shareCharsMax = shareLabel(this.#distribution, ">99.9%").length;
 		const labelPx = charPx * Math.max(shareCharsMax, ...lines.flat().map(({ length }) => length));
 		const axis = {
 			stroke: palette.soft,

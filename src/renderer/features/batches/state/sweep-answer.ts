@@ -1,6 +1,7 @@
 /** Says in words with which values the runs of a finished sweep pass their checks. Pure. */
 import type { SweepRow } from "../../../../shared/batch/sweep-row.ts";
 import { runCount } from "../../../../shared/batch/sweep-spec.ts";
+import { programErrorsCheck } from "../../../../shared/check/check.ts";
 import { strings } from "../../../strings.ts";
 import type { Distribution } from "./sweep-distribution.ts";
 
@@ -15,7 +16,7 @@ export interface SweepAnswer {
 
 /**
  * @param sentences in the order of the layout's checks
- * @returns null if the sweep is unfinished or varies only the seed
+ * @returns null if the sweep is unfinished or varies only the seed, or if the lab has no checks
  */
 export function sweepAnswer(
 	{ layout, axes, results, columns }: Distribution,
@@ -23,7 +24,8 @@ export function sweepAnswer(
 	sentences: readonly string[],
 ): SweepAnswer | null {
 	const [axis] = axes;
-	if (axis === undefined || rows.length < runCount(layout.grid)) return null;
+	const hasChecks = layout.checks.some((id) => id !== programErrorsCheck.id);
+	if (axis === undefined || !hasChecks || rows.length < runCount(layout.grid)) return null;
 	const { seeds } = layout.grid;
 	const runsOf = <Run>(runs: readonly Run[], combination: number): readonly Run[] =>
 		runs.slice(combination * seeds, (combination + 1) * seeds);
