@@ -117,4 +117,6 @@ test("the window counts the pairs, and shows one side by side with its matching 
 	expect(await side("Ana Ruiz").textContent()).toBe(story);
 	expect(await side("Ben Okoro").locator("mark").first().textContent()).toMatch(/^Picture a pigeon/);
 	expect(await driver.axe()).toEqual([]);
+	await page.keyboard.press("Escape");
+	await driver.button("Similar answers (1)").and(page.locator(":focus")).waitFor();
 });
