@@ -43,7 +43,7 @@ export const similarityText = {
 	title: "Similar answers",
 	caution: "Answers can be similar by chance, or because of a common source. Read them first. No mark has changed.",
 	legend: "Matching passages are highlighted, except what the assignment gave and what most of the class wrote.",
-	none: "No answers are unusually similar. Copies of short or common answers cannot be detected.",
+	none: "No pair of answers stands out from the class. Copies of short or common answers cannot be detected.",
 	side: ({ students, isCounted }: ShownAnswer): string =>
 		isCounted ? students : `${students} (an attempt that does not count)`,
 	students: ({ left, right }: SimilarPair): string => `${left.students} and ${right.students}`,
