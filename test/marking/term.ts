@@ -31,7 +31,7 @@ const exercise = readLessonText(writeExercise(workFolder.path, { "lesson.md": le
 const lessons = [quiz, exercise].map((text) => ({ text, isOpen: false, questions: [] }));
 const madeKey = await makeAssignment({ title: "Term", seeds: 1, points: {}, lessons }, trustingTester);
 /** The key's own seeds are random. */
-export const termKey = { ...madeKey, firstTestSeed: 5_000_000 };
+const termKey = { ...madeKey, firstTestSeed: 5_000_000 };
 
 export interface Work {
 	/** The option chosen for the question `who`. */
