@@ -108,3 +108,12 @@ test("invariants are those of the lab's services", () => {
 test("a field's completions are whole inputs", () => {
 	expect(completeField(outline, { path: ["scenario", 0] }, "4s pause cr", catalogue)).toEqual(["4s pause crowd"]);
 });
+
+test("a clock with another kind of error has no default drift that could become a parameter", () => {
+	const driftOf = (clock: string) => {
+		const clocked = outlineOf(`nodes:\n  - { name: a, clock: ${clock} }\n`);
+		const fields = fieldGroups(clocked, clocked.entries[0], catalogue).flatMap((group) => group.fields);
+		return fields.find(({ key }) => key === "drift")?.default;
+	};
+	expect([driftOf("{ offset: 1s }"), driftOf("{ jump: { by: 1s, at: 2s } }")]).toEqual(["0ppm", undefined]);
+});
