@@ -11,7 +11,8 @@ import { GrammarError } from "../text/scanner.ts";
 import { formatDurationText } from "../units.ts";
 import { type LabGraph, readGraph } from "./lab-graph.ts";
 import type { Outline } from "./model.ts";
-import { asMap, asText, type Located, mapsAt, type RawMap, rawAt, scenarioKeyOf, stringsAt } from "./raw-data.ts";
+import { asText, type Located, mapsAt, type RawMap, rawAt } from "./raw-data.ts";
+import { scenarioLinesOf } from "./scenario/scenario.ts";
 
 export interface TrapContext {
 	readonly outline: Outline;
@@ -26,18 +27,10 @@ export interface Trap {
 	readonly message: string;
 }
 
-function scenarioLines({ outline: { data }, variant }: TrapContext): readonly Located<string>[] {
-	const own = stringsAt(data, [scenarioKeyOf(asMap(data))]);
-	if (variant === undefined) return own;
-	const { value, path } = variant;
-	const base = value[scenarioKeyOf(value)] === undefined ? own : stringsAt(data, [...path, scenarioKeyOf(value)]);
-	return [...base, ...stringsAt(data, [...path, scenarioKeyOf(value, ["addScenario", "addStory"])])];
-}
-
 export function findLateCommands(context: TrapContext): readonly Trap[] {
 	const { plan } = context;
 	if (lateCommandWarnings(plan).length === 0) return [];
-	return scenarioLines(context).flatMap(({ value, path }) => {
+	return scenarioLinesOf(context.outline.data, context.variant).flatMap(({ value, path }) => {
 		const line = value.replace(referencePattern, (_, name: string) => asText(plan.parameters[name]));
 		try {
 			const parsed = isHiddenFault(line)
