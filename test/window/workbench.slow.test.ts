@@ -70,7 +70,8 @@ test("a failed test opens its shrunk faults at the violation, Save keeps them, a
 
 	await workbench.runTest();
 	const failed = workbench.test.state;
-	if (failed.kind !== "finished" || failed.result.failure === null) throw new Error(`no failure: ${JSON.stringify(failed)}`);
+	if (failed.kind !== "finished" || failed.result.failure === null)
+		throw new Error(`no failure: ${JSON.stringify(failed)}`);
 	const { seed, commands, atUs } = failed.result.failure;
 	expect(commands).toEqual([expect.stringContaining("cut ")]);
 	const opened = await shown();
