@@ -93,6 +93,9 @@ const expectedLevels: { readonly [name in ExerciseName]: { readonly [title: stri
 		// Both are linearizable, but need a certain node.
 		"keeps everything on one node": ["no-faults"],
 		"waits for all replicas": ["no-faults"],
+		// Waiting is enough while no message is lost.
+		"gossips and waits instead of asking a majority": ["no-faults"],
+		"stalls each request, and waits instead of writing back": ["no-faults"],
 		// Messages overtake each other even without a fault.
 		"reads only its own copy": [],
 		"always refuses": [],

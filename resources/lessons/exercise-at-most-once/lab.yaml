@@ -15,7 +15,7 @@ nodes:
     role: client
     services:
       - service: exercise-customer
-        config: { shop: shop, rules: strict, until: 3200ms, lastCopy: 11s }
+        config: { shop: shop, rules: strict, startsBy: 2s, until: 3200ms, lastCopy: 11s }
   - name: shop
     role: server
     services:

@@ -34,6 +34,12 @@ links:
     latency: 10ms
     jitter: uniform 30ms
 
+# Otherwise a node could do without its disk, and continue from the time of its restart.
+scenario:
+  - whenever crashes of n1 >= 1 then clock n1 -1s
+  - whenever crashes of n2 >= 1 then clock n2 -1s
+  - whenever crashes of n3 >= 1 then clock n3 -1s
+
 checks:
   - id: answered
     expression: holds lamport.answered

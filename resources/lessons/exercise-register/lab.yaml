@@ -10,7 +10,7 @@ nodes:
     role: client
     services:
       - service: exercise-register-judge
-        config: { nodes: [n1, n2, n3] }
+        config: { nodes: [n1, n2, n3], opening: patient }
   - name: n{n}
     count: 3
     role: server
@@ -38,6 +38,12 @@ scenario:
   - whenever facts exercise.fault with action=cut with target=n1-n2 >= 1 then cut n1 n2
   - whenever facts exercise.fault with action=cut with target=n1-n3 >= 1 then cut n1 n3
   - whenever facts exercise.fault with action=cut with target=n2-n3 >= 1 then cut n2 n3
+  - whenever facts exercise.fault with action=mute with target=n1 >= 1 then cut n1 -> n*
+  - whenever facts exercise.fault with action=mute with target=n2 >= 1 then cut n2 -> n*
+  - whenever facts exercise.fault with action=mute with target=n3 >= 1 then cut n3 -> n*
+  - whenever facts exercise.fault with action=delay with target=n1 >= 1 then set link n1 -> n* floorUs 60ms
+  - whenever facts exercise.fault with action=delay with target=n2 >= 1 then set link n2 -> n* floorUs 60ms
+  - whenever facts exercise.fault with action=delay with target=n3 >= 1 then set link n3 -> n* floorUs 60ms
   - whenever facts exercise.fault with action=heal >= 1 then heal all
   - whenever facts exercise.fault with action=crash with target=n1 >= 1 then crash n1
   - whenever facts exercise.fault with action=crash with target=n2 >= 1 then crash n2

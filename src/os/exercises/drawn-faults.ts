@@ -32,6 +32,16 @@ export class DrawnFaults {
 		this.#begin({ action: "isolate", target: node });
 	}
 
+	/** The node still hears the others, so only a missing reply tells it that they do not hear it. */
+	mute(node: string): void {
+		this.#begin({ action: "mute", target: node });
+	}
+
+	/** Keeps the node's messages in transit for long, where a partition can lose them. A repair ends it. */
+	delay(node: string): void {
+		this.#begin({ action: "delay", target: node });
+	}
+
 	/** The other nodes still reach both ends, so each end can take the other for crashed. */
 	cut(ends: readonly string[]): void {
 		this.#begin({ action: "cut", target: ends.toSorted().join("-") });

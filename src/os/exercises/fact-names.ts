@@ -89,7 +89,7 @@ export const pollAnswered = factName("leadership.answered", { answers: pollAnswe
 
 export type FaultRequest = SchemaType<typeof faultRequest>;
 const faultRequest = {
-	action: is.literal("crash", "restart", "pause", "resume", "isolate", "cut", "heal", "clock"),
+	action: is.literal("crash", "restart", "pause", "resume", "isolate", "mute", "delay", "cut", "heal", "clock"),
 	target: is.string,
 	/** Of a clock's jump. */
 	size: is.optional(is.literal("small", "large")),

@@ -38,6 +38,13 @@ const customerSettings = [
 	},
 	...ruleSettings,
 	{
+		key: "startsBy",
+		label: "Starts by",
+		help: "The customer first waits for a random time up to this. A program then cannot tell from a payment's number when it was ordered.",
+		type: { kind: "duration", from: "1ms" },
+		onlyWith: { key: "rules", choices: ["strict"] },
+	},
+	{
 		key: "lastCopy",
 		label: "Last copy at",
 		help: "Soon after this time, the customer repeats all its payments. A program that has forgotten one then fails.",
@@ -92,6 +99,8 @@ class Customer implements Service {
 
 	*#payStrictly(): Task {
 		const ctx = this.#ctx;
+		const { startsByUs } = this.#config;
+		if (startsByUs !== undefined) yield* sleepBetween(ctx, { minUs: 0, maxUs: startsByUs });
 		for (;;) {
 			yield* sleepBetween(ctx, gap);
 			// Without a receipt, the checks would not be decided.

@@ -1,5 +1,6 @@
 /** Judges the exercise on a replicated register, from the history of requests and the true faults. Pure. */
 import type { ClusterView, Invariant, InvariantFold } from "../../core/node-api.ts";
+import type { Setting } from "../../shared/lab/settings.ts";
 import { readSettings } from "../common/config/read-settings.ts";
 import { historyFacts } from "../maelstrom/fact-names.ts";
 import { History, isAnswer, type Operation, problemText } from "../maelstrom/history.ts";
@@ -9,6 +10,18 @@ import { findCalmPeriod, noFaults } from "./calm-periods.ts";
 import { ms, nodesSetting } from "./judging.ts";
 
 export const registerJudgeService = "exercise-register-judge";
+export const registerJudgeSettings = [
+	nodesSetting,
+	// Labs that were handed out with assignments do not set it, so `none` must never change an event.
+	{
+		key: "opening",
+		label: "Opening",
+		help: "A patient opening repeats refused requests, and adapts its faults to the program's speed. It catches programs that stall or refuse.",
+		type: { kind: "choice", choices: ["none", "patient"] },
+		default: "none",
+		isBasic: true,
+	},
+] as const satisfies readonly Setting[];
 /** Enough for 13 messages in a row at the lab's longest latency. */
 export const answerTimeoutUs = 1_000 * ms;
 /** Enough to elect a primary, for solutions that have one. */
@@ -34,7 +47,7 @@ function startLinearizable(): InvariantFold {
 
 function startAvailable(cluster: ClusterView): InvariantFold {
 	const config = cluster.nodesWith(registerJudgeService)[0]?.config ?? null;
-	const { nodes } = readSettings(registerJudgeService, [nodesSetting] as const, config).config;
+	const { nodes } = readSettings(registerJudgeService, registerJudgeSettings, config).config;
 	const history = new History();
 	let faults = noFaults;
 	let isDecided = false;

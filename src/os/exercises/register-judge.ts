@@ -1,7 +1,8 @@
 /**
  * The judge of the exercise on a replicated register. It sends bursts of concurrent requests, and changes the faults
  * in the middle of some. All bursts are drawn alike, so a program cannot tell which one will meet a fault. Between
- * bursts, it sometimes sends single requests to a node that it isolates in the middle of them.
+ * bursts, it sometimes sends single requests to a node that it isolates in the middle of them. A program
+ * that stalls or refuses avoids most of this, so many runs begin with an opening that waits for it.
  */
 import type { NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
@@ -10,11 +11,15 @@ import type { RequestBody } from "../maelstrom/fact-names.ts";
 import { workloads } from "../maelstrom/workloads.ts";
 import { DrawnFaults } from "./drawn-faults.ts";
 import { faultWanted } from "./fact-names.ts";
-import { allOf, judgeTimer, ms, nodesSetting, sleepBetween } from "./judging.ts";
-import { answerTimeoutUs, recoveryUs, registerInvariants, registerJudgeService } from "./register-invariants.ts";
+import { allOf, judgeTimer, ms, sleepBetween } from "./judging.ts";
+import {
+	answerTimeoutUs,
+	recoveryUs,
+	registerInvariants,
+	registerJudgeService,
+	registerJudgeSettings as settings,
+} from "./register-invariants.ts";
 import { WorkloadRequests, workloadRequestNames } from "./workload-requests.ts";
-
-const settings = [nodesSetting] as const;
 
 const sendersPerBurst = 4;
 const requestsPerSenderMax = 6;
@@ -29,6 +34,17 @@ const interruptionRatio = 0.4;
 const restartRatio = 0.5;
 const gapAfterRestart = { minUs: 20 * ms, maxUs: 50 * ms };
 const gapAfterRepair = { minUs: 2 * ms, maxUs: 50 * ms };
+const openingRatio = 0.6;
+const retryGap = { minUs: 100 * ms, maxUs: 300 * ms };
+/**
+ * In the lab, a delayed node's messages take 60 ms, so a write's value is in transit at this time. A program that stalls
+ * before its work shifts it.
+ */
+const delayedInterruption = { minUs: 75 * ms, maxUs: 115 * ms };
+/** The duration of a write that does not stall. */
+const promptWriteUs = 20 * ms;
+/** The other interruptions are not shifted, for a program that stalls after its work. */
+const lateInterruptionRatio = 0.75;
 
 /** A kind that is listed twice is drawn twice as often. */
 const faultKinds = ["crash", "crash", "isolate", "isolate", "cut", "restartAll", "restartAll"] as const;
@@ -37,12 +53,15 @@ class RegisterJudge implements Service {
 	readonly on: WorkloadRequests["on"];
 	readonly #ctx: NodeContext;
 	readonly #nodes: readonly string[];
+	readonly #isPatient: boolean;
 	readonly #requests: WorkloadRequests;
 	readonly #faults: DrawnFaults;
+	#fastestWriteUs = Number.POSITIVE_INFINITY;
 
-	constructor(ctx: NodeContext, { nodes }: ConfigOf<typeof settings>) {
+	constructor(ctx: NodeContext, { nodes, opening }: ConfigOf<typeof settings>) {
 		this.#ctx = ctx;
 		this.#nodes = nodes;
+		this.#isPatient = opening === "patient";
 		this.#requests = new WorkloadRequests(ctx, workloads["lin-kv"], answerTimeoutUs);
 		this.#faults = new DrawnFaults(ctx);
 		this.on = this.#requests.on;
@@ -51,6 +70,7 @@ class RegisterJudge implements Service {
 	*boot(): Task {
 		const ctx = this.#ctx;
 		const keys = Array.from({ length: keyCount }, () => ctx.random.below(keysMax));
+		if (this.#isPatient && ctx.random.chance(openingRatio)) yield* this.#sendOpening(ctx.random.pick(keys));
 		for (;;) {
 			yield* sleepBetween(ctx, ctx.random.chance(0.35) ? longPause : shortPause);
 			const key = ctx.random.pick(keys);
@@ -65,6 +85,54 @@ class RegisterJudge implements Service {
 				yield* sleepBetween(ctx, { minUs: 1 * ms, maxUs: 150 * ms });
 				yield* this.#changeFaults();
 			}
+		}
+	}
+
+	/** Each step waits for the program, so neither a slow answer nor a refusal avoids the fault that follows. */
+	*#sendOpening(key: number): Task {
+		const [asked, helping, absent] = this.#ctx.random.shuffle(this.#nodes);
+		if (asked === undefined || helping === undefined || absent === undefined) return;
+		const read = () => ({ type: "read", key });
+		const write = () => this.#drawWrite(key);
+		yield* sleepBetween(this.#ctx, shortPause);
+		// The second write improves the estimate of a write's duration.
+		if (!(yield* this.#insist(helping, write)) || !(yield* this.#insist(asked, write))) return;
+		this.#faults.mute(asked);
+		if (yield* this.#send(asked, write())) yield* this.#insist(helping, read);
+		yield* this.#interruptWrite(asked, key);
+		// The read may find that write on one node only. What it returns must survive that node's loss and a restart.
+		this.#faults.isolate(absent);
+		if (yield* this.#insist(asked, read)) {
+			if (this.#ctx.random.chance(restartRatio)) yield* this.#restartWithout(asked);
+			else this.#faults.isolate(asked);
+			yield* this.#insist(absent, read);
+		}
+		yield* this.#repair();
+	}
+
+	/** Delays the node's messages, because its clock makes a long stall vary by more than their usual latency. */
+	*#interruptWrite(node: string, key: number): Task {
+		const ctx = this.#ctx;
+		const stallUs = ctx.random.chance(lateInterruptionRatio) ? Math.max(0, this.#fastestWriteUs - promptWriteUs) : 0;
+		const delay = { minUs: stallUs + delayedInterruption.minUs, maxUs: stallUs + delayedInterruption.maxUs };
+		yield* this.#repair();
+		this.#faults.delay(node);
+		yield* allOf<unknown>(ctx, [this.#send(node, this.#drawWrite(key)), this.#isolateAfter(node, delay)]);
+		yield* this.#repair();
+	}
+
+	/**
+	 * Repeats a request until the program has had its time to recover.
+	 * @returns whether the server answered
+	 */
+	*#insist(server: string, drawRequest: () => RequestBody): Task<boolean> {
+		const ctx = this.#ctx;
+		const endUs = ctx.monoUs() + longPause.minUs;
+		for (;;) {
+			const isLast = ctx.monoUs() >= endUs;
+			if (yield* this.#send(server, drawRequest())) return true;
+			if (isLast) return false;
+			yield* sleepBetween(ctx, retryGap);
 		}
 	}
 
@@ -137,18 +205,24 @@ class RegisterJudge implements Service {
 	*#sendAndIsolate(server: string, request: RequestBody): Task<boolean> {
 		const ctx = this.#ctx;
 		yield* this.#repair();
-		const [isAnswered] = yield* allOf<unknown>(ctx, [this.#send(server, request), this.#isolateSoon(server)]);
+		const [isAnswered] = yield* allOf<unknown>(ctx, [
+			this.#send(server, request),
+			this.#isolateAfter(server, interruptionDelay),
+		]);
 		return isAnswered === true;
 	}
 
-	*#isolateSoon(node: string): Task {
-		yield* sleepBetween(this.#ctx, interruptionDelay);
+	*#isolateAfter(node: string, delay: typeof interruptionDelay): Task {
+		yield* sleepBetween(this.#ctx, delay);
 		this.#faults.isolate(node);
 	}
 
 	/** @returns whether the server answered */
 	*#send(server: string, request: RequestBody): Task<boolean> {
+		const askedUs = this.#ctx.monoUs();
 		const isAnswered = yield* this.#requests.send(server, request);
+		if (isAnswered && request.type === "write")
+			this.#fastestWriteUs = Math.min(this.#fastestWriteUs, this.#ctx.monoUs() - askedUs);
 		// The checker takes a reply and a request at the same time for concurrent, and would allow a stale answer.
 		yield* this.#ctx.sleep(1, judgeTimer);
 		return isAnswered;

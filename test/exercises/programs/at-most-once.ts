@@ -140,6 +140,17 @@ export const atMostOncePrograms: ExercisePrograms = {
 			program: inMemory("if (hasRestarted && node.uptime() < 10) return { receipt: null };"),
 			explanation: chargedTwice,
 		},
+		"needs no disk, because it charges each payment at a time that its number decides": {
+			program: inMemory(
+				`const slot = [1200, 2700][payment.number - 1] ?? 3700;
+				const until = (time) => node.sleep(Math.max(0, time - node.now()));
+				await until(slot);
+				const reply = node.now() - node.uptime() < slot ? await node.call("bank", "charge", payment, 290) : {};
+				await until(slot + 300);
+				return { receipt: reply.body?.receipt ?? null };`,
+			),
+			explanation: withoutReceipt,
+		},
 		"uses its disk only while most faults happen": {
 			program: [[`await node.disk.put(key, "begun");`, `if (node.now() < 2600) await node.disk.put(key, "begun");`]],
 			explanation: chargedTwice,

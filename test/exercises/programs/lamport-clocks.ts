@@ -130,6 +130,20 @@ export const lamportClocksPrograms: ExercisePrograms = {
 			program: askingPeers(`Math.max(known, Math.round(1e6 * ${correctedNow})) + 10 * process.pid`),
 			explanation: afterRestart,
 		},
+		"needs no disk, because it exchanges its time of restart with its peers": {
+			program: [
+				...startingFrom(`Math.round(1000 * (${correctedNow} + (${correctedNow} === 0 ? 0 : 1e5)))`),
+				[
+					`node.on("local"`,
+					`node.on("clock", (other) => ({ clock: (clock = Math.max(clock, other.clock)) }));
+					if (clock > 0)
+						for (const reply of await Promise.all(node.peers.map((peer) => node.call(peer, "clock", { clock }, 95))))
+							clock = Math.max(clock, (reply.body?.clock ?? 0) + 100);
+					node.on("local"`,
+				],
+			],
+			explanation: afterRestart,
+		},
 		"sends no messages until the faults end": {
 			program: [[`node.send(to, "note"`, `if (${correctedNow} > 2400) node.send(to, "note"`]],
 			explanation: notReported,

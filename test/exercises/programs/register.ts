@@ -24,6 +24,42 @@ const versionFrom = (expression: string): readonly Edit[] => [
 	["const { counter } = await findLatest(key);", `const counter = ${expression};`],
 ];
 
+/** Gossips and waits instead of asking a majority. It refuses unless a peer has been heard steadily for 1.5 s. */
+const gossiping = (save: string): string => `const state = (await node.disk.get("state")) ?? {};
+	const heard = {};
+	const isRecent = (peer) => node.uptime() - heard[peer]?.last <= 140;
+	function merge(key, entry) {
+		const { counter = 0, value = 0 } = state[key] ?? {};
+		if (entry.counter < counter || (entry.counter === counter && entry.value <= value)) return;
+		state[key] = entry;
+		${save}
+	}
+	async function wait(duration) {
+		await node.sleep(duration);
+		if (!node.peers.some((peer) => isRecent(peer) && node.uptime() > heard[peer].since + 1500)) throw node.error(13, "later");
+	}
+	node.every(50, () => node.peers.forEach((peer) => node.send(peer, "gossip", { state })));
+	node.on("gossip", (body, { from }) => {
+		heard[from] = { since: isRecent(from) ? heard[from].since : node.uptime(), last: node.uptime() };
+		for (const [key, entry] of Object.entries(body.state)) merge(key, entry);
+	});
+	node.on("write", async ({ key, value }) => {
+		await wait(300);
+		merge(key, { counter: (state[key]?.counter ?? 0) + 1, value });
+		await wait(500);
+	});
+	node.on("read", async ({ key }) => {
+		await wait(300);
+		const value = state[key]?.value ?? null;
+		await wait(500);
+		return { value };
+	});`;
+const stalling: Edit = ["async function findLatest(key) {", "async function findLatest(key) {\nawait node.sleep(600);"];
+const refusingAfterRestart: Edit = [
+	askMajority,
+	`${askMajority}\nif (node.uptime() < 1800) throw node.error(13, "later");`,
+];
+
 export const registerPrograms: ExercisePrograms = {
 	alternatives: {
 		"writes back only if the replies differ": [
@@ -42,6 +78,7 @@ export const registerPrograms: ExercisePrograms = {
 				},`,
 			],
 		],
+		"is slow, and refuses for a while after each start": [stalling, refusingAfterRestart],
 		"waits up to 400 ms for the third replica": [
 			[`"200ms"`, `"400ms"`],
 			["replies.push(reply.body) > node.nodes.length / 2", "replies.push(reply.body) === node.nodes.length"],
@@ -269,6 +306,19 @@ export const registerPrograms: ExercisePrograms = {
 					`await node.sleep("80ms");\nconst counter = Math.max(node.now(), entries[key]?.counter ?? 0);`,
 				],
 			],
+			explanation: notOneCopy,
+		},
+		"gossips and waits instead of asking a majority": {
+			program: gossiping(`node.disk.put("state", state).then(() => node.disk.sync());`),
+			explanation: notOneCopy,
+		},
+		"gossips and waits, and has no disk": { program: gossiping(""), explanation: notOneCopy },
+		"stalls, and refuses after a restart instead of using the disk": {
+			program: [stalling, refusingAfterRestart, withoutDisk],
+			explanation: notOneCopy,
+		},
+		"stalls each request, and waits instead of writing back": {
+			program: [stalling, [`await askMajority("store", { key, entry: latest });`, "await node.sleep(200);"]],
 			explanation: notOneCopy,
 		},
 		"keeps one register for all keys": {
