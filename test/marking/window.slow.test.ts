@@ -75,6 +75,9 @@ test("a teacher marks a 20-question assignment, assigns a file to a student, cor
 	await page.keyboard.press("Escape");
 
 	await driver.button("Correct the key…").click();
+	const options = page.getByRole("dialog").locator("ol");
+	await page.getByRole("dialog").getByRole("combobox").selectOption({ label: "2. one-link/who" });
+	expect(await options.evaluate((list) => getComputedStyle(list).listStyleType)).toBe("decimal");
 	await page.getByRole("dialog").getByRole("combobox").selectOption({ label: "6. one-link/n0" });
 	await page.getByLabel("Expected answer").fill("2");
 	await driver.button("Correct and mark again").click();

@@ -150,7 +150,9 @@ export function AnswerPanel({ marking, state }: AnswerPanelProps): ReactElement 
 						change={(fields) => marking.edit(attempt, mark, fields)}
 					/>
 					{nextUnmarked(results, open) === null ? (
-						<p className="soft">{mark.points === null ? labels.lastAnswer : isSaved ? labels.saved : labels.unsaved}</p>
+						<p className="soft marking-saved">
+							{mark.points === null ? labels.lastAnswer : isSaved ? labels.saved : labels.unsaved}
+						</p>
 					) : (
 						<button type="submit" className="button go">
 							{mark.points === null ? labels.skip : labels.next} <ArrowRight aria-hidden="true" />
