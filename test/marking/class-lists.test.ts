@@ -29,6 +29,13 @@ describe("student numbers from a spreadsheet", () => {
 		expect(printed).toContain("Columns used");
 	});
 
+	test("that differ from a hand-in's are given as the reason why it is unmatched", async () => {
+		const course = new Course({ ana });
+		const printed = await course.mark({ roster: course.write("list.csv", "name;number\nAna Ruiz;41007") });
+		expect(printed).toContain("The class list has this name with another number.");
+		expect(printed).not.toContain("--roster");
+	});
+
 	test("cause a warning in Moodle's gradebook, which needs the zeros", async () => {
 		const course = new Course({ ana });
 		const roster = course.write("list.csv", "name;number\nAna Ruiz;41001");

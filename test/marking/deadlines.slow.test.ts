@@ -49,6 +49,18 @@ describe("lateness", () => {
 		expect(course.columns(["points"])).toEqual([points]);
 	});
 
+	test.each([[{}], [{ set: ["Student 2=9"] }]])(
+		"that a filled worksheet changes is reported, with %j",
+		async (flags) => {
+			const course = new Course(moodleFiles(strong(1), strong(2)));
+			const onTime = "Submitted for grading";
+			await course.mark({ roster: writeWorksheet(course, [`${onTime} - 2 days late`, onTime]), latePenalty: "1/day" });
+			const fill = { for: "moodle", fill: writeWorksheet(course, [onTime, onTime]), ...flags };
+			expect(await course.mark(fill)).toContain("changes late penalties: Student 1, from 2 to 0 points. Check");
+			expect(await course.mark(fill)).not.toContain("changes late penalties");
+		},
+	);
+
 	test("in Canvas comes from the platform's part of the name, and its unknown length counts as one day", async () => {
 		const course = new Course({
 			"student1_LATE_1_901_a.zip": zipSync({ "student1_1_999_a.quorate": strong(1) }),
@@ -135,8 +147,15 @@ describe("a newer download in the window", () => {
 	test("of the class replaces changed files, and withdraws those that are missing", async () => {
 		const { totals, warnings, files } = await openDownloads(first, moodleFiles(weak(1), strong(2)));
 		expect(totals).toEqual(["Student 1: 2", "Student 2: 4"]);
-		expect(warnings).toEqual([expect.stringMatching(/^Withdrawn.*Student 3_3/)]);
+		expect(warnings).toEqual([expect.stringMatching(/^Withdrawn.*: Student 3\.$/)]);
 		expect(files.map(({ status }) => status).sort()).toEqual(["marked", "marked", "replaced", "replaced"]);
+	});
+
+	test("names an anonymous student who has withdrawn by the participant's number", async () => {
+		const anonymous = (...ids: readonly number[]) =>
+			Object.fromEntries(ids.map((id) => [moodlePath("Participant", id), strong(id)]));
+		const { warnings } = await openDownloads(anonymous(1, 2, 3), anonymous(1, 2));
+		expect(warnings).toEqual([expect.stringMatching(/: Participant 3\.$/)]);
 	});
 
 	test("of one student leaves the others alone", async () => {

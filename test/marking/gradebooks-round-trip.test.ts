@@ -25,6 +25,12 @@ describe("a file for Canvas", () => {
 		return { printed, text: course.read("marks.csv") };
 	};
 
+	test("names a student whose total was set above the maximum", async () => {
+		const course = new Course({ "student1_1_9_a.quorate": handIn });
+		const printed = await fill(course, gradebook("10.00"), { for: "canvas", set: ["Student 1=50"] });
+		expect(printed).toContain("Read the flags before you upload: Student 1.");
+	});
+
 	// Canvas imports each cell that differs from its gradebook, and an empty one deletes a grade.
 	test("has no cell that could undo a newer grade: no other column, and no other student", async () => {
 		expect((await fillCanvas("10.00")).text.trimEnd().split("\r\n")).toEqual([

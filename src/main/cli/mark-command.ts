@@ -107,6 +107,7 @@ export async function markCommand(
 		});
 	const imported = marking.importSheets();
 	warn([...warnings, ...imported.warnings]);
+	const previousRoster = classList?.roster ?? marking.records().roster;
 	if (classList !== null) marking.setRoster(classList.roster);
 	else if (gradebookFile !== null && platform !== undefined && hasDecisions(flags))
 		marking.setRoster(readClassList(gradebookFile.table).roster);
@@ -117,6 +118,7 @@ export async function markCommand(
 	const exported = exportGradebook(marking, {
 		gradebook,
 		fill: gradebookFile,
+		previousRoster,
 		column: flags.column ?? null,
 		overwrite: flags.overwrite === true,
 		withoutAnswers,
@@ -204,7 +206,11 @@ function printSummary(marking: ClassMarking, results: ClassResults, out: string,
 			`Review your decisions about ${formatCount(reviewCount, "student")} (see LOOK). They still count. Keep them with --keep STUDENT or --keep all, or give them again with a new value, or with none after the =.`,
 		);
 	if (students.some(({ status }) => status === "unmatched"))
-		terminal.line("To match students, give the class list with --roster, or use --assign FILE=STUDENT.");
+		terminal.line(
+			marking.records().roster === null
+				? "To match students, give the class list with --roster, or use --assign FILE=STUDENT."
+				: "To say whose an unmatched file is, use --assign FILE=STUDENT.",
+		);
 	if (toMark > 0)
 		terminal.line(
 			`${join(marking.folder, "texts.csv")}: ${formatCount(toMark, "text")} to mark. Fill in the points, then give the same command again.`,

@@ -20,7 +20,8 @@ import {
 } from "../../shared/marking/gradebooks.ts";
 import { modifiedTimes, repeatedUploadWarning } from "../../shared/marking/moodle-import.ts";
 import { type PlatformTable, readPlatformTable, type Table } from "../../shared/marking/platform-tables.ts";
-import type { Platform } from "../../shared/marking/records.ts";
+import type { Platform, Roster } from "../../shared/marking/records.ts";
+import { penaltyChangeWarnings } from "../../shared/marking/worksheet-age.ts";
 import type { ClassMarking } from "./class-marking.ts";
 import { byteOrderMark, type CsvTable, escapeFormulaCell, escapePlatformCell, formatCsvTable } from "./tables.ts";
 
@@ -32,6 +33,8 @@ export interface ExportOptions extends FeedbackOptions {
 	 * matches any student.
 	 */
 	readonly fill: CsvTable | null;
+	/** The roster before `fill` replaced it, if the caller has stored that already. */
+	readonly previousRoster?: Roster | null;
 	/** Heading of the grade column in `fill`; null detects the column. */
 	readonly column: string | null;
 	/** Replace numbers that a person entered in `fill`. */
@@ -96,7 +99,7 @@ function recordExport(
 			? []
 			: [`Not final: ${partlyMarkedCount} of ${exported.length} totals lack answers that you have not marked yet.`];
 	const unreadable = students.filter(({ status }) => status === "unreadable");
-	const flagged = exported.filter(({ notes, isOverridden }) => notes.length > 0 && !isOverridden);
+	const flagged = exported.filter(({ notes }) => notes.length > 0);
 	const underReview = exported.filter(({ overrides }) => overrides.some(({ review }) => review !== null));
 	const hasPenalty = exported.some(({ lateness }) => (lateness?.penalty ?? 0) > 0);
 	const reviewWarnings = [
@@ -133,12 +136,14 @@ function recordWorksheet(
 function exportFilled(
 	marking: ClassMarking,
 	{ fill, platform }: { readonly fill: CsvTable; readonly platform: Platform },
-	{ column, overwrite, withoutAnswers }: ExportOptions,
+	{ column, overwrite, withoutAnswers, previousRoster }: ExportOptions,
 ): GradebookExport {
 	const { title } = marking.key.assignment;
 	const platformTable = readPlatformTable(fill.table, platform);
 	const { roster } = readClassList(fill.table);
-	const results = deriveClassResults({ ...marking.records(), roster });
+	const records = marking.records();
+	const previous = deriveClassResults(previousRoster === undefined ? records : { ...records, roster: previousRoster });
+	const results = deriveClassResults({ ...records, roster });
 	const previousExports = marking.store.read((tables) => tables.entries("exported"));
 	const mayReplace = (student: string, points: number): boolean =>
 		overwrite || previousExports?.get(student)?.includes(points) === true;
@@ -154,7 +159,7 @@ function exportFilled(
 		text: formatCsvTable({ ...fill, table: filledTable.table }, escapeCell),
 		results,
 		filled,
-		warnings: [...uploadWarnings, ...warnings],
+		warnings: [...penaltyChangeWarnings(previous, results), ...uploadWarnings, ...warnings],
 	};
 }
 

@@ -9,9 +9,10 @@ import { formatCount } from "../units.ts";
 import { type Attempt, buildAttempts, type Mark } from "./attempts.ts";
 import { type AttributedUpload, resolveStudent } from "./authorship.ts";
 import { type Identities, identifyStudents } from "./identities.ts";
-import { compareText, nameKey, nameSortKey } from "./names.ts";
+import { compareText, isAnonymousUploader, nameKey, nameSortKey } from "./names.ts";
 import { accountKey, type MarkingRecords, type ReceivedFile, type Student } from "./records.ts";
 import { decisionsOf, type MarkingRules, readRules } from "./rules.ts";
+import { numbersAgree } from "./student-numbers.ts";
 import { deriveStudentOutcome, type Participation, type StudentOutcome } from "./student-outcome.ts";
 import { groupIntoUploads } from "./uploads.ts";
 
@@ -156,11 +157,16 @@ function buildReplacedFileResults(
 /** Names the accounts that have lost all their files, since a download of part of the class looks the same. */
 function withdrawalWarnings(replaced: readonly FileResult[], attempts: readonly Attempt[]): readonly string[] {
 	const accounts = new Set(attempts.flatMap(({ uploader }) => (uploader === null ? [] : accountKey(uploader))));
-	const withdrawn = replaced.filter(({ attempt: { uploader } }) => uploader && !accounts.has(accountKey(uploader)));
-	const files = withdrawn.filter(({ attempt }) => attempt.result !== null).map(({ file }) => file);
-	if (files.length === 0) return [];
-	const listed = files.length > 5 ? [...files.slice(0, 5), `and ${files.length - 5} more`] : files;
-	return [`Withdrawn, because the newest download has nothing from these students: ${listed.join("; ")}.`];
+	const namesByAccount = new Map<string, string>();
+	for (const { uploader, result } of replaced.map(({ attempt }) => attempt)) {
+		if (uploader === null || result === null || accounts.has(accountKey(uploader))) continue;
+		const name = isAnonymousUploader(uploader) ? `Participant ${uploader.id}` : uploader.name;
+		namesByAccount.set(accountKey(uploader), name);
+	}
+	const names = [...namesByAccount.values()];
+	if (names.length === 0) return [];
+	const listed = names.length > 5 ? [...names.slice(0, 5), `and ${names.length - 5} more`] : names;
+	return [`Withdrawn, because the newest download has no file from: ${listed.join("; ")}.`];
 }
 
 function missingLatenessWarnings(students: readonly StudentResult[], { latePenalty }: MarkingRules): readonly string[] {
@@ -196,6 +202,9 @@ function createDoubtFinder(
 		if (enrolledIds.has(id) || participations.some(({ role }) => role === "assigned")) return [];
 		const identityDoubts = participations.flatMap(({ doubt }) => doubt ?? []);
 		if (identityDoubts.length > 0) return identityDoubts;
+		const hasOtherNumber = (listed: Student): boolean =>
+			enrolledIds.has(listed.id) && listed.number !== "" && number !== "" && !numbersAgree(listed.number, number);
+		if (byName.get(nameKey(name))?.some(hasOtherNumber)) return ["The class list has this name with another number."];
 		if (roster !== null) return ["Not on the class list."];
 		if (account !== null) return [];
 		if (number !== "") return byNumber.get(number)?.length === 1 ? [] : ["Another student has the same number."];

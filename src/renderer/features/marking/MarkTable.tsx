@@ -1,6 +1,6 @@
 /** One row for each student: the status, the points of each question, and the total. */
 
-import { Check, CircleDot, Minus, TriangleAlert, X } from "lucide-react";
+import { Check, CircleDot, TriangleAlert, X } from "lucide-react";
 import { memo, type ReactElement, useEffect, useRef } from "react";
 import type { QuestionMark } from "../../../shared/assignment/points.ts";
 import {
@@ -12,6 +12,7 @@ import {
 	studentLabel,
 } from "../../../shared/marking/class-results.ts";
 import { describeRules } from "../../../shared/marking/rules.ts";
+import { hasUnusedClassList } from "../../../shared/marking/worksheet-age.ts";
 import { useApp } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";
 import { ReviewSummary } from "./Reviews.tsx";
@@ -55,6 +56,7 @@ export function MarkTable({ marking, state }: MarkTableProps): ReactElement {
 					</p>
 					{[
 						...results.warnings,
+						...(hasUnusedClassList(state.records) ? [labels.unusedClassList] : []),
 						...(suspiciousQuestionNumbers.length === 0 ? [] : [labels.checkQuestions(suspiciousQuestionNumbers)]),
 					].map((warning) => (
 						<p key={warning} className="marking-flag">
@@ -155,7 +157,7 @@ function Status({ result: { status, notes, attempts, lateness } }: Pick<RowProps
 	if (attempts.length === 0)
 		return (
 			<td className="soft">
-				<Minus aria-hidden="true" /> {labels.noSubmission}
+				<small>{labels.noSubmission}</small>
 			</td>
 		);
 	if (status === "marked" && notes.length === 0)

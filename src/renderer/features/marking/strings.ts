@@ -123,6 +123,9 @@ export const markingStrings = {
 		hideTable: "Hide the table",
 		showTable: "Show the table",
 		warnings: "Warnings",
+		oldWorksheet:
+			"Lateness and drafts still come from the earlier worksheet. Download a new one, and open it under “Check the files…”.",
+		unusedClassList: "A table was skipped. If it is your class list, open it under “Check the files…”.",
 		notAdded: (file: string, reason: string) => `${file} was not added: ${reason}`,
 		student: "Student",
 		noSubmission: "no submission",

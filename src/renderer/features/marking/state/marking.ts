@@ -8,6 +8,7 @@ import { type Attempt, editMark, type Mark, type MarkFields } from "../../../../
 import { type ClassResults, deriveClassResults } from "../../../../shared/marking/class-results.ts";
 import type { KeyCorrection } from "../../../../shared/marking/key-correction.ts";
 import { type Change, type NewDecision, withBasis } from "../../../../shared/marking/overrides.ts";
+import { hasOutgrownWorksheet } from "../../../../shared/marking/worksheet-age.ts";
 import { randomHex } from "../../../state/random-hex.ts";
 import { Store } from "../../../state/store.ts";
 import type { UnsavedItem } from "../../../state/unsaved-work.ts";
@@ -123,13 +124,22 @@ export class Marking {
 	}
 
 	async refresh(): Promise<void> {
-		this.#update(await this.#client.call("marking.continue", { assignment: this.#assignment }));
+		const view = await this.#client.call("marking.continue", { assignment: this.#assignment });
+		// Filling in a worksheet replaces the roster too.
+		const hasNewRoster = JSON.stringify(view.records.roster) !== JSON.stringify(this.#state?.records.roster);
+		this.#update(view);
+		if (hasNewRoster) this.#dismissOldWorksheetWarning();
+	}
+
+	#dismissOldWorksheetWarning(): void {
+		this.setWarnings(this.#state?.warnings.filter((warning) => warning !== strings.marking.oldWorksheet) ?? []);
 	}
 
 	/** Uploads files and marks them. A file that cannot be read becomes a warning. */
 	async add(files: readonly File[]): Promise<void> {
 		if (files.length === 0) return;
 		const download = randomHex(12);
+		const before = this.#state;
 		await this.#markAfter(async (assignment) => {
 			for (const [done, file] of files.entries()) {
 				this.#set(assignment, { progress: { kind: "reading", done, total: files.length } });
@@ -150,6 +160,13 @@ export class Marking {
 				}
 			}
 		});
+		const after = this.#state;
+		if (
+			before !== null &&
+			after?.assignment === before.assignment &&
+			hasOutgrownWorksheet(before.records, after.records)
+		)
+			this.setWarnings([...new Set([...after.warnings, strings.marking.oldWorksheet])]);
 	}
 
 	/** Corrects the answer key and marks again. Null undoes the last correction. */
@@ -164,6 +181,7 @@ export class Marking {
 	async setRoster(table: Uint8Array<ArrayBuffer>): Promise<readonly string[]> {
 		const { notes } = await this.#client.call("marking.roster", { assignment: this.#assignment, table });
 		await this.refresh();
+		this.#dismissOldWorksheetWarning();
 		return notes;
 	}
 
