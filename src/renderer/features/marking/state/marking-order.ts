@@ -44,7 +44,8 @@ export function preserveSelection(results: ClassResults, openAnswer: OpenAnswer 
 	const selected =
 		(owners.length > 0 ? owners : results.students).find(({ student }) => student.id === openAnswer?.student) ??
 		owners[0];
-	const unmarked = selected === undefined ? nextUnmarked(results, null) : null;
+	const isWithdrawn = openAnswer?.attempt !== null && selected?.attempts.length === 0;
+	const unmarked = selected === undefined || isWithdrawn ? nextUnmarked(results, null) : null;
 	const result = selected ?? results.students[0];
 	if (unmarked !== null || result === undefined) return unmarked;
 	const attempt = result.attempts.find(({ id }) => id === openAnswer?.attempt) ?? result.attempts[0];

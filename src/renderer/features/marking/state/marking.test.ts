@@ -1,7 +1,9 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { MarkedHandIn } from "../../../../shared/assignment/marked-hand-in.ts";
+import { deriveClassResults } from "../../../../shared/marking/class-results.ts";
 import type { MarkEdit, MarkValue, TeacherMark } from "../../../../shared/marking/records.ts";
 import { Marking, type MarkingDependencies } from "./marking.ts";
+import { preserveSelection } from "./marking-order.ts";
 
 const writtenQuestion = {
 	lesson: "one-link",
@@ -81,6 +83,16 @@ test("unmarked answers open question by question, and skipped ones come last", a
 		expect(edit({ points: 1 })).toBe(answer);
 	}
 	expect(marking.store.get().opened?.results.toMark).toBe(0);
+});
+
+test("the next unmarked answer opens if the open student's file is withdrawn", async () => {
+	const { marking } = await openMarking();
+	const { records } = marking.store.get().opened ?? expect.unreachable();
+	const student = { id: "absent", name: "Absent", number: "", account: null };
+	const results = deriveClassResults({ ...records, roster: [{ student, alias: "", labels: [] }] });
+	const open = { student: student.id, attempt: null, question: 0 };
+	expect(preserveSelection(results, open)).toEqual(open);
+	expect(preserveSelection(results, { ...open, attempt: "withdrawn" })?.attempt).toBe(results.contenders[0]?.id);
 });
 
 test("typing is debounced into one automatic save", async () => {
