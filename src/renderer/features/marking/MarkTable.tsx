@@ -11,6 +11,7 @@ import {
 	type StudentResult,
 	studentLabel,
 } from "../../../shared/marking/class-results.ts";
+import type { Lateness } from "../../../shared/marking/lateness.ts";
 import { describeRules } from "../../../shared/marking/rules.ts";
 import { hasUnusedClassList } from "../../../shared/marking/worksheet-age.ts";
 import { useApp } from "../../parts/context.ts";
@@ -152,8 +153,7 @@ interface RowProps {
 	readonly marking: Marking;
 }
 
-function Status({ result: { status, notes, attempts, lateness } }: Pick<RowProps, "result">): ReactElement {
-	const lateLabel = lateness !== null && <small>{lateness.isExcused ? labels.extended : labels.late}</small>;
+function Status({ result: { status, notes, attempts } }: Pick<RowProps, "result">): ReactElement {
 	if (attempts.length === 0)
 		return (
 			<td className="soft">
@@ -164,13 +164,11 @@ function Status({ result: { status, notes, attempts, lateness } }: Pick<RowProps
 		return (
 			<td className="tone-good">
 				<Check aria-hidden="true" /> {labels.verified}
-				{lateLabel}
 			</td>
 		);
 	return (
 		<td className={status === "unreadable" ? "tone-bad" : "tone-warning"}>
 			<TriangleAlert aria-hidden="true" /> {status === "marked" ? labels.needsReview : status}
-			{lateLabel}
 		</td>
 	);
 }
@@ -179,6 +177,11 @@ function Status({ result: { status, notes, attempts, lateness } }: Pick<RowProps
 function NameFlag({ result: { status, notes } }: Pick<RowProps, "result">): ReactElement | null {
 	if (status === "no submission" || (status === "marked" && notes.length === 0)) return null;
 	return <TriangleAlert className={status === "unreadable" ? "tone-bad" : "tone-warning"} aria-hidden="true" />;
+}
+
+function latenessLabel({ isExcused, penalty }: Lateness): string {
+	if (isExcused) return labels.extended;
+	return penalty > 0 ? labels.penalty(penalty) : labels.late;
 }
 
 function StudentRow({ result, questionCount, pointsMax, openQuestion, marking }: RowProps): ReactElement {
@@ -230,7 +233,7 @@ function StudentRow({ result, questionCount, pointsMax, openQuestion, marking }:
 			<td className="marking-sum">
 				{points === null ? "–" : labels.pointsOutOf(String(points), String(pointsMax))}
 				{isOverridden && <small>{labels.overridden}</small>}
-				{lateness !== null && lateness.penalty > 0 && <small>{labels.penalty(lateness.penalty)}</small>}
+				{lateness !== null && <small>{latenessLabel(lateness)}</small>}
 			</td>
 		</tr>
 	);
