@@ -2,7 +2,7 @@
 export const teacherStrings = {
 	teacher: {
 		title: "For teachers",
-		about: "Answers to print, questions for other programs",
+		about: "Assignments, marking, answers to print",
 		lessons: "Lessons",
 		select:
 			"Select a lesson. You get one sheet to print: its idea, the usual wrong idea, what to discuss, and all answers.",
