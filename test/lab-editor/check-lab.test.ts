@@ -4,7 +4,7 @@ import { checkLab } from "../../src/shared/lab-editor/check-lab.ts";
 import { labTemplates } from "../../src/shared/lab-editor/templates.ts";
 import { attachFiles } from "../../src/shared/program/attached-files.ts";
 import { labPlan, runPlan } from "../support/lab-run.ts";
-import { templateText } from "./editing.ts";
+import { edit, templateText } from "./editing.ts";
 
 const site = templateText("web-service");
 
@@ -54,7 +54,7 @@ test("more load than capacity is marked at the rate", () => {
 		{ marked: "700", message: expect.stringMatching(/700 visitors .* about 600 at its maxUtilisation of 80%/) },
 	]);
 	expect(problemsOf(withRate(590, 5_900))).toEqual([]);
-	expect(problemsOf(withRate(700, 100))).toEqual([]);
+	expect(problemsOf(withRate(700, 100).replace("4s crash", "0.1s crash"))).toEqual([]);
 	expect(problemsOf(withRate(700, 7_000).replace("role: web\n", "role: web\n    cores: 2\n"))).toEqual([]);
 });
 
@@ -104,4 +104,20 @@ test("a missing service is named once for a group, until the lab has it", () => 
 	expect(problemsOf(labOf(["jobs", "store"]))).toEqual([]);
 	expect(problemsOf(labOf(["pair"], 2))).toMatchObject([{ message: expect.stringContaining("pair-database") }]);
 	expect(problemsOf(labOf(["cart-server, config: { carts: memory }"]))).toEqual([]);
+});
+
+test.each([
+	{ visitors: 1_700, line: "7s crash balancer", isWarned: false },
+	{ visitors: 1_000, line: "4s crash balancer", isWarned: false },
+	{ visitors: 1_000, line: "7s crash balancer", isWarned: true },
+])("with $visitors visitors, $line has a warning exactly if no check notices it", ({ visitors, line, isWarned }) => {
+	const text = edit(
+		templateText("empty"),
+		{ kind: "addReadyPart", part: "web-tier" },
+		{ kind: "set", path: ["nodes", 0, "services", 0, "config", "visitors"], value: visitors },
+		{ kind: "addScenario", lines: [line] },
+	);
+	const warning = { marked: line, message: expect.stringContaining("the last visitor arrives at about 5.9 s") };
+	expect(problemsOf(text)).toMatchObject(isWarned ? [warning] : []);
+	expect(runPlan(labPlan("built", {}, text), 1).failed).toEqual(isWarned ? [] : ["served"]);
 });

@@ -138,7 +138,7 @@ const breakages: { readonly [part: string]: readonly (readonly [Breakage, ...str
 	],
 	"web-tier": [
 		[during("2s crash web-1 web-2"), "load"],
-		[during("2s crash balancer"), "served"],
+		[during("7s crash balancer"), "served"],
 	],
 	"file-system": [
 		[during("1s crash blocks-*"), "saved"],

@@ -8,7 +8,7 @@ import { entriesMax } from "../lab/schema.ts";
 import type { ServiceInfo } from "../lab/services.ts";
 import type { Plan } from "../plan/plan.ts";
 import { detachFiles } from "../program/attached-files.ts";
-import { findOverloads } from "./load-trap.ts";
+import { findIdleFaults, findOverloads } from "./load-trap.ts";
 import type { LabProblem, Outline } from "./model.ts";
 import { readOutline } from "./outline.ts";
 import { findUnreachableReceivers } from "./path-needs.ts";
@@ -52,6 +52,7 @@ function findTraps(context: TrapContext): readonly Trap[] {
 		...findUnmetNeeds(context),
 		...findUnreachableReceivers(context),
 		...findLateCommands(context),
+		...findIdleFaults(context),
 		...(isMeantToFail ? [] : [...findOverloads(context), ...findFifoJitter(context)]),
 	];
 }

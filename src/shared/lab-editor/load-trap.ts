@@ -1,14 +1,20 @@
 /**
- * Compares the processor time that the visitors of a lab need with what its web servers have, using mean values. Pure.
+ * Compares the visitors of a lab with the processor time of its web servers and with the times of its faults, using mean
+ * values. Pure.
  */
 import { selectNodes } from "../check/check-nodes.ts";
 import type { PlainValue } from "../codec.ts";
+import { targetsOf } from "../command/command-resolution.ts";
+import { verticesOf } from "../command/command-targets.ts";
 import type { Path } from "../lab/problems.ts";
 import type { NodePlan } from "../plan/plan.ts";
 import { tryParseRatio } from "../text/quantities.ts";
-import { formatThousands, tryParseDurationUs, usPerSecond } from "../units.ts";
+import { formatDurationText, formatThousands, tryParseDurationUs, usPerSecond } from "../units.ts";
 import { readGraph } from "./lab-graph.ts";
 import { asMap, asText, mapsAt, stringsWithin } from "./raw-data.ts";
+import { isRepair } from "./scenario/fault-offers.ts";
+import { scenarioLinesOf } from "./scenario/scenario.ts";
+import { readLine } from "./scenario/scenario-line.ts";
 import type { Trap, TrapContext } from "./traps.ts";
 
 /** Queues absorb a short burst that leaves less work than this. */
@@ -65,14 +71,22 @@ function ratePath({ outline: { data }, plan }: TrapContext, crowd: NodePlan): Pa
 	return service === undefined ? entry : [...service.path, "config", "ratePerSecond"];
 }
 
+function arrivalsOf(
+	context: TrapContext,
+	crowd: NodePlan,
+): { readonly rate: number; readonly startUs: number; readonly endUs: number } {
+	const setting = (key: string): PlainValue | undefined => settingOf(context, crowd, "crowd", key);
+	const rate = Number(setting("ratePerSecond"));
+	const startUs = toUs(setting("start")) ?? 0;
+	const endUs = Math.min(context.plan.untilUs, startUs + (Number(setting("visitors")) / rate) * usPerSecond);
+	return { rate, startUs, endUs };
+}
+
 function findOverload(context: TrapContext, target: NodePlan, crowds: readonly NodePlan[]): Trap | undefined {
 	const pool = poolOf(context, target);
 	if (pool === undefined) return undefined;
 	const loads = crowds.map((crowd) => {
-		const setting = (key: string): PlainValue | undefined => settingOf(context, crowd, "crowd", key);
-		const rate = Number(setting("ratePerSecond"));
-		const startUs = toUs(setting("start")) ?? 0;
-		const endUs = Math.min(context.plan.untilUs, startUs + (Number(setting("visitors")) / rate) * usPerSecond);
+		const { rate, startUs, endUs } = arrivalsOf(context, crowd);
 		return { crowd, rate, startUs, endUs, utilisation: rate / capacityPerSecond(context, crowd, pool) };
 	});
 	// The load only rises when a crowd starts.
@@ -102,4 +116,32 @@ export function findOverloads(context: TrapContext): readonly Trap[] {
 		const crowds = crowdsByTarget.get(target.name);
 		return (crowds && findOverload(context, target, crowds)) ?? [];
 	});
+}
+
+/** Arrivals are random, so the last one can be this much later than the mean. */
+const lateArrivalFactor = 1.1;
+const webServices: readonly string[] = ["crowd", "balancer", "web-server"];
+
+/** A fault after the last visitor breaks no check, which looks as if the lab tolerated it. */
+export function findIdleFaults(context: TrapContext): readonly Trap[] {
+	const { plan, outline, variant } = context;
+	const crowds = plan.nodes.filter((node) => runs(node, "crowd"));
+	const hasOtherWork = plan.nodes.some(({ services }) =>
+		services.some(({ service }) => !webServices.includes(service)),
+	);
+	if (crowds.length === 0 || hasOtherWork) return [];
+	const endUs = Math.max(...crowds.map((crowd) => arrivalsOf(context, crowd).endUs));
+	const { resolve } = readGraph(outline.data, plan.parameters);
+	const lines = scenarioLinesOf(outline.data, variant).flatMap(({ value, path }) => {
+		const { meaning } = readLine(value, { plan, resolve });
+		return meaning === null ? [] : [{ ...meaning, path }];
+	});
+	// A crowd that restarts sends its visitors again.
+	const isCrowd = (vertex: number): boolean => crowds.some((crowd) => crowd === plan.nodes[vertex]);
+	if (lines.some(({ template }) => "nodes" in template && verticesOf(targetsOf(template)).some(isCrowd))) return [];
+	const end = formatDurationText(Number(endUs.toPrecision(2)));
+	const message = `the last visitor arrives at about ${end}, so this fault meets no new requests; use an earlier time or more visitors`;
+	return lines
+		.filter(({ atUs, template }) => atUs > endUs * lateArrivalFactor && atUs < plan.untilUs && !isRepair(template.kind))
+		.map(({ path }) => ({ path, message }));
 }

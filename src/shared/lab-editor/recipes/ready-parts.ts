@@ -81,7 +81,10 @@ const failoverPair: ReadyPart = {
 	checks: pairChecks,
 };
 
-/** The visitors bring 1.7 cores of work: two servers are too few, so one of the four may crash. */
+/**
+ * The visitors bring 1.7 cores of work: two servers are too few, so one of the four may crash. They last for the 10 s of
+ * a new lab, so that a late fault meets requests too.
+ */
 const webTier: ReadyPart = {
 	id: "web-tier",
 	title: "Balanced web tier",
@@ -91,7 +94,7 @@ const webTier: ReadyPart = {
 		{
 			stem: "visitors",
 			role: "client",
-			services: [{ service: "crowd", config: { target: "<balancer>", ratePerSecond: 170 } }],
+			services: [{ service: "crowd", config: { target: "<balancer>", visitors: 1_700, ratePerSecond: 170 } }],
 		},
 		{
 			stem: "balancer",
