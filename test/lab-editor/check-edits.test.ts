@@ -89,7 +89,7 @@ test("the sentence of a limit that is a parameter states each run's value, and t
 		name: "slow",
 	});
 	expect(labPlan("pings", { parameters: { slow: "9ms" } }, text).checks).toEqual([
-		{ id: "one", expression: "p100 of ping at a <= 9ms", shows: "Every finished ping at a takes at most 9ms." },
+		{ id: "one", expression: "p100 of ping at a <= 9ms", shows: "Every finished ping at a takes at most 9 ms." },
 	]);
 	expect(parse(edit(text, ...fixValueEdits(...limitOf(text), catalogue)))).toEqual(parse(lab));
 	const inlined = inlineParameterEdits(outlineOf(text), ["parameters", 0], catalogue);
@@ -105,4 +105,12 @@ test("a shipped check means the same after it has been through the form", () => 
 	for (const { plan, expression, form } of fitting)
 		expect(parseCheck(formatCheckForm(form), plan), expression).toEqual(parseCheck(expression, plan));
 	expect(fitting.length / checks.length).toBeGreaterThan(0.9);
+});
+
+test("a generated sentence words the value of a limit that is a parameter like any other limit", () => {
+	const fixed = labWith("maxUtilisation of b <= 0.65", "The highest load of b over 1 s is at most 65%.");
+	const text = edit(fixed, ...makeParameterEdits(...limitOf(fixed)));
+	const shown = (parameters: { [name: string]: string }) => labPlan("pings", { parameters }, text).checks[0]?.shows;
+	expect(shown({})).toBe(sentenceOf(fixed));
+	expect(shown({ "one-limit": "0.5" })).toBe("The highest load of b over 1 s is at most 50%.");
 });

@@ -187,6 +187,21 @@ export function checkSentence(expression: string, invariants: InvariantSentences
 	return sentence.length > sentenceCharsMax ? plain : sentence;
 }
 
+/**
+ * A check's sentence with the values of its parameters. A generated sentence is generated again, so that a limit reads
+ * "80%" and not "0.8".
+ * @param resolve substitutes the parameters of a text
+ */
+export function resolveSentence(
+	{ expression, shows }: { readonly expression: string; readonly shows: string },
+	resolve: (text: string) => string,
+): string {
+	const condition = resolve(expression);
+	const isGenerated =
+		condition !== expression && shows !== expression && shows === checkSentence(expression, new Map());
+	return isGenerated ? checkSentence(condition, new Map()) : resolve(shows);
+}
+
 /** A heading for a value such as `p99 of visit`. An expression that has no wording stands for itself. */
 export function valueTitle(expression: string): string {
 	const form = readCheckForm(expression);

@@ -5,6 +5,7 @@
  */
 
 import { parseCheck } from "../check/check-grammar.ts";
+import { resolveSentence } from "../check/check-sentence.ts";
 import type { PlainValue } from "../codec.ts";
 import { parseScheduled } from "../command/command-grammar.ts";
 import { describeLateness } from "../command/command-rule.ts";
@@ -261,8 +262,23 @@ function substituteAll(source: LabSource, values: ReadonlyMap<string, ParameterV
 	if (!isMapValue(data)) return data;
 	const entries = Object.entries(data as { readonly [key: string]: PlainValue });
 	return Object.fromEntries(
-		entries.map(([key, value]) => [key, key === "parameters" ? value : substitute(source, value, [key], values)]),
+		entries.map(([key, value]) => {
+			if (key === "parameters") return [key, value];
+			const worded = key === "checks" && Array.isArray(value) ? value.map((check) => wordCheck(check, values)) : value;
+			return [key, substitute(source, worded, [key], values)];
+		}),
 	);
+}
+
+/** Unknown parameters stay in the sentence, so that the substitution reports them. */
+function wordCheck(check: PlainValue, values: ReadonlyMap<string, ParameterValue>): PlainValue {
+	if (!isMapValue(check)) return check;
+	const fields = check as { readonly [key: string]: PlainValue };
+	const { expression, shows } = fields;
+	if (typeof expression !== "string" || typeof shows !== "string") return check;
+	const resolve = (text: string): string =>
+		text.replace(referencePattern, (reference, name: string) => String(values.get(name) ?? reference));
+	return { ...fields, shows: resolveSentence({ expression, shows }, resolve) };
 }
 
 interface DraftInput {
