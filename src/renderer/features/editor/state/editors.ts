@@ -68,8 +68,10 @@ export class Editors {
 		if (route.draft === null || route.draft !== this.store.get().route?.draft) {
 			const openingId = ++this.#lastOpeningId;
 			await this.#closed;
+			const ownLabs = this.#host.state.labs.filter(({ isOwn }) => isOwn);
+			const titles = [...ownLabs, ...this.store.get().drafts].map(({ title }) => title);
 			const editor = await this.#host.attempt(
-				import("./open-editor.ts").then(({ openEditor }) => openEditor(this.#host, route)),
+				import("./open-editor.ts").then(({ openEditor }) => openEditor(this.#host, route, titles)),
 			);
 			if (editor === undefined) return false;
 			if (openingId !== this.#lastOpeningId) return editor.close().then(() => false);

@@ -1,4 +1,4 @@
-/** Chooses the id of a lab that starts from a template, and the name under which a lab enters the library. */
+/** Chooses the id and title of a lab that starts from a template, and the name under which a lab enters the library. */
 import { sharedLabIds } from "../../../../shared/plan/lab-identity.ts";
 
 const suffixBytes = 3;
@@ -9,6 +9,13 @@ export function newLabId(template: string): string {
 	const bytes = [...crypto.getRandomValues(new Uint8Array(suffixBytes))];
 	const suffix = bytes.map((byte) => byte.toString(16).padStart(2, "0")).join("");
 	return `${template === "empty" ? "my-lab" : template}-${suffix}`;
+}
+
+/** "My lab", or else "My lab 2" and so on, so that the lists of labs and drafts tell new labs apart. */
+export function freeTitle(title: string, taken: readonly string[]): string {
+	let candidate = title;
+	for (let number = 2; taken.includes(candidate); number++) candidate = `${title} ${number}`;
+	return candidate;
 }
 
 /** The lab's id, unless it is missing or the editor chose it: then the title says more. */

@@ -8,13 +8,17 @@ import type { LabSource } from "../../../shell/editor-route.ts";
 import { strings } from "../../../strings.ts";
 import { newDraft } from "./draft-keeper.ts";
 import { EditorController, type EditorHost } from "./editor-controller.ts";
-import { newLabId } from "./library-name.ts";
+import { freeTitle, newLabId } from "./library-name.ts";
 
-async function readSource({ client }: EditorHost, source: LabSource): Promise<LabDocument | undefined> {
+async function readSource(
+	{ client }: EditorHost,
+	source: LabSource,
+	takenTitles: readonly string[],
+): Promise<LabDocument | undefined> {
 	if (source.kind !== "template") return (await client.call("editor.read", { origin: source })).document;
 	const template = labTemplates.find(({ id }) => id === source.template);
 	if (template === undefined) return undefined;
-	const title = template.id === "empty" ? strings.editor.newTitle : undefined;
+	const title = freeTitle(template.id === "empty" ? strings.editor.newTitle : template.title, takenTitles);
 	const text = newLabText(template.text, { id: newLabId(template.id), title });
 	return newLabDocument(text, "", template.files);
 }
@@ -23,6 +27,7 @@ async function readSource({ client }: EditorHost, source: LabSource): Promise<La
 export async function openEditor(
 	host: EditorHost,
 	{ draft, source }: { readonly draft: string | null; readonly source: LabSource | null },
+	takenTitles: readonly string[],
 ): Promise<EditorController | undefined> {
 	const [{ services: catalogue }, stored] = await Promise.all([
 		host.client.call("editor.services", {}),
@@ -35,7 +40,7 @@ export async function openEditor(
 			document: stored.document,
 			draft: stored,
 		});
-	const document = source === null ? undefined : await readSource(host, source);
+	const document = source === null ? undefined : await readSource(host, source, takenTitles);
 	if (document === undefined) return undefined;
 	return new EditorController(host, { catalogue, document, source: document.base?.place ?? source, draft: newDraft() });
 }
