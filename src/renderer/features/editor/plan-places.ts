@@ -19,9 +19,19 @@ export const symbolDistancePxMin = 46;
 const roomyDistancePx = 84;
 const sparse = { symbolsMax: 8, distancePx: 120 };
 const regionDistancePx = 150;
-const ring = { radiusPxMin: 62, radiusPxPerMember: 18, widthRatios: [1, 0.75, 0.5], clearancePxMax: 120 };
+const ring = { radiusPxMin: 62, radiusPxPerMember: 18, clearancePxMax: 120 };
+/** Of the width and the height. The flat ones fit into the band of a part that shares the plan with others. */
+const ringRatios = [
+	[1, 1],
+	[0.75, 1],
+	[0.5, 1],
+	[1.4, 0.55],
+	[1.6, 0.3],
+] as const;
 const regionFrame = { sidePx: 190, canvasRatioMax: 0.45, switchInsetPx: 26 };
 const spotStepPx = 12;
+/** With more links, they are everywhere, and avoiding them only takes time. */
+const avoidedLinksMax = 40;
 
 export function toPoint([x, y]: Position, size: Size): Point {
 	return toCanvas({ x: sideMarginRatio + x * (1 - 2 * sideMarginRatio), y }, size);
@@ -110,7 +120,7 @@ function shapeAround(line: readonly Point[], offsetAt: (index: number) => Point,
 	return points.map((point) => ({ ...plus(point, offset), source: "shape" }));
 }
 
-/** Circles and narrower ovals, each with the first member at the top, the right, the bottom and the left. */
+/** Circles and ovals, each with the first member at the top, the right, the bottom and the left. */
 function ringsAround(line: readonly Point[], size: Size): readonly (readonly SymbolPlace[])[] {
 	const radiusPx = Math.max(
 		ring.radiusPxMin,
@@ -118,13 +128,13 @@ function ringsAround(line: readonly Point[], size: Size): readonly (readonly Sym
 		distance(line[0] as Point, line.at(-1) as Point) / 2,
 	);
 	const span = minus(toPoint([1, 1], size), toPoint([0, 0], size));
-	return ring.widthRatios.flatMap((widthRatio) =>
+	return ringRatios.flatMap(([widthRatio, heightRatio]) =>
 		[0, 1, 2, 3].map((quarters) => {
 			const offsetAt = (index: number): Point => {
 				const angle = 2 * Math.PI * (index / line.length + quarters / 4);
 				return {
 					x: Math.min(radiusPx * widthRatio, span.x / 2) * Math.sin(angle),
-					y: -Math.min(radiusPx, span.y / 2) * Math.cos(angle),
+					y: -Math.min(radiusPx * heightRatio, span.y / 2) * Math.cos(angle),
 				};
 			};
 			return shapeAround(line, offsetAt, size);
@@ -132,11 +142,12 @@ function ringsAround(line: readonly Point[], size: Size): readonly (readonly Sym
 	);
 }
 
-/** The line as a column that is long enough for its members; none if the plan is too low. */
+/** The line as a roomy and as a tight column; none if the plan is too low. */
 function columnsAround(line: readonly Point[], size: Size): readonly (readonly SymbolPlace[])[] {
 	const stepPx = Math.min(roomyDistancePx, (toPoint([1, 1], size).y - toPoint([0, 0], size).y) / (line.length - 1));
-	const offsetAt = (index: number): Point => ({ x: 0, y: (index - (line.length - 1) / 2) * stepPx });
-	return stepPx < symbolDistancePxMin ? [] : [shapeAround(line, offsetAt, size)];
+	const column = (px: number): readonly SymbolPlace[] =>
+		shapeAround(line, (index) => ({ x: 0, y: (index - (line.length - 1) / 2) * px }), size);
+	return stepPx < symbolDistancePxMin ? [] : [column(stepPx), column(symbolDistancePxMin)];
 }
 
 /** Gives a group another shape if its line would hide members, or the links between them. */
@@ -180,6 +191,11 @@ function fillGaps(
 ): void {
 	const placesOf = (isWanted: (vertex: OutlineVertex) => boolean): readonly SymbolPlace[] =>
 		symbols.flatMap(([vertex], index) => (isWanted(vertex) ? (places[index] ?? []) : []));
+	const linkMiddles = (): readonly Point[] =>
+		(edges.length > avoidedLinksMax ? [] : edges).flatMap(({ between }) => {
+			const ends = placesOf(({ name }) => between.includes(name));
+			return ends.length === 2 ? [centroid(ends)] : [];
+		});
 	for (const [index, [{ name, kind, region, entry }]] of symbols.entries()) {
 		if (places[index] !== undefined) continue;
 		const linked = new Set(edges.flatMap(({ between }) => (between.includes(name) ? between : [])));
@@ -193,7 +209,8 @@ function fillGaps(
 		const isEmptyRegion = kind === "region" && placesOf((other) => other.region === name).length === 0;
 		const point = freePoint(centroid(anchors ?? [toPoint([0.5, 0.5], size)]), {
 			size,
-			symbols: placesOf(() => true),
+			// Within a region, the links to its switch leave no such room.
+			symbols: [...placesOf(() => true), ...(region === undefined || isEmptyRegion ? linkMiddles() : [])],
 			avoided: placesOf(
 				(other) => other.kind === "region" && other.name !== region && (other.position !== undefined || isEmptyRegion),
 			).map((place) => smallestFrame(place, size)),

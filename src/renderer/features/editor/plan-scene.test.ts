@@ -1,9 +1,11 @@
 import { expect, test } from "vitest";
-import { type Box, centreOf } from "../../../shared/drawing/boxes.ts";
+import { type Box, centreOf, contains } from "../../../shared/drawing/boxes.ts";
 import { distance, type Point } from "../../../shared/drawing/message-path.ts";
+import { centroid } from "../../../shared/drawing/topology/topology-model.ts";
 import { applyEdit } from "../../../shared/lab-editor/apply-edit.ts";
 import type { LabEdit, Outline } from "../../../shared/lab-editor/model.ts";
 import { readOutline } from "../../../shared/lab-editor/outline.ts";
+import { labTemplates } from "../../../shared/lab-editor/templates.ts";
 import { dropAt, moveEdits, planMove } from "./plan-moves.ts";
 import { buildScene, type PlanScene, type SceneNode } from "./plan-scene.ts";
 
@@ -122,4 +124,28 @@ test("a large group is one symbol, whose link stands for the whole entry", () =>
 	const { nodes, links } = sceneOf(labText(50));
 	expect(nodes.map(({ count }) => count)).toEqual([1, 50]);
 	expect(links.map(({ between, entry }) => [between, entry.kind])).toEqual([[undefined, "link"]]);
+});
+
+const withParts = (...parts: readonly string[]): string =>
+	apply(
+		labTemplates.find(({ id }) => id === "empty")?.text ?? "",
+		parts.map((part) => ({ kind: "addReadyPart", part })),
+	);
+
+test("the links of a new web tier are straight", () => {
+	expect(sceneOf(withParts("web-tier")).links.map(({ points }) => points.length)).toEqual([2, 2, 2, 2, 2]);
+});
+
+test("a new region keeps out of a ring of servers", () => {
+	const cluster = apply(withParts("raft-cluster"), [{ kind: "setCount", path: ["nodes", 1], count: 5 }]);
+	const { regions, nodes } = sceneOf(apply(cluster, [{ kind: "addPart", part: "region" }]));
+	const middle = centroid(nodes.filter(({ name }) => name.startsWith("raft-")));
+	expect(regions.map(({ box }) => contains(box, middle))).toEqual([false]);
+});
+
+test("a gossip group stays below the parts that were there before", () => {
+	const { nodes } = sceneOf(withParts("raft-cluster", "cdn", "gossip-group"));
+	const heights = (isPeer: boolean) =>
+		nodes.filter(({ name }) => name.startsWith("peer-") === isPeer).map(({ y }) => y);
+	expect(Math.min(...heights(true))).toBeGreaterThan(Math.max(...heights(false)));
 });

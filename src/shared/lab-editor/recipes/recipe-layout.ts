@@ -7,6 +7,8 @@ import { mapsAt, type RawMap } from "../raw-data.ts";
 import type { Member } from "./recipe.ts";
 
 const marginX = 0.05;
+/** Leaves room for the names of a group on the right. On its left, the links would have to bend round them. */
+const groupMarginX = 0.2;
 const columnGapMax = 0.65;
 const bandHeights = { usual: 0.6, dropped: 0.4, min: 0.25 };
 /** Between a band and the nodes above or below it. */
@@ -98,14 +100,15 @@ export function layOut(
 	const places = new Map<Member | "hub", RawMap>();
 	if (band === undefined) return places;
 	const columns = columnsOf(members);
-	const gap = Math.min(columnGapMax, (1 - 2 * marginX) / Math.max(1, columns.length - 1));
+	const marginRight = columns.at(-1)?.some(({ count }) => count !== undefined) ? groupMarginX : marginX;
+	const gap = Math.min(columnGapMax, (1 - marginX - marginRight) / Math.max(1, columns.length - 1));
 	const width = gap * (columns.length - 1);
 	const focusColumn = Math.max(
 		0,
 		columns.findIndex((column) => column.includes(focus)),
 	);
 	const wantedLeft = position === undefined ? (columns.length === 1 ? 0.5 : marginX) : position[0] - gap * focusColumn;
-	const left = clamp(wantedLeft, marginX, 1 - marginX - width);
+	const left = clamp(wantedLeft, marginX, 1 - marginRight - width);
 	for (const [index, column] of columns.entries()) {
 		for (const [row, member] of column.entries()) {
 			const y = band.top + (band.height * row) / (column.length - 1);
