@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { registry } from "../../src/os/registry.ts";
 import { checkLab } from "../../src/shared/lab-editor/check-lab.ts";
 import type { LabEdit, LabProblem, PartKind } from "../../src/shared/lab-editor/model.ts";
-import { findNextSteps, isUnfinished } from "../../src/shared/lab-editor/next-steps.ts";
+import { findEmptyRegion, findNextSteps, isUnfinished } from "../../src/shared/lab-editor/next-steps.ts";
 import { labPlan } from "../support/lab-run.ts";
 import { catalogue, edit, linksOf, outlineOf, templateText } from "./editing.ts";
 import { observeTraffic } from "./traffic.ts";
@@ -118,4 +118,23 @@ test("a client whose servers were deleted is offered new ones", () => {
 	const text = edit(oneDoor("store", "store-load"), { kind: "remove", path: ["nodes", 0] });
 	expect(findNextSteps(outlineOf(text), catalogue)).toMatchObject([{ kind: "addProvider", provider: "store" }]);
 	expect(problemsOf(finish(text))).toEqual([]);
+});
+
+test.each(["quorum", "lease", "stonith"])("the next step gives the guard %s the helper that it needs", (guard) => {
+	const pair = edit(templateText("empty"), { kind: "addReadyPart", part: "failover-pair" });
+	const text = edit(
+		pair,
+		{ kind: "removeVertex", name: "witness" },
+		{ kind: "set", path: ["nodes", 2, "services", 0, "config", "guard"], value: guard },
+	);
+	expect(problemsOf(text)).not.toEqual([]);
+	expect(problemsOf(finish(text))).toEqual([]);
+	expect(finish(text)).toContain(`guard: ${guard}`);
+});
+
+test("a region counts as empty until a node is in it", () => {
+	const text = withParts(["server", "region"]);
+	expect(findEmptyRegion(outlineOf(text))).toBe("region-1");
+	const filled = edit(text, { kind: "setRegion", names: ["web-1"], region: "region-1" });
+	expect(findEmptyRegion(outlineOf(filled))).toBeUndefined();
 });

@@ -8,6 +8,7 @@ import type { Catalogue, LabEdit, Outline, PartKind } from "./model.ts";
 import { findMissingPaths, findPathNeeds, namesNodes, type PathNeed, type ServiceNode } from "./path-needs.ts";
 import { asMap, asText, mapsAt, rawAt } from "./raw-data.ts";
 import { componentsOf } from "./reachability.ts";
+import { guardsByHelper } from "./wiring.ts";
 
 type Names = readonly string[];
 
@@ -21,10 +22,12 @@ export type NextStep = { readonly edit: LabEdit } & (
 );
 
 const connectivityPattern = / has no links, | cannot be reached from /;
+const guardPattern = /: guard: \w+ needs a node that runs /;
 const unsetPattern = /: (\w+) (?:is missing;|must .* no other node fits )/;
 
 /**
- * Whether a compiler error only says that something has not been added yet: a node, a link, or the server of a client.
+ * Whether a compiler error only says that something has not been added yet: a node, a link, the server of a client
+ * or the helper of a pair's guard.
  * @param path the key or value at which the error is
  */
 export function isUnfinished(
@@ -34,7 +37,7 @@ export function isUnfinished(
 ): boolean {
 	if (message.startsWith('"nodes" is missing')) return mapsAt(data, ["nodes"]).length === 0;
 	if (path[0] !== "nodes") return false;
-	if (connectivityPattern.test(message)) return true;
+	if (connectivityPattern.test(message) || guardPattern.test(message)) return true;
 	const key = unsetPattern.exec(message)?.[1];
 	const { service, config } = asMap(rawAt(data, path.slice(0, 4)));
 	const setting = catalogue.find(({ name }) => name === service)?.settings?.find((other) => other.key === key);
@@ -44,6 +47,7 @@ export function isUnfinished(
 interface Lab {
 	readonly graph: LabGraph;
 	readonly nodes: readonly Vertex[];
+	readonly serviceNodes: readonly ServiceNode[];
 	readonly needs: readonly PathNeed[];
 	running(service: string): readonly Vertex[];
 }
@@ -99,6 +103,19 @@ function providerSteps({ graph, needs, running }: Lab): readonly NextStep[] {
 	});
 }
 
+function guardSteps({ graph, serviceNodes, running }: Lab): readonly NextStep[] {
+	const missing = [...guardsByHelper].filter(([helper]) => running(helper).length === 0);
+	return missing.flatMap(([provider, guards]): NextStep | readonly NextStep[] => {
+		const isGuarded = ({ service, config }: ServiceNode["services"][number]): boolean =>
+			service === "pair" && guards.includes(asText(asMap(config).guard));
+		const server = serviceNodes.find(({ services }) => services.some(isGuarded));
+		if (server === undefined) return [];
+		const path = [...(graph.vertex(server.name) as Vertex).path, "services", server.services.findIndex(isGuarded)];
+		const edit: LabEdit = { kind: "addServiceNode", service: provider };
+		return { kind: "addProvider", node: server.name, provider, path, edit };
+	});
+}
+
 function serverSteps({ needs, running }: Lab): readonly NextStep[] {
 	return needs.flatMap(({ node, service, receivers }): NextStep | readonly NextStep[] => {
 		if (receivers.length > 0 || (service !== "crowd" && service !== "balancer")) return [];
@@ -146,19 +163,25 @@ function clientSteps({ nodes }: Lab): readonly NextStep[] {
 	return nodes.every(isPassive) ? [{ kind: "addClient", edit: addPart("client") }] : [];
 }
 
+/** It does no harm, and only the author knows which nodes belong in it, so there is no edit for it. */
+export function findEmptyRegion({ vertices }: Outline): string | undefined {
+	const used = new Set(vertices.flatMap(({ kind, region }) => (kind === "region" ? [] : [region])));
+	return vertices.find(({ kind, name }) => kind === "region" && !used.has(name))?.name;
+}
+
 /** The most urgent step comes first. Later ones may become unnecessary through it. */
 export function findNextSteps(outline: Outline, catalogue: Catalogue): readonly NextStep[] {
 	const graph = readGraph(outline.data);
 	const nodes = graph.vertices.filter(({ kind }) => kind === "node");
 	if (nodes.length === 0) return [{ kind: "addFirstNode", edit: addPart("server") }];
+	const serviceNodes = nodes.map((node) => serviceNodeOf(outline, graph, node));
 	const lab: Lab = {
 		graph,
 		nodes,
-		needs: findPathNeeds(
-			nodes.map((node) => serviceNodeOf(outline, graph, node)),
-			catalogue,
-		),
+		serviceNodes,
+		needs: findPathNeeds(serviceNodes, catalogue),
 		running: (service) => nodes.filter(({ services }) => services.includes(service)),
 	};
-	return [providerSteps, serverSteps, balancerSteps, pathSteps, islandSteps, clientSteps].flatMap((find) => find(lab));
+	const finders = [providerSteps, guardSteps, serverSteps, balancerSteps, pathSteps, islandSteps, clientSteps];
+	return finders.flatMap((find) => find(lab));
 }

@@ -1,5 +1,6 @@
 /** Turns a setting or a check's limit into a parameter, and back. Neither changes what the lab does by default. Pure. */
 import { type CheckForm, formatCheckForm, readCheckForm, unitOf } from "../check/check-form.ts";
+import { resolveSentence } from "../check/check-sentence.ts";
 import type { PlainValue } from "../codec.ts";
 import { referencePattern } from "../lab/parameters.ts";
 import type { Path } from "../lab/problems.ts";
@@ -220,11 +221,25 @@ export function defaultField(outline: Outline, field: Field): Field | undefined 
 }
 
 /** A text as a run shows it if no parameter is changed. */
-export function withDefaults(outline: Outline, text: string): string {
+function withDefaults(outline: Outline, text: string): string {
 	return text.replace(referencePattern, (reference) => {
 		const parameter = parameterSchema.safeParse(parameterOf(outline, reference)?.value);
 		return parameter.success ? String(parameter.data.default) : reference;
 	});
+}
+
+/** @param shows by default the check's own sentence */
+export function defaultSentence(outline: Outline, { path, label }: OutlineEntry, shows?: string): string {
+	const check = asMap(rawAt(outline.data, path));
+	const written = { expression: asText(check.expression), shows: shows ?? asText(check.shows) };
+	return resolveSentence(written, (text) => withDefaults(outline, text)) || label;
+}
+
+/** A parameter that only this check's limit uses goes with it. */
+export function removeCheckEdits(outline: Outline, entry: OutlineEntry, catalogue: Catalogue): readonly LabEdit[] {
+	const limit = adjustableLimit(outline, entry);
+	const edits = limit === undefined ? [] : fixValueEdits(outline, limit, catalogue);
+	return [...edits, { kind: "remove", path: entry.path }];
 }
 
 /**

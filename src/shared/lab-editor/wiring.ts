@@ -109,7 +109,7 @@ function listNewServers(draft: Draft, { node, service, configPath }: Instance, b
 }
 
 /** By service: the guards of a pair that depend on it, the preferred one first. */
-const guardsByHelper: ReadonlyMap<string, readonly [string, ...string[]]> = new Map([
+export const guardsByHelper: ReadonlyMap<string, readonly [string, ...string[]]> = new Map([
 	["pair-witness", ["quorum", "lease"]],
 	["power-switch", ["stonith"]],
 ]);

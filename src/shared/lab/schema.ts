@@ -172,7 +172,7 @@ const memberSchema = fields({
 });
 
 export const nodeSchema = fields({
-	name: nodeName.describe("With count, {n} stands for 1, 2, 3, ..."),
+	name: nodeName.describe("In a group, {n} stands for the number of each node."),
 	count: wholeNumber(1, nodesMax).optional().describe("Number of nodes of this kind."),
 	skip: z
 		.array(memberNumber, { error: "expected a list of numbers" })

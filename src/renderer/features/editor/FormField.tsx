@@ -36,8 +36,9 @@ function choicesOf(
 		: undefined;
 }
 
-function defaultText({ default: value, defaultText: text }: Field): string {
-	return text ?? (value === undefined ? "" : typeof value === "object" ? JSON.stringify(value) : String(value));
+function defaultText({ type, default: value, defaultText: stated }: Field): string {
+	const text = stated ?? (value === undefined ? "" : typeof value === "object" ? JSON.stringify(value) : String(value));
+	return type.kind === "boolean" && (text === "true" || text === "false") ? labels.booleans[text] : text;
 }
 
 interface FormFieldProps {

@@ -2,7 +2,8 @@
 import { ArrowRightCircle, ChevronRight, CircleAlert, CircleCheck, type LucideIcon, TriangleAlert } from "lucide-react";
 import { type ReactElement, useMemo, useState } from "react";
 import type { Catalogue } from "../../../shared/lab-editor/model.ts";
-import { findNextSteps, type NextStep } from "../../../shared/lab-editor/next-steps.ts";
+import { findEmptyRegion, findNextSteps, type NextStep } from "../../../shared/lab-editor/next-steps.ts";
+import { findOrphan } from "../../../shared/lab-editor/orphans.ts";
 import { entryOfPath } from "../../../shared/lab-editor/outline.ts";
 import { listNames } from "../../../shared/lab-editor/path-needs.ts";
 import { strings } from "../../strings.ts";
@@ -70,6 +71,14 @@ function useAdvice(): readonly Advice[] {
 		if (fix?.kind === "link" && !isError(problem) && problem.message.startsWith(`${fix.node} cannot reach `))
 			return { tone: "warning", text: labels.noPath(fix.node, listNames(fix.to)), action: take(fix) };
 		if (fix?.kind === "addProvider" && !isError(problem)) return propose(fix);
+		const orphan = outline === null || isTextShown ? undefined : findOrphan(outline, editing.catalogue, problem);
+		if (orphan !== undefined) {
+			const { text, button } = labels.orphans[orphan.kind];
+			const run = (): void => {
+				if (editing.apply(orphan.removal)) editing.select(undefined);
+			};
+			return { tone: "error", text: text(orphan.text), action: { label: button, run } };
+		}
 		const entry = outline === null || isTextShown ? undefined : entryOfPath(outline, problem.path);
 		return { tone: problem.severity, text: labels.problem(problem, entry?.label), action: goTo(problem) };
 	};
@@ -78,8 +87,10 @@ function useAdvice(): readonly Advice[] {
 		({ kind }) => kind === "addProvider" || (kind === "addClient") === (unfinished === undefined),
 	);
 	if (step !== undefined) return [propose(step)];
-	if (unfinished === undefined) return [{ tone: "ready", text: labels.noProblems }];
-	return [{ ...describe(unfinished), tone: "step" }];
+	if (unfinished !== undefined) return [{ ...describe(unfinished), tone: "step" }];
+	const region = outline === null ? undefined : findEmptyRegion(outline);
+	if (region !== undefined) return [{ tone: "step", text: labels.nextStep(labels.steps.fillRegion(region)) }];
+	return [{ tone: "ready", text: labels.noProblems }];
 }
 
 export function ProblemBar(): ReactElement {

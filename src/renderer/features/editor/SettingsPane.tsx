@@ -249,6 +249,7 @@ function EntryList({ outline, kind, entries }: EntryListProps): ReactElement {
 	return (
 		<>
 			{entries.length === 0 && <p className="soft">{labels.emptySections[kind]}</p>}
+			{kind === "parameter" && <p className="soft">{labels.sweepHint}</p>}
 			<ul className="editor-entries">
 				{entries.map((entry) => (
 					<li key={pathKey(entry.path)} onFocus={() => editing.select(entry)}>

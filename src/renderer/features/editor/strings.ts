@@ -153,6 +153,7 @@ export const editorStrings = {
 			parameter: "No parameters. Select “Parameter” beside a setting, so that each run can change it.",
 			variant: "No variants. Write one in the lab file.",
 		},
+		sweepHint: "To compare several values, run the lab and select “Sweep”.",
 		addTo: { scenario: "Add command", check: "Add check", parameter: "Add parameter" },
 		remove: (name: string) => `Remove ${name}`,
 		hasErrors: "has errors",
@@ -175,7 +176,19 @@ export const editorStrings = {
 				text: `add “${title}”, because ${node} cannot work without it.`,
 				button: "Add the part",
 			}),
+			fillRegion: (region: string) => `drag nodes into ${region}, which is empty.`,
 			link: { text: (node: string, others: string) => `link ${node} to ${others}.`, button: "Add links" },
+		},
+		orphans: {
+			check: {
+				text: (sentence: string) => `A check needs a part that is not in the lab: “${sentence}”`,
+				note: "This check needs a part that is not in the lab. Add the part, or change or delete the check.",
+				button: "Delete check",
+			},
+			scenario: {
+				text: (line: string) => `A command needs a node or link that is not in the lab: “${line}”`,
+				button: "Delete command",
+			},
 		},
 		noPath: (node: string, others: string) => `${node} cannot reach ${others}, so its messages there will be lost.`,
 		/** @param part replaces the line number while the text is folded away */

@@ -5,7 +5,7 @@ import { formatTarget } from "../../../../shared/command/command-format.ts";
 import { targetsOf } from "../../../../shared/command/command-resolution.ts";
 import { nodeName, verticesOf } from "../../../../shared/command/command-targets.ts";
 import { hasStanding } from "../../../../shared/lab-editor/scenario/dry-run.ts";
-import { commandLabel } from "../../../../shared/lab-editor/scenario/fault-offers.ts";
+import { capitalise, commandLabel } from "../../../../shared/lab-editor/scenario/fault-offers.ts";
 import type { Scenario } from "../../../../shared/lab-editor/scenario/scenario.ts";
 import { hasParameter, type LineMeaning } from "../../../../shared/lab-editor/scenario/scenario-line.ts";
 import type { Track, TrackRow } from "../../../../shared/lab-editor/scenario/track.ts";
@@ -49,6 +49,8 @@ export function rowLabel({ line: { meaning, written } }: TrackRow, scenario: Sce
 	const targets = targetText(meaning, scenario);
 	const field = valueFieldOf(template, scenario.plan);
 	const values = field?.toValues(field.input) ?? "";
+	// "Set link" says nothing, and a narrow row would cut off the setting.
+	if (template.kind === "setLink") return `${capitalise(values)}: ${targets}`;
 	return [commandLabel(template.kind), timing.kind === "hidden" ? labels.oneOf(targets) : targets, values]
 		.filter((part) => part !== "")
 		.join(" ");

@@ -12,14 +12,16 @@ import {
 	offeredInvariants,
 } from "../../../../shared/lab-editor/check-edits.ts";
 import type { Field, Outline, OutlineEntry } from "../../../../shared/lab-editor/model.ts";
+import { findOrphan } from "../../../../shared/lab-editor/orphans.ts";
 import { outlinePlan } from "../../../../shared/lab-editor/outline-plan.ts";
-import { adjustableLimit, fixValueEdits, withDefaults } from "../../../../shared/lab-editor/parameter-edits.ts";
+import { defaultSentence, removeCheckEdits } from "../../../../shared/lab-editor/parameter-edits.ts";
 import { asMap, asText, rawAt } from "../../../../shared/lab-editor/raw-data.ts";
 import { strings } from "../../../strings.ts";
 import { useEditing, useEditingState } from "../context.ts";
 import { FormField } from "../FormField.tsx";
-import { pathKey, selectedEntry } from "../state/editing-state.ts";
+import { isWithin, pathKey, selectedEntry } from "../state/editing-state.ts";
 import { ConditionFields } from "./ConditionFields.tsx";
+import { ProblemLine } from "./FieldFrame.tsx";
 import { OtherProblems, RemoveButton, useFieldGroups } from "./FormParts.tsx";
 
 const labels = strings.checkForm;
@@ -104,12 +106,9 @@ function CheckItem({ outline, entry }: CheckProps): ReactElement {
 	useEffect(() => {
 		if (isOpen) item.current?.scrollIntoView({ block: "nearest" });
 	}, [isOpen]);
-	const sentence = withDefaults(outline, asText(rawAt(outline.data, [...entry.path, "shows"]))) || entry.label;
+	const sentence = defaultSentence(outline, entry);
 	const remove = (): void => {
-		// A parameter that only this check's limit uses goes with it.
-		const limit = adjustableLimit(outline, entry);
-		const edits = limit === undefined ? [] : fixValueEdits(outline, limit, editing.catalogue);
-		if (editing.apply([...edits, { kind: "remove", path: entry.path }])) editing.select(undefined);
+		if (editing.apply(removeCheckEdits(outline, entry, editing.catalogue))) editing.select(undefined);
 	};
 	const Chevron = isOpen ? ChevronDown : ChevronRight;
 	return (
@@ -120,9 +119,23 @@ function CheckItem({ outline, entry }: CheckProps): ReactElement {
 				</button>
 				<RemoveButton label={strings.editor.remove(entry.label)} onRemove={remove} />
 			</div>
-			{isOpen ? <CheckFields outline={outline} entry={entry} /> : <OtherProblems path={entry.path} fields={[]} />}
+			{isOpen ? (
+				<CheckFields outline={outline} entry={entry} />
+			) : (
+				<ClosedCheckProblems outline={outline} entry={entry} />
+			)}
 		</li>
 	);
+}
+
+/** The compiler's message is about the condition's text, which a closed check does not show. */
+function ClosedCheckProblems({ outline, entry }: CheckProps): ReactElement {
+	const { catalogue } = useEditing();
+	const isOrphan = useEditingState(({ problems }) =>
+		problems.some((problem) => isWithin(problem.path, entry.path) && findOrphan(outline, catalogue, problem)),
+	);
+	if (!isOrphan) return <OtherProblems path={entry.path} fields={[]} />;
+	return <ProblemLine problem={{ severity: "error", message: strings.editor.orphans.check.note }} />;
 }
 
 function CheckFields({ outline, entry }: CheckProps): ReactElement {
@@ -170,7 +183,7 @@ function SentenceNote({ outline, entry }: CheckProps): ReactElement | null {
 	};
 	return (
 		<>
-			<small className="soft">{labels.ownSentence(withDefaults(outline, generated))}</small>
+			<small className="soft">{labels.ownSentence(defaultSentence(outline, entry, generated))}</small>
 			<button type="button" className="button" onClick={(event) => adopt(event.currentTarget)}>
 				{labels.useGenerated}
 			</button>
