@@ -181,12 +181,12 @@ export const editorStrings = {
 		},
 		orphans: {
 			check: {
-				text: (sentence: string) => `A check needs a part that is not in the lab: “${sentence}”`,
+				text: (sentence: string) => `A check needs a missing part: “${sentence}”`,
 				note: "This check needs a part that is not in the lab. Add the part, or change or delete the check.",
 				button: "Delete check",
 			},
 			scenario: {
-				text: (line: string) => `A command needs a node or link that is not in the lab: “${line}”`,
+				text: (line: string) => `“${line}” needs a missing node or link.`,
 				button: "Delete command",
 			},
 		},

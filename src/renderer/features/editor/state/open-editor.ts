@@ -27,7 +27,7 @@ async function readSource(
 export async function openEditor(
 	host: EditorHost,
 	{ draft, source }: { readonly draft: string | null; readonly source: LabSource | null },
-	takenTitles: readonly string[],
+	takenTitles: readonly string[] = [],
 ): Promise<EditorController | undefined> {
 	const [{ services: catalogue }, stored] = await Promise.all([
 		host.client.call("editor.services", {}),
