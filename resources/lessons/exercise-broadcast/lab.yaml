@@ -10,7 +10,7 @@ nodes:
     role: client
     services:
       - service: exercise-broadcast-judge
-        config: { nodes: [n1, n2, n3] }
+        config: { nodes: [n1, n2, n3], losses: also-one-way }
   - name: n{n}
     count: 3
     role: server
@@ -25,12 +25,15 @@ links:
     jitter: uniform 10ms
     duplicate: 5%
 
-# The judge draws the partitions from the seed, and these lines carry them out.
+# The judge draws the faults from the seed, and these lines carry them out.
 scenario:
   - whenever facts exercise.fault with action=isolate with target=n1 >= 1 then partition {n1} {n2 n3}
   - whenever facts exercise.fault with action=isolate with target=n2 >= 1 then partition {n2} {n1 n3}
   - whenever facts exercise.fault with action=isolate with target=n3 >= 1 then partition {n3} {n1 n2}
-  - whenever facts exercise.fault with action=heal >= 1 then heal partition
+  - whenever facts exercise.fault with action=mute with target=n1 >= 1 then cut n1 -> n*
+  - whenever facts exercise.fault with action=mute with target=n2 >= 1 then cut n2 -> n*
+  - whenever facts exercise.fault with action=mute with target=n3 >= 1 then cut n3 -> n*
+  - whenever facts exercise.fault with action=heal >= 1 then heal all
 
 checks:
   - id: valid-replies

@@ -10,7 +10,12 @@ nodes:
     role: client
     services:
       - service: exercise-balancing-judge
-        config: { balancer: balancer, backends: [web-1, web-2, web-3], until: 4s, burstGap: 3ms }
+        config:
+          balancer: balancer
+          backends: [web-1, web-2, web-3]
+          until: 4s
+          burstGap: 3ms
+          crashes: also-during-work
   - name: balancer
     role: balancer
     services:

@@ -33,6 +33,14 @@ const settings = [
 		isBasic: true,
 	},
 	burstGapSetting,
+	// Labs that were handed out with assignments do not set it, so `before-requests` must never change an event.
+	{
+		key: "crashes",
+		label: "Crashes",
+		help: "Crashes during work hit requests that the backends have already begun. They catch programs that check the health before each request and retry too little.",
+		type: { kind: "choice", choices: ["before-requests", "also-during-work"] },
+		default: "before-requests",
+	},
 ] as const satisfies readonly Setting[];
 
 const roundCount = 2;
@@ -43,8 +51,11 @@ const bootUs = 100 * ms;
 /** Longer than a request takes, and random, so that the changes meet the health checks in any phase. */
 const pause = { minUs: 100 * ms, maxUs: 450 * ms };
 const requestsPerBackend = 2;
+/** In the lab, a backend is working on a request at this time after it was sent, even if a health check came first. */
+const duringWork = { minUs: 20 * ms, maxUs: 40 * ms };
 
-function startJudge(ctx: NodeContext, { balancer, backends, untilUs, burstGapUs }: ConfigOf<typeof settings>): Service {
+function startJudge(ctx: NodeContext, config: ConfigOf<typeof settings>): Service {
+	const { balancer, backends, untilUs, burstGapUs } = config;
 	const { random } = ctx;
 	const visits = new Visits(ctx, { balancer, burstGapUs, hasRandomIds: true });
 
@@ -57,10 +68,16 @@ function startJudge(ctx: NodeContext, { balancer, backends, untilUs, burstGapUs 
 			.shuffle(backends)
 			.slice(1 + random.below(Math.max(1, backends.length - 1)))
 			.map((backend) => ({ backend, faults: new DrawnFaults(ctx) }));
+		// These requests need retries. Without them, only health checks can notice the crashes.
+		const hasRequests = random.chance(0.4);
+		const isDuringWork = hasRequests && config.crashes === "also-during-work" && random.chance(0.5);
+		if (isDuringWork) {
+			sendSome();
+			yield* sleepBetween(ctx, duringWork);
+		}
 		for (const { backend, faults } of crashes) faults.crash(backend);
 		const deadlineUs = ctx.monoUs() + marginUs + noticeUs;
-		// These requests need retries. Without them, only health checks can notice the crashes.
-		if (random.chance(0.4)) sendSome();
+		if (hasRequests && !isDuringWork) sendSome();
 		yield* sleepUntil(ctx, deadlineUs);
 		if (random.chance(0.25)) yield* visits.sendBurst();
 		else sendSome();

@@ -27,6 +27,14 @@ const settings = [
 		default: "8s",
 		isBasic: true,
 	},
+	// Labs that were handed out with assignments do not set it, so `both-ways` must never change an event.
+	{
+		key: "losses",
+		label: "Losses",
+		help: "A one-way loss hits a node that still hears the others. It catches programs that take a peer's heartbeat for an acknowledgement.",
+		type: { kind: "choice", choices: ["both-ways", "also-one-way"] },
+		default: "both-ways",
+	},
 ] as const satisfies readonly Setting[];
 
 const answerTimeoutUs = 200 * ms;
@@ -45,8 +53,11 @@ const acknowledgementGap = { minUs: 12 * ms, maxUs: 22 * ms };
 const usualRepeatDelaysMs = [0, 100, 200, 500, 1_000, 2_000];
 /** Many runs end without a further fault, because it costs many events. */
 const lastFaultRatio = 0.6;
+/** Of the runs that would otherwise end without a further fault. */
+const oneWayRatio = 0.5;
+const oneWayLoss = { minUs: 500 * ms, maxUs: 3_000 * ms };
 
-function startJudge(ctx: NodeContext, { nodes, untilUs }: ConfigOf<typeof settings>): Service {
+function startJudge(ctx: NodeContext, { nodes, untilUs, losses }: ConfigOf<typeof settings>): Service {
 	const { random } = ctx;
 	const requests = new WorkloadRequests(ctx, workloads.broadcast, answerTimeoutUs);
 	const faults = new DrawnFaults(ctx);
@@ -112,12 +123,23 @@ function startJudge(ctx: NodeContext, { nodes, untilUs }: ConfigOf<typeof settin
 		}
 	}
 
+	/** The node hears its peers all the time, so only a missing reply tells it that the broadcast was lost. */
+	function* loseOneWay(node: string): Task {
+		faults.mute(node);
+		yield* requests.send(node, drawBroadcast());
+		yield* sleepBetween(ctx, oneWayLoss);
+		faults.repair();
+	}
+
 	const endings = [isolateForLong, isolateForLong, flood, moveIsolation, loseSecondBroadcast, loseRepeats];
 
 	function* sendLastRound(): Task {
 		if (random.chance(lastFaultRatio)) {
 			const ending = random.pick(endings);
 			yield* ending(random.pick(nodes));
+			yield* sleepBetween(ctx, longPause);
+		} else if (losses === "also-one-way" && random.chance(oneWayRatio)) {
+			yield* loseOneWay(random.pick(nodes));
 			yield* sleepBetween(ctx, longPause);
 		}
 		// An isolated node cannot fetch the messages that it should already have.

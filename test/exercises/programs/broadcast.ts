@@ -216,6 +216,16 @@ export const broadcastPrograms: ExercisePrograms = {
 				});`),
 			explanation: lostInPartition,
 		},
+		"sends each message twice, and again only after a gap in a peer's heartbeats": {
+			program: withSet(`onRequest = () => void node.after(333, sendAll);
+				const heardAt = {};
+				node.every(100, () => node.peers.forEach((peer) => node.send(peer, "heartbeat", {})));
+				node.on("heartbeat", (_, { from }) => {
+					if (node.uptime() - (heardAt[from] ?? 0) > 150) for (const delay of [1, 333]) node.after(delay, sendAll);
+					heardAt[from] = node.uptime();
+				});`),
+			explanation: lostInPartition,
+		},
 		"takes any acknowledgement for one of all its messages": {
 			program: `const messages = new Set();
 				const behind = new Set();

@@ -148,7 +148,7 @@ export const loadBalancerPrograms: ExercisePrograms = {
 					node.every("1200ms", () => [...dead].forEach(checkHealth));`,
 				],
 			],
-			explanation: leftOut,
+			explanation: /web-\d got 0|although web-\d was running/,
 		},
 		"stops checking a backend that has come back": {
 			program: [
@@ -168,6 +168,21 @@ export const loadBalancerPrograms: ExercisePrograms = {
 				[`"400ms"`, `"100ms"`],
 				["if (reply.ok) return { result: reply.body.result };", "if (reply.ok) return reply.body;\ndead.add(backend);"],
 			],
+			explanation: /got error 11 \(no backend answers\), although web-\d was running all the time/,
+		},
+		"checks the health before each request, and retries only once": {
+			program: `let turn = 0;
+				node.on("request", async ({ id }) => {
+					const { backends } = node.config;
+					const replies = await Promise.all(backends.map((backend) => node.call(backend, "health", {}, "8ms")));
+					const alive = backends.filter((_, index) => replies[index].ok);
+					const first = turn++;
+					for (let tries = 0; tries < 2 && alive.length > 0; tries++) {
+						const reply = await node.call(alive[(first + tries) % alive.length], "work", { id }, "60ms");
+						if (reply.ok) return reply.body;
+					}
+					throw node.error(11, "no backend answers");
+				});`,
 			explanation: /got error 11 \(no backend answers\), although web-\d was running all the time/,
 		},
 		"checks the health a little too rarely": { program: [[`"400ms"`, `"550ms"`]], explanation: waited },
