@@ -1,6 +1,7 @@
 /** Below the plan: the lab's mistakes one at a time, or else the next step with a button that takes it. */
 import { ArrowRightCircle, ChevronRight, CircleAlert, CircleCheck, type LucideIcon, TriangleAlert } from "lucide-react";
 import { type ReactElement, useMemo, useState } from "react";
+import { flushSync } from "react-dom";
 import type { Catalogue } from "../../../shared/lab-editor/model.ts";
 import { findEmptyRegion, findNextSteps, type NextStep } from "../../../shared/lab-editor/next-steps.ts";
 import { findOrphan } from "../../../shared/lab-editor/orphans.ts";
@@ -62,8 +63,9 @@ function useAdvice(): readonly Advice[] {
 	const goTo = (problem: PlacedProblem): NonNullable<Advice["action"]> => ({
 		label: labels.goToProblem,
 		run: () => {
-			editing.goTo(problem);
-			requestAnimationFrame(focusTextView);
+			// The text may have to unfold first, and must have the focus before the next key.
+			flushSync(() => editing.goTo(problem));
+			focusTextView();
 		},
 	});
 	const describe = (problem: PlacedProblem): Advice => {
