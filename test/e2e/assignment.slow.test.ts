@@ -133,10 +133,9 @@ test("a teacher creates an assignment, a student hands in one file, and the teac
 	const filledWorksheetPath = await saveFile(() =>
 		page.getByLabel("Open the downloaded file…").last().setInputFiles(worksheetPath),
 	);
-	expect(readFileSync(filledWorksheetPath, "utf8")).toContain(
-		`Participant 12,Ada Lovelace,${(points ?? 0) + 5},100.00,`,
-	);
-	await page.getByText("a maximum of 100 points").waitFor();
+	const scaledPoints = Number(((((points ?? 0) + 5) * 100) / 13).toFixed(2));
+	expect(readFileSync(filledWorksheetPath, "utf8")).toContain(`Participant 12,Ada Lovelace,${scaledPoints},100.00,`);
+	await page.getByText("scaled from a maximum of 13 to the file's maximum of 100").waitFor();
 
 	// The marks are still there when the teacher returns.
 	await page.keyboard.press("Escape");
