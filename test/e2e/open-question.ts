@@ -40,6 +40,8 @@ export async function findHiddenInput(page: Page): Promise<readonly string[]> {
 	if ((isTask || questionButtons.test(button)) && (await parts.count()) === 0) return ["no question is displayed"];
 	const problems = (await parts.evaluateAll(listHidden)).map((html) => `off the screen: ${html}`);
 	if (!isTask) return problems;
+	// A chart gets its controls with its values.
+	await page.locator(".stage-view [aria-busy=true]").first().waitFor({ state: "detached" });
 	const controls = page.locator(drawingControls);
 	const hasVisibleControl = (await controls.evaluateAll(listHidden)).length < (await controls.count());
 	return hasVisibleControl ? problems : [...problems, "the drawing has no control on the screen"];

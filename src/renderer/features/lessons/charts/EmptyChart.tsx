@@ -7,5 +7,9 @@ import type { RunController } from "../../explore/state/run-controller.ts";
 
 export function EmptyChart({ run }: { readonly run: RunController }): ReactElement {
 	const isAtStart = useStore(run.store, (state) => state.run.virtualUs === 0);
-	return <p className="soft">{isAtStart ? strings.lesson.chart.none : viewStrings.loading}</p>;
+	return (
+		<p className="soft" aria-busy={!isAtStart}>
+			{isAtStart ? strings.lesson.chart.none : viewStrings.loading}
+		</p>
+	);
 }
