@@ -2,6 +2,7 @@
 import * as Menu from "@radix-ui/react-dropdown-menu";
 import { ChevronRight, Plus, X } from "lucide-react";
 import { type ReactElement, useId, useRef } from "react";
+import { flushSync } from "react-dom";
 import type { ParameterDescription } from "../../../shared/lab/describe.ts";
 import { shortLabel } from "../../../shared/lab-editor/parameter-edits.ts";
 import type { SweepSetting } from "../../../shared/lab-editor/sweep-settings.ts";
@@ -197,8 +198,8 @@ function ListValues({ parameter, variation: { values }, onChange }: ValuesProps)
 		onChange({ values: values.toSpliced(position, 1) });
 	};
 	const add = (): void => {
-		onChange({ values: [...values, ""] });
-		requestAnimationFrame(() => addButton.current?.previousElementSibling?.querySelector("input")?.focus());
+		flushSync(() => onChange({ values: [...values, ""] }));
+		addButton.current?.previousElementSibling?.querySelector("input")?.focus();
 	};
 	return (
 		<>

@@ -28,7 +28,7 @@ function nameOf(part: Part): string {
 
 /** Moves the keyboard's focus to the plan, for example when picking begins. */
 export function focusPlan(): void {
-	requestAnimationFrame(() => document.querySelector<HTMLElement>('.editor-handle[tabindex="0"]')?.focus());
+	document.querySelector<HTMLElement>('.editor-handle[tabindex="0"]')?.focus();
 }
 
 export function PlanHandles({

@@ -4,6 +4,7 @@
 import * as Tabs from "@radix-ui/react-tabs";
 import { CircleAlert, Plus } from "lucide-react";
 import { type ReactElement, type ReactNode, useEffect, useRef, useState } from "react";
+import { flushSync } from "react-dom";
 import type { Field, FieldGroup, LabEdit, Outline, OutlineEntry } from "../../../shared/lab-editor/model.ts";
 import { inlineParameterEdits } from "../../../shared/lab-editor/parameter-edits.ts";
 import { strings } from "../../strings.ts";
@@ -237,14 +238,10 @@ function EntryList({ outline, kind, entries }: EntryListProps): ReactElement {
 		if (editing.apply([...edits, { kind: "remove", path }])) editing.select(undefined);
 	};
 	const add = (edit: LabEdit, form: Element | null): void => {
-		if (!editing.apply(edit)) return;
+		if (!flushSync(() => editing.apply(edit))) return;
 		const index = editing.state.selection?.at(-1);
-		requestAnimationFrame(() =>
-			[...(form?.querySelectorAll("li") ?? [])]
-				.at(typeof index === "number" ? index : -1)
-				?.querySelector("input")
-				?.select(),
-		);
+		const item = [...(form?.querySelectorAll("li") ?? [])].at(typeof index === "number" ? index : -1);
+		item?.querySelector("input")?.select();
 	};
 	return (
 		<>

@@ -2,6 +2,7 @@
 import * as Menu from "@radix-ui/react-dropdown-menu";
 import { ChevronDown, MousePointerClick, Plus, X } from "lucide-react";
 import { type ReactElement, type ReactNode, useId } from "react";
+import { flushSync } from "react-dom";
 import type { Target } from "../../../../shared/command/addresses.ts";
 import type { CommandTemplate } from "../../../../shared/command/command.ts";
 import { formatTarget } from "../../../../shared/command/command-format.ts";
@@ -70,7 +71,7 @@ function PickButton({ group = 0, children }: { readonly group?: number | null; c
 	const editing = useScenarioEditing();
 	const isPicking = useScenarioState((state) => state.isPicking && state.group === group);
 	const start = (): void => {
-		editing.startPicking(group);
+		flushSync(() => editing.startPicking(group));
 		focusPlan();
 	};
 	return (
