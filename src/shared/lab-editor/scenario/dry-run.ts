@@ -42,7 +42,7 @@ const ranks = { ending: 0, line: 1, repetition: 2 } as const;
 export const hasStanding = (template: CommandTemplate): boolean =>
 	targetsOf(template).some(({ standing }) => standing !== null);
 
-/** The commands for every node and link that the template can hit, whoever leads. */
+/** Expands the template to the commands for all its possible targets, with any node as the leader. */
 export function candidateCommands(template: CommandTemplate, plan: Plan): readonly Command[] {
 	const widen = (target: Target): Target => ({ ...target, standing: null });
 	let widened = template;

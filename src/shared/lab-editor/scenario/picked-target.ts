@@ -116,7 +116,7 @@ export function moveToGroup(
 	return moved.filter((others) => others.length > 0);
 }
 
-/** The links that a command can hit, whoever leads. */
+/** The links that a command can target, with any node as the leader. */
 export function linksOf(template: CommandTemplate, plan: Plan): readonly LinkEnds[] {
 	if (!("isOneWay" in template)) return [];
 	const { vertexNames } = planIndexOf(plan);
