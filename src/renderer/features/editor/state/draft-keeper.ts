@@ -1,6 +1,8 @@
 /** Keeps the unsaved state of one editor in the library, so that it survives a reload and a crash. No rendering. */
+
 import type { LabDocument } from "../../../../shared/contract/editor-calls.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
+import { randomHex } from "../../../state/random-hex.ts";
 import { type UnsavedItem, unsavedWriters } from "../../../state/unsaved-work.ts";
 import type { RunHost } from "../../explore/state/run-host.ts";
 
@@ -19,11 +21,7 @@ interface DraftContent {
 
 const labFileName = "lab.yaml";
 
-/** `crypto.randomUUID` is missing on pages that another computer serves over HTTP. */
-export const newDraft = (): Draft => ({
-	draft: [...crypto.getRandomValues(new Uint8Array(12))].map((byte) => byte.toString(16).padStart(2, "0")).join(""),
-	version: null,
-});
+export const newDraft = (): Draft => ({ draft: randomHex(12), version: null });
 
 export class DraftKeeper {
 	#stored: Draft;

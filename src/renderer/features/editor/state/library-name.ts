@@ -1,13 +1,14 @@
 /** Chooses the id and title of a lab that starts from a template, and the name under which a lab enters the library. */
+
 import { sharedLabIds } from "../../../../shared/plan/lab-identity.ts";
+import { randomHex } from "../../../state/random-hex.ts";
 
 const suffixBytes = 3;
 const suffixPattern = /-[0-9a-f]{6}$/;
 
 /** Such as `web-service-3f9a2c`. Random, because labs and their sessions move between computers. */
 export function newLabId(template: string): string {
-	const bytes = [...crypto.getRandomValues(new Uint8Array(suffixBytes))];
-	const suffix = bytes.map((byte) => byte.toString(16).padStart(2, "0")).join("");
+	const suffix = randomHex(suffixBytes);
 	return `${template === "empty" ? "my-lab" : template}-${suffix}`;
 }
 
