@@ -10,6 +10,7 @@
  * discarded and the node crashes.
  */
 
+import type { Anomaly } from "../shared/check/anomaly.ts";
 import type { CallHistory } from "../shared/check/call-history.ts";
 import type { PlainValue } from "../shared/codec.ts";
 import type { FactValue } from "../shared/fact.ts";
@@ -340,6 +341,8 @@ export interface InvariantFold {
 	undecided?(): string | null;
 	/** The calls behind the violation that `end` has just reported. The window and the report draw them. */
 	history?(): CallHistory | null;
+	/** The transactions behind the violation that `end` has just reported. They are drawn too. */
+	anomaly?(): Anomaly | null;
 }
 
 /**
