@@ -15,6 +15,14 @@ export interface ProgramModule {
 	readonly isAsync?: true;
 }
 
+/** A WebAssembly module as its compiler wrote it, in a form that fits into JSON. */
+export interface PackedModule {
+	/** Of the module's bytes, in hexadecimal. Identifies the module: `data` may differ between compressors. */
+	readonly sha256: string;
+	/** The module's bytes, deflated and in base64. */
+	readonly data: string;
+}
+
 export interface Program {
 	/** The path of the module that the lab names. */
 	readonly entry: string;
@@ -23,8 +31,10 @@ export interface Program {
 	 * whole folder.
 	 */
 	readonly main?: string;
-	/** The entry and its transitive imports, sorted by path. */
+	/** The entry and its transitive imports, sorted by path. Empty for a WebAssembly program. */
 	readonly modules: readonly ProgramModule[];
+	/** Set if the entry is a WebAssembly module. */
+	readonly wasm?: PackedModule;
 	/** Absent for the first version. */
 	readonly sandboxVersion?: SandboxVersion;
 }

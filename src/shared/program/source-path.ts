@@ -6,6 +6,10 @@
 /** For all programs of a lab together. */
 export const programLimits = { files: 64, chars: 500_000, pathChars: 200 } as const;
 
+/** For one WebAssembly module, before compression. */
+export const wasmBytesMax = 32 * 1024 * 1024;
+
+export const isWasmPath = (path: string): boolean => /[^/]\.wasm$/.test(path);
 export const isScriptPath = (path: string): boolean => /[^/]\.[cm]?[jt]s$/.test(path);
 export const isTypeScriptPath = (path: string): boolean => /\.[cm]?ts$/.test(path);
 export const isJsonPath = (path: string): boolean => path.endsWith(".json");
