@@ -5,7 +5,7 @@ import type { ServiceRegistry } from "../../core/node-api.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { type CompiledLab, compileLab, describeLab, type LabOverrides } from "../../shared/lab/compile.ts";
 import type { LabDescription } from "../../shared/lab/describe.ts";
-import { isScriptPath } from "../../shared/program/source-path.ts";
+import { isEntryPath } from "../../shared/program/source-path.ts";
 import { guideFile } from "../../shared/session/session.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import { normaliseText } from "../../shared/text/typed-text.ts";
@@ -117,7 +117,7 @@ export function readLab(name: string, folder = labsFolder()): LabText {
 		const stat = statSync(path, { throwIfNoEntry: false });
 		if (stat?.isDirectory() && existsSync(join(path, labFile)))
 			return readLabFile(join(path, labFile), join(name, labFile));
-		if (stat?.isFile() && isScriptPath(name))
+		if (stat?.isFile() && isEntryPath(name))
 			throw new QuorateError("lab-invalid", `${name} is a program, not a lab`, {
 				advice: `Test it with quorate test, or name it in a lab file: service: ./${basename(name)}. See docs/reference/programs.md.`,
 			});

@@ -20,13 +20,16 @@ import { caseRefusal, type FindSource, type Refusal } from "../../shared/program
 import {
 	findPathProblem,
 	folderOf,
+	isEntryPath,
 	isJsonPath,
 	isTypeScriptPath,
+	isWasmPath,
 	programLimits,
 } from "../../shared/program/source-path.ts";
 import { stripTypes } from "../../shared/program/transform-module.ts";
 import { joinShellWords } from "../../shared/text/shell-words.ts";
 import { readTextFile } from "../files/text-file.ts";
+import { explainUnsupportedFile, readWasmFile } from "./wasm-files.ts";
 
 /** UTF-16 takes two bytes for a character. */
 export const sourceBytesMax = 2 * programLimits.chars + 2;
@@ -76,8 +79,8 @@ function readSource(
 		!target.startsWith("../") &&
 		join(root, target).normalize("NFC") === realFile.normalize("NFC");
 	if (!isInside) return { refusal: "it is a link that leaves the program's folder" };
-	if (findPathProblem(target) !== undefined || isJsonPath(target) !== isJsonPath(path))
-		return { refusal: "it is a link to another kind of file" };
+	const isSameKind = isJsonPath(target) === isJsonPath(path) && isWasmPath(target) === isWasmPath(path);
+	if (findPathProblem(target) !== undefined || !isSameKind) return { refusal: "it is a link to another kind of file" };
 	const stat = statSync(realFile, { throwIfNoEntry: false });
 	if (stat === undefined || stat.isDirectory()) return undefined;
 	if (!stat.isFile()) return { refusal: "it is not a regular file" };
@@ -86,6 +89,7 @@ function readSource(
 			refusal: `JSON files in ${basename(root)} may be private; move the program and its files to a folder of their own`,
 		};
 	try {
+		if (isWasmPath(path)) return readWasmFile(realFile, path);
 		return readTextFile(realFile, { fileName: path, bytesMax: sourceBytesMax });
 	} catch (error) {
 		if (!(error instanceof QuorateError)) throw error;
@@ -194,6 +198,7 @@ function locateProgram(path: string, root: string | undefined): { readonly folde
 	const folder = root === undefined ? dirname(realFile) : tryRealPath(root);
 	if (folder === undefined || !realFile.startsWith(join(folder, sep)))
 		throw new QuorateError("usage", `--root must be a folder that contains ${path}; found ${root}`);
+	if (!isEntryPath(realFile)) throw new QuorateError("lab-invalid", `${path}: ${explainUnsupportedFile(realFile)}`);
 	const reference = parseProgramReference(relative(folder, realFile));
 	if ("problem" in reference) throw new QuorateError("lab-invalid", `${path}: ${reference.problem}`);
 	return { folder, main: reference.entry };
@@ -237,7 +242,7 @@ export function readProgram(path: string, { as, root }: ReadOptions = {}): Progr
 	const source = find(main, "");
 	if (typeof source !== "string")
 		throw new QuorateError("lab-invalid", `cannot use ${path}: ${source?.refusal ?? "it is not a file"}`);
-	const entry = folderOf(main) === "" ? { path: main, source } : launcherOf(main, find);
+	const entry = folderOf(main) === "" || isWasmPath(main) ? { path: main, source } : launcherOf(main, find);
 	const { files, problems } = bundleProgram(entry, find);
 	if (problems.length === 0) return renameEntry({ entry: entry.path, files }, as ?? entry.path);
 	const shownFolder = root === undefined ? path.slice(0, path.length - basename(path).length) : join(root, sep);

@@ -106,6 +106,7 @@ const program = z.strictObject({
 			z.strictObject({ path, code: z.string(), imports: z.record(path, path), isAsync: z.literal(true).optional() }),
 		)
 		.max(65_536),
+	wasm: z.strictObject({ sha256: z.string().regex(/^[0-9a-f]{64}$/), data: z.string() }).optional(),
 	sandboxVersion: z.literal(sandboxVersions).optional(),
 });
 

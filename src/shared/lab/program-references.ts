@@ -1,6 +1,7 @@
 /** Reads `service: ./lock.ts`, and finds the program files that a lab can run. Pure. */
 import type { PlainValue } from "../codec.ts";
-import { findPathProblem, isAbsolutePath, isScriptPath, joinPath, programLimits } from "../program/source-path.ts";
+import { describeUnsupportedProgram } from "../program/other-languages.ts";
+import { findPathProblem, isAbsolutePath, isEntryPath, joinPath, programLimits } from "../program/source-path.ts";
 import { readLabSource } from "./lab-source.ts";
 import { referencePattern } from "./parameters.ts";
 import type { ParameterFile } from "./schema.ts";
@@ -17,11 +18,7 @@ export function parseProgramReference(written: string): { readonly entry: string
 	const entry = isAbsolutePath(written) ? undefined : joinPath("", written);
 	if (entry === undefined)
 		return { problem: "a program must be inside the lab's folder; give its path from there, such as ./lock.ts" };
-	if (!isScriptPath(entry))
-		return {
-			problem:
-				"expected a JavaScript or TypeScript file such as ./lock.ts; other languages run with quorate test --bin",
-		};
+	if (!isEntryPath(entry)) return { problem: describeUnsupportedProgram(entry) };
 	const problem = findPathProblem(entry);
 	return problem === undefined ? { entry } : { problem };
 }
@@ -61,7 +58,7 @@ const listAt = (data: PlainValue, key: string): readonly PlainValue[] => {
 };
 
 /** False for most labs, which saves parsing them. */
-export const mayHavePrograms = (labText: string): boolean => /\.[cm]?[jt]s\b|\.\$\{/.test(labText);
+export const mayHavePrograms = (labText: string): boolean => /\.([cm]?[jt]s|wasm)\b|\.\$\{/.test(labText);
 
 /**
  * The entries that the lab runs with any values of its parameters, in the order of the file. Ignores the lab's errors.

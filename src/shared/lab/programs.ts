@@ -64,6 +64,8 @@ export class LabPrograms {
 		if (this.#codeChars > codeCharsMax)
 			this.#source.report(path, "the lab has too many programs that import the same large files");
 		const sandboxVersion = this.#sandboxVersion;
-		return program === undefined || sandboxVersion === firstSandboxVersion ? program : { ...program, sandboxVersion };
+		return program === undefined || program.wasm !== undefined || sandboxVersion === firstSandboxVersion
+			? program
+			: { ...program, sandboxVersion };
 	}
 }

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { attachedLabCharsMax, attachFiles, detachFiles, type SourceFiles } from "./attached-files.ts";
+import { attachedSourceCharsMax, attachFiles, detachFiles, type SourceFiles } from "./attached-files.ts";
 
 const lab = "id: mine\n";
 const filesOf = (sources: { readonly [path: string]: string }): SourceFiles => new Map(Object.entries(sources));
@@ -48,7 +48,7 @@ test.each(['{"a.js":"cut off', '{"a.js":1}', "null", "", "5", "[]", '["a"]', '"t
 );
 
 test("a text beyond the limit is refused", () => {
-	expect(() => detachFiles(attachFiles(lab, filesOf({ "a.js": "x".repeat(attachedLabCharsMax) })))).toThrow(
-		`more than ${attachedLabCharsMax} characters`,
+	expect(() => detachFiles(attachFiles(lab, filesOf({ "a.js": "x".repeat(attachedSourceCharsMax) })))).toThrow(
+		`more than ${attachedSourceCharsMax} characters`,
 	);
 });

@@ -5,16 +5,29 @@
  */
 import { QuorateError } from "../errors.ts";
 import { firstSandboxVersion, latestSandboxVersion, type SandboxVersion, sandboxVersions } from "./sandbox-version.ts";
-import { findPathProblem } from "./source-path.ts";
+import { findPathProblem, isWasmPath, programLimits } from "./source-path.ts";
+import { isWasmText } from "./wasm-text.ts";
 
-/** Source text by path. Paths are relative to the lab's folder, with forward slashes and no leading `./`. */
+/**
+ * Source text by path, or for a WebAssembly module the text of wasm-text.ts. Paths are relative to the lab's folder,
+ * with forward slashes and no leading `./`.
+ */
 export type SourceFiles = ReadonlyMap<string, string>;
 
 export const isSameFiles = (a: SourceFiles, b: SourceFiles): boolean =>
 	a.size === b.size && [...a].every(([path, text]) => b.get(path) === text);
 
-/** For a lab's text together with its files, in which JSON escapes take up room. */
-export const attachedLabCharsMax = 2_500_000;
+/** For a lab's text together with its source files, in which JSON escapes take up room. */
+export const attachedSourceCharsMax = 2_500_000;
+/** The same with WebAssembly modules. */
+export const attachedLabCharsMax = attachedSourceCharsMax + programLimits.wasmChars;
+
+/** The characters of the source files, and those of the WebAssembly modules. */
+export function countChars(files: SourceFiles): { readonly chars: number; readonly wasmChars: number } {
+	const counts = { chars: 0, wasmChars: 0 };
+	for (const [path, text] of files) counts[isWasmPath(path) ? "wasmChars" : "chars"] += text.length;
+	return counts;
+}
 
 const separator = "\n--- # program files\n";
 
@@ -28,15 +41,17 @@ export interface DetachedLab {
 	readonly sandboxVersion: SandboxVersion;
 }
 
+const isValidFile = ([path, text]: readonly [string, unknown]): boolean =>
+	typeof text === "string" && findPathProblem(path) === undefined && (!isWasmPath(path) || isWasmText(text));
+
+const tooLargeError = (charsMax: number): QuorateError =>
+	new QuorateError("lab-invalid", `This lab and its programs have more than ${charsMax} characters`);
+
 function parseFiles(json: string): SourceFiles {
 	try {
 		const entries = Object.entries(JSON.parse(json) as { readonly [path: string]: unknown });
 		// `attachFiles` writes no empty trailer.
-		if (
-			entries.length > 0 &&
-			entries.every(([path, source]) => typeof source === "string" && findPathProblem(path) === undefined)
-		)
-			return new Map(entries as [string, string][]);
+		if (entries.length > 0 && entries.every(isValidFile)) return new Map(entries as [string, string][]);
 	} catch {
 		// Reported below, like a value of the wrong type.
 	}
@@ -47,13 +62,14 @@ function parseFiles(json: string): SourceFiles {
 export function detachFiles(text: string): DetachedLab {
 	const index = text.lastIndexOf(separator);
 	if (index < 0) return { text, files: new Map(), sandboxVersion: latestSandboxVersion };
-	if (text.length > attachedLabCharsMax)
-		throw new QuorateError("lab-invalid", `This lab and its programs have more than ${attachedLabCharsMax} characters`);
+	if (text.length > attachedLabCharsMax) throw tooLargeError(attachedLabCharsMax);
+	const files = parseFiles(text.slice(index + separator.length));
+	if (text.length - countChars(files).wasmChars > attachedSourceCharsMax) throw tooLargeError(attachedSourceCharsMax);
 	const sandboxVersion =
 		sandboxVersions.findLast((version) => text.endsWith(versionComment(version), index)) ?? firstSandboxVersion;
 	return {
 		text: text.slice(0, index - versionComment(sandboxVersion).length),
-		files: parseFiles(text.slice(index + separator.length)),
+		files,
 		sandboxVersion,
 	};
 }

@@ -2,11 +2,12 @@
  * Follows the imports of a program's entry and compiles its modules. The caller supplies the sources, from disk or from
  * a lab's text. Pure.
  */
-import type { SourceFiles } from "./attached-files.ts";
+import { countChars, type SourceFiles } from "./attached-files.ts";
 import type { Program, ProgramModule } from "./program.ts";
 import { type FindSource, findIn, isFileSpecifier, resolveImport } from "./resolve-import.ts";
-import { folderOf, isScriptPath, normaliseSource, programLimits } from "./source-path.ts";
+import { folderOf, isScriptPath, isWasmPath, normaliseSource, programLimits } from "./source-path.ts";
 import { type SourceProblem, transformModule } from "./transform-module.ts";
+import { parseWasmText } from "./wasm-text.ts";
 
 /** `from` and `to` are offsets into the source with `\n` line ends. Line and column are one-based. */
 export interface ProgramProblem extends SourceProblem {
@@ -33,6 +34,8 @@ export interface SourceFile {
 }
 
 const problemsPerFileMax = 20;
+/** Base64 has four characters for three bytes. */
+const wasmPackedMegabytesMax = (programLimits.wasmChars * 3) / 4 / 1_000_000;
 
 export const formatProgramProblem = ({ path, line, column, message }: ProgramProblem): string =>
 	`${path}:${line}:${column}: ${message}`;
@@ -112,11 +115,26 @@ function linkModule(
 /** Why these files are too much for one lab, or undefined. */
 export function findExceededLimit(files: SourceFiles): string | undefined {
 	if (files.size > programLimits.files) return `the programs have more than ${programLimits.files} files`;
-	const chars = [...files.values()].reduce((sum, source) => sum + source.length, 0);
+	const { chars, wasmChars } = countChars(files);
+	if (wasmChars > programLimits.wasmChars)
+		return `the WebAssembly modules take more than ${wasmPackedMegabytesMax} MB when they are compressed`;
 	return chars > programLimits.chars ? `the programs have more than ${programLimits.chars} characters` : undefined;
 }
 
+function bundleWasm({ path, source }: SourceFile): Bundle {
+	const files = new Map([[path, source]]);
+	const exceededLimit = findExceededLimit(files);
+	if (exceededLimit !== undefined)
+		return {
+			program: undefined,
+			problems: [locate({ path, source }, { from: 0, to: 1, message: exceededLimit })],
+			files,
+		};
+	return { program: { entry: path, modules: [], wasm: parseWasmText(source) }, problems: [], files };
+}
+
 export function bundleProgram(entry: SourceFile, find: FindSource): Bundle {
+	if (isWasmPath(entry.path)) return bundleWasm(entry);
 	const files = new Map([[entry.path, normaliseSource(entry.source)]]);
 	const modules: ProgramModule[] = [];
 	const problems: ProgramProblem[] = [];

@@ -7,6 +7,7 @@ import {
 	isJsonPath,
 	isScriptPath,
 	isTypeScriptPath,
+	isWasmPath,
 	joinPath,
 } from "./source-path.ts";
 
@@ -82,6 +83,7 @@ export function resolveImport(specifier: string, { importer, programFolder, find
 		refusal ??= source?.refusal;
 	}
 	if (refusal !== undefined) return reject(refusal, true);
+	if (isWasmPath(path)) return reject("a WebAssembly module is a program of its own; name it in the lab as a service");
 	const hasExtension = !isFolder && /\.\w+$/.test(path);
 	return reject(findPathProblem(hasExtension ? path : (candidates[0] as string)) ?? "file not found");
 }

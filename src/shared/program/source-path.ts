@@ -3,8 +3,8 @@
  * Pure.
  */
 
-/** For all programs of a lab together. */
-export const programLimits = { files: 64, chars: 500_000, pathChars: 200 } as const;
+/** For all programs of a lab together. `chars` counts source files, and `wasmChars` packed WebAssembly modules. */
+export const programLimits = { files: 64, chars: 500_000, wasmChars: 16_000_000, pathChars: 200 } as const;
 
 /** For one WebAssembly module, before compression. */
 export const wasmBytesMax = 32 * 1024 * 1024;
@@ -12,6 +12,8 @@ export const wasmBytesMax = 32 * 1024 * 1024;
 export const isWasmPath = (path: string): boolean => /[^/]\.wasm$/.test(path);
 export const isScriptPath = (path: string): boolean => /[^/]\.[cm]?[jt]s$/.test(path);
 export const isTypeScriptPath = (path: string): boolean => /\.[cm]?ts$/.test(path);
+/** Whether a lab can name the file as a service. */
+export const isEntryPath = (path: string): boolean => isScriptPath(path) || isWasmPath(path);
 export const isJsonPath = (path: string): boolean => path.endsWith(".json");
 
 /** With its trailing slash; empty for a file in the lab's folder. */
@@ -43,8 +45,8 @@ export function findPathProblem(path: string): string | undefined {
 	if (segments.some((segment) => /^$|[\p{Cc}\\:*?"<>|]|[. ]$/u.test(segment) || windowsDevice.test(segment)))
 		return "this file name is not possible on Windows";
 	if (/(^|[/.])key\.json$/i.test(path)) return "a program cannot use a key file";
-	if (!isScriptPath(path) && !isJsonPath(path))
-		return "a program consists of .js, .mjs, .cjs, .ts, .mts, .cts and .json files";
+	if (!isScriptPath(path) && !isJsonPath(path) && !isWasmPath(path))
+		return "a program consists of .js, .mjs, .cjs, .ts, .mts, .cts and .json files, or of one .wasm file";
 	return undefined;
 }
 
