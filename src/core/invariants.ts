@@ -2,6 +2,7 @@
  * Evaluates the invariants of a run's services: decodes published facts and feeds them to each invariant's fold (its
  * incremental evaluator). A read-only log observer on the kernel's thread.
  */
+import { type AnomalyExcerpt, excerptOf } from "../shared/check/anomaly-excerpt.ts";
 import type { CallHistory } from "../shared/check/call-history.ts";
 import { decode } from "../shared/codec.ts";
 import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../shared/events/event-record.ts";
@@ -20,6 +21,7 @@ export interface Violation {
 	/** Description of the violation. */
 	readonly description: string;
 	readonly history?: CallHistory;
+	readonly anomaly?: AnomalyExcerpt;
 }
 
 export interface InvariantResult {
@@ -181,6 +183,14 @@ export class InvariantMonitor implements EventObserver {
 				: "";
 		if (description === null || isEarly) return;
 		const history = state.fold.history?.() ?? null;
-		state.violation = { eventIndex: -1, atUs: -1, description, ...(history !== null && { history }) };
+		const wholeAnomaly = state.fold.anomaly?.() ?? null;
+		const anomaly = wholeAnomaly === null ? null : excerptOf(wholeAnomaly);
+		state.violation = {
+			eventIndex: -1,
+			atUs: -1,
+			description,
+			...(history !== null && { history }),
+			...(anomaly !== null && { anomaly }),
+		};
 	}
 }

@@ -3,6 +3,7 @@
  * bounded summary, and can report its verdict (the check's result with evidence) at any time. It works the same on a
  * live log and on one read from a file.
  */
+import type { AnomalyExcerpt } from "../../shared/check/anomaly-excerpt.ts";
 import type { CallHistory } from "../../shared/check/call-history.ts";
 import type { Operator } from "../../shared/check/check.ts";
 import type { CheckResult } from "../../shared/check/result.ts";
@@ -35,6 +36,8 @@ export interface CheckVerdict {
 	readonly evidence: readonly Evidence[];
 	/** The calls that violate an invariant, if it provides them. */
 	readonly history?: CallHistory;
+	/** The transactions that violate an invariant, if it provides them. */
+	readonly anomaly?: AnomalyExcerpt;
 }
 
 export interface CheckFold extends EventObserver {

@@ -71,7 +71,8 @@ export class InvariantCheckFold implements CheckFold {
 			observed: violation?.description ?? (undecided === "" ? "no violation" : undecided),
 			evidence,
 		});
-		return violation?.history === undefined ? verdict : { ...verdict, history: violation.history };
+		const { history, anomaly } = violation ?? {};
+		return { ...verdict, ...(history && { history }), ...(anomaly && { anomaly }) };
 	}
 }
 

@@ -57,6 +57,9 @@ figcaption{color:var(--soft);font-size:.9rem;margin-top:.4rem}
 .moments{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(100%,26rem),1fr));gap:1.1rem 1.2rem;align-items:start}
 .moments.one{grid-template-columns:1fr}
 .moments figure{margin:0}
+.anomaly{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(100%,22rem),1fr));gap:0 1.2rem;align-items:start}
+.anomaly ol{margin:1.1rem 0 0;padding-left:1.4rem}
+.anomaly li{margin-bottom:.5rem}
 .wide{overflow-x:auto}
 .wide+.wide,.shows+.wide{margin-top:1.4rem}
 tbody tr:last-child td{border-bottom-color:var(--faint)}

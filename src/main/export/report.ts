@@ -22,6 +22,7 @@ import { formatCount, formatThousands } from "../../shared/units.ts";
 import { buildHeading, type DrawingOptions } from "./drawings.ts";
 import { sumColumn } from "./message-table.ts";
 import { buildMetadata, describeOmissions } from "./metadata.ts";
+import { anomalyFigure } from "./report-anomaly.ts";
 import { callHistoryFigure } from "./report-call-history.ts";
 import { evidenceOf, findViolations, type PinnedNote, type ReportData, readReportData } from "./report-data.ts";
 import { chartsSection, drawingSections } from "./report-figures.ts";
@@ -87,7 +88,8 @@ function checkCard(checkResult: RecordedCheckResult, plan: Plan, isFinished: boo
 	const head = `<h3><span class="mark">${resultMarks[result]} ${checkStatusLabels[checkStatus]}</span>${text(description || id)}</h3>`;
 	const list = evidence.length === 0 ? "" : `<ul>${evidence.join("")}</ul>`;
 	const rule = [description === "" ? undefined : id, expression].filter((part) => part !== undefined).join(": ");
-	return `<div class="check ${resultClasses[result]}">${head}${htmlElement("p", text(observation))}${list}${callHistoryFigure(checkResult, position)}<p><code>${text(rule)}</code></p></div>`;
+	const figures = callHistoryFigure(checkResult, position) + anomalyFigure(checkResult, position);
+	return `<div class="check ${resultClasses[result]}">${head}${htmlElement("p", text(observation))}${list}${figures}<p><code>${text(rule)}</code></p></div>`;
 }
 
 function checksSection({ source, branch, verdicts }: ReportData): string {

@@ -26,6 +26,7 @@ import { type MessageShapes, shapeDepthMax } from "../plan/body-shape.ts";
 import type { Plan } from "../plan/plan.ts";
 import type { FactEntry } from "../projection/latest-facts.ts";
 import { sessionDetails } from "../session/session.ts";
+import { anomalyView } from "./anomaly-view.ts";
 
 export const nodesMax = 1_024;
 /** Maximum size of the records in one event page. */
@@ -244,6 +245,7 @@ export const checkResultView = z.strictObject({
 	observed: text(65_536),
 	evidence: list(z.strictObject({ index, atUs: timeUs, text: text(65_536) }), 16),
 	history: callHistoryView.optional(),
+	anomaly: anomalyView.optional(),
 });
 
 /** All state that is displayed for one point in time. */

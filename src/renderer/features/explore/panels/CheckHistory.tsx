@@ -1,6 +1,6 @@
 /** The requests behind a failed check: the conflicting ones in the side panel, and all of that period in a dialog. */
 import { Maximize2 } from "lucide-react";
-import { type ReactElement, useEffect, useState } from "react";
+import { type ReactElement, useState } from "react";
 import type { CallHistory, HistoryCall } from "../../../../shared/check/call-history.ts";
 import {
 	historyCallText,
@@ -15,8 +15,8 @@ import { useRun, useRunState } from "../../../parts/context.ts";
 import { Dialog } from "../../../parts/Dialog.tsx";
 import type { CheckResultView } from "../../../state/contract-types.ts";
 import { strings } from "../../../strings.ts";
-import type { RunController } from "../state/run-controller.ts";
 import { listedUs } from "../state/run-state.ts";
+import { useEndEvidence } from "./use-end-evidence.ts";
 import "./check-history.css";
 
 const labels = strings.callHistory;
@@ -24,21 +24,6 @@ const labels = strings.callHistory;
 /** Widths in drawing units, which are about one pixel at the usual text size. */
 const panelWidth = 270;
 const dialogWidth = 900;
-
-/**
- * A check has its history only at the end of the run. It is remembered, so that it stays when a click moves the time
- * back.
- */
-const knownHistories = new WeakMap<RunController, Map<string, CallHistory>>();
-
-function useHistory({ id, history }: CheckResultView): CallHistory | undefined {
-	const run = useRun();
-	useEffect(() => {
-		if (history !== undefined)
-			knownHistories.set(run, (knownHistories.get(run) ?? new Map<string, CallHistory>()).set(id, history));
-	}, [run, id, history]);
-	return history ?? knownHistories.get(run)?.get(id);
-}
 
 type Select = (call: HistoryCall) => void;
 
@@ -94,7 +79,7 @@ function CallButtons({
 
 export function CheckHistory({ check }: { readonly check: CheckResultView }): ReactElement | null {
 	const run = useRun();
-	const history = useHistory(check);
+	const history = useEndEvidence(check, "history");
 	const [isEnlarged, setEnlarged] = useState(false);
 	if (history === undefined) return null;
 	const conflicting = history.calls.filter(({ isConflicting }) => isConflicting);

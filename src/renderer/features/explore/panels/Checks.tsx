@@ -6,6 +6,7 @@ import { useRun, useRunState } from "../../../parts/context.ts";
 import { Scroll } from "../../../parts/Scroll.tsx";
 import { strings } from "../../../strings.ts";
 import { isAtEnd } from "../state/run-state.ts";
+import { CheckAnomaly } from "./CheckAnomaly.tsx";
 import { CheckFinding } from "./CheckFinding.tsx";
 import { CheckHistory } from "./CheckHistory.tsx";
 import { checkBadge } from "./check-badge.ts";
@@ -41,6 +42,7 @@ export function Checks(): ReactElement {
 							</h3>
 							<CheckFinding check={check} status={status} />
 							<CheckHistory check={check} />
+							<CheckAnomaly check={check} />
 							{first !== undefined && (
 								<button
 									type="button"

@@ -8,11 +8,10 @@ export interface Violation {
 	readonly eventIndex: number | null;
 }
 
-function locateViolation({ evidence: [first], history }: CheckResultView, endUs: number): Violation {
+function locateViolation({ evidence: [first], history, anomaly }: CheckResultView, endUs: number): Violation {
 	// A history is checked when the run ends, but it went wrong with the last of the conflicting calls.
-	const conflictTimesUs = (history?.calls ?? [])
-		.filter(({ isConflicting }) => isConflicting)
-		.map(({ calledUs, answeredUs }) => answeredUs ?? calledUs);
+	const calls = anomaly?.transactions ?? history?.calls.filter(({ isConflicting }) => isConflicting) ?? [];
+	const conflictTimesUs = calls.map(({ calledUs, answeredUs }) => answeredUs ?? calledUs);
 	if (conflictTimesUs.length > 0) return { atUs: Math.max(...conflictTimesUs), eventIndex: null };
 	return { atUs: first?.atUs ?? endUs, eventIndex: first?.index ?? null };
 }

@@ -13,4 +13,11 @@ export const callHistoryStrings = {
 			"A bar lasts from a request to its answer. Numbered bars conflict. A dashed arrow has no answer. Select a bar to go to its time.",
 		omitted: (count: number) => `Not shown: ${plural(count, "more request")} in this period.`,
 	},
+	anomaly: {
+		failsAtEnd: "This check fails at the end of the run, because of these transactions.",
+		reasons: "Why each transaction must come before another",
+		goTo: (transaction: string) => `Go to ${transaction}`,
+		enlarge: "Enlarge",
+		select: "Select a transaction to go to its time.",
+	},
 } as const;

@@ -7,6 +7,7 @@ import { useRun, useRunState } from "../../../../parts/context.ts";
 import { Scroll } from "../../../../parts/Scroll.tsx";
 import { strings } from "../../../../strings.ts";
 import { isAtEnd } from "../../state/run-state.ts";
+import { CheckAnomaly } from "../CheckAnomaly.tsx";
 import { CheckFinding } from "../CheckFinding.tsx";
 import { CheckHistory } from "../CheckHistory.tsx";
 import { checkBadge } from "../check-badge.ts";
@@ -35,6 +36,7 @@ export function CheckInspector({ id }: { readonly id: string }): ReactElement | 
 				<code className="check-expression">{check.expression}</code>
 				<CheckFinding check={check} status={status} />
 				<CheckHistory check={check} />
+				<CheckAnomaly check={check} />
 				{hasFailed && first !== undefined && (
 					<div className="inspect-actions">
 						<button
@@ -52,7 +54,9 @@ export function CheckInspector({ id }: { readonly id: string }): ReactElement | 
 						</button>
 					</div>
 				)}
-				{first === undefined && hasFailed && check.history === undefined && <p className="soft">{labels.noEvent}</p>}
+				{first === undefined && hasFailed && (check.history ?? check.anomaly) === undefined && (
+					<p className="soft">{labels.noEvent}</p>
+				)}
 				{first !== undefined && hasFailed && (
 					<RelatedEvents title={labels.failureCause} items={[first]} timeText={turningPointTime} />
 				)}
