@@ -17,9 +17,14 @@ import {
 	requestInvoked,
 } from "./fact-names.ts";
 import { isAnswer } from "./history.ts";
+import type { Driver, DriverContext } from "./driver.ts";
+import { KafkaDriver } from "./kafka/driver.ts";
+import { kafkaReplies } from "./kafka/replies.ts";
+import { KeyPool } from "./key-pool.ts";
+import { type ReplyFields, readOkReply } from "./reply-fields.ts";
 import { RpcClient, type RpcResult } from "./rpc.ts";
 import { buildTopology } from "./topology.ts";
-import { type CompletedRequest, type RequestContext, readOkReply, type Workload, workloads } from "./workloads.ts";
+import { type CompletedRequest, type Workload, workloads } from "./workloads.ts";
 
 export const pauseTimer = "maelstrom.pause";
 export const requestSpan = "maelstrom.request";
@@ -28,10 +33,10 @@ const attemptsMax = 3;
 /** Keeps the values and request numbers of different boots apart. */
 const numbersPerBoot = 100_000_000;
 
-export function outcomeOf(workload: Workload, request: RequestBody, result: RpcResult): Outcome {
+export function outcomeOf(replies: ReplyFields, request: RequestBody, result: RpcResult): Outcome {
 	switch (result.kind) {
 		case "ok":
-			return readOkReply(workload, request, result.body);
+			return readOkReply(replies, request, result.body);
 		case "error":
 			return { kind: result.isDefinite ? "failed" : "unknown", code: result.code, problem: result.problem };
 		case "malformed":
@@ -41,18 +46,38 @@ export function outcomeOf(workload: Workload, request: RequestBody, result: RpcR
 	}
 }
 
+/** Drives a workload in which each operation is one request. */
+function requestDriver(workload: Workload, client: DriverContext): Driver {
+	let previous: CompletedRequest | null = null;
+	function* sendFinalRequests(server: string): Task {
+		for (const [position, request] of workload.final(client).entries()) {
+			// A repeated write needs a value of its own.
+			yield* client.sendWithRetries(server, "final", (attempt) =>
+				attempt === 1 ? request : required(workload.final(client)[position], "the final request"),
+			);
+		}
+	}
+	return {
+		*step() {
+			const isFirst: boolean = client.isFirstClient && previous === null;
+			const request: RequestBody = isFirst ? workload.first(client) : workload.next(client, previous);
+			previous = { request, outcome: yield* client.send(client.pickServer(), "load", request) };
+		},
+		finish: () => client.assigned.map(sendFinalRequests),
+	};
+}
+
 export class WorkloadClient implements Service {
 	readonly on: RpcClient["on"];
 	readonly #ctx: NodeContext;
 	readonly #config: ClientConfig;
-	readonly #workload: Workload;
+	readonly #replies: ReplyFields;
 	readonly #rpc: RpcClient;
-	readonly #context: RequestContext;
+	readonly #driver: Driver;
 	readonly #servers: readonly string[];
 	/** This client's position among all clients. */
 	readonly #index: number;
 	readonly #clientCount: number;
-	/** The servers that this client sets up and finally checks. Each server has exactly one such client. */
 	readonly #assigned: readonly string[];
 	readonly #counts = { sent: 0, ok: 0, failed: 0, unknown: 0, malformed: 0 };
 
@@ -60,16 +85,54 @@ export class WorkloadClient implements Service {
 		const clients = ctx.nodes.filter(({ services }) => services.includes(clientService)).map(({ name }) => name);
 		this.#ctx = ctx;
 		this.#config = config;
-		this.#workload = workloads[config.workload];
 		this.#rpc = new RpcClient(ctx);
 		this.on = this.#rpc.on;
 		this.#servers = selectServers(ctx.peers, config.servers).map(({ name }) => name);
 		this.#index = clients.indexOf(ctx.self.name);
 		this.#clientCount = clients.length;
 		this.#assigned = this.#servers.filter((_, server) => server % clients.length === this.#index);
+		const { workload } = config;
+		const context = this.#createDriverContext();
+		this.#replies = workload === "kafka" ? kafkaReplies : workloads[workload].replies;
+		this.#driver = workload === "kafka" ? new KafkaDriver(context) : requestDriver(workloads[workload], context);
+	}
+
+	#createDriverContext(): DriverContext {
+		const ctx = this.#ctx;
+		const config = this.#config;
+		const firstNumber = (ctx.incarnation - 1) * numbersPerBoot;
 		let usedCount = 0;
-		const unique = (): number => (ctx.incarnation - 1) * numbersPerBoot + this.#index + clients.length * usedCount++;
-		this.#context = { config, random: ctx.random, unique };
+		return {
+			config,
+			node: ctx,
+			random: ctx.random,
+			servers: this.#servers,
+			assigned: this.#assigned,
+			isFirstClient: this.#index === 0,
+			keyPool: this.#createKeyPool(firstNumber),
+			unique: () => firstNumber + this.#index + this.#clientCount * usedCount++,
+			pickServer: () => this.#pickServer(),
+			send: (server, phase, request) => this.#request(server, phase, request),
+			sendWithRetries: (server, phase, requestOf) => this.#requestWithRetries(server, phase, requestOf),
+			sleep: (durationUs) => ctx.sleep(durationUs, pauseTimer),
+		};
+	}
+
+	#createKeyPool(firstKey: number): KeyPool {
+		const ctx = this.#ctx;
+		const { workload, keys, writesPerKey, transactionLength, rate, startAfterUs, timeLimitUs } = this.#config;
+		const stepsMean = workload === "kafka" ? 1 : (1 + transactionLength) / 2;
+		const stepCount = (stepsMean * rate * timeLimitUs) / usPerSecond;
+		return new KeyPool({
+			keyCount: keys,
+			writesPerKey,
+			writeCount: stepCount / 2,
+			clientIndex: this.#index,
+			clientCount: this.#clientCount,
+			firstKey,
+			random: ctx.random,
+			elapsedRatio: () => (ctx.monoUs() - startAfterUs) / timeLimitUs,
+		});
 	}
 
 	boot(): void {
@@ -83,16 +146,11 @@ export class WorkloadClient implements Service {
 		yield* this.#sendTopology();
 		if (ratePerSecond === 0) return;
 		const gapUsMean = (this.#clientCount * usPerSecond) / ratePerSecond;
-		let previous: CompletedRequest | null = null;
 		let dueUs = ctx.monoUs() + (this.#index === 0 ? 0 : ctx.random.exponential(gapUsMean));
 		while (Math.max(dueUs, ctx.monoUs()) < recoveryAtUs) {
 			if (dueUs > ctx.monoUs()) yield* ctx.sleep(dueUs - ctx.monoUs(), pauseTimer);
 			dueUs = ctx.monoUs() + ctx.random.exponential(gapUsMean);
-			const isFirst: boolean = this.#index === 0 && previous === null;
-			const request: RequestBody = isFirst
-				? this.#workload.first(this.#context)
-				: this.#workload.next(this.#context, previous);
-			previous = { request, outcome: yield* this.#request(this.#pickServer(), "load", request) };
+			yield* this.#driver.step();
 		}
 	}
 
@@ -112,7 +170,7 @@ export class WorkloadClient implements Service {
 		const topology = buildTopology(this.#config.topology, this.#servers);
 		const done = ctx.signal<null>();
 		let pendingCount = this.#assigned.length;
-		const send = function* (attempts: Task): Task {
+		const send = function* (attempts: Task<Outcome>): Task {
 			yield* attempts;
 			if (--pendingCount === 0) done.fire(null);
 		};
@@ -123,16 +181,7 @@ export class WorkloadClient implements Service {
 
 	#finish(): void {
 		this.#ctx.fact(recoveryEnded, null);
-		for (const server of this.#assigned) this.#ctx.spawn(this.#sendFinalRequests(server));
-	}
-
-	*#sendFinalRequests(server: string): Task {
-		for (const [position, request] of this.#workload.final(this.#context).entries()) {
-			// A repeated write needs a value of its own.
-			yield* this.#requestWithRetries(server, "final", (attempt) =>
-				attempt === 1 ? request : required(this.#workload.final(this.#context)[position], "the final request"),
-			);
-		}
+		for (const task of this.#driver.finish()) this.#ctx.spawn(task);
 	}
 
 	*#requestWithRetries(
@@ -140,12 +189,12 @@ export class WorkloadClient implements Service {
 		phase: Phase,
 		requestOf: (attempt: number) => RequestBody,
 		extraFields?: object,
-	): Task {
-		for (let attempt = 1; attempt <= attemptsMax; attempt++) {
+	): Task<Outcome> {
+		for (let attempt = 1; ; attempt++) {
 			const request = requestOf(attempt);
 			const outcome = yield* this.#request(server, phase, request, extraFields);
-			if (outcome.kind === "malformed" || isAnswer({ request, outcome })) return;
-			if (attempt < attemptsMax) yield* this.#ctx.sleep(Math.ceil(this.#config.timeoutUs / 10), pauseTimer);
+			if (outcome.kind === "malformed" || isAnswer({ request, outcome }) || attempt === attemptsMax) return outcome;
+			yield* this.#ctx.sleep(Math.ceil(this.#config.timeoutUs / 10), pauseTimer);
 		}
 	}
 
@@ -155,7 +204,7 @@ export class WorkloadClient implements Service {
 		const span = ctx.startSpan(requestSpan);
 		ctx.fact(requestInvoked, { id, server, phase, request });
 		const body: MaelstromBody = { ...request, ...extraFields };
-		const outcome = outcomeOf(this.#workload, request, yield* this.#rpc.call(server, body, this.#config.timeoutUs));
+		const outcome = outcomeOf(this.#replies, request, yield* this.#rpc.call(server, body, this.#config.timeoutUs));
 		this.#counts[outcome.kind]++;
 		ctx.fact(requestCompleted, { id, outcome });
 		span.finish(isAnswer({ request, outcome }) ? "ok" : "error", { type: request.type, server });

@@ -8,8 +8,14 @@ import { type TopologyName, topologyNames } from "./topology.ts";
 
 export const clientService = "maelstrom-client";
 
-export const workloadNames = ["echo", "unique-ids", "broadcast", "g-set", "g-counter", "pn-counter", "lin-kv"] as const;
+export const workloadNames = ["echo", "unique-ids", "broadcast", "g-set", "g-counter", "pn-counter", "lin-kv", "kafka", "txn-rw-register", "txn-list-append"] as const;
 export type WorkloadName = (typeof workloadNames)[number];
+
+export const transactionWorkloads = ["txn-rw-register", "txn-list-append"] as const;
+/** The workloads that retire each key after some writes. */
+export const keyPoolWorkloads = ["kafka", ...transactionWorkloads] as const;
+/** The workloads with keys. Their servers may leave the work to a leader. */
+export const keyedWorkloads = ["lin-kv", ...keyPoolWorkloads] as const;
 
 export const rateMax = 100_000;
 
@@ -90,7 +96,7 @@ export const clientSettings = [
 		label: "Final answers",
 		help: "Which servers must answer the final requests.",
 		type: { kind: "choice", choices: ["every", "any"], labels: { every: "every server", any: "at least one server" } },
-		defaultText: "any for lin-kv, otherwise every",
+		defaultText: "any for lin-kv, kafka and transactions, otherwise every",
 	},
 	{
 		key: "topology",
@@ -103,10 +109,42 @@ export const clientSettings = [
 	{
 		key: "keys",
 		label: "Keys",
-		help: "The number of keys.",
+		help: "The number of keys in use at a time.",
 		type: { kind: "integer", from: 1, to: 100 },
-		default: 3,
-		onlyWith: { key: "workload", choices: ["lin-kv"] },
+		defaultText: "3 for lin-kv, otherwise 10",
+		onlyWith: { key: "workload", choices: keyedWorkloads },
+	},
+	{
+		key: "writesPerKey",
+		label: "Writes per key",
+		help: "The most writes to one key. Then a new key replaces it.",
+		type: { kind: "integer", from: 1, to: 100_000 },
+		default: 16,
+		onlyWith: { key: "workload", choices: keyPoolWorkloads },
+	},
+	{
+		key: "transactionLength",
+		label: "Transaction length",
+		help: "The most reads and writes in one transaction.",
+		type: { kind: "integer", from: 1, to: 100 },
+		default: 4,
+		onlyWith: { key: "workload", choices: transactionWorkloads },
+	},
+	{
+		key: "consistencyModels",
+		label: "Consistency models",
+		help: "The guarantees that the transactions must give, such as read-committed or serializable.",
+		type: { kind: "texts" },
+		default: "strict-serializable",
+		onlyWith: { key: "workload", choices: transactionWorkloads },
+	},
+	{
+		key: "crashClients",
+		label: "Time between client crashes",
+		help: "The mean time until a client forgets its offsets and asks for the committed ones. 0s turns this off.",
+		type: { kind: "duration", from: "0us" },
+		default: "30s",
+		onlyWith: { key: "workload", choices: ["kafka"] },
 	},
 	{
 		key: "operations",
@@ -124,7 +162,25 @@ export interface ClientConfig extends Omit<ConfigOf<typeof clientSettings>, "top
 	readonly finalAtUs: number;
 	readonly finalAnswers: "every" | "any";
 	readonly topology: TopologyName | "none";
+	readonly keys: number;
 	readonly usesCas: boolean;
+}
+
+const isOneOf = (names: readonly WorkloadName[], workload: WorkloadName): boolean => names.includes(workload);
+
+/** Clients with different key pools would write the same value twice, and the checkers would blame the servers. */
+function refuseDisagreement(own: Pick<ClientConfig, "workload" | "keys" | "writesPerKey">, lab: LabContext): void {
+	const poolKeys = isOneOf(keyPoolWorkloads, own.workload) ? (["keys", "writesPerKey"] as const) : [];
+	const others = settingsOfOthers(lab, clientService, readClientConfig);
+	for (const key of ["workload" as const, ...poolKeys]) {
+		const other = others.find(({ config }) => config[key] !== own[key]);
+		if (other === undefined) continue;
+		refuseTogether(
+			{ service: clientService, key, value: String(own[key]) },
+			{ service: clientService, key, value: String(other.config[key]), node: other.node },
+			`all clients need the same ${key === "workload" ? "workload" : "value"}`,
+		);
+	}
 }
 
 /** @throws QuorateError `lab-invalid`, with the key and what was expected */
@@ -138,22 +194,15 @@ export function readClientConfig(given: PlainValue, lab?: LabContext): ClientCon
 		(untilUs) => untilUs > finalAtUs,
 		(until) => `the run ends at ${until}, before the final requests, so the checks of the workload are not decided`,
 	);
-	const other =
-		lab && settingsOfOthers(lab, clientService, readClientConfig).find((client) => client.config.workload !== workload);
-	if (other !== undefined) {
-		const setting = { service: clientService, key: "workload" };
-		refuseTogether(
-			{ ...setting, value: workload },
-			{ ...setting, value: other.config.workload, node: other.node },
-			"all clients need the same workload",
-		);
-	}
+	const keys = config.keys ?? (workload === "lin-kv" ? 3 : 10);
+	if (lab !== undefined) refuseDisagreement({ ...config, keys }, lab);
 	return {
 		...config,
 		recoveryAtUs,
 		finalAtUs,
-		finalAnswers: config.finalAnswers ?? (workload === "lin-kv" ? "any" : "every"),
+		finalAnswers: config.finalAnswers ?? (isOneOf(keyedWorkloads, workload) ? "any" : "every"),
 		topology: workload === "broadcast" ? config.topology : "none",
+		keys,
 		usesCas: config.operations === "read-write-cas",
 	};
 }

@@ -2,6 +2,18 @@
 import { is, type SchemaType } from "../../shared/encoding/value-schema.ts";
 import { factName } from "../../shared/fact.ts";
 
+/** A value from a program: an integer, or else the start of its JSON, which equals nothing that a client has sent. */
+export type Element = SchemaType<typeof element>;
+const element = is.union(is.number, is.string);
+
+/** A step of a transaction: function, key and value. In a request, the value of a read is null. */
+export type MicroOperation = SchemaType<typeof microOperation>;
+const microOperation = is.tuple(
+	is.literal("r", "w", "append"),
+	is.number,
+	is.union(is.literal(null), element, is.list(element)),
+);
+
 /** The body of a request without its `msg_id`, and without the map of a `topology` request. */
 export type RequestBody = SchemaType<typeof requestBody>;
 const requestBody = {
@@ -10,10 +22,15 @@ const requestBody = {
 	message: is.optional(is.number),
 	element: is.optional(is.number),
 	delta: is.optional(is.number),
-	key: is.optional(is.number),
+	/** A string only for `kafka`. */
+	key: is.optional(is.union(is.number, is.string)),
 	value: is.optional(is.number),
 	from: is.optional(is.number),
 	to: is.optional(is.number),
+	txn: is.optional(is.list(microOperation)),
+	msg: is.optional(is.number),
+	offsets: is.optional(is.record(is.number)),
+	keys: is.optional(is.list(is.string)),
 };
 
 /** `setup`: before the load. `final`: after the recovery. */
@@ -21,11 +38,18 @@ export type Phase = SchemaType<typeof phase>;
 const phase = is.literal("setup", "load", "final");
 
 /**
- * The validated content of a reply: a counter's value, a set's elements, or else canonical JSON. An element that is not
- * an integer is given as the start of its JSON. Null if the reply has no content.
+ * The validated content of a reply: a counter's value or an offset, a set's elements, one of the objects below, or else
+ * canonical JSON. Null if the reply has no content. Maps are lists of entries, because programs choose their keys.
  */
 export type ReplyValue = SchemaType<typeof replyValue>;
-const replyValue = is.union(is.literal(null), is.number, is.string, is.list(is.union(is.number, is.string)));
+const replyValue = is.union(is.literal(null), is.number, is.string, is.list(element),
+	/** The request's steps, in which only the values of reads differ. */
+	{ txn: is.list(microOperation) },
+	/** For each key of a poll, its offsets and messages. */
+	{ msgs: is.list(is.tuple(is.string, is.list(is.tuple(is.number, element)))) },
+	/** The committed offset of each key. */
+	{ offsets: is.list(is.tuple(is.string, is.number)) },
+);
 
 /**
  * `failed`: a definite error. `unknown`: a timeout or an indefinite error. `problem` completes a sentence about the

@@ -1,9 +1,10 @@
 /** Pairs the requests and outcomes that clients publish, and describes them for students. Pure. */
 import type { Fact } from "../../core/node-api.ts";
 import type { CallHistory } from "../../shared/check/call-history.ts";
+import type { Anomaly } from "../../shared/check/anomaly.ts";
 import { isFact } from "../../shared/fact.ts";
 import { timeText } from "../common/time-text.ts";
-import { type Outcome, type Phase, type RequestBody, requestCompleted, requestInvoked } from "./fact-names.ts";
+import { type MicroOperation, type Outcome, type Phase, type RequestBody, requestCompleted, requestInvoked } from "./fact-names.ts";
 import { errorCodes } from "./rpc.ts";
 
 export interface Operation {
@@ -53,11 +54,17 @@ export class History {
 /** Whether the server did its job. "No such key" and "the value differs" are regular answers of a key-value store. */
 export function isAnswer({ request, outcome }: Pick<Operation, "request" | "outcome">): boolean {
 	if (outcome === null) return false;
-	if (outcome.kind !== "failed" || request.key === undefined) return outcome.kind === "ok";
+	if (outcome.kind !== "failed" || typeof request.key !== "number") return outcome.kind === "ok";
 	return (
 		(request.type !== "write" && outcome.code === errorCodes.keyDoesNotExist) ||
 		(request.type === "cas" && outcome.code === errorCodes.preconditionFailed)
 	);
+}
+
+/** The steps of a successful transaction with the values that it read, or null for any other operation. */
+export function completedTransaction({ outcome }: Pick<Operation, "outcome">): readonly MicroOperation[] | null {
+	const value = outcome?.kind === "ok" ? outcome.value : null;
+	return typeof value === "object" && value !== null && "txn" in value ? value.txn : null;
 }
 
 /** `the read request from c1 to n0 at 3.2 s got no reply` */
@@ -74,4 +81,5 @@ export interface Checker {
 	/** Why there is not enough data for a result, or null. */
 	undecided(): string | null;
 	history?(): CallHistory | null;
+	anomaly?(): Anomaly | null;
 }

@@ -6,12 +6,15 @@ import { type ClientConfig, clientService, readClientConfig, type WorkloadName }
 import { CounterChecker } from "./counter-checker.ts";
 import { historyFacts, recoveryEnded } from "./fact-names.ts";
 import { type Checker, History, problemText } from "./history.ts";
+import { KafkaChecker } from "./kafka/checker.ts";
 import { findLackOfProgress } from "./progress.ts";
 import { registerChecker } from "./register-checker.ts";
 import { echoChecker, uniqueIdChecker } from "./reply-checkers.ts";
 import { SetChecker } from "./set-checker.ts";
 
-const checkers: { readonly [name in WorkloadName]: () => Checker } = {
+const pendingChecker = (): Checker => ({ onOperation: () => null, undecided: () => "transactions are not checked" });
+
+const checkers: { readonly [name in WorkloadName]: (config: ClientConfig) => Checker } = {
 	echo: echoChecker,
 	"unique-ids": uniqueIdChecker,
 	broadcast: () => new SetChecker(),
@@ -19,6 +22,9 @@ const checkers: { readonly [name in WorkloadName]: () => Checker } = {
 	"g-counter": () => new CounterChecker(),
 	"pn-counter": () => new CounterChecker(),
 	"lin-kv": registerChecker,
+	kafka: () => new KafkaChecker(),
+	"txn-rw-register": pendingChecker,
+	"txn-list-append": pendingChecker,
 };
 
 /** The first client's settings decide the rules. */
@@ -83,6 +89,9 @@ export const workloadInvariants = {
 		name: "maelstrom.consistent",
 		shows: "The replies follow the rule of the workload: nothing acknowledged is lost, and nothing is made up.",
 		facts: historyFacts,
-		start: (cluster) => foldOf(checkers[configOf(cluster).workload]()),
+		start(cluster) {
+			const config = configOf(cluster);
+			return foldOf(checkers[config.workload](config));
+		},
 	},
 } as const satisfies { readonly [key: string]: Invariant };

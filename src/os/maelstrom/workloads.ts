@@ -4,14 +4,15 @@
  * @source Maelstrom, doc/workloads.md
  */
 import type { Random } from "../../core/node-api.ts";
-import type { MaelstromBody } from "../../shared/program/message.ts";
 import type { ClientConfig, WorkloadName } from "./config.ts";
-import type { Outcome, ReplyValue, RequestBody } from "./fact-names.ts";
-import { excerpt, jsonText } from "./json.ts";
+import type { MicroOperation, Outcome, RequestBody } from "./fact-names.ts";
+import type { KeyPool } from "./key-pool.ts";
+import { anyField, integerField, type ReplyField, type ReplyFields, readElement, readList, setField, transactionField } from "./reply-fields.ts";
 
 export interface RequestContext {
 	readonly config: ClientConfig;
 	readonly random: Random;
+	readonly keyPool: KeyPool;
 	/** Returns an integer that no client has used before. */
 	unique(): number;
 }
@@ -21,47 +22,16 @@ export interface CompletedRequest {
 	readonly outcome: Outcome;
 }
 
-/** The field that a reply must have. */
-interface ReplyField {
-	readonly name: string;
-	/** Completes "it must have the field NAME". */
-	readonly expected: string;
-	/** @returns undefined if the value has the wrong type */
-	read(value: unknown): ReplyValue | undefined;
-}
-
 export interface Workload {
 	/** A request that gives the checks something to judge. Every run begins with one. */
 	first(context: RequestContext): RequestBody;
 	next(context: RequestContext, previous: CompletedRequest | null): RequestBody;
 	/** Sent to each server after the recovery, in this order. */
 	final(context: RequestContext): readonly RequestBody[];
-	/** By the type of the request. Other replies have no content. */
-	readonly replies: { readonly [type: string]: ReplyField };
+	readonly replies: ReplyFields;
 }
 
-const anyValue = (name: string): ReplyField => ({ name, expected: "", read: jsonText });
-
-const integer = (name: string): ReplyField => ({
-	name,
-	expected: " with an integer",
-	read: (value) => (Number.isSafeInteger(value) ? (value as number) + 0 : undefined),
-});
-
-/** Null is an empty list, because Go writes an empty slice that way and Maelstrom accepts it. */
-const list = (name: string): ReplyField => ({
-	name,
-	expected: " with a list",
-	read(value) {
-		if (value === null) return [];
-		if (!Array.isArray(value)) return undefined;
-		const integers = value.filter((item): item is number => Number.isSafeInteger(item)).map((item) => item + 0);
-		const foreign = value.findIndex((item) => !Number.isSafeInteger(item));
-		return foreign < 0 ? integers : [...integers, excerpt(jsonText(value[foreign]))];
-	},
-});
-
-function repeating(request: (context: RequestContext) => RequestBody, replies: Workload["replies"]): Workload {
+function repeating(request: (context: RequestContext) => RequestBody, replies: ReplyFields): Workload {
 	return { first: request, next: request, final: (context) => [request(context)], replies };
 }
 
@@ -77,7 +47,7 @@ function changingAndReading(change: (context: RequestContext) => RequestBody, re
 function counter(deltaMin: number): Workload {
 	const workload = changingAndReading(
 		({ random }) => ({ type: "add", delta: deltaMin + random.below(5 - deltaMin) }),
-		integer("value"),
+		integerField("value"),
 	);
 	// Adding 0 would let a counter pass that never counts.
 	return { ...workload, first: ({ random }) => ({ type: "add", delta: 1 + random.below(4) }) };
@@ -88,7 +58,7 @@ function knownValue(previous: CompletedRequest | null): { readonly key: number; 
 	if (previous?.outcome.kind !== "ok") return null;
 	const { type, key = 0, value: written, to } = previous.request;
 	const value: unknown = type === "read" ? JSON.parse(String(previous.outcome.value)) : (written ?? to);
-	return Number.isSafeInteger(value) ? { key, value: (value as number) + 0 } : null;
+	return Number.isSafeInteger(value) ? { key: Number(key), value: (value as number) + 0 } : null;
 }
 
 /** Every written value is unique, so that a wrong read names the write that it saw. */
@@ -107,28 +77,40 @@ const linearizableStore: Workload = {
 		const swaps = config.usesCas ? [{ type: "cas", key: 0, from: value, to: unique() }] : [];
 		return [...reads, { type: "write", key: 0, value }, ...swaps, { type: "read", key: 0 }];
 	},
-	replies: { read: anyValue("value") },
+	replies: { read: anyField("value") },
 };
 
-export const workloads: { readonly [name in WorkloadName]: Workload } = {
-	echo: repeating(({ unique }) => ({ type: "echo", echo: `Please echo ${unique()}` }), { echo: anyValue("echo") }),
-	"unique-ids": repeating(() => ({ type: "generate" }), { generate: anyValue("id") }),
-	broadcast: changingAndReading(({ unique }) => ({ type: "broadcast", message: unique() }), list("messages")),
-	"g-set": changingAndReading(({ unique }) => ({ type: "add", element: unique() }), list("value")),
+/** Each step is a read or a write with equal probability. */
+function transactional(writeKind: "w" | "append", reply: ReplyField): Workload {
+	function write({ keyPool }: RequestContext): MicroOperation {
+		const { key, value } = keyPool.nextWrite();
+		return [writeKind, key, value];
+	}
+	const read = (key: number): MicroOperation => ["r", key, null];
+	return {
+		first: (context) => ({ type: "txn", txn: [write(context)] }),
+		next(context) {
+			const { config, random, keyPool } = context;
+			const length = 1 + random.below(config.transactionLength);
+			const txn = Array.from({ length }, () => (random.chance(0.5) ? write(context) : read(keyPool.nextRead())));
+			return { type: "txn", txn };
+		},
+		final: ({ config, keyPool }) => [
+			{ type: "txn", txn: keyPool.latestKeys().slice(0, config.transactionLength).map(read) },
+		],
+		replies: { txn: reply },
+	};
+}
+
+/** The requests of `kafka` depend on each other, so it has a driver of its own. */
+export const workloads: { readonly [name in Exclude<WorkloadName, "kafka">]: Workload } = {
+	echo: repeating(({ unique }) => ({ type: "echo", echo: `Please echo ${unique()}` }), { echo: anyField("echo") }),
+	"unique-ids": repeating(() => ({ type: "generate" }), { generate: anyField("id") }),
+	broadcast: changingAndReading(({ unique }) => ({ type: "broadcast", message: unique() }), setField("messages")),
+	"g-set": changingAndReading(({ unique }) => ({ type: "add", element: unique() }), setField("value")),
 	"g-counter": counter(0),
 	"pn-counter": counter(-5),
 	"lin-kv": linearizableStore,
+	"txn-rw-register": transactional("w", transactionField("a value", readElement)),
+	"txn-list-append": transactional("append", transactionField("a list", (value) => readList(value, readElement))),
 };
-
-/** Validates a reply of the type `TYPE_ok`. Further fields are ignored. */
-export function readOkReply(workload: Workload, request: RequestBody, body: MaelstromBody): Outcome {
-	const field = workload.replies[request.type];
-	if (field === undefined) return { kind: "ok", value: null };
-	const value = Object.hasOwn(body, field.name) ? field.read(body[field.name]) : undefined;
-	if (value !== undefined) return { kind: "ok", value };
-	return {
-		kind: "malformed",
-		code: null,
-		problem: `got the reply ${excerpt(jsonText(body))}, but it must have the field "${field.name}"${field.expected}`,
-	};
-}
