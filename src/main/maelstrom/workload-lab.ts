@@ -56,6 +56,9 @@ const rules: { readonly [name in WorkloadName]: string } = {
 	"g-counter": "In the end, every node has the sum of the acknowledged adds.",
 	"pn-counter": "In the end, every node has the sum of the acknowledged adds.",
 	"lin-kv": "The store behaves like a single copy (linearizability).",
+	kafka: "Each message keeps one offset, and consumers miss no message.",
+	"txn-rw-register": "The transactions keep the consistency models.",
+	"txn-list-append": "The transactions keep the consistency models.",
 };
 
 /** Leaves time for `init` handlers that call a service. */

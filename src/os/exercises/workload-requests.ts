@@ -44,7 +44,11 @@ export class WorkloadRequests {
 		const id = ++this.#lastId;
 		const span = ctx.startSpan(requestSpan);
 		ctx.fact(requestInvoked, { id, server, phase: "load", request });
-		const outcome = outcomeOf(this.#workload.replies, request, yield* this.#rpc.call(server, { ...request }, this.#timeoutUs));
+		const outcome = outcomeOf(
+			this.#workload.replies,
+			request,
+			yield* this.#rpc.call(server, { ...request }, this.#timeoutUs),
+		);
 		ctx.fact(requestCompleted, { id, outcome });
 		const isAnswered = isAnswer({ request, outcome });
 		span.finish(isAnswered ? "ok" : "error", { type: request.type, server });

@@ -5,10 +5,27 @@ import type { Setting } from "../../shared/lab/settings.ts";
 import { refuseTogether, settingsOfOthers } from "../common/config/agreement.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { type TopologyName, topologyNames } from "./topology.ts";
+import {
+	type ConsistencyModel,
+	consistencyModels,
+	defaultConsistencyModel,
+	findConsistencyModel,
+} from "./transactions/models.ts";
 
 export const clientService = "maelstrom-client";
 
-export const workloadNames = ["echo", "unique-ids", "broadcast", "g-set", "g-counter", "pn-counter", "lin-kv", "kafka", "txn-rw-register", "txn-list-append"] as const;
+export const workloadNames = [
+	"echo",
+	"unique-ids",
+	"broadcast",
+	"g-set",
+	"g-counter",
+	"pn-counter",
+	"lin-kv",
+	"kafka",
+	"txn-rw-register",
+	"txn-list-append",
+] as const;
 export type WorkloadName = (typeof workloadNames)[number];
 
 export const transactionWorkloads = ["txn-rw-register", "txn-list-append"] as const;
@@ -135,7 +152,7 @@ export const clientSettings = [
 		label: "Consistency models",
 		help: "The guarantees that the transactions must give, such as read-committed or serializable.",
 		type: { kind: "texts" },
-		default: "strict-serializable",
+		default: defaultConsistencyModel,
 		onlyWith: { key: "workload", choices: transactionWorkloads },
 	},
 	{
@@ -163,6 +180,7 @@ export interface ClientConfig extends Omit<ConfigOf<typeof clientSettings>, "top
 	readonly finalAnswers: "every" | "any";
 	readonly topology: TopologyName | "none";
 	readonly keys: number;
+	readonly consistencyModels: readonly ConsistencyModel[];
 	readonly usesCas: boolean;
 }
 
@@ -185,7 +203,7 @@ function refuseDisagreement(own: Pick<ClientConfig, "workload" | "keys" | "write
 
 /** @throws QuorateError `lab-invalid`, with the key and what was expected */
 export function readClientConfig(given: PlainValue, lab?: LabContext): ClientConfig {
-	const { config, remarkUnless } = readSettings(clientService, clientSettings, given, lab);
+	const { config, refuse, remarkUnless } = readSettings(clientService, clientSettings, given, lab);
 	const { workload } = config;
 	const recoveryAtUs = config.startAfterUs + config.timeLimitUs;
 	const finalAtUs = recoveryAtUs + config.recoveryUs;
@@ -194,6 +212,9 @@ export function readClientConfig(given: PlainValue, lab?: LabContext): ClientCon
 		(untilUs) => untilUs > finalAtUs,
 		(until) => `the run ends at ${until}, before the final requests, so the checks of the workload are not decided`,
 	);
+	const refuseModels = (): never => refuse("consistencyModels", `one or more of ${consistencyModels.join(", ")}`);
+	const models = config.consistencyModels.map((name) => findConsistencyModel(name) ?? refuseModels());
+	if (models.length === 0) refuseModels();
 	const keys = config.keys ?? (workload === "lin-kv" ? 3 : 10);
 	if (lab !== undefined) refuseDisagreement({ ...config, keys }, lab);
 	return {
@@ -203,6 +224,7 @@ export function readClientConfig(given: PlainValue, lab?: LabContext): ClientCon
 		finalAnswers: config.finalAnswers ?? (isOneOf(keyedWorkloads, workload) ? "any" : "every"),
 		topology: workload === "broadcast" ? config.topology : "none",
 		keys,
+		consistencyModels: models,
 		usesCas: config.operations === "read-write-cas",
 	};
 }

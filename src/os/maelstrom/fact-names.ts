@@ -42,7 +42,11 @@ const phase = is.literal("setup", "load", "final");
  * canonical JSON. Null if the reply has no content. Maps are lists of entries, because programs choose their keys.
  */
 export type ReplyValue = SchemaType<typeof replyValue>;
-const replyValue = is.union(is.literal(null), is.number, is.string, is.list(element),
+const replyValue = is.union(
+	is.literal(null),
+	is.number,
+	is.string,
+	is.list(element),
 	/** The request's steps, in which only the values of reads differ. */
 	{ txn: is.list(microOperation) },
 	/** For each key of a poll, its offsets and messages. */

@@ -1,10 +1,17 @@
 /** Pairs the requests and outcomes that clients publish, and describes them for students. Pure. */
 import type { Fact } from "../../core/node-api.ts";
-import type { CallHistory } from "../../shared/check/call-history.ts";
 import type { Anomaly } from "../../shared/check/anomaly.ts";
+import type { CallHistory } from "../../shared/check/call-history.ts";
 import { isFact } from "../../shared/fact.ts";
 import { timeText } from "../common/time-text.ts";
-import { type MicroOperation, type Outcome, type Phase, type RequestBody, requestCompleted, requestInvoked } from "./fact-names.ts";
+import {
+	type MicroOperation,
+	type Outcome,
+	type Phase,
+	type RequestBody,
+	requestCompleted,
+	requestInvoked,
+} from "./fact-names.ts";
 import { errorCodes } from "./rpc.ts";
 
 export interface Operation {

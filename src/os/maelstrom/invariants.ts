@@ -41,6 +41,7 @@ export function foldOf(checker: Checker): InvariantFold {
 		end: () => checker.end?.(history.operations) ?? null,
 		undecided: () => checker.undecided(),
 		history: () => checker.history?.() ?? null,
+		anomaly: () => checker.anomaly?.() ?? null,
 	};
 }
 

@@ -7,7 +7,16 @@ import type { Random } from "../../core/node-api.ts";
 import type { ClientConfig, WorkloadName } from "./config.ts";
 import type { MicroOperation, Outcome, RequestBody } from "./fact-names.ts";
 import type { KeyPool } from "./key-pool.ts";
-import { anyField, integerField, type ReplyField, type ReplyFields, readElement, readList, setField, transactionField } from "./reply-fields.ts";
+import {
+	anyField,
+	integerField,
+	type ReplyField,
+	type ReplyFields,
+	readElement,
+	readList,
+	setField,
+	transactionField,
+} from "./reply-fields.ts";
 
 export interface RequestContext {
 	readonly config: ClientConfig;
@@ -95,9 +104,12 @@ function transactional(writeKind: "w" | "append", reply: ReplyField): Workload {
 			const txn = Array.from({ length }, () => (random.chance(0.5) ? write(context) : read(keyPool.nextRead())));
 			return { type: "txn", txn };
 		},
-		final: ({ config, keyPool }) => [
-			{ type: "txn", txn: keyPool.latestKeys().slice(0, config.transactionLength).map(read) },
-		],
+		// The write and its read give the checker something to judge even in the shortest run.
+		final(context) {
+			const reads = context.keyPool.latestKeys().slice(0, context.config.transactionLength).map(read);
+			const written = write(context);
+			return [reads, [written], [read(written[1])]].map((txn) => ({ type: "txn", txn }));
+		},
 		replies: { txn: reply },
 	};
 }
@@ -112,5 +124,8 @@ export const workloads: { readonly [name in Exclude<WorkloadName, "kafka">]: Wor
 	"pn-counter": counter(-5),
 	"lin-kv": linearizableStore,
 	"txn-rw-register": transactional("w", transactionField("a value", readElement)),
-	"txn-list-append": transactional("append", transactionField("a list", (value) => readList(value, readElement))),
+	"txn-list-append": transactional(
+		"append",
+		transactionField("a list", (value) => readList(value, readElement)),
+	),
 };

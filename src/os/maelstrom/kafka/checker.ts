@@ -33,7 +33,8 @@ function requestedOffset({ request: { offsets = {} } }: Operation, key: string):
 function jumpText({ log, operation, from, to, isInternal }: Jump, missed: Placement): string {
 	const request = requestText(operation);
 	if (operation.request.type !== "poll") {
-		const committed = from === 0 ? "no client had committed an offset" : `no client had committed more than ${from - 1}`;
+		const committed =
+			from === 0 ? "no client had committed an offset" : `no client had committed more than ${from - 1}`;
 		return `the committed offset of ${log.name} is too high: ${request} returned ${to}, but ${committed}. A consumer that starts there misses a message: ${proofText(missed)}`;
 	}
 	const jump = isInternal
