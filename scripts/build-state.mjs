@@ -37,7 +37,6 @@ export const extraInputs = [
 	"scripts/lazy-sucrase.ts",
 	"scripts/sandbox/instrument.ts",
 	"scripts/sandbox/quickjs-asset.ts",
-	"scripts/sandbox/wasm-binary.ts",
 	"scripts/third-party-notices.mjs",
 ];
 

@@ -6,7 +6,9 @@
  * these count nothing while they call each other in the order of `helpers`, which cannot recurse. Around any other
  * call, a helper counts the longest chain of helpers that can have led to it.
  */
-import { opcodes as op, Reader } from "./wasm-binary.ts";
+import { estimateFrameBytes } from "../../src/main/sandbox/wasm/counter-code.ts";
+import { opcodes as op } from "../../src/main/sandbox/wasm/instructions.ts";
+import { Reader } from "../../src/main/sandbox/wasm/wasm-binary.ts";
 
 /**
  * The indices of the functions that a profile of `solutions/hub-sets.js` shows most often, callers first. Any list is
@@ -47,27 +49,17 @@ interface Frame {
 	readonly calls: readonly { readonly offset: number; readonly callee: number | null }[];
 }
 
-/** Reads the declarations at the start of a function body. @returns the number of locals */
-export function readLocals(reader: Reader): number {
-	let count = 0;
-	reader.vector(() => {
-		count += reader.unsigned();
-		return reader.byte();
-	});
-	return count;
-}
-
 function readFrame({ bytes, parameterCount }: FunctionBody): Frame {
 	const reader = new Reader(bytes);
-	const localCount = parameterCount + readLocals(reader);
+	const localCount = parameterCount + reader.locals();
 	const calls: Frame["calls"][number][] = [];
 	while (!reader.isAtEnd) {
 		const { offset } = reader;
 		const opcode = reader.instruction();
 		if (opcode === op.callIndirect) calls.push({ offset, callee: null });
-		if (opcode === op.call) calls.push({ offset, callee: new Reader(bytes.subarray(offset + 1)).unsigned() });
+		if (opcode === op.call) calls.push({ offset, callee: reader.immediate });
 	}
-	return { bytes: 160 + 8 * localCount, calls };
+	return { bytes: estimateFrameBytes(localCount), calls };
 }
 
 /** @returns the counts by the index of the function */

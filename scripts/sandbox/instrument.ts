@@ -11,22 +11,36 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { counterNames } from "../../src/main/sandbox/quickjs-layout.ts";
-import type { SandboxVersion } from "../../src/shared/program/sandbox-version.ts";
-import { type FrameCounts, type FunctionBody, planFrames, readLocals } from "./frame-plan.ts";
-import { patchBody } from "./patches.ts";
+import {
+	add,
+	type Code,
+	type Counter,
+	chargeBulk,
+	constant,
+	counterAt,
+	counterGlobal,
+	exportEntry,
+	ifLess,
+	trap,
+} from "../../src/main/sandbox/wasm/counter-code.ts";
+import { opcodes as op } from "../../src/main/sandbox/wasm/instructions.ts";
+import { readTypes } from "../../src/main/sandbox/wasm/read-module.ts";
 import {
 	appendItems,
 	exportKinds,
-	opcodes as op,
 	Reader,
 	readSections,
+	replaceItems,
 	sectionIds,
-	signed,
+	sectionReader,
 	types,
 	unsigned,
 	withLength,
 	writeModule,
-} from "./wasm-binary.ts";
+} from "../../src/main/sandbox/wasm/wasm-binary.ts";
+import type { SandboxVersion } from "../../src/shared/program/sandbox-version.ts";
+import { type FrameCounts, type FunctionBody, planFrames } from "./frame-plan.ts";
+import { patchBody } from "./patches.ts";
 
 export const quickJsPackage = "@jitl/quickjs-ng-wasmfile-release-sync";
 
@@ -44,31 +58,17 @@ const pinned = {
  * the guest's line.
  */
 const overdraftFuel = 5_000_000;
-/** A bulk memory operation costs one unit of fuel per 16 bytes. */
-const bulkShift = 4;
 
-type Counter = (typeof counterNames)[number];
-type Code = readonly number[];
+type CounterName = (typeof counterNames)[number];
 
-const get = (name: Counter): Code => [op.globalGet, counterNames.indexOf(name)];
-const set = (name: Counter): Code => [op.globalSet, counterNames.indexOf(name)];
-const constant = (value: number): Code => [op.i32Const, ...signed(value)];
-const add = (name: Counter, amount: number): Code => [...get(name), ...constant(amount), op.i32Add, ...set(name)];
-const ifLess = (left: Code, right: Code, then: Code): Code => [
-	...left,
-	...right,
-	op.i32LessSigned,
-	op.if,
-	types.none,
-	...then,
-	op.end,
-];
-const trap: Code = [op.unreachable];
+const counter = (name: CounterName): Counter => counterAt(counterNames.indexOf(name));
+const get = (name: CounterName): Code => counter(name).get;
+const set = (name: CounterName): Code => counter(name).set;
 
 const checkFuel = ifLess(get("fuel"), constant(-overdraftFuel), trap);
-const loopCode = [...add("fuel", -1), ...checkFuel];
+const loopCode = [...add(counter("fuel"), -1), ...checkFuel];
 const dispatchCode = [
-	...add("fuel", -1),
+	...add(counter("fuel"), -1),
 	...ifLess(get("fuel"), constant(0), [
 		op.localGet,
 		pinned.interpreter.programCounter,
@@ -76,17 +76,7 @@ const dispatchCode = [
 		...trap,
 	]),
 ];
-/** The length is on top of the operand stack, and stays there. */
-const bulkCode = [
-	...set("scratch"),
-	...get("fuel"),
-	...get("scratch"),
-	...constant(bulkShift),
-	op.i32ShiftRight,
-	op.i32Sub,
-	...set("fuel"),
-	...get("scratch"),
-];
+const bulkCode = chargeBulk({ fuel: counter("fuel"), scratch: counter("scratch") });
 const stackCode = ifLess(get("stackPointer"), get("stackLow"), [
 	...ifLess(get("stackPointer"), get("stackLimit"), trap),
 	...get("stackPointer"),
@@ -102,22 +92,21 @@ function readSignatures(sections: ReadonlyMap<number, Uint8Array>): {
 	readonly typeCount: number;
 	readonly byBody: readonly Signature[];
 } {
-	const typeReader = new Reader(sections.get(sectionIds.type) as Uint8Array);
-	const signatures = typeReader.vector(() => {
-		typeReader.byte();
-		return { parameterCount: typeReader.sized().length, result: typeReader.sized()[0] ?? types.none };
-	});
-	const reader = new Reader(sections.get(sectionIds.function) as Uint8Array);
+	const signatures = readTypes(sections).map(({ parameters, results }) => ({
+		parameterCount: parameters.length,
+		result: results[0] ?? types.none,
+	}));
+	const reader = sectionReader(sections, sectionIds.function);
 	return { typeCount: signatures.length, byBody: reader.vector(() => signatures[reader.unsigned()] as Signature) };
 }
 
 const enterFrame = (bytes: number): Code =>
-	bytes === 0 ? [] : [...add("frameBytesLeft", -bytes), ...ifLess(get("frameBytesLeft"), constant(0), trap)];
-const leaveFrame = (bytes: number): Code => (bytes === 0 ? [] : add("frameBytesLeft", bytes));
+	bytes === 0 ? [] : [...add(counter("frameBytesLeft"), -bytes), ...ifLess(get("frameBytesLeft"), constant(0), trap)];
+const leaveFrame = (bytes: number): Code => (bytes === 0 ? [] : add(counter("frameBytesLeft"), bytes));
 
 function instrumentBody({ bytes: body, index, result }: FunctionBody & Signature, frames: FrameCounts): Buffer {
 	const reader = new Reader(body);
-	readLocals(reader);
+	reader.locals();
 	const leave = leaveFrame(frames.entryBytes);
 
 	const code = [...body.subarray(0, reader.offset), ...enterFrame(frames.entryBytes)];
@@ -163,12 +152,6 @@ const rejectionTracker = {
 	].flat(),
 } as const;
 
-const exportEntry = (name: string, kind: number, index: number): Code => [
-	...withLength(Buffer.from(name)),
-	kind,
-	...unsigned(index),
-];
-
 /** The module that this version of the sandbox runs. */
 export function instrumentedQuickJs(version: SandboxVersion): Uint8Array<ArrayBuffer> {
 	const original = readFileSync(createRequire(import.meta.url).resolve(`${quickJsPackage}/wasm`));
@@ -178,10 +161,8 @@ export function instrumentedQuickJs(version: SandboxVersion): Uint8Array<ArrayBu
 		);
 	}
 	const sections = readSections(original);
-	const append = (id: number, items: readonly ArrayLike<number>[]): unknown =>
-		sections.set(id, appendItems(sections.get(id) as Uint8Array, items));
 	const { typeCount, byBody } = readSignatures(sections);
-	const reader = new Reader(sections.get(sectionIds.code) as Uint8Array);
+	const reader = sectionReader(sections, sectionIds.code);
 	const isTuned = version >= 2;
 	const functions = reader
 		.vector(() => reader.sized())
@@ -191,17 +172,18 @@ export function instrumentedQuickJs(version: SandboxVersion): Uint8Array<ArrayBu
 		});
 	const frames = planFrames(functions, isTuned);
 	const bodies = functions.map((body) => instrumentBody(body, frames.get(body.index) as FrameCounts));
-	sections.set(sectionIds.code, appendItems(Uint8Array.of(0), [...bodies, withLength(rejectionTracker.body)]));
-	append(sectionIds.type, [rejectionTracker.type]);
-	append(sectionIds.function, [unsigned(typeCount)]);
-	append(
+	replaceItems(sections, sectionIds.code, [...bodies, withLength(rejectionTracker.body)]);
+	appendItems(sections, sectionIds.type, [rejectionTracker.type]);
+	appendItems(sections, sectionIds.function, [unsigned(typeCount)]);
+	appendItems(
+		sections,
 		sectionIds.global,
-		counterNames.slice(1).map(() => [types.i32, 1, ...constant(0), op.end]),
+		counterNames.slice(1).map(() => counterGlobal),
 	);
-	append(sectionIds.export, [
+	appendItems(sections, sectionIds.export, [
 		...counterNames.map((name, index) => exportEntry(name, exportKinds.global, index)),
 		exportEntry("table", exportKinds.table, 0),
 		exportEntry("rejectionTracker", exportKinds.function, pinned.importedFunctions + bodies.length),
 	]);
-	return new Uint8Array(writeModule(sections));
+	return writeModule(sections);
 }

@@ -2,9 +2,9 @@
  * Corrects two slow paths of the pinned QuickJS module, from version 2 of the sandbox on. QuickJS-ng 0.12.1 is the
  * newest that quickjs-emscripten builds. Each patch replaces instructions in one function, and changes no result.
  */
-import { opcodes as op, signed, types, unsigned } from "./wasm-binary.ts";
-
-type Code = readonly number[];
+import { type Code, constant } from "../../src/main/sandbox/wasm/counter-code.ts";
+import { opcodes as op } from "../../src/main/sandbox/wasm/instructions.ts";
+import { types, unsigned } from "../../src/main/sandbox/wasm/wasm-binary.ts";
 
 interface Patch {
 	/** The function's name in quickjs.c, and its index in the module. */
@@ -15,7 +15,6 @@ interface Patch {
 	readonly replacement: Code;
 }
 
-const constant = (value: number): Code => [op.i32Const, ...signed(value | 0)];
 const multiply = (factor: number): Code => [...constant(factor), op.i32Mul];
 
 /** The local `h`, which is free at both multiplications. */

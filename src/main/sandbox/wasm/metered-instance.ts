@@ -1,0 +1,60 @@
+/** One instance of a module from instrument-module.ts: sets its limits, and tells which of them caused a trap. */
+import { pageBytes } from "./module-limits.ts";
+import { type WasiFunction, wasiModuleName } from "./wasi-signatures.ts";
+import { type CompiledModule, type ModuleMemory, webAssembly } from "./web-assembly.ts";
+
+/** The globals that the instrumenter adds and exports, in order. */
+export const counterNames = ["fuel", "frameBytesLeft", "pagesMax", "growthFailure", "scratch"] as const;
+export const growthFailures = { overLimit: 1, refusedByHost: 2 } as const;
+
+/** `host-memory` is no verdict on the program: the computer refused memory that the limit allows. */
+export type ExceededLimit = "fuel" | "stack" | "memory" | "host-memory";
+
+export interface InstanceLimits {
+	/** Estimated native stack. The thread's real stack should be four times as large. */
+	readonly frameBytes: number;
+	/** At most the `memoryBytes` that the module was instrumented with. A module that starts with more cannot grow. */
+	readonly memoryBytes: number;
+}
+
+type Exports = { readonly [Name in (typeof counterNames)[number]]: { value: number } } & {
+	readonly memory: ModuleMemory;
+	readonly _start: () => void;
+};
+
+export class MeteredInstance {
+	readonly memory: ModuleMemory;
+	readonly #exports: Exports;
+
+	/** @param wasi every function that the module imports */
+	constructor(module: CompiledModule, wasi: { readonly [Name in WasiFunction]?: unknown }, limits: InstanceLimits) {
+		this.#exports = new webAssembly.Instance(module, { [wasiModuleName]: wasi }).exports as Exports;
+		this.memory = this.#exports.memory;
+		const memoryBytes = Math.max(limits.memoryBytes, this.memory.buffer.byteLength);
+		this.#exports.pagesMax.value = Math.floor(memoryBytes / pageBytes);
+		this.#exports.frameBytesLeft.value = limits.frameBytes;
+	}
+
+	/** A 32-bit integer, at first 0. Once it is negative, the module traps at its next charge. */
+	get fuel(): number {
+		return this.#exports.fuel.value;
+	}
+
+	set fuel(value: number) {
+		this.#exports.fuel.value = value;
+	}
+
+	/** Runs the program until it ends, traps or an import throws. Call it once. */
+	start(): void {
+		this.#exports._start();
+	}
+
+	/** The reason for a trap, unless it was the program's own. */
+	get exceededLimit(): ExceededLimit | undefined {
+		const { growthFailure, frameBytesLeft, fuel } = this.#exports;
+		if (growthFailure.value === growthFailures.overLimit) return "memory";
+		if (growthFailure.value === growthFailures.refusedByHost) return "host-memory";
+		if (frameBytesLeft.value < 0) return "stack";
+		return fuel.value < 0 ? "fuel" : undefined;
+	}
+}
