@@ -23,6 +23,13 @@ function reply({ src, dest, body }, fields) {
 }
 
 let requestCount = 0;
+let init;
+let gapMsMax = 0;
+let lastTickMs = performance.now();
+setInterval(() => {
+	gapMsMax = Math.max(gapMsMax, performance.now() - lastTickMs);
+	lastTickMs = performance.now();
+}, 20);
 
 const faults = {
 	// The second request shows that the first reply has been recorded.
@@ -37,11 +44,21 @@ const faults = {
 	long: () => process.stdout.write("x".repeat(2_000_000)),
 	stranger: (message) => reply({ ...message, src: "nobody" }, {}),
 	silent: () => {},
+	// Reports the longest time for which it did not run.
+	gaps: (message) => reply(message, { echo: message.body.echo, gapMsMax }),
+	callsFirst(message) {
+		writeSync(2, `${JSON.stringify(message)}\n`);
+		if (message.src === "lin-kv") reply(init, {});
+		else faults.none(message);
+	},
 };
 
 createInterface({ input: process.stdin }).on("line", (line) => {
 	const message = JSON.parse(line);
 	if (message.body.type !== "init") faults[fault](message);
 	else if (fault === "exitEarly") process.exit(0);
-	else if (fault !== "noInit") reply(message, {});
+	else if (fault === "callsFirst") {
+		init = message;
+		writeSync(1, `${JSON.stringify({ src: init.dest, dest: "lin-kv", body: { type: "write", key: 1, value: 1 } })}\n`);
+	} else if (fault !== "noInit") reply(message, {});
 });

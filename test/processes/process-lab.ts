@@ -9,7 +9,7 @@ import { labPlan, runPlan } from "../support/lab-run.ts";
 
 export const fakeNodePath = join(import.meta.dirname, "fake-node.mjs");
 
-export function processLab({ workload = "echo", count = 1, story = [] as readonly string[] } = {}): {
+export function processLab({ workload = "echo", count = 1, story = [] as readonly string[], services = [] as readonly string[] } = {}): {
 	readonly text: string;
 	readonly plan: Plan;
 } {
@@ -37,7 +37,7 @@ export function processLab({ workload = "echo", count = 1, story = [] as readonl
 		title: "Processes",
 		shows: "A test.",
 		duration: "1400ms",
-		nodes: [...servers, ...clients],
+		nodes: [...servers, ...clients, ...services.map((name) => ({ name, services: [{ service: name }] }))],
 		links: [{ between: ["*", "*"], latency: "1ms" }],
 		story,
 		checks: ["valid-replies", "progress", "consistent"].map((id) => ({

@@ -111,10 +111,34 @@ describe.skipIf(process.platform === "win32")("real processes", () => {
 
 	test("a fault that needs control of the clock is refused before anything starts", async () => {
 		const pidFile = newPidFile();
-		await expect(recordFake("none", pidFile, processLab({ story: ["100ms pause n0"] }))).rejects.toThrow(
+		await expect(recordFake("none", pidFile, processLab({ story: ["100ms slow n0 2x"] }))).rejects.toThrow(
 			"not possible with --bin",
 		);
 		expect(readPids(pidFile)).toEqual([]);
+	});
+
+	test("a process may call a service before it answers init, and gets Maelstrom's envelope", async () => {
+		const { bodies, failures } = playBack(
+			await recordFake("callsFirst", newPidFile(), processLab({ services: ["lin-kv"] })),
+		);
+		expect({ failures, crashes: bodies("nodeCrashed") }).toEqual({ failures: [], crashes: [] });
+		expect(JSON.parse(bodies("logLine", "n0")[1]!)).toEqual({
+			id: expect.any(Number),
+			src: "lin-kv",
+			dest: "n0",
+			body: { type: "write_ok", in_reply_to: null },
+		});
+	});
+
+	test("a pause stops the process itself, and the recording plays back", async () => {
+		const pidFile = newPidFile();
+		const story = ["100ms pause n0 for 700ms", "1300ms pause n0"];
+		const { bodies } = playBack(await recordFake("gaps", pidFile, processLab({ story })));
+		expect(bodies("nodeCrashed")).toEqual([]);
+		// Simulation time never runs ahead of real time, so a busy computer only widens the gap.
+		const gapsMs = bodies("messageSent", "n0").map((text) => Number(/"gapMsMax":([\d.]+)/.exec(text)?.[1]));
+		expect(Math.max(...gapsMs)).toBeGreaterThan(500);
+		await expectNoSurvivors(pidFile);
 	});
 
 	const startTest = (fault: string, pidFile: string, session: string): CliProcess => {

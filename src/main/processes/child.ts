@@ -89,6 +89,17 @@ export class Child {
 		if (this.#process.stdin?.writable === true) this.#process.stdin.write(`${line}\n`);
 	}
 
+	/** Stops or continues the process and its descendants. Not on Windows. */
+	setPaused(isPaused: boolean): void {
+		const { pid } = this.#process;
+		if (pid === undefined || this.#isKilled) return;
+		try {
+			process.kill(-pid, isPaused ? "SIGSTOP" : "SIGCONT");
+		} catch {
+			// The group has no members left.
+		}
+	}
+
 	/** Kills the process and its descendants. Synchronous, so that it works while Quorate exits. */
 	kill(): void {
 		const { pid } = this.#process;

@@ -2,6 +2,7 @@
 import { accessSync, closeSync, constants, openSync, readSync, statSync } from "node:fs";
 import { basename, extname, resolve } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
+import { describeUnsupportedProgram } from "../../shared/program/other-languages.ts";
 import { joinShellWords } from "../../shared/text/shell-words.ts";
 
 const isWindows = process.platform === "win32";
@@ -12,11 +13,15 @@ const interpreters: ReadonlyMap<string, string> = new Map([
 	[".rb", "ruby"],
 	[".pl", "perl"],
 	[".sh", "sh"],
+	[".php", "php"],
+	[".exs", "elixir"],
 	...[".js", ".mjs", ".cjs", ".ts"].map((extension) => [extension, "node"] as const),
 ]);
 
 const withInterpreter = (file: string): string =>
 	joinShellWords(["--bin", interpreters.get(extname(file)) ?? "INTERPRETER", file]);
+
+const wasmMagic = "\0asm";
 
 /** One character for each byte. Empty if the file may be executed but not read. */
 function readHead(file: string): string {
@@ -30,6 +35,22 @@ function readHead(file: string): string {
 	} finally {
 		if (descriptor !== undefined) closeSync(descriptor);
 	}
+}
+
+/** Neither `chmod` nor an interpreter's name would make these files start. */
+function refuseNonCommand(file: string): void {
+	const head = readHead(file);
+	if (head.startsWith("#!")) return;
+	const refuse = (problem: string, advice: string): never => {
+		throw new QuorateError("usage", `${file} ${problem}`, { advice });
+	};
+	if (head.startsWith(wasmMagic))
+		refuse("is a WebAssembly module", "Give it a name that ends in .wasm, and it runs in the sandbox.");
+	if (/\.(go|rs)$/.test(file)) refuse("is source code", `To test it: ${describeUnsupportedProgram(file)}.`);
+	if (/\.(c|cc|cpp|cs|hs|java|kt|zig)$/.test(file))
+		refuse("is source code", "Compile it, and give --bin the command that starts the result.");
+	if (file.endsWith(".jar"))
+		refuse("needs Java", `End the command with: ${joinShellWords(["--bin", "java", "--", "-jar", file])}`);
 }
 
 /** The system gives a script without a valid first line to the shell, whose errors do not name the cause. */
@@ -57,6 +78,13 @@ function requireShebang(file: string): void {
 const quotingAdvice = (command: string): string =>
 	/\s/.test(command) ? `If it has arguments, leave out the quotes: --bin ${command}` : "";
 
+function permissionAdvice(file: string): string {
+	if (!interpreters.has(extname(file))) return "Run chmod +x on it.";
+	return readHead(file).startsWith("#!")
+		? `Run chmod +x on it, or name its interpreter: ${withInterpreter(file)}`
+		: `Name its interpreter: ${withInterpreter(file)}`;
+}
+
 /**
  * A file's path is made absolute. Any other bare name is left to the PATH.
  * @throws QuorateError `usage`
@@ -67,12 +95,11 @@ export function resolveCommand(command: string): string {
 	if (stats === undefined)
 		throw new QuorateError("usage", `${command} does not exist`, { advice: quotingAdvice(command) });
 	if (!stats.isFile()) throw new QuorateError("usage", `${command} is not a file`);
+	refuseNonCommand(command);
 	try {
 		accessSync(command, constants.X_OK);
 	} catch {
-		throw new QuorateError("usage", `${command} is not executable`, {
-			advice: `Run chmod +x on it, or name its interpreter: ${withInterpreter(command)}`,
-		});
+		throw new QuorateError("usage", `${command} is not executable`, { advice: permissionAdvice(command) });
 	}
 	if (!isWindows) requireShebang(command);
 	return resolve(command);

@@ -21,14 +21,15 @@ export class LiveNode implements Service {
 	readonly batches: OutputBatch[] = [];
 	readonly #ctx: NodeContext;
 	#inputHash = 0;
-	/** On the node's monotonic clock; null until a message with a `msg_id` arrives. */
-	#firstRequestLocalUs: number | null = null;
+	/** The age of the process when the first message with a `msg_id` arrived. */
+	#firstRequestAgeUs: number | null = null;
+	#lastPollLocalUs = 0;
 
 	readonly on = {
 		[programMessageName]: (message: Message<ProcessMessage>): void => {
 			this.#inputHash = hashInput(this.#inputHash, this.#ctx.monoUs(), message);
-			if (message.body[1].includes('"msg_id"')) this.#firstRequestLocalUs ??= this.#ctx.monoUs();
-			this.process.deliver(message.from, message.body);
+			if (message.body[1].includes('"msg_id"')) this.#firstRequestAgeUs ??= this.process.ageUs;
+			this.process.deliver(message);
 		},
 	};
 
@@ -37,9 +38,9 @@ export class LiveNode implements Service {
 		this.process = process;
 	}
 
-	/** Simulation time since the node's first request, or 0. */
+	/** The time for which the process has run since its first request, or 0. */
 	get requestAgeUs(): number {
-		return this.#firstRequestLocalUs === null ? 0 : this.#ctx.monoUs() - this.#firstRequestLocalUs;
+		return this.#firstRequestAgeUs === null ? 0 : this.process.ageUs - this.#firstRequestAgeUs;
 	}
 
 	/** Whether the node has passed on the failure of its process. */
@@ -48,12 +49,20 @@ export class LiveNode implements Service {
 	}
 
 	boot(): void {
-		this.#ctx.every(pollUs, outputTimerName, () => applyOutputs(this.#ctx, this.#record(this.process.takeOutputs())));
+		this.#ctx.every(pollUs, outputTimerName, () => this.#poll());
 	}
 
 	/** Ends the recording with a log line, at the time of the node's latest handler. */
 	recordNote(text: string): void {
 		this.#record([["log", text]]);
+	}
+
+	#poll(): void {
+		const localUs = this.#ctx.monoUs();
+		// A timer that a pause held back fires among the waiting messages, where the playback could not put it.
+		const wasHeld = localUs - this.#lastPollLocalUs > pollUs;
+		this.#lastPollLocalUs = localUs;
+		if (!wasHeld) applyOutputs(this.#ctx, this.#record(this.process.takeOutputs()));
 	}
 
 	#record(outputs: readonly ProcessOutput[]): readonly ProcessOutput[] {

@@ -1,8 +1,9 @@
 /** Speaks Maelstrom's protocol with the process of one node, and queues what it writes. */
+import type { Message } from "../../core/node-api.ts";
 import type { ProcessMessage, ProcessOutput } from "../../os/process/recording.ts";
 import { shorten } from "../../os/program/program-log.ts";
 import { logLineLengthMax, logLinesMax } from "../../os/program/protocol.ts";
-import { findInitReplyProblem, initBody, initSender, parseStdoutLine } from "../../os/program/stdio-protocol.ts";
+import { type Endpoint, findInitReplyProblem, initLine, initSender, latestProtocolVersion, parseStdoutLine, passesDuringInit, stdinLine } from "../../os/program/stdio-protocol.ts";
 import type { MaelstromBody } from "../../shared/program/message.ts";
 import { formatThousands, usPerSecond } from "../../shared/units.ts";
 import { Child, type CommandLine, lineLengthMax } from "./child.ts";
@@ -47,19 +48,12 @@ const typeLengthMax = 100;
 /** The times and brackets around an output in the plan. */
 const batchBytes = 32;
 
-/** The body as JSON. Integers beyond 2^53, such as the IDs of Go and Python programs, keep their digits. */
-function bodyText(line: string, body: MaelstromBody): string {
-	if (!/\d{16}/.test(line)) return JSON.stringify(body);
-	const { rawJSON } = JSON as unknown as { rawJSON(text: string): unknown };
-	const keepDigits = (_key: string, value: unknown, context?: { readonly source: string }): unknown =>
-		typeof value === "number" && context !== undefined ? rawJSON(context.source) : value;
-	return JSON.stringify((JSON.parse(line, keepDigits) as { readonly body: unknown }).body);
-}
-
 export class NodeProcess {
 	readonly child: Child;
 	readonly #options: NodeProcessOptions;
+	readonly #endpoint: Endpoint;
 	#ageUs = 0;
+	#isPaused = false;
 	#outputs: ProcessOutput[] = [];
 	/** Input that waits for `init_ok`; null after that. */
 	#heldLines: string[] | null = [];
@@ -72,7 +66,8 @@ export class NodeProcess {
 
 	/** @throws QuorateError `usage` */
 	constructor(options: NodeProcessOptions) {
-		const { commandLine, name, servers } = options;
+		const { commandLine, name, servers, addresses } = options;
+		this.#endpoint = { name, servers, addresses, version: latestProtocolVersion };
 		this.#options = options;
 		this.child = new Child(commandLine, {
 			onLine: (stream, line) => (stream === "stdout" ? this.#readMessage(line) : this.#readLogLine(line)),
@@ -81,7 +76,7 @@ export class NodeProcess {
 				this.#hasEnded = true;
 			},
 		});
-		this.child.writeLine(JSON.stringify({ src: initSender, dest: name, body: initBody(name, servers) }));
+		this.child.writeLine(initLine(this.#endpoint));
 	}
 
 	get isInitialised(): boolean {
@@ -100,8 +95,19 @@ export class NodeProcess {
 		return this.#hasSent;
 	}
 
+	/** The time for which the process has been able to run. */
+	get ageUs(): number {
+		return this.#ageUs;
+	}
+
+	setPaused(isPaused: boolean): void {
+		this.#isPaused = isPaused;
+		this.child.setPaused(isPaused);
+	}
+
 	/** Lets time pass for the limits. A timer would blame the process for a stall of this computer. */
 	age(stepUs: number): void {
+		if (this.#isPaused) return;
 		const { initMs, messagesPerSecond } = this.#options.limits;
 		this.#ageUs += stepUs;
 		this.#recentMessageCount = Math.max(0, this.#recentMessageCount - (messagesPerSecond * stepUs) / usPerSecond);
@@ -114,9 +120,10 @@ export class NodeProcess {
 		this.#outputs.push(["log", text]);
 	}
 
-	deliver(from: string, [, json, src = from]: ProcessMessage): void {
-		const line = `{"src":${JSON.stringify(src)},"dest":${JSON.stringify(this.#options.name)},"body":${json}}`;
-		if (this.#heldLines !== null) this.#heldLines.push(line);
+	deliver({ from, sequence, body: [, json, src] }: Message<ProcessMessage>): void {
+		const delivery = { from, src, sequence, json };
+		const line = stdinLine(this.#endpoint, delivery);
+		if (this.#heldLines !== null && !passesDuringInit(this.#endpoint, delivery)) this.#heldLines.push(line);
 		else this.child.writeLine(line);
 		if (this.child.backlogBytes > this.#options.limits.backlogBytes) this.fail("the process has stopped reading stdin");
 	}
@@ -158,7 +165,7 @@ export class NodeProcess {
 		const isTooLong = line.length > lineLengthMax || Buffer.byteLength(line) > lineLengthMax;
 		const message = isTooLong
 			? { problem: `a line on stdout has more than ${formatThousands(lineLengthMax)} bytes` }
-			: parseStdoutLine(line, name, addresses);
+			: parseStdoutLine(line, this.#endpoint);
 		if ("problem" in message) this.fail(message.problem);
 		else if (message.dest === initSender && !this.isInitialised) this.#readInitReply(message.body);
 		else if (!this.#countMessage())
@@ -167,7 +174,7 @@ export class NodeProcess {
 			const { src, dest, body } = message;
 			const parts = [
 				typeof body.type === "string" ? shorten(body.type, typeLengthMax) : "",
-				bodyText(line, body),
+				JSON.stringify(body),
 			] as const;
 			this.#queue(["send", dest, src === name ? parts : [...parts, src]]);
 		} else if (message.dest !== initSender)
@@ -186,6 +193,8 @@ export class NodeProcess {
 			this.fail(problem);
 			return;
 		}
+		// Calls during init do not show that the process answers requests.
+		this.#hasSent = false;
 		for (const line of this.#heldLines ?? []) this.child.writeLine(line);
 		this.#heldLines = null;
 	}

@@ -6,6 +6,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { InlineExecutor } from "../../core/inline-executor.ts";
 import { Kernel } from "../../core/kernel.ts";
+import type { EventObserver } from "../../core/log-sink.ts";
 import type { NodeContext, PlainValue, ServiceDefinition } from "../../core/node-api.ts";
 import { processDefinition } from "../../os/process/process.ts";
 import { type ProcessBoot, processService } from "../../os/process/recording.ts";
@@ -28,6 +29,8 @@ export interface RecordOptions extends CommandLine {
 	 * them.
 	 */
 	readonly signal?: AbortSignal | undefined;
+	/** See the events as they happen. */
+	readonly observers?: readonly EventObserver[];
 	readonly limits?: Partial<ProcessLimits>;
 }
 
@@ -46,7 +49,14 @@ export interface ProcessRecording {
 
 const lagNote = "Simulation time has fallen behind real time, so the timers of this process seem to fire early.";
 const silenceUsMax = 5_000_000;
-const unsupportedFaults: ReadonlySet<string> = new Set(["pause", "slow", "clockStep", "clockDrift"]);
+const ownClock = "real processes use this computer's clock";
+/** The reason for each kind of command. */
+const unsupportedFaults: ReadonlyMap<string, string> = new Map([
+	["slow", ownClock],
+	["clockStep", ownClock],
+	["clockDrift", ownClock],
+	...(process.platform === "win32" ? [["pause", "Windows has no signal that pauses a process"] as const] : []),
+]);
 
 interface Boot {
 	readonly name: string;
@@ -80,8 +90,9 @@ class ProcessRun {
 	async run(): Promise<ProcessRecording> {
 		for (const name of this.#servers) this.#firstProcesses.set(name, this.#startProcess(name));
 		const pace = new Pace(performance.now());
+		// A process that calls a service or a peer before it answers init needs the network.
 		while (
-			!this.#processes.every(({ isInitialised }) => isInitialised) &&
+			!this.#processes.every(({ isInitialised, hasSent }) => isInitialised || hasSent) &&
 			!this.#processes.some(({ hasEnded }) => hasEnded)
 		) {
 			if (!(await this.#wait())) return { plan: this.#options.plan, abortedUs: 0, interference: null };
@@ -171,15 +182,23 @@ class ProcessRun {
 			executor: new InlineExecutor(new Map([...registry, [processService, live]])),
 		});
 		const bootedId = kindId("nodeBooted");
+		const crashedId = kindId("nodeCrashed");
+		const pausedId = kindId("nodePaused");
 		kernel.log.observe({
-			kindIds: new Set([bootedId, kindId("nodeCrashed")]),
+			kindIds: new Set([bootedId, crashedId, pausedId, kindId("nodeResumed")]),
 			onEvent: (words, start) => {
 				const name = plan.nodes[words[start + recordNodeWord] as number]?.name ?? "";
 				if (words[start] === bootedId) this.#bootTimesUs.set(name, readUs(words, start + recordAtWord));
-				else this.#onCrash(name);
+				else if (words[start] === crashedId) this.#onCrash(name);
+				else this.#processOf(name)?.setPaused(words[start] === pausedId);
 			},
 		});
+		for (const observer of this.#options.observers ?? []) kernel.log.observe(observer);
 		return kernel;
+	}
+
+	#processOf(name: string): NodeProcess | undefined {
+		return this.#boots.findLast((boot) => boot.name === name)?.node.process ?? this.#firstProcesses.get(name);
 	}
 
 	#onCrash(name: string): void {
@@ -255,12 +274,10 @@ class ProcessRun {
  */
 export async function recordProcesses(options: RecordOptions): Promise<ProcessRecording> {
 	const { plan, command } = options;
-	const unsupported = plan.story.find(({ line }) => unsupportedFaults.has(parseRule(line, plan).template.kind));
-	if (unsupported !== undefined)
-		throw new QuorateError(
-			"usage",
-			`"${unsupported.line}" is not possible with --bin: real processes use this computer's clock`,
-		);
+	for (const { line } of plan.story) {
+		const reason = unsupportedFaults.get(parseRule(line, plan).template.kind);
+		if (reason !== undefined) throw new QuorateError("usage", `"${line}" is not possible with --bin: ${reason}`);
+	}
 	const run = new ProcessRun({ ...options, command: resolveCommand(command) });
 	process.on("exit", run.kill);
 	try {

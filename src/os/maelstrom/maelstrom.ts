@@ -42,7 +42,7 @@ function storeDefinition(
 ): ServiceDefinition {
 	return {
 		name,
-		version: 1,
+		version: 2,
 		...description,
 		names: [programMessageName, gossipTimer],
 		settings: [],

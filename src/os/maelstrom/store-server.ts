@@ -34,8 +34,10 @@ export class StoreServer implements Service {
 		const from =
 			(Array.isArray(message) ? this.#ctx.nodes.find(({ name }) => name === message[2])?.name : undefined) ?? sender;
 		const request = parseBody(message);
-		// Answering a reply could start an endless exchange of errors.
-		if (request === null || (request.in_reply_to ?? null) !== null) return;
+		if (request === null) return;
+		// Answering a reply could start an endless exchange of errors. But as in Maelstrom, only the type tells a request:
+		// a struct without optional fields has an `in_reply_to` of 0.
+		if ((request.in_reply_to ?? null) !== null && !this.#store.requestTypes.includes(request.type)) return;
 		if (!this.#loaded.fired) yield* this.#loaded.wait();
 		if (isTooDeep(request.msg_id)) return;
 		const { type, fields, written } = isTooDeep(request)

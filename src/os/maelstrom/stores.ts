@@ -2,7 +2,7 @@
  * The services that Maelstrom offers to programs. The three key-value stores share one API and differ in the state that
  * a request sees.
  *
- * @source Maelstrom, doc/services.md
+ * @source Maelstrom, doc/services.md and service.clj
  */
 import type { NodeContext } from "../../core/node-api.ts";
 import type { MaelstromBody } from "../../shared/program/message.ts";
@@ -25,6 +25,7 @@ export interface Response {
 export interface Store {
 	/** The latest value of each key. */
 	readonly values: Map<string, string>;
+	readonly requestTypes: readonly string[];
 	handle(client: string, request: MaelstromBody): Response;
 }
 
@@ -34,6 +35,8 @@ export const errorResponse = (code: number, text: string): Response => ({
 });
 const notSupported = ({ type }: MaelstromBody, known: string): Response =>
 	errorResponse(errorCodes.notSupported, `unknown type "${excerpt(type, 40)}"; use ${known}`);
+
+const keyValueTypes = ["read", "write", "cas"];
 
 /** A missing field counts as null, as in Maelstrom. */
 function execute(request: MaelstromBody, current: string | undefined): Response {
@@ -46,7 +49,9 @@ function execute(request: MaelstromBody, current: string | undefined): Response 
 			return { type: "write_ok", fields: "", written: [key, jsonText(request.value)] };
 		case "cas": {
 			const expected = jsonText(request.from);
-			if (current === undefined && request.create_if_not_exists !== true) return missing();
+			// In Clojure, all values except these are true.
+			const mayCreate = (request.create_if_not_exists ?? false) !== false;
+			if (current === undefined && !mayCreate) return missing();
 			if (current !== undefined && current !== expected)
 				return errorResponse(
 					errorCodes.preconditionFailed,
@@ -63,6 +68,7 @@ export function linearizableStore(): Store {
 	const values = new Map<string, string>();
 	return {
 		values,
+		requestTypes: keyValueTypes,
 		handle(_, request) {
 			const response = execute(request, values.get(jsonText(request.key)));
 			if (response.written !== undefined) values.set(...response.written);
@@ -87,6 +93,7 @@ export function sequentialStore({ random }: NodeContext): Store {
 	let latest = 0;
 	return {
 		values,
+		requestTypes: keyValueTypes,
 		handle(client, request) {
 			const key = jsonText(request.key);
 			const oldest = Math.max(versionsSeen.get(client) ?? 0, latest - undoLog.length);
@@ -144,6 +151,7 @@ export function lastWriteWinsStore(ctx: NodeContext): Store {
 	};
 	return {
 		values,
+		requestTypes: keyValueTypes,
 		handle(_, request) {
 			const key = jsonText(request.key);
 			const { skewUs, entries } = ctx.random.pick(replicas);
@@ -177,6 +185,7 @@ export function timestampOracle(): Store {
 	const values = new Map<string, string>();
 	return {
 		values,
+		requestTypes: ["ts"],
 		handle(_, request) {
 			if (request.type !== "ts") return notSupported(request, "ts");
 			const timestamp = Number(values.get("next") ?? 0);

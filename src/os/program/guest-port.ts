@@ -22,6 +22,10 @@ export interface Incoming {
 	readonly from: string;
 	/** The original sender, if a Maelstrom program forwarded the message. Only other Maelstrom programs believe it. */
 	readonly src?: string | undefined;
+	/** Counts the messages of `from`, from 1. */
+	readonly sequence: number;
+	readonly json: string;
+	/** Parsed from `json`. */
 	readonly body: { readonly [field: string]: unknown };
 	readonly cause: Cause;
 }

@@ -42,11 +42,11 @@ function describeStart(ctx: NodeContext, { entry, config, isJudge }: ProgramConf
 }
 
 /** The parts of a message that are needed to deliver it. */
-type Received = Pick<Message<ForwardedMessage>, "from" | "body">;
+type Received = Pick<Message<ForwardedMessage>, "from" | "sequence" | "body">;
 
-function parseMessage({ from, body: [type, json, src] }: Received): Incoming | null {
+function parseMessage({ from, sequence, body: [type, json, src] }: Received): Incoming | null {
 	const body = tryParseJson(json);
-	return isJsonObject(body) ? { from, src, body, cause: messageCause(from, type, json) } : null;
+	return isJsonObject(body) ? { from, src, sequence, json, body, cause: messageCause(from, type, json) } : null;
 }
 
 export class RunningProgram implements GuestPort {
@@ -87,7 +87,7 @@ export class RunningProgram implements GuestPort {
 		this.#disk = new ProgramDisk(ctx, this, this.#backlog);
 		this.#timers = new ProgramTimers(ctx, this, this.#backlog);
 		this.#api = new ApiMessages(ctx, this, this.#backlog);
-		this.#stdio = new StdioMessages(this, this.#info);
+		this.#stdio = new StdioMessages(this, this.#info, this.#program.wasm !== undefined);
 	}
 
 	boot(): void {
@@ -102,8 +102,7 @@ export class RunningProgram implements GuestPort {
 	receive(received: Received): void {
 		const message = parseMessage(received);
 		if (message === null) return;
-		// A Maelstrom program may call a service before it answers `init`.
-		if (this.#queued === null || (this.#isInitSent && message.body.in_reply_to !== undefined)) this.#deliver(message);
+		if (this.#queued === null || (this.#isInitSent && this.#stdio.passesDuringInit(message))) this.#deliver(message);
 		else {
 			this.cause = startCause;
 			this.#backlog.add("queuedMessages", itemBytesWith(received.body[1]));

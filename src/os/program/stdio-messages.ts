@@ -1,16 +1,27 @@
 /** Plays Maelstrom's part towards a program that uses stdin and stdout: `init` first, then one message on each line. */
 import type { GuestPort, Incoming } from "./guest-port.ts";
 import type { StartInfo } from "./protocol.ts";
-import { findInitReplyProblem, initBody, initSender, parseStdoutLine } from "./stdio-protocol.ts";
+import {
+	type Endpoint,
+	findInitReplyProblem,
+	initBody,
+	initLine,
+	initSender,
+	latestProtocolVersion,
+	parseStdoutLine,
+	passesDuringInit,
+	stdinLine,
+} from "./stdio-protocol.ts";
 
 export class StdioMessages {
 	readonly #guest: GuestPort;
-	readonly #info: StartInfo;
+	readonly #endpoint: Endpoint;
 	#isInitialised = false;
 
-	constructor(guest: GuestPort, info: StartInfo) {
+	constructor(guest: GuestPort, { id, nodes, addresses, config }: StartInfo, isWasm: boolean) {
+		const version = isWasm || config.protocolVersion === latestProtocolVersion ? latestProtocolVersion : 1;
 		this.#guest = guest;
-		this.#info = info;
+		this.#endpoint = { name: id, servers: nodes, addresses, version };
 	}
 
 	get isInitialised(): boolean {
@@ -18,21 +29,21 @@ export class StdioMessages {
 	}
 
 	sendInit(): void {
-		const body = initBody(this.#info.id, this.#info.nodes);
-		this.receive({
-			from: initSender,
-			body,
-			cause: { message: { from: initSender, type: body.type, json: JSON.stringify(body) }, isTimer: false },
-		});
+		const message = { from: initSender, type: "init", json: JSON.stringify(initBody(this.#endpoint)) };
+		this.#guest.step(["stdin", initLine(this.#endpoint)], { message, isTimer: false });
 	}
 
-	receive({ from, src = from, body, cause }: Incoming): void {
-		this.#guest.step(["stdin", JSON.stringify({ src, dest: this.#info.id, body })], cause);
+	passesDuringInit(message: Incoming): boolean {
+		return passesDuringInit(this.#endpoint, message);
+	}
+
+	receive(message: Incoming): void {
+		this.#guest.step(["stdin", stdinLine(this.#endpoint, message)], message.cause);
 	}
 
 	write(line: string, stack: string): void {
 		if (line.trim() === "") return;
-		const message = parseStdoutLine(line, this.#info.id, this.#info.addresses);
+		const message = parseStdoutLine(line, this.#endpoint);
 		if ("problem" in message) this.#guest.fail({ message: message.problem, stack });
 		const { src, dest, body } = message;
 		if (dest === initSender && !this.#isInitialised) {
@@ -40,7 +51,7 @@ export class StdioMessages {
 			if (problem !== null) this.#guest.fail({ message: problem });
 			this.#isInitialised = true;
 		}
-		// In Maelstrom, the client that sent `init` stays a valid address.
-		else if (dest !== initSender || this.#info.addresses.includes(dest)) this.#guest.send(dest, body, src);
+		// Maelstrom's client that sent `init` reads nothing more.
+		else if (dest !== initSender || this.#endpoint.addresses.includes(dest)) this.#guest.send(dest, body, src);
 	}
 }
