@@ -1,0 +1,90 @@
+/**
+ * Reads why a module ended from what it wrote to stderr in its last step: the report of a panic or fatal error in Go
+ * or Rust, or else its last line. Pure.
+ */
+import type { SandboxStop } from "../../../core/sandbox/sandbox-api.ts";
+
+const reportLinesMax = 200;
+const reportStart = /^(?:panic: |fatal error: |thread '.*panicked at |memory allocation of \d+ bytes failed)/;
+
+/** The first path segments of Go's standard library. */
+const goStandardPackages = new Set(
+	`archive bufio bytes cmp compress container context crypto database debug embed encoding errors expvar flag fmt go
+	hash html image index internal io iter log maps math mime net os panic path reflect regexp runtime slices sort strconv
+	strings sync syscall testing text time unicode unique unsafe weak`.split(/\s+/),
+);
+const dependencyPath = /@v\d|\/vendor\/|^\/rustc\/|^library\/|\/\.cargo\/|\/rustlib\//;
+
+const goLogPrefix = /^\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d(?:\.\d+)? /;
+const unsupportedInRust = /failed to spawn thread|can't spawn worker thread|condvar wait not supported|can't block with web/i;
+const threadAdvice =
+	"A WebAssembly program has only one thread. Read stdin in one loop, or test a native build with --bin";
+
+/** The sandbox's format of a frame. The folders are those of the computer that built the module, and are left out. */
+const formatFrame = (path: string, line: string): string => `    at ${path.split(/[\\/]/).at(-1)}:${line}`;
+
+function isGoLibrary(functionLine: string, path: string): boolean {
+	const name = functionLine.replace(/^created by /, "");
+	const [firstSegment = ""] = /^[^/(]*(?=\/)|^[^.(]*/.exec(name) ?? [];
+	return (
+		goStandardPackages.has(firstSegment) || name.startsWith("github.com/jepsen-io/maelstrom/") || dependencyPath.test(path)
+	);
+}
+
+/** The program's own frames in the first goroutine, which is the one that failed. */
+function findGoFrames(lines: readonly string[]): readonly string[] {
+	const start = lines.findIndex((line) => /^goroutine \d+ /.test(line));
+	const frames: string[] = [];
+	for (let index = start + 1; start >= 0 && index < lines.length && lines[index] !== ""; index++) {
+		const [, path, line] = /^\t(.+\.go):(\d{1,9})\b/.exec(lines[index] as string) ?? [];
+		if (path !== undefined && line !== undefined && !isGoLibrary(lines[index - 1] as string, path))
+			frames.push(formatFrame(path, line));
+	}
+	return frames;
+}
+
+/** Rust 1.73 moved the message from before the position to the next line. */
+function describeRustPanic(lines: readonly string[]): Omit<SandboxStop, "reason"> {
+	const end = lines.findIndex((line) => line.startsWith("note: "));
+	const text = lines
+		.slice(0, end < 0 ? undefined : end)
+		.join(" ")
+		.replace(/^thread '.*?panicked at /, "");
+	const position = /(?:^|', )([^']{1,300}?\.rs):(\d{1,9}):\d+(?:: |$)/.exec(text);
+	const [whole = "", path = "", line = ""] = position ?? [];
+	const message = text.replace(whole, "").replace(/^'/, "");
+	const isUnsupported = unsupportedInRust.test(message) || (dependencyPath.test(path) && /not supported/.test(message));
+	return {
+		message: `panic: ${message}${isUnsupported ? `. ${threadAdvice}` : ""}`,
+		stack: position === null || dependencyPath.test(path) ? "" : formatFrame(path, line),
+	};
+}
+
+export class CrashReport {
+	/** From the start of the latest report. */
+	#lines: string[] = [];
+	#lastLine = "";
+
+	clear(): void {
+		this.#lines = [];
+		this.#lastLine = "";
+	}
+
+	add(line: string): void {
+		if (line.trim() !== "") this.#lastLine = line;
+		if (reportStart.test(line)) this.#lines = [line];
+		else if (this.#lines.length > 0 && this.#lines.length < reportLinesMax) this.#lines.push(line);
+	}
+
+	/** @param ending how the module ended, for when it wrote no report: `the program exited with status 1` */
+	describe(ending: string): SandboxStop {
+		const [first] = this.#lines;
+		if (first === undefined) {
+			const lastLine = this.#lastLine.replace(goLogPrefix, "");
+			const message = lastLine === "" ? ending : `${ending}. Its last line on stderr was: ${lastLine}`;
+			return { reason: "exception", message, stack: "" };
+		}
+		if (first.startsWith("thread '")) return { reason: "exception", ...describeRustPanic(this.#lines) };
+		return { reason: "exception", message: first, stack: findGoFrames(this.#lines).join("\n") };
+	}
+}

@@ -1,0 +1,166 @@
+/**
+ * Every function of WASI preview 1, for a process that has three standard streams, two clocks and random bytes. No
+ * directory is open, so no path can be named, and there is no socket to accept.
+ */
+import { type WasiFunction, wasiSignatures } from "../wasm/wasi-signatures.ts";
+import { badAddress, errno } from "./guest-memory.ts";
+import { pollOnce } from "./poll.ts";
+import { descriptors, type System } from "./system.ts";
+import { clockIds } from "./virtual-clocks.ts";
+
+/** Arguments of 32 bits arrive unsigned. No implemented function reads one of 64 bits. */
+type Import = (...values: number[]) => number;
+type Imports = { readonly [name in WasiFunction]?: Import };
+
+const programName = Buffer.from("node\0");
+const nonBlockingFlag = 4;
+const rights = { read: 0x2n, setFlags: 0x8n, write: 0x40n, getStatus: 0x20_0000n, poll: 0x800_0000n } as const;
+const descriptorStatusLayout = { bytes: 24, flags: 2, rights: 8 };
+const fileStatusBytes = 64;
+const vectorLayout = { bytes: 8, address: 0, length: 4 };
+/** As IOV_MAX on Linux. */
+const vectorsMax = 1_024;
+
+function readVectors(system: System, { address, count }: { address: number; count: number }): readonly Buffer[] {
+	system.charge({ items: count });
+	const vectors = system.memory.at(address, count * vectorLayout.bytes);
+	return Array.from({ length: count }, (_, index) =>
+		system.memory.at(
+			vectors.readUInt32LE(index * vectorLayout.bytes + vectorLayout.address),
+			vectors.readUInt32LE(index * vectorLayout.bytes + vectorLayout.length),
+		),
+	);
+}
+
+function streamImports(system: System): Imports {
+	const flagsByDescriptor = new Map<number, number>(Object.values(descriptors).map((descriptor) => [descriptor, 0]));
+	const ifOpen =
+		(action: Import): Import =>
+		(descriptor, ...values) =>
+			flagsByDescriptor.has(descriptor) ? action(descriptor, ...values) : errno.badDescriptor;
+	return {
+		fd_read: ifOpen((descriptor, address, count, resultAddress) => {
+			if (descriptor !== descriptors.stdin) return errno.badDescriptor;
+			if (count > vectorsMax) return errno.invalid;
+			const result = system.memory.at(resultAddress, 4);
+			const buffers = readVectors(system, { address, count });
+			const capacity = buffers.reduce((sum, { length }) => sum + length, 0);
+			while (capacity > 0 && system.stdin.byteCount === 0) {
+				system.counts.emptyReads++;
+				if (((flagsByDescriptor.get(descriptor) as number) & nonBlockingFlag) !== 0) return errno.again;
+				system.wait(Number.POSITIVE_INFINITY);
+			}
+			const bytes = system.stdin.take(capacity);
+			system.charge({ bytes: bytes.length });
+			let copied = 0;
+			for (const buffer of buffers) copied += bytes.copy(buffer, 0, copied);
+			result.writeUInt32LE(copied);
+			return errno.success;
+		}),
+		fd_write: ifOpen((descriptor, address, count, resultAddress) => {
+			if (descriptor === descriptors.stdin) return errno.badDescriptor;
+			if (count > vectorsMax) return errno.invalid;
+			const result = system.memory.at(resultAddress, 4);
+			let written = 0;
+			for (const buffer of readVectors(system, { address, count })) {
+				system.charge({ bytes: buffer.length });
+				system.write(descriptor, buffer);
+				written += buffer.length;
+			}
+			result.writeUInt32LE(written);
+			return errno.success;
+		}),
+		// The file type stays 0, unknown, as for a pipe. A character device would pass for a terminal.
+		fd_fdstat_get: ifOpen((descriptor, address) => {
+			const status = system.memory.at(address, descriptorStatusLayout.bytes).fill(0);
+			const direction = descriptor === descriptors.stdin ? rights.read : rights.write;
+			status.writeUInt16LE(flagsByDescriptor.get(descriptor) as number, descriptorStatusLayout.flags);
+			status.writeBigUInt64LE(
+				direction | rights.setFlags | rights.getStatus | rights.poll,
+				descriptorStatusLayout.rights,
+			);
+			return errno.success;
+		}),
+		fd_fdstat_set_flags: ifOpen((descriptor, flags) => {
+			flagsByDescriptor.set(descriptor, flags & nonBlockingFlag);
+			return errno.success;
+		}),
+		fd_filestat_get: ifOpen((_, address) => {
+			system.memory.at(address, fileStatusBytes).fill(0);
+			return errno.success;
+		}),
+		fd_close: ifOpen((descriptor) => {
+			flagsByDescriptor.delete(descriptor);
+			return errno.success;
+		}),
+		fd_sync: ifOpen(() => errno.invalid),
+		fd_datasync: ifOpen(() => errno.invalid),
+		fd_seek: ifOpen(() => errno.notSeekable),
+		fd_tell: ifOpen(() => errno.notSeekable),
+	};
+}
+
+function processImports(system: System): Imports {
+	return {
+		args_sizes_get(countAddress, bytesAddress) {
+			system.memory.writeWord(countAddress, 1);
+			system.memory.writeWord(bytesAddress, programName.length);
+			return errno.success;
+		},
+		args_get(listAddress, textAddress) {
+			system.memory.writeWord(listAddress, textAddress);
+			programName.copy(system.memory.at(textAddress, programName.length));
+			return errno.success;
+		},
+		environ_sizes_get(countAddress, bytesAddress) {
+			system.memory.writeWord(countAddress, 0);
+			system.memory.writeWord(bytesAddress, 0);
+			return errno.success;
+		},
+		environ_get: () => errno.success,
+		clock_res_get(clockId, address) {
+			if (clockId > clockIds.threadCpu) return errno.invalid;
+			system.memory.writeLong(address, 1_000n);
+			return errno.success;
+		},
+		clock_time_get(clockId, _precision, address) {
+			system.counts.clockReads++;
+			const nowNs = system.clocks.read(clockId);
+			if (nowNs === null) return errno.invalid;
+			system.memory.writeLong(address, nowNs);
+			return errno.success;
+		},
+		random_get(address, length) {
+			const bytes = system.memory.at(address, length);
+			system.charge({ bytes: length });
+			system.fillRandom(bytes);
+			return errno.success;
+		},
+		poll_oneoff: (subscriptionsAddress, eventsAddress, count, resultAddress) =>
+			pollOnce(system, { subscriptionsAddress, eventsAddress, count, resultAddress }),
+		sched_yield() {
+			system.counts.yields++;
+			return errno.success;
+		},
+		proc_exit: (status) => system.exit(status),
+		proc_raise: () => errno.notImplemented,
+	};
+}
+
+export function createImports(system: System): { readonly [name: string]: Import } {
+	const implemented: Imports = { ...streamImports(system), ...processImports(system) };
+	const wrap =
+		// All other functions need the descriptor of a file, a directory or a socket.
+		(action: Import = () => errno.badDescriptor): Import =>
+		(...values) => {
+			system.charge({ items: 1 });
+			try {
+				return action(...values.map((value) => (typeof value === "number" ? value >>> 0 : 0)));
+			} catch (error) {
+				if (error === badAddress) return errno.fault;
+				throw error;
+			}
+		};
+	const names = Object.keys(wasiSignatures) as WasiFunction[];
+	return Object.fromEntries(names.map((name) => [name, wrap(implemented[name])]));
+}

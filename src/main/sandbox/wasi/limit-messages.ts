@@ -1,0 +1,28 @@
+/** What a student reads when a WebAssembly program reaches a limit. These texts are in the event log. */
+import type { HostLimits } from "./host-limits.ts";
+import type { System } from "./system.ts";
+
+const mebibyte = 1_048_576;
+/** Far more calls of one import than an ordinary step makes. */
+const loopCallsMin = 10_000;
+
+export const workMessage =
+	"The program is busy all the time. Look for long loops, and for timers or messages that repeat without a pause.";
+export const stackMessage = "The program's calls are nested too deeply. Look for an endless recursion.";
+export const outputMessage = "The program wrote too much to stdout without waiting. Look for a loop that sends.";
+export const unreadMessage = "The program has stopped reading stdin, and too many messages are waiting there.";
+
+export function memoryMessage({ memoryBytes, labMemoryBytes }: HostLimits, isShare: boolean): string {
+	const share = isShare ? `, its share of the ${labMemoryBytes / mebibyte} MiB for all nodes` : "";
+	return `The program needs more than ${Math.floor(memoryBytes / mebibyte)} MiB of memory${share}. Look for data or goroutines that pile up, and for an endless recursion.`;
+}
+
+export function fuelMessage({ clockReads, yields, emptyReads }: System["counts"]): string {
+	if (yields >= loopCallsMin)
+		return "The program yields again and again without waiting, so no time passes and no message arrives. In Go, signal.Notify does that in WebAssembly: remove it, or test a native build with --bin.";
+	if (emptyReads >= loopCallsMin)
+		return "The program tries to read stdin again and again without waiting. No message arrives until it waits for one.";
+	if (clockReads >= loopCallsMin)
+		return "The program reads the clock again and again without waiting. Time stands still until it waits: sleep, or use a timer.";
+	return "The program ran too long without waiting. Look for an endless loop. A loop that checks a flag or has a select with a default never ends here, because no other goroutine runs until it waits.";
+}
