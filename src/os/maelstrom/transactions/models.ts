@@ -99,3 +99,7 @@ export function modelRefusal(name: string): string {
 		: `There is no consistency model "${name}".`;
 	return `${reason} Choose from ${consistencyModels.join(", ")}.`;
 }
+
+/** Whether a transaction reads from one state, so that a write which it misses must come after that state. */
+export const forbidsMissedWrites = ({ isolation }: ModelRule): boolean =>
+	isolation === "snapshot" || isolation === "serial";

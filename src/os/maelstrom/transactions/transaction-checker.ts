@@ -1,0 +1,91 @@
+/** Checks the workloads `txn-list-append` and `txn-rw-register` at the end of a run. Pure. */
+import type { Anomaly } from "../../../shared/check/anomaly.ts";
+import { formatCount } from "../../../shared/units.ts";
+import { timeText } from "../../common/time-text.ts";
+import { type Checker, completedTransaction, type Operation } from "../history.ts";
+import { findAnomaly } from "./find-anomaly.ts";
+import { type IndexedHistory, indexHistory, type Transaction, writesSeen } from "./key-history.ts";
+import { type ConsistencyModel, forbidsMissedWrites, modelRules } from "./models.ts";
+
+export interface TransactionOptions {
+	readonly workload: "txn-list-append" | "txn-rw-register";
+	/** The history must satisfy all of them. */
+	readonly models: readonly ConsistencyModel[];
+}
+
+function transactionsOf(operations: readonly Operation[]): readonly Transaction[] {
+	return operations.flatMap((operation): Transaction[] => {
+		const { client, server, request, calledUs, completedUs, outcome } = operation;
+		if (request.txn === undefined) return [];
+		const completed = completedTransaction(operation);
+		const isTimeout = outcome?.kind === "unknown" && outcome.code === null;
+		const call = { client, server, calledUs, answeredUs: outcome === null || isTimeout ? null : completedUs };
+		if (completed !== null) return [{ ...call, outcome: "committed", steps: completed }];
+		return [{ ...call, outcome: outcome?.kind === "failed" ? "aborted" : "unknown", steps: request.txn }];
+	});
+}
+
+const transactionsDescribedMax = 8;
+
+/** The whole explanation, as the description of a violation: in lower case at first, and without a final full stop. */
+function describe({ name, title, transactions, edges, conclusion }: Anomaly, model: ConsistencyModel): string {
+	const described = transactions.slice(0, transactionsDescribedMax);
+	const omittedCount = transactions.length - described.length;
+	const calls = described.map(
+		({ name, client, server, calledUs }) => `${name} went from ${client} to ${server} at ${timeText(calledUs)}`,
+	);
+	const sentences = [
+		`the transactions violate ${model}: ${title} (${name}).`,
+		`${calls.join("; ")}.`,
+		...edges.slice(0, transactionsDescribedMax).map(({ sentence }) => sentence),
+		...(omittedCount > 0 ? [`The cycle goes on through ${formatCount(omittedCount, "more transaction")}.`] : []),
+		conclusion,
+	];
+	return sentences.join(" ").replace(/\.$/, "");
+}
+
+/** Weak models allow a program that stores nothing, but such a run is no evidence of isolation. */
+function hasReadOfOthers({ keys }: IndexedHistory): boolean {
+	return [...keys.values()].some((key) =>
+		key.reads.some((read) => writesSeen(key, read).some(({ transaction }) => transaction !== read.transaction)),
+	);
+}
+
+export function transactionChecker({ workload, models }: TransactionOptions): Checker {
+	let undecided: string | null = "it is checked at the end of the run";
+	let anomaly: Anomaly | null = null;
+	return {
+		onOperation: () => null,
+		end(operations) {
+			const history = indexHistory(workload === "txn-list-append" ? "list" : "register", transactionsOf(operations));
+			anomaly = null;
+			undecided = history.hasUniqueWrites ? null : "the clients wrote the same value to a key twice";
+			if (undecided !== null) return null;
+			for (const model of new Set(models)) {
+				anomaly = findAnomaly(history, model);
+				if (anomaly !== null) return describe(anomaly, model);
+			}
+			if (!hasReadOfOthers(history)) undecided = "no transaction has read a value that another one wrote";
+			return null;
+		},
+		undecided: () => undecided,
+		anomaly: () => anomaly,
+	};
+}
+
+/** A sentence on what a pass leaves open, or null if a pass proves that the run satisfies the models. */
+export function passCaveat({ workload, models }: TransactionOptions): string | null {
+	const rules = models.map((model) => modelRules[model]);
+	if (workload === "txn-list-append") {
+		const isExact = rules.every(
+			({ isolation, ordering }) =>
+				isolation !== "snapshot" || rules.some((rule) => rule.isolation === "serial" && rule.ordering === ordering),
+		);
+		return isExact ? null : "Conflicts between appends that no read returned can go unnoticed.";
+	}
+	if (rules.some(forbidsMissedWrites))
+		return "Registers hide the order of their writes, so some anomalies can go unnoticed; txn-list-append finds more.";
+	return rules.every(({ isolation }) => isolation === "uncommitted")
+		? "Registers hide the order of their writes, so this shows only that every value read was written."
+		: null;
+}
