@@ -12,6 +12,7 @@ const calls = [
 
 it.each([
 	["the last conflicting answer of a history", [{ ...check("failed", 5_000), history: { calls } }], 250],
+	["the last answer of an anomaly", [{ ...check("failed"), anomaly: { transactions: calls } }], 300],
 	["its earliest violation", [check("passed", 100), check("failed", 900), check("failed", 400, 600)], 400],
 	["its end if the failed check has no evidence", [check("failed")], 5_000],
 	["its end if no check failed", [check("passed", 100)], 5_000],
