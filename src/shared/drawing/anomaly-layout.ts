@@ -152,7 +152,9 @@ function findPorts(routes: readonly Route[], boxes: readonly AnomalyBox[]): read
 function pointOf(port: Port, all: readonly Port[]): readonly [x: number, y: number] {
 	const { side, area } = port;
 	const sharing = all.filter((other) => other.side === side && other.area === area);
-	const y = area.y + (area.height * (sharing.indexOf(port) + 0.5)) / sharing.length;
+	const textHeightPx = area.height - (linePx - textPx) - 2 * rowPaddingPx;
+	const offset = (sharing.indexOf(port) + 0.5) / sharing.length - 0.5;
+	const y = area.y + area.height / 2 + offset * textHeightPx;
 	return [side === "left" ? area.x : area.x + area.width, y];
 }
 
