@@ -10,6 +10,7 @@ import { checkDescription } from "../../shared/check/check.ts";
 import { checkStatusLabels, checkStatusOf, readStoredResult } from "../../shared/check/result.ts";
 import { joinWithAnd } from "../../shared/command/wording.ts";
 import { shortDuration } from "../../shared/drawing/time-scale.ts";
+import { anomalyHeadline } from "../../shared/drawing/anomaly-text.ts";
 import { findingText } from "../../shared/overview/finding-text.ts";
 import { counted } from "../../shared/overview/turning-point-text.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
@@ -75,12 +76,14 @@ function checkCard(checkResult: RecordedCheckResult, plan: Plan, isFinished: boo
 	const description = checkDescription(id, plan.checks);
 	const result = readStoredResult(checkResult, isFinished);
 	const checkStatus = checkStatusOf({ result, final: checkResult.final === true }, isFinished);
+	const anomaly = anomalyFigure(checkResult, position);
+	const finding = findingText({ expression: String(expression), observed: String(observed) }, plan);
 	const observation =
 		checkStatus === "undecided" && reason
 			? `Not decided because: ${reason}`
 			: observed === undefined
 				? ""
-				: `Observed: ${findingText({ expression: String(expression), observed: String(observed) }, plan)}`;
+				: `Observed: ${anomaly === "" ? finding : anomalyHeadline(finding)}`;
 	const evidence = evidenceOf(checkResult).map(({ index, atUs, text: content }) => {
 		const timeHtml = typeof atUs === "number" ? `<span class="mono">${formatTime(atUs)}</span> ` : "";
 		return `<li>${timeHtml}${text(String(content ?? ""))}${typeof index === "number" ? ` <span class="shows">(event ${index})</span>` : ""}</li>`;
@@ -88,7 +91,7 @@ function checkCard(checkResult: RecordedCheckResult, plan: Plan, isFinished: boo
 	const head = `<h3><span class="mark">${resultMarks[result]} ${checkStatusLabels[checkStatus]}</span>${text(description || id)}</h3>`;
 	const list = evidence.length === 0 ? "" : `<ul>${evidence.join("")}</ul>`;
 	const rule = [description === "" ? undefined : id, expression].filter((part) => part !== undefined).join(": ");
-	const figures = callHistoryFigure(checkResult, position) + anomalyFigure(checkResult, position);
+	const figures = callHistoryFigure(checkResult, position) + anomaly;
 	return `<div class="check ${resultClasses[result]}">${head}${htmlElement("p", text(observation))}${list}${figures}<p><code>${text(rule)}</code></p></div>`;
 }
 

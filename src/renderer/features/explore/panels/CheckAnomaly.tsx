@@ -87,8 +87,7 @@ export function CheckAnomaly({ check }: { readonly check: CheckResultView }): Re
 	};
 	return (
 		<div className="check-history">
-			{check.anomaly === undefined && <p>{labels.failsAtEnd}</p>}
-			<strong>{anomalyTitle(anomaly)}</strong>
+			{check.anomaly === undefined && <p>{labels.failsAtEnd(anomalyTitle(anomaly))}</p>}
 			<Picture anomaly={anomaly} width={panelWidth} onSelect={select} />
 			<Sentences anomaly={anomaly} />
 			<button type="button" className="button" onClick={() => setEnlarged(true)}>

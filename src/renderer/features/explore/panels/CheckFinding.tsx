@@ -1,6 +1,7 @@
 /** Shows what a check measured, or why it is undecided. */
 import type { ReactElement } from "react";
 import type { CheckStatus } from "../../../../shared/check/result.ts";
+import { anomalyHeadline } from "../../../../shared/drawing/anomaly-text.ts";
 import { findingText } from "../../../../shared/overview/finding-text.ts";
 import { useRun } from "../../../parts/context.ts";
 import type { CheckResultView } from "../../../state/contract-types.ts";
@@ -16,9 +17,10 @@ export function CheckFinding({
 	readonly status: CheckStatus;
 }): ReactElement | null {
 	const { plan } = useRun();
-	const { observed, reason, evidence } = check;
+	const { observed, reason, evidence, anomaly } = check;
 	if (status === "undecided") return <p>{`${labels.undecidedBecause}: ${reason}`}</p>;
 	// Do not repeat the evidence.
 	if (evidence[0]?.text === observed) return null;
-	return <p className="soft">{`${labels.observed}: ${findingText(check, plan)}`}</p>;
+	const finding = anomaly === undefined ? findingText(check, plan) : anomalyHeadline(observed);
+	return <p className="soft">{`${labels.observed}: ${finding}`}</p>;
 }

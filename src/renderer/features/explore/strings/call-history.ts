@@ -14,7 +14,7 @@ export const callHistoryStrings = {
 		omitted: (count: number) => `Not shown: ${plural(count, "more request")} in this period.`,
 	},
 	anomaly: {
-		failsAtEnd: "This check fails at the end of the run, because of these transactions.",
+		failsAtEnd: (title: string) => `This check fails at the end of the run. ${title}:`,
 		reasons: "Why each transaction must come before another",
 		goTo: (transaction: string) => `Go to ${transaction}`,
 		enlarge: "Enlarge",
