@@ -46,11 +46,11 @@ test.each([
 			seed,
 			executor: new InlineExecutor(new Map([...registry, [server.name, server]])),
 		});
-		for (const fault of drawAlternatingPartitions(space, space.partitionNemesis!, seed))
+		for (const fault of drawAlternatingPartitions(space, space.nemesis!, seed))
 			kernel.command(faultLine(fault), fault.atUs);
 		kernel.advance({ untilUs: space.healUs + 10_000 });
 		kernel.close();
-		return [...reached.values()].some(({ size }) => size < options.nodeCount);
+		return [...reached.values()].some(({ size }) => size < options.nodes.length);
 	};
 	const seeds = Array.from({ length: 25 * Number(process.env.QUORATE_SEEDS ?? 1) }, (_, index) => index + 1);
 	expect(seeds.filter((seed) => !hasSplit(seed))).toEqual([]);

@@ -8,7 +8,7 @@ import { assert } from "../../shared/errors.ts";
 import type { Fault } from "../../shared/search/fault-kinds.ts";
 import { searchDefaults } from "../../shared/search/search-spec.ts";
 import { Choices } from "./choices.ts";
-import type { FaultSpace, PartitionNemesis } from "./fault-space.ts";
+import type { FaultSpace, Nemesis } from "./fault-space.ts";
 
 type Space = Omit<FaultSpace, "plan">;
 type Split = readonly Pick<Fault, "kind" | "line">[];
@@ -16,18 +16,13 @@ type Split = readonly Pick<Fault, "kind" | "line">[];
 /** A ring takes a command for each cut link, so it is drawn only for small clusters. */
 const ringSizes = { min: 4, max: 7 };
 /** Requests arrive at random. With this many on average, fewer than one schedule in a million has none. */
-const requestsDuringSplits = 14;
-const attemptsMax = 50;
-
-function shuffle(nodes: readonly string[], choices: Choices): readonly string[] {
-	const remaining = [...nodes];
-	return nodes.flatMap(() => remaining.splice(choices.below(remaining.length), 1));
-}
+export const requestsDuringFaults = 14;
+export const attemptsMax = 50;
 
 /** Splits off one node, less than a third, or the largest minority. */
 function splitInTwo(nodes: readonly string[], choices: Choices): Split {
 	const count = choices.pick([1, Math.floor((nodes.length - 1) / 3), Math.floor(nodes.length / 2)]);
-	const minority = shuffle(nodes, choices).slice(0, Math.max(1, count));
+	const minority = choices.shuffle(nodes).slice(0, Math.max(1, count));
 	const groups = [true, false].map(
 		(isInMinority) => `{${nodes.filter((node) => minority.includes(node) === isInMinority).join(" ")}}`,
 	);
@@ -36,7 +31,7 @@ function splitInTwo(nodes: readonly string[], choices: Choices): Split {
 
 /** Every node reaches a majority, but no two nodes the same one. */
 function splitIntoRing(nodes: readonly string[], choices: Choices): Split {
-	const ring = shuffle(nodes, choices);
+	const ring = choices.shuffle(nodes);
 	const reach = Math.ceil(Math.floor(ring.length / 2) / 2);
 	return ring.flatMap((a, i) =>
 		ring.flatMap(
@@ -48,19 +43,18 @@ function splitIntoRing(nodes: readonly string[], choices: Choices): Split {
 /** @param opening a split with which the schedule begins */
 function drawSchedule(space: Space, intervalUs: number, choices: Choices, opening: readonly Fault[]): readonly Fault[] {
 	const { nodes, fromUs, healUs, faultsMax = searchDefaults.faultsMax } = space;
-	const drawUs = (belowUs: number): number => 1_000 * (1 + choices.below(Math.max(1, Math.floor(belowUs / 1_000))));
 	const faults = [...opening];
 	// The first split is in the first half, so that even a short run has one.
-	let atUs = fromUs + (opening[0]?.durationUs ?? 0) + drawUs(Math.min(2 * intervalUs, (healUs - fromUs) / 2));
+	let atUs = fromUs + (opening[0]?.durationUs ?? 0) + choices.wholeMsUs(Math.min(2 * intervalUs, (healUs - fromUs) / 2));
 	while (atUs < healUs && faults.length < faultsMax) {
 		const canBeRing =
 			nodes.length >= ringSizes.min &&
 			nodes.length <= ringSizes.max &&
 			2 * (faults.length + ringSizes.max) <= faultsMax;
 		const split = canBeRing && choices.oneIn(4) ? splitIntoRing(nodes, choices) : splitInTwo(nodes, choices);
-		const durationUs = Math.min(drawUs(2 * intervalUs), healUs - atUs);
+		const durationUs = Math.min(choices.wholeMsUs(2 * intervalUs), healUs - atUs);
 		faults.push(...split.map((command) => ({ ...command, atUs, durationUs })));
-		atUs += durationUs + drawUs(2 * intervalUs);
+		atUs += durationUs + choices.wholeMsUs(2 * intervalUs);
 	}
 	return faults;
 }
@@ -74,12 +68,12 @@ const splitDurationUs = (faults: readonly Fault[]): number =>
  * schedule is drawn again until it does. If requests are too rare for that, the first split begins with the first
  * request.
  */
-export function drawAlternatingPartitions(space: Space, nemesis: PartitionNemesis, seed: number): readonly Fault[] {
+export function drawAlternatingPartitions(space: Space, nemesis: Nemesis, seed: number): readonly Fault[] {
 	const { nodes, fromUs, healUs } = space;
 	assert(nodes.length > 1, "a partition needs two nodes");
 	const { intervalUs, requestGapUs } = nemesis;
 	const loadUs = healUs - fromUs;
-	const requiredUs = Math.max(Math.min(intervalUs, loadUs / 4), requestsDuringSplits * requestGapUs);
+	const requiredUs = Math.max(Math.min(intervalUs, loadUs / 4), requestsDuringFaults * requestGapUs);
 	const choices = new Choices(seed);
 	for (let attempt = 0; attempt < attemptsMax; attempt++) {
 		const faults = drawSchedule(space, intervalUs, choices, []);

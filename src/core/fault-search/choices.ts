@@ -3,7 +3,7 @@ import { Philox, wordToIntBelow } from "../random.ts";
 
 /** Separates this stream from the kernel's streams of the same seed. */
 const searchPurpose = 99;
-const streams = ["faults", "messages", "restarts", "runs"] as const;
+const streams = ["faults", "messages", "restarts", "runs", "outages"] as const;
 
 export class Choices {
 	readonly #philox: Philox;
@@ -25,6 +25,16 @@ export class Choices {
 
 	pick<T>(items: readonly T[]): T {
 		return items[this.below(items.length)] as T;
+	}
+
+	shuffle<T>(items: readonly T[]): readonly T[] {
+		const remaining = [...items];
+		return items.flatMap(() => remaining.splice(this.below(remaining.length), 1));
+	}
+
+	/** Whole milliseconds from 1 ms to `usMax`, in microseconds. */
+	wholeMsUs(usMax: number): number {
+		return 1_000 * (1 + this.below(Math.max(1, Math.floor(usMax / 1_000))));
 	}
 
 	/** True with a probability of 1 in `count`. */

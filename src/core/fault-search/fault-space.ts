@@ -40,12 +40,12 @@ export interface FaultSpace {
 	readonly faultDurationUsMax?: number;
 	/** Unset for tests, whose faults must stay those that handed-out assignments were marked with. */
 	readonly strict?: StrictLimits;
-	/** If set, the only faults are partitions that begin and end in turns, as in Maelstrom. */
-	readonly partitionNemesis?: PartitionNemesis;
+	/** If set, faults begin and end in turns, as in Maelstrom. The kinds can be partition, crash and pause. */
+	readonly nemesis?: Nemesis;
 }
 
-export interface PartitionNemesis {
-	/** The mean time between a split and its healing, and between that and the next split. */
+export interface Nemesis {
+	/** The mean time between a fault and its end, and between that and the next fault. */
 	readonly intervalUs: number;
 	/** The mean time between two requests of all clients together. The first is sent at `fromUs`. */
 	readonly requestGapUs: number;

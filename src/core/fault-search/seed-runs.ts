@@ -3,10 +3,10 @@ import type { Fault } from "../../shared/search/fault-kinds.ts";
 import { searchDefaults } from "../../shared/search/search-spec.ts";
 import type { Kernel } from "../kernel.ts";
 import { AimedRestarts } from "./aimed-restarts.ts";
-import { drawAlternatingPartitions } from "./alternating-partitions.ts";
 import { Choices } from "./choices.ts";
 import type { FaultSpace } from "./fault-space.ts";
 import { FaultInjector } from "./injector.ts";
+import { drawNemesisFaults } from "./nemesis.ts";
 
 export interface PlannedRun {
 	/** Faults that are known before the run. */
@@ -32,8 +32,8 @@ const aimedRunsMax = 4;
  * the effect.
  */
 export function* runsOfSeed(space: FaultSpace, seed: number, variationsMax = 8): Generator<PlannedRun, void> {
-	if (space.partitionNemesis !== undefined) {
-		yield replayOf(drawAlternatingPartitions(space, space.partitionNemesis, seed));
+	if (space.nemesis !== undefined) {
+		yield replayOf(drawNemesisFaults(space, space.nemesis, seed));
 		return;
 	}
 	const choices = new Choices(seed, "runs");

@@ -7,6 +7,7 @@ import { programVersion } from "../files/program-folder.ts";
 import { loadCommands } from "./commands.ts";
 import { printRunError } from "./crash-report.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
+import { repairDashes } from "./option-dashes.ts";
 import type { StandbyPool } from "./standby-pool.ts";
 import { Terminal } from "./terminal.ts";
 
@@ -54,6 +55,16 @@ function buildProgram(terminal: Terminal): Command {
 	return program;
 }
 
+function withRepairedDashes(program: Command, given: readonly string[], terminal: Terminal): readonly string[] {
+	const options = program.commands.find((command) => command.name() === given[0])?.options ?? [];
+	const { args, notes } = repairDashes(
+		given,
+		options.flatMap(({ long }) => long ?? []),
+	);
+	for (const note of notes) terminal.note(`Note: ${note}`);
+	return args;
+}
+
 /** Runs the command and prints its errors. */
 export async function executeCommandLine(
 	args: readonly string[],
@@ -68,7 +79,7 @@ export async function executeCommandLine(
 	try {
 		for (const addCommand of await loadCommands(args)) addCommand({ program, terminal, standbyPool, finish });
 		if (args.length === 0) program.outputHelp();
-		else await program.parseAsync(args, { from: "user" });
+		else await program.parseAsync(withRepairedDashes(program, args, terminal), { from: "user" });
 		return exitCode;
 	} catch (error) {
 		if (error instanceof CommanderError) return error.exitCode === 0 ? exitCodes.ok : exitCodes.usage;

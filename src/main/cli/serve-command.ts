@@ -20,7 +20,7 @@ export function addServeCommand({ program, terminal, finish }: CommandContext): 
 		.command("serve")
 		.argument("[files...]", "session files to open; they are copied to the session folder")
 		.description("open the window in a browser, and print its address, which works once")
-		.option("--port <n>", "port (default: any free port)")
+		.option("-p, --port <n>", "port (default: any free port)")
 		.option("--address <ip>", "address for other computers, at your own risk (default: 127.0.0.1, this computer only)")
 		.option("--library <folder>", "folder with your sessions, labs and lessons (default: Quorate in your home folder)")
 		.option(
@@ -28,6 +28,7 @@ export function addServeCommand({ program, terminal, finish }: CommandContext): 
 			"for all runs: inline (one thread for all nodes, for slow computers) or threads (one for each node); same result",
 		)
 		.option("--no-open", "do not open a browser")
+		.addHelpText("after", "\nTo look at a run of quorate test, save it with --save FILE, and name that file here.")
 		.action(async (files: readonly string[], flags: ServeFlags) => finish(await serveCommand(files, flags, terminal)));
 }
 

@@ -21,7 +21,7 @@ function refusal(line: string): string {
 
 test("options have Maelstrom's defaults and units", () => {
 	const defaults = {
-		nodeCount: 5,
+		nodes: ["n0", "n1", "n2", "n3", "n4"],
 		clientCount: 5,
 		timeLimitUs: 60e6,
 		ratePerSecond: 5,
@@ -30,12 +30,12 @@ test("options have Maelstrom's defaults and units", () => {
 		topology: "grid",
 	};
 	expect(() => parse("-w broadcast --nemesis partition --rate 0")).toThrow("needs requests");
-	expect(parse("-w broadcast --nemesis partition")).toMatchObject({ ...defaults, partitionIntervalUs: 10e6 });
+	expect(parse("-w broadcast --nemesis partition")).toMatchObject({ ...defaults, nemesis: { kinds: ["partition"], intervalUs: 10e6 } });
 	expect(
 		parse("-w g-set --node-count 3 --concurrency 4n --time-limit 20 --latency 100 --rate 0.5 --availability total"),
 	).toMatchObject({
 		...{ clientCount: 12, timeLimitUs: 20e6, latencyUs: 100e3 },
-		...{ ratePerSecond: 0.5, availabilityRatio: 1, partitionIntervalUs: null },
+		...{ ratePerSecond: 0.5, availabilityRatio: 1, nemesis: null },
 	});
 	expect(parse("-w lin-kv --time-limit 500ms --latency 1s")).toMatchObject({
 		clientCount: 10,
@@ -45,16 +45,25 @@ test("options have Maelstrom's defaults and units", () => {
 });
 
 test.each([
-	["-w kafka", /workload kafka is not supported.*echo, unique-ids, broadcast, g-set, g-counter, pn-counter, lin-kv/],
-	["-w txn-rw-register --consistency-models read-uncommitted", /workload txn-rw-register is not supported/],
 	["-w brodcast", /did you mean broadcast/],
 	["--rate 5", /Give --workload NAME or --exercise NAME/],
-	["-w echo --nemesis partition,kill", /"kill" is not supported.*only nemesis is partition/],
+	["-w echo --nemesis partition,crash", /Unknown nemesis: "crash"; did you mean kill/],
+	["-w echo --nemesis kill,", /Unknown nemesis: ""/],
+	["-w echo --nemesis pause --rate 0", /needs requests/],
+	["-w echo --nemesis kill,partition --nemesis-interval 0.3", /from 600ms/],
 	["-w echo --nemesis partition --node-count 1", /at least 2 nodes/],
 	["-w echo --nemesis-interval 3", /needs --nemesis/],
 	["-w echo --nemesis partition --nemesis-interval 0.01", /from 300ms/],
-	["-w echo --log-stderr", /--log-stderr is not supported.*--save/],
-	["-w echo --nodes n1", /--nodes is not supported.*--node-count/],
+	["-w echo --nodes n1,n1", /"n1": another node has that name/],
+	["-w echo --nodes n1,c1", /"c1": c0, c1 and so on are the clients/],
+	["-w echo --node lin-kv", /that is a service/],
+	["-w echo --nodes db.example", /begins with a letter/],
+	["-w echo --nodes ,", /1 to 100 nodes; found 0/],
+	["-w echo --nodes-file no-such-file", /no-such-file cannot be read/],
+	["-w txn-list-append --consistency-models serializable,causal", /cannot check the consistency model "causal"/],
+	["-w txn-list-append --consistency-models serialisable", /no consistency model "serialisable"/],
+	["-w txn-list-append --max-txn-length 0", /--max-txn-length must be a whole number from 1 to 100/],
+	["-w kafka --key-count 101", /--key-count must be a whole number from 1 to 100/],
 	["-w echo --topology ring", /grid, line, total, tree, tree2, tree3, tree4/],
 	["-w echo --concurrency 0n", /1 to 500 clients/],
 	["-w echo --availability 99", /from 0 to 1, or total/],

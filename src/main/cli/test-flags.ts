@@ -5,9 +5,14 @@ import { topologyNames } from "../../os/maelstrom/topology.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { type SearchSpec, searchLimits } from "../../shared/search/search-spec.ts";
 import { closestMatch } from "../../shared/text/nearest.ts";
-import { formatDurationUs, tryParseDurationUs, usPerSecond } from "../../shared/units.ts";
+import { usPerSecond } from "../../shared/units.ts";
 import { latencyDistributions, type WorkloadOptions } from "../maelstrom/workload-lab.ts";
+import type { TraceFlags } from "../maelstrom/run-trace.ts";
 import { parseSeed } from "../run/options.ts";
+import { type DataFlags, parseDataSettings, unusedDataOptions } from "./data-flags.ts";
+import { hourUs, parseNumber, parseTime } from "./flag-numbers.ts";
+import { type NemesisFlags, nemesisNames, parseNemesis, stopsNodes } from "./nemesis-flags.ts";
+import { type NodeFlags, parseClientCount, parseNodes } from "./node-flags.ts";
 import { type LibraryFlag, libraryOption } from "./library-flag.ts";
 import { collect, parseChoice, parseWholeNumber } from "./run-flags.ts";
 
@@ -15,6 +20,9 @@ import { collect, parseChoice, parseWholeNumber } from "./run-flags.ts";
 const labOptions = {
 	workload: ["-w, --workload <name>", workloadNames.join(", ")],
 	nodeCount: ["--node-count <n>", "nodes that run the program (default: 5)"],
+	nodes: ["--nodes <names>", "the names of the nodes instead, with commas (default: n0, n1 and so on)"],
+	node: ["-n, --node <name>", "the name of one node; can be repeated"],
+	nodesFile: ["--nodes-file <file>", "a file with the name of a node on each line"],
 	concurrency: ["--concurrency <n>", "clients: a number, or 2n for two per node (default: 1n, for lin-kv 2n)"],
 	timeLimit: ["--time-limit <seconds>", "how long the clients send requests, in simulation time (default: 60)"],
 	rate: ["--rate <n>", "requests per second, of all clients together (default: 5)"],
@@ -22,16 +30,35 @@ const labOptions = {
 	latencyDist: ["--latency-dist <name>", `${latencyDistributions.join(", ")} (default: constant)`],
 	topology: ["--topology <name>", `neighbours for broadcast: ${topologyNames.join(", ")} (default: grid)`],
 	availability: ["--availability <share>", "share of requests that must succeed: 0 to 1, or total"],
+	consistencyModels: [
+		"--consistency-models <names>",
+		"for transactions, such as read-committed or serializable (default: strict-serializable)",
+	],
+	keyCount: ["--key-count <n>", "for transactions and kafka: keys in use at a time (default: 10)"],
+	maxTxnLength: ["--max-txn-length <n>", "most reads and writes in a transaction (default: 4)"],
+	maxWritesPerKey: ["--max-writes-per-key <n>", "for transactions and kafka: most writes to a key (default: 16)"],
 } as const;
 
 const nemesisOptions = {
-	nemesis: ["--nemesis <faults>", "partition: split and heal the network at random"],
-	nemesisInterval: ["--nemesis-interval <seconds>", "mean time between splitting and healing (default: 10)"],
+	nemesis: ["--nemesis <faults>", `random faults: ${nemesisNames.join(", ")}, or several with commas`],
+	nemesisInterval: ["--nemesis-interval <seconds>", "mean time between a fault and its end (default: 10)"],
 } as const;
 
-type WorkloadFlags = { readonly [key in keyof typeof labOptions | keyof typeof nemesisOptions]?: string };
+/** Maelstrom inherits these from Jepsen, which logs in to real computers. They are accepted, so that scripts work. */
+const ignoredOptions = {
+	username: "--username <name>",
+	password: "--password <text>",
+	sshPrivateKey: "--ssh-private-key <file>",
+	strictHostKeyChecking: "--strict-host-key-checking",
+	ssh: "--no-ssh",
+	leaveDbRunning: "--leave-db-running",
+	loggingJson: "--logging-json",
+} as const;
 
-export interface TestFlags extends WorkloadFlags, LibraryFlag {
+type IgnoredFlags = { readonly [key in keyof typeof ignoredOptions]?: string | boolean };
+type LabFlags = { readonly [key in Exclude<keyof typeof labOptions, keyof NodeFlags | keyof DataFlags>]?: string };
+
+export interface TestFlags extends LabFlags, NodeFlags, DataFlags, NemesisFlags, TraceFlags, IgnoredFlags, LibraryFlag {
 	readonly exercise?: string;
 	readonly level?: string;
 	readonly bin?: string;
@@ -43,45 +70,23 @@ export interface TestFlags extends WorkloadFlags, LibraryFlag {
 	readonly maxEvents?: string;
 	readonly threads?: string;
 	readonly save?: string;
+	readonly picture?: string;
 	readonly force?: boolean;
 	readonly json?: boolean;
 }
-
-const logAdvice = "Save the run with --save FILE, and list its messages and log lines with quorate replay FILE.";
-const nodesAdvice = "Use --node-count. The nodes are named n0, n1 and so on.";
-const workloadAdvice = `It belongs to a workload that Quorate does not have. The workloads are ${workloadNames.join(", ")}.`;
-
-/** Maelstrom's other options, with what to do instead. */
-const refusedOptions: { readonly [name: string]: string } = {
-	"log-stderr": logAdvice,
-	"log-net-send": logAdvice,
-	"log-net-recv": logAdvice,
-	node: nodesAdvice,
-	nodes: nodesAdvice,
-	"nodes-file": nodesAdvice,
-	"consistency-models": workloadAdvice,
-	"key-count": workloadAdvice,
-	"max-txn-length": workloadAdvice,
-	"max-writes-per-key": workloadAdvice,
-};
 
 const seedsWithNemesis = 10;
 
 export function addTestOptions(command: Command): Command {
 	for (const [flags, help] of [...Object.values(labOptions), ...Object.values(nemesisOptions)])
-		command.option(flags, help);
-	for (const [name, advice] of Object.entries(refusedOptions)) {
-		command.addOption(new Option(`--${name} [value]`).hideHelp()).on(`option:${name}`, () => {
-			// An unsupported workload is the more useful answer.
-			const { workload } = command.opts<WorkloadFlags>();
-			if (workload !== undefined) parseWorkload(workload);
-			throw new QuorateError("usage", `Maelstrom's option --${name} is not supported`, { advice });
-		});
-	}
+		if (flags === labOptions.node[0])
+			command.option(flags, help, (name, names: readonly string[] = []) => collect(name, names));
+		else command.option(flags, help);
+	for (const flags of Object.values(ignoredOptions)) command.addOption(new Option(flags).hideHelp());
 	return command
 		.option("--exercise <name>", "run the test of an exercise instead of a workload: its name, or a lesson file")
 		.option("--level <id>", "with --exercise: test only this level")
-		.option("--bin <command>", "run this program as real processes, in real time and outside the sandbox")
+		.option("--bin <command>", "run this program as real processes, in real time and outside the sandbox; a .wasm file runs in the sandbox")
 		.addOption(
 			new Option(
 				"--root <folder>",
@@ -97,8 +102,12 @@ export function addTestOptions(command: Command): Command {
 		.option("--at <line>", 'add a command to every run, such as "6s crash n1 for 2s"; can be repeated', collect, [])
 		.option("--max-events <n>", "events for each run (default: depends on the size of the test)")
 		.option("--threads <n>", "seeds at once (default: one for each core)")
+		.option("--log-stderr", "print the log lines of the nodes")
+		.option("--log-net-send", "print each message when it is sent")
+		.option("--log-net-recv", "print each message when it is received")
+		.option("--picture <file>", "draw the anomaly of failed transactions as an SVG file")
 		.option("--save <file>", "save the failing run as a session, or else the last run")
-		.option("--force", "replace an existing session")
+		.option("--force", "replace an existing session or picture")
 		.option("--json", "print the result as JSON")
 		.option(...libraryOption);
 }
@@ -106,48 +115,18 @@ export function addTestOptions(command: Command): Command {
 const longName = (flags: string): string => /--[a-z-]+/.exec(flags)?.[0] ?? flags;
 
 function givenOptions(
-	flags: WorkloadFlags,
+	flags: TestFlags,
 	options: { readonly [key: string]: readonly [string, string] },
 ): readonly string[] {
 	return Object.entries(options).flatMap(([key, [name]]) => {
-		const value = flags[key as keyof WorkloadFlags];
-		return value === undefined ? [] : [longName(name), value];
+		const values = [flags[key as keyof typeof labOptions | keyof typeof nemesisOptions] ?? []].flat();
+		return values.flatMap((value) => [longName(name), value]);
 	});
 }
 
 /** The given options of the lab and of the nemesis, as arguments. */
 export const labArguments = (flags: TestFlags): readonly string[] => givenOptions(flags, labOptions);
 export const nemesisArguments = (flags: TestFlags): readonly string[] => givenOptions(flags, nemesisOptions);
-
-const decimal = /^(\d+\.?\d*|\.\d+)$/;
-
-function parseNumber(
-	name: string,
-	text: string,
-	{ max, expected }: { readonly max: number; readonly expected: string },
-): number {
-	if (decimal.test(text) && Number(text) <= max) return Number(text);
-	throw new QuorateError("usage", `${name} must be ${expected}; found "${text}"`);
-}
-
-/** A number has Maelstrom's unit for the option. A duration such as `500ms` has its own. */
-function parseTime(
-	name: string,
-	text: string,
-	{ unit, minUs, maxUs }: { readonly unit: "seconds" | "milliseconds"; readonly minUs: number; readonly maxUs: number },
-): number {
-	const us = decimal.test(text)
-		? Math.round(Number(text) * (unit === "seconds" ? usPerSecond : 1_000))
-		: tryParseDurationUs(text);
-	if (us !== undefined && us >= minUs && us <= maxUs) return us;
-	const range = `from ${minUs === 0 ? 0 : formatDurationUs(minUs)} to ${formatDurationUs(maxUs)}`;
-	throw new QuorateError(
-		"usage",
-		`${name} must be a number of ${unit}, or a duration with a unit, ${range}; found "${text}"`,
-	);
-}
-
-const otherWorkloads = ["kafka", "txn-list-append", "txn-rw-register"];
 
 function parseWorkload(text: string | undefined): WorkloadName {
 	const advice = `The workloads are ${workloadNames.join(", ")}.`;
@@ -157,52 +136,10 @@ function parseWorkload(text: string | undefined): WorkloadName {
 		});
 	const workload = workloadNames.find((name) => name === text);
 	if (workload !== undefined) return workload;
-	if (otherWorkloads.includes(text))
-		throw new QuorateError("usage", `Maelstrom's workload ${text} is not supported`, { advice });
 	const near = closestMatch(text, workloadNames);
 	throw new QuorateError("usage", `Unknown workload: "${text}"${near === undefined ? "" : `; did you mean ${near}?`}`, {
 		advice,
 	});
-}
-
-/** With these, the generated lab stays below the limit of links. */
-const nodeCountMax = 100;
-const clientLinksMax = 10_000;
-const clientCountMax = 500;
-
-function parseConcurrency(text: string, nodeCount: number): number {
-	const [, digits, perNode] = /^(\d{1,9})(n?)$/.exec(text) ?? [];
-	const count = Number(digits) * (perNode === "n" ? nodeCount : 1);
-	const max = Math.min(clientCountMax, Math.floor(clientLinksMax / nodeCount));
-	if (count >= 1 && count <= max) return count;
-	throw new QuorateError(
-		"usage",
-		`--concurrency must be a number such as 10, or 2n for two per node, and give 1 to ${max} clients; found "${text}"`,
-	);
-}
-
-const hourUs = 3_600 * usPerSecond;
-
-function parsePartitionInterval(
-	{ nemesis, nemesisInterval }: TestFlags,
-	{ nodeCount, timeLimitUs, ratePerSecond }: Pick<WorkloadOptions, "nodeCount" | "timeLimitUs" | "ratePerSecond">,
-): number | null {
-	if (nemesis === undefined) {
-		if (nemesisInterval !== undefined) throw new QuorateError("usage", "--nemesis-interval needs --nemesis partition");
-		return null;
-	}
-	const other = nemesis.split(",").find((name) => name.trim() !== "partition");
-	if (other !== undefined)
-		throw new QuorateError("usage", `The nemesis "${other.trim()}" is not supported`, {
-			advice: 'The only nemesis is partition. For other faults use --at, such as --at "6s crash n1 for 2s".',
-		});
-	if (nodeCount < 2) throw new QuorateError("usage", "--nemesis partition needs at least 2 nodes");
-	if (ratePerSecond === 0)
-		throw new QuorateError("usage", "--nemesis partition needs requests during its partitions, but --rate is 0");
-	// A run has a limited number of faults, and they must last until the time limit.
-	const minUs = Math.max(1_000, 1_000 * Math.ceil(timeLimitUs / searchLimits.faults / 1_000));
-	if (nemesisInterval === undefined) return Math.max(minUs, 10 * usPerSecond);
-	return parseTime("--nemesis-interval", nemesisInterval, { unit: "seconds", minUs, maxUs: hourUs });
 }
 
 function parseAvailability(text: string | undefined): number | null {
@@ -215,7 +152,7 @@ function parseAvailability(text: string | undefined): number | null {
 /** @throws QuorateError `usage` */
 export function parseWorkloadOptions(flags: TestFlags): WorkloadOptions {
 	const workload = parseWorkload(flags.workload);
-	const nodeCount = parseWholeNumber("--node-count", flags.nodeCount ?? "5", { min: 1, max: nodeCountMax });
+	const nodes = parseNodes(flags);
 	const timeLimitUs = parseTime("--time-limit", flags.timeLimit ?? "60", {
 		unit: "seconds",
 		minUs: 10_000,
@@ -227,11 +164,8 @@ export function parseWorkloadOptions(flags: TestFlags): WorkloadOptions {
 	});
 	return {
 		workload,
-		nodeCount,
-		clientCount: parseConcurrency(
-			flags.concurrency ?? (workload === "lin-kv" && 2 * nodeCount * nodeCount <= clientLinksMax ? "2n" : "1n"),
-			nodeCount,
-		),
+		nodes,
+		clientCount: parseClientCount(flags, workload, nodes.length),
 		timeLimitUs,
 		ratePerSecond,
 		latencyUs: parseTime("--latency", flags.latency ?? "0", {
@@ -242,8 +176,33 @@ export function parseWorkloadOptions(flags: TestFlags): WorkloadOptions {
 		latencyDistribution: parseChoice("latency-dist", flags.latencyDist ?? "constant", latencyDistributions),
 		topology: parseChoice("topology", flags.topology ?? "grid", topologyNames),
 		availabilityRatio: parseAvailability(flags.availability),
-		partitionIntervalUs: parsePartitionInterval(flags, { nodeCount, timeLimitUs, ratePerSecond }),
+		dataSettings: parseDataSettings(flags, workload),
+		nemesis: parseNemesis(flags, { nodes, timeLimitUs, ratePerSecond }),
 	};
+}
+
+/**
+ * By default every request of `echo` must succeed, which is impossible while nodes are stopped. The implied option
+ * becomes part of the command that repeats a failure without the nemesis.
+ */
+export const withImpliedFlags = (flags: TestFlags): TestFlags =>
+	flags.workload === "echo" && stopsNodes(flags) ? { availability: "0", ...flags } : flags;
+
+/** Remarks on options that were accepted, but do not do what the user may expect. */
+export function optionNotes(flags: TestFlags, { workload, availabilityRatio }: WorkloadOptions): readonly string[] {
+	// Commander sets a negated option to true if it is not given.
+	const ignored = Object.entries(ignoredOptions).flatMap(([key, name]) =>
+		(key === "ssh" ? flags.ssh === false : key in flags) ? [longName(name)] : [],
+	);
+	const hasOverriddenNames = flags.nodeCount !== undefined && (flags.nodes ?? flags.node ?? flags.nodesFile) !== undefined;
+	return [
+		...ignored.map((name) => `${name} has no effect in Quorate.`),
+		...unusedDataOptions(flags, workload).map((name) => `${name} has no effect with the workload ${workload}.`),
+		...(hasOverriddenNames ? ["--node-count overrides the given names: the nodes are n0, n1 and so on."] : []),
+		...(availabilityRatio === 1 && stopsNodes(flags)
+			? ["a killed or paused node cannot answer, so no program is sure to reach total availability."]
+			: []),
+	];
 }
 
 /** The options that workloads and exercises share. @throws QuorateError `usage` */

@@ -6,15 +6,22 @@ import type { CheckVerdict } from "../../core/checks/check-fold.ts";
 import { timeText } from "../../os/common/time-text.ts";
 import type { Latencies } from "../../os/maelstrom/statistics.ts";
 import type { TestVerdict } from "../../shared/batch/test-verdict.ts";
+import type { AnomalyExcerpt } from "../../shared/check/anomaly-excerpt.ts";
+import { transactionText } from "../../shared/drawing/anomaly-text.ts";
+import { joinShellWords } from "../../shared/text/shell-words.ts";
 import { formatDurationText } from "../../shared/units.ts";
 import type { NodeError, RunStatistics } from "../maelstrom/run-summary.ts";
 import type { Lag } from "../processes/pace.ts";
 import { formatCount, pluralise, printable } from "./format.ts";
+import { ownCommand } from "./own-command.ts";
+import { anomalySentences } from "./test-anomaly.ts";
 import { type LevelReport, levelLines } from "./test-levels.ts";
 
 /** Also the `--json` output. Its fields are documented: add, but never change or remove. */
 export interface TestReport extends Pick<TestVerdict, "status" | "summary" | "explanation"> {
 	readonly seedsTried: number;
+	/** After a pass of transactions: what the checker cannot see in this workload, if anything. */
+	readonly caveat: string | null;
 	/** After a pass, the faults that took effect in all runs. */
 	readonly survived: readonly { readonly kind: string; readonly count: number }[];
 	/** The remaining fields describe the run with this seed: the failing run, or else the last. */
@@ -25,11 +32,15 @@ export interface TestReport extends Pick<TestVerdict, "status" | "summary" | "ex
 	/** For a failure: the faults that it needs, the scenario's included, and notes on them. */
 	readonly cause: NonNullable<TestVerdict["cause"]> | null;
 	readonly checks: readonly CheckVerdict[];
+	/** For failed transactions: the smallest evidence. */
+	readonly anomaly: AnomalyExcerpt | null;
 	readonly errors: readonly NodeError[];
 	/** Null if the run did not finish, or has no clients of a workload. */
 	readonly statistics: RunStatistics | null;
 	readonly digest: string | null;
 	readonly saved: string | null;
+	/** The SVG file of the anomaly. */
+	readonly picture: string | null;
 	/** The shell command that repeats the run. */
 	readonly command: string | null;
 	/** Null unless all levels of an exercise were to be tested. The other fields are about the full test. */
@@ -42,6 +53,8 @@ const certainFailureText = "Simulation time fell behind the processes' clocks, b
 /** Only the first line has the label. */
 const labelled = (label: string, lines: readonly string[]): readonly string[] =>
 	lines.map((line, index) => `  ${(index === 0 ? label : "").padEnd(labelWidth)}${line}`);
+
+const optional = (text: string | null): readonly string[] => (text === null || text === "" ? [] : [text]);
 
 const millisecondsText = (us: number): string =>
 	`${us < 10_000 ? Number((us / 1_000).toFixed(1)) : formatCount(us / 1_000)} ms`;
@@ -108,17 +121,43 @@ function historyLines(checks: readonly CheckVerdict[]): readonly string[] {
 	});
 }
 
+function reasonLines({ status, explanation, anomaly, checks }: TestReport): readonly string[] {
+	if (anomaly !== null) {
+		return [
+			// The rest of the explanation is in the following lines.
+			...labelled("reason", explanation.split(/(?<=\.) /, 1)),
+			...labelled("transactions", anomaly.transactions.map(transactionText)),
+			...labelled("why", anomalySentences(anomaly)),
+		];
+	}
+	const undecided = status === "undecided" ? checks.filter(({ result }) => result === "undecided") : [];
+	const reasons = new Set(undecided.map(({ reason }) => reason));
+	return [
+		...labelled(status === "passed" ? "faults" : "reason", optional(explanation)),
+		...labelled("not decided", [...reasons]),
+	];
+}
+
+/** Where to see more of a failure. */
+function viewLines({ anomaly, picture, saved, command }: TestReport): readonly string[] {
+	if (command === null) return [];
+	const serve = (file: string): string => joinShellWords([...ownCommand(), "serve", file]);
+	return [
+		...labelled("picture", anomaly === null ? [] : [picture ?? "Add --picture anomaly.svg to draw these transactions."]),
+		...labelled("window", [
+			saved === null ? `Add --save failure.quorate, and then run: ${serve("failure.quorate")}` : serve(saved),
+		]),
+	];
+}
+
 /** @param isProgramError the verdict's explanation is an error, which `errors` has in full */
 export function testReportLines(report: TestReport, isProgramError: boolean): readonly string[] {
-	const { status, summary, explanation, seed, faults, checks, errors, statistics, digest, saved, command } = report;
+	const { status, summary, seed, faults, checks, errors, statistics, digest, saved, command } = report;
 	const isFailure = status === "failed" || status === "overLimit";
-	const optional = (text: string | null): readonly string[] => (text === null || text === "" ? [] : [text]);
 	return [
 		summary,
-		...labelled(
-			status === "passed" ? "faults" : "reason",
-			isProgramError && errors.length > 0 ? [] : optional(explanation),
-		),
+		...(isProgramError && errors.length > 0 ? [] : reasonLines(report)),
+		...labelled("note", optional(report.caveat)),
 		...labelled("lag", status === "failed" && report.lag !== null ? [certainFailureText] : []),
 		...labelled("requests", historyLines(checks)),
 		...errorLines(errors),
@@ -129,6 +168,7 @@ export function testReportLines(report: TestReport, isProgramError: boolean): re
 		...labelled("digest", optional(digest)),
 		...labelled("saved", optional(saved)),
 		...labelled("again", isFailure ? optional(command) : []),
+		...(isFailure ? viewLines(report) : []),
 		...(report.levels === null ? [] : ["", ...levelLines(report.levels)]),
 	].map(printable);
 }

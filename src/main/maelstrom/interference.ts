@@ -10,7 +10,7 @@ import type { Interference } from "../processes/record-processes.ts";
 import { workloadCheckIds } from "./workload-lab.ts";
 
 /** Their final reads test that the nodes have converged in time, which is no safety property. */
-const convergingWorkloads: readonly WorkloadName[] = ["broadcast", "g-set", "g-counter", "pn-counter"];
+const convergingWorkloads: readonly WorkloadName[] = ["broadcast", "g-set", "g-counter", "pn-counter", "kafka"];
 
 export function describeInterference(interference: Interference): { readonly reason: string; readonly advice: string } {
 	if (interference.kind === "lag")
@@ -44,7 +44,7 @@ export function verdictsDespite(
 	const { reason } = describeInterference(interference);
 	return verdicts.map((verdict) => {
 		if (isCertain(verdict, interference, plan)) return verdict;
-		const { history: _, ...rest } = verdict;
+		const { history: _history, anomaly: _anomaly, ...rest } = verdict;
 		return { ...rest, ok: false, result: "undecided", reason };
 	});
 }

@@ -1,6 +1,7 @@
 /** Runs a test, and observes the one run that its report describes: the failing run, or else the last. Thread: main. */
 import { AppliedFaults } from "../../core/fault-search/applied-faults.ts";
 import { type PlannedRun, replayOf, runsOfSeed } from "../../core/fault-search/seed-runs.ts";
+import type { EventObserver } from "../../core/log-sink.ts";
 import { registry } from "../../os/registry.ts";
 import { addSeed, nothingTried, sumByKind } from "../../shared/batch/search-tally.ts";
 import { testVerdict } from "../../shared/batch/test-verdict.ts";
@@ -45,20 +46,30 @@ export interface TestOutcome {
  * Runs a plan with real processes, and returns a plan that plays their output back, up to `abortedUs` if that is not
  * null.
  */
-export type RecordRun = (run: Pick<HeadlessRun, "plan" | "seed">) => Promise<ProcessRecording>;
+export type RecordRun = (run: Pick<HeadlessRun, "plan" | "seed" | "observers">) => Promise<ProcessRecording>;
+
+/** Returns a further observer of a run. It sees real processes live, and not their playback. */
+export type WatchRun = (run: Pick<HeadlessRun, "plan" | "seed">) => EventObserver;
+
+interface RunHooks {
+	readonly record?: RecordRun;
+	readonly watch?: WatchRun | undefined;
+}
 
 async function observe(
 	setup: SearchSetup,
 	seed: number,
 	planned: PlannedRun,
-	record?: RecordRun,
+	{ record, watch }: RunHooks,
 ): Promise<ObservedRun> {
 	const sequence = checkedRun(setup, seed, planned);
 	const start = sequence.next();
 	assert(start.done !== true, "a checked run yields one run");
 	const { plan, observers } = start.value;
 	const summary = new RunSummary(plan);
-	const { plan: recordedPlan, abortedUs = null, interference = null } = (await record?.({ plan, seed })) ?? {};
+	const watchers = watch === undefined ? [] : [watch({ plan, seed })];
+	const recording = await record?.({ plan, seed, observers: watchers });
+	const { plan: recordedPlan, abortedUs = null, interference = null } = recording ?? {};
 	if (abortedUs !== null)
 		return {
 			seed,
@@ -68,7 +79,7 @@ async function observe(
 			recordedPlan,
 			abortedUs,
 		};
-	const runEnd = await runHeadless({ ...start.value, plan: recordedPlan ?? plan, observers: [...observers, summary] });
+	const runEnd = await runHeadless({ ...start.value, plan: recordedPlan ?? plan, observers: [...observers, summary, ...(recording === undefined ? watchers : [])] });
 	const end = sequence.next(runEnd);
 	assert(end.done === true, "a checked run yields one run");
 	const observed = {
@@ -90,25 +101,28 @@ function firstRunOfSeed(setup: SearchSetup, seed: number): PlannedRun {
 	return planned ?? replayOf([]);
 }
 
-/**
- * Repeats the run that the report of a finished search describes.
- * @param includesOverLimit whether to repeat a run with too many events too
- */
+interface RepeatOptions extends Pick<RunHooks, "watch"> {
+	/** Whether to repeat a run with too many events too. */
+	readonly includesOverLimit: boolean;
+}
+
+/** Repeats the run that the report of a finished search describes. */
 export async function observeResult(
 	setup: SearchSetup,
 	result: SearchResult,
-	includesOverLimit: boolean,
+	{ includesOverLimit, watch }: RepeatOptions,
 ): Promise<TestOutcome> {
 	const { lab, spec, limits } = setup;
 	const { failure } = result;
 	if (failure !== null) {
 		const withFaults = prepareSearch(lab, { ...spec, story: [...spec.story, ...failure.commands] }, limits);
-		return { result, run: { ...(await observe(withFaults, failure.seed, replayOf([]))), commands: failure.commands } };
+		const run = await observe(withFaults, failure.seed, replayOf([]), { watch });
+		return { result, run: { ...run, commands: failure.commands } };
 	}
 	const { status, seed } = testVerdict(result, spec);
 	if (status === "incomplete" || (status === "overLimit" && !includesOverLimit)) return { result, run: null };
 	const lastSeed = seed ?? spec.firstSeed + spec.seeds - 1;
-	return { result, run: await observe(setup, lastSeed, firstRunOfSeed(setup, lastSeed)) };
+	return { result, run: await observe(setup, lastSeed, firstRunOfSeed(setup, lastSeed), { watch }) };
 }
 
 /** Leaves out the undecided invariants that the lab does not check. */
@@ -136,7 +150,7 @@ function seedResultOf(setup: SearchSetup, checked: CheckedRun | null, applied: A
  * Runs each seed exactly once and does not shrink: for real processes, which cannot repeat a run, and for a single run
  * of a workload.
  */
-export async function testInTurn(setup: SearchSetup, record?: RecordRun): Promise<TestOutcome> {
+export async function testInTurn(setup: SearchSetup, hooks: RunHooks = {}): Promise<TestOutcome> {
 	const { spec, space, checks } = setup;
 	const watched = {
 		checks: checks.map(({ id }) => id),
@@ -149,7 +163,7 @@ export async function testInTurn(setup: SearchSetup, record?: RecordRun): Promis
 	for (let seed = spec.firstSeed; ; seed++) {
 		const planned = firstRunOfSeed(setup, seed);
 		const applied = new AppliedFaults();
-		const run = await observe(setup, seed, applied.watching(planned), record);
+		const run = await observe(setup, seed, applied.watching(planned), hooks);
 		if (run.abortedUs !== undefined)
 			return {
 				result: { status: "cancelled", failure: null, ...watched, tried },

@@ -1,10 +1,13 @@
 /** Builds the lab and the test for a Maelstrom workload from the options of `quorate test`. */
 import { stringify } from "yaml";
-import { clientService, type WorkloadName } from "../../os/maelstrom/config.ts";
+import { clientService, keyPoolWorkloads, type WorkloadName } from "../../os/maelstrom/config.ts";
 import { workloadInvariants } from "../../os/maelstrom/invariants.ts";
+import { finalPatienceUs } from "../../os/maelstrom/kafka/driver.ts";
 import type { TopologyName } from "../../os/maelstrom/topology.ts";
+import type { ConsistencyModel } from "../../os/maelstrom/transactions/models.ts";
 import { testEventsMaxDefault, testSpec } from "../../shared/batch/test-spec.ts";
 import { attachFiles, type SourceFiles } from "../../shared/program/attached-files.ts";
+import type { FaultKind } from "../../shared/search/fault-kinds.ts";
 import { type SearchSpec, searchLimits } from "../../shared/search/search-spec.ts";
 import { formatDurationUs, usPerSecond } from "../../shared/units.ts";
 import { prepareSearch, type SearchSetup } from "../batch/search-setup.ts";
@@ -12,9 +15,18 @@ import type { LabText } from "../run/lab-catalog.ts";
 
 export const latencyDistributions = ["constant", "uniform", "exponential"] as const;
 
+/** The client's settings for transactions and `kafka`. Absent ones have the client's defaults. */
+export interface DataSettings {
+	readonly consistencyModels?: readonly ConsistencyModel[];
+	readonly keys?: number;
+	readonly transactionLength?: number;
+	readonly writesPerKey?: number;
+}
+
 export interface WorkloadOptions {
 	readonly workload: WorkloadName;
-	readonly nodeCount: number;
+	/** The names of the nodes under test. */
+	readonly nodes: readonly string[];
 	readonly clientCount: number;
 	readonly timeLimitUs: number;
 	readonly ratePerSecond: number;
@@ -24,8 +36,8 @@ export interface WorkloadOptions {
 	readonly topology: TopologyName;
 	/** Null: the workload's default. */
 	readonly availabilityRatio: number | null;
-	/** Null without the partition nemesis. */
-	readonly partitionIntervalUs: number | null;
+	readonly dataSettings: DataSettings;
+	readonly nemesis: { readonly kinds: readonly FaultKind[]; readonly intervalUs: number } | null;
 }
 
 /** The service of the nodes under test, and the files that it needs. */
@@ -34,7 +46,10 @@ export interface ServerProgram {
 	readonly files: SourceFiles;
 }
 
-const serviceNames = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"] as const;
+export const serviceNames = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"] as const;
+
+export const numberedNodes = (count: number): readonly string[] =>
+	Array.from({ length: count }, (_, index) => `n${index}`);
 
 /**
  * Stands for Maelstrom's latency of zero. With less, a program that retries without a pause would take millions of
@@ -57,8 +72,8 @@ const rules: { readonly [name in WorkloadName]: string } = {
 	"pn-counter": "In the end, every node has the sum of the acknowledged adds.",
 	"lin-kv": "The store behaves like a single copy (linearizability).",
 	kafka: "Each message keeps one offset, and consumers miss no message.",
-	"txn-rw-register": "The transactions keep the consistency models.",
-	"txn-list-append": "The transactions keep the consistency models.",
+	"txn-rw-register": "The transactions are isolated as the consistency model requires.",
+	"txn-list-append": "The transactions are isolated as the consistency model requires.",
 };
 
 /** Leaves time for `init` handlers that call a service. */
@@ -69,11 +84,23 @@ const timeoutUs = ({ workload, latencyUs }: WorkloadOptions): number =>
 const recoveryUs = ({ workload }: WorkloadOptions): number =>
 	(workload === "echo" || workload === "unique-ids" ? 1 : 10) * usPerSecond;
 
-function durationUs(options: WorkloadOptions): number {
-	// The final requests of lin-kv are a sequence.
-	const finalUs = timeoutUs(options) * (options.workload === "lin-kv" ? 6 : 1);
-	return startUs(options) + options.timeLimitUs + recoveryUs(options) + finalUs;
+/** The time for the final requests, which are a sequence in some workloads. */
+function finalUs(options: WorkloadOptions): number {
+	switch (options.workload) {
+		case "lin-kv":
+			return 6 * timeoutUs(options);
+		case "kafka":
+			return finalPatienceUs + 2 * timeoutUs(options);
+		case "txn-rw-register":
+		case "txn-list-append":
+			return 3 * timeoutUs(options);
+		default:
+			return timeoutUs(options);
+	}
 }
+
+const durationUs = (options: WorkloadOptions): number =>
+	startUs(options) + options.timeLimitUs + recoveryUs(options) + finalUs(options);
 
 function serverLink({ latencyUs, latencyDistribution }: WorkloadOptions): object {
 	if (latencyDistribution === "constant" || latencyUs === 0)
@@ -97,6 +124,7 @@ function clientConfig(options: WorkloadOptions): object {
 		timeout: formatDurationUs(timeoutUs(options)),
 		availability: options.availabilityRatio ?? (workload === "echo" ? 1 : 0),
 		...(workload === "broadcast" && { topology: options.topology }),
+		...options.dataSettings,
 	};
 }
 
@@ -108,10 +136,20 @@ function serverPosition(index: number, count: number): readonly [number, number]
 	return count === 1 ? [0.5, 0.5] : [rounded(0.5 + 0.2 * Math.sin(angle)), rounded(0.5 - 0.5 * Math.cos(angle))];
 }
 
+function links(options: WorkloadOptions): readonly object[] {
+	// The patterns also match nodes with other names, such as `carol`.
+	const isNumbered = options.nodes.every((name) => /^n\d+$/.test(name));
+	const servers = isNumbered ? "n*" : "role:server";
+	return [
+		...(options.nodes.length > 1 ? [{ between: [servers, servers], ...serverLink(options) }] : []),
+		{ between: [servers, serviceNames], ...serverLink(options) },
+		{ between: [isNumbered ? "c*" : "role:client", servers], latency: formatDurationUs(loopbackUs) },
+	];
+}
+
 /** The text does not depend on the nemesis, so that a failure can be repeated by listing its faults. */
 export function workloadLab(options: WorkloadOptions, { service, files }: ServerProgram): LabText {
-	const { workload, nodeCount } = options;
-	const servers = Array.from({ length: nodeCount }, (_, index) => `n${index}`);
+	const { workload, nodes: servers } = options;
 	const { validReplies, progress, consistent } = workloadInvariants;
 	const instantDisk = { write: "1us", read: "1us", sync: "1us" };
 	const lab = {
@@ -123,7 +161,7 @@ export function workloadLab(options: WorkloadOptions, { service, files }: Server
 			...servers.map((name, index) => ({
 				name,
 				role: "server",
-				position: serverPosition(index, nodeCount),
+				position: serverPosition(index, servers.length),
 				services: [{ service }],
 			})),
 			{
@@ -141,11 +179,7 @@ export function workloadLab(options: WorkloadOptions, { service, files }: Server
 				services: [{ service: name }],
 			})),
 		],
-		links: [
-			...(nodeCount > 1 ? [{ between: ["n*", "n*"], ...serverLink(options) }] : []),
-			{ between: ["n*", serviceNames], ...serverLink(options) },
-			{ between: ["c*", "n*"], latency: formatDurationUs(loopbackUs) },
-		],
+		links: links(options),
 		checks: [
 			{ id: workloadCheckIds.validReplies, expression: `holds ${validReplies.name}`, shows: validReplies.shows },
 			{ id: workloadCheckIds.progress, expression: `holds ${progress.name}`, shows: progress.shows },
@@ -158,10 +192,13 @@ export function workloadLab(options: WorkloadOptions, { service, files }: Server
 
 /** Enough for flooding each value, and for gossip between all pairs of nodes ten times a second. */
 function eventsMaxDefault(options: WorkloadOptions): number {
-	const { nodeCount, ratePerSecond, timeLimitUs } = options;
+	const { workload, ratePerSecond, timeLimitUs } = options;
+	const nodeCount = options.nodes.length;
 	const operations = (ratePerSecond * timeLimitUs) / usPerSecond;
 	const gossip = (60 * nodeCount * nodeCount * durationUs(options)) / usPerSecond;
-	return 100_000 * Math.ceil((testEventsMaxDefault + 100 * nodeCount * operations + gossip) / 100_000);
+	// A poll or a transaction can take a request to a service for each of its keys and values, and retries.
+	const storeEvents = keyPoolWorkloads.some((name) => name === workload) ? 300 : 0;
+	return 100_000 * Math.ceil((testEventsMaxDefault + (100 * nodeCount + storeEvents) * operations + gossip) / 100_000);
 }
 
 /** @throws QuorateError `usage`, `lab-invalid`, `command-invalid` */
@@ -170,7 +207,7 @@ export function prepareWorkloadTest(
 	program: ServerProgram,
 	overrides: Partial<SearchSpec>,
 ): SearchSetup {
-	const { partitionIntervalUs } = options;
+	const { nemesis } = options;
 	const spec = testSpec(
 		{ nodes: ["role:server"], faultsMax: searchLimits.faults, testEventsMax: eventsMaxDefault(options) },
 		overrides,
@@ -179,8 +216,6 @@ export function prepareWorkloadTest(
 	const fromUs = startUs(options);
 	const requestGapUs = usPerSecond / options.ratePerSecond;
 	const faults =
-		partitionIntervalUs === null
-			? { kinds: [] }
-			: { kinds: ["partition" as const], partitionNemesis: { intervalUs: partitionIntervalUs, requestGapUs } };
+		nemesis === null ? { kinds: [] } : { kinds: nemesis.kinds, nemesis: { intervalUs: nemesis.intervalUs, requestGapUs } };
 	return { ...setup, space: { ...setup.space, ...faults, fromUs, healUs: fromUs + options.timeLimitUs } };
 }
