@@ -71,6 +71,7 @@ export default defineConfig({
 			standaloneEntry("supervisor-thread", "src/main/threads/nodes/supervisor-thread.ts"),
 			standaloneEntry("cluster-thread", "src/main/simulation/cluster-thread.ts"),
 			standaloneEntry("batch-thread", "src/main/batch/batch-thread.ts"),
+			standaloneEntry("module-thread", "src/main/sandbox/module-thread.ts"),
 			nodeProgram({ root, target: nodeTarget, external, folder: "node-program" }),
 			quickJsAsset(),
 			fileSummaries(root),

@@ -1,7 +1,11 @@
 /** Import this to run programs from the sources, without a build. Tests and development scripts do. */
-import { installSandboxEngine } from "../../src/core/sandbox/sandbox-engine.ts";
+import { installModuleEngine, installSandboxEngine } from "../../src/core/sandbox/sandbox-engine.ts";
 import { sandboxLimits } from "../../src/main/sandbox/limits.ts";
+import { WasiEngine } from "../../src/main/sandbox/module-engine.ts";
 import { QuickJsEngine } from "../../src/main/sandbox/quickjs-engine.ts";
 import { instrumentedQuickJs } from "./instrument.ts";
 
+installModuleEngine(
+	() => new WasiEngine({ entry: new URL("../../src/main/sandbox/module-thread.ts", import.meta.url) }),
+);
 installSandboxEngine((version) => new QuickJsEngine(instrumentedQuickJs(version), sandboxLimits[version]));

@@ -17,7 +17,7 @@ import type { FactValue } from "../shared/fact.ts";
 import type { ServiceCategory } from "../shared/lab/service-categories.ts";
 import type { Setting } from "../shared/lab/settings.ts";
 import type { MessageShapes } from "../shared/plan/body-shape.ts";
-import type { Program } from "../shared/program/program.ts";
+import type { PackedModule, Program } from "../shared/program/program.ts";
 import type { SandboxVersion } from "../shared/program/sandbox-version.ts";
 import type { LocalUs } from "../shared/units.ts";
 import type { Sandbox, SandboxScript } from "./sandbox/sandbox-api.ts";
@@ -245,6 +245,11 @@ export interface NodeContext {
 	 * @param version defaults to the latest
 	 */
 	openSandbox(scripts: readonly SandboxScript[], version?: SandboxVersion): Sandbox;
+	/**
+	 * Creates a sandbox for a WebAssembly program. Its calls take the events of os/program/protocol.ts, starting with
+	 * `start`, and return that protocol's effects. The sandbox is released when the node stops.
+	 */
+	openModule(module: PackedModule): Sandbox;
 	/**
 	 * Crashes the node. Unlike `throw`, it keeps the handler's effects so far, and up to 8,000 characters of `detail`.
 	 */

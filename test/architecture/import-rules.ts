@@ -156,6 +156,7 @@ export const entryPoints = [
 	"src/main/progress/progress-thread.ts",
 	"src/main/assignment/work-thread.ts",
 	"src/main/batch/batch-thread.ts",
+	"src/main/sandbox/module-thread.ts",
 	"src/preload/index.ts",
 	"src/renderer/main.tsx",
 ];

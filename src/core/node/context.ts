@@ -7,7 +7,7 @@ import { decode, encode, encodeTransient, type PlainValue } from "../../shared/c
 import { ByteArena, type ByteRange, emptyRange, lengthOf } from "../../shared/encoding/byte-range.ts";
 import { assert, fail } from "../../shared/errors.ts";
 import { messageBytesMax } from "../../shared/plan/plan.ts";
-import type { Program } from "../../shared/program/program.ts";
+import type { PackedModule, Program } from "../../shared/program/program.ts";
 import { latestSandboxVersion, type SandboxVersion } from "../../shared/program/sandbox-version.ts";
 import type { LocalUs } from "../../shared/units.ts";
 import type { Delivery } from "../executor.ts";
@@ -27,7 +27,7 @@ import type {
 	Timer,
 } from "../node-api.ts";
 import type { Sandbox, SandboxScript } from "../sandbox/sandbox-api.ts";
-import { openSandbox } from "../sandbox/sandbox-engine.ts";
+import { type OpenSandbox, openModule, openSandbox, type SandboxOptions } from "../sandbox/sandbox-engine.ts";
 import { CallbackTarget, eventRanks } from "./local-events.ts";
 import type { Machine } from "./machine.ts";
 import { OneShotSignal } from "./one-shot-signal.ts";
@@ -195,9 +195,17 @@ export class ProgramContext implements NodeContext {
 	}
 
 	openSandbox(scripts: readonly SandboxScript[], version: SandboxVersion = latestSandboxVersion): Sandbox {
+		return this.#ownSandbox((options) => openSandbox(scripts, version, options));
+	}
+
+	openModule(module: PackedModule): Sandbox {
+		return this.#ownSandbox((options) => openModule(module, options));
+	}
+
+	#ownSandbox(open: (options: SandboxOptions) => OpenSandbox): Sandbox {
 		const machine = this.#machine;
 		const sandboxCount = Math.max(1, this.nodes.filter(({ program }) => program !== undefined).length);
-		const sandbox = openSandbox(scripts, version, { sandboxCount, nowUs: () => machine.nowUs() });
+		const sandbox = open({ sandboxCount, nowUs: () => machine.nowUs() });
 		machine.sandboxes.push(sandbox);
 		return sandbox;
 	}

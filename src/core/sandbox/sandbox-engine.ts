@@ -3,6 +3,7 @@
  * (src/main/sandbox). An engine caches compiled code and memory for all kernels of its thread, and has no other state.
  */
 import { assert, QuorateError } from "../../shared/errors.ts";
+import type { PackedModule } from "../../shared/program/program.ts";
 import type { SandboxVersion } from "../../shared/program/sandbox-version.ts";
 import type { Sandbox, SandboxScript } from "./sandbox-api.ts";
 
@@ -22,6 +23,19 @@ export interface SandboxEngine {
 	open(scripts: readonly SandboxScript[], options: SandboxOptions): OpenSandbox;
 }
 
+export interface ModuleEngine {
+	open(module: PackedModule, options: SandboxOptions): OpenSandbox;
+}
+
+let createModuleEngine: (() => ModuleEngine) | null = null;
+let moduleEngine: ModuleEngine | null = null;
+
+/** `create` is called when the thread opens its first WebAssembly program. */
+export function installModuleEngine(create: () => ModuleEngine): void {
+	createModuleEngine = create;
+	moduleEngine = null;
+}
+
 let createEngine: ((version: SandboxVersion) => SandboxEngine) | null = null;
 const engines = new Map<SandboxVersion, SandboxEngine>();
 
@@ -37,20 +51,24 @@ export function sandboxEngine(version: SandboxVersion): SandboxEngine {
 	return engine;
 }
 
+function describeHostFailure(cause: unknown): Pick<QuorateError, "code" | "message" | "advice"> {
+	return {
+		code: "too-busy",
+		message: `This computer cannot run the sandbox for programs (${cause instanceof Error ? cause.message : String(cause)})`,
+		advice: "Close other programs, use fewer threads, or remove the limit on virtual memory (ulimit -v).",
+	};
+}
+
 /**
- * This computer cannot run a sandbox. It ends the run, because a crash of the node would blame the program and change
- * the digest.
+ * This computer cannot run a sandbox, or its module is refused. It ends the run, because a crash of the node would
+ * blame the program and change the digest.
  */
 export class SandboxFailure extends QuorateError {
 	constructor(cause: unknown) {
-		super(
-			"too-busy",
-			`This computer cannot run the sandbox for programs (${cause instanceof Error ? cause.message : String(cause)})`,
-			{
-				advice: "Close other programs, use fewer threads, or remove the limit on virtual memory (ulimit -v).",
-				cause,
-			},
-		);
+		// A module in a saved file is first read when its node starts.
+		const { code, message, advice } =
+			cause instanceof QuorateError && cause.code === "lab-invalid" ? cause : describeHostFailure(cause);
+		super(code, message, { advice, cause });
 	}
 }
 
@@ -69,7 +87,20 @@ export function openSandbox(
 	version: SandboxVersion,
 	options: SandboxOptions,
 ): OpenSandbox {
-	const sandbox = onHost(() => sandboxEngine(version).open(scripts, options));
+	return guardSandbox(() => sandboxEngine(version).open(scripts, options));
+}
+
+/** @throws SandboxFailure, also from the sandbox's methods */
+export function openModule(module: PackedModule, options: SandboxOptions): OpenSandbox {
+	return guardSandbox(() => {
+		assert(createModuleEngine !== null, "this thread's entry point installs a module engine");
+		moduleEngine ??= createModuleEngine();
+		return moduleEngine.open(module, options);
+	});
+}
+
+function guardSandbox(open: () => OpenSandbox): OpenSandbox {
+	const sandbox = onHost(open);
 	return {
 		call: (input) => onHost(() => sandbox.call(input)),
 		peek: (input) => onHost(() => sandbox.peek(input)),

@@ -1,14 +1,17 @@
-/** Gives the kernel of this thread its sandbox engine. Nothing is read or compiled until a node runs a program. */
-import { installSandboxEngine } from "../../core/sandbox/sandbox-engine.ts";
+/** Gives the kernel of this thread its sandbox engines. Nothing is read or compiled until a node runs a program. */
+import { installModuleEngine, installSandboxEngine } from "../../core/sandbox/sandbox-engine.ts";
 import type { SandboxVersion } from "../../shared/program/sandbox-version.ts";
 import { sandboxLimits } from "./limits.ts";
+import { WasiEngine, type WasiEngineOptions } from "./module-engine.ts";
 import { QuickJsEngine } from "./quickjs-engine.ts";
 
 /** The instrumented module, beside the built entry files. */
 export const quickJsFileName = (version: SandboxVersion): string => `quickjs-${version}.wasm`;
 
-/** V8 shares the compiled code between the threads that load the same bytes. */
-export function installQuickJs(locate: (fileName: string) => URL): void {
+/** @param locate finds a file of the build */
+export function installEngines(locate: (fileName: string) => URL, options: Pick<WasiEngineOptions, "load"> = {}): void {
+	installModuleEngine(() => new WasiEngine({ ...options, entry: locate("module-thread.js") }));
+	// V8 shares the compiled code between the threads that load the same bytes.
 	installSandboxEngine((version) => {
 		const wasm = process.getBuiltinModule("node:fs").readFileSync(locate(quickJsFileName(version)));
 		return new QuickJsEngine(wasm, sandboxLimits[version]);

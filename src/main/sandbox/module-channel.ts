@@ -48,7 +48,8 @@ export class ModuleChannel<Outgoing, Incoming> {
 	receive(timeoutMs: number): Incoming | undefined {
 		// A wake-up can belong to a message that has already been taken.
 		while (Atomics.load(this.#words, this.#receivedWord) === this.#receivedCount)
-			if (Atomics.wait(this.#words, this.#receivedWord, this.#receivedCount, timeoutMs) === "timed-out") return undefined;
+			if (Atomics.wait(this.#words, this.#receivedWord, this.#receivedCount, timeoutMs) === "timed-out")
+				return undefined;
 		this.#receivedCount = (this.#receivedCount + 1) | 0;
 		return this.#port.poll()?.message as Incoming;
 	}

@@ -3,7 +3,13 @@
  * its stack. They never keep the process alive, and end with the thread that started them.
  */
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from "node:worker_threads";
-import { channelWords, ModuleChannel, type ModuleReply, type ModuleRequest, moduleThreadStates } from "./module-channel.ts";
+import {
+	channelWords,
+	ModuleChannel,
+	type ModuleReply,
+	type ModuleRequest,
+	moduleThreadStates,
+} from "./module-channel.ts";
 import { threadStackMb } from "./wasi/host-limits.ts";
 import type { StepResult } from "./wasi/module-process.ts";
 

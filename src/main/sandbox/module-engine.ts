@@ -2,21 +2,22 @@
 import type { SandboxResult, SandboxStop } from "../../core/sandbox/sandbox-api.ts";
 import type { ModuleEngine, OpenSandbox, SandboxOptions } from "../../core/sandbox/sandbox-engine.ts";
 import type { PackedModule } from "../../shared/program/program.ts";
-import { type CompiledModule, compiledModule } from "./compiled-modules.ts";
+import { type LoadedModule, loadModule } from "./load-module.ts";
 import { type ModuleThread, type ModuleThreadOptions, ModuleThreadPool } from "./module-client.ts";
 import { type HostLimits, hostLimits } from "./wasi/host-limits.ts";
 import { memoryMessage, workMessage } from "./wasi/limit-messages.ts";
 import type { StepResult } from "./wasi/module-process.ts";
+import type { CompiledModule } from "./wasm/web-assembly.ts";
 import { WorkBudget } from "./work-budget.ts";
 
 export interface WasiEngineOptions extends ModuleThreadOptions {
 	readonly limits?: HostLimits;
-	readonly compile?: (packed: PackedModule) => CompiledModule;
+	readonly load?: (packed: PackedModule) => LoadedModule;
 }
 
 class ModuleSandbox implements OpenSandbox {
 	readonly #pool: ModuleThreadPool;
-	readonly #module: WebAssembly.Module;
+	readonly #module: CompiledModule;
 	readonly #limits: HostLimits;
 	readonly #nowUs: () => number;
 	readonly #budget: WorkBudget;
@@ -24,7 +25,7 @@ class ModuleSandbox implements OpenSandbox {
 	#thread: ModuleThread | null = null;
 	#stop: SandboxStop | null = null;
 
-	constructor(pool: ModuleThreadPool, compiled: CompiledModule, limits: HostLimits, nowUs: () => number) {
+	constructor(pool: ModuleThreadPool, compiled: LoadedModule, limits: HostLimits, nowUs: () => number) {
 		this.#pool = pool;
 		this.#module = compiled.module;
 		this.#limits = limits;
@@ -69,16 +70,16 @@ class ModuleSandbox implements OpenSandbox {
 export class WasiEngine implements ModuleEngine {
 	readonly #pool: ModuleThreadPool;
 	readonly #limits: HostLimits;
-	readonly #compile: (packed: PackedModule) => CompiledModule;
+	readonly #load: (packed: PackedModule) => LoadedModule;
 
-	constructor({ limits = hostLimits, compile = compiledModule, ...threadOptions }: WasiEngineOptions) {
+	constructor({ limits = hostLimits, load = loadModule, ...threadOptions }: WasiEngineOptions) {
 		this.#pool = new ModuleThreadPool(threadOptions);
 		this.#limits = limits;
-		this.#compile = compile;
+		this.#load = load;
 	}
 
 	open(packed: PackedModule, { sandboxCount, nowUs }: SandboxOptions): ModuleSandbox {
 		const memoryBytes = Math.min(this.#limits.memoryBytes, Math.floor(this.#limits.labMemoryBytes / sandboxCount));
-		return new ModuleSandbox(this.#pool, this.#compile(packed), { ...this.#limits, memoryBytes }, nowUs);
+		return new ModuleSandbox(this.#pool, this.#load(packed), { ...this.#limits, memoryBytes }, nowUs);
 	}
 }

@@ -1,7 +1,13 @@
 /** Entry point of a thread that runs WebAssembly programs, one after another. It exits when it has been idle for long. */
 import { receiveMessageOnPort, workerData } from "node:worker_threads";
 import { assert } from "../../shared/errors.ts";
-import { channelWords, ModuleChannel, type ModuleReply, type ModuleRequest, moduleThreadStates } from "./module-channel.ts";
+import {
+	channelWords,
+	ModuleChannel,
+	type ModuleReply,
+	type ModuleRequest,
+	moduleThreadStates,
+} from "./module-channel.ts";
 import type { ModuleThreadData } from "./module-client.ts";
 import { type ModuleJob, ModuleProcess, type StepResult } from "./wasi/module-process.ts";
 

@@ -4,19 +4,21 @@
 import type { CallResult } from "./guest-call.ts";
 import type { SandboxLimits } from "./limits.ts";
 
+export type WorkLimits = Pick<SandboxLimits, "work" | "longCalls">;
+
 /** The fuel of a call, with the surcharges. */
-export function workOf({ work }: SandboxLimits, { fuel, output, outputBytes }: Omit<CallResult, "stop">): number {
+export function workOf({ work }: WorkLimits, { fuel, output, outputBytes }: Omit<CallResult, "stop">): number {
 	return fuel + work.fuelPerCall + output.length * work.fuelPerOutput + outputBytes * work.fuelPerOutputByte;
 }
 
 /** Two token buckets of fuel. */
 export class WorkBudget {
-	readonly #limits: SandboxLimits;
+	readonly #limits: WorkLimits;
 	#workLeft: number;
 	#longCallsLeft: number;
 	#refilledAtUs: number;
 
-	constructor(limits: SandboxLimits, nowUs: number) {
+	constructor(limits: WorkLimits, nowUs: number) {
 		this.#limits = limits;
 		this.#workLeft = limits.work.reserveFuel;
 		this.#longCallsLeft = limits.longCalls.reserveFuel;

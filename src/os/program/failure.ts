@@ -45,15 +45,18 @@ function describeCause({ message, isTimer, isResumed }: Cause): string {
 }
 
 /** The distinct frames that are in the program's files, innermost first. */
-function findOwnFrames(stack: string, { modules }: Program): SourceLine[] {
+function findOwnFrames(stack: string, { modules, wasm }: Program): SourceLine[] {
 	const frames = new Map<string, SourceLine>();
 	for (const frame of stack.split("\n")) {
 		const position = /:(\d{1,9})(?::\d+)?\)?$/.exec(frame);
 		if (position === null) continue;
 		const place = frame.slice(0, position.index);
-		const module = modules.find(({ path }) => place.endsWith(`(${path}`) || place.trim() === `at ${path}`);
-		if (module !== undefined)
-			frames.set(`${module.path}:${position[1]}`, { path: module.path, line: Number(position[1]) });
+		// The sandbox of a WebAssembly program lists only the program's own frames.
+		const path =
+			wasm === undefined
+				? modules.find(({ path }) => place.endsWith(`(${path}`) || place.trim() === `at ${path}`)?.path
+				: place.trim().slice("at ".length);
+		if (path !== undefined) frames.set(`${path}:${position[1]}`, { path, line: Number(position[1]) });
 	}
 	return [...frames.values()];
 }
@@ -66,7 +69,8 @@ export function describeFailure({ message, stack = "" }: Failure, program: Progr
 	return formatProgramError({
 		...(innermost ?? { path: program.entry, line: null }),
 		message: shorten(hint === "" ? message : `${message}. ${hint}`, messageLengthMax),
-		context: describeCause(cause),
+		// A module waits only for its earliest deadline, so the step that set a timer is unknown.
+		context: program.wasm !== undefined && cause.isTimer ? "after a sleep or a timer" : describeCause(cause),
 		callers: callers.slice(0, callersMax),
 	});
 }

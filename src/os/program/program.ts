@@ -29,7 +29,7 @@ export const programDefinition: ServiceDefinition = {
 	outputCommit: false,
 	title: "Program",
 	category: "internal",
-	summary: "Runs a JavaScript or TypeScript program in a sandbox.",
+	summary: "Runs a JavaScript, TypeScript or WebAssembly program in a sandbox.",
 	names: [programMessageName, timerName, timeoutName, judgeFailedFact, judgePassedFact, judgeInvariant.name],
 	bodies: { [programMessageName]: { body: { parts: ["type", "json"] } } },
 	invariants: [judgeInvariant],

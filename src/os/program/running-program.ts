@@ -21,6 +21,8 @@ import { StdioMessages } from "./stdio-messages.ts";
 
 /** As in Maelstrom. */
 const initTimeoutUs = 10_000_000;
+/** WebAssembly programs send within the limits of this version of the sandbox. */
+const moduleOutboxVersion = 2;
 const explanationLengthMax = 2_000;
 const noEntryPoint =
 	"the program neither exports a default function nor reads stdin. Start it with: export default function (node) { ... }";
@@ -79,8 +81,9 @@ export class RunningProgram implements GuestPort {
 			ctx.programs.find(({ entry }) => entry === config.entry) ??
 			fail(`program: the lab has no program ${config.entry}`);
 		this.#info = describeStart(ctx, config, this.#program);
-		const { sandboxVersion = firstSandboxVersion } = this.#program;
-		this.#sandbox = ctx.openSandbox(scriptsOf(this.#program), sandboxVersion);
+		const { wasm, sandboxVersion = wasm === undefined ? firstSandboxVersion : moduleOutboxVersion } = this.#program;
+		this.#sandbox =
+			wasm === undefined ? ctx.openSandbox(scriptsOf(this.#program), sandboxVersion) : ctx.openModule(wasm);
 		this.#log = new ProgramLog(ctx);
 		this.#outbox = new Outbox(ctx, sandboxVersion);
 		this.#backlog = new Backlog(ctx, this);

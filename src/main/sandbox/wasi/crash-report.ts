@@ -16,7 +16,8 @@ const goStandardPackages = new Set(
 const dependencyPath = /@v\d|\/vendor\/|^\/rustc\/|^library\/|\/\.cargo\/|\/rustlib\//;
 
 const goLogPrefix = /^\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d(?:\.\d+)? /;
-const unsupportedInRust = /failed to spawn thread|can't spawn worker thread|condvar wait not supported|can't block with web/i;
+const unsupportedInRust =
+	/failed to spawn thread|can't spawn worker thread|condvar wait not supported|can't block with web/i;
 const threadAdvice =
 	"A WebAssembly program has only one thread. Read stdin in one loop, or test a native build with --bin";
 
@@ -27,7 +28,9 @@ function isGoLibrary(functionLine: string, path: string): boolean {
 	const name = functionLine.replace(/^created by /, "");
 	const [firstSegment = ""] = /^[^/(]*(?=\/)|^[^.(]*/.exec(name) ?? [];
 	return (
-		goStandardPackages.has(firstSegment) || name.startsWith("github.com/jepsen-io/maelstrom/") || dependencyPath.test(path)
+		goStandardPackages.has(firstSegment) ||
+		name.startsWith("github.com/jepsen-io/maelstrom/") ||
+		dependencyPath.test(path)
 	);
 }
 

@@ -1,4 +1,5 @@
 /** Checked access to a module's linear memory. Addresses and lengths are unsigned, and come from the module. */
+import type { ModuleMemory } from "../wasm/web-assembly.ts";
 
 /** The error numbers of WASI preview 1 that this host returns. */
 export const errno = {
@@ -15,10 +16,10 @@ export const errno = {
 export const badAddress = Symbol("bad address");
 
 export class GuestMemory {
-	readonly #memory: WebAssembly.Memory;
+	readonly #memory: ModuleMemory;
 	#bytes: Buffer;
 
-	constructor(memory: WebAssembly.Memory) {
+	constructor(memory: ModuleMemory) {
 		this.#memory = memory;
 		this.#bytes = Buffer.from(memory.buffer);
 	}

@@ -2,6 +2,7 @@
  * The limits of a running WebAssembly program. All are counts, so a program stops at the same event on every computer.
  * docs/development/sandbox-limits.md derives them from measurements.
  */
+import { moduleLimits } from "../wasm/module-limits.ts";
 import type { WorkLimits } from "../work-budget.ts";
 
 const mebibyte = 1_048_576;
@@ -30,15 +31,21 @@ export const hostLimits: HostLimits = {
 	loadFuel: 500_000_000,
 	hostCallFuel: 100,
 	hostBytesPerFuel: 4,
-	work: { reserveFuel: 1_000_000_000, fuelPerUs: 1_000, fuelPerCall: 20_000, fuelPerOutput: 2_000, fuelPerOutputByte: 4 },
+	work: {
+		reserveFuel: 1_000_000_000,
+		fuelPerUs: 1_000,
+		fuelPerCall: 20_000,
+		fuelPerOutput: 2_000,
+		fuelPerOutputByte: 4,
+	},
 	longCalls: { fromFuel: 50_000_000, reserveFuel: 500_000_000, fuelPerUs: 50 },
-	memoryBytes: 128 * mebibyte,
+	memoryBytes: moduleLimits.memoryBytes,
 	labMemoryBytes: 2_048 * mebibyte,
-	frameBytes: 4 * mebibyte,
+	frameBytes: 8 * mebibyte,
 	outputBytes: 16 * mebibyte,
 	outputCount: 50_000,
 	unreadBytes: 16 * mebibyte,
 };
 
 /** Four times `frameBytes`, so that the count always runs out before the thread's stack. */
-export const threadStackMb = 16;
+export const threadStackMb = 32;

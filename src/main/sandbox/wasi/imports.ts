@@ -151,16 +151,16 @@ export function createImports(system: System): { readonly [name: string]: Import
 	const implemented: Imports = { ...streamImports(system), ...processImports(system) };
 	const wrap =
 		// All other functions need the descriptor of a file, a directory or a socket.
-		(action: Import = () => errno.badDescriptor): Import =>
-		(...values) => {
-			system.charge({ items: 1 });
-			try {
-				return action(...values.map((value) => (typeof value === "number" ? value >>> 0 : 0)));
-			} catch (error) {
-				if (error === badAddress) return errno.fault;
-				throw error;
-			}
-		};
+			(action: Import = () => errno.badDescriptor): Import =>
+			(...values) => {
+				system.charge({ items: 1 });
+				try {
+					return action(...values.map((value) => (typeof value === "number" ? value >>> 0 : 0)));
+				} catch (error) {
+					if (error === badAddress) return errno.fault;
+					throw error;
+				}
+			};
 	const names = Object.keys(wasiSignatures) as WasiFunction[];
 	return Object.fromEntries(names.map((name) => [name, wrap(implemented[name])]));
 }

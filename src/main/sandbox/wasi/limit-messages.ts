@@ -1,5 +1,5 @@
 /** What a student reads when a WebAssembly program reaches a limit. These texts are in the event log. */
-import type { HostLimits } from "./host-limits.ts";
+import { type HostLimits, hostLimits } from "./host-limits.ts";
 import type { System } from "./system.ts";
 
 const mebibyte = 1_048_576;
@@ -12,7 +12,8 @@ export const stackMessage = "The program's calls are nested too deeply. Look for
 export const outputMessage = "The program wrote too much to stdout without waiting. Look for a loop that sends.";
 export const unreadMessage = "The program has stopped reading stdin, and too many messages are waiting there.";
 
-export function memoryMessage({ memoryBytes, labMemoryBytes }: HostLimits, isShare: boolean): string {
+export function memoryMessage({ memoryBytes, labMemoryBytes }: HostLimits): string {
+	const isShare = memoryBytes < hostLimits.memoryBytes && labMemoryBytes === hostLimits.labMemoryBytes;
 	const share = isShare ? `, its share of the ${labMemoryBytes / mebibyte} MiB for all nodes` : "";
 	return `The program needs more than ${Math.floor(memoryBytes / mebibyte)} MiB of memory${share}. Look for data or goroutines that pile up, and for an endless recursion.`;
 }

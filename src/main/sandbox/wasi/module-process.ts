@@ -16,12 +16,13 @@ import {
 import { assert } from "../../../shared/errors.ts";
 import type { CallResult } from "../guest-call.ts";
 import { MeteredInstance } from "../wasm/metered-instance.ts";
+import { type CompiledModule, webAssembly } from "../wasm/web-assembly.ts";
 import { CrashReport } from "./crash-report.ts";
 import { GuestMemory } from "./guest-memory.ts";
-import { type HostLimits, hostLimits } from "./host-limits.ts";
+import type { HostLimits } from "./host-limits.ts";
 import { createImports } from "./imports.ts";
 import { fuelMessage, memoryMessage, outputMessage, stackMessage, unreadMessage } from "./limit-messages.ts";
-import { LineQueue, LineSplitter } from "./streams.ts";
+import { countLines, LineQueue, LineSplitter } from "./streams.ts";
 import { descriptors, type System } from "./system.ts";
 import { VirtualClocks } from "./virtual-clocks.ts";
 
@@ -32,7 +33,7 @@ export interface StepResult extends CallResult {
 
 export interface ModuleJob {
 	/** Instrumented. */
-	readonly module: WebAssembly.Module;
+	readonly module: CompiledModule;
 	readonly limits: HostLimits;
 	/** The `start` event. */
 	readonly input: string;
@@ -122,6 +123,8 @@ export class ModuleProcess implements System {
 
 	write(descriptor: number, bytes: Buffer): void {
 		if (descriptor === descriptors.stderr) {
+			// An empty line is one byte for the module, and much more work for the host.
+			this.charge({ items: countLines(bytes) });
 			this.#stderr.write(bytes);
 			return;
 		}
@@ -190,8 +193,6 @@ export class ModuleProcess implements System {
 		this.#crashReport.add(line);
 		// The service would drop the line.
 		if (++this.#logLineCount <= logLinesMax) this.#emit(["log", "info", line.slice(0, logLineLengthMax + 1)]);
-		// An empty line costs the module one byte, and the host much more.
-		if (this.#instance.fuel >= 0) this.#instance.fuel -= this.#limits.hostCallFuel;
 	}
 
 	#describeEnd(ending: string): SandboxStop {
@@ -200,17 +201,15 @@ export class ModuleProcess implements System {
 	}
 
 	#describeTrap(error: unknown): SandboxStop {
-		if (!(error instanceof WebAssembly.RuntimeError)) throw error;
+		if (!(error instanceof webAssembly.RuntimeError)) throw error;
 		const limit = this.#instance.exceededLimit;
 		switch (limit) {
 			case "fuel":
 				return { reason: limit, message: fuelMessage(this.counts), stack: "" };
 			case "stack":
 				return { reason: limit, message: stackMessage, stack: "" };
-			case "memory": {
-				const message = memoryMessage(this.#limits, this.#limits.memoryBytes < hostLimits.memoryBytes);
-				return { reason: limit, message, stack: "" };
-			}
+			case "memory":
+				return { reason: limit, message: memoryMessage(this.#limits), stack: "" };
 			case "host-memory":
 				throw new Error("no memory is left for a WebAssembly program");
 			case undefined:

@@ -2,6 +2,12 @@
 
 const newline = 0x0a;
 
+export function countLines(bytes: Buffer): number {
+	let count = 0;
+	for (let index = 0; index < bytes.length; index++) if (bytes[index] === newline) count++;
+	return count;
+}
+
 /** Stdin. A read returns at most one line, as if the program had read each message before the next one arrived. */
 export class LineQueue {
 	#lines: Buffer[] = [];

@@ -1,6 +1,6 @@
-/** A part of the node program that only the threads of labs with programs load. It installs the sandbox engine. */
+/** A part of the node program that only the threads of labs with programs load. It installs the sandbox engines. */
 import { workerData } from "node:worker_threads";
-import { installQuickJs } from "../../sandbox/install.ts";
+import { installEngines } from "../../sandbox/install.ts";
 import type { NodeThreadData } from "./supervisor.ts";
 
-installQuickJs((fileName) => new URL(`../${fileName}`, (workerData as NodeThreadData).programUrl));
+installEngines((fileName) => new URL(`../${fileName}`, (workerData as NodeThreadData).programUrl));
