@@ -9,7 +9,12 @@ import { labPlan, runPlan } from "../support/lab-run.ts";
 
 export const fakeNodePath = join(import.meta.dirname, "fake-node.mjs");
 
-export function processLab({ workload = "echo", count = 1, story = [] as readonly string[], services = [] as readonly string[] } = {}): {
+export function processLab({
+	workload = "echo",
+	count = 1,
+	story = [] as readonly string[],
+	services = [] as readonly string[],
+} = {}): {
 	readonly text: string;
 	readonly plan: Plan;
 } {

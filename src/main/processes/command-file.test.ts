@@ -27,6 +27,12 @@ describe.skipIf(process.platform === "win32")("the file of a command", () => {
 		["bom.rb", "\ufeff#!/usr/bin/env ruby\n", 0o755, /byte order mark.*--bin ruby /],
 		["wide.py", Buffer.from("\ufeff#!/usr/bin/env python3\n", "utf16le"), 0o755, /UTF-16/],
 		["plain.js", "#!/usr/bin/env node\n", 0o644, /chmod \+x.*--bin node /],
+		["plain.py", "import sys\n", 0o644, /is not executable Name its interpreter: --bin python3 /],
+		["downloaded", "\x7fELF", 0o644, /chmod \+x on it.$/],
+		["main.go", "package main\n", 0o644, /is source code.*GOOS=wasip1/],
+		["Main.java", "class Main {}\n", 0o755, /is source code Compile it/],
+		["echo.jar", "PK", 0o644, /--bin java -- -jar /],
+		["module", "\0asm", 0o755, /WebAssembly module.*ends in .wasm/],
 	])("%s", (name, content, mode, expected) => {
 		writeFileSync(join(folder, name), content, { mode });
 		expect(refusal(join(folder, name))).toMatch(expected);

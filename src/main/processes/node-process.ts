@@ -3,7 +3,16 @@ import type { Message } from "../../core/node-api.ts";
 import type { ProcessMessage, ProcessOutput } from "../../os/process/recording.ts";
 import { shorten } from "../../os/program/program-log.ts";
 import { logLineLengthMax, logLinesMax } from "../../os/program/protocol.ts";
-import { type Endpoint, findInitReplyProblem, initLine, initSender, latestProtocolVersion, parseStdoutLine, passesDuringInit, stdinLine } from "../../os/program/stdio-protocol.ts";
+import {
+	type Endpoint,
+	findInitReplyProblem,
+	initLine,
+	initSender,
+	latestProtocolVersion,
+	parseStdoutLine,
+	passesDuringInit,
+	stdinLine,
+} from "../../os/program/stdio-protocol.ts";
 import type { MaelstromBody } from "../../shared/program/message.ts";
 import { formatThousands, usPerSecond } from "../../shared/units.ts";
 import { Child, type CommandLine, lineLengthMax } from "./child.ts";
