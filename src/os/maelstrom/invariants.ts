@@ -11,10 +11,9 @@ import { findLackOfProgress } from "./progress.ts";
 import { registerChecker } from "./register-checker.ts";
 import { echoChecker, uniqueIdChecker } from "./reply-checkers.ts";
 import { SetChecker } from "./set-checker.ts";
+import { transactionChecker } from "./transactions/transaction-checker.ts";
 
-const pendingChecker = (): Checker => ({ onOperation: () => null, undecided: () => "transactions are not checked" });
-
-const checkers: { readonly [name in WorkloadName]: (config: ClientConfig) => Checker } = {
+export const checkers: { readonly [name in WorkloadName]: (config: ClientConfig) => Checker } = {
 	echo: echoChecker,
 	"unique-ids": uniqueIdChecker,
 	broadcast: () => new SetChecker(),
@@ -23,8 +22,8 @@ const checkers: { readonly [name in WorkloadName]: (config: ClientConfig) => Che
 	"pn-counter": () => new CounterChecker(),
 	"lin-kv": registerChecker,
 	kafka: () => new KafkaChecker(),
-	"txn-rw-register": pendingChecker,
-	"txn-list-append": pendingChecker,
+	"txn-rw-register": (config) => transactionChecker({ workload: "txn-rw-register", models: config.consistencyModels }),
+	"txn-list-append": (config) => transactionChecker({ workload: "txn-list-append", models: config.consistencyModels }),
 };
 
 /** The first client's settings decide the rules. */

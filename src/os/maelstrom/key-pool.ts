@@ -21,7 +21,7 @@ export interface KeyPoolOptions {
 	readonly clientCount: number;
 	/** The lowest key. */
 	readonly firstKey: number;
-	readonly random: Random;
+	readonly random: Pick<Random, "chance">;
 	/** The share of the time limit that has passed. */
 	elapsedRatio(): number;
 }

@@ -1,7 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { type FakeNode, type Handler, runWorkload } from "../../../test/support/maelstrom-run.ts";
+import { logServer, transactionServer } from "../../../test/support/maelstrom-servers.ts";
 import type { MaelstromBody } from "../../shared/program/message.ts";
-import { type WorkloadName, workloadNames } from "./config.ts";
+import { readClientConfig, type WorkloadName, workloadNames } from "./config.ts";
 
 const allPassed = { validReplies: "passed", progress: "passed", consistent: "passed" };
 const partition = { story: [[200_000, "partition {n0} {n1 n2} for 800ms"]] as const };
@@ -45,9 +46,8 @@ function keyValue(values = new Map<unknown, unknown>()): Handler {
 	};
 }
 
-/** All servers share one map. */
-function singleCopy(): (node: FakeNode) => Handler {
-	const handler = keyValue();
+/** All servers share one state. */
+function singleCopy(handler: Handler): (node: FakeNode) => Handler {
 	return () => handler;
 }
 
@@ -65,7 +65,10 @@ const correct: { readonly [name in WorkloadName]: () => (node: FakeNode) => Hand
 	"g-set": () => replicated(readElements),
 	"g-counter": () => replicated(readSum),
 	"pn-counter": () => replicated(readSum),
-	"lin-kv": singleCopy,
+	"lin-kv": () => singleCopy(keyValue()),
+	kafka: () => singleCopy(logServer()),
+	"txn-rw-register": () => singleCopy(transactionServer()),
+	"txn-list-append": () => singleCopy(transactionServer()),
 };
 
 /** Lets `change` replace the replies of a correct server. */
@@ -172,6 +175,8 @@ describe.each([
 	["broadcast", "broadcast"],
 	["g-counter", "add"],
 	["lin-kv", "write"],
+	["kafka", "send"],
+	["txn-list-append", "txn"],
 ] as const)("%s: a change that took effect", (workload, type) => {
 	const withError = (code: number | null) =>
 		altered(workload, (body, node, reply) => {
@@ -195,6 +200,10 @@ describe("replies", () => {
 		["unique-ids", { ID: 1 }, 'but it must have the field "id"'],
 		["g-set", { value: {} }, 'but it must have the field "value" with a list'],
 		["g-counter", { value: "3" }, 'but it must have the field "value" with an integer'],
+		["kafka", { offset: -1 }, 'but it must have the field "offset" with an integer of at least 0'],
+		["kafka", { offset: 0, offsets: [] }, 'the field "offsets" with a map from keys to integers'],
+		["kafka", { offset: 0, offsets: {}, msgs: { 0: [1, 2] } }, "to lists of [offset, message] pairs"],
+		["txn-rw-register", { txn: [] }, 'the field "txn" with the steps [["w",'],
 		["g-counter", '{"type":"read_ok","in_reply_to":ID,"value":1e999}', "its type must be add_ok"],
 		[
 			"unique-ids",
@@ -214,6 +223,21 @@ describe("replies", () => {
 			});
 		},
 	);
+
+	test.each<readonly [string, (step: readonly unknown[]) => readonly unknown[]]>([
+		["function", ([, key, value]) => ["w", key, value]],
+		["key", ([kind, key, value]) => [kind, String(key), value]],
+		["written value", ([kind, key, value]) => [kind, key, kind === "r" ? value : [value]]],
+		["type of a read", ([kind, key, value]) => [kind, key, kind === "r" ? 1 : value]],
+		["length of a step", (step) => [...step, 0]],
+	])("a transaction's reply must not change the %s", (_, change) => {
+		const servers = altered("txn-list-append", (_body, _node, reply) => ({
+			txn: (reply() as { txn: unknown[][] }).txn.map(change),
+		}));
+		expect(runWorkload({ workload: "txn-list-append" }, servers).results.validReplies).toContain(
+			"in which each read has null or a list",
+		);
+	});
 
 	test("a forgotten in_reply_to is named", () => {
 		const { progress } = runWorkload({ workload: "echo" }, () => (body) => ({
@@ -287,4 +311,27 @@ test("the clients together keep the rate, and stop at the time limit", () => {
 	expect(load.length).toBeGreaterThan(160);
 	expect(load.length).toBeLessThan(240);
 	expect(Math.max(...load.map(({ calledUs }) => calledUs))).toBeLessThan(1_000_000);
+});
+
+describe("transactions", () => {
+	test("keep the limits of their length and of the writes to a key", () => {
+		const config = { workload: "txn-rw-register", rate: 300, keys: 2, transactionLength: 6, writesPerKey: 5 };
+		const sent = runWorkload(config, correct["txn-rw-register"]()).operations.map(({ request }) => request.txn ?? []);
+		const writes = sent.flat().filter(([kind]) => kind === "w");
+		expect(new Set(sent.map(({ length }) => length))).toEqual(new Set([1, 2, 3, 4, 5, 6]));
+		expect(new Set(writes.map(([, , value]) => value))).toEqual(new Set([1, 2, 3, 4, 5]));
+		expect(new Set(writes.map(String)).size).toBe(writes.length);
+	});
+
+	test("are checked against the chosen models, and a failure has its anomaly", () => {
+		const run = (consistencyModels: string | string[]) =>
+			runWorkload({ workload: "txn-rw-register", consistencyModels }, () => transactionServer());
+		expect(run("read-committed").results).toEqual(allPassed);
+		const { invariants } = run(["read-committed", "PL-SS"]);
+		expect(invariants.find(({ name }) => name === "maelstrom.consistent")?.violation?.anomaly).toBeDefined();
+	});
+
+	test.each([["linear"], [[]]])("refuse the consistency models %j", (consistencyModels) => {
+		expect(() => readClientConfig({ consistencyModels })).toThrow("must be one or more of read-uncommitted, ");
+	});
 });

@@ -202,7 +202,11 @@ function lastEmptyPolls(
 	const polls = new Map<string, { readonly poll: Operation; readonly from: number }>();
 	for (const poll of operations) {
 		const { client, phase, request, outcome, calledUs } = poll;
-		if (phase !== "final") continue;
+		if (phase !== "final") {
+			// A client that restarts begins its phases again.
+			deadlinesUs.delete(client);
+			continue;
+		}
 		const deadlineUs = deadlinesUs.get(client) ?? calledUs + finalPatienceUs;
 		deadlinesUs.set(client, deadlineUs);
 		const isEmpty = request.type === "poll" && outcome?.kind === "ok" && polledLogs(outcome).length === 0;

@@ -18,6 +18,8 @@ const assignRatio = 1 / 16;
 const catchUpRatio = 1 / 3;
 /** Servers may need several requests to a service for each key, and must still reply in time. */
 const keysPerPollMax = 4;
+/** The final polls grow to this size while the server replies quickly. */
+const keysPerFinalPollMax = 64;
 
 /** For each key, the offset at which the next poll begins. */
 type Positions = Map<string, number>;
@@ -147,16 +149,21 @@ export class KafkaDriver implements Driver {
 
 	/** Polls each key until the server returns nothing new. Removes the keys that are complete from `remaining`. */
 	*#drain(server: string, remaining: Positions): Task {
-		const all = [...remaining];
-		for (let start = 0; start < all.length; start += keysPerPollMax) {
-			const batch: Positions = new Map(all.slice(start, start + keysPerPollMax));
-			while (batch.size > 0 && (yield* this.#poll(server, "final", batch))) {
-				for (const [key, position] of batch) {
-					remaining.set(key, position);
-					if (position <= (this.#sent.get(key) ?? 0)) continue;
-					remaining.delete(key);
-					batch.delete(key);
-				}
+		const { node, config } = this.#client;
+		const waiting = [...remaining].reverse();
+		const batch: Positions = new Map();
+		let batchSize = keysPerPollMax;
+		while (waiting.length > 0 || batch.size > 0) {
+			const count = Math.min(waiting.length, Math.max(0, batchSize - batch.size));
+			for (const [key, position] of waiting.splice(waiting.length - count).reverse()) batch.set(key, position);
+			const startUs = node.monoUs();
+			if (!(yield* this.#poll(server, "final", batch))) batch.clear();
+			if (node.monoUs() - startUs < config.timeoutUs / 4) batchSize = Math.min(keysPerFinalPollMax, 2 * batchSize);
+			for (const [key, position] of batch) {
+				remaining.set(key, position);
+				if (position <= (this.#sent.get(key) ?? 0)) continue;
+				remaining.delete(key);
+				batch.delete(key);
 			}
 		}
 	}

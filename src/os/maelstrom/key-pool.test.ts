@@ -1,0 +1,59 @@
+import { expect, test } from "vitest";
+import { Philox, wordToRatio } from "../../core/random.ts";
+import { KeyPool } from "./key-pool.ts";
+
+const writesPerKey = 16;
+const expectedWriteCount = 20_000;
+
+/** Random clients make `writeCount` writes, evenly spread over the time limit. The first client pauses in the middle. */
+function simulate(clientCount: number, writeCount: number, keyCount = 10) {
+	const generator = new Philox(1);
+	let drawCount = 0;
+	function ratio(): number {
+		generator.draw(0, drawCount++, 0, 0);
+		return wordToRatio(generator.w0);
+	}
+	let elapsedRatio = 0;
+	const pools = Array.from(
+		{ length: clientCount },
+		(_, clientIndex) =>
+			new KeyPool({
+				keyCount,
+				writesPerKey,
+				writeCount: expectedWriteCount,
+				clientIndex,
+				clientCount,
+				firstKey: 0,
+				random: { chance: (share) => ratio() < share },
+				elapsedRatio: () => elapsedRatio,
+			}),
+	);
+	const writes: { readonly client: number; readonly key: number; readonly value: number }[] = [];
+	for (let index = 0; index < writeCount; index++) {
+		elapsedRatio = index / writeCount;
+		const client = Math.floor(ratio() * clientCount);
+		const isPaused = client === 0 && elapsedRatio > 0.25 && elapsedRatio < 0.5;
+		if (!isPaused) writes.push({ client, ...(pools[client] as KeyPool).nextWrite() });
+	}
+	return writes;
+}
+
+test.each([
+	[1, 1_000],
+	[3, 2 * expectedWriteCount],
+	[50, 5_000],
+])("%i clients with %i writes never repeat a value of a key, or exceed its limit", (clientCount, writeCount) => {
+	const writes = simulate(clientCount, writeCount, 3);
+	expect(new Set(writes.map(({ key, value }) => `${key} ${value}`)).size).toBe(writes.length);
+	expect(writes.every(({ value }) => value >= 1 && value <= writesPerKey)).toBe(true);
+});
+
+test.each([200, 2_000, expectedWriteCount])("clients share their keys if they manage %i writes", (writeCount) => {
+	const writes = simulate(4, writeCount);
+	const byKey = Map.groupBy(writes, ({ key }) => key);
+	expect(writes.length / byKey.size).toBeGreaterThan(writesPerKey / 3);
+	// A client that has paused joins the others again.
+	const late = writes.slice(Math.floor(writes.length * 0.6)).filter(({ client }) => client === 0);
+	const shared = late.filter(({ key }) => byKey.get(key)?.some(({ client }) => client !== 0));
+	expect(shared.length / late.length).toBeGreaterThan(0.9);
+});
