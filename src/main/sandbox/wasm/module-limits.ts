@@ -10,6 +10,8 @@ export const moduleLimits = {
 	memoryBytes: 128 * 1_048_576,
 	types: 4_096,
 	parameters: 256,
+	/** Few, because one instruction moves them all, and fuel counts instructions. */
+	results: 16,
 	imports: 1_000,
 	functions: 100_000,
 	globals: 10_000,

@@ -52,14 +52,15 @@ export function itemAt<Item>(items: readonly Item[], index: number, kind: string
 
 export function readTypes(sections: Sections, limits: ModuleLimits = moduleLimits): readonly FunctionType[] {
 	const reader = sectionReader(sections, sectionIds.type);
-	const readValues = (items: string): number[] => reader.vector(() => reader.valueType(), [limits.parameters, items]);
+	const readValues = (limit: number, items: string): number[] =>
+		reader.vector(() => reader.valueType(), [limit, `${items} in one function`]);
 	let index = 0;
 	return reader.vector(() => {
 		const form = reader.byte();
 		if (collectedTypeForms.includes(form)) refuseFeature("garbageCollection");
 		if (form !== types.function) refuseDamaged("it contains an unknown type");
-		const parameters = readValues("parameters in one function");
-		return { index: index++, parameters, results: readValues("results in one function") };
+		const parameters = readValues(limits.parameters, "parameters");
+		return { index: index++, parameters, results: readValues(limits.results, "results") };
 	}, [limits.types, "types"]);
 }
 
