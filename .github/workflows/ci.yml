@@ -47,6 +47,11 @@ jobs:
       - name: Run the fast tier
         if: matrix.task == 'tests'
         run: npm test
+      - uses: actions/setup-go@v5
+        if: matrix.task == 'tests' && runner.os == 'Linux'
+        with:
+          go-version: stable
+          cache: false
       - name: Run the slow tier
         if: matrix.task == 'tests' && runner.os == 'Linux'
         run: npm run test:slow

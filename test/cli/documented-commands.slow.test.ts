@@ -66,8 +66,10 @@ beforeAll(async () => {
 
 /** Its examples use a command that the reader adds. */
 const faultGuide = join("docs", "development", "add-a-fault.md");
+/** Its examples need a compiler, and have their own test. */
+const goGuide = join("docs", "students", "go.md");
 const pages = globSync(["README.md", "docs/**/*.md"], { cwd: root }).filter(
-	(page) => page !== faultGuide && findExamples(page).length > 0,
+	(page) => page !== faultGuide && page !== goGuide && findExamples(page).length > 0,
 );
 
 test("the scan finds examples in fenced blocks, indented blocks and sentences", () => {

@@ -1,4 +1,5 @@
 /** The npm package provides the `quorate` command when installed from its tarball or from a git repository. */
+import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -6,6 +7,7 @@ import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { rootDirectory } from "../architecture/files.ts";
 import { bundledPackages } from "../architecture/import-rules.ts";
+import { buildGoProgram, goSkipReason } from "../support/go.ts";
 import { runAsUser, serveAsUser, userEnvironment } from "./user-environment.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quorate-package-"));
@@ -70,6 +72,26 @@ test("installed from the tarball, the package runs, saves, verifies, exports, ru
 	await server.stop();
 	await expect(fetch(server.address)).rejects.toThrow();
 });
+
+test.skipIf(goSkipReason !== null)(
+	"the installed package finds, shrinks and saves a Go program's failure, and verifies it without the program",
+	() => {
+		const folder = emptyFolder("go");
+		install(folder, archive);
+		expect(paths).toContain("resources/programs/examples/go/main.go");
+		const program = buildGoProgram(join(folder, "example"));
+		const options = ["-w", "broadcast", "--time-limit", "10", "--nemesis", "partition", "--nemesis-interval", "1"];
+		const args = ["--no", "quorate", "test", program, ...options, "--save", "failure.quorate", "--json"];
+		const { status, stdout } = spawnSync("npx", args, { cwd: folder, env: userEnvironment(), encoding: "utf8" });
+		expect(status).toBe(1);
+		const result = JSON.parse(stdout);
+		expect(result).toMatchObject({ status: "failed", faults: [expect.stringContaining("partition")] });
+
+		rmSync(dirname(program), { recursive: true });
+		for (const executor of ["inline", "threads"])
+			expect(quorate(folder, "verify", "failure.quorate", "--executor", executor)).toContain(`digest ${result.digest}`);
+	},
+);
 
 const buildTools = new Set([
 	"electron-vite",
