@@ -7,6 +7,7 @@ import { dirname, join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { type BenchOptions, cliOf } from "./baseline.ts";
 import { benchBoot } from "./boot.ts";
+import { benchCheckers } from "./checkers.ts";
 import { benchCommandLine, benchSearch } from "./command-line.ts";
 import { benchDrives } from "./drives.ts";
 import { benchEditorRun } from "./editor-run.ts";
@@ -56,6 +57,7 @@ const benchmarks: { readonly [name: string]: (options: BenchOptions) => Promise<
 	programs: benchPrograms,
 	exercise: benchExercise,
 	"whole-sets": benchWholeSets,
+	checkers: benchCheckers,
 	service: benchService,
 	"many-runs": benchManyRuns,
 	window: benchWindow,
