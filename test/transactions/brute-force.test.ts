@@ -92,7 +92,8 @@ test.for(["list", "register"] as const)(
 			const history = randomHistory(seed, datatype);
 			for (const model of consistencyModels) {
 				const { anomaly, problem } = compare(history, model);
-				if (problem !== null) expect.fail(`seed ${seed}, ${model}: ${problem}\n${JSON.stringify({ history, anomaly })}`);
+				if (problem !== null)
+					expect.fail(`seed ${seed}, ${model}: ${problem}\n${JSON.stringify({ history, anomaly })}`);
 				if (anomaly === null) passCounts.set(model, (passCounts.get(model) ?? 0) + 1);
 				else names.add(anomaly.name);
 				longestCycle = Math.max(longestCycle, anomaly?.edges.length ?? 0);

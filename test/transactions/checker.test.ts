@@ -58,7 +58,12 @@ const withSuffix = (...suffixes: readonly string[]): readonly ConsistencyModel[]
 	consistencyModels.filter((model) => suffixes.some((suffix) => model.endsWith(suffix)));
 
 function passedModels(design: Design, workload: Workload): readonly ConsistencyModel[] {
-	const operations = simulateDatabase({ design, writeKind: workload === lists ? "append" : "w", count: 1_000, seed: 1 });
+	const operations = simulateDatabase({
+		design,
+		writeKind: workload === lists ? "append" : "w",
+		count: 1_000,
+		seed: 1,
+	});
 	return consistencyModels.filter((model) => {
 		const { violation, undecided } = check(workload, [model], operations);
 		return violation === null && undecided === null;
@@ -149,7 +154,13 @@ const examples: readonly (readonly [string, Workload, ConsistencyModel, readonly
 	["future-read", registers, "read-committed", ["r1=1 w1=1"], "it wrote 1 only in a later step"],
 	["duplicate-elements", lists, "read-uncommitted", ["a1=1", "r1=[1,1]"], "The list has 1 more than once"],
 	["garbage-read", registers, "read-uncommitted", ["r1=0"], "must be read as null, not as 0."],
-	["incompatible-order", lists, "read-committed", ["a1=1 a1=2", "r1=[2,1]"], "T1 appended 1 before 2, but T2 read [2, 1]"],
+	[
+		"incompatible-order",
+		lists,
+		"read-committed",
+		["a1=1 a1=2", "r1=[2,1]"],
+		"T1 appended 1 before 2, but T2 read [2, 1]",
+	],
 	[
 		"incompatible-order",
 		lists,

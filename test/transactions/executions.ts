@@ -45,7 +45,12 @@ function readsMatch({ steps, outcome }: Transaction, candidates: (step: number) 
 const writtenKeys = ({ steps }: Transaction): number[] => steps.flatMap(([kind, key]) => (kind === "r" ? [] : [key]));
 
 /** `states[i]` is the database after the first `i` transactions of `order`. */
-function canCommit(next: Transaction, order: readonly Transaction[], states: readonly State[], rule: ModelRule): boolean {
+function canCommit(
+	next: Transaction,
+	order: readonly Transaction[],
+	states: readonly State[],
+	rule: ModelRule,
+): boolean {
 	const readsFrom = (start: State): boolean => {
 		const own = run(start, next);
 		return readsMatch(next, (step) => own.slice(step, step + 1));

@@ -8,7 +8,9 @@ import { asValues, precedes, type SmallHistory } from "./executions.ts";
 type Values = readonly Element[];
 
 const readsOf = ({ steps, outcome }: Transaction, key: number): readonly Values[] =>
-	outcome === "committed" ? steps.filter((step) => step[0] === "r" && step[1] === key).map((step) => asValues(step[2])) : [];
+	outcome === "committed"
+		? steps.filter((step) => step[0] === "r" && step[1] === key).map((step) => asValues(step[2]))
+		: [];
 
 const writesOf = ({ steps }: Transaction, key: number): Values =>
 	steps.filter((step) => step[0] !== "r" && step[1] === key).flatMap((step) => asValues(step[2]));

@@ -15,7 +15,8 @@ function shuffled<T>(items: readonly T[], choices: Choices): T[] {
 function randomRequests(choices: Choices, writeKind: "w" | "append"): MicroOperation[][] {
 	const count = 2 + choices.below(5);
 	let value = 0;
-	const step = (key: number, isRead: boolean): MicroOperation => (isRead ? ["r", key, null] : [writeKind, key, ++value]);
+	const step = (key: number, isRead: boolean): MicroOperation =>
+		isRead ? ["r", key, null] : [writeKind, key, ++value];
 	if (choices.oneIn(3)) {
 		const isAlternating = choices.oneIn(2);
 		const sides = Array.from({ length: count }, (_, key) =>
