@@ -63,7 +63,7 @@ const defects: readonly { readonly name: string; readonly remark: RegExp; make(p
 		{
 			name: "Student 25",
 			remark: /Not marked: made with a newer/,
-			make: (path) => edit(path, "PRAGMA user_version = 3"),
+			make: (path) => edit(path, "PRAGMA user_version = 4"),
 		},
 	];
 

@@ -9,7 +9,7 @@ import type { JsonValue } from "../../shared/encoding/canonical-json.ts";
 import { errorSentences, QuorateError } from "../../shared/errors.ts";
 import type { DamagedPart } from "../../shared/session/session.ts";
 import { openSession, type Session } from "../session-store/reader.ts";
-import { applicationId, schemaVersion } from "../session-store/schema.ts";
+import { applicationId, schemaVersionMax } from "../session-store/schema.ts";
 
 export interface OpenedHandIn {
 	readonly session: Session | null;
@@ -89,7 +89,7 @@ export function openHandIn(path: string): OpenedHandIn {
 	let session: Session | undefined;
 	try {
 		const header = readFileHeader(path);
-		if (header !== null && header.format > schemaVersion)
+		if (header !== null && header.format > schemaVersionMax)
 			return {
 				session: null,
 				handIn: null,

@@ -11,7 +11,7 @@ import { QuorateError } from "../../shared/errors.ts";
 import type { CompiledLab } from "../../shared/lab/compile.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { attachFiles, detachFiles, type SourceFiles } from "../../shared/program/attached-files.ts";
-import { folderOf } from "../../shared/program/source-path.ts";
+import { folderOf, isWasmPath, joinPath } from "../../shared/program/source-path.ts";
 import type { SearchSpec } from "../../shared/search/search-spec.ts";
 import { prepareSearch, type SearchSetup } from "../batch/search-setup.ts";
 import { editorSupportFiles } from "../run/editor-support.ts";
@@ -50,6 +50,32 @@ function listChangedImports({ lab, file }: Exercise, studentFiles: SourceFiles):
 	return [...studentFiles.keys()].filter((path) => path !== file && studentFiles.get(path) !== labFiles.get(path));
 }
 
+/** The exercise's lab, with a WebAssembly module on the nodes that run the student's file. */
+function labWithModule(exercise: Exercise, programPath: string): Exercise["lab"] {
+	const { lab, file } = exercise;
+	const { text } = detachFiles(lab.text);
+	const modulePath = file.replace(/\.\w+$/, ".wasm");
+	const renamed = text.replaceAll(/[\p{L}\p{N}_./-]+/gu, (word) =>
+		joinPath("", word) === file ? `./${modulePath}` : word,
+	);
+	// Keeps the judge's files and the version of their sandbox.
+	const withFiles = renamed + lab.text.slice(text.length);
+	const moduleLab = { ...lab, text: attachFiles(withFiles, readProgram(programPath, { as: modulePath }).files) };
+	const { programs = [] } = compileStarterLab({ ...exercise, lab: moduleLab }).plan;
+	if (programs.some(({ entry }) => entry === modulePath) && programs.every(({ entry }) => entry !== file))
+		return moduleLab;
+	throw new QuorateError("usage", `The lab of this exercise cannot run a WebAssembly module in place of ${file}`, {
+		advice: "Solve the exercise in JavaScript or TypeScript.",
+	});
+}
+
+function prepareTest(exercise: Exercise, lab: Exercise["lab"], overrides: Partial<SearchSpec>): SearchSetup {
+	const { variant, parameters } = exercise;
+	const { search } = compileStarterLab(exercise);
+	const settings = Object.entries(parameters).map(([name, value]) => ({ name, value }));
+	return prepareSearch(lab, testSpec(search, { variant: variant ?? "", settings, ...overrides }));
+}
+
 /**
  * Prepares the test of the program at `programPath`, in place of the exercise's starter code.
  * @throws QuorateError `lab-not-found`, `lab-invalid`, or `usage` if an import would replace a file of the judge
@@ -59,10 +85,15 @@ export function prepareExerciseTest(
 	programPath: string,
 	overrides: Partial<SearchSpec>,
 ): SearchSetup {
-	const { lab, file, variant, parameters } = exercise;
+	const { lab, file } = exercise;
+	if (isWasmPath(programPath)) {
+		const setup = prepareTest(exercise, labWithModule(exercise, programPath), overrides);
+		const warning = `a hand-in holds only ${file}, so a WebAssembly module can be tested, but not handed in.`;
+		return { ...setup, warnings: [...setup.warnings, warning] };
+	}
 	const studentFiles = readStudentFiles(exercise, programPath);
 	const changedImports = listChangedImports(exercise, studentFiles);
-	const { plan, search } = compileStarterLab(exercise);
+	const { plan } = compileStarterLab(exercise);
 
 	const conflict = listSourcePaths(plan, file).judge.find((path) => changedImports.includes(path));
 	if (conflict !== undefined) {
@@ -70,9 +101,7 @@ export function prepareExerciseTest(
 		throw new QuorateError("usage", message, { advice: `Rename your ${conflict}.` });
 	}
 
-	const studentLab = { ...lab, text: attachFiles(lab.text, studentFiles) };
-	const settings = Object.entries(parameters).map(([name, value]) => ({ name, value }));
-	const setup = prepareSearch(studentLab, testSpec(search, { variant: variant ?? "", settings, ...overrides }));
+	const setup = prepareTest(exercise, { ...lab, text: attachFiles(lab.text, studentFiles) }, overrides);
 
 	const isOtherLanguage = isTypeScript(programPath) && !isTypeScript(file);
 	const canBeHandedIn = changedImports.length === 0 && !isOtherLanguage;

@@ -269,6 +269,7 @@ export class LabService {
 			...runCalls({
 				...common,
 				connections: this.#connections,
+				restoreModules: (labText) => this.#editor.modules.labWithModules(labText),
 				resolveLabSource: (sourceId) => this.#resolveLabSource(sourceId),
 			}),
 			...logCalls(this.#runs, this.#reader),

@@ -4,6 +4,7 @@ import type { ServiceRegistry } from "../../core/node-api.ts";
 import type { CallReply } from "../../shared/contract/calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { describeLab } from "../../shared/lab/compile.ts";
+import { mapLabModules, toReference } from "../../shared/program/module-references.ts";
 import { fileStampSync } from "../files/file-stamp.ts";
 import type { CatalogFolders } from "../run/catalog-folders.ts";
 import { FileSummaries } from "../run/file-summaries.ts";
@@ -71,7 +72,12 @@ export function describeLabFully(
 ): CallReply<"labs.describe"> {
 	if (stored === undefined) {
 		const { text, fileName, guide } = readLab(library === undefined ? lab : resolveLabName(lab, library), folder);
-		return { lab: { ...describeLab(text, fileName), id: lab }, guide, guideFrom: "lab", text };
+		return {
+			lab: { ...describeLab(text, fileName), id: lab },
+			guide,
+			guideFrom: "lab",
+			text: mapLabModules(text, toReference),
+		};
 	}
 	const { text, guide } = stored;
 	const builtInGuide = guide === "" ? guideOfIdenticalLab(lab, text, folder) : "";
@@ -79,7 +85,7 @@ export function describeLabFully(
 		lab: describeLab(text),
 		guide: guide || builtInGuide,
 		guideFrom: builtInGuide === "" ? "lab" : "program",
-		text,
+		text: mapLabModules(text, toReference),
 	};
 }
 

@@ -2,6 +2,7 @@
 import { readStoredResult } from "../../shared/check/result.ts";
 import type { CallReply } from "../../shared/contract/calls.ts";
 import { labIdentity } from "../../shared/plan/lab-identity.ts";
+import { mapLabModules, toReference } from "../../shared/program/module-references.ts";
 import { lessonTitleFile } from "../../shared/session/session.ts";
 import type { Session } from "../session-store/reader.ts";
 import type { QueryResult } from "./reader-protocol.ts";
@@ -58,6 +59,6 @@ export function describeSession(session: Session): Omit<CallReply<"sessions.desc
 			})),
 		})),
 		damage: (session.damage?.reasons ?? []).slice(0, damageReasonsMax).map((reason) => reason.slice(0, 4_000)),
-		labText: session.labText,
+		labText: mapLabModules(session.labText, toReference),
 	};
 }

@@ -1,14 +1,16 @@
 /** Checks the text of the lab editor with its programs, which are partly on disk and partly unsaved. */
 
 import type { CallReply, CallRequest } from "../../shared/contract/calls.ts";
-import { labProblemsMax } from "../../shared/contract/editor-calls.ts";
+import { labProblemsMax, type ProgramFile } from "../../shared/contract/editor-calls.ts";
 import { findProgramEntries } from "../../shared/lab/program-references.ts";
 import type { ServiceInfo } from "../../shared/lab/services.ts";
 import { checkLab } from "../../shared/lab-editor/check-lab.ts";
 import type { LabProblem } from "../../shared/lab-editor/model.ts";
 import { attachFiles } from "../../shared/program/attached-files.ts";
+import { mapFileModules, toReference } from "../../shared/program/module-references.ts";
 import type { FindSource } from "../../shared/program/resolve-import.ts";
-import { normaliseSource } from "../../shared/program/source-path.ts";
+import { isWasmPath, normaliseSource } from "../../shared/program/source-path.ts";
+import { parseWasmText } from "../../shared/program/wasm-text.ts";
 import { sha256Hex } from "../files/hash.ts";
 import { collectProgramFiles, findOnDisk } from "./program-files.ts";
 
@@ -19,8 +21,9 @@ export type EditorCheck = Omit<CallRequest<"editor.check">, "place"> & {
 	readonly folder?: string | undefined;
 };
 
-/** Independent of the encoding and the line ends. */
-export const sourceVersion = (source: string): string => sha256Hex(normaliseSource(source));
+/** Independent of the encoding and the line ends, and of how a module is packed. */
+export const sourceVersion = ({ path, text }: Pick<ProgramFile, "path" | "text">): string =>
+	isWasmPath(path) ? parseWasmText(text).sha256 : sha256Hex(normaliseSource(text));
 
 /** The compiler takes a refused file for a missing one. */
 function withRefusals(problems: readonly LabProblem[], refusals: readonly string[]): readonly LabProblem[] {
@@ -49,7 +52,8 @@ export function checkEditedLab(
 	const find: FindSource = (path, programFolder) =>
 		unsaved.find((file) => file.path === path)?.text ?? findSaved(path, programFolder);
 	const { files, refusals } = collectProgramFiles(text, find);
-	const problems = withRefusals(checkLab({ text: attachFiles(text, files), services }).problems, refusals)
+	const labText = attachFiles(text, mapFileModules(files, toReference));
+	const problems = withRefusals(checkLab({ text: labText, services }).problems, refusals)
 		.slice(0, labProblemsMax)
 		.map((problem) => ({
 			...problem,
@@ -60,7 +64,9 @@ export function checkEditedLab(
 	if (entries.length + unsaved.length === 0) return { problems };
 	const saved = [...new Set([...files.keys(), ...unsaved.map(({ path }) => path)])].flatMap((path) => {
 		const source = findSaved(path, "");
-		return typeof source === "string" ? [{ path, text: normaliseSource(source), version: sourceVersion(source) }] : [];
+		if (typeof source !== "string") return [];
+		const file = { path, text: isWasmPath(path) ? source : normaliseSource(source) };
+		return [{ ...file, version: sourceVersion(file) }];
 	});
 	const missing = entries.filter((entry) => find(entry, "") === undefined);
 	return { problems, programs: { used: [...files.keys()], missing, saved } };

@@ -5,10 +5,12 @@
 import { lstatSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
+import { findProgramEntries } from "../../shared/lab/program-references.ts";
 import { solutionNamePattern } from "../../shared/lesson/directives.ts";
 import type { LabFiles } from "../../shared/lesson/lab-validator.ts";
 import { lessonLimits } from "../../shared/lesson/lesson.ts";
-import { attachFiles } from "../../shared/program/attached-files.ts";
+import { attachFiles, detachFiles } from "../../shared/program/attached-files.ts";
+import { isWasmPath } from "../../shared/program/source-path.ts";
 import { normaliseText } from "../../shared/text/typed-text.ts";
 import { readTextFile } from "../files/text-file.ts";
 import { attachProgramFiles, collectProgramFiles } from "./program-files.ts";
@@ -19,7 +21,17 @@ const labNamePattern = /\blab\W{1,12}([a-z][a-z0-9-]{0,57}\.ya?ml)\b/g;
 const solutionAttributePattern = new RegExp(String.raw`\bsolution\W{1,12}(${solutionNamePattern})(?![\w.-])`, "g");
 const isLabName = (name: string): boolean => /\.ya?ml$/i.test(name);
 
-function checkLabSize(text: string, fileName: string): string {
+function checkLab(text: string, fileName: string): string {
+	// Lessons are copied into progress files, assignments and hand-ins, where a module's megabytes do not belong.
+	const module = findProgramEntries(detachFiles(text).text).find(isWasmPath);
+	if (module !== undefined)
+		throw new QuorateError(
+			"lab-invalid",
+			`${fileName} runs ${module}, but a lesson cannot contain a WebAssembly module`,
+			{
+				advice: "Use a JavaScript or TypeScript program, or hand the lab out as a folder.",
+			},
+		);
 	if (text.length <= lessonLimits.labChars) return text;
 	throw new QuorateError(
 		"lab-invalid",
@@ -29,7 +41,7 @@ function checkLabSize(text: string, fileName: string): string {
 
 /** @throws QuorateError `lab-invalid`, `lab-not-found` */
 export function readLessonLab(path: string, fileName: string): string {
-	return checkLabSize(
+	return checkLab(
 		attachProgramFiles(readTextFile(path, { fileName, bytesMax: lessonFileBytesMax }), path, fileName),
 		fileName,
 	);
@@ -66,7 +78,7 @@ const nameOf = (path: string): string => path.split("/").at(-1) ?? "";
 export function attachPickedPrograms(picked: LabFiles): LabFiles {
 	const texts = new Map(Object.entries(picked));
 	const attach = (labText: string): string => {
-		const { files } = collectProgramFiles(labText, (path) => texts.get(nameOf(path)));
+		const { files } = collectProgramFiles(labText, (path) => (isWasmPath(path) ? undefined : texts.get(nameOf(path))));
 		const paths = [...files.keys()];
 		const namesakes = paths.filter((path) => paths.some((other) => other !== path && nameOf(other) === nameOf(path)));
 		if (namesakes.length === 0) return attachFiles(labText, files);
@@ -79,6 +91,6 @@ export function attachPickedPrograms(picked: LabFiles): LabFiles {
 		);
 	};
 	return Object.fromEntries(
-		[...texts].map(([name, text]) => [name, isLabName(name) ? checkLabSize(attach(text), name) : text]),
+		[...texts].map(([name, text]) => [name, isLabName(name) ? checkLab(attach(text), name) : text]),
 	);
 }

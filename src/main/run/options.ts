@@ -17,11 +17,13 @@ import { programService } from "../../shared/program/program.ts";
 import {
 	guideFile,
 	lessonTitleFile,
+	moduleSessionFormatVersion,
 	type SessionDetail,
 	type SessionHeader,
 	sessionFormatVersion,
 } from "../../shared/session/session.ts";
 import { normaliseNumber, normaliseQuantity } from "../../shared/text/typed-text.ts";
+import { separateModules } from "../session-store/modules.ts";
 import type { NewSession } from "../session-store/recording.ts";
 import {
 	type ExecutorName,
@@ -198,8 +200,9 @@ export function newSession({
 	createdMs,
 }: SessionOptions): NewSession {
 	const { labId, labVersion } = plan;
+	const stored = separateModules({ labText, plan });
 	const header: SessionHeader = {
-		formatVersion: sessionFormatVersion,
+		formatVersion: stored.modules.length === 0 ? sessionFormatVersion : moduleSessionFormatVersion,
 		engineVersion,
 		serviceVersions: collectServiceVersions(plan, registry),
 		eventSchemaVersion,
@@ -214,5 +217,5 @@ export function newSession({
 	const labFiles = Object.entries({ [guideFile]: guide, [lessonTitleFile]: lessonTitle })
 		.filter(([, text]) => text !== "")
 		.map(([path, text]) => ({ path, content: new TextEncoder().encode(text) }));
-	return { header, labText, planText: canonicalJson(plan), labFiles };
+	return { header, labText: stored.labText, planText: canonicalJson(stored.plan), labFiles, modules: stored.modules };
 }

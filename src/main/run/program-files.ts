@@ -176,6 +176,11 @@ export interface ProgramFiles {
 
 function renameEntry({ entry, files }: ProgramFiles, name: string): ProgramFiles {
 	if (name === entry) return { entry, files };
+	if (isWasmPath(entry) !== isWasmPath(name))
+		throw new QuorateError(
+			"lab-invalid",
+			`${entry} cannot take the place of ${name}, which is another kind of program`,
+		);
 	if (files.has(name))
 		throw new QuorateError("lab-invalid", `${entry} imports ${name}, which is the name that it runs under here`, {
 			advice: `Rename ${name}.`,

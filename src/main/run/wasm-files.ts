@@ -4,11 +4,12 @@ import { basename } from "node:path";
 import { LRUCache } from "lru-cache";
 import { describeUnsupportedProgram, goBuildCommand } from "../../shared/program/other-languages.ts";
 import type { Refusal } from "../../shared/program/resolve-import.ts";
-import { programLimits, wasmBytesMax } from "../../shared/program/source-path.ts";
-import { toWasmText } from "../../shared/program/wasm-text.ts";
+import { isWasmPath, programLimits, wasmBytesMax } from "../../shared/program/source-path.ts";
+import { parseWasmText, toWasmText } from "../../shared/program/wasm-text.ts";
 import { sha256Hex } from "../files/hash.ts";
 import { readBytes } from "../files/text-file.ts";
-import { packModule } from "../sandbox/packed-module.ts";
+import { packModule, unpackModule } from "../sandbox/packed-module.ts";
+import { findModuleProblem } from "../sandbox/wasm/check-module.ts";
 
 const magicBytes = 4;
 const wasmMagic = "0061736d";
@@ -41,23 +42,33 @@ export function explainUnsupportedFile(path: string): string {
 	return nativeMagicPattern.test(magic) ? nativeProblem : describeUnsupportedProgram(path);
 }
 
-/** By hash. The library and the editor read a lab again and again, and packing takes far longer than hashing. */
-const wasmTexts = new LRUCache<string, string>({
+/** By hash. The library and the editor read a lab again and again, and checking takes far longer than hashing. */
+const checkedModules = new LRUCache<string, string | Refusal>({
+	max: 100,
 	maxSize: 2 * programLimits.wasmChars,
-	sizeCalculation: (text) => text.length,
+	sizeCalculation: (result) => (typeof result === "string" ? result : result.refusal).length,
 });
+
+function checkAndPack(bytes: Uint8Array): string | Refusal {
+	const problem = findModuleProblem(bytes);
+	if (problem === undefined) return toWasmText(packModule(bytes));
+	const { message, advice } = problem;
+	// A refusal continues a sentence.
+	return { refusal: `${message.replace(/^The /, "the ")} ${advice}` };
+}
 
 /**
  * @returns the module's text among a lab's files
  * @throws QuorateError as `readBytes` does
  */
 export function readWasmFile(path: string, fileName: string): string | Refusal {
-	if (nativeMagicPattern.test(readMagic(path))) return { refusal: nativeProblem };
 	const bytes = readBytes(path, { fileName, bytesMax: wasmBytesMax });
 	const sha256 = sha256Hex(bytes);
-	const cached = wasmTexts.get(sha256);
-	if (cached !== undefined) return cached;
-	const text = toWasmText(packModule(bytes));
-	wasmTexts.set(sha256, text);
-	return text;
+	const result = checkedModules.get(sha256) ?? checkAndPack(bytes);
+	checkedModules.set(sha256, result);
+	return result;
 }
+
+/** The content of a lab's file on disk. @throws QuorateError `lab-invalid` for a damaged module */
+export const programFileBytes = ({ path, text }: { readonly path: string; readonly text: string }): Uint8Array =>
+	isWasmPath(path) ? unpackModule(parseWasmText(text)) : Buffer.from(text);

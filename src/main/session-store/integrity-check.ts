@@ -11,11 +11,17 @@ import { sameBytes } from "../../shared/encoding/bytes.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { eventSchemaVersion } from "../../shared/events/event-schema.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
-import { type DamagedPart, type SessionHeader, sessionLimits } from "../../shared/session/session.ts";
+import {
+	type DamagedPart,
+	moduleSessionFormatVersion,
+	type SessionHeader,
+	sessionLimits,
+} from "../../shared/session/session.ts";
 import { sanitiseText } from "../../shared/text/sanitise-text.ts";
 import type { Database } from "../database/database.ts";
 import { sha256 } from "../files/hash.ts";
 import { annotationsDigest, filesAreIntact } from "./annotations.ts";
+import { restoreModules } from "./modules.ts";
 import {
 	allBranches,
 	type BlockRow,
@@ -27,7 +33,7 @@ import {
 	runCount,
 	storedBranch,
 } from "./rows.ts";
-import { applicationId, isKnownFormat, matchesFormat, type SchemaRow, schemaVersion } from "./schema.ts";
+import { applicationId, isKnownFormat, matchesFormat, type SchemaRow, schemaVersionMax } from "./schema.ts";
 import { type BranchRow, computeBlockSeal, computeCommandSeal, computeRootSeal, computeSessionSeal } from "./seal.ts";
 import { notASessionError, translateError } from "./session-errors.ts";
 import { readHeader, readPlan, type StoredHeader } from "./session-json.ts";
@@ -105,7 +111,7 @@ function readFormatVersion(database: Database, path: string): number {
 	if (isKnownFormat(version)) return version;
 	throw new QuorateError(
 		"session-unsupported",
-		`${path} has session format ${version}; this version of Quorate reads formats up to ${schemaVersion}`,
+		`${path} has session format ${version}; this version of Quorate reads formats up to ${schemaVersionMax}`,
 		{
 			kept: "The file was not changed.",
 			advice: "Open it with a newer version of Quorate.",
@@ -370,15 +376,22 @@ export function checkSession(
 			damaged: damagedParts,
 			known: new Map(),
 		});
+		const stored = { labText: texts.lab, plan: plan.value };
+		const restored =
+			header.formatVersion < moduleSessionFormatVersion ? stored : tryRead(() => restoreModules(database, stored));
+		if (typeof restored === "string") {
+			// The other checks can only say that some file differs.
+			reasons.unshift(restored);
+			damagedParts.add("annotations");
+		}
 		return {
+			...(typeof restored === "string" ? stored : restored),
 			formatVersion,
 			run,
 			roots,
 			header: { ...header, serviceVersions: header.serviceVersions ?? versionsOfFormat1(plan.value) },
 			unknownFields: [...unknownFields, ...plan.unknownFields],
-			labText: texts.lab,
 			planText: texts.plan,
-			plan: plan.value,
 			root: roots[run] as Uint8Array,
 			branches,
 			reasons,

@@ -29,6 +29,7 @@ import { type BranchView, createBranchView } from "./branch-view.ts";
 import { copyRun } from "./copy-run.ts";
 import { type EventQuery, EventScanner, type StoredBlock } from "./event-scanner.ts";
 import { type CheckDepth, type CheckedSession, checkAppended, checkSession } from "./integrity-check.ts";
+import { insertModules, separateModules } from "./modules.ts";
 import { commandRow, storedBranch } from "./rows.ts";
 import { translateError } from "./session-errors.ts";
 import { checkedPath } from "./session-path.ts";
@@ -48,6 +49,7 @@ export class Session {
 	readonly path: string;
 	readonly header: SessionHeader;
 	readonly plan: Plan;
+	/** As stored, with references in place of WebAssembly modules. */
 	readonly planText: string;
 	readonly labText: string;
 	/** Null unless a damaged file was opened with `prefix`. */
@@ -243,6 +245,7 @@ export class Session {
 				{ database, run },
 			),
 		);
+		insertModules(database, separateModules(this).modules);
 	}
 
 	close(): void {

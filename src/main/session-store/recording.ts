@@ -6,6 +6,7 @@
 import type { LogBlock, LogSink } from "../../core/log-sink.ts";
 import type { QuorateError } from "../../shared/errors.ts";
 import { RecordBuffer, readUs, recordAtWord, recordLengthWord } from "../../shared/events/event-record.ts";
+import type { PackedModule } from "../../shared/program/program.ts";
 import {
 	type LabFile,
 	type NoteChange,
@@ -19,12 +20,13 @@ import {
 /** The inputs that define a new session. */
 export interface NewSession {
 	readonly header: SessionHeader;
-	/** The lab's YAML source. */
+	/** The lab's YAML source. Like the plan, it has only references to `modules`. */
 	readonly labText: string;
 	/** Canonical JSON of the compiled plan. */
 	readonly planText: string;
 	/** Other files of the lab's folder, such as its guide. */
 	readonly labFiles?: readonly LabFile[];
+	readonly modules?: readonly PackedModule[];
 }
 
 export interface NewBranch {

@@ -5,8 +5,10 @@
 
 /** "Quor" in ASCII. Identifies a session among SQLite files. */
 export const applicationId = 0x51_75_6f_72;
-/** `user_version` of the file; equals sessionFormatVersion. */
+/** `user_version` of a new file; equals sessionFormatVersion. */
 export const schemaVersion = 2;
+/** `user_version` of a file with a WebAssembly module; equals moduleSessionFormatVersion. */
+export const schemaVersionMax = 3;
 
 type Tables = readonly (readonly [name: string, sql: string])[];
 
@@ -102,10 +104,11 @@ function isAutoIndex({ type, name, tbl_name: table, sql }: SchemaRow): boolean {
 	);
 }
 
-/** Tables of each readable format. Format 1 is fixed; format 2 may be extended. */
+/** Tables of each readable format. Format 1 is fixed; later ones may be extended. */
 const formats: ReadonlyMap<unknown, { readonly created: Tables; readonly isExtensible: boolean }> = new Map([
 	[1, { created: tablesOfFormat1, isExtensible: false }],
 	[schemaVersion, { created: tables, isExtensible: true }],
+	[schemaVersionMax, { created: tables, isExtensible: true }],
 ]);
 
 export function isKnownFormat(version: unknown): version is number {

@@ -16,6 +16,7 @@ import { sha256 } from "../files/hash.ts";
 import { AnnotationWriter } from "./annotation-writer.ts";
 import { annotationsDigest, insertLabFile } from "./annotations.ts";
 import type { PackedBlock } from "./compression.ts";
+import { insertModules } from "./modules.ts";
 import {
 	limitSize,
 	requireAbsent,
@@ -41,7 +42,7 @@ import {
 } from "./seal.ts";
 import { translateError } from "./session-errors.ts";
 import { checkedPath } from "./session-path.ts";
-import { upgradeFormat } from "./upgrade.ts";
+import { formatOf, requireFormat, upgradeFormat } from "./upgrade.ts";
 import { WritableFile } from "./writable-file.ts";
 
 /** Write state of a branch: its row, and its hash chain up to the last complete block. */
@@ -83,7 +84,7 @@ interface OpenRun {
 	readonly runs: readonly SealedRun[];
 }
 
-/** Inserts a run's header, lab, plan and lab files. @returns its root hash */
+/** Inserts a run's header, lab, plan, lab files and modules. @returns its root hash */
 function insertRun(database: Database, run: number, session: NewSession): Uint8Array {
 	const header = canonicalJson(session.header);
 	assertSizes(session, header);
@@ -91,6 +92,8 @@ function insertRun(database: Database, run: number, session: NewSession): Uint8A
 		.prepare("INSERT INTO session (id, header, lab, plan) VALUES (?, ?, ?, ?)")
 		.run(run, header, session.labText, session.planText);
 	for (const file of session.labFiles ?? []) insertLabFile(database, run, file);
+	insertModules(database, session.modules ?? []);
+	requireFormat(database, session.header.formatVersion);
 	return computeRootSeal({ header, lab: session.labText, plan: session.planText });
 }
 
@@ -208,6 +211,7 @@ export class SessionWriter {
 	static #copyRunInto(file: WritableFile, source: Session, runs: readonly SealedRun[]): SessionWriter {
 		const run = runs.length;
 		source.copyInto(file.database, run);
+		requireFormat(file.database, source.header.formatVersion);
 		const writer = new SessionWriter(file, {
 			header: source.header,
 			run,
@@ -361,7 +365,7 @@ export class SessionWriter {
 		if (this.#branches[branch] === undefined) throw new QuorateError("usage", `Branch not found: ${branch}`);
 		return this.#transact(() => {
 			const result = change(this.#database);
-			this.#annotationsDigest = annotationsDigest(this.#database, schemaVersion);
+			this.#annotationsDigest = annotationsDigest(this.#database, formatOf(this.#database));
 			return result;
 		});
 	}
@@ -387,7 +391,7 @@ export class SessionWriter {
 			const runs = this.#runs.with(this.#runIndex, { root: this.#rootHash, branches });
 			this.#database
 				.prepare("UPDATE seal SET value = ? WHERE id = 0")
-				.run(computeSessionSeal(runs, this.#annotationsDigest, schemaVersion));
+				.run(computeSessionSeal(runs, this.#annotationsDigest, formatOf(this.#database)));
 			this.#file.commit();
 		});
 	}
@@ -419,7 +423,7 @@ export class SessionWriter {
 
 	/** Commits an empty main branch. */
 	#createMainBranch(): void {
-		this.#annotationsDigest = annotationsDigest(this.#database, schemaVersion);
+		this.#annotationsDigest = annotationsDigest(this.#database, formatOf(this.#database));
 		this.#addBranch({ parent: -1, forkIndex: 0, forkUs: 0, name: "trunk" }, this.#rootHash);
 		this.commit();
 	}
@@ -453,7 +457,7 @@ export class SessionWriter {
 	}
 
 	#loadStoredState(): void {
-		this.#annotationsDigest = annotationsDigest(this.#database, schemaVersion);
+		this.#annotationsDigest = annotationsDigest(this.#database, formatOf(this.#database));
 		for (const row of allBranches(this.#database, this.#runIndex)) this.#loadBranch(row);
 	}
 

@@ -26,7 +26,7 @@ import {
 import { controlMarks } from "../events/control-mark.ts";
 import { kind } from "../events/event-kind.ts";
 import { plannedFaultsMax } from "../events/planned-fault.ts";
-import { attachedLabCharsMax } from "../program/attached-files.ts";
+import { attachedSourceCharsMax } from "../program/attached-files.ts";
 import { exportFormats } from "../session/export-formats.ts";
 import { assignmentCalls } from "./assignment-calls.ts";
 import { batchCalls } from "./batch-calls.ts";
@@ -134,8 +134,8 @@ export const calls = {
 			scratch: z.boolean().optional(),
 			/** With `scratch`: a run of the workbench. It ends with the lab, and its lab can be tested. */
 			workbench: z.boolean().optional(),
-			/** A lab file's text, compiled in place of `lab` or `sourceId`. */
-			labText: text(attachedLabCharsMax).optional(),
+			/** A lab file's text, compiled in place of `lab` or `sourceId`. Its modules are references from the editor. */
+			labText: text(attachedSourceCharsMax).optional(),
 			/** The guide that belongs to `labText`. */
 			guide: text(guideCharsMax).optional(),
 		}),

@@ -4,7 +4,8 @@ import { count, emptyObject, type Infer, labId, list, runId, text, ticket, z } f
 import { serviceCategories } from "../lab/service-categories.ts";
 import type { Setting } from "../lab/settings.ts";
 import type { SourceFiles } from "../program/attached-files.ts";
-import { findPathProblem, programLimits } from "../program/source-path.ts";
+import { findPathProblem, isWasmPath, programLimits } from "../program/source-path.ts";
+import { isWasmText } from "../program/wasm-text.ts";
 import { textEncodings } from "../text/text-decoding.ts";
 import { ownLabId } from "./own-lab-calls.ts";
 
@@ -34,16 +35,22 @@ const labOrigin = z.discriminatedUnion("kind", [
 ]);
 
 const programPath = text(programLimits.pathChars).refine((path) => findPathProblem(path) === undefined);
-const programFile = z.strictObject({
-	path: programPath,
-	/** With line feeds only. */
-	text: text(2 * programLimits.chars + 2),
-	/** Of the file on disk that the text is based on, whatever its encoding and line ends. Null for a new file. */
-	version: fileVersion.nullable(),
-});
+const programFileOf = (charsMax: number) =>
+	z
+		.strictObject({
+			path: programPath,
+			/** With line feeds only. For a WebAssembly module, a reference (program/module-references.ts). */
+			text: text(charsMax),
+			/** Of the file on disk that the text is based on, whatever its encoding and line ends. Null for a new file. */
+			version: fileVersion.nullable(),
+		})
+		.refine(({ path, text }) => !isWasmPath(path) || isWasmText(text));
+const sourceCharsMax = 2 * programLimits.chars + 2;
+const programFile = programFileOf(sourceCharsMax);
 export type ProgramFile = Infer<typeof programFile>;
 /** Leaves room for edited files that the lab no longer uses. */
-const programFiles = list(programFile, 4 * programLimits.files);
+export const programFilesOf = (charsMax: number) => list(programFileOf(charsMax), 4 * programLimits.files);
+const programFiles = programFilesOf(sourceCharsMax);
 
 export const labDocument = z.strictObject({
 	/** The file's text with its own line ends, without a byte-order mark. It need not be a valid lab. */

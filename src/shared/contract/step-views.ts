@@ -78,13 +78,13 @@ export const stepReply = z.strictObject({
 	next: eventPlace.nullable(),
 	/** The types of the messages that any step so far receives or sends. */
 	messageTypes: list(messageType, stepTypesMax),
-	/** Every program node; empty if states are unavailable. */
+	/** Every program node that runs no WebAssembly module; empty if states are unavailable. */
 	states: list(z.strictObject({ node: nodeIndex, state: json.nullable() }), nodesMax),
 	/**
-	 * Why states are unavailable. `process`: the programs ran as real processes. `mayHang`: a service of the lab needs a
-	 * thread of its own. `notRepeatable`: repeating the run gave other events.
+	 * Why states are unavailable. `process`: the programs ran as real processes. `wasm`: they are all WebAssembly modules.
+	 * `mayHang`: a service of the lab needs a thread of its own. `notRepeatable`: repeating the run gave other events.
 	 */
-	stateProblem: z.enum(["process", "mayHang", "notRepeatable"]).nullable(),
+	stateProblem: z.enum(["process", "wasm", "mayHang", "notRepeatable"]).nullable(),
 });
 
 export type EventPlace = Infer<typeof eventPlace>;

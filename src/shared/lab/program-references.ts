@@ -1,7 +1,14 @@
 /** Reads `service: ./lock.ts`, and finds the program files that a lab can run. Pure. */
 import type { PlainValue } from "../codec.ts";
 import { describeUnsupportedProgram } from "../program/other-languages.ts";
-import { findPathProblem, isAbsolutePath, isEntryPath, joinPath, programLimits } from "../program/source-path.ts";
+import {
+	findPathProblem,
+	isAbsolutePath,
+	isEntryPath,
+	isWasmPath,
+	joinPath,
+	programLimits,
+} from "../program/source-path.ts";
 import { readLabSource } from "./lab-source.ts";
 import { referencePattern } from "./parameters.ts";
 import type { ParameterFile } from "./schema.ts";
@@ -12,7 +19,7 @@ import { valueAt } from "./shape.ts";
 export const isProgramReference = (service: string): boolean => /[\\/]|\.[A-Za-z]/.test(service);
 
 export const missingProgramMessage = (entry: string): string =>
-	`program file not found: ${entry}; it belongs in the lab's folder`;
+	`program file not found: ${entry}; ${isWasmPath(entry) ? "build it into" : "it belongs in"} the lab's folder`;
 
 export function parseProgramReference(written: string): { readonly entry: string } | { readonly problem: string } {
 	const entry = isAbsolutePath(written) ? undefined : joinPath("", written);

@@ -20,7 +20,7 @@ export const isSameFiles = (a: SourceFiles, b: SourceFiles): boolean =>
 /** For a lab's text together with its source files, in which JSON escapes take up room. */
 export const attachedSourceCharsMax = 2_500_000;
 /** The same with WebAssembly modules. */
-export const attachedLabCharsMax = attachedSourceCharsMax + programLimits.wasmChars;
+const attachedLabCharsMax = attachedSourceCharsMax + programLimits.wasmChars;
 
 /** The characters of the source files, and those of the WebAssembly modules. */
 export function countChars(files: SourceFiles): { readonly chars: number; readonly wasmChars: number } {

@@ -2,14 +2,19 @@
 
 import type { DecodedEvent } from "../events/event-record.ts";
 import { programMessageIndex } from "../events/program-messages.ts";
-import type { NodePlan, Plan } from "../plan/plan.ts";
+import { findProgramEntry, type NodePlan, type Plan } from "../plan/plan.ts";
 import { type ProgramConfig, programService } from "../program/program.ts";
+import { isWasmPath } from "../program/source-path.ts";
 
 /** The stand-in for a program that runs as a real process. */
 const processService = "process";
 
 export const runsProcess = ({ services }: NodePlan): boolean =>
 	services.some(({ service }) => service === processService);
+
+/** A WebAssembly module has no state that Quorate can show, and no source in the lab. */
+export const runsModule = (node: NodePlan | undefined): boolean =>
+	node !== undefined && isWasmPath(findProgramEntry(node) ?? "");
 
 const runsProgram = ({ services }: NodePlan): boolean =>
 	services.some(

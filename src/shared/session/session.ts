@@ -7,8 +7,10 @@ import type { CheckResult } from "../check/result.ts";
 import type { JsonValue } from "../encoding/canonical-json.ts";
 import { type CommandOrigin, type EventKind, eventKinds, eventSchema } from "../events/event-schema.ts";
 
-/** File format version. Increment it when an older program could not read a new file. */
+/** File format version. Add a version when an older program could not read a new file. */
 export const sessionFormatVersion = 2;
+/** Only for a session with a WebAssembly module, so that older programs go on reading all others. */
+export const moduleSessionFormatVersion = 3;
 
 /**
  * How much of the log is stored. The digest covers every event in all three.
@@ -48,7 +50,7 @@ export function storedKinds(detail: SessionDetail): Uint8Array {
 
 /** Identifies a run and how it was produced. Written once, when the session is created. */
 export interface SessionHeader {
-	/** Format version at recording time. An older file is upgraded to the current format when it is written to. */
+	/** Format version at recording time. A format 1 file is upgraded when it is written to. */
 	readonly formatVersion: number;
 	/** Version of the kernel. */
 	readonly engineVersion: number;

@@ -10,10 +10,12 @@ import {
 	type LabDocument,
 	labDocument,
 	listedDraftsMax,
+	programFilesOf,
 	withFiles,
 } from "../../../shared/contract/editor-calls.ts";
 import { type Infer, labId, text, z } from "../../../shared/encoding/schema.ts";
 import { QuorateError } from "../../../shared/errors.ts";
+import { programLimits } from "../../../shared/program/source-path.ts";
 import { replaceFile } from "../../files/atomic-file.ts";
 import { makeFolder, syncFolder } from "../../files/durable-folder.ts";
 import { nullIfMissing } from "../../files/file-errors.ts";
@@ -24,8 +26,8 @@ import { isLabFile } from "../library/session-files.ts";
 import type { WriteLock } from "../library/write-lock.ts";
 import type { OwnLabs } from "./own-labs.ts";
 
-/** Text, guide and programs at their limits, with every character escaped. */
-const draftBytesMax = 20_000_000;
+/** Text, guide and programs at their limits, with every character escaped, and the WebAssembly modules. */
+const draftBytesMax = 20_000_000 + programLimits.wasmChars;
 const fileNamePattern = /^draft-(.+)\.json$/;
 
 const sha256 = z.string().regex(/^[0-9a-f]{64}$/);
@@ -33,6 +35,8 @@ const storedDraft = labDocument.extend({
 	format: z.literal("quorate-draft"),
 	version: z.literal(1),
 	title: text(200),
+	/** A module has its data here, because the session that it came from may be deleted. */
+	files: programFilesOf(programLimits.wasmChars).optional(),
 	/** A file outside the library is stored by path, because the id of an opened file is valid in one process only. */
 	base: z
 		.union([z.strictObject({ lab: labId, sha256 }), z.strictObject({ path: text(32_768).refine(isLabFile), sha256 })])

@@ -18,6 +18,7 @@ import { translateFileSystemError } from "../../files/file-errors.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
 import { labFile, libraryLabsFolder } from "../../run/lab-catalog.ts";
 import { libraryLessonsFolder } from "../../run/lesson-catalog.ts";
+import { programFileBytes } from "../../run/wasm-files.ts";
 import type { CallHandlers } from "../connection/call-handlers.ts";
 import type { Library } from "../library/library.ts";
 import { WriteLock } from "../library/write-lock.ts";
@@ -29,6 +30,7 @@ import { FolderWatch } from "./folder-watch.ts";
 import { encodeLab, requireEditable } from "./lab-bytes.ts";
 import { LabChecker } from "./lab-checker.ts";
 import { LabFiles, labIdFor } from "./lab-files.ts";
+import { ModuleCache } from "./module-cache.ts";
 import type { OwnLabs } from "./own-labs.ts";
 
 type EditorCall = CallName & `${"editor" | "drafts"}.${string}`;
@@ -67,7 +69,7 @@ function packLab(
 ): { readonly bytes: Uint8Array; readonly name: string; readonly mediaType: string } {
 	const { bytes } = encodeLab(document);
 	if (document.files === undefined) return { bytes, name: `${id}.yaml`, mediaType: "application/yaml" };
-	const programs = document.files.map(({ path, text }) => [`${id}/${path}`, Buffer.from(text)]);
+	const programs = document.files.map((file) => [`${id}/${file.path}`, programFileBytes(file)]);
 	return {
 		bytes: zipSync({ [`${id}/${labFile}`]: bytes, ...Object.fromEntries(programs) }),
 		name: `${id}.zip`,
@@ -78,6 +80,7 @@ function packLab(
 const rejectAsUserError = (error: unknown): Promise<never> => Promise.reject(translateFileSystemError(error) ?? error);
 
 export class LabEditor {
+	readonly modules = new ModuleCache();
 	readonly #dependencies: LabEditorDependencies;
 	readonly #checker = new LabChecker();
 	readonly #lock: WriteLock;
@@ -105,15 +108,26 @@ export class LabEditor {
 		return {
 			"editor.services": () => ({ services: describeServices() }),
 			"editor.check": async ({ place, ...request }, _, signal) => {
+				this.modules.touch(request.files ?? []);
 				const reply = await this.#checker.check({ ...request, folder: place && this.#labs.folderOf(place) }, signal);
 				// A lab that is being edited will soon be run.
 				this.#dependencies.readyThreads.expectRun();
-				return reply;
+				if (reply.programs === undefined) return reply;
+				return {
+					...reply,
+					programs: { ...reply.programs, saved: this.modules.filesWithReferences(reply.programs.saved) },
+				};
 			},
-			"editor.read": async ({ origin }) => ({ document: await this.#read(origin).catch(rejectAsUserError) }),
-			"editor.save": ({ document, newName }) => this.#labs.save(document, newName).finally(onChange),
+			"editor.read": async ({ origin }) => ({
+				document: this.modules.documentWithReferences(await this.#read(origin).catch(rejectAsUserError)),
+			}),
+			"editor.save": async ({ document, newName }) => {
+				const reply = await this.#labs.save(this.modules.documentWithModules(document), newName).finally(onChange);
+				if (reply.kind !== "saved" || reply.written === undefined) return reply;
+				return { ...reply, written: this.modules.filesWithReferences(reply.written) };
+			},
 			"editor.export": ({ document, name }) => {
-				const { bytes, ...download } = packLab(document, labIdFor(name));
+				const { bytes, ...download } = packLab(this.modules.documentWithModules(document), labIdFor(name));
 				return { ticket: files.addDownloadFromBytes(bytes, download).ticket };
 			},
 			"editor.locateProgram": async ({ place, path }) => ({ path: await this.#labs.locateProgram(place, path) }),
@@ -125,8 +139,12 @@ export class LabEditor {
 			},
 
 			"drafts.list": async () => ({ drafts: await this.#drafts.list().catch(rejectAsUserError) }),
-			"drafts.read": async ({ draft }) => ({ found: await this.#drafts.read(draft).catch(rejectAsUserError) }),
-			"drafts.write": (request) => this.#drafts.write(request),
+			"drafts.read": async ({ draft }) => {
+				const found = await this.#drafts.read(draft).catch(rejectAsUserError);
+				return { found: found && { ...found, document: this.modules.documentWithReferences(found.document) } };
+			},
+			"drafts.write": (request) =>
+				this.#drafts.write({ ...request, document: this.modules.documentWithModules(request.document) }),
 			"drafts.discard": (request) => this.#drafts.discard(request).then(() => ({})),
 		};
 	}

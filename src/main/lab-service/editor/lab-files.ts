@@ -140,7 +140,7 @@ export class LabFiles {
 		const { bytes, ...encoded } = encodeLab(document);
 		const { base, guide, files = [] } = document;
 		const written =
-			files.length === 0 ? {} : { written: files.map((file) => ({ ...file, version: sourceVersion(file.text) })) };
+			files.length === 0 ? {} : { written: files.map((file) => ({ ...file, version: sourceVersion(file) })) };
 		const savedAt = (place: Place): SaveResult => ({
 			kind: "saved",
 			document: { ...encoded, guide, base: { place, version: sha256Hex(bytes) } },

@@ -5,6 +5,7 @@ import { dirname, join, sep } from "node:path";
 import type { ProgramFile } from "../../../shared/contract/editor-calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { toFileText } from "../../../shared/lab-editor/code-mirror-text.ts";
+import { isWasmPath } from "../../../shared/program/source-path.ts";
 import { decodeTextFile } from "../../../shared/text/text-decoding.ts";
 import { replaceFile } from "../../files/atomic-file.ts";
 import { makeFolder } from "../../files/durable-folder.ts";
@@ -12,6 +13,7 @@ import { nullIfMissing } from "../../files/file-errors.ts";
 import { readBytesIfPresent } from "../../files/text-file.ts";
 import { sourceVersion } from "../../run/editor-check.ts";
 import { findOnDisk, sourceBytesMax } from "../../run/program-files.ts";
+import { programFileBytes } from "../../run/wasm-files.ts";
 import { encodeLab } from "./lab-bytes.ts";
 
 const cannotSave = (path: string, reason: string): QuorateError =>
@@ -21,13 +23,13 @@ const cannotSave = (path: string, reason: string): QuorateError =>
 function currentVersion(folder: string, path: string): string | null {
 	const source = findOnDisk(folder)(path, "");
 	if (typeof source === "object") throw cannotSave(path, source.refusal);
-	return source === undefined ? null : sourceVersion(source);
+	return source === undefined ? null : sourceVersion({ path, text: source });
 }
 
 /** A deleted file is written again, because that replaces nothing. */
 function isChanged(folder: string, { path, text, version }: ProgramFile): boolean {
 	const current = currentVersion(folder, path);
-	return current !== null && current !== version && current !== sourceVersion(text);
+	return current !== null && current !== version && current !== sourceVersion({ path, text });
 }
 
 /** The paths of the files that another program has written since the edits began. */
@@ -49,16 +51,14 @@ async function prepareTarget(folder: string, path: string): Promise<string> {
 
 /** A file keeps its encoding and its line ends. @returns false if another program has just changed it */
 export async function writeProgramFile(folder: string, file: ProgramFile): Promise<boolean> {
-	if (currentVersion(folder, file.path) === sourceVersion(file.text)) return true;
+	if (currentVersion(folder, file.path) === sourceVersion(file)) return true;
 	const target = await prepareTarget(folder, file.path);
+	const isUnchanged = async (): Promise<boolean> => !isChanged(folder, file);
+	if (isWasmPath(file.path)) return replaceFile(target, programFileBytes(file), isUnchanged);
 	const oldBytes = await readBytesIfPresent(target, { fileName: file.path, bytesMax: sourceBytesMax });
 	const old =
 		oldBytes === null ? ({ text: "", encoding: "utf-8", hasBom: false } as const) : decodeTextFile(oldBytes, file.path);
 	// A rename would ignore that the file is read-only.
 	await access(oldBytes === null ? dirname(target) : target, constants.W_OK);
-	return replaceFile(
-		target,
-		encodeLab({ ...old, text: toFileText(file.text, old.text) }).bytes,
-		async () => !isChanged(folder, file),
-	);
+	return replaceFile(target, encodeLab({ ...old, text: toFileText(file.text, old.text) }).bytes, isUnchanged);
 }

@@ -1,6 +1,8 @@
 /** Handlers of the `runs.*` calls. */
+
 import type { CallName } from "../../../shared/contract/calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
+import { mapPlanModules, toReference } from "../../../shared/program/module-references.ts";
 import type { StoredLab } from "../../log-queries/labs.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
 import { type CallHandlers, emptyReply } from "../connection/call-handlers.ts";
@@ -20,6 +22,8 @@ export interface RunCallsDependencies {
 	readonly access: SessionFileAccess;
 	readonly connections: Connections;
 	readonly fileReader: ReaderClient;
+	/** Replaces the references to WebAssembly modules in a lab's text from a window. */
+	restoreModules(labText: string): string;
 	resolveLabSource(sourceId: string | undefined): StoredLab | undefined;
 }
 
@@ -29,11 +33,13 @@ export function runCalls({
 	access,
 	connections,
 	fileReader,
+	restoreModules,
 	resolveLabSource,
 }: RunCallsDependencies): CallHandlers<RunCall> {
 	return {
 		"runs.start": async (request, connection, signal) => {
-			const entry = await runs.start(request, resolveLabSource(request.sourceId));
+			const labText = request.labText === undefined ? undefined : restoreModules(request.labText);
+			const entry = await runs.start({ ...request, labText }, resolveLabSource(request.sourceId));
 			if (entry.scratch !== undefined) {
 				// After a cancelled call or a disconnect, no window knows the run's id.
 				if (signal.aborted) await runs.stop(entry.id);
@@ -47,7 +53,8 @@ export function runCalls({
 		"runs.open": async (request) => runReply(await runs.open(request)),
 		"runs.describe": ({ runId }) => {
 			const entry = runs.get(runId);
-			return { run: toRunView(entry), plan: entry.plan, bodies: messageShapesOf(entry.plan) };
+			const plan = mapPlanModules(entry.plan, toReference);
+			return { run: toRunView(entry), plan, bodies: messageShapesOf(entry.plan) };
 		},
 		"runs.setup": ({ runId }) => {
 			const { plan, labText } = runs.get(runId);

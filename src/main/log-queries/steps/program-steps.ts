@@ -7,7 +7,7 @@ import type { CallReply, CallRequest } from "../../../shared/contract/calls.ts";
 import type { EventPlace, StepReply } from "../../../shared/contract/step-views.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
-import { runsProcess } from "../../../shared/projection/program-nodes.ts";
+import { runsModule, runsProcess } from "../../../shared/projection/program-nodes.ts";
 import { externalCommands } from "../../run/external-commands.ts";
 import { atUsOf, nodeOf, type OpenLog } from "../../session-store/log-location.ts";
 import { eventAt } from "../causality.ts";
@@ -59,6 +59,8 @@ export class ProgramSteps {
 	readonly #registry: ServiceRegistry;
 	readonly #options: Required<ProgramStepsOptions>;
 	readonly #index: StepIndex;
+	/** The program nodes that can show a state. */
+	readonly #inspectedNodes: readonly number[];
 	/** Null while a query uses it, so that an interleaved query starts its own. */
 	#idleReplay: StateReplay<StateHistory> | null = null;
 	#idleSearch: ChangeSearch | null = null;
@@ -76,6 +78,7 @@ export class ProgramSteps {
 			...options,
 		};
 		this.#index = new StepIndex(plan);
+		this.#inspectedNodes = this.#index.nodes.filter((node) => !runsModule(plan.nodes[node]));
 	}
 
 	/** @throws QuorateError `cancelled` */
@@ -135,7 +138,7 @@ export class ProgramSteps {
 		this.#idleSearch = null;
 		if (idle?.catchUp(context) === true) return idle;
 		idle?.close();
-		const options = { registry: this.#registry, nodes: this.#index.nodes, nowMs: this.#options.nowMs };
+		const options = { registry: this.#registry, nodes: this.#inspectedNodes, nowMs: this.#options.nowMs };
 		return new ChangeSearch(context, this.#index, options);
 	}
 
@@ -151,6 +154,7 @@ export class ProgramSteps {
 
 	#findReplayProblem(): StepReply["stateProblem"] {
 		if (this.#plan.nodes.some(runsProcess)) return "process";
+		if (this.#index.nodes.length > 0 && this.#inspectedNodes.length === 0) return "wasm";
 		// No watchdog guards a replay on this thread.
 		const mayHang = this.#plan.nodes.some(({ services }) =>
 			services.some(({ service }) => this.#registry.get(service)?.needsOwnThread === true),
@@ -166,7 +170,7 @@ export class ProgramSteps {
 		try {
 			replay = this.#takeReplay(context.log(), [step?.atUs ?? point.atUs, point.atUs]);
 			let change: Pick<States, "before" | "after"> = { before: null, after: null };
-			if (step !== undefined) {
+			if (step !== undefined && this.#inspectedNodes.includes(step.node)) {
 				await this.#advance(context, replay, step.atUs);
 				const { node, atUs, index, lastIndex } = step;
 				change = {
@@ -179,7 +183,10 @@ export class ProgramSteps {
 			const { history } = replay;
 			return {
 				...change,
-				states: this.#index.nodes.map((node) => ({ node, state: history.stateAt(node, this.#endOfStep(node, point)) })),
+				states: this.#inspectedNodes.map((node) => ({
+					node,
+					state: history.stateAt(node, this.#endOfStep(node, point)),
+				})),
 				stateProblem: null,
 			};
 		} catch (error) {
@@ -212,7 +219,7 @@ export class ProgramSteps {
 		const { historyCharsMax, nowMs } = this.#options;
 		return new StateReplay(log, {
 			registry: this.#registry,
-			nodes: this.#index.nodes,
+			nodes: this.#inspectedNodes,
 			history: new StateHistory(historyCharsMax),
 			nowMs,
 		});

@@ -1,5 +1,6 @@
 /**
- * The rows above the editor: conflicts, a failed save, the question before a reset, and the path for another editor.
+ * The rows above the editor: conflicts, a failed save, a refused module, the question before a reset, and the path for
+ * another editor.
  */
 import type { ReactElement, ReactNode } from "react";
 import { useApp } from "../../parts/context.ts";
@@ -41,6 +42,7 @@ export function CodeNotices({
 	const workbench = useWorkbench();
 	const conflicts = useStore(workbench.files.store, (state) => state.conflicts);
 	const saveError = useStore(workbench.source.store, (state) => state.saveError);
+	const moduleProblem = useStore(workbench.source.store, (state) => state.moduleProblem ?? "");
 	const resolve = (path: string, choice: "mine" | "other") => () =>
 		app.attempt(workbench.resolveConflict(path, choice));
 	const reset = (): void => {
@@ -64,6 +66,12 @@ export function CodeNotices({
 			{saveError !== "" && conflicts.size === 0 && (
 				<Row tone="fault" buttons={{}}>
 					<p>{saveError}</p>
+				</Row>
+			)}
+			{moduleProblem !== "" && (
+				<Row tone="fault" buttons={{}}>
+					<p>{labels.modules.refused}</p>
+					<p>{moduleProblem}</p>
 				</Row>
 			)}
 			{prompt?.kind === "reset" && (

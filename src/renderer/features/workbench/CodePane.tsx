@@ -8,7 +8,8 @@ import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { CodeNotices, type Prompt } from "./CodeNotices.tsx";
 import { mountCodeView } from "./code-view.ts";
-import { useWorkbench, useWorkbenchState } from "./context.ts";
+import { useHasCode, useWorkbench, useWorkbenchState } from "./context.ts";
+import { ModuleNotice } from "./ModuleNotice.tsx";
 import { ProblemLine } from "./ProblemLine.tsx";
 
 const labels = strings.workbench;
@@ -19,8 +20,25 @@ export function CodePane({ actions }: { readonly actions: ReactNode }): ReactEle
 	const problems = useWorkbenchState((state) => state.problems);
 	const review = useWorkbenchState((state) => state.review);
 	const paths = useStore(workbench.files.store, ({ texts }) => [...texts.keys()].join("\n")).split("\n");
+	const hasCode = useHasCode();
 	const saveState = useStore(workbench.source.store, (state) => state.saveState);
 	const [prompt, setPrompt] = useState<Prompt | null>(null);
+	const foot = (
+		<div className="workbench-foot">
+			<MainButtons />
+			<div className="workbench-actions">{actions}</div>
+		</div>
+	);
+	if (!hasCode)
+		return (
+			<section className="workbench-code" aria-label={labels.code}>
+				<div className="workbench-head" />
+				<CodeNotices prompt={null} onClose={() => setPrompt(null)} />
+				<ModuleNotice />
+				<ProblemLine />
+				{foot}
+			</section>
+		);
 	return (
 		<Tabs.Root asChild value={path} onValueChange={(selected) => workbench.store.set({ path: selected })}>
 			<section className="workbench-code" aria-label={labels.code}>
@@ -53,10 +71,7 @@ export function CodePane({ actions }: { readonly actions: ReactNode }): ReactEle
 				<CodeNotices prompt={prompt} onClose={() => setPrompt(null)} />
 				<Editor path={path} tabId={`workbench-file-${paths.indexOf(path)}`} />
 				<ProblemLine />
-				<div className="workbench-foot">
-					<MainButtons />
-					<div className="workbench-actions">{actions}</div>
-				</div>
+				{foot}
 			</section>
 		</Tabs.Root>
 	);

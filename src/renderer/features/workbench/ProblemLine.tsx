@@ -5,7 +5,7 @@ import { ChevronRight, CircleAlert, CircleCheck, Info, TriangleAlert } from "luc
 import { type ReactElement, useState } from "react";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
-import { useIsOutdated, useWorkbench, useWorkbenchState } from "./context.ts";
+import { useHasCode, useIsOutdated, useWorkbench, useWorkbenchState } from "./context.ts";
 import { type CodeWarnings, problemPages } from "./state/code-problems.ts";
 
 const labels = strings.workbench;
@@ -23,6 +23,7 @@ export function ProblemLine(): ReactElement {
 	const problems = useWorkbenchState((state) => state.problems);
 	const review = useWorkbenchState((state) => state.review);
 	const pages = problemPages(problems, review?.warnings ?? []);
+	const hasCode = useHasCode();
 	const note = useWorkbenchState((state) => state.note);
 	const startError = useStore(workbench.runs.store, (state) => state.startError);
 	const tested = useStore(workbench.test.store, ({ test }) => (test.kind === "finished" ? test.inputs : undefined));
@@ -55,7 +56,7 @@ export function ProblemLine(): ReactElement {
 						<span>{labels.warning(error === "" ? labels.problem(warning) : warning.message)}</span>
 					</p>
 				))}
-				{isClear && note === "" && (
+				{isClear && note === "" && hasCode && (
 					<p className="soft">
 						<CircleCheck aria-hidden="true" /> <span>{allClearText(review, isTested)}</span>
 					</p>

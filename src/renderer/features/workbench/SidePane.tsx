@@ -10,7 +10,7 @@ import { summariseChecks } from "../explore/panels/check-summary.ts";
 import type { RunController } from "../explore/state/run-controller.ts";
 import { Topology } from "../explore/topology/Topology.tsx";
 import { ApiReference } from "./ApiReference.tsx";
-import { useIsOutdated, useWorkbench, useWorkbenchState } from "./context.ts";
+import { useHasCode, useIsOutdated, useWorkbench, useWorkbenchState } from "./context.ts";
 import { RunPanels } from "./RunPanels.tsx";
 import type { WorkbenchState } from "./state/workbench-controller.ts";
 import { TimeRow } from "./TimeRow.tsx";
@@ -21,6 +21,7 @@ export function SidePane({ description }: { readonly description: ReactNode }): 
 	const workbench = useWorkbench();
 	const side = useWorkbenchState((state) => (description === undefined && state.side === "task" ? "run" : state.side));
 	const run = useStore(workbench.runs.store, (state) => state.run?.controller ?? null);
+	const hasCode = useHasCode();
 	const isStarting = useStore(workbench.runs.store, (state) => state.isStarting);
 	return (
 		<Tabs.Root
@@ -38,9 +39,11 @@ export function SidePane({ description }: { readonly description: ReactNode }): 
 					<Tabs.Trigger value="run" className="tab">
 						{labels.run}
 					</Tabs.Trigger>
-					<Tabs.Trigger value="api" className="tab">
-						{labels.api}
-					</Tabs.Trigger>
+					{hasCode && (
+						<Tabs.Trigger value="api" className="tab">
+							{labels.api}
+						</Tabs.Trigger>
+					)}
 				</Tabs.List>
 				<div className="workbench-status" role="status">
 					<RunStatus />

@@ -22,3 +22,6 @@ export function useIsOutdated(inputs: RunInputs | undefined): boolean {
 	useStore(workbench.source.store, ({ labText }) => labText);
 	return useStore(workbench.files.store, () => inputs !== undefined && !workbench.isCurrent(inputs));
 }
+
+/** False if the lab's programs are all WebAssembly modules. */
+export const useHasCode = (): boolean => useStore(useWorkbench().files.store, ({ texts }) => texts.size > 0);

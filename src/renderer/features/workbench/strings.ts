@@ -12,6 +12,13 @@ export const workbenchStrings = {
 		save: "Save and run",
 		saveHint: "Save and run again with the same seed and faults (Ctrl+S)",
 		saveStates: { saved: "Saved", draft: "Draft, not saved", saving: "Saving…", failed: "Not saved" },
+		modules: {
+			notEditable: (paths: readonly string[]) =>
+				`${paths.join(", ")} ${paths.length === 1 ? "is a WebAssembly module, so its" : "are WebAssembly modules, so their"} code cannot be shown here.`,
+			refused: "The latest build cannot run, so any run or test here is of an earlier one.",
+			rebuild:
+				"Change the code in your own editor, and build it into the folder of the saved lab. Quorate runs each new build. For Go:",
+		},
 		more: "More for the code",
 		editElsewhere: "Use another editor",
 		elsewhere: "Open this file in your editor. Each time you save it there, Quorate runs it again.",

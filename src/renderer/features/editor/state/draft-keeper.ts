@@ -1,6 +1,7 @@
 /** Keeps the unsaved state of one editor in the library, so that it survives a reload and a crash. No rendering. */
 
 import type { LabDocument } from "../../../../shared/contract/editor-calls.ts";
+import { isWasmPath } from "../../../../shared/program/source-path.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 import { randomHex } from "../../../state/random-hex.ts";
 import { type UnsavedItem, unsavedWriters } from "../../../state/unsaved-work.ts";
@@ -79,7 +80,7 @@ export class DraftKeeper {
 		const stored = this.#storedDocument;
 		const isLabUnsaved = stored === null ? isLabEdited : stored.text !== document.text;
 		const programs = (document.files ?? []).filter(
-			({ path, text }) => !stored?.files?.some((file) => file.path === path && file.text === text),
+			({ path, text }) => !isWasmPath(path) && !stored?.files?.some((file) => file.path === path && file.text === text),
 		);
 		const files = [...(isLabUnsaved ? [{ path: labFileName, text: document.text }] : []), ...programs];
 		return files.map(({ path, text }) => ({ place: title, name: path, fileName: path, text }));

@@ -11,6 +11,7 @@ import { outlinePlan } from "../../../../shared/lab-editor/outline-plan.ts";
 import { starterFor } from "../../../../shared/lab-editor/program-template.ts";
 import { asMap, asText } from "../../../../shared/lab-editor/raw-data.ts";
 import { attachFiles } from "../../../../shared/program/attached-files.ts";
+import { isScriptPath } from "../../../../shared/program/source-path.ts";
 import { initialSpeed } from "../../../maths/speed-scale.ts";
 import type { EditorRoute, LabSource } from "../../../shell/editor-route.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
@@ -26,6 +27,10 @@ import { ProgramFiles } from "./program-files.ts";
 
 const labels = strings.editor;
 const checkCooldownMs = 100;
+
+/** The workbench marks the problems of source files itself. */
+const isAboutModule = ({ message }: { readonly message: string }): boolean =>
+	/^(cannot use|program file not found:) .+?\.wasm[:;]/.test(message);
 
 export type EditorHost = Pick<RunHost, "client" | "notify" | "fail" | "attempt">;
 
@@ -173,20 +178,26 @@ export class EditorController {
 		this.#checks.request(undefined);
 	}
 
-	/** Shows the workbench with the lab's programs. A program that the lab needs and lacks begins as the starter code. */
+	/** Shows the workbench with the lab's programs. A script that the lab needs and lacks begins as the starter code. */
 	async openProgram(): Promise<void> {
 		await this.#inTurn(async () => {
 			await this.#check();
 			// Files that only another value of a parameter would select are no errors.
-			const needed = this.#programs.missing.filter((path) =>
-				this.editing.state.problems.some(({ message }) => message === missingProgramMessage(path)),
-			);
+			const needed = this.#programs.missing
+				.filter(isScriptPath)
+				.filter((path) => this.editing.state.problems.some(({ message }) => message === missingProgramMessage(path)));
 			if (needed.length === 0) return;
 			for (const path of needed) this.#programs.edit(path, starterFor(path));
 			this.#updateDraft();
 			await this.#check();
 		});
-		if (this.store.get().code !== null || this.#programs.sources.size === 0) return;
+		if (this.store.get().code !== null) return;
+		if (this.#programs.sources.size === 0) {
+			// A module is missing or was refused, and has no starter code.
+			const error = this.editing.state.problems.find(isError);
+			if (error !== undefined) this.editing.goTo(error);
+			return;
+		}
 		const host = {
 			title: this.#title,
 			change: (path: string, text: string): void => {
@@ -343,5 +354,6 @@ export class EditorController {
 		if (hasAddedStarter) return this.#check(signal);
 		this.#checkedText = text;
 		this.editing.setProblems(problems);
+		this.store.get().code?.showModuleProblem(problems.filter(isError).find(isAboutModule)?.message ?? "");
 	}
 }

@@ -1,6 +1,6 @@
 /** Offers the programs of the lab that is being edited to the workbench. No rendering. */
 import { attachFiles, isSameFiles, type SourceFiles } from "../../../../shared/program/attached-files.ts";
-import { programLimits } from "../../../../shared/program/source-path.ts";
+import { isWasmPath, programLimits } from "../../../../shared/program/source-path.ts";
 import { Store } from "../../../state/store.ts";
 import type { CodeSource, CodeState } from "../../workbench/state/code-source.ts";
 
@@ -15,6 +15,9 @@ export interface LabCodeHost extends Required<Pick<CodeSource, "title" | "change
 	save(): Promise<string | null>;
 }
 
+const sourcesOf = (files: SourceFiles): SourceFiles => new Map([...files].filter(([path]) => !isWasmPath(path)));
+const modulesOf = (files: SourceFiles): SourceFiles => new Map([...files].filter(([path]) => isWasmPath(path)));
+
 export class LabCodeSource implements CodeSource {
 	readonly store: Store<CodeState>;
 	readonly title: string;
@@ -24,13 +27,21 @@ export class LabCodeSource implements CodeSource {
 	readonly #closer = new AbortController();
 	readonly #host: LabCodeHost;
 	#text: string;
+	/** They are part of the lab's text, but not editable. */
+	#modules: SourceFiles;
 	#lastWrite: Promise<unknown> | null = null;
 
 	constructor(host: LabCodeHost, { text, files }: LabCode) {
 		this.#host = host;
 		this.#text = text;
+		this.#modules = modulesOf(files);
 		this.title = host.title;
-		this.store = new Store<CodeState>({ labText: attachFiles(text, files), files, saveState: "saved", saveError: "" });
+		this.store = new Store<CodeState>({
+			labText: attachFiles(text, files),
+			files: sourcesOf(files),
+			saveState: "saved",
+			saveError: "",
+		});
 	}
 
 	get closed(): AbortSignal {
@@ -41,14 +52,17 @@ export class LabCodeSource implements CodeSource {
 		this.#closer.abort();
 	}
 
-	/** A new `labText` starts a new run, so typing leaves it alone. */
+	/** A new `labText` starts a new run, so typing leaves it alone. A rebuilt module changes it. */
 	publish({ text, files }: LabCode): void {
 		const previous = this.store.get().files;
-		const isOtherLab =
-			text !== this.#text || files.size !== previous.size || [...files.keys()].some((path) => !previous.has(path));
+		const sources = sourcesOf(files);
+		const modules = modulesOf(files);
+		const hasOtherPaths = sources.size !== previous.size || [...sources.keys()].some((path) => !previous.has(path));
+		const isOtherLab = text !== this.#text || hasOtherPaths || !isSameFiles(modules, this.#modules);
 		this.#text = text;
+		this.#modules = modules;
 		this.store.set({
-			files: isSameFiles(files, previous) ? previous : files,
+			files: isSameFiles(sources, previous) ? previous : sources,
 			...(isOtherLab && { labText: attachFiles(text, files) }),
 		});
 	}
@@ -62,6 +76,10 @@ export class LabCodeSource implements CodeSource {
 			if (write === this.#lastWrite)
 				this.store.set({ saveState: failure === null ? storedState : "failed", saveError: failure ?? "" });
 		});
+	}
+
+	showModuleProblem(moduleProblem: string): void {
+		this.store.set({ moduleProblem });
 	}
 
 	change(path: string, text: string): void {

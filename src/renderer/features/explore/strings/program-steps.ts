@@ -60,6 +60,7 @@ export const programStepStrings = {
 		noState: "No state. Use node.show() to show one.",
 		stateProblems: {
 			process: "No state: the programs ran as real processes.",
+			wasm: "No state: Quorate cannot look inside a WebAssembly module. Write log lines to stderr instead.",
 			mayHang: "No state: a service of this lab can hang, so the run is not repeated.",
 			notRepeatable: "No state: this version of Quorate cannot repeat the run exactly. Start a new run to see states.",
 		},
@@ -71,6 +72,7 @@ export const programStepStrings = {
 		states: "States",
 		log: "Log",
 		noLines: "No log lines so far. Use node.log() to write one.",
+		noModuleLines: "No log lines so far. Write to stderr to add one.",
 		earlierLines: "Earlier lines are in the events list.",
 	},
 } as const;

@@ -25,6 +25,8 @@ export interface CodeState {
 	readonly saveState: "saved" | "draft" | "saving" | "failed";
 	/** Why `saveState` is `failed`; otherwise empty. */
 	readonly saveError: string;
+	/** Why the latest build of a WebAssembly module cannot run. Absent or empty if it can. */
+	readonly moduleProblem?: string;
 }
 
 export interface CodeTestResult {

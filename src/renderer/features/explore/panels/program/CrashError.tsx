@@ -5,6 +5,7 @@ import type { ReactElement } from "react";
 import type { DecodedEvent } from "../../../../../shared/events/event-record.ts";
 import { decodeOrNull } from "../../../../../shared/events/preview.ts";
 import { parseProgramError } from "../../../../../shared/program/program-error.ts";
+import { isScriptPath } from "../../../../../shared/program/source-path.ts";
 import { strings } from "../../../../strings.ts";
 import "./program.css";
 
@@ -31,7 +32,7 @@ export function CrashError({
 	return (
 		<div className="program-error">
 			<pre>{error}</pre>
-			{onOpenSource !== undefined && line !== null && (
+			{onOpenSource !== undefined && line !== null && isScriptPath(path) && (
 				<button type="button" className="button" onClick={() => onOpenSource({ file: path, line })}>
 					{labels.openSource(`${path}:${line}`)}
 				</button>

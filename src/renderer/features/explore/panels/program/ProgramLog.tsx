@@ -7,6 +7,7 @@ import { timeText } from "../../../../../shared/command/wording.ts";
 import { type PagedEvent, readEventPage } from "../../../../../shared/contract/event-page.ts";
 import { decodeOrNull } from "../../../../../shared/events/preview.ts";
 import { eventText } from "../../../../../shared/projection/event-text.ts";
+import { runsModule } from "../../../../../shared/projection/program-nodes.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";
 import { Scroll } from "../../../../parts/Scroll.tsx";
 import { LatestRequest } from "../../../../state/latest-request.ts";
@@ -57,7 +58,8 @@ function useProgramLog(): LogPage | null {
 }
 
 export function ProgramLog({ onOpenSource }: { readonly onOpenSource?: OpenSource | undefined }): ReactElement {
-	const { plan, stepper } = useRun();
+	const { plan, programNodes, stepper } = useRun();
+	const noLines = programNodes.every((node) => runsModule(plan.nodes[node])) ? labels.noModuleLines : labels.noLines;
 	const page = useProgramLog();
 	const listRef = useRef<HTMLOListElement>(null);
 	const lastIndex = page?.events.at(-1)?.index;
@@ -67,7 +69,7 @@ export function ProgramLog({ onOpenSource }: { readonly onOpenSource?: OpenSourc
 	}, [lastIndex]);
 	return (
 		<Scroll label={labels.log} className="scroll program-log">
-			{lastIndex === undefined && <p className="soft step-notice">{page === null ? labels.loading : labels.noLines}</p>}
+			{lastIndex === undefined && <p className="soft step-notice">{page === null ? labels.loading : noLines}</p>}
 			{page?.hasEarlier === true && <p className="soft step-notice">{labels.earlierLines}</p>}
 			<ol ref={listRef}>
 				{page?.events.map((event) => (

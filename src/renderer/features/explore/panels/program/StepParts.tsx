@@ -3,6 +3,7 @@ import { CornerDownRight, CornerLeftUp, X } from "lucide-react";
 import type { ReactElement } from "react";
 import type { StepCause, StepMessage, StepReply, StepView } from "../../../../../shared/contract/step-views.ts";
 import { dropText } from "../../../../../shared/projection/event-text.ts";
+import { runsModule } from "../../../../../shared/projection/program-nodes.ts";
 import { useRun } from "../../../../parts/context.ts";
 import { strings } from "../../../../strings.ts";
 import { compareStates, type FieldChange } from "../../state/program-state-text.ts";
@@ -52,7 +53,8 @@ export function StepState({
 	readonly step: StepView;
 	readonly problem: StepReply["stateProblem"];
 }): ReactElement {
-	const { stepper } = useRun();
+	const { plan, stepper } = useRun();
+	if (runsModule(plan.nodes[step.node])) return <p className="soft">{labels.stateProblems.wasm}</p>;
 	if (problem !== null) return <p className="soft">{labels.stateProblems[problem]}</p>;
 	if (step.after === null)
 		return (

@@ -1,0 +1,21 @@
+/** Stands in for the editor when the lab's programs are all WebAssembly modules, which have no text to edit. */
+import type { ReactElement } from "react";
+import { listModulePaths } from "../../../shared/program/module-references.ts";
+import { goBuildCommand } from "../../../shared/program/other-languages.ts";
+import { useStore } from "../../state/store.ts";
+import { strings } from "../../strings.ts";
+import { useWorkbench } from "./context.ts";
+
+const labels = strings.workbench.modules;
+
+export function ModuleNotice(): ReactElement {
+	const workbench = useWorkbench();
+	const paths = listModulePaths(useStore(workbench.source.store, (state) => state.labText));
+	return (
+		<div className="workbench-editor workbench-modules">
+			<p>{labels.notEditable(paths)}</p>
+			<p>{labels.rebuild}</p>
+			<p className="mono">{goBuildCommand}</p>
+		</div>
+	);
+}
