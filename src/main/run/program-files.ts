@@ -29,7 +29,7 @@ import {
 import { stripTypes } from "../../shared/program/transform-module.ts";
 import { joinShellWords } from "../../shared/text/shell-words.ts";
 import { readTextFile } from "../files/text-file.ts";
-import { explainUnsupportedFile, readWasmFile } from "./wasm-files.ts";
+import { adviseOnFile, readWasmFile } from "./wasm-files.ts";
 
 /** UTF-16 takes two bytes for a character. */
 export const sourceBytesMax = 2 * programLimits.chars + 2;
@@ -197,13 +197,16 @@ function renameEntry({ entry, files }: ProgramFiles, name: string): ProgramFiles
 }
 
 /** The real folder that imports must stay in, and the program's path from there. */
-function locateProgram(path: string, root: string | undefined): { readonly folder: string; readonly main: string } {
+function locateProgram(path: string, { as, root }: ReadOptions): { readonly folder: string; readonly main: string } {
 	const realFile = tryRealPath(path);
 	if (realFile === undefined) throw new QuorateError("lab-not-found", `File not found: ${path}`);
 	const folder = root === undefined ? dirname(realFile) : tryRealPath(root);
 	if (folder === undefined || !realFile.startsWith(join(folder, sep)))
 		throw new QuorateError("usage", `--root must be a folder that contains ${path}; found ${root}`);
-	if (!isEntryPath(realFile)) throw new QuorateError("lab-invalid", `${path}: ${explainUnsupportedFile(realFile)}`);
+	if (!isEntryPath(realFile)) {
+		const { sandbox, process } = adviseOnFile(path);
+		throw new QuorateError("lab-invalid", `${path}: ${sandbox}`, { advice: as === undefined ? process : "" });
+	}
 	const reference = parseProgramReference(relative(folder, realFile));
 	if ("problem" in reference) throw new QuorateError("lab-invalid", `${path}: ${reference.problem}`);
 	return { folder, main: reference.entry };
@@ -232,7 +235,7 @@ function rootAdvice(shownFolder: string, problems: readonly ProgramProblem[]): s
 
 interface ReadOptions {
 	/** The entry's name in the result, for a lab that expects a certain file. */
-	readonly as?: string;
+	readonly as?: string | undefined;
 	/** The folder that imports must stay in; by default, that of the program. */
 	readonly root?: string | undefined;
 }
@@ -242,7 +245,7 @@ interface ReadOptions {
  * @throws QuorateError `lab-not-found`, `usage`, or `lab-invalid` with the file, line and column of each problem
  */
 export function readProgram(path: string, { as, root }: ReadOptions = {}): ProgramFiles {
-	const { folder, main } = locateProgram(path, root);
+	const { folder, main } = locateProgram(path, { as, root });
 	const find = findOnDisk(folder);
 	const source = find(main, "");
 	if (typeof source !== "string")

@@ -5,6 +5,7 @@ import { dirname, join } from "node:path";
 import { deflateRawSync } from "node:zlib";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { moduleLab, moduleVersion } from "../../../test/support/module-lab.ts";
+import { catchQuorateError } from "../../../test/support/recorded-run.ts";
 import { registry } from "../../os/registry.ts";
 import { attachFiles } from "../../shared/program/attached-files.ts";
 import { programLimits, wasmBytesMax } from "../../shared/program/source-path.ts";
@@ -109,13 +110,20 @@ describe("a packed module is refused", () => {
 	});
 });
 
+function readErrorText(name: string, as?: string): string {
+	const { message, advice } = catchQuorateError(() => readProgram(join(root, name), { as }));
+	return `${message} ${advice}`;
+}
+
 test.each([
 	["main.go", "package main", "GOOS=wasip1 GOARCH=wasm go build -o node.wasm ."],
 	["main.rs", "fn main() {}", /cargo build --release --target wasm32-wasip1.*threads.*--bin/],
-	["node.py", "print()", /make this script executable.*--bin/],
-	["maelstrom-echo", elfStart, /native executable.*--bin.*GOOS=wasip1/],
+	["node.py", "print()", /quorate test --bin python3 .*node\.py/],
+	["maelstrom-echo", elfStart, /native executable.*GOOS=wasip1.*--bin/],
 	["echo", moduleVersion(1), "must end in .wasm; rename echo"],
 ])("the error for %s names the way to run it", (name, content, advice) => {
 	write({ [name]: content });
-	expect(() => readProgram(join(root, name))).toThrow(advice);
+	expect(readErrorText(name)).toMatch(advice);
+	// An exercise cannot run a real process.
+	expect(readErrorText(name, "broadcast.js")).not.toContain("--bin");
 });

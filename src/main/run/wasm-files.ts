@@ -2,7 +2,11 @@
 import { closeSync, openSync, readSync, statSync } from "node:fs";
 import { basename } from "node:path";
 import { LRUCache } from "lru-cache";
-import { describeUnsupportedProgram, goBuildCommand } from "../../shared/program/other-languages.ts";
+import {
+	adviseOnProgram,
+	goBuildCommand,
+	type UnsupportedProgramAdvice,
+} from "../../shared/program/other-languages.ts";
 import type { Refusal } from "../../shared/program/resolve-import.ts";
 import { isWasmPath, programLimits, wasmBytesMax } from "../../shared/program/source-path.ts";
 import { parseWasmText, toWasmText } from "../../shared/program/wasm-text.ts";
@@ -16,9 +20,10 @@ const wasmMagic = "0061736d";
 /** ELF, Mach-O (thin and universal) and Windows. */
 const nativeMagicPattern = /^(7f454c46|c[ef]faedfe|cafebabe|4d5a)/;
 
-const nativeProblem =
-	"it is a native executable, which the sandbox cannot run. Run it as a real process with quorate test --bin, " +
-	`or build it as WebAssembly; in Go: ${goBuildCommand}`;
+const nativeAdvice: UnsupportedProgramAdvice = {
+	sandbox: `it is a native executable, but the sandbox needs a WebAssembly module. In Go, run ${goBuildCommand} and use node.wasm`,
+	process: "For a Maelstrom workload, quorate test --bin runs this file as a real process",
+};
 
 /** The first bytes of a regular file, in hexadecimal; empty for anything else. */
 function readMagic(path: string): string {
@@ -36,10 +41,11 @@ function readMagic(path: string): string {
 }
 
 /** How to run a file whose name is not that of a program. */
-export function explainUnsupportedFile(path: string): string {
+export function adviseOnFile(path: string): UnsupportedProgramAdvice {
 	const magic = readMagic(path);
-	if (magic === wasmMagic) return `the name of a WebAssembly module must end in .wasm; rename ${basename(path)}`;
-	return nativeMagicPattern.test(magic) ? nativeProblem : describeUnsupportedProgram(path);
+	if (magic === wasmMagic)
+		return { sandbox: `the name of a WebAssembly module must end in .wasm; rename ${basename(path)}`, process: "" };
+	return nativeMagicPattern.test(magic) ? nativeAdvice : adviseOnProgram(path);
 }
 
 /** By hash. The library and the editor read a lab again and again, and checking takes far longer than hashing. */

@@ -2,18 +2,50 @@
 
 export const goBuildCommand = "GOOS=wasip1 GOARCH=wasm go build -o node.wasm .";
 
-const processAdvice = "run it as a real process with quorate test --bin";
+/** The words between `--bin` and the file, by extension. */
+const interpreters: ReadonlyMap<string, readonly string[]> = new Map([
+	["py", ["python3"]],
+	["rb", ["ruby"]],
+	["sh", ["sh"]],
+	["pl", ["perl"]],
+	["php", ["php"]],
+	["exs", ["elixir"]],
+	["jar", ["java", "--", "-jar"]],
+]);
+const compiledExtensions: readonly string[] = ["c", "cc", "cpp", "cs", "hs", "java", "kt", "scala", "zig"];
 
-/** @returns a clause without a capital or a full stop */
+/** The sandbox is the only way for an exercise, and real processes run only with Maelstrom's workloads. */
+export interface UnsupportedProgramAdvice {
+	/** A clause without a capital or a full stop. */
+	readonly sandbox: string;
+	/** A sentence; empty if the sandbox is the way to go. */
+	readonly process: string;
+}
+
+export function adviseOnProgram(path: string): UnsupportedProgramAdvice {
+	const extension = /\.(\w+)$/.exec(path)?.[1]?.toLowerCase() ?? "";
+	if (extension === "go" || extension === "mod") {
+		const sandbox = `a Go program must be built first: run ${goBuildCommand} in its folder, and use node.wasm. For Windows, see docs/students/go.md`;
+		return { sandbox, process: "" };
+	}
+	if (extension === "rs" || /(^|[\\/])Cargo\.toml$/.test(path))
+		return {
+			sandbox:
+				"a Rust program must be built first: run cargo build --release --target wasm32-wasip1, and use the .wasm file",
+			process: "If it needs threads or Tokio, build it as usual and test a Maelstrom workload with quorate test --bin",
+		};
+	const sandbox = "expected a JavaScript, TypeScript or WebAssembly file such as ./lock.ts or ./node.wasm";
+	const interpreter = interpreters.get(extension);
+	if (interpreter !== undefined) {
+		const command = ["quorate test --bin", ...interpreter, /^[\w./-]+$/.test(path) ? path : `"${path}"`].join(" ");
+		return { sandbox, process: `For a Maelstrom workload, run this file as a real process: ${command}` };
+	}
+	const program = compiledExtensions.includes(extension) ? "compile this program and run it" : "run other programs";
+	return { sandbox, process: `For a Maelstrom workload, ${program} with quorate test --bin` };
+}
+
+/** All the advice as one text, without a capital or a full stop. */
 export function describeUnsupportedProgram(path: string): string {
-	if (/(\.go|(^|[\\/])go\.mod)$/i.test(path))
-		return `a Go program must be built first: run ${goBuildCommand} in its folder, and use node.wasm`;
-	if (/(\.rs|(^|[\\/])Cargo\.toml)$/i.test(path))
-		return (
-			"a Rust program must be built first: run cargo build --release --target wasm32-wasip1, and use the .wasm file. " +
-			`If it needs threads or Tokio, build it as usual and ${processAdvice}`
-		);
-	if (/\.(py|rb|sh|pl|php|clj|exs)$/i.test(path))
-		return `the sandbox runs only JavaScript, TypeScript and WebAssembly; make this script executable, and ${processAdvice}`;
-	return `expected a JavaScript, TypeScript or WebAssembly file such as ./lock.ts or ./node.wasm; for any other executable, ${processAdvice}`;
+	const { sandbox, process } = adviseOnProgram(path);
+	return process === "" ? sandbox : `${sandbox}. ${process}`;
 }

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, test } from "vitest";
+import { moduleLab, moduleVersion, withModule } from "../../../../test/support/module-lab.ts";
 import {
 	ProgramRecording,
 	programError,
@@ -8,12 +9,15 @@ import {
 import { TempFolder } from "../../../../test/support/temp-folder.ts";
 import { registryOf, service, tinyPlan } from "../../../../test/support/tiny-plan.ts";
 import type { ServiceRegistry } from "../../../core/node-api.ts";
+import { registry as realRegistry } from "../../../os/registry.ts";
 import type { CallReply } from "../../../shared/contract/calls.ts";
 import { type StepReply, type StepView, stepJsonCharsMax, stepReply } from "../../../shared/contract/step-views.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
+import { attachFiles } from "../../../shared/program/attached-files.ts";
 import { programMessageName } from "../../../shared/program/message.ts";
 import type { SessionDetail } from "../../../shared/session/session.ts";
+import { compileLabText } from "../../run/recover-overrides.ts";
 import type { LogLocation } from "../../session-store/log-location.ts";
 import { OpenLogs } from "../open-logs.ts";
 import { toBoundedJson } from "./bounded-json.ts";
@@ -327,4 +331,35 @@ test("searches for changes share one replay, and find nothing in a run that cann
 	expect(stepper.replayCount).toBe(1);
 	const other = new Stepper(location, {}, programRegistry("added"));
 	expect(await other.findChange({ messageType: "gossip" })).toEqual({ step: null, stateProblem: "notRepeatable" });
+});
+
+async function readModuleStep(labText: string): Promise<StepReply> {
+	const plan = compileLabText(withModule(labText, moduleVersion(1)), {});
+	const location = new ProgramRecording(folder.file("run.quorate"), plan, "full", realRegistry).finish();
+	const context = { log: () => logs.open(location), sliceEvents: 50, yieldControl: async () => {} };
+	const steps = new ProgramSteps(plan, realRegistry);
+	try {
+		return stepReply.parse(await steps.query(context, { atUs: plan.untilUs, index: null, node: 1 }));
+	} finally {
+		steps.close();
+	}
+}
+
+test("the step of a WebAssembly module has its messages and log lines, but no state", async () => {
+	const reply = await readModuleStep(moduleLab());
+	expect(reply).toMatchObject({ stateProblem: "wasm", states: [] });
+	expect(reply.step).toMatchObject({
+		cause: { kind: "message", type: "echo" },
+		sent: [{ type: "echo_ok", fate: "delivered" }],
+		lines: ["answered"],
+		after: null,
+	});
+});
+
+test("a script beside WebAssembly modules keeps its state", async () => {
+	const lab = moduleLab().replace("links:", "  - { name: other, services: [{ service: ./other.js }] }\nlinks:");
+	const script = "export default (node) => node.show(() => ({ size: 1 }));";
+	const reply = await readModuleStep(attachFiles(lab, new Map([["other.js", script]])));
+	expect(reply).toMatchObject({ stateProblem: null, states: [{ node: 3, state: '{"size":1}' }] });
+	expect(reply.step).toMatchObject({ node: 1, before: null, after: null });
 });

@@ -57,7 +57,7 @@ export const programStepStrings = {
 		lostWrites: (count: number) => `Its disk lost or tore ${plural(count, "write")} that no sync() had confirmed.`,
 		removed: "removed",
 		items: (count: number) => `now ${plural(count, "item")}`,
-		noState: "No state. Use node.show() to show one.",
+		noState: "No state. A program with Quorate’s API shows one with node.show().",
 		stateProblems: {
 			process: "No state: the programs ran as real processes.",
 			wasm: "No state: Quorate cannot look inside a WebAssembly module. Write log lines to stderr instead.",
@@ -71,7 +71,7 @@ export const programStepStrings = {
 		notStarted: "No program has started yet.",
 		states: "States",
 		log: "Log",
-		noLines: "No log lines so far. Use node.log() to write one.",
+		noLines: "No log lines so far. Use node.log() or console.error() to write one.",
 		noModuleLines: "No log lines so far. Write to stderr to add one.",
 		earlierLines: "Earlier lines are in the events list.",
 	},
