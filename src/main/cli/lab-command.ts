@@ -1,4 +1,5 @@
 /** `quorate lab new` and `quorate lab check`. */
+
 import { existsSync, mkdirSync, statSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { registry } from "../../os/registry.ts";
@@ -8,12 +9,14 @@ import type { LabProblem } from "../../shared/lab-editor/model.ts";
 import { labTemplates, newLabText } from "../../shared/lab-editor/templates.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { attachFiles, detachFiles } from "../../shared/program/attached-files.ts";
+import { isScriptPath } from "../../shared/program/source-path.ts";
 import { guideFile } from "../../shared/session/session.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import { formatCount } from "../../shared/units.ts";
 import { labIdFor } from "../lab-service/editor/lab-files.ts";
 import { editorSupportFiles } from "../run/editor-support.ts";
 import { type LabText, labFile, readLab, resolveLabName } from "../run/lab-catalog.ts";
+import { programFileBytes } from "../run/wasm-files.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
 import { printable } from "./format.ts";
 import { type LibraryFlag, libraryOf } from "./library-flag.ts";
@@ -48,7 +51,7 @@ function findTemplate(name: string): Omit<LabText, "fileName"> {
 	});
 }
 
-function createFiles(files: readonly (readonly [path: string, text: string])[]): void {
+function createFiles(files: readonly (readonly [path: string, content: string | Uint8Array])[]): void {
 	for (const [path] of files) {
 		if (existsSync(path))
 			throw new QuorateError("usage", `${path} already exists`, {
@@ -56,10 +59,10 @@ function createFiles(files: readonly (readonly [path: string, text: string])[]):
 				advice: "Use another folder.",
 			});
 	}
-	for (const [path, text] of files) {
+	for (const [path, content] of files) {
 		try {
 			mkdirSync(dirname(path), { recursive: true });
-			writeFileSync(path, text, { flag: "wx" });
+			writeFileSync(path, content, { flag: "wx" });
 		} catch (error) {
 			const isFile = existsSync(dirname(path)) && statSync(dirname(path)).isFile();
 			const reason = isFile ? `${dirname(path)} is a file` : (error as Error).message;
@@ -77,14 +80,13 @@ export function newLabCommand(folder: string, flags: NewLabFlags, terminal: Term
 	const { text, files } = detachFiles(labText);
 	const path = join(folder, labFile);
 	const lab = newLabText(text, { id: labIdFor(basename(resolve(folder))) });
-	const support =
-		files.size === 0
-			? []
-			: [...editorSupportFiles()].filter(([name]) => !files.has(name) && !existsSync(join(folder, name)));
-	const contents = new Map([
+	const support = [...files.keys()].some(isScriptPath)
+		? [...editorSupportFiles()].filter(([name]) => !files.has(name) && !existsSync(join(folder, name)))
+		: [];
+	const contents = new Map<string, string | Uint8Array>([
 		[labFile, lab],
 		...(guide === "" ? [] : [[guideFile, guide] as const]),
-		...files,
+		...[...files].map(([name, source]) => [name, programFileBytes({ path: name, text: source })] as const),
 		...support,
 	]);
 	createFiles([...contents].map(([name, content]) => [join(folder, name), content]));
