@@ -21,14 +21,22 @@ beforeEach(() => {
 	return enterFolder(folder.path);
 });
 
-const size = "--node-count 2 --concurrency 2n --time-limit 2 --rate 100 --latency 5 --key-count 3 --threads 1";
+const size = "--node-count 2 --concurrency 4n --time-limit 2 --rate 300 --latency 5 --key-count 3 --threads 1";
 
 async function runTest(line: string): Promise<TestReport> {
 	return parseLastJson<TestReport>(await runCli(`test ${line} ${size} --seeds 1 --json`.split(" ")));
 }
 
 async function exportRun(format: "html" | "jsonl"): Promise<string> {
-	const { code, err } = await runCli(["export", "run.quorate", "--format", format, "--out", `run.${format}`, "--force"]);
+	const { code, err } = await runCli([
+		"export",
+		"run.quorate",
+		"--format",
+		format,
+		"--out",
+		`run.${format}`,
+		"--force",
+	]);
 	expect(code, err).toBe(0);
 	return readFileSync(folder.file(`run.${format}`), "utf8");
 }
@@ -47,7 +55,7 @@ async function readMessages(): Promise<readonly SentMessage[]> {
 	return lines
 		.map((line) => JSON.parse(line))
 		.filter(({ kind }) => kind === "messageSent")
-		.map(({ atUs, node, fields, body }) => ({ atUs, from: node, to: fields.to, body: JSON.parse(body[1]) }));
+		.map(({ atUs, node, fields, body }) => ({ atUs, from: node, to: fields.to, body }));
 }
 
 function stepText([kind, key, value]: Step, isAnswered: boolean): string {
@@ -100,14 +108,13 @@ describe("a mistake is named, and drawn as it happened", () => {
 		["step-by-step.js", "txn-rw-register", "read-committed", "intermediate read (G1b)"],
 		["blind-write.js", "txn-rw-register", "serializable", "lost update"],
 		["own-writes.js", "txn-rw-register", "serializable", "(internal)"],
-		["write-skew.js", "txn-rw-register", "serializable", "write skew (G2-item)"],
+		["cached-reads.js", "txn-rw-register", "strict-serializable", "stale read (G-single-realtime)"],
 		["step-by-step.js", "txn-list-append", "read-uncommitted", "write cycle (G0)"],
 		["blind-write.js", "txn-list-append", "read-committed", "two versions of one list"],
 		["write-skew.js", "txn-list-append", "serializable", "write skew (G2-item)"],
 		["cached-reads.js", "txn-list-append", "strict-serializable", "stale read (G-single-realtime)"],
 	])("%s fails %s with %s: %s", async (program, workload, model, anomalyName) => {
 		const report = await runTest(`${program} -w ${workload} --consistency-models ${model} --save run.quorate --force`);
-		console.log(program, workload, report.explanation);
 		expect(report.status).toBe("failed");
 		expect(report.explanation).toContain(anomalyName);
 		const html = parseMarkup(await exportRun("html"), "text/html");

@@ -83,7 +83,7 @@ function expectTrueOperations({ boxes }: Picture, anomaly: Anomaly): void {
 	for (const [i, { operations }] of anomaly.transactions.entries()) {
 		let position = 0;
 		for (const { text } of boxes[i]!.rows.slice(2)) {
-			const omitted = /^… (\d+) operations?$/.exec(text);
+			const omitted = /^… (\d+) more operations?$/.exec(text);
 			position += Number(omitted?.[1] ?? 1);
 			if (omitted !== null) continue;
 			const { kind, key, value } = operations[position - 1]!;

@@ -12,8 +12,15 @@ const { driver } = setUpWindow({
 	async prepare({ folder, library }) {
 		const program = join(folder, "write-skew.js");
 		writeFileSync(program, transactionPrograms["write-skew.js"]);
-		const options = "-w txn-list-append --node-count 2 --concurrency 2n --time-limit 2 --rate 100 --latency 5";
-		const saving = ["--key-count", "3", "--save", join(library, "skew.quorate")];
+		const options = "-w txn-list-append --node-count 2 --concurrency 4n --time-limit 2 --rate 300 --latency 5";
+		const saving = [
+			"--key-count",
+			"3",
+			"--consistency-models",
+			"serializable",
+			"--save",
+			join(library, "skew.quorate"),
+		];
 		const { code, err } = await runCli(["test", program, ...options.split(" "), ...saving]);
 		expect(code, err).toBe(1);
 	},
@@ -35,7 +42,7 @@ test("a cycle is drawn with its sentences, and the keyboard goes from a transact
 	const [, amount, unit] = /^Go to T2, from c\d to n\d, ([\d.]+) (m?s) to /.exec(name)!;
 	await transactions.last().press("Enter");
 	await page.getByText("This check fails at the end of the run").waitFor();
-	const clockSeconds = async (): Promise<number> => Number(/[\d.]+/.exec(await driver.clock.innerText())?.[0]);
+	const clockSeconds = async (): Promise<number> => Number(/:(\d+\.\d{3})/.exec(await driver.clock.innerText())?.[1]);
 	await expect.poll(clockSeconds, eventually).toBeCloseTo(Number(amount) / (unit === "s" ? 1 : 1_000), 2.5);
 	expect(await page.locator(".check").getByRole("figure").getByRole("button").count()).toBe(2);
 	expect(await driver.axe()).toEqual([]);

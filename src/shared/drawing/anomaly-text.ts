@@ -47,7 +47,7 @@ function valueText(value: Exclude<OperationExcerpt["value"], undefined>): string
 }
 
 export function operationText(operation: OperationExcerpt | Gap): string {
-	if (isGap(operation)) return `… ${counted(operation.omittedCount, "operation")}`;
+	if (isGap(operation)) return `… ${counted(operation.omittedCount, "more operation")}`;
 	const { kind, key, value } = operation;
 	const keyText = `key ${scalarText(key)}`;
 	if (value === undefined) return `${kind} ${keyText}`;
