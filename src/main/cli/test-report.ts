@@ -35,6 +35,8 @@ export interface TestReport extends Pick<TestVerdict, "status" | "summary" | "ex
 	/** For failed transactions: the smallest evidence. */
 	readonly anomaly: AnomalyExcerpt | null;
 	readonly errors: readonly NodeError[];
+	/** Another way to run the program that avoids the first error. */
+	readonly hint: string | null;
 	/** Null if the run did not finish, or has no clients of a workload. */
 	readonly statistics: RunStatistics | null;
 	readonly digest: string | null;
@@ -143,7 +145,10 @@ function viewLines({ anomaly, picture, saved, command }: TestReport): readonly s
 	if (command === null) return [];
 	const serve = (file: string): string => joinShellWords([...ownCommand(), "serve", file]);
 	return [
-		...labelled("picture", anomaly === null ? [] : [picture ?? "Add --picture anomaly.svg to draw these transactions."]),
+		...labelled(
+			"picture",
+			anomaly === null ? [] : [picture ?? "Add --picture anomaly.svg to draw these transactions."],
+		),
 		...labelled("window", [
 			saved === null ? `Add --save failure.quorate, and then run: ${serve("failure.quorate")}` : serve(saved),
 		]),
@@ -161,6 +166,7 @@ export function testReportLines(report: TestReport, isProgramError: boolean): re
 		...labelled("lag", status === "failed" && report.lag !== null ? [certainFailureText] : []),
 		...labelled("requests", historyLines(checks)),
 		...errorLines(errors),
+		...labelled("hint", optional(report.hint)),
 		...(isFailure
 			? [...labelled("faults", report.cause?.faults ?? faults), ...labelled("note", report.cause?.notes ?? [])]
 			: labelled("last run", digest === null ? [] : [`seed ${seed}`])),

@@ -27,11 +27,16 @@ function caveatOf(options: Test["options"]): string | null {
 	return passCaveat({ workload: options.workload, models });
 }
 
-export function buildReport({ setup, options, repeatArguments }: Test, { result, run }: TestOutcome, flags: TestFlags): TestReport {
+export function buildReport(
+	{ setup, options, adviceOn, repeatArguments }: Test,
+	{ result, run }: TestOutcome,
+	flags: TestFlags,
+): TestReport {
 	const verdict = verdictOf(setup, { result, run });
 	const seed = run?.seed ?? verdict.seed;
 	const faults = run?.commands ?? [];
 	const checked = run?.checked ?? null;
+	const errors = run?.summary.errors ?? [];
 	const interference = run?.interference;
 	const statistics = run === null || checked === null ? null : run.summary.statistics();
 	// Without the run, its faults are not known and must be drawn again.
@@ -54,7 +59,8 @@ export function buildReport({ setup, options, repeatArguments }: Test, { result,
 		cause: verdict.cause ?? null,
 		checks: checked === null ? [] : relevantVerdicts(setup, checked),
 		anomaly: checked?.verdicts.find(({ id }) => id === result.failure?.check)?.anomaly ?? null,
-		errors: run?.summary.errors ?? [],
+		errors,
+		hint: errors[0] === undefined ? null : (adviceOn?.(errors[0].error) ?? null),
 		statistics: statistics?.operations === 0 ? null : statistics,
 		digest: checked?.digest ?? null,
 		saved: null,
@@ -80,4 +86,3 @@ export function exitCodeOfTest({ status, checks }: TestReport, result: SearchRes
 			return result.status === "cancelled" ? exitCodes.interrupted : exitCodes.internal;
 	}
 }
-

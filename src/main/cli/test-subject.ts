@@ -2,9 +2,10 @@
 import { availableParallelism, totalmem } from "node:os";
 import { processService } from "../../os/process/recording.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { isScriptPath, isWasmPath } from "../../shared/program/source-path.ts";
+import { isWasmPath } from "../../shared/program/source-path.ts";
 import { joinShellWords } from "../../shared/text/shell-words.ts";
 import type { SearchSetup } from "../batch/search-setup.ts";
+import { processAdvice, seemsToFitSandbox } from "../maelstrom/run-advice.ts";
 import type { RecordRun } from "../maelstrom/test-run.ts";
 import { prepareWorkloadTest, type WorkloadOptions } from "../maelstrom/workload-lab.ts";
 import { savedRecordingBytesMax } from "../processes/node-process.ts";
@@ -15,7 +16,15 @@ import { isCompleteTest, prepareExerciseTest } from "./exercise-files.ts";
 import { pluralise } from "./format.ts";
 import { libraryOf } from "./library-flag.ts";
 import { ownCommand } from "./own-command.ts";
-import { labArguments, nemesisArguments, optionNotes, parseSpecOverrides, parseWorkloadOptions, type TestFlags, withImpliedFlags } from "./test-flags.ts";
+import {
+	labArguments,
+	nemesisArguments,
+	optionNotes,
+	parseSpecOverrides,
+	parseWorkloadOptions,
+	type TestFlags,
+	withImpliedFlags,
+} from "./test-flags.ts";
 import { type ExerciseLevels, findLevel, prepareLevelTest } from "./test-levels.ts";
 
 interface RunToRepeat {
@@ -40,6 +49,8 @@ export interface Test {
 	readonly record?: (
 		run: Parameters<RecordRun>[0] & { readonly signal: AbortSignal | undefined },
 	) => ReturnType<RecordRun>;
+	/** Names another way to run the program, if that would avoid this error of a node. */
+	readonly adviceOn?: (error: string) => string | null;
 	/** The arguments that repeat one run. */
 	repeatArguments(run: RunToRepeat): readonly string[];
 }
@@ -104,8 +115,8 @@ function exerciseTest(args: readonly string[], name: string, flags: TestFlags): 
 }
 
 /** Maelstrom has only `--bin`, so a pasted command would miss the sandbox. */
-function sandboxHints(command: string): readonly string[] {
-	return isScriptPath(command)
+function sandboxHints(command: string, args: readonly string[]): readonly string[] {
+	return args.length === 0 && seemsToFitSandbox(command)
 		? [`without --bin, ${command} runs in the sandbox, which is faster and repeats a failure exactly.`]
 		: [];
 }
@@ -117,7 +128,7 @@ function processTest(args: readonly string[], command: string, flags: TestFlags)
 		setup: prepareWorkloadTest(options, { service: processService, files: new Map() }, parseSpecOverrides(flags)),
 		title: `Testing ${joinShellWords([command, ...args])} in real time with the workload ${options.workload} on ${pluralise(options.nodes.length, "node")}`,
 		options,
-		notes: [...optionNotes(flags, options), ...sandboxHints(command)],
+		notes: [...optionNotes(flags, options), ...sandboxHints(command, args)],
 		record: (run) => recordProcesses({ ...run, command, args, limits }),
 		repeatArguments: (run) => [
 			"--bin",
@@ -151,6 +162,7 @@ function workloadTest(args: readonly string[], flags: TestFlags): Test {
 		options,
 		notes: optionNotes(flags, options),
 		...(isWasmPath(entry) && { threads: wasmThreadsDefault(options) }),
+		adviceOn: (error) => processAdvice({ file, files }, error),
 		repeatArguments: (run) => [file, ...root, ...workloadArguments(flags, run)],
 	};
 }

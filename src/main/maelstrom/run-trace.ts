@@ -50,7 +50,7 @@ export class RunTrace implements EventObserver {
 		const { kind, node, fields, body } = event;
 		switch (kind) {
 			case "commandApplied":
-				this.#write(event, `nemesis: ${String(decode(body))}`);
+				this.#write(event, `fault: ${String(decode(body))}`);
 				break;
 			case "logLine":
 				for (const line of String(decode(body)).split("\n")) this.#write(event, `${this.#nameOf(node)} log: ${line}`);
@@ -66,7 +66,8 @@ export class RunTrace implements EventObserver {
 				break;
 			case "messageDelivered": {
 				const text = this.#countCopies(`${fields.from} ${fields.sequence}`, -1);
-				if (text !== undefined) this.#write(event, `${this.#nameOf(node)} recv from ${this.#nameOf(fields.from)}: ${text}`);
+				if (text !== undefined)
+					this.#write(event, `${this.#nameOf(node)} recv from ${this.#nameOf(fields.from)}: ${text}`);
 			}
 		}
 	}
@@ -75,9 +76,11 @@ export class RunTrace implements EventObserver {
 		const { node, fields } = event;
 		const name = this.#plan.names[Number(fields.name)];
 		const body = decode(event.body);
-		const text = name === programMessageName && Array.isArray(body) ? String(body[1]) : `${name} ${JSON.stringify(body)}`;
+		const text =
+			name === programMessageName && Array.isArray(body) ? String(body[1]) : `${name} ${JSON.stringify(body)}`;
 		if (this.#flags.logNetRecv === true) this.#inTransit.set(`${node} ${fields.sequence}`, { text, copyCount: 1 });
-		if (this.#flags.logNetSend === true) this.#write(event, `${this.#nameOf(node)} send to ${this.#nameOf(fields.to)}: ${text}`);
+		if (this.#flags.logNetSend === true)
+			this.#write(event, `${this.#nameOf(node)} send to ${this.#nameOf(fields.to)}: ${text}`);
 	}
 
 	/** @returns the message's text, or undefined if no node sent it */

@@ -137,13 +137,14 @@ function serverPosition(index: number, count: number): readonly [number, number]
 }
 
 function links(options: WorkloadOptions): readonly object[] {
-	// The patterns also match nodes with other names, such as `carol`.
+	// The patterns would miss a server called `a`, and take `carol` for a client.
 	const isNumbered = options.nodes.every((name) => /^n\d+$/.test(name));
-	const servers = isNumbered ? "n*" : "role:server";
+	const servers = isNumbered ? "n*" : options.nodes;
+	const clients = isNumbered ? "c*" : Array.from({ length: options.clientCount }, (_, index) => `c${index + 1}`);
 	return [
 		...(options.nodes.length > 1 ? [{ between: [servers, servers], ...serverLink(options) }] : []),
 		{ between: [servers, serviceNames], ...serverLink(options) },
-		{ between: [isNumbered ? "c*" : "role:client", servers], latency: formatDurationUs(loopbackUs) },
+		{ between: [clients, servers], latency: formatDurationUs(loopbackUs) },
 	];
 }
 
@@ -151,6 +152,7 @@ function links(options: WorkloadOptions): readonly object[] {
 export function workloadLab(options: WorkloadOptions, { service, files }: ServerProgram): LabText {
 	const { workload, nodes: servers } = options;
 	const { validReplies, progress, consistent } = workloadInvariants;
+	const hasProtocolVersion = files.size > 0 && keyPoolWorkloads.some((name) => name === workload);
 	const instantDisk = { write: "1us", read: "1us", sync: "1us" };
 	const lab = {
 		id: `maelstrom-${workload}`,
@@ -162,7 +164,7 @@ export function workloadLab(options: WorkloadOptions, { service, files }: Server
 				name,
 				role: "server",
 				position: serverPosition(index, servers.length),
-				services: [{ service }],
+				services: [{ service, ...(hasProtocolVersion && { config: { protocolVersion: 2 } }) }],
 			})),
 			{
 				name: "c{n}",
@@ -216,6 +218,8 @@ export function prepareWorkloadTest(
 	const fromUs = startUs(options);
 	const requestGapUs = usPerSecond / options.ratePerSecond;
 	const faults =
-		nemesis === null ? { kinds: [] } : { kinds: nemesis.kinds, nemesis: { intervalUs: nemesis.intervalUs, requestGapUs } };
+		nemesis === null
+			? { kinds: [] }
+			: { kinds: nemesis.kinds, nemesis: { intervalUs: nemesis.intervalUs, requestGapUs } };
 	return { ...setup, space: { ...setup.space, ...faults, fromUs, healUs: fromUs + options.timeLimitUs } };
 }
