@@ -20,13 +20,8 @@ function draw(kinds: readonly FaultKind[], size: (typeof sizes)[number], seed: n
 	return drawNemesisFaults({ nodes, kinds, faultsMax: 200, fromUs: second, healUs: second + size.loadUs }, size, seed);
 }
 
-test.each<readonly FaultKind[]>([
-	["crash"],
-	["pause"],
-	["crash", "pause"],
-	["partition", "crash"],
-	["partition", "crash", "pause"],
-])("every run has each of its kinds, after the first request and within the limits: %s %s %s", (...kinds) => {
+test.each(["crash", "pause", "crash,pause", "partition,crash", "partition,crash,pause"])("every run has each of its kinds, after the first request and within the limits: %s", (list) => {
+	const kinds = list.split(",") as FaultKind[];
 	for (const size of sizes) {
 		const isValid = (seed: number): boolean => {
 			const faults = draw(kinds, size, seed);
@@ -61,7 +56,7 @@ test.each(sizes)("outages do not overlap, and one split begins with all nodes ru
 });
 
 test("a kill hits any number of nodes, each with a fault of its own unless there are too many", () => {
-	const counts = seeds.map((seed) => {
+	const counts = Array.from({ length: 200 }, (_, seed) => {
 		const faults = draw(["crash"], sizes[0]!, seed);
 		expect(faults.every((fault) => targetsOf(fault).length === 1)).toBe(true);
 		return faults.filter(({ atUs }) => atUs === faults[0]!.atUs).length;

@@ -5,6 +5,7 @@ import { workloadInvariants } from "../../os/maelstrom/invariants.ts";
 import { finalPatienceUs } from "../../os/maelstrom/kafka/driver.ts";
 import type { TopologyName } from "../../os/maelstrom/topology.ts";
 import type { ConsistencyModel } from "../../os/maelstrom/transactions/models.ts";
+import { latestProtocolVersion } from "../../os/program/stdio-protocol.ts";
 import { testEventsMaxDefault, testSpec } from "../../shared/batch/test-spec.ts";
 import { attachFiles, type SourceFiles } from "../../shared/program/attached-files.ts";
 import type { FaultKind } from "../../shared/search/fault-kinds.ts";
@@ -152,7 +153,8 @@ function links(options: WorkloadOptions): readonly object[] {
 export function workloadLab(options: WorkloadOptions, { service, files }: ServerProgram): LabText {
 	const { workload, nodes: servers } = options;
 	const { validReplies, progress, consistent } = workloadInvariants;
-	const hasProtocolVersion = files.size > 0 && keyPoolWorkloads.some((name) => name === workload);
+	// Real processes have no files, and always get the latest protocol.
+	const server = { service, ...(files.size > 0 && { config: { protocolVersion: latestProtocolVersion } }) };
 	const instantDisk = { write: "1us", read: "1us", sync: "1us" };
 	const lab = {
 		id: `maelstrom-${workload}`,
@@ -164,7 +166,7 @@ export function workloadLab(options: WorkloadOptions, { service, files }: Server
 				name,
 				role: "server",
 				position: serverPosition(index, servers.length),
-				services: [{ service, ...(hasProtocolVersion && { config: { protocolVersion: 2 } }) }],
+				services: [server],
 			})),
 			{
 				name: "c{n}",
