@@ -54,6 +54,9 @@ export const opcodes = {
 
 export const prefixByte = 0xfc;
 
+/** Comparisons, arithmetic and conversions, which are all the opcodes between the constants and `memory.init`. */
+export const isArithmetic = (opcode: number): boolean => opcode > opcodes.f64Const && opcode < opcodes.memoryInit;
+
 type Immediates =
 	| "none"
 	| "index"

@@ -69,11 +69,14 @@ describe("depth", () => {
 	const load = "i32.const 8 i64.load ";
 	const store = (_: unknown, index: number): string => `i32.const 8 local.get ${index} i64.store`;
 	const fill = (_: unknown, index: number): string => `${load} local.set ${index}`;
+	const multiply = (_: unknown, index: number): string =>
+		`i32.const 8 local.get 0 i32.const ${index} i32.mul i32.store`;
 	const forAll = (write: typeof store): string => Array.from({ length: 2_000 }, write).join(" ");
 
 	test.each([
 		["locals", { locals: "I".repeat(2_000), code: `${count} ${forAll(fill)} call $_start ${forAll(store)}` }],
-		["operands", { code: `${count} ${load.repeat(2_000)} call $_start ${"i64.add ".repeat(1_999)} drop` }],
+		["operands", { code: `${count} ${load.repeat(2_000)} call $_start ${"drop ".repeat(2_000)}` }],
+		["repeated expressions", { locals: "i", code: `${count} ${forAll(multiply)} call $_start ${forAll(multiply)}` }],
 	])("a frame with 2,000 %s counts as 16 KB", (_, source) => {
 		const run = recurse(source);
 		expect([run.end, countOf(run)]).toEqual(["stack", 12]);

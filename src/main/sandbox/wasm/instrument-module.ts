@@ -19,7 +19,6 @@ import {
 	constant,
 	counterAt,
 	counterGlobal,
-	estimateFrameBytes,
 	exportEntry,
 	ifLess,
 	ifTrue,
@@ -147,14 +146,14 @@ class BodyWriter {
 	}
 
 	/** The added locals, and the code before the first instruction. */
-	#entryCode({ localCount, slotCount, editKinds }: BodyPlan): Code {
+	#entryCode({ localCount, frameBytes, editKinds }: BodyPlan): Code {
 		const { frameBytesLeft } = this.#counters;
 		// Each local is set to zero.
 		const fuel = 1 + Math.floor(localCount / instructionsPerFuel);
 		const code = [...addedLocals.flat(), ...chargeFuel(this.#counters, fuel)];
 		// A function that calls nothing adds one frame at most, for which the host's stack has room.
 		if (!editKinds.includes("call")) return code;
-		const remainder = [...frameBytesLeft.get, ...constant(estimateFrameBytes(slotCount)), op.i32Sub];
+		const remainder = [...frameBytesLeft.get, ...constant(frameBytes), op.i32Sub];
 		const keep = [op.localTee, ...unsigned(localCount)];
 		const overflow = [...constant(-1), ...frameBytesLeft.set, ...trap];
 		return [...code, ...ifLess([...remainder, ...keep], constant(0), overflow)];

@@ -26,8 +26,8 @@ export const moduleLimits = {
 	functionEdits: 100_000,
 	moduleEdits: 4_000_000,
 	/** Slots times branches, because a compiler may copy every slot at every branch. */
-	functionComplexity: 50_000_000,
-	moduleComplexity: 500_000_000,
+	functionComplexity: 20_000_000,
+	moduleComplexity: 100_000_000,
 } as const;
 
 export type ModuleLimits = { readonly [Name in keyof typeof moduleLimits]: number };

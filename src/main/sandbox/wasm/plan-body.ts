@@ -2,7 +2,8 @@
  * Reads one function of a user's module, and decides where it needs counters. It follows the control flow as a validator
  * does, but counts operands without knowing their types. For invalid code the plan is meaningless, and V8 refuses it.
  */
-import { opcodes as op, shapeOf } from "./instructions.ts";
+import { estimateFrameBytes } from "./counter-code.ts";
+import { isArithmetic, opcodes as op, shapeOf } from "./instructions.ts";
 import type { ModuleLimits } from "./module-limits.ts";
 import { checkCount, refuseComplexity, refuseDamaged } from "./module-problem.ts";
 import { type FunctionType, itemAt, type ModuleStructure } from "./read-module.ts";
@@ -10,6 +11,8 @@ import { Reader, types } from "./wasm-binary.ts";
 
 /** No path executes more instructions than this without paying a unit of fuel. */
 export const instructionsPerFuel = 64;
+/** Float arithmetic counts with the instructions that canonicalise its result. */
+const canonicalisingInstructions = 6;
 
 /** Code to insert at an offset. `grow` replaces the `memory.grow` there. */
 export type EditKind = "fuel" | "bulk" | "call" | "grow" | "f32" | "f64";
@@ -20,8 +23,8 @@ export interface BodyPlan {
 	readonly codeOffset: number;
 	/** Including the parameters. */
 	readonly localCount: number;
-	/** The locals and the most operands at one time. */
-	readonly slotCount: number;
+	/** An estimate of the native stack frame. */
+	readonly frameBytes: number;
 	/** An estimate of the work to compile the function. */
 	readonly complexity: number;
 	/** In ascending order, with the kinds at the same positions. */
@@ -52,6 +55,7 @@ class BodyPlanner {
 	/** The most instructions since the last charge, over all paths to this point. */
 	#unpaid = 0;
 	#branchCount = 0;
+	#arithmeticCount = 0;
 	/** The parameters and results of all calls. */
 	#passedValueCount = 0;
 
@@ -75,11 +79,13 @@ class BodyPlanner {
 		checkCount(slotCount, limits.frameSlots, "variables in one function");
 		const complexity = slotCount * this.#branchCount + this.#passedValueCount;
 		if (complexity > limits.functionComplexity || this.#editKinds.length > limits.functionEdits) refuseComplexity();
+		// The optimiser keeps a result across a call if the same expression occurs again, which takes two instructions.
+		const reusedResultCount = Math.floor(this.#arithmeticCount / 2);
 		return {
 			body: reader.bytes,
 			codeOffset,
 			localCount,
-			slotCount,
+			frameBytes: estimateFrameBytes(slotCount + reusedResultCount),
 			complexity,
 			editOffsets: this.#editOffsets,
 			editKinds: this.#editKinds,
@@ -95,8 +101,9 @@ class BodyPlanner {
 		const isFree = opcode === op.block || opcode === op.end || opcode === op.nop;
 		if (!isFree) {
 			if (this.#unpaid >= instructionsPerFuel) this.#charge(start);
-			this.#unpaid++;
+			this.#unpaid += nanType === undefined ? 1 : 1 + canonicalisingInstructions;
 		}
+		if (isArithmetic(opcode)) this.#arithmeticCount++;
 		this.#height += stackChange;
 		if (nanType !== undefined) this.#edit(reader.offset, nanType);
 		else if (opcode <= op.callIndirect) this.#followControl(opcode, start);
