@@ -19,7 +19,7 @@ test("a new lab that copies another has its module byte for byte", async () => {
 
 test("a sweep and a search run the module on their threads", async () => {
 	const sweep = await runCli(["sweep", lab, "--seeds", "2"]);
-	expect(sweep).toMatchObject({ code: 0, out: expect.stringContaining("valid-replies") });
+	expect(sweep).toMatchObject({ code: 0, out: expect.stringContaining("No run failed") });
 	expect(await runCli(["search", lab, "--seeds", "2"])).toMatchObject({ code: 0 });
 });
 
@@ -37,6 +37,6 @@ test("an exercise tests a module in place of the starter code, and warns that it
 	const { code, out, err } = await runCli(args);
 	expect(code).toBe(1);
 	// The starter code replies to a read with a list, whereas the echo has none.
-	expect(out).toContain("valid-replies");
+	expect(out).toContain('it must have the field "messages"');
 	expect(err + out).toContain("a WebAssembly module can be tested, but not handed in");
 });

@@ -1,7 +1,7 @@
 /**
  * Backward compatibility: sessions saved by earlier releases open with all their events, checks, commands and notes.
  * They can be replayed and exported, and verified as far as the code that they depend on is unchanged. Format 1 was
- * saved by commit 0b31c89, format 2 by commit 9a7e050.
+ * saved by commit 0b31c89, format 2 by commit 9a7e050, format 3 by commit 20ebfb7b.
  */
 import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -20,6 +20,7 @@ const formats = [
 	{ format: 1, journalSuffix: "-wal" },
 	// The sample `interrupted` was killed during a commit, which its journal rolls back.
 	{ format: 2, journalSuffix: "-journal" },
+	{ format: 3, journalSuffix: "-journal" },
 ];
 
 describe.each(formats)("a session of format $format", ({ format, journalSuffix }) => {

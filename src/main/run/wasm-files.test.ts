@@ -72,6 +72,11 @@ describe("a lab's module", () => {
 		expect(readPrograms).toThrow("a WebAssembly module is a program of its own");
 	});
 
+	test("cannot be a judge", () => {
+		write({ "lab/lab.yaml": moduleLab("./node.wasm\n        judge: true"), "lab/node.wasm": moduleVersion(1) });
+		expect(readPrograms).toThrow("a WebAssembly module cannot be a judge");
+	});
+
 	test("has a limit of its own, beside that of source files", () => {
 		const withData = (chars: number): string =>
 			attachFiles(moduleLab(), new Map([["node.wasm", `${"0".repeat(64)}:${"A".repeat(chars)}`]]));

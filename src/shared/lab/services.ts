@@ -6,6 +6,7 @@ import type { PlainValue } from "../codec.ts";
 import type { NodePlan, ServicePlan } from "../plan/plan.ts";
 import { globMatches } from "../plan/plan-index.ts";
 import { isOfferedService, type ProgramConfig, programService } from "../program/program.ts";
+import { isWasmPath } from "../program/source-path.ts";
 import { findIgnoringCase, suggestionHint } from "../text/nearest.ts";
 import { normaliseDashes } from "../text/typed-text.ts";
 import { formatDurationUs, tryParseDurationUs } from "../units.ts";
@@ -191,6 +192,8 @@ export class ServiceBinder {
 	): ServiceInstance["plan"] | undefined {
 		if (this.#isProgram(written)) {
 			const entry = this.#programs.add(written, [...path, "service"]);
+			if (judge === true && isWasmPath(entry ?? ""))
+				this.#source.reportKey(path, "judge", "a WebAssembly module cannot be a judge; write the judge in JavaScript");
 			return entry === undefined
 				? undefined
 				: { service: programService, config: { entry, config, isJudge: judge === true } satisfies ProgramConfig };

@@ -359,7 +359,7 @@ test("the step of a WebAssembly module has its messages and log lines, but no st
 test("a script beside WebAssembly modules keeps its state", async () => {
 	const lab = moduleLab().replace(
 		"links:",
-		"  - { name: other, services: [{ service: ./other.js }] }\nlinks:\n  - between: [c1, other]",
+		"  - { name: other, services: [{ service: ./other.js }] }\nlinks:\n  - { between: [c1, other], latency: 1ms }",
 	);
 	const script = "export default (node) => node.show(() => ({ size: 1 }));";
 	const reply = await readModuleStep(attachFiles(lab, new Map([["other.js", script]])));
