@@ -30,7 +30,7 @@ test("a student steps through a module, and the workbench runs its next build", 
 	await driver.endRun();
 
 	await driver.home();
-	await driver.button(/^Edit.*Echoes/).click({ timeout: 15_000 });
+	await driver.button("Edit Echoes").click();
 	await driver.button("Edit the program").click();
 	const workbench = new WorkbenchDriver(page);
 	await page.getByText("node.wasm is a WebAssembly module").waitFor();
