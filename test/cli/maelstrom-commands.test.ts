@@ -69,6 +69,13 @@ test("a module runs in the sandbox with or without --bin, and a script only with
 	expect(() => prepare("-w echo -- --challenge 4", ["--bin", folder.file("node.wasm")])).toThrow("gets no arguments");
 });
 
+test("a large test with the default seeds says how to take only one", () => {
+	const notesOf = (line: string) => prepare(line, [folder.file("node.wasm")]).notes;
+	expect(notesOf(challengeOptions["2"][0])).toEqual([expect.stringContaining("--seeds 1")]);
+	expect(notesOf(`${challengeOptions["2"][0]} --test-count 3`)).toEqual([]);
+	expect(notesOf(challengeOptions["3c"][0])).toEqual([]);
+});
+
 test("the names of all options for nodes are joined, and each node is linked to every other", () => {
 	writeFileSync(folder.file("nodes.txt"), "carol\r\n\r\n n7 \n");
 	const named = prepare("-w echo -n a --nodes x,y --node b", ["--bin", "p", "--nodes-file", folder.file("nodes.txt")]);

@@ -1,6 +1,7 @@
-/** The partition nemesis, judged by the messages that the kernel delivers and not by the commands that are drawn. */
+/** The nemeses, judged by what happens in the kernel and not by the commands that are drawn. */
 import { expect, test } from "vitest";
 import { drawAlternatingPartitions } from "../../src/core/fault-search/alternating-partitions.ts";
+import { drawNemesisFaults } from "../../src/core/fault-search/nemesis.ts";
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel } from "../../src/core/kernel.ts";
 import type { Message, NodeContext, Service } from "../../src/core/node-api.ts";
@@ -9,6 +10,7 @@ import { prepareWorkloadTest } from "../../src/main/maelstrom/workload-lab.ts";
 import { compile } from "../../src/main/run/lab-catalog.ts";
 import { processDefinition } from "../../src/os/process/process.ts";
 import { registry } from "../../src/os/registry.ts";
+import { kindId } from "../../src/shared/events/event-record.ts";
 import { type ProgramMessage, programMessageName } from "../../src/shared/program/message.ts";
 import { faultLine } from "../../src/shared/search/fault-kinds.ts";
 
@@ -54,4 +56,34 @@ test.each([
 	};
 	const seeds = Array.from({ length: 25 * Number(process.env.QUORATE_SEEDS ?? 1) }, (_, index) => index + 1);
 	expect(seeds.filter((seed) => !hasSplit(seed))).toEqual([]);
+});
+
+test.each([
+	{ nodeCount: "5", timeLimit: "10", rate: "5" },
+	{ nodeCount: "3", timeLimit: "3", rate: "20", nemesisInterval: "0.03" },
+	{ nodeCount: "2", timeLimit: "10ms", rate: "5" },
+])("with %j, the kernel carries out every kill and pause", (flags) => {
+	const options = parseWorkloadOptions({ ...flags, workload: "echo", nemesis: "partition,kill,pause", at: [] });
+	const { plan, space } = prepareWorkloadTest(options, { service: processDefinition.name, files: new Map() }, {});
+	const kinds = ["nodeCrashed", "nodePaused", "networkPartitioned", "commandRefused"] as const;
+	for (let seed = 1; seed <= 10; seed++) {
+		const reached = new Map<string, Set<string>>();
+		const server = { ...processDefinition, start: (ctx: NodeContext) => floodingServer(ctx, reached) };
+		const executor = new InlineExecutor(new Map([...registry, [server.name, server]]));
+		const kernel = new Kernel({ plan, seed, executor });
+		const events: number[] = [];
+		kernel.log.observe({
+			kindIds: new Set(kinds.map(kindId)),
+			onEvent: (words, start) => void events.push(words[start]!),
+		});
+		const faults = drawNemesisFaults(space, space.nemesis!, seed);
+		for (const fault of faults) kernel.command(faultLine(fault), fault.atUs);
+		kernel.advance({ untilUs: space.healUs + 10_000 });
+		kernel.close();
+		const targetCount = (kind: string): number =>
+			faults.flatMap((fault) => (fault.kind === kind ? fault.line.split(" ").slice(1) : [])).length;
+		const [crashes, pauses, splits, refusals] = kinds.map((kind) => events.filter((id) => id === kindId(kind)).length);
+		expect([crashes, pauses, refusals], `seed ${seed}`).toEqual([targetCount("crash"), targetCount("pause"), 0]);
+		expect(Math.min(crashes!, pauses!, splits!), `seed ${seed}`).toBeGreaterThan(0);
+	}
 });

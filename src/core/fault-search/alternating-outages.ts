@@ -42,17 +42,18 @@ function drawTargets(nodes: readonly string[], choices: Choices): readonly strin
 }
 
 /** The periods in which nodes may be down. The clients' setup and first request find all nodes running. */
-function openPeriods({ fromUs, healUs }: Space, { intervalUs, spared }: OutageOptions): readonly Period[] {
+function openPeriods({ fromUs, healUs }: Space, { intervalUs, bootDelayUs, spared }: OutageOptions): readonly Period[] {
 	const startUs = fromUs + 1_000 * Math.ceil(Math.min(intervalUs, (healUs - fromUs) / 8) / 1_000);
 	if (spared === null) return [{ fromUs: startUs, toUs: healUs }];
-	const before = { fromUs: startUs, toUs: spared.fromUs };
+	const before = { fromUs: startUs, toUs: spared.fromUs - bootDelayUs };
 	const after = { fromUs: Math.max(startUs, spared.toUs), toUs: healUs };
 	return [before, after].filter((period) => lengthUs(period) > 0);
 }
 
 function drawOutages(
 	{ fromUs, toUs }: Period,
-	{ kinds, intervalUs }: { readonly kinds: readonly OutageKind[]; readonly intervalUs: number },
+	kinds: readonly OutageKind[],
+	{ intervalUs, bootDelayUs }: Nemesis,
 	choices: Choices,
 ): readonly Outage[] {
 	const outages: Outage[] = [];
@@ -60,16 +61,17 @@ function drawOutages(
 	while (atUs < toUs) {
 		const endUs = Math.min(toUs, atUs + choices.wholeMsUs(2 * intervalUs));
 		outages.push({ kind: choices.pick(kinds), fromUs: atUs, toUs: endUs });
-		atUs = endUs + choices.wholeMsUs(2 * intervalUs);
+		atUs = endUs + bootDelayUs + choices.wholeMsUs(2 * intervalUs);
 	}
 	return outages;
 }
 
-/** One outage of each kind, with as much time between them. */
+/** One outage of each kind, with as much time between them. The crash is last, so that no boot is in the way. */
 function spreadOutages(period: Period, kinds: readonly OutageKind[]): readonly Outage[] {
 	const slotUs = Math.floor(lengthUs(period) / (2 * kinds.length));
 	const durationUs = slotUs < 1_000 ? slotUs : slotUs - (slotUs % 1_000);
-	return kinds.map((kind, index) => {
+	const ordered = (["pause", "crash"] as const).filter((kind) => kinds.includes(kind));
+	return ordered.map((kind, index) => {
 		const fromUs = period.fromUs + 2 * index * durationUs;
 		return { kind, fromUs, toUs: fromUs + durationUs };
 	});
@@ -84,14 +86,14 @@ function drawSchedule(space: Space, options: OutageOptions, choices: Choices): r
 	const requiredUs = Math.max(Math.min(intervalUs, shareUs), requestsDuringFaults * requestGapUs);
 	for (let attempt = 0; attempt < attemptsMax; attempt++) {
 		const outages = periods
-			.flatMap((period) => drawOutages(period, { kinds, intervalUs }, choices))
+			.flatMap((period) => drawOutages(period, kinds, options, choices))
 			.slice(0, space.faultsMax ?? searchDefaults.faultsMax);
 		const totalUs = (kind: OutageKind): number =>
 			outages.reduce((sum, outage) => sum + (outage.kind === kind ? lengthUs(outage) : 0), 0);
 		if (kinds.every((kind) => totalUs(kind) >= requiredUs)) return outages;
 	}
 	const longest = periods.reduce((a, b) => (lengthUs(b) > lengthUs(a) ? b : a));
-	return spreadOutages(longest, choices.shuffle(kinds));
+	return spreadOutages(longest, kinds);
 }
 
 /** Each node gets a fault of its own, so that shrinking can spare it, unless that would be too many faults. */

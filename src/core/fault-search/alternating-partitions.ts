@@ -45,7 +45,8 @@ function drawSchedule(space: Space, intervalUs: number, choices: Choices, openin
 	const { nodes, fromUs, healUs, faultsMax = searchDefaults.faultsMax } = space;
 	const faults = [...opening];
 	// The first split is in the first half, so that even a short run has one.
-	let atUs = fromUs + (opening[0]?.durationUs ?? 0) + choices.wholeMsUs(Math.min(2 * intervalUs, (healUs - fromUs) / 2));
+	let atUs =
+		fromUs + (opening[0]?.durationUs ?? 0) + choices.wholeMsUs(Math.min(2 * intervalUs, (healUs - fromUs) / 2));
 	while (atUs < healUs && faults.length < faultsMax) {
 		const canBeRing =
 			nodes.length >= ringSizes.min &&
@@ -68,7 +69,11 @@ const splitDurationUs = (faults: readonly Fault[]): number =>
  * schedule is drawn again until it does. If requests are too rare for that, the first split begins with the first
  * request.
  */
-export function drawAlternatingPartitions(space: Space, nemesis: Nemesis, seed: number): readonly Fault[] {
+export function drawAlternatingPartitions(
+	space: Space,
+	nemesis: Omit<Nemesis, "bootDelayUs">,
+	seed: number,
+): readonly Fault[] {
 	const { nodes, fromUs, healUs } = space;
 	assert(nodes.length > 1, "a partition needs two nodes");
 	const { intervalUs, requestGapUs } = nemesis;

@@ -49,6 +49,8 @@ export interface Nemesis {
 	readonly intervalUs: number;
 	/** The mean time between two requests of all clients together. The first is sent at `fromUs`. */
 	readonly requestGapUs: number;
+	/** How long a node is still down after its restart. */
+	readonly bootDelayUs: number;
 }
 
 /** Advances the run until `untilUs` or the first matching trigger. */

@@ -4,7 +4,9 @@ import { drawNemesisFaults } from "./nemesis.ts";
 
 const second = 1_000_000;
 const seeds = Array.from({ length: 40 }, (_, index) => index + 1);
+const bootDelayUs = 100_000;
 const endUs = ({ atUs, durationUs }: Fault): number => atUs + durationUs;
+const runsAgainUs = (fault: Fault): number => endUs(fault) + (fault.kind === "crash" ? bootDelayUs : 0);
 const targetsOf = ({ line }: Fault): readonly string[] => line.split(" ").slice(1);
 const isOutage = ({ kind }: Fault): boolean => kind === "crash" || kind === "pause";
 
@@ -17,38 +19,45 @@ const sizes = [
 
 function draw(kinds: readonly FaultKind[], size: (typeof sizes)[number], seed: number): readonly Fault[] {
 	const nodes = Array.from({ length: size.nodeCount }, (_, index) => `n${index}`);
-	return drawNemesisFaults({ nodes, kinds, faultsMax: 200, fromUs: second, healUs: second + size.loadUs }, size, seed);
+	return drawNemesisFaults(
+		{ nodes, kinds, faultsMax: 200, fromUs: second, healUs: second + size.loadUs },
+		{ ...size, bootDelayUs },
+		seed,
+	);
 }
 
-test.each(["crash", "pause", "crash,pause", "partition,crash", "partition,crash,pause"])("every run has each of its kinds, after the first request and within the limits: %s", (list) => {
-	const kinds = list.split(",") as FaultKind[];
-	for (const size of sizes) {
-		const isValid = (seed: number): boolean => {
-			const faults = draw(kinds, size, seed);
-			const drawn = new Set(faults.map(({ kind }) => (kind === "cut" ? "partition" : kind)));
-			return (
-				drawn.size === kinds.length &&
-				kinds.every((kind) => drawn.has(kind)) &&
-				faults.length <= 200 &&
-				faults.every((fault) => fault.durationUs > 0 && endUs(fault) <= second + size.loadUs) &&
-				faults.filter(isOutage).every(({ atUs }) => atUs > second)
-			);
-		};
-		expect(
-			seeds.filter((seed) => !isValid(seed)),
-			JSON.stringify(size),
-		).toEqual([]);
-	}
-});
+test.each(["crash", "pause", "crash,pause", "partition,crash", "partition,crash,pause"])(
+	"every run has each of its kinds, after the first request and within the limits: %s",
+	(list) => {
+		const kinds = list.split(",") as FaultKind[];
+		for (const size of sizes) {
+			const isValid = (seed: number): boolean => {
+				const faults = draw(kinds, size, seed);
+				const drawn = new Set(faults.map(({ kind }) => (kind === "cut" ? "partition" : kind)));
+				return (
+					drawn.size === kinds.length &&
+					kinds.every((kind) => drawn.has(kind)) &&
+					faults.length <= 200 &&
+					faults.every((fault) => fault.durationUs > 0 && endUs(fault) <= second + size.loadUs) &&
+					faults.filter(isOutage).every(({ atUs }) => atUs > second)
+				);
+			};
+			expect(
+				seeds.filter((seed) => !isValid(seed)),
+				JSON.stringify(size),
+			).toEqual([]);
+		}
+	},
+);
 
 test.each(sizes)("outages do not overlap, and one split begins with all nodes running: %j", (size) => {
 	const isValid = (seed: number): boolean => {
 		const faults = draw(["partition", "crash", "pause"], size, seed);
 		const outages = [...new Map(faults.filter(isOutage).map((fault) => [fault.atUs, fault])).values()];
 		const isClear = ({ atUs, durationUs }: Fault): boolean =>
-			outages.every((outage) => endUs(outage) <= atUs || outage.atUs >= atUs + durationUs / 2);
+			outages.every((outage) => runsAgainUs(outage) <= atUs || outage.atUs >= atUs + durationUs / 2);
 		return (
-			outages.every((outage, i) => endUs(outage) < (outages[i + 1]?.atUs ?? Number.POSITIVE_INFINITY)) &&
+			outages.every((outage, i) => runsAgainUs(outage) < (outages[i + 1]?.atUs ?? Number.POSITIVE_INFINITY)) &&
 			faults.some((fault) => fault.kind === "partition" && isClear(fault))
 		);
 	};

@@ -4,6 +4,7 @@ import { processService } from "../../os/process/recording.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { isWasmPath } from "../../shared/program/source-path.ts";
 import { joinShellWords } from "../../shared/text/shell-words.ts";
+import { usPerSecond } from "../../shared/units.ts";
 import type { SearchSetup } from "../batch/search-setup.ts";
 import { processAdvice, seemsToFitSandbox } from "../maelstrom/run-advice.ts";
 import type { RecordRun } from "../maelstrom/test-run.ts";
@@ -139,6 +140,17 @@ function processTest(args: readonly string[], command: string, flags: TestFlags)
 	};
 }
 
+/** Requests times nodes. A run of this size takes several seconds. */
+const largeTestSize = 20_000;
+
+function sizeHints({ seeds, testCount }: TestFlags, options: WorkloadOptions): readonly string[] {
+	const { nemesis, nodes, ratePerSecond, timeLimitUs } = options;
+	const size = (nodes.length * ratePerSecond * timeLimitUs) / usPerSecond;
+	return nemesis !== null && (seeds ?? testCount) === undefined && size >= largeTestSize
+		? ["this test is large and tries several seeds. For a single run, as in Maelstrom, add --seeds 1."]
+		: [];
+}
+
 /** About what a node of a Go program takes. */
 const wasmNodeBytes = 32 * 1_048_576;
 
@@ -160,7 +172,7 @@ function workloadTest(args: readonly string[], flags: TestFlags): Test {
 		title: `Testing ${file} with the workload ${options.workload} on ${pluralise(options.nodes.length, "node")}`,
 		file,
 		options,
-		notes: optionNotes(flags, options),
+		notes: [...optionNotes(flags, options), ...sizeHints(flags, options)],
 		...(isWasmPath(entry) && { threads: wasmThreadsDefault(options) }),
 		adviceOn: (error) => processAdvice({ file, files }, error),
 		repeatArguments: (run) => [file, ...root, ...workloadArguments(flags, run)],

@@ -25,6 +25,8 @@ interface MessageInTransit {
 }
 
 const timeWidth = 10;
+/** The plain commands that a rule gives, such as a crash and its restart, have events of their own. */
+const rulePattern = /^(every|when) | for \S+$/;
 
 export class RunTrace implements EventObserver {
 	readonly kindIds: ReadonlySet<number>;
@@ -35,7 +37,7 @@ export class RunTrace implements EventObserver {
 	readonly #inTransit = new Map<string, MessageInTransit>();
 
 	constructor(plan: Plan, flags: TraceFlags, print: (line: string) => void) {
-		const kinds: EventKind[] = ["commandApplied"];
+		const kinds: EventKind[] = plan.hiddenFaults === undefined ? ["commandApplied"] : [];
 		if (flags.logStderr === true) kinds.push("logLine");
 		if (flags.logNetSend === true) kinds.push("messageSent");
 		if (flags.logNetRecv === true) kinds.push("messageSent", "messageDelivered", "messageDropped", "messageDuplicated");
@@ -49,9 +51,11 @@ export class RunTrace implements EventObserver {
 		const event = decodeRecord(words, start) as DecodedEvent;
 		const { kind, node, fields, body } = event;
 		switch (kind) {
-			case "commandApplied":
-				this.#write(event, `fault: ${String(decode(body))}`);
+			case "commandApplied": {
+				const line = String(decode(body));
+				if (!rulePattern.test(line)) this.#write(event, `fault: ${line}`);
 				break;
+			}
 			case "logLine":
 				for (const line of String(decode(body)).split("\n")) this.#write(event, `${this.#nameOf(node)} log: ${line}`);
 				break;

@@ -219,9 +219,10 @@ export function prepareWorkloadTest(
 	const setup = prepareSearch(workloadLab(options, program), spec);
 	const fromUs = startUs(options);
 	const requestGapUs = usPerSecond / options.ratePerSecond;
+	const bootDelayUs = Math.max(...setup.plan.nodes.map((node) => node.bootDelayUs));
 	const faults =
 		nemesis === null
 			? { kinds: [] }
-			: { kinds: nemesis.kinds, nemesis: { intervalUs: nemesis.intervalUs, requestGapUs } };
+			: { kinds: nemesis.kinds, nemesis: { intervalUs: nemesis.intervalUs, requestGapUs, bootDelayUs } };
 	return { ...setup, space: { ...setup.space, ...faults, fromUs, healUs: fromUs + options.timeLimitUs } };
 }
