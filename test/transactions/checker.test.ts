@@ -96,9 +96,9 @@ test.for(registerGuarantees)("registers of the design %s pass the models that it
 test("a violation names the model, the anomaly and the transactions, and gives each dependency in a sentence", () => {
 	const operations = history("r1=null a2=1", "r2=[] a1=5");
 	expect(check(lists, ["snapshot-isolation", "serializable"], operations).violation).toBe(
-		"the transactions violate serializable: write skew (G2-item). T1 went from c1 to n0 at 1 s; T2 went from c2 to n0 " +
-			"at 2 s. T1 found key 1 empty, so it missed T2's append of 5. T2 found key 2 empty, so it missed T1's append of " +
-			"1. So T1 must come before T2, and T2 before T1",
+		"the transactions violate the model serializable: write skew (G2-item). T1 went from c1 to n0 at 1 s; T2 went " +
+			"from c2 to n0 at 2 s. T1 found key 1 empty and missed T2's append of 5, so it must come before T2. T2 found key " +
+			"2 empty and missed T1's append of 1, so it must come before T1. They cannot both come first",
 	);
 });
 
@@ -108,15 +108,15 @@ const examples: readonly (readonly [string, Workload, ConsistencyModel, readonly
 		lists,
 		"read-uncommitted",
 		["a1=1 a2=1", "a1=2 a2=2", "r1=[1,2]", "r2=[2,1]"],
-		"T1 appended 1 before T2 appended 2: at 3 s, c3 read [1, 2] from key 1. T2 appended 2 before T1 appended 1: at 4 s, c4 read [2, 1] from key 2.",
+		"T1 appended 1 to key 1 before T2 appended 2: c3 read [1, 2] at 3 s. T2 appended 2 to key 2 before T1 appended 1: c4 read [2, 1] at 4 s.",
 	],
-	["G0", lists, "read-committed", ["a1=1 a2=1", "a1=2 a2=2", "r1=[1] r2=[2]"], "c3 read [2] from key 2, without 1."],
+	["G0", lists, "read-committed", ["a1=1 a2=1", "a1=2 a2=2", "r1=[1] r2=[2]"], "c3 read [2] at 3 s, without 1."],
 	[
 		"G1a",
 		registers,
 		"read-committed",
 		["w1=7 aborted", "r1=7"],
-		"T1 wrote 7 to key 1, and T2 read it. But T1 got a definite error",
+		"T1 wrote 7 to key 1, and T2 read it. But n0 answered T1 with a definite error",
 	],
 	["dirty-update", lists, "read-committed", ["a1=1 aborted", "a1=2", "r1=[1,2]"], "even appended 2 after it."],
 	["G1b", registers, "read-committed", ["w1=1 w1=2", "r1=1"], "T2 did not see T1's write of 2 to the same key"],
@@ -126,28 +126,28 @@ const examples: readonly (readonly [string, Workload, ConsistencyModel, readonly
 		registers,
 		"snapshot-isolation",
 		["w1=1", "r1=1 w1=2", "r1=2 w1=3 w2=4", "r1=1 r2=4"],
-		"T2 read 1 from key 1, so it missed T1's write of 3. That write is newer, because T1 had read a value that replaced 1.",
+		"T2 read 1 from key 1 and missed T1's write of 3, so it must come before T1. That write is newer, because T1 had read a value that replaced 1.",
 	],
 	[
 		"G-nonadjacent",
 		lists,
 		"snapshot-isolation",
 		["a1=1", "r1=[1] r2=[]", "a2=1", "r2=[1] r1=[]"],
-		"So each must come before the next, and T4 before T1. Snapshots can explain",
+		"and T4 before T1, so none can be first. Snapshots can explain",
 	],
 	[
 		"G-single-realtime",
 		registers,
 		"strict-serializable",
 		["w1=1 done", "w1=2 done", "r1=1"],
-		"T1 had finished before T2 began. T2 read 1 from key 1, so it missed T1's write of 2, which began after the write of 1 had finished.",
+		"missed T1's write of 2, so it must come before T1. That write is newer, because c1 had finished writing 1 at 1.001 s, before T1 began.",
 	],
 	[
 		"lost-update",
 		registers,
 		"snapshot-isolation",
 		["w1=1", "r1=1 w1=2", "r1=1 w1=3"],
-		"T1 read 1 from key 1, so it missed T2's write of 3. T2 read 1 from key 1, so it missed T1's write of 2.",
+		"missed T2's write of 3, so it must come before T2. T2 read 1 from key 1 and missed T1's write of 2",
 	],
 	["internal", lists, "serializable", ["a1=1 r1=null"], "after its own earlier steps the list must end with [1]."],
 	["internal", registers, "repeatable-read", ["w1=1", "r1=null r1=1"], "found key 1 empty, and then read 1 from key 1"],

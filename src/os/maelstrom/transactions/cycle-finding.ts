@@ -5,9 +5,24 @@
  */
 import { required } from "../../../shared/errors.ts";
 import { timeText } from "../../common/time-text.ts";
-import { type Finding, readText, transactionName, writeReadSentence, writeText } from "./finding.ts";
+import {
+	type Finding,
+	listText,
+	missedWriteSentence,
+	type Names,
+	transactionName,
+	writeReadSentence,
+} from "./finding.ts";
 import type { Edge } from "./graph.ts";
-import type { IndexedHistory, KeyHistory, Place, Read, Transaction, Write } from "./key-history.ts";
+import {
+	type IndexedHistory,
+	type KeyHistory,
+	type Place,
+	type Read,
+	type Transaction,
+	type Write,
+	writesSeen,
+} from "./key-history.ts";
 import { type ModelRule, orderings } from "./models.ts";
 import type { Cycle } from "./smallest-cycle.ts";
 
@@ -43,32 +58,41 @@ const transactionAt = ({ transactions }: IndexedHistory, { transaction }: Place)
 const keyOf = ({ keys }: IndexedHistory, { key }: Read | Write): KeyHistory => required(keys.get(key), "the key");
 
 /** Quotes a read that proves the order, which may be that of a transaction outside the cycle. */
-function appendOrderSentence(history: IndexedHistory, edge: Edge, [first, second]: readonly string[]): string {
+function appendOrderSentence(history: IndexedHistory, edge: Edge, [first, second]: Names): string {
 	const earlier = edge.from as Write;
 	const later = edge.to as Write;
 	const reads = keyOf(history, earlier).reads.filter(({ values }) => values.includes(earlier.value));
 	const withBoth = reads.find(({ values }) => values.indexOf(later.value) > values.indexOf(earlier.value));
 	const witness = required(withBoth ?? reads[0], "a read of the append");
 	const { client, calledUs } = transactionAt(history, witness);
-	const read = readText(history, witness, witness.values.indexOf((withBoth === undefined ? earlier : later).value));
-	const proof = `at ${timeText(calledUs)}, ${client} ${read}${withBoth === undefined ? `, without ${later.value}` : ""}`;
-	return `${first} appended ${earlier.value} before ${second} appended ${later.value}: ${proof}.`;
+	const list = listText(witness.values, witness.values.indexOf((withBoth === undefined ? earlier : later).value));
+	const proof = `${client} read ${list} at ${timeText(calledUs)}${withBoth === undefined ? `, without ${later.value}` : ""}`;
+	return `${first} appended ${earlier.value} to key ${earlier.key} before ${second} appended ${later.value}: ${proof}.`;
 }
 
-function missedWriteSentence(history: IndexedHistory, edge: Edge, [reader, writer = ""]: readonly string[]): string {
+/** Why the write that a read of a register missed is newer than the value that it returned. */
+function newerWriteSentence(history: IndexedHistory, edge: Edge, writer: string): string {
 	const read = edge.from as Read;
-	const start = `${reader} ${readText(history, read)}, so it missed ${writeText(history, writer, edge.to as Write)}`;
-	const [value] = read.values;
-	if (history.datatype === "list" || value === undefined) return `${start}.`;
-	if (edge.reason.ordering === "process") return `${start}, which the same client sent after its write of ${value}.`;
-	if (edge.reason.ordering === "realtime") return `${start}, which began after the write of ${value} had finished.`;
-	const isDirect = keyOf(history, read).reads.some(
-		({ finalWrite, values }) => finalWrite === edge.to && values[0] === value,
-	);
-	return `${start}. That write is newer, because ${writer} had read ${isDirect ? value : `a value that replaced ${value}`}.`;
+	const key = keyOf(history, read);
+	const source = required(writesSeen(key, read)[0], "the write that was read");
+	const { value } = source;
+	if (edge.reason.ordering === "none") {
+		const isDirect = key.reads.some(({ finalWrite, values }) => finalWrite === edge.to && values[0] === value);
+		return `That write is newer, because ${writer} had read ${isDirect ? value : `a value that replaced ${value}`}.`;
+	}
+	const { client, answeredUs } = transactionAt(history, source);
+	const finished = timeText(required(answeredUs, "the time of the reply"));
+	return `That write is newer, because ${client} had finished writing ${value} at ${finished}, before ${writer} began.`;
 }
 
-function edgeSentence(history: IndexedHistory, edge: Edge, names: readonly string[]): string {
+function readWriteSentence(history: IndexedHistory, edge: Edge, names: Names): string {
+	const read = edge.from as Read;
+	const sentence = missedWriteSentence(history, read, edge.to as Write, names);
+	const isEvident = history.datatype === "list" || read.values.length === 0;
+	return isEvident ? sentence : `${sentence} ${newerWriteSentence(history, edge, names[1])}`;
+}
+
+function edgeSentence(history: IndexedHistory, edge: Edge, names: Names): string {
 	const [first, second] = names;
 	switch (edge.reason.kind) {
 		case "ww":
@@ -76,7 +100,7 @@ function edgeSentence(history: IndexedHistory, edge: Edge, names: readonly strin
 		case "wr":
 			return writeReadSentence(history, edge.from as Write, names);
 		case "rw":
-			return missedWriteSentence(history, edge, names);
+			return readWriteSentence(history, edge, names);
 		case "process":
 			return `${transactionAt(history, edge.from).client} got the reply to ${first} before it sent ${second}.`;
 		case "realtime":
@@ -87,8 +111,8 @@ function edgeSentence(history: IndexedHistory, edge: Edge, names: readonly strin
 function conclusionOf({ edges, isSmallest }: Cycle, { isolation }: ModelRule): string {
 	const contradiction =
 		edges.length === 2
-			? "So T1 must come before T2, and T2 before T1."
-			: `So each must come before the next, and ${transactionName(edges.length - 1)} before T1.`;
+			? "They cannot both come first."
+			: `Each must come before the next, and ${transactionName(edges.length - 1)} before T1, so none can be first.`;
 	const hasMiss = edges.some(({ reason }) => reason.kind === "rw");
 	const snapshots = " Snapshots can explain such a cycle only if two missed writes follow each other in it.";
 	const limit = " The search for a smaller cycle reached its limit.";
@@ -106,7 +130,7 @@ export function describeCycle(history: IndexedHistory, cycle: Cycle, rule: Model
 		title: titleOf(edges, cycleClass),
 		transactions: edges.map(({ from }) => from.transaction),
 		edges: edges.map((edge, position) => {
-			const names = [transactionName(position), transactionName((position + 1) % edges.length)];
+			const names: Names = [transactionName(position), transactionName((position + 1) % edges.length)];
 			return { kind: edge.reason.kind, from: edge.from, to: edge.to, sentence: edgeSentence(history, edge, names) };
 		}),
 		marked: [],

@@ -22,6 +22,9 @@ export interface Finding {
 
 export const transactionName = (position: number): string => `T${position + 1}`;
 
+/** The names of the transactions at the start and at the end of an edge. */
+export type Names = readonly [from: string, to: string];
+
 const elementsShownMax = 6;
 
 /** `[1, 2]`. A long list is cut to the elements around `focus`, which is its end by default: `[…, 8, 9]`. */
@@ -45,5 +48,14 @@ export const writeText = ({ datatype }: IndexedHistory, owner: string, { value }
 	`${owner}'s ${datatype === "list" ? "append" : "write"} of ${value}`;
 
 /** `T1 appended 3 to key 5, and T2 read it.` */
-export const writeReadSentence = (history: IndexedHistory, write: Write, [writer, reader]: readonly string[]): string =>
+export const writeReadSentence = (history: IndexedHistory, write: Write, [writer, reader]: Names): string =>
 	`${writer} ${writeVerb(history)} ${write.value} to key ${write.key}, and ${reader} read it.`;
+
+/** `T1 found key 5 empty and missed T2's write of 3, so it must come before T2.` */
+export const missedWriteSentence = (
+	history: IndexedHistory,
+	read: Read,
+	write: Write,
+	[reader, writer]: Names,
+): string =>
+	`${reader} ${readText(history, read)} and missed ${writeText(history, writer, write)}, so it must come before ${writer}.`;

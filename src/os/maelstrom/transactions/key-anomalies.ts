@@ -1,6 +1,6 @@
 /** The anomalies that two reads of one key show. Pure. */
 import type { Element } from "../fact-names.ts";
-import { type ExplainedEdge, type Finding, readText, writeText } from "./finding.ts";
+import { type ExplainedEdge, type Finding, missedWriteSentence, type Names, readText } from "./finding.ts";
 import { type IndexedHistory, isExternal, isPrefix, type KeyHistory, type Read, type Write } from "./key-history.ts";
 
 /** A list only grows at its end, so of any two reads one is a prefix of the other. */
@@ -34,10 +34,8 @@ interface Update {
 	readonly write: Write;
 }
 
-function missedUpdate(history: IndexedHistory, { read }: Update, { write }: Update, names: string[]): ExplainedEdge {
-	const [reader = "", writer = ""] = names;
-	const sentence = `${reader} ${readText(history, read)}, so it missed ${writeText(history, writer, write)}.`;
-	return { kind: "rw", from: read, to: write, sentence };
+function missedUpdate(history: IndexedHistory, { read }: Update, { write }: Update, names: Names): ExplainedEdge {
+	return { kind: "rw", from: read, to: write, sentence: missedWriteSentence(history, read, write, names) };
 }
 
 /** Two transactions read the same version of a key, and both change it. The key's reads must be compatible. */

@@ -62,7 +62,8 @@ const abortedRead: ReadRule = (readCase) => {
 	const writes = writesSeen(key, read);
 	const aborted = writes.find((write) => outcomeOf(write) === "aborted");
 	if (aborted === undefined) return null;
-	const promise = "But T1 got a definite error, which promises that it had no effect.";
+	const server = history.transactions[aborted.transaction]?.server;
+	const promise = `But ${server} answered T1 with a definite error, which promises that T1 had no effect.`;
 	const later = writes.slice(writes.indexOf(aborted)).find((write) => outcomeOf(write) === "committed");
 	if (later === undefined)
 		return betweenWriterAndReader(readCase, aborted, { name: "G1a", title: "aborted read", conclusion: promise });

@@ -35,7 +35,7 @@ function describe({ name, title, transactions, edges, conclusion }: Anomaly, mod
 		({ name, client, server, calledUs }) => `${name} went from ${client} to ${server} at ${timeText(calledUs)}`,
 	);
 	const sentences = [
-		`the transactions violate ${model}: ${title} (${name}).`,
+		`the transactions violate the model ${model}: ${name.replace("-", " ") === title ? title : `${title} (${name})`}.`,
 		`${calls.join("; ")}.`,
 		...edges.slice(0, transactionsDescribedMax).map(({ sentence }) => sentence),
 		...(omittedCount > 0 ? [`The cycle goes on through ${formatCount(omittedCount, "more transaction")}.`] : []),
