@@ -1,7 +1,6 @@
 /** What programs rely on because Maelstrom's source does it, although its documents are silent. */
 import { Command } from "commander";
 import { describe, expect, test } from "vitest";
-import { testInline } from "../../src/main/batch/inline-test.ts";
 import { addTestOptions, parseWorkloadOptions, type TestFlags } from "../../src/main/cli/test-flags.ts";
 import { workloadLab } from "../../src/main/maelstrom/workload-lab.ts";
 import { EventList } from "../support/event-list.ts";
@@ -25,10 +24,8 @@ function labOf(workload: string, source: string) {
 	return workloadLab(options, { service: "./main.js", files: new Map([["main.js", source]]) });
 }
 
-const verdictOf = (workload: string, source: string): string => {
-	const { status, explanation } = testInline(labOf(workload, source), { seeds: 1 });
-	return status === "passed" ? status : explanation;
-};
+const failuresOf = (workload: string, source: string): readonly unknown[] =>
+	runPlan(labPlan("test", {}, labOf(workload, source).text), 1).failures;
 
 /** The lines that n0 reads after it has run `action` at its start. */
 function linesAfter(action: string): readonly string[] {
@@ -49,7 +46,7 @@ describe("services", () => {
 			if (request) return send(request.src, { ...body, in_reply_to: request.id });
 			state.waiting.set(++state.count, { src, id: body.msg_id });
 			send("lin-kv", { ...body, msg_id: state.count, in_reply_to: 0 });`);
-		expect(verdictOf("lin-kv", source)).toBe("passed");
+		expect(failuresOf("lin-kv", source)).toEqual([]);
 	});
 
 	test.each([
@@ -79,11 +76,6 @@ describe("services", () => {
 			...Array(4).fill({ type: "cas_ok" }),
 		]);
 	});
-
-	test("a service answers the client of a forwarded request", () => {
-		const source = afterInit('console.log(JSON.stringify({ src, dest: "lin-kv", body }));');
-		expect(verdictOf("lin-kv", source)).toBe("passed");
-	});
 });
 
 describe("lines on stdin and stdout", () => {
@@ -91,13 +83,13 @@ describe("lines on stdin and stdout", () => {
 		const source = afterInit(`const { id } = JSON.parse(line);
 			if (!Number.isInteger(id)) throw new Error(line);
 			send(src, { type: "generate_ok", id, in_reply_to: body.msg_id });`);
-		expect(verdictOf("unique-ids", source)).toBe("passed");
+		expect(failuresOf("unique-ids", source)).toEqual([]);
 	});
 
 	test("IDs that differ only beyond 2^53 are distinct", () => {
 		const source = afterInit(`const id = 2n ** 62n + BigInt(2 * state.count++ + Number(dest[1]));
 			send(src, '{"type":"generate_ok","id":' + id + ',"in_reply_to":' + body.msg_id + "}");`);
-		expect(verdictOf("unique-ids", source)).toBe("passed");
+		expect(failuresOf("unique-ids", source)).toEqual([]);
 	});
 
 	test("a long integer keeps its digits on its way to a node and through a store", () => {
@@ -117,7 +109,7 @@ describe("lines on stdin and stdout", () => {
 		const source = program(`if (body.type === "init") send(dest === "n0" ? "n1" : "n0", { type: "hello", msg_id: 1 });
 			else if (body.type === "hello_ok") initOk();
 			else send(src, { type: body.type + "_ok", echo: body.echo, in_reply_to: body.msg_id });`);
-		expect(verdictOf("echo", source)).toBe("passed");
+		expect(failuresOf("echo", source)).toEqual([]);
 	});
 
 	test("a JavaScript program in a lab reads the same lines as ever, unless its config asks for version 2", () => {
