@@ -15,6 +15,7 @@ import { benchEvents, benchVirtualSpeed } from "./events.ts";
 import { benchExecutors } from "./executors.ts";
 import { benchFiles } from "./files.ts";
 import { benchFirstRun } from "./first-run.ts";
+import { benchGo } from "./go-programs.ts";
 import { benchLabStart } from "./lab-start.ts";
 import { benchManyRuns } from "./many-runs.ts";
 import { benchMarking } from "./marking.ts";
@@ -55,6 +56,7 @@ const benchmarks: { readonly [name: string]: (options: BenchOptions) => Promise<
 	sweep: benchSweep,
 	"sweep-memory": benchSweepMemory,
 	programs: benchPrograms,
+	go: benchGo,
 	exercise: benchExercise,
 	"whole-sets": benchWholeSets,
 	checkers: benchCheckers,

@@ -10,6 +10,9 @@ import {
 } from "./module-channel.ts";
 import type { ModuleThreadData } from "./module-client.ts";
 import { type ModuleJob, ModuleProcess, type StepResult } from "./wasi/module-process.ts";
+import { searchedFramesMax } from "./wasi/stopped-function.ts";
+
+Error.stackTraceLimit = 2 * searchedFramesMax;
 
 const { port, words, idleMsMax } = workerData as ModuleThreadData;
 const channel = new ModuleChannel<ModuleReply, ModuleRequest>(

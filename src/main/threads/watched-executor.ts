@@ -10,22 +10,26 @@ import type { RecordBuffer } from "../../shared/events/event-record.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { sampleCurrentThread } from "./current-thread.ts";
 import type { HandlerProgress } from "./handler-progress.ts";
+import { findModuleNodes } from "./module-nodes.ts";
 
 export class WatchedExecutor implements Executor {
 	readonly name = "inline";
 	readonly #inner: InlineExecutor;
 	readonly #progress: HandlerProgress;
 	#incarnations = new Int32Array(0);
+	#moduleNodes: ReadonlySet<number> = new Set();
 
 	constructor(registry: ServiceRegistry, progress: HandlerProgress) {
 		this.#progress = progress;
-		this.#inner = new InlineExecutor(registry, (node, step, atUs) =>
-			progress.enter(node, this.#incarnations[node] as number, step, atUs),
-		);
+		this.#inner = new InlineExecutor(registry, (node, step, atUs) => {
+			if (this.#moduleNodes.has(node)) progress.leave();
+			else progress.enter(node, this.#incarnations[node] as number, step, atUs);
+		});
 	}
 
 	open(plan: Plan, seed: number): void {
 		this.#incarnations = new Int32Array(plan.nodes.length);
+		this.#moduleNodes = findModuleNodes(plan);
 		this.#inner.open(plan, seed);
 	}
 

@@ -4,9 +4,7 @@
  */
 import type { NodeContext } from "../../core/node-api.ts";
 import { formatThousands } from "../../shared/units.ts";
-import { type LogLevel, logLineLengthMax, logLinesMax } from "./protocol.ts";
-
-const stepLinesMax = 200;
+import { type LogLevel, logLineLengthMax, logLinesMax, stepLogLinesMax } from "./protocol.ts";
 
 /** Also replaces lone surrogates, which UTF-8 cannot encode. */
 export function shorten(text: string, lengthMax: number): string {
@@ -28,9 +26,9 @@ export class ProgramLog {
 
 	write(level: LogLevel, text: string): void {
 		if (++this.#lineCount > logLinesMax) return;
-		if (++this.#stepLineCount <= stepLinesMax) this.#ctx.log(shorten(text, logLineLengthMax), level);
-		else if (this.#stepLineCount === stepLinesMax + 1)
-			this.#ctx.log(`The log keeps only the first ${stepLinesMax} lines of a step.`, "warn");
+		if (++this.#stepLineCount <= stepLogLinesMax) this.#ctx.log(shorten(text, logLineLengthMax), level);
+		else if (this.#stepLineCount === stepLogLinesMax + 1)
+			this.#ctx.log(`The log keeps only the first ${stepLogLinesMax} lines of a step.`, "warn");
 		if (this.#lineCount === logLinesMax)
 			this.#ctx.log(`The log keeps only the first ${formatThousands(logLinesMax)} lines after a node starts.`, "warn");
 	}

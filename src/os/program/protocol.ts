@@ -71,5 +71,6 @@ export const jsonDepthMax = 64;
 
 /** Counted from each start of a node. Later lines are dropped. */
 export const logLinesMax = 5_000;
+export const stepLogLinesMax = 200;
 export const logLineLengthMax = 2_000;
 export const delayUsMax = 365 * 86_400_000_000;

@@ -12,6 +12,7 @@ import {
 	logLineLengthMax,
 	logLinesMax,
 	type StartInfo,
+	stepLogLinesMax,
 } from "../../../os/program/protocol.ts";
 import { assert } from "../../../shared/errors.ts";
 import type { CallResult } from "../guest-call.ts";
@@ -22,6 +23,7 @@ import { GuestMemory } from "./guest-memory.ts";
 import type { HostLimits } from "./host-limits.ts";
 import { createImports } from "./imports.ts";
 import { fuelMessage, memoryMessage, outputMessage, stackMessage, unreadMessage } from "./limit-messages.ts";
+import { findStoppedFunction } from "./stopped-function.ts";
 import { countLines, LineQueue, LineSplitter } from "./streams.ts";
 import { descriptors, type System } from "./system.ts";
 import { VirtualClocks } from "./virtual-clocks.ts";
@@ -70,6 +72,7 @@ export class ModuleProcess implements System {
 	readonly clocks: VirtualClocks;
 	readonly stdin = new LineQueue();
 	counts = { clockReads: 0, yields: 0, emptyReads: 0 };
+	readonly #module: CompiledModule;
 	readonly #limits: HostLimits;
 	readonly #exchange: (result: StepResult) => string;
 	readonly #instance: MeteredInstance;
@@ -78,6 +81,7 @@ export class ModuleProcess implements System {
 	readonly #stderr = new LineSplitter(logLineBytesMax, (line) => this.#log(line));
 	readonly #crashReport = new CrashReport();
 	#logLineCount = 0;
+	#stepLogLineCount = 0;
 	/** The deadline for which the node's timer is set. */
 	#timerDeadlineUs = Number.POSITIVE_INFINITY;
 	#stepFuel: number;
@@ -88,6 +92,7 @@ export class ModuleProcess implements System {
 	constructor({ module, limits, input }: ModuleJob, exchange: (result: StepResult) => string) {
 		const [monoUs, wallUs, event] = JSON.parse(input) as GuestInput;
 		assert(event[0] === "start", "a program's first event is its start");
+		this.#module = module;
 		this.#limits = limits;
 		this.#exchange = exchange;
 		this.#stepFuel = limits.loadFuel;
@@ -110,7 +115,10 @@ export class ModuleProcess implements System {
 			this.#instance.start();
 			return this.exit(0);
 		} catch (error) {
-			return this.#stepResult(error instanceof Stopped ? error.stop : this.#describeTrap(error));
+			const stop = error instanceof Stopped ? error.stop : this.#describeTrap(error);
+			const isCodeAtFault = stop.reason === "fuel" || stop.reason === "stack";
+			const name = isCodeAtFault ? findStoppedFunction(this.#module, (error as Error).stack ?? "") : null;
+			return this.#stepResult(name === null ? stop : { ...stop, message: `${stop.message} It was stopped in ${name}.` });
 		}
 	}
 
@@ -157,6 +165,7 @@ export class ModuleProcess implements System {
 		this.#stepFuel = this.#limits.stepFuel;
 		this.#instance.fuel = this.#stepFuel;
 		this.#output = [];
+		this.#stepLogLineCount = 0;
 		// An unfinished line counts again, so that it cannot grow for ever.
 		this.#outputBytes = this.#stdout.partialLength;
 		this.counts = { clockReads: 0, yields: 0, emptyReads: 0 };
@@ -191,8 +200,9 @@ export class ModuleProcess implements System {
 
 	#log(line: string): void {
 		this.#crashReport.add(line);
-		// The service would drop the line.
-		if (++this.#logLineCount <= logLinesMax) this.#emit(["log", "info", line.slice(0, logLineLengthMax + 1)]);
+		// The service drops the lines past either limit, but counts those past the limit of a step.
+		if (++this.#logLineCount > logLinesMax) return;
+		this.#emit(["log", "info", ++this.#stepLogLineCount > stepLogLinesMax ? "" : line.slice(0, logLineLengthMax + 1)]);
 	}
 
 	#describeEnd(ending: string): SandboxStop {

@@ -8,8 +8,9 @@
  * Threads are asked to exit first, and terminated only if they hang or time out.
  */
 import { type MessagePort, SHARE_ENV, type Worker } from "node:worker_threads";
-import { required } from "../../../shared/errors.ts";
+import { type QuorateError, required, type SerialisedError } from "../../../shared/errors.ts";
 import type { ProgramPlan } from "../../../shared/plan/plan.ts";
+import { type LoadedModule, loadModule } from "../../sandbox/load-module.ts";
 import { StandbyWorker } from "../standby-worker.ts";
 import { NodeProgram } from "./node-program.ts";
 import { nodeHeapMbDefault, type RingSizes, ThreadMemory, threadStates } from "./thread-memory.ts";
@@ -34,6 +35,8 @@ export interface RunSetup {
 export interface NodeThreadJob extends RunSetup {
 	readonly slot: number;
 	readonly memory: SharedArrayBuffer;
+	/** The plan's WebAssembly programs, by hash. */
+	readonly modules: ReadonlyMap<string, LoadedModule>;
 }
 
 export type SupervisorCommand =
@@ -50,6 +53,8 @@ export type SupervisorCommand =
 export interface ThreadErrorReport {
 	readonly id: number;
 	readonly text: string;
+	/** Set if the error is meant for the user, such as the refusal of a module. */
+	readonly expected?: Pick<SerialisedError, "code" | "message" | "advice">;
 }
 
 /** Grace period for a thread that has been asked to exit. */
@@ -69,12 +74,32 @@ interface SupervisedThread {
 	readonly memory: ThreadMemory;
 }
 
+function loadModules({ programs = [] }: ProgramPlan): NodeThreadJob["modules"] {
+	const modules = new Map<string, LoadedModule>();
+	for (const { wasm } of programs) {
+		try {
+			if (wasm !== undefined) modules.set(wasm.sha256, loadModule(wasm));
+		} catch {
+			// The first node that needs the module loads it again, and reports the error as under any executor.
+		}
+	}
+	return modules;
+}
+
+/** An error that has crossed threads keeps its properties, but not its class. */
+function describeThreadError(id: number, error: Error): ThreadErrorReport {
+	const report = { id, text: error.stack ?? error.message };
+	if (error.name !== "QuorateError") return report;
+	const { code, message, advice } = error as QuorateError;
+	return code === "internal" ? report : { ...report, expected: { code, message, advice } };
+}
+
 export class ThreadSupervisor {
 	readonly #data: NodeThreadData;
 	readonly #program: NodeProgram;
 	readonly #standby = new StandbyWorker(() => this.#createWorker(nodeHeapMbDefault));
 	readonly #threads = new Map<number, SupervisedThread>();
-	#run: (OpenCommand & { readonly barrier: WindowBarrier }) | null = null;
+	#run: (OpenCommand & Pick<NodeThreadJob, "modules"> & { readonly barrier: WindowBarrier }) | null = null;
 	#createdCount = 0;
 
 	constructor(data: NodeThreadData) {
@@ -108,7 +133,7 @@ export class ThreadSupervisor {
 
 	#open(command: OpenCommand): void {
 		const { barrierMemory, slotCount } = command.setup;
-		this.#run = { ...command, barrier: new WindowBarrier(barrierMemory, slotCount) };
+		this.#run = { ...command, barrier: new WindowBarrier(barrierMemory, slotCount), modules: loadModules(command.setup.plan) };
 		// A thread gets its heap limit at its start.
 		if (command.heapMbMax !== nodeHeapMbDefault) void this.#standby.close();
 		else setTimeout(() => void this.#standby.close(), surplusTimeoutMs).unref();
@@ -126,16 +151,16 @@ export class ThreadSupervisor {
 	}
 
 	#start({ id, slot, memory }: SupervisorCommand & { readonly order: "start" }): void {
-		const { setup, heapMbMax, reports, barrier } = required(this.#run, "the run of a node thread");
+		const { setup, heapMbMax, reports, barrier, modules } = required(this.#run, "the run of a node thread");
 		const worker = heapMbMax === nodeHeapMbDefault ? this.#standby.take() : this.#createWorker(heapMbMax);
-		worker.postMessage({ ...setup, slot, memory } satisfies NodeThreadJob);
+		worker.postMessage({ ...setup, slot, memory, modules } satisfies NodeThreadJob);
 		const thread: SupervisedThread = { worker, memory: new ThreadMemory(memory, setup.sizes) };
 		this.#threads.set(id, thread);
 		let exitState: number = threadStates.exited;
 		worker.on("error", (error: Error & { readonly code?: string }) => {
 			exitState = error.code === "ERR_WORKER_OUT_OF_MEMORY" ? threadStates.outOfMemory : threadStates.failed;
 			if (exitState === threadStates.failed)
-				reports.postMessage({ id, text: error.stack ?? error.message } satisfies ThreadErrorReport);
+				reports.postMessage(describeThreadError(id, error));
 		});
 		worker.on("exit", () => {
 			this.#threads.delete(id);

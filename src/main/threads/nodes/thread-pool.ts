@@ -133,11 +133,11 @@ export class ThreadPool {
 	}
 
 	/** The error that the supervisor reported for a crashed thread. */
-	errorReport(thread: NodeThread): string {
+	errorReport(thread: NodeThread): ThreadErrorReport {
 		for (;;) {
 			const received = receiveMessageOnPort(this.#reports) as { readonly message: ThreadErrorReport } | undefined;
-			if (received === undefined) return "no report";
-			if (received.message.id === thread.id) return received.message.text;
+			if (received === undefined) return { id: thread.id, text: "no report" };
+			if (received.message.id === thread.id) return received.message;
 		}
 	}
 

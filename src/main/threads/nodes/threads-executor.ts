@@ -19,6 +19,7 @@ import type { ThreadUsage } from "../../../shared/contract/thread-usage.ts";
 import { assert, QuorateError } from "../../../shared/errors.ts";
 import type { RecordBuffer } from "../../../shared/events/event-record.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
+import { findModuleNodes } from "../module-nodes.ts";
 import { StandbyWorker } from "../standby-worker.ts";
 import { encodeBoot, encodeControl, encodeDeliver, encodeInspect, encodeRun } from "./node-protocol.ts";
 import { NodeProxy } from "./node-proxy.ts";
@@ -53,6 +54,7 @@ export class ThreadsExecutor implements Executor {
 	readonly #cores = availableParallelism();
 	readonly #watchdog: Watchdog;
 	#proxies: readonly NodeProxy[] = [];
+	#moduleNodes: ReadonlySet<number> = new Set();
 	#barrier: WindowBarrier | null = null;
 	#pool: ThreadPool | null = null;
 
@@ -80,6 +82,7 @@ export class ThreadsExecutor implements Executor {
 		const sizes: RingSizes = { inboxBytes, outboxBytes };
 		this.#barrier = WindowBarrier.create(plan.nodes.length + spareThreadCount);
 		this.#pool = new ThreadPool({ supervisor: standby.take(), plan, seed, barrier: this.#barrier, sizes, heapMbMax });
+		this.#moduleNodes = findModuleNodes(plan);
 		this.#proxies = plan.nodes.map((_, node) => new NodeProxy(node));
 		for (let node = 0; node < plan.nodes.length; node++) this.#pool.addSpare();
 	}
@@ -202,12 +205,18 @@ export class ThreadsExecutor implements Executor {
 			if (wasSignalled) this.#watchdog.reset();
 			// After a timeout, wake all waiting nodes: a spurious wake-up is harmless, a lost one would deadlock.
 			else for (const { thread } of waiting) barrier.wake(thread.slot);
-			if (!wasSignalled && this.#watchdog.poll(waiting.map(({ thread }) => thread.memory))) this.#abandonHung(waiting);
+			if (!wasSignalled) this.#pollWatchdog(waiting);
 			this.#reapExited(waiting);
 			waiting = waiting.filter(({ failureReason }) => failureReason === null);
 			if (waiting.length === 0) break;
 		}
 		this.#watchdog.reset();
+	}
+
+	#pollWatchdog(waiting: readonly NodeProxy[]): void {
+		const isModuleRunning = waiting.some(({ node, thread }) => this.#moduleNodes.has(node) && isInServiceCode(thread.memory));
+		if (isModuleRunning) this.#watchdog.reset();
+		else if (this.#watchdog.poll(waiting.map(({ thread }) => thread.memory))) this.#abandonHung(waiting);
 	}
 
 	#abandonHung(waiting: readonly NodeProxy[]): void {
@@ -219,11 +228,11 @@ export class ThreadsExecutor implements Executor {
 	#reapExited(waiting: readonly NodeProxy[]): void {
 		for (const proxy of waiting) {
 			if (proxy.failureReason !== null || !proxy.thread.hasExited) continue;
-			const { memory } = proxy.thread;
-			assert(
-				memory.state === threadStates.outOfMemory,
-				`the thread of node ${proxy.node} failed: ${this.#requireOpen().pool.errorReport(proxy.thread)}`,
-			);
+			if (proxy.thread.memory.state !== threadStates.outOfMemory) {
+				const { text, expected } = this.#requireOpen().pool.errorReport(proxy.thread);
+				assert(expected !== undefined, `the thread of node ${proxy.node} failed: ${text}`);
+				throw new QuorateError(expected.code, expected.message, { advice: expected.advice });
+			}
 			if (proxy.abandon("outOfMemory")) this.#terminateAbandoned(proxy, waiting);
 		}
 	}
