@@ -63,6 +63,7 @@ export function runProgram(options: ProgramRunOptions) {
 		.of("nodeCrashed")
 		.flatMap(({ fields, body }) => (fields.reason === "exception" ? [String(body)] : []));
 	const run = {
+		plan,
 		list,
 		crashes,
 		error: parseProgramError(crashes[0] ?? "") as ProgramError | null,

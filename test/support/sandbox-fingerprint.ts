@@ -10,8 +10,13 @@ import { prelude } from "../../src/main/sandbox/guest-call.ts";
 import { sandboxLimits } from "../../src/main/sandbox/limits.ts";
 import { limitMessage } from "../../src/main/sandbox/stop-messages.ts";
 import { guestCode } from "../../src/os/program/guest-code.ts";
-import { type SandboxVersion, sandboxVersions } from "../../src/shared/program/sandbox-version.ts";
+import {
+	moduleSandboxVersion,
+	type SandboxVersion,
+	sandboxVersions,
+} from "../../src/shared/program/sandbox-version.ts";
 import { releasedSandboxVersion } from "./fixed-runs.ts";
+import { describeModuleHost } from "./module-fingerprint.ts";
 
 const file = new URL("../fixed-sandbox.json", import.meta.url);
 
@@ -23,6 +28,7 @@ function fingerprintOf(version: SandboxVersion): string {
 		limitMessage(reason, { heapBytes: limits.heapBytes, fuel: limits.callFuel }),
 	);
 	const hash = createHash("sha256").update(instrumentedQuickJs(version));
+	if (version >= moduleSandboxVersion) hash.update(describeModuleHost());
 	return hash.update(JSON.stringify([limits, messages, prelude, guestCode])).digest("hex");
 }
 

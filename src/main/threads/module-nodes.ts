@@ -6,6 +6,8 @@
 import { findProgramEntry, type Plan } from "../../shared/plan/plan.ts";
 
 export function findModuleNodes({ nodes, programs = [] }: Plan): ReadonlySet<number> {
-	const entries = new Set<string | undefined>(programs.flatMap(({ entry, wasm }) => (wasm === undefined ? [] : [entry])));
+	const entries = new Set<string | undefined>(
+		programs.flatMap(({ entry, wasm }) => (wasm === undefined ? [] : [entry])),
+	);
 	return new Set(nodes.flatMap((node, index) => (entries.has(findProgramEntry(node)) ? [index] : [])));
 }

@@ -4,7 +4,7 @@ import { fail } from "../../shared/errors.ts";
 import { nodesMax } from "../../shared/plan/plan.ts";
 import type { MaelstromBody } from "../../shared/program/message.ts";
 import type { Program, ProgramConfig } from "../../shared/program/program.ts";
-import { firstSandboxVersion } from "../../shared/program/sandbox-version.ts";
+import { firstSandboxVersion, moduleSandboxVersion } from "../../shared/program/sandbox-version.ts";
 import { ApiMessages } from "./api-messages.ts";
 import { Backlog, itemBytesWith } from "./backlog.ts";
 import { isJsonObject, parseEffect, tryParseJson } from "./effects.ts";
@@ -21,8 +21,6 @@ import { StdioMessages } from "./stdio-messages.ts";
 
 /** As in Maelstrom. */
 const initTimeoutUs = 10_000_000;
-/** WebAssembly programs send within the limits of this version of the sandbox. */
-const moduleOutboxVersion = 2;
 const explanationLengthMax = 2_000;
 const noEntryPoint =
 	"the program neither exports a default function nor reads stdin. Start it with: export default function (node) { ... }";
@@ -81,7 +79,7 @@ export class RunningProgram implements GuestPort {
 			ctx.programs.find(({ entry }) => entry === config.entry) ??
 			fail(`program: the lab has no program ${config.entry}`);
 		this.#info = describeStart(ctx, config, this.#program);
-		const { wasm, sandboxVersion = wasm === undefined ? firstSandboxVersion : moduleOutboxVersion } = this.#program;
+		const { wasm, sandboxVersion = wasm === undefined ? firstSandboxVersion : moduleSandboxVersion } = this.#program;
 		this.#sandbox =
 			wasm === undefined ? ctx.openSandbox(scriptsOf(this.#program), sandboxVersion) : ctx.openModule(wasm);
 		this.#log = new ProgramLog(ctx);

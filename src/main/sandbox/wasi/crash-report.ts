@@ -5,6 +5,7 @@
 import type { SandboxStop } from "../../../core/sandbox/sandbox-api.ts";
 
 const reportLinesMax = 200;
+const rustTextLengthMax = 2_000;
 const reportStart = /^(?:panic: |fatal error: |thread '.*panicked at |memory allocation of \d+ bytes failed)/;
 
 /** The first path segments of Go's standard library. */
@@ -16,10 +17,18 @@ const goStandardPackages = new Set(
 const dependencyPath = /@v\d|\/vendor\/|^\/rustc\/|^library\/|\/\.cargo\/|\/rustlib\//;
 
 const goLogPrefix = /^\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d(?:\.\d+)? /;
-const unsupportedInRust =
-	/failed to spawn thread|can't spawn worker thread|condvar wait not supported|can't block with web/i;
-const threadAdvice =
-	"A WebAssembly program has only one thread. Read stdin in one loop, or test a native build with --bin";
+
+/** For errors that only the sandbox causes. */
+const advice: readonly (readonly [error: RegExp, sentences: string])[] = [
+	[
+		/failed to spawn thread|can't spawn (?:a new )?worker thread|condvar wait not supported/,
+		"A WebAssembly program has only one thread. Read stdin in one loop, or test a native build with --bin.",
+	],
+	[
+		/\b(?:open|mkdir|stat) .*: Bad file number|failed to find a pre-opened file descriptor/,
+		"A WebAssembly program has no files. Log to stderr, or test a native build with --bin.",
+	],
+];
 
 /** The sandbox's format of a frame. The folders are those of the computer that built the module, and are left out. */
 const formatFrame = (path: string, line: string): string => `    at ${path.split(/[\\/]/).at(-1)}:${line}`;
@@ -52,13 +61,13 @@ function describeRustPanic(lines: readonly string[]): Omit<SandboxStop, "reason"
 	const text = lines
 		.slice(0, end < 0 ? undefined : end)
 		.join(" ")
+		.slice(0, rustTextLengthMax)
 		.replace(/^thread '.*?panicked at /, "");
 	const position = /(?:^|', )([^']{1,300}?\.rs):(\d{1,9}):\d+(?:: |$)/.exec(text);
 	const [whole = "", path = "", line = ""] = position ?? [];
 	const message = text.replace(whole, "").replace(/^'/, "");
-	const isUnsupported = unsupportedInRust.test(message) || (dependencyPath.test(path) && /not supported/.test(message));
 	return {
-		message: `panic: ${message}${isUnsupported ? `. ${threadAdvice}` : ""}`,
+		message: `panic: ${message}`,
 		stack: position === null || dependencyPath.test(path) ? "" : formatFrame(path, line),
 	};
 }
@@ -81,13 +90,18 @@ export class CrashReport {
 
 	/** @param ending how the module ended, for when it wrote no report: `the program exited with status 1` */
 	describe(ending: string): SandboxStop {
+		const { message, stack } = this.#findCause(ending);
+		const sentences = advice.find(([error]) => error.test(message))?.[1];
+		return { reason: "exception", message: sentences === undefined ? message : `${message}. ${sentences}`, stack };
+	}
+
+	#findCause(ending: string): Omit<SandboxStop, "reason"> {
 		const [first] = this.#lines;
 		if (first === undefined) {
 			const lastLine = this.#lastLine.replace(goLogPrefix, "");
-			const message = lastLine === "" ? ending : `${ending}. Its last line on stderr was: ${lastLine}`;
-			return { reason: "exception", message, stack: "" };
+			return { message: lastLine === "" ? ending : `${ending}. Its last line on stderr was: ${lastLine}`, stack: "" };
 		}
-		if (first.startsWith("thread '")) return { reason: "exception", ...describeRustPanic(this.#lines) };
-		return { reason: "exception", message: first, stack: findGoFrames(this.#lines).join("\n") };
+		if (first.startsWith("thread '")) return describeRustPanic(this.#lines);
+		return { message: first, stack: findGoFrames(this.#lines).join("\n") };
 	}
 }

@@ -5,6 +5,8 @@ import type { System } from "./system.ts";
 const mebibyte = 1_048_576;
 /** Far more calls of one import than an ordinary step makes. */
 const loopCallsMin = 10_000;
+/** Higher, because Go's garbage collector reads the clock too. */
+const loopClockReadsMin = 100_000;
 
 export const workMessage =
 	"The program is busy all the time. Look for long loops, and for timers or messages that repeat without a pause.";
@@ -23,7 +25,7 @@ export function fuelMessage({ clockReads, yields, emptyReads }: System["counts"]
 		return "The program yields again and again without waiting, so no time passes and no message arrives. In Go, signal.Notify does that in WebAssembly: remove it, or test a native build with --bin.";
 	if (emptyReads >= loopCallsMin)
 		return "The program tries to read stdin again and again without waiting. No message arrives until it waits for one.";
-	if (clockReads >= loopCallsMin)
+	if (clockReads >= loopClockReadsMin)
 		return "The program reads the clock again and again without waiting. Time stands still until it waits: sleep, or use a timer.";
 	return "The program ran too long without waiting. Look for an endless loop. A loop that checks a flag or has a select with a default never ends here, because no other goroutine runs until it waits.";
 }

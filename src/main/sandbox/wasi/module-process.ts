@@ -118,7 +118,9 @@ export class ModuleProcess implements System {
 			const stop = error instanceof Stopped ? error.stop : this.#describeTrap(error);
 			const isCodeAtFault = stop.reason === "fuel" || stop.reason === "stack";
 			const name = isCodeAtFault ? findStoppedFunction(this.#module, (error as Error).stack ?? "") : null;
-			return this.#stepResult(name === null ? stop : { ...stop, message: `${stop.message} It was stopped in ${name}.` });
+			return this.#stepResult(
+				name === null ? stop : { ...stop, message: `${stop.message} It was stopped in ${name}.` },
+			);
 		}
 	}
 
@@ -231,7 +233,7 @@ export class ModuleProcess implements System {
 /** In our own words, because V8's may change, and these are in the event log. */
 function describeFault(trapMessage: string): string {
 	if (/memory access/.test(trapMessage))
-		return "the program used an address outside its memory. In Rust, an endless recursion ends like this";
+		return "the program used an address outside its memory. In Rust and C, look for an endless recursion or a very large local array";
 	if (/by zero/.test(trapMessage)) return "the program divided by zero";
 	return /unreachable/.test(trapMessage) ? "the program aborted" : "the program ran an invalid operation";
 }

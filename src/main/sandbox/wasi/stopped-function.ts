@@ -10,8 +10,21 @@ export const searchedFramesMax = 32;
 const functionNamesId = 1;
 const nameLengthMax = 100;
 
-/** Go's package main, or a Rust path outside the standard library, which may end in a hash. */
-const ownFunction = /^(main\.[\w.]+|(?!(?:std|core|alloc|dlmalloc|__rustc)::)\w+(?:::[\w{}]+?)+?)(?:::h[\da-f]{16})?$/;
+/** Go's package main, or a Rust path outside the standard library. */
+const ownFunction = /^(?:main\.[\w.]+|(?!(?:std|core|alloc|dlmalloc|__rustc)::)\w+(?:::\w+)+)$/;
+
+/** Turns Rust's `_ZN4node4deep17h3daaa86c2fe128e0E` into `node::deep`. Some linkers have done half of that. */
+function demangle(name: string): string {
+	if (!name.startsWith("_ZN")) return name.replace(/::h[\da-f]{16}$/, "");
+	const parts: string[] = [];
+	for (let rest = name.slice("_ZN".length); /^[1-9]/.test(rest); ) {
+		const length = Number.parseInt(rest, 10);
+		const start = String(length).length;
+		parts.push(rest.slice(start, start + length));
+		rest = rest.slice(start + length);
+	}
+	return parts.slice(0, -1).join("::");
+}
 
 /** A name section is optional, and nothing has validated it. */
 function readFunctionNames(module: CompiledModule): ReadonlyMap<number, string> {
@@ -35,8 +48,8 @@ export function findStoppedFunction(module: CompiledModule, stack: string): stri
 	const frames = [...stack.matchAll(/wasm-function\[(\d+)\]:0x[\da-f]+\)?$/gm)].slice(0, searchedFramesMax);
 	for (const [, index] of frames) {
 		const name = names.get(Number(index)) ?? "";
-		const shortName = name.length <= nameLengthMax ? ownFunction.exec(name)?.[1] : undefined;
-		if (shortName !== undefined) return shortName;
+		const shortName = name.length <= nameLengthMax ? demangle(name) : "";
+		if (ownFunction.test(shortName)) return shortName;
 	}
 	return null;
 }

@@ -133,7 +133,11 @@ export class ThreadSupervisor {
 
 	#open(command: OpenCommand): void {
 		const { barrierMemory, slotCount } = command.setup;
-		this.#run = { ...command, barrier: new WindowBarrier(barrierMemory, slotCount), modules: loadModules(command.setup.plan) };
+		this.#run = {
+			...command,
+			barrier: new WindowBarrier(barrierMemory, slotCount),
+			modules: loadModules(command.setup.plan),
+		};
 		// A thread gets its heap limit at its start.
 		if (command.heapMbMax !== nodeHeapMbDefault) void this.#standby.close();
 		else setTimeout(() => void this.#standby.close(), surplusTimeoutMs).unref();
@@ -159,8 +163,7 @@ export class ThreadSupervisor {
 		let exitState: number = threadStates.exited;
 		worker.on("error", (error: Error & { readonly code?: string }) => {
 			exitState = error.code === "ERR_WORKER_OUT_OF_MEMORY" ? threadStates.outOfMemory : threadStates.failed;
-			if (exitState === threadStates.failed)
-				reports.postMessage(describeThreadError(id, error));
+			if (exitState === threadStates.failed) reports.postMessage(describeThreadError(id, error));
 		});
 		worker.on("exit", () => {
 			this.#threads.delete(id);

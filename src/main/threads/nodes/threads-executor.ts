@@ -214,7 +214,9 @@ export class ThreadsExecutor implements Executor {
 	}
 
 	#pollWatchdog(waiting: readonly NodeProxy[]): void {
-		const isModuleRunning = waiting.some(({ node, thread }) => this.#moduleNodes.has(node) && isInServiceCode(thread.memory));
+		const isModuleRunning = waiting.some(
+			({ node, thread }) => this.#moduleNodes.has(node) && isInServiceCode(thread.memory),
+		);
 		if (isModuleRunning) this.#watchdog.reset();
 		else if (this.#watchdog.poll(waiting.map(({ thread }) => thread.memory))) this.#abandonHung(waiting);
 	}
