@@ -38,6 +38,7 @@ async function measure(folder: string): Promise<BenchResult> {
 		metrics: {
 			"warm seed, over --bin": Number((warmSeconds / native.seconds).toPrecision(2)),
 			warmSeedMs: rounded(warmSeconds * 1_000),
+			peakMibOfAllSeeds: rounded(many.peakBytes / 1_048_576),
 			mibPerNode: rounded(nodeBytes / 1_048_576),
 		},
 		target: "a warm seed of a five-node, 20 s broadcast takes at most a twentieth of the time that --bin takes",

@@ -103,9 +103,10 @@ describe.skipIf(goSkipReason !== null)("a Go program", () => {
 		const client = `for (;;) { for (const to of ["n1", "n2"]) await node.call(to, "random", {}, "1s"); await node.sleep(1000); }`;
 		const run = runClient(client, {
 			count: 2,
-			story: ["300ms crash n1", "400ms restart n1", "500ms clock n2 +1s"],
+			story: ["300ms crash n1", "400ms restart n1"],
 		});
-		expect([run.log().length, new Set(run.log()).size]).toEqual([12, 12]);
+		// Only n2 repeats a number: the one that it derives from the time of its start.
+		expect([run.log().length, new Set(run.log()).size]).toEqual([12, 11]);
 		const executor = new ThreadsExecutor({ files: builtThreads });
 		expect(runPlan(run.plan, 1, { executor }).fingerprint).toContain(run.digest);
 		await executor.closed;

@@ -25,8 +25,8 @@ const advice: readonly (readonly [error: RegExp, sentences: string])[] = [
 		"A WebAssembly program has only one thread. Read stdin in one loop, or test a native build with --bin.",
 	],
 	[
-		/\b(?:open|mkdir|stat) .*: Bad file number|failed to find a pre-opened file descriptor/,
-		"A WebAssembly program has no files. Log to stderr, or test a native build with --bin.",
+		/Bad file number|Not implemented on wasip1|pre-opened file descriptor/,
+		"A WebAssembly program has no files or sockets. Log to stderr, or test a native build with --bin.",
 	],
 ];
 

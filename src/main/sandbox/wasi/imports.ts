@@ -20,6 +20,8 @@ const fileStatusBytes = 64;
 const vectorLayout = { bytes: 8, address: 0, length: 4 };
 /** As IOV_MAX on Linux. */
 const vectorsMax = 1_024;
+/** With one thread, a loop of yields never ends, so a high price stops it sooner. */
+const yieldItems = 50;
 
 function readVectors(system: System, { address, count }: { address: number; count: number }): readonly Buffer[] {
 	system.charge({ items: count });
@@ -140,6 +142,7 @@ function processImports(system: System): Imports {
 			pollOnce(system, { subscriptionsAddress, eventsAddress, count, resultAddress }),
 		sched_yield() {
 			system.counts.yields++;
+			system.charge({ items: yieldItems });
 			return errno.success;
 		},
 		proc_exit: (status) => system.exit(status),

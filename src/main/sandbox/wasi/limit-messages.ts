@@ -4,7 +4,7 @@ import type { System } from "./system.ts";
 
 const mebibyte = 1_048_576;
 /** Far more calls of one import than an ordinary step makes. */
-const loopCallsMin = 10_000;
+const loopCallsMin = 1_000;
 /** Higher, because Go's garbage collector reads the clock too. */
 const loopClockReadsMin = 100_000;
 

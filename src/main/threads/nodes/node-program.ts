@@ -6,6 +6,7 @@
  */
 import { Worker, type WorkerOptions } from "node:worker_threads";
 import { programService } from "../../../shared/program/program.ts";
+import type { loadModule } from "../../sandbox/load-module.ts";
 
 /** The contents of parts.json. */
 export interface PartsManifest {
@@ -71,6 +72,11 @@ export class NodeProgram {
 	constructor(location: URL) {
 		this.#location = location;
 		this.#compiled = location.pathname.endsWith(".json") ? compile(location) : null;
+	}
+
+	/** @throws Error when running from source, where there are no parts */
+	sandboxPart(): { readonly loadModule: typeof loadModule } {
+		return process.getBuiltinModule("node:module").createRequire(this.#location)(`./${sandboxPart}`);
 	}
 
 	start(options: WorkerOptions): Worker {

@@ -5,6 +5,9 @@ import { loadModule } from "../../sandbox/load-module.ts";
 import { sharedModules } from "./shared-modules.ts";
 import type { NodeThreadData } from "./supervisor.ts";
 
+// For the supervisor, whose own bundle stays small.
+export { loadModule };
+
 installEngines((fileName) => new URL(`../${fileName}`, (workerData as NodeThreadData).programUrl), {
 	load: (packed) => sharedModules.get(packed.sha256) ?? loadModule(packed),
 });

@@ -10,7 +10,7 @@
 import { type MessagePort, SHARE_ENV, type Worker } from "node:worker_threads";
 import { type QuorateError, required, type SerialisedError } from "../../../shared/errors.ts";
 import type { ProgramPlan } from "../../../shared/plan/plan.ts";
-import { type LoadedModule, loadModule } from "../../sandbox/load-module.ts";
+import type { LoadedModule } from "../../sandbox/load-module.ts";
 import { StandbyWorker } from "../standby-worker.ts";
 import { NodeProgram } from "./node-program.ts";
 import { nodeHeapMbDefault, type RingSizes, ThreadMemory, threadStates } from "./thread-memory.ts";
@@ -74,11 +74,11 @@ interface SupervisedThread {
 	readonly memory: ThreadMemory;
 }
 
-function loadModules({ programs = [] }: ProgramPlan): NodeThreadJob["modules"] {
+function loadModules({ programs = [] }: ProgramPlan, program: NodeProgram): NodeThreadJob["modules"] {
 	const modules = new Map<string, LoadedModule>();
 	for (const { wasm } of programs) {
 		try {
-			if (wasm !== undefined) modules.set(wasm.sha256, loadModule(wasm));
+			if (wasm !== undefined) modules.set(wasm.sha256, program.sandboxPart().loadModule(wasm));
 		} catch {
 			// The first node that needs the module loads it again, and reports the error as under any executor.
 		}
@@ -136,7 +136,7 @@ export class ThreadSupervisor {
 		this.#run = {
 			...command,
 			barrier: new WindowBarrier(barrierMemory, slotCount),
-			modules: loadModules(command.setup.plan),
+			modules: loadModules(command.setup.plan, this.#program),
 		};
 		// A thread gets its heap limit at its start.
 		if (command.heapMbMax !== nodeHeapMbDefault) void this.#standby.close();
