@@ -123,7 +123,7 @@ function historyLines(checks: readonly CheckVerdict[]): readonly string[] {
 	});
 }
 
-function reasonLines({ status, explanation, anomaly, checks }: TestReport): readonly string[] {
+function reasonLines({ status, summary, explanation, anomaly, checks }: TestReport): readonly string[] {
 	if (anomaly !== null) {
 		return [
 			// The rest of the explanation is in the following lines.
@@ -133,7 +133,7 @@ function reasonLines({ status, explanation, anomaly, checks }: TestReport): read
 		];
 	}
 	const undecided = status === "undecided" ? checks.filter(({ result }) => result === "undecided") : [];
-	const reasons = new Set(undecided.map(({ reason }) => reason));
+	const reasons = new Set(undecided.map(({ reason }) => reason).filter((reason) => !summary.includes(reason)));
 	return [
 		...labelled(status === "passed" ? "faults" : "reason", optional(explanation)),
 		...labelled("not decided", [...reasons]),
