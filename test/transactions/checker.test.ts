@@ -27,7 +27,7 @@ function check(workload: Workload, models: readonly ConsistencyModel[], operatio
 
 /**
  * Transaction `i` is sent by client `c(i + 1)` at `i + 1` seconds. `a1=2` appends 2 to key 1, `w1=2` writes it, and
- * `r1=[2]` reads it. All transactions overlap, unless they end with `done`, `aborted` or `timeout`.
+ * `r1=[2]` reads it. All transactions overlap, unless they end with `done`, `aborted`, `crashed` or `timeout`.
  */
 function history(...lines: readonly string[]): readonly Operation[] {
 	return lines.map((line, index) => {
@@ -38,6 +38,7 @@ function history(...lines: readonly string[]): readonly Operation[] {
 		const endings: { readonly [word: string]: Outcome } = {
 			done: { kind: "ok", value: { txn: steps } },
 			aborted: { kind: "failed", code: 30, problem: "got error 30" },
+			crashed: { kind: "unknown", code: 13, problem: "got error 13" },
 			timeout: { kind: "unknown", code: null, problem: "got no reply" },
 		};
 		const ending = endings[line.split(" ").at(-1) ?? ""];
@@ -149,6 +150,7 @@ const examples: readonly (readonly [string, Workload, ConsistencyModel, readonly
 		["w1=1", "r1=1 w1=2", "r1=1 w1=3"],
 		"missed T2's write of 3, so it must come before T2. T2 read 1 from key 1 and missed T1's write of 2",
 	],
+	["G2-item", lists, "serializable", ["r1=[] a2=1", "r1=[] r2=[] a1=1"], "T2 found key 2 empty and missed T1's append"],
 	["internal", lists, "serializable", ["a1=1 r1=null"], "after its own earlier steps the list must end with [1]."],
 	["internal", registers, "repeatable-read", ["w1=1", "r1=null r1=1"], "found key 1 empty, and then read 1 from key 1"],
 	["future-read", registers, "read-committed", ["r1=1 w1=1"], "it wrote 1 only in a later step"],
@@ -176,11 +178,12 @@ test.for(examples)("%s in %s violates %s, and is explained", ([name, workload, m
 	expect(`${violation}.`).toContain(explanation);
 });
 
-test("a transaction that timed out may take effect late or never, but not in part", () => {
+test("a transaction with unknown outcome may take effect late or never, but not in part", () => {
 	const passes = (...lines: string[]): boolean =>
 		check(lists, ["strict-serializable"], history("a9=1 done", "r9=[1] done", ...lines)).violation === null;
 	expect(passes("a1=1 timeout", "r1=[] done")).toBe(true);
 	expect(passes("a1=1 timeout", "r1=[] done", "r1=[1] done")).toBe(true);
+	expect(passes("a1=1 crashed", "r1=[] done", "r1=[1] done")).toBe(true);
 	expect(passes("a1=1 timeout", "r1=[1] done", "r1=[] done")).toBe(false);
 	expect(passes("a1=1 a2=1 timeout", "r1=[1] r2=[] done")).toBe(false);
 });
