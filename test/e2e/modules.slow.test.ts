@@ -25,7 +25,9 @@ test("a student steps through a module, and the workbench runs its next build", 
 	await driver.runUntil("2s");
 	await driver.button("Steps").click();
 	await steps.getByText("answered").waitFor();
-	expect(await steps.innerText()).toMatch(/echo from c1.*cannot look inside a WebAssembly module.*echo_ok to c1/s);
+	expect(await steps.innerText()).toMatch(/echo from c1.*echo_ok to c1/s);
+	await page.locator(".program-log").getByText("answered").first().waitFor();
+	expect(await driver.pageText()).not.toMatch(/State change|node\.show/);
 	expect(await steps.getByLabel("Skip unchanged").count()).toBe(0);
 	await driver.endRun();
 

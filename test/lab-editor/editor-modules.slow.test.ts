@@ -9,7 +9,7 @@ import type { EditorController, EditorHost } from "../../src/renderer/features/e
 import { openEditor } from "../../src/renderer/features/editor/state/open-editor.ts";
 import type { LabSource } from "../../src/renderer/shell/editor-route.ts";
 import { windowFrameBytesMax } from "../../src/shared/contract/limits.ts";
-import { startRequest, type TestLab, testLab } from "../support/lab-window.ts";
+import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 import { moduleLab, moduleVersion } from "../support/module-lab.ts";
 import { untilState } from "../support/store-state.ts";
 
@@ -96,6 +96,23 @@ test("the draft of a run's lab keeps the module after the lab is deleted and Quo
 	} finally {
 		await restarted.service.close();
 	}
+});
+
+test("an interrupted session continues after its lab is deleted", async () => {
+	createLab("continued", moduleVersion(1));
+	const options = { session: "continued", startPaused: true };
+	const { run } = await host.client.call("runs.start", startRequest("continued", options));
+	await host.client.call("runs.stop", { runId: run.id });
+	rmSync(pathOf("continued"), { recursive: true });
+	const ended = nextPush(
+		host.client,
+		"run",
+		(push) => push.run.session === "continued" && push.run.mode === "ended" && push.run.id !== run.id,
+	);
+	await host.client.call("runs.continue", { session: "continued", branch: 0, speed: "max", startPaused: false });
+	await ended;
+	const { branches } = await host.client.call("sessions.describe", { session: "continued" });
+	expect(branches).toMatchObject([{ finished: true, checks: [{ id: "valid-replies", result: "passed" }] }]);
 });
 
 test("the workbench offers no text of a module, follows each build, and reports one that cannot run", async () => {

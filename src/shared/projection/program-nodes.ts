@@ -36,6 +36,12 @@ export function programNodesOf(plan: Pick<Plan, "nodes" | "names">): readonly nu
 	return plan.nodes.flatMap((node, index) => (runsProgram(node) || runsProcess(node) ? [index] : []));
 }
 
+/** Whether the lab has programs, and none of them can show a state. */
+export function runsOnlyModules(plan: Pick<Plan, "nodes" | "names">): boolean {
+	const nodes = programNodesOf(plan);
+	return nodes.length > 0 && nodes.every((node) => runsModule(plan.nodes[node]));
+}
+
 /** The names of the services that the nodes run, once each. */
 export const serviceNamesOf = ({ nodes }: Pick<Plan, "nodes">): readonly string[] => [
 	...new Set(nodes.flatMap(({ services }) => services.map(({ service }) => service))),

@@ -7,7 +7,7 @@ import type { CallReply, CallRequest } from "../../../shared/contract/calls.ts";
 import type { EventPlace, StepReply } from "../../../shared/contract/step-views.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
-import { runsModule, runsProcess } from "../../../shared/projection/program-nodes.ts";
+import { runsModule, runsOnlyModules, runsProcess } from "../../../shared/projection/program-nodes.ts";
 import { externalCommands } from "../../run/external-commands.ts";
 import { atUsOf, nodeOf, type OpenLog } from "../../session-store/log-location.ts";
 import { eventAt } from "../causality.ts";
@@ -154,7 +154,7 @@ export class ProgramSteps {
 
 	#findReplayProblem(): StepReply["stateProblem"] {
 		if (this.#plan.nodes.some(runsProcess)) return "process";
-		if (this.#index.nodes.length > 0 && this.#inspectedNodes.length === 0) return "wasm";
+		if (runsOnlyModules(this.#plan)) return "wasm";
 		// No watchdog guards a replay on this thread.
 		const mayHang = this.#plan.nodes.some(({ services }) =>
 			services.some(({ service }) => this.#registry.get(service)?.needsOwnThread === true),

@@ -32,7 +32,6 @@ export function CodePane({ actions }: { readonly actions: ReactNode }): ReactEle
 	if (!hasCode)
 		return (
 			<section className="workbench-code" aria-label={labels.code}>
-				<div className="workbench-head" />
 				<CodeNotices prompt={null} onClose={() => setPrompt(null)} />
 				<ModuleNotice />
 				<ProblemLine />

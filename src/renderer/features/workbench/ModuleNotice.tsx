@@ -12,7 +12,7 @@ export function ModuleNotice(): ReactElement {
 	const workbench = useWorkbench();
 	const paths = listModulePaths(useStore(workbench.source.store, (state) => state.labText));
 	return (
-		<div className="workbench-editor workbench-modules">
+		<div className="workbench-modules">
 			<p>{labels.notEditable(paths)}</p>
 			<p>{labels.rebuild}</p>
 			<p className="mono">{goBuildCommand}</p>

@@ -11,7 +11,7 @@ import type { OpenSource } from "../explore/panels/program/CrashError.tsx";
 import { ProgramLog } from "../explore/panels/program/ProgramLog.tsx";
 import { ProgramStates } from "../explore/panels/program/ProgramStates.tsx";
 import { ProgramSteps } from "../explore/panels/program/ProgramSteps.tsx";
-import { useWorkbench, useWorkbenchState } from "./context.ts";
+import { useHasCode, useWorkbench, useWorkbenchState } from "./context.ts";
 import { ScenarioRow } from "./ScenarioRow.tsx";
 import { type WorkbenchPanel, workbenchPanels } from "./state/workbench-controller.ts";
 import { unattendedEventsMax } from "./state/workbench-run.ts";
@@ -23,6 +23,8 @@ export function RunPanels(): ReactElement {
 	const workbench = useWorkbench();
 	const run = useContext(RunContext);
 	const panel = useWorkbenchState((state) => state.panel);
+	const hasCode = useHasCode();
+	const tabs = workbenchPanels.filter((tab) => hasCode || tab !== "states");
 	// Selecting a node and the menu's actions ask for Explore's side panels, which one tab stands in for.
 	useEffect(() => {
 		if (run === null || panel === "inspect") return;
@@ -38,13 +40,13 @@ export function RunPanels(): ReactElement {
 			onValueChange={(value) => workbench.store.set({ panel: value as WorkbenchPanel })}
 		>
 			<Tabs.List className="tabs" aria-label={labels.panelList}>
-				{workbenchPanels.map((tab) => (
+				{tabs.map((tab) => (
 					<Tabs.Trigger key={tab} value={tab} className="tab">
 						{labels.panels[tab]}
 					</Tabs.Trigger>
 				))}
 			</Tabs.List>
-			{workbenchPanels.map((tab) => (
+			{tabs.map((tab) => (
 				<Tabs.Content key={tab} value={tab} className="workbench-panel" tabIndex={-1}>
 					{run !== null && <LimitNotice />}
 					{tab === "test" ? <TestPanel /> : run !== null && <RunPanel panel={tab} />}

@@ -7,7 +7,7 @@ import { timeText } from "../../../../../shared/command/wording.ts";
 import { type PagedEvent, readEventPage } from "../../../../../shared/contract/event-page.ts";
 import { decodeOrNull } from "../../../../../shared/events/preview.ts";
 import { eventText } from "../../../../../shared/projection/event-text.ts";
-import { runsModule } from "../../../../../shared/projection/program-nodes.ts";
+import { runsOnlyModules } from "../../../../../shared/projection/program-nodes.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";
 import { Scroll } from "../../../../parts/Scroll.tsx";
 import { LatestRequest } from "../../../../state/latest-request.ts";
@@ -58,8 +58,8 @@ function useProgramLog(): LogPage | null {
 }
 
 export function ProgramLog({ onOpenSource }: { readonly onOpenSource?: OpenSource | undefined }): ReactElement {
-	const { plan, programNodes, stepper } = useRun();
-	const noLines = programNodes.every((node) => runsModule(plan.nodes[node])) ? labels.noModuleLines : labels.noLines;
+	const { plan, stepper } = useRun();
+	const noLines = runsOnlyModules(plan) ? labels.noModuleLines : labels.noLines;
 	const page = useProgramLog();
 	const listRef = useRef<HTMLOListElement>(null);
 	const lastIndex = page?.events.at(-1)?.index;

@@ -3,6 +3,7 @@ import { ChevronLeft, ChevronRight, LoaderCircle } from "lucide-react";
 import { type KeyboardEvent, type ReactElement, type ReactNode, useRef } from "react";
 import { timeText } from "../../../../../shared/command/wording.ts";
 import type { StepReply } from "../../../../../shared/contract/step-views.ts";
+import { runsModule } from "../../../../../shared/projection/program-nodes.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";
 import { Scroll } from "../../../../parts/Scroll.tsx";
 import { strings } from "../../../../strings.ts";
@@ -77,9 +78,11 @@ export function ProgramSteps({ onOpenSource }: ProgramStepsProps): ReactElement 
 							<Part title={labels.in}>
 								<StepIn cause={reply.step.cause} />
 							</Part>
-							<Part title={labels.state}>
-								<StepState step={reply.step} problem={reply.stateProblem} />
-							</Part>
+							{!runsModule(run.plan.nodes[reply.step.node]) && (
+								<Part title={labels.state}>
+									<StepState step={reply.step} problem={reply.stateProblem} />
+								</Part>
+							)}
 							<Part title={labels.out}>
 								<StepOut step={reply.step} />
 							</Part>

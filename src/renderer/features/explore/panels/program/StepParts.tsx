@@ -3,7 +3,6 @@ import { CornerDownRight, CornerLeftUp, X } from "lucide-react";
 import type { ReactElement } from "react";
 import type { StepCause, StepMessage, StepReply, StepView } from "../../../../../shared/contract/step-views.ts";
 import { dropText } from "../../../../../shared/projection/event-text.ts";
-import { runsModule } from "../../../../../shared/projection/program-nodes.ts";
 import { useRun } from "../../../../parts/context.ts";
 import { strings } from "../../../../strings.ts";
 import { compareStates, type FieldChange } from "../../state/program-state-text.ts";
@@ -53,8 +52,7 @@ export function StepState({
 	readonly step: StepView;
 	readonly problem: StepReply["stateProblem"];
 }): ReactElement {
-	const { plan, stepper } = useRun();
-	if (runsModule(plan.nodes[step.node])) return <p className="soft">{labels.stateProblems.wasm}</p>;
+	const { stepper } = useRun();
 	if (problem !== null) return <p className="soft">{labels.stateProblems[problem]}</p>;
 	if (step.after === null)
 		return (
