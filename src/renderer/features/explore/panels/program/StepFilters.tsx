@@ -1,5 +1,6 @@
 /** The controls that select which steps Previous step and Next step visit. */
 import type { ReactElement } from "react";
+import { runsOnlyModules } from "../../../../../shared/projection/program-nodes.ts";
 import { useRun } from "../../../../parts/context.ts";
 import { useStore } from "../../../../state/store.ts";
 import { strings } from "../../../../strings.ts";
@@ -38,7 +39,7 @@ export function StepFilters(): ReactElement {
 					</option>
 				))}
 			</select>
-			{reply?.stateProblem == null && (
+			{reply?.stateProblem == null && !runsOnlyModules(plan) && (
 				<label title={labels.skipHint}>
 					<input
 						type="checkbox"
