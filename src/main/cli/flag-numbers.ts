@@ -31,4 +31,3 @@ export function parseTime(
 		`${name} must be a number of ${unit}, or a duration with a unit, ${range}; found "${text}"`,
 	);
 }
-

@@ -27,7 +27,10 @@ import { prepareTest, resolveRequest, type Test, type TestRequest } from "./test
 export function addTestCommand({ program, terminal, finish }: CommandContext): void {
 	const command = program
 		.command("test")
-		.argument("[file...]", "your program in JavaScript or TypeScript, or a .wasm file; with --bin, the arguments of the command")
+		.argument(
+			"[file...]",
+			"your program in JavaScript or TypeScript, or a .wasm file; with --bin, the arguments of the command",
+		)
 		.description("test a program with a Maelstrom workload, or against an exercise");
 	addTestOptions(command).action(async (args: readonly string[], flags: TestFlags) =>
 		finish(await testCommand(resolveRequest({ args, flags }), terminal)),

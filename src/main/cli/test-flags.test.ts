@@ -30,7 +30,10 @@ test("options have Maelstrom's defaults and units", () => {
 		topology: "grid",
 	};
 	expect(() => parse("-w broadcast --nemesis partition --rate 0")).toThrow("needs requests");
-	expect(parse("-w broadcast --nemesis partition")).toMatchObject({ ...defaults, nemesis: { kinds: ["partition"], intervalUs: 10e6 } });
+	expect(parse("-w broadcast --nemesis partition")).toMatchObject({
+		...defaults,
+		nemesis: { kinds: ["partition"], intervalUs: 10e6 },
+	});
 	expect(
 		parse("-w g-set --node-count 3 --concurrency 4n --time-limit 20 --latency 100 --rate 0.5 --availability total"),
 	).toMatchObject({

@@ -6,14 +6,14 @@ import { QuorateError } from "../../shared/errors.ts";
 import { type SearchSpec, searchLimits } from "../../shared/search/search-spec.ts";
 import { closestMatch } from "../../shared/text/nearest.ts";
 import { usPerSecond } from "../../shared/units.ts";
-import { latencyDistributions, type WorkloadOptions } from "../maelstrom/workload-lab.ts";
 import type { TraceFlags } from "../maelstrom/run-trace.ts";
+import { latencyDistributions, type WorkloadOptions } from "../maelstrom/workload-lab.ts";
 import { parseSeed } from "../run/options.ts";
 import { type DataFlags, parseDataSettings, unusedDataOptions } from "./data-flags.ts";
 import { hourUs, parseNumber, parseTime } from "./flag-numbers.ts";
+import { type LibraryFlag, libraryOption } from "./library-flag.ts";
 import { type NemesisFlags, nemesisNames, parseNemesis, stopsNodes } from "./nemesis-flags.ts";
 import { type NodeFlags, parseClientCount, parseNodes } from "./node-flags.ts";
-import { type LibraryFlag, libraryOption } from "./library-flag.ts";
 import { collect, parseChoice, parseWholeNumber } from "./run-flags.ts";
 
 /** The options that describe the generated lab, by their property in the flags. */
@@ -86,7 +86,10 @@ export function addTestOptions(command: Command): Command {
 	return command
 		.option("--exercise <name>", "run the test of an exercise instead of a workload: its name, or a lesson file")
 		.option("--level <id>", "with --exercise: test only this level")
-		.option("--bin <command>", "run this program as real processes, in real time and outside the sandbox; a .wasm file runs in the sandbox")
+		.option(
+			"--bin <command>",
+			"run this program as real processes, in real time and outside the sandbox; a .wasm file runs in the sandbox",
+		)
 		.addOption(
 			new Option(
 				"--root <folder>",
@@ -194,7 +197,8 @@ export function optionNotes(flags: TestFlags, { workload, availabilityRatio }: W
 	const ignored = Object.entries(ignoredOptions).flatMap(([key, name]) =>
 		(key === "ssh" ? flags.ssh === false : key in flags) ? [longName(name)] : [],
 	);
-	const hasOverriddenNames = flags.nodeCount !== undefined && (flags.nodes ?? flags.node ?? flags.nodesFile) !== undefined;
+	const hasOverriddenNames =
+		flags.nodeCount !== undefined && (flags.nodes ?? flags.node ?? flags.nodesFile) !== undefined;
 	return [
 		...ignored.map((name) => `${name} has no effect in Quorate.`),
 		...unusedDataOptions(flags, workload).map((name) => `${name} has no effect with the workload ${workload}.`),

@@ -79,7 +79,11 @@ async function observe(
 			recordedPlan,
 			abortedUs,
 		};
-	const runEnd = await runHeadless({ ...start.value, plan: recordedPlan ?? plan, observers: [...observers, summary, ...(recording === undefined ? watchers : [])] });
+	const runEnd = await runHeadless({
+		...start.value,
+		plan: recordedPlan ?? plan,
+		observers: [...observers, summary, ...(recording === undefined ? watchers : [])],
+	});
 	const end = sequence.next(runEnd);
 	assert(end.done === true, "a checked run yields one run");
 	const observed = {
