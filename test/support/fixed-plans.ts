@@ -12,6 +12,7 @@ import { labPlan } from "./lab-run.ts";
 import { processPlan } from "./process-plan.ts";
 import { programPlan } from "./program-plan.ts";
 import { tinyPlan } from "./tiny-plan.ts";
+import { kafkaPlan, transactionPlan } from "./workload-plans.ts";
 
 type Scenario = readonly (readonly [atUs: number, line: string])[];
 
@@ -134,6 +135,8 @@ export const fixedPlans: { readonly [name: string]: () => Plan } = {
 		fromLab("leader-election", { overrides: { parameters: { think: "200ms" } }, story: crashAndRestart("server-*") }),
 	leaderless: () => fromLab("leaderless", { story: crashAndRestart("store-3") }),
 	maelstrom: maelstromPlan,
+	"maelstrom-kafka": kafkaPlan,
+	"maelstrom-txn": transactionPlan,
 	misbehaving: () => fromLab("misbehaving", { overrides: { variant: "throws" } }),
 	"movie-night": () =>
 		fromLab("movie-night", { story: [[1_000 * ms, 'ask laptop "play movie"'], ...crashAndRestart("chicago-edge-1")] }),

@@ -67,13 +67,25 @@ function changed(source: string, original: string | RegExp, replacement: string)
 
 const sendHandler = /\tnode\.on\("send".*\n/;
 
-/** Challenge 5c. One node appends to each key, so that swaps rarely fail. */
+/** Challenge 5c. One node appends to each key. It remembers the log, and so saves the read before a swap. */
 const keyOwners = changed(
 	sharedStore,
 	sendHandler,
-	`	node.on("send", async ({ key, msg }) => {
+	`	const owned = new Map();
+	async function appendOwned(key, msg) {
+		const from = owned.get(key) ?? [];
+		const to = [...from, msg];
+		owned.set(key, to);
+		const result = await node.call("lin-kv", "cas", { key, from, to, create_if_not_exists: true });
+		if (result.ok) return from.length;
+		if (result.code !== 22) throw node.error(13, "the outcome is unknown");
+		const offset = await append(key, msg);
+		owned.set(key, await read(key, []).catch(() => []));
+		return offset;
+	}
+	node.on("send", async ({ key, msg }) => {
 		const owner = node.nodes[Number(key) % node.nodes.length];
-		if (owner === node.id) return { offset: await append(key, msg) };
+		if (owner === node.id) return { offset: await appendOwned(key, msg) };
 		const result = await node.call(owner, "send", { key, msg });
 		if (!result.ok) throw node.error(13, "the outcome is unknown");
 		return { offset: result.body.offset };
