@@ -28,11 +28,11 @@ export const workloadNames = [
 ] as const;
 export type WorkloadName = (typeof workloadNames)[number];
 
-export const transactionWorkloads = ["txn-rw-register", "txn-list-append"] as const;
+const transactionWorkloads = ["txn-rw-register", "txn-list-append"] as const;
 /** The workloads that retire each key after some writes. */
 export const keyPoolWorkloads = ["kafka", ...transactionWorkloads] as const;
 /** The workloads with keys. Their servers may leave the work to a leader. */
-export const keyedWorkloads = ["lin-kv", ...keyPoolWorkloads] as const;
+const keyedWorkloads = ["lin-kv", ...keyPoolWorkloads] as const;
 
 export const rateMax = 100_000;
 

@@ -57,3 +57,9 @@ test.each([200, 2_000, expectedWriteCount])("clients share their keys if they ma
 	const shared = late.filter(({ key }) => byKey.get(key)?.some(({ client }) => client !== 0));
 	expect(shared.length / late.length).toBeGreaterThan(0.9);
 });
+
+test("at the expected rate, there are about as many keys as if each got all its writes", () => {
+	const keys = new Set(simulate(4, expectedWriteCount).map(({ key }) => key));
+	expect(keys.size).toBeLessThan((1.15 * expectedWriteCount) / writesPerKey);
+	expect(Math.max(...keys)).toBeLessThan(10_000);
+});
