@@ -41,7 +41,7 @@ test.each([
 
 test("Rust's panic for a thread names the ways that work, and no line of the standard library", () => {
 	const { message, stack } = describeStderr(
-		"thread 'main' panicked at /rustc/abc/library/std/src/thread/mod.rs:729:29:\nfailed to spawn thread: Error { kind: Unsupported }",
+		"thread 'main' panicked at /usr/src/rustc-1.85.0/library/std/src/thread/mod.rs:729:29:\nfailed to spawn thread: Error { kind: Unsupported }",
 	);
 	expect(message).toMatch(/only one thread.*--bin/);
 	expect(stack).toBe("");

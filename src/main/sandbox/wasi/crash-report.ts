@@ -14,7 +14,7 @@ const goStandardPackages = new Set(
 	hash html image index internal io iter log maps math mime net os panic path reflect regexp runtime slices sort strconv
 	strings sync syscall testing text time unicode unique unsafe weak`.split(/\s+/),
 );
-const dependencyPath = /@v\d|\/vendor\/|^\/rustc\/|^library\/|\/\.cargo\/|\/rustlib\//;
+const dependencyPath = /@v\d|\/vendor\/|^\/rustc\/|\blibrary\/(?:std|core|alloc)\/src\/|\/\.cargo\/|\/rustlib\//;
 
 const goLogPrefix = /^\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d(?:\.\d+)? /;
 
