@@ -3,12 +3,13 @@ import { findUnusedExports } from "./exports.ts";
 import { readTree, rootDirectory } from "./files.ts";
 
 /**
- * Exports used without an import: views (found by glob), Vitest setup files, and the Electron stand-in (loaded by a
- * module hook).
+ * Exports used without an import: views (found by glob), Vitest setup files, the Electron stand-in (loaded by a
+ * module hook), and the sandbox's part of the node program (loaded by the supervisor from the build).
  */
 const isUsedImplicitly = (path: string, name: string): boolean =>
 	(path.endsWith(".view.tsx") && name === "view") ||
 	path.startsWith("test/setup/") ||
+	path === "src/main/threads/nodes/sandbox-part.ts" ||
 	path === "test/support/electron-double/electron.ts";
 
 test("every export is imported by another module", () => {
