@@ -131,7 +131,9 @@ describe("readProgram", () => {
 	test("reports problems with the path that the user gave", () => {
 		write({ "a.js": 'require("./b");', "b.js": "let 1;", "c.py": "" });
 		expect(() => readProgram(join(root, "a.js"))).toThrow(`${join(root, "b.js")}:1:5: syntax error`);
-		expect(() => readProgram(join(root, "c.py"))).toThrow("--bin");
+		expect(() => readProgram(join(root, "c.py"))).toThrow(
+			expect.objectContaining({ advice: expect.stringContaining(`--bin python3 ${join(root, "c.py")}`) }),
+		);
 		expect(() => readProgram(join(root, "d.js"))).toThrow("File not found");
 	});
 
