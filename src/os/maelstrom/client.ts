@@ -8,6 +8,7 @@ import type { MaelstromBody } from "../../shared/program/message.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import { selectServers } from "../balancer/backend.ts";
 import { type ClientConfig, clientService } from "./config.ts";
+import type { Driver, DriverContext } from "./driver.ts";
 import {
 	type Outcome,
 	type Phase,
@@ -17,7 +18,6 @@ import {
 	requestInvoked,
 } from "./fact-names.ts";
 import { isAnswer } from "./history.ts";
-import type { Driver, DriverContext } from "./driver.ts";
 import { KafkaDriver } from "./kafka/driver.ts";
 import { kafkaReplies } from "./kafka/replies.ts";
 import { KeyPool } from "./key-pool.ts";
