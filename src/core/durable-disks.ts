@@ -69,13 +69,17 @@ export class DurableDisks {
 	/**
 	 * Resolves each unsynced write independently (a drive cache may reorder): torn (partially written) with the plan's
 	 * `tornRatio`, otherwise lost or persisted with equal probability. The random draw is keyed by the write, so other
-	 * crashes do not affect it.
+	 * crashes do not affect it. With the plan's `cacheLossRatio`, all writes of a drive are lost instead.
 	 */
 	onCrash(node: number): { readonly lost: number; readonly torn: number } {
 		const tornRatio = this.#plan.nodes[node]?.disk.tornRatio ?? 0;
 		let lostCount = 0;
 		let tornCount = 0;
 		for (const [driveIndex, drive] of this.#drives[node] as Map<number, MirroredDrive>) {
+			if (this.#losesCache(node, driveIndex, drive)) {
+				lostCount += drive.unsynced.length;
+				drive.unsynced = [];
+			}
 			for (const write of drive.unsynced) {
 				this.#philox.draw(purposes.disk, (node << 12) | driveIndex, write.diskSequence, 1);
 				if (wordToRatio(this.#philox.w0) < tornRatio && write.operation !== "remove") {
@@ -87,6 +91,13 @@ export class DurableDisks {
 			drive.unsynced = [];
 		}
 		return { lost: lostCount, torn: tornCount };
+	}
+
+	/** Uses a word that the draw for the oldest unsynced write leaves unused. */
+	#losesCache(node: number, driveIndex: number, { unsynced: [oldest] }: MirroredDrive): boolean {
+		if (oldest === undefined) return false;
+		this.#philox.draw(purposes.disk, (node << 12) | driveIndex, oldest.diskSequence, 1);
+		return wordToRatio(this.#philox.w2) < (this.#plan.nodes[node]?.disk.cacheLossRatio ?? 0);
 	}
 
 	/** Erases the node's drives. Failed drives stay failed. */

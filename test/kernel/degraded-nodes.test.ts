@@ -9,6 +9,7 @@ import { BandFold } from "../../src/shared/drawing/bands.ts";
 import { type DecodedEvent, decodeRecord } from "../../src/shared/events/event-record.ts";
 import { noNodeFaults } from "../../src/shared/events/node-faults.ts";
 import type { LabOverrides } from "../../src/shared/lab/compile.ts";
+import { toDiskPlan } from "../../src/shared/lab/hardware-settings.ts";
 import type { Plan } from "../../src/shared/plan/plan.ts";
 import { eventText } from "../../src/shared/projection/event-text.ts";
 import { Projection } from "../../src/shared/projection/projection.ts";
@@ -41,6 +42,30 @@ const writer = service("writer", [], (ctx: NodeContext) => ({
 		return result.ok ? "ok" : result.error;
 	},
 }));
+
+test.each([0, 0.5, 1])("with a cacheLoss of %d, that share of crashes loses all unsynced writes", (cacheLossRatio) => {
+	const writeCount = 20;
+	const seeds = 60;
+	const careless = service("careless", [], (ctx: NodeContext) => ({
+		*boot(): Task {
+			for (let count = 0; count < writeCount; count++) yield* ctx.drives[0]!.put(`file-${count}`, count);
+		},
+	}));
+	const lostCounts = Array.from({ length: seeds }, (_, seed) => {
+		const { list } = runService({
+			definition: { ...careless, outputCommit: false },
+			count: 1,
+			seed,
+			nodes: { n1: { disk: toDiskPlan({ cacheLoss: cacheLossRatio }) } },
+			story: [[100_000, "crash n1"]],
+		});
+		return Number(list.of("diskLost")[0]?.fields.lost);
+	});
+	const share = lostCounts.filter((count) => count === writeCount).length / seeds;
+	const threeSigma = 3 * Math.sqrt((cacheLossRatio * (1 - cacheLossRatio)) / seeds);
+	expect(Math.abs(share - cacheLossRatio)).toBeLessThanOrEqual(threeSigma);
+	expect(Math.min(...lostCounts)).toBeGreaterThan(0);
+});
 
 test("a slow disk delays queued operations, keeps their order, and catches up when it recovers", () => {
 	const syncTimes = (line: string): number[] =>

@@ -78,6 +78,7 @@ const disk = z.strictObject({
 	bytesPerSecond: positiveFinite,
 	readErrorRatio: ratio,
 	tornRatio: ratio,
+	cacheLossRatio: ratio.optional(),
 	annualFailures: z.number().min(0).optional(),
 	startFailureRatio: ratio.optional(),
 });

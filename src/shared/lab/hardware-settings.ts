@@ -111,6 +111,7 @@ export function toDiskPlan(settings: DiskFile | undefined): DiskPlan {
 		bytesPerSecond: settings?.bandwidth ?? 0,
 		readErrorRatio: settings?.readErrors ?? 0,
 		tornRatio: settings?.torn ?? 0,
+		...(settings?.cacheLoss === undefined ? {} : { cacheLossRatio: settings.cacheLoss }),
 		...(settings?.annualFailures === undefined ? {} : { annualFailures: settings.annualFailures }),
 		...(settings?.startFailures === undefined ? {} : { startFailureRatio: settings.startFailures }),
 	};

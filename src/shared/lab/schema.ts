@@ -139,6 +139,9 @@ const diskSchema = fields({
 	bandwidth: bytesPerSecond.optional().describe("Adds time for each byte. Default: unlimited."),
 	readErrors: ratio.optional().describe("Share of reads that fail."),
 	torn: ratio.optional().describe("Share of the writes not synced before a crash that are half written."),
+	cacheLoss: ratio
+		.optional()
+		.describe("Share of crashes that lose all writes that are not synced, instead of about half."),
 	annualFailures: z
 		.number({ error: "expected a number from 0 to 1000" })
 		.min(0, { error: "expected a number from 0 to 1000" })

@@ -52,6 +52,8 @@ export interface LinkModel {
 	readonly bitsPerSecond: number;
 	/** Capacity of the transmit queue; excess messages are dropped (`queueFull`). */
 	readonly queueBytes: number;
+	/** Messages that contain the digits of this number are dropped; absent or 0: none. Only a command sets it. */
+	readonly filter?: number;
 }
 
 export interface LinkPlan {
@@ -77,6 +79,8 @@ export interface DiskPlan {
 	readonly readErrorRatio: number;
 	/** Probability that a crash tears an unsynced write (half written) instead of losing or keeping it. */
 	readonly tornRatio: number;
+	/** Probability that a crash loses all unsynced writes of a drive, instead of deciding for each. Default 0. */
+	readonly cacheLossRatio?: number;
 	/** Expected failures per drive-year, at random times. Absent: drives do not wear out. */
 	readonly annualFailures?: number;
 	/** Fraction of drives that fail to start after a command took their node down. Default 0. */
