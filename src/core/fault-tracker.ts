@@ -43,6 +43,7 @@ export class FaultTracker {
 	/** By message, the end of its delays, which add up. */
 	readonly #delayedUntilUs = new Map<string, number>();
 	#hasLinkFault = false;
+	#filters: ReadonlyMap<string, number> = new Map();
 	#changedUs = 0;
 	#messageFaultUs = 0;
 
@@ -85,12 +86,28 @@ export class FaultTracker {
 		else if (isActive === false) this.#degradations.delete(`${node} ${degradation}`);
 
 		this.#network.apply(event);
-		if (linkEventKinds.includes(kind)) this.#hasLinkFault = this.#network.links.some(hasFault);
+		if (linkEventKinds.includes(kind)) {
+			this.#hasLinkFault = this.#network.links.some(hasFault);
+			this.#filters = this.#listFilters();
+		}
 		this.#changedUs = atUs;
 		return true;
 	}
 
+	/** By the names of sender and receiver. */
+	#listFilters(): ReadonlyMap<string, number> {
+		const { nodes, links } = this.#plan;
+		const filters = new Map<string, number>();
+		for (const [index, { a, b }] of links.entries()) {
+			const { forward, backward } = this.#network.links[index]?.overrides ?? {};
+			if (forward?.filter !== undefined) filters.set(`${nodes[a]?.name} ${nodes[b]?.name}`, forward.filter);
+			if (backward?.filter !== undefined) filters.set(`${nodes[b]?.name} ${nodes[a]?.name}`, backward.filter);
+		}
+		return filters;
+	}
+
 	#snapshot(): FaultState {
+		const filters = this.#filters;
 		const groupByNode = new Map<string | undefined, number>();
 		for (const [group, nodes] of (this.#network.partition ?? []).entries())
 			for (const node of nodes) groupByNode.set(this.#plan.nodes[node]?.name, group);
@@ -99,6 +116,7 @@ export class FaultTracker {
 			messageFaultUs: this.#messageFaultUs,
 			stopped: new Map(this.#stopped),
 			separates: (a, b) => groupByNode.has(a) && groupByNode.has(b) && groupByNode.get(a) !== groupByNode.get(b),
+			filterBetween: (from, to) => filters.get(`${from} ${to}`) ?? 0,
 			hasOtherFaults: this.#hasLinkFault || this.#degradations.size > 0,
 		};
 	}

@@ -306,6 +306,8 @@ export interface FaultState {
 	readonly stopped: ReadonlyMap<string, "down" | "paused">;
 	/** Whether a partition separates the two nodes. */
 	separates(a: string, b: string): boolean;
+	/** The filter of the direct link from one node to another; 0 if it has none, or there is no such link. */
+	filterBetween(from: string, to: string): number;
 	/** Whether any other fault is in force, such as a cut link or a slow disk. */
 	readonly hasOtherFaults: boolean;
 }

@@ -35,6 +35,11 @@ test("a partition separates only nodes in different groups, and is no other faul
 	expect(faultsAfter(["1s partition {a} {b} for 1s"]).separates("a", "b")).toBe(false);
 });
 
+test("a filter is known for each direction while it lasts", () => {
+	const { filterBetween } = faultsAfter(["1s set link b -> a filter 7", "1s set link a c filter 8 for 1s"]);
+	expect([filterBetween("b", "a"), filterBetween("a", "b"), filterBetween("a", "c")]).toEqual([7, 0, 0]);
+});
+
 test.each(["cut a -> b", "hold a b", "set link a b lossRatio 0.1", "slow a 2x", "slow disk a 2x", "fill disk a"])(
 	"%s is another fault while it lasts",
 	(line) => {

@@ -1,8 +1,9 @@
 /**
  * The latest fact of each name on each node, kept encoded. A rule can be given at any time, so the kernel needs this
- * state to find a leader or to start a trigger.
+ * state to find a leader or a value, or to start a trigger.
  */
 import { getFieldByPath } from "../../shared/check/fact-fields.ts";
+import type { FactField } from "../../shared/command/link-properties.ts";
 import {
 	bodyOf,
 	kindId,
@@ -62,6 +63,13 @@ export class CurrentFacts implements EventObserver {
 	/** Each node's latest fact of this name, oldest first. */
 	named(name: number): readonly StoredFact[] {
 		return [...(this.#facts[name]?.values() ?? [])].sort((a, b) => a.index - b.index);
+	}
+
+	/** The field of the latest fact of any node; null unless it is a number. */
+	findNumber({ fact, field }: FactField): number | null {
+		const latest = this.named(this.#plan.names.indexOf(fact)).at(-1);
+		const value = latest && getFieldByPath(decodeOrNull(bodyOf(latest.words, 0)), field);
+		return typeof value === "number" ? value : null;
 	}
 
 	/** Whether the node has not crashed since it published the fact. */

@@ -168,7 +168,12 @@ export class RuleRunner {
 
 	/** The rule's commands at this time, or why none of them is possible. */
 	#resolve({ template }: Rule): readonly Command[] | string {
-		const commands = resolveTemplate(template, this.#plan, (candidates) => this.#facts.findLeader(candidates));
+		const commands = resolveTemplate(
+			template,
+			this.#plan,
+			(candidates) => this.#facts.findLeader(candidates),
+			(source) => this.#facts.findNumber(source),
+		);
 		if (typeof commands === "string") return commands;
 		const reasons = commands.map((command) => this.#rejectionReason(command));
 		return reasons.includes(null) ? commands : [...new Set(reasons)].join("; ");

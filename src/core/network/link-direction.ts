@@ -52,6 +52,8 @@ export class LinkDirection {
 	needsRandomDraw = false;
 	/** 0 means unlimited. */
 	bitsPerSecond: number;
+	/** Messages that contain the digits of this number are dropped; 0 means none. */
+	filter = 0;
 	/** Messages held while clogged, in release order. */
 	heldMessages: InFlightMessage[] = [];
 	cloggedSinceUs = 0;

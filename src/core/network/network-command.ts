@@ -26,6 +26,7 @@ export function setLinkRejectionReason(plan: Plan, command: Extract<Command, { k
 				: `floorUs is ${value}; it must be a whole number of microseconds, 1 at least`;
 		case "jitterUs":
 		case "bitsPerSecond":
+		case "filter":
 			return Number.isSafeInteger(value) && value >= 0
 				? null
 				: `${property} is ${value}; it must be a whole number, 0 at least`;
@@ -53,7 +54,7 @@ export interface RestoredProperty {
 }
 
 function plannedValue(model: LinkModel, property: LinkProperty): number | null {
-	if (property !== "jitterUs") return model[property];
+	if (property !== "jitterUs") return model[property] ?? 0;
 	const { jitter } = model;
 	if (jitter.kind === "uniform") return jitter.maxUs;
 	return jitter.kind === "constant" && jitter.us === 0 ? 0 : null;
@@ -95,7 +96,7 @@ export function restoreProperties(
 	for (const property of properties) {
 		if (!direction.overriddenProperties.has(property)) continue;
 		if (property === "jitterUs") direction.setJitter(model.jitter);
-		else setProperty(direction, property, property === "reorderRatio" && model.fifo ? 0 : model[property]);
+		else setProperty(direction, property, property === "reorderRatio" && model.fifo ? 0 : (model[property] ?? 0));
 		direction.overriddenProperties.delete(property);
 	}
 }
@@ -112,6 +113,9 @@ export function setProperty(direction: LinkDirection, property: LinkProperty, va
 			break;
 		case "bitsPerSecond":
 			direction.setBitsPerSecond(value);
+			break;
+		case "filter":
+			direction.filter = value;
 			break;
 		default:
 			direction.setRatio(property, value);

@@ -13,6 +13,7 @@ import { type Philox, purposes } from "../random.ts";
 import { InFlightHeap } from "./in-flight-heap.ts";
 import { cloneMessage, compareByArrival, type InFlightMessage, type ReceiverDrop } from "./in-flight-message.ts";
 import { headerBytes, type LinkDirection } from "./link-direction.ts";
+import { matchesFilter } from "./link-filter.ts";
 import type { NetworkLog } from "./network-log.ts";
 
 const twoTo32 = 4_294_967_296;
@@ -146,6 +147,8 @@ export class Transit {
 	 * @returns the arrival time, or -1 if the message was dropped
 	 */
 	#crossLink(message: InFlightMessage, direction: LinkDirection, atUs: number, notBeforeUs: number): number {
+		if (direction.filter !== 0 && matchesFilter(message.body, direction.filter))
+			return this.#logDrop(message, direction, atUs, "command");
 		const departsUs = direction.enqueueForTransmission(lengthOf(message.body) + headerBytes, atUs);
 		if (departsUs < 0) return this.#logDrop(message, direction, atUs, "queueFull");
 		const philox = this.#philox;

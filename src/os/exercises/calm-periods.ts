@@ -8,6 +8,7 @@ export const noFaults: FaultState = {
 	messageFaultUs: 0,
 	stopped: new Map(),
 	separates: () => false,
+	filterBetween: () => 0,
 	hasOtherFaults: false,
 };
 

@@ -170,7 +170,7 @@ const setLink = fc.constantFrom(...linkProperties).chain((property) => {
 	const us = fc.integer({ min: 1, max: 86_400_000_000 });
 	const value = property.endsWith("Us")
 		? us
-		: property === "bitsPerSecond"
+		: property === "bitsPerSecond" || property === "filter"
 			? fc.integer({ min: 0, max: 1_000_000_000_000 })
 			: ratio;
 	return fc.record({

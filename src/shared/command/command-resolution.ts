@@ -5,9 +5,13 @@ import type { Target } from "./addresses.ts";
 import type { Command, CommandTemplate } from "./command.ts";
 import { formatTarget } from "./command-format.ts";
 import { linksMatching, verticesOf } from "./command-targets.ts";
+import type { FactField } from "./link-properties.ts";
 
 /** The current leader among the candidates, or null. */
 export type LeaderLookup = (candidates: readonly number[]) => number | null;
+
+/** The field's current value, or null if it has none that is a number. */
+export type NumberLookup = (source: FactField) => number | null;
 
 export function targetsOf(template: CommandTemplate): readonly Target[] {
 	if ("nodes" in template) return template.nodes;
@@ -21,7 +25,14 @@ export function resolveTemplate(
 	template: CommandTemplate,
 	plan: Plan,
 	findLeader: LeaderLookup,
+	findNumber: NumberLookup = () => null,
 ): readonly Command[] | string {
+	if (template.kind === "setLink" && template.source !== undefined) {
+		const { source, ...setting } = template;
+		const value = findNumber(source);
+		if (value === null) return `the latest fact ${source.fact} is missing, or its ${source.field} is not a number`;
+		return resolveTemplate({ ...setting, value }, plan, findLeader);
+	}
 	const narrowed = new Map<Target, Target>();
 	for (const target of targetsOf(template)) {
 		if (target.standing === null) continue;

@@ -1,4 +1,5 @@
 /** The link properties that `set link` can change at run time, with their grammar. Pure. */
+import type { Plan } from "../plan/plan.ts";
 import { formatBitsPerSecond, formatRatio, tryParseBitsPerSecond, tryParseRatio } from "../text/quantities.ts";
 import type { Cursor } from "../text/scanner.ts";
 import { formatDurationUs, tryParseDurationUs } from "../units.ts";
@@ -13,8 +14,23 @@ export const linkProperties = [
 	"corruptRatio",
 	"reorderRatio",
 	"bitsPerSecond",
+	"filter",
 ] as const;
 export type LinkProperty = (typeof linkProperties)[number];
+
+/** A field of the latest fact with this name. */
+export interface FactField {
+	readonly fact: string;
+	readonly field: string;
+}
+
+export interface LinkSetting {
+	readonly property: LinkProperty;
+	/** `jitterUs` is a uniform jitter of 0 to this value. Null restores the value of the lab. */
+	readonly value: number | null;
+	/** Only in a template: replaces `value` when the command takes effect. */
+	readonly source?: FactField;
+}
 
 interface PropertyRule {
 	readonly parse: (text: string) => number | undefined;
@@ -61,6 +77,14 @@ const propertyRules: { readonly [property in LinkProperty]: PropertyRule } = {
 		max: bitsPerSecondMax,
 		rangeText: "at most 1000Gbit/s",
 	},
+	filter: {
+		parse: (text) => (/^(0|[1-9]\d*)$/.test(text) ? Number(text) : undefined),
+		format: String,
+		expected: "a whole number such as 482913, or 0 for no filter",
+		min: 0,
+		max: Number.MAX_SAFE_INTEGER,
+		rangeText: `at most ${Number.MAX_SAFE_INTEGER}`,
+	},
 };
 
 /** The property names of lab files are accepted too. */
@@ -79,13 +103,21 @@ export function labFileWordOf(word: string): string {
 	return Object.entries(propertyAliases).find(([, property]) => property === word)?.[0] ?? word;
 }
 
-export function takeLinkProperty(cursor: Cursor): { readonly property: LinkProperty; readonly value: number | null } {
+function takeFactField(cursor: Cursor, plan: Plan): FactField {
+	const fact = cursor.expectWord("the name of a fact");
+	if (!plan.names.includes(fact.text)) cursor.fail(fact, "the name of a fact", plan.names);
+	return { fact: fact.text, field: cursor.expectWord("a field of the fact, such as value").text };
+}
+
+export function takeLinkProperty(cursor: Cursor, plan: Plan): LinkSetting {
 	const token = cursor.expectWord("a property of the link", linkProperties);
 	const property =
 		linkProperties.find((name) => name === token.text) ??
 		(Object.hasOwn(propertyAliases, token.text) ? propertyAliases[token.text] : undefined);
 	if (property === undefined) cursor.fail(token, "a property of the link", linkProperties);
 	if (cursor.takeWord("default")) return { property, value: null };
+	if (property === "filter" && cursor.takeWord("latest"))
+		return { property, value: null, source: takeFactField(cursor, plan) };
 	const rule = propertyRules[property];
 	const valueToken = cursor.peek();
 	const value = takeQuantity(cursor, rule.parse, rule.expected);
@@ -93,7 +125,8 @@ export function takeLinkProperty(cursor: Cursor): { readonly property: LinkPrope
 	return { property, value };
 }
 
-export function formatLinkProperty(property: LinkProperty, value: number | null): string {
+export function formatLinkProperty({ property, value, source }: LinkSetting): string {
+	if (source !== undefined) return `${property} latest ${source.fact} ${source.field}`;
 	return `${property} ${value === null ? "default" : propertyRules[property].format(value)}`;
 }
 
@@ -102,6 +135,7 @@ export function completeLinkProperty(words: readonly string[]): readonly string[
 	const [property, value] = words;
 	if (property === undefined) return linkProperties;
 	if (value !== undefined) return [];
+	if (property === "filter") return ["482913", "0"];
 	if (property === "bitsPerSecond") return ["10Mbit/s", "100Mbit/s", "unlimited"];
 	return property === "floorUs" || property === "jitterUs" ? ["1ms", "10ms", "100ms"] : ["0", "0.01", "0.1", "1"];
 }

@@ -23,7 +23,7 @@ export function parseLinkProperty(name: unknown): LinkProperty | undefined {
 
 /** Whether `value` is the link's planned value; setting it ends a `changed` band. */
 export function isPlannedValue(model: LinkModel, property: LinkProperty, value: number): boolean {
-	if (property !== "jitterUs") return model[property] === value;
+	if (property !== "jitterUs") return (model[property] ?? 0) === value;
 	const { jitter } = model;
 	return (
 		(jitter.kind === "uniform" && jitter.maxUs === value) ||
@@ -47,5 +47,7 @@ export function changeText(property: LinkProperty, value: number): string {
 			return `reorders ${percentText(value)}`;
 		case "bitsPerSecond":
 			return formatBitsPerSecond(value);
+		case "filter":
+			return `drops ${value}`;
 	}
 }

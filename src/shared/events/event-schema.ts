@@ -39,7 +39,7 @@ export const dropReasons = [
 	"queueFull", // the bandwidth queue was full
 	"nodeDown", // the receiver was down on arrival
 	"tooLarge", // over the message limit
-	"command", // a `drop` command
+	"command", // a `drop` command, or a link's filter
 ] as const;
 export type DropReason = (typeof dropReasons)[number];
 

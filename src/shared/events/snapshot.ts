@@ -95,6 +95,7 @@ export interface LinkOverrides {
 	readonly corruptRatio?: number;
 	readonly reorderRatio?: number;
 	readonly bitsPerSecond?: number;
+	readonly filter?: number;
 }
 
 /** The way that messages take because a link direction is cut. */

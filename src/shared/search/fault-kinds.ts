@@ -132,6 +132,7 @@ export function faultKindOf({
 	readonly kind: string;
 	readonly property?: string;
 }): FaultKind | null {
+	if (property === "filter") return "drop";
 	const infos: { readonly [kind in FaultKind]: FaultKindInfo } = faultKindInfo;
 	const command = kind === "restart" ? "crash" : (property ?? kind);
 	return faultKinds.find((candidate) => infos[candidate].command === command) ?? null;

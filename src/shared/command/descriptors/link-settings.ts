@@ -19,16 +19,11 @@ import {
 	completeLinkProperty,
 	formatLinkProperty,
 	type LinkProperty,
+	type LinkSetting,
 	linkProperties,
 	takeLinkProperty,
 } from "../link-properties.ts";
 import { percentText } from "../wording.ts";
-
-interface LinkSetting {
-	readonly property: LinkProperty;
-	/** `jitterUs` is a uniform jitter of 0 to this value. Null restores the value of the lab. */
-	readonly value: number | null;
-}
 
 type Item = MenuItem<LinkAddress & LinkSetting>;
 
@@ -68,6 +63,7 @@ function settingItems({ link, direction, from, to, view }: LinkContext): readonl
 		prompt("corruptRatio", "Corrupt messages…", "corruptRatio"),
 		prompt("reorderRatio", "Reorder messages…", "reorderRatio"),
 		prompt("bitsPerSecond", "Bandwidth…", "bitsPerSecond"),
+		prompt("filter", "Drop messages with a number…", "filter"),
 	];
 	return [
 		{ id: "lossMenu", label: "Loss", icon: "loss", items: loss },
@@ -84,7 +80,10 @@ const propertyNouns: { readonly [property in LinkProperty]: string } = {
 	corruptRatio: "share of corrupted messages",
 	reorderRatio: "share of reordered messages",
 	bitsPerSecond: "bandwidth",
+	filter: "filter",
 };
+
+const filteredMessages = (filter: number): string => `the messages that contain ${filter}`;
 
 function recountChange({ subject, body, duration }: RecountedEvent): Recount | null {
 	const change = body as { readonly property?: unknown; readonly value?: unknown; readonly restored?: unknown } | null;
@@ -92,6 +91,14 @@ function recountChange({ subject, body, duration }: RecountedEvent): Recount | n
 	if (property === undefined || typeof change?.value !== "number") return null;
 	const topic = "changed links";
 	const noun = propertyNouns[property];
+	if (property === "filter" && change.value !== 0)
+		return {
+			topic,
+			text: `${subject} began to drop ${filteredMessages(change.value)}`,
+			label: `filter ${change.value}`,
+		};
+	if (property === "filter")
+		return { topic, text: `the filter on ${subject} was removed`, label: "link reset", isRepair: true };
 	if (change.restored === true)
 		return {
 			topic,
@@ -130,6 +137,7 @@ const settingWordings: { readonly [property in LinkProperty]: SettingWording } =
 		verb: has,
 		object: (rate) => (rate === 0 ? "unlimited bandwidth" : `a bandwidth of ${formatBitsPerSecond(Math.round(rate))}`),
 	},
+	filter: { noun: "filter", verb: ["drops", "drop"], object: filteredMessages },
 };
 
 function findChangedSettings({
@@ -145,7 +153,7 @@ function findChangedSettings({
 		const value = overrides[property];
 		// A FIFO link reorders only after a command, whatever its ratio in the lab.
 		const isOverride = property === "jitterUs" || (property === "reorderRatio" && model.fifo && value !== 0);
-		if (value === undefined || (!isOverride && value === model[property])) return [];
+		if (value === undefined || (!isOverride && value === (model[property] ?? 0))) return [];
 		const { noun, verb, object } = settingWordings[property];
 		const repair = { button: { label: `Reset ${noun}`, icon: "heal" }, fault: { property, value } } as const;
 		return [{ one: `${verb[0]} ${object(value)}`, many: `${verb[1]} ${object(value)}`, repair }];
@@ -158,13 +166,14 @@ const setLink: CommandDescriptor<"link", LinkSetting, "linkChanged"> = {
 		verb: "set",
 		keyword: "link",
 		examples: ["a b lossRatio 0.1", "a -> b lossRatio 0.1 for one way"],
-		parse: (cursor, plan) => ({ ...takeLinks(cursor, plan), ...takeLinkProperty(cursor) }),
-		format: ({ property, value }) => formatLinkProperty(property, value),
+		parse: (cursor, plan) => ({ ...takeLinks(cursor, plan), ...takeLinkProperty(cursor, plan) }),
+		format: formatLinkProperty,
 		complete: completeLinkProperty,
 	},
 	inverse: { kind: "reset", values: () => ({ value: null }) },
 	active: { link: findChangedSettings },
 	describe(link, { property, value }) {
+		if (property === "filter" && value !== null && value !== 0) return `${link} drops ${filteredMessages(value)}`;
 		if (value === null || (property !== "lossRatio" && property !== "duplicateRatio")) return null;
 		return `${link} ${property === "lossRatio" ? "loses" : "duplicates"} ${percentText(value)} of its messages`;
 	},

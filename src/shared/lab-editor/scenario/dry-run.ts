@@ -36,6 +36,8 @@ export interface Forecast {
 
 /** Keeps typing fluent: the forecast is made again after each keystroke. */
 const stepsMax = 200_000;
+/** Stands in for a filter that comes from a fact. Any value but 0 is a fault. */
+const placeholderFilter = 1;
 /** The order at equal times, as in the kernel's control queue. */
 const ranks = { ending: 0, line: 1, repetition: 2 } as const;
 
@@ -50,7 +52,12 @@ export function candidateCommands(template: CommandTemplate, plan: Plan): readon
 	else if ("groups" in template) widened = { ...template, groups: template.groups.map((group) => group.map(widen)) };
 	else if ("isOneWay" in template) widened = { ...template, from: widen(template.from), to: widen(template.to) };
 	else if (template.kind === "ask") widened = { ...template, node: widen(template.node) };
-	const commands = resolveTemplate(widened, plan, () => null);
+	const commands = resolveTemplate(
+		widened,
+		plan,
+		() => null,
+		() => placeholderFilter,
+	);
 	return typeof commands === "string" ? [] : commands;
 }
 

@@ -144,6 +144,7 @@ export const inspectionStrings = {
 			duplicate: "Duplicates",
 			corrupt: "Corrupted",
 			reorder: "Reordered",
+			filter: "Filter",
 			bandwidth: "Bandwidth",
 			fifo: "Order",
 			dropped: "Lost so far",

@@ -49,6 +49,11 @@ const properties: readonly Property[] = [
 	{ key: labels.facts.corrupt, format: ({ corruptRatio }) => ratioText(corruptRatio), isRare: true },
 	{ key: labels.facts.reorder, format: ({ reorderRatio }) => ratioText(reorderRatio), isRare: true },
 	{
+		key: labels.facts.filter,
+		format: ({ filter = 0 }) => (filter === 0 ? labels.nothingLost : String(filter)),
+		isRare: true,
+	},
+	{
 		key: labels.facts.bandwidth,
 		format: ({ bitsPerSecond }) => (bitsPerSecond === 0 ? labels.unlimited : formatBitsPerSecond(bitsPerSecond)),
 	},
