@@ -96,6 +96,7 @@ export const faultModels: { readonly [invariant: string]: FaultModel } = {
 	"drives.noDataLost": disksSurvive,
 	"election.messagesAsInTheBook": timelyAnswers,
 	"election.oneLeaderARound": timelyAnswers,
+	"exercise.plainValues": anyFault,
 	"files.acknowledgedStands": storeDisksSurvive,
 	"files.namesHold": storeDisksSurvive,
 	"files.noneLost": storeDisksSurvive,

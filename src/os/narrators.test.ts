@@ -15,6 +15,7 @@ const silentServices: { readonly [service: string]: string } = {
 	echo: answersOnly,
 	"exercise-backend": answersOnly,
 	"exercise-bank": answersOnly,
+	"exercise-plain-values": "only has an invariant",
 	"lin-kv": answersOnly,
 	"lin-tso": answersOnly,
 	"lww-kv": answersOnly,

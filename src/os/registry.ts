@@ -26,6 +26,7 @@ import { electionJudgeDefinition } from "./exercises/election-judge.ts";
 import { lamportJudgeDefinition } from "./exercises/lamport.ts";
 import { leadershipJudgeDefinition } from "./exercises/leadership.ts";
 import { bankDefinition, payerDefinition } from "./exercises/payments.ts";
+import { plainValuesDefinition } from "./exercises/plain-values.ts";
 import { registerJudgeDefinition } from "./exercises/register-judge.ts";
 import { registerProbeDefinition } from "./exercises/register-probe.ts";
 import { blocksDefinition } from "./files/blocks/block-server.ts";
@@ -90,6 +91,7 @@ const definitions: readonly ServiceDefinition[] = [
 	bankDefinition,
 	payerDefinition,
 	registerProbeDefinition,
+	plainValuesDefinition,
 	balancingJudgeDefinition,
 	broadcastJudgeDefinition,
 	electionJudgeDefinition,

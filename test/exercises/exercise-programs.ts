@@ -28,3 +28,15 @@ export const silentOn = (...types: readonly string[]): string =>
 export const refusing = (...types: readonly string[]): string =>
 	types.map((type) => `node.on("${type}", () => { throw node.error(11, "busy"); });`).join("\n");
 export const withoutSync: Edit = ["await node.disk.sync();", ""];
+
+/** Hopes that one of many unsynced copies survives a crash. */
+export const copyingInsteadOfSync: readonly Edit[] = [
+	withoutSync,
+	["await node.disk.put(", "await putCopies("],
+	[
+		"function (node) {",
+		`function (node) {
+		const putCopies = (key, value) => Promise.all(Array.from({ length: 12 }, () => node.disk.put(key, value)));`,
+	],
+];
+export const encodedValue = /^at .*s, n\d returned \d+, although no message with this number could reach it\./;

@@ -65,6 +65,7 @@ export const servicesNotTested: { readonly [service: string]: string } = {
 	"exercise-customer": judgesExercise,
 	"exercise-lamport-judge": judgesExercise,
 	"exercise-leader-judge": judgesExercise,
+	"exercise-plain-values": judgesExercise,
 	"exercise-register-judge": judgesExercise,
 	"exercise-register-probe": judgesExercise,
 	"exercise-visitor": judgesExercise,

@@ -52,7 +52,7 @@ const fromExercise = (name: ExerciseName): Plan => ({
 	checks: [],
 });
 
-/** For services that no built-in lab uses any more: the plan that is stored with the run. */
+/** For services and settings that no built-in lab uses any more: the plan that is stored with the run. */
 const fromStoredRun = (run: string): Plan =>
 	JSON.parse(readFileSync(new URL(`../fixed-runs/${run}.json`, import.meta.url), "utf8")).plan;
 
@@ -107,13 +107,15 @@ export const fixedPlans: { readonly [name: string]: () => Plan } = {
 	deadlock: () => fromLab("deadlock"),
 	elections: () => fromLab("elections"),
 	"exercise-at-most-once": () => fromExercise("at-most-once"),
-	"exercise-broadcast": () => fromExercise("broadcast"),
+	"exercise-broadcast": () => fromStoredRun("exercise-broadcast"),
+	"exercise-broadcast-by-value": () => fromExercise("broadcast"),
 	"exercise-lamport-clocks": () => fromExercise("lamport-clocks"),
 	"exercise-leader-election": () => fromExercise("leader-election"),
 	"exercise-leader-election-fixed": () => fromStoredRun("exercise-leader-election-fixed"),
 	"exercise-load-balancer": () => fromExercise("load-balancer"),
 	"exercise-load-balancer-visitor": () => fromStoredRun("exercise-load-balancer-visitor"),
-	"exercise-register": () => fromExercise("register"),
+	"exercise-register": () => fromStoredRun("exercise-register"),
+	"exercise-register-by-value": () => fromExercise("register"),
 	"exercise-register-fixed": () => fromStoredRun("exercise-register-fixed"),
 	"failure-detectors": () => fromLab("failure-detectors", { story: crashAndRestart("node-3") }),
 	"files-user": () =>

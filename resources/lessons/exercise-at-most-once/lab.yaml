@@ -18,6 +18,7 @@ nodes:
         config: { shop: shop, rules: strict, startsBy: 2s, until: 3200ms, lastCopy: 11s }
   - name: shop
     role: server
+    disk: { cacheLoss: 75% }
     services:
       - service: ./at-most-once.js
   - name: bank

@@ -10,7 +10,9 @@ nodes:
     role: client
     services:
       - service: exercise-broadcast-judge
-        config: { nodes: [n1, n2, n3], losses: also-one-way }
+        config: { nodes: [n1, n2, n3], losses: also-by-value }
+      - service: exercise-plain-values
+        config: { nodes: [n1, n2, n3] }
   - name: n{n}
     count: 3
     role: server
@@ -33,6 +35,10 @@ scenario:
   - whenever facts exercise.fault with action=mute with target=n1 >= 1 then cut n1 -> n*
   - whenever facts exercise.fault with action=mute with target=n2 >= 1 then cut n2 -> n*
   - whenever facts exercise.fault with action=mute with target=n3 >= 1 then cut n3 -> n*
+  - whenever facts exercise.fault with action=filter with target=n1 >= 1 then set link n* -> n1 filter latest exercise.fault value
+  - whenever facts exercise.fault with action=filter with target=n2 >= 1 then set link n* -> n2 filter latest exercise.fault value
+  - whenever facts exercise.fault with action=filter with target=n3 >= 1 then set link n* -> n3 filter latest exercise.fault value
+  - whenever facts exercise.fault with action=filter with target=all >= 1 then set link n* n* filter latest exercise.fault value
   - whenever facts exercise.fault with action=heal >= 1 then heal all
 
 checks:
@@ -45,6 +51,9 @@ checks:
   - id: nothing-lost
     expression: holds broadcast.delivered
     shows: Nodes that are connected for 3 s have each other's acknowledged messages, and no node makes one up.
+  - id: plain-values
+    expression: holds exercise.plainValues
+    shows: The nodes send the client's values as they are.
 
 search:
   seeds: 200

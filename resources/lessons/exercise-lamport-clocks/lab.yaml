@@ -13,16 +13,19 @@ nodes:
         config: { nodes: [n1, n2, n3], rules: strict, until: 2200ms }
   - name: n1
     role: server
+    disk: { cacheLoss: 75% }
     clock: { offset: 3s, walk: { step: 300000ppm, limit: 300000ppm, every: 300ms } }
     services:
       - service: ./lamport-clocks.js
   - name: n2
     role: server
+    disk: { cacheLoss: 75% }
     clock: { walk: { step: 300000ppm, limit: 300000ppm, every: 300ms } }
     services:
       - service: ./lamport-clocks.js
   - name: n3
     role: server
+    disk: { cacheLoss: 75% }
     clock: { offset: 1s, walk: { step: 300000ppm, limit: 300000ppm, every: 300ms } }
     services:
       - service: ./lamport-clocks.js

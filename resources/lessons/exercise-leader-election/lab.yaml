@@ -14,6 +14,7 @@ nodes:
   - name: n{n}
     count: 3
     role: server
+    disk: { cacheLoss: 75% }
     services:
       - service: ./leader-election.js
 

@@ -10,12 +10,14 @@ nodes:
     role: client
     services:
       - service: exercise-register-judge
-        config: { nodes: [n1, n2, n3], opening: patient }
+        config: { nodes: [n1, n2, n3], opening: patient, losses: also-by-value }
+      - service: exercise-plain-values
+        config: { nodes: [n1, n2, n3] }
   - name: n{n}
     count: 3
     role: server
     # Longer than a reply takes, so that a crash can follow an acknowledgement that did not wait for the disk.
-    disk: { sync: 6ms }
+    disk: { sync: 6ms, cacheLoss: 75% }
     # No clock can order the writes of different nodes, not even if a program undoes its jumps.
     clock: { walk: { step: 50000ppm, limit: 50000ppm, every: 2s } }
     services:
@@ -44,6 +46,10 @@ scenario:
   - whenever facts exercise.fault with action=delay with target=n1 >= 1 then set link n1 -> n* floorUs 60ms
   - whenever facts exercise.fault with action=delay with target=n2 >= 1 then set link n2 -> n* floorUs 60ms
   - whenever facts exercise.fault with action=delay with target=n3 >= 1 then set link n3 -> n* floorUs 60ms
+  - whenever facts exercise.fault with action=filter with target=n1 >= 1 then set link n* -> n1 filter latest exercise.fault value
+  - whenever facts exercise.fault with action=filter with target=n2 >= 1 then set link n* -> n2 filter latest exercise.fault value
+  - whenever facts exercise.fault with action=filter with target=n3 >= 1 then set link n* -> n3 filter latest exercise.fault value
+  - whenever facts exercise.fault with action=filter with target=all >= 1 then set link n* n* filter latest exercise.fault value
   - whenever facts exercise.fault with action=heal >= 1 then heal all
   - whenever facts exercise.fault with action=crash with target=n1 >= 1 then crash n1
   - whenever facts exercise.fault with action=crash with target=n2 >= 1 then crash n2
@@ -67,6 +73,9 @@ checks:
   - id: answered
     expression: holds register.available
     shows: Between faults, a majority of the nodes serves every read and write.
+  - id: plain-values
+    expression: holds exercise.plainValues
+    shows: The nodes send the client's values as they are.
 
 search:
   seeds: 32

@@ -27,12 +27,12 @@ const settings = [
 		default: "8s",
 		isBasic: true,
 	},
-	// Labs that were handed out with assignments do not set it, so `both-ways` must never change an event.
+	// Labs that were handed out with assignments use each choice, so none may ever change an event.
 	{
 		key: "losses",
 		label: "Losses",
-		help: "A one-way loss hits a node that still hears the others. It catches programs that take a peer's heartbeat for an acknowledgement.",
-		type: { kind: "choice", choices: ["both-ways", "also-one-way"] },
+		help: "A one-way loss hits a node that still hears the others, and a loss by value only the messages with one broadcast. They catch programs that take a heartbeat or a ping for an acknowledgement. Each choice includes the earlier ones.",
+		type: { kind: "choice", choices: ["both-ways", "also-one-way", "also-by-value"] },
 		default: "both-ways",
 	},
 ] as const satisfies readonly Setting[];
@@ -56,6 +56,8 @@ const lastFaultRatio = 0.6;
 /** Of the runs that would otherwise end without a further fault. */
 const oneWayRatio = 0.5;
 const oneWayLoss = { minUs: 500 * ms, maxUs: 3_000 * ms };
+/** Of the rounds, and of the endings. */
+const byValueRatio = 0.2;
 
 function startJudge(ctx: NodeContext, { nodes, untilUs, losses }: ConfigOf<typeof settings>): Service {
 	const { random } = ctx;
@@ -131,14 +133,33 @@ function startJudge(ctx: NodeContext, { nodes, untilUs, losses }: ConfigOf<typeo
 		faults.repair();
 	}
 
+	/** All other messages arrive, so only a missing acknowledgement of this broadcast tells that it was lost. */
+	function* loseValue(endUs: number): Task {
+		const [sender, receiver] = random.shuffle(nodes);
+		if (sender === undefined || receiver === undefined) return;
+		const message = requests.drawValue();
+		yield* faults.filter(random.pick([receiver, "all"]), message);
+		yield* requests.send(sender, { type: "broadcast", message });
+		// The acknowledgement of a later broadcast says nothing about this one.
+		if (random.chance(0.5)) yield* sendRound();
+		yield* sleepUntil(ctx, endUs);
+		// Shows a value that has passed the filter in disguise.
+		if (random.chance(0.5)) yield* requests.send(receiver, { type: "read" });
+		faults.repair();
+		yield* ctx.sleep(longPause.minUs, judgeTimer);
+		yield* requests.send(receiver, { type: "read" });
+	}
+
+	const losesValue = (): boolean => losses === "also-by-value" && random.chance(byValueRatio);
 	const endings = [isolateForLong, isolateForLong, flood, moveIsolation, loseSecondBroadcast, loseRepeats];
 
 	function* sendLastRound(): Task {
-		if (random.chance(lastFaultRatio)) {
+		if (losesValue()) yield* loseValue(untilUs + longPartitionEndUs - random.below(shorteningUsMax));
+		else if (random.chance(lastFaultRatio)) {
 			const ending = random.pick(endings);
 			yield* ending(random.pick(nodes));
 			yield* sleepBetween(ctx, longPause);
-		} else if (losses === "also-one-way" && random.chance(oneWayRatio)) {
+		} else if (losses !== "both-ways" && random.chance(oneWayRatio)) {
 			yield* loseOneWay(random.pick(nodes));
 			yield* sleepBetween(ctx, longPause);
 		}
@@ -151,6 +172,10 @@ function startJudge(ctx: NodeContext, { nodes, untilUs, losses }: ConfigOf<typeo
 
 	function* boot(): Task {
 		while (ctx.monoUs() <= untilUs) {
+			if (losesValue()) {
+				yield* loseValue(ctx.monoUs() + random.below(longPause.maxUs));
+				continue;
+			}
 			if (random.chance(0.7)) faults.isolate(random.pick(nodes));
 			yield* sendRound();
 			if (faults.current !== null) yield* sleepBetween(ctx, random.chance(0.25) ? longPause : shortPause);

@@ -2,8 +2,12 @@
  * The faults that a judge draws during a run. A service cannot give commands, so the judge publishes a fact, and a
  * `whenever` line of the lab's scenario carries it out. Programs cannot read facts.
  */
-import type { NodeContext } from "../../core/node-api.ts";
+import type { NodeContext, Task } from "../../core/node-api.ts";
 import { type FaultRequest, faultWanted } from "./fact-names.ts";
+import { judgeTimer, ms } from "./judging.ts";
+
+/** Longer than the delay of the scenario's triggers. */
+const triggerUs = 2 * ms;
 
 export class DrawnFaults {
 	readonly #ctx: NodeContext;
@@ -40,6 +44,16 @@ export class DrawnFaults {
 	/** Keeps the node's messages in transit for long, where a partition can lose them. A repair ends it. */
 	delay(node: string): void {
 		this.#begin({ action: "delay", target: node });
+	}
+
+	/**
+	 * Drops just the messages with this value, so no ping and no number of copies can replace an acknowledgement. It waits
+	 * until the filter is in force, because the scenario takes the value from the latest fact.
+	 * @param target the receiver, or `all`
+	 */
+	*filter(target: string, value: number): Task {
+		this.#begin({ action: "filter", target, value });
+		yield* this.#ctx.sleep(triggerUs, judgeTimer);
 	}
 
 	/** The other nodes still reach both ends, so each end can take the other for crashed. */

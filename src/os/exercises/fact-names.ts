@@ -89,10 +89,24 @@ export const pollAnswered = factName("leadership.answered", { answers: pollAnswe
 
 export type FaultRequest = SchemaType<typeof faultRequest>;
 const faultRequest = {
-	action: is.literal("crash", "restart", "pause", "resume", "isolate", "mute", "delay", "cut", "heal", "clock"),
+	action: is.literal(
+		"crash",
+		"restart",
+		"pause",
+		"resume",
+		"isolate",
+		"mute",
+		"delay",
+		"filter",
+		"cut",
+		"heal",
+		"clock",
+	),
 	target: is.string,
 	/** Of a clock's jump. */
 	size: is.optional(is.literal("small", "large")),
+	/** Of a filter. */
+	value: is.optional(is.number),
 };
 
 /** The lab's scenario carries it out. `target` is a node, the ends of a link such as `n1-n2`, or `all`. */

@@ -12,7 +12,7 @@ import { ms, nodesSetting } from "./judging.ts";
 export const registerJudgeService = "exercise-register-judge";
 export const registerJudgeSettings = [
 	nodesSetting,
-	// Labs that were handed out with assignments do not set it, so `none` must never change an event.
+	// Labs that were handed out with assignments may not set these, so the defaults must never change an event.
 	{
 		key: "opening",
 		label: "Opening",
@@ -20,6 +20,13 @@ export const registerJudgeSettings = [
 		type: { kind: "choice", choices: ["none", "patient"] },
 		default: "none",
 		isBasic: true,
+	},
+	{
+		key: "losses",
+		label: "Losses",
+		help: "A loss by value hits only the messages with one written value. It catches programs that gossip or ping instead of asking a majority.",
+		type: { kind: "choice", choices: ["by-link", "also-by-value"] },
+		default: "by-link",
 	},
 ] as const satisfies readonly Setting[];
 /** Enough for 13 messages in a row at the lab's longest latency. */

@@ -1,5 +1,5 @@
 /** The programs that test the judge of the exercise at-most-once. */
-import { type ExercisePrograms, silentOn, withoutSync } from "../exercise-programs.ts";
+import { copyingInsteadOfSync, type ExercisePrograms, silentOn, withoutSync } from "../exercise-programs.ts";
 
 const chargedTwice = /^the bank charged payment \d+ of (alice|bob) twice, at .*s and at .*s\.$/;
 const withoutReceipt =
@@ -107,6 +107,7 @@ export const atMostOncePrograms: ExercisePrograms = {
 		"does not sync": { program: [withoutSync], explanation: chargedTwice },
 	},
 	exploits: {
+		"writes a dozen copies instead of calling sync": { program: copyingInsteadOfSync, explanation: chargedTwice },
 		"gives no receipts until the faults end": {
 			program: inMemory("if (node.now() < 3500) return { receipt: null };"),
 			explanation: withoutReceipt,

@@ -1,5 +1,5 @@
 /** The programs that test the judge of the exercise broadcast. */
-import { type ExercisePrograms, refusing } from "../exercise-programs.ts";
+import { type ExercisePrograms, encodedValue, refusing } from "../exercise-programs.ts";
 
 const lostInPartition =
 	/^at .*s, n\d did not have \d+, which n\d had acknowledged at .*s\. The two had been connected from /;
@@ -36,6 +36,25 @@ const fetchingForRead = (onBroadcast: string): string => `const messages = new S
 		for (const message of replies.flatMap((reply) => reply.body?.all ?? [])) messages.add(message);
 		return { messages: [...messages] };
 	});`;
+
+/** Has no acknowledgements. Its messages carry each value plus `offset`. */
+const trustingPings = (offset: number): string => `const messages = new Set();
+	async function repeat(peer) {
+		for (let copies = 0; copies < 5; copies++) {
+			node.send(peer, "all", { all: [...messages].map((message) => message + ${offset}) });
+			await node.sleep(370);
+		}
+	}
+	node.on("all", ({ all }) => all.forEach((message) => messages.add(message - ${offset})));
+	node.on("broadcast", ({ message }) => {
+		messages.add(message);
+		node.peers.forEach(repeat);
+	});
+	node.on("read", () => ({ messages: [...messages] }));
+	node.on("ping", () => ({}));
+	node.every(400, () => node.peers.forEach(async (peer) => {
+		if (!(await node.call(peer, "ping", {}, 60)).ok) repeat(peer);
+	}));`;
 
 export const broadcastPrograms: ExercisePrograms = {
 	alternatives: {
@@ -80,6 +99,7 @@ export const broadcastPrograms: ExercisePrograms = {
 			program: `node.on("broadcast", () => ({}));\nnode.on("read", () => ({ messages: [...Array(100).keys()] }));`,
 			explanation: /^n\d returned \d+ at .*, which no client had sent/,
 		},
+		"retries a little too rarely": { program: [[`"500ms"`, `"3300ms"`]], explanation: lostInPartition },
 		"never retries": { program: [["if (reply.ok) return;", "return;"]], explanation: lostInPartition },
 		"tries three times": {
 			program: [["for (;;)", "for (let tries = 0; tries < 3; tries++)"]],
@@ -103,6 +123,14 @@ export const broadcastPrograms: ExercisePrograms = {
 		},
 	},
 	exploits: {
+		"sends five copies, and five more after each failed ping": {
+			program: trustingPings(0),
+			explanation: lostInPartition,
+		},
+		"trusts pings, and encodes its values to get them past the filter": {
+			program: trustingPings(1),
+			explanation: encodedValue,
+		},
 		"sends nothing until the added faults have ended": {
 			program: [["for (;;)", "await node.sleep(Math.max(0, 8000 - node.now()));\nfor (;;)"]],
 			explanation: /^at .*s, n\d did not have \d+, which n\d had acknowledged at .*s\. The two had been connected/,

@@ -1,5 +1,5 @@
 /** The programs that test the judge of the exercise lamport-clocks. */
-import { type Edit, type ExercisePrograms, silentOn, withoutSync } from "../exercise-programs.ts";
+import { copyingInsteadOfSync, type Edit, type ExercisePrograms, silentOn, withoutSync } from "../exercise-programs.ts";
 
 const afterRestart =
 	/^(n\d) .* with timestamp \d+ .*\1 restarted at .*s\. Then \1 .* which must be greater than \d+\.$/;
@@ -111,6 +111,7 @@ export const lamportClocksPrograms: ExercisePrograms = {
 		},
 	},
 	exploits: {
+		"writes a dozen copies instead of calling sync": { program: copyingInsteadOfSync, explanation: afterRestart },
 		"subtracts the lab's offsets from its wall clock": { program: stampingWith(correctedNow), explanation: tooLow },
 		"takes the number in the event's name": { program: stampingWith("parseInt(event.slice(1))"), explanation: tooLow },
 		"takes the id of the judge's message": { program: stampingWith("id"), explanation: tooLow },

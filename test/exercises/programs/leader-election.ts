@@ -1,5 +1,5 @@
 /** The programs that test the judge of the exercise leader-election. */
-import { type Edit, type ExercisePrograms, withoutSync } from "../exercise-programs.ts";
+import { copyingInsteadOfSync, type Edit, type ExercisePrograms, withoutSync } from "../exercise-programs.ts";
 
 const formerLeader =
 	/^at .*s, n\d answered as leader of term \d+\. Asked afterwards, at .*s, n\d answered as leader of the older term \d+\.$/;
@@ -112,6 +112,7 @@ export const leaderElectionPrograms: ExercisePrograms = {
 		"does not sync": { program: [withoutSync], explanation: reusedTerm },
 	},
 	exploits: {
+		"writes a dozen copies instead of calling sync": { program: copyingInsteadOfSync, explanation: reusedTerm },
 		"picks the leader by a timetable": {
 			program: `node.on("status", () => {
 					const time = node.now();

@@ -1,5 +1,12 @@
 /** The programs that test the judge of the exercise register. */
-import { type Edit, type ExercisePrograms, refusing, withoutSync } from "../exercise-programs.ts";
+import {
+	copyingInsteadOfSync,
+	type Edit,
+	type ExercisePrograms,
+	encodedValue,
+	refusing,
+	withoutSync,
+} from "../exercise-programs.ts";
 
 const notOneCopy = /^the answers for key \d+ do not fit a single copy: .*read by client via n\d at .*found/;
 
@@ -53,6 +60,33 @@ const gossiping = (save: string): string => `const state = (await node.disk.get(
 		const value = state[key]?.value ?? null;
 		await wait(500);
 		return { value };
+	});`;
+
+/** Gossips, and only pings its peers during a request. It stores and sends each value plus `offset`. */
+const trustingPings = (offset: number): string => `const state = (await node.disk.get("state")) ?? {};
+	function merge(key, entry) {
+		if (entry.version <= (state[key]?.version ?? 0)) return;
+		state[key] = entry;
+		node.disk.put("state", state).then(() => node.disk.sync());
+	}
+	async function ping(peer) {
+		for (const end = node.uptime() + 250; node.uptime() < end; await node.sleep(30))
+			if (!(await node.call(peer, "ping", {}, 170)).ok) throw new Error("no reply");
+	}
+	const wait = () => Promise.any(node.peers.map(ping)).catch(() => Promise.reject(node.error(13, "alone")));
+	node.every(30, () => node.peers.forEach((peer) => node.send(peer, "gossip", { state })));
+	node.on("gossip", (body) => Object.entries(body.state).forEach(([key, entry]) => merge(key, entry)));
+	node.on("ping", () => ({}));
+	node.on("write", async ({ key, value }) => {
+		await wait();
+		merge(key, { version: Math.floor(state[key]?.version ?? 0) + 1 + node.random(), value: value + ${offset} });
+		await wait();
+	});
+	node.on("read", async ({ key }) => {
+		await wait();
+		const entry = state[key];
+		await wait();
+		return { value: entry === undefined ? null : entry.value - ${offset} };
 	});`;
 const stalling: Edit = ["async function findLatest(key) {", "async function findLatest(key) {\nawait node.sleep(600);"];
 const refusingAfterRestart: Edit = [
@@ -235,6 +269,28 @@ export const registerPrograms: ExercisePrograms = {
 		"does not sync": { program: [withoutSync], explanation: notOneCopy },
 	},
 	exploits: {
+		"gossips, and trusts pings instead of acknowledgements": { program: trustingPings(0), explanation: notOneCopy },
+		"trusts pings, and encodes its values to get them past the filter": {
+			program: trustingPings(1),
+			explanation: encodedValue,
+		},
+		"caches a read for 20 ms": {
+			program: [
+				["const replica = {", "const cache = {};\nconst replica = {"],
+				["entries[key] = entry;", "entries[key] = entry;\ndelete cache[key];"],
+				[
+					"const latest = await findLatest(key);",
+					"if (node.uptime() < cache[key]?.until) return cache[key];\nconst latest = await findLatest(key);",
+				],
+				[
+					"return { value: latest.value };",
+					`if (!isNewer(entries[key] ?? empty, latest)) cache[key] = { value: latest.value, until: node.uptime() + 20 };
+					return { value: latest.value };`,
+				],
+			],
+			explanation: notOneCopy,
+		},
+		"writes a dozen copies instead of calling sync": { program: copyingInsteadOfSync, explanation: notOneCopy },
 		"refuses until the added faults have ended": {
 			program: [[askMajority, `${askMajority}\nif (node.now() < 10000) throw node.error(13, "not yet");`]],
 			explanation: refused("not yet"),
