@@ -5,6 +5,8 @@
 import { timeLimitsOf } from "../../core/fault-search/limits.ts";
 import { type ScenarioFault, scenarioFaults, storyWith } from "../../core/fault-search/scenario-faults.ts";
 import { minimise, type Shrinking, shrinkFaults } from "../../core/fault-search/shrink.ts";
+import { isMessageFault, messageSubstitutes } from "../../core/fault-search/shrink-messages.ts";
+import { isInsideModel } from "../../os/fault-models.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { Fault } from "../../shared/search/fault-kinds.ts";
 import { isTest, type SearchFailure, type SearchProgress } from "../../shared/search/search-spec.ts";
@@ -44,6 +46,23 @@ function violationPattern(run: CheckedRun | null, { nodes }: Plan): string {
 	const variable = new Set([...nodes.map(({ name }) => name), "and", "us", "ms", "s"]);
 	const words = text.replaceAll(/"[^"]*"/g, "").split(/[\s,.:;()]+/);
 	return words.filter((word) => /^[a-z]+$/i.test(word) && !variable.has(word)).join(" ");
+}
+
+/** Lists with one fault in place of all message faults. A test reports only faults that it drew. */
+export function simplerLists(
+	{ spec, space, plan, soleNodes }: SearchSetup,
+	{ check, faults }: Candidate,
+): readonly (readonly Fault[])[] {
+	if (isTest(spec)) return [];
+	const isTolerated = ({ kind }: Fault, nodes: readonly string[]): boolean =>
+		check.invariant === null || kind === null || isInsideModel(check.invariant, { kind, nodes }, plan);
+	// A broken guarantee must not turn into a failure that the service's page allows.
+	const staysInModel = faults.filter(isMessageFault).every((fault) => isTolerated(fault, []));
+	const others = faults.filter((fault) => !isMessageFault(fault));
+	return messageSubstitutes(faults, space)
+		.filter(({ node }) => !check.isGoal || !soleNodes.includes(node))
+		.filter(({ node, fault }) => !staysInModel || isTolerated(fault, [node]))
+		.map(({ fault }) => [...others, fault].sort((a, b) => a.atUs - b.atUs));
 }
 
 /** The needed faults, and the means to run them. */
@@ -153,6 +172,12 @@ class CauseFinder {
 			const current = yield* follow(shrinkFaults(faults, timeLimitsOf(space)), (lists) =>
 				this.#firstFailing(lists, this.#horizonUs()),
 			);
+			const simpler = simplerLists(this.#setup, { ...this.#found, faults: current });
+			const replaced = simpler[yield* this.#firstFailing(simpler, this.#horizonUs())];
+			if (replaced !== undefined) {
+				faults = replaced;
+				continue;
+			}
 			const fewer = current.map((omitted) => current.filter((fault) => fault !== omitted));
 			// The whole run that the report needs comes last, so that it is executed beside the others.
 			const trials = [
