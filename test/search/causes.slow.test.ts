@@ -141,6 +141,19 @@ test("a failure that a fault always causes has no note on timing", async () => {
 	expect(failure.cause).toMatchObject({ faults: [{ origin: "added", failsWithoutSeed: null }], unaffectedSeed: null });
 });
 
+test("one pause replaces the many late and lost messages that let an old leader write", async () => {
+	const failure = await checkedFailure(readLab("quorum-of-three"), { firstSeed: 26, seeds: 1 });
+	expect(failure).toMatchObject({ check: "one-writer", drawnFaults: 100, outsideModel: ["pause"] });
+	expect(causeLines(failure)).toEqual(["200ms pause server-1 for 4s"]);
+});
+
+test("the report does not attribute a total of the whole run to one event", async () => {
+	const result = await search(readLab("ping"), { story: ["1s crash server-1 for 2500ms"] });
+	expect(searchReportLines({ ...result, command: "", saved: null }).join("\n")).toMatch(
+		/observed: 3\n +ping at client-1 failed after 500 ms \(event \d+, 1\.500000s\)/,
+	);
+});
+
 test("a hidden fault is mentioned, but not given away", async () => {
 	const story = ["3s to 6s restart one of server"];
 	const result = await search(tickets, { ...inMemory, withoutScenario: true, story });

@@ -48,13 +48,16 @@ const labelled = (label: string, lines: readonly string[]): readonly string[] =>
 	lines.map((line, index) => `  ${(index === 0 ? label : "").padEnd(10)}${line}`);
 
 function failureLines(failure: SearchFailure): readonly string[] {
-	const { check, shows, expression, observed, atUs, eventIndex, commands, drawnFaults } = failure;
+	const { check, shows, expression, observed, evidence, atUs, eventIndex, commands, drawnFaults } = failure;
 	const when = eventIndex === null ? "at the end of the run" : `event ${eventIndex}, ${formatTime(atUs).trim()}`;
+	// The observed value can be a total or the worst of the whole run, and then does not belong to the event.
+	const result = `${expression}; observed: ${observed}`;
+	const details = evidence === undefined ? [`${result} (${when})`] : [result, `${evidence} (${when})`];
 	const shrinking =
 		drawnFaults > commands.length ? [`The first failing run had ${pluralise(drawnFaults, "added fault")}.`] : [];
 	return [
 		`${failureHeadline(failure)}.`,
-		...labelled("failed", [`${check}: ${shows}`, `${expression}; observed: ${observed} (${when})`]),
+		...labelled("failed", [`${check}: ${shows}`, ...details]),
 		...labelled("faults", causeLines(failure)),
 		...labelled("note", [...causeNotes(failure), ...shrinking]),
 	];
