@@ -235,3 +235,8 @@ test("a pass has a caveat where it proves less than its model suggests", () => {
 	expect(withCaveat(lists)).toEqual(withSuffix("isolation"));
 	expect(withCaveat(registers)).toEqual(consistencyModels.filter((model) => !model.endsWith("read-committed")));
 });
+
+test("snapshot isolation has no caveat beside a serial model that implies it", () => {
+	expect(passCaveat({ workload: lists, models: ["snapshot-isolation", "strict-serializable"] })).toBeNull();
+	expect(passCaveat({ workload: lists, models: ["strong-snapshot-isolation", "serializable"] })).not.toBeNull();
+});

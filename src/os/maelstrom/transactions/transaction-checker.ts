@@ -5,7 +5,7 @@ import { timeText } from "../../common/time-text.ts";
 import { type Checker, completedTransaction, type Operation } from "../history.ts";
 import { findAnomaly } from "./find-anomaly.ts";
 import { type IndexedHistory, indexHistory, type Transaction, writesSeen } from "./key-history.ts";
-import { type ConsistencyModel, forbidsMissedWrites, modelRules } from "./models.ts";
+import { type ConsistencyModel, forbidsMissedWrites, modelRules, orderings } from "./models.ts";
 
 export interface TransactionOptions {
 	readonly workload: "txn-list-append" | "txn-rw-register";
@@ -79,7 +79,10 @@ export function passCaveat({ workload, models }: TransactionOptions): string | n
 	if (workload === "txn-list-append") {
 		const isExact = rules.every(
 			({ isolation, ordering }) =>
-				isolation !== "snapshot" || rules.some((rule) => rule.isolation === "serial" && rule.ordering === ordering),
+				isolation !== "snapshot" ||
+				rules.some(
+					(rule) => rule.isolation === "serial" && orderings.indexOf(rule.ordering) >= orderings.indexOf(ordering),
+				),
 		);
 		return isExact ? null : "Conflicts between appends that no read returned can go unnoticed.";
 	}
