@@ -1,5 +1,5 @@
 /** `quorate test` with Maelstrom's logs and its nemeses kill and pause, and the report of failed transactions. */
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeEach, describe, expect, test, vi } from "vitest";
 import type { TestReport } from "../../src/main/cli/test-report.ts";
 import { type CliOutput, enterFolder, parseLastJson, runCli } from "../support/command-line.ts";
@@ -124,11 +124,21 @@ describe("transactions", () => {
 		const { code, out } = await run(line);
 		expect(code).toBe(1);
 		expect(out).toMatch(/reason +.*serializable.*G2-item\)\.\n +transactions +T1, /);
+		const guide = readFileSync(new URL("../../docs/reference/maelstrom.md", import.meta.url), "utf8");
+		expect(guide.replaceAll("\r\n", "\n")).toContain(out.slice(out.indexOf("  reason"), out.indexOf("  operations")));
 		for (const sentence of [...anomaly!.edges.map((edge) => edge.sentence), anomaly!.conclusion])
 			expect(out.split(sentence)).toHaveLength(2);
 		expect(out).toMatch(/again .*--consistency-models serializable --key-count 3.*\n +picture +Add --picture/);
 		expect(await run(`${line} --picture cycle.svg`)).toMatchObject({ code: 2, out: "" });
 		expect(await run(`${line} --picture cycle.png`)).toMatchObject({ code: 2, out: "" });
+	});
+
+	test.skipIf(process.platform === "win32")("an unusable path for the picture is refused before the test", async () => {
+		mkdirSync("folder.svg");
+		for (const path of ["folder.svg", "serial.js/cycle.svg"]) {
+			const result = await run(`test write-skew.js ${options} --force --picture ${path}`);
+			expect(result).toMatchObject({ code: 2, out: "", err: expect.stringContaining("a folder") });
+		}
 	});
 
 	test("a pass writes no picture, and says what it does not prove", async () => {
