@@ -134,3 +134,12 @@ test.each([
 ])("a test of %s draws the kinds that it always drew", (lab, kinds) => {
 	expect(prepareSearch(readLab(lab), testSpec()).space.kinds.join(" ")).toBe(kinds);
 });
+
+test("in a lab that lasts a year, no delay is longer than the day that its command allows", () => {
+	const year = meshLab.text.replace("duration: 3s", "duration: 365d").replaceAll(/period: \w+/g, "period: 3d");
+	const setup = prepareSearch({ ...meshLab, text: year }, { ...searchSpecDefault, kinds: ["delay"] });
+	const delays = drawnFaults(setup, 1).flat();
+	expect(Math.max(...delays.map(({ line }) => tryParseDurationUs(line.split(" ")[2] ?? "") ?? 0))).toBe(
+		tryParseDurationUs("1d"),
+	);
+});

@@ -1,4 +1,5 @@
 /** Keeps drawn and rounded faults within the times and durations that a search allows. Pure. */
+import { delayUsMax } from "../../shared/command/link-properties.ts";
 import type { Fault } from "../../shared/search/fault-kinds.ts";
 import { durationUsMax, type FaultSpace } from "./fault-space.ts";
 
@@ -41,6 +42,7 @@ export function isNoFurtherOutside(
 /** Shortens a delay to the limits, and returns other faults as they are. @returns null if no delay fits */
 export function fitDelay(fault: Fault, limits: TimeLimits): Fault | null {
 	if (fault.kind !== "delay") return fault;
-	const delayMs = Math.floor(Math.min(lengthUs(fault), limits.durationUsMax, limits.healUs - fault.atUs) / usPerMs);
+	const delayUs = Math.min(lengthUs(fault), delayUsMax, limits.durationUsMax, limits.healUs - fault.atUs);
+	const delayMs = Math.floor(delayUs / usPerMs);
 	return delayMs < 1 ? null : { ...fault, line: fault.line.replace(delayArgument, `${delayMs}ms`) };
 }
