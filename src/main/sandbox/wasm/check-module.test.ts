@@ -24,7 +24,7 @@ function describeProblem(bytes: Uint8Array): string {
 test.each([
 	["an empty file", text(""), /^not-wasm: .*empty/],
 	["source code", text("package main\n"), /^not-wasm: .*GOOS=wasip1/],
-	["a Linux program", text("\x7fELF\x02\x01"), /^not-wasm: .*native program.*GOOS=wasip1.*--bin/],
+	["a Linux program", text("\x7fELF\x02\x01"), /^not-wasm: .*native program.*GOOS=wasip1.*--bin.*not end in \.wasm/],
 	["a Windows program", text("MZ\x90\0"), /native program/],
 	["a macOS program", text("\xcf\xfa\xed\xfe"), /native program/],
 	["a Go package other than main", text("!<arch>\n"), /library.*package main/],
